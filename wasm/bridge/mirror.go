@@ -105,7 +105,8 @@ func (s *session) sync(d *doc, budget int) error {
 	return s.goOn(d, budget)
 }
 
-// catchUp does acts whose turn has come, and what happens before them.
+// catchUp does acts whose turn has come, and what happens before them. The rest of the last one's moment follows: a page asks for
+// nothing more of a moment that it has been told of.
 func (b *branch) catchUp(budget int) {
 	for range budget {
 		at, ok := b.run.Pending()
@@ -113,6 +114,9 @@ func (b *branch) catchUp(budget int) {
 			return
 		}
 		b.run.Step(at)
+		if _, ok := b.run.Pending(); !ok {
+			b.reach(at.At, budgetUsual)
+		}
 	}
 }
 

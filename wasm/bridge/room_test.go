@@ -280,8 +280,10 @@ func TestAnAttemptCanBeOpenedAgainAndShownToAll(t *testing.T) {
 	if f.Room.B != 1 {
 		t.Fatalf("expected the room to show the attempt, got %+v", f.Room)
 	}
-	if shown := l.mirror("join 3 1"); shown.Branch != "b1" || shown.Hash != done.Hash {
-		t.Errorf("what all see is another run: %s of %s, not %s", shown.Hash, shown.Branch, done.Hash)
+	shown := l.mirror("join 3 1")
+	var after struct{ X string } // the last deed: the rest of its moment follows
+	if l.ask(&after, "hash 3 %d", done.Count); shown.Branch != "b1" || after.X != done.Hash {
+		t.Errorf("what all see is another run: %s of %s, not %s", after.X, shown.Branch, done.Hash)
 	}
 }
 

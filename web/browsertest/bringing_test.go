@@ -33,3 +33,21 @@ func TestEverybodyIsBroughtToAQuestionAndToItsRun(t *testing.T) {
 		p.until("what the room has said stands over it", `document.querySelector('.ql-said')?.checkVisibility()`)
 	}
 }
+
+func TestARunThatHasAnsweredBeforeAPageHearsOfItIsBroughtIntoSightToo(t *testing.T) {
+	t.Parallel()
+	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 3})
+	teacher := teach(t, p, desktop)
+	ana, w := joinByWire(t, p.Code, "Ana")
+	ana.look(phone)
+	teacher.asks(`ask({text: 'Who leads first?', options: ['n1', 'n2']})`)
+	ana.until("Ana sees the question in the place of the run", `document.querySelector('.ql-answering h2')?.checkVisibility() && !lab.checkVisibility()`)
+	w.cut(true)
+	ana.until("her page hears nothing", `lab.room.line.is === 'lost'`)
+	teacher.asks(`close(1, true)`)
+	teacher.until("the run goes on", `lab.room.clock.playing`)
+	teacher.asks(`pause()`)
+	same(t, teacher)
+	w.cut(false)
+	ana.until("the run is in sight", `lab.checkVisibility() && `+inSight+`(fig())`)
+}

@@ -180,6 +180,19 @@ func TestThreeScreensOfARoomShowTheSameRun(t *testing.T) {
 	}
 }
 
+func TestWhatFollowsAnActionWithinItsMomentIsSeenByWhoWasThereAndWhoComesLater(t *testing.T) {
+	t.Parallel()
+	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": "cluster mutex seed=1\nload n1,n2,n3 acquire every=20ms\n", "at": []int{100_000}})
+	teacher := teach(t, p, desktop)
+	teacher.asks(`seek([100000, 0])`) // before the command that the load gives then
+	same(t, teacher)
+	teacher.asks(`act('pause n1')`)
+	same(t, teacher)
+	teacher.asks(`seek([100000])`)
+	same(t, teacher, joinRoom(t, p.Code, "Ana", desktop))
+	teacher.must("the command has come", `(v => v.run.event(v.k).k !== 'action' && v.run.timeOf(v.k) === 100000)(lab.room.view)`)
+}
+
 func TestWhoWasCutOffIsInStepAgainAndWhatHeDidMeanwhileCounts(t *testing.T) {
 	t.Parallel()
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 3})

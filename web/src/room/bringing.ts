@@ -32,7 +32,7 @@ export class Bringing {
     if (q.is === "open" && q.q !== this.#asked && q.mine === undefined) {
       this.#asked = q.q;
       this.#due = () => this.to.question();
-    } else if (q.is !== "open" && q.q !== this.#ran && !q.past && (clock.playing || q.right !== undefined)) {
+    } else if (q.is !== "open" && q.q !== this.#ran && !q.past && (clock.playing || q.ran || q.right !== undefined)) {
       this.#ran = q.q;
       this.#due = () => this.to.run();
     }

@@ -73,7 +73,7 @@ export class Display {
     if (!player) return;
     [this.mirror, this.player, this.following] = [mirror, player, true];
     this.#dress();
-    this.wake();
+    await this.sync(); // what was folded meanwhile went to the mirror before it
   }
 
   /** The player has what a room needs, and not what it can't do. */

@@ -132,6 +132,8 @@ export interface Question {
   readonly right?: string;
   readonly why?: string;
   readonly see?: number;
+  /** The run has set out since it was closed, however soon it stood again. */
+  readonly ran?: boolean;
   /** The class has seen what came of it, and has gone on. */
   readonly past?: boolean;
 }

@@ -51,7 +51,8 @@ export class Scripted {
       if (at === now && place !== stood) void this.room.do("seek", { at: [at, (stood = place)] });
       void this.room.do("act", { b, do: line });
     }
-    if (to <= now) return Promise.resolve(undefined);
+    // Where it answers by what is done at its last moment, the rest of that moment follows.
+    if (to <= now) return stood === undefined ? Promise.resolve(undefined) : this.room.do("seek", { at: [now] });
     const goes = this.room.do("until", { cond, limit: to - now });
     void goes.then(async (why) => why === undefined && next < lines.length && (await this.#reached(to, b)) && this.#goOn(script, next, to, b));
     return goes;

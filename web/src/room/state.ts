@@ -131,6 +131,8 @@ export function peopleOf(state: RoomState, here: ReadonlyMap<number, Presence>):
   });
 }
 
+const setsOut = ({ is }: Entry): boolean => is === "play" || is === "until";
+
 /** A run that stands for an action no longer than this, µs, has not stood to be talked about. */
 const actsIn = 1_000_000;
 
@@ -141,7 +143,7 @@ function wentOn(log: readonly Entry[], closed: number): boolean {
   return log.slice(closed).some((e) => {
     const { is, t = 0 } = e;
     if (is === "act") did = t;
-    return is === "scenario" || ((is === "play" || is === "until") && t > did + actsIn && ++starts > 1);
+    return is === "scenario" || (setsOut(e) && t > did + actsIn && ++starts > 1);
   });
 }
 
@@ -150,7 +152,8 @@ export function questionsOf(state: RoomState, voted: ReadonlyMap<number, readonl
     const q = i + 1, answer = mine.get(q), past = counts !== undefined && (q < state.questions.length || wentOn(log, closed ?? 0));
     return {
       q, text, options: options ?? [], free, is: counts ? "shown" : closed ? "closed" : "open",
-      ...(counts ? { counts } : {}), who: who ?? voted.get(q) ?? [], ...(answer === undefined ? {} : { mine: answer }), ...(past ? { past } : {}), ...(closed ? { closed, ...answerTo(log, closed) } : {}),
+      ...(counts ? { counts } : {}), who: who ?? voted.get(q) ?? [], ...(answer === undefined ? {} : { mine: answer }), ...(past ? { past } : {}),
+      ...(closed ? { closed, ran: log.slice(closed).some(setsOut), ...answerTo(log, closed) } : {}),
     };
   });
 }
