@@ -2,9 +2,6 @@ package browsertest
 
 import (
 	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
 	"path"
 	"slices"
 	"strings"
@@ -47,13 +44,8 @@ func (f *fetched) are(t *testing.T, when string, want ...string) {
 // watched leads to the site, and to a page with a figure of core at its beginning and one of another family far below.
 func watched(t *testing.T) (address string, modules *fetched) {
 	t.Helper()
-	to, err := url.Parse(site)
-	if err != nil {
-		t.Fatal(err)
-	}
 	modules = new(fetched)
-	proxy := httputil.NewSingleHostReverseProxy(to)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return inFront(t, func(w http.ResponseWriter, r *http.Request, behind http.Handler) {
 		if r.URL.Path == "/two" {
 			w.Header().Set("Content-Type", "text/html; charset=utf-8")
 			page := guestPage(`<quorum-lab scenario="mutex/contention"></quorum-lab><div style="height: 9000px"></div><quorum-lab scenario="rpc/four-charges"></quorum-lab>`)
@@ -61,10 +53,8 @@ func watched(t *testing.T) (address string, modules *fetched) {
 			return
 		}
 		modules.note(r.URL.Path)
-		proxy.ServeHTTP(w, r)
-	}))
-	t.Cleanup(server.Close)
-	return server.URL, modules
+		behind.ServeHTTP(w, r)
+	}), modules
 }
 
 func TestASecondModuleIsFetchedWhenItsFigureComesIntoView(t *testing.T) {

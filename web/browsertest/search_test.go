@@ -3,9 +3,6 @@ package browsertest
 import (
 	"fmt"
 	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -171,23 +168,17 @@ func TestWhatAReaderDoesDuringASearchIsNotLostWithoutAWord(t *testing.T) {
 
 func TestASearchWhoseModuleDidNotComeCanBeTriedAgain(t *testing.T) {
 	t.Parallel()
-	to, err := url.Parse(site)
-	if err != nil {
-		t.Fatal(err)
-	}
 	var there atomic.Bool
-	proxy := httputil.NewSingleHostReverseProxy(to)
-	front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	front := inFront(t, func(w http.ResponseWriter, r *http.Request, behind http.Handler) {
 		if strings.Contains(r.URL.Path, "/find-") && strings.HasSuffix(r.URL.Path, ".wasm") && !there.Load() {
 			http.NotFound(w, r)
 			return
 		}
-		proxy.ServeHTTP(w, r)
-	}))
-	t.Cleanup(front.Close)
+		behind.ServeHTTP(w, r)
+	})
 	lacking := desktop
 	lacking.allow = "404"
-	p := openAt(t, front.URL+"/play/twophase/all-yes", lacking)
+	p := openAt(t, front+"/play/twophase/all-yes", lacking)
 	p.alive()
 	p.run(searchHelpers + `; await lab.figure.search()`)
 	p.until("it says so", `press('Try again')`)
@@ -242,6 +233,11 @@ func TestWhatOneFindsInARoomIsTheirOwnUntilItIsShownToAll(t *testing.T) {
 	found := teacher.shows()
 	teacher.click(`press('Show it to the room')`)
 	teacher.until("it is a branch of the room, and its story stays", `lab.room.clock.branch === 1 && lab.room.following && $('.likely')`)
+	teacher.click(`finds().querySelector('li:has(.lost) > button')`)
+	teacher.click(`finds().querySelector('[aria-current] .lost') && press('A bad future')`)
+	teacher.until("a future is theirs alone, and the panel says so", `lab.room.aside && /Only you see this run/.test(finds().innerText) && !$('.likely')`)
+	teacher.click(`press('Back to the room')`)
+	teacher.until("the story goes on in the room's run", `lab.room.following && /The room has this run/.test(finds().innerText) && $('.likely') && !press('Back to the room')`)
 	teacher.asks(`until('violated')`)
 	ana.until("it breaks for all", `fig().matches('.over') && /money/.test($('.notice').innerText)`)
 	if now := same(t, teacher, ana); now.K != found.K || now.Hash != found.Hash {

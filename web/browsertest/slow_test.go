@@ -4,9 +4,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -29,18 +26,13 @@ func hurried(times int) string {
 // lineOf leads to the site, and has the modules of the engines sent by send: what they are answered with, and all of it.
 func lineOf(t *testing.T, send func(w http.ResponseWriter, r *http.Request, body []byte)) string {
 	t.Helper()
-	to, err := url.Parse(site)
-	if err != nil {
-		t.Fatal(err)
-	}
-	proxy := httputil.NewSingleHostReverseProxy(to)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return inFront(t, func(w http.ResponseWriter, r *http.Request, behind http.Handler) {
 		if !strings.HasSuffix(r.URL.Path, ".wasm") {
-			proxy.ServeHTTP(w, r)
+			behind.ServeHTTP(w, r)
 			return
 		}
 		there := r.Clone(r.Context())
-		there.URL.Scheme, there.URL.Host, there.RequestURI = to.Scheme, to.Host, ""
+		there.URL.Scheme, there.URL.Host, there.RequestURI = "http", strings.TrimPrefix(site, "http://"), ""
 		answer, err := http.DefaultTransport.RoundTrip(there)
 		if err != nil {
 			return // the browser has gone
@@ -55,9 +47,7 @@ func lineOf(t *testing.T, send func(w http.ResponseWriter, r *http.Request, body
 		}
 		w.WriteHeader(answer.StatusCode)
 		send(w, r, body)
-	}))
-	t.Cleanup(server.Close)
-	return server.URL
+	})
 }
 
 const (
@@ -141,22 +131,16 @@ func TestAnEngineThatComputesForLongIsNotEndedAndCanBeStartedAgain(t *testing.T)
 
 func TestAPartThatDidNotComeIsThereOnceThePageIsLoadedAgain(t *testing.T) {
 	t.Parallel()
-	to, err := url.Parse(site)
-	if err != nil {
-		t.Fatal(err)
-	}
 	var back atomic.Bool
-	proxy := httputil.NewSingleHostReverseProxy(to)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	front := inFront(t, func(w http.ResponseWriter, r *http.Request, behind http.Handler) {
 		if strings.HasPrefix(r.URL.Path, "/assets/overlays-") && !back.Load() {
 			panic(http.ErrAbortHandler)
 		}
-		proxy.ServeHTTP(w, r)
-	}))
-	t.Cleanup(server.Close)
+		behind.ServeHTTP(w, r)
+	})
 	s := desktop
 	s.allow = "net::ERR"
-	p := openAt(t, server.URL+"/play/mutex/contention", s)
+	p := openAt(t, front+"/play/mutex/contention", s)
 	p.alive()
 	p.run(`lab.openHelp()`)
 	p.until("it is said", `/could not be loaded/.test($('.notice').innerText)`)

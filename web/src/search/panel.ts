@@ -57,6 +57,8 @@ export class BadRun {
   #story: Story | undefined;
   /** The branch that the story tells of. */
   #branch = "";
+  /** What that is called in a room, once it has been shown there. */
+  #shared: string | undefined;
   /** In a room: says whose run the figure shows. */
   #whose: (() => void) | undefined;
   #key = "";
@@ -107,7 +109,7 @@ export class BadRun {
   }
 
   update(view: View): void {
-    this.#story?.update(view.session.branch === this.#branch && (!this.#whose || this.ground.company?.shown) ? view : undefined);
+    this.#story?.update(this.#isTold(view.session) ? view : undefined);
     if (!this.open) return;
     this.#place(view);
     // A run that is found may be of another cluster, and the question stays.
@@ -115,6 +117,16 @@ export class BadRun {
     if (found ? view.decl.name !== this.#cluster.split(" ")[0] : clusterOf(view) !== this.#cluster) void this.#ask(view);
     this.#question?.update(view);
     this.#whose?.();
+  }
+
+  /** Whether the figure shows a room's run, and not one of the reader's own. */
+  get #withRoom(): boolean {
+    return this.ground.company?.shown === false;
+  }
+
+  /** Whether the figure shows the run that the story tells of. */
+  #isTold({ branch }: Session): boolean {
+    return branch === (this.#withRoom ? this.#shared : this.#branch);
   }
 
   #again(): void {
@@ -164,7 +176,7 @@ export class BadRun {
   #end(): void {
     this.#hunt?.close();
     this.#story?.close();
-    this.#hunt = this.#story = this.#whose = undefined;
+    this.#hunt = this.#story = this.#whose = this.#shared = undefined;
     this.#key = "";
     this.ground.company?.searches(false);
     this.#offer();
@@ -341,10 +353,8 @@ export class BadRun {
   /** The reader may have gone to another branch since, or back to the room. */
   async #turnTo(run: FoundRun): Promise<void> {
     const session = this.ground.player?.session;
-    const left = this.#whose && !this.ground.company?.shown;
-    if (!left && session?.branch === this.#branch) return;
-    this.#branch = run.branch.name;
-    if (!left && session?.branches.some((b) => b.name === this.#branch)) await session.switchTo(this.#branch);
+    if (session && this.#isTold(session)) return;
+    if (!this.#withRoom && session?.branches.some((b) => b.name === this.#branch)) await session.switchTo(this.#branch);
     else await this.#put(run.branch);
   }
 
@@ -356,13 +366,13 @@ export class BadRun {
     const present = async (): Promise<void> => {
       const { branch, why } = await company.present(run.told.scenario, place && { ...place, text: this.#begun?.text ?? "", fork: run.told.fork });
       if (branch === undefined) return this.ground.tell(why ?? "");
-      [this.#branch, this.#whose] = [branch, undefined];
-      setText(this.#report.numbers, Words.shownToAll);
-      this.#offer(button(Words.change, false, () => this.#anew()));
+      this.#shared = branch;
+      this.#offer(back, link, button(Words.change, false, () => this.#anew()));
+      this.#again();
     };
     this.#whose = () => {
       back.hidden = link.hidden = !company.shown;
-      setText(this.#report.numbers, company.shown ? (forbidden ?? Words.seenAlone) : Words.withRoom);
+      setText(this.#report.numbers, company.shown ? (forbidden ?? Words.seenAlone) : this.#shared === undefined ? Words.withRoom : Words.shownToAll);
     };
     return [forbidden ? null : button(Words.showToRoom, true, () => this.#await(hunt, present())), back, link];
   }
