@@ -58,6 +58,7 @@ func TestANodeCannotTellBranchesApartInWhichItIsGivenTheSame(t *testing.T) {
 		"with main, at its start": {"expect same-view n2 main right\n", "got input 2 is none in main, and Prepare"},
 		"no such node":            {"expect same-view n9 left right\n", "got there is no node n9 in left"},
 		"down in one of them":     {"crash n2\nexpect same-view n2 left right\n", "got input 3 is none in left, and none, as it is down, in right"},
+		"other numbers to draw":   {"reseed 2\nexpect same-view n2 left right\n", "got input 3 is none in left, and reseed 2 in right"},
 		"a message more": {
 			"release\nrun 40ms\nexpect same-view n2 left right\n",
 			"got input 3 is none in left, and Abort",
