@@ -195,7 +195,7 @@
 //
 // Where messages come in masses (engine.Kind.Bulk), a Run tells of most events in sums only: after a second with 200 events, for the next
 // 100 ms. Then an event that does not follow the one before it in the list has its number, "e". The last event of such a stretch brings
-// the sums, and is {"e":4711,"t":5699000,"k":"many","n":"","notes":["203 messages are sent within 100 ms."]} where there is nothing else to tell of it:
+// the sums, and is {"e":4711,"t":5699000,"k":"many","n":"","asides":["Messages sent within 100 ms: 203."]} where there is nothing else to tell of it:
 //
 //	"flows":[["c1","n1","Request","ask",98,0]],   from, to, kind, intent, how many left, and how many of them were lost
 //	"asked":[["c1",55,0,91,4,1]]                  of the operations that c1 called in stretch 55 (from 5.5 s on): how many were called now,

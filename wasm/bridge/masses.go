@@ -188,7 +188,8 @@ func (m *masses) stretch(d *doc, from, to sim.EventID, ops massTurns) {
 			d.kint("t", int64(e.At))
 			d.kstr("k", "many")
 			d.kstr("n", "")
-			d.kstrings("notes", []string{say.Sprintf("%d messages are sent within 100 ms.", sumOf(flows))})
+			// As an aside, it does not take the place of the last thing that was worth a sentence.
+			d.kstrings("asides", []string{say.Sprintf("Messages sent within 100 ms: %d.", sumOf(flows))})
 		}
 		if k > told+1 {
 			d.kint("e", int64(k))

@@ -21,6 +21,8 @@ type many struct {
 	Calls []struct{ Op int }
 	Flows [][6]any
 	Asked [][6]any
+
+	Notes, Asides []string
 }
 
 type massRun struct {
@@ -159,5 +161,22 @@ func TestWhatAnEngineSaysWithinAMassIsTold(t *testing.T) {
 	answer := string(p.b.Handle([]byte("open 1 events=20000\ncluster envoy max-ejection=10% seed=1\nload c1 get every=exp(4ms)\nrun 1s\ncommand n2 fail\nrun 1s\n")))
 	if !strings.Contains(answer, "many") || !strings.Contains(answer, "ejects n2") {
 		t.Errorf("a page is not told that the proxy ejects a host: %.300s", answer)
+	}
+}
+
+func TestASumDoesNotTakeThePlaceOfWhatWasWorthASentence(t *testing.T) {
+	p := newMassPage(t)
+	p.ask("open 1 events=20000\ncluster rpc nodes=1 seed=3 takes=exp(2ms)\nload c1 get every=exp(1ms)\nrun 1s\n")
+	sums := 0
+	for k, e := range p.told {
+		if e.K != "many" {
+			continue
+		}
+		if sums++; len(e.Notes) > 0 || len(e.Asides) != 1 {
+			t.Errorf("event %d says %q, and aside %q", k, e.Notes, e.Asides)
+		}
+	}
+	if sums == 0 {
+		t.Error("nothing is told in sums")
 	}
 }

@@ -34,7 +34,7 @@ func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	if err := library.AddLessons(lessons.Files); err != nil {
 		t.Fatal(err)
 	}
-	b := bridge.New(known)
+	b := bridge.New(known).WithMasses()
 	var turn sync.Mutex // a worker answers one request at a time; the page does not wait until a session is closed
 	ctx := pageOf(t, "scenarios", func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Path != "/ask" {
