@@ -36,6 +36,12 @@ interface Dimensions {
   height: number;
 }
 
+/** Where a diagram within an element has its time, in px, for what stands under it on the same clock. wide is not above 0 before it is drawn. */
+export function wellOf(within: Element): { left: number; wide: number } {
+  const well = within.querySelector(".st-well");
+  return { left: Number(well?.getAttribute("x")) + 1, wide: Number(well?.getAttribute("width")) - 2 };
+}
+
 export class SpaceTimeView {
   private readonly axis = new Axis("axis");
   private readonly rows = new RowNames();

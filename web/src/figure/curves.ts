@@ -4,6 +4,7 @@
 import { fill, h } from "../dom/dom";
 import { Dress } from "../dom/dress";
 import { CurvesView } from "../draw/curves";
+import { wellOf } from "../draw/spacetime";
 import type { Panel, PanelRow } from "../engine/answers";
 import type { Session } from "../engine/session";
 import * as Say from "../words/masses";
@@ -56,7 +57,7 @@ export class Curves {
     // What the reader may not see yet has no curve either.
     this.#own.update(view.session, any, view.end);
     if (other) this.#other.update(other, any, Math.min(other.now, view.end));
-    const well = diagram.querySelector(".st-well"), left = Number(well?.getAttribute("x")) + 1, wide = Number(well?.getAttribute("width")) - 2;
+    const { left, wide } = wellOf(diagram);
     // Of a few answers there is no curve.
     const panels = this.#own.panels.some((p) => p.rows.some((r) => r.cells.filter((c) => Number(c.text) > 0).length >= few)) ? this.#own.panels : [];
     this.element.hidden = panels.length === 0 || !(wide > 0);

@@ -5,6 +5,7 @@ import { Dress } from "../dom/dress";
 import { fill, h, setText } from "../dom/dom";
 import { placeOn } from "../dom/place";
 import { LikelyView, type Likely, type Odds } from "../draw/likely";
+import { wellOf } from "../draw/spacetime";
 import type { RunModel } from "../engine/run";
 import { prose, sentence } from "../engine/sentences";
 import { moment } from "../engine/time";
@@ -69,7 +70,7 @@ export class Story {
     [...this.#list.children].forEach((li, i) => (i === on ? li.setAttribute("aria-current", "step") : li.removeAttribute("aria-current")));
     // While one of its futures is shown a step stays open.
     if (view) [...this.#list.children].forEach((li, i) => li.classList.toggle("open", i === on));
-    const well = diagram.querySelector(".st-well"), left = Number(well?.getAttribute("x")) + 1, wide = Number(well?.getAttribute("width")) - 2;
+    const { left, wide } = wellOf(diagram);
     if (view && !this.#fitted) this.#fit(view);
     if (!view || this.#closed || !this.#odds.length || !(wide > 0)) return this.#chartShown(false);
     this.#chartShown(true);
