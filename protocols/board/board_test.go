@@ -31,3 +31,10 @@ func TestScenariosRunAsTheySay(t *testing.T) {
 		return nil
 	})
 }
+
+func TestPostsWithTheSameStampStandInOneOrderOnAllServers(t *testing.T) {
+	for _, seed := range "12345" { // their copies come in either order
+		scenariotest.Says(t, &Protocol, "cluster board nodes=2 client=4 stamps=clock seed="+string(seed)+
+			"\npause n1\ncommand c1 write\ncommand c3 write\nrun 100ms\nresume n1\nrun 1s\nexpect agree\n", "ok  expect agree")
+	}
+}

@@ -55,9 +55,9 @@ type Entry struct {
 	Knows   []int // what its author and its server knew, the post itself included
 }
 
-// compare puts entries in the order in which servers show them.
+// compare puts entries in the order in which servers show them. A server's clock may show the same time for two posts.
 func (e *Entry) compare(f *Entry) int {
-	return cmp.Or(e.Stamp.compare(f.Stamp), cmp.Compare(e.Server, f.Server))
+	return cmp.Or(e.Stamp.compare(f.Stamp), cmp.Compare(e.Server, f.Server), cmp.Compare(e.Author, f.Author), cmp.Compare(e.Number, f.Number))
 }
 
 // follows tells whether the author of an entry, or its server, knew of another entry.
