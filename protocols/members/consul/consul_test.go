@@ -201,3 +201,7 @@ func TestBadInputIsToldWhereItStandsAndWhatIsAllowed(t *testing.T) {
 		}
 	}
 }
+
+func TestAServerIsInItsFirstIncarnationWhileItsDiskIsStillAtWork(t *testing.T) {
+	scenariotest.Says(t, &Protocol, "cluster consul nodes=3 instance=3 fsync=40ms latency=2ms seed=2\nat 1ms crash n1\nat 2ms crash n2\nrestart n2\nrun 100ms\nexpect not violated incarnation\n", "ok  expect not violated")
+}

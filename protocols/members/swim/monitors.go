@@ -62,8 +62,9 @@ func (i *incarnation) Observe(at engine.NodeID, fact any) error {
 	case Incarnated:
 		i.Highest[at] = max(i.Highest[at], f.Incarnation)
 	case Believes:
-		if f.Incarnation > i.Highest[f.About] {
-			return engine.Violated("%v believes %v to be in incarnation %d, and it has been in %d at most", at, f.About, f.Incarnation, i.Highest[f.About])
+		// All begin in the first, as others know without a word from them. That a member has begun may wait for its disk.
+		if highest := max(1, i.Highest[f.About]); f.Incarnation > highest {
+			return engine.Violated("%v believes %v to be in incarnation %d, and it has been in %d at most", at, f.About, f.Incarnation, highest)
 		}
 	}
 	return nil
