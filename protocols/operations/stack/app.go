@@ -21,6 +21,7 @@ const onDisk = "books"
 func (a *app) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
+		a.start(e, out)
 		e.Disk.Get(onDisk, &a.own)
 		if e.Restart {
 			out.Observe(Restarted{})

@@ -9,7 +9,7 @@ import (
 // An asker asks others for its jobs, one after another until somebody answers. Where it can choose, it does so as nginx does: who has not
 // answered is passed over for ten seconds, and then one request tries again. J is what it has to know of a job, as plain data.
 type asker[J any] struct {
-	asked  int // ever
+	asked  int // the number of its last call
 	calls  map[int]call[J]
 	silent []silent
 }
@@ -25,6 +25,25 @@ type call[J any] struct {
 type silent struct {
 	Node engine.NodeID
 	Try  bool // its time is over
+}
+
+// onDiskRestarts is the key of how often a node has been restarted; callsALife is more than it asks in one life.
+const (
+	onDiskRestarts = "restarts"
+	callsALife     = 1_000_000
+)
+
+// start gives the calls of each life numbers of their own. An answer to a call from before a crash may still come, and must not pass for
+// the answer to another: in life it would have ended with its connection.
+func (a *asker[J]) start(e engine.Start, out *engine.Out) {
+	if !e.Restart {
+		return
+	}
+	var restarts int
+	e.Disk.Get(onDiskRestarts, &restarts)
+	restarts++
+	out.Persist(onDiskRestarts, &restarts)
+	a.asked = restarts * callsALife
 }
 
 const failTimeout = 10 * engine.Second // nginx's default

@@ -23,6 +23,8 @@ type request struct {
 
 func (b *balancer) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
+	case engine.Start:
+		b.start(e, out)
 	case OpenPage:
 		b.pass(request{From: in.From, Call: e.Call, Item: e.Item}, b.apps(), out)
 	case PlaceOrder:

@@ -21,6 +21,7 @@ const onQueue = "orders"
 func (q *queue) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
+		q.start(e, out)
 		q.orders = engine.Records[waiting](e.Disk, onQueue)
 		q.pass(q.stores(), out)
 	case Put:

@@ -108,3 +108,22 @@ func TestEachItemOfTheFormsIsSold(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAnswerFromBeforeACrashDoesNotConfirmAnotherOrder(t *testing.T) {
+	scenariotest.Says(t, &Protocol, `cluster stack app=1 store=1 seed=1
+hold from=s1 to=a1
+command c1 order chair
+run 300ms
+crash a1
+restart a1
+crash s1
+command c1 order lamp
+run 300ms
+release
+run 50ms
+crash a1
+restart a1
+run 1ms
+expect not violated kept-before-confirmed
+`, "ok  expect not violated")
+}

@@ -27,6 +27,8 @@ type visit struct {
 
 func (v *visitors) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
+	case engine.Start:
+		v.start(e, out)
 	case Look:
 		item := wanted(e.Item, out)
 		v.call(visit{in.Op, false, item, v.confirmed.sold(item)}, v.addresses(), out)
