@@ -67,3 +67,8 @@ func TestBadInputIsToldWhereItStandsAndWhatIsAllowed(t *testing.T) {
 		}
 	}
 }
+
+func TestAMapIsNotDoneAgainWhenItsWorkerWasGivenUpAndHasDoneIt(t *testing.T) {
+	scenariotest.Says(t, &Protocol, "cluster mapreduce worker=1 maps=1 reduces=1 map=500ms reduce=200ms ping=1s seed=1\n"+
+		"command m1 run\nrun 100ms\nhold from=w1\nrun 3s\nrelease\nrun 10s\n", "m1 has all outputs, after 2 executions of 2 tasks.")
+}

@@ -153,6 +153,9 @@ func (m *master) completed(h *helper, e Completed, out *engine.Out) {
 	} else {
 		s.Done, s.By, s.Reduces = true, h.ID, e.Reduces
 		m.job.Left[kind]--
+		if s.On[0] == 0 { // by somebody who was given up: nobody has to do it again
+			m.job.Idle[kind] = slices.DeleteFunc(m.job.Idle[kind], func(n int) bool { return n == e.Task.N })
+		}
 		out.NoteOne(m.few(), "% has done %; % left.", h.ID, e.Task.String(), m.job.Left[kind])
 		if e.Task.Reduces {
 			m.job.last = e.Task.N
