@@ -16,7 +16,7 @@
 //	checkpoints  a run goes on from a checkpoint at any event as it went on itself, undisturbed by being copied
 //	crashes      a node crashes at each event of a run and comes back; the invariants hold and clients are answered
 //	faults       invariants hold under random faults; then the faults stop, and clients must be answered and the goals
-//	             that the caller names be reached
+//	             that the caller names be reached, but for states that it knows to be stuck (Unless)
 //
 // Faults are drawn within what the protocol assumes (engine.Assumptions), and the invariants demanded there. A seed that
 // fails prints the command that replays it, and the run as a scenario.

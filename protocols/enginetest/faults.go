@@ -34,7 +34,9 @@ func (s *suite) faulty(seed uint64) (pl *random.Player, text string, err error) 
 		err = pl.Calm()
 	}
 	if err == nil && !pl.Over() {
-		text, err = s.progress(pl)
+		if text, err = s.progress(pl); text != "" && s.stuck != nil && s.stuck(pl.World.Global()) {
+			text = ""
+		}
 	}
 	if err == nil {
 		if e := ending(pl.World); e != "" {

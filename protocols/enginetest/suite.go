@@ -28,6 +28,9 @@ func Goals(lines ...string) Option { return func(s *suite) { s.goals = append(s.
 // not given.
 func Within(d engine.Duration) Option { return func(s *suite) { s.within = d } }
 
+// Unless names the states from which the protocol is known never to go on. No progress is demanded of a run that ends in one.
+func Unless(stuck func(*engine.Global) bool) Option { return func(s *suite) { s.stuck = stuck } }
+
 // Params gives other parameters than the defaults; of several a seed draws one.
 func Params(params ...any) Option {
 	return func(s *suite) { s.source.Params = append(s.source.Params, params...) }
@@ -76,6 +79,7 @@ type suite struct {
 	p      *engine.Protocol
 	goals  []string
 	within engine.Duration
+	stuck  func(*engine.Global) bool // nil: it always has to go on
 	source random.Source
 	seeds  []uint64 // of the check of faults
 

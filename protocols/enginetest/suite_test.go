@@ -86,6 +86,17 @@ func TestAGoalThatIsNotReachedIsNamed(t *testing.T) {
 	}
 }
 
+func TestNoProgressIsDemandedWhereAProtocolIsKnownToBeStuck(t *testing.T) {
+	p := votes("")
+	p.Goals = append(p.Goals, engine.When("peace", "never", func(*engine.Global, struct{}) bool { return false }))
+	for _, stuck := range []bool{false, true} {
+		found := examine(p, "faults", 1, Goals("peace"), Within(5*engine.Second), Unless(func(*engine.Global) bool { return stuck }))
+		if (len(found) == 0) != stuck {
+			t.Errorf("stuck: %t, and it finds %q", stuck, found)
+		}
+	}
+}
+
 // asScenario runs the scenario that stands in a failure.
 func asScenario(t *testing.T, p *engine.Protocol, failure string) *scenario.Result {
 	t.Helper()
