@@ -9,6 +9,10 @@
 // Operations are linearizable, reads through the log or by a read index (§6.4) included. Local reads are not. Reads by a leader's
 // lease are so with lease=thesis alone, while clocks keep within a bound.
 //
+// A change of members can leave a cluster without a leader for good. The library's README warns of it where one of two members is removed.
+// The one that stays has not heard that the change is committed, and asks for the other's vote. That one has a longer log and refuses, and
+// as it is no member any more, it does not stand itself.
+//
 // # What a lease costs and promises
 //
 // A read index costs a round of messages for each read. With lease-reads=true a leader asks nobody while its lease lasts.
@@ -59,6 +63,7 @@
 //     chapter 5), and keeps none of them; followers that need them are sent what the leader has applied by then.
 //   - Disks that take time, crashes that lose what is not on them, and restarts from log and snapshot.
 //   - Clients that ask one server, follow hints to the leader, and after a time-out ask the next server with the same number.
+//     Where hints lead nowhere again and again, they pass servers over.
 //
 // # What is left out
 //
