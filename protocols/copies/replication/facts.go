@@ -102,6 +102,9 @@ func beginning(g *engine.Global) error {
 		}
 		has := len(f.log)
 		if has > len(l.log) {
+			if !l.leads() { // it has begun to cut its log for a later epoch, and writes nothing more in this one
+				continue
+			}
 			return engine.Violated("%v follows %v and has %s, %v has %s", id, l.ID, counted(has), l.ID, counted(len(l.log)))
 		}
 		if has > 0 && f.log[has-1] != l.log[has-1] {

@@ -34,7 +34,12 @@ func (n *server) enter(leader engine.NodeID, h History, out *engine.Out) {
 	} else {
 		out.NoteOne(len(h) < 10, "% follows %", n.ID, leader)
 	}
-	n.history, n.promised = h, h[len(h)-1].Epoch
+	led := n.leads()
+	n.promised = h[len(h)-1].Epoch
+	if led && keep < len(n.log) { // or it could come back as the leader, with less than its followers have
+		n.persist(out)
+	}
+	n.history = h
 	if n.Params.EpochFirst {
 		n.persist(out)
 		n.cut(keep, out)

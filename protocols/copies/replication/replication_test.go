@@ -79,3 +79,19 @@ func TestAReadOfThePastIsMeasuredAndNoViolation(t *testing.T) {
 	p.Mode, p.Session = async, noSession
 	search.Exhaustive(t, &Protocol, search.Options{Params: p, Counts: map[byte]int{'n': 2, 'c': 1}})
 }
+
+func TestALeaderThatCrashesWhileItCutsItsLogDoesNotComeBackAsTheLeader(t *testing.T) {
+	scenariotest.Says(t, &Protocol, `cluster replication nodes=3 client=1 latency=5ms fsync=20ms seed=1
+cut n1 n2
+cut n2 n3
+command c1 put key=x value=1
+run 200ms
+command n2 promote force=true
+link n1 n2
+run 30ms
+crash n1 disk=torn
+restart n1
+run 1ms
+expect not violated beginning
+`, "ok  expect not violated")
+}
