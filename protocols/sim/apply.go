@@ -214,7 +214,7 @@ func (a Hold) do(w *World) error {
 			continue
 		}
 		w.queue.kill(idx)
-		w.net.held = append(w.net.held, it)
+		w.hold(it)
 		touched = append(touched, touch{engine.FateHeld, it})
 	}
 	w.acts(a, touched)

@@ -114,6 +114,17 @@ func TestAHoldLeavesWhatIsAheadOfAHeldMessageOnItsWay(t *testing.T) {
 	onTheWire(t, w, "n1.2 lands 10ms held")
 }
 
+func TestWhatIsHeldAfterWhatWasSentBehindItIsReleasedBeforeThat(t *testing.T) {
+	w := toyWorld(t, func(o *Options) { o.Settings.Order = "fifo" })
+	do(t, w, "pause n2", "command n1 tell to=n2 text=a")
+	w.Run(ms(20))
+	do(t, w, "hold to=n2", "command n1 tell to=n2 text=b", "resume n2", "hold to=n2")
+	w.Run(ms(50))
+	do(t, w, "release")
+	w.Run(ms(60))
+	hears(t, w, "n2", "said a by n1 @50ms", "said b by n1 @50ms")
+}
+
 func TestADroppedMessageIsLost(t *testing.T) {
 	w := toyWorld(t, nil)
 	do(t, w, "command n1 tell to=n2 text=a", "command n1 tell to=n2 text=b", "drop n1.1")

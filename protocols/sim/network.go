@@ -187,13 +187,28 @@ func (w *World) behindHeld(it *item) bool {
 	for i := range w.net.held {
 		h := &w.net.held[i]
 		if h.from == it.from && h.slot == it.slot && h.msg < it.msg {
-			from := w.slot(it.from)
-			l := w.net.way(from, it.slot)
-			_, _, _, fifo := w.manner(from, it.slot, &l, it.body)
-			return fifo
+			return w.ordered(it)
 		}
 	}
 	return false
+}
+
+// ordered tells whether a message's link keeps its order.
+func (w *World) ordered(it *item) bool {
+	from := w.slot(it.from)
+	l := w.net.way(from, it.slot)
+	_, _, _, fifo := w.manner(from, it.slot, &l, it.body)
+	return fifo
+}
+
+// hold holds a message that was on its way. What is held is released in that order, so on a link that keeps its order it goes before
+// those that were sent later.
+func (w *World) hold(it item) {
+	at := slices.IndexFunc(w.net.held, func(h item) bool { return h.from == it.from && h.slot == it.slot && h.msg > it.msg })
+	if at < 0 || !w.ordered(&it) {
+		at = len(w.net.held)
+	}
+	w.net.held = slices.Insert(w.net.held, at, it)
 }
 
 func (w *World) matches(from, to engine.NodeID, kind string, it *item) bool {
