@@ -129,6 +129,7 @@ func (h *handle) respond(b *engine.Birth, p *Params, e ConnectResponse, out *eng
 		out.Note("% is connected with %. Its session lives.", b.ID, h.server)
 	}
 	h.connected, h.session, h.seen = true, e.Session, later(h.seen, e.Session)
+	out.CancelTimer(connect{}) // the answer may come after it was given up; one more connection would be without the watches
 	out.SetTimer(idle{}, p.session()/3)
 	out.SetTimer(silence{}, p.session()*2/3)
 	return connected

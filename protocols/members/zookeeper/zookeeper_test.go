@@ -78,6 +78,24 @@ func TestAServerRefusesAClientThatHasSeenMore(t *testing.T) {
 	}
 }
 
+// The answer that its session has ended comes after the caller has given it up, and while it waits to try again.
+func TestACallerThatIsConnectedDoesNotConnectOnceMoreAndLoseItsWatch(t *testing.T) {
+	for _, seed := range "12345" {
+		scenariotest.Says(t, &Protocol, "cluster zookeeper nodes=1 instance=1 caller=1 tick=100ms session=300ms latency=1ms seed="+string(seed)+`
+run 2s
+hold from=c1
+run 2s
+release
+run 2s
+crash i1
+run 1s
+command c1 lookup
+run 100ms
+expect not violated watch-first
+`, "ok  expect not violated")
+	}
+}
+
 func TestAVoteForALaterEpochCountsMoreThanOneForALongerHistory(t *testing.T) {
 	longer, later := Vote{Epoch: 1, Zxid: Zxid{1, 9}, Leader: engine.ID('n', 3)}, Vote{Epoch: 2, Leader: engine.ID('n', 1)}
 	if !longer.before(later) || later.before(longer) {
