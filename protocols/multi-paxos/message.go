@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 )
 
 // A Vote is an acceptor's last one in a slot.
@@ -101,9 +102,4 @@ func those(numbers []int) string {
 	return count(n, "slot")
 }
 
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return strconv.Itoa(n) + " " + what + "s"
-}
+func count(n int, what string) string { return say.Count(n, what, what+"s") }

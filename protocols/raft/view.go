@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
+	"quorumlab/protocols/engine/say"
 )
 
 // The names of statuses and panels.
@@ -122,7 +123,7 @@ func (s *server) viewFields(v *engine.View) {
 		})
 	}
 	if n := len(s.pending); n > 0 {
-		v.Fieldf("waiting", "% requests", n)
+		v.Fieldf("waiting", "%", say.Count(n, "request", "requests"))
 	}
 	for i := range s.reads {
 		if !s.hosted {
@@ -243,10 +244,10 @@ func (c *client) View(v *engine.View) {
 	if v.Brief() {
 		return
 	}
-	v.Fieldf("session", "%, % requests", c.session, c.seq)
+	v.Fieldf("session", "%, %", c.session, say.Count(c.seq, "request", "requests"))
 	if c.open {
 		v.Field("asks for", c.op.labelled(c.how))
-		v.Fieldf("asked", "%, % tries", c.asked, c.tries)
+		v.Fieldf("asked", "%, %", c.asked, say.Count(c.tries, "try", "tries"))
 	}
 	if c.leader != 0 {
 		v.Field("leader", c.leader)

@@ -173,7 +173,7 @@ func saysOnce(g *engine.Global) string {
 			done, amended = done+s.Deeds[i].Done, amended+s.Deeds[i].Amended
 		}
 	}
-	return say.Sprintf("%d steps done, %d undone", done, amended)
+	return say.Sprintf("%s done, %d undone", say.Count(done, "step", "steps"), amended)
 }
 
 func saysBalance(g *engine.Global) string {
@@ -181,7 +181,7 @@ func saysBalance(g *engine.Global) string {
 	if !all {
 		return "somebody is down"
 	}
-	return say.Sprintf("%d taken, %d chairs left of %d", s.services[Paying].Till, s.services[Reserving].Left, s.services[Reserving].First)
+	return say.Sprintf("%d taken, %s left of %d", s.services[Paying].Till, say.Count(s.services[Reserving].Left, "chair", "chairs"), s.services[Reserving].First)
 }
 
 func saysEnds(g *engine.Global) string {
@@ -195,5 +195,5 @@ func saysEnds(g *engine.Global) string {
 			}
 		}
 	}
-	return say.Sprintf("%d orders are over, %d under way", over, open)
+	return say.Sprintf("%s over, %d under way", say.Count(over, "order is", "orders are"), open)
 }

@@ -2,6 +2,7 @@ package saga
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/wal"
 )
 
@@ -30,7 +31,7 @@ func (s *service) Step(in engine.Input, out *engine.Out) {
 		s.show(in.From, e, out)
 	case Fail:
 		s.fails = e.Times
-		out.Note("% is out of order: the next % requests will fail.", s.ID, e.Times)
+		out.Note("% is out of order: the next % will fail.", s.ID, say.Count(e.Times, "request", "requests"))
 		out.Return(in.Op, Failing{})
 	}
 }

@@ -18,6 +18,14 @@ func Sprintf(format string, args ...any) string { return string(Appendf(nil, for
 // Sprint is one value as %v prints it.
 func Sprint(v any) string { return string(appendValue(nil, v)) }
 
+// Count is a number with its noun: Count(1, "try", "tries") is "1 try".
+func Count[N ~int | ~int64 | ~uint64](n N, one, more string) string {
+	if n == 1 {
+		return "1 " + one
+	}
+	return strconv.FormatInt(int64(n), 10) + " " + more
+}
+
 // Errorf is an error with that text. An argument of %w can be unwrapped.
 func Errorf(format string, args ...any) error {
 	p := printer{args: args}

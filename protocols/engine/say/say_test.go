@@ -66,3 +66,11 @@ func TestABadFormatSaysSo(t *testing.T) {
 		}
 	}
 }
+
+func TestOneOfAThingIsNotSaidInThePlural(t *testing.T) {
+	for n, want := range []string{"0 tries", "1 try", "2 tries"} {
+		if got := say.Count(n, "try", "tries"); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

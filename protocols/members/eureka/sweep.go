@@ -1,6 +1,9 @@
 package eureka
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+)
 
 // count ends a minute. From now on its renewals say whether anybody may be evicted.
 func (s *server) count(out *engine.Out) {
@@ -29,7 +32,7 @@ func (s *server) sweep(out *engine.Out) {
 	case len(gone) > 0 && len(gone) < expired:
 		out.Note("% leaves % more for the next sweep: at most % may go at once.", s.ID, expired-len(gone), len(gone))
 	case len(gone) == 0 && expired > 0:
-		out.Aside("% leases have expired, and nobody is evicted.", expired)
+		out.Aside("% expired, and nobody is evicted.", say.Count(expired, "lease has", "leases have"))
 		out.Stays()
 	case len(gone) == 0:
 		out.Stays()

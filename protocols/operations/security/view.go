@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 )
 
 const (
@@ -57,7 +58,7 @@ func (c *party) status(v *engine.View, does string) {
 // View draws the network, and what it has heard.
 func (x *network) View(v *engine.View) {
 	v.Status("network")
-	v.Tally("% packets", x.first+len(x.seen))
+	v.Tally("%", say.Count(x.first+len(x.seen), "packet", "packets"))
 	if v.Brief() {
 		return
 	}

@@ -1,9 +1,8 @@
 package stack
 
 import (
-	"strconv"
-
 	"quorumlab/protocols/engine/order"
+	"quorumlab/protocols/engine/say"
 )
 
 // goods are what the shop sells.
@@ -65,12 +64,7 @@ func (b books) lacks(other books) int {
 }
 
 // counted is a number of orders in words.
-func counted(orders int) string {
-	if orders == 1 {
-		return "1 order"
-	}
-	return strconv.Itoa(orders) + " orders"
-}
+func counted(orders int) string { return say.Count(orders, "order", "orders") }
 
 // Numbers are a set of them, as stretches without a gap, in order.
 type numbers []stretch

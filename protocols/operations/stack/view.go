@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 )
 
 const (
@@ -127,7 +128,7 @@ func (a *app) View(v *engine.View) {
 func (c *cache) View(v *engine.View) {
 	v.Tier(3)
 	v.Status("serving")
-	v.Tally("% pages", len(c.pages))
+	v.Tally("%", say.Count(len(c.pages), "page", "pages"))
 	if v.Brief() {
 		return
 	}
@@ -147,7 +148,7 @@ func (q *queue) View(v *engine.View) {
 	v.Tier(3)
 	v.Status("serving")
 	if n := len(q.orders); n > 0 {
-		v.Tally("% orders", n)
+		v.Tally("%", counted(n))
 	}
 }
 
@@ -165,7 +166,7 @@ func (s *store) View(v *engine.View) {
 	if len(s.Peers()) > 0 {
 		v.Epoch(int64(s.Epoch))
 	}
-	v.Tally("% orders", s.Books.count())
+	v.Tally("%", counted(s.Books.count()))
 	v.Field("at work", s.station.Busy())
 	v.Field("waiting", len(s.station.Queue()))
 	v.Field("waiting for another store", len(s.waiting))

@@ -25,7 +25,7 @@ func invariants() []engine.Invariant {
 			Check: ofProxies(func(p *proxy) error {
 				for i := range p.members {
 					if m := &p.members[i]; m.Failing && m.Good > 0 && !m.Silent {
-						return engine.Violated("%v has answered %d checks well, and is not asked", p.hosts[i], m.Good)
+						return engine.Violated("%v has answered %s well, and is not asked", p.hosts[i], say.Count(m.Good, "check", "checks"))
 					}
 				}
 				return nil

@@ -1,6 +1,9 @@
 package envoy
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+)
 
 // A call is a request that a proxy passes on.
 type call struct {
@@ -120,7 +123,7 @@ func (p *proxy) answer(n, status int, out *engine.Out) {
 	row := m.Row + 1
 	if p.answered(c.Host, status == ok, &p.Params) {
 		long := min(p.Params.BaseEjection*engine.Duration(m.Ejection), max(maxEjectionTime, p.Params.BaseEjection))
-		out.Note("% ejects % for %: % errors in a row.", p.ID, p.hosts[c.Host], long, row)
+		out.Note("% ejects % for %: %.", p.ID, p.hosts[c.Host], long, say.Count(row, "error", "errors in a row"))
 		out.SetTimer(ejectionOver{c.Host}, long)
 	}
 }

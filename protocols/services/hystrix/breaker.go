@@ -2,6 +2,7 @@ package hystrix
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/services/window"
 )
 
@@ -125,7 +126,7 @@ func (b *breaker) judge(p *Params, out *engine.Out) {
 		out.Stays()
 		return
 	}
-	out.Note("% of the last % calls have failed: the circuit% opens.", errors, calls, b.of)
+	out.Note("% of the last % failed: the circuit% opens.", errors, say.Count(calls, "call has", "calls have"), b.of)
 	b.calls, b.least = calls, p.RequestVolumeThreshold
 	b.open(p, out)
 }

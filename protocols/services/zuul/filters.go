@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/services/crowd"
 )
 
@@ -133,7 +134,7 @@ func (g *gateway) judge(n int, r *request, out *engine.Out) bool {
 	case g.refused == 1 || g.Params.FilterTakes > 0:
 		g.refuses(n, r, pressure, true, out)
 	case crowd.Round(g.refused):
-		out.Note("By now % has refused % requests for load.", g.ID, g.refused)
+		out.Note("By now % has refused % for load.", g.ID, say.Count(g.refused, "request", "requests"))
 	default:
 		g.refuses(n, r, pressure, false, out)
 	}

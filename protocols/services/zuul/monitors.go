@@ -86,7 +86,7 @@ func invariants() []engine.Invariant {
 	return []engine.Invariant{{Name: "one endpoint", Title: "Each request passes one endpoint", Check: func(g *engine.Global) error {
 		for id, n := range engine.Changed[*gateway](g) {
 			if n.endpoints != n.answered {
-				return engine.Violated("%v has answered %d requests, which have passed %d endpoints", id, n.answered, n.endpoints)
+				return engine.Violated("%v has answered %s, and passed %s", id, say.Count(n.answered, "request", "requests"), say.Count(n.endpoints, "endpoint", "endpoints"))
 			}
 		}
 		return nil
@@ -95,6 +95,6 @@ func invariants() []engine.Invariant {
 		for _, n := range engine.Each[*gateway](g) {
 			answered += n.answered
 		}
-		return say.Sprintf("%d requests are answered", answered)
+		return say.Count(answered, "request is answered", "requests are answered")
 	}}}
 }

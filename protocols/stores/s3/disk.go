@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/hashring"
 	"quorumlab/protocols/stores/erasure"
 )
@@ -150,7 +151,7 @@ func (d *disk) check(from engine.NodeID, e Check, out *engine.Out) {
 			out.Note("% sees by its checksum that piece % of % has rotted", d.ID, p.N+1, p.Key)
 		}
 	}
-	out.Aside("% looks through its % pieces", d.ID, len(d.pieces))
+	out.Aside("% looks through its %", d.ID, say.Count(len(d.pieces), "piece", "pieces"))
 	out.Send(from, Inventory{e.Round, has})
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 )
 
 // A witness knows of each key how often it was changed, and whether it is being changed. It knows no object.
@@ -40,7 +41,7 @@ func (w *witness) Step(in engine.Input, out *engine.Out) {
 		w.take(in.From, word{e.Req, e.Key, true}, out)
 	case Current:
 		count, busy := w.about(e.Question)
-		out.Aside("% tells % that there have been % changes", w.ID, in.From, count)
+		out.Aside("% tells % of % so far", w.ID, in.From, say.Count(count, "change", "changes"))
 		out.Send(in.From, Count{e.Req, count, busy})
 	}
 }

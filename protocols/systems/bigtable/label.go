@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 )
 
 // Kind is what the request wants.
@@ -116,9 +117,4 @@ func (m Files) Text() string {
 	return "Files of tablet " + engine.Plain(m.Tablet.Name) + ": " + count(len(m.Tables), "SSTable") + ", and " + count(len(m.Records), "write") + " from the log"
 }
 
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return strconv.Itoa(n) + " " + what + "s"
-}
+func count(n int, what string) string { return say.Count(n, what, what+"s") }

@@ -1,6 +1,10 @@
 package eventsourcing
 
-import "strconv"
+import (
+	"strconv"
+
+	"quorumlab/protocols/engine/say"
+)
 
 // What clients are asked for.
 type (
@@ -78,4 +82,4 @@ func (NoSuchEvent) Text() string { return "refused: there is nothing to correct"
 func (r Saved) Text() string { return "a snapshot at version " + strconv.Itoa(r.Version) }
 
 // Text is the work that it was.
-func (r Rebuilt) Text() string { return "rebuilt from " + strconv.Itoa(r.Events) + " events" }
+func (r Rebuilt) Text() string { return "rebuilt from " + say.Count(r.Events, "event", "events") }
