@@ -42,6 +42,7 @@ type Effect struct {
 	Key      string // the scope of a message or timer; scope and key of a disk write
 	After    Dist   // SetTimer
 	Work     bool   // and it is work, which takes longer on a slow machine
+	AtOnce   bool   // Observe: it does not wait for the disk
 }
 
 // Out collects what a step wants done. It is the kernel's, reused for the next step, and must not be kept.
@@ -174,6 +175,14 @@ func (o *Out) Observe(fact any) {
 	var t int
 	o.facts, t = o.table.Append(o.facts, fact)
 	e.Body, e.Off, e.Len, e.Type, e.Key = fact, uint32(at), uint32(len(o.facts)-at), int16(t), o.scope
+}
+
+// ObserveUnsynced reports a fact at once, whatever is still on its way to the disk. It is for a fact that excuses what is being written:
+// a crash may leave the write on the disk, and would take a fact that waits.
+func (o *Out) ObserveUnsynced(fact any) {
+	if o.Observe(fact); o.observe {
+		o.effects[len(o.effects)-1].AtOnce = true
+	}
 }
 
 // Observes tells whether facts are kept, for an engine whose facts take work to find. It must change nothing else.

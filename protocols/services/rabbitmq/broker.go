@@ -174,7 +174,7 @@ func (n *broker) publish(in engine.Input, m *basicPublish, out *engine.Out) {
 
 // unroutable is a job that no queue wants. It is confirmed all the same.
 func (n *broker) unroutable(from engine.NodeID, m *basicPublish, out *engine.Out) {
-	out.Observe(Gone{m.Job})
+	out.ObserveUnsynced(Gone{m.Job})
 	if m.Mandatory {
 		out.Note("No queue is bound to the key % of %: % returns it.", m.Key, m.Job, n.ID)
 		out.SendUnsynced(from, basicReturn{m.Seq, m.Job})
@@ -205,7 +205,7 @@ func (n *broker) discard(from string, m *message, why string, out *engine.Out) {
 		out.NoteOne(n.few(), "% makes a dead letter of %: %.", n.ID, m.Job, why)
 	} else {
 		out.NoteOne(n.few(), "% drops %: %.", n.ID, m.Job, why)
-		out.Observe(Gone{m.Job})
+		out.ObserveUnsynced(Gone{m.Job})
 	}
 	n.enter(&e, out)
 }
@@ -241,7 +241,7 @@ func (n *broker) send(q *queue, m *message, c *channel, out *engine.Out) {
 	}
 	if c.NoAck {
 		q.move(m, leaving)
-		out.Observe(Gone{m.Job})
+		out.ObserveUnsynced(Gone{m.Job})
 		n.enter(&entry{Do: settle, No: m.No, Persistent: m.Persistent}, out)
 		return
 	}

@@ -231,3 +231,16 @@ func TestBadInputIsToldWhereItStandsAndWhatIsAllowed(t *testing.T) {
 		}
 	}
 }
+
+func TestAJobThatExpiresAsTheBrokerCrashesIsNotTakenForLost(t *testing.T) {
+	scenariotest.Says(t, &Protocol, `cluster rabbitmq consumer=1 publisher=1 message-ttl=200ms fsync=20ms latency=1ms seed=1
+crash w1
+run 100ms
+command c1 publish job=x
+run 210ms
+crash n1 disk=kept
+restart n1
+run 100ms
+expect not violated responsible
+`, "ok  expect not violated")
+}
