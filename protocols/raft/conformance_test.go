@@ -16,7 +16,7 @@ func TestConformance(t *testing.T) {
 	leased.LeaseReads, leased.Compact = true, 5
 	timed.LeaseReads, timed.Lease = true, leaseThesis
 	packed.Compact, packed.MessageBytes = 1, 0
-	enginetest.Run(t, &Protocol, enginetest.Goals("leader", "agree"), enginetest.Unless(stranded),
+	enginetest.Run(t, &Protocol, enginetest.Goals("leader", "agree"), enginetest.Unless(stuck),
 		enginetest.Params(defaults(), guarded, slim, silent, leased, timed, packed, byTimeouts(compacting(3))), enginetest.Draw(contended))
 }
 

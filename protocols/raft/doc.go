@@ -11,7 +11,8 @@
 //
 // A change of members can leave a cluster without a leader for good. The library's README warns of it where one of two members is removed.
 // The one that stays has not heard that the change is committed, and asks for the other's vote. That one has a longer log and refuses, and
-// as it is no member any more, it does not stand itself.
+// as it is no member any more, it does not stand itself. Without PreVote and CheckQuorum a learner may be left behind for good, too: once it
+// is in a later term than its leader it answers nothing, and only a voter's later term would make the leader step down.
 //
 // # What a lease costs and promises
 //

@@ -24,6 +24,24 @@ func stranded(g *engine.Global) bool {
 	return true
 }
 
+// unheard tells whether a learner is in a later term than its leader. Without PreVote and CheckQuorum it answers nothing, so the leader never
+// learns of that.
+func unheard(g *engine.Global) bool {
+	leader, is := engine.Find[*server](g, LeaderOf(g))
+	if !is || leader.Params.PreVote || leader.Params.CheckQuorum {
+		return false
+	}
+	for id, s := range engine.Each[*server](g) {
+		if _, learns := leader.raft.tracker().Learners[raftID(id)]; learns && s.raft.term() > leader.raft.term() {
+			return true
+		}
+	}
+	return false
+}
+
+// stuck are the states that the library does not get out of.
+func stuck(g *engine.Global) bool { return stranded(g) || unheard(g) }
+
 // The library's README warns of removing one of two members.
 func TestOneOfTwoThatHasNotHeardThatTheOtherIsRemovedIsNeverElected(t *testing.T) {
 	c := led(t, 2, 0, nil)
@@ -37,6 +55,19 @@ func TestOneOfTwoThatHasNotHeardThatTheOtherIsRemovedIsNeverElected(t *testing.T
 	c.run(10 * engine.Second)
 	if c.conf("n1") != "[2]" || c.conf("n2") != "[1 2]" || LeaderOf(c.Global()) != 0 || !stranded(c.Global()) {
 		t.Errorf("for n1 %s decide, for n2 %s; %v leads; stranded: %t", c.conf("n1"), c.conf("n2"), LeaderOf(c.Global()), stranded(c.Global()))
+	}
+}
+
+func TestAVoterThatHasNotHeardThatItIsALearnerLeavesItsLeaderBehindUnlessTheQuorumIsChecked(t *testing.T) {
+	for _, guarded := range []bool{false, true} {
+		c := led(t, 3, 0, func(p *Params) { p.PreVote, p.CheckQuorum = guarded, guarded })
+		c.do("partition n3 | n1 n2", "command n1 reconfigure learners=n3 transition=auto")
+		c.run(engine.Second)
+		c.do("heal", "hold from=n3 kind=MsgVote")
+		c.run(5 * engine.Second)
+		if follows := c.conf("n3") == "[1 2] learners [3]"; follows != guarded || unheard(c.Global()) == guarded {
+			t.Errorf("guarded: %t; for n3 %s decide; unheard: %t", guarded, c.conf("n3"), unheard(c.Global()))
+		}
 	}
 }
 
