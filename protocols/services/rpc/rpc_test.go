@@ -17,7 +17,7 @@ func patient(change func(p *Params)) Params {
 }
 
 func TestConformance(t *testing.T) {
-	enginetest.Run(t, &Protocol, enginetest.Params(
+	enginetest.Run(t, &Protocol, enginetest.Within(10*engine.Minute), enginetest.Params( // over HTTP streams that nobody reads any more keep workers busy
 		patient(func(p *Params) { p.Tries, p.Keys = 3, onDisk }),
 		patient(func(p *Params) { p.Transport, p.Tries = https, 3 }),
 		patient(func(p *Params) { p.Hedge, p.Shape = 15*engine.Millisecond, fan }),

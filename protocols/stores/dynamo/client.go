@@ -178,7 +178,7 @@ func (c *client) next(at engine.NodeID, key string, out *engine.Out) engine.Node
 
 func (c *client) again(out *engine.Out) {
 	if c.tries == triesMax {
-		out.Note("% has no answer from any of % nodes, and gives up", c.ID, triesMax)
+		out.Note("% has no answer after % tries, and gives up", c.ID, triesMax)
 		c.end(TimedOut{}, out)
 		return
 	}

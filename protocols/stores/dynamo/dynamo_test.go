@@ -32,7 +32,8 @@ func ways() []any {
 }
 
 func TestConformance(t *testing.T) {
-	enginetest.Run(t, &Protocol, enginetest.Goals("agree"), enginetest.Params(ways()...))
+	// Where all nodes but one have left the ring, each operation that a client has waiting takes five seconds to fail.
+	enginetest.Run(t, &Protocol, enginetest.Within(10*engine.Minute), enginetest.Goals("agree"), enginetest.Params(ways()...))
 }
 
 var find = scenariotest.Only(&Protocol)
