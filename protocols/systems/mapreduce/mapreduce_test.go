@@ -72,3 +72,15 @@ func TestAMapIsNotDoneAgainWhenItsWorkerWasGivenUpAndHasDoneIt(t *testing.T) {
 	scenariotest.Says(t, &Protocol, "cluster mapreduce worker=1 maps=1 reduces=1 map=500ms reduce=200ms ping=1s seed=1\n"+
 		"command m1 run\nrun 100ms\nhold from=w1\nrun 3s\nrelease\nrun 10s\n", "m1 has all outputs, after 2 executions of 2 tasks.")
 }
+
+// A task that was given before would be forgotten when the job begins, and might never be done.
+func TestAWorkerThatComesBackWhileAJobStartsWaitsWithTheOthers(t *testing.T) {
+	w, err := sim.New(&Protocol, sim.Options{Seed: 1, Params: params(func(p *Params) { p.Startup = engine.Second }), Check: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	scenariotest.Do(t, w, "command m1 run", "crash w1", "restart w1")
+	if w.Run(engine.Time(900 * engine.Millisecond)); jobOf(w.Global()).Begun > 0 {
+		t.Errorf("%d tasks are begun", jobOf(w.Global()).Begun)
+	}
+}

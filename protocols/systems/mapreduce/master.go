@@ -13,6 +13,7 @@ type master struct {
 	workers []helper // in the order of their numbers
 	idle    []engine.NodeID
 	failed  engine.NodeID // whom it has given up in its last step; 0: nobody
+	starts  bool          // a job, whose program the workers don't have yet
 	chart   chart
 }
 
@@ -81,6 +82,7 @@ func (m *master) run(in engine.Input, e Run, out *engine.Out) {
 	out.Persist(onDiskJobs, m.job.N)
 	m.chart = chart{Began: in.Now, Now: in.Now}
 	if m.Params.Startup > 0 {
+		m.starts = true
 		out.SetTimer(started{}, m.Params.Startup)
 		return
 	}
@@ -89,7 +91,7 @@ func (m *master) run(in engine.Input, e Run, out *engine.Out) {
 
 // begin gives each worker its first task.
 func (m *master) begin(out *engine.Out) {
-	m.idle = nil
+	m.idle, m.starts = nil, false
 	for i := range m.workers {
 		h := &m.workers[i]
 		h.Task, h.Heard, h.Failed = Task{}, true, false
@@ -102,7 +104,7 @@ func (m *master) begin(out *engine.Out) {
 
 // give lets idle workers have tasks for as long as there are some.
 func (m *master) give(out *engine.Out) {
-	for m.job.Runs && (len(m.idle) > 0 || m.spare(out)) {
+	for m.job.Runs && !m.starts && (len(m.idle) > 0 || m.spare(out)) {
 		t, backup, ok := m.job.next(&m.Params)
 		if !ok {
 			return
