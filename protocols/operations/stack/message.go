@@ -135,8 +135,11 @@ type (
 	}
 	// Restarted: an app has forgotten all that it was at.
 	Restarted struct{}
-	// Leads: a store takes over with these orders.
-	Leads struct{ Has books }
+	// Leads: a store takes over in an epoch, with these orders.
+	Leads struct {
+		Epoch int
+		Has   books
+	}
 )
 
 // The timers.

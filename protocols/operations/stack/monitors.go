@@ -44,7 +44,10 @@ func (c *confirmations) Observe(at engine.NodeID, fact any) error {
 }
 
 // Handovers know the orders that two stores had when they were answered.
-type handovers struct{ Copied books }
+type handovers struct {
+	Copied books
+	Epoch  int // the latest in which somebody has taken over
+}
 
 func (h *handovers) Observe(at engine.NodeID, fact any) error {
 	switch f := fact.(type) {
@@ -53,6 +56,10 @@ func (h *handovers) Observe(at engine.NodeID, fact any) error {
 			h.Copied.add(f.Item, f.Order)
 		}
 	case Leads:
+		if f.Epoch < h.Epoch {
+			break // it hears late that it was agreed to, and will get no second store for any order
+		}
+		h.Epoch = f.Epoch
 		if lost := f.Has.lacks(h.Copied); lost > 0 {
 			return engine.Violated("%v leads, and lacks %s that two stores had", at, counted(lost))
 		}

@@ -1,6 +1,7 @@
 package stack
 
 import (
+	"errors"
 	"os"
 	"strings"
 	"testing"
@@ -126,4 +127,13 @@ restart a1
 run 1ms
 expect not violated kept-before-confirmed
 `, "ok  expect not violated")
+}
+
+func TestOnlyWhoTakesOverInTheLatestEpochHasToHaveAllOrders(t *testing.T) {
+	for epoch, blamed := range map[int]bool{3: false, 6: true} {
+		h, s := &handovers{}, engine.ID(stores, 3)
+		if err := errors.Join(h.Observe(s, Leads{Epoch: 5}), h.Observe(s, Kept{"chair", 1, true}), h.Observe(s, Leads{Epoch: epoch})); (err != nil) != blamed {
+			t.Errorf("in epoch %d: %v", epoch, err)
+		}
+	}
 }

@@ -84,7 +84,7 @@ func (s *store) lead(out *engine.Out) {
 	out.Note("% takes over: it has heard nothing of the leader for %.", s.ID, s.Params.Takeover)
 	s.Since = s.Epoch
 	out.Persist(onDisk, &s.kept)
-	out.Observe(Leads{s.Books})
+	out.Observe(Leads{s.Epoch, s.Books})
 	s.copy(out)
 	out.CancelTimer(silence{})
 }

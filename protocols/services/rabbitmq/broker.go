@@ -109,6 +109,9 @@ func (n *broker) begin() {
 func (n *broker) serve(now engine.Time, out *engine.Out) {
 	n.serves = true
 	has := Has{}
+	if n.raft != nil {
+		has.Term = int(n.raft.Term)
+	}
 	for _, q := range n.queues {
 		for _, m := range q.Jobs {
 			m.Redelivered = true

@@ -18,8 +18,11 @@ type (
 	}
 	// Gone: a broker answers for a job no more, as it was told to do: no queue wanted it, it has expired, or nobody was to ack it.
 	Gone struct{ Job string }
-	// Has: a broker is back, with these jobs.
-	Has struct{ Jobs []string }
+	// Has: a broker is back, with these jobs; with quorum queues it leads that term.
+	Has struct {
+		Jobs []string
+		Term int
+	}
 )
 
 func monitors() []engine.Monitor {
@@ -34,6 +37,7 @@ type duties struct {
 	Owed  map[string]bool // confirmed, and not yet done
 	Over  map[string]int  // how often it was done before it was confirmed
 	Acked map[word]int    // acks that a broker has not acted upon
+	Term  int             // the latest in which a broker has begun to lead
 }
 
 // A word is a consumer's for a job.
@@ -64,6 +68,10 @@ func (d *duties) Observe(at engine.NodeID, fact any) error {
 			delete(d.Acked, w)
 		}
 	case Has:
+		if f.Term < d.Term {
+			break // it hears late of a term that is over, and can commit nothing more
+		}
+		d.Term = f.Term
 		return d.compare(at, f.Jobs)
 	}
 	return nil

@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -243,4 +244,13 @@ restart n1
 run 100ms
 expect not violated responsible
 `, "ok  expect not violated")
+}
+
+func TestOnlyTheLeaderOfTheLatestTermHasToHaveAllJobs(t *testing.T) {
+	for term, blamed := range map[int]bool{3: false, 6: true} {
+		d, n := monitors()[0].New(), engine.ID('n', 3)
+		if err := errors.Join(d.Observe(n, Has{Term: 5}), d.Observe(n, Promised{"x"}), d.Observe(n, Has{Term: term})); (err != nil) != blamed {
+			t.Errorf("in term %d: %v", term, err)
+		}
+	}
 }
