@@ -36,10 +36,15 @@ func (m *master) heard(from engine.NodeID, out *engine.Out) {
 		out.Stays()
 		return
 	}
-	h.Failed = false
-	out.Note("% answers again.", from)
-	m.idle = append(m.idle, from)
+	m.readmit(h, out)
 	m.give(out)
+}
+
+// readmit takes somebody back who was given up. So they can be given up once more, with what they have done meanwhile.
+func (m *master) readmit(h *helper, out *engine.Out) {
+	h.Heard, h.Failed = true, false
+	out.Note("% answers again.", h.ID)
+	m.idle = append(m.idle, h.ID)
 }
 
 // registered lets somebody take part whose process has just started, with nothing of what it had.

@@ -84,3 +84,8 @@ func TestAWorkerThatComesBackWhileAJobStartsWaitsWithTheOthers(t *testing.T) {
 		t.Errorf("%d tasks are begun", jobOf(w.Global()).Begun)
 	}
 }
+
+func TestAMapIsDoneAgainWhenItsWorkerWasGivenUpAndHasDoneItAndDied(t *testing.T) {
+	scenariotest.Says(t, &Protocol, "cluster mapreduce worker=2 maps=1 reduces=1 map=500ms reduce=200ms ping=1s backups=false seed=1\n"+
+		"pause w2\ncommand m1 run\nrun 100ms\nhold from=w1\nrun 700ms\ncrash w1\nrun 3s\nrelease\nrun 100ms\nresume w2\nrun 10s\n", "m1 has all outputs")
+}

@@ -141,6 +141,9 @@ func (m *master) few() bool {
 }
 
 func (m *master) completed(h *helper, e Completed, out *engine.Out) {
+	if h.Failed {
+		m.readmit(h, out)
+	}
 	if h.Task == e.Task {
 		h.Task = Task{}
 		m.chart.end(h.ID)
