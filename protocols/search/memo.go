@@ -301,7 +301,7 @@ func (m *memo) take(l, in int32, script *engine.Choices) int32 {
 	m.arm(x.slot, &after, effects)
 	ask = append(ask, m.dues(in, from.timers, effects)...)
 	ds := append(slices.Clip(ask), m.deedsIn(x.slot, effects)...)
-	atOnce := append(slices.Clip(ask), invoked(ds)...)
+	atOnce := append(slices.Clip(ask), immediate(ds)...)
 	unsynced := m.sends(x.slot, effects, false)
 	m.hasty = m.hasty || len(unsynced) > 0 && !m.protocol.Assumes.PageCache
 	if from.rests != wholeStep {

@@ -25,9 +25,9 @@ func (m *memo) rests(after local, effects []engine.Effect, batch []int) (all []l
 	return all
 }
 
-// invoked are those deeds that wait for no disk.
-func invoked(ds []deed) []deed {
-	return slices.DeleteFunc(slices.Clone(ds), func(d deed) bool { return d.kind != deedInvoke })
+// immediate are those deeds that wait for no disk.
+func immediate(ds []deed) []deed {
+	return slices.DeleteFunc(slices.Clone(ds), func(d deed) bool { return d.kind != deedInvoke && !d.atOnce })
 }
 
 // goOn goes on as a search that lets batches rest, from the start: something was sent unsynced.

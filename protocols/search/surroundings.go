@@ -54,6 +54,7 @@ type deed struct {
 	enc  string // of body
 
 	scope       string          // observe: in which it was observed
+	atOnce      bool            // observe: it waits for no disk
 	least, most engine.Duration // arm: how long it may be
 }
 
@@ -69,7 +70,7 @@ func (m *memo) deedsIn(slot int32, effects []engine.Effect) (ds deeds) {
 		case engine.Return:
 			ds = append(ds, deed{kind: deedReturn, slot: slot, op: e.Op, body: e.Body, enc: string(m.out.Bytes()[e.Off : e.Off+e.Len])})
 		case engine.Observe:
-			ds = append(ds, deed{kind: deedObserve, slot: slot, body: e.Body, enc: string(m.out.Facts()[e.Off : e.Off+e.Len]), scope: e.Key})
+			ds = append(ds, deed{kind: deedObserve, slot: slot, body: e.Body, enc: string(m.out.Facts()[e.Off : e.Off+e.Len]), scope: e.Key, atOnce: e.AtOnce})
 		}
 	}
 	return ds

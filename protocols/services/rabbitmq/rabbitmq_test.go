@@ -246,6 +246,18 @@ expect not violated responsible
 `, "ok  expect not violated")
 }
 
+func TestNoCrashWithinAStepMakesALostJobOfOneThatIsDropped(t *testing.T) {
+	p := defaults()
+	p.MaxLength = 1
+	s, err := search.New(&Protocol, search.Options{Params: p, Counts: map[byte]int{'w': 0}, Faults: &engine.Faults{Crashes: 1}, MaxStates: 20_000})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if s.Run(t.Context()); s.Result().Violation != nil {
+		t.Error(s.Result().Violation.Text)
+	}
+}
+
 func TestOnlyTheLeaderOfTheLatestTermHasToHaveAllJobs(t *testing.T) {
 	for term, blamed := range map[int]bool{3: false, 6: true} {
 		d, n := monitors()[0].New(), engine.ID('n', 3)
