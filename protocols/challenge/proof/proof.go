@@ -225,7 +225,7 @@ func (x *Proof) Within(c *challenge.Challenge) string {
 	parts := []string{"any number of timers firing"}
 	switch {
 	case x.Timeouts > 0:
-		parts[0] = "at most " + several(x.Timeouts, "timer", "timers") + " firing"
+		parts[0] = "at most " + say.Count(x.Timeouts, "timer", "timers") + " firing"
 	case x.Timeouts == engine.NoTimeouts:
 		parts[0] = "no timer firing"
 	}
@@ -233,20 +233,13 @@ func (x *Proof) Within(c *challenge.Challenge) string {
 		switch {
 		case b.Most == 0:
 		case b.Verb == "crash":
-			parts = append(parts, several(b.Most, "crash", "crashes"))
+			parts = append(parts, say.Count(b.Most, "crash", "crashes"))
 		case b.Verb == "duplicate":
-			parts = append(parts, several(b.Most, "doubled message", "doubled messages"))
+			parts = append(parts, say.Count(b.Most, "doubled message", "doubled messages"))
 		}
 	}
 	if n := len(x.Commands); n > 0 {
-		parts = append(parts, several(n, "command", "commands"))
+		parts = append(parts, say.Count(n, "command", "commands"))
 	}
 	return strings.Join(append(parts, "messages late or lost as often as one likes"), ", ")
-}
-
-func several(n int, one, more string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return strconv.Itoa(n) + " " + more
 }
