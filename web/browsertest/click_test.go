@@ -39,7 +39,7 @@ func (p *tab) click(element string) {
 // middleOf brings an element into sight, and waits until it is at the same place twice.
 func (p *tab) middleOf(element string, began time.Time) (x, y float64) {
 	p.Helper()
-	place := `(() => { const e = ` + element + `; if (!e) return null; e.scrollIntoView({block: 'center'}); const r = e.getBoundingClientRect(); return r.width > 0 ? [r.left, r.top, r.width, r.height] : null })()`
+	place := `(() => { const e = ` + arrived + ` && (` + element + `); if (!e) return null; e.scrollIntoView({block: 'center'}); const r = e.getBoundingClientRect(); return r.width > 0 ? [r.left, r.top, r.width, r.height] : null })()`
 	for at := []float64(nil); ; time.Sleep(20 * time.Millisecond) {
 		if time.Since(began) > patience {
 			p.Fatalf("waited in vain until %s can be pressed: it is at %v", element, at)

@@ -49,7 +49,7 @@ func (p *tab) in(frame int, script string) bool {
 
 func (p *tab) untilIn(frame int, what, script string) {
 	p.Helper()
-	for began := time.Now(); !p.in(frame, script); time.Sleep(20 * time.Millisecond) {
+	for began := time.Now(); !p.in(frame, arrived+` && (`+script+`)`); time.Sleep(20 * time.Millisecond) {
 		if time.Since(began) > patience {
 			p.Fatalf("waited in vain until, in the frame, %s (%s)", what, script)
 		}

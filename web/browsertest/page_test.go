@@ -215,11 +215,14 @@ func (p *tab) run(script string) {
 	get[bool](p, `(async () => { `+script+`; return true })()`)
 }
 
+// arrived says that a page has come to its end, and that its scripts have run. What holds of half a page says nothing.
+const arrived = `(document.readyState === 'complete' || performance.getEntriesByType('navigation')[0]?.domContentLoadedEventEnd > 0)`
+
 // until waits for a condition, over to another page if need be.
 func (p *tab) until(what, condition string) {
 	p.Helper()
 	// The page looks by itself for a while: each question from outside costs both sides more than the look.
-	script := `(async () => { for (const end = Date.now() + 500; ; await rest(15)) { if (await (` + condition + `)) return true; if (Date.now() > end) return false; } })()`
+	script := `(async () => { for (const end = Date.now() + 500; ; await rest(15)) { if (` + arrived + ` && await (` + condition + `)) return true; if (Date.now() > end) return false; } })()`
 	for began := time.Now(); ; {
 		is, err := ask[bool](p, script)
 		if is {

@@ -62,3 +62,29 @@ func inPieces(t *testing.T, path string) string {
 	t.Cleanup(server.Close)
 	return server.URL + path
 }
+
+// Only a page that a test opens itself is loaded when the test goes on. One that a press leads to may be half there.
+func TestAPageThatAPressLeadsToIsNotJudgedBeforeItIsWhole(t *testing.T) {
+	t.Parallel()
+	front := inFront(t, func(w http.ResponseWriter, r *http.Request, behind http.Handler) {
+		switch r.URL.Path {
+		case "/halves":
+			w.Header().Set("Content-Type", "text/html")
+			_, _ = io.WriteString(w, `<!doctype html><link rel="icon" href="data:,"><script type="module" src="/halves.js"></script><p>one`)
+			_ = http.NewResponseController(w).Flush()
+			time.Sleep(300 * time.Millisecond)
+			_, _ = io.WriteString(w, `<p>two`)
+		case "/halves.js":
+			time.Sleep(600 * time.Millisecond)
+			w.Header().Set("Content-Type", "text/javascript")
+			_, _ = io.WriteString(w, `document.title = 'begun'`)
+		default:
+			behind.ServeHTTP(w, r)
+		}
+	})
+	p := openAt(t, front+"/about", desktop)
+	p.run(`setTimeout(() => location.assign('/halves'))`)
+	p.until("it has come", `location.pathname === '/halves'`)
+	p.must("all of it is there", `document.querySelectorAll('p').length === 2`)
+	p.must("its script has run", `document.title === 'begun'`)
+}

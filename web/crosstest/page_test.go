@@ -89,12 +89,12 @@ func (p page) until(what, condition string) {
 	}
 }
 
-// arrives waits for a condition on the page that a press leads to. WebKit answers nothing on its way there.
+// arrives waits for a condition on the page that a press leads to, once all of that is there. WebKit answers nothing on its way there.
 func (p page) arrives(where, condition string) {
 	p.Helper()
 	for began := time.Now(); time.Since(began) < patience; time.Sleep(50 * time.Millisecond) {
 		var is bool
-		if p.eval(`!!(`+condition+`)`, &is) == nil && is {
+		if p.eval(`document.readyState === 'complete' && !!(`+condition+`)`, &is) == nil && is {
 			return
 		}
 	}
