@@ -13,10 +13,6 @@ const diskSession = "session" // how often it has started
 // would send it to and fro.
 const hintsMax = 3
 
-// misledMax is how often hints may lead nowhere before a client passes servers over. One that is no member any more names the same
-// leader for ever, and would keep it from asking the others.
-const misledMax = 3
-
 // retry is the timer after which a client asks again.
 type retry struct{}
 
@@ -29,14 +25,13 @@ type client struct {
 	leader  engine.NodeID // whom it takes for the leader; zero for nobody
 	asked   engine.NodeID // whom it asked last
 
-	open   bool
-	id     engine.OpID
-	op     op
-	how    string // of a get
-	tries  int    // how often it has sent the operation
-	hints  int    // how often it has followed a hint since it last waited
-	misled int    // how often hints have led it nowhere
-	told   bool   // the server that it asked last has told it that it can't take the request
+	open  bool
+	id    engine.OpID
+	op    op
+	how   string // of a get
+	tries int    // how often it has sent the operation
+	hints int    // how often it has followed a hint since it last waited
+	told  bool   // the server that it asked last has told it that it can't take the request
 
 	got  string // what its last get was answered
 	gets int    // how many were
@@ -66,7 +61,7 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 // begin begins an operation; get is its command where it is a get.
 func (c *client) begin(id engine.OpID, o op, get Get, out *engine.Out) {
 	c.seq++
-	c.open, c.id, c.op, c.how, c.tries, c.hints, c.misled = true, id, o, get.How, 0, 0, 0
+	c.open, c.id, c.op, c.how, c.tries, c.hints = true, id, o, get.How, 0, 0
 	to := cmp.Or(get.Server, c.leader)
 	if to == 0 {
 		to = c.next(c.asked)
@@ -101,12 +96,6 @@ func (c *client) again(out *engine.Out) {
 		return
 	}
 	to := c.next(c.asked)
-	if c.hints > 0 {
-		c.misled++
-		for range (c.misled - misledMax) % len(c.Of('n')) {
-			to = c.next(to)
-		}
-	}
 	if c.told {
 		out.Note("% has waited a while, and asks %.", c.ID, to)
 	} else {

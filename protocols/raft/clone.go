@@ -110,6 +110,7 @@ func (s *server) Clone() engine.Node {
 	c.store = s.store.clone()
 	c.pending = slices.Clone(s.pending)
 	c.reads = slices.Clone(s.reads)
+	c.hinted = slices.Clone(s.hinted)
 	c.confirmed = slices.Clone(s.confirmed)
 	if s.rn != nil {
 		c.rn = cloneRawNode(s.codec().rawNode, s.rn, c.log)
@@ -147,6 +148,7 @@ type rest struct {
 	Applied   uint64
 	Pending   []pending
 	Reads     []reading
+	Hinted    []hinted
 	Campaigns uint64
 	Retiring  bool
 	Life, Seq uint64
@@ -160,7 +162,7 @@ type rest struct {
 func (s *server) AppendState(b []byte) []byte {
 	c := s.codec()
 	x := rest{Campaigns: s.campaigns, Retiring: s.retiring, Life: s.life, Seq: s.seq, Witnessed: s.witnessed, Armed: s.armed, Halted: s.halted, Lease: s.lease,
-		Values: s.store.values, Sessions: s.store.sessions, Applied: s.store.applied, Pending: s.pending, Reads: s.reads}
+		Values: s.store.values, Sessions: s.store.sessions, Applied: s.store.applied, Pending: s.pending, Reads: s.reads, Hinted: s.hinted}
 	if s.log != nil {
 		x.Hard, x.Before = hardState(s.log.hard), s.log.sums[0]
 		es := s.log.ents

@@ -64,7 +64,7 @@
 //     chapter 5), and keeps none of them; followers that need them are sent what the leader has applied by then.
 //   - Disks that take time, crashes that lose what is not on them, and restarts from log and snapshot.
 //   - Clients that ask one server, follow hints to the leader, and after a time-out ask the next server with the same number.
-//     Where hints lead nowhere again and again, they pass servers over.
+//     A server without a vote stops naming a leader that is silent, when the same request comes back again and again.
 //
 // # What is left out
 //

@@ -47,17 +47,6 @@ func (s *server) request(client engine.NodeID, r ClientRequest, out *engine.Out)
 	return true
 }
 
-// pointOn tells a client who leads.
-func (s *server) pointOn(client engine.NodeID, r ClientRequest, out *engine.Out) {
-	lead := serverID(s.raft.lead())
-	if lead == 0 {
-		out.Note("% is not the leader and knows none. It tells %.", s.ID, client)
-	} else {
-		out.Note("% is not the leader: % is. It tells %.", s.ID, lead, client)
-	}
-	out.Send(client, NotLeader{r.Session, r.Seq, lead})
-}
-
 // propose puts a value into the log without a client.
 func (s *server) propose(id engine.OpID, p Propose, out *engine.Out) (asked bool) {
 	o, _ := opOf(p)

@@ -33,6 +33,7 @@ type server struct {
 	store     store
 	pending   []pending // requests that this server has put into a log and not yet seen applied, oldest first
 	reads     []reading // reads that wait for a read index, or for entries up to it, oldest first; one of a client at most
+	hinted    []hinted  // by client
 	campaigns uint64    // how often it has campaigned since it started
 	retiring  bool      // it leads without a vote, and has begun to hand over
 	life      uint64    // how many of its lives, this one included, have made requests of their own
@@ -102,7 +103,9 @@ func (s *server) Step(in engine.Input, out *engine.Out) {
 	case snapshotTimeout:
 		s.giveUpSnapshot(e.To, out)
 	case *Message:
-		asked = s.receive(e, out)
+		if asked = s.receive(e, out); e.From == s.raft.lead() {
+			s.hinted = nil
+		}
 	case ClientRequest:
 		asked = s.request(in.From, e, out)
 	case lease.Mine:

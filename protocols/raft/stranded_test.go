@@ -1,6 +1,7 @@
 package raft
 
 import (
+	"strings"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/quorum"
@@ -89,5 +90,18 @@ func TestAClientGetsPastARemovedServerThatNamesTheSameLeaderForEver(t *testing.T
 	c.run(10 * engine.Second)
 	if op := c.Ops()[len(c.Ops())-1]; op.Open() {
 		t.Errorf("it has no answer:\n%.2000s", c.notes())
+	}
+}
+
+func TestAClientThatIsCutOffFromTheLeaderIsToldOfItForAsLongAsItLeads(t *testing.T) {
+	for _, change := range []string{"propose key=y value=1", "add-learner node=n2"} {
+		c := led(t, 5, 0, nil)
+		c.do("command n1 " + change)
+		c.run(200 * engine.Millisecond)
+		c.do("cut c1 n1", "command c1 put key=x value=1")
+		c.run(10 * engine.Second)
+		if notes := c.notes(); strings.Count(notes, "n2 is not the leader: n1 is") <= 2*repeatsMax || strings.Contains(notes, "asks n3") {
+			t.Errorf("after %s, it does not go to and fro between n2 and n1:\n%.3000s", change, notes)
+		}
 	}
 }
