@@ -37,7 +37,9 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		out.SetTimer(thought{in.From}, c.Params.Thinks)
 	case Stamped:
 		c.heard.hear(e.Heard)
-		c.stamped(e.Stamp, out)
+		if c.writes { // else the post was that of an earlier life
+			c.stamped(e.Stamp, out)
+		}
 	}
 	c.write(out)
 }
