@@ -3,6 +3,8 @@ package all
 import (
 	"strings"
 	"testing"
+
+	"golang.org/x/tools/txtar"
 )
 
 // What a node says when it is back is so, whatever became of its disk and however long that takes.
@@ -36,6 +38,20 @@ func TestWhatANodeSaysAtItsRestartIsSo(t *testing.T) {
 		if _, after, _ := strings.Cut(res.Output(), "you: restart "+c.node); !strings.Contains(after, " "+c.says+"\n") {
 			t.Errorf("%s: it does not say %q:\n%s", text, c.says, after)
 		}
+	}
+}
+
+func TestACallOfAnEarlierLifeIsNotTakenForANewOne(t *testing.T) {
+	runs, err := txtar.ParseFile("testdata/lives.txtar")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range runs.Files {
+		t.Run(f.Name, func(t *testing.T) {
+			if res := runOf(t, string(f.Data)); !res.OK() {
+				t.Errorf("%v\n%s", res.Failures(), res.Output())
+			}
+		})
 	}
 }
 

@@ -1,12 +1,15 @@
 package chain
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 // A client has one operation open at a time. When it hears of another head or tail it sends that again, under the same name.
 type client struct {
 	engine.Config[Params]
 	head, tail engine.NodeID
-	count      int         // operations begun; the last one's name
+	count      int         // the name of its last operation
 	op         engine.OpID // that is open; 0: none
 	asks       any         // what for
 }
@@ -16,6 +19,7 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 	case engine.Start:
 		all := c.Of('n')
 		c.head, c.tail = all[0], all[len(all)-1]
+		c.count = lives.Begin(e, out)
 	case Update, Query:
 		c.count++
 		c.op, c.asks = in.Op, e

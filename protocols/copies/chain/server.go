@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 // A server has a copy of the data: the history of all updates that it has processed.
@@ -122,7 +123,7 @@ func (s *server) query(e QueryMsg, out *engine.Out) {
 		return
 	}
 	value := s.value(e.Key)
-	out.NoteOne(e.Request.N < 20, "% answers %: % is %", s.ID, e.Request.Client, e.Key, textOf(value))
+	out.NoteOne(lives.Count(e.Request.N) < 20, "% answers %: % is %", s.ID, e.Request.Client, e.Key, textOf(value))
 	s.reply(e.Request, value, out)
 }
 

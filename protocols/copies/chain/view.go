@@ -1,6 +1,9 @@
 package chain
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 const panelLog = "updates"
 
@@ -86,5 +89,5 @@ func (c *client) View(v *engine.View) {
 	v.Status("client")
 	v.Field("head", c.head)
 	v.Field("tail", c.tail)
-	v.Field("operations", c.count)
+	v.Field("operations", lives.Count(c.count))
 }

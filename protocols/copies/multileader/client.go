@@ -3,6 +3,7 @@ package multileader
 import (
 	"quorumlab/protocols/copies/version"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 // tries is how often a client asks for one operation.
@@ -28,6 +29,7 @@ type change struct {
 func (c *client) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
+		c.no = lives.Begin(e, out)
 	case Answer:
 		if !c.open || e.No != c.no {
 			out.Aside("% has had that answer before", c.ID)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 const (
@@ -122,5 +123,5 @@ func (c *client) View(v *engine.View) {
 		v.Tally("%", key(c.what))
 	}
 	v.Field("leader", c.leader())
-	v.Field("operations", c.no)
+	v.Field("operations", lives.Count(c.no))
 }

@@ -4,12 +4,13 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 // A client has one operation open at a time, and sends it again, under the same name, until somebody answers.
 type client struct {
 	engine.Config[Params]
-	count  int           // operations begun; the last one's name
+	count  int           // the name of its last operation
 	op     engine.OpID   // that is open; 0: none
 	asks   any           // what for
 	to     engine.NodeID // whom it asks
@@ -36,7 +37,7 @@ const retryAfter = engine.Second
 func (c *client) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
-		c.leader = Epoch{1, c.Of('n')[0]}
+		c.count, c.leader = lives.Begin(e, out), Epoch{1, c.Of('n')[0]}
 	case Put:
 		c.begin(in.Op, e, c.leader.Leader, out)
 	case Get:

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 // A server has a copy of the data: a log, of which reads see what is replayed.
@@ -128,6 +129,8 @@ func (n *server) start(e engine.Start, out *engine.Out) {
 	n.applied = len(n.log) // recovery replays all that is there, answered or not
 	if e.Restart && n.Params.Lease > 0 {
 		n.bind(n.promised, out) // it does not know any more whom it has granted a lease
+		n.lease.Beat = lives.Begin(e, out)
+		n.lease.Over = n.lease.Beat // what was granted to an earlier life is
 	}
 	switch {
 	case n.leads():

@@ -1,6 +1,9 @@
 package replication
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 const panelLog = "log"
 
@@ -123,7 +126,7 @@ func (c *client) View(v *engine.View) {
 	if v.Brief() {
 		return
 	}
-	v.Field("operations", c.count)
+	v.Field("operations", lives.Count(c.count))
 	v.Field("writes that were answered", len(c.acked))
 	if c.wentBack > 0 {
 		v.Field("saw something older than before", c.wentBack)

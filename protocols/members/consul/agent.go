@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 	"quorumlab/protocols/members/fleet"
 )
 
@@ -59,6 +60,7 @@ func (a *agent) Step(in engine.Input, out *engine.Out) {
 	}
 	switch e := in.Event.(type) {
 	case engine.Start:
+		a.calls = lives.Begin(e, out)
 		a.start(in, out)
 	case check:
 		a.check(out)

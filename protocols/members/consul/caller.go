@@ -37,7 +37,10 @@ func (c *caller) Step(in engine.Input, out *engine.Out) {
 		return
 	}
 	switch in.Event.(type) {
-	case engine.Start, watchAgain:
+	case engine.Start:
+		c.client.calls = c.Began()
+		c.watch(0, out)
+	case watchAgain:
 		c.watch(0, out)
 	case fleet.Lookup:
 		c.lookups = append(c.lookups, lookup{c.calls + 1, in.Op})

@@ -21,6 +21,7 @@ func (c *caller) Step(in engine.Input, out *engine.Out) {
 	}
 	switch e := in.Event.(type) {
 	case engine.Start:
+		c.request = c.Began()
 		out.SetTimerIn(refresh{}, engine.Between(0, c.Params.RegistryFetch))
 		c.ask(&c.Birth, fetchAll, out)
 	case refresh:

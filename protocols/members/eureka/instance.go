@@ -2,6 +2,7 @@ package eureka
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 	"quorumlab/protocols/members/fleet"
 )
 
@@ -43,6 +44,7 @@ func (i *instance) Step(in engine.Input, out *engine.Out) {
 
 // start registers, unless the servers know it from before.
 func (i *instance) start(e engine.Start, out *engine.Out) {
+	i.request = lives.Begin(e, out)
 	if i.Params.Known && !e.Restart && !i.Joining {
 		i.status = fleet.Listed
 		out.SetTimerIn(heartbeat{}, engine.Between(0, i.Params.RenewalInterval))

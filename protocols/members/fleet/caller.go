@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 	"quorumlab/protocols/services/crowd"
 	"quorumlab/protocols/services/pick"
 )
@@ -33,6 +34,10 @@ const Patience = engine.Second
 func (c *Caller) Step(id engine.NodeID, in engine.Input, out *engine.Out) (done bool) {
 	c.id = id
 	switch e := in.Event.(type) {
+	case engine.Start:
+		c.called = lives.Begin(e, out)
+		c.looked = c.called
+		return false
 	case Call:
 		c.call(in.Op, out)
 	case Response:
@@ -74,6 +79,9 @@ func (c *Caller) call(op engine.OpID, out *engine.Out) {
 	out.SetTimer(patience{c.called}, Patience)
 }
 
+// Began is the number after which this life counts, for what else its node numbers.
+func (c *Caller) Began() int { return lives.Began(c.called) }
+
 // List is the list that it calls from, in order. It is not to be changed.
 func (c *Caller) List() []engine.NodeID { return c.list }
 
@@ -92,7 +100,7 @@ func (c *Caller) Learn(id engine.NodeID, list []engine.NodeID, out *engine.Out) 
 	}
 }
 
-// Ask opens a lookup that a server is to answer, and gives it a number, from 1. Where it is not Found in time, its result is NoAnswer.
+// Ask opens a lookup that a server is to answer, and gives it a number. Where it is not Found in time, its result is NoAnswer.
 func (c *Caller) Ask(op engine.OpID, patience engine.Duration, out *engine.Out) (lookup int) {
 	if c.lookups == nil {
 		c.lookups = map[int]engine.OpID{}
@@ -136,7 +144,7 @@ func (c *Caller) View(v *engine.View, instances []engine.NodeID) {
 	v.Tier(0)
 	v.Status(Calling)
 	v.Tally("% listed", len(c.list))
-	v.Field("calls", c.called)
+	v.Field("calls", lives.Count(c.called))
 	v.Field("in vain", c.vain)
 	Show(v, Lists, instances, func(id engine.NodeID) (engine.Mark, bool) {
 		return engine.Committed, slices.Contains(c.list, id)

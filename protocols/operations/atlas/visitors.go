@@ -22,6 +22,8 @@ type ended struct {
 
 func (v *visitors) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
+	case engine.Start:
+		v.Start(e, out)
 	case Get:
 		among := v.Of('i')
 		if e.To != 0 {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 // An asker asks others for its jobs, one after another until somebody answers. Where it can choose, it does so as nginx does: who has not
@@ -27,24 +28,8 @@ type silent struct {
 	Try  bool // its time is over
 }
 
-// onDiskRestarts is the key of how often a node has been restarted; callsALife is more than it asks in one life.
-const (
-	onDiskRestarts = "restarts"
-	callsALife     = 1_000_000
-)
-
-// start gives the calls of each life numbers of their own. An answer to a call from before a crash may still come, and must not pass for
-// the answer to another: in life it would have ended with its connection.
-func (a *asker[J]) start(e engine.Start, out *engine.Out) {
-	if !e.Restart {
-		return
-	}
-	var restarts int
-	e.Disk.Get(onDiskRestarts, &restarts)
-	restarts++
-	out.Persist(onDiskRestarts, &restarts)
-	a.asked = restarts * callsALife
-}
+// start gives the calls of each life numbers of their own.
+func (a *asker[J]) start(e engine.Start, out *engine.Out) { a.asked = lives.Begin(e, out) }
 
 const failTimeout = 10 * engine.Second // nginx's default
 

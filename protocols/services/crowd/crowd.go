@@ -4,6 +4,7 @@ package crowd
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 	"quorumlab/protocols/services/pick"
 )
 
@@ -22,7 +23,10 @@ func Round(count int) bool {
 	return count == 1
 }
 
-// Ask opens a call for an operation. It returns the call's number, from 1, and whom to ask.
+// Start gives the calls of each life numbers of their own.
+func (c *Calls) Start(e engine.Start, out *engine.Out) { c.asked = lives.Begin(e, out) }
+
+// Ask opens a call for an operation. It returns the call's number, and whom to ask.
 func (c *Calls) Ask(op engine.OpID, among []engine.NodeID) (call int, to engine.NodeID) {
 	if c.open == nil {
 		c.open = make(map[int]engine.OpID)
@@ -52,6 +56,6 @@ func (c *Calls) View(v *engine.View) {
 	if n := len(c.open); n > 0 {
 		v.Tally("% wait", n)
 	}
-	v.Field("calls", c.asked)
+	v.Field("calls", lives.Count(c.asked))
 	v.Field("open", len(c.open))
 }

@@ -2,6 +2,7 @@ package envoy
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 	"quorumlab/protocols/services/station"
 )
 
@@ -25,6 +26,9 @@ func (h *host) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
 		h.checks = map[int]asked{}
+		if len(h.Of('d')) > 0 {
+			h.queries = lives.Begin(e, out)
+		}
 	case Fail:
 		h.fails = true
 		out.Note("% now answers with errors, at once.", h.ID)

@@ -3,6 +3,7 @@ package envoy
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/lives"
 )
 
 // A call is a request that a proxy passes on.
@@ -18,14 +19,16 @@ type proxy struct {
 	cluster
 	hosts  []engine.NodeID
 	calls  map[int]call // under way
-	passed int          // requests passed on, ever
-	checks int          // sent, ever
+	passed int          // the number of the last request that it has passed on
+	checks int          // and that of its last health check
 	looks  bool         // at its counts, every so often
 }
 
 func (p *proxy) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
+		p.passed = lives.Begin(e, out)
+		p.checks = p.passed
 		p.start(out)
 	case Request:
 		p.pass(in.From, e.Call, out)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 const (
@@ -65,7 +66,7 @@ func (p *proxy) View(v *engine.View) {
 	if v.Brief() {
 		return
 	}
-	v.Field("requests", p.passed)
+	v.Field("requests", lives.Count(p.passed))
 	v.Field("under way", len(p.calls))
 	p.viewLoad(v)
 	rows := 0

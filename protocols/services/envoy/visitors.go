@@ -14,6 +14,8 @@ type visitors struct {
 
 func (v *visitors) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
+	case engine.Start:
+		v.Start(e, out)
 	case Get:
 		call, proxy := v.Ask(in.Op, v.Of('p'))
 		out.Send(proxy, Request{call})

@@ -2,6 +2,7 @@ package hystrix
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 	"quorumlab/protocols/services/pick"
 )
 
@@ -29,7 +30,7 @@ type caller struct {
 	breakers  []breaker
 	pools     []pool
 	commands  map[int]command // under way
-	begun     int             // commands, ever
+	begun     int             // the number of its last command
 	fallbacks int             // under way
 	events    map[Event]int   // how many there were
 	probes    int
@@ -38,6 +39,7 @@ type caller struct {
 func (c *caller) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
+		c.begun = lives.Begin(e, out)
 		c.start(out)
 	case Request:
 		c.execute(command{From: in.From, Call: e.Call}, out)

@@ -13,6 +13,8 @@ type visitors struct {
 
 func (v *visitors) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
+	case engine.Start:
+		v.Start(e, out)
 	case Get:
 		call, caller := v.Ask(in.Op, v.Of('n'))
 		out.Send(caller, Request{call})

@@ -192,6 +192,10 @@ func (n *broker) adopt(i int, p Partition, out *engine.Out) bool {
 func (n *broker) closed(other engine.NodeID, out *engine.Out) {
 	n.parked = slices.DeleteFunc(slices.Clone(n.parked), func(p parked) bool { return p.From == other })
 	out.CancelTimer(fetchWait{other})
+	n.commits.hangUp(other)
+	for i := range n.replicas {
+		n.replicas[i].hangUp(other)
+	}
 	if slices.Contains(n.followed(), other) {
 		out.Note("% has lost its leader %, and waits for what the controller says", n.ID, other)
 		out.SetTimer(refetch{other}, n.Params.FetchBackoff)

@@ -29,6 +29,11 @@ type waiting struct {
 	End      int // of the records
 }
 
+// hangUp drops the answers for a process that has ended. The next one of that node would take them for its own.
+func (l *leading) hangUp(on engine.NodeID) {
+	l.waits = slices.DeleteFunc(slices.Clone(l.waits), func(w waiting) bool { return w.From == on })
+}
+
 // A parked is a fetch that waits for news.
 type parked struct {
 	From  engine.NodeID

@@ -5,12 +5,13 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 // A publisher sends jobs to a broker, and answers for each until the broker has confirmed it.
 type publisher struct {
 	engine.Config[Params]
-	asked     int // jobs
+	asked     int // the number of its last job
 	seq       int // the last publish that is to be confirmed
 	open      []unconfirmed
 	confirmed []string
@@ -44,11 +45,14 @@ type unconfirmed struct {
 
 func (p *publisher) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
+	case engine.Start:
+		p.asked = lives.Begin(e, out)
+		p.seq = p.asked
 	case Publish:
 		p.publish(in.Op, e, out)
 	case again:
 		if at := slices.IndexFunc(p.open, func(u unconfirmed) bool { return u.No == e.Job }); at >= 0 {
-			out.NoteOne(e.Job <= few, "% has no confirm of %, and publishes it again.", p.ID, p.open[at].Publish.Job)
+			out.NoteOne(lives.Count(e.Job) <= few, "% has no confirm of %, and publishes it again.", p.ID, p.open[at].Publish.Job)
 			if p.open[at].To == p.At {
 				p.next(len(p.Of('n')))
 			}

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 const (
@@ -70,7 +71,7 @@ func (p *publisher) View(v *engine.View) {
 	if v.Brief() {
 		return
 	}
-	v.Field("published", p.asked)
+	v.Field("published", lives.Count(p.asked))
 	v.Field("confirmed", len(p.confirmed))
 	row := v.Row(panelDuties)
 	for i := range min(cellsMax, len(p.open)) {

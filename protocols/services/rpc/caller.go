@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 	"quorumlab/protocols/services/backoff"
 	crowds "quorumlab/protocols/services/crowd"
 )
@@ -29,7 +30,7 @@ type call struct {
 func (x *call) number() int { return x.No }
 
 // few tells whether a call is one of the first, which a narration tells one by one.
-func few(number int) bool { return number <= 20 }
+func few(number int) bool { return lives.Count(number) <= 20 }
 
 func bit(attempt int) uint32 { return 1 << (attempt % 32) }
 
@@ -42,7 +43,7 @@ type owner interface {
 type caller struct {
 	engine.Config[Params]
 	calls    []*call // that have no answer yet
-	made     int     // calls
+	made     int     // the number of its last call
 	attempts int
 	late     int         // answers for which nobody waited any more,
 	lateNow  int         // and those since one came in time,

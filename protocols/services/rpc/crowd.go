@@ -1,6 +1,9 @@
 package rpc
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 // A crowd is many visitors, whose calls don't wait for each other.
 type crowd struct {
@@ -22,6 +25,7 @@ func (p *page) number() int { return p.No }
 func (c *crowd) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
+		c.made = lives.Begin(e, out)
 		out.Observe(Started{})
 	case Get:
 		c.ask(in, Ask{Method: get}, out)

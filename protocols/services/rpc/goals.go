@@ -1,6 +1,9 @@
 package rpc
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 // The forms of goals.
 type (
@@ -50,7 +53,7 @@ func goals() []engine.Goal {
 		callers("twice", "how many of them have come again", "messages that came to {node|callers} twice", func(c *caller) int { return c.stream.twice }),
 		engine.Measure("extra", "attempts beyond the first, for each 100 calls", func(g *engine.Global, f whose) int64 {
 			made, attempts := int64(0), int64(0)
-			each(g, f.Node, func(c *caller) { made, attempts = made+int64(c.made), attempts+int64(c.attempts) })
+			each(g, f.Node, func(c *caller) { made, attempts = made+int64(lives.Count(c.made)), attempts+int64(c.attempts) })
 			if made == 0 {
 				return 0
 			}

@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 	crowds "quorumlab/protocols/services/crowd"
 	"quorumlab/protocols/services/station"
 )
@@ -39,6 +40,7 @@ type service struct {
 func (s *service) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
+		s.made = lives.Begin(e, out)
 		out.Observe(Started{})
 		s.books.read(e.Disk)
 		if e.Restart {

@@ -24,6 +24,7 @@ type device struct {
 func (v *visitors) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
+		v.Start(e, out)
 		v.devices = map[int]device{}
 	case Ask:
 		call, gateway := v.Ask(in.Op, v.Of('n'))

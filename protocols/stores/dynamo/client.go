@@ -6,6 +6,7 @@ import (
 	"quorumlab/protocols/copies/version"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/hashring"
+	"quorumlab/protocols/lives"
 )
 
 // A client has one operation open at a time. What no node answers, it asks another for, under the same name.
@@ -37,8 +38,6 @@ const (
 	retryAfter = engine.Second
 	triesMax   = 5
 	pollEvery  = 10 * engine.Second // §6.4
-	diskLife   = "life"
-	lifeOf     = 1_000_000 // so many operations at most has a client between two restarts
 )
 
 func (c *client) Step(in engine.Input, out *engine.Out) {
@@ -86,12 +85,7 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 }
 
 func (c *client) start(e engine.Start, out *engine.Out) {
-	if e.Restart {
-		life := 0
-		e.Disk.Get(diskLife, &life)
-		c.count = (life + 1) * lifeOf
-		out.Persist(diskLife, life+1)
-	}
+	c.count = lives.Begin(e, out)
 	c.members = founders(&c.Birth)
 	c.ring = place(c.members, &c.Params)
 	if c.Params.Coordinator == byClient {
@@ -118,7 +112,7 @@ func (c *client) shown(key string) *shown {
 	i := slices.IndexFunc(c.keys, func(k shown) bool { return k.Key == key })
 	if i < 0 {
 		i = len(c.keys)
-		c.keys = append(c.keys, shown{Key: key, Puts: c.count / lifeOf * lifeOf})
+		c.keys = append(c.keys, shown{Key: key, Puts: lives.Began(c.count)})
 	}
 	return &c.keys[i]
 }

@@ -1,6 +1,9 @@
 package dynamo
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 // A node keeps keys, and coordinates what clients ask for.
 type node struct {
@@ -78,7 +81,7 @@ func (n *node) start(e engine.Start, out *engine.Out) {
 	n.ring = place(n.members, &n.Params)
 	if !known {
 		if e.Restart {
-			n.first = lives * (1 + out.Choose(lives))
+			n.first = anew * (1 + out.Choose(anew))
 			out.Persist(diskFirst, n.first)
 			out.Note("% is back with an empty disk", n.ID)
 		}
@@ -96,11 +99,11 @@ func (n *node) start(e engine.Start, out *engine.Out) {
 }
 
 // few tells whether a request is one of a few, each of which is worth a sentence.
-func few(r Request) bool { return r.N%lifeOf <= 6 }
+func few(r Request) bool { return lives.Count(r.N) <= 6 }
 
 // keysFew is up to how many keys the handing over of each is.
 const keysFew = 5
 
-// lives is from where on a node counts whose disk was lost, times a drawn number as great: it does not know which numbers it has given, and
+// anew is from where on a node counts whose disk was lost, times a drawn number as great: it does not know which numbers it has given, and
 // one that is given twice takes one write for another.
-const lives = 1000
+const anew = 1000

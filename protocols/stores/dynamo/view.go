@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/hashring"
+	"quorumlab/protocols/lives"
 )
 
 // The panels.
@@ -189,7 +190,7 @@ func (c *client) View(v *engine.View) {
 	if v.Brief() {
 		return
 	}
-	v.Field("operations", c.count%lifeOf)
+	v.Field("operations", lives.Count(c.count))
 	for i := range c.keys {
 		if seen := c.keys[i].Past.Seen.String(); seen != "" {
 			v.Field("has seen of "+engine.Plain(c.keys[i].Key), seen)

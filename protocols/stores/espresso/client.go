@@ -1,6 +1,9 @@
 package espresso
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 // A client has one operation open at a time, and sends it again, under the same name, until there is an answer.
 type client struct {
@@ -20,20 +23,13 @@ type retry struct{}
 const (
 	retryAfter = 500 * engine.Millisecond
 	triesMax   = 10
-	diskLife   = "life"
-	lifeOf     = 1_000_000 // so many operations at most has a client between two restarts
 )
 
 func (c *client) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
 		c.seen = make([]SCN, c.Params.Partitions)
-		if e.Restart {
-			life := 0
-			e.Disk.Get(diskLife, &life)
-			out.Persist(diskLife, life+1)
-			c.count = (life + 1) * lifeOf
-		}
+		c.count = lives.Begin(e, out)
 	case Put, Get:
 		c.count++
 		c.op, c.asks, c.tries = in.Op, e, 0

@@ -1,6 +1,9 @@
 package espresso
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 // put gives a change its place on the timeline. It is on the master's disk before the relay hears of it.
 func (n *storage) put(from engine.NodeID, e PutMsg, out *engine.Out) {
@@ -94,4 +97,4 @@ func (n *storage) lead(partition int, out *engine.Out) {
 }
 
 // few tells whether an operation is one of a few, each of which is worth a sentence.
-func few(w Write) bool { return w.N%lifeOf <= 6 }
+func few(w Write) bool { return lives.Count(w.N) <= 6 }

@@ -1,6 +1,9 @@
 package espresso
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 const panelTimelines = "timelines"
 
@@ -170,7 +173,7 @@ func (c *client) View(v *engine.View) {
 	if v.Brief() {
 		return
 	}
-	v.Field("operations", c.count%lifeOf)
+	v.Field("operations", lives.Count(c.count))
 	if c.wentBack > 0 {
 		v.Field("was answered from before what it had seen", c.wentBack)
 	}

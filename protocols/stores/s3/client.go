@@ -1,6 +1,9 @@
 package s3
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
+)
 
 // A client has one operation open at a time. What one front does not answer it asks the next, under the same name.
 type client struct {
@@ -17,19 +20,12 @@ type retry struct{}
 const (
 	retryAfter = engine.Second
 	triesMax   = 5
-	diskLife   = "life"
-	lifeOf     = 1_000_000 // so many operations at most has a client between two restarts
 )
 
 func (c *client) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
-		if e.Restart {
-			life := 0
-			e.Disk.Get(diskLife, &life)
-			c.count = (life + 1) * lifeOf
-			out.Persist(diskLife, life+1)
-		}
+		c.count = lives.Begin(e, out)
 	case Put:
 		c.begin(in.Op, e, e.At, out)
 	case Get:

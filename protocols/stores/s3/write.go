@@ -2,6 +2,7 @@ package s3
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 	"quorumlab/protocols/stores/erasure"
 )
 
@@ -88,4 +89,4 @@ func (f *front) learn(e Entry, out *engine.Out) {
 }
 
 // few tells whether a request is one of a few, each of which is worth a sentence.
-func few(r Request) bool { return r.N%lifeOf <= 6 }
+func few(r Request) bool { return lives.Count(r.N) <= 6 }

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/copies/version"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 // A client routes: it knows which servers have a key, asks them itself, and counts their writes. It has one operation open at a time.
@@ -33,21 +34,11 @@ type known struct {
 	Puts     int             // how many it has made
 }
 
-const (
-	diskLife = "life"
-	lifeOf   = 1_000_000 // so many requests at most has a client between two restarts
-)
-
 func (c *client) Step(in engine.Input, out *engine.Out) {
 	c.now = in.Now
 	switch e := in.Event.(type) {
 	case engine.Start:
-		if e.Restart {
-			life := 0
-			e.Disk.Get(diskLife, &life)
-			c.no = (life + 1) * lifeOf
-			out.Persist(diskLife, life+1)
-		}
+		c.no = lives.Begin(e, out)
 		c.learn(c.Of('n'))
 	case Get, Put, Delete:
 		c.op, c.asks, c.tries = in.Op, e, 0
@@ -109,7 +100,7 @@ func (c *client) known(key string) *known {
 			return &c.keys[i]
 		}
 	}
-	c.keys = append(c.keys, known{Key: key, Puts: c.no / lifeOf * lifeOf})
+	c.keys = append(c.keys, known{Key: key, Puts: lives.Began(c.no)})
 	return &c.keys[len(c.keys)-1]
 }
 

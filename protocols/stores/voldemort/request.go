@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/lives"
 )
 
 // A request is what a client has under way with the servers of a key. A write goes on when its client was told: who has not answered may need a
@@ -403,4 +404,4 @@ func (c *client) goOnHinting(i int, out *engine.Out) {
 }
 
 // few tells whether a request is one of a few, each of which is worth a sentence.
-func few(no int) bool { return no%lifeOf <= 12 }
+func few(no int) bool { return lives.Count(no) <= 12 }

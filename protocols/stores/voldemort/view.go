@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/hashring"
+	"quorumlab/protocols/lives"
 )
 
 // The panels.
@@ -130,7 +131,7 @@ func (c *client) View(v *engine.View) {
 	if v.Brief() {
 		return
 	}
-	v.Field("requests", c.no%lifeOf)
+	v.Field("requests", lives.Count(c.no))
 	for _, s := range c.statuses {
 		if s.Down {
 			v.Field("takes for unavailable", s.Of)

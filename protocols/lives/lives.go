@@ -1,0 +1,35 @@
+// Package lives is a part for engines whose nodes number their calls, and may crash.
+//
+// A counter in memory begins anew with its process. An answer to a call from before the crash then passes for the answer to a new one,
+// and a server takes a new call for a repetition. Real processes differ by their connection, or by an id that they draw. Here each life
+// of a node counts from a number of its own:
+//
+//	case engine.Start:
+//		c.calls = lives.Begin(e, out)
+//
+// The count of lives lies on the node's disk. A node that has lost its disk uses the numbers of its second life again.
+package lives
+
+import "quorumlab/protocols/engine"
+
+const (
+	diskLife = "life"    // how often the node has been restarted
+	numbers  = 1_000_000 // of one life: more than it uses
+)
+
+// Begin is the number after which this life counts. That of the first is 0, and nothing is written for it. A node calls it once, as it starts.
+func Begin(e engine.Start, out *engine.Out) int {
+	if !e.Restart {
+		return 0
+	}
+	life := 0
+	e.Disk.Get(diskLife, &life)
+	out.Persist(diskLife, life+1)
+	return (life + 1) * numbers
+}
+
+// Count is the place of a number among those of its life: what a view shows.
+func Count(number int) int { return number % numbers }
+
+// Began is what Begin returned in the life that a number is of.
+func Began(number int) int { return number - Count(number) }
