@@ -27,7 +27,7 @@ func (n *broker) Step(in engine.Input, out *engine.Out) {
 	case BrokerRegistrationResponse:
 		n.enter(e, out)
 	case PartitionChangeRecord:
-		if e.Offset <= n.offset {
+		if e.Offset <= n.offset || !n.registered { // then the record is for an earlier life, and so is what it would lead
 			out.Stays()
 			return
 		}

@@ -57,7 +57,7 @@ func (n *broker) resign(i int, out *engine.Out) {
 	r := n.at(i)
 	for _, w := range r.waits {
 		if p, produced := w.Response.(ProduceResponse); produced {
-			out.Send(w.From, ProduceResponse{Partition: i, Sequence: p.Sequence, Error: notLeader, Leader: r.Leader})
+			out.Send(w.From, ProduceResponse{Partition: i, Life: p.Life, Sequence: p.Sequence, Error: notLeader, Leader: r.Leader})
 		} else {
 			out.Send(w.From, OffsetCommitResponse{notCoordinator})
 		}
@@ -74,11 +74,11 @@ func (n *broker) resign(i int, out *engine.Out) {
 // produce takes records from a producer.
 func (n *broker) produce(from engine.NodeID, e Produce, out *engine.Out) {
 	if e.Partition >= len(n.replicas) {
-		out.Send(from, ProduceResponse{Partition: e.Partition, Sequence: e.Sequence, Error: unknownPartition})
+		out.Send(from, ProduceResponse{Partition: e.Partition, Life: e.Life, Sequence: e.Sequence, Error: unknownPartition})
 		return
 	}
 	r := n.at(e.Partition)
-	response := ProduceResponse{Partition: e.Partition, Sequence: e.Sequence, Offset: len(r.log)}
+	response := ProduceResponse{Partition: e.Partition, Life: e.Life, Sequence: e.Sequence, Offset: len(r.log)}
 	switch {
 	case r.Leader.ID != n.ID:
 		out.Note("% does not lead %: % does", n.ID, nameOf(e.Partition), r.Leader.name())

@@ -42,9 +42,11 @@ type (
 		Sequence  int
 		Acks      string
 		Records   []Record
+		Life      int // of the producer, as its connection would tell; the first is 0
 	}
 	ProduceResponse struct {
 		Partition int
+		Life      int
 		Sequence  int
 		Offset    int // of the first record
 		Error     errorName

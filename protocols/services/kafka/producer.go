@@ -79,6 +79,9 @@ func (n *producer) Step(in engine.Input, out *engine.Out) {
 	}
 }
 
+// life tells this process from earlier ones, whose answers may still come where no broker has heard of their end.
+func (n *producer) life() int { return n.id - n.ID.Index() }
+
 // take puts a record to the others that wait for the same partition.
 func (n *producer) take(x item, out *engine.Out) {
 	i := n.turn
@@ -124,7 +127,7 @@ func (n *producer) send(i int, out *engine.Out) {
 		n.pause(i, out)
 		return
 	}
-	m := Produce{Partition: i, Acks: n.Params.Acks, Sequence: l.Sequence}
+	m := Produce{Partition: i, Acks: n.Params.Acks, Sequence: l.Sequence, Life: n.life()}
 	if n.Params.EnableIdempotence && n.Params.Acks == acksAll {
 		m.Producer = n.id
 	}
@@ -149,11 +152,11 @@ func (n *producer) pause(i int, out *engine.Out) {
 }
 
 func (n *producer) answered(e ProduceResponse, out *engine.Out) {
-	l := &n.lanes[e.Partition]
-	if len(l.Batch) == 0 || e.Sequence != l.Sequence {
+	if e.Life != n.life() || len(n.lanes[e.Partition].Batch) == 0 || e.Sequence != n.lanes[e.Partition].Sequence {
 		out.Aside("Nobody waits for this answer any more")
 		return
 	}
+	l := &n.lanes[e.Partition]
 	out.CancelTimer(answerTimeout{e.Partition})
 	if e.Error == "" {
 		n.end(e.Partition, e.Offset, out)
