@@ -110,9 +110,10 @@ func (m *master) unloaded(by Life, name string, out *engine.Out) {
 	m.drive(out)
 }
 
-// loaded is told of a tablet that is served, which may have been split off from another.
+// loaded is told of a tablet that is served, which may have been split off from another. A process that is buried serves nothing, whatever
+// it says.
 func (m *master) loaded(by Life, t Tablet, out *engine.Out) {
-	if !m.ready() {
+	if !m.ready() || m.server(by) == nil {
 		return
 	}
 	a := m.tablet(t.Name)

@@ -29,7 +29,7 @@ var Protocol = engine.Protocol{
 		ReadTablet{}, Files{}, CutTablet{}, Cut{}, Seal{}, Sealed{}},
 	Timers:  []any{lease.Mine{}, lease.Over{}, renew{}, poll{}, retry{}},
 	Results: []any{Written{}, Row{}, Rows{}, Done{}, Impossible{}},
-	Facts:   []any{Serves{}, Acknowledged{}, Compacted{}},
+	Facts:   []any{Serves{}, Fenced{}, Acknowledged{}, Compacted{}},
 	Invariants: []engine.Invariant{
 		{Name: "one server", Title: "A tablet has one server at a time", Check: oneServer},
 	},

@@ -154,6 +154,7 @@ func (g *gfs) seal(of Life, out *engine.Out) {
 	at := g.logAt(of)
 	g.logs[at].Sealed = true
 	g.writeLog(at, out)
+	out.Observe(Fenced{of})
 }
 
 // put takes the next SSTable of a tablet. It is false when one before it has not come.

@@ -7,7 +7,7 @@ import (
 	"quorumlab/protocols/sstable"
 )
 
-// What servers observe.
+// What servers and GFS observe.
 type (
 	// Serves is a tablet that a process begins to serve.
 	Serves struct {
@@ -15,6 +15,8 @@ type (
 		By     Life
 		Upto   int64 // the last write that it has
 	}
+	// Fenced is a process whose log is sealed. It may not know yet, and still load or split a tablet; it has no lock to serve that with.
+	Fenced struct{ Log Life }
 	// Acknowledged is a write that its client is told of.
 	Acknowledged struct {
 		Tablet Tablet
@@ -61,6 +63,7 @@ func (s *server) overlaps(t *tablet) bool {
 type kept struct {
 	Serving []Serves // the latest last
 	Told    []told
+	Fenced  []Life
 }
 
 // A told is the last write to a row that a client was told of.
@@ -71,7 +74,14 @@ type told struct {
 
 func (k *kept) Observe(_ engine.NodeID, fact any) error {
 	switch f := fact.(type) {
+	case Fenced:
+		if at, had := slices.BinarySearchFunc(k.Fenced, f.Log, Life.compare); !had {
+			k.Fenced = slices.Insert(k.Fenced, at, f.Log)
+		}
 	case Serves:
+		if slices.Contains(k.Fenced, f.By) {
+			return nil
+		}
 		for _, w := range k.Told {
 			if sameTable(w.Tablet, f.Tablet.Name) && f.Tablet.has(w.Row) && w.Stamp > f.Upto {
 				return engine.Violated("%s serves tablet %s without a write to row %s, of which a client was told", f.By, engine.Plain(f.Tablet.Name), engine.Plain(w.Row))

@@ -42,8 +42,8 @@ func (m *master) directory(e File, out *engine.Out) {
 	for _, l := range e.Servers {
 		m.servers = append(m.servers, member{Life: l})
 	}
-	for _, l := range e.Taken { // an earlier process of the master has begun to end it
-		m.servers = append(m.servers, member{Life: l, heard: true, fate: sealing})
+	for _, l := range e.Taken { // an earlier process of the master has begun to end it; until its log is sealed, it may write to any tablet
+		m.servers = append(m.servers, member{Life: l, fate: sealing})
 	}
 	out.Note("% asks % tablet servers what they have.", m.ID, len(e.Servers))
 	out.Broadcast(m.Of('s'), Poll{m.life})

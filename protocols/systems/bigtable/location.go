@@ -1,6 +1,7 @@
 package bigtable
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -68,6 +69,10 @@ type Life struct {
 }
 
 func (l Life) String() string { return l.Server.String() + "." + strconv.Itoa(l.N) }
+
+func (l Life) compare(o Life) int {
+	return cmp.Or(cmp.Compare(l.Server, o.Server), cmp.Compare(l.N, o.N))
+}
 
 func lifeOf(name string) (l Life) {
 	server, n, _ := strings.Cut(name, ".")

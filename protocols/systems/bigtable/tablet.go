@@ -121,12 +121,12 @@ func (s *server) leave(t *tablet, out *engine.Out) {
 	}
 }
 
-// split has GFS cut a tablet in two, unless something is still being written.
+// split has GFS cut a tablet in two, unless something is still being written, or it is being cut elsewhere.
 func (s *server) split(e SplitTablet, out *engine.Out) {
 	t := s.serves(e.Tablet, e.Row)
 	switch {
 	case e.Life != s.life:
-	case t != nil && t.Stage == serving && len(t.writing) == 0 && t.From < e.Row:
+	case t != nil && t.Stage == serving && len(t.writing) == 0 && t.From < e.Row && (t.cutting == "" || t.cutting == e.Row):
 		t.cutting = e.Row
 		out.Send(s.gfs(), CutTablet{s.now(), t.Name, e.Row})
 	case s.tablet(e.Row) != nil:
