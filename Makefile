@@ -128,7 +128,8 @@ size: $(ASSETS) ## what a reader downloads; fails above the limits
 
 sweep: need-go ## run every protocol under faults from many seeds (SEEDS=1000), and every experiment and published number as often as it asks
 	@packages="$$($(GO) list -f '{{range .TestImports}}{{if eq . "quorumlab/protocols/enginetest"}}{{$$.ImportPath}}{{end}}{{end}} {{range .XTestImports}}{{if eq . "quorumlab/protocols/enginetest"}}{{$$.ImportPath}}{{end}}{{end}}' ./protocols/...)" && \
-	$(GO) test -timeout 0 -run 'Conformance/faults' $$packages -args -seeds $(SEEDS)
+	$(GO) test -timeout 0 -run 'Conformance/faults' $$packages -args -seeds $(SEEDS) && \
+	$(GO) test -timeout 0 -run 'Conformance/faults' $$packages -args -seeds $(SEEDS) -clients
 	$(GO) test -timeout 0 -run Published ./protocols/experiment -args -trials 0
 	$(GO) test -timeout 0 -run Published ./protocols/services/envoy ./protocols/services/rpc ./protocols/systems/mapreduce -args -full
 	$(GO) test -timeout 0 -run NoRandomRun ./protocols/stores/cassandra -args -full

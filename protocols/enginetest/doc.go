@@ -21,5 +21,6 @@
 // Faults are drawn within what the protocol assumes (engine.Assumptions), and the invariants demanded there. A seed that
 // fails prints the command that replays it, and the run as a scenario.
 //
-// Flags of a test binary that calls Run: -seeds N (how many seeds faults draws from), -seed S (that one only).
+// Flags of a test binary that calls Run: -seeds N (how many seeds faults draws from), -seed S (that one only), -clients (clients
+// crash too).
 package enginetest

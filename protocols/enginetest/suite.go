@@ -16,6 +16,7 @@ import (
 var (
 	seedCount = flag.Uint64("seeds", 10, "how many seeds the conformance suite draws faults from")
 	seedOnly  = flag.Uint64("seed", 0, "the only seed that the conformance suite draws faults from")
+	clients   = flag.Bool("clients", false, "clients crash too in the faults of the conformance suite")
 )
 
 // An Option says what the suite can't know from the declaration.
@@ -50,7 +51,7 @@ func Draw(f func(r *engine.Rand, to engine.NodeID, members []engine.NodeID) any)
 func Run(t *testing.T, p *engine.Protocol, options ...Option) {
 	t.Helper()
 	s := newSuite(t.Name(), p, options)
-	s.seeds = seeds()
+	s.seeds, s.source.Clients = seeds(), *clients
 	for _, c := range checks() {
 		if !t.Run(c.name, func(t *testing.T) {
 			for _, failure := range c.run(s) {
@@ -146,6 +147,9 @@ func (s *suite) replay(check string, seed uint64, r *random.Run) string {
 	command := fmt.Sprintf("go test ./protocols/%s -run '%s/%s'", protocols.Folder(s.p.Name), s.test, check)
 	if check == "faults" {
 		command += fmt.Sprintf(" -seed %d", seed)
+	}
+	if s.source.Clients {
+		command += " -clients"
 	}
 	return fmt.Sprintf("to replay: %s\nor: quorumlab run - <<'END'\n%sEND", command, r.Text())
 }

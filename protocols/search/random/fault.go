@@ -71,7 +71,7 @@ func (p *Player) fault() {
 // crash lets a node fall: every second time the one that stepped last, whose writes may not be on the disk yet. Where the
 // fallen don't return, fewer than half of the nodes of a role may.
 func (p *Player) crash() sim.Action {
-	among := p.Up(inside)
+	among := p.Up(func(n sim.NodeState) bool { return inside(n) || p.source.Clients })
 	if last := p.stepped(); last >= 0 && p.IntN(2) == 0 && slices.Contains(among, p.Members[last]) {
 		among = []engine.NodeID{p.Members[last]}
 	}

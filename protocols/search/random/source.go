@@ -25,6 +25,8 @@ type Source struct {
 	// Seek draws what breaks a protocol sooner: the usual number of nodes every second time, messages that are late by far,
 	// strings that are seldom equal. Without it strings are drawn, too, that must never be shown as they are.
 	Seek bool
+	// Clients lets nodes crash that are not part of the cluster, too.
+	Clients bool
 }
 
 // Begin begins a run. The size of the cluster, its parameters and its links are drawn from the seed; change, unless it is
