@@ -80,6 +80,11 @@ func (n *server) put(from engine.NodeID, e PutMsg, out *engine.Out) {
 		out.Send(from, NotLeader{e.Write, n.promised})
 		return
 	}
+	if later := e.Token.Epoch; later.after(n.epoch()) {
+		out.Note("% has read from a later leader than %, and is sent to %", from, n.ID, later.Leader)
+		out.Send(from, NotLeader{e.Write, later})
+		return
+	}
 	if at := find(n.log, e.Write); at > 0 {
 		out.Aside("% has this write already", n.ID)
 		if at <= n.settled {

@@ -95,3 +95,21 @@ run 1ms
 expect not violated beginning
 `, "ok  expect not violated")
 }
+
+func TestAReplacedLeaderTakesNoWriteOfASessionThatHasReadFromItsSuccessor(t *testing.T) {
+	scenariotest.Says(t, &Protocol, `cluster replication nodes=2 client=2 mode=async session=both latency=10ms seed=1
+cut n1 n2 both=true
+command n2 promote force=true
+run 5s
+cut c2 n1 both=true
+command c2 put key=y value=1
+run 3s
+command c1 get key=y at=n2
+run 1s
+command c1 put key=x value=mine
+run 3s
+command c1 get key=x at=n2
+run 3s
+expect saw c1 x mine
+`, "ok  expect saw c1 x mine")
+}
