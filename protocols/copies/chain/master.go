@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 )
 
 // A master knows the chain, notices who has crashed, and tells the others. It stands for several that agree, and never crashes.
@@ -35,7 +36,7 @@ func (m *master) Step(in engine.Input, out *engine.Out) {
 	case Pong:
 		if !slices.Contains(m.answers, in.From) {
 			m.answers = append(m.answers, in.From)
-			slices.Sort(m.answers)
+			order.Numbers(m.answers)
 		}
 	case Received:
 		if i := m.place(in.From); i > 0 {

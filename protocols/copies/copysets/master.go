@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 )
 
 // The master says which machines have the copies of each chunk.
@@ -32,7 +33,7 @@ func (m *master) Step(in engine.Input, out *engine.Out) {
 	case Placed:
 		if !slices.Contains(m.placed, in.From) {
 			m.placed = append(m.placed, in.From)
-			slices.Sort(m.placed)
+			order.Numbers(m.placed)
 			out.Persist(onDiskPlaced, m.placed)
 		}
 	case PowerCut:

@@ -26,7 +26,7 @@ func anywhereTwice(machines []engine.NodeID, copies int, choose func(n int) int)
 	for range copies {
 		set = append(set, machines[choose(len(machines))])
 	}
-	slices.Sort(set)
+	order.Numbers(set)
 	return set
 }
 
@@ -42,7 +42,7 @@ func inSets(machines []engine.NodeID, copies, scatter int, choose func(n int) in
 		}
 		for ; len(row) >= copies; row = row[copies:] {
 			set := row[:copies:copies]
-			slices.Sort(set)
+			order.Numbers(set)
 			sets = append(sets, set)
 		}
 	}

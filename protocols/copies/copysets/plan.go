@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 )
 
 // A Copyset is a set of machines, in order, that have chunks of which nobody else has a copy.
@@ -64,7 +65,7 @@ func (p *Plan) on(machine engine.NodeID) []int {
 			chunks = append(chunks, s.Chunks...)
 		}
 	}
-	slices.Sort(chunks)
+	order.Numbers(chunks)
 	return chunks
 }
 
