@@ -264,5 +264,8 @@ func (p *tab) fits(size sight, figure bool) {
 		if wide > width {
 			p.Errorf("it is %d px wide on %d px", wide, width)
 		}
+		for _, name := range get[[]string](p, `$$('.ql-transport .ql-b').filter(b => b.scrollWidth > b.clientWidth + 1).map(named)`) {
+			p.Errorf("on %d px, %q is wider than its button", width, name)
+		}
 	}
 }
