@@ -2,9 +2,12 @@ package twophase
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"quorumlab/protocols/bank"
+	"quorumlab/protocols/scenario/scenariotest"
+	"quorumlab/protocols/wal"
 )
 
 // halfway is a cluster in which n3 has committed t1 and n2 is in doubt.
@@ -96,4 +99,22 @@ func TestTheInvariantsSayWhatMakesThemTrue(t *testing.T) {
 	expect("all accounts together have 400", "t1: n3 has committed, n2 is in doubt")
 	c.do("crash n2")
 	expect("a participant is down", "nobody is in doubt")
+}
+
+// Each round puts an abort into n3's log, and the last one fills it.
+func TestAnAbortThatACheckpointHasTakenFromTheLogStillLetsOthersAbort(t *testing.T) {
+	const round = `hold from=n2 to=n1
+hold from=n3 to=n2
+command n2 begin from=n2.alice to=n3.bob amount=1
+run 1s
+hold from=n1
+release from=n2
+run 5ms
+release from=n3
+run 5ms
+release
+run 1s
+`
+	scenariotest.Says(t, &Protocol, "cluster twophase nodes=3 opens=participant latency=1ms seed=1\n"+strings.Repeat(round, wal.Least)+
+		"command n2 begin tx=last from=n2.alice to=n3.bob amount=1\nrun 1s\n", "All have voted yes on last.")
 }

@@ -46,14 +46,17 @@ func (p *participant) votedYes(id bank.ID) bool {
 }
 
 // abortedBefore tells whether a participant has aborted the transaction without having voted yes, as it may. One that is
-// down may have.
+// down may have, and so may one whose checkpoint has the abort: that does not say how it voted.
 func abortedBefore(g *engine.Global, id bank.ID) bool {
 	for i := range g.Nodes {
 		p, up := g.Nodes[i].(*participant)
 		if !up && bank.IsParticipant(g.IDs[i]) {
 			return true
 		}
-		if up && !p.votedYes(id) && slices.ContainsFunc(p.Log, func(r bank.Record) bool { return r.Kind == bank.Aborting && r.ID == id }) {
+		if !up || p.votedYes(id) {
+			continue
+		}
+		if k, settled := p.Known.Find(id); settled && !p.Known[k].Committed {
 			return true
 		}
 	}
