@@ -101,7 +101,7 @@ func TestTheInvariantsSayWhatMakesThemTrue(t *testing.T) {
 	expect("a participant is down", "nobody is in doubt")
 }
 
-// Each round puts an abort into n3's log, and the last one fills it.
+// Each round puts an abort into n3's log, and one of them fills it. After the first transfer, n2's is not full at the same time.
 func TestAnAbortThatACheckpointHasTakenFromTheLogStillLetsOthersAbort(t *testing.T) {
 	const round = `hold from=n2 to=n1
 hold from=n3 to=n2
@@ -115,6 +115,9 @@ run 5ms
 release
 run 1s
 `
-	scenariotest.Says(t, &Protocol, "cluster twophase nodes=3 opens=participant latency=1ms seed=1\n"+strings.Repeat(round, wal.Least)+
-		"command n2 begin tx=last from=n2.alice to=n3.bob amount=1\nrun 1s\n", "All have voted yes on last.")
+	transfer := func(tx string) string {
+		return "command n2 begin tx=" + tx + " from=n2.alice to=n3.bob amount=1\nrun 1s\n"
+	}
+	text := "cluster twophase nodes=3 opens=participant latency=1ms seed=1\n" + transfer("first") + strings.Repeat(round, wal.Least) + transfer("last")
+	scenariotest.Says(t, &Protocol, text, "All have voted yes on last.")
 }
