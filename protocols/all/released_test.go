@@ -42,14 +42,39 @@ func readReleases(t *testing.T) map[string][]pinned {
 	return releases
 }
 
-var clusterLine = regexp.MustCompile(`(?m)^cluster (\S+)`)
+var (
+	clusterLine = regexp.MustCompile(`(?m)^(?:cluster )?(\S+)`) // a system's first line has no "cluster"
+	commentLine = regexp.MustCompile(`(?m)^#.*\n`)
+)
+
+// A replayed is the result of a scenario today.
+type replayed struct {
+	hash  string
+	unmet []string // its failed expectations
+}
+
+// replays holds results by scenario text without comments. Most scenarios are in several releases, and run only once.
+type replays map[string]replayed
+
+func (r replays) of(t *testing.T, text string) replayed {
+	t.Helper()
+	if _, err := scenario.Parse(text, Protocol); err != nil {
+		return replayed{"refused", []string{err.Error()}}
+	}
+	key := commentLine.ReplaceAllString(text, "")
+	if _, ok := r[key]; !ok {
+		hash, unmet := runHash(t, text)
+		r[key] = replayed{hash, unmet}
+	}
+	return r[key]
+}
 
 // The subtests are named PROTOCOL/COMMIT/NAME, so -run 'Released/^raft$' replays every raft scenario, including those of lessons.
 func TestEveryReleasedScenarioIsStillTheRunThatItWas(t *testing.T) {
 	byProtocol := map[string]map[string]pinned{}
 	for commit, scenarios := range readReleases(t) {
 		for _, s := range scenarios {
-			cluster := clusterLine.FindStringSubmatch(s.text)
+			cluster := clusterLine.FindStringSubmatch(commentLine.ReplaceAllString(s.text, ""))
 			if cluster == nil {
 				t.Fatalf("%s/%s has no cluster line", commit, s.name)
 			}
@@ -69,8 +94,9 @@ func TestEveryReleasedScenarioIsStillTheRunThatItWas(t *testing.T) {
 					t.Errorf("%s is corrected, but no release has it", key)
 				}
 			}
+			results := replays{}
 			for _, key := range slices.Sorted(maps.Keys(scenarios)) {
-				t.Run(key, func(t *testing.T) { replay(t, key, scenarios[key], corrections) })
+				t.Run(key, func(t *testing.T) { replay(t, key, scenarios[key], results, corrections) })
 			}
 			if *correct != "" {
 				writeCorrections(t, protocol, corrections)
@@ -80,8 +106,9 @@ func TestEveryReleasedScenarioIsStillTheRunThatItWas(t *testing.T) {
 }
 
 // replay checks a run against its released hash, or against its correction.
-func replay(t *testing.T, key string, s pinned, corrections map[string]*correction) {
-	now, unmet := runHash(t, s.text)
+func replay(t *testing.T, key string, s pinned, results replays, corrections map[string]*correction) {
+	result := results.of(t, s.text)
+	now, unmet := result.hash, result.unmet
 	if *correct != "" {
 		record(corrections, key, s.hash, now, unmet)
 	}
