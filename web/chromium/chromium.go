@@ -4,23 +4,22 @@ package chromium
 import (
 	"context"
 	"fmt"
-	"os"
-	"os/exec"
-	"strings"
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"quorumlab/web/internal/browserpath"
 )
 
 // BrowserEnv is the environment variable that chooses the browser, by command name or path.
-const BrowserEnv = "QUORUMLAB_BROWSER"
+const BrowserEnv = browserpath.Env
 
 // startsMax is how often a browser is started: now and then one dies at once.
 const startsMax = 3
 
 // Start starts a browser whose profile is in a folder, and gives the context of its first page. What it also gives ends it.
 func Start(profile string, more ...chromedp.ExecAllocatorOption) (context.Context, context.CancelFunc, error) {
-	path, err := find()
+	path, err := browserpath.Find()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -47,23 +46,4 @@ func Start(profile string, more ...chromedp.ExecAllocatorOption) (context.Contex
 			return nil, nil, fmt.Errorf("starting %s: %w", path, err)
 		}
 	}
-}
-
-// find finds a browser that chromedp can drive, one without windows of its own first: opening a page costs it less.
-func find() (string, error) {
-	if name := os.Getenv(BrowserEnv); name != "" {
-		path, err := exec.LookPath(name)
-		if err != nil {
-			return "", fmt.Errorf("%s must name a Chromium or Chrome program: %w", BrowserEnv, err)
-		}
-		return path, nil
-	}
-	// Debian's command for the first is a script that outlives nobody: who ends it leaves the browser running, and its pages playing.
-	names := []string{"/usr/lib/chromium/chromium-headless-shell", "chromium-headless-shell", "headless_shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"}
-	for _, name := range names {
-		if path, err := exec.LookPath(name); err == nil {
-			return path, nil
-		}
-	}
-	return "", fmt.Errorf("expected a browser, one of %s; Debian has it as: apt-get install chromium", strings.Join(names, ", "))
 }
