@@ -29,7 +29,9 @@
 //     a server that pauses past its lease could log and acknowledge a write after other servers have replayed the log.
 //   - A tablet's list of SSTables and its redo point are stored in GFS. The paper stores them in METADATA.
 //   - GFS extracts a tablet's records from the commit logs. In the paper, tablet servers sort the log, coordinated by the master.
-//   - A merging compaction combines the memtable with all SSTables except the oldest.
+//   - A merging compaction combines the memtable with all SSTables except the oldest. One that starts automatically also
+//     leaves out the older SSTables from the first that has over 64 cells and over 6 times as many as all newer data. The paper
+//     gives no policy.
 //   - A tablet splits only on command, and the master updates METADATA. In the paper, the tablet server does both on its own.
 //   - There is one METADATA tablet and one master, which needs no master lock. Chubby and GFS are single nodes with durable disks.
 //   - Messages are named after the steps in the paper.
@@ -38,9 +40,9 @@
 //
 // # Simulation cost
 //
-// Cost grows quadratically with the number of distinct cells in a tablet, because tablets don't split on their own and a merging
-// compaction rewrites every SSTable but the oldest. With the default settings, write amplification is 13 after 300 new rows and 126 after
-// 3,000. Ten times the rows therefore means nearly 100 times the cells written, and about 30 times the CPU time.
+// Tablets don't split on their own, and each has a limited number of SSTables, so write amplification grows with the number of
+// distinct cells. With the default settings it is about 13 after 3,000 new rows. With a limit of two SSTables, every flush
+// rewrites all but the oldest, and cost grows quadratically.
 //
 // # Injectable bugs
 //
