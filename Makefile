@@ -81,10 +81,16 @@ builder: | need-go need-node
 	@echo "Compiling. With empty caches, this takes 2 to 3 minutes on 2 cores."
 	@$(MAKE) --no-print-directory -s $(MODULES) & $(build_builder); built=$$?; wait $$! && exit $$built
 
-$(MODULES): web/package.json web/package-lock.json | need-go need-node
-	npm ci --prefix web --ignore-scripts --no-audit --no-fund
+# npm chooses optional packages by Node's version and platform, so the stamp records those, and a change reinstalls.
+NODE_ID    := node -p '[process.version, process.platform, process.arch].join(" ")'
+OTHER_NODE := $(shell [ "$$($(NODE_ID) 2>/dev/null)" = "$$(cat $(MODULES) 2>/dev/null)" ] || echo other-node)
+
+$(MODULES): web/package.json web/package-lock.json $(OTHER_NODE) | need-go need-node
+	npm ci --prefix web --include=dev --include=optional --ignore-scripts --no-audit --no-fund
 	@mkdir -p $(@D)
-	@touch $@
+	@$(NODE_ID) >$@
+
+other-node:
 
 generate: ## regenerate the Go code for the page templates (it is committed, so building needs no templ)
 	$(GO) tool templ generate -path server/pages

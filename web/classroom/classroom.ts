@@ -121,7 +121,7 @@ class Fake implements Room {
 
   #be(p: number, more: Partial<Person>): void {
     const was = this.people[p - 1];
-    if (was) this.people = this.people.with(p - 1, { ...was, ...more });
+    if (was) this.people = this.people.map((person, i) => (i === p - 1 ? { ...was, ...more } : person));
   }
 
   get may(): May {

@@ -1,4 +1,4 @@
-// Package importtest checks that the page's TypeScript modules have no import cycles.
+// Package importtest checks what the TypeScript modules import: no cycles, and no package that needs a later Node.
 package importtest
 
 import (

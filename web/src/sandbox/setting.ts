@@ -19,7 +19,7 @@ export class Setting {
   /** change: reruns with the given settings, and returns the reason if that is refused. */
   constructor(private readonly decl: SandboxDecl["settings"][number], private readonly change: (settings: string) => Promise<string | undefined>) {
     const { name, choices } = decl, numeric = choices.every((c) => /^\d/.test(c));
-    const control = choices.toSorted().join() === "false,true" ? this.#switch()
+    const control = [...choices].sort().join() === "false,true" ? this.#switch()
       : h("div", { class: "ql-seg", role: "group", "aria-label": name }, ...(numeric && choices.length > maxNumericButtons ? this.#stepper() : this.#buttons()));
     this.element = h("div", { class: "setting" }, h("code", {}, name), control, this.#error);
   }
