@@ -2,60 +2,75 @@ package main
 
 import (
 	"bytes"
-	"fmt"
 	"io"
 	"os/exec"
+	"slices"
 	"strings"
 	"sync"
 )
 
 // runJobs starts the jobs in order, at most parallel at a time, in this process's environment. All run even if one fails.
-func runJobs(dir string, jobs []job, parallel int, out io.Writer) error {
+func runJobs(dir string, jobs []job, parallel int, out io.Writer) []*result {
 	var (
 		running sync.WaitGroup
-		outLock sync.Mutex
+		shared  = &lockedWriter{out: out}
 		slots   = make(chan struct{}, parallel)
-		errs    = make([]error, len(jobs))
+		results = make([]*result, len(jobs))
 	)
 	for i, j := range jobs {
 		slots <- struct{}{}
 		running.Go(func() {
 			defer func() { <-slots }()
-			lines := &lineWriter{out: out, lock: &outLock}
-			cmd := exec.Command(j.args[0], j.args[1:]...)
-			cmd.Dir, cmd.Stdout, cmd.Stderr = dir, lines, lines
-			errs[i] = cmd.Run()
-			if len(lines.pending) > 0 {
-				fmt.Fprintln(lines)
-			}
+			results[i] = runJob(dir, j, shared)
 		})
 	}
 	running.Wait()
-	var failed []string
-	for i, err := range errs {
-		if err != nil {
-			failed = append(failed, fmt.Sprintf("%s (%v)", jobs[i].name, err))
-		}
-	}
-	if len(failed) > 0 {
-		return fmt.Errorf("failed: %s", strings.Join(failed, ", "))
-	}
-	return nil
+	return results
 }
 
-// A lineWriter writes only complete lines, so that the output of concurrent jobs is not interleaved within a line.
+func runJob(dir string, j job, out io.Writer) *result {
+	r := &result{job: j, packages: map[string]*packageResult{}}
+	args := j.args
+	if j.test {
+		args = slices.Insert(slices.Clone(args), 2, "-json")
+	}
+	lines := &lineWriter{each: func(line string) { r.read(line, out) }}
+	cmd := exec.Command(args[0], args[1:]...)
+	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, lines, lines
+	r.err = cmd.Run()
+	if len(lines.pending) > 0 {
+		io.WriteString(lines, "\n")
+	}
+	if r.err != nil && cmd.ProcessState == nil {
+		io.WriteString(out, r.err.Error()+"\n")
+	}
+	return r
+}
+
+// A lineWriter passes on only complete lines, so that the output of concurrent jobs is not interleaved within a line.
 type lineWriter struct {
-	out     io.Writer
-	lock    *sync.Mutex // guards out
-	pending []byte      // the start of a line
+	each    func(line string) // the line includes its newline
+	pending []byte            // the start of a line
 }
 
 func (w *lineWriter) Write(p []byte) (int, error) {
 	w.pending = append(w.pending, p...)
 	end := bytes.LastIndexByte(w.pending, '\n') + 1
+	for line := range strings.Lines(string(w.pending[:end])) {
+		w.each(line)
+	}
+	w.pending = w.pending[end:]
+	return len(p), nil
+}
+
+// A lockedWriter lets concurrent jobs share a writer.
+type lockedWriter struct {
+	lock sync.Mutex
+	out  io.Writer
+}
+
+func (w *lockedWriter) Write(p []byte) (int, error) {
 	w.lock.Lock()
 	defer w.lock.Unlock()
-	_, err := w.out.Write(w.pending[:end])
-	w.pending = w.pending[end:]
-	return len(p), err
+	return w.out.Write(p)
 }

@@ -45,7 +45,10 @@ func Run(t *testing.T, subtests string) {
 	for _, name := range strings.FieldsFunc(subtests, func(r rune) bool { return r == ',' }) {
 		t.Run(name, func(t *testing.T) { Run(t, "") })
 	}
-	if t.Name() == os.Getenv("FAIL") { t.Fail() }
+	if t.Name() == os.Getenv("FAIL") { t.Error("failed on purpose") } else { t.Log("only for -v") }
+	if t.Name() == os.Getenv("CRASH") { go panic("crashed on purpose"); select {} }
+	if strings.HasPrefix(t.Name(), "TestNeedsTool") { t.Skip("missing prerequisite: no tool") }
+	if t.Name() == "TestSlow" { t.Skip("too slow") }
 	if subtests != "" { return }
 	f, _ := os.OpenFile(os.Getenv("RAN"), os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
 	f.WriteString(t.Name() + "\n")

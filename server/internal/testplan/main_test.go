@@ -1,12 +1,12 @@
 package main
 
 import (
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 )
 
@@ -51,22 +51,6 @@ func TestTheTwoHalvesRunEveryTestExactlyOnce(t *testing.T) {
 	}
 }
 
-func TestAFailureIsReportedAfterTheOtherJobsHaveRun(t *testing.T) {
-	root := newFixture(t)
-	t.Setenv("FAIL", "TestHome")
-	var out strings.Builder
-	err := run(options{root: root, goCommand: "go"}, fixtureTable(), &out)
-	if err == nil || err.Error() != "failed: web/pages (exit status 1)" {
-		t.Errorf("got %v", err)
-	}
-	for _, want := range []string{"--- FAIL: TestHome", "\nFAIL\tscratch/web/pages", "\nok  \tscratch/protocols/raft-small", "make test-all",
-		"rooms 2 tests selected by web/src/room"} {
-		if !strings.Contains(out.String(), want) && !strings.Contains(strings.Join(strings.Fields(out.String()), " "), want) {
-			t.Errorf("the output lacks %q:\n%s", want, &out)
-		}
-	}
-}
-
 func TestNoTestRunsInADryRunOrAfterAFailedSetupOrWithAStaleTable(t *testing.T) {
 	root := newFixture(t)
 	write(t, root, map[string]string{"Makefile": "tools:\n\t@false\n"})
@@ -74,8 +58,12 @@ func TestNoTestRunsInADryRunOrAfterAFailedSetupOrWithAStaleTable(t *testing.T) {
 	stale.sampleLessons = []string{"gone"}
 	var out strings.Builder
 	tests := ran(t, func() error {
-		if err := run(options{root: root, goCommand: "go", rest: true}, fixtureTable(), io.Discard); err == nil || !strings.Contains(err.Error(), "make tools") {
-			t.Errorf("failed setup: got %v", err)
+		for _, o := range []options{{root: root, goCommand: "go", rest: true}, {root: root, goCommand: "go", before: "tools"}} {
+			var out strings.Builder
+			err := run(o, fixtureTable(), &out)
+			if !errors.Is(err, errFailed) || !strings.HasSuffix(out.String(), "no tests ran.\nTo run again what failed:\n  make tools\n") {
+				t.Errorf("failed setup: got %v\n%s", err, &out)
+			}
 		}
 		if err := run(options{root: root, goCommand: "go"}, stale, io.Discard); err == nil || !strings.Contains(err.Error(), "table.go is out of date") {
 			t.Errorf("stale table: got %v", err)
@@ -85,12 +73,15 @@ func TestNoTestRunsInADryRunOrAfterAFailedSetupOrWithAStaleTable(t *testing.T) {
 	if len(tests) > 0 || !strings.Contains(out.String(), "'-run=^(TestHome)$' ./web/pages\n") {
 		t.Errorf("%q ran, and the dry run printed\n%s", tests, &out)
 	}
+	if !strings.Contains(strings.Join(strings.Fields(out.String()), " "), "rooms 2 tests selected by web/src/room") {
+		t.Errorf("the dry run does not list the suites that are left out:\n%s", &out)
+	}
 }
 
 func TestJobsDoNotBreakEachOthersLines(t *testing.T) {
 	var out strings.Builder
-	var lock sync.Mutex
-	a, b := &lineWriter{out: &out, lock: &lock}, &lineWriter{out: &out, lock: &lock}
+	each := func(line string) { out.WriteString(line) }
+	a, b := &lineWriter{each: each}, &lineWriter{each: each}
 	io.WriteString(a, "a1\nok  ")
 	io.WriteString(b, "b1\nb2\n")
 	io.WriteString(a, "a2\n")

@@ -82,14 +82,19 @@ func (p *plan) selectors(s suite) string {
 func printCommands(out io.Writer, jobs []job) {
 	fmt.Fprintln(out)
 	for _, j := range jobs {
-		words := slices.Clone(j.args)
-		for i, word := range words {
-			if strings.ContainsAny(word, ` '"\$|()^*?[]`) {
-				words[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-			}
-		}
-		fmt.Fprintln(out, strings.Join(words, " "))
+		fmt.Fprintln(out, shellCommand(j.args))
 	}
+}
+
+// shellCommand quotes a command's words for the shell.
+func shellCommand(args []string) string {
+	words := slices.Clone(args)
+	for i, word := range words {
+		if strings.ContainsAny(word, " '\"\\$|()^*?[]&;<>#`") {
+			words[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+		}
+	}
+	return strings.Join(words, " ")
 }
 
 // count formats a number with its noun, in the singular or plural.

@@ -19,6 +19,7 @@ import (
 // A repository describes the checkout's packages, tests and lesson figures.
 type repository struct {
 	files    fs.FS
+	module   string                // the module's path
 	packages map[string]*goPackage // by folder
 	figures  map[string][]string   // the paths of lessons' figures, by the protocol that they run
 }
@@ -47,6 +48,7 @@ func loadRepository(root, goCommand string) (*repository, error) {
 		if err := decoder.Decode(&listed); err != nil {
 			return nil, fmt.Errorf("go list: %w", err)
 		}
+		r.module = listed.Module.Path
 		p := &goPackage{dir: path.Clean("./" + strings.TrimPrefix(listed.ImportPath, listed.Module.Path))}
 		for _, dep := range listed.Deps {
 			if dir, ok := strings.CutPrefix(dep, listed.Module.Path+"/"); ok {

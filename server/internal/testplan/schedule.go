@@ -9,16 +9,34 @@ import (
 
 // A job is one command.
 type job struct {
-	name    string // for the list of failures
+	name    string // the command as a person would type it to repeat the job
 	args    []string
 	seconds float64 // the estimated CPU time
+
+	test     bool     // the command is go test
+	testArgs []string // -args and what follows it, if anything
+}
+
+func testJob(goCommand string, seconds float64, filter, packages []string, testArgs ...string) job {
+	// make test runs go vet by itself.
+	args := slices.Concat([]string{goCommand, "test", "-vet=off", "-timeout=40m"}, filter, packages, testArgs)
+	return job{name: shellCommand(args), args: args, seconds: seconds, test: true, testArgs: testArgs}
+}
+
+func makeJob(args ...string) job {
+	return job{name: "make " + strings.Join(args, " "), args: append([]string{"make", "--no-print-directory"}, args...)}
+}
+
+// makeJobs returns one job for each of the space-separated targets.
+func makeJobs(targets string) (jobs []job) {
+	for target := range strings.FieldsSeq(targets) {
+		jobs = append(jobs, makeJob(target))
+	}
+	return jobs
 }
 
 // schedule returns the commands of one half of the plan: those that must succeed first, and the others, longest first.
 func (p *plan) schedule(goCommand string, rest bool) (setup, jobs []job) {
-	goTest := func(args ...string) []string {
-		return append([]string{goCommand, "test", "-vet=off", "-timeout=40m"}, args...) // make test runs go vet by itself
-	}
 	var quick []string // whole packages, which share one go command
 	for _, dir := range slices.Sorted(maps.Keys(p.packages)) {
 		selected, seconds := p.packages[dir], p.table.seconds[dir]
@@ -27,11 +45,12 @@ func (p *plan) schedule(goCommand string, rest bool) (setup, jobs []job) {
 		case len(flags) == 0 && seconds == 0:
 			quick = append(quick, "./"+dir)
 		default:
-			jobs = append(jobs, job{dir, goTest(append(flags, "./"+dir)...), max(seconds*share, 1)})
+			jobs = append(jobs, testJob(goCommand, max(seconds*share, 1), flags, []string{"./" + dir}))
 		}
 		if !rest && len(selected.every) > 0 {
 			share := float64(len(selected.every)) / float64(len(p.repo.packages[dir].tests))
-			jobs = append(jobs, job{dir + " -every", goTest("-run="+pattern(nil, selected.every), "./"+dir, "-args", "-every"), max(seconds*share, 1)})
+			filter := []string{"-run=" + pattern(nil, selected.every)}
+			jobs = append(jobs, testJob(goCommand, max(seconds*share, 1), filter, []string{"./" + dir}, "-args", "-every"))
 		}
 	}
 	var lint []string
@@ -42,15 +61,17 @@ func (p *plan) schedule(goCommand string, rest bool) (setup, jobs []job) {
 	}
 	if len(lint) > 0 {
 		// It costs about a second a package, after analysing their dependencies.
-		jobs = append(jobs, job{"staticcheck", []string{"make", "--no-print-directory", "staticcheck", "PACKAGES=" + strings.Join(lint, " ")}, 10 + float64(len(lint))})
+		j := makeJob("staticcheck", "PACKAGES="+strings.Join(lint, " "))
+		j.name, j.seconds = "make staticcheck", 10+float64(len(lint))
+		jobs = append(jobs, j)
 	}
 	slices.SortStableFunc(jobs, func(a, b job) int { return cmp.Compare(b.seconds, a.seconds) })
 	if len(quick) > 0 {
 		// Last, because go test spreads these over all cores by itself and so fills the time until the long jobs end.
-		jobs = append(jobs, job{name: "go test of " + count(len(quick), "package"), args: goTest(quick...)})
+		jobs = append(jobs, testJob(goCommand, 0, nil, quick))
 	}
 	if needs := p.needs(rest); len(needs) > 0 {
-		setup = []job{{name: "make " + strings.Join(needs, " "), args: append([]string{"make", "--no-print-directory"}, needs...)}}
+		setup = []job{makeJob(needs...)}
 	}
 	return setup, jobs
 }
