@@ -22,7 +22,7 @@ RELEASED := f9d5ec1928aa5756358bafb012e71abdc2375c60
 NOT_INLINED   := net/... crypto/... vendor/... github.com/... golang.org/... google.golang.org/... go.yaml.in/... honnef.co/... quorumlab/server/...
 RELEASE_FLAGS := $(GOFLAGS) -trimpath -gcflags=all=-dwarf=false
 export GOFLAGS := $(RELEASE_FLAGS) $(foreach p,$(NOT_INLINED),'-gcflags=$(p)=-dwarf=false -l') -gcflags=github.com/andybalholm/...=-dwarf=false
-build install package bench bench-relay bench-web: export GOFLAGS := $(RELEASE_FLAGS)
+build install package bench bench-relay bench-scaling bench-web: export GOFLAGS := $(RELEASE_FLAGS)
 export CGO_ENABLED := 0
 
 # The compiler is a fifth faster when it collects garbage only near 1 GiB.
@@ -54,7 +54,7 @@ run: builder $(GENERATED) ## serve the site on http://localhost:8080 while it bu
 	@exec $(BUILDER) -brotli $(BROTLI) -serve $(if $(STALE),,-built) -- --addr $(ADDR) --admin-addr "$(ADMIN)"
 
 cluster: site $(GENERATED) ## start a local cluster of 3 Quorumlab servers and 3 NATS servers (first port: PORT=8080)
-	@$(GO) build -o build/draft/ ./server/cmd/cluster ./server/cmd/quorumlab && exec build/draft/cluster -binary build/draft/quorumlab -port $(PORT)
+	@$(GO) build -buildvcs=false -o build/draft/ ./server/cmd/cluster ./server/cmd/quorumlab && exec build/draft/cluster -binary build/draft/quorumlab -port $(PORT)
 
 site: $(ASSETS) ## make a development build of the site, which the server and browser tests need
 
@@ -115,20 +115,33 @@ npm: $(ASSETS) ## build the <quorum-lab> element and its engines as an npm packa
 # Runs allocate in bursts, and little of it stays: collected rarely, package lessons takes two thirds of the time.
 TESTPLAN = GOGC=400 $(GO) run ./server/internal/testplan -go "$(GO)" -since "$(SINCE)"
 
-test: site $(GENERATED) chromium vet oxlint ## run the core tests and those affected by changes since SINCE= (default: the upstream branch); installs missing tools
-	@$(TESTPLAN)
+test: site $(GENERATED) ## run the core tests and those affected by changes since SINCE= (default: the upstream branch); installs missing tools
+	@$(TESTPLAN) -before "try-chromium vet oxlint"
 
-test-all: build size chromium ## run the tests that make test skips, against the release build
-	@status=0; $(TESTPLAN) -rest || status=$$?; $(MAKE) --no-print-directory test-real && exit $$status
+test-all: build size ## run the tests that make test skips, against the release build and a full browser
+	@$(TESTPLAN) -rest -before try-full-chromium -after "test-race test-real"
+
+test-plan: need-go ## list what make test would run, and the suites that it leaves to make test-all
+	@$(TESTPLAN) -n
+
+# Ends a recipe that lacks the prerequisite $(1), which must contain no comma: as a skip that the runner lists in its verdict
+# or, in CI, as a failure.
+skip = { echo "missing prerequisite: $(1)" >&2; [ -z "$$CI" ]; exit; }
+
+# The packages in which goroutines share state.
+RACE_PACKAGES = ./server/rooms ./server/journal ./protocols/search
+
+test-race: site $(GENERATED) ## run the tests of rooms, the journal and the model checker under the race detector
+	@$$($(GO) env CC) -E -include stdlib.h -x c /dev/null >/dev/null 2>&1 || $(call apt_install,gcc libc6-dev) || \
+	  $(call skip,the race detector needs a C compiler; on Debian: sudo apt-get install -y gcc libc6-dev); \
+	CGO_ENABLED=1 $(GO) test -race -short -vet=off -timeout 20m $(RACE_PACKAGES)
 
 # The runner's module is outside ./..., so it has its own checks. They come after the other tests, because real servers need an idle machine.
 test-real: | need-go ## check the runner of make real, and run one short scenario against real etcd
-	@if ! unshare --user --map-root-user --net true 2>/dev/null; then \
-	  echo "Skipping the tests of protocols/realtest: they need Linux with unprivileged user namespaces." >&2; [ -z "$$CI" ]; exit; \
-	fi; \
-	if ! PATH="$$PATH:/usr/sbin" command -v ip >/dev/null && [ "$$(id -u)" = 0 ]; then \
-	  apt-get update -q && apt-get install -y -q --no-install-recommends iproute2; \
-	fi; \
+	@unshare --user --map-root-user --net true 2>/dev/null || \
+	  $(call skip,the tests of protocols/realtest need Linux with unprivileged user namespaces); \
+	(PATH="$$PATH:/usr/sbin"; command -v ip >/dev/null) || $(call apt_install,iproute2) || \
+	  $(call skip,the tests of protocols/realtest need the ip command; on Debian: sudo apt-get install -y iproute2); \
 	staticcheck="$$($(GO) tool -n staticcheck)" && cd protocols/realtest && \
 	$(FAST_COMPILE) $(GO) vet ./... && "$$staticcheck" ./... && $(GO) test -vet=off -count=1 -p 1 ./...
 
@@ -137,19 +150,20 @@ check: vet lint ## run the static checks: types, go vet, formatting, stale gener
 
 lint: staticcheck oxlint ## run staticcheck and type-aware oxlint on lines changed since the first release
 
-.PHONY: test-all test-real vet staticcheck oxlint
+.PHONY: test-all test-plan test-race test-real vet staticcheck oxlint other-node try-chromium try-full-chromium
 
 vet: $(MODULES) | need-go
 	web/node_modules/.bin/tsc --project web --noEmit
 	$(GO) vet ./...
-	@unformatted="$$(gofmt -l protocols wasm web server lessons 2>/dev/null | grep -v node_modules)"; \
+	@unformatted="$$("$$($(GO) env GOROOT)/bin/gofmt" -l protocols wasm web server lessons 2>/dev/null | grep -v node_modules)"; \
 	if [ -n "$$unformatted" ]; then echo "These files need gofmt: $$unformatted"; exit 1; fi
 
-# A clone without the history gets the one commit that lines are compared with, where its server gives it.
+# A clone without the history gets the one commit that lines are compared with, where its server gives it. A copy without .git
+# must not ask git, which would answer for any repository around it.
 define fetch_released
-	git cat-file -e $(RELEASED) 2>/dev/null || { [ "$$(git rev-parse --is-shallow-repository 2>/dev/null)" = true ] && \
-	  GIT_TERMINAL_PROMPT=0 git fetch --quiet --depth=1 origin $(RELEASED); } || \
-	  { echo "Skipping $@: it checks lines changed since commit $(RELEASED), which is missing. In a shallow clone, run git fetch --unshallow."; exit 0; }
+	[ -e .git ] && { git cat-file -e $(RELEASED) 2>/dev/null || { [ "$$(git rev-parse --is-shallow-repository 2>/dev/null)" = true ] && \
+	  GIT_TERMINAL_PROMPT=0 git fetch --quiet --depth=1 origin $(RELEASED); }; } || \
+	  { echo "missing prerequisite: $@ needs the git history, to tell which lines are new; use a full clone" >&2; exit 0; }
 endef
 
 PACKAGES = ./...
@@ -161,21 +175,26 @@ staticcheck: | need-go
 	$(GO) tool revgrep $(RELEASED) <build/staticcheck.txt
 
 oxlint: $(MODULES) | need-go
-	@$(fetch_released); \
+	@web/node_modules/.bin/oxlint --version >/dev/null 2>&1 || \
+	  $(call skip,oxlint does not run on Node $$(node --version) here; it needs Node 20.19 or 22.12 or later); \
+	$(fetch_released); \
 	(cd web && node_modules/.bin/oxlint --type-aware --format unix) >build/oxlint.txt || { cat build/oxlint.txt; exit 1; }; \
 	cd web && $(GO) tool revgrep -regexp '(.+\.ts):([0-9]+):([0-9]+):? *(.*)' $(RELEASED) <../build/oxlint.txt
 
-bench: build chromium ## benchmark the simulator, the model checker and the player; fails if a result misses its limit
-	$(GO) run ./server/cmd/bench
+# RECORD=1 stores the results as the baselines. AGAINST=DIR also measures the checkout in DIR, and compares the two.
+BENCH = $(GO) run ./server/cmd/bench $(if $(RECORD),-record) $(if $(AGAINST),-against "$(AGAINST)")
 
-bench-relay: need-go ## benchmark shared rooms against a bare WebSocket hub; fails if a result misses its limit
-	$(GO) run ./server/cmd/bench -relay
+bench: build chromium ## benchmark the simulator, the model checker and the player; fails on a regression (RECORD=1, AGAINST=DIR)
+	$(BENCH)
 
-bench-scaling: need-go ## measure each engine's CPU time at 10x the duration and 10x the load; fails above 15x
-	$(GO) test -timeout 0 -run '^$$' -bench Scaling -benchtime 1x ./protocols/all
+bench-relay: need-go ## benchmark shared rooms against a bare WebSocket hub; fails on a regression (RECORD=1, AGAINST=DIR)
+	$(BENCH) -relay
 
-bench-web: build chromium ## benchmark cold page loads in a browser; fails if a result misses its limit
-	$(GO) run ./server/cmd/bench -pages
+bench-scaling: need-go ## measure each engine's CPU time at 10x the duration and 10x the load; fails on a regression (RECORD=1, AGAINST=DIR)
+	$(BENCH) -scaling
+
+bench-web: build chromium ## benchmark cold page loads in a browser; fails on a regression (RECORD=1, AGAINST=DIR)
+	$(BENCH) -pages
 
 screenshots: build chromium ## capture every page and state at 1440, 768 and 360 px in both themes, in build/shots (filter: ONLY=regexp; alias: shots)
 	$(GO) run ./web/shots -only "$(ONLY)"
@@ -248,42 +267,39 @@ need-node:
 	  echo "or, on macOS, with"; \
 	  echo "    brew install node"; exit 1; } >&2
 
-# The browser that the page's tests drive: any that is here, else Debian's where we may install it. The one without windows
-# does the same in a fifth less time.
-chromium:
-	@for name in chromium-headless-shell headless_shell chromium chromium-browser google-chrome google-chrome-stable; do \
-	  command -v $$name >/dev/null && exit 0; \
-	done; \
-	if [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null; then \
-	  echo "Installing Chromium for the browser tests."; \
-	  apt-get update -q && for package in chromium-headless-shell chromium; do \
-	    DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends $$package && exit 0; \
-	  done; \
-	fi; \
-	{ echo "The browser tests require Chromium. Install it with"; \
-	  echo "    sudo apt-get install -y chromium"; exit 1; } >&2
+# Installs Debian packages if we may, and fails otherwise.
+apt_install = { [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null && echo "Installing $(1)." && apt-get update -q && \
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends $(1); }
 
-# The reverse proxy of server/HOSTING.md, whose configuration a test runs. Where it can't be had, that test is skipped; not in CI.
+FIND_BROWSER = $(GO) run ./web/internal/findbrowser
+
+# Finds a browser, with the finder's flags $(1), and installs one if there is none and the user has not chosen one.
+browser = { $(FIND_BROWSER) $(1) >/dev/null 2>&1 || \
+  { [ -z "$$QUORUMLAB_BROWSER" ] && $(call apt_install,chromium); $(FIND_BROWSER) $(1) >/dev/null; }; }
+
+# For the targets that can do nothing without a browser.
+chromium: | need-go
+	@$(call browser)
+
+# Tests that need the browser skip themselves. That is an error in CI, and so is a QUORUMLAB_BROWSER that names no browser.
+try-chromium: | need-go
+	@$(call browser) || [ -z "$$CI$$QUORUMLAB_BROWSER" ]
+
+# The headless shell has no favicons and no back/forward cache, so it hides faults that users would see.
+try-full-chromium: | need-go
+	@$(call browser,-full) || { [ -z "$$QUORUMLAB_BROWSER" ] && \
+	  $(call skip,no test ran in a full Chromium or Chrome; install one or set QUORUMLAB_BROWSER); }
+
+# The reverse proxy of server/HOSTING.md, whose configuration a test runs. Without it that test skips itself, except in CI.
 nginx:
-	@PATH="$$PATH:/usr/sbin"; command -v nginx >/dev/null && exit 0; \
-	if [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null; then \
-	  echo "Installing nginx for the tests of server/HOSTING.md."; \
-	  apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends nginx && exit 0; \
-	fi; \
-	{ echo "nginx is not installed, so the proxy configuration in server/HOSTING.md is not tested. On Debian, install it with"; \
-	  echo "    sudo apt-get install -y nginx"; } >&2; \
-	[ -z "$$CI" ]
+	@PATH="$$PATH:/usr/sbin"; command -v nginx >/dev/null || $(call apt_install,nginx) || { \
+	  echo "nginx is not installed, so the proxy configuration in server/HOSTING.md is not tested. On Debian, install it with"; \
+	  echo "    sudo apt-get install -y nginx"; [ -z "$$CI" ]; } >&2
 
 # Firefox and WebKit, the engine of Safari, in which a few tests look at the pages, too. Where they can't be had, as on a Mac, the
 # other tests go on; not in CI.
 firefox-webkit:
 	@missing=""; for name in firefox-esr WebKitWebDriver Xvfb; do command -v $$name >/dev/null || missing="$$missing $$name"; done; \
-	if [ -n "$$missing" ] && [ "$$(id -u)" = 0 ] && command -v apt-get >/dev/null; then \
-	  echo "Installing Firefox and WebKit for the browser tests."; \
-	  apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends firefox-esr webkit2gtk-driver xvfb && exit 0; \
-	fi; \
-	if [ -n "$$missing" ]; then \
-	  { echo "Skipping the Firefox and WebKit tests (not found:$$missing). On Debian, install them with"; \
-	    echo "    sudo apt-get install -y firefox-esr webkit2gtk-driver xvfb"; } >&2; \
-	  [ -z "$$CI" ]; \
-	fi
+	[ -z "$$missing" ] || $(call apt_install,firefox-esr webkit2gtk-driver xvfb) || { \
+	  echo "Skipping the Firefox and WebKit tests (not found:$$missing). On Debian, install them with"; \
+	  echo "    sudo apt-get install -y firefox-esr webkit2gtk-driver xvfb"; [ -z "$$CI" ]; } >&2
