@@ -130,11 +130,13 @@ skip = { echo "missing prerequisite: $(1)" >&2; [ -z "$$CI" ]; exit; }
 
 # The packages in which goroutines share state.
 RACE_PACKAGES = ./server/rooms ./server/journal ./protocols/search
+# These repeat the same search on many inputs, and would add a minute.
+RACE_SKIP     = ^TestEveryCounterexample
 
 test-race: site $(GENERATED) ## run the tests of rooms, the journal and the model checker under the race detector
 	@$$($(GO) env CC) -E -include stdlib.h -x c /dev/null >/dev/null 2>&1 || $(call apt_install,gcc libc6-dev) || \
 	  $(call skip,the race detector needs a C compiler; on Debian: sudo apt-get install -y gcc libc6-dev); \
-	CGO_ENABLED=1 $(GO) test -race -short -vet=off -timeout 20m $(RACE_PACKAGES)
+	CGO_ENABLED=1 $(GO) test -race -short -vet=off -timeout 20m -skip '$(RACE_SKIP)' $(RACE_PACKAGES)
 
 # The runner's module is outside ./..., so it has its own checks. They come after the other tests, because real servers need an idle machine.
 test-real: | need-go ## check the runner of make real, and run one short scenario against real etcd
