@@ -22,6 +22,10 @@ func TestACloneInstallsASelfContainedProgram(t *testing.T) {
 	if err := os.CopyFS(dist, os.DirFS(filepath.Join(root(t), "server", "assets", "dist"))); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.RemoveAll(filepath.Join(c.dir, ".git")); err != nil { // as in a downloaded zip
+		t.Fatal(err)
+	}
+	prefix = filepath.Join(prefix, "my programs")
 	c.must(t, "make", "install", "PREFIX="+prefix, "--assume-old=build/node.stamp", "--assume-old=server/assets/dist/manifest.json")
 	checkServesSite(t, filepath.Join(prefix, "bin", "quorumlab"))
 }

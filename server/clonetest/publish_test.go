@@ -76,10 +76,10 @@ func publish(t *testing.T) []string {
 	return env
 }
 
-// clone makes a fresh clone and returns a command that runs in it.
+// clone makes a fresh clone and returns a command that runs in it. Its path has a space.
 func clone(t *testing.T, env []string) command {
 	t.Helper()
-	dir := filepath.Join(t.TempDir(), "quorumlab")
+	dir := filepath.Join(t.TempDir(), "quorum lab")
 	command{t.TempDir(), env}.must(t, "git", "clone", "--quiet", "https://"+address, dir)
 	return command{dir, env}
 }

@@ -37,7 +37,10 @@ func TestAThirdPartyModuleServesTheWholeSiteWithItsProtocol(t *testing.T) {
 	c.must(t, "go", "mod", "tidy")
 	program := filepath.Join(dir, "program")
 	c.must(t, "go", "build", "-o", program, "./site")
-	c.env = append(c.env, "GOCACHE="+strings.TrimSpace(c.must(t, "go", "env", "GOCACHE")), "XDG_CACHE_HOME="+t.TempDir(), "HOME="+t.TempDir())
+	for _, name := range []string{"GOCACHE", "GOMODCACHE", "GOENV"} { // their defaults depend on HOME
+		c.env = append(c.env, name+"="+strings.TrimSpace(c.must(t, "go", "env", name)))
+	}
+	c.env = append(c.env, "XDG_CACHE_HOME="+t.TempDir(), "HOME="+t.TempDir())
 	site := startServer(t, c, program)
 
 	browser, end, err := chromium.Start(t.TempDir())
