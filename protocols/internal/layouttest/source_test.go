@@ -1,5 +1,6 @@
-// Package layouttest checks the repository's package layout: which packages are public, what each may import, the package
-// tables in protocols/README.md, and the manual's links. It parses the source files itself, so Go's test cache sees every input.
+// Package layouttest checks the repository's package layout: which packages are public, their exported API, what each may
+// import, the package tables in protocols/README.md, and the manual's links. It parses the source files itself, so Go's test
+// cache sees every input.
 package layouttest
 
 import (
