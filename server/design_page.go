@@ -3,7 +3,6 @@ package server
 import (
 	"log/slog"
 	"net/http"
-	"strings"
 
 	"quorumlab/protocols/compose/edit"
 	"quorumlab/protocols/scenario"
@@ -22,10 +21,8 @@ func (s *Server) design(w http.ResponseWriter, r *http.Request) {
 			s.Log.WarnContext(r.Context(), "serving the canvas without one of its files", slog.Any("error", err))
 		}
 	}
-	for _, start := range s.Catalog.Scenarios() {
-		if strings.HasPrefix(start.Name, scenario.System+"/") {
-			page.Starts = append(page.Starts, start)
-		}
+	if systems, _ := s.Catalog.Protocol(scenario.System); systems.IsSystem() {
+		page.Starts = systems.Scenarios
 	}
 	s.page(w, r, http.StatusOK, page.Page())
 }

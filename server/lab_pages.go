@@ -71,6 +71,11 @@ func (s *Server) labReference(w http.ResponseWriter, r *http.Request) {
 	doc := renderedLabDocs()[r.URL.Path]
 	about, examples := s.words.LabsOrEnglish().ReferenceAbout, ""
 	if systems, ok := s.now().Catalog.Protocol(scenario.System); ok && r.URL.Path == systemReference {
+		if !systems.IsSystem() { // a user's protocol has that name, and so this address
+			r.SetPathValue("protocol", systems.Name)
+			s.reference(w, r)
+			return
+		}
 		about, examples = systems.About, "/play/"+systems.Name
 	}
 	frame := s.withLabAssets(r, s.reader(r, doc.Heading, about), "")

@@ -38,16 +38,18 @@ func Language() *engine.Protocol {
 }
 
 // Lookup extends a function that finds protocols by name, so that scenario.Parse also accepts systems. others may be nil.
+// If it has an ordinary protocol named system, that one is found instead.
 func Lookup(others func(name string) *engine.Protocol) func(name string) *engine.Protocol {
 	language := Language()
 	return func(name string) *engine.Protocol {
-		if name == scenario.System {
+		var p *engine.Protocol
+		if others != nil {
+			p = others(name)
+		}
+		if name == scenario.System && (p == nil || p.Name != name || p.System != nil) {
 			return language
 		}
-		if others == nil {
-			return nil
-		}
-		return others(name)
+		return p
 	}
 }
 

@@ -174,7 +174,8 @@ func (p *parser) words(n int, words []engine.Word, comment string) error {
 	if words[0].Key != "" || words[0].Quoted {
 		verb = "" // an action's error says what is expected
 	}
-	if p.script.Cluster.Protocol == nil && verb == System { // short for cluster system
+	short := p.script.Cluster.Protocol == nil && verb == System // for cluster system
+	if short {
 		verb, words = "cluster", append(words[:1:1], words...)
 	}
 	if p.script.Cluster.Protocol == nil && verb != "cluster" {
@@ -185,7 +186,7 @@ func (p *parser) words(n int, words []engine.Word, comment string) error {
 		if p.script.Cluster.Protocol != nil {
 			return errorAt(n, words[0].Column, "duplicate cluster line; the first is line %d", p.script.Cluster.Line)
 		}
-		lookup, err := p.system(n, words[1:])
+		lookup, err := p.system(n, words[1:], short)
 		if err != nil {
 			return err
 		}

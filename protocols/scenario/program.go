@@ -53,7 +53,7 @@ func (p *parser) program(text string) (scenario string, above int, err error) {
 	}
 	protocol := p.lookup(Scripted)
 	if protocol == nil || protocol.Program == nil {
-		return "", 0, errorAt(1, 0, "the text starts with a program, but programs can't be run here")
+		return "", 0, errorAt(1, 0, "the text starts with a program, but programs can't be run here%s", replacedBy(protocol, Scripted))
 	}
 	if protocol.Program.Source != source {
 		if protocol, err = protocol.Program.Compile(source); err != nil {

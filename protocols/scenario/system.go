@@ -9,17 +9,21 @@ import (
 
 // System is the name of every protocol that a scenario composes of parts. Such a scenario starts with `system` in place of `cluster
 // system`, and its declarations come next. To accept them, a lookup function returns the protocol of package compose under this name.
+// If it returns an ordinary protocol of that name, `cluster system` runs that one.
 const System = "system"
 
 // system compiles the declarations after a system's cluster line, and returns a lookup function that finds the result. For any other
-// cluster line it returns the parser's own.
-func (p *parser) system(n int, words []engine.Word) (func(string) *engine.Protocol, error) {
+// cluster line it returns the parser's own. short is whether the line omits the word cluster.
+func (p *parser) system(n int, words []engine.Word, short bool) (func(string) *engine.Protocol, error) {
 	if len(words) == 0 || !isWord(words[0], System) {
 		return p.lookup, nil
 	}
 	protocol := p.lookup(System)
+	if !short && protocol != nil && protocol.System == nil {
+		return p.lookup, nil
+	}
 	if protocol == nil || protocol.System == nil {
-		return nil, errorAt(n, 0, "the text declares a system, but systems can't be run here")
+		return nil, errorAt(n, 0, "the text declares a system, but systems can't be run here%s", replacedBy(protocol, System))
 	}
 	compiled, err := protocol.System.Compile(p.below)
 	if err != nil {
@@ -32,6 +36,14 @@ func (p *parser) system(n int, words []engine.Word) (func(string) *engine.Protoc
 	}
 	p.declared = strings.Count(protocol.System.Source, "\n")
 	return func(string) *engine.Protocol { return protocol }, nil
+}
+
+// replacedBy ends the error about a missing language, if a lookup of its name found a user's protocol instead.
+func replacedBy(found *engine.Protocol, name string) string {
+	if found == nil || found.Name != name {
+		return ""
+	}
+	return ": a Go protocol named " + name + " replaces them; rename it to run both"
 }
 
 // checkCommand lets a system check the command of an action.

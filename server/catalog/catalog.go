@@ -35,7 +35,7 @@ type Protocol struct {
 }
 
 // IsSystem reports whether this entry stands for the scenarios that compose several engines.
-func (p *Protocol) IsSystem() bool { return p.Name == scenario.System }
+func (p *Protocol) IsSystem() bool { return p.Name == scenario.System && !p.custom() }
 
 // A Group is some of a protocol's scenarios under one heading.
 type Group struct {

@@ -87,7 +87,7 @@ func (m *Main) protocol(name string) *engine.Protocol {
 // shareModule reports whether the named protocols are in one WebAssembly module. User-defined protocols have a module to themselves,
 // and so do programs.
 func (m *Main) shareModule(names []string) bool {
-	if slices.Contains(names, scenario.Scripted) {
+	if slices.Contains(names, scenario.Scripted) && !m.isOwn(scenario.Scripted) {
 		return !slices.ContainsFunc(names, func(name string) bool { return name != scenario.Scripted })
 	}
 	own := 0

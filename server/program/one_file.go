@@ -82,7 +82,7 @@ func (m *Main) writeOneFile(w io.Writer, p *engine.Protocol, l link.Link) error 
 // moduleOf names the WebAssembly module that runs a protocol.
 func (m *Main) moduleOf(p *engine.Protocol) string {
 	switch {
-	case p.Name == scenario.Scripted:
+	case p.Program != nil:
 		return scenario.Scripted
 	case m.isOwn(p.Name) || all.Protocol(p.Name) == nil:
 		return assets.Own

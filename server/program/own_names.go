@@ -7,13 +7,12 @@ import (
 	"strings"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
 	"quorumlab/server/cli"
 )
 
 // reservedProtocols lists the built-in protocols of the first release that accepted user-defined ones. Never add to it: a user may
-// already have a protocol with the name of a new built-in one.
+// already have a protocol with the name of a new built-in one, or of a new keyword such as system.
 var reservedProtocols = []string{
 	"abd", "atlas", "bigtable", "board", "cassandra", "chain", "chubby", "consul", "copysets", "dynamo", "envoy", "espresso", "etcd",
 	"eureka", "event-sourcing", "gfs", "hystrix", "kafka", "mapreduce", "multi-paxos", "multileader", "mutex", "paxos", "paxos-spec",
@@ -24,10 +23,7 @@ var reservedProtocols = []string{
 
 // checkName reports why a user-defined protocol cannot have a name.
 func (m *Main) checkName(name string) error {
-	switch {
-	case name == scenario.System || name == scenario.Scripted:
-		return fmt.Errorf("%s is a keyword of the scenario language; give your protocol a different Name", name)
-	case m.isOwn(name) || slices.Contains(reservedProtocols, name):
+	if m.isOwn(name) || slices.Contains(reservedProtocols, name) {
 		return fmt.Errorf("a protocol named %s already exists; give yours a different Name", name)
 	}
 	return nil

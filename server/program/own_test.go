@@ -55,8 +55,6 @@ func TestAThirdPartyProtocolIsInTheCatalogWithItsPackageDoc(t *testing.T) {
 func TestAnInvalidThirdPartyProtocolIsReported(t *testing.T) {
 	for want, p := range map[string]*engine.Protocol{
 		"a protocol named raft already exists": pingProtocol("raft"),
-		"system is a keyword":                  pingProtocol("system"),
-		"script is a keyword":                  pingProtocol("script"),
 		"expected a lower-case name":           pingProtocol("Pings"),
 		"cannot find its package":              {Name: "turns", Title: "Turns", Roles: mutex.Protocol.Roles, Params: mutex.Protocol.Params, Messages: mutex.Protocol.Messages, Layout: engine.Star},
 	} {

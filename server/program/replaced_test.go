@@ -18,6 +18,8 @@ import (
 	"quorumlab/lessons"
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/script"
+	"quorumlab/protocols/script/declare"
 	"quorumlab/server"
 	"quorumlab/server/assets"
 	"quorumlab/server/catalog"
@@ -170,6 +172,64 @@ func TestAThirdPartyProtocolReplacesAnyBuiltInOneWhoseNameIsNotReserved(t *testi
 		}
 	}
 	pageText(t, site+"/lessons/cold-cache") // it needs caching, which runs memcached
+}
+
+func TestAThirdPartyProtocolMayBeNamedAfterAKeyword(t *testing.T) {
+	for name, language := range map[string]string{"system": "system seed=1\npart db cassandra\n", "script": "class Node:\n    pass\n"} {
+		t.Run(name, func(t *testing.T) {
+			own := pingProtocol(name)
+			m, err := With(own)
+			if err != nil {
+				t.Fatal(err)
+			}
+			command := func(input string, args ...string) (int, string) {
+				var out bytes.Buffer
+				m.Stdin, m.Stdout, m.Stderr = strings.NewReader(input), &out, &out
+				return m.Run(t.Context(), args), out.String()
+			}
+			for _, c := range []struct {
+				input, args string
+				code        int
+				want        string
+			}{
+				{"cluster " + name + " nodes=2\ncrash n2\nrun 1s\n", "run -", 0, "crash n2"},
+				{"", "check " + name, 0, "no violations"},
+				{"", "list protocols", 0, "Pings"},
+				{"", "list scenarios", 0, "raft/leader-crash"},
+				{language, "run -", 2, "a Go protocol named " + name + " replaces them"},
+			} {
+				if code, out := command(c.input, strings.Fields(c.args)...); code != c.code || !strings.Contains(out, c.want) {
+					t.Errorf("%s: expected exit %d and %q, got exit %d\n%s", c.args, c.code, c.want, code, out)
+				}
+			}
+			if m.moduleOf(own) != assets.Own || !m.shareModule([]string{name}) || m.shareModule([]string{name, "raft"}) {
+				t.Error("it does not run in the user's module")
+			}
+			for _, lookup := range []func(string) *engine.Protocol{declare.Lookup(m.protocol), script.Lookup(m.protocol)} {
+				if lookup(name) != own {
+					t.Error("rooms and lessons find the built-in language")
+				}
+			}
+			c, err := m.catalog()
+			if err != nil {
+				t.Fatal(err)
+			}
+			site := servedInProcess(t, c)
+			for _, path := range append(overviewPages, "/protocols", "/evidence", "/labs", "/labs/new", "/design") {
+				if strings.Contains(pageText(t, site+path), `value="`+name+`/idle"`) && path == "/design" {
+					t.Error("the canvas offers the user's scenario as a design")
+				}
+			}
+			for _, path := range []string{"/play", "/play/" + name, "/protocols/" + name, "/embed/" + name + "/idle"} {
+				if page := pageText(t, site+path); !strings.Contains(page, "Pings") || !strings.Contains(page, `data-own="`+name+`"`) {
+					t.Errorf("%s does not have the user's protocol", path)
+				}
+			}
+			if page := pageText(t, site+"/play/"+name+"/idle"); !strings.Contains(page, `module="own"`) {
+				t.Error("its scenario does not load the user's module")
+			}
+		})
+	}
 }
 
 // servedInProcess serves a catalog with the built-in lessons. Unlike serve, it does not compile a user's engines.

@@ -23,7 +23,10 @@ type document struct {
 
 func parse(text string) (*document, error) {
 	single := false // the text is about one engine
-	script, err := scenario.Parse(text, compose.Lookup(func(string) *engine.Protocol { single = true; return nil }))
+	script, err := scenario.Parse(text, compose.Lookup(func(name string) *engine.Protocol {
+		single = name != scenario.System
+		return nil
+	}))
 	if e, ok := err.(*scenario.Error); ok && single {
 		return nil, &scenario.Error{Line: e.Line, Text: "expected a system line: the canvas edits systems, and the playground runs a single cluster"}
 	}

@@ -96,7 +96,7 @@ export class Sheets {
     const all = this.#tools(view).map(({ to, sign, label, off }) =>
       h("button", { type: "button", class: "ql-choice", "aria-disabled": off ? "true" : undefined, click: () => off || this.named(to, undefined, { x: 0, y: 0 }) }, icon(sign), h("span", {}, label)));
     const grid = { element: h("div", { class: "lot" }, ...all) };
-    return view.whole ? [grid, "rule", { label: Words.branches, detail: view.session.branch, icon: "branch", pick: () => this.named("branch", undefined, { x: 0, y: 0 }) }, ...(searchable(view.decl) ? [{ label: Words.findABadRun, icon: "find" as const, pick: () => this.host.search() }] : []), { label: Words.linkToThisMoment, icon: "link", pick: () => this.host.link() }] : [grid];
+    return view.whole ? [grid, "rule", { label: Words.branches, detail: view.session.branch, icon: "branch", pick: () => this.named("branch", undefined, { x: 0, y: 0 }) }, ...(searchable(view.session) ? [{ label: Words.findABadRun, icon: "find" as const, pick: () => this.host.search() }] : []), { label: Words.linkToThisMoment, icon: "link", pick: () => this.host.link() }] : [grid];
   }
 }
 

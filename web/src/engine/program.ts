@@ -3,8 +3,11 @@
 /** The name of every protocol that a program declares, and of the module that runs it. */
 export const scripted = "script";
 
-/** Whether "Find a bad run" can search a protocol. A system of several engines has too many states. */
-export const searchable = ({ name }: { name: string }): boolean => name !== "system";
+/** The module with a site's own Go protocols. They can have a built-in one's name, so only the module says what a session runs. */
+export const own = "own";
+
+/** Whether "Find a bad run" can search a session. A system has too many states, and the model checker's modules have only built-in engines. */
+export const searchable = ({ module }: { module: string }): boolean => module !== "system" && module !== own;
 
 /** Splits a text after its line "====". The first part is "" if there is no program, and the second if there is no scenario. */
 export function cutProgram(text: string): [program: string, scenario: string] {

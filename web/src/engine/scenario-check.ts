@@ -1,7 +1,7 @@
 // Checks a scenario before it is loaded into a figure.
 
 import { Refused } from "./failures";
-import { cutProgram, scripted } from "./program";
+import { cutProgram, own, scripted } from "./program";
 import type { Asks } from "./session";
 import type { ModuleName } from "./answers";
 import * as Say from "../words/player";
@@ -14,22 +14,27 @@ const core: ModuleName = "core";
  * loaded module, first, may have them too and is tried first. An unknown protocol goes to core, which rejects it.
  */
 export async function moduleOf(engine: Asks, text: string, first: ModuleName | undefined): Promise<ModuleName> {
-  const [, system, protocol = system] = /^\s*(?:(system)(?!\S)|cluster\s+(\S+))/m.exec(text) ?? [];
-  if (protocol === scripted || cutProgram(text)[0]) return scripted;
-  if (first && !protocol) return first;
-  // A site can add protocols from its own Go module. Its pages list them, and they replace built-in ones of the same name.
-  if (protocol && document.documentElement.dataset["own"]?.split(" ").includes(protocol)) return "own";
+  const [, system, protocol] = /^\s*(?:(system)(?!\S)|cluster\s+(\S+))/m.exec(text) ?? [];
+  if (cutProgram(text)[0]) return scripted;
+  if (!protocol) return system ?? first ?? core;
+  // A site can add protocols from its own Go module, and they replace built-in ones of the same name. Its pages list them. Another site's
+  // page that embeds a figure does not, so there the module is asked.
+  const listed = document.documentElement.dataset["own"]?.split(" ");
+  if (listed ? listed.includes(protocol) : first === own && (await declares(engine, own, protocol))) return own;
+  if (protocol === scripted) return scripted;
   // hasOwn, because the user might type a name such as "constructor".
-  if (protocol && Object.hasOwn(__MODULE_OF__, protocol)) return __MODULE_OF__[protocol] ?? "";
-  if (first && first !== core) {
-    try {
-      await engine.ask(first, `declare ${protocol ?? ""}\n`);
-      return first;
-    } catch (e) {
-      if (!(e instanceof Refused)) throw e;
-    }
+  if (Object.hasOwn(__MODULE_OF__, protocol)) return __MODULE_OF__[protocol] ?? "";
+  return first && first !== core && (await declares(engine, first, protocol)) ? first : core;
+}
+
+async function declares(engine: Asks, module: ModuleName, protocol: string): Promise<boolean> {
+  try {
+    await engine.ask(module, `declare ${protocol}\n`);
+    return true;
+  } catch (e) {
+    if (e instanceof Refused) return false;
+    throw e;
   }
-  return core;
 }
 
 /** Parses a scenario and returns its error, if any. */

@@ -276,7 +276,7 @@ export class Figure implements Host, ExecutorHost {
    */
   async drawable(player: Player, frame: Frame): Promise<boolean> {
     const { session } = player;
-    await Promise.all([this.#parts.ready(session.decl, frame), bringPicture(frame), bringPicture(this.veil.frame(frame))]);
+    await Promise.all([this.#parts.ready(session, frame), bringPicture(frame), bringPicture(this.veil.frame(frame))]);
     if (this.options.first?.()) await Promise.all([this.#awaitStory(player), this.#parts.bring(frame, session)]);
     return !this.#closed;
   }

@@ -25,6 +25,7 @@ import type { SearchPanel } from "../search/panel";
 import type { SpaceTime } from "./spacetime";
 import { Sheets, type MenuHost } from "../actions/menus";
 import { abroad } from "../dom/site";
+import { searchable } from "../engine/program";
 import { check, moduleOf } from "../engine/scenario-check";
 import type { SheetName, View } from "./view";
 import type { ModuleName } from "../engine/answers";
@@ -118,7 +119,7 @@ export class Overlays {
   #updateTools(view: View): void {
     this.#calls?.update(view, view.decl.model === true);
     this.#models?.update(view, view.decl.keyed === true);
-    this.#outcomes?.update(view, view.decl.outcomes === true && !abroad && this.#maySearch);
+    this.#outcomes?.update(view, view.decl.outcomes === true && searchable(view.session) && !abroad && this.#maySearch);
     this.#trace?.update(view);
   }
 

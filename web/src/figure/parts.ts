@@ -6,7 +6,7 @@ import { fill, h } from "../dom/dom";
 import { Lazy, nextTask } from "../dom/lazy";
 import { icon } from "../draw/index";
 import type { Ref } from "../draw/scene";
-import type { Decl, Frame } from "../engine/answers";
+import type { Frame } from "../engine/answers";
 import type { Session } from "../engine/session";
 import type { HeroHost } from "../sandbox/hero";
 import type { SandboxHost } from "../sandbox/sandbox";
@@ -97,12 +97,12 @@ export class Parts {
   }
 
   /** Waits until the parts have loaded. Throws Incomplete if they fail to. */
-  async ready({ masses, name }: Decl, frame: Frame): Promise<void> {
+  async ready({ decl: { masses }, module }: Session, frame: Frame): Promise<void> {
     try {
       const all = await this.#parts.get();
       await this.#consoles.bring(frame);
       if (masses) (await import("./bulk-traffic")).join(all, this.host, this.cluster, this.spacetime);
-      if (name === "system") (await import("../system/system")).join(all, this.host, this.cluster);
+      if (module === "system") (await import("../system/system")).join(all, this.host, this.cluster);
     } catch {
       throw new Incomplete();
     }
@@ -162,7 +162,7 @@ export class Parts {
     if (this.host.options.hero) return heroHeight;
     // Consoles take the spare room, and so do a system's charts.
     if (view.frame.stage?.consoles) return 150;
-    if (view.decl.name === "system") return view.frame.stage ? 150 : view.narrow ? 330 : 260;
+    if (view.session.module === "system") return view.frame.stage ? 150 : view.narrow ? 330 : 260;
     // A crowded figure with four tiers needs extra height for the labels between them.
     if (!view.whole) return !view.narrow ? Math.max(340, 537 - this.spacetime.height(view)) : this.host.options.view && nodes.length < 4 ? 230 : nodes[9] && nodes.some((n) => n.tier === 3) ? 390 : 318;
     if (nodes.length === 1 && !view.frame.stage) return 150;

@@ -63,6 +63,6 @@ export async function whole({ hands, stage, consoles, narration, notice, spaceti
   const main = h("div", { class: "stage" }, scoreboard.element, consoles.element, scene, h("div", { class: "told" }, caption.element, notice.element), spacetime.element);
   // The charts come before the stage, whose width depends on them.
   const parts: Part[] = [charts, panels, tools, scoreboard, consoles, stage, caption, spacetime, tabs, inspector, operations, checks, chapters, timeline, playing, until, speed, branches,
-    { element: search, update: (view) => void (search.hidden = !searchable(view.decl)) }];
+    { element: search, update: (view) => void (search.hidden = !searchable(view.session)) }];
   return { content: [h("div", { class: "body" }, main, tabs.element, side), footer], parts: sandbox ? [...parts, sandbox] : parts };
 }

@@ -1,5 +1,6 @@
 // The page around the player: the header buttons that open its dialogs, and the summary of its run.
 
+import { cutProgram, scripted } from "../engine/program";
 import { servePrint } from "./print";
 import type { Shared } from "../share/menu";
 import { number } from "../words/numbers";
@@ -90,7 +91,8 @@ export function servePage(): void {
       const { detail } = e as CustomEvent<Moment>, text = facts(detail);
       if (place.textContent !== text) place.textContent = text;
       // The notes are about the page's protocol, not about a user's program.
-      for (const note of document.querySelectorAll("[slot=note]")) note.toggleAttribute("hidden", detail.protocol === "script");
+      const isProgram = detail.protocol === scripted && cutProgram(detail.text)[0] !== "";
+      for (const note of document.querySelectorAll("[slot=note]")) note.toggleAttribute("hidden", isProgram);
     });
   }
   document.addEventListener("ql-moment", (e) => {

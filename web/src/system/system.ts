@@ -157,7 +157,7 @@ class SystemFigure implements Part {
   }
 }
 
-const isSystem = ({ decl }: Session): boolean => decl.name === "system";
+const isSystem = ({ module }: Session): boolean => module === "system";
 
 /** Adds what a system needs to a figure's parts, unless it is there already or the figure is too small for it. */
 export function join(parts: Part[], host: SystemHost, cluster: Cluster): void {

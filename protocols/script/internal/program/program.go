@@ -134,14 +134,16 @@ func ErrorAt(line int, format string, args ...any) *engine.ProgramError {
 }
 
 // Lookup returns a function that finds the language under its name, and passes other names on to others, which may be nil.
+// If others has a Go protocol with the language's name, that one is found instead.
 func Lookup(language *engine.Protocol, others func(string) *engine.Protocol) func(string) *engine.Protocol {
 	return func(name string) *engine.Protocol {
-		switch {
-		case name == scenario.Scripted:
-			return language
-		case others == nil:
-			return nil
+		var p *engine.Protocol
+		if others != nil {
+			p = others(name)
 		}
-		return others(name)
+		if name == scenario.Scripted && (p == nil || p.Name != name || p.Program != nil) {
+			return language
+		}
+		return p
 	}
 }
