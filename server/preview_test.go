@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/server/assets"
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/catalog"
@@ -17,6 +18,7 @@ import (
 // previewAssets returns assets with the fonts and colors that link previews need.
 func previewAssets(t *testing.T) *assets.Assets {
 	t.Helper()
+	prereq.Require(t, prereq.NodeModules)
 	m, dist := &manifest.Manifest{}, fstest.MapFS{}
 	for name, path := range map[string]string{
 		"quorumlab.css":                                      "../web/styles/tokens.css",
@@ -25,7 +27,7 @@ func previewAssets(t *testing.T) *assets.Assets {
 	} {
 		data, err := os.ReadFile(path)
 		if err != nil {
-			t.Fatalf("%v: `make build` installs the typefaces", err)
+			t.Fatal(err)
 		}
 		dist[name] = &fstest.MapFile{Data: data}
 		m.Files = append(m.Files, manifest.File{Name: name, Path: name, Size: len(data)})

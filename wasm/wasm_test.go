@@ -19,6 +19,7 @@ import (
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/all/core"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/enginetest/testinput"
 	"quorumlab/protocols/export"
 	"quorumlab/protocols/scenario"
@@ -49,16 +50,13 @@ func start(t testing.TB, name string) *module {
 // startFor starts a module in test t and stops it when test owner ends.
 func startFor(t, owner testing.TB, name string) *module {
 	t.Helper()
-	node, err := exec.LookPath("node")
-	if err != nil {
-		t.Fatal("expected node on the PATH: the modules run in it. Debian: apt-get install nodejs npm")
-	}
+	prereq.Require(t, prereq.Node)
 	script, err := modules.Exec()
 	if err != nil {
 		t.Fatal(err)
 	}
 	testinput.Files(t, "testdata/drive.mjs")
-	cmd := exec.Command(node, "testdata/drive.mjs", script, compiled(t, name))
+	cmd := exec.Command("node", "testdata/drive.mjs", script, compiled(t, name))
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 var every = flag.Bool("every", false, "also package the program for another platform")
@@ -23,6 +25,7 @@ var every = flag.Bool("every", false, "also package the program for another plat
 const foreign = "windows/amd64"
 
 func TestAnArchiveHasASelfContainedProgram(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	own, out := runtime.GOOS+"/"+runtime.GOARCH, t.TempDir()
 	command{root(t), nil}.must(t, "go", "run", "./server/cmd/package", "-out", out, own)
 	checkSums(t, out, 1)
@@ -39,6 +42,7 @@ func TestAnArchiveForAnotherPlatformHasEveryDependencyLicense(t *testing.T) {
 	if !*every {
 		t.Skip("cross-compiling takes minutes; make sweep runs this test")
 	}
+	prereq.Require(t, prereq.Site)
 	out := t.TempDir()
 	command{root(t), nil}.must(t, "go", "run", "./server/cmd/package", "-out", out, foreign)
 	checkSums(t, out, 1)

@@ -10,9 +10,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 func TestACloneInstallsASelfContainedProgram(t *testing.T) {
+	prereq.Require(t, prereq.Site, prereq.Program("make", "make"))
 	c, prefix := clone(t, publish(t)), t.TempDir()
 	// Building the assets takes minutes, so copy the ones that make built from the same sources.
 	dist := filepath.Join(c.dir, "server", "assets", "dist")

@@ -13,6 +13,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/evanw/esbuild/pkg/api"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/web/chromium"
 )
 
@@ -34,6 +35,7 @@ const (
 )
 
 func TestTheNpmPackageRunsWhenSelfHosted(t *testing.T) {
+	prereq.Require(t, prereq.Site, prereq.NodeModules, prereq.Program("npm", "npm"), prereq.Program("git", "git"), chromium.Installed)
 	dir := t.TempDir()
 	made := filepath.Join(dir, "made")
 	command{root(t), nil}.must(t, "go", "run", "./server/cmd/assets", "-npm", made)

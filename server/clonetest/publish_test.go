@@ -9,6 +9,7 @@ import (
 	"sync"
 	"testing"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/enginetest/testinput"
 )
 
@@ -62,6 +63,7 @@ func root(t *testing.T) string {
 // publish commits this checkout to a local repository, and returns an environment in which address resolves to it.
 func publish(t *testing.T) []string {
 	t.Helper()
+	prereq.Require(t, prereq.Program("git", "git"))
 	dir := t.TempDir()
 	bare, config := filepath.Join(dir, "quorumlab.git"), filepath.Join(dir, "gitconfig")
 	lines := "[user]\n\tname = Somebody\n\temail = somebody@quorumlab.invalid\n[url \"file://" + dir + "/\"]\n\tinsteadOf = https://quorumlab.invalid/lab/\n"

@@ -13,11 +13,13 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/web/chromium"
 )
 
 // Given a built clone of Quorumlab, a module with its own protocol needs only one call in main to serve the whole site.
 func TestAThirdPartyModuleServesTheWholeSiteWithItsProtocol(t *testing.T) {
+	prereq.Require(t, prereq.Site, chromium.Installed)
 	dir := t.TempDir()
 	for to, from := range map[string]string{
 		"counter.go":                "protocols/search/testdata/module/counter.go.txt",

@@ -4,11 +4,14 @@ import (
 	"bytes"
 	"os"
 	"testing"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 // multilingualStudio returns a Studio with fallback fonts for Central European, Cyrillic and Greek text.
 func multilingualStudio(t *testing.T) *Studio {
 	t.Helper()
+	prereq.Require(t, prereq.NodeModules)
 	var fonts [][]byte
 	for _, subset := range []string{"latin-ext", "cyrillic", "greek"} {
 		data, err := os.ReadFile("../../web/node_modules/@fontsource-variable/source-serif-4/files/source-serif-4-" + subset + "-wght-normal.woff2")

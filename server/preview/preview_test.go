@@ -8,15 +8,18 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 // studio returns a Studio with the site's fonts, a minimal palette and the given styles.
 func studio(t *testing.T, styles string) *Studio {
 	t.Helper()
+	prereq.Require(t, prereq.NodeModules)
 	read := func(family, file string) []byte {
 		data, err := os.ReadFile("../../web/node_modules/@fontsource-variable/" + family + "/files/" + file)
 		if err != nil {
-			t.Fatalf("%v: `make build` installs the typefaces", err)
+			t.Fatal(err)
 		}
 		return data
 	}

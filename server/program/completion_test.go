@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/enginetest/testinput"
 )
 
@@ -134,10 +135,17 @@ read -r _ _ function _ < <(complete -p quorumlab)
 echo "${COMPREPLY[@]}"
 `
 
-func TestTheBashScriptCompletesInBash(t *testing.T) {
-	if err := exec.Command("bash", "-c", "((BASH_VERSINFO[0] >= 4))").Run(); err != nil && os.Getenv("CI") == "" {
-		t.Skipf("needs bash 4 or later: %v", err)
+// bash4 checks for a bash that has compopt. The one that comes with macOS does not.
+func bash4() error {
+	bash, err := prereq.LookPath("bash")
+	if err != nil || exec.Command(bash, "-c", "((BASH_VERSINFO[0] >= 4))").Run() != nil {
+		return &prereq.Missing{Reason: "bash 4 or later is not installed; on macOS, run `brew install bash`"}
 	}
+	return nil
+}
+
+func TestTheBashScriptCompletesInBash(t *testing.T) {
+	prereq.Require(t, bash4)
 	testinput.Files(t, "../internal/completion/scripts/quorumlab.bash")
 	self, err := os.Executable()
 	if err != nil {

@@ -14,6 +14,8 @@ import (
 	"testing"
 
 	"golang.org/x/net/html"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 const exportURL = "https://you.example/cs/course"
@@ -40,6 +42,7 @@ func teachersFolder(t *testing.T) string {
 }
 
 func TestExportWritesTheWholeSiteWithoutBrokenLinks(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	t.Parallel()
 	dir := t.TempDir()
 	var out, errs bytes.Buffer
@@ -146,6 +149,7 @@ func linksIn(name string, data []byte) (links []string) {
 }
 
 func TestAnExportThatCannotFinishWritesNothing(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	dir, broken := filepath.Join(t.TempDir(), "site"), t.TempDir()
 	writeLessonFile(t, broken, "week-1/lesson.md", "# A\n\n[Slides](missing.pdf)\n")
 	for _, c := range []struct {

@@ -6,11 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/enginetest/testinput"
 	"quorumlab/server/program/programtest"
 )
 
 func TestTheLicenseOfEveryLinkedModuleIsPrinted(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	testinput.Packages(t, "quorumlab/server/cmd/quorumlab")
 	program := filepath.Join(t.TempDir(), "quorumlab")
 	if err := programtest.Build(program); err != nil {

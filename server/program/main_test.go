@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/server/cli"
 	"quorumlab/server/internal/child"
 )
@@ -143,6 +144,7 @@ func TestAUsageErrorSaysWhatWasExpected(t *testing.T) {
 }
 
 func TestAPortInUseIsReportedWithAFix(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -162,6 +164,7 @@ func TestAPortInUseIsReportedWithAFix(t *testing.T) {
 }
 
 func TestAnInvalidAddressIsReportedWithTheExpectedFormat(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	code, _, stderr := run(t, "serve", "--addr", "8080", "--admin-addr", "")
 	if code != 1 || !strings.Contains(stderr, "--addr 8080: expected HOST:PORT or :PORT") {
 		t.Errorf("got %d, %q", code, stderr)
@@ -169,6 +172,7 @@ func TestAnInvalidAddressIsReportedWithTheExpectedFormat(t *testing.T) {
 }
 
 func TestAnUnwritableDataFolderFailsAtStartup(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	file := t.TempDir() + "/file"
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
 		t.Fatal(err)
@@ -199,6 +203,7 @@ func TestTheDataFolderDefaultsToXDGDataHome(t *testing.T) {
 }
 
 func TestVersionNamesTheBuild(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	for _, word := range []string{"version", "--version"} {
 		code, stdout, _ := run(t, word)
 		if code != 0 || !regexp.MustCompile(`\Aquorumlab \S+\nbuild     [0-9a-f]{64}\ngo        go1\.\S+ \w+/\w+\n\z`).MatchString(stdout) {

@@ -8,6 +8,7 @@ import (
 	"testing/fstest"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/mutex"
 	"quorumlab/server/assets"
 	"quorumlab/server/assets/manifest"
@@ -72,6 +73,7 @@ func TestAnInvalidThirdPartyProtocolIsReported(t *testing.T) {
 }
 
 func TestAssetsAreUnpackedFromAReleasedProgramOnlyOnce(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv(asProgram, "1")

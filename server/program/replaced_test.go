@@ -18,6 +18,7 @@ import (
 	"quorumlab/lessons"
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/script/declare"
 	"quorumlab/server"
@@ -235,6 +236,7 @@ func TestAThirdPartyProtocolMayBeNamedAfterAKeyword(t *testing.T) {
 // servedInProcess serves a catalog with the built-in lessons. Unlike serve, it does not compile a user's engines.
 func servedInProcess(t *testing.T, c *catalog.Catalog) string {
 	t.Helper()
+	prereq.Require(t, prereq.Site)
 	files, errFiles := assets.Embedded()
 	course, questions, pending, err := builtinTexts()
 	if err := errors.Join(err, errFiles); err != nil {

@@ -8,11 +8,13 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/server"
 	"quorumlab/server/assets"
 )
 
 func TestPagesAreTheSameWhetherLessonsArePreparedOnDemandOrAtTheStart(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	files, errFiles := assets.Embedded()
 	playable, errCatalog := builtin()
 	start := func(eager bool) (site string, paths []string) {

@@ -11,11 +11,13 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/server/assets"
 	"quorumlab/server/assets/manifest"
 )
 
 func TestAProvisionalSiteServesPagesAndOpensRoomsOnceItsBuildIsFinished(t *testing.T) {
+	prereq.Require(t, prereq.Site)
 	dir := filepath.Join(t.TempDir(), "site")
 	if err := assets.Unload(dir); err != nil {
 		t.Fatal(err)

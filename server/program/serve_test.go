@@ -21,6 +21,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/wire"
 	"quorumlab/wasm/modules"
@@ -34,6 +35,7 @@ func serveArgs(data string) []string {
 // served starts the whole program in this process and returns the site's address, "http://127.0.0.1:40001".
 func served(t *testing.T, args ...string) string {
 	t.Helper()
+	prereq.Require(t, prereq.Site)
 	ctx, cancel := context.WithCancel(context.Background())
 	listening := make(chan string, 1)
 	var errs bytes.Buffer
@@ -160,6 +162,7 @@ type process struct {
 
 func launch(t *testing.T, args ...string) *process {
 	t.Helper()
+	prereq.Require(t, prereq.Site)
 	p := &process{Cmd: exec.Command(os.Args[0], append(serveArgs(t.TempDir()), args...)...)}
 	p.Env = append(os.Environ(), asProgram+"=1")
 	p.Cmd.Stderr = &p.stderr

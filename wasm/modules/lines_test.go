@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 // program faults three calls deep, and prints the trace after a collection has walked the same stack.
@@ -30,6 +32,7 @@ func inner(xs []int) int { runtime.GC(); return xs[len(xs)] }
 `
 
 func TestAModuleWithoutTablesOfLinesRunsAndItsTracesNameFunctions(t *testing.T) {
+	prereq.Require(t, prereq.Node)
 	dir := t.TempDir()
 	for name, text := range map[string]string{"go.mod": "module tiny\n\ngo 1.26\n", "wasm/tiny/main.go": program} {
 		file := filepath.Join(dir, name)

@@ -15,6 +15,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 // certificate is a self-signed certificate for 127.0.0.1 with its key, in one PEM text. With the go:debug line above it is
@@ -75,7 +77,11 @@ type deployment struct {
 // deploy starts the service and nginx as the page describes, under a base path unless that is "".
 func deploy(t *testing.T, base string) deployment {
 	t.Helper()
-	nginx := requireTool(t, "nginx", "nginx")
+	nginx := "/usr/sbin/nginx" // only root has that folder in PATH on Debian
+	if _, err := prereq.LookPath(nginx); err != nil {
+		nginx = "nginx"
+	}
+	prereq.Require(t, prereq.Program(nginx, "nginx"))
 	cert, err := certificate()
 	if err != nil {
 		t.Fatal(err)

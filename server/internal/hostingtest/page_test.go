@@ -40,22 +40,6 @@ func substitute(t *testing.T, text string, pairs ...string) string {
 	return strings.NewReplacer(pairs...).Replace(text)
 }
 
-// requireTool returns the path of a program. If it is missing the test is skipped, or fails in CI.
-func requireTool(t *testing.T, name, debianPackage string) string {
-	t.Helper()
-	for _, candidate := range []string{name, "/usr/sbin/" + name} { // only root has /usr/sbin in PATH on Debian
-		if path, err := exec.LookPath(candidate); err == nil {
-			return path
-		}
-	}
-	stop := t.Skipf
-	if os.Getenv("CI") != "" {
-		stop = t.Fatalf
-	}
-	stop("%s is not installed. Install it with\n    sudo apt-get install -y %s", name, debianPackage)
-	return ""
-}
-
 // command prepares a subprocess that is killed when the test ends. Its only input from the repository is the page.
 func command(t *testing.T, name string, args ...string) *exec.Cmd {
 	t.Helper()

@@ -5,12 +5,12 @@ import (
 	"io"
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/server/program"
 )
 
@@ -27,6 +27,7 @@ type service struct {
 // startService starts the service with a data folder and a public URL, and stops it when the test ends.
 func startService(t *testing.T, data, url string) *service {
 	t.Helper()
+	prereq.Require(t, prereq.Site)
 	unit := strings.ReplaceAll(codeBlock(t, "systemd unit", "ini"), "\\\n", " ")
 	line := regexp.MustCompile(`(?m)^ExecStart=.*`).FindString(unit)
 	s := &service{t: t, args: strings.Fields(substitute(t, line,
@@ -77,8 +78,8 @@ func (s *service) stop() {
 func (s *service) url() string { return "http://" + s.addr }
 
 func TestSystemdAcceptsTheUnit(t *testing.T) {
-	analyze, err := exec.LookPath("systemd-analyze")
-	if err != nil {
+	analyze, err := prereq.LookPath("systemd-analyze")
+	if err != nil { // not a prerequisite even in CI, whose containers have no systemd
 		t.Skip("systemd-analyze is not installed")
 	}
 	self, err := os.Executable() // verify checks that ExecStart names an executable

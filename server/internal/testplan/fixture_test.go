@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 func write(t *testing.T, root string, files map[string]string) {
@@ -113,6 +115,7 @@ func load(t *testing.T, root string) *repository {
 // git runs git in a scratch repository, without the user's configuration.
 func git(t *testing.T, root string, args ...string) {
 	t.Helper()
+	prereq.Require(t, prereq.Program("git", "git"))
 	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
 	t.Setenv("GIT_CONFIG_NOSYSTEM", "1")
 	if _, err := output(root, "git", append([]string{"-c", "user.name=Test", "-c", "user.email=test@example.invalid"}, args...)...); err != nil {

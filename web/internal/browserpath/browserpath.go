@@ -27,6 +27,13 @@ func Find() (string, error) { return thisMachine().find(false) }
 // other behaviour of the browsers that people use.
 func FindFull() (string, error) { return thisMachine().find(true) }
 
+// FindWith is like [Find], but looks for each candidate with lookPath instead of [exec.LookPath].
+func FindWith(lookPath func(string) (string, error)) (string, error) {
+	m := thisMachine()
+	m.lookPath = lookPath
+	return m.find(false)
+}
+
 // machine is what the search depends on.
 type machine struct {
 	goos     string
