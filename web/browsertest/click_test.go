@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"quorumlab/web/internal/testkit"
 )
 
 // clickGuard monitors the next click. If the element has moved away by the time the button goes down, as when the page scrolls by
@@ -46,7 +48,7 @@ func (p *tab) middleOf(element string, began time.Time) (x, y float64) {
 		}
 		was := at
 		var err error
-		if at, err = ask[[]float64](p, place); err != nil && !absent.MatchString(err.Error()) {
+		if at, err = ask[[]float64](p, place); err != nil && !testkit.IsAbsent(err) {
 			p.Fatalf("%v, evaluating %s", err, place)
 		}
 		if at != nil && slices.Equal(at, was) {
@@ -63,7 +65,7 @@ func (p *tab) pressAt(element string, x, y float64) bool {
 	}
 	p.do(chromedp.MouseClickXY(x, y))
 	missed, err := ask[bool](p, `(window.aimed?.over.abort(), !!window.aimed?.missed)`)
-	if err != nil && !leaving.MatchString(err.Error()) {
+	if err != nil && !testkit.IsNavigating(err) {
 		p.Fatal(err)
 	}
 	return !missed

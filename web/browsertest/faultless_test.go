@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 // A state is a page as somebody may come to see it.
@@ -189,9 +191,10 @@ func lessonStates(t *testing.T) []state {
 // Every page and state is loaded once on a desk and once on a phone, in which nothing moves, so that what is looked at stays.
 func TestAxeFindsNothingAndNothingScrollsSidewaysOnAnyPageOrState(t *testing.T) {
 	t.Parallel()
+	prereq.Require(t, prereq.NodeModules)
 	axe, err := os.ReadFile("../node_modules/axe-core/axe.min.js")
 	if err != nil {
-		t.Fatalf("%v: `make build` installs it", err)
+		t.Fatal(err)
 	}
 	for i, s := range slices.Concat(pagesToRead(), figures(), faces(), taught(), lessonStates(t), questionStates()) {
 		for k, size := range s.sizes {

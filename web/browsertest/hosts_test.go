@@ -17,12 +17,14 @@ import (
 	"github.com/yuin/goldmark"
 	markdown "github.com/yuin/goldmark/renderer/html"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/enginetest/testinput"
 )
 
 // hosted serves a page on another origin, with the npm packages under /npm/, and returns its URL.
 func hosted(t *testing.T, page string) string {
 	t.Helper()
+	prereq.Require(t, prereq.NodeModules)
 	mux := http.NewServeMux()
 	mux.Handle("/npm/", http.StripPrefix("/npm/", http.FileServer(http.Dir("../node_modules"))))
 	mux.HandleFunc("/favicon.ico", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
@@ -84,6 +86,7 @@ func TestAFigureRunsOnARevealJSSlide(t *testing.T) {
 // renderers are two Markdown renderers, set to pass HTML through: markdown-it (VitePress, Eleventy) and goldmark (Hugo).
 var renderers = map[string]func(t *testing.T, text string) string{
 	"markdown-it": func(t *testing.T, text string) string {
+		prereq.Require(t, prereq.Node, prereq.NodeModules)
 		testinput.Files(t, "../node_modules")
 		node := exec.Command("node", "--input-type=module", "-e", `import markdown from "markdown-it"; import { text } from "node:stream/consumers";
 			process.stdout.write(markdown({ html: true, linkify: true, typographer: true }).render(await text(process.stdin)))`)
@@ -125,6 +128,7 @@ func TestTheEmbedCodeSurvivesMarkdown(t *testing.T) {
 }
 
 func TestAFigureWorksInAReactPage(t *testing.T) {
+	prereq.Require(t, prereq.NodeModules)
 	t.Parallel()
 	web, err := filepath.Abs("..")
 	if err != nil {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -14,23 +13,14 @@ import (
 
 	"quorumlab/protocols/link"
 	"quorumlab/web/chromium"
+	"quorumlab/web/internal/testkit"
 )
 
 // script bundles a module of this folder as a global of a page.
-func script(t *testing.T, file, global string) string {
+func script(t testing.TB, file, global string) string {
 	t.Helper()
-	web, err := filepath.Abs("..")
-	if err != nil {
-		t.Fatal(err)
-	}
-	r := api.Build(api.BuildOptions{
-		AbsWorkingDir: web, EntryPoints: []string{"browsertest/" + file}, Bundle: true, Format: api.FormatIIFE,
-		GlobalName: global, Target: api.ES2022, LogLevel: api.LogLevelSilent,
-	})
-	if len(r.Errors) > 0 {
-		t.Fatal(strings.Join(api.FormatMessages(r.Errors, api.FormatMessagesOptions{}), ""))
-	}
-	return string(r.OutputFiles[0].Contents)
+	options := api.BuildOptions{EntryPoints: []string{file}, Format: api.FormatIIFE, GlobalName: global, Target: api.ES2022}
+	return string(testkit.Bundle(t, options)[0].Contents)
 }
 
 func TestThePageReadsAndWritesLinksAsTheProgramDoes(t *testing.T) {

@@ -2,24 +2,19 @@ package browsertest
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"regexp"
-	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
-	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"quorumlab/web/internal/testkit"
 )
 
-// patience is how long a page may take to come to a state: the machine may be busy with other tests.
-const patience = time.Minute
+const patience = testkit.Patience
 
 // A sight is how a page is looked at.
 type sight struct {
@@ -54,18 +49,9 @@ type tab struct {
 }
 
 // helpers are what the tests' own scripts use: the element's shadow, and what it says of itself.
-const helpers = `
-	Object.defineProperty(window, 'lab', {get: () => document.querySelector('quorum-lab')});
-	window.$ = s => lab?.shadowRoot?.querySelector(s);
-	window.$$ = s => [...(lab?.shadowRoot?.querySelectorAll(s) ?? [])];
-	window.fig = () => $('.lab');
-	window.shown = () => Number(fig().dataset.k);
-	window.still = () => fig().dataset.k !== undefined && fig().dataset.k === fig().dataset.frame;
-	window.named = b => (b.getAttribute('aria-label') ?? b.textContent).trim();
-	window.button = name => { const all = $$('button').filter(b => b.checkVisibility()); return all.find(b => named(b) === name) ?? all.find(b => named(b).startsWith(name)) };
+const helpers = testkit.Helpers + `
 	window.narration = () => $('.narr').innerText;
-	window.option = text => $$('[role=option]').find(o => o.textContent.startsWith(text))?.textContent ?? '';
-	window.rest = ms => new Promise(r => setTimeout(r, ms));`
+	window.option = text => $$('[role=option]').find(o => o.textContent.startsWith(text))?.textContent ?? '';`
 
 // open opens a page of the site and waits until it is loaded.
 func open(t testing.TB, path string, s sight) *tab {
@@ -102,16 +88,16 @@ func (p *tab) beside(path string, s sight) *tab {
 
 func prepared(t testing.TB, ctx context.Context, address string, s sight) *tab {
 	t.Helper()
-	recordInputs(t)
+	suite.Require(t)
 	p := &tab{TB: t, ctx: ctx}
-	p.listen(address, s.allow)
+	testkit.WatchConsole(t, ctx, address, s.allow)
 	p.look(s)
-	// Only what is in front has animation frames.
-	call(p, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
-	call(p, page.BringToFront, cdp.Empty{})
-	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: helpers})
+	scripts := []string{helpers}
 	if s.safari {
-		call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: safari})
+		scripts = append(scripts, safari)
+	}
+	if err := testkit.Prepare(ctx, scripts...); err != nil {
+		t.Fatal(err)
 	}
 	p.do(chromedp.Navigate(address))
 	return p
@@ -143,37 +129,10 @@ func (p *tab) media(s sight) {
 	}})
 }
 
-// listen fails the test with what the browser complains of, but for what it allows.
-func (p *tab) listen(path, allow string) {
-	var mu sync.Mutex
-	var complaints []string
-	messages := chromedp.Console(p.ctx)
-	go func() {
-		for m, err := range messages {
-			if err != nil {
-				return // the tab is closed
-			}
-			bad := m.IsException() || m.Type == "error" || m.Type == "warning"
-			if said := m.String() + " " + m.URL; bad && (allow == "" || !strings.Contains(said, allow)) {
-				mu.Lock()
-				complaints = append(complaints, said)
-				mu.Unlock()
-			}
-		}
-	}()
-	p.Cleanup(func() {
-		mu.Lock()
-		defer mu.Unlock()
-		for _, c := range complaints {
-			p.Errorf("the browser complains of %s: %s", path, c)
-		}
-	})
-}
-
 // call gives the browser a command of its protocol.
 func call[P, R any](p *tab, command cdp.Command[P, R], params P) {
 	p.Helper()
-	if _, err := chromedp.Call(p.ctx, command, params); err != nil {
+	if err := testkit.Call(p.ctx, command, params); err != nil {
 		p.Fatal(err)
 	}
 }
@@ -192,77 +151,19 @@ func (p *tab) alive() {
 	p.until("the figure is alive", `fig()?.matches('.alive:not(.waiting)') && still()`)
 }
 
-func (p *tab) do(steps ...chromedp.Action[chromedp.Void]) {
-	p.Helper()
-	ctx, cancel := context.WithTimeout(p.ctx, 2*patience)
-	defer cancel()
-	if err := chromedp.Do(ctx, steps...); err != nil {
-		p.Fatal(err)
-	}
-}
+// These are the test kit's functions, applied to a tab.
 
-// get evaluates an expression, awaited if it is a promise.
-func get[T any](p *tab, script string) T {
-	p.Helper()
-	v, err := ask[T](p, script)
-	if err != nil {
-		p.Fatalf("%v, evaluating %s", err, script)
-	}
-	return v
-}
+func (p *tab) do(steps ...chromedp.Action[chromedp.Void]) { p.Helper(); testkit.Do(p, p.ctx, steps...) }
+func (p *tab) kit() testkit.Page                          { return testkit.ChromiumPage(p.TB, p.ctx) }
+func (p *tab) run(statements string)                      { p.Helper(); p.kit().Run(statements) }
+func (p *tab) until(what, condition string)               { p.Helper(); p.kit().Until(what, condition) }
+func (p *tab) must(what, condition string)                { p.Helper(); p.kit().Must(what, condition) }
 
-func ask[T any](p *tab, script string) (T, error) {
-	ctx, cancel := context.WithTimeout(p.ctx, 2*patience)
-	defer cancel()
-	return chromedp.Run(ctx, chromedp.Evaluate[T](script, chromedp.EvalAwaitPromise))
-}
+func get[T any](p *tab, script string) T          { p.Helper(); return testkit.Get[T](p, p.ctx, script) }
+func ask[T any](p *tab, script string) (T, error) { return testkit.Evaluate[T](p.ctx, script) }
+func text(s string) string                        { return testkit.Quote(s) }
 
-// leaving is what the browser answers while one page makes room for the next.
-var leaving = regexp.MustCompile(`navigated or closed|context was destroyed|Cannot find (default execution )?context`)
-
-// absent is what it answers to a condition that speaks of something which is not there yet, or not at this moment.
-var absent = regexp.MustCompile(`TypeError: Cannot read properties of (undefined|null)`)
-
-// run evaluates statements for what they do.
-func (p *tab) run(script string) {
-	p.Helper()
-	get[bool](p, `(async () => { `+script+`; return true })()`)
-}
-
-// arrived says that a page has come to its end, and that its scripts have run. What holds of half a page says nothing.
-const arrived = `(document.readyState === 'complete' || performance.getEntriesByType('navigation')[0]?.domContentLoadedEventEnd > 0)`
-
-// until waits for a condition, over to another page if need be.
-func (p *tab) until(what, condition string) {
-	p.Helper()
-	// The page looks by itself for a while: each question from outside costs both sides more than the look.
-	script := `(async () => { for (const end = Date.now() + 500; ; await rest(15)) { if (` + arrived + ` && await (` + condition + `)) return true; if (Date.now() > end) return false; } })()`
-	for began := time.Now(); ; {
-		is, err := ask[bool](p, script)
-		if is {
-			return
-		}
-		if err != nil && !leaving.MatchString(err.Error()) && (!absent.MatchString(err.Error()) || time.Since(began) > patience) {
-			p.Fatalf("%v, evaluating %s", err, script)
-		}
-		if time.Since(began) > patience {
-			state := get[string](p, `document.body.innerText.slice(0, 300) + ' | ' + (fig()?.innerText.slice(0, 900) ?? '')
-				+ (r => r ? ' | ' + JSON.stringify({clock: r.clock, line: r.line, sent: r.sent, deeds: r.deeds.slice(-3), k: r.view?.k, t: r.view?.t}) : '')(globalThis.lab?.room)`)
-			p.Fatalf("waited in vain until %s (%s); the page says: %s", what, condition, state)
-		}
-		if err != nil {
-			time.Sleep(20 * time.Millisecond)
-		}
-	}
-}
-
-// must fails the test when a condition does not hold.
-func (p *tab) must(what, condition string) {
-	p.Helper()
-	if !get[bool](p, `!!(`+condition+`)`) {
-		p.Errorf("expected that %s (%s)", what, condition)
-	}
-}
+const arrived = testkit.Arrived
 
 // press types keys, one after the other: "k", kb.ArrowRight.
 func (p *tab) press(keys ...string) {
@@ -296,13 +197,4 @@ func (p *tab) moved(what string, move func()) {
 	before := get[int](p, `shown()`)
 	move()
 	p.until(what, fmt.Sprintf(`shown() !== %d && still()`, before))
-}
-
-// text quotes a text for a script.
-func text(s string) string {
-	b, err := json.Marshal(s)
-	if err != nil {
-		panic(err)
-	}
-	return string(b)
 }

@@ -1,40 +1,14 @@
 package browsertest
 
 import (
-	"path/filepath"
-	"strings"
 	"testing"
-
-	"github.com/evanw/esbuild/pkg/api"
 )
-
-// runsScript is runs.ts as a script that defines the global runs.
-func runsScript(t testing.TB) string {
-	t.Helper()
-	web, err := filepath.Abs("..")
-	if err != nil {
-		t.Fatal(err)
-	}
-	r := api.Build(api.BuildOptions{
-		AbsWorkingDir: web,
-		EntryPoints:   []string{"browsertest/runs.ts"},
-		Bundle:        true,
-		Format:        api.FormatIIFE,
-		GlobalName:    "runs",
-		Target:        api.ES2022,
-		LogLevel:      api.LogLevelSilent,
-	})
-	if len(r.Errors) > 0 {
-		t.Fatal(strings.Join(api.FormatMessages(r.Errors, api.FormatMessagesOptions{}), ""))
-	}
-	return string(r.OutputFiles[0].Contents)
-}
 
 // BenchmarkRunModel measures the queries that one frame makes of a long run. make bench-web holds them to 16 ms.
 func BenchmarkRunModel(b *testing.B) {
 	p := open(b, "/healthz", sight{width: 800, height: 600, theme: "light"})
 	for range b.N {
-		b.ReportMetric(get[float64](p, runsScript(b)+`; runs.queryTime()`), "query-ms")
+		b.ReportMetric(get[float64](p, script(b, "runs.ts", "runs")+`; runs.queryTime()`), "query-ms")
 	}
 }
 
@@ -42,7 +16,7 @@ func BenchmarkRunModel(b *testing.B) {
 func TestThePagesModelOfARun(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/healthz", sight{width: 800, height: 600, theme: "light"})
-	found := get[map[string][]string](p, runsScript(t)+`; runs.found()`)
+	found := get[map[string][]string](p, script(t, "runs.ts", "runs")+`; runs.found()`)
 	if len(found) == 0 {
 		t.Fatal("nothing was promised")
 	}

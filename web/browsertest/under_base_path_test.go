@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"quorumlab/web/internal/testkit"
 )
 
 // serveUnderPath serves the site under a path of another site, behind a proxy that strips the prefix. astray lists the requests outside that path.
@@ -37,7 +39,7 @@ func serveUnderPath(t *testing.T, path string) (address string, astray func() []
 	})
 	front := httptest.NewServer(mux)
 	t.Cleanup(front.Close)
-	_, stop, err := serve("--addr", behind, "--data", t.TempDir(), "--url", front.URL+path)
+	_, stop, err := testkit.Serve(program, "--addr", behind, "--data", t.TempDir(), "--url", front.URL+path)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ func TestEveryBrowserPlaysBreaksLinksComparesAndKeepsTheTheme(t *testing.T) {
 	inEachBrowser(t, func(p page) {
 		p.check(p.size(1280, 900))
 		p.figure("/play/raft/leader-crash")
-		p.click(`named('Crash')`)
+		p.click(`button('Crash')`)
 		p.until("a menu opens", `seen($('.ql-menu'))`)
 		p.must("its scrollbar has the figure's colors", `getComputedStyle($('.ql-menu')).scrollbarColor !== 'auto'`)
 		p.click(`$('.ql-menu .ql-choice')`)
@@ -89,7 +89,7 @@ func TestMenusAndColorSchemesWorkOnAnOlderIPhone(t *testing.T) {
 	p.press("\ue00c")
 	p.until("Escape closes it", `!seen(document.querySelector('#embedding'))`)
 	p.run(`delete Element.prototype.checkVisibility`)
-	p.click(`named('Break')`)
+	p.click(`button('Break')`)
 	p.press("\ue015")
 	p.until("the arrow keys move through a menu", `lab.shadowRoot.activeElement === $$('.ql-sheet .ql-choice')[1]`)
 

@@ -31,7 +31,7 @@ func TestAFigureOnAnotherPageLeavesTheAuthorsConsoleEmpty(t *testing.T) {
 	}
 	p.figure(author.URL)
 	p.must("the figure is dark, like the page", `getComputedStyle($('.lab')).colorScheme === 'dark'`)
-	p.click(`named('Step')`)
+	p.click(`button('Step')`)
 	p.run(`document.querySelector('iframe').scrollIntoView()`)
 	var frames struct {
 		Contexts []struct {

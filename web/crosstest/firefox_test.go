@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 // A firefox drives Firefox through its built-in WebDriver BiDi support (https://w3c.github.io/webdriver-bidi/).
@@ -21,7 +23,8 @@ type firefox struct {
 
 func startFirefox(t *testing.T) driver {
 	t.Helper()
-	requirePrograms(t, "firefox-esr")
+	suite.Require(t)
+	prereq.Require(t, prereq.Program("firefox-esr", "firefox-esr"))
 	cmd := exec.Command("firefox-esr", "--headless", "--no-remote", "--profile", t.TempDir(), "--remote-debugging-port", "0", "about:blank")
 	cmd.Env = append(os.Environ(), "HOME="+t.TempDir())
 	line, _, err := websocket.DefaultDialer.Dial(startAndRead(t, cmd, cmd.StderrPipe, "WebDriver BiDi listening on ")+"/session", nil)

@@ -28,7 +28,7 @@ func TestEveryBrowserSavesARunAsOneFileAndOpensItFromADisk(t *testing.T) {
 		p.figure("file://" + file)
 		p.until("it shows the same moment", `$('.lab').dataset.hash === `+strconv.Quote(hash))
 		p.must("its fonts have loaded", `new Set([...document.fonts].filter(f => f.display === 'block' && f.status === 'loaded').map(f => f.family)).size === 3`)
-		p.click(`named('Crash')`)
+		p.click(`button('Crash')`)
 		p.click(`$('.ql-menu .ql-choice')`)
 		p.until("another node crashes", `lab.figure.player.session.text.match(/crash n/g).length === 2`)
 		p.until("it can encode a link", `(await lab.runAddress()).startsWith('#1.')`)

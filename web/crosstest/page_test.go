@@ -4,10 +4,11 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"quorumlab/web/internal/testkit"
 )
 
-// patience is the timeout for a page to reach a state. It is long because the machine may be busy with other tests.
-const patience = time.Minute
+const patience = testkit.Patience
 
 // An object is a JSON object.
 type object = map[string]any
@@ -29,12 +30,20 @@ type page struct {
 	driver
 }
 
-// helpers are the functions that the tests' scripts use, as in browsertest.
-const helpers = `window.lab ?? Object.defineProperty(window, 'lab', {get: () => document.querySelector('quorum-lab')});
-	window.$$ = s => [...(lab?.shadowRoot?.querySelectorAll(s) ?? [])];
-	window.$ = s => $$(s)[0];
+// helpers are the functions that the tests' scripts use. They do without checkVisibility(), which older iPhones lack.
+const helpers = testkit.Helpers + `
 	window.seen = e => !!e && e.getClientRects().length > 0 && getComputedStyle(e).visibility === 'visible';
-	window.named = name => { const all = $$('button').filter(seen), label = b => (b.getAttribute('aria-label') ?? b.textContent).trim(); return all.find(b => label(b) === name) ?? all.find(b => label(b).startsWith(name)) }`
+	window.button = name => {
+		const all = $$('button').filter(seen);
+		return all.find(b => named(b) === name) ?? all.find(b => named(b).startsWith(name));
+	}`
+
+// These are the test kit's functions, applied to a page.
+
+func (p page) kit() testkit.Page            { return testkit.Page{TB: p.T, Eval: p.eval} }
+func (p page) run(statements string)        { p.Helper(); p.kit().Run(statements) }
+func (p page) until(what, condition string) { p.Helper(); p.kit().Until(what, condition) }
+func (p page) must(what, condition string)  { p.Helper(); p.kit().Must(what, condition) }
 
 // visit opens a path of the site, or a full URL.
 func (p page) visit(address string) {
@@ -53,39 +62,11 @@ func (p page) figure(address string) {
 	p.until("the figure is live", `$('.lab.alive:not(.waiting)')`)
 }
 
-// run evaluates statements for their side effects.
-func (p page) run(script string) {
-	p.Helper()
-	var done bool
-	p.check(p.eval(`(async () => { `+script+`; return true })()`, &done))
-}
-
 // check fails the test if a browser command returned an error.
 func (p page) check(err error) {
 	p.Helper()
 	if err != nil {
 		p.Fatal(err)
-	}
-}
-
-// until waits for a condition.
-func (p page) until(what, condition string) {
-	p.Helper()
-	// Poll inside the page for a while, because a round trip to the browser costs more than the check.
-	script := `(async () => { for (const end = Date.now() + 500; Date.now() < end; await new Promise(r => setTimeout(r, 15))) if (await (` + condition + `)) return true; return false })()`
-	for began := time.Now(); ; {
-		var is bool
-		if err := p.eval(script, &is); err != nil {
-			p.Fatal(err)
-		}
-		if is {
-			return
-		}
-		if time.Since(began) > patience {
-			var says string
-			_ = p.eval(`document.body.innerText.slice(0, 300) + ' | ' + ($('.lab')?.innerText.slice(0, 900) ?? '')`, &says)
-			p.Fatalf("timed out waiting until %s (%s); the page says: %s", what, condition, says)
-		}
 	}
 }
 
@@ -99,16 +80,6 @@ func (p page) untilNavigated(where, condition string) {
 		}
 	}
 	p.Fatalf("timed out waiting for %s (%s)", where, condition)
-}
-
-// must fails the test when a condition does not hold.
-func (p page) must(what, condition string) {
-	p.Helper()
-	var is bool
-	p.check(p.eval(`!!(`+condition+`)`, &is))
-	if !is {
-		p.Errorf("expected that %s (%s)", what, condition)
-	}
 }
 
 // click clicks the center of an element, given as a script.

@@ -24,7 +24,7 @@ func TestEveryBrowserCausesWriteSkewAndRerunsItAtSerializable(t *testing.T) {
 		enter("0", "COMMIT;", "COMMIT")
 		enter("1", "COMMIT;", "COMMIT")
 		p.until("the cycle is drawn", `$$('.sg-graph .is-cycle').length === 2`)
-		p.click(`named('serializable')`)
+		p.click(`button('serializable')`)
 		p.until("the second COMMIT fails", `$$('.console .transcript')[1].textContent.includes('COMMIT;ERROR:  40001') && !$('.sg-graph .is-cycle')`)
 	})
 }

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 // A webkit drives WebKitGTK through its WebDriver server (https://www.w3.org/TR/webdriver2/). It has no headless mode, so its
@@ -24,7 +26,8 @@ const narrow = `* { min-width: 0; min-height: 0; padding: 0; margin: 0; border-w
 // startWebKit starts WebKit with some features disabled, to emulate an older version. MiniBrowser --features=help lists them.
 func startWebKit(t *testing.T, without ...string) driver {
 	t.Helper()
-	requirePrograms(t, "WebKitWebDriver", "Xvfb")
+	suite.Require(t)
+	prereq.Require(t, prereq.Program("WebKitWebDriver", "webkit2gtk-driver xvfb"), prereq.Program("Xvfb", "xvfb"))
 	home, address := t.TempDir(), freeAddress(t)
 	styles := filepath.Join(home, ".config", "gtk-3.0")
 	if err := os.MkdirAll(styles, 0o755); err != nil {

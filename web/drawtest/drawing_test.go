@@ -7,14 +7,15 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/evanw/esbuild/pkg/api"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/web/chromium"
+	"quorumlab/web/internal/testkit"
 )
 
 // TestDrawing runs the looks of all.ts, each a test of its own.
@@ -56,6 +57,7 @@ func look(t *testing.T) map[string][]string {
 // pageOf opens a page with a script of this folder; answered answers what else the page asks for, and tells whether it has.
 func pageOf(t *testing.T, script string, answered func(http.ResponseWriter, *http.Request) bool) context.Context {
 	t.Helper()
+	prereq.Require(t, prereq.NodeModules, chromium.Installed)
 	files := bundle(t, script+".ts")
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		name := filepath.Base(r.URL.Path)
@@ -93,23 +95,18 @@ func bundle(t *testing.T, script string) map[string][]byte {
 		"drawtest/" + script:   {".css": api.LoaderText}, // of parts that are loaded later
 		"styles/quorumlab.css": {".woff2": api.LoaderFile, ".svg": api.LoaderFile},
 	} {
-		r := api.Build(api.BuildOptions{
+		outputs := testkit.Bundle(t, api.BuildOptions{
 			AbsWorkingDir: web,
 			EntryPoints:   []string{entry},
 			EntryNames:    "[name]",
 			AssetNames:    "[name]",
 			Outdir:        filepath.Join(web, "dist"), // never written: it only gives the outputs their relative names
-			Bundle:        true,
 			Format:        api.FormatIIFE,
 			Target:        api.ES2022,
 			Loader:        loaders,
 			Define:        map[string]string{"import.meta.url": "location.href", "__WASM_URLS__": "{}", "__MODULE_OF__": "{}"}, // for figures
-			LogLevel:      api.LogLevelSilent,
 		})
-		if len(r.Errors) > 0 {
-			t.Fatalf("bundling (`make build` installs what it needs): %s", strings.Join(api.FormatMessages(r.Errors, api.FormatMessagesOptions{}), ""))
-		}
-		for _, f := range r.OutputFiles {
+		for _, f := range outputs {
 			files[filepath.Base(f.Path)] = f.Contents
 		}
 	}

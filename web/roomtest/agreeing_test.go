@@ -4,11 +4,13 @@ import (
 	"encoding/json"
 	"slices"
 	"testing"
+
+	"quorumlab/web/internal/testkit"
 )
 
 func TestScreensCompareTheSameEventsHoweverFastTheRunIs(t *testing.T) {
 	var paces [][2][]int
-	if err := json.Unmarshal(node(t, "agreeing.ts"), &paces); err != nil {
+	if err := json.Unmarshal(testkit.Node(t, "agreeing.ts"), &paces); err != nil {
 		t.Fatal(err)
 	}
 	for i, two := range paces {

@@ -1,35 +1,11 @@
 package roomtest
 
 import (
-	"bytes"
 	"encoding/json"
-	"os/exec"
-	"strings"
 	"testing"
 
-	"github.com/evanw/esbuild/pkg/api"
+	"quorumlab/web/internal/testkit"
 )
-
-// node bundles a script of this folder, runs it, and returns what it prints.
-func node(t *testing.T, script string) []byte {
-	t.Helper()
-	r := api.Build(api.BuildOptions{
-		EntryPoints: []string{script}, Bundle: true, Format: api.FormatESModule, Platform: api.PlatformNode, LogLevel: api.LogLevelSilent,
-		Loader: map[string]api.Loader{".css": api.LoaderText},
-	})
-	if len(r.Errors) > 0 {
-		t.Fatalf("bundling: %s", strings.Join(api.FormatMessages(r.Errors, api.FormatMessagesOptions{}), ""))
-	}
-	cmd := exec.Command("node", "--input-type=module", "-")
-	cmd.Stdin = bytes.NewReader(r.OutputFiles[0].Contents)
-	var wrong bytes.Buffer
-	cmd.Stderr = &wrong
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("node: %v\n%s", err, wrong.String())
-	}
-	return out
-}
 
 func TestTheClockShowsNothingThatAnActionOnItsWayWouldChange(t *testing.T) {
 	var got struct {
@@ -41,7 +17,7 @@ func TestTheClockShowsNothingThatAnActionOnItsWayWouldChange(t *testing.T) {
 			Lag, Way     []int
 		}
 	}
-	if err := json.Unmarshal(node(t, "network.ts"), &got); err != nil {
+	if err := json.Unmarshal(testkit.Node(t, "network.ts"), &got); err != nil {
 		t.Fatal(err)
 	}
 	for _, n := range got.Nets {

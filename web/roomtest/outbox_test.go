@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"quorumlab/web/internal/testkit"
 )
 
 func TestWhatWasAskedForIsSentAgainInItsOrderUnlessTheRoomHasMovedOn(t *testing.T) {
 	var got struct{ Sent, Ended, Left []string }
-	if err := json.Unmarshal(node(t, "outbox.ts"), &got); err != nil {
+	if err := json.Unmarshal(testkit.Node(t, "outbox.ts"), &got); err != nil {
 		t.Fatal(err)
 	}
 	// The second and third are older than ten seconds by then.

@@ -3,12 +3,14 @@ package roomtest
 import (
 	"encoding/json"
 	"testing"
+
+	"quorumlab/web/internal/testkit"
 )
 
 func TestAPageDetectsASilentServerWithin30SecondsWithoutFalsePositives(t *testing.T) {
 	type told struct{ After, Asked int }
 	var got map[string]told
-	if err := json.Unmarshal(node(t, "silence.ts"), &got); err != nil {
+	if err := json.Unmarshal(testkit.Node(t, "silence.ts"), &got); err != nil {
 		t.Fatal(err)
 	}
 	if s := got["silent"]; s.After == 0 || s.After > 30 || s.Asked != 1 {

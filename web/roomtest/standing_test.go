@@ -3,11 +3,13 @@ package roomtest
 import (
 	"encoding/json"
 	"testing"
+
+	"quorumlab/web/internal/testkit"
 )
 
 func TestAPageAdvancesToWhereTheRoomStoppedPastItsOwnGoalSearch(t *testing.T) {
 	var shown []int
-	if err := json.Unmarshal(node(t, "standing.ts"), &shown); err != nil {
+	if err := json.Unmarshal(testkit.Node(t, "standing.ts"), &shown); err != nil {
 		t.Fatal(err)
 	}
 	if len(shown) < 2 || shown[len(shown)-2] != 60_000 || shown[len(shown)-1] != 90_000 {

@@ -7,19 +7,16 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
@@ -28,6 +25,7 @@ import (
 
 	"quorumlab/web/chromium"
 	"quorumlab/web/classroom"
+	"quorumlab/web/internal/testkit"
 )
 
 func main() {
@@ -36,9 +34,6 @@ func main() {
 		os.Exit(1)
 	}
 }
-
-// patience is how long a state may take to be reached: a machine may be busy.
-const patience = time.Minute
 
 // tallest is how high a picture of a whole page may be, in CSS pixels: what a browser draws in one piece.
 const tallest = 16000
@@ -129,7 +124,7 @@ func gather(states []state) error {
 func shoot(browser context.Context, site string, s state, width int64, theme, file string) error {
 	tab, cancel := chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
 	defer cancel()
-	ctx, cancel := context.WithTimeout(tab, 3*patience)
+	ctx, cancel := context.WithTimeout(tab, 3*testkit.Patience)
 	defer cancel()
 	if err := prepare(ctx, s, width, theme); err != nil {
 		return err
@@ -166,26 +161,16 @@ func prepare(ctx context.Context, s state, width int64, theme string) error {
 		before += `;delete globalThis.WebAssembly`
 	}
 	return errors.Join(
-		call(ctx, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: width, Height: height, DeviceScaleFactor: 1, Mobile: width < 720}),
-		call(ctx, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: width < 720}),
-		call(ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: media, Features: features}),
-		call(ctx, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: s.way == noScript}),
-		call(ctx, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true}),
-		call(ctx, page.BringToFront, cdp.Empty{}),
-		call(ctx, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: before}),
+		testkit.Call(ctx, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: width, Height: height, DeviceScaleFactor: 1, Mobile: width < 720}),
+		testkit.Call(ctx, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: width < 720}),
+		testkit.Call(ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: media, Features: features}),
+		testkit.Call(ctx, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: s.way == noScript}),
+		testkit.Prepare(ctx, before),
 	)
 }
 
 // helpers are what the steps of states use.
-const helpers = `
-	Object.defineProperty(window, 'lab', {get: () => document.querySelector('quorum-lab')});
-	window.$ = s => lab?.shadowRoot?.querySelector(s);
-	window.$$ = s => [...(lab?.shadowRoot?.querySelectorAll(s) ?? [])];
-	window.fig = () => $('.lab');
-	window.still = () => fig().dataset.k !== undefined && fig().dataset.k === fig().dataset.frame;
-	window.named = b => (b.getAttribute('aria-label') ?? b.textContent).trim();
-	window.button = name => { const all = $$('button').filter(b => b.checkVisibility()); return all.find(b => named(b) === name) ?? all.find(b => named(b).startsWith(name)) };
-	window.rest = ms => new Promise(r => setTimeout(r, ms));
+const helpers = testkit.Helpers + `
 	window.until = async is => { for (const began = Date.now(); !(await is()); await rest(30)) if (Date.now() - began > 30000) throw new Error('waited in vain until ' + is) };
 	window.key = k => lab.shadowRoot.activeElement.dispatchEvent(new KeyboardEvent('keydown', {key: k, bubbles: true, composed: true, cancelable: true}));`
 
@@ -215,11 +200,6 @@ func capture(ctx context.Context, s state, width int64) ([]byte, error) {
 	return shot.Data, nil
 }
 
-func call[P, R any](ctx context.Context, command cdp.Command[P, R], params P) error {
-	_, err := chromedp.Call(ctx, command, params)
-	return err
-}
-
 // serve starts the program on a free port; what it returns stops it. It is told a public address, so that pictures don't bear
 // those of the machine that has made them.
 func serve(program, data string) (stop func(), address string, err error) {
@@ -231,26 +211,8 @@ func serve(program, data string) (stop func(), address string, err error) {
 	if err := free.Close(); err != nil {
 		return nil, "", err
 	}
-	cmd := exec.Command(program, "serve", "--addr", at, "--admin-addr", "", "--url", "https://quorumlab.example", "--data", data)
-	out, err := cmd.StdoutPipe()
-	if err != nil {
-		return nil, "", err
+	if _, stop, err = testkit.Serve(program, "--addr", at, "--url", "https://quorumlab.example", "--data", data); err != nil {
+		return nil, "", fmt.Errorf("starting the program that `make build` builds: %w", err)
 	}
-	if err := cmd.Start(); err != nil {
-		return nil, "", fmt.Errorf("%w; `make build` makes it", err)
-	}
-	stop = func() {
-		_ = cmd.Process.Signal(os.Interrupt) // it may have ended
-		_ = cmd.Wait()
-	}
-	lines := bufio.NewScanner(out)
-	if !lines.Scan() {
-		stop()
-		return nil, "", errors.New("the server ended before it said that it is there")
-	}
-	go func() {
-		for lines.Scan() { // whatever else it says is of no use here, and may not block it
-		}
-	}()
 	return stop, "http://" + at, nil
 }

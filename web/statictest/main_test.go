@@ -5,16 +5,14 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
-	"quorumlab/server/program/programtest"
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/web/chromium"
+	"quorumlab/web/internal/testkit"
 )
 
 // base is the path that the export is written for.
@@ -27,36 +25,18 @@ var (
 	browser  context.Context
 )
 
-func TestMain(m *testing.M) {
-	code, err := run(m)
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "statictest:", err)
-		os.Exit(1)
-	}
-	os.Exit(code)
-}
+var suite = testkit.Suite{Needs: []prereq.Check{chromium.Installed}, Setup: setUp}
 
-func run(m *testing.M) (int, error) {
-	dir, err := os.MkdirTemp("", "quorumlab-statictest-")
-	if err != nil {
-		return 0, err
-	}
-	defer os.RemoveAll(dir)
-	program, exported = filepath.Join(dir, "quorumlab"), filepath.Join(dir, "site")
-	if err := programtest.Build(program); err != nil {
-		return 0, err
-	}
+func TestMain(m *testing.M)          { suite.Main(m) }
+func TestPrerequisites(t *testing.T) { suite.Require(t) }
+
+func setUp(f *testkit.Fixture) (err error) {
+	program, exported = f.Program, filepath.Join(f.Dir, "site")
 	if out, err := exec.Command(program, "export", exported, "--url", base).CombinedOutput(); err != nil {
-		return 0, fmt.Errorf("quorumlab export: %w\n%s", err, out)
+		return fmt.Errorf("quorumlab export: %w\n%s", err, out)
 	}
-	var stop context.CancelFunc
-	// The flags save CPU time; see web/browsertest.
-	browser, stop, err = chromium.Start(filepath.Join(dir, "profile"), chromedp.Flag("disable-gpu", true), chromedp.Flag("js-flags", "--wasm-tiering-budget=200000000"))
-	if err != nil {
-		return 0, err
-	}
-	defer stop()
-	return m.Run(), nil
+	browser, err = f.StartChromium()
+	return err
 }
 
 // A host is a plain file server. Close it to take the site offline.
@@ -78,7 +58,7 @@ func serveWith(t testing.TB, files http.Handler) *host {
 			http.StripPrefix(base, files).ServeHTTP(w, r)
 		case r.URL.Path == base:
 			http.Redirect(w, r, base+"/", http.StatusMovedPermanently)
-		case r.URL.Path == "/favicon.ico": // browsers request it unprompted
+		case r.URL.Path == "/favicon.ico": // browsers request it for documents that are not HTML
 			w.WriteHeader(http.StatusNoContent)
 		default:
 			t.Errorf("request outside the base path: %s %s", r.Method, r.URL)

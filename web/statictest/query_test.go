@@ -5,29 +5,26 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 
-	"quorumlab/server/cluster"
+	"quorumlab/web/internal/testkit"
 )
 
 // startServer runs the real server under the same base path, and returns a function that gets its pages, for comparison.
 func startServer(t *testing.T) (page func(target string) string) {
 	t.Helper()
-	const says = "Quorumlab is at "
-	listening := regexp.MustCompile(`(?:127\.0\.0\.1|localhost):\d+`)
-	server, err := cluster.Start(exec.Command(program, "serve", "--addr", "127.0.0.1:0", "--admin-addr", "", "--data", t.TempDir()), says)
+	address, stop, err := testkit.Serve(program, "--data", t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(server.Stop)
+	t.Cleanup(stop)
 	return func(target string) string {
 		t.Helper()
-		r, err := http.Get("http://" + listening.FindString(server.Said) + target)
+		r, err := http.Get(address + target)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -100,11 +100,13 @@ function texts(file: SourceFile, found: (line: number, text: string) => void): v
   file.forEachChild(visit);
 }
 
-const api = new API(), snapshot = api.updateSnapshot({ openProject: process.argv[2] ?? "tsconfig.json" });
+/** The absolute path of the folder with tsconfig.json. */
+const project = process.argv[2] ?? "";
+const api = new API(), snapshot = api.updateSnapshot({ openProject: `${project}/tsconfig.json` });
 const program = snapshot.getProjects()[0]?.program;
 let files = 0;
 for (const name of program?.getSourceFileNames() ?? []) {
-  const path = /\/(src\/.*)$/.exec(name)?.[1];
+  const path = name.startsWith(`${project}/src/`) && name.slice(project.length + 1);
   if (!path || /\/(words|build)\/|lesson\/words/.test(path) || name.includes("node_modules")) continue;
   const file = program?.getSourceFile(name);
   if (!file) continue;

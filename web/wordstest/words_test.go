@@ -1,51 +1,33 @@
 package wordstest
 
 import (
-	"bytes"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
-	"github.com/evanw/esbuild/pkg/api"
-
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/enginetest/testinput"
+	"quorumlab/web/internal/testkit"
 )
 
 // said lists the words that the sources of a project say outside of its catalogue, a line each.
 func said(t *testing.T, project string) []string {
 	t.Helper()
-	return printed(t, "literals.ts", "files", filepath.Join(project, "tsconfig.json"))
+	prereq.Require(t, prereq.NodeModules)
+	testinput.Files(t, "../src", "../tsconfig.json", "../package.json", "../node_modules") // node reads them with the TypeScript compiler
+	project, err := filepath.Abs(project)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return printed(t, "literals.ts", "files", filepath.ToSlash(project))
 }
 
 // printed is what a script of this folder prints before its last line, which says how many things it has looked at.
 func printed(t *testing.T, script, things string, args ...string) []string {
 	t.Helper()
-	testinput.Files(t, "../src", "../tsconfig.json", "../package.json", "../node_modules") // node reads them with the TypeScript compiler
-	r := api.Build(api.BuildOptions{
-		EntryPoints: []string{script},
-		Bundle:      true,
-		Format:      api.FormatESModule,
-		Platform:    api.PlatformNode,
-		Packages:    api.PackagesExternal,
-		Write:       false,
-		LogLevel:    api.LogLevelSilent,
-	})
-	if len(r.Errors) > 0 {
-		t.Fatalf("bundling: %s", strings.Join(api.FormatMessages(r.Errors, api.FormatMessagesOptions{}), ""))
-	}
-	// The script comes by standard input, so that packages are looked for where it is run.
-	cmd := exec.Command("node", append([]string{"--input-type=module", "-"}, args...)...)
-	cmd.Dir = ".."
-	cmd.Stdin = bytes.NewReader(r.OutputFiles[0].Contents)
-	var wrong bytes.Buffer
-	cmd.Stderr = &wrong
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("node (`make build` installs what it needs): %v\n%s", err, wrong.String())
-	}
+	out := testkit.Node(t, script, args...)
 	lines := strings.Split(strings.TrimSpace(string(out)), "\n")
 	if last := lines[len(lines)-1]; !regexp.MustCompile(`^[1-9]\d* ` + things + `$`).MatchString(last) {
 		t.Fatalf("expected how many %s were read at the end, got %q", things, last)
@@ -78,7 +60,7 @@ func TestSettingsSearchStatusAndHistogramLanes(t *testing.T) {
 }
 
 func TestEveryWordOfThePlayerStandsInTheCatalogue(t *testing.T) {
-	for _, line := range said(t, ".") {
+	for _, line := range said(t, "..") {
 		t.Errorf("%s stands outside of src/words", line)
 	}
 }
@@ -98,7 +80,7 @@ export const shown = (n: number, e: Element, show: (text: string) => void): void
   h("p", { class: "small dim", title: "why" }, "held", n > 1 ? "two words" : null);
 };
 `
-	dir := t.TempDir()
+	dir := filepath.Join(t.TempDir(), "src", "build", "a clone") // folders above the project do not count
 	for name, text := range map[string]string{
 		"tsconfig.json": `{"compilerOptions": {"target": "es2022", "lib": ["es2023", "dom"], "types": []}, "include": ["src"]}`, "src/some.ts": source, "src/words/some.ts": `export const some = "Some words.";`,
 	} {

@@ -1,13 +1,11 @@
 package storytest
 
 import (
-	"bytes"
 	"encoding/json"
 	"math"
-	"os/exec"
 	"testing"
 
-	"github.com/evanw/esbuild/pkg/api"
+	"quorumlab/web/internal/testkit"
 )
 
 // A stretch is a period that plays at one speed. From and To are virtual µs, and Ms is real time.
@@ -24,18 +22,8 @@ type run struct {
 
 func paced(t *testing.T) map[string]run {
 	t.Helper()
-	bundle := api.Build(api.BuildOptions{EntryPoints: []string{"pacing.ts"}, Bundle: true, Format: api.FormatESModule})
-	if len(bundle.Errors) > 0 {
-		t.Fatal(bundle.Errors)
-	}
-	cmd := exec.Command("node", "--input-type=module", "-")
-	cmd.Stdin = bytes.NewReader(bundle.OutputFiles[0].Contents)
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		t.Fatalf("node: %v\n%s", err, out)
-	}
 	var runs map[string]run
-	if err := json.Unmarshal(out, &runs); err != nil {
+	if err := json.Unmarshal(testkit.Node(t, "pacing.ts"), &runs); err != nil {
 		t.Fatal(err)
 	}
 	return runs

@@ -1,0 +1,118 @@
+package testkit
+
+import (
+	"encoding/json"
+	"regexp"
+	"testing"
+	"time"
+)
+
+// Patience is how long a page may take to reach a state. It is long because the machine may be busy with other tests.
+const Patience = time.Minute
+
+// Helpers defines the functions that scripts use to look at the page's first figure. It may run more than once.
+const Helpers = `
+	Object.defineProperty(window, 'lab', {configurable: true, get: () => document.querySelector('quorum-lab')});
+	window.$ = s => lab?.shadowRoot?.querySelector(s);
+	window.$$ = s => [...(lab?.shadowRoot?.querySelectorAll(s) ?? [])];
+	window.fig = () => $('.lab');
+	window.shown = () => Number(fig().dataset.k);
+	window.still = () => fig().dataset.k !== undefined && fig().dataset.k === fig().dataset.frame;
+	window.named = b => (b.getAttribute('aria-label') ?? b.textContent).trim();
+	window.button = name => {
+		const all = $$('button').filter(b => b.checkVisibility());
+		return all.find(b => named(b) === name) ?? all.find(b => named(b).startsWith(name));
+	};
+	window.rest = ms => new Promise(r => setTimeout(r, ms));`
+
+// Arrived is a condition: the whole document has been parsed and its scripts have run. What holds of half a page
+// proves nothing.
+const Arrived = `(document.readyState === 'complete' ||
+	performance.getEntriesByType('navigation')[0]?.domContentLoadedEventEnd > 0)`
+
+// summary describes a page, its figure and its room for the report of a timeout.
+const summary = `(lab => [
+	location.href, document.body?.innerText.slice(0, 300), lab?.shadowRoot?.querySelector('.lab')?.innerText.slice(0, 900),
+	(r => r && JSON.stringify({clock: r.clock, line: r.line, sent: r.sent, deeds: r.deeds.slice(-3), k: r.view?.k, t: r.view?.t}))(lab?.room),
+].filter(Boolean).join(' | '))(document.querySelector('quorum-lab'))`
+
+var (
+	navigating = regexp.MustCompile(`navigated or closed|context was destroyed|Cannot find (default execution )?context`)
+	absent     = regexp.MustCompile(`TypeError: Cannot read properties of (undefined|null)`)
+)
+
+// IsNavigating reports whether Chromium could not evaluate a script because one page was replacing another.
+func IsNavigating(err error) bool { return navigating.MatchString(err.Error()) }
+
+// IsAbsent reports whether a script failed in Chromium because something that it refers to is not there at the moment.
+func IsAbsent(err error) bool { return absent.MatchString(err.Error()) }
+
+// A Page runs a test's scripts in a page of any browser.
+type Page struct {
+	testing.TB
+	// Eval evaluates an expression, awaits it if it is a promise, and decodes its value into result as JSON.
+	Eval func(script string, result any) error
+}
+
+// Run executes statements, which may use await.
+func (p Page) Run(statements string) {
+	p.Helper()
+	p.holds(`(async () => { ` + statements + `; return true })()`)
+}
+
+// Must fails the test unless a condition holds now. A promise is awaited.
+func (p Page) Must(what, condition string) {
+	p.Helper()
+	if !p.holds(`(async () => !!await (` + condition + `))()`) {
+		p.Errorf("expected that %s (%s)", what, condition)
+	}
+}
+
+func (p Page) holds(script string) (ok bool) {
+	p.Helper()
+	if err := p.Eval(script, &ok); err != nil {
+		p.Fatalf("%v, evaluating %s", err, script)
+	}
+	return ok
+}
+
+// Until waits for a condition on a page that has arrived. It keeps waiting after the errors of [IsNavigating] and
+// [IsAbsent]; any other error ends the test at once.
+func (p Page) Until(what, condition string) {
+	p.Helper()
+	// The page polls by itself for a while, because a round trip to the browser costs more than the check.
+	script := `(async () => { for (const end = Date.now() + 500; ; await new Promise(r => setTimeout(r, 15))) {
+		if (` + Arrived + ` && await (` + condition + `)) return true;
+		if (Date.now() > end) return false;
+	} })()`
+	for began := time.Now(); ; {
+		var ok bool
+		err := p.Eval(script, &ok)
+		switch {
+		case ok:
+			return
+		case err != nil && !IsNavigating(err) && !IsAbsent(err):
+			p.Fatalf("%v, waiting until %s (%s)", err, what, condition)
+		case time.Since(began) > Patience:
+			p.Fatalf("timed out waiting until %s (%s; last error: %v); the page: %s", what, condition, err, p.describe())
+		case err != nil:
+			time.Sleep(20 * time.Millisecond) // polling interval
+		}
+	}
+}
+
+func (p Page) describe() (text string) {
+	if err := p.Eval(summary, &text); err != nil {
+		return err.Error()
+	}
+	return text
+}
+
+// Quote returns s as a JavaScript string literal.
+func Quote(s string) string {
+	b, err := json.Marshal(s)
+	if err != nil {
+		panic(err) // every string can be encoded
+	}
+	return string(b)
+}
