@@ -7,7 +7,8 @@ import { Words } from "./words/wrong-path";
 /** The site's base path, and the page's path within the site. Neither ends in a slash; 404.html has no path. */
 const { base = "", path } = document.currentScript?.dataset ?? {};
 
-function explain(title: string, why: string, advice: string, command: string): void {
+/** Replaces the page. `served` is the path at which a host serves the site. */
+function explain(title: string, why: string, advice: string, command: string, served?: string): void {
   const element = (tag: string, textContent = ""): HTMLElement => Object.assign(document.createElement(tag), { textContent });
   const head = element("head"), body = element("body"), code = element("pre", command);
   head.append(element("title", title), ...document.querySelectorAll("meta"));
@@ -18,6 +19,12 @@ function explain(title: string, why: string, advice: string, command: string): v
   const root = document.documentElement;
   root.style = "color-scheme:light dark;visibility:hidden";
   addEventListener("DOMContentLoaded", () => {
+    // Without an icon, a browser requests /favicon.ico. The page's policy allows only the site's own.
+    const icon = document.querySelector("link[rel=icon]");
+    if (icon && served !== undefined) {
+      icon.setAttribute("href", served + icon.getAttribute("href")?.slice(base.length));
+      head.append(icon);
+    }
     root.replaceChildren(head, body);
     root.style.visibility = "";
   });
@@ -29,5 +36,5 @@ if (location.protocol === "file:") {
 } else if (path !== undefined && here.endsWith(path)) {
   const served = here.slice(0, here.length - path.length);
   // Some hosts redirect every URL to lowercase.
-  if (served.toLowerCase() !== base.toLowerCase()) explain(Words.wrongPath, Say.servedAt(base, served), Words.exportAgain, Say.exportCommand(location.origin + served));
+  if (served.toLowerCase() !== base.toLowerCase()) explain(Words.wrongPath, Say.servedAt(base, served), Words.exportAgain, Say.exportCommand(location.origin + served), served);
 }

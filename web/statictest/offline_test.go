@@ -66,6 +66,7 @@ func TestTheFirstPageVisitedWorksOffline(t *testing.T) {
 
 	p.visit(host.site + "/glossary/")
 	p.must("an unvisited page lists the saved ones", `document.querySelector('h1').textContent.includes('not available offline') && document.querySelectorAll('li').length === 2`)
+	p.must("it names an icon, so that the browser requests none", `document.querySelector('link[rel=icon][href^="data:"]')`)
 	p.click(`document.querySelector('li a[href$="/lessons/elections/"]')`)
 	p.until("the listed lesson opens", `document.querySelector('quorum-lab')`)
 }

@@ -2,6 +2,7 @@ package statictest
 
 import (
 	"fmt"
+	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -53,10 +54,32 @@ func TestAPageAtTheWrongPathGivesTheCommand(t *testing.T) {
 	p := open(t, host.URL+"/other/", "/assets/")
 	command := `document.querySelector('pre').textContent === ` + quote("quorumlab export DIR --url "+host.URL+"/other")
 	p.until("the home page has the command", shown+` && `+command)
+	p.must("its icon loads", `fetch(document.querySelector('link[rel=icon]').href).then(r => r.ok)`)
 	p.visit(host.URL + "/other/lessons/elections")
 	p.until("a lesson has the command", shown+` && `+command)
 	p.visit("file://" + filepath.ToSlash(exported) + "/index.html")
 	p.until("a page on a disk says how to preview it", shown+` && document.querySelector('pre').textContent.includes('http.server')`)
+}
+
+// For a page without an icon, a browser requests /favicon.ico, which is outside the base path and not available offline.
+func TestEveryExportedPageNamesAnIcon(t *testing.T) {
+	suite.Require(t)
+	site, pages := os.DirFS(exported), 0
+	err := fs.WalkDir(site, ".", func(name string, _ fs.DirEntry, err error) error {
+		// The page in assets is only ever loaded in a frame.
+		if err != nil || !strings.HasSuffix(name, ".html") || strings.HasPrefix(name, "assets/") {
+			return err
+		}
+		pages++
+		page, err := fs.ReadFile(site, name)
+		if !strings.Contains(string(page), `<link rel="icon" `) {
+			t.Errorf("%s has no icon", name)
+		}
+		return err
+	})
+	if err != nil || pages == 0 {
+		t.Fatalf("read %d pages: %v", pages, err)
+	}
 }
 
 // A static host ignores ?part=, so the download has to start over and skip what it has.

@@ -82,5 +82,6 @@ func (e *export) links(page []byte) (paths []string) {
 // redirectPage returns a page that does what a redirect to location would.
 func (e *export) redirectPage(location string) []byte {
 	return fmt.Appendf(nil, `<!doctype html><html data-static lang="en"><meta charset="utf-8"><meta name="robots" content="noindex">`+
+		`<link rel="icon" href="data:,">`+ // or the browser requests /favicon.ico, which may be outside the site
 		`<meta http-equiv="refresh" content="0; url=%[1]s"><title>Redirecting</title><a href="%[1]s">Continue to %[1]s</a></html>`, html.EscapeString(location))
 }

@@ -18,6 +18,7 @@ export function unavailablePage(saved: ReadonlyMap<string, SavedPage>): Response
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width,initial-scale=1">
 <title>${Words.unavailable}</title>
+<link rel="icon" href="data:,">
 <style>${styles}</style>
 <main>
 <h1>${Words.unavailable}</h1>
