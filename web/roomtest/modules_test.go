@@ -3,12 +3,14 @@ package roomtest
 import (
 	"encoding/json"
 	"testing"
+
+	"quorumlab/web/internal/testkit"
 )
 
 // A room has only its scenarios' texts to find its module by.
 func TestASitesOwnProtocolIsFoundBeforeABuiltInOneOrAKeyword(t *testing.T) {
 	var got struct{ Plain, Embedded, Listed string }
-	if err := json.Unmarshal(node(t, "modules.ts"), &got); err != nil {
+	if err := json.Unmarshal(testkit.Node(t, "modules.ts"), &got); err != nil {
 		t.Fatal(err)
 	}
 	if want := "system script members raft core system script"; got.Plain != want {
