@@ -9,7 +9,7 @@ import (
 
 func TestABuildIsKeptWholeUntilItIsDropped(t *testing.T) {
 	t.Parallel()
-	dir := t.TempDir()
+	dir, began := t.TempDir(), time.Now().Truncate(time.Second)
 	j := open(t, Config{Dir: dir})
 	if _, err := j.Build(t.Context(), "a"); !errors.Is(err, ErrNothing) {
 		t.Errorf("a build that was never kept: %v", err)
@@ -38,7 +38,7 @@ func TestABuildIsKeptWholeUntilItIsDropped(t *testing.T) {
 		t.Errorf("dropping one twice: %v", err)
 	}
 	all, err := j.Builds(t.Context())
-	if _, ok := all["b"]; err != nil || len(all) != 1 || !ok || time.Since(all["b"]) > time.Minute {
+	if _, ok := all["b"]; err != nil || len(all) != 1 || !ok || all["b"].Before(began) {
 		t.Errorf("there are %v (%v): expected b, saved a moment ago", all, err)
 	}
 }

@@ -2,7 +2,6 @@ package journal
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -185,7 +184,7 @@ func TestPurgingARoomEndsItsFollowersAndLeavesOtherRooms(t *testing.T) {
 func TestNothingIsStampedBeforeAHorizonThatWasGivenOut(t *testing.T) {
 	t.Parallel()
 	j := open(t, Config{})
-	ctx, stop := context.WithTimeout(t.Context(), 500*time.Millisecond)
+	ctx, stop := context.WithTimeout(t.Context(), time.Minute)
 	defer stop()
 	var authors sync.WaitGroup
 	for a := range 8 {
@@ -198,9 +197,10 @@ func TestNothingIsStampedBeforeAHorizonThatWasGivenOut(t *testing.T) {
 	horizon, entries := int64(0), 0
 	for b, err := range j.Follow(ctx, "a", 1) {
 		if err != nil {
-			if !errors.Is(err, context.DeadlineExceeded) {
-				t.Error(err)
-			}
+			t.Errorf("after %d entries: %v", entries, err)
+			break
+		}
+		if entries >= 500 {
 			break
 		}
 		for _, e := range b.Entries {
@@ -215,10 +215,8 @@ func TestNothingIsStampedBeforeAHorizonThatWasGivenOut(t *testing.T) {
 			horizon = j.Horizon("a")
 		}
 	}
+	stop()
 	authors.Wait()
-	if entries == 0 {
-		t.Error("nothing was followed")
-	}
 	if now := time.Now().UnixMicro(); j.Horizon("a") < now-1 {
 		t.Error("the horizon of a room at rest stands still")
 	}

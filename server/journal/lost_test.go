@@ -116,10 +116,9 @@ func TestAServerThatHasLostItsPeersIsNotAskedForLong(t *testing.T) {
 }
 
 // Each message is synced before the next is taken: what a disk needs for that all rooms wait for.
-func TestOnASlowDiskTwentyBusyRoomsAreSavedInTime(t *testing.T) {
-	t.Parallel()
-	way := between(t, serve(t, outer(t)).Addr().String())
-	j := open(t, Config{URL: "nats://" + way.Addr().String()})
+func BenchmarkTwentyBusyRoomsOnASlowDisk(b *testing.B) {
+	way := between(b, serve(b, outer(b)).Addr().String())
+	j := open(b, Config{URL: "nats://" + way.Addr().String()})
 	way.sync.Store(int64(5 * time.Millisecond))
 	const rooms, each = 20, 50
 	var work sync.WaitGroup
@@ -129,8 +128,8 @@ func TestOnASlowDiskTwentyBusyRoomsAreSavedInTime(t *testing.T) {
 			for range each { // 25 a second, whoever still waits
 				work.Go(func() {
 					began := time.Now()
-					if _, err := j.Append(t.Context(), fmt.Sprint("room", r), entry("x")); err != nil {
-						t.Error(err)
+					if _, err := j.Append(b.Context(), fmt.Sprint("room", r), entry("x")); err != nil {
+						b.Error(err)
 					}
 					took <- time.Since(began)
 				})
@@ -145,10 +144,35 @@ func TestOnASlowDiskTwentyBusyRoomsAreSavedInTime(t *testing.T) {
 			yield(d)
 		}
 	})
-	half := all[len(all)/2]
-	t.Logf("half of %d entries took %v, 95 %% less than %v", len(all), half, all[len(all)*95/100])
-	if half > 300*time.Millisecond {
-		t.Error("they wait for each other: expected less than 300 ms")
+	b.ReportMetric(all[len(all)/2].Seconds()*1000, "p50-ms")
+	b.ReportMetric(all[len(all)*95/100].Seconds()*1000, "p95-ms")
+}
+
+func TestEntriesThatArriveDuringASyncShareTheNext(t *testing.T) {
+	t.Parallel()
+	way := between(t, serve(t, outer(t)).Addr().String())
+	j := open(t, Config{URL: "nats://" + way.Addr().String()})
+	const rooms, each = 20, 50
+	saved := make(chan uint64, rooms*each)
+	way.held.Lock()
+	for i := range rooms * each {
+		then := func(seq uint64, err error) {
+			if err != nil {
+				t.Error(err)
+			}
+			saved <- seq
+		}
+		if err := j.Send(fmt.Sprint("room", i%rooms), then, entry("x")); err != nil {
+			then(0, err)
+		}
+	}
+	way.held.Unlock()
+	messages := map[uint64]bool{}
+	for range rooms * each {
+		messages[<-saved] = true
+	}
+	if len(messages) > 2*rooms {
+		t.Errorf("got %d messages, expected at most 2 for each of %d rooms: one in flight, and one with the rest", len(messages), rooms)
 	}
 }
 
@@ -159,9 +183,10 @@ type wire struct {
 	silent atomic.Int32 // as many of them, the oldest, bring no more answers and stay open
 	deaf   atomic.Bool  // the next answer cuts its connection instead of arriving
 	sync   atomic.Int64 // ns that each message to a log takes
+	held   sync.RWMutex // while it is locked, nothing reaches the server
 }
 
-func between(t *testing.T, server string) *wire {
+func between(t testing.TB, server string) *wire {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -196,6 +221,8 @@ type asking struct {
 
 func (a asking) Read(p []byte) (int, error) {
 	n, err := a.Conn.Read(p)
+	a.w.held.RLock()
+	defer a.w.held.RUnlock()
 	time.Sleep(time.Duration(a.w.sync.Load()) * time.Duration(bytes.Count(p[:n], []byte("HPUB "+logSubject("")))))
 	return n, err
 }

@@ -200,13 +200,13 @@ func appendThrough(t *testing.T, journals [2]*Journal, breakIt func()) {
 }
 
 // outer is a server that is no part of a journal.
-func outer(t *testing.T) *server.Options {
+func outer(t testing.TB) *server.Options {
 	return &server.Options{
 		Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: t.TempDir(), SyncAlways: true, NoSigs: true, NoLog: true,
 	}
 }
 
-func serve(t *testing.T, o *server.Options) *server.Server {
+func serve(t testing.TB, o *server.Options) *server.Server {
 	t.Helper()
 	s, err := server.NewServer(o.Clone())
 	if err != nil {

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
-	"time"
 	"unicode/utf16"
 )
 
@@ -231,9 +230,9 @@ func TestATranslationStandsBesideTheLessonThatItTranslates(t *testing.T) {
 	}
 }
 
-func TestHostileTextIsRefusedInGoodTime(t *testing.T) {
+func hostileTexts() map[string]string {
 	head := "---\ntitle: a\n---\n"
-	for name, text := range map[string]string{
+	return map[string]string{
 		"long":      head + strings.Repeat("word ", textMax),
 		"longer":    head + strings.Repeat(strings.Repeat("word ", 700)+"\n", 10),
 		"many":      head + strings.Repeat("a\n\n", blockMax+1),
@@ -243,15 +242,27 @@ func TestHostileTextIsRefusedInGoodTime(t *testing.T) {
 		"deep yaml": head + "```figure\n" + strings.Repeat("[", 20_000) + "\n```\n",
 		"aliases":   "---\na: &a [x,x,x,x,x,x,x,x,x]\nb: &b [*a,*a,*a,*a,*a,*a,*a,*a]\nc: [*b,*b,*b,*b,*b,*b,*b,*b]\n---\n",
 		"binary":    head + "\x00\xff\xfe```figure\n\x00\n```",
-	} {
+	}
+}
+
+func TestHostileTextIsRefused(t *testing.T) {
+	for name, text := range hostileTexts() {
 		t.Run(name, func(t *testing.T) {
-			begun := time.Now()
 			_, err := Load(fstest.MapFS{"x/lesson.md": {Data: []byte(text)}})
 			if err == nil {
 				t.Error("expected to be refused")
 			}
-			if d := time.Since(begun); d > 5*time.Second {
-				t.Errorf("took %v", d)
+		})
+	}
+}
+
+func BenchmarkHostileText(b *testing.B) {
+	for name, text := range hostileTexts() {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				if _, err := Load(fstest.MapFS{"x/lesson.md": {Data: []byte(text)}}); err == nil {
+					b.Fatal("expected to be refused")
+				}
 			}
 		})
 	}

@@ -60,20 +60,24 @@ func TestASlowReaderIsDroppedAndNobodyWaits(t *testing.T) {
 	s := open(t, nil)
 	pass := s.opened()
 	fast := s.enter(pass)
-	s.enter(s.joined(pass.Code, "Ben")) // who reads nothing more
+	ben := s.enter(s.joined(pass.Code, "Ben")) // who reads nothing more
 	r, err := s.h.room(t.Context(), pass.Room)
 	if err != nil {
 		t.Fatal(err)
 	}
 	text := noise(64 << 10)
+	r.mu.Lock()
+	slow, backlog := r.socketOf(ben.p), 0
+	r.mu.Unlock()
 	for range 400 {
-		sent := time.Now()
 		r.mu.Lock()
 		r.all(newFrame(map[string]string{"m": "x", "text": text}))
 		r.mu.Unlock()
-		if fast.frame("x"); time.Since(sent) > writeTime/2 {
-			t.Fatalf("the fast one waited %v", time.Since(sent))
-		}
+		fast.frame("x")
+		backlog = max(backlog, int(slow.waiting.Load()))
+	}
+	if backlog < 4 { // a room that waited for the slow reader would never get ahead of it
+		t.Errorf("the fast reader was at most %d frames ahead of the slow one", backlog)
 	}
 	s.until("the slow one is gone", func() bool {
 		r.mu.Lock()

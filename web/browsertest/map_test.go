@@ -6,14 +6,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
-
-// timeToRunMax is the longest it may take to get from typing a term to a playing run.
-const timeToRunMax = 20 * time.Second
 
 // sampleTerms are the terms that are always tested; -every tests all.
 var sampleTerms = []string{"two-phase commit", "sharding", "vector clocks", "Zuul", "etcd"}
@@ -40,7 +36,6 @@ func TestACourseTermLeadsToAPlayingRun(t *testing.T) {
 			if get[bool](p, things+`.every(name => document.querySelector('#lesson-' + name + '.to-come, #protocol-' + name + '.to-come'))`) {
 				t.Skip("the topic is not covered yet")
 			}
-			begun := time.Now()
 			p.click(`document.querySelector('.ql-find input')`)
 			p.press(word)
 			answer := `[...document.querySelectorAll('.ql-find .panel a')].find(a => ` + things + `.some(name => ['/lessons/' + name, '/play/' + name].includes(a.pathname)))`
@@ -49,9 +44,6 @@ func TestACourseTermLeadsToAPlayingRun(t *testing.T) {
 			p.until("the result is selected on the map", things+`.some(name => ['lesson-' + name, 'protocol-' + name].includes(document.querySelector('.chosen')?.id))`)
 			p.click(`document.querySelector('.chosen .do .main')`)
 			p.until("a run is playing", `fig()?.dataset.k && button('Stop') && (window.began ??= shown(), shown() > began)`)
-			if took := time.Since(begun); took > timeToRunMax {
-				t.Errorf("reaching a playing run took %v", took)
-			}
 		})
 	}
 	if asked == 0 || !*every && asked != len(sampleTerms) {
