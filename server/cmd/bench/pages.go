@@ -1,34 +1,66 @@
 package main
 
-// pages measures what a reader waits for and loads: pages in a browser that has seen nothing yet, medians of several loads.
-func (b *bench) pages() []figure {
-	page := b.measure(nil, "ColdLoads", "./web/browsertest")
-	var figures []figure
-	most := func(name, value string, need, aim float64, unit string) {
-		figures = append(figures, figure{name: name, value: page[value], need: need, aim: aim, unit: unit, less: true})
+// pageBenchmarks measure what a reader waits for and downloads, and what a playing page costs.
+func pageBenchmarks(t *goTests) []benchmark {
+	return []benchmark{{"cold-loads", t.coldLoads}, {"4g", t.fourG}, {"home-playback", t.homePlayback}, {"long-runs", t.longRuns}}
+}
+
+func (t *goTests) coldLoads() ([]result, error) {
+	m, err := t.inBrowser("ColdLoads")
+	var results []result
+	for _, page := range []struct {
+		key, name string
+		goal      float64
+	}{{"core", "Player with `core.wasm`", 1}, {"raft", "Player with `raft.wasm`", 2}, {"lesson", "Lesson", 2}, {"home", "Home page", 2}} {
+		key := "ColdLoads " + page.key
+		results = append(results,
+			result{name: page.name + ": first figure interactive", value: m.get(key+"-alive-ms") / 1000, unit: "s", goal: page.goal},
+			result{name: page.name + ": layout shift", value: m.get(key + "-shift"), goal: 0.001, gate: shiftGate, mayBeZero: true},
+			longestTask(page.name+", playing", m.get(key+"-task-ms")))
 	}
-	most("first figure interactive, page with core.wasm", "core-alive-ms", 1000, 500, " ms")
-	most("first figure interactive, page with raft.wasm", "raft-alive-ms", 2000, 1000, " ms")
-	most("first figure interactive, lesson", "lesson-alive-ms", 2000, 1000, " ms")
-	most("first figure interactive, home page", "home-alive-ms", 2000, 1000, " ms")
-	for _, name := range []string{"core", "raft", "lesson", "home"} {
-		most("longest main-thread task during playback, "+name, name+"-task-ms", 50, 16, " ms")
+	// The first two depend on what has been requested by a certain moment, so `make size` gates them instead.
+	return append(results,
+		result{name: "Lesson: scripts and styles", value: m.get("ColdLoads lesson-scripts-kB"), unit: "kB"},
+		result{name: "Lesson: fonts at first paint", value: m.get("ColdLoads lesson-painted-kB"), unit: "kB", goal: 110},
+		result{name: "Lesson: all fonts", value: m.get("ColdLoads lesson-fonts-kB"), unit: "kB", goal: 165, gate: countGate},
+	), err
+}
+
+func (t *goTests) fourG() ([]result, error) {
+	m, err := t.inBrowser("FourG")
+	return fourGResults(m), err
+}
+
+func fourGResults(m metrics) []result {
+	return []result{
+		{name: "Home page on 4G: first figure interactive", value: m.get("FourG home-live-s"), unit: "s", goal: 2.6},
+		{name: "Home page on 4G: requests", value: m.get("FourG home-requests"), gate: requestGate},
+		{name: "Lesson on 4G: first figure interactive", value: m.get("FourG lesson-live-s"), unit: "s", goal: 2.6},
+		{name: "Lesson on 4G: requests", value: m.get("FourG lesson-requests"), gate: requestGate},
 	}
-	for _, name := range []string{"core", "raft", "lesson", "home"} {
-		most("cumulative layout shift, "+name, name+"-shift", 0.001, 0, "")
+}
+
+func (t *goTests) homePlayback() ([]result, error) {
+	m, err := t.inBrowser("HomePlayback")
+	return homePlaybackResults(m), err
+}
+
+func homePlaybackResults(m metrics) []result {
+	return []result{
+		{name: "Untouched home page: main thread busy", value: m.get("HomePlayback main-thread-%"), unit: "%", goal: 20},
+		{name: "Untouched home page: paints", value: m.get("HomePlayback paints/s"), unit: "per s", gate: ratioGate},
 	}
-	most("lesson page JavaScript and CSS, brotli", "lesson-scripts-kB", 80, 70, " kB")
-	most("lesson fonts at first paint", "lesson-painted-kB", 110, 110, " kB")
-	most("lesson fonts, including italics", "lesson-fonts-kB", 165, 165, " kB")
-	page = b.measure(nil, "LongRun", "./web/browsertest")
-	most("10,000 events: longest main-thread task during playback", "play-task-ms", 50, 16, " ms")
-	// These two are for the most part painting, which a browser without a display does without a graphics card.
-	most("10,000 events: frame time while scrubbing, median", "scrub-frame-ms", 50, 17, " ms")
-	most("10,000 events, all visible: frame time while scrubbing, median", "wide-frame-ms", 80, 17, " ms")
-	page = b.measure(nil, "RunModel", "./web/browsertest")
-	most("10,000 events: query time per frame, median", "query-ms", 16, 4, " ms")
-	page = b.measure(nil, "LateJoiner", "./web/browsertest")
-	most("catch up with a 1-hour room after pressing Join, name typed in 2 s", "step-ms", 1000, 500, " ms")
-	most("catch up with a 1-hour room after pressing Join at once, engines not cached", "hasty-ms", 2500, 2000, " ms")
-	return figures
+}
+
+func (t *goTests) longRuns() ([]result, error) {
+	m, err := t.inBrowser("LongRun", "RunModel", "LateJoiner")
+	return []result{
+		longestTask("Play 10,000 events", m.get("LongRun play-task-ms")),
+		// These two are mostly painting, which a headless browser does in software.
+		{name: "Frame time while scrubbing through 10,000 events", value: m.get("LongRun scrub-frame-ms"), unit: "ms", goal: 50},
+		{name: "The same with all events visible", value: m.get("LongRun wide-frame-ms"), unit: "ms", goal: 80},
+		{name: "Query time per frame of that run", value: m.get("RunModel query-ms"), unit: "ms", goal: 16, mayBeZero: true},
+		{name: "Catch up with a 1-hour room, if typing a name took 2 s", value: m.get("LateJoiner step-ms") / 1000, unit: "s", goal: 1},
+		{name: "Catch up with a 1-hour room, with no delay", value: m.get("LateJoiner hasty-ms") / 1000, unit: "s", goal: 2.5},
+	}, err
 }

@@ -21,33 +21,26 @@ const (
 	idle    = 2000
 )
 
-// runRelay measures the relay of shared rooms against a bare hub, in turns: the two processes are there all the time, and only one
+// relayBenchmarks measures the relay of shared rooms against a bare hub, in turns: the two processes are there all the time, and only one
 // of them has something to do.
-func runRelay() error {
+func relayBenchmarks(dir string) ([]benchmark, error) {
 	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = 16
 	http.DefaultClient.Transport = fromAnywhere{http.DefaultTransport}
 	var files syscall.Rlimit
 	if err := syscall.Getrlimit(syscall.RLIMIT_NOFILE, &files); err != nil || files.Cur < 10_000 {
-		return errFew
+		return nil, errFew
 	}
 	fmt.Printf("Rate limits are at their defaults; each client uses its own address. Open file limit: %d.\n", files.Cur)
-	dir, err := os.MkdirTemp("", "quorumlab-bench-")
-	if err != nil {
-		return err
+	inNewDir := func(measure func(dir string) ([]result, error)) func() ([]result, error) {
+		return func() ([]result, error) {
+			logs, err := os.MkdirTemp(dir, "logs-")
+			if err != nil {
+				return nil, err
+			}
+			return measure(logs)
+		}
 	}
-	defer os.RemoveAll(dir)
-	if err := tellDisk(dir); err != nil {
-		return err
-	}
-	figures, err := together(filepath.Join(dir, "one"))
-	if err != nil {
-		return err
-	}
-	more, err := apart(filepath.Join(dir, "many"))
-	if err != nil {
-		return err
-	}
-	return show(append(figures, more...))
+	return []benchmark{{"busy-room", inNewDir(together)}, {"idle-rooms", inNewDir(apart)}}, tellDisk(dir)
 }
 
 // tellDisk prints how long the disk takes to sync a little, alone: a room does so before anybody hears of an action, a hub does not.
@@ -75,7 +68,7 @@ func tellDisk(dir string) error {
 }
 
 // together measures one room with many people.
-func together(dir string) ([]figure, error) {
+func together(dir string) ([]result, error) {
 	bare, err := gather("-", people)
 	defer bare.close()
 	if err != nil {
@@ -86,20 +79,23 @@ func together(dir string) ([]figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	slow, err := inTurns(bare, relay, 20, 8*time.Second)
+	slow, err := inTurns(bare, relay, 20, 4*time.Second)
 	if err != nil {
 		return nil, err
 	}
-	fast, err := inTurns(bare, relay, 200, 3*time.Second)
+	fast, err := inTurns(bare, relay, 200, 2*time.Second)
 	if err != nil {
 		return nil, err
 	}
 	p99 := func(b burst) time.Duration { return b.p99 }
 	cpu := func(b burst) time.Duration { return b.cpu }
-	return []figure{
-		{name: "20 actions/s: p99 delivery latency, relay ÷ bare hub", value: slow.ratio(p99), need: 1.2, aim: 1.1, less: true},
-		{name: "20 actions/s: CPU per delivery, relay ÷ bare hub", value: slow.ratio(cpu), need: 1.25, aim: 1.1, less: true},
-		{name: "200 actions/s: CPU per delivery, bare hub (unbatched writes) ÷ relay", value: 1 / fast.ratio(cpu), need: 2, aim: 3},
+	return []result{
+		{name: "500 connections at 20 actions/s: p99 delivery latency", value: ms(median(slow.relay, p99)), unit: "ms", goal: 50},
+		{name: "That latency, room ÷ bare hub", value: slow.ratio(p99)},
+		{name: "500 connections at 20 actions/s: CPU per delivery, room ÷ bare hub", value: slow.ratio(cpu),
+			goal: 1.25, gate: noisyGate},
+		{name: "500 connections at 200 actions/s: CPU per delivery, bare hub ÷ room", value: 1 / fast.ratio(cpu),
+			goal: 2, higherIsBetter: true, gate: noisyGate},
 	}, nil
 }
 
@@ -148,7 +144,7 @@ func median[T any, V cmp.Ordered](all []T, value func(T) V) V {
 func ms(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 
 // apart measures many rooms of two in which nobody does anything.
-func apart(dir string) ([]figure, error) {
+func apart(dir string) ([]result, error) {
 	s, err := startServed(dir)
 	if err != nil {
 		return nil, err
@@ -189,9 +185,10 @@ func apart(dir string) ([]figure, error) {
 		looks = append(looks, u.Memory)
 	}
 	join := median(joins, func(d time.Duration) time.Duration { return d })
-	return []figure{
-		{name: fmt.Sprintf("%d idle rooms of 2 people: memory, median of 7 samples", idle), value: float64(median(looks, func(m int64) int64 { return m })) / 1e6, need: 400, aim: 250, unit: " MB", less: true},
-		{name: "time to join one of those rooms, median", value: ms(join), need: 50, aim: 10, unit: " ms", less: true},
+	return []result{
+		{name: "2,000 idle rooms of 2 people: memory", value: float64(median(looks, func(m int64) int64 { return m })) / 1e6,
+			unit: "MB", goal: 400, gate: memoryGate},
+		{name: "Join one of those rooms", value: ms(join), unit: "ms", goal: 50},
 	}, nil
 }
 
