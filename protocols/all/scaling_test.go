@@ -15,16 +15,13 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-// growthMax is the largest factor by which CPU time may grow with 10 times the duration or the load.
-const growthMax = 15
-
 var (
 	lastRun  = regexp.MustCompile(`(run )(\S+)(\s*)$`)
 	interval = regexp.MustCompile(`(every=(?:exp\()?)([^\s)]+)()`)
 )
 
 // BenchmarkScaling runs each testdata/loads/PROTOCOL.txt as it is, with its last line ten times as long, and with its loads ten times
-// as fast. It reports the ratios of CPU time, and fails above growthMax.
+// as fast. It reports the ratios of CPU time, which `make bench-scaling` compares with their baselines.
 //
 //	go test ./protocols/all -run '^$' -bench 'Scaling/^kafka$' -benchtime 1x
 func BenchmarkScaling(b *testing.B) {
@@ -39,10 +36,7 @@ func BenchmarkScaling(b *testing.B) {
 				base := cpuTime(b, string(text), 10)
 				b.ReportMetric(float64(base)/float64(time.Millisecond), "base-ms")
 				for unit, scaled := range map[string]string{"x-duration": scale(b, string(text), lastRun, 10, 1), "x-load": scale(b, string(text), interval, 1, 10)} {
-					ratio := float64(cpuTime(b, scaled, 1)) / float64(base)
-					if b.ReportMetric(ratio, unit); ratio > growthMax {
-						b.Errorf("%.1f%s: ten times the work costs more than %d times the CPU", ratio, unit, growthMax)
-					}
+					b.ReportMetric(float64(cpuTime(b, scaled, 1))/float64(base), unit)
 				}
 			}
 		})
