@@ -183,16 +183,16 @@ oxlint: $(MODULES) | need-go
 	(cd web && node_modules/.bin/oxlint --type-aware --format unix) >build/oxlint.txt || { cat build/oxlint.txt; exit 1; }; \
 	cd web && $(GO) tool revgrep -regexp '(.+\.ts):([0-9]+):([0-9]+):? *(.*)' $(RELEASED) <../build/oxlint.txt
 
-# RECORD=1 stores the results as the baselines. AGAINST=DIR also measures the checkout in DIR, and compares the two.
+# RECORD=1 stores the results as the baselines. AGAINST=DIR compares modules and pages with the built checkout in DIR instead.
 BENCH = $(GO) run ./server/cmd/bench $(if $(RECORD),-record) $(if $(AGAINST),-against "$(AGAINST)")
 
 bench: build chromium ## benchmark the simulator, the model checker and the player; fails on a regression (RECORD=1, AGAINST=DIR)
 	$(BENCH)
 
-bench-relay: need-go ## benchmark shared rooms against a bare WebSocket hub; fails on a regression (RECORD=1, AGAINST=DIR)
+bench-relay: need-go ## benchmark shared rooms against a bare WebSocket hub; fails on a regression (RECORD=1)
 	$(BENCH) -relay
 
-bench-scaling: need-go ## measure each engine's CPU time at 10x the duration and 10x the load; fails on a regression (RECORD=1, AGAINST=DIR)
+bench-scaling: need-go ## measure each engine's CPU time at 10x the duration and 10x the load; fails on a regression (RECORD=1)
 	$(BENCH) -scaling
 
 bench-web: build chromium ## benchmark cold page loads in a browser; fails on a regression (RECORD=1, AGAINST=DIR)
