@@ -5,7 +5,6 @@ package modules
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -56,9 +55,8 @@ func hot(name string) []string {
 	switch name {
 	case Find, RaftFind, ScriptFind:
 		return append(common, "quorumlab/...", "go.etcd.io/...", "slices", "sort", "math/...")
-	case all.SystemModule: // each edit on the canvas runs the whole design again; this makes that a quarter faster
-		return append(common, "runtime", "internal/abi", "quorumlab/protocols/engine", "quorumlab/protocols/sim",
-			"quorumlab/protocols/compose", "quorumlab/protocols/compose/internal/machine")
+	case all.SystemModule: // each edit on the canvas runs the whole design again
+		return []string{"all"}
 	case all.Module:
 	default:
 		return common
@@ -100,7 +98,7 @@ func Build(dir, name, out string) error {
 	if err := build(context.Background(), dir, []string{name}, out); err != nil {
 		return err
 	}
-	return shorten(out)
+	return Optimize(out)
 }
 
 // BuildAll compiles several modules of the repository at dir into the folder out, as NAME.wasm. It is faster than concurrent calls of
@@ -118,7 +116,7 @@ func BuildAll(ctx context.Context, dir, out string, names ...string) error {
 		}
 		for _, name := range group {
 			linked := filepath.Join(out, name)
-			if err := shorten(linked); err != nil {
+			if err := Optimize(linked); err != nil {
 				return err
 			}
 			if err := os.Rename(linked, linked+".wasm"); err != nil {
@@ -139,7 +137,7 @@ func BuildOwn(ctx context.Context, path, out string) error {
 	if _, err := run(ctx, "", Go("build", "", "-o", out, path)); err != nil {
 		return fmt.Errorf("building %s: %w", strings.TrimPrefix(path, "./"), err)
 	}
-	return shorten(out)
+	return Optimize(out)
 }
 
 // List runs `go list` with args on the modules of the repository at dir, as they are built, and returns its output.
@@ -179,25 +177,6 @@ func run(ctx context.Context, dir string, how *exec.Cmd) ([]byte, error) {
 		return nil, fmt.Errorf("%w\n%s", err, &stderr)
 	}
 	return out, nil
-}
-
-// shorten removes from a module what only stack traces need, and merges its data segments. A module that a later toolchain lays out
-// differently stays as it is: it still works, and a test reports the lost saving.
-func shorten(file string) error {
-	module, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	data, err := segments(module)
-	if err == nil {
-		err = dropLines(data)
-	}
-	if errors.Is(err, errLayout) {
-		return nil
-	} else if err != nil {
-		return err
-	}
-	return os.WriteFile(file, data.merged(module), 0o755)
 }
 
 // Exec is the script of the toolchain that builds the modules: wasm_exec.js has to be of the same version.

@@ -1,0 +1,56 @@
+package modules
+
+import (
+	"errors"
+	"fmt"
+	"os"
+
+	"quorumlab/wasm/modules/internal/direct"
+)
+
+// plainSwitch is the environment variable that turns the direct-branch pass off.
+const plainSwitch = "QUORUMLAB_PLAIN_WASM"
+
+// WhyPlain returns the reason why a module is left without direct branches, and so runs about half as fast. It returns "" if the
+// module has them, or would get them from [Optimize].
+func WhyPlain(module []byte) string {
+	if value := os.Getenv(plainSwitch); value != "" && value != "0" {
+		return plainSwitch + " is set"
+	}
+	if version := direct.GoVersion(module); !direct.Tested(version) {
+		return fmt.Sprintf("the direct-branch pass was not tested with Go version %q", version)
+	}
+	return ""
+}
+
+// Optimize makes the module in file, which Go has just linked, faster and smaller. [Build], [BuildAll] and [BuildOwn] call it.
+func Optimize(file string) error {
+	module, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	if WhyPlain(module) == "" {
+		if module, _, err = direct.Rewrite(module); err != nil {
+			return fmt.Errorf("adding direct branches to %s: %w (set %s=1 to build without them)", file, err, plainSwitch)
+		}
+	}
+	if module, err = shorten(module); err != nil {
+		return err
+	}
+	return os.WriteFile(file, module, 0o755)
+}
+
+// shorten removes from a module what only stack traces need, and merges its data segments. A module that a later toolchain lays out
+// differently stays as it is: it still works, and a test reports the lost saving.
+func shorten(module []byte) ([]byte, error) {
+	data, err := segments(module)
+	if err == nil {
+		err = dropLines(data)
+	}
+	if errors.Is(err, errLayout) {
+		return module, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return data.merged(module), nil
+}
