@@ -10,9 +10,10 @@ SEEDS  ?= 1000
 KILLS  ?= 100
 ROUNDS ?= 5
 PREFIX ?= /usr/local
-# The brotli level of the site. At 11 it is a release: best compression and a first picture for every scenario, which takes minutes.
-# Anything lower is a draft, which is enough to develop and test with.
-BROTLI ?= $(if $(filter build install package npm size test-all test-ui looks screenshots shots bench bench-web,$(MAKECMDGOALS)),11,1)
+# The brotli level of the site's modules. From 9 up it is a release, with a first picture for every scenario. What is published has
+# level 11, which is 14% smaller and takes minutes longer. Level 1 is a draft, which is enough to develop and test with.
+RELEASE_GOALS := build install size test-all test-ui looks screenshots shots bench bench-web
+BROTLI ?= $(if $(filter package npm,$(MAKECMDGOALS)),11,$(if $(filter $(RELEASE_GOALS),$(MAKECMDGOALS)),9,1))
 
 # Linters judge what is new since this commit; older lines stay as they are.
 RELEASED := f9d5ec1928aa5756358bafb012e71abdc2375c60
@@ -44,13 +45,13 @@ FIGURES   := $(call sources,lessons server/lesson server/catalog)
 SEARCH    := $(call sources,server/finder server/internal/glossary server/internal/sitesearch)
 PROGRAM   := $(ENGINES) $(call sources,server lessons)
 
-.PHONY: help run cluster site build builder packed-better nginx generate install package npm test check lint bench bench-relay bench-scaling bench-web test-ui looks screenshots shots size real interleavings test-seeds sweep chaos clean need-go need-node chromium firefox-webkit
+.PHONY: help run cluster site build builder other-level nginx generate install package npm test check lint bench bench-relay bench-scaling bench-web test-ui looks screenshots shots size real interleavings test-seeds sweep chaos clean need-go need-node chromium firefox-webkit
 .DELETE_ON_ERROR:
 
 help: ## list these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-run: builder $(GENERATED) ## serve the site on http://localhost:8080 while it builds (other ports: ADDR=:8090 ADMIN=127.0.0.1:8091)
+run: builder $(BRANCHES) $(GENERATED) ## serve the site on http://localhost:8080 while it builds (other ports: ADDR=:8090 ADMIN=127.0.0.1:8091)
 	@exec $(BUILDER) -brotli $(BROTLI) -serve $(if $(STALE),,-built) -- --addr $(ADDR) --admin-addr "$(ADMIN)"
 
 cluster: site $(GENERATED) ## start a local cluster of 3 Quorumlab servers and 3 NATS servers (first port: PORT=8080)
@@ -63,13 +64,21 @@ build: $(BINARY) ## build the release binary, bin/quorumlab, with the site embed
 $(BINARY): $(PROGRAM) $(ASSETS) $(GENERATED) | need-go
 	$(FAST_COMPILE) $(GO) build -buildvcs=false -ldflags="-s -w" -o $@ ./server/cmd/quorumlab
 
-# What a browser loads: the engines as WebAssembly, the scripts, the styles, compressed; again when it was packed less well
-# than is asked for now.
-$(ASSETS): $(ENGINES) $(SITE) $(FIGURES) $(SEARCH) $(MODULES) $(shell awk '/"quality":/ && $$2 + 0 < $(BROTLI) { print "packed-better" }' $(ASSETS) 2>/dev/null) | need-go
+# Better compression than is asked for will do, except to compare sizes with their baselines.
+WRONG_LEVEL := $$2 + 0 $(if $(filter size test-all,$(MAKECMDGOALS)),!=,<) $(BROTLI)
+OTHER_LEVEL := $(shell awk '/"quality":/ && $(WRONG_LEVEL) { print "other-level" }' $(ASSETS) 2>/dev/null)
+# QUORUMLAB_PLAIN_WASM=1 builds modules without direct branches (see wasm/README.md). The stamp's name records the choice.
+BRANCHES    := build/branches-$(if $(filter-out 0,$(QUORUMLAB_PLAIN_WASM)),plain,direct).stamp
+
+# What a browser loads: the engines as WebAssembly, the scripts and the styles, all compressed.
+$(ASSETS): $(ENGINES) $(SITE) $(FIGURES) $(SEARCH) $(MODULES) $(OTHER_LEVEL) $(BRANCHES) | need-go
 	$(build_builder)
 	$(BUILDER) -brotli $(BROTLI)
 
-packed-better:
+other-level:
+
+$(BRANCHES):
+	@mkdir -p $(@D) && rm -f build/branches-*.stamp && touch $@
 
 # Not empty when the site has to be built again.
 STALE = $(shell $(MAKE) -q $(ASSETS) -o need-go -o need-node BROTLI=$(BROTLI) >/dev/null 2>&1 || echo stale)
@@ -205,8 +214,8 @@ test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout sh
 	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty' ./web/browsertest -args -every
 	$(GO) test -timeout 0 -run TestNoWordCovers ./web/drawtest -args -every
 
-size: $(ASSETS) ## report download sizes; fails if one exceeds its limit
-	@$(GO) run ./server/cmd/size
+size: $(ASSETS) ## report download sizes; fails 3% above a baseline, or above a ceiling (store new baselines: RECORD=1)
+	@$(GO) run ./server/cmd/size $(if $(RECORD),-record)
 
 # The runner is a module of its own, so that the main program has none of the real systems' client libraries.
 real: build/real/realtest ## run scenarios on real servers and compare with the recorded results (filter: ONLY=rabbitmq; store: RECORD=1)

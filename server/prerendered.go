@@ -1,16 +1,17 @@
 package server
 
 import (
-	"archive/zip"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"log/slog"
 
+	"quorumlab/server/internal/picturezip"
 	"quorumlab/server/pages"
 )
 
-// openPrerendered sets s.first, which finds the prerendered figure that a page shows until its engine runs. Together they take 70
+// openPrerendered sets s.first, which finds the prerendered figure that a page shows until its engine runs. Together they take 110
 // MB, so they stay compressed in firsts.zip until a page needs one. Assets without that archive have them all in firsts.json.
 func (s *Server) openPrerendered() error {
 	archive, err := s.Assets.Archive("firsts.zip")
@@ -24,31 +25,19 @@ func (s *Server) openPrerendered() error {
 	} else if err != nil {
 		return err
 	}
-	entries := make(map[string]*zip.File, len(archive.File))
-	for _, f := range archive.File {
-		entries[f.Name] = f
+	pictures, err := picturezip.Open(archive)
+	if err != nil {
+		return fmt.Errorf("firsts.zip: %w", err)
 	}
-	s.first = func(key string) (pages.First, bool) {
-		entry, ok := entries[key]
-		if !ok {
-			return pages.First{}, false
+	s.first = func(key string) (first pages.First, ok bool) {
+		picture, err := pictures.Picture(key)
+		if err == nil {
+			err = json.Unmarshal(picture, &first)
 		}
-		first, err := decodeEntry[pages.First](entry)
-		if err != nil { // the page works without it
+		if err != nil && !errors.Is(err, fs.ErrNotExist) { // the page works without it
 			s.Log.Error("cannot read a prerendered figure", slog.String("key", key), slog.Any("error", err))
 		}
 		return first, err == nil
 	}
 	return nil
-}
-
-// decodeEntry decodes a JSON file in an archive.
-func decodeEntry[T any](entry *zip.File) (value T, err error) {
-	r, err := entry.Open()
-	if err != nil {
-		return value, err
-	}
-	defer r.Close()
-	err = json.NewDecoder(r).Decode(&value)
-	return value, err
 }

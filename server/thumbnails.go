@@ -1,6 +1,8 @@
 package server
 
 import (
+	"archive/zip"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -21,4 +23,15 @@ func (s *Server) readThumbnails() error {
 		}
 	}
 	return nil
+}
+
+// decodeEntry decodes a JSON file in an archive.
+func decodeEntry[T any](entry *zip.File) (value T, err error) {
+	r, err := entry.Open()
+	if err != nil {
+		return value, err
+	}
+	defer r.Close()
+	err = json.NewDecoder(r).Decode(&value)
+	return value, err
 }

@@ -91,7 +91,7 @@ func Open(dist fs.FS) (*Assets, error) {
 	}
 	a := &Assets{m, make(map[string]file)}
 	for _, f := range m.Files {
-		if a.files[f.Path], err = locate(dist, f); err != nil {
+		if a.files[f.Path], err = locate(dist, f, m.Quality); err != nil {
 			return nil, fmt.Errorf("assets: %w", err)
 		}
 	}

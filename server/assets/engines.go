@@ -4,7 +4,6 @@ import (
 	"archive/zip"
 	"bytes"
 	"cmp"
-	"compress/gzip"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -13,8 +12,6 @@ import (
 	"io"
 	"io/fs"
 	"slices"
-
-	"github.com/andybalholm/brotli"
 
 	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
@@ -29,7 +26,7 @@ var ErrAltered = errors.New("assets: the engines do not match the build ID")
 // Bridge is the version of package wasm/bridge that the engines speak.
 func (a *Assets) Bridge() int { return a.manifest.Bridge }
 
-// Pack puts the engines into one piece, each file in the encodings in which it is served.
+// Pack puts the engines into one piece, each file in the encodings in which it is stored.
 func (a *Assets) Pack() ([]byte, error) {
 	worker, ok := a.manifest.File("worker.js")
 	if !ok {
@@ -102,7 +99,7 @@ func Unpack(packed []byte, build string) (*Assets, error) {
 	others := slices.DeleteFunc(slices.Clone(m.Files), func(f manifest.File) bool { return f.Type == manifest.ModuleType && !f.Apart })
 	for i, f := range slices.Concat(modules, others) {
 		var plain []byte
-		if a.files[f.Path], plain, err = unpackFile(z, f); err != nil {
+		if a.files[f.Path], plain, err = unpackFile(z, f, m.Quality); err != nil {
 			return nil, fmt.Errorf("%w: %s: %w", ErrAltered, f.Path, err)
 		}
 		if i < len(modules) {
@@ -116,8 +113,8 @@ func Unpack(packed []byte, build string) (*Assets, error) {
 }
 
 // unpackFile reads the forms of a file, which must all have the same content, and returns that content too.
-func unpackFile(z fs.FS, f manifest.File) (got file, plain []byte, err error) {
-	got = newFile(f)
+func unpackFile(z fs.FS, f manifest.File, quality int) (got file, plain []byte, err error) {
+	got = newFile(f, quality)
 	for i, encoding := range packedForms(f) {
 		data, err := fs.ReadFile(z, f.Path+"."+encoding)
 		if err != nil {
@@ -140,15 +137,10 @@ func unpackFile(z fs.FS, f manifest.File) (got file, plain []byte, err error) {
 }
 
 // decode decompresses data, up to limit bytes.
-func decode(data []byte, encoding string, limit int) (_ []byte, err error) {
-	var r io.Reader = bytes.NewReader(data)
-	switch encoding {
-	case "br":
-		r = brotli.NewReader(r)
-	case "gzip":
-		if r, err = gzip.NewReader(r); err != nil {
-			return nil, err
-		}
+func decode(data []byte, encoding string, limit int) ([]byte, error) {
+	r, err := decoder(bytes.NewReader(data), encoding)
+	if err != nil {
+		return nil, err
 	}
 	return io.ReadAll(io.LimitReader(r, int64(limit)))
 }

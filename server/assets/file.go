@@ -2,25 +2,24 @@ package assets
 
 import (
 	"bytes"
-	"compress/gzip"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"sync"
-	"weak"
 
 	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
 )
 
-// A file is one file in each encoding that is stored: "br", "gzip" and accept.Identity. Modules are stored compressed only.
+// A file is one file in each encoding that is stored: "br", "gzip" and accept.Identity. Modules are stored in brotli only;
+// derived.go makes their other encodings.
 type file struct {
 	manifest.File
 	bodies   map[string]body
 	offers   []string // the compressed encodings, best first
 	parts    *parts
 	inflated *inflated
+	gzipped  *gzipped
 }
 
 // A body is one encoding of a file. It is in memory, or else in dist and opened for each use.
@@ -59,8 +58,10 @@ func (b body) open() (content, error) {
 	return inMemory(bytes.NewReader(data)), err
 }
 
-func newFile(f manifest.File) file {
-	return file{File: f, bodies: make(map[string]body), parts: new(parts), inflated: new(inflated)}
+// newFile returns a file without encodings, for a build with this brotli level.
+func newFile(f manifest.File, quality int) file {
+	gzipped := &gzipped{fast: quality < manifest.QualityRelease}
+	return file{File: f, bodies: make(map[string]body), parts: new(parts), inflated: new(inflated), gzipped: gzipped}
 }
 
 // add stores an encoding of the file. Call it for the best encoding first.
@@ -69,11 +70,14 @@ func (f *file) add(encoding string, b body) {
 	if encoding != accept.Identity {
 		f.offers = append(f.offers, encoding)
 	}
+	if encoding == "br" && f.CompressedOnly() && f.Gz == 0 {
+		f.offers = append(f.offers, "gzip")
+	}
 }
 
 // locate finds the encodings of f in dist and checks their sizes against the manifest.
-func locate(dist fs.FS, f manifest.File) (file, error) {
-	found := newFile(f)
+func locate(dist fs.FS, f manifest.File, quality int) (file, error) {
+	found := newFile(f, quality)
 	if f.Pending {
 		found.add(accept.Identity, body{dist: dist, path: f.Path})
 		return found, nil
@@ -104,11 +108,15 @@ func (f file) open(encoding string) (content, error) {
 	if b, ok := f.bodies[encoding]; ok {
 		return b.open()
 	}
-	plain, err := f.inflate()
-	if err != nil {
-		return nil, fmt.Errorf("%s.gz: %w", f.Path, err)
+	derive := f.inflate
+	if encoding == "gzip" {
+		derive = f.gzip
 	}
-	return inMemory(plain), nil
+	data, err := derive()
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", f.Path, err)
+	}
+	return inMemory(data), nil
 }
 
 // read returns all of what open does.
@@ -134,38 +142,4 @@ func sizeOf(c content) (int64, error) {
 	}
 	_, err = c.Seek(0, io.SeekStart)
 	return size, err
-}
-
-// inflated is the uncompressed form of a file that is stored compressed only. Browsers rarely need it, so it is held weakly: concurrent
-// requests share one copy, which is collected after the last of them.
-type inflated struct {
-	mu    sync.Mutex
-	plain weak.Pointer[bytes.Reader] // used through ReadAt only
-}
-
-func (f file) inflate() (*bytes.Reader, error) {
-	f.inflated.mu.Lock()
-	defer f.inflated.mu.Unlock()
-	if plain := f.inflated.plain.Value(); plain != nil {
-		return plain, nil
-	}
-	compressed, err := f.bodies["gzip"].open()
-	if err != nil {
-		return nil, err
-	}
-	defer compressed.Close()
-	z, err := gzip.NewReader(compressed)
-	if err != nil {
-		return nil, err
-	}
-	data := make([]byte, f.Size)
-	if _, err := io.ReadFull(z, data); err != nil {
-		return nil, err
-	}
-	if _, err := io.Copy(io.Discard, z); err != nil { // verifies the checksum
-		return nil, err
-	}
-	plain := bytes.NewReader(data)
-	f.inflated.plain = weak.Make(plain)
-	return plain, nil
 }

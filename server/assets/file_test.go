@@ -35,8 +35,58 @@ func folder(t *testing.T, f manifest.File, contents map[string][]byte) (*Assets,
 
 func compressedOnly(t *testing.T, module []byte) (*Assets, string) {
 	t.Helper()
+	br := accept.Pack(module, "br", 1)
+	return folder(t, manifest.File{Name: "a.wasm", Path: "a-1.wasm", Type: manifest.ModuleType, Size: len(module), Br: len(br)}, map[string][]byte{"a-1.wasm.br": br})
+}
+
+func accepting(a *Assets, target, encoding string) *httptest.ResponseRecorder {
+	w, r := httptest.NewRecorder(), httptest.NewRequest("GET", target, nil)
+	r.Header.Set("Accept-Encoding", encoding)
+	a.Serve(w, r, "a-1.wasm")
+	return w
+}
+
+func TestAModuleIsServedInEachEncodingWhicheverIsStored(t *testing.T) {
+	module := bytes.Repeat([]byte("0123456789"), 100)
 	gz := accept.Pack(module, "gzip", 0)
-	return folder(t, manifest.File{Name: "a.wasm", Path: "a-1.wasm", Type: manifest.ModuleType, Size: len(module), Gz: len(gz)}, map[string][]byte{"a-1.wasm.gz": gz})
+	inBrotli, _ := compressedOnly(t, module)
+	inGzip, _ := folder(t, manifest.File{Path: "a-1.wasm", Type: manifest.ModuleType, Size: len(module), Gz: len(gz)}, map[string][]byte{"a-1.wasm.gz": gz})
+	for _, c := range []struct {
+		stored         *Assets
+		accepted, want string
+	}{{inBrotli, "gzip, br", "br"}, {inBrotli, "gzip, deflate", "gzip"}, {inBrotli, "", ""}, {inGzip, "gzip, br", "gzip"}, {inGzip, "br", ""}} {
+		for _, target := range []string{"/", "/?part=0"} {
+			w := accepting(c.stored, target, c.accepted)
+			got, err := decode(w.Body.Bytes(), c.want, len(module)+1)
+			if err != nil || !bytes.Equal(got, module) || w.Header().Get("Content-Encoding") != c.want {
+				t.Errorf("%s, accepting %q: got %d %v, %d bytes, %v", target, c.accepted, w.Code, w.Header(), len(got), err)
+			}
+		}
+	}
+}
+
+func TestAModuleIsGzippedOnce(t *testing.T) {
+	a, dir := compressedOnly(t, make([]byte, 1<<16))
+	first := accepting(a, "/", "gzip")
+	if err := os.Remove(filepath.Join(dir, "a-1.wasm.br")); err != nil {
+		t.Fatal(err)
+	}
+	runtime.GC()
+	if second := accepting(a, "/", "gzip"); second.Code != http.StatusOK || !bytes.Equal(second.Body.Bytes(), first.Body.Bytes()) {
+		t.Errorf("the second request read the stored file again: got %d", second.Code)
+	}
+}
+
+func TestAModuleOfTheWrongSizeIsAServerError(t *testing.T) {
+	br := accept.Pack(make([]byte, 100), "br", 1)
+	for _, size := range []int{99, 101} {
+		a, _ := folder(t, manifest.File{Path: "a-1.wasm", Type: manifest.ModuleType, Size: size, Br: len(br)}, map[string][]byte{"a-1.wasm.br": br})
+		for _, encoding := range []string{"gzip", ""} {
+			if w := accepting(a, "/", encoding); w.Code != http.StatusInternalServerError {
+				t.Errorf("size %d, accepting %q: got %d", size, encoding, w.Code)
+			}
+		}
+	}
 }
 
 func TestAModuleStoredCompressedIsServedUncompressedAndInRanges(t *testing.T) {
@@ -73,7 +123,7 @@ func TestAnInflatedModuleIsSharedWhileInUseAndThenFreed(t *testing.T) {
 
 func TestAFileRemovedAfterTheStartIsAServerErrorThatIsNotCached(t *testing.T) {
 	a, dir := compressedOnly(t, []byte("module"))
-	if err := os.Remove(filepath.Join(dir, "a-1.wasm.gz")); err != nil {
+	if err := os.Remove(filepath.Join(dir, "a-1.wasm.br")); err != nil {
 		t.Fatal(err)
 	}
 	w := httptest.NewRecorder()

@@ -24,7 +24,7 @@ func (a *Assets) With(module []byte) *Assets {
 	hash := sha256.Sum256(module)
 	f := newFile(manifest.File{
 		Name: Own + ".wasm", Path: Own + "-" + base32.StdEncoding.EncodeToString(hash[:])[:8] + ".wasm", Type: manifest.ModuleType, Size: len(module),
-	})
+	}, a.manifest.Quality)
 	f.add(accept.Identity, body{data: module})
 	for _, form := range []struct {
 		encoding string

@@ -26,8 +26,12 @@ const PartSize = 512 << 10
 // ModuleType is the Content-Type of a WebAssembly module.
 const ModuleType = "application/wasm"
 
-// QualityShipped is the brotli level of what is shipped; lower ones are for quick turns while developing.
+// QualityShipped is the brotli level of published packages.
 const QualityShipped = 11
+
+// QualityRelease is the brotli level of `make build`. It compresses a module 15 times as fast as QualityShipped, to a size that is 16%
+// larger. A build at a lower level is a development build.
+const QualityRelease = 9
 
 // ProvisionalBuild stands in for the build ID, which is a hash of all modules, while some of them are still being compiled.
 const ProvisionalBuild = "0000000000000000000000000000000000000000000000000000000000000000"
@@ -40,8 +44,10 @@ type Manifest struct {
 	Bridge int `json:"bridge"`
 	// Sources is what SourcesOf gives of those that it was made of.
 	Sources string `json:"sources,omitempty"`
-	// Quality is the brotli level of the compressed files, 0 to 11.
+	// Quality is the brotli level of the modules, 0 to 11. From QualityRelease up, all other files have the best level.
 	Quality int `json:"quality"`
+	// Plain is set if the modules were built without direct branches; see wasm/README.md.
+	Plain bool `json:"plain,omitempty"`
 	// Files are sorted by Path.
 	Files []File `json:"files"`
 }
@@ -63,9 +69,9 @@ type File struct {
 	Needs []string `json:"needs,omitempty"`
 }
 
-// CompressedOnly reports whether dist may lack the uncompressed file, which is then inflated from its gzip form when needed. This keeps
-// 100 MB of modules out of the program.
-func (f File) CompressedOnly() bool { return f.Type == ModuleType && f.Gz > 0 }
+// CompressedOnly reports whether dist may lack the uncompressed file, which is then inflated from a compressed form when needed. This
+// keeps 160 MB of modules out of the program.
+func (f File) CompressedOnly() bool { return f.Type == ModuleType && (f.Gz > 0 || f.Br > 0) }
 
 // URL is the file's address on the site.
 func (f File) URL() string { return URLPrefix + f.Path }

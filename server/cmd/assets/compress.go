@@ -21,7 +21,7 @@ import (
 )
 
 // cacheBytes bounds the cache: brotli at level 11 takes half a minute for a module, so what it made is kept and found again by
-// content. The first pictures take 10 MB, and each build's compressed files up to 60.
+// content. The first pictures take 20 MB, and each build's compressed files up to 40.
 const cacheBytes = 300 << 20
 
 // serverOnly is the type of what the server alone reads.
@@ -30,8 +30,11 @@ const serverOnly = "application/json"
 // archiveType is the content type of the first pictures' archive, which only the server reads.
 const archiveType = "application/zip"
 
-// draftBrotliMax is the highest level that is compressed in this process. Up to it, starting Node for each file costs more than it saves.
-const draftBrotliMax = 4
+// Up to level draftBrotliMax, or up to smallFile bytes, a file is compressed in this process: starting Node would cost more than it saves.
+const (
+	draftBrotliMax = 4
+	smallFile      = 32 << 10
+)
 
 // store writes files and their compressed forms into dist, and notes the sizes in their manifest entries.
 func store(files []output, o options) error {
@@ -56,9 +59,10 @@ func storeOne(f *output, o options) error {
 	if strings.HasPrefix(f.Type, "font/") || f.Type == serverOnly || f.Type == archiveType {
 		return writeFile(dst, f.data) // compressed inside, or sent to nobody
 	}
-	gzipLevel := gzip.BestSpeed
-	if o.quality == manifest.QualityShipped {
-		gzipLevel = gzip.BestCompression
+	module := f.Type == manifest.ModuleType
+	gzipLevel, brotliLevel := gzip.BestSpeed, o.quality
+	if o.quality >= manifest.QualityRelease && !module { // small enough for the best levels
+		gzipLevel, brotliLevel = gzip.BestCompression, manifest.QualityShipped
 	}
 	for _, c := range []struct {
 		ext, key string
@@ -66,8 +70,11 @@ func storeOne(f *output, o options) error {
 		pack     func([]byte) ([]byte, error)
 	}{
 		{".gz", fmt.Sprintf("gzip-%d", gzipLevel), &f.Gz, func(b []byte) ([]byte, error) { return packGzip(b, gzipLevel) }},
-		{".br", fmt.Sprintf("brotli-%d", o.quality), &f.Br, func(b []byte) ([]byte, error) { return packBrotli(b, o.quality) }},
+		{".br", fmt.Sprintf("brotli-%d", brotliLevel), &f.Br, func(b []byte) ([]byte, error) { return packBrotli(b, brotliLevel) }},
 	} {
+		if module && c.ext == ".gz" {
+			continue // the server makes it on request, which keeps 30 MB out of the program
+		}
 		packed, err := cached(o.cache, c.key, f.data, c.pack)
 		if err != nil {
 			return fmt.Errorf("%s%s: %w", f.Path, c.ext, err)
@@ -144,7 +151,7 @@ func packGzip(data []byte, level int) ([]byte, error) {
 
 // packBrotli has Node do it, whose C library takes half as long at level 11 as the one in Go.
 func packBrotli(data []byte, quality int) ([]byte, error) {
-	if quality <= draftBrotliMax {
+	if quality <= draftBrotliMax || len(data) <= smallFile {
 		return accept.Pack(data, "br", quality), nil
 	}
 	const program = `

@@ -48,7 +48,7 @@ func (f *wanted) awaited() bool {
 
 // firsts draws what stands in pages before figures are alive in them. The player's renderer draws it, in Node, on the engines
 // of the modules that were built. What the last build has drawn from the same is taken from the cache.
-// The result is a zip file with one entry for each picture, so that the server reads only those that it shows.
+// The result is an archive from which the server reads only the pictures that it shows.
 func firsts(ctx context.Context, o options, built []output) (output, error) {
 	figures, err := figures()
 	if err != nil {
@@ -59,7 +59,7 @@ func firsts(ctx context.Context, o options, built []output) (output, error) {
 		return output{}, err
 	}
 	cached := openPrerenderCache(filepath.Join(o.cache, "first-pictures.zip"), program, built)
-	data, err := prerender(ctx, cached, program, figures, func(f *wanted) bool { return o.quality == manifest.QualityShipped || f.awaited() })
+	data, err := prerender(ctx, cached, program, figures, func(f *wanted) bool { return o.quality >= manifest.QualityRelease || f.awaited() })
 	return hashed("firsts.zip", archiveType, data), err
 }
 

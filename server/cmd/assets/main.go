@@ -1,6 +1,6 @@
 // Command assets builds everything that a browser loads, into server/assets/dist: the WASM modules, the scripts,
 // the styles with their fonts, and the icon, each under a name that bears a hash of its content, each compressed once
-// with brotli and gzip, and a manifest of them all. What the server alone reads, the marks of pages and the licences of what is shipped, lies there as well.
+// with brotli and, except for modules, gzip, and a manifest of them all. What the server alone reads, the marks of pages and the licences of what is shipped, lies there as well.
 //
 // It reads web/ and its node_modules, wasm/ and the Go toolchain; `make build` calls it when one of those has changed. With -npm it
 // makes the npm package of the element; `make npm` calls it so. With -serve it starts the server first and builds behind it; `make run` calls
@@ -30,7 +30,7 @@ func main() {
 	flag.StringVar(&o.dist, "dist", "server/assets/dist", "the output `directory`")
 	flag.StringVar(&o.web, "web", "web", "the `directory` with the TypeScript sources and node_modules")
 	flag.StringVar(&o.cache, "cache", "build/cache", "the cache `directory` for compressed files and prerendered figures")
-	flag.IntVar(&o.quality, "brotli", manifest.QualityShipped, "the brotli `level`, 0 to 11; below 11 makes a development build, with fast gzip and fewer prerendered figures")
+	flag.IntVar(&o.quality, "brotli", manifest.QualityShipped, "the brotli `level`, 0 to 11; below 9 makes a development build, with fast gzip and fewer prerendered figures")
 	serving := flag.Bool("serve", false, "serve the site while building it; arguments are passed to quorumlab serve")
 	built := flag.Bool("built", false, "with -serve: dist is up to date, so build only the server")
 	pack := flag.String("npm", "", "only write the npm package to this `directory`, from the existing build")
@@ -87,7 +87,10 @@ func build(ctx context.Context, o options, compiled func([]output) error) (*mani
 	if err != nil {
 		return nil, err
 	}
-	id := buildID(engines)
+	id, whyPlain := buildID(engines), modules.WhyPlain(engines[0].data)
+	if whyPlain != "" {
+		say("building plain modules, which run more slowly, because " + whyPlain)
+	}
 
 	say("compiling the model checker, prerendering figures, bundling and compressing")
 	var apart, rest []output
@@ -131,7 +134,7 @@ func build(ctx context.Context, o options, compiled func([]output) error) (*mani
 	}
 
 	m := manifestOf(slices.Concat(engines, apart, pictures, rest), id)
-	m.Quality = o.quality
+	m.Quality, m.Plain = o.quality, whyPlain != ""
 	if m.Sources, err = manifest.SourcesOf(os.DirFS(".")); err != nil {
 		return nil, err
 	}

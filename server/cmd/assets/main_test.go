@@ -18,12 +18,13 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/internal/picturezip"
 )
 
 func text(n int) []byte { return bytes.Repeat([]byte("a quorum of three of five "), n) }
 
 func TestWhatIsPackedComesOutAgain(t *testing.T) {
-	data := text(1000)
+	data := text(2000) // large enough for Node to compress it
 	packed, err := packGzip(data, gzip.BestCompression)
 	if err != nil {
 		t.Fatal(err)
@@ -125,6 +126,18 @@ func TestAFileIsCompressedOnlyWhereThatWins(t *testing.T) {
 	}
 }
 
+func TestAModuleIsStoredInBrotliOnly(t *testing.T) {
+	o := options{dist: t.TempDir(), cache: t.TempDir(), quality: manifest.QualityRelease}
+	files := []output{hashed("core.wasm", manifest.ModuleType, text(100))}
+	if err := store(files, o); err != nil {
+		t.Fatal(err)
+	}
+	stored, err := filepath.Glob(filepath.Join(o.dist, "*"))
+	if want := []string{filepath.Join(o.dist, files[0].Path+".br")}; err != nil || !slices.Equal(stored, want) {
+		t.Errorf("got %q, want %q", stored, want)
+	}
+}
+
 func TestWhatIsLoadedLaterLeavesTheCoreInOneFile(t *testing.T) {
 	web := t.TempDir()
 	for name, source := range map[string]string{
@@ -203,8 +216,15 @@ func TestAPictureIsDrawnAgainWhenItsModuleOrItsTextHasChangedAndOnlyThen(t *test
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := fs.ReadFile(z, "figure"); err != nil || string(got) != `"drawn"` || len(z.File) != 1 {
-		t.Errorf("the album has %d pictures, and %q, %v", len(z.File), got, err)
+	pictures, err := picturezip.Open(z)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := pictures.Picture("figure"); err != nil || string(got) != `"drawn"` {
+		t.Errorf("got the picture %q, %v", got, err)
+	}
+	if got, err := pictures.Picture("gone"); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("a picture that was not saved is %q, %v", got, err)
 	}
 	core.data = text(3)
 	if name("draw", figure, raft, core) != key {

@@ -1,8 +1,10 @@
 package main
 
 import (
+	"compress/gzip"
 	"encoding/json"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"path"
@@ -10,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/andybalholm/brotli"
 	"github.com/evanw/esbuild/pkg/api"
 
 	"quorumlab/protocols"
@@ -38,12 +41,24 @@ func overrideFrom(web, folder string, sources ...string) api.Plugin {
 
 // inlineEngines turns each WebAssembly module into a script that holds it gzipped and in base64.
 func inlineEngines(dist fs.FS, m *manifest.Manifest) api.Plugin {
+	level := gzip.BestSpeed
+	if m.Quality == manifest.QualityShipped {
+		level = gzip.BestCompression
+	}
 	files := make(map[string]string)
 	for _, f := range m.Modules() {
-		files[strings.TrimSuffix(f.Name, ".wasm")] = f.Path + ".gz"
+		files[strings.TrimSuffix(f.Name, ".wasm")] = f.Path + ".br"
 	}
 	return lazyModule("engines", files, func(file string) (string, api.Loader, error) {
-		data, err := fs.ReadFile(dist, file)
+		stored, err := dist.Open(file)
+		if err != nil {
+			return "", api.LoaderNone, err
+		}
+		defer stored.Close()
+		data, err := io.ReadAll(brotli.NewReader(stored))
+		if err == nil {
+			data, err = packGzip(data, level)
+		}
 		return string(data), api.LoaderBase64, err
 	})
 }

@@ -7,12 +7,15 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
+
+	"quorumlab/server/internal/picturezip"
 )
 
 // A prerenderCache keeps prerendered figures between builds, because rendering them all takes minutes. Each is stored compressed,
@@ -71,32 +74,32 @@ func (c *prerenderCache) add(pictures map[string]json.RawMessage) error {
 	return c.load(archive.Bytes())
 }
 
-// archive returns a zip file of pictures. keys maps entry names to cache keys; keys that are not cached are skipped.
+// archive returns the pictures as the server reads them. keys maps figures to cache keys; keys that are not cached are skipped.
 func (c *prerenderCache) archive(keys map[string]string) ([]byte, error) {
-	var archive bytes.Buffer
-	z := zip.NewWriter(&archive)
-	for _, name := range slices.Sorted(maps.Keys(keys)) {
-		if f, ok := c.pictures[keys[name]]; ok {
-			renamed := *f
-			renamed.Name = name
-			if err := z.Copy(&renamed); err != nil {
-				return nil, err
-			}
+	figures := slices.DeleteFunc(slices.Collect(maps.Keys(keys)), func(figure string) bool { return c.pictures[keys[figure]] == nil })
+	return picturezip.Write(figures, func(figure string) ([]byte, error) {
+		r, err := c.pictures[keys[figure]].Open()
+		if err != nil {
+			return nil, err
 		}
-	}
-	err := z.Close()
-	return archive.Bytes(), err
+		defer r.Close()
+		return io.ReadAll(r)
+	})
 }
 
 // save writes the pictures with these keys to the cache, and drops all others.
 func (c *prerenderCache) save(keys []string) error {
-	names := make(map[string]string, len(keys))
-	for _, key := range keys {
-		names[key] = key
+	var archive bytes.Buffer
+	z := zip.NewWriter(&archive)
+	for _, key := range slices.Compact(slices.Sorted(slices.Values(keys))) {
+		if f, ok := c.pictures[key]; ok {
+			if err := z.Copy(f); err != nil {
+				return err
+			}
+		}
 	}
-	data, err := c.archive(names)
-	if err := errors.Join(err, os.MkdirAll(filepath.Dir(c.path), 0o755)); err != nil {
+	if err := errors.Join(z.Close(), os.MkdirAll(filepath.Dir(c.path), 0o755)); err != nil {
 		return err
 	}
-	return writeFile(c.path, data)
+	return writeFile(c.path, archive.Bytes())
 }
