@@ -1,6 +1,11 @@
 package main
 
 import (
+	"cmp"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,7 +16,7 @@ const script, sheet = "text/javascript; charset=utf-8", "text/css; charset=utf-8
 
 func sample(core int) *manifest.Manifest {
 	shared := []string{"chunk-AAAAAAAA.js"}
-	return &manifest.Manifest{Quality: manifest.QualityShipped, Files: []manifest.File{
+	return &manifest.Manifest{Quality: manifest.QualityRelease, Files: []manifest.File{
 		{Name: "spacetime-later.js", Path: "spacetime-later.js", Type: script, Br: 3_000, Needs: shared},
 		{Name: "overlays.js", Path: "beside.js", Type: script, Br: 15_000, Needs: shared},
 		{Name: "chunk.js", Path: "chunk-AAAAAAAA.js", Type: script, Br: 40_000},
@@ -19,7 +24,7 @@ func sample(core int) *manifest.Manifest {
 		{Name: "core.wasm", Path: "core.wasm", Type: "application/wasm", Size: 3_000_000, Br: core},
 		{Name: "copies.wasm", Path: "copies.wasm", Type: "application/wasm", Size: 3_000_000, Br: 800_000},
 		{Name: "experiment.js", Path: "experiment.js", Type: script, Br: 6_000, Needs: shared},
-		{Name: "find.wasm", Path: "find.wasm", Type: "application/wasm", Size: 4_000_000, Br: 1_300_000},
+		{Name: "find.wasm", Path: "find.wasm", Type: "application/wasm", Size: 4_000_000, Br: 1_300_000, Apart: true},
 		{Name: "first.js", Path: "first.js", Type: script, Size: 50},
 		{Name: "lacking.js", Path: "lacking.js", Type: script, Size: 20},
 		{Name: "lesson.css", Path: "lesson.css", Type: sheet, Br: 1_000},
@@ -49,44 +54,123 @@ func sample(core int) *manifest.Manifest {
 	}}
 }
 
-func coreMax() int { return moduleMax["core.wasm"] }
-
-func TestWhatIsWithinItsLimitPassesAndWhatOnlyHandsWantDoesNotCount(t *testing.T) {
-	var b strings.Builder
-	if !report(&b, sample(coreMax())) {
-		t.Errorf("expected to pass:\n%s", b.String())
+// recorded returns options whose baselines are the sizes of sample(1_000_000).
+func recorded(t *testing.T) options {
+	t.Helper()
+	o := options{file: filepath.Join(t.TempDir(), "baselines.json"), goVersion: "go1.26", record: true}
+	if err := run(io.Discard, sample(1_000_000), o); err != nil {
+		t.Fatal(err)
 	}
-	for _, want := range []string{
-		"83.1    102   player page scripts and styles", // the chunk once
-		"92.1    109   lesson page scripts and styles",
+	o.record = false
+	return o
+}
+
+// with returns the recorded sample with another size for one file.
+func with(name string, size int) *manifest.Manifest {
+	m := sample(1_000_000)
+	i := slices.IndexFunc(m.Files, func(f manifest.File) bool { return f.Name == name })
+	if i < 0 {
+		i, m.Files = len(m.Files), append(m.Files, manifest.File{Name: name, Path: name, Type: manifest.ModuleType})
+	}
+	m.Files[i].Br = size
+	return m
+}
+
+// expect checks that err is nil if want is empty, and otherwise has one line, which contains want.
+func expect(t *testing.T, what string, err error, want string) {
+	t.Helper()
+	if (err == nil) != (want == "") || err != nil && (!strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "\n")) {
+		t.Errorf("%s: got %v, want %s", what, err, cmp.Or(want, "no error"))
+	}
+}
+
+func TestAPageCountsSharedScriptsOnceAndLaterScriptsNotAtAll(t *testing.T) {
+	base, err := readBaselines(recorded(t).file)
+	player, lesson := base.Bytes["player page scripts and styles"], base.Bytes["lesson page scripts and styles"]
+	if err != nil || player != 83_070 || lesson != 92_070 {
+		t.Errorf("got %d and %d bytes, %v", player, lesson, err)
+	}
+}
+
+func TestADownloadFailsAboveThreePercentOfItsBaseline(t *testing.T) {
+	o := recorded(t)
+	for _, c := range []struct {
+		file string
+		size int
+		want string
+	}{
+		{"core.wasm", 500_000, ""},
+		{"core.wasm", 1_030_000, ""},
+		{"core.wasm", 1_030_001, "core.wasm: 1030.0 kB is more than 3% above the baseline of 1000.0 kB"},
+		{"find.wasm", 1_400_000, "find.wasm: 1400.0 kB is more than 3%"},
+		{"lesson.js", 12_762, ""},
+		{"lesson.js", 12_763, "lesson page scripts and styles: 94.8 kB is more than 3%"},
+		{"pool.js", 1_301, "experiment scripts"},
+		{"new.wasm", 1, "new.wasm has no baseline"},
 	} {
-		if !strings.Contains(b.String(), want) {
-			t.Errorf("expected %q in\n%s", want, b.String())
+		expect(t, c.file, run(io.Discard, with(c.file, c.size), o), c.want)
+	}
+}
+
+func TestRecordingCannotRaiseACeiling(t *testing.T) {
+	for file, most := range map[string]int{
+		"core.wasm": 2_200_000, "new.wasm": 2_200_000, "system.wasm": 3_000_000, "lesson.js": 67_930, "sandbox.js": 68_930,
+	} {
+		o := recorded(t)
+		o.record = true
+		expect(t, "recording "+file, run(io.Discard, with(file, most), o), "")
+		before, _ := os.ReadFile(o.file)
+		expect(t, "recording one more byte of "+file, run(io.Discard, with(file, most+1), o), "above the ceiling")
+		if after, _ := os.ReadFile(o.file); string(after) != string(before) {
+			t.Errorf("%s: the baselines changed", file)
 		}
+		o.record = false
+		expect(t, "one more byte of "+file, run(io.Discard, with(file, most+1), o), "above the ceiling")
 	}
 }
 
-func TestOneByteAboveALimitFailsAndSaysWhere(t *testing.T) {
-	var b strings.Builder
-	if report(&b, sample(coreMax()+1)) || strings.Count(b.String(), "too large") != 1 {
-		t.Errorf("expected core.wasm alone to be too large:\n%s", b.String())
+func TestAModuleLoadedOnDemandHasNoCeiling(t *testing.T) {
+	o := recorded(t)
+	o.record = true
+	expect(t, "find.wasm", run(io.Discard, with("find.wasm", 4_000_000), o), "")
+}
+
+func TestOutsideCIOnlyCeilingsApplyToTheModulesOfAnotherCompiler(t *testing.T) {
+	for _, plain := range []bool{false, true} {
+		o := recorded(t)
+		if !plain {
+			o.goVersion = "go1.27"
+		}
+		check := func(file string, size int, want string) {
+			t.Helper()
+			m := with(file, size)
+			m.Plain = plain
+			expect(t, file, run(io.Discard, m, o), want)
+		}
+		check("core.wasm", 1_500_000, "")
+		check("core.wasm", 2_200_001, "above the ceiling")
+		check("lesson.js", 20_000, "above the baseline")
+		o.ci = true
+		check("core.wasm", 1_500_000, "above the baseline")
 	}
 }
 
-func TestAModuleWithoutALimitFails(t *testing.T) {
-	m := sample(1)
-	m.Files = append(m.Files, manifest.File{Name: "new.wasm", Path: "new.wasm", Type: manifest.ModuleType, Br: 1})
-	var b strings.Builder
-	if report(&b, m) || !strings.Contains(b.String(), "new.wasm  too large") {
-		t.Errorf("expected new.wasm to be too large:\n%s", b.String())
-	}
+func TestOnlyAReleaseBuildIsMeasured(t *testing.T) {
+	o, m := recorded(t), sample(1)
+	m.Quality = 8
+	expect(t, "a development build", run(io.Discard, m, o), "level 8,")
+	m.Quality = manifest.QualityShipped
+	expect(t, "a package's build", run(io.Discard, m, o), "")
+	o.record = true
+	expect(t, "recording a package's build", run(io.Discard, m, o), "level 11,")
+	m.Quality, m.Plain = manifest.QualityRelease, true
+	expect(t, "recording plain modules", run(io.Discard, m, o), "cannot record")
 }
 
-func TestFilesOfAQuickTurnAreNotMeasured(t *testing.T) {
-	m := sample(1)
-	m.Quality = 4
+func TestTheReportShowsTheChangeAndPointsOutASaving(t *testing.T) {
 	var b strings.Builder
-	if report(&b, m) || !strings.Contains(b.String(), "level 4") {
-		t.Errorf("expected to be told that these are not what is shipped:\n%s", b.String())
+	expect(t, "a smaller module", run(&b, with("core.wasm", 900_000), recorded(t)), "")
+	if want := "900.0 1000.0 -10.0% 2200.0 core.wasm smaller;"; !strings.Contains(strings.Join(strings.Fields(b.String()), " "), want) {
+		t.Errorf("expected %q in\n%s", want, b.String())
 	}
 }

@@ -1,0 +1,101 @@
+package main
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/server/assets/manifest"
+)
+
+// Ceilings are in bytes after brotli, and recording cannot raise them. A kB is 1,000 bytes, as in a browser's network panel.
+const (
+	moduleCeiling = 2_200_000 // the module that a sandbox or lab starts with
+	systemCeiling = 3_000_000 // system.wasm, which has the engines of every part of a system
+	pageCeiling   = 150_000   // the scripts and styles that a lesson or sandbox loads until its figure runs
+)
+
+// Scripts and styles by what loads them, until a figure is alive and no hand is near. What they import comes along. A page loads
+// either the stage's renderer or that of the circles; the stage's is the larger. Likewise, a player loads either sandbox.js or
+// the smaller evidence.css.
+var (
+	ofFigure = []string{"quorumlab.css", "first.js", "lacking.js", "quorum-lab.js", "worker.js", "spacetime-later.js", "screen-reader.js", "stage-view.js"}
+	ofPlay   = []string{"whole-player.js", "sandbox.js"}
+	ofLesson = []string{"site.css", "lesson.css", "lesson.js", "conductor.js", "lesson-figure.js", "toolbar.js", "panels.js"}
+)
+
+// A download is a file, or a group of files that a browser loads together.
+type download struct {
+	name    string
+	size    int
+	ceiling int // 0: there is none
+	module  bool
+}
+
+// downloads measures a build.
+func downloads(m *manifest.Manifest) []download {
+	var modules []download
+	fonts, italics := 0, 0
+	for _, f := range m.Files {
+		switch {
+		case f.Type == manifest.ModuleType:
+			modules = append(modules, download{name: f.Name, size: transfer(f), ceiling: ceilingOf(f), module: true})
+		case f.Type == "font/woff2" && strings.Contains(f.Name, "italic"):
+			italics += transfer(f)
+		case f.Type == "font/woff2":
+			fonts += transfer(f)
+		}
+	}
+	experiment := transfer(named(m, "experiment.js")) + transfer(named(m, "pool.js")) + transfer(named(m, "pool-worker.js"))
+	return append(modules,
+		download{name: "experiment scripts", size: experiment},
+		download{name: "player page scripts and styles", size: together(m, ofFigure, ofPlay), ceiling: pageCeiling},
+		download{name: "lesson page scripts and styles", size: together(m, ofFigure, ofLesson), ceiling: pageCeiling},
+		download{name: "fonts at first paint", size: fonts},
+		download{name: "fonts, including italics", size: fonts + italics},
+	)
+}
+
+func ceilingOf(module manifest.File) int {
+	switch {
+	case module.Apart: // loaded on demand
+		return 0
+	case module.Name == "system.wasm":
+		return systemCeiling
+	}
+	return moduleCeiling
+}
+
+// together is how many bytes a browser downloads for files and for what they import.
+func together(m *manifest.Manifest, names ...[]string) int {
+	paths := make(map[string]bool)
+	for _, name := range slices.Concat(names...) {
+		f := named(m, name)
+		paths[f.Path] = true
+		for _, path := range f.Needs {
+			paths[path] = true
+		}
+	}
+	size := 0
+	for _, f := range m.Files {
+		if paths[f.Path] {
+			size += transfer(f)
+		}
+	}
+	return size
+}
+
+func named(m *manifest.Manifest, name string) manifest.File {
+	f, ok := m.File(name)
+	if !ok {
+		panic("size: the manifest has no " + name)
+	}
+	return f
+}
+
+// transfer is how many bytes of f a browser downloads.
+func transfer(f manifest.File) int {
+	if f.Br > 0 {
+		return f.Br
+	}
+	return f.Size
+}
