@@ -44,8 +44,9 @@ func BenchmarkHundredMembers(b *testing.B) {
 		got := get[[]float64](p, `(async () => {
 			const began = performance.now();
 			let pictures = 0;
+			addEventListener('ql-moment', () => pictures++);
 			lab.figure.speed(1);
-			for (button('Play').click(); lab.figure.player.t < 12.47e6; pictures++) await new Promise(requestAnimationFrame);
+			for (button('Play').click(); lab.figure.player.t < 12.47e6;) await new Promise(requestAnimationFrame);
 			const took = performance.now() - began;
 			await rest(100); // the observer's entries come a little later
 			const tasks = long.filter(([at]) => at >= began).map(([, ms]) => ms);

@@ -19,6 +19,7 @@ import { Teller } from "../story/teller";
 import * as Say from "../words/player";
 import { Words } from "../words/player";
 import { Causes } from "./causes";
+import { FrameClock } from "./frame-clock";
 import { HiddenFuture } from "./hidden-future";
 import { openSession, playerAt, openScenario, type OpenedRun, type SessionFactory } from "./open-run";
 import { Notice, type NoticeAction } from "./notice";
@@ -66,7 +67,7 @@ export class Figure implements Host, ExecutorHost {
   #frame: Frame | undefined;
   #fetching = false;
   #fetchedAt = 0;
-  #paintRequest = 0;
+  readonly #clock: FrameClock;
   #how: Move = "seek";
   #narrow = false;
   #selected: Ref | undefined;
@@ -95,6 +96,7 @@ export class Figure implements Host, ExecutorHost {
     // The tabindex lets the figure receive keys after a click in browsers that don't focus buttons.
     this.element = h("div", { class: options.whole ? "lab whole" : options.view ? "lab figure lesson" : "lab figure", role: "group", "aria-label": scenarioTitle(options.text) ?? (options.name || Words.aRun), tabindex: -1 });
     this.#window = new TimeWindow(options.window);
+    this.#clock = new FrameClock(options.hero || matchMedia("(pointer: coarse)").matches);
     // Added first, so that errors can be shown before the parts have loaded.
     this.element.append(this.notice.element);
     this.#parts = new Parts(this, this.#resize);
@@ -169,7 +171,7 @@ export class Figure implements Host, ExecutorHost {
     this.#session?.close();
     this.#resize.disconnect();
     this.#visibility.disconnect();
-    cancelAnimationFrame(this.#paintRequest);
+    this.#clock.cancel(this.#paint);
   }
 
   #measure(): void {
@@ -282,13 +284,13 @@ export class Figure implements Host, ExecutorHost {
   }
 
   playerOf(session: Session): Player {
-    const player: Player = new Player(session, (how) => player === this.#player && this.#schedulePaint(how), () => this.options.stopped?.());
+    const player: Player = new Player(session, (how) => player === this.#player && this.#schedulePaint(how), () => this.options.stopped?.(), this.#clock);
     player.speed = this.#speed ?? speedOf(session.decl);
     player.auto = this.#speed === undefined;
     player.gate = this.gate;
     if (!session.shared) {
       const { sandbox = false, whole, view, at } = this.options;
-      player.teller = new Teller(session, { sandbox, fixes: !view, opensAt: whole ? 0 : (parseMoment(at)?.t ?? 0) }, () => player === this.#player && this.#schedulePaint("seek"));
+      player.teller = new Teller(session, { sandbox, fixes: !view, opensAt: whole ? 0 : (parseMoment(at)?.t ?? 0) }, () => player === this.#player && this.#schedulePaint("seek", true));
     }
     return player;
   }
@@ -388,17 +390,17 @@ export class Figure implements Host, ExecutorHost {
     this.#player?.mend();
     if (session.text) this.#overlays.now?.keep(session.text);
     this.#causes.again();
-    this.#schedulePaint("seek");
+    this.#schedulePaint("seek", true);
   }
 
-  #schedulePaint(how: Move): void {
+  /** background: during playback, it can wait for playback's next frame. */
+  #schedulePaint(how: Move, background = how === "play"): void {
     // Another update in the same animation frame must not override a step.
     if (this.#how !== "step") this.#how = how;
-    if (!this.#paintRequest) this.#paintRequest = requestAnimationFrame(() => this.#paint());
+    this.#clock.request(this.#paint, !(background && this.#player?.playing));
   }
 
-  #paint(): void {
-    this.#paintRequest = 0;
+  readonly #paint = (): void => {
     const session = this.#session, player = this.#player, executor = this.#executor;
     if (!session || !player || !this.#frame || this.#closed) return;
     const how = this.#how;
@@ -468,7 +470,7 @@ export class Figure implements Host, ExecutorHost {
     if (this.element.classList.contains("waiting") && this.#parts.measure()) this.#measure();
     else this.options.drawn?.();
     this.options.moved(view);
-  }
+  };
 
   // Makes one request at a time: the current frame first, then the previous one, to show what the last step changed.
   #fetchFrame(session: Session, player: Player, how: Move): void {
@@ -488,7 +490,7 @@ export class Figure implements Host, ExecutorHost {
         this.#fetching = false;
         // During playback the playhead has moved on, and this is the closest frame available.
         if (session === this.#session && player.playing && frame.event <= player.k) this.#frame = frame;
-        this.#schedulePaint(how);
+        this.#schedulePaint(how, true);
       },
       (e: unknown) => {
         this.#fetching = false;
@@ -658,7 +660,7 @@ export class Figure implements Host, ExecutorHost {
 
   /** Schedules a render. */
   redraw(): void {
-    this.#schedulePaint("seek");
+    this.#schedulePaint("seek", true);
   }
 
   /** Falls back to a default if the loaded protocol doesn't have the last chosen goal. */
@@ -717,7 +719,7 @@ export class Figure implements Host, ExecutorHost {
   /** Draws another view in the diagram that owns an element, until the next render. closedWidth: its width if it is hidden. */
   drawOnce(element: Element | null, view: View, closedWidth: number): void {
     this.#parts.drawOnly(element, view, closedWidth);
-    this.redraw();
+    this.#schedulePaint("seek");
   }
 
   get diagram(): SpaceTime {

@@ -5,6 +5,7 @@ import type { Session } from "../engine/session";
 import { eventAt, type Moment } from "../engine/time";
 import { playingTime, speedAt, timeAfter } from "../story/pacing";
 import type { Teller } from "../story/teller";
+import { FrameClock } from "./frame-clock";
 
 /** How the playhead moved. play: during playback. step: to an adjacent event. seek: a jump. film: partway through a step's animation. */
 export type Move = "play" | "step" | "seek" | "film";
@@ -54,7 +55,7 @@ export class Player {
   /** The target of a seek beyond the computed part of the run; 0 if there is none. */
   #pendingSeek = 0;
   #animation: { from: number; to: number; k: number; start: number } | undefined;
-  #frameRequest = 0;
+  #looping = false;
   #lastTick = 0;
   /** How long playback has been waiting for the story, in ms. */
   #waited = 0;
@@ -66,6 +67,7 @@ export class Player {
     private readonly moved: (how: Move) => void,
     /** Called when playing or stepping reaches a gate or a stop. */
     private readonly stopped: () => void = () => undefined,
+    private readonly clock = new FrameClock(),
   ) {
     this.k = session.first;
     this.t = session.run.timeOf(this.k);
@@ -199,9 +201,9 @@ export class Player {
     const k = Math.max(this.session.first, event);
     this.#animation = undefined;
     // Stop the local animation.
-    cancelAnimationFrame(this.#frameRequest);
+    this.clock.cancel(this.#tick);
     clearTimeout(this.#timer);
-    this.#frameRequest = 0;
+    this.#looping = false;
     if (this.k === k && this.t === t && this.playing === playing) return;
     [this.k, this.t, this.playing] = [k, t, playing];
     this.moved(playing ? "play" : "seek");
@@ -247,17 +249,19 @@ export class Player {
   }
 
   #startLoop(): void {
-    if (this.#frameRequest) return;
-    this.#lastTick = performance.now();
-    const tick = (now: number): void => {
-      this.#frameRequest = 0;
-      if (this.#animation) this.#advanceAnimation(now);
-      else if (this.playing && !this.calm) this.#advance(now - this.#lastTick, 100);
-      this.#lastTick = now;
-      if (this.#animation || (this.playing && !this.calm)) this.#frameRequest = requestAnimationFrame(tick);
-    };
-    this.#frameRequest = requestAnimationFrame(tick);
+    if (!this.#looping) this.#lastTick = performance.now();
+    this.#looping = true;
+    this.clock.request(this.#tick, true);
   }
+
+  readonly #tick = (now: number): void => {
+    this.#looping = false;
+    if (this.#animation) this.#advanceAnimation(now);
+    else if (this.playing && !this.calm) this.#advance(now - this.#lastTick, 100);
+    this.#lastTick = now;
+    this.#looping = this.#animation !== undefined || (this.playing && !this.calm);
+    if (this.#looping) this.clock.request(this.#tick, !this.playing);
+  };
 
   #advanceAnimation(now: number): void {
     const step = this.#animation;

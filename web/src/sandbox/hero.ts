@@ -7,6 +7,7 @@ import type { FigureOptions } from "../figure/options";
 import type { Part, View } from "../figure/view";
 import { Caption } from "../story/caption";
 import { Words } from "../words/sandbox";
+import { IdlePause } from "./idle-pause";
 import { incidentIcon, startIncident, type IncidentHost } from "./incident";
 
 /** What this layout needs from the figure. */
@@ -55,7 +56,7 @@ class Trigger implements Part {
 /** Lays out the figure. The page's note stands in place of the caption until the incident starts. */
 export function hero(host: HeroHost, { hands, stage, narration, notice, playing }: CommonParts, more: Element | null): Layout {
   host.element.classList.add("hero");
-  const caption = new Caption(hands, narration, true), trigger = new Trigger(host);
+  const caption = new Caption(hands, narration, true), trigger = new Trigger(host), idle = new IdlePause(host);
   const narrowed = (view: View): View => (view.frame.stage ? { ...view, frame: { ...view.frame, stage: crop(view.frame.stage) } } : view);
   const scene: Part = { element: stage.element, update: (view) => stage.update(narrowed(view)), steps: (view) => stage.steps(narrowed(view)) };
   return {
@@ -63,8 +64,8 @@ export function hero(host: HeroHost, { hands, stage, narration, notice, playing 
       stage.element,
       h("div", { class: "story" }, h("div", { class: "invitation" }, h("slot", { name: "note" })), caption.element),
       notice.element,
-      h("div", { class: "ql-ctl hero-bar" }, playing.element, trigger.element, more),
+      h("div", { class: "ql-ctl hero-bar" }, playing.element, trigger.element, more, idle.element),
     ],
-    parts: [scene, caption, playing, trigger],
+    parts: [scene, caption, playing, trigger, idle],
   };
 }

@@ -6,6 +6,7 @@ export enum Words {
   incidents = "Incidents",
   incidentsNote = "start at the playhead",
   startOver = "Start over",
+  idlePause = "Paused to save power. Press Play to continue.",
 }
 
 export const decrease = (setting: string): string => `Decrease ${setting}`;
