@@ -84,9 +84,33 @@ func TestAnExperimentGivesTheSameCountsInThePageAsNatively(t *testing.T) {
 	p.must("the guess is restored", `tried.querySelector('rect.guess') && tried.querySelector('.law') && !tried.querySelector('[data-guess] input')`)
 }
 
+// withCores is a script that sets the number of cores that a page sees.
+func withCores(n int) string {
+	return `Object.defineProperty(navigator, 'hardwareConcurrency', {value: ` + strconv.Itoa(n) + `})`
+}
+
+func TestATouchDeviceWithSixCoresGetsASecondWorker(t *testing.T) {
+	t.Parallel()
+	for cores, want := range map[int]int{5: 1, 6: 2, 12: 2} {
+		p := open(t, "/lessons/elections", reducedMotionPhone)
+		p.run(withCores(cores) + `;` + experimentHelpers + `; window.workers = 0;
+			window.Worker = class extends Worker {
+				constructor(url, options) { super(url, options); workers += options?.name === 'quorumlab-pool' }
+			}`)
+		p.until("the chart is drawn", `tried.querySelector('svg .axis')`)
+		p.run(`does('Run ').click()`)
+		p.until("each value has a point", `tried.querySelectorAll('.dot').length === 10`)
+		p.run(`does('Stop')?.click()`)
+		if got := get[int](p, `workers`); got != want {
+			t.Errorf("with %d cores, the experiment started %d workers, want %d", cores, got, want)
+		}
+	}
+}
+
 // BenchmarkTenThousandElections measures how long one worker takes for 10,000 elections, once the module has loaded.
 func BenchmarkTenThousandElections(b *testing.B) {
-	p := open(b, "/lessons/elections", reducedMotionPhone) // a phone has one worker
+	p := open(b, "/lessons/elections", reducedMotionPhone)
+	p.run(withCores(4)) // such a phone has one worker
 	p.run(experimentHelpers)
 	p.until("the chart is drawn", `tried.querySelector('svg .axis')`)
 	p.run(`does('Run ').click()`)

@@ -8,6 +8,8 @@ import type { FromPooled, PoolKind, ToPooled } from "./pool-worker";
 import { Words } from "./words/watchdog";
 
 const workersMax = 4;
+/** A touch device gets a second worker if it has this many cores. More workers would only heat it up. */
+const touchCoresForTwo = 6;
 const idleMs = 60_000;
 /** Seconds that a request about a user's program may go unanswered. The workers limit their requests to a few seconds. */
 const watchdogSeconds = 30;
@@ -29,9 +31,15 @@ export interface ReservedWorker {
 /** A worker was terminated before it responded. */
 export class Ended extends Error {}
 
+function poolSize(): number {
+  const cores = navigator.hardwareConcurrency;
+  if (matchMedia("(pointer: coarse)").matches) return cores >= touchCoresForTwo ? 2 : 1;
+  return Math.min(Math.max(cores - 1, 1), workersMax);
+}
+
 class Pool {
-  /** The number of workers, which is how many requests callers should keep in flight. Phones get one, since more would only heat them up. */
-  readonly size = matchMedia("(pointer: coarse)").matches ? 1 : Math.min(Math.max(navigator.hardwareConcurrency - 1, 1), workersMax);
+  /** The number of workers, which is how many requests callers should keep in flight. */
+  readonly size = poolSize();
   /** The module's download progress. */
   coming: Coming | undefined;
   #module: WebAssembly.Module | undefined;
