@@ -80,6 +80,7 @@ func BenchmarkLateJoiner(b *testing.B) {
 			p.asked()
 			time.Sleep(naming)
 			p.enters("Late")
+			p.until("the next frame has noted the time", `window.stepped`)
 			at := get[[]float64](p, `[stepped - joined, lab.room.view.k, lab.room.view.t]`)
 			if at[2] != hour {
 				b.Fatalf("in step at %v µs: expected %d", at[2], hour)
