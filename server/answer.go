@@ -13,6 +13,7 @@ import (
 
 	"quorumlab/server/accept"
 	"quorumlab/server/assets"
+	"quorumlab/server/assets/manifest"
 	"quorumlab/server/pages"
 )
 
@@ -46,6 +47,18 @@ func (s *Server) figured(f pages.Frame) pages.Frame {
 	f.Scripts = append(f.Scripts, s.files.Player)
 	f.Preloads = append(f.Preloads, s.files.PlayerNeeds...)
 	return f
+}
+
+// engine returns a module for a page to preload. Only a page that starts a figure as it opens should do so.
+func (s *Server) engine(module string) pages.Engine {
+	if module == assets.Own { // the worker and exported sites know it only by its name, without a hash
+		return pages.Engine{Module: module, URL: manifest.URLPrefix + module + ".wasm"}
+	}
+	url, err := s.Assets.URL(module + ".wasm")
+	if err != nil {
+		return pages.Engine{} // the figure reports a missing module
+	}
+	return pages.Engine{Module: module, URL: url}
 }
 
 // page renders a page whole before the first byte leaves, so that one that can't be rendered is an error page and not

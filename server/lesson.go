@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -44,6 +45,9 @@ func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 	}
 	page.Protocol, _ = now.Catalog.Protocol(l.Head.Protocol.Source)
 	page.Modules = now.modules(l, page.Protocol.Module)
+	if figures := l.Figures(); len(figures) > 0 {
+		page.Engine = s.engine(cmp.Or(page.Modules[figures[0].Name.Source], page.Protocol.Module))
+	}
 	if !l.Custom {
 		page.Related, page.Removed = s.relatedQuestions(id), now.Lessons.Removed()
 	}

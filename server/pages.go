@@ -21,7 +21,10 @@ func (s *Server) home(w http.ResponseWriter, r *http.Request) {
 		home.Protocol, _ = s.now().Catalog.Protocol(s.featured.Protocol)
 	}
 	if hero, ok := s.hero(); ok {
-		home.Hero, home.Preloads = hero, s.heroNeeds
+		sandbox, _ := hero.SandboxScenario()
+		home.Hero, home.Preloads, home.Engine = hero, s.heroNeeds, s.engine(sandbox.Module)
+	} else {
+		home.Engine = s.engine(s.featured.Module)
 	}
 	s.page(w, r, http.StatusOK, home.Page())
 }
@@ -137,7 +140,7 @@ func (s *Server) play(w http.ResponseWriter, r *http.Request) {
 	}
 	frame := s.previewed(r, s.figured(s.frame(r, title, s.describe(scenario, protocol))), "play/"+scenario.Name)
 	at, of := momentAsked(r), r.URL.Query().Get("plan")
-	frame.Preloads = s.files.WholeNeeds
+	frame.Preloads, frame.Engine = s.files.WholeNeeds, s.engine(scenario.Module)
 	speed, begins := playedAtOnce(r)
 	if begins {
 		frame.Scripts = append([]string{s.files.Begin}, frame.Scripts...) // so that it is there before the run is

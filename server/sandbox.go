@@ -10,7 +10,7 @@ import (
 // sandbox serves a protocol's sandbox, followed by its scenarios.
 func (s *Server) sandbox(w http.ResponseWriter, r *http.Request, p catalog.Protocol, scenario catalog.Scenario) {
 	frame := s.previewed(r, s.figured(s.reader(r, p.Title+": "+p.Sandbox.Question, p.About)), "play/"+p.Name)
-	frame.Preloads = s.files.SandboxNeeds
+	frame.Preloads, frame.Engine = s.files.SandboxNeeds, s.engine(scenario.Module)
 	if s.URL != "" {
 		frame.Canonical = s.URL + "/play/" + p.Name
 	}

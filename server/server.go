@@ -133,7 +133,7 @@ func New(c Config) (*Server, error) {
 	s.files.PlayerNeeds = c.Assets.Needs("quorum-lab.js")
 	s.files.WholeNeeds = c.Assets.Needs("quorum-lab.js", "whole-player.js")
 	s.files.SandboxNeeds = c.Assets.Needs("quorum-lab.js", "whole-player.js", "sandbox.js")
-	s.heroNeeds = c.Assets.Needs("quorum-lab.js", "hero.js")
+	s.heroNeeds = c.Assets.Needs("quorum-lab.js", "hero.js", "stage-view.js", "bulk-traffic.js")
 	if err := s.read(); err != nil {
 		return nil, fmt.Errorf("server: %w", err)
 	}

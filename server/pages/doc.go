@@ -31,6 +31,13 @@ type Frame struct {
 	Scripts     []string // addresses of the modules that it runs
 	Preloads    []string // addresses of what these import as they are loaded
 	Static      bool     // the page is for an exported site, which has no rooms
+	Engine      Engine   // the WebAssembly module to preload; zero for none
+}
+
+// An Engine is the WebAssembly module of a page's first figure.
+type Engine struct {
+	Module string // as in the figure's module attribute: "raft"
+	URL    string
 }
 
 // Files are the addresses of what pages load.

@@ -1,6 +1,7 @@
 package browsertest
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"net/http"
@@ -86,6 +87,8 @@ func TestAFigureWaitsForASlowEngineDownloadAndShowsProgress(t *testing.T) {
 func TestAnInterruptedDownloadResumes(t *testing.T) {
 	t.Parallel()
 	var asked, sent, whole atomic.Int64
+	reading, startedReading := context.WithCancel(t.Context())
+	defer startedReading()
 	line := moduleProxy(t, func(w http.ResponseWriter, r *http.Request, body []byte) {
 		switch n := asked.Add(1); {
 		case n == 1:
@@ -99,12 +102,15 @@ func TestAnInterruptedDownloadResumes(t *testing.T) {
 		sent.Add(int64(len(body)))
 		if _, err := w.Write(body); err != nil || asked.Load() == 1 || asked.Load() == 6 {
 			w.(http.Flusher).Flush()
+			<-reading.Done() // the browser discards a preload that fails before a script reads it
 			panic(http.ErrAbortHandler)
 		}
 	})
 	s := firstVisit(phone)
 	s.allow = "net::ERR"
 	p := openAt(t, line+"/play/mutex/contention", s)
+	p.until("the first bytes have arrived", `parseFloat((`+busyMessage+`).slice('Engine: '.length)) > 0`)
+	startedReading()
 	p.until("the figure is live", figureIsLive)
 	if got, all := sent.Load(), whole.Load(); got > all*3/2 {
 		t.Errorf("%d bytes were sent for a module of %d, in %d responses", got, all, asked.Load())

@@ -3,8 +3,12 @@
 
 import { abroad } from "./dom/site";
 import { QuorumLab } from "./element/quorum-lab";
+import { claimPreload } from "./engine/preload";
 import { servePage } from "./page/player-page";
 
 // A page that has the script twice has it once.
 if (!customElements.get("quorum-lab")) customElements.define("quorum-lab", QuorumLab);
-if (!abroad) servePage();
+if (!abroad) {
+  claimPreload();
+  servePage();
+}

@@ -32,8 +32,8 @@ const toldAfter = 1500;
 const toldEach = 500;
 
 /** Compiles a module while its bytes arrive, and tells how far it has come. */
-async function compile(url: string, size: number): Promise<WebAssembly.Module> {
-  const file = new Download(url, size), began = performance.now();
+async function compile(url: string, size: number, preload?: MessagePort): Promise<WebAssembly.Module> {
+  const file = new Download(url, size, preload), began = performance.now();
   const telling = setInterval(() => performance.now() - began > toldAfter && scope.postMessage({ coming: file.coming }, []), toldEach);
   try {
     return await WebAssembly.compileStreaming(new Response(file.body, { headers: { "Content-Type": "application/wasm" } }));
@@ -47,9 +47,9 @@ function barred(e: unknown): boolean {
   return typeof WebAssembly !== "object" || e instanceof EvalError || (e instanceof WebAssembly.CompileError && /CSP|Content Security Policy/i.test(e.message));
 }
 
-async function start(name: ModuleName): Promise<Handle> {
+async function start(name: ModuleName, preload?: MessagePort): Promise<Handle> {
   // What a site has of its own is not in these tables.
-  const module = await compile(__WASM_URLS__[name] ?? `${name}.wasm`, __WASM_SIZES__[name] ?? 0);
+  const module = await compile(__WASM_URLS__[name] ?? `${name}.wasm`, __WASM_SIZES__[name] ?? 0, preload);
   const go = new scope.Go();
   // An engine's heap is small and replay allocates in bursts, so collecting rarely is a fifth faster. A system's heap is large, and
   // WebAssembly never returns memory, so its peak is what a phone must hold.
@@ -66,10 +66,10 @@ async function start(name: ModuleName): Promise<Handle> {
   return handle;
 }
 
-function instance(name: ModuleName): Promise<Handle> {
+function instance(name: ModuleName, preload?: MessagePort): Promise<Handle> {
   let handle = handles.get(name);
   if (!handle) {
-    handle = start(name);
+    handle = start(name, preload);
     handles.set(name, handle);
     // A download that failed may succeed when asked for again.
     handle.catch(() => handles.delete(name));
@@ -77,10 +77,10 @@ function instance(name: ModuleName): Promise<Handle> {
   return handle;
 }
 
-async function answer({ id, module, request }: ToWorker): Promise<void> {
+async function answer({ id, module, request, preload }: ToWorker): Promise<void> {
   let handle: Handle;
   try {
-    handle = await instance(module);
+    handle = await instance(module, preload);
   } catch (e) {
     scope.postMessage({ id, failed: String(e instanceof Error ? e.message : e), barred: barred(e) }, []);
     return;

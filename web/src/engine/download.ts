@@ -2,6 +2,7 @@
 // An exported site stores modules gzipped under their usual names, so that they are small on any host. They are inflated here.
 
 import * as Say from "../words/player";
+import { receivePreload, type Fetched } from "./preload";
 
 /** Download progress. */
 export interface Coming {
@@ -34,8 +35,8 @@ export class Download {
   /** Seconds without data. They are counted by a timer, so time spent asleep is excluded. */
   #idleSeconds = 0;
 
-  /** size: the uncompressed size, or 0 to take it from the response. */
-  constructor(private readonly url: string, private size: number) {
+  /** size: the uncompressed size, or 0 to take it from the response. preload: the page's response, used for the first attempt. */
+  constructor(private readonly url: string, private size: number, private preload?: MessagePort) {
     this.#compressedSize = size;
   }
 
@@ -72,7 +73,7 @@ export class Download {
   async *#request(part: number): AsyncGenerator<Uint8Array, void> {
     const controller = new AbortController(), watchdog = setInterval(() => ++this.#idleSeconds % abortSeconds || controller.abort(), 1000);
     try {
-      const { ok, status, headers, body } = await fetch(part ? `${this.url}?part=${part}` : this.url, { signal: controller.signal });
+      const { ok, status, headers, body } = await this.#fetch(part, controller.signal);
       if (!ok && !isTransient(status)) throw new PermanentError(Say.answered(this.url, status));
       if (!ok || !body) return;
       this.size ||= Number(headers.get("Quorumlab-Size"));
@@ -90,6 +91,12 @@ export class Download {
       clearInterval(watchdog);
       controller.abort();
     }
+  }
+
+  #fetch(part: number, signal: AbortSignal): Promise<Fetched> {
+    const { preload } = this;
+    this.preload = undefined;
+    return preload ? receivePreload(preload, signal) : fetch(part ? `${this.url}?part=${part}` : this.url, { signal });
   }
 
   /** Inflates a whole file if it starts like gzip. A module starts with 0. */

@@ -7,6 +7,7 @@ import type { ModuleName, Refusal } from "./answers";
 import type { Coming } from "./download";
 import { Barred, Dead, Refused, Unreachable } from "./failures";
 import type { Broken, FromWorker, ToWorker } from "./messages";
+import { takePreload } from "./preload";
 
 /** Seconds without a response before the reader is told about the wait. */
 const slowSeconds = 3;
@@ -50,8 +51,10 @@ export class Engine {
     const bytes = encoder.encode(request);
     return new Promise<T>((resolve, reject) => {
       this.#pending.set(id, { module, resolve: resolve as (answer: unknown) => void, reject });
-      const message: ToWorker = { id, module, request: bytes };
-      this.#start().postMessage(message, [bytes.buffer]);
+      // The worker of another build needs that build's module.
+      const preload = this.#workerUrl === __WORKER_URL__ ? takePreload(module) : undefined;
+      const message: ToWorker = { id, module, request: bytes, preload };
+      this.#start().postMessage(message, preload ? [bytes.buffer, preload] : [bytes.buffer]);
       this.#updateWaitTimer();
     });
   }

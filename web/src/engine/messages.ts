@@ -7,6 +7,8 @@ export interface ToWorker {
   id: number;
   module: ModuleName;
   request: Uint8Array;
+  /** Delivers the module, if the page has preloaded it (preload.ts). */
+  preload?: MessagePort | undefined;
 }
 
 export type FromWorker =
