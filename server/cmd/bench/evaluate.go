@@ -76,10 +76,17 @@ func evaluate(all []benchmark, recorded baselines, record bool, progress io.Writ
 }
 
 // evaluate measures a benchmark, and again if a result seems to have regressed: noise rarely strikes the same result twice.
+// If the benchmark fails, the rows are those that it did measure, and nothing is recorded.
 func (b benchmark) evaluate(recorded baselines, record bool, progress io.Writer) ([]row, error) {
+	var rows []row
 	results, err := b.measure()
 	if err != nil {
-		return nil, err
+		for _, r := range results {
+			if r.valid() {
+				rows = append(rows, check(r, recorded[b.name]))
+			}
+		}
+		return rows, err
 	}
 	if len(results) == 0 {
 		return nil, errors.New("no results")
@@ -87,7 +94,6 @@ func (b benchmark) evaluate(recorded baselines, record bool, progress io.Writer)
 	if record && !slices.ContainsFunc(results, func(r result) bool { return !r.valid() }) {
 		recorded.record(b.name, results)
 	}
-	var rows []row
 	for _, r := range results {
 		rows = append(rows, check(r, recorded[b.name]))
 	}

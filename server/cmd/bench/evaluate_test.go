@@ -94,6 +94,16 @@ func TestABrokenBenchmarkFailsAndTheOthersStillRun(t *testing.T) {
 	}
 }
 
+func TestABenchmarkThatFailsPartWayShowsWhatItMeasuredAndRecordsNothing(t *testing.T) {
+	recorded := baselines{"b": {"first": 1}}
+	rows, err := evaluate([]benchmark{{"b", func() ([]result, error) {
+		return []result{{name: "first", value: 1.1, gate: ratioGate}, {name: "second", value: math.NaN()}}, errors.New("timed out")
+	}}}, recorded, true, io.Discard)
+	if err == nil || err.Error() != "b: timed out" || len(rows) != 1 || rows[0].name != "first" || recorded["b"]["first"] != 1 {
+		t.Errorf("got the rows %+v, the error %v and the baselines %v", rows, err, recorded)
+	}
+}
+
 func TestRecordingReplacesOnlyTheBaselinesOfCompleteBenchmarks(t *testing.T) {
 	giving := func(name string, results ...result) benchmark {
 		return benchmark{name, func() ([]result, error) { return results, nil }}

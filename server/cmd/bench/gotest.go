@@ -43,7 +43,7 @@ func parseMetrics(output string, names []string) (metrics, error) {
 	}
 	for _, name := range names {
 		if !reported[name] {
-			return nil, fmt.Errorf("no results from Benchmark%s, which was skipped or does not exist:\n%s", name, output)
+			return m, fmt.Errorf("no results from Benchmark%s, which was skipped or does not exist:\n%s", name, output)
 		}
 	}
 	return m, nil
@@ -71,6 +71,7 @@ func (t *goTests) inBrowser(benchmarks ...string) (metrics, error) {
 	return t.run(goRun{pkg: browserTests, benchmarks: benchmarks})
 }
 
+// run returns the metrics that were reported, even if one of the benchmarks failed.
 func (t *goTests) run(r goRun) (metrics, error) {
 	binary, err := t.compile(r.pkg)
 	if err != nil {
@@ -85,10 +86,11 @@ func (t *goTests) run(r goRun) (metrics, error) {
 	cmd.Dir = r.pkg
 	cmd.Env = append(cmd.Environ(), r.env...)
 	out, err := cmd.CombinedOutput()
+	m, missing := parseMetrics(string(out), r.benchmarks)
 	if err != nil {
-		return nil, fmt.Errorf("%v in %s: %w\n%s", r.benchmarks, r.pkg, err, out)
+		return m, fmt.Errorf("%v in %s: %w\n%s", r.benchmarks, r.pkg, err, out)
 	}
-	return parseMetrics(string(out), r.benchmarks)
+	return m, missing
 }
 
 func (t *goTests) compile(pkg string) (string, error) {
