@@ -1,11 +1,12 @@
 package server
 
 import (
-	"archive/zip"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
+
+	"quorumlab/server/internal/picturezip"
 )
 
 // readThumbnails reads the thumbnails of protocols and lessons. A provisional build has none.
@@ -16,22 +17,21 @@ func (s *Server) readThumbnails() error {
 	} else if err != nil {
 		return err
 	}
-	s.thumbnails = make(map[string]string, len(archive.File))
-	for _, entry := range archive.File {
-		if s.thumbnails[entry.Name], err = decodeEntry[string](entry); err != nil {
-			return fmt.Errorf("the thumbnail of %s: %w", entry.Name, err)
+	pictures, err := picturezip.Open(archive)
+	if err != nil {
+		return fmt.Errorf("thumbnails.zip: %w", err)
+	}
+	s.thumbnails = make(map[string]string)
+	for key := range pictures.Keys() {
+		var thumbnail string
+		data, err := pictures.Picture(key)
+		if err == nil {
+			err = json.Unmarshal(data, &thumbnail)
 		}
+		if err != nil {
+			return fmt.Errorf("the thumbnail of %s: %w", key, err)
+		}
+		s.thumbnails[key] = thumbnail
 	}
 	return nil
-}
-
-// decodeEntry decodes a JSON file in an archive.
-func decodeEntry[T any](entry *zip.File) (value T, err error) {
-	r, err := entry.Open()
-	if err != nil {
-		return value, err
-	}
-	defer r.Close()
-	err = json.NewDecoder(r).Decode(&value)
-	return value, err
 }

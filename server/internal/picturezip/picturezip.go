@@ -13,6 +13,8 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"iter"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -110,6 +112,9 @@ func Open(z *zip.Reader) (*Reader, error) {
 	}
 	return r, nil
 }
+
+// Keys returns the keys of all pictures, in no particular order.
+func (r *Reader) Keys() iter.Seq[string] { return maps.Keys(r.index) }
 
 // Picture returns the picture with a key, which the caller must not change. If there is none, the error is fs.ErrNotExist.
 func (r *Reader) Picture(key string) ([]byte, error) {
