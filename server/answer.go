@@ -51,7 +51,11 @@ func (s *Server) figured(f pages.Frame) pages.Frame {
 
 // engine returns a module for a page to preload. Only a page that starts a figure as it opens should do so.
 func (s *Server) engine(module string) pages.Engine {
-	if module == assets.Own { // the worker and exported sites know it only by its name, without a hash
+	if s.Static {
+		// A first visit's preload bypasses the service worker, and WebKit then downloads the module again for offline use.
+		return pages.Engine{}
+	}
+	if module == assets.Own { // the worker knows it only by its name, without a hash
 		return pages.Engine{Module: module, URL: manifest.URLPrefix + module + ".wasm"}
 	}
 	url, err := s.Assets.URL(module + ".wasm")

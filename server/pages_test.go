@@ -139,6 +139,21 @@ func TestAPageAsksAtOnceForWhatItsFirstPaintAndItsScriptNeed(t *testing.T) {
 	}
 }
 
+func TestOnlyAServedPagePreloadsItsModule(t *testing.T) {
+	c, err := catalog.New([]catalog.Protocol{{Name: "mutex", Title: "Mutual exclusion", Module: "core",
+		Scenarios: []catalog.Scenario{{Name: "mutex/two", Text: "cluster mutex nodes=2\n"}}}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, static := range []bool{false, true} {
+		s := start(t, func(s *Server) { s.Catalog, s.Static = c, static })
+		body := s.ask(t, "GET", "/embed/mutex/two").body
+		if got := strings.Contains(body, `as="fetch" href="/assets/core-FFFFFFFF.wasm"`); got == static {
+			t.Errorf("static is %v, and preloaded is %v:\n%s", static, got, body)
+		}
+	}
+}
+
 func TestACatalogueHasItsGroupsInOrderAndWhatGoesWrongApart(t *testing.T) {
 	has(t, rich(t), "/play/raft",
 		"Servers keep one log.", "Start with “Election”", `href="/protocols/raft"`,

@@ -93,7 +93,7 @@ func TestAModuleThatIsRedirectedToAnotherOriginStillLoads(t *testing.T) {
 			http.Redirect(w, r, mirror+r.URL.RequestURI(), http.StatusFound)
 			return
 		}
-		w = withHeader{w, "Cross-Origin-Embedder-Policy", "unsafe-none"} // as on a static host
+		w = withHeader{w, "Cross-Origin-Embedder-Policy", "unsafe-none"} // as behind a proxy that sets its own headers
 		behind.ServeHTTP(withHeader{w, "Content-Security-Policy", "connect-src 'self' " + mirror}, r)
 	})
 	openAt(t, front+"/embed/mutex/contention", firstVisit(desktop)).until("the figure is live", figureIsLive)

@@ -12,7 +12,7 @@ import (
 )
 
 // A moduleCounter counts the downloads of WebAssembly modules. It holds back the element's script until the first one,
-// which must therefore be a preload. It also delays modules, so that a second request would overlap the first.
+// which must therefore be a preload. It also delays modules, so that a second request would overlap.
 type moduleCounter struct {
 	downloads atomic.Int64
 	url       string
@@ -21,7 +21,7 @@ type moduleCounter struct {
 func countModules(t *testing.T, behind http.Handler) *moduleCounter {
 	c, requested := new(moduleCounter), make(chan struct{})
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if strings.HasSuffix(r.URL.Path, ".wasm") && r.Header.Get("If-Modified-Since") == "" { // revalidation downloads nothing
+		if strings.HasSuffix(r.URL.Path, ".wasm") {
 			if c.downloads.Add(1) == 1 {
 				close(requested)
 			}
