@@ -1,4 +1,4 @@
-// Package picturezip writes and reads firsts.zip, the archive of prerendered figures.
+// Package picturezip writes and reads firsts.zip and thumbnails.zip, the archives of prerendered figures.
 //
 // Pictures of one protocol or lesson repeat each other, so they are compressed together, in blocks. That makes the archive a quarter
 // of the size that separate entries have, and reading one picture still takes only a few milliseconds.
