@@ -102,6 +102,7 @@ func TestTheElementRunsInAFileOnADesk(t *testing.T) {
 
 func TestTheFirstFrameStandsOnAPageOfAnotherOriginToo(t *testing.T) {
 	t.Parallel()
+	requireRelease(t)
 	p := openAt(t, guest(t, `<p>Above.</p>`, nil), desktop)
 	p.run(`window.post = MessagePort.prototype.postMessage; MessagePort.prototype.postMessage = function (m, t) { if (!m.module) post.call(this, m, t) };
 		document.body.insertAdjacentHTML('beforeend', ` + text(crash) + `)`)

@@ -11,6 +11,7 @@ import (
 
 func TestAPolicyOnTheWayThatForbidsWebAssemblyIsNotTakenForAFault(t *testing.T) {
 	t.Parallel()
+	requireRelease(t)
 	to, err := url.Parse(site)
 	if err != nil {
 		t.Fatal(err)

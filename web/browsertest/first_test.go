@@ -19,6 +19,7 @@ const wordsOf = `window.words = svg => [...svg.querySelectorAll('text')].filter(
 
 func TestTheFirstFrameStandsInThePageUntilTheFigureThatShowsTheSameIsAlive(t *testing.T) {
 	t.Parallel()
+	requireRelease(t)
 	for _, s := range []sight{desktop, phone} {
 		for _, path := range []string{"/embed", "/lessons/two-phase-commit", "/embed/raft/leader-crash"} {
 			p := open(t, "/healthz", s)
@@ -47,6 +48,7 @@ func TestTheFirstFrameStandsInThePageUntilTheFigureThatShowsTheSameIsAlive(t *te
 
 func TestWithoutScriptsAFigureIsItsFirstFrameInPictureAndWords(t *testing.T) {
 	t.Parallel()
+	requireRelease(t)
 	p := open(t, "/healthz", desktop)
 	call(p, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 	for _, path := range []string{"/", "/play/raft/leader-crash", "/lessons/elections"} {

@@ -2,12 +2,14 @@ package browsertest
 
 import (
 	"context"
+	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 
 	"quorumlab/protocols/enginetest/prereq"
+	"quorumlab/server/assets/manifest"
 	"quorumlab/web/chromium"
 	"quorumlab/web/internal/testkit"
 )
@@ -33,4 +35,16 @@ func setUp(f *testkit.Fixture) error {
 	program, site = f.Program, address
 	browser, err = f.StartChromium(chromedp.Flag("process-per-site", true)) // the tabs of a profile share its renderer
 	return err
+}
+
+// requireRelease is for a test that needs what a development build lacks: all prerendered figures, or the release's download sizes.
+func requireRelease(t *testing.T) {
+	t.Helper()
+	prereq.Require(t, func() error {
+		m, err := manifest.Load(os.DirFS("../../server/assets/dist"))
+		if err == nil && m.Quality < manifest.QualityRelease {
+			return &prereq.Missing{Reason: "the site is a development build; run `make build`", Built: true}
+		}
+		return err
+	})
 }

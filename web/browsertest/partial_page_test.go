@@ -14,6 +14,7 @@ import (
 
 func TestNothingMovesWhereAPageArrivesInPieces(t *testing.T) {
 	t.Parallel()
+	requireRelease(t)
 	for path, marks := range map[string][]string{
 		"/play/raft/leader-crash": {`data-opens="link"`, `class="narr`, `class="st `, `class="ql-transport`, `</ql-first>`},
 		"/lessons/elections":      {`href="/play"`, `class="narr`, `class="st"`, `</ql-first>`},

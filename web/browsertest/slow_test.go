@@ -6,6 +6,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -58,6 +59,7 @@ const (
 
 func TestAFigureWaitsForASlowEngineDownloadAndShowsProgress(t *testing.T) {
 	t.Parallel()
+	requireRelease(t)
 	more := make(chan int) // the percentage of the body to have sent
 	line := moduleProxy(t, func(w http.ResponseWriter, r *http.Request, body []byte) {
 		sent := 0
@@ -67,6 +69,8 @@ func TestAFigureWaitsForASlowEngineDownloadAndShowsProgress(t *testing.T) {
 			sent = len(body) * upto / 100
 		}
 	})
+	finish := sync.OnceFunc(func() { close(more) })
+	defer finish() // also after a failure, or the proxy would never stop
 	p := openAt(t, line+"/about", firstVisit(phone))
 	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: fastClock(20)})
 	p.do(chromedp.Navigate(line + "/play/mutex/contention"))
@@ -79,7 +83,7 @@ func TestAFigureWaitsForASlowEngineDownloadAndShowsProgress(t *testing.T) {
 	p.until("a minute has passed on the page's clock", `performance.now() > 60_000`)
 	p.must("the page is still waiting, without an error", `$('.notice').hidden && !`+figureIsLive)
 	more <- 100
-	close(more)
+	finish()
 	p.until("the figure is live", figureIsLive)
 	p.until("the progress message is gone", `!(`+busyMessage+`)`)
 }

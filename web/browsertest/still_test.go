@@ -25,6 +25,7 @@ const stillMax = 0.001
 
 func TestNothingMovesWhileTheFigureComesAlive(t *testing.T) {
 	t.Parallel()
+	requireRelease(t)
 	for _, at := range figured(t) {
 		sizes := []sight{desktop, phone}
 		if !*every && strings.Count(at, "/") > 1 && at != "/lessons/elections" && !strings.HasPrefix(at, "/play/raft/") && !strings.HasPrefix(at, "/play/saga/") && at != "/embed/raft/leader-crash" {
