@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"context"
 	_ "embed"
 	"encoding/json"
@@ -9,7 +10,9 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
@@ -17,7 +20,6 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"quorumlab/wasm/modules"
-	"quorumlab/web/chromium"
 )
 
 //go:embed workloads.js
@@ -28,6 +30,30 @@ type browser struct {
 	dir  string
 	ctx  context.Context
 	stop context.CancelFunc
+}
+
+func (b *browser) start() error {
+	cmd := exec.Command("go", "run", "./web/internal/startbrowser", filepath.Join(b.dir, "profile"))
+	cmd.Stderr = os.Stderr
+	stdin, inErr := cmd.StdinPipe()
+	stdout, outErr := cmd.StdoutPipe()
+	if err := errors.Join(inErr, outErr); err != nil {
+		return err
+	}
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	endpoint, err := bufio.NewReader(stdout).ReadString('\n')
+	if err != nil {
+		return fmt.Errorf("the browser did not start: %w", errors.Join(cmd.Wait(), err))
+	}
+	allocator, disconnect := chromedp.NewRemoteAllocator(context.Background(), strings.TrimSpace(endpoint))
+	b.ctx, _ = chromedp.NewContext(allocator)
+	b.stop = func() {
+		disconnect()
+		_ = errors.Join(stdin.Close(), cmd.Wait()) // the results are in
+	}
+	return chromedp.Do(b.ctx)
 }
 
 func (b *browser) close() {
@@ -45,7 +71,7 @@ type tab struct {
 // open starts a module in a new tab, with the input for the phases of workloads.js.
 func (b *browser) open(module []byte, gogc string, input map[string]string) (t tab, err error) {
 	if b.ctx == nil {
-		if b.ctx, b.stop, err = chromium.Start(filepath.Join(b.dir, "profile")); err != nil {
+		if err := b.start(); err != nil {
 			return t, err
 		}
 	}
