@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	_ "embed"
 	"encoding/json"
@@ -32,28 +31,23 @@ type browser struct {
 	stop context.CancelFunc
 }
 
+// start runs the project's browser finder as a command, because server/ may not import web/.
 func (b *browser) start() error {
-	cmd := exec.Command("go", "run", "./web/internal/startbrowser", filepath.Join(b.dir, "profile"))
-	cmd.Stderr = os.Stderr
-	stdin, inErr := cmd.StdinPipe()
-	stdout, outErr := cmd.StdoutPipe()
-	if err := errors.Join(inErr, outErr); err != nil {
-		return err
-	}
-	if err := cmd.Start(); err != nil {
-		return err
-	}
-	endpoint, err := bufio.NewReader(stdout).ReadString('\n')
+	finder := exec.Command("go", "run", "./web/internal/findbrowser")
+	finder.Stderr = os.Stderr
+	path, err := finder.Output()
 	if err != nil {
-		return fmt.Errorf("the browser did not start: %w", errors.Join(cmd.Wait(), err))
+		return fmt.Errorf("finding a browser: %w", err)
 	}
-	allocator, disconnect := chromedp.NewRemoteAllocator(context.Background(), strings.TrimSpace(endpoint))
-	b.ctx, _ = chromedp.NewContext(allocator)
-	b.stop = func() {
-		disconnect()
-		_ = errors.Join(stdin.Close(), cmd.Wait()) // the results are in
-	}
-	return chromedp.Do(b.ctx)
+	allocator, free := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
+		chromedp.ExecPath(strings.TrimSpace(string(path))),
+		chromedp.UserDataDir(filepath.Join(b.dir, "profile")),
+		chromedp.Flag("disable-component-update", true),
+		chromedp.NoSandbox, // as in the tests; the pages are our own
+	)...)
+	ctx, cancel := chromedp.NewContext(allocator)
+	b.ctx, b.stop = ctx, func() { cancel(); free() }
+	return chromedp.Do(ctx)
 }
 
 func (b *browser) close() {
