@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -20,8 +21,11 @@ var (
 	interval = regexp.MustCompile(`(every=(?:exp\()?)([^\s)]+)()`)
 )
 
+// scalingRounds is how often each ratio is measured. One round takes a fraction of a second, and can be off by a third.
+const scalingRounds = 5
+
 // BenchmarkScaling runs each testdata/loads/PROTOCOL.txt as it is, with its last line ten times as long, and with its loads ten times
-// as fast. It reports the ratios of CPU time, which `make bench-scaling` compares with their baselines.
+// as fast. It reports the median ratios of CPU time, which `make bench-scaling` compares with their baselines.
 //
 //	go test ./protocols/all -run '^$' -bench 'Scaling/^kafka$' -benchtime 1x
 func BenchmarkScaling(b *testing.B) {
@@ -32,12 +36,17 @@ func BenchmarkScaling(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			for range b.N {
-				base := cpuTime(b, string(text), 10)
-				b.ReportMetric(float64(base)/float64(time.Millisecond), "base-ms")
-				for unit, scaled := range map[string]string{"x-duration": scale(b, string(text), lastRun, 10, 1), "x-load": scale(b, string(text), interval, 1, 10)} {
-					b.ReportMetric(float64(cpuTime(b, scaled, 1))/float64(base), unit)
-				}
+			longer, faster := scale(b, string(text), lastRun, 10, 1), scale(b, string(text), interval, 1, 10)
+			samples := make(map[string][]float64) // by unit
+			for range scalingRounds * b.N {
+				base := float64(cpuTime(b, string(text), 10))
+				samples["base-ms"] = append(samples["base-ms"], base/float64(time.Millisecond))
+				samples["x-duration"] = append(samples["x-duration"], float64(cpuTime(b, longer, 1))/base)
+				samples["x-load"] = append(samples["x-load"], float64(cpuTime(b, faster, 1))/base)
+			}
+			for unit, values := range samples {
+				slices.Sort(values)
+				b.ReportMetric(values[len(values)/2], unit)
 			}
 		})
 	}
