@@ -20,6 +20,7 @@ func TestNothingMovesWhereAPageArrivesInPieces(t *testing.T) {
 		"/lessons/elections":      {`href="/play"`, `class="narr`, `class="st"`, `</ql-first>`},
 	} {
 		for _, size := range []sight{desktop, phone} {
+			size.allow = ".wasm was preloaded using link preload but not used" // the page is served without its scripts
 			p := open(t, "/about", firstVisit(size))
 			call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: shifts})
 			p.do(chromedp.Navigate(serveInChunks(t, path, marks)))
