@@ -73,14 +73,18 @@ func (h *Rooms) connect(w http.ResponseWriter, r *http.Request) {
 	}
 	s := newSocket(h, c, h.address(r))
 	h.mu.Lock()
+	if h.why == errLeaving { // Close may be waiting for h.working, so nothing may be added to it
+		h.mu.Unlock()
+		s.bye(wire.Leaving, "The server is restarting. You will reconnect automatically.", soon())
+		s.write()
+		s.finish()
+		return
+	}
 	defer h.mu.Unlock()
 	h.sockets[s] = true
 	h.working.Go(s.write)
 	h.working.Go(func() { h.serve(s) })
-	switch {
-	case h.why == errLeaving:
-		s.bye(wire.Leaving, "The server is restarting. You will reconnect automatically.", soon())
-	case len(h.sockets) > socketsMax:
+	if len(h.sockets) > socketsMax {
 		s.bye(errCrowded.code, errCrowded.say, errCrowded.after)
 	}
 }

@@ -133,7 +133,7 @@ func (h *Rooms) begin() bool {
 		}
 		h.mu.Lock()
 		h.journal = j
-		if h.ctx.Err() == nil {
+		if h.why != errLeaving {
 			h.why = err
 		}
 		h.mu.Unlock()

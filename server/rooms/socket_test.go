@@ -293,3 +293,16 @@ func TestAFirstFrameThatIsNotAHelloEndsTheConnectionForGood(t *testing.T) {
 		}
 	}
 }
+
+// Close waits for the goroutines that use the journal, so a connection that arrives during that wait must not add to them.
+func TestAConnectionThatArrivesWhileTheServerClosesIsTurnedAway(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	s.h.Close()
+	s.dial().ends(wire.Leaving)
+	s.h.mu.Lock()
+	defer s.h.mu.Unlock()
+	if len(s.h.sockets) > 0 {
+		t.Error("the closed server serves the connection")
+	}
+}
