@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -26,7 +27,7 @@ func written(t *testing.T) string {
 	// The versions that Quorumlab requires are those that are at hand.
 	_, requires, _ := strings.Cut(string(own), "\nrequire")
 	files := map[string]string{
-		"go.mod": "module example.com/counter\n\ngo 1.26\n\nrequire quorumlab v0.0.0\n\nreplace quorumlab => " + root + "\n\nrequire" + requires,
+		"go.mod": "module example.com/counter\n\ngo 1.26\n\nrequire quorumlab v0.0.0\n\nreplace quorumlab => " + strconv.Quote(root) + "\n\nrequire" + requires,
 	}
 	for name, from := range map[string]string{"counter.go": "testdata/module/counter.go.txt", "counter_test.go": "testdata/module/counter_test.go.txt",
 		"go.sum": filepath.Join(root, "go.sum")} {

@@ -20,12 +20,14 @@ import (
 
 	"github.com/andybalholm/brotli"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
 )
 
 func built(t *testing.T) *Assets {
 	t.Helper()
+	prereq.Require(t, prereq.Site)
 	a, err := Embedded()
 	if err != nil {
 		t.Fatal(err)
