@@ -11,7 +11,7 @@ KILLS  ?= 100
 ROUNDS ?= 5
 PREFIX ?= /usr/local
 # The brotli level of the site's modules. From 9 up it is a release, with a first picture for every scenario. What is published has
-# level 11, which is 14% smaller and takes minutes longer. Level 1 is a draft, which is enough to develop and test with.
+# level 11, which is 13% smaller and takes minutes longer. Level 1 is a draft, which is enough to develop and test with.
 RELEASE_GOALS := build install size test-all test-ui looks screenshots shots bench bench-web
 BROTLI ?= $(if $(filter package npm,$(MAKECMDGOALS)),11,$(if $(filter $(RELEASE_GOALS),$(MAKECMDGOALS)),9,1))
 

@@ -29,7 +29,7 @@ const ModuleType = "application/wasm"
 // QualityShipped is the brotli level of published packages.
 const QualityShipped = 11
 
-// QualityRelease is the brotli level of `make build`. It compresses a module 15 times as fast as QualityShipped, to a size that is 16%
+// QualityRelease is the brotli level of `make build`. It compresses a module 15 times as fast as QualityShipped, to a size that is 15%
 // larger. A build at a lower level is a development build.
 const QualityRelease = 9
 
