@@ -75,7 +75,7 @@ func (h *Rooms) connect(w http.ResponseWriter, r *http.Request) {
 	h.mu.Lock()
 	if h.why == errLeaving { // Close may be waiting for h.working, so nothing may be added to it
 		h.mu.Unlock()
-		s.bye(wire.Leaving, "The server is restarting. You will reconnect automatically.", soon())
+		s.restarting()
 		s.write()
 		s.finish()
 		return

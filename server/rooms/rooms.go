@@ -181,7 +181,7 @@ func (h *Rooms) Close() {
 	sockets := maps.Clone(h.sockets)
 	h.mu.Unlock()
 	for s := range sockets {
-		s.bye(wire.Leaving, "The server is restarting. You will reconnect automatically.", soon())
+		s.restarting()
 	}
 	for s := range sockets {
 		<-s.closed

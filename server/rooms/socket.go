@@ -169,6 +169,11 @@ func (s *socket) slow() {
 	s.bye(wire.TooSlow, "Your connection is too slow to keep up. You will reconnect automatically.", soon())
 }
 
+// restarting ends the connection because the server is shutting down.
+func (s *socket) restarting() {
+	s.bye(wire.Leaving, "The server is restarting. You will reconnect automatically.", soon())
+}
+
 // say sends something to this client alone.
 func (s *socket) say(said any) { s.send(newFrame(said)) }
 
