@@ -12,7 +12,7 @@ import (
 // targetRelease is the release against which the goals of comparisons are set.
 const targetRelease = "0d2e816"
 
-// moduleComparisons run each workload on this build's module and on that of another checkout, in turns. They fail if the
+// moduleComparisons run each workload on this build's module and another checkout's, alternating. They fail if the
 // two compute different results, and never because one is slower.
 func moduleComparisons(b *browser, other string) ([]benchmark, error) {
 	workloads, err := headlineWorkloads()

@@ -26,7 +26,7 @@ func loadBaselines(file string) (baselines, error) {
 	return b, nil
 }
 
-// record replaces the baselines of one benchmark, which also drops those of results that it no longer has.
+// record replaces all baselines of one benchmark with the given results.
 func (b baselines) record(benchmark string, results []result) {
 	values := map[string]float64{}
 	for _, r := range results {

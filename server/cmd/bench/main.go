@@ -32,7 +32,7 @@ func main() {
 	flag.BoolVar(&o.scaling, "scaling", false, "benchmark only each engine's CPU time at 10x the duration and 10x the load")
 	flag.BoolVar(&o.record, "record", false, "store the measured ratios and counts as baselines in "+baselinesFile)
 	flag.StringVar(&o.against, "against", "",
-		"compare the modules and pages (with -pages, only the pages) with those of the built checkout in this `directory`")
+		"compare the modules and pages (with -pages, only the pages) against the built checkout in this `directory`")
 	flag.StringVar(&o.only, "only", "", "run only the benchmarks whose names match this `regexp`")
 	serve := flag.String("serve", "", "run as the server under test: a room server with its logs in this directory, or a bare hub for -")
 	flag.Parse()

@@ -23,7 +23,7 @@ type phase struct {
 	name   string
 	unit   string // "s" or "ms" for each operation, or a rate such as "events/s"
 	goal   float64
-	target float64 // the goal for its CPU time ÷ that of targetRelease
+	target float64 // the goal for its CPU time ÷ targetRelease's
 }
 
 // The same challenge as in BenchmarkTwoHundredSeeds: its rules, the user's action, and the scenario.

@@ -14,9 +14,8 @@ const (
 	pageCeiling   = 150_000   // the scripts and styles that a lesson or sandbox loads until its figure runs
 )
 
-// Scripts and styles by what loads them, until a figure is alive and no hand is near. What they import comes along. A page loads
-// either the stage's renderer or that of the circles; the stage's is the larger. Likewise, a player loads either sandbox.js or
-// the smaller evidence.css.
+// The scripts and styles that a page loads before the reader interacts with its figure. Their imports count too. Where a page loads
+// one of two files, the larger is listed: the stage renderer rather than the cluster renderer, and sandbox.js rather than evidence.css.
 var (
 	ofFigure = []string{"quorumlab.css", "first.js", "lacking.js", "quorum-lab.js", "worker.js", "spacetime-later.js", "screen-reader.js", "stage-view.js"}
 	ofPlay   = []string{"whole-player.js", "sandbox.js"}

@@ -40,7 +40,7 @@ async function relay(url: string, port: MessagePort): Promise<void> {
     for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read()) send(chunk.value);
     send("done");
   } catch {
-    send("failed"); // the worker resumes with a request of its own
+    send("failed"); // the worker then resumes the download itself
   }
 }
 

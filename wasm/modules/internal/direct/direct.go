@@ -1,6 +1,6 @@
 // Package direct rewrites a WebAssembly module that Go has linked, so that it runs faster and computes the same results.
 //
-// Go compiles every jump, even that of an if statement, in three steps: store the target's number in local 0, branch to the top of
+// Go compiles every jump, even in an if statement, in three steps: store the target's number in local 0, branch to the top of
 // the function, and look the number up in a br_table (cmd/internal/obj/wasm/wasmobj.go). That is an indirect jump, and it hides the
 // function's control flow from the browser's compiler. The table is needed only to resume a goroutine after a call. [Rewrite] keeps
 // it for that, and turns all other jumps into direct branches and loops.
