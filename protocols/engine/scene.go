@@ -18,6 +18,13 @@ type Scene struct {
 
 	// Consoles are shown side by side with the stage. See [Scene.Console].
 	Consoles []*Console
+
+	// Rows makes each tier a row, from the top, in which the cards share the width and are equally tall. A row that is too wide wraps.
+	// Messages are then drawn as labeled pills, and a network partition as a dashed line where its sides can be separated. Set it before
+	// adding cards.
+	Rows bool
+	// Timers names the timers that are drawn as an arc: around a disc of a [Scene.Circle], or as a dial on a node's card.
+	Timers []string
 }
 
 // An Icon stands for the kind of a card.
@@ -82,6 +89,18 @@ type Card struct {
 	StatusText  string
 	StatusShape Shape
 
+	Note    string // follows the title and the ID, where there is room: "orchestrator"
+	Badge   *Chip  // see [Card.SetBadge]
+	Style   CardStyle
+	IsNamed bool // see [Card.Named]
+
+	// Span is the card's share of its row in a scene with Rows; 0 counts as 1. A card never gets less than its widgets need.
+	Span int
+	// Side puts the card at the left of all rows, as tall as they are together. On a phone it comes last.
+	Side bool
+	// Sends and Receives are the kinds of messages that leave from a [Scene.Facet], and that arrive at it.
+	Sends, Receives []string
+
 	Widgets []*Widget
 	Parts   []*Card // if there are any, the card is drawn as a frame around them, and has no widgets
 
@@ -106,6 +125,8 @@ type Group struct {
 	Keys     []KeyAt
 	Selected KeyAt
 	Replicas []NodeID
+
+	Large bool // see [Scene.Circle]
 }
 
 // A LinkKind says what a link carries.
@@ -138,6 +159,8 @@ type Link struct {
 	Kind     LinkKind
 	State    LinkState
 	Label    string // omitted where there is no room, so it must not be the only copy of a fact
+	Note     string // a second label, on the other side of the line
+	Both     bool   // it has an arrowhead at each end
 }
 
 // A Sample is the picture in a legend entry. Any [Mark], [Shape], [LinkKind] or [LinkState] converts to one.
@@ -161,12 +184,12 @@ type Legend struct {
 	Ink    int // the sample's color, as in a cell's Epoch
 }
 
-// Card adds a node's card. If the node's role has several members, its number is added to the title: "Broker 2". A node that is given no
-// card gets a bare one in the last tier.
+// Card adds a node's card. If the node's role has several members, its number is added to the title, except in a scene with Rows: "Broker 2".
+// A node that is given no card gets a bare one in the last tier.
 func (s *Scene) Card(id NodeID, title string, icon Icon, tier int) *Card {
 	c := &Card{End: At(id), Title: title, Icon: icon, Tier: tier, member: s.Member(id)}
 	for i := range s.Members {
-		if m := &s.Members[i]; m.Role == c.member.Role && m.ID != id {
+		if m := &s.Members[i]; m.Role == c.member.Role && m.ID != id && !s.Rows {
 			c.Title += " " + strconv.Itoa(id.Index())
 			break
 		}
@@ -252,7 +275,8 @@ func DrawScene(p *Protocol, from *Snapshot) *Scene {
 	p.Stage(s)
 	drawn, last := make(map[NodeID]bool, len(s.Cards)), 0
 	for _, c := range s.Cards {
-		drawn[c.member.ID], last = true, max(last, c.Tier)
+		drawn[c.member.ID] = drawn[c.member.ID] || c.End == At(c.member.ID)
+		last = max(last, c.Tier)
 	}
 	for i := range s.Members {
 		if m := &s.Members[i]; !drawn[m.ID] {

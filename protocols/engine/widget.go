@@ -48,6 +48,18 @@ type Widget struct {
 	Edges   []Edge
 	// Cycle lists the indexes of the Edges that a graph highlights.
 	Cycle []int
+
+	// Tall gives a grid's chips two lines, and a text large type.
+	Tall bool
+	// Totals are the headings of a grid's narrow columns at the right, in two lines: Text and Note. A line's Cells are their values.
+	// Their number may change during a run.
+	Totals []Chip
+	// Keep is an index that a numbered grid keeps in view besides the tail, such as the first at which its logs differ; 0 for none.
+	Keep int
+	// Over aligns each of a grid's columns with a card in another row, where those stand side by side.
+	Over   []End
+	Arrows []Arrow
+	Steps  []Step
 }
 
 // A Column is a column of a table, with room for Chars characters.
@@ -92,6 +104,10 @@ type Line struct {
 	// Gone are lost entries that a log no longer has. They are drawn under it, each at the index At.
 	Gone []Cell
 
+	Chips  []*Chip // in rows and grids
+	Strong bool    // in rows, the name is bold
+
+	chip  func(i int) Chip
 	first int
 	entry func(i int) Cell
 }
@@ -216,6 +232,9 @@ func (s *Scene) fillLogs() {
 		for _, c := range cards {
 			collect(c.Parts)
 			for _, w := range c.Widgets {
+				if w.Kind == GridWidget {
+					w.fillNumbered()
+				}
 				for _, l := range w.Lines {
 					if l.entry != nil {
 						logs = append(logs, l)

@@ -32,6 +32,8 @@ func (d *doc) scene(s *engine.Scene) {
 		d.kstr("kind", string(l.Kind))
 		d.kopt("state", string(l.State))
 		d.ktext("label", l.Label)
+		d.ktext("note", l.Note)
+		d.ktrue("both", l.Both)
 	})
 	each(d, "legend", s.Legends, func(d *doc, l *engine.Legend) {
 		d.kstr("sample", string(l.Sample))
@@ -39,6 +41,8 @@ func (d *doc) scene(s *engine.Scene) {
 		d.knonzero("ink", l.Ink)
 	})
 	each(d, "consoles", s.Consoles, (*doc).console)
+	d.ktrue("rows", s.Rows)
+	texts(d, "timers", s.Timers)
 	d.klist("thumbnail", func() {
 		for _, e := range s.Thumbnail {
 			d.str(string(e))
@@ -60,6 +64,17 @@ func each[T any](d *doc, key string, items []T, members func(*doc, T)) {
 		d.close('}')
 	}
 	d.close(']')
+}
+
+// texts writes a list of strings, unless it is empty.
+func texts[T ~string](d *doc, key string, items []T) {
+	if len(items) > 0 {
+		d.klist(key, func() {
+			for _, item := range items {
+				d.str(string(item))
+			}
+		})
+	}
 }
 
 func (d *doc) ktext(key, text string) { d.kopt(key, engine.Plain(text)) }
@@ -88,6 +103,17 @@ func (d *doc) cards(key string, cards []*engine.Card) {
 		d.knonzero("busy", c.Busy)
 		d.knonzero("queued", c.Queued)
 		d.ktrue("excluded", c.Excluded)
+		d.ktext("note", c.Note)
+		d.kopt("style", string(c.Style))
+		d.ktrue("named", c.IsNamed)
+		d.knonzero("span", c.Span)
+		d.ktrue("side", c.Side)
+		texts(d, "sends", c.Sends)
+		texts(d, "receives", c.Receives)
+		if c.Badge != nil {
+			d.key("badge")
+			d.object(func() { d.chip(c.Badge) })
+		}
 		if c.HasStatus {
 			d.kstr("status", c.StatusText)
 			d.kopt("shape", string(c.StatusShape))
@@ -112,6 +138,7 @@ func (d *doc) group(g *engine.Group) {
 	d.kopt("kind", g.Kind)
 	d.kopt("mark", string(g.Mark))
 	d.ktrue("ring", g.Ring)
+	d.ktrue("large", g.Large)
 	each(d, "keys", g.Keys, (*doc).ringKey)
 	if g.Selected.Name != "" {
 		d.key("selected")
@@ -162,12 +189,39 @@ func (d *doc) widget(w *engine.Widget) {
 			}
 		})
 	}
+	d.ktrue("tall", w.Tall)
+	d.knonzero("keep", w.Keep)
+	texts(d, "over", w.Over)
+	each(d, "totals", w.Totals, func(d *doc, c engine.Chip) { d.chip(&c) })
+	each(d, "arrows", w.Arrows, func(d *doc, a engine.Arrow) {
+		d.kint("fromLine", int64(a.FromLine))
+		d.kint("fromColumn", int64(a.FromColumn))
+		d.kint("toLine", int64(a.ToLine))
+		d.kint("toColumn", int64(a.ToColumn))
+		d.kopt("mark", string(a.Mark))
+	})
+	each(d, "steps", w.Steps, func(d *doc, s engine.Step) {
+		d.kint("value", int64(s.Value))
+		d.ktext("text", s.Text)
+		d.ktext("label", s.Label)
+		d.ktrue("expected", s.Expected)
+	})
 	lines := w.Lines
 	if w.Kind != engine.StatesWidget && len(lines) > w.Height {
 		lines = lines[:max(0, w.Height)]
 		d.kint("more", int64(len(w.Lines)-len(lines)))
 	}
 	each(d, "lines", lines, (*doc).line)
+}
+
+func (d *doc) chip(c *engine.Chip) {
+	d.kstr("text", engine.Plain(c.Text))
+	d.ktext("note", c.Note)
+	d.kopt("icon", string(c.Icon))
+	d.kopt("style", string(c.Style))
+	d.kopt("mark", string(c.Mark))
+	d.knonzero("epoch", int(c.Epoch))
+	d.knonzero("at", c.At)
 }
 
 func (d *doc) line(l *engine.Line) {
@@ -187,6 +241,8 @@ func (d *doc) line(l *engine.Line) {
 		d.kstr("name", engine.Plain(c.Name))
 		d.kint("at", int64(c.At))
 	})
+	d.ktrue("strong", l.Strong)
+	each(d, "chips", l.Chips, (*doc).chip)
 	d.klist("cells", func() { d.cells(l.Cells, true) })
 	if len(l.Gone) > 0 {
 		d.klist("gone", func() { d.cells(l.Gone, true) })

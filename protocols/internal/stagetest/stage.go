@@ -92,8 +92,10 @@ func shapeOf(s *engine.Scene) string {
 	var b strings.Builder
 	for _, c := range cards(s) {
 		fmt.Fprintf(&b, "%s tier=%d control=%t group=%q status=%t", c.End, c.Tier, c.Control, c.Group, c.HasStatus)
+		fmt.Fprintf(&b, " style=%q span=%d side=%t titled=%t", c.Style, c.Span, c.Side, c.Title != "")
 		for _, w := range c.Widgets {
-			fmt.Fprintf(&b, " %s(%d %d %d %v %t)", w.Kind, w.Height, w.Width, w.Chars, w.Columns, w.Label != "")
+			labeled := w.Label != "" && w.Kind != engine.FooterWidget || w.Name != "" && w.Kind == engine.RowsWidget
+			fmt.Fprintf(&b, " %s(%d %d %d %v %t %t)", w.Kind, w.Height, w.Width, w.Chars, w.Columns, labeled, w.Tall)
 		}
 		b.WriteByte('\n')
 	}

@@ -83,18 +83,24 @@ func Card(t *testing.T, s *engine.Scene, end engine.End) *engine.Card {
 }
 
 // Print returns a card as text, with a line for its title and status and for each line of its widgets. A cell's mark follows it in
-// brackets.
+// brackets, and so does a chip's, after its note.
 func Print(c *engine.Card) string {
-	lines := []string{words(c.Title, c.StatusText)}
+	lines := []string{words(c.Title, c.Note, c.StatusText, chipsText(c.Badge))}
 	for _, w := range c.Widgets {
 		switch {
-		case w.Kind == engine.MeterWidget || w.Kind == engine.BarsWidget:
+		case w.Kind == engine.StepsWidget:
+			levels := []string{w.Name}
+			for _, s := range w.Steps {
+				levels = append(levels, s.Label, engine.Sprint("%", s.Value))
+			}
+			lines = append(lines, words(levels...))
+		case w.Kind == engine.MeterWidget || w.Kind == engine.BarsWidget || w.Kind == engine.TextWidget || w.Kind == engine.FooterWidget:
 			lines = append(lines, words(w.Name, w.Text))
 		case w.Kind == engine.StatesWidget && w.Value >= 0:
 			lines = append(lines, w.Lines[w.Value].Name)
 		case w.Kind != engine.StatesWidget:
 			for _, l := range w.Lines {
-				lines = append(lines, words(l.Name, l.Role, cellsText(l.Cells), cellsText(l.Gone), l.Tag, l.Note))
+				lines = append(lines, words(l.Name, l.Role, chipsText(l.Chips...), cellsText(l.Cells), cellsText(l.Gone), l.Tag, l.Note))
 			}
 		}
 	}
@@ -102,6 +108,15 @@ func Print(c *engine.Card) string {
 }
 
 func words(all ...string) string { return strings.Join(strings.Fields(strings.Join(all, " ")), " ") }
+
+func chipsText(chips ...*engine.Chip) (text string) {
+	for _, c := range chips {
+		if c != nil {
+			text += cellsText([]engine.Cell{{Text: words(c.Text, c.Note), Mark: c.Mark}})
+		}
+	}
+	return text
+}
 
 func cellsText(cells []engine.Cell) (text string) {
 	for _, c := range cells {

@@ -36,6 +36,13 @@ export interface Stream {
   failures: number;
 }
 
+/** A numbered disc on the picture. at is an end of a stage: "n1", "n1/pool", "n1#row name" or "@name". */
+export interface Callout {
+  label: string;
+  at: string;
+  lit: boolean;
+}
+
 /** The cluster at one moment. */
 export interface Scene {
   /** CSS pixels. The figure is drawn at this width, never scaled. */
@@ -60,6 +67,7 @@ export interface Scene {
   detail?: "full" | "icons" | "named" | undefined;
   /** The bulk traffic on a stage. Pass the same array while it doesn't change. */
   streams?: readonly Stream[] | undefined;
+  callouts?: readonly Callout[] | undefined;
 }
 
 /** A stretch of a node's life with one status, epoch and set of flags. */

@@ -2,14 +2,27 @@
 
 import type { Cell, CellMark, Shape } from "./marks";
 
-export type WidgetKind = "facts" | "table" | "log" | "queue" | "blocks" | "meter" | "bars" | "states" | "tree" | "graph";
+export type WidgetKind =
+  | "facts" | "table" | "log" | "queue" | "blocks" | "meter" | "bars" | "states" | "tree" | "graph"
+  | "rows" | "grid" | "text" | "steps" | "footer";
+
+/** The marks of cells, and those that only the stage has. */
+export type StageMark = CellMark | "outlined" | "caution" | "missing" | "struck";
+
+export interface Chip extends Omit<Cell, "mark"> {
+  mark?: StageMark;
+  note?: string;
+  icon?: string;
+  /** Absent for a box. */
+  style?: "plain" | "bold" | "large";
+}
 
 export interface StageLine {
   name?: string;
   role?: string;
   shape?: Shape;
   epoch?: number;
-  mark?: CellMark;
+  mark?: StageMark;
   note?: string;
   tag?: string;
   depth?: number;
@@ -20,6 +33,8 @@ export interface StageLine {
   cells: Cell[];
   /** Lost entries that the log no longer has. */
   gone?: Cell[];
+  chips?: Chip[];
+  strong?: boolean;
 }
 
 export interface Widget {
@@ -27,7 +42,7 @@ export interface Widget {
   name?: string;
   text?: string;
   label?: string;
-  mark?: CellMark;
+  mark?: StageMark;
   /** The number of lines, cells and characters that it has room for. */
   height?: number;
   width?: number;
@@ -41,6 +56,13 @@ export interface Widget {
   edges?: { from: number; to: number; label: string }[];
   /** The indexes of the edges that a graph highlights. */
   cycle?: number[];
+  tall?: boolean;
+  /** Of a grid: the headings of its lines' cells, an index to keep in view, and the cards that its columns align with. */
+  totals?: Chip[];
+  keep?: number;
+  over?: string[];
+  arrows?: { fromLine: number; fromColumn: number; toLine: number; toColumn: number; mark?: StageMark }[];
+  steps?: { value: number; text?: string; label?: string; expected?: boolean }[];
   lines?: StageLine[];
   /** The number of lines that did not fit. */
   more?: number;
@@ -63,6 +85,17 @@ export interface Card {
   shape?: Shape;
   /** Positions on the ring, in millionths of a turn from the top. */
   tokens?: number[];
+  note?: string;
+  badge?: Chip;
+  style?: "shaded" | "bare" | "heading";
+  /** Sentences call its node by its title. */
+  named?: boolean;
+  /** In a stage with rows: its share of its row, and whether it stands at the left of all rows instead. */
+  span?: number;
+  side?: boolean;
+  /** The kinds of messages that leave from and arrive at a node's second card. */
+  sends?: string[];
+  receives?: string[];
   widgets?: Widget[];
   parts?: Card[];
 }
@@ -83,6 +116,8 @@ export interface Group {
   /** Set by the page on a selected box. */
   outlined?: boolean;
   ring?: boolean;
+  /** The ring has large discs, with timers and labels. */
+  large?: boolean;
   keys?: RingKey[];
   selected?: RingKey;
   replicas?: string[];
@@ -95,6 +130,8 @@ export interface StageLink {
   kind: "data" | "bulk" | "control" | "peer";
   state?: "idle" | "failing" | "blocked" | "quiet";
   label?: string;
+  note?: string;
+  both?: boolean;
 }
 
 export interface ConsoleLine {
@@ -126,6 +163,10 @@ export interface Stage {
   links?: StageLink[];
   legend?: { sample: string; text: string; ink?: number }[];
   consoles?: StageConsole[];
+  /** The tiers are rows. */
+  rows?: boolean;
+  /** The names of the timers to draw. */
+  timers?: string[];
   /** The IDs of the cards or groups that a thumbnail shows. */
   thumbnail: string[];
 }

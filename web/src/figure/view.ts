@@ -1,6 +1,6 @@
 // The View that every part of a figure renders: one moment of one run, plus the reader's selection.
 
-import type { Ref } from "../draw/scene";
+import type { Callout, Ref } from "../draw/scene";
 import type { RunModel } from "../engine/run";
 import type { Session } from "../engine/session";
 import type { Frame, NodeFrame, Decl, RegionFrame } from "../engine/answers";
@@ -46,6 +46,8 @@ export interface View {
   readonly focus: Ref | undefined;
   /** The event whose causes and consequences are highlighted. */
   readonly lit: number | undefined;
+  /** The numbered discs to draw on the stage. */
+  readonly callouts?: readonly Callout[] | undefined;
   readonly causes: ReadonlySet<number>;
   readonly consequences: ReadonlySet<number>;
   /** The space-time diagram's window, in µs. */

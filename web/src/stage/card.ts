@@ -13,7 +13,7 @@ import { statusStyle, widthOf, type Pen, type Sign } from "./pen";
 import { blocks, queue } from "./strips";
 import { facts, table, tree } from "./tables";
 
-export const painters: Readonly<Record<WidgetKind, Painter>> = { facts, table, log, queue, blocks, meter, bars, states, tree, graph };
+export const painters: Readonly<Record<WidgetKind, Painter>> = { facts, table, log, queue, blocks, meter, bars, states, tree, graph, rows: facts, grid: facts, text: facts, steps: facts, footer: facts };
 
 const padding = 10, statusHeight = 18, widgetGap = 8, iconWidth = 23;
 export const headerHeight = 28;

@@ -4,7 +4,8 @@ import { epochClass } from "../draw/ink";
 import { textWidth } from "../draw/measure";
 import { shapePath } from "../draw/shapes";
 import { make, r1 } from "../draw/svg";
-import type { Cell, Shape } from "../engine/marks";
+import type { Shape } from "../engine/marks";
+import type { Chip, StageMark } from "../engine/stage";
 import { xy, type Point, type Rect } from "./geometry";
 
 /** Card icons on a grid of 20 units, by engine.Icon. */
@@ -100,7 +101,7 @@ export class Pen {
   }
 
   /** A cell of a log, a queue or a table. */
-  cell({ text, mark, epoch }: Cell, box: Rect): void {
+  cell({ text, mark, epoch }: Chip, box: Rect): void {
     const g = this.group(`sg-cell is-${mark || "open"}${mark === "lost" ? "" : epochClass(epoch)}`);
     g.rect("", { x: box.x + 0.5, y: box.y + 0.5, w: box.w - 1, h: box.h - 1 });
     g.text(mark === "lost" || mark === "doubt" ? "t-xs t-b" : "t-xs", box.x + box.w / 2, box.y + box.h / 2 + 4, text, box.w - 1, "middle");
@@ -119,6 +120,6 @@ export function statusStyle(sign: Sign | undefined): string {
 }
 
 /** The text style for a value with this mark. */
-export function markStyle(mark: Cell["mark"]): string {
-  return mark === "undone" || mark === "lost" ? "t-fault" : mark === "doubt" ? "t-doubt" : "";
+export function markStyle(mark: StageMark | undefined): string {
+  return mark === "undone" || mark === "lost" ? "t-fault" : mark === "doubt" || mark === "caution" ? "t-doubt" : "";
 }
