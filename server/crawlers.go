@@ -44,7 +44,7 @@ func (s *Server) sitemap(w http.ResponseWriter, r *http.Request) {
 // indexedPaths lists the pages that search engines should index, including the lessons currently in the --lessons folder.
 // It omits rooms, and the runs behind a lesson's figures, which are read in the lesson.
 func (s *Server) indexedPaths() []string {
-	paths := []string{"/", "/lessons", "/map", "/glossary", "/interview", "/play", "/design", "/protocols", "/evidence", "/teach", "/syllabus", "/embed", "/about"}
+	paths := []string{"/", "/lessons", "/map", "/glossary", "/interview", "/play", "/design", "/evidence", "/teach", "/syllabus", "/embed", "/about"}
 	now := s.now()
 	for _, l := range now.path {
 		paths = append(paths, "/lessons/"+l.ID, "/teach/"+l.ID)
@@ -65,6 +65,9 @@ func (s *Server) indexedPaths() []string {
 	}
 	for _, p := range now.Catalog.AndSystems(now.Catalog.Protocols()) {
 		paths = append(paths, "/protocols/"+p.Name, "/play/"+p.Name)
+		if p.Sandbox != nil {
+			paths = append(paths, "/protocols/"+p.Name+"/scenarios")
+		}
 		if p.Evidence.Checked() {
 			paths = append(paths, p.EvidencePath())
 		}

@@ -69,17 +69,17 @@ func (s *Server) freeLab(w http.ResponseWriter, r *http.Request) {
 // labReference serves one of labDocs.
 func (s *Server) labReference(w http.ResponseWriter, r *http.Request) {
 	doc := renderedLabDocs()[r.URL.Path]
-	about, examples := s.words.LabsOrEnglish().ReferenceAbout, ""
+	about, page := s.words.LabsOrEnglish().ReferenceAbout, pages.LabReference{Document: doc}
 	if systems, ok := s.now().Catalog.Protocol(scenario.System); ok && r.URL.Path == systemReference {
 		if !systems.IsSystem() { // a user's protocol has that name, and so this address
 			r.SetPathValue("protocol", systems.Name)
 			s.reference(w, r)
 			return
 		}
-		about, examples = systems.About, "/play/"+systems.Name
+		about, page.Examples, page.Systems = systems.About, "/play/"+systems.Name, systems
 	}
-	frame := s.withLabAssets(r, s.reader(r, doc.Heading, about), "")
-	s.page(w, r, http.StatusOK, pages.LabReference{Frame: frame, Document: doc, Examples: examples}.Page())
+	page.Frame = s.withLabAssets(r, s.reader(r, doc.Heading, about), "")
+	s.page(w, r, http.StatusOK, page.Page())
 }
 
 // labFrame is the frame of a page with the editor.

@@ -95,12 +95,17 @@ func (s *Server) catalogue(w http.ResponseWriter, r *http.Request) {
 		s.sandbox(w, r, p, scenario)
 		return
 	}
+	s.scenarioList(w, r, p)
+}
+
+func (s *Server) scenarioList(w http.ResponseWriter, r *http.Request, p catalog.Protocol) {
 	title := pages.Put(s.words.Play.OfProtocol, "protocol", p.Title)
 	s.page(w, r, http.StatusOK, pages.Catalogue{
 		Frame:    s.reader(r, title, p.About),
 		Protocol: p,
 		Figures:  s.now().Catalog.Figures(p.Name),
 		Path:     s.now().path,
+		Related:  s.relatedTo(p),
 	}.Page())
 }
 
@@ -156,6 +161,7 @@ func (s *Server) play(w http.ResponseWriter, r *http.Request) {
 		Begins:   begins,
 		Speed:    speed,
 		Lines:    s.lines(r, scenario, protocol, ""),
+		Related:  s.relatedTo(protocol),
 	}
 	if page.ShowsRealRuns() {
 		page.Frame = s.withEvidenceStyles(r, frame)
@@ -194,13 +200,6 @@ func (s *Server) describe(of catalog.Scenario, p catalog.Protocol) string {
 	return pages.Put(s.words.Play.LiveRun, "protocol", p.Title, "scenario", of.Title())
 }
 
-func (s *Server) protocols(w http.ResponseWriter, r *http.Request) {
-	s.page(w, r, http.StatusOK, pages.Protocols{
-		Frame:     s.reader(r, s.words.Reference.IndexTitle, s.words.Reference.IndexDescription),
-		Protocols: s.now().Catalog.Richest(),
-	}.Page())
-}
-
 func (s *Server) reference(w http.ResponseWriter, r *http.Request) {
 	p, ok := s.protocol(w, r)
 	if !ok {
@@ -210,6 +209,7 @@ func (s *Server) reference(w http.ResponseWriter, r *http.Request) {
 	s.page(w, r, http.StatusOK, pages.Reference{
 		Frame:    s.reader(r, pages.Put(words.Title, "protocol", p.Title), pages.Put(words.Description, "protocol", p.Title)),
 		Protocol: p,
+		Related:  s.relatedTo(p),
 	}.Page())
 }
 

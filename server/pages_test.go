@@ -156,7 +156,7 @@ func TestOnlyAServedPagePreloadsItsModule(t *testing.T) {
 
 func TestACatalogueHasItsGroupsInOrderAndWhatGoesWrongApart(t *testing.T) {
 	has(t, rich(t), "/play/raft",
-		"Servers keep one log.", "Start with “Election”", `href="/protocols/raft"`,
+		`href="/protocols/raft"`, "Servers keep one log.", "Start with “Election”",
 		"Elections", `href="/play/raft/election">Election</a>`, `>raft/election</code>`, "Somebody wins.",
 		`href="/play/raft/election?against=raft/leader-crash">Compare with “leader crash”</a>`, `href="/play/raft/leader-crash">Leader crash</a>`, `>raft/leader-crash</code>`,
 		"Injectable bugs", "<code>forget</code> Forgets everything.", `href="/play/raft/forgets"`, "It forgets.",
@@ -201,7 +201,7 @@ func TestTheSectionsThatAReferenceNamesAreThere(t *testing.T) {
 	s := rich(t)
 	body := s.ask(t, "GET", "/protocols/raft").body
 	links := regexp.MustCompile(`href="#([a-z]+)"`).FindAllStringSubmatch(body, -1)
-	if sections := strings.Count(body, "<section"); len(links) != sections+1 { // and the one that skips the bar
+	if sections := strings.Count(body, "<section"); len(links) != sections { // the skip link and the title row are one of each
 		t.Errorf("%d links for %d sections", len(links), sections)
 	}
 	for _, l := range links {
@@ -211,8 +211,10 @@ func TestTheSectionsThatAReferenceNamesAreThere(t *testing.T) {
 	}
 }
 
-func TestTheIndexOfProtocolsLeadsToEachReference(t *testing.T) {
-	has(t, rich(t), "/protocols", `href="/protocols/raft">Raft</a>`, "Fault model: links may lose.")
+func TestTheIndexOfProtocolsIsTheGalleryOfSystems(t *testing.T) {
+	if to := rich(t).ask(t, "GET", "/protocols").Header.Get("Location"); to != "/play" {
+		t.Errorf("/protocols leads to %q", to)
+	}
 }
 
 func TestAboutHasTheLawAndTheLicencesOfWhatIsShipped(t *testing.T) {
@@ -274,7 +276,7 @@ func TestThePageForAuthorsShowsAFigureAtAMomentAndTheLinesThatShowItThere(t *tes
 func TestEveryPageHasATitleADescriptionAndItsOwnAddress(t *testing.T) {
 	s := rich(t)
 	titles := map[string]string{}
-	for _, path := range []string{"/", "/lessons", "/find", "/play", "/play/raft", "/play/raft/leader-crash", "/protocols", "/protocols/raft", "/about"} {
+	for _, path := range []string{"/", "/lessons", "/find", "/play", "/play/raft", "/play/raft/leader-crash", "/protocols/raft", "/about"} {
 		body := s.ask(t, "GET", path).body
 		title := regexp.MustCompile(`<title>([^<]+)</title>`).FindStringSubmatch(body)
 		if title == nil || !strings.HasSuffix(title[1], "Quorumlab") || titles[title[1]] != "" {
@@ -297,7 +299,31 @@ func TestEveryPageHasATitleADescriptionAndItsOwnAddress(t *testing.T) {
 func TestTheBarSaysWhereOneIs(t *testing.T) {
 	s := rich(t)
 	has(t, s, "/play", `href="/play" aria-current="page"`)
-	has(t, s, "/protocols/raft", `href="/protocols" aria-current="true"`)
+	header := regexp.MustCompile(`(?s)<header class="ql-top ql-site">.*?</nav>`)
+	link := regexp.MustCompile(`<a href="[^"]+"( aria-current="\w+")?>(\w+)</a>`)
+	for path, current := range map[string]string{
+		"/lessons": "Learn", "/labs": "Learn", "/labs/new": "Learn", "/interview": "Learn", "/glossary": "Learn", "/map": "Learn",
+		"/play/raft/leader-crash": "Systems", "/protocols/raft": "Systems", "/evidence": "Systems",
+		"/design": "Design", "/teach": "Teach", "/syllabus": "Teach", "/about": "", "/room": "",
+	} {
+		var all, marked []string
+		for _, m := range link.FindAllStringSubmatch(header.FindString(s.ask(t, "GET", path).body), -1) {
+			if all = append(all, m[2]); m[1] != "" {
+				marked = append(marked, m[2])
+			}
+		}
+		if strings.Join(all, " ") != "Learn Systems Design Teach" || strings.Join(marked, " ") != current {
+			t.Errorf("the header of %s has %q, and marks %q", path, all, marked)
+		}
+		has(t, s, path, `role="search" action="/find"`, ">Join</a>", "data-theme-switch")
+	}
+	for _, path := range []string{"/lessons", "/labs", "/interview"} {
+		_, tabs, _ := strings.Cut(s.ask(t, "GET", path).body, "ql-learn")
+		tabs, _, _ = strings.Cut(tabs, "</nav>")
+		if !strings.Contains(tabs, `href="`+path+`" aria-current="page"`) {
+			t.Errorf("%s is not the current tab of Learn: %s", path, tabs)
+		}
+	}
 	if body := s.ask(t, "GET", "/").body; strings.Contains(body, "aria-current") {
 		t.Errorf("the home page is no place of the bar:\n%s", body)
 	}
@@ -305,7 +331,7 @@ func TestTheBarSaysWhereOneIs(t *testing.T) {
 
 func TestNoPageNamesAnotherSite(t *testing.T) {
 	s := rich(t)
-	for _, path := range []string{"/", "/lessons", "/find", "/play", "/play/raft", "/play/raft/leader-crash", "/embed/raft/leader-crash", "/protocols", "/protocols/raft", "/about", "/nowhere"} {
+	for _, path := range []string{"/", "/lessons", "/find", "/play", "/play/raft", "/play/raft/leader-crash", "/embed/raft/leader-crash", "/protocols/raft", "/about", "/nowhere"} {
 		body := s.ask(t, "GET", path).body
 		for _, m := range regexp.MustCompile(`(?:src|href|action|srcset|data|poster)="((?:https?:)?//[^"]*)"`).FindAllStringSubmatch(body, -1) {
 			if !strings.HasPrefix(m[1], "https://quorumlab.example/") {

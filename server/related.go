@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/server/catalog"
+	"quorumlab/server/internal/related"
 	"quorumlab/server/interview"
 	"quorumlab/server/lesson"
 	"quorumlab/server/pages"
@@ -22,6 +23,13 @@ func (s *Server) relatedQuestions(id string) []*interview.Question {
 	return slices.DeleteFunc(slices.Clone(s.allQuestions()), func(q *interview.Question) bool {
 		return !slices.ContainsFunc(q.Head.Lessons, func(l lesson.Text) bool { return l.Source == id })
 	})
+}
+
+// relatedTo returns the lessons, labs and interview questions that a protocol's pages link to.
+func (s *Server) relatedTo(p catalog.Protocol) pages.Related {
+	now := s.now()
+	lessons := related.Lessons(now.Catalog, now.path, p)
+	return pages.Related{Lessons: lessons, Labs: related.Labs(s.labs(), lessons), Questions: related.Questions(s.allQuestions(), p.Name, lessons)}
 }
 
 // newFinder indexes the site. An interview question is found by its text, and by the IDs of its lessons.

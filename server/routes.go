@@ -39,8 +39,9 @@ func (s *Server) routes() *http.ServeMux {
 
 	mux.Handle("/embed", s.reading(s.embedding))
 	mux.Handle("/embed/{scenario...}", s.reading(s.embed))
-	mux.Handle("/protocols", s.reading(s.protocols))
+	mux.Handle("/protocols", s.reading(http.RedirectHandler("/play", http.StatusMovedPermanently).ServeHTTP))
 	mux.Handle("/protocols/{protocol}", s.reading(s.reference))
+	mux.Handle("/protocols/{protocol}/scenarios", s.reading(s.scenariosTab))
 	mux.Handle("/evidence", s.reading(s.evidenceIndex))
 	mux.Handle("/evidence/{protocol}", s.reading(s.evidence))
 	mux.Handle("/about", s.reading(s.about))

@@ -7,17 +7,26 @@ import (
 	"quorumlab/server/pages"
 )
 
-// sandbox serves a protocol's sandbox, followed by its scenarios.
+// sandbox serves a protocol's sandbox.
 func (s *Server) sandbox(w http.ResponseWriter, r *http.Request, p catalog.Protocol, scenario catalog.Scenario) {
-	frame := s.previewed(r, s.figured(s.reader(r, p.Title+": "+p.Sandbox.Question, p.About)), "play/"+p.Name)
+	frame := s.previewed(r, s.figured(s.frame(r, p.Title+": "+p.Sandbox.Question, p.About)), "play/"+p.Name)
 	frame.Preloads, frame.Engine = s.files.SandboxNeeds, s.engine(scenario.Module)
 	if s.URL != "" {
 		frame.Canonical = s.URL + "/play/" + p.Name
 	}
 	s.page(w, r, http.StatusOK, pages.Sandbox{
-		Play:    pages.Play{Frame: frame, Scenario: scenario, Protocol: p, At: momentAsked(r), Lines: s.lines(r, scenario, p, "")},
-		Figures: s.now().Catalog.Figures(p.Name),
-		AsPart:  s.now().Catalog.SystemFigures(p.Name),
-		Path:    s.now().path,
+		Play: pages.Play{Frame: frame, Scenario: scenario, Protocol: p, At: momentAsked(r), Lines: s.lines(r, scenario, p, ""), Related: s.relatedTo(p)},
 	}.Page())
+}
+
+// scenariosTab serves the list of a protocol's scenarios. Without a sandbox, that list is the protocol's main page.
+func (s *Server) scenariosTab(w http.ResponseWriter, r *http.Request) {
+	p, ok := s.protocol(w, r)
+	switch {
+	case !ok:
+	case p.Sandbox == nil:
+		http.Redirect(w, r, "/play/"+p.Name, http.StatusFound)
+	default:
+		s.scenarioList(w, r, p)
+	}
 }

@@ -54,7 +54,6 @@ var sitePaths = map[string]int{
 	"/embed":                            http.StatusOK,
 	"/embed/":                           http.StatusMovedPermanently,
 	"/embed/raft/no-such":               http.StatusNotFound,
-	"/protocols":                        http.StatusOK,
 	"/protocols/raft":                   http.StatusOK,
 	"/protocols/no-such":                http.StatusNotFound,
 	"/about":                            http.StatusOK,

@@ -17,7 +17,7 @@ func (s *Server) Handler() http.Handler { return s.site }
 // StaticPaths lists the pages and files that a static copy of the site starts from, without the base path and unescaped. It omits
 // the assets, the sitemap and the link previews.
 func (s *Server) StaticPaths() []string {
-	paths := append(s.indexedPaths(), "/find", "/interview/practice", "/room", "/element.js", "/scenarios/all.json")
+	paths := append(s.indexedPaths(), "/find", "/protocols", "/interview/practice", "/room", "/element.js", "/scenarios/all.json")
 	now := s.now()
 	for _, name := range runnable(now.Catalog) {
 		paths = append(paths, "/play/"+name, "/embed/"+name, "/scenarios/"+name+".json", "/scenarios/"+name+".txt")

@@ -166,6 +166,7 @@ type Catalogue struct {
 	Protocol catalog.Protocol
 	Figures  []catalog.Scenario // of lessons
 	Path     []catalog.Lesson
+	Related  Related
 }
 
 // Play is one scenario in the whole player.
@@ -180,6 +181,7 @@ type Play struct {
 	Begins   bool   // it is played at once,
 	Speed    string // as fast as this says; "" for the protocol's own speed
 	Lines    Lines  // what puts it into another page
+	Related  Related
 }
 
 // Lines put a run into another page: by the element's tag, and by a frame. As templates they have {run} where the fragment
@@ -218,6 +220,8 @@ type Embed struct {
 }
 
 // Protocols is all references.
+//
+// Deprecated: Use [List]. Each system has its reference as a tab.
 type Protocols struct {
 	Frame
 	Protocols []catalog.Protocol
@@ -227,6 +231,7 @@ type Protocols struct {
 type Reference struct {
 	Frame
 	Protocol catalog.Protocol
+	Related  Related
 }
 
 // About is what this site is, and whose work is in it.

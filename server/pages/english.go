@@ -26,6 +26,8 @@ func English() *Words {
 		Evidence:  englishEvidence(),
 		Labs:      englishLabs(),
 		Design:    englishDesign(),
+		Header:    englishHeader(),
+		Related:   englishRelated(),
 	})
 }
 
@@ -51,7 +53,7 @@ func englishSite() SiteWords {
 		Copy:        "Copy",
 		Copied:      "Copied",
 		FirstFrame:  "Initial state of the figure",
-		Scenario:    "Scenario",
+		Scenario:    "Edit scenario",
 		Link:        "Link to this moment",
 		Keys:        "Legend and shortcuts",
 		Room:        "Room",

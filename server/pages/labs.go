@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/script/lab"
+	"quorumlab/server/catalog"
 	"quorumlab/server/internal/labs"
 	"quorumlab/server/lesson"
 )
@@ -77,6 +78,8 @@ type LabReference struct {
 	Frame
 	Document LabDocument
 	Examples string // the path of a page with examples, linked in place of the labs; "" for none
+
+	Systems catalog.Protocol // the entry for the built-in systems, if the document is their Reference tab
 }
 
 // A LabDocument is rendered Markdown, without its heading.

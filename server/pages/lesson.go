@@ -279,11 +279,6 @@ func subheading(h *lesson.Heading) templ.Component {
 	return templ.Raw("<" + tag + ` id="` + templ.EscapeString(h.ID) + `">` + h.Text.HTML + "</" + tag + ">")
 }
 
-// crumb is the lesson's place and its id in words: "2. Elections".
-func (m Lesson) crumb() string {
-	return strconv.Itoa(m.Place) + ". " + m.Lesson.Name()
-}
-
 // address is where a lesson stands in a language.
 func address(id, language string) string {
 	if language == lesson.English {

@@ -2,14 +2,16 @@ package pages
 
 import (
 	"cmp"
-	"slices"
 
 	"quorumlab/server/catalog"
+	"quorumlab/server/internal/related"
 )
 
-// Sandbox is the page of a protocol that has a sandbox: the full player with the sandbox's scenario, and then the catalog.
+// Sandbox is the page of a protocol that has a sandbox: the full player with the sandbox's scenario.
 type Sandbox struct {
 	Play
+
+	// The page finds its lessons from these if Related is empty.
 	Figures []catalog.Scenario // the lesson figures that run the protocol
 	AsPart  []catalog.Scenario // those whose system has it as a part
 	Path    []catalog.Lesson
@@ -18,10 +20,11 @@ type Sandbox struct {
 // SandboxWords are the words of a sandbox's page, and of the player's links to it.
 type SandboxWords struct {
 	Share, ExpertTools string
-	Link               string // the short label of the button that copies a link
 	Lessons            string
 	Sandbox            string
-	Open               string // {protocol}
+
+	// Deprecated: The Share menu copies the link, and a tab leads to the sandbox.
+	Link, Open string
 }
 
 func englishSandbox() SandboxWords {
@@ -40,22 +43,25 @@ func (f Frame) sandboxWords() SandboxWords {
 	return cmp.Or(f.Words.Sandbox, englishSandbox())
 }
 
-// maxSandboxLessons is how many lessons fit beside the stage. The catalog below it links to all of them.
-const maxSandboxLessons = 3
+// row returns the title row. Links to the sections of the list of scenarios may name the sandbox's page.
+func (m Sandbox) row() titleRow {
+	row := m.titleRow(m.Protocol, sandboxTab)
+	row.anchors = []string{"scenarios", "wrong", "lessons"}
+	for i := range m.Protocol.Groups {
+		row.anchors = append(row.anchors, numbered("runs", i))
+	}
+	for _, mistake := range m.Protocol.Reference.Mistakes {
+		row.anchors = append(row.anchors, mistake.Name)
+	}
+	return row
+}
 
-// lessons returns the lessons that have the most figures of the protocol, or else of systems that use it.
-func (m Sandbox) lessons() []catalog.Lesson {
-	figures := map[string]int{}
-	shown := m.Figures
-	if len(shown) == 0 {
-		shown = m.AsPart
+// related returns Related or, without it, the lessons that Figures and AsPart belong to.
+func (m Sandbox) related() Related {
+	if !m.Related.empty() {
+		return m.Related
 	}
-	for _, f := range shown {
-		figures[f.Lesson()]++
-	}
-	found := slices.DeleteFunc(slices.Clone(m.Path), func(l catalog.Lesson) bool { return figures[l.ID] == 0 })
-	slices.SortStableFunc(found, func(a, b catalog.Lesson) int { return cmp.Compare(figures[b.ID], figures[a.ID]) })
-	return found[:min(len(found), maxSandboxLessons)]
+	return Related{Lessons: related.ByFigures(m.Path, m.Figures, m.AsPart)}
 }
 
 // start returns the time at which the page opens.

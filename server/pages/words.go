@@ -35,6 +35,8 @@ type Words struct {
 	Labs      LabsWords
 	Design    DesignWords
 	Static    StaticWords
+	Header    HeaderWords
+	Related   RelatedWords
 }
 
 // SiteWords stand on every page.

@@ -177,7 +177,7 @@ func TestTheLinesOfThisMomentShowTheSameMomentOnAPageOfAnotherOrigin(t *testing.
 	t.Parallel()
 	p := figure(t, "/play/mutex/contention", desktop)
 	lines := func() string { return get[string](p, `document.getElementById('tag-lines').textContent`) }
-	p.click(`document.querySelector('[popovertarget=embedding]')`)
+	p.share("Embed")
 	p.until("they are there", `document.querySelector('#embedding:popover-open') && lab.runAddress().then(run => run === '')`)
 	p.must("at its beginning they are the scenario's, and there is no choice", `document.querySelector('[data-which-run]').hidden`)
 	if got := lines(); strings.Contains(got, "run=") || !strings.Contains(got, `scenario="mutex/contention"`) {
@@ -188,7 +188,7 @@ func TestTheLinesOfThisMomentShowTheSameMomentOnAPageOfAnotherOrigin(t *testing.
 		p.moved("a step", func() { p.click(`button('Step')`) })
 	}
 	shown := get[string](p, `fig().dataset.hash`)
-	p.click(`document.querySelector('[popovertarget=embedding]')`)
+	p.share("Embed")
 	p.until("they have the moment", `/ at="[\d.]+ms(#\d+)?"/.test(document.getElementById('tag-lines').textContent) && /\?at=[\d.]+ms(%23\d+)?"/.test(document.getElementById('frame-lines').textContent)`)
 	theSameElsewhere(p, shown)
 	p.click(`document.querySelector('#embedding [popovertargetaction=hide]')`)
@@ -197,7 +197,7 @@ func TestTheLinesOfThisMomentShowTheSameMomentOnAPageOfAnotherOrigin(t *testing.
 	p.press("2")
 	p.press("k")
 	p.until("n2 is down", `option('n2').includes('crashed') && still()`)
-	p.click(`document.querySelector('[popovertarget=embedding]')`)
+	p.share("Embed")
 	p.until("they have the run", `document.getElementById('tag-lines').textContent.includes('run="#1.')`)
 	theSameElsewhere(p, get[string](p, `fig().dataset.hash`))
 	p.click(`document.querySelector('[data-which-run] [value=""]')`)

@@ -134,7 +134,7 @@ func TestALongRunStaysResponsive(t *testing.T) {
 	p := figure(t, "/play/raft/leader-crash", desktop)
 	p.run(`await lab.openScenario(); const t = $('textarea'); t.value = 'cluster raft nodes=5 client=1 seed=7\nload c1 put key=x value=% think=2ms\nrun 6s\n'; t.dispatchEvent(new InputEvent('input'))`)
 	p.click(`button('Run from the start')`)
-	p.until("it runs", `$('.ql-drawer:has(textarea)').hidden && /your own scenario/.test(document.querySelector('.ql-crumb').innerText) && still() && shown() < 50`)
+	p.until("it runs", `$('.ql-drawer:has(textarea)').hidden && /your own scenario/.test(document.querySelector('.ql-heading').innerText) && still() && shown() < 50`)
 	for range 3 {
 		p.moved("a step while it still computes", func() { p.click(`button('Step')`) })
 	}

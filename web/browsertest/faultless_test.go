@@ -104,7 +104,10 @@ func figures() []state {
 		{name: "the menu of a tool", path: mutex, sizes: onDesk, over: true, reach: menu("Cut")},
 		{name: "until when to run", path: mutex, sizes: both, over: true, reach: menu("Run until: choose a goal")},
 		{name: "the map of keys", path: mutex, sizes: both, over: true, reach: key("?", `$('.help:not([hidden])')`)},
-		{name: "what makes a figure of one's own", path: mutex, sizes: both, over: true, reach: popover("embedding")},
+		{name: "what makes a figure of one's own", path: mutex, sizes: both, over: true, reach: func(p *tab) {
+			p.share("Embed")
+			p.until("it is open", `document.querySelector('#embedding:popover-open')`)
+		}},
 		{name: "the Share menu", path: mutex, sizes: both, over: true, reach: func(p *tab) {
 			p.run(shareHelpers)
 			p.openShare()

@@ -130,7 +130,7 @@ func TestALinkOpensTheSameMomentInTheSameBranchWithTheSameHash(t *testing.T) {
 	again.must("it is the same branch", `$('.branches [aria-selected=true]').textContent.trim() === `+text(want["branch"].(string)))
 	again.must("at the same event", `shown() === `+strconv.Itoa(int(want["k"].(float64))))
 	again.must("nothing has to be said about it", `$('.notice').hidden`)
-	again.must("the bar names the page's scenario still", `/Node IDs break a tie/.test(document.querySelector('.ql-crumb').innerText)`)
+	again.must("the bar names the page's scenario still", `/Node IDs break a tie/.test(document.querySelector('.ql-heading').innerText)`)
 }
 
 func TestALinkToARunThatNobodyTouchedIsShort(t *testing.T) {
@@ -221,14 +221,14 @@ func TestALinkPutIntoTheAddressBarOpensInThePageThatIsThere(t *testing.T) {
 	p := figure(t, "/play/mutex/contention", desktop)
 	p.run(`location.hash = ` + text(made(t, func(l *link.Link) { l.Text = "cluster twophase nodes=3 seed=9\nrun 1s\n"; l.Event = 4; l.Scenario = "" })))
 	p.until("its run is there", `/seed 9 /.test(document.querySelector('[data-facts]').textContent) && still()`)
-	p.must("the bar says that it is another", `/twophase/.test(document.querySelector('.ql-crumb').innerText) && !/Node IDs break a tie/.test(document.querySelector('.ql-crumb').innerText)`)
+	p.must("the bar says that it is another", `/twophase/.test(document.querySelector('.ql-heading').innerText) && !/Node IDs break a tie/.test(document.querySelector('.ql-heading').innerText)`)
 }
 
 func TestALinkThatMayNotBeCopiedIsShownSelected(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/mutex/contention", desktop)
 	p.run(`Object.defineProperty(navigator, 'clipboard', {value: undefined})`)
-	p.click(`[...document.querySelectorAll('[data-opens=link]')].find(b => b.checkVisibility())`)
+	p.share("Link to this moment")
 	p.until("it stands there, selected", `(f => f && f.value === location.href && f.selectionStart === 0 && f.selectionEnd === f.value.length && lab.shadowRoot.activeElement === f)($('.linked input'))`)
 	p.press("k")
 	p.must("letters typed there do nothing", `!$$('[role=option]').some(o => o.textContent.includes('crashed'))`)

@@ -18,6 +18,6 @@ func TestAnUnsupportedBrowserGetsAWarningOnInteractivePages(t *testing.T) {
 		p.do(chromedp.Navigate(address))
 		p.until("a warning appears above the figure or form", `(e => e?.checkVisibility() && e.innerText.includes('iOS 16.4') && e.nextElementSibling.matches('quorum-lab, form'))(document.querySelector('p.ql-toast'))`)
 	}
-	p.do(chromedp.Navigate(site + "/protocols"))
+	p.do(chromedp.Navigate(site + "/protocols/raft"))
 	p.must("a text-only page has no warning", `!document.body.innerText.includes('iOS 16.4')`)
 }

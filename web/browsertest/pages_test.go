@@ -10,7 +10,7 @@ import (
 )
 
 // reading are the pages without a figure, one of each kind, the longest of its kind.
-var reading = []string{"/lessons", "/labs", "/labs/reference", "/map", "/syllabus", "/glossary", "/find?q=quorum", "/interview", "/interview/practice", "/find?q=why+did+my+write+vanish", "/play", "/protocols", "/protocols/raft", "/evidence", "/evidence/swim", "/embed", "/about", "/teach", "/room", "/room/KHD472M"}
+var reading = []string{"/lessons", "/labs", "/labs/reference", "/map", "/syllabus", "/glossary", "/find?q=quorum", "/interview", "/interview/practice", "/find?q=why+did+my+write+vanish", "/play", "/protocols/raft/scenarios", "/protocols/raft", "/evidence", "/evidence/swim", "/embed", "/about", "/teach", "/room", "/room/KHD472M"}
 
 func TestAFigureInAFrameHasTheThemeOfItsAddress(t *testing.T) {
 	t.Parallel()
@@ -83,15 +83,18 @@ func TestAPhoneFindsItsWayByTheMenu(t *testing.T) {
 	p.until("it is closed", `!document.querySelector('#site-menu:popover-open')`)
 	p.click(`document.querySelector('[popovertarget=site-menu]')`)
 	p.until("the menu is open", `document.querySelector('#site-menu:popover-open')`)
-	p.click(`document.querySelector('#site-menu a[href="/protocols"]')`)
-	p.until("it leads there", `location.pathname === '/protocols'`)
+	p.click(`document.querySelector('#site-menu a[href="/labs"]')`)
+	p.until("it leads there", `location.pathname === '/labs'`)
+	p.do(chromedp.Navigate(site + "/protocols/twophase-spec"))
+	p.must("a system's tabs share the header's row", `[...document.querySelectorAll('.ql-page-tabs a')].every(a => a.getBoundingClientRect().bottom <= 44)`)
+	p.must("its whole headline is in view", `(r => r.right <= innerWidth && r.bottom < 110)(document.getElementById('question').getBoundingClientRect())`)
 }
 
 func TestTheLinesOfARunAreCopied(t *testing.T) {
 	t.Parallel()
-	p := open(t, "/play/raft/leader-crash", desktop)
+	p := figure(t, "/play/raft/leader-crash", desktop)
 	p.run(`Object.defineProperty(navigator, 'clipboard', {configurable: true, value: {writeText: async t => { window.copied = t }}})`)
-	p.click(`document.querySelector('[popovertarget=embedding]')`)
+	p.share("Embed")
 	p.click(`document.querySelector('[data-copy]')`)
 	p.until("the button says so", `document.querySelector('[data-copy]').textContent.trim() === 'Copied'`)
 	p.must("they are the tag with this run", `window.copied.startsWith('<script type="module" src="' + location.origin + '/element.js">') && window.copied.includes('scenario="raft/leader-crash"')`)

@@ -16,7 +16,7 @@ func TestNothingMovesWhereAPageArrivesInPieces(t *testing.T) {
 	t.Parallel()
 	requireRelease(t)
 	for path, marks := range map[string][]string{
-		"/play/raft/leader-crash": {`data-opens="link"`, `class="narr`, `class="st `, `class="ql-transport`, `</ql-first>`},
+		"/play/raft/leader-crash": {`data-opens="share"`, `class="narr`, `class="st `, `class="ql-transport`, `</ql-first>`},
 		"/lessons/elections":      {`href="/play"`, `class="narr`, `class="st"`, `</ql-first>`},
 	} {
 		for _, size := range []sight{desktop, phone} {

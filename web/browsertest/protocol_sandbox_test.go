@@ -31,7 +31,7 @@ func TestAVisitorOnAPhoneLosesARecordFixesItAndSharesTheRun(t *testing.T) {
 
 	p.click(`button('Rerun with acks=all')`)
 	p.until("the same incident does no harm", `$('.caption.is-ok') && counter('Lost') === '0' && $('.scoreboard .was')`)
-	p.click(`document.querySelector('[data-opens=link]')`)
+	p.share("Link to this moment")
 	p.until("the link is copied", `window.copied`)
 	link := get[string](p, `copied`)
 	if !strings.HasPrefix(link, site+"/play/kafka#1.") {
@@ -63,6 +63,6 @@ func TestASandboxKeepsTheExpertToolsOnePressAway(t *testing.T) {
 
 	p.click(`document.querySelector('[data-opens=expert]')`)
 	p.until("the expert tools replace the settings", tools+`.every(Boolean) && !$('.settings').checkVisibility()`)
-	p.click(`document.querySelector('[popovertarget=embedding]')`)
+	p.share("Embed")
 	p.until("the sandbox can be embedded", `document.querySelector('#tag-lines').innerText.includes('scenario="kafka/sandbox"')`)
 }

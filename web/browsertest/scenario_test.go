@@ -24,7 +24,7 @@ func TestACounterexampleOfAnotherProtocolIsPlayed(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/mutex/contention", desktop)
 	p.put(counterexample)
-	p.until("the bar names what runs", `/twophase\s*\/\s*your own scenario/.test(document.querySelector('.ql-crumb').innerText)`)
+	p.until("the bar names what runs", `/twophase\s*your own scenario/.test(document.querySelector('.ql-heading').innerText)`)
 	p.must("where it begins stands what the text says of itself", `narration().includes('money is violated: the balances total 360')`)
 	p.must("its other lines do not", `!narration().includes('1. n1 is told')`)
 	p.must("one can run until a goal of that protocol", `button('Run until').textContent.includes('decided')`)

@@ -27,6 +27,13 @@ func (p *tab) openShare() {
 	p.until("the Share menu has the focus", `inShare('dialog[open] :focus')`)
 }
 
+// share clicks an entry of the Share menu.
+func (p *tab) share(label string) {
+	p.Helper()
+	p.click(shareButton)
+	p.click(`[...document.getElementById('share-menu')?.shadowRoot.querySelectorAll('button') ?? []].find(b => b.textContent.startsWith('` + label + `'))`)
+}
+
 // pickShare moves down the open Share menu to an entry, and presses Enter.
 func (p *tab) pickShare(label string) {
 	p.Helper()

@@ -23,8 +23,8 @@ func TestEveryBrowserPlaysBreaksLinksComparesAndKeepsTheTheme(t *testing.T) {
 		p.must("its scrollbar has the figure's colors", `getComputedStyle($('.ql-menu')).scrollbarColor !== 'auto'`)
 		p.click(`$('.ql-menu .ql-choice')`)
 		p.until("the action is narrated", `$('.narr').innerText.includes('You crash')`)
-		p.click(`document.querySelector('[data-opens=link]')`)
-		p.until("one click copies the link", `/copied to the clipboard/.test($('.notice').innerText)`)
+		p.share("Link to this moment")
+		p.until("the link is copied", `/copied to the clipboard/.test($('.notice').innerText)`)
 
 		// With a warm cache, the second run is requested before the first is drawn.
 		for range 2 {
@@ -84,7 +84,7 @@ func TestMenusAndColorSchemesWorkOnAnOlderIPhone(t *testing.T) {
 	p.until("clicking outside closes it", `!seen(`+menu+`)`)
 
 	p.figure(site + "/play/mutex/contention")
-	p.click(`document.querySelector('[popovertarget=embedding]')`)
+	p.share("Embed")
 	p.until("the embed code is shown", `seen(document.querySelector('#tag-lines'))`)
 	p.press("\ue00c")
 	p.until("Escape closes it", `!seen(document.querySelector('#embedding'))`)

@@ -91,6 +91,13 @@ func (p page) click(element string) {
 	p.do("pointer", object{"type": "pointerMove", "x": at[0], "y": at[1]}, object{"type": "pointerDown", "button": 0}, object{"type": "pointerUp", "button": 0})
 }
 
+// share clicks an entry of the Share menu.
+func (p page) share(label string) {
+	p.Helper()
+	p.click(`document.querySelector('[data-opens=share]')`)
+	p.click(`[...document.getElementById('share-menu')?.shadowRoot.querySelectorAll('button') ?? []].find(b => b.textContent.startsWith('` + label + `'))`)
+}
+
 // press types a key, in WebDriver's notation: "k", or "\ue015" for the down arrow.
 func (p page) press(key string) {
 	p.Helper()

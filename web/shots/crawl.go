@@ -15,13 +15,13 @@ func all(site string) ([]state, error) {
 	if err != nil {
 		return nil, err
 	}
-	protocols, err := linked(site+"/protocols", `/protocols/([a-z0-9-]+)`)
+	protocols, err := linked(site+"/play", `/play/([a-z0-9-]+)`)
 	if err != nil {
 		return nil, err
 	}
 	var scenarios []string
 	for _, p := range protocols {
-		found, err := linked(site+"/play/"+p, `/play/(`+p+`/[a-z0-9-]+)`)
+		found, err := linked(site+"/protocols/"+p+"/scenarios", `/play/(`+p+`/[a-z0-9-]+)`)
 		if err != nil {
 			return nil, err
 		}

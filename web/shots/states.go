@@ -70,7 +70,6 @@ func pages(lessons, protocols []string) []state {
 		{name: "glossary", path: "/glossary"},
 		{name: "glossary-entry", path: "/glossary#quorum"},
 		{name: "find-nothing", path: "/find?q=pizza", whole: true},
-		{name: "protocols", path: "/protocols", whole: true},
 		{name: "evidence", path: "/evidence", whole: true},
 		{name: "evidence-engine", path: "/evidence/swim", whole: true, steps: []string{`document.querySelector('.ql-cases details').open = true`}},
 		on("evidence-comparison", "/play/swim/comes-back", `document.getElementById('checked').click()`),
@@ -96,7 +95,8 @@ func pages(lessons, protocols []string) []state {
 	}
 	for _, p := range protocols {
 		all = append(all,
-			state{name: "catalogue-" + p, path: "/play/" + p, whole: true},
+			state{name: "sandbox-" + p, path: "/play/" + p},
+			state{name: "catalogue-" + p, path: "/protocols/" + p + "/scenarios", whole: true},
 			state{name: "reference-" + p, path: "/protocols/" + p, whole: true})
 	}
 	for _, w := range []struct {

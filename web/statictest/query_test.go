@@ -54,13 +54,13 @@ func TestQueriesGiveWhatTheServerGives(t *testing.T) {
 		site := serveWith(t, filesWithout("offline")).site
 		p := open(t, site+"/find?q=quorum")
 		p.until("results appear", `document.querySelector('#answers li')`)
-		p.must("the field has the query", `document.querySelector('[name=q]').value === 'quorum'`)
+		p.must("the field has the query", `document.querySelector('.ql-find [name=q]').value === 'quorum'`)
 		p.sameAs("quorum", served("/find?q=quorum"), answers)
 		for _, query := range []string{
 			"Why did my write vanish?", "charged twice", "kafka", "electoins", "2PC vs saga", "raft log matching", "lineariz", "bitcoin", "Spanner",
 			"leader pizza oven", "where do I start", "system design exercise", "why", "élection 選挙", `<img src=x onerror="alert(1)">`,
 		} {
-			p.run(`const field = document.querySelector('[name=q]'); field.value = ` + quote(query) + `; field.dispatchEvent(new Event('input'))`)
+			p.run(`const field = document.querySelector('.ql-find [name=q]'); field.value = ` + quote(query) + `; field.dispatchEvent(new Event('input'))`)
 			p.until("the query is answered", `new URLSearchParams(location.search).get('q') === `+quote(query))
 			p.sameAs(query, served("/find?q="+url.QueryEscape(query)), answers)
 		}
@@ -146,9 +146,9 @@ func TestSearchAsYouTypeRecoversFromAFailedLoad(t *testing.T) {
 		files.ServeHTTP(w, r)
 	})).site
 	p := open(t, site+"/lessons/", "entries.json")
-	p.do(chromedp.SendKeys("[name=q]", "q"))
+	p.do(chromedp.SendKeys(".ql-find [name=q]", "q"))
 	p.until("the failure is reported", `document.querySelector('.ql-find .panel').innerText.includes('couldn’t load')`)
-	p.do(chromedp.SendKeys("[name=q]", "uorum"))
+	p.do(chromedp.SendKeys(".ql-find [name=q]", "uorum"))
 	p.click(`document.querySelector('.ql-find .panel a[href$="#quorum"]')`)
 	p.until("the result opens", `location.pathname === '`+base+`/glossary/'`)
 }

@@ -12,9 +12,10 @@ export function showClassCode(): void {
   } catch {
     // Without storage, the code is shown only in the room.
   }
-  const nav = document.querySelector(".ql-top > nav"), bar = nav?.parentElement;
+  const end = document.querySelector(".ql-site-end"), bar = end?.parentElement;
   if (!code || !bar) return;
-  nav.before(h("a", { class: "ql-b", href: `/room/${code}` }, Say.room(codeInGroups(code))));
+  bar.classList.add("with-room");
+  end.before(h("a", { class: "ql-b", href: `/room/${code}` }, Say.room(codeInGroups(code))));
   // Set here rather than in a style sheet, which every reader would download.
   bar.style.cssText = "position:sticky;top:0;z-index:9;background:var(--ql-paper)";
   document.documentElement.style.scrollPaddingTop = "60px";

@@ -9,7 +9,6 @@ import * as Say from "../words/player";
 
 interface Lab extends HTMLElement {
   openScenario(): unknown;
-  linkToMoment(): unknown;
   openHelp(): unknown;
   openRoom(): unknown;
   toggleExpertTools(): boolean;
@@ -42,7 +41,6 @@ function facts(m: Moment): string {
 function openPart(lab: Lab, button: HTMLElement): void {
   const what = button.dataset["opens"], { figure } = lab;
   if (what === "share" && figure) import("../share/menu").then((m) => m.openShare(figure, button)).catch(() => figure.notice.show(Words.partMissing, true));
-  if (what === "link") lab.linkToMoment();
   if (what === "keys") lab.openHelp();
   if (what === "room") lab.openRoom();
   if (what === "expert") document.querySelector("[data-opens=expert]")?.setAttribute("aria-pressed", String(lab.toggleExpertTools()));
@@ -56,6 +54,12 @@ function autoplay(): void {
   }, { once: true });
 }
 
+/** Follows a link such as /play/raft#wrong to that section of the Scenarios tab. */
+function forwardAnchor(): void {
+  const tab = document.querySelector<HTMLAnchorElement>("a[data-anchors]");
+  if (tab?.dataset["anchors"]?.split(" ").includes(location.hash.slice(1).replace(/-heading$/, ""))) location.replace(tab.href + location.hash);
+}
+
 /** Whether this tab belongs to a teacher with an open room. */
 function isTeacher(): boolean {
   try {
@@ -67,6 +71,7 @@ function isTeacher(): boolean {
 
 export function servePage(): void {
   let shown = false, pendingOpen: (() => void) | undefined;
+  forwardAnchor();
   servePrint();
   autoplay();
   if (document.querySelector("[data-join], [data-room], [data-rooms]")) void import("../room/entrance").then((m) => m.entrance());
@@ -96,7 +101,7 @@ export function servePage(): void {
     });
   }
   document.addEventListener("ql-moment", (e) => {
-    updateBreadcrumb((e as CustomEvent<Moment>).detail);
+    updateTitle((e as CustomEvent<Moment>).detail);
     // The comparison with real servers applies only to the page's own scenario.
     document.getElementById("checked")?.toggleAttribute("data-changed", !document.querySelector<Lab>("quorum-lab")?.figure?.untouched);
     shown = true;
@@ -105,9 +110,9 @@ export function servePage(): void {
   });
 }
 
-/** Updates the breadcrumb when the reader loads a custom scenario. */
-function updateBreadcrumb({ protocol, own }: Moment): void {
-  const [name, scenario] = document.querySelectorAll<HTMLElement>(".ql-crumb > :not(.faint, .facts)");
+/** Updates the title row when the reader loads a custom scenario. */
+function updateTitle({ protocol, own }: Moment): void {
+  const [name, scenario] = document.querySelectorAll<HTMLElement>(".ql-heading > *");
   if (!own || !name || !scenario) return;
   name.textContent = protocol;
   scenario.textContent = Words.yourOwnScenario;
