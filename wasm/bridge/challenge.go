@@ -132,6 +132,17 @@ func (s *session) standing(d *doc, w *sim.World) {
 				})
 			}
 		})
+		d.klist("with", func() {
+			for _, with := range c.Rules.With {
+				for _, f := range with.Fields {
+					d.object(func() {
+						d.kstr("command", with.Command)
+						d.kstr("name", f.Name)
+						d.kstr("value", f.Value)
+					})
+				}
+			}
+		})
 		d.klist("goals", func() {
 			for _, g := range s.remaining(w).Stands(w) {
 				d.object(func() {

@@ -40,7 +40,7 @@ func TestTheDiagramShowsTheCausalOrderOfTwoSelectedEvents(t *testing.T) {
 	p.pickEvent("5,2,2")
 	says("Select a second event")
 	p.pickEvent("5,2,3")
-	says("n1 at 44.5 ms (5,2,2) happened before n3 at 54.5 ms (5,2,3).")
+	says("n1 at 44 ms (5,2,2) happened before n3 at 54 ms (5,2,3).")
 	p.must("the causal path is highlighted", `$$('.st path.cause:not(.bent)').length === 1`)
 	p.run(`$('.st .order button').click()`)
 	says("Select two events")

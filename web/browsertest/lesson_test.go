@@ -335,7 +335,7 @@ func TestAChallengeIsJudgedOnAFreshRun(t *testing.T) {
 	p.must("the locked node is marked", `[...tried(0).shadowRoot.querySelectorAll('[role=option]')].some(o => o.textContent.startsWith('n3') && o.textContent.includes('locked'))`)
 	p.must("par stands beside the count", `challenge(0).innerText.includes('0 actions so far; the best known solution uses 1')`)
 	p.must("how near one is stands beside Play", `tried(0).querySelector('.ql-near').textContent === 'Still to achieve: n3 is the leader of term 2'`)
-	p.must("and so does the deadline", `tried(0).querySelector('.ql-deadline').textContent.startsWith('Ends at 1.1')`)
+	p.must("and so does the deadline", `tried(0).querySelector('.ql-deadline').textContent.startsWith('Ends at 1.08')`)
 	p.click(`toTheEnd(0)`)
 	p.until("a miss names the goal", `verdict(0)?.innerText.includes('Goal not reached. Goal never met: n3 is the leader of term 2')`)
 	p.must("focus is at the verdict", `document.activeElement.matches('.ql-verdict')`)

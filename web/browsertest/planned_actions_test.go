@@ -16,7 +16,7 @@ func TestChangingARunReportsTheScenarioActionsThatItCancels(t *testing.T) {
 	p.until("the controls have loaded", `$$('button').some(b => b.textContent.trim() === 'Trace')`)
 	p.inspect("n1")
 	p.run(`$$('button').filter(b => b.textContent.trim() === 'Crash').at(-1).click()`)
-	p.until("a notice names the scenario's canceled crash", `/“crash o1” at 1,000.0 ms .*won’t happen/.test($('.notice').textContent)`)
+	p.until("a notice names the scenario's canceled crash", `/“crash o1” at 1.00 s .*won’t happen/.test($('.notice').textContent)`)
 }
 
 func TestPastActionsAreNotReportedAsCanceled(t *testing.T) {

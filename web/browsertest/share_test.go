@@ -102,7 +102,7 @@ func TestTheShareMenuExportsTheVisiblePartOfARunThatIsTooLarge(t *testing.T) {
 	p.openShare()
 	p.pickShare("Mermaid")
 	p.until("it is saved", `files['raft-leader-crash.mmd'] && shareStatus().startsWith('Saved')`)
-	p.must("the notice names the limit and the range", `/Mermaid.* only the visible part: 19,\d{3}–20,000 ms\.$/.test(shareStatus())`)
+	p.must("the notice names the limit and the range", `/Mermaid.* only the visible part: 19\.\d+–20 s\.$/.test(shareStatus())`)
 	p.must("the notice is on screen", `(r => r.top >= 0 && r.bottom <= innerHeight)(inShare('.ql-toast').getBoundingClientRect())`)
 	p.must("the file has messages, but not the early crash", `(d => d.length < 50000 && d.includes('>>') && !d.includes('crash n1'))(files['raft-leader-crash.mmd'])`)
 

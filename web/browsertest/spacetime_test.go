@@ -60,7 +60,7 @@ func TestADragMovesTheWindowAndTheAxisThePlayhead(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/raft/leader-crash", desktop)
 	p.run(`$('.st').scrollIntoView({block: 'end'})`)
-	p.until("the run is computed", `/of 1,0\d\d ms/.test($('.st .ql-h > small').textContent)`)
+	p.until("the run is computed", `/of 1(\.0\d)? s/.test($('.st .ql-h > small').textContent)`)
 	was := p.sees()
 	p.drag(was.Right-40, was.Axis, was.at(100), was.Axis)
 	moved := p.becomes("the axis has moved the playhead", func(w window) bool { return near(w.T, 100, 2) })

@@ -191,7 +191,7 @@ function commandForm(view: View, command: CommandDecl, targets: readonly string[
   // A command without inputs needs no form.
   if (!who.length && !command.fields?.length) return row(does, "send", `command ${first} ${command.name}`, { detail: command.help ?? "" });
   return {
-    form: [...who, ...(command.fields ?? [])],
+    form: [...who, ...(command.fields ?? []).map((field) => filledIn(field, command.name, view))],
     submit: targets.length > 1 ? does : `${first} ${does}`,
     title,
     icon: "send",
@@ -202,6 +202,14 @@ function commandForm(view: View, command: CommandDecl, targets: readonly string[
       return ["command", taker, command.name, ...rest].join(" ");
     },
   };
+}
+
+/** In a challenge, a field starts with the value that the rules demand. Any other that is required starts with its latest value in the run. */
+function filledIn(field: FormField, command: string, { frame: { challenge }, run, k }: View): FormField {
+  if (!challenge) return field;
+  const earlier = field.required ? run.actions.filter((n) => n <= k).map((n) => value(words(run.event(n)?.x ?? ""), field.name)) : [];
+  const shown = challenge.with?.find((w) => w.command === command && w.name === field.name)?.value ?? earlier.filter((v) => v && !v.includes("%")).at(-1);
+  return shown === undefined ? field : { ...field, shown };
 }
 
 // ---- messages

@@ -4,7 +4,7 @@ import { searchable } from "../engine/program";
 import { RerunForm } from "./run-again";
 import { branchChoices } from "../compare/branch-menu";
 import { choicesFor, choicesOf } from "./choices";
-import { isUsable, may, offered, offers, offersMore } from "./toolbar-actions";
+import { faultTools, isUsable, may, offered, offers, offersMore } from "./toolbar-actions";
 import { h } from "../dom/dom";
 import { placeOn } from "../dom/coordinates";
 import { glyph, icon, labelOf, shapeOf, type IconName } from "../draw/index";
@@ -63,6 +63,16 @@ export class Sheets {
     // With only one tool, skip the list of tools.
     if (only && !others.length) return this.named(only.to, anchor, at);
     if (view) this.#show(view, { title: name === "crash" && view.frame.nodes.some(isDown) ? Own.crashOrRestart : titles[name], detail: "" }, this.#choices(name, view), at, anchor ?? this.host.held());
+  }
+
+  /** Opens the menu that has a verb or a command, with nothing else in it. */
+  only(verb: string, anchor: HTMLElement | undefined, at: Spot): void {
+    const shown = this.host.shown();
+    if (!shown) return;
+    const view = { ...shown, tools: new Set([verb]) };
+    const name = offers(view, "command") ? "command" : (faultTools.find((tool) => tool.verbs.includes(verb))?.name ?? "more");
+    const title = verb === "restart" ? Words.restart : verb === "resume" ? Words.resume : titles[name];
+    this.#show(view, { title, detail: "" }, this.#choices(name, view), at, anchor ?? this.host.held());
   }
 
   draw(): void {

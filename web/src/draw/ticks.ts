@@ -1,6 +1,6 @@
 // Time on an axis: steps of one, two or five, in the unit that suits the stretch shown.
 
-import { hms, minute } from "../words/numbers";
+import { hms, minute, time } from "../words/numbers";
 
 export interface Tick {
   t: number;
@@ -17,9 +17,9 @@ function plain(x: number, decimals: number): string {
   return `${x < 0 ? "−" : ""}${group(whole)}${tail ? `.${tail}` : ""}`;
 }
 
-/** The unit that a step is told in: its name and its microseconds. */
-function unitOf(step: number): [string, number] {
-  return step >= 1_000_000 ? ["s", 1_000_000] : step >= 500 ? ["ms", 1000] : ["µs", 1];
+/** The unit of an axis that ends at a time: its name and its microseconds. */
+function unitOf(step: number, to: number): [string, number] {
+  return to >= 1_000_000 ? ["s", 1_000_000] : step >= 500 ? ["ms", 1000] : ["µs", 1];
 }
 
 /** The smallest step of 1, 2 or 5 that leaves at most so many ticks. */
@@ -38,18 +38,17 @@ function clockStep(span: number, most: number): number {
 
 /** Ticks of a stretch of time; the first one names the unit. Past the first minute each uses h, min and s, so there are fewer. */
 export function ticks(from: number, to: number, most: number): Tick[] {
-  const long = to > minute, step = long ? clockStep(to - from, Math.max(2, 0.6 * most)) : stepFor(to - from, most), [unit, size] = unitOf(step), out: Tick[] = [];
+  const long = to > minute, step = long ? clockStep(to - from, Math.max(2, 0.6 * most)) : stepFor(to - from, most), [unit, size] = unitOf(step, to), out: Tick[] = [];
   const first = Math.max(0, Math.ceil(from / step)) * step;
   for (let t = first; t <= to; t += step) {
-    const text = plain(t / size, 1);
+    const text = plain(t / size, 6);
     out.push({ t, text: long ? hms(t, 6) : out.length === 0 ? `${text} ${unit}` : text });
   }
   return out;
 }
 
-/** A moment as the playhead tells it. */
+/** A moment as the playhead tells it. A window of less than 100 ms needs more digits than the clock has. */
 export function momentText(t: number, span: number): string {
-  if (span >= minute) return hms(t, 1);
-  if (t >= minute) return hms(t, span < 20_000 ? 5 : 3);
-  return `${plain(t / 1000, span < 20_000 ? 2 : 1)} ms`;
+  if (span >= 100_000) return time(t, span < minute);
+  return t < 1_000_000 ? `${plain(t / 1000, span < 20_000 ? 2 : 1)} ms` : hms(t, span < 20_000 ? 5 : 3);
 }

@@ -183,6 +183,12 @@ export class Conductor {
     return this.figure.act(line);
   }
 
+  /** Pauses, and opens the menu for one verb or command beside a button. */
+  offer(verb: string, anchor: HTMLElement): void {
+    this.pause();
+    void this.figure.sheet("break", anchor, verb);
+  }
+
   /** Restarts under a challenge's rules, where the reader takes over. If there are lines, it applies them and returns to the previous time. */
   async challenge(rules: string, lines: readonly string[] = []): Promise<Refused | undefined> {
     this.#cancelPlayback();

@@ -258,6 +258,8 @@ export interface Challenge {
   did: number;
   actions?: number;
   left: { verb: string; left: number; of: number }[];
+  /** The values that the rules demand in commands. */
+  with?: { command: string; name: string; value: string }[];
   /** near: a readable description of the goal and the progress toward it. met replaces it after a winning verdict. */
   goals: { line: number; text: string; ok: boolean; got: string; near: string; met: string }[];
   /** The first event at which all goals hold. */

@@ -1,32 +1,24 @@
 // Formats and parses virtual time. Times are integer microseconds.
 
-import { hms, minute, number } from "../words/numbers";
+import { hms, minute, number, time } from "../words/numbers";
 import * as Say from "../words/player";
 
-/** Formats a point in time: "519.0 ms", "12.40 s", "2 min 5.400 s". */
-export function moment(us: number): string {
-  if (Math.abs(us) < 10_000_000) return `${number(us / 1000, 1, true)} ms`;
-  return hms(us, us < minute ? 2 : 3, true);
-}
+/** Formats a point in time, as a clock shows it: "519 ms", "12.40 s", "2 min 5.40 s". */
+export const moment = (us: number): string => time(us, true);
 
-/** Formats a duration, with less precision than moment: "6 ms", "0.4 ms", "12.5 s", "2 min 5 s". */
-export function span(us: number): string {
-  const ms = us / 1000;
-  if (ms >= 10_000) return hms(us, us < minute ? 1 : 0);
-  if (ms >= 10) return `${number(ms)} ms`;
-  return `${number(ms, 1)} ms`;
-}
+/** Formats a duration: "6 ms", "0.4 ms", "12.5 s", "2 min 5 s". */
+export const span = (us: number): string => time(us);
 
 /**
- * Formats a window: "360–600 of 1,100 ms", or "0–180 ms" if it reaches the end. A run of a minute or more uses h, min and s.
+ * Formats a window: "360–600 ms of 1.1 s", or "0–180 ms" if it reaches the end. One that is shorter than 100 ms keeps its milliseconds.
  * short: past the first 10 s, give only the window's length, as in "195 ms of 12 h".
  */
 export function stretch(from: number, to: number, end: number, short = false): string {
-  if (short && to >= 10_000_000) return to - from < end ? Say.stretchOf(span(to - from), hms(end)) : span(to - from);
-  const [a, b, c] = [from, to, end].map((t) => number(t / 1000));
-  if (Math.max(to, end) < minute) return to < end ? `${Say.stretchOf(`${a}–${b}`, c)} ms` : `${a}–${b} ms`;
-  const places = to - from < 10_000_000 ? 3 : 0, range = to < 10_000_000 ? `${a}–${b} ms` : `${hms(from, places)} – ${hms(to, places)}`;
-  return to < end ? Say.stretchOf(range, hms(end)) : range;
+  if (short && to >= 10_000_000) return to - from < end ? Say.stretchOf(span(to - from), span(end)) : span(to - from);
+  const places = to - from < 100_000 ? 3 : to - from < 10_000_000 || to < minute ? 2 : 0;
+  const range = to < 1_000_000 ? `${number(from / 1000)}–${number(to / 1000)} ms`
+    : to < minute ? `${number(from / 1e6, places)}–${hms(to, places)}` : `${hms(from, places)} – ${hms(to, places)}`;
+  return to < end ? Say.stretchOf(range, span(end)) : range;
 }
 
 const units: Record<string, number> = { us: 1, µs: 1, ms: 1000, s: 1_000_000, m: 60_000_000 };

@@ -743,9 +743,9 @@ export class Figure implements Host, ExecutorHost {
     if (!this.#blockedByCurtain()) await (await this.#loadOverlays())?.link();
   }
 
-  async sheet(name: SheetName, anchor: HTMLElement | undefined): Promise<void> {
+  async sheet(name: SheetName, anchor: HTMLElement | undefined, verb?: string): Promise<void> {
     const box = anchor?.getBoundingClientRect(), ref = this.#focus ?? this.#selected;
-    (await this.#loadOverlays())?.sheet(name, anchor, box ? { x: box.left - 14, y: box.bottom + 18, above: box.top } : this.#parts.where(ref));
+    (await this.#loadOverlays())?.sheet(name, anchor, box ? { x: box.left - 14, y: box.bottom + 18, above: box.top } : this.#parts.where(ref), verb);
   }
 
   async draw(): Promise<void> {

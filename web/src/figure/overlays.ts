@@ -142,8 +142,9 @@ export class Overlays {
     this.#sheets.about(ref, at);
   }
 
-  sheet(name: SheetName, anchor: HTMLElement | undefined, at: Spot): void {
-    this.#sheets.named(name, anchor, at);
+  sheet(name: SheetName, anchor: HTMLElement | undefined, at: Spot, verb?: string): void {
+    if (verb) this.#sheets.only(verb, anchor, at);
+    else this.#sheets.named(name, anchor, at);
   }
 
   draw(): void {

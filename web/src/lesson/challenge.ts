@@ -6,12 +6,14 @@ import { fill, h } from "../dom/dom";
 import { icon } from "../draw/icon";
 import type { Refused } from "../engine/failures";
 import type { Challenge as Standing, Verdict } from "../engine/answers";
+import { Budgets } from "./budgets";
 import { Deadline } from "./deadline";
 import { alive, attend, labFor, reveal, revealFigure, type Lab, type Shown } from "./figures";
 import type { Notes } from "./kept";
 import { Pauses } from "./pauses";
 import type { Settings } from "./settings";
-import { moment, say } from "./words";
+import { say } from "./words";
+import { time } from "../words/numbers";
 
 interface Moment extends Shown {
   readonly challenge?: Standing;
@@ -33,7 +35,7 @@ export class Challenge {
   readonly #count = h("p", { class: "ql-status num" });
   readonly #near = h("p", { class: "ql-near num" });
   readonly #deadline = new Deadline((at) => void this.#lab?.conductor?.show(at));
-  readonly #chips = h("div", { class: "ql-chips", slot: "again" });
+  readonly #chips = new Budgets((verb) => this.#deed(verb), (verb, button) => this.#lab?.conductor?.offer(verb, button));
   readonly #verdict = h("div", { class: "ql-verdict", role: "status", tabindex: -1, hidden: true });
   /** What became of it: under the figure, once there is one. */
   readonly #outcome = h("div", { class: "ql-outcome" }, this.#verdict);
@@ -126,7 +128,7 @@ export class Challenge {
       const value = from.getAttribute(name);
       if (value !== null) lab.setAttribute(name, value);
     }
-    lab.append(from.querySelector('[slot="text"]')?.cloneNode(true) ?? "", this.form.querySelector("template")?.content ?? "", h("div", { class: "ql-trial", slot: "acts" }, h("div", {}, this.#near, this.#deadline.element), this.#judge), this.#pauses.element, this.#chips);
+    lab.append(from.querySelector('[slot="text"]')?.cloneNode(true) ?? "", this.form.querySelector("template")?.content ?? "", h("div", { class: "ql-trial", slot: "acts" }, h("div", {}, this.#near, this.#deadline.element), this.#judge), this.#pauses.element, this.#chips.element);
     lab.addEventListener("ql-stopped", () => {
       if (lab.conductor?.over) void this.#judging();
       else this.#pauses.stopped();
@@ -161,20 +163,15 @@ export class Challenge {
     void this.#judging();
   }
 
-  #show({ goals, left, locked, did, actions }: Standing): void {
-    const conductor = this.#lab?.conductor, winner = this.#winner;
+  #show(standing: Standing): void {
+    const { goals, did } = standing, conductor = this.#lab?.conductor, winner = this.#winner;
     const won = winner !== undefined && conductor?.text === winner.text && did === winner.did && conductor.event >= winner.event;
     fill(this.#goals, ...goals.map((g) => h("li", { class: won ? "ok" : undefined }, icon(won ? "ok" : "until"), won ? g.met : g.near)));
     // What is missing first is what one plays for.
     this.#near.textContent = (won ? goals.at(-1)?.met : (goals.find((g) => !g.ok) ?? goals.at(-1))?.near) ?? "";
     const par = Number(this.form.dataset["par"] ?? 0);
     this.#count.textContent = [say("actions", { n: did }), par ? say("par", { n: par }) : ""].filter(Boolean).join("; ");
-    fill(
-      this.#chips,
-      ...left.map((l) => chip(this.#deed(l.verb), l.left)),
-      actions === undefined ? null : chip(say("all"), actions),
-      locked.length ? h("span", { class: "ql-chip" }, icon("lock"), say("locked", { nodes: locked.join(", ") })) : null,
-    );
+    this.#chips.show(standing);
   }
 
   /** What a verb does, as the page's rules say it. */
@@ -214,7 +211,7 @@ export class Challenge {
     const did = this.#standing?.did ?? 0, best = Number(this.notes.get(this.#name) ?? Infinity);
     this.notes.set(this.#name, String(Math.min(best || Infinity, did)));
     this.done = true;
-    this.#tell("won", h("b", {}, say("reached", { at: moment(t) })), ` ${says} ${did ? say("solved", { n: did }) : ""}`);
+    this.#tell("won", h("b", {}, say("reached", { at: time(t) })), ` ${says} ${did ? say("solved", { n: did }) : ""}`);
     this.#reveal(this.#won);
     if (this.#solve) this.#solve.hidden = false;
     this.finished();
@@ -277,8 +274,4 @@ export class Challenge {
     this.#verdict.replaceChildren(...what);
     if (how) attend(this.#verdict);
   }
-}
-
-function chip(name: string, left: number): HTMLElement {
-  return h("span", { class: left ? "ql-chip" : "ql-chip none" }, h("b", {}, name), ` ${left ? say("left", { left }) : say("usedUp")}`);
 }

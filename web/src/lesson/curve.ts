@@ -44,6 +44,7 @@ const unitSymbol: Readonly<Record<Unit, string>> = { share: "%", time: "ms", num
 
 /** Formats an amount, such as "5.1%" or "171 ms", with more decimals for small values. */
 export function amount(v: number, unit: Unit): string {
+  if (unit === "time" && v >= 1e6) return withUnit(number(v / 1e6, 2), "s");
   const x = v / scale[unit], text = number(x, Math.abs(x) >= 10 ? 0 : Math.abs(x) >= 1 ? 1 : 2);
   return withUnit(text, unitSymbol[unit]);
 }

@@ -2,7 +2,7 @@
 
 import { h, setText } from "../dom/dom";
 import type { Challenge } from "../engine/answers";
-import { hms } from "../words/numbers";
+import { time } from "../words/numbers";
 import { say } from "./words";
 
 /** The largest round duration (1, 2 or 5 times a power of ten, and at least 1 ms) that fits ten times into a span, in microseconds. */
@@ -26,9 +26,9 @@ export class Deadline {
   show({ from, until }: Challenge, event: number, t: number): void {
     if (event < from && this.#start === Infinity) return;
     if (event >= from) this.#start = Math.min(this.#start, t);
-    const step = roundTenth(until - this.#start), places = step < 100_000 ? 3 : 1;
+    const step = roundTenth(until - this.#start);
     this.#next = Math.min(t + step, until);
-    setText(this.#left, say("deadline", { at: hms(until, places), left: hms(Math.max(0, until - t), places) }));
-    setText(this.#wait, say("wait", { time: hms(step, places) }));
+    setText(this.#left, say("deadline", { at: time(until), left: time(Math.max(0, until - t)) }));
+    setText(this.#wait, say("wait", { time: time(step) }));
   }
 }

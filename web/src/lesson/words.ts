@@ -1,7 +1,7 @@
 // Every word that the script of a lesson says, in one place, so that another language is another catalogue. A name in braces
 // is a placeholder; a sentence that counts has a form for one and one for others, chosen by its placeholder {n}.
 
-import { hms, number } from "../words/numbers";
+import { number, time } from "../words/numbers";
 
 interface Plural {
   readonly one: string;
@@ -95,13 +95,10 @@ export function say<W extends Word>(word: W, ...[values]: Values<W>): string {
   return sentence.replace(/\{(\w+)\}/g, (_, name: string) => written(given[name] ?? ""));
 }
 
-/** "2,186.7 ms": a moment in microseconds. */
-export const moment = (us: number): string => (us < 10_000_000 ? `${number(us / 1000, 1)} ms` : hms(us, 1));
+const unitSizes: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, m: 6e7 };
 
-/** "2,186.7 ms" for "2186.745ms#1", and "12 min 31 s" for "751032.868ms": a moment as it is told. */
+/** "2.18 s" for "2186.745ms#1", and "12 min 31 s" for "751032.868ms": a moment as it is told. */
 export function told(at: string): string {
-  const [, value, unit] = /^([\d.]+)(us|µs|ms|s|m)/.exec(at) ?? [];
-  if (value === undefined || unit === undefined) return at;
-  const n = Number(value);
-  return unit === "ms" ? moment(n * 1000) : unit === "s" || unit === "m" ? hms(n * (unit === "s" ? 1e6 : 6e7), 1) : `${number(n, 1)} ${unit}`;
+  const [, value, unit = ""] = /^([\d.]+)(us|µs|ms|s|m)/.exec(at) ?? [];
+  return value === undefined ? at : time(Math.round(Number(value) * (unitSizes[unit] ?? 1)));
 }

@@ -11,7 +11,7 @@ export interface TimeRange {
   readonly to: number | undefined;
 }
 
-/** Parses a field, which accepts a time as the player shows it: "2,495.0 ms". Throws an Error with a message for the reader. */
+/** Parses a field, which accepts a time as the player shows it: "2.49 s". Throws an Error with a message for the reader. */
 function timeIn(field: HTMLInputElement, label: string): number | undefined {
   const typed = field.value.trim(), plain = typed.toLowerCase().replace(/\s|,(?=\d{3}(?!\d))/g, "").replace(",", ".").replace(/min$/, "m");
   if (!typed) return undefined;

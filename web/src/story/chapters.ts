@@ -27,7 +27,6 @@ const untitled: readonly Chapter[] = [{ event: 0, t: 0, title: "" }];
 const labeledWait = 1_000_000;
 
 const percent = (fraction: number): string => `${(100 * fraction).toFixed(2)}%`;
-const brief = (t: number): string => (t && t < 1_000_000 ? span(t) : hms(t, 1));
 
 export class Chapters implements Part {
   readonly element = h("div", { class: "chapters", role: "group", "aria-label": Words.chapters });
@@ -113,7 +112,7 @@ export class Chapters implements Part {
   #drawNames(k: number, at: number): void {
     const names = this.#chapters.map((c, i) => {
       const wait = this.#scales[i]?.reduce((sum, s) => (s.wait ? sum + s.to - s.from : sum), 0) ?? 0, harm = c.harm && c.harm.event <= k ? c.harm.text : "";
-      return { harm, title: harm ? `${c.title}: ${harm}` : c.title, sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? brief(c.t) : `${brief(c.t)}, ${Say.skips(hms(wait))}` };
+      return { harm, title: harm ? `${c.title}: ${harm}` : c.title, sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? span(c.t) : `${span(c.t)}, ${Say.skips(hms(wait))}` };
     }).filter((n) => n.title);
     const key = JSON.stringify([names, at]), list = this.#names;
     if (key === this.#namesKey) return;

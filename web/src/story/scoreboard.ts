@@ -4,7 +4,7 @@ import { fill, h } from "../dom/dom";
 import { icon } from "../draw/index";
 import { span } from "../engine/time";
 import type { Part, View } from "../figure/view";
-import { hms, number } from "../words/numbers";
+import { number } from "../words/numbers";
 import * as Say from "../words/story";
 import { Words } from "../words/story";
 import type { Totals } from "./paced";
@@ -34,7 +34,7 @@ function counters({ score, harm }: Totals): Counter[] {
     { ...lost, note: lost.note ?? ofKind("still-waiting", Say.stillWaiting) },
     audited("dup", Words.duplicated),
     audited("stale", Words.staleReads, Words.stale),
-    { title: Words.p99Latency, short: Words.p99, value: p99 === undefined ? undefined : p99 < 1_000_000 ? span(p99) : hms(p99, 1), note: unmeasured },
+    { title: Words.p99Latency, short: Words.p99, value: p99 === undefined ? undefined : span(p99), note: unmeasured },
   ];
 }
 

@@ -2,7 +2,7 @@
 
 import { h } from "../dom/dom";
 import { span } from "../engine/time";
-import { hms, number } from "../words/numbers";
+import { number } from "../words/numbers";
 import * as Say from "../words/system";
 import { Words } from "../words/system";
 import { idsOf, type Count, type Results } from "./requests";
@@ -10,7 +10,6 @@ import { idsOf, type Count, type Results } from "./requests";
 /** The IDs of a count that are listed until the reader asks for all. */
 const firstIds = 24;
 
-const duration = (us: number): string => (us < 1_000_000 ? span(us) : hms(us, 1));
 
 export const idButton = (id: string, follow: (id: string) => void): HTMLElement => h("button", { type: "button", class: "ql-b quiet tiny id", "aria-label": Say.followId(id), click: () => follow(id) }, id);
 
@@ -41,7 +40,7 @@ export function countRows(results: Results, open: Set<string>, follow: (id: stri
     results.open ? line(Words.inFlight, number(results.open), Words.noResponse) : null,
     // Rounded down, so that 100% means that nothing failed.
     ended ? line(Words.availability, `${number(Math.floor((1000 * confirmed) / ended) / 10, 1)}%`, Say.confirmed(number(confirmed), number(ended))) : line(Words.availability, Words.none),
-    line(Words.latency, confirmed ? Say.latency(duration(p50), duration(p99)) : Words.none),
+    line(Words.latency, confirmed ? Say.latency(span(p50), span(p99)) : Words.none),
     line(Words.cost, number(cost), Words.costUnit),
   ];
 }

@@ -21,3 +21,13 @@ export function hms(us: number, places = 0, always = false): string {
   const h = Math.floor(t / minute / 60), m = Math.floor(t / minute) % 60, s = (t % minute) / 1e6, seconds = always || s || !t;
   return [h && `${h} h`, (m || (h && seconds)) && `${m} min`, seconds && `${always ? s.toFixed(places) : s} s`].filter(Boolean).join(" ");
 }
+
+/**
+ * time formats a time or a duration as every page does: "0.4 ms", "380 ms", "2.98 s", "2 min 5 s". It rounds toward zero, as the engine's
+ * sentences do. With always it keeps the hundredths of a second and their trailing zeros, for a running clock.
+ */
+export function time(us: number, always = false): string {
+  if (us < 0) return `-${time(-us, always)}`;
+  const unit = us < 10_000 ? 100 : us < 1e6 ? 1000 : us < minute || always ? 10_000 : 1e6, t = us - (us % unit);
+  return us < 1e6 ? `${t / 1000} ms` : hms(t, 2, always);
+}

@@ -4,7 +4,7 @@
 import { value, words } from "../engine/scenario-lines";
 import type { RunModel } from "../engine/run";
 import type { RunEvent } from "../engine/answers";
-import { hms, minute } from "./numbers";
+import { minute, time } from "./numbers";
 
 /** A message's kind, sender and receiver for its id; the id itself where the run does not know it. */
 function messageName(run: RunModel, m: string): string {
@@ -27,10 +27,7 @@ const unitSizes: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, m: minute
 
 /** timed rewrites a scenario's durations for prose: "60ms" as "60 ms", "90s" as "1 min 30 s". */
 const timed = (text = ""): string =>
-  text.replace("..", " to ").replace(/\b(\d+(?:\.\d+)?)(ms|s|m|h)\b/g, (_, n: string, unit: string) => {
-    const us = Number(n) * (unitSizes[unit] ?? 0);
-    return us < minute && unit !== "m" && unit !== "h" ? `${n} ${unit}` : hms(us, 3);
-  });
+  text.replace("..", " to ").replace(/\b(\d+(?:\.\d+)?)(ms|s|m|h)\b/g, (_, n: string, unit: string) => time(Math.round(Number(n) * (unitSizes[unit] ?? 0))));
 
 /** settings turns "loss=5% latency=20ms" into "loss is 5% and latency is 20 ms". */
 const settings = (text: string, verb: string): string => timed(words(text).map((w) => w.replace("=", ` ${verb} `)).join(" and "));
@@ -63,7 +60,7 @@ export function deed(line: string, run: RunModel, mine: boolean): string {
     case "restart":
       return say(`restart ${a}`, `${a} restarts`);
     case "pause": {
-      const time = value(all, "for"), span = time ? ` for ${timed(time)}` : "";
+      const length = value(all, "for"), span = length ? ` for ${timed(length)}` : "";
       return say(`pause ${a}${span}`, `${a} pauses${span}`);
     }
     case "isolate":
