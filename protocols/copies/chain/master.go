@@ -79,7 +79,7 @@ func (m *master) check(out *engine.Out) {
 			if slices.Contains(m.responded, l.ID) {
 				m.chain = append(m.chain, l)
 			} else {
-				out.Chapter("% is removed", l.ID)
+				out.Chapter("% removes %", m.ID, l.ID)
 				out.Note("% removes % from the chain: it failed a health check.", m.ID, l.ID)
 			}
 		}

@@ -279,7 +279,7 @@ func (n *server) reconcileMember(id engine.NodeID, out *engine.Out) {
 		return
 	case status == critical:
 		out.Note("% marks %'s serfHealth check critical: gossip reports that the node has failed.", n.ID, id)
-		out.Chapter("% is declared dead", id)
+		out.Chapter("% declares % dead", n.ID, id)
 	case m.Serf == critical:
 		out.Note("% marks %'s serfHealth check passing: gossip reports that the node is alive again.", n.ID, id)
 		out.Chapter("% rejoins", id)

@@ -29,7 +29,7 @@ func (s *server) sweep(out *engine.Out) {
 	gone := s.evict(&s.Params, out)
 	for _, id := range gone {
 		out.Note("% evicts %: its lease has expired.", s.ID, id)
-		out.Chapter("% is evicted", id)
+		out.Chapter("% evicts %", s.ID, id)
 		s.leaseRemoved(id, out)
 	}
 	switch {

@@ -124,7 +124,7 @@ func (c *Caller) Learn(id engine.NodeID, list []engine.NodeID, out *engine.Out) 
 	}
 	for _, old := range c.list {
 		if !slices.Contains(list, old) {
-			out.Chapter("% is delisted", old)
+			out.Chapter("% delists %", c.id, old)
 			break
 		}
 	}

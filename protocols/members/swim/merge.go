@@ -95,7 +95,7 @@ func (m *Member) narrateState(was State, n news, out *engine.Out) {
 	case n.State == Suspect && n.From == m.ID:
 		out.Note("% marks % as suspect: no ack in this protocol period.", m.ID, n.About)
 		if m.hasChapters() {
-			out.Chapter("% is suspected", n.About)
+			out.Chapter("% suspects %", m.ID, n.About)
 		}
 	case n.State == Suspect:
 		out.NoteOne(m.few(), "% learns through gossip that % is suspect.", m.ID, n.About)
@@ -103,7 +103,7 @@ func (m *Member) narrateState(was State, n news, out *engine.Out) {
 	case n.State == Dead && n.From == m.ID:
 		out.Note("% declares % dead: no ack in this protocol period.", m.ID, n.About)
 		if m.hasChapters() {
-			out.Chapter("% is declared dead", n.About)
+			out.Chapter("% declares % dead", m.ID, n.About)
 		}
 	case n.State == Dead:
 		out.NoteOne(m.few(), "% learns through gossip that % is dead.", m.ID, n.About)

@@ -69,7 +69,7 @@ func (m *Member) checkSuspicion(s *suspicion, out *engine.Out) {
 		out.NoteOne(m.few() || s.From[0] == m.ID, "% declares % dead: the suspicion timed out without a refutation.", m.ID, s.Member)
 		if s.From[0] == m.ID {
 			if m.hasChapters() {
-				out.Chapter("% is declared dead", s.Member)
+				out.Chapter("% declares % dead", m.ID, s.Member)
 			}
 		}
 		m.merge([]news{{s.Member, Dead, m.find(s.Member).Incarnation, m.ID}}, out)

@@ -37,7 +37,7 @@ func (b *balancer) Step(in engine.Input, out *engine.Out) {
 		c := b.timedOut(e.Call)
 		if len(b.Of(apps)) > 1 && b.markUnavailable(c.To, out) {
 			out.Note("% marks % unavailable for % after a request times out.", b.ID, c.To, failTimeout)
-			out.Chapter("% is skipped", c.To)
+			out.Chapter("% skips %", b.ID, c.To)
 		}
 		b.forward(c.Job, c.Left, out)
 	case again:

@@ -81,7 +81,7 @@ func (p *proxy) Step(in engine.Input, out *engine.Out) {
 		out.SetTimer(sweep{}, p.Params.Sweep)
 		for _, i := range p.sweep() {
 			out.Note("% returns % to service: its ejection time has expired.", p.ID, p.hosts[i])
-			out.Chapter("% returns", p.hosts[i])
+			out.Chapter("% readmits %", p.ID, p.hosts[i])
 		}
 		p.startChecks(out)
 	case news:
@@ -219,7 +219,7 @@ func (p *proxy) respond(n, status int, how outcome, out *engine.Out) {
 	if p.recordResponse(c.Host, status == ok, &p.Params) {
 		duration := min(p.Params.BaseEjection*engine.Duration(m.Ejection), p.Params.longestEjection())
 		out.Note("% ejects % as an outlier for % after %.", p.ID, p.hosts[c.Host], duration, say.Count(consecutive, "error", "consecutive 5xx errors"))
-		out.Chapter("% is ejected", p.hosts[c.Host])
+		out.Chapter("% ejects %", p.ID, p.hosts[c.Host])
 		out.SetTimer(ejectionOver{c.Host}, duration)
 	}
 }
@@ -259,14 +259,14 @@ func (p *proxy) finishCheck(host, status int, out *engine.Out) bool {
 	switch {
 	case status != ok:
 		out.Note("% marks % unhealthy after %.", p.ID, p.hosts[host], say.Count(m.Missed, "failed health check", "consecutive failed health checks"))
-		out.Chapter("% is unhealthy", p.hosts[host])
+		out.Chapter("% marks % unhealthy", p.ID, p.hosts[host])
 	case first:
 		out.Aside("% passes its first health check, so % starts sending it traffic.", p.hosts[host], p.ID)
 	case ejected:
 		out.Note("% passes a health check, so % ends its ejection early.", p.hosts[host], p.ID)
 	default:
 		out.Note("% marks % healthy after %.", p.ID, p.hosts[host], say.Count(m.Good, "passing health check", "consecutive passing health checks"))
-		out.Chapter("% is healthy again", p.hosts[host])
+		out.Chapter("% marks % healthy", p.ID, p.hosts[host])
 	}
 	if !m.Ejected {
 		out.CancelTimer(ejectionOver{host})

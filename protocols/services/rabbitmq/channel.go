@@ -162,7 +162,7 @@ func (n *broker) close(no int, why string, out *engine.Out) {
 	back := q.deliveries(no, c.Tag, true)
 	if why != "" {
 		out.Note("% closes %'s channel: %.", n.ID, c.To, reasonText(why))
-		out.Chapter("% is dropped", c.To)
+		out.Chapter("% closes %'s channel", n.ID, c.To)
 		out.SendUnsynced(c.To, channelClose{no, why})
 	}
 	for _, m := range back {

@@ -88,7 +88,7 @@ func (g *gateway) countFailure(r *request, out *engine.Out) {
 	d := min(tripFirst<<min(c.Failures-tripThreshold, 2), tripMax)
 	if !c.Tripped {
 		out.Note("% stops routing to % for % after % consecutive failures.", g.ID, g.origins[r.Origin], d, c.Failures)
-		out.Chapter("% is avoided", g.origins[r.Origin])
+		out.Chapter("% avoids %", g.ID, g.origins[r.Origin])
 	}
 	c.Tripped = true
 	out.SetTimer(tripOver{r.Origin}, d)

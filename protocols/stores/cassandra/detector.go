@@ -57,7 +57,7 @@ func (n *node) convict(now engine.Time, out *engine.Out) (any bool) {
 		if silent := engine.Duration(now - e.Heard); e.Up && e.Node != n.ID && silent > e.convictAfter(n.Params.Phi) {
 			e.Up, e.Down, any = false, now, true
 			out.Note("% marks % down: it has seen no new heartbeat for %.", n.ID, e.Node, silent)
-			out.Chapter("% is marked down", e.Node)
+			out.Chapter("% marks % down", n.ID, e.Node)
 		}
 	}
 	return any

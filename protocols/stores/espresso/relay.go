@@ -49,7 +49,7 @@ func (r *relay) record(from engine.NodeID, e ChangeMsg, out *engine.Out) {
 	t := &r.timelines[e.Partition-1]
 	if now := r.generations[e.Partition-1]; e.Generation < now {
 		out.Note("% fences %: its changes are from generation %, but partition % is in generation %.", r.ID, from, e.Generation, e.Partition, now)
-		out.Chapter("% is fenced", from)
+		out.Chapter("% fences %", r.ID, from)
 	} else if !e.After.after(t.last()) {
 		for _, c := range e.Changes {
 			if c.SCN.after(t.last()) {

@@ -69,7 +69,7 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 	case Verified:
 		if c.markUp(in.From) {
 			out.Note("% marks % available again: it responded to a probe.", c.ID, in.From)
-			out.Chapter("% is available", in.From)
+			out.Chapter("% marks % available", c.ID, in.From)
 		}
 	}
 }

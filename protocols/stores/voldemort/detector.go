@@ -68,7 +68,7 @@ func (d *detector) markUp(id engine.NodeID) bool {
 func (c *client) markDown(id engine.NodeID, out *engine.Out) {
 	s := c.of(id)
 	if !s.Down {
-		out.Chapter("% is unavailable", id)
+		out.Chapter("% marks % unavailable", c.ID, id)
 	}
 	s.Connected, s.Down = false, true
 	if !c.checks {

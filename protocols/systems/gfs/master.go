@@ -166,7 +166,7 @@ func (m *master) compare(from engine.NodeID, has []Version, out *engine.Out) (ch
 // markDead removes a chunkserver and its replicas from the metadata.
 func (m *master) markDead(id engine.NodeID, out *engine.Out) {
 	out.Note("% marks % as dead: no heartbeat for %.", m.ID, id, m.Params.Silence)
-	out.Chapter("% is dead", id)
+	out.Chapter("% declares % dead", m.ID, id)
 	m.alive = without(m.alive, id)
 	for k := range m.chunks {
 		m.chunks[k].has = without(m.chunks[k].has, id)

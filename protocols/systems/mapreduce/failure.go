@@ -67,7 +67,7 @@ func (m *master) registered(id engine.NodeID, out *engine.Out) {
 // reschedule resets a failed worker's current task and completed map tasks to idle.
 func (m *master) reschedule(h *workerInfo, out *engine.Out) {
 	if len(m.workers) <= few {
-		out.Chapter("% is declared dead", h.ID)
+		out.Chapter("% declares % dead", m.ID, h.ID)
 	}
 	m.failed = h.ID
 	if i := slices.Index(m.idle, h.ID); i >= 0 {

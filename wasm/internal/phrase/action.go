@@ -58,11 +58,19 @@ func Actions(lines []string) (all []Action) {
 		}
 		if len(args) > 0 {
 			a := describe(forms, args)
-			a.Rank, a.Fault = rank, rank < firstMinor
+			a.Rank, a.Fault = rank, rank < firstMinor && !isSchedule(a.Verb, args)
 			all = append(all, a)
 		}
 	}
 	return all
+}
+
+// isSchedule reports whether actions schedule crashes at fixed times, rather than at random ones. The crashes themselves are the faults.
+func isSchedule(verb string, args [][]string) bool {
+	isRandom := func(word string) bool {
+		return strings.HasPrefix(word, "every=") && (strings.Contains(word, "(") || strings.Contains(word, ".."))
+	}
+	return verb == "fail" && !slices.ContainsFunc(args, func(words []string) bool { return slices.ContainsFunc(words, isRandom) })
 }
 
 // describe fills in one line of wordings. args are the arguments of each action with its verb.
@@ -70,6 +78,9 @@ func describe(forms []string, args [][]string) Action {
 	verb, title, several, past := forms[0], forms[1], forms[2], forms[3]
 	var subjects []string
 	for _, a := range args {
+		if len(a[0]) == 1 && verb != "region" { // "a loses its disk" would read as an article
+			a[0] = "region " + a[0]
+		}
 		if !slices.Contains(subjects, a[0]) {
 			subjects = append(subjects, a[0])
 		}
@@ -80,6 +91,10 @@ func describe(forms []string, args [][]string) Action {
 		title, past = "% is cut off", "% was cut off"
 	case verb == "cut" && len(args) > 1:
 		title, past = "Network partition", "the network was partitioned"
+	case isSchedule(verb, args) && len(args) == 1 && slices.Contains(args[0], "count=1") && !strings.Contains(subject, ","):
+		title, past = "A crash is scheduled", "a crash was scheduled"
+	case isSchedule(verb, args):
+		title, past = "Crashes are scheduled", "crashes were scheduled"
 	case verb == "link" && len(args) > 1:
 		title, past = "The network changes", "the network changed"
 	case verb == "slow" && args[0][1] == "speed=100%":

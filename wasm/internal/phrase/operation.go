@@ -10,46 +10,93 @@ import (
 
 const briefMax = 40 // characters of a command or a result
 
-// Call returns a command in as few words as possible: its name, then its label or its values, as in "put x=9".
+// Call returns a command in few words: its name and its arguments, as in "put x=9", "get x at n3" or "set x=1 (ttl 30s)".
 func Call(command any) string {
-	return shorten(strings.TrimSuffix(name(command)+" "+arguments(command), " "))
+	a := argumentsOf(command)
+	call := join(name(command), a.object, a.phrases)
+	if a.options != "" {
+		call += " (" + a.options + ")"
+	}
+	return shorten(call)
 }
 
-// Result returns an operation's result in as few words as possible.
+// Result returns an operation's result in as few words as possible, so that it can follow "returns".
 func Result(v any) string {
 	if l, ok := v.(engine.Labeler); ok {
 		return shorten(engine.Plain(l.Label()))
 	}
-	return shorten(strings.TrimPrefix(engine.TextOf(v), "value "))
+	return shorten(strings.TrimPrefix(strings.TrimPrefix(engine.TextOf(v), "value "), "found "))
 }
 
-// Brief is like [Call], but of a long list of arguments it keeps only the first: "begin t1".
+// Tidy rewrites the command and the result of an operation, where a text quotes them in scenario syntax, as [Call] and [Result] do.
+func Tidy(text string, command, result any) string {
+	if before, after, ok := strings.Cut(text, "'s "+engine.Print(command)+" "); ok {
+		text = before + "'s " + Call(command) + " " + after
+	}
+	if before, ok := strings.CutSuffix(text, " returned "+engine.TextOf(result)); ok {
+		text = before + " returned " + Result(result)
+	}
+	return text
+}
+
+// Brief is like [Call], but it leaves out options, and of a long list of arguments it keeps only the first: "begin t1".
 func Brief(command any) string {
-	call := Call(command)
-	if words := strings.Fields(call); len(words) > 3 || len(words) == 3 && len(call) > briefMax/2 {
+	a := argumentsOf(command)
+	call := join(name(command), a.object, a.phrases)
+	if words := strings.Fields(call); a.label && (len(words) > 3 || len(words) == 3 && len(call) > briefMax/2) {
 		return words[0] + " " + words[1]
 	}
-	return call
+	if len(call) > briefMax*2/3 {
+		call = join(name(command), a.object)
+	}
+	return shorten(call)
 }
 
-// Item names what a command writes: "m1", "x=9". If its arguments are not a single word, it returns [Brief].
+// Item names what a command writes: "m1", "x=9". If that is not a single word, or only a key, it returns [Brief].
 func Item(command any) string {
-	if args := arguments(command); args != "" && !strings.Contains(args, " ") && strings.Trim(args, "-0123456789") != "" {
-		return shorten(args)
+	a := argumentsOf(command)
+	onlyKey := (a.field == "key" || a.field == "row") && !strings.Contains(a.object, "=")
+	if !onlyKey && !strings.Contains(a.object, " ") && !isNumber(a.object) {
+		return shorten(a.object)
 	}
 	return Brief(command)
 }
 
+// Request returns a noun for a command, to follow "c1's": "put x=9", "order", "request".
+func Request(command any) string {
+	if d, ok := command.(engine.Doer); ok && !strings.HasPrefix(d.Does(), "call ") || name(command) == "buy" {
+		return "request"
+	}
+	if argumentsOf(command).field == "item" {
+		return name(command)
+	}
+	return Brief(command)
+}
+
+// withoutObject says what a command does if its verb needs an object and it has none.
+var withoutObject = map[string]string{
+	"acquire": "request the lock", "buy": "place an order", "call": "make a call", "cancel": "cancel an order", "elect": "start an election",
+	"get": "issue a get", "put": "issue a put", "run": "start a job", "tell": "start a rumor", "update": "issue an update",
+	"write": "issue a write",
+}
+
 // Command returns a clause for a node that gets a command: "c1 sends m1".
 func Command(node engine.NodeID, command any) string {
-	does := Brief(command)
-	if d, ok := command.(engine.Doer); ok {
+	does, verb, a := Brief(command), name(command), argumentsOf(command)
+	switch d, isDoer := command.(engine.Doer); {
+	case isDoer:
 		does = d.Does()
-	} else if strings.Contains(name(command), "-") || strings.HasSuffix(name(command), "s") { // not a plain verb
+	case a.object == "" && withoutObject[verb] != "":
+		does = join(withoutObject[verb], a.phrases)
+	case strings.Contains(verb, "-") || strings.HasSuffix(verb, "s") || verb == "incr" || verb == "decr": // not a plain verb
 		does = "call " + does
+	case verb == "order" && a.field == "item":
+		does = "order a " + a.object
+	case verb == "look" && a.object != "":
+		does = "look at the " + a.object
 	}
 	verb, rest, _ := strings.Cut(does, " ")
-	return strings.TrimSuffix(node.String()+" "+thirdPerson(verb)+" "+rest, " ")
+	return join(node.String(), thirdPerson(verb), rest)
 }
 
 func thirdPerson(verb string) string {
@@ -68,24 +115,6 @@ func thirdPerson(verb string) string {
 }
 
 func name(command any) string { return engine.Hyphens(engine.KindOf(command)) }
-
-func arguments(command any) (text string) {
-	if l, ok := command.(engine.Labeler); ok {
-		return engine.Plain(l.Label())
-	}
-	words, err := engine.Words(engine.Print(command))
-	if err != nil {
-		return ""
-	}
-	for i, w := range words[1:] {
-		between := " "
-		if w.Key == "value" && words[i].Key == "key" {
-			between = "="
-		}
-		text += between + engine.Plain(w.Value)
-	}
-	return strings.TrimPrefix(text, " ")
-}
 
 func shorten(s string) string {
 	if utf8.RuneCountInString(s) <= briefMax {

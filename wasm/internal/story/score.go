@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/phrase"
 )
@@ -71,24 +72,45 @@ func (h minHeap) replaceMin(d engine.Duration) {
 	h[i] = d
 }
 
-// Items names the first few cases of a kind of harm: "m14, m15". It returns "" if they have no client operations.
+// Items names the first few cases of a kind of harm: "m14, m15", or "get ×3" for cases that read the same. It returns "" if they have no
+// client operations.
 func Items(c *sim.HarmCount, ops []sim.Op) string {
 	var items []string
-	for _, h := range c.Found[:min(len(c.Found), itemsMax)] {
+	counts, told := map[string]int{}, 0
+	for _, h := range c.Found[:min(len(c.Found), repeatedItemsMax)] {
 		if h.Op == 0 {
 			continue
 		}
-		switch named, ok := ops[h.Op-1].In.(interface{ RequestID(engine.OpID) string }); {
-		case ok:
-			items = append(items, named.RequestID(h.Op))
-		case c.Kind == sim.StaleReads:
-			items = append(items, phrase.Call(ops[h.Op-1].In))
-		default:
-			items = append(items, phrase.Item(ops[h.Op-1].In))
+		item := itemOf(c.Kind, &ops[h.Op-1])
+		if counts[item] == 0 {
+			if len(items) == itemsMax {
+				break
+			}
+			items = append(items, item)
+		}
+		counts[item]++
+		told++
+	}
+	for i, item := range items {
+		if counts[item] > 1 {
+			items[i] = say.Sprintf("%s ×%d", item, counts[item])
 		}
 	}
-	if len(items) > 0 && len(items) < len(c.Found) {
+	if told > 0 && told < len(c.Found) {
 		items = append(items, "…")
 	}
 	return strings.Join(items, ", ")
+}
+
+// repeatedItemsMax bounds the cases that Items reads.
+const repeatedItemsMax = 99
+
+func itemOf(kind sim.HarmKind, o *sim.Op) string {
+	if named, ok := o.In.(interface{ RequestID(engine.OpID) string }); ok {
+		return named.RequestID(o.ID)
+	}
+	if kind == sim.StaleReads {
+		return phrase.Brief(o.In)
+	}
+	return phrase.Item(o.In)
 }

@@ -84,7 +84,7 @@ func (t *Teller) returned(k sim.EventID) *sim.Op {
 }
 
 func (t *Teller) responseTitle(o *sim.Op) string {
-	call := o.Client.String() + "'s " + phrase.Brief(o.In)
+	call := o.Client.String() + "'s " + phrase.Request(o.In)
 	model := t.head.Protocol().Model
 	switch {
 	case !o.Succeeded():
