@@ -10,7 +10,7 @@ func TestTheStageShowsALaggingReplicaWhileReadsStayFresh(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, "cluster abd latency=10ms\ncommand c1 put value=A\nrun 1s\nlink n2 n1 kind=Record loss=100%\n"+
 		"command c1 put value=B\nrun 1s\ncommand c2 get\nrun 1s\n")
 	stagetest.Shows(t, s, "n1", "value A[doubt]", "timestamp (1, n1)")
-	stagetest.Shows(t, s, "n2", "Replica 2 ready", "value B[committed]", "timestamp (2, n2)")
+	stagetest.Shows(t, s, "n2", "Replica ready", "value B[committed]", "timestamp (2, n2)")
 	stagetest.Shows(t, s, "@history", "c2 get B", "c1 put B ok")
 }
 

@@ -181,9 +181,9 @@ func tenths(v int64, up bool) int64 {
 	return v - v%tenth
 }
 
-// seconds formats a duration for display: 0.05 s, 5 s, 4 ms. It rounds down unless up is set.
+// seconds formats a duration for display: 50 ms, 1.25 s, 5 s. It rounds down unless up is set.
 func seconds(d engine.Duration, up bool) string {
-	if 0 < d && d < 10*engine.Millisecond {
+	if 0 < d && d <= engine.Second-engine.Millisecond {
 		if up {
 			d += engine.Millisecond - 1
 		}

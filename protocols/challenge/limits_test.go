@@ -44,7 +44,7 @@ func TestALimitMustStillHoldAtTheDeadline(t *testing.T) {
 		{"p99 <= 200ms", "", ""},
 		{"p99 <= 200ms", outage, "p99 latency: "},
 		{"not crashed n1", "at 2s crash n1", "Goal not met at the end: n1 is running."},
-		{"crashed n2\ngoal downtime n2 <= 500ms", "crash n2", "n2's downtime: 2 s (goal: at most 0.5 s)."},
+		{"crashed n2\ngoal downtime n2 <= 500ms", "crash n2", "n2's downtime: 2 s (goal: at most 500 ms)."},
 		{"crashed n2\ngoal downtime n2 <= 500ms", "crash n2\nat 700ms restart n2", ""}, // n2 need not stay down
 		{"crashed n2\ngoal downtime n2 <= 500ms", "crash n2\nat 2s restart n2", "n2's downtime: 1.4"},
 		{"crashed n2\ngoal downtime n2 <= 500ms", "", "Goal never met: n2 is down."},

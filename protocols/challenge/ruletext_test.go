@@ -25,7 +25,7 @@ seeds 7
 	want := Told{
 		Reach: []string{
 			"n3 is the leader of term 2",
-			"Longest time without a change in committed entries: at most 0.5 s",
+			"Longest time without a change in committed entries: at most 500 ms",
 			"Red is not committed",
 			"The invariant “At most one leader per term” is violated",
 		},
@@ -80,10 +80,10 @@ func TestEveryKindOfGoalReportsItsProgressAndHowCloseItCame(t *testing.T) {
 		banks  = "cluster twophase seed=1\nrun 1ms\n"
 	)
 	for _, x := range []struct{ start, goal, attempt, first, last, told string }{
-		{writes, "unavailable >= 1s", "partition n1 | n2 n3\nat 700ms heal", "Longest time without a response: 0.05 s so far", "Longest time without a response: 0.36 s so far", "Longest time without a response: 0.36 s (goal"},
+		{writes, "unavailable >= 1s", "partition n1 | n2 n3\nat 700ms heal", "Longest time without a response: 56 ms so far", "Longest time without a response: 369 ms so far", "Longest time without a response: 369 ms (goal"},
 		{writes, "acknowledged c1 = 90", "", "Acknowledged operations for c1: 5 (goal: exactly 90)", "Acknowledged operations for c1: 26 (goal: exactly 90)", "Acknowledged operations for c1: 26 (goal: exactly 90)."},
 		{writes, "acknowledged c1 = 2", "", "Acknowledged operations for c1: 5 (goal: exactly 2)", "Acknowledged operations for c1: 26 (goal: exactly 2)", "Acknowledged operations for c1: 5 (goal: exactly 2)."},
-		{writes, "gap acknowledged <= 10ms", "", "Longest time without a change in acknowledged operations: 0.", "Longest time without a change in acknowledged operations: 0.", "Longest time without a change in acknowledged operations: 0."},
+		{writes, "gap acknowledged <= 10ms", "", "Longest time without a change in acknowledged operations: 10", "Longest time without a change in acknowledged operations: 10", "Longest time without a change in acknowledged operations: 10"},
 		{writes, "downtime n2 >= 5s", "crash n2", "n2's downtime: 0 s (goal: at least 5 s)", "n2's downtime: 1.99 s (goal: at least 5 s)", "n2's downtime: 2 s (goal: at least 5 s)."},
 		{writes, "leader n3 >= 5s", "crash n1", "n3 is the leader: true for 0 s (goal: at least 5 s)", "n3 is the leader: true for 1.", "n3 is the leader: true for 1."},
 		{writes, "leader n3 term=9", "crash n1", "Still to achieve: n3 is the leader of term 9", "Still to achieve: n3 is the leader of term 9", "Goal never met: n3 is the leader of term 9. Closest result: n3 is the leader."},

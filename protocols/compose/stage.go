@@ -107,8 +107,7 @@ func stage(p *plan.Plan) func(*engine.Scene) {
 	return func(s *engine.Scene) {
 		for _, m := range p.Machines {
 			name := componentOf(m)
-			card := s.Card(m.ID, "", engine.WorkerIcon, tier[name]).In(s.Group(name))
-			card.Title = m.Name
+			card := s.Card(m.ID, m.Name, engine.WorkerIcon, tier[name]).Named().In(s.Group(name))
 			if card.NodeStatus(); m.Service == nil {
 				card.Icon = m.Seats[0].Part.Kind.Icon
 				continue

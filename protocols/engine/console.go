@@ -4,7 +4,7 @@ package engine
 // part of every scene of a run.
 type Console struct {
 	Node  NodeID
-	Title string // "Session 1"
+	Title string // "Session c1"
 	Note  string // follows the title: "T2, repeatable read"
 	Ink   int    // as in a card
 

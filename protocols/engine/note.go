@@ -46,6 +46,7 @@ func appendNote(b []byte, format string, args []any) []byte {
 }
 
 func appendRenamed(b []byte, format string, args []any, rename func(NodeID) NodeID) []byte {
+	rounds := roundingKeepsApart(args)
 	for i := 0; i < len(format); i++ {
 		if format[i] != '%' || len(args) == 0 {
 			b = append(b, format[i])
@@ -53,12 +54,29 @@ func appendRenamed(b []byte, format string, args []any, rename func(NodeID) Node
 		}
 		if id, ok := args[0].(NodeID); ok && rename != nil {
 			b = rename(id).AppendText(b)
+		} else if d, ok := args[0].(Duration); ok && rounds {
+			b = append(b, d.Rounded().Readable()...)
 		} else {
 			b = appendArg(b, args[0])
 		}
 		args = args[1:]
 	}
 	return b
+}
+
+// roundingKeepsApart reports whether the durations among args that differ still do when they are rounded. If not, a sentence that
+// compares them needs all their digits.
+func roundingKeepsApart(args []any) bool {
+	for i, arg := range args {
+		if a, ok := arg.(Duration); ok {
+			for _, earlier := range args[:i] {
+				if b, ok := earlier.(Duration); ok && a != b && a.Rounded() == b.Rounded() {
+					return false
+				}
+			}
+		}
+	}
+	return true
 }
 
 func appendArg(b []byte, arg any) []byte {

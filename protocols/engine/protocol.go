@@ -335,6 +335,8 @@ type Panel struct {
 	OnStage bool
 	// ZeroBased numbers the columns of a log from 0, as Kafka numbers offsets. A cell's At still counts from 1.
 	ZeroBased bool
+	// MixedUnits says that the accounts of a ledger count different things, so it shows no total.
+	MixedUnits bool
 }
 
 // A Curve is a measure over time. Of is a goal that every protocol has and that speaks of operations, as a line has it ("p99 c1"):

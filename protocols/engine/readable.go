@@ -24,6 +24,17 @@ func (d Duration) Readable() string {
 	return s + twoUnits(size/uint64(Minute), " h", " min")
 }
 
+// Rounded truncates the duration to what prose needs: hundredths of a second from 1 s on, and milliseconds from 10 ms on.
+func (d Duration) Rounded() Duration {
+	switch size := max(d, -d); {
+	case size >= Second:
+		return d - d%(10*Millisecond)
+	case size >= 10*Millisecond:
+		return d - d%Millisecond
+	}
+	return d
+}
+
 // per1000 formats n/1000 without trailing zeros.
 func per1000(n uint64) string { return strings.TrimSuffix(milliseconds(n), "ms") }
 

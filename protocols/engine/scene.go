@@ -1,7 +1,5 @@
 package engine
 
-import "strconv"
-
 // A Scene describes the stage at one moment: cards with widgets, groups of cards, and links. It has no coordinates and no colors.
 // [Protocol.Stage] fills it from the embedded Snapshot.
 //
@@ -184,16 +182,10 @@ type Legend struct {
 	Ink    int // the sample's color, as in a cell's Epoch
 }
 
-// Card adds a node's card. If the node's role has several members, its number is added to the title, except in a scene with Rows: "Broker 2".
-// A node that is given no card gets a bare one in the last tier.
+// Card adds a node's card, which shows the title and then the ID: "Broker n2". Sentences call the node by its ID, unless the card is
+// [Card.Named]. A node that is given no card gets a bare one in the last tier.
 func (s *Scene) Card(id NodeID, title string, icon Icon, tier int) *Card {
 	c := &Card{End: At(id), Title: title, Icon: icon, Tier: tier, member: s.Member(id)}
-	for i := range s.Members {
-		if m := &s.Members[i]; m.Role == c.member.Role && m.ID != id && !s.Rows {
-			c.Title += " " + strconv.Itoa(id.Index())
-			break
-		}
-	}
 	s.Cards = append(s.Cards, c)
 	return c
 }

@@ -6,7 +6,7 @@ import "quorumlab/protocols/engine"
 func stage(s *engine.Scene) {
 	attacks := 0
 	for i, id := range s.IDs {
-		c := s.Card(id, engine.Sprint("General %", id.Index()), engine.UsersIcon, i).NodeStatus()
+		c := s.Card(id, "General", engine.UsersIcon, i).NodeStatus()
 		g, ok := s.Nodes[i].(*general)
 		if !ok {
 			g = &general{}

@@ -60,7 +60,7 @@ func (a *account) waited() string {
 	if a.Params.Timers == timersTimeouts {
 		return ""
 	}
-	return " after " + a.since().Readable()
+	return " after " + a.since().Rounded().Readable()
 }
 
 func (a *account) since() engine.Duration {

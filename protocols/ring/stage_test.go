@@ -10,7 +10,7 @@ import (
 
 func TestTheStageLinksEachProcessOnlyToItsSuccessor(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/one-begins.txt", 61*engine.Millisecond)
-	stagetest.Shows(t, s, "n3", "Process 3 ID 5, leader")
+	stagetest.Shows(t, s, "n3", "Process ID 5, leader")
 	stagetest.Shows(t, s, "@election", "n2 1[committed] 5[committed] passive")
 	var links []engine.End
 	for _, l := range s.Links {

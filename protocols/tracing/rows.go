@@ -114,6 +114,9 @@ func ms(d engine.Duration) string {
 		tenths := int(d+50) / 100
 		return say.Sprintf("%d.%d ms", tenths/10, tenths%10)
 	}
+	if d >= engine.Second {
+		return d.Rounded().Readable()
+	}
 	return strconv.Itoa(int((d+engine.Millisecond/2)/engine.Millisecond)) + " ms"
 }
 

@@ -82,7 +82,7 @@
 // A Story is
 //
 //	{"more":true,                    incomplete: ask again. While the script is running, only the request more advances it
-//	 "chapters":[{"event":9,"t":25000,"title":"Broker 1 crashes","icon":"crash","caption":"…","harm":{"text":"1 lost","event":66}}],
+//	 "chapters":[{"event":9,"t":25000,"title":"n1 crashes","icon":"crash","caption":"…","harm":{"text":"1 lost","event":66}}],
 //	 "ticks":[{"t":0,"end":25000,"failed":true,"lost":9010000}],   client operations, at most 200; end is 0 while one is open
 //	 "pauses":[{"t":15000,"reason":"n1 sent Vote to n2"}],         in a challenge: where playback waits for the reader to act
 //	 "end":9010000,                  where playback stops

@@ -304,6 +304,7 @@ func (d *doc) panelOf(p *engine.Panel, rows func()) {
 		d.kstr("kind", string(p.Kind))
 		d.kstr("legend", p.Legend)
 		d.ktrue("zeroBased", p.ZeroBased)
+		d.ktrue("mixedUnits", p.MixedUnits)
 		if p.Every > 0 {
 			d.kint("every", int64(p.Every))
 		}

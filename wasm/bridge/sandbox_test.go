@@ -120,7 +120,7 @@ func TestIncidentLinesSurviveLaterActionsAndVanishWithTheirOwn(t *testing.T) {
 		t.Errorf("opening:\n%s", got)
 	}
 	if got := request[run](p, "branch 1 %d other", p.countAt(7_000_000)).Text; strings.Count(got, "incident=") != 2 ||
-		p.story("").Chapters[1].Title != "Broker 2 is isolated" || slices.Contains(p.story("").titles(), "Broker 2 crashes") {
+		p.story("").Chapters[1].Title != "n2 is isolated" || slices.Contains(p.story("").titles(), "n2 crashes") {
 		t.Errorf("with a branch:\n%s", got)
 	}
 	request[run](p, "prune 1 other")

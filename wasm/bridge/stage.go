@@ -3,6 +3,7 @@ package bridge
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/phrase"
 	"quorumlab/wasm/internal/staged"
 )
 
@@ -14,6 +15,15 @@ func (d *doc) stage(w *sim.World, harms []sim.HarmCount) {
 	}
 	d.key("stage")
 	d.scene(s)
+	names := phrase.Names{}
+	if names.AddFrom(s); len(names) > 0 && w.Protocol().System == nil { // a system's IDs are sent as their names
+		d.key("names")
+		d.object(func() {
+			for _, c := range s.Cards {
+				d.kopt(string(c.End), names[string(c.End)])
+			}
+		})
+	}
 }
 
 // An Encoder is a value of a response that writes itself.

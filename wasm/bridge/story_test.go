@@ -47,7 +47,7 @@ func TestStoryOfAStaleReadSaysWhatItReturned(t *testing.T) {
 func TestStoryOfALostWrite(t *testing.T) {
 	p := playBuiltIn(t, "kafka", "acks-1")
 	s := p.story("")
-	if want := []string{"Network partition", "Broker 1 crashes", "Broker 2 is elected"}; !slices.Equal(s.titles(), want) {
+	if want := []string{"Network partition", "n1 crashes", "n2 is elected"}; !slices.Equal(s.titles(), want) {
 		t.Fatalf("chapters %q, want %q", s.titles(), want)
 	}
 	if c := s.Chapters[0]; !strings.HasPrefix(c.Caption, "With acks=1, the leader") {
@@ -65,7 +65,7 @@ func TestStoryOfALostWrite(t *testing.T) {
 	if o.Kind != "harm" || o.Title != "1 acknowledged write was lost" {
 		t.Errorf("outcome %+v", o)
 	}
-	for _, want := range []string{"Broker 1 acknowledged m1 to Producer at 25 ms", "Then Broker 1 crashed", "`acks=1`"} {
+	for _, want := range []string{"n1 acknowledged m1 to c1 at 25 ms", "Then n1 crashed", "`acks=1`"} {
 		if !strings.Contains(o.Text, want) {
 			t.Errorf("the cause lacks %q: %s", want, o.Text)
 		}
@@ -141,12 +141,12 @@ func TestAuthorsChaptersReplaceAutomaticOnesUntilAReaderActs(t *testing.T) {
 	p := newPage(t)
 	p.play("cluster kafka seed=1\ncommand c1 send m1\nrun 1s\nchapter \"n1 goes away\"\ncrash n1\nat 2s chapter Waiting\nrun 12s\nrestart n1\nrun 1s\n")
 	s := p.story("")
-	if want := []string{"Start", "Broker 1 goes away", "Waiting"}; !slices.Equal(s.titles(), want) || s.Chapters[1].Icon != "crash" || s.Chapters[2].T != 2e6 {
+	if want := []string{"Start", "n1 goes away", "Waiting"}; !slices.Equal(s.titles(), want) || s.Chapters[1].Icon != "crash" || s.Chapters[2].T != 2e6 {
 		t.Fatalf("chapters %+v, want %q", s.Chapters, want)
 	}
 	text := request[run](p, "act 1 %d 1500000\npause n2", p.countAt(1_500_000)).Text
 	s = p.story("")
-	if got := s.titles(); !slices.Equal(got[:3], []string{"Start", "Broker 1 goes away", "Broker 2 pauses"}) || slices.Contains(got, "Waiting") {
+	if got := s.titles(); !slices.Equal(got[:3], []string{"Start", "n1 goes away", "n2 pauses"}) || slices.Contains(got, "Waiting") {
 		t.Errorf("after the action: %q", got)
 	}
 	if s.end() != 15_500_000 || !strings.Contains(text, `chapter "n1 goes away"`) {
@@ -208,7 +208,7 @@ func TestStoryOfAChallengeEndsAtItsDeadline(t *testing.T) {
 		Challenge struct{ Until int64 }
 	}](p, "challenge 1\ngoal leader n2\nbudget crash=1\nwithin 12s")
 	request[run](p, "act 1 %d\ncrash n1", r.At)
-	if s := p.story(""); s.end() != r.Challenge.Until || !slices.Contains(s.titles(), "Broker 2 is elected") {
+	if s := p.story(""); s.end() != r.Challenge.Until || !slices.Contains(s.titles(), "n2 is elected") {
 		t.Errorf("end %d, want %d; chapters %q", s.end(), r.Challenge.Until, s.titles())
 	}
 	if got := p.refusal("incident 1 %d 1000000 1", r.At); !strings.Contains(got, "challenge") {

@@ -15,7 +15,7 @@ func TestALostOrderIsFollowedToTheBrokerThatTruncatedIt(t *testing.T) {
 
 	p.run(`lab.addEventListener('ql-part', e => window.opened = e.detail.name)`)
 	p.click(`$('.open-part [data-name=log]')`)
-	p.until("Kafka's stage marks the lost records", `/Broker 1/.test($('[data-card="log.n1"]')?.textContent) && $('.sg-cell.is-lost') && window.opened === 'log'`)
+	p.until("Kafka's stage marks the lost records", `/Broker.*log\.n1/.test($('[data-card="log.n1"]')?.textContent) && $('.sg-cell.is-lost') && window.opened === 'log'`)
 	p.must("the checks are Kafka's", `/log: /.test($('.side .checks').textContent) && !/db: /.test($('.side .checks').textContent)`)
 	p.run(`lab.figure.act('crash log.n2')`)
 	p.until("the stage shows a crash", `$('[data-card="log.n2"] .is-down') && !$('.path')`)

@@ -34,7 +34,7 @@ func TestAKafkaSandboxOpensInARoomWithItsStageAndChapters(t *testing.T) {
 	screen.until("Ana's name is on her broker's card", `((name, card) => name && name.left > card.left && name.right < card.right && name.top < card.top && name.bottom > card.top)(
 		$('.owner[data-node=n2]')?.getBoundingClientRect(), $('[data-card=n2] .sg-box').getBoundingClientRect())`)
 	ana.click(`document.querySelector('.ql-bar4 [role=tab]')`)
-	ana.until("she sees her broker's partitions", `/Broker 2.*P0/.test(document.querySelector('.ql-own-card [data-card=n2]')?.textContent)`)
+	ana.until("she sees her broker's partitions", `/Broker.*n2.*P0/.test(document.querySelector('.ql-own-card [data-card=n2]')?.textContent)`)
 	ana.click(`document.querySelectorAll('.ql-bar4 [role=tab]')[1]`)
 
 	before := get[int](teacher, `Math.floor(lab.room.view.t)`)
@@ -42,9 +42,9 @@ func TestAKafkaSandboxOpensInARoomWithItsStageAndChapters(t *testing.T) {
 	same(t, teacher, ana, screen)
 	teacher.asks(`act('crash n1')`)
 	for _, p := range []*tab{teacher, ana, screen} {
-		p.until("the crash begins a chapter", chapterTitles+`.includes('Broker 1 crashes')`)
+		p.until("the crash begins a chapter", chapterTitles+`.includes('n1 crashes')`)
 	}
-	screen.until("the projector names it", `$('.chapter-clock').innerText.includes('Broker 1 crashes')`)
+	screen.until("the projector names it", `$('.chapter-clock').innerText.includes('n1 crashes')`)
 	for _, s := range projectors[:2] {
 		screen.checkProjected("Kafka", s)
 		screen.must("the stage fills its place", cardsFit)
@@ -54,7 +54,7 @@ func TestAKafkaSandboxOpensInARoomWithItsStageAndChapters(t *testing.T) {
 	now := same(t, teacher, ana, screen)
 	ana.run(`$('.chapters .track').focus()`)
 	ana.press(kb.Home)
-	ana.until("Ana looks back alone, and keeps the chapters", `!lab.room.following && lab.room.view.t === 0 && `+chapterTitles+`.includes('Broker 1 crashes')`)
+	ana.until("Ana looks back alone, and keeps the chapters", `!lab.room.following && lab.room.view.t === 0 && `+chapterTitles+`.includes('n1 crashes')`)
 	if after := same(t, teacher, screen); after != now {
 		t.Errorf("a student's chapters moved the room from %+v to %+v", now, after)
 	}

@@ -2,6 +2,7 @@
 
 import { labelOf } from "../src/draw/ink";
 import { momentText, ticks } from "../src/draw/ticks";
+import { named } from "../src/engine/names";
 import { readableTimes } from "../src/engine/sentences";
 import { moment, span, stretch } from "../src/engine/time";
 import { told } from "../src/lesson/words";
@@ -11,6 +12,7 @@ const ms = 1000, s = 1000 * ms, min = 60 * s, h = 60 * min;
 const axis = (from: number, to: number, most: number): string => ticks(from, to, most).map((t) => t.text).join(" | ");
 const decl = { goals: [{ name: "leader", label: "a leader is elected" }, { name: "isr", label: "in-sync replicas", measure: true }, { name: "got" }] };
 const statuses = [{ name: "leads", label: "leader" }, { name: "follower" }];
+const nodes = Object.assign(new Set(["c1", "n1", "n2"]), { names: { c1: "a shopper", n2: "Payments" } });
 
 const cases: readonly (readonly [got: string, want: string])[] = [
   [moment(519 * ms), "519 ms"],
@@ -49,6 +51,8 @@ const cases: readonly (readonly [got: string, want: string])[] = [
   [readableTimes("1020.1ms is before 1020.5ms"), "1.0201\u00a0s is before 1.0205\u00a0s"],
   [told("2s"), "2 s"],
   [told("90m"), "1 h 30 min"],
+  [named("c1 asks n1 and n2. c1’s order is in n2's log.", nodes), "A shopper asks n1 and Payments. A shopper’s order is in Payments' log."],
+  [named("n2 drops n2.4 and runs “tell n2”, to=n2.", nodes), "Payments drops n2.4 and runs “tell n2”, to=n2."],
   [goal(decl, "leader"), "a leader is elected"],
   [goal(decl, "isr"), "in-sync replicas > 0"],
   [goal(decl, "got"), "“got”"],

@@ -47,8 +47,7 @@ func (d *driver) cause(c check) string {
 
 // seconds writes a time such as 2.25 s.
 func seconds(t engine.Duration) string {
-	ms := int(t / engine.Millisecond)
-	return strings.TrimSuffix(strings.TrimRight(say.Sprintf("%d.%d%d", ms/1000, ms/100%10, ms/10%10), "0"), ".") + " s"
+	return t.Rounded().Readable()
 }
 
 // A tally sums up the requests that a check is about.

@@ -2,7 +2,6 @@ package inspect
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"quorumlab/protocols/compose/internal/machine"
@@ -136,11 +135,6 @@ func renameEnds(s *engine.Scene, part *plan.Part) {
 		}
 	}
 	for _, c := range s.Cards {
-		for _, seat := range part.Seats {
-			if seat.Use == plan.Client && c.End == engine.At(seat.ID) { // its number counts connections
-				c.Title = strings.TrimSuffix(c.Title, " "+strconv.Itoa(seat.ID.Index()))
-			}
-		}
 		rename(&c.End)
 		for _, inner := range c.Parts {
 			rename(&inner.End)

@@ -98,7 +98,7 @@ func (p *Path) judge(w *sim.World, op *sim.Op) {
 		}
 		return
 	}
-	took := engine.Duration(op.ReturnAt - op.CallAt).Readable()
+	took := engine.Duration(op.ReturnAt - op.CallAt).Rounded().Readable()
 	refused, rejected := op.Out.(machine.Refused)
 	switch failed, ok := op.Out.(machine.Failed); {
 	case rejected:

@@ -8,6 +8,6 @@ import (
 
 func TestStageShowsTheWritesThatAFastClockDiscards(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/five-gone.txt", -1)
-	stagetest.Shows(t, s, "n1", "clock accurate", "x blue[committed] at 1010 ms", "x red-1[lost] discarded", "x red-5[lost] discarded")
-	stagetest.Shows(t, s, "n2", "clock 1000 ms ahead[doubt]")
+	stagetest.Shows(t, s, "n1", "clock accurate", "x blue[committed] at 1.01 s", "x red-1[lost] discarded", "x red-5[lost] discarded")
+	stagetest.Shows(t, s, "n2", "clock 1 s ahead[doubt]")
 }

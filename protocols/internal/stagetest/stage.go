@@ -31,7 +31,7 @@ func CheckStage(t *testing.T, p *engine.Protocol, scenarios map[string]string) {
 		for step := 1; len(w.Regions()) == 0; step += step/2 + 1 {
 			s := draw(w)
 			where := fmt.Sprintf("%s at %v", name, w.Now())
-			if err := errors.Join(checkScene(s, linked, where), checkGraphs(s), checkConsoles(s, w.ParseAction)); err != nil {
+			if err := errors.Join(checkScene(s, linked, where), checkNames(s), checkGraphs(s), checkConsoles(s, w.ParseAction)); err != nil {
 				t.Errorf("%s: %v", where, err)
 				break
 			}
@@ -63,6 +63,16 @@ func CheckStage(t *testing.T, p *engine.Protocol, scenarios map[string]string) {
 			t.Errorf("%s and %s are linked in %s, but never exchange messages", pair[0], pair[1], where)
 		}
 	}
+}
+
+// checkNames checks that no card gives its node a second name, such as "Broker 2" for n2.
+func checkNames(s *engine.Scene) error {
+	for _, c := range s.Cards {
+		if id, err := engine.ParseID(string(c.End)); err == nil && !c.IsNamed && strings.HasSuffix(c.Title, fmt.Sprint(" ", id.Index())) {
+			return fmt.Errorf("the card of %s is titled %q; leave out the number, or call Named", id, c.Title)
+		}
+	}
+	return nil
 }
 
 func addTalking(talking rolePairs, w *sim.World, where string) {

@@ -3,7 +3,9 @@ package storecard
 import "quorumlab/protocols/engine"
 
 // Time formats a clock reading or a timestamp in whole milliseconds.
-func Time(t engine.Time) string { return engine.Sprint("% ms", int64(t)/int64(engine.Millisecond)) }
+func Time(t engine.Time) string {
+	return engine.Duration(t - t%engine.Time(engine.Millisecond)).Readable()
+}
 
 // Clock adds a fact that says how far a node's physical clock is from the true time.
 func Clock(s *engine.Scene, c *engine.Card, id engine.NodeID) {

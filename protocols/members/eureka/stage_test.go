@@ -9,7 +9,7 @@ import (
 
 func TestStageShowsSelfPreservation(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, "cluster eureka instance=3 seed=1\nload c1 call every=2s\nrun 10s\ncrash i1\nrun 5m")
-	stagetest.Shows(t, s, "n1", "Server 1 self-preservation", "registry, 1 expired i1[doubt] i2[committed] i3[committed]", "renews (last min) 4 of 6")
+	stagetest.Shows(t, s, "n1", "Server self-preservation", "registry, 1 expired i1[doubt] i2[committed] i3[committed]", "renews (last min) 4 of 6")
 	var failing []engine.End
 	for _, l := range s.Links {
 		if l.State == engine.FailingLink {

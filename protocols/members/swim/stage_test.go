@@ -10,7 +10,7 @@ import (
 func TestTheStageMarksTheSuspectAndNotItsObservers(t *testing.T) {
 	for at, want := range map[engine.Duration]string{5 * engine.Second: "suspect to 9 of 9", 7712 * engine.Millisecond: "dead to 1 of 9"} {
 		s := stagetest.File(t, &Protocol, "scenarios/member-dies.txt", at)
-		stagetest.Shows(t, s, "n3", "Member 3 "+want)
+		stagetest.Shows(t, s, "n3", "Member "+want)
 		for _, m := range s.Members {
 			if c := stagetest.Card(t, s, engine.At(m.ID)); !m.Down && (c.StatusShape != engine.Circle || m.Status.Shape != engine.Circle) {
 				t.Errorf("at %v, the healthy %v is a %s with a %s status", at, m.ID, c.StatusShape, m.Status.Shape)

@@ -72,7 +72,7 @@ func tierOf[T engine.Node](s *shopScene, draw func(T) *engine.Card) (cards []*en
 }
 
 func (s *shopScene) shoppers(id engine.NodeID) *engine.Card {
-	c := s.Card(id, "Shoppers", engine.UsersIcon, s.tier)
+	c := s.Card(id, "Shoppers", engine.UsersIcon, s.tier).Named()
 	c.Fact("orders", "%", s.confirmed.count())
 	serving.Failures(c, "failed", s.History.Totals(id).Failed)
 	if cell := c.Fact("lost", "%", len(s.Lost)); len(s.Lost) > 0 {

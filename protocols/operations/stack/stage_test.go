@@ -12,5 +12,5 @@ func TestStageShowsAShopThatOutlivesItsPrimary(t *testing.T) {
 	stagetest.Shows(t, s, "c1", "orders 2", "failed 0", "lost 0")
 	stagetest.Shows(t, s, "k1", "Cache 1 stale page", "0[doubt] – – –")
 	stagetest.Shows(t, s, "q1", "ch1[committed] ch2[committed]")
-	stagetest.Shows(t, s, "s2", "Database 2 replica", "orders 0")
+	stagetest.Shows(t, s, "s2", "Database replica", "orders 0")
 }

@@ -10,8 +10,8 @@ import (
 
 func TestTheStageShowsAStaleReplicaAndItsHint(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/hints.txt", 65*engine.Second)
-	stagetest.Shows(t, s, "c1", "Client 1 INSERT x", "result ok", "level QUORUM")
-	stagetest.Shows(t, s, "n1", "Node 1 coordinator")
+	stagetest.Shows(t, s, "c1", "Client INSERT x", "result ok", "level QUORUM")
+	stagetest.Shows(t, s, "n1", "Node coordinator")
 	stagetest.Shows(t, s, "@replicas", "Replicas of x", "n1[committed] a[committed] 30.001 s newest", "n3[committed] no data[doubt] stale")
 	stagetest.Shows(t, s, "@hints", "n1[committed] n3 x = a[doubt] 1")
 	if ring := s.Groups[0]; ring.Selected.Name != "x" || len(ring.Replicas) != 3 || len(stagetest.Card(t, s, "n2").Tokens) != 1 {

@@ -8,7 +8,7 @@ import (
 
 func TestTheStageShowsTheChangeThatAFailoverLost(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/only-on-the-master.txt", -1)
-	stagetest.Shows(t, s, "n1", "Storage node 1 session expired", "P1 offline x=a[lost] SCN 1.1")
+	stagetest.Shows(t, s, "n1", "Storage node session expired", "P1 offline x=a[lost] SCN 1.1")
 	stagetest.Shows(t, s, "n2", "P1 master x=a[lost]")
 	stagetest.Shows(t, s, "h1", "P1 n2 2[committed]")
 	stagetest.Shows(t, s, "c1", "result lost[lost]")

@@ -21,7 +21,7 @@ func stage(s *engine.Scene) {
 	}
 	for _, id := range sessionsShown(s) {
 		card := s.Card(id, "Session", engine.ClientIcon, 0).NodeStatus()
-		card.Title, card.Ink = engine.Sprint("Session %", id.Index()), int(inkOf(id.Index()))
+		card.Ink = int(inkOf(id.Index()))
 		s.Link(engine.At(id), engine.At(databaseID), engine.DataLink, "")
 		drawConsole(s, card, id, database)
 	}
@@ -82,7 +82,7 @@ func inkOf(session int) int64 { return int64((session-1)%6 + 1) }
 
 func drawConsole(s *engine.Scene, card *engine.Card, id engine.NodeID, database *server) {
 	p := s.Params.(Params)
-	console := s.Console(id, card.Title)
+	console := s.Console(id, engine.Sprint("Session %", id))
 	console.Ink, console.Examples = card.Ink, p.examples(id)
 	console.Action, console.Next = "command "+id.String()+" sql", "command "+id.String()+" next"
 	if t := database.txnOf(id); t != nil {

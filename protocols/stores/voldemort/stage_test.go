@@ -11,8 +11,8 @@ func TestTheStageShowsASlopForAReplicaThatMissedAWrite(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/slop.txt", 500*engine.Millisecond)
 	stagetest.Shows(t, s, "@replicas", "n1[committed] manager[committed] newest", "n3[committed] engineer[doubt] stale", "manager [n1,2]")
 	stagetest.Shows(t, s, "@hints", "n4[committed] n3 job=manager[doubt] 1")
-	stagetest.Shows(t, s, "n3", "Server 3 unavailable to c1")
-	stagetest.Shows(t, s, "n4", "Server 4 1 slop")
+	stagetest.Shows(t, s, "n3", "Server unavailable to c1")
+	stagetest.Shows(t, s, "n4", "Server 1 slop")
 }
 
 func TestTheSandboxsFirstIncidentCausesStaleReadsUnlessItIsFixed(t *testing.T) {

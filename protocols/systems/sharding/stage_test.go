@@ -16,7 +16,7 @@ func TestTheStageShowsTheShardMapAndALockedKey(t *testing.T) {
 
 func TestTheStageShowsAHotShard(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/famous-key.txt", -1)
-	stagetest.Shows(t, s, "n8", "Shard 8 hot")
+	stagetest.Shows(t, s, "n8", "Shard hot")
 	stagetest.Shows(t, s, "@load", "n8[committed] 43 52%[doubt] 14336–16383")
 }
 

@@ -8,28 +8,34 @@ import (
 	"quorumlab/wasm/internal/staged"
 )
 
-// Names maps node IDs to the titles of their cards: n1 to "Broker 1".
+// Names maps the IDs of nodes with [engine.Card.Named] cards to what sentences call them: n2 to "Payment".
 type Names map[string]string
 
-// Add records the titles of the nodes in a world that have none yet. A title that two cards share names neither. A program's nodes
-// keep their IDs, which are also values in its texts.
+// Add records the names of the nodes in a world that have none yet.
 func (n Names) Add(w *sim.World) {
-	if w.Protocol().Program != nil {
-		return
+	if scene := staged.Scene(w, nil); scene != nil {
+		n.AddFrom(scene)
 	}
-	scene := staged.Scene(w, nil)
-	if scene == nil {
-		return
-	}
-	cards := scene.Cards
+}
+
+// AddFrom is like [Names.Add], for a scene. A title that two cards share names neither. A card for many users, such as "Shoppers", is
+// called "a shopper", since a sentence is about one request and its verb is singular.
+func (n Names) AddFrom(scene *engine.Scene) {
 	uses := map[string]int{}
-	for _, c := range cards {
-		uses[c.Title]++
-	}
-	for _, c := range cards {
-		if id := string(c.End); n[id] == "" && uses[c.Title] == 1 {
-			n[id] = engine.Plain(c.Title)
+	for _, c := range scene.Cards {
+		if c.IsNamed {
+			uses[c.Title]++
 		}
+	}
+	for _, c := range scene.Cards {
+		id, name := string(c.End), engine.Plain(c.Title)
+		if !c.IsNamed || n[id] != "" || uses[c.Title] > 1 {
+			continue
+		}
+		if one, many := strings.CutSuffix(name, "s"); many && c.Icon == engine.UsersIcon && Capital(strings.ToLower(name)) == name {
+			name = "a " + strings.ToLower(one)
+		}
+		n[id] = name
 	}
 }
 
@@ -42,12 +48,17 @@ func (n Names) Replace(text string) string {
 			end = len(text) - 1
 		}
 		word := strings.TrimRight(text[:end+1], " ,:;()'.")
-		if title := n[word]; strings.HasSuffix(title, "s") && strings.HasPrefix(text[len(word):], "'s ") {
-			b.WriteString(title + "'") // Clients' get
+		name := n[word]
+		if strings.HasPrefix(name, "a ") && (b.Len() == 0 || strings.HasSuffix(b.String(), ". ")) {
+			name = Capital(name)
+		}
+		switch {
+		case strings.HasSuffix(name, "s") && strings.HasPrefix(text[len(word):], "'s "):
+			b.WriteString(name + "'") // Payments' log
 			end++
-		} else if title != "" {
-			b.WriteString(title + text[len(word):end+1])
-		} else {
+		case name != "":
+			b.WriteString(name + text[len(word):end+1])
+		default:
 			b.WriteString(text[:end+1])
 		}
 		text = text[end+1:]

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/wasm/internal/phrase"
 )
 
@@ -17,6 +18,10 @@ func TestActionsAreNamedAfterTheMostSignificant(t *testing.T) {
 		"cut n1 n2;cut n3 n4":           "Network partition",
 		"slow n1 speed=100%":            "n1 is back to full speed",
 		"set loss=10%":                  "Setting changes: loss=10%",
+		"fail n1 every=15s count=1":     "A crash is scheduled",
+		"fail n1,n2 every=15s count=1":  "Crashes are scheduled",
+		"fail n1 every=exp(10m)":        "Random crashes begin",
+		"lose a":                        "region a loses its disk",
 		"choose n1 0;drop n1.4;heal":    "The network heals",
 		"deliver n1.3;drop n1.4;reseed": "A message is dropped",
 	} {
@@ -30,15 +35,30 @@ func TestActionsAreNamedAfterTheMostSignificant(t *testing.T) {
 }
 
 func TestNamesReplaceOnlyWholeNodeIDs(t *testing.T) {
-	got := phrase.Names{"n1": "Broker 1"}.Replace("n1's peer n10 drops n1.4 (n1), sets to=n1 and /n1 on n1.")
-	if want := "Broker 1's peer n10 drops n1.4 (Broker 1), sets to=n1 and /n1 on Broker 1."; got != want {
+	got := phrase.Names{"n1": "Payment"}.Replace("n1's peer n10 drops n1.4 (n1), sets to=n1 and /n1 on n1.")
+	if want := "Payment's peer n10 drops n1.4 (Payment), sets to=n1 and /n1 on Payment."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
 func TestAPluralTitleTakesABareApostrophe(t *testing.T) {
-	got := phrase.Names{"c1": "Clients", "n1": "Broker 1"}.Replace("c1's get fails, and n1's timer fires")
-	if want := "Clients' get fails, and Broker 1's timer fires"; got != want {
+	got := phrase.Names{"c1": "Orders", "n1": "Payment"}.Replace("c1's get fails, and n1's timer fires")
+	if want := "Orders' get fails, and Payment's timer fires"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestOnlyNamedCardsGiveNames(t *testing.T) {
+	names := phrase.Names{}
+	names.AddFrom(&engine.Scene{Cards: []*engine.Card{
+		{End: "c1", Title: "Shoppers", Icon: engine.UsersIcon, IsNamed: true},
+		{End: "n1", Title: "Broker"},
+		{End: "n2", Title: "Payments", IsNamed: true},
+		{End: "n3", Title: "Twin", IsNamed: true},
+		{End: "n4", Title: "Twin", IsNamed: true},
+	}})
+	got := names.Replace("c1 orders from n1 and n2. c1's request reaches n3, which tells c1.")
+	if want := "A shopper orders from n1 and Payments. A shopper's request reaches n3, which tells a shopper."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

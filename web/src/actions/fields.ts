@@ -43,9 +43,9 @@ export class Fields {
   readonly #rows = new Map<string, HTMLElement>();
   readonly #error = h("p", { class: "fault small", id: newId(), role: "alert", hidden: true });
 
-  constructor(fields: readonly FormField[], nodes: readonly string[]) {
+  constructor(fields: readonly FormField[], nodes: readonly string[], nameOf = (id: string): string => id) {
     for (const field of fields) {
-      const entry = nodePickerTypes.has(field.type) ? nodePicker(field, nodes) : entryOf(field, nodes);
+      const entry = nodePickerTypes.has(field.type) ? nodePicker(field, nodes) : entryOf(field, nodes, field.type === "node" ? nameOf : String);
       this.#entries.push(entry);
       this.#rows.set(field.name, this.element.appendChild(labelled(entry)));
     }
@@ -129,10 +129,10 @@ function labelled({ field, control }: Entry): HTMLElement {
   return control.getAttribute("role") === "group" ? h("div", { class: "ql-field wide-field" }, ...content) : h("label", { class: "ql-field" }, ...content);
 }
 
-function entryOf(field: FormField, nodes: readonly string[]): Entry {
+function entryOf(field: FormField, nodes: readonly string[], labelOf: (option: string) => string): Entry {
   const options = optionsOf(field, nodes), preset = field.shown ?? (zeroValues.has(field.value ?? "") ? "" : (field.value ?? ""));
   if (options) {
-    const select = h("select", { class: "ql-in" }, ...options.map((v) => h("option", { value: v }, v || (field.open ?? Words.any))));
+    const select = h("select", { class: "ql-in" }, ...options.map((v) => h("option", { value: v }, labelOf(v) || (field.open ?? Words.any))));
     select.value = options.includes(preset) ? preset : (options[0] ?? "");
     const put = (v: string): void => {
       if (options.includes(v)) select.value = v;

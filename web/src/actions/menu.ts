@@ -1,6 +1,7 @@
 // An action menu: a popover next to its target, or a bottom sheet on a phone.
 
 import { fill, h } from "../dom/dom";
+import { named, nameOf, type Nodes } from "../engine/names";
 import { icon, type IconName } from "../draw/index";
 import { Fields, type FormField } from "./fields";
 import { Words } from "../words/hands";
@@ -49,7 +50,7 @@ export interface MenuOptions {
   sign?: Element | undefined;
   detail?: string;
   choices: readonly Choice[];
-  nodes: readonly string[];
+  nodes: Nodes;
   /** The popover's position in the root's coordinates; a bottom sheet ignores it. If there is no room below, the popover ends at `above`. */
   at: Spot;
   sheet: boolean;
@@ -94,13 +95,13 @@ export class Menu {
 
   show(o: MenuOptions, back: HTMLElement): void {
     this.#returnFocus = back;
-    const { element } = this;
+    const { element } = this, title = named(o.title, o.nodes), detail = named(o.detail ?? "", o.nodes);
     element.className = o.sheet ? "ql-sheet" : "ql-pop";
-    element.setAttribute("aria-label", o.detail ? `${o.title} ${o.detail}` : o.title);
+    element.setAttribute("aria-label", detail ? `${title} ${detail}` : title);
     const close = h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.close, click: () => this.close(true) }, icon("close"));
     fill(
       this.#list,
-      h("div", { class: "head" }, o.sign, h("p", {}, h("b", {}, o.title), o.detail ? h("span", { class: "dim" }, ` ${o.detail}`) : null), close),
+      h("div", { class: "head" }, o.sign, h("p", {}, h("b", {}, title), detail ? h("span", { class: "dim" }, ` ${detail}`) : null), close),
       ...o.choices.map((c) => this.#choice(c, o.nodes)),
       o.choices.length ? null : h("p", { class: "small dim none" }, Words.nothingToDo),
     );
@@ -129,7 +130,7 @@ export class Menu {
     element.style.top = `${Math.max(8, top)}px`;
   }
 
-  #choice(c: Choice, nodes: readonly string[]): HTMLElement {
+  #choice(c: Choice, nodes: Nodes): HTMLElement {
     if (c === "rule") return h("div", { class: "sep" });
     if ("element" in c) return c.element;
     if ("form" in c) return this.#form(c, nodes);
@@ -142,13 +143,13 @@ export class Menu {
       "button",
       { type: "button", class: "ql-choice", click: pick },
       c.icon ? icon(c.icon) : h("span", { class: "ql-i" }),
-      h("span", {}, c.label, c.detail ? h("span", { class: "dim" }, ` ${c.detail}`) : null, helpLine(c.help)),
+      h("span", {}, named(c.label, nodes), c.detail ? h("span", { class: "dim" }, named(` ${c.detail}`, nodes)) : null, helpLine(c.help)),
       c.key ? h("kbd", { class: "ql-key" }, c.key) : null,
     );
   }
 
-  #form(c: Extract<Choice, { form: readonly FormField[] }>, nodes: readonly string[]): HTMLElement {
-    const fields = new Fields(c.form, nodes);
+  #form(c: Extract<Choice, { form: readonly FormField[] }>, nodes: Nodes): HTMLElement {
+    const fields = new Fields(c.form, [...nodes], (id) => nameOf(id, nodes));
     const submit = async (e: Event): Promise<void> => {
       e.preventDefault();
       const words = fields.words();
@@ -161,7 +162,7 @@ export class Menu {
       { class: "form", submit: (e) => void submit(e) },
       c.title && !c.folded ? h("p", { class: "ql-h" }, c.title) : null,
       fields.element,
-      h("button", { class: "ql-b" }, c.submit),
+      h("button", { class: "ql-b" }, named(c.submit, nodes)),
     );
     if (!c.folded) return form;
     return h("details", { class: "fold", name: "ql-fold" }, h("summary", {}, c.icon ? icon(c.icon) : null, h("span", {}, c.title ?? c.submit, helpLine(c.help))), form);

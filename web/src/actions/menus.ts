@@ -86,7 +86,7 @@ export class Sheets {
 
   #show(view: View, head: Head, choices: Choice[], at: Spot, back: HTMLElement): void {
     const { element } = this.host, above = at.above === undefined ? undefined : placeOn(element, { x: 0, y: at.above }).y;
-    this.#menu.show({ ...head, choices, nodes: [...view.nodes], at: { ...placeOn(element, at), above }, sheet: view.narrow }, back);
+    this.#menu.show({ ...head, choices, nodes: view.nodes, at: { ...placeOn(element, at), above }, sheet: view.narrow }, back);
   }
 
   /** The toolbar's buttons, as items of a touch menu. */

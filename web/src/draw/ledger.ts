@@ -42,7 +42,7 @@ export function renderLedger(host: HTMLElement, p: Panel, before?: Panel): void 
     body.append(tr);
   });
   table.append(body);
-  if (now.filter((a) => a.amount !== undefined).length > 1) table.append(foot(sum(now), before && sum(was), open));
+  if (!p.mixedUnits && now.filter((a) => a.amount !== undefined).length > 1) table.append(foot(sum(now), before && sum(was), open));
   const box = scroller(p.name);
   box.append(table);
   host.replaceChildren(box);

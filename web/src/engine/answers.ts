@@ -403,6 +403,8 @@ export interface Panel {
   columns?: string[];
   /** The columns of a log are numbered from 0. */
   zeroBased?: boolean;
+  /** The accounts of a ledger count different things, so they have no total. */
+  mixedUnits?: boolean;
   every?: number;
   rows: PanelRow[];
 }
@@ -473,6 +475,8 @@ export interface Frame {
   score?: Score;
   /** If it is absent, the nodes are drawn as circles. */
   stage?: Stage;
+  /** What sentences call the nodes whose cards are named, by ID. */
+  names?: Readonly<Record<string, string>>;
   /** A check is still running. Requesting the frame again returns more of the result. */
   judging?: boolean;
   ops?: OpenOp[];

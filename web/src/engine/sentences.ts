@@ -1,6 +1,7 @@
 // Narration for events: the engine's notes, or a generic description if it has none.
 
 import { h } from "../dom/dom";
+import { named, type Nodes } from "./names";
 import type { RunModel } from "./run";
 import type { RunEvent } from "./answers";
 import { hms, time } from "../words/numbers";
@@ -31,10 +32,10 @@ export function readableTimes(text: string): string {
 /** Adds a period unless the note already ends in punctuation. */
 export const ended = (note: string): string => (/[.!?…:]$/.test(note) ? note : `${note}.`);
 
-/** Renders text with its node IDs styled. */
-export function prose(text: string, nodes: ReadonlySet<string>): DocumentFragment {
+/** Renders text with its node IDs styled, or replaced with their names. */
+export function prose(text: string, nodes: Nodes): DocumentFragment {
   const out = document.createDocumentFragment();
-  for (const part of readableTimes(text).split(/(?<![\w.])([a-z]\d+|[a-z][\w-]*\.[a-z]?\d+)(?![\w])/)) {
+  for (const part of named(readableTimes(text), nodes).split(/(?<![\w.])([a-z]\d+|[a-z][\w-]*\.[a-z]?\d+)(?![\w])/)) {
     if (nodes.has(part)) out.append(h("span", { class: "ql-n" }, part));
     else if (part) out.append(part);
   }

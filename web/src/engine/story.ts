@@ -5,7 +5,7 @@ export interface Chapter {
   /** The key event, and its time. The first chapter begins at time 0. */
   event: number;
   t: number;
-  /** It never reveals harm, and names nodes as their cards do: "Broker 1 crashes". */
+  /** It never reveals harm, and names nodes as narration does: "n1 crashes". */
   title: string;
   /** The verb of the action that begins it, if one does. */
   icon?: string;

@@ -2,6 +2,7 @@
 // frame request in flight.
 
 import { Alone, type Company, type ExecutorHost, type Executor } from "../actions/executor";
+import { nodesOf } from "../engine/names";
 import type { Surface } from "../actions/cut-tool";
 import { isTyping, containKey, handleKey } from "../actions/keys";
 import type { Overlays, Host } from "./overlays";
@@ -442,7 +443,7 @@ export class Figure implements Host, ExecutorHost {
       end: Math.min(session.now, gate),
       wanted: Math.min(session.wanted, gate),
       narrow: this.#narrow,
-      nodes: new Set(frame.nodes.map((n) => n.id)),
+      nodes: nodesOf(frame),
       mine: executor.mine,
       authors: executor.authors,
       own: this.#customScenario,

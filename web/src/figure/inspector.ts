@@ -1,6 +1,7 @@
 // The node inspector: a node's fields, what the last step changed, and the actions available on it.
 
 import { fill, h } from "../dom/dom";
+import { nameOf } from "../engine/names";
 import { members } from "../actions/toolbar-actions";
 import { glyph, icon, labelOf, shapeOf } from "../draw/index";
 import { inboxRows, inboxKey } from "./inbox";
@@ -74,7 +75,7 @@ export class Inspector implements Part {
     fill(
       this.#head,
       glyph(shape, { r: 8, crashed, ...(epoch ? { epoch } : {}) }),
-      h("span", {}, node.id),
+      h("span", {}, nameOf(node.id, view.nodes)),
       h("span", { class: "dim" }, status),
       h("small", {}, compared ? Words.changedInStep : null),
     );

@@ -2,6 +2,7 @@
 // the diagrams show the same information.
 
 import { violationText } from "./violation";
+import { named, nameOf } from "../engine/names";
 import { fill, h, setText } from "../dom/dom";
 import { isQuiet } from "../engine/run";
 import { sentence } from "../engine/sentences";
@@ -47,7 +48,7 @@ export class Spoken implements Part {
     if (last && last !== this.#announced) {
       const e = view.run.event(last);
       if (e) {
-        this.#log.append(h("p", {}, `${moment(e.t)}: ${sentence(e, view.run, view.mine.has(last))}`));
+        this.#log.append(h("p", {}, `${moment(e.t)}: ${named(sentence(e, view.run, view.mine.has(last)), view.nodes)}`));
         while (this.#log.children.length > 3) this.#log.firstChild?.remove();
       }
     }
@@ -68,7 +69,7 @@ export class Spoken implements Part {
     for (let k = lastVisibleEvent(view); k > 0 && list.length < maxRows; k = view.run.previous(k, 0) ?? 0) {
       const e = view.run.event(k);
       if (!e) break;
-      const cells = [String(k), moment(e.t), e.n, `${sentence(e, view.run, view.mine.has(k))} ${e.bad?.text ?? ""}`, e.c ? String(e.c) : ""];
+      const cells = [String(k), moment(e.t), nameOf(e.n, view.nodes), named(`${sentence(e, view.run, view.mine.has(k))} ${e.bad?.text ?? ""}`, view.nodes), e.c ? String(e.c) : ""];
       list.push(h("tr", {}, ...cells.map((c) => h("td", {}, c))));
     }
     fill(this.#table, ...list);

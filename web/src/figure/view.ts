@@ -1,5 +1,6 @@
 // The View that every part of a figure renders: one moment of one run, plus the reader's selection.
 
+import type { Nodes } from "../engine/names";
 import type { Callout, Ref } from "../draw/scene";
 import type { RunModel } from "../engine/run";
 import type { Session } from "../engine/session";
@@ -59,7 +60,7 @@ export interface View {
   readonly narrow: boolean;
   /** Whether this is the full player. */
   readonly whole: boolean;
-  readonly nodes: ReadonlySet<string>;
+  readonly nodes: Nodes;
   /** The events that this user's actions caused. */
   readonly mine: ReadonlySet<number>;
   /** In a shared run, the author of each action, by event number. */

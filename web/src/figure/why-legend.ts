@@ -2,6 +2,7 @@
 // is loaded on first use.
 
 import { h } from "../dom/dom";
+import { named } from "../engine/names";
 import { icon } from "../draw/index";
 import { sentence } from "../engine/sentences";
 import type { RunEvent } from "../engine/answers";
@@ -13,7 +14,7 @@ const NS = "http://www.w3.org/2000/svg";
 export function legend(view: View, event: number, clearHighlight: () => void): (Node | string)[] {
   const e = view.run.event(event);
   if (!e) return [];
-  const summary = sentence(e, view.run, view.mine.has(event)).split(/(?<=\.)\s/, 1)[0]?.replace(/\.$/, "") ?? "";
+  const summary = named(sentence(e, view.run, view.mine.has(event)), view.nodes).split(/(?<=\.)\s/, 1)[0]?.replace(/\.$/, "") ?? "";
   return [h("span", { class: "what" }, `${Words.whyOf} `, h("b", {}, summary)), line("cause"), Words.causes, line("effect"), Words.consequences,
     h("button", { type: "button", class: "ql-b quiet tiny", "aria-label": Words.putTheLightOut, click: clearHighlight }, icon("close"))];
 }

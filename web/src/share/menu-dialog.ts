@@ -40,7 +40,7 @@ export class MenuDialog extends Menu {
     // Browsers without light-dark() mark a dark figure this way.
     this.host.toggleAttribute("data-dark", document.querySelector("quorum-lab[data-dark]") !== null);
     if (!this.dialog.open) this.dialog.showModal();
-    this.show({ title: Words.share, choices, nodes: [], at, sheet: innerWidth < sheetBelow }, button);
+    this.show({ title: Words.share, choices, nodes: new Set(), at, sheet: innerWidth < sheetBelow }, button);
   }
 
   override close(back: boolean): void {

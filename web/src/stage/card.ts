@@ -23,11 +23,11 @@ const wideFrom = 260;
 /** The node that a card or an end belongs to; "" for a group or a card without one. */
 export const nodeOf = (id: string): string => (id.startsWith("@") ? "" : (id.split(/[/#]/, 1)[0] ?? ""));
 
-/** The ID to show beside a card's title. */
-const shownId = ({ id }: Card): string => (nodeOf(id) === id ? id : "");
+/** The ID to show beside a card's title. A name with a number, such as "Session 1", gets no second one. */
+export const shownId = ({ id, title, named }: Card): string => (nodeOf(id) === id && title !== id && !(named && /\d$/.test(title)) ? id : "");
 
 export interface CardSize {
-  /** The least width, without the icon and the ID; the least with them; and the preferred width. */
+  /** The least width, without the icon; the least with it; and the preferred width. */
   tight: number;
   min: number;
   want: number;
@@ -44,7 +44,7 @@ export function cardSize(card: Card, axis: boolean): CardSize {
   const top = headerHeight + (card.status !== undefined && !wide ? statusHeight : 0), tops = sizes.map((_, i) => top + sum(sizes.slice(0, i).map((s) => s.height + widgetGap)));
   const outer = (...widths: number[]): number => Math.ceil(Math.max(...widths)) + 2 * padding;
   return {
-    tight: outer(least, title, 70) - 6, min: outer(least, header, 96), want: outer(most, header, 116), wide, tops,
+    tight: outer(least, card.named || !title ? title : header - iconWidth, 70) - 6, min: outer(least, header, 96), want: outer(most, header, 116), wide, tops,
     height: Math.ceil(top + sum(sizes.map((s) => s.height + widgetGap)) + (sizes.length ? 1 : 2)),
   };
 }
@@ -80,8 +80,10 @@ function drawTitle(pen: Pen, card: Card, left: number, room: number): number {
     pen.group(`sg-ink${epochClass(card.ink)}`).icon(card.icon, x - 1, 5.5);
     x += iconWidth;
   }
-  x += pen.text("t-h t-b", x, 19, card.title, left + room - x + 1) + 5;
-  return x + idWidth - 5 <= left + room + 1 ? x + pen.text("t-s t-faint", x, 19, id) : x;
+  // Sentences call the node by its ID, so the title gives way to it.
+  const kept = card.named || idWidth > room / 2 ? 0 : idWidth;
+  x += pen.text("t-h t-b", x, 19, card.title, left + room - x + 1 - kept) + 5;
+  return kept || x + idWidth - 5 <= left + room + 1 ? x + pen.text("t-s t-faint", x, 19, id) : x;
 }
 
 /** A label on a card's top border, which takes no room. */

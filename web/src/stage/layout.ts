@@ -70,7 +70,7 @@ class Builder {
       const w = this.detail === "named" ? 30 + Math.ceil(widthOf(card.id.startsWith("@") ? "" : card.id, "t-s t-b")) : 30;
       return this.#leaf(card.id, "card", parent, { tight: w, min: w, want: w, wide: false, height: () => 28 });
     }
-    if (card.parts) return this.#frame(card.id, "frame", parent, widthOf(card.title, "t-h t-b") + 50, this.tiers(card.parts, card.id), true);
+    if (card.parts) return this.#frame(card.id, "frame", parent, widthOf(card.title, "t-h t-b") + 62, this.tiers(card.parts, card.id), true);
     const size = cardSize(card, card.id === this.layout.axis);
     return this.#leaf(card.id, "card", parent, { ...size, height: () => size.height });
   }

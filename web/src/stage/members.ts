@@ -3,7 +3,7 @@
 import { epochClass } from "../draw/ink";
 import type { Shape } from "../engine/marks";
 import type { Card } from "../engine/stage";
-import { flagsText, isDown } from "./card";
+import { flagsText, isDown, shownId } from "./card";
 import type { Rect } from "./geometry";
 import { statusStyle, widthOf, type Pen, type Sign } from "./pen";
 
@@ -20,7 +20,8 @@ export function drawTile(pen: Pen, card: Card, { w, h }: Rect, flags: readonly s
   for (let i = 0; i < Math.min(busy + queued, perRow * rows); i++) pips[+(i >= busy)] += `M${6.5 + (i % perRow) * pipPitch} ${top + 0.5 + Math.floor(i / perRow) * 12}h4v9h-4Z`;
   pips.forEach((d, waits) => d && g.path(waits ? "sg-queued" : "sg-busy", d));
   if (small) return;
-  g.text("t-s", 6, 16, widthOf(card.title, "t-s") <= room ? card.title : card.id, room);
+  const title = `${card.title} ${shownId(card)}`.trim();
+  g.text("t-s", 6, 16, widthOf(title, "t-s") <= room ? title : card.id, room);
   g.text(`t-xs ${statusStyle(sign)}`, 6, h - 6, [flagsText(flags), isDown(flags) && !card.excluded ? "" : card.status].filter(Boolean).join(", "), w - 9);
 }
 

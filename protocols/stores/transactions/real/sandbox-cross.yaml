@@ -1,6 +1,6 @@
 scenario: |
   # Title: The sandbox: cross two updates
-  # Session 2's link is slower, so session 1 blocks first. Its deadlock_timeout expires first too, which makes it the victim.
+  # Session c2's link is slower, so session c1 blocks first. Its deadlock_timeout expires first too, which makes it the victim.
   cluster transactions default-transaction-isolation=repeatable-read latency=40ms seed=1
   run 100ms
   link c2 n1 latency=56ms

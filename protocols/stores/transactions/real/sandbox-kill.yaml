@@ -1,6 +1,6 @@
 scenario: |
   # Title: The sandbox: step through a race, and kill a session
-  # Session 1 is killed while it holds a row lock. Its transaction aborts, and the statement that waited for it goes ahead.
+  # Session c1 is killed while it holds a row lock. Its transaction aborts, and the statement that waited for it goes ahead.
   cluster transactions default-transaction-isolation=repeatable-read latency=10ms seed=1
   run 100ms
   chapter "Race step by step"

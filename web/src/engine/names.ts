@@ -1,0 +1,23 @@
+// What sentences call a node: its ID, or the name that its card gives it.
+
+import type { Frame } from "./answers";
+
+/** The IDs of a frame's nodes, with the names of those that have one. */
+export type Nodes = ReadonlySet<string> & { readonly names?: Frame["names"] };
+
+export const nodesOf = ({ nodes, names }: Frame): Nodes => Object.assign(new Set(nodes.map((n) => n.id)), { names });
+
+/** A node's name after some text. One with an article, such as "a shopper", is capitalized where it begins a sentence. */
+export function nameOf(id: string, { names }: Nodes, before = ""): string {
+  const name = names?.[id] ?? id;
+  return /(^|[.!?] )$/.test(before) ? name.replace(/^a /, "A ") : name;
+}
+
+/** Replaces the IDs in a text with names, except in a message ID, a path, a setting or a quoted command. */
+export function named(text: string, nodes: Nodes): string {
+  if (!nodes.names) return text;
+  return text.replace(/“[^”]*”|(?<![\w./=])([a-z]\d+)(?![\w/]|\.\w)(['’]s\b)?/g, (all, id: string | undefined, owns = "", at: number) => {
+    const name = id && nodes.names?.[id] && nameOf(id, nodes, text.slice(0, at));
+    return name ? name + (name.endsWith("s") ? String(owns).slice(0, 1) : owns) : all;
+  });
+}
