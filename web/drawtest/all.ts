@@ -4,6 +4,7 @@ import { bringMap } from "../src/draw/map-loader";
 import { bringWidgets } from "../src/stage/graph-loader";
 import { anOperationIsTold, faultsShareTheAxisOfWhatWasAsked, wordsOfOperationsCoverNothing } from "./asked";
 import { aCallLooksAsItEnded, wordsOfCallsCoverNothing } from "./calls";
+import { aDiagramFitsAndCoversNothing, aDiagramIsDescribed, aPartitionIsALineBetweenItsSides, calloutsStandAtTheirPlaces, loadDiagrams, pressesOnADiagramMeetTheirTargets } from "./diagram";
 import { aGraphIsDescribed, wordsOfAGraphCoverNothing } from "./graph";
 import { aClickInTimeIsAnEventOrAMoment, handsMeetWhatTheyPointAt } from "./hands";
 import { aLowRingOfKeysHasRoomForItsNodes, aPlaceIsWhereItSays, wordsOfARingOfKeysCoverNothing } from "./key-ring";
@@ -22,6 +23,7 @@ const LOOKS = {
   aSpanIsDrawnAsItsNodeHeldIt, namesOfSpansCoverNothing, aRunTellsItsSpans,
   nothingInAPanelIsCutOrCovered, whatAStepChangedIsWashed, aChartKeepsItsNumbers, aLogThatWentOnIsAsOneDrawnAnew,
   wordsOfAGraphCoverNothing, aGraphIsDescribed,
+  aDiagramFitsAndCoversNothing, aDiagramIsDescribed, aPartitionIsALineBetweenItsSides, calloutsStandAtTheirPlaces, pressesOnADiagramMeetTheirTargets,
   wordsOfATimelineCoverNothing, aPressOnASignOfTheTimelineMeetsIt,
 };
 
@@ -29,6 +31,7 @@ async function run(): Promise<void> {
   await Promise.all(["400 12px 'QL Sans'", "650 12px 'QL Sans'"].map((f) => document.fonts.load(f)));
   await bringMap({ regions: [{ name: "eu", nodes: [], trips: [0] }] });
   await bringWidgets({ cards: [{ id: "", title: "", icon: "", tier: 0, widgets: [{ kind: "graph" }] }], thumbnail: [] });
+  await loadDiagrams();
   const root = document.createElement("div"), out = document.createElement("pre");
   document.body.append(root);
   const found: Record<string, string[]> = {};

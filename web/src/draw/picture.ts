@@ -1,8 +1,9 @@
 // The picture of a cluster: a stage if the frame has one, and otherwise circles.
 
 import type { StageView } from "../stage/stage-view";
+import type { Callouts } from "./callouts";
 import type { ClusterView } from "./cluster";
-import { bringPicture, circled, staged } from "./renderers";
+import { bringCallouts, bringPicture, calledOut, circled, staged } from "./renderers";
 import type { Ref, Scene } from "./scene";
 import { size } from "./svg";
 
@@ -17,6 +18,7 @@ export class Picture {
   onStage: ((stage: StageView) => void) | undefined;
   #stage: StageView | undefined;
   #circles: ClusterView | undefined;
+  #callouts: Callouts | undefined;
 
   /** redraw is called when a renderer that a scene lacked has loaded. */
   constructor(private readonly svg: SVGSVGElement, private readonly redraw?: () => void) {
@@ -34,13 +36,21 @@ export class Picture {
     if (!circles) this.#circles?.remove();
     this.#stage = staging && (this.#stage ?? new staging.StageView(this.svg));
     this.#circles = circles && (this.#circles ?? new circles.ClusterView(this.svg));
-    const view = this.#stage;
+    const view = this.#stage, { callouts = [], width } = scene;
+    const loaded = calledOut();
+    if (callouts.length && loaded) this.#callouts ??= new loaded.Callouts();
+    else if (callouts.length) bringCallouts().then(this.redraw, () => undefined);
+    if (this.#callouts && this.svg.lastChild !== this.#callouts.root) this.svg.append(this.#callouts.root);
     if (view && stage) {
       yield* view.steps(scene, stage);
       this.onStage?.(view);
+      this.#callouts?.onStage(callouts, view, width);
       size(this.svg, scene.width, view.height);
     } else if (this.#circles) {
-      this.#circles.more = this.more;
+      this.#circles.more = (plan, _, taken) => {
+        this.more?.(plan, width, taken);
+        this.#callouts?.onCircles(callouts, plan, width, taken);
+      };
       yield* this.#circles.steps(scene);
     } else bringPicture(scene.frame).then(this.redraw, () => undefined);
   }

@@ -24,3 +24,12 @@ export const staged = (): Staging | undefined => staging;
 
 /** The circles' module, once it has loaded. */
 export const circled = (): Circles | undefined => circles;
+
+let callouts: typeof import("./callouts") | undefined;
+
+export async function bringCallouts(): Promise<void> {
+  callouts ??= await import("./callouts");
+}
+
+/** The callouts' module, once it has loaded. */
+export const calledOut = (): typeof callouts => callouts;

@@ -45,7 +45,7 @@ export interface Callout {
 
 /** The cluster at one moment. */
 export interface Scene {
-  /** CSS pixels. The figure is drawn at this width, never scaled. */
+  /** CSS pixels. The figure is drawn at this width. */
   width: number;
   decl: Decl;
   frame: Frame;
@@ -61,6 +61,8 @@ export interface Scene {
   changed: ReadonlySet<string>;
   /** The height wanted; without it the layout takes what it needs. */
   height?: number | undefined;
+  /** A stage that is higher than this, and than height, is scaled down as far as it stays legible. */
+  maxHeight?: number | undefined;
   /** Phone manners: labels under nodes, only what is held, dropped or late is named. Default: under 520 px. */
   narrow?: boolean | undefined;
   /** How a stage draws its cards: with their widgets (the default), as icons, or as icons with IDs. */

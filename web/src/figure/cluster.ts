@@ -19,6 +19,8 @@ import * as Say from "../words/player";
 const listIntervalMs = 1000;
 /** Up to this many nodes, every link is listed with its state. */
 const maxNodesForAllLinks = 16;
+/** Outside the full player, a diagram that would be higher than this, in px, is scaled down. */
+const maxDiagramHeight = 480;
 
 interface Option {
   ref: Ref;
@@ -42,6 +44,8 @@ export class Cluster implements Part {
   #ignoreClick = false;
   /** Supplies the bulk traffic for a stage. */
   streams: ((view: View) => readonly Stream[] | undefined) | undefined;
+  /** The height into which a stage is scaled down, if there is a limit. */
+  maxHeight: ((view: View) => number | undefined) | undefined;
   /** Whether the figure has a fixed, low height, in which a stage is drawn as icons. */
   compact = false;
   /** The width to draw at while the diagram is hidden, for saving it as a picture. By default a hidden diagram is not drawn. */
@@ -102,12 +106,16 @@ export class Cluster implements Part {
       if (node) changed.add(node);
     }
     const [wide, height] = this.surface.fit?.(view, width) ?? [width, this.height(view)];
+    // A diagram says nothing as icons, so a compact figure draws its nodes as circles.
+    const { stage, ...bare } = view.frame, frame = this.compact && stage?.rows ? bare : view.frame;
     yield;
     yield* this.#cluster.steps({
       width: wide,
       height,
+      maxHeight: this.surface.fit ? undefined : (this.maxHeight?.(view) ?? (stage?.rows && maxDiagramHeight)) || undefined,
+      callouts: view.callouts,
       decl: view.decl,
-      frame: view.frame,
+      frame,
       t: view.t,
       flying: view.frame.stage ? withTrails(view, this.#flying) : this.#flying,
       streams: view.frame.stage && this.streams?.(view),
@@ -207,8 +215,8 @@ export class Cluster implements Part {
 
 /** Text descriptions of the diagram's nodes and in-flight messages. */
 export function describeItems(view: View, flying: readonly Flying[]): Option[] {
-  const cards = new Map(view.frame.stage?.cards.map((c) => [c.id, staged()?.cardText(c)]));
-  const nodes = view.frame.nodes.map((n): Option => ({ ref: { kind: "node", id: n.id }, text: [nodeText(n, view), cards.get(n.id)].filter(Boolean).join("; ") }));
+  const cardsOf = (id: string): (string | undefined)[] => view.frame.stage?.cards.filter((c) => c.id === id || c.id.startsWith(`${id}/`)).map((c) => staged()?.cardText(c)) ?? [];
+  const nodes = view.frame.nodes.map((n): Option => ({ ref: { kind: "node", id: n.id }, text: [nodeText(n, view), ...cardsOf(n.id)].filter(Boolean).join("; ") }));
   const regions = (view.frame.regions ?? []).map((r): Option => ({ ref: { kind: "node", id: r.name }, text: nodeText(nodeFrame(view, r.name) as NodeFrame, view) + (r.nodes.length ? `: ${r.nodes.join(", ")}` : "") }));
   return [...nodes, ...regions, ...flying.map((f): Option => ({ ref: { kind: "message", id: f.id }, text: messageText(f, view) }))];
 }

@@ -1,7 +1,7 @@
 // Labels each node with its owner's name in the projector view, placing the label where it overlaps the least.
 
 import { textWidth } from "../draw/measure";
-import type { Place, Plan } from "../draw/places";
+import type { Place } from "../draw/places";
 import { outsideBy, overlap, type Box } from "../draw/room";
 import { Keyed, make, moveTo, set, setText } from "../draw/svg";
 import type { StageView } from "../stage/stage-view";
@@ -16,6 +16,8 @@ const inset = 8, flagWidth = 64;
 /** Cost advantage of a label's current position. It keeps labels from jumping, which would make them unreadable. */
 const hysteresis = 40;
 
+type Disc = Pick<Place, "x" | "y" | "r">;
+
 class Name {
   readonly root = make("text", "owner t-b halo", { "text-anchor": "middle" });
   /** Index of the chosen candidate position; -1 before the first draw. */
@@ -27,7 +29,7 @@ export class Owners {
   readonly #names = new Keyed(this.root, () => new Name());
 
   /** Draws the labels, avoiding the boxes in taken and appending their own boxes to it. */
-  draw(owners: ReadonlyMap<string, string>, { places, height }: Plan, width: number, taken: Box[]): void {
+  draw(owners: ReadonlyMap<string, string>, { places, height }: { places: ReadonlyMap<string, Disc>; height: number }, width: number, taken: Box[]): void {
     for (const [id, name] of owners) {
       const place = places.get(id);
       if (!place) continue;
@@ -46,21 +48,25 @@ export class Owners {
   /** Draws each label on the top border of its node's card, or above a node that is too small to have one. */
   drawOnStage(owners: ReadonlyMap<string, string>, stage: StageView): void {
     if (stage.root.nextSibling !== this.root) stage.root.after(this.root);
+    const places = new Map<string, Disc>();
     for (const [id, name] of owners) {
       const box = stage.boxOf(id);
-      if (!box) continue;
+      if (box?.large) places.set(id, { x: box.x + box.w / 2, y: box.y + box.h / 2, r: box.w / 2 });
+      if (!box || box.large) continue;
       const round = box.kind === "disc" || box.kind === "dot", mark = this.#names.take(id);
       const label = truncate(name, round ? maxWidth : Math.min(maxWidth, Math.max(box.w / 2, box.w - flagWidth) - inset));
       moveTo(mark.root, round ? box.x + box.w / 2 : box.x + inset + textWidth(label, SIZE, true) / 2, box.y + (round ? -5 : 3));
       set(mark.root, "data-node", id);
       setText(mark.root, label);
     }
-    this.#names.sweep();
+    // Large discs have labels around them, so these names look for room as they do among circles.
+    const taken = places.size ? stage.taken().map(({ x, y, w, h }): Box => ({ x0: x, y0: y, x1: x + w, y1: y + h })) : [];
+    this.draw(owners, { places, height: stage.height }, Infinity, taken);
   }
 }
 
 /** Returns candidate label boxes in order of preference: above the node, below it, beside it, then further away. */
-function candidateBoxes({ x, y, r }: Place, w: number): Box[] {
+function candidateBoxes({ x, y, r }: Disc, w: number): Box[] {
   const at = (cx: number, cy: number): Box => ({ x0: cx - w / 2, y0: cy - HEIGHT / 2, x1: cx + w / 2, y1: cy + HEIGHT / 2 }), near = r + 10 + HEIGHT / 2, beside = r + 14 + w / 2;
   return [0, 16, 32, 48].flatMap((off) => [
     at(x, y - near - off), at(x, y + near + off),

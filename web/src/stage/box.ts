@@ -9,6 +9,8 @@ export interface Box extends Rect {
   kind: BoxKind;
   /** The ID of the group or frame around it. */
   parent?: string;
+  /** Set on a circle of large discs, and on those. */
+  large?: boolean;
   /** Its position among its neighbors in a tier, from −1/2 upward around 0, and their number. Links use it to pick a lane of their own. */
   slot: number;
   slots: number;
@@ -21,6 +23,8 @@ export interface Block {
   want: number;
   /** On a phone it takes a row of its own. */
   wide: boolean;
+  /** It is a circle, which gains nothing from more width than it wants. */
+  round?: boolean;
   height(width: number): number;
   place(x: number, y: number, width: number, slot: number, slots: number): void;
 }

@@ -1,19 +1,21 @@
 // Measures and draws cards, and the frames around groups and parts.
 
 import { epochClass } from "../draw/ink";
-import type { Card, WidgetKind } from "../engine/stage";
+import type { Card, Widget } from "../engine/stage";
 import { Words } from "../words/stage";
 import * as Say from "../words/stage";
 import { bars, meter, states } from "./gauges";
 import { sum, type Rect } from "./geometry";
-import { graph } from "./graph-loader";
+import { diagram, graph } from "./graph-loader";
 import { log } from "./logs";
 import type { Painter, WidgetContext } from "./painter";
 import { statusStyle, widthOf, type Pen, type Sign } from "./pen";
 import { blocks, queue } from "./strips";
 import { facts, table, tree } from "./tables";
 
-export const painters: Readonly<Record<WidgetKind, Painter>> = { facts, table, log, queue, blocks, meter, bars, states, tree, graph, rows: facts, grid: facts, text: facts, steps: facts, footer: facts };
+const painters: Readonly<Record<string, Painter>> = { facts, table, log, queue, blocks, meter, bars, states, tree, graph };
+
+export const painterOf = ({ kind }: Widget): Painter => (painters[kind] ?? diagram?.painters[kind]) as Painter;
 
 const padding = 10, statusHeight = 18, widgetGap = 8, iconWidth = 23;
 export const headerHeight = 28;
@@ -37,23 +39,28 @@ export interface CardSize {
   tops: number[];
 }
 
-export function cardSize(card: Card, axis: boolean): CardSize {
-  const sizes = (card.widgets ?? []).map((w) => painters[w.kind].size(w, axis));
+/** A bare card has no padding, and a tight one has less. */
+const paddingOf = (card: Card, width: number, min: number): number => (card.style === "bare" ? 0 : width < min ? padding - 3 : padding);
+
+/** Measures a card. Widgets that wrap need its width for their height. */
+export function cardSize(card: Card, axis: boolean, width?: number): CardSize {
+  const inner = width && width - 2 * paddingOf(card, width, cardSize(card, axis).min), sizes = (card.widgets ?? []).map((w) => painterOf(w).size(w, axis, inner));
   const title = nodeOf(card.id) ? widthOf(card.title, "t-h t-b") : 0, header = iconWidth + title + widthOf(shownId(card), "t-s") + 6;
   const least = Math.max(0, ...sizes.map((s) => s.min)), most = Math.max(0, ...sizes.map((s) => s.want)), wide = most + 2 * padding >= wideFrom;
-  const top = headerHeight + (card.status !== undefined && !wide ? statusHeight : 0), tops = sizes.map((_, i) => top + sum(sizes.slice(0, i).map((s) => s.height + widgetGap)));
+  const head = card.style && !card.title ? padding : card.badge || card.widgets?.[0]?.kind === "rows" || card.widgets?.[0]?.kind === "grid" ? headerHeight + 3 : headerHeight;
+  const top = head + (card.status !== undefined && !wide ? statusHeight : 0), tops = sizes.map((_, i) => top + sum(sizes.slice(0, i).map((s) => s.height + widgetGap)));
   const outer = (...widths: number[]): number => Math.ceil(Math.max(...widths)) + 2 * padding;
   return {
     tight: outer(least, card.named || !title ? title : header - iconWidth, 70) - 6, min: outer(least, header, 96), want: outer(most, header, 116), wide, tops,
-    height: Math.ceil(top + sum(sizes.map((s) => s.height + widgetGap)) + (sizes.length ? 1 : 2)),
+    height: Math.ceil(top + sum(sizes.map((s) => s.height + widgetGap)) + (card.widgets?.at(-1)?.kind === "footer" ? -widgetGap : sizes.length ? 1 : 2)),
   };
 }
 
 /** The vertical center of a card's line, from the card's top; undefined if the line is not shown. */
-export function lineY(card: Card, name: string, axis: boolean): number | undefined {
-  const { tops } = cardSize(card, axis);
+export function lineY(card: Card, name: string, axis: boolean, width: number): number | undefined {
+  const { tops, min } = cardSize(card, axis, width);
   for (const [k, w] of (card.widgets ?? []).entries()) {
-    const i = w.lines?.findIndex((l) => (l.name ?? l.cells[0]?.text) === name) ?? -1, y = i < 0 ? undefined : painters[w.kind].lineY?.(w, i, axis);
+    const i = w.lines?.findIndex((l) => (l.name ?? l.cells[0]?.text) === name) ?? -1, y = i < 0 ? undefined : painterOf(w).lineY?.(w, i, axis, width - 2 * paddingOf(card, width, min));
     if (y !== undefined) return Math.round((tops[k] ?? 0) + y);
   }
   return undefined;
@@ -73,8 +80,9 @@ function drawStatus(pen: Pen, sign: Sign | undefined, text: string, x: number, y
 }
 
 /** Draws the icon, title and ID, leaving out what doesn't fit. Returns where they end. */
-function drawTitle(pen: Pen, card: Card, left: number, room: number): number {
-  const title = widthOf(card.title, "t-h t-b"), id = shownId(card), idWidth = id ? widthOf(id, "t-s") + 5 : 0;
+function drawTitle(pen: Pen, card: Card, left: number, room: number, facet: boolean): number {
+  if (card.style) return left + pen.text(card.style === "bare" ? "t-s t-faint" : "t-h t-b", left, 19, card.title, room) + 6;
+  const title = widthOf(card.title, "t-h t-b"), id = facet ? Say.onNode(nodeOf(card.id)) : shownId(card), idWidth = id ? widthOf(id, "t-s") + 5 : 0;
   let x = left;
   if (iconWidth + title + idWidth <= room || !nodeOf(card.id)) {
     pen.group(`sg-ink${epochClass(card.ink)}`).icon(card.icon, x - 1, 5.5);
@@ -95,17 +103,29 @@ function drawFlags(pen: Pen, flags: readonly string[], width: number): void {
 }
 
 /** Draws a card, or the frame of a node with parts, with its top left corner at the origin. */
-export function drawCard(pen: Pen, card: Card, { w, h }: Rect, flags: readonly string[], context: WidgetContext): void {
-  const size = cardSize(card, context.axis), pad = w < size.min ? padding - 3 : padding, inner = w - 2 * pad, down = isDown(flags), part = card.id.includes("/");
-  const g = pen.group(`${card.parts ? "sg-frame" : "sg-card"}${down ? " is-down" : card.excluded ? " is-out" : ""}`);
-  g.rect("sg-box", { x: 0.5, y: 0.5, w: w - 1, h: h - 1 }, 3);
-  const titleEnd = drawTitle(g, card, pad, inner), more = card.widgets?.find((x) => x.kind === "log" || x.kind === "blocks")?.more;
+export function drawCard(pen: Pen, card: Card, box: Rect & { parent?: string }, flags: readonly string[], context: WidgetContext): void {
+  if (card.style === "heading") return diagram?.drawHeading(pen, card, box);
+  const { w, h } = box, size = cardSize(card, context.axis, w), pad = paddingOf(card, w, size.min), inner = w - 2 * pad, down = isDown(flags), part = box.parent === nodeOf(card.id);
+  const g = pen.group(`${card.parts || card.style ? "sg-frame" : "sg-card"}${down ? " is-down" : card.excluded ? " is-out" : ""}`);
+  if (card.style !== "bare") g.rect("sg-box", { x: 0.5, y: 0.5, w: w - 1, h: h - 1 }, 3);
+  const titleEnd = drawTitle(g, card, pad, inner, !part && card.id.includes("/") && nodeOf(card.id) !== ""), more = card.widgets?.find((x) => x.kind === "log" || x.kind === "blocks")?.more;
   const status = [card.status, more && Say.more(more)].filter(Boolean).join(" · "), sign = down ? undefined : card.shape;
   // A state machine shows its own state, so the status adds only the reason, which a lesson hides until its prediction is answered.
   const statusPen = card.widgets?.some((x) => x.kind === "states") ? g.group("sg-reason") : g;
-  if (size.wide || card.parts) drawStatus(statusPen, sign, status, w - pad, 19, w - pad - titleEnd - 8, true);
-  else if (card.status !== undefined) drawStatus(statusPen, sign, status, pad, headerHeight + 10, inner, false);
-  card.widgets?.forEach((widget, i) => painters[widget.kind].draw(g.group(widget.kind === "states" ? "sg-widget sg-machine" : "sg-widget", pad, size.tops[i]), widget, inner, context));
+  const reserved = card.badge ? widthOf(card.badge.text, "t-b") + 26 : size.wide && status ? widthOf(status, "t-b") + 22 : 0, noteRoom = w - pad - titleEnd - reserved - 6;
+  if (noteRoom > 40) g.text("t-s t-faint", titleEnd + (card.style ? 0 : 4), 19, card.note && (shownId(card) ? `· ${card.note}` : card.note), noteRoom);
+  if (card.badge) diagram?.drawBadge(g, card.badge, w - pad, w - pad - titleEnd - 4);
+  if (!card.badge && (size.wide || card.parts)) drawStatus(statusPen, sign, status, w - pad, 19, w - pad - titleEnd - 8, true);
+  else if (card.status !== undefined && !size.wide) drawStatus(statusPen, sign, status, pad, headerHeight + 10, inner, false);
+  const spanOf = (id: string): Rect | undefined => {
+    const other = context.spanOf?.(id);
+    return other && { ...other, x: other.x - box.x - pad };
+  };
+  card.widgets?.forEach((widget, i) => {
+    // A footer keeps to the bottom edge of a card that is taller than it needs to be.
+    const [x, y, width] = widget.kind === "footer" ? [0, (size.tops[i] ?? 0) + h - size.height, w] : [pad, size.tops[i], inner];
+    painterOf(widget).draw(g.group(widget.kind === "states" ? "sg-widget sg-machine" : "sg-widget", x, y), widget, width, { ...context, spanOf });
+  });
   if (!part) drawFlags(g, flags, w);
 }
 

@@ -5,12 +5,12 @@ import type { Card, StageLine, Widget } from "../engine/stage";
 import { Words } from "../words/stage";
 import * as Say from "../words/stage";
 import { sum } from "./geometry";
-import { graphText } from "./graph-loader";
+import { diagram, graphText } from "./graph-loader";
 
 /** How many entries of a log or a queue are read out. */
 const maxEntries = 6;
 
-const list = (parts: readonly (string | false | 0 | undefined)[], separator = ", "): string => parts.filter(Boolean).join(separator);
+export const list = (parts: readonly (string | false | 0 | undefined)[], separator = ", "): string => parts.filter(Boolean).join(separator);
 
 const cellText = ({ text, mark }: Cell): string => list([text, mark && Words.marks[mark]], " ");
 
@@ -30,6 +30,7 @@ function lineText(w: Widget, line: StageLine): string {
 }
 
 function widgetText(w: Widget): string {
+  if (diagram?.painters[w.kind]) return diagram.widgetText(w);
   switch (w.kind) {
     case "meter": return list([w.name, w.text, w.label], " ");
     case "bars": return list([w.name, w.text, Say.outcomes(sum((w.buckets ?? []).map((b) => b.succeeded)), sum((w.buckets ?? []).map((b) => b.failed)))]);
@@ -41,6 +42,6 @@ function widgetText(w: Widget): string {
 
 /** Describes everything that a card shows. */
 export function cardText(card: Card): string {
-  const head = list([card.title, card.status, card.busy && Say.busy(card.busy), card.queued && Say.waiting(card.queued)]);
+  const head = list([card.title, card.note, card.status, card.badge?.text, card.busy && Say.busy(card.busy), card.queued && Say.waiting(card.queued)]);
   return list([head, ...(card.widgets ?? []).map(widgetText), ...(card.parts ?? []).map(cardText)], "; ");
 }

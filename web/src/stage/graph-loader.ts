@@ -1,5 +1,5 @@
 // The graph widget's size, which the layout needs at once. The code that draws it loads only for a stage that has one, and so does the
-// code for a system's boxes.
+// code for a system's boxes and for diagrams.
 
 import type { Card, Stage, Widget } from "../engine/stage";
 import type { Painter } from "./painter";
@@ -7,6 +7,7 @@ import { widthOf } from "./pen";
 
 let loaded: typeof import("./graph") | undefined;
 export let boxes: typeof import("./boxes") | undefined;
+export let diagram: typeof import("./diagram/index") | undefined;
 
 const heightOf = ({ height = 0 }: Widget): number => (height > 4 ? 208 : height > 2 ? 184 : 112);
 
@@ -20,12 +21,17 @@ export const graphText = (w: Widget): string => loaded?.graphText(w) ?? "";
 const hasGraph = (c: Card): boolean | undefined => c.widgets?.some((w) => w.kind === "graph") || c.parts?.some(hasGraph);
 
 /** Whether the code for all of a stage's widgets has loaded. */
-export const canDraw = (stage: Stage): boolean => (hasBoxes(stage) ? boxes !== undefined : loaded !== undefined || !stage.cards.some(hasGraph));
+export const canDraw = (stage: Stage): boolean =>
+  hasBoxes(stage) ? boxes !== undefined : (loaded !== undefined || !stage.cards.some(hasGraph)) && (diagram !== undefined || !isDiagram(stage));
+
+const hasChips = (c: Card): unknown => c.badge ?? c.style ?? (c.widgets?.some((w) => /rows|grid|text|steps|footer/.test(w.kind)) || c.parts?.some(hasChips));
+const isDiagram = (stage: Stage): unknown => stage.rows ?? stage.timers ?? (stage.groups?.some((g) => g.large) || stage.cards.some(hasChips));
 
 /** A stage of boxes has no widgets. */
 const hasBoxes = ({ groups }: Stage): string | undefined => groups?.[0]?.kind;
 
 export async function bringWidgets(stage: Stage): Promise<void> {
   if (hasBoxes(stage)) boxes = await import("./boxes");
-  else if (!canDraw(stage)) loaded = await import("./graph");
+  if (stage.cards.some(hasGraph)) loaded ??= await import("./graph");
+  if (isDiagram(stage)) diagram ??= await import("./diagram/index");
 }

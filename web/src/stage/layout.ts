@@ -5,7 +5,7 @@ import type { Card, Group, Stage } from "../engine/stage";
 import type { Block, Box, BoxKind } from "./box";
 import { cardSize, headerHeight } from "./card";
 import { clamp, sum, type Rect } from "./geometry";
-import { boxes } from "./graph-loader";
+import { boxes, diagram } from "./graph-loader";
 import { allWidgets } from "./logs";
 import { widthOf } from "./pen";
 import { Ring } from "./ring";
@@ -23,6 +23,8 @@ export interface Layout {
   bottom: number;
   /** Whether the tiers are rows. */
   narrow: boolean;
+  /** Whether the stage asks for rows at any width. */
+  rows: boolean;
   boxes: Map<string, Box>;
   /** The titles of groups and frames, which links avoid. */
   titles: Rect[];
@@ -35,13 +37,14 @@ export interface Layout {
 /** full: cards with widgets. icons: each card is an icon. named: an icon and an ID. */
 export type Detail = "full" | "icons" | "named";
 
-const maxCards = 7, maxTiles = 48, phoneWidth = 600, maxNarrowWidth = 560;
+export const phoneWidth = 600;
+const maxCards = 7, maxInRow = 12, maxTiles = 48, maxNarrowWidth = 560;
 
 /** The name of a card's group. Many cards with the same title form one by themselves. */
-function groupsOf(cards: readonly Card[]): Map<Card, string> {
+function groupsOf(cards: readonly Card[], most = maxCards): Map<Card, string> {
   const stem = (c: Card): string => `${c.tier} ${c.title.replace(/ \d+$/, "")}`, counts = new Map<string, number>();
   for (const c of cards) if (!c.group) counts.set(stem(c), (counts.get(stem(c)) ?? 0) + 1);
-  return new Map(cards.map((c) => [c, c.group ?? ((counts.get(stem(c)) ?? 0) > maxCards ? ` ${stem(c)}` : "")]));
+  return new Map(cards.map((c) => [c, c.group ?? ((counts.get(stem(c)) ?? 0) > most ? ` ${stem(c)}` : "")]));
 }
 
 class Builder {
@@ -52,7 +55,7 @@ class Builder {
   /** roomy: use the larger vertical gaps. maxHeight limits a ring or a column of icons. */
   constructor(private readonly stage: Stage, private readonly detail: Detail, width: number, narrow: boolean, private readonly roomy: boolean, private readonly maxHeight: number) {
     const axis = stage.cards.flatMap((c) => [c, ...(c.parts ?? [])]).find((c) => allWidgets([{ ...c, parts: [] }]).some((w) => w.kind === "log"))?.id ?? "";
-    this.layout = { width, height: 0, bottom: 0, narrow, boxes: new Map(), titles: [], xs: [], ys: [], axis };
+    this.layout = { width, height: 0, bottom: 0, narrow, rows: detail === "full" && stage.rows === true, boxes: new Map(), titles: [], xs: [], ys: [], axis };
     this.#full = detail === "full";
     this.#narrow = narrow;
   }
@@ -71,8 +74,8 @@ class Builder {
       return this.#leaf(card.id, "card", parent, { tight: w, min: w, want: w, wide: false, height: () => 28 });
     }
     if (card.parts) return this.#frame(card.id, "frame", parent, widthOf(card.title, "t-h t-b") + 62, this.tiers(card.parts, card.id), true);
-    const size = cardSize(card, card.id === this.layout.axis);
-    return this.#leaf(card.id, "card", parent, { ...size, height: () => size.height });
+    const axis = card.id === this.layout.axis;
+    return this.#leaf(card.id, "card", parent, { ...cardSize(card, axis), height: (w) => cardSize(card, axis, w).height });
   }
 
   /** Wraps a block in a frame with a title of this width. lanes: links may run inside its sides. */
@@ -101,6 +104,7 @@ class Builder {
     const id = `@${name}`, group: Group = this.stage.groups?.find((g) => g.name === name) ?? { name: "" }, title = group.name ? widthOf(group.name, "t-b") + 4 : 0;
     const nodes = cards.filter((c) => !c.id.startsWith("@"));
     if (group.kind && boxes && this.#full) return boxes.block(this.layout.boxes, this.stage, group, nodes, this.#narrow);
+    if (group.large && diagram && this.#full) return diagram.circleBlock(this.layout, id, nodes, this.maxHeight);
     if (group.ring) return this.#ring(id, nodes);
     const noted = title + (group.note ? widthOf(group.note) + 8 : 0);
     if (nodes.length > maxCards || group.tiles) {
@@ -222,24 +226,25 @@ class Builder {
     };
   }
 
-  /** The blocks of some cards, with each group in the place of its first card. */
-  #blocks(cards: readonly Card[], groups: Map<Card, string>, parent: string | undefined): Block[] {
+  /** The blocks of some cards, with each group in the place of its first card, which comes with it. */
+  #blocks(cards: readonly Card[], groups: Map<Card, string>, parent?: string): [Card, Block][] {
     const members = new Map<string | Card, Card[]>();
     for (const c of cards) {
       const key = groups.get(c) || c;
       if (!members.get(key)?.push(c)) members.set(key, [c]);
     }
-    return [...members].map(([key, all]) => (typeof key === "string" ? this.#group(key, all) : this.#card(key, parent)));
+    return [...members].map(([key, all]) => [all[0] as Card, typeof key === "string" ? this.#group(key, all) : this.#card(key, parent)]);
   }
 
   /** Lays out cards by tier, with the control cards above them. */
   tiers(all: readonly Card[], parent?: string): Block {
-    const cards = this.#full ? all : all.filter((c) => !c.id.startsWith("@")), groups = parent ? new Map<Card, string>() : groupsOf(cards), firstOf = new Map<string, Card>();
+    if (diagram && this.layout.rows && !parent) return diagram.arrange(this.layout, all, (some) => this.#blocks(some, groupsOf(some, maxInRow)), this.maxHeight);
+    const cards = this.#full ? all : all.filter((c) => !/^@|\//.test(c.id)), groups = parent ? new Map<Card, string>() : groupsOf(cards), firstOf = new Map<string, Card>();
     for (const [card, name] of groups) if (name && !firstOf.has(name)) firstOf.set(name, card);
     // A group is never split, so its first card decides where it stands.
     const lead = (c: Card): Card => firstOf.get(groups.get(c) ?? "") ?? c, above = cards.filter((c) => lead(c).control), below = cards.filter((c) => !lead(c).control);
-    const numbers = [...new Set(below.map((c) => lead(c).tier))].sort((a, b) => a - b), control = this.#blocks(above, groups, parent);
-    const tiers = numbers.map((n) => this.#blocks(below.filter((c) => lead(c).tier === n), groups, parent));
+    const numbers = [...new Set(below.map((c) => lead(c).tier))].sort((a, b) => a - b), control = this.#blocks(above, groups, parent).map(([, b]) => b);
+    const tiers = numbers.map((n) => this.#blocks(below.filter((c) => lead(c).tier === n), groups, parent).map(([, b]) => b));
     if (this.#narrow) {
       // The control cards share the first row with the clients, which keeps the data near the top.
       const rows = [[...(tiers[0] ?? []), ...control], ...tiers.slice(1)].map((t) => [this.#flow(t)]);
@@ -281,10 +286,10 @@ export function layOut(stage: Stage, width: number, wantedHeight: number, detail
 }
 
 /** Everything that the layout depends on, besides the size. */
-export function shapeKey({ cards, groups }: Stage): string {
+export function shapeKey({ cards, groups, rows }: Stage): string {
   const ofCard = (c: Card): unknown => [
-    c.id, c.tier, c.group, c.control, c.status === undefined, c.tokens?.length === 1 ? c.tokens : c.tokens && 0, c.parts?.map(ofCard),
-    c.widgets?.map((w) => [w.kind, w.height, w.width, w.chars, w.columns, !w.label]),
+    c.id, c.tier, c.group, c.control, c.status === undefined, c.tokens?.length === 1 ? c.tokens : c.tokens && 0, c.parts?.map(ofCard), c.span, c.side, c.style && [c.style, !c.title], !c.badge,
+    c.widgets?.map((w) => [w.kind, w.height, w.width, w.chars, w.columns, w.kind === "footer" || !w.label, w.tall, w.kind === "rows" && !w.name]),
   ];
-  return JSON.stringify([cards.map(ofCard), groups?.map((g) => [g.name, g.columns, g.tiles, g.ring])]);
+  return JSON.stringify([rows, cards.map(ofCard), groups?.map((g) => [g.name, g.columns, g.tiles, g.ring])]);
 }

@@ -1,8 +1,8 @@
 // The legend under the stage.
 
 import { epochClass } from "../draw/ink";
-import type { CellMark, Shape } from "../engine/marks";
-import type { Stage } from "../engine/stage";
+import type { Shape } from "../engine/marks";
+import type { Stage, StageMark } from "../engine/stage";
 import { sum } from "./geometry";
 import { allWidgets } from "./logs";
 import { widthOf, type Pen } from "./pen";
@@ -11,7 +11,7 @@ type Entry = NonNullable<Stage["legend"]>[number];
 
 const sampleWidth = 24, gap = 14, rowHeight = 18;
 
-const cellMarks = /^(|committed|doubt|undone|locked|copy|lost)$/, linkStyles = /^(data|bulk|control|peer|idle|failing|blocked|quiet)$/;
+const cellMarks = /^(|committed|doubt|undone|locked|copy|lost|outlined|caution|missing)$/, linkStyles = /^(data|bulk|control|peer|idle|failing|blocked|quiet)$/;
 
 /** Samples that are a single path: its classes and its outline. */
 const paths: Readonly<Record<string, { cls: string; d: string }>> = {
@@ -21,13 +21,15 @@ const paths: Readonly<Record<string, { cls: string; d: string }>> = {
   queued: { cls: "sg-queued", d: "M11 1.5h6v11h-6Z" },
   failed: { cls: "sg-failed", d: "M11 1.5h6v11h-6Z" },
   arc: { cls: "sg-arc is-thin e2", d: "M0 7h19" },
+  timer: { cls: "timer", d: "M13 1a6 6 0 1 1-6 6" },
+  struck: { cls: "sg-strike", d: "M2.5 .5h16v13h-16ZM0 7.5h21" },
   replicas: { cls: "sg-walk", d: "M0 7h19" },
 };
 
 function drawSample(pen: Pen, { sample, ink = 0 }: Entry): void {
   const path = paths[sample];
   if (path) pen.path(path.cls + epochClass(ink), path.d);
-  else if (cellMarks.test(sample)) pen.cell({ text: "", mark: sample as CellMark, epoch: ink }, { x: 2, y: 0, w: 17, h: 14 });
+  else if (cellMarks.test(sample)) pen.cell({ text: "", mark: sample as StageMark, epoch: ink }, { x: 2, y: 0, w: 17, h: 14 });
   else if (linkStyles.test(sample)) pen.path(`sg-link is-${sample}`, "M0 7h19");
   else pen.sign(sample as Shape, 13, 7, ink);
 }
@@ -47,12 +49,12 @@ function rowsOf(entries: readonly Entry[], width: number): Entry[][] {
 export const legendHeight = ({ legend = [] }: Stage, width: number): number => rowsOf(legend, width).length * rowHeight;
 
 /** Draws the legend below the origin, with its rows centered. */
-export function drawLegend(pen: Pen, { legend = [], cards }: Stage, width: number): void {
+export function drawLegend(pen: Pen, { legend = [], cards, rows }: Stage, width: number): void {
   const plain = allWidgets(cards).some((w) => w.kind === "tree");
   rowsOf(legend, width).forEach((row, i) => {
     let x = Math.max(0, Math.round((width - sum(row.map(entryWidth)) + gap) / 2));
     for (const e of row) {
-      const g = pen.group(plain ? "sg-plain" : "", x, i * rowHeight);
+      const g = pen.group(plain ? "sg-plain" : rows ? "sg-chip" : "", x, i * rowHeight);
       drawSample(g, e);
       g.text("t-s t-dim", sampleWidth, 11, e.text, width - sampleWidth);
       x += Math.round(entryWidth(e));

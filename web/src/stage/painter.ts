@@ -1,6 +1,7 @@
 // The interface that every kind of widget implements.
 
 import type { Widget } from "../engine/stage";
+import type { Rect } from "./geometry";
 import type { Pen } from "./pen";
 
 /** A widget's width range and height. It depends only on what the widget has room for, never on its content, so cards don't move. */
@@ -23,12 +24,15 @@ export interface WidgetContext {
   /** Whether this card draws the index axis of the logs. Only the first one does. */
   axis: boolean;
   windows: LogWindows;
+  /** Where another card is, relative to the left edge of the widget. */
+  spanOf?: ((id: string) => Rect | undefined) | undefined;
 }
 
 export interface Painter {
-  size(widget: Widget, axis: boolean): WidgetSize;
+  /** width is given once it is known, for widgets that wrap. */
+  size(widget: Widget, axis: boolean, width?: number): WidgetSize;
   /** Draws the widget with its top left corner at the origin. */
   draw(pen: Pen, widget: Widget, width: number, context: WidgetContext): void;
   /** The vertical center of line i, for widgets at whose lines links may end. */
-  lineY?(widget: Widget, i: number, axis: boolean): number;
+  lineY?(widget: Widget, i: number, axis: boolean, width?: number): number;
 }

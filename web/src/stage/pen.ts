@@ -25,7 +25,7 @@ const icons: Readonly<Record<string, string>> = {
   threat: "M10 3l8 13.5H2ZM10 8v3.5M10 14h.01",
 };
 
-const fontSizes: Readonly<Record<string, number>> = { "t-xs": 11, "t-s": 11.5, "t-h": 13.5 };
+const fontSizes: Readonly<Record<string, number>> = { "t-xs": 11, "t-s": 11.5, "t-h": 13.5, "t-l": 21, "t-serif": 20 };
 
 /** The width of a text in the style that its classes give it. */
 export function widthOf(text: string, style = ""): number {
@@ -83,8 +83,8 @@ export class Pen {
     return widthOf(shown, style);
   }
 
-  icon(name: string, x: number, y: number): void {
-    this.path("sg-icon", icons[name] ?? "").setAttribute("transform", `translate(${xy({ x, y })}) scale(.9)`);
+  icon(name: string, x: number, y: number, path = icons[name]): void {
+    this.path("sg-icon", path ?? "").setAttribute("transform", `translate(${xy({ x, y })}) scale(.9)`);
   }
 
   /** A status mark around x, y. */

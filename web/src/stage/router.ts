@@ -100,14 +100,15 @@ export class Router {
   }
 
   #exits({ box, y: line }: RouteEnd, other: Box, xs: readonly number[], ys: readonly number[], peer: boolean): Exit[] {
-    const { narrow } = this.layout, exits: Exit[] = [], x = Math.round(center(box).x), y = line ?? Math.round(peer ? box.y + 15 : center(box).y);
+    const { narrow, rows } = this.layout, exits: Exit[] = [], x = Math.round(center(box).x), y = line ?? Math.round(peer ? box.y + 15 : center(box).y);
     const pinned = narrow && box.kind === "card" && (line !== undefined || box.w > this.layout.width * 0.6);
     const nearest = (lanes: readonly number[], edge: number, side: number): number[] => lanes.filter((at) => (at - edge) * side > 3).sort((p, q) => (p - q) * side).slice(0, 2);
     for (const side of [-1, 1]) {
       const edgeX = side < 0 ? box.x : box.x + box.w, edgeY = side < 0 ? box.y : box.y + box.h, above = other.y + other.h < box.y || box.y + box.h < other.y;
       // On a phone, links come in on the left and leave on the right, so that the two gutters share the load.
       const lean = peer ? -side * 10 : pinned ? (other.y < box.y ? side : -side) * 150 + 150 : 0;
-      for (const at of nearest(xs, edgeX, side)) exits.push({ port: { x: edgeX, y }, stub: { x: at, y }, cost: 10 + lean + (narrow && !peer && !pinned ? (Math.abs(at - edgeX) < 9 ? 250 : 50) : 0) });
+      // Between rows, links leave and arrive vertically.
+      for (const at of nearest(xs, edgeX, side)) exits.push({ port: { x: edgeX, y }, stub: { x: at, y }, cost: (rows && !narrow && above ? 400 : 10) + lean + (narrow && !peer && !pinned ? (Math.abs(at - edgeX) < 9 ? 250 : 50) : 0) });
       if (line === undefined) for (const at of nearest(ys, edgeY, side)) exits.push({ port: { x, y: edgeY }, stub: { x, y: at }, cost: pinned ? 90 : narrow ? 10 : above ? 70 : 40 });
     }
     return exits;

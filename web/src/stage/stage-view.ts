@@ -7,11 +7,11 @@ import { Keyed, make, moveTo, set } from "../draw/svg";
 import type { Frame } from "../engine/answers";
 import type { Card, Stage } from "../engine/stage";
 import * as Say from "../words/stage";
-import { cardSize, drawCard, drawIconCard, flagsText, headerHeight, isDown, nodeOf } from "./card";
+import { cardSize, drawCard, drawIconCard, flagsText, headerHeight, isDown, lineY, nodeOf } from "./card";
 import { around, center, clamp, contains, distance, distanceToLeg, roundedPath, type Point, type Rect } from "./geometry";
-import { boxes } from "./graph-loader";
+import { boxes, diagram } from "./graph-loader";
 import type { Box } from "./box";
-import { layOut, shapeKey, type Detail, type Layout } from "./layout";
+import { layOut, shapeKey, phoneWidth, type Detail, type Layout } from "./layout";
 import { drawLegend, legendHeight } from "./legend";
 import { logWindows } from "./logs";
 import { drawDot, drawTile, loadOf } from "./members";
@@ -46,11 +46,19 @@ class Cached {
   }
 }
 
-/** Lays out a scene's stage, leaving room for the legend. The result's height includes it. */
-export function planStage({ width, height = 0, detail = "full" }: Scene, stage: Stage): { layout: Layout; height: number } {
-  const legend = detail === "full" ? legendHeight(stage, width) : 0, layout = layOut(stage, width, height - legend, detail);
-  return { layout, height: layout.height + legend };
+/** The scales at which a stage is tried until it fits. At the last, its smallest text is 9 px. */
+const scales = [1, 0.95, 0.9, 0.86, 0.82];
+
+/** Lays out a scene's stage, leaving room for the legend. The result's height includes it, and is scaled; the layout is not. */
+export function planStage({ width, height = 0, maxHeight = Infinity, detail = "full" }: Scene, stage: Stage): { layout: Layout; height: number; scale: number } {
+  for (let i = 0; ; i++) {
+    const scale = scales[i] ?? 1, wide = Math.floor(width / scale), legend = detail === "full" ? legendHeight(stage, wide) : 0;
+    const layout = layOut(stage, wide, Math.floor(height / scale) - legend, detail), total = Math.ceil((layout.height + legend) * scale);
+    if (total <= Math.max(height, maxHeight) || width < phoneWidth || i === scales.length - 1) return { layout, height: total, scale };
+  }
 }
+
+const scaled = <T extends Rect>(r: T, k: number): T => ({ ...r, x: r.x * k, y: r.y * k, w: r.w * k, h: r.h * k });
 
 export class StageView {
   readonly root = make("g", "sg");
@@ -60,11 +68,17 @@ export class StageView {
   readonly #nodeFrames = new Keyed(this.#frameLayer, () => new Cached());
   readonly #cards = new Keyed(this.#cardLayer, () => new Cached());
   readonly #wires = new Pen();
+  readonly #partition = new Pen();
   readonly #ringLabels = new Pen();
   readonly #traffic = new Traffic();
   readonly #selection = new Cached();
+  #timers: InstanceType<NonNullable<typeof diagram>["Timers"]> | undefined;
   height = 0;
 
+  /** The layout is drawn at this scale. All public methods use the picture's coordinates. */
+  #scale = 1;
+  #layouts = 0;
+  #stage: Stage | undefined;
   #layout: Layout | undefined;
   #router: Router | undefined;
   #layoutKey = "";
@@ -83,15 +97,15 @@ export class StageView {
 
   constructor(parent?: Element) {
     parent?.append(this.root);
-    this.root.append(this.#frames.root, this.#frameLayer, this.#wires.root, this.#cardLayer, this.#ringLabels.root, this.#traffic.root, this.#selection.root);
+    this.root.append(this.#frames.root, this.#frameLayer, this.#wires.root, this.#cardLayer, this.#partition.root, this.#ringLabels.root, this.#traffic.root, this.#selection.root);
   }
 
   /** Draws a scene, yielding between its parts. */
   *steps(scene: Scene, stage: Stage): Generator {
     const { frame, detail = "full", streams = noStreams } = scene, flags = new Map(frame.nodes.map((n) => [n.id, n.flags ?? []]));
-    const inputs = [stage, frame.links, frame.nodes.map((n) => n.flags?.join() ?? "").join(" "), scene.width, scene.height, detail, streams];
+    const inputs = [stage, frame.links, frame.nodes.map((n) => n.flags?.join() ?? "").join(" "), scene.width, scene.height, scene.maxHeight, detail, streams];
     const previous = this.#layout;
-    this.#frame = frame;
+    [this.#frame, this.#stage] = [frame, stage];
     if (inputs.some((x, i) => x !== this.#drawn[i])) {
       const layout = this.#layOut(scene, stage);
       yield;
@@ -105,27 +119,34 @@ export class StageView {
     const layout = this.#layout, wiring = this.#wiring;
     if (!layout || !wiring) return;
     this.#drawCards(scene.still === false ? cardBudgetMs : Infinity);
-    this.#traffic.draw(scene, wiring, this.#streams, detail === "full" ? new Labels({ x: 0, y: 0, w: layout.width, h: layout.bottom }, [...this.#taken]) : undefined);
+    if (diagram && !this.#timers) this.#partition.root.after((this.#timers = new diagram.Timers()).root);
+    if (detail === "full") this.#timers?.draw(scene, stage, layout);
+    this.#traffic.draw(scene, wiring, this.#streams, detail === "full" ? new Labels({ x: 0, y: 0, w: layout.width, h: layout.bottom }, [...this.#taken]) : undefined, layout);
     this.#drawSelection(scene, stage, layout, wiring, flags);
   }
 
   #layOut(scene: Scene, stage: Stage): Layout {
-    const key = `${scene.width} ${scene.height} ${scene.detail} ${stage.legend?.length} ${shapeKey(stage)}`;
+    const key = `${scene.width} ${scene.height} ${scene.maxHeight} ${scene.detail} ${stage.legend?.length} ${shapeKey(stage)}`;
     if (!this.#layout || key !== this.#layoutKey) {
-      ({ layout: this.#layout, height: this.height } = planStage(scene, stage));
+      ({ layout: this.#layout, height: this.height, scale: this.#scale } = planStage(scene, stage));
+      set(this.root, "transform", this.#scale < 1 ? `scale(${this.#scale})` : undefined);
+      this.#layouts++;
       [this.#layoutKey, this.#router] = [key, new Router(this.#layout)];
     }
     return this.#layout;
   }
 
   #drawFrames(stage: Stage, layout: Layout, flags: ReadonlyMap<string, readonly string[]>, detail: Detail): void {
-    const rings = stage.groups?.some((g) => g.ring) && stage.cards.map((c) => [c.tokens, c.ink, c.status, c.shape, flags.get(c.id)]);
+    const rings = stage.groups?.some((g) => g.ring) && stage.cards.map((c) => [c.tokens, c.ink, c.status, c.note, c.shape, flags.get(c.id)]);
     this.#frames.draw(JSON.stringify([this.#layoutKey, stage.groups, stage.legend, rings]), (pen) => {
       this.#ringLabels.root.replaceChildren();
       this.#framesTaken = [...layout.titles];
       for (const [id, box] of layout.boxes) {
         const group = stage.groups?.find((g) => `@${g.name}` === id), title = layout.titles.find((t) => contains(box, t) && t.y < box.y + 8);
-        if (box.kind === "ring" && group) this.#framesTaken.push(...new Ring(box, stage.cards.filter((c) => layout.boxes.get(c.id)?.parent === id)).draw(pen, this.#ringLabels, group, (node) => flags.get(node) ?? []));
+        if (box.kind === "ring" && group) {
+          const members = stage.cards.filter((c) => layout.boxes.get(c.id)?.parent === id), flagsOf = (node: string): readonly string[] => flags.get(node) ?? [];
+          this.#framesTaken.push(...(box.large && diagram ? diagram.labelCircle(this.#ringLabels, layout, box, members, flagsOf) : new Ring(box, members).draw(pen, this.#ringLabels, group, flagsOf)));
+        }
         if (box.kind !== "group" && box.kind !== "crowd") continue;
         if (group?.kind && detail === "full") boxes?.draw(pen, group, box);
         else pen.rect("sg-well", box, 3);
@@ -153,7 +174,7 @@ export class StageView {
     const windows = logWindows(stage.cards), statuses = new Map(frame.nodes.map((n) => [n.id, n.status]));
     for (const given of stage.cards.flatMap((c) => [c, ...(c.parts ?? [])])) {
       const box = layout.boxes.get(given.id), own = flags.get(nodeOf(given.id)) ?? [], status = statuses.get(given.id) ?? "", shape = shapeOf(decl, status);
-      if (!box) continue;
+      if (!box || box.large) continue;
       // A node that is down is no longer what it last said it was.
       const card = isDown(own) && given.status === labelOf(decl.statuses, status) ? { ...given, status: "" } : given;
       const mark = (box.kind === "frame" ? this.#nodeFrames : this.#cards).take(card.id), logs = card.widgets?.filter((w) => w.kind === "log").flatMap((w) => w.lines ?? []);
@@ -161,12 +182,12 @@ export class StageView {
       const window = logs?.length && [windows.cellWidth, logs.map((l) => [4, 8, 16].map((cells) => windows.from(l.name ?? "", cells)))];
       moveTo(mark.root, box.x, box.y);
       set(mark.root, "data-card", card.id);
-      this.#waiting.set(mark, () => mark.draw(JSON.stringify([box.kind === "dot" ? [card.shape, card.ink, card.excluded, loadOf(card), peak] : card, own, shape, box.kind, box.w, box.h, window]), (pen) => {
+      this.#waiting.set(mark, () => mark.draw(JSON.stringify([box.kind === "dot" ? [card.shape, card.ink, card.excluded, loadOf(card), peak] : card, own, shape, box.kind, box.w, box.h, window, layout.rows && this.#layouts]), (pen) => {
         if (box.kind === "dot") drawDot(pen, card, box, own, shape, peak);
         else if (box.kind === "tile") drawTile(pen, card, box, own, shape);
         else if (box.kind === "disc") drawDisc(pen, card, box, own);
         else if (detail !== "full") drawIconCard(pen, card, box, own, detail === "named");
-        else drawCard(pen, card, box, own, { axis: card.id === layout.axis, windows });
+        else drawCard(pen, card, box, own, { axis: card.id === layout.axis, windows, spanOf: (id) => layout.boxes.get(id) });
       }));
     }
     this.#cards.sweep();
@@ -184,7 +205,10 @@ export class StageView {
     const labels = new Labels({ x: 0, y: 0, w: layout.width, h: layout.bottom }, [...solid, ...this.#framesTaken]);
     this.#streams = streamsByWire(streams, wiring);
     this.#wires.root.replaceChildren();
-    drawWires(this.#wires, wiring.wires, detail === "full" ? labels : undefined, new Map([...this.#streams].filter(([, s]) => s.requests).map(([wire, s]) => [wire, Say.rate(s.requests)])));
+    this.#partition.root.replaceChildren();
+    const partition = layout.rows && diagram ? new diagram.Partition(stage, frame, layout) : undefined;
+    const rates = new Map([...this.#streams].filter(([, s]) => s.requests).map(([wire, s]) => [wire, Say.rate(s.requests)]));
+    drawWires(this.#wires, partition?.soften(wiring.wires) ?? wiring.wires, detail === "full" ? labels : undefined, rates, partition && (() => partition.draw(this.#partition, labels)));
     this.#taken = labels.taken.filter((r) => r.w > 3 && r.h > 3);
   }
 
@@ -192,8 +216,10 @@ export class StageView {
     const id = chosen?.kind === "node" ? chosen.id : "", box = layout.boxes.get(id), card = box && isMember(box) && detail === "full" ? stage.cards.find((c) => c.id === id) : undefined;
     this.#selection.draw(JSON.stringify([this.#layoutKey, chosen, focus, [...changed], card, card && flags.get(id)]), (pen) => {
       const outline = (classes: string, ref: Ref | undefined): void => {
-        const b = ref?.kind === "node" ? this.boxOf(ref.id) : undefined, legs = ref?.kind === "link" ? wiring.path(ref.from, ref.to) : undefined;
-        if (b) pen.rect(`sel ${classes}`, around(b, { x: b.x + b.w, y: b.y + b.h }, 3), b.kind === "disc" || b.kind === "dot" ? b.w : 5);
+        const own = ref?.kind === "node" ? [ref.id, ...stage.cards.filter((c) => c.id.startsWith(`${ref.id}/`)).map((c) => c.id)] : [];
+        const legs = ref?.kind === "link" ? wiring.path(ref.from, ref.to) : undefined;
+        // A large disc draws its own outlines.
+        for (const b of own.map((end) => this.#boxOf(end))) if (b && !b.large) pen.rect(`sel ${classes}`, around(b, { x: b.x + b.w, y: b.y + b.h }, 3), b.kind === "disc" || b.kind === "dot" ? b.w : 5);
         if (legs) pen.path(`pick ${classes}`, roundedPath(legs));
       };
       for (const node of changed) outline("changed", { kind: "node", id: node });
@@ -205,24 +231,26 @@ export class StageView {
 
   /** Draws the card of a tile, dot or disc next to it. */
   #open(pen: Pen, card: Card, box: Box, layout: Layout, flags: readonly string[]): Rect & { id: string } {
-    const size = cardSize(card, true), w = Math.min(size.want, 360, layout.width), h = size.height, below = box.y + box.h + 8;
-    const rect = { x: Math.round(clamp(center(box).x - w / 2, 0, layout.width - w)), y: Math.round(below + h <= this.height ? below : Math.max(0, box.y - 8 - h)), w, h };
+    const w = Math.min(cardSize(card, true).want, 360, layout.width), h = cardSize(card, true, w).height, below = box.y + box.h + 8;
+    const rect = { x: Math.round(clamp(center(box).x - w / 2, 0, layout.width - w)), y: Math.round(below + h <= this.height / this.#scale ? below : Math.max(0, box.y - 8 - h)), w, h };
     drawCard(pen.group("sg-opened", rect.x, rect.y), card, rect, flags, { axis: true, windows: logWindows([card]) });
     return { ...rect, id: card.id };
   }
 
   /** What is at a point: a message, else a node, else a link. */
-  hit(p: Point): Ref | undefined {
+  hit({ x, y }: Point): Ref | undefined {
+    const p = { x: x / this.#scale, y: y / this.#scale }, pill = [...this.#traffic.pills].find(([, r]) => contains(r, p));
     if (this.#opened && contains(this.#opened, p)) return { kind: "node", id: this.#opened.id };
+    if (pill) return { kind: "message", id: pill[0] };
     const nearest = <T>(items: Iterable<T>, reach: number, distanceOf: (item: T) => number): T | undefined => [...items].filter((x) => distanceOf(x) <= reach).sort((a, b) => distanceOf(a) - distanceOf(b))[0];
     const nodes = [...(this.#layout?.boxes ?? [])].filter(([id]) => nodeOf(id)), inside = nodes.find(([, b]) => contains(b, p));
     const message = nearest(this.#traffic.spots, inside ? messageReach / 2 : messageReach, ([, at]) => distance(at, p));
     if (message) return { kind: "message", id: message[0] };
-    const node = inside ?? nearest(nodes.filter(([, b]) => isMember(b)), 22, ([, b]) => distance(center(b), p));
+    const node = inside ?? nearest(nodes.filter(([, b]) => isMember(b)), 22, ([, b]) => distance(center(b), p) - (b.large ? b.w / 2 - 12 : 0));
     if (node) return { kind: "node", id: nodeOf(node[0]) };
     const wire = nearest(this.#wiring?.wires.filter((w) => w.from && w.to && w.from !== w.to) ?? [], linkReach, (w) => Math.min(...w.legs.map((leg) => distanceToLeg(p, leg))));
     if (wire) return { kind: "link", from: wire.from, to: wire.to };
-    const region = this.#frame?.regions?.find((r) => contains(this.boxOf(r.name) ?? nowhere, p));
+    const region = this.#frame?.regions?.find((r) => contains(this.#boxOf(r.name) ?? nowhere, p));
     return region && { kind: "node", id: region.name };
   }
 
@@ -234,16 +262,38 @@ export class StageView {
   /** The corners of the path between two nodes. */
   pathOf(a: string, b: string): Point[] {
     const legs = this.#wiring?.path(a, b) ?? [];
-    return [...legs.slice(0, 1).map((l) => l.from), ...legs.map((l) => l.to)];
+    return [...legs.slice(0, 1).map((l) => l.from), ...legs.map((l) => l.to)].map((p) => this.#onPicture(p));
   }
 
   /** The box of a card, or that of the group which holds a region's nodes. */
   boxOf(id: string): Box | undefined {
+    const box = this.#boxOf(id);
+    return box && scaled(box, this.#scale);
+  }
+
+  /** The vertical center of a card's line, such as "n1#log"; undefined if it is not shown. */
+  lineAt(end: string): number | undefined {
+    const at = end.indexOf("#"), id = end.slice(0, at), box = this.#boxOf(id), card = this.#stage?.cards.flatMap((c) => [c, ...(c.parts ?? [])]).find((c) => c.id === id);
+    const y = at > 0 && card && box?.kind === "card" && box.h > 30 ? lineY(card, end.slice(at + 1), id === this.#layout?.axis, box.w) : undefined;
+    return box && y && (box.y + y) * this.#scale;
+  }
+
+  /** What marks on top of the stage must not cover: its labels, and its cards without their padding. */
+  taken(): Rect[] {
+    return this.#taken.map((r) => scaled("kind" in r ? { x: r.x + 8, y: r.y, w: r.w - 16, h: r.h } : r, this.#scale));
+  }
+
+  #onPicture({ x, y }: Point): Point {
+    return { x: x * this.#scale, y: y * this.#scale };
+  }
+
+  #boxOf(id: string): Box | undefined {
     const all = this.#layout?.boxes, member = this.#frame?.regions?.find((r) => r.name === id)?.nodes[0];
     return all?.get(member ? (all.get(member)?.parent ?? "") : id);
   }
 
   messageAt(id: string): Point | undefined {
-    return this.#traffic.spots.get(id);
+    const at = this.#traffic.spots.get(id);
+    return at && this.#onPicture(at);
   }
 }

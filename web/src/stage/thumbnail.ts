@@ -2,7 +2,7 @@
 
 import type { Scene } from "../draw/scene";
 import type { Card, Stage, Widget } from "../engine/stage";
-import { painters } from "./card";
+import { painterOf } from "./card";
 import { sum } from "./geometry";
 import { logWindows } from "./logs";
 import { Pen, widthOf } from "./pen";
@@ -22,7 +22,7 @@ function trimmed(w: Widget, height: number): Widget {
   let n = Math.max(1, w.lines?.length ?? 0);
   // A graph needs all its vertices, so it is scaled down instead.
   if (w.kind === "graph") return { ...w, height: n };
-  while (n > 1 && painters[w.kind].size({ ...w, height: n }, false).height > height) n--;
+  while (n > 1 && painterOf(w).size({ ...w, height: n }, false).height > height) n--;
   return { ...w, height: n, more: 0, ...(w.lines && { lines: w.lines.slice(0, n) }) };
 }
 
@@ -30,7 +30,7 @@ function drawWidgets(pen: Pen, cards: readonly Card[], width: number, height: nu
   const room = height - 2 * padding, windows = logWindows(cards), shown: [Card, Widget, number][] = [];
   for (const card of cards) {
     const main = mainWidget(card), left = room - sum(shown.map(([, , h]) => h + gap)), widget = main && trimmed(main, Math.max((left + gap) / (cards.length - shown.length) - gap, 40));
-    const h = widget ? painters[widget.kind].size(widget, false).height : Infinity;
+    const h = widget ? painterOf(widget).size(widget, false).height : Infinity;
     if (widget && (h <= left || !shown.length)) shown.push([card, widget, h]);
   }
   const named = shown.length > 1 && shown.every(([c]) => !/[@/]/.test(c.id)), left = padding + (named ? Math.max(...shown.map(([c]) => widthOf(c.id, "t-s t-b"))) + 8 : 0);
@@ -38,10 +38,10 @@ function drawWidgets(pen: Pen, cards: readonly Card[], width: number, height: nu
   for (const [card, widget, h] of shown) {
     if (widget.kind === "graph" && h > room) {
       pen.root.setAttribute("transform", `translate(${padding} ${padding}) scale(${(room / h).toFixed(2)})`);
-      return painters.graph.draw(pen, widget, ((width - 2 * padding) * h) / room, { axis: false, windows });
+      return painterOf(widget).draw(pen, widget, ((width - 2 * padding) * h) / room, { axis: false, windows });
     }
     if (named) pen.text("t-s t-b", padding, y + 14, card.id);
-    painters[widget.kind].draw(pen.group("", left, y), widget, width - padding - left, { axis: false, windows });
+    painterOf(widget).draw(pen.group("", left, y), widget, width - padding - left, { axis: false, windows });
     y += h + gap;
   }
 }

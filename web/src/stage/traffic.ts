@@ -4,8 +4,10 @@ import { MessageMark } from "../draw/message";
 import type { Flying, Scene, Stream } from "../draw/scene";
 import { Keyed, make, set } from "../draw/svg";
 import * as Say from "../words/stage";
-import { along, around, clamp, onLeg, roundedPath, sum, xy, type Leg, type Point } from "./geometry";
+import { along, around, clamp, onLeg, roundedPath, sum, xy, type Leg, type Point, type Rect } from "./geometry";
+import { diagram } from "./graph-loader";
 import { Pen } from "./pen";
+import type { Layout } from "./layout";
 import type { Labels } from "./wires";
 import type { Wire, Wiring } from "./wiring";
 
@@ -34,30 +36,38 @@ export class Traffic {
   readonly #refusals = new Keyed(this.#failedLayer, () => new MessageMark());
   /** Where each message was last drawn. */
   spots = new Map<string, Point>();
+  /** Where the messages that are drawn as pills are. */
+  pills: ReadonlyMap<string, Rect> = new Map();
 
   constructor() {
     this.root.append(this.#ways, this.#dots, this.#failedDots, this.#specks, this.#layer, this.#failedLayer, this.#names.root);
   }
 
-  draw(scene: Scene, wiring: Wiring, streams: ReadonlyMap<Wire, Stream>, labels: Labels | undefined): void {
+  draw(scene: Scene, wiring: Wiring, streams: ReadonlyMap<Wire, Stream>, labels: Labels | undefined, { rows, boxes }: Layout): void {
     const waiting = new Map<string, number>(), ways = new Set<Leg[]>(), named: [Flying, Leg, Point][] = [];
     let specks = "M0 0";
-    this.spots = new Map();
+    this.#names.root.replaceChildren();
+    const tinted = rows && !!scene.decl.epoch, pills = rows && labels && diagram ? new diagram.Pills(this.#names, labels.bounds, labels.taken, tinted) : undefined;
+    [this.spots, this.pills] = [new Map(), pills?.rects ?? new Map()];
     for (const flying of scene.flying) {
-      const legs = wiring.path(flying.from, flying.to), key = `${flying.from} ${flying.to}`, nth = flying.state === "waiting" ? (waiting.get(key) ?? 0) : 0;
+      const legs = wiring.path(flying.from, flying.to, flying.kind), key = `${flying.from} ${flying.to}`, nth = flying.state === "waiting" ? (waiting.get(key) ?? 0) : 0;
       if (!legs) continue;
       if (flying.state === "waiting") waiting.set(key, nth + 1);
       if (nth >= maxWaiting && !flying.chosen) continue;
       const length = sum(legs.map((l) => l.length)), inset = Math.min(8, length / 3);
-      const [leg, d] = along(legs, Math.max(inset, inset + (length - 2 * inset) * clamp(flying.progress, 0, 1) - nth * queueStep)), at = onLeg(leg, d);
+      const [onPath, d] = along(legs, Math.max(inset, inset + (length - 2 * inset) * clamp(flying.progress, 0, 1) - nth * queueStep));
+      const chosen = flying.chosen, focused = scene.focus?.kind === "message" && scene.focus.id === flying.id, inCircle = boxes.get(flying.from)?.large;
+      const pill = flying.state === "flying" && flying.intent !== "beat" && !inCircle ? pills?.draw(flying, legs, chosen || focused) : undefined;
+      // In a circle, each direction has its own side of the link.
+      const aside = inCircle ? 6 : 0, p = onLeg(onPath, d), [leg, at] = pill ?? [onPath, { x: p.x - onPath.uy * aside, y: p.y + onPath.ux * aside }];
       if (flying.state === "flying" && !flying.chosen && wiring.isDot(flying.from) && wiring.isDot(flying.to)) {
         specks += `M${xy(onLeg(leg, Math.max(0, d - 9)))}L${xy(at)}`;
         continue;
       }
-      const chosen = flying.chosen, focused = scene.focus?.kind === "message" && scene.focus.id === flying.id;
-      (flying.intent === "no" ? this.#refusals : this.#marks).take(flying.id).draw({ flying, spot: { ...at, ux: leg.ux, uy: leg.uy, behind: 0, ahead: 0 }, tinted: false, chosen, focused });
+      (flying.intent === "no" ? this.#refusals : this.#marks).take(flying.id).draw({ flying, spot: { ...at, ux: leg.ux, uy: leg.uy, behind: inCircle ? d : 0, ahead: 0 }, tinted, chosen: chosen && !pill, focused: focused && !pill });
       this.spots.set(flying.id, at);
       ways.add(legs);
+      if (pill) continue;
       if (chosen || focused || (flying.state !== "flying" && !nth)) named.unshift([flying, leg, at]);
       else if (flying.intent !== "beat" && !nth) named.push([flying, leg, at]);
     }
@@ -66,10 +76,9 @@ export class Traffic {
     this.#refusals.sweep();
     set(this.#ways, "d", [...ways].map((legs) => roundedPath(legs)).join("") || "M0 0");
     this.#drawStreams(streams, scene.still ? 0 : performance.now() * dotSpeed);
-    this.#names.root.replaceChildren();
     if (!labels) return;
     for (const at of this.spots.values()) labels.taken.push(around(at, at, 7));
-    for (const [flying, leg, at] of named.slice(0, maxNamed)) {
+    for (const [flying, leg, at] of named.slice(0, rows ? 2 * maxNamed : maxNamed)) {
       const queued = flying.state === "waiting" ? (waiting.get(`${flying.from} ${flying.to}`) ?? 0) : 0;
       const whole = Say.message(flying.kind, flying.arg, flying.state === "flying" ? "" : queued > 1 ? Say.waiting(queued) : (flying.note ?? flying.state));
       [whole, queued > 1 ? Say.waiting(queued) : flying.arg, flying.kind].some((text) => text && labels.write(this.#names, "t-xs t-b t-halo", text, [[leg, at], [{ ...leg, ux: leg.uy }, at]], 9));

@@ -8,7 +8,7 @@ import type { Wire } from "./wiring";
 
 /** Finds room for labels. A label that has none is left out. */
 export class Labels {
-  constructor(private readonly bounds: Rect, readonly taken: Rect[]) {}
+  constructor(readonly bounds: Rect, readonly taken: Rect[]) {}
 
   /** Writes text beside the first of these points of legs that has room. */
   write(pen: Pen, style: string, text: string, places: readonly (readonly [Leg, Point])[], distance: number): boolean {
@@ -43,27 +43,35 @@ function drawMark(pen: Pen, wire: Wire): void {
   if (wire.state === "blocked") for (const x of [-half, half]) g.circle("", { x, y: 0 }, 2.8);
 }
 
-/** Draws wires. Without labels, they have no arrowheads either. rates are the labels for wires that carry bulk traffic. */
-export function drawWires(pen: Pen, wires: readonly Wire[], labels: Labels | undefined, rates?: ReadonlyMap<Wire, string>): void {
+/**
+ * Draws wires. Without labels, they have no arrowheads either. rates are the labels for wires that carry bulk traffic. On a diagram, labels
+ * leave room for pills, and partition draws the lines of a partition, whose name has precedence over them.
+ */
+export function drawWires(pen: Pen, wires: readonly Wire[], labels: Labels | undefined, rates?: ReadonlyMap<Wire, string>, partition?: () => void): void {
   // Broken wires go on top, since they may share a trunk with healthy ones.
   const ordered = [...wires.filter((w) => !isBroken(w)), ...wires.filter(isBroken)], marked = ordered.filter((w) => w.state === "cut" || w.state === "blocked");
-  for (const { link, legs, state } of ordered) {
-    const classes = `is-${link.kind}${state ? ` is-${state}` : ""}`, last = legs.at(-1) as Leg, tip = labels && link.kind !== "peer" ? (link.kind === "bulk" ? 10 : 7) : 0;
+  for (const { link, legs, state, extra } of ordered) {
+    const classes = `is-${link.kind}${state ? ` is-${state}` : ""}${extra && (!state || state === "idle") ? " is-faint" : ""}`, first = legs[0] as Leg, last = legs.at(-1) as Leg;
+    const tip = labels && state !== "apart" && (link.kind !== "peer" || link.both) ? (link.kind === "bulk" ? 10 : 7) : 0;
     pen.path(`sg-link ${classes}`, roundedPath(legs, Math.max(0, tip - 1)));
     if (tip) pen.arrow(classes, last.to, last.ux, last.uy, tip);
+    if (tip && link.both) pen.arrow(classes, first.from, -first.ux, -first.uy, tip);
     for (const leg of legs) if (!leg.ux || !leg.uy) labels?.taken.push(around(leg.from, leg.to, 1.5));
   }
   for (const wire of marked) drawMark(pen, wire);
   if (!labels) return;
   for (const wire of marked) labels.taken.push(around(markPlace(wire)[1], markPlace(wire)[1], 7));
-  marked.filter((w) => w.state === "cut" && !w.inRing).some((w) => labels.write(pen, "t-s t-b t-fault", Words.partition, [markPlace(w)], 10));
+  partition?.();
+  if (!partition) marked.filter((w) => w.state === "cut" && !w.inRing).some((w) => labels.write(pen, "t-s t-b t-fault", Words.partition, [markPlace(w)], 10));
   const written = new Map<string, number>();
   for (const wire of [...ordered].reverse()) {
     const text = wire.label ?? rates?.get(wire) ?? "", times = written.get(text) ?? 0, last = wire.legs.at(-1);
-    if (!text || times > 1) continue;
+    if (!text || (times > 1 && !wire.link.both)) continue;
     const legs = [...wire.legs].sort((a, b) => +(b === last) - +(a === last) || b.length - a.length);
     const places = legs.flatMap((leg) => [0.5, 0.35, 0.65, 0.2, 0.8].map((part): [Leg, Point] => [leg, onLeg(leg, leg.length * part)]));
-    if (labels.write(pen, isBroken(wire) ? "t-s t-b t-fault t-halo" : wire.inRing ? "t-s t-dim t-halo" : "t-s t-dim", text, places, wire.state === "blocked" ? 13 : wire.link.kind === "peer" ? 9 : wire.link.kind === "bulk" ? 6 : 4)) written.set(text, times + 1);
+    const distance = wire.state === "blocked" ? 13 : partition ? 10 : wire.link.kind === "peer" ? 9 : wire.link.kind === "bulk" ? 6 : 4;
+    if (labels.write(pen, isBroken(wire) ? "t-s t-b t-fault t-halo" : wire.inRing ? "t-s t-dim t-halo" : "t-s t-dim", text, places, distance)) written.set(text, times + 1);
+    if (wire.link.note && wire.label === wire.link.label) labels.write(pen, "t-s t-dim", wire.link.note, places, distance);
     // An arrow between two groups has its rate too, on the other side.
     if (wire.label && !wire.from && !wire.to && boxes) labels.write(pen, "t-s t-dim", rates?.get(wire) ?? "", places, 4);
   }

@@ -5,6 +5,7 @@ import type { Card, Stage, StageLink } from "../engine/stage";
 import { isDown, lineY, nodeOf } from "./card";
 import { center, legsOf, onLeg, type Leg, type Point } from "./geometry";
 import type { Box } from "./box";
+import { diagram } from "./graph-loader";
 import type { Layout } from "./layout";
 import { isMember, type RouteEnd, type Router } from "./router";
 
@@ -15,10 +16,13 @@ export interface Wire {
   /** The nodes at its ends; "" for a group or a card without one. */
   from: string;
   to: string;
-  state: StageLink["state"] | LinkFrame["state"];
+  /** apart: it is cut, and crosses the line of a partition. */
+  state: StageLink["state"] | LinkFrame["state"] | "apart";
   label: string | undefined;
   /** Whether it ends at a node on a ring, among arcs and other chords. */
   inRing: boolean;
+  /** Whether the stage doesn't declare it, and it is there only to show a fault or to be selected. */
+  extra: boolean;
 }
 
 /** The most faults to draw on links that the stage doesn't otherwise show. */
@@ -30,6 +34,8 @@ export class Wiring {
   readonly wires: Wire[] = [];
   readonly #cards = new Map<string, Card>();
   readonly #links: readonly StageLink[];
+  readonly #facets: readonly Card[];
+  readonly #clients: ReadonlySet<string>;
   readonly #faults = new Map<string, LinkFrame>();
   readonly #paths = new Map<string, Leg[] | undefined>();
 
@@ -37,8 +43,10 @@ export class Wiring {
     for (const c of stage.cards) for (const card of [c, ...(c.parts ?? [])]) this.#cards.set(card.id, card);
     for (const l of frame.links ?? []) for (const key of [`${l.from} ${l.to}`, `${l.to} ${l.from}`]) if (this.#faults.get(key)?.state !== "cut") this.#faults.set(key, l);
     this.#links = stage.links ?? [];
+    this.#facets = stage.cards.filter((c) => c.sends ?? c.receives);
+    this.#clients = new Set(frame.nodes.filter((n) => n.outside).map((n) => n.id));
     const down = new Set(frame.nodes.filter((n) => isDown(n.flags ?? [])).map((n) => n.id)), drawn = new Set<string>(), joined = new Set<string>();
-    const add = (link: StageLink): void => {
+    const add = (link: StageLink, extra = false): void => {
       const fault = detailed ? this.#faults.get(`${nodeOf(link.from)} ${nodeOf(link.to)}`) : undefined;
       // A link with a fault goes all the way to its node, even inside a ring.
       const whole = (fault || link.state === "failing") && [link.from, link.to].some((end) => this.#box(end)?.kind === "disc"), [a, b] = whole ? [link.from, link.to] : this.#visibleEnds(link.from, link.to);
@@ -48,7 +56,7 @@ export class Wiring {
       drawn.add(key);
       joined.add(`${from} ${to}`).add(`${to} ${from}`);
       const state = fault?.state ?? (link.state !== "failing" && (down.has(from) || down.has(to)) ? "idle" : link.state === "quiet" ? undefined : link.state);
-      this.wires.push({ link, legs: legsOf(points), from, to, state, inRing: [a, b].some((end) => this.#box(end)?.kind === "disc"), label: fault ? fault.says : state === "idle" && link.state !== "idle" ? undefined : link.label });
+      this.wires.push({ link, legs: legsOf(points), from, to, state, extra, inRing: [a, b].some((end) => this.#box(end)?.kind === "disc"), label: fault ? fault.says : state === "idle" && link.state !== "idle" ? undefined : link.label });
     };
     for (const link of this.#links) {
       if (link.state === "quiet") continue;
@@ -60,11 +68,14 @@ export class Wiring {
     // A fault between two nodes that talk gets a wire of its own if theirs is quiet or goes to a whole group.
     const limit = this.wires.length + maxExtraWires;
     for (const { from, to } of detailed ? (frame.links ?? []) : []) {
-      const link = this.wires.length < limit && !joined.has(`${from} ${to}`) ? this.#covering(from, to) : undefined;
+      const link = this.wires.length < limit && !joined.has(`${from} ${to}`) ? (this.#covering(from, to) ?? this.#between(from, to)) : undefined;
       if (!link || (link.kind === "control" && (link.state === "quiet" || layout.narrow))) continue;
       const forward = this.#covers(link.from, from) && this.#covers(link.to, to);
-      add({ from: forward ? from : to, to: forward ? to : from, kind: link.kind });
+      add({ from: forward ? from : to, to: forward ? to : from, kind: link.kind }, true);
     }
+    // The servers of a large circle are all joined, so that any link can be selected.
+    const servers = frame.nodes.filter((n) => !n.outside && this.#box(n.id)?.large).map((n) => n.id);
+    servers.forEach((from, i) => servers.slice(i + 1).forEach((to) => joined.has(`${from} ${to}`) || add({ from, to, kind: "peer" }, true)));
   }
 
   #box(end: string): Box | undefined {
@@ -81,6 +92,11 @@ export class Wiring {
     return all.find((l) => nodeOf(l.from) && nodeOf(l.to)) ?? all.find((l) => l.state !== "quiet") ?? all[0];
   }
 
+  /** In a diagram, any two servers may talk. */
+  #between(from: string, to: string): StageLink | undefined {
+    return this.layout.rows && !this.#clients.has(from) && !this.#clients.has(to) ? { from, to, kind: "peer" } : undefined;
+  }
+
   /** The ends at which a link is drawn. One that leaves a crowd or a ring ends at the group. */
   #visibleEnds(from: string, to: string): [string, string] {
     const fold = (end: string, other: string): string => {
@@ -91,7 +107,7 @@ export class Wiring {
   }
 
   #routeEnd(end: string, box: Box): RouteEnd {
-    const [id = "", line] = end.split("#"), card = this.#cards.get(id), y = card && line !== undefined && box.kind === "card" ? lineY(card, line, id === this.layout.axis) : undefined;
+    const [id = "", line] = end.split("#"), card = this.#cards.get(id), y = card && line !== undefined && box.kind === "card" ? lineY(card, line, id === this.layout.axis, box.w) : undefined;
     // Links meet a ring at its circle, not at the corners of its box.
     const inset = box.kind === "ring" ? (box.w - box.h) / 2 + 6 : 0;
     return { box: inset > 6 ? { ...box, x: box.x + inset, w: box.w - 2 * inset } : box, y: y === undefined ? undefined : box.y + y };
@@ -102,19 +118,26 @@ export class Wiring {
     const a = this.#box(from), b = this.#box(to);
     if (!a || !b || a === b) return undefined;
     if (!isMember(a) && !isMember(b)) return this.router.route(this.#routeEnd(from, a), this.#routeEnd(to, b), peer);
-    const [outA, outB] = this.#visibleEnds(from, to), middle = outA === from && outB === to ? [] : (this.#points(outA, outB, peer) ?? []);
+    const [outA, outB] = this.#visibleEnds(from, to), middle = outA === from && outB === to ? (a.large && b.large ? (diagram?.detour(this.layout, a, b).slice(1, -1) ?? []) : []) : (this.#points(outA, outB, peer) ?? []);
     const points = [...(isMember(a) ? [center(a)] : []), ...middle, ...(isMember(b) ? [center(b)] : [])], legs = legsOf(points), first = legs[0], last = legs.at(-1);
     if (!first || !last) return undefined;
-    if (a.kind === "disc") points[0] = onLeg(first, a.w / 2 + 2);
-    if (b.kind === "disc") points[legs.length] = onLeg(last, last.length - b.w / 2 - 2);
+    if (a.kind === "disc") points[0] = onLeg(first, a.w / 2 + (a.large ? 9 : 2));
+    if (b.kind === "disc") points[legs.length] = onLeg(last, last.length - b.w / 2 - (b.large ? 9 : 2));
     return points;
   }
 
-  /** The path of a message from one node to another. */
-  path(from: string, to: string): Leg[] | undefined {
-    const key = `${from} ${to}`;
-    if (!this.#paths.has(key)) this.#paths.set(key, this.#findPath(from, to));
+  /** The path of a message from one node to another. Its kind decides between the cards of a node that has two. */
+  path(from: string, to: string, kind = ""): Leg[] | undefined {
+    const facet = (node: string, list: "sends" | "receives"): string => this.#facets.find((c) => nodeOf(c.id) === node && c[list]?.includes(kind))?.id ?? node;
+    const a = facet(from, "sends"), b = facet(to, "receives"), key = `${a} ${b}`;
+    if (!this.#paths.has(key)) this.#paths.set(key, a === from && b === to ? this.#findPath(from, to) : this.#facetPath(a, b, a === from));
     return this.#paths.get(key);
+  }
+
+  /** Requests and replies share a route, which starts at the node's second card. */
+  #facetPath(from: string, to: string, backward: boolean): Leg[] | undefined {
+    const points = backward ? this.#points(to, from, false) : this.#points(from, to, false);
+    return points && legsOf(backward ? [...points].reverse() : points);
   }
 
   #findPath(from: string, to: string): Leg[] | undefined {
@@ -130,9 +153,9 @@ export class Wiring {
     return box?.kind === "dot" || (box?.kind === "disc" && this.#box(box.parent ?? "")?.kind === "crowd");
   }
 
-  /** The pairs of nodes that a declared link connects. It is empty on a stage too large to cut by hand. */
+  /** The pairs of nodes that a declared link connects, and in a diagram all pairs of servers. It is empty on a stage too large to cut by hand. */
   pairs(nodes: readonly string[]): [string, string][] {
-    return nodes.length > 24 ? [] : nodes.flatMap((a, i) => nodes.slice(i + 1).filter((b) => this.#covering(a, b)).map((b): [string, string] => [a, b]));
+    return nodes.length > 24 ? [] : nodes.flatMap((a, i) => nodes.slice(i + 1).filter((b) => this.#covering(a, b) ?? this.#between(a, b)).map((b): [string, string] => [a, b]));
   }
 
   /** The wire on which a message between two nodes is drawn, if it is visible. */

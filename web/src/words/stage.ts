@@ -3,9 +3,9 @@
 import { number } from "./numbers";
 
 const flags: Readonly<Record<string, string>> = { crashed: "crashed", ended: "exited", paused: "paused", slow: "slow", skewed: "clock skewed", manual: "manual", locked: "locked" };
-const marks: Readonly<Record<string, string>> = { doubt: "(in doubt)", undone: "(failed)", locked: "(locked)", lost: "(lost)" };
+const marks: Readonly<Record<string, string>> = { doubt: "(in doubt)", undone: "(failed)", locked: "(locked)", lost: "(lost)", struck: "(struck out)" };
 
-export const Words = { flags, marks, empty: "empty", now: "now", none: "none", partition: "network partition" } as const;
+export const Words = { flags, marks, empty: "empty", now: "now", none: "none", partition: "network partition", partitionShort: "partition", expected: "(expected)", pastBar: "(uncommitted)" } as const;
 
 export const more = (n: number): string => `+${number(n)} more`;
 export const waiting = (n: number): string => `${number(n)} waiting`;
@@ -17,6 +17,7 @@ export const endsAt = (index: number): string => `‹ ends at ${index}`;
 export const inLog = (name: string): string => `in ${name}`;
 export const message = (kind: string, argument: string, state: string): string => [argument.startsWith(kind) ? argument : `${kind} ${argument}`.trim(), state].filter(Boolean).join(", ");
 export const entries = (n: number): string => (n === 1 ? "1 entry" : `${number(n)} entries`);
+export const onNode = (id: string): string => `on ${id}`;
 export const level = (n: number): string => `level ${n}`;
 export const cursor = (name: string, at: number): string => `${name} at ${at}`;
 export const outcomes = (succeeded: number, failed: number): string => `${number(succeeded)} succeeded, ${number(failed)} failed`;

@@ -1,0 +1,104 @@
+// Draws diagrams of every size on a laptop, a tablet and a phone, and checks their words, their callouts and what a press meets.
+
+import { Picture } from "../src/draw/picture";
+import { bringCallouts, bringPicture, bringRenderer } from "../src/draw/renderers";
+import type { Scene } from "../src/draw/scene";
+import { make } from "../src/draw/svg";
+import { cardText } from "../src/stage/describe";
+import { ballots, logs, steps, votes } from "./diagrams";
+import { sceneOf } from "./scenes";
+import { inspect } from "./words";
+
+const laptop = { width: 990, height: 460, maxHeight: 460 }, tablet = { width: 700, height: 340, maxHeight: 480 }, phone = { width: 328, height: 330 };
+
+export const loadDiagrams = (): Promise<unknown> => Promise.all([bringPicture(votes(1).frame), bringRenderer(false), bringCallouts()]);
+
+/** Draws a scene, and returns what check finds wrong with it. */
+function drawn(root: HTMLElement, scene: Scene, check: (svg: SVGSVGElement, picture: Picture) => (string | false)[]): string[] {
+  const svg = root.appendChild(make("svg")), picture = new Picture(svg);
+  picture.render(scene);
+  const faults = check(svg, picture).filter((fault) => fault !== false);
+  svg.remove();
+  return faults;
+}
+
+/** The box of an element, in the picture's coordinates. */
+function boxOf(svg: SVGSVGElement, selector: string): DOMRect {
+  const { x, y, width, height } = svg.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect(NaN, NaN), origin = svg.getBoundingClientRect();
+  return new DOMRect(x - origin.x, y - origin.y, width, height);
+}
+
+const middleOf = (svg: SVGSVGElement, selector: string): [number, number] => {
+  const b = boxOf(svg, selector);
+  return [b.x + b.width / 2, b.y + b.height / 2];
+};
+
+export function aDiagramFitsAndCoversNothing(root: HTMLElement): string[] {
+  const all = [["steps", steps(), 3] as const, ...[2, 3, 4, 5, 7, 9].flatMap((n) => Object.entries({ votes, logs, ballots }).map(([name, of]) => [name, of(n), n] as const))];
+  return all.flatMap(([name, scene, n]) => [laptop, tablet, phone].flatMap((size) => drawn(root, { ...scene, ...size }, (svg) => [
+    ...inspect(svg, `${name} of ${n} at ${size.width} px`),
+    size === laptop && n <= 5 && svg.clientHeight > laptop.height && `${name} of ${n} is ${svg.clientHeight} px high`,
+    ...scene.frame.nodes.map(({ id }) => !svg.querySelector(`[data-card="${id}"]`) && `${name} of ${n} at ${size.width} px lacks ${id}`),
+  ])));
+}
+
+export function pressesOnADiagramMeetTheirTargets(root: HTMLElement): string[] {
+  const meets = (picture: Picture, [x, y]: [number, number], want: string): string | false => {
+    const got = Object.values(picture.hit(x, y) ?? {}).join(" ");
+    return got !== want && `expected ${want}, and met ${got}`;
+  };
+  return [
+    // This one is scaled down.
+    ...drawn(root, { ...ballots(5), ...laptop, height: 400, maxHeight: 400 }, (svg, picture) => [
+      svg.clientHeight > 400 && "the stage was not scaled down",
+      meets(picture, middleOf(svg, '[data-card="n5/proposer"]'), "node n5"), meets(picture, middleOf(svg, '[data-card="n4"]'), "node n4"),
+      meets(picture, [boxOf(svg, ".sg-pill").x + 3, middleOf(svg, ".sg-pill")[1]], "message n5.n5"),
+      Math.abs((picture.nodeAt("n4")?.x ?? 0) - middleOf(svg, '[data-card="n4"]')[0]) > 1 && "a menu would open away from n4",
+    ]),
+    ...drawn(root, { ...logs(5), ...laptop }, (svg, picture) => {
+      const [a, b] = picture.pathOf("n4", "n5");
+      return [
+        meets(picture, middleOf(svg, '[data-card="n2"] .s'), "node n2"), meets(picture, [((a?.x ?? 0) + (b?.x ?? 0)) / 2, ((a?.y ?? 0) + (b?.y ?? 0)) / 2], "link n4 n5"),
+        picture.linked().length !== 12 && `${picture.linked().length} links can be cut; expected 10 between servers and 2 to clients`,
+        svg.querySelector('[data-card="n2"] .timer')?.getAttribute("stroke-dasharray") !== "750 2000" && "n2's timer is not three quarters full",
+      ];
+    }),
+  ];
+}
+
+export function aPartitionIsALineBetweenItsSides(root: HTMLElement): string[] {
+  const between = (svg: SVGSVGElement, a: string, b: string, axis: 0 | 1): string | false => {
+    const [first, line, second] = [`[data-card="${a}"]`, ".sg-partition", `[data-card="${b}"]`].map((s) => middleOf(svg, s)[axis]) as [number, number, number];
+    return !(first < line && line < second) && `no line between ${a} and ${b}`;
+  };
+  const oneLink = logs(5), { frame } = oneLink;
+  return [
+    ...drawn(root, { ...ballots(5), ...laptop }, (svg) => [between(svg, "n2", "n3", 0)]),
+    ...drawn(root, { ...logs(5), ...laptop }, (svg) => [between(svg, "n2", "n3", 1), svg.querySelectorAll(".sg-partition").length !== 2 && "the line does not cross the logs"]),
+    ...drawn(root, { ...oneLink, ...laptop, frame: { ...frame, links: frame.links?.slice(0, 2) ?? [] } }, (svg) => [
+      svg.querySelector(".sg-partition") !== null && "one cut link is drawn as a partition", !svg.querySelector(".sg-break") && "a cut link has no mark",
+    ]),
+  ];
+}
+
+export function calloutsStandAtTheirPlaces(root: HTMLElement): string[] {
+  const callouts = ["n2#log, t2", "n2#log, t2", "n1", "n1", "n1/gone#gone", "n3"].map((at, i) => ({ label: String(i + 1), at, lit: i === 2 }));
+  const circles = sceneOf({ layout: "ring", nodes: 5, clients: 1, messages: 0, width: 990, seed: 1 });
+  return [votes(3), logs(5), ballots(5), circles].flatMap((scene, i) => [laptop, phone].flatMap((size) => drawn(root, { ...scene, ...size, callouts }, (svg) => [
+    // A disc may reach into the figure's margin.
+    ...inspect(svg, `scene ${i} at ${size.width} px`).filter((fault) => !/“\d” leaves/.test(fault)),
+    svg.querySelectorAll(".callout").length !== callouts.length && `scene ${i}: a callout is missing`,
+    svg.querySelector(".is-lit")?.textContent !== "3" && `scene ${i}: the wrong callout is lit`,
+    !i && Math.abs(middleOf(svg, ".callout")[1] - middleOf(svg, '[data-card="n2"] .is-caution')[1]) > 1 && "a callout is not at its row",
+  ])));
+}
+
+export function aDiagramIsDescribed(): string[] {
+  const text = ({ frame }: Pick<Scene, "frame">, id: string): string => frame.stage?.cards.filter((c) => c.id === id).map(cardText).join() ?? "";
+  return ([
+    [text(votes(1), "n2"), "Participant; alice: $110, $120 if t2 commits; t2 vote: Yes; log, t1: prepared, commit; log, t2: prepared, ?; alice locked by t2, in doubt 2.98 s"],
+    [text(logs(3), "@logs"), "index 3 x=2 term 1, index 4 x=3 term 1 (uncommitted), commit index 3, match at n1 4"],
+    [text(steps(), "c1"), "$200, o1 160, o2 120, o3 80, now $120 (expected)"],
+    [text(ballots(3), "n1/proposer"), "Proposer, ballot 1; wanted: bar (struck out)"],
+  ] as const).filter(([got, want]) => !got.includes(want)).map(([got, want]) => `expected “${want}” in “${got}”`);
+}

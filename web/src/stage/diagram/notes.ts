@@ -1,0 +1,75 @@
+// The parts of a diagram that explain it: paragraphs, step charts, footers and the headings of rows.
+
+import type { Card } from "../../engine/stage";
+import { clamp, overlaps, type Rect } from "../geometry";
+import type { Painter } from "../painter";
+import { markStyle, widthOf, type Pen } from "../pen";
+import { drawIcon, iconWidth, wrap } from "./chips";
+
+/** The styles, line pitch and average character width of ordinary and of large text. */
+const small = { lead: "t-m t-b", rest: "t-m t-dim", pitch: 17, char: 6.1 }, large = { lead: "t-serif", rest: "t-serif", pitch: 25, char: 9.4 };
+
+export const text: Painter = {
+  size({ tall, chars = 40 }, _, width) {
+    const { pitch, char } = tall ? large : small, all = chars * char, min = Math.min(all, tall ? 170 : 104), room = width ?? min;
+    // Wrapping wastes about half a word on each line.
+    return { min, want: Math.min(all, 2 * min), height: (all <= room ? 1 : Math.ceil(all / (room - 3 * char))) * pitch - 2 };
+  },
+  draw(pen, w, width) {
+    const type = w.tall ? large : small, most = Math.round((text.size(w, false, width).height + 2) / type.pitch), y = (i: number): number => (i + 0.74) * type.pitch;
+    const lead = wrap(w.name ?? "", type.lead, width, most), last = lead.length - 1, indent = w.name ? widthOf(`${lead[last]} `, type.lead) + 1 : 0;
+    lead.forEach((line, i) => pen.text(`${type.lead} ${markStyle(w.mark)}`, 0, y(i), line, width + 1));
+    wrap(w.text ?? "", type.rest, width, most - last, indent).forEach((line, i) => pen.text(type.rest, i ? 0 : indent, y(last + i), line, width + 1 - (i ? 0 : indent)));
+  },
+};
+
+const plotHeight = 84, captionHeight = 18;
+
+export const steps: Painter = {
+  size: (w) => ({ min: 150, want: 185, height: (w.name ? captionHeight : 0) + plotHeight + 34 }),
+  draw(pen, { name, steps: all = [], max = 0 }, width) {
+    const top = (name ? captionHeight : 0) + 15, floor = top + plotHeight, most = Math.max(1, max, ...all.map((s) => s.value)), taken: Rect[] = [];
+    const x = (i: number): number => Math.round((i * width) / Math.max(5, all.length)), y = (i: number): number => Math.round(floor - (Math.max(0, all[i]?.value ?? 0) / most) * plotHeight);
+    const write = (style: string, words: string | undefined, left: (w: number) => number, base: number): void => {
+      const w = widthOf(words ?? "", style), rect = { x: clamp(left(w), 0, width - w), y: base - 10, w: w + 2, h: 12 };
+      if (w && !taken.some((t) => overlaps(t, rect)) && taken.push(rect)) pen.text(style, rect.x, base, words, width);
+    };
+    pen.text("t-s t-faint", 0, 11, name, width);
+    pen.path("sg-rule", `M0 ${floor + 0.5}H${width}`);
+    let now = -1;
+    all.forEach(({ expected }, i) => {
+      if (expected && i) pen.rect("sg-gap", { x: x(i - 1), y: Math.min(y(i), y(i - 1)), w: x(i) - x(i - 1), h: Math.abs(y(i) - y(i - 1)) });
+      else now = i;
+    });
+    all.forEach(({ expected }, i) => pen.path(expected ? "sg-link is-expected" : "sg-link", `M${x(i)} ${y(Math.max(0, i - 1))}V${y(i)}H${x(i + 1)}`));
+    if (now >= 0) pen.circle("sg-cursor", { x: x(now + 1) - 3, y: y(now) }, 3.5);
+    // The newest labels have precedence.
+    for (const [i, { text: value, label, expected }] of [...all.entries()].reverse()) {
+      write(expected ? "t-s t-b t-doubt" : "t-s t-dim", value, () => x(i) + (i ? 3 : 0), y(i) - 5);
+      write("t-s t-dim", label, (w) => x(i) - w / 2, floor + 16);
+    }
+  },
+};
+
+const footerHeight = 29;
+
+/** A footer is drawn across the whole card, without its padding. */
+export const footer: Painter = {
+  size: () => ({ min: 0, want: 0, height: footerHeight }),
+  draw(pen, { name = "", text: note = "", label: icon, mark }, width) {
+    const tone = markStyle(mark), g = pen.group(`sg-footer${tone && ` is-${tone.slice(2)}`}`), style = tone ? `t-m t-b ${tone}` : "t-m", left = 10 + (icon ? iconWidth : 0);
+    g.rect("", { x: 1, y: 0, w: width - 2, h: footerHeight - 1 });
+    g.path("sg-rule", `M1 .5H${width - 1}`);
+    if (icon) drawIcon(g, icon, 9, 5);
+    const room = width - left - 10, need = widthOf(name, style) + widthOf(note, "t-m t-b") + 8, size = need > room ? "t-xs" : "t-m";
+    const used = g.text(style.replace("t-m", size), left, 18.5, name, room);
+    if (room - used > 30) g.text(`${size} t-b ${tone}`, width - 10, 18.5, note, room - used - 6, "end");
+  },
+};
+
+/** Draws a row's heading: on one line if the box is that low, and otherwise with its note wrapped beneath. */
+export function drawHeading(pen: Pen, { title, note = "" }: Card, { w, h }: Rect): void {
+  const low = h < 30, width = pen.text("t-m t-b", 0, low ? 12 : 19, title, w + 4) + 6;
+  if (low) pen.text("t-s t-faint", width, 12, note, w - width + 1);
+  else wrap(note, "t-s", w, Math.floor((h - 24) / 15)).forEach((line, i) => pen.text("t-s t-faint", 0, 35 + i * 15, line, w + 4));
+}

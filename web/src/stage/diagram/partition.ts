@@ -1,0 +1,108 @@
+// Draws a network partition as dashed lines between its sides: between cards, across a circle, and between the lines of a grid.
+
+import type { Frame } from "../../engine/answers";
+import type { Stage } from "../../engine/stage";
+import { Words } from "../../words/stage";
+import type { Box } from "../box";
+import { lineY, nodeOf } from "../card";
+import { center, contains, legsOf, onLeg, roundedPath, type Leg, type Point } from "../geometry";
+import type { Layout } from "../layout";
+import type { Pen } from "../pen";
+import type { Labels } from "../wires";
+import type { Wire } from "../wiring";
+import { isClient } from "./circle";
+
+/** Numbers the sides of a partition by node. It is empty unless all servers are in groups that no link joins in either direction. */
+function sidesOf({ nodes, links = [] }: Frame): Map<string, number> {
+  const cut = new Set(links.filter((l) => l.state === "cut").map((l) => `${l.from} ${l.to}`)), sides = new Map<string, number>();
+  const servers = cut.size ? nodes.filter((n) => !n.outside).map((n) => n.id) : [];
+  const visit = (id: string, side: number): void => {
+    if (sides.has(id)) return;
+    sides.set(id, side);
+    for (const other of servers) if (!cut.has(`${id} ${other}`) || !cut.has(`${other} ${id}`)) visit(other, side);
+  };
+  servers.forEach(visit);
+  return new Set(sides.values()).size > 1 ? sides : new Map();
+}
+
+const turn = (p: Point, q: Point, r: Point): number => Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
+const intersect = (a: Leg, b: Leg): boolean => turn(a.from, a.to, b.from) !== turn(a.from, a.to, b.to) && turn(b.from, b.to, a.from) !== turn(b.from, b.to, a.to);
+
+export class Partition {
+  readonly #sides: Map<string, number>;
+  /** The lines among the nodes, and those in grids. */
+  readonly #lines: Leg[] = [];
+  readonly #inGrids: Leg[] = [];
+
+  constructor(stage: Stage, frame: Frame, private readonly layout: Layout) {
+    this.#sides = sidesOf(frame);
+    if (!this.#sides.size) return;
+    this.#betweenCards(stage);
+    for (const [id, box] of layout.boxes) {
+      if (box.kind === "ring" && box.large) this.#acrossCircle(box, stage.cards.filter((c) => layout.boxes.get(c.id)?.parent === id && !isClient(c)).map((c) => c.id));
+    }
+    for (const card of stage.cards) {
+      const box = layout.boxes.get(card.id), names = card.widgets?.find((w) => w.kind === "grid")?.lines?.map((l) => l.name ?? "") ?? [];
+      names.forEach((name, i) => {
+        const above = names[i - 1] ?? "";
+        if (box?.kind !== "card" || !this.#separates(above, name)) return;
+        const y = box.y + ((lineY(card, above, false, box.w) ?? 0) + (lineY(card, name, false, box.w) ?? 0)) / 2;
+        this.#inGrids.push(...legsOf([{ x: box.x, y }, { x: box.x + box.w, y }]));
+      });
+    }
+  }
+
+  /** Whether the partition is drawn at all, and has two nodes on different sides. */
+  #separates(a: string, b: string): boolean {
+    return this.#lines.length > 0 && this.#sides.has(a) && this.#sides.has(b) && this.#sides.get(a) !== this.#sides.get(b);
+  }
+
+  /** The wires to draw. Its lines stand for the marks of those that they cut, and for the wires that would only show a cut. */
+  soften(wires: readonly Wire[]): Wire[] {
+    const crosses = ({ legs }: Wire): boolean => legs.some((leg) => this.#lines.some((line) => intersect(leg, line)));
+    return wires.filter((w) => !(w.extra && this.#separates(w.from, w.to))).map((w) => (w.state === "cut" && crosses(w) ? { ...w, state: "apart" } : w));
+  }
+
+  #betweenCards({ cards }: Stage): void {
+    const rows = new Map<number, (Box & { side: number; tier: number })[]>();
+    for (const { id, tier } of cards) {
+      const side = this.#sides.get(nodeOf(id)), box = this.layout.boxes.get(id);
+      if (side !== undefined && box?.kind === "card") rows.set(box.y, [...(rows.get(box.y) ?? []), { ...box, side, tier }].sort((a, b) => a.x - b.x));
+    }
+    const sorted = [...rows].sort(([a], [b]) => a - b).map(([, row]) => row);
+    sorted.forEach((row, i) => {
+      const above = sorted[i - 1] ?? [], top = row[0]?.y ?? 0, floor = Math.max(0, ...above.map((b) => b.y + b.h)), all = [...above, ...row];
+      row.forEach((b, k) => {
+        const a = row[k - 1], x = a ? Math.round((a.x + a.w + b.x) / 2) : 0;
+        if (a && a.side !== b.side) this.#lines.push(...legsOf([{ x, y: i ? Math.max(floor + 4, top - 80) : top }, { x, y: top + b.h + 4 }]));
+      });
+      // A line between two tiers must separate everything above it from everything below.
+      const [upper, lower] = above[0]?.tier === row[0]?.tier ? [above, row] : [sorted.slice(0, i).flat(), sorted.slice(i).flat()];
+      if (!i || upper.some((a) => lower.some((b) => a.side === b.side))) return;
+      const y = Math.round(floor + Math.min(80, top - floor) * 0.25);
+      this.#lines.push(...legsOf([{ x: Math.min(...all.map((b) => b.x)), y }, { x: Math.max(...all.map((b) => b.x + b.w)), y }]));
+    });
+  }
+
+  /** Cuts off each run of neighbors that is not on the largest side. */
+  #acrossCircle(ring: Box, ids: readonly string[]): void {
+    const n = ids.length, side = (i: number): number | undefined => this.#sides.get(ids[(i + n) % n] ?? ""), at = (i: number): Point => center(this.layout.boxes.get(ids[(i + n) % n] ?? "") ?? ring);
+    const count = (s: number | undefined): number => ids.filter((_, i) => side(i) === s).length, largest = ids.map((_, i) => side(i)).sort((a, b) => count(b) - count(a))[0];
+    const between = (i: number): Point => ({ x: (at(i - 1).x + at(i).x) / 2, y: (at(i - 1).y + at(i).y) / 2 });
+    for (let i = 0; i < n; i++) {
+      if (side(i) === largest || side(i) === side(i - 1)) continue;
+      let end = i + 1;
+      while (side(end) === side(i)) end++;
+      const from = between(i), chord = legsOf([from, n > 2 ? between(end) : { x: from.x, y: from.y + 1 }])[0] as Leg;
+      const reach = (d: number, step: number, left = 12): Point => (left && contains(ring, onLeg(chord, d + step)) ? reach(d + step, step, left - 1) : onLeg(chord, d));
+      this.#lines.push(...legsOf([reach(0, -8), reach(chord.length, 8)]));
+    }
+  }
+
+  /** Draws the lines, and names the first one that has room. */
+  draw(pen: Pen, labels: Labels): void {
+    for (const line of [...this.#lines, ...this.#inGrids]) pen.path("sg-partition", roundedPath([line]));
+    const places = this.#lines.flatMap((line) => [0.5, 0.3, 0.7, 0.12, 0.88, 0.05].map((part): [Leg, Point] => [line, onLeg(line, line.length * part)]));
+    [Words.partition, Words.partitionShort].some((text) => labels.write(pen, "t-s t-b t-fault t-halo", text, places, 5));
+  }
+}
