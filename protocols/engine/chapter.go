@@ -14,8 +14,12 @@ func (o *Out) Chapter(format string, args ...any) {
 	}
 }
 
-// ChapterTitle returns the title in one line of a step's notes. ok is false if the line is a note or an aside.
+// ChapterTitle returns the title in one line of a step's notes. ok is false if the line is a note or an aside. A line from
+// [Out.Remember] is neither, and has an empty title.
 func ChapterTitle(line string) (title string, ok bool) {
+	if strings.HasPrefix(line, memoMark) {
+		return "", true
+	}
 	title, ok = strings.CutPrefix(line, chapterMark)
 	return strings.TrimSuffix(title, "\n"), ok
 }

@@ -54,6 +54,8 @@ type Protocol struct {
 	Stage func(s *Scene)
 	// Sandbox is the protocol's playground page. If it is nil, the page only lists the scenarios.
 	Sandbox *Sandbox
+	// Answer computes the counters and the verdict of a run. If it is nil, the page counts client operations and data anomalies.
+	Answer func(a *Answer)
 
 	// Program is set if a user's program declares the protocol, instead of Go code.
 	Program *Program

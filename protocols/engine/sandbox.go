@@ -10,15 +10,15 @@ type Sandbox struct {
 	Scenario string
 
 	Settings  []Setting  // up to 6
-	Incidents []Incident // up to 6; the first should answer the Question
+	Incidents []Incident // up to 8; the first should answer the Question
 
 	// Warmup is how long the cluster needs to reach its steady state. The page opens at that time.
 	Warmup Duration
 	// Settle is how long the effects of an incident take to play out. Playback stops that long after the last one, and shows the outcome.
 	Settle Duration
 
-	// Fixes are changes to the cluster line that may prevent harm, best first: "acks=all min-insync-replicas=2". After a run with harm,
-	// the page tries them, and offers the first with which the same faults do none.
+	// Fixes are changes to the cluster line that may prevent harm or an outage, best first: "acks=all min-insync-replicas=2". After a run
+	// whose verdict is not good, the page tries them, and offers the first with which the same faults get a better one.
 	Fixes []string
 }
 
@@ -40,4 +40,21 @@ type Incident struct {
 	// Lines returns the actions that cause it, in scenario syntax, or nil while it does not apply. It picks nodes by their role and state,
 	// so that it works with any settings.
 	Lines func(s *Snapshot) []string
+	// When, if set, ties the incident to a phase of the protocol. After a press, the run goes on until When holds and Lines applies, and
+	// the actions happen there. If that takes longer than the sandbox's Settle, the incident is refused.
+	When func(s *Snapshot) bool
+
+	// Question replaces the sandbox's as the page's headline, from this incident on. It has at most 52 characters, and is optional.
+	Question string
+	// Repairs says that it ends a fault. The end card offers the first such incident that applies.
+	Repairs bool
+	// Compare lists the same fault in other protocols' sandboxes. The end card links to them.
+	Compare []Comparison
+}
+
+// A Comparison is an incident of another protocol's sandbox.
+type Comparison struct {
+	Label    string // completes "Same crash" or "Same fault": "under 3PC"
+	Protocol string
+	Incident string // its title
 }

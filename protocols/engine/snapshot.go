@@ -17,9 +17,12 @@ type Snapshot struct {
 	Members  []Member // in the order of Global.IDs, without removed nodes
 	Impaired bool     // a link is cut, lossy or slow
 	History  History
+	Past     Past
 
-	// Lost, Duplicated and Stale are the results of the protocol's Audit.
-	Lost, Duplicated, Stale []Harm
+	// These are the results of the protocol's Audit.
+	Lost, Duplicated, Stale, FailedButApplied, Waiting []Harm
+	// Violations has the first violation of each invariant, guaranteed or not. Name is the invariant's, and Text says what was wrong.
+	Violations Moments
 }
 
 // A Member is what the simulator knows about a node.

@@ -7,7 +7,7 @@ import (
 )
 
 // Snapshot returns the state from which a protocol draws its stage and chooses the targets of its incidents. harms is the result of
-// [World.Harms], or nil. The snapshot is valid until the next step.
+// [World.Harms] or [World.AllHarms], or nil. The snapshot is valid until the next step.
 //
 // In a recording, its clocks are those of the last event, even if the head's time has moved on. So a scene depends only on its event, and
 // not on how far the run has been computed.
@@ -17,7 +17,7 @@ func (w *World) Snapshot(harms []HarmCount) *engine.Snapshot {
 		now = w.trace.Event(w.count).At
 	}
 	s := &engine.Snapshot{Global: engine.Global{IDs: w.global.IDs, Nodes: make([]engine.Node, len(w.nodes)), Stepped: -1},
-		Running: w.evidence(), Now: now, Params: w.params, History: &opHistory{ops: w.ops}}
+		Running: w.evidence(), Now: now, Params: w.params, History: &opHistory{ops: w.OpsSoFar()}, Past: &past{w, w.Past(), now}}
 	for i := range w.nodes {
 		n := &w.nodes[i]
 		if n.removed {
@@ -36,11 +36,25 @@ func (w *World) Snapshot(harms []HarmCount) *engine.Snapshot {
 		s.Impaired = s.Impaired || !w.Usual(l)
 	}
 	for _, h := range harms {
-		if h.Kind <= StaleReads {
-			*[...]*[]engine.Harm{&s.Lost, &s.Duplicated, &s.Stale}[h.Kind] = h.Found
-		}
+		*[...]*[]engine.Harm{&s.Lost, &s.Duplicated, &s.Stale, &s.FailedButApplied, &s.Waiting}[h.Kind] = h.Found
+	}
+	for _, l := range w.Lapses() {
+		s.Violations = append(s.Violations, engine.Moment{Event: int64(l.Event), At: l.At, Name: l.Name, Text: l.Text})
+	}
+	if e := w.ending; e != nil && e.Reason == Violation {
+		s.Violations = append(s.Violations, engine.Moment{Event: int64(e.Event), At: now, Name: e.Name, Text: e.Text})
 	}
 	return s
+}
+
+// OpsSoFar is [World.Ops] without the commands that were queued after the last event. Queuing is not an event, so only this list is the
+// same after an event however far the run has been computed.
+func (w *World) OpsSoFar() []Op {
+	n := len(w.ops)
+	for n > 0 && w.ops[n-1].Call > w.count {
+		n--
+	}
+	return w.ops[:n]
 }
 
 // statusOf returns the status and epoch that a node's picture shows.

@@ -113,6 +113,8 @@ type Trace struct {
 	effects []*effectChunk
 	arena   [][]byte
 	mark    Mark
+
+	listings map[listingKey]*listing // what snapshots have asked about the past
 }
 
 // A Mark is a length of a trace.
@@ -185,7 +187,7 @@ func (t *Trace) rewind(m Mark) {
 	if m.chunks > 0 {
 		t.arena[m.chunks-1] = t.arena[m.chunks-1][:m.last]
 	}
-	t.mark = m
+	t.mark, t.listings = m, nil
 }
 
 // event is the place of the next event, which the caller writes whole.

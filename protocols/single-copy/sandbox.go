@@ -18,7 +18,7 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Reboot the server", Chapter: "% reboots", Icon: "restart", Lines: incident.First(server, "crash %", "restart %", "command c2 get")},
-			incident.Pause("Pause the server", server, 2*engine.Second),
+			incident.Asking("The only server pauses. Who can respond?", incident.Pause("Pause the server", server, 2*engine.Second)),
 		},
 		Warmup: 2200 * engine.Millisecond,
 		Settle: 3 * engine.Second,

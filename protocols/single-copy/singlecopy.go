@@ -32,6 +32,7 @@ var Protocol = engine.Protocol{
 	Explore:  engine.Exploration{Params: Params{Script: register.PutGet}},
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Layout:   engine.Ring,
 	Statuses: append(register.Statuses(), engine.Status{Name: "ready", Shape: engine.Circle, Means: "a server that is ready for requests"}),
 	Kinds:    register.Kinds(),

@@ -18,6 +18,7 @@ import (
 	"quorumlab/protocols/link"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/tracing"
+	"quorumlab/wasm/answer"
 )
 
 // runOptions holds the flags of run.
@@ -258,6 +259,7 @@ type jsonBranch struct {
 
 	Harm   map[string]jsonHarm `json:"harm"`
 	Lapses []jsonLapse         `json:"notGuaranteed,omitempty"`
+	Answer *answer.Card        `json:"answer,omitempty"`
 }
 
 type jsonEnding struct {
@@ -312,7 +314,7 @@ func (m *Main) printRun(name string, r *scenario.Result, o runOptions) error {
 		run.Real = realToJSON(recorded)
 		err = out.Encode(run)
 	default:
-		_, err = io.WriteString(m.Stdout, r.Output()+vacuousReport(r)+harmReport(r))
+		_, err = io.WriteString(m.Stdout, r.Output()+vacuousReport(r)+harmReport(r)+answerReport(r))
 		if err == nil && recorded != nil { // on standard error, because programs parse standard output
 			fmt.Fprintf(m.Stderr, "%s. Add --real to compare.\n", recorded.Summary())
 		}
@@ -331,7 +333,9 @@ func runToJSON(name string, r *scenario.Result) jsonRun {
 		Output:   r.Output(),
 	}
 	for _, b := range r.Branches {
-		t.Branches = append(t.Branches, branchToJSON(b))
+		branch := branchToJSON(b)
+		branch.Answer = answer.Of(r.Script, b)
+		t.Branches = append(t.Branches, branch)
 	}
 	for _, f := range r.Failures() {
 		t.Failures = append(t.Failures, jsonLine{Line: f.Line, Text: f.Text})

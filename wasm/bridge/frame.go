@@ -105,7 +105,8 @@ func (s *session) frame(d *doc, w *sim.World, at sim.Position) {
 			d.key("measured")
 			s.clients(d, w)
 		}
-		d.score(story.ScoreOf(w.Ops()))
+		d.score(story.ScoreOf(w.OpsSoFar()))
+		d.counters(story.AnswerOf(w, harms))
 		d.harm(w, harms)
 		d.stage(w, harms)
 		if s.verdict.judge != nil {

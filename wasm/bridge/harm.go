@@ -1,6 +1,7 @@
 package bridge
 
 import (
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/story"
 )
@@ -16,6 +17,19 @@ func (d *doc) score(s story.Score) {
 		d.kint("p99", int64(s.P99))
 	}
 	d.close('}')
+}
+
+// counters writes a protocol's own counters, if it has any.
+func (d *doc) counters(a *engine.Answer) {
+	if a == nil {
+		return
+	}
+	each(d, "counters", a.Counters, func(d *doc, c *engine.Counter) {
+		d.kstr("name", c.Name)
+		d.kstr("value", c.Value)
+		d.kopt("note", c.Note)
+		d.kverdict(c.Verdict)
+	})
 }
 
 // harm writes the harm counters, each with its first case and the event at which that operation returned.

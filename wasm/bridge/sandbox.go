@@ -30,6 +30,7 @@ func (d *doc) declareSandbox(box *engine.Sandbox) {
 	d.klist("incidents", func() {
 		for _, in := range box.Incidents {
 			d.open('{')
+			d.kstr("name", sandbox.Name(&in))
 			d.kstr("title", in.Title)
 			d.kstr("icon", in.Icon)
 			d.close('}')
@@ -86,9 +87,27 @@ func (s *session) incident(d *doc, k sim.EventID, args []string) error {
 	if err != nil {
 		return err
 	}
+	pressed := w.Count()
+	if incidents[i].When != nil {
+		if c := w.Checkpoint(); c != nil {
+			w = c
+			sandbox.Await(w, &incidents[i])
+		}
+	}
 	actions, chapter, err := sandbox.Resolve(s.script, w, &incidents[i])
 	if err != nil {
 		return err
+	}
+	waited := w.Count() > pressed
+	if waited {
+		if err := s.drive(k); err != nil {
+			return err
+		}
+		s.shown.truncate(s.shown)
+		s.retract(int(pressed))
+		for s.rec.Head().Count() < w.Count() && s.rec.Next(w.Now()) {
+		}
+		k, t = w.Count(), int64(w.Now())
 	}
 	mark, err := s.perform(k, engine.Time(t), actions)
 	if err != nil {
@@ -97,7 +116,10 @@ func (s *session) incident(d *doc, k sim.EventID, args []string) error {
 	mark.Chapter = chapter
 	s.shown.marks = append(s.shown.marks, mark)
 	s.shown.until = mark.At.At + engine.Time(sandbox.Settle(p))
-	s.run(d, s.rec.Head().Count())
+	if !waited { // otherwise the reader watches the protocol get to that phase
+		pressed = s.rec.Head().Count()
+	}
+	s.run(d, pressed)
 	return nil
 }
 

@@ -63,14 +63,55 @@ func (s *session) story(d *doc, args []string, budget int) error {
 	}
 	if o := told.Outcome; o != nil {
 		d.key("outcome")
-		d.open('{')
-		d.kstr("kind", o.Kind)
-		d.kstr("title", o.Title)
-		d.kstr("text", o.Text)
-		d.knonzero("why", int(o.Why))
-		d.close('}')
+		d.object(func() { d.endCard(o) })
 	}
 	return nil
+}
+
+func (d *doc) endCard(o *story.Outcome) {
+	d.kstr("kind", o.Kind)
+	if o.Kind != "limit" {
+		d.kstr("verdict", o.Verdict.String())
+	}
+	d.kstr("label", o.Label)
+	d.kstr("title", o.Title)
+	d.kstr("text", o.Text)
+	d.knonzero("why", int(o.Why))
+	each(d, "steps", o.Steps, func(d *doc, s story.Step) {
+		d.kint("event", int64(s.Event))
+		d.kint("t", int64(s.At))
+		d.kstr("text", s.Text)
+		d.klist("pins", func() {
+			for _, pin := range s.Pins {
+				d.str(string(pin))
+			}
+		})
+	})
+	if r := o.Recover; r != nil {
+		d.key("recover")
+		d.object(func() {
+			d.kint("incident", int64(r.Incident))
+			d.kstr("title", r.Title)
+		})
+	}
+	if len(o.Compare) > 0 {
+		d.key("compare")
+		d.object(func() {
+			d.kstr("title", o.Compared)
+			each(d, "others", o.Compare, func(d *doc, c engine.Comparison) {
+				d.kstr("label", c.Label)
+				d.kstr("protocol", c.Protocol)
+				d.kstr("incident", sandbox.Name(&engine.Incident{Title: c.Incident}))
+			})
+		})
+	}
+}
+
+// kverdict writes a verdict, unless it is good.
+func (d *doc) kverdict(v engine.Verdict) {
+	if v != engine.Good {
+		d.kstr("verdict", v.String())
+	}
 }
 
 func (d *doc) chapter(c *story.Chapter) {
@@ -80,6 +121,8 @@ func (d *doc) chapter(c *story.Chapter) {
 	d.kstr("title", c.Title)
 	d.kopt("icon", c.Icon)
 	d.kopt("caption", c.Caption)
+	d.kopt("question", c.Question)
+	d.kverdict(c.Verdict)
 	if c.Harm != "" {
 		d.key("harm")
 		d.open('{')

@@ -65,6 +65,7 @@ func shownSeat(seat *plan.Seat) *plan.Seat {
 // snapshot returns the part's share of a system's snapshot.
 func snapshot(part *plan.Part, system *engine.Snapshot, calls *callHistory) *engine.Snapshot {
 	s := &engine.Snapshot{Global: engine.Global{Stepped: -1}, Running: &engine.Global{Stepped: -1}, Now: system.Now, Impaired: system.Impaired,
+		Past:   engine.NoPast{},
 		Params: system.Params.(*plan.Settings).Params[part.Index], History: calls}
 	for _, seat := range part.Seats {
 		if shownSeat(seat) != seat {

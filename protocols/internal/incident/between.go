@@ -6,6 +6,12 @@ import (
 	"quorumlab/protocols/engine"
 )
 
+// Asking returns an incident that makes a question the page's headline.
+func Asking(question string, i engine.Incident) engine.Incident {
+	i.Question = question
+	return i
+}
+
 // Between returns an incident with further actions before and after its own. Either function may be nil. It applies whenever the
 // original does.
 func Between(before func(*engine.Snapshot) []string, i engine.Incident, after func(*engine.Snapshot) []string) engine.Incident {

@@ -117,7 +117,7 @@ func IsolateFrom(title string, t, others Target) engine.Incident {
 
 // Restart restarts every node that is down.
 func Restart(title string) engine.Incident {
-	return engine.Incident{Title: title, Chapter: "% restarts", Icon: "restart", Lines: restart}
+	return engine.Incident{Title: title, Chapter: "% restarts", Icon: "restart", Repairs: true, Lines: restart}
 }
 
 func restart(s *engine.Snapshot) []string {
@@ -126,7 +126,7 @@ func restart(s *engine.Snapshot) []string {
 
 // Heal restores every link.
 func Heal() engine.Incident {
-	return engine.Incident{Title: "Heal the network", Chapter: "The network heals", Icon: "heal", Lines: heal}
+	return engine.Incident{Title: "Heal the network", Chapter: "The network heals", Icon: "heal", Repairs: true, Lines: heal}
 }
 
 func heal(s *engine.Snapshot) []string {
@@ -138,7 +138,7 @@ func heal(s *engine.Snapshot) []string {
 
 // Repair restarts every node that is down, restores the speed of slow ones and heals the network.
 func Repair() engine.Incident {
-	return engine.Incident{Title: "Repair everything", Chapter: "Everything is repaired", Icon: "heal", Lines: func(s *engine.Snapshot) []string {
+	return engine.Incident{Title: "Repair everything", Chapter: "Everything is repaired", Icon: "heal", Repairs: true, Lines: func(s *engine.Snapshot) []string {
 		return slices.Concat(restart(s), each(s.Select(func(m engine.Member) bool { return m.Slow }), []string{"slow % speed=100%"}), heal(s))
 	}}
 }

@@ -34,6 +34,17 @@ func Press(t *testing.T, rec *sim.Recording, incident engine.Incident, then engi
 	t.Helper()
 	w := rec.Head()
 	lines := incident.Lines(w.Snapshot(nil))
+	if incident.When != nil && len(lines) > 0 {
+		limit := w.Now() + engine.Time(w.Protocol().Sandbox.Settle)
+		for lines = nil; len(lines) == 0; {
+			if s := w.Snapshot(nil); incident.When(s) {
+				lines = incident.Lines(s)
+			}
+			if len(lines) == 0 && !rec.Next(limit) {
+				break
+			}
+		}
+	}
 	for _, line := range lines {
 		words, err := engine.Words(line)
 		var a sim.Action
@@ -49,6 +60,12 @@ func Press(t *testing.T, rec *sim.Recording, incident engine.Incident, then engi
 	}
 	rec.Run(w.Now() + engine.Time(then))
 	return len(lines) > 0
+}
+
+// Answer returns a protocol's answer at the head of a recording. The page would complete its counters for harm.
+func Answer(rec *sim.Recording) *engine.Answer {
+	w := rec.Head()
+	return engine.AnswerOf(w.Protocol(), w.Snapshot(w.AllHarms()))
 }
 
 // CheckSandbox checks that a sandbox starts healthy, and that its incidents work with each choice of each setting and with each fix.
@@ -89,8 +106,8 @@ func checkLimits(t *testing.T, box *engine.Sandbox) {
 	if n := utf8.RuneCountInString(box.Question); n == 0 || n > 48 {
 		t.Errorf("the question %q has %d characters; expected 1 to 48", box.Question, n)
 	}
-	if len(box.Settings) > 6 || len(box.Incidents) == 0 || len(box.Incidents) > 6 || box.Settle <= 0 {
-		t.Fatalf("expected at most 6 settings, 1 to 6 incidents and a time to settle; got %d, %d and %v", len(box.Settings), len(box.Incidents), box.Settle)
+	if len(box.Settings) > 6 || len(box.Incidents) == 0 || len(box.Incidents) > 8 || box.Settle <= 0 {
+		t.Fatalf("expected at most 6 settings, 1 to 8 incidents and a time to settle; got %d, %d and %v", len(box.Settings), len(box.Incidents), box.Settle)
 	}
 	for _, i := range box.Incidents {
 		if utf8.RuneCountInString(i.Title) > 20 || i.Chapter == "" || i.Icon == "" {

@@ -36,7 +36,12 @@ func run(t *testing.T, p *engine.Protocol, text string) *sim.Recording {
 	return r.Recording()
 }
 
-func draw(w *sim.World) *engine.Scene { return engine.DrawScene(w.Protocol(), w.Snapshot(w.Harms())) }
+// draw returns a world's scene. It also computes the answer, which must not panic at any moment at which a scene is drawn.
+func draw(w *sim.World) *engine.Scene {
+	s := w.Snapshot(w.Harms())
+	engine.AnswerOf(w.Protocol(), s)
+	return engine.DrawScene(w.Protocol(), s)
+}
 
 // Text returns the scene at the end of a scenario.
 func Text(t *testing.T, p *engine.Protocol, text string) *engine.Scene {

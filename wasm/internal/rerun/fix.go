@@ -33,7 +33,7 @@ const (
 	fromChoices                   // nothing does: it is one of a setting's choices
 )
 
-// A Search tries changes to a run's settings, one after another, until the same faults do no harm.
+// A Search tries changes to a run's settings, one after another, until the same faults get a better verdict.
 type Search struct {
 	Found *Fix
 
@@ -45,15 +45,21 @@ type Search struct {
 	trial   *variation
 	settled bool // the trial was harmless at its end, and is running on to show that the harm was not just delayed
 	after   *story.Findings
-	left    []string // what is still wrong in the trial, as clauses
-	tried   bool     // a trial has run to its end
+	left    []string       // what is still wrong in the trial, as clauses
+	remains engine.Verdict // the trial's, at the original's end
+	tried   bool           // a trial has run to its end
 }
 
 // NewSearch starts a search for a run whose end has these findings. If nothing is wrong there, it has no candidates.
 func NewSearch(o *Original, f *story.Findings, bounds scenario.Bounds) *Search {
 	s := &Search{original: o, before: f, bounds: bounds}
-	if f.Worst() != nil || f.Violated() || len(f.Lapses) > 0 {
+	switch {
+	case f.Harmed():
 		s.propose()
+	case f.Verdict() != engine.Good: // any other setting would shorten an outage only by changing when the fault strikes
+		for _, settings := range sandbox.Of(o.Script.Cluster.Protocol).Fixes {
+			s.add(settings, fromDeclaration)
+		}
 	}
 	return s
 }
@@ -187,9 +193,9 @@ func (s *Search) try(budget *int) (works, decided bool) {
 		*budget = 0
 		return false, false
 	}
-	harmless := s.harmless(s.after)
+	harmless := s.harmless(s.after) && s.after.Verdict() < s.before.Verdict()
 	if s.tried = true; !s.settled {
-		s.left = harmsOf(s.after)
+		s.left, s.remains = harmsOf(s.after), s.after.Verdict()
 	}
 	if s.settled || !harmless {
 		return harmless, true

@@ -79,7 +79,8 @@ func begin(o *Original, settings string, bounds scenario.Bounds, check bool) (*v
 		return nil, err
 	}
 	options := r.Recording().Options()
-	options.Check, options.Explain, options.Watch, options.NoTrace = check, false, false, true
+	answers := check && script.Cluster.Protocol.Answer != nil // an answer reads the run's past
+	options.Check, options.Explain, options.Watch, options.NoTrace = check, answers, answers, !answers
 	w, err := sim.New(script.Cluster.Protocol, options)
 	if err != nil {
 		return nil, err
@@ -117,11 +118,16 @@ func (v *variation) act(budget *int) bool {
 
 // incident resolves an incident again, on the varied cluster.
 func (v *variation) incident(m scenario.Mark) {
-	actions, chapter, err := sandbox.Resolve(v.script, v.world, sandbox.Find(v.world.Protocol(), m.Incident))
+	in := sandbox.Find(v.world.Protocol(), m.Incident)
+	sandbox.Await(v.world, in)
+	actions, chapter, err := sandbox.Resolve(v.script, v.world, in)
 	if err != nil {
 		v.drop(m.At, m.Chapter.String(), err.Error())
 		v.skipped = true
 		return
+	}
+	if v.world.Now() > m.At.At && v.take.Until >= 0 { // it has waited for its phase
+		v.take.Until = max(v.take.Until, v.world.Now()+engine.Time(sandbox.Settle(v.world.Protocol())))
 	}
 	mark := scenario.Mark{Chapter: chapter, At: v.world.Position(), First: len(v.take.Actions)}
 	v.apply(actions)

@@ -3,6 +3,7 @@ package rerun
 import (
 	"slices"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/wasm/internal/phrase"
 	"quorumlab/wasm/internal/story"
 )
@@ -12,7 +13,7 @@ func (s *Search) Says() string {
 	switch {
 	case s.Found != nil:
 		return s.Found.says
-	case s.tried:
+	case s.tried && s.before.Harmed():
 		return "Reruns with other settings found no fix."
 	}
 	return ""
@@ -24,22 +25,14 @@ func (s *Search) describe(fix *Fix) string {
 	if fix.origin == fromBug {
 		text = "In a rerun " + fix.Label + ", this does not happen"
 	}
-	left, violated := s.left, []string(nil)
-	for _, l := range s.after.Lapses {
-		violated = append(violated, "“"+l.Name+"”")
+	switch {
+	case len(s.left) > 0:
+		text += ", but " + phrase.List(s.left, "and")
+	case s.remains != engine.Good:
+		text += ", but the cluster is degraded"
 	}
-	if len(violated) == 1 {
-		left = append(left, "the invariant "+violated[0]+" was violated")
-	} else if len(violated) > 1 {
-		left = append(left, "the invariants "+phrase.List(violated, "and")+" were violated")
-	}
-	if len(left) > 0 {
-		text += ", but " + phrase.List(left, "and")
-	}
-	if lapses := s.before.Lapses; len(lapses) > 0 && fix.origin != fromBug {
-		if name := lapses[0].Name; slices.Contains(s.after.Waived, name) && !slices.Contains(violated, "“"+name+"”") {
-			text += ". The invariant “" + name + "” is still not guaranteed"
-		}
+	if lapses := s.before.Lapses; len(lapses) > 0 && fix.origin != fromBug && slices.Contains(s.after.Waived, lapses[0].Name) {
+		text += ". The invariant “" + story.InvariantTitle(s.original.Script.Cluster.Protocol, lapses[0].Name) + "” is still not guaranteed"
 	}
 	return text + "."
 }

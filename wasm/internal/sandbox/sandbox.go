@@ -37,10 +37,29 @@ func Find(p *engine.Protocol, name string) *engine.Incident {
 	return nil
 }
 
+// Await runs a world on until the phase that an incident is tied to, for at most the sandbox's time to settle. It does nothing if the
+// incident has no phase, or does not apply.
+func Await(w *sim.World, in *engine.Incident) {
+	if in.When == nil || len(in.Lines(w.Snapshot(nil))) == 0 {
+		return
+	}
+	for limit := w.Now() + engine.Time(Settle(w.Protocol())); len(lines(w, in)) == 0 && w.Next(limit); {
+	}
+}
+
+// lines returns an incident's actions in a world, or nil if it does not apply there or is not in its phase.
+func lines(w *sim.World, in *engine.Incident) []string {
+	s := w.Snapshot(nil)
+	if in.When != nil && !in.When(s) {
+		return nil
+	}
+	return in.Lines(s)
+}
+
 // Resolve returns the actions that cause an incident in a world, and the chapter that they begin.
 func Resolve(s *scenario.Script, w *sim.World, in *engine.Incident) (actions []sim.Action, c scenario.Chapter, err error) {
 	var named []string
-	for _, line := range in.Lines(w.Snapshot(nil)) {
+	for _, line := range lines(w, in) {
 		words, err := engine.Words(line)
 		if err != nil {
 			return nil, c, err
@@ -81,7 +100,7 @@ func Matches(s *scenario.Script) bool {
 }
 
 // statements returns the script's statements, without run lines that stay within the warm-up and without "at 0ms".
-func statements(s *scenario.Script) (lines []string) {
+func statements(s *scenario.Script) (all []string) {
 	left := s.Cluster.Protocol.Sandbox.Warmup
 	for _, it := range s.Branches[0].Items {
 		if pass, ok := it.Do.(scenario.Pass); ok && pass.For <= left {
@@ -92,10 +111,10 @@ func statements(s *scenario.Script) (lines []string) {
 			it.At = nil
 		}
 		if it.Do != nil {
-			lines = append(lines, it.String())
+			all = append(all, it.String())
 		}
 	}
-	return lines
+	return all
 }
 
 // Settle returns how long the effects of a fault take to play out: what the sandbox declares, or else a guess from the protocol's time

@@ -3,6 +3,7 @@ package story
 import (
 	"slices"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
@@ -17,6 +18,8 @@ type Findings struct {
 	Harms  []sim.HarmCount
 	Lapses []sim.Lapse
 	Ending *sim.Ending
+	// Answer is the protocol's own, or nil.
+	Answer *engine.Answer
 
 	// Waivers are the settings under which invariants are not guaranteed, whether or not those were violated.
 	Waivers []string
@@ -36,7 +39,14 @@ type Findings struct {
 
 // Examine measures a world. If its run is complete, that includes linearizability, for which the caller must call [Findings.Check].
 func Examine(w *sim.World, complete bool) *Findings {
-	f := &Findings{Score: ScoreOf(w.Ops()), Harms: w.Harms(), Lapses: w.Lapses(), Ending: w.Ending(), complete: complete}
+	f := &Findings{Score: ScoreOf(w.OpsSoFar()), Lapses: w.Lapses(), Ending: w.Ending(), complete: complete}
+	if !complete && w.Protocol().Answer == nil {
+		f.Harms = w.Harms()
+		return f
+	}
+	harms := w.AllHarms()
+	released := min(len(harms), len(sim.HarmKinds()))
+	f.Harms, f.unsettled, f.Answer = harms[:released], harms[released:], AnswerOf(w, harms)
 	if !complete {
 		return f
 	}
@@ -47,10 +57,6 @@ func Examine(w *sim.World, complete bool) *Findings {
 		if state.Because != "" {
 			f.Waivers, f.Waived = append(f.Waivers, state.Because), append(f.Waived, state.Name)
 		}
-	}
-	for _, k := range sim.AllHarmKinds()[len(sim.HarmKinds()):] {
-		found, _ := w.Harm(k)
-		f.unsettled = append(f.unsettled, sim.HarmCount{Kind: k, Found: found})
 	}
 	if w.Promised() && scenario.EmptyHistory(w.Ops()) == "" {
 		ops, seen := w.History()
@@ -80,6 +86,34 @@ func (f *Findings) Worst() *sim.HarmCount {
 	}
 	return nil
 }
+
+// Verdict returns the protocol's verdict, unless the checks show a worse one. Without one, failed or waiting operations make a run
+// degraded.
+func (f *Findings) Verdict() engine.Verdict {
+	switch {
+	case f.concluded():
+		return max(f.floor(), f.Answer.Verdict)
+	case f.Score.trouble() != "":
+		return max(f.floor(), engine.Degraded)
+	}
+	return f.floor()
+}
+
+// Harmed reports whether the checks have found any harm or violation.
+func (f *Findings) Harmed() bool { return f.floor() != engine.Good }
+
+// floor returns the best verdict that the checks allow.
+func (f *Findings) floor() engine.Verdict {
+	if f.Violated() || len(f.Lapses) > 0 {
+		return engine.Broken
+	}
+	if worst := f.Worst(); worst != nil {
+		return verdictOf(worst.Kind)
+	}
+	return engine.Good
+}
+
+func (f *Findings) concluded() bool { return f.Answer != nil && f.Answer.Title != "" }
 
 // Violated reports whether a guaranteed invariant, or guaranteed linearizability, was violated.
 func (f *Findings) Violated() bool { return f.stopped() || f.Anomaly != nil }

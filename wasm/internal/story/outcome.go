@@ -1,6 +1,7 @@
 package story
 
 import (
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -12,18 +13,76 @@ import (
 
 // An Outcome says how a run ended.
 type Outcome struct {
-	Kind        string // ok, harm, violated, limit, or failed for a system whose requests failed
-	Title, Text string
-	Why         sim.EventID // the event that best shows the cause, or 0
+	Kind    string         // ok, harm, violated, limit, or failed for a run that is degraded without harm
+	Verdict engine.Verdict // a run that reached a limit has none
+
+	Label, Title, Text string
+	Counters           []*engine.Counter // the protocol's own
+	Steps              []Step
+	Why                sim.EventID // the event that best shows the cause, or 0
+
+	Recover  *Recovery
+	Compared string // introduces Compare: "Same crash"
+	Compare  []engine.Comparison
 }
 
-func (t *Teller) outcome(onsets []onset) *Outcome {
+// outcome tells the end of a run in the engine's words. It uses general ones if there are none, or if they miss what the checks found.
+func (t *Teller) outcome(onsets []onset, chapters []Chapter) *Outcome {
+	f := t.final
+	if f.Ending != nil && !f.Harmed() {
+		return &Outcome{Kind: "limit", Title: "The run reached its limit", Text: phrase.Sentence(strings.TrimPrefix(f.Ending.Text, "Run ended: "))}
+	}
+	o, key := t.success(), t.Last
+	if f.Harmed() {
+		o = t.failure(onsets)
+		key = max(o.Why, onsets[0].event)
+	}
+	o.Verdict = f.Verdict()
+	o.Label = [...]string{"Healthy", "Degraded", "Broken"}[o.Verdict]
+	o.Steps = t.generalSteps(key, chapters, o.Steps)
+	if a := f.Answer; a != nil {
+		o.Counters = a.Counters
+		adequate := f.concluded() && a.Verdict == o.Verdict && !(f.stopped() && f.Ending.Name == "engine")
+		if adequate {
+			o.Label, o.Title, o.Text = a.Label, phrase.Sentence(t.names.Replace(a.Title)), t.withChecks(t.names.Replace(a.Detail))
+		}
+		if steps := t.declaredSteps(a.Why, onsets); len(steps) > 0 && (adequate || !f.concluded()) {
+			o.Steps = steps
+		}
+	}
+	if !f.Harmed() {
+		o.Kind = [...]string{"ok", "failed", "harm"}[o.Verdict]
+	}
+	t.suggest(o)
+	return o
+}
+
+// withChecks adds to an engine's own explanation what only the checks can say: which guarantee was violated, or is missing.
+func (t *Teller) withChecks(text string) string {
+	switch f := t.final; {
+	case f.stopped():
+		text += " This violates the invariant “" + InvariantTitle(t.head.Protocol(), f.Ending.Name) + "”."
+	case f.Anomaly != nil:
+		text += " The history is not linearizable."
+	}
+	if t.final.Harmed() {
+		text += " " + t.caveat(true)
+	}
+	return strings.TrimSpace(text)
+}
+
+// failure returns the outcome of a run with harm or a violation, in general terms. Its steps are only those that show what is wrong.
+func (t *Teller) failure(onsets []onset) *Outcome {
 	f := t.final
 	o := &Outcome{Kind: "harm"}
 	var sentences []string
+	violation := func(title, text string, k sim.EventID) {
+		o.Title, o.Why, o.Steps, sentences = title, k, []Step{t.stepAt(k, text)}, t.explainViolation(text, k)
+	}
 	switch worst := f.Worst(); {
 	case worst != nil:
 		o.Title, o.Why, sentences = HarmTitle(worst), onsets[0].event, t.explainHarm(worst, onsets[0].event)
+		o.Steps = t.harmSteps(worst, onsets[0].event)
 		if more := len(worst.Found) - 1; more > 0 && worst.Kind == sim.LostWrites {
 			sentences = append(sentences, say.Count(more, "more write was", "more writes were")+" lost")
 		}
@@ -33,20 +92,16 @@ func (t *Teller) outcome(onsets []onset) *Outcome {
 			}
 		}
 	case f.stopped() && f.Ending.Name == "engine" && f.Ending.Line > 0:
-		o.Title, o.Why, sentences = "The program failed", f.Ending.Event, t.explainViolation("Error on "+f.Ending.Text, f.Ending.Event)
+		violation("The program failed", "Error on "+f.Ending.Text, f.Ending.Event)
 	case f.stopped():
-		o.Title, o.Why, sentences = t.violationTitle(f.Ending.Name), f.Ending.Event, t.explainViolation(f.Ending.Text, f.Ending.Event)
+		violation(t.violationTitle(f.Ending.Name), f.Ending.Text, f.Ending.Event)
 	case f.Anomaly != nil:
 		a := f.Anomaly
-		o.Title, o.Why = "The history is not linearizable", a.Return
-		sentences = t.explainViolation(say.Sprintf("%v's %s returned %s, which no order of the operations explains", a.Client, phrase.Call(a.In), phrase.Result(a.Out)), a.Return)
-	case len(f.Lapses) > 0:
-		l := &f.Lapses[0]
-		o.Title, o.Why, sentences = t.violationTitle(l.Name), l.Event, t.explainViolation(l.Text, l.Event)
-	case f.Ending != nil:
-		return &Outcome{Kind: "limit", Title: "The run reached its limit", Text: phrase.Sentence(strings.TrimPrefix(f.Ending.Text, "Run ended: "))}
+		violation("The history is not linearizable",
+			say.Sprintf("%v's %s returned %s, which no order of the operations explains", a.Client, phrase.Call(a.In), phrase.Result(a.Out)), a.Return)
 	default:
-		return t.success()
+		l := &f.Lapses[0]
+		violation(t.violationTitle(l.Name), l.Text, l.Event)
 	}
 	if f.Violated() {
 		o.Kind = "violated"
@@ -54,7 +109,7 @@ func (t *Teller) outcome(onsets []onset) *Outcome {
 	for i, s := range sentences {
 		sentences[i] = phrase.Sentence(t.names.Replace(s))
 	}
-	o.Text = strings.TrimSuffix(strings.Join(sentences, " ")+" "+t.caveat(), " ")
+	o.Text = strings.TrimSuffix(strings.Join(sentences, " ")+" "+t.caveat(f.Worst() != nil), " ")
 	return o
 }
 
@@ -74,7 +129,22 @@ func (t *Teller) violationTitle(name string) string {
 	if name == "engine" {
 		return "The engine panicked"
 	}
-	return "Invariant violated: " + name
+	return "Invariant violated: " + InvariantTitle(t.head.Protocol(), name)
+}
+
+// InvariantTitle returns the words under which the page lists an invariant.
+func InvariantTitle(p *engine.Protocol, name string) string {
+	for _, inv := range slices.Concat(p.Invariants, p.Final) {
+		if inv.Name == name && inv.Title != "" {
+			return inv.Title
+		}
+	}
+	for _, m := range p.Monitors {
+		if m.Name == name && m.Title != "" {
+			return m.Title
+		}
+	}
+	return name
 }
 
 // explainHarm tells the first case of a kind of harm, which first shows at event onset.
@@ -153,27 +223,35 @@ func (t *Teller) acknowledger(op *sim.Op) engine.NodeID {
 	return 0
 }
 
-// lastFault returns, in the past tense, the latest fault among the events in (after, upTo]. Repairs count only if there is nothing else.
-func (t *Teller) lastFault(after, upTo sim.EventID) (past string) {
+// lastFault returns the result of faultBefore in the past tense, or "".
+func (t *Teller) lastFault(after, upTo sim.EventID) string {
+	c := t.faultBefore(after, upTo)
+	if c == nil {
+		return ""
+	}
+	return phrase.Actions(c.actions[:c.described])[0].Past
+}
+
+// faultBefore returns the latest fault among the events in (after, upTo], or nil. Repairs count only if there is nothing else.
+func (t *Teller) faultBefore(after, upTo sim.EventID) (repair *candidate) {
 	for i := len(t.scan.candidates) - 1; i >= 0; i-- {
 		c := &t.scan.candidates[i]
 		if c.actions == nil || c.Event <= after || c.Event > upTo || c.Icon == "" || c.Icon == "load" || c.isSetup() {
 			continue
 		}
-		a := phrase.Actions(c.actions[:c.described])[0]
-		if !strings.Contains("restart resume heal release", a.Verb) {
-			return a.Past
+		if !engine.IsRepair(engine.Moment{Name: c.Icon}) {
+			return c
 		}
-		if past == "" {
-			past = a.Past
+		if repair == nil {
+			repair = c
 		}
 	}
-	return past
+	return repair
 }
 
 // caveat says which bug is switched on, or else which invariant was violated without being guaranteed. It claims no cause: only a
-// rerun can show one.
-func (t *Teller) caveat() string {
+// rerun can show one. named says that the card's title does not name the invariant, so the caveat must.
+func (t *Teller) caveat(named bool) string {
 	if bugs := sandbox.Bugs(&t.Script.Cluster); len(bugs) > 0 {
 		return "The bug `" + bugs[0].Name + "` is switched on: " + bugs[0].Mistake + "."
 	}
@@ -190,17 +268,10 @@ func (t *Teller) caveat() string {
 		}
 	}
 	invariant := "This invariant"
-	if f.Worst() != nil {
-		invariant = "The invariant “" + f.Lapses[0].Name + "”"
+	if named {
+		invariant = "The invariant “" + InvariantTitle(t.head.Protocol(), f.Lapses[0].Name) + "”"
 	}
 	return invariant + " is not guaranteed with " + strings.Join(words, " ") + "."
 }
 
-func readable(t engine.Time) string {
-	if t >= engine.Time(engine.Second) {
-		t -= t % engine.Time(10*engine.Millisecond)
-	} else if t >= engine.Time(10*engine.Millisecond) {
-		t -= t % engine.Time(engine.Millisecond)
-	}
-	return engine.Duration(t).Readable()
-}
+func readable(t engine.Time) string { return engine.Duration(t).Rounded().Readable() }

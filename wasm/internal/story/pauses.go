@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
@@ -85,7 +86,9 @@ func canAct(r *challenge.Rules, done []sim.Placed) bool {
 func stepOf(w *sim.World, trace *sim.Trace, e *sim.Event) (s step, at engine.Time) {
 	node, _ := w.Node(w.Global().IDs[e.Node])
 	s = step{role: node.Role, kind: e.Kind, input: e.Type, status: -1}
-	s.narrated = e.NotesLen > 0 && notesOf(trace, e)[0] != engine.AsideMark
+	for line := range strings.Lines(notesOf(trace, e)) {
+		s.narrated = s.narrated || line[0] != engine.AsideMark
+	}
 	if s.narrated && e.Kind == sim.KindTimer {
 		s.timedOut = w.Global().IDs[e.Node]
 	}

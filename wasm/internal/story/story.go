@@ -45,6 +45,10 @@ type Chapter struct {
 
 	Harm      string // that first shows in this chapter: "2 lost"
 	HarmEvent sim.EventID
+
+	// Only a sandbox's chapters have these.
+	Verdict  engine.Verdict // at the chapter's end
+	Question string         // the page's headline from here on, if it changes
 }
 
 // A Teller tells the story of one branch. The zero value is ready to use.
@@ -54,6 +58,8 @@ type Teller struct {
 	scan   scanner
 	audits map[sim.EventID]*audit
 	final  *Findings
+
+	verdicts map[sim.EventID]engine.Verdict
 
 	Source
 	budget int // in simulated events, or work that takes as long
@@ -69,12 +75,12 @@ func (t *Teller) Tell(src Source, budget int) (s Story, done bool) {
 		onsets, lostAt = t.onsets(), t.lossTimes()
 	}
 	s.Chapters = t.chapters(onsets)
-	if done = done && t.attach(s.Chapters, onsets); !done {
+	if done = done && t.attach(s.Chapters, onsets) && t.judge(s.Chapters); !done {
 		s.Chapters, lostAt = t.chapters(nil), nil
 	}
 	s.Ticks = t.ticks(lostAt)
 	if done && t.Complete {
-		s.Outcome = t.outcome(onsets)
+		s.Outcome = t.outcome(onsets, s.Chapters)
 	}
 	return s, done
 }
@@ -89,11 +95,12 @@ func (t *Teller) Findings(src Source, budget int) *Findings {
 
 func (t *Teller) begin(src Source, budget int) {
 	if head := src.Recording.Head(); head != t.head {
-		*t = Teller{head: head, names: phrase.Names{}, audits: map[sim.EventID]*audit{}, Source: src}
+		*t = Teller{head: head, names: phrase.Names{}, audits: map[sim.EventID]*audit{}, verdicts: map[sim.EventID]engine.Verdict{}, Source: src}
 		t.names.Add(t.seek(0))
 	}
 	if len(t.audits) > auditsMax {
 		clear(t.audits)
+		clear(t.verdicts)
 	}
 	t.Source, t.budget = src, budget
 }

@@ -8,7 +8,7 @@ import (
 	"quorumlab/wasm/internal/phrase"
 )
 
-// success returns the outcome of a run in which nothing is wrong. It claims only what was measured.
+// success returns the outcome of a run without harm or violation, in general terms. It claims only what was measured.
 func (t *Teller) success() *Outcome {
 	f, p, s := t.final, t.head.Protocol(), t.final.Score
 	checked, kept := len(p.Invariants)+len(p.Monitors)+len(p.Final) > 0, false
@@ -18,7 +18,7 @@ func (t *Teller) success() *Outcome {
 			absent, kept = append(absent, h.Kind.Title()), kept || h.Kind == sim.LostWrites
 		}
 	}
-	o := &Outcome{Kind: "ok", Title: "The run is complete"}
+	o := &Outcome{Title: "The run is complete"}
 	switch trouble := s.trouble(); {
 	case trouble != "" && kept:
 		o.Title = "No write was lost, but " + trouble
@@ -50,7 +50,6 @@ func (t *Teller) success() *Outcome {
 	}
 	switch {
 	case p.System != nil && s.trouble() != "": // its parts' invariants say nothing about availability
-		o.Kind = "failed"
 	case f.unchecked > 0:
 		sentences = append(sentences, "No invariant was violated, but "+say.Count(f.unchecked, "was", "were")+" not checked.")
 	case checked && f.linearizable:

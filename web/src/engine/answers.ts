@@ -2,7 +2,7 @@
 
 import type { Cell, Shape } from "./marks";
 import type { Stage } from "./stage";
-import type { SandboxDecl, Score } from "./story";
+import type { Counter, SandboxDecl, Score } from "./story";
 
 export type { Cell, CellMark, Shape } from "./marks";
 
@@ -473,6 +473,8 @@ export interface Frame {
   measured?: Invariant;
   harm?: Harm[];
   score?: Score;
+  /** The figures that the engine declares for the scoreboard. */
+  counters?: Counter[];
   /** If it is absent, the nodes are drawn as circles. */
   stage?: Stage;
   /** What sentences call the nodes whose cards are named, by ID. */

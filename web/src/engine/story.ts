@@ -1,5 +1,25 @@
 // The JSON responses that tell a run's story and drive a sandbox, as defined by wasm/bridge. Times are integer microseconds.
 
+/** How a cluster is doing: safe and making progress (green), safe but blocked or impaired (amber), or harmed (red). */
+export type Verdict = "good" | "degraded" | "broken";
+
+/** One of an engine's own figures for the scoreboard. */
+export interface Counter {
+  name: string;
+  value: string;
+  note?: string;
+  /** Absent if it is good. */
+  verdict?: Verdict;
+}
+
+/** One of the causal steps that lead to an outcome. Its pins are ends on the stage, such as "n1" or "n1#log". */
+export interface OutcomeStep {
+  event: number;
+  t: number;
+  text: string;
+  pins: string[];
+}
+
 /** A turning point of a run. It lasts until the next one begins. */
 export interface Chapter {
   /** The key event, and its time. The first chapter begins at time 0. */
@@ -13,6 +33,9 @@ export interface Chapter {
   caption?: string;
   /** Harm that first shows in this chapter, such as "2 lost", and the event at which it does. */
   harm?: { text: string; event: number };
+  /** In a sandbox: the verdict at the chapter's end, unless it is good, and the page's headline from here on, if it changes. */
+  verdict?: Verdict;
+  question?: string;
 }
 
 /** A client operation on the timeline. end is 0 if it never returns. lost is the time from which it counts as lost. */
@@ -25,13 +48,22 @@ export interface OpTick {
 
 /** How a run ended. */
 export interface Outcome {
-  /** harm: a counter is above zero, or an invariant that the settings don't guarantee is violated. limit: the run reached a limit. failed: a system's requests failed. */
+  /** harm: a counter is above zero, or an invariant that the settings don't guarantee is violated. limit: the run reached a limit. failed: it is degraded without harm. */
   kind: "ok" | "harm" | "violated" | "limit" | "failed";
+  /** Absent for a limit. */
+  verdict?: Verdict;
+  /** The verdict in a word or two: "Blocked". */
+  label: string;
   title: string;
   /** The cause, in one to three sentences. Settings are in backticks. */
   text: string;
   /** The event that "Show why" goes to. */
   why?: number;
+  steps?: OutcomeStep[];
+  /** An incident of the sandbox that would end the fault. */
+  recover?: { incident: number; title: string };
+  /** The same fault in other protocols' sandboxes, with the names of their incidents. */
+  compare?: { title: string; others: { label: string; protocol: string; incident: string }[] };
 }
 
 /** The response to `story S`, for the current branch. */
@@ -68,7 +100,7 @@ export interface Variation {
 export interface FixSearch {
   /** Candidates are still being tried: ask again. */
   more?: boolean;
-  /** The first change with which the same faults do no harm. settings is the body for `vary`; label names it as the real system does. */
+  /** The first change with which the same faults get a better verdict. settings is the body for `vary`; label names it as the real system does. */
   fix?: { settings: string; label: string };
   /** What the reruns showed, including what the fix leaves wrong. */
   says?: string;
@@ -77,7 +109,7 @@ export interface FixSearch {
 export interface SandboxDecl {
   question: string;
   settings: { param: string; name: string; choices: string[] }[];
-  incidents: { title: string; icon: string }[];
+  incidents: { name: string; title: string; icon: string }[];
   warmup: number;
   settle: number;
 }

@@ -1,0 +1,73 @@
+package singlecopy
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/register"
+)
+
+// patience is how long a client waits before the register counts as unavailable.
+const patience = engine.Second
+
+// answer says what became of the value, and of the clients that wanted it.
+func answer(a *engine.Answer) {
+	servers, service := a.OfRole("server"), a.Service(patience, nil)
+	a.Count("Operations served", "%", service.Acknowledged).Noting("of %", service.Sent).When(service.Failing, engine.Degraded)
+	a.Count("Longest wait", "%", service.LongestWait).When(service.Failing, engine.Degraded)
+	a.CountLost("Values lost")
+	a.CountStale("Stale reads")
+
+	fault := a.Past.Actions().Last(engine.IsFault)
+	switch {
+	case len(a.Lost) > 0:
+		explainLoss(a)
+	case len(a.Stale) > 0 && len(servers) > 1:
+		explainStaleRead(a)
+	case service.Failing:
+		a.Conclude(engine.Degraded, "Unavailable", "A client gets no response, and there is no replica to ask")
+		a.Explain("No value is lost, but a request has been waiting for %.", service.LongestWait)
+		a.BecauseOf(fault)
+		a.Because(a.Past.Present(), engine.At(servers[0]), "Requests are still waiting")
+	case fault.Name == "pause":
+		a.Conclude(engine.Good, "Recovered", "The copy survives a pause, but clients have to wait")
+		a.Explain("No other server could respond, so a request waited for %.", service.LongestWait)
+		a.BecauseOf(fault)
+		resumed := a.Past.Actions().From(fault).First(engine.IsRepair)
+		a.Because(resumed, "", "% resumes with its memory intact", fault.Node)
+		a.Because(a.Past.Sent(register.GetOk{}).From(fault).First(func(m engine.Moment) bool { return m.Node == fault.Node }), "",
+			"% responds to a read again", fault.Node)
+	case service.Acknowledged > 0:
+		a.Conclude(engine.Good, "Consistent", "No read has missed an acknowledged write")
+	}
+}
+
+func explainLoss(a *engine.Answer) {
+	put := a.History.Op(a.Lost[0].Op)
+	stored := a.Past.Handled(register.PutMsg{}).Before(a.Past.Returned(put.ID)).Last(func(m engine.Moment) bool { return m.Peer == put.Client })
+	crash := a.Past.Actions().From(stored).First(func(m engine.Moment) bool { return engine.Is("crash", "lose")(m) && m.Node == stored.Node })
+	if !stored.Happened() || !crash.Happened() {
+		return
+	}
+	value := register.Text(stored.Value.(register.PutMsg).Value)
+	a.Conclude(engine.Broken, "Data lost", "The only copy of % was lost in the crash", value)
+	a.Explain("% had acknowledged the write, but kept the value only in memory.", stored.Node)
+	a.Because(stored, "", "% stores % in memory and acknowledges it", stored.Node, value)
+	a.Because(crash, "", "% crashes, and no other server has a copy", stored.Node)
+	a.Because(a.Past.Actions().From(crash).First(engine.Is("restart")), "", "% restarts with no value", stored.Node)
+	if len(a.Stale) > 0 {
+		read := a.Past.Returned(a.Stale[0].Op)
+		a.Because(read, "", "%'s read misses an acknowledged write", read.Node)
+	}
+}
+
+func explainStaleRead(a *engine.Answer) {
+	read := a.Past.Returned(a.Stale[0].Op)
+	served := a.Past.Sent(register.GetOk{}).Before(read).Last(func(m engine.Moment) bool { return m.Peer == read.Node })
+	elsewhere := a.Past.Handled(register.PutMsg{}).Before(served).Last(func(m engine.Moment) bool { return m.Node != served.Node })
+	a.Conclude(engine.Broken, "Stale reads", "The servers don't replicate, so a read can miss a write")
+	if response, ok := served.Value.(register.GetOk); ok {
+		a.Explain("%'s get returned %.", read.Node, register.Text(response.Value))
+	}
+	a.Because(elsewhere, "", "% stores a write, and tells no other server", elsewhere.Node)
+	a.Because(served, "", "% responds to % from its own copy", served.Node, read.Node)
+	a.Because(read, "", "%'s read misses the acknowledged write", read.Node)
+}

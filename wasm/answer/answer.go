@@ -1,0 +1,66 @@
+// Package answer gives programs what the page shows at the end of a run: the counters, the verdict, and the steps that led to it.
+package answer
+
+import (
+	"math"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
+	"quorumlab/wasm/internal/story"
+)
+
+// A Card is a run's scoreboard and end card.
+type Card struct {
+	Verdict  string    `json:"verdict"` // good, degraded or broken
+	Label    string    `json:"label"`
+	Title    string    `json:"title"`
+	Text     string    `json:"text"`
+	Counters []Counter `json:"counters"`
+	Why      []Step    `json:"why"`
+}
+
+// A Counter is one figure of the scoreboard.
+type Counter struct {
+	Name  string `json:"name"`
+	Value string `json:"value"`
+	Note  string `json:"note,omitempty"`
+}
+
+// A Step is one of the causal steps that lead to the verdict.
+type Step struct {
+	Event int         `json:"event"`
+	At    engine.Time `json:"microseconds"`
+	Text  string      `json:"text"`
+}
+
+// Of returns the card for a branch of a script that has been run. It returns nil if the protocol declares no answer, or if the run was
+// cut short by a limit.
+func Of(script *scenario.Script, branch *scenario.Runner) *Card {
+	rec := branch.Recording()
+	head := rec.Head()
+	if head.Protocol().Answer == nil {
+		return nil
+	}
+	src := story.Source{Script: script, Recording: rec, Marks: branch.Marks(), Milestones: branch.Milestones(), Last: head.Count(),
+		Until: head.Now(), Complete: true}
+	for _, m := range src.Marks {
+		src.Sandbox = src.Sandbox || m.Incident != "" && m.Count > 0 && head.Protocol().Sandbox != nil
+	}
+	var teller story.Teller
+	told, done := story.Story{}, false
+	for !done {
+		told, done = teller.Tell(src, math.MaxInt16)
+	}
+	o := told.Outcome
+	if o.Kind == "limit" {
+		return nil
+	}
+	card := &Card{Verdict: o.Verdict.String(), Label: o.Label, Title: o.Title, Text: o.Text, Why: []Step{}}
+	for _, c := range o.Counters {
+		card.Counters = append(card.Counters, Counter{c.Name, c.Value, c.Note})
+	}
+	for _, s := range o.Steps {
+		card.Why = append(card.Why, Step{int(s.Event), s.At, s.Text})
+	}
+	return card
+}

@@ -1,0 +1,252 @@
+package answer_test
+
+import (
+	"flag"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"quorumlab/protocols"
+	"quorumlab/protocols/all"
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
+	"quorumlab/wasm/answer"
+	"quorumlab/wasm/internal/sandbox"
+)
+
+var (
+	every = flag.Bool("every", false, "also play each incident with every choice of each setting, and every built-in scenario")
+	with  = flag.String("with", "", "`settings` for the incidents")
+)
+
+var rank = map[string]int{"good": 0, "degraded": 1, "broken": 2}
+
+// With -v, this prints every end card.
+func TestSandboxes(t *testing.T) {
+	for _, e := range all.Protocols() {
+		p := e.Protocol
+		t.Run(p.Name, func(t *testing.T) {
+			if p.Answer == nil {
+				t.Skip("it declares no answer")
+			}
+			t.Parallel()
+			checkDeclaration(t, p)
+			variants := []string{*with}
+			for _, s := range p.Sandbox.Settings {
+				if *every {
+					variants = append(variants, otherChoices(t, p, s)...)
+				}
+			}
+			for _, settings := range variants {
+				for i := range p.Sandbox.Incidents {
+					t.Run(strings.TrimSuffix(sandbox.Name(&p.Sandbox.Incidents[i])+"/"+settings, "/"), func(t *testing.T) { checkIncident(t, p, settings, i) })
+				}
+			}
+			t.Run("healthy", func(t *testing.T) { checkHealthy(t, p) })
+			t.Run("settings", func(t *testing.T) { checkSettings(t, p) })
+		})
+	}
+}
+
+func checkDeclaration(t *testing.T, p *engine.Protocol) {
+	for _, in := range p.Sandbox.Incidents {
+		atMost(t, "a question", in.Question, 52)
+		for _, c := range in.Compare {
+			if other := all.Protocol(c.Protocol); other == nil || sandbox.Find(other, sandbox.Name(&engine.Incident{Title: c.Incident})) == nil {
+				t.Errorf("%s is compared with %+v, which does not exist", in.Title, c)
+			}
+		}
+	}
+}
+
+func atMost(t *testing.T, what, text string, limit int) {
+	t.Helper()
+	if n := utf8.RuneCountInString(text); n > limit {
+		t.Errorf("%s has %d characters, expected at most %d: %s", what, n, limit, text)
+	}
+}
+
+// checkHealthy requires three to five counters, and a good verdict without any incident. Stale reads need no fault in some stores.
+func checkHealthy(t *testing.T, p *engine.Protocol) {
+	box := p.Sandbox
+	f := open(t, p, "").frameAt(int64(box.Warmup))
+	t.Log(f.scoreboard())
+	if n := len(f.Counters); n < 3 || n > 5 {
+		t.Errorf("%d counters, expected 3 to 5", n)
+	}
+	for _, d := range []engine.Duration{box.Warmup, box.Warmup + box.Settle/3, box.Warmup + box.Settle} {
+		card, harms := headless(t, box.Scenario+"\nrun "+d.String()+"\n")
+		if card.Verdict != "good" && !harms {
+			t.Errorf("after %v without any incident: %+v", d, card)
+		}
+	}
+}
+
+// headless runs a text as the command line does. stale says that it has stale reads.
+func headless(t *testing.T, text string) (card *answer.Card, stale bool) {
+	t.Helper()
+	script, err := scenario.Parse(text, all.Protocol)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := scenario.Run(script)
+	if err != nil {
+		t.Fatal(err)
+	}
+	head := r.Main().Recording().Head()
+	return answer.Of(script, r.Main()), len(head.Snapshot(head.Harms()).Stale) > 0
+}
+
+func checkIncident(t *testing.T, protocol *engine.Protocol, settings string, incident int) {
+	p := after(t, protocol, settings, incident)
+	if p == nil {
+		if settings == "" {
+			t.Error("it applies neither to a healthy cluster nor after another incident")
+		}
+		return
+	}
+	s, fix := p.story(), p.fix()
+	o, f, text := s.Outcome, p.frameAt(s.End), p.text
+	t.Logf("%s\n%v\n%s", f.scoreboard(), o, fix.Says)
+	checkCard(t, o, &f)
+	for i, c := range p.frameAt(0).Counters {
+		if f.Counters[i].Name != c.Name {
+			t.Errorf("the counter %q has become %q", c.Name, f.Counters[i].Name)
+		}
+	}
+	if card, _ := headless(t, text); card.Verdict != o.Verdict || card.Title != o.Title || card.Text != o.Text || len(card.Why) != len(o.Steps) {
+		t.Errorf("the command line says %+v", card)
+	}
+	if o.Verdict == "good" {
+		checkNoOutage(t, p, settings, s.End)
+	}
+	if fix.Fix != nil {
+		p.vary(fix.Fix.Settings)
+		fixed := p.story().Outcome
+		if t.Logf("With %s: %v", fix.Fix.Settings, fixed); rank[fixed.Verdict] >= rank[o.Verdict] {
+			t.Errorf("the fix %s does not improve the verdict", fix.Fix.Settings)
+		}
+	}
+}
+
+func checkCard(t *testing.T, o *outcome, f *frame) {
+	if !strings.HasSuffix(o.Title, ".") || o.Label == "" {
+		t.Errorf("the engine has no words for this outcome, or understates it: %s", o.Title)
+	}
+	atMost(t, "the title", o.Title, 80)
+	atMost(t, "the label", o.Label, 20)
+	if n := len(o.Steps); n < 3 || n > 4 {
+		t.Errorf("%d steps, expected 3 or 4", n)
+	}
+	for _, s := range o.Steps {
+		atMost(t, "a step", s.Text, 120)
+		for _, pin := range s.Pins {
+			if !f.has(pin) {
+				t.Errorf("a step is pinned to %q, which is not on the stage", pin)
+			}
+		}
+	}
+	for _, c := range f.Counters {
+		atMost(t, "a counter's name", c.Name, 20)
+		atMost(t, "a counter's value", c.Value, 10)
+		if c.Verdict == "broken" && o.Verdict == "good" {
+			t.Errorf("the counter %q is red on a green card", c.Name)
+		}
+	}
+}
+
+// checkNoOutage lets a run with a good verdict go on, and compares its clients' results with those of a run without any incident. It
+// uses only the operations, and nothing that the engine says about them.
+func checkNoOutage(t *testing.T, p *page, settings string, end int64) {
+	later := end + int64(p.protocol.Sandbox.Settle)
+	progressOf := func(p *page) (sent, acknowledged, failed int) {
+		from, to := p.frameAt(end).Score, p.frameAt(later).Score
+		return to.Sent - from.Sent, to.Acknowledged - from.Acknowledged, to.Failed - from.Failed
+	}
+	sent, acknowledged, failed := progressOf(p)
+	usuallySent, usuallyAcknowledged, usuallyFailed := progressOf(open(t, p.protocol, settings))
+	unserved, usuallyUnserved := sent-acknowledged, usuallySent-usuallyAcknowledged
+	if failed > 2*usuallyFailed+sent/50 || unserved > max(0, usuallyUnserved)+1+sent/10 || acknowledged == 0 && usuallyAcknowledged > 1 && sent > 0 {
+		t.Errorf("the card is green, but of the next %d operations %d are acknowledged and %d fail; without the incident, of %d, %d and %d",
+			sent, acknowledged, failed, usuallySent, usuallyAcknowledged, usuallyFailed)
+	}
+}
+
+// otherChoices returns the changes that a setting offers.
+func otherChoices(t *testing.T, p *engine.Protocol, s engine.Setting) (changes []string) {
+	script, err := scenario.Parse(p.Sandbox.Scenario, all.Protocol)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, choice := range s.Choices {
+		if choice != script.Cluster.Setting(s.Param) {
+			changes = append(changes, s.Param+"="+engine.Quote(choice))
+		}
+	}
+	return changes
+}
+
+// checkSettings requires that each setting changes a counter under some incident, alone or on top of one of the sandbox's fixes.
+func checkSettings(t *testing.T, p *engine.Protocol) {
+	type variant struct {
+		settings string
+		incident int
+	}
+	seen := map[variant][]string{}
+	counters := func(v variant) []string {
+		if _, ok := seen[v]; !ok {
+			seen[v] = nil
+			if page := after(t, p, v.settings, v.incident); page != nil {
+				for _, c := range page.frameAt(page.story().End).Counters {
+					seen[v] = append(seen[v], c.Value)
+				}
+			}
+		}
+		return seen[v]
+	}
+	matters := func(s engine.Setting) bool {
+		for _, base := range append([]string{""}, p.Sandbox.Fixes...) {
+			base = strings.Join(slices.DeleteFunc(strings.Fields(base), func(w string) bool { return strings.HasPrefix(w, s.Param+"=") }), " ")
+			for i := range p.Sandbox.Incidents {
+				for _, change := range otherChoices(t, p, s) {
+					usual, changed := counters(variant{base, i}), counters(variant{strings.TrimSpace(base + " " + change), i})
+					if usual != nil && changed != nil && !slices.Equal(usual, changed) {
+						t.Logf("%s %s, %s: %q instead of %q", base, change, p.Sandbox.Incidents[i].Title, changed, usual)
+						return true
+					}
+				}
+			}
+		}
+		return false
+	}
+	for _, s := range p.Sandbox.Settings {
+		if !matters(s) {
+			t.Errorf("%s changes no counter under any incident", s.Name)
+		}
+	}
+}
+
+// With -v, this prints the card of every built-in scenario.
+func TestScenarios(t *testing.T) {
+	if !*every {
+		t.Skip("needs -every")
+	}
+	for _, e := range all.Protocols() {
+		var library protocols.Library
+		if err := library.AddProtocol(e.Protocol.Name); err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range library.Names() {
+			t.Run(name, func(t *testing.T) {
+				text, _ := library.Text(name)
+				if card, _ := headless(t, text); card != nil {
+					t.Logf("[%s] %s: %s %s\n%v", card.Verdict, card.Label, card.Title, card.Text, card.Counters)
+					if len(card.Counters) < 3 || len(card.Why) > 4 {
+						t.Errorf("%d counters and %d steps", len(card.Counters), len(card.Why))
+					}
+				}
+			})
+		}
+	}
+}

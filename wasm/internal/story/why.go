@@ -1,0 +1,119 @@
+package story
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/phrase"
+)
+
+const (
+	stepsMin = 3
+	stepsMax = 4
+)
+
+// A Step is one of the causal steps that lead to an outcome.
+type Step struct {
+	Event sim.EventID
+	At    engine.Time
+	Text  string
+	Pins  []engine.End
+}
+
+// declaredSteps turns an engine's reasons into steps.
+func (t *Teller) declaredSteps(reasons []engine.Reason, onsets []onset) (steps []Step) {
+	for _, r := range reasons {
+		k := min(sim.EventID(r.Moment.Event), t.Last)
+		if r.Moment.Event < 0 {
+			if len(onsets) == 0 {
+				continue
+			}
+			k = onsets[0].event
+		}
+		step := t.stepAt(k, r.Text)
+		if len(r.Pins) > 0 {
+			step.Pins = r.Pins
+		}
+		steps = append(steps, step)
+	}
+	return inOrder(steps)
+}
+
+// generalSteps explains an outcome without knowing the protocol: the last fault before its key event, the turning points that followed,
+// and then the steps that show what is wrong.
+func (t *Teller) generalSteps(key sim.EventID, chapters []Chapter, wrong []Step) []Step {
+	steps, from := wrong, sim.EventID(0)
+	if c := t.faultBefore(0, key); c != nil {
+		steps, from = append([]Step{t.stepAt(c.Event, "")}, wrong...), c.Event
+	}
+	room := stepsMax
+	if len(wrong) > 0 { // a chapter need not be a cause of the harm, so it only fills up
+		room = stepsMin
+	}
+	for i := len(chapters) - 1; i > 0 && len(steps) < room; i-- {
+		c := &chapters[i]
+		taken := slices.ContainsFunc(steps, func(s Step) bool { return s.At == c.At })
+		if c.Event > from && c.Event <= key && !taken {
+			steps = append(steps, t.stepAt(c.Event, c.Title))
+		}
+	}
+	return inOrder(steps)
+}
+
+// harmSteps returns the steps that show the first case of a kind of harm.
+func (t *Teller) harmSteps(h *sim.HarmCount, onset sim.EventID) []Step {
+	first := h.Found[0]
+	if h.Kind != sim.LostWrites || first.Op == 0 || t.head.Ops()[first.Op-1].Open() || t.head.Protocol().System != nil {
+		return []Step{t.stepAt(onset, first.Text)}
+	}
+	op := &t.head.Ops()[first.Op-1]
+	return []Step{
+		t.stepAt(op.Return, op.Client.String()+"'s "+phrase.Brief(op.In)+" is acknowledged"),
+		t.stepAt(max(op.Return, t.lossOf(op.ID, true)), "the write is lost"),
+	}
+}
+
+// stepAt returns a step that is pinned to the node of its event. Without a text, it describes the event.
+func (t *Teller) stepAt(k sim.EventID, text string) Step {
+	step, e := Step{Event: k, At: t.timeOf(k)}, t.Recording.Trace().Event(max(1, k))
+	if e.Node >= 0 {
+		step.Pins = []engine.End{engine.At(t.head.Global().IDs[e.Node])}
+	} else if e.Kind == sim.KindAction {
+		if ids := phrase.NodesIn(string(t.Recording.Trace().Bytes(e.Off, e.Len))); len(ids) > 0 {
+			step.Pins = []engine.End{engine.End(ids[0])}
+		}
+	}
+	if text == "" {
+		text = t.describe(k)
+	}
+	step.Text = phrase.Sentence(t.names.Replace(engine.Plain(text)))
+	return step
+}
+
+// describe says what happens at an event. An action is told with the others of its moment, or as the incident that it belongs to.
+func (t *Teller) describe(k sim.EventID) string {
+	for _, m := range t.Marks {
+		if m.Incident != "" && m.Count > 0 && m.At.At == t.timeOf(k) && m.Event <= k {
+			return m.Title
+		}
+	}
+	for i := range t.scan.candidates {
+		if c := &t.scan.candidates[i]; slices.Contains(c.events, k) {
+			if c.describeActions(t.Last); c.Title != "" {
+				return strings.TrimSuffix(c.Caption, ".")
+			}
+		}
+	}
+	return t.eventTitle(k)
+}
+
+func inOrder(steps []Step) []Step {
+	for i := 1; i < len(steps); i++ {
+		for j := i; j > 0 && steps[j-1].Event > steps[j].Event; j-- {
+			steps[j-1], steps[j] = steps[j], steps[j-1]
+		}
+	}
+	return steps
+}
