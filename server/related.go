@@ -29,7 +29,8 @@ func (s *Server) relatedQuestions(id string) []*interview.Question {
 func (s *Server) relatedTo(p catalog.Protocol) pages.Related {
 	now := s.now()
 	lessons := related.Lessons(now.Catalog, now.path, p)
-	return pages.Related{Lessons: lessons, Labs: related.Labs(s.labs(), lessons), Questions: related.Questions(s.allQuestions(), p.Name, lessons)}
+	return pages.Related{Lessons: lessons, Labs: related.Labs(s.labs(), now.Catalog, now.path, p),
+		Questions: related.Questions(s.allQuestions(), p.Name, lessons)}
 }
 
 // newFinder indexes the site. An interview question is found by its text, and by the IDs of its lessons.

@@ -23,6 +23,21 @@ var Stands = map[string][]string{
 	"zookeeper":   {"replicated-log"},
 }
 
+// nearest has a lesson for each protocol that no lesson's figure runs.
+var nearest = map[string]string{
+	"abd":           "quorums",
+	"consul":        "service-discovery",
+	"etcd":          "service-discovery",
+	"paxos-spec":    "paxos",
+	"ring":          "elections",
+	"single-copy":   "linearizability",
+	"tcommit":       "two-phase-commit",
+	"twophase-spec": "two-phase-commit",
+}
+
+// Nearest reports whether l is the lesson to read about a built-in protocol that no lesson runs.
+func (p *Protocol) Nearest(l Lesson) bool { return !p.custom() && !l.Custom && nearest[p.Name] == l.ID }
+
 // Sights overrides a protocol's demo, which defaults to its first scenario from the start. LessonSights overrides the demo of a
 // lesson whose first figure needs input from the reader.
 var (

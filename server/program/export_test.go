@@ -71,6 +71,8 @@ func TestExportWritesTheWholeSiteWithoutBrokenLinks(t *testing.T) {
 		"scenarios/paxos/sandbox.json":         "cluster paxos",
 		"embed/lesson/week-3/crash/index.html": exportURL + "/preview/lessons/week-3.png",
 		"play/script/index.html":               `content="0; url=/cs/course/labs/new"`,
+		"protocols/index.html":                 `content="0; url=/cs/course/play"`,
+		"protocols/raft/scenarios/index.html":  `href="/cs/course/play/raft/leader-crash"`,
 		"room/index.html":                      "Rooms need the Quorumlab server",
 		"teach/index.html":                     "Rooms need the Quorumlab server",
 		"teach/elections/index.html":           "Rooms need the Quorumlab server",

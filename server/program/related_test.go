@@ -1,33 +1,57 @@
 package program
 
 import (
-	"net/url"
+	"regexp"
 	"strings"
 	"testing"
 )
 
-func TestLessonsAndInterviewQuestionsLinkToEachOtherAndAreFound(t *testing.T) {
-	_, bank, _, err := builtinTexts()
+var relatedLink = regexp.MustCompile(`<a data-kind="(\w+)" href="/\w+/([^"]+)">`)
+
+// relatedIDs returns the IDs of a page's related lessons, labs and interview questions by kind, separated by spaces.
+func relatedIDs(t *testing.T, url string) map[string]string {
+	t.Helper()
+	_, body := get(t, url)
+	_, nav, _ := strings.Cut(string(body), `<nav id="related"`)
+	nav, _, _ = strings.Cut(nav, "</nav>")
+	ids := map[string]string{}
+	for _, m := range relatedLink.FindAllStringSubmatch(nav, -1) {
+		ids[m[1]] = strings.TrimSpace(ids[m[1]] + " " + m[2])
+	}
+	return ids
+}
+
+func TestEverySystemLinksToItsLessonsLabsAndQuestions(t *testing.T) {
+	site := served(t)
+	c, err := builtin()
 	if err != nil {
 		t.Fatal(err)
 	}
-	site := served(t)
-	links := func(from, to string) {
-		t.Helper()
-		if _, body := get(t, site+from); !strings.Contains(string(body), `href="`+to+`"`) {
-			t.Errorf("%s has no link to %s", from, to)
+	for _, p := range c.Protocols() {
+		if relatedIDs(t, site+"/play/"+p.Name)["lesson"] == "" {
+			t.Errorf("the sandbox of %s links to no lesson: add one to nearest in server/catalog/prerequisites.go", p.Name)
 		}
 	}
-	for _, q := range bank.Questions() {
-		if len(q.Head.Lessons) == 0 {
-			t.Errorf("%s leads to no lesson", q.ID)
+	// Each list begins like this. "" means that the list is empty.
+	for name, want := range map[string]struct{ lesson, lab, interview string }{
+		"raft":        {"elections replicated-log commit-is-a-promise", "raft-election raft-log", "con-2"},
+		"raft-small":  {"commit-is-a-promise", "raft-election raft-log", "con-1"},
+		"twophase":    {"two-phase-commit commit-or-saga", "two-phase-commit", "tx-1 tx-2"},
+		"threephase":  {"three-phase-commit", "two-phase-commit", "tx-1"},
+		"saga":        {"saga-orchestrated saga-choreographed commit-or-saga", "two-phase-commit", "tx-3"},
+		"paxos":       {"paxos", "", "con-4"},
+		"multi-paxos": {"raft-beside-paxos", "", "con-4"},
+		"abd":         {"quorums", "abd-register", "cap-2"},
+		"broadcast":   {"broadcast", "reliable-broadcast", ""},
+	} {
+		p, _ := c.Protocol(name)
+		for _, path := range []string{"/play/" + name, "/play/" + p.Scenarios[0].Name, "/protocols/" + name + "/scenarios", "/protocols/" + name} {
+			got := relatedIDs(t, site+path)
+			for kind, first := range map[string]string{"lesson": want.lesson, "lab": want.lab, "interview": want.interview} {
+				if !strings.HasPrefix(got[kind]+" ", first+" ") {
+					t.Errorf("%s: the %s links are %q, want %q first", path, kind, got[kind], first)
+				}
+			}
 		}
-		for _, l := range q.Head.Lessons {
-			links("/interview/"+q.ID, "/lessons/"+l.Source)
-			links("/lessons/"+l.Source, "/interview/"+q.ID)
-		}
-		links("/find?q="+url.QueryEscape(q.Head.Asked.Source), "/interview/"+q.ID)
 	}
-	links("/find?q=circuit+breaker", "/lessons/circuit-breaker")
-	links("/find?q=circuit+breaker", "/interview/ft-2")
 }
