@@ -76,6 +76,7 @@ func TestTheHerosSandboxReplacesTheFeaturedScenario(t *testing.T) {
 	has(t, s, "/", `href="/play/kafka">Kafka</a>, <a href="/play/raft">Raft</a>, <a href="/play/cassandra">Cassandra</a> and 3 more,`, `action="/find"`,
 		`scenario="kafka/sandbox" module="services" controls="hero" sandbox at="6s" more="/play/kafka" data-autoplay`, "Can a record be lost?", "All 6 systems")
 	hasCards(t, s, "/", "zebra", "raft", "cassandra", "paxos", "dynamo", "elections", "what-breaks", "replicated-log")
+	has(t, s, "/", `class="ql-picks"><li><a href="/play/raft">`, "<b>Raft</b>", "Who leads?</span></a></li></ul>")
 	if n := strings.Count(s.ask(t, "GET", "/").body, "<quorum-lab "); n != 1 {
 		t.Errorf("the home page has %d figures", n)
 	}

@@ -33,7 +33,7 @@ func FigureThumbnail(text, from string) string {
 
 // The protocols and lessons that galleries show first: well known, and unlike each other to look at.
 var (
-	showcasedProtocols = []string{Hero, "raft", "cassandra", "zookeeper", "envoy", "rabbitmq", "hystrix", "gfs", "stack"}
+	showcasedProtocols = []string{Hero, "raft", "twophase", "saga", "cassandra", "zookeeper", "envoy", "rabbitmq", "hystrix", "gfs", "stack"}
 	showcasedLessons   = []string{"elections", "partitioned-log", "quorums", "load-shedding"}
 )
 

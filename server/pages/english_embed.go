@@ -18,14 +18,14 @@ func englishEmbed() EmbedWords {
 		TagAbout: "The figure becomes part of your page and fills the available width. Include the script once, however many figures the page has.",
 		TagText:  []string{"Figures need Safari or iOS 16.4, Firefox 121, Chrome 111 or later. Older browsers show a notice above the figure.", "The element takes these attributes:"},
 		Attributes: []Told{
-			{"scenario", "The scenario to run, named as in its playground URL: `raft/leader-crash`."},
+			{"scenario", "The scenario to run, named as in its page’s URL: `raft/leader-crash`."},
 			{"at", "The time to start at: `513ms`, or `381.25ms#2` for the second event at that time."},
 			{"seed", "Overrides the random seed, which gives a different run of the same scenario."},
 			{"nodes", "Overrides the number of nodes, within the protocol’s limits."},
 			{"clocks", "`vector` or `lamport`: labels the events in the space-time diagram with logical clocks. Readers can change this."},
 			{"theme", "`light` or `dark`. By default, the figure is dark when the surrounding text is light."},
 			{"compact", "A figure 340 px high, with only the cluster, the latest event and one row of controls. Suits slides and narrow columns."},
-			{"run", "A recorded run: the part after # in a link to a moment. The Embed button in the playground fills it in for you."},
+			{"run", "A recorded run: the part after # in a link to a moment. Embed, in the player’s Share menu, fills it in for you."},
 		},
 		OwnText:  []string{"To run your own scenario, omit the name and put the scenario text inside the element:"},
 		OwnLines: "Element with an inline scenario",
@@ -41,7 +41,7 @@ func englishEmbed() EmbedWords {
 			{"#1.…", "A recorded run, as in a link to a moment."},
 		},
 		Sandbox: []string{
-			"The iframe doesn’t need a `sandbox` attribute: it has a different origin, so it can’t access your page. If you add one, include `allow-scripts allow-same-origin`, plus `allow-popups` for the link to the playground.",
+			"The iframe doesn’t need a `sandbox` attribute: it has a different origin, so it can’t access your page. If you add one, include `allow-scripts allow-same-origin`, plus `allow-popups` for the link to the player.",
 		},
 
 		Policy:           "Content Security Policy",

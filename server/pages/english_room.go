@@ -54,7 +54,7 @@ func englishTeach() TeachWords {
 		Steps: []string{
 			"Start the server on a computer that the phones can reach. Plain HTTP works, so you don’t need a certificate.",
 			"Open this page on your own phone. If it doesn’t load, the Wi-Fi probably uses client isolation, as many school networks do. Use a hotspot, your own router or a public server instead.",
-			"Open any run in the playground and press “Room” in the top bar to create a room. Scan the QR code with your phone to try joining.",
+			"Open any scenario and press “Room” in the top bar to create a room. Scan the QR code with your phone to try joining.",
 			"Press “Open projector view” in the room and move that window to the projector. It follows your view and doesn’t count as a participant. On another computer, open the join link and choose “Projector view”.",
 		},
 		OnYourOwn:     "On your own computer, on the same Wi-Fi as the phones",
@@ -191,7 +191,7 @@ func englishTeach() TeachWords {
 		CertainText: []string{
 			"An action takes effect once it is in the log. The server writes and syncs it to disk before telling anyone. Every device applies the same actions at the same points in the run, so they all show the same state.",
 			"Rooms survive a server restart. If the server uses an external NATS cluster, rooms are as durable as that cluster: it must sync every write, and 3 NATS servers tolerate the loss of 1.",
-			"A room is deleted some time after the last participant leaves, a week by default. Each room shows its retention period, and your rooms are listed at the top of this page. Until then, you can save the whole session as scenarios to replay in the playground.",
+			"A room is deleted some time after the last participant leaves, a week by default. Each room shows its retention period, and your rooms are listed at the top of this page. Until then, you can save the whole session as scenarios to replay in the player.",
 		},
 
 		Privacy:      "Privacy",

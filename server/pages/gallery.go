@@ -55,6 +55,15 @@ const (
 // pitched are the protocols that the home page's first sentence names.
 var pitched = []string{"kafka", "raft", "cassandra"}
 
+// picked are the protocols that the home page offers beside the running one.
+var picked = []string{"raft", "twophase", "saga"}
+
+func (m Home) picks() []catalog.Protocol {
+	return slices.DeleteFunc(catalog.ShowcaseProtocols(m.Protocols), func(p catalog.Protocol) bool {
+		return !slices.Contains(picked, p.Name) || p.Name == m.Hero.Name
+	})
+}
+
 // pitch splits the home page's first sentence around the protocols that it names.
 func (m Home) pitch() (before string, named []catalog.Protocol, after string) {
 	for _, p := range catalog.ShowcaseProtocols(m.Protocols) {

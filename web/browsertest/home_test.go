@@ -11,6 +11,7 @@ func TestHomeRunsKafkaAndOneButtonMakesItLoseRecords(t *testing.T) {
 	p := figure(t, "/", firstVisit(desktop))
 	p.must("three brokers stand in the picture", `$$('.cluster [data-card]').map(c => c.dataset.card).join() === 'n1,n2,n3'`)
 	p.until("it plays by itself", `button('Stop')`)
+	p.must("the page says sandbox, never playground", `$('.hero-bar > a').textContent.includes('sandbox') && !/playground/i.test(document.body.innerText)`)
 	height := get[int](p, `lab.offsetHeight`)
 	p.click(`button('Isolate the leader')`)
 	p.until("the end card offers the fix", `button('Rerun with acks=all') && /lost/.test($('.end-card').innerText) && $('.cluster .is-lost')`)
@@ -33,6 +34,8 @@ func TestHomesSystemsSearchBoxAndButtonAreOnTheFirstScreen(t *testing.T) {
 		p := figure(t, "/", s)
 		p.must("Kafka, Raft, Cassandra and the search box are seen", `['kafka', 'raft', 'cassandra'].map(name => '.ql-lede [href="/play/' + name + '"]').concat('.ql-find')
 			.every(s => document.querySelector(s).getBoundingClientRect().bottom <= innerHeight)`)
+		p.must("so are Raft, two-phase commit and sagas", `['raft', 'twophase', 'saga'].map(name => document.querySelector('.ql-picks [href="/play/' + name + '"]'))
+			.every(a => a.checkVisibility() && a.getBoundingClientRect().bottom <= innerHeight)`)
 		p.must("the button is seen and can be pressed", `(b => {
 			const {left, top, width, height, bottom} = b.getBoundingClientRect();
 			return bottom <= innerHeight && lab.shadowRoot.elementFromPoint(left + width / 2, top + height / 2)?.closest('button') === b;

@@ -65,4 +65,7 @@ func TestASandboxKeepsTheExpertToolsOnePressAway(t *testing.T) {
 	p.until("the expert tools replace the settings", tools+`.every(Boolean) && !$('.settings').checkVisibility()`)
 	p.share("Embed")
 	p.until("the sandbox can be embedded", `document.querySelector('#tag-lines').innerText.includes('scenario="kafka/sandbox"')`)
+
+	p.run(`location.hash = 'runs-2'; setTimeout(() => location.reload())`)
+	p.until("a link to a group of scenarios leads to their tab", `location.pathname === '/protocols/kafka/scenarios' && document.querySelector(':target')?.id === 'runs-2'`)
 }

@@ -80,7 +80,7 @@ export class Parts {
     let arranged: layout.Layout;
     if (whole) arranged = await (await import("./whole-player")).whole(basics, this.#footer, host, options.sandbox ?? false);
     else if (view) arranged = await (await import("./lesson-figure")).lesson(basics, options, view, this.#playgroundLink(h("span", {}, Words.playground)));
-    else if (options.hero) arranged = (await import("../sandbox/hero")).hero(host, basics, this.#playgroundLink(Words.openInThePlayground));
+    else if (options.hero) arranged = (await import("../sandbox/hero")).hero(host, basics, this.#playgroundLink(Words.openTheSandbox));
     else if (compact) arranged = (await import("./compact-figure")).low(element, basics, this.#playgroundLink(Words.openInThePlayground));
     else arranged = layout.small(basics, options, this.#playgroundLink(Words.openInThePlayground));
     element.prepend(...arranged.content.filter((e) => e instanceof Element), screenReader.element);

@@ -26,7 +26,7 @@ export enum Words {
   play = "Play",
   skip = "Skip to the next part",
   allParts = "All parts",
-  noRun = "Can’t load this run here. Open it in the playground and press “Room” there.",
+  noRun = "Can’t load this run here. Open it in the player and press “Room” there.",
   // predictions
   predict = "Poll",
   askTheRoom = "New poll",
@@ -133,7 +133,7 @@ export enum Words {
   saveMoment = "Save run to here",
   momentHelp = "Downloads the run up to this point as a scenario.",
   saveSession = "Save session",
-  saveHelp = "Downloads every action as a scenario that you can replay in the playground.",
+  saveHelp = "Downloads every action as a scenario that you can replay in the player.",
   end = "End",
   endText = "No one will be able to act. You can still replay and save the session.",
   endIt = "End room",

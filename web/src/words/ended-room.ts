@@ -14,7 +14,7 @@ export enum Words {
   keepIt = "Save or share",
   copyLink = "Copy link",
   saveSession = "Save session",
-  keepHelp = "The link opens the run at this point. A saved session is a scenario that you can replay in the playground.",
+  keepHelp = "The link opens the run at this point. A saved session is a scenario that you can replay in the player.",
 }
 
 export const toLesson = (title: Put): string => `Lesson: ${title}`;

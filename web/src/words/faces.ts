@@ -35,7 +35,7 @@ export enum Words {
   goThere = "Go to room",
   joinAgain = "Join again",
   endedHeading = "The room has ended",
-  endedText = "You can still replay the session here, or save it as a scenario for the playground.",
+  endedText = "You can still replay the session here, or save it as a scenario for the player.",
   older = "older version",
   olderHeading = "This room was created with an older version",
   olderText = "You can view it, but not continue it. The teacher can copy it into the current version from the point shown. The copy is a new room with its own join code.",

@@ -10,7 +10,7 @@ export enum Words {
   sandboxed = "this page is in a sandboxed iframe, which needs both allow-scripts and allow-same-origin",
 }
 
-export const noScenario = (name: Put): string => `There is no scenario called “${name}”. It may have been renamed; the playground lists all scenarios.`;
+export const noScenario = (name: Put): string => `There is no scenario called “${name}”. It may have been renamed; each system’s Scenarios tab lists them.`;
 export const notLoaded = (why: Put): string => `The scenario could not be loaded: ${why}.`;
 export const policyForgets = (site: Put): string => `this page’s Content-Security-Policy must allow frame-src ${site}`;
 export const silent = (site: Put): string => `${site} is not responding`;
