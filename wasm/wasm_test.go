@@ -177,7 +177,11 @@ func TestEachScenarioIsTheSameRunNativelyAndAsWebAssembly(t *testing.T) {
 			if len(texts) < 4 {
 				t.Fatalf("expected more than %d scenarios", len(texts))
 			}
-			for _, name := range slices.Sorted(maps.Keys(texts)) {
+			names := slices.Sorted(maps.Keys(texts))
+			if !*every {
+				names = testinput.Sample(names, 3)
+			}
+			for _, name := range names {
 				passed := t.Run(name, func(t *testing.T) {
 					if wasm == nil {
 						wasm = startFor(t, owner, m.Name)

@@ -14,6 +14,7 @@ import (
 	"quorumlab/protocols"
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/enginetest/testinput"
 	"quorumlab/wasm/bridge"
 )
 
@@ -54,11 +55,11 @@ func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	if err := chromedp.Do(ctx, chromedp.WaitReady("#ready")); err != nil {
 		t.Fatal(err)
 	}
-	most := someFrames
+	names, most := testinput.Sample(library.Names(), 3), someFrames
 	if *every {
-		most = 1 << 20
+		names, most = library.Names(), 1<<20
 	}
-	for _, name := range library.Names() {
+	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			text, _ := library.Text(name)
 			call, err := json.Marshal([]any{text, most})
