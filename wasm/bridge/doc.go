@@ -75,7 +75,7 @@
 //	incident S K T I             applies all actions of incident I (from 0), or none, as act does, and records a chapter line: Run
 //	vary S                       body: NAME=VALUE settings, also under their real names. The same actions at the same times with those
 //	                             settings:                                   {"text":"…","dropped":[{"line":"at 25ms crash n5","why":"…"}]}
-//	fix S [events=N]             the first change with which the same faults do no harm: {"fix":{"settings":"acks=all","label":"acks=all"}},
+//	fix S [events=N]             the first change that improves the same faults' verdict: {"fix":{"settings":"acks=all","label":"acks=all"}},
 //	                             no "fix" if there is none or nothing is wrong, or {"more":true}: ask again. If anything was rerun,
 //	                             "says" has sentences about what that showed, including what the fix leaves wrong
 //
@@ -92,6 +92,11 @@
 // protocol's settling time later. A sandbox run ends that long after its last action; before the first it has no end, and neither has a
 // room. A run is a sandbox run if it has an incident, if its script is the sandbox's apart from settings and warm-up, or once story has
 // been asked with the word sandbox. The requests story and fix compute the run up to its end; extend tells the page of those events.
+//
+// An outcome also has a "verdict" (good, degraded or broken), a "label", and "steps":[{"event":40,"t":2030000,"text":"…","pins":["n1"]}].
+// In a sandbox it may have "recover":{"incident":4,"title":"…"} and "compare":{"title":"Same crash","others":[{"label":"under 3PC",
+// "protocol":"threephase","incident":"kill-the-coordinator"}]}, and a chapter may have a "verdict" and a "question". An incident that
+// waits for a phase of the protocol applies its actions after T; its response still shows event K.
 //
 // The request vary resolves incidents again on the new cluster, and drops the description, expectations and an author's chapters. It also
 // lists under "dropped" a partition that it keeps although new nodes are on neither side. It has no budget: it simulates, without a trace,
@@ -293,6 +298,7 @@
 //	 "harm":[{"name":"lost-writes","title":"lost writes","count":1,"says":"…","event":42,"items":"m1"}],   no count: not measured; says and event are of the first case;
 //	                                    failed-but-applied and still-waiting are listed only when they occur
 //	 "score":{"sent":20,"acknowledged":17,"failed":2,"p99":41000},        p99 of acknowledged operations, by nearest rank; absent without any
+//	 "counters":[{"name":"In doubt","value":"3","note":"of 3","verdict":"degraded"}],   if the protocol declares an answer
 //	 "stage":{"cards":[…],"groups":[…],"links":[…],"legend":[…],"consoles":[…],"thumbnail":[…]},   the protocol's engine.Scene; absent if it has no Stage, or the run has regions
 //	 "ops":[{"op":5,"client":"c1","text":"put key=x value=9","since":400000}]}  open operations
 //
@@ -343,7 +349,7 @@
 //	 "invariants":[{"name":"election safety","title":"One leader in a term"}],
 //	 "assumes":"…",
 //	 "sandbox":{"question":"…","settings":[{"param":"acks","name":"acks","choices":["0","1","all"]}],   engine.Sandbox, if it has one
-//	   "incidents":[{"title":"Kill the leader","icon":"crash"}],"warmup":6000000,"settle":14000000}}
+//	   "incidents":[{"name":"kill-the-leader","title":"Kill the leader","icon":"crash"}],"warmup":6000000,"settle":14000000}}
 //	Field: {"name":"tick","type":"duration","value":"10ms","help":"…","min":"1ms","max":"1s"}
 //	"alias":"linger.ms:ms" and "values":"-1=all" are the real system's keys and values, as in the tags of engine.Field.
 //	"required":true marks a key=value field that a line must give.

@@ -1,0 +1,25 @@
+package cli
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+)
+
+func TestRunEndsWithTheAnswer(t *testing.T) {
+	_, stdout, _ := runText(t, "cluster single-copy server=1 latency=50ms\ncommand c1 put value=x\nrun 1s\ncrash n1\nrestart n1\nrun 1s\n")
+	for _, want := range []string{"\nData lost (broken): The only copy of x was lost in the crash.\n", "\n  Values lost: 1 x\n",
+		"\nWhy:\n  1. n1 stores x in memory and acknowledges it. (50 ms)\n"} {
+		if !strings.Contains(stdout, want) {
+			t.Errorf("want %q in\n%s", want, stdout)
+		}
+	}
+	_, stdout, _ = run(t, "run", "single-copy/two-servers", "--format", "json")
+	var got jsonRun
+	if err := json.Unmarshal([]byte(stdout), &got); err != nil {
+		t.Fatal(err)
+	}
+	if a := got.Branches[0].Answer; a == nil || a.Verdict != "broken" || len(a.Counters) != 4 || len(a.Why) != 3 {
+		t.Errorf("got %+v", a)
+	}
+}
