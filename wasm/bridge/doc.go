@@ -220,6 +220,7 @@
 //	 "locked":["n3"],
 //	 "did":1,"actions":8,            actions done, and left in all; absent: only the budgets bound them
 //	 "left":[{"verb":"crash","left":0,"of":1}],
+//	 "with":[{"command":"put","name":"key","value":"y"}],   the values that the rules demand
 //	 "goals":[{"line":1,"text":"leader n3 term=2","ok":false,"got":"no",     line of the rules
 //	   "near":"Still to achieve: …","met":"Goal met: …"}],                  the text to show before and after a winning Verdict
 //	 "reached":120}                  the first K at which all of them hold, not before the deadline if that decides; absent: not yet
@@ -300,6 +301,7 @@
 //	 "score":{"sent":20,"acknowledged":17,"failed":2,"p99":41000},        p99 of acknowledged operations, by nearest rank; absent without any
 //	 "counters":[{"name":"In doubt","value":"3","note":"of 3","verdict":"degraded"}],   if the protocol declares an answer
 //	 "stage":{"cards":[…],"groups":[…],"links":[…],"legend":[…],"consoles":[…],"thumbnail":[…]},   the protocol's engine.Scene; absent if it has no Stage, or the run has regions
+//	 "names":{"c1":"a shopper"},   what sentences call the nodes whose cards are named; absent if there are none
 //	 "ops":[{"op":5,"client":"c1","text":"put key=x value=9","since":400000}]}  open operations
 //
 // An invariant that the settings don't guarantee has "because":"acks=1", and once it is violated the "event" of that.

@@ -294,7 +294,10 @@ export class Hand {
     if (title && !title.closest("details")?.open) await press(name, () => title);
     const submit = await until(name, () => this.#all<HTMLButtonElement>(".ql-menu form button:not([type=button]), .ql-menu .ql-choice").find((b) => [name, `${node} ${name}`].includes(b.textContent.trim())));
     // If only one node accepts the command, the button names it and there is no node field.
-    if (submit.form) this.#enter(submit.form, submit.textContent.trim() === name ? [node, ...fields] : fields);
+    // What the rules demand is left as the form has filled it in.
+    const rules = this.#form.querySelector("[data-rules] pre, pre[data-rules]")?.textContent ?? "";
+    const demanded = new RegExp(`^with ${command} (.*)`, "m").exec(rules)?.[1]?.split(" ") ?? [], typed = fields.filter((f) => !demanded.includes(f));
+    if (submit.form) this.#enter(submit.form, submit.textContent.trim() === name ? [node, ...typed] : typed);
     return press(name, () => submit);
   }
 

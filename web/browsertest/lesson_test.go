@@ -164,6 +164,7 @@ func TestASliderRunsAgainAtTheSameMoment(t *testing.T) {
 	p.must("the moment is the same", `led('later').time === 200000`)
 	p.must("so is the zoom", `$in('later', '.st small')[0].textContent.startsWith(`+text(shown)+`)`)
 	p.must("its value is beside it", `on('later').querySelector('output').value === '240 ms'`)
+	p.must("between its label and the slider", `(o => o.getBoundingClientRect().right <= o.previousElementSibling.getBoundingClientRect().left)(on('later').querySelector('output'))`)
 	p.run(`on('later').querySelector('[type=checkbox]').click()`)
 	p.until("a switch changes the same text", `led('later').text.includes('count-old-terms=true') && led('later').text.includes('at 240ms partition')`)
 	p.run(`await led('later').show('150ms')`)
@@ -341,7 +342,7 @@ func TestAChallengeIsJudgedOnAFreshRun(t *testing.T) {
 	p.must("focus is at the verdict", `document.activeElement.matches('.ql-verdict')`)
 	p.run(`window.refusal = (await tried(0).conductor.act('crash n3'))?.message`)
 	p.must("what the rules forbid is refused with the reason", `refusal.includes('n3 is locked')`)
-	p.click(`[...tried(0).shadowRoot.querySelectorAll('button')].find(b => named(b) === 'Crash')`)
+	p.click(`tried(0).querySelector('button.ql-chip')`) // a budget opens its menu
 	p.click(`[...tried(0).shadowRoot.querySelectorAll('.ql-menu .ql-choice')].find(b => b.textContent.includes('n1'))`)
 	p.until("the budget is less", `chips(0).includes('Crash a server none left')`)
 	p.must("the verdict on the earlier attempt is gone", `!verdict(0)`)

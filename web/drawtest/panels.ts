@@ -97,6 +97,8 @@ export function whatAStepChangedIsWashed(root: HTMLElement): string[] {
     must(`${now.kind}: washed is ${compared.join(" | ")}, not ${was} | ${washed}`, compared[0] === was && compared[1] === washed);
     must(`${now.kind}: without a step before, nothing is washed`, drawn(root, 388, now, undefined, (host) => host.querySelector(".ql-was, .ql-now, .new") === null));
   });
+  const mixed = { ...panel("ledger", [row("n2", [cell("dollars 9")]), row("n3", [cell("chairs 2")])]), mixedUnits: true };
+  must("unlike units have no total", drawn(root, 388, mixed, undefined, (host) => host.querySelector("tbody") !== null && !host.querySelector("tfoot")));
   const kept = panel("keyspace", [row("s1", [cell("a–f", 1)], 7), row("s2", [cell("a–f", 1, "copy"), cell("g–z", 7)], 27)]);
   must("a copy is told of beside whose it is", drawn(root, 388, kept, undefined, (host) => host.querySelector("li")?.textContent === "a–f s1, replicas: s2" && host.querySelectorAll(".ql-keys-bar > *").length === 2));
   return faults;

@@ -53,6 +53,7 @@ const cases: readonly (readonly [got: string, want: string])[] = [
   [told("90m"), "1 h 30 min"],
   [named("c1 asks n1 and n2. c1’s order is in n2's log.", nodes), "A shopper asks n1 and Payments. A shopper’s order is in Payments' log."],
   [named("n2 drops n2.4 and runs “tell n2”, to=n2.", nodes), "Payments drops n2.4 and runs “tell n2”, to=n2."],
+  [named("Success rate for c1: 97%", nodes), "Success rate for shoppers: 97%"],
   [goal(decl, "leader"), "a leader is elected"],
   [goal(decl, "isr"), "in-sync replicas > 0"],
   [goal(decl, "got"), "“got”"],

@@ -153,11 +153,9 @@ func (t *Teller) explainHarm(h *sim.HarmCount, onset sim.EventID) []string {
 	if t.head.Protocol().System != nil { // its audit finds harm long after the fact
 		return []string{first.Text}
 	}
-	if h.Kind == sim.StaleReads && first.Op > 0 {
+	if first.Op > 0 {
 		op := &t.head.Ops()[first.Op-1]
-		if read, plain := strings.CutSuffix(first.Text, " returned "+engine.TextOf(op.Out)); plain {
-			first.Text = read + " returned " + strings.TrimPrefix(engine.TextOf(op.Out), "value ")
-		}
+		first.Text = phrase.Tidy(first.Text, op.In, op.Out)
 	}
 	if h.Kind != sim.LostWrites || first.Op == 0 || t.head.Ops()[first.Op-1].Open() {
 		return t.explainViolation(first.Text, onset)

@@ -2,6 +2,7 @@
 
 import { Refused } from "../engine/failures";
 import type { Figure } from "../figure/figure";
+import { named } from "../engine/names";
 import type { Player } from "../figure/player";
 import { eventAt, parseMoment, type Moment } from "../engine/time";
 import type { View } from "../figure/view";
@@ -181,6 +182,12 @@ export class Conductor {
   act(line: string): Promise<Refused | undefined> {
     this.#cancelPlayback();
     return this.figure.act(line);
+  }
+
+  /** A text with its nodes called as the figure calls them. */
+  named(text: string): string {
+    const nodes = this.figure.shown()?.nodes;
+    return nodes ? named(text, nodes) : text;
   }
 
   /** Pauses, and opens the menu for one verb or command beside a button. */

@@ -7,9 +7,10 @@ export type Nodes = ReadonlySet<string> & { readonly names?: Frame["names"] };
 
 export const nodesOf = ({ nodes, names }: Frame): Nodes => Object.assign(new Set(nodes.map((n) => n.id)), { names });
 
-/** A node's name after some text. One with an article, such as "a shopper", is capitalized where it begins a sentence. */
+/** A node's name after some text. "a shopper" becomes "A shopper" where it begins a sentence, and "shoppers" after "for" or "on". */
 export function nameOf(id: string, { names }: Nodes, before = ""): string {
   const name = names?.[id] ?? id;
+  if (/\b(for|on) $/.test(before)) return name.replace(/^a (.*)/, "$1s");
   return /(^|[.!?] )$/.test(before) ? name.replace(/^a /, "A ") : name;
 }
 

@@ -8,7 +8,7 @@ import type { Refused } from "../engine/failures";
 import type { Challenge as Standing, Verdict } from "../engine/answers";
 import { Budgets } from "./budgets";
 import { Deadline } from "./deadline";
-import { alive, attend, labFor, reveal, revealFigure, type Lab, type Shown } from "./figures";
+import { alive, attend, keepInView, labFor, reveal, revealFigure, type Lab, type Shown } from "./figures";
 import type { Notes } from "./kept";
 import { Pauses } from "./pauses";
 import type { Settings } from "./settings";
@@ -98,8 +98,8 @@ export class Challenge {
       const { Settings } = await import("./settings");
       this.#settings = new Settings(sliders, () => this.#begin(lab));
     }
-    if (first) revealFigure(lab, "center");
     if (!lab.contains(document.activeElement)) attend(lab);
+    if (first) keepInView(lab, this.#judge, this.#chips.element);
   }
 
   /** The run from its first moment, with the settings that were chosen. */
@@ -146,13 +146,10 @@ export class Challenge {
 
   #moved({ challenge, event, t, text }: Moment): void {
     if (!challenge) return;
-    const first = !this.#standing;
     this.#standing = challenge;
     this.#show(challenge);
     this.#deadline.show(challenge, event, t);
     if (this.#missed !== undefined && this.#missed !== text && !this.#settings) [this.#verdict.hidden, this.#missed] = [true, undefined];
-    // The goals appear above the figure with its first frame, and push it down.
-    if (first && this.#lab) revealFigure(this.#lab, "center");
     const { reached } = challenge, over = this.#lab?.conductor?.over ?? false, did = `${text} ${reached ?? 0}`;
     this.#pauses.moved(over);
     // A slider keeps the playhead where it is, so settings are judged only when that is asked for, or when Play reaches the deadline.
@@ -166,12 +163,17 @@ export class Challenge {
   #show(standing: Standing): void {
     const { goals, did } = standing, conductor = this.#lab?.conductor, winner = this.#winner;
     const won = winner !== undefined && conductor?.text === winner.text && did === winner.did && conductor.event >= winner.event;
-    fill(this.#goals, ...goals.map((g) => h("li", { class: won ? "ok" : undefined }, icon(won ? "ok" : "until"), won ? g.met : g.near)));
+    const named = (text: string): string => this.#named(text);
+    fill(this.#goals, ...goals.map((g) => h("li", { class: won ? "ok" : undefined }, icon(won ? "ok" : "until"), named(won ? g.met : g.near))));
     // What is missing first is what one plays for.
-    this.#near.textContent = (won ? goals.at(-1)?.met : (goals.find((g) => !g.ok) ?? goals.at(-1))?.near) ?? "";
+    this.#near.textContent = named((won ? goals.at(-1)?.met : (goals.find((g) => !g.ok) ?? goals.at(-1))?.near) ?? "");
     const par = Number(this.form.dataset["par"] ?? 0);
     this.#count.textContent = [say("actions", { n: did }), par ? say("par", { n: par }) : ""].filter(Boolean).join("; ");
     this.#chips.show(standing);
+  }
+
+  #named(text: string): string {
+    return this.#lab?.conductor?.named(text) ?? text;
   }
 
   /** What a verb does, as the page's rules say it. */
@@ -211,14 +213,14 @@ export class Challenge {
     const did = this.#standing?.did ?? 0, best = Number(this.notes.get(this.#name) ?? Infinity);
     this.notes.set(this.#name, String(Math.min(best || Infinity, did)));
     this.done = true;
-    this.#tell("won", h("b", {}, say("reached", { at: time(t) })), ` ${says} ${did ? say("solved", { n: did }) : ""}`);
+    this.#tell("won", h("b", {}, say("reached", { at: time(t) })), ` ${this.#named(says)} ${did ? say("solved", { n: did }) : ""}`);
     this.#reveal(this.#won);
     if (this.#solve) this.#solve.hidden = false;
     this.finished();
   }
 
   #miss(v: Verdict, conductor: Conductor): void {
-    this.#tell("missed", h("b", {}, say("missed")), ` ${v.says ?? v.text}`);
+    this.#tell("missed", h("b", {}, say("missed")), ` ${this.#named(v.says ?? v.text)}`);
     this.#missed = conductor.text;
     if (!this.#settings && !conductor.over) this.#verdict.append(" ", say("stillHere"));
     if (this.#solve) this.#solve.hidden = false;
