@@ -4,6 +4,7 @@ import { fill, h } from "../dom/dom";
 import { named, nameOf, type Nodes } from "../engine/names";
 import { icon, type IconName } from "../draw/index";
 import { Fields, type FormField } from "./fields";
+import { isTyping, lettersOn } from "./keys";
 import { Words } from "../words/hands";
 
 interface Row {
@@ -141,7 +142,7 @@ export class Menu {
     };
     return h(
       "button",
-      { type: "button", class: "ql-choice", click: pick },
+      { type: "button", class: "ql-choice", "aria-keyshortcuts": c.key, click: pick },
       c.icon ? icon(c.icon) : h("span", { class: "ql-i" }),
       h("span", {}, named(c.label, nodes), c.detail ? h("span", { class: "dim" }, named(` ${c.detail}`, nodes)) : null, helpLine(c.help)),
       c.key ? h("kbd", { class: "ql-key" }, c.key) : null,
@@ -175,8 +176,12 @@ export class Menu {
       return;
     }
     if (e.key !== "ArrowDown" && e.key !== "ArrowUp") {
-      // Don't trigger the figure's shortcuts.
+      // A key that an item shows picks that item. Don't trigger the figure's shortcuts.
       e.stopPropagation();
+      if (e.altKey || e.ctrlKey || e.metaKey || isTyping(e) || !lettersOn()) return;
+      const item = [...this.#list.querySelectorAll<HTMLElement>("[aria-keyshortcuts]")].find((b) => b.getAttribute("aria-keyshortcuts") === e.key);
+      if (item) e.preventDefault();
+      item?.click();
       return;
     }
     const target = e.composedPath()[0];
