@@ -3,6 +3,7 @@
 import type { Decl } from "../engine/answers";
 import type { Session } from "../engine/session";
 import { eventAt, type Moment } from "../engine/time";
+import { cruise, cruisingSpeed } from "../story/cruise";
 import { playingTime, speedAt, timeAfter } from "../story/pacing";
 import type { Teller } from "../story/teller";
 import { FrameClock } from "./frame-clock";
@@ -81,7 +82,12 @@ export class Player {
   /** The speed at the playhead. */
   get pace(): number {
     const paced = this.auto ? speedAt(this.teller?.story?.stretches ?? [], this.t) : undefined;
-    return paced === undefined ? this.speed : paced * this.#haste;
+    return paced !== undefined ? paced * this.#haste : this.#cruises ? cruisingSpeed(this.session.run, this.speed) : this.speed;
+  }
+
+  /** Whether playback is paced even where the story sets no pace. */
+  get #cruises(): boolean {
+    return this.auto && this.teller?.telling.sandbox === true;
   }
 
   /** The factor by which hurry speeds up paced playback. */
@@ -166,6 +172,8 @@ export class Player {
     this.t = Math.max(0, Math.min(t, this.session.now, this.gate?.t ?? Infinity));
     this.k = Math.max(this.session.first, Math.min(this.session.run.countAt(this.t), this.last));
     this.session.computeTo(t);
+    // Playback stops at the end of the story, however it gets there.
+    if (t === this.teller?.story?.end) this.pause();
     this.moved("seek");
   }
 
@@ -282,7 +290,7 @@ export class Player {
     this.#waited = this.auto && this.teller?.stale ? this.#waited + ms : 0;
     if ((this.#waited && this.#waited < storyWaitMs) || this.#awaitsPauses) return;
     const wanted = this.#timeAfter(Math.min(ms, maxMs));
-    const ahead = Math.max(2_000_000 * this.speed, 200_000);
+    const ahead = Math.max(2_000_000 * (this.#cruises ? cruisingSpeed(session.run, this.speed) : this.speed), 200_000);
     if (session.now < wanted + ahead) session.computeTo(wanted + 2 * ahead);
     const t = Math.min(wanted, session.now);
     if (t < wanted && session.ended) this.playing = false;
@@ -300,8 +308,11 @@ export class Player {
   /** The time that playback reaches after another ms. */
   #timeAfter(ms: number): number {
     const stretches = (this.auto && this.teller?.story?.stretches) || [];
-    if (speedAt(stretches, this.t) === undefined) return this.t + ms * 1000 * this.speed;
-    return timeAfter(stretches, playingTime(stretches, this.t) + ms * this.#haste);
+    if (speedAt(stretches, this.t) !== undefined) return timeAfter(stretches, playingTime(stretches, this.t) + ms * this.#haste);
+    if (!this.#cruises) return this.t + ms * 1000 * this.speed;
+    const { session } = this, { t, wanted } = cruise(session.run, session.now, this.t, ms, this.pace);
+    if (wanted > session.now) session.computeTo(wanted);
+    return t;
   }
 
   /** Where playback will pause: the gate, or the stop if that is still ahead and comes first, or else the end of the story or a challenge's next pause. */

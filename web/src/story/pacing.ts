@@ -13,12 +13,13 @@ export interface Stretch {
 }
 
 /** How long a message is visible around a key event. */
-const flightMs = 400;
+export const flightMs = 400;
 /** How long playback lingers after a key event, so that its caption can be read. */
 export const holdMs = 2000;
 /** How long the rest of a chapter plays: lineMs per noteworthy moment, within these limits. */
 const restMinMs = 3000, restMaxMs = 6000, lineMs = 400;
-const waitMs = 500;
+/** How long a skipped wait plays. */
+export const waitMs = 500;
 
 /**
  * plan divides a run into stretches. starts: the times of the chapters' key events. flight: the usual message latency. moments: the

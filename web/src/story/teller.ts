@@ -39,7 +39,7 @@ export class Teller {
   #fetching: Promise<void> | undefined;
   #fix: FixSearch | undefined;
 
-  constructor(private readonly session: Session, private readonly telling: Telling, private readonly changed: () => void) {}
+  constructor(private readonly session: Session, readonly telling: Telling, private readonly changed: () => void) {}
 
   /** Brings the story up to date. It is cheap if nothing has changed. hidden: the reader may see none of it. */
   refresh(limit: Limit | undefined, hidden: boolean): Promise<void> | undefined {
@@ -99,7 +99,7 @@ export class Teller {
   ending(): Ending | undefined {
     const outcome = this.story?.outcome;
     if (!outcome) return undefined;
-    if (!this.#fix && this.telling.fixes && (outcome.kind === "harm" || outcome.kind === "violated")) void this.#findFix();
+    if (!this.#fix && this.telling.fixes && outcome.verdict && outcome.verdict !== "good") void this.#findFix();
     return { outcome, fix: this.#fix?.fix, reruns: this.#fix?.says, was: this.was };
   }
 

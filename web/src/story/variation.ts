@@ -54,11 +54,16 @@ export async function vary(host: Host, old: Player, settings: string): Promise<v
   if (dropped?.length) host.notice.show(Say.dropped(dropped, text), false);
 }
 
-/** startOver plays the page's scenario from its start. A sandbox keeps its settings. */
+/** startOver plays the page's scenario from its start. A sandbox keeps its settings, and skips its warm-up. */
 export async function startOver(host: Host, { session: before, k }: Player): Promise<void> {
   const { sandbox, text } = host.options, settings = (sandbox && before.decl.sandbox?.settings) || [];
   const valuesOf = async (session: Session, at: number): Promise<string[]> => (settings.length ? (await session.ask<SandboxState>(`sandbox ${session.id} ${at}`)).values : []);
-  const values = await valuesOf(before, k), opened = await host.put(text, false, (session) => Promise.resolve(host.playerOf(session)));
+  const values = await valuesOf(before, k), opened = await host.put(text, false, async (session) => {
+    const player = host.playerOf(session), start = (sandbox && session.decl.sandbox?.warmup) || 0;
+    await session.reach(start);
+    if (start) player.seek(start);
+    return player;
+  });
   if (!opened) return;
   const { player } = opened, defaults = await valuesOf(player.session, player.k);
   const changed = settings.flatMap((s, i) => (values[i] === defaults[i] ? [] : [`${s.param}=${values[i]}`]));
