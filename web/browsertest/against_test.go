@@ -13,11 +13,12 @@ func opposed(t *testing.T, s sight) *tab {
 	return p
 }
 
-// goTo presses the timeline, so many hundredths of its width from the left.
+// goTo seeks to so many hundredths of the script's length.
 func (p *tab) goTo(what string, hundredths int) {
 	p.Helper()
-	at := get[[]float64](p, `((part) => { const r = $('.timeline svg').getBoundingClientRect(); return [r.left + r.width * part / 100, r.bottom - 16] })(`+strconv.Itoa(hundredths)+`)`)
-	p.moved(what, func() { p.mouse("mousePressed", at[0], at[1]); p.mouse("mouseReleased", at[0], at[1]) })
+	p.moved(what, func() {
+		p.run(`const { session } = lab.figure.player; await session.reachScriptEnd(); lab.figure.seek(Math.round(session.wanted * ` + strconv.Itoa(hundredths) + ` / 100))`)
+	})
 }
 
 const (
@@ -59,7 +60,7 @@ func TestARunIsHeldAgainstItselfWithAMistakeOrOtherValues(t *testing.T) {
 	p.goTo("nearly the end", 99)
 	// The violation is shown in place of the narration.
 	p.until("without keys the card is charged once more", `/executed Charge for o1 2 times/.test($$('.against .half')[1].querySelector('.wrong').innerText)`)
-	p.until("and only its chapters say so", `$$('.against .half').map(h => h.querySelector('.chapters .harmed')?.textContent.includes('1 duplicated') ?? false).join() === 'false,true'`)
+	p.until("and only its chapters say so", `$$('.against .half').map(h => h.querySelector('.chapters li .broken')?.textContent.includes('1 duplicated') ?? false).join() === 'false,true'`)
 	p.must("and it is said what that breaks", `/once/i.test($$('.against .half')[1].querySelector('.wrong').innerText) && !$$('.against .half')[0].querySelector('.wrong').checkVisibility()`)
 	choose(".values", "credit=1")
 	p.until("with other values it is another run", `/canceled|rejects|rejected/.test(`+beside+`)`)
@@ -120,9 +121,9 @@ func TestComparedRunsHaveTheirOwnStagesScoresAndChapters(t *testing.T) {
 	p := figure(t, "/play/kafka/acks-1?against=kafka/acks-all", sight{width: 1440, height: 900, theme: "light", calm: true})
 	p.until("both have a stage and chapters", `$$('.against .half').filter(h => h.querySelector('[data-card=n1]') && h.querySelector('.chapters li')).length === 2`)
 	p.run(`lab.figure.seek(lab.figure.shown().story.end)`)
-	const lost = `$$('.against .scoreboard').map(s => Number(s.children[2].querySelector('b').textContent))`
+	const lost = `$$('.against .scoreboard').map(s => Number([...s.children].find(d => d.textContent.startsWith('Lost')).querySelector('b').textContent))`
 	p.until("only acks=1 loses records", `(([a, b]) => a > 0 && b === 0)(`+lost+`)`)
-	p.until("and only its chapters say so", `$$('.against .half').map(h => Boolean(h.querySelector('.chapters .harmed'))).join() === 'true,false'`)
+	p.until("and only its chapters say so", `$$('.against .half').map(h => Boolean(h.querySelector('.chapters li .broken'))).join() === 'true,false'`)
 	p.must("each stage fits its column", `$$('.against .half').every(h => h.querySelector('.cluster svg').getBoundingClientRect().right <= h.getBoundingClientRect().right + 1)`)
 }
 

@@ -439,7 +439,7 @@ func TestARunGoesOnUntilAnythingThatIsDeclared(t *testing.T) {
 	p.run(hands)
 	p.click(`button('Run until: choose a goal')`)
 	p.click(`row('an invariant is violated')`)
-	p.until("it is broken", `/violated/.test($('.caption.is-violated')?.innerText) && $('.checks .no')`)
+	p.until("it is broken", `/violated/i.test($('.end-card.is-violated.broken')?.innerText) && $('.checks .no')`)
 }
 
 func TestAScenarioRunsAgainWithOtherParametersAndSaysWhichActionsNoLongerFit(t *testing.T) {
@@ -463,7 +463,7 @@ func TestAScenarioRunsAgainWithOtherParametersAndSaysWhichActionsNoLongerFit(t *
 	p.click(`button('Run again with')`)
 	p.until("the form has what is so now", `$('.rerun:not([hidden]) form') && $$('.rerun .ql-field').some(f => f.querySelector('input')?.value === '30ms')`)
 	p.run(`set('no-replies', true); set('critical section', '20ms'); $('.rerun form').requestSubmit()`)
-	p.until("the mistake breaks it", `/n1 and n2/.test(lab.figure.player.session.text.includes('no-replies=true') ? (button('Step').click(), $('.told').innerText) : '')`)
+	p.until("the mistake breaks it", `/n1 and n2/.test(lab.figure.player.session.text.includes('no-replies=true') ? (button('Step').click(), $('.told').textContent) : '')`)
 	p.run(`lab.figure.show(3)`)
 	p.until("it is at the last event but one", `fig().dataset.k === '3' && still()`)
 	p.run(`lab.figure.step(); requestAnimationFrame(() => lab.figure.step())`)

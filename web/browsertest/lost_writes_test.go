@@ -8,9 +8,9 @@ const lostCount = `$$('.scoreboard > div').find(d => d.textContent.startsWith('L
 func TestALostRecordIsNeverShownAsGreen(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/kafka/acks-1", desktop)
-	p.until("nothing is lost at first", lostCount+` === '0' && !$('.scoreboard .harmed') && !$('.checks .harm')`)
+	p.until("nothing is lost at first", lostCount+` === '0' && !$('.scoreboard .broken') && !$('.checks .harm')`)
 	p.run(`lab.figure.seek(9010000)`)
-	p.until("the record is counted as lost", lostCount+` === '1' && $('.scoreboard .harmed')`)
+	p.until("the record is counted as lost", lostCount+` === '1' && $('.scoreboard .broken')`)
 	p.must("the invariant is violated, and names the setting", `$$('.checks .harm').some(e => /Not guaranteed with acks=1/.test(e.innerText))`)
 	p.must("the run has not ended", `!$('.checks .no')`)
 }

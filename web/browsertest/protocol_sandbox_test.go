@@ -3,6 +3,8 @@ package browsertest
 import (
 	"strings"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
 // sandboxHelpers defines counter, the number in a scoreboard cell, and setting, the row of the setting with that name.
@@ -25,12 +27,15 @@ func TestAVisitorOnAPhoneLosesARecordFixesItAndSharesTheRun(t *testing.T) {
 	p.until("it has five brokers", `brokers() === 5 && setting('brokers').querySelector('output').textContent === '5'`)
 	p.click(`button('Incidents')`)
 	p.click(`usable('Isolate the leader')`)
-	p.until("playback ends with a loss", `$('.caption.is-harm') && counter('Lost') > 0`)
+	p.until("playback ends with a loss", `$('.end-card.broken') && counter('Lost') > 0`)
 	p.must("the end card names the record and the setting", `/m\d+/.test($('.end-card').innerText) && $('.end-card').innerText.includes('acks=1')`)
-	p.must("the end card is on screen", `(r => r.top >= 0 && r.bottom <= $('.ql-transport').getBoundingClientRect().top)($('.end-card').getBoundingClientRect())`)
+	p.run(layoutHelpers)
+	p.until("its title is on screen, in the card or above the controls", `(onScreen('.answer') || onScreen('.banner')) && $('.banner').textContent.includes($('.answer h2').textContent)`)
+	p.until("the fix is offered", `button('Rerun with acks=all')`)
+	p.must("the card is under the stage, and no wider than the page", `box('.end-card').top >= box('.cluster').bottom && document.documentElement.scrollWidth <= innerWidth`)
 
 	p.click(`button('Rerun with acks=all')`)
-	p.until("the same incident does no harm", `$('.caption.is-ok') && counter('Lost') === '0' && $('.scoreboard .was')`)
+	p.until("the same incident does no harm", `$('.end-card.ended:not(.broken)') && counter('Lost') === '0' && $('.scoreboard .was')`)
 	p.share("Link to this moment")
 	p.until("the link is copied", `window.copied`)
 	link := get[string](p, `copied`)
@@ -55,6 +60,15 @@ func TestASandboxKeepsTheExpertToolsOnePressAway(t *testing.T) {
 	p.must("the expert tools are closed", tools+`.every(shown => !shown)`)
 	p.until("only the incidents that apply are enabled", `usable('Kill the leader') && button('Restart brokers').ariaDisabled === 'true'`)
 
+	const listed = `$$('.invariants li').filter(li => li.checkVisibility()).length`
+	p.must("two invariants are listed", listed+` === 2`)
+	p.click(`$('.invariants button')`)
+	p.until("their count opens the rest", listed+` === lab.figure.shown().frame.invariants.length && `+listed+` > 2`)
+
+	p.run(`lab.figure.menu({kind: 'node', id: 'n3'})`)
+	p.until("a node's menu is open", `$('[role=dialog]:not([hidden]) [aria-keyshortcuts=p]')`)
+	p.press("p")
+	p.until("the key that an item shows picks it", `option('n3').includes('paused') && !$('[role=dialog]:not([hidden])')`)
 	p.run(`lab.figure.choose({kind: 'node', id: 'n2'}); fig().focus()`)
 	p.press("k")
 	p.until("shortcuts work, and the incidents follow", `option('n2').includes('crashed') && usable('Restart brokers')`)
@@ -62,10 +76,42 @@ func TestASandboxKeepsTheExpertToolsOnePressAway(t *testing.T) {
 	p.until("it starts over", `!lab.figure.player.session.text.includes('crash') && !option('n2').includes('crashed')`)
 
 	p.click(`document.querySelector('[data-opens=expert]')`)
-	p.until("the expert tools replace the settings", tools+`.every(Boolean) && !$('.settings').checkVisibility()`)
+	p.until("the expert tools remove nothing", tools+`.every(Boolean) && ['.settings', '.incidents', '.scoreboard'].every(s => $(s).checkVisibility())`)
+	p.until("the timeline has the chapters' scale", `(([a, b]) => Math.abs(a - b) < 2)(['.timeline .head', '.chapters .playhead'].map(s => (r => r.left + r.width / 2)($(s).getBoundingClientRect())))`)
 	p.share("Embed")
 	p.until("the sandbox can be embedded", `document.querySelector('#tag-lines').innerText.includes('scenario="kafka/sandbox"')`)
 
 	p.run(`location.hash = 'runs-2'; setTimeout(() => location.reload())`)
 	p.until("a link to a group of scenarios leads to their tab", `location.pathname === '/protocols/kafka/scenarios' && document.querySelector(':target')?.id === 'runs-2'`)
+}
+
+func TestALinkStartsAnIncidentWhoseEndCardExplainsIt(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/play/kafka?incident=isolate-the-leader", sight{width: 1366, height: 768, theme: "light"})
+	p.run(layoutHelpers)
+	p.until("the incident has started", `lab.figure.shown()?.story?.end && /isolated/.test($('.chapters').textContent)`)
+	p.run(`const f = lab.figure; f.show(f.shown().story.chapters.at(-1).event); f.toggle()`)
+	p.until("the last chapter plays", `button('Stop') && $('.chapters li:last-child [aria-current]')`)
+	p.run(`button('Next chapter').click()`)
+	p.until("Next chapter stops on the end card", `$('.end-card.broken') && button('Play') && still()`)
+	p.must("it replaces the sidebar, and nothing else", `!$('.incidents').checkVisibility() && ['.answer', '.scoreboard', '.narr'].every(onScreen)`)
+	p.must("screen readers hear its title", `$('.told > [role=status]:last-child').textContent.includes($('.answer h2').textContent.replace(/\.$/, ''))`)
+	p.must("it leads on", `$('.next a[data-kind=lesson]') && button('Copy link')`)
+	p.until("its steps are pinned", `$$('.steps li').length >= 3 && $$('.callout').length > 0 && !$('.callout.is-lit')`)
+
+	p.run(`window.first = lab.figure.shown().story.outcome.steps[0]; $('.steps li button').focus()`)
+	p.press(kb.Enter)
+	p.until("a step goes to its event and lights its pin", `shown() === first.event && $('.callout.is-lit')?.textContent === '1' && $('.steps li [aria-current]')`)
+	p.must("the card stays, with the focus", `onScreen('.answer') && lab.shadowRoot.activeElement === $('.steps li button')`)
+
+	p.click(`button('Incidents and settings')`)
+	p.until("the sidebar is back, and the focus is on the way to the card", `$('.incidents').checkVisibility() && !$('.callout') && lab.shadowRoot.activeElement === $('.reopen')`)
+	p.press(kb.Enter)
+	p.until("the card is back", `onScreen('.answer')`)
+	p.run(`window.storyEnd = lab.figure.shown().story.end`)
+	p.click(`$$('.next button').find(b => named(b) === 'Heal the network')`)
+	p.until("the repair follows the story's end, not the step", `(run => run.timeOf(run.actions.at(-1)) >= storyEnd)(lab.figure.player.session.run) && $('.incidents').checkVisibility()`)
+
+	p = figure(t, "/play/kafka?incident=%3Cb%3Eflood", sight{width: 1366, height: 768, theme: "light", calm: true})
+	p.until("an unknown name gets the valid ones", `/no incident named “<b>flood”.*isolate-the-leader, /.test($('.notice').innerText)`)
 }

@@ -44,7 +44,7 @@ func TestACounterexampleCanBeFoundExploredAndShared(t *testing.T) {
 	p.click(`press('What if this had not happened?')`)
 	p.until("without the action there is no violation, and the chart is hidden", `$('.branches [aria-selected=true]').textContent === 'what-if' && !$('.likely') && /Without that action, there is no violation/.test($('.notice').innerText)`)
 	p.click(`press('Why does it fail?')`)
-	p.until("the last step violates the invariant, and its causes are highlighted", `fig().matches('.over') && $('.caption.is-violated') && $('.st.lit') && $('.likely')`)
+	p.until("the last step violates the invariant, and its causes are highlighted", `fig().matches('.over') && $('.end-card.is-violated') && $('.st.lit') && $('.likely')`)
 
 	p.click(`press('Link to this run')`)
 	p.until("the URL links to the run", `location.hash.startsWith('#1.')`)

@@ -51,9 +51,9 @@ export class Column {
     this.#violation.hidden = !violation;
     this.narration.element.hidden = !!violation;
     setText(this.#violation, violation ? ended(violation) : "");
-    const { stage, score, nodes } = view.frame;
+    const { stage, score, counters, nodes } = view.frame;
     this.element.classList.toggle("staged", stage !== undefined);
-    this.#scoreboard.element.hidden = !score || !(score.sent || nodes.some((n) => n.outside));
+    this.#scoreboard.element.hidden = !counters && (!score || !(score.sent || nodes.some((n) => n.outside)));
     for (const part of [this.#scoreboard, this.#chapters, this.stage, this.narration, this.time]) part.update(view);
   }
 }
@@ -119,7 +119,7 @@ export class OtherRun {
     return {
       ...view, session, run: session.run, decl: session.decl, k, frame, before: undefined, chosen: undefined, focus: undefined,
       lit: undefined, causes: new Set(), consequences: new Set(), end: session.now, wanted: session.wanted,
-      nodes: new Set(frame.nodes.map((n) => n.id)), mine: new Set(), story: this.#story(view, session), ending: undefined,
+      nodes: new Set(frame.nodes.map((n) => n.id)), mine: new Set(), story: this.#story(view, session), ending: undefined, callouts: undefined,
     };
   }
 

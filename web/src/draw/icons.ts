@@ -50,6 +50,7 @@ const PATHS = {
   close: "M5 5L15 15M15 5L5 15",
   down: "M5 8L10 13L15 8",
   right: "M8 5L13 10L8 15",
+  broken: "M7 2.5H13L17.5 7V13L13 17.5H7L2.5 13V7ZM7.5 7.5L12.5 12.5M12.5 7.5L7.5 12.5",
   warn: "M10 3L18 16.5H2ZM10 8V11.5M10 14h.01",
 } as const;
 

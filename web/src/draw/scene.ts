@@ -252,6 +252,8 @@ export interface TimelineData {
   /** How much is computed, in microseconds. */
   end: number;
   now: number;
+  /** A scale that is not linear, between times and positions from 0 to 1. It has no axis. Its key changes when it does. */
+  scale?: { key: unknown; place(t: number): number; timeAt(place: number): number } | undefined;
   /** What the space-time diagram shows. */
   window?: { from: number; to: number } | undefined;
   /** What an empty stretch is called, such as "no leader". */

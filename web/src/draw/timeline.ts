@@ -72,14 +72,14 @@ export class TimelineView {
   }
 
   height(d: TimelineData): number {
-    return BAND_TOP + BAND + 10 + d.forks.length * FORK + 20;
+    return BAND_TOP + BAND + 10 + d.forks.length * FORK + (d.scale ? 0 : 20);
   }
 
   render(d: TimelineData): void {
     this.data = d;
     const h = this.height(d), foot = BAND_TOP + BAND + 10 + d.forks.length * FORK;
     size(this.svg, d.width, h);
-    const now = [d.width, d.end, d.reigns, d.reigns.length, d.faults, d.faults.length, d.commits, d.commits.length, d.forks, d.decl, d.nobody];
+    const now = [d.width, d.end, d.reigns, d.reigns.length, d.faults, d.faults.length, d.commits, d.commits.length, d.forks, d.decl, d.nobody, d.scale?.key];
     if (now.some((v, i) => v !== this.drawn[i])) {
       this.drawn = now;
       this.drawRun(d, foot);
@@ -102,7 +102,8 @@ export class TimelineView {
   hit(px: number, _py?: number): number | undefined {
     const d = this.data;
     if (!d) return undefined;
-    return Math.round(Math.max(0, Math.min(1, (px - LEFT) / (d.width - LEFT - RIGHT))) * d.end);
+    const place = Math.max(0, Math.min(1, (px - LEFT) / (d.width - LEFT - RIGHT)));
+    return d.scale?.timeAt(place) ?? Math.round(place * d.end);
   }
 
   /** The action whose sign is within reach, for those who want to go exactly there. */
@@ -125,7 +126,7 @@ export class TimelineView {
     set(this.commits, "d", commitTicks(d.commits, x) || "M0 0");
     d.forks.forEach((f, i) => this.drawFork(d, f, BAND_TOP + BAND + 10 + i * FORK + FORK / 2, x));
     for (const pool of [this.forkLines, this.forkBands, this.forkWords]) pool.sweep();
-    this.axis.draw({ from: 0, to: d.end, x, most: narrow ? 5 : 12, width: d.width, top: foot, foot: foot + 4, text: foot + 16 });
+    if (!d.scale) this.axis.draw({ from: 0, to: d.end, x, most: narrow ? 5 : 12, width: d.width, top: foot, foot: foot + 4, text: foot + 16 });
   }
 
   /** Two may be in charge at once, each of its own epoch: then each has half the band. */
@@ -214,8 +215,8 @@ export class TimelineView {
 }
 
 function scaleOf(d: TimelineData): (t: number) => number {
-  const k = (d.width - LEFT - RIGHT) / Math.max(1, d.end);
-  return (t) => LEFT + t * k;
+  const wide = d.width - LEFT - RIGHT;
+  return (t) => LEFT + wide * (d.scale?.place(t) ?? t / Math.max(1, d.end));
 }
 
 function gaps(reigns: readonly Reign[], end: number): [number, number][] {

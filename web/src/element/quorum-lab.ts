@@ -17,6 +17,7 @@ import { abroad, site } from "../dom/site";
 import { ownText } from "./own-text";
 import { pageEngine } from "./page-engine";
 import { styles } from "./styles";
+import { questionAt } from "../story/paced";
 import { parseMoment } from "../engine/time";
 
 /** A figure starts when it comes within this distance of the viewport. */
@@ -112,7 +113,7 @@ export class QuorumLab extends HTMLElement {
         this.#conductor?.moved(view);
         this.#openComparison(figure);
         const { k, t, run, session, frame, decl, own } = view;
-        const detail = { protocol: decl.name, own, event: k, events: run.count, t, hash: session.hash, nodes: frame.nodes.length, text: session.text, challenge: frame.challenge };
+        const detail = { protocol: decl.name, own, event: k, events: run.count, t, hash: session.hash, nodes: frame.nodes.length, text: session.text, challenge: frame.challenge, question: questionAt(view.story, k) };
         this.#emit("ql-moment", detail);
       },
     });

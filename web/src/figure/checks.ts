@@ -1,6 +1,6 @@
 // The checks panel: invariants and the scenario's expectations, each with its status and the values behind it.
 
-import { fill, h, setText } from "../dom/dom";
+import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import { prose } from "../engine/sentences";
 import { moment } from "../engine/time";
@@ -35,7 +35,11 @@ export class Checks implements Part {
   /** The highlighted event. */
   #highlighted: number | undefined;
 
+  /** Without the expert tools, the full player lists the violated invariants and a few others. This button shows the rest. */
+  readonly #unfold = h("button", { type: "button", class: "as-link basic", "aria-expanded": "false" });
+
   constructor(private readonly hands: Hands) {
+    this.#unfold.addEventListener("click", () => setAttr(this.#unfold, "aria-expanded", String(this.element.classList.toggle("unfolded"))));
     this.element.append(this.#harm.element, this.#invariants.element, this.#notGuaranteed.element, this.#expected.element);
   }
 
@@ -49,14 +53,25 @@ export class Checks implements Part {
     const expected = view.session.expectations.map((e): Check => ({ ok: e.ok, open: e.unjudged || (e.ok && (e.event ?? 0) > view.k), title: e.text, says: e.unjudged ? e.got ?? "" : e.ok ? "" : Say.expectedAt(e.line, e.got ?? Words.notSo), event: e.event }));
     const known = invariants.filter((c) => !c.open), open = invariants.length - known.length;
     setText(this.#invariants.note, [known.length && Say.holdAt(known.filter((c) => c.ok).length, known.length, moment(view.t)), open && Say.notChecked(open)].filter(Boolean).join(", "));
+    if (view.whole) this.#drawUnfold(known.filter((c) => c.ok).length, known.length, open);
     const key = JSON.stringify([harm, invariants, measured, expected, [...harm, ...invariants, ...measured, ...expected].some((c) => !c.ok && c.event === view.k)]);
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
     this.#fill(this.#harm, harm, view);
-    this.#fill(this.#invariants, invariants, view);
+    this.#fill(this.#invariants, [...invariants].sort((a, b) => rank(a) - rank(b)), view);
     this.#fill(this.#notGuaranteed, measured, view);
     this.#fill(this.#expected, expected, view);
     setText(this.#expected.note, Say.met(expected.filter((c) => c.ok && !c.open).length, expected.length));
+  }
+
+  #drawUnfold(hold: number, known: number, open: number): void {
+    const { note } = this.#invariants;
+    setText(this.#unfold, known ? Say.hold(hold, known) : Say.notChecked(open));
+    if (this.#unfold.parentNode) return;
+    note.classList.add("expert");
+    note.after(this.#unfold);
+    this.#notGuaranteed.element.classList.add("optional");
+    this.#invariants.element.classList.add("invariants");
   }
 
   #fill(s: Section, checks: readonly Check[], view: View): void {
@@ -79,6 +94,9 @@ export class Checks implements Part {
     return h("button", { type: "button", class: "ql-b quiet tiny", click: go }, view.k === event ? Words.why : Words.seeWhy);
   }
 }
+
+/** Violated checks come first, and unknown ones last. */
+const rank = (c: Check): number => (c.open ? 2 : c.ok ? 1 : 0);
 
 /** A counter as a check. An unmeasured counter gets neither a zero nor a check mark, and a write that is only late gets no warning. */
 function counterCheck({ name, title, count, says = "", event }: Harm): Check {

@@ -162,8 +162,8 @@ export class Cluster implements Part {
     const again = sameRef(ref, view.chosen);
     this.hands.choose(ref);
     if (!ref) return;
-    // In the full player, the first click on a node only fills the inspector, which offers the actions.
-    if (view.narrow || this.menus || ref.kind !== "node" || again) this.hands.menu(ref, { x: e.clientX, y: e.clientY });
+    // With the expert tools, and in a system, the first click on a node only fills the inspector, which offers the actions.
+    if (view.narrow || this.menus || (this.element.closest(".plain") && view.session.module !== "system") || ref.kind !== "node" || again) this.hands.menu(ref, { x: e.clientX, y: e.clientY });
   }
 
   #onContextMenu(e: MouseEvent): void {

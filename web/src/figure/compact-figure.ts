@@ -9,10 +9,10 @@ import { Chapters } from "../story/chapters";
 /** Styles added to those that all figures share. */
 export const styles = (): Promise<CSSStyleSheet> => new CSSStyleSheet().replace(compact);
 
-export function low(figure: Element, { hands, stage, narration, notice, playing }: CommonParts, more: Element | null): Layout {
+export function low(figure: Element, { hands, stage, narration, explanation, notice, playing }: CommonParts, more: Element | null): Layout {
   figure.classList.add("compact");
   stage.compact = true;
-  const chapters = new Chapters(hands), caption = new Caption(hands, narration, true);
+  const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation, true);
   return {
     content: [stage.element, caption.element, notice.element, h("div", { class: "ql-ctl bar" }, playing.element, chapters.element, more)],
     parts: [stage, caption, playing, chapters],

@@ -32,8 +32,9 @@ export class HiddenFuture {
     const { client } = this;
     if (client === undefined) return frame;
     const visible = { ...frame };
-    // A stage is drawn from the state of the whole run, so it could give away what is hidden.
+    // A stage is drawn from the state of the whole run, so it could give away what is hidden. So could an engine's counters.
     delete visible.stage;
+    delete visible.counters;
     if (client === operator) {
       for (const name of ["links", "rules"] as const) delete visible[name];
       return { ...visible, nodes: frame.nodes.map((n) => ({ ...n, flags: (n.flags ?? []).filter((f) => !unobservableFlags.includes(f)) })), wire: [] };

@@ -11,6 +11,7 @@ import type { Cluster } from "./cluster";
 import type { PlayBar } from "./play-buttons";
 import { Caption } from "../story/caption";
 import { Chapters } from "../story/chapters";
+import type { Explanation } from "../story/explanation";
 import { Scene } from "../story/scene";
 import type { Part, SheetName } from "./view";
 import { Words } from "../words/player";
@@ -21,6 +22,7 @@ export interface CommonParts {
   readonly stage: Cluster;
   readonly consoles: Part;
   readonly narration: Narration;
+  readonly explanation: Explanation;
   readonly notice: Notice;
   readonly spacetime: SpaceTime;
   readonly playing: PlayBar;
@@ -41,8 +43,8 @@ export interface LayoutOptions {
   readonly tools?: ReadonlySet<string> | undefined;
 }
 
-export function small({ hands, stage, consoles, narration, notice, spacetime, playing }: CommonParts, options: LayoutOptions, more: Element | null): Layout {
-  const chapters = new Chapters(hands), caption = new Caption(hands, narration), scene = new Scene(stage.element, caption);
+export function small({ hands, stage, consoles, narration, explanation, notice, spacetime, playing }: CommonParts, options: LayoutOptions, more: Element | null): Layout {
+  const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation), scene = new Scene(stage.element, caption);
   return {
     content: [
       consoles.element,

@@ -16,7 +16,7 @@ export function styles(): Promise<CSSStyleSheet> {
 }
 
 /** Lays out the parts and panels named in view, plus the controls that the page has slotted in. */
-export async function lesson({ hands, stage, consoles, narration, notice, spacetime, playing }: CommonParts, options: LayoutOptions, view: readonly string[], more: Element | null): Promise<Layout> {
+export async function lesson({ hands, stage, consoles, narration, explanation, notice, spacetime, playing }: CommonParts, options: LayoutOptions, view: readonly string[], more: Element | null): Promise<Layout> {
   const shows = (name: string): boolean => view.length === 0 || view.includes(name), known = ["cluster", "spacetime", "checks", "narration", "timeline", "history", "consistency", "outcomes", "consoles", "results"], runPanels = view.filter((v) => /^(trace|joined|answers)/.test(v));
   const [tools, panels, readings, calls, models, outcomes, checks, timeline] = await Promise.all([
     options.tools?.size ? import("../actions/toolbar").then((m) => new m.Tools(hands)) : null,
@@ -29,7 +29,7 @@ export async function lesson({ hands, stage, consoles, narration, notice, spacet
     view.includes("timeline") ? import("./timeline").then((m) => new m.Timeline(hands)) : null,
   ]);
   const cluster = shows("cluster") ? stage : null, time = shows("spacetime") ? spacetime : null;
-  const chapters = new Chapters(hands), caption = new Caption(hands, narration, true), scene = new Scene(cluster?.element ?? null, caption);
+  const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation, true), scene = new Scene(cluster?.element ?? null, caption);
   return {
     content: [
       tools?.element,

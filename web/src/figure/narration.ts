@@ -12,6 +12,9 @@ import * as Say from "../words/player";
 /** During playback, a routine sentence stays at least this long, in real ms. */
 const minReadingMs = 600;
 
+/** A headline with more characters than this doesn't fit on one line of the full player, so it gets smaller type. */
+const longSentence = 92;
+
 export class Narration implements Part {
   readonly element = h("div", { class: "narr", role: "group", "aria-label": Words.narration });
   #renderedKey = "";
@@ -26,13 +29,16 @@ export class Narration implements Part {
   update(view: View): void {
     // At the start of the run, show the scenario's description.
     const text = view.k <= view.session.first ? description(view.session.text) : "";
-    const lines = narrate(view, text ? 0 : this.past), key = JSON.stringify([lines, text, view.nodes.size]), now = performance.now();
+    const all = narrate(view, text ? 0 : this.past);
+    // Without the expert tools there is one line: the headline, or the event that the reader has stepped to.
+    const one = this.element.closest(".plain") && ((!view.stepped && view.card?.step === undefined && all.find((s) => s.large)) || all.at(-1));
+    const lines = one ? [{ ...one, large: true }] : all, key = JSON.stringify([lines, text, view.nodes.size]), now = performance.now();
     const chapter = chapterAt(view.story?.chapters ?? [], view.k);
     if (key === this.#renderedKey || (view.playing && view.auto && chapter === this.#chapter && now < this.#renderedAt + minReadingMs)) return;
     [this.#renderedKey, this.#renderedAt, this.#chapter] = [key, now, chapter];
     const paragraphs = lines.map(({ event, t, text: said, large }) => {
       const by = view.authors?.get(event);
-      return h("p", { class: large ? "ql-say" : "ql-say past" }, h("span", { class: "at" }, moment(t)), by && !view.mine.has(event) ? h("bdi", { class: "by" }, by.name) : null, richText(said, view.nodes));
+      return h("p", { class: !large ? "ql-say past" : said.length > longSentence ? "ql-say long" : "ql-say" }, h("span", { class: "at" }, moment(t)), by && !view.mine.has(event) ? h("bdi", { class: "by" }, by.name) : null, richText(said, view.nodes));
     });
     fill(this.element, text ? h("p", { class: "ql-say past about" }, prose(text, view.nodes)) : null, ...(paragraphs.length ? paragraphs : [h("p", { class: "ql-say past" }, openingLine(view))]));
   }

@@ -11,6 +11,7 @@ import type { Session } from "../engine/session";
 import type { HeroHost } from "../sandbox/hero";
 import type { SandboxHost } from "../sandbox/sandbox";
 import { playerLink } from "../share/open-in-player";
+import { Explanation } from "../story/explanation";
 import type { SystemHost } from "../system/system";
 import { Words } from "../words/player";
 import { Cluster } from "./cluster";
@@ -39,8 +40,10 @@ const frameBudgetMs = 3;
 const minStageShare = 0.55;
 /** The stage grows into spare room up to this height, in px. */
 const maxStageHeight = 620;
-/** The combined height of the page's header, the scoreboard and the caption, in px. */
-const aroundStage = 53 + 59 + 106;
+/** The combined height of the page's header and title row, the scoreboard and one line of narration, in px. */
+const aroundStage = 92 + 60 + 46;
+/** The height that the expert tools add to the narration, in px. */
+const expertNarration = 26;
 /** The height of the strip above a scenario that was checked against real servers, in px. */
 const checkedStrip = 32;
 
@@ -54,6 +57,7 @@ export class Parts {
   readonly cluster: Cluster;
   readonly spacetime: SpaceTime;
   readonly #consoles: ConsoleLoader;
+  readonly #explanation: Explanation;
   /** The index of the part that draws first in the next animation frame. */
   #next = 0;
   #wasPlaying = false;
@@ -71,12 +75,13 @@ export class Parts {
     this.cluster = new Cluster(host, !host.options.whole, (view) => (host.options.compact ? 224 : this.#height(view)));
     this.spacetime = new SpaceTime(host, host.options.spans, host.options.clocks);
     this.#consoles = new ConsoleLoader(host);
+    this.#explanation = new Explanation(host, host.options.whole);
     void this.#parts.get().catch(() => undefined);
   }
 
   async #compose(): Promise<Part[]> {
     const { host } = this, { options, element, notice } = host, { whole, view, compact } = options, screenReader = new ScreenReader();
-    const basics = { hands: host, stage: this.cluster, consoles: this.#consoles, narration: new Narration(whole ? 1 : compact || options.hero ? 0 : 2), notice, spacetime: this.spacetime, playing: new PlayBar(host, whole) };
+    const basics = { hands: host, stage: this.cluster, consoles: this.#consoles, narration: new Narration(whole ? 1 : compact || options.hero ? 0 : 2), explanation: this.#explanation, notice, spacetime: this.spacetime, playing: new PlayBar(host, whole) };
     let arranged: layout.Layout;
     if (whole) arranged = await (await import("./whole-player")).whole(basics, this.#footer, host, options.sandbox ?? false);
     else if (view) arranged = await (await import("./lesson-figure")).lesson(basics, options, view, this.#playgroundLink(h("span", {}, Words.playground)));
@@ -117,7 +122,8 @@ export class Parts {
    * Draws a view. During animation, parts draw in turn until the time budget runs out, and the next animation frame continues with the
    * rest. A paused view is drawn in full, and so is the first frame of playback, so that the Play button changes at once.
    */
-  update(view: View): void {
+  update(shown: View): void {
+    const view = this.#explanation.extend(shown);
     const all = this.#parts.now ?? [], animating = view.playing ? this.#wasPlaying : view.how === "film", end = performance.now() + frameBudgetMs;
     this.#wasPlaying = view.playing;
     if (!animating) this.#next = 0;
@@ -136,7 +142,7 @@ export class Parts {
 
   /** The first render. Each part draws in its own task, which keeps the page responsive while the prerendered figure is still showing. */
   first(view: View): Promise<void> {
-    return (this.#firstRender ??= this.#renderInTasks(view));
+    return (this.#firstRender ??= this.#renderInTasks(this.#explanation.extend(view)));
   }
 
   async #renderInTasks(view: View): Promise<void> {
@@ -167,7 +173,7 @@ export class Parts {
     if (!view.whole) return !view.narrow ? Math.max(340, 537 - this.spacetime.height(view)) : this.host.options.view && nodes.length < 4 ? 230 : nodes[9] && nodes.some((n) => n.tier === 3) ? 390 : 318;
     if (nodes.length === 1 && !view.frame.stage) return 150;
     if (view.narrow) return 330;
-    const room = innerHeight - aroundStage - (this.host.options.checked ? checkedStrip : 0) - this.#footerHeight;
+    const room = innerHeight - aroundStage - (this.host.options.checked ? checkedStrip : 0) - (this.host.element.classList.contains("plain") ? 0 : expertNarration) - this.#footerHeight;
     return Math.max(Math.ceil(minStageShare * innerHeight), Math.min(maxStageHeight, room));
   }
 

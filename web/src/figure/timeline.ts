@@ -7,6 +7,7 @@ import type { FaultMark, Fork, Reign } from "../draw/scene";
 import { TimelineView } from "../draw/timeline";
 import type { RunModel } from "../engine/run";
 import { moment } from "../engine/time";
+import { Scale } from "../story/scale";
 import type { Hands, Part, View } from "./view";
 import { Width } from "../dom/width";
 import { Words } from "../words/player";
@@ -26,7 +27,8 @@ export class Timeline implements Part {
   #faults: readonly FaultMark[] = [];
   #commits: readonly number[] = [];
 
-  constructor(hands: Hands) {
+  /** byChapter: use the chapters' scale, to stand above them. */
+  constructor(hands: Hands, private readonly byChapter = false) {
     this.#svg.setAttribute("aria-hidden", "true");
     this.#slider.append(this.#svg);
     this.element.append(this.#slider);
@@ -48,7 +50,7 @@ export class Timeline implements Part {
       if ((e.key !== "Home" && e.key !== "End") || e.altKey || e.ctrlKey || e.metaKey || !this.#view) return;
       e.preventDefault();
       if (e.key === "Home") hands.show(0);
-      else hands.seek(Math.max(this.#view.wanted, this.#view.t));
+      else hands.seek(this.byChapter ? new Scale(this.#view).end : Math.max(this.#view.wanted, this.#view.t));
     });
     this.#slider.addEventListener("pointerup", () => (this.#dragging = false));
     this.#slider.addEventListener("pointercancel", () => (this.#dragging = false));
@@ -66,7 +68,8 @@ export class Timeline implements Part {
       this.#commits = run.answers();
     }
     // Leave a little room after the playhead. It is capped, or the scale would keep growing when the user zooms out and scrubs.
-    const end = Math.max(view.wanted, view.t + 0.4 * Math.min(view.to - view.from, 16 * run.usualFlight), 1000);
+    const scale = this.byChapter ? new Scale(view) : undefined;
+    const end = scale?.end ?? Math.max(view.wanted, view.t + 0.4 * Math.min(view.to - view.from, 16 * run.usualFlight), 1000);
     this.#drawing.render({
       width,
       decl: view.decl,
@@ -75,6 +78,7 @@ export class Timeline implements Part {
       commits: this.#commits,
       forks: forks(view),
       end,
+      scale,
       now: view.t,
       nobody: noLeaderLabel(view),
       window: { from: Math.max(0, view.from), to: Math.min(view.to, end) },

@@ -7,7 +7,7 @@ import type { Session } from "../engine/session";
 import type { Frame, NodeFrame, Decl, RegionFrame } from "../engine/answers";
 import type { Move } from "./player";
 import type { Refused } from "../engine/failures";
-import type { Ending, PacedStory } from "../story/paced";
+import type { Card, Ending, PacedStory } from "../story/paced";
 
 /** The author of an action, as shown on timelines. */
 export interface Author {
@@ -39,6 +39,8 @@ export interface View {
   readonly story?: PacedStory | undefined;
   /** Set while the playhead rests at the end of the story. */
   readonly ending?: Ending | undefined;
+  /** The end card. It stays while the reader visits its steps. */
+  readonly card?: Card | undefined;
   /** Whether Play starts again from the beginning. */
   readonly replays?: boolean;
   /** Whether the playhead got here by a step. Unlike how, it lasts until the playhead moves again. */

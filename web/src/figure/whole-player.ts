@@ -1,5 +1,5 @@
-// The layout of the full player: the scoreboard, the stage and the caption, a side column, and a footer with the chapters. The playground
-// preloads this chunk; other figures don't load it.
+// The layout of the full player: the scoreboard, the stage and the caption, a side column with the end card, and a footer with the
+// chapters. The playground preloads this chunk; other figures don't load it.
 //
 // The figure has the class "plain" while the expert tools are closed. That hides elements of class "expert" and shows those of class "basic".
 
@@ -12,6 +12,7 @@ import { icon } from "../draw/index";
 import type { SandboxHost } from "../sandbox/sandbox";
 import { Caption } from "../story/caption";
 import { Chapters } from "../story/chapters";
+import { EndCard } from "../story/end-card";
 import { Scoreboard } from "../story/scoreboard";
 import { Words } from "../words/player";
 import { Words as Own } from "../words/whole-player";
@@ -27,13 +28,15 @@ import { Timeline } from "./timeline";
 import type { Part } from "./view";
 
 /** footer: the container for the playback controls. */
-export async function whole({ hands, stage, consoles, narration, notice, spacetime, playing }: CommonParts, footer: HTMLElement, host: SandboxHost, isSandbox: boolean): Promise<Layout> {
+export async function whole({ hands, stage, consoles, narration, explanation, notice, spacetime, playing }: CommonParts, footer: HTMLElement, host: SandboxHost, isSandbox: boolean): Promise<Layout> {
   host.element.classList.toggle("plain", isSandbox);
   const sandbox = isSandbox ? new (await import("../sandbox/sandbox")).Sandbox(host) : undefined, redraw = (): void => host.redraw();
-  const scoreboard = new Scoreboard(), caption = new Caption(hands, narration), chapters = new Chapters(hands);
+  const scoreboard = new Scoreboard(), caption = new Caption(hands, narration, undefined);
+  const timeline = new Timeline(hands, true), chapters = new Chapters(hands, timeline.element);
   const scene = h("div", { class: "scene" }, stage.element), charts = new StageCharts(scene, redraw, isSandbox), panels = new PanelPlacement(scene, redraw);
   const tools = new Tools(hands), inspector = new Inspector(hands), operations = new Operations(), checks = new Checks(hands);
-  const timeline = new Timeline(hands), until = new Until(hands), speed = new Speed(hands), branches = new Branches(hands);
+  const until = new Until(hands), speed = new Speed(hands), branches = new Branches(hands);
+  stage.element.append(h("p", { class: "hint" }, Own.clickHint));
   for (const part of [spacetime, timeline]) part.element.classList.add("expert");
 
   const toSpaceTime = h("button", { type: "button", class: "ql-b quiet tiny", click: () => spacetime.element.scrollIntoView({ block: "nearest" }) }, Own.toSpaceTime, icon("down"));
@@ -48,7 +51,7 @@ export async function whole({ hands, stage, consoles, narration, notice, spaceti
     h("div", { class: "related" }, h("slot", { name: "note" })),
     operations.element,
   );
-  const tabs = new Tabs(() => hands.scenario(), side);
+  const tabs = new Tabs(() => hands.scenario(), side), card = new EndCard(host, hands, explanation, { side, scene }, isSandbox);
 
   const wideButton = (name: "again" | "search", label: string, sign: Element): HTMLElement =>
     h("button", { type: "button", class: `ql-b quiet ${name} wide`, "aria-label": label, click: () => hands[name]() }, sign, h("span", {}, label));
@@ -57,12 +60,12 @@ export async function whole({ hands, stage, consoles, narration, notice, spaceti
     h("div", { class: "row playback" }, chapters.previous, playing.element, chapters.next, chapters.element, ...(sandbox?.footer ?? [])),
     h("div", { class: "row expert" }, until.element, menuButton(hands, "break", Words.breaking, "cut", "narrow-only"), speed.element,
       wideButton("again", Words.runAgainWith, icon("restart")), search, branches.element),
-    timeline.element,
+    card.banner,
   );
 
-  const main = h("div", { class: "stage" }, scoreboard.element, consoles.element, scene, h("div", { class: "told" }, caption.element, notice.element), spacetime.element);
+  const main = h("div", { class: "stage" }, scoreboard.element, consoles.element, scene, h("div", { class: "told" }, caption.element, notice.element, card.status), spacetime.element);
   // The charts come before the stage, whose width depends on them.
-  const parts: Part[] = [charts, panels, tools, scoreboard, consoles, stage, caption, spacetime, tabs, inspector, operations, checks, chapters, timeline, playing, until, speed, branches,
+  const parts: Part[] = [charts, panels, tools, scoreboard, consoles, stage, caption, card, spacetime, tabs, inspector, operations, checks, chapters, timeline, playing, until, speed, branches,
     { element: search, update: (view) => void (search.hidden = !searchable(view.session)) }];
   return { content: [h("div", { class: "body" }, main, tabs.element, side), footer], parts: sandbox ? [...parts, sandbox] : parts };
 }

@@ -2,6 +2,7 @@
 
 import { cutProgram, scripted } from "../engine/program";
 import { servePrint } from "./print";
+import type { IncidentHost } from "../sandbox/incident";
 import type { Shared } from "../share/menu";
 import { number } from "../words/numbers";
 import { Words } from "../words/player";
@@ -12,7 +13,7 @@ interface Lab extends HTMLElement {
   openHelp(): unknown;
   openRoom(): unknown;
   toggleExpertTools(): boolean;
-  readonly figure?: Shared & { toggle(): void; readonly untouched: boolean };
+  readonly figure?: Shared & IncidentHost & { toggle(): void; readonly untouched: boolean };
   runAddress(): Promise<string> | undefined;
 }
 
@@ -25,6 +26,8 @@ interface Moment {
   hash: string;
   nodes: number;
   text: string;
+  /** The headline that an incident has set. */
+  question: string | undefined;
 }
 
 function facts(m: Moment): string {
@@ -46,11 +49,18 @@ function openPart(lab: Lab, button: HTMLElement): void {
   if (what === "expert") document.querySelector("[data-opens=expert]")?.setAttribute("aria-pressed", String(lab.toggleExpertTools()));
 }
 
-/** Starts a sandbox as soon as it is live, unless the URL asks for a moment or a section, or the reader prefers reduced motion. */
+/**
+ * Starts a sandbox as soon as it is live, with the incident that the URL names. Without one, it waits if the URL asks for a moment or a
+ * section, or if the reader prefers reduced motion.
+ */
 function autoplay(): void {
-  const lab = document.querySelector<Lab>("quorum-lab[data-autoplay]");
-  lab?.addEventListener("ql-alive", () => {
-    if (!location.hash && !matchMedia("(prefers-reduced-motion: reduce)").matches) lab.figure?.toggle();
+  const lab = document.querySelector<Lab>("quorum-lab[sandbox][controls=full]"), name = new URLSearchParams(location.search).get("incident");
+  lab?.addEventListener("ql-alive", async () => {
+    const { figure } = lab, plays = lab.hasAttribute("data-autoplay") && !location.hash && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+    if (!figure) return;
+    // A share link has its incidents in it. The player has loaded this module already.
+    if (name && !/^#\d+\./.test(location.hash) && (await import("../sandbox/incident")).startNamedIncident(figure, name)) return;
+    if (plays) figure.toggle();
   }, { once: true });
 }
 
@@ -58,6 +68,15 @@ function autoplay(): void {
 function forwardAnchor(): void {
   const tab = document.querySelector<HTMLAnchorElement>("a[data-anchors]");
   if (tab?.dataset["anchors"]?.split(" ").includes(location.hash.slice(1).replace(/-heading$/, ""))) location.replace(tab.href + location.hash);
+}
+
+/** Keeps the page's headline in step with the incidents. */
+function followQuestion(): void {
+  const headline = document.getElementById("question"), original = headline?.textContent ?? "";
+  document.addEventListener("ql-moment", (e) => {
+    const { question = original, own } = (e as CustomEvent<Moment>).detail;
+    if (headline && !own && headline.textContent !== question) headline.textContent = question;
+  });
 }
 
 /** Whether this tab belongs to a teacher with an open room. */
@@ -74,6 +93,7 @@ export function servePage(): void {
   forwardAnchor();
   servePrint();
   autoplay();
+  followQuestion();
   if (document.querySelector("[data-join], [data-room], [data-rooms]")) void import("../room/entrance").then((m) => m.entrance());
   document.addEventListener("click", (e) => {
     const button = e.target instanceof Element ? e.target.closest<HTMLElement>("[data-opens]") : null;

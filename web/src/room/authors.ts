@@ -3,6 +3,7 @@
 
 import { h, setAttr } from "../dom/dom";
 import type { View } from "../figure/view";
+import { Scale } from "../story/scale";
 import { Words } from "../words/room";
 
 /** What the timeline leaves free at its edges, in pixels. */
@@ -19,15 +20,16 @@ export class Authors {
   #was = "";
 
   /** Finds its place in a player, and says who has done what. Nothing is known yet of what was before event `begins`. */
-  update({ run, authors, mine }: View, lab: Element, begins: number): void {
+  update(view: View, lab: Element, begins: number): void {
+    const { run, authors, mine, story } = view, scale = new Scale(view);
     const timeline = lab.querySelector(".timeline"), slider = timeline?.querySelector("[role=slider]"), end = Number(slider?.getAttribute("aria-valuemax")) * 1000, width = timeline?.clientWidth ?? 0;
     if (!timeline || !authors || !end || !width) return;
     if (this.element.parentElement !== timeline) timeline.prepend(this.element);
-    const place = (event: number): number => left + (run.timeOf(event) / end) * (width - left - right);
+    const place = (event: number): number => left + scale.place(run.timeOf(event)) * (width - left - right);
     if (begins) slider?.append(this.#untold);
     else this.#untold.remove();
     this.#untold.style.width = `${place(begins)}px`;
-    const key = `${run.version} ${authors.size} ${end} ${width}`;
+    const key = `${run.version} ${authors.size} ${end} ${width} ${story?.chapters.length}`;
     if (key === this.#was) return;
     this.#was = key;
     let last = -apart;

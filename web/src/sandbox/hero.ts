@@ -4,14 +4,15 @@ import { fill, h } from "../dom/dom";
 import type { Stage } from "../engine/stage";
 import type { CommonParts, Layout } from "../figure/layout";
 import type { FigureOptions } from "../figure/options";
-import type { Part, View } from "../figure/view";
+import type { Hands, Part, View } from "../figure/view";
 import { Caption } from "../story/caption";
 import { Words } from "../words/sandbox";
 import { IdlePause } from "./idle-pause";
 import { incidentIcon, startIncident, type IncidentHost } from "./incident";
+import { hasFault, renewAtLimit } from "./renewal";
 
 /** What this layout needs from the figure. */
-export interface HeroHost extends IncidentHost {
+export interface HeroHost extends IncidentHost, Pick<Hands, "startOver"> {
   readonly element: HTMLElement;
   readonly options: FigureOptions;
   open(text: string, at: string): Promise<unknown>;
@@ -28,7 +29,7 @@ function crop(stage: Stage): Stage {
   return part;
 }
 
-/** The button that starts the incident, and afterwards starts over. The figure has the class "broken" in between. */
+/** The button that starts the incident, and afterwards starts over. The figure has the class "triggered" in between. */
 class Trigger implements Part {
   readonly element = h("button", { type: "button", class: "ql-b trigger", click: () => void this.#press() });
   #broken: boolean | undefined;
@@ -36,11 +37,12 @@ class Trigger implements Part {
 
   constructor(private readonly host: HeroHost) {}
 
-  update({ decl, run, ending }: View): void {
-    const incident = decl.sandbox?.incidents[0], broken = ending !== undefined || run.actions.some((k) => !/^(load|run|seed)\b/.test(run.event(k)?.x ?? ""));
+  update(view: View): void {
+    const incident = view.decl.sandbox?.incidents[0], broken = view.ending !== undefined || hasFault(view);
+    renewAtLimit(view, this.host);
     if (!incident || broken === this.#broken) return;
     this.#broken = broken;
-    this.host.element.classList.toggle("broken", broken);
+    this.host.element.classList.toggle("triggered", broken);
     fill(this.element, incidentIcon(broken ? "restart" : incident.icon), broken ? Words.startOver : incident.title);
   }
 
@@ -54,9 +56,9 @@ class Trigger implements Part {
 }
 
 /** Lays out the figure. The page's note stands in place of the caption until the incident starts. */
-export function hero(host: HeroHost, { hands, stage, narration, notice, playing }: CommonParts, more: Element | null): Layout {
+export function hero(host: HeroHost, { hands, stage, narration, explanation, notice, playing }: CommonParts, more: Element | null): Layout {
   host.element.classList.add("hero");
-  const caption = new Caption(hands, narration, true), trigger = new Trigger(host), idle = new IdlePause(host);
+  const caption = new Caption(hands, narration, explanation, true), trigger = new Trigger(host), idle = new IdlePause(host);
   const narrowed = (view: View): View => (view.frame.stage ? { ...view, frame: { ...view.frame, stage: crop(view.frame.stage) } } : view);
   const scene: Part = { element: stage.element, update: (view) => stage.update(narrowed(view)), steps: (view) => stage.steps(narrowed(view)) };
   return {

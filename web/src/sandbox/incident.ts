@@ -4,6 +4,7 @@ import { icon, type IconName } from "../draw/index";
 import { Refused } from "../engine/failures";
 import type { Notice } from "../figure/notice";
 import type { Player } from "../figure/player";
+import { unknownIncident } from "../words/sandbox";
 
 /** What starting an incident needs from the figure. */
 export interface IncidentHost {
@@ -25,6 +26,7 @@ export async function startIncident(host: IncidentHost, incident: number): Promi
   if (!player) return;
   player.pause();
   player.settle();
+  host.notice.hide();
   try {
     player.show(await player.session.act(player.k, player.t, incident));
     player.play();
@@ -32,4 +34,15 @@ export async function startIncident(host: IncidentHost, incident: number): Promi
     if (e instanceof Refused) host.notice.brief(e.message, false);
     else host.failed(e as Error);
   }
+}
+
+/** The longest name that a notice repeats. */
+const maxNameLength = 60;
+
+/** Starts the incident that a URL names. Returns false, and lists the valid names, if there is no such incident. */
+export function startNamedIncident(host: IncidentHost, name: string): boolean {
+  const names = host.player?.session.decl.sandbox?.incidents.map((incident) => incident.name) ?? [], known = names.includes(name);
+  if (known) void startIncident(host, names.indexOf(name));
+  else host.notice.show(unknownIncident(name.slice(0, maxNameLength), names), false);
+  return known;
 }

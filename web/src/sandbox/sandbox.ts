@@ -1,7 +1,6 @@
 // A sandbox's controls: its settings and its incidents. Only sandbox pages load this.
 
 import { fill, h, setAttr } from "../dom/dom";
-import { icon } from "../draw/index";
 import type { Frame } from "../engine/answers";
 import type { Session } from "../engine/session";
 import type { SandboxDecl, SandboxState } from "../engine/story";
@@ -10,6 +9,7 @@ import type { Player } from "../figure/player";
 import type { Hands, Part, View } from "../figure/view";
 import { Words } from "../words/sandbox";
 import { incidentIcon, startIncident } from "./incident";
+import { renewAtLimit } from "./renewal";
 import { Setting } from "./setting";
 import { Sheet } from "./sheet";
 
@@ -25,11 +25,11 @@ export interface SandboxHost extends Pick<Hands, "vary" | "startOver"> {
 /** The minimum time between requests for the sandbox's state during playback, in ms. */
 const refreshIntervalMs = 400;
 
-const section = (name: string, title: string, note: string, ...content: Element[]): HTMLElement =>
-  h("section", { class: `ql-p ${name}`, role: "group", "aria-label": title }, h("h2", { class: "ql-h" }, h("span", {}, title), h("small", {}, note)), ...content);
+const section = (name: string, title: string, note: Element, ...content: Element[]): HTMLElement =>
+  h("section", { class: `ql-p ${name}`, role: "group", "aria-label": title }, h("h2", { class: "ql-h" }, h("span", {}, title), note), ...content);
 
 export class Sandbox implements Part {
-  readonly element = h("div", { class: "sandbox basic" });
+  readonly element = h("div", { class: "sandbox" });
   /** The elements that belong in the footer. */
   readonly footer: readonly HTMLElement[];
   readonly #sheet = new Sheet();
@@ -47,10 +47,10 @@ export class Sandbox implements Part {
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly host: SandboxHost) {
-    const startOver = h("button", { type: "button", class: "ql-b quiet start-over", click: () => this.#act(() => host.startOver()) }, icon("start"), Words.startOver);
-    const settings = section("settings", Words.settings, Words.settingsNote, this.#settingList);
-    const incidents = section("incidents", Words.incidents, Words.incidentsNote, this.#incidentList, startOver);
-    this.element.append(settings, incidents);
+    const startOver = h("button", { type: "button", class: "as-link", click: () => this.#act(() => host.startOver()) }, Words.startOver);
+    const settings = section("settings", Words.settings, h("small", {}, Words.settingsNote), this.#settingList);
+    const incidents = section("incidents", Words.incidents, startOver, this.#incidentList);
+    this.element.append(incidents, settings);
     this.footer = [this.#sheet.opener(incidents, Words.incidents), this.#sheet.opener(settings, Words.settings), this.#sheet.element];
   }
 
@@ -58,7 +58,9 @@ export class Sandbox implements Part {
     return session.decl.sandbox ? this.#fetch(session, frame.event) : Promise.resolve();
   }
 
-  update({ decl: { sandbox }, session, k, playing, narrow }: View): void {
+  update(view: View): void {
+    const { decl: { sandbox }, session, k, playing, narrow } = view;
+    renewAtLimit(view, this.host);
     if (sandbox !== this.#decl) this.#build(sandbox);
     if (!narrow && !this.host.element.classList.contains("mid")) this.#sheet.close();
     if (!sandbox) return;

@@ -55,10 +55,8 @@ export class Setting {
   }
 
   #switch(): HTMLElement {
-    return this.#button("false", () => String(this.#value !== "true"), (b) => {
-      setAttr(b, "aria-checked", String(this.#value === "true"));
-      setText(b, this.#value);
-    }, { role: "switch", "aria-checked": "false", "aria-label": this.decl.name });
+    const paint = (b: HTMLElement): void => setAttr(b, "aria-checked", String(this.#value === "true"));
+    return this.#button("", () => String(this.#value !== "true"), paint, { class: "switch", role: "switch", "aria-checked": "false", "aria-label": this.decl.name });
   }
 
   #buttons(): HTMLElement[] {

@@ -10,7 +10,7 @@ export class Sheet {
 
   /** Returns a button that toggles the section. */
   opener(section: HTMLElement, label: string): HTMLElement {
-    const button = h("button", { type: "button", class: "ql-b basic opener", "aria-expanded": "false", click: () => this.#toggle(section, button) }, label);
+    const button = h("button", { type: "button", class: "ql-b opener", "aria-expanded": "false", click: () => this.#toggle(section, button) }, label);
     section.tabIndex = -1;
     section.addEventListener("keydown", (e) => {
       if (e.key !== "Escape" || !this.#open) return;

@@ -89,6 +89,8 @@ export async function publish(suffix: Promise<string>, page: string | undefined)
     const url = page === undefined ? new URL(location.href) : new URL(page || __PLAY_URL__, site);
     const { searchParams, hash } = new URL(moment, site), at = searchParams.get("at");
     url.hash = hash;
+    // The link has the run itself, so the incident must not start again.
+    if (url.searchParams.has("incident")) url.searchParams.delete("incident");
     if (at) url.searchParams.set("at", at);
     else if (url.searchParams.has("at")) url.searchParams.delete("at");
     if (page === undefined) history.replaceState(history.state, "", url);

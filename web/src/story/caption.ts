@@ -1,78 +1,84 @@
-// The caption: the narration, or the end card in its place.
+// The caption: the narration and the scenario's description. In a figure without a side column, a short end card takes its place.
 
-import { fill, h, setText } from "../dom/dom";
-import { icon } from "../draw/index";
+import { fill, h, setAttr, setText } from "../dom/dom";
 import { description, richText, type Narration } from "../figure/narration";
 import type { Hands, Part, View } from "../figure/view";
+import { moment } from "../engine/time";
 import * as Say from "../words/story";
 import { Words } from "../words/story";
-import type { Ending } from "./paced";
+import type { Explanation } from "./explanation";
+import type { Card } from "./paced";
+import { outcomeClasses, verdictIcon } from "./verdict";
+
+/** The short end card. It has room for one step of the explanation at a time, in place of its text. */
+class ShortCard {
+  readonly #status = h("div", { role: "status" });
+  readonly #fix = this.#button("main", ({ fix }) => fix && void this.hands.vary(fix.settings));
+  readonly #startOver = this.#button("main", () => void this.hands.startOver());
+  readonly #why = this.#button("", ({ outcome, step = -1 }) => this.explanation.go(outcome, (step + 1) % (outcome.steps?.length || 1)));
+  readonly #buttons = h("div", { class: "choices" });
+  readonly element = h("div", { class: "end-card" }, this.#status, this.#buttons);
+  #card: Card | undefined;
+  #renderedKey = "";
+
+  constructor(private readonly hands: Hands, private readonly explanation: Explanation, private readonly brief: boolean) {}
+
+  update({ card, nodes }: View): void {
+    const key = JSON.stringify(card && { ...card, was: 0 }) ?? "", buttons = this.#buttons;
+    this.#card = card;
+    if (key === this.#renderedKey) return;
+    this.#renderedKey = key;
+    if (!card) {
+      // Keep the focus in the figure when the button that has it goes away.
+      buttons.querySelector(":focus")?.closest<HTMLElement>(".lab")?.focus({ preventScroll: true });
+      fill(this.#status);
+      return fill(buttons);
+    }
+    const { outcome: { kind, verdict, label, title, text, why, steps = [] }, fix, reruns, step: index = -1 } = card, step = steps[index];
+    fill(this.#status,
+      h("strong", {}, verdictIcon(verdict), h("span", {}, label && h("span", { class: "label" }, `${label} `), richText(title, nodes))),
+      step ? h("p", { class: "step" }, h("b", { class: "disc" }, String(index + 1)), " ", richText(step.text, nodes), " ", h("small", {}, moment(step.t)))
+        : h("p", {}, richText(reruns ? `${text} ${reruns}` : text, nodes)),
+    );
+    // The fix arrives later than the card. Adding its button leaves the others, and the focus, where they are.
+    const offer = (button: HTMLElement, name: string | false | undefined): void => {
+      if (!name) return button.remove();
+      setText(button, name);
+      if (!button.parentNode) buttons.prepend(button);
+    };
+    offer(this.#why, (why !== undefined || steps.length > 0) && (step && steps[index + 1] ? Words.nextStep : Words.showWhy));
+    offer(this.#startOver, kind === "limit" && !this.brief && Words.startOver);
+    offer(this.#fix, fix && Say.rerunWith(fix.label));
+  }
+
+  #button(style: string, click: (card: Card) => void): HTMLElement {
+    return h("button", { type: "button", class: `ql-b ${style}`, click: () => this.#card && click(this.#card) });
+  }
+}
 
 export class Caption implements Part {
   readonly element = h("div", { class: "caption" });
-  readonly #verdict = h("div", { role: "status" });
-  readonly #reruns = h("span");
-  readonly #buttons = h("div", { class: "choices" });
-  readonly #card = h("div", { class: "end-card" }, this.#verdict, this.#buttons);
+  readonly #card: ShortCard | undefined;
   readonly #description = h("p");
   readonly #about = h("details", { class: "about-run", hidden: true }, h("summary", {}, Words.about), this.#description);
   #text: string | undefined;
-  #renderedKey = "";
-  #fix: Ending["fix"];
-  #rerunsText: Ending["reruns"];
-  /** The ending whose cause the reader is looking at. Its card stays until they move on. */
-  #explained: Ending | undefined;
 
-  /** brief: leave out the description, and offer no other run. For lessons and compact figures. */
-  constructor(private readonly hands: Hands, private readonly narration: Narration, private readonly brief = false) {
-    fill(this.element, narration.element, this.#card, !brief && this.#about);
+  /**
+   * explanation: undefined where the layout has an end card elsewhere. brief: leave out the description, and offer no fresh run. For
+   * lessons and compact figures.
+   */
+  constructor(hands: Hands, private readonly narration: Narration, explanation: Explanation | undefined, brief = false) {
+    this.#card = explanation && new ShortCard(hands, explanation, brief);
+    fill(this.element, narration.element, this.#card?.element, !brief && this.#about);
   }
 
   update(view: View): void {
-    const { session } = view;
-    if (view.playing || view.k !== this.#explained?.outcome.why || session.opened !== this.#text) this.#explained = undefined;
-    const ending = view.ending ?? this.#explained, key = JSON.stringify(ending?.outcome) ?? "";
+    const { session, card } = view;
     this.narration.update(view);
     if (session.opened !== this.#text) setText(this.#description, description((this.#text = session.opened)));
     // At the start, the narration shows the description.
     this.#about.toggleAttribute("hidden", !this.#description.textContent || view.k <= session.first);
-    if (key !== this.#renderedKey) this.#drawCard({ ...view, ending });
-    this.#renderedKey = key;
-    // The fix arrives later than the card. Adding its button leaves the others, and the focus, where they are.
-    const fix = ending?.fix;
-    if (fix && fix !== this.#fix) this.#buttons.prepend(this.#button(Say.rerunWith(fix.label), () => void this.hands.vary(fix.settings), "main"));
-    this.#fix = fix;
-    const reruns = ending?.reruns;
-    if (reruns !== this.#rerunsText) fill(this.#reruns, reruns !== undefined && richText(` ${reruns}`, view.nodes));
-    this.#rerunsText = reruns;
-  }
-
-  #drawCard({ ending, nodes, whole }: View): void {
-    const { hands, brief } = this;
-    // Keep the focus in the figure when the button that has it goes away.
-    if (this.#fix !== undefined || this.#renderedKey) this.#buttons.querySelector(":focus")?.closest<HTMLElement>(".lab")?.focus({ preventScroll: true });
-    this.#fix = undefined;
-    this.element.setAttribute("class", ending ? `caption ended is-${ending.outcome.kind}` : "caption");
-    if (!ending) {
-      fill(this.#verdict);
-      return fill(this.#buttons);
-    }
-    const { kind, title, text, why } = ending.outcome;
-    const showWhy = (): void => {
-      this.#explained = { ...ending, fix: this.#fix, reruns: this.#rerunsText };
-      hands.show(why ?? 0);
-      hands.why(undefined);
-      hands.why(why);
-    };
-    fill(this.#verdict, h("strong", {}, icon(kind === "ok" ? "ok" : "warn"), title), h("p", {}, richText(text, nodes), this.#reruns));
-    fill(this.#buttons,
-      kind === "limit" && !brief && this.#button(Words.startOver, () => void hands.startOver(), "main"),
-      why !== undefined && this.#button(Words.showWhy, showWhy),
-      whole && this.#button(Words.copyLink, () => hands.link()),
-    );
-  }
-
-  #button(label: string, click: () => void, style = ""): HTMLElement {
-    return h("button", { type: "button", class: `ql-b ${style}`, click }, label);
+    this.#card?.update(view);
+    setAttr(this.element, "class", card && this.#card ? `caption ended ${outcomeClasses(card.outcome)}` : "caption");
   }
 }

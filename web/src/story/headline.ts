@@ -46,7 +46,7 @@ function say({ run, mine }: View, event: number): Sentence {
 /** The current chapter's caption, while it is recent. It gives way to an event that the reader has stepped to, asked about or caused. */
 function chapterCaption(view: View): Sentence | undefined {
   const { story, k, t, run, mine } = view, i = chapterAt(story?.chapters ?? [], k), chapter = story?.chapters[i];
-  if (!story || !chapter || i === 0 || view.stepped || view.lit === k || mine.has(k)) return undefined;
+  if (!story || !chapter || i === 0 || view.stepped || view.card?.step !== undefined || view.lit === k || mine.has(k)) return undefined;
   const { event, caption } = chapter, { stretches } = story, paced = t <= (stretches.at(-1)?.to ?? 0);
   const age = paced ? playingTime(stretches, t) - playingTime(stretches, chapter.t) : (t - chapter.t) / speedOf(view.decl) / 1000;
   // A skipped wait is short to play, but what came before it is old.

@@ -1,7 +1,7 @@
 // A run's story in the form that the player and the parts use.
 
-import type { Harm } from "../engine/answers";
-import type { Chapter, FixSearch, Outcome, Score, Story } from "../engine/story";
+import type { Frame } from "../engine/answers";
+import type { Chapter, FixSearch, Outcome, Story } from "../engine/story";
 import type { Stretch } from "./pacing";
 
 /** The part of a story that the reader may see, with its pacing. */
@@ -13,10 +13,7 @@ export interface PacedStory extends Story {
 }
 
 /** The numbers on a scoreboard. */
-export interface Totals {
-  readonly score?: Score;
-  readonly harm?: readonly Harm[];
-}
+export type Totals = Pick<Frame, "score" | "harm" | "counters">;
 
 /** What is shown while the playhead rests at the end of the story. */
 export interface Ending {
@@ -28,8 +25,19 @@ export interface Ending {
   readonly was: Totals | undefined;
 }
 
+/** The end card's content and state. */
+export interface Card extends Ending {
+  /** The index of the step that the reader has gone to, while the playhead is there. */
+  readonly step: number | undefined;
+  /** Whether the reader has put the card aside. */
+  readonly closed: boolean;
+}
+
 /** chapterAt returns the index of the chapter that event k belongs to. */
 export const chapterAt = (chapters: readonly Chapter[], k: number): number => Math.max(0, chapters.filter((c) => c.event <= k).length - 1);
+
+/** questionAt returns the headline that the incidents up to event k have set, if any has. */
+export const questionAt = (story: Story | undefined, k: number): string | undefined => story?.chapters.findLast((c) => c.event <= k && c.question)?.question;
 
 /** storyUpTo returns a story without the chapters that begin after event k. It returns the same object if there are none. */
 export const storyUpTo = (story: PacedStory, k: number): PacedStory =>

@@ -1,56 +1,65 @@
-// The scoreboard: what the clients have seen up to the playhead.
+// The scoreboard: the engine's counters at the playhead or, if it declares none, what the clients have seen.
 
 import { fill, h } from "../dom/dom";
-import { icon } from "../draw/index";
+import type { Verdict } from "../engine/story";
 import { span } from "../engine/time";
 import type { Part, View } from "../figure/view";
 import { number } from "../words/numbers";
 import * as Say from "../words/story";
 import { Words } from "../words/story";
 import type { Totals } from "./paced";
+import { verdictIcon } from "./verdict";
 
-interface Counter {
-  readonly title: string;
-  readonly short: string;
-  /** Undefined if there is no number to show. */
+interface Cell {
+  readonly name: string;
+  /** The name on a phone, if it differs. */
+  readonly short?: string;
+  /** Undefined if there is no number yet. */
   readonly value: string | undefined;
   readonly note?: string | undefined;
-  readonly harmed?: boolean;
+  readonly verdict?: Verdict | undefined;
 }
 
-function counters({ score, harm }: Totals): Counter[] {
+/** The clients' totals, and the kinds of harm that the run measures. */
+function clientCells({ score, harm }: Totals): Cell[] {
   const ofKind = (name: string, say: (count: string) => string): string | undefined => {
     const count = harm?.find((x) => x.name === name)?.count;
     return count ? say(number(count)) : undefined;
   };
-  const audited = (name: string, title: string, short = title): Counter => {
-    const { count, items } = harm?.find((x) => x.name.includes(name)) ?? {};
-    return count === undefined ? { title, short, value: undefined, note: Words.notMeasured } : { title, short, value: number(count), note: items, harmed: count > 0 };
+  const audited = (kind: string, name: string, short = name, otherNote?: string): Cell[] => {
+    const { count, items } = harm?.find((x) => x.name.includes(kind)) ?? {};
+    return count === undefined ? [] : [{ name, short, value: number(count), note: items ?? otherNote, verdict: count ? "broken" : undefined }];
   };
-  const p99 = score?.p99, unmeasured = score ? undefined : Words.notMeasured, lost = audited("lost", Words.lost);
+  const harms = [
+    ...audited("lost", Words.lost, Words.lost, ofKind("still-waiting", Say.stillWaiting)),
+    ...audited("dup", Words.duplicated),
+    ...audited("stale", Words.staleReads, Words.stale),
+  ];
+  if (!score) return harms;
+  const { p99 } = score;
   return [
-    { title: Words.acknowledged, short: Words.acked, value: score && number(score.acknowledged), note: score ? Say.ofSent(number(score.sent)) : unmeasured },
-    { title: Words.failed, short: Words.failed, value: score && number(score.failed), note: ofKind("failed-but-applied", Say.tookEffect) ?? unmeasured },
-    { ...lost, note: lost.note ?? ofKind("still-waiting", Say.stillWaiting) },
-    audited("dup", Words.duplicated),
-    audited("stale", Words.staleReads, Words.stale),
-    { title: Words.p99Latency, short: Words.p99, value: p99 === undefined ? undefined : span(p99), note: unmeasured },
+    { name: Words.acknowledged, short: Words.acked, value: number(score.acknowledged), note: Say.ofSent(number(score.sent)) },
+    { name: Words.failed, value: number(score.failed), note: ofKind("failed-but-applied", Say.tookEffect) },
+    ...harms,
+    { name: Words.p99Latency, short: Words.p99, value: p99 === undefined ? undefined : span(p99), note: Words.successesOnly },
   ];
 }
+
+const cellsOf = (totals: Totals): readonly Cell[] => totals.counters ?? clientCells(totals);
 
 export class Scoreboard implements Part {
   readonly element = h("dl", { class: "scoreboard", "aria-label": Words.scoreboard });
   #renderedKey = "";
 
   update({ frame, ending }: Pick<View, "frame" | "ending">): void {
-    const now = counters(frame), before = ending?.was ? counters(ending.was) : [], key = JSON.stringify([now, before]);
+    const now = cellsOf(frame), before = ending?.was ? cellsOf(ending.was) : [], key = JSON.stringify([now, before]);
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
-    fill(this.element, ...now.map(({ title, short, value, note, harmed }, i) => {
-      const was = before[i]?.value;
-      return h("div", { class: harmed ? "harmed" : value ? undefined : "unmeasured" },
-        h("dt", {}, h("span", {}, title), h("span", { "aria-hidden": "true" }, short)),
-        h("dd", {}, harmed && icon("warn"), h("b", {}, value ?? "–"), was && was !== value ? h("small", { class: "was" }, Say.was(was)) : note && h("small", {}, note)),
+    fill(this.element, ...now.map(({ name, short = name, value, note, verdict }) => {
+      const was = before.find((c) => c.name === name)?.value, bad = verdict === "good" ? undefined : verdict;
+      return h("div", { class: bad ?? (value ? undefined : "unmeasured"), title: note && `${name}: ${value ?? "–"} ${note}` },
+        h("dt", {}, h("span", {}, name), h("span", { "aria-hidden": "true" }, short), bad && h("i", { class: "ql-vh" }, ` (${Words[bad]})`)),
+        h("dd", {}, bad && verdictIcon(bad), h("b", {}, value ?? "–"), was && was !== value ? h("small", { class: "was" }, Say.was(was)) : note && h("small", {}, note)),
       );
     }));
   }

@@ -104,7 +104,9 @@ class SystemFigure implements Part {
     const figure = this.host.element, inSide = whole && !narrow && !figure.classList.contains("mid");
     if (!element.parentElement || inSide !== element.parentElement.classList.contains("side")) {
       const room = figure.querySelector(inSide ? ".side" : ".results-room");
-      if (room) room.prepend(element);
+      const card = room?.querySelector(".end-card");
+      if (card) card.after(element);
+      else if (room) room.prepend(element);
       else figure.querySelector(whole ? ".scene" : ".upper")?.after(element);
     }
     if (ending && !action.parentNode) figure.querySelector(".end-card .choices")?.prepend(action);

@@ -155,6 +155,7 @@ export const expectedAt = (line: Put, got: Put): string => `line ${line}: ${got}
 export const harm = (kind: string, count: Put): string => `${kind.charAt(0).toUpperCase()}${kind.slice(1)}: ${count}`;
 export const notGuaranteed = (setting: Put): string => `Not guaranteed with ${setting}`;
 export const holdAt = (n: Put, all: Put, at: Put): string => `${n} of ${all} hold at ${at}`;
+export const hold = (n: Put, all: Put): string => `${n} of ${all} hold`;
 export const notChecked = (n: Put): string => `${n} not checked`;
 export const met = (n: Put, all: Put): string => `${n} of ${all} met`;
 export const fromWaits = (from: Put): string => ` from ${from} is queued`;

@@ -4,10 +4,11 @@ export enum Words {
   settings = "Settings",
   settingsNote = "a change reruns the incidents",
   incidents = "Incidents",
-  incidentsNote = "start at the playhead",
   startOver = "Start over",
   idlePause = "Paused to save power. Press Play to continue.",
 }
 
+export const unknownIncident = (name: string, valid: readonly string[]): string =>
+  `This sandbox has no incident named “${name}”. Its incidents are: ${valid.join(", ")}.`;
 export const decrease = (setting: string): string => `Decrease ${setting}`;
 export const increase = (setting: string): string => `Increase ${setting}`;

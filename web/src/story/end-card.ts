@@ -1,0 +1,152 @@
+// The full player's end card: the answer, the steps that led to it, and what to do next. It heads the side column, or follows the stage
+// where there is only one column.
+
+import { fill, h, setAttr, setText } from "../dom/dom";
+import { abroad } from "../dom/site";
+import { icon } from "../draw/index";
+import { moment } from "../engine/time";
+import { richText } from "../figure/narration";
+import type { Hands, Part, View } from "../figure/view";
+import { incidentIcon, startIncident, type IncidentHost } from "../sandbox/incident";
+import * as Say from "../words/end-card";
+import { Words } from "../words/end-card";
+import { rerunWith, Words as Story } from "../words/story";
+import type { Explanation } from "./explanation";
+import type { Card } from "./paced";
+import { relatedLinks } from "./related";
+import { outcomeClasses, verdictIcon } from "./verdict";
+
+/** What the card needs from the figure, besides its commands. */
+interface Host extends IncidentHost {
+  readonly element: HTMLElement;
+}
+
+/** The elements that the card stands next to. */
+interface Places {
+  readonly side: HTMLElement;
+  readonly scene: HTMLElement;
+}
+
+/** The playback bar and the banner cover at most this much of the window's foot, in px. */
+const covered = 190;
+
+const button = (style: string, click: () => void, ...content: (Node | string)[]): HTMLElement =>
+  h("button", { type: "button", class: `ql-b ${style}`, click }, ...content);
+
+export class EndCard implements Part {
+  readonly #answer = h("div", { class: "answer", tabindex: -1 });
+  readonly #steps = h("ol");
+  readonly #why = h("section", { class: "steps" }, h("h2", { class: "ql-h" }, Words.why, h("small", {}, Words.whyHint)), this.#steps);
+  readonly #reruns = h("p", { class: "reruns" });
+  readonly #fix = button("fix", () => this.#view?.card?.fix && void this.hands.vary(this.#view.card.fix.settings));
+  readonly #choices = h("div", { class: "choices" });
+  readonly #back = button("quiet back", () => this.explanation.setClosed(true), icon("right"), Words.back);
+  readonly #reopen = button("reopen", () => this.explanation.setClosed(false));
+  readonly element = h("section", { class: "end-card full", role: "group", "aria-label": Words.outcome, hidden: true },
+    this.#back, this.#reopen, this.#answer, this.#why, h("section", { class: "next" }, h("h2", { class: "ql-h" }, Words.next), this.#choices));
+  /** In one column, it repeats the answer or the current step above the playback bar while the card is out of view. */
+  readonly banner = button("banner", () => this.#answer.scrollIntoView({ block: "start" }));
+  /** Announces the answer. A live region must be in the page before its text is. */
+  readonly status = h("div", { class: "ql-vh", role: "status" });
+  #view: View | undefined;
+  #outcomeKey = "";
+  #stateKey = "";
+
+  /** sandbox: the card takes the place of the incidents and settings. */
+  constructor(
+    private readonly host: Host, private readonly hands: Hands, private readonly explanation: Explanation,
+    private readonly places: Places, private readonly sandbox: boolean,
+  ) {
+    this.banner.hidden = true;
+    places.side.prepend(this.element);
+    const inView = new Set<Element>(), observer = new IntersectionObserver((entries) => {
+      for (const e of entries) inView[e.isIntersecting ? "add" : "delete"](e.target);
+      this.banner.toggleAttribute("data-redundant", inView.size > 0);
+    }, { rootMargin: `0px 0px -${covered}px` });
+    for (const e of this.element.children) observer.observe(e);
+  }
+
+  update(view: View): void {
+    const { element, places: { side, scene } } = this, { card } = (this.#view = view);
+    const oneColumn = view.narrow || this.host.element.classList.contains("mid"), replaces = this.sandbox && !oneColumn;
+    if (oneColumn === (element.parentElement === side)) {
+      if (oneColumn) scene.after(element);
+      else side.prepend(element);
+    }
+    const outcomeKey = JSON.stringify(card?.outcome) ?? "", stateKey = JSON.stringify([outcomeKey, card?.fix, card?.reruns, card?.step, card?.closed, replaces]);
+    if (stateKey === this.#stateKey) return;
+    const focused = element.querySelector(":focus") ?? (replaces && card && !card.closed ? side.querySelector(".sandbox :focus") : null);
+    const closed = replaces && card?.closed === true, fresh = outcomeKey !== this.#outcomeKey;
+    [this.#outcomeKey, this.#stateKey] = [outcomeKey, stateKey];
+    element.hidden = this.banner.hidden = !card;
+    this.#back.hidden = !replaces;
+    side.classList.toggle("replaced", replaces && card !== undefined && !closed);
+    setAttr(element, "class", `end-card full${card ? ` ended ${outcomeClasses(card.outcome)}` : ""}${closed ? " closed" : ""}`);
+    if (card && fresh) this.#draw(card, view);
+    if (card) this.#drawState(card, view);
+    else for (const e of [this.#answer, this.#steps, this.#choices, this.status]) fill(e);
+    if (card && fresh) side.scrollTop = 0;
+    // The focus follows when the control that had it goes away.
+    if (focused && !focused.getClientRects().length) (!card ? this.host.element : closed ? this.#reopen : this.#answer).focus({ preventScroll: true });
+  }
+
+  #draw({ outcome }: Card, { nodes, story, decl }: View): void {
+    const { hands } = this, { kind, verdict, label, title, text, why, steps = [], recover, compare } = outcome;
+    fill(this.#answer, h("p", { class: "label" }, verdictIcon(verdict), label), h("h2", {}, richText(title, nodes)), text && h("p", {}, richText(text, nodes)));
+    setText(this.status, [label, title, text].filter(Boolean).map((s) => s.replaceAll("`", "").replace(/\.$/, "")).join(". "));
+    fill(this.#reopen, verdictIcon(verdict), h("span", {}, Say.showAnswer(label)), icon("right"));
+    fill(this.#steps, ...steps.map((step, i) => {
+      const now = i === steps.length - 1 && step.t >= (story?.end ?? Infinity);
+      return h("li", {}, h("button", { type: "button", click: () => this.#go(i) },
+        h("b", { class: "disc" }, String(i + 1)), " ", h("span", {}, richText(step.text, nodes)), " ", h("small", {}, now ? Words.now : moment(step.t))));
+    }));
+    this.#why.hidden = !steps.length;
+    const links = (["lesson", "lab"] as const).flatMap((of) => relatedLinks(this.host.element, of).slice(0, 1));
+    const others = abroad ? [] : (compare?.others ?? []);
+    fill(this.#choices,
+      // No repair undoes harm, so after harm the rerun is the main choice.
+      recover && button(verdict === "broken" ? "" : "main", () => this.#recover(recover.incident), incidentIcon(decl.sandbox?.incidents[recover.incident]?.icon ?? ""), recover.title),
+      kind === "limit" && button("main", () => void hands.startOver(), Story.startOver),
+      this.#reruns,
+      !steps.length && why !== undefined && button("", () => this.#go(0), Story.showWhy),
+      others.length > 0 && h("div", { class: "others", role: "group", "aria-label": compare?.title }, h("span", {}, compare?.title),
+        ...others.map((o) => h("a", { class: "ql-b", href: `/play/${o.protocol}?incident=${encodeURIComponent(o.incident)}` }, o.label))),
+      kind !== "limit" && !recover && (this.sandbox ? button("", () => void hands.startOver(), Words.anotherIncident) : button("", () => this.#replay(), Words.watchAgain)),
+      h("div", { class: "links" }, h("div", {}, ...links), button("quiet", () => hands.link(), icon("link"), Story.copyLink)),
+    );
+  }
+
+  /** Draws what changes while the card shows, and leaves the other controls and the focus where they are. */
+  #drawState({ outcome: { verdict, label, title, steps = [], recover }, fix, reruns = "", step }: Card, { nodes }: View): void {
+    [...this.#steps.children].forEach((li, i) => li.firstElementChild && setAttr(li.firstElementChild, "aria-current", i === step ? "step" : undefined));
+    fill(this.#reruns, reruns && richText(reruns, nodes));
+    setText(this.#fix, fix ? rerunWith(fix.label) : "");
+    this.#fix.classList.toggle("main", !recover || verdict === "broken");
+    if (!fix) this.#fix.remove();
+    else if (this.#fix.parentNode !== this.#choices) this.#reruns.before(this.#fix);
+    const current = steps[step ?? -1];
+    setAttr(this.banner, "class", `ql-b banner ${verdict ?? ""}`);
+    fill(this.banner, current ? h("b", { class: "disc" }, String((step ?? 0) + 1)) : verdictIcon(verdict),
+      h("span", {}, !current && label && h("span", { class: "label" }, `${label} `), richText(current?.text ?? title, nodes)), icon("down"));
+  }
+
+  #go(step: number): void {
+    const outcome = this.#view?.card?.outcome, { scene } = this.places;
+    if (outcome) this.explanation.go(outcome, step);
+    // The pin is drawn in the next frame. A tall stage may have it out of view.
+    requestAnimationFrame(() => requestAnimationFrame(() => (scene.querySelector(".callout.is-lit") ?? scene).scrollIntoView({ block: "nearest" })));
+  }
+
+  /** The repair applies at the end of the story, whichever step the reader is looking at. */
+  #recover(incident: number): void {
+    const end = this.#view?.story?.end;
+    if (end !== undefined) this.hands.seek(end);
+    this.places.scene.scrollIntoView({ block: "nearest" });
+    void startIncident(this.host, incident);
+  }
+
+  #replay(): void {
+    this.hands.show(0);
+    this.hands.toggle();
+  }
+}

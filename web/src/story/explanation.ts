@@ -1,0 +1,55 @@
+// Decides when the end card shows, and which of its steps is highlighted. The card appears when the playhead rests at the end of the
+// story. Once the reader goes to one of its steps, it stays until they play on or change the run.
+
+import type { Player } from "../figure/player";
+import type { Hands, View } from "../figure/view";
+import type { Outcome } from "../engine/story";
+
+/** What this module needs from the figure. */
+interface Host extends Pick<Hands, "show" | "seek" | "why"> {
+  readonly player: Player | undefined;
+  redraw(): void;
+}
+
+export class Explanation {
+  /** The run whose card is held open, and the step that the reader went to. */
+  #held: { player: Player; edits: number; step: number | undefined } | undefined;
+  #closed = false;
+
+  /** listsSteps: the card shows all its steps at once, so they are pinned on the stage from the start. */
+  constructor(private readonly host: Host, private readonly listsSteps: boolean) {}
+
+  /** Adds the card and its pins to a view. */
+  extend(view: View): View {
+    const { player } = this.host;
+    if (view.playing || this.#held?.player !== player || this.#held?.edits !== view.session.edits) this.#held = undefined;
+    const held = this.#held, ending = view.ending ?? (held && player?.teller?.ending());
+    if (!ending) {
+      this.#closed = false;
+      return view;
+    }
+    const { steps = [] } = ending.outcome, closed = this.#closed;
+    const step = held?.step !== undefined && steps[held.step]?.event === view.k ? held.step : undefined;
+    const pinned = !closed && (this.listsSteps || held) ? steps : [];
+    const callouts = pinned.flatMap(({ pins = [] }, i) => pins.map((at) => ({ label: String(i + 1), at, lit: i === step })));
+    return { ...view, card: { ...ending, step, closed }, callouts };
+  }
+
+  /** Goes to one of an outcome's steps. Without steps, it goes to the event that caused the outcome, and highlights that event's causes. */
+  go({ steps, why }: Outcome, index: number): void {
+    const { host } = this, { player } = host, step = steps?.[index];
+    if (!player) return;
+    this.#held = { player, edits: player.session.edits, step: step && index };
+    host.show(step?.event ?? why ?? 0);
+    // A step may describe the state some time after its event.
+    if (step && step.t > player.t && player.session.run.countAt(step.t) === step.event) host.seek(step.t);
+    host.why(undefined);
+    if (!step) host.why(why);
+  }
+
+  /** Puts the card aside, or brings it back. */
+  setClosed(closed: boolean): void {
+    this.#closed = closed;
+    this.host.redraw();
+  }
+}
