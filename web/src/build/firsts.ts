@@ -95,7 +95,7 @@ Object.defineProperty(Element.prototype, "clientWidth", {
 // Only the full player's footer is measured.
 Object.defineProperty(Element.prototype, "offsetHeight", {
   get(this: Element) {
-    return this.closest(".plain") ? 73 : 146;
+    return this.closest(".plain") ? 73 : 157;
   },
 });
 

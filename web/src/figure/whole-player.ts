@@ -17,6 +17,7 @@ import { Scoreboard } from "../story/scoreboard";
 import { Words } from "../words/player";
 import { Words as Own } from "../words/whole-player";
 import { Checks } from "./checks";
+import { ClickHint } from "./click-hint";
 import { Inspector } from "./inspector";
 import { menuButton, type CommonParts, type Layout } from "./layout";
 import { Operations } from "./open-operations";
@@ -36,7 +37,6 @@ export async function whole({ hands, stage, consoles, narration, explanation, no
   const scene = h("div", { class: "scene" }, stage.element), charts = new StageCharts(scene, redraw, isSandbox), panels = new PanelPlacement(scene, redraw);
   const tools = new Tools(hands), inspector = new Inspector(hands), operations = new Operations(), checks = new Checks(hands);
   const until = new Until(hands), speed = new Speed(hands), branches = new Branches(hands);
-  stage.element.append(h("p", { class: "hint" }, Own.clickHint));
   for (const part of [spacetime, timeline]) part.element.classList.add("expert");
 
   const toSpaceTime = h("button", { type: "button", class: "ql-b quiet tiny", click: () => spacetime.element.scrollIntoView({ block: "nearest" }) }, Own.toSpaceTime, icon("down"));
@@ -65,7 +65,7 @@ export async function whole({ hands, stage, consoles, narration, explanation, no
 
   const main = h("div", { class: "stage" }, scoreboard.element, consoles.element, scene, h("div", { class: "told" }, caption.element, notice.element, card.status), spacetime.element);
   // The charts come before the stage, whose width depends on them.
-  const parts: Part[] = [charts, panels, tools, scoreboard, consoles, stage, caption, card, spacetime, tabs, inspector, operations, checks, chapters, timeline, playing, until, speed, branches,
+  const parts: Part[] = [charts, panels, tools, scoreboard, consoles, stage, new ClickHint(stage.element), caption, card, spacetime, tabs, inspector, operations, checks, chapters, timeline, playing, until, speed, branches,
     { element: search, update: (view) => void (search.hidden = !searchable(view.session)) }];
   return { content: [h("div", { class: "body" }, main, tabs.element, side), footer], parts: sandbox ? [...parts, sandbox] : parts };
 }

@@ -75,7 +75,7 @@ export class EndCard implements Part {
     }
     const outcomeKey = JSON.stringify(card?.outcome) ?? "", stateKey = JSON.stringify([outcomeKey, card?.fix, card?.reruns, card?.step, card?.closed, replaces]);
     if (stateKey === this.#stateKey) return;
-    const focused = element.querySelector(":focus") ?? (replaces && card && !card.closed ? side.querySelector(".sandbox :focus") : null);
+    const { activeElement } = element.getRootNode() as ShadowRoot, focused = activeElement?.closest(".end-card, .side") && activeElement;
     const closed = replaces && card?.closed === true, fresh = outcomeKey !== this.#outcomeKey;
     [this.#outcomeKey, this.#stateKey] = [outcomeKey, stateKey];
     element.hidden = this.banner.hidden = !card;
