@@ -128,7 +128,7 @@ func entryLabel(e *pb.Entry) string {
 	if q, ok := requestOf(e); ok {
 		return q.Op.label()
 	}
-	return "noop"
+	return "no-op"
 }
 
 // Text is the message whole.

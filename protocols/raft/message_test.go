@@ -145,7 +145,7 @@ func TestAnAnswerSaysWhetherItIsAYesOrANo(t *testing.T) {
 		{&Message{Type: pb.MsgAppResp, Index: 7}, "up to 7", engine.Ack},
 		{&Message{Type: pb.MsgAppResp, Reject: true, RejectHint: 4}, "no, hint 4", engine.No},
 		{&Message{Type: pb.MsgApp}, "", engine.Data},
-		{&Message{Type: pb.MsgApp, Entries: []pb.Entry{{}}}, "noop", engine.Data},
+		{&Message{Type: pb.MsgApp, Entries: []pb.Entry{{}}}, "no-op", engine.Data},
 		{&Message{Type: pb.MsgApp, Entries: []pb.Entry{{}, {}}}, "2 entries", engine.Data},
 		{&Message{Type: pb.MsgHeartbeat}, "", engine.Beat},
 		{&Message{Type: pb.MsgSnap, Snapshot: pb.Snapshot{Metadata: pb.SnapshotMetadata{Index: 20, Term: 3}}}, "up to 20", engine.Data},

@@ -61,7 +61,7 @@ func TestALeaderAndItsFollowersAreShownAsTheyAre(t *testing.T) {
 	if p.Status != statusLeader || p.Epoch != 1 || !p.Epochal || p.Tally != "" {
 		t.Errorf("the leader is shown as %+v", p)
 	}
-	if r := rowOf(p, panelLogs); cellsOf(r) != "1:noop.1! 2:x=9.1" || r.Bar != 1 {
+	if r := rowOf(p, panelLogs); cellsOf(r) != "1:no-op.1! 2:x=9.1" || r.Bar != 1 {
 		t.Errorf("its log is shown as %s with a bar at %d", cellsOf(r), r.Bar)
 	}
 	c.until("agree")
