@@ -58,6 +58,7 @@ func (s *server) vote(number int, value string, out *engine.Out) bool {
 	if x.ballot == s.ballot {
 		return false
 	}
+	s.rememberOverwrite(number, value, out)
 	s.storeVote(v)
 	out.Append(diskVotes, &v)
 	return true

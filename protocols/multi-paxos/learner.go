@@ -80,6 +80,7 @@ func (s *server) settle(number int, value string, out *engine.Out) {
 	default:
 		out.Return(x.op, Refused{"another value is chosen in its slot"})
 	}
+	s.rememberOverwrite(number, value, out)
 	x.value, x.chosen, x.voters, x.op = value, true, 0, 0
 	out.Observe(Settled{number, value})
 	for s.known < s.last() && s.log[s.known].chosen {

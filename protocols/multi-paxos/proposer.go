@@ -1,6 +1,9 @@
 package multipaxos
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
+)
 
 // nextBallot returns this server's lowest ballot greater than above. Ballots are disjoint: with three servers, n1 uses 1, 4, 7 and n2
 // uses 2, 5, 8.
@@ -222,6 +225,7 @@ func (s *server) decide(first, last int, out *engine.Out) {
 			continue
 		}
 		out.Note("% learns that % is chosen for slot %: % of % servers accepted it in ballot %.", s.ID, label(x.value), i, x.voters.size(), s.members, s.ballot)
+		replog.Committed(out, i, label(x.value))
 		s.settle(i, x.value, out)
 	}
 }

@@ -2,7 +2,7 @@ package multipaxos
 
 import (
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/incident"
+	"quorumlab/protocols/internal/replog"
 )
 
 // sandbox has a finite load, because only the leader accepts proposals and no client looks for it. The incidents propose further values.
@@ -18,7 +18,8 @@ func sandbox() *engine.Sandbox {
 			{Param: "heartbeat", Name: "heartbeat interval", Choices: []string{"50ms", "100ms"}},
 			{Param: "latency", Name: "network latency", Choices: []string{"5ms", "20ms", "50ms"}},
 		},
-		Incidents: incident.ReplicatedLog(incident.Status(statusLeader)),
+		Incidents: replog.Incidents(replog.Paxos),
+		Fixes:     append([]string{"election=300ms..600ms"}, replog.Sizes()...),
 		Warmup:    1100 * engine.Millisecond,
 		Settle:    2 * engine.Second,
 	}

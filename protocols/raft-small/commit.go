@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
 )
 
 // advance commits what can be committed now, and lets a change of membership go on when its configuration is.
@@ -84,6 +85,7 @@ func (s *server) sayCommit(to int, out *engine.Out) {
 	if !out.Explains() {
 		return
 	}
+	replog.Committed(out, to, s.log[to-1].label())
 	on := s.newest().count(s.holders(to))
 	switch e := s.log[to-1]; {
 	case e.Term != s.Term:

@@ -1,6 +1,9 @@
 package raftsmall
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
+)
 
 // take is what a server does with AppendEntries: the five rules of Figure 2.
 func (s *server) take(from engine.NodeID, m AppendEntries, out *engine.Out) {
@@ -78,6 +81,7 @@ func (s *server) store(from engine.NodeID, m AppendEntries, out *engine.Out) {
 	switch {
 	case len(rest) > 0 && next <= s.last():
 		out.Note("% truncates its log from index %, where it conflicts with %'s, and appends %.", s.ID, next, from, labels(rest))
+		replog.Discarded(out, s.ID, next, s.last(), s.describeEntry)
 		s.truncate(next, out)
 	case len(rest) > 0 && next == 1:
 		out.Note("% appends % from % to its empty log.", s.ID, labels(rest), from)

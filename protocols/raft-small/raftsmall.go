@@ -33,6 +33,7 @@ var Protocol = engine.Protocol{
 		Faults:   engine.Faults{Timeouts: 2, Crashes: 1},
 	},
 
+	Answer:   replicatedLog().Answer,
 	Sandbox:  sandbox(),
 	Layout:   engine.Ring,
 	Epoch:    epoch,

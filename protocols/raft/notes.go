@@ -61,6 +61,7 @@ func (s *server) explain(in engine.Input, was *look, rd *lib.Ready, out *engine.
 		a.message(e)
 	}
 	a.sendsSnapshots()
+	a.remember()
 }
 
 // answer is what the step sends to a server in one of the kinds, nil for nothing.

@@ -45,6 +45,7 @@ var Protocol = engine.Protocol{
 	Assumes:    engine.Assumptions{WholeBatches: true},
 	Explore:    exploration(),
 
+	Answer:   replicatedLog().Answer,
 	Sandbox:  sandbox(),
 	Layout:   engine.Ring,
 	Epoch:    epoch,

@@ -3,6 +3,7 @@ package raft
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/incident"
+	"quorumlab/protocols/internal/replog"
 )
 
 // sandbox has n1 win the first election with any settings, so that a replayed incident hits a server in the same role.
@@ -10,7 +11,7 @@ func sandbox() *engine.Sandbox {
 	leader, follower := incident.Status(statusLeader), incident.Status(statusFollower)
 	return &engine.Sandbox{
 		Question: "The leader crashes. Who takes over?",
-		Scenario: "cluster raft server=5 election-timeout=300ms heartbeat-interval=100ms latency=20ms seed=1\n" +
+		Scenario: "cluster raft server=5 client=2 election-timeout=300ms heartbeat-interval=100ms latency=20ms seed=1\n" +
 			"command n1 campaign\n" +
 			"load c1 put key=x value=% every=700ms\n",
 		Settings: []engine.Setting{
@@ -23,13 +24,24 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			incident.Crash("Kill the leader", leader),
-			incident.Isolate("Isolate the leader", leader),
-			incident.Crash("Kill a follower", follower),
-			incident.Isolate("Isolate a follower", follower),
+			incident.Asking("The leader is cut off. Who takes over?", incident.Isolate("Isolate the leader", leader)),
+			incident.Asking("A follower crashes. Can the others commit?", incident.Crash("Kill a follower", follower)),
+			incident.Asking("The network splits. Which leader can commit?", incident.Between(nil, replog.Partition(), writeOnOtherSide)),
 			incident.Restart("Restart servers"),
 			incident.Heal(),
+			incident.Asking("Can a cut-off follower disrupt the leader?", incident.Isolate("Isolate a follower", follower)),
 		},
+		Fixes:  replog.Sizes(),
 		Warmup: 2400 * engine.Millisecond,
 		Settle: 3 * engine.Second,
 	}
+}
+
+// writeOnOtherSide makes the second client write, while the first one's load goes on. Its values are letters, which that load never uses.
+func writeOnOtherSide(s *engine.Snapshot) []string {
+	clients := s.OfRole("client")
+	if len(clients) < 2 {
+		return nil
+	}
+	return []string{engine.Sprint("command % put key=x value=%", clients[1], string(rune('A'+s.History.Totals(clients[1]).Sent%26)))}
 }

@@ -1,0 +1,209 @@
+package replog
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+)
+
+// Answer is the engine's [engine.Protocol.Answer]: who leads, how the last leader was replaced, and what became of the writes at stake.
+func (e *Engine) Answer(a *engine.Answer) {
+	s := e.assess(a)
+	s.countAll()
+	switch {
+	case len(a.Lost)+len(a.Duplicated)+len(a.Stale)+len(a.Violations) > 0:
+		s.explainHarm()
+	case s.net.unknown || len(s.servers) == 0:
+	case s.active == nil:
+		s.explainOutage()
+	case s.blocked.ID != 0:
+		s.explainBlocked()
+	default:
+		s.explainProgress()
+	}
+	if n := len(a.FailedButApplied); n > 0 && a.Title != "" {
+		a.Explain("% failed, but took effect anyway.", say.Count(n, "write", "writes"))
+	}
+}
+
+func (s *situation) countAll() {
+	leaders := s.Count("Leaders", "%", len(s.leaders)).When(s.active == nil, engine.Degraded)
+	switch {
+	case s.net.unknown || len(s.leaders) == 0:
+	case s.active == nil && len(s.leaders) > 1:
+		leaders.Noting("none has a majority")
+	case s.active == nil && s.leaders[0].Paused:
+		leaders.Noting("% is paused", s.leaders[0].ID)
+	case s.active == nil:
+		leaders.Noting("% has no majority", s.leaders[0].ID)
+	case len(s.leaders) > 1:
+		leaders.Noting("only % has a majority", s.active.ID)
+	default:
+		leaders.Noting("%", s.active.ID)
+	}
+
+	highest := int64(0)
+	for _, x := range s.servers {
+		highest = max(highest, x.Epoch)
+	}
+	if epoch := s.Count("Highest "+s.Epoch, "%", highest); s.active != nil && highest > s.active.Epoch {
+		epoch.Noting("at %", list(s.where(func(x *server) bool { return x.Epoch == highest })))
+	}
+
+	switch f := s.failover; {
+	case !f.cause.Happened():
+		s.Count("Failover time", "–")
+	case f.won.Happened():
+		s.Count("Failover time", "%", f.won.At-f.cause.At)
+	default:
+		s.Count("Failover time", "%", s.Since(f.cause)).Noting("so far").When(true, engine.Degraded)
+	}
+
+	noun := "Writes "
+	if s.Reproposes {
+		noun = "Values "
+	}
+	writes := s.Count(noun+s.Committed, "%", s.committed).Noting("of %", s.writes).When(s.blocked.ID != 0, engine.Degraded)
+	if at, _ := s.stuckAt(); at != nil {
+		writes.Noting("of %; % is stuck at %", s.writes, s.Write(s.blocked.In), at.ID)
+	}
+	s.CountLost(noun + "lost")
+}
+
+// explainHarm has words for a committed entry that a later leader lacks, and for two leaders of one epoch.
+func (s *situation) explainHarm() {
+	if len(s.leaders) == 0 {
+		return
+	}
+	newest := s.leaders[len(s.leaders)-1]
+	if n := len(s.leaders); n > 1 && s.leaders[n-2].Epoch == newest.Epoch {
+		s.Conclude(engine.Broken, "Split brain", "% and % both lead % %", s.leaders[n-2].ID, newest.ID, s.Epoch, newest.Epoch)
+		s.BecauseOf(s.fault)
+		for _, l := range s.leaders[n-2:] {
+			s.Because(s.electionOf(l), "", "% wins % %", l.ID, s.Epoch, l.Epoch)
+		}
+		return
+	}
+	elected := s.electionOf(newest)
+	commit := s.Past.Remembered(topicCommit).Before(elected).Last(func(m engine.Moment) bool {
+		return int(m.N) > newest.Snapshot && newest.entry(int(m.N)).Text != m.Text
+	})
+	if !commit.Happened() {
+		return
+	}
+	s.Conclude(engine.Broken, "Entry lost", "% leads % % without %, which was %", newest.ID, s.Epoch, newest.Epoch, commit.Text, s.Committed)
+	s.Because(commit, logOf(commit.Node), "% marks % as % % %", commit.Node, commit.Text, s.Committed, s.At, commit.N)
+	s.BecauseOf(s.Past.Actions().From(commit).Before(elected).Last(engine.IsFault))
+	s.Because(elected, "", "% wins % %", newest.ID, s.Epoch, newest.Epoch)
+	s.Because(s.Onset(), logOf(newest.ID), "Its log does not have % % %", commit.Text, s.At, commit.N)
+}
+
+func (s *situation) electionOf(leader *server) engine.Moment {
+	return s.Past.Statuses().Last(func(m engine.Moment) bool { return m.Node == leader.ID && m.Name == "leader" })
+}
+
+// explainOutage says why no leader can commit.
+func (s *situation) explainOutage() {
+	var best *server // the one that reaches the most servers, or else one that reaches a majority
+	var group []engine.NodeID
+	for _, x := range s.servers {
+		if ids := s.reachable(x); len(ids) > len(group) && (best == nil || !best.count(group).Majority) || x.running() && x.count(ids).Majority {
+			best, group = x, ids
+		}
+	}
+	now, candidacies := s.Past.Present(), s.Past.Statuses().From(s.elected).From(s.failover.cause)
+	first, last := candidacies.First(isCandidacy), candidacies.Last(isCandidacy)
+	s.becauseOfCause()
+	if s.fault.At > s.failover.cause.At {
+		s.BecauseOf(s.fault)
+	}
+	switch {
+	case best == nil:
+		s.Conclude(engine.Degraded, "Unavailable", "No server is running")
+		s.Because(now, logOf(s.servers[0].ID), "The logs are on disk, but no server can respond")
+	case !best.count(group).Majority:
+		tally := best.count(group)
+		s.Conclude(engine.Degraded, "No majority", "No server can take over: at most % can communicate", tally.Text)
+		s.Explain("A majority takes %, so no new write is %. Nothing that was % is lost.", tally.Need, s.Committed, s.Committed)
+		if l := s.stale(); l != nil {
+			s.Conclude(engine.Degraded, "No majority", "% still acts as leader, but reaches only % servers", l.ID, l.count(s.reachable(l)).Text)
+		}
+		if first.Happened() {
+			s.Because(first, "", "% starts an election, but needs % %", first.Node, tally.Need, s.Votes)
+		} else {
+			s.Because(s.failover.cause, engine.At(best.ID), "% is left with % servers, and needs %", best.ID, tally.Text, tally.Need)
+		}
+		s.Because(now, logOf(best.ID), "Without a majority, no new write is %", s.Committed)
+	default:
+		s.Conclude(engine.Degraded, "No leader", "A majority can communicate, but has not elected a leader yet")
+		if last.N > first.N+1 {
+			s.Explain("The candidates have gone from % % to % without a winner.", s.Epoch, first.N, last.N)
+		}
+		s.Explain("No new write is % until a candidate has % %.", s.Committed, best.count(group).Need, s.Votes)
+		s.Because(first, "", "% starts an election", first.Node)
+		if last.Event != first.Event {
+			s.Because(last, "", "No candidate has won, so % tries % %", last.Node, s.Epoch, last.N)
+		} else {
+			s.Because(now, engine.At(best.ID), "No server has the % of a majority yet", s.Votes)
+		}
+	}
+}
+
+// explainBlocked explains an operation that waits although a leader has a majority.
+func (s *situation) explainBlocked() {
+	op, leader, called := s.blocked, s.active, s.Past.Called(s.blocked.ID)
+	text := s.Write(op.In)
+	if at, index := s.stuckAt(); at != nil {
+		tally := at.count(s.holders(at, index))
+		s.Conclude(engine.Degraded, "Two leaders", "Only % can %; % is stuck at %", leader.ID, s.Commit, text, at.ID)
+		s.Explain("% has not heard of % %, so it still acts as leader. But % is on % servers and needs %, so it is not acknowledged.",
+			at.ID, s.Epoch, leader.Epoch, text, tally.Text, tally.Need)
+		s.becauseOfCause()
+		s.Because(called, logOf(at.ID), "% goes to %, which can't replicate it to a majority", text, at.ID)
+		s.becauseElected()
+		if !s.becauseCommitted(s.elected) {
+			s.Because(s.Past.Present(), engine.At(at.ID), "% still waits for a majority", at.ID)
+		}
+		return
+	}
+	if text == "" {
+		text = "a request"
+	}
+	if s.reaches(op) {
+		s.Conclude(engine.Degraded, "Waiting", "% leads, but % has waited % for a response", leader.ID, op.Client, s.Since(called))
+	} else {
+		s.Conclude(engine.Degraded, "Cut off", "% leads with a majority, but % can't reach it", leader.ID, op.Client)
+		s.Explain("A write needs the leader, so % is not served on this side of the partition.", op.Client)
+	}
+	s.BecauseOf(s.fault)
+	s.becauseElected()
+	s.Because(called, "", "% issues %", op.Client, text)
+	s.Because(s.Past.Present(), engine.At(op.Client), "% is still waiting", op.Client)
+}
+
+// becauseOfCause adds the step with which the last failover began.
+func (s *situation) becauseOfCause() {
+	if f := s.failover; f.byFault() {
+		s.BecauseOf(f.cause)
+	} else if f.cause.Node == f.old.Node && f.cause.Event != f.won.Event {
+		s.Because(f.cause, "", "% steps down", f.old.Node)
+	}
+}
+
+func (s *situation) becauseElected() {
+	l := s.active
+	s.Because(s.electionOf(l), "", "% gets the % of a majority, and leads % %", l.ID, s.Votes, s.Epoch, l.Epoch)
+}
+
+// becauseCommitted adds the first write that the active leader has committed since a moment, and reports whether there is one.
+func (s *situation) becauseCommitted(since engine.Moment) bool {
+	commit := s.commitSince(since, func(m engine.Moment) bool { return m.Text != NoOp })
+	s.becauseOfCommit(commit)
+	return commit.Happened()
+}
+
+func (s *situation) becauseOfCommit(commit engine.Moment) {
+	s.Because(commit, logOf(commit.Node), "A majority has % % %, so it is %", commit.Text, s.At, commit.N, s.Committed)
+}
+
+// logOf returns the end at which a step about a server's log is pinned.
+func logOf(id engine.NodeID) engine.End { return engine.At(id) }

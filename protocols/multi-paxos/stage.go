@@ -1,0 +1,53 @@
+package multipaxos
+
+import (
+	"strconv"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
+)
+
+// replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
+func replicatedLog() *replog.Engine {
+	return &replog.Engine{Words: replog.Paxos, Log: describeLog, Write: describeWrite,
+		Timed: func(params any) bool { return params.(Params).Timers }}
+}
+
+func describeLog(n engine.Node) *replog.Log {
+	s, _ := n.(*server)
+	if s == nil {
+		return nil
+	}
+	count := func(in func(engine.NodeID) bool) replog.Tally {
+		var some set
+		for i := 1; i <= s.members; i++ {
+			if id := engine.ID('n', i); in(id) {
+				some = some.with(id)
+			}
+		}
+		return replog.Tally{Text: engine.Sprint("% of %", some.size(), s.members), Need: strconv.Itoa(s.members/2 + 1), Majority: s.majority(some)}
+	}
+	return &replog.Log{Last: s.last(), Commit: s.known, At: s.describeSlot, Count: count, Votes: count(s.promises.has)}
+}
+
+func (s *server) describeSlot(number int) replog.Entry {
+	x := s.log[number-1]
+	if x.ballot == 0 && !x.chosen {
+		return replog.Entry{}
+	}
+	return replog.Entry{Text: label(x.value), Epoch: x.ballot, Committed: x.chosen}
+}
+
+func describeWrite(command any) string {
+	if p, ok := command.(Propose); ok {
+		return label(p.Value)
+	}
+	return ""
+}
+
+// rememberOverwrite records that a slot's value is about to be replaced, if the new one differs.
+func (s *server) rememberOverwrite(number int, value string, out *engine.Out) {
+	if s.log[number-1].value != value {
+		replog.Discarded(out, s.ID, number, number, s.describeSlot)
+	}
+}

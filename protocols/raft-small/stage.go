@@ -1,0 +1,54 @@
+package raftsmall
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
+)
+
+// replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
+func replicatedLog() *replog.Engine {
+	return &replog.Engine{Words: replog.Raft, Log: describeLog, Write: describeWrite,
+		Timed: func(params any) bool { return params.(Params).Timers }}
+}
+
+func describeLog(n engine.Node) *replog.Log {
+	s, _ := n.(*server)
+	if s == nil {
+		return nil
+	}
+	config := s.newest()
+	tally := func(some set) replog.Tally {
+		return replog.Tally{Text: config.count(some), Need: config.need(), Majority: config.agree(some)}
+	}
+	log := &replog.Log{Last: s.last(), Commit: s.commit, At: s.describeEntry, Votes: tally(s.votes)}
+	log.Count = func(in func(engine.NodeID) bool) replog.Tally {
+		return tally(setOf(slices.DeleteFunc(config.all().ids(), func(id engine.NodeID) bool { return !in(id) })))
+	}
+	if s.status == leader {
+		log.Match = func(id engine.NodeID) (int, bool) {
+			if i := slices.IndexFunc(s.others, func(p progress) bool { return p.id == id }); i >= 0 {
+				return s.others[i].match, true
+			}
+			return s.last(), id == s.ID
+		}
+	}
+	return log
+}
+
+func (s *server) describeEntry(index int) replog.Entry {
+	e := s.log[index-1]
+	entry := replog.Entry{Text: e.label(), Epoch: e.Term, Committed: index <= s.commit}
+	if e.Config.joint() {
+		entry.Short = "old,new"
+	}
+	return entry
+}
+
+func describeWrite(command any) string {
+	if p, ok := command.(Propose); ok {
+		return Entry{Value: p.Value}.label()
+	}
+	return ""
+}

@@ -1,0 +1,111 @@
+package raft
+
+import (
+	"strings"
+
+	pb "go.etcd.io/etcd/raft/v3/raftpb"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
+)
+
+// replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
+func replicatedLog() *replog.Engine {
+	return &replog.Engine{Words: replog.Raft, Log: describeLog, Write: describeWrite, Client: describeClient,
+		Timed: func(params any) bool { return params.(Params).Timers != timersNone }}
+}
+
+func describeLog(n engine.Node) *replog.Log {
+	s, _ := n.(*server)
+	if s == nil || s.rn == nil {
+		return nil
+	}
+	log := &replog.Log{Snapshot: int(s.log.begin()), Last: int(s.log.last()), Commit: int(s.raft.committed()), At: s.describeEntry}
+	log.Count = func(in func(engine.NodeID) bool) replog.Tally {
+		return s.tally(func(id uint64) bool { return in(serverID(id)) }).describe()
+	}
+	if campaigns(s.raft.state()) {
+		yes, _ := s.votes()
+		log.Votes = yes.describe()
+	}
+	if s.leads() {
+		log.Match = func(id engine.NodeID) (int, bool) {
+			if p := s.raft.tracker().Progress[raftID(id)]; p != nil {
+				return int(p.Match), true
+			}
+			return 0, false
+		}
+	}
+	return log
+}
+
+// describe returns no majority for a server that knows no voters.
+func (t tally) describe() replog.Tally {
+	if len(t) == 0 {
+		return replog.Tally{}
+	}
+	return replog.Tally{Text: t.String(), Need: t.needs(), Majority: t.majority()}
+}
+
+func (s *server) describeEntry(index int) replog.Entry {
+	e := s.log.at(uint64(index))
+	entry := replog.Entry{Text: entryLabel(e), Epoch: int(e.Term), Committed: e.Index <= s.raft.committed()}
+	if e.Type != pb.EntryNormal {
+		entry.Short = shortChange(entry.Text)
+	}
+	return entry
+}
+
+// shortChange abbreviates the label of a configuration change: "+n4", "−n2", "(n4)" for a learner, or "joint".
+func shortChange(label string) string {
+	words := strings.Fields(label)
+	switch last := words[len(words)-1]; {
+	case len(words) == 2 && words[0] == "remove":
+		return "−" + last
+	case len(words) == 3 && words[1] == "voter":
+		return "+" + last
+	case len(words) == 3 && words[1] == "learner":
+		return "(+" + last + ")"
+	case words[0] == "leave":
+		return "leave"
+	}
+	return "joint"
+}
+
+func describeWrite(command any) string {
+	if o, ok := opOf(command); ok && o.Verb != verbGet {
+		return o.label()
+	}
+	return ""
+}
+
+func describeClient(n engine.Node) (d replog.Client) {
+	c, _ := n.(*client)
+	if c == nil {
+		return d
+	}
+	if d.Server = c.asked; c.open {
+		d.Request = c.op.label()
+	}
+	if c.gets > 0 {
+		d.Read = quoteValue(c.got)
+	}
+	return d
+}
+
+// remember records what a step has committed or discarded. It runs before the step's entries are written.
+func (a *account) remember() {
+	if a.hosted {
+		return
+	}
+	if len(a.wrote) > 0 && a.wrote[0].Index <= a.was.last {
+		replog.Discarded(a.out, a.ID, int(a.wrote[0].Index), int(a.was.last), a.describeEntry)
+	}
+	if commit := a.is.commit; a.leads() && commit > a.was.commit {
+		if commit <= a.log.last() {
+			replog.Committed(a.out, int(commit), entryLabel(a.log.at(commit)))
+		} else if n := len(a.wrote); n > 0 { // a single voter commits an entry in the step that appends it
+			replog.Committed(a.out, int(commit), entryLabel(&a.wrote[n-1]))
+		}
+	}
+}
