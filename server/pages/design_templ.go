@@ -495,7 +495,7 @@ func designBar(f Frame, w DesignWords) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 35, "<section class=\"ql-top ql-title\" aria-labelledby=\"page-title\"><div class=\"ql-heading\"><h1 id=\"page-title\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 35, "<section class=\"ql-top ql-title short\" aria-labelledby=\"page-title\"><div class=\"ql-heading\"><h1 id=\"page-title\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
