@@ -19,3 +19,14 @@ func TestTheStageShowsALostRecordWithoutMovingItsCards(t *testing.T) {
 		p.until("a press selects the broker", `lab.figure.shown().chosen?.id === 'n2'`)
 	}
 }
+
+func TestAPhoneShowsTheNodeThatAnIncidentHitsUnderTheHeadline(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/play/zookeeper", sight{width: 390, height: 844, theme: "light", calm: true})
+	p.run(sandboxHelpers + ";" + layoutHelpers)
+	p.must("the instances start below the first screen", `!onScreen('[data-card=i1]')`)
+	p.click(`button('Incidents')`)
+	p.click(`$$('.incidents button').find(b => b.checkVisibility() && /Kill/.test(b.textContent))`)
+	p.until("the crashed instance is on screen", `$('.sg-card.is-down') && onScreen('.sg-card.is-down')`)
+	p.must("the page has not scrolled", `scrollY === 0`)
+}

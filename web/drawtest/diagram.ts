@@ -4,6 +4,7 @@ import { Picture } from "../src/draw/picture";
 import { bringCallouts, bringPicture, bringRenderer } from "../src/draw/renderers";
 import type { Scene } from "../src/draw/scene";
 import { make } from "../src/draw/svg";
+import type { Stage } from "../src/engine/stage";
 import { cardText } from "../src/stage/describe";
 import { ballots, logs, steps, votes } from "./diagrams";
 import { sceneOf } from "./scenes";
@@ -71,8 +72,16 @@ export function aPartitionIsALineBetweenItsSides(root: HTMLElement): string[] {
     const [first, line, second] = [`[data-card="${a}"]`, ".sg-partition", `[data-card="${b}"]`].map((s) => middleOf(svg, s)[axis]) as [number, number, number];
     return !(first < line && line < second) && `no line between ${a} and ${b}`;
   };
-  const oneLink = logs(5), { frame } = oneLink;
+  const oneLink = logs(5), { frame } = oneLink, six = logs(6), ids = six.frame.nodes.filter((n) => !n.outside).map((n) => n.id);
+  const ring: Stage = {
+    cards: ids.map((id) => ({ id, title: "Node", icon: "server", tier: 0, group: "Ring" })), groups: [{ name: "Ring", ring: true }],
+    links: [{ from: "@Ring", to: "@Ring", kind: "peer", state: "quiet" }], thumbnail: [],
+  };
   return [
+    ...drawn(root, { ...six, ...laptop, flying: [], frame: { ...six.frame, stage: ring } }, (svg) => [
+      ...inspect(svg, "a ring"), svg.querySelector(".sg-break") !== null && "a ring shows each of nine cut links",
+      (svg.querySelectorAll(".sg-partition").length !== 3 || !svg.textContent?.includes("cut off: n4, n5, n6")) && "a ring does not show which nodes are cut off",
+    ]),
     ...drawn(root, { ...ballots(5), ...laptop }, (svg) => [between(svg, "n2", "n3", 0)]),
     ...drawn(root, { ...logs(5), ...laptop }, (svg) => [between(svg, "n2", "n3", 1), svg.querySelectorAll(".sg-partition").length !== 2 && "the line does not cross the logs"]),
     ...drawn(root, { ...oneLink, ...laptop, frame: { ...frame, links: frame.links?.slice(0, 2) ?? [] } }, (svg) => [

@@ -4,6 +4,7 @@ import { Picture, type Flying } from "../src/draw/index";
 import { bringPicture } from "../src/draw/renderers";
 import { isQuiet } from "../src/engine/run";
 import { Crowds } from "../src/figure/crowds";
+import { chartsStandBeside } from "../src/figure/stage-charts";
 import type { View } from "../src/figure/view";
 import { Session, type Asks } from "../src/engine/session";
 import { inspect } from "./words";
@@ -73,7 +74,26 @@ async function look(text: string, most: number): Promise<string[]> {
   return [...faults];
 }
 
+/** The room that a sandbox's stage has in a window of 1366 × 768, in px; the width beside charts; and the height under consoles. */
+const laptop = { width: 988, height: 490, besideCharts: 589, underConsoles: 246 };
+
+/** What keeps a sandbox's stage from fitting a laptop's window. */
+async function fit(text: string): Promise<string[]> {
+  const session = new Session(engines, "", () => undefined, (e) => { throw e; });
+  await session.open(text);
+  await session.reachScriptEnd();
+  const { decl } = session, { frame } = new Crowds(() => undefined).gather({ decl, frame: await session.frame(session.run.count) } as View);
+  session.close();
+  await bringPicture(frame);
+  const svg = document.body.appendChild(document.createElementNS("http://www.w3.org/2000/svg", "svg"));
+  const width = chartsStandBeside(decl, frame) ? laptop.besideCharts : laptop.width, height = frame.stage?.consoles ? laptop.underConsoles : laptop.height;
+  new Picture(svg).render({ width, height, maxHeight: height, decl, frame, t: frame.t, flying: [], changed: new Set(), still: true });
+  const faults = [...inspect(svg, "at the start"), ...(svg.clientHeight > height ? [`the stage is ${svg.clientHeight} px high, and has room for ${height}`] : [])];
+  svg.remove();
+  return faults;
+}
+
 void Promise.all(["400 12px 'QL Sans'", "650 12px 'QL Sans'"].map((f) => document.fonts.load(f))).then(() => {
-  (window as unknown as { look: typeof look }).look = look;
+  Object.assign(window, { look, fit });
   document.body.append(Object.assign(document.createElement("p"), { id: "ready" }));
 });

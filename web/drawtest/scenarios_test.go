@@ -59,15 +59,14 @@ func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	if *every {
 		names, most = library.Names(), 1<<20
 	}
-	for _, name := range names {
+	check := func(name, function string, args ...any) {
 		t.Run(name, func(t *testing.T) {
-			text, _ := library.Text(name)
-			call, err := json.Marshal([]any{text, most})
+			call, err := json.Marshal(args)
 			if err != nil {
 				t.Fatal(err)
 			}
 			var faults []string
-			if faults, err = chromedp.Run(ctx, chromedp.Evaluate[[]string]("look(..."+string(call)+")", chromedp.EvalAwaitPromise)); err != nil {
+			if faults, err = chromedp.Run(ctx, chromedp.Evaluate[[]string](function+"(..."+string(call)+")", chromedp.EvalAwaitPromise)); err != nil {
 				t.Fatal(err)
 			}
 			for i, f := range faults {
@@ -77,5 +76,14 @@ func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 				t.Error(f)
 			}
 		})
+	}
+	for _, name := range names {
+		text, _ := library.Text(name)
+		check(name, "look", text, most)
+	}
+	for _, p := range known {
+		if p.Sandbox != nil {
+			check("a laptop fits the sandbox of "+p.Name, "fit", p.Sandbox.Scenario)
+		}
 	}
 }

@@ -17,7 +17,7 @@ const (
 // The scripts and styles that a page loads before the reader interacts with its figure. Their imports count too. Where a page loads
 // one of two files, the larger is listed: the stage renderer rather than the cluster renderer, and sandbox.js rather than evidence.css.
 var (
-	ofFigure = []string{"quorumlab.css", "first.js", "lacking.js", "quorum-lab.js", "worker.js", "spacetime-later.js", "screen-reader.js", "stage-view.js"}
+	ofFigure = []string{"quorumlab.css", "first.js", "lacking.js", "quorum-lab.js", "worker.js", "spacetime-later.js", "screen-reader.js", "stage-view.js", "diagram.js"}
 	ofPlay   = []string{"whole-player.js", "sandbox.js"}
 	ofLesson = []string{"site.css", "lesson.css", "lesson.js", "conductor.js", "lesson-figure.js", "toolbar.js", "panels.js"}
 )

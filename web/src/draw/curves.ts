@@ -52,7 +52,7 @@ class Line {
     this.root.append(this.compared, this.future, this.past, this.name);
   }
 
-  draw(points: readonly Point[], other: readonly Point[], place: (p: Point) => Point, now: number, thin: boolean, name: string, end: number, below: boolean): void {
+  draw(points: readonly Point[], other: readonly Point[], place: (p: Point) => Point, now: number, thin: boolean, name: string, end: number, below: boolean): Name | undefined {
     const path = (ps: readonly Point[]): string => ps.map((p, i) => `${i ? "L" : "M"}${place(p).map(r1).join(" ")}`).join("") || "M0 0";
     set(this.root, "class", thin ? "thin" : undefined);
     set(this.compared, "d", path(other));
@@ -60,12 +60,27 @@ class Line {
     set(this.future, "d", path(points.filter(([t], i) => t > now || (points[i + 1]?.[0] ?? 0) > now)));
     const last = points.findLast((p) => place(p)[0] <= end);
     show(this.name, last !== undefined && name !== "");
-    if (!last) return;
+    if (!last) return undefined;
     const [x, y] = place(last);
     set(this.name, "x", Math.max(x, textWidth(name, FONT, true) + 4));
-    set(this.name, "y", below ? Math.min(HEIGHT - 2, y + 15) : Math.max(TOP - 2, y - 6));
     setText(this.name, name);
+    return { text: this.name, y: below ? y + 15 : Math.max(TOP - 2, y - 6) };
   }
+}
+
+/** A line's name, and the baseline that it would like. */
+interface Name {
+  text: SVGTextElement;
+  y: number;
+}
+
+/** Gives each name a baseline near its own, a line apart from the others. */
+function spread(names: Name[]): void {
+  const pitch = 13;
+  names.sort((a, b) => a.y - b.y).forEach((name, i) => {
+    name.y = Math.max(name.y, (names[i - 1]?.y ?? -Infinity) + pitch);
+    set(name.text, "y", Math.min(name.y, HEIGHT - 2 - (names.length - 1 - i) * pitch));
+  });
 }
 
 class Chart {
@@ -88,9 +103,8 @@ class Chart {
     setText(this.title, title);
     this.scale(c, top, step, (v) => place([0, v])[1]);
     const low = [...lines].sort((a, b) => (a.points.at(-1)?.[1] ?? 0) - (b.points.at(-1)?.[1] ?? 0))[0];
-    lines.forEach((l, i) => {
-      this.lines.take(l.row.name).draw(inside(l.points), inside(l.other), place, c.now, i > 0, lines.length > 1 ? l.row.name : "", c.left + c.wide, lines.length > 1 && l === low);
-    });
+    spread(lines.flatMap((l, i) =>
+      this.lines.take(l.row.name).draw(inside(l.points), inside(l.other), place, c.now, i > 0, lines.length > 1 ? l.row.name : "", c.left + c.wide, lines.length > 1 && l === low) ?? []));
     this.lines.sweep();
   }
 

@@ -47,6 +47,9 @@ const expertNarration = 26;
 /** The height of the strip above a scenario that was checked against real servers, in px. */
 const checkedStrip = 32;
 
+/** The height of a row of consoles with its padding, in px. Must match console.css. */
+const consolesHeight = (): number => (innerHeight <= 800 ? 244 : 276);
+
 /** The height of the home page's stage, in px. hero.css reserves the same. */
 const heroHeight = 522;
 
@@ -73,6 +76,7 @@ export class Parts {
   /** resized: observes the footer, so that the figure can react when its height changes. */
   constructor(private readonly host: Host, private readonly resized: ResizeObserver) {
     this.cluster = new Cluster(host, !host.options.whole, (view) => (host.options.compact ? 224 : this.#height(view)));
+    this.cluster.maxHeight = (view) => this.#maxHeight(view);
     this.spacetime = new SpaceTime(host, host.options.spans, host.options.clocks);
     this.#consoles = new ConsoleLoader(host);
     this.#explanation = new Explanation(host, host.options.whole);
@@ -173,8 +177,18 @@ export class Parts {
     if (!view.whole) return !view.narrow ? Math.max(340, 537 - this.spacetime.height(view)) : this.host.options.view && nodes.length < 4 ? 230 : nodes[9] && nodes.some((n) => n.tier === 3) ? 390 : 318;
     if (nodes.length === 1 && !view.frame.stage) return 150;
     if (view.narrow) return 330;
-    const room = innerHeight - aroundStage - (this.host.options.checked ? checkedStrip : 0) - (this.host.element.classList.contains("plain") ? 0 : expertNarration) - this.#footerHeight;
-    return Math.max(Math.ceil(minStageShare * innerHeight), Math.min(maxStageHeight, room));
+    return Math.max(Math.ceil(minStageShare * innerHeight), Math.min(maxStageHeight, this.#room()));
+  }
+
+  /** The height that the full player has left for its stage. */
+  #room(): number {
+    return innerHeight - aroundStage - (this.host.options.checked ? checkedStrip : 0) - (this.host.element.classList.contains("plain") ? 0 : expertNarration) - this.#footerHeight;
+  }
+
+  /** The height into which the full player's stage must fit, where the page doesn't scroll. A system's stage has its own layout. */
+  #maxHeight(view: View): number | undefined {
+    if (!view.whole || view.narrow || this.host.element.classList.contains("mid") || view.session.module === "system") return undefined;
+    return this.#room() - (view.frame.stage?.consoles ? consolesHeight() : 0);
   }
 
   /** The viewport position of an item in the cluster diagram, or a default position near its center. */

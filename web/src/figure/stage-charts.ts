@@ -23,6 +23,9 @@ export const withPanels = (view: View, keep: (panel: Panel) => boolean): View =>
 
 const hasSeries = ({ panels = [] }: Decl): boolean => panels.some((p) => p.every);
 
+/** Whether a run's curves stand beside its picture, which then has 62% of the width. */
+export const chartsStandBeside = (decl: Decl, { nodes }: Frame): boolean => hasSeries(decl) && new Set(nodes.map((n) => n.tier)).size <= maxTiers;
+
 export class StageCharts implements Part {
   /** Their place in the side column. */
   readonly element = h("div", { class: "side-charts" });
@@ -44,7 +47,7 @@ export class StageCharts implements Part {
   update(view: View): void {
     const { decl, frame, t } = view, charts = this.#charts, curves = this.#curves.now;
     const series = hasSeries(decl), others = (decl.panels ?? []).some((p) => p.kind === "chart" && !p.every);
-    const beside = series && new Set(frame.nodes.map((n) => n.tier)).size <= maxTiers;
+    const beside = chartsStandBeside(decl, frame);
     put(charts, beside ? this.scene : (series || others) && this.element);
     put(this.#panels.element, others && charts);
     if (others) this.#panels.update(withPanels(view, (p) => p.kind === "chart" && !repeatsStage(view, p)));

@@ -38,7 +38,7 @@ export interface Layout {
 export type Detail = "full" | "icons" | "named";
 
 export const phoneWidth = 600;
-const maxCards = 7, maxInRow = 12, maxTiles = 48, maxNarrowWidth = 560;
+const maxCards = 7, maxInRow = 12, maxTiles = 48, maxNarrowWidth = 560, maxSideBySide = 380;
 
 /** The name of a card's group. Many cards with the same title form one by themselves. */
 function groupsOf(cards: readonly Card[], most = maxCards): Map<Card, string> {
@@ -52,8 +52,8 @@ class Builder {
   readonly #full: boolean;
   readonly #narrow: boolean;
 
-  /** roomy: use the larger vertical gaps. maxHeight limits a ring or a column of icons. */
-  constructor(private readonly stage: Stage, private readonly detail: Detail, width: number, narrow: boolean, private readonly roomy: boolean, private readonly maxHeight: number) {
+  /** roomy: use the larger vertical gaps. maxHeight limits a ring or a column of icons, and a stack of cards above stackHeight takes more columns. */
+  constructor(private readonly stage: Stage, private readonly detail: Detail, width: number, narrow: boolean, private readonly roomy: boolean, private readonly maxHeight: number, private readonly stackHeight: number) {
     const axis = stage.cards.flatMap((c) => [c, ...(c.parts ?? [])]).find((c) => allWidgets([{ ...c, parts: [] }]).some((w) => w.kind === "log"))?.id ?? "";
     this.layout = { width, height: 0, bottom: 0, narrow, rows: detail === "full" && stage.rows === true, boxes: new Map(), titles: [], xs: [], ys: [], axis };
     this.#full = detail === "full";
@@ -113,7 +113,7 @@ class Builder {
     }
     const blocks = (this.#full ? cards : nodes).map((c) => this.#card(c, id)), tall = Math.max(1, Math.floor(this.maxHeight / 36));
     const inner = this.#narrow ? this.#flow(blocks) : this.#grid(blocks, this.#full ? (group.columns ?? 1) : Math.ceil(blocks.length / tall));
-    return this.#frame(id, "group", undefined, noted, inner, blocks.length > 2 || blocks.some((b) => b.wide));
+    return this.#frame(id, "group", undefined, noted, inner, blocks.length > 2 || blocks.some((b) => b.wide) || this.#columnsFor(blocks) > 1);
   }
 
   #ring(id: string, cards: readonly Card[]): Block {
@@ -169,9 +169,16 @@ class Builder {
     };
   }
 
+  /** The columns that a stack of cards needs to stay within its height. Wide cards, such as logs that line up, stay stacked. */
+  #columnsFor(blocks: readonly Block[]): number {
+    if (this.stackHeight === Infinity || blocks.some((b) => b.want > maxSideBySide)) return 1;
+    const tallest = Math.max(...blocks.map((b) => b.height(b.want))) + this.#rowGap;
+    return Math.ceil(blocks.length / Math.max(1, Math.floor((this.stackHeight - headerHeight) / tallest)));
+  }
+
   /** Blocks of equal width, so many to a row if they fit. */
   #grid(blocks: Block[], most: number): Block {
-    const gap = this.#full ? 36 : 8, min = Math.max(...blocks.map((b) => b.min)), want = Math.max(...blocks.map((b) => b.want)), best = Math.min(most, blocks.length);
+    const gap = this.#full ? 36 : 8, min = Math.max(...blocks.map((b) => b.min)), want = Math.max(...blocks.map((b) => b.want)), best = Math.min(Math.max(most, this.#columnsFor(blocks)), blocks.length);
     const columns = (w: number): number => clamp(Math.floor((w + gap) / (min + gap)), 1, best), fewest = this.#full ? Math.ceil(best / 2) : best;
     const rowsAt = (w: number): Block[][] => Array.from({ length: Math.ceil(blocks.length / columns(w)) }, (_, i) => blocks.slice(i * columns(w), (i + 1) * columns(w)));
     const widthsOf = (row: Block[], w: number): number[] => {
@@ -267,10 +274,10 @@ class Builder {
 }
 
 /** Lays out a stage at a width. It is centered in wantedHeight if it is lower than that, and otherwise takes the height that it needs. */
-export function layOut(stage: Stage, width: number, wantedHeight: number, detail: Detail): Layout {
+export function layOut(stage: Stage, width: number, wantedHeight: number, detail: Detail, stackHeight = Infinity): Layout {
   const margin = detail === "full" ? 10 : 4;
   const attempt = (narrow: boolean, roomy: boolean): [Builder, Block, number] => {
-    const builder = new Builder(stage, detail, width, narrow, roomy, wantedHeight - 2 * margin);
+    const builder = new Builder(stage, detail, width, narrow, roomy, wantedHeight - 2 * margin, stackHeight - 2 * margin);
     return [builder, builder.tiers(stage.cards), narrow ? Math.min(width, maxNarrowWidth) - 28 : width];
   };
   let [builder, block, inner] = attempt(false, true);

@@ -48,11 +48,11 @@ function rowsOf(entries: readonly Entry[], width: number): Entry[][] {
 
 export const legendHeight = ({ legend = [] }: Stage, width: number): number => rowsOf(legend, width).length * rowHeight;
 
-/** Draws the legend below the origin, with its rows centered. */
-export function drawLegend(pen: Pen, { legend = [], cards, rows }: Stage, width: number): void {
+/** Draws the legend below the origin. */
+export function drawLegend(pen: Pen, { legend = [], cards, rows }: Stage, width: number, centered: boolean): void {
   const plain = allWidgets(cards).some((w) => w.kind === "tree");
   rowsOf(legend, width).forEach((row, i) => {
-    let x = Math.max(0, Math.round((width - sum(row.map(entryWidth)) + gap) / 2));
+    let x = centered ? Math.max(0, Math.round((width - sum(row.map(entryWidth)) + gap) / 2)) : 0;
     for (const e of row) {
       const g = pen.group(plain ? "sg-plain" : rows ? "sg-chip" : "", x, i * rowHeight);
       drawSample(g, e);

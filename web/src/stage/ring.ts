@@ -103,7 +103,7 @@ export class Ring {
       // The number stands outside the node's disc, since virtual nodes put tokens too close together to number.
       const angle = (this.#angleOf(i) / turn) * 2 * Math.PI, clear = (this.disc * 1.1 + 6) / Math.max(Math.abs(Math.sin(angle)), Math.abs(Math.cos(angle)));
       const p = this.#point(this.#angleOf(i), this.#orbit + Math.max(clear, this.#atTokens ? r + 1 - this.#orbit : 0));
-      pen.circle("sg-key", p, 8.5);
+      pen.rect("sg-rank", around(p, p, 7.5), 2); // square, because callouts are numbered discs
       pen.text("t-xs t-b t-paper", p.x, p.y + 4, String(n + 1), Infinity, "middle");
       taken.push(around(p, p, 9));
     });

@@ -11,20 +11,22 @@ import { cardSize, drawCard, drawIconCard, flagsText, headerHeight, isDown, line
 import { around, center, clamp, contains, distance, distanceToLeg, roundedPath, type Point, type Rect } from "./geometry";
 import { boxes, diagram } from "./graph-loader";
 import type { Box } from "./box";
-import { layOut, shapeKey, phoneWidth, type Detail, type Layout } from "./layout";
-import { drawLegend, legendHeight } from "./legend";
+import { shapeKey, type Detail, type Layout } from "./layout";
+import { drawLegend } from "./legend";
 import { logWindows } from "./logs";
 import { drawDot, drawTile, loadOf } from "./members";
 import { Pen, widthOf } from "./pen";
+import { planStage } from "./plan";
 import { drawDisc, Ring } from "./ring";
 import { isMember, Router } from "./router";
+import { fences } from "./sides";
 import { streamsByWire, Traffic } from "./traffic";
 import { drawWires, Labels } from "./wires";
 import { Wiring, type Wire } from "./wiring";
 
 export { cardText } from "./describe";
 export { bringWidgets, canDraw } from "./graph-loader";
-export { shapeKey };
+export { planStage, shapeKey };
 
 /** How far from a message or a link, in px, a press still selects it. */
 const messageReach = 16, linkReach = 14;
@@ -43,18 +45,6 @@ class Cached {
     this.#key = key;
     this.root.replaceChildren();
     paint(new Pen(this.root));
-  }
-}
-
-/** The scales at which a stage is tried until it fits. At the last, its smallest text is 9 px. */
-const scales = [1, 0.95, 0.9, 0.86, 0.82];
-
-/** Lays out a scene's stage, leaving room for the legend. The result's height includes it, and is scaled; the layout is not. */
-export function planStage({ width, height = 0, maxHeight = Infinity, detail = "full" }: Scene, stage: Stage): { layout: Layout; height: number; scale: number } {
-  for (let i = 0; ; i++) {
-    const scale = scales[i] ?? 1, wide = Math.floor(width / scale), legend = detail === "full" ? legendHeight(stage, wide) : 0;
-    const layout = layOut(stage, wide, Math.floor(height / scale) - legend, detail), total = Math.ceil((layout.height + legend) * scale);
-    if (total <= Math.max(height, maxHeight) || width < phoneWidth || i === scales.length - 1) return { layout, height: total, scale };
   }
 }
 
@@ -77,6 +67,7 @@ export class StageView {
 
   /** The layout is drawn at this scale. All public methods use the picture's coordinates. */
   #scale = 1;
+  #limited = false;
   #layouts = 0;
   #stage: Stage | undefined;
   #layout: Layout | undefined;
@@ -128,7 +119,7 @@ export class StageView {
   #layOut(scene: Scene, stage: Stage): Layout {
     const key = `${scene.width} ${scene.height} ${scene.maxHeight} ${scene.detail} ${stage.legend?.length} ${shapeKey(stage)}`;
     if (!this.#layout || key !== this.#layoutKey) {
-      ({ layout: this.#layout, height: this.height, scale: this.#scale } = planStage(scene, stage));
+      ({ layout: this.#layout, height: this.height, scale: this.#scale, limited: this.#limited } = planStage(scene, stage));
       set(this.root, "transform", this.#scale < 1 ? `scale(${this.#scale})` : undefined);
       this.#layouts++;
       [this.#layoutKey, this.#router] = [key, new Router(this.#layout)];
@@ -155,7 +146,7 @@ export class StageView {
         const note = !layout.narrow || widthOf(group.note ?? "") <= room - width ? pen.text("t-faint", title.x + width, box.y + 19, group.note, room - width) : 0;
         this.#framesTaken.push({ ...title, w: width + note });
       }
-      if (detail === "full") drawLegend(pen.group("sg-legend", 0, layout.bottom), stage, layout.width);
+      if (detail === "full") drawLegend(pen.group("sg-legend", 0, this.#limited ? layout.height : layout.bottom), stage, layout.width, !this.#limited);
     });
   }
 
@@ -206,7 +197,7 @@ export class StageView {
     this.#streams = streamsByWire(streams, wiring);
     this.#wires.root.replaceChildren();
     this.#partition.root.replaceChildren();
-    const partition = layout.rows && diagram ? new diagram.Partition(stage, frame, layout) : undefined;
+    const partition = layout.rows && diagram ? new diagram.Partition(stage, frame, layout) : detail === "full" ? fences(frame, layout, wiring.wires) : undefined;
     const rates = new Map([...this.#streams].filter(([, s]) => s.requests).map(([wire, s]) => [wire, Say.rate(s.requests)]));
     drawWires(this.#wires, partition?.soften(wiring.wires) ?? wiring.wires, detail === "full" ? labels : undefined, rates, partition && (() => partition.draw(this.#partition, labels)));
     this.#taken = labels.taken.filter((r) => r.w > 3 && r.h > 3);

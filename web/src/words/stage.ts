@@ -17,6 +17,7 @@ export const endsAt = (index: number): string => `‹ ends at ${index}`;
 export const inLog = (name: string): string => `in ${name}`;
 export const message = (kind: string, argument: string, state: string): string => [argument.startsWith(kind) ? argument : `${kind} ${argument}`.trim(), state].filter(Boolean).join(", ");
 export const entries = (n: number): string => (n === 1 ? "1 entry" : `${number(n)} entries`);
+export const cutOff = (ids: readonly string[]): string => `cut off: ${ids.length > 5 ? `${number(ids.length)} nodes` : ids.join(", ")}`;
 export const onNode = (id: string): string => `on ${id}`;
 export const level = (n: number): string => `level ${n}`;
 export const cursor = (name: string, at: number): string => `${name} at ${at}`;

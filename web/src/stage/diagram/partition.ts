@@ -8,27 +8,15 @@ import { lineY, nodeOf } from "../card";
 import { center, contains, legsOf, onLeg, roundedPath, type Leg, type Point } from "../geometry";
 import type { Layout } from "../layout";
 import type { Pen } from "../pen";
+import { sidesOf, type PartitionPicture } from "../sides";
 import type { Labels } from "../wires";
 import type { Wire } from "../wiring";
 import { isClient } from "./circle";
 
-/** Numbers the sides of a partition by node. It is empty unless all servers are in groups that no link joins in either direction. */
-function sidesOf({ nodes, links = [] }: Frame): Map<string, number> {
-  const cut = new Set(links.filter((l) => l.state === "cut").map((l) => `${l.from} ${l.to}`)), sides = new Map<string, number>();
-  const servers = cut.size ? nodes.filter((n) => !n.outside).map((n) => n.id) : [];
-  const visit = (id: string, side: number): void => {
-    if (sides.has(id)) return;
-    sides.set(id, side);
-    for (const other of servers) if (!cut.has(`${id} ${other}`) || !cut.has(`${other} ${id}`)) visit(other, side);
-  };
-  servers.forEach(visit);
-  return new Set(sides.values()).size > 1 ? sides : new Map();
-}
-
 const turn = (p: Point, q: Point, r: Point): number => Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
 const intersect = (a: Leg, b: Leg): boolean => turn(a.from, a.to, b.from) !== turn(a.from, a.to, b.to) && turn(b.from, b.to, a.from) !== turn(b.from, b.to, a.to);
 
-export class Partition {
+export class Partition implements PartitionPicture {
   readonly #sides: Map<string, number>;
   /** The lines among the nodes, and those in grids. */
   readonly #lines: Leg[] = [];
@@ -60,7 +48,8 @@ export class Partition {
   /** The wires to draw. Its lines stand for the marks of those that they cut, and for the wires that would only show a cut. */
   soften(wires: readonly Wire[]): Wire[] {
     const crosses = ({ legs }: Wire): boolean => legs.some((leg) => this.#lines.some((line) => intersect(leg, line)));
-    return wires.filter((w) => !(w.extra && this.#separates(w.from, w.to))).map((w) => (w.state === "cut" && crosses(w) ? { ...w, state: "apart" } : w));
+    const softened = wires.map((w): Wire => (w.state === "cut" && crosses(w) ? { ...w, state: "apart" } : w));
+    return softened.filter((w) => !w.extra || (w.state !== "apart" && !this.#separates(w.from, w.to)));
   }
 
   #betweenCards({ cards }: Stage): void {
