@@ -51,7 +51,7 @@ export function pressesOnADiagramMeetTheirTargets(root: HTMLElement): string[] {
   return [
     // This one is scaled down.
     ...drawn(root, { ...ballots(5), ...laptop, height: 400, maxHeight: 400 }, (svg, picture) => [
-      svg.clientHeight > 400 && "the stage was not scaled down",
+      (svg.clientHeight > 400 || !svg.querySelector(".sg[transform]")) && "the stage was not scaled down",
       meets(picture, middleOf(svg, '[data-card="n5/proposer"]'), "node n5"), meets(picture, middleOf(svg, '[data-card="n4"]'), "node n4"),
       meets(picture, [boxOf(svg, ".sg-pill").x + 3, middleOf(svg, ".sg-pill")[1]], "message n5.n5"),
       Math.abs((picture.nodeAt("n4")?.x ?? 0) - middleOf(svg, '[data-card="n4"]')[0]) > 1 && "a menu would open away from n4",

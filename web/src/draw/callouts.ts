@@ -24,7 +24,7 @@ function aroundCircle({ x, y }: Point, r: number): Point[] {
 /** Places for a disc on the sides of a box, where it has no text, from the height y on. */
 function onBorder(box: Box, y: number): Point[] {
   const sides = [box.x1 + 2, box.x0 - 2];
-  return [0, 1, -1, 2, -2, 3, 4].flatMap((step) => sides.map((x) => ({ x, y: y + step * pitch }))).filter((p) => p.y >= box.y0 && p.y <= box.y1 + radius);
+  return [0, 1, -1, 2, -2, 3, 4].flatMap((step) => sides.map((x) => ({ x, y: y + step * pitch }))).filter((p) => p.y >= box.y0 - 1 && p.y <= box.y1 + radius);
 }
 
 export class Callouts {
@@ -55,8 +55,8 @@ export class Callouts {
   #draw(callouts: readonly Callout[], width: number, height: number, taken: Box[], find: (at: string) => { places: Point[]; outline?: Box } | undefined): void {
     const discs: Box[] = [], placed = callouts.flatMap(({ label, at, lit }) => {
       const { places = [], outline } = find(at) ?? {}, boxes = places.map((p) => around(p.x, p.y, radius));
-      // A disc may reach into the figure's margin, but it must not cover another.
-      const costs = boxes.map((box, i) => i / 4 + 30 * Math.max(0, outsideBy(box, width, height) - radius - 3) + covered(box, taken) + 9 * covered(box, discs));
+      // A disc may reach into the margins at the figure's sides, but it must not cover another.
+      const costs = boxes.map((box, i) => i / 4 + 30 * outsideBy({ ...box, x0: box.x0 + pitch / 2 + 1, x1: box.x1 - pitch / 2 - 1 }, width, height) + covered(box, taken) + 9 * covered(box, discs));
       const best = costs.indexOf(Math.min(...costs)), box = boxes[best];
       return box && discs.push(box) ? [{ label, at, lit, outline, ...(places[best] as Point) }] : [];
     });

@@ -105,7 +105,7 @@ class Builder {
     const nodes = cards.filter((c) => !c.id.startsWith("@"));
     if (group.kind && boxes && this.#full) return boxes.block(this.layout.boxes, this.stage, group, nodes, this.#narrow);
     if (group.large && diagram && this.#full) return diagram.circleBlock(this.layout, id, nodes, this.maxHeight);
-    if (group.ring) return this.#ring(id, nodes);
+    if (group.ring) return this.#ring(id, group.large ? nodes.filter((c) => c.icon !== "client") : nodes);
     const noted = title + (group.note ? widthOf(group.note) + 8 : 0);
     if (nodes.length > maxCards || group.tiles) {
       const crowd = this.#crowd(id, nodes, group.columns), asides = cards.filter((c) => !nodes.includes(c)).map((c) => this.#card(c, id));

@@ -94,6 +94,8 @@ export class StageView {
   /** Draws a scene, yielding between its parts. */
   *steps(scene: Scene, stage: Stage): Generator {
     const { frame, detail = "full", streams = noStreams } = scene, flags = new Map(frame.nodes.map((n) => [n.id, n.flags ?? []]));
+    // A diagram spells out the locks that a node holds, so there the flag is only for nodes that a challenge locks.
+    if (stage.rows) for (const [id, own] of flags) if (own.includes("locked") && !frame.challenge?.locked?.includes(id)) flags.set(id, own.filter((f) => f !== "locked"));
     const inputs = [stage, frame.links, frame.nodes.map((n) => n.flags?.join() ?? "").join(" "), scene.width, scene.height, scene.maxHeight, detail, streams];
     const previous = this.#layout;
     [this.#frame, this.#stage] = [frame, stage];
@@ -104,7 +106,7 @@ export class StageView {
       this.#queueCards(scene, stage, layout, flags, detail);
       if (layout !== previous) this.#drawCards(Infinity);
       yield;
-      this.#drawWires(scene, stage, layout, streams);
+      this.#drawWires(scene, stage, layout, streams, flags);
       this.#drawn = inputs;
     }
     const layout = this.#layout, wiring = this.#wiring;
@@ -185,12 +187,11 @@ export class StageView {
     this.#nodeFrames.sweep();
   }
 
-  #drawWires({ frame, detail = "full" }: Scene, stage: Stage, layout: Layout, streams: readonly Stream[]): void {
+  #drawWires({ frame, detail = "full" }: Scene, stage: Stage, layout: Layout, streams: readonly Stream[], flags: ReadonlyMap<string, readonly string[]>): void {
     const wiring = (this.#wiring = new Wiring(stage, frame, layout, this.#router as Router, detail === "full"));
-    const flagged = new Set(frame.nodes.filter((n) => flagsText(n.flags ?? [])).map((n) => n.id));
     // A node's flags straddle the top of its card. A frame's header is all that it has to keep free.
     const solid = [...layout.boxes].filter(([, b]) => b.kind === "card" || b.kind === "crowd" || b.kind === "frame").map(([id, b]) => {
-      const above = flagged.has(id) ? 9 : 1;
+      const above = flagsText(flags.get(b.parent === nodeOf(id) ? "" : nodeOf(id)) ?? []) ? 9 : 1;
       return { ...b, y: b.y - above, h: (b.kind === "frame" ? headerHeight - 4 : b.h) + above };
     });
     const labels = new Labels({ x: 0, y: 0, w: layout.width, h: layout.bottom }, [...solid, ...this.#framesTaken]);

@@ -2,7 +2,7 @@
 
 import type { Scene } from "../draw/scene";
 import type { Card, Stage, Widget } from "../engine/stage";
-import { painterOf } from "./card";
+import { cardSize, drawCard, nodeOf, painterOf } from "./card";
 import { sum } from "./geometry";
 import { logWindows } from "./logs";
 import { Pen, widthOf } from "./pen";
@@ -17,12 +17,12 @@ function mainWidget(card: Card): Widget | undefined {
 }
 
 /** A widget without its unused lines, and without those that don't fit a height. */
-function trimmed(w: Widget, height: number): Widget {
+function trimmed(w: Widget, height: number, width?: number): Widget {
   if (!w.height || w.kind === "queue") return w;
   let n = Math.max(1, w.lines?.length ?? 0);
   // A graph needs all its vertices, so it is scaled down instead.
   if (w.kind === "graph") return { ...w, height: n };
-  while (n > 1 && painterOf(w).size({ ...w, height: n }, false).height > height) n--;
+  while (n > 1 && painterOf(w).size({ ...w, height: n }, false, width).height > height) n--;
   return { ...w, height: n, more: 0, ...(w.lines && { lines: w.lines.slice(0, n) }) };
 }
 
@@ -46,6 +46,31 @@ function drawWidgets(pen: Pen, cards: readonly Card[], width: number, height: nu
   }
 }
 
+/** The least scale for a part of a diagram. */
+const leastScale = 0.76;
+
+/** Draws a part of a diagram: its grid with several lines if it has one, and otherwise the last cards that fit side by side. */
+function drawDiagram(pen: Pen, cards: readonly Card[], { frame, width, height }: Scene & { height: number }): void {
+  const context = { axis: false, windows: logWindows([]) }, across = width - 2 * padding, down = height - 2 * padding;
+  const place = (w: number, h: number): void => {
+    const scale = Math.min(1, across / w, down / h);
+    pen.root.setAttribute("transform", `translate(${Math.round((width - w * scale) / 2)} ${Math.round((height - h * scale) / 2)}) scale(${scale.toFixed(2)})`);
+  };
+  const grid = cards.flatMap((c) => c.widgets ?? []).find((w) => w.kind === "grid" && (w.lines?.length ?? 0) > 1), wide = across / leastScale;
+  if (grid) {
+    const { totals: _, ...bare } = grid, widget = trimmed({ ...bare, tall: grid.tall === true && (grid.lines?.length ?? 0) <= 3 }, down / leastScale, wide);
+    place(wide, painterOf(widget).size(widget, false, wide).height);
+    return painterOf(widget).draw(pen, widget, wide, context);
+  }
+  const least = Math.max(...cards.map((c) => cardSize(c, false).min)), shown = cards.slice(-Math.max(1, Math.floor((wide + gap) / (least + gap))));
+  const w = Math.floor(Math.min((wide + gap) / shown.length - gap, Math.max(...shown.map((c) => cardSize(c, false).want)))), h = Math.max(...shown.map((c) => cardSize(c, false, w).height));
+  place(shown.length * (w + gap) - gap, h);
+  shown.forEach((card, i) => {
+    const crashed = frame.nodes.find((n) => n.id === nodeOf(card.id))?.flags?.filter((f) => f === "crashed") ?? [];
+    drawCard(pen.group("", i * (w + gap)), card, { x: 0, y: 0, w, h }, crashed, context);
+  });
+}
+
 /** Returns the thumbnail of a scene's stage, at the scene's width and height. */
 export function thumbnail(scene: Scene & { height: number }, stage: Stage): SVGGElement {
   const cards = stage.cards.flatMap((c) => [c, ...(c.parts ?? [])]), named = stage.thumbnail.flatMap((id) => cards.find((c) => c.id === id && mainWidget(c)) ?? []);
@@ -53,7 +78,8 @@ export function thumbnail(scene: Scene & { height: number }, stage: Stage): SVGG
   const asGroup = group?.ring || group?.tiles || members.length > 7, view = new StageView(), picked = named.length ? named : asGroup ? [] : members.filter(mainWidget);
   if (picked.length && !asGroup) {
     view.root.replaceChildren();
-    drawWidgets(new Pen(view.root), picked, scene.width, scene.height);
+    if (stage.rows) drawDiagram(new Pen(view.root), picked, scene);
+    else drawWidgets(new Pen(view.root), picked, scene.width, scene.height);
   } else {
     const only = asGroup ? { ...stage, cards: members } : stage;
     for (const _ of view.steps({ ...scene, detail: "icons", flying: [], width: scene.width - 8 }, only));

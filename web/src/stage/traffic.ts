@@ -69,7 +69,7 @@ export class Traffic {
       ways.add(legs);
       if (pill) continue;
       if (chosen || focused || (flying.state !== "flying" && !nth)) named.unshift([flying, leg, at]);
-      else if (flying.intent !== "beat" && !nth) named.push([flying, leg, at]);
+      else if (flying.intent !== "beat" && !nth && !(inCircle && named.some(([other]) => other.kind === flying.kind && other.arg === flying.arg))) named.push([flying, leg, at]);
     }
     set(this.#specks, "d", specks);
     this.#marks.sweep();

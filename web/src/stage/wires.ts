@@ -32,7 +32,8 @@ const isBroken = ({ state }: Wire): boolean => state === "cut" || state === "blo
 /** Where a wire's fault mark goes: on a leg that it probably shares with no other wire. */
 function markPlace({ legs, link }: Wire): [Leg, Point] {
   const longest = legs.reduce((a, b) => (b.length > a.length ? b : a)), last = legs.at(-1) as Leg, leg = link.kind !== "peer" && last.length > 30 ? last : longest;
-  return [leg, onLeg(leg, leg.length * (leg === last ? 0.45 : 0.8))];
+  // Other wires may cross the middle of one that goes straight down.
+  return [leg, onLeg(leg, leg.length * (leg !== last || (legs.length === 1 && !leg.ux && leg.length > 60 && link.kind !== "peer") ? 0.77 : 0.45))];
 }
 
 function drawMark(pen: Pen, wire: Wire): void {

@@ -9,7 +9,7 @@ import { widthOf } from "../pen";
 /** A card, or a group with its first card. */
 export type Item = readonly [Card, Block];
 
-const headingWidth = 92, headingHeight = 22, leastGap = 12, mostGap = 88, sideGap = 40, leastDrop = 46, mostDrop = 80;
+const headingWidth = 92, headingHeight = 22, leastGap = 12, mostGap = 88, sideGap = 40, leastDrop = 46, mostDrop = 100;
 
 /** One line of cards on the screen. */
 interface Line {

@@ -25,9 +25,9 @@ export function circleBlock(layout: Layout, id: string, cards: readonly Card[], 
     tight: 300, min: 340, want: 440, wide: true, round: true, height: heightAt,
     place(x, y, w, slot, slots) {
       const put = (card: Card, at: Point, r: number): unknown => boxes.set(card.id, { kind: "disc", large: true, parent: id, ...around({ x: Math.round(at.x), y: Math.round(at.y) }, { x: Math.round(at.x), y: Math.round(at.y) }, r), slot: 0, slots: 1 });
-      const r = n > 7 ? 17 : narrow || n > 5 ? 20 : 25, angle = (i: number): number => ((i - 0.5) / n) * 2 * Math.PI, margin = r + halo + labelHeight;
+      const r = narrow ? (n > 7 ? 14 : n > 5 ? 17 : 20) : n > 7 ? 17 : n > 5 ? 20 : 25, angle = (i: number): number => ((i - 0.5) / n) * 2 * Math.PI, margin = r + halo + labelHeight;
       const up = Math.max(0, Math.cos(angle(0))), down = Math.max(0, ...servers.map((_, i) => -Math.cos(angle(i)))), across = Math.max(0.01, ...servers.map((_, i) => Math.sin(angle(i))));
-      const ry = n > 2 ? (circleHeight - 2 * margin) / (up + down) : 0, side = n > 5 || w > 400 ? r + halo + labelWidth : labelWidth / 2 + 6;
+      const ry = n > 2 ? (circleHeight - 2 * margin) / (up + down) : 0, side = n > 5 || w > 400 ? r + halo + (narrow ? 54 : labelWidth) : labelWidth / 2 + 6;
       const rx = n > 1 ? Math.min((w / 2 - side) / across, Math.max(ry * 1.15, 90)) : 0, middle = { x: x + w / 2, y: y + (n > 2 ? margin + up * ry : circleHeight * 0.4) };
       boxes.set(id, { kind: "ring", large: true, x, y, w, h: heightAt(w), slot, slots });
       servers.forEach((card, i) => put(card, { x: middle.x + rx * Math.sin(angle(i)), y: middle.y - ry * Math.cos(angle(i)) }, r));

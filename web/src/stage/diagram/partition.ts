@@ -63,7 +63,9 @@ export class Partition implements PartitionPicture {
       const above = sorted[i - 1] ?? [], top = row[0]?.y ?? 0, floor = Math.max(0, ...above.map((b) => b.y + b.h)), all = [...above, ...row];
       row.forEach((b, k) => {
         const a = row[k - 1], x = a ? Math.round((a.x + a.w + b.x) / 2) : 0;
-        if (a && a.side !== b.side) this.#lines.push(...legsOf([{ x, y: i ? Math.max(floor + 4, top - 80) : top }, { x, y: top + b.h + 4 }]));
+        // It reaches the row above only where that is divided too, so that it crosses no link that works.
+        const joins = above.some((c, j) => j > 0 && c.side !== above[j - 1]?.side && Math.abs(c.x - b.x) < 30);
+        if (a && a.side !== b.side) this.#lines.push(...legsOf([{ x, y: joins ? floor + 4 : i ? top - 22 : top }, { x, y: top + b.h + 4 }]));
       });
       // A line between two tiers must separate everything above it from everything below.
       const [upper, lower] = above[0]?.tier === row[0]?.tier ? [above, row] : [sorted.slice(0, i).flat(), sorted.slice(i).flat()];
@@ -91,7 +93,7 @@ export class Partition implements PartitionPicture {
   /** Draws the lines, and names the first one that has room. */
   draw(pen: Pen, labels: Labels): void {
     for (const line of [...this.#lines, ...this.#inGrids]) pen.path("sg-partition", roundedPath([line]));
-    const places = this.#lines.flatMap((line) => [0.5, 0.3, 0.7, 0.12, 0.88, 0.05].map((part): [Leg, Point] => [line, onLeg(line, line.length * part)]));
+    const places = this.#lines.flatMap((line) => [0.5, 0.3, 0.7, 0.12, 0.88, 0.04].map((part): [Leg, Point] => [line, onLeg(line, line.length * part)]));
     [Words.partition, Words.partitionShort].some((text) => labels.write(pen, "t-s t-b t-fault t-halo", text, places, 5));
   }
 }
