@@ -13,7 +13,7 @@ const padding = 10, gap = 8;
 /** The widget that says most about a card. */
 function mainWidget(card: Card): Widget | undefined {
   const all = [...(card.widgets ?? []), ...(card.parts ?? []).flatMap((p) => p.widgets ?? [])];
-  return all.find((w) => w.kind !== "facts" && w.kind !== "meter") ?? all[0];
+  return all.find((w) => w.kind !== "facts" && w.kind !== "meter" && w.kind !== "text") ?? all[0];
 }
 
 /** A widget without its unused lines, and without those that don't fit a height. */
@@ -30,13 +30,13 @@ function drawWidgets(pen: Pen, cards: readonly Card[], width: number, height: nu
   const room = height - 2 * padding, windows = logWindows(cards), shown: [Card, Widget, number][] = [];
   for (const card of cards) {
     const main = mainWidget(card), left = room - sum(shown.map(([, , h]) => h + gap)), widget = main && trimmed(main, Math.max((left + gap) / (cards.length - shown.length) - gap, 40));
-    const h = widget ? painterOf(widget).size(widget, false).height : Infinity;
+    const h = widget ? painterOf(widget).size(widget, false, widget.kind === "grid" ? width - 2 * padding : undefined).height : Infinity;
     if (widget && (h <= left || !shown.length)) shown.push([card, widget, h]);
   }
   const named = shown.length > 1 && shown.every(([c]) => !/[@/]/.test(c.id)), left = padding + (named ? Math.max(...shown.map(([c]) => widthOf(c.id, "t-s t-b"))) + 8 : 0);
   let y = Math.round((height - sum(shown.map(([, , h]) => h + gap)) + gap) / 2);
   for (const [card, widget, h] of shown) {
-    if (widget.kind === "graph" && h > room) {
+    if ((widget.kind === "graph" || widget.kind === "grid") && h > room) {
       pen.root.setAttribute("transform", `translate(${padding} ${padding}) scale(${(room / h).toFixed(2)})`);
       return painterOf(widget).draw(pen, widget, ((width - 2 * padding) * h) / room, { axis: false, windows });
     }
