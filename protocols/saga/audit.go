@@ -6,8 +6,11 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-// jobsOf returns the order service's orders, reading them from its disk if it is down.
-func jobsOf(g *engine.Global) []job {
+// jobsOf returns the order service's orders.
+func jobsOf(g *engine.Global) []job { return deskOf(g).Jobs }
+
+// deskOf returns the order service's state, reading it from its disk if it is down.
+func deskOf(g *engine.Global) *desk {
 	s, up := engine.Find[*orders](g, Ordering.at())
 	if !up {
 		s = &orders{}
@@ -15,7 +18,7 @@ func jobsOf(g *engine.Global) []job {
 			s.load(g.Disk(i))
 		}
 	}
-	return s.Jobs
+	return &s.desk
 }
 
 // lostOrders finds confirmed purchases that are missing from the order service or from one of the other services.

@@ -62,7 +62,7 @@ func (s *orders) hear(from engine.NodeID, e Reply, now int, out *engine.Out) {
 		j.Why = from.String() + " refused it"
 		s.amend(j, j.At-1, now, out)
 	default:
-		out.Note("% completed its step of %. The orchestrator % records that in its saga log.", from, j.Order.name(), s.ID)
+		out.Note("% has committed its step of %, and % records that in its saga log.", from, j.Order.name(), s.ID)
 		s.next(j, now, out)
 	}
 }
@@ -77,6 +77,7 @@ func (s *orders) insist(n uint32, now int, out *engine.Out) {
 	case j.Phase == doing && j.At < Confirming && s.Params.Tries > 0 && j.Tries >= s.Params.Tries:
 		out.Note("% gives up on the % for % after %. The step may have succeeded, so it must be compensated too.", s.ID, j.At.String(), j.Order.name(), say.Count(j.Tries, "attempt", "attempts"))
 		out.Chapter("Compensation begins")
+		remember(out, memoGaveUp, j.Order)
 		j.Why = "no word came from " + j.At.at().String()
 		s.amend(j, j.At, now, out)
 		return
@@ -122,6 +123,9 @@ func (s *orders) amended(j *job, says Answer, now int, out *engine.Out) {
 		s.end(j, cancelled, out)
 		return
 	}
+	if j.At == Paying && !j.Kept {
+		out.Note("% holds no chair for % now, so % asks % to refund $%.", Reserving.at(), j.Order.name(), s.ID, j.At.at(), j.Order.Price)
+	}
 	j.Tries = 0
 	s.write(j, out)
 	s.ask(j, now, out)
@@ -136,6 +140,7 @@ func (s *orders) cancel(from engine.NodeID, op engine.OpID, now int, out *engine
 		out.Send(from, OrderOver{op, true, "there was none"})
 	case s.Params.Style == choreographed:
 		out.Note("% cannot cancel %: a choreographed saga has no orchestrator.", s.ID, j.Order.name())
+		remember(out, memoDenied, j.Order)
 		out.Send(from, OrderOver{op, false, ""})
 	case j.Phase == amending:
 		out.Aside("% is already compensating %.", s.ID, j.Order.name())
@@ -145,6 +150,7 @@ func (s *orders) cancel(from engine.NodeID, op engine.OpID, now int, out *engine
 			top = Shipping
 		}
 		out.Note("% cancels %, so % compensates its steps.", from, j.Order.name(), s.ID)
+		remember(out, memoCanceled, j.Order)
 		j.Back, j.Why = true, from.String()+" took it back"
 		s.amend(j, top, now, out)
 	}

@@ -18,7 +18,8 @@
 // Idempotency. The order number and the step form a request's idempotency key. A service that has seen the key returns its earlier response
 // without repeating the step.
 //
-// Failures. A rejection (Refused) is final, whereas a transient failure (Failed) is retried. If a step runs out of attempts, its outcome is
+// Failures. Shipping rejects an order when its truck is full, which the command truck can arrange at any time.
+// A rejection (Refused) is final, whereas a transient failure (Failed) is retried. If a step runs out of attempts, its outcome is
 // unknown, so it is compensated too. A service with nothing to undo records the compensation and rejects the step if its request arrives
 // later. Compensations are retried until they succeed.
 //
@@ -38,7 +39,7 @@
 //   - Slow payments, partial refunds, orders of several chairs and parallel steps are not modeled.
 //   - There is no message broker: events go directly from service to service.
 //   - Idempotency keys never expire, so memory grows by one entry per order.
-//   - A choreographed order cannot be canceled by its customer.
+//   - A choreographed order cannot be canceled by its customer, and its semantic lock is never released.
 //
 // # Audit
 //

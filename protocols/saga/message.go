@@ -130,6 +130,10 @@ type (
 	Fail struct {
 		Times int `help:"number of upcoming requests that will fail" min:"1" max:"9" required:"true"`
 	}
+	// Truck sets how many more parcels Shipping can take.
+	Truck struct {
+		Room int64 `help:"number of parcels that still fit on the truck; 0 fills it" min:"0" max:"1000000" required:"true"`
+	}
 )
 
 // What they are answered with.
@@ -141,6 +145,9 @@ type (
 	Failing   struct{}
 	Denied    struct{ Why string } // nothing was begun
 )
+
+// truckChanged is the result of Truck.
+type truckChanged struct{}
 
 // Refuses marks it as an answer that says no.
 func (Cancelled) Refuses() {}

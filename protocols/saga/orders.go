@@ -112,6 +112,7 @@ func (s *orders) start(e engine.Start, now int, out *engine.Out) {
 		}
 		out.Note("% restarts. Its saga log ends at % for %, so it resends that request%.", s.ID, j.At.request(j.Phase == amending), j.Order.name(), key)
 		out.Chapter("The saga resumes")
+		remember(out, memoResumed, j.Order)
 		s.ask(j, now, out)
 	}
 	if len(s.Outbox) > 0 {
@@ -186,6 +187,7 @@ func (s *orders) place(from engine.NodeID, op engine.OpID, now int, out *engine.
 	o := Order{uint32(s.base + len(s.Jobs) + 1), from, s.Params.Price}
 	s.Jobs = append(s.Jobs, job{Order: o, Op: op, Phase: doing, Times: []stretch{{Step: Ordering, Says: Done, From: now, To: now}}})
 	j := &s.Jobs[len(s.Jobs)-1]
+	remember(out, memoPlaced, o)
 	if s.Params.Style == choreographed {
 		out.Note("% creates pending order % for % and adds OrderPlaced to its %.", s.ID, o.name(), from, s.Params.eventStore())
 		s.Outbox = append(s.Outbox, Event{o, OrderPlaced})
@@ -223,6 +225,7 @@ func (s *orders) answer(j *job, out *engine.Out) {
 // end is the last entry of an order.
 func (s *orders) end(j *job, p phase, out *engine.Out) {
 	j.Phase, j.At = p, 0
+	remember(out, memoEnded, j.Order)
 	if p == done {
 		out.Note("% marks % as completed: it is paid for and shipped.", s.ID, j.Order.name())
 		if len(s.Jobs) == 1 { // later orders are routine

@@ -3,9 +3,10 @@ package saga
 import "strings"
 
 // Text describes the result for display.
-func (c Cancelled) Text() string { return "canceled: " + reason(c.Why) }
-func (TakenBack) Text() string   { return "canceled on request" }
-func (d Denied) Text() string    { return reason(d.Why) }
+func (c Cancelled) Text() string  { return "canceled: " + reason(c.Why) }
+func (TakenBack) Text() string    { return "canceled on request" }
+func (d Denied) Text() string     { return reason(d.Why) }
+func (truckChanged) Text() string { return "done" }
 
 // Text describes the message for display.
 func (m OrderOver) Text() string {

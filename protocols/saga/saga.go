@@ -13,15 +13,16 @@ var Protocol = engine.Protocol{
 			New: engine.New(func(c engine.Config[Params]) engine.Node { return &orders{Config: c} })},
 		service1("payment", "charges and refunds cards"),
 		service1("inventory", "reserves and releases chairs"),
-		service1("shipping", "ships parcels"),
+		service1("shipping", "ships parcels", Truck{}),
 		{Name: "customer", Letter: 'c', Min: 0, Default: 2, Max: 9, Help: "orders a chair, cancels an order or checks the stock", Commands: []any{Buy{}, Cancel{}, Look{Item: "chairs"}}, Sequential: true, Outside: true,
 			New: engine.New(func(c engine.Config[Params]) engine.Node { return &customer{Config: c} })},
 	},
 	Params:     defaults(),
 	Messages:   []any{Request{}, Reply{}, Event{}, Ack{}, PlaceOrder{}, CancelOrder{}, OrderOver{}, StockRequest{}, StockReply{}},
 	Timers:     []any{again{}, relay{}, retry{}, reread{}},
-	Results:    []any{Bought{}, Cancelled{}, TakenBack{}, Stock{}, Failing{}, Denied{}},
+	Results:    []any{Bought{}, Cancelled{}, TakenBack{}, Stock{}, Failing{}, Denied{}, truckChanged{}},
 	Facts:      []any{Amended{}},
+	Later:      []any{Truck{}, truckChanged{}},
 	Invariants: invariants(),
 	Monitors:   monitors(),
 	Goals:      goals(),
@@ -29,6 +30,7 @@ var Protocol = engine.Protocol{
 	Explore:    exploration(),
 
 	Stage:    stage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Layout:   engine.Star,
 	Statuses: statuses(),
@@ -40,8 +42,8 @@ var Protocol = engine.Protocol{
 const fixedServices = "each service has one instance, at a fixed address"
 
 // service1 is the role of one service.
-func service1(name, help string) engine.Role {
-	return engine.Role{Name: name, Letter: 'n', Min: 1, Default: 1, Max: 1, Help: help, NoAdd: fixedServices, Commands: []any{Fail{}},
+func service1(name, help string, commands ...any) engine.Role {
+	return engine.Role{Name: name, Letter: 'n', Min: 1, Default: 1, Max: 1, Help: help, NoAdd: fixedServices, Commands: append([]any{Fail{}}, commands...),
 		New: engine.New(func(c engine.Config[Params]) engine.Node { return &service{Config: c} })}
 }
 

@@ -2,6 +2,7 @@ package saga
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/wal"
 )
 
@@ -37,6 +38,24 @@ func (s *service) Step(in engine.Input, out *engine.Out) {
 			out.Note("% starts failing: its next % requests will return an error.", s.ID, e.Times)
 		}
 		out.Return(in.Op, Failing{})
+	case Truck:
+		s.setRoom(e.Room, out)
+		out.Return(in.Op, truckChanged{})
+	}
+}
+
+// setRoom changes the truck's capacity. Log records don't hold that, so it takes a checkpoint.
+func (s *service) setRoom(room int64, out *engine.Out) {
+	s.First, s.Left = s.First+room-s.Left, room
+	saved := s.books
+	if s.Params.NoOutbox {
+		saved.Outbox = nil
+	}
+	s.log.Checkpoint(&saved, out)
+	if room == 0 {
+		out.Note("%'s truck is full. No other service knows that yet.", s.ID)
+	} else {
+		out.Note("%'s truck now has room for %.", s.ID, say.Count(room, "parcel", "parcels"))
 	}
 }
 
@@ -90,6 +109,7 @@ func (s *service) serve(from engine.NodeID, e Request, out *engine.Out) {
 func (s *service) fail(o Order, out *engine.Out) {
 	s.fails--
 	out.Note("% fails to process % because of a transient error. Nothing changes.", s.ID, o.name())
+	remember(out, memoFailed, o)
 }
 
 // do does the step for an order, or makes amends for it, and gives what is to be written of that: nothing where it was done
@@ -124,11 +144,13 @@ func (s *service) perform(d deed, out *engine.Out) (deed, Answer) {
 	}
 	if d.Says != 0 && !(s.Params.NoKeys && d.Says == Done) {
 		out.Note("% recognizes the idempotency key for % and does not repeat the step.", s.ID, name)
+		remember(out, memoRepeated, d.Order)
 		return deed{}, d.Says
 	}
 	if why := s.refusal(d.Order); why != "" {
 		out.Note("% rejects %: %.", s.ID, name, why)
 		out.Chapter("% rejects %", s.ID, name)
+		remember(out, memoRejected, d.Order)
 		d.Says = Refused
 		return d, Refused
 	}
@@ -139,6 +161,7 @@ func (s *service) perform(d deed, out *engine.Out) (deed, Answer) {
 	d.Done++
 	s.change(&d, 1)
 	s.tell(&d, out)
+	remember(out, memoCommitted, d.Order)
 	return d, Done
 }
 
@@ -175,7 +198,7 @@ func (s *service) change(d *deed, by int64) {
 func (s *service) tell(d *deed, out *engine.Out) {
 	switch name := d.Order.name(); stepOf(s.ID) {
 	case Paying:
-		out.Note("% charges % to %'s card for %.", s.ID, d.Order.Price, d.Order.Customer, name)
+		out.Note("% charges $% to %'s card for %.", s.ID, d.Order.Price, d.Order.Customer, name)
 	case Reserving:
 		out.Note("% reserves a chair for %, leaving % in stock.", s.ID, name, s.Left)
 	case Shipping:
@@ -189,6 +212,7 @@ func (s *service) amend(d deed, out *engine.Out) (deed, Answer) {
 	switch {
 	case stepOf(s.ID) == Shipping && d.Done > 0:
 		out.Note("% cannot recall the parcel for %: it has already shipped.", s.ID, name)
+		remember(out, memoTooLate, d.Order)
 		return deed{}, Refused
 	case d.Closed && !(s.Params.RefundsMore && d.Amended > 0):
 		out.Note("% has already compensated % and does not repeat it.", s.ID, name)
@@ -201,8 +225,9 @@ func (s *service) amend(d deed, out *engine.Out) (deed, Answer) {
 	d.Closed = true
 	d.Amended++
 	s.change(&d, -1)
+	remember(out, memoCompensated, d.Order)
 	if stepOf(s.ID) == Paying {
-		out.Note("% refunds % to % to compensate %.", s.ID, d.Order.Price, d.Order.Customer, name)
+		out.Note("% refunds $% to % to compensate %.", s.ID, d.Order.Price, d.Order.Customer, name)
 		out.Chapter("The card is refunded")
 	} else {
 		out.Note("% compensates % by releasing its chair, leaving % in stock.", s.ID, name, s.Left)

@@ -2,30 +2,49 @@ package saga
 
 import "quorumlab/protocols/engine"
 
-// The number of orders that the cards list.
-const (
-	orderLines   = 4
-	serviceLines = 2
-)
+// ordersShown returns how many orders a service's card lists. A shop that is nearly sold out needs fewer, and an outbox takes a line.
+func (v *overview) ordersShown() int {
+	switch {
+	case v.params.Chairs < 3:
+		return min(2, max(1, len(v.OfRole("customer"))))
+	case v.choreographed():
+		return 2
+	}
+	return 3
+}
 
-// stage draws the order service with the progress of its orders, and each service with what it has done for the latest ones.
+// stage draws one order's steps and compensations, each service's records, and what the customers see. With an orchestrator, the steps
+// are its saga log. Without one, they are pieced together from the services' records.
 func stage(s *engine.Scene) {
-	for id := range engine.Each[*customer](&s.Global) {
-		s.Card(id, "Customer", engine.ClientIcon, 0).NodeStatus()
-		s.Link(engine.At(id), stepEnd(Ordering), engine.DataLink, "")
-		s.Link(engine.At(id), stepEnd(Reserving), engine.ControlLink, "").State = engine.QuietLink
+	s.Rows = true
+	v := overviewOf(&s.Snapshot)
+	latest := v.latest(v.ordersShown())
+	var focus *progress
+	if open := v.unfinished(); len(open) > 0 {
+		focus = open[0]
+	} else if len(latest) > 0 {
+		focus = latest[len(latest)-1]
 	}
-	for id, n := range engine.Each[*orders](&s.Global) {
-		n.draw(s.Card(id, "Order service", engine.ControllerIcon, 1))
+
+	v.drawCustomers(s)
+	orders := v.drawOrderService(s, focus)
+	s.Heading(1, "Services", "each commits on its own")
+	for step := Paying; step <= Shipping; step++ {
+		v.drawService(s, step, latest, focus)
 	}
-	for id, n := range engine.Each[*service](&s.Global) {
-		title := [...]string{Paying: "Payment", Reserving: "Inventory", Shipping: "Shipping"}[stepOf(id)]
-		n.draw(s.Card(id, title, engine.DatabaseIcon, 2))
+	flow := orders
+	if v.choreographed() {
+		flow = s.Inset("order", "No service sees the whole order", "", 2)
+		flow.Style = engine.ShadedCard
 	}
-	drawLinks(s)
-	s.Legend(engine.Sample(engine.Committed), "committed locally")
-	s.Legend(engine.Sample(engine.Doubtful), "rejected or compensated")
-	s.Thumbnail = []engine.End{stepEnd(Ordering)}
+	v.drawFlow(flow, focus)
+	v.drawLinks(s)
+
+	s.Legend(engine.Sample(engine.Committed), "step committed")
+	s.Legend(engine.Sample(engine.Outlined), "rejected")
+	s.Legend(engine.Sample(engine.Caution), "compensation committed")
+	s.Legend(engine.Sample(engine.Doubtful), "compensation running")
+	s.Thumbnail = []engine.End{flow.End}
 }
 
 // eventStore names the place where a service keeps its unacknowledged events.
@@ -39,64 +58,98 @@ func (p *Params) eventStore() string {
 func stepEnd(step Step) engine.End { return engine.At(step.at()) }
 
 // drawLinks connects the orchestrator to each service, or, in a choreographed saga, each service to the next.
-func drawLinks(s *engine.Scene) {
-	choreography := s.Params.(Params).Style == choreographed
+func (v *overview) drawLinks(s *engine.Scene) {
 	for step := Paying; step <= Shipping; step++ {
-		from, label := Ordering, step.request(false)+", "+step.request(true)
-		if choreography {
-			from, label = step-1, eventOf(step-1, false, Done).String()
+		from := Ordering
+		if v.choreographed() {
+			from = step - 1
 		}
-		l := s.Link(stepEnd(from), stepEnd(step), engine.DataLink, label)
-		if n, ok := engine.Find[*service](&s.Global, step.at()); ok && n.fails > 0 {
+		if l := s.Link(stepEnd(from), stepEnd(step), engine.DataLink, ""); v.failing(step) {
 			l.State = engine.FailingLink
 		}
 	}
-	if choreography {
-		s.Link(stepEnd(Shipping), stepEnd(Ordering), engine.DataLink, OrderShipped.String())
+	if v.choreographed() {
+		s.Link(stepEnd(Shipping), stepEnd(Ordering), engine.DataLink, "")
 	}
 }
 
-func (s *orders) draw(c *engine.Card) {
-	if s.Params.Style == choreographed {
-		c.Status("", "events in %: %", s.Params.eventStore(), len(s.Outbox))
-	} else {
-		c.Status(engine.Hexagon, "orchestrator")
-	}
-	table := c.Table(orderLines, engine.Column{Name: "order", Chars: 5}, engine.Column{Name: "for", Chars: 3},
-		engine.Column{Name: "state", Chars: 12}, engine.Column{Name: "waits for", Chars: 7})
-	table.Text = "no orders yet"
-	for i := len(s.Jobs) - 1; i >= max(0, len(s.Jobs)-orderLines); i-- {
-		j := &s.Jobs[i]
-		row := table.Row(j.Order.name(), j.Order.Customer.String(), j.Phase.String(), j.At.request(j.Phase == amending))
-		row.Cells[2].Mark = [...]engine.Mark{done: engine.Committed, amending: engine.Doubtful, cancelled: engine.Doubtful}[j.Phase]
-	}
+// failing reports whether a service will respond to its next request with a transient error.
+func (v *overview) failing(step Step) bool {
+	s, up := engine.Find[*service](v.Running, step.at())
+	return up && s.fails > 0
 }
 
-func (s *service) draw(c *engine.Card) {
-	switch {
-	case s.fails > 0:
-		c.Status(engine.Octagon, "failing")
-	case stepOf(s.ID) == Paying:
-		c.Status("", "revenue: %", signed(s.Till))
-	case stepOf(s.ID) == Reserving:
-		c.Status("", "chairs in stock: %", signed(s.Left))
-	default:
-		c.Status("", "room on truck: %", signed(s.Left))
+func (v *overview) drawOrderService(s *engine.Scene, focus *progress) *engine.Card {
+	c := s.Card(Ordering.at(), Ordering.service(), engine.ControllerIcon, 0).Named().Status("", "")
+	c.Span, c.Note = 1, "orchestrator"
+	if v.choreographed() {
+		c.Note = "no orchestrator"
+		v.drawOutbox(c, v.desk.Outbox, 48)
 	}
-	table := c.Table(serviceLines, engine.Column{Chars: 5}, engine.Column{Chars: 16})
-	table.Text = "no orders yet"
-	for i := len(s.Deeds) - 1; i >= max(0, len(s.Deeds)-serviceLines); i-- {
-		d := &s.Deeds[i]
-		switch step := &table.Row(d.Order.name(), s.says(d)).Cells[1]; {
-		case d.repeated():
-			step.Mark = engine.Undone
-		case d.held() > 0:
-			step.Mark = engine.Committed
-		default:
-			step.Mark = engine.Doubtful
+	if focus != nil && focus.job.Phase != 0 {
+		shape := [...]engine.Shape{amending: engine.Diamond, cancelled: ""}[focus.job.Phase]
+		c.Status(shape, "% %", focus.name(), focus.job.Phase.String())
+		if !v.choreographed() {
+			c.Note += " · saga log"
 		}
 	}
-	if s.Params.Style == choreographed {
-		c.Fact("events in "+s.Params.eventStore(), "%", len(s.Outbox))
+	return c
+}
+
+func (v *overview) drawService(s *engine.Scene, step Step, latest []*progress, focus *progress) {
+	c, b := s.Card(step.at(), step.service(), engine.DatabaseIcon, 1).Named(), v.books[step]
+	c.Span = 1
+	rows := c.Rows(v.ordersShown(), 3, 22)
+	rows.Text = "no orders yet"
+	for _, p := range latest {
+		line := rows.Line(p.name())
+		line.Strong = p.N == focus.N
+		v.drawRecords(line, step, &p.deeds[step])
+	}
+	if v.choreographed() {
+		v.drawOutbox(c, b.Outbox, 19)
+	}
+	switch {
+	case v.failing(step):
+		c.Footer(engine.Caution, engine.CrossIcon, "returns errors", "")
+	case step == Paying:
+		c.Footer("", "", "collected", dollars(b.Till))
+	case step == Reserving:
+		c.Footer("", "", "chairs in stock", signed(b.Left))
+	default:
+		c.Footer("", "", "room on the truck", signed(b.Left))
+	}
+}
+
+// drawRecords adds a service's records for one order. A compensation adds a record and erases none.
+func (v *overview) drawRecords(line *engine.Line, step Step, d *deed) {
+	add := func(mark engine.Mark, text string, times int) {
+		if times > 1 {
+			line.Chip(engine.Undone, "% ×%", text, times)
+		} else if times == 1 {
+			line.Chip(mark, "%", text)
+		}
+	}
+	add(engine.Committed, [...]string{Paying: "charged", Reserving: "reserved", Shipping: "shipped"}[step], d.Done)
+	add(engine.Caution, [...]string{Paying: "refunded", Reserving: "released", Shipping: ""}[step], d.Amended)
+	switch {
+	case d.Says == Refused:
+		line.Chip(engine.Outlined, "rejected")
+	case d.Closed && d.Done == 0:
+		line.Chip(engine.Caution, "nothing to undo")
+	case d.Sold && d.held() > 0:
+		line.Chip(engine.Committed, "sold")
+	case step == Reserving && v.params.Pending && d.held() > 0:
+		line.Value(engine.PlainChip, "pending").Icon = engine.LockIcon
+	}
+}
+
+func (v *overview) drawOutbox(c *engine.Card, events outbox, chars int) {
+	line := c.Rows(1, 7, chars).Line(v.params.eventStore())
+	for _, e := range events {
+		line.Chip(engine.Unmarked, "%", e.What.String())
+	}
+	if len(events) == 0 {
+		line.Chip(engine.Missing, "no events")
 	}
 }

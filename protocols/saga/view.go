@@ -59,9 +59,9 @@ func kinds() []engine.Kind {
 func panels() []engine.Panel {
 	return []engine.Panel{
 		{Name: panelSteps, Kind: engine.WaterfallPanel, Legend: "duration of each step and compensation of recent orders, in ms"},
-		{Name: panelLedger, Kind: engine.LedgerPanel, MixedUnits: true, Legend: "balances, stock and truck capacity, with each order's reservation"},
+		{Name: panelLedger, Kind: engine.LedgerPanel, MixedUnits: true, OnStage: true, Legend: "balances, stock and truck capacity, with each order's reservation"},
 		{Name: panelLog, Kind: engine.LogPanel, Legend: "log records since each service's last checkpoint; completed ones are filled"},
-		{Name: panelOutbox, Kind: engine.QueuePanel, Legend: "events that are stored but not yet acknowledged"},
+		{Name: panelOutbox, Kind: engine.QueuePanel, OnStage: true, Legend: "events that are stored but not yet acknowledged"},
 	}
 }
 

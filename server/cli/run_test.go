@@ -242,7 +242,7 @@ func TestRunPrintsTraceSpansOrNodeLogs(t *testing.T) {
     n1 → n3: Reserve                 ·····━·····                 40ms
     n1 → n4: Ship                              ·····━·····       60ms
 `,
-		"--logs": "-10ms  n2  n2 charges 40 to c1's card for o1. [caused by n1 at 10ms, below]\n0ms    c1  c1 orders a chair.\n",
+		"--logs": "-10ms  n2  n2 charges $40 to c1's card for o1. [caused by n1 at 10ms, below]\n0ms    c1  c1 orders a chair.\n",
 	} {
 		if code, stdout, stderr := runText(t, order, option); code != 0 || stderr != "" || !strings.HasPrefix(stdout, want) {
 			t.Errorf("%s: got %d, %q,\n%s", option, code, stderr, stdout)
