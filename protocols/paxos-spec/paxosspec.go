@@ -68,6 +68,8 @@ var Protocol = engine.Protocol{
 	Assumes:    engine.Assumptions{Reliable: true, Crashes: engine.Never},
 	Invariants: invariants(),
 	Goals:      goals(),
+	Stage:      stage,
+	Answer:     answer,
 	Sandbox:    sandbox(),
 	Layout:     engine.Ring,
 	Statuses:   statuses(),

@@ -15,11 +15,27 @@ func sandbox() *engine.Sandbox {
 			{Param: "phase2b", Name: "Phase2b delay", Choices: []string{"100ms", "500ms..2s", "3s"}},
 		},
 		Incidents: []engine.Incident{
-			{Title: "Start a new ballot", Chapter: "A new ballot starts", Icon: "command", Lines: startBallot},
+			{Title: "Start a new ballot", Chapter: "A new ballot starts", Icon: "command", When: decided, Lines: startBallot},
+			{Title: "Preempt the ballot", Chapter: "A higher ballot starts", Icon: "command", Lines: preempt,
+				Question: "Can a ballot be stopped before it chooses?"},
 		},
 		Warmup: 100 * engine.Millisecond,
-		Settle: 7 * engine.Second,
+		Settle: 8 * engine.Second,
 	}
+}
+
+// decided holds once a value is chosen, or if a ballot was preempted and may never choose one.
+func decided(s *engine.Snapshot) bool {
+	n := nodeOf(s)
+	return n != nil && (len(n.chosen()) > 0 || n.began(1))
+}
+
+// preempt starts the next ballot while no value is chosen.
+func preempt(s *engine.Snapshot) []string {
+	if n := nodeOf(s); n == nil || len(n.chosen()) > 0 {
+		return nil
+	}
+	return startBallot(s)
 }
 
 // startBallot starts the lowest ballot that has not begun.

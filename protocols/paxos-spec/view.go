@@ -17,8 +17,8 @@ func statuses() []engine.Status {
 
 func panels() []engine.Panel {
 	return []engine.Panel{
-		{Name: "acceptors", Kind: engine.TablePanel, Legend: "each acceptor's promised ballot and last vote"},
-		{Name: "ballots", Kind: engine.TablePanel, Legend: "the messages sent in each ballot; filled cells mean that a quorum has voted"},
+		{Name: "acceptors", Kind: engine.TablePanel, OnStage: true, Legend: "each acceptor's promised ballot and last vote"},
+		{Name: "ballots", Kind: engine.TablePanel, OnStage: true, Legend: "the messages sent in each ballot; filled cells mean that a quorum has voted"},
 	}
 }
 
