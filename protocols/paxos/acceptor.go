@@ -54,6 +54,7 @@ func (s *server) accept(from engine.NodeID, m Accept, out *engine.Out) {
 		out.Aside("% ignores the Accept: it is not an acceptor.", s.ID)
 	case m.Ballot < s.Promised:
 		out.Note("% rejects Accept(%, %): it has promised ballot %.", s.ID, m.Ballot, m.Value, s.Promised)
+		remember(out, memoRejected, m.Ballot, "")
 		out.Send(from, Nack{m.Ballot, s.Promised})
 	default:
 		s.vote(from, m, out)
@@ -69,6 +70,7 @@ func (s *server) vote(proposer engine.NodeID, m Accept, out *engine.Out) {
 		out.Note("% accepts % in ballot %.", s.ID, m.Value, m.Ballot)
 		s.acceptor = acceptor{m.Ballot, m.Ballot, m.Value}
 		s.persistAcceptor(out)
+		remember(out, memoAccepted, m.Ballot, m.Value)
 		out.Observe(Voted{m.Ballot, m.Value, s.acceptors})
 		s.abandonIfPreempted(out)
 	}

@@ -8,6 +8,12 @@
 //
 // Liveness is not guaranteed: two dueling proposers can preempt each other forever (section 2.4). Randomized backoff makes that unlikely.
 //
+// # The stage
+//
+// A server that proposes is drawn twice, as a proposer and as an acceptor. The table of ballots is built from every acceptance so far,
+// so a chosen value stays chosen there after its acceptors have moved on to higher ballots. With hide-crashed, the page shows only what
+// the running servers could find out, until one of them learns the value.
+//
 // # Open outcomes
 //
 // A state is bivalent if two different values can still be learned, and univalent if only one can. The player's Outcomes tool and

@@ -38,6 +38,7 @@ func (s *server) learn(value string, out *engine.Out) {
 		return
 	}
 	s.chosen, s.heard = value, nil
+	remember(out, memoLearned, 0, value)
 	s.resetProposer()
 	out.CancelTimer(again{})
 	for _, op := range s.ops {

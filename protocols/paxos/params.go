@@ -14,6 +14,8 @@ type Params struct {
 	Backoff  engine.Dist `help:"how long a rejected proposer waits before it starts a higher ballot; chosen at random each time"`
 	Learn    string      `help:"who receives Accepted messages: all servers, or only the proposer" oneof:"all proposer"`
 
+	HideCrashed bool `help:"for exercises: the page hides what crashed servers have accepted until a running server learns the chosen value"`
+
 	ForgetsPromise bool `mistake:"an acceptor does not persist its promises, so it forgets them in a crash"`
 	IgnoresVotes   bool `mistake:"a proposer ignores the accepted values reported in promises and proposes its own"`
 	HalfQuorum     bool `mistake:"half of the acceptors count as a quorum, so two disjoint halves can choose different values"`

@@ -21,6 +21,8 @@ var Protocol = engine.Protocol{
 	Goals:      goals(),
 	Model:      model(),
 	Explore:    engine.Exploration{Params: explored(), Commands: fooAndBar, Faults: engine.Faults{Crashes: 1, Timeouts: engine.NoTimeouts}, Outcomes: outcomes},
+	Stage:      stage,
+	Answer:     answer,
 	Sandbox:    sandbox(),
 	Layout:     engine.Ring,
 	Epoch:      "ballot",

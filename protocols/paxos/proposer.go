@@ -65,6 +65,7 @@ func (s *server) retry(out *engine.Out) {
 	}
 	if s.phase != idle {
 		out.Note("%'s ballot % times out.", s.ID, s.ballot)
+		remember(out, memoTimedOut, s.ballot, "")
 	}
 	s.prepare(out)
 }
@@ -86,6 +87,7 @@ func (s *server) prepare(out *engine.Out) {
 	out.Persist(diskBallot, s.ballot)
 	out.Note("% starts ballot % and sends Prepare to the acceptors.", s.ID, s.ballot)
 	out.Chapter("% prepares ballot %", s.ID, s.ballot)
+	remember(out, memoPrepared, s.ballot, s.own)
 	out.Broadcast(s.others(), Prepare{s.ballot})
 	out.SetTimerIn(again{}, s.Params.Patience)
 	s.raisePromise(s.ballot, out)
@@ -103,6 +105,7 @@ func (s *server) promised(from engine.NodeID, m Promise, out *engine.Out) {
 // countPromise records a promise and starts phase 2a once a quorum has promised.
 func (s *server) countPromise(from engine.NodeID, m Promise, out *engine.Out) {
 	s.from = s.from.with(from)
+	rememberPromise(out, from, m)
 	if m.Voted > s.latest {
 		s.latest, s.proposal = m.Voted, m.Value
 	}
@@ -120,6 +123,7 @@ func (s *server) countPromise(from engine.NodeID, m Promise, out *engine.Out) {
 		out.Note("% has % of % promises. The latest accepted value is %, from ballot %, so it must send Accept(%, %).", s.ID, s.from.size(), s.acceptors, s.proposal, s.latest, s.ballot, s.proposal)
 		out.Chapter("% adopts %", s.ID, s.proposal)
 	}
+	remember(out, memoProposed, s.ballot, s.proposal)
 	s.phase, s.from, s.latest = proposing, 0, 0
 	out.Broadcast(s.others(), Accept{s.ballot, s.proposal})
 	s.vote(s.ID, Accept{s.ballot, s.proposal}, out)
@@ -144,6 +148,7 @@ func (s *server) abandonIfPreempted(out *engine.Out) {
 }
 
 func (s *server) giveUp(out *engine.Out) {
+	remember(out, memoPreempted, s.ballot, "")
 	s.resetProposer()
 	out.SetTimerIn(again{}, s.Params.Backoff)
 }

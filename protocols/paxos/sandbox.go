@@ -23,24 +23,75 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Propose a rival", Chapter: "% proposes bar", Icon: "command", Lines: incident.First(rivals, "command % propose value=bar")},
-			incident.Crash("Kill the proposer", proposer),
-			incident.Isolate("Isolate the proposer", proposer),
-			incident.Crash("Kill an acceptor", incident.Status("acceptor")),
-			incident.Restart("Restart servers"),
+			incident.Asking("The proposer crashes. Is its value lost?", incident.Crash("Kill the proposer", proposer)),
+			{Title: "Partition 2–3", Chapter: "The network splits", Icon: "cut", Question: "Can a minority choose a value?", Lines: partition},
+			incident.Asking("Is a majority of the acceptors enough?", incident.Crash("Kill an acceptor", bystanders)),
+			incident.Asking("Can a proposer choose a value on its own?", incident.Isolate("Isolate the proposer", proposer)),
+			restart(),
 			incident.Heal(),
 		},
+		Fixes:  []string{"backoff=1s..4s"},
 		Warmup: 100 * engine.Millisecond,
 		Settle: 8 * engine.Second,
 	}
 }
 
-// rivals targets the servers that have no proposal in progress, from the last one back.
+// rivals targets the servers that have no proposal in progress, from the last one back. Those that have learned the value come last,
+// because they return it without a ballot.
 func rivals(s *engine.Snapshot) (ids []engine.NodeID) {
+	var learned []engine.NodeID
 	for id, n := range engine.Each[*server](&s.Global) {
-		if len(n.ops) == 0 {
+		switch {
+		case len(n.ops) > 0:
+		case n.chosen != "":
+			learned = append(learned, id)
+		default:
 			ids = append(ids, id)
 		}
 	}
 	slices.Reverse(ids)
+	slices.Reverse(learned)
+	return append(ids, learned...)
+}
+
+// bystanders targets the servers that have never proposed.
+func bystanders(s *engine.Snapshot) (ids []engine.NodeID) {
+	for id, n := range engine.Each[*server](&s.Global) {
+		if n.ballot == 0 {
+			ids = append(ids, id)
+		}
+	}
 	return ids
+}
+
+// restart restarts the servers that are down, and retries the Propose commands that their crashes interrupted.
+func restart() engine.Incident {
+	in := incident.Restart("Restart servers")
+	restarts := in.Lines
+	in.Lines = func(s *engine.Snapshot) []string {
+		lines := restarts(s)
+		for _, p := range historyOf(s).proposals() {
+			if op := s.History.Op(p.op); s.Member(p.by).Down && !op.Acknowledged() {
+				lines = append(lines, "command "+p.by.String()+" propose value="+engine.Quote(p.wanted))
+			}
+		}
+		return lines
+	}
+	return in
+}
+
+// partition separates the largest minority, from n1 on, from the other servers.
+func partition(s *engine.Snapshot) []string {
+	ids := s.OfRole("server")
+	if s.Impaired || len(ids) < 3 {
+		return nil
+	}
+	line := "partition"
+	for i, id := range ids {
+		if i == (len(ids)-1)/2 {
+			line += " |"
+		}
+		line += " " + id.String()
+	}
+	return []string{line}
 }

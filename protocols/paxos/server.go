@@ -53,6 +53,9 @@ func (s *server) start(e engine.Start, out *engine.Out) {
 	}
 	e.Disk.Get(diskAcceptor, &s.acceptor)
 	e.Disk.Get(diskBallot, &s.ballot)
+	if e.Restart && !e.LostDisk {
+		remember(out, memoRecovered, s.Voted, "")
+	}
 	if e.Restart && s.Params.ForgetsPromise && !s.outside() {
 		out.Note("% has forgotten any promises that it made before the crash: it persists only the proposals that it accepts.", s.ID)
 	}

@@ -17,7 +17,8 @@ func statuses() []engine.Status {
 }
 
 func panels() []engine.Panel {
-	return []engine.Panel{{Name: "acceptors", Kind: engine.TablePanel, Legend: "each server's promised ballot, last accepted (ballot, value), and learned value"}}
+	return []engine.Panel{{Name: "acceptors", Kind: engine.TablePanel, OnStage: true,
+		Legend: "each server's promised ballot, last accepted (ballot, value), and learned value"}}
 }
 
 func (s *server) status() string {

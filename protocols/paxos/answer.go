@@ -1,0 +1,323 @@
+package paxos
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+)
+
+// duelLength is how many ballots must be preempted, with none chosen, before the proposers count as livelocked.
+const duelLength = 4
+
+// A teller builds the answer from a run's history.
+type teller struct {
+	*history
+	a *engine.Answer
+}
+
+// answer says which value is chosen and why, or what keeps one from being chosen.
+func answer(a *engine.Answer) {
+	t := teller{historyOf(&a.Snapshot), a}
+	blocked, preempted := t.blocked(), t.preemptedBallots()
+	duel := len(t.chosen) == 0 && len(preempted) >= duelLength && len(t.active()) > 1
+	abandoned := len(t.chosen) == 0 && len(t.ballots) > 0 && len(t.active()) == 0
+	t.count(len(preempted), duel, duel || abandoned || blocked != 0)
+
+	switch {
+	case t.rival() != nil:
+		t.explainDisagreement(t.chosen[0], t.rival())
+	case len(a.Violations) > 0 || t.masked || len(t.ballots) == 0:
+	case len(t.chosen) > 0:
+		t.explainChoice(t.chosen[0], blocked)
+	case blocked != 0:
+		t.explainBlocked(t.lastOf(blocked))
+	case duel:
+		t.explainDuel(preempted)
+	case abandoned:
+		t.explainAbandoned(t.ballots[len(t.ballots)-1])
+	default:
+		b := t.ballots[len(t.ballots)-1]
+		a.Conclude(engine.Good, "In progress", "No value is chosen yet; the highest ballot is %'s", b.proposer)
+		t.becausePrepared(b)
+		t.becauseProposed(b)
+		a.Because(a.Past.Present(), t.rowOf(b), "% of the % acceptors needed have accepted", len(b.accepted), t.majority())
+	}
+}
+
+// short cuts a value down to what fits a counter.
+func short(value string) string {
+	if r := []rune(value); len(r) > 10 {
+		return string(r[:9]) + "…"
+	}
+	return value
+}
+
+func (t teller) count(preempted int, duel, stuck bool) {
+	a := t.a
+	switch {
+	case t.masked:
+		a.Count("Chosen", "?")
+		a.Count("Time to choose", "?")
+	case len(t.chosen) == 0:
+		a.Count("Chosen", "nothing").Noting("so far").When(stuck, engine.Degraded)
+		a.Count("Time to choose", "–")
+	default:
+		first := t.chosen[0]
+		if b := t.rival(); b != nil {
+			a.Count("Chosen", "2 values").Noting("% and %", short(first.value), short(b.value)).When(true, engine.Broken)
+		} else {
+			a.Count("Chosen", "%", short(first.value)).Noting("in ballot %", first.number)
+		}
+		a.Count("Time to choose", "%", engine.Duration(t.chosenAt(first).At-a.Past.Called(1).At))
+	}
+	started := a.Count("Ballots started", "%", len(t.ballots)).Noting("with % preempted", preempted).When(duel, engine.Degraded)
+	if preempted == 0 {
+		started.Noting("none preempted")
+	}
+	a.Count("Servers that know", "%", len(t.knowing())).Noting("of %", len(t.Members)).When(stuck && len(t.chosen) > 0 && !t.masked, engine.Degraded)
+}
+
+// rival returns a ballot that chose a second value, or nil.
+func (h *history) rival() *ballot {
+	for _, b := range h.chosen {
+		if b.value != h.chosen[0].value {
+			return b
+		}
+	}
+	return nil
+}
+
+func (h *history) preemptedBallots() []*ballot {
+	return slices.DeleteFunc(slices.Clone(h.ballots), func(b *ballot) bool { return !b.preempted.Happened() })
+}
+
+// active returns the running servers that have a proposal in progress.
+func (h *history) active() (ids []engine.NodeID) {
+	for id, n := range engine.Each[*server](h.Running) {
+		if len(n.ops) > 0 && h.lastOf(id) != nil {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// running returns the number of acceptors that can respond.
+func (h *history) running() int {
+	return len(h.Select(func(m engine.Member) bool { return !m.Down && !m.Paused && m.ID.Index() <= h.acceptors }))
+}
+
+// blocked returns a proposer that is paused, that has too few acceptors left, or whose ballot has timed out since the last repair and
+// whose next has no quorum either. It returns 0 if there is none.
+func (h *history) blocked() engine.NodeID {
+	repair := h.Past.Actions().Last(engine.IsRepair)
+	for _, id := range h.active() {
+		b := h.lastOf(id)
+		timeout := h.last(func(o *ballot) bool { return o.proposer == id && o.timedOut.Event == b.prepared.Event })
+		starved := timeout != nil && timeout.timedOut.Event > repair.Event && !b.proposed.Happened() && !b.preempted.Happened()
+		if h.running() < h.majority() || h.Member(id).Paused || starved {
+			return id
+		}
+	}
+	return 0
+}
+
+// names lists the nodes of some moments.
+func names(ms engine.Moments) string {
+	var all []string
+	for _, m := range slices.SortedFunc(slices.Values(ms), func(a, b engine.Moment) int { return a.Node.Index() - b.Node.Index() }) {
+		all = append(all, m.Node.String())
+	}
+	if n := len(all) - 1; n > 0 {
+		return strings.Join(all[:n], ", ") + " and " + all[n]
+	}
+	return strings.Join(all, "")
+}
+
+// pin returns the proposer's card of a ballot, unless its server has been removed.
+func (t teller) pin(b *ballot) engine.End {
+	if t.Member(b.proposer).ID == 0 {
+		return tableEnd
+	}
+	return proposerEnd(b.proposer)
+}
+
+func (t teller) becausePrepared(b *ballot) {
+	t.a.Because(b.prepared, t.pin(b), "% wants %, and asks the acceptors to promise ballot %", b.proposer, short(b.wanted), b.number)
+}
+
+func (t teller) becauseProposed(b *ballot) {
+	switch top := b.highest(); {
+	case b.adopted() && top.from == b.proposer:
+		t.a.Because(b.proposed, t.pin(b), "% has itself accepted % in ballot %, so its ballot % must propose % too", b.proposer, short(top.value),
+			top.voted, b.number, short(b.value))
+	case b.adopted():
+		t.a.Because(b.proposed, t.pin(b), "%'s promise reports % from ballot %, so % must propose % too", top.from, short(top.value), top.voted,
+			b.proposer, short(b.value))
+	case top.voted > 0:
+		t.a.Because(b.proposed, t.pin(b), "% ignores the % that % reports, and proposes %", b.proposer, short(top.value), top.from, short(b.value))
+	default:
+		t.a.Because(b.proposed, t.pin(b), "% of % promise ballot % and report no value, so % proposes its own, %", len(b.reports), t.acceptors,
+			b.number, b.proposer, short(b.value))
+	}
+}
+
+func (t teller) becauseChosen(b *ballot) {
+	t.a.Because(t.chosenAt(b), t.rowOf(b), "A majority (%) has accepted % in ballot %, so it is chosen", names(b.accepted[:t.majority()]),
+		short(b.value), b.number)
+}
+
+// explainChoice tells why a ballot's value won. blocked is a proposer that can't find that out, if there is one.
+func (t teller) explainChoice(won *ballot, blocked engine.NodeID) {
+	a, value, at := t.a, short(won.value), t.chosenAt(won)
+	proposals := t.proposals()
+	loser := slices.IndexFunc(proposals, func(p proposal) bool { return p.wanted != won.value })
+	fault := a.Past.Actions().Last(engine.IsFault)
+	t.becauseChosen(won)
+	switch {
+	case blocked != 0:
+		a.Conclude(engine.Degraded, "Blocked", "The value % is chosen, but % can't reach a majority to learn it", value, blocked)
+		a.Explain("No other value can ever be chosen. % keeps starting higher ballots until % acceptors respond.", blocked, t.majority())
+		t.becauseProposed(won)
+		a.BecauseOf(fault)
+		t.becauseStarved(t.lastOf(blocked))
+	case loser >= 0:
+		t.explainWin(won, proposals[loser])
+	default:
+		a.Conclude(engine.Good, "Chosen", "The value % is chosen: % of % accepted it in ballot %", value, len(won.accepted), t.acceptors, won.number)
+		switch down := t.acceptors - t.running(); {
+		case len(t.knowing()) == 0 && len(t.active()) == 0:
+			a.Conclude(engine.Good, "Chosen", "The value % stays chosen, although no running server knows it", value)
+			a.Explain("The acceptors have it on disk. Every majority includes one of them, so any later proposer must adopt %.", value)
+		case fault.Event > at.Event:
+			a.Explain("The fault came too late to change that: any later proposer must adopt %.", value)
+		case down > 0:
+			a.Explain("Any majority is enough, so Paxos can do without %, and % down.", say.Count(t.acceptors-t.majority(), "acceptor", "acceptors"),
+				say.Count(down, "is", "are"))
+		default:
+			a.Explain("Every majority includes one of those acceptors, so any later proposer must adopt %.", value)
+		}
+		a.BecauseOf(fault)
+		if repair := a.Past.Actions().From(fault).Before(won.proposed).Last(engine.IsRepair); repair.Happened() {
+			a.BecauseOf(repair)
+		} else {
+			t.becausePrepared(won)
+		}
+		t.becauseProposed(won)
+	}
+	if len(t.knowing()) == 0 && t.running() < t.majority() && blocked == 0 {
+		a.Verdict, a.Label = engine.Degraded, "Unavailable"
+		a.Explain("No server can learn it until % acceptors are running.", t.majority())
+	}
+}
+
+// explainWin tells why a chosen value beat the one that another proposer wanted.
+func (t teller) explainWin(won *ballot, loser proposal) {
+	a, value, lost, called := t.a, short(won.value), short(loser.wanted), t.a.Past.Called(loser.first)
+	beaten := t.last(func(b *ballot) bool { return b.proposer == loser.by && b.number < won.number })
+	adoption := t.last(func(b *ballot) bool { return b.proposer == loser.by && b.adopted() && b.value == won.value })
+	switch {
+	case called.Event > t.chosenAt(won).Event:
+		a.Conclude(engine.Good, "Chosen", "The value % wins: it was chosen before % proposed %", value, loser.by, lost)
+		a.Explain("A higher ballot can't change a chosen value. Any two majorities overlap, so its proposer hears of % and must adopt it.", value)
+		a.Because(called, proposerEnd(loser.by), "% is asked to propose %", loser.by, lost)
+		t.becauseProposed(won)
+	case beaten != nil && !won.adopted():
+		a.Conclude(engine.Good, "Chosen", "The value % wins: its higher ballot preempted %", value, lost)
+		a.Explain("Proposing first gives no priority. An acceptor that has promised ballot % rejects ballot %, and no promise to % reported %.",
+			won.number, beaten.number, won.proposer, lost)
+		a.Because(won.prepared, t.pin(won), "% wants %, and starts ballot %, which outranks %'s ballot %", won.proposer, value, won.number,
+			loser.by, beaten.number)
+		t.becauseProposed(won)
+	default:
+		a.Conclude(engine.Good, "Chosen", "The value % wins: it was the first that a majority accepted", value)
+		if won.adopted() {
+			a.Conclude(engine.Good, "Chosen", "The value % wins: a promise reported it, so ballot % adopted it", value, won.number)
+			a.Explain("% could not tell whether % was already chosen, so it was the only safe value.", won.proposer, value)
+			origin := t.last(func(b *ballot) bool { return b.number < won.number && b.value == won.value && !b.adopted() })
+			if origin != nil {
+				t.becauseProposed(origin)
+			}
+		} else {
+			a.Explain("From then on, every majority of promises reports %, so no ballot can carry %.", value, lost)
+			a.Because(called, proposerEnd(loser.by), "% is asked to propose %", loser.by, lost)
+		}
+		t.becauseProposed(won)
+	}
+	learned := t.learned.Last(func(m engine.Moment) bool { return m.Node == loser.by })
+	if adoption != nil && adoption != won {
+		t.becauseProposed(adoption)
+	} else if learned.Happened() {
+		a.Because(learned, proposerEnd(loser.by), "% wanted %, but learns that % is chosen", loser.by, lost, value)
+	}
+}
+
+// becauseStarved adds the state of a ballot that lacks a quorum.
+func (t teller) becauseStarved(b *ballot) {
+	if b.proposed.Happened() {
+		t.a.Because(t.Past.Present(), t.pin(b), "Ballot % has % of the % acceptances it needs", b.number, len(b.accepted), t.majority())
+	} else {
+		t.a.Because(t.Past.Present(), t.pin(b), "Ballot % has % of the % promises it needs", b.number, len(b.reports), t.majority())
+	}
+}
+
+func (t teller) explainBlocked(b *ballot) {
+	a := t.a
+	a.Conclude(engine.Degraded, "Blocked", "Nothing is chosen, because % can't reach % of the % acceptors", b.proposer, t.majority(), t.acceptors)
+	a.Explain("Paxos waits rather than risk two values: a minority can't know what the other acceptors have accepted.")
+	a.BecauseOf(a.Past.Actions().Last(engine.IsFault))
+	if old := t.last(func(o *ballot) bool { return o.proposer == b.proposer && o.timedOut.Happened() }); old != nil {
+		a.Because(old.timedOut, t.rowOf(old), "Ballot % times out, so % starts a higher one", old.number, b.proposer)
+	} else {
+		t.becausePrepared(b)
+	}
+	t.becauseStarved(b)
+}
+
+func (t teller) explainDuel(preempted []*ballot) {
+	a, active := t.a, t.active()
+	a.Conclude(engine.Degraded, "Livelock", "No value wins: % and % keep preempting each other", active[0], active[1])
+	a.Explain("Each retry raises the acceptors' promises before the rival's Accept arrives. That is safe, but % ballots have failed.", len(preempted))
+	for _, b := range preempted[len(preempted)-2:] {
+		a.Because(b.preempted, t.rowOf(b), "A higher ballot preempts %'s ballot % before a majority accepts it", b.proposer, b.number)
+		if next := t.last(func(o *ballot) bool { return o.proposer == b.proposer && o.number > b.number }); next != nil {
+			a.Because(next.prepared, t.pin(next), "% retries % later with ballot %", b.proposer, engine.Duration(next.prepared.At-b.preempted.At), next.number)
+		}
+	}
+}
+
+// explainAbandoned tells of a run in which no proposer is left.
+func (t teller) explainAbandoned(b *ballot) {
+	a := t.a
+	a.Conclude(engine.Degraded, "Undecided", "Nothing is chosen, and % is lost unless a server proposes it again", short(b.wanted))
+	if voted := t.last(func(b *ballot) bool { return len(b.accepted) > 0 }); voted != nil {
+		a.Conclude(engine.Degraded, "Undecided", "Nothing is chosen, but the next proposer may have to adopt %", short(voted.value))
+		a.Explain("Only % of % accepted it, so that depends on which acceptors respond.", len(voted.accepted), t.acceptors)
+		t.becauseProposed(voted)
+	} else {
+		a.Explain("No acceptor has accepted a value.")
+	}
+	a.Explain("Nothing is blocked on %: any server can take over with a higher ballot.", b.proposer)
+	t.becausePrepared(b)
+	a.BecauseOf(a.Past.Actions().Last(func(m engine.Moment) bool { return engine.IsFault(m) && m.Node == b.proposer }))
+	a.Because(a.Past.Present(), t.rowOf(b), "Acceptors only respond, and no server is proposing")
+}
+
+func (t teller) explainDisagreement(first, second *ballot) {
+	a := t.a
+	a.Conclude(engine.Broken, "Two values", "Both % and % were chosen", short(first.value), short(second.value))
+	low, high := first, second
+	if low.number > high.number {
+		low, high = high, low
+	}
+	t.becauseChosen(first)
+	t.becauseProposed(high)
+	t.becauseChosen(second)
+	for _, r := range high.reports {
+		if m := low.accepted.From(high.proposed).First(func(m engine.Moment) bool { return m.Node == r.from }); m.Happened() {
+			a.Because(m, "", "% accepts ballot %, although it had promised ballot %", r.from, low.number, high.number)
+			break
+		}
+	}
+}

@@ -1,0 +1,233 @@
+package paxos
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"quorumlab/protocols/engine"
+)
+
+// This file rebuilds the history of a run's ballots, for the stage and the answer. No server has this view.
+
+// memoTopic is the topic under which servers remember their steps. A memo's N is a ballot, and its text is a kind and a value.
+const memoTopic = "ballot"
+
+// The kinds of memos.
+const (
+	memoPrepared  = "prepared" // the value is the proposer's own
+	memoPromised  = "promised" // a proposer counts a promise
+	memoProposed  = "proposed"
+	memoAccepted  = "accepted"
+	memoRejected  = "rejected" // an Accept
+	memoPreempted = "preempted"
+	memoTimedOut  = "timeout"
+	memoLearned   = "learned"
+	memoRecovered = "recovered" // the ballot is that of the acceptance on the server's disk
+)
+
+func remember(out *engine.Out, kind string, ballot int, value string) {
+	if out.Explains() {
+		out.Remember(memoTopic, kind+" "+value, int64(ballot))
+	}
+}
+
+func rememberPromise(out *engine.Out, from engine.NodeID, m Promise) {
+	if out.Explains() {
+		remember(out, memoPromised, m.Ballot, from.String()+" "+strconv.Itoa(m.Voted)+" "+m.Value)
+	}
+}
+
+// A report is a promise that a proposer has counted.
+type report struct {
+	from  engine.NodeID
+	voted int
+	value string
+}
+
+// A ballot is one proposer's attempt. Its moments have not happened until it gets that far.
+type ballot struct {
+	number        int
+	proposer      engine.NodeID
+	wanted, value string
+	reports       []report
+	accepted      engine.Moments // one for each acceptor
+	rejected      set
+
+	prepared, proposed, preempted, timedOut engine.Moment
+}
+
+// highest returns the report of the highest ballot, whose voted is 0 if no promise had a value.
+func (b *ballot) highest() (top report) {
+	for _, r := range b.reports {
+		if r.voted > top.voted {
+			top = r
+		}
+	}
+	return top
+}
+
+// adopted reports whether the proposer took its value from a promise.
+func (b *ballot) adopted() bool { return b.highest().voted > 0 && b.highest().value == b.value }
+
+func (b *ballot) acceptedBy(id engine.NodeID) bool {
+	return slices.ContainsFunc(b.accepted, func(m engine.Moment) bool { return m.Node == id })
+}
+
+// A history is all ballots of a run so far.
+type history struct {
+	*engine.Snapshot
+	params    Params
+	acceptors int
+	ballots   []*ballot // by number
+	learned   engine.Moments
+	// chosen has the ballots that a majority has accepted, in the order in which it did. Later acceptances can't take one back.
+	chosen []*ballot
+	// masked says that the state of crashed servers is hidden from the reader.
+	masked bool
+}
+
+func historyOf(s *engine.Snapshot) *history {
+	h := &history{Snapshot: s, params: s.Params.(Params)}
+	for _, n := range engine.Each[*server](&s.Global) {
+		h.acceptors = max(h.acceptors, n.acceptors)
+	}
+	if h.acceptors == 0 {
+		h.acceptors = len(s.Members)
+	}
+	for _, m := range s.Past.Remembered(memoTopic) {
+		h.add(m)
+	}
+	for id, n := range engine.Each[*server](&s.Global) {
+		if s.Member(id).Down && !h.lostDisk(id).Happened() {
+			h.dropUnsynced(id, n.Voted)
+		}
+	}
+	for _, b := range h.ballots {
+		if len(b.accepted) >= h.majority() {
+			h.chosen = append(h.chosen, b)
+		}
+	}
+	slices.SortFunc(h.chosen, func(a, b *ballot) int { return cmp.Compare(h.chosenAt(a).Event, h.chosenAt(b).Event) })
+	h.masked = h.params.HideCrashed && len(h.knowing()) == 0 && len(s.Violations) == 0
+	return h
+}
+
+func (h *history) add(m engine.Moment) {
+	kind, value, _ := strings.Cut(m.Text, " ")
+	switch kind {
+	case memoLearned:
+		m.Text = value
+		h.learned = append(h.learned, m)
+		return
+	case memoRecovered:
+		h.dropUnsynced(m.Node, int(m.N))
+		return
+	}
+	i, known := slices.BinarySearchFunc(h.ballots, int(m.N), func(b *ballot, n int) int { return b.number - n })
+	if !known {
+		h.ballots = slices.Insert(h.ballots, i, &ballot{number: int(m.N)})
+	}
+	switch b := h.ballots[i]; kind {
+	case memoPrepared: // a server that has lost its disk may reuse a ballot
+		*b = ballot{number: b.number, proposer: m.Node, wanted: value, prepared: m, value: b.value, accepted: b.accepted}
+	case memoPromised:
+		name, value, _ := strings.Cut(value, " ")
+		number, value, _ := strings.Cut(value, " ")
+		from, _ := engine.ParseID(name)
+		voted, _ := strconv.Atoi(number)
+		if !slices.ContainsFunc(b.reports, func(r report) bool { return r.from == from }) {
+			b.reports = append(b.reports, report{from, voted, value})
+		}
+	case memoProposed:
+		if b.proposed = m; len(b.accepted) == 0 {
+			b.value = value
+		}
+	case memoAccepted:
+		if value == b.value && !b.acceptedBy(m.Node) {
+			b.accepted = append(b.accepted, m)
+		}
+	case memoRejected:
+		b.rejected = b.rejected.with(m.Node)
+	case memoPreempted:
+		b.preempted = m
+	case memoTimedOut:
+		b.timedOut = m
+	}
+}
+
+// dropUnsynced forgets the acceptances that a crash kept from reaching a server's disk, which has the one for a ballot. The server had
+// told no other server of them.
+func (h *history) dropUnsynced(id engine.NodeID, voted int) {
+	lost := h.lostDisk(id)
+	for _, b := range h.ballots {
+		if b.number > voted {
+			b.accepted = slices.DeleteFunc(b.accepted, func(m engine.Moment) bool { return m.Node == id && m.Event > lost.Event })
+		}
+	}
+}
+
+// lostDisk returns the last loss of a server's disk.
+func (h *history) lostDisk(id engine.NodeID) engine.Moment {
+	return h.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "lose" && m.Node == id })
+}
+
+func (h *history) majority() int { return majority(h.acceptors) }
+
+// chosenAt returns the acceptance that completed a chosen ballot's majority.
+func (h *history) chosenAt(b *ballot) engine.Moment { return b.accepted[h.majority()-1] }
+
+// last returns the highest ballot that matches, or nil.
+func (h *history) last(match func(*ballot) bool) *ballot {
+	for _, b := range slices.Backward(h.ballots) {
+		if match(b) {
+			return b
+		}
+	}
+	return nil
+}
+
+// lastOf returns a proposer's latest ballot, or nil.
+func (h *history) lastOf(id engine.NodeID) *ballot {
+	return h.last(func(b *ballot) bool { return b.proposer == id })
+}
+
+// knowing returns the running servers that have learned a value.
+func (h *history) knowing() (ids []engine.NodeID) {
+	for id, n := range engine.Each[*server](h.Running) {
+		if n.chosen != "" {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// hidden reports whether the reader may not see a server's state.
+func (h *history) hidden(id engine.NodeID) bool { return h.masked && h.Member(id).Down }
+
+// A proposal is a server's latest Propose command.
+type proposal struct {
+	by     engine.NodeID
+	wanted string
+	op     engine.OpID
+	first  engine.OpID // the server's earliest command with the same value
+}
+
+// proposals returns one for each acceptor that has been asked to propose, in the order of their IDs.
+func (h *history) proposals() (all []proposal) {
+	for op := range h.Recent(h.History.Count()) {
+		p, ok := op.In.(Propose)
+		switch i := slices.IndexFunc(all, func(p proposal) bool { return p.by == op.Client }); {
+		case !ok || op.Client.Index() > h.acceptors || h.Member(op.Client).ID == 0:
+		case i < 0:
+			all = append(all, proposal{op.Client, engine.Plain(p.Value), op.ID, op.ID})
+		case all[i].wanted == engine.Plain(p.Value):
+			all[i].first = op.ID
+		}
+	}
+	slices.SortFunc(all, func(a, b proposal) int { return a.by.Index() - b.by.Index() })
+	return all
+}
+
+func proposerEnd(id engine.NodeID) engine.End { return engine.At(id).Part("proposer") }
