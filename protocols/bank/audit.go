@@ -98,7 +98,7 @@ func (b *Books) gap(id engine.NodeID, ops []engine.Op) int64 {
 
 // changeAt returns an operation's net effect on a participant's total, and whether it touches any of the participant's accounts.
 func changeAt(id engine.NodeID, o *engine.Op) (change int64, touches bool) {
-	if b, ok := o.In.(Begin); ok {
+	if b, ok := BeginOf(o.ID, o.In); ok {
 		for _, m := range b.Changes() {
 			if m.Account.Node == id {
 				change, touches = change+m.Amount, true

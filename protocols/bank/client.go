@@ -24,23 +24,24 @@ type Patient interface{ Patience() engine.Duration }
 func ClientRole[P Patient]() engine.Role {
 	return engine.Role{
 		Name: "client", Letter: 'c', Min: 0, Default: 1, Max: 9,
-		Help:       "reads account balances",
-		Commands:   []any{Read{}},
+		Help:       "reads account balances and starts transfers",
+		Commands:   []any{Read{}, Transfer{}},
 		New:        engine.New(func(c engine.Config[P]) engine.Node { return &client[P]{Config: c} }),
 		Sequential: true, Outside: true,
 	}
 }
 
-// A client reads one account at a time, and asks again until it is answered.
+// A client has one read or transfer open at a time, and asks again until it is answered.
 type client[P Patient] struct {
 	engine.Config[P]
 	question
 }
 
-// A question is the read that is open.
+// A question is the read or transfer that is open.
 type question struct {
 	op      engine.OpID // 0 for none
 	account Account
+	request TransferRequest // its Op is 0 for a read
 }
 
 // Step is one input.
@@ -62,18 +63,34 @@ func (c *question) step(b *engine.Birth, patience engine.Duration, in engine.Inp
 		c.op, c.account = in.Op, e.Account
 		out.Note("% asks % for the balance of %.", b.ID, e.Account.Node, e.Account.Name)
 		c.ask(patience, out)
+	case Transfer:
+		c.transfer(b, in.Op, e, patience, out)
+	case TransferReply:
+		c.transferred(b.ID, e, out)
 	case ReadReply:
 		c.answered(b.ID, in.From, e, out)
 	case Retry:
 		if c.op != 0 {
-			out.Aside("% gets no response from % and retries.", b.ID, c.account.Node)
+			out.Aside("% gets no response from % and retries.", b.ID, c.server())
 			c.ask(patience, out)
 		}
 	}
 }
 
+// server is the node that must respond.
+func (c *question) server() engine.NodeID {
+	if c.request.Op != 0 {
+		return CoordinatorID()
+	}
+	return c.account.Node
+}
+
 func (c *question) ask(patience engine.Duration, out *engine.Out) {
-	out.Send(c.account.Node, ReadRequest{c.op, c.account.Name})
+	if c.request.Op != 0 {
+		out.Send(c.server(), c.request)
+	} else {
+		out.Send(c.server(), ReadRequest{c.op, c.account.Name})
+	}
 	out.SetTimer(Retry{}, patience)
 }
 
@@ -99,5 +116,9 @@ func (c *question) view(v *engine.View) {
 		return
 	}
 	v.Status(statusWaiting)
+	if c.request.Op != 0 {
+		v.Field(c.request.Tx, MovesInWords(c.request.Moves))
+		return
+	}
 	v.Field("reading", c.account.String())
 }

@@ -3,7 +3,7 @@
 //
 //   - accounts and transfers;
 //   - a participant's durable state and write-ahead log;
-//   - clients that read balances;
+//   - clients that read balances and start transfers;
 //   - the invariants that money is conserved and that all participants reach the same decision.
 //
 // Nodes have the letter n: n1 is the coordinator, and the others are participants that store accounts. A participant embeds a [Keeper], and

@@ -175,6 +175,7 @@ func (k *Keeper) After(i int) []Holding {
 func (k *Keeper) Write(r Record, out *engine.Out) {
 	k.Log.Append(r, out)
 	k.Redo(r)
+	r.Remember(k.Log.Full(len(k.Known)), out)
 	if k.Log.Full(len(k.Known)) {
 		k.Log.Checkpoint(&k.Books, out)
 	}

@@ -34,6 +34,17 @@ type Record struct {
 	After []Holding // of a participant's Committing: what is then on its accounts that were touched
 }
 
+// Remember notes for [engine.Past] that a node has written the record, under the topic "record": the text is its ID, and the number its
+// kind. checkpoint says that the log is now replaced by a checkpoint, which is noted under the topic "checkpoint".
+func (r *Record) Remember(checkpoint bool, out *engine.Out) {
+	if out.Explains() {
+		out.Remember("record", r.ID.String(), int64(r.Kind))
+	}
+	if checkpoint {
+		out.Remember("checkpoint", "", 0)
+	}
+}
+
 // RecordsShown is how many records a panel shows of one log at most.
 const RecordsShown = 48
 

@@ -25,7 +25,7 @@ func Statuses() []engine.Status {
 		{Name: StatusBlocked, Shape: engine.Diamond, Means: "is in doubt, has asked for the outcome and is still waiting"},
 		{Name: StatusCommitted, Shape: engine.Square, Means: "committed its latest transaction"},
 		{Name: StatusAborted, Shape: engine.Octagon, Means: "aborted its latest transaction"},
-		{Name: statusIdle, Shape: engine.Pill, Means: "a client with no pending read"},
+		{Name: statusIdle, Shape: engine.Pill, Means: "a client with no pending request"},
 		{Name: statusWaiting, Shape: engine.Pill, Means: "a client waiting for a response"},
 	}
 }
@@ -33,8 +33,8 @@ func Statuses() []engine.Status {
 // Panels are the logs and the accounts.
 func Panels() []engine.Panel {
 	return []engine.Panel{
-		{Name: PanelLog, Kind: engine.LogPanel, Legend: "log records since each node's last checkpoint; commit records are filled"},
-		{Name: PanelLedger, Kind: engine.LedgerPanel, Legend: "account balances, with the pending changes of in-doubt transactions"},
+		{Name: PanelLog, Kind: engine.LogPanel, OnStage: true, Legend: "log records since each node's last checkpoint; commit records are filled"},
+		{Name: PanelLedger, Kind: engine.LedgerPanel, OnStage: true, Legend: "account balances, with the pending changes of in-doubt transactions"},
 	}
 }
 

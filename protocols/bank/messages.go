@@ -76,11 +76,13 @@ func (m Vote) Label() string {
 	return m.Tx + " no"
 }
 
-// Kinds are what clients and participants send each other.
+// Kinds are what clients send and receive.
 func Kinds() []engine.Kind {
 	return []engine.Kind{
 		{Name: "ReadRequest", Intent: engine.Ask, Means: "a client requests an account's balance"},
 		{Name: "ReadReply", Intent: engine.Ack, Means: "the account's balance"},
+		{Name: "TransferRequest", Intent: engine.Ask, Means: "a client asks the coordinator to run a transfer"},
+		{Name: "TransferReply", Intent: engine.Ack, Means: "whether the transfer committed or aborted"},
 	}
 }
 

@@ -33,6 +33,13 @@ func MovesInWords(moves []Move) string {
 	if len(moves) < 2 {
 		return "nothing"
 	}
+	if moves[1].Amount < 0 && isTransfer(reversed(moves)) && len(moves) > 2 {
+		var b []byte
+		for i, m := range moves[1:] {
+			b = append(append(b, between(i, len(moves)-1)...), m.Account.String()...)
+		}
+		return engine.Sprint("% from each of % to %", -moves[1].Amount, string(b), moves[0].Account.String())
+	}
 	if !isTransfer(moves) {
 		var b []byte
 		for i, m := range moves {

@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
+	"quorumlab/protocols/internal/commitstage"
 	"quorumlab/protocols/lives"
 	"quorumlab/protocols/wal"
 )
@@ -21,6 +22,8 @@ type coordinator struct {
 	log    wal.Log[bank.Record]
 	life   uint32
 	opened uint32 // in this life
+
+	sessions bank.Sessions
 }
 
 // decisions are what a coordinator must not forget, and what it is about to decide.
@@ -48,6 +51,10 @@ func (c *coordinator) Step(in engine.Input, out *engine.Out) {
 		c.start(e, out)
 	case bank.Begin:
 		c.begin(in.Op, e, out)
+	case bank.TransferRequest:
+		if c.sessions.Admit(in.From, e, c.nextID(), out) {
+			c.begin(0, bank.Begin{Tx: e.Tx, Moves: e.Moves}, out)
+		}
 	case bank.Vote:
 		c.vote(in.From, e, out)
 	case Ack:
@@ -86,13 +93,21 @@ func (c *coordinator) start(e engine.Start, out *engine.Out) {
 		out.Note("% restarts and finds a precommit record for % but no decision. The participants may have decided without it, so it asks them.", c.ID, t.Name)
 		c.ask(t, out)
 	}
+	c.sessions.Recover(e.Disk, func(id bank.ID) (committed, known bool) {
+		_, open := c.find(id)
+		k, logged := c.known.Find(id)
+		return logged && c.known[k].Committed, !open
+	}, out)
 }
+
+// nextID is the ID of the next transaction that the coordinator begins.
+func (c *coordinator) nextID() bank.ID { return bank.ID{By: c.ID, Life: c.life, N: c.opened + 1} }
 
 // begin opens a transaction: it asks all participants for their votes.
 func (c *coordinator) begin(op engine.OpID, e bank.Begin, out *engine.Out) {
 	if why := e.Refusal(c.Members); why != "" {
 		out.Note("% rejects the transaction: %.", c.ID, bank.Refused{Why: why}.Text())
-		out.Return(op, bank.Refused{Why: why})
+		c.sessions.Respond(op, c.nextID(), bank.Refused{Why: why}, out)
 		return
 	}
 	c.opened++
@@ -172,6 +187,7 @@ func (c *coordinator) precommit(i int, out *engine.Out) {
 	out.Broadcast(bank.Participants(nil, t.Moves), PreCommit{t.ID, t.Name})
 	if c.Params.SkipsAcks {
 		out.Note("% does not wait for Acks.", c.ID)
+		commitstage.Guessed(out, "commits without waiting for Acks")
 		c.commit(i, out)
 		return
 	}
@@ -200,6 +216,7 @@ func (c *coordinator) lacksAcks(id bank.ID, out *engine.Out) {
 			out.Note("% times out waiting for % to acknowledge PreCommit for %. It treats the silence as a crash and commits.",
 				c.ID, bank.NamesOf(c.missing(&c.txs[i])), c.txs[i].Name)
 		}
+		commitstage.Assumed(out, "gets no Ack in time, assumes that the silent participants have crashed, and commits")
 		c.commit(i, out)
 	}
 }
@@ -210,9 +227,7 @@ func (c *coordinator) commit(i int, out *engine.Out) {
 		out.Chapter("% commits", c.ID)
 	}
 	out.CancelTimer(ackTimeout{t.ID})
-	if t.Op != 0 {
-		out.Return(t.Op, bank.Committed{})
-	}
+	c.sessions.Respond(t.Op, t.ID, bank.Committed{}, out)
 	out.Broadcast(bank.Participants(nil, t.Moves), bank.Commit{ID: t.ID, Tx: t.Name})
 }
 
@@ -223,9 +238,7 @@ func (c *coordinator) abort(i int, why string, out *engine.Out) {
 	c.txs = slices.Delete(c.txs, i, i+1)
 	c.decided(&t, false, out)
 	out.CancelTimer(voteTimeout{t.ID})
-	if t.Op != 0 {
-		out.Return(t.Op, bank.Aborted{Why: why})
-	}
+	c.sessions.Respond(t.Op, t.ID, bank.Aborted{Why: why}, out)
 	out.Broadcast(bank.Participants(nil, t.Moves), bank.Abort{ID: t.ID, Tx: t.Name})
 }
 
@@ -292,6 +305,11 @@ func (c *coordinator) learn(from engine.NodeID, e State, out *engine.Out) {
 	}
 	out.Note("% learns from % that % %.", c.ID, from, e.Tx, e.Is.String())
 	c.end(i, e.Is == Committed, out)
+	if e.Is == Committed {
+		c.sessions.Respond(0, e.ID, bank.Committed{}, out)
+	} else {
+		c.sessions.Respond(0, e.ID, bank.Aborted{Why: "the participants decided without the coordinator"}, out)
+	}
 	out.CancelTimer(inDoubt{e.ID})
 }
 
@@ -299,6 +317,7 @@ func (c *coordinator) learn(from engine.NodeID, e State, out *engine.Out) {
 func (c *coordinator) write(r bank.Record, out *engine.Out) {
 	c.log.Append(r, out)
 	c.redo(r)
+	r.Remember(c.log.Full(len(c.known)), out)
 	if c.log.Full(len(c.known)) {
 		c.log.Checkpoint(&decisions{c.committable(), c.known}, out)
 	}

@@ -18,6 +18,8 @@
 // result, no node commits while a running participant is still uncertain, meaning that it knows only its own yes vote. This takes 5N
 // messages for N participants.
 //
+// Clients start transfers and read balances as in package twophase.
+//
 // Termination. A participant that times out asks every other node for its state (StateRequest, State). If the coordinator responds, the
 // participant waits for its decision. Otherwise the lowest-numbered participant that has stayed up acts as backup coordinator:
 //

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/commitstage"
 )
 
 // The termination protocol of Bernstein et al., 7.5: how participants end a transaction whose coordinator has fallen.
@@ -19,10 +20,12 @@ func (p *participant) timeOut(id bank.ID, out *engine.Out) {
 	switch {
 	case p.Params.AsksNobody && d.Ready:
 		out.Note("% times out on % after PreCommit. It skips the termination protocol and commits.", p.ID, d.Tx)
+		commitstage.Guessed(out, "times out with PreCommit, and commits without asking the others")
 		p.settle(i, true, out)
 		return
 	case p.Params.AsksNobody:
 		out.Note("% times out on % after voting yes. It skips the termination protocol and aborts.", p.ID, d.Tx)
+		commitstage.Guessed(out, "times out without PreCommit, and aborts without asking the others")
 		p.settle(i, false, out)
 		return
 	case d.Asked:
@@ -157,12 +160,14 @@ func (p *participant) decide(i int, q *inquest, fresh []answer, out *engine.Out)
 	if len(uncertain) == len(fresh) {
 		out.Note("No reachable participant has PreCommit for %, so % concludes that none has committed. It aborts and sends Abort.", d.Tx, p.ID)
 		out.Chapter("% decides to abort", p.ID)
+		commitstage.Assumed(out, "finds no participant with PreCommit, concludes that no node has committed, and aborts")
 		p.end(i, false, out)
 		return
 	}
 	if len(uncertain) == 0 {
 		out.Note("Every reachable participant has PreCommit for %, so % commits and sends Commit.", d.Tx, p.ID)
 		out.Chapter("% decides to commit", p.ID)
+		commitstage.Assumed(out, "has PreCommit and finds no participant without it, so it commits")
 		p.end(i, true, out)
 		return
 	}
@@ -175,6 +180,7 @@ func (p *participant) decide(i int, q *inquest, fresh []answer, out *engine.Out)
 	}
 	q.Leads, q.Missing = true, bank.Others(nil, uncertain, p.ID)
 	if len(q.Missing) == 0 {
+		commitstage.Assumed(out, "learns that the others have PreCommit, so it commits")
 		p.end(i, true, out)
 		return
 	}
@@ -203,6 +209,7 @@ func (p *participant) ack(from engine.NodeID, id bank.ID, out *engine.Out) {
 	}
 	if q.Missing = bank.Others(nil, q.Missing, from); len(q.Missing) == 0 {
 		out.Note("Every reachable participant now has PreCommit for %, so % commits it.", p.Doubts[i].Tx, p.ID)
+		commitstage.Assumed(out, "completes the PreCommit round as the backup coordinator, and commits")
 		p.end(i, true, out)
 	}
 }
@@ -215,5 +222,6 @@ func (p *participant) lacksAcks(id bank.ID, out *engine.Out) {
 	if out.Explains() {
 		out.Note("% times out waiting for % to acknowledge PreCommit for %. It treats the silence as a crash and commits.", p.ID, bank.NamesOf(q.Missing), p.Doubts[i].Tx)
 	}
+	commitstage.Assumed(out, "gets no Ack in time, assumes that the silent participants have crashed, and commits")
 	p.end(i, true, out)
 }

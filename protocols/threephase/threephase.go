@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/commitstage"
 )
 
 // Protocol declares all that the kernel, the search, the page and the tests need to know.
@@ -29,12 +30,14 @@ var Protocol = engine.Protocol{
 		},
 		bank.ClientRole[Params](),
 	},
-	Params:   defaults(),
-	Messages: []any{bank.Prepare{}, bank.Vote{}, PreCommit{}, Ack{}, bank.Commit{}, bank.Abort{}, StateRequest{}, State{}, bank.ReadRequest{}, bank.ReadReply{}},
-	Timers:   []any{voteTimeout{}, ackTimeout{}, inDoubt{}, gathered{}, bank.Retry{}},
-	Results:  []any{bank.Committed{}, bank.Aborted{}, bank.Balance{}, bank.Refused{}},
-	Facts:    []any{bank.Voted{}, bank.Decided{}},
-	Assumes:  engine.Assumptions{Reliable: true, Synchronous: true, WholeBatches: true},
+	Params: defaults(),
+	Messages: []any{bank.Prepare{}, bank.Vote{}, PreCommit{}, Ack{}, bank.Commit{}, bank.Abort{}, StateRequest{}, State{}, bank.ReadRequest{}, bank.ReadReply{},
+		bank.TransferRequest{}, bank.TransferReply{}},
+	Timers:  []any{voteTimeout{}, ackTimeout{}, inDoubt{}, gathered{}, bank.Retry{}},
+	Results: []any{bank.Committed{}, bank.Aborted{}, bank.Balance{}, bank.Refused{}},
+	Facts:   []any{bank.Voted{}, bank.Decided{}},
+	Later:   []any{bank.Transfer{}, bank.TransferRequest{}, bank.TransferReply{}},
+	Assumes: engine.Assumptions{Reliable: true, Synchronous: true, WholeBatches: true},
 
 	Invariants: []engine.Invariant{bank.Atomicity(), bank.Money()},
 	Monitors:   bank.Monitors(),
@@ -50,6 +53,8 @@ var Protocol = engine.Protocol{
 		Faults: engine.Faults{Crashes: 1},
 	},
 
+	Stage:   commitstage.ThreePhase.Stage,
+	Answer:  commitstage.ThreePhase.Answer,
 	Sandbox: sandbox(),
 	Layout:  engine.Star,
 	Statuses: append([]engine.Status{
@@ -96,4 +101,14 @@ func (c *coordinator) View(v *engine.View) {
 	}
 	c.known.View(v)
 	bank.ViewLog(c.log, v.Row(bank.PanelLog))
+}
+
+// Progress describes the coordinator for the stage.
+func (c *coordinator) Progress() commitstage.Progress {
+	p := commitstage.Progress{Log: c.log}
+	for i := range c.txs {
+		t := &c.txs[i]
+		p.Open = append(p.Open, commitstage.Open{ID: t.ID, Voting: !t.Committable, Missing: c.missing(t)})
+	}
+	return p
 }

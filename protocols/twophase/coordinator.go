@@ -21,6 +21,8 @@ type coordinator struct {
 	log    wal.Log[bank.Record]
 	life   uint32
 	opened uint32 // in this life
+
+	sessions bank.Sessions
 }
 
 // decisions are what a coordinator must not forget, and what it is about to decide.
@@ -47,6 +49,10 @@ func (c *coordinator) Step(in engine.Input, out *engine.Out) {
 		c.start(e, out)
 	case bank.Begin:
 		c.begin(in.Op, e, out)
+	case bank.TransferRequest:
+		if c.sessions.Admit(in.From, e, c.nextID(), out) {
+			c.begin(0, bank.Begin{Tx: e.Tx, Moves: e.Moves}, out)
+		}
 	case bank.Vote:
 		c.vote(in.From, e, out)
 	case Ack:
@@ -82,7 +88,14 @@ func (c *coordinator) start(e engine.Start, out *engine.Out) {
 		out.Note("% restarts and finds a commit record for % but no end record. It resends Commit to all participants.", c.ID, t.Name)
 		c.tell(t, out)
 	}
+	c.sessions.Recover(e.Disk, func(id bank.ID) (committed, known bool) {
+		_, committed = c.find(id)
+		return committed, true
+	}, out)
 }
+
+// nextID is the ID of the next transaction that the coordinator begins.
+func (c *coordinator) nextID() bank.ID { return bank.ID{By: c.ID, Life: c.life, N: c.opened + 1} }
 
 // begin opens a transaction: it asks all participants for their votes.
 func (c *coordinator) begin(op engine.OpID, e bank.Begin, out *engine.Out) {
@@ -92,7 +105,7 @@ func (c *coordinator) begin(op engine.OpID, e bank.Begin, out *engine.Out) {
 	}
 	if why != "" {
 		out.Note("% rejects the transaction: %.", c.ID, bank.Refused{Why: why}.Text())
-		out.Return(op, bank.Refused{Why: why})
+		c.sessions.Respond(op, c.nextID(), bank.Refused{Why: why}, out)
 		return
 	}
 	c.opened++
@@ -119,7 +132,7 @@ func (c *coordinator) oldest() bank.ID {
 	if len(c.txs) > 0 && c.txs[0].ID.By == c.ID {
 		return c.txs[0].ID
 	}
-	return bank.ID{By: c.ID, Life: c.life, N: c.opened + 1}
+	return c.nextID()
 }
 
 func (c *coordinator) find(id bank.ID) (int, bool) {
@@ -143,6 +156,7 @@ func (c *coordinator) write(r bank.Record, out *engine.Out) {
 		c.log.Append(r, out)
 	}
 	c.redo(r)
+	r.Remember(c.log.Full(len(c.known)), out)
 	if c.log.Full(len(c.known)) {
 		c.log.Checkpoint(&decisions{c.committed(), c.known}, out)
 	}

@@ -69,9 +69,7 @@ func (c *coordinator) commit(i int, out *engine.Out) {
 	}
 	c.write(bank.Record{Kind: bank.Committing, ID: t.ID, Tx: t.Name, Moves: t.Moves}, out)
 	c.decided(&t, true, out)
-	if t.Op != 0 {
-		out.Return(t.Op, bank.Committed{})
-	}
+	c.sessions.Respond(t.Op, t.ID, bank.Committed{}, out)
 	if i, ok := c.find(t.ID); ok {
 		c.tell(&c.txs[i], out)
 		return
@@ -105,9 +103,7 @@ func (c *coordinator) abort(i int, no engine.NodeID, why string, out *engine.Out
 		c.write(bank.Record{Kind: bank.Aborting, ID: t.ID, Tx: t.Name}, out)
 	}
 	c.decided(&t, false, out)
-	if t.Op != 0 {
-		out.Return(t.Op, bank.Aborted{Why: why})
-	}
+	c.sessions.Respond(t.Op, t.ID, bank.Aborted{Why: why}, out)
 	var room, rest [bank.ParticipantsMax]engine.NodeID
 	out.Broadcast(bank.Others(rest[:0], bank.Participants(room[:0], t.Moves), no), bank.Abort{ID: t.ID, Tx: t.Name})
 }

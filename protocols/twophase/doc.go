@@ -1,6 +1,6 @@
 // Package twophase models two-phase commit (2PC), the standard protocol for committing a transaction atomically across several databases.
 // PostgreSQL's PREPARE TRANSACTION is one implementation of the participant's side. The model has a coordinator, participants that store
-// bank accounts, and clients that read balances. The coordinator and participants keep write-ahead logs.
+// bank accounts, and clients that read balances and start transfers. The coordinator and participants keep write-ahead logs.
 //
 // # Guarantees
 //
@@ -32,6 +32,9 @@
 // Recovery. Log records hold new balances instead of changes, so replaying them is idempotent. Checkpoints periodically replace the log. A
 // participant remembers decisions until a Prepare tells it that all earlier transactions have finished (Prepare.Oldest), and then
 // recognizes their messages as stale.
+//
+// Clients. The command begin starts a transaction directly at the coordinator. With transfer, a client sends the request and retries until
+// it learns the outcome. The coordinator persists each client's latest request, so that a retry never runs twice unless its disk is lost.
 //
 // Reads and closed accounts. A client's read waits while an in-doubt transaction holds the account's lock, which shows the cost of
 // blocking. An empty account can be closed, after which its participant votes no on any transaction that uses it.

@@ -3,6 +3,7 @@ package twophase
 import (
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/commitstage"
 )
 
 // told takes an outcome from the coordinator, or from a participant that knows it.
@@ -59,6 +60,7 @@ func (p *participant) timeOut(id bank.ID, out *engine.Out) {
 	case p.Params.GivesUp:
 		out.Note("% times out waiting for the decision on %. It aborts unilaterally, although it voted yes.", p.ID, d.Tx)
 		out.Chapter("% decides alone", p.ID)
+		commitstage.Guessed(out, "times out and aborts on its own, although it voted yes")
 		p.settle(i, bank.Record{Kind: bank.Aborting, ID: id, Tx: d.Tx}, out)
 		return
 	case p.Params.GuessesCommit:
@@ -67,6 +69,7 @@ func (p *participant) timeOut(id bank.ID, out *engine.Out) {
 			out.Note("% times out waiting for the decision on %. It commits unilaterally, %.", p.ID, d.Tx, bank.HoldingsInWords(after))
 			out.Chapter("% decides alone", p.ID)
 		}
+		commitstage.Guessed(out, "times out and commits on its own")
 		p.settle(i, bank.Record{Kind: bank.Committing, ID: id, Tx: d.Tx, After: after}, out)
 		return
 	case d.Asked:

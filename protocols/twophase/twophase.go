@@ -3,6 +3,7 @@ package twophase
 import (
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/commitstage"
 )
 
 // Protocol declares all that the kernel, the search, the page and the tests need to know.
@@ -29,11 +30,13 @@ var Protocol = engine.Protocol{
 		},
 		bank.ClientRole[Params](),
 	},
-	Params:   defaults(),
-	Messages: []any{bank.Prepare{}, bank.Vote{}, bank.Commit{}, bank.Abort{}, Ack{}, Inquire{}, bank.ReadRequest{}, bank.ReadReply{}},
-	Timers:   []any{voteTimeout{}, resend{}, inDoubt{}, bank.Retry{}},
-	Results:  []any{bank.Committed{}, bank.Aborted{}, bank.Balance{}, bank.Refused{}, Closed{}},
-	Facts:    []any{bank.Voted{}, bank.Decided{}},
+	Params: defaults(),
+	Messages: []any{bank.Prepare{}, bank.Vote{}, bank.Commit{}, bank.Abort{}, Ack{}, Inquire{}, bank.ReadRequest{}, bank.ReadReply{},
+		bank.TransferRequest{}, bank.TransferReply{}},
+	Timers:  []any{voteTimeout{}, resend{}, inDoubt{}, bank.Retry{}},
+	Results: []any{bank.Committed{}, bank.Aborted{}, bank.Balance{}, bank.Refused{}, Closed{}},
+	Facts:   []any{bank.Voted{}, bank.Decided{}},
+	Later:   []any{bank.Transfer{}, bank.TransferRequest{}, bank.TransferReply{}},
 
 	Invariants: []engine.Invariant{bank.Money(), bank.Atomicity(),
 		{Name: "promise", Title: "A participant that voted yes never aborts unilaterally", Check: promise, Says: saysPromise, Guaranteed: engine.Unless(givingUp)}},
@@ -42,6 +45,8 @@ var Protocol = engine.Protocol{
 	Audit:    bank.Audit(),
 	Explore:  exploration(),
 
+	Stage:    commitstage.TwoPhase.Stage,
+	Answer:   commitstage.TwoPhase.Answer,
 	Sandbox:  sandbox(),
 	Layout:   engine.Star,
 	Statuses: statuses(),

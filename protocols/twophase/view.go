@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/commitstage"
 )
 
 const statusCoordinator = "coordinator"
@@ -67,3 +68,13 @@ func (c *coordinator) Knows(committed bool, match func(tx string) bool) bool {
 
 // Busy tells whether a transaction is under way.
 func (c *coordinator) Busy() bool { return len(c.txs) > 0 }
+
+// Progress describes the coordinator for the stage.
+func (c *coordinator) Progress() commitstage.Progress {
+	p := commitstage.Progress{Log: c.log}
+	for i := range c.txs {
+		t := &c.txs[i]
+		p.Open = append(p.Open, commitstage.Open{ID: t.ID, Voting: !t.Committed, Missing: c.missing(nil, t)})
+	}
+	return p
+}

@@ -1,0 +1,308 @@
+package commitstage
+
+import (
+	"slices"
+
+	"quorumlab/protocols/bank"
+	"quorumlab/protocols/engine"
+)
+
+// Answer says whether the participants agree, and whether any of them is blocked.
+func (p Protocol) Answer(a *engine.Answer) {
+	r := p.read(&a.Snapshot)
+	if r.focus != nil && r.coordinator.ID != 0 {
+		r.conclude(a, r.focus)
+	}
+	r.count(a)
+}
+
+func (r *run) conclude(a *engine.Answer, t *tx) {
+	waiting := only(r.doubters(t), r.isUp)
+	asked := slices.ContainsFunc(waiting, func(id engine.NodeID) bool { return r.doubt(id, t).Asked })
+	voting := !r.coordinator.Down && !r.coordinator.Paused && r.open(t) != nil && r.open(t).Voting
+	absent := only(r.participants, func(id engine.NodeID) bool { return r.Member(id).Down || r.Member(id).Paused })
+	last := r.lastDecided()
+	switch _, drift, _ := r.totals(); {
+	case r.isSplit(t):
+		r.explainSplit(a, t, drift)
+	case drift != 0:
+		a.Conclude(engine.Broken, "Money lost", "The balances total % % than at the start", r.amount(max(drift, -drift)), either(drift < 0, "less", "more"))
+		a.Explain("Some participant's accounts do not reflect the transactions that committed.")
+		a.Label = either(drift < 0, a.Label, "Money created")
+		a.BecauseOf(r.fault)
+		a.Because(r.Past.Present(), "", "The balances no longer add up")
+	case len(a.Lost)+len(a.Violations) > 0: // the page has general words for these
+	case len(waiting) > 0 && (r.coordinator.Down || asked && !voting):
+		r.explainDoubt(a, t, waiting, asked)
+	case r.coordinator.Down:
+		r.explainWithoutCoordinator(a, t)
+	case len(absent) > 0 || r.keepsAborting():
+		r.explainAborts(a, absent, last)
+	case r.starved().Happened():
+		a.Conclude(engine.Degraded, "Unavailable", "% gets no response to its request", r.starved().Node)
+		a.Explain("It has been retrying for %.", r.Since(r.starved()))
+		a.BecauseOf(r.fault)
+		a.Because(r.starved(), "", "% sends a request", r.starved().Node)
+		a.Because(r.Past.Present(), engine.At(r.starved().Node), "It is still retrying")
+	case last == nil:
+		a.Conclude(engine.Good, "In progress", "% is not decided yet", t.name)
+		a.Explain("No node has logged an outcome.")
+	case r.interrupted() >= 0 && r.outcome(&r.txs[r.interrupted()]) != "":
+		r.explainRecovery(a, &r.txs[r.interrupted()])
+	default:
+		r.explainOutcome(a, last)
+	}
+}
+
+// lastDecided returns the newest transaction that has an outcome.
+func (r *run) lastDecided() *tx {
+	if decided := r.decided(1); len(decided) > 0 {
+		return decided[0]
+	}
+	return nil
+}
+
+// decided returns up to n of the recent transactions that have an outcome, newest first.
+func (r *run) decided(n int) (txs []*tx) {
+	const recent = 8
+	for i := len(r.txs) - 1; i >= max(0, len(r.txs)-recent) && len(txs) < n; i-- {
+		if r.outcome(&r.txs[i]) != "" {
+			txs = append(txs, &r.txs[i])
+		}
+	}
+	return txs
+}
+
+// keepsAborting reports whether the latest transaction aborted, and either the one before it did too or the network is still impaired.
+func (r *run) keepsAborting() bool {
+	txs := r.decided(2)
+	if len(txs) == 0 || r.outcome(txs[0]) != "aborted" {
+		return false
+	}
+	return r.Impaired || len(txs) == 2 && r.outcome(txs[1]) == "aborted"
+}
+
+// starved returns the call of a recent operation that a running client is still retrying.
+func (r *run) starved() engine.Moment {
+	for op := range r.Recent(64) {
+		if r.Member(op.Client).Outside && r.isUp(op.Client) && r.hasRetried(op) {
+			return r.Past.Called(op.ID)
+		}
+	}
+	return engine.Moment{}
+}
+
+// explainDoubt is for running participants that wait for a decision.
+func (r *run) explainDoubt(a *engine.Answer, t *tx, waiting []engine.NodeID, asked bool) {
+	n1, first := bank.CoordinatorID(), waiting[0]
+	locks := 0
+	for _, m := range t.moves {
+		if slices.Contains(waiting, m.Account.Node) {
+			locks++
+		}
+	}
+	informed := only(slices.Concat(r.having(t, bank.Committing), r.having(t, bank.Aborting)), bank.IsParticipant)
+	allInDoubt := len(r.doubters(t)) == len(t.participants())
+	switch {
+	case !asked || r.protocol == ThreePhase:
+		a.Conclude(engine.Degraded, "In doubt", "% not know yet whether % commits", subject(waiting, "does", "do"), t.name)
+	case r.coordinator.Down && allInDoubt && r.has(n1, t, bank.Committing):
+		a.Conclude(engine.Degraded, "Blocked", "% has committed %, but no participant can know that", n1, t.name)
+		a.Explain("An abort would contradict its log.")
+	case r.coordinator.Down && allInDoubt:
+		a.Conclude(engine.Degraded, "Blocked", "Nobody can decide until the coordinator is back")
+	case len(informed) > 0:
+		a.Conclude(engine.Degraded, "Blocked", "% rather than guess, although % has %", subject(waiting, "waits", "wait"), t.name, r.outcome(t))
+	default:
+		a.Conclude(engine.Degraded, "Blocked", "% voted yes on %, and must wait for the decision", who(waiting), t.name)
+	}
+	a.Explain("Nothing is lost, but % %.", locks, either(locks == 1, "account stays locked", "accounts stay locked"))
+	r.becauseVoted(a, t, waiting)
+	if crash := r.lastAction("crash", n1); r.coordinator.Down && allInDoubt && crash.Happened() {
+		a.Because(crash, engine.At(n1), "% %", n1, either(r.has(n1, t, bank.Committing),
+			"logs a commit record, but crashes before any participant learns of it", "crashes before it logs a decision"))
+	} else {
+		a.BecauseOf(r.fault)
+	}
+	if !asked {
+		return
+	}
+	inquiry, asker := r.firstInquiry(t), waiting[len(waiting)/2]
+	switch {
+	case r.protocol == ThreePhase:
+		a.Because(inquiry, "", "% times out, and asks the other nodes for their state", inquiry.Node)
+		a.Because(r.Past.Present(), engine.At(first), "The termination protocol has not reached a decision")
+		return
+	case len(waiting) == 1:
+		a.Because(inquiry, engine.At(asker), "% times out and asks the other nodes, but gets no answer", first)
+	default:
+		a.Because(inquiry, engine.At(asker), "They time out and ask each other, but % in doubt", either(len(waiting) == 2, "both are", "all are"))
+	}
+	a.Because(r.Past.Present(), engine.At(first), "% can't tell if % committed or aborted, so % must wait", who(waiting), n1, either(len(waiting) == 1, "it", "they"))
+}
+
+// explainWithoutCoordinator is for a crashed coordinator that no running participant is waiting for.
+func (r *run) explainWithoutCoordinator(a *engine.Answer, t *tx) {
+	n1 := bank.CoordinatorID()
+	crash, steps := r.lastAction("crash", n1), r.written(t)
+	settles := func(m engine.Moment) bool { return atParticipant(m) && isOutcome(m) }
+	first, last := steps.From(crash).First(settles), steps.Last(settles)
+	verdict, label := engine.Good, "Not blocked"
+	if r.isNeeded(crash) {
+		verdict, label = engine.Degraded, "Coordinator down"
+	}
+	if !crash.Happened() || !first.Happened() {
+		a.Conclude(engine.Degraded, "Coordinator down", "No new transaction can commit until the coordinator is back")
+		a.Explain("No running participant is in doubt.")
+		a.Because(last, r.atLog(last.Node, t), "% finishes %", last.Node, t.name)
+		a.BecauseOf(crash)
+		a.Because(r.Past.Present(), engine.At(n1), "% is still down", n1)
+		return
+	}
+	a.Conclude(verdict, label, "The participants % % without % and released their locks", r.outcome(t), t.name, n1)
+	how := r.decision(first)
+	if how.N == guessed {
+		a.Conclude(engine.Degraded, "Unsafe guess", "The participants % % on a guess, without %", r.outcome(t), t.name, n1)
+		a.Explain("They agree only by luck: a node that they could not reach might have decided otherwise.")
+	} else {
+		a.Explain("They were in doubt for %.", r.heldFor(t))
+	}
+	if how.N == assumed {
+		a.Explain("Deciding is safe only if every silent node really has crashed.")
+	}
+	if verdict == engine.Degraded {
+		a.Explain("New transfers still need a coordinator.")
+	}
+	r.becauseVoted(a, t, only(r.having(t, bank.Preparing), r.isUp))
+	switch ready := only(r.having(t, bank.Readying), bank.IsParticipant); {
+	case r.protocol == TwoPhase || r.has(n1, t, bank.Committing):
+		a.BecauseOf(crash)
+	case len(ready) > 0:
+		a.Because(crash, "", "% sends PreCommit, and crashes before it commits", n1)
+	default:
+		a.Because(crash, "", "% crashes before any participant has PreCommit, so it cannot have committed", n1)
+	}
+	r.becauseDecided(a, t, first)
+	if last.Event != first.Event {
+		r.becauseReleased(a, t)
+	}
+}
+
+// isNeeded reports whether a client, or a command given since a moment, is waiting for the coordinator.
+func (r *run) isNeeded(since engine.Moment) bool {
+	for op := range r.Recent(64) {
+		_, transfer := op.In.(bank.Transfer)
+		if _, begin := op.In.(bank.Begin); transfer || begin && op.Out == nil && op.Call > since.Event {
+			return true
+		}
+	}
+	return false
+}
+
+// explainAborts is for transactions that abort one after another, or will because participants are absent.
+func (r *run) explainAborts(a *engine.Answer, absent []engine.NodeID, last *tx) {
+	switch {
+	case len(absent) > 0:
+		a.Conclude(engine.Degraded, "Unavailable", "Transactions that need % cannot commit", who(absent))
+	case len(r.noVoters(last)) > 0:
+		a.Conclude(engine.Degraded, "Aborting", "Transactions abort because % no", subject(r.noVoters(last), "votes", "vote"))
+	default:
+		a.Conclude(engine.Degraded, "Aborting", "Transactions abort because votes do not arrive in time")
+	}
+	a.Explain("A commit needs a yes vote from every participant.")
+	if t := r.focus; len(absent) > 0 && r.doubt(absent[0], t) != nil {
+		a.Because(r.written(t).Last(wrote(bank.Preparing, absent[0])), r.atLog(absent[0], t), "% logs a prepared record for % and votes yes", absent[0], t.name)
+		if outcome := r.outcome(t); outcome != "" {
+			a.Explain("% %, which % will learn when it is back.", t.name, outcome, absent[0])
+		}
+	}
+	a.BecauseOf(r.fault)
+	if last != nil && r.outcome(last) == "aborted" {
+		r.becauseAborted(a, last)
+	}
+	if len(absent) > 0 {
+		a.Because(r.Past.Present(), engine.At(absent[0]), "% still cannot vote", absent[0])
+	} else {
+		r.becauseReleased(a, last)
+	}
+}
+
+// explainRecovery is for a transaction that a fault interrupted, and that has ended.
+func (r *run) explainRecovery(a *engine.Answer, t *tx) {
+	n1, outcome := bank.CoordinatorID(), r.outcome(t)
+	if len(r.doubters(t)) > 0 {
+		r.explainOutcome(a, t)
+		return
+	}
+	a.Conclude(engine.Good, "Recovered", "% % at every participant, and its locks are released", t.name, outcome)
+	if held := r.heldFor(t); held > 0 {
+		a.Explain("Nothing was lost, but accounts were locked for %.", held)
+	} else {
+		a.Explain("Nothing was lost.")
+	}
+	a.BecauseOf(r.fault)
+	released, repair := r.written(t).Last(atParticipant), r.Past.Actions().From(r.fault).Last(engine.IsRepair)
+	restart := r.lastAction("restart", n1)
+	crash := r.lastAction("crash", n1)
+	interrupted := crash.Event > t.begun.Event && restart.Event > crash.Event && restart.Event < released.Event
+	switch {
+	case interrupted && r.protocol == TwoPhase && r.has(n1, t, bank.Committing) && t.id.By == n1:
+		a.Because(restart, r.atLog(n1, t), "% restarts, finds its commit record for %, and resends Commit", n1, t.name)
+	case interrupted && r.protocol == TwoPhase && outcome == "aborted":
+		a.Because(restart, r.atLog(n1, t), "% restarts with no commit record for %, so it presumes an abort", n1, t.name)
+	default:
+		a.BecauseOf(repair)
+		if outcome == "aborted" && crash.Event < t.begun.Event {
+			r.becauseAborted(a, t)
+		}
+	}
+	r.becauseReleased(a, t)
+	if next := r.lastDecided(); next != nil && next != t && r.outcome(next) == "committed" && len(a.Why) < 4 {
+		a.Because(r.written(next).First(isOutcome), r.atLog(n1, next), "New transactions commit again, such as %", next.name)
+	}
+	if len(a.Why) < 3 {
+		r.becauseVoted(a, t, r.having(t, bank.Preparing))
+	}
+}
+
+// explainOutcome is for a transaction that took its normal course.
+func (r *run) explainOutcome(a *engine.Answer, t *tx) {
+	n1, outcome := bank.CoordinatorID(), r.outcome(t)
+	if len(r.doubters(t)) > 0 {
+		a.Conclude(engine.Good, "In progress", "% %, and the participants are learning that", t.name, outcome)
+	} else {
+		a.Conclude(engine.Good, "Atomic", "% % at every participant", t.name, outcome)
+	}
+	a.Explain("%", either(outcome == "aborted", "A commit needs a yes vote from every participant.", "Every participant had voted yes."))
+	a.Because(t.begun, "", "% begins %", t.begun.Node, t.name)
+	if outcome == "aborted" {
+		r.becauseAborted(a, t)
+	} else {
+		r.becauseVoted(a, t, t.participants())
+		a.Because(r.written(t).First(wrote(bank.Committing, n1)), r.atLog(n1, t), "% decides to commit", n1)
+	}
+	r.becauseReleased(a, t)
+}
+
+// explainSplit is for a transaction that one node has committed and another has aborted.
+func (r *run) explainSplit(a *engine.Answer, t *tx, drift int64) {
+	committed, aborted, steps := r.having(t, bank.Committing), r.having(t, bank.Aborting), r.written(t)
+	a.Conclude(engine.Broken, "Split decision", "% committed %, but % aborted it", who(committed), t.name, who(aborted))
+	if drift != 0 {
+		a.Explain("% %.", r.amount(max(drift, -drift)), either(drift < 0, "has vanished", "has appeared from nowhere"))
+	}
+	commit, abort := steps.First(wrote(bank.Committing, committed...)), steps.First(wrote(bank.Aborting, aborted...))
+	if r.decision(commit).N == assumed && r.decision(abort).N == assumed {
+		a.Explain("Each side took the other's silence for a crash, and decided alone. 2PC would wait.")
+	} else if drift == 0 {
+		a.Explain("Neither outcome can be undone.")
+	}
+	if ready := only(r.having(t, bank.Readying), bank.IsParticipant); len(ready) > 0 && len(ready) < len(t.participants()) {
+		a.Because(steps.Last(wrote(bank.Readying, ready...)), engine.At(ready[0]).Row(voteRow(t)), "PreCommit reaches only %", who(ready))
+	} else {
+		r.becauseVoted(a, t, r.having(t, bank.Preparing))
+	}
+	a.BecauseOf(r.fault)
+	r.becauseDecided(a, t, commit)
+	r.becauseDecided(a, t, abort)
+}

@@ -1,0 +1,93 @@
+package commitstage
+
+import (
+	"quorumlab/protocols/bank"
+	"quorumlab/protocols/engine"
+)
+
+// count fills the scoreboard, once the verdict is known.
+func (r *run) count(a *engine.Answer) {
+	doubters, locks, waited, stuck := 0, 0, engine.Duration(0), false
+	for _, id := range r.participants {
+		doubts := r.keeper(id).Doubts
+		doubters += min(1, len(doubts))
+		for _, d := range doubts {
+			waited = max(waited, r.inDoubtFor(id, r.tx(d.ID)))
+			stuck = stuck || d.Asked || r.coordinator.Down || !r.isUp(id)
+			for _, m := range d.Moves {
+				if m.Account.Node == id {
+					locks++
+				}
+			}
+		}
+	}
+	committed, longest := r.tally()
+	a.Count("In doubt", "%", doubters).Noting("of % %", len(r.participants), either(len(r.participants) == 1, "participant", "participants")).
+		When(stuck, engine.Degraded)
+	if stuck || waited > longest {
+		a.Count("Time in doubt", "%", waited).Noting("and counting").When(stuck, engine.Degraded)
+	} else {
+		a.Count("Time in doubt", "%", longest).Noting("at most")
+	}
+	a.Count("Locks held", "%", locks).When(stuck, engine.Degraded)
+	a.Count("Committed", "%", committed).Noting("of %", r.requested()).When(a.Verdict == engine.Degraded && !stuck, engine.Degraded)
+	r.countMoney(a)
+}
+
+// requested returns the number of transactions that commands have asked for.
+func (r *run) requested() (n int) {
+	for op := range r.Recent(r.History.Count()) {
+		_, rejected := op.Out.(bank.Refused)
+		if _, ok := bank.BeginOf(op.ID, op.In); ok && !rejected {
+			n++
+		}
+	}
+	return n
+}
+
+func (r *run) countMoney(a *engine.Answer) {
+	total, drift, pending := r.totals()
+	c := a.Count("Total balance", "%", r.amount(total)).When(drift != 0, engine.Broken)
+	switch {
+	case drift < 0:
+		c.Noting("% missing", r.amount(-drift))
+	case drift > 0:
+		c.Noting("% too much", r.amount(drift))
+	case pending:
+		c.Noting("once applied")
+	case len(only(r.participants, func(id engine.NodeID) bool { return r.node(id) == nil })) > 0:
+		c.Value = "–"
+	default:
+		c.Noting("unchanged")
+	}
+}
+
+// totals returns the sum of the balances on the stage, and by how much all balances differ from their initial sum. As in the invariant,
+// a transaction that some participant has committed also counts at those that are in doubt; pending says that there is one.
+func (r *run) totals() (total, drift int64, pending bool) {
+	complete := true
+	for _, id := range r.participants {
+		k := r.keeper(id)
+		complete = complete && r.node(id) != nil
+		drift += k.Sum() - k.Founded
+		for _, name := range r.accounts(id) {
+			if h := k.Account(name); h != nil {
+				total += h.Amount
+			}
+		}
+		for _, d := range k.Doubts {
+			if len(only(r.having(r.tx(d.ID), bank.Committing), bank.IsParticipant)) == 0 {
+				continue
+			}
+			for _, m := range d.Moves {
+				if m.Account.Node == id {
+					total, drift, pending = total+m.Amount, drift+m.Amount, true
+				}
+			}
+		}
+	}
+	if !complete {
+		return total, 0, false
+	}
+	return total, drift, pending
+}

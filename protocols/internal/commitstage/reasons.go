@@ -1,0 +1,85 @@
+package commitstage
+
+import (
+	"quorumlab/protocols/bank"
+	"quorumlab/protocols/engine"
+)
+
+func (r *run) lastAction(verb string, id engine.NodeID) engine.Moment {
+	return r.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == verb && m.Node == id })
+}
+
+// firstInquiry returns the step in which a participant that is still in doubt first asked for a transaction's outcome.
+func (r *run) firstInquiry(t *tx) engine.Moment {
+	return r.Past.Statuses().From(t.begun).First(func(m engine.Moment) bool { return m.Name == bank.StatusBlocked && r.doubt(m.Node, t) != nil })
+}
+
+// decision returns what [Assumed] or [Guessed] recorded in a step.
+func (r *run) decision(step engine.Moment) engine.Moment {
+	return r.Past.Remembered("decision").Last(func(m engine.Moment) bool { return m.Event == step.Event })
+}
+
+// verb returns "commit" or "abort" for a step that wrote an outcome.
+func verb(step engine.Moment) string {
+	return either(step.N == int64(bank.Committing), "commit", "abort")
+}
+
+func (r *run) noVoters(t *tx) []engine.NodeID {
+	return only(t.participants(), func(id engine.NodeID) bool {
+		received, yes := r.vote(id, t)
+		return received.Happened() && !yes
+	})
+}
+
+func (r *run) becauseVoted(a *engine.Answer, t *tx, voters []engine.NodeID) {
+	if len(voters) == 0 {
+		return
+	}
+	text := "% yes on %, so none may abort on its own"
+	switch {
+	case r.protocol == ThreePhase:
+		text = "% yes on %, taking locks"
+	case len(voters) == 1:
+		text = "% yes on %, so it may not abort on its own"
+	}
+	a.Because(r.written(t).Last(wrote(bank.Preparing, voters...)), r.atLog(voters[0], t), text, subject(voters, "votes", "vote"), t.name)
+}
+
+// becauseDecided describes a step that wrote an outcome.
+func (r *run) becauseDecided(a *engine.Answer, t *tx, step engine.Moment) {
+	how := r.decision(step).Text
+	switch {
+	case how != "":
+	case step.Node == bank.CoordinatorID():
+		how = "decides to " + verb(step) + " " + t.name
+	case r.has(step.Node, t, bank.Preparing):
+		how = "learns the outcome from another node, and " + verb(step) + "s"
+	default:
+		how = "has not voted yes, so it is free to abort"
+	}
+	a.Because(step, r.atLog(step.Node, t), "% %", step.Node, how)
+}
+
+// becauseAborted says why the coordinator aborted a transaction, if it did.
+func (r *run) becauseAborted(a *engine.Answer, t *tx) {
+	n1, sent := bank.CoordinatorID(), r.abortSent(t)
+	late := only(t.participants(), func(id engine.NodeID) bool {
+		received, _ := r.vote(id, t)
+		return !received.Happened() || received.Event > sent.Event
+	})
+	for _, id := range r.noVoters(t) {
+		if received, _ := r.vote(id, t); received.Event == sent.Event {
+			a.Because(sent, r.atLog(n1, t), "% votes no, so % aborts %", id, n1, t.name)
+			return
+		}
+	}
+	if len(late) > 0 {
+		a.Because(sent, r.atLog(n1, t), "% gets no vote from % in time, so it aborts %", n1, who(late), t.name)
+	}
+}
+
+func (r *run) becauseReleased(a *engine.Answer, t *tx) {
+	if m := r.written(t).Last(atParticipant); isOutcome(m) && len(r.doubters(t)) == 0 {
+		a.Because(m, r.atLog(m.Node, t), "% is the last participant to % %, which leaves no locks", m.Node, verb(m), t.name)
+	}
+}
