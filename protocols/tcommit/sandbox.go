@@ -2,24 +2,34 @@ package tcommit
 
 import "quorumlab/protocols/engine"
 
-// sandbox slows the actions down to seconds, so that there is time to interfere before the first commit.
+// sandbox lets the RMs prepare, and leaves the decision to an incident, however long the page has been open.
 func sandbox() *engine.Sandbox {
 	return &engine.Sandbox{
 		Question: "One RM aborts. Can another still commit?",
-		Scenario: "cluster tcommit managers=3 prepare=2s..9s decide-commit=1s..3s decide-abort=13s seed=1\n",
+		Scenario: "cluster tcommit managers=3 prepare=1s..3s decide-commit=1h decide-abort=1h seed=1\n",
 		Settings: []engine.Setting{
 			{Param: "managers", Name: "resource managers", Choices: []string{"2", "3", "5", "7"}},
 			{Param: "prepare", Name: "Prepare delay", Choices: []string{"1s..3s", "2s..9s"}},
-			{Param: "decide-commit", Name: "commit delay", Choices: []string{"100ms", "1s..3s"}},
-			{Param: "decide-abort", Name: "abort delay", Choices: []string{"4s", "13s"}},
+			{Param: "decide-commit", Name: "commit delay", Choices: []string{"1s..3s", "1h"}},
+			{Param: "decide-abort", Name: "abort delay", Choices: []string{"4s", "1h"}},
 		},
 		Incidents: []engine.Incident{
 			{Title: "Abort at an RM", Chapter: "An RM aborts", Icon: "command", Lines: fireFirst[DecideAbort]},
-			{Title: "Prepare an RM", Chapter: "An RM prepares", Icon: "command", Lines: fireFirst[Prepare]},
+			{Title: "Commit at an RM", Chapter: "An RM commits", Icon: "command", Question: "One RM commits. Can another still abort?",
+				Lines: commitFirst, When: func(s *engine.Snapshot) bool { return fireFirst[DecideCommit](s) != nil }},
+			{Title: "Prepare an RM", Chapter: "An RM prepares", Icon: "command", Lines: fireFirst[Prepare], Question: "Does preparing decide the outcome?"},
 		},
 		Warmup: 500 * engine.Millisecond,
-		Settle: 13 * engine.Second,
+		Settle: 10 * engine.Second,
 	}
+}
+
+// commitFirst also applies while RMs are still working, so that the incident can wait for them.
+func commitFirst(s *engine.Snapshot) []string {
+	if _, n := specification(s); n.count(working) > 0 && n.count(aborted) == 0 {
+		return fireFirst[Prepare](s)
+	}
+	return fireFirst[DecideCommit](s)
 }
 
 // fireFirst takes the first enabled action of type A.

@@ -49,10 +49,12 @@ var Protocol = engine.Protocol{
 		{Name: "consistency", Title: "No RM commits while another aborts", Check: consistent, Says: outcome},
 	},
 	Goals:    goals(),
+	Stage:    stage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Layout:   engine.Ring,
 	Statuses: statuses(),
-	Panels:   []engine.Panel{{Name: "rmState", Kind: engine.TablePanel, Legend: "the state of each resource manager"}},
+	Panels:   []engine.Panel{{Name: "rmState", Kind: engine.TablePanel, OnStage: true, Legend: "the state of each resource manager"}},
 }
 
 // start are the parameters as they were when the node was born. What they say of guards holds for all of a run: an action

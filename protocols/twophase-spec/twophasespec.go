@@ -69,6 +69,8 @@ var Protocol = engine.Protocol{
 	Explore:    engine.Exploration{Network: engine.Stays},
 	Invariants: []engine.Invariant{{Name: "consistency", Title: "No RM commits while another aborts", Check: consistent, Says: outcome}},
 	Goals:      goals(),
+	Stage:      stage,
+	Answer:     answer,
 	Sandbox:    sandbox(),
 	Layout:     engine.Star,
 	Statuses:   statuses(),

@@ -102,6 +102,8 @@ func (p *tab) toEnd() {
 func TestASingleNodeLeavesTheStageToItsPanels(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/tcommit/commit", desktop)
+	p.put("cluster tcommit seed=1\nregion home s1\nrun 1s\n") // a run with regions has no stage
+	p.until("the run is drawn without its stage", `$('.stage .panels table')`)
 	p.must("its panel stands on the stage", `$('.stage .panels table') && !$('.side .panels')`)
 	p.must("and above the narration", `$('.panels').getBoundingClientRect().bottom <= $('.narr').getBoundingClientRect().top + 1`)
 	p.until("one node is one", `/^1 node /.test(document.querySelector('[data-facts]').textContent)`)

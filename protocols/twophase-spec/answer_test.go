@@ -1,0 +1,25 @@
+package twophasespec
+
+import (
+	"testing"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/stagetest"
+)
+
+func TestAnswers(t *testing.T) {
+	for i, want := range []string{
+		"degraded: After r3 aborts, no RM can commit; 0 committed, 1 aborted",
+		"good: The TM aborted, and 3 of 3 RMs have followed it; 0 committed, 3 aborted",
+		"good: The TM committed, and 3 of 3 RMs have followed it; 3 committed, 0 aborted",
+		"degraded: r1 is prepared, and cannot decide without the TM; 0 committed, 0 aborted",
+	} {
+		rec, in := stagetest.Sandbox(t, &Protocol, ""), Protocol.Sandbox.Incidents[i]
+		rec.Run(engine.Time(10 * engine.Minute))
+		stagetest.Press(t, rec, in, Protocol.Sandbox.Settle)
+		a := stagetest.Answer(rec)
+		if got := engine.Sprint("%: %; % committed, % aborted", a.Verdict.String(), a.Title, a.Counters[1].Value, a.Counters[2].Value); got != want {
+			t.Errorf("%s: got %q, want %q", in.Title, got, want)
+		}
+	}
+}
