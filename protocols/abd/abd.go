@@ -82,6 +82,7 @@ var Protocol = engine.Protocol{
 
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Layout:  engine.Ring,
 	Epoch:   "timestamp",
 	Statuses: append(register.Statuses(),

@@ -17,13 +17,12 @@ func sandbox() *engine.Sandbox {
 		Settings: []engine.Setting{
 			{Param: "server", Name: "replicas", Choices: []string{"3", "4", "5"}},
 			{Param: "latency", Name: "network latency", Choices: []string{"10ms", "50ms", "10ms..100ms"}},
-			{Param: "order", Name: "message order", Choices: []string{"fifo", "any"}},
 		},
 		Incidents: []engine.Incident{
 			{Title: "Make a replica lag", Chapter: "A replica misses writes", Icon: "cut", Lines: dropWrites},
 			incident.Pause("Pause a replica", incident.Role("server"), 3*engine.Second),
 			{Title: "Write concurrently", Chapter: "Two clients write", Icon: "load", Lines: writeConcurrently},
-			{Title: "Heal the network", Chapter: "The network heals", Icon: "heal", Lines: restoreLinks},
+			{Title: "Heal the network", Chapter: "The network heals", Icon: "heal", Repairs: true, Lines: restoreLinks},
 		},
 		Warmup: 2 * engine.Second,
 		Settle: 6 * engine.Second,

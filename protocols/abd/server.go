@@ -117,6 +117,10 @@ func (s *server) queried(out *engine.Out) {
 	})
 	count, all := len(o.Heard), len(s.Of('n'))
 	seq, value := latest.Seq, latest.Value
+	behind := slices.IndexFunc(o.Heard, func(h heard) bool { return h.Seq != seq })
+	if !o.Put && behind >= 0 {
+		out.Remember(disagreement, register.Text(value), int64(o.Heard[behind].From.Index()))
+	}
 	switch {
 	case o.Put:
 		seq, value = Seq{latest.Seq.Clock + 1, s.ID}, o.Value
@@ -133,7 +137,7 @@ func (s *server) queried(out *engine.Out) {
 		return
 	default:
 		out.Note("% has a quorum (% of %) and reads %. In phase 2, it writes the result back so that no later read is older.", s.ID, count, all, register.Text(value))
-		if slices.ContainsFunc(o.Heard, func(h heard) bool { return h.Seq != seq }) {
+		if behind >= 0 {
 			out.Chapter("A read repairs a replica")
 		}
 		o.Value = value

@@ -149,6 +149,7 @@ var Protocol = engine.Protocol{
 	Layout:  engine.Tiers,
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Statuses: []engine.Status{
 		{Name: "server", Shape: engine.Circle, Means: "displays the board", AtOnce: true},
 		{Name: "idle", Shape: engine.Pill, Means: "a client with no pending post", AtOnce: true},

@@ -42,6 +42,7 @@ var Protocol = engine.Protocol{
 	}},
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Layout:  engine.Ring,
 	Statuses: []engine.Status{
 		{Name: "running", Shape: engine.Circle, Means: "has delivered every message that it has received"},

@@ -190,6 +190,7 @@ func (p *process) deliverReady(out *engine.Out) {
 		p.log = append(p.log[max(0, len(p.log)-logMax+1):], m)
 		out.Note("% delivers %.", p.ID, m.Value)
 		out.Observe(delivery{m})
+		out.Remember(deliveries, m.Value, m.id().key())
 		i = -1 // it may have unblocked an earlier one
 	}
 	if p.count > before {

@@ -1,6 +1,8 @@
 package broadcast
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/incident"
 )
@@ -17,13 +19,15 @@ func sandbox() *engine.Sandbox {
 		Incidents: []engine.Incident{
 			{Title: "Crash mid-broadcast", Chapter: "% crashes mid-broadcast", Icon: "crash", Lines: crashAfterReaching(1)},
 			{Title: "Deliver, then crash", Chapter: "% crashes before sending", Icon: "crash", Lines: crashAfterReaching(0)},
-			{Title: "Reorder two messages", Chapter: "A message overtakes another", Icon: "slow", Lines: reorder},
-			{Title: "All send at once", Chapter: "Every process broadcasts", Icon: "load", Lines: incident.All(process, "command % broadcast")},
-			incident.Pause("Pause a process", process, 2*engine.Second),
+			{Title: "Reorder two messages", Chapter: "A message overtakes another", Icon: "slow", Lines: reorder,
+				Question: "One message overtakes another. Which comes first?"},
+			{Title: "All send at once", Chapter: "Every process broadcasts", Icon: "load", Lines: incident.All(process, "command % broadcast"),
+				Question: "All send at once. Do all deliver in one order?"},
+			incident.Asking("A process pauses. Does it miss a message?", incident.Pause("Pause a process", process, 2*engine.Second)),
 		},
 		Warmup: 2500 * engine.Millisecond,
 		Settle: 3 * engine.Second,
-		Fixes:  []string{"algorithm=reliable", "algorithm=uniform", "algorithm=causal", "algorithm=sequencer"},
+		Fixes:  []string{"algorithm=reliable", "algorithm=uniform", "algorithm=fifo", "algorithm=causal", "algorithm=sequencer"},
 	}
 }
 
@@ -52,15 +56,16 @@ func crashAfterReaching(others int) func(*engine.Snapshot) []string {
 	}
 }
 
-// reorder makes the last process broadcast twice, and slows its first message.
+// reorder makes the second process, which also sends the load, broadcast twice, and slows its first message. With one sender, FIFO
+// order is enough to fix it.
 func reorder(s *engine.Snapshot) (lines []string) {
 	ids := running(s)
 	if len(ids) < 2 {
 		return nil
 	}
-	sender := ids[len(ids)-1]
+	sender := ids[1]
 	for _, latency := range []string{"1500ms", "200ms"} {
-		for _, to := range ids[:len(ids)-1] {
+		for _, to := range slices.Delete(slices.Clone(ids), 1, 2) {
 			lines = append(lines, "link "+sender+" "+to+" latency="+latency)
 		}
 		lines = append(lines, "command "+sender+" broadcast")

@@ -12,8 +12,10 @@ type Service struct {
 	LastSuccess               Moment // when one was acknowledged
 
 	// LongestWait is the longest time from a call until that operation or a later one was acknowledged, or until now if none has been.
-	// For a client that keeps calling, it is the longest outage.
+	// That is the longest outage. It ends as soon as any client is served, so one operation may have waited longer.
 	LongestWait Duration
+	// Slowest is the longest time that one operation has taken, or has been open.
+	Slowest Duration
 }
 
 // Service sums up the operations that match, or all if match is nil. window should be longer than the time between two calls of a
@@ -47,6 +49,7 @@ func (s *Snapshot) Service(window Duration, match func(Op) bool) (v Service) {
 			age := s.Since(called)
 			v.Failing = v.Failing || age >= window && (age < 2*window || !anyServed)
 		}
+		v.Slowest = max(v.Slowest, s.Since(called)-s.Since(ended))
 		v.LongestWait = max(v.LongestWait, Duration(served-called.At))
 	}
 	return v

@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"cmp"
 	"math"
 	"testing"
 
@@ -50,9 +51,14 @@ func TestServiceTellsAnOutageThatContinuesFromOneThatIsOver(t *testing.T) {
 		"an abandoned call":             {[]call{{from: 20}, {from: 30, to: 31}, {from: 95, to: 96}}, false, 11},
 		"some calls hang, others don't": {[]call{{from: 85}, {from: 95, to: 96}}, true, 11},
 	} {
+		var slowest engine.Time
+		for _, op := range c.calls {
+			slowest = max(slowest, cmp.Or(op.to, 100)-op.from)
+		}
 		history := calls{all: c.calls}
 		s := engine.Snapshot{Now: second(100).At, History: history, Past: history}
-		if got := s.Service(10*engine.Second, nil); got.Failing != c.failing || got.LongestWait != c.wait*engine.Second || got.Sent != len(c.calls) {
+		if got := s.Service(10*engine.Second, nil); got.Failing != c.failing || got.LongestWait != c.wait*engine.Second ||
+			got.Slowest != engine.Duration(second(slowest).At) {
 			t.Errorf("%s: got %+v, want failing=%v and a wait of %d s", name, got, c.failing, c.wait)
 		}
 	}

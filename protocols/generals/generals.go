@@ -82,6 +82,7 @@ var Protocol = engine.Protocol{
 	Layout:     engine.Chain,
 	Stage:      stage,
 	Sandbox:    sandbox(),
+	Answer:     answer,
 	Epoch:      "plan",
 	Statuses: []engine.Status{
 		{Name: "idle", Shape: engine.Circle, Means: "knows of no plan"},

@@ -105,6 +105,7 @@ var Protocol = engine.Protocol{
 		}).Said("critical section entries[ by {node}]").Labeled("critical section entries"),
 	},
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Layout:  engine.Ring,
 	Statuses: []engine.Status{
 		{Name: "idle", Shape: engine.Circle, Means: "has no pending request"},

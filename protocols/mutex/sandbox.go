@@ -20,10 +20,11 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			incident.Crash("Kill a process", process),
-			{Title: "All request at once", Chapter: "Every process requests", Icon: "load", Lines: incident.All(process, "command % acquire")},
-			incident.Pause("Pause a process", holder, 2*engine.Second),
+			{Title: "All request at once", Chapter: "Every process requests", Icon: "load", Lines: incident.All(process, "command % acquire"),
+				Question: "All processes ask at once. Who goes first?"},
+			incident.Asking("A process pauses. Who gets the lock?", incident.Pause("Pause a process", holder, 2*engine.Second)),
 		},
 		Warmup: 1800 * engine.Millisecond,
-		Settle: 4 * engine.Second,
+		Settle: 6 * engine.Second,
 	}
 }

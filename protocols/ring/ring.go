@@ -76,6 +76,7 @@ var Protocol = engine.Protocol{
 	Layout:  engine.Ring,
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Epoch:   "ID",
 	Statuses: []engine.Status{
 		{Name: "idle", Shape: engine.Circle, Means: "has not taken part in an election yet"},

@@ -12,7 +12,7 @@ const patience = engine.Second
 func answer(a *engine.Answer) {
 	servers, service := a.OfRole("server"), a.Service(patience, nil)
 	a.Count("Operations served", "%", service.Acknowledged).Noting("of %", service.Sent).When(service.Failing, engine.Degraded)
-	a.Count("Longest wait", "%", service.LongestWait).When(service.Failing, engine.Degraded)
+	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 	a.CountLost("Values lost")
 	a.CountStale("Stale reads")
 
@@ -24,12 +24,12 @@ func answer(a *engine.Answer) {
 		explainStaleRead(a)
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Unavailable", "A client gets no response, and there is no replica to ask")
-		a.Explain("No value is lost, but a request has been waiting for %.", service.LongestWait)
+		a.Explain("No value is lost, but a request has been waiting for %.", service.Slowest)
 		a.BecauseOf(fault)
 		a.Because(a.Past.Present(), engine.At(servers[0]), "Requests are still waiting")
 	case fault.Name == "pause":
 		a.Conclude(engine.Good, "Recovered", "The copy survives a pause, but clients have to wait")
-		a.Explain("No other server could respond, so a request waited for %.", service.LongestWait)
+		a.Explain("No other server could respond, so a request waited for %.", service.Slowest)
 		a.BecauseOf(fault)
 		resumed := a.Past.Actions().From(fault).First(engine.IsRepair)
 		a.Because(resumed, "", "% resumes with its memory intact", fault.Node)

@@ -48,6 +48,9 @@ func (o *office) Step(in engine.Input, out *engine.Out) {
 // handleRequest sells a new ticket, or resends the earlier one if the request is a duplicate.
 func (o *office) handleRequest(s sale, out *engine.Out) {
 	t, ignores := o.ticketOf(s), o.Params.IgnoresNumbers
+	if t > 0 && !ignores {
+		s.remember(duplicate, out)
+	}
 	switch {
 	case t > 0 && !ignores && slices.Contains(o.printing, t):
 		out.Note("% ignores a duplicate of %'s request %, which it is still processing.", o.ID, s.Client, lives.Count(s.Number))
@@ -59,6 +62,7 @@ func (o *office) handleRequest(s sale, out *engine.Out) {
 		out.Note("% has no tickets left for %.", o.ID, s.Client)
 		out.Send(s.Client, SoldOut{s.Number})
 	default:
+		s.remember(sold, out)
 		o.log = append(o.log, s)
 		t = len(o.log)
 		o.printing = append(o.printing, t)
@@ -68,6 +72,13 @@ func (o *office) handleRequest(s sale, out *engine.Out) {
 		}
 		out.Append(diskLog, &s)
 		out.Work(printed{s.Client, s.Number, t}, engine.Exactly(o.Params.Prints))
+	}
+}
+
+// remember records what became of a request, for the answer.
+func (s sale) remember(topic string, out *engine.Out) {
+	if out.Explains() {
+		out.Remember(topic, s.Client.String(), int64(s.Number))
 	}
 }
 

@@ -15,7 +15,7 @@ func sandbox() *engine.Sandbox {
 	}
 	return &engine.Sandbox{
 		Question: "A response is lost. Does a retry buy twice?",
-		Scenario: "cluster tickets client=2 tickets=48 prints=100ms retry=700ms latency=50ms seed=1\n" +
+		Scenario: "cluster tickets client=2 tickets=500 prints=100ms retry=700ms latency=50ms seed=1\n" +
 			"load c1,c2 buy every=2s\n",
 		Settings: []engine.Setting{
 			{Param: "retry", Name: "retry timeout", Choices: []string{"100ms", "700ms", "2s"}},
@@ -27,8 +27,9 @@ func sandbox() *engine.Sandbox {
 		Incidents: []engine.Incident{
 			{Title: "Drop the responses", Chapter: "Responses are dropped", Icon: "cut", Lines: dropResponses},
 			incident.Pause("Pause the office", office, 3*engine.Second),
-			incident.Crash("Kill the office", office),
-			{Title: "Erase the disk", Chapter: "The office's disk fails", Icon: "disk", Lines: incident.First(office, "lose %", "restart %")},
+			incident.Asking("The office crashes. What can a client know?", incident.Crash("Kill the office", office)),
+			{Title: "Erase the disk", Chapter: "The office's disk fails", Icon: "disk", Lines: incident.First(office, "lose %", "restart %"),
+				Question: "The log is gone. Which sales survive?"},
 			incident.Restart("Restart the office"),
 			incident.Heal(),
 		},

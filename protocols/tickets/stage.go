@@ -47,9 +47,9 @@ func (o *office) draw(c *engine.Card, lost int) {
 	table := c.Table(salesShown, engine.Column{Name: "ticket", Chars: 3}, engine.Column{Name: "client", Chars: 3},
 		engine.Column{Name: "request ID", Chars: 4}, engine.Column{Chars: 9})
 	table.Name, table.Text = "log of sales", "no sales yet"
-	for i, sold := range slices.Backward(o.log) {
-		row := table.Row(strconv.Itoa(i+1), sold.Client.String(), strconv.Itoa(lives.Count(sold.Number)), "")
-		if row.Cells[0].Mark = engine.Committed; o.ticketOf(sold) != i+1 {
+	for i, entry := range slices.Backward(o.log) {
+		row := table.Row(strconv.Itoa(i+1), entry.Client.String(), strconv.Itoa(lives.Count(entry.Number)), "")
+		if row.Cells[0].Mark = engine.Committed; o.ticketOf(entry) != i+1 {
 			row.Cells[3].Text, row.Cells[3].Mark = "duplicate", engine.Undone
 		}
 	}

@@ -39,7 +39,7 @@ func (Nothing) Refuses() {}
 
 // Params are the settings of a cluster line.
 type Params struct {
-	Tickets        int             `help:"number of tickets for sale" min:"1" max:"48"`
+	Tickets        int             `help:"number of tickets for sale" min:"1" max:"500"`
 	Prints         engine.Duration `help:"time between logging a sale and sending the ticket" alias:"print-time" min:"0ms" max:"10s"`
 	Retry          engine.Duration `help:"how long a client waits for a response before it retries" min:"1ms" max:"1m"`
 	IgnoresNumbers bool            `mistake:"the office ignores request IDs, so a duplicate request buys another ticket" alias:"no-dedup ignores-ids"`
@@ -92,6 +92,7 @@ var Protocol = engine.Protocol{
 	},
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Layout:  engine.Ring,
 	Statuses: []engine.Status{
 		{Name: "office", Shape: engine.Circle, Means: "sells tickets", AtOnce: true},

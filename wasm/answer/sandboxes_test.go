@@ -110,6 +110,9 @@ func checkIncident(t *testing.T, protocol *engine.Protocol, settings string, inc
 	o, f, text := s.Outcome, p.frameAt(s.End), p.text
 	t.Logf("%s\n%v\n%s", f.scoreboard(), o, fix.Says)
 	checkCard(t, o, &f)
+	if o.Recover != nil && o.Recover.Incident == incident {
+		t.Error("the repair is offered again")
+	}
 	for i, c := range p.frameAt(0).Counters {
 		if f.Counters[i].Name != c.Name {
 			t.Errorf("the counter %q has become %q", c.Name, f.Counters[i].Name)

@@ -151,7 +151,7 @@ func TestCardsNameTheRightCause(t *testing.T) {
 		{"security", "", 1, "`access token=bearer`.", "is made once” is still not guaranteed."},
 		{"rpc", "", 0, "`idempotency keys=none`.", "In a rerun with `idempotency keys=disk`, this does not happen"},
 		{"broadcast", "", 1, "`algorithm=best-effort`.", "`algorithm=uniform`, this does not happen."},
-		{"broadcast", "", 2, "`algorithm=best-effort`.", noFix},
+		{"broadcast", "", 2, "`algorithm=best-effort`.", "`algorithm=fifo`, this does not happen."},
 		{"snapshot", "", 1, "not guaranteed with the note command, which sends no markers.", ""},
 	} {
 		t.Run(want.protocol, func(t *testing.T) {

@@ -1,0 +1,94 @@
+package board
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+)
+
+// patience is how long a client waits before the board counts as unavailable.
+const patience = 2 * engine.Second
+
+// answer says whether the board shows a post before one that caused it.
+func answer(a *engine.Answer) {
+	posts, service := entries(&a.Global), a.Service(patience, nil)
+	inverted, effect, cause := inversions(posts)
+	a.Count("Posts", "%", len(posts))
+	a.Count("Out of causal order", "%", inverted).When(inverted > 0, engine.Broken)
+	a.Count("Clock difference", "%", clockSpread(a)).Noting("between servers")
+	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
+
+	fault, lamport := a.Past.Actions().Last(engine.IsFault), a.Params.(Params).Stamps == lamportClock
+	switch {
+	case inverted > 0:
+		what := "reply"
+		if effect.Answers == 0 {
+			what = "post"
+		}
+		a.Conclude(engine.Broken, "Out of order", "%'s % is shown before the post that led to it", effect.Author, what)
+		a.Explain("The board sorts by timestamp, and % out of causal order.", say.Count(inverted, "post is", "posts are"))
+		early, late := stamping(a, cause), stamping(a, effect)
+		a.BecauseOf(a.Past.Actions().Before(late).Last(engine.Is("skew")))
+		a.Because(early, "", "% gives %'s post the timestamp %", cause.Server, cause.Author, cause.Stamp.readable())
+		a.Because(late, "", "%'s % comes later, but % gives it the timestamp %", effect.Author, what, effect.Server, effect.Stamp.readable())
+		a.Because(a.Past.Present(), engine.At(effect.Server), "The board shows the % first", what)
+	case service.Failing:
+		a.Conclude(engine.Degraded, "Unavailable", "The posts are in order, but a client can't post")
+		a.BecauseOf(fault)
+		a.Because(a.Past.Present(), "", "A post is still waiting for its timestamp")
+	case len(posts) > 0:
+		a.Conclude(engine.Good, "In order", "Every post is shown after those that led to it")
+		if lamport {
+			a.Explain("Each server sets its Lamport clock ahead of every timestamp that it hears of.")
+		} else {
+			a.Explain("Physical clocks keep that order only while they differ by less than a reply takes.")
+		}
+		last := &posts[len(posts)-1]
+		a.BecauseOf(fault)
+		a.Because(stamping(a, last), "", "% gives %'s post the highest timestamp so far, %", last.Server, last.Author, last.Stamp.readable())
+		a.Because(a.Past.Present(), engine.At(last.Server), "No post has a lower timestamp than one that happened before it")
+	}
+}
+
+// inversions counts the posts that are shown before one that they follow, and returns the first such pair.
+func inversions(posts []Entry) (n int, effect, cause *Entry) {
+	var oldest []*Entry // by author: the lowest-numbered post among those that are shown later
+	for i := len(posts) - 1; i >= 0; i-- {
+		e := &posts[i]
+		for _, f := range oldest {
+			if f != nil && e.follows(f) {
+				n, effect, cause = n+1, e, f
+				break
+			}
+		}
+		author := e.Author.Index()
+		for len(oldest) <= author {
+			oldest = append(oldest, nil)
+		}
+		if oldest[author] == nil || e.Number < oldest[author].Number {
+			oldest[author] = e
+		}
+	}
+	return n, effect, cause
+}
+
+// stamping returns the moment at which a post got its timestamp.
+func stamping(a *engine.Answer, e *Entry) engine.Moment {
+	return a.Past.Sent(Stamped{}).Last(func(m engine.Moment) bool { return m.Peer == e.Author && m.Value.(Stamped).Stamp == e.Stamp })
+}
+
+func clockSpread(a *engine.Answer) (spread engine.Duration) {
+	servers := a.OfRole("server")
+	for _, x := range servers {
+		for _, y := range servers {
+			spread = max(spread, engine.Duration(a.Member(x).Clock-a.Member(y).Clock))
+		}
+	}
+	return spread
+}
+
+func (s Stamp) readable() string {
+	if s.Clock > 0 {
+		return s.String()
+	}
+	return engine.Duration(s.At).Readable()
+}

@@ -1,0 +1,88 @@
+package tickets
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/lives"
+)
+
+// The topics that the office remembers. The text is the client, and the number its request ID.
+const (
+	sold      = "sold"
+	duplicate = "duplicate"
+)
+
+// answer says what the clients' retries have bought.
+func answer(a *engine.Answer) {
+	params := a.Params.(Params)
+	service := a.Service(params.Prints+2*engine.Second, func(op engine.Op) bool { return !op.Refused() })
+	sales, duplicates := a.Past.Remembered(sold), a.Past.Remembered(duplicate)
+	a.Count("Tickets sold", "%", len(sales))
+	a.Count("Duplicates detected", "%", len(duplicates))
+	a.CountDuplicated("Sold twice")
+	a.CountLost("Sales lost")
+	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
+
+	office, fault, last := engine.ID('n', 1), a.Past.Actions().Last(engine.IsFault), duplicates.Last(nil)
+	switch {
+	case len(a.Duplicated) > 0:
+		explainSecondSale(a, sales)
+	case len(a.Lost) > 0:
+		loss := a.Past.Actions().Last(engine.Is("lose"))
+		a.Conclude(engine.Broken, "Sales lost", "The office has forgotten %", say.Count(len(a.Lost), "sale", "sales"))
+		a.Explain("Without its log, it can sell the same tickets again, and can't recognize a retry.")
+		a.Because(a.Past.Returned(a.Lost[len(a.Lost)-1].Op), "", "A client gets its ticket")
+		a.BecauseOf(loss)
+		a.Because(a.Past.Present(), engine.At(office), "The log has no record of that sale")
+	case a.Member(office).Down:
+		a.Conclude(engine.Degraded, "Unavailable", "No ticket is sold twice, but none can be sold")
+		a.Explain("A client can't tell a crashed office from a lost response, so it keeps retrying.")
+		retry := a.Past.Handled(again{}).From(fault).First(nil)
+		a.BecauseOf(fault)
+		a.Because(retry, "", "% gets no response, and retries with the same request ID", retry.Node)
+		a.Because(a.Past.Present(), engine.At(office), "The office is still down")
+	case last.Happened():
+		explainRetry(a, sales, last, service.Failing)
+	case service.Failing:
+		a.Conclude(engine.Degraded, "Waiting", "No ticket is sold twice, but a client has no response")
+	case len(sales) > 0:
+		sale := sales.Last(nil)
+		a.Conclude(engine.Good, "Sold once", "Every request has bought at most one ticket")
+		a.BecauseOf(fault)
+		a.Because(sale, "", "The office sells % a ticket, and logs its request ID", sale.Text)
+		a.Because(a.Past.Present(), engine.At(office), "The log has one sale for each request")
+	}
+}
+
+// sameRequest matches what the office has remembered about the same request as in m.
+func sameRequest(m engine.Moment) func(engine.Moment) bool {
+	return func(other engine.Moment) bool { return other.Text == m.Text && other.N == m.N }
+}
+
+func explainRetry(a *engine.Answer, sales engine.Moments, retry engine.Moment, failing bool) {
+	client, _ := engine.ParseID(retry.Text)
+	if failing {
+		a.Conclude(engine.Degraded, "Still retrying", "A retry buys no second ticket, because the office knows its request ID")
+		a.Explain("A client is still waiting for a response, and can't tell whether it has bought a ticket.")
+	} else {
+		a.Conclude(engine.Good, "Sold once", "The office recognized each retry, and sold only one ticket")
+		a.Explain("A retry carries the same request ID, which the office finds in its log.")
+	}
+	a.BecauseOf(a.Past.Actions().Before(retry).Last(engine.IsFault))
+	a.Because(sales.Last(sameRequest(retry)), "", "The office sells % a ticket, and logs its request ID, %", client, lives.Count(int(retry.N)))
+	a.Because(a.Past.Handled(again{}).Before(retry).Last(func(m engine.Moment) bool { return m.Node == client }), "",
+		"% has no response, and retries with the same request ID", client)
+	a.Because(retry, "", "The office finds that ID in its log, and sells no second ticket")
+}
+
+func explainSecondSale(a *engine.Answer, sales engine.Moments) {
+	for i, second := range sales {
+		if first := sales[:i].First(sameRequest(second)); first.Happened() {
+			a.Conclude(engine.Broken, "Sold twice", "One request from % bought two tickets", second.Text)
+			a.Because(first, "", "The office sells % a ticket", first.Text)
+			a.Because(second, "", "The same request arrives again")
+			a.Because(second, "", "The office doesn't recognize it, and sells another ticket")
+			return
+		}
+	}
+}
