@@ -31,6 +31,13 @@ func answer(a *engine.Answer) {
 		a.Because(early, "", "% gives %'s post the timestamp %", cause.Server, cause.Author, cause.Stamp.readable())
 		a.Because(late, "", "%'s % comes later, but % gives it the timestamp %", effect.Author, what, effect.Server, effect.Stamp.readable())
 		a.Because(a.Past.Present(), engine.At(effect.Server), "The board shows the % first", what)
+	case len(a.Violations) > 0:
+		tie := a.Violations[0]
+		a.Conclude(engine.Broken, "Same timestamp", "A post has the same timestamp as one that led to it")
+		a.Explain("Only a tie-break keeps the two in order.")
+		a.BecauseOf(a.Past.Actions().Before(tie).Last(engine.Is("skew")))
+		a.Because(tie, "", "%", tie.Text)
+		a.Because(a.Past.Present(), "", "The timestamps can't tell which came first")
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Unavailable", "The posts are in order, but a client can't post")
 		a.BecauseOf(fault)

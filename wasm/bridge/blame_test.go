@@ -95,7 +95,7 @@ func checkCard(t *testing.T, p *page, c card) {
 	p.play(changed)
 	subject := regexp.MustCompile(`(lost|duplicated|stale)$`).FindString(c.Title)
 	if name, violated := strings.CutPrefix(c.Title, "Invariant violated: "); violated {
-		subject = regexp.QuoteMeta("“" + name + "”")
+		subject = regexp.QuoteMeta(name)
 	}
 	for _, fault := range p.faults() {
 		if subject != "" && strings.HasSuffix(fault, subject) {

@@ -129,7 +129,7 @@ func (t *Teller) violationTitle(name string) string {
 	if name == "engine" {
 		return "The engine panicked"
 	}
-	return "Invariant violated: " + InvariantTitle(t.head.Protocol(), name)
+	return "Invariant violated: “" + InvariantTitle(t.head.Protocol(), name) + "”"
 }
 
 // InvariantTitle returns the words under which the page lists an invariant.
