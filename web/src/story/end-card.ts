@@ -40,7 +40,7 @@ export class EndCard implements Part {
   readonly #reruns = h("p", { class: "reruns" });
   readonly #fix = button("fix", () => this.#view?.card?.fix && void this.hands.vary(this.#view.card.fix.settings));
   readonly #choices = h("div", { class: "choices" });
-  readonly #back = button("quiet back", () => this.explanation.setClosed(true), icon("right"), Words.back);
+  readonly #back = button("back", () => this.explanation.setClosed(true), icon("right"), Words.back);
   readonly #reopen = button("reopen", () => this.explanation.setClosed(false));
   readonly element = h("section", { class: "end-card full", role: "group", "aria-label": Words.outcome, hidden: true },
     this.#back, this.#reopen, this.#answer, this.#why, h("section", { class: "next" }, h("h2", { class: "ql-h" }, Words.next), this.#choices));

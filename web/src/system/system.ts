@@ -99,15 +99,13 @@ class SystemFigure implements Part {
     return { last, pending, ...((last < run.count || session.shared || story?.last !== undefined) && { upTo: last < gate && story?.last !== undefined ? run.timeOf(last) : end }) };
   }
 
-  /** The panel heads the side column if there is one, and otherwise follows the stage. Its action also leads the end card's. */
+  /** The panel follows the end card, which heads the side column or else follows the stage. Its action also leads the end card's. */
   #placeResults({ element, action }: ResultsPanel, { whole, narrow, ending }: View): void {
     const figure = this.host.element, inSide = whole && !narrow && !figure.classList.contains("mid");
     if (!element.parentElement || inSide !== element.parentElement.classList.contains("side")) {
-      const room = figure.querySelector(inSide ? ".side" : ".results-room");
-      const card = room?.querySelector(".end-card");
-      if (card) card.after(element);
-      else if (room) room.prepend(element);
-      else figure.querySelector(whole ? ".scene" : ".upper")?.after(element);
+      const room = figure.querySelector(".results-room");
+      if (room) room.prepend(element);
+      else figure.querySelector(whole ? ".end-card" : ".upper")?.after(element);
     }
     if (ending && !action.parentNode) figure.querySelector(".end-card .choices")?.prepend(action);
   }
