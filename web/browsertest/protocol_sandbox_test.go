@@ -112,6 +112,13 @@ func TestALinkStartsAnIncidentWhoseEndCardExplainsIt(t *testing.T) {
 	p.click(`$$('.next button').find(b => named(b) === 'Heal the network')`)
 	p.until("the repair follows the story's end, not the step", `(run => run.timeOf(run.actions.at(-1)) >= storyEnd)(lab.figure.player.session.run) && $('.incidents').checkVisibility()`)
 
-	p = figure(t, "/play/kafka?incident=%3Cb%3Eflood", sight{width: 1366, height: 768, theme: "light", calm: true})
+	p = figure(t, "/play/raft?incident=%3Cb%3Eflood", sight{width: 1366, height: 768, theme: "light", calm: true})
 	p.until("an unknown name gets the valid ones", `/no incident named “<b>flood”.*isolate-the-leader, /.test($('.notice').innerText)`)
+	p.run(sandboxHelpers + `; window.headline = () => document.getElementById('question').textContent; window.original = headline()`)
+	p.must("the scoreboard has the engine's counters", `lab.figure.shown().frame.counters.every(c => counter(c.name) === c.value)`)
+	p.click(`usable('Isolate the leader')`)
+	p.until("the headline follows the incident", `headline() !== original && lab.figure.shown().story.chapters.some(c => c.question === headline())`)
+	p.until("the chapter without a leader is amber, and says so", `$('.chapters .played.degraded') && $('.chapters li .degraded').textContent.includes('degraded')`)
+	p.run(`lab.figure.seek(0)`)
+	p.until("neither shows before the incident", `headline() === original && !$('.chapters .degraded')`)
 }

@@ -36,8 +36,10 @@ interface Host extends KeyHands, SandboxHost, HeroHost, ConsoleHost, SystemHost 
 /** The script time budget per animation frame, in ms. The browser needs about three times as long to lay out and paint the result. */
 const frameBudgetMs = 3;
 
-/** The share of the window's height that the full player's stage gets at least. */
+/** The share of the window's height that the full player's stage gets at least, if there is room. */
 const minStageShare = 0.55;
+/** In a window with less room than this, in px, the stage scrolls. */
+const minStageHeight = 340;
 /** The stage grows into spare room up to this height, in px. */
 const maxStageHeight = 620;
 /** The combined height of the page's header and title row, the scoreboard and one line of narration, in px. */
@@ -177,7 +179,7 @@ export class Parts {
     if (!view.whole) return !view.narrow ? Math.max(340, 537 - this.spacetime.height(view)) : this.host.options.view && nodes.length < 4 ? 230 : nodes[9] && nodes.some((n) => n.tier === 3) ? 390 : 318;
     if (nodes.length === 1 && !view.frame.stage) return 150;
     if (view.narrow) return 330;
-    return Math.max(Math.ceil(minStageShare * innerHeight), Math.min(maxStageHeight, this.#room()));
+    return Math.max(minStageHeight, Math.min(this.#room(), Math.max(maxStageHeight, Math.ceil(minStageShare * innerHeight))));
   }
 
   /** The height that the full player has left for its stage. */

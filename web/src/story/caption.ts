@@ -36,7 +36,7 @@ class ShortCard {
     }
     const { outcome: { kind, verdict, label, title, text, why, steps = [] }, fix, reruns, step: index = -1 } = card, step = steps[index];
     fill(this.#status,
-      h("strong", {}, verdictIcon(verdict), h("span", {}, label && h("span", { class: "label" }, `${label} `), richText(title, nodes))),
+      h("strong", {}, verdictIcon(verdict), h("span", {}, label && h("span", { class: "label" }, `${label}: `), richText(title, nodes))),
       step ? h("p", { class: "step" }, h("b", { class: "disc" }, String(index + 1)), " ", richText(step.text, nodes), " ", h("small", {}, moment(step.t)))
         : h("p", {}, richText(reruns ? `${text} ${reruns}` : text, nodes)),
     );

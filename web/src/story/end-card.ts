@@ -127,7 +127,7 @@ export class EndCard implements Part {
     const current = steps[step ?? -1];
     setAttr(this.banner, "class", `ql-b banner ${verdict ?? ""}`);
     fill(this.banner, current ? h("b", { class: "disc" }, String((step ?? 0) + 1)) : verdictIcon(verdict),
-      h("span", {}, !current && label && h("span", { class: "label" }, `${label} `), richText(current?.text ?? title, nodes)), icon("down"));
+      h("span", {}, !current && label && h("span", { class: "label" }, `${label}: `), richText(current?.text ?? title, nodes)), icon("down"));
   }
 
   #go(step: number): void {
