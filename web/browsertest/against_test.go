@@ -129,7 +129,11 @@ func TestComparedRunsHaveTheirOwnStagesScoresAndChapters(t *testing.T) {
 
 func TestComparedRunsAreAlignedWhenOnlyOneHasAScoreboard(t *testing.T) {
 	t.Parallel()
-	p := figure(t, "/play/kafka/acks-1?against=paxos-spec/chosen", desktop)
+	// A user's program declares no counters, and this one has no clients.
+	path, hash := linkToEnd(t, exampleProgram(t, "twophase"))
+	p := figure(t, path, desktop)
+	p.until("the program has run", `fig().dataset.hash === `+text(hash))
+	p.run(`await lab.figure.against('kafka/acks-1')`)
 	p.until("both are drawn", `$$('.against .half').filter(h => h.querySelector('[role=option]')).length === 2`)
 	p.must("only one has a scoreboard", `$$('.against .scoreboard').filter(s => s.checkVisibility()).length === 1`)
 	p.must("their diagrams are aligned at the top", `(([a, b]) => Math.abs(a - b) < 1)($$('.against .half .cluster').map(c => c.getBoundingClientRect().top))`)

@@ -8,6 +8,7 @@ import { Session } from "../../src/engine/session";
 import { FrameClock } from "../../src/figure/frame-clock";
 import { Player, speedOf } from "../../src/figure/player";
 import type { View } from "../../src/figure/view";
+import { startIfDormant, type IncidentHost } from "../../src/sandbox/incident";
 import { renewAtLimit } from "../../src/sandbox/renewal";
 import { shows } from "../../src/story/cruise";
 import { Teller } from "../../src/story/teller";
@@ -51,6 +52,7 @@ async function play({ module, text, ms, action }: Sandbox): Promise<Playback> {
   player.seek(warmup);
   if (action) player.show(await session.act(player.k, player.t, action));
   player.play();
+  await startIfDormant({ player, notice: { hide: () => undefined } } as IncidentHost);
   let changedAt = now, changes = 0, longestStillMs = 0, restarts = 0;
   for (const end = now + ms; now < end && player.playing && !restarts; ) {
     const from = player.k;

@@ -78,9 +78,6 @@ func play(t *testing.T, sandboxes []sandbox) map[string]playback {
 	return results
 }
 
-// waitForTheReader are the sandboxes in which nothing happens until the reader starts it.
-var waitForTheReader = map[string]bool{"ring": true, "rumor": true, "transactions": true}
-
 func TestNoSandboxStandsStillForTwoSeconds(t *testing.T) {
 	var sandboxes []sandbox
 	for _, e := range all.Protocols() {
@@ -89,7 +86,8 @@ func TestNoSandboxStandsStillForTwoSeconds(t *testing.T) {
 		}
 	}
 	for name, got := range play(t, sandboxes) {
-		if got.Changes == 0 && !waitForTheReader[name] || got.LongestStillMs >= 2000 || got.Stopped || got.Restarts > 0 {
+		waitsForTyping := name == "transactions"
+		if (got.Changes == 0) != waitsForTyping || got.LongestStillMs >= 2000 || got.Stopped || got.Restarts > 0 {
 			t.Errorf("%s, in its first 4 s of playback: %+v", name, got)
 		}
 	}

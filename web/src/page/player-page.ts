@@ -2,7 +2,7 @@
 
 import { cutProgram, scripted } from "../engine/program";
 import { servePrint } from "./print";
-import type { IncidentHost } from "../sandbox/incident";
+import { startIfDormant, startNamedIncident, type IncidentHost } from "../sandbox/incident";
 import type { Shared } from "../share/menu";
 import { number } from "../words/numbers";
 import { Words } from "../words/player";
@@ -55,12 +55,13 @@ function openPart(lab: Lab, button: HTMLElement): void {
  */
 function autoplay(): void {
   const lab = document.querySelector<Lab>("quorum-lab[sandbox][controls=full]"), name = new URLSearchParams(location.search).get("incident");
-  lab?.addEventListener("ql-alive", async () => {
+  lab?.addEventListener("ql-alive", () => {
     const { figure } = lab, plays = lab.hasAttribute("data-autoplay") && !location.hash && !matchMedia("(prefers-reduced-motion: reduce)").matches;
     if (!figure) return;
-    // A share link has its incidents in it. The player has loaded this module already.
-    if (name && !/^#\d+\./.test(location.hash) && (await import("../sandbox/incident")).startNamedIncident(figure, name)) return;
-    if (plays) figure.toggle();
+    // A share link has its incidents in it.
+    if ((name && !/^#\d+\./.test(location.hash) && startNamedIncident(figure, name)) || !plays) return;
+    figure.toggle();
+    if (!name) startIfDormant(figure).catch((why: unknown) => figure.failed(why as Error));
   }, { once: true });
 }
 

@@ -4,6 +4,7 @@ import { icon, type IconName } from "../draw/index";
 import { Refused } from "../engine/failures";
 import type { Notice } from "../figure/notice";
 import type { Player } from "../figure/player";
+import { shows } from "../story/cruise";
 import { unknownIncident } from "../words/sandbox";
 
 /** What starting an incident needs from the figure. */
@@ -45,4 +46,17 @@ export function startNamedIncident(host: IncidentHost, name: string): boolean {
   if (known) void startIncident(host, names.indexOf(name));
   else host.notice.show(unknownIncident(name.slice(0, maxNameLength), names), false);
   return known;
+}
+
+/**
+ * Some protocols do nothing until a command starts them. If that command is a playing sandbox's first incident, this starts it. A sandbox
+ * with consoles waits for the reader to type.
+ */
+export async function startIfDormant(host: IncidentHost): Promise<void> {
+  const { player } = host, sandbox = player?.session.decl.sandbox;
+  if (!player || sandbox?.incidents[0]?.icon !== "command") return;
+  const { session, k, t } = player, { run, edits } = session, dormant = (): boolean => !run.events.some((_, i) => i >= k && shows(run, i + 1));
+  if (dormant()) await session.reach(t + sandbox.settle);
+  if (!dormant() || (await session.frame(k)).stage?.consoles) return;
+  if (host.player === player && player.playing && session.edits === edits) await startIncident(host, 0);
 }
