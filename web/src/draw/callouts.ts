@@ -11,6 +11,8 @@ const radius = 9, pitch = 2 * radius + 3;
 interface Point {
   x: number;
   y: number;
+  /** It is known to be empty, although it lies within a card. */
+  empty?: boolean;
 }
 
 /** Places for a disc around a circle, from the top right, and then further out. */
@@ -43,11 +45,13 @@ export class Callouts {
   onStage(callouts: readonly Callout[], stage: StageView, width: number): void {
     const taken = stage.taken().map(({ x, y, w, h }): Box => ({ x0: x, y0: y, x1: x + w, y1: y + h }));
     this.#draw(callouts, width, stage.height, taken, (at) => {
-      const b = stage.boxOf(at.replace(/#.*/, "")) ?? stage.boxOf(at.replace(/[/#].*/, "")), y = stage.lineAt(at);
+      const b = stage.boxOf(at.replace(/#.*/, "")) ?? stage.boxOf(at.replace(/[/#].*/, "")), line = stage.lineAt(at);
       if (!b) return undefined;
       if (b.kind === "disc" || b.kind === "dot") return { places: aroundCircle({ x: b.x + b.w / 2, y: b.y + b.h / 2 }, b.w / 2 + (b.large ? 9 : 0)) };
       const box = { x0: b.x, y0: b.y, x1: b.x + b.w, y1: b.y + b.h };
-      return { places: onBorder(box, y ?? b.y), outline: y === undefined ? box : { x0: box.x0 + 4, y0: y - 13, x1: box.x1 - 4, y1: y + 13 } };
+      if (!line) return { places: onBorder(box, b.y), outline: box };
+      const { y, gap: [from = 0, to = 0] } = line, inLine = [0, 1, 2].map((i) => ({ x: from + radius + 2 + i * pitch, y, empty: true })).filter((p) => p.x + radius < to);
+      return { places: [...inLine, ...onBorder(box, y)], outline: { x0: box.x0 + 4, y0: y - 13, x1: box.x1 - 4, y1: y + 13 } };
     });
   }
 
@@ -56,7 +60,7 @@ export class Callouts {
     const discs: Box[] = [], placed = callouts.flatMap(({ label, at, lit }) => {
       const { places = [], outline } = find(at) ?? {}, boxes = places.map((p) => around(p.x, p.y, radius));
       // A disc may reach into the margins at the figure's sides, but it must not cover another.
-      const costs = boxes.map((box, i) => i / 4 + 30 * outsideBy({ ...box, x0: box.x0 + pitch / 2 + 1, x1: box.x1 - pitch / 2 - 1 }, width, height) + covered(box, taken) + 9 * covered(box, discs));
+      const costs = boxes.map((box, i) => i / 4 + 30 * outsideBy({ ...box, x0: box.x0 + pitch / 2 + 1, x1: box.x1 - pitch / 2 - 1 }, width, height) + (places[i]?.empty ? 0 : covered(box, taken)) + 9 * covered(box, discs));
       const best = costs.indexOf(Math.min(...costs)), box = boxes[best];
       return box && discs.push(box) ? [{ label, at, lit, outline, ...(places[best] as Point) }] : [];
     });

@@ -56,12 +56,12 @@ export function cardSize(card: Card, axis: boolean, width?: number): CardSize {
   };
 }
 
-/** The vertical center of a card's line, from the card's top; undefined if the line is not shown. */
-export function lineY(card: Card, name: string, axis: boolean, width: number): number | undefined {
-  const { tops, min } = cardSize(card, axis, width);
+/** The vertical center of a card's line and its empty part, from the card's top left corner; undefined if the line is not shown. */
+export function lineOf(card: Card, name: string, axis: boolean, width: number): { y: number; gap: number[] } | undefined {
+  const { tops, min } = cardSize(card, axis, width), pad = paddingOf(card, width, min);
   for (const [k, w] of (card.widgets ?? []).entries()) {
-    const i = w.lines?.findIndex((l) => (l.name ?? l.cells[0]?.text) === name) ?? -1, y = i < 0 ? undefined : painterOf(w).lineY?.(w, i, axis, width - 2 * paddingOf(card, width, min));
-    if (y !== undefined) return Math.round((tops[k] ?? 0) + y);
+    const i = w.lines?.findIndex((l) => (l.name ?? l.cells[0]?.text) === name) ?? -1, y = i < 0 ? undefined : painterOf(w).lineY?.(w, i, axis, width - 2 * pad);
+    if (y !== undefined) return { y: Math.round((tops[k] ?? 0) + y), gap: painterOf(w).lineGap?.(w, i, width - 2 * pad).map((x) => x + pad) ?? [] };
   }
   return undefined;
 }

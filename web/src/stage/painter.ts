@@ -35,4 +35,6 @@ export interface Painter {
   draw(pen: Pen, widget: Widget, width: number, context: WidgetContext): void;
   /** The vertical center of line i, for widgets at whose lines links may end. */
   lineY?(widget: Widget, i: number, axis: boolean, width?: number): number;
+  /** The part of line i, from left to right, in which nothing is drawn. */
+  lineGap?(widget: Widget, i: number, width: number): [number, number];
 }

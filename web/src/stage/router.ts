@@ -100,7 +100,9 @@ export class Router {
   }
 
   #exits({ box, y: line }: RouteEnd, other: Box, xs: readonly number[], ys: readonly number[], peer: boolean): Exit[] {
-    const { narrow, rows } = this.layout, exits: Exit[] = [], x = Math.round(center(box).x), y = line ?? Math.round(peer ? box.y + 15 : center(box).y);
+    const { narrow, rows } = this.layout, exits: Exit[] = [];
+    // A link leaves a very wide card of a diagram at the near end, so that it crosses none of those that go straight down.
+    const x = Math.round(rows && box.w > 400 ? clamp(center(other).x, box.x + 24, box.x + box.w - 24) : center(box).x), y = line ?? Math.round(peer ? box.y + 15 : center(box).y);
     const pinned = narrow && box.kind === "card" && (line !== undefined || box.w > this.layout.width * 0.6);
     const nearest = (lanes: readonly number[], edge: number, side: number): number[] => lanes.filter((at) => (at - edge) * side > 3).sort((p, q) => (p - q) * side).slice(0, 2);
     for (const side of [-1, 1]) {

@@ -7,7 +7,7 @@ import { Keyed, make, moveTo, set } from "../draw/svg";
 import type { Frame } from "../engine/answers";
 import type { Card, Stage } from "../engine/stage";
 import * as Say from "../words/stage";
-import { cardSize, drawCard, drawIconCard, flagsText, headerHeight, isDown, lineY, nodeOf } from "./card";
+import { cardSize, drawCard, drawIconCard, flagsText, headerHeight, isDown, lineOf, nodeOf } from "./card";
 import { around, center, clamp, contains, distance, distanceToLeg, roundedPath, type Point, type Rect } from "./geometry";
 import { boxes, diagram } from "./graph-loader";
 import type { Box } from "./box";
@@ -263,11 +263,11 @@ export class StageView {
     return box && scaled(box, this.#scale);
   }
 
-  /** The vertical center of a card's line, such as "n1#log"; undefined if it is not shown. */
-  lineAt(end: string): number | undefined {
+  /** The vertical center of a card's line, such as "n1#log", and its empty part; undefined if it is not shown. */
+  lineAt(end: string): { y: number; gap: number[] } | undefined {
     const at = end.indexOf("#"), id = end.slice(0, at), box = this.#boxOf(id), card = this.#stage?.cards.flatMap((c) => [c, ...(c.parts ?? [])]).find((c) => c.id === id);
-    const y = at > 0 && card && box?.kind === "card" && box.h > 30 ? lineY(card, end.slice(at + 1), id === this.#layout?.axis, box.w) : undefined;
-    return box && y && (box.y + y) * this.#scale;
+    const line = at > 0 && card && box?.kind === "card" && box.h > 30 ? lineOf(card, end.slice(at + 1), id === this.#layout?.axis, box.w) : undefined;
+    return box && line && { y: (box.y + line.y) * this.#scale, gap: line.gap.map((x) => (box.x + x) * this.#scale) };
   }
 
   /** What marks on top of the stage must not cover: its labels, and its cards without their padding. */

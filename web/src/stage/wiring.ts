@@ -2,7 +2,7 @@
 
 import type { Frame, LinkFrame } from "../engine/answers";
 import type { Card, Stage, StageLink } from "../engine/stage";
-import { isDown, lineY, nodeOf } from "./card";
+import { isDown, lineOf, nodeOf } from "./card";
 import { center, legsOf, onLeg, type Leg, type Point } from "./geometry";
 import type { Box } from "./box";
 import { diagram } from "./graph-loader";
@@ -107,7 +107,7 @@ export class Wiring {
   }
 
   #routeEnd(end: string, box: Box): RouteEnd {
-    const [id = "", line] = end.split("#"), card = this.#cards.get(id), y = card && line !== undefined && box.kind === "card" ? lineY(card, line, id === this.layout.axis, box.w) : undefined;
+    const [id = "", line] = end.split("#"), card = this.#cards.get(id), y = card && line !== undefined && box.kind === "card" ? lineOf(card, line, id === this.layout.axis, box.w)?.y : undefined;
     // Links meet a ring at its circle, not at the corners of its box.
     const inset = box.kind === "ring" ? (box.w - box.h) / 2 + 6 : 0;
     return { box: inset > 6 ? { ...box, x: box.x + inset, w: box.w - 2 * inset } : box, y: y === undefined ? undefined : box.y + y };

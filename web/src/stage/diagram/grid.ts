@@ -134,7 +134,7 @@ export const grid: Painter = {
     drawArrows(pen, w, boxOf);
     lines.forEach((line, i) => {
       const top = chipTop(m, i);
-      drawLabels(pen, line, m, top, left, right, totalsLeft);
+      drawLabels(pen, line, m, top, left, Math.min(right, Math.max(...columns.map((c) => c.x + c.w)) + 4), totalsLeft);
       for (const chip of line.chips ?? []) {
         const box = boxOf(i, chip.at ?? 0), turns = w.arrows?.some((a) => a.toLine === i && a.fromLine !== i && a.fromColumn === (chip.at ?? 0) && a.toColumn !== a.fromColumn);
         // Text stands beneath an arrow that turns in its place.

@@ -4,7 +4,7 @@ import type { Frame } from "../../engine/answers";
 import type { Stage } from "../../engine/stage";
 import { Words } from "../../words/stage";
 import type { Box } from "../box";
-import { lineY, nodeOf } from "../card";
+import { lineOf, nodeOf } from "../card";
 import { center, contains, legsOf, onLeg, roundedPath, type Leg, type Point } from "../geometry";
 import type { Layout } from "../layout";
 import type { Pen } from "../pen";
@@ -34,7 +34,7 @@ export class Partition implements PartitionPicture {
       names.forEach((name, i) => {
         const above = names[i - 1] ?? "";
         if (box?.kind !== "card" || !this.#separates(above, name)) return;
-        const y = box.y + ((lineY(card, above, false, box.w) ?? 0) + (lineY(card, name, false, box.w) ?? 0)) / 2;
+        const y = box.y + ((lineOf(card, above, false, box.w)?.y ?? 0) + (lineOf(card, name, false, box.w)?.y ?? 0)) / 2;
         this.#inGrids.push(...legsOf([{ x: box.x, y }, { x: box.x + box.w, y }]));
       });
     }

@@ -35,6 +35,10 @@ export const rows: Painter = {
     return { min: Math.min(290, left + chars * 5.8), want: left + chars * 7.2, height: top(w) + (w.height ?? 0) * pitch - (pitch - chipHeight) };
   },
   lineY: (w, i) => top(w) + i * pitch + chipHeight / 2,
+  lineGap(w, i, width) {
+    const { name = "", chips = [], note = "" } = w.lines?.[i] ?? {};
+    return [Math.max(namesWidth(w), widthOf(name, "t-s t-b")) + sum(chips.map((c) => chipWidth(c) + gap)), width - widthOf(note, "t-s t-b")];
+  },
   draw(pen, w, width) {
     const { lines = [], more = 0 } = w, shown = more && lines.length > 1 ? lines.slice(0, -1) : lines;
     pen.text("t-s t-faint", 0, 12, w.name, width);
