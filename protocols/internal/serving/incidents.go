@@ -22,10 +22,17 @@ func Spike(title, load string) engine.Incident {
 	return engine.Incident{Title: title, Chapter: "Traffic spikes", Icon: "load", Lines: func(*engine.Snapshot) []string { return []string{load} }}
 }
 
-// Repair is [incident.Repair] for engines with faults of their own: it also applies actions to each broken node.
+// Repair is [incident.Repair] for engines with faults of their own: it also applies actions to each broken node, and resumes
+// the paused ones.
 func Repair(broken incident.Target, actions ...string) engine.Incident {
 	repair := incident.Repair()
 	machines, commands := repair.Lines, incident.All(broken, actions...)
-	repair.Lines = func(s *engine.Snapshot) []string { return append(machines(s), commands(s)...) }
+	repair.Lines = func(s *engine.Snapshot) []string {
+		lines := append(machines(s), commands(s)...)
+		for _, id := range s.Select(func(m engine.Member) bool { return m.Paused && !m.Down }) {
+			lines = append(lines, "resume "+id.String())
+		}
+		return lines
+	}
 	return repair
 }
