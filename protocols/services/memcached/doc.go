@@ -21,6 +21,8 @@
 //   - fetch is not a memcached command, but a cache-aside read for loads: it gets a key, and after a miss it recomputes the value and sets
 //     it. If the server doesn't answer, it recomputes without storing. With leases=true it uses a lease, and polls every 20 ms while it waits.
 //
+// The stage draws recomputations as queries to a database if recompute or leases is set. The database is not a node, and has no limit.
+//
 // # Expiry and eviction
 //
 // Expiry is lazy: an expired item stays in memory until a command names it or its room is needed. A full server evicts the least recently

@@ -60,12 +60,16 @@ func (c *client) continueFetch(op engine.OpID, result any, out *engine.Out) {
 	case reply.Status == Hit || refused.Status == ClientError:
 		c.endFetch(op, result, out)
 	case refused.Status == Wait:
+		out.Remember(waited, f.Key, int64(op))
 		out.SetTimer(leaseRetry{op}, leasePause)
 	default:
 		f.Lease, f.Bypass, f.Recomputing = reply.Token, reply.Status == "", true
 		c.recomputes++
 		if out.Explains() {
 			c.narrateMiss(f.Key, out)
+			if out.Remember(queried, f.Key, int64(op)); f.Bypass {
+				out.Remember(bypassed, f.Key, int64(c.serverFor(f.Key).Index()))
+			}
 		}
 		out.Work(recomputed{op}, c.Params.Recompute)
 	}

@@ -32,6 +32,7 @@ var Protocol = engine.Protocol{
 	Seconds: true,
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Statuses: []engine.Status{
 		{Name: "serving", Shape: engine.Circle, Means: "the server has room for more items", AtOnce: true},
 		{Name: "full", Shape: engine.Square, Means: "each new item evicts the least recently used one", AtOnce: true},

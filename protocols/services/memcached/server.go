@@ -170,6 +170,7 @@ func (s *server) insert(key, value string, ttl engine.Duration, now engine.Time,
 			out.NoteOne(s.narrates(), "% is full, and reuses the memory of %, which has expired.", s.ID, victim)
 		} else {
 			s.stats.Evictions++
+			out.Remember(evicted, victim, 0)
 			out.NoteOne(s.narrates() || s.stats.Evictions == 1, "% is full, so it evicts %, the least recently used item.", s.ID, victim)
 		}
 	}

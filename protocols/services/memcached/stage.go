@@ -7,7 +7,8 @@ import (
 )
 
 // itemLines is the most items that a server's card lists.
-const itemLines = 5
+// With several servers it lists fewer, so that they fit on a screen.
+const itemLines, sharedItemLines = 5, 3
 
 func stage(s *engine.Scene) {
 	var cards []*engine.Card
@@ -22,7 +23,7 @@ func stage(s *engine.Scene) {
 		if !started || s.Member(id).Down {
 			c = &client{}
 		}
-		card := s.Card(id, "Client", engine.ClientIcon, 0)
+		card := s.Card(id, "Client", engine.ClientIcon, 1)
 		busy := c.recomputing("")
 		card.Fact("recomputing", "%", busy)
 		card.Fact("recomputed", "%", c.recomputes-busy)
@@ -36,6 +37,7 @@ func stage(s *engine.Scene) {
 			s.Group("Clients").Note = say.Count(total, "computation", "computations")
 		}
 	}
+	drawDatabase(s, clients)
 	s.Legend(engine.Sample(engine.Doubtful), "leased, stale or expired")
 	s.Thumbnail = []engine.End{cards[0].End}
 }
@@ -46,12 +48,16 @@ func drawServer(s *engine.Scene, id engine.NodeID) *engine.Card {
 		n = &server{items: newLRU()}
 	}
 	capacity := s.Params.(Params).Capacity
-	card := s.Card(id, "Server", engine.CacheIcon, 1)
+	card := s.Card(id, "Server", engine.CacheIcon, 2)
 	card.Meter("items", n.items.size(), capacity)
-	table := card.Table(min(itemLines, capacity), engine.Column{Name: "last used", Chars: 12}, engine.Column{Name: "value", Chars: 9},
+	lines, alone := sharedItemLines, len(s.OfRole("server")) == 1
+	if alone {
+		lines = itemLines
+	}
+	table := card.Table(min(lines, capacity), engine.Column{Name: "last used", Chars: 12}, engine.Column{Name: "value", Chars: 9},
 		engine.Column{Name: "TTL", Chars: 8})
 	table.Text = "empty"
-	for key := n.items.newest(); key != "" && len(table.Lines) < itemLines; key = n.items[key].Older {
+	for key := n.items.newest(); key != "" && len(table.Lines) < lines; key = n.items[key].Older {
 		drawItem(table, key, n.items[key], s.Member(id).Clock)
 	}
 	rate, victim := "no reads", "nothing"
@@ -62,8 +68,10 @@ func drawServer(s *engine.Scene, id engine.NodeID) *engine.Card {
 		victim = n.items.oldest()
 	}
 	card.Facts().Chars = 12
-	card.Fact("hit rate", "%", rate)
-	card.Fact("evictions", "%", n.stats.Evictions)
+	if alone {
+		card.Fact("hit rate", "%", rate)
+		card.Fact("evictions", "%", n.stats.Evictions)
+	}
 	card.Fact("evicts next", "%", victim)
 	return card
 }
