@@ -84,6 +84,7 @@ func (b *breaker) markResult(success bool, p *Params, out *engine.Out) {
 	default:
 		out.Note("The probe fails, so the circuit% reopens for another %.", b.of, p.SleepWindow)
 		out.Chapter("The probe% fails", b.of)
+		out.Remember(circuitChanged, "", reopened)
 		b.open(p, out)
 	}
 }
@@ -97,6 +98,7 @@ func (b *breaker) open(p *Params, out *engine.Out) {
 func (b *breaker) close(p *Params, out *engine.Out) {
 	out.Note("The probe succeeds, so the circuit% closes.", b.of)
 	out.Chapter("The circuit% closes", b.of)
+	out.Remember(circuitChanged, "", reclosed)
 	b.transition(closed)
 	b.sinceClosed = 0
 	if !p.KeepsWindow {
@@ -116,6 +118,7 @@ func (b *breaker) add(kind int, p *Params, out *engine.Out) {
 	if b.consecutive++; p.Rules == byGobreaker && b.state == closed && b.consecutive > consecutiveMax {
 		out.Note("The circuit% opens after % consecutive failures.", b.of, b.consecutive)
 		out.Chapter("The circuit% opens", b.of)
+		out.Remember(circuitChanged, engine.Sprint("% calls in a row have failed", b.consecutive), opened)
 		b.calls, b.minCalls = b.consecutive, consecutiveMax+1
 		b.open(p, out)
 	}
@@ -133,6 +136,9 @@ func (b *breaker) checkHealth(p *Params, out *engine.Out) {
 	}
 	out.Note("The circuit% opens: % of % in the rolling window failed.", b.of, errors, say.Count(calls, "call", "calls"))
 	out.Chapter("The circuit% opens", b.of)
+	if out.Explains() {
+		out.Remember(circuitChanged, engine.Sprint("% of % calls in the rolling window have failed", errors, calls), opened)
+	}
 	b.calls, b.minCalls = calls, p.RequestVolumeThreshold
 	b.open(p, out)
 }

@@ -39,6 +39,7 @@ var Protocol = engine.Protocol{
 	Panels:   panels(),
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Spans:    spans(),
 }
 
