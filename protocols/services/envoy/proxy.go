@@ -173,6 +173,7 @@ func (p *proxy) forward(c call, out *engine.Out) bool {
 	if p.panics && !was {
 		out.Note("% enters panic mode with % of % hosts healthy. It ignores health status and balances across all hosts.", p.ID, p.rotation(), len(p.hosts))
 		out.Chapter("Panic mode begins")
+		out.Remember(panicked, "", int64(p.rotation()))
 	} else if was && !p.panics {
 		out.Note("% leaves panic mode with % of % hosts healthy.", p.ID, p.rotation(), len(p.hosts))
 		out.Chapter("Panic mode ends")
@@ -220,7 +221,10 @@ func (p *proxy) respond(n, status int, how outcome, out *engine.Out) {
 		duration := min(p.Params.BaseEjection*engine.Duration(m.Ejection), p.Params.longestEjection())
 		out.Note("% ejects % as an outlier for % after %.", p.ID, p.hosts[c.Host], duration, say.Count(consecutive, "error", "consecutive 5xx errors"))
 		out.Chapter("% ejects %", p.ID, p.hosts[c.Host])
+		out.Remember(removed, ejectedAsOutlier, int64(p.hosts[c.Host].Index()))
 		out.SetTimer(ejectionOver{c.Host}, duration)
+	} else if status != ok && m.Row == 0 {
+		out.Remember(spared, "", int64(p.hosts[c.Host].Index()))
 	}
 }
 
@@ -260,10 +264,12 @@ func (p *proxy) finishCheck(host, status int, out *engine.Out) bool {
 	case status != ok:
 		out.Note("% marks % unhealthy after %.", p.ID, p.hosts[host], say.Count(m.Missed, "failed health check", "consecutive failed health checks"))
 		out.Chapter("% marks % unhealthy", p.ID, p.hosts[host])
+		out.Remember(removed, markedUnhealthy, int64(p.hosts[host].Index()))
 	case first:
 		out.Aside("% passes its first health check, so % starts sending it traffic.", p.hosts[host], p.ID)
 	case ejected:
 		out.Note("% passes a health check, so % ends its ejection early.", p.hosts[host], p.ID)
+		out.Remember(readmitted, "", int64(p.hosts[host].Index()))
 	default:
 		out.Note("% marks % healthy after %.", p.ID, p.hosts[host], say.Count(m.Good, "passing health check", "consecutive passing health checks"))
 		out.Chapter("% marks % healthy", p.ID, p.hosts[host])

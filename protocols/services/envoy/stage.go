@@ -8,6 +8,8 @@ import (
 	"quorumlab/protocols/internal/serving"
 )
 
+const upstreamName = "Upstream cluster"
+
 // stage draws the proxies between the clients and the upstream cluster, whose hosts are tiles with a pip for each request.
 func stage(s *engine.Scene) {
 	params := s.Params.(Params)
@@ -35,7 +37,7 @@ func stage(s *engine.Scene) {
 	if len(proxies) > 1 {
 		label = ""
 	}
-	upstream := s.Group("Upstream cluster")
+	upstream := s.Group(upstreamName)
 	upstream.Note = say.Count(hosts, "host", "hosts") + ", " + say.Count(params.Workers, "worker", "workers") + " each"
 	upstream.Tiles = true
 	for id, h := range engine.Each[*host](&s.Global) {

@@ -56,6 +56,7 @@ func (g *gateway) proxy(n int, now engine.Time, out *engine.Out) {
 			out.Chapter("%'s pool is full", g.origins[r.Origin])
 		}
 		c.Refused++
+		out.Remember(poolFull, r.Route, int64(g.origins[r.Origin].Index()))
 		g.finishEndpoint(n, unavailable, now, out)
 	}
 }

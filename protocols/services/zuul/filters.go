@@ -131,6 +131,7 @@ func (g *gateway) admitOrShed(n int, r *request, out *engine.Out) bool {
 	}
 	r.Status = tooManyRequests
 	g.shed[r.Asked]++
+	g.rememberShed(out)
 	if g.refused == 0 {
 		out.Chapter("Load shedding begins")
 	}

@@ -23,12 +23,14 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			incident.Slow("Slow /pictures", pictures, "1%"),
-			serving.Spike("Flood /pictures", "load c2 ask path=/pictures priority=80 every=exp(10ms) count=600"),
-			incident.Crash("Kill /pictures", pictures),
-			incident.Pause("Hang /checkout", checkout, 6*engine.Second),
+			incident.Asking("Can a flood of pictures take down checkout?",
+				serving.Spike("Flood /pictures", "load c2 ask path=/pictures priority=80 every=exp(10ms) count=1500")),
+			incident.Asking("Can one dead origin take down checkout?", incident.Crash("Kill /pictures", pictures)),
+			incident.Asking("What does a hung checkout cost the other route?", incident.Pause("Hang /checkout", checkout, 6*engine.Second)),
 			incident.Repair(),
 		},
 		Warmup: 5 * engine.Second,
 		Settle: 10 * engine.Second,
+		Fixes:  []string{"max-connections=20", "shed-from=50%"},
 	}
 }

@@ -39,6 +39,7 @@ var Protocol = engine.Protocol{
 	Panels:   panels(),
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 }
 
 // exploration sends three requests with two priorities to one origin, through a gateway with a capacity of 2. One node may crash.

@@ -1,0 +1,148 @@
+package envoy
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/serving"
+)
+
+// The topics that a proxy remembers. N is a host's number.
+const (
+	removed    = "removed"    // it takes the host out of rotation, for one of the reasons below
+	spared     = "spared"     // the host is an outlier, but the ejection limit has been reached
+	readmitted = "readmitted" // a passing health check ends the host's ejection
+	panicked   = "panicked"   // it enters panic mode with N healthy hosts
+
+	ejectedAsOutlier = "consecutive errors"
+	markedUnhealthy  = "failed health checks"
+)
+
+// rotationState compares the hosts' real condition with the running proxies' view of it.
+type rotationState struct {
+	broken, kept []engine.NodeID // the hosts that are faulty, and those of them that still get requests
+	excluded     int             // hosts that a proxy has taken out of rotation
+	panics       bool
+}
+
+// condition says what is wrong with a host, or returns "".
+func condition(s *engine.Snapshot, id engine.NodeID) string {
+	h, _ := engine.Find[*host](&s.Global, id)
+	switch m := s.Member(id); {
+	case m.Down || m.ID == 0:
+		return "is down"
+	case m.Paused:
+		return "is paused"
+	case h != nil && h.fails:
+		return "returns 5xx"
+	case h != nil && h.slow > 0 || m.Slow:
+		return "is slow"
+	}
+	return ""
+}
+
+func rotationOf(s *engine.Snapshot) (r rotationState) {
+	for _, id := range s.OfRole("host") {
+		in, out := false, false
+		for _, p := range engine.Each[*proxy](s.Running) {
+			if i := slices.Index(p.hosts, id); i >= 0 {
+				in, out, r.panics = in || p.panics || p.members[i].healthy(), out || !p.members[i].healthy(), r.panics || p.panics
+			}
+		}
+		if out {
+			r.excluded++
+		}
+		if condition(s, id) != "" {
+			if r.broken = append(r.broken, id); in {
+				r.kept = append(r.kept, id)
+			}
+		}
+	}
+	return r
+}
+
+// answer says whether broken hosts still get requests, and what keeps them in rotation.
+func answer(a *engine.Answer) {
+	s := &a.Snapshot
+	fault, r := serving.LastFault(s, serving.Of[Fail], serving.Of[Slow]), rotationOf(s)
+	t := serving.Measure(s, fault, a.Params.(Params).RouteTimeout, serving.Of[Get])
+	t.CountSuccess(a, "Success rate")
+	a.Count("Broken, in rotation", "%", len(r.kept)).Noting("of % broken", len(r.broken)).When(len(r.kept) > 0, engine.Degraded)
+	if c := a.Count("Ejected or unhealthy", "%", r.excluded).Noting("of % hosts", len(a.OfRole("host"))); r.panics {
+		c.Noting("panic mode").When(true, engine.Degraded)
+	}
+	a.Count("Failed requests", "%", t.Failed).Noting("of %", t.Sent).When(t.Failing(), engine.Degraded)
+	t.CountP99(a)
+
+	removals := a.Past.Remembered(removed).From(fault)
+	first, last := removals.First(nil), removals.Last(nil)
+	a.BecauseOf(fault)
+	a.Because(first, engine.At(hostOf(first)), "% takes % out of rotation after %", first.Node, hostOf(first), first.Text)
+	if t.FailedSince > 0 {
+		a.Explain("% failed.", say.Count(t.FailedSince, "request has", "requests have"))
+	}
+	switch {
+	case len(r.kept) > 0:
+		explainKept(a, fault, &r, &t)
+	case t.Failing():
+		a.Conclude(engine.Degraded, "Failing", "% of requests fail", t.FailureRate())
+		if len(r.broken) > 0 && last.Happened() {
+			a.Title = engine.Sprint("% is out of rotation after %, but requests are still failing", hostOf(last), engine.Duration(last.At-fault.At))
+		}
+		a.Because(t.FirstFailure, "", "The first request fails")
+		a.Because(t.LastFailure, "", "Requests are still failing")
+	case len(r.broken) > 0 && last.Happened():
+		who := r.broken[0].String() + " is"
+		if len(r.broken) > 1 {
+			who = engine.Sprint("All % broken hosts are", len(r.broken))
+		}
+		a.Conclude(engine.Good, "Routed around", "% out of rotation after %", who, engine.Duration(last.At-fault.At))
+		a.Because(t.FirstFailure, "", "Requests fail until the proxy notices")
+		a.Because(t.LastSuccess, engine.AtName(upstreamName), "The other hosts serve all requests")
+	case t.Served > 0:
+		a.Conclude(engine.Good, "Healthy", "Requests succeed, and no broken host is in rotation")
+		if fault.Name == "load" {
+			a.Conclude(engine.Good, "Absorbed", "The hosts absorb the extra load; the slowest request took %", t.Slowest)
+			a.Because(a.Past.Handled(Request{}).From(fault).First(nil), "", "The proxy spreads the extra requests over the hosts in rotation")
+		}
+		a.BecauseOf(serving.RepairOf(s, fault, serving.Of[Recover]))
+		if len(a.Why) < 4 {
+			a.Because(t.LastSuccess, engine.AtName(upstreamName), "The hosts in rotation serve all requests")
+		}
+	}
+	t.Summarize(a)
+}
+
+func hostOf(m engine.Moment) engine.NodeID { return engine.ID('n', int(m.N)) }
+
+// explainKept names a broken host that is in rotation, and the rule that keeps it there.
+func explainKept(a *engine.Answer, fault engine.Moment, r *rotationState, t *serving.Traffic) {
+	id, p := r.kept[0], a.Params.(Params)
+	is := func(m engine.Moment) bool { return hostOf(m) == id }
+	limit, back := a.Past.Remembered(spared).From(fault).First(is), a.Past.Remembered(readmitted).From(fault).Last(is)
+	pin, now := engine.At(id), a.Past.Present()
+	a.Conclude(engine.Degraded, "Still in rotation", "% %, but stays in rotation", id, condition(&a.Snapshot, id))
+	if len(r.kept) > 1 {
+		a.Title = engine.Sprint("% of % broken hosts stay in rotation", len(r.kept), len(r.broken))
+	}
+	switch {
+	case r.panics:
+		start := a.Past.Remembered(panicked).Last(nil)
+		a.Conclude(engine.Degraded, "Panic mode", "Too few hosts are healthy, so the proxy uses the broken ones too")
+		a.Because(start, "", "With only % hosts healthy, % enters panic mode and ignores health", start.N, start.Node)
+	case back.Event > limit.Event:
+		a.Explain("A passing health check ends an ejection, even though real requests fail.")
+		a.Because(back, pin, "% passes a health check, which ends its ejection", id)
+	case limit.Happened():
+		a.Explain("Outlier detection has noticed, but may eject no more hosts.")
+		a.Because(limit, engine.At(limit.Node), "% fails % requests in a row, but the ejection limit has been reached", id, p.Consecutive5xx)
+	case p.Outliers:
+		a.Explain("A host is ejected only after % errors in a row.", p.Consecutive5xx)
+		a.Because(t.FirstFailure, "", "The first request fails")
+	default:
+		a.Explain("Failed requests don't count against a host.")
+		a.Because(t.FirstFailure, "", "The first request fails")
+	}
+	a.Because(now, pin, "% still gets requests", id)
+}

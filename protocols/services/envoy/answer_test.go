@@ -1,0 +1,21 @@
+package envoy
+
+import (
+	"testing"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/stagetest"
+)
+
+func TestAnswer(t *testing.T) {
+	count := func(s *engine.Snapshot) (n int) {
+		for _, x := range engine.Each[*visitors](&s.Global) {
+			n += x.failed
+		}
+		return n
+	}
+	stagetest.CheckEndings(t, &Protocol, "Failed requests", count,
+		stagetest.Ending{Incidents: "Break three hosts", Verdict: engine.Degraded, Says: "n17 returns 5xx, but stays in rotation"},
+		stagetest.Ending{Settings: "max-ejection=50%", Incidents: "Break three hosts", Verdict: engine.Good, Says: "All 3 broken hosts are out of rotation"},
+	)
+}

@@ -1,0 +1,21 @@
+package zuul
+
+import (
+	"testing"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/stagetest"
+)
+
+func TestAnswer(t *testing.T) {
+	count := func(s *engine.Snapshot) (n int) {
+		for _, x := range engine.Each[*gateway](&s.Global) {
+			n += x.refused
+		}
+		return n
+	}
+	stagetest.CheckEndings(t, &Protocol, "Shed (429)", count,
+		stagetest.Ending{Incidents: "Slow /pictures", Verdict: engine.Broken, Says: "/pictures fills the gateway, so 100% of /checkout"},
+		stagetest.Ending{Settings: "max-connections=20", Incidents: "Slow /pictures", Verdict: engine.Degraded, Says: "/checkout keeps working"},
+	)
+}
