@@ -149,7 +149,7 @@ func TestCardsNameTheRightCause(t *testing.T) {
 		{"generals", "", 0, "This invariant is not guaranteed with any number of messages.", noFix},
 		{"generals", "messages=6", 0, "This invariant is not guaranteed with any number of messages.", noFix},
 		{"security", "", 1, "`access token=bearer`.", "is made once” is still not guaranteed."},
-		{"rpc", "", 0, "`idempotency keys=none`.", "In a rerun with `idempotency keys=disk`, this does not happen"},
+		{"rpc", "keys=none", 0, "`idempotency keys=none`.", "In a rerun with `idempotency keys=disk`, this does not happen"},
 		{"broadcast", "", 1, "`algorithm=best-effort`.", "`algorithm=uniform`, this does not happen."},
 		{"broadcast", "", 2, "`algorithm=best-effort`.", "`algorithm=fifo`, this does not happen."},
 		{"snapshot", "", 1, "not guaranteed with the note command, which sends no markers.", ""},

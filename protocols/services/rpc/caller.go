@@ -94,7 +94,9 @@ func (c *caller) send(x *call, now engine.Time, out *engine.Out) {
 	x.Attempts++
 	x.Open |= bit(x.Attempts)
 	x.Paused = false
-	c.attempts++
+	if c.attempts++; x.Failures > 0 || p.Hedge > 0 && x.Attempts > 1 {
+		out.Remember(retried, string(x.Ask.Method), int64(x.To.Index()))
+	}
 	r := Request{Call: x.No, Attempt: x.Attempts, Ask: x.Ask, Key: x.Key}
 	if p.KeyATry && x.Key.Of != 0 {
 		r.Key.Try = x.Attempts
@@ -198,6 +200,7 @@ func (c *caller) tooLate(e Response, now engine.Time, out *engine.Out) {
 	c.late++
 	c.lateNow++
 	c.wasted += e.Works
+	out.Remember(late, "", 0)
 	if c.late == 1 {
 		out.Chapter("A response is too late")
 	}

@@ -40,6 +40,7 @@ var Protocol = engine.Protocol{
 	Panels:     panels(),
 	Stage:      stage,
 	Sandbox:    sandbox(),
+	Answer:     answer,
 }
 
 // exploration makes one charge at one service, which stores idempotency keys on disk.
