@@ -86,7 +86,7 @@
 //	 "ticks":[{"t":0,"end":25000,"failed":true,"lost":9010000}],   client operations, at most 200; end is 0 while one is open
 //	 "pauses":[{"t":15000,"reason":"n1 sent Vote to n2"}],         in a challenge: where playback waits for the reader to act
 //	 "end":9010000,                  where playback stops
-//	 "outcome":{"kind":"harm","title":"1 acknowledged write was lost","text":"…","why":8}}   kinds: ok harm violated limit
+//	 "outcome":{"kind":"harm","title":"1 acknowledged record was lost.","text":"…","why":8}}   kinds: ok harm violated limit
 //
 // The end is that of the script, or of the challenge, or a violation or limit before it. After a reader's action it is at least the
 // protocol's settling time later. A sandbox run ends that long after its last action; before the first it has no end, and neither has a

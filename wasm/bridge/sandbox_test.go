@@ -54,7 +54,7 @@ func TestSandboxIsDeclaredAndPlaysOnUntilAnIncident(t *testing.T) {
 		t.Errorf("declaration %+v", box)
 	}
 	k := request[run](p, "extend 1 10000000 events=20000").Count
-	got, want := request[sandboxState](p, "sandbox 1 %d", k), sandboxState{[]string{"5", "3", "1", "1", "false"}, []bool{true, true, true, true, false, false}}
+	got, want := request[sandboxState](p, "sandbox 1 %d", k), sandboxState{[]string{"5", "3", "1", "1", "false"}, []bool{true, true, true, true, false, false, true, false}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("state %+v, want %+v", got, want)
 	}
@@ -65,7 +65,7 @@ func TestSandboxIsDeclaredAndPlaysOnUntilAnIncident(t *testing.T) {
 	if got := p.refusal("incident 1 20 0 5"); !strings.Contains(got, "does not apply") || request[run](p, "more 1").Hash != before {
 		t.Errorf("healing a healthy network: %q", got)
 	}
-	if got := p.refusal("incident 1 20 0 6"); !strings.Contains(got, "no incident 6") {
+	if got := p.refusal("incident 1 20 0 8"); !strings.Contains(got, "no incident 8") {
 		t.Errorf("an unknown incident: %q", got)
 	}
 }
@@ -74,12 +74,12 @@ func TestFiveBrokersLoseRecordsUntilAcksIsAll(t *testing.T) {
 	p := kafkaSandbox(t, "broker=5")
 	text := p.press(isolateLeader, warmup)
 	s := p.story("")
-	if s.end() != warmup+settle || !strings.HasSuffix(s.Outcome.Title, "acknowledged writes were lost") || !strings.HasSuffix(s.Chapters[1].Title, " is isolated") {
+	if s.end() != warmup+settle || !strings.HasSuffix(s.Outcome.Title, "acknowledged records were lost.") || !strings.HasSuffix(s.Chapters[1].Title, " is isolated") {
 		t.Fatalf("story %+v, outcome %+v", s, s.Outcome)
 	}
 	lost, _ := strconv.Atoi(strings.Fields(s.Outcome.Title)[0])
-	if want := strconv.Itoa(lost-1) + " more write"; !strings.Contains(s.Outcome.Text, want) {
-		t.Errorf("the outcome %q lacks %q", s.Outcome.Text, want)
+	if want := p.scoreAt(p.countAt(s.end())).Frame.Harm[0].Count; lost != want {
+		t.Errorf("the outcome is %q, but the audit counts %d", s.Outcome.Title, want)
 	}
 	shared := newPage(t)
 	shared.play(text)

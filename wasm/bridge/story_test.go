@@ -62,10 +62,10 @@ func TestStoryOfALostWrite(t *testing.T) {
 		t.Errorf("ticks %+v, want %+v; end %d", s.Ticks, want, s.end())
 	}
 	o := s.Outcome
-	if o.Kind != "harm" || o.Title != "1 acknowledged write was lost" {
+	if o.Kind != "harm" || o.Title != "1 acknowledged record was lost." {
 		t.Errorf("outcome %+v", o)
 	}
-	for _, want := range []string{"n1 acknowledged m1 to c1 at 25 ms", "Then n1 crashed", "`acks=1`"} {
+	for _, want := range []string{"n1 acknowledged m1 to c1 at 25 ms", "The new leader of P0, n2, does not have it", "`acks=1`"} {
 		if !strings.Contains(o.Text, want) {
 			t.Errorf("the cause lacks %q: %s", want, o.Text)
 		}
@@ -118,7 +118,8 @@ func TestStoriesOfBuiltInScenariosFollowTheRules(t *testing.T) {
 					for i, h := range p.scoreAt(p.countAt(s.end())).Frame.Harm {
 						counted = counted || h.Count > 0 && i < len(sim.HarmKinds()) // correct runs have the later kinds too
 					}
-					bad := o.Kind == "harm" || o.Kind == "violated"
+					cascade := strings.Contains(o.Title, "fills the gateway") // Zuul's cascading failure is red, but harms no data
+					bad := o.Kind == "harm" && !cascade || o.Kind == "violated"
 					if bad != harmed || counted && !bad || bad && o.Why == 0 || !strings.HasSuffix(o.Text, ".") ||
 						played.Ended != nil && played.Ended.Reason == "violated" && o.Kind != "violated" {
 						t.Errorf("outcome %+v; a chapter has harm: %v; a counter has: %v", o, harmed, counted)
@@ -156,7 +157,7 @@ func TestAuthorsChaptersReplaceAutomaticOnesUntilAReaderActs(t *testing.T) {
 
 func TestOutcomeClaimsOnlyWhatWasMeasured(t *testing.T) {
 	o := playBuiltIn(t, "hystrix", "opens").story("").Outcome
-	if o.Kind != "failed" || !strings.HasSuffix(o.Title, "operations failed") || strings.Contains(o.Title+o.Text, "lost") {
+	if o.Kind != "failed" || !strings.HasPrefix(o.Title, "The circuit is open") || strings.Contains(o.Title+o.Text, "lost") {
 		t.Errorf("hystrix measures no losses: %+v", o)
 	}
 	p := newPage(t)
@@ -165,7 +166,7 @@ func TestOutcomeClaimsOnlyWhatWasMeasured(t *testing.T) {
 		t.Errorf("an open operation: %+v", o)
 	}
 	p.play("cluster kafka broker=1\nload c1 send m% every=1s\nrun 2500ms\ncrash n1\nrun 8s\n")
-	if o := p.story("").Outcome; o.Title != "No write was lost, but 8 operations are waiting" {
+	if o := p.story("").Outcome; o.Title != "No acknowledged record is lost, but 8 writes are waiting." {
 		t.Errorf("an outage: %+v", o)
 	}
 }

@@ -184,6 +184,9 @@ func eligibleBrokers(g *engine.Global, p *Partition, partition int) []engine.Nod
 	return brokers
 }
 
+// skippedRecord begins the text for a record that is in the topic, but that the group will never process.
+const skippedRecord = "the group has committed an offset past"
+
 // lostRecords finds acknowledged records that the topic has lost, or that the group has skipped.
 func lostRecords(g *engine.Global, ops []engine.Op) (lost []engine.Harm) {
 	c := takeCensus(g, ops)
@@ -209,7 +212,7 @@ func lostRecords(g *engine.Global, ops []engine.Op) (lost []engine.Harm) {
 			text = say.Sprintf("%s was sent with acks=0, but is not in partition %d", value, at.Partition)
 		case skipped[name] > 0:
 			skipped[name]--
-			text = say.Sprintf("the group has committed an offset past %s, but no consumer has processed it", value)
+			text = say.Sprintf("%s %s, but no consumer has processed it", skippedRecord, value)
 		default:
 			continue
 		}

@@ -104,6 +104,7 @@ func (n *controller) fence(b engine.NodeID, out *engine.Out) {
 		return
 	}
 	out.Note("% fences %: no heartbeat for %.", n.ID, b, n.Params.BrokerSession)
+	out.Remember(brokerFenced, "", int64(b.Index()))
 	n.metadata.Live = without(n.metadata.Live, b)
 	n.removeFromISRs(b, 0, out)
 	n.publishMetadata(out)

@@ -72,6 +72,7 @@ func (n *controller) elect(p *Partition) (leader engine.NodeID, clean bool) {
 }
 
 func (n *controller) narrateElection(i int, p *Partition, clean bool, out *engine.Out) {
+	out.Remember(leaderElected, stripName(i), int64(p.Leader.ID.Index()))
 	if i != offsetsPartition && p.Leader.ID == 0 {
 		out.Chapter("P% goes offline", i)
 	} else if i != offsetsPartition {

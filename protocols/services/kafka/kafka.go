@@ -46,6 +46,7 @@ var Protocol = engine.Protocol{
 	Spans:    spans(),
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 }
 
 // exploration is the default search: one record, three brokers and up to two timeouts. Broker heartbeats are off, because time does not

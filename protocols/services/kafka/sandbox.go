@@ -20,10 +20,16 @@ func sandbox() *engine.Sandbox {
 		Incidents: []engine.Incident{
 			incident.IsolateFrom("Isolate the leader", activeLeader, servers),
 			incident.Crash("Kill the leader", activeLeader),
-			{Title: "Power outage", Chapter: "The brokers lose power", Icon: "disk", Lines: incident.All(incident.Role("broker"), "crash % disk=lost silent=true")},
-			{Title: "Stall a consumer", Chapter: "% stalls", Icon: "pause", Lines: incident.First(incident.Status("consuming"), "command % stall for=15s")},
+			{Title: "Power outage", Chapter: "The brokers lose power", Icon: "disk", Lines: incident.All(incident.Role("broker"), "crash % disk=lost silent=true"),
+				Question: "Does a record survive a power outage?"},
+			{Title: "Stall a consumer", Chapter: "% stalls", Icon: "pause", Lines: incident.First(incident.Status("consuming"), "command % stall for=15s"),
+				Question: "What happens to a stalled consumer's partitions?"},
 			incident.Restart("Restart brokers"),
 			incident.Heal(),
+			{Title: "Kill the followers", Chapter: "The followers crash", Icon: "crash", Lines: incident.All(activeFollowers, "crash %"),
+				Question: "Can a leader carry on without followers?"},
+			{Title: "Kill the last leader", Chapter: "% crashes, and its followers return", Icon: "crash", Lines: swapLastLeader,
+				Question: "Can an out-of-sync replica become leader?"},
 		},
 		Warmup: 6 * engine.Second,
 		Settle: 14 * engine.Second,
@@ -46,4 +52,34 @@ func activeLeader(s *engine.Snapshot) (leaders []engine.NodeID) {
 		leaders = append(leaders, partitions[(next+i)%len(partitions)].Leader.ID)
 	}
 	return leaders
+}
+
+// activeFollowers targets the other replicas of a partition that the active leader leads.
+func activeFollowers(s *engine.Snapshot) []engine.NodeID {
+	leaders := activeLeader(s)
+	for _, p := range metadataOf(s.Running).Partitions {
+		if p.Leader.ID != 0 && p.Leader.ID == leaders[0] {
+			return without(p.Replicas, p.Leader.ID)
+		}
+	}
+	return nil
+}
+
+// swapLastLeader crashes a leader that is alone in its ISR, and restarts its followers, which have missed its latest records.
+func swapLastLeader(s *engine.Snapshot) []string {
+	for _, p := range metadataOf(s.Running).Partitions {
+		if len(p.ISR) != 1 || p.Leader.ID == 0 || s.Member(p.Leader.ID).Down {
+			continue
+		}
+		lines := []string{"crash " + p.Leader.ID.String()}
+		for _, id := range p.Replicas {
+			if s.Member(id).Down {
+				lines = append(lines, "restart "+id.String())
+			}
+		}
+		if len(lines) > 1 {
+			return lines
+		}
+	}
+	return nil
 }

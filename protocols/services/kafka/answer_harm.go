@@ -1,0 +1,106 @@
+package kafka
+
+import (
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+)
+
+// explainLoss follows the first lost record from its append to the event after which no eligible replica had it.
+func explainLoss(a *engine.Answer) {
+	op := a.History.Op(a.Lost[0].Op)
+	value, at, acks := op.In.(Send).Value, op.Out.(Sent), a.Params.(Params).Acks
+	returned, appends := a.Past.Returned(op.ID), a.Past.Remembered(leaderAppended).From(a.Past.Called(op.ID))
+	stored := appends.Before(returned).Last(withText(value))
+	if at.Offset < 0 {
+		stored = appends.First(withText(value))
+	}
+	name, faults := stripName(at.Partition), a.Past.Actions()
+	a.Conclude(engine.Broken, "Data lost", "% lost", say.Count(len(a.Lost), "acknowledged record was", "acknowledged records were"))
+	switch {
+	case strings.HasPrefix(a.Lost[0].Text, skippedRecord):
+		a.Conclude(engine.Broken, "Skipped", "The group skipped %", say.Count(len(a.Lost), "acknowledged record", "acknowledged records"))
+		a.Explain("% is still in the log, but the group has committed an offset past it.", value)
+		a.Because(stored, "", "% appends % to %", stored.Node, value, name)
+		a.BecauseOf(faults.Last(engine.IsFault))
+		a.Because(a.Onset(), "", "The group will resume after %, which no consumer has processed", value)
+		return
+	case !stored.Happened():
+		a.Conclude(engine.Broken, "Data lost", "% sent, but never stored", say.Count(len(a.Lost), "record was", "records were"))
+		a.Explain("% waits for no acknowledgment, so it can't tell that % did not arrive.", op.Client, value)
+		a.BecauseOf(faults.Before(returned).Last(engine.IsFault))
+		a.Because(returned, "", "% sends %, and counts it as written", op.Client, value)
+		a.Because(a.Onset(), "", "No leader of % appends %", name, value)
+		return
+	case at.Offset < 0:
+		a.Explain("% sent % to % at %, and waited for no acknowledgment.", op.Client, value, stored.Node, returned.At)
+		a.Because(stored, "", "% appends % to %; % already counts it as written", stored.Node, value, name, op.Client)
+	case acks == acksLeader:
+		a.Explain("% acknowledged % to % at %.", stored.Node, value, op.Client, returned.At)
+		a.Because(stored, "", "% appends %, and acknowledges it without waiting for its followers", stored.Node, value)
+	default:
+		a.Explain("% acknowledged % to % at %.", stored.Node, value, op.Client, returned.At)
+		a.Because(stored, "", "% appends % to %, and goes on to acknowledge it", stored.Node, value, name)
+	}
+
+	powerLoss := faults.From(stored).First(func(m engine.Moment) bool {
+		return m.Name == "crash" && m.Node == stored.Node && strings.Contains(m.Text, "disk=lost")
+	})
+	elected := a.Past.Remembered(leaderElected).Last(func(m engine.Moment) bool { return m.Text == name && m.N > 0 })
+	old, _ := engine.Find[*broker](&a.Global, stored.Node)
+	kept := false
+	for i := 0; old != nil && at.Partition < len(old.replicas) && i < len(old.replicas[at.Partition].log); i++ {
+		kept = kept || old.replicas[at.Partition].log[i].Value == value
+	}
+	switch leader := brokerOf(elected); {
+	case powerLoss.Happened() && !kept:
+		a.Explain("Then it lost power before the record had been flushed to disk.")
+		a.BecauseOf(powerLoss)
+		a.Because(a.Past.Present(), engine.At(stored.Node), "% was only in the page cache, and no replica that can lead has it on disk", value)
+	case elected.Happened() && leader != stored.Node:
+		a.Explain("The new leader of %, %, does not have it.", name, leader)
+		becauseFault(a, faults.Before(elected))
+		a.Because(elected, engine.At(leader), "% elects % leader of %, although it lacks %", elected.Node, leader, name, value)
+		if kept {
+			a.Because(a.Past.Present(), engine.At(stored.Node), "% still has %, but must truncate its log to match %'s when it rejoins", stored.Node, value, leader)
+		} else {
+			a.Because(a.Past.Present(), engine.At(stored.Node), "% no longer has % either", stored.Node, value)
+		}
+	default:
+		a.Explain("No replica that can become leader has it.")
+		becauseFault(a, faults)
+		a.Because(a.Onset(), "", "No replica that can lead % has % any more", name, value)
+	}
+}
+
+// becauseFault adds the latest fault among some actions, at the first action of its moment.
+func becauseFault(a *engine.Answer, actions engine.Moments) {
+	last := actions.Last(engine.IsFault)
+	a.BecauseOf(actions.First(func(m engine.Moment) bool { return engine.IsFault(m) && m.At == last.At }))
+}
+
+// explainDuplicate tells a record that was appended twice from one that was processed twice.
+func explainDuplicate(a *engine.Answer, fault engine.Moment) {
+	op := a.History.Op(a.Duplicated[0].Op)
+	send, _ := op.In.(Send)
+	records := say.Count(len(a.Duplicated), "record was", "records were")
+	twice := func(topic string) (first, last engine.Moment, ok bool) {
+		all := a.Past.Remembered(topic).From(a.Past.Called(op.ID))
+		first, last = all.First(withText(send.Value)), all.Last(withText(send.Value))
+		return first, last, first.Event != last.Event
+	}
+	if first, last, ok := twice(leaderAppended); ok {
+		a.Conclude(engine.Broken, "Duplicated", "% written twice", records)
+		a.Explain("% had no acknowledgment for %, so it sent the record again.", op.Client, send.Value)
+		a.Because(first, "", "% appends %, but its acknowledgment does not reach % in time", first.Node, send.Value, op.Client)
+		becauseFault(a, a.Past.Actions().Before(last))
+		a.Because(last, "", "% takes the retry for a new record, and appends % again", last.Node, send.Value)
+	} else if first, last, ok := twice(recordProcessed); ok {
+		a.Conclude(engine.Broken, "Duplicated", "% processed twice", records)
+		a.Explain("A partition's new owner starts at the last committed offset, which was before %.", send.Value)
+		a.Because(first, "", "% processes %", first.Node, send.Value)
+		a.BecauseOf(fault)
+		a.Because(last, "", "% processes % again", last.Node, send.Value)
+	}
+}
