@@ -61,6 +61,7 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		delete(c.calls, e.Call)
 		k.BackingOff = false
 		c.retries++
+		out.Remember(retried, k.Charge.Order, 0)
 		c.send(k, out)
 	}
 }

@@ -55,6 +55,7 @@ var Protocol = engine.Protocol{
 	Seconds: true,
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Statuses: []engine.Status{
 		{Name: "idle", Shape: engine.Circle, Means: "has no charge at the card network", AtOnce: true},
 		{Name: "charging", Shape: engine.Diamond, Means: "is waiting for the card network", AtOnce: true},

@@ -82,6 +82,7 @@ func (p *provider) repeat(call int, c Charge, number int, out *engine.Out) Respo
 		out.Note("% has seen the key %, so it replays the result of % and charges nothing.", p.ID, c.IdempotencyKey, chargeID(number))
 		r.Status, r.Charge, r.Replayed = first.Status, number, true
 		p.replays++
+		out.Remember(replayed, c.Order, int64(number))
 	}
 	return r
 }
@@ -89,6 +90,9 @@ func (p *provider) repeat(call int, c Charge, number int, out *engine.Out) Respo
 func (p *provider) decide(number int, out *engine.Out) {
 	p.write(record{Decided: number}, out)
 	paid := &p.payments[number-1]
+	if paid.Status == statusOK {
+		out.Remember(charged, paid.Charge.Order, int64(number))
+	}
 	switch c := &paid.Charge; {
 	case paid.Status == statusDeclined:
 		out.Note("The card network declines % for order %.", chargeID(number), c.Order)

@@ -24,11 +24,19 @@ func sandbox() *engine.Sandbox {
 				return []string{"link n1 c1 loss=50%"}
 			}},
 			incident.Slow("Slow the provider", provider, "10%"),
-			incident.Crash("Kill the provider", provider),
-			incident.Repair(),
+			incident.Asking("Was the card charged, or not?", incident.Crash("Kill the provider", provider)),
+			incident.Between(nil, incident.Repair(), restoreLink),
 		},
 		Warmup: 3 * engine.Second,
 		Settle: 10 * engine.Second,
 		Fixes:  []string{"generate-keys=true", "generate-keys=true key-ttl=24h"},
 	}
+}
+
+// restoreLink ends the loss of responses, which heal does not.
+func restoreLink(s *engine.Snapshot) []string {
+	if !s.Impaired {
+		return nil
+	}
+	return []string{"link n1 c1"}
 }

@@ -1,6 +1,8 @@
 package rabbitmq
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/lives"
@@ -218,6 +220,7 @@ func (n *broker) publish(in engine.Input, m *basicPublish, out *engine.Out) {
 		if p.MessageTTL > 0 {
 			e.Expires = in.Now + engine.Time(p.MessageTTL)
 		}
+		out.Remember(jobEnqueued, m.Job, 0)
 		n.submit(&e, out)
 	}
 }
@@ -225,6 +228,7 @@ func (n *broker) publish(in engine.Input, m *basicPublish, out *engine.Out) {
 // unroutable drops or returns a message that matches no binding. It is still confirmed.
 func (n *broker) unroutable(from engine.NodeID, m *basicPublish, out *engine.Out) {
 	out.ObserveUnsynced(Gone{m.Job})
+	out.Remember(jobUnroutable, m.Job, 0)
 	if m.Mandatory {
 		out.Note("No binding matches routing key “%”, so % returns the mandatory message % to the publisher.", m.Key, n.ID, m.Job)
 		out.SendUnsynced(from, basicReturn{m.Seq, m.Job})
@@ -269,6 +273,7 @@ func (n *broker) discard(from string, m *message, why string, out *engine.Out) {
 		out.NoteOne(n.narrates(), "% dead-letters %: %.", n.ID, m.Job, reasonText(why))
 	} else {
 		out.NoteOne(n.narrates(), "% drops %: %.", n.ID, m.Job, reasonText(why))
+		out.Remember(jobDropped, m.Job, int64(slices.Index(deaths[:], why)))
 		out.ObserveUnsynced(Gone{m.Job})
 	}
 	n.submit(&e, out)
@@ -320,6 +325,7 @@ func (n *broker) send(m *message, c *channel, out *engine.Out) {
 		out.SendUnsynced(c.To, d)
 	}
 	if m.Redelivered {
+		out.Remember(jobRedelivered, m.Job, int64(c.To.Index()))
 		if n.redelivered++; n.redelivered == 1 {
 			out.Chapter("% is redelivered", m.Job)
 		}

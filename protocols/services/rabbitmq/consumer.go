@@ -142,6 +142,7 @@ func (w *consumer) onDeliver(from engine.NodeID, e basicDeliver, out *engine.Out
 			w.ack(&e, out)
 		}
 		out.Observe(unfinished{e.Job, 1})
+		out.Remember(jobAckedEarly, e.Job, 0)
 		e.Channel = 0
 	}
 	w.waiting = append(w.waiting, e)
@@ -217,6 +218,7 @@ func (w *consumer) effect(t *task, out *engine.Out) {
 	out.NoteOne(w.begun <= narrationLimit, "% finishes processing %.", w.ID, t.Job)
 	w.effects = append(w.effects, t.Job)
 	out.Append(diskEffects, t.Job)
+	out.Remember(jobProcessed, t.Job, 0)
 }
 
 // needsAck reports whether the broker is still waiting for an ack of this delivery.

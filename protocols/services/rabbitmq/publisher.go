@@ -108,6 +108,7 @@ func (p *publisher) publish(op engine.OpID, e Publish, out *engine.Out) {
 	if e.Job == "" {
 		e.Job = defaultName(p.ID, p.lastJob, op)
 	}
+	out.Remember(jobPublished, e.Job, int64(op))
 	m := basicPublish{Job: e.Job, Key: e.Key, Persistent: p.Params.Persistent, Mandatory: p.Params.Mandatory, Poison: e.Poison}
 	if !p.Params.Confirms {
 		out.Send(p.broker(p.Of('n')), m)

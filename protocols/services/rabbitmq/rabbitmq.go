@@ -43,6 +43,7 @@ var Protocol = engine.Protocol{
 	Panels:   panels(),
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 }
 
 // exploration is the default search: two messages, one consumer, and up to one crash and three timeouts.

@@ -1,0 +1,213 @@
+package rabbitmq
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/serving"
+)
+
+// The topics that nodes remember. The text of each is a job.
+const (
+	jobPublished   = "published" // N is the operation
+	jobEnqueued    = "enqueued"
+	jobUnroutable  = "unroutable"
+	jobDropped     = "dropped"     // N is an index into deaths
+	jobRedelivered = "redelivered" // N is the consumer's number
+	jobAckedEarly  = "ackedEarly"
+	jobProcessed   = "processed"
+)
+
+var deaths = [...]string{maxLen, expired, rejected, deliveryLimit}
+
+// answer says what became of the confirmed messages.
+func answer(a *engine.Answer) {
+	published := a.Service(serving.Window, func(op engine.Op) bool { return serving.Of[Publish](op) && !op.Unsure })
+	server, ready, unacked := &broker{}, 0, 0
+	for _, n := range engine.Each[*broker](a.Running) {
+		if n.serves && (!server.serves || n.applied > server.applied) {
+			server = n
+		}
+	}
+	var trouble *queue // the first that holds a poison message, or whose consumers don't keep up
+	for _, q := range server.queues {
+		if q.Name == dead {
+			continue
+		}
+		ready, unacked = ready+q.Ready, unacked+len(q.Jobs)-q.Ready
+		if _, healthy := consumersOf(a, server, q); trouble == nil && (poisonIn(q) != nil || len(q.Jobs) > 0 && !healthy) {
+			trouble = q
+		}
+	}
+	confirmed := a.Count("Confirmed", "%", published.Acknowledged).Noting("of % published", len(a.Past.Remembered(jobPublished)))
+	confirmed.When(published.Failing, engine.Degraded)
+	a.Count("Ready", "%", ready).Noting("and % unacked", unacked).When(trouble != nil, engine.Degraded)
+	a.CountLost("Lost")
+	a.CountDuplicated("Duplicated")
+	a.Count("Redelivered", "%", len(a.Past.Remembered(jobRedelivered)))
+
+	fault := serving.LastFault(&a.Snapshot)
+	switch {
+	case len(a.Lost) > 0:
+		explainLoss(a, fault)
+	case len(a.Duplicated) > 0:
+		explainDuplicate(a)
+	case trouble != nil:
+		explainBacklog(a, server, trouble, fault)
+	case published.Failing:
+		explainRefusals(a, server, fault, &published)
+	case server.serves && published.Acknowledged > 0:
+		explainProgress(a, fault, &published)
+	}
+	if a.Detail == "" {
+		a.Explain("The broker has confirmed %, and holds %.", say.Count(published.Acknowledged, "message", "messages"), server.stored)
+	}
+}
+
+// consumersOf returns the consumer that a queue's trouble is due to, if any, and whether one of its consumers runs at full speed.
+func consumersOf(a *engine.Answer, n *broker, q *queue) (faulty engine.NodeID, healthy bool) {
+	for _, id := range a.OfRole("consumer") {
+		switch m := a.Member(id); {
+		case n.Params.Queues == own && q.Name != id.String(), n.Params.Queues == shared && q.Name != jobs:
+		case m.Down || m.Paused || m.Slow:
+			faulty = id
+		default:
+			healthy = true
+		}
+	}
+	return faulty, healthy || faulty == 0
+}
+
+func poisonIn(q *queue) *message {
+	if i := slices.IndexFunc(q.Jobs, func(m *message) bool { return m.Poison && m.Returned > 0 }); i >= 0 {
+		return q.Jobs[i]
+	}
+	return nil
+}
+
+func about(job string) func(engine.Moment) bool {
+	return func(m engine.Moment) bool { return m.Text == job }
+}
+
+// jobOf returns the event at which an operation's job was published.
+func jobOf(a *engine.Answer, op engine.OpID) engine.Moment {
+	return a.Past.Remembered(jobPublished).First(func(m engine.Moment) bool { return m.N == int64(op) })
+}
+
+func explainLoss(a *engine.Answer, fault engine.Moment) {
+	sent := jobOf(a, a.Lost[0].Op)
+	job, confirmed := sent.Text, !a.History.Op(a.Lost[0].Op).Unsure
+	find := func(topic string) engine.Moment { return a.Past.Remembered(topic).From(sent).Last(about(job)) }
+	enqueued, dropped, early, unroutable := find(jobEnqueued), find(jobDropped), find(jobAckedEarly), find(jobUnroutable)
+	crashOf := func(m engine.Moment) engine.Moment {
+		return a.Past.Actions().From(m).First(func(c engine.Moment) bool { return engine.Is("crash", "lose", "remove")(c) && c.Node == m.Node })
+	}
+	messages := say.Count(len(a.Lost), "message was", "messages were")
+	if confirmed {
+		messages = say.Count(len(a.Lost), "confirmed message was", "confirmed messages were")
+		a.Because(enqueued, "", "% enqueues %, and confirms it", enqueued.Node, job)
+	} else {
+		a.Because(sent, "", "% publishes %, and asks for no confirm", sent.Node, job)
+	}
+	a.Conclude(engine.Broken, "Data lost", "% lost", messages)
+	switch {
+	case dropped.Happened() && dropped.N >= 0:
+		if deaths[dropped.N] == maxLen {
+			a.Label, a.Title = "Overflow", a.Title+" when the queue overflowed"
+			a.Explain("A full queue dropped its oldest ready message, %, to make room. The publisher is not told.", job)
+		} else {
+			a.Explain("% dropped %, because %.", dropped.Node, job, reasonText(deaths[dropped.N]))
+		}
+		if fault.Event < dropped.Event {
+			a.BecauseOf(fault)
+		}
+		a.Because(dropped, "", "% drops %: %", dropped.Node, job, reasonText(deaths[dropped.N]))
+	case unroutable.Happened():
+		a.Explain("A confirm says that the broker has handled a message, even if no queue got it.")
+		a.Because(sent, "", "% publishes %", sent.Node, job)
+		a.Because(unroutable, "", "No binding matches %'s routing key, so % drops it", job, unroutable.Node)
+	case early.Happened() && crashOf(early).Happened():
+		a.Title += " with " + early.Node.String()
+		a.Explain("The message % was acked before it was processed, so the broker had already deleted it.", job)
+		a.Because(early, "", "The message % is acked as soon as it is delivered to %", job, early.Node)
+		a.Because(crashOf(early), "", "% crashes before it has processed %", early.Node, job)
+	case enqueued.Happened() && crashOf(enqueued).Happened():
+		a.Title += " when " + enqueued.Node.String() + " crashed"
+		a.Explain("% had % only in memory.", enqueued.Node, job)
+		a.Because(crashOf(enqueued), "", "% crashes, and % is not on its disk", enqueued.Node, job)
+		back := a.Past.Actions().From(crashOf(enqueued)).First(func(m engine.Moment) bool { return m.Name == "restart" && m.Node == enqueued.Node })
+		a.Because(back, "", "% restarts without %, and the publisher will not send it again", back.Node, job)
+	default:
+		a.BecauseOf(fault)
+		a.Because(a.Onset(), "", "No queue or consumer has % any more", job)
+	}
+}
+
+func explainDuplicate(a *engine.Answer) {
+	sent := jobOf(a, a.Duplicated[0].Op)
+	job, done := sent.Text, a.Past.Remembered(jobProcessed).From(sent)
+	first, last, again := done.First(about(job)), done.Last(about(job)), a.Past.Remembered(jobRedelivered).From(sent).First(about(job))
+	a.Conclude(engine.Broken, "Duplicated", "% processed twice", say.Count(len(a.Duplicated), "message was", "messages were"))
+	a.BecauseOf(a.Past.Actions().Before(last).Last(engine.IsFault))
+	a.Because(first, "", "% processes %", first.Node, job)
+	if enqueues := a.Past.Remembered(jobEnqueued).From(sent); again.Happened() {
+		a.Explain("The broker had no ack for %, so it could not tell that the work was done.", job)
+		a.Because(again, "", "% has no ack for %, and redelivers it", again.Node, job)
+	} else if copied := enqueues.Last(about(job)); copied.Event != enqueues.First(about(job)).Event {
+		a.Explain("The publisher had no confirm for %, so it published it again.", job)
+		a.Because(copied, "", "% enqueues a second copy of %", copied.Node, job)
+	}
+	a.Because(last, "", "% processes % again", last.Node, job)
+}
+
+func explainBacklog(a *engine.Answer, n *broker, q *queue, fault engine.Moment) {
+	now := a.Past.Present()
+	if m := poisonIn(q); m != nil {
+		again, first := a.Past.Remembered(jobRedelivered).Last(about(m.Job)), a.Past.Remembered(jobEnqueued).Last(about(m.Job))
+		a.Conclude(engine.Degraded, "Poison loop", "The message % has failed %, and is requeued every time", m.Job, say.Count(m.Returned, "time", "times"))
+		a.Explain("It is never lost, but each attempt takes a consumer's time.")
+		a.Because(first, "", "% enqueues %", first.Node, m.Job)
+		a.Because(a.Past.Handled(basicReject{}).From(first).First(nil), "", "A consumer rejects it, and the broker puts it back in the queue")
+		a.Because(again, engine.At(engine.ID('w', int(again.N))), "The broker delivers % again", m.Job)
+		return
+	}
+	w, _ := consumersOf(a, n, q)
+	waiting := say.Count(len(q.Jobs), "message waits", "messages wait")
+	a.BecauseOf(fault)
+	if a.Member(w).Down {
+		a.Conclude(engine.Degraded, "No consumer", "Nothing is lost: % in the queue until % is back", waiting, w)
+		closed := a.Past.Handled(engine.Closed{}).From(fault).First(func(m engine.Moment) bool { return m.Peer == w })
+		a.Because(closed, "", "% sees the connection close, and requeues what % had not acked", closed.Node, w)
+	} else {
+		a.Conclude(engine.Degraded, "Backlog", "Nothing is lost, but % for % to catch up", waiting, w)
+		a.Because(now, engine.At(w), "% holds % without an ack", w, say.Count(len(q.Jobs)-q.Ready, "delivery", "deliveries"))
+	}
+	a.Because(now, engine.At(n.ID), "The queue keeps the other messages: % ready", say.Count(q.Ready, "is", "are"))
+}
+
+func explainRefusals(a *engine.Answer, n *broker, fault engine.Moment, published *engine.Service) {
+	a.Conclude(engine.Degraded, "Not confirming", "No confirmed message is lost, but new ones get no confirm")
+	if slices.ContainsFunc(n.queues, n.full) {
+		a.Conclude(engine.Degraded, "Queue full", "The full queue rejects new messages, and loses no confirmed one")
+	}
+	a.Explain("The publisher is still responsible for %.", say.Count(published.Failed+published.Open, "message", "messages"))
+	a.BecauseOf(fault)
+	a.Because(published.FirstFailure, "", "The broker refuses a message, and tells %", published.FirstFailure.Node)
+	a.Because(a.Past.Present(), engine.At(a.OfRole("broker")[0]), "Messages still go unconfirmed")
+}
+
+func explainProgress(a *engine.Answer, fault engine.Moment, published *engine.Service) {
+	a.Conclude(engine.Good, "Nothing lost", "Every confirmed message has been processed or is still held")
+	if published.Failed > 0 {
+		a.Explain("The broker refused %, and told the publisher.", say.Count(published.Failed, "message", "messages"))
+	}
+	a.BecauseOf(fault)
+	again, done := a.Past.Remembered(jobRedelivered).From(fault).First(nil), a.Past.Remembered(jobProcessed).Last(nil)
+	if a.Because(again, "", "% still has %, which was never acked, and redelivers it", again.Node, again.Text); !again.Happened() {
+		kept := a.Past.Remembered(jobEnqueued).From(fault).First(nil)
+		a.Because(kept, "", "% enqueues %, and keeps it until it is acked", kept.Node, kept.Text)
+	}
+	a.Because(published.FirstFailure, "", "The broker refuses a message, and tells %", published.FirstFailure.Node)
+	a.Because(done, "", "% processes %", done.Node, done.Text)
+}
