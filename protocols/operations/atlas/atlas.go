@@ -42,6 +42,7 @@ var Protocol = engine.Protocol{
 	Panels:   panels(),
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Spans:    spans(),
 }
 

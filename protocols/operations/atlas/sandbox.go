@@ -24,9 +24,10 @@ func sandbox() *engine.Sandbox {
 		Incidents: []engine.Incident{
 			{Title: "Break an instance", Chapter: "% returns errors", Icon: "command", Lines: incident.First(healthy, "command % fail")},
 			incident.Slow("Slow an instance", healthy, "4%"),
-			{Title: "Kill all instances", Chapter: "Every instance crashes", Icon: "crash", Lines: incident.All(incident.Role("instance"), "crash %")},
-			incident.Crash("Kill a mirror", incident.Role("atlas")),
-			incident.Crash("Kill the publisher", incident.Role("publish")),
+			{Title: "Kill all instances", Chapter: "Every instance crashes", Icon: "crash", Lines: incident.All(incident.Role("instance"), "crash %"),
+				Question: "Does a total outage fire an alert?"},
+			incident.Asking("Do alerts survive losing a mirror?", incident.Crash("Kill a mirror", incident.Role("atlas"))),
+			incident.Asking("Who notices when the metrics stop?", incident.Crash("Kill the publisher", incident.Role("publish"))),
 			serving.Repair(serving.Matching(func(i *instance) bool { return i.fails }), "command % recover"),
 		},
 		Warmup: 60 * engine.Second,

@@ -157,6 +157,7 @@ func (c *endpoint) handleHello(p Packet, hello ClientHello, out *engine.Out) (wh
 			c.refused++
 			out.Note("% rejects replayed early data: it has already seen this ClientHello.", c.ID)
 			out.Chapter("Early data is rejected")
+			out.Remember(stopped, "it has already seen this early data", 0)
 			return nil, l, false
 		}
 		if what, ok = hello.Early.Open(c.identity(), sealed.Certificate(p.From), p.N); ok {
@@ -192,6 +193,7 @@ func (c *endpoint) handleRecord(p Packet, b sealed.Box, out *engine.Out) (what a
 	c.refused++
 	out.Note("% rejects the TLS record: it does not decrypt as the next record of any connection.", c.ID)
 	out.Chapter("TLS rejects a record")
+	out.Remember(stopped, "it is not the next TLS record of any connection", 0)
 	return nil, l, false
 }
 

@@ -64,6 +64,9 @@ func (s *files) write(w *Order, user engine.NodeID, out *engine.Out) {
 	if w.Named {
 		f.For = user
 		out.Observe(Named{user, w.File})
+		if folder(w.File) != user.String() {
+			out.Remember(fileOverwritten, w.File, 0)
+		}
 	}
 	if i := slices.IndexFunc(s.files, func(old File) bool { return old.Name == f.Name }); i >= 0 {
 		s.files[i] = f

@@ -101,6 +101,7 @@ func (x *network) stealToken(body any, out *engine.Out) {
 	}
 	if t != (Token{}) && !slices.Contains(x.tokens, t) {
 		x.tokens = append(x.tokens[max(0, len(x.tokens)-openMax+1):], t)
+		out.Remember(tokenCaptured, t.Claims.User.String(), 0)
 		if len(x.tokens) == 1 {
 			out.Chapter("A token is captured")
 		}
@@ -122,6 +123,7 @@ func (x *network) replay(op engine.OpID, e Replay, out *engine.Out) {
 	}
 	out.Note("% replays packet % to %: %.", x.ID, x.first+i+1, p.To, describe(p.Body))
 	out.Chapter("A packet is replayed")
+	out.Remember(attacked, "replayed", int64(x.first+i+1))
 	if p.To != x.ID {
 		out.Send(p.To, p)
 	}
@@ -148,6 +150,7 @@ func (x *network) forge(e Forge, out *engine.Out) {
 	}
 	out.Note("% sends % a forged request in %’s name: %.", x.ID, to, r.Terms.User, (&Request{Terms: r.Terms, Token: r.Token}).text())
 	out.Chapter("A request is forged")
+	out.Remember(attacked, "forged", 0)
 	if x.Params.Channel == plain {
 		out.Send(to, Packet{From: from, To: to, N: x.nextID(), Body: r})
 		return

@@ -58,11 +58,13 @@ func (s *payments) pay(r *Request, l serverConn, out *engine.Out) {
 	case !s.Params.NoNonce && s.nonces[Asked{user, n}]:
 		out.Note("% has already paid %’s transfer with %, so it does not pay again.", s.ID, user, nonceText(n))
 		out.Chapter("A used nonce is detected")
+		out.Remember(stopped, "it has already paid this nonce", 0)
 	default:
 		p := Payment{user, n, t.To, t.Amount}
 		s.paid = append(s.paid, p)
 		s.index(p)
 		out.Append(onDiskPaid, p)
+		out.Remember(paymentMade, transferName(user, t), int64(len(s.paid)-1))
 		out.Observe(Moved{user, n, s.Params.Signed})
 		out.Note("% pays $% to % from %’s account.", s.ID, strconv.Itoa(t.Amount), t.To, user)
 	}

@@ -44,6 +44,7 @@ var Protocol = engine.Protocol{
 
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Layout:   engine.Star,
 	Statuses: statuses(),
 	Kinds:    kinds(),

@@ -120,6 +120,9 @@ func (s *service) reject(l serverConn, why any, out *engine.Out) {
 	s.refused++
 	out.Note("% rejects the request with %.", s.ID, engine.TextOf(why))
 	out.Chapter("A request is rejected")
+	if out.Explains() {
+		out.Remember(stopped, engine.TextOf(why), 0)
+	}
 	s.respond(l, why, out)
 }
 

@@ -34,6 +34,7 @@ func (p *process) Step(in engine.Input, out *engine.Out) {
 		out.Return(in.Op, p.send(e, out))
 	case Note:
 		p.noted, p.notes = p.money, p.notes+1
+		out.Remember(balanceNoted, "", int64(p.money))
 		out.Note("% records its balance of % without sending markers.", p.ID, dollars(p.money))
 		out.Return(in.Op, Done{})
 	case Snapshot:
@@ -89,6 +90,7 @@ func (p *process) record(snapshot int, out *engine.Out) *localSnapshot {
 	for _, id := range p.Peers() {
 		started.Channels = append(started.Channels, channel{From: id, Open: true})
 	}
+	out.Remember(balanceRecorded, dollars(p.money), int64(snapshot))
 	p.locals, p.last = append(p.locals, started), max(p.last, snapshot)
 	if p.Params.MarkerLate {
 		out.SetTimer(markers{snapshot}, markerDelay)
@@ -112,6 +114,7 @@ func (p *process) receiveMarker(from engine.NodeID, snapshot int, out *engine.Ou
 	}
 	c.Open = false
 	if own.complete() {
+		out.Remember(markersComplete, "", int64(snapshot))
 		out.Note("% has received a marker on every channel and finishes recording snapshot %.", p.ID, snapshot)
 		if len(own.Asked) > 0 {
 			out.Chapter("% has all markers", p.ID)
@@ -132,6 +135,7 @@ func (p *process) receive(from engine.NodeID, amount int, out *engine.Out) {
 		if c := p.locals[i].from(from); c.Open {
 			c.Transfers++
 			c.Money += amount
+			out.Remember(transferRecorded, dollars(amount)+" from "+from.String(), int64(p.locals[i].Snapshot))
 			recorded = true
 		}
 	}

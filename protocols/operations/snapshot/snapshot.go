@@ -36,6 +36,7 @@ var Protocol = engine.Protocol{
 
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Layout:  engine.Ring,
 	Epoch:   "snapshot",
 	Statuses: []engine.Status{

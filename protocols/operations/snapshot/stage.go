@@ -44,7 +44,7 @@ func (p *process) draw(c *engine.Card, own *localSnapshot) {
 
 // drawTotal adds the card with snapshot number last, or with the balances that were recorded without markers if those are more recent.
 func drawTotal(s *engine.Scene, last int) {
-	c, naive := s.Inset("snapshot", "Snapshot", engine.EyeIcon, 3), lastRecordedWithoutMarkers(s, last)
+	c, naive := s.Inset("snapshot", "Snapshot", engine.EyeIcon, 3), lastRecordedWithoutMarkers(&s.Snapshot, last)
 	count := len(s.Members)
 	table := c.Table(count, engine.Column{Chars: 3}, engine.Column{Name: "balance", Chars: 6}, engine.Column{Name: "in flight to it", Chars: 6})
 	total, done := 0, 0
@@ -88,7 +88,7 @@ func drawTotal(s *engine.Scene, last int) {
 const opsSearched = 500
 
 // lastRecordedWithoutMarkers reports whether the latest recording came from the note command. last is the latest snapshot's number.
-func lastRecordedWithoutMarkers(s *engine.Scene, last int) bool {
+func lastRecordedWithoutMarkers(s *engine.Snapshot, last int) bool {
 	for op := range s.Recent(opsSearched) {
 		switch op.In.(type) {
 		case Note:

@@ -14,6 +14,7 @@ func (c *cache) Step(in engine.Input, out *engine.Out) {
 		c.pages = map[string]int{}
 	case Get:
 		if sold, has := c.pages[e.Item]; has {
+			out.Remember(cacheHit, e.Item, int64(sold))
 			out.Send(in.From, Yes{e.Call, sold})
 		} else {
 			out.Send(in.From, No{e.Call})

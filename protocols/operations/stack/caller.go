@@ -90,6 +90,7 @@ func (a *caller[J]) markUnavailable(id engine.NodeID, out *engine.Out) bool {
 		return false
 	}
 	a.unavailable = append(a.unavailable, unavailable{Node: id})
+	out.Remember(skipped, id.String(), 0)
 	out.SetTimer(again{id}, failTimeout)
 	return true
 }

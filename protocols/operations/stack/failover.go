@@ -84,6 +84,7 @@ func (s *store) maybeTakeOver(out *engine.Out) {
 	}
 	out.Note("% takes over as leader after % without a heartbeat.", s.ID, s.Params.Takeover)
 	out.Chapter("% takes over", s.ID)
+	out.Remember(tookOver, "", 0)
 	s.Since = s.Epoch
 	out.Persist(onDisk, &s.kept)
 	out.Observe(Leads{s.Epoch, s.Books})

@@ -24,14 +24,15 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			incident.Crash("Kill the primary", incident.Status("leading")),
-			incident.Crash("Kill an app server", incident.Role("app")),
-			incident.Crash("Kill the cache", incident.Role("cache")),
-			incident.Crash("Kill the balancer", incident.Role("balancer")),
-			{Title: "Order a cached item", Chapter: "A chair is ordered", Icon: "command", Lines: incident.First(incident.Role("visitors"), "command % order chair")},
+			incident.Asking("Does the shop survive losing an app server?", incident.Crash("Kill an app server", incident.Role("app"))),
+			incident.Asking("Does the shop survive losing its cache?", incident.Crash("Kill the cache", incident.Role("cache"))),
+			incident.Asking("Does the shop survive losing its load balancer?", incident.Crash("Kill the balancer", incident.Role("balancer"))),
+			{Title: "Order a cached item", Chapter: "A chair is ordered", Icon: "command", Lines: incident.First(incident.Role("visitors"), "command % order chair"),
+				Question: "Does a page show the latest order?"},
 			incident.Repair(),
 		},
 		Warmup: 6 * engine.Second,
 		Settle: 14 * engine.Second,
-		Fixes:  []string{"copies=sync", "cache=0 queue=0", "copies=sync cache=0 queue=0"},
+		Fixes:  []string{"copies=sync", "copies=sync store=3", "failover=by-itself", "cache=0 queue=0", "copies=sync cache=0 queue=0"},
 	}
 }

@@ -55,6 +55,7 @@ var Protocol = engine.Protocol{
 	Panels:   panels(),
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Spans:    spans(),
 }
 

@@ -107,6 +107,7 @@ func (s *store) serve(r request, out *engine.Out) {
 	}
 	if s.Books.add(r.Item, r.Order) {
 		out.Persist(onDisk, &s.kept)
+		out.Remember(orderStored, itemLabel(r.Item, r.Order), 0)
 		s.scheduleReplication(out)
 	}
 	s.waiting = append(s.waiting, pendingAck{r, s.Books.count()})

@@ -45,6 +45,7 @@ func (v *visitors) Step(in engine.Input, out *engine.Out) {
 		if v.items = append(v.items, uint8(itemIndex(item))); len(v.items) == 1 {
 			v.firstOrder = in.Op
 		}
+		out.Remember(orderPlaced, itemLabel(item, v.placed[itemIndex(item)]), int64(in.Op))
 		v.call(visit{in.Op, true, item, v.placed[itemIndex(item)]}, v.addresses(), out)
 	case Response:
 		if c, open := v.finishCall(e.Call, out); open {

@@ -1,0 +1,134 @@
+package stack
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/serving"
+)
+
+// The topics that nodes remember.
+const (
+	orderPlaced = "placed" // the text is the order's label, and N its operation
+	orderStored = "stored" // by a primary
+	tookOver    = "tookOver"
+	cacheHit    = "hit"     // the text is the item, and N the number sold
+	skipped     = "skipped" // the text is a node that has timed out
+)
+
+// overdue is how long a request, or an order in the queue, may wait before the shop counts as unavailable.
+const overdue = 5 * engine.Second
+
+// answer says whether confirmed orders are safe, whether pages are current, and whether shoppers are served.
+func answer(a *engine.Answer) {
+	fault := serving.LastFault(&a.Snapshot)
+	t, orders := serving.Measure(&a.Snapshot, fault, overdue, func(engine.Op) bool { return true }), a.Service(overdue, serving.Of[Order])
+	stuck := len(a.Waiting) > 0 && a.Since(a.Past.Returned(a.Waiting[0].Op)) >= overdue
+	failing := t.Failing() || orders.Failing
+	if c := a.Count("Orders confirmed", "%", orders.Acknowledged).Noting("of %", orders.Sent); stuck {
+		c.Noting("% still queued", len(a.Waiting)).When(true, engine.Degraded)
+	}
+	a.CountLost("Lost orders")
+	a.CountStale("Stale pages")
+	a.Count("Failed requests", "%", t.Failed).Noting("of %", t.Sent).When(failing, engine.Degraded)
+	t.CountP99(a)
+
+	takeover := a.Past.Remembered(tookOver).From(fault).Last(nil)
+	switch {
+	case len(a.Lost) > 0:
+		explainLoss(a)
+	case len(a.Duplicated) > 0:
+	case failing:
+		a.Conclude(engine.Degraded, "Unavailable", "No confirmed order is lost, but % of requests fail", t.FailureRate())
+		if !t.Failing() {
+			a.Title = "No confirmed order is lost, but new orders are not confirmed"
+		}
+		a.BecauseOf(fault)
+		becauseTookOver(a, takeover)
+		a.Because(t.FirstFailure, "", "A request has nowhere else to go, and fails")
+		a.Because(a.Past.Present(), engine.At(a.OfRole("visitors")[0]), "Requests are still waiting or failing")
+	case stuck:
+		explainQueue(a, fault, takeover)
+	case len(a.Stale) > 0:
+		explainStalePage(a)
+	case t.Served > 0:
+		a.Conclude(engine.Good, "Healthy", "The shop is serving, and has every confirmed order")
+		if m := a.Member(fault.Node); m.Down {
+			a.Conclude(engine.Good, "Still serving", "The shop works without %, and has every confirmed order", m.ID)
+		}
+		a.Explain("% failed, and the slowest took %.", say.Count(t.FailedSince, "request", "requests"), t.Slowest)
+		a.BecauseOf(fault)
+		skip := a.Past.Remembered(skipped).From(fault).First(nil)
+		if becauseTookOver(a, takeover); !takeover.Happened() {
+			a.Because(skip, "", "A request to % times out, so % skips it and tries elsewhere", skip.Text, skip.Node)
+		}
+		a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))
+		a.Because(t.LastSuccess, "", "Requests succeed")
+	}
+	t.Summarize(a)
+}
+
+func becauseTookOver(a *engine.Answer, m engine.Moment) {
+	a.Because(m, "", "% has had no heartbeat from the primary, and takes over", m.Node)
+}
+
+// labelOf returns the name of an operation's order: "table 9".
+func labelOf(a *engine.Answer, op engine.OpID) string {
+	return a.Past.Remembered(orderPlaced).First(func(m engine.Moment) bool { return m.N == int64(op) }).Text
+}
+
+func explainLoss(a *engine.Answer) {
+	op := a.Lost[0].Op
+	label := labelOf(a, op)
+	stored := a.Past.Remembered(orderStored).From(a.Past.Called(op)).First(func(m engine.Moment) bool { return m.Text == label })
+	takeover := a.Past.Remembered(tookOver).From(stored).Last(func(m engine.Moment) bool { return m.Node != stored.Node })
+	a.Conclude(engine.Broken, "Orders lost", "% lost", say.Count(len(a.Lost), "confirmed order was", "confirmed orders were"))
+	if !stored.Happened() || !takeover.Happened() {
+		a.Because(a.Past.Returned(op), "", "The order % is confirmed", label)
+		a.BecauseOf(a.Past.Actions().Last(engine.IsFault))
+		a.Because(a.Onset(), "", "No machine has the order any more")
+		return
+	}
+	a.Title += " in the failover"
+	a.Explain("% stored the order %, but had not replicated it to %.", stored.Node, label, takeover.Node)
+	a.Because(stored, "", "% stores the order %, and acknowledges it before % has it", stored.Node, label, takeover.Node)
+	a.BecauseOf(a.Past.Actions().Before(takeover).Last(engine.IsFault))
+	a.Because(takeover, "", "% takes over as primary without the order %", takeover.Node, label)
+}
+
+func explainQueue(a *engine.Answer, fault, takeover engine.Moment) {
+	a.Conclude(engine.Degraded, "Orders queued", "No confirmed order is lost, but % in the queue", say.Count(len(a.Waiting), "is stuck", "are stuck"))
+	switch leader := primary(&a.Global); {
+	case leader == nil || a.Member(leader.ID).Down:
+		a.Explain("No database is running as the primary.")
+	case len(leader.waiting) > 0:
+		a.Explain("% waits for a replica to copy each order, and none responds.", leader.ID)
+	}
+	a.BecauseOf(fault)
+	becauseTookOver(a, takeover)
+	queue, op := engine.At(engine.ID(queues, 1)), a.Waiting[0].Op
+	a.Because(a.Past.Returned(op), queue, "The queue confirms the order % by itself", labelOf(a, op))
+	a.Because(a.Past.Present(), queue, "The queue keeps every order until a primary acknowledges it")
+}
+
+func explainStalePage(a *engine.Answer) {
+	var page stalePage
+	for _, l := range clientLogs(a.Running) {
+		if len(l.stale) > 0 && page.Op == 0 {
+			page = l.stale[0]
+		}
+	}
+	called, shown := a.Past.Called(page.Op), a.Past.Returned(page.Op)
+	a.Conclude(engine.Degraded, "Stale pages", "% missed a confirmed order", say.Count(len(a.Stale), "page has", "pages have"))
+	a.Explain("The % page showed % sold, although % had been confirmed.", page.Item, page.Sold, page.Confirmed)
+	for op := range a.Recent(a.History.Count()) {
+		if order, is := op.In.(Order); is && op.Acknowledged() && a.Past.Returned(op.ID).Event < called.Event && (order.Item == page.Item || order.Item == "") {
+			a.Because(a.Past.Returned(op.ID), "", "The order % is confirmed", labelOf(a, op.ID))
+			break
+		}
+	}
+	hit := a.Past.Remembered(cacheHit).Before(shown).From(called).First(func(m engine.Moment) bool { return m.Text == page.Item && m.N == int64(page.Sold) })
+	if a.Because(hit, "", "An order doesn't invalidate the cache, so % returns the old % page", hit.Node, page.Item); !hit.Happened() {
+		a.Because(called, "", "The % page is requested, and read from a copy that lacks an order", page.Item)
+	}
+	a.Because(shown, "", "The page shows % sold instead of %", page.Sold, page.Confirmed)
+}

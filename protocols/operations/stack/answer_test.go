@@ -1,0 +1,22 @@
+package stack
+
+import (
+	"testing"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/stagetest"
+)
+
+func TestAnswer(t *testing.T) {
+	count := func(s *engine.Snapshot) (n int) {
+		for _, x := range engine.Each[*visitors](&s.Global) {
+			n += x.confirmed.count()
+		}
+		return n
+	}
+	stagetest.CheckEndings(t, &Protocol, "Orders confirmed", count,
+		stagetest.Ending{Incidents: "Kill the primary", Verdict: engine.Broken, Says: "2 confirmed orders were lost in the failover"},
+		stagetest.Ending{Settings: "copies=sync", Incidents: "Kill the primary", Verdict: engine.Degraded, Says: "s2 waits for a replica"},
+		stagetest.Ending{Incidents: "Kill an app server", Verdict: engine.Good, Says: "works without a1"},
+	)
+}
