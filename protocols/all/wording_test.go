@@ -185,7 +185,9 @@ func textsOfEvents(w *sim.World, show func(where, text string)) {
 	for k := sim.EventID(1); k <= w.Count(); k++ {
 		e := trace.Event(k)
 		for note := range strings.Lines(string(trace.Bytes(e.Notes, uint32(e.NotesLen)))) {
-			show("narration", strings.TrimSpace(note))
+			if !strings.HasPrefix(note, string(engine.AsideMark)+"§§") { // what Out.Remember records is data for an answer, and is never shown
+				show("narration", strings.TrimSpace(note))
+			}
 		}
 		if e.Kind == sim.KindTimer {
 			if v, _, err := w.Table().Load(trace.Bytes(e.Off, e.Len)); err == nil {
