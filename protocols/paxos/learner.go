@@ -27,7 +27,7 @@ func (s *server) count(from engine.NodeID, m Accepted, out *engine.Out) {
 	if votes >= s.quorum() {
 		out.Note("% learns that % is chosen: % of % acceptors accepted it in ballot %.", s.ID, m.Value, votes, s.acceptors, m.Ballot)
 		if m.Ballot == s.ballot {
-			out.Chapter("% is chosen", m.Value)
+			out.Chapter("% learns %", s.ID, m.Value)
 		}
 		s.learn(m.Value, out)
 	}

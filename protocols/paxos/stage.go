@@ -85,7 +85,7 @@ func (h *history) drawProposer(s *engine.Scene, p proposal) *engine.Card {
 		proposes.Value(engine.BoldChip, "%", b.value)
 		switch {
 		case b.adopted():
-			proposes.Note = "the highest-ballot value in its promises"
+			proposes.Note = "highest-ballot value reported"
 		case b.highest().voted > 0:
 			proposes.Note, proposes.Mark = "ignores "+b.highest().value+" in its promises", engine.Undone
 		default:

@@ -65,6 +65,8 @@ func (h *history) drawTable(s *engine.Scene) {
 			}
 		}
 		switch line.Note = engine.Sprint("% of %", seen, h.acceptors); {
+		case seen >= h.majority() && b != h.chosen[0] && b.value == h.chosen[0].value:
+			line.Note = "again, " + line.Note
 		case seen >= h.majority():
 			line.Tag = b.value + " is chosen"
 			if b.value != h.chosen[0].value {

@@ -99,7 +99,7 @@ func (v *overview) drawOrderService(s *engine.Scene, focus *progress) *engine.Ca
 func (v *overview) drawService(s *engine.Scene, step Step, latest []*progress, focus *progress) {
 	c, b := s.Card(step.at(), step.service(), engine.DatabaseIcon, 1).Named(), v.books[step]
 	c.Span = 1
-	rows := c.Rows(v.ordersShown(), 3, 22)
+	rows := c.Rows(v.ordersShown(), 3, 20)
 	rows.Text = "no orders yet"
 	for _, p := range latest {
 		line := rows.Line(p.name())
@@ -107,7 +107,7 @@ func (v *overview) drawService(s *engine.Scene, step Step, latest []*progress, f
 		v.drawRecords(line, step, &p.deeds[step])
 	}
 	if v.choreographed() {
-		v.drawOutbox(c, b.Outbox, 19)
+		v.drawOutbox(c, b.Outbox, 17)
 	}
 	switch {
 	case v.failing(step):
@@ -145,7 +145,7 @@ func (v *overview) drawRecords(line *engine.Line, step Step, d *deed) {
 }
 
 func (v *overview) drawOutbox(c *engine.Card, events outbox, chars int) {
-	line := c.Rows(1, 7, chars).Line(v.params.eventStore())
+	line := c.Rows(1, 6, chars).Line(v.params.eventStore())
 	for _, e := range events {
 		line.Chip(engine.Unmarked, "%", e.What.String())
 	}
