@@ -205,16 +205,16 @@ export class Hand {
   }
 
   async #do({ verb, words, message, does }: Deed): Promise<void> {
-    const [first = ""] = words;
+    const [first = ""] = words, called = this.#lab?.figure?.shown()?.frame.names?.[first] ?? first;
     switch (verb) {
       case "crash":
       case "restart":
         await this.#tool("Crash", "Restart", "Crash or restart"); // the label depends on which nodes are down
-        return this.#row(`${verb === "crash" ? "Crash" : "Restart"} ${first}`);
+        return this.#row(`${verb === "crash" ? "Crash" : "Restart"} ${called}`);
       case "pause":
       case "resume":
         await this.#tool("Pause");
-        return this.#row(`${verb === "pause" ? "Pause" : "Resume"} ${first}`);
+        return this.#row(`${verb === "pause" ? "Pause" : "Resume"} ${called}`);
       case "skew":
         await this.#tool("Skew");
         return this.#fill("Skew", words);
