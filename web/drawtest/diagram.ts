@@ -60,7 +60,7 @@ export function pressesOnADiagramMeetTheirTargets(root: HTMLElement): string[] {
       const [a, b] = picture.pathOf("n4", "n5");
       return [
         meets(picture, middleOf(svg, '[data-card="n2"] .s'), "node n2"), meets(picture, [((a?.x ?? 0) + (b?.x ?? 0)) / 2, ((a?.y ?? 0) + (b?.y ?? 0)) / 2], "link n4 n5"),
-        picture.linked().length !== 12 && `${picture.linked().length} links can be cut; expected 10 between servers and 2 to clients`,
+        picture.linked().length !== 10 && `${picture.linked().length} links can be cut; expected only the 10 between servers`,
         svg.querySelector('[data-card="n2"] .timer')?.getAttribute("stroke-dasharray") !== "750 2000" && "n2's timer is not three quarters full",
       ];
     }),

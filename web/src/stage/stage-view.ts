@@ -190,9 +190,9 @@ export class StageView {
   #drawWires({ frame, detail = "full" }: Scene, stage: Stage, layout: Layout, streams: readonly Stream[], flags: ReadonlyMap<string, readonly string[]>): void {
     const wiring = (this.#wiring = new Wiring(stage, frame, layout, this.#router as Router, detail === "full"));
     // A node's flags straddle the top of its card. A frame's header is all that it has to keep free.
-    const solid = [...layout.boxes].filter(([, b]) => b.kind === "card" || b.kind === "crowd" || b.kind === "frame").map(([id, b]) => {
-      const above = flagsText(flags.get(b.parent === nodeOf(id) ? "" : nodeOf(id)) ?? []) ? 9 : 1;
-      return { ...b, y: b.y - above, h: (b.kind === "frame" ? headerHeight - 4 : b.h) + above };
+    const solid = [...layout.boxes].filter(([, b]) => b.kind === "card" || b.kind === "crowd" || b.kind === "frame").flatMap(([id, b]): Rect[] => {
+      const flag = flagsText(flags.get(b.parent === nodeOf(id) ? "" : nodeOf(id)) ?? []), w = widthOf(flag, "t-xs t-b") + 12;
+      return [{ ...b, y: b.y - 1, h: (b.kind === "frame" ? headerHeight - 4 : b.h) + 1 }, ...(flag ? [{ x: b.x + b.w - w - 7, y: b.y - 9, w, h: 9 }] : [])];
     });
     const labels = new Labels({ x: 0, y: 0, w: layout.width, h: layout.bottom }, [...solid, ...this.#framesTaken]);
     this.#streams = streamsByWire(streams, wiring);

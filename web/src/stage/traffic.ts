@@ -81,7 +81,10 @@ export class Traffic {
     for (const [flying, leg, at] of named.slice(0, rows ? 2 * maxNamed : maxNamed)) {
       const queued = flying.state === "waiting" ? (waiting.get(`${flying.from} ${flying.to}`) ?? 0) : 0;
       const whole = Say.message(flying.kind, flying.arg, flying.state === "flying" ? "" : queued > 1 ? Say.waiting(queued) : (flying.note ?? flying.state));
-      [whole, queued > 1 ? Say.waiting(queued) : flying.arg, flying.kind].some((text) => text && labels.write(this.#names, "t-xs t-b t-halo", text, [[leg, at], [{ ...leg, ux: leg.uy }, at]], 9));
+      // What waits at a card may be too close to it, so its name can also stand a little further back.
+      const places: [Leg, Point][] = [[leg, at], [{ ...leg, ux: leg.uy }, at]], back = { x: at.x - leg.ux * queueStep, y: at.y - leg.uy * queueStep };
+      const short = queued > 1 ? Say.waiting(queued) : rows && flying.arg.length < 3 ? "" : flying.arg;
+      [whole, short, flying.kind].some((text) => text && labels.write(this.#names, "t-xs t-b t-halo", text, queued ? [...places, [leg, back]] : places, 9));
     }
   }
 

@@ -154,7 +154,9 @@ export class Wiring {
   }
 
   /** The pairs of nodes that a declared link connects, and in a diagram all pairs of servers. It is empty on a stage too large to cut by hand. */
-  pairs(nodes: readonly string[]): [string, string][] {
+  pairs(all: readonly string[]): [string, string][] {
+    // A line across a circle divides its servers. The clients around it stay connected to all of them.
+    const nodes = all.filter((id) => !(this.#clients.has(id) && this.#box(id)?.large));
     return nodes.length > 24 ? [] : nodes.flatMap((a, i) => nodes.slice(i + 1).filter((b) => this.#covering(a, b) ?? this.#between(a, b)).map((b): [string, string] => [a, b]));
   }
 
