@@ -29,6 +29,7 @@ var Protocol = engine.Protocol{
 		Faults:   engine.Faults{Timeouts: 2, Crashes: 1},
 	},
 
+	Stage:    replicatedLog().Stage,
 	Answer:   replicatedLog().Answer,
 	Sandbox:  sandbox(),
 	Layout:   engine.Ring,

@@ -38,7 +38,7 @@ func kinds() []engine.Kind {
 }
 
 func panels() []engine.Panel {
-	return []engine.Panel{{Name: panelSlots, Kind: engine.LogPanel, Legend: "filled slots are known to be chosen; color shows the ballot in which the value was accepted"}}
+	return []engine.Panel{{Name: panelSlots, Kind: engine.LogPanel, Legend: "filled slots are known to be chosen; color shows the ballot in which the value was accepted", OnStage: true}}
 }
 
 func spans() []engine.Span {

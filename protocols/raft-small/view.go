@@ -25,7 +25,7 @@ func statuses() []engine.Status {
 }
 
 func panels() []engine.Panel {
-	return []engine.Panel{{Name: panelLogs, Kind: engine.LogPanel, Legend: "filled entries are known to be committed; color shows the entry's term"}}
+	return []engine.Panel{{Name: panelLogs, Kind: engine.LogPanel, Legend: "filled entries are known to be committed; color shows the entry's term", OnStage: true}}
 }
 
 func spans() []engine.Span {

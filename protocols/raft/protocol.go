@@ -45,6 +45,7 @@ var Protocol = engine.Protocol{
 	Assumes:    engine.Assumptions{WholeBatches: true},
 	Explore:    exploration(),
 
+	Stage:    replicatedLog().Stage,
 	Answer:   replicatedLog().Answer,
 	Sandbox:  sandbox(),
 	Layout:   engine.Ring,

@@ -53,7 +53,7 @@ func statusesOfServers() []engine.Status {
 
 func panels() []engine.Panel {
 	return []engine.Panel{
-		{Name: panelLogs, Kind: engine.LogPanel, Legend: "filled entries are committed; color shows the entry's term"},
+		{Name: panelLogs, Kind: engine.LogPanel, Legend: "filled entries are committed; color shows the entry's term", OnStage: true},
 		{Name: panelStore, Kind: engine.TablePanel, Legend: "each server's key-value state machine"},
 	}
 }

@@ -50,7 +50,7 @@ func (s *situation) countAll() {
 	}
 
 	switch f := s.failover; {
-	case !f.cause.Happened():
+	case !f.cause.Happened() || !f.won.Happened() && s.undisputed():
 		s.Count("Failover time", "–")
 	case f.won.Happened():
 		s.Count("Failover time", "%", f.won.At-f.cause.At)
@@ -204,6 +204,3 @@ func (s *situation) becauseCommitted(since engine.Moment) bool {
 func (s *situation) becauseOfCommit(commit engine.Moment) {
 	s.Because(commit, logOf(commit.Node), "A majority has % % %, so it is %", commit.Text, s.At, commit.N, s.Committed)
 }
-
-// logOf returns the end at which a step about a server's log is pinned.
-func logOf(id engine.NodeID) engine.End { return engine.At(id) }

@@ -173,5 +173,5 @@ func (s *situation) explainDiscard(d *discard) {
 	s.becauseOfCause()
 	s.Because(s.elected, "", "% wins % % without % in its log", leader.ID, s.Epoch, leader.Epoch, d.Text)
 	s.Because(s.Past.Actions().From(s.elected).Before(d.first).Last(engine.IsRepair), engine.At(d.first.Node), "")
-	s.Because(d.first, logOf(d.first.Node), "% replaces % % % with %'s entry", d.first.Node, d.Text, s.At, d.index, leader.ID)
+	s.Because(d.first, logOf(d.first.Node), "% overwrites % with what % has % %", d.first.Node, d.Text, leader.ID, s.At, d.index)
 }

@@ -52,6 +52,9 @@ type Entry struct {
 	Committed bool // as far as this server knows
 }
 
+// isFiller reports whether an entry has the value that the disk action makes up when it is given only terms.
+func isFiller(e Entry, index int) bool { return e.Text == engine.Sprint("e%=t%", index, e.Epoch) }
+
 // A Log is a server's log, and what the server knows about the others.
 type Log struct {
 	Snapshot, Last, Commit int // Snapshot is the last index that a snapshot has replaced, or 0
@@ -211,6 +214,9 @@ const chapterText = 12
 func Discarded(out *engine.Out, id engine.NodeID, first, last int, at func(int) Entry) {
 	for i := first; i <= last && out.Explains(); i++ {
 		if e := at(i); e.Text != NoOp && e.Text != "" {
+			if isFiller(e, i) {
+				e.Text = "entry " + strconv.Itoa(i)
+			}
 			out.Remember(topicDiscard, strconv.Itoa(e.Epoch)+" "+e.Text, int64(i))
 			if len(e.Text) <= chapterText {
 				out.Chapter("% discards %", id, e.Text)

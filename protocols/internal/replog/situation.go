@@ -54,7 +54,7 @@ func (e *Engine) assess(a *engine.Answer) *situation {
 	}
 	if s.fault = actions.Last(engine.IsFault); s.fault.Happened() {
 		s.fault = actions.First(func(m engine.Moment) bool { return m.At == s.fault.At && engine.IsFault(m) })
-		s.repair = actions.From(s.fault).Last(engine.IsRepair)
+		s.repair = actions.From(s.fault).Last(func(m engine.Moment) bool { return engine.IsRepair(m) && m.At > s.fault.At })
 	}
 	s.elected = a.Past.Statuses().Last(engine.Is("leader"))
 	if s.active == nil {
@@ -84,6 +84,11 @@ func (s *situation) stale() (leader *server) {
 		}
 	}
 	return leader
+}
+
+// undisputed reports whether the last leader still runs, and no server has campaigned since it lost its majority.
+func (s *situation) undisputed() bool {
+	return s.stale() != nil && !s.Past.Statuses().From(s.failover.cause).First(isCandidacy).Happened()
 }
 
 func isCandidacy(m engine.Moment) bool {

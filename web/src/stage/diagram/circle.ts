@@ -33,8 +33,10 @@ export function circleBlock(layout: Layout, id: string, cards: readonly Card[], 
       servers.forEach((card, i) => put(card, { x: middle.x + rx * Math.sin(angle(i)), y: middle.y - ry * Math.cos(angle(i)) }, r));
       clients.forEach((card, i) => {
         const row = Math.floor(i / perRow(w)), count = Math.min(perRow(w), clients.length - row * perRow(w));
-        const high = !i && n === 5 && w > 400, low = y + circleHeight - clientRadius - labelHeight + 4;
-        if (inCorners) put(card, { x: i ? x + w - 44 : x + 44, y: high ? y + margin : low }, clientRadius);
+        // The first client stands by the first of five servers, so that a line between two sides of the circle leaves them together.
+        const high = !i && n === 5, low = y + circleHeight - clientRadius - labelHeight + 4;
+        if (high && inCorners) put(card, w > 400 ? { x: x + 44, y: y + margin } : { x: x + 28, y: y + clientRadius }, clientRadius);
+        else if (inCorners) put(card, { x: i ? x + w - 44 : x + 44, y: low }, clientRadius);
         else put(card, { x: x + (w * ((i % perRow(w)) + 0.5)) / count, y: y + circleHeight + row * clientRow + clientRadius }, clientRadius);
       });
     },

@@ -10,6 +10,8 @@ import { drawChip, toneStyle, wrap } from "./chips";
 const gap = 5, namesWidth = 92, totalWidth = 45, nameLine = 18, breakWidth = 14;
 /** The most indexes to show. engine.gridTail holds one more. */
 const maxIndexes = 15;
+/** The width that logs keep before totals get any. */
+const leastLogWidth = 240;
 
 /** What follows from a grid's room and its width, whatever its content. */
 interface Metrics {
@@ -117,7 +119,7 @@ export const grid: Painter = {
     const widest = Math.max(0, ...lines.map(({ name = "", role = "" }) => (two ? Math.max(widthOf(name, "t-m t-b"), widthOf(role, "t-s t-b")) : widthOf(`${name} ${role}`.trim(), "t-m t-b"))));
     // The names' width moves in large steps, so that a change of role leaves the chips where they are.
     const left = m.stacked || !widest ? 0 : Math.min(width / 3, widest < 26 && !lines.some((l) => l.role) ? 34 : widest < 60 ? 66 : widest < 88 ? namesWidth : widest + 8);
-    const totals = (w.totals ?? []).slice(0, Math.max(0, Math.floor((width - left - (w.columns?.length ?? 3) * (m.need + gap) - breakWidth) / totalWidth)));
+    const totals = (w.totals ?? []).slice(0, Math.max(0, Math.floor((width - left - (w.columns ? w.columns.length * (m.need + gap) : leastLogWidth) - breakWidth) / totalWidth)));
     const totalsLeft = width - totals.length * totalWidth, right = totalsLeft - (m.stacked ? 0 : m.notes);
     const columns = w.columns ? declaredColumns(w, m, left, right, context) : numberedColumns(w, m, left, right);
     const boxOf = (i: number, at: number): Rect | undefined => {
