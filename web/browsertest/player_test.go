@@ -13,7 +13,7 @@ func itoa(n int) string { return strconv.Itoa(n) }
 // document, the panels, the checks, the words, and what a screen reader is told.
 const picture = `(() => {
 	const seen = e => e.getAttribute('display') === 'none' ? '' :
-		e.tagName + ' ' + [...e.attributes].map(a => a.name + '=' + a.value).sort().join(' ') + ' ' + (e.children.length ? '' : e.textContent) + '(' + [...e.children].map(seen).join('') + ')';
+		e.tagName + ' ' + [...e.attributes].map(a => a.name + '=' + a.value).sort().join(' ') + ' ' + (e.children.length ? '' : e.textContent) + '(' + (e.attributes.length ? [...e.children].map(seen) : [...e.children].map(seen).sort()).join('') + ')';
 	return [...$$('.cluster svg > g').map(g => [...g.children].map(seen).filter(Boolean).sort().join('\n')),
 		...['.panels', '.checks', '.narr'].map(s => $(s).innerText),
 		$$('[role=option]').map(o => o.textContent).join('\n')].join('\n----\n');

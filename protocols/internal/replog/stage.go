@@ -18,8 +18,8 @@ const (
 	tallServers = 5
 	// chipChars is the room for an entry.
 	chipChars = 6
-	// captionChars is the room for a caption under the logs.
-	captionChars = 70
+	// captionLines and captionChars are the room for captions under the logs.
+	captionLines, captionChars = 2, 50
 	// discardDepth is how far behind the longest log a discarded entry is still shown.
 	discardDepth = 16
 )
@@ -30,14 +30,17 @@ func (e *Engine) Stage(s *engine.Scene) {
 	s.Rows, s.Timers = true, []string{"election", "election-timeout"}
 	c.drawCircle(s)
 
-	card := s.Inset(logsName, "Logs", "", 0)
+	card := s.Inset(logsName, "", "", 0)
 	card.Style = engine.ShadedCard
 	discarded := c.recentDiscard(s.Past)
 	c.drawLogs(card, discarded)
+	rows := card.Rows(captionLines, 0, captionChars)
 	for _, caption := range c.captions() {
-		card.Text(captionChars, caption[0], caption[1])
+		rows.Line("").Value(engine.BoldChip, "%", caption[0]).Note = caption[1]
 	}
-	c.drawDiscard(s, card.Rows(1, 9, 36), discarded)
+	if discarded != nil && len(rows.Lines) < captionLines {
+		c.drawDiscard(s, rows.Line(""), discarded)
+	}
 	s.Thumbnail = []engine.End{card.End}
 
 	s.Legend(engine.Sample(engine.Committed), c.Committed)
@@ -90,7 +93,7 @@ func (c *cluster) drawLogs(card *engine.Card, discarded *discard) {
 	if grid.Tall, grid.Keep = tall, c.firstConflict(); grid.Keep == 0 && discarded != nil {
 		grid.Keep = discarded.index
 	}
-	grid.Totals = []engine.Chip{{Text: "commit", Note: "index"}}
+	grid.Label, grid.Totals = logsName, []engine.Chip{{Text: "commit", Note: "index"}}
 	if c.Reproposes {
 		grid.Totals[0] = engine.Chip{Text: "chosen", Note: "up to"}
 	}
@@ -183,10 +186,9 @@ func (c *cluster) firstConflict() (first int) {
 	return first
 }
 
-// captions returns a bold and a plain part for each of two lines: about the last entries of the newest leaders, and then about candidates.
+// captions returns a bold and a plain part for each line: about the last entries of the newest leaders, and then about candidates.
 // They state only what the picture shows, so that they give away no prediction.
-func (c *cluster) captions() (lines [2][2]string) {
-	var all [][2]string
+func (c *cluster) captions() (all [][2]string) {
 	for _, l := range c.leaders[max(0, len(c.leaders)-2):] {
 		if l.Last > l.Snapshot {
 			all = append(all, c.describeEntry(l))
@@ -201,8 +203,7 @@ func (c *cluster) captions() (lines [2][2]string) {
 			all = append(all, [2]string{engine.Sprint("% has % %.", x.ID, x.Votes.Text, votes), engine.Sprint("It needs %.", x.Votes.Need)})
 		}
 	}
-	copy(lines[:], all)
-	return lines
+	return all[:min(captionLines, len(all))]
 }
 
 // describeEntry says how far a leader's last entry has got.
@@ -241,14 +242,12 @@ func (c *cluster) recentDiscard(past engine.Past) *discard {
 }
 
 // drawDiscard strikes out a discarded entry. It is red only if it had been acknowledged.
-func (c *cluster) drawDiscard(s *engine.Scene, rows *engine.Widget, d *discard) {
-	if d == nil {
-		return
-	}
-	line, mark := rows.Line("discarded"), engine.Struck
+func (c *cluster) drawDiscard(s *engine.Scene, line *engine.Line, d *discard) {
+	mark := engine.Struck
 	if c.lost(&s.Snapshot, d.Text) {
 		mark = engine.Lost
 	}
+	line.Value(engine.BoldChip, "Discarded:")
 	line.Chip(mark, "%", d.Text).Epoch = int64(d.Epoch)
-	line.Value(engine.PlainChip, "% % on %", c.At, d.index, list(d.servers))
+	line.Value(engine.PlainChip, "").Note = engine.Sprint("% % on %", c.At, d.index, list(d.servers))
 }

@@ -19,7 +19,7 @@ export function circleBlock(layout: Layout, id: string, cards: readonly Card[], 
   const { narrow, boxes } = layout, servers = cards.filter((c) => !isClient(c)), clients = cards.filter(isClient), n = servers.length;
   // Two clients fit in the corners of a small circle. Otherwise they get rows beneath it.
   const perRow = (w: number): number => Math.floor(w / 100), inCorners = n % 2 === 1 && n <= 5 && clients.length <= 2;
-  const circleHeight = narrow ? (n > 3 ? 340 : 270) : clamp(height - (inCorners || !clients.length ? 0 : clientRow), n > 5 ? 350 : 310, n > 3 ? 420 : 360);
+  const circleHeight = narrow ? (n > 5 ? 330 : n > 3 ? 250 : 230) : clamp(height - (inCorners || !clients.length ? 0 : clientRow), n > 5 ? 350 : 310, n > 3 ? 420 : 360);
   const heightAt = (w: number): number => circleHeight + (inCorners ? 0 : Math.ceil(clients.length / perRow(w)) * clientRow);
   return {
     tight: 300, min: 340, want: 440, wide: true, round: true, height: heightAt,
@@ -28,7 +28,7 @@ export function circleBlock(layout: Layout, id: string, cards: readonly Card[], 
       const r = narrow ? (n > 7 ? 14 : n > 5 ? 17 : 20) : n > 7 ? 17 : n > 5 ? 20 : 25, angle = (i: number): number => ((i - 0.5) / n) * 2 * Math.PI, margin = r + halo + labelHeight;
       const up = Math.max(0, Math.cos(angle(0))), down = Math.max(0, ...servers.map((_, i) => -Math.cos(angle(i)))), across = Math.max(0.01, ...servers.map((_, i) => Math.sin(angle(i))));
       const ry = n > 2 ? (circleHeight - 2 * margin) / (up + down) : 0, side = n > 5 || w > 400 ? r + halo + (narrow ? 54 : labelWidth) : labelWidth / 2 + 6;
-      const rx = n > 1 ? Math.min((w / 2 - side) / across, Math.max(ry * 1.15, 90)) : 0, middle = { x: x + w / 2, y: y + (n > 2 ? margin + up * ry : circleHeight * 0.4) };
+      const rx = n > 1 ? Math.min((w / 2 - side) / across, Math.max(ry * 1.15, narrow && n > 4 ? 124 : 90)) : 0, middle = { x: x + w / 2, y: y + (n > 2 ? margin + up * ry : circleHeight * 0.4) };
       boxes.set(id, { kind: "ring", large: true, x, y, w, h: heightAt(w), slot, slots });
       servers.forEach((card, i) => put(card, { x: middle.x + rx * Math.sin(angle(i)), y: middle.y - ry * Math.cos(angle(i)) }, r));
       clients.forEach((card, i) => {

@@ -20,5 +20,5 @@ function lineText(w: Widget, { name, role, chips = [], cells, bar, tag, note }: 
 export function widgetText(w: Widget): string {
   if (w.kind === "text" || w.kind === "footer") return list([w.name, w.text], w.kind === "text" ? " " : ", ");
   if (w.kind === "steps") return list([w.name, list((w.steps ?? []).map((s) => list([s.label, s.text ?? String(s.value), s.expected && Words.expected], " ")))], ": ");
-  return list([w.kind === "rows" && w.name, ...(w.lines ?? []).map((line) => lineText(w, line)), !w.lines && w.text, w.more && Say.more(w.more)], "; ");
+  return list([w.kind === "rows" ? w.name : w.label, ...(w.lines ?? []).map((line) => lineText(w, line)), !w.lines && w.text, w.more && Say.more(w.more)], "; ");
 }

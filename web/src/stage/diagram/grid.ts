@@ -29,8 +29,10 @@ function metricsOf({ columns, tall, width: chars = 4, chars: noteChars = 0, tota
   const n = columns?.length ?? 0, notes = noteChars && noteChars * 6.6 + 10;
   const need = Math.ceil(Math.max(tall ? 42 : 24, ...(columns ?? [{ chars }]).map((c) => c.chars * (tall ? 7 : 6.6) + 9)));
   const stacked = n > 1 && width < n * (0.85 * need + gap) + namesWidth + notes, cramped = n > 0 && width < n * need;
-  const chipHeight = !tall ? 24 : cramped && n > 1 ? 62 : 40, between = tall && n > 1 && !stacked ? 20 : tall ? 10 : 5;
-  const head = !columns ? (tall || totals ? 31 : 17) : columns.some((c) => c.name) ? 17 : 0;
+  // Logs that are too narrow for totals are also lower, so that they fit on a phone's screen with their nodes.
+  const low = !columns && width < leastLogWidth + namesWidth + breakWidth;
+  const chipHeight = !tall ? 24 : low ? 32 : cramped && n > 1 ? 62 : 40, between = low ? 3 : tall && n > 1 && !stacked ? 20 : tall ? 10 : 5;
+  const head = !columns ? ((tall || totals) && !low ? 31 : 17) : columns.some((c) => c.name) ? 17 : 0;
   return { need, notes, stacked, head, chipHeight, pitch: chipHeight + between + (stacked ? nameLine : 0) };
 }
 
@@ -119,14 +121,16 @@ export const grid: Painter = {
     const widest = Math.max(0, ...lines.map(({ name = "", role = "" }) => (two ? Math.max(widthOf(name, "t-m t-b"), widthOf(role, "t-s t-b")) : widthOf(`${name} ${role}`.trim(), "t-m t-b"))));
     // The names' width moves in large steps, so that a change of role leaves the chips where they are.
     const left = m.stacked || !widest ? 0 : Math.min(width / 3, widest < 26 && !lines.some((l) => l.role) ? 34 : widest < 60 ? 66 : widest < 88 ? namesWidth : widest + 8);
-    const totals = (w.totals ?? []).slice(0, Math.max(0, Math.floor((width - left - (w.columns ? w.columns.length * (m.need + gap) : leastLogWidth) - breakWidth) / totalWidth)));
+    const totals = (w.columns || m.head > 20 ? (w.totals ?? []) : []).slice(0, Math.max(0, Math.floor((width - left - (w.columns ? w.columns.length * (m.need + gap) : leastLogWidth) - breakWidth) / totalWidth)));
     const totalsLeft = width - totals.length * totalWidth, right = totalsLeft - (m.stacked ? 0 : m.notes);
     const columns = w.columns ? declaredColumns(w, m, left, right, context) : numberedColumns(w, m, left, right);
     const boxOf = (i: number, at: number): Rect | undefined => {
       const column = columns.find((c) => c.at === at);
       return column && { x: column.x, y: chipTop(m, i), w: column.w, h: m.chipHeight };
     };
-    if (!w.columns) pen.text("t-xs t-faint", 0, m.head - 7, w.name, left - 3);
+    // The title of logs stands above the name of their index, or in its place if there is only one line.
+    if (!w.columns && w.label) pen.text("t-m t-b", 0, 10, w.label, Math.max(left - 3, 34));
+    if (!w.columns && (!w.label || m.head > 20)) pen.text("t-xs t-faint", 0, m.head - 7, w.name, left - 3);
     if (m.head) for (const c of columns) pen.text("t-xs t-faint", c.x + c.w / 2, m.head - 7, c.name, c.w + gap, "middle");
     totals.forEach(({ text, note, epoch }, k) => {
       const x = totalsLeft + (k + 0.5) * totalWidth, style = epoch ? `t-xs t-b ${toneStyle("", epoch)}` : "t-xs t-faint";
