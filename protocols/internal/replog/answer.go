@@ -170,6 +170,9 @@ func (s *situation) explainBlocked() {
 	}
 	if s.reaches(op) {
 		s.Conclude(engine.Degraded, "Waiting", "% leads, but % has waited % for a response", leader.ID, op.Client, s.Since(called))
+		if own := s.server(op.Client); own != nil && own.find(text) > 0 && leader.find(text) == 0 {
+			s.Explain("% is in %'s log, but not in the leader's. It stays there until a new entry overwrites it.", text, own.ID)
+		}
 	} else {
 		s.Conclude(engine.Degraded, "Cut off", "% leads with a majority, but % can't reach it", leader.ID, op.Client)
 		s.Explain("A write needs the leader, so % is not served on this side of the partition.", op.Client)

@@ -60,7 +60,7 @@ func (c *cluster) drawCircle(s *engine.Scene) {
 	s.Link(circle.End(), circle.End(), engine.PeerLink, "").State = engine.QuietLink
 	for _, l := range c.leaders {
 		for _, x := range c.servers {
-			if x != l && x.Epoch <= l.Epoch && !x.leads() {
+			if x.Epoch <= l.Epoch && !x.leads() && l.replicatesTo(x) {
 				s.Link(engine.At(l.ID), engine.At(x.ID), engine.PeerLink, "")
 			}
 		}
@@ -76,6 +76,14 @@ func (c *cluster) drawCircle(s *engine.Scene) {
 			s.Link(engine.At(id), engine.At(client.Server), engine.DataLink, "")
 		}
 	}
+}
+
+func (s *server) replicatesTo(other *server) bool {
+	if s.Match == nil {
+		return other.Status.Shape != engine.Dashed
+	}
+	_, known := s.Match(other.ID)
+	return known
 }
 
 // drawLogs adds a line for each server. In a large cluster a chip has one line, and only its epoch if the logs hold no commands, as in

@@ -40,11 +40,12 @@ export class Legend {
     return [...this.#entries.values()].sort((a, b) => place(a) - place(b));
   }
 
-  frame({ nodes, links: ways = [] }: Frame): void {
+  frame({ nodes, links: ways = [], stage }: Frame): void {
     for (const node of nodes) {
       this.node(node);
       if (node.timers?.some((t) => t.due > t.set) && !node.flags?.includes("crashed")) this.#add("timer", "", "", Words.timer, () => sampleNode({ timers: [{ name: "", set: 0, due: 10 }] }));
-      for (const cell of node.cells ?? []) this.#cell(cell);
+      // A diagram has no squares beside its nodes, and has its own legend for entries.
+      if (!stage?.rows) for (const cell of node.cells ?? []) this.#cell(cell);
     }
     for (const { state } of ways) this.#add("link", state, "", links[state], () => link(state));
   }

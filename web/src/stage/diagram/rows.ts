@@ -20,7 +20,9 @@ function drawLine(pen: Pen, { name, chips = [], note, mark, strong }: StageLine,
   const rest = shown < chips.length ? `+${chips.length - shown}` : "", limit = width - (rest ? 22 : 0);
   chips.slice(0, shown).forEach((chip, i) => {
     const x = end(i) + gap;
-    drawChip(pen, chip, { x, y: 0, w: Math.min(widths[i] ?? 0, limit - x), h: chipHeight });
+    // Text whose note has no room stays at the left.
+    const own = chip.style && (widths[i] ?? 0) > limit - x ? { ...chip, note: "" } : chip;
+    drawChip(pen, own, { x, y: 0, w: Math.min(chipWidth(own), limit - x), h: chipHeight });
   });
   const tone = markStyle(mark), color = tone ? `t-b ${tone}` : "t-dim", free = width - (chips.length ? end(shown) : Math.max(left, widthOf(name ?? "", "t-s t-b"))) - 7;
   const style = `${widthOf(note ?? "", `t-s ${color}`) > free ? "t-xs" : "t-s"} ${color}`;
