@@ -7,8 +7,8 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-// logsName identifies the card with the logs.
-const logsName = "Logs"
+// The names of the circle, and of the card with the logs.
+const circleName, logsName = "Servers", "Logs"
 
 // logOf returns the end for a server's line among the logs.
 func logOf(id engine.NodeID) engine.End { return engine.AtName(logsName).Row(id.String()) }
@@ -42,6 +42,9 @@ func (e *Engine) Stage(s *engine.Scene) {
 		c.drawDiscard(s, rows.Line(""), discarded)
 	}
 	s.Thumbnail = []engine.End{card.End}
+	if !slices.ContainsFunc(c.servers, func(x *server) bool { return x.Last > 1 }) {
+		s.Thumbnail[0] = engine.AtName(circleName)
+	}
 
 	s.Legend(engine.Sample(engine.Committed), c.Committed)
 	s.Legend(engine.Sample(engine.Unmarked), "not known here to be "+c.Committed)
@@ -52,7 +55,7 @@ func (e *Engine) Stage(s *engine.Scene) {
 }
 
 func (c *cluster) drawCircle(s *engine.Scene) {
-	circle := s.Circle("Servers")
+	circle := s.Circle(circleName)
 	for _, x := range c.servers {
 		card := s.Card(x.ID, "Server", engine.ServerIcon, 0).NodeStatus().In(circle)
 		card.Ink, card.Note = int(x.Epoch), engine.Sprint("% %", c.Epoch, x.Epoch)
