@@ -29,6 +29,7 @@ var Protocol = engine.Protocol{
 
 	Layout:  engine.Ring,
 	Stage:   stage,
+	Answer:  answer,
 	Sandbox: sandbox(),
 	Seconds: true,
 	Statuses: []engine.Status{

@@ -18,16 +18,39 @@ func sandbox() *engine.Sandbox {
 			{Param: "counter", Name: "counter", Choices: []string{"false", "true"}},
 		},
 		Incidents: []engine.Incident{
-			{Title: "Start a rumor", Chapter: "% starts a rumor", Icon: "command", Lines: incident.First(incident.Status("unaware"), "command % tell")},
-			{Title: "Kill every 4th site", Chapter: "A quarter of sites crash", Icon: "crash", Lines: incident.All(everyFourth, "crash %")},
-			{Title: "Kill the spreaders", Chapter: "The spreaders crash", Icon: "crash", Lines: incident.All(incident.Status("spreading"), "crash %")},
+			{Title: "Start a rumor", Chapter: "% starts a rumor", Icon: "command", Lines: tell},
+			incident.Between(nil, engine.Incident{Title: "Kill every 4th site", Chapter: "A quarter of sites crash", Icon: "crash",
+				Question: "Does a rumor get around crashed sites?", Lines: incident.All(everyFourth, "crash %")}, tellIfNew),
+			{Title: "Kill the spreaders", Chapter: "The spreaders crash", Icon: "crash", Lines: killSpreaders,
+				Question: "Does a rumor outlive the sites that spread it?"},
 			incident.Restart("Restart sites"),
 		},
 		Warmup: 100 * engine.Millisecond,
-		Settle: 20 * engine.Second,
+		Settle: 25 * engine.Second,
+		Fixes:  []string{"way=pull k=3", "way=push-pull k=4"},
 	}
 }
 
 func everyFourth(s *engine.Snapshot) []engine.NodeID {
 	return s.Select(func(m engine.Member) bool { return m.ID.Index()%4 == 0 })
+}
+
+func tell(s *engine.Snapshot) []string {
+	return incident.First(incident.Status("unaware"), "command % tell")(s)
+}
+
+// tellIfNew starts the rumor unless a site has it, so that a fault has something to disturb.
+func tellIfNew(s *engine.Snapshot) []string {
+	if anyKnows(s.Running) {
+		return nil
+	}
+	return tell(s)
+}
+
+// killSpreaders crashes the infective sites. If there is no rumor yet, that is the site that starts it.
+func killSpreaders(s *engine.Snapshot) []string {
+	if !anyKnows(s.Running) {
+		return incident.First(incident.Status("unaware"), "command % tell", "crash %")(s)
+	}
+	return incident.All(incident.Status("spreading"), "crash %")(s)
 }

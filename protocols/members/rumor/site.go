@@ -83,6 +83,7 @@ func (s *site) infect(in engine.Input, out *engine.Out) {
 	s.Knows, s.Hot, s.Fresh, s.Second = true, true, true, int(in.Now/engine.Time(cycleLength))
 	out.Persist(onDisk, true)
 	out.Observe(Heard{})
+	out.Remember(memoInfected, "", 0)
 	if s.Params.Way == push {
 		scheduleCycle(in.Now, out)
 	}
@@ -109,6 +110,7 @@ func (s *site) endCycle(out *engine.Out) {
 		return
 	}
 	out.NoteOne(s.few(), "% loses interest and stops spreading the rumor. Unnecessary contacts: %.", s.ID, s.Unnecessary)
+	out.Remember(memoRemoved, "", 0)
 	s.Hot, s.Unnecessary = false, 0
 	if s.Params.Forgets {
 		s.Knows = false

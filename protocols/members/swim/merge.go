@@ -87,6 +87,7 @@ func (m *Member) setState(e *entry, n news, out *engine.Out) {
 	}
 	out.Observe(Believes{n.About, n.Incarnation})
 	m.narrateState(was, n, out)
+	m.rememberState(n, out)
 }
 
 // narrateState explains a state change.
@@ -130,6 +131,7 @@ func (m *Member) refute(e *entry, n news, out *engine.Out) {
 		out.Note("% receives an update from before its restart. It overrides it with incarnation %.", m.ID, e.Incarnation)
 	}
 	if n.State != Alive {
+		m.remember(memoRefuted, m.ID, e.Incarnation, out)
 		if m.hasChapters() {
 			out.Chapter("% refutes", m.ID)
 		}

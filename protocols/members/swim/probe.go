@@ -62,6 +62,7 @@ func (m *Member) handleAck(seq int, from engine.NodeID, out *engine.Out) {
 	if m.probing.Target != 0 && m.probing.Seq == seq {
 		if from != m.probing.Target {
 			out.Note("%'s indirect probe of % succeeds through %.", m.ID, m.probing.Target, from)
+			m.remember(memoRelayed, m.probing.Target, 0, out)
 		}
 		m.probing = probing{}
 		out.CancelTimer(probeTimeout{})

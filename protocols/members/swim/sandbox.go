@@ -20,14 +20,17 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			incident.Pause("Pause a member", members, 8*engine.Second),
-			incident.Crash("Kill a member", members),
-			{Title: "Cut one link", Chapter: "One link is cut", Icon: "cut", Lines: cutLink},
-			{Title: "Isolate a member", Chapter: "% is isolated", Icon: "cut", Lines: isolateMember},
+			incident.Asking("How long until everyone knows of a crash?", incident.Crash("Kill a member", members)),
+			{Title: "Cut one link", Chapter: "One link is cut", Icon: "cut", Lines: cutLink,
+				Question: "Does one broken link get a member declared dead?"},
+			{Title: "Isolate a member", Chapter: "% is isolated", Icon: "cut", Lines: isolateMember,
+				Question: "Can members tell a partition from a crash?"},
 			incident.Restart("Restart members"),
 			incident.Heal(),
 		},
 		Warmup: 2 * engine.Second,
 		Settle: 12 * engine.Second,
+		Fixes:  []string{"suspicion-mult=8", "indirect-checks=3"},
 	}
 }
 

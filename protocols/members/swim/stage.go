@@ -23,6 +23,10 @@ func stage(s *engine.Scene) {
 	group.Ring = len(s.Members) <= maxOnCircle
 	s.Link(group.End(), group.End(), engine.PeerLink, "").State = engine.QuietLink
 	seen, running := opinionsOf(s.Running)
+	mistaken := map[engine.NodeID]bool{}
+	for _, d := range deaths(s.Past) {
+		mistaken[d.member] = d.alive
+	}
 	for id, m := range engine.Each[*Member](&s.Global) {
 		c, down := s.Card(id, "Member", engine.ServerIcon, 0).In(group), s.Member(id).Down
 		others := running
@@ -36,6 +40,8 @@ func stage(s *engine.Scene) {
 			c.Status(engine.Diamond, "suspect to % of %", o[Suspect], others)
 		case o.total() == 0 && others > 0:
 			c.Status(engine.Dashed, "in no list")
+		case mistaken[id] && !down:
+			c.Status(engine.Circle, "was declared dead")
 		default:
 			c.Status(engine.Circle, "")
 		}

@@ -25,6 +25,7 @@ var Protocol = engine.Protocol{
 
 	Layout:   engine.Ring,
 	Stage:    stage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Seconds:  true,
 	Statuses: statuses(),
