@@ -6,6 +6,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/lives"
 	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/members/internal/discovery"
 )
 
 // Timers of agents.
@@ -170,6 +171,7 @@ func (a *agent) recordCheck(status string, out *engine.Out) {
 	out.Note("%'s health check changes from % to %.", a.ID, a.status, status)
 	if status == critical {
 		out.Chapter("% turns critical", a.ID)
+		out.Remember(discovery.Noticed, a.ID.String(), 0)
 	}
 	a.setStatus(status, out)
 	a.synced = false

@@ -39,6 +39,7 @@ var Protocol = engine.Protocol{
 
 	Layout:   engine.Tiers,
 	Stage:    stage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Minutes:  true,
 	Epoch:    raftsmall.Parts().Epoch,

@@ -10,7 +10,7 @@ func sandbox() *engine.Sandbox {
 	return &engine.Sandbox{
 		Question: "Who notices that an instance has failed?",
 		Scenario: "cluster consul server=3 instance=5 caller=1 status=passing interval=5s timeout=2s raft-multiplier=1 latency=10ms seed=1\n" +
-			"load c1 call every=2s\n",
+			"load c1 call every=2s\nload c1 lookup every=5s\n",
 		Settings: []engine.Setting{
 			{Param: "server", Name: "servers", Choices: []string{"1", "3", "5"}},
 			{Param: "interval", Name: "check interval", Choices: []string{"1s", "5s", "10s"}},
@@ -21,14 +21,16 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			discovery.KillInstance("Kill a node"),
-			{Title: "Hang a service", Chapter: "%'s service hangs", Icon: "pause", Lines: incident.First(responding, "command % health hangs")},
-			discovery.CutOff("Cut off an agent", "instance"),
-			incident.Crash("Kill the leader", incident.Status(statusLeads)),
+			{Title: "Hang a service", Chapter: "%'s service hangs", Icon: "pause", Lines: incident.First(responding, "command % health hangs"),
+				Question: "Who notices a hung service on a healthy node?"},
+			incident.Asking("Is a node that can't reach the servers delisted?", discovery.CutOff("Cut off an agent", "instance")),
+			incident.Asking(discovery.LeaderKilled, incident.Crash("Kill the leader", incident.Status(statusLeads))),
 			discovery.LoseQuorum(),
 			repair(),
 		},
 		Warmup: 11 * engine.Second,
 		Settle: 22 * engine.Second,
+		Fixes:  []string{"serf=true", "server=3"},
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/members/internal/discovery"
 	"quorumlab/protocols/members/swim"
 	raftsmall "quorumlab/protocols/raft-small"
 )
@@ -206,11 +207,12 @@ func (n *server) advance(out *engine.Out) {
 		e := &log[n.applied]
 		n.applied++
 		if e.Value != "" {
-			n.apply(e.Value, out)
+			n.applyAndRemember(e.Value, out)
 		}
 		if !n.ready && n.raft.Leads() && e.Term == n.raft.Term {
 			n.ready = true
 			out.Chapter("% is elected", n.ID)
+			out.Remember(discovery.Elected, "", 0)
 			out.SetTimer(reconcile{}, reconcileInterval)
 			n.reconcile(out)
 		}
@@ -280,6 +282,7 @@ func (n *server) reconcileMember(id engine.NodeID, out *engine.Out) {
 	case status == critical:
 		out.Note("% marks %'s serfHealth check critical: gossip reports that the node has failed.", n.ID, id)
 		out.Chapter("% declares % dead", n.ID, id)
+		out.Remember(discovery.Noticed, id.String(), 0)
 	case m.Serf == critical:
 		out.Note("% marks %'s serfHealth check passing: gossip reports that the node is alive again.", n.ID, id)
 		out.Chapter("% rejoins", id)

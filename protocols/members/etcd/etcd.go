@@ -38,6 +38,7 @@ var Protocol = engine.Protocol{
 
 	Layout:   engine.Tiers,
 	Stage:    stage,
+	Answer:   answerOf,
 	Sandbox:  sandbox(),
 	Minutes:  true,
 	Epoch:    raft.Parts().Epoch,

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
+	"quorumlab/protocols/members/internal/discovery"
 )
 
 // expire is the leader's expiry timer for a lease. Its jitter models etcd's scan for expired leases every 500 ms.
@@ -19,6 +20,7 @@ const expiryScanInterval = 500 * engine.Millisecond
 func (n *server) promote(term uint64, out *engine.Out) {
 	n.primary, n.expired = term, map[int]bool{}
 	out.Chapter("% is elected", n.ID)
+	out.Remember(discovery.Elected, "", 0)
 	leases := n.granted()
 	for _, id := range leases {
 		n.scheduleExpiry(id, n.Params.ElectionTimeout, out)
@@ -66,6 +68,7 @@ func (n *server) expire(e expire, in engine.Input, out *engine.Out) {
 	if !n.expired[e.Lease] {
 		out.Note("Lease % expires without a keepalive. % proposes revoking it.", e.Lease, n.ID)
 		out.Chapter("Lease % expires", e.Lease)
+		n.remember(discovery.Noticed, e.Lease, out)
 		n.expired[e.Lease] = true
 	}
 	out.SetTimer(expire{e.Lease}, n.Params.requestTimeout())

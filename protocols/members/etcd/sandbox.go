@@ -19,13 +19,29 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			discovery.KillInstance("Kill an instance"),
-			discovery.CutOff("Cut off a watcher", "caller"),
-			incident.Crash("Kill the leader", incident.Status("leader")),
-			incident.Isolate("Isolate the leader", incident.Status("leader")),
+			incident.Asking(discovery.CallerCutOff, discovery.CutOff("Cut off a watcher", "caller")),
+			{Title: "Break a watch", Chapter: "% crashes silently", Icon: "crash", Lines: breakWatch,
+				Question: "How long does a broken watch go unnoticed?"},
+			incident.Asking(discovery.LeaderKilled, incident.Crash("Kill the leader", incident.Status("leader"))),
+			incident.Asking(discovery.LeaderIsolated, incident.Isolate("Isolate the leader", incident.Status("leader"))),
 			discovery.LoseQuorum(),
 			incident.Repair(),
 		},
 		Warmup: 6 * engine.Second,
-		Settle: 18 * engine.Second,
+		Settle: 20 * engine.Second,
+		Fixes:  []string{"server=3"},
 	}
+}
+
+// breakWatch crashes a watcher's member without closing its connections, and shuts down an instance that uses another member, so that
+// there is a change to miss.
+func breakWatch(s *engine.Snapshot) []string {
+	for _, c := range engine.Each[*caller](s.Running) {
+		for id, i := range engine.Each[*instance](s.Running) {
+			if c.watching && !s.Member(c.server).Down && i.server != c.server && !i.Stops() {
+				return []string{"crash " + c.server.String() + " silent=true", "command " + id.String() + " stop"}
+			}
+		}
+	}
+	return nil
 }

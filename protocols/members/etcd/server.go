@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/members/internal/discovery"
 	"quorumlab/protocols/raft"
 )
 
@@ -189,6 +190,7 @@ func (n *server) execute(text string, w *wait, out *engine.Out) (answer any) {
 	case Put:
 		return PutResponse{w.Request, n.revision + 1, n.put(e)}
 	case LeaseRevoke:
+		n.remember(discovery.Removed, e.Lease, out)
 		err := n.revoke(e.Lease)
 		delete(n.expired, e.Lease)
 		if n.primary != 0 {

@@ -30,6 +30,7 @@ var Protocol = engine.Protocol{
 
 	Layout:   engine.Tiers,
 	Stage:    stage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Minutes:  true,
 	Statuses: statuses(),

@@ -3,6 +3,7 @@ package eureka
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/members/internal/discovery"
 )
 
 // endMinute closes a renewal counting window, which determines self-preservation until the next one.
@@ -14,10 +15,11 @@ func (s *server) endMinute(out *engine.Out) {
 	switch {
 	case is && !was:
 		out.Note("% enters self-preservation mode and stops evicting: % in the last minute, not above the threshold of %.", s.ID, renewals, s.Params.threshold(s.expected))
-		out.Chapter("Self-preservation starts")
+		out.Chapter("% stops evicting", s.ID)
+		out.Remember(memoPreserves, engine.Sprint("%", s.last), int64(s.Params.threshold(s.expected)))
 	case was && !is:
 		out.Note("% leaves self-preservation mode: % in the last minute, above the threshold of %.", s.ID, renewals, s.Params.threshold(s.expected))
-		out.Chapter("Self-preservation ends")
+		out.Chapter("% resumes evicting", s.ID)
 	default:
 		out.Stays()
 	}
@@ -30,6 +32,8 @@ func (s *server) sweep(out *engine.Out) {
 	for _, id := range gone {
 		out.Note("% evicts %: its lease has expired.", s.ID, id)
 		out.Chapter("% evicts %", s.ID, id)
+		out.Remember(discovery.Noticed, id.String(), 0)
+		out.Remember(discovery.Removed, id.String(), 0)
 		s.leaseRemoved(id, out)
 	}
 	switch {

@@ -20,14 +20,15 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Kill two instances", Chapter: "Two instances crash", Icon: "crash", Lines: killTwo},
-			discovery.KillInstance("Kill one instance"),
-			discovery.CutOff("Cut off the caller", "caller"),
-			incident.Isolate("Isolate a server", incident.Role("server")),
-			{Title: "Kill every server", Chapter: "All servers crash", Icon: "crash", Lines: incident.All(incident.Role("server"), "crash %")},
+			incident.Asking("How long is one dead instance still called?", discovery.KillInstance("Kill one instance")),
+			incident.Asking(discovery.CallerCutOff, discovery.CutOff("Cut off the caller", "caller")),
+			incident.Asking("Does an isolated server evict live instances?", incident.Isolate("Isolate a server", incident.Role("server"))),
+			{Title: "Kill every server", Chapter: "All servers crash", Icon: "crash", Lines: incident.All(incident.Role("server"), "crash %"),
+				Question: discovery.NoRegistry},
 			incident.Repair(),
 		},
 		Warmup: 10 * engine.Second,
-		Settle: 5 * engine.Minute,
+		Settle: 330 * engine.Second,
 		Fixes:  []string{"self-preservation=false"},
 	}
 }

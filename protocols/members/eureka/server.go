@@ -83,6 +83,7 @@ func (s *server) tick(in engine.Input, out *engine.Out) {
 	case expire:
 		if at, found := s.find(e.Instance); found {
 			out.Aside("%'s lease expires on %.", e.Instance, s.ID)
+			out.Remember(memoExpired, e.Instance.String(), 0)
 			s.leases[at].Expired = true
 		}
 		out.Stays()

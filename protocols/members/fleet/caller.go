@@ -128,11 +128,24 @@ func (c *Caller) Learn(id engine.NodeID, list []engine.NodeID, out *engine.Out) 
 			break
 		}
 	}
+	if out.Explains() {
+		rememberAdded("delisted", list, c.list, out)
+		rememberAdded("listed", c.list, list, out)
+	}
 	c.list = list
 	if len(list) == 0 {
 		out.Note("%'s instance list is now empty.", id)
 	} else {
 		out.Note("% updates its instance list: %.", id, names(list))
+	}
+}
+
+// rememberAdded remembers the instances that are in to but not in from, for the engine's answer.
+func rememberAdded(topic string, from, to []engine.NodeID, out *engine.Out) {
+	for _, id := range to {
+		if !slices.Contains(from, id) {
+			out.Remember(topic, id.String(), 0)
+		}
 	}
 }
 

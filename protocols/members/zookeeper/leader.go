@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/members/internal/discovery"
 )
 
 // A learner is the leader's record of one follower.
@@ -182,6 +183,7 @@ func (n *server) establish(out *engine.Out) {
 	n.established, n.serves = true, true
 	out.Note("% is established as leader of epoch %: a quorum has synchronized with its log, which %.", n.ID, n.epoch, describeLog(n.history))
 	out.Chapter("% is elected", n.ID)
+	out.Remember(discovery.Elected, "", 0)
 	if out.Observes() {
 		has := make([]Zxid, len(n.history))
 		for i, t := range n.history {

@@ -19,13 +19,15 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			discovery.KillInstance("Kill an instance"),
-			incident.Pause("Pause an instance", incident.Role("instance"), 14*engine.Second),
-			incident.Crash("Kill the leader", incident.Status(leading)),
-			incident.Isolate("Isolate the leader", incident.Status(leading)),
+			incident.Asking("Can a live instance lose its znode?",
+				incident.Pause("Pause an instance", incident.Role("instance"), 14*engine.Second)),
+			incident.Asking(discovery.LeaderKilled, incident.Crash("Kill the leader", incident.Status(leading))),
+			incident.Asking(discovery.LeaderIsolated, incident.Isolate("Isolate the leader", incident.Status(leading))),
 			discovery.LoseQuorum(),
 			incident.Repair(),
 		},
 		Warmup: 4 * engine.Second,
 		Settle: 20 * engine.Second,
+		Fixes:  []string{"server=3"},
 	}
 }

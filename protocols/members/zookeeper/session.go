@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/members/internal/discovery"
 )
 
 // An expiry is the half tick at which the leader expires a session unless it hears from the client.
@@ -103,7 +104,8 @@ func (n *server) expire(out *engine.Out) {
 		if i := slices.IndexFunc(n.tree.sessions, func(s session) bool { return s.ID == id }); i >= 0 {
 			c := n.tree.sessions[i].Client
 			out.Note("% has not heard from % for %, so it expires the session and proposes closeSession.", n.ID, c, n.Params.session())
-			out.Chapter("A session expires")
+			out.Chapter("%'s session expires", c)
+			out.Remember(discovery.Noticed, c.String(), 0)
 			n.propose(Txn{Type: txnCloseSession, Session: id, Client: c}, out)
 		}
 	}
@@ -115,6 +117,9 @@ func (n *server) commit(k int, out *engine.Out) {
 		t := n.history[n.committed]
 		if n.state == leading {
 			out.Observe(Committed{n.epoch, t.Zxid, t.Text()})
+			if t.Type == txnCloseSession && n.established {
+				out.Remember(discovery.Removed, t.Client.String(), 0)
+			}
 		}
 		parents, result := n.tree.apply(t)
 		n.fire(parents, out)

@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/members/fleet"
 	"quorumlab/protocols/members/internal/discovery"
 )
@@ -13,7 +14,7 @@ import (
 // maxInstanceLines is the most registrations that the tree has room for.
 const maxInstanceLines = 6
 
-// An ensembleScene draws the ensemble with its znode tree on the left, then the instances, and then the callers that watch and call them.
+// An ensembleScene draws the ensemble and its znode tree above the data path from the callers to the instances.
 type ensembleScene struct {
 	*engine.Scene
 	params Params
@@ -30,19 +31,20 @@ func stage(scene *engine.Scene) {
 	servers := len(s.OfRole("server"))
 	ensemble := s.Group("Ensemble")
 	ensemble.Note = engine.Sprint("quorum % of %", servers/2+1, servers)
-	s.tree().In(ensemble)
+	ensemble.Columns, registrants.Columns, s.Group(discovery.Callers).Columns = min(servers, 3), 3, 2
+	s.tree().Control = true
 	for _, n := range engine.Each[*server](&s.Global) {
-		s.server(n).In(ensemble)
+		s.server(n).In(ensemble).Control = true
 	}
 	for _, n := range engine.Each[*caller](&s.Global) {
-		s.connection(discovery.Caller(scene, n.ID, engine.EyeIcon, 2, n.List()), &n.handle, engine.ControlLink, "watch")
+		s.connection(discovery.Caller(scene, n.ID, engine.EyeIcon, 0, n.List()), &n.handle, engine.ControlLink, "watch")
 	}
 	s.Link(ensemble.End(), ensemble.End(), engine.PeerLink, "").State = engine.QuietLink
 	discovery.Calls(scene, registrants, nil)
 	s.Legend(engine.Sample(engine.Square), "persistent znode")
 	s.Legend(engine.Sample(engine.Dashed), "ephemeral znode")
 	s.Legend(engine.Sample(engine.ControlLink), "watch")
-	s.Legend(engine.Sample(engine.Doubtful), "stale or uncommitted")
+	s.Legend(engine.Sample(engine.Doubtful), "stale, uncommitted or deleted")
 	s.Thumbnail = []engine.End{engine.AtName("tree")}
 }
 
@@ -79,7 +81,7 @@ func (s *ensembleScene) connection(c *engine.Card, h *handle, kind engine.LinkKi
 }
 
 func (s *ensembleScene) server(n *server) *engine.Card {
-	c := s.Card(n.ID, "Server", engine.DatabaseIcon, 0).NodeStatus()
+	c := s.Card(n.ID, "Server", engine.DatabaseIcon, 1).NodeStatus()
 	if n.state == following && s.Member(n.leader).ID != 0 {
 		s.Link(engine.At(n.leader), c.End, engine.PeerLink, "")
 	}
@@ -121,6 +123,16 @@ func (s *ensembleScene) tree() *engine.Card {
 			nodes, lost[e.Path] = append(nodes, znode{Path: e.Path}), true
 		}
 	}
+	deleted := map[string]engine.Time{} // the registrations that ended with their sessions
+	for _, m := range s.Past.Remembered(discovery.Removed) {
+		id := cause.Subject(m)
+		if path := instances + "/" + fleet.Address(id); id.Letter() == fleet.Instance && !s.newest.tree.has(path) {
+			if _, twice := deleted[path]; !twice {
+				nodes = append(nodes, znode{Path: path})
+			}
+			deleted[path] = m.At
+		}
+	}
 	slices.SortFunc(nodes, func(a, b znode) int { return strings.Compare(depthFirstKey(a.Path), depthFirstKey(b.Path)) })
 	w := c.Tree(3 + max(2, min(len(s.OfRole("instance")), maxInstanceLines)))
 	w.Chars = 38
@@ -131,6 +143,9 @@ func (s *ensembleScene) tree() *engine.Card {
 		switch {
 		case lost[n.Path]:
 			l.Mark, l.Note = engine.Lost, "lost"
+		case deleted[n.Path] > 0:
+			l.Shape, l.Mark = engine.Dashed, engine.Doubtful
+			l.Note = engine.Sprint("deleted at %", engine.Duration(deleted[n.Path]))
 		case n.Path == instances:
 			l.Tag = s.watchers()
 		case n.Owner != Zxid{}:

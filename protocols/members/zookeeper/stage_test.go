@@ -12,7 +12,7 @@ func TestStageCountsDownADeadInstancesSession(t *testing.T) {
 	stagetest.Shows(t, s, "@tree", "/\nservice-b\ninstances watch: c1, c2\n10.0.0.1:8080 expires in 4 s\n10.0.0.2:8080 i2's session", "a\nx\na-b")
 	stagetest.Shows(t, s, "c1", "instance list i1[doubt] i2[committed] i3[committed]")
 	s = stagetest.Text(t, &Protocol, crash+"run 12s")
-	stagetest.Shows(t, s, "@tree", "instances watch: c1, c2\n10.0.0.2:8080 i2's session")
+	stagetest.Shows(t, s, "@tree", "instances watch: c1, c2\n10.0.0.1:8080 deleted at 12.49 s\n10.0.0.2:8080 i2's session")
 }
 
 func TestStageShowsAServerThatIsBehind(t *testing.T) {

@@ -38,6 +38,7 @@ var Protocol = engine.Protocol{
 
 	Layout:   engine.Tiers,
 	Stage:    stage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Minutes:  true,
 	Epoch:    "epoch",

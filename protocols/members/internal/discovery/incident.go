@@ -5,6 +5,14 @@ import (
 	"quorumlab/protocols/internal/incident"
 )
 
+// Headlines of incidents that several registries have.
+const (
+	NoRegistry     = "Do calls still work without the registry?"
+	LeaderKilled   = "How long is the registry without a leader?"
+	LeaderIsolated = "How long until an isolated leader is replaced?"
+	CallerCutOff   = "What does a caller do without the registry?"
+)
+
 // KillInstance crashes an instance's machine, so that it does not even close its connections.
 func KillInstance(title string) engine.Incident {
 	return engine.Incident{Title: title, Chapter: "% crashes", Icon: "crash", Lines: incident.First(incident.Role("instance"), "crash % silent=true")}
@@ -26,7 +34,7 @@ func CutOff(title, role string) engine.Incident {
 
 // LoseQuorum crashes servers until only a minority is running.
 func LoseQuorum() engine.Incident {
-	return engine.Incident{Title: "Kill a majority", Chapter: "The quorum is lost", Icon: "crash", Lines: func(s *engine.Snapshot) (lines []string) {
+	return engine.Incident{Title: "Kill a majority", Chapter: "The quorum is lost", Icon: "crash", Question: NoRegistry, Lines: func(s *engine.Snapshot) (lines []string) {
 		up := s.Select(func(m engine.Member) bool { return m.Role == "server" && !m.Down })
 		minority := (len(s.OfRole("server")) - 1) / 2
 		for _, id := range up[min(minority, len(up)):] {

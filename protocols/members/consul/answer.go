@@ -1,0 +1,81 @@
+package consul
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/members/internal/discovery"
+)
+
+// applyAndRemember applies a log entry. The leader remembers the instances that stop passing.
+func (n *server) applyAndRemember(text string, out *engine.Out) {
+	var passed []engine.NodeID
+	if out.Explains() && n.ready {
+		passed = n.healthy()
+	}
+	n.apply(text, out)
+	for _, id := range passed {
+		if !slices.Contains(n.healthy(), id) {
+			out.Remember(discovery.Removed, id.String(), 0)
+		}
+	}
+}
+
+// answer says who noticed a failed instance: its own agent, or the gossip pool.
+func answer(a *engine.Answer) {
+	r := discovery.Registry{Entry: "catalog entry", Store: engine.AtName("catalog"), Notice: notice, Headline: whoNoticed,
+		Hung: instancesThatHang(&a.Snapshot, true)}
+	for id, n := range engine.Each[*server](a.Running) {
+		if n.ready && !a.Member(id).Paused {
+			r.Serving = id
+		}
+	}
+	for id, c := range engine.Each[*caller](a.Running) {
+		if c.failures > 0 {
+			r.Detached = append(r.Detached, id)
+		}
+	}
+	for _, m := range a.Past.Handled(Health{}) {
+		if statusOf(m.Value.(Health).Answer) != passing {
+			m.Name = discovery.Unhealthy
+		}
+		r.Health = append(r.Health, m)
+	}
+	r.Keeps = func(x discovery.Removal) bool {
+		if !a.Member(x.Instance).Down || x.Noticed.Happened() {
+			return false
+		}
+		a.Conclude(engine.Degraded, "Unnoticed", "No server has noticed that % is down", x.Instance)
+		a.Explain("The agent that checks % went down with it, so only gossip can report the failure.", x.Instance)
+		a.Because(x.Fault, engine.AtName("checks"), "%'s agent is down too, so no health check fails", x.Instance)
+		a.Because(a.Past.Present(), r.Store, "The catalog still has %'s last reported status", x.Instance)
+		return true
+	}
+	r.Answer(a)
+	if cut := cause.LastFault(a.Past); a.Label == discovery.InSync && cut.Name == "cut" && cut.Node.Letter() == fleet.Instance &&
+		cause.Network(a.Past.Actions(), cut.Node).Happened() && a.Params.(Params).Serf {
+		a.Conclude(engine.Good, a.Label, "% stays listed, because gossip has not declared it dead", cut.Node)
+		a.Explain("Other nodes can relay gossip probes around a cut link, but not an agent's health check results.")
+	}
+	lookups := a.Service(fleet.Patience, func(op engine.Op) bool { _, is := op.In.(fleet.Lookup); return is })
+	a.Count("Failed lookups", "%", lookups.Failed).Noting("of %", lookups.Sent).When(lookups.Failed > 0, engine.Degraded)
+}
+
+func byOwnAgent(noticed engine.Moment) bool { return noticed.Node == cause.Subject(noticed) }
+
+func notice(m engine.Moment) string {
+	if byOwnAgent(m) {
+		return engine.Sprint("%'s local health check fails, and its agent reports that to the servers", m.Node)
+	}
+	return engine.Sprint("% answers no gossip probes, so the leader % marks its serfHealth check critical", m.Text, m.Node)
+}
+
+func whoNoticed(r discovery.Removal) string {
+	after, fault := cause.Between(r.Fault, r.Noticed).Rounded(), discovery.Noun(r.Fault)
+	if byOwnAgent(r.Noticed) {
+		return engine.Sprint("%'s own agent noticed, % after %", r.Instance, after, fault)
+	}
+	return engine.Sprint("The gossip pool noticed %'s silence, % after %", r.Instance, after, fault)
+}

@@ -1,0 +1,19 @@
+package consul
+
+import (
+	"testing"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/stagetest"
+)
+
+func TestAnswers(t *testing.T) {
+	rec := stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Kill a node", Verdict: engine.Good, Title: "The gossip pool noticed i1's silence"},
+		{Incidents: "Hang a service", Verdict: engine.Good, Title: "i1's own agent noticed"},
+		{Settings: "serf=false", Incidents: "Kill a node", Verdict: engine.Degraded, Title: "No server has noticed"},
+	})
+	stagetest.CheckCount(t, rec, "Failed calls", func(s *engine.Snapshot) int {
+		return s.History.Totals(0).Failed
+	})
+}

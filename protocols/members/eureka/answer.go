@@ -1,0 +1,71 @@
+package eureka
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/members/internal/discovery"
+)
+
+// Topics of [engine.Out.Remember].
+const (
+	memoPreserves = "preserves" // the text is the last minute's renewals, and the number the threshold
+	memoExpired   = "expired"   // the text is the instance's ID
+)
+
+// answer says whether dead instances are evicted, and if not, whether self-preservation keeps them.
+func answer(a *engine.Answer) {
+	r := discovery.Registry{Entry: "lease", Store: engine.AtName("Eureka peers"), Leaderless: true, Notice: func(m engine.Moment) string {
+		return engine.Sprint("%'s lease has expired, so %'s next eviction run removes it", m.Text, m.Node)
+	}}
+	r.Headline = func(x discovery.Removal) string {
+		return engine.Sprint("Callers stopped calling % % after %", x.Instance, cause.Between(x.Fault, x.Delisted).Rounded(), discovery.Noun(x.Fault))
+	}
+	var preserving []*server
+	for id, n := range engine.Each[*server](a.Running) {
+		if n.phase == open && !a.Member(id).Paused {
+			r.Serving = id
+		}
+		if n.phase != syncing && n.preserves(&n.Params) {
+			preserving = append(preserving, n)
+		}
+	}
+	for id, c := range engine.Each[*caller](a.Running) {
+		if c.stale {
+			r.Detached = append(r.Detached, id)
+		}
+	}
+	r.Keeps = func(x discovery.Removal) bool {
+		for _, n := range preserving {
+			if _, keeps := n.find(x.Instance); keeps {
+				a.Conclude(engine.Degraded, "Self-preservation", "% gets too few renewals, so it evicts nothing, not even %", n.ID, x.Instance)
+				a.Explain("Eureka assumes that so many missing renewals mean a network partition, not dead instances.")
+				n.explainPreservation(a)
+				expired := a.Past.Remembered(memoExpired).From(x.Fault).First(func(m engine.Moment) bool {
+					return m.Node == n.ID && cause.Subject(m) == x.Instance
+				})
+				a.Because(expired, "", "%'s lease expires, but no eviction run removes it", x.Instance)
+				a.Because(a.Past.Present(), engine.AtName(discovery.Callers), "Callers still list %, and their calls to it fail", x.Instance)
+				return true
+			}
+		}
+		return false
+	}
+	r.Answer(a)
+	a.Count("Self-preservation", "%", len(preserving)).Noting("of % servers", len(a.OfRole("server"))).When(len(preserving) > 0, engine.Degraded)
+
+	fault := cause.LastFault(a.Past)
+	if a.Label != "" && a.Verdict == engine.Good && len(preserving) > 0 && len(preserving[0].expired()) > 0 {
+		n := preserving[0]
+		a.Detail, a.Why = "", nil
+		a.Conclude(engine.Degraded, "Self-preservation", "% misses renewals, but keeps the instances listed", n.ID)
+		a.Explain("Every caller's list is right, but % would not evict a dead instance either.", n.ID)
+		a.BecauseOf(fault)
+		n.explainPreservation(a)
+		a.Because(a.Past.Present(), engine.At(n.ID), "% keeps its expired leases: % of %", n.ID, len(n.expired()), len(n.leases))
+	}
+}
+
+func (s *server) explainPreservation(a *engine.Answer) {
+	m := a.Past.Remembered(memoPreserves).Last(func(m engine.Moment) bool { return m.Node == s.ID })
+	a.Because(m, "", "Renewals drop to % a minute, not above the threshold of %, so % stops evicting", m.Text, m.N, s.ID)
+}

@@ -1,0 +1,18 @@
+package eureka
+
+import (
+	"testing"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/stagetest"
+)
+
+func TestAnswers(t *testing.T) {
+	rec := stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Kill two instances", Verdict: engine.Degraded, Title: "evicts nothing, not even i1"},
+		{Settings: "self-preservation=false", Incidents: "Kill two instances", Verdict: engine.Good, Title: "4 min 11 s after the crash"},
+	})
+	stagetest.CheckCount(t, rec, "Stale entries", func(s *engine.Snapshot) int {
+		return len(s.Select(func(m engine.Member) bool { return m.Down }))
+	})
+}

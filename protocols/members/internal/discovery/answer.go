@@ -1,0 +1,122 @@
+package discovery
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/members/fleet"
+)
+
+// Topics of [engine.Out.Remember]. Except for Elected, the text is an instance's ID.
+const (
+	Elected  = "elected"
+	Noticed  = "noticed"  // the registry concludes that the instance has failed
+	Removed  = "removed"  // a server stops listing it
+	delisted = "delisted" // a caller drops it; package fleet remembers this
+	listed   = "listed"   // a caller adds it
+)
+
+// InSync is the label of an answer that finds nothing to report.
+const InSync = "In sync"
+
+// window is how long a failed call counts as a continuing outage.
+const window = 5 * engine.Second
+
+// A Registry is what one engine tells [Registry.Answer] about its state and its words.
+type Registry struct {
+	Entry string     // what a server stores for an instance: "znode"
+	Store engine.End // where the stage shows the entries
+
+	// Leaderless says that the servers are peers. Serving is the leader, if it has a quorum, or any peer that is up; otherwise 0.
+	Leaderless bool
+	Serving    engine.NodeID
+
+	Detached []engine.NodeID // running callers that know that they get no updates
+	Hung     []engine.NodeID // running instances that serve no calls
+	Health   engine.Moments  // the changes of instances' health; those for the worse have the name Unhealthy
+
+	// Notice words a Noticed moment as a step. Headline answers the headline for an instance that was removed; it is optional.
+	Notice   func(m engine.Moment) string
+	Headline func(r Removal) string
+	// Keeps may conclude why the registry has not removed a dead instance, and reports whether it did.
+	Keeps func(r Removal) bool
+}
+
+// An entry is an instance in a caller's list, or missing from it.
+type entry struct{ caller, instance engine.NodeID }
+
+// A survey compares the running callers' lists with the truth.
+type survey struct {
+	*engine.Answer
+	*Registry
+	stale, missing []entry
+	calls          engine.Service
+	removal        Removal // of the first stale or missing instance, or else of the last that was delisted
+	lostLeader     engine.Moment
+	elected        engine.Moment // after lostLeader
+}
+
+func (s *survey) dead(id engine.NodeID) bool {
+	m := s.Member(id)
+	return m.ID == 0 || m.Down || m.Paused || m.Status.Name == fleet.Ended || slices.Contains(s.Hung, id)
+}
+
+// Answer adds the counters that all registries share, and concludes.
+func (r *Registry) Answer(a *engine.Answer) {
+	s := survey{Answer: a, Registry: r, calls: a.Service(window, func(op engine.Op) bool { return op.In == any(fleet.Call{}) })}
+	instances := a.OfRole("instance")
+	for id, c := range engine.Each[lister](a.Running) {
+		for _, i := range c.List() {
+			if s.dead(i) {
+				s.stale = append(s.stale, entry{id, i})
+			}
+		}
+		for _, i := range instances {
+			if !s.dead(i) && !slices.Contains(c.List(), i) && s.faultOf(i, a.Past.Present()).Name != Unhealthy {
+				s.missing = append(s.missing, entry{id, i})
+			}
+		}
+	}
+	switch last := a.Past.Remembered(delisted).Last(nil); {
+	case len(s.stale) > 0:
+		s.removal = s.follow(s.stale[0].instance, a.Past.Present())
+		s.removal.Delisted = engine.Moment{}
+	case len(s.missing) > 0:
+		id := s.missing[0].instance
+		s.removal = s.follow(id, a.Past.Remembered(delisted).Last(cause.About(id)))
+	case last.Happened():
+		s.removal = s.follow(cause.Subject(last), last)
+	}
+	s.findFailover()
+
+	a.Count("Failed calls", "%", s.calls.Failed).Noting("of %", s.calls.Sent).When(s.calls.Failed > 0, engine.Degraded)
+	a.Count("Stale entries", "%", len(s.stale)).Noting("in callers' lists").When(len(s.stale) > 0, engine.Degraded)
+	if len(s.stale) > 0 || s.removal.Delisted.Happened() {
+		cause.Count(a, "Time to delist", s.removal.Fault, s.removal.Delisted)
+	} else {
+		a.Count("Time to delist", "–")
+	}
+	if !r.Leaderless {
+		cause.Count(a, "Failover time", s.lostLeader, s.elected)
+	}
+	if len(a.Lost)+len(a.Stale)+len(a.Violations) == 0 {
+		s.conclude()
+	}
+}
+
+// findFailover finds the last fault among the servers before the current or the last time without a leader.
+func (s *survey) findFailover() {
+	elections, actions := s.Past.Remembered(Elected), s.Past.Actions()
+	if s.Serving != 0 {
+		s.elected = elections.Last(nil)
+		elections, actions = elections.Before(s.elected), actions.Before(s.elected)
+	}
+	s.lostLeader = actions.From(elections.Last(nil)).Last(amongServers)
+}
+
+func amongServers(m engine.Moment) bool {
+	ids := cause.Nodes(m)
+	others := slices.ContainsFunc(ids, func(id engine.NodeID) bool { return id.Letter() != fleet.Server })
+	return engine.IsFault(m) && (m.Name == "partition" || !others)
+}
