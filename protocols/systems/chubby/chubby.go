@@ -35,7 +35,13 @@ var Protocol = engine.Protocol{
 		{Name: "leases kept", Title: "No session ends before its lease expires", Check: leasesKept},
 	},
 	Monitors: slices.Concat([]engine.Monitor{
-		{Name: "mutual exclusion", Title: "No write is accepted after a write from a later lock holder", New: func() engine.Observer { return new(exclusion) }},
+		{Name: "mutual exclusion", Title: "No write is accepted after a write from a later lock holder", New: func() engine.Observer { return new(exclusion) },
+			Guaranteed: engine.Unless(func(p Params) string {
+				if p.Checks == checksNone {
+					return "checks=none"
+				}
+				return ""
+			})},
 		{Name: "one holder", Title: "Each lock generation has only one holder", New: newOneHolder},
 	}, raftsmall.Parts().Monitors),
 	Model:   model(),
@@ -45,6 +51,7 @@ var Protocol = engine.Protocol{
 
 	Layout:   engine.Tiers,
 	Stage:    stage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Epoch:    "epoch",
 	Seconds:  true,

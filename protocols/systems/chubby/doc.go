@@ -25,8 +25,8 @@
 // no client calls until every session has acknowledged the failover or expired (§2.9).
 //
 // Sequencers. A lock holder gets a sequencer, a fencing token that contains the lock's generation number. The file server compares it
-// with the newest one it has seen, and with checks=cell also asks the cell. Servers that can do neither rely on the lock-delay, which is
-// at most 1 min (§2.4).
+// with the newest one it has seen, and with checks=cell also asks the cell. With checks=none it does neither, so it can accept a stale
+// write; such servers rely on the lock-delay, which is at most 1 min (§2.4).
 //
 // Caching. The cell stores one small file, which clients cache. A write blocks until every cached copy is invalidated (§2.7).
 //

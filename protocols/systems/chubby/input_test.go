@@ -12,7 +12,7 @@ func TestBadInputReportsItsPositionAndTheAllowedValues(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"cluster chubby lock-delay=61s", "line 1, column 16: cluster: lock-delay: "},
 		{"cluster chubby lease=12", "line 1, column 16: cluster: lease: expected a duration such as 50ms or 3s, not \"12\""},
-		{"cluster chubby checks=none", "line 1, column 16: cluster: checks: expected one of newest or cell, not none"},
+		{"cluster chubby checks=all", "line 1, column 16: cluster: checks: expected one of newest, cell or none, not all"},
 		{"cluster chubby nodes=6", "line 1, column 16: cluster: "},
 		{"cluster chubby\ncommand c1 write", "line 2"},
 		{"cluster chubby\ncommand c1 lock", "line 2, column 12: command: expected "},

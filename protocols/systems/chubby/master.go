@@ -38,6 +38,7 @@ type (
 // becomeMaster starts an epoch. The previous master may have just extended any lease, so every session gets a full new one.
 func (n *replica) becomeMaster(epoch int, out *engine.Out) {
 	n.master = master{isMaster: true, epoch: epoch}
+	remember(memoElected, n.ID, "", epoch, out)
 	var ends []entry
 	for _, s := range n.cell.Sessions {
 		switch {
@@ -144,7 +145,8 @@ func (n *replica) onLeaseExpiry(o lease.Over, out *engine.Out) {
 		return
 	}
 	out.Note("% receives no KeepAlive from % before its lease expires, so it ends the session.", n.ID, o.Holder)
-	out.Chapter("A session expires")
+	out.Chapter("%'s session expires", o.Holder)
+	remember(memoExpired, o.Holder, "", s.No, out)
 	n.propose(&entry{Do: endSession, By: o.Holder, Session: s.No, N: s.Renewed, Waited: true}, out)
 }
 

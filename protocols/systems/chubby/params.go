@@ -10,6 +10,7 @@ import (
 const (
 	checksNewest = "newest"
 	checksCell   = "cell"
+	checksNone   = "none"
 )
 
 // Params are the settings of a cluster line.
@@ -20,7 +21,7 @@ type Params struct {
 	LockDelay engine.Duration   `help:"how long a lock stays unavailable after its holder fails" min:"0ms" max:"1m"`
 
 	Work   engine.Duration `help:"delay between a client's lock check and its write (not a Chubby setting)" min:"1ms" max:"10m"`
-	Checks string          `help:"how the file server validates a sequencer: against the newest one it has seen, or also by asking the cell" oneof:"newest cell"`
+	Checks string          `help:"how the file server validates a sequencer: against the newest one it has seen, also by asking the cell, or not at all (no fencing)" oneof:"newest cell none"`
 
 	Election engine.Dist     `help:"election timeout: how long a replica waits to hear from a master before it starts an election; randomized each time (our default)" alias:"election-timeout"`
 	Timeout  engine.Duration `help:"how long a client waits for a response before it tries another replica (our default)" min:"10ms" max:"1m"`
@@ -37,6 +38,9 @@ func defaults() Params {
 }
 
 func (p *Params) terms() lease.Terms { return lease.Terms{Lasts: p.Lease, Drift: p.Drift} }
+
+// fences reports whether the file server rejects stale sequencers.
+func (p *Params) fences() bool { return !p.Trusts && p.Checks != checksNone }
 
 // holdTime is how long the master holds a KeepAlive before responding.
 func (p *Params) holdTime() engine.Duration { return p.Lease / 3 }

@@ -169,6 +169,7 @@ func (n *replica) grant(all []locks.Grant, out *engine.Out) {
 func (n *replica) granted(to engine.NodeID, s locks.Sequencer, out *engine.Out) {
 	out.Note("% grants lock % to % with generation %.", n.ID, s.Lock, to, s.Generation)
 	out.Chapter("% gets the lock", to)
+	remember(memoGranted, to, s.Lock, s.Generation, out)
 	out.Observe(Granted{s.Lock, s.Generation, to})
 }
 

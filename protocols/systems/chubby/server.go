@@ -78,12 +78,12 @@ func (s *server) write(a clientWrite, out *engine.Out) {
 	g := s.guard(a.Lock)
 	switch {
 	case a.Generation == g.Newest && a.N == g.Last,
-		a.Generation < g.Newest && !s.Params.Trusts && slices.Contains(s.earlier, Guard{a.Lock, a.Generation, a.N, a.Value}):
+		a.Generation < g.Newest && s.Params.fences() && slices.Contains(s.earlier, Guard{a.Lock, a.Generation, a.N, a.Value}):
 		out.Send(a.From, a.reply(false))
-	case a.Generation < g.Newest && !s.Params.Trusts:
+	case a.Generation < g.Newest && s.Params.fences():
 		out.Note("% rejects the write of \"%\": its sequencer is for generation %, and % has already seen generation %.", s.ID, a.Value, a.Generation, s.ID, g.Newest)
 		s.reject(a, out)
-	case s.Params.Checks == checksCell && !s.Params.Trusts:
+	case s.Params.Checks == checksCell && s.Params.fences():
 		if !slices.ContainsFunc(s.checking, func(o clientWrite) bool { return o == a }) {
 			s.checking = append(slices.Clip(s.checking), a)
 		} else if s.silent { // the client's retry is the server's timeout
@@ -100,7 +100,7 @@ func (s *server) write(a clientWrite, out *engine.Out) {
 func (s *server) accept(a clientWrite, out *engine.Out) {
 	g := s.guard(a.Lock)
 	switch {
-	case a.Generation < g.Newest && !s.Params.Trusts:
+	case a.Generation < g.Newest && s.Params.fences():
 		s.reject(a, out)
 		return
 	case a.Generation == g.Newest && a.N <= g.Last:
@@ -108,6 +108,12 @@ func (s *server) accept(a clientWrite, out *engine.Out) {
 	}
 	out.Note("% accepts the write of \"%\" with generation %.", s.ID, a.Value, a.Generation)
 	out.Observe(Taken{a.Lock, a.Generation})
+	if a.Generation < g.Newest {
+		out.Chapter("A stale write gets in")
+		remember(memoOverwrote, a.From, a.Lock, a.Generation, out)
+	} else {
+		remember(memoAccepted, a.From, a.Lock, a.Generation, out)
+	}
 	s.Taken++
 	if a.Generation > g.Newest && g.Newest > 0 && s.Params.Renew { // otherwise clients don't retry
 		s.earlier = append(s.earlier, *g)
@@ -121,6 +127,7 @@ func (s *server) accept(a clientWrite, out *engine.Out) {
 
 func (s *server) reject(a clientWrite, out *engine.Out) {
 	s.Stale++
+	remember(memoFenced, a.From, a.Lock, a.Generation, out)
 	out.Chapter("A stale write is fenced")
 	out.Persist(storeKey, s.Store)
 	out.Send(a.From, a.reply(true))

@@ -147,6 +147,7 @@ func (c *client) failOver(from engine.NodeID, f FailOver, out *engine.Out) {
 // enterJeopardy starts the grace period. The client can't tell whether its session has ended or the cell has no master.
 func (c *client) enterJeopardy(out *engine.Out) {
 	c.state = jeopardy
+	remember(memoJeopardy, c.ID, "", c.no, out)
 	out.Chapter("% is in jeopardy", c.ID)
 	if c.Params.IgnoresJeopardy {
 		out.Note("%'s local lease expires. Its session is in jeopardy, but it keeps using its cache.", c.ID)
@@ -162,6 +163,7 @@ func (c *client) enterJeopardy(out *engine.Out) {
 
 // expire abandons the session and its locks.
 func (c *client) expire(out *engine.Out) {
+	remember(memoExpired, c.ID, "", c.no, out)
 	c.state, c.locks = expired, nil
 	c.lease.GiveUp(out)
 	c.invalidate()

@@ -137,6 +137,11 @@ func fileServerCard(s *engine.Scene, n *server) *engine.Card {
 		}
 	}
 	c.Fact("accepted", "%", n.Taken)
+	if overwrites := s.Past.Remembered(memoOverwrote); len(overwrites) > 0 {
+		c.Fact("stale, accepted", "%", len(overwrites)).Mark = engine.Lost
+	} else {
+		c.Fact("stale, accepted", "0")
+	}
 	if fact := c.Fact("rejected as stale", "%", n.Stale); n.Stale > 0 {
 		fact.Mark = engine.Doubtful
 	}
