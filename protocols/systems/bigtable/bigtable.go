@@ -51,6 +51,7 @@ var Protocol = engine.Protocol{
 
 	Layout:   engine.Tiers,
 	Stage:    drawStage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Statuses: statuses(),
 	Kinds:    kinds(),

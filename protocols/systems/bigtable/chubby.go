@@ -30,7 +30,8 @@ func (c *chubby) Step(in engine.Input, out *engine.Out) {
 		c.leases.End(e)
 		c.Locks.End(e.Holder)
 		out.Note("% receives no KeepAlive from % before its lease expires, so it releases that server's lock.", c.ID, e.Holder)
-		out.Chapter("A Chubby lock expires")
+		out.Chapter("%'s lock expires", e.Holder)
+		out.Remember(memoUnlocked, e.Holder.String(), 0)
 		c.persist(out)
 	case KeepAlive:
 		c.keepAlive(Life{in.From, e.Life}, e, out)

@@ -1,11 +1,15 @@
 package bigtable
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/incident"
 )
 
 func sandbox() *engine.Sandbox {
+	crash := incident.Crash("Kill a tablet server", userTabletServers)
+	crash.When = hasUnflushedWrites
 	return &engine.Sandbox{
 		Question: "Does a memtable survive its server's crash?",
 		Scenario: "cluster bigtable server=3 client=2 latency=10ms seed=1\n" +
@@ -18,11 +22,12 @@ func sandbox() *engine.Sandbox {
 			{Param: "poll", Name: "master's poll interval", Choices: []string{"500ms", "2s", "4s"}},
 		},
 		Incidents: []engine.Incident{
-			incident.Crash("Kill a tablet server", userTabletServers),
-			incident.Pause("Pause a server", userTabletServers, 15*engine.Second),
-			incident.Crash("Kill the master", incident.Role("master")),
-			incident.Crash("Kill Chubby", incident.Role("chubby")),
-			{Title: "Major compaction", Chapter: "A major compaction", Icon: "command", Lines: incident.All(userTabletServers, "command % major")},
+			crash,
+			incident.Asking("What happens to a paused server's tablets?", incident.Pause("Pause a server", userTabletServers, 15*engine.Second)),
+			incident.Asking("Can clients work without the master?", incident.Crash("Kill the master", incident.Role("master"))),
+			incident.Asking("Can Bigtable serve without Chubby?", incident.Crash("Kill Chubby", incident.Role("chubby"))),
+			{Title: "Major compaction", Chapter: "A major compaction", Icon: "command", Lines: incident.All(userTabletServers, "command % major"),
+				Question: "What does a major compaction leave?"},
 			incident.Repair(),
 		},
 		Warmup: 8 * engine.Second,
@@ -41,4 +46,14 @@ func userTabletServers(s *engine.Snapshot) (ids []engine.NodeID) {
 		}
 	}
 	return ids
+}
+
+// hasUnflushedWrites reports whether the first of those servers has some of the table's rows only in a memtable and the log.
+func hasUnflushedWrites(s *engine.Snapshot) bool {
+	ids := userTabletServers(s)
+	if len(ids) == 0 {
+		return false
+	}
+	n, _ := engine.Find[*server](s.Running, ids[0])
+	return slices.ContainsFunc(n.tablets, func(t tablet) bool { return isUserTablet(t.Name) && len(t.store.Memtable) > 0 })
 }

@@ -74,7 +74,10 @@ func (s *server) onFiles(e Files, out *engine.Out) {
 		}
 	}
 	t.lastIssued = t.lastApplied
-	out.Chapter("A tablet is reassigned")
+	out.Chapter("% loads a tablet", s.ID)
+	if isUserTablet(t.Name) {
+		out.Remember(memoLoaded, t.Name, int64(len(t.store.Memtable)))
+	}
 	if n := len(t.store.Memtable); n == 0 {
 		out.Note("% loads tablet % and starts serving it.", s.ID, t.Name)
 	} else {

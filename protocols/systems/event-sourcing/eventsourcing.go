@@ -33,6 +33,7 @@ var Protocol = engine.Protocol{
 
 	Layout:  engine.Tiers,
 	Stage:   stage,
+	Answer:  answer,
 	Sandbox: sandbox(),
 	Epoch:   "version",
 	Statuses: []engine.Status{

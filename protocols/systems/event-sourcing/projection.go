@@ -134,6 +134,7 @@ func (p *projection) finishRebuild(out *engine.Out) {
 	if p.rebuilding && !p.subscribing && p.view.Next >= p.logLength {
 		p.rebuilding = false
 		out.Chapter("% catches up", p.ID)
+		out.Remember(memoRebuilt, "", int64(p.replayed))
 		out.Return(p.op, Rebuilt{p.replayed})
 	}
 }

@@ -82,11 +82,13 @@ func (s *store) tryAppend(a Append, out *engine.Out) any {
 	for _, at := range s.versions[e.Name.operation()] {
 		if s.events[at].Name == e.Name {
 			out.Note("% recognizes the event ID and ignores the duplicate of version %.", s.ID, at)
+			out.Remember(memoIgnored, "", int64(at))
 			return Appended{at}
 		}
 	}
 	if !e.Any && a.Expected != last {
 		out.Chapter("Version conflict")
+		out.Remember(memoConflict, e.Name.Client.String(), int64(last))
 		out.Note("% rejects %'s append with WrongExpectedVersion: it expected version %, but the log is at version %.", s.ID, e.Name.Client, a.Expected, last)
 		return WrongExpectedVersion{a.Expected, last}
 	}
@@ -103,6 +105,7 @@ func (s *store) append(e Event, out *engine.Out) {
 	s.index(e)
 	out.Append(onDiskEvents, e)
 	out.Observe(Recorded{len(s.events) - 1})
+	out.Remember(memoAppended, "", int64(len(s.events)-1))
 	out.Note("% appends % as version %. The balance is %.", s.ID, e.text(), len(s.events)-1, dollars(s.state.Balance))
 	if every := s.Params.SnapshotEvery; every > 0 && len(s.events)%every == 0 {
 		s.saveSnapshot(out)

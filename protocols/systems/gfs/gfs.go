@@ -40,6 +40,7 @@ var Protocol = engine.Protocol{
 
 	Layout:   engine.Tiers,
 	Stage:    drawStage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Epoch:    "version",
 	Statuses: statuses(),

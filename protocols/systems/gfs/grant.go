@@ -121,7 +121,8 @@ func (m *master) retry(k int, out *engine.Out) {
 	}
 	for _, id := range silent {
 		out.Note("% does not acknowledge the new version, so % drops its replica of chunk %.", id, m.ID, k)
-		out.Chapter("A replica is dropped")
+		out.Chapter("% drops %'s replica", m.ID, id)
+		out.Remember(memoDropped, id.String(), 0)
 	}
 	m.grant(k, out)
 }
@@ -137,7 +138,8 @@ func (m *master) leaseExpired(e lease.Over, out *engine.Out) {
 		c.Primary = 0
 		if len(c.waiting) > 0 && len(c.missing) == 0 {
 			out.Note("% expires %'s lease on chunk % and can grant a new one.", m.ID, e.Holder, k)
-			out.Chapter("The lease expires")
+			out.Chapter("%'s lease expires", e.Holder)
+			out.Remember(memoExpired, e.Holder.String(), 0)
 			m.grant(k, out)
 		}
 	}
@@ -170,6 +172,7 @@ func (m *master) clone(k int, out *engine.Out) {
 	from := c.granting[at]
 	out.Note("% re-replicates chunk % by cloning it from %.", m.ID, k, from)
 	out.Chapter("Chunk % is cloned", k)
+	out.Remember(memoCloned, "", int64(k))
 	out.Broadcast(c.targets, Clone{k, c.Tried, from})
 	c.cloning, c.missing = true, c.targets
 	out.SetTimer(noGrant{k}, m.Params.Timeout)

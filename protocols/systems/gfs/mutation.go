@@ -62,6 +62,9 @@ func (s *chunkserver) mutate(from engine.NodeID, e WriteRequest, out *engine.Out
 	if out.Explains() {
 		s.narrate(c, &m, s.buffer[at].Cells, out)
 	}
+	if !m.Pads {
+		out.Remember(memoWritten, "", int64(m.Try.Op))
+	}
 	s.apply(m, out)
 	s.changed = true
 	s.pending = append(s.pending, mutation{m, from, c.secondaries})
@@ -135,6 +138,7 @@ func (s *chunkserver) handleAck(from engine.NodeID, e Mutated, out *engine.Out) 
 		r.Outcome = failed
 		out.Note("% returns an error: a secondary did not confirm mutation % of chunk %. The region may be inconsistent.", s.ID, m.Serial, m.Chunk)
 		out.Chapter("A mutation fails")
+		out.Remember(memoFailed, "", int64(m.Try.Op))
 	case m.Pads:
 		r.Outcome = full
 	}

@@ -19,15 +19,16 @@ func sandbox() *engine.Sandbox {
 			{Param: "silence", Name: "heartbeat timeout", Choices: []string{"6s", "15s"}},
 		},
 		Incidents: []engine.Incident{
-			{Title: "Cut a replica's link", Chapter: "% loses a secondary", Icon: "cut", Lines: cutSecondary},
-			incident.Crash("Kill the primary", primary),
-			incident.Crash("Kill a secondary", secondaries),
-			incident.Crash("Kill the master", incident.Role("master")),
-			{Title: "Re-replicate", Chapter: "% re-replicates", Icon: "command", Lines: incident.First(incident.Role("master"), "command % re-replicate")},
-			incident.Repair(),
+			{Title: "Cut a replica's link", Chapter: "% loses a secondary", Icon: "cut", Lines: cutSecondary, When: hasRoom},
+			incident.Asking("How long do appends wait for a new primary?", incident.Crash("Kill the primary", primary)),
+			incident.Asking("Can appends go on without a secondary?", incident.Crash("Kill a secondary", secondaries)),
+			incident.Asking("Can clients append without the master?", incident.Crash("Kill the master", incident.Role("master"))),
+			{Title: "Re-replicate", Chapter: "% re-replicates", Icon: "command", Lines: reReplicate, Repairs: true,
+				Question: "How does a chunk get its replicas back?"},
+			incident.Between(resetLinks, incident.Repair(), nil),
 		},
 		Warmup: 3 * engine.Second,
-		Settle: 14 * engine.Second,
+		Settle: 16 * engine.Second,
 		Fixes:  []string{"attempts=1"},
 	}
 }
@@ -49,8 +50,8 @@ func secondaries(s *engine.Snapshot) []engine.NodeID {
 	return without(c.has, c.Primary)
 }
 
-// cutSecondary cuts the primary off from the secondary that is farthest along the chain. If another replica lies between them, pushes
-// still succeed and only the mutations fail.
+// cutSecondary cuts the primary off from the secondary that is farthest along the chain. Pushes must still succeed, so if they
+// use that link, it loses only the mutations.
 func cutSecondary(s *engine.Snapshot) []string {
 	c := lastChunk(s)
 	at := slices.Index(c.has, c.Primary)
@@ -61,5 +62,40 @@ func cutSecondary(s *engine.Snapshot) []string {
 	if 2*at < len(c.has) {
 		far = c.has[len(c.has)-1]
 	}
+	if gap := slices.Index(c.has, far) - at; gap == 1 || gap == -1 {
+		return []string{"link " + c.Primary.String() + " " + far.String() + " kind=Mutate loss=100%"}
+	}
 	return []string{"cut " + c.Primary.String() + " " + far.String()}
+}
+
+// hasRoom reports whether the primary has room for a record and its retry.
+func hasRoom(s *engine.Snapshot) bool {
+	c := lastChunk(s)
+	n, up := engine.Find[*chunkserver](s.Running, c.Primary)
+	if !up || len(n.chunks) == 0 {
+		return false
+	}
+	k := len(n.chunks) - 1
+	return n.isPrimary(k) && n.chunks[k].end() <= perChunk-3
+}
+
+// reReplicate applies once the master knows of a chunk that is short of replicas, and of a chunkserver that can take one.
+func reReplicate(s *engine.Snapshot) []string {
+	for id, m := range engine.Each[*master](s.Running) {
+		if slices.ContainsFunc(m.chunks, func(c chunk) bool { return len(c.has) > 0 && len(c.has) < min(m.Params.Replicas, len(m.alive)) }) {
+			return []string{"command " + id.String() + " re-replicate"}
+		}
+	}
+	return nil
+}
+
+// resetLinks undoes the message loss of cutSecondary, which healing the network does not.
+func resetLinks(s *engine.Snapshot) (lines []string) {
+	servers := s.OfRole("chunkserver")
+	for i := 0; s.Impaired && i < len(servers); i++ {
+		for _, other := range servers[i+1:] {
+			lines = append(lines, "link "+servers[i].String()+" "+other.String()+" both=true")
+		}
+	}
+	return lines
 }

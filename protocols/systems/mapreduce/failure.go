@@ -73,6 +73,7 @@ func (m *master) reschedule(h *workerInfo, out *engine.Out) {
 	if i := slices.Index(m.idle, h.ID); i >= 0 {
 		m.idle = append(m.idle[:i:i], m.idle[i+1:]...)
 	}
+	idle := len(m.job.Idle[0]) + len(m.job.Idle[1])
 	if h.Task.N > 0 {
 		m.job.leave(h.Task, h.ID)
 		h.Task = Task{}
@@ -82,6 +83,7 @@ func (m *master) reschedule(h *workerInfo, out *engine.Out) {
 	if !m.Params.KeepsLostMaps {
 		maps = m.job.lost(h.ID)
 	}
+	remember(memoFailed, h.ID, Task{}, len(m.job.Idle[0])+len(m.job.Idle[1])-idle, out)
 	if narrated := len(m.workers) <= few; maps == 0 {
 		out.NoteOne(narrated, "% marks % as failed.", m.ID, h.ID)
 	} else {

@@ -36,6 +36,7 @@ var Protocol = engine.Protocol{
 
 	Layout:  engine.Star,
 	Stage:   stage,
+	Answer:  answer,
 	Sandbox: sandbox(),
 	Seconds: true,
 	Statuses: []engine.Status{

@@ -127,6 +127,7 @@ func (m *master) schedule(out *engine.Out) {
 				m.chapter("Backup tasks start", out)
 			}
 			s.On[1] = id
+			remember(memoBackup, id, t, 0, out)
 			out.NoteOne(m.few(), "% assigns % a backup of %, which is still running on %.", m.ID, id, t.String(), s.On[0])
 		} else {
 			s.On[0] = id
@@ -171,6 +172,12 @@ func (m *master) completed(h *workerInfo, e Completed, out *engine.Out) {
 	} else {
 		s.Done, s.By, s.Reduces = true, h.ID, e.Reduces
 		m.job.Left[kind]--
+		if m.job.Left[kind] < 2 {
+			remember(memoCompleted, h.ID, e.Task, m.job.Left[kind], out)
+		}
+		if m.job.Left[kind] == 0 && s.On[1] == 0 {
+			remember(memoHeldUp, h.ID, e.Task, 0, out)
+		}
 		if s.On[0] == 0 { // a worker marked as failed completed it, so cancel the re-execution
 			m.job.Idle[kind] = slices.DeleteFunc(m.job.Idle[kind], func(n int) bool { return n == e.Task.N })
 		}

@@ -167,6 +167,7 @@ func (s *shard) importKey(from engine.NodeID, e Migrate, out *engine.Out) {
 	if was, _ := s.find(k.Key); was.Key == "" || s.Params.Replaces {
 		k = k.clone()
 		k.Came = e.Version
+		out.Remember(memoImported, from.String(), int64(e.Version))
 		s.write(k, out)
 		out.NoteOne(s.few(), "% imports % from %.", s.ID, k.Key, from)
 	} else {

@@ -60,6 +60,7 @@ func (r *router) command(op engine.OpID, what any, out *engine.Out) {
 		return
 	}
 	r.Change = &change{Op: op, Next: *next, Ways: r.Now.ways(next)}
+	out.Remember(memoStarted, "", int64(next.Version))
 	if len(r.Change.Ways) > 0 {
 		out.Chapter("Keys start to migrate")
 	}
@@ -83,6 +84,7 @@ func (r *router) advance(out *engine.Out) {
 	out.Broadcast(r.Shards, Update{r.Now})
 	out.Note("% publishes version % of the shard map.", r.ID, r.Now.Version)
 	out.Chapter("Shard map % is live", r.Now.Version)
+	out.Remember(memoPublished, "", int64(r.Now.Version))
 	out.Return(c.Op, Done{})
 }
 

@@ -23,15 +23,16 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Add a shard", Chapter: "A shard is added", Icon: "add", Lines: addShard},
-			{Title: "Read a hot key", Chapter: "One key gets hot", Icon: "load", Lines: func(*engine.Snapshot) []string {
+			{Title: "Read a hot key", Chapter: "One key gets hot", Icon: "load", Question: "Does sharding spread the load of one key?", Lines: func(*engine.Snapshot) []string {
 				return []string{"load c2 get key=7 think=1ms count=120"}
 			}},
-			incident.Crash("Kill a shard", incident.Role("shard")),
-			incident.Crash("Kill the router", incident.Role("router")),
+			incident.Asking("Which keys does a crashed shard take down?", incident.Crash("Kill a shard", incident.Role("shard"))),
+			incident.Asking("Can clients work without the router?", incident.Crash("Kill the router", incident.Role("router"))),
 			incident.Restart("Restart nodes"),
 		},
 		Warmup: 4 * engine.Second,
 		Settle: 9 * engine.Second,
+		Fixes:  []string{"via=client"},
 	}
 }
 

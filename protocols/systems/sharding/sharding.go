@@ -43,6 +43,7 @@ var Protocol = engine.Protocol{
 
 	Layout:   engine.Tiers,
 	Stage:    stage,
+	Answer:   answer,
 	Sandbox:  sandbox(),
 	Statuses: statuses(),
 	Kinds:    kinds(),

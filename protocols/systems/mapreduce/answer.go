@@ -1,0 +1,153 @@
+package mapreduce
+
+import (
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
+)
+
+// Topics of [engine.Out.Remember]. The text is a worker's ID, followed by a task if there is one.
+const (
+	memoBackup    = "backup"
+	memoCompleted = "completed" // one of the last two of its phase; the number is how many remain
+	memoHeldUp    = "held-up"   // it ended its phase and had no backup
+	memoFailed    = "failed"    // the number is the tasks that must run again
+)
+
+// heldUp is how long the other workers must wait for a slow one before it counts as a straggler.
+const heldUp = 500 * engine.Millisecond
+
+func remember(topic string, worker engine.NodeID, t Task, n int, out *engine.Out) {
+	if out.Explains() {
+		out.Remember(topic, worker.String()+" "+t.String(), int64(n))
+	}
+}
+
+func taskIn(m engine.Moment) string {
+	_, task, _ := strings.Cut(m.Text, " ")
+	return task
+}
+
+// answer says how long jobs take, and what delayed them.
+func answer(a *engine.Answer) {
+	var longest, longestFinished engine.Duration
+	var finished engine.Moment
+	jobs, running := 0, engine.Moment{}
+	for id := engine.OpID(1); int(id) <= a.History.Count(); id++ {
+		if op := a.History.Op(id); op.Acknowledged() {
+			jobs, finished = jobs+1, a.Past.Returned(id)
+			longestFinished = max(longestFinished, cause.Between(a.Past.Called(id), finished))
+		}
+	}
+	if j := jobOf(a.Running); j.Runs {
+		running = a.Past.Called(j.Op)
+	}
+	longest = max(longestFinished, a.Since(running))
+	backups, failures, redone := a.Past.Remembered(memoBackup), a.Past.Remembered(memoFailed), int64(0)
+	for _, m := range failures {
+		redone += m.N
+	}
+	s := stragglerOf(a)
+	a.Count("Jobs finished", "%", jobs)
+	a.Count("Longest job", "%", longest).When(s.worker != 0, engine.Degraded)
+	a.Count("Backup tasks", "%", len(backups))
+	a.Count("Tasks rescheduled", "%", redone).Noting("after failures")
+
+	fault, now := cause.LastFault(a.Past), a.Past.Present()
+	essential := a.Select(func(m engine.Member) bool { return m.Role != "worker" && (m.Down || m.Paused) })
+	a.BecauseOf(fault)
+	switch failure := failures.From(fault).First(nil); {
+	case len(a.Lost)+len(a.Duplicated)+len(a.Violations) > 0:
+	case len(essential) > 0:
+		a.Conclude(engine.Degraded, "Stalled", "No job can finish while % is not running", essential[0])
+		a.Because(now, engine.At(essential[0]), "Only workers can be replaced")
+	case s.worker != 0:
+		a.Conclude(engine.Degraded, "Straggler", "One slow worker, %, held up the whole job for %", s.worker, s.wait)
+		a.Explain("A phase ends only with its last task, and no other worker was given a copy of it.")
+		a.Because(s.alone, engine.At(s.worker), "Every other task of the phase is complete, and % is still running %", s.worker, s.task)
+		a.Because(s.ended, engine.At(s.worker), "% completes %, and the phase can end", s.worker, s.task)
+		a.Because(now, engine.At(s.worker), "% still answers pings, so the master keeps giving it tasks", s.worker)
+	case fault.Happened() && running.Happened() && (finished.Event < fault.Event || a.Since(running) > 3*longestFinished):
+		a.Conclude(engine.Degraded, "Unfinished", "The job is still running after %", a.Since(running))
+		explainFailure(a, failure)
+		a.BecauseOf(cause.LastRepair(a.Past, fault))
+		j := jobOf(a.Running)
+		a.Because(now, engine.At(running.Node), "% left to complete", say.Count(j.Left[0]+j.Left[1], "task is", "tasks are"))
+	case fault.Happened() && finished.Event > fault.Event:
+		done := firstFinish(a, fault)
+		backup := backups.From(fault).First(nil)
+		switch {
+		case failure.Happened():
+			done = firstFinish(a, failure)
+			a.Conclude(engine.Good, "Re-executed", "% went silent, and the job finished after % ran again", cause.Subject(failure),
+				say.Count(failure.N, "task", "tasks"))
+			a.Explain("A failed worker's completed map tasks run again too, because their output is on its local disk.")
+			explainFailure(a, failure)
+		case backup.Happened():
+			a.Conclude(engine.Good, "Backed up", "With backup tasks, the longest job took %", longest)
+			a.Explain("Near the end of a phase, idle workers run copies of the remaining tasks, and the first to finish counts.")
+			a.Because(backup, engine.At(cause.Subject(backup)), "% starts a backup of %", cause.Subject(backup), taskIn(backup))
+		default:
+			a.Conclude(engine.Good, "Finished", "Jobs keep finishing, and the longest took %", longest)
+			a.Because(now, engine.AtName("Workers"), "No task has had to run again since")
+		}
+		if len(a.Why) < 3 {
+			a.BecauseOf(cause.LastRepair(a.Past, fault))
+		}
+		a.Because(done, "", "The last task completes, and the job finishes")
+	case jobs == 1:
+		a.Conclude(engine.Good, "Finished", "The job finished in %", longestFinished)
+	case jobs > 1:
+		a.Conclude(engine.Good, "Finished", "% jobs finished, and the longest took %", jobs, longestFinished)
+	case running.Happened():
+		a.Conclude(engine.Good, "Running", "The first job is running")
+	}
+}
+
+func firstFinish(a *engine.Answer, since engine.Moment) engine.Moment {
+	for id := engine.OpID(1); int(id) <= a.History.Count(); id++ {
+		if op, m := a.History.Op(id), a.Past.Returned(id); op.Acknowledged() && m.Event > since.Event {
+			return m
+		}
+	}
+	return engine.Moment{}
+}
+
+func explainFailure(a *engine.Answer, m engine.Moment) {
+	a.Because(m, "", "% gives up on %, and reschedules %", m.Node, cause.Subject(m), say.Count(m.N, "task", "tasks"))
+}
+
+// A straggler is a slow worker whose task was the only one left in its phase.
+type straggler struct {
+	worker       engine.NodeID
+	task         string
+	alone, ended engine.Moment // ended has not happened while it is still running
+	wait         engine.Duration
+}
+
+// stragglerOf returns the longest wait for a worker that is still slow, or the zero value.
+func stragglerOf(a *engine.Answer) (worst straggler) {
+	consider := func(s straggler) {
+		if m := a.Member(s.worker); m.Slow && !m.Down && s.alone.Happened() && s.wait > max(heldUp, worst.wait) {
+			worst = s
+		}
+	}
+	completions := a.Past.Remembered(memoCompleted)
+	for _, m := range a.Past.Remembered(memoHeldUp) {
+		if alone := completions.Before(m).Last(nil); alone.N == 1 {
+			consider(straggler{cause.Subject(m), taskIn(m), alone, m, cause.Between(alone, m)})
+		}
+	}
+	if alone, j := completions.Last(nil), jobOf(a.Running); j.Runs && alone.N == 1 && worst.worker == 0 {
+		for kind, tasks := range [][]state{j.Maps, j.Reduces} {
+			for i, s := range tasks {
+				if !s.Done && s.On[1] == 0 && j.Left[kind] == 1 {
+					consider(straggler{worker: s.On[0], task: Task{Reduces: kind == 1, N: i + 1}.String(), alone: alone, wait: a.Since(alone)})
+				}
+			}
+		}
+	}
+	return worst
+}

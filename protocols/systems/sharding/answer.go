@@ -1,0 +1,159 @@
+package sharding
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
+)
+
+// Topics of [engine.Out.Remember]. The number is the new map's version.
+const (
+	memoStarted   = "started"
+	memoImported  = "imported" // one key; the text is its source's ID
+	memoPublished = "published"
+)
+
+// hotReads is how often one key must be read to count as hot.
+const hotReads = 20
+
+// A census counts the keys and requests of all shards.
+type census struct {
+	keys, fullest, unavailable, requests int
+	busiest                              *shard
+	down                                 engine.NodeID // a shard that is not running
+}
+
+func censusOf(a *engine.Answer) census {
+	c := census{busiest: new(shard)}
+	for id, s := range engine.Each[*shard](&a.Global) {
+		c.keys, c.fullest, c.requests = c.keys+len(s.keys), max(c.fullest, len(s.keys)), c.requests+s.served
+		if m := a.Member(id); m.Down || m.Paused {
+			c.unavailable, c.down = c.unavailable+len(s.keys), id
+		}
+		if s.served > c.busiest.served {
+			c.busiest = s
+		}
+	}
+	return c
+}
+
+// answer says how many keys the last resharding moved, how even the load is, and which keys are unavailable.
+func answer(a *engine.Answer) {
+	c, service := censusOf(a), a.Service(2*a.Params.(Params).Retry, func(op engine.Op) bool { return op.Client.Letter() == 'c' && !op.Refused() })
+	started := a.Past.Remembered(memoStarted).Last(nil)
+	imports := a.Past.Remembered(memoImported).From(started)
+	a.Count("Keys moved", "%", len(imports)).Noting("of %", c.keys)
+	a.Count("Busiest shard", "%", engine.Sprint("%", percent(int64(c.busiest.served), int64(c.requests)))+"%").Noting("of requests")
+	a.Count("Keys unavailable", "%", c.unavailable).When(c.unavailable > 0, engine.Degraded)
+	a.Count("Longest wait", "%", service.LongestWait).When(service.Failing, engine.Degraded)
+
+	fault, now := cause.LastFault(a.Past), a.Past.Present()
+	routers := a.Select(func(m engine.Member) bool { return m.Role == "router" && (m.Down || m.Paused) })
+	hot, multiKey := hotKeyOf(a)
+	explainLastSuccess := func() {
+		a.Because(service.LastSuccess, "", "%'s operation is the last to succeed so far", service.LastSuccess.Node)
+	}
+	switch {
+	case len(a.Lost)+len(a.Stale)+len(a.Violations) > 0:
+	case c.down != 0:
+		a.Conclude(engine.Degraded, "Partly down", "% of % keys are unavailable until % is back", c.unavailable, c.keys, c.down)
+		a.Explain("Sharding splits the data, but does not replicate it. The other shards keep their keys.")
+		a.BecauseOf(cause.Outage(a.Past.Actions(), c.down))
+		timeout := a.Past.Handled(retry{}).From(fault).First(nil)
+		a.Because(timeout, "", "%'s request times out, and it keeps retrying", timeout.Node)
+		if !timeout.Happened() {
+			explainLastSuccess()
+		}
+		a.Because(now, engine.At(c.down), "No other shard has a copy of %'s keys", c.down)
+	case service.Failing:
+		a.Conclude(engine.Degraded, "Blocked", "A request gets no response, although every shard is running")
+		a.BecauseOf(fault)
+		explainLastSuccess()
+		if len(routers) > 0 {
+			a.Conclude(engine.Degraded, "No router", "Every shard is running, but requests wait for the router")
+			a.Because(now, engine.At(routers[0]), "Clients keep retrying, and nothing forwards their requests")
+		}
+	case len(routers) > 0 && service.LastSuccess.Event > fault.Event && a.Params.(Params).Via == viaClient:
+		a.Conclude(engine.Good, "Serving", "Clients know the shard map, so they work without the router")
+		a.BecauseOf(fault)
+		a.Because(service.LastSuccess, "", "% gets a response directly from a shard", service.LastSuccess.Node)
+		a.Because(now, engine.At(routers[0]), "The shard map can't change until the router is back")
+	case len(routers) > 0:
+		a.Conclude(engine.Degraded, "No router", "The router is not running")
+	case multiKey: // what a sum or a transfer shows is up to the checks
+	case started.Event > max(fault.Event, hot.first.Event):
+		explainResharding(a, c, started, imports)
+	case hot.first.Event > fault.Event:
+		a.Conclude(engine.Good, "Hot key", "Key % drew % reads, and % has served %", hot.key, hot.reads, c.busiest.ID,
+			engine.Sprint("%", percent(int64(c.busiest.served), int64(c.requests)))+"% of requests")
+		a.Explain("A key lives on one shard under every scheme, so more shards would not spread its load.")
+		a.Because(hot.first, "", "% starts reading key %", hot.first.Node, hot.key)
+		a.Because(hot.last, "", "% reads the same key again, for a total of % reads", hot.last.Node, hot.reads)
+		a.Because(now, engine.At(c.busiest.ID), "% has served % of % requests", c.busiest.ID, c.busiest.served, c.requests)
+	default:
+		a.Conclude(engine.Good, "Serving", "All % shards are running, and the fullest has % of %", len(a.OfRole("shard")), c.fullest,
+			say.Count(c.keys, "key", "keys"))
+		if fault.Happened() {
+			a.Explain("The longest wait was %.", service.LongestWait)
+			a.BecauseOf(fault)
+			a.BecauseOf(cause.LastRepair(a.Past, fault))
+			a.Because(service.LastSuccess, "", "%'s latest operation succeeds", service.LastSuccess.Node)
+		}
+	}
+}
+
+func explainResharding(a *engine.Answer, c census, started engine.Moment, imports engine.Moments) {
+	published, shards := a.Past.Remembered(memoPublished).From(started).First(nil), len(a.OfRole("shard"))
+	receivers := map[engine.NodeID]bool{}
+	for _, m := range imports {
+		receivers[m.Node] = true
+	}
+	first := imports.First(nil)
+	switch {
+	case !published.Happened():
+		a.Conclude(engine.Degraded, "Migrating", "The migration is not finished: % of % keys have moved", len(imports), c.keys)
+		a.Because(a.Past.Present(), engine.At(started.Node), "The new shard map is not live yet")
+	case len(receivers) == 1:
+		a.Conclude(engine.Good, "Rebalanced", "% of % keys moved, all of them to %", len(imports), c.keys, first.Node)
+	case len(receivers) > 1:
+		a.Conclude(engine.Good, "Reshuffled", "% of % keys moved, to % different shards", len(imports), c.keys, len(receivers))
+	default:
+		a.Conclude(engine.Good, "Unchanged", "No key had to move")
+	}
+	added := a.Past.Actions().From(a.Past.Remembered(memoPublished).Before(started).Last(nil)).Before(started).Last(engine.Is("add"))
+	if added.Happened() {
+		a.Explain("An even share for one of % shards is %.", shards, say.Count((c.keys+shards/2)/shards, "key", "keys"))
+		a.Because(added, "", "A new shard joins, with no keys")
+	}
+	a.Because(started, "", "% computes the new shard map, and finds the keys whose owner changes", started.Node)
+	a.Because(first, "", "% imports its first key from %, while both keep serving", first.Node, first.Text)
+	a.Because(published, "", "The migration ends after %, and % publishes map version %", cause.Between(started, published), published.Node, published.N)
+}
+
+// A hotKey is the most read key, if it was read often enough.
+type hotKey struct {
+	key         string
+	reads       int
+	first, last engine.Moment
+}
+
+// hotKeyOf returns the hot key, or the zero value, and whether any operation spans several keys.
+func hotKeyOf(a *engine.Answer) (hot hotKey, multiKey bool) {
+	keys, count := map[string]hotKey{}, a.History.Count()
+	for id := engine.OpID(1); int(id) <= count; id++ {
+		switch in := a.History.Op(id).In.(type) {
+		case Sum, Transfer:
+			multiKey = true
+		case Get:
+			k := keys[in.Key]
+			if k.reads++; k.reads == 1 {
+				k.key, k.first = in.Key, a.Past.Called(id)
+			}
+			k.last = a.Past.Called(id)
+			if keys[in.Key] = k; k.reads >= hotReads && k.reads > hot.reads {
+				hot = k
+			}
+		}
+	}
+	return hot, multiKey
+}
