@@ -1,6 +1,9 @@
 package sharding
 
 import (
+	"strconv"
+	"strings"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -80,7 +83,8 @@ func answer(a *engine.Answer) {
 		a.Because(now, engine.At(routers[0]), "The shard map can't change until the router is back")
 	case len(routers) > 0:
 		a.Conclude(engine.Degraded, "No router", "The router is not running")
-	case multiKey: // what a sum or a transfer shows is up to the checks
+	case multiKey:
+		explainSkewedSum(a)
 	case started.Event > max(fault.Event, hot.first.Event):
 		explainResharding(a, c, started, imports)
 	case hot.first.Event > fault.Event:
@@ -128,6 +132,41 @@ func explainResharding(a *engine.Answer, c census, started engine.Moment, import
 	a.Because(started, "", "% computes the new shard map, and finds the keys whose owner changes", started.Node)
 	a.Because(first, "", "% imports its first key from %, while both keep serving", first.Node, first.Text)
 	a.Because(published, "", "The migration ends after %, and % publishes map version %", cause.Between(started, published), published.Node, published.N)
+}
+
+// explainSkewedSum looks for a sum that differs from its keys' total, which no transfer changes. It draws no conclusion while an
+// operation is open, or about sums that a put may have overlapped or followed.
+func explainSkewedSum(a *engine.Answer) {
+	if totals := a.History.Totals(0); totals.Open+totals.Failed > 0 {
+		return
+	}
+	lastPut := int64(0)
+	for op := range a.Recent(a.History.Count()) {
+		if _, ok := op.In.(Put); ok {
+			lastPut = max(lastPut, op.Return)
+		}
+	}
+	totals := map[string]int{}
+	for _, s := range engine.Each[*shard](&a.Global) {
+		for _, k := range s.keys {
+			group, _, _ := strings.Cut(k.Key, "/")
+			value, _ := strconv.Atoi(k.Value)
+			totals[group] += value
+		}
+	}
+	for op := range a.Recent(a.History.Count()) {
+		sum, _ := op.In.(Sum)
+		if got, ok := op.Out.(Total); ok && op.Call > lastPut && !strings.Contains(sum.Group, "/") && got.Sum != totals[sum.Group] {
+			a.Conclude(engine.Degraded, "Read skew", "%'s sum returned %, but the keys add up to %", op.Client, got.Sum, totals[sum.Group])
+			a.Explain("The sum saw one half of a transfer and not the other.")
+			returned := a.Past.Returned(op.ID)
+			transfer := a.Past.Handled(Transfer{}).Before(returned).Last(nil)
+			a.Because(transfer, "", "% starts a transfer between two keys", transfer.Node)
+			a.Because(a.Past.Called(op.ID), "", "% starts a sum, which reads each shard separately", op.Client)
+			a.Because(returned, "", "% gets the total %", op.Client, got.Sum)
+			return
+		}
+	}
 }
 
 // A hotKey is the most read key, if it was read often enough.

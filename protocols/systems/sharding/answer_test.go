@@ -1,6 +1,7 @@
 package sharding
 
 import (
+	"strings"
 	"testing"
 
 	"quorumlab/protocols/engine"
@@ -16,4 +17,13 @@ func TestAnswers(t *testing.T) {
 	stagetest.CheckCount(t, rec, "Keys moved", func(s *engine.Snapshot) int {
 		return len(s.Past.Sent(Migrate{}))
 	})
+}
+
+func TestAnswerReportsOnlyASkewedSum(t *testing.T) {
+	for file, want := range map[string]string{"sum-sees-90": "returned 90, but the keys add up to 100", "sum-at-a-moment": ""} {
+		s := stagetest.File(t, &Protocol, "scenarios/"+file+".txt", -1)
+		if got := engine.AnswerOf(&Protocol, &s.Snapshot).Title; !strings.HasSuffix(got, want) || want == "" && got != "" {
+			t.Errorf("%s: got %q, want %q", file, got, want)
+		}
+	}
 }
