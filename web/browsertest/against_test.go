@@ -2,6 +2,7 @@ package browsertest
 
 import (
 	"strconv"
+	"strings"
 	"testing"
 )
 
@@ -129,8 +130,9 @@ func TestComparedRunsHaveTheirOwnStagesScoresAndChapters(t *testing.T) {
 
 func TestComparedRunsAreAlignedWhenOnlyOneHasAScoreboard(t *testing.T) {
 	t.Parallel()
-	// A user's program declares no counters, and this one has no clients.
-	path, hash := linkToEnd(t, exampleProgram(t, "twophase"))
+	// A user's program declares no counters, and in this run it gets no command.
+	program, _, _ := strings.Cut(exampleProgram(t, "twophase"), "\n====\n")
+	path, hash := linkToEnd(t, program+"\n====\ncluster script seed=3\nrun 100ms\n")
 	p := figure(t, path, desktop)
 	p.until("the program has run", `fig().dataset.hash === `+text(hash))
 	p.run(`await lab.figure.against('kafka/acks-1')`)

@@ -92,6 +92,11 @@ func figures() []state {
 		{name: "a sandbox", path: "/play/kafka?at=7s", sizes: both, reach: func(p *tab) {
 			p.until("its settings are known", `$('.setting [aria-pressed=true]')`)
 		}},
+		{name: "an end card", path: "/play/raft?incident=isolate-the-leader", sizes: both, reach: func(p *tab) {
+			p.until("the story has its end", `lab.figure.shown()?.story?.end`)
+			p.run(`lab.figure.seek(lab.figure.shown().story.end)`)
+			p.until("its steps are listed", `$('.end-card .steps li') && still()`)
+		}},
 		{name: "the canvas", path: "/design", sizes: both, reach: func(p *tab) { p.until("it has run", designReady) }},
 		{name: "the canvas with a sheet", path: "/design?from=" + checkout, sizes: both, over: true, reach: (*tab).openCheckout},
 		{name: "a lab's task", path: rpcLab, sizes: both},

@@ -119,6 +119,6 @@ func TestALinkStartsAnIncidentWhoseEndCardExplainsIt(t *testing.T) {
 	p.click(`usable('Isolate the leader')`)
 	p.until("the headline follows the incident", `headline() !== original && lab.figure.shown().story.chapters.some(c => c.question === headline())`)
 	p.until("the chapter without a leader is amber, and says so", `$('.chapters .played.degraded') && $('.chapters li .degraded').textContent.includes('degraded')`)
-	p.run(`lab.figure.seek(0)`)
+	p.run(`lab.figure.show(0)`)
 	p.until("neither shows before the incident", `headline() === original && !$('.chapters .degraded')`)
 }
