@@ -54,7 +54,8 @@ function openPart(lab: Lab, button: HTMLElement): void {
  * section, or if the reader prefers reduced motion.
  */
 function autoplay(): void {
-  const lab = document.querySelector<Lab>("quorum-lab[sandbox][controls=full]"), name = new URLSearchParams(location.search).get("incident");
+  const lab = document.querySelector<Lab>("quorum-lab[data-autoplay], quorum-lab[sandbox][controls=full]");
+  const name = lab?.getAttribute("controls") === "full" && new URLSearchParams(location.search).get("incident");
   lab?.addEventListener("ql-alive", () => {
     const { figure } = lab, plays = lab.hasAttribute("data-autoplay") && !location.hash && !matchMedia("(prefers-reduced-motion: reduce)").matches;
     if (!figure) return;
