@@ -96,7 +96,7 @@ export class EndCard implements Part {
     setText(this.status, [label, title, text].filter(Boolean).map((s) => s.replaceAll("`", "").replace(/\.$/, "")).join(". "));
     fill(this.#reopen, verdictIcon(verdict), h("span", {}, Say.showAnswer(label)), icon("right"));
     fill(this.#steps, ...steps.map((step, i) => {
-      const now = i === steps.length - 1 && step.t >= (story?.end ?? Infinity);
+      const now = i === steps.length - 1 && step.event >= (story?.last ?? Infinity);
       return h("li", {}, h("button", { type: "button", click: () => this.#go(i) },
         h("b", { class: "disc" }, String(i + 1)), " ", h("span", {}, richText(step.text, nodes)), " ", h("small", {}, now ? Words.now : moment(step.t))));
     }));

@@ -41,8 +41,9 @@ export class Explanation {
     if (!player) return;
     this.#held = { player, edits: player.session.edits, step: step && index };
     host.show(step?.event ?? why ?? 0);
-    // A step may describe the state some time after its event.
-    if (step && step.t > player.t && player.session.run.countAt(step.t) === step.event) host.seek(step.t);
+    // A final step at the story's last event describes the state at its end.
+    const { last, end } = player.teller?.story ?? {};
+    if (step && step === steps?.at(-1) && step.event === last && end !== undefined) host.seek(end);
     host.why(undefined);
     if (!step) host.why(why);
   }
