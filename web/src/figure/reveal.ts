@@ -38,7 +38,7 @@ export class Reveal implements Part {
     // A reader who has scrolled is looking at something else.
     if (scrollY > 0 || (y - radius >= top && y + radius <= floor)) return;
     // The padding keeps room for marks on the cards' borders.
-    element.style.cssText = `max-height:${height}px;overflow:hidden auto;margin-inline:-12px;padding-inline:12px`;
+    Object.assign(element.style, { maxHeight: `${height}px`, overflowX: "hidden", overflowY: "auto", marginInline: "-12px", paddingInline: "12px" });
     element.scrollBy({ top: y - top - height / 2, behavior: calm ? "instant" : "smooth" });
   }
 }
