@@ -93,7 +93,8 @@ async function picture(session: Session, { k, t }: Position, topology = false): 
   const scene: Scene & { height: number } = { width, height, decl: session.decl, frame, t, flying: session.run.flying(frame.event, t), still: true, changed: new Set() };
   size(svg, width, height);
   if (stage) await bringWidgets(stage);
-  svg.append(stage ? thumbnail(scene, topology ? { ...stage, thumbnail: [] } : preferLoss(stage)) : circles(scene));
+  // As icons, a diagram would say less than circles with their statuses.
+  svg.append(stage && !(topology && stage.rows) ? thumbnail(scene, topology ? { ...stage, thumbnail: [] } : preferLoss(stage)) : circles(scene));
   for (const e of [...svg.querySelectorAll("g")].reverse()) {
     e.removeAttribute("data-card");
     if (!e.firstChild) e.remove();

@@ -30,7 +30,7 @@ function drawWidgets(pen: Pen, cards: readonly Card[], width: number, height: nu
   const room = height - 2 * padding, windows = logWindows(cards), shown: [Card, Widget, number][] = [];
   for (const card of cards) {
     const main = mainWidget(card), left = room - sum(shown.map(([, , h]) => h + gap)), widget = main && trimmed(main, Math.max((left + gap) / (cards.length - shown.length) - gap, 40));
-    const h = widget ? painterOf(widget).size(widget, false, widget.kind === "grid" ? width - 2 * padding : undefined).height : Infinity;
+    const h = widget ? painterOf(widget).size(widget, false, width - 2 * padding).height : Infinity;
     if (widget && (h <= left || !shown.length)) shown.push([card, widget, h]);
   }
   const named = shown.length > 1 && shown.every(([c]) => !/[@/]/.test(c.id)), left = padding + (named ? Math.max(...shown.map(([c]) => widthOf(c.id, "t-s t-b"))) + 8 : 0);
@@ -49,14 +49,14 @@ function drawWidgets(pen: Pen, cards: readonly Card[], width: number, height: nu
 /** The least scale for a part of a diagram. */
 const leastScale = 0.76;
 
-/** Draws a part of a diagram: its grid with several lines if it has one, and otherwise the last cards that fit side by side. */
+/** Draws a part of a diagram: its grid with several columns if it has one, and otherwise the last cards that fit side by side. */
 function drawDiagram(pen: Pen, cards: readonly Card[], { frame, width, height }: Scene & { height: number }): void {
   const context = { axis: false, windows: logWindows([]) }, across = width - 2 * padding, down = height - 2 * padding;
   const place = (w: number, h: number): void => {
     const scale = Math.min(1, across / w, down / h);
     pen.root.setAttribute("transform", `translate(${Math.round((width - w * scale) / 2)} ${Math.round((height - h * scale) / 2)}) scale(${scale.toFixed(2)})`);
   };
-  const grid = cards.flatMap((c) => c.widgets ?? []).find((w) => w.kind === "grid" && (w.lines?.length ?? 0) > 1), wide = across / leastScale;
+  const grid = cards.flatMap((c) => c.widgets ?? []).find((w) => w.kind === "grid" && w.lines && w.columns?.length !== 1), wide = across / leastScale;
   if (grid) {
     const { totals: _, ...bare } = grid, widget = trimmed({ ...bare, tall: grid.tall === true && (grid.lines?.length ?? 0) <= 3 }, down / leastScale, wide);
     place(wide, painterOf(widget).size(widget, false, wide).height);

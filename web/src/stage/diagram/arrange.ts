@@ -23,8 +23,8 @@ const spanOf = ([card]: Item): number => card.span ?? 1;
 const isNode = ([card]: Item): boolean => !card.id.startsWith("@") || card.group !== undefined;
 
 /** Breaks a tier into the fewest lines of about equal length that fit a width. */
-function wrapTier(items: readonly Item[], width: number, narrow: boolean): Item[][] {
-  const fits = (line: readonly Item[]): boolean => line.length < 2 || sum(line.map(([, b]) => (narrow ? b.tight : b.min) + leastGap)) - leastGap <= width;
+function wrapTier(items: readonly Item[], width: number): Item[][] {
+  const fits = (line: readonly Item[]): boolean => line.length < 2 || sum(line.map(([, b]) => b.tight + leastGap)) - leastGap <= width;
   const fill = (most: number): Item[][] => items.reduce<Item[][]>((lines, item) => {
     const line = lines.at(-1);
     if (line && line.length < most && fits([...line, item])) line.push(item);
@@ -58,7 +58,7 @@ export function arrange(layout: Layout, cards: readonly Card[], itemsOf: (cards:
 
   const plan = (width: number): { height: number; place(left: number, top: number): void } => {
     const gutter = (heading: Card | undefined): number => (heading && !narrow ? headingWidth : 0), room = (line: Pick<Line, "heading">): number => width - indent - gutter(line.heading);
-    const lines = tiers.flatMap((tier) => wrapTier(tier.items, room(tier), narrow).map((items, i): Line => ({ items, heading: tier.heading, wrapped: i > 0 })));
+    const lines = tiers.flatMap((tier) => wrapTier(tier.items, room(tier)).map((items, i): Line => ({ items, heading: tier.heading, wrapped: i > 0 })));
     // All lines have the same gap, so that cards with the same spans line up. Spare width goes to it first, for the labels of links.
     const spare = lines.filter((l) => l.items.length > 1).map((l) => (l.items.some(([, b]) => b.round) ? 0 : room(l) - sum(l.items.map(([, b]) => b.want))) / (l.items.length - 1));
     const gap = narrow ? leastGap : Math.floor(clamp(Math.min(...spare), leastGap, mostGap));

@@ -11,7 +11,7 @@ const small = { lead: "t-m t-b", rest: "t-m t-dim", pitch: 17, char: 6.1 }, larg
 
 export const text: Painter = {
   size({ tall, chars = 40 }, _, width) {
-    const { pitch, char } = tall ? large : small, all = chars * char, min = Math.min(all, tall ? 170 : 104), room = width ?? min;
+    const { pitch, char } = tall ? large : small, all = chars * char, min = Math.min(all, tall ? 200 : 104), room = width ?? min;
     // Wrapping wastes about half a word on each line.
     return { min, want: Math.min(all, 2 * min), height: (all <= room ? 1 : Math.ceil(all / (room - 3 * char))) * pitch - 2 };
   },
