@@ -45,9 +45,9 @@ type Search struct {
 	trial   *variation
 	settled bool // the trial was harmless at its end, and is running on to show that the harm was not just delayed
 	after   *story.Findings
-	left    []string       // what is still wrong in the trial, as clauses
-	remains engine.Verdict // the trial's, at the original's end
-	tried   bool           // a trial has run to its end
+	left    []string // what is still wrong in the trial, as clauses
+	remains string   // why its verdict is not good, at the original's end
+	tried   bool     // a trial has run to its end
 }
 
 // NewSearch starts a search for a run whose end has these findings. If nothing is wrong there, it has no candidates.
@@ -195,7 +195,7 @@ func (s *Search) try(budget *int) (works, decided bool) {
 	}
 	harmless := s.harmless(s.after) && s.after.Verdict() < s.before.Verdict()
 	if s.tried = true; !s.settled {
-		s.left, s.remains = harmsOf(s.after), s.after.Verdict()
+		s.left, s.remains = harmsOf(s.after), s.after.Trouble()
 	}
 	if s.settled || !harmless {
 		return harmless, true

@@ -3,7 +3,6 @@ package rerun
 import (
 	"slices"
 
-	"quorumlab/protocols/engine"
 	"quorumlab/wasm/internal/phrase"
 	"quorumlab/wasm/internal/story"
 )
@@ -28,8 +27,8 @@ func (s *Search) describe(fix *Fix) string {
 	switch {
 	case len(s.left) > 0:
 		text += ", but " + phrase.List(s.left, "and")
-	case s.remains != engine.Good:
-		text += ", but the cluster is degraded"
+	case s.remains != "":
+		text += ". That run is still degraded: " + s.remains
 	}
 	if lapses := s.before.Lapses; len(lapses) > 0 && fix.origin != fromBug && slices.Contains(s.after.Waived, lapses[0].Name) {
 		text += ". The invariant “" + story.InvariantTitle(s.original.Script.Cluster.Protocol, lapses[0].Name) + "” is still not guaranteed"

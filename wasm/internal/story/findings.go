@@ -99,6 +99,17 @@ func (f *Findings) Verdict() engine.Verdict {
 	return f.floor()
 }
 
+// Trouble says why a run without harm is not good, as a clause. It returns "" if the run is good.
+func (f *Findings) Trouble() string {
+	switch {
+	case f.Verdict() == engine.Good:
+		return ""
+	case f.concluded():
+		return f.Answer.Title
+	}
+	return f.Score.trouble()
+}
+
 // Harmed reports whether the checks have found any harm or violation.
 func (f *Findings) Harmed() bool { return f.floor() != engine.Good }
 

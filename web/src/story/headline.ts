@@ -20,7 +20,7 @@ const captionMs = holdMs + 1000;
 
 /** narrate returns the sentences to show, oldest first: at most one headline, and up to past others. */
 export function narrate(view: View, past: number): Sentence[] {
-  const { run, k, t } = view, now = run.event(k), caption = chapterCaption(view);
+  const { run, k, t } = view, now = run.event(k), caption = closingStep(view) ?? chapterCaption(view);
   const told = run.lines(k, past + 8).map((l) => say(view, l.event)).filter((s, i, all) => !all.slice(i + 1).some((later) => later.text === s.text));
   // While paused, describe the event even if the engine has no note for it.
   const plain = now && !isQuiet(now) && !view.playing && k > view.session.first && view.how !== "film" && told.at(-1)?.event !== k ? [say(view, k)] : [];
@@ -41,6 +41,13 @@ const gist = ({ text }: Sentence): string => text.replace(/\s/g, "");
 function say({ run, mine }: View, event: number): Sentence {
   const e = run.event(event);
   return { event, t: run.timeOf(event), text: e ? sentence(e, run, mine.has(event)) : "", large: false };
+}
+
+/** At the end of an incident, the explanation's step about the present says more than whichever event happened last. */
+function closingStep({ ending, story, k, stepped, lit }: View): Sentence | undefined {
+  const step = ending?.outcome.steps?.at(-1);
+  if (step?.event !== k || stepped || lit === k || !story?.chapters.some((c) => c.question)) return undefined;
+  return { event: k, t: step.t, text: step.text, large: true };
 }
 
 /** The current chapter's caption, while it is recent. It gives way to an event that the reader has stepped to, asked about or caused. */
