@@ -93,6 +93,9 @@ func (s *site) infect(in engine.Input, out *engine.Out) {
 		return
 	}
 	out.NoteOne(s.few(), "% receives the rumor from %.", s.ID, in.From)
+	if s.sampled(4) {
+		out.Chapter("% hears it", s.ID)
+	}
 }
 
 // endCycle counts the last cycle's contacts and decides whether the site loses interest.
@@ -110,6 +113,9 @@ func (s *site) endCycle(out *engine.Out) {
 		return
 	}
 	out.NoteOne(s.few(), "% loses interest and stops spreading the rumor. Unnecessary contacts: %.", s.ID, s.Unnecessary)
+	if s.sampled(2) {
+		out.Chapter("% loses interest", s.ID)
+	}
 	out.Remember(memoRemoved, "", 0)
 	s.Hot, s.Unnecessary = false, 0
 	if s.Params.Forgets {
@@ -141,3 +147,6 @@ func (s *site) tell(to engine.NodeID, rumor any, out *engine.Out) {
 
 // few reports whether the group is small enough to narrate every site's steps.
 func (s *site) few() bool { return len(s.Peers()) < few }
+
+// sampled reports whether the site is one of about n whose steps are chapters in a large group, so that these span the epidemic.
+func (s *site) sampled(n int) bool { return !s.few() && s.ID.Index()%((len(s.Peers())+1)/n) == 0 }

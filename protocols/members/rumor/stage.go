@@ -13,6 +13,7 @@ func stage(s *engine.Scene) {
 	sites := s.Group("Sites")
 	sites.Ring = len(s.Members) <= maxOnCircle
 	s.Link(sites.End(), sites.End(), engine.PeerLink, "").State = engine.QuietLink
+	diedOut := spreading(s.Running) == 0 && anyKnows(s.Running)
 	var susceptible, infective, removed, sent int
 	for id, n := range engine.Each[*site](&s.Global) {
 		c := s.Card(id, "Site", engine.DatabaseIcon, 0).In(sites)
@@ -24,6 +25,9 @@ func stage(s *engine.Scene) {
 		case n.Knows:
 			removed++
 			c.Status(engine.Circle, "lost interest")
+		case diedOut:
+			susceptible++
+			c.Status(engine.Diamond, "never heard")
 		default:
 			susceptible++
 			c.Status(engine.Dashed, "susceptible")
@@ -42,11 +46,12 @@ func stage(s *engine.Scene) {
 	case susceptible == 0:
 		c.Status("", "reached every site")
 	default:
-		c.Status(engine.Diamond, "died out, residue %", susceptible)
+		c.Status(engine.Diamond, "died out")
 		unreached.Mark = engine.Doubtful
 	}
 	s.Legend(engine.Sample(engine.Dashed), "susceptible: has not heard the rumor")
 	s.Legend(engine.Sample(engine.Double), "infective: spreads it").Ink = infectiveInk
 	s.Legend(engine.Sample(engine.Circle), "has it, but lost interest")
+	s.Legend(engine.Sample(engine.Diamond), "residue: never heard it")
 	s.Thumbnail = []engine.End{sites.End()}
 }

@@ -23,10 +23,6 @@ func stage(s *engine.Scene) {
 	group.Ring = len(s.Members) <= maxOnCircle
 	s.Link(group.End(), group.End(), engine.PeerLink, "").State = engine.QuietLink
 	seen, running := opinionsOf(s.Running)
-	mistaken := map[engine.NodeID]bool{}
-	for _, d := range deaths(s.Past) {
-		mistaken[d.member] = d.alive
-	}
 	for id, m := range engine.Each[*Member](&s.Global) {
 		c, down := s.Card(id, "Member", engine.ServerIcon, 0).In(group), s.Member(id).Down
 		others := running
@@ -40,8 +36,6 @@ func stage(s *engine.Scene) {
 			c.Status(engine.Diamond, "suspect to % of %", o[Suspect], others)
 		case o.total() == 0 && others > 0:
 			c.Status(engine.Dashed, "in no list")
-		case mistaken[id] && !down:
-			c.Status(engine.Circle, "was declared dead")
 		default:
 			c.Status(engine.Circle, "")
 		}
@@ -88,10 +82,17 @@ func opinionsOf(g *engine.Global) (seen map[engine.NodeID]opinions, running int)
 // opinionTable adds the table of how many members see each one as alive, suspect and dead. If not all fit, the disputed ones come first.
 func opinionTable(s *engine.Scene, seen map[engine.NodeID]opinions) {
 	table := s.Inset("opinions", "As the others see it", engine.EyeIcon, 1).Table(max(1, min(len(s.Members), maxRows)), engine.Column{Chars: 4},
-		engine.Column{Name: "incarnation", Chars: 3}, engine.Column{Name: "alive", Chars: 3}, engine.Column{Name: "suspect", Chars: 3}, engine.Column{Name: "dead", Chars: 3})
+		engine.Column{Name: "incarnation", Chars: 3}, engine.Column{Name: "alive", Chars: 3}, engine.Column{Name: "suspect", Chars: 3}, engine.Column{Name: "dead", Chars: 3},
+		engine.Column{Name: "false positive", Chars: 10})
+	mistaken := map[engine.NodeID]engine.Time{}
+	for _, d := range deaths(s.Past) {
+		if d.alive {
+			mistaken[d.member] = d.declared.At
+		}
+	}
 	var first, rest []*Member
 	for id, m := range engine.Each[*Member](&s.Global) {
-		if o := seen[id]; len(s.Members) > maxRows && (o[Alive] < o.total() || s.Member(id).Down) {
+		if o := seen[id]; len(s.Members) > maxRows && (o[Alive] < o.total() || s.Member(id).Down || mistaken[id] > 0) {
 			first = append(first, m)
 		} else {
 			rest = append(rest, m)
@@ -106,6 +107,9 @@ func opinionTable(s *engine.Scene, seen map[engine.NodeID]opinions) {
 			if cell := row.Cell(""); count > 0 {
 				cell.Text, cell.Mark = strconv.Itoa(count), [...]engine.Mark{engine.Unmarked, engine.Doubtful, engine.Undone}[state]
 			}
+		}
+		if cell := row.Cell(""); mistaken[m.ID] > 0 {
+			cell.Text, cell.Mark = engine.Sprint("at %", engine.Duration(mistaken[m.ID])), engine.Doubtful
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package swim
 
 import (
+	"strings"
 	"testing"
 
 	"quorumlab/protocols/engine"
@@ -16,5 +17,12 @@ func TestTheStageMarksTheSuspectAndNotItsObservers(t *testing.T) {
 				t.Errorf("at %v, the healthy %v is a %s with a %s status", at, m.ID, c.StatusShape, m.Status.Shape)
 			}
 		}
+	}
+}
+
+func TestTheStageKeepsShowingAFalsePositive(t *testing.T) {
+	s := stagetest.Text(t, &Protocol, "cluster swim member=8 latency=10ms seed=1\nrun 2s\npause n1 for=8s\nrun 12s")
+	if got := stagetest.Print(stagetest.Card(t, s, "@opinions")); strings.Count(got, "[doubt]") != 1 || !strings.Contains(got, "at 7.94 s[doubt]") {
+		t.Error(got)
 	}
 }

@@ -148,7 +148,9 @@ func (c *client) failOver(from engine.NodeID, f FailOver, out *engine.Out) {
 func (c *client) enterJeopardy(out *engine.Out) {
 	c.state = jeopardy
 	remember(memoJeopardy, c.ID, "", c.no, out)
-	out.Chapter("% is in jeopardy", c.ID)
+	if !c.task.Sent { // otherwise the turning point is what becomes of that write
+		out.Chapter("% is in jeopardy", c.ID)
+	}
 	if c.Params.IgnoresJeopardy {
 		out.Note("%'s local lease expires. Its session is in jeopardy, but it keeps using its cache.", c.ID)
 	} else {
