@@ -11,6 +11,7 @@ func TestAnswers(t *testing.T) {
 	rec := stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "Kill two instances", Verdict: engine.Degraded, Title: "evicts nothing, not even i1"},
 		{Settings: "self-preservation=false", Incidents: "Kill two instances", Verdict: engine.Good, Title: "4 min 11 s after the crash"},
+		{Settings: "registry-fetch=5s", Incidents: "Cut off the caller", Verdict: engine.Degraded, Title: "c1 gets no updates"},
 	})
 	stagetest.CheckCount(t, rec, "Stale entries", func(s *engine.Snapshot) int {
 		return len(s.Select(func(m engine.Member) bool { return m.Down }))

@@ -49,10 +49,20 @@ func deaths(past engine.Past) (all []death) {
 			seen[i] = true
 			id := cause.Subject(m)
 			fault := cause.Silence(past.Actions().Before(m), id)
-			all = append(all, death{id, m, fault, !engine.Is("crash", "lose", "remove")(fault)})
+			alive := !engine.Is("crash", "lose", "remove")(fault)
+			if !fault.Happened() { // it may have ended while the member was suspect
+				fault = cause.Silence(past.Actions().Before(firstSuspicion(past, m)), id)
+			}
+			all = append(all, death{id, m, fault, alive})
 		}
 	}
 	return all
+}
+
+func firstSuspicion(past engine.Past, declared engine.Moment) engine.Moment {
+	return past.Remembered(memoSuspected).Before(declared).First(func(m engine.Moment) bool {
+		return m.Text == declared.Text && m.N == declared.N
+	})
 }
 
 // A dispute is the member that the most running members are wrong about, and how many are.
@@ -152,9 +162,7 @@ func (d *death) lastLearned(a *engine.Answer) engine.Moment {
 
 func (d *death) explain(a *engine.Answer) {
 	a.BecauseOf(d.fault)
-	suspicion := a.Past.Remembered(memoSuspected).Before(d.declared).First(func(m engine.Moment) bool {
-		return m.Text == d.declared.Text && m.N == d.declared.N
-	})
+	suspicion := firstSuspicion(a.Past, d.declared)
 	a.Because(suspicion, "", "%'s probe of % gets no ack, so it gossips that % is suspect", suspicion.Node, d.member, d.member)
 	why := "No refutation arrives before the suspicion times out"
 	if !a.Params.(Params).Suspicion {

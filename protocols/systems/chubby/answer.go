@@ -77,11 +77,14 @@ func answer(a *engine.Answer) {
 		explainHandover(a, m)
 		a.Because(m, "", "%'s write arrives with the stale generation %, and % rejects it", cause.Subject(m), m.N, m.Node)
 	case fault.Happened() && granted.N > 1:
-		a.Conclude(engine.Good, "Handed over", "The lock passed to % % after %", cause.Subject(granted), cause.Between(fault, granted), cause.Noun(fault))
+		a.Conclude(engine.Good, "Handed over", "The lock passed to % % after %", cause.Subject(granted),
+			cause.Between(fault, granted), cause.Noun(fault))
 		a.Explain("No write was accepted after a later holder's.")
 		explainLateWrite(a, fault)
 		a.BecauseOf(fault)
-		explainExpiry(a, a.Past.Remembered(memoExpired).From(fault).Before(granted).First(atMaster))
+		if expired := a.Past.Remembered(memoExpired).From(fault).First(atMaster); expired.Event <= granted.Event {
+			explainExpiry(a, expired)
+		}
 		explainGrant(a, granted)
 	case fault.Happened() && elected.Happened():
 		a.Conclude(engine.Good, "Failed over", "% became the master % after %", elected.Node, cause.Between(fault, elected), cause.Noun(fault))
@@ -160,7 +163,12 @@ func explainGrant(a *engine.Answer, m engine.Moment) {
 }
 
 func explainJeopardy(a *engine.Answer, since engine.Moment, id engine.NodeID) {
-	m := a.Past.Remembered(memoJeopardy).From(since).First(func(m engine.Moment) bool { return id == 0 || m.Node == id })
+	own := func(m engine.Moment) bool { return id == 0 || m.Node == id }
+	m := a.Past.Remembered(memoJeopardy).From(since).First(own)
+	if !m.Happened() {
+		timeout := a.Past.Handled(silent{}).From(since).First(own)
+		a.Because(timeout, "", "%'s KeepAlive gets no response, but its lease has not run out yet", timeout.Node)
+	}
 	a.Because(m, "", "%'s lease runs out without a renewal, so its session is in jeopardy", m.Node)
 }
 

@@ -48,7 +48,12 @@ func answer(a *engine.Answer) {
 			a.Explain("% in the file although the client got an error.", say.Count(n, "write is", "writes are"))
 		}
 		a.BecauseOf(fault)
-		explainFailure(a, a.Past.Remembered(memoFailed).From(fault).First(nil))
+		if failed := a.Past.Remembered(memoFailed).From(fault).First(nil); failed.Happened() {
+			explainFailure(a, failed)
+		} else {
+			timeout := a.Past.Handled(retry{}).From(fault).Last(nil)
+			a.Because(timeout, "", "%'s request times out", timeout.Node)
+		}
 		a.Because(service.LastFailure, "", "% gives up after its last attempt", service.LastFailure.Node)
 		a.Because(now, engine.AtName("Chunkservers"), "A mutation needs a primary with a lease, and every replica's confirmation")
 	case short > 0:

@@ -82,7 +82,8 @@ func hasRoom(s *engine.Snapshot) bool {
 // reReplicate applies once the master knows of a chunk that is short of replicas, and of a chunkserver that can take one.
 func reReplicate(s *engine.Snapshot) []string {
 	for id, m := range engine.Each[*master](s.Running) {
-		if slices.ContainsFunc(m.chunks, func(c chunk) bool { return len(c.has) > 0 && len(c.has) < min(m.Params.Replicas, len(m.alive)) }) {
+		short := func(c chunk) bool { return len(c.has) > 0 && len(c.has) < min(m.Params.Replicas, len(m.alive)) }
+		if m.op == 0 && slices.ContainsFunc(m.chunks, short) {
 			return []string{"command " + id.String() + " re-replicate"}
 		}
 	}

@@ -58,7 +58,7 @@ func answer(a *engine.Answer) {
 	fault, now := cause.LastFault(a.Past), a.Past.Present()
 	essential := a.Select(func(m engine.Member) bool { return m.Role != "worker" && (m.Down || m.Paused) })
 	a.BecauseOf(fault)
-	switch failure := failures.From(fault).First(nil); {
+	switch failure := failures.From(fault).First(func(m engine.Moment) bool { return m.N > 0 }); {
 	case len(a.Lost)+len(a.Duplicated)+len(a.Violations) > 0:
 	case len(essential) > 0:
 		a.Conclude(engine.Degraded, "Stalled", "No job can finish while % is not running", essential[0])

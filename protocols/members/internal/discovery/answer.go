@@ -67,6 +67,9 @@ func (r *Registry) Answer(a *engine.Answer) {
 	s := survey{Answer: a, Registry: r, calls: a.Service(window, func(op engine.Op) bool { return op.In == any(fleet.Call{}) })}
 	instances := a.OfRole("instance")
 	for id, c := range engine.Each[lister](a.Running) {
+		if cutOff(a, id) {
+			r.Detached = append(r.Detached, id)
+		}
 		for _, i := range c.List() {
 			if s.dead(i) {
 				s.stale = append(s.stale, entry{id, i})
@@ -103,6 +106,17 @@ func (r *Registry) Answer(a *engine.Answer) {
 	if len(a.Lost)+len(a.Stale)+len(a.Violations) == 0 {
 		s.conclude()
 	}
+}
+
+// cutOff reports whether a caller's links to all servers are cut, which it may not have noticed.
+func cutOff(a *engine.Answer, caller engine.NodeID) bool {
+	actions := a.Past.Actions()
+	actions = actions.From(actions.Last(engine.Is("heal")))
+	return a.Impaired && !slices.ContainsFunc(a.OfRole("server"), func(server engine.NodeID) bool {
+		return !actions.Last(func(m engine.Moment) bool {
+			return m.Name == "cut" && slices.Contains(cause.Nodes(m), caller) && slices.Contains(cause.Nodes(m), server)
+		}).Happened()
+	})
 }
 
 // findFailover finds the last fault among the servers before the current or the last time without a leader.
