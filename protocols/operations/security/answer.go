@@ -31,7 +31,7 @@ func answer(a *engine.Answer) {
 		}
 	}
 	tokens, overwrites := a.Past.Remembered(tokenCaptured), a.Past.Remembered(fileOverwritten)
-	a.Count("Payments made", "%", len(payments)).Noting("% requested", transfers.Sent)
+	a.Count("Payments made", "%", len(payments)).Noting("for %", say.Count(transfers.Sent, "request", "requests"))
 	a.CountDuplicated("Paid twice")
 	a.Count("Forged payments", "%", len(forged)).When(len(forged) > 0, engine.Broken)
 	a.Count("Requests stopped", "%", len(a.Past.Remembered(stopped)))
@@ -119,10 +119,11 @@ func explainForgery(a *engine.Answer, forged engine.Moments) {
 		a.Because(token, "", "% gets %'s access token", token.Node, token.Text)
 	} else {
 		a.Explain("Nothing proved who had sent the request.")
-		a.Because(a.Past.Handled(Packet{}).Before(paid).From(attack).Last(func(m engine.Moment) bool { return m.Node == paid.Node }), "",
-			"The request reaches %, and passes its checks", paid.Node)
 	}
 	becauseAttacked(a, attack)
+	if !token.Happened() {
+		a.Because(paid, "", "The request reaches %, and no check has asked who sent it", paid.Node)
+	}
 	a.Because(paid, "", "% pays %, which no user requested", paid.Node, paymentAt(a, paid))
 }
 

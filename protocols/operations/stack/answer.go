@@ -62,6 +62,11 @@ func answer(a *engine.Answer) {
 			a.Because(skip, "", "A request to % times out, so % skips it and tries elsewhere", skip.Text, skip.Node)
 		}
 		a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))
+		if len(a.Why) < 2 {
+			stored := a.Past.Remembered(orderStored).Last(nil)
+			a.Because(stored, "", "% stores the order %", stored.Node, stored.Text)
+			a.Because(orders.LastSuccess, "", "The latest order is confirmed")
+		}
 		a.Because(t.LastSuccess, "", "Requests succeed")
 	}
 	t.Summarize(a)

@@ -132,6 +132,10 @@ func explainLoss(a *engine.Answer, fault engine.Moment) {
 		a.Explain("The message % was acked before it was processed, so the broker had already deleted it.", job)
 		a.Because(early, "", "The message % is acked as soon as it is delivered to %", job, early.Node)
 		a.Because(crashOf(early), "", "% crashes before it has processed %", early.Node, job)
+	case early.Happened() && a.History.Op(a.Lost[0].Op).In.(Publish).Poison:
+		a.Explain("The message % was acked before it was processed, so it can't be requeued.", job)
+		a.Because(early, "", "The message % is acked as soon as it is delivered to %", job, early.Node)
+		a.Because(a.Onset(), engine.At(early.Node), "% fails to process it, and the broker has already deleted it", early.Node)
 	case enqueued.Happened() && crashOf(enqueued).Happened():
 		a.Title += " when " + enqueued.Node.String() + " crashed"
 		a.Explain("% had % only in memory.", enqueued.Node, job)

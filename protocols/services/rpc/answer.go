@@ -62,8 +62,15 @@ func answer(a *engine.Answer) {
 		}
 		a.Because(t.FirstFailure, "", "A call has no attempt left, and the client gets an error")
 		a.Because(a.Past.Present(), engine.At(t.LastFailure.Node), "Calls are still failing")
+	case faulty && busiest != nil && busiest.waited >= engine.Second:
+		a.Conclude(engine.Degraded, "Backlog", "Calls still succeed, but they queue for % at %", busiest.waited, busiest.ID)
+		a.Because(t.LastSuccess, "", "A call succeeds, because its caller is still waiting")
+		a.Because(a.Past.Present(), engine.At(busiest.ID), "% calls are queued at %", len(busiest.station.Queue()), busiest.ID)
 	case faulty && t.RecentSent >= busyCalls && 10*recent >= t.RecentSent && p.Hedge == 0:
 		a.Conclude(engine.Good, "Masked", "Retries hide the fault: % failed since it began", say.Count(t.FailedSince, "call has", "calls have"))
+		if 100*t.FailedSince > t.Sent {
+			a.Conclude(engine.Degraded, "Partly masked", "Retries hide most errors, but % failed", say.Count(t.FailedSince, "call has", "calls have"))
+		}
 		a.Explain("They cost extra load. %", load)
 		a.Because(t.LastSuccess, "", "A later attempt usually succeeds, so the client sees no error")
 	case t.FailedSince > 0 && t.LastSuccess.Event > t.LastFailure.Event:
