@@ -118,8 +118,7 @@ func TestStoriesOfBuiltInScenariosFollowTheRules(t *testing.T) {
 					for i, h := range p.scoreAt(p.countAt(s.end())).Frame.Harm {
 						counted = counted || h.Count > 0 && i < len(sim.HarmKinds()) // correct runs have the later kinds too
 					}
-					cascade := strings.Contains(o.Title, "fills the gateway") // Zuul's cascading failure is red, but harms no data
-					bad := o.Kind == "harm" && !cascade || o.Kind == "violated"
+					bad := o.Kind == "harm" || o.Kind == "violated"
 					if bad != harmed || counted && !bad || bad && o.Why == 0 || !strings.HasSuffix(o.Text, ".") ||
 						played.Ended != nil && played.Ended.Reason == "violated" && o.Kind != "violated" {
 						t.Errorf("outcome %+v; a chapter has harm: %v; a counter has: %v", o, harmed, counted)

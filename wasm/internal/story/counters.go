@@ -3,6 +3,7 @@ package story
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
@@ -32,6 +33,9 @@ func AnswerOf(w *sim.World, harms []sim.HarmCount) *engine.Answer {
 		default:
 			c := a.Counters[i].When(len(h.Found) > 0, verdictOf(kind))
 			c.Value, c.Note = strconv.Itoa(len(h.Found)), Items(&h, w.Ops())
+			if strings.HasSuffix(c.Note, " ×"+c.Value) { // cases that all read the same add nothing to their count
+				c.Note = ""
+			}
 		}
 	}
 	return a

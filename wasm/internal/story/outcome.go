@@ -13,7 +13,7 @@ import (
 
 // An Outcome says how a run ended.
 type Outcome struct {
-	Kind    string         // ok, harm, violated, limit, or failed for a run that is degraded without harm
+	Kind    string         // ok, harm, violated, limit, or failed for a run that is not good but has no harm
 	Verdict engine.Verdict // a run that reached a limit has none
 
 	Label, Title, Text string
@@ -51,7 +51,9 @@ func (t *Teller) outcome(onsets []onset, chapters []Chapter) *Outcome {
 		}
 	}
 	if !f.Harmed() {
-		o.Kind = [...]string{"ok", "failed", "harm"}[o.Verdict]
+		if o.Kind = "ok"; o.Verdict != engine.Good {
+			o.Kind = "failed"
+		}
 	}
 	t.suggest(o)
 	return o

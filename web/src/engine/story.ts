@@ -48,7 +48,7 @@ export interface OpTick {
 
 /** How a run ended. */
 export interface Outcome {
-  /** harm: a counter is above zero, or an invariant that the settings don't guarantee is violated. limit: the run reached a limit. failed: it is degraded without harm. */
+  /** harm: a counter is above zero, or an invariant that the settings don't guarantee is violated. limit: the run reached a limit. failed: it is not good, but has no harm. */
   kind: "ok" | "harm" | "violated" | "limit" | "failed";
   /** Absent for a limit. */
   verdict?: Verdict;
