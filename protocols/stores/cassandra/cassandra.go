@@ -31,6 +31,7 @@ var Protocol = engine.Protocol{
 	Layout:   engine.Keyspace,
 	Stage:    drawStage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Seconds:  true,
 	Statuses: statuses(),
 	Kinds:    kinds(),

@@ -206,6 +206,7 @@ func (n *node) finishRead(at int, out *engine.Out) {
 		out.Note("% returns the result of the read to %: %.", n.ID, r.Client, shown.Text())
 	}
 	out.Observe(Ended{r.Req.N, r.Row, n.Params.ReadRepair == blocking})
+	r.rememberReplicas(out)
 	out.Send(r.Client, Answer{No: r.No, Result: shown})
 	n.endRead(at, out)
 }

@@ -27,9 +27,10 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Isolate a replica", Chapter: "% is isolated", Icon: "cut", Lines: isolateReplica},
-			incident.Crash("Kill a replica", readReplicas),
-			incident.Crash("Kill the coordinator", writeCoordinator),
-			{Title: "Run nodetool repair", Chapter: "% starts a repair", Icon: "command", Lines: incident.First(readReplicas, "command % repair")},
+			incident.Asking("What happens to a dead replica's writes?", incident.Crash("Kill a replica", readReplicas)),
+			incident.Asking("Can another node take over as coordinator?", incident.Crash("Kill the coordinator", writeCoordinator)),
+			{Title: "Run nodetool repair", Question: "Does a repair find replicas that differ?",
+				Chapter: "% starts a repair", Icon: "command", Lines: incident.First(readReplicas, "command % repair")},
 			incident.Restart("Restart nodes"),
 			incident.Heal(),
 		},

@@ -91,6 +91,7 @@ func (n *node) ackWrite(w *write, out *engine.Out) {
 	if w.Majority != nil {
 		out.Observe(Written{w.Majority, w.Cells})
 	}
+	w.rememberReplicas(n, out)
 	out.Send(w.Client, Answer{w.No, Applied{}, w.Cells[0].Stamp})
 }
 

@@ -243,6 +243,7 @@ func (c *client) checkQuorum(req Request, out *engine.Out) {
 	if !r.Told && r.heard() >= c.needs(r) {
 		r.Told = true
 		if c.awaits(req) {
+			r.rememberQuorum(out)
 			c.read(r.found(), out)
 		}
 	}

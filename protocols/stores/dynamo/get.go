@@ -40,6 +40,7 @@ func (n *node) checkQuorum(req Request, out *engine.Out) {
 	r := &n.requests[n.find(req)]
 	if heard := r.heard(); !r.Told && heard >= n.needs(r) {
 		r.Told = true
+		r.rememberQuorum(out)
 		if r.Version != nil {
 			out.NoteOne(few(req), "% has a write quorum (% of %) for % = % and acknowledges %'s put.", n.ID, heard, replicaCount(len(r.Slots)), r.Key, r.Version.Value, req.Client)
 			out.Observe(Acked{r.Key, r.Version.Write, r.Version.Value, n.needs(r)})

@@ -27,7 +27,7 @@ func panels() []engine.Panel {
 func statuses() []engine.Status {
 	return []engine.Status{
 		{Name: "ready", Shape: engine.Circle, Means: "stores its replicas and serves requests", AtOnce: true},
-		{Name: "coordinates", Label: "coordinator", Shape: engine.Double, Means: "is waiting for replicas to respond to a client's request", AtOnce: true},
+		{Name: "coordinates", Label: "coordinator", Shape: engine.Hexagon, Means: "is waiting for replicas to respond to a client's request", AtOnce: true},
 		{Name: "keeps hints", Label: "holding hints", Shape: engine.Diamond, Means: "stores hinted replicas for other nodes"},
 		{Name: "cut off", Label: "isolated", Shape: engine.Dashed, Means: "cannot reach at least half of the other nodes", AtOnce: true},
 		{Name: "outside", Label: "not in the ring", Shape: engine.Octagon, Means: "has not joined the ring, or has left it", AtOnce: true},

@@ -41,6 +41,7 @@ var Protocol = engine.Protocol{
 	Layout:   engine.Tiers,
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Epoch:    "generation",
 	Statuses: statuses(),
 	Kinds:    kinds(),

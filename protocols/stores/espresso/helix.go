@@ -122,7 +122,8 @@ func (h *helix) expire(e lease.Over, out *engine.Out) {
 	h.leases.End(e)
 	if s := h.session(e.Holder); s.Up {
 		out.Note("% expires %'s session: no heartbeat for %.", h.ID, s.Node, h.Params.Session)
-		out.Chapter("The session expires")
+		out.Chapter("%'s session expires", s.Node)
+		out.Remember(expiredTopic, "", int64(s.Node))
 		s.Up = false
 		h.vacate(s.Node)
 		h.plan(0, out)

@@ -2,6 +2,7 @@ package espresso
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/storeanswer"
 	"quorumlab/protocols/lives"
 )
 
@@ -33,6 +34,7 @@ func (n *storage) put(from engine.NodeID, e PutMsg, out *engine.Out) {
 		if at > r.committed {
 			out.Observe(ackedLocally{partition, r.Generation, e.Write, r.log[at-1].text()})
 		}
+		storeanswer.Respond(out, e.Write.Client, "")
 		out.Send(from, DoneMsg{e.Write})
 	}
 }
@@ -69,6 +71,7 @@ func (n *storage) recorded(e Recorded, out *engine.Out) {
 		if n.Params.Commit == atRelay {
 			out.NoteOne(few(c.Write), "The relay has %, so % commits it and acknowledges %'s write.", c.text(), n.ID, c.Write.Client)
 			out.Observe(Acked{e.Partition, r.Generation, c.Write, c.text()})
+			storeanswer.Respond(out, c.Write.Client, "")
 			out.Send(n.Of('o')[0], DoneMsg{c.Write})
 		}
 	}
@@ -93,6 +96,7 @@ func (n *storage) becomeMaster(partition int, out *engine.Out) {
 	r.Replica, r.nextGeneration = Replica{Master, r.nextGeneration}, 0
 	out.Note("% becomes the master of partition % in generation %.", n.ID, partition, r.Generation)
 	out.Chapter("% takes over", n.ID)
+	out.Remember(masterTopic, "", int64(partition))
 	if out.Observes() {
 		began := Leads{Partition: partition, Generation: r.Generation}
 		for i := range r.log {

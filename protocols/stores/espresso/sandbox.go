@@ -1,6 +1,8 @@
 package espresso
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/incident"
 )
@@ -19,15 +21,16 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Isolate a master", Chapter: "% is isolated", Icon: "cut", Lines: isolateMaster},
-			incident.Crash("Kill a master", incident.Status("master")),
-			incident.Crash("Kill the relay", incident.Role("relay")),
-			incident.Crash("Kill Helix", incident.Role("helix")),
-			{Title: "Rebalance", Chapter: "% rebalances", Icon: "command", Lines: incident.First(incident.Role("helix"), "command % rebalance")},
+			incident.Asking("How long does a failover take?", incident.Crash("Kill a master", incident.Status("master"))),
+			incident.Asking("Are writes safe without the relay?", incident.Crash("Kill the relay", incident.Role("relay"))),
+			incident.Asking("Do masters keep serving without Helix?", incident.Crash("Kill Helix", incident.Role("helix"))),
+			{Title: "Rebalance", Question: "Can a master move without losing writes?",
+				Chapter: "% rebalances", Icon: "command", Lines: rebalance},
 			incident.Repair(),
 		},
 		Warmup: 3 * engine.Second,
 		Settle: 8 * engine.Second,
-		Fixes:  []string{"commit=relay"},
+		Fixes:  []string{"commit=relay", "replicas=2"},
 	}
 }
 
@@ -37,4 +40,21 @@ func isolateMaster(s *engine.Snapshot) []string {
 		return nil
 	}
 	return incident.First(incident.Status("master"), "cut % r1 both=true", "cut % h1 both=true")(s)
+}
+
+// rebalance returns the partitions to their original masters. If they all have those, it moves the first to one of its slaves.
+func rebalance(s *engine.Snapshot) []string {
+	command := "command % rebalance"
+	for _, h := range engine.Each[*helix](s.Running) {
+		if len(h.Partitions) == 0 || slices.ContainsFunc(h.Partitions, func(p partition) bool { return p.Master != p.Nodes[0] }) {
+			continue
+		}
+		slaves := h.Partitions[0].Nodes[1:]
+		i := slices.IndexFunc(slaves, func(id engine.NodeID) bool { return h.isSlave(0, id) })
+		if i < 0 {
+			return nil
+		}
+		command += " partition=1 to=" + slaves[i].String()
+	}
+	return incident.First(incident.Role("helix"), command)(s)
 }

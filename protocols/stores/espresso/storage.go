@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/storeanswer"
 	"quorumlab/protocols/lease"
 	"quorumlab/protocols/lives"
 )
@@ -166,6 +167,7 @@ func (n *storage) get(from engine.NodeID, e GetMsg, out *engine.Out) {
 	seen := n.visible(r)
 	value, at := r.get(e.Key, seen)
 	out.NoteOne(few(e.Write), "% returns % to %.", n.ID, readText(e.Key, value), e.Write.Client)
+	storeanswer.Respond(out, e.Write.Client, "")
 	out.Send(from, ValueMsg{e.Write, value, at, r.log.at(seen)})
 }
 

@@ -110,6 +110,7 @@ func (d *disk) rot(op engine.OpID, key string, out *engine.Out) {
 	p.Bytes = slices.Clone(p.Bytes)
 	p.Bytes[0] ^= 1
 	out.Note("A bit flips in shard % of % on %. The corruption is silent.", p.N+1, key, d.ID)
+	out.Remember(rottedTopic, key, int64(p.N))
 	d.write(record{Piece: p}, out)
 	out.Discards()
 	out.Return(op, OK{})
@@ -163,6 +164,7 @@ func (d *disk) fetched(e Fetched, out *engine.Out) {
 		}
 		made := newPiece(m.Entry.Key, e.Write, m.N, erasure.Piece(m.Parts, m.Entry.Data, m.N))
 		out.Note("% rebuilds shard % of % from %.", d.ID, m.N+1, m.Entry.Key, say.Count(m.Entry.Data, "surviving shard", "surviving shards"))
+		out.Remember(rebuiltTopic, m.Entry.Key, int64(m.N))
 		d.store(made, out)
 		out.Send(m.By, Stored{e.Write, m.N})
 		d.rebuilds = slices.Delete(d.rebuilds, i, i+1)

@@ -159,6 +159,7 @@ func (f *front) waited(req Request, out *engine.Out) {
 	switch {
 	case r.Phase == comparing:
 		out.Note("% gets no response from the witness, so it bypasses its cache and reads the index.", f.ID)
+		out.Remember(bypassTopic, "", 0)
 		r.Mark = unmarked
 		f.enter(r, loading, out)
 	case r.Phase == fetching && r.Waits == 2 && !r.Reloads:

@@ -143,6 +143,7 @@ func (x *index) repairObject(o *checked, f *scrubResult, out *engine.Out) {
 				out.Chapter("Repair starts")
 			}
 			out.Note("% finds shard % of % missing and asks % to rebuild it.", x.ID, n+1, e.Key, to)
+			out.Remember(missingTopic, e.Key, int64(n))
 			out.Send(to, Repair{source, n})
 			taken[n], x.backToBack = to, true
 		}

@@ -39,6 +39,7 @@ var Protocol = engine.Protocol{
 	Layout:   engine.Tiers,
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Statuses: statuses(),
 	Kinds:    kinds(),
 	Panels:   panels(),

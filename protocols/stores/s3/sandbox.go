@@ -20,15 +20,17 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Lose zone + 1 disk", Chapter: "A zone and a disk fail", Icon: "disk", Lines: destroy(4)},
-			{Title: "Lose a zone", Chapter: "A zone fails", Icon: "disk", Lines: destroy(3)},
+			{Title: "Lose a zone", Question: "Does an object survive the loss of a zone?",
+				Chapter: "A zone fails", Icon: "disk", Lines: destroy(3)},
 			{Title: "Lose a disk", Chapter: "% fails", Icon: "disk", Lines: incident.First(incident.Status("disk"), "lose %")},
-			{Title: "Flip a bit", Chapter: "A bit flips on %", Icon: "command", Lines: incident.First(incident.Status("disk"), "command % rot key=cat")},
-			incident.Crash("Kill the witness", incident.Role("witness")),
+			{Title: "Flip a bit", Question: "Is silent corruption found and repaired?",
+				Chapter: "A bit flips on %", Icon: "command", Lines: incident.First(incident.Status("disk"), "command % rot key=cat")},
+			incident.Asking("Can reads go on without the witness?", incident.Crash("Kill the witness", incident.Role("witness"))),
 			incident.Restart("Replace failed nodes"),
 		},
 		Warmup: 2500 * engine.Millisecond,
 		Settle: 6 * engine.Second,
-		Fixes:  []string{"data=5 parity=4", "data=5 parity=4 spread=zones", "data=4 parity=4", "repair=2s"},
+		Fixes:  []string{"data=5 parity=4", "data=1 parity=2", "data=5 parity=4 spread=zones", "data=4 parity=4", "repair=2s"},
 	}
 }
 

@@ -21,11 +21,12 @@ func sandbox() *engine.Sandbox {
 			{Param: "retries", Name: "retries", Choices: []string{"0", "1", "3"}},
 		},
 		Incidents: []engine.Incident{
-			{Title: "Run a race", Chapter: "Two transactions race", Icon: "command", Lines: inTwoSessions("sql", (*Params).race)},
-			{Title: "Race step by step", Chapter: "Two scripts are queued", Icon: "command", Lines: inTwoSessions("script", (*Params).race)},
-			{Title: "Cross two updates", Chapter: "Two updates cross", Icon: "command", Lines: inTwoSessions("sql", (*Params).crossedUpdates)},
-			incident.Crash("Kill a session", incident.Status("in-transaction", "blocked", "idle")),
-			incident.Crash("Crash the server", incident.Role("database")),
+			{Title: "Run a race", Chapter: "The transactions race", Icon: "command", Lines: inSessions(maxSessions, "sql", (*Params).race)},
+			{Title: "Race step by step", Chapter: "Two scripts are queued", Icon: "command", Lines: inSessions(2, "script", (*Params).race)},
+			{Title: "Cross two updates", Question: "What if two transactions wait for each other?",
+				Chapter: "Two updates cross", Icon: "command", Lines: inSessions(2, "sql", (*Params).crossedUpdates)},
+			incident.Asking("What happens to a dead session's locks?", incident.Crash("Kill a session", incident.Status("in-transaction", "blocked", "idle"))),
+			incident.Asking("What survives a crash of the server?", incident.Crash("Crash the server", incident.Role("database"))),
 			incident.Restart("Restart"),
 		},
 		Settle: 2 * engine.Second,
@@ -33,18 +34,21 @@ func sandbox() *engine.Sandbox {
 	}
 }
 
-// inTwoSessions gives a transaction to each of the first two sessions that are idle.
-func inTwoSessions(command string, transaction func(*Params, engine.NodeID) string) func(*engine.Snapshot) []string {
+// inSessions gives a transaction to each idle session, up to most. It takes at least two.
+func inSessions(most int, command string, transaction func(*Params, engine.NodeID) string) func(*engine.Snapshot) []string {
 	return func(s *engine.Snapshot) (lines []string) {
 		p := s.Params.(Params)
 		for _, id := range s.OfRole("client") {
 			if c, started := engine.Find[*client](&s.Global, id); s.Member(id).Down || started && (c.status != db.Idle || c.query != "") {
 				continue
 			}
-			if lines = append(lines, "command "+id.String()+" "+command+" "+engine.Quote(transaction(&p, id))); len(lines) == 2 {
-				return lines
+			if lines = append(lines, "command "+id.String()+" "+command+" "+engine.Quote(transaction(&p, id))); len(lines) == most {
+				break
 			}
 		}
-		return nil
+		if len(lines) < 2 {
+			return nil
+		}
+		return lines
 	}
 }

@@ -169,6 +169,7 @@ func (s *step) close(b *backend, why string) {
 		return
 	}
 	if t := s.txnOf(b.Client); t != nil {
+		s.out.Remember(orphanTopic, b.Client.String(), int64(t.ID))
 		s.out.Note("%'s connection %. % aborts % and releases its locks.", b.Client, why, s.ID, t.ID.String())
 	}
 	*b = backend{Client: b.Client, Conn: b.Conn}
@@ -197,6 +198,7 @@ func (s *step) Blocked(session int) {
 func (s *step) Done(session int, r db.Result) {
 	b := s.backend(engine.ID('c', session))
 	s.noteResult(b, &r)
+	s.rememberResult(b, &r)
 	switch {
 	case r.Err.Failed():
 		b.Response = ErrorResponse{Conn: b.Conn, Seq: b.Seq, Error: r.Err, Status: r.Status}
@@ -225,6 +227,8 @@ func (s *step) Ended(t anomaly.Txn) {
 	}
 	if a := s.graph.Add(t); a.Kind != 0 {
 		s.anomalies = append(s.anomalies, a)
+		s.out.Remember(anomalyTopic, "", int64(t.ID))
 	}
+	s.rememberEnd(&t)
 	s.out.Observe(ended{Txn: t, Weakened: t.Level < s.db.Options.DefaultLevel})
 }

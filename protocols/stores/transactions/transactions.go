@@ -32,6 +32,7 @@ var Protocol = engine.Protocol{
 	Layout:   engine.Star,
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Statuses: statuses(),
 	Kinds:    kinds(),
 	Panels:   panels(),

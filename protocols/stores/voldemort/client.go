@@ -188,6 +188,7 @@ func (c *client) handleObsolete(master engine.NodeID, out *engine.Out) {
 		c.end(ObsoleteVersion{}, out)
 		return
 	}
+	out.Remember(obsoleteTopic, master.String(), int64(c.op))
 	out.Note("% gets ObsoleteVersionException because another write came first. It rereads the key and retries.", c.ID)
 	c.try(out)
 }

@@ -285,6 +285,7 @@ func (c *client) advanceRead(i int, out *engine.Out) {
 				who = append(who, s.At.String())
 			}
 		}
+		r.rememberReplicas(c.ID, out)
 		out.NoteOne(few(r.No), "% reads % from % and gets %.", c.ID, r.Key, listed(who), listed(values(found)))
 	}
 	c.repair(r, found, out)
@@ -370,6 +371,7 @@ func (c *client) advanceWrite(i int, out *engine.Out) {
 	}
 	switch {
 	case tells && done.OK:
+		done.rememberReplicas(c.ID, out)
 		c.wrote(&done, got, out)
 	case tells:
 		out.Note("% has only % of %, so it reports a failure. The write may still take effect.", c.ID, got, say.Count(c.required(&done), "required ack", "required acks"))

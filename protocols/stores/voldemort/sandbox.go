@@ -25,11 +25,12 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Cut off the writer", Chapter: "The writer's link is cut", Icon: "cut", Lines: cutWriter},
-			incident.Crash("Kill a replica", sandboxReplicas),
-			incident.Pause("Pause a replica", sandboxReplicas, 5*engine.Second),
-			{Title: "Write concurrently", Chapter: "Two clients write", Icon: "command", Lines: func(*engine.Snapshot) []string {
-				return []string{"command c1 put key=" + sandboxKey + " value=chef", "command c2 put key=" + sandboxKey + " value=pilot"}
-			}},
+			incident.Asking("Do writes continue with a replica down?", incident.Crash("Kill a replica", sandboxReplicas)),
+			incident.Asking("Does a paused replica catch up?", incident.Pause("Pause a replica", sandboxReplicas, 5*engine.Second)),
+			{Title: "Write concurrently", Question: "What if two clients write the same key?",
+				Chapter: "Two clients write", Icon: "command", Lines: func(*engine.Snapshot) []string {
+					return []string{"command c1 put key=" + sandboxKey + " value=chef", "command c2 put key=" + sandboxKey + " value=pilot"}
+				}},
 			incident.Restart("Restart servers"),
 			incident.Heal(),
 		},

@@ -30,6 +30,7 @@ var Protocol = engine.Protocol{
 	Layout:   engine.Keyspace,
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   conclude,
 	Statuses: statuses(),
 	Kinds:    kinds(),
 	Panels:   panels(),

@@ -1,0 +1,147 @@
+package storeanswer
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/prose"
+)
+
+// BecauseServed adds the response to an acknowledged request as a step. It does nothing for an operation without an ID.
+func (s *Store) BecauseServed(op engine.Op) {
+	if op.ID == 0 {
+		return
+	}
+	switch m := s.Response(op); {
+	case !m.Happened() && s.Writes(op):
+		s.Because(s.Past.Returned(op.ID), "", "%'s % is acknowledged", op.Client, s.Name(op))
+	case !m.Happened():
+		s.Because(s.Past.Returned(op.ID), "", "% reads %", op.Client, s.found(op))
+	case m.Text == "" && s.Writes(op):
+		s.Because(m, "", "% acknowledges %'s %", m.Node, op.Client, s.Name(op))
+	case m.Text == "":
+		s.Because(m, "", "% returns % to % from its own copy", m.Node, s.found(op), op.Client)
+	case s.Writes(op):
+		s.Because(m, engine.At(nodesIn(m.Text)[0]), "%'s % is acknowledged once it is stored on %", op.Client, s.Name(op), m.Text)
+	default:
+		s.Because(m, engine.At(nodesIn(m.Text)[0]), "%'s read hears only from %, and returns %", op.Client, m.Text, s.found(op))
+	}
+}
+
+// BecauseServing adds up to two steps that show requests to succeed: the latest read, and the write before it.
+func (s *Store) BecauseServing() {
+	read := s.Last(func(op engine.Op) bool { return !s.Writes(op) && s.Response(op).Happened() })
+	if read.ID == 0 {
+		s.BecauseServed(s.Last(s.Writes))
+		return
+	}
+	s.BecauseServed(s.writeBefore(read))
+	s.BecauseServed(read)
+}
+
+func (s *Store) found(read engine.Op) string { return cmp.Or(prose.List(s.Values(read)), "no value") }
+
+// writeBefore returns the latest write of a read's key that was acknowledged before the read began.
+func (s *Store) writeBefore(read engine.Op) engine.Op {
+	key := s.Key(read)
+	return s.Last(func(op engine.Op) bool { return op.Return < read.Call && s.Writes(op) && s.Key(op) == key })
+}
+
+// nodesIn returns the nodes that a list in prose names.
+func nodesIn(text string) (ids []engine.NodeID) {
+	for word := range strings.FieldsSeq(text) {
+		if id, err := engine.ParseID(strings.TrimSuffix(word, ",")); err == nil {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// StaleRead concludes that a read has missed an acknowledged write. prefix begins the title. The run is broken if an invariant is
+// violated, or while a network fault keeps a client's reads wrong: nothing bounds their age then. Otherwise it is degraded.
+func (s *Store) StaleRead(prefix string) {
+	sinceFault := slices.IndexFunc(s.Stale, func(h engine.Harm) bool { return s.Past.Called(h.Op).Event > s.Fault.Event })
+	read := s.History.Op(s.Stale[max(0, sinceFault)].Op)
+	write, lastStale := s.writeBefore(read), s.Stale[len(s.Stale)-1].Op
+	if write.ID == 0 {
+		return
+	}
+	latest := s.Last(func(op engine.Op) bool { return op.Client == read.Client && !s.Writes(op) })
+	verdict, continues := engine.Degraded, latest.ID == lastStale && latest.ID != read.ID
+	if len(s.Violations) > 0 || continues && s.Impaired {
+		verdict = engine.Broken
+	}
+	for _, c := range s.Counters {
+		c.When(c.Harm == "stale-reads", verdict)
+	}
+	written := "a delete"
+	if values := s.Values(write); len(values) > 0 {
+		written = values[0]
+	}
+	if len(s.Values(read)) == 0 {
+		written = "the " + s.Name(write)
+	}
+	s.Conclude(verdict, "Stale reads", "% read % after % was acknowledged", prefix+read.Client.String(), s.found(read), written)
+	stored, asked := s.Response(write).Text, s.Response(read).Text
+	if stored != "" && asked != "" && !slices.ContainsFunc(nodesIn(stored), func(id engine.NodeID) bool { return slices.Contains(nodesIn(asked), id) }) {
+		s.Explain("The write waited for %, and the read for %: no node was in both.", stored, asked)
+	}
+	s.Explain("% stale.", say.Count(len(s.Stale), "read was", "reads were"))
+	fault := s.FaultBefore(s.Past.Returned(read.ID))
+	if !s.Past.Actions().From(fault).Before(s.Past.Called(write.ID)).First(engine.IsRepair).Happened() {
+		s.BecauseOf(fault)
+	}
+	s.BecauseServed(write)
+	s.BecauseServed(read)
+	switch {
+	case continues:
+		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read is stale too: it returns %", read.Client, s.found(latest))
+	case latest.ID > lastStale:
+		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read is up to date: it returns %", read.Client, s.found(latest))
+	}
+}
+
+// LostWrite concludes that an acknowledged write is lost, without saying how.
+func (s *Store) LostWrite() {
+	op := s.History.Op(s.Lost[0].Op)
+	acknowledged := s.Past.Returned(op.ID)
+	s.Conclude(engine.Broken, "Data lost", "%'s % was acknowledged and then lost", op.Client, s.Name(op))
+	if m := s.Response(op); m.Text != "" {
+		s.Explain("It was acknowledged at %, once it was stored on %.", acknowledged.At, m.Text)
+	} else if m.Happened() {
+		s.Explain("% acknowledged it at %.", m.Node, m.At)
+	}
+	s.Explain("% lost.", say.Count(len(s.Lost), "acknowledged write is", "acknowledged writes are"))
+	s.BecauseServed(op)
+	s.BecauseOf(s.Fault)
+	if len(s.Values(op)) == 0 {
+		s.Conclude(engine.Broken, "Delete lost", "%'s % was acknowledged, but the data came back", op.Client, s.Name(op))
+		s.Because(s.Onset(), engine.At(op.Client), "A replica still has the value, and nothing overrides it")
+	} else {
+		s.Because(s.Onset(), engine.At(op.Client), "No read can return the write any more")
+	}
+}
+
+// LostInFailover concludes that a promotion has lost an acknowledged write, and adds three steps. promotion is the latest one for the
+// first lost write's key. If it does not explain the loss, LostInFailover says less, as LostWrite does, and returns false.
+func (s *Store) LostInFailover(promotion engine.Moment) bool {
+	op := s.History.Op(s.Lost[0].Op)
+	ack := s.Response(op)
+	if !ack.Happened() || !promotion.Happened() || promotion.Node == ack.Node || s.Past.Actions().Last(engine.Is("lose", "remove")).Happened() {
+		s.LostWrite()
+		return false
+	}
+	s.Conclude(engine.Broken, "Data lost", "The failover to % lost %", promotion.Node, say.Count(len(s.Lost), "acknowledged write", "acknowledged writes"))
+	if ack.Event < promotion.Event {
+		s.Explain("% acknowledged %'s % at %, but % took over at % without it.", ack.Node, op.Client, s.Name(op), ack.At, promotion.Node, promotion.At)
+	} else {
+		s.Explain("% acknowledged %'s % at %, although % had taken over at %.", ack.Node, op.Client, s.Name(op), ack.At, promotion.Node, promotion.At)
+	}
+	s.BecauseOf(s.FaultBefore(promotion))
+	s.Because(ack, "", "% acknowledges %'s %, which % does not have", ack.Node, op.Client, s.Name(op), promotion.Node)
+	s.Because(promotion, "", "% takes over without the write, and its log is now the one that counts", promotion.Node)
+	return true
+}
