@@ -45,6 +45,7 @@ var Protocol = engine.Protocol{
 	Layout:   engine.Chain,
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Statuses: statuses(),
 	Kinds:    kinds(),
 	Panels: []engine.Panel{{Name: panelLog, Kind: engine.LogPanel, OnStage: true,

@@ -80,6 +80,7 @@ func (m *master) check(out *engine.Out) {
 				m.chain = append(m.chain, l)
 			} else {
 				out.Chapter("% removes %", m.ID, l.ID)
+				out.Remember(removedTopic, "", int64(l.ID))
 				out.Note("% removes % from the chain: it failed a health check.", m.ID, l.ID)
 			}
 		}

@@ -19,9 +19,10 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			incident.Crash("Kill a middle server", incident.Status("middle")),
-			incident.Crash("Kill the head", incident.Status("head")),
-			incident.Crash("Kill the tail", incident.Status("tail")),
-			{Title: "Add a server", Chapter: "A server is added", Icon: "add", Lines: addServer},
+			incident.Asking("Who accepts updates when the head fails?", incident.Crash("Kill the head", incident.Status("head"))),
+			incident.Asking("Who serves queries when the tail fails?", incident.Crash("Kill the tail", incident.Status("tail"))),
+			{Title: "Add a server", Question: "How does a new server join the chain?",
+				Chapter: "A server is added", Icon: "add", Lines: addServer},
 		},
 		Warmup: 3 * engine.Second,
 		Settle: 6 * engine.Second,

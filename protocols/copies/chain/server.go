@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/storeanswer"
 	"quorumlab/protocols/lives"
 )
 
@@ -104,7 +105,10 @@ func (s *server) note(e UpdateMsg, out *engine.Out) {
 	}
 }
 
-func (s *server) reply(r Request, value string, out *engine.Out) { out.Send(r.Client, Reply{r, value}) }
+func (s *server) reply(r Request, value string, out *engine.Out) {
+	storeanswer.Respond(out, r.Client, "")
+	out.Send(r.Client, Reply{r, value})
+}
 
 // acked records the tail's progress and forwards it toward the head.
 func (s *server) acked(no int, out *engine.Out) {
@@ -142,6 +146,7 @@ func (s *server) becomeHead(out *engine.Out) {
 	if s.prev != 0 {
 		out.Chapter("% is the head", s.ID)
 		out.Note("% becomes the head.", s.ID)
+		out.Remember(relinkedTopic, newHead, 0)
 	}
 	s.prev = 0
 	waiting := s.updates
@@ -156,6 +161,7 @@ func (s *server) becomeTail(out *engine.Out) {
 	if s.next != 0 {
 		out.Chapter("% is the tail", s.ID)
 		out.Note("% becomes the tail, which commits all of its pending updates.", s.ID)
+		out.Remember(relinkedTopic, newTail, 0)
 	}
 	s.next = 0
 	for _, r := range s.hist[s.committed:] {
@@ -176,6 +182,7 @@ func (s *server) setSuccessor(e Successor, out *engine.Out) {
 	if s.Params.ForgetsSent {
 		s.committed, missing = len(s.hist), nil
 	}
+	out.Remember(relinkedTopic, s.next.String(), int64(len(missing)))
 	switch len(missing) {
 	case 0:
 	case 1:
@@ -198,6 +205,7 @@ func (s *server) copied(e Copied, out *engine.Out) {
 	}
 	out.Chapter("% is the tail", s.ID)
 	out.Note("% completes the state transfer and becomes the tail.", s.ID)
+	out.Remember(joinedTopic, "", int64(len(s.hist)))
 	s.joining, s.committed = false, e.Known
 	out.Send(s.Of('m')[0], Join{Ready: true})
 	s.becomeTail(out)

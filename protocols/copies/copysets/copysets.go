@@ -48,6 +48,7 @@ var Protocol = engine.Protocol{
 	Layout:  engine.Star,
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Statuses: []engine.Status{
 		{Name: "master", Shape: engine.Hexagon, Means: "places chunks on machines"},
 		{Name: "storing", Shape: engine.Circle, Means: "stores chunk replicas"},

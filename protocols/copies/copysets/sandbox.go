@@ -19,8 +19,9 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Destroy 3 machines", Chapter: "Three machines fail", Icon: "disk", Lines: incident.All(threeApart, "lose %")},
-			{Title: "Destroy a copyset", Chapter: "A copyset fails", Icon: "disk", Lines: incident.All(firstRunningSet, "lose %")},
-			incident.Crash("Crash a machine", storing),
+			{Title: "Destroy a copyset", Question: "What is lost when a whole copyset fails?",
+				Chapter: "A copyset fails", Icon: "disk", Lines: incident.All(firstRunningSet, "lose %")},
+			incident.Asking("Is any chunk offline while a machine is down?", incident.Crash("Crash a machine", storing)),
 			incident.Restart("Restart machines"),
 		},
 		Warmup: engine.Second,

@@ -6,6 +6,7 @@ import (
 	"quorumlab/protocols/copies/version"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
+	"quorumlab/protocols/internal/storeanswer"
 )
 
 // A leader acknowledges writes immediately and replicates them asynchronously.
@@ -51,6 +52,7 @@ const (
 
 func (n *leader) Step(in engine.Input, out *engine.Out) {
 	n.changed = nil
+	wasBehind := len(n.pending) > 0
 	switch e := in.Event.(type) {
 	case engine.Start:
 		n.start(e.Disk, out)
@@ -68,6 +70,9 @@ func (n *leader) Step(in engine.Input, out *engine.Out) {
 	case merge:
 		n.timerSet = false
 		n.replicate(out)
+	}
+	if behind := len(n.pending) > 0; behind != wasBehind {
+		out.Remember(backlogTopic, "", int64(len(n.pending)))
 	}
 	n.scheduleMerge(out)
 }
@@ -159,6 +164,7 @@ func (n *leader) handleRequest(client engine.NodeID, e Ask, now engine.Time, out
 		n.clients[at].Answer = answer
 		out.Persist(diskClients, n.clients)
 	}
+	storeanswer.Respond(out, client, "")
 	out.Send(client, answer)
 }
 
@@ -183,6 +189,7 @@ func (n *leader) mergeState(from engine.NodeID, e State, out *engine.Out) {
 			continue
 		}
 		n.explain(from, &mine.Object, &m, out)
+		rememberMerge(&mine.Object, theirs, out)
 		n.store(m, n.others()&^upToDate, out)
 	}
 	out.Send(from, Seen{seen})

@@ -33,6 +33,7 @@ var Protocol = engine.Protocol{
 	Layout:   engine.Ring,
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   answer,
 	Statuses: statuses(),
 	Kinds:    kinds(),
 	Panels:   panels(),

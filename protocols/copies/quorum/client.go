@@ -155,6 +155,7 @@ func (c *client) checkWriteQuorum(out *engine.Out) {
 // complete returns the operation's result.
 func (c *client) complete(out *engine.Out) {
 	o := c.open
+	c.rememberQuorum(out)
 	switch {
 	case o.Put:
 		out.Observe(Acknowledged{o.N, o.W, o.Copy})

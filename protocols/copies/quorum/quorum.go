@@ -41,6 +41,7 @@ var Protocol = engine.Protocol{
 	Layout:  engine.Tiers,
 	Stage:   stage,
 	Sandbox: sandbox(),
+	Answer:  answer,
 	Epoch:   "version",
 	Statuses: []engine.Status{
 		{Name: "ready", Shape: engine.Circle, Means: "one of the register’s N home replicas"},

@@ -21,14 +21,17 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Cut a write path", Chapter: "A replica misses writes", Icon: "cut", Lines: cutWritePath},
-			incident.Crash("Kill a replica", homes),
-			{Title: "Erase a replica", Chapter: "% is erased", Icon: "disk", Lines: incident.First(homes, "lose %", "restart %")},
+			incident.Asking("Do requests succeed with a replica down?", incident.Crash("Kill a replica", homes)),
+			{Title: "Erase a replica", Question: "Do reads survive an erased replica?",
+				Chapter: "% is erased", Icon: "disk", Lines: incident.First(homes, "lose %", "restart %")},
+			{Title: "Cut off the writer", Question: "Can a write succeed without its replicas?",
+				Chapter: "The writer is cut off", Icon: "cut", Lines: cutOffWriter},
 			incident.Restart("Restart replicas"),
 			incident.Heal(),
 		},
 		Warmup: 3 * engine.Second,
 		Settle: 8 * engine.Second,
-		Fixes:  []string{"r=2 w=2", "r=2 w=2 standins=false", "r=3 w=2"},
+		Fixes:  []string{"r=2 w=2", "replica=5 standins=true", "r=2 w=2 standins=false", "r=3 w=2"},
 	}
 }
 
@@ -38,4 +41,12 @@ func cutWritePath(s *engine.Snapshot) []string {
 		return nil
 	}
 	return incident.First(incident.Status("ready"), "cut c1 % both=true")(s)
+}
+
+// cutOffWriter cuts the writer off from all home replicas, so that it can reach only fallback nodes.
+func cutOffWriter(s *engine.Snapshot) []string {
+	if s.Impaired {
+		return nil
+	}
+	return incident.All(incident.Status("ready"), "cut c1 % both=true")(s)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/storeanswer"
 )
 
 // follow moves the server to a leader's epoch, truncating any records that the leader doesn't have.
@@ -116,6 +117,7 @@ func (n *server) get(e GetMsg, out *engine.Out) {
 		return
 	}
 	at := lastIndex(n.log[:n.applied], e.Key)
+	storeanswer.Respond(out, e.Write.Client, "")
 	m := ValueMsg{Write: e.Write, At: n.history.position(at)}
 	if at > 0 {
 		m.Value = n.log[at-1].Value

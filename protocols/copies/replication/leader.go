@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/storeanswer"
 )
 
 // leadership is the state that only a leader has.
@@ -295,6 +296,7 @@ func (n *server) acknowledge(at int, out *engine.Out) {
 		copies--
 	}
 	out.Observe(Acked{n.log[at-1], n.epoch(), copies + 1, len(n.Peers()) + 1})
+	storeanswer.Respond(out, w.Client, "")
 	out.Send(w.Client, DoneMsg{w, n.history.position(at)})
 }
 

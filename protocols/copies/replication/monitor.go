@@ -65,6 +65,7 @@ func (n *monitor) checkLeader(out *engine.Out) {
 		}
 	}
 	out.Chapter("Failover starts")
+	out.Remember(failoverTopic, n.leader.Leader.String(), int64(n.missed))
 	out.Note("% starts a failover: % has failed health checks for %. It promotes %, the most up-to-date server that responded.",
 		n.ID, n.leader.Leader, engine.Duration(n.missed)*n.Params.Check, best.From)
 	out.Send(best.From, PromoteMsg{})

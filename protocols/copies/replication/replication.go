@@ -39,6 +39,7 @@ var Protocol = engine.Protocol{
 	Layout:   engine.Star,
 	Stage:    stage,
 	Sandbox:  sandbox(),
+	Answer:   conclude,
 	Epoch:    "epoch",
 	Statuses: statuses(),
 	Kinds:    kinds(),

@@ -19,14 +19,14 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			incident.Isolate("Isolate the leader", leader),
-			incident.Crash("Kill the leader", leader),
-			incident.Pause("Pause the leader", leader, 5*engine.Second),
-			incident.Crash("Kill a follower", follower),
+			incident.Asking("How long does a failover take?", incident.Crash("Kill the leader", leader)),
+			incident.Asking("What if the old leader was only paused?", incident.Pause("Pause the leader", leader, 5*engine.Second)),
+			incident.Asking("Do writes continue without a follower?", incident.Crash("Kill a follower", follower)),
 			incident.Restart("Restart servers"),
 			incident.Heal(),
 		},
 		Warmup: 3 * engine.Second,
 		Settle: 9 * engine.Second,
-		Fixes:  []string{"mode=semi-sync", "mode=semi-sync fallback=10s", "mode=sync"},
+		Fixes:  []string{"mode=semi-sync", "mode=semi-sync fallback=10s", "mode=sync", "lease=1s"},
 	}
 }

@@ -1,0 +1,94 @@
+package chain
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/storeanswer"
+)
+
+// What steps remember for the answer.
+const (
+	removedTopic  = "removed"  // the master has removed the server with this ID
+	relinkedTopic = "relinked" // the text is newHead, newTail or a new successor, and the number counts the updates sent to that
+	joinedTopic   = "joined"   // an added server has received this number of updates
+
+	newHead, newTail = "head", "tail"
+)
+
+// patience is how long a request may take before the chain counts as unavailable.
+const patience = 3 * engine.Second
+
+// answer says how the chain was repaired, and how long that took.
+func answer(a *engine.Answer) {
+	s := storeanswer.New(a, patience, keyAccesses, nil)
+	var dead engine.NodeID // a server that is down and still in the chain
+	length, pending := 0, 0
+	for _, m := range engine.Each[*master](&a.Global) {
+		length = len(m.chain)
+		for _, l := range m.chain {
+			if n, up := engine.Find[*server](a.Running, l.ID); up && n != nil {
+				pending = max(pending, len(n.hist)-n.committed)
+			} else if a.Member(l.ID).Down {
+				dead = l.ID
+			}
+		}
+	}
+	a.Count("Chain length", "%", length).When(dead != 0, engine.Degraded)
+	s.CountWait()
+	a.Count("Pending updates", "%", pending)
+	a.CountLost("Updates lost")
+	a.CountStale("Stale reads")
+
+	removed := a.Past.Remembered(removedTopic).From(s.Fault).Last(nil)
+	relinked, joined := a.Past.Remembered(relinkedTopic).From(removed).First(nil), a.Past.Remembered(joinedTopic).From(s.Fault).Last(nil)
+	switch {
+	case len(a.Lost) > 0:
+		s.LostWrite()
+	case len(a.Stale) > 0: // the page explains why the history is not linearizable
+	case dead != 0:
+		s.Conclude(engine.Degraded, "Blocked", "% is down, and no update commits until the master removes it", dead)
+		s.BecauseOf(s.Fault)
+		s.Because(a.Past.Present(), engine.At(dead), "% has not failed a health check yet", dead)
+	case s.Failing():
+		s.Unavailable("%'s % gets no response from the chain", s.Stuck.Client, s.Name(s.Stuck))
+	case joined.Event > removed.Event:
+		explainJoin(s, joined)
+	case removed.Happened() && relinked.Happened() && s.Fault.Happened():
+		explainRepair(s, removed, relinked)
+	case s.Clients.Acknowledged > 0:
+		s.Conclude(engine.Good, "Consistent", "The tail serves every query, and has every acknowledged update")
+		s.BecauseOf(s.Fault)
+		s.BecauseServing()
+	}
+}
+
+func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {
+	gone, took := engine.NodeID(removed.N), engine.Duration(relinked.At-s.Fault.At)
+	s.BecauseOf(s.Fault)
+	s.Because(removed, "", "% fails a health check, so % removes it from the chain", gone, removed.Node)
+	switch relinked.Text {
+	case newHead:
+		s.Conclude(engine.Good, "Repaired", "% became the head after %, and nothing was lost", relinked.Node, took)
+		s.Because(relinked, "", "% becomes the head, and clients send their updates there", relinked.Node)
+	case newTail:
+		s.Conclude(engine.Good, "Repaired", "% became the tail after %, and nothing was lost", relinked.Node, took)
+		s.Because(relinked, "", "% becomes the tail, which commits its pending updates", relinked.Node)
+	default:
+		s.Conclude(engine.Good, "Repaired", "The chain closed around % after %, and nothing was lost", gone, took)
+		s.Because(relinked, "", "% links to %, and sends it % from its Sent list", relinked.Node, relinked.Text, say.Count(relinked.N, "update", "updates"))
+	}
+	s.Explain("An update is acknowledged only once every server has it, so clients wait for the repair.")
+	s.Cost()
+	s.BecauseServed(s.Last(s.Writes))
+}
+
+func explainJoin(s *storeanswer.Store, joined engine.Moment) {
+	updates := say.Count(joined.N, "update", "updates")
+	s.Conclude(engine.Good, "Extended", "% copied % from the old tail, and took its place", joined.Node, updates)
+	s.Cost()
+	s.Because(s.Past.Sent(Join{}).First(func(m engine.Moment) bool { return m.Node == joined.Node }), "", "% asks the master to join the chain", joined.Node)
+	copied := s.Past.Sent(Copied{}).Before(joined).Last(nil)
+	s.Because(copied, "", "% sends its whole history to %", copied.Node, copied.Peer)
+	s.Because(joined, "", "% has all %, and becomes the tail", joined.Node, updates)
+	s.BecauseServed(s.Last(s.Writes))
+}

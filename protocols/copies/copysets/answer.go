@@ -1,0 +1,96 @@
+package copysets
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/prose"
+	"quorumlab/protocols/internal/storecard"
+)
+
+// maxNamed is the most machines that a title lists.
+const maxNamed = 4
+
+// answer says whether the failed machines include a whole copyset.
+func answer(a *engine.Answer) {
+	p, plan, outages := a.Params.(Params), &Plan{}, &outageResults{}
+	var placed, failed, erased []engine.NodeID
+	for _, m := range engine.Each[*master](&a.Global) {
+		if m.plans != nil {
+			plan, placed, outages = m.plans.of(""), m.placed, &m.outages
+		}
+	}
+	for _, id := range placed {
+		m, exists := engine.Find[*machine](&a.Global, id)
+		if !exists || len(m.chunks) == 0 || storecard.Wiped(&a.Snapshot, id) {
+			failed, erased = append(failed, id), append(erased, id)
+		} else if a.Member(id).Down {
+			failed = append(failed, id)
+		}
+	}
+	offline, fewest := 0, p.Copies // fewest is the lowest number of replicas that a chunk has on running machines
+	var hit []engine.NodeID        // a copyset that has failed as a whole, and that is erased if any is
+	for _, set := range plan.Sets {
+		left := len(without(set.Machines, failed))
+		if fewest = min(fewest, left); left == 0 {
+			if offline += len(set.Chunks); hit == nil || len(without(set.Machines, erased)) == 0 {
+				hit = set.Machines
+			}
+		}
+	}
+	losses := outages.of(p.Placement).losses()
+	a.CountLost("Chunks lost")
+	a.Count("Fewest replicas", "%", fewest).Noting("of % running", p.Copies).When(offline > 0, engine.Degraded)
+	a.Count("Copysets", "%", len(plan.Sets)).Noting("in use")
+	if outages.Times == 0 {
+		a.Count("Outages with loss", "–")
+	} else {
+		a.Count("Outages with loss", "%", losses).Noting("of % simulated", outages.Times)
+	}
+
+	who := prose.Nodes(failed)
+	if len(failed) > maxNamed {
+		who = say.Count(len(failed), "machine", "machines")
+	}
+	switch {
+	case len(placed) == 0:
+		return
+	case len(a.Lost) > 0 && hit != nil:
+		a.Conclude(engine.Broken, "Data lost", "Losing % destroyed % of % chunks", who, len(a.Lost), p.Chunks)
+		a.Explain("A chunk is lost when its whole copyset fails, and each of the % in use is another way for that to happen.", len(plan.Sets))
+	case offline > 0:
+		a.Conclude(engine.Degraded, "Offline", "Without %, % of % chunks can't be read", who, offline, p.Chunks)
+		a.Explain("Each still has a replica on the disk of a machine that is down.")
+	case len(failed) > 0:
+		a.Conclude(engine.Good, "No loss", "Every chunk survives the failure of %", who)
+		a.Explain("None of the % copysets has failed as a whole.", len(plan.Sets))
+	case outages.Times > 0:
+		a.Conclude(engine.Good, "No loss", "No chunk is lost, but % of % simulated outages would lose some", losses, outages.Times)
+		if losses == 0 {
+			a.Conclude(engine.Good, "No loss", "No chunk is lost, and none would be in % simulated outages", outages.Times)
+		}
+	default:
+		a.Conclude(engine.Good, "No loss", "Every chunk has all of its replicas")
+	}
+	if outages.Times > 0 && len(failed) == 0 {
+		a.Explain("Each outage destroys % random machines.", outages.Dark)
+	} else if outages.Times > 0 {
+		a.Explain("Of % simulated outages of % machines, % lost data.", outages.Times, outages.Dark, losses)
+	}
+	sets, actions := engine.AtName("copysets"), a.Past.Actions()
+	a.Because(a.Past.Sent(Place{}).First(nil), "", "The master spreads % chunks over %", p.Chunks, say.Count(len(plan.Sets), "copyset", "copysets"))
+	fault := actions.Last(engine.IsFault)
+	a.BecauseOf(actions.First(func(m engine.Moment) bool { return m.At == fault.At && engine.IsFault(m) }))
+	a.BecauseOf(actions.From(fault).First(engine.IsRepair))
+	if hit != nil {
+		a.Because(a.Past.Present(), sets, "% form a copyset, so its chunks have no replica elsewhere", prose.Nodes(hit))
+	} else {
+		a.Because(a.Past.Present(), sets, "Every chunk has at least % on running machines", say.Count(fewest, "replica", "replicas"))
+	}
+}
+
+// without returns the machines that are not among others.
+func without(machines, others []engine.NodeID) []engine.NodeID {
+	return slices.DeleteFunc(slices.Clone(machines), func(id engine.NodeID) bool { return slices.Contains(others, id) })
+}

@@ -1,0 +1,198 @@
+package multileader
+
+import (
+	"cmp"
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/prose"
+	"quorumlab/protocols/internal/storeanswer"
+)
+
+// What leaders remember for the answer.
+const (
+	backlogTopic = "backlog" // the number of keys to replicate, when it leaves or reaches 0
+	mergeTopic   = "merge"   // the key of a merged register or set; the number is 1 if each side had a write that the other lacked
+)
+
+// patience is how long a request may take before its leader counts as unavailable.
+const patience = 2 * engine.Second
+
+func rememberMerge(mine, theirs *Object, out *engine.Out) {
+	if !out.Explains() || mine.hasCounter() || theirs.hasCounter() {
+		return
+	}
+	if theirs.Seen.Covers(mine.Seen) {
+		out.Remember(mergeTopic, theirs.Key, 0)
+	} else {
+		out.Remember(mergeTopic, theirs.Key, 1)
+	}
+}
+
+// answer says what the merge has made of conflicting writes.
+func answer(a *engine.Answer) {
+	s := storeanswer.New(a, patience, itemAccesses, func(out any) bool { _, is := out.(TooFew); return is })
+	s.Name = requestName
+	unreplicated, conflicted := 0, 0
+	var behind []engine.NodeID
+	for id, n := range engine.Each[*leader](&a.Global) {
+		if unreplicated += len(n.pending); len(n.pending) > 0 {
+			behind = append(behind, id)
+		}
+		own := 0
+		for _, o := range n.objects {
+			if len(o.Siblings) > 1 {
+				own++
+			}
+		}
+		conflicted = max(conflicted, own)
+	}
+	cutOff := len(behind) > 0 && s.Fault.Happened() && (a.Impaired || len(s.Down("leader")) > 0)
+	a.CountLost("Writes lost")
+	a.Count("Keys with siblings", "%", conflicted)
+	a.Count("Unreplicated keys", "%", unreplicated).Noting("over all leaders").When(cutOff, engine.Degraded)
+	a.Count("Replication lag", "%", lag(a)).When(cutOff, engine.Degraded)
+	s.CountFailed()
+
+	merges := a.Past.Remembered(mergeTopic)
+	conflict := merges.From(s.Fault).Last(func(m engine.Moment) bool { return m.N == 1 })
+	switch {
+	case len(a.Lost) > 0:
+		explainLoss(s)
+	case len(a.Stale) > 0:
+		if _, isGet := a.History.Op(a.Stale[0].Op).In.(Get); isGet {
+			s.StaleRead("")
+		}
+	case explainOverdraft(s):
+	case s.Failing():
+		s.Unavailable("% gets no response from its leader", s.Stuck.Client)
+	case cutOff:
+		s.Conclude(engine.Degraded, "Diverging", "% accepted writes that can't reach every leader", prose.Nodes(behind))
+		s.Explain("A leader acknowledges a write without asking the others, so their data differs until they can merge again.")
+		s.BecauseOf(s.Fault)
+		becauseBothWrote(s, latestWrite(s, "", 0))
+		s.Because(a.Past.Present(), engine.At(behind[0]), "% keeps resending its changes", behind[0])
+	case conflict.Happened():
+		becauseBothWrote(s, latestWrite(s, conflict.Text, 0))
+		if o := stored(s, conflict.Node, conflict.Text); len(o.Siblings) > 1 {
+			s.Conclude(engine.Good, "Siblings", "Both writes survive as siblings: %", o.describe())
+			s.Explain("A read returns every sibling, and the next write replaces those that it has seen.")
+		} else {
+			s.Conclude(engine.Good, "Merged", "No concurrent write was lost, and now %", o.describe())
+		}
+		s.Because(conflict, "", "% merges a version of % that has not seen its own", conflict.Node, conflict.Text)
+	case s.Clients.Acknowledged > 0:
+		explainOrder(s, merges.From(s.Fault).Last(nil))
+	}
+}
+
+// lag returns the longest time that any leader's latest changes took to reach the others, or have been waiting.
+func lag(a *engine.Answer) (longest engine.Duration) {
+	backlogs := a.Past.Remembered(backlogTopic)
+	for _, id := range a.OfRole("leader") {
+		from := backlogs.Last(func(m engine.Moment) bool { return m.Node == id && m.N > 0 })
+		to := backlogs.From(from).First(func(m engine.Moment) bool { return m.Node == id && m.N == 0 })
+		longest = max(longest, a.Since(from)-a.Since(to))
+	}
+	return longest
+}
+
+func requestName(op engine.Op) string {
+	switch c := op.In.(type) {
+	case Put:
+		return "write of " + c.Key + "=" + c.Value
+	case Delete:
+		return "delete of " + c.Key
+	case Add:
+		return "addition of " + c.Item
+	case Remove:
+		return "removal of " + c.Item
+	case Increment:
+		return "increment of " + c.Key
+	case Decrement:
+		return "decrement of " + c.Key
+	}
+	return "read of " + key(op.In)
+}
+
+// latestWrite returns the latest acknowledged write of a key, or of any key for "", by a client other than except.
+func latestWrite(s *storeanswer.Store, of string, except engine.NodeID) engine.Op {
+	return s.Last(func(op engine.Op) bool {
+		return op.Out == any(Done{}) && op.Client != except && cmp.Or(of, key(op.In)) == key(op.In)
+	})
+}
+
+// becauseBothWrote adds a write, and another client's latest write of the same key, as steps.
+func becauseBothWrote(s *storeanswer.Store, write engine.Op) {
+	for _, op := range []engine.Op{write, latestWrite(s, key(write.In), write.Client)} {
+		if m := s.Response(op); op.ID != 0 {
+			s.Because(m, "", "% acknowledges %'s % without asking another leader", m.Node, op.Client, requestName(op))
+		}
+	}
+}
+
+func stored(s *storeanswer.Store, id engine.NodeID, key string) *Object {
+	if n, ok := engine.Find[*leader](&s.Global, id); ok {
+		return &n.object(key).Object
+	}
+	return &Object{Key: key}
+}
+
+func explainLoss(s *storeanswer.Store) {
+	op := s.History.Op(s.Lost[0].Op)
+	ack, k := s.Response(op), key(op.In)
+	now := stored(s, ack.Node, k)
+	if !ack.Happened() || now.hasCounter() || s.Past.Actions().Last(engine.Is("lose", "remove")).Happened() {
+		return
+	}
+	s.Conclude(engine.Broken, "Write lost", "%'s % was acknowledged, and then discarded", op.Client, requestName(op))
+	s.Explain("% acknowledged %'s % at %, but now has %.", ack.Node, op.Client, requestName(op), ack.At, now.describe())
+	s.BecauseOf(s.FaultBefore(ack))
+	becauseBothWrote(s, op)
+	merged := s.Past.Remembered(mergeTopic).From(ack).First(func(m engine.Moment) bool { return m.Node == ack.Node && m.Text == k })
+	_, isPut := op.In.(Put)
+	if isPut && now.Last.Write.Name.N > 0 && !slices.Equal(now.values(), s.Values(op)) {
+		s.Conclude(engine.Broken, "Write lost", "The later timestamp wins: % replaced the acknowledged %", formatWrite(now.values()), op.In.(Put).Value)
+		s.Because(merged, "", "% merges the other write, and keeps only the one with the later timestamp, %", ack.Node, now.Last.Stamp)
+		if !merged.Happened() {
+			s.Because(ack, "", "% already has a write with a later timestamp, %, so it drops this one", ack.Node, now.Last.Stamp)
+		}
+	} else {
+		s.Because(merged, "", "% merges another leader's version of %, which undoes the change", ack.Node, k)
+	}
+	s.Explain("% lost, and no client was told.", say.Count(len(s.Lost), "write is", "writes are"))
+}
+
+// explainOrder concludes that no writes have conflicted. merged is the latest merge of a register or set since the latest fault.
+func explainOrder(s *storeanswer.Store, merged engine.Moment) {
+	s.BecauseOf(s.Fault)
+	if s.Fault.Happened() && merged.Happened() {
+		s.Conclude(engine.Good, "No loss", "No write was lost, and % has %", merged.Node, stored(s, merged.Node, merged.Text).describe())
+		becauseBothWrote(s, latestWrite(s, merged.Text, 0))
+		s.Because(merged, "", "% merges the newer version of %", merged.Node, merged.Text)
+		return
+	}
+	s.Conclude(engine.Good, "No loss", "The leaders exchange their writes, and none was lost")
+	s.BecauseOf(s.Repair())
+	becauseBothWrote(s, latestWrite(s, "", 0))
+}
+
+// explainOverdraft concludes that a counter is negative although every decrement checked it first. It returns false if none is.
+func explainOverdraft(s *storeanswer.Store) bool {
+	checked := s.Last(func(op engine.Op) bool { d, is := op.In.(Decrement); return is && d.IfEnough })
+	if checked.ID == 0 {
+		return false
+	}
+	ack, k := s.Response(checked), key(checked.In)
+	left := stored(s, ack.Node, k).Counter.Value()
+	unchecked := s.Last(func(op engine.Op) bool { d, is := op.In.(Decrement); return is && !d.IfEnough && d.Key == k })
+	if left >= 0 || unchecked.ID != 0 {
+		return false
+	}
+	s.Conclude(engine.Broken, "Overdrawn", "Each leader checked only its local count, so % is now %", k, left)
+	s.Explain("No decrement was lost, but a merge can't enforce a rule that spans leaders.")
+	becauseBothWrote(s, checked)
+	s.Because(s.Past.Present(), engine.At(ack.Node), "The merged counter includes every decrement, and is below zero")
+	return true
+}
