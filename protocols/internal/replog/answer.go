@@ -15,6 +15,8 @@ func (e *Engine) Answer(a *engine.Answer) {
 	case s.net.unknown || len(s.servers) == 0:
 	case s.active == nil:
 		s.explainOutage()
+	case len(s.recentElections()) >= flapping:
+		s.explainFlapping()
 	case s.blocked.ID != 0:
 		s.explainBlocked()
 	default:
@@ -134,7 +136,7 @@ func (s *situation) explainOutage() {
 		}
 		s.Because(now, logOf(best.ID), "Without a majority, no new write is %", s.Committed)
 	default:
-		s.Conclude(engine.Degraded, "No leader", "A majority can communicate, but has not elected a leader yet")
+		s.Conclude(engine.Degraded, "No leader", "A majority is running, but has not elected a leader yet")
 		if last.N > first.N+1 {
 			s.Explain("The candidates have gone from % % to % without a winner.", s.Epoch, first.N, last.N)
 		}
@@ -146,6 +148,22 @@ func (s *situation) explainOutage() {
 			s.Because(now, engine.At(best.ID), "No server has the % of a majority yet", s.Votes)
 		}
 	}
+}
+
+// flapping is how many elections since the last fault or repair make a cluster unstable.
+const flapping = 3
+
+// explainFlapping explains a cluster in which each leader is soon deposed, as when one link between two servers is cut.
+func (s *situation) explainFlapping() {
+	elections := s.recentElections()
+	before := elections[len(elections)-2]
+	s.Conclude(engine.Degraded, "Unstable", "No leader lasts: there have been % elections in %", len(elections), s.Since(elections[0]))
+	s.Explain("Each one is safe, but writes wait while it lasts.")
+	s.BecauseOf(s.fault)
+	s.Because(before, "", "% wins % %", before.Node, s.Epoch, before.N)
+	candidacy := s.Past.Statuses().From(before).First(isCandidacy)
+	s.Because(candidacy, "", "% starts another election", candidacy.Node)
+	s.becauseElected()
 }
 
 // explainBlocked explains an operation that waits although a leader has a majority.
@@ -189,6 +207,8 @@ func (s *situation) becauseOfCause() {
 		s.BecauseOf(f.cause)
 	} else if f.cause.Node == f.old.Node && f.cause.Event != f.won.Event {
 		s.Because(f.cause, "", "% steps down", f.old.Node)
+	} else if f.won.Happened() {
+		s.BecauseOf(s.Past.Actions().From(f.old).Before(f.cause).Last(engine.IsFault))
 	}
 }
 

@@ -44,7 +44,7 @@ func TestAnswers(t *testing.T) {
 		{etcd, "pre-vote=true", "Isolate a follower, Heal the network", "good: n1 still leads term 1, with 5 of 5 servers"},
 		{small, "", "Kill the leader, Restart servers", "good: v4 survived: n4 had it, and committed it in term 2"},
 		{small, "no-op=false", "Kill the leader", "degraded: v4 survived, but n4 can't commit it yet"},
-		{small, "election=300ms", "Kill the leader", "degraded: A majority can communicate, but has not elected a leader yet"},
+		{small, "election=300ms", "Kill the leader", "degraded: A majority is running, but has not elected a leader yet"},
 		{paxos, "", "Kill the leader", "good: n4 finished n1's proposal: v4 is chosen in slot 4"},
 		{paxos, "", "Isolate the leader, Heal the network", "good: n2 took over without v4, which was never acknowledged"},
 		{paxos, "", "Isolate the leader, Propose a value, Heal the network", "good: n1 discarded v4, which had not been acknowledged"},
@@ -53,6 +53,15 @@ func TestAnswers(t *testing.T) {
 		if got := a.Verdict.String() + ": " + a.Title; got != c.want || len(a.Why) < 3 || len(a.Why) > 4 {
 			t.Errorf("%s %s, %s: %q in %d steps, expected %q", c.protocol.Name, c.settings, c.incidents, got, len(a.Why), c.want)
 		}
+	}
+}
+
+func TestOneCutLinkMakesTwoServersDeposeEachOther(t *testing.T) {
+	rec := stagetest.Sandbox(t, &multipaxos.Protocol, "server=3")
+	cut := engine.Incident{Lines: func(*engine.Snapshot) []string { return []string{"cut n1 n3 both=true"} }}
+	stagetest.Press(t, rec, cut, 3*engine.Second)
+	if a := stagetest.Answer(rec); a.Verdict != engine.Degraded || a.Label != "Unstable" {
+		t.Errorf("%v, %s: %s", a.Verdict, a.Label, a.Title)
 	}
 }
 

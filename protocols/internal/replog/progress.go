@@ -96,7 +96,9 @@ func (s *situation) explainFailover() {
 		s.Label = "Two leaders"
 		s.Explain("% still acts as leader of % %, but only % has a majority.", old.ID, s.Epoch, old.Epoch, f.won.Node)
 	}
-	if !f.byFault() && f.cause.Node == f.old.Node && rival.Happened() && f.cause.N > f.old.N && f.cause.N < f.won.N {
+	// Only crashes and cuts are known to the network, so after any other fault the old leader may not have had a majority.
+	unknown := s.Past.Actions().From(f.old).Before(f.cause).First(engine.Is("hold", "drop", "delay", "link", "slow"))
+	if !f.byFault() && !unknown.Happened() && f.cause.Node == f.old.Node && rival.Happened() && f.cause.N > f.old.N && f.cause.N < f.won.N {
 		s.Explain("%.", s.Title)
 		s.Conclude(engine.Good, "Disrupted", "%'s higher % deposed %, although % had a majority", rival.Node, s.Epoch, f.old.Node, f.old.Node)
 		s.BecauseOf(s.Past.Actions().From(f.old).Before(rival).Last(engine.IsFault))

@@ -86,6 +86,20 @@ func (s *situation) stale() (leader *server) {
 	return leader
 }
 
+// recentElections returns the elections since the last fault or repair, unless the last of them has lasted or was commanded.
+func (s *situation) recentElections() (won engine.Moments) {
+	since := s.Past.Actions().Last(func(m engine.Moment) bool { return engine.IsFault(m) || engine.IsRepair(m) })
+	if s.Since(s.elected) >= patience || s.campaignedOnCommand(since) {
+		return nil
+	}
+	for _, m := range s.Past.Statuses().From(since) {
+		if m.Name == "leader" {
+			won = append(won, m)
+		}
+	}
+	return won
+}
+
 // undisputed reports whether the last leader still runs, and no server has campaigned since it lost its majority.
 func (s *situation) undisputed() bool {
 	return s.stale() != nil && !s.Past.Statuses().From(s.failover.cause).First(isCandidacy).Happened()
