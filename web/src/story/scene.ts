@@ -23,7 +23,7 @@ export class Scene implements Part {
     // The whole run decides, so that the scoreboard doesn't appear during playback.
     if (!this.#hasClients && run.version !== this.#version) [this.#version, this.#hasClients] = [run.version, run.operations(0, Infinity, view.nodes).length > 0];
     const scored = frame.counters !== undefined || (this.#hasClients && frame.score !== undefined);
-    setAttr(this.element, "class", this.cluster && frame.stage ? "upper staged" : "upper");
+    setAttr(this.element, "class", this.cluster && frame.stage ? `upper staged${frame.challenge && frame.stage.rows ? " crowded" : ""}` : "upper");
     setAttr(this.#scoreboard.element, "hidden", scored ? undefined : "");
     if (scored) this.#scoreboard.update(view);
   }

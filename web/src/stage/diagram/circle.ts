@@ -64,7 +64,7 @@ export function labelCircle(pen: Pen, { boxes }: Layout, ring: Box, cards: reado
     const status = down ? flagsText(flags) : [card.status, flagsText(flags)].filter(Boolean).join(", ");
     const tone = down || !card.ink ? statusStyle(down ? "down" : card.shape) : `t-b t-tone${epochClass(card.ink)}`;
     const lines = [[status, `t-m ${tone}`], [card.note ?? "", "t-s t-dim"]].filter(([text]) => text) as [string, string][];
-    const sideways = !client && Math.abs(p.x - middle.x) > 1.2 * Math.abs(p.y - middle.y), upper = !client && p.y < middle.y - 1;
+    const sideways = !client && Math.abs(p.x - middle.x) > 1.4 * Math.abs(p.y - middle.y), upper = !client && p.y < middle.y - 1;
     const widest = Math.max(0, ...lines.map(([text, style]) => widthOf(text, style)));
     for (const [w, count] of [[Math.min(widest, 150), lines.length], [Math.min(widest, 96), lines.length], [Math.min(widest, 66), lines.length], [Math.min(widest, 66), 1]] as const) {
       const h = count * 15, x = clamp(p.x - w / 2, ring.x, ring.x + ring.w - w), above = { x, y: own.y - h - 1 }, below = { x, y: own.y + own.h + 1 };
