@@ -7,8 +7,8 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-// The names of the circle, and of the card with the logs.
-const circleName, logsName = "Servers", "Logs"
+// logsName identifies the card with the logs.
+const logsName = "Logs"
 
 // logOf returns the end for a server's line among the logs.
 func logOf(id engine.NodeID) engine.End { return engine.AtName(logsName).Row(id.String()) }
@@ -42,9 +42,6 @@ func (e *Engine) Stage(s *engine.Scene) {
 		c.drawDiscard(s, rows.Line(""), discarded)
 	}
 	s.Thumbnail = []engine.End{card.End}
-	if !slices.ContainsFunc(c.servers, func(x *server) bool { return x.Last > 1 }) {
-		s.Thumbnail[0] = engine.AtName(circleName)
-	}
 
 	s.Legend(engine.Sample(engine.Committed), c.Committed)
 	s.Legend(engine.Sample(engine.Unmarked), "not known here to be "+c.Committed)
@@ -55,7 +52,7 @@ func (e *Engine) Stage(s *engine.Scene) {
 }
 
 func (c *cluster) drawCircle(s *engine.Scene) {
-	circle := s.Circle(circleName)
+	circle := s.Circle("Servers")
 	for _, x := range c.servers {
 		card := s.Card(x.ID, "Server", engine.ServerIcon, 0).NodeStatus().In(circle)
 		card.Ink, card.Note = int(x.Epoch), engine.Sprint("% %", c.Epoch, x.Epoch)
