@@ -184,11 +184,11 @@ func (h *history) drawLinks(s *engine.Scene, id engine.NodeID, proposals []propo
 	}
 }
 
-// caption says why the latest proposal has its value.
+// caption says why the highest ballot has its value, once it has one.
 func (h *history) caption() (lead, rest string) {
-	b := h.last(func(b *ballot) bool { return b.proposed.Happened() })
+	b := h.last(func(*ballot) bool { return true })
 	switch {
-	case b == nil || h.hidden(b.proposer):
+	case b == nil || !b.proposed.Happened() || h.hidden(b.proposer):
 	case b.adopted() && b.highest().from == b.proposer:
 		return engine.Sprint("% had accepted %,", b.proposer, b.value), "so its own promise reports that."
 	case b.adopted() && !h.masked && h.chosenBefore(b.highest().voted, b.proposed):

@@ -34,7 +34,8 @@ func (h *history) rowOf(b *ballot) engine.End {
 func (h *history) drawTable(s *engine.Scene) {
 	c := s.Inset("ballots", "", "", tableTier)
 	c.Style = engine.ShadedCard
-	c.Text(90, "A value is chosen", engine.Sprint("when % of % accept it in the same ballot. No single server sees this table.", h.majority(), h.acceptors))
+	c.Text(90, "A value is chosen",
+		engine.Sprint("when % of % accept it in the same ballot. No single server sees this table.", h.majority(), h.acceptors))
 	w := c.Grid(ballotsShown)
 	w.Chars, w.Text = 14, "no ballots yet"
 	for i := range h.acceptors {

@@ -135,7 +135,8 @@ func (r *report) explainGivingUp(p *progress, cause engine.Moment) {
 		a.Conclude(engine.Good, "Compensated", "% timed out but did %, so the step was undone", step.service(),
 			[...]string{Paying: "charge the card", Reserving: "reserve a chair", Shipping: "ship"}[step])
 		a.Explain("A timeout doesn't mean that a step failed, so the orchestrator also compensates a step whose outcome is unknown.")
-		a.Because(committed, r.pin(p, step), "% executes % for %, but the Order service doesn't hear in time", step.service(), step.request(false), p.name())
+		a.Because(committed, r.pin(p, step), "% executes % for %, but the Order service doesn't hear in time", step.service(),
+			step.request(false), p.name())
 	case r.memo(p, memoFailed, step).Happened():
 		a.Conclude(engine.Good, "Compensated", "% failed on every attempt, so the Order service undid %", step.service(), p.name())
 		a.Explain("An error is retried, and only the last attempt starts the compensation.")

@@ -18,10 +18,9 @@
 // Idempotency. The order number and the step form a request's idempotency key. A service that has seen the key returns its earlier response
 // without repeating the step.
 //
-// Failures. Shipping rejects an order when its truck is full, which the command truck can arrange at any time.
-// A rejection (Refused) is final, whereas a transient failure (Failed) is retried. If a step runs out of attempts, its outcome is
+// Failures. A rejection (Refused) is final, whereas a transient failure (Failed) is retried. If a step runs out of attempts, its outcome is
 // unknown, so it is compensated too. A service with nothing to undo records the compensation and rejects the step if its request arrives
-// later. Compensations are retried until they succeed.
+// later. Compensations are retried until they succeed. The command truck room=0 makes Shipping reject every order from then on.
 //
 // The pivot transaction. Shipping the parcel is the point of no return. A customer who cancels after it still gets a refund, but the chair
 // is not restocked.

@@ -116,7 +116,9 @@ func drawStatement(c *engine.Card, height int, changes []change, due *progress) 
 // lastHeard says what a customer is waiting for, or else the result of its last request.
 func (v *overview) lastHeard(id engine.NodeID) string {
 	if c, ok := engine.Find[*customer](v.Running, id); ok && c.wish != nothing {
-		return [...]string{buying: "Waiting for its order", cancelling: "Asks to cancel", looking: "Checking the stock", doubting: "Will check again"}[c.wish]
+		return [...]string{
+			buying: "Waiting for its order", cancelling: "Asks to cancel", looking: "Checking the stock", doubting: "Will check again",
+		}[c.wish]
 	}
 	for op := range v.Recent(64) {
 		if op.Client != id {
