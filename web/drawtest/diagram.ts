@@ -73,6 +73,11 @@ export function aPartitionIsALineBetweenItsSides(root: HTMLElement): string[] {
     return !(first < line && line < second) && `no line between ${a} and ${b}`;
   };
   const oneLink = logs(5), { frame } = oneLink, six = logs(6), ids = six.frame.nodes.filter((n) => !n.outside).map((n) => n.id);
+  const seven = logs(7), stage = seven.frame.stage as Stage, cuts = ["n4", "n5", "n6", "n7"].map((to) => ({ from: "c1", to, state: "cut" as const }));
+  const withClientsApart = {
+    ...seven.frame, links: [...(seven.frame.links ?? []), ...cuts],
+    stage: { ...stage, links: [...(stage.links ?? []), { from: "c1", to: "@Cluster", kind: "data", state: "quiet" } as const] },
+  };
   const ring: Stage = {
     cards: ids.map((id) => ({ id, title: "Node", icon: "server", tier: 0, group: "Ring" })), groups: [{ name: "Ring", ring: true }],
     links: [{ from: "@Ring", to: "@Ring", kind: "peer", state: "quiet" }], thumbnail: [],
@@ -84,6 +89,7 @@ export function aPartitionIsALineBetweenItsSides(root: HTMLElement): string[] {
     ]),
     ...drawn(root, { ...ballots(5), ...laptop }, (svg) => [between(svg, "n2", "n3", 0)]),
     ...drawn(root, { ...logs(5), ...laptop }, (svg) => [between(svg, "n2", "n3", 1), svg.querySelectorAll(".sg-partition").length !== 2 && "the line does not cross the logs"]),
+    ...drawn(root, { ...seven, ...laptop, frame: withClientsApart }, (svg) => [svg.querySelector(".sg-break") !== null && "each of a client's cut links is drawn"]),
     ...drawn(root, { ...oneLink, ...laptop, frame: { ...frame, links: frame.links?.slice(0, 2) ?? [] } }, (svg) => [
       svg.querySelector(".sg-partition") !== null && "one cut link is drawn as a partition", !svg.querySelector(".sg-break") && "a cut link has no mark",
     ]),

@@ -29,6 +29,12 @@ export class Partition implements PartitionPicture {
     for (const [id, box] of layout.boxes) {
       if (box.kind === "ring" && box.large) this.#acrossCircle(box, stage.cards.filter((c) => layout.boxes.get(c.id)?.parent === id && !isClient(c)).map((c) => c.id));
     }
+    // A circle's client that reaches exactly one side belongs to it, wherever it stands.
+    const servers = [...this.#sides];
+    for (const { id } of stage.cards.filter((c) => isClient(c) && layout.boxes.get(c.id)?.large)) {
+      const reaches = (to: string): boolean => !frame.links?.some((l) => l.from === id && l.to === to && l.state === "cut"), side = servers.find(([to]) => reaches(to))?.[1];
+      if (side !== undefined && servers.every(([to, other]) => reaches(to) === (other === side))) this.#sides.set(id, side);
+    }
     for (const card of stage.cards) {
       const box = layout.boxes.get(card.id), names = card.widgets?.find((w) => w.kind === "grid")?.lines?.map((l) => l.name ?? "") ?? [];
       names.forEach((name, i) => {
