@@ -21,7 +21,7 @@ func answer(a *engine.Answer) {
 	stalled := slices.IndexFunc(r.open, r.stalled)
 	undoing := slices.IndexFunc(r.open, (*progress).doomed)
 	rejected := r.stillRejected()
-	r.count(stalled >= 0, rejected != nil)
+	r.count(stalled >= 0 || len(a.Violations) > 0 && len(r.open) > 0, rejected != nil)
 
 	switch {
 	case len(a.Violations)+len(a.Lost)+len(a.Duplicated) > 0:

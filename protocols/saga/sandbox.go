@@ -10,7 +10,7 @@ import (
 func sandbox() *engine.Sandbox {
 	shipping := incident.Role("shipping")
 
-	killOrders := incident.Asking("The orchestrator crashes. Is anything blocked?", incident.Crash("Kill order service", incident.Role("orders")))
+	killOrders := incident.Asking("The Order service crashes. Is anything blocked?", incident.Crash("Kill order service", incident.Role("orders")))
 	killOrders.When = after(Reserving)
 	killOrders.Compare = []engine.Comparison{
 		{Label: "under 2PC", Protocol: "twophase", Incident: "Kill the coordinator"},

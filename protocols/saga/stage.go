@@ -99,7 +99,11 @@ func (v *overview) drawOrderService(s *engine.Scene, focus *progress) *engine.Ca
 func (v *overview) drawService(s *engine.Scene, step Step, latest []*progress, focus *progress) {
 	c, b := s.Card(step.at(), step.service(), engine.DatabaseIcon, 1).Named(), v.books[step]
 	c.Span = 1
-	rows := c.Rows(v.ordersShown(), 3, 20)
+	chars := 23 // for a step and its compensation
+	if v.choreographed() {
+		chars = 21 // leaves room for the links between the services
+	}
+	rows := c.Rows(v.ordersShown(), 3, chars)
 	rows.Text = "no orders yet"
 	for _, p := range latest {
 		line := rows.Line(p.name())
