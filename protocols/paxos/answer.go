@@ -2,10 +2,10 @@ package paxos
 
 import (
 	"slices"
-	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/prose"
 )
 
 // duelLength is how many ballots must be preempted, with none chosen, before the proposers count as livelocked.
@@ -129,10 +129,7 @@ func names(ms engine.Moments) string {
 	for _, m := range slices.SortedFunc(slices.Values(ms), func(a, b engine.Moment) int { return a.Node.Index() - b.Node.Index() }) {
 		all = append(all, m.Node.String())
 	}
-	if n := len(all) - 1; n > 0 {
-		return strings.Join(all[:n], ", ") + " and " + all[n]
-	}
-	return strings.Join(all, "")
+	return prose.List(all)
 }
 
 // pin returns the proposer's card of a ballot, unless its server has been removed.
@@ -219,7 +216,7 @@ func (t teller) explainWin(won *ballot, loser proposal) {
 	adoption := t.last(func(b *ballot) bool { return b.proposer == loser.by && b.adopted() && b.value == won.value })
 	switch {
 	case called.Event > t.chosenAt(won).Event:
-		a.Conclude(engine.Good, "Chosen", "The value % wins: it was chosen before % proposed %", value, loser.by, lost)
+		a.Conclude(engine.Good, "Chosen", "The value % wins: it was chosen before % asked for %", value, loser.by, lost)
 		a.Explain("A higher ballot can't change a chosen value. Any two majorities overlap, so its proposer hears of % and must adopt it.", value)
 		a.Because(called, proposerEnd(loser.by), "% is asked to propose %", loser.by, lost)
 		t.becauseProposed(won)

@@ -18,7 +18,7 @@ func TestAnswers(t *testing.T) {
 		title     string
 	}{
 		{"", early, "Propose a rival", engine.Good, "The value bar wins: its higher ballot preempted foo"},
-		{"", late, "Propose a rival", engine.Good, "The value foo wins: it was chosen before n5 proposed bar"},
+		{"", late, "Propose a rival", engine.Good, "The value foo wins: it was chosen before n5 asked for bar"},
 		{"backoff=100ms", early, "Propose a rival", engine.Degraded, "No value wins: n1 and n5 keep preempting each other"},
 		{"", early, "Kill the proposer", engine.Degraded, "Nothing is chosen, and foo is lost unless a server proposes it again"},
 		{"", early, "Kill the proposer,Restart servers", engine.Good, "The value foo is chosen: 5 of 5 accepted it in ballot 6"},

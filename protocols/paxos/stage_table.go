@@ -6,10 +6,9 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-const (
-	tableEnd     engine.End = "@ballots"
-	ballotsShown            = 3
-)
+const tableEnd engine.End = "@ballots"
+
+const ballotsShown = 3
 
 func (b *ballot) name() string { return engine.Sprint("ballot %", b.number) }
 

@@ -255,7 +255,7 @@ func (r *report) becauseCommitted(p *progress) bool {
 	switch {
 	case reserved.Happened():
 		pins = []engine.End{r.pin(p, Paying), r.pin(p, Reserving)}
-		r.a.Because(reserved, "", "Payment has charged % for %, and Inventory reserves a chair. Both commit at once", dollars(p.Price), p.name())
+		r.a.Because(reserved, "", "Payment has charged % for %, and Inventory reserves a chair. Each commits immediately", dollars(p.Price), p.name())
 	case charged.Happened():
 		pins = []engine.End{r.pin(p, Paying)}
 		r.a.Because(charged, "", "Payment charges % for % and commits", dollars(p.Price), p.name())

@@ -100,7 +100,7 @@ func drawStatement(c *engine.Card, height int, changes []change, due *progress) 
 		case p.holds(Shipping):
 			text = "shipped"
 		case p.doomed():
-			text = "no chair"
+			text = "not shipped"
 		}
 		line := w.Line(change.order.name())
 		line.Value(engine.PlainChip, "%", text)

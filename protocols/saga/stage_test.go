@@ -20,7 +20,7 @@ func TestTheStageShowsEachServicesCompensation(t *testing.T) {
 func TestTheStageShowsARefundThatIsDue(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, "cluster saga customer=1 credit=200 chairs=10 places=2 again=200ms latency=50ms\n"+
 		"command c1 buy\nrun 1s\ncommand c1 buy\nrun 1s\ncommand c1 buy\nrun 480ms\n")
-	stagetest.Shows(t, s, "c1", "card balance −$120", "o2 shipped −$40", "o3 no chair −$40", "o3 refund due[doubt] +$40", "Owed $40")
+	stagetest.Shows(t, s, "c1", "card balance −$120", "o2 shipped −$40", "o3 not shipped −$40", "o3 refund due[doubt] +$40", "Owed $40")
 	stagetest.Shows(t, s, "n1", "Compensations run in reverse Refund $40 sent, no reply yet[doubt] Release the chair done at 2.45 s[caution] nothing to undo")
 }
 

@@ -28,7 +28,7 @@ func TestSandboxes(t *testing.T) {
 		p := e.Protocol
 		t.Run(p.Name, func(t *testing.T) {
 			if p.Answer == nil {
-				t.Skip("it declares no answer")
+				t.Fatal("it declares no answer")
 			}
 			t.Parallel()
 			checkDeclaration(t, p)

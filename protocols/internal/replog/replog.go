@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/prose"
 )
 
 // NoOp is the text of an entry without a command.
@@ -172,20 +173,11 @@ func (c *cluster) holders(leader *server, index int) []engine.NodeID {
 }
 
 // list names servers for a sentence: "n1, n2 and n4", or "6 servers".
-func list(ids []engine.NodeID) (text string) {
+func list(ids []engine.NodeID) string {
 	if len(ids) > 3 {
 		return say.Count(len(ids), "server", "servers")
 	}
-	for i, id := range ids {
-		switch {
-		case i > 0 && i == len(ids)-1:
-			text += " and "
-		case i > 0:
-			text += ", "
-		}
-		text += id.String()
-	}
-	return text
+	return prose.Nodes(ids)
 }
 
 // verb returns the form of a verb that agrees with [list].

@@ -21,7 +21,7 @@ func answer(a *engine.Answer) {
 	service, short := a.Service(3*p.Timeout, nil), underReplicated(&a.Snapshot)
 	a.CountDuplicated("Duplicate records")
 	a.Count("Failed operations", "%", service.Failed).Noting("of %", service.Sent).When(service.Failed > 0, engine.Degraded)
-	a.Count("Longest wait", "%", service.LongestWait).When(service.Failing, engine.Degraded)
+	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 	a.Count("Under-replicated", "%", short).Noting("%", [...]string{"chunks", "chunk", "chunks"}[min(short, 2)]).When(short > 0, engine.Degraded)
 
 	fault, now := cause.LastFault(a.Past), a.Past.Present()

@@ -48,7 +48,7 @@ func answer(a *engine.Answer) {
 	a.Count("Keys moved", "%", len(imports)).Noting("of %", c.keys)
 	a.Count("Busiest shard", "%", engine.Sprint("%", percent(int64(c.busiest.served), int64(c.requests)))+"%").Noting("of requests")
 	a.Count("Keys unavailable", "%", c.unavailable).When(c.unavailable > 0, engine.Degraded)
-	a.Count("Longest wait", "%", service.LongestWait).When(service.Failing, engine.Degraded)
+	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
 	fault, now := cause.LastFault(a.Past), a.Past.Present()
 	routers := a.Select(func(m engine.Member) bool { return m.Role == "router" && (m.Down || m.Paused) })
@@ -98,7 +98,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "Serving", "All % shards are running, and the fullest has % of %", len(a.OfRole("shard")), c.fullest,
 			say.Count(c.keys, "key", "keys"))
 		if fault.Happened() {
-			a.Explain("The longest wait was %.", service.LongestWait)
+			a.Explain("The longest wait was %.", service.Slowest)
 			a.BecauseOf(fault)
 			a.BecauseOf(cause.LastRepair(a.Past, fault))
 			a.Because(service.LastSuccess, "", "%'s latest operation succeeds", service.LastSuccess.Node)
