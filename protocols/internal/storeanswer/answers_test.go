@@ -43,6 +43,7 @@ func TestTheStoresAnswerTheirQuestions(t *testing.T) {
 		{&espresso.Protocol, "", "Rebalance", good, "n2 took over P1 after 50 ms"},
 		{&s3.Protocol, "", "Lose zone + 1 disk", broken, "could survive the loss of 3 shards, but lost 4"},
 		{&s3.Protocol, "", "Lose a zone", degraded, "6 of 9 shards, but can lose no more"},
+		{&s3.Protocol, "data=4", "Flip a bit", good, "A scrub found the damage"},
 		{&transactions.Protocol, "", "Run a race", broken, "T1 and T2 committed, and now no doctor is on call"},
 		{&transactions.Protocol, "default-transaction-isolation=serializable", "Run a race", good, "aborted T2, and no anomaly committed"},
 		{&quorum.Protocol, "", "Cut a write path", broken, "The write waited for n2, and the read for n1"},

@@ -70,7 +70,11 @@ func explainRepair(s *storeanswer.Store, repair engine.Op) {
 	}
 	s.Explain("A repair compares the replicas' Merkle trees, and streams only the ranges that differ.")
 	s.Because(began, "", "% asks the replicas of its ranges for their Merkle trees", repair.Client)
-	s.Because(s.Past.Handled(Validated{}).From(began).Before(ended).Last(nil), "", "% has the last tree, and compares them", repair.Client)
+	if last := s.Past.Handled(Validated{}).From(began).Before(ended).Last(nil); last.Happened() {
+		s.Because(last, "", "% receives the last tree, and compares them", repair.Client)
+	} else {
+		s.Because(began, "", "% has no other replica to compare with", repair.Client)
+	}
 	first := streams.First(nil)
 	s.Because(first, "", "% receives a range that differs from %", first.Node, first.Peer)
 	s.Because(ended, "", "The repair completes")

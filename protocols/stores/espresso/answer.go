@@ -107,6 +107,7 @@ func explainVacancy(s *storeanswer.Store, vacant []string, expired engine.Moment
 		s.Unavailable("%", title)
 	} else {
 		s.Conclude(engine.Degraded, "No master", "%", title)
+		s.Explain("A partition accepts no writes until Helix can promote one of its slaves.")
 		s.BecauseOf(s.Fault)
 		s.Because(s.Past.Present(), engine.AtName("Storage nodes"), "No node accepts writes for %", vacant[0])
 	}

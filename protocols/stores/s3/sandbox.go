@@ -24,7 +24,7 @@ func sandbox() *engine.Sandbox {
 				Chapter: "A zone fails", Icon: "disk", Lines: destroy(3)},
 			{Title: "Lose a disk", Chapter: "% fails", Icon: "disk", Lines: incident.First(incident.Status("disk"), "lose %")},
 			{Title: "Flip a bit", Question: "Is silent corruption found and repaired?",
-				Chapter: "A bit flips on %", Icon: "command", Lines: incident.First(incident.Status("disk"), "command % rot key=cat")},
+				Chapter: "A bit flips on %", Icon: "command", Lines: incident.First(holdersOf("cat"), "command % rot key=cat")},
 			incident.Asking("Can reads go on without the witness?", incident.Crash("Kill the witness", incident.Role("witness"))),
 			incident.Restart("Replace failed nodes"),
 		},
@@ -47,5 +47,17 @@ func destroy(count int) func(*engine.Snapshot) []string {
 			}
 		}
 		return lines
+	}
+}
+
+// holdersOf targets the disks that store a shard of an object.
+func holdersOf(key string) incident.Target {
+	return func(s *engine.Snapshot) (ids []engine.NodeID) {
+		for id, d := range engine.Each[*disk](s.Running) {
+			if slices.ContainsFunc(d.pieces, func(p storedShard) bool { return p.Key == key && len(p.Bytes) > 0 }) {
+				ids = append(ids, id)
+			}
+		}
+		return ids
 	}
 }
