@@ -216,6 +216,9 @@ func (c *coordinator) lacksAcks(id bank.ID, out *engine.Out) {
 			out.Note("% times out waiting for % to acknowledge PreCommit for %. It treats the silence as a crash and commits.",
 				c.ID, bank.NamesOf(c.missing(&c.txs[i])), c.txs[i].Name)
 		}
+		if id.N > 1 { // the first commit has a chapter anyway
+			out.Chapter("% commits without Acks", c.ID)
+		}
 		commitstage.Assumed(out, "gets no Ack in time, assumes that the silent participants have crashed, and commits")
 		c.commit(i, out)
 	}

@@ -25,6 +25,7 @@ func TestAnswers(t *testing.T) {
 
 func TestTheStageShowsBothSidesOfASplitDecision(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/network-parts.txt", -1)
+	stagetest.Shows(t, s, "n4", "t1 vote Yes aborted")
 	stagetest.Shows(t, s, "n2", "alice $20", "log, t1 prepared[committed] precommit[committed] commit[lost]")
 	stagetest.Shows(t, s, "n3", "bob $100", "log, t1 prepared[committed] abort[lost]")
 }

@@ -38,7 +38,7 @@ func sandbox() *engine.Sandbox {
 			incident.Restart("Restart nodes"),
 		},
 		Warmup: engine.Second,
-		Settle: 2900 * engine.Millisecond, // between two rounds of inquiries, which would cover the final picture
+		Settle: 2600 * engine.Millisecond, // between two rounds of inquiries, which would cover the final picture
 		Fixes:  []string{"gives-up=false"},
 	}
 }

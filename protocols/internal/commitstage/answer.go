@@ -73,13 +73,15 @@ func (r *run) decided(n int) (txs []*tx) {
 	return txs
 }
 
-// keepsAborting reports whether the latest transaction aborted, and either the one before it did too or the network is still impaired.
+// keepsAborting reports whether the latest transaction aborted, and either the network is still impaired, or the one before it aborted
+// too and nothing has been repaired since.
 func (r *run) keepsAborting() bool {
 	txs := r.decided(2)
 	if len(txs) == 0 || r.outcome(txs[0]) != "aborted" {
 		return false
 	}
-	return r.Impaired || len(txs) == 2 && r.outcome(txs[1]) == "aborted"
+	repaired := r.Past.Actions().From(txs[0].begun).First(engine.IsRepair).Happened()
+	return r.Impaired || len(txs) == 2 && r.outcome(txs[1]) == "aborted" && !repaired
 }
 
 // starved returns the call of a recent operation that a running client is still retrying.
@@ -95,12 +97,7 @@ func (r *run) starved() engine.Moment {
 // explainDoubt is for running participants that wait for a decision.
 func (r *run) explainDoubt(a *engine.Answer, t *tx, waiting []engine.NodeID, asked bool) {
 	n1, first := bank.CoordinatorID(), waiting[0]
-	locks := 0
-	for _, m := range t.moves {
-		if slices.Contains(waiting, m.Account.Node) {
-			locks++
-		}
-	}
+	locks := locksAt(t.moves, waiting...)
 	informed := only(slices.Concat(r.having(t, bank.Committing), r.having(t, bank.Aborting)), bank.IsParticipant)
 	allInDoubt := len(r.doubters(t)) == len(t.participants())
 	switch {

@@ -1,6 +1,8 @@
 package commitstage
 
 import (
+	"slices"
+
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 )
@@ -14,11 +16,7 @@ func (r *run) count(a *engine.Answer) {
 		for _, d := range doubts {
 			waited = max(waited, r.inDoubtFor(id, r.tx(d.ID)))
 			stuck = stuck || d.Asked || r.coordinator.Down || !r.isUp(id)
-			for _, m := range d.Moves {
-				if m.Account.Node == id {
-					locks++
-				}
-			}
+			locks += locksAt(d.Moves, id)
 		}
 	}
 	committed, longest := r.tally()
@@ -30,8 +28,22 @@ func (r *run) count(a *engine.Answer) {
 		a.Count("Time in doubt", "%", longest).Noting("at most")
 	}
 	a.Count("Locks held", "%", locks).When(stuck, engine.Degraded)
-	a.Count("Committed", "%", committed).Noting("of %", r.requested()).When(a.Verdict == engine.Degraded && !stuck, engine.Degraded)
+	if r.focus != nil && r.isSplit(r.focus) {
+		a.Count("Committed", "%", committed-1).Noting("of %; 1 split", r.requested()).When(true, engine.Broken)
+	} else {
+		a.Count("Committed", "%", committed).Noting("of %", r.requested()).When(a.Verdict == engine.Degraded && !stuck, engine.Degraded)
+	}
 	r.countMoney(a)
+}
+
+// locksAt returns the number of accounts that a transaction locks at some participants.
+func locksAt(moves []bank.Move, ids ...engine.NodeID) (n int) {
+	for _, m := range moves {
+		if slices.Contains(ids, m.Account.Node) {
+			n++
+		}
+	}
+	return n
 }
 
 // requested returns the number of transactions that commands have asked for.

@@ -8,7 +8,6 @@ import (
 )
 
 const (
-	nameChars   = 8 // of a row's name
 	maxAccounts = 3 // on a card
 	maxVotes    = 4 // that are drawn one by one
 )
@@ -19,24 +18,22 @@ const captionTier, coordinatorTier, participantTier = 0, 1, 2
 func (p Protocol) Stage(s *engine.Scene) {
 	r := p.read(&s.Snapshot)
 	s.Rows = true
-	// The coordinator stays in the middle: the caption balances an odd client, and otherwise has its own row.
+	// Above a wide row of participants, the caption balances a single client. Otherwise it has its own row.
 	clients := s.OfRole("client")
-	left := (len(clients) + 1) / 2
-	if len(clients)%2 == 0 {
+	beside := len(clients) == 1 && len(r.participants) > 2
+	if !beside {
 		r.drawCaption(s, captionTier)
 	}
-	for _, id := range clients[:left] {
+	for _, id := range clients {
 		r.drawClient(s, id)
 	}
 	if r.coordinator.ID != 0 {
-		r.drawCoordinator(s, len(clients) == 0)
+		r.drawCoordinator(s)
 		s.Thumbnail = []engine.End{engine.At(r.coordinator.ID)}
 	}
-	for _, id := range clients[left:] {
-		r.drawClient(s, id)
-	}
-	if len(clients)%2 == 1 {
+	if beside {
 		r.drawCaption(s, coordinatorTier)
+		s.Cards[0].Span, s.Cards[1].Span = 3, 4
 	}
 	height := 1
 	for _, id := range r.participants {
@@ -76,7 +73,6 @@ func (r *run) drawCaption(s *engine.Scene, tier int) {
 // drawClient shows a client's last two operations. The first gives way to a transfer whose log records are shown.
 func (r *run) drawClient(s *engine.Scene, id engine.NodeID) {
 	c := s.Card(id, "Client", engine.ClientIcon, coordinatorTier)
-	c.Span = 3
 	rows := c.Rows(2, 5, 17)
 	rows.Text = "no requests"
 	var ops []engine.Op
@@ -139,12 +135,9 @@ func (r *run) hasRetried(op engine.Op) bool {
 	return op.Out == nil && r.Past.Handled(bank.Retry{}).From(r.Past.Called(op.ID)).First(at(op.Client)).Happened()
 }
 
-func (r *run) drawCoordinator(s *engine.Scene, alone bool) {
+func (r *run) drawCoordinator(s *engine.Scene) {
 	c := s.Card(r.coordinator.ID, "Coordinator", engine.ControllerIcon, coordinatorTier)
-	if !alone {
-		c.Span = 4
-	}
-	rows := c.Rows(3, nameChars, 34)
+	rows := c.Rows(3, 8, 34)
 	if rows.Text = "no transaction yet"; r.focus == nil {
 		return
 	}
@@ -224,7 +217,8 @@ func (r *run) accounts(id engine.NodeID) (names []string) {
 
 func (r *run) drawParticipant(s *engine.Scene, id engine.NodeID, height int) {
 	c, k := s.Card(id, "Participant", engine.DatabaseIcon, participantTier), r.keeper(id)
-	chars := 24 + 4*int(r.protocol) // a third record needs room
+	const nameChars = 7
+	chars := 25 + 5*int(r.protocol) // a third record needs room
 	accounts := c.Rows(height, nameChars, chars)
 	for _, name := range r.accounts(id) {
 		r.drawAccount(accounts.Line(name), bank.Account{Node: id, Name: name})
@@ -245,8 +239,9 @@ func (r *run) drawParticipant(s *engine.Scene, id engine.NodeID, height int) {
 	switch {
 	case len(k.Doubts) > 0:
 		t := r.tx(k.Doubts[0].ID)
-		c.Footer(engine.Caution, engine.LockIcon, bank.AccountsInWords(id, t.moves)+" locked by "+t.name,
-			engine.Sprint("in doubt %", r.inDoubtFor(id, t).Rounded()))
+		n := locksAt(t.moves, id)
+		text := either(n == 1, bank.AccountsInWords(id, t.moves)+" locked by "+t.name, engine.Sprint("% holds % locks", t.name, n))
+		c.Footer(engine.Caution, engine.LockIcon, text, engine.Sprint("in doubt %", r.inDoubtFor(id, t).Rounded()))
 	case r.focus != nil && r.isSplit(r.focus) && len(r.records(id, r.focus)) > 0:
 		c.Footer(engine.Lost, "", either(r.has(id, r.focus, bank.Committing), "committed ", "aborted ")+r.focus.name, "")
 	default:
@@ -277,8 +272,12 @@ func (r *run) drawVote(l *engine.Line, id engine.NodeID, t *tx) {
 	default:
 		l.Value(engine.PlainChip, "%", either(slices.Contains(t.participants(), id), "none", "not involved")).Mark = engine.Missing
 	}
-	if d := r.doubt(id, t); d != nil && r.protocol == ThreePhase {
+	switch d := r.doubt(id, t); {
+	case r.protocol == TwoPhase:
+	case d != nil:
 		l.Note = either(d.Ready, "committable", "uncertain")
+	case len(r.records(id, t)) > 0:
+		l.Note = either(r.has(id, t, bank.Committing), "committed", "aborted")
 	}
 }
 

@@ -26,7 +26,7 @@ func (r *run) describe(t *tx) (head, tail string) {
 	var names []string
 	if !r.money {
 		for _, m := range t.moves {
-			names = append(names, engine.Sprint("%\u00a0%%", m.Account.Name, either(m.Amount < 0, "−", "+"), max(m.Amount, -m.Amount)))
+			names = append(names, engine.Sprint("% %%", m.Account.Name, either(m.Amount < 0, "−", "+"), max(m.Amount, -m.Amount)))
 		}
 		return strings.Join(names, ", "), ""
 	}
