@@ -96,6 +96,7 @@ func TestAPhoneShowsInALessonWhatBothHaveCost(t *testing.T) {
 	p.until("it is alive", `$('.lab.alive:not(.waiting)') && still()`)
 	p.click(`button('Compare')`)
 	p.until("it is counted", `$('.costs td')`)
+	p.must("neither run shows what follows the unanswered prediction", `$$('.against .half').every(h => !/blocked|aborted/.test(h.textContent))`)
 	p.must("both columns are in sight", `$$('.costs td').every(c => c.getBoundingClientRect().right <= innerWidth) && $('.costs').scrollWidth <= $('.costs').parentElement.clientWidth`)
 }
 

@@ -1,6 +1,7 @@
 // The building blocks of a side-by-side view: a column for each run, and the right-hand run, which has its own session and follows the left
 // one's playhead.
 
+import { HiddenFuture } from "../figure/hidden-future";
 import { violationText } from "../figure/violation";
 import { h, setText } from "../dom/dom";
 import { icon, type IconName } from "../draw/index";
@@ -72,6 +73,7 @@ export class OtherRun {
   #fetching = false;
   /** The session of the latest call to open. */
   #wanted: Session | undefined;
+  readonly #veil = new HiddenFuture();
 
   constructor(
     private readonly changed: () => void,
@@ -116,9 +118,10 @@ export class OtherRun {
     if (known) this.#frame = known;
     if (!known || known.judging) this.#fetch(session, k);
     const frame = approximateFrame(this.#frame, session.run, k);
+    const { gate = Infinity } = view, run = this.#veil.run(session.run, gate < Infinity ? session.run.countAt(gate) : Infinity);
     return {
-      ...view, session, run: session.run, decl: session.decl, k, frame, before: undefined, chosen: undefined, focus: undefined,
-      lit: undefined, causes: new Set(), consequences: new Set(), end: session.now, wanted: session.wanted,
+      ...view, session, run, decl: session.decl, k, frame, before: undefined, chosen: undefined, focus: undefined,
+      lit: undefined, causes: new Set(), consequences: new Set(), end: Math.min(session.now, gate), wanted: Math.min(session.wanted, gate),
       nodes: new Set(frame.nodes.map((n) => n.id)), mine: new Set(), story: this.#story(view, session), ending: undefined, callouts: undefined,
     };
   }

@@ -442,6 +442,7 @@ export class Figure implements Host, ExecutorHost {
       to: this.#window.from + this.#window.length,
       end: Math.min(session.now, gate),
       wanted: Math.min(session.wanted, gate),
+      gate: player.gate?.t,
       narrow: this.#narrow,
       nodes: nodesOf(frame),
       mine: executor.mine,

@@ -59,6 +59,8 @@ export interface View {
   /** How far the run may be shown, and how far it was asked to run, in µs. */
   readonly end: number;
   readonly wanted: number;
+  /** The time after which an unanswered prediction hides the run. */
+  readonly gate?: number | undefined;
   readonly narrow: boolean;
   /** Whether this is the full player. */
   readonly whole: boolean;
