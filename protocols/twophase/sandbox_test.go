@@ -52,6 +52,14 @@ func TestAnswers(t *testing.T) {
 	}
 }
 
+func TestARemovedParticipantLeavesTheTotalUnknown(t *testing.T) {
+	rec := stagetest.Sandbox(t, &Protocol, "")
+	stagetest.Press(t, rec, engine.Incident{Lines: func(*engine.Snapshot) []string { return []string{"remove n4"} }}, 3*engine.Second)
+	if a := stagetest.Answer(rec); len(a.Lost) != 1 || a.Title != "" || a.Counters[4].Value != "–" { // the page describes the lost write
+		t.Errorf("got %q, %d lost, and a total of %s", a.Title, len(a.Lost), a.Counters[4].Value)
+	}
+}
+
 func TestTheStageShowsTheBlockedTransfer(t *testing.T) {
 	s := engine.DrawScene(&Protocol, play(t, "", "Kill the coordinator").Head().Snapshot(nil))
 	stagetest.Shows(t, s, "c1", "t1 committed", "t2 outcome unknown[caution]")

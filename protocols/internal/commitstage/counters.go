@@ -67,20 +67,23 @@ func (r *run) countMoney(a *engine.Answer) {
 		c.Noting("% too much", r.amount(drift))
 	case pending:
 		c.Noting("once applied")
-	case len(only(r.participants, func(id engine.NodeID) bool { return r.node(id) == nil })) > 0:
+	case !r.hasAllAccounts():
 		c.Value = "–"
 	default:
 		c.Noting("unchanged")
 	}
 }
 
+// hasAllAccounts is false while a participant has not started, has lost its disk, or has been removed.
+func (r *run) hasAllAccounts() bool {
+	return !slices.ContainsFunc(r.IDs, func(id engine.NodeID) bool { return bank.IsParticipant(id) && r.node(id) == nil })
+}
+
 // totals returns the sum of the balances on the stage, and by how much all balances differ from their initial sum. As in the invariant,
 // a transaction that some participant has committed also counts at those that are in doubt; pending says that there is one.
 func (r *run) totals() (total, drift int64, pending bool) {
-	complete := true
 	for _, id := range r.participants {
 		k := r.keeper(id)
-		complete = complete && r.node(id) != nil
 		drift += k.Sum() - k.Founded
 		for _, name := range r.accounts(id) {
 			if h := k.Account(name); h != nil {
@@ -98,7 +101,7 @@ func (r *run) totals() (total, drift int64, pending bool) {
 			}
 		}
 	}
-	if !complete {
+	if !r.hasAllAccounts() {
 		return total, 0, false
 	}
 	return total, drift, pending
