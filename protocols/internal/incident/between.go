@@ -28,3 +28,15 @@ func Between(before func(*engine.Snapshot) []string, i engine.Incident, after fu
 	}
 	return i
 }
+
+// WithClients returns an incident that applies only while no client is down, because its actions send commands to them.
+func WithClients(i engine.Incident) engine.Incident {
+	own := i.Lines
+	i.Lines = func(s *engine.Snapshot) []string {
+		if slices.ContainsFunc(s.Members, func(m engine.Member) bool { return m.Role == "client" && m.Down }) {
+			return nil
+		}
+		return own(s)
+	}
+	return i
+}

@@ -78,3 +78,13 @@ func TestTheStoresAnswerTheirQuestions(t *testing.T) {
 		})
 	}
 }
+
+// A long record of successes must not keep the writer's failure detector from marking the server unavailable.
+func TestVoldemortsFirstIncidentCausesStaleReadsInALongRun(t *testing.T) {
+	box, rec := voldemort.Protocol.Sandbox, stagetest.Sandbox(t, &voldemort.Protocol, "")
+	rec.Run(engine.Time(93 * engine.Second))
+	stagetest.Press(t, rec, box.Incidents[0], box.Settle)
+	if a := stagetest.Answer(rec); a.Label != "Stale reads" {
+		t.Errorf("got %s: %s", a.Label, a.Title)
+	}
+}

@@ -30,10 +30,10 @@ func sandbox() *engine.Sandbox {
 		Incidents: []engine.Incident{
 			{Title: "Partition the ring", Chapter: "The network splits", Icon: "cut", Lines: partitionRing},
 			incident.Asking("Do writes continue with a replica down?", incident.Crash("Kill a replica", sandboxReplicas)),
-			{Title: "Write concurrently", Question: "Which of two concurrent writes survives?",
+			incident.WithClients(engine.Incident{Title: "Write concurrently", Question: "Which of two concurrent writes survives?",
 				Chapter: "Two clients write", Icon: "command", Lines: func(*engine.Snapshot) []string {
 					return []string{"command c1 put key=" + sandboxKey + " value=milk", "command c2 put key=" + sandboxKey + " value=tea"}
-				}},
+				}}),
 			{Title: "Remove a replica", Question: "Where do a leaving node's keys go?",
 				Chapter: "% leaves the ring", Icon: "remove", Lines: incident.First(sandboxReplicas, "command % leave")},
 			incident.Restart("Restart nodes"),

@@ -21,9 +21,6 @@ type status struct {
 // recheck is the timer for probing unavailable servers.
 type recheck struct{}
 
-// interval is the window over which requests are counted (FailureDetectorConfig.DEFAULT_THRESHOLD_INTERVAL).
-const interval = 5 * engine.Minute
-
 func (d *detector) of(id engine.NodeID) *status {
 	for i := range d.statuses {
 		if d.statuses[i].Of == id {
@@ -44,16 +41,16 @@ func (d *detector) isDown(id engine.NodeID) bool {
 }
 
 // counted returns a server's status, resetting its counters if the window has passed.
-func (d *detector) counted(id engine.NodeID) *status {
-	s := d.of(id)
-	if d.now >= s.Since+engine.Time(interval) {
-		s.Since, s.Good, s.Failed = d.now, 0, 0
+func (c *client) counted(id engine.NodeID) *status {
+	s := c.of(id)
+	if c.now >= s.Since+engine.Time(c.Params.ThresholdInterval) {
+		s.Since, s.Good, s.Failed = c.now, 0, 0
 	}
 	return s
 }
 
-func (d *detector) recordSuccess(id engine.NodeID) {
-	s := d.counted(id)
+func (c *client) recordSuccess(id engine.NodeID) {
+	s := c.counted(id)
 	s.Connected = true
 	s.Good++
 }

@@ -20,6 +20,7 @@ type Params struct {
 	ConnectionTimeout engine.Duration `help:"how long a client waits for a connection to a server" alias:"connection_timeout_ms:ms" min:"1ms" max:"1h"`
 	RoutingTimeout    engine.Duration `help:"how long a client waits for a response from a connected server" alias:"routing_timeout_ms:ms" min:"1ms" max:"1h"`
 	Failures          int             `help:"number of timeouts after which a server is marked unavailable, provided that over 5% of its requests failed" alias:"failuredetector_threshold_countminimum" min:"1" max:"1000"`
+	ThresholdInterval engine.Duration `help:"window over which a client counts a server's successful and failed requests" min:"10ms" max:"24h"`
 	RecoveryInterval  engine.Duration `help:"interval at which a client probes unavailable servers" alias:"failuredetector_asyncscan_interval:ms" min:"10ms" max:"24h"`
 
 	TakesEqual  bool `mistake:"a server accepts a put with the same vector clock as a stored version" alias:"accepts-equal-clock"`
@@ -36,5 +37,5 @@ const (
 func defaults() Params {
 	return Params{ReplicationFactor: 3, RequiredReads: 2, PreferredReads: 3, RequiredWrites: 2, PreferredWrites: 3, Partitions: 1,
 		Resolver: byTime, HintedHandoff: true, ReadRepair: true, SlopFrequency: 5 * engine.Minute, ConnectionTimeout: 500 * engine.Millisecond,
-		RoutingTimeout: 5 * engine.Second, Failures: 30, RecoveryInterval: 10 * engine.Second}
+		RoutingTimeout: 5 * engine.Second, Failures: 30, ThresholdInterval: 5 * engine.Minute, RecoveryInterval: 10 * engine.Second}
 }

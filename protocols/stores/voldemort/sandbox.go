@@ -13,7 +13,7 @@ func sandbox() *engine.Sandbox {
 	return &engine.Sandbox{
 		Question: "Can a read return an old value?",
 		Scenario: "cluster voldemort server=5 required-reads=1 preferred-reads=1 routing-timeout=500ms failures=1 slop-frequency=5s " +
-			"recovery-interval=3s latency=10ms seed=1\n" +
+			"threshold-interval=5s recovery-interval=3s latency=10ms seed=1\n" +
 			"load c1 put key=" + sandboxKey + " value=v% think=1200ms\n" +
 			"load c2 get key=" + sandboxKey + " think=1700ms\n",
 		Settings: []engine.Setting{
@@ -27,10 +27,10 @@ func sandbox() *engine.Sandbox {
 			{Title: "Cut off the writer", Chapter: "The writer's link is cut", Icon: "cut", Lines: cutWriter},
 			incident.Asking("Do writes continue with a replica down?", incident.Crash("Kill a replica", sandboxReplicas)),
 			incident.Asking("Does a paused replica catch up?", incident.Pause("Pause a replica", sandboxReplicas, 5*engine.Second)),
-			{Title: "Write concurrently", Question: "What if two clients write the same key?",
+			incident.WithClients(engine.Incident{Title: "Write concurrently", Question: "What if two clients write the same key?",
 				Chapter: "Two clients write", Icon: "command", Lines: func(*engine.Snapshot) []string {
 					return []string{"command c1 put key=" + sandboxKey + " value=chef", "command c2 put key=" + sandboxKey + " value=pilot"}
-				}},
+				}}),
 			incident.Restart("Restart servers"),
 			incident.Heal(),
 		},
