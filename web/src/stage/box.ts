@@ -28,3 +28,27 @@ export interface Block {
   height(width: number): number;
   place(x: number, y: number, width: number, slot: number, slots: number): void;
 }
+
+/** A line along which links may run. play is how far they may deviate from it. */
+export interface Lane {
+  at: number;
+  play: number;
+}
+
+export interface Layout {
+  width: number;
+  height: number;
+  /** Where the cards end, which is above height if they are centered in it. */
+  bottom: number;
+  /** Whether the tiers are rows. */
+  narrow: boolean;
+  /** Whether the stage asks for rows at any width. */
+  rows: boolean;
+  boxes: Map<string, Box>;
+  /** The titles of groups and frames, which links avoid. */
+  titles: Rect[];
+  xs: Lane[];
+  ys: Lane[];
+  /** The ID of the card that draws the axis of the logs. */
+  axis: string;
+}

@@ -2,12 +2,12 @@
 
 import { epochClass } from "../draw/ink";
 import type { Card, Widget } from "../engine/stage";
-import { Words } from "../words/stage";
 import * as Say from "../words/stage";
 import { bars, meter, states } from "./gauges";
 import { sum, type Rect } from "./geometry";
 import { diagram, graph } from "./graph-loader";
 import { log } from "./logs";
+import { flagsText, isDown, nodeOf } from "./nodes";
 import type { Painter, WidgetContext } from "./painter";
 import { statusStyle, widthOf, type Pen, type Sign } from "./pen";
 import { blocks, queue } from "./strips";
@@ -21,9 +21,6 @@ const padding = 10, statusHeight = 18, widgetGap = 8, iconWidth = 23;
 export const headerHeight = 28;
 /** A card that wants at least this much has its status in the header, and a row of its own on a phone. */
 const wideFrom = 260;
-
-/** The node that a card or an end belongs to; "" for a group or a card without one. */
-export const nodeOf = (id: string): string => (id.startsWith("@") ? "" : (id.split(/[/#]/, 1)[0] ?? ""));
 
 /** The ID to show beside a card's title. A name with a number, such as "Session 1", gets no second one. */
 export const shownId = ({ id, title, named }: Card): string => (nodeOf(id) === id && title !== id && !(named && /\d$/.test(title)) ? id : "");
@@ -64,13 +61,6 @@ export function lineOf(card: Card, name: string, axis: boolean, width: number): 
     if (y !== undefined) return { y: Math.round((tops[k] ?? 0) + y), gap: painterOf(w).lineGap?.(w, i, width - 2 * pad).map((x) => x + pad) ?? [] };
   }
   return undefined;
-}
-
-export const isDown = (flags: readonly string[]): boolean => flags.includes("crashed") || flags.includes("ended");
-
-/** The words for a node's flags, or "". */
-export function flagsText(flags: readonly string[]): string {
-  return (isDown(flags) ? flags.filter((f) => f === "crashed" || f === "ended") : flags).map((f) => Words.flags[f]).filter(Boolean).join(", ");
 }
 
 /** Writes a status with its sign. x is its left edge, or its right edge if right is set. */

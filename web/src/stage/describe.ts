@@ -6,11 +6,10 @@ import { Words } from "../words/stage";
 import * as Say from "../words/stage";
 import { sum } from "./geometry";
 import { diagram, graphText } from "./graph-loader";
+import { list } from "./list";
 
 /** How many entries of a log or a queue are read out. */
 const maxEntries = 6;
-
-export const list = (parts: readonly (string | false | 0 | undefined)[], separator = ", "): string => parts.filter(Boolean).join(separator);
 
 const cellText = ({ text, mark }: Cell): string => list([text, mark && Words.marks[mark]], " ");
 

@@ -2,37 +2,13 @@
 // cards have room for, so nothing moves while a run plays.
 
 import type { Card, Group, Stage } from "../engine/stage";
-import type { Block, Box, BoxKind } from "./box";
+import type { Block, BoxKind, Layout } from "./box";
 import { cardSize, headerHeight } from "./card";
-import { clamp, sum, type Rect } from "./geometry";
+import { clamp, sum } from "./geometry";
 import { boxes, diagram } from "./graph-loader";
 import { allWidgets } from "./logs";
 import { widthOf } from "./pen";
 import { Ring } from "./ring";
-
-/** A line along which links may run. play is how far they may deviate from it. */
-export interface Lane {
-  at: number;
-  play: number;
-}
-
-export interface Layout {
-  width: number;
-  height: number;
-  /** Where the cards end, which is above height if they are centered in it. */
-  bottom: number;
-  /** Whether the tiers are rows. */
-  narrow: boolean;
-  /** Whether the stage asks for rows at any width. */
-  rows: boolean;
-  boxes: Map<string, Box>;
-  /** The titles of groups and frames, which links avoid. */
-  titles: Rect[];
-  xs: Lane[];
-  ys: Lane[];
-  /** The ID of the card that draws the axis of the logs. */
-  axis: string;
-}
 
 /** full: cards with widgets. icons: each card is an icon. named: an icon and an ID. */
 export type Detail = "full" | "icons" | "named";

@@ -3,8 +3,9 @@
 import { epochClass } from "../draw/ink";
 import type { Shape } from "../engine/marks";
 import type { Card } from "../engine/stage";
-import { flagsText, isDown, shownId } from "./card";
+import { shownId } from "./card";
 import type { Rect } from "./geometry";
+import { flagsText, isDown } from "./nodes";
 import { statusStyle, widthOf, type Pen, type Sign } from "./pen";
 
 const pipPitch = 7;

@@ -2,7 +2,8 @@
 
 import type { Scene } from "../draw/scene";
 import type { Stage } from "../engine/stage";
-import { layOut, phoneWidth, type Layout } from "./layout";
+import type { Layout } from "./box";
+import { layOut, phoneWidth } from "./layout";
 import { legendHeight } from "./legend";
 
 export interface StagePlan {

@@ -3,8 +3,8 @@
 import { epochClass } from "../draw/ink";
 import { corners, shapePath } from "../draw/shapes";
 import type { Card, Group } from "../engine/stage";
-import { flagsText, isDown } from "./card";
 import { around, center, clamp, overlaps, xy, type Point, type Rect } from "./geometry";
+import { flagsText, isDown } from "./nodes";
 import { statusStyle, widthOf, type Pen } from "./pen";
 
 const turn = 1_000_000;

@@ -1,9 +1,8 @@
 // Routes links at right angles around the cards. Each route is independent of the others, so one that appears moves nothing, and routes
 // that share an end share a trunk.
 
+import type { Box, Lane, Layout } from "./box";
 import { around, center, clamp, contains, distance, overlaps, type Point, type Rect } from "./geometry";
-import type { Box } from "./box";
-import type { Lane, Layout } from "./layout";
 
 /** One end of a route. y pins it to a line of the card. */
 export interface RouteEnd {

@@ -3,11 +3,11 @@
 import type { Frame } from "../engine/answers";
 import { Words } from "../words/stage";
 import * as Say from "../words/stage";
+import type { Layout } from "./box";
 import { around, center, legsOf, type Leg, type Point } from "./geometry";
-import type { Layout } from "./layout";
+import type { Labels } from "./labels";
 import type { Pen } from "./pen";
-import type { Labels } from "./wires";
-import type { Wire } from "./wiring";
+import type { Wire } from "./wire";
 
 /** The most cut links to draw one by one on a ring. */
 const maxCuts = 7;

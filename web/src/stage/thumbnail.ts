@@ -2,9 +2,10 @@
 
 import type { Scene } from "../draw/scene";
 import type { Card, Stage, Widget } from "../engine/stage";
-import { cardSize, drawCard, nodeOf, painterOf } from "./card";
+import { cardSize, drawCard, painterOf } from "./card";
 import { sum } from "./geometry";
 import { logWindows } from "./logs";
+import { nodeOf } from "./nodes";
 import { Pen, widthOf } from "./pen";
 import { StageView } from "./stage-view";
 
@@ -46,24 +47,25 @@ function drawWidgets(pen: Pen, cards: readonly Card[], width: number, height: nu
   }
 }
 
-/** The least scale for a part of a diagram. */
-const leastScale = 0.76;
+/** A card with as many of its last widgets as fit a size. */
+function shortened(card: Card, width: number, height: number): Card {
+  const widgets = card.widgets ?? [];
+  return widgets.length > 1 && cardSize(card, false, width).height > height ? shortened({ ...card, widgets: widgets.slice(1) }, width, height) : card;
+}
 
 /** Draws a part of a diagram: its grid with several columns if it has one, and otherwise the last cards that fit side by side. */
 function drawDiagram(pen: Pen, cards: readonly Card[], { frame, width, height }: Scene & { height: number }): void {
-  const context = { axis: false, windows: logWindows([]) }, across = width - 2 * padding, down = height - 2 * padding;
-  const place = (w: number, h: number): void => {
-    const scale = Math.min(1, across / w, down / h);
-    pen.root.setAttribute("transform", `translate(${Math.round((width - w * scale) / 2)} ${Math.round((height - h * scale) / 2)}) scale(${scale.toFixed(2)})`);
-  };
-  const grid = cards.flatMap((c) => c.widgets ?? []).find((w) => w.kind === "grid" && w.lines && w.columns?.length !== 1), wide = across / leastScale;
+  const context = { axis: false, windows: logWindows([]) }, across = width - gap, down = height - gap;
+  const place = (w: number, h: number): void => pen.root.setAttribute("transform", `translate(${Math.round((width - w) / 2)} ${Math.round((height - h) / 2)})`);
+  const grid = cards.flatMap((c) => c.widgets ?? []).find((w) => w.kind === "grid" && w.lines && w.columns?.length !== 1);
   if (grid) {
-    const { totals: _, ...bare } = grid, widget = trimmed({ ...bare, tall: grid.tall === true && (grid.lines?.length ?? 0) <= 3 }, down / leastScale, wide);
-    place(wide, painterOf(widget).size(widget, false, wide).height);
-    return painterOf(widget).draw(pen, widget, wide, context);
+    const { totals: _, ...bare } = grid, widget = trimmed({ ...bare, tall: false }, down, across);
+    place(across, painterOf(widget).size(widget, false, across).height);
+    return painterOf(widget).draw(pen, widget, across, context);
   }
-  const least = Math.max(...cards.map((c) => cardSize(c, false).min)), shown = cards.slice(-Math.max(1, Math.floor((wide + gap) / (least + gap))));
-  const w = Math.floor(Math.min((wide + gap) / shown.length - gap, Math.max(...shown.map((c) => cardSize(c, false).want)))), h = Math.max(...shown.map((c) => cardSize(c, false, w).height));
+  const least = Math.max(...cards.map((c) => cardSize(c, false).min)), last = cards.slice(-Math.max(1, Math.floor((across + gap) / (least + gap))));
+  const w = Math.floor(Math.min((across + gap) / last.length - gap, Math.max(...last.map((c) => cardSize(c, false).want))));
+  const shown = last.map((c) => shortened(c, w, down)), h = Math.max(...shown.map((c) => cardSize(c, false, w).height));
   place(shown.length * (w + gap) - gap, h);
   shown.forEach((card, i) => {
     const crashed = frame.nodes.find((n) => n.id === nodeOf(card.id))?.flags?.filter((f) => f === "crashed") ?? [];

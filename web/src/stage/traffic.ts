@@ -4,12 +4,13 @@ import { MessageMark } from "../draw/message";
 import type { Flying, Scene, Stream } from "../draw/scene";
 import { Keyed, make, set } from "../draw/svg";
 import * as Say from "../words/stage";
+import type { Layout } from "./box";
 import { along, around, clamp, onLeg, roundedPath, sum, xy, type Leg, type Point, type Rect } from "./geometry";
 import { diagram } from "./graph-loader";
+import type { Labels } from "./labels";
 import { Pen } from "./pen";
-import type { Layout } from "./layout";
-import type { Labels } from "./wires";
-import type { Wire, Wiring } from "./wiring";
+import type { Wire } from "./wire";
+import type { Wiring } from "./wiring";
 
 const maxNamed = 4, maxWaiting = 3, queueStep = 15, dotSpacing = 34, dotSpeed = 0.09;
 

@@ -2,28 +2,13 @@
 
 import type { Frame, LinkFrame } from "../engine/answers";
 import type { Card, Stage, StageLink } from "../engine/stage";
-import { isDown, lineOf, nodeOf } from "./card";
+import type { Box, Layout } from "./box";
+import { lineOf } from "./card";
 import { center, legsOf, onLeg, type Leg, type Point } from "./geometry";
-import type { Box } from "./box";
 import { diagram } from "./graph-loader";
-import type { Layout } from "./layout";
+import { isDown, nodeOf } from "./nodes";
 import { isMember, type RouteEnd, type Router } from "./router";
-
-/** A link as it is drawn. */
-export interface Wire {
-  link: StageLink;
-  legs: Leg[];
-  /** The nodes at its ends; "" for a group or a card without one. */
-  from: string;
-  to: string;
-  /** apart: it is cut, and crosses the line of a partition. */
-  state: StageLink["state"] | LinkFrame["state"] | "apart";
-  label: string | undefined;
-  /** Whether it ends at a node on a ring, among arcs and other chords. */
-  inRing: boolean;
-  /** Whether the stage doesn't declare it, and it is there only to show a fault or to be selected. */
-  extra: boolean;
-}
+import type { Wire } from "./wire";
 
 /** The most faults to draw on links that the stage doesn't otherwise show. */
 const maxExtraWires = 24;

@@ -1,9 +1,8 @@
 // Lays out a stage whose tiers are rows. The cards of a row share its width by their spans, and are equally tall.
 
 import type { Card } from "../../engine/stage";
-import type { Block } from "../box";
+import type { Block, Layout } from "../box";
 import { clamp, sum } from "../geometry";
-import type { Layout } from "../layout";
 import { widthOf } from "../pen";
 
 /** A card, or a group with its first card. */

@@ -2,10 +2,9 @@
 
 import { epochClass } from "../../draw/ink";
 import type { Card } from "../../engine/stage";
-import type { Block, Box } from "../box";
-import { flagsText, isDown } from "../card";
+import type { Block, Box, Layout } from "../box";
 import { around, center, clamp, distance, distanceToLeg, legsOf, overlaps, type Leg, type Point, type Rect } from "../geometry";
-import type { Layout } from "../layout";
+import { flagsText, isDown } from "../nodes";
 import { statusStyle, widthOf, type Pen } from "../pen";
 
 /** Around a disc: the room for its timer, and for a label of two lines above or beside it. */

@@ -3,7 +3,7 @@
 import type { Chip, StageLine, Widget } from "../../engine/stage";
 import { Words } from "../../words/stage";
 import * as Say from "../../words/stage";
-import { list } from "../describe";
+import { list } from "../list";
 
 /** How many entries of a numbered line are read out. */
 const maxEntries = 6;

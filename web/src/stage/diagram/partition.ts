@@ -1,16 +1,15 @@
 // Draws a network partition as dashed lines between its sides: between cards, across a circle, and between the lines of a grid.
 
 import type { Frame } from "../../engine/answers";
-import type { Stage } from "../../engine/stage";
+import type { Card, Stage } from "../../engine/stage";
 import { Words } from "../../words/stage";
-import type { Box } from "../box";
-import { lineOf, nodeOf } from "../card";
+import type { Box, Layout } from "../box";
 import { center, contains, legsOf, onLeg, roundedPath, type Leg, type Point } from "../geometry";
-import type { Layout } from "../layout";
+import type { Labels } from "../labels";
+import { nodeOf } from "../nodes";
 import type { Pen } from "../pen";
 import { sidesOf, type PartitionPicture } from "../sides";
-import type { Labels } from "../wires";
-import type { Wire } from "../wiring";
+import type { Wire } from "../wire";
 import { isClient } from "./circle";
 
 const turn = (p: Point, q: Point, r: Point): number => Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
@@ -22,7 +21,8 @@ export class Partition implements PartitionPicture {
   readonly #lines: Leg[] = [];
   readonly #inGrids: Leg[] = [];
 
-  constructor(stage: Stage, frame: Frame, private readonly layout: Layout) {
+  /** lineY returns the center of a named line in a card of some width. */
+  constructor(stage: Stage, frame: Frame, private readonly layout: Layout, lineY: (card: Card, name: string, width: number) => number) {
     this.#sides = sidesOf(frame);
     if (!this.#sides.size) return;
     this.#betweenCards(stage);
@@ -40,7 +40,7 @@ export class Partition implements PartitionPicture {
       names.forEach((name, i) => {
         const above = names[i - 1] ?? "";
         if (box?.kind !== "card" || !this.#separates(above, name)) return;
-        const y = box.y + ((lineOf(card, above, false, box.w)?.y ?? 0) + (lineOf(card, name, false, box.w)?.y ?? 0)) / 2;
+        const y = box.y + (lineY(card, above, box.w) + lineY(card, name, box.w)) / 2;
         this.#inGrids.push(...legsOf([{ x: box.x, y }, { x: box.x + box.w, y }]));
       });
     }

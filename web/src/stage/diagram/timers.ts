@@ -6,9 +6,9 @@ import type { Scene } from "../../draw/scene";
 import { timerTrack } from "../../draw/shapes";
 import { Keyed, make, moveTo, set } from "../../draw/svg";
 import type { Stage } from "../../engine/stage";
-import { isDown } from "../card";
+import type { Layout } from "../box";
 import { center, clamp } from "../geometry";
-import type { Layout } from "../layout";
+import { isDown } from "../nodes";
 import { isClient } from "./circle";
 
 /** A timer's track is 7 px outside its node, so this is a dial with that radius. */

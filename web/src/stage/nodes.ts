@@ -1,0 +1,13 @@
+// Which node a card shows, and the state of that node.
+
+import { Words } from "../words/stage";
+
+/** The node that a card or an end belongs to; "" for a group or a card without one. */
+export const nodeOf = (id: string): string => (id.startsWith("@") ? "" : (id.split(/[/#]/, 1)[0] ?? ""));
+
+export const isDown = (flags: readonly string[]): boolean => flags.includes("crashed") || flags.includes("ended");
+
+/** The words for a node's flags, or "". */
+export function flagsText(flags: readonly string[]): string {
+  return (isDown(flags) ? flags.filter((f) => f === "crashed" || f === "ended") : flags).map((f) => Words.flags[f]).filter(Boolean).join(", ");
+}
