@@ -156,7 +156,10 @@ func TestJSONOutputHasEverythingInTheTextOutput(t *testing.T) {
 	if err := json.Unmarshal([]byte(stdout), &got); err != nil || code != 1 {
 		t.Fatalf("%d, %v in\n%s", code, err, stdout)
 	}
-	if got.Output != text || got.Hash+"\n" != hash || got.OK || got.Seed != 1 || got.Scenario != "-" {
+	if output, card, _ := strings.Cut(text, "\nTwo holders (broken): "); got.Output != output || !strings.HasPrefix(card, got.Branches[0].Answer.Title) {
+		t.Errorf("got %+v for the text\n%s", got, text)
+	}
+	if got.Hash+"\n" != hash || got.OK || got.Seed != 1 || got.Scenario != "-" {
 		t.Errorf("got %+v", got)
 	}
 	if len(got.Failures) != 1 || got.Failures[0].Line == 0 || !strings.Contains(got.Failures[0].Text, "mutual-exclusion") {

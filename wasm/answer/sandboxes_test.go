@@ -170,7 +170,9 @@ func checkNoOutage(t *testing.T, p *page, settings string, end int64) {
 	sent, acknowledged, failed := progressOf(p)
 	usuallySent, usuallyAcknowledged, usuallyFailed := progressOf(open(t, p.protocol, settings))
 	unserved, usuallyUnserved := sent-acknowledged, usuallySent-usuallyAcknowledged
-	if failed > 2*usuallyFailed+sent/50 || unserved > max(0, usuallyUnserved)+1+sent/10 || acknowledged == 0 && usuallyAcknowledged > 1 && sent > 0 {
+	inFlight := max(1, strings.Count(p.protocol.Sandbox.Scenario, "\nload ")) // each load's last operation may need more time
+	if failed > 2*usuallyFailed+sent/50 || unserved > max(0, usuallyUnserved)+inFlight+sent/10 ||
+		acknowledged == 0 && usuallyAcknowledged > 1 && sent > 0 {
 		t.Errorf("the card is green, but of the next %d operations %d are acknowledged and %d fail; without the incident, of %d, %d and %d",
 			sent, acknowledged, failed, usuallySent, usuallyAcknowledged, usuallyFailed)
 	}

@@ -239,7 +239,7 @@ func TestAnEventualPropertyIsNotSaidToHoldBeforeTheClusterIsQuiescent(t *testing
 	for lines, checked := range map[string]bool{"": true, "isolate n3\n": false} {
 		p := newPage(t)
 		p.play("cluster broadcast\n" + lines + "command n1 broadcast\nrun 1s")
-		if o := p.story("").Outcome; strings.Contains(o.Text, "Every invariant held") != checked || strings.Contains(o.Text, "not checked") == checked {
+		if o := p.story("").Outcome; o.Kind != "ok" || strings.Contains(o.Text, "not checked") == checked {
 			t.Errorf("%q: outcome %+v", lines, o)
 		}
 	}

@@ -439,7 +439,7 @@ func TestARunGoesOnUntilAnythingThatIsDeclared(t *testing.T) {
 	p.run(hands)
 	p.click(`button('Run until: choose a goal')`)
 	p.click(`row('an invariant is violated')`)
-	p.until("it is broken", `/violated/i.test($('.end-card.is-violated.broken')?.innerText) && $('.checks .no')`)
+	p.until("it is broken", `/violates the invariant/.test($('.end-card.is-violated.broken')?.innerText) && $('.checks .no')`)
 }
 
 func TestAScenarioRunsAgainWithOtherParametersAndSaysWhichActionsNoLongerFit(t *testing.T) {

@@ -59,7 +59,7 @@ func (t *Teller) outcome(onsets []onset, chapters []Chapter) *Outcome {
 	return o
 }
 
-// withChecks adds to an engine's own explanation what only the checks can say: which guarantee was violated, or is missing.
+// withChecks adds to an engine's own explanation what only the checks can say: which guarantee was violated, is missing, or was not checked.
 func (t *Teller) withChecks(text string) string {
 	switch f := t.final; {
 	case f.stopped():
@@ -69,6 +69,8 @@ func (t *Teller) withChecks(text string) string {
 	}
 	if t.final.Harmed() {
 		text += " " + t.caveat(true)
+	} else if n := t.final.unchecked; n > 0 && t.final.Verdict() == engine.Good {
+		text += " " + say.Count(n, "invariant was", "invariants were") + " not checked."
 	}
 	return strings.TrimSpace(text)
 }
