@@ -113,7 +113,7 @@ func (c *scriptedClass) press(part planPart, name string) {
 	if strings.HasPrefix(where, "/room/") {
 		p.until(fmt.Sprintf("%q is the one primary button, and in view", name), `(`+primaryButtons+`).length === 1 && (`+primaryButtons+`)[0] === pressed(`+text(name)+`) && `+inViewport+`(pressed(`+text(name)+`))`)
 	} else if len(c.pupils) > 0 {
-		p.until("the way back to the room is in view", inViewport+`(document.querySelector('.ql-top > a[href^="/room/"]'))`)
+		p.until("the way back to the room is in view", `(r => r?.height > 0 && r.top >= 0 && r.bottom < innerHeight)(document.querySelector('.ql-top > a[href^="/room/"]')?.getBoundingClientRect())`)
 	}
 	p.click(`pressed(` + text(name) + `)`)
 	switch {

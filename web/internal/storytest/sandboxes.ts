@@ -62,7 +62,11 @@ async function play({ module, text, ms, action }: Sandbox): Promise<Playback> {
     if (Array.from({ length: player.k - from }, (_, i) => from + i + 1).some((k) => shows(run, k))) {
       [longestStillMs, changedAt, changes] = [Math.max(longestStillMs, now - changedAt), now, changes + 1];
     }
-    renewAtLimit({ session, run, decl, playing: player.playing, own: false } as View, { startOver: async () => void restarts++ });
+    const startOver = (): Promise<void> => {
+      restarts++;
+      return Promise.resolve();
+    };
+    renewAtLimit({ session, run, decl, playing: player.playing, own: false } as View, { startOver });
   }
   const stopped = !player.playing;
   player.pause();

@@ -31,7 +31,7 @@ export class Explanation {
     const { steps = [] } = ending.outcome, closed = this.#closed;
     const step = held?.step !== undefined && steps[held.step]?.event === view.k ? held.step : undefined;
     const pinned = !closed && (this.listsSteps || held) ? steps : [];
-    const callouts = pinned.flatMap(({ pins = [] }, i) => pins.map((at) => ({ label: String(i + 1), at, lit: i === step })));
+    const callouts = pinned.flatMap(({ pins }, i) => pins.map((at) => ({ label: String(i + 1), at, lit: i === step })));
     return { ...view, card: { ...ending, step, closed }, callouts };
   }
 
