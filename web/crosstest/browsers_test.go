@@ -80,7 +80,8 @@ func TestMenusAndColorSchemesWorkOnAnOlderIPhone(t *testing.T) {
 	p.must("the menu is closed", `!seen(`+menu+`)`)
 	p.click(`document.querySelector('[popovertarget=site-menu]')`)
 	p.until("it is open", `seen(`+menu+`)`)
-	p.click(`document.querySelector('footer span')`)
+	p.must("the menu leaves the left edge free", menu+`.getBoundingClientRect().left > 16`)
+	p.clickAt(4, 400)
 	p.until("clicking outside closes it", `!seen(`+menu+`)`)
 
 	p.figure(site + "/play/mutex/contention")

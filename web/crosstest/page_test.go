@@ -88,7 +88,13 @@ func (p page) click(element string) {
 	p.until(element+" is visible", `seen(`+element+`)`)
 	var at [2]int
 	p.check(p.eval(`(e => { e.scrollIntoView({block: 'center'}); const r = e.getBoundingClientRect(); return [r.left + r.width / 2, r.top + r.height / 2].map(Math.round) })(`+element+`)`, &at))
-	p.do("pointer", object{"type": "pointerMove", "x": at[0], "y": at[1]}, object{"type": "pointerDown", "button": 0}, object{"type": "pointerUp", "button": 0})
+	p.clickAt(at[0], at[1])
+}
+
+// clickAt clicks a point of the viewport.
+func (p page) clickAt(x, y int) {
+	p.Helper()
+	p.do("pointer", object{"type": "pointerMove", "x": x, "y": y}, object{"type": "pointerDown", "button": 0}, object{"type": "pointerUp", "button": 0})
 }
 
 // share clicks an entry of the Share menu.
