@@ -45,7 +45,7 @@ func answer(a *engine.Answer) {
 		a.Explain("Any two majorities share a replica, so every read meets the last completed write.")
 		a.Because(a.Past.Actions().Before(split).Last(engine.IsFault), engine.At(behind), "")
 		a.Because(split, engine.At(behind), "A read asks a majority, in which % has an older value", behind)
-		a.Because(split, "", "% picks %, which has the highest timestamp, and writes it back", split.Node, split.Text)
+		a.Because(split, "", "% picks %, which has the highest timestamp, and writes it back to a majority", split.Node, split.Text)
 		reply := a.Past.Sent(register.GetOk{}).From(split).First(func(m engine.Moment) bool { return m.Node == split.Node })
 		a.Because(reply, engine.At(reply.Peer), "The read returns %", split.Text)
 	case service.Acknowledged > 0:

@@ -28,7 +28,7 @@ func answer(a *engine.Answer) {
 	case latest > chosen[0].Bal:
 		first := chosen[0]
 		a.Conclude(engine.Good, "Chosen", "Ballot % had to propose v% again, which ballot % chose", latest, first.Val, first.Bal)
-		a.Explain("Any two quorums share an acceptor, so every quorum of promises reports a vote for v%. Phase2a is enabled for no other value.", first.Val)
+		a.Explain("Any two quorums share an acceptor, so every quorum of promises reports a vote for v%. No other value may be proposed.", first.Val)
 		becauseProposed(a, n, first.Bal)
 		becauseChosen(a, n, first)
 		becauseStarted(a, latest)

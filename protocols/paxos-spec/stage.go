@@ -47,7 +47,7 @@ func stage(s *engine.Scene) {
 	}
 	caption := s.Inset("caption", "", "", 0)
 	caption.Style, caption.Span = engine.BareCard, 3
-	caption.Text(56, "A promise is maxBal,", "and a vote is maxVal and maxVBal.")
+	caption.Text(56, "A promise", "rules out votes in lower ballots.")
 	for b := range int8(n.start.Ballots) {
 		n.drawBallot(grid.Line(ballotText("ballot", b)), b)
 	}

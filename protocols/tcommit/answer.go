@@ -8,7 +8,7 @@ func answer(a *engine.Answer) {
 	all, undecided := len(n.rmState), n.count(working)+n.count(prepared)
 	commits, aborts := a.Past.Handled(DecideCommit{}), a.Past.Handled(DecideAbort{})
 	commit, abort := commits.First(nil), aborts.First(nil)
-	a.Count("Prepared", "%", n.count(prepared)).Noting("of % RMs", all)
+	a.Count("Prepared", "%", n.count(prepared)).Noting("of % resource managers (RMs)", all)
 	a.Count("Committed", "%", n.count(committed)).When(n.isSplit(), engine.Broken)
 	a.Count("Aborted", "%", n.count(aborted)).When(n.isSplit(), engine.Broken)
 	if undecided == all {

@@ -18,7 +18,7 @@ func answer(a *engine.Answer) {
 		decision = a.Past.Sent(Abort{}).First(nil)
 	}
 	blocked := len(in[prepared]) > 0 && fault.Happened() && (a.Member(id).Down || t.status != working)
-	a.Count("Prepared", "%", len(in[prepared])).Noting("of % RMs", len(rms)).When(blocked, engine.Degraded)
+	a.Count("Prepared", "%", len(in[prepared])).Noting("of % resource managers (RMs)", len(rms)).When(blocked, engine.Degraded)
 	a.Count("Committed", "%", len(in[committed])).When(split, engine.Broken)
 	a.Count("Aborted", "%", len(in[aborted])).When(split, engine.Broken)
 	last := a.Past.Statuses().Last(engine.Is("committed", "aborted"))

@@ -11,7 +11,7 @@ func stage(s *engine.Scene) {
 	s.Rows = true
 	id, t := manager(&s.Snapshot)
 	rms, heard := s.OfRole("rm"), t.names()
-	rows := s.Card(id, "Transaction manager", engine.ControllerIcon, 0).Rows(3, 11, max(30, min(len(rms), 7)*5+4))
+	rows := s.Card(id, "Transaction manager (TM)", engine.ControllerIcon, 0).Rows(3, 11, max(30, min(len(rms), 7)*5+4))
 	state := rows.Line("tmState").Value(engine.LargeChip, "%", t.status.String())
 	if t.status == working {
 		state.Text = "init"

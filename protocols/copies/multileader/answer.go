@@ -154,7 +154,7 @@ func explainLoss(s *storeanswer.Store) {
 	_, isPut := op.In.(Put)
 	if isPut && now.Last.Write.Name.N > 0 && !slices.Equal(now.values(), s.Values(op)) {
 		s.Conclude(engine.Broken, "Write lost", "The later timestamp wins: % replaced the acknowledged %", formatWrite(now.values()), op.In.(Put).Value)
-		s.Because(merged, "", "% merges the other write, and keeps only the one with the later timestamp, %", ack.Node, now.Last.Stamp)
+		s.Because(merged, "", "% merges the other write, and keeps only the one stamped later, however slightly", ack.Node)
 		if !merged.Happened() {
 			s.Because(ack, "", "% already has a write with a later timestamp, %, so it drops this one", ack.Node, now.Last.Stamp)
 		}

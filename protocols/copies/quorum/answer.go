@@ -27,7 +27,11 @@ func answer(a *engine.Answer) {
 		}
 	}
 	a.CountStale("Stale reads")
-	a.Count("Quorum overlap", "%", max(0, p.R+p.W-p.N)).Noting("R + W − N")
+	overlap := "R + W − N"
+	if p.R+p.W <= p.N {
+		overlap = "as R + W ≤ N"
+	}
+	a.Count("Quorum overlap", "%", max(0, p.R+p.W-p.N)).Noting("%", overlap)
 	a.Count("Newest value on", "%", copies).Noting("of % nodes", len(a.OfRole("replica")))
 	s.CountFailed()
 	a.CountLost("Writes lost")

@@ -100,7 +100,7 @@ func (s *Store) StaleRead(prefix string) {
 	case continues:
 		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read is stale too: it returns %", read.Client, s.found(latest))
 	case latest.ID > lastStale:
-		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read is up to date: it returns %", read.Client, s.found(latest))
+		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read returns %, which was up to date at the time", read.Client, s.found(latest))
 	}
 }
 

@@ -95,7 +95,7 @@ func (a *alert) handleSignal(s Signal, now engine.Time, out *engine.Out) {
 		r.Alarms = append(r.Alarms, now)
 		out.Note("% fires an alert: the rule % is true.", a.ID, string(r.Expr))
 		out.Chapter("An alert fires")
-		out.Remember(alertFired, r.Expr.metric(), 0)
+		out.Remember(alertFired, r.Expr.condition(), 0)
 	} else if !s.On && r.Firing {
 		out.Note("% resolves an alert: the rule % is no longer true.", a.ID, string(r.Expr))
 		out.Chapter("The alert resolves")

@@ -1,6 +1,8 @@
 package atlas
 
 import (
+	"strings"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/serving"
@@ -68,13 +70,13 @@ func answer(a *engine.Answer) {
 	case firing > 0:
 		a.Conclude(engine.Degraded, "Alert firing", "An alert is firing, and % of requests fail", t.FailureRate())
 		last := a.Past.Remembered(alertFired).Last(nil)
-		a.Because(last, "", "The rule on % is true, so % fires", last.Text, last.Node)
+		a.Because(last, "", "% fires, because %", last.Node, last.Text)
 		a.Because(a.Past.Present(), alerts, "The rule is still true")
 	case t.Failing():
 		explainSilence(a, fault, &t, alerts)
 	case detected && cause.Event == fault.Event:
 		a.Conclude(engine.Good, "Resolved", "The alert fired % after the fault, and has resolved", delay)
-		a.Because(fired, "", "The rule on % is true, so % fires", fired.Text, fired.Node)
+		a.Because(fired, "", "% fires, because %", fired.Node, fired.Text)
 		a.BecauseOf(serving.RepairOf(s, fault, serving.Of[Recover]))
 		a.Because(a.Past.Remembered(alertResolved).Last(nil), "", "The rule is false again, so the alert resolves")
 	case t.Served > 0:
@@ -120,7 +122,7 @@ func explainDelay(a *engine.Answer, fault, fired engine.Moment, step engine.Dura
 	seen := a.Past.Handled(Evaluate{}).Before(fired).From(fault).Last(nil)
 	from := (seen.At/engine.Time(step) - 2) * engine.Time(step)
 	a.Because(seen, "", "% evaluates the last complete step, from % to %", seen.Node, max(0, from), max(0, from+engine.Time(step)))
-	a.Because(fired, "", "The rule on % is true, so % fires", fired.Text, fired.Node)
+	a.Because(fired, "", "% fires, because %", fired.Node, fired.Text)
 }
 
 // explainSilence covers an outage that no rule has matched.
@@ -136,4 +138,22 @@ func explainSilence(a *engine.Answer, fault engine.Moment, t *serving.Traffic, a
 	} else {
 		a.Because(a.Past.Present(), alerts, "No rule is true for the last complete step")
 	}
+}
+
+// condition says in words what makes a rule true, if it is a plain threshold. Otherwise it only names the metric.
+func (e Expr) condition() string {
+	subject := e.metric()
+	rest := strings.TrimPrefix(string(e), "name,"+subject+",:eq,")
+	if after, ok := strings.CutPrefix(rest, "status,500,:eq,:and,"); ok {
+		subject, rest = subject+" with status 500", after
+	}
+	if w := strings.Split(rest, ","); len(w) == 3 && w[2] == ":gt" {
+		switch w[0] {
+		case ":sum":
+			return "the total of " + subject + " is above " + w[1]
+		case ":max":
+			return "the highest " + subject + " is above " + w[1]
+		}
+	}
+	return "the rule on " + e.metric() + " is true"
 }

@@ -95,7 +95,7 @@ func becauseCompiled(a *engine.Answer, result engine.Moment) {
 
 func becauseAttacked(a *engine.Answer, attack engine.Moment) {
 	if attack.N > 0 {
-		a.Because(attack, "", "% sends a copy of packet %, without changing it", attack.Node, attack.N)
+		a.Because(attack, "", "% sends a copy of a packet that it captured, without changing it", attack.Node)
 	} else {
 		a.Because(attack, "", "% sends a transfer to Mallory in a user's name", attack.Node)
 	}

@@ -9,7 +9,7 @@ import (
 func sandbox() *engine.Sandbox {
 	attacker := incident.Role("network")
 	return &engine.Sandbox{
-		Question: "Can an attacker replay or forge a payment?",
+		Question: "Can an attacker replay a payment?",
 		Scenario: "cluster security channel=plain token=bearer expires=1h latency=20ms seed=1\n" +
 			"load c1 transfer shop% 10 every=1500ms\n",
 		Settings: []engine.Setting{
@@ -21,7 +21,8 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Replay a payment", Chapter: "A request is replayed", Icon: "command", Lines: replayRequest},
-			{Title: "Forge a payment", Chapter: "A request is forged", Icon: "command", Lines: incident.First(attacker, "command % forge 100")},
+			{Title: "Forge a payment", Chapter: "A request is forged", Icon: "command", Lines: incident.First(attacker, "command % forge 100"),
+				Question: "Can an attacker forge a payment?"},
 			{Title: "Bypass the gateway", Chapter: "The gateway is bypassed", Icon: "command", Lines: incident.First(attacker, "command % forge 100 at=payments"),
 				Question: "Can an attacker go around the gateway?"},
 			{Title: "Leak a token", Chapter: "% leaks its log", Icon: "disk", Lines: incident.First(incident.Role("payments"), "command % leak"),

@@ -37,7 +37,8 @@ func answer(a *engine.Answer) {
 	case replay.Happened():
 		a.Conclude(engine.Good, "Charged once", "No order is charged twice: the provider replays %", say.Count(len(replays), "saved result", "saved results"))
 		if failing {
-			a.Verdict, a.Label = engine.Degraded, "Retrying"
+			a.Conclude(engine.Degraded, "Retrying", "No order is charged twice, but responses are still missing or late")
+			a.Explain("The shop has to retry, and the provider has replayed %.", say.Count(len(replays), "saved result", "saved results"))
 		}
 		first := a.Past.Remembered(charged).First(about(replay.Text))
 		a.Because(first, "", "% charges order %, and saves the result under its idempotency key", first.Node, first.Text)

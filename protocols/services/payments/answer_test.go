@@ -16,7 +16,7 @@ func TestAnswer(t *testing.T) {
 	}
 	stagetest.CheckEndings(t, &Protocol, "Results replayed", count,
 		stagetest.Ending{Incidents: "Lose responses", Verdict: engine.Broken, Says: "5 orders were charged more than once"},
-		stagetest.Ending{Settings: "generate-keys=true", Incidents: "Lose responses", Verdict: engine.Degraded, Says: "No order is charged twice"},
+		stagetest.Ending{Settings: "generate-keys=true", Incidents: "Lose responses", Verdict: engine.Degraded, Says: "but responses are still missing"},
 		stagetest.Ending{Settings: "generate-keys=true", Incidents: "Lose responses, then Repair everything", Verdict: engine.Good, Says: "No order is charged twice"},
 	)
 }

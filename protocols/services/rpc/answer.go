@@ -26,7 +26,7 @@ func answer(a *engine.Answer) {
 		extra = "Hedged requests"
 	}
 	t.CountSuccess(a, "Success rate")
-	a.Count(extra, "%", len(retries)).Noting("for % calls", t.Sent).When(t.Failing() && recent > 0, engine.Degraded)
+	a.Count(extra, "%", len(retries)).Noting("on all hops, for % calls", t.Sent).When(t.Failing() && recent > 0, engine.Degraded)
 	a.Count("Late responses", "%", len(a.Past.Remembered(late))).Noting("wasted work")
 	t.CountP99(a)
 	a.CountDuplicated("Duplicate writes")

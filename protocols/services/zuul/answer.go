@@ -115,8 +115,9 @@ func answer(a *engine.Answer) {
 // explainCascade covers a less important route that has taken the capacity of a more important one. That is red, and not amber: keeping
 // them apart is the gateway's purpose.
 func explainCascade(a *engine.Answer, fault engine.Moment, hog, victim *lane) {
-	a.Conclude(engine.Broken, "Cascading failure", "% fills the gateway, so % of % requests fail", hog.Path, victim.FailureRate(), victim.Path)
-	a.Explain("The gateway rejects them with 429 before they reach %. So far, % have failed.", victim.Origin, victim.FailedSince)
+	a.Conclude(engine.Broken, "Cascading failure", "% fills the gateway, so % of % requests now fail", hog.Path, victim.FailureRate(), victim.Path)
+	a.Explain("That covers the last %; the clients' charts go back further.", serving.Window)
+	a.Explain("The gateway rejects requests with 429 before they reach %. So far, % have failed.", victim.Origin, victim.FailedSince)
 	first := a.Past.Remembered(shedBecause).From(fault).First(func(m engine.Moment) bool { return m.Text == hog.Path })
 	a.Because(first, engine.At(first.Node).Part("endpoint"), "Requests that wait for % take % of the gateway's % slots", hog.Path, first.N,
 		a.Params.(Params).Capacity)

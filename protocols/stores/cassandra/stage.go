@@ -119,7 +119,7 @@ func (s *ringScene) node(n *node) {
 	c.Fact("SSTables", "%", len(n.store.Tables))
 	switch status := s.Member(n.ID).Status.Name; {
 	case s.viewer != nil && !s.viewer.alive(n.ID) && status != "starting" && status != "failed to start":
-		c.Status(engine.Dashed, "marked down")
+		c.Status(engine.Dashed, "down, says %", s.viewer.ID)
 	case s.Member(n.ID).Down && status != "failed to start":
 		c.Status(engine.Circle, "")
 	case status != "up" && status != "coordinating":

@@ -21,14 +21,15 @@ func answer(a *engine.Answer) {
 	s, p, view := storeanswer.New(a, patience, keyAccesses, nil), a.Params.(Params), latestView(&a.Global)
 	hints := &ringanswer.Hints{One: "hinted replica", Many: "hinted replicas", Delivered: a.Past.Handled(Handoff{})}
 	key := s.LatestKey()
-	overlap := max(0, min(p.R, p.N)+min(p.W, p.N)-p.N)
+	r, w := min(p.R, p.N), min(p.W, p.N)
+	overlap := r + w - p.N
 	for _, n := range engine.Each[*node](&a.Global) {
 		hints.Backlogs = n.appendBacklogs(hints.Backlogs)
 	}
 	a.CountStale("Stale reads")
 	s.CountFailed()
 	a.Count("Hinted replicas", "%", hints.Total())
-	a.Count("R + W − N", "%", overlap).Noting("overlap, without fallbacks")
+	a.Count("R + W − N", "%", overlap).Noting("read % + write % − % copies", r, w, p.N)
 	ringanswer.CountShare(s, view.ring.places)
 
 	siblings := s.Last(func(op engine.Op) bool { return len(s.Values(op)) > 1 })

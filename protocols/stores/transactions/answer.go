@@ -125,11 +125,11 @@ func explainAnomaly(a *engine.Answer, s *server) {
 	onCall := func(r db.Row) bool { return r.Value != 0 }
 	if p := s.Params; found.Kind&anomaly.WriteSkew != 0 && p.Table == "doctors" && p.Tables == "" && !slices.ContainsFunc(s.db.Checkpoint().Rows, onCall) {
 		a.Conclude(engine.Broken, "Write skew", "% committed, and now no doctor is on call", prose.List(names))
-		a.Explain("Each read rows that another then changed, but they wrote different rows, so nothing conflicted.")
+		a.Explain("They wrote different rows, so nothing conflicted.")
 	} else {
 		a.Conclude(engine.Broken, "Anomaly", "% caused an anomaly: %", prose.List(names), found.Title())
 	}
-	a.Explain("No serial order gives this result: %.", found.Witness())
+	a.Explain("No serial order gives this result: %.", inWords(found))
 	for _, x := range txns[:min(len(txns), 2)] {
 		if first := a.Past.Remembered(stepTopic).First(of(x)); len(txns) == 2 {
 			a.Because(first, "", "%", first.Text)
@@ -212,4 +212,23 @@ func explainRecovery(a *engine.Answer, s *server, crash engine.Moment) {
 		a.BecauseOf(restart)
 	}
 	a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
+}
+
+// inWords spells out the dependencies of an anomaly, each with its label in the graph.
+func inWords(found anomaly.Anomaly) string {
+	if found.Kind&(anomaly.G1a|anomaly.G1b) != 0 {
+		return found.Witness()
+	}
+	var edges []string
+	for _, e := range found.Cycle {
+		who, verb, whose := e.To, "overwrote", e.From
+		switch e.Dependency {
+		case anomaly.WR:
+			verb = "saw"
+		case anomaly.RW:
+			who, verb, whose = e.From, "missed", e.To
+		}
+		edges = append(edges, engine.Sprint("% % %'s write to row % (%)", who.String(), verb, whose.String(), e.Key, e.Dependency.String()))
+	}
+	return prose.List(edges)
 }

@@ -21,9 +21,11 @@ func answer(a *engine.Answer) {
 		replayed += m.N
 	}
 	var unserved string
+	spans := map[string]string{} // each user tablet's row range, by which the stage names it
 	for _, f := range engine.Each[*gfs](&a.Global) {
 		for i := range f.tablets {
 			if t := &f.tablets[i]; isUserTablet(t.Tablet.Name) {
+				spans[t.Tablet.Name] = t.Tablet.span()
 				if tables += len(t.Tables); !served(a, t.Tablet.Name) {
 					unserved = t.Tablet.Name
 				}
@@ -57,7 +59,7 @@ func answer(a *engine.Answer) {
 			a.Because(now, engine.AtName("Tablet servers"), "Every tablet has a server, but not every request gets through")
 			break
 		}
-		a.Conclude(engine.Degraded, "Unavailable", "No write is lost, but no server is serving tablet %", unserved)
+		a.Conclude(engine.Degraded, "Unavailable", "No write is lost, but no server is serving tablet “%”", spans[unserved])
 		if master != 0 {
 			a.Explain("Only the master can reassign it, and % is not running.", master)
 		}
@@ -65,22 +67,23 @@ func answer(a *engine.Answer) {
 	case major.Event > loaded.Event:
 		a.Conclude(engine.Good, "Compacted", "% merged a memtable and % into one SSTable", major.Node, say.Count(major.N, "SSTable", "SSTables"))
 		a.Explain("A major compaction also drops deleted data. Reads have fewer files to search.")
-		a.Because(major, "", "% merges the memtable and every SSTable of tablet %", major.Node, major.Text)
+		a.Because(major, "", "% merges the memtable and every SSTable of tablet “%”", major.Node, spans[major.Text])
 		written := a.Past.Handled(WriteTable{}).From(major).First(func(m engine.Moment) bool { return m.Peer == major.Node })
 		a.Because(written, "", "GFS stores the result, and the log before it is no longer needed")
 		a.Because(now, engine.At(major.Node), "Later writes go to a new memtable")
 	case fault.Happened() && loaded.Happened():
 		a.Conclude(engine.Good, "Recovered", "% rebuilt the memtable from the commit log, and no write was lost", loaded.Node)
 		if loaded.N == 0 {
-			a.Conclude(engine.Good, "Recovered", "% took over tablet %, whose writes were all in SSTables", loaded.Node, loaded.Text)
+			a.Conclude(engine.Good, "Recovered", "% took over tablet “%”, whose writes were all in SSTables", loaded.Node, spans[loaded.Text])
 		}
-		a.Explain("Each write is logged in GFS before it is acknowledged. Tablet % had a new server % after %.", loaded.Text,
+		a.Explain("Each write is logged in GFS before it is acknowledged. Tablet “%” had a new server % after %.", spans[loaded.Text],
 			cause.Between(fault, loaded), cause.Noun(fault))
 		a.BecauseOf(fault)
 		explainUnlock()
 		sealed := a.Past.Handled(Seal{}).From(fault).Before(loaded).First(nil)
 		a.Because(sealed, "", "The master seals the old server's commit log, so that it can't grow")
-		a.Because(loaded, "", "% loads tablet % and replays % from the log", loaded.Node, loaded.Text, say.Count(loaded.N, "cell", "cells"))
+		a.Because(loaded, "", "% loads tablet “%” and replays % from the log", loaded.Node, spans[loaded.Text],
+			say.Count(loaded.N, "cell", "cells"))
 	case master != 0:
 		a.Conclude(engine.Good, "Serving", "Clients keep working without the master")
 		a.Explain("They find tablets through Chubby and METADATA. But a failed server's tablets would not be reassigned.")

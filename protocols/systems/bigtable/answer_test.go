@@ -10,7 +10,7 @@ import (
 func TestAnswers(t *testing.T) {
 	rec := stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "Kill a tablet server", Verdict: engine.Good, Title: "s3 rebuilt the memtable from the commit log"},
-		{Incidents: "Kill the master; Kill a tablet server", Verdict: engine.Degraded, Title: "no server is serving tablet m"},
+		{Incidents: "Kill the master; Kill a tablet server", Verdict: engine.Degraded, Title: "no server is serving tablet “before m”"},
 		{Incidents: "Kill Chubby", Verdict: engine.Degraded, Title: "Without Chubby"},
 	})
 	stagetest.CheckCount(t, rec, "Cells replayed", func(s *engine.Snapshot) (n int) {

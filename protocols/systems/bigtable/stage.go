@@ -151,7 +151,8 @@ func (s *tableScene) client(n *client) *engine.Card {
 // server shows the memtables of a server's user tablets, and then the locations in its root and METADATA tablets.
 func (s *tableScene) server(n *server) *engine.Card {
 	c := s.Card(n.ID, "Tablet server", engine.ServerIcon, 1).NodeStatus()
-	if s.Member(n.ID).Down {
+	down := s.Member(n.ID).Down
+	if down {
 		c.Status("", "memtables are gone")
 	}
 	blocks := c.Blocks(tabletsPerServer, cellsPerLine)
@@ -161,13 +162,18 @@ func (s *tableScene) server(n *server) *engine.Card {
 			blocks.Line("loading a tablet")
 			continue
 		}
-		s.rows(blocks.Line(t.span()+": memtable"), t.store.Memtable, engine.Unmarked)
+		if l := blocks.Line(t.span() + ": memtable"); !down {
+			s.rows(l, t.store.Memtable, engine.Unmarked)
+		}
 	}
 	for _, name := range []string{rootTablet, metadataTablet} {
 		if t := n.tablet(name); t != nil {
 			l := blocks.Line("root tablet")
 			if name == metadataTablet {
 				l.Name = "METADATA"
+			}
+			if down {
+				continue
 			}
 			for _, at := range locations(name, t.store.Scan("", "")) {
 				if cell := l.Cell("→ " + at.At.Server.String()); name == metadataTablet {

@@ -143,6 +143,10 @@ func explainDuplicate(a *engine.Answer, events []Event, second int) {
 		what = "deposit"
 	}
 	a.Conclude(engine.Broken, "Counted twice", "One % of % is in the log twice, as versions % and %", what, dollars(e.Amount), first, second)
+	if n := len(a.Duplicated); n > 1 {
+		a.Conclude(engine.Broken, "Counted twice", "% operations were counted more than once", n)
+		a.Explain("One % of % is in the log as version %, and again as %.", what, dollars(e.Amount), first, second)
+	}
 	a.Explain("The store can recognize a retry only by its event ID.")
 	a.BecauseOf(a.Past.Actions().Before(again).Last(engine.IsFault))
 	a.Because(original, "", "The store appends %'s % as version %", e.Name.Client, what, first)

@@ -67,6 +67,9 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "Straggler", "One slow worker, %, held up the whole job for %", s.worker, s.wait)
 		a.Explain("A phase ends only with its last task, and no other worker was given a copy of it.")
 		a.Because(s.alone, engine.At(s.worker), "Every other task of the phase is complete, and % is still running %", s.worker, s.task)
+		if s.ended.Happened() && running.Event > s.ended.Event {
+			s.task += " of an earlier job"
+		}
 		a.Because(s.ended, engine.At(s.worker), "% completes %, and the phase can end", s.worker, s.task)
 		a.Because(now, engine.At(s.worker), "% still answers pings, so the master keeps giving it tasks", s.worker)
 	case fault.Happened() && running.Happened() && (finished.Event < fault.Event || a.Since(running) > 3*longestFinished):
