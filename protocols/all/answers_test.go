@@ -31,7 +31,7 @@ func TestAnswersOfTheSmallEngines(t *testing.T) {
 		{"abd", "", 0, engine.Good, "n1 was behind", "Replicas up to date: 2"},
 		{"tickets", "", 0, engine.Degraded, "no second ticket", "Duplicates detected: 5"},
 		{"tickets", "ignores-numbers=true", 0, engine.Broken, "bought two tickets", "Duplicates detected: 0"},
-		{"broadcast", "", 0, engine.Broken, "Only n2 delivers n1's message 1; n3 never does", "Deliveries: 11"},
+		{"broadcast", "", 0, engine.Broken, "Only n2 delivers n1's message a1; n3 never does", "Deliveries: 11"},
 		{"broadcast", "algorithm=reliable", 0, engine.Good, "still delivered", "Deliveries: 12"},
 	} {
 		p := all.Protocol(want.protocol)

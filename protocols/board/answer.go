@@ -56,14 +56,16 @@ func answer(a *engine.Answer) {
 	}
 }
 
-// inversions counts the posts that are shown before one that they follow, and returns the first such pair.
+// inversions counts the posts that are shown before one that they follow, and returns the last such pair.
 func inversions(posts []Entry) (n int, effect, cause *Entry) {
 	var oldest []*Entry // by author: the lowest-numbered post among those that are shown later
 	for i := len(posts) - 1; i >= 0; i-- {
 		e := &posts[i]
 		for _, f := range oldest {
 			if f != nil && e.follows(f) {
-				n, effect, cause = n+1, e, f
+				if n++; effect == nil {
+					effect, cause = e, f
+				}
 				break
 			}
 		}

@@ -1,6 +1,7 @@
 package broadcast
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -71,12 +72,14 @@ func explainGap(a *engine.Answer, group []*process, violation engine.Moment) {
 		if !last.Happened() && violation.Name != "validity" {
 			continue
 		}
+		value := cmp.Or(sending.Value.(Broadcast).Value, id.defaultValue())
+		name := engine.Sprint("%'s message %", sender, value)
 		if len(have) == 0 {
-			a.Conclude(engine.Broken, "Never delivered", "No correct process ever delivers %", id.String())
+			a.Conclude(engine.Broken, "Never delivered", "No correct process ever delivers %", name)
 		} else {
-			a.Conclude(engine.Broken, "Disagreement", "Only % %; %", prose.NodesThat(have, "delivers", "deliver"), id.String(), prose.NodesThat(lack, "never does", "never do"))
+			a.Conclude(engine.Broken, "Disagreement", "Only % %; %", prose.NodesThat(have, "delivers", "deliver"), name, prose.NodesThat(lack, "never does", "never do"))
 		}
-		a.Because(sending, "", "% broadcasts its message %", sender, id.Seq)
+		a.Because(sending, "", "% broadcasts %", sender, value)
 		fault := a.Past.Actions().From(sending).First(engine.Is("crash"))
 		a.Because(fault, "", "% crashes before the message has reached every process", fault.Node)
 		a.Because(last, "", "% delivers it", last.Node)

@@ -71,7 +71,7 @@ func (p *process) broadcast(value string, out *engine.Out) {
 	deps[slot(p.ID)] = p.sent
 	p.sent++
 	if value == "" {
-		value = string(rune('a'+slot(p.ID))) + strconv.Itoa(p.sent)
+		value = messageID{p.ID, p.sent}.defaultValue()
 	}
 	m := Data{Sender: p.ID, Seq: p.sent, Value: value, Deps: deps}
 	switch {
@@ -196,4 +196,9 @@ func (p *process) deliverReady(out *engine.Out) {
 	if p.count > before {
 		out.Persist(deliveredKey, &p.delivered)
 	}
+}
+
+// defaultValue is the content of a message that was given none: "a1".
+func (id messageID) defaultValue() string {
+	return string(rune('a'+slot(id.Sender))) + strconv.Itoa(id.Seq)
 }

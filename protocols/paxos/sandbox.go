@@ -22,7 +22,7 @@ func sandbox() *engine.Sandbox {
 			{Param: "patience", Name: "ballot timeout", Choices: []string{"3s..4s", "6s..8s"}},
 		},
 		Incidents: []engine.Incident{
-			{Title: "Propose a rival", Chapter: "% proposes bar", Icon: "command", Lines: incident.First(rivals, "command % propose value=bar")},
+			{Title: "Propose a rival", Chapter: "% wants bar", Icon: "command", Lines: incident.First(rivals, "command % propose value=bar")},
 			incident.Asking("The proposer crashes. Is its value lost?", incident.Crash("Kill the proposer", proposer)),
 			{Title: "Partition 2–3", Chapter: "The network splits", Icon: "cut", Question: "Can a minority choose a value?", Lines: partition},
 			incident.Asking("Is a majority of the acceptors enough?", incident.Crash("Kill an acceptor", bystanders)),

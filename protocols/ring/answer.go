@@ -48,7 +48,8 @@ func answer(a *engine.Answer) {
 		a.Because(a.Past.Present(), engine.AtName("election"), "% of % processes know a leader", informed, len(a.Members))
 	case leader != nil:
 		a.Conclude(engine.Good, "Elected", "% wins, because only its ID, %, gets all the way around", leader.ID, leader.number)
-		a.Explain("A process forwards a higher ID and discards a lower one. Finding the leader took %.", say.Count(len(votes), "message", "messages"))
+		a.Explain("A process forwards a higher ID and discards a lower one. Finding the leader took %, and % more announced it.",
+			say.Count(len(votes), "message", "messages"), len(announcements))
 		own := votes.First(func(m engine.Moment) bool { return m.Node == leader.ID && m.Value == any(Election{leader.number}) })
 		a.Because(own, "", "% sends its ID, %. Every other process has a lower one, and forwards it", leader.ID, leader.number)
 		a.Because(elected, "", "% receives its own ID back, so it is the leader", leader.ID)

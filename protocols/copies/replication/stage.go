@@ -90,7 +90,7 @@ func (n *server) draw(s *engine.Scene, newest *server, lost map[write]bool) *eng
 		records = nil
 	}
 	log := c.Log(1, "record")
-	log.Label, log.Chars = "acked <", 7
+	log.Label, log.Chars = "next ack", 7
 	line := log.Entries("log", 1, len(records)+1, func(at int) engine.Cell {
 		r := &records[at-1]
 		cell := engine.Cell{Text: r.text(), Epoch: int64(n.history.epochAt(at - 1).Number)}

@@ -28,10 +28,11 @@ func (r *run) count(a *engine.Answer) {
 		a.Count("Time in doubt", "%", longest).Noting("at most")
 	}
 	a.Count("Locks held", "%", locks).When(stuck, engine.Degraded)
+	transactions := engine.Sprint("% %", r.requested(), either(r.requested() == 1, "transaction", "transactions"))
 	if r.focus != nil && r.isSplit(r.focus) {
-		a.Count("Committed", "%", committed-1).Noting("of %; 1 split", r.requested()).When(true, engine.Broken)
+		a.Count("Committed", "%", committed-1).Noting("of %; 1 split", transactions).When(true, engine.Broken)
 	} else {
-		a.Count("Committed", "%", committed).Noting("of %", r.requested()).When(a.Verdict == engine.Degraded && !stuck, engine.Degraded)
+		a.Count("Committed", "%", committed).Noting("of %", transactions).When(a.Verdict == engine.Degraded && !stuck, engine.Degraded)
 	}
 	r.countMoney(a)
 }

@@ -222,6 +222,11 @@ func (c *cluster) describeEntry(l *server) [2]string {
 		name = engine.Sprint("Entry %", l.Last)
 	}
 	lead := engine.Sprint("% is on %", name, tally.Text)
+	// Paxos does not count the same value from another ballot, unless it is known there to be chosen.
+	others := c.where(func(x *server) bool { return x.entry(l.Last).Text == e.Text && x.entry(l.Last).Epoch != e.Epoch })
+	if c.Reproposes && len(others) > 0 && !slices.ContainsFunc(others, func(id engine.NodeID) bool { return slices.Contains(holders, id) }) {
+		lead += engine.Sprint(" in % %", c.Epoch, e.Epoch)
+	}
 	unaware := c.where(func(x *server) bool {
 		return !x.Down && slices.Contains(holders, x.ID) && l.Last > x.Snapshot && !x.entry(l.Last).Committed
 	})

@@ -62,7 +62,12 @@ func nodesIn(text string) (ids []engine.NodeID) {
 
 // StaleRead concludes that a read has missed an acknowledged write. prefix begins the title. The run is broken if an invariant is
 // violated, or while a network fault keeps a client's reads wrong: nothing bounds their age then. Otherwise it is degraded.
-func (s *Store) StaleRead(prefix string) {
+func (s *Store) StaleRead(prefix string) { s.staleRead(prefix, false) }
+
+// LatestStaleRead is like [Store.StaleRead], but explains the most recent stale read.
+func (s *Store) LatestStaleRead() { s.staleRead("", true) }
+
+func (s *Store) staleRead(prefix string, mostRecent bool) {
 	sinceFault := slices.IndexFunc(s.Stale, func(h engine.Harm) bool { return s.Past.Called(h.Op).Event > s.Fault.Event })
 	read := s.History.Op(s.Stale[max(0, sinceFault)].Op)
 	write, lastStale := s.writeBefore(read), s.Stale[len(s.Stale)-1].Op
@@ -76,6 +81,9 @@ func (s *Store) StaleRead(prefix string) {
 	}
 	for _, c := range s.Counters {
 		c.When(c.Harm == "stale-reads", verdict)
+	}
+	if last := s.History.Op(lastStale); mostRecent && last.Client == read.Client && s.writeBefore(last).ID != 0 {
+		read, write = last, s.writeBefore(last)
 	}
 	written := "a delete"
 	if values := s.Values(write); len(values) > 0 {
@@ -97,7 +105,7 @@ func (s *Store) StaleRead(prefix string) {
 	s.BecauseServed(write)
 	s.BecauseServed(read)
 	switch {
-	case continues:
+	case continues && latest.ID != read.ID:
 		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read is stale too: it returns %", read.Client, s.found(latest))
 	case latest.ID > lastStale:
 		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read returns %, which was up to date at the time", read.Client, s.found(latest))

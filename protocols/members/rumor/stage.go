@@ -5,6 +5,9 @@ import "quorumlab/protocols/engine"
 // maxOnCircle is the largest group that is drawn on a circle. A larger one is drawn as tiles or dots.
 const maxOnCircle = 12
 
+// maxTiles is the largest group that is drawn as tiles. In a larger one, a site that never heard the rumor is an amber dot.
+const maxTiles, amberInk = 48, 1
+
 // infectiveInk is the color of the sites that spread the rumor.
 const infectiveInk = 1
 
@@ -52,6 +55,10 @@ func stage(s *engine.Scene) {
 	s.Legend(engine.Sample(engine.Dashed), "susceptible: has not heard the rumor")
 	s.Legend(engine.Sample(engine.Double), "infective: spreads it").Ink = infectiveInk
 	s.Legend(engine.Sample(engine.Circle), "has it, but lost interest")
-	s.Legend(engine.Sample(engine.Diamond), "residue: never heard it")
+	if residue := "residue: never heard it"; len(s.Members) > maxTiles {
+		s.Legend(engine.Sample(engine.Circle), residue).Ink = amberInk // a dot is always round
+	} else {
+		s.Legend(engine.Sample(engine.Diamond), residue)
+	}
 	s.Thumbnail = []engine.End{sites.End()}
 }

@@ -68,7 +68,7 @@ func answer(a *engine.Answer) {
 	case total == all:
 		a.Conclude(engine.Good, "Consistent", "The snapshot finds all %: % in balances and % in flight", dollars(all), dollars(balances), dollars(inFlight))
 		a.Explain("It took %, and no process had to pause.", engine.Duration(end.At-start.At))
-		a.Because(end, engine.AtName("snapshot"), "% gets the last marker, and the snapshot is complete", end.Node)
+		a.Because(end, engine.AtName("snapshot"), "% is the last to get all its markers, so the snapshot is complete", end.Node)
 	}
 	if a.Detail == "" {
 		a.Explain("The processes hold % in all, including what is in flight.", dollars(all))

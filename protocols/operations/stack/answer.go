@@ -1,6 +1,8 @@
 package stack
 
 import (
+	"strings"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/serving"
@@ -64,7 +66,7 @@ func answer(a *engine.Answer) {
 		a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))
 		if len(a.Why) < 2 {
 			stored := a.Past.Remembered(orderStored).Last(nil)
-			a.Because(stored, "", "% stores the order %", stored.Node, stored.Text)
+			a.Because(stored, "", "% stores order %", stored.Node, orderName(stored.Text))
 			a.Because(orders.LastSuccess, "", "The latest order is confirmed")
 		}
 		a.Because(t.LastSuccess, "", "Requests succeed")
@@ -74,6 +76,14 @@ func answer(a *engine.Answer) {
 
 func becauseTookOver(a *engine.Answer, m engine.Moment) {
 	a.Because(m, "", "% has had no heartbeat from the primary, and takes over", m.Node)
+}
+
+// orderName words an order's label for a sentence: "9 (a table)".
+func orderName(label string) string {
+	if item, number, ok := strings.Cut(label, " "); ok {
+		return number + " (a " + item + ")"
+	}
+	return label
 }
 
 // labelOf returns the name of an operation's order: "table 9".
@@ -88,16 +98,16 @@ func explainLoss(a *engine.Answer) {
 	takeover := a.Past.Remembered(tookOver).From(stored).Last(func(m engine.Moment) bool { return m.Node != stored.Node })
 	a.Conclude(engine.Broken, "Orders lost", "% lost", say.Count(len(a.Lost), "confirmed order was", "confirmed orders were"))
 	if !stored.Happened() || !takeover.Happened() {
-		a.Because(a.Past.Returned(op), "", "The order % is confirmed", label)
+		a.Because(a.Past.Returned(op), "", "Order % is confirmed", orderName(label))
 		a.BecauseOf(a.Past.Actions().Last(engine.IsFault))
 		a.Because(a.Onset(), "", "No machine has the order any more")
 		return
 	}
 	a.Title += " in the failover"
-	a.Explain("% stored the order %, but had not replicated it to %.", stored.Node, label, takeover.Node)
-	a.Because(stored, "", "% stores the order %, and acknowledges it before % has it", stored.Node, label, takeover.Node)
+	a.Explain("% stored order %, but had not replicated it to %.", stored.Node, orderName(label), takeover.Node)
+	a.Because(stored, "", "% stores order %, and acknowledges it before % has it", stored.Node, orderName(label), takeover.Node)
 	a.BecauseOf(a.Past.Actions().Before(takeover).Last(engine.IsFault))
-	a.Because(takeover, "", "% takes over as primary without the order %", takeover.Node, label)
+	a.Because(takeover, "", "% takes over as primary without that order", takeover.Node)
 }
 
 func explainQueue(a *engine.Answer, fault, takeover engine.Moment) {
@@ -111,7 +121,7 @@ func explainQueue(a *engine.Answer, fault, takeover engine.Moment) {
 	a.BecauseOf(fault)
 	becauseTookOver(a, takeover)
 	queue, op := engine.At(engine.ID(queues, 1)), a.Waiting[0].Op
-	a.Because(a.Past.Returned(op), queue, "The queue confirms the order % by itself", labelOf(a, op))
+	a.Because(a.Past.Returned(op), queue, "The queue confirms order % by itself", orderName(labelOf(a, op)))
 	a.Because(a.Past.Present(), queue, "The queue keeps every order until a primary acknowledges it")
 }
 
@@ -127,7 +137,7 @@ func explainStalePage(a *engine.Answer) {
 	a.Explain("The % page showed % sold, although % had been confirmed.", page.Item, page.Sold, page.Confirmed)
 	for op := range a.Recent(a.History.Count()) {
 		if order, is := op.In.(Order); is && op.Acknowledged() && a.Past.Returned(op.ID).Event < called.Event && (order.Item == page.Item || order.Item == "") {
-			a.Because(a.Past.Returned(op.ID), "", "The order % is confirmed", labelOf(a, op.ID))
+			a.Because(a.Past.Returned(op.ID), "", "Order % is confirmed", orderName(labelOf(a, op.ID)))
 			break
 		}
 	}

@@ -128,7 +128,7 @@ func (s *shopScene) cache(k *cache) *engine.Card {
 	if stale > 0 {
 		return c.Status(engine.Diamond, "%", say.Count(stale, "stale page", "stale pages"))
 	}
-	return c.Status("", "units sold")
+	return c.Status("", "units sold, by cached page")
 }
 
 func (s *shopScene) queue(q *queue) *engine.Card {

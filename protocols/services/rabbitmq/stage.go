@@ -85,6 +85,10 @@ func (s *brokerScene) hostAndRelays() {
 			s.Link(c.End, engine.At(host()), engine.DataLink, "").State = engine.QuietLink
 			continue
 		}
+		restart := s.Past.Actions().Last(func(m engine.Moment) bool { return m.Node == id && m.Name == "restart" })
+		if restart.Happened() && !s.Member(id).Down {
+			c.Note = engine.Sprint("restarted at %", engine.Duration(restart.At).Readable())
+		}
 		exchange := c.Part("exchange", "Exchange", engine.ProxyIcon, 0)
 		exchange.Facts().Chars = len("orders.new")
 		exchange.Fact("type", "%", s.params.Exchange)

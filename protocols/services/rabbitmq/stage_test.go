@@ -18,4 +18,7 @@ func TestStageSeparatesUnackedFromReadyMessages(t *testing.T) {
 func TestStageNamesALostMessage(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, fourJobs+"crash n1\nrun 100ms\nrestart n1\nrun 1s")
 	stagetest.Shows(t, s, "c1", "lost j2 +2[lost]")
+	if note := stagetest.Card(t, s, "n1").Note; note != "restarted at 1.1 s" {
+		t.Errorf("the broker has the note %q", note)
+	}
 }

@@ -65,6 +65,7 @@ func (n *storage) Step(in engine.Input, out *engine.Out) {
 	case lease.Mine:
 		if n.session.RunOut(e) {
 			out.Note("%'s session expires with no response from Helix, so it takes its replicas offline.", n.ID)
+			out.Chapter("% goes offline", n.ID)
 			n.startSession(n.beat/beats+1, out)
 		}
 	case Expired:

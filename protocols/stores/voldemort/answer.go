@@ -32,7 +32,7 @@ func conclude(a *engine.Answer) {
 	case len(a.Lost) > 0:
 		s.LostWrite()
 	case len(a.Stale) > 0:
-		s.StaleRead("")
+		s.LatestStaleRead()
 	case s.Failing():
 		s.Unavailable("Too few replicas respond to %'s %", s.Stuck.Client, s.Name(s.Stuck))
 	case rejected.Happened() && rejected.N > 0 && slops.Total() == 0:

@@ -127,6 +127,15 @@ func explainResharding(a *engine.Answer, c census, started engine.Moment, import
 	added := a.Past.Actions().From(a.Past.Remembered(memoPublished).Before(started).Last(nil)).Before(started).Last(engine.Is("add"))
 	if added.Happened() {
 		a.Explain("An even share for one of % shards is %.", shards, say.Count((c.keys+shards/2)/shards, "key", "keys"))
+		if a.Params.(Params).By == byRing {
+			a.Explain("On a hash ring, the actual share depends on where its virtual nodes land.")
+		}
+		for id, s := range engine.Each[*shard](&a.Global) {
+			isNew := id == first.Node && id == a.OfRole("shard")[shards-1] && len(receivers) == 1
+			if extra := len(s.keys) - len(imports); isNew && extra > 0 && len(imports) == len(a.Past.Remembered(memoImported)) {
+				a.Explain("Clients have since added % to %.", say.Count(extra, "new key", "new keys"), id)
+			}
+		}
 		a.Because(added, "", "A new shard joins, with no keys")
 	}
 	a.Because(started, "", "% computes the new shard map, and finds the keys whose owner changes", started.Node)

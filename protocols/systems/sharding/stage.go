@@ -210,7 +210,7 @@ func (s *shardScene) shownKeys(n *shard) []Entry {
 
 // share returns a shard's percentage of the requests served, marked if it is at least twice the average.
 func (s *shardScene) share(n *shard) (string, engine.Mark) {
-	text := strconv.Itoa(100*n.served/max(1, s.served)) + "%"
+	text := strconv.FormatInt(percent(int64(n.served), int64(s.served)), 10) + "%"
 	if s.served >= hotAfter && n.served*len(s.shards) >= 2*s.served {
 		return text, engine.Doubtful
 	}

@@ -17,7 +17,7 @@ func TestTheStageShowsTheShardMapAndALockedKey(t *testing.T) {
 func TestTheStageShowsAHotShard(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/famous-key.txt", -1)
 	stagetest.Shows(t, s, "n8", "Shard hot")
-	stagetest.Shows(t, s, "@load", "n8[committed] 43 52%[doubt] 14336–16383")
+	stagetest.Shows(t, s, "@load", "n8[committed] 43 53%[doubt] 14336–16383")
 }
 
 func TestTheStageCountsTheKeysThatMovedToANewShard(t *testing.T) {

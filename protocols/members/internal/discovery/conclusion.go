@@ -160,9 +160,13 @@ func (s *survey) explainRemoval() {
 		s.Because(r.Noticed, "", "%", s.Notice(r.Noticed))
 	}
 	if r.Removed.Event != r.Noticed.Event {
-		s.Because(r.Removed, s.Store, "The servers commit the change, so the registry no longer lists %", r.Instance)
+		s.Because(r.Removed, s.Store, "The servers commit the change, so lookups no longer return %", r.Instance)
 	}
-	s.Because(r.Delisted, "", "% receives the change, and stops calling %", r.Delisted.Node, r.Instance)
+	if r.Dropped.Node == r.Delisted.Node {
+		s.Because(r.Delisted, "", "% receives the change, and stops calling %", r.Delisted.Node, r.Instance)
+	} else {
+		s.Because(r.Delisted, "", "% is the last caller to receive the change and stop calling %", r.Delisted.Node, r.Instance)
+	}
 }
 
 // explainCalls says how many calls have failed since a fault.
