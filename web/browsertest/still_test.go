@@ -85,6 +85,8 @@ func TestNothingMovesWhileARunPlays(t *testing.T) {
 	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: shifts})
 	p.do(chromedp.Navigate(site + "/play/mutex/contention"))
 	p.alive()
+	// The end card takes the top of the side column, but only once playback has stopped.
+	p.run(`$('.end-card.full').style.display = 'none'`)
 	// Two ask and wait for an answer, enter in turn, and leave: rows come and go at the side.
 	p.run(`window.shifts = []; window.waited = new Set(); lab.addEventListener('ql-moment', () => waited.add($$('.ops li').length)); button('Play').click()`)
 	p.until("the run is over", `shown() >= 19`)

@@ -135,6 +135,8 @@ export function selected(url: string, here: boolean, close: () => void): { eleme
     element,
     show: () => {
       field.focus();
+      // Focus scrolls only the field into view.
+      element.parentElement?.scrollIntoView({ block: "nearest" });
       field.select();
     },
   };

@@ -56,15 +56,16 @@ function declaredColumns(w: Widget, m: Metrics, left: number, right: number, { s
   return columns.map(({ name }, at) => ({ at, name, x: Math.round(left + at * pitch), w: Math.floor(pitch - between) }));
 }
 
-/** The tail of the longest log and one free index, after the kept indexes if those have scrolled out. */
+/** The tail of the longest log and one free index, after the kept indexes if those have scrolled out. Further columns have no number. */
 function numberedColumns({ lines = [], keep = 0 }: Widget, m: Metrics, left: number, right: number): Column[] {
   const count = clamp(Math.floor((right - left - breakWidth + gap) / (m.need + gap)), 1, maxIndexes), each = Math.min(m.need + 12, Math.floor((right - left - breakWidth + gap) / count) - gap);
   const first = lines.some((l) => l.chips && !l.chips[0]?.at) ? 0 : 1, end = Math.max(first + count, ...lines.map((l) => (l.length ?? 0) + (count > 4 ? 1 : 0)));
   const kept = keep > 0 && keep < end - count && count > 2 ? (count > 4 ? 2 : 1) : 0, from = end - count + kept;
   const indexes = [...Array.from({ length: kept }, (_, i) => keep + i), ...(kept ? [-1] : []), ...Array.from({ length: end - from }, (_, i) => from + i)];
+  const free = Math.max(first, ...lines.map((l) => l.length ?? 0));
   let x = left;
   return indexes.map((at) => {
-    const column = { at, name: at < 0 ? "…" : String(at), x, w: at < 0 ? breakWidth - gap : each };
+    const column = { at, name: at < 0 ? "…" : at > free ? "" : String(at), x, w: at < 0 ? breakWidth - gap : each };
     x += column.w + gap;
     return column;
   });
