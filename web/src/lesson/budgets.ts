@@ -32,7 +32,7 @@ export class Budgets {
   #chip(verb: string, label: string, left: number): HTMLElement {
     const pressable = verb !== "" && !menuless.has(verb);
     const press = (): void => {
-      if (!chip.hasAttribute("aria-disabled")) void this.open(verb, chip);
+      if (!chip.hasAttribute("aria-disabled")) this.open(verb, chip);
     };
     const chip: HTMLElement = this.#chips.get(verb) ?? (pressable ? h("button", { type: "button", "aria-haspopup": "dialog", click: press }) : h("span"));
     this.#chips.set(verb, chip);
