@@ -18,7 +18,7 @@ func sandbox() *engine.Sandbox {
 			{Param: "heartbeat", Name: "heartbeat interval", Choices: []string{"50ms", "100ms"}},
 			{Param: "latency", Name: "network latency", Choices: []string{"5ms", "20ms", "50ms"}},
 		},
-		Incidents: replog.Incidents(replog.Paxos),
+		Incidents: replog.Incidents(replog.Paxos()),
 		Fixes:     append([]string{"election=300ms..600ms"}, replog.Sizes()...),
 		Warmup:    1100 * engine.Millisecond,
 		Settle:    2 * engine.Second,

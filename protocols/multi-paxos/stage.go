@@ -9,7 +9,7 @@ import (
 
 // replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
 func replicatedLog() *replog.Engine {
-	return &replog.Engine{Words: replog.Paxos, Log: describeLog, Write: describeWrite,
+	return &replog.Engine{Words: replog.Paxos(), Log: describeLog, Write: describeWrite,
 		Timed: func(params any) bool { return params.(Params).Timers }}
 }
 

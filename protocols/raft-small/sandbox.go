@@ -19,7 +19,7 @@ func sandbox() *engine.Sandbox {
 			{Param: "no-op", Name: "no-op on election", Choices: []string{"false", "true"}},
 			{Param: "latency", Name: "network latency", Choices: []string{"5ms", "20ms", "50ms"}},
 		},
-		Incidents: replog.Incidents(replog.Raft),
+		Incidents: replog.Incidents(replog.Raft()),
 		Fixes:     append([]string{"no-op=true", "election=300ms..600ms"}, replog.Sizes()...),
 		Warmup:    1100 * engine.Millisecond,
 		Settle:    2 * engine.Second,

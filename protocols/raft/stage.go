@@ -11,7 +11,7 @@ import (
 
 // replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
 func replicatedLog() *replog.Engine {
-	return &replog.Engine{Words: replog.Raft, Log: describeLog, Write: describeWrite, Client: describeClient,
+	return &replog.Engine{Words: replog.Raft(), Log: describeLog, Write: describeWrite, Client: describeClient,
 		Timed: func(params any) bool { return params.(Params).Timers != timersNone }}
 }
 

@@ -24,12 +24,16 @@ type Words struct {
 	Reproposes                     bool   // a new leader proposes inherited entries again, in its own epoch
 }
 
-// The terms of the two families.
-var (
-	Raft  = Words{Epoch: "term", Index: "index", Committed: "committed", Votes: "votes", At: "at index", Commit: "commit", Bar: "commit index"}
-	Paxos = Words{Epoch: "ballot", Index: "slot", Committed: "chosen", Votes: "promises", At: "in slot", Commit: "get values chosen",
+// Raft returns Raft's terms.
+func Raft() Words {
+	return Words{Epoch: "term", Index: "index", Committed: "committed", Votes: "votes", At: "at index", Commit: "commit", Bar: "commit index"}
+}
+
+// Paxos returns Multi-Paxos's terms.
+func Paxos() Words {
+	return Words{Epoch: "ballot", Index: "slot", Committed: "chosen", Votes: "promises", At: "in slot", Commit: "get values chosen",
 		Bar: "chosen up to", Reproposes: true}
-)
+}
 
 // An Engine tells this package how to read a protocol's nodes. Its servers have the role "server", their status is "leader" while they
 // lead, and its shape is a diamond while they campaign.
