@@ -16,7 +16,7 @@ func TestAnswer(t *testing.T) {
 	}
 	stagetest.CheckEndings(t, &Protocol, "Fallbacks served", count,
 		stagetest.Ending{Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "opens after 5 s, and calls then get the fallback"},
-		stagetest.Ending{Settings: "fallback=none", Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "152 calls got an error"},
+		stagetest.Ending{Settings: "fallback=none", Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "92 calls got an error"},
 		stagetest.Ending{Incidents: "Fail 30% of calls", Verdict: engine.Degraded, Says: "The circuit is closed"},
 		stagetest.Ending{Incidents: "Hang the dependency, then Repair everything", Verdict: engine.Good, Says: "until a probe succeeded"},
 	)

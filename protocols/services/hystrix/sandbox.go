@@ -22,7 +22,7 @@ func sandbox() *engine.Sandbox {
 			{Param: "fallback", Name: "fallback", Choices: []string{fromCache, fromDatabase, fromNowhere}},
 		},
 		Incidents: []engine.Incident{
-			{Title: "Hang the dependency", Chapter: "% hangs", Icon: "pause", Lines: incident.First(dependency, "pause %")},
+			{Title: "Hang the dependency", Chapter: "% hangs", Icon: "pause", Lines: incident.First(dependency, "pause % for=10s")},
 			{Title: "Fail every call", Chapter: "% fails every call", Icon: "command", Lines: incident.First(working, "command % fail"),
 				Question: "What happens when every call fails?"},
 			{Title: "Fail 30% of calls", Chapter: "% fails some calls", Icon: "command", Lines: incident.First(healthy, "command % fail share=30%"),
@@ -33,6 +33,6 @@ func sandbox() *engine.Sandbox {
 				serving.Repair(serving.Matching(func(s *shard) bool { return s.fails > 0 }), "command % recover")),
 		},
 		Warmup: 10 * engine.Second,
-		Settle: 16 * engine.Second,
+		Settle: 9 * engine.Second,
 	}
 }

@@ -11,7 +11,7 @@ func sandbox() *engine.Sandbox {
 	consumers := incident.Role("consumer")
 	return &engine.Sandbox{
 		Question: "Can a confirmed message be lost?",
-		Scenario: "cluster rabbitmq consumer=3 exchange=topic queues=own prefetch=3 max-length=15 persistent=false dedupe=true work=1500ms recovery-interval=2s latency=10ms seed=1\n" +
+		Scenario: "cluster rabbitmq consumer=3 exchange=topic queues=own prefetch=3 max-length=12 persistent=false dedupe=true work=1500ms recovery-interval=2s latency=10ms seed=1\n" +
 			"command n1 bind w1 key=orders.#\n" +
 			"command n1 bind w2 key=*.email\n" +
 			"command n1 bind w3 key=logs.*\n" +
@@ -23,7 +23,7 @@ func sandbox() *engine.Sandbox {
 			{Param: "persistent", Name: "persistent delivery_mode", Choices: []string{"false", "true"}},
 			{Param: "ack", Name: "consumer ack", Choices: []string{ackAuto, ackEarly, ackLate}},
 			{Param: "prefetch", Name: "prefetch_count", Choices: []string{"0", "1", "3", "10"}},
-			{Param: "max-length", Name: "x-max-length", Choices: []string{"0", "8", "15"}},
+			{Param: "max-length", Name: "x-max-length", Choices: []string{"0", "8", "12"}},
 			{Param: "overflow", Name: "x-overflow", Choices: []string{dropHead, rejectPublish}},
 			{Param: "dedupe", Name: "idempotent consumers", Choices: []string{"false", "true"}},
 		},
@@ -31,7 +31,7 @@ func sandbox() *engine.Sandbox {
 			{Title: "Reboot the broker", Chapter: "% reboots", Icon: "crash", Lines: incident.First(incident.Role("broker"), "crash %", "restart %")},
 			incident.Asking("What happens to a dead consumer's messages?", incident.Crash("Kill a consumer", consumers)),
 			incident.Asking("Where do a slow consumer's messages wait?", incident.Slow("Slow a consumer", consumers, "20%")),
-			incident.Asking("What does a full queue do?", serving.Spike("Publish a burst", "load c1 publish key=orders.new every=50ms count=20")),
+			incident.Asking("What does a full queue do?", serving.Spike("Publish a burst", "load c1 publish key=orders.new every=50ms count=12")),
 			{Title: "Send poison", Chapter: "A poison message arrives", Icon: "command", Lines: incident.First(incident.Role("publisher"), "command % publish job=bad key=logs.error poison=true"),
 				Question: "What happens to a message that always fails?"},
 			incident.Repair(),
