@@ -165,8 +165,11 @@ class ShareMenu {
 }
 
 function showEmbed(box: HTMLElement): void {
-  box.showPopover();
-  box.querySelector("button")?.focus();
+  const close = box.querySelector("button");
+  // Before Safari 17, the polyfill in popover.ts toggles a popover when any of its buttons is clicked.
+  if (typeof box.showPopover === "function") box.showPopover();
+  else close?.click();
+  close?.focus();
 }
 
 function focused(): HTMLElement {
