@@ -45,7 +45,7 @@ func answer(a *engine.Answer) {
 	case len(posts) > 0:
 		a.Conclude(engine.Good, "In order", "Every post is shown after those that led to it")
 		if lamport {
-			a.Explain("Each server sets its Lamport clock ahead of every timestamp that it hears of.")
+			a.Explain("Each server sets its Lamport clock ahead of every timestamp that it receives.")
 		} else {
 			a.Explain("Physical clocks keep that order only while they differ by less than a reply takes.")
 		}

@@ -50,7 +50,7 @@ func answer(a *engine.Answer) {
 	}
 }
 
-// explainGap tells of a message that a correct process never delivers.
+// explainGap describes a message that a correct process never delivers.
 func explainGap(a *engine.Answer, group []*process, violation engine.Moment) {
 	var sent vector
 	for _, sending := range a.Past.Handled(Broadcast{}).Before(violation) {
@@ -88,7 +88,7 @@ func explainGap(a *engine.Answer, group []*process, violation engine.Moment) {
 	}
 }
 
-// explainOrder tells of a delivery that is out of order.
+// explainOrder describes a delivery that is out of order.
 func explainOrder(a *engine.Answer, violation engine.Moment) {
 	all := a.Past.Remembered(deliveries)
 	wrong := all.From(violation).First(nil)
@@ -106,7 +106,7 @@ func explainOrder(a *engine.Answer, violation engine.Moment) {
 	a.Because(a.Past.Present(), engine.At(wrong.Node), "A delivery can't be undone, so the order stays wrong")
 }
 
-// explainAgreement tells of a run that has violated nothing.
+// explainAgreement describes a run that has violated nothing.
 func explainAgreement(a *engine.Answer, group []*process) {
 	crash, all := a.Past.Actions().Last(engine.Is("crash")), a.Past.Remembered(deliveries)
 	final := all.Last(func(m engine.Moment) bool { return crash.Happened() && int(m.N%processesMax) == slot(crash.Node) })

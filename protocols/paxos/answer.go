@@ -217,7 +217,7 @@ func (t teller) explainWin(won *ballot, loser proposal) {
 	switch {
 	case called.Event > t.chosenAt(won).Event:
 		a.Conclude(engine.Good, "Chosen", "The value % wins: it was chosen before % asked for %", value, loser.by, lost)
-		a.Explain("A higher ballot can't change a chosen value. Any two majorities overlap, so its proposer hears of % and must adopt it.", value)
+		a.Explain("A higher ballot can't change a chosen value. Any two majorities overlap, so a promise reports %, and its proposer must adopt it.", value)
 		a.Because(called, proposerEnd(loser.by), "% is asked to propose %", loser.by, lost)
 		t.becauseProposed(won)
 	case beaten != nil && !won.adopted():
@@ -284,7 +284,7 @@ func (t teller) explainDuel(preempted []*ballot) {
 	}
 }
 
-// explainAbandoned tells of a run in which no proposer is left.
+// explainAbandoned describes a run in which no proposer is left.
 func (t teller) explainAbandoned(b *ballot) {
 	a := t.a
 	a.Conclude(engine.Degraded, "Undecided", "Nothing is chosen, and % is lost unless a server proposes it again", short(b.wanted))

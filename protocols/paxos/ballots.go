@@ -24,7 +24,7 @@ const (
 	memoPreempted = "preempted"
 	memoTimedOut  = "timeout"
 	memoLearned   = "learned"
-	memoRecovered = "recovered" // the ballot is that of the acceptance on the server's disk
+	memoRecovered = "recovered" // the ballot is the accepted one on the server's disk
 )
 
 func remember(out *engine.Out, kind string, ballot int, value string) {

@@ -118,7 +118,7 @@ func (r *report) explainCancellation(p *progress) {
 	r.becauseEnded(p)
 }
 
-// explainGivingUp tells of an order whose step ran out of attempts.
+// explainGivingUp describes an order whose step ran out of attempts.
 func (r *report) explainGivingUp(p *progress, cause engine.Moment) {
 	a, step, gaveUp := r.a, p.job.Top, r.memo(p, memoGaveUp, 0)
 	committed := r.memo(p, memoCommitted, step)
@@ -151,7 +151,7 @@ func (r *report) explainGivingUp(p *progress, cause engine.Moment) {
 	r.becauseEnded(p)
 }
 
-// explainCompletion tells of an order that needed no compensation. cause is the incident that it went through, if any.
+// explainCompletion describes an order that needed no compensation. cause is the incident that it went through, if any.
 func (r *report) explainCompletion(p *progress, cause engine.Moment) {
 	a, placed, ended := r.a, r.memo(p, memoPlaced, 0), r.memo(p, memoEnded, 0)
 	took := engine.Duration(ended.At - placed.At)

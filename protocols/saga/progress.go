@@ -30,7 +30,7 @@ const (
 
 func remember(out *engine.Out, what string, o Order) { out.Remember(memoTopic, what, int64(o.N)) }
 
-// An overview is the state of all services. That of a crashed one is read from its disk.
+// An overview is the state of all services. A crashed service's is read from its disk.
 type overview struct {
 	*engine.Snapshot
 	params Params

@@ -235,7 +235,7 @@ func checkSettings(t *testing.T, p *engine.Protocol) {
 // With -v, this prints the card of every built-in scenario.
 func TestScenarios(t *testing.T) {
 	if !*every {
-		t.Skip("needs -every")
+		t.Skip("a long sweep: make test-seeds runs it, with -every")
 	}
 	for _, e := range all.Protocols() {
 		var library protocols.Library

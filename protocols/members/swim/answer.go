@@ -90,7 +90,7 @@ func answer(a *engine.Answer) {
 		}
 	}
 	fault, all := cause.LastFault(a.Past), deaths(a.Past)
-	var d death // the one to explain: that of the disputed member, or else the first since the last fault
+	var d death // the one to explain: the disputed member's, or else the first since the last fault
 	falsePositives := 0
 	for _, x := range all {
 		if x.alive {
