@@ -233,7 +233,8 @@ build/real/realtest: go.mod go.sum $(call sources,protocols) $(shell find protoc
 test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1000), and run all experiments at full size (alias: sweep)
 	@packages="$$($(GO) list -f '{{range .TestImports}}{{if eq . "quorumlab/protocols/enginetest"}}{{$$.ImportPath}}{{end}}{{end}} {{range .XTestImports}}{{if eq . "quorumlab/protocols/enginetest"}}{{$$.ImportPath}}{{end}}{{end}}' ./protocols/...)" && \
 	$(GO) test -timeout 0 -run 'Conformance/faults' $$packages -args -seeds $(SEEDS) && \
-	$(GO) test -timeout 0 -run 'Conformance/faults' $$packages -args -seeds $(SEEDS) -clients
+	$(GO) test -timeout 0 -run 'Conformance/faults' $$packages -args -seeds $(SEEDS) -clients && \
+	$(GO) test -timeout 0 -run RandomIncidents $$packages -args -seeds $(SEEDS)
 	$(GO) test -timeout 0 -run ReadBack $$(find ./protocols -name readback_test.go | sed 's|/[^/]*$$||') -args -readback 200
 	$(GO) test -timeout 0 -run DeliversAPrefix ./protocols/sim -args -seeds $(SEEDS)00
 	$(GO) test -timeout 0 ./protocols/history -args -seeds $(SEEDS)

@@ -2,7 +2,6 @@ package stagetest
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -17,10 +16,11 @@ type Outcome struct {
 	Incidents string          // titles, separated by "; "; each plays out before the next
 	Verdict   engine.Verdict
 	Title     string // or a part of it
+	Says      string // a part of the title and the detail, joined by ". "
 }
 
-// CheckOutcomes plays each outcome's incidents, and returns the run of the first.
-func CheckOutcomes(t *testing.T, p *engine.Protocol, outcomes []Outcome) (first *sim.Recording) {
+// CheckOutcomes plays each outcome's incidents, passes each run to the checks, and returns the run of the first.
+func CheckOutcomes(t *testing.T, p *engine.Protocol, outcomes []Outcome, checks ...func(*Run)) (first *sim.Recording) {
 	t.Helper()
 	for _, o := range outcomes {
 		rec := Sandbox(t, p, o.Settings)
@@ -31,8 +31,12 @@ func CheckOutcomes(t *testing.T, p *engine.Protocol, outcomes []Outcome) (first 
 				t.Errorf("%+v: %s does not apply", o, title)
 			}
 		}
-		if a := Answer(rec); a.Verdict != o.Verdict || !strings.Contains(a.Title, o.Title) {
-			t.Errorf("%+v: the answer is %v: %s", o, a.Verdict, a.Title)
+		r := &Run{Answer: Answer(rec), Recording: rec, Settled: true, t: t, setup: o.Settings}
+		if text := r.Title + ". " + r.Detail; r.Verdict != o.Verdict || !strings.Contains(r.Title, o.Title) || !strings.Contains(text, o.Says) {
+			t.Errorf("%+v: the answer is %v: %s", o, r.Verdict, text)
+		}
+		for _, check := range checks {
+			check(r)
 		}
 		if first == nil {
 			first = rec
@@ -44,13 +48,9 @@ func CheckOutcomes(t *testing.T, p *engine.Protocol, outcomes []Outcome) (first 
 // CheckCount compares a counter with a count that a test makes from the run's snapshot. The count must not be zero.
 func CheckCount(t *testing.T, rec *sim.Recording, name string, count func(s *engine.Snapshot) int) {
 	t.Helper()
-	a := Answer(rec)
-	want := count(&a.Snapshot)
-	i := slices.IndexFunc(a.Counters, func(c *engine.Counter) bool { return c.Name == name })
-	if i < 0 {
-		t.Fatalf("there is no counter %q", name)
-	}
-	if got := a.Counters[i].Value; want == 0 || got != strconv.Itoa(want) {
-		t.Errorf("%s is %s; the test counts %d", name, got, want)
+	r := &Run{Answer: Answer(rec), Recording: rec, t: t}
+	want := count(&r.Snapshot)
+	if r.Expect(name, want); want == 0 {
+		t.Errorf("the test counts 0 for %s", name)
 	}
 }

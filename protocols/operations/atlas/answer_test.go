@@ -13,8 +13,8 @@ func TestAnswer(t *testing.T) {
 		n = m.store.countSeries("")
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Time series", count,
-		stagetest.Ending{Incidents: "Break an instance", Verdict: engine.Degraded, Says: "The alert fires 10 s after the fault. By then, 20 requests"},
-		stagetest.Ending{Incidents: "Kill all instances", Verdict: engine.Degraded, Says: "no alert has fired"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Break an instance", Verdict: engine.Degraded, Says: "The alert fires 10 s after the fault. By then, 20 requests"},
+		{Incidents: "Kill all instances", Verdict: engine.Degraded, Says: "no alert has fired"},
+	}, func(r *stagetest.Run) { r.Expect("Time series", count(&r.Snapshot)) })
 }

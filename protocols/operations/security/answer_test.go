@@ -14,10 +14,10 @@ func TestAnswer(t *testing.T) {
 		}
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Payments made", count,
-		stagetest.Ending{Incidents: "Replay a payment", Verdict: engine.Broken, Says: "A replayed request pays $10 to shop1 again"},
-		stagetest.Ending{Settings: "nonce=true", Incidents: "Replay a payment", Verdict: engine.Good, Says: "already paid this nonce"},
-		stagetest.Ending{Incidents: "Forge a payment", Verdict: engine.Broken, Says: "pays $100 to Mallory"},
-		stagetest.Ending{Settings: "deputy=own-rights", Incidents: "Confuse the deputy", Verdict: engine.Broken, Says: "overwrite sysx/bill"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Replay a payment", Verdict: engine.Broken, Says: "A replayed request pays $10 to shop1 again"},
+		{Settings: "nonce=true", Incidents: "Replay a payment", Verdict: engine.Good, Says: "already paid this nonce"},
+		{Incidents: "Forge a payment", Verdict: engine.Broken, Says: "pays $100 to Mallory"},
+		{Settings: "deputy=own-rights", Incidents: "Confuse the deputy", Verdict: engine.Broken, Says: "overwrite sysx/bill"},
+	}, func(r *stagetest.Run) { r.Expect("Payments made", count(&r.Snapshot)) })
 }

@@ -12,9 +12,9 @@ func TestAnswer(t *testing.T) {
 		_, n = sums(started(&s.Global))
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Recorded in flight", count,
-		stagetest.Ending{Incidents: "Take a snapshot", Verdict: engine.Good, Says: "$286 in balances and $14 in flight"},
-		stagetest.Ending{Incidents: "Skip the markers", Verdict: engine.Broken, Says: "add up to $268"},
-		stagetest.Ending{Settings: "order=any", Incidents: "Delay a marker", Verdict: engine.Broken, Says: "adds up to $320"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Take a snapshot", Verdict: engine.Good, Says: "$286 in balances and $14 in flight"},
+		{Incidents: "Skip the markers", Verdict: engine.Broken, Says: "add up to $268"},
+		{Settings: "order=any", Incidents: "Delay a marker", Verdict: engine.Broken, Says: "adds up to $320"},
+	}, func(r *stagetest.Run) { r.Expect("Recorded in flight", count(&r.Snapshot)) })
 }

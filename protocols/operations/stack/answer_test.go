@@ -14,9 +14,9 @@ func TestAnswer(t *testing.T) {
 		}
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Orders confirmed", count,
-		stagetest.Ending{Incidents: "Kill the primary", Verdict: engine.Broken, Says: "2 confirmed orders were lost in the failover"},
-		stagetest.Ending{Settings: "copies=sync", Incidents: "Kill the primary", Verdict: engine.Degraded, Says: "s2 waits for a replica"},
-		stagetest.Ending{Incidents: "Kill an app server", Verdict: engine.Good, Says: "works without a1"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Kill the primary", Verdict: engine.Broken, Says: "2 confirmed orders were lost in the failover"},
+		{Settings: "copies=sync", Incidents: "Kill the primary", Verdict: engine.Degraded, Says: "s2 waits for a replica"},
+		{Incidents: "Kill an app server", Verdict: engine.Good, Says: "works without a1"},
+	}, func(r *stagetest.Run) { r.Expect("Orders confirmed", count(&r.Snapshot)) })
 }

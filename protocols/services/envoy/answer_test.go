@@ -14,8 +14,8 @@ func TestAnswer(t *testing.T) {
 		}
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Failed requests", count,
-		stagetest.Ending{Incidents: "Break three hosts", Verdict: engine.Degraded, Says: "n17 returns 5xx, but stays in rotation"},
-		stagetest.Ending{Settings: "max-ejection=50%", Incidents: "Break three hosts", Verdict: engine.Good, Says: "All 3 broken hosts are out of rotation"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Break three hosts", Verdict: engine.Degraded, Says: "n17 returns 5xx, but stays in rotation"},
+		{Settings: "max-ejection=50%", Incidents: "Break three hosts", Verdict: engine.Good, Says: "All 3 broken hosts are out of rotation"},
+	}, func(r *stagetest.Run) { r.Expect("Failed requests", count(&r.Snapshot)) })
 }

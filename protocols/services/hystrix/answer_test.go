@@ -14,10 +14,10 @@ func TestAnswer(t *testing.T) {
 		}
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Fallbacks served", count,
-		stagetest.Ending{Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "opens after 5 s, and calls then get the fallback"},
-		stagetest.Ending{Settings: "fallback=none", Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "92 calls got an error"},
-		stagetest.Ending{Incidents: "Fail 30% of calls", Verdict: engine.Degraded, Says: "The circuit is closed"},
-		stagetest.Ending{Incidents: "Hang the dependency, then Repair everything", Verdict: engine.Good, Says: "until a probe succeeded"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "opens after 5 s, and calls then get the fallback"},
+		{Settings: "fallback=none", Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "92 calls got an error"},
+		{Incidents: "Fail 30% of calls", Verdict: engine.Degraded, Says: "The circuit is closed"},
+		{Incidents: "Hang the dependency; Repair everything", Verdict: engine.Good, Says: "until a probe succeeded"},
+	}, func(r *stagetest.Run) { r.Expect("Fallbacks served", count(&r.Snapshot)) })
 }

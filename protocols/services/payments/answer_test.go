@@ -14,9 +14,9 @@ func TestAnswer(t *testing.T) {
 		}
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Results replayed", count,
-		stagetest.Ending{Incidents: "Lose responses", Verdict: engine.Broken, Says: "5 orders were charged more than once"},
-		stagetest.Ending{Settings: "generate-keys=true", Incidents: "Lose responses", Verdict: engine.Degraded, Says: "but responses are still missing"},
-		stagetest.Ending{Settings: "generate-keys=true", Incidents: "Lose responses, then Repair everything", Verdict: engine.Good, Says: "No order is charged twice"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Lose responses", Verdict: engine.Broken, Says: "5 orders were charged more than once"},
+		{Settings: "generate-keys=true", Incidents: "Lose responses", Verdict: engine.Degraded, Says: "but responses are still missing"},
+		{Settings: "generate-keys=true", Incidents: "Lose responses; Repair everything", Verdict: engine.Good, Says: "No order is charged twice"},
+	}, func(r *stagetest.Run) { r.Expect("Results replayed", count(&r.Snapshot)) })
 }

@@ -14,11 +14,11 @@ func TestAnswer(t *testing.T) {
 		}
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Confirmed", count,
-		stagetest.Ending{Incidents: "Reboot the broker", Verdict: engine.Broken, Says: "5 confirmed messages were lost when n1 crashed"},
-		stagetest.Ending{Settings: "persistent=true", Incidents: "Reboot the broker", Verdict: engine.Good, Says: "Every confirmed message"},
-		stagetest.Ending{Settings: "persistent=true", Incidents: "Publish a burst", Verdict: engine.Broken, Says: "lost when the queue overflowed"},
-		stagetest.Ending{Settings: "ack=auto", Incidents: "Kill a consumer", Verdict: engine.Broken, Says: "acked before it was processed"},
-		stagetest.Ending{Incidents: "Send poison", Verdict: engine.Degraded, Says: "bad has failed 4 times"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Reboot the broker", Verdict: engine.Broken, Says: "5 confirmed messages were lost when n1 crashed"},
+		{Settings: "persistent=true", Incidents: "Reboot the broker", Verdict: engine.Good, Says: "Every confirmed message"},
+		{Settings: "persistent=true", Incidents: "Publish a burst", Verdict: engine.Broken, Says: "lost when the queue overflowed"},
+		{Settings: "ack=auto", Incidents: "Kill a consumer", Verdict: engine.Broken, Says: "acked before it was processed"},
+		{Incidents: "Send poison", Verdict: engine.Degraded, Says: "bad has failed 4 times"},
+	}, func(r *stagetest.Run) { r.Expect("Confirmed", count(&r.Snapshot)) })
 }

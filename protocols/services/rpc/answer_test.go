@@ -12,8 +12,8 @@ func TestAnswer(t *testing.T) {
 		eachCaller(&s.Global, 0, func(c *caller) { n += c.late })
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Late responses", count,
-		stagetest.Ending{Incidents: "Pause the backend", Verdict: engine.Degraded, Says: "The fault ended 9 s ago, but retries keep n1 overloaded"},
-		stagetest.Ending{Settings: "max-tokens=10", Incidents: "Pause the backend", Verdict: engine.Good, Says: "Calls succeed again"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Pause the backend", Verdict: engine.Degraded, Says: "The fault ended 9 s ago, but retries keep n1 overloaded"},
+		{Settings: "max-tokens=10", Incidents: "Pause the backend", Verdict: engine.Good, Says: "Calls succeed again"},
+	}, func(r *stagetest.Run) { r.Expect("Late responses", count(&r.Snapshot)) })
 }

@@ -14,8 +14,8 @@ func TestAnswer(t *testing.T) {
 		}
 		return n
 	}
-	stagetest.CheckEndings(t, &Protocol, "Shed (429)", count,
-		stagetest.Ending{Incidents: "Slow /pictures", Verdict: engine.Broken, Says: "/pictures fills the gateway, so 100% of /checkout"},
-		stagetest.Ending{Settings: "max-connections=20", Incidents: "Slow /pictures", Verdict: engine.Degraded, Says: "/checkout keeps working"},
-	)
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Slow /pictures", Verdict: engine.Broken, Says: "/pictures fills the gateway, so 100% of /checkout"},
+		{Settings: "max-connections=20", Incidents: "Slow /pictures", Verdict: engine.Degraded, Says: "/checkout keeps working"},
+	}, func(r *stagetest.Run) { r.Expect("Shed (429)", count(&r.Snapshot)) })
 }
