@@ -43,6 +43,9 @@ type Incident struct {
 	// When, if set, ties the incident to a phase of the protocol. After a press, the run goes on until When holds and Lines applies, and
 	// the actions happen there. If that takes longer than the sandbox's Settle, the incident is refused.
 	When func(s *Snapshot) bool
+	// Missed, if set, reports that the phase for the incident is over for good, as in a protocol that decides only once. A press then
+	// rewinds the run to one Warmup after its last action, provided that the incident applies there and is not missed there too.
+	Missed func(s *Snapshot) bool
 
 	// Question replaces the sandbox's as the page's headline, from this incident on. It has at most 52 characters, and is optional.
 	Question string

@@ -1,6 +1,10 @@
 package paxosspec
 
-import "quorumlab/protocols/engine"
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+)
 
 // sandbox slows the actions down to seconds. The first ballot starts at once, and the others wait for an incident to start them.
 func sandbox() *engine.Sandbox {
@@ -16,7 +20,7 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Start a new ballot", Chapter: "A new ballot starts", Icon: "command", When: decided, Lines: startBallot},
-			{Title: "Preempt the ballot", Chapter: "A higher ballot starts", Icon: "command", Lines: preempt,
+			{Title: "Preempt the ballot", Chapter: "A higher ballot starts", Icon: "command", Lines: preempt, Missed: voted,
 				Question: "Can a ballot be stopped before it chooses?"},
 		},
 		Warmup: 100 * engine.Millisecond,
@@ -28,6 +32,12 @@ func sandbox() *engine.Sandbox {
 func decided(s *engine.Snapshot) bool {
 	n := nodeOf(s)
 	return n != nil && (len(n.chosen()) > 0 || n.began(1))
+}
+
+// voted holds once an acceptor has voted, after which a higher ballot may come too late.
+func voted(s *engine.Snapshot) bool {
+	n := nodeOf(s)
+	return n != nil && slices.ContainsFunc(n.acceptors, func(a acceptor) bool { return a.maxVBal != none })
 }
 
 // preempt starts the next ballot while no value is chosen.

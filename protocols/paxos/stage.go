@@ -70,7 +70,8 @@ func (h *history) drawProposer(s *engine.Scene, p proposal) *engine.Card {
 	if up && n.own != "" {
 		p.wanted = engine.Plain(n.own)
 	}
-	wanted := wants.Value(engine.BoldChip, "%", p.wanted)
+	wanted, first := wants.Value(engine.BoldChip, "%", p.wanted), p.by.Index()
+	wants.Note = engine.Sprint("owns ballots %, %, %, …", first, first+h.acceptors, first+2*h.acceptors)
 
 	switch {
 	case h.hidden(p.by):

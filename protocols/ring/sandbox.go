@@ -19,6 +19,10 @@ func sandbox() *engine.Sandbox {
 		}
 		return []string{"command " + ids[1].String() + " elect"}
 	}
+	// An incident that needs the election rewinds the run once it is over.
+	early := func(in engine.Incident) engine.Incident {
+		return incident.Before(func(s *engine.Snapshot) bool { return len(incident.Status("leader")(s)) > 0 }, in)
+	}
 	return &engine.Sandbox{
 		Question: "How does a ring find its highest ID?",
 		Scenario: "cluster ring process=6 numbers=3,1,6,2,5,4 latency=300ms seed=1\n",
@@ -28,9 +32,11 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Start an election", Chapter: "% starts an election", Icon: "command", Lines: incident.First(inRingOrder, "command % elect")},
-			{Title: "Start everywhere", Chapter: "All processes start", Icon: "command", Lines: incident.All(idle, "command % elect")},
-			incident.Between(nil, incident.Pause("Pause the highest ID", highest, 2*engine.Second), elect),
-			incident.Asking("A process crashes. Can the ring still elect?", incident.Between(nil, incident.Crash("Kill the highest ID", highest), elect)),
+			early(engine.Incident{Title: "Start everywhere", Chapter: "All processes start", Icon: "command",
+				Lines: incident.All(idle, "command % elect")}),
+			early(incident.Between(nil, incident.Pause("Pause the highest ID", highest, 2*engine.Second), elect)),
+			early(incident.Asking("A process crashes. Can the ring still elect?",
+				incident.Between(nil, incident.Crash("Kill the highest ID", highest), elect))),
 		},
 		Warmup: 100 * engine.Millisecond,
 		Settle: 8 * engine.Second,

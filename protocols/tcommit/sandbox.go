@@ -14,14 +14,20 @@ func sandbox() *engine.Sandbox {
 			{Param: "decide-abort", Name: "abort delay", Choices: []string{"4s", "1h"}},
 		},
 		Incidents: []engine.Incident{
-			{Title: "Abort at an RM", Chapter: "An RM aborts", Icon: "command", Lines: fireFirst[DecideAbort]},
+			{Title: "Abort at an RM", Chapter: "An RM aborts", Icon: "command", Lines: fireFirst[DecideAbort], Missed: hasDecided},
 			{Title: "Commit at an RM", Chapter: "An RM commits", Icon: "command", Question: "One RM commits. Can another still abort?",
-				Lines: commitFirst, When: func(s *engine.Snapshot) bool { return fireFirst[DecideCommit](s) != nil }},
-			{Title: "Prepare an RM", Chapter: "An RM prepares", Icon: "command", Lines: fireFirst[Prepare], Question: "Does preparing decide the outcome?"},
+				Lines: commitFirst, Missed: hasDecided, When: func(s *engine.Snapshot) bool { return fireFirst[DecideCommit](s) != nil }},
+			{Title: "Prepare an RM", Chapter: "An RM prepares", Icon: "command", Question: "Does preparing decide the outcome?",
+				Lines: fireFirst[Prepare], Missed: func(s *engine.Snapshot) bool { return hasDecided(s) || fireFirst[Prepare](s) == nil }},
 		},
 		Warmup: 500 * engine.Millisecond,
 		Settle: 10 * engine.Second,
 	}
+}
+
+func hasDecided(s *engine.Snapshot) bool {
+	_, n := specification(s)
+	return n.count(committed)+n.count(aborted) > 0
 }
 
 // commitFirst also applies while RMs are still working, so that the incident can wait for them.

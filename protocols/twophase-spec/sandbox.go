@@ -9,7 +9,7 @@ import (
 func sandbox() *engine.Sandbox {
 	heal := incident.Heal()
 	heal.Repairs = false // a lost decision is never resent
-	return &engine.Sandbox{
+	box := &engine.Sandbox{
 		Question: "One RM aborts. Can another still commit?",
 		Scenario: "cluster twophase-spec rm=3 rm-prepare=tail(2s,1h) rm-choose-to-abort=1h tm-commit=1s tm-abort=1h latency=500ms seed=38\n",
 		Settings: []engine.Setting{
@@ -26,11 +26,17 @@ func sandbox() *engine.Sandbox {
 				Question: "Every RM prepares. Who decides?"},
 			incident.Asking("The TM crashes. Can a prepared RM decide?", incident.Crash("Kill the TM", incident.Role("tm"))),
 			isolateAndAbort(),
-			heal,
 		},
 		Warmup: 500 * engine.Millisecond,
 		Settle: 10 * engine.Second,
 	}
+	// With some settings, the RMs all prepare without the reader.
+	allVoted := func(s *engine.Snapshot) bool { return len(incident.Status("working")(s)) == 0 }
+	for i, in := range box.Incidents {
+		box.Incidents[i] = incident.Before(allVoted, in)
+	}
+	box.Incidents = append(box.Incidents, heal)
+	return box
 }
 
 // isolateAndAbort keeps the TM's decision from a prepared RM.

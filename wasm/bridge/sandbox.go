@@ -56,10 +56,17 @@ func (s *session) sandboxState(d *doc, k sim.EventID) error {
 			d.str(s.script.Cluster.Setting(setting.Param))
 		}
 	})
-	snapshot := w.Snapshot(nil)
+	open := w.Ending() == nil && s.mirror == nil && s.challenge == nil
+	snapshot, applies := w.Snapshot(nil), make([]bool, len(box.Incidents))
+	for i, in := range box.Incidents {
+		applies[i] = open && len(in.Lines(snapshot)) > 0
+	}
 	d.klist("available", func() {
-		for _, in := range box.Incidents {
-			d.bool(w.Ending() == nil && s.mirror == nil && s.challenge == nil && len(in.Lines(snapshot)) > 0)
+		for i := range box.Incidents {
+			if open && !applies[i] { // this seeks, which invalidates the snapshot
+				_, _, applies[i] = sandbox.Rewind(s.rec, k, &box.Incidents[i])
+			}
+			d.bool(applies[i])
 		}
 	})
 	return nil
@@ -82,6 +89,10 @@ func (s *session) incident(d *doc, k sim.EventID, args []string) error {
 	}
 	if s.challenge != nil {
 		return errors.New("incident: incidents are not available in a challenge")
+	}
+	earlier, at, rewound := sandbox.Rewind(s.rec, k, &incidents[i])
+	if rewound {
+		k, t = earlier, int64(at)
 	}
 	w, err := s.rec.Seek(k)
 	if err != nil {
@@ -120,6 +131,9 @@ func (s *session) incident(d *doc, k sim.EventID, args []string) error {
 		pressed = s.rec.Head().Count()
 	}
 	s.run(d, pressed)
+	if rewound {
+		d.kint("rewound", int64(at))
+	}
 	return nil
 }
 

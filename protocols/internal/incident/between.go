@@ -12,6 +12,12 @@ func Asking(question string, i engine.Incident) engine.Incident {
 	return i
 }
 
+// Before returns an incident that rewinds the run if it is pressed once a condition holds. See [engine.Incident.Missed].
+func Before(missed func(*engine.Snapshot) bool, i engine.Incident) engine.Incident {
+	i.Missed = missed
+	return i
+}
+
 // Between returns an incident with further actions before and after its own. Either function may be nil. It applies whenever the
 // original does.
 func Between(before func(*engine.Snapshot) []string, i engine.Incident, after func(*engine.Snapshot) []string) engine.Incident {

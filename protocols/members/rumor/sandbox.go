@@ -20,8 +20,8 @@ func sandbox() *engine.Sandbox {
 		Incidents: []engine.Incident{
 			{Title: "Start a rumor", Chapter: "% starts a rumor", Icon: "command", Lines: tell},
 			incident.Between(nil, engine.Incident{Title: "Kill every 4th site", Chapter: "A quarter of sites crash", Icon: "crash",
-				Question: "Does a rumor get around crashed sites?", Lines: incident.All(everyFourth, "crash %")}, tellIfNew),
-			{Title: "Kill the spreaders", Chapter: "The spreaders crash", Icon: "crash", Lines: killSpreaders,
+				Question: "Does a rumor get around crashed sites?", Lines: incident.All(everyFourth, "crash %"), Missed: diedOut}, tellIfNew),
+			{Title: "Kill the spreaders", Chapter: "The spreaders crash", Icon: "crash", Lines: killSpreaders, Missed: diedOut,
 				Question: "Does a rumor outlive the sites that spread it?"},
 			incident.Restart("Restart sites"),
 		},
@@ -33,6 +33,10 @@ func sandbox() *engine.Sandbox {
 
 func everyFourth(s *engine.Snapshot) []engine.NodeID {
 	return s.Select(func(m engine.Member) bool { return m.ID.Index()%4 == 0 })
+}
+
+func diedOut(s *engine.Snapshot) bool {
+	return anyKnows(s.Running) && len(incident.Status("spreading")(s)) == 0
 }
 
 func tell(s *engine.Snapshot) []string {

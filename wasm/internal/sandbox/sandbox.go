@@ -3,6 +3,7 @@
 package sandbox
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -45,6 +46,30 @@ func Await(w *sim.World, in *engine.Incident) {
 	}
 	for limit := w.Now() + engine.Time(Settle(w.Protocol())); len(lines(w, in)) == 0 && w.Next(limit); {
 	}
+}
+
+// Rewind returns the earlier event and time at which to apply an incident that is pressed after event k, when its phase is over. That is
+// one warm-up after the last action, so no action is undone. ok is false if there is no need to go back, or if it would not help.
+func Rewind(rec *sim.Recording, k sim.EventID, in *engine.Incident) (to sim.EventID, at engine.Time, ok bool) {
+	if in.Missed == nil {
+		return 0, 0, false
+	}
+	w, err := rec.Seek(k)
+	if err != nil || !in.Missed(w.Snapshot(nil)) {
+		return 0, 0, false
+	}
+	if n := w.Actions(); n > 0 {
+		at = rec.Actions()[n-1].At.At
+	}
+	at += engine.Time(Of(w.Protocol()).Warmup)
+	if to = rec.CountTo(sim.Position{At: at, Place: math.MaxInt}); to >= k {
+		return 0, 0, false
+	}
+	if w, err = rec.Seek(to); err != nil {
+		return 0, 0, false
+	}
+	s := w.Snapshot(nil)
+	return to, at, !in.Missed(s) && len(in.Lines(s)) > 0
 }
 
 // lines returns an incident's actions in a world, or nil if it does not apply there or is not in its phase.

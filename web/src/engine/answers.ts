@@ -310,6 +310,8 @@ export interface Run {
   at?: number;
   /** In the response to until: whether the goal was reached. */
   found?: boolean;
+  /** In the response to an incident whose phase was over: the earlier time at which it applies. */
+  rewound?: number;
   ended?: { reason: EndReason; name?: string; text: string; event?: number };
   expect?: Expectation[];
   hash: string;

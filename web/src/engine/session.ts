@@ -168,11 +168,16 @@ export class Session {
     return "";
   }
 
+  /** The time to which the last action rewound the run, if it did. */
+  rewound: number | undefined;
+
   /** Applies an action, or the sandbox's incident with that index, after k events at time t. Discards everything later, and returns the event to show. */
   async act(k: number, t: number, action: string | number): Promise<number> {
     const place = `${this.id} ${k} ${Math.floor(t)}`;
     this.#target = 0;
-    const at = this.#apply(await (typeof action === "number" ? this.ask<Run>(`incident ${place} ${action}`) : this.ask<Run>(`act ${place}`, action)));
+    const run = await (typeof action === "number" ? this.ask<Run>(`incident ${place} ${action}`) : this.ask<Run>(`act ${place}`, action));
+    const at = this.#apply(run);
+    this.rewound = run.rewound;
     this.wanted = Math.max(this.run.timeOf(at), this.deadline ?? 0);
     return at;
   }

@@ -2,10 +2,11 @@
 
 import { icon, type IconName } from "../draw/index";
 import { Refused } from "../engine/failures";
+import { span } from "../engine/time";
 import type { Notice } from "../figure/notice";
 import type { Player } from "../figure/player";
 import { shows } from "../story/cruise";
-import { unknownIncident } from "../words/sandbox";
+import { rewoundTo, unknownIncident } from "../words/sandbox";
 
 /** What starting an incident needs from the figure. */
 export interface IncidentHost {
@@ -31,6 +32,8 @@ export async function startIncident(host: IncidentHost, incident: number): Promi
   try {
     player.show(await player.session.act(player.k, player.t, incident));
     player.play();
+    const { rewound } = player.session;
+    if (rewound !== undefined) host.notice.brief(rewoundTo(span(rewound)), false);
   } catch (e) {
     if (e instanceof Refused) host.notice.brief(e.message, false);
     else host.failed(e as Error);
