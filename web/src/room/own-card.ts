@@ -22,14 +22,15 @@ export class OwnCard {
     this.#width = new Width(this.element, resized);
   }
 
-  /** Draws the node's card, or hides the element if the node has none with widgets. */
+  /** Draws the node's card and its facets, or hides the element if the node has none with widgets. */
   update({ decl, frame, t }: View, id: string): void {
     const card = frame.stage?.cards.find((c) => c.id === id && (c.widgets ?? c.parts)), width = this.#width.told;
     this.element.hidden = !card;
     if (!card || !width || (card === this.#drawn?.card && width === this.#drawn.width)) return;
     this.#drawn = { card, width };
-    setAttr(this.element, "aria-label", `${card.title}: ${staged()?.cardText(card) ?? ""}`);
-    const { group: _group, ...alone } = card, nodes = frame.nodes.filter((n) => n.id === id);
-    this.#drawing.render({ decl, t, width: width + 2 * margin, flying: [], changed: new Set(), frame: { ...frame, nodes, links: [], stage: { cards: [alone], thumbnail: [] } } });
+    const cards = (frame.stage?.cards ?? []).filter((c) => c === card || c.id.startsWith(`${id}/`)).map(({ group: _group, ...alone }) => alone);
+    setAttr(this.element, "aria-label", cards.map((c) => `${c.title}: ${staged()?.cardText(c) ?? ""}`).join(" "));
+    const nodes = frame.nodes.filter((n) => n.id === id);
+    this.#drawing.render({ decl, t, width: width + 2 * margin, flying: [], changed: new Set(), frame: { ...frame, nodes, links: [], stage: { cards, thumbnail: [] } } });
   }
 }
