@@ -6,11 +6,15 @@ import (
 	"quorumlab/protocols/stores/transactions/internal/db"
 )
 
-// The sandbox has no load: the reader's statements are the only ones.
+// opening is what the first two sessions run when the sandbox opens. It starts no transaction, so an incident can queue behind it.
+const opening = "SHOW transaction_isolation"
+
+// The sandbox has no load: all other statements are the reader's.
 func sandbox() *engine.Sandbox {
 	return &engine.Sandbox{
 		Question: "Can two correct transactions break a rule?",
-		Scenario: "cluster transactions default-transaction-isolation=repeatable-read latency=10ms seed=1\n",
+		Scenario: "cluster transactions default-transaction-isolation=repeatable-read latency=10ms seed=1\n" +
+			"command c1 sql " + engine.Quote(opening) + "\ncommand c2 sql " + engine.Quote(opening) + "\n",
 		Settings: []engine.Setting{
 			{Param: "default-transaction-isolation", Name: "default_transaction_isolation",
 				Choices: []string{"read-uncommitted", "read-committed", "repeatable-read", "serializable"}},
@@ -39,7 +43,7 @@ func inSessions(most int, command string, transaction func(*Params, engine.NodeI
 	return func(s *engine.Snapshot) (lines []string) {
 		p := s.Params.(Params)
 		for _, id := range s.OfRole("client") {
-			if c, started := engine.Find[*client](&s.Global, id); s.Member(id).Down || started && (c.status != db.Idle || c.query != "") {
+			if c, started := engine.Find[*client](&s.Global, id); s.Member(id).Down || started && (c.status != db.Idle || c.query != "" && c.query != opening) {
 				continue
 			}
 			if lines = append(lines, "command "+id.String()+" "+command+" "+engine.Quote(transaction(&p, id))); len(lines) == most {

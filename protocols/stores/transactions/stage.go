@@ -2,6 +2,7 @@ package transactions
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/stores/transactions/internal/db"
@@ -93,8 +94,8 @@ func drawConsole(s *engine.Scene, card *engine.Card, id engine.NodeID, database 
 		c = &client{}
 	}
 	console.Prompt, console.Lines = c.prompt(), slices.Clone(c.transcript)
-	if len(console.Lines) == 0 {
-		console.Lines = []engine.ConsoleLine{{Text: p.greeting(id)}}
+	if len(console.Lines) == 0 || strings.HasPrefix(console.Lines[0].Text, opening) {
+		console.Lines = slices.Insert(console.Lines, 0, engine.ConsoleLine{Text: p.greeting(id)})
 	}
 	switch member := s.Member(id); {
 	case member.Down:
@@ -103,7 +104,7 @@ func drawConsole(s *engine.Scene, card *engine.Card, id engine.NodeID, database 
 		console.Busy = "paused"
 	case len(c.waiting.For) > 0:
 		console.Busy = engine.Sprint("waiting for % to release %", db.Names(c.waiting.For), c.waiting.Key)
-	case c.query != "":
+	case c.query != "" && c.query != opening: // a page that opens paused must accept typing
 		console.Busy = "waiting for the server"
 	}
 	for rest := c.script; len(rest) > 0; {

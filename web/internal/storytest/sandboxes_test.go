@@ -86,8 +86,7 @@ func TestNoSandboxStandsStillForTwoSeconds(t *testing.T) {
 		}
 	}
 	for name, got := range play(t, sandboxes) {
-		waitsForTyping := name == "transactions"
-		if (got.Changes == 0) != waitsForTyping || got.LongestStillMs >= 2000 || got.Stopped || got.Restarts > 0 {
+		if got.Changes == 0 || got.LongestStillMs >= 2000 || got.Stopped || got.Restarts > 0 {
 			t.Errorf("%s, in its first 4 s of playback: %+v", name, got)
 		}
 	}
