@@ -14,7 +14,7 @@ func TestTheStageShowsALostRecordWithoutMovingItsCards(t *testing.T) {
 		p.run(`window.before = ` + cardBoxes + `; lab.figure.seek(9_010_000)`)
 		p.until("the old leader holds the lost record", `$('[data-card=n1] .sg-cell.is-lost')?.textContent === 'm1' && $('[data-card=n1] .sg-card.is-down')`)
 		p.must("no card has moved", `before === `+cardBoxes)
-		p.until("a screen reader gets the same facts", `$$('.cluster [role=option]').some(o => /^n2,.*Broker, leads P0; P0 leader, 0 entries.*ISR 2,3, m1 \(lost\)/.test(o.textContent))`)
+		p.until("a screen reader gets the same facts", `$$('.cluster [role=option]').some(o => /^n2,.*Broker, leads P0; P0 leader, 0 entries.*ISR n2,n3, m1 \(lost\)/.test(o.textContent))`)
 		p.click(`$('[data-card=n2] .sg-box')`)
 		p.until("a press selects the broker", `lab.figure.shown().chosen?.id === 'n2'`)
 	}

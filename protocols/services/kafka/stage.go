@@ -207,7 +207,7 @@ func (s *topicScene) replica(log *engine.Widget, n *broker, i int, r *replica) *
 	current := &s.metadata.Partitions[i]
 	switch {
 	case r.Leader.ID == n.ID && (current.Leader.ID == n.ID || !s.Member(n.ID).Down):
-		line.Role, line.Shape, line.Epoch, line.Note = "leader", engine.Double, int64(r.Leader.LeaderEpoch), "ISR "+brokerNumbers(r.ISR)
+		line.Role, line.Shape, line.Epoch, line.Note = "leader", engine.Double, int64(r.Leader.LeaderEpoch), "ISR "+joinIDs(r.ISR)
 	case slices.Contains(current.ISR, n.ID):
 		line.Role, line.Shape = "follower", engine.Circle
 	default:
@@ -227,15 +227,6 @@ func (s *topicScene) replica(log *engine.Widget, n *broker, i int, r *replica) *
 		}
 	}
 	return line
-}
-
-// brokerNumbers prints broker IDs as Kafka's tools do: "1,2,3".
-func brokerNumbers(ids []engine.NodeID) string {
-	numbers := make([]string, len(ids))
-	for i, id := range ids {
-		numbers[i] = strconv.Itoa(id.Index())
-	}
-	return strings.Join(numbers, ",")
 }
 
 func (s *topicScene) consumer(n *consumer) *engine.Card {

@@ -12,7 +12,7 @@ import (
 func TestTheStageShowsALostRecordOnBothLeaders(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/acks-1.txt", -1)
 	stagetest.Shows(t, s, "n1", "Broker fenced", "P0 not in ISR m1[lost]")
-	stagetest.Shows(t, s, "n2", "Broker leads P0", "P0 leader m1[lost] ISR 2,3")
+	stagetest.Shows(t, s, "n2", "Broker leads P0", "P0 leader m1[lost] ISR n2,n3")
 	if line := stagetest.Card(t, s, "n2").Widgets[0].Lines[0]; line.Length != 0 || len(line.Gone) != 1 {
 		t.Errorf("the new leader has %d records and %d gone; want 0 and 1", line.Length, len(line.Gone))
 	}

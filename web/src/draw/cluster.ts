@@ -1,5 +1,6 @@
 // The cluster: nodes in their layout, links and what has become of them, messages on their way.
 
+import { timed } from "../words/numbers";
 import { shapeOf, toneClass } from "./ink";
 import { labelSizes, placeLabels, type LabelSizes, type LabelSpot } from "./labels";
 import { LinkMark, type WayState } from "./link";
@@ -285,7 +286,7 @@ function linkSays(scene: Scene, p: Plan): LinkSays[] {
     const a = p.places.get(from), b = p.places.get(to);
     if (!says || !a || !b || said.has(`${to} ${from} ${says}`)) continue;
     said.add(`${from} ${to} ${says}`);
-    all.push({ from: a, to: b, text: says });
+    all.push({ from: a, to: b, text: timed(says) });
   }
   return all;
 }

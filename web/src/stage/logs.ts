@@ -77,16 +77,18 @@ function drawLine(pen: Pen, w: Widget, line: StageLine, grid: Grid, from: number
 function drawNotes(pen: Pen, barName: string, line: StageLine, { width, left, cellWidth }: Grid, from: number, end: number): void {
   const x = (i: number): number => left + (i - from) * cellWidth, y = cellHeight + 11.5, taken: [number, number][] = [];
   const claim = (x0: number, w: number): boolean => x0 >= 0 && x0 + w <= width + 2 && !taken.some(([a, b]) => x0 < b + 2 && a < x0 + w + 2) && taken.push([x0, x0 + w]) > 0;
-  const write = (style: string, text: string, ...places: ((w: number) => number)[]): void => {
+  const write = (style: string, text: string, ...places: ((w: number) => number)[]): boolean => {
     const w = widthOf(text, style), at = places.map((place) => place(w)).find((x0) => claim(x0, w));
     if (at !== undefined) pen.text(style, at, y, text);
+    return at !== undefined;
   };
   const gone = (line.gone ?? []).filter((c) => (c.at ?? 0) >= from && (c.at ?? 0) < end), last = Math.max(...gone.map((c) => c.at ?? 0));
   for (const c of gone) {
-    pen.cell(c, { x: x(c.at ?? 0), y: cellHeight + 1, w: cellWidth - 2, h: noteHeight + 1 });
+    pen.cell(c, { x: x(c.at ?? 0), y: cellHeight - 1, w: cellWidth - 2, h: noteHeight });
     taken.push([x(c.at ?? 0), x(c.at ?? 0) + cellWidth - 2]);
   }
-  if (gone.length) write("t-xs t-b t-fault", Say.lost((line.gone?.length ?? 0) - gone.length), () => x(last + 1) + 2);
+  const hidden = (line.gone?.length ?? 0) - gone.length, after = (): number => x(last + 1) + 2;
+  if (gone.length && !write("t-xs t-b t-fault", Say.lost(hidden, line.name), after)) write("t-xs t-b t-fault", Say.lost(hidden), after);
   if (line.note) write("t-xs t-dim", line.note, () => (width >= roomyWidth ? 16 : 0));
   if (line.bar !== undefined && (line.shape === "double" || !line.role)) {
     const name = `${barName} ${line.bar}`, at = x(line.bar);

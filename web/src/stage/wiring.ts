@@ -2,6 +2,7 @@
 
 import type { Frame, LinkFrame } from "../engine/answers";
 import type { Card, Stage, StageLink } from "../engine/stage";
+import { timed } from "../words/numbers";
 import type { Box, Layout } from "./box";
 import { lineOf } from "./card";
 import { center, legsOf, onLeg, type Leg, type Point } from "./geometry";
@@ -41,7 +42,7 @@ export class Wiring {
       drawn.add(key);
       joined.add(`${from} ${to}`).add(`${to} ${from}`);
       const state = fault?.state ?? (link.state !== "failing" && (down.has(from) || down.has(to)) ? "idle" : link.state === "quiet" ? undefined : link.state);
-      this.wires.push({ link, legs: legsOf(points), from, to, state, extra, inRing: [a, b].some((end) => this.#box(end)?.kind === "disc"), label: fault ? fault.says : state === "idle" && link.state !== "idle" ? undefined : link.label });
+      this.wires.push({ link, legs: legsOf(points), from, to, state, extra, inRing: [a, b].some((end) => this.#box(end)?.kind === "disc"), label: fault ? fault.says && timed(fault.says) : state === "idle" && link.state !== "idle" ? undefined : link.label });
     };
     for (const link of this.#links) {
       if (link.state === "quiet") continue;

@@ -5,7 +5,7 @@ import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon, type IconName } from "../draw/index";
 import { make } from "../draw/svg";
 import type { Chapter, Verdict } from "../engine/story";
-import { moment, span } from "../engine/time";
+import { moment } from "../engine/time";
 import { button } from "../figure/play-buttons";
 import { speedText } from "../figure/speed";
 import type { Hands, Part, View } from "../figure/view";
@@ -115,7 +115,7 @@ export class Chapters implements Part {
   #drawNames({ chapters, stretches }: Scale, k: number, at: number): void {
     const names = chapters.map((c, i) => {
       const wait = stretches[i]?.reduce((sum, s) => (s.wait ? sum + s.to - s.from : sum), 0) ?? 0, harm = c.harm && c.harm.event <= k ? c.harm.text : "";
-      return { verdict: verdictAt(c, k), title: harm ? `${c.title}: ${harm}` : c.title, sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? span(c.t) : `${span(c.t)}, ${Say.skips(hms(wait))}` };
+      return { verdict: verdictAt(c, k), title: harm ? `${c.title}: ${harm}` : c.title, sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? moment(c.t) : `${moment(c.t)}, ${Say.skips(hms(wait))}` };
     }).filter((n) => n.title);
     const key = JSON.stringify([names, at]), list = this.#names;
     if (key === this.#namesKey) return;

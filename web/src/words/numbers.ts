@@ -31,3 +31,9 @@ export function time(us: number, always = false): string {
   const unit = us < 10_000 ? 100 : us < 1e6 ? 1000 : us < minute || always ? 10_000 : 1e6, t = us - (us % unit);
   return us < 1e6 ? `${t / 1000} ms` : hms(t, 2, always);
 }
+
+const unitSizes: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, m: minute, h: 60 * minute };
+
+/** timed rewrites a scenario's durations for prose: "60ms" as "60 ms", "90s" as "1 min 30 s". */
+export const timed = (text = ""): string =>
+  text.replace("..", " to ").replace(/\b(\d+(?:\.\d+)?)(ms|s|m|h)\b/g, (_, n: string, unit: string) => time(Math.round(Number(n) * (unitSizes[unit] ?? 0))));

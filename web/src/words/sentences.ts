@@ -4,7 +4,7 @@
 import { value, words } from "../engine/scenario-lines";
 import type { RunModel } from "../engine/run";
 import type { RunEvent } from "../engine/answers";
-import { minute, time } from "./numbers";
+import { timed } from "./numbers";
 
 /** A message's kind, sender and receiver for its id; the id itself where the run does not know it. */
 function messageName(run: RunModel, m: string): string {
@@ -22,12 +22,6 @@ function clock(all: readonly string[]): string {
   const rate = value(all, "rate"), offset = value(all, "offset");
   return [offset && `${timed(offset.replace("-", ""))} ${offset.startsWith("-") ? "back" : "forward"}`, rate && `to ${rate} of real-time speed`].filter(Boolean).join(" and ");
 }
-
-const unitSizes: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, m: minute, h: 60 * minute };
-
-/** timed rewrites a scenario's durations for prose: "60ms" as "60 ms", "90s" as "1 min 30 s". */
-const timed = (text = ""): string =>
-  text.replace("..", " to ").replace(/\b(\d+(?:\.\d+)?)(ms|s|m|h)\b/g, (_, n: string, unit: string) => time(Math.round(Number(n) * (unitSizes[unit] ?? 0))));
 
 /** settings turns "loss=5% latency=20ms" into "loss is 5% and latency is 20 ms". */
 const settings = (text: string, verb: string): string => timed(words(text).map((w) => w.replace("=", ` ${verb} `)).join(" and "));

@@ -12,7 +12,7 @@ export const waiting = (n: number): string => `${number(n)} waiting`;
 export const busy = (n: number): string => `${number(n)} in progress`;
 export const rate = (n: number): string => `${number(n)} req/s`;
 /** Follows the lost entries under a log. hidden: how many more there are. */
-export const lost = (hidden: number): string => (hidden ? `+${number(hidden)} lost` : "lost");
+export const lost = (hidden: number, log = ""): string => `${hidden ? `+${number(hidden)} ` : ""}lost${log && ` from ${log}`}`;
 export const endsAt = (index: number): string => `‹ ends at ${index}`;
 export const inLog = (name: string): string => `in ${name}`;
 export const message = (kind: string, argument: string, state: string): string => [argument.startsWith(kind) ? argument : `${kind} ${argument}`.trim(), state].filter(Boolean).join(", ");
