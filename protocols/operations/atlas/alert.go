@@ -93,11 +93,11 @@ func (a *alert) handleSignal(s Signal, now engine.Time, out *engine.Out) {
 	r.Open = false
 	if s.On && !r.Firing {
 		r.Alarms = append(r.Alarms, now)
-		out.Note("% fires an alert: the rule % is true.", a.ID, string(r.Expr))
+		out.Note("% fires an alert, because %.", a.ID, r.Expr.condition())
 		out.Chapter("An alert fires")
 		out.Remember(alertFired, r.Expr.condition(), 0)
 	} else if !s.On && r.Firing {
-		out.Note("% resolves an alert: the rule % is no longer true.", a.ID, string(r.Expr))
+		out.Note("% resolves an alert, because the rule on % is no longer true.", a.ID, r.Expr.metric())
 		out.Chapter("The alert resolves")
 		out.Remember(alertResolved, r.Expr.metric(), 0)
 	}

@@ -147,12 +147,19 @@ func (e Expr) condition() string {
 	if after, ok := strings.CutPrefix(rest, "status,500,:eq,:and,"); ok {
 		subject, rest = subject+" with status 500", after
 	}
-	if w := strings.Split(rest, ","); len(w) == 3 && w[2] == ":gt" {
+	w, is, often := strings.Split(rest, ","), " is above ", ""
+	if len(w) > 4 && w[0] == "nf.node" && w[2] == ":eq" && w[3] == ":and" {
+		subject, w = subject+" on "+w[1], w[4:]
+	}
+	if len(w) == 7 && w[4] == ":rolling-count" && w[6] == ":gt" {
+		w, is, often = w[:3], " was above ", " in more than "+w[5]+" of the last "+w[3]+" steps"
+	}
+	if len(w) == 3 && w[2] == ":gt" {
 		switch w[0] {
 		case ":sum":
-			return "the total of " + subject + " is above " + w[1]
+			return "the total of " + subject + is + w[1] + often
 		case ":max":
-			return "the highest " + subject + " is above " + w[1]
+			return "the highest " + subject + is + w[1] + often
 		}
 	}
 	return "the rule on " + e.metric() + " is true"

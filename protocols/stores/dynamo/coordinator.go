@@ -216,7 +216,7 @@ func (c *coordinator) end(req Request, out *engine.Out) {
 	found := r.found()
 	for _, s := range r.Slots {
 		if r.Version == nil && s.Heard && s.At == s.Home && s.At != c.ID && !same(s.Found, found) {
-			out.Note("% sends a read repair to %, whose copy of % is stale.", c.ID, s.At, r.Key)
+			out.Note("%'s reply about % lacked a newer version, so % sends it a read repair.", s.At, r.Key, c.ID)
 			out.Send(s.At, Repair{r.Key, found})
 		}
 	}

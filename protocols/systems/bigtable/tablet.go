@@ -79,9 +79,9 @@ func (s *server) onFiles(e Files, out *engine.Out) {
 		out.Remember(memoLoaded, t.Name, int64(len(t.store.Memtable)))
 	}
 	if n := len(t.store.Memtable); n == 0 {
-		out.Note("% loads tablet % and starts serving it.", s.ID, t.Name)
+		out.Note("% loads tablet % and starts serving it.", s.ID, t.nameAndRows())
 	} else {
-		out.Note("% loads tablet %, recovers % from the commit log, and starts serving it.", s.ID, t.Name, count(n, "write"))
+		out.Note("% loads tablet %, recovers % from the commit log, and starts serving it.", s.ID, t.nameAndRows(), count(n, "write"))
 	}
 	out.Observe(Serves{t.Tablet, s.process(), t.lastApplied})
 	out.Send(s.master(), Loaded{s.incarnation, t.Tablet})

@@ -145,6 +145,14 @@ func (t Tablet) span() string {
 	return t.From + " to " + t.To
 }
 
+// nameAndRows gives both the name that commands use and the range that the stage shows: "m (before m)".
+func (t Tablet) nameAndRows() string {
+	if !isUserTablet(t.Name) {
+		return t.Name
+	}
+	return t.Name + " (" + t.span() + ")"
+}
+
 // View shows the commit logs.
 func (g *gfs) View(v *engine.View) {
 	v.Status("gfs")
