@@ -70,11 +70,12 @@ export class RowNames {
   readonly root = make("g");
   private readonly marks = new Keyed(this.root, () => new RowMark());
 
-  draw(tracks: readonly Track[], nodes: readonly string[], decl: Decl, now: number, y: (node: string) => number, narrow: boolean): void {
+  draw(tracks: readonly Track[], nodes: readonly string[], decl: Decl, now: number, y: (node: string) => number, narrow: boolean,
+    labelOf?: (node: string) => string): void {
     const byNode = new Map(tracks.map((t) => [t.node, t.segments]));
     for (const id of nodes) {
       const s = at(byNode.get(id) ?? [], now), shape = shapeOf(decl, s?.status ?? "");
-      this.marks.take(id).draw(id, shape, toneClass(decl, shape, s?.epoch), s?.flags.includes("crashed") ?? false, y(id), narrow);
+      this.marks.take(id).draw(labelOf?.(id) ?? id, shape, toneClass(decl, shape, s?.epoch), s?.flags.includes("crashed") ?? false, y(id), narrow);
     }
     this.marks.sweep();
   }

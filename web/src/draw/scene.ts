@@ -173,6 +173,8 @@ export interface SpaceTimeData {
   marks: readonly Mark[];
   /** Those of the window and half of it again on either side, or more; in order of leaving. */
   arrows: readonly Arrow[];
+  /** The label of a node's row. By default it is the node's ID. */
+  labelOf?: ((node: string) => string) | undefined;
   /** By their calls. */
   operations?: readonly Operation[] | undefined;
   /** Numbers of the operations that no order explains. */

@@ -109,7 +109,7 @@ export class SpaceTimeView {
       top: TOP - 5, foot: f.height - 4, text: 13, clear,
     });
     const y = this.sheet ? (id: string): number => this.sheet?.y(id) ?? 0 : (): number => 0;
-    this.rows.draw(d.tracks, d.nodes, d.decl, d.now, y, f.narrow);
+    this.rows.draw(d.tracks, d.nodes, d.decl, d.now, y, f.narrow, d.labelOf);
     show(this.links, hasCuts(d));
     set(this.links, "y", outagesAt(f) + 4);
     if (this.sheet) {
@@ -238,7 +238,7 @@ export class SpaceTimeView {
 
 function dimensionsOf(d: SpaceTimeData): Dimensions {
   const narrow = d.narrow ?? d.width < NARROW;
-  const rows = rowsOf(d, TOP, narrow), longest = Math.max(2, ...d.nodes.map((id) => id.length));
+  const rows = rowsOf(d, TOP, narrow), longest = Math.max(2, ...d.nodes.map((id) => (d.labelOf?.(id) ?? id).length));
   return { narrow, gutter: (narrow ? 40 : 60) + Math.max(0, longest - 2) * 7, rows, height: (rows.tops.at(-1) ?? TOP) + 6 + (hasCuts(d) ? OUTAGES : 0) };
 }
 

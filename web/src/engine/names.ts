@@ -1,6 +1,6 @@
 // What sentences call a node: its ID, or the name that its card gives it.
 
-import type { Frame } from "./answers";
+import type { Frame, Panel } from "./answers";
 
 /** The IDs of a frame's nodes, with the names of those that have one. */
 export type Nodes = ReadonlySet<string> & { readonly names?: Frame["names"] };
@@ -21,4 +21,12 @@ export function named(text: string, nodes: Nodes): string {
     const name = id && nodes.names?.[id] && nameOf(id, nodes, text.slice(0, at));
     return name ? name + (name.endsWith("s") ? String(owns).slice(0, 1) : owns) : all;
   });
+}
+
+/** Replaces the IDs in a panel's texts with names. */
+export function namedPanel(panel: Panel, nodes: Nodes): Panel {
+  if (!nodes.names) return panel;
+  const rename = (text: string): string => named(text, nodes);
+  const rows = panel.rows.map((r) => ({ ...r, name: rename(r.name), cells: r.cells.map((c) => ({ ...c, text: c.text && rename(c.text) })) }));
+  return { ...panel, rows, ...(panel.columns && { columns: panel.columns.map(rename) }) };
 }

@@ -112,7 +112,7 @@ export class Inspector implements Part {
     const all = toggles(node, view), key = [node.id, ...all.map((c) => c.line)].join();
     if (key === this.#actionsKey) return;
     this.#actionsKey = key;
-    this.#actions.setAttribute("aria-label", Say.doTo(node.id));
+    this.#actions.setAttribute("aria-label", Say.doTo(nameOf(node.id, view.nodes)));
     const more = h("button", { type: "button", class: "ql-b", "aria-label": Words.more, click: () => this.hands.menu({ kind: "node", id: node.id }, undefined) }, icon("more"));
     fill(this.#actions, ...all.map((c) => h("button", { type: "button", class: "ql-b", click: () => void this.hands.act(c.line) }, icon(c.icon), c.label)), more);
   }

@@ -3,6 +3,7 @@
 import { fill, h } from "../dom/dom";
 import { labelOf } from "../draw/index";
 import { bringRare, renderPanel } from "../draw/panel";
+import { namedPanel } from "../engine/names";
 import type { Part, View } from "./view";
 import type { Decl, Frame, Panel } from "../engine/answers";
 
@@ -42,8 +43,8 @@ export class Panels implements Part {
         this.element.append(h("div", { class: "ql-p" }, h("h2", { class: "ql-h" }, h("span", {}, title), h("small", {}, panel.legend ?? null)), host));
       }
       const before = view.playing ? undefined : view.before?.panels?.find((p) => p.name === panel.name);
-      if (!labeled.has(panel)) labeled.set(panel, { ...panel, name: label });
-      renderPanel(host, labeled.get(panel) ?? panel, before);
+      if (!labeled.has(panel)) labeled.set(panel, { ...namedPanel(panel, view.nodes), name: label });
+      renderPanel(host, labeled.get(panel) ?? panel, before && namedPanel(before, view.nodes));
     }
   }
 }

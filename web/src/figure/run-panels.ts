@@ -3,7 +3,8 @@
 
 import { fill, h } from "../dom/dom";
 import { bringRare, renderPanel } from "../draw/panel";
-import type { Panel } from "../engine/answers";
+import type { Frame, Panel } from "../engine/answers";
+import { namedPanel, nodesOf, type Nodes } from "../engine/names";
 import type { Session } from "../engine/session";
 import { LazyStyles } from "../dom/lazy-styles";
 import type { Part, View } from "./view";
@@ -24,8 +25,8 @@ export class RunPanels implements Part {
     this.element.append(...this.#panels.map((p) => p.element));
   }
 
-  async bring({ event, t }: { event: number; t: number }, session: Session): Promise<void> {
-    await Promise.all(this.#panels.map((p) => p.ask(session, event, t)));
+  async bring(frame: Frame, session: Session): Promise<void> {
+    await Promise.all(this.#panels.map((p) => p.ask(session, frame.event, frame.t, nodesOf(frame))));
   }
 
   update(view: View): void {
@@ -64,17 +65,17 @@ export class RunPanel {
       return;
     }
     this.#key = key;
-    void this.ask(view.session, view.k, view.t);
+    void this.ask(view.session, view.k, view.t, view.nodes);
   }
 
-  async ask(session: Session, k: number, t: number): Promise<void> {
+  async ask(session: Session, k: number, t: number, nodes: Nodes): Promise<void> {
     this.#busy = true;
     this.#key = session.run.event(k) ?? session;
     try {
       const { panel } = await session.engine.ask<{ panel: Panel }>(session.module, `panel ${session.id} ${k} ${Math.floor(t)} ${this.name}\n`);
       await bringRare([panel]);
       if (this.#legend.textContent !== (panel.legend ?? "")) this.#legend.textContent = panel.legend ?? "";
-      renderPanel(this.#host, { ...panel, name: titleOf(panel.name) });
+      renderPanel(this.#host, { ...namedPanel(panel, nodes), name: titleOf(panel.name) });
     } catch (why) {
       fill(this.#host, h("p", { class: "ql-none" }, Words.refused + (why as Error).message));
     }

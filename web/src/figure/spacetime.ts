@@ -4,6 +4,7 @@
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { placeOn } from "../dom/coordinates";
 import { labelOf, SpaceTimeView, type Arrow, type Cut, type Mark, type Operation, type SpaceTimeData, type SpanBar, type Track } from "../draw/index";
+import { named, nameOf } from "../engine/names";
 import { spansToDraw } from "../engine/spans";
 import { members } from "../actions/toolbar-actions";
 import type { RunModel } from "../engine/run";
@@ -157,6 +158,7 @@ export class SpaceTime implements Part {
       line: this.line,
       decl: view.decl,
       nodes,
+      labelOf: (id) => nameOf(id, view.nodes),
       broken: this.#anomalousOps,
       from,
       to,
@@ -197,7 +199,7 @@ export class SpaceTime implements Part {
         : clientIds.has(m.node) && (m.kind === "command" || m.kind === "commit") ? { ...m, kind: "point" } : m),
       arrows: run.arrows(range.from, range.to),
       operations: run.operations(range.from, range.to, clientIds),
-      cuts: this.#cutsOf?.(run, nodes) ?? [],
+      cuts: (this.#cutsOf?.(run, nodes) ?? []).map((c) => ({ ...c, label: named(c.label, view.nodes) })),
       ...this.#spans(view, range.from, range.to),
     });
   }
