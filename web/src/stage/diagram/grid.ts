@@ -101,9 +101,11 @@ function drawArrows(pen: Pen, { arrows = [] }: Widget, boxOf: (line: number, col
 
 /** Draws what a numbered line has besides its chips: free indexes, its bar, and where it ends if that has scrolled out. */
 function drawLog(pen: Pen, { length = 0, bar }: StageLine, columns: readonly Column[], y: number, h: number): void {
-  const free = columns.filter((c) => c.at >= length), before = columns.find((c) => c.at === bar), after = columns.find((c) => c.at >= 0 && c.at + 1 === bar), [first] = columns;
+  const before = columns.find((c) => c.at === bar), after = columns.find((c) => c.at >= 0 && c.at + 1 === bar), [first] = columns;
+  // The label takes the place of the empty cells that it would cover.
+  const ended = first && length > 1 && length <= first.at ? first.x + 4 + pen.text("t-xs t-faint", first.x + 4, y + h / 2 + 4, Say.endsAt(length - 1)) : 0;
+  const free = columns.filter((c) => c.at >= length && c.x > ended);
   if (free.length) pen.path("sg-free", free.map((c) => `M${c.x + 0.5} ${y + 0.5}h${c.w - 1}v${h - 1}h${1 - c.w}Z`).join(""));
-  if (first && length > 1 && length <= first.at) pen.text("t-xs t-faint t-halo", first.x + 4, y + h / 2 + 4, Say.endsAt(length - 1));
   const x = before ? before.x - gap / 2 : after && after.x + after.w + gap / 2;
   if (x !== undefined) pen.path("sg-bar", `M${x} ${y - 2}v${h + 4}`);
 }
