@@ -41,6 +41,7 @@ type Counter struct {
 	Value   string  // at most 10 characters
 	Note    string  // follows the value: "of 3 participants"
 	Verdict Verdict // colors it
+	Start   Moment  // see [Answer.CountSince]
 
 	// Harm is the name of the goal whose count this is, such as "lost-writes". The page then fills in the other fields.
 	Harm string
@@ -57,6 +58,13 @@ type Reason struct {
 func (a *Answer) Count(name, format string, args ...any) *Counter {
 	c := &Counter{Name: name, Value: prose(format, args)}
 	a.Counters = append(a.Counters, c)
+	return c
+}
+
+// CountSince adds a counter for the time since a moment. The page advances it with its clock, also between events.
+func (a *Answer) CountSince(name string, start Moment) *Counter {
+	c := a.Count(name, "%", a.Since(start))
+	c.Start = start
 	return c
 }
 

@@ -49,6 +49,9 @@ type Widget struct {
 	// Cycle lists the indexes of the Edges that a graph highlights.
 	Cycle []int
 
+	// Start, if it has happened, makes the page follow a footer's note with the time since then, by its own clock.
+	Start Moment
+
 	// Tall gives a grid's chips two lines, and a text large type.
 	Tall bool
 	// Totals are the headings of a grid's narrow columns at the right, in two lines: Text and Note. A line's Cells are their values.

@@ -65,7 +65,7 @@ func TestTheStageShowsTheBlockedTransfer(t *testing.T) {
 	stagetest.Shows(t, s, "c1", "t1 committed", "t2 outcome unknown[caution]")
 	stagetest.Shows(t, s, "n1", "t2 votes n2 ?[missing] n3 ?[missing] n4 ?[missing] none arrived", "log, t1 commit[committed] end[committed]",
 		"log, t2 no decision record[missing]")
-	stagetest.Shows(t, s, "n2", "alice $80 $60 if t2 commits", "t2 vote Yes", "log, t2 prepared[caution] ?[missing]", "alice locked by t2 in doubt 2.52 s")
+	stagetest.Shows(t, s, "n2", "alice $80 $60 if t2 commits", "t2 vote Yes", "log, t2 prepared[caution] ?[missing]", "alice locked by t2 in doubt")
 	stagetest.Shows(t, s, "@transaction", "alice pays $10", "each to bob and carol.")
 }
 

@@ -57,7 +57,11 @@ func Of(script *scenario.Script, branch *scenario.Runner) *Card {
 	}
 	card := &Card{Verdict: o.Verdict.String(), Label: o.Label, Title: o.Title, Text: o.Text, Why: []Step{}}
 	for _, c := range o.Counters {
-		card.Counters = append(card.Counters, Counter{c.Name, c.Value, c.Note})
+		value := c.Value
+		if c.Start.Happened() {
+			value = engine.Sprint("%", engine.Duration(src.Until-c.Start.At).Rounded())
+		}
+		card.Counters = append(card.Counters, Counter{c.Name, value, c.Note})
 	}
 	for _, s := range o.Steps {
 		card.Why = append(card.Why, Step{int(s.Event), s.At, s.Text})

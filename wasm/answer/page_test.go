@@ -23,8 +23,11 @@ type page struct {
 }
 
 type (
-	counter struct{ Name, Value, Note, Verdict string }
-	stage   struct {
+	counter struct {
+		Name, Value, Note, Verdict string
+		Since                      int64
+	}
+	stage struct {
 		Cards  []stageCard
 		Groups []struct{ Name string }
 	}

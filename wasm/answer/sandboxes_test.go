@@ -255,3 +255,54 @@ func TestScenarios(t *testing.T) {
 		}
 	}
 }
+
+// A reader may leave the page open for a while first. With a protocol that decides only once, the cards must still be the same.
+func TestIncidentsRewindOnceTheirPhaseIsOver(t *testing.T) {
+	for _, c := range []struct{ protocol, settings string }{
+		{"paxos", ""}, {"paxos", "backoff=100ms"}, {"paxos", "learn=all"}, {"paxos-spec", ""}, {"tcommit", "decide-commit=1s..3s"},
+		{"twophase-spec", "rm-prepare=1s..3s"},
+	} {
+		protocol := all.Protocol(c.protocol)
+		for i, in := range protocol.Sandbox.Incidents {
+			early, late := open(t, protocol, c.settings), open(t, protocol, c.settings)
+			if in.Missed == nil && in.When != nil || !early.press(i, int64(protocol.Sandbox.Warmup)) {
+				continue
+			}
+			if !late.press(i, int64(engine.Minute)) || late.story().Outcome.String() != early.story().Outcome.String() {
+				t.Errorf("%+v, %s after a minute:\n%s\nexpected:\n%s", c, in.Title, late.text, early.text)
+			}
+		}
+	}
+}
+
+func TestRewindingKeepsEarlierIncidents(t *testing.T) {
+	for _, c := range []struct{ protocol, incidents, title string }{
+		{"paxos", "kill-an-acceptor kill-an-acceptor kill-an-acceptor", "Nothing is chosen, because n1 can't reach 3 of the 5 acceptors."},
+		{"paxos", "propose-too-late kill-the-proposer", "The value foo wins: it was chosen before n5 asked for baz."},
+		{"ring", "start-an-election kill-the-highest-id", "The election can't finish"},
+	} {
+		protocol := all.Protocol(c.protocol)
+		p, at := open(t, protocol, ""), int64(5*engine.Second)
+		for name := range strings.FieldsSeq(c.incidents) {
+			if !p.press(slices.IndexFunc(protocol.Sandbox.Incidents, func(in engine.Incident) bool { return sandbox.Name(&in) == name }), at) {
+				t.Fatalf("%+v: %s does not apply", c, name)
+			}
+			at = p.story().End
+		}
+		if o := p.story().Outcome; !strings.HasPrefix(o.Title, c.title) || strings.Count(p.text, "incident=") != len(strings.Fields(c.incidents)) {
+			t.Errorf("%+v: %s\n%s", c, o.Title, p.text)
+		}
+	}
+}
+
+// The last event of a blocked run comes well before its end.
+func TestRunningClocksAreReadAtTheEnd(t *testing.T) {
+	p := after(t, all.Protocol("twophase"), "", 0)
+	end := p.story().End
+	f := p.frameAt(end)
+	card, _ := headless(t, p.text)
+	doubt, want := f.Counters[1], engine.Sprint("%", engine.Duration(end-f.Counters[1].Since).Rounded())
+	if doubt.Since != p.story().Outcome.Steps[0].T || doubt.Value == want || card.Counters[1].Value != want {
+		t.Errorf("the frame has %+v and the command line %+v, expected %s", doubt, card.Counters[1], want)
+	}
+}

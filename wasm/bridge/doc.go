@@ -96,7 +96,8 @@
 // An outcome also has a "verdict" (good, degraded or broken), a "label", and "steps":[{"event":40,"t":2030000,"text":"…","pins":["n1"]}].
 // In a sandbox it may have "recover":{"incident":4,"title":"…"} and "compare":{"title":"Same crash","others":[{"label":"under 3PC",
 // "protocol":"threephase","incident":"kill-the-coordinator"}]}, and a chapter may have a "verdict" and a "question". An incident that
-// waits for a phase of the protocol applies its actions after T; its response still shows event K.
+// waits for a phase of the protocol applies its actions after T; its response still shows event K. One whose phase is over
+// applies them at an earlier time, which the response has as "rewound".
 //
 // The request vary resolves incidents again on the new cluster, and drops the description, expectations and an author's chapters. It also
 // lists under "dropped" a partition that it keeps although new nodes are on neither side. It has no budget: it simulates, without a trace,
@@ -300,6 +301,7 @@
 //	                                    failed-but-applied and still-waiting are listed only when they occur
 //	 "score":{"sent":20,"acknowledged":17,"failed":2,"p99":41000},        p99 of acknowledged operations, by nearest rank; absent without any
 //	 "counters":[{"name":"In doubt","value":"3","note":"of 3","verdict":"degraded"}],   if the protocol declares an answer
+//	                               a counter or a widget with "since" shows the time from then to the playhead
 //	 "stage":{"cards":[…],"groups":[…],"links":[…],"legend":[…],"consoles":[…],"thumbnail":[…]},   the protocol's engine.Scene; absent if it has no Stage, or the run has regions
 //	 "names":{"c1":"a shopper"},   what sentences call the nodes whose cards are named; absent if there are none
 //	 "ops":[{"op":5,"client":"c1","text":"put key=x value=9","since":400000}]}  open operations

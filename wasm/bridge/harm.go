@@ -29,7 +29,15 @@ func (d *doc) counters(a *engine.Answer) {
 		d.kstr("value", c.Value)
 		d.kopt("note", c.Note)
 		d.kverdict(c.Verdict)
+		d.ksince(c.Start)
 	})
+}
+
+// ksince writes the start of a running clock, if there is one.
+func (d *doc) ksince(start engine.Moment) {
+	if start.Happened() {
+		d.kint("since", int64(start.At))
+	}
 }
 
 // harm writes the harm counters, each with its first case and the event at which that operation returned.

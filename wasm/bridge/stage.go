@@ -170,6 +170,7 @@ func (d *doc) widget(w *engine.Widget) {
 	d.kstr("kind", string(w.Kind))
 	d.ktext("name", w.Name)
 	d.ktext("text", w.Text)
+	d.ksince(w.Start)
 	d.ktext("label", w.Label)
 	d.kopt("mark", string(w.Mark))
 	d.knonzero("height", w.Height)

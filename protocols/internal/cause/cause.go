@@ -104,6 +104,6 @@ func Count(a *engine.Answer, name string, from, to engine.Moment) {
 	case to.Happened():
 		a.Count(name, "%", Between(from, to))
 	default:
-		a.Count(name, "%", a.Since(from)).Noting("and counting").When(true, engine.Degraded)
+		a.CountSince(name, from).Noting("and counting").When(true, engine.Degraded)
 	}
 }

@@ -9,12 +9,14 @@ import (
 
 // count fills the scoreboard, once the verdict is known.
 func (r *run) count(a *engine.Answer) {
-	doubters, locks, waited, stuck := 0, 0, engine.Duration(0), false
+	doubters, locks, voted, stuck := 0, 0, engine.Moment{}, false
 	for _, id := range r.participants {
 		doubts := r.keeper(id).Doubts
 		doubters += min(1, len(doubts))
 		for _, d := range doubts {
-			waited = max(waited, r.inDoubtFor(id, r.tx(d.ID)))
+			if m := r.doubtBegan(id, r.tx(d.ID)); !voted.Happened() || m.Happened() && m.Event < voted.Event {
+				voted = m
+			}
 			stuck = stuck || d.Asked || r.coordinator.Down || !r.isUp(id)
 			locks += locksAt(d.Moves, id)
 		}
@@ -22,8 +24,8 @@ func (r *run) count(a *engine.Answer) {
 	committed, longest := r.tally()
 	a.Count("In doubt", "%", doubters).Noting("of % %", len(r.participants), either(len(r.participants) == 1, "participant", "participants")).
 		When(stuck, engine.Degraded)
-	if stuck || waited > longest {
-		a.Count("Time in doubt", "%", waited).Noting("and counting").When(stuck, engine.Degraded)
+	if stuck || r.Since(voted) > longest {
+		a.CountSince("Time in doubt", voted).Noting("and counting").When(stuck, engine.Degraded)
 	} else {
 		a.Count("Time in doubt", "%", longest).Noting("at most")
 	}

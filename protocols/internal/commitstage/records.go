@@ -93,9 +93,9 @@ func (r *run) vote(id engine.NodeID, t *tx) (received engine.Moment, yes bool) {
 	return received, received.Happened() && received.Value.(bank.Vote).Yes
 }
 
-// inDoubtFor returns how long a participant has been in doubt about a transaction.
-func (r *run) inDoubtFor(id engine.NodeID, t *tx) engine.Duration {
-	return r.Since(r.written(t).Last(wrote(bank.Preparing, id)))
+// doubtBegan returns the step since which a participant has been in doubt about a transaction.
+func (r *run) doubtBegan(id engine.NodeID, t *tx) engine.Moment {
+	return r.written(t).Last(wrote(bank.Preparing, id))
 }
 
 // heldFor returns the longest time for which a participant was in doubt about a transaction that it has since finished.

@@ -241,7 +241,7 @@ func (r *run) drawParticipant(s *engine.Scene, id engine.NodeID, height int) {
 		t := r.tx(k.Doubts[0].ID)
 		n := locksAt(t.moves, id)
 		text := either(n == 1, bank.AccountsInWords(id, t.moves)+" locked by "+t.name, engine.Sprint("% holds % locks", t.name, n))
-		c.Footer(engine.Caution, engine.LockIcon, text, engine.Sprint("in doubt %", r.inDoubtFor(id, t).Rounded()))
+		c.Footer(engine.Caution, engine.LockIcon, text, "in doubt").Start = r.doubtBegan(id, t)
 	case r.focus != nil && r.isSplit(r.focus) && len(r.records(id, r.focus)) > 0:
 		c.Footer(engine.Lost, "", either(r.has(id, r.focus, bank.Committing), "committed ", "aborted ")+r.focus.name, "")
 	default:

@@ -57,7 +57,7 @@ func (s *situation) countAll() {
 	case f.won.Happened():
 		s.Count("Failover time", "%", f.won.At-f.cause.At)
 	default:
-		s.Count("Failover time", "%", s.Since(f.cause)).Noting("so far").When(true, engine.Degraded)
+		s.CountSince("Failover time", f.cause).Noting("so far").When(true, engine.Degraded)
 	}
 
 	noun := "Writes "

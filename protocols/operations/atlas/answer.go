@@ -42,7 +42,7 @@ func answer(a *engine.Answer) {
 	case detected:
 		a.Count("Time to alert", "%", delay)
 	case t.Failing() && fault.Happened() && firing == 0 && rules > 0:
-		a.Count("Time to alert", "%", a.Since(fault)).Noting("and counting").When(true, engine.Degraded)
+		a.CountSince("Time to alert", fault).Noting("and counting").When(true, engine.Degraded)
 	default:
 		a.Count("Time to alert", "–")
 	}

@@ -41,6 +41,8 @@ export interface Widget {
   kind: WidgetKind;
   name?: string;
   text?: string;
+  /** If present, the text is followed by the time from then to the playhead. */
+  since?: number;
   label?: string;
   mark?: StageMark;
   /** The number of lines, cells and characters that it has room for. */

@@ -8,6 +8,8 @@ export interface Counter {
   name: string;
   value: string;
   note?: string;
+  /** If present, the value is the time from then to the playhead. */
+  since?: number;
   /** Absent if it is good. */
   verdict?: Verdict;
 }

@@ -9,6 +9,12 @@ export const moment = (us: number): string => time(us, true);
 /** Formats a duration: "6 ms", "0.4 ms", "12.5 s", "2 min 5 s". */
 export const span = (us: number): string => time(us);
 
+/** Formats the time between a start and the playhead. During playback it has coarser steps, which need fewer redraws. */
+export function elapsed(since: number, t: number, playing = false): string {
+  const us = Math.max(0, Math.floor(t) - since);
+  return span(playing ? us - (us % (us < 1_000_000 ? 10_000 : 100_000)) : us);
+}
+
 /**
  * Formats a window: "360–600 ms of 1.1 s", or "0–180 ms" if it reaches the end. One that is shorter than 100 ms keeps its milliseconds.
  * short: past the first 10 s, give only the window's length, as in "195 ms of 12 h".

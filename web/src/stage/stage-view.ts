@@ -16,6 +16,7 @@ import { shapeKey, type Detail } from "./layout";
 import { drawLegend } from "./legend";
 import { logWindows } from "./logs";
 import { drawDot, drawTile, loadOf } from "./members";
+import { hasClock, withClocks } from "./clocks";
 import { flagsText, isDown, nodeOf } from "./nodes";
 import { Pen, widthOf } from "./pen";
 import { planStage } from "./plan";
@@ -111,7 +112,7 @@ export class StageView {
       yield;
       this.#drawWires(scene, stage, layout, streams, flags);
       this.#drawn = inputs;
-    }
+    } else if (previous && stage.cards.some(hasClock)) this.#queueCards(scene, stage, previous, flags, detail);
     const layout = this.#layout, wiring = this.#wiring;
     if (!layout || !wiring) return;
     this.#drawCards(scene.still === false ? cardBudgetMs : Infinity);
@@ -165,14 +166,14 @@ export class StageView {
     }
   }
 
-  #queueCards({ decl, frame }: Scene, stage: Stage, layout: Layout, flags: ReadonlyMap<string, readonly string[]>, detail: Detail): void {
+  #queueCards({ decl, frame, t, still }: Scene, stage: Stage, layout: Layout, flags: ReadonlyMap<string, readonly string[]>, detail: Detail): void {
     const peak = Math.max(0, ...stage.cards.filter((c) => layout.boxes.get(c.id)?.kind === "dot").map(loadOf));
     const windows = logWindows(stage.cards), statuses = new Map(frame.nodes.map((n) => [n.id, n.status]));
     for (const given of stage.cards.flatMap((c) => [c, ...(c.parts ?? [])])) {
       const box = layout.boxes.get(given.id), own = flags.get(nodeOf(given.id)) ?? [], status = statuses.get(given.id) ?? "", shape = shapeOf(decl, status);
       if (!box || box.large) continue;
       // A node that is down is no longer what it last said it was.
-      const card = isDown(own) && given.status === labelOf(decl.statuses, status) ? { ...given, status: "" } : given;
+      const card = withClocks(isDown(own) && given.status === labelOf(decl.statuses, status) ? { ...given, status: "" } : given, t, still === false);
       const mark = (box.kind === "frame" ? this.#nodeFrames : this.#cards).take(card.id), logs = card.widgets?.filter((w) => w.kind === "log").flatMap((w) => w.lines ?? []);
       // A log's window can move because of another card's log.
       const window = logs?.length && [windows.cellWidth, logs.map((l) => [4, 8, 16].map((cells) => windows.from(l.name ?? "", cells)))];

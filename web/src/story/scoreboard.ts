@@ -2,7 +2,7 @@
 
 import { fill, h } from "../dom/dom";
 import type { Verdict } from "../engine/story";
-import { span } from "../engine/time";
+import { elapsed, span } from "../engine/time";
 import type { Part, View } from "../figure/view";
 import { number } from "../words/numbers";
 import * as Say from "../words/story";
@@ -17,6 +17,7 @@ interface Cell {
   /** Undefined if there is no number yet. */
   readonly value: string | undefined;
   readonly note?: string | undefined;
+  readonly since?: number;
   readonly verdict?: Verdict | undefined;
 }
 
@@ -51,8 +52,9 @@ export class Scoreboard implements Part {
   readonly element = h("dl", { class: "scoreboard", "aria-label": Words.scoreboard });
   #renderedKey = "";
 
-  update({ frame, ending }: Pick<View, "frame" | "ending">): void {
-    const now = cellsOf(frame), before = ending?.was ? cellsOf(ending.was) : [], key = JSON.stringify([now, before]);
+  update({ frame, ending, t, playing }: Pick<View, "frame" | "ending" | "t" | "playing">): void {
+    const now = cellsOf(frame).map((c) => (c.since === undefined ? c : { ...c, value: elapsed(c.since, t, playing) }));
+    const before = ending?.was ? cellsOf(ending.was) : [], key = JSON.stringify([now, before]);
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
     fill(this.element, ...now.map(({ name, short = name, value, note, verdict }) => {

@@ -4,12 +4,14 @@ import { restTime } from "../console/rest";
 import { Refused } from "../engine/failures";
 import type { Session } from "../engine/session";
 import type { SandboxState, Variation } from "../engine/story";
+import { elapsed } from "../engine/time";
 import type { Notice } from "../figure/notice";
 import type { OpenedRun } from "../figure/open-run";
 import type { FigureOptions } from "../figure/options";
 import type { Player } from "../figure/player";
 import * as Say from "../words/story";
 import { Words } from "../words/story";
+import type { Totals } from "./paced";
 
 /** What this module needs from the figure. */
 interface Host {
@@ -24,6 +26,12 @@ interface Host {
 /** The verbs that put load on a cluster. Any other action is a fault or its repair. */
 const isFault = (session: Session, k: number): boolean => !/^(load|run|seed)\b/.test(session.run.event(k)?.x ?? "");
 
+/** The totals with their running clocks read at time t. */
+function stopped(totals: Totals, t: number): Totals {
+  const counters = totals.counters?.map((c) => (c.since === undefined ? c : { ...c, value: elapsed(c.since, t) }));
+  return counters ? { ...totals, counters } : totals;
+}
+
 /**
  * vary reruns the same faults with other settings, and plays from the first of them. Without any, it stays at the current moment.
  * So does a sandbox with consoles, whose transcripts show what has changed.
@@ -32,7 +40,7 @@ export async function vary(host: Host, old: Player, settings: string): Promise<v
   const { session: before, t, playing } = old, end = old.teller?.story?.end;
   if (before.deadline !== undefined) throw new Refused({ line: 0, text: Words.cannotVary });
   const { text, dropped } = await before.ask<Variation>(`vary ${before.id}`, settings);
-  const was = end === undefined ? undefined : await before.frame(before.run.countAt(end));
+  const was = end === undefined ? undefined : stopped(await before.frame(before.run.countAt(end)), end);
   const typed = host.options.sandbox && (await before.frame(old.k)).stage?.consoles !== undefined, finished = before.run.actions.every((k) => k <= old.k);
   let plays = playing;
   const opened = await host.put(text, host.origin === "", async (session) => {
