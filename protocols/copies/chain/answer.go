@@ -1,8 +1,11 @@
 package chain
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/storeanswer"
 )
 
@@ -47,8 +50,18 @@ func answer(a *engine.Answer) {
 	case len(a.Stale) > 0: // the page explains why the history is not linearizable
 	case dead != 0:
 		s.Conclude(engine.Degraded, "Blocked", "% is down, and no update commits until the master removes it", dead)
-		s.BecauseOf(s.Fault)
-		s.Because(a.Past.Present(), engine.At(dead), "% has not failed a health check yet", dead)
+		s.BecauseOf(cause.Outage(a.Past.Actions(), dead))
+		if masters := s.Down("master"); len(masters) > 0 {
+			s.BecauseOf(cause.Outage(a.Past.Actions(), masters[0]))
+			s.Because(a.Past.Present(), engine.At(dead), "Without the master, nothing removes %", dead)
+		} else {
+			s.Because(a.Past.Present(), engine.At(dead), "% has not failed a health check yet", dead)
+		}
+	case length == 0 && removed.Happened():
+		s.Conclude(engine.Degraded, "No chain", "The master has removed every server from the chain")
+		s.BecauseOf(cause.During(a.Past, engine.Moment{}, removed, engine.NodeID(removed.N), removed.Node))
+		s.Because(removed, "", "% fails a health check, so % removes it from the chain", engine.NodeID(removed.N), removed.Node)
+		s.Because(a.Past.Present(), engine.At(removed.Node), "No server is left to serve a request")
 	case s.Failing():
 		s.Unavailable("%'s % gets no response from the chain", s.Stuck.Client, s.Name(s.Stuck))
 	case joined.Event > removed.Event:
@@ -63,8 +76,10 @@ func answer(a *engine.Answer) {
 }
 
 func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {
-	gone, took := engine.NodeID(removed.N), engine.Duration(relinked.At-s.Fault.At)
-	s.BecauseOf(s.Fault)
+	gone := engine.NodeID(removed.N)
+	fault := cmp.Or(cause.During(s.Past, engine.Moment{}, removed, gone, removed.Node), s.Fault)
+	took := cause.Between(fault, relinked)
+	s.BecauseOf(fault)
 	s.Because(removed, "", "% fails a health check, so % removes it from the chain", gone, removed.Node)
 	switch relinked.Text {
 	case newHead:
@@ -89,6 +104,6 @@ func explainJoin(s *storeanswer.Store, joined engine.Moment) {
 	s.Because(s.Past.Sent(Join{}).First(func(m engine.Moment) bool { return m.Node == joined.Node }), "", "% asks the master to join the chain", joined.Node)
 	copied := s.Past.Sent(Copied{}).Before(joined).Last(nil)
 	s.Because(copied, "", "% sends its whole history to %", copied.Node, copied.Peer)
-	s.Because(joined, "", "% has all %, and becomes the tail", joined.Node, updates)
+	s.Because(joined, "", "% has the whole history, %, and becomes the tail", joined.Node, updates)
 	s.BecauseServed(s.Last(s.Writes))
 }

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storecard"
 )
@@ -25,7 +26,7 @@ func answer(a *engine.Answer) {
 		m, exists := engine.Find[*machine](&a.Global, id)
 		if !exists || len(m.chunks) == 0 || storecard.Wiped(&a.Snapshot, id) {
 			failed, erased = append(failed, id), append(erased, id)
-		} else if a.Member(id).Down {
+		} else if a.Member(id).Down || a.Member(id).Paused {
 			failed = append(failed, id)
 		}
 	}
@@ -49,6 +50,9 @@ func answer(a *engine.Answer) {
 		a.Count("Outages with loss", "%", losses).Noting("of % simulated", outages.Times)
 	}
 
+	if len(a.Lost) > 0 && len(erased) > 0 { // a machine that is only down has destroyed nothing
+		failed = erased
+	}
 	who := prose.Nodes(failed)
 	if len(failed) > maxNamed {
 		who = say.Count(len(failed), "machine", "machines")
@@ -64,7 +68,7 @@ func answer(a *engine.Answer) {
 		a.Explain("Each still has a replica on the disk of a machine that is down.")
 	case len(failed) > 0:
 		a.Conclude(engine.Good, "No loss", "Every chunk survives the failure of %", who)
-		a.Explain("None of the % copysets has failed as a whole.", len(plan.Sets))
+		a.Explain("No copyset has failed as a whole, of the % in use.", len(plan.Sets))
 	case outages.Times > 0:
 		a.Conclude(engine.Good, "No loss", "No chunk is lost, but % of % simulated outages would lose some", losses, outages.Times)
 		if losses == 0 {
@@ -74,15 +78,17 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "No loss", "Every chunk has all of its replicas")
 	}
 	if outages.Times > 0 && len(failed) == 0 {
-		a.Explain("Each outage destroys % random machines.", outages.Dark)
+		a.Explain("Each outage destroys %.", say.Count(outages.Dark, "random machine", "random machines"))
 	} else if outages.Times > 0 {
-		a.Explain("Of % simulated outages of % machines, % lost data.", outages.Times, outages.Dark, losses)
+		a.Explain("Of % simulated outages of %, % lost data.", outages.Times, say.Count(outages.Dark, "machine", "machines"), losses)
 	}
 	sets, actions := engine.AtName("copysets"), a.Past.Actions()
 	a.Because(a.Past.Sent(Place{}).First(nil), "", "The master spreads % chunks over %", p.Chunks, say.Count(len(plan.Sets), "copyset", "copysets"))
-	fault := actions.Last(engine.IsFault)
-	a.BecauseOf(actions.First(func(m engine.Moment) bool { return m.At == fault.At && engine.IsFault(m) }))
-	a.BecauseOf(actions.From(fault).First(engine.IsRepair))
+	fault := actions.Last(func(m engine.Moment) bool {
+		return cause.IsFault(m) && (len(failed) == 0 || slices.Contains(hit, m.Node) || hit == nil && slices.Contains(failed, m.Node))
+	})
+	a.BecauseOf(actions.First(func(m engine.Moment) bool { return m.At == fault.At && cause.IsFault(m) }))
+	a.BecauseOf(cause.Repair(actions, fault))
 	if hit != nil {
 		a.Because(a.Past.Present(), sets, "% form a copyset, so its chunks have no replica elsewhere", prose.Nodes(hit))
 	} else {

@@ -3,9 +3,11 @@ package multileader
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
 )
@@ -14,6 +16,7 @@ import (
 const (
 	backlogTopic = "backlog" // the number of keys to replicate, when it leaves or reaches 0
 	mergeTopic   = "merge"   // the key of a merged register or set; the number is 1 if each side had a write that the other lacked
+	discardTopic = "discard" // last-write-wins drops a write; the text is the key, = and the winner, and the number its timestamp
 )
 
 // patience is how long a request may take before its leader counts as unavailable.
@@ -30,15 +33,23 @@ func rememberMerge(mine, theirs *Object, out *engine.Out) {
 	}
 }
 
+func rememberDiscard(winner *Object, out *engine.Out) {
+	if out.Explains() {
+		out.Remember(discardTopic, winner.Key+"="+formatWrite(winner.Last.Write.Values), int64(winner.Last.Stamp))
+	}
+}
+
 // answer says what the merge has made of conflicting writes.
 func answer(a *engine.Answer) {
 	s := storeanswer.New(a, patience, itemAccesses, func(out any) bool { _, is := out.(TooFew); return is })
 	s.Name = requestName
 	unreplicated, conflicted := 0, 0
-	var behind []engine.NodeID
+	var behind []engine.NodeID // the leaders with changes for a leader that they can't reach
+	var obstacle engine.Moment
 	for id, n := range engine.Each[*leader](&a.Global) {
-		if unreplicated += len(n.pending); len(n.pending) > 0 {
-			behind = append(behind, id)
+		unreplicated += len(n.pending)
+		if m := obstacleOf(a, id, n); m.Happened() {
+			behind, obstacle = append(behind, id), cmp.Or(obstacle, m)
 		}
 		own := 0
 		for _, o := range n.objects {
@@ -48,7 +59,7 @@ func answer(a *engine.Answer) {
 		}
 		conflicted = max(conflicted, own)
 	}
-	cutOff := len(behind) > 0 && s.Fault.Happened() && (a.Impaired || len(s.Down("leader")) > 0)
+	cutOff := len(behind) > 0
 	a.CountLost("Writes lost")
 	a.Count("Keys with siblings", "%", conflicted)
 	a.Count("Unreplicated keys", "%", unreplicated).Noting("over all leaders").When(cutOff, engine.Degraded)
@@ -68,15 +79,22 @@ func answer(a *engine.Answer) {
 	case s.Failing():
 		s.Unavailable("% gets no response from its leader", s.Stuck.Client)
 	case cutOff:
-		s.Conclude(engine.Degraded, "Diverging", "% accepted writes that can't reach every leader", prose.Nodes(behind))
+		s.Conclude(engine.Degraded, "Diverging", "% writes that can't reach every leader", prose.NodesThat(behind, "has", "have"))
 		s.Explain("A leader acknowledges a write without asking the others, so their data differs until they can merge again.")
-		s.BecauseOf(s.Fault)
+		s.BecauseOf(obstacle)
 		becauseBothWrote(s, latestWrite(s, "", 0))
-		s.Because(a.Past.Present(), engine.At(behind[0]), "% keeps resending its changes", behind[0])
+		if m := a.Member(behind[0]); m.Down || m.Paused {
+			s.Because(a.Past.Present(), engine.At(m.ID), "%'s changes wait until it is back", m.ID)
+		} else {
+			s.Because(a.Past.Present(), engine.At(m.ID), "% keeps resending its changes", m.ID)
+		}
 	case conflict.Happened():
 		becauseBothWrote(s, latestWrite(s, conflict.Text, 0))
 		if o := stored(s, conflict.Node, conflict.Text); len(o.Siblings) > 1 {
 			s.Conclude(engine.Good, "Siblings", "Both writes survive as siblings: %", o.describe())
+			if len(o.Siblings) > 2 {
+				s.Conclude(engine.Good, "Siblings", "% writes survive as siblings: %", len(o.Siblings), o.describe())
+			}
 			s.Explain("A read returns every sibling, and the next write replaces those that it has seen.")
 		} else {
 			s.Conclude(engine.Good, "Merged", "No concurrent write was lost, and now %", o.describe())
@@ -85,6 +103,20 @@ func answer(a *engine.Answer) {
 	case s.Clients.Acknowledged > 0:
 		explainOrder(s, merges.From(s.Fault).Last(nil))
 	}
+}
+
+// obstacleOf returns a fault that keeps a leader from replicating one of its pending keys.
+func obstacleOf(a *engine.Answer, id engine.NodeID, n *leader) engine.Moment {
+	actions := a.Past.Actions()
+	for _, peer := range a.OfRole("leader") {
+		if slices.ContainsFunc(n.pending, func(key string) bool { return n.object(key).Unacked&bit(peer) > 0 }) {
+			lossy := cause.Lasting(actions, func(m engine.Moment) bool { return engine.Is("link", "hold")(m) || cause.Nodes(m) == nil })
+			if m := cmp.Or(cause.Apart(actions, id, peer), lossy); m.Happened() {
+				return m
+			}
+		}
+	}
+	return engine.Moment{}
 }
 
 // lag returns the longest time that any leader's latest changes took to reach the others, or have been waiting.
@@ -125,7 +157,11 @@ func latestWrite(s *storeanswer.Store, of string, except engine.NodeID) engine.O
 
 // becauseBothWrote adds a write, and another client's latest write of the same key, as steps.
 func becauseBothWrote(s *storeanswer.Store, write engine.Op) {
-	for _, op := range []engine.Op{write, latestWrite(s, key(write.In), write.Client)} {
+	becauseWrote(s, write, latestWrite(s, key(write.In), write.Client))
+}
+
+func becauseWrote(s *storeanswer.Store, writes ...engine.Op) {
+	for _, op := range writes {
 		if m := s.Response(op); op.ID != 0 {
 			s.Because(m, "", "% acknowledges %'s % without asking another leader", m.Node, op.Client, requestName(op))
 		}
@@ -147,19 +183,28 @@ func explainLoss(s *storeanswer.Store) {
 		return
 	}
 	s.Conclude(engine.Broken, "Write lost", "%'s % was acknowledged, and then discarded", op.Client, requestName(op))
-	s.Explain("% acknowledged %'s % at %, but now has %.", ack.Node, op.Client, requestName(op), ack.At, now.describe())
-	s.BecauseOf(s.FaultBefore(ack))
-	becauseBothWrote(s, op)
+	discard := s.Past.Remembered(discardTopic).From(ack).First(func(m engine.Moment) bool {
+		return m.Node == ack.Node && strings.HasPrefix(m.Text, k+"=")
+	})
 	merged := s.Past.Remembered(mergeTopic).From(ack).First(func(m engine.Moment) bool { return m.Node == ack.Node && m.Text == k })
-	_, isPut := op.In.(Put)
-	if isPut && now.Last.Write.Name.N > 0 && !slices.Equal(now.values(), s.Values(op)) {
-		s.Conclude(engine.Broken, "Write lost", "The later timestamp wins: % replaced the acknowledged %", formatWrite(now.values()), op.In.(Put).Value)
-		s.Because(merged, "", "% merges the other write, and keeps only the one stamped later, however slightly", ack.Node)
-		if !merged.Happened() {
-			s.Because(ack, "", "% already has a write with a later timestamp, %, so it drops this one", ack.Node, now.Last.Stamp)
-		}
-	} else {
+	rival := s.Last(func(o engine.Op) bool {
+		return o.Out == any(Done{}) && key(o.In) == k && s.Response(o).Node != ack.Node && s.Response(o).Event < cmp.Or(discard, merged).Event
+	})
+	s.Explain("% acknowledged %'s % at %, and now has %.", ack.Node, op.Client, requestName(op), ack.At, now.describe())
+	skew := s.Past.Actions().Before(ack).Last(engine.Is("skew"))
+	s.BecauseOf(cmp.Or(cause.Apart(s.Past.Actions().Before(ack), ack.Node, s.Response(rival).Node), skew))
+	becauseWrote(s, op, rival)
+	put, isPut := op.In.(Put)
+	switch {
+	case !isPut || !discard.Happened():
 		s.Because(merged, "", "% merges another leader's version of %, which undoes the change", ack.Node, k)
+	case discard.Event == ack.Event:
+		s.Because(ack, "", "% already has a write with a later timestamp, %, so it drops this one", ack.Node, engine.Time(discard.N))
+	default:
+		s.Because(discard, "", "% merges the other write, and keeps only the one stamped later, however slightly", ack.Node)
+	}
+	if winner := strings.TrimPrefix(discard.Text, k+"="); isPut && discard.Happened() && winner != put.Value {
+		s.Conclude(engine.Broken, "Write lost", "The later timestamp wins: % replaced the acknowledged %", winner, put.Value)
 	}
 	s.Explain("% lost, and no client was told.", say.Count(len(s.Lost), "write is", "writes are"))
 }

@@ -2,6 +2,7 @@ package quorum
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
 	"quorumlab/protocols/internal/storecard"
@@ -46,6 +47,7 @@ func answer(a *engine.Answer) {
 	case s.Clients.Acknowledged > 0:
 		if len(down) > 0 {
 			s.Conclude(engine.Good, "Available", "Quorums form without %, and no read was stale", prose.Nodes(down))
+			s.Fault = cause.Outage(a.Past.Actions(), down[0])
 		} else {
 			s.Conclude(engine.Good, "No stale read", "No read has missed an acknowledged write")
 		}

@@ -1,10 +1,12 @@
 package replication
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
 )
@@ -45,7 +47,7 @@ func conclude(a *engine.Answer) {
 	promotion := a.Past.Remembered(promotedTopic).Last(nil)
 	switch {
 	case len(a.Lost) > 0:
-		if s.LostInFailover(promotion) {
+		if promotion = fatalPromotion(s); s.LostInFailover(promotion) {
 			becauseFailover(s, promotion)
 		}
 	case len(a.Stale) > 0:
@@ -56,7 +58,7 @@ func conclude(a *engine.Answer) {
 		s.Unavailable("%'s % can't complete", s.Stuck.Client, s.Name(s.Stuck))
 	case len(leaders) == 0 && s.Fault.Happened() && len(a.OfRole("server")) > 0:
 		s.Conclude(engine.Degraded, "No leader", "No server accepts writes")
-		s.BecauseOf(s.Fault)
+		s.BecauseOf(cause.Since(a.Past, s.Clients.LastSuccess, cause.Inside(&a.Snapshot)))
 		s.Because(a.Past.Present(), engine.At(s.OfRole("server")[0]), "No other server has taken over")
 	case len(leaders) > 1:
 		s.Conclude(engine.Degraded, "Split brain", "No write is lost, but % each act as the leader", prose.Nodes(leaders))
@@ -69,37 +71,52 @@ func conclude(a *engine.Answer) {
 	}
 }
 
+// fatalPromotion returns the promotion that deposed the server which acknowledged the first lost write.
+func fatalPromotion(s *storeanswer.Store) engine.Moment {
+	ack, promotions := s.Response(s.History.Op(s.Lost[0].Op)), s.Past.Remembered(promotedTopic)
+	own := promotions.Before(ack).Last(func(m engine.Moment) bool { return m.Node == ack.Node })
+	return promotions.From(own).First(func(m engine.Moment) bool { return m.Node != ack.Node })
+}
+
+// failoverOf returns the monitor's decision that led to a promotion, and the fault that made it give up on the old leader.
+func failoverOf(s *storeanswer.Store, promotion engine.Moment) (decision, fault engine.Moment) {
+	previous := s.Past.Remembered(promotedTopic).Before(promotion).Last(nil)
+	decision = s.Past.Remembered(failoverTopic).From(previous).Before(promotion).Last(nil)
+	if !decision.Happened() {
+		return decision, s.FaultBefore(promotion)
+	}
+	return decision, cause.During(s.Past, engine.Moment{}, decision, cause.Subject(decision), decision.Node)
+}
+
 func becauseFailover(s *storeanswer.Store, promotion engine.Moment) {
-	m := s.Past.Remembered(failoverTopic).From(s.FaultBefore(promotion)).Before(promotion).Last(nil)
+	m, _ := failoverOf(s, promotion)
 	s.Because(m, "", "% has missed %, so % starts a failover", m.Text, say.Count(m.N, "health check", "health checks"), m.Node)
 }
 
 func becausePromoted(s *storeanswer.Store, promotion engine.Moment) {
-	s.BecauseOf(s.FaultBefore(promotion))
+	_, fault := failoverOf(s, promotion)
+	s.BecauseOf(fault)
 	becauseFailover(s, promotion)
 	s.Because(promotion, "", "% becomes the leader of epoch %", promotion.Node, promotion.N)
 }
 
 // explainService concludes that one leader is serving the clients.
 func explainService(s *storeanswer.Store, leader engine.NodeID, promotion engine.Moment) {
-	if down := s.Down("server"); s.Fault.Happened() && promotion.Event > s.Fault.Event && promotion.Node == leader {
-		s.Conclude(engine.Good, "Failed over", "% took over after %, and no acknowledged write was lost", leader, engine.Duration(promotion.At-s.Fault.At))
-		if old := s.Member(s.Fault.Node); old.ID != leader && old.Status.Name == "follower" && !old.Down {
+	decision, fault := failoverOf(s, promotion)
+	if down := s.Down("server"); fault.Happened() && promotion.Event > s.Fault.Event && promotion.Node == leader {
+		s.Conclude(engine.Good, "Failed over", "% took over after %, and no acknowledged write was lost", leader, cause.Between(fault, promotion))
+		if old := s.Member(cmp.Or(cause.Subject(decision), fault.Node)); old.ID != leader && old.Status.Name == "follower" && !old.Down {
 			s.Explain("% now follows it.", old.ID)
 		}
 		becausePromoted(s, promotion)
+	} else if len(down) > 0 {
+		s.Conclude(engine.Good, "Available", "% keeps serving requests without %", leader, prose.Nodes(down))
+		s.BecauseOf(cause.Outage(s.Past.Actions(), down[0]))
+		s.Because(s.Past.Present(), engine.At(down[0]), "% receives no new records until it is back", down[0])
 	} else {
-		if len(down) > 0 {
-			s.Conclude(engine.Good, "Available", "% keeps serving requests without %", leader, prose.Nodes(down))
-		} else {
-			s.Conclude(engine.Good, "Available", "% is the leader, and no acknowledged write was lost", leader)
-		}
+		s.Conclude(engine.Good, "Available", "% is the leader, and no acknowledged write was lost", leader)
 		s.BecauseOf(s.Fault)
-		if repair := s.Repair(); repair.Happened() {
-			s.BecauseOf(repair)
-		} else if len(down) > 0 {
-			s.Because(s.Past.Present(), engine.At(down[0]), "% receives no new records until it is back", down[0])
-		}
+		s.BecauseOf(s.Repair())
 	}
 	s.Cost()
 	s.BecauseServed(s.Last(s.Writes))

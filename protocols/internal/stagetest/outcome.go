@@ -13,10 +13,11 @@ import (
 type Outcome struct {
 	Settings  string
 	Idle      engine.Duration // how long the healthy cluster runs after its warm-up
-	Incidents string          // titles, separated by "; "; each plays out before the next
+	Incidents string          // titles or action lines; "; " lets one play out before the next, and " + " gives it only 500 ms
 	Verdict   engine.Verdict
 	Title     string // or a part of it
 	Says      string // a part of the title and the detail, joined by ". "
+	Blames    string // the beginning of an action that is one of the steps
 }
 
 // CheckOutcomes plays each outcome's incidents, passes each run to the checks, and returns the run of the first.
@@ -25,15 +26,24 @@ func CheckOutcomes(t *testing.T, p *engine.Protocol, outcomes []Outcome, checks 
 	for _, o := range outcomes {
 		rec := Sandbox(t, p, o.Settings)
 		rec.Run(engine.Time(p.Sandbox.Warmup + o.Idle))
-		for title := range strings.SplitSeq(o.Incidents, "; ") {
-			i := slices.IndexFunc(p.Sandbox.Incidents, func(i engine.Incident) bool { return i.Title == title })
-			if i < 0 || !Press(t, rec, p.Sandbox.Incidents[i], p.Sandbox.Settle) {
-				t.Errorf("%+v: %s does not apply", o, title)
+		for group := range strings.SplitSeq(o.Incidents, "; ") {
+			titles := strings.Split(group, " + ")
+			for i, title := range titles {
+				then := 500 * engine.Millisecond
+				if i == len(titles)-1 {
+					then = p.Sandbox.Settle
+				}
+				if !Press(t, rec, incidentOf(p, title), then) {
+					t.Errorf("%+v: %s does not apply", o, title)
+				}
 			}
 		}
 		r := &Run{Answer: Answer(rec), Recording: rec, Settled: true, t: t, setup: o.Settings}
 		if text := r.Title + ". " + r.Detail; r.Verdict != o.Verdict || !strings.Contains(r.Title, o.Title) || !strings.Contains(text, o.Says) {
 			t.Errorf("%+v: the answer is %v: %s", o, r.Verdict, text)
+		}
+		if o.Blames != "" && !slices.ContainsFunc(r.Why, func(why engine.Reason) bool { return strings.HasPrefix(why.Moment.Text, o.Blames) }) {
+			r.Errorf("no step is %s", o.Blames)
 		}
 		for _, check := range checks {
 			check(r)
@@ -43,6 +53,14 @@ func CheckOutcomes(t *testing.T, p *engine.Protocol, outcomes []Outcome, checks 
 		}
 	}
 	return first
+}
+
+// incidentOf returns the incident with a title, or else one whose action is that text.
+func incidentOf(p *engine.Protocol, title string) engine.Incident {
+	if i := slices.IndexFunc(p.Sandbox.Incidents, func(i engine.Incident) bool { return i.Title == title }); i >= 0 {
+		return p.Sandbox.Incidents[i]
+	}
+	return engine.Incident{Title: title, Lines: func(*engine.Snapshot) []string { return []string{title} }}
 }
 
 // CheckCount compares a counter with a count that a test makes from the run's snapshot. The count must not be zero.

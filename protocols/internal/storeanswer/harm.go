@@ -7,6 +7,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 )
 
@@ -124,7 +125,7 @@ func (s *Store) LostWrite() {
 	}
 	s.Explain("% lost.", say.Count(len(s.Lost), "acknowledged write is", "acknowledged writes are"))
 	s.BecauseServed(op)
-	s.BecauseOf(s.Fault)
+	s.BecauseOf(cmp.Or(s.Past.Actions().From(s.Past.Called(op.ID)).Last(engine.Is("lose", "remove")), s.Fault))
 	if len(s.Values(op)) == 0 {
 		s.Conclude(engine.Broken, "Delete lost", "%'s % was acknowledged, but the data came back", op.Client, s.Name(op))
 		s.Because(s.Onset(), engine.At(op.Client), "A replica still has the value, and nothing overrides it")
@@ -143,12 +144,15 @@ func (s *Store) LostInFailover(promotion engine.Moment) bool {
 		return false
 	}
 	s.Conclude(engine.Broken, "Data lost", "The failover to % lost %", promotion.Node, say.Count(len(s.Lost), "acknowledged write", "acknowledged writes"))
+	if slices.ContainsFunc(s.Lost, func(h engine.Harm) bool { return s.Response(s.History.Op(h.Op)).Node == promotion.Node }) {
+		s.Conclude(engine.Broken, "Data lost", "Several failovers lost % acknowledged writes", len(s.Lost))
+	}
 	if ack.Event < promotion.Event {
 		s.Explain("% acknowledged %'s % at %, but % took over at % without it.", ack.Node, op.Client, s.Name(op), ack.At, promotion.Node, promotion.At)
 	} else {
 		s.Explain("% acknowledged %'s % at %, although % had taken over at %.", ack.Node, op.Client, s.Name(op), ack.At, promotion.Node, promotion.At)
 	}
-	s.BecauseOf(s.FaultBefore(promotion))
+	s.BecauseOf(cmp.Or(cause.During(s.Past, engine.Moment{}, promotion, ack.Node), s.FaultBefore(promotion)))
 	s.Because(ack, "", "% acknowledges %'s %, which % does not have", ack.Node, op.Client, s.Name(op), promotion.Node)
 	s.Because(promotion, "", "% takes over without the write, and its log is now the one that counts", promotion.Node)
 	return true

@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 )
 
 // A Store is an answer together with how the store's clients have fared.
@@ -25,7 +26,9 @@ type Store struct {
 // New examines a run. A request that is open for patience is overdue. declined, if not nil, matches the refusals that are a normal
 // response and no sign of an outage.
 func New(a *engine.Answer, patience engine.Duration, accesses func(in, out any) []engine.Access, declined func(out any) bool) *Store {
-	counts := func(op engine.Op) bool { return op.Client.Letter() == 'c' && (declined == nil || !declined(op.Out)) }
+	counts := func(op engine.Op) bool {
+		return op.Client.Letter() == 'c' && (declined == nil || !declined(op.Out)) && !cause.Abandoned(&a.Snapshot, op)
+	}
 	s := &Store{Answer: a, Clients: a.Service(patience, counts), accesses: accesses}
 	s.Name, s.Fault = s.nameByAccess, s.FaultBefore(engine.Moment{})
 	repair := a.Past.Actions().Last(engine.IsRepair)
@@ -55,13 +58,16 @@ func (s *Store) FaultBefore(m engine.Moment) engine.Moment {
 	if m.Happened() {
 		actions = actions.Before(m)
 	}
-	last := actions.Last(engine.IsFault)
-	return actions.First(func(m engine.Moment) bool { return m.At == last.At && engine.IsFault(m) })
+	last := actions.Last(cause.IsFault)
+	return actions.First(func(m engine.Moment) bool { return m.At == last.At && cause.IsFault(m) })
 }
 
-// Repair returns the first repair after the latest fault. A restart at the fault's own time is part of that fault.
+// Repair returns the action that ended the latest fault. A restart at the fault's own time is part of that fault.
 func (s *Store) Repair() engine.Moment {
-	return s.Past.Actions().From(s.Fault).First(func(m engine.Moment) bool { return engine.IsRepair(m) && m.At > s.Fault.At })
+	if m := cause.Repair(s.Past.Actions(), s.Fault); m.At > s.Fault.At {
+		return m
+	}
+	return engine.Moment{}
 }
 
 // Down returns the members of a role that have crashed or are paused.
@@ -181,13 +187,15 @@ func (s *Store) Last(match func(engine.Op) bool) engine.Op {
 func (s *Store) Unavailable(format string, args ...any) {
 	op := s.Stuck
 	s.Conclude(engine.Degraded, "Unavailable", format, args...)
-	s.BecauseOf(s.Fault)
+	s.BecauseOf(cause.OfFailure(&s.Snapshot, op))
 	s.Because(s.Past.Called(op.ID), "", "% starts its %", op.Client, s.Name(op))
 	switch ended := s.Past.Returned(op.ID); {
 	case !ended.Happened():
 		waited := s.Since(s.Past.Called(op.ID))
 		s.Explain("%'s % has been waiting for %.", op.Client, s.Name(op), waited)
 		s.Because(s.Past.Present(), engine.At(op.Client), "% still has no response after %", op.Client, waited)
+	case op.Unsure && !s.Writes(op):
+		s.Because(ended, "", "The request fails")
 	case op.Unsure:
 		s.Because(ended, "", "The request fails, and % can't tell whether it took effect", op.Client)
 	default:

@@ -219,7 +219,7 @@ func concludeWithoutDeath(a *engine.Answer, fault engine.Moment) {
 		a.Because(m, "", "%'s ping to % times out, but another member relays an ack", m.Node, m.Text)
 	default:
 		a.Conclude(engine.Good, "Converged", "Every member lists exactly the running members")
-		a.BecauseOf(cause.LastRepair(a.Past, fault))
+		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 	}
 	if fault.Happened() {
 		a.Because(a.Past.Present(), engine.AtName("opinions"), "Every running member is alive in every list")

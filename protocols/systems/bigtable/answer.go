@@ -97,7 +97,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "Durable", "Every tablet is served, and no acknowledged write is lost")
 		if fault.Happened() {
 			a.BecauseOf(fault)
-			a.BecauseOf(cause.LastRepair(a.Past, fault))
+			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 			a.Because(now, engine.AtName("Tablet servers"), "No tablet with user data has had to move since")
 		}
 	}

@@ -100,7 +100,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "Exclusive", "No write was accepted after a later lock holder's")
 		if fault.Happened() {
 			a.BecauseOf(fault)
-			a.BecauseOf(cause.LastRepair(a.Past, fault))
+			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 			a.Because(now, engine.AtName("namespace"), "% is the master, and serves the locks", master.ID)
 		}
 	}

@@ -100,7 +100,7 @@ func answer(a *engine.Answer) {
 				a.Conclude(engine.Good, a.Label, "Queries waited up to %, and commands up to %", queries, commands)
 			}
 			a.BecauseOf(fault)
-			a.BecauseOf(cause.LastRepair(a.Past, fault))
+			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 			a.Because(service.LastSuccess, "", "%'s latest operation succeeds", service.LastSuccess.Node)
 			a.Because(now, engine.At(engine.ID('n', 1)), "The log has %, each from a different operation", say.Count(len(events), "event", "events"))
 		}

@@ -74,7 +74,7 @@ func answer(a *engine.Answer) {
 		explainFault(a, fault)
 		a.Because(service.LastSuccess, "", "%'s latest operation succeeds", service.LastSuccess.Node)
 		if len(a.Why) < 4 {
-			a.BecauseOf(cause.LastRepair(a.Past, fault))
+			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 		}
 	case service.Acknowledged > 0:
 		a.Conclude(engine.Good, "No duplicates", "No record is in the file twice")

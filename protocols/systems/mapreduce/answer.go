@@ -75,7 +75,7 @@ func answer(a *engine.Answer) {
 	case fault.Happened() && running.Happened() && (finished.Event < fault.Event || a.Since(running) > 3*longestFinished):
 		a.Conclude(engine.Degraded, "Unfinished", "The job is still running after %", a.Since(running))
 		explainFailure(a, failure)
-		a.BecauseOf(cause.LastRepair(a.Past, fault))
+		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 		j := jobOf(a.Running)
 		a.Because(now, engine.At(running.Node), "% left to complete", say.Count(j.Left[0]+j.Left[1], "task is", "tasks are"))
 	case fault.Happened() && finished.Event > fault.Event:
@@ -97,7 +97,7 @@ func answer(a *engine.Answer) {
 			a.Because(now, engine.AtName("Workers"), "No task has had to run again since")
 		}
 		if len(a.Why) < 3 {
-			a.BecauseOf(cause.LastRepair(a.Past, fault))
+			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 		}
 		a.Because(done, "", "The last task completes, and the job finishes")
 	case jobs == 1:

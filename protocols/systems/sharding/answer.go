@@ -100,7 +100,7 @@ func answer(a *engine.Answer) {
 		if fault.Happened() {
 			a.Explain("The longest wait was %.", service.Slowest)
 			a.BecauseOf(fault)
-			a.BecauseOf(cause.LastRepair(a.Past, fault))
+			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 			a.Because(service.LastSuccess, "", "%'s latest operation succeeds", service.LastSuccess.Node)
 		}
 	}

@@ -61,7 +61,7 @@ func (s *survey) conclude() {
 		if fault.Happened() {
 			s.explainCalls(fault)
 			s.BecauseOf(fault)
-			s.BecauseOf(cause.LastRepair(s.Past, fault))
+			s.BecauseOf(cause.Repair(s.Past.Actions(), fault))
 			s.explainCachedCall(fault, 0)
 			s.Because(now, s.Store, "Every running instance is listed")
 		}

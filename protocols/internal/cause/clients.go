@@ -1,0 +1,88 @@
+package cause
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+)
+
+// Abandoned reports whether an operation is open only because its own client is paused, or has been down since the call.
+func Abandoned(s *engine.Snapshot, op engine.Op) bool {
+	if op.Acknowledged() || op.Failed() {
+		return false
+	}
+	client := s.Member(op.Client)
+	return client.Outside && (client.Down || client.Paused || s.Past.Actions().From(s.Past.Called(op.ID)).First(func(m engine.Moment) bool {
+		return m.Name == "restart" && m.Node == op.Client
+	}).Happened())
+}
+
+// Clients is an [engine.Service] without the abandoned operations, and in which one client's outage counts although others are served.
+type Clients struct {
+	engine.Service
+	Stuck  engine.Op       // while Failing, the oldest operation that is overdue, or else the last that failed; otherwise an open one
+	Waited engine.Duration // how long Stuck has been open
+	Fault  engine.Moment   // the cause of that outage
+}
+
+// Service sums up the operations that match, as [engine.Snapshot.Service] does.
+func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) bool) Clients {
+	var served []engine.NodeID // the clients of which a later operation was acknowledged
+	var overdue, open, failed engine.Op
+	c := Clients{Service: s.Service(window, func(op engine.Op) bool { // newest first
+		if match != nil && !match(op) || Abandoned(s, op) {
+			return false
+		}
+		switch {
+		case op.Failed():
+			if failed.ID == 0 {
+				failed = op
+			}
+		case slices.Contains(served, op.Client):
+		case op.Acknowledged():
+			served = append(served, op.Client)
+		case s.Since(s.Past.Called(op.ID)) >= window:
+			overdue = op
+		default:
+			open = op
+		}
+		return true
+	})}
+	switch {
+	case overdue.ID != 0:
+		c.stuckAt(s, overdue)
+	case c.Failing && failed.ID != 0:
+		c.stuckAt(s, failed)
+	default:
+		c.Stuck = open
+	}
+	return c
+}
+
+func (c *Clients) stuckAt(s *engine.Snapshot, op engine.Op) {
+	c.Failing, c.Stuck, c.Fault = true, op, OfFailure(s, op)
+	if !op.Failed() {
+		c.Waited = s.Since(s.Past.Called(op.ID))
+	}
+}
+
+// Stall makes an open operation count as an outage if a fault has left no message in flight, except to nodes that are not running. In a
+// protocol without timeouts no further event may follow, so the operation would never become overdue.
+func (c *Clients) Stall(s *engine.Snapshot) {
+	arrives := func(e engine.Envelope) bool { return !s.Member(e.To).Paused && !s.Member(e.To).Down }
+	if !c.Failing && c.Stuck.ID != 0 && LastFault(s.Past).Happened() && !slices.ContainsFunc(s.Running.InFlight(), arrives) {
+		c.stuckAt(s, c.Stuck)
+	}
+}
+
+// OfFailure returns the fault that best explains why an operation failed or is overdue.
+func OfFailure(s *engine.Snapshot, op engine.Op) engine.Moment {
+	var worked engine.Moment
+	for id := op.ID - 1; id > 0 && !worked.Happened(); id-- {
+		if earlier := s.History.Op(id); earlier.Client == op.Client && earlier.Acknowledged() {
+			worked = s.Past.Called(id)
+		}
+	}
+	inside, ended := Inside(s, op.Client), s.Past.Returned(op.ID)
+	return Since(s.Past, worked, func(m engine.Moment) bool { return inside(m) && (!ended.Happened() || m.Event < ended.Event) })
+}
