@@ -1,10 +1,12 @@
 package paxos
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 )
 
@@ -108,15 +110,39 @@ func (h *history) running() int {
 	return len(h.Select(func(m engine.Member) bool { return !m.Down && !m.Paused && m.ID.Index() <= h.acceptors }))
 }
 
-// blocked returns a proposer that is paused, that has too few acceptors left, or whose ballot has timed out since the last repair and
-// whose next has no quorum either. It returns 0 if there is none.
+// obstacle returns the latest of the faults that keep a proposer from a majority of the acceptors, if they do.
+func (h *history) obstacle(id engine.NodeID) (latest engine.Moment) {
+	actions, reachable := h.Past.Actions(), h.acceptors
+	if m := cause.Outage(actions, id); m.Happened() {
+		return m
+	}
+	for i := range h.acceptors {
+		if m := cause.Apart(actions, id, engine.ID('n', i+1)); m.Happened() {
+			if reachable--; m.At > latest.At || !latest.Happened() {
+				latest = m
+			}
+		}
+	}
+	if reachable >= h.majority() {
+		return engine.Moment{}
+	}
+	return latest
+}
+
+// hasQuorum reports whether some server can reach a majority of the acceptors.
+func (h *history) hasQuorum() bool {
+	return slices.ContainsFunc(h.Members, func(m engine.Member) bool { return !h.obstacle(m.ID).Happened() })
+}
+
+// blocked returns a proposer that can't reach a majority, or whose ballot has timed out since the last repair and whose next has no
+// quorum either. It returns 0 if there is none.
 func (h *history) blocked() engine.NodeID {
 	repair := h.Past.Actions().Last(engine.IsRepair)
 	for _, id := range h.active() {
 		b := h.lastOf(id)
 		timeout := h.last(func(o *ballot) bool { return o.proposer == id && o.timedOut.Event == b.prepared.Event })
 		starved := timeout != nil && timeout.timedOut.Event > repair.Event && !b.proposed.Happened() && !b.preempted.Happened()
-		if h.running() < h.majority() || h.Member(id).Paused || starved {
+		if h.obstacle(id).Happened() || starved {
 			return id
 		}
 	}
@@ -169,15 +195,24 @@ func (t teller) becauseChosen(b *ballot) {
 func (t teller) explainChoice(won *ballot, blocked engine.NodeID) {
 	a, value, at := t.a, short(won.value), t.chosenAt(won)
 	proposals := t.proposals()
-	loser := slices.IndexFunc(proposals, func(p proposal) bool { return p.wanted != won.value })
+	loser := -1 // the latest
+	for i, p := range proposals {
+		if p.wanted != won.value && (loser < 0 || p.first > proposals[loser].first) {
+			loser = i
+		}
+	}
 	fault := a.Past.Actions().Last(engine.IsFault)
 	t.becauseChosen(won)
 	switch {
 	case blocked != 0:
 		a.Conclude(engine.Degraded, "Blocked", "The value % is chosen, but % can't reach a majority to learn it", value, blocked)
-		a.Explain("No other value can ever be chosen. % keeps starting higher ballots until % acceptors respond.", blocked, t.majority())
+		if a.Explain("No other value can ever be chosen."); t.Member(blocked).Paused {
+			a.Conclude(engine.Degraded, "Blocked", "The value % is chosen, but % is paused and has not learned it", value, blocked)
+		} else {
+			a.Explain("% keeps starting higher ballots until % acceptors respond.", blocked, t.majority())
+		}
 		t.becauseProposed(won)
-		a.BecauseOf(fault)
+		a.BecauseOf(cmp.Or(t.obstacle(blocked), fault))
 		t.becauseStarved(t.lastOf(blocked))
 	case loser >= 0:
 		t.explainWin(won, proposals[loser])
@@ -203,9 +238,9 @@ func (t teller) explainChoice(won *ballot, blocked engine.NodeID) {
 		}
 		t.becauseProposed(won)
 	}
-	if len(t.knowing()) == 0 && t.running() < t.majority() && blocked == 0 {
+	if len(t.knowing()) == 0 && !t.hasQuorum() && blocked == 0 {
 		a.Verdict, a.Label = engine.Degraded, "Unavailable"
-		a.Explain("No server can learn it until % acceptors are running.", t.majority())
+		a.Explain("No server can learn it until % acceptors can communicate.", t.majority())
 	}
 }
 
@@ -245,6 +280,8 @@ func (t teller) explainWin(won *ballot, loser proposal) {
 	learned := t.learned.Last(func(m engine.Moment) bool { return m.Node == loser.by })
 	if adoption != nil && adoption != won {
 		t.becauseProposed(adoption)
+	} else if learned.Happened() && learned.Event < called.Event {
+		a.Because(called, proposerEnd(loser.by), "% has already learned %, so it returns that without a ballot", loser.by, value)
 	} else if learned.Happened() {
 		a.Because(learned, proposerEnd(loser.by), "% wanted %, but learns that % is chosen", loser.by, lost, value)
 	}
@@ -252,7 +289,9 @@ func (t teller) explainWin(won *ballot, loser proposal) {
 
 // becauseStarved adds the state of a ballot that lacks a quorum.
 func (t teller) becauseStarved(b *ballot) {
-	if b.proposed.Happened() {
+	if len(b.accepted) >= t.majority() {
+		t.a.Because(t.Past.Present(), t.pin(b), "% has not counted % Accepted messages for ballot %", b.proposer, t.majority(), b.number)
+	} else if b.proposed.Happened() {
 		t.a.Because(t.Past.Present(), t.pin(b), "Ballot % has % of the % acceptances it needs", b.number, len(b.accepted), t.majority())
 	} else {
 		t.a.Because(t.Past.Present(), t.pin(b), "Ballot % has % of the % promises it needs", b.number, len(b.reports), t.majority())
@@ -262,9 +301,14 @@ func (t teller) becauseStarved(b *ballot) {
 func (t teller) explainBlocked(b *ballot) {
 	a := t.a
 	a.Conclude(engine.Degraded, "Blocked", "Nothing is chosen, because % can't reach % of the % acceptors", b.proposer, t.majority(), t.acceptors)
-	a.Explain("Paxos waits rather than risk two values: a minority can't know what the other acceptors have accepted.")
-	a.BecauseOf(a.Past.Actions().Last(engine.IsFault))
-	if old := t.last(func(o *ballot) bool { return o.proposer == b.proposer && o.timedOut.Happened() }); old != nil {
+	fault := cmp.Or(t.obstacle(b.proposer), a.Past.Actions().Last(engine.IsFault))
+	if a.BecauseOf(fault); t.Member(b.proposer).Paused {
+		a.Conclude(engine.Degraded, "Blocked", "Nothing is chosen, because % is paused in the middle of its proposal", b.proposer)
+		a.Explain("Paxos does not need that proposer: another one can start a higher ballot.")
+	} else {
+		a.Explain("Paxos waits rather than risk two values: a minority can't know what the other acceptors have accepted.")
+	}
+	if old := t.last(func(o *ballot) bool { return o.proposer == b.proposer && o.timedOut.Event > fault.Event }); old != nil {
 		a.Because(old.timedOut, t.rowOf(old), "Ballot % times out, so % starts a higher one", old.number, b.proposer)
 	} else {
 		t.becausePrepared(b)
@@ -295,9 +339,15 @@ func (t teller) explainAbandoned(b *ballot) {
 	} else {
 		a.Explain("No acceptor has accepted a value.")
 	}
-	a.Explain("Nothing is blocked on %: any server can take over with a higher ballot.", b.proposer)
+	if t.hasQuorum() {
+		a.Explain("Nothing is blocked on %: a server that reaches a majority can take over with a higher ballot.", b.proposer)
+	} else {
+		a.Explain("No server can take over until % acceptors can communicate.", t.majority())
+	}
 	t.becausePrepared(b)
-	a.BecauseOf(a.Past.Actions().Last(func(m engine.Moment) bool { return engine.IsFault(m) && m.Node == b.proposer }))
+	a.BecauseOf(a.Past.Actions().From(b.prepared).First(func(m engine.Moment) bool {
+		return m.Node == b.proposer && engine.Is("crash", "lose", "remove")(m)
+	}))
 	a.Because(a.Past.Present(), t.rowOf(b), "Acceptors only respond, and no server is proposing")
 }
 

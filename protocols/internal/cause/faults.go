@@ -120,6 +120,14 @@ func Cut(actions engine.Moments, a, b engine.NodeID) engine.Moment {
 	return last
 }
 
+// FirstCut is like [Cut], but returns the action since which the link has been cut, and not a later one that cut it again.
+func FirstCut(actions engine.Moments, a, b engine.NodeID) (first engine.Moment) {
+	for m := Cut(actions, a, b); m.Happened(); m = Cut(actions.Before(m), a, b) {
+		first = m
+	}
+	return first
+}
+
 // Apart returns the fault that keeps a from getting a response from b: an outage of either, or a cut link.
 func Apart(actions engine.Moments, a, b engine.NodeID) engine.Moment {
 	return cmp.Or(Outage(actions, b), Cut(actions, a, b), Outage(actions, a))

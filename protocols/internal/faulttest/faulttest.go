@@ -1,0 +1,134 @@
+// Package faulttest checks the answers of the consensus and commit protocols after random faults. It adds pauses and partitions to what
+// [stagetest.PlayRandom] draws, and finds out from the simulator, not from a run's past, which nodes can communicate.
+package faulttest
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"unicode/utf8"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/sim"
+)
+
+// Play plays random runs of a sandbox, and calls check for each end card, after it has checked the card's form.
+func Play(t *testing.T, p *engine.Protocol, seeds int, check func(*stagetest.Run)) {
+	t.Helper()
+	protocol, box := *p, *p.Sandbox
+	protocol.Sandbox = &box
+	box.Incidents = append(slices.Clone(box.Incidents), engine.Incident{Title: "pause", Lines: pause(box.Settle)},
+		engine.Incident{Title: "partition", Lines: partition}, engine.Incident{Title: "cut", Lines: cut})
+	stagetest.PlayRandom(t, &protocol, seeds, func(r *stagetest.Run) {
+		if r.Settled && (r.Title != "" || len(r.Violations) == 0) { // the page has general words for a violation
+			checkForm(r)
+			check(r)
+		}
+	})
+}
+
+func checkForm(r *stagetest.Run) {
+	if n := utf8.RuneCountInString(r.Title); n == 0 || n >= 80 || len(r.Why) < 3 || len(r.Why) > 4 {
+		r.Errorf("a title of %d characters and %d steps; expected 1 to 79, and 3 or 4", n, len(r.Why))
+	}
+	for i, why := range r.Why {
+		if slices.ContainsFunc(r.Why[:i], func(o engine.Reason) bool { return o.Moment.Event == why.Moment.Event && o.Text == why.Text }) {
+			r.Errorf("step %d is repeated", i+1)
+		}
+	}
+}
+
+// shuffled returns the running servers, in an order that depends on the moment.
+func shuffled(s *engine.Snapshot) ([]engine.NodeID, *rand.Rand) {
+	random := rand.New(rand.NewPCG(uint64(s.Now), 0))
+	ids := s.Select(func(m engine.Member) bool { return !m.Outside && !m.Down && !m.Paused })
+	random.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
+	return ids, random
+}
+
+// pause stops a server for a third of the time to settle, or for good.
+func pause(settle engine.Duration) func(*engine.Snapshot) []string {
+	return func(s *engine.Snapshot) []string {
+		ids, random := shuffled(s)
+		if len(ids) == 0 {
+			return nil
+		}
+		return []string{"pause " + ids[0].String() + [...]string{"", " for=" + (settle / 3).Rounded().String()}[random.IntN(2)]}
+	}
+}
+
+func partition(s *engine.Snapshot) []string {
+	ids, random := shuffled(s)
+	if len(ids) < 2 {
+		return nil
+	}
+	at := 1 + random.IntN(len(ids)-1)
+	line := engine.AppendIDs([]byte("partition "), ids[:at], ' ')
+	return []string{string(engine.AppendIDs(append(line, " | "...), ids[at:], ' '))}
+}
+
+func cut(s *engine.Snapshot) []string {
+	if ids, _ := shuffled(s); len(ids) > 1 {
+		return []string{engine.Sprint("cut % % both=true", ids[0], ids[1])}
+	}
+	return nil
+}
+
+// Reachable returns the servers with which a node can exchange messages at the end of a run, including itself.
+func Reachable(r *stagetest.Run, from engine.NodeID) []engine.NodeID {
+	links := r.Recording.Head().Links()
+	return r.Select(func(m engine.Member) bool {
+		return !m.Outside && !m.Down && !m.Paused && !r.Member(from).Down && !r.Member(from).Paused &&
+			!slices.ContainsFunc(links, func(l sim.LinkView) bool {
+				return l.State == sim.LinkCut && (l.From == from && l.To == m.ID || l.From == m.ID && l.To == from)
+			})
+	})
+}
+
+// Later returns the snapshot of a copy of a run that goes on for a while, after some more actions.
+func Later(r *stagetest.Run, d engine.Duration, lines ...string) *engine.Snapshot {
+	rec, err := r.Recording.Fork(r.Recording.Head().Count())
+	if err != nil {
+		r.Errorf("%v", err)
+		return &r.Snapshot
+	}
+	for _, line := range lines {
+		words, err := engine.Words(line)
+		var a sim.Action
+		if err == nil {
+			a, err = rec.Head().ParseAction(words)
+		}
+		if err == nil {
+			err = rec.Act(a)
+		}
+		if err != nil {
+			r.Errorf("%s: %v", line, err)
+		}
+	}
+	rec.Run(r.Recording.Head().Now() + engine.Time(d))
+	return rec.Head().Snapshot(nil)
+}
+
+// CheckCause requires a card about an outage to name a fault that still lasts, if there is one, and no fault that has been repaired.
+func CheckCause(r *stagetest.Run) {
+	lasts := func(m engine.Moment) bool {
+		later := r.Past.Actions().From(m)
+		switch m.Name {
+		case "crash":
+			return r.Member(m.Node).Down && later.Last(func(o engine.Moment) bool { return o.Name == m.Name && o.Node == m.Node }).Event == m.Event
+		case "pause":
+			return r.Member(m.Node).Paused
+		}
+		return engine.Is("cut", "isolate", "partition")(m) && !later.First(engine.Is("heal")).Happened()
+	}
+	named := false
+	for _, why := range r.Why {
+		if named = named || lasts(why.Moment); why.Text == "" && engine.IsFault(why.Moment) && !lasts(why.Moment) {
+			r.Errorf("the card blames %q, which is over", why.Moment.Text)
+		}
+	}
+	if !named && r.Past.Actions().First(lasts).Happened() {
+		r.Errorf("the card names no fault that lasts")
+	}
+}
