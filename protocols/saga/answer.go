@@ -1,10 +1,12 @@
 package saga
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 )
 
 // A report builds the answer from an overview.
@@ -41,6 +43,10 @@ func answer(a *engine.Answer) {
 		a.Because(a.Past.Present(), "", "The order waits for %", r.awaited(p).subject())
 	default:
 		r.explainLastIncident()
+		if a.Title != "" && r.books[Shipping].Left == 0 && r.Past.Handled(Truck{}).Last(nil).Happened() {
+			a.Verdict = engine.Degraded
+			a.Explain("The %, so the next order will be rejected.", Shipping.obstacle())
+		}
 	}
 }
 
@@ -116,17 +122,32 @@ func (r *report) condition(step Step) string {
 		return "is down"
 	case m.Paused:
 		return "is paused"
+	case r.cutOff(step).Happened():
+		return "is cut off from " + r.caller(step).subject()
 	}
 	return "has not responded"
 }
 
-// lastFault returns the last fault at a service, or else the last one anywhere.
-func (r *report) lastFault(step Step) engine.Moment {
-	actions := r.Past.Actions()
-	if m := actions.Last(func(m engine.Moment) bool { return engine.IsFault(m) && m.Node == step.at() }); m.Happened() && r.stopped(step) {
-		return m
+// caller returns the service whose message makes another one act on a new order.
+func (r *report) caller(step Step) Step {
+	switch {
+	case !r.choreographed():
+		return Ordering
+	case step == Ordering:
+		return Shipping
 	}
-	return actions.Last(engine.IsFault)
+	return step - 1
+}
+
+// cutOff returns the action that has cut the link between a service and its caller, if one has.
+func (r *report) cutOff(step Step) engine.Moment {
+	return cause.FirstCut(r.Past.Actions(), r.caller(step).at(), step.at())
+}
+
+// lastFault returns the fault that keeps a service from responding, or else the last one that concerns it since a moment.
+func (r *report) lastFault(step Step, since engine.Moment) engine.Moment {
+	return cmp.Or(cause.Outage(r.Past.Actions(), step.at()), r.cutOff(step),
+		cause.During(r.Past, since, r.Past.Present(), step.at(), r.caller(step).at()))
 }
 
 // explainStall tells what an order waits for. Its committed steps hold no locks, so everyone can see them.
@@ -134,6 +155,8 @@ func (r *report) explainStall(p *progress) {
 	a, awaited := r.a, r.awaited(p)
 	if r.stopped(Ordering) && !r.choreographed() {
 		awaited = Ordering
+	} else if last := stepOf(r.memo(p, "", 0).Node); r.choreographed() && r.stopped(last) && !r.stopped(awaited) {
+		awaited = last // its event is still in its outbox
 	}
 	switch {
 	case p.refundDue():
@@ -142,7 +165,7 @@ func (r *report) explainStall(p *progress) {
 			a.Explain("The parcel may have shipped, so nothing can be undone until Shipping responds.")
 		}
 		a.Explain("A compensation is retried until it succeeds, however long that takes.")
-	case awaited == Ordering && r.choreographed():
+	case awaited == Ordering && r.choreographed() && p.deeds[Paying].Says != 0:
 		a.Conclude(engine.Degraded, "Unconfirmed", "The services finished % on their own, but % has not heard", p.name(), p.Customer)
 		a.Explain("There is no orchestrator to wait for and no lock to hold. Only the confirmation and new orders need the Order service.")
 	case p.undecided():
@@ -160,7 +183,7 @@ func (r *report) explainStall(p *progress) {
 	if !r.becauseCommitted(p) {
 		a.Because(r.memo(p, memoPlaced, 0), "", "The Order service accepts %", p.name())
 	}
-	a.BecauseOf(r.lastFault(awaited))
+	a.BecauseOf(r.lastFault(awaited, r.memo(p, memoPlaced, 0)))
 	if !r.becauseTurned(p) && r.choreographed() {
 		a.Because(r.memo(p, memoCommitted, Shipping), r.pin(p, Shipping), "Shipping reacts to Inventory's event and ships the parcel")
 	}
@@ -176,10 +199,10 @@ func (r *report) explainStall(p *progress) {
 func (r *report) explainOutage() bool {
 	a := r.a
 	for step := Ordering; step <= Shipping; step++ {
-		if r.stopped(step) {
+		if r.stopped(step) || r.cutOff(step).Happened() {
 			a.Conclude(engine.Degraded, "Unavailable", "No new order can complete while % %", step.subject(), r.condition(step))
 			a.Because(r.memos.Last(func(m engine.Moment) bool { return m.Text == memoEnded }), "", "The last order ends")
-			a.BecauseOf(r.lastFault(step))
+			a.BecauseOf(r.lastFault(step, engine.Moment{}))
 			a.Because(a.Past.Present(), stepEnd(step), "Every order needs %, which has no replica", step.subject())
 			return true
 		}
@@ -190,7 +213,7 @@ func (r *report) explainOutage() bool {
 			continue
 		}
 		a.Conclude(engine.Degraded, "No response", "% has been waiting for a response for %", op.Client, r.Since(called))
-		a.BecauseOf(r.Past.Actions().Last(engine.IsFault))
+		a.BecauseOf(cause.During(r.Past, called, r.Past.Present(), op.Client, Ordering.at()))
 		a.Because(called, "", "% sends its request", op.Client)
 		a.Because(a.Past.Present(), engine.At(op.Client), "% is still retrying", op.Client)
 		return true

@@ -3,6 +3,7 @@ package saga
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 )
 
 // This file explains the orders that have ended.
@@ -26,21 +27,21 @@ func (r *report) becauseOf(incident engine.Moment) {
 
 // explainLastIncident tells the story of the order that the last incident affected, or else of the last one that ended.
 func (r *report) explainLastIncident() {
-	a, cause := r.a, r.lastIncident()
-	since := r.memos.From(cause)
+	a, incident := r.a, r.lastIncident()
+	since := r.memos.From(incident)
 	memo := since.Last(func(m engine.Moment) bool {
 		turned := m.Text == memoRejected || m.Text == memoGaveUp || m.Text == memoCanceled || m.Text == memoDenied
 		return turned && r.progressOf(Order{N: uint32(m.N)}).job.Phase.over()
 	})
 	ended := func(m engine.Moment) bool { return m.Text == memoEnded }
-	if !memo.Happened() && cause.Happened() {
+	if !memo.Happened() && incident.Happened() {
 		memo = since.First(func(m engine.Moment) bool { return m.Text == memoFailed || m.Text == memoResumed })
-		if repair := r.Past.Actions().From(cause).First(engine.IsRepair); !memo.Happened() {
+		if repair := r.Past.Actions().From(incident).First(engine.IsRepair); !memo.Happened() {
 			memo = since.From(repair).First(ended)
 		}
 	}
 	if !memo.Happened() {
-		memo, cause = r.memos.Last(ended), engine.Moment{}
+		memo, incident = r.memos.Last(ended), engine.Moment{}
 	}
 	switch p := r.progressOf(Order{N: uint32(memo.N)}); {
 	case !p.job.Phase.over():
@@ -56,14 +57,14 @@ func (r *report) explainLastIncident() {
 	case p.job.Back:
 		r.explainCancellation(p)
 	case r.memo(p, memoGaveUp, 0).Happened():
-		r.explainGivingUp(p, cause)
+		r.explainGivingUp(p)
 	case p.rejecter() != 0:
 		r.explainRejection(p)
 		if last := r.memos.Last(ended); r.progressOf(Order{N: uint32(last.N)}).job.Phase == done {
 			a.Explain("Orders complete again.")
 		}
 	case p.job.Phase == done:
-		r.explainCompletion(p, cause)
+		r.explainCompletion(p, incident)
 	}
 }
 
@@ -119,12 +120,14 @@ func (r *report) explainCancellation(p *progress) {
 }
 
 // explainGivingUp describes an order whose step ran out of attempts.
-func (r *report) explainGivingUp(p *progress, cause engine.Moment) {
+func (r *report) explainGivingUp(p *progress) {
 	a, step, gaveUp := r.a, p.job.Top, r.memo(p, memoGaveUp, 0)
 	committed := r.memo(p, memoCommitted, step)
-	if cause.Event < gaveUp.Event {
-		r.becauseOf(cause)
+	fault := cause.During(r.Past, r.memo(p, memoPlaced, 0), gaveUp, step.at(), Ordering.at())
+	if r.memo(p, memoFailed, step).Happened() {
+		fault = r.Past.Handled(Fail{}).Before(gaveUp).Last(func(m engine.Moment) bool { return m.Node == step.at() })
 	}
+	r.becauseOf(fault)
 	r.becauseTurned(p)
 	switch {
 	case p.job.Phase == done:
@@ -143,7 +146,7 @@ func (r *report) explainGivingUp(p *progress, cause engine.Moment) {
 		r.becauseCommitted(p)
 	default:
 		a.Conclude(engine.Good, "Compensated", "The Order service undid % once % responded again", p.name(), step.service())
-		a.Because(r.Past.Actions().From(gaveUp).First(engine.IsRepair), "", "")
+		a.Because(cause.Repair(r.Past.Actions(), fault), "", "")
 	}
 	if !committed.Happened() {
 		r.explainExposure(p)
@@ -151,12 +154,15 @@ func (r *report) explainGivingUp(p *progress, cause engine.Moment) {
 	r.becauseEnded(p)
 }
 
-// explainCompletion describes an order that needed no compensation. cause is the incident that it went through, if any.
-func (r *report) explainCompletion(p *progress, cause engine.Moment) {
+// explainCompletion describes an order that needed no compensation. incident is the incident that it went through, if any.
+func (r *report) explainCompletion(p *progress, incident engine.Moment) {
 	a, placed, ended := r.a, r.memo(p, memoPlaced, 0), r.memo(p, memoEnded, 0)
 	took := engine.Duration(ended.At - placed.At)
 	failed, resumed, repeated := r.memo(p, memoFailed, 0), r.memo(p, memoResumed, 0), r.memo(p, memoRepeated, 0)
-	r.becauseOf(cause)
+	if repeated.Happened() && repeated.Event < incident.Event && !resumed.Happened() && !failed.Happened() {
+		incident = cause.During(r.Past, placed, repeated, repeated.Node, r.caller(stepOf(repeated.Node)).at())
+	}
+	r.becauseOf(incident)
 	switch {
 	case resumed.Happened():
 		a.Conclude(engine.Good, "Recovered", "The Order service resumed % from its saga log and completed it", p.name())
@@ -171,10 +177,13 @@ func (r *report) explainCompletion(p *progress, cause engine.Moment) {
 		a.Conclude(engine.Good, "Completed", "% saw % more than once, but executed its step only once", stepOf(repeated.Node).service(), p.name())
 		a.Explain("A message may be resent or duplicated, so each carries an idempotency key. The order took %.", took)
 		r.becauseCommitted(p)
-	case cause.Happened():
+	case incident.Happened() && cause.Repair(r.Past.Actions().Before(placed), incident).Happened():
+		a.Conclude(engine.Good, "Completed", "The fault was over before % began, so there was nothing to undo", p.name())
+		a.BecauseOf(cause.Repair(r.Past.Actions(), incident))
+	case incident.Happened():
 		a.Conclude(engine.Good, "Completed", "% completed despite the fault, with nothing to undo", p.name())
 		a.Explain("Each message is resent until it is acknowledged. The order took %.", took)
-		a.BecauseOf(r.Past.Actions().From(cause).Before(ended).First(engine.IsRepair))
+		a.BecauseOf(r.Past.Actions().From(incident).Before(ended).First(engine.IsRepair))
 	default:
 		a.Conclude(engine.Good, "Completed", "Every step of % committed, so there was nothing to undo", p.name())
 	}
