@@ -1,6 +1,7 @@
 package commitstage
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/bank"
@@ -22,6 +23,11 @@ func (r *run) conclude(a *engine.Answer, t *tx) {
 	voting := !r.coordinator.Down && !r.coordinator.Paused && r.open(t) != nil && r.open(t).Voting
 	absent := only(r.participants, func(id engine.NodeID) bool { return r.Member(id).Down || r.Member(id).Paused })
 	last := r.lastDecided()
+	if len(absent) == 0 { // a cut link makes a participant absent, until an abort has shown the consequence
+		absent = only(r.participants, func(id engine.NodeID) bool {
+			return r.apart(id).Happened() && !(r.keepsAborting() && r.abortSent(last).Event > r.apart(id).Event)
+		})
+	}
 	switch _, drift, _ := r.totals(); {
 	case r.isSplit(t):
 		r.explainSplit(a, t, drift)
@@ -36,12 +42,14 @@ func (r *run) conclude(a *engine.Answer, t *tx) {
 		r.explainDoubt(a, t, waiting, asked)
 	case r.coordinator.Down:
 		r.explainWithoutCoordinator(a, t)
+	case r.coordinator.Paused:
+		r.explainPause(a, t)
 	case len(absent) > 0 || r.keepsAborting():
 		r.explainAborts(a, absent, last)
 	case r.starved().Happened():
 		a.Conclude(engine.Degraded, "Unavailable", "% gets no response to its request", r.starved().Node)
 		a.Explain("It has been retrying for %.", r.Since(r.starved()))
-		a.BecauseOf(r.fault)
+		a.BecauseOf(cmp.Or(r.apart(r.starved().Node), r.fault))
 		a.Because(r.starved(), "", "% sends a request", r.starved().Node)
 		a.Because(r.Past.Present(), engine.At(r.starved().Node), "It is still retrying")
 	case last == nil:
@@ -97,7 +105,7 @@ func (r *run) starved() engine.Moment {
 // explainDoubt is for running participants that wait for a decision.
 func (r *run) explainDoubt(a *engine.Answer, t *tx, waiting []engine.NodeID, asked bool) {
 	n1, first := bank.CoordinatorID(), waiting[0]
-	locks := locksAt(t.moves, waiting...)
+	locks := r.locks()
 	informed := only(slices.Concat(r.having(t, bank.Committing), r.having(t, bank.Aborting)), bank.IsParticipant)
 	allInDoubt := len(r.doubters(t)) == len(t.participants())
 	switch {
@@ -119,9 +127,10 @@ func (r *run) explainDoubt(a *engine.Answer, t *tx, waiting []engine.NodeID, ask
 		a.Because(crash, engine.At(n1), "% %", n1, either(r.has(n1, t, bank.Committing),
 			"logs a commit record, but crashes before any participant learns of it", "crashes before it logs a decision"))
 	} else {
-		a.BecauseOf(r.fault)
+		a.BecauseOf(cmp.Or(r.apart(first), r.during(t, r.Past.Present(), first)))
 	}
 	if !asked {
+		a.Because(r.Past.Present(), engine.At(first), "% has not heard the outcome, and keeps its locks", first)
 		return
 	}
 	inquiry, asker := r.firstInquiry(t), waiting[len(waiting)/2]
@@ -130,8 +139,8 @@ func (r *run) explainDoubt(a *engine.Answer, t *tx, waiting []engine.NodeID, ask
 		a.Because(inquiry, "", "% times out, and asks the other nodes for their state", inquiry.Node)
 		a.Because(r.Past.Present(), engine.At(first), "The termination protocol has not reached a decision")
 		return
-	case len(waiting) == 1:
-		a.Because(inquiry, engine.At(asker), "% times out and asks the other nodes, but gets no answer", first)
+	case len(waiting) == 1 || !r.canTalk(waiting, inquiry):
+		a.Because(inquiry, "", "% times out and asks the other nodes, but gets no answer", inquiry.Node)
 	default:
 		a.Because(inquiry, engine.At(asker), "They time out and ask each other, but % in doubt", either(len(waiting) == 2, "both are", "all are"))
 	}
@@ -151,15 +160,18 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer, t *tx) {
 	if !crash.Happened() || !first.Happened() {
 		a.Conclude(engine.Degraded, "Coordinator down", "No new transaction can commit until the coordinator is back")
 		a.Explain("No running participant is in doubt.")
-		a.Because(last, r.atLog(last.Node, t), "% finishes %", last.Node, t.name)
+		if a.Because(last, r.atLog(last.Node, t), "% finishes %", last.Node, t.name); !last.Happened() {
+			a.Because(t.begun, "", "% begins %, which no running participant has prepared", t.begun.Node, t.name)
+		}
 		a.BecauseOf(crash)
 		a.Because(r.Past.Present(), engine.At(n1), "% is still down", n1)
 		return
 	}
-	a.Conclude(verdict, label, "The participants % % without % and released their locks", r.outcome(t), t.name, n1)
+	deciders := either(len(r.doubters(t)) == 0, "The participants", "The running participants")
+	a.Conclude(verdict, label, "% % % without % and released their locks", deciders, r.outcome(t), t.name, n1)
 	how := r.decision(first)
 	if how.N == guessed {
-		a.Conclude(engine.Degraded, "Unsafe guess", "The participants % % on a guess, without %", r.outcome(t), t.name, n1)
+		a.Conclude(engine.Degraded, "Unsafe guess", "% % % on a guess, without %", deciders, r.outcome(t), t.name, n1)
 		a.Explain("They agree only by luck: a node that they could not reach might have decided otherwise.")
 	} else {
 		a.Explain("They were in doubt for %.", r.heldFor(t))
@@ -170,7 +182,7 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer, t *tx) {
 	if verdict == engine.Degraded {
 		a.Explain("New transfers still need a coordinator.")
 	}
-	r.becauseVoted(a, t, only(r.having(t, bank.Preparing), r.isUp))
+	r.becauseVoted(a, t, r.having(t, bank.Preparing))
 	switch ready := only(r.having(t, bank.Readying), bank.IsParticipant); {
 	case r.protocol == TwoPhase || r.has(n1, t, bank.Committing):
 		a.BecauseOf(crash)
@@ -183,6 +195,20 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer, t *tx) {
 	if last.Event != first.Event {
 		r.becauseReleased(a, t)
 	}
+}
+
+// explainPause is for a paused coordinator, unless a participant has asked for its decision.
+func (r *run) explainPause(a *engine.Answer, t *tx) {
+	n1 := bank.CoordinatorID()
+	a.Conclude(engine.Degraded, "Coordinator paused", "No new transaction can commit while the coordinator is paused")
+	a.Because(t.begun, "", "% begins %", t.begun.Node, t.name)
+	a.BecauseOf(r.lastAction("pause", n1))
+	if len(r.doubters(t)) > 0 {
+		r.becauseVoted(a, t, r.doubters(t))
+	} else {
+		r.becauseReleased(a, t)
+	}
+	a.Because(r.Past.Present(), engine.At(n1), "% is still paused", n1)
 }
 
 // isNeeded reports whether a client, or a command given since a moment, is waiting for the coordinator.
@@ -213,15 +239,24 @@ func (r *run) explainAborts(a *engine.Answer, absent []engine.NodeID, last *tx) 
 			a.Explain("% %, which % will learn when it is back.", t.name, outcome, absent[0])
 		}
 	}
-	a.BecauseOf(r.fault)
-	if last != nil && r.outcome(last) == "aborted" {
+	if len(absent) == 0 {
+		late := r.lateVoters(last)
+		a.BecauseOf(r.during(last, r.abortSent(last), late...))
+		r.becauseAborted(a, last)
+		if r.becauseReleased(a, last); len(a.Why) < 3 {
+			a.Because(last.begun, "", "% begins %", last.begun.Node, last.name)
+		}
+		return
+	}
+	fault := r.apart(absent[0])
+	a.BecauseOf(fault)
+	if last != nil && r.abortSent(last).Event > fault.Event {
 		r.becauseAborted(a, last)
 	}
-	if len(absent) > 0 {
-		a.Because(r.Past.Present(), engine.At(absent[0]), "% still cannot vote", absent[0])
-	} else {
-		r.becauseReleased(a, last)
+	if len(a.Why) < 2 {
+		a.Because(r.focus.begun, "", "% begins %, the latest transaction", r.focus.begun.Node, r.focus.name)
 	}
+	a.Because(r.Past.Present(), engine.At(absent[0]), "% still cannot get a vote from %", bank.CoordinatorID(), absent[0])
 }
 
 // explainRecovery is for a transaction that a fault interrupted, and that has ended.
@@ -229,6 +264,11 @@ func (r *run) explainRecovery(a *engine.Answer, t *tx) {
 	n1, outcome := bank.CoordinatorID(), r.outcome(t)
 	if len(r.doubters(t)) > 0 {
 		r.explainOutcome(a, t)
+		return
+	}
+	if outcome == "committed" && r.bypassed() {
+		r.explainOutcome(a, t)
+		a.Explain("It needed only the coordinator's links, which the fault did not cut.")
 		return
 	}
 	a.Conclude(engine.Good, "Recovered", "% % at every participant, and its locks are released", t.name, outcome)
@@ -299,7 +339,8 @@ func (r *run) explainSplit(a *engine.Answer, t *tx, drift int64) {
 	} else {
 		r.becauseVoted(a, t, r.having(t, bank.Preparing))
 	}
-	a.BecauseOf(r.fault)
+	second := slices.MaxFunc([]engine.Moment{commit, abort}, func(a, b engine.Moment) int { return cmp.Compare(a.Event, b.Event) })
+	a.BecauseOf(r.during(t, second, bank.CoordinatorID(), abort.Node, commit.Node))
 	r.becauseDecided(a, t, commit)
 	r.becauseDecided(a, t, abort)
 }

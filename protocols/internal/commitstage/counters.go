@@ -9,7 +9,7 @@ import (
 
 // count fills the scoreboard, once the verdict is known.
 func (r *run) count(a *engine.Answer) {
-	doubters, locks, voted, stuck := 0, 0, engine.Moment{}, false
+	doubters, voted, stuck := 0, engine.Moment{}, false
 	for _, id := range r.participants {
 		doubts := r.keeper(id).Doubts
 		doubters += min(1, len(doubts))
@@ -18,7 +18,6 @@ func (r *run) count(a *engine.Answer) {
 				voted = m
 			}
 			stuck = stuck || d.Asked || r.coordinator.Down || !r.isUp(id)
-			locks += locksAt(d.Moves, id)
 		}
 	}
 	committed, longest := r.tally()
@@ -29,7 +28,7 @@ func (r *run) count(a *engine.Answer) {
 	} else {
 		a.Count("Time in doubt", "%", longest).Noting("at most")
 	}
-	a.Count("Locks held", "%", locks).When(stuck, engine.Degraded)
+	a.Count("Locks held", "%", r.locks()).When(stuck, engine.Degraded)
 	transactions := engine.Sprint("% %", r.requested(), either(r.requested() == 1, "transaction", "transactions"))
 	if r.focus != nil && r.isSplit(r.focus) {
 		a.Count("Committed", "%", committed-1).Noting("of %; 1 split", transactions).When(true, engine.Broken)
@@ -37,6 +36,16 @@ func (r *run) count(a *engine.Answer) {
 		a.Count("Committed", "%", committed).Noting("of %", transactions).When(a.Verdict == engine.Degraded && !stuck, engine.Degraded)
 	}
 	r.countMoney(a)
+}
+
+// locks returns the number of locked accounts, including those at crashed participants.
+func (r *run) locks() (n int) {
+	for _, id := range r.participants {
+		for _, d := range r.keeper(id).Doubts {
+			n += locksAt(d.Moves, id)
+		}
+	}
+	return n
 }
 
 // locksAt returns the number of accounts that a transaction locks at some participants.

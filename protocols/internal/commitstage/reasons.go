@@ -1,12 +1,49 @@
 package commitstage
 
 import (
+	"cmp"
+	"slices"
+
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
 )
 
 func (r *run) lastAction(verb string, id engine.NodeID) engine.Moment {
 	return r.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == verb && m.Node == id })
+}
+
+// apart returns the fault that keeps a node and the coordinator from communicating, if one does.
+func (r *run) apart(id engine.NodeID) engine.Moment {
+	actions, n1 := r.Past.Actions(), bank.CoordinatorID()
+	return cmp.Or(cause.Outage(actions, id), cause.FirstCut(actions, n1, id), cause.Outage(actions, n1))
+}
+
+// during returns the fault that best explains what happened to a transaction at some nodes, up to a moment.
+func (r *run) during(t *tx, until engine.Moment, ids ...engine.NodeID) (fault engine.Moment) {
+	n1, until := bank.CoordinatorID(), cmp.Or(until, r.Past.Present())
+	for _, id := range ids {
+		fault = cmp.Or(fault, cause.Apart(r.Past.Actions().Before(until), n1, id))
+	}
+	return cmp.Or(fault, cause.During(r.Past, t.begun, until, append(ids, n1)...))
+}
+
+// canTalk reports whether some nodes could all communicate at a moment.
+func (r *run) canTalk(ids []engine.NodeID, at engine.Moment) bool {
+	for _, a := range ids {
+		if slices.ContainsFunc(ids, func(b engine.NodeID) bool { return cause.Apart(r.Past.Actions().Before(at), a, b).Happened() }) {
+			return false
+		}
+	}
+	return true
+}
+
+// bypassed reports whether the latest fault cut only links between participants, which a transaction without a failure does not use.
+func (r *run) bypassed() bool {
+	actions := r.Past.Actions().Before(engine.Moment{Event: r.fault.Event + 1})
+	return engine.Is("cut", "partition")(r.fault) && !slices.ContainsFunc(r.Members, func(m engine.Member) bool {
+		return cause.Apart(actions, bank.CoordinatorID(), m.ID).Happened()
+	})
 }
 
 // firstInquiry returns the step in which a participant that is still in doubt first asked for a transaction's outcome.
@@ -28,6 +65,15 @@ func (r *run) noVoters(t *tx) []engine.NodeID {
 	return only(t.participants(), func(id engine.NodeID) bool {
 		received, yes := r.vote(id, t)
 		return received.Happened() && !yes
+	})
+}
+
+// lateVoters returns the participants whose votes the coordinator did not have when it aborted a transaction.
+func (r *run) lateVoters(t *tx) []engine.NodeID {
+	sent := r.abortSent(t)
+	return only(t.participants(), func(id engine.NodeID) bool {
+		received, _ := r.vote(id, t)
+		return !received.Happened() || received.Event > sent.Event
 	})
 }
 
@@ -62,11 +108,7 @@ func (r *run) becauseDecided(a *engine.Answer, t *tx, step engine.Moment) {
 
 // becauseAborted says why the coordinator aborted a transaction, if it did.
 func (r *run) becauseAborted(a *engine.Answer, t *tx) {
-	n1, sent := bank.CoordinatorID(), r.abortSent(t)
-	late := only(t.participants(), func(id engine.NodeID) bool {
-		received, _ := r.vote(id, t)
-		return !received.Happened() || received.Event > sent.Event
-	})
+	n1, sent, late := bank.CoordinatorID(), r.abortSent(t), r.lateVoters(t)
 	for _, id := range r.noVoters(t) {
 		if received, _ := r.vote(id, t); received.Event == sent.Event {
 			a.Because(sent, r.atLog(n1, t), "% votes no, so % aborts %", id, n1, t.name)
