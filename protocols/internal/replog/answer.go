@@ -1,8 +1,12 @@
 package replog
 
 import (
+	"cmp"
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 )
 
 // Answer is the engine's [engine.Protocol.Answer]: who leads, how the last leader was replaced, and what became of the writes at stake.
@@ -99,6 +103,14 @@ func (s *situation) explainHarm() {
 	s.Because(s.Onset(), logOf(newest.ID), "Its log does not have % % %", commit.Text, s.At, commit.N)
 }
 
+// item returns what a client adds to the log.
+func (w Words) item() string {
+	if w.Reproposes {
+		return "value"
+	}
+	return "write"
+}
+
 func (s *situation) electionOf(leader *server) engine.Moment {
 	return s.Past.Statuses().Last(func(m engine.Moment) bool { return m.Node == leader.ID && m.Name == "leader" })
 }
@@ -112,12 +124,20 @@ func (s *situation) explainOutage() {
 			best, group = x, ids
 		}
 	}
-	now, candidacies := s.Past.Present(), s.Past.Statuses().From(s.elected).From(s.failover.cause)
-	first, last := candidacies.First(isCandidacy), candidacies.Last(isCandidacy)
-	s.becauseOfCause()
-	if s.fault.At > s.failover.cause.At {
-		s.BecauseOf(s.fault)
+	// Of the faults that last, the last two are named. If a majority is left, so is what ended the last leadership.
+	faults, since := s.obstacles(best), s.failover.cause
+	faults = faults[max(0, len(faults)-2):]
+	if best != nil && best.count(group).Majority {
+		s.becauseOfCause()
+		faults = slices.DeleteFunc(faults[max(0, len(faults)-1):], func(m engine.Moment) bool { return len(s.Why) > 0 && m.At <= since.At })
+	} else if len(faults) > 0 {
+		since = faults[len(faults)-1]
 	}
+	for _, m := range faults {
+		s.BecauseOf(m)
+	}
+	now, candidacies := s.Past.Present(), s.Past.Statuses().From(s.elected).From(since)
+	first, last := candidacies.First(isCandidacy), candidacies.Last(isCandidacy)
 	switch {
 	case best == nil:
 		s.Conclude(engine.Degraded, "Unavailable", "No server is running")
@@ -125,29 +145,50 @@ func (s *situation) explainOutage() {
 	case !best.count(group).Majority:
 		tally := best.count(group)
 		s.Conclude(engine.Degraded, "No majority", "No server can take over: at most % can communicate", tally.Text)
-		s.Explain("A majority takes %, so no new write is %. Nothing that was % is lost.", tally.Need, s.Committed, s.Committed)
+		s.Explain("A majority takes %, so no new % is %. Nothing that was % is lost.", tally.Need, s.item(), s.Committed, s.Committed)
 		if l := s.stale(); l != nil {
 			s.Conclude(engine.Degraded, "No majority", "% still acts as leader, but reaches only % servers", l.ID, l.count(s.reachable(l)).Text)
 		}
 		if first.Happened() {
 			s.Because(first, "", "% starts an election, but needs % %", first.Node, tally.Need, s.Votes)
 		} else {
-			s.Because(s.failover.cause, engine.At(best.ID), "% is left with % servers, and needs %", best.ID, tally.Text, tally.Need)
+			s.Because(since, engine.At(best.ID), "% is left with % servers, and needs %", best.ID, tally.Text, tally.Need)
 		}
-		s.Because(now, logOf(best.ID), "Without a majority, no new write is %", s.Committed)
+		s.Because(now, logOf(best.ID), "Without a majority, no new % is %", s.item(), s.Committed)
 	default:
 		s.Conclude(engine.Degraded, "No leader", "A majority is running, but has not elected a leader yet")
+		if l := s.stale(); l != nil && !l.count(s.reachable(l)).Majority {
+			s.Explain("% still acts as leader, but reaches only % servers.", l.ID, l.count(s.reachable(l)).Text)
+		}
 		if last.N > first.N+1 {
 			s.Explain("The candidates have gone from % % to % without a winner.", s.Epoch, first.N, last.N)
 		}
-		s.Explain("No new write is % until a candidate has % %.", s.Committed, best.count(group).Need, s.Votes)
+		s.Explain("No new % is % until a candidate has % %.", s.item(), s.Committed, best.count(group).Need, s.Votes)
 		s.Because(first, "", "% starts an election", first.Node)
 		if last.Event != first.Event {
 			s.Because(last, "", "No candidate has won, so % tries % %", last.Node, s.Epoch, last.N)
-		} else {
+		}
+		if last.Event == first.Event || len(s.Why) < 3 {
 			s.Because(now, engine.At(best.ID), "No server has the % of a majority yet", s.Votes)
 		}
 	}
+}
+
+// obstacles returns the lasting faults that keep a server from the others, in order and one for each moment. For nil, they are the faults
+// that have stopped the servers.
+func (s *situation) obstacles(from *server) (faults engine.Moments) {
+	actions := s.Past.Actions()
+	for _, x := range s.servers {
+		m := cause.Outage(actions, x.ID)
+		if from != nil && !m.Happened() {
+			m = cause.Cut(actions, from.ID, x.ID)
+		}
+		if m.Happened() {
+			faults = append(faults, m)
+		}
+	}
+	slices.SortFunc(faults, func(a, b engine.Moment) int { return int(a.Event - b.Event) })
+	return slices.CompactFunc(faults, func(a, b engine.Moment) bool { return a.At == b.At && a.Name == b.Name })
 }
 
 // flapping is how many elections since the last fault or repair make a cluster unstable.
@@ -175,7 +216,11 @@ func (s *situation) explainBlocked() {
 		s.Conclude(engine.Degraded, "Two leaders", "Only % can %; % is stuck at %", leader.ID, s.Commit, text, at.ID)
 		s.Explain("% has not heard of % %, so it still acts as leader. But % is on % servers and needs %, so it is not acknowledged.",
 			at.ID, s.Epoch, leader.Epoch, text, tally.Text, tally.Need)
-		s.becauseOfCause()
+		if apart := cause.Apart(s.Past.Actions(), leader.ID, at.ID); s.failover.old.Node != at.ID && apart.Happened() {
+			s.BecauseOf(apart)
+		} else {
+			s.becauseOfCause()
+		}
 		s.Because(called, logOf(at.ID), "% goes to %, which can't replicate it to a majority", text, at.ID)
 		s.becauseElected()
 		if !s.becauseCommitted(s.elected) {
@@ -195,7 +240,8 @@ func (s *situation) explainBlocked() {
 		s.Conclude(engine.Degraded, "Cut off", "% leads with a majority, but % can't reach it", leader.ID, op.Client)
 		s.Explain("A write needs the leader, so % is not served on this side of the partition.", op.Client)
 	}
-	s.BecauseOf(s.fault)
+	actions := s.Past.Actions()
+	s.BecauseOf(cmp.Or(cause.Apart(actions, op.Client, leader.ID), cause.Apart(actions.Before(s.elected), op.Client, leader.ID), s.fault))
 	s.becauseElected()
 	s.Because(called, "", "% issues %", op.Client, text)
 	s.Because(s.Past.Present(), engine.At(op.Client), "% is still waiting", op.Client)
@@ -208,7 +254,8 @@ func (s *situation) becauseOfCause() {
 	} else if f.cause.Node == f.old.Node && f.cause.Event != f.won.Event {
 		s.Because(f.cause, "", "% steps down", f.old.Node)
 	} else if f.won.Happened() {
-		s.BecauseOf(s.Past.Actions().From(f.old).Before(f.cause).Last(engine.IsFault))
+		actions := s.Past.Actions().Before(f.cause)
+		s.BecauseOf(cmp.Or(cause.Apart(actions, f.old.Node, f.cause.Node), actions.From(f.old).Last(engine.IsFault)))
 	}
 }
 
@@ -219,7 +266,11 @@ func (s *situation) becauseElected() {
 
 // becauseCommitted adds the first write that the active leader has committed since a moment, and reports whether there is one.
 func (s *situation) becauseCommitted(since engine.Moment) bool {
-	commit := s.commitSince(since, func(m engine.Moment) bool { return m.Text != NoOp })
+	known := int64(0) // a new leader may have to commit again what an earlier one had committed
+	for _, m := range s.Past.Remembered(topicCommit).Before(s.elected) {
+		known = max(known, m.N)
+	}
+	commit := s.commitSince(since, func(m engine.Moment) bool { return m.Text != NoOp && m.N > known })
 	s.becauseOfCommit(commit)
 	return commit.Happened()
 }

@@ -65,6 +65,29 @@ func TestOneCutLinkMakesTwoServersDeposeEachOther(t *testing.T) {
 	}
 }
 
+// act applies action lines, and lets the run go on for a while.
+func act(t *testing.T, rec *sim.Recording, then engine.Duration, lines ...string) {
+	t.Helper()
+	stagetest.Press(t, rec, engine.Incident{Lines: func(*engine.Snapshot) []string { return lines }}, then)
+}
+
+func TestAFailoverBeginsWithTheCrashAndNotWithACutOffCandidate(t *testing.T) {
+	rec := stagetest.Sandbox(t, &multipaxos.Protocol, "server=3")
+	act(t, rec, engine.Second, "isolate n3")
+	act(t, rec, engine.Second, "crash n1")
+	if start := stagetest.Answer(rec).Counters[2].Start; start.Text != "crash n1" {
+		t.Errorf("the failover is timed from %+v", start)
+	}
+}
+
+func TestACommandedElectionIsNotATimeout(t *testing.T) {
+	rec := stagetest.Sandbox(t, &raftsmall.Protocol, "")
+	act(t, rec, engine.Second, "crash n1", "command n2 campaign")
+	if why := stagetest.Answer(rec).Why; why[1].Text != "n2 campaigns in term 2" {
+		t.Errorf("the steps are %+v", why)
+	}
+}
+
 func TestCountersAgreeWithTheRun(t *testing.T) {
 	p := &raft.Protocol
 	rec := stagetest.Sandbox(t, p, "")

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
 )
 
 // explainProgress tells the latest story of a cluster whose leader has a majority.
@@ -55,7 +56,7 @@ func (s *situation) explainSurvival() {
 	leader, group := s.active, s.supporters(s.active)
 	tally := leader.count(group)
 	s.Conclude(engine.Good, "Available", "% still leads % %, with % servers", leader.ID, s.Epoch, leader.Epoch, tally.Text)
-	s.Explain("A majority takes %, so writes are still %.", tally.Need, s.Committed)
+	s.Explain("A majority takes %, so %s are still %.", tally.Need, s.item(), s.Committed)
 	s.BecauseOf(s.fault)
 	s.Because(s.repair, engine.At(cmp.Or(s.repair.Node, leader.ID)), "")
 	ahead := slices.MaxFunc(s.servers, func(a, b *server) int { return int(a.Epoch - b.Epoch) })
@@ -64,6 +65,10 @@ func (s *situation) explainSurvival() {
 	case ahead.Epoch > leader.Epoch && !ahead.Down && leader.count([]engine.NodeID{ahead.ID}) != leader.count(nil): // a voter
 		s.Conclude(engine.Good, "Available", "% still leads, but % has reached % % and can depose it", leader.ID, ahead.ID, s.Epoch, ahead.Epoch)
 		s.Explain("% will step down when it sees the higher %.", leader.ID, s.Epoch)
+		candidacy = s.Past.Statuses().First(func(m engine.Moment) bool { return m.N > leader.Epoch && isCandidacy(m) })
+		s.Why = nil
+		s.BecauseOf(cmp.Or(cause.Apart(s.Past.Actions().Before(candidacy), leader.ID, candidacy.Node), s.fault))
+		s.Because(s.repair, engine.At(cmp.Or(s.repair.Node, leader.ID)), "")
 		s.Because(candidacy, "", "% starts an election, and each attempt raises its %", candidacy.Node, s.Epoch)
 	case candidacy.Name == "pre-candidate":
 		s.Because(candidacy, "", "% starts a pre-vote, which leaves its % unchanged", candidacy.Node, s.Epoch)
@@ -114,7 +119,7 @@ func (s *situation) explainFailover() {
 	}
 	s.becauseOfCause()
 	candidacy := s.Past.Statuses().From(f.old).Before(f.won).Last(func(m engine.Moment) bool { return m.Node == f.won.Node && isCandidacy(m) })
-	if f.byFault() && !s.campaignedOnCommand(f.cause) {
+	if f.byFault() && f.won.Node != f.old.Node && !s.campaignedOnCommand(f.cause) {
 		s.Because(candidacy, "", "The heartbeats have stopped, so % times out and campaigns in % %", candidacy.Node, s.Epoch, f.won.N)
 	} else {
 		s.Because(candidacy, "", "% campaigns in % %", candidacy.Node, s.Epoch, f.won.N)
@@ -132,6 +137,8 @@ func (s *situation) explainInherited(op engine.Op, text string) {
 	s.Because(s.Past.Called(op.ID), logOf(op.Client), "% proposes %, which is not % yet", op.Client, text, s.Committed)
 	s.becauseOfCause()
 	if index == 0 {
+		s.Detail = ""
+		s.Explain("The failover to % % took %.", s.Epoch, f.won.N, f.won.At-f.cause.At)
 		s.Conclude(engine.Good, "Failed over", "% took over without %, which was never acknowledged", leader.ID, text)
 		if keepers := s.where(func(x *server) bool { return x.find(text) > 0 }); len(keepers) > 0 {
 			s.Explain("% % %, which may yet be % or overwritten.", list(keepers), verb(keepers, "still has", "still have"), text, s.Committed)

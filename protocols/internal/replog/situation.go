@@ -2,7 +2,6 @@ package replog
 
 import (
 	"slices"
-	"strings"
 
 	"quorumlab/protocols/engine"
 )
@@ -123,6 +122,11 @@ func (s *situation) findFailover(old, won engine.Moment) failover {
 	candidacy := between.First(func(m engine.Moment) bool {
 		return isCandidacy(m) && (!won.Happened() || m.Node == won.Node && m.N == won.N)
 	})
+	if !cause.Happened() && !won.Happened() { // a cut-off server's candidacy does not depose a leader
+		if lost := s.lossOfMajority(old, until, between); lost.Happened() {
+			return failover{old: old, cause: lost}
+		}
+	}
 	if !cause.Happened() || candidacy.Happened() && won.Happened() && candidacy.Event < cause.Event {
 		cause = candidacy
 	}
@@ -164,9 +168,12 @@ func (s *situation) lossOfMajority(elected, until engine.Moment, statuses engine
 
 // campaignedOnCommand reports whether a command has started an election since a moment.
 func (s *situation) campaignedOnCommand(since engine.Moment) bool {
-	return s.Past.Actions().From(since).First(func(m engine.Moment) bool {
-		return m.Name == "command" && (strings.HasSuffix(m.Text, " campaign") || strings.Contains(m.Text, " transfer "))
-	}).Happened()
+	for op := range s.Recent(searchDepth) {
+		if kind := engine.KindOf(op.In); op.Call > since.Event && (kind == "Campaign" || kind == "Transfer") {
+			return true
+		}
+	}
+	return false
 }
 
 // countWrites counts the writes that are acknowledged, or else committed in some log, and finds the blocked operation.
