@@ -5,6 +5,7 @@ import { placeOn } from "../dom/coordinates";
 import { labelOf } from "../draw/index";
 import type { FaultMark, Fork, Reign } from "../draw/scene";
 import { TimelineView } from "../draw/timeline";
+import { named } from "../engine/names";
 import type { RunModel } from "../engine/run";
 import { moment } from "../engine/time";
 import { Scale } from "../story/scale";
@@ -90,10 +91,10 @@ export class Timeline implements Part {
   }
 }
 
-function faults({ run }: View): FaultMark[] {
+function faults({ run, nodes }: View): FaultMark[] {
   return run.actions.map((event) => {
     const e = run.event(event), line = e?.x ?? "";
-    return { t: e?.t ?? 0, event, verb: line.split(" ", 1)[0] ?? "", label: line };
+    return { t: e?.t ?? 0, event, verb: line.split(" ", 1)[0] ?? "", label: named(line, nodes) };
   });
 }
 
