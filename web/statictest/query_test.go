@@ -175,3 +175,12 @@ func TestALinkToAMomentAndItsEmbedCodeOpenAtThatMoment(t *testing.T) {
 	p.visit(site + "/play/raft/leader-crash/?at=400ms&play=1/40")
 	p.until("playback starts", `alive() && `+at+` > 400000`)
 }
+
+func TestSameCrashLeadsToTheIncidentInAnotherSandbox(t *testing.T) {
+	const outcome = `document.querySelector('quorum-lab').figure.shown()?.story?.outcome`
+	p := open(t, serveWith(t, filesWithout("offline")).site+"/play/twophase?incident=kill-the-coordinator")
+	p.until("the incident has an outcome", `alive() && `+outcome)
+	p.run(`const f = document.querySelector('quorum-lab').figure; f.seek(f.shown().story.end)`)
+	p.click(`$('.end-card .others a')`)
+	p.until("the same crash runs under 3PC", `location.pathname === '`+base+`/play/threephase/' && alive() && `+outcome+`?.title.includes('abort')`)
+}
