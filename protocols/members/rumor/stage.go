@@ -5,11 +5,8 @@ import "quorumlab/protocols/engine"
 // maxOnCircle is the largest group that is drawn on a circle. A larger one is drawn as tiles or dots.
 const maxOnCircle = 12
 
-// maxTiles is the largest group that is drawn as tiles. In a larger one, a site that never heard the rumor is an amber dot.
-const maxTiles, amberInk = 48, 1
-
 // infectiveInk is the color of the sites that spread the rumor.
-const infectiveInk = 1
+const infectiveInk = 2
 
 // stage draws every site in its state, beside the number of sites in each state.
 func stage(s *engine.Scene) {
@@ -55,10 +52,6 @@ func stage(s *engine.Scene) {
 	s.Legend(engine.Sample(engine.Dashed), "susceptible: has not heard the rumor")
 	s.Legend(engine.Sample(engine.Double), "infective: spreads it").Ink = infectiveInk
 	s.Legend(engine.Sample(engine.Circle), "has it, but lost interest")
-	if residue := "residue: never heard it"; len(s.Members) > maxTiles {
-		s.Legend(engine.Sample(engine.Circle), residue).Ink = amberInk // a dot is always round
-	} else {
-		s.Legend(engine.Sample(engine.Diamond), residue)
-	}
+	s.Legend(engine.Sample(engine.Diamond), "residue: never heard it")
 	s.Thumbnail = []engine.End{sites.End()}
 }

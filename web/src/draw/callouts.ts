@@ -47,7 +47,9 @@ export class Callouts {
     this.#draw(callouts, width, stage.height, taken, (at) => {
       const b = stage.boxOf(at.replace(/#.*/, "")) ?? stage.boxOf(at.replace(/[/#].*/, "")), line = stage.lineAt(at);
       if (!b) return undefined;
-      if (b.kind === "disc" || b.kind === "dot") return { places: aroundCircle({ x: b.x + b.w / 2, y: b.y + b.h / 2 }, b.w / 2 + (b.large ? 9 : 0)) };
+      // Dots leave no free room between them, so the disc touches its own and may cover part of a neighbor.
+      if (b.kind === "dot") return { places: [1, 0].flatMap((dx) => [0, 1].map((dy) => ({ x: b.x + dx * b.w, y: b.y + dy * b.h, empty: true }))) };
+      if (b.kind === "disc") return { places: aroundCircle({ x: b.x + b.w / 2, y: b.y + b.h / 2 }, b.w / 2 + (b.large ? 9 : 0)) };
       const box = { x0: b.x, y0: b.y, x1: b.x + b.w, y1: b.y + b.h };
       if (!line) return { places: onBorder(box, b.y), outline: box };
       const { y, gap: [from = 0, to = 0] } = line, inLine = [0, 1, 2].map((i) => ({ x: from + radius + 2 + i * pitch, y, empty: true })).filter((p) => p.x + radius < to);

@@ -128,7 +128,7 @@ export class CurvesView {
   constructor(private readonly svg: SVGSVGElement) {
     const charts = make("g");
     svg.classList.add("ql-fig");
-    svg.append(charts, this.playhead);
+    svg.append(this.playhead, charts);
     this.charts = new Keyed(charts, () => new Chart());
   }
 

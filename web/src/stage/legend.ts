@@ -26,11 +26,13 @@ const paths: Readonly<Record<string, { cls: string; d: string }>> = {
   replicas: { cls: "sg-walk", d: "M0 7h19" },
 };
 
-function drawSample(pen: Pen, { sample, ink = 0 }: Entry): void {
+/** dots: the stage draws its nodes as dots, so the samples of shapes are dots too. */
+function drawSample(pen: Pen, { sample, ink = 0 }: Entry, dots: boolean): void {
   const path = paths[sample];
   if (path) pen.path(path.cls + epochClass(ink), path.d);
   else if (cellMarks.test(sample)) pen.cell({ text: "", mark: sample as StageMark, epoch: ink }, { x: 2, y: 0, w: 17, h: 14 });
   else if (linkStyles.test(sample)) pen.path(`sg-link is-${sample}`, "M0 7h19");
+  else if (dots) pen.circle(`sg-dot is-${sample}${epochClass(ink)}`, { x: 13, y: 7 }, sample === "dashed" ? 3 : 6);
   else pen.sign(sample as Shape, 13, 7, ink);
 }
 
@@ -49,13 +51,13 @@ function rowsOf(entries: readonly Entry[], width: number): Entry[][] {
 export const legendHeight = ({ legend = [] }: Stage, width: number): number => rowsOf(legend, width).length * rowHeight;
 
 /** Draws the legend below the origin. */
-export function drawLegend(pen: Pen, { legend = [], cards, rows }: Stage, width: number, centered: boolean): void {
+export function drawLegend(pen: Pen, { legend = [], cards, rows }: Stage, width: number, centered: boolean, dots: boolean): void {
   const plain = allWidgets(cards).some((w) => w.kind === "tree");
   rowsOf(legend, width).forEach((row, i) => {
     let x = centered ? Math.max(0, Math.round((width - sum(row.map(entryWidth)) + gap) / 2)) : 0;
     for (const e of row) {
       const g = pen.group(plain ? "sg-plain" : rows ? "sg-chip" : "", x, i * rowHeight);
-      drawSample(g, e);
+      drawSample(g, e, dots);
       g.text("t-s t-dim", sampleWidth, 11, e.text, width - sampleWidth);
       x += Math.round(entryWidth(e));
     }

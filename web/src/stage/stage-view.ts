@@ -152,7 +152,8 @@ export class StageView {
         const note = !layout.narrow || widthOf(group.note ?? "") <= room - width ? pen.text("t-faint", title.x + width, box.y + 19, group.note, room - width) : 0;
         this.#framesTaken.push({ ...title, w: width + note });
       }
-      if (detail === "full") drawLegend(pen.group("sg-legend", 0, this.#limited ? layout.height : layout.bottom), stage, layout.width, !this.#limited);
+      const dots = [...layout.boxes.values()].some((box) => box.kind === "dot");
+      if (detail === "full") drawLegend(pen.group("sg-legend", 0, this.#limited ? layout.height : layout.bottom), stage, layout.width, !this.#limited, dots);
     });
   }
 
