@@ -8,14 +8,19 @@ import (
 )
 
 // RealNames rewrites the keys in settings such as "min-insync-replicas=2" as the real system spells them.
+// A name of several words needs more punctuation: "read repair = true, sloppy quorum = false".
 func RealNames(p *engine.Protocol, settings string) string {
-	words := strings.Fields(settings)
+	words, separator := strings.Fields(settings), " "
 	for i, w := range words {
 		if key, value, ok := strings.Cut(w, "="); ok {
-			words[i] = realName(p, key) + "=" + value
+			name, equals := realName(p, key), "="
+			if strings.Contains(name, " ") {
+				equals, separator = " = ", ", "
+			}
+			words[i] = name + equals + value
 		}
 	}
-	return strings.Join(words, " ")
+	return strings.Join(words, separator)
 }
 
 func realName(p *engine.Protocol, key string) string {

@@ -185,7 +185,7 @@ func (t *Teller) harmChapter(all []candidate, k sim.EventID, roundTrip engine.Ti
 	at := t.timeOf(k)
 	c, rank := Chapter{Event: k, At: at}, responseRank
 	for i := range all {
-		if a := &all[i]; a.rank > rank && a.At > 0 && a.At > at-roundTrip && (a.At <= at || a.At < at+roundTrip && a.Icon == "") {
+		if a := &all[i]; (a.rank > rank || a.rank == rank && a.Event == k && c.Title != "") && a.At > 0 && a.At > at-roundTrip && (a.At <= at || a.At < at+roundTrip && a.Icon == "") {
 			c, rank = a.Chapter, a.rank
 		}
 	}

@@ -266,6 +266,8 @@ func (t *Teller) caveat(named bool) string {
 		if setting, comma := strings.CutSuffix(w, ","); strings.Contains(w, "=") {
 			if words[i] = "`" + sandbox.RealNames(t.head.Protocol(), setting) + "`"; comma {
 				words[i] += ","
+			} else if i+1 < len(words) && strings.Contains(words[i+1], "=") {
+				words[i] += " and"
 			}
 		}
 	}
