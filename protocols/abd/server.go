@@ -138,7 +138,7 @@ func (s *server) queried(out *engine.Out) {
 	default:
 		out.Note("% has a quorum (% of %) and reads %. In phase 2, it writes the result back so that no later read is older.", s.ID, count, all, register.Text(value))
 		if behind >= 0 {
-			out.Chapter("A reads' quorum disagrees")
+			out.Chapter("A read's quorum disagrees")
 		}
 		o.Value = value
 	}

@@ -179,12 +179,12 @@ func TestALinkMayTreatOneKindOfMessageInItsOwnManner(t *testing.T) {
 	if ops, _ := w.History(); len(ops) != 1 || ops[0].ReturnAt != ms(90) {
 		t.Errorf("a question of 20ms and an answer of 70ms took %+v", ops)
 	}
-	if got := w.Links(); len(got) != 2 || got[0] != (LinkView{engine.ID('n', 1), engine.ID('c', 1), LinkSlow, "20ms; Answer 70ms"}) {
+	if got := w.Links(); len(got) != 2 || got[0] != (LinkView{engine.ID('n', 1), engine.ID('c', 1), LinkSlow, "20ms; Answer messages: 70ms"}) {
 		t.Errorf("the links that differ are %v", got)
 	}
 	earlier := w.Checkpoint()
 	do(t, w, "link c1 n1 kind=Answer both=true")
-	if got := earlier.Links(); got[0].Says != "20ms; Answer 70ms" {
+	if got := earlier.Links(); got[0].Says != "20ms; Answer messages: 70ms" {
 		t.Errorf("in the copy made before, the link is %v", got[0])
 	}
 	if got := w.Links(); got[0].Says != "20ms" {

@@ -75,7 +75,7 @@ func describeOverrides(all []*Link) (state LinkState, says string) {
 			continue
 		}
 		if own.Kind != "" {
-			one = own.Kind + " " + one
+			one = own.Kind + " messages: " + one
 		}
 		if says != "" {
 			says += "; "

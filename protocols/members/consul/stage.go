@@ -18,7 +18,7 @@ func stage(s *engine.Scene) {
 			newest = n
 		}
 	}
-	nodes, servers := s.Group("Nodes"), s.Group("Servers")
+	nodes, servers := s.Group("Gossip pool"), s.Group("Servers")
 	nodes.Ring = true
 	checksCard(s, newest)
 	for _, n := range engine.Each[*caller](&s.Global) {

@@ -35,7 +35,7 @@ func monitors() []engine.Monitor {
 		return func() engine.Observer { return &paidAsAsked{AfterTheft: afterTheft, Unpaid: map[Asked]int{}} }
 	}
 	return []engine.Monitor{
-		{Name: "paid as asked", Title: "Until a stolen token is used, each payment was requested by its user and is made once",
+		{Name: "paid as asked", Title: "Each payment is made once, at its user's request, unless a token is stolen",
 			Counterpart: engine.Counterpart{Counter: "duplicate-writes",
 				OnlyCounter:   "Without nonces, this compares only totals, so a repeated payment can stand in for one that is still unpaid.",
 				OnlyInvariant: "A forged payment repeats no request, so it does not count as a duplicate."},

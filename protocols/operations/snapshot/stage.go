@@ -30,7 +30,7 @@ func (p *process) draw(c *engine.Card, own *localSnapshot) {
 	default:
 		c.Status(engine.Diamond, "recording")
 	}
-	c.Fact("balance", "%", dollars(p.money))
+	c.Fact("balance now", "%", dollars(p.money))
 	markers := 0
 	if own != nil {
 		for _, channel := range own.Channels {

@@ -118,7 +118,7 @@ func (s *ringScene) node(n *node) {
 	c.Fact("memtable", "%", plural(len(n.store.Memtable), "cell"))
 	c.Fact("SSTables", "%", len(n.store.Tables))
 	switch status := s.Member(n.ID).Status.Name; {
-	case s.viewer != nil && !s.viewer.alive(n.ID) && status != "starting" && status != "failed to start":
+	case s.viewer != nil && !s.viewer.alive(n.ID) && (s.Member(n.ID).Down || !s.viewerAlone()) && status != "starting" && status != "failed to start":
 		c.Status(engine.Dashed, "down, says %", s.viewer.ID)
 	case s.Member(n.ID).Down && status != "failed to start":
 		c.Status(engine.Circle, "")
@@ -129,6 +129,12 @@ func (s *ringScene) node(n *node) {
 	default:
 		c.Status(engine.Circle, "")
 	}
+}
+
+// viewerAlone reports whether the viewer has marked several running nodes down and none up, which says more about it than about them.
+func (s *ringScene) viewerAlone() bool {
+	others := s.Select(func(m engine.Member) bool { return m.Role == s.Member(s.viewer.ID).Role && m.ID != s.viewer.ID && !m.Down })
+	return len(others) > 1 && !slices.ContainsFunc(others, s.viewer.alive)
 }
 
 // replicas compares each replica's copy of the selected row with the newest cells in the cluster, and links the coordinator to them.

@@ -14,7 +14,7 @@ func sandbox() *engine.Sandbox {
 		Question: "Can one slow worker hold up the whole job?",
 		Scenario: "cluster mapreduce reduces=6 backups=false latency=20ms seed=1\nload m1 run think=1s\n",
 		Settings: []engine.Setting{
-			{Param: "backups", Name: "mapreduce.map.speculative", Choices: []string{"false", "true"}},
+			{Param: "backups", Name: "backup tasks", Choices: []string{"false", "true"}},
 			{Param: "worker", Name: "workers", Choices: []string{"3", "6", "12"}},
 			{Param: "maps", Name: "mapreduce.job.maps", Choices: []string{"6", "12", "16"}},
 			{Param: "reduces", Name: "mapreduce.job.reduces", Choices: []string{"2", "4", "6"}},

@@ -60,11 +60,11 @@ func (m *master) draw(s *engine.Scene, p Params) *engine.Card {
 	case len(j.Maps) == 0:
 		c.Status("", "no job")
 	case !j.Runs:
-		c.Status(engine.Square, "job finished")
+		c.Status(engine.Square, "job % finished", j.N)
 	case j.Left[0] > 0:
-		c.Status(engine.Hexagon, "map phase")
+		c.Status(engine.Hexagon, "job %: map phase", j.N)
 	default:
-		c.Status(engine.Hexagon, "reduce phase")
+		c.Status(engine.Hexagon, "job %: reduce phase", j.N)
 	}
 	if max(p.Maps, p.Reduces) > maxTaskCells {
 		c.Meter("map tasks", j.done(0), cmp.Or(len(j.Maps), p.Maps))

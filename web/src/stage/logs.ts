@@ -87,8 +87,8 @@ function drawNotes(pen: Pen, barName: string, line: StageLine, { width, left, ce
     pen.cell(c, { x: x(c.at ?? 0), y: cellHeight - 1, w: cellWidth - 2, h: noteHeight });
     taken.push([x(c.at ?? 0), x(c.at ?? 0) + cellWidth - 2]);
   }
-  const hidden = (line.gone?.length ?? 0) - gone.length, after = (): number => x(last + 1) + 2;
-  if (gone.length && !write("t-xs t-b t-fault", Say.lost(hidden, line.name), after)) write("t-xs t-b t-fault", Say.lost(hidden), after);
+  const hidden = (line.gone?.length ?? 0) - gone.length, beside = [(): number => x(last + 1) + 2, (w: number): number => x(gone[0]?.at ?? 0) - w - 4];
+  if (gone.length && !write("t-xs t-b t-fault", Say.lost(hidden, line.name), ...beside)) write("t-xs t-b t-fault", Say.lost(hidden), ...beside);
   if (line.note) write("t-xs t-dim", line.note, () => (width >= roomyWidth ? 16 : 0));
   if (line.bar !== undefined && (line.shape === "double" || !line.role)) {
     const name = `${barName} ${line.bar}`, at = x(line.bar);
