@@ -3,11 +3,12 @@
 import { epochClass } from "../draw/ink";
 import { corners, shapePath } from "../draw/shapes";
 import type { Card, Group } from "../engine/stage";
+import { ordinal } from "../words/numbers";
 import { around, center, clamp, overlaps, xy, type Point, type Rect } from "./geometry";
 import { flagsText, isDown } from "./nodes";
 import { statusStyle, widthOf, type Pen } from "./pen";
 
-const turn = 1_000_000;
+const turn = 1_000_000, rankWidth = 25;
 
 /** A ring in a square box. A small one has no labels. */
 export class Ring {
@@ -101,11 +102,14 @@ export class Ring {
       const i = this.cards.findIndex((c) => c.id === id);
       if (i < 0 || !this.#labeled) return;
       // The number stands outside the node's disc, since virtual nodes put tokens too close together to number.
-      const angle = (this.#angleOf(i) / turn) * 2 * Math.PI, clear = (this.disc * 1.1 + 6) / Math.max(Math.abs(Math.sin(angle)), Math.abs(Math.cos(angle)));
+      const angle = (this.#angleOf(i) / turn) * 2 * Math.PI, reach = this.disc * 1.1;
+      const clear = Math.min((reach + rankWidth / 2 - 1) / Math.abs(Math.sin(angle)), (reach + 6) / Math.abs(Math.cos(angle)));
       const p = this.#point(this.#angleOf(i), this.#orbit + Math.max(clear, this.#atTokens ? r + 1 - this.#orbit : 0));
-      pen.rect("sg-rank", around(p, p, 7.5), 2); // square, because callouts are numbered discs
-      pen.text("t-xs t-b t-paper", p.x, p.y + 4, String(n + 1), Infinity, "middle");
-      taken.push(around(p, p, 9));
+      // An outlined ordinal, so that it can't be taken for a callout, which is a number on a filled disc.
+      const tag = { x: p.x - rankWidth / 2, y: p.y - 7, w: rankWidth, h: 14 };
+      pen.rect("sg-tag", tag, 2);
+      pen.text("t-xs", p.x, p.y + 4, ordinal(n + 1), Infinity, "middle");
+      taken.push(tag);
     });
   }
 }

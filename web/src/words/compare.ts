@@ -1,5 +1,6 @@
 // What two branches side by side say.
 
+import { ordinal } from "./numbers";
 import { plural, type Put } from "./put";
 
 export enum Words {
@@ -17,7 +18,6 @@ export enum Words {
 }
 
 const things = (n: number): string => plural(n, "1 input", `${n} inputs`);
-const ordinal = (n: number): string => `${n}${(Math.floor((n % 100) / 10) !== 1 && ["", "st", "nd", "rd"][n % 10]) || "th"}`;
 
 export const eventOf = (k: Put, count: Put): string => `event ${k} of ${count}`;
 export const downInOne = (node: Put): string => `${node} is down in only one branch.`;

@@ -37,3 +37,6 @@ const unitSizes: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, m: minute
 /** timed rewrites a scenario's durations for prose: "60ms" as "60 ms", "90s" as "1 min 30 s". */
 export const timed = (text = ""): string =>
   text.replace("..", " to ").replace(/\b(\d+(?:\.\d+)?)(ms|s|m|h)\b/g, (_, n: string, unit: string) => time(Math.round(Number(n) * (unitSizes[unit] ?? 0))));
+
+/** "1st", "2nd", "11th". */
+export const ordinal = (n: number): string => `${n}${(Math.floor((n % 100) / 10) !== 1 && ["", "st", "nd", "rd"][n % 10]) || "th"}`;
