@@ -29,4 +29,33 @@ func TestAPhoneShowsTheNodeThatAnIncidentHitsUnderTheHeadline(t *testing.T) {
 	p.click(`$$('.incidents button').find(b => b.checkVisibility() && /Kill/.test(b.textContent))`)
 	p.until("the crashed instance is on screen", `$('.sg-card.is-down') && onScreen('.sg-card.is-down')`)
 	p.must("the page has not scrolled", `scrollY === 0`)
+	p.must("a long word in the narration doesn't widen it", `($('.narr > p').append('w'.repeat(80)), document.documentElement.scrollWidth <= 390)`)
+
+	const inPicture = `; window.inPicture = s => onScreen(s) && box(s).top >= box('.caption').bottom`
+	for _, c := range []struct{ sandbox, incident, shown, repair string }{
+		{"twophase", "Kill the coordinator", `['[data-card=n1]', '[data-card=n2] .sg-footer.is-doubt']`, "Restart"},
+		{"saga", "Fill the truck", `['[data-card=n4]', '[data-card=n2]']`, "Empty the truck"}, // a command, not a fault
+	} {
+		p = figure(t, "/play/"+c.sandbox, sight{width: 390, height: 844, theme: "light", calm: true})
+		p.run(sandboxHelpers + ";" + layoutHelpers + inPicture)
+		p.click(`button('Incidents')`)
+		p.click(`usable(` + text(c.incident) + `)`)
+		p.until(c.sandbox+": the story has an end", `lab.figure.shown().story?.outcome`)
+		p.run(`lab.figure.seek(lab.figure.shown().story.end)`)
+		p.until(c.sandbox+": the verdict is above the node that was hit and the answer", `onScreen('.banner') && `+c.shown+`.every(inPicture)`)
+		p.must(c.sandbox+": the banner covers none of the stage", `scrollY === 0 && box('.banner').bottom <= box('.cluster').top`)
+		p.must(c.sandbox+": the playback bar offers the repair", `$('.shortcut').checkVisibility() && $('.shortcut').textContent.startsWith(`+text(c.repair)+`)`)
+	}
+
+	p.run(`window.chapterTitles = () => $$('.chapters li > button').map(b => {
+		const title = b.querySelector('span'), outer = b.getBoundingClientRect(), inner = title.getBoundingClientRect(), dot = b.querySelector('.dot').getBoundingClientRect();
+		const whole = inner.right <= outer.right && inner.bottom <= outer.bottom + 1 && title.scrollHeight <= title.clientHeight + 1;
+		return (whole ? 'title' : inner.left > outer.right && dot.height > 12 && dot.right <= outer.right ? 'dot' : 'cut') + (b.ariaCurrent ? '*' : '');
+	})`)
+	p.look(sight{width: 760, height: 844, theme: "light", calm: true})
+	p.until("in a crowded timeline the current title is whole, and none is cut",
+		`(all => all.includes('title*') && all.includes('dot') && !all.includes('cut'))(chapterTitles())`)
+	p.look(sight{width: 390, height: 844, theme: "light", calm: true})
+	p.click(`$('.shortcut').checkVisibility() && $('.shortcut')`)
+	p.until("the repair starts", `/The truck has room/.test($('.chapters').textContent)`)
 }

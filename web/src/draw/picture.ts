@@ -76,6 +76,12 @@ export class Picture {
     return box ? { x: box.x + box.w / 2, y: box.y + box.h / 2, r: Math.min(box.w, box.h) / 2 } : this.#circles?.nodeAt(id);
   }
 
+  /** The top and the height of a card, a group or a node. */
+  boxOf(id: string): { y: number; h: number; kind?: string } | undefined {
+    const node = this.#circles?.nodeAt(id);
+    return node ? { y: node.y - node.r, h: 2 * node.r } : this.#stage?.boxOf(id);
+  }
+
   messageAt(id: string): Point | undefined {
     return (this.#stage ?? this.#circles)?.messageAt(id);
   }

@@ -141,6 +141,10 @@ export class Cluster implements Part {
     return placeInWindow(this.#svg, at ?? { x: 20, y: 20 });
   }
 
+  boxOf(id: string): ReturnType<Picture["boxOf"]> {
+    return this.#cluster.boxOf(id);
+  }
+
   /** A default position for a menu that has no target. */
   middle(): { x: number; y: number } {
     return placeInWindow(this.#svg, { x: this.#width.px / 2 - 170, y: 40 });

@@ -58,11 +58,11 @@ export async function whole({ hands, stage, consoles, narration, explanation, no
     h("button", { type: "button", class: `ql-b quiet ${name} wide`, "aria-label": label, click: () => hands[name]() }, sign, h("span", {}, label));
   const search = wideButton("search", Words.findABadRun, icon("find"));
   footer.append(
-    h("div", { class: "row playback" }, chapters.previous, playing.element, chapters.next, chapters.element, ...(sandbox?.footer ?? [])),
+    h("div", { class: "row playback" }, chapters.previous, playing.element, chapters.next, chapters.element, card.shortcut, ...(sandbox?.footer ?? [])),
     h("div", { class: "row expert" }, until.element, menuButton(hands, "break", Words.breaking, "cut", "narrow-only"), speed.element,
       wideButton("again", Words.runAgainWith, icon("restart")), search, branches.element),
-    card.banner,
   );
+  caption.element.append(card.banner);
 
   const main = h("div", { class: "stage" }, scoreboard.element, consoles.element, scene, h("div", { class: "told" }, caption.element, notice.element, card.status), spacetime.element);
   // The charts come before the stage, whose width depends on them.

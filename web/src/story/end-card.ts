@@ -27,8 +27,10 @@ interface Places {
   readonly scene: HTMLElement;
 }
 
-/** The playback bar and the banner cover at most this much of the window's foot, in px. */
+/** The card counts as out of view in this much of the window's foot, in px. The playback bar covers most of it. */
 const covered = 190;
+/** The most characters that fit the shortcut's two lines. */
+const maxShortcutLength = 32;
 
 const button = (style: string, click: () => void, ...content: (Node | string)[]): HTMLElement =>
   h("button", { type: "button", class: `ql-b ${style}`, click }, ...content);
@@ -38,14 +40,16 @@ export class EndCard implements Part {
   readonly #steps = h("ol");
   readonly #why = h("section", { class: "steps" }, h("h2", { class: "ql-h" }, Words.why, h("small", {}, Words.whyHint)), this.#steps);
   readonly #reruns = h("p", { class: "reruns" });
-  readonly #fix = button("fix", () => this.#view?.card?.fix && void this.hands.vary(this.#view.card.fix.settings));
+  readonly #fix = button("fix", () => this.#rerun());
   readonly #choices = h("div", { class: "choices" });
   readonly #back = button("back", () => this.explanation.setClosed(true), icon("right"), Words.back);
   readonly #reopen = button("reopen", () => this.explanation.setClosed(false));
   readonly element = h("section", { class: "end-card full", role: "group", "aria-label": Words.outcome, hidden: true },
     this.#back, this.#reopen, this.#answer, this.#why, h("section", { class: "next" }, h("h2", { class: "ql-h" }, Words.next), this.#choices));
-  /** In one column, it repeats the answer or the current step above the playback bar while the card is out of view. */
+  /** In one column, it repeats the answer or the current step over the narration while the card is out of view. */
   readonly banner = button("banner", () => this.#answer.scrollIntoView({ block: "start" }));
+  /** On a phone, it repeats the card's main choice in the playback bar. */
+  readonly shortcut = button("shortcut", () => this.#choices.querySelector<HTMLElement>(".main")?.click());
   /** Announces the answer. A live region must be in the page before its text is. */
   readonly status = h("div", { class: "ql-vh", role: "status" });
   #view: View | undefined;
@@ -57,7 +61,7 @@ export class EndCard implements Part {
     private readonly host: Host, private readonly hands: Hands, private readonly explanation: Explanation,
     private readonly places: Places, private readonly sandbox: boolean,
   ) {
-    this.banner.hidden = true;
+    this.banner.hidden = this.shortcut.hidden = true;
     places.side.prepend(this.element);
     const inView = new Set<Element>(), observer = new IntersectionObserver((entries) => {
       for (const e of entries) inView[e.isIntersecting ? "add" : "delete"](e.target);
@@ -75,7 +79,7 @@ export class EndCard implements Part {
     }
     const outcomeKey = JSON.stringify(card?.outcome) ?? "", stateKey = JSON.stringify([outcomeKey, card?.fix, card?.reruns, card?.step, card?.closed, replaces]);
     if (stateKey === this.#stateKey) return;
-    const { activeElement } = element.getRootNode() as ShadowRoot, focused = activeElement?.closest(".end-card, .side") && activeElement;
+    const { activeElement } = element.getRootNode() as ShadowRoot, focused = activeElement?.closest(".end-card, .side, .shortcut") && activeElement;
     const closed = replaces && card?.closed === true, fresh = outcomeKey !== this.#outcomeKey;
     [this.#outcomeKey, this.#stateKey] = [outcomeKey, stateKey];
     element.hidden = this.banner.hidden = !card;
@@ -85,6 +89,9 @@ export class EndCard implements Part {
     if (card && fresh) this.#draw(card, view);
     if (card) this.#drawState(card, view);
     else for (const e of [this.#answer, this.#steps, this.#choices, this.status]) fill(e);
+    const main = this.#choices.querySelector(".main"), name = main?.textContent ?? "";
+    setText(this.shortcut, main === this.#fix && name.length > maxShortcutLength ? Words.rerunWithFix : name);
+    this.shortcut.hidden = !main;
     if (card && fresh) side.scrollTop = 0;
     // The focus follows when the control that had it goes away.
     if (focused && !focused.getClientRects().length) (!card ? this.host.element : closed ? this.#reopen : this.#answer).focus({ preventScroll: true });
@@ -106,12 +113,12 @@ export class EndCard implements Part {
     fill(this.#choices,
       // No repair undoes harm, so after harm the rerun is the main choice.
       recover && button(verdict === "broken" ? "" : "main", () => this.#recover(recover.incident), incidentIcon(decl.sandbox?.incidents[recover.incident]?.icon ?? ""), recover.title),
-      kind === "limit" && button("main", () => void hands.startOver(), Story.startOver),
+      kind === "limit" && button("main", () => this.#startOver(), Story.startOver),
       this.#reruns,
       !steps.length && why !== undefined && button("", () => this.#go(0), Story.showWhy),
       others.length > 0 && h("div", { class: "others", role: "group", "aria-label": compare?.title }, h("span", {}, compare?.title),
         ...others.map((o) => h("a", { class: "ql-b", href: `/play/${o.protocol}?incident=${encodeURIComponent(o.incident)}` }, o.label))),
-      kind !== "limit" && !recover && (this.sandbox ? button("", () => void hands.startOver(), Words.anotherIncident) : button("", () => this.#replay(), Words.watchAgain)),
+      kind !== "limit" && !recover && (this.sandbox ? button("", () => this.#startOver(), Words.anotherIncident) : button("", () => this.#replay(), Words.watchAgain)),
       h("div", { class: "links" }, h("div", {}, ...links), button("quiet", () => hands.link(), icon("link"), Story.copyLink)),
     );
   }
@@ -141,11 +148,30 @@ export class EndCard implements Part {
   #recover(incident: number): void {
     const end = this.#view?.story?.end;
     if (end !== undefined) this.hands.seek(end);
-    this.places.scene.scrollIntoView({ block: "nearest" });
+    this.#showStage();
     void startIncident(this.host, incident);
   }
 
+  #rerun(): void {
+    const fix = this.#view?.card?.fix;
+    if (!fix) return;
+    this.#showStage();
+    void this.hands.vary(fix.settings);
+  }
+
+  /** A sandbox on a phone has everything for watching a run on its first screen. */
+  #showStage(): void {
+    if (this.sandbox && this.#view?.narrow) scrollTo(0, 0);
+    else this.places.scene.scrollIntoView({ block: "nearest" });
+  }
+
+  #startOver(): void {
+    this.#showStage();
+    void this.hands.startOver();
+  }
+
   #replay(): void {
+    this.#showStage();
     this.hands.show(0);
     this.hands.toggle();
   }

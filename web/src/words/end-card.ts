@@ -7,6 +7,7 @@ export enum Words {
   whyHint = "select a step to go there",
   now = "now",
   next = "Next",
+  rerunWithFix = "Rerun with the fix",
   anotherIncident = "Try another incident",
   watchAgain = "Watch again",
 }

@@ -19,6 +19,7 @@ interface Line {
 }
 
 const spanOf = ([card]: Item): number => card.span ?? 1;
+const isLargeCaption = ([card]: Item): boolean => card.style === "bare" && card.widgets?.[0]?.tall === true;
 const isNode = ([card]: Item): boolean => !card.id.startsWith("@") || card.group !== undefined;
 
 /** Breaks a tier into the fewest lines of about equal length that fit a width. */
@@ -52,6 +53,8 @@ export function arrange(layout: Layout, cards: readonly Card[], itemsOf: (cards:
   const tiers = [...new Set(all.filter(([c]) => !c.side).map(([c]) => c.tier))].sort((a, b) => a - b).map((tier) => ({
     items: all.filter(([c]) => !c.side && c.tier === tier), heading: cards.find((c) => c.style === "heading" && c.tier === tier),
   }));
+  // On a phone a caption in large type takes a line. It comes first in its tier, so that it doesn't stand between the nodes.
+  if (narrow) for (const { items } of tiers) items.sort((a, b) => Number(isLargeCaption(b)) - Number(isLargeCaption(a)));
   if (narrow && sides.length) tiers.push({ items: sides, heading: undefined });
   const beside = narrow ? [] : sides, sideWidth = Math.max(0, ...beside.map(([, b]) => b.want)), indent = sideWidth && sideWidth + sideGap;
 
