@@ -99,6 +99,8 @@ func describe(forms []string, args [][]string) Action {
 		title, past = "The network changes", "the network changed"
 	case verb == "slow" && args[0][1] == "speed=100%":
 		title, past = "% is back to full speed", "% recovered"
+	case verb == "skew" && len(args) == 1 && args[0][1] == "rate=100%" && args[0][2] == "":
+		title, past = "%'s clock runs at the normal rate", "the clock of % was set to the normal rate"
 	case several != "" && len(subjects) > 2:
 		title, subject = several, say.Sprintf("%d nodes", len(subjects))
 	case several != "" && len(subjects) > 1:

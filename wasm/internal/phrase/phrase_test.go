@@ -17,6 +17,8 @@ func TestActionsAreNamedAfterTheMostSignificant(t *testing.T) {
 		"cut n1 n2;cut n1 n3":           "n1 is cut off",
 		"cut n1 n2;cut n3 n4":           "Network partition",
 		"slow n1 speed=100%":            "n1 is back to full speed",
+		"skew n1 rate=100%":             "n1's clock runs at the normal rate",
+		"skew n1 rate=90%":              "n1's clock is skewed",
 		"set loss=10%":                  "Setting changes: loss=10%",
 		"fail n1 every=15s count=1":     "A crash is scheduled",
 		"fail n1,n2 every=15s count=1":  "Crashes are scheduled",
