@@ -21,6 +21,15 @@ func relatedIDs(t *testing.T, url string) map[string]string {
 	return ids
 }
 
+func TestALessonLinksToItsProtocolsSandbox(t *testing.T) {
+	site := served(t)
+	for id, protocol := range map[string]string{"elections": "raft", "paxos": "paxos", "saga-orchestrated": "saga"} {
+		if _, body := get(t, site+"/lessons/"+id); !strings.Contains(string(body), `<a href="/play/`+protocol+`">`) {
+			t.Errorf("the lesson %s has no link to the sandbox of %s", id, protocol)
+		}
+	}
+}
+
 func TestEverySystemLinksToItsLessonsLabsAndQuestions(t *testing.T) {
 	site := served(t)
 	c, err := builtin()
