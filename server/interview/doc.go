@@ -22,6 +22,7 @@
 //
 // The page is a lesson page without prose; web/src/interview.ts adds the rest. The browser stores the reader's sentence and
 // selections under ql-lesson-interview/ID, and whether the question is answered under ql-progress, as it does for lessons.
+// Until then, the figures show no end card, because it often states the answer.
 //
 // A practice interview is six questions, one per topic, in 45 minutes. The browser picks them at random, and stores them with the
 // reader's progress and start time under ql-practice; nothing is sent to the server. A previous answer to a question is moved to

@@ -105,6 +105,8 @@
 //	from:    118.413ms                   the figure does not play past this moment until the reader has chosen
 //	until:   2186.745ms                  the deciding event, where playback stops
 //	branch:  crash                       the branch to evaluate the options in; optional
+//	hide-past: true                      the figure also does not go back before from until the reader has answered, in case an
+//	                                     earlier event would give the answer away; optional
 //	options:                             three to five; "I don't know" is added automatically
 //	  - text:   Two, in different terms
 //	    expect: leaders = 2              a condition as in an expect line, evaluated at until; same-view uses the branches that it names
@@ -301,7 +303,7 @@
 //	      <label class="ql-bound"><input type="checkbox" data-bind="count-old-terms={false}" data-on="true"> Count old terms</label>
 //	    </div></quorum-lab>
 //	  <figcaption>title</figcaption></figure>
-//	<form class="ql-box ql-predict" data-predict=NUMBER data-figure=… data-from=… data-until=… data-branch=…>
+//	<form class="ql-box ql-predict" data-predict=NUMBER data-figure=… data-from=… data-until=… data-branch=… [data-hide-past]>
 //	  <fieldset data-ask><legend>ask</legend>
 //	    <label class="ql-opt"><input type="radio" name=… value="A" [data-right] [data-branch=…]><span>text</span></label> …
 //	                                                                    value="?": I don't know
@@ -362,7 +364,9 @@
 //	play()  pause()                  same as the buttons
 //	playUntil(at, {branch, from})    plays from one moment to the event at another, and stops. Resolves to true, or to false if
 //	                                 another request interrupted it; arrive() skips to the end
-//	gate(at?)                        hides and blocks everything after a moment; call it without at to remove the gate
+//	gate(at?, floor?)                hides and blocks everything after a moment, and blocks going back before floor; call it
+//	                                 without at to remove the gate
+//	withholdVerdict(withheld)        hides the end card, or allows it again
 //	act(line)                        applies an action at the current moment; resolves to the engine's error, or undefined
 //	count(from, kind, says)          counts the messages of a kind that a node has sent so far whose summary starts with says
 //	veil(client?)                    shows only what this client sees; call it without client to show everything

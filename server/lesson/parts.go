@@ -96,6 +96,8 @@ type Predict struct {
 	Branch  Text     `yaml:"branch,optional"`
 	Options []Option `yaml:"options"`
 	Saw     Saw      `yaml:"saw,optional"` // none, where each option shows another run
+
+	HidePast bool `yaml:"hide-past,optional"` // the figure does not go back before From until the reader has answered
 }
 
 // Saw asks what was to be seen.

@@ -22,6 +22,9 @@ func (p *parser) predict(line int, text string) Block {
 		b.Options[i].Answer = as[i]
 		p.see(as[i], b.Figure, b.BranchOf(&b.Options[i]))
 	}
+	if b.HidePast && b.Branching() {
+		p.problem(line, "hide-past does not work with options that have branches, because they replay the past")
+	}
 	if b.Saw.Ask.Source == "" {
 		if !b.Branching() {
 			p.problem(line, "missing saw, the follow-up question about what the run showed")

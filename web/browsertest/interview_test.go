@@ -104,7 +104,12 @@ func TestPredictionsAreCheckedAgainstRunsAndSavedInTheBrowser(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/interview/tx-1", phone)
 	p.must("the model answer is closed", `!document.querySelector('[data-model]').open`)
+	p.alive()
+	p.until("the figure is at its end", `(f => (f.seek(f.player.teller.story?.end ?? 0), f.player.atEnd && f.shown().k === f.player.k))(
+		document.querySelector('quorum-lab').figure)`)
+	p.must("it has no end card yet", `!$('.caption.ended')`)
 	predictCases(p, "ABD")
+	p.until("now it has one", `$('.caption.ended')?.innerText.includes('committed at every participant')`)
 	p.must("the number of wrong predictions is shown", `document.querySelector('.ql-cases [role=status]').innerText === '2 of 6 differ from your prediction.'`)
 	p.must("the number of runs is shown", `/n2 waits · 6 of 6 runs · your choice/.test(document.querySelector('.ql-cases').innerText)`)
 	p.must("the model answer is shown", `document.querySelector('[data-model] p').checkVisibility()`)

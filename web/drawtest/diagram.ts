@@ -109,7 +109,7 @@ export function calloutsStandAtTheirPlaces(root: HTMLElement): string[] {
 }
 
 export function aDiagramIsDescribed(): string[] {
-  const text = ({ frame }: Pick<Scene, "frame">, id: string): string => frame.stage?.cards.filter((c) => c.id === id).map(cardText).join() ?? "";
+  const text = ({ frame }: Pick<Scene, "frame">, id: string): string => frame.stage?.cards.filter((c) => c.id === id).map((card) => cardText(card)).join() ?? "";
   return ([
     [text(votes(1), "n2"), "Participant; alice: $110, $120 if t2 commits; t2 vote: Yes; log, t1: prepared, commit; log, t2: prepared, ?; alice locked by t2, in doubt 2.98 s"],
     [text(logs(3), "@logs"), "index 3 x=2 term 1, index 4 x=3 term 1 (uncommitted), commit index 3, match at n1 4"],

@@ -3,6 +3,7 @@
 
 import { Cases } from "./interview/cases";
 import { practice } from "./interview/practice";
+import { onceAlive, type Lab } from "./lesson/figures";
 import { Notes } from "./lesson/kept";
 
 /** The note that is set once the question has been answered. */
@@ -12,6 +13,7 @@ function serveQuestion(article: HTMLElement): void {
   const lesson = article.dataset["lesson"] ?? "", question = lesson.slice(lesson.indexOf("/") + 1), notes = new Notes(lesson);
   const sentence = article.querySelector<HTMLTextAreaElement>("[data-sentence]"), model = article.querySelector<HTMLDetailsElement>("[data-model]");
   const summary = model?.querySelector<HTMLElement>("summary"), unopened = summary?.textContent ?? "";
+  const labs = article.querySelectorAll<Lab>("quorum-lab");
   if (sentence) sentence.value = notes.get("sentence") ?? "";
 
   /** Whether the reader is practicing, has not moved past this question, and has not written an answer yet. */
@@ -23,6 +25,10 @@ function serveQuestion(article: HTMLElement): void {
     if (!summary) return;
     const { waiting = "", answered = "" } = summary.dataset;
     summary.textContent = needsAnswer() ? waiting : model?.open ? answered : unopened;
+  };
+  // A figure's end card says what its run proves, which is often the answer.
+  const updateVerdicts = (): void => {
+    for (const lab of labs) void onceAlive(lab).then((conductor) => conductor.withholdVerdict(notes.get(answered) === undefined));
   };
   const show = (): void => {
     if (model && !needsAnswer()) model.open = true;
@@ -40,9 +46,11 @@ function serveQuestion(article: HTMLElement): void {
   model?.addEventListener("toggle", updateSummary);
   if (notes.get(answered) === undefined) updateSummary();
   else show();
+  updateVerdicts();
   document.addEventListener("ql-done", () => {
     notes.set(answered, "yes");
     show();
+    updateVerdicts();
   });
   const cases = [...article.querySelectorAll<HTMLFormElement>("form[data-cases]")].map((form) => new Cases(form, notes, () => {
     if (cases.every((c) => c.done)) notes.done();

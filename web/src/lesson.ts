@@ -31,7 +31,7 @@ function serveLesson(article: HTMLElement): void {
     const curtain = curtains.find((c) => c.lab === lab);
     if (curtain) curtain.asks = !open;
     else if (lab.matches(curtained)) return; // its curtain is still loading, and nothing may be revealed before then
-    void onceAlive(lab).then((conductor) => conductor.gate(open?.gate ?? curtain?.gate));
+    void onceAlive(lab).then((conductor) => conductor.gate(open?.gate ?? curtain?.gate, open?.floor));
   };
   const curtains: Curtain[] = [];
   const predictions: Prediction[] = [];

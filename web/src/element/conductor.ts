@@ -170,12 +170,21 @@ export class Conductor {
     player.goTo(playback.to);
   }
 
-  /** Blocks the reader from going past a moment. Without an argument, removes the gate. */
-  gate(at?: string): void {
+  /** Blocks the reader from going past a moment, and from going back before floor. Without an argument, removes the gate. */
+  gate(at?: string, floor?: string): void {
     const gate = (this.figure.gate = at === undefined ? undefined : parseMoment(at)), player = this.#player;
+    this.figure.floor = floor === undefined ? undefined : parseMoment(floor);
     if (!player) return;
     player.gate = gate;
+    player.floor = this.figure.floor;
     if (player.k > player.last) player.show(player.last);
+    else if (player.floor && player.t < player.floor.t) player.goTo(player.floor);
+    this.figure.redraw();
+  }
+
+  /** Withholds the end card, or allows it again. The whole run can be played either way. */
+  withholdVerdict(withheld: boolean): void {
+    this.figure.undecided = withheld;
     this.figure.redraw();
   }
 

@@ -221,7 +221,7 @@ export class Cluster implements Part {
 export function describeItems(view: View, flying: readonly Flying[]): Option[] {
   // A circle's bare disc says nothing that its node does not.
   const { cards = [], groups } = view.frame.stage ?? {}, telling = cards.filter((c) => c.widgets ?? !groups?.some((g) => g.large && g.name === c.group));
-  const cardsOf = (id: string): (string | undefined)[] => telling.filter((c) => c.id === id || c.id.startsWith(`${id}/`)).map((c) => staged()?.cardText(c));
+  const cardsOf = (id: string): (string | undefined)[] => telling.filter((c) => c.id === id || c.id.startsWith(`${id}/`)).map((c) => staged()?.cardText(c, view.gate !== undefined));
   const nodes = view.frame.nodes.map((n): Option => ({ ref: { kind: "node", id: n.id }, text: [nodeText(n, view), ...cardsOf(n.id)].filter(Boolean).join("; ") }));
   const regions = (view.frame.regions ?? []).map((r): Option => ({ ref: { kind: "node", id: r.name }, text: nodeText(nodeFrame(view, r.name) as NodeFrame, view) + (r.nodes.length ? `: ${r.nodes.join(", ")}` : "") }));
   return [...nodes, ...regions, ...flying.map((f): Option => ({ ref: { kind: "message", id: f.id }, text: messageText(f, view) }))];

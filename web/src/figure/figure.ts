@@ -56,6 +56,9 @@ export class Figure implements Host, ExecutorHost {
   readonly veil = new HiddenFuture();
   /** The reader can't go past this moment, whichever scenario is loaded. */
   gate: Moment | undefined;
+  floor: Moment | undefined;
+  /** Whether the end card is withheld, because it would answer a question on the page. */
+  undecided = false;
   /** Called when the figure scrolls back into view. */
   returned: (() => void) | undefined;
   readonly #resize = new ResizeObserver(() => this.#measure());
@@ -289,6 +292,7 @@ export class Figure implements Host, ExecutorHost {
     player.speed = this.#speed ?? speedOf(session.decl);
     player.auto = this.#speed === undefined;
     player.gate = this.gate;
+    player.floor = this.floor;
     if (!session.shared) {
       const { sandbox = false, whole, view, at } = this.options;
       player.teller = new Teller(session, { sandbox, fixes: !view, opensAt: whole ? 0 : (parseMoment(at)?.t ?? 0) }, () => player === this.#player && this.#schedulePaint("seek", true));
@@ -430,7 +434,7 @@ export class Figure implements Host, ExecutorHost {
       speed: player.pace,
       auto: teller && player.auto,
       story: teller ? teller.story : this.veil.client === undefined ? executor.story?.() : undefined,
-      ending: atEnd ? teller?.ending() : undefined,
+      ending: atEnd && !this.undecided ? teller?.ending() : undefined,
       replays: this.#replays,
       stepped: player.stepped,
       chosen: this.#selected,
@@ -443,6 +447,7 @@ export class Figure implements Host, ExecutorHost {
       end: Math.min(session.now, gate),
       wanted: Math.min(session.wanted, gate),
       gate: player.gate?.t,
+      floor: player.floor?.t,
       narrow: this.#narrow,
       nodes: nodesOf(frame),
       mine: executor.mine,

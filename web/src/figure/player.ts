@@ -46,6 +46,8 @@ export class Player {
   stepped = false;
   /** The reader can't go past this moment until they have answered something. */
   gate: Moment | undefined;
+  /** Nor can they go back before this one, where the past would give the answer away. */
+  floor: Moment | undefined;
   /** Playback pauses here. */
   stop: Moment | undefined;
   /** In a challenge: the times at which playback pauses, given the story's pauses. It waits for the story while this is set. */
@@ -158,6 +160,7 @@ export class Player {
     const { run } = this.session;
     const before = run.previous(this.k, this.session.first);
     if (before === undefined) return;
+    if (this.floor && before < this.#first) return this.stopped();
     this.k = before;
     if (this.calm) this.#arrive(before);
     else this.#animateStep(before, run.timeOf(before));
@@ -169,12 +172,13 @@ export class Player {
     this.#animation = this.start = undefined;
     this.stepped = false;
     this.#pendingSeek = t > this.session.now ? t : 0;
-    this.t = Math.max(0, Math.min(t, this.session.now, this.gate?.t ?? Infinity));
-    this.k = Math.max(this.session.first, Math.min(this.session.run.countAt(this.t), this.last));
+    this.t = Math.max(this.floor?.t ?? 0, Math.min(t, this.session.now, this.gate?.t ?? Infinity));
+    this.k = Math.max(this.#first, Math.min(this.session.run.countAt(this.t), this.last));
     this.session.computeTo(t);
     // Playback stops at the end of the story, however it gets there.
     if (t === this.teller?.story?.end) this.pause();
     this.moved("seek");
+    if (this.floor && t < this.floor.t) this.stopped();
   }
 
   /** Jumps to just after event k. */
@@ -183,9 +187,15 @@ export class Player {
     this.stepped = false;
     this.#pendingSeek = 0;
     // A challenge may restart with fewer nodes, so even session.first can be past the end of the run.
-    this.k = Math.min(this.session.run.count, Math.max(this.session.first, Math.min(k, this.last)));
+    this.k = Math.min(this.session.run.count, Math.max(this.#first, Math.min(k, this.last)));
     this.t = this.session.run.timeOf(this.k);
     this.moved("seek");
+    if (this.floor && k < this.k) this.stopped();
+  }
+
+  /** The first event that may be shown. */
+  get #first(): number {
+    return Math.max(this.session.first, this.floor ? eventAt(this.session.run, this.floor) : 0);
   }
 
   /** The last event that may be shown. */

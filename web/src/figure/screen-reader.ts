@@ -25,6 +25,7 @@ export class Spoken implements Part {
   #announcedAt = 0;
   #violation = "";
   #tableEvent = -1;
+  #tableFloor: number | undefined;
   #tableTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor() {
@@ -54,7 +55,7 @@ export class Spoken implements Part {
     }
     this.#announced = last ?? 0;
     clearTimeout(this.#tableTimer);
-    if (!view.playing && view.k !== this.#tableEvent) this.#tableTimer = setTimeout(() => this.#fillTable(view), tableDelayMs);
+    if (!view.playing && (view.k !== this.#tableEvent || view.floor !== this.#tableFloor)) this.#tableTimer = setTimeout(() => this.#fillTable(view), tableDelayMs);
   }
 
   #announceViolation(view: View): void {
@@ -65,10 +66,11 @@ export class Spoken implements Part {
 
   #fillTable(view: View): void {
     this.#tableEvent = view.k;
+    this.#tableFloor = view.floor;
     const list: HTMLElement[] = [];
     for (let k = lastVisibleEvent(view); k > 0 && list.length < maxRows; k = view.run.previous(k, 0) ?? 0) {
       const e = view.run.event(k);
-      if (!e) break;
+      if (!e || e.t < (view.floor ?? 0)) break;
       const cells = [String(k), moment(e.t), nameOf(e.n, view.nodes), named(`${sentence(e, view.run, view.mine.has(k))} ${e.bad?.text ?? ""}`, view.nodes), e.c ? String(e.c) : ""];
       list.push(h("tr", {}, ...cells.map((c) => h("td", {}, c))));
     }

@@ -61,6 +61,8 @@ export interface View {
   readonly wanted: number;
   /** The time after which an unanswered prediction hides the run. */
   readonly gate?: number | undefined;
+  /** The time before which it hides the run, if it does. */
+  readonly floor?: number | undefined;
   readonly narrow: boolean;
   /** Whether this is the full player. */
   readonly whole: boolean;

@@ -72,6 +72,11 @@ export class Prediction {
     return this.#stage === "asked" ? this.#first : this.form.dataset["until"];
   }
 
+  /** The moment before which its figure is hidden until it is answered, if the past would give the answer away. */
+  get floor(): string | undefined {
+    return this.form.hasAttribute("data-hide-past") ? this.#first : undefined;
+  }
+
   /** The moment that its figure shows while it asks. */
   get #first(): string | undefined {
     return (this.#branching ? this.#lab?.getAttribute("at") : undefined) ?? this.form.dataset["from"];

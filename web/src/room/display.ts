@@ -218,6 +218,7 @@ export class Display {
   #hide(player: Player, from: Moment | undefined): void {
     if (JSON.stringify(from) === JSON.stringify(player.gate)) return;
     player.gate = from;
+    this.figure.element.classList.toggle("asks", from !== undefined);
     this.figure.redraw();
   }
 

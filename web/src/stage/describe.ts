@@ -39,8 +39,9 @@ function widgetText(w: Widget): string {
   }
 }
 
-/** Describes everything that a card shows. */
-export function cardText(card: Card): string {
-  const head = list([card.title, card.note, card.status, card.badge?.text, card.busy && Say.busy(card.busy), card.queued && Say.waiting(card.queued)]);
-  return list([head, ...(card.widgets ?? []).map(widgetText), ...(card.parts ?? []).map(cardText)], "; ");
+/** Describes everything that a card shows. asks: a prediction is open, so a state machine's status, which gives its reason, is hidden. */
+export function cardText(card: Card, asks = false): string {
+  const status = !(asks && card.widgets?.some((w) => w.kind === "states")) && card.status;
+  const head = list([card.title, card.note, status, card.badge?.text, card.busy && Say.busy(card.busy), card.queued && Say.waiting(card.queued)]);
+  return list([head, ...(card.widgets ?? []).map(widgetText), ...(card.parts ?? []).map((part) => cardText(part, asks))], "; ");
 }
