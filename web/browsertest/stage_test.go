@@ -29,6 +29,7 @@ func TestAPhoneShowsTheNodeThatAnIncidentHitsUnderTheHeadline(t *testing.T) {
 	p.click(`$$('.incidents button').find(b => b.checkVisibility() && /Kill/.test(b.textContent))`)
 	p.until("the crashed instance is on screen", `$('.sg-card.is-down') && onScreen('.sg-card.is-down')`)
 	p.must("the page has not scrolled", `scrollY === 0`)
+	p.must("the narration is between the scoreboard and the stage", `box('.narr').top >= box('.scoreboard').bottom - 1 && box('.narr').bottom <= box('.cluster').top + 1`)
 	p.must("a long word in the narration doesn't widen it", `($('.narr > p').append('w'.repeat(80)), document.documentElement.scrollWidth <= 390)`)
 
 	const inPicture = `; window.inPicture = s => onScreen(s) && box(s).top >= box('.caption').bottom`

@@ -128,7 +128,8 @@ export class Chapters implements Part {
       setAttr(b, "class", verdict ?? (i <= at ? "begun" : undefined));
       setAttr(b, "aria-current", i === at ? "step" : undefined);
       setAttr(b, "title", title);
-      fill(b, h("b", { "class": "dot", "aria-hidden": "true" }), h("span", {}, verdict ? verdictIcon(verdict) : sign && icon(sign), title), verdict && h("i", { class: "ql-vh" }, ` (${Words[verdict]}) `), h("small", {}, when));
+      const dot = h("b", { "class": "dot", "data-number": i + 1, "aria-hidden": "true" });
+      fill(b, dot, h("span", {}, verdict ? verdictIcon(verdict) : sign && icon(sign), title), verdict && h("i", { class: "ql-vh" }, ` (${Words[verdict]}) `), h("small", {}, when));
     });
   }
 
