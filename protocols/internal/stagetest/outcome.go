@@ -42,7 +42,9 @@ func CheckOutcomes(t *testing.T, p *engine.Protocol, outcomes []Outcome, checks 
 		if text := r.Title + ". " + r.Detail; r.Verdict != o.Verdict || !strings.Contains(r.Title, o.Title) || !strings.Contains(text, o.Says) {
 			t.Errorf("%+v: the answer is %v: %s", o, r.Verdict, text)
 		}
-		if o.Blames != "" && !slices.ContainsFunc(r.Why, func(why engine.Reason) bool { return strings.HasPrefix(why.Moment.Text, o.Blames) }) {
+		if o.Blames != "" && !slices.ContainsFunc(r.Why, func(why engine.Reason) bool {
+			return strings.HasPrefix(r.action(why.Moment), o.Blames)
+		}) {
 			r.Errorf("no step is %s", o.Blames)
 		}
 		for _, check := range checks {

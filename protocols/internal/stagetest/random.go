@@ -64,9 +64,10 @@ func playSeed(t *testing.T, p *engine.Protocol, seed int, check func(*Run)) {
 		if e := rec.Head().Ending(); e != nil && e.Reason != sim.Violation {
 			r.Errorf("the run ends early: %s", e.Text)
 		}
-		if check(r); r.Settled && testing.Verbose() {
+		if r.Settled && testing.Verbose() {
 			t.Log(r)
 		}
+		check(r)
 	}
 }
 

@@ -1,6 +1,7 @@
 package stagetest
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -58,9 +59,9 @@ func (r *Run) Errorf(format string, args ...any) {
 func (r *Run) String() string {
 	var b strings.Builder
 	b.WriteString(r.setup)
-	for _, m := range r.Past.Actions() {
-		if m.At >= max(1, engine.Time(r.Recording.Head().Protocol().Sandbox.Warmup)) {
-			fmt.Fprintf(&b, " | %v %s", engine.Duration(m.At), m.Text)
+	for _, a := range r.Recording.Actions() {
+		if a.At.At >= max(1, engine.Time(r.Recording.Head().Protocol().Sandbox.Warmup)) {
+			fmt.Fprintf(&b, " | %v %s", engine.Duration(a.At.At), sim.Line(a.Action))
 		}
 	}
 	fmt.Fprintf(&b, "\nat %v:", engine.Duration(r.Now))
@@ -70,11 +71,17 @@ func (r *Run) String() string {
 	}
 	fmt.Fprintf(&b, "\n[%v] %s: %s. %s", r.Verdict, r.Label, r.Title, r.Detail)
 	for _, why := range r.Why {
-		text := why.Text
-		if text == "" {
-			text = why.Moment.Text
-		}
-		fmt.Fprintf(&b, "\n  %v %s", engine.Duration(why.Moment.At), text)
+		fmt.Fprintf(&b, "\n  %v %s", engine.Duration(why.Moment.At), cmp.Or(why.Text, r.action(why.Moment)))
 	}
 	return b.String()
+}
+
+// action returns the line of the action or the command at a moment.
+func (r *Run) action(m engine.Moment) string {
+	for _, op := range r.Recording.Head().Ops() {
+		if int64(op.Call) == m.Event {
+			return "command " + op.Client.String() + " " + engine.Print(op.In)
+		}
+	}
+	return m.Text
 }
