@@ -1,14 +1,24 @@
 package serving
 
 import (
+	"cmp"
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
 )
 
 // LastFault returns the first event of the latest incident: a fault, a load on top of an earlier one, or a command that matches.
-func LastFault(s *engine.Snapshot, commands ...func(engine.Op) bool) (fault engine.Moment) {
+func LastFault(s *engine.Snapshot, commands ...func(engine.Op) bool) engine.Moment {
+	return FaultBefore(s, engine.Moment{At: s.Now + 1}, commands...)
+}
+
+// FaultBefore is like [LastFault], for the incidents before a moment's time.
+func FaultBefore(s *engine.Snapshot, limit engine.Moment, commands ...func(engine.Op) bool) (fault engine.Moment) {
 	consider := func(m engine.Moment) {
+		if m.At >= limit.At {
+			return
+		}
 		if !fault.Happened() || m.At > fault.At || m.At == fault.At && m.Event < fault.Event {
 			fault = m
 		}
@@ -24,17 +34,77 @@ func LastFault(s *engine.Snapshot, commands ...func(engine.Op) bool) (fault engi
 	return fault
 }
 
-// RepairOf returns the first event after a fault that ends one: an action, or a command that matches.
+// Outset returns the incident with which the latest trouble began. That is the last one, unless it struck while an earlier fault stood
+// or while requests were still failing.
+func Outset(s *engine.Snapshot, commands ...func(engine.Op) bool) engine.Moment {
+	for fault := LastFault(s, commands...); ; {
+		earlier := FaultBefore(s, fault, commands...)
+		if !earlier.Happened() || len(cause.Standing(s.Past.Actions().Before(fault))) == 0 && !failedJustBefore(s, fault) {
+			return fault
+		}
+		fault = earlier
+	}
+}
+
+func failedJustBefore(s *engine.Snapshot, m engine.Moment) bool {
+	for op := range s.Recent(s.History.Count()) {
+		if before := engine.Duration(m.At - s.Past.Returned(op.ID).At); op.Failed() && before >= 0 && before < Window {
+			return true
+		}
+	}
+	return false
+}
+
+// Culprit returns the fault to blame for trouble on a path through some nodes, or through all: one that still stands, or else the
+// [Outset].
+func Culprit(s *engine.Snapshot, path []engine.NodeID, commands ...func(engine.Op) bool) engine.Moment {
+	return cmp.Or(cause.Behind(s.Past.Actions(), engine.Moment{}, path...), Outset(s, commands...))
+}
+
+// LastCall returns the event at which a node was last given a command that matches.
+func LastCall(s *engine.Snapshot, id engine.NodeID, match func(engine.Op) bool) engine.Moment {
+	for op := range s.Recent(s.History.Count()) {
+		if op.Client == id && match(op) {
+			return s.Past.Called(op.ID)
+		}
+	}
+	return engine.Moment{}
+}
+
+// AllAbsent returns the fault that has taken the last node of a role away, and says how: "n1 is down". It returns "" while one serves.
+func AllAbsent(s *engine.Snapshot, role string) (last engine.Moment, clause string) {
+	ids := s.OfRole(role)
+	for _, id := range ids {
+		fault, how := cause.Absence(s.Past.Actions(), id)
+		if how == "" {
+			return engine.Moment{}, ""
+		}
+		if fault.Event > last.Event {
+			last, clause = fault, id.String()+" "+how
+		}
+	}
+	if len(ids) > 1 {
+		clause = "No " + role + " responds"
+	}
+	return last, clause
+}
+
+// RepairOf returns the first event of the latest repair after a fault: an action, or a command that matches.
 func RepairOf(s *engine.Snapshot, fault engine.Moment, commands ...func(engine.Op) bool) (repair engine.Moment) {
 	if !fault.Happened() {
 		return repair
 	}
-	repair = s.Past.Actions().From(fault).First(undoes)
-	eachCall(s, commands, func(m engine.Moment) {
-		if m.Event > fault.Event && (!repair.Happened() || m.Event < repair.Event) {
+	consider := func(m engine.Moment) {
+		if m.Event > fault.Event && (!repair.Happened() || m.At > repair.At || m.At == repair.At && m.Event < repair.Event) {
 			repair = m
 		}
-	})
+	}
+	for _, m := range s.Past.Actions() {
+		if undoes(m) {
+			consider(m)
+		}
+	}
+	eachCall(s, commands, consider)
 	return repair
 }
 

@@ -15,6 +15,7 @@ const latencySamples = 1000
 // Traffic is how a stream of requests has fared. Unlike [engine.Service], it tolerates the odd failure that a busy, healthy service has.
 type Traffic struct {
 	Sent, Served, Failed int
+	Overdue              int
 
 	// These cover the last Window in which there were requests. An overdue request counts as failed.
 	RecentSent, RecentServed, RecentFailed int
@@ -54,6 +55,9 @@ func Measure(s *engine.Snapshot, fault engine.Moment, overdue engine.Duration, m
 		}
 		if since {
 			t.Slowest = max(t.Slowest, took)
+		}
+		if open && took >= overdue {
+			t.Overdue++
 		}
 		if recent && (op.Failed() || open && took >= overdue) {
 			t.RecentFailed++
@@ -116,9 +120,49 @@ func (t *Traffic) CountP99(a *engine.Answer) {
 	a.Count("p99 latency", "%", t.P99).Noting("with failures")
 }
 
+// CountSlowest adds a counter for the longest time that a request has taken since a fault, which must be the one given to [Measure].
+func (t *Traffic) CountSlowest(a *engine.Answer, name string, fault engine.Moment) {
+	if c := a.Count(name, "%", t.Slowest); fault.Happened() {
+		c.Noting("since the fault")
+	}
+}
+
+// Since begins a sentence about FailedSince with "Since 4.2 s, " if there were failures before the fault too.
+func (t *Traffic) Since(fault engine.Moment) string {
+	if t.FailedSince == t.Failed {
+		return ""
+	}
+	return engine.Sprint("Since %, ", engine.Duration(fault.At).Rounded())
+}
+
+// BecauseFailed adds the first failure after the fault as a step. noun names a request.
+func (t *Traffic) BecauseFailed(a *engine.Answer, noun string) {
+	if t.FailedSince == t.Failed {
+		a.Because(t.FirstFailure, "", "The first % fails", noun)
+	} else {
+		a.Because(t.FirstFailure, "", "Another % fails", noun)
+	}
+}
+
+// Unreachable concludes that requests fail because the node that receives them all is absent. The arguments come from [AllAbsent].
+func (t *Traffic) Unreachable(a *engine.Answer, fault engine.Moment, clause, consequence string) {
+	a.Detail, a.Why = "", nil
+	a.Conclude(engine.Degraded, "Unavailable", "%, so %", clause, consequence)
+	a.BecauseOf(fault)
+	if t.FirstFailure.Event > fault.Event {
+		a.Because(t.FirstFailure, "", "A client gets no response")
+	} else {
+		a.Because(fault, "", "Clients have no other way to the service")
+	}
+	a.Because(a.Past.Present(), engine.At(fault.Node), "Requests still get no response")
+}
+
 // Summarize gives an answer that has no detail one with the totals.
 func (t *Traffic) Summarize(a *engine.Answer) {
 	if a.Detail == "" {
 		a.Explain("Of %, % succeeded and % failed.", say.Count(t.Sent, "request", "requests"), t.Served, t.Failed)
+		if t.Overdue > 0 && t.Failing() {
+			a.Explain("% overdue.", say.Count(t.Overdue, "is", "are"))
+		}
 	}
 }

@@ -1,10 +1,12 @@
 package envoy
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -34,12 +36,53 @@ func condition(s *engine.Snapshot, id engine.NodeID) string {
 		return "is down"
 	case m.Paused:
 		return "is paused"
+	case s.Impaired && cause.Standing(s.Past.Actions(), id).First(engine.Is("isolate", "cut")).Node != 0:
+		return "is unreachable"
 	case h != nil && h.fails:
 		return "returns 5xx"
 	case h != nil && h.slow > 0 || m.Slow:
 		return "is slow"
 	}
 	return ""
+}
+
+// faultOf returns the event that has broken a host.
+func faultOf(s *engine.Snapshot, id engine.NodeID) engine.Moment {
+	return cmp.Or(cause.Behind(s.Past.Actions(), engine.Moment{}, id),
+		serving.LastCall(s, id, func(op engine.Op) bool { return serving.Of[Fail](op) || serving.Of[Slow](op) }))
+}
+
+// culprit returns the fault that a card is about: the one that caused panic mode, or else the earliest of the hosts that it names.
+func (r *rotationState) culprit(s *engine.Snapshot) (fault engine.Moment) {
+	hosts := r.broken
+	switch {
+	case len(r.kept) > 0 && r.panics:
+		fault = serving.FaultBefore(s, s.Past.Remembered(panicked).Last(nil), serving.Of[Fail], serving.Of[Slow])
+		hosts = nil
+	case len(r.kept) > 0:
+		hosts = r.kept[:1]
+	}
+	for _, id := range hosts {
+		if m := faultOf(s, id); !fault.Happened() || m.Happened() && m.Event < fault.Event {
+			fault = m
+		}
+	}
+	if !fault.Happened() {
+		return serving.Outset(s, serving.Of[Fail], serving.Of[Slow])
+	}
+	return fault
+}
+
+// slowestRemoval returns the broken host that stayed in rotation the longest after its fault, if any was removed after it.
+func (r *rotationState) slowestRemoval(s *engine.Snapshot) (slowest engine.NodeID, took engine.Duration) {
+	for _, id := range r.broken {
+		fault := faultOf(s, id)
+		removal := s.Past.Remembered(removed).From(fault).First(func(m engine.Moment) bool { return hostOf(m) == id })
+		if fault.Happened() && removal.Happened() && cause.Between(fault, removal) >= took {
+			slowest, took = id, cause.Between(fault, removal)
+		}
+	}
+	return slowest, took
 }
 
 func rotationOf(s *engine.Snapshot) (r rotationState) {
@@ -65,7 +108,9 @@ func rotationOf(s *engine.Snapshot) (r rotationState) {
 // answer says whether broken hosts still get requests, and what keeps them in rotation.
 func answer(a *engine.Answer) {
 	s := &a.Snapshot
-	fault, r := serving.LastFault(s, serving.Of[Fail], serving.Of[Slow]), rotationOf(s)
+	r := rotationOf(s)
+	absence, absent := serving.AllAbsent(s, "proxy")
+	fault := cmp.Or(absence, r.culprit(s))
 	t := serving.Measure(s, fault, a.Params.(Params).RouteTimeout, serving.Of[Get])
 	t.CountSuccess(a, "Success rate")
 	a.Count("Broken, in rotation", "%", len(r.kept)).Noting("of % broken", len(r.broken)).When(len(r.kept) > 0, engine.Degraded)
@@ -75,35 +120,45 @@ func answer(a *engine.Answer) {
 	a.Count("Failed requests", "%", t.Failed).Noting("of %", t.Sent).When(t.Failing(), engine.Degraded)
 	t.CountP99(a)
 
-	removals := a.Past.Remembered(removed).From(fault)
-	first, last := removals.First(nil), removals.Last(nil)
+	first := a.Past.Remembered(removed).From(fault).First(nil)
+	slowest, took := r.slowestRemoval(s)
 	a.BecauseOf(fault)
 	a.Because(first, engine.At(hostOf(first)), "% takes % out of rotation after %", first.Node, hostOf(first), first.Text)
 	if t.FailedSince > 0 {
-		a.Explain("% failed.", say.Count(t.FailedSince, "request has", "requests have"))
+		a.Explain("% failed.", t.Since(fault)+say.Count(t.FailedSince, "request has", "requests have"))
 	}
 	switch {
+	case absent != "" && t.Failing():
+		t.Unreachable(a, absence, absent, "no request reaches a host")
 	case len(r.kept) > 0:
 		explainKept(a, fault, &r, &t)
 	case t.Failing():
 		a.Conclude(engine.Degraded, "Failing", "% of requests fail", t.FailureRate())
-		if len(r.broken) > 0 && last.Happened() {
-			a.Title = engine.Sprint("% is out of rotation after %, but requests are still failing", hostOf(last), engine.Duration(last.At-fault.At))
+		if slowest != 0 {
+			a.Title = engine.Sprint("% is out of rotation after %, but requests are still failing", slowest, took.Rounded())
 		}
-		a.Because(t.FirstFailure, "", "The first request fails")
+		t.BecauseFailed(a, "request")
 		a.Because(t.LastFailure, "", "Requests are still failing")
-	case len(r.broken) > 0 && last.Happened():
+	case slowest != 0:
 		who := r.broken[0].String() + " is"
-		if len(r.broken) > 1 {
+		if len(r.broken) == 2 {
+			who = "Both broken hosts are"
+		} else if len(r.broken) > 2 {
 			who = engine.Sprint("All % broken hosts are", len(r.broken))
 		}
-		a.Conclude(engine.Good, "Routed around", "% out of rotation after %", who, engine.Duration(last.At-fault.At))
+		a.Conclude(engine.Good, "Routed around", "% out of rotation after %", who, took)
+		if slices.ContainsFunc(r.broken, func(id engine.NodeID) bool { return faultOf(s, id).At != fault.At }) {
+			a.Conclude(engine.Good, "Routed around", "% out of rotation, each within % of its fault", who, took)
+		}
 		a.Because(t.FirstFailure, "", "Requests fail until the proxy notices")
 		a.Because(t.LastSuccess, engine.AtName(upstreamName), "The other hosts serve all requests")
 	case t.Served > 0:
 		a.Conclude(engine.Good, "Healthy", "Requests succeed, and no broken host is in rotation")
 		if fault.Name == "load" {
 			a.Conclude(engine.Good, "Absorbed", "The hosts absorb the extra load; the slowest request took %", t.Slowest)
+			if 50*t.FailedSince > t.Sent {
+				a.Conclude(engine.Good, "Recovered", "The extra load made requests fail, but they succeed again")
+			}
 			a.Because(a.Past.Handled(Request{}).From(fault).First(nil), "", "The proxy spreads the extra requests over the hosts in rotation")
 		}
 		a.BecauseOf(serving.RepairOf(s, fault, serving.Of[Recover]))
@@ -130,7 +185,7 @@ func explainKept(a *engine.Answer, fault engine.Moment, r *rotationState, t *ser
 	case r.panics:
 		start := a.Past.Remembered(panicked).Last(nil)
 		a.Conclude(engine.Degraded, "Panic mode", "Too few hosts are healthy, so the proxy uses the broken ones too")
-		a.Because(start, "", "With only % hosts healthy, % enters panic mode and ignores health", start.N, start.Node)
+		a.Because(start, "", "With % of % hosts healthy, % enters panic mode and ignores health", start.N, len(a.OfRole("host")), start.Node)
 	case back.Event > limit.Event:
 		a.Explain("A passing health check ends an ejection, even though real requests fail.")
 		a.Because(back, pin, "% passes a health check, which ends its ejection", id)
@@ -139,10 +194,10 @@ func explainKept(a *engine.Answer, fault engine.Moment, r *rotationState, t *ser
 		a.Because(limit, engine.At(limit.Node), "% fails % requests in a row, but the ejection limit has been reached", id, p.Consecutive5xx)
 	case p.Outliers:
 		a.Explain("A host is ejected only after % errors in a row.", p.Consecutive5xx)
-		a.Because(t.FirstFailure, "", "The first request fails")
+		t.BecauseFailed(a, "request")
 	default:
 		a.Explain("Failed requests don't count against a host.")
-		a.Because(t.FirstFailure, "", "The first request fails")
+		t.BecauseFailed(a, "request")
 	}
 	a.Because(now, pin, "% still gets requests", id)
 }

@@ -1,8 +1,11 @@
 package hystrix
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -18,6 +21,7 @@ const (
 // results counts what clients got instead of the dependency's response.
 type results struct {
 	fallbacks, errors, shortCircuited int
+	unanswered                        int // the errors that were no response at all
 }
 
 func resultsSince(a *engine.Answer, from engine.Moment) (r results) {
@@ -30,8 +34,11 @@ func resultsSince(a *engine.Answer, from engine.Moment) (r results) {
 		} else {
 			r.errors++
 		}
-		if eventOf(op.Out) == ShortCircuited {
+		switch eventOf(op.Out) {
+		case ShortCircuited:
 			r.shortCircuited++
+		case "":
+			r.unanswered++
 		}
 	}
 	return r
@@ -59,8 +66,6 @@ func (r results) String() string {
 
 // answer says what the circuit did, and what clients got meanwhile. A fallback is a degraded response, but not an error.
 func answer(a *engine.Answer) {
-	fault := serving.LastFault(&a.Snapshot, serving.Of[Fail])
-	t := serving.Measure(&a.Snapshot, fault, serving.Window+a.Params.(Params).Timeout, serving.Of[Get])
 	worst, tripped, circuits := closed, 0, 0
 	for _, c := range engine.Each[*caller](a.Running) {
 		for i := range c.breakers {
@@ -69,24 +74,35 @@ func answer(a *engine.Answer) {
 			}
 		}
 	}
+	changes := a.Past.Remembered(circuitChanged)
+	opening, last := changes.Last(func(m engine.Moment) bool { return m.N == opened }), changes.Last(nil)
+	absence, absent := serving.AllAbsent(&a.Snapshot, "caller")
+	fault := serving.Culprit(&a.Snapshot, nil, serving.Of[Fail])
+	switch {
+	case absent != "":
+		fault = absence
+	case tripped > 0 && opening.Happened() && opening.Event < fault.Event: // something else has opened the circuit
+		fault = cmp.Or(cause.Behind(a.Past.Actions().Before(opening), opening), serving.FaultBefore(&a.Snapshot, opening, serving.Of[Fail]))
+	}
+	t := serving.Measure(&a.Snapshot, fault, serving.Window+a.Params.(Params).Timeout, serving.Of[Get])
 	total, failing := resultsSince(a, engine.Moment{}), t.Failing() || tripped > 0
 	if c := a.Count("Circuit", "%", [...]string{"closed", "open", "half-open"}[worst]).When(tripped > 0, engine.Degraded); circuits > 1 && tripped > 0 {
 		c.Noting("% of %", tripped, circuits)
+	} else if circuits == 0 && absent != "" {
+		c.Value = "–"
 	}
 	a.Count("Fallbacks served", "%", total.fallbacks).Noting("of % calls", t.Sent).When(failing && total.fallbacks > 0, engine.Degraded)
 	a.Count("Errors returned", "%", total.errors).When(failing && total.errors > 0, engine.Degraded)
 	a.Count("Short-circuited", "%", total.shortCircuited)
-	a.Count("Slowest response", "%", t.Slowest)
+	t.CountSlowest(a, "Slowest response", fault)
 
-	changes, cost := a.Past.Remembered(circuitChanged), resultsSince(a, fault)
-	opening := changes.Last(func(m engine.Moment) bool { return m.N == opened })
-	last := changes.Last(nil)
+	cost := resultsSince(a, fault)
 	if tripped == 0 && last.Event < fault.Event {
 		opening = engine.Moment{}
 	}
 	breaker := engine.At(opening.Node).Part("breaker")
 	if t.FailedSince > 0 {
-		a.Explain("%.", cost.String())
+		a.Explain("%.", t.Since(fault)+cost.String())
 	}
 	a.BecauseOf(fault)
 	becauseFailed(a, t.FirstFailure)
@@ -94,19 +110,30 @@ func answer(a *engine.Answer) {
 		a.Because(opening, breaker, "%, so the circuit opens", opening.Text)
 	}
 	switch {
+	case absent != "" && failing:
+		t.Unreachable(a, absence, absent, "calls get neither a response nor a fallback")
+		a.Explain("The circuit breaker and the fallback run in the caller. They protect it only from its dependencies.")
 	case tripped > 0 && opening.Happened():
 		explainOpen(a, fault, opening, last, cost)
 	case failing && (last.N != reclosed || t.LastFailure.Event > last.Event):
-		a.Conclude(engine.Degraded, "Circuit closed", "The circuit is closed, although % failed", say.Count(max(t.FailedSince, t.RecentFailed), "call has", "calls have"))
+		a.Conclude(engine.Degraded, "Circuit closed", "The circuit is closed, although % failed", say.Count(t.FailedSince, "call has", "calls have"))
+		if t.FailedSince == 0 {
+			a.Title = engine.Sprint("The circuit is closed, although % failing or overdue", say.Count(t.RecentFailed, "call is", "calls are"))
+		}
 		explainClosed(a)
 	case opening.Happened() && last.N == reclosed:
 		a.Conclude(engine.Good, "Recovered", "The circuit opened for %, until a probe succeeded", engine.Duration(last.At-opening.At))
 		a.Because(last, breaker, "One call is let through as a probe. It succeeds, so the circuit closes")
 	case t.FailedSince > 0:
 		a.Conclude(engine.Good, "Recovered", "The dependency missed %, and is serving again", say.Count(t.FailedSince, "call", "calls"))
+		if cost.unanswered > 0 { // the caller was at fault
+			a.Title = engine.Sprint("Calls succeed again, after %", say.Count(t.FailedSince, "failure", "failures"))
+		}
 		a.Because(t.LastSuccess, "", "Calls succeed again")
 	case t.Failed == 0 && t.Served > 0:
 		a.Conclude(engine.Good, "Healthy", "The dependency has served every call, and the circuit is closed")
+	case t.Served > 0:
+		a.Conclude(engine.Good, "Healthy", "Calls succeed, and the circuit is closed")
 	}
 	t.Summarize(a)
 }
@@ -130,7 +157,7 @@ func becauseFailed(a *engine.Answer, first engine.Moment) {
 
 func explainOpen(a *engine.Answer, fault, opening, last engine.Moment, cost results) {
 	get := "get the fallback"
-	if cost.errors > cost.fallbacks {
+	if cost.errors-cost.unanswered > cost.fallbacks || a.Params.(Params).Fallback == fromNowhere {
 		get = "fail"
 	}
 	if a.Params.(Params).Fallback != fromDatabase {

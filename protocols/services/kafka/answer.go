@@ -1,8 +1,11 @@
 package kafka
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -16,8 +19,25 @@ const (
 
 const (
 	sendPatience = 2 * engine.Second // how long a send may wait before its partition counts as unavailable
-	lagPatience  = 5 * engine.Second // how long an acknowledged record may wait for the group
+	lagPatience  = 5 * engine.Second // how long after its send an acknowledged record may wait for the group
 )
+
+// lagSamples is how many of the oldest waiting records are checked for a consumer that is absent.
+const lagSamples = 8
+
+// absentOwner returns the consumer that owned a partition when it crashed, paused or was isolated, unless another has taken it over.
+func absentOwner(a *engine.Answer, partition int) (owner engine.NodeID) {
+	for id, n := range engine.Each[*consumer](&a.Global) {
+		if n.claim(partition) == nil {
+			continue
+		}
+		if _, how := cause.Absence(a.Past.Actions(), id); how == "" {
+			return 0
+		}
+		owner = id
+	}
+	return owner
+}
 
 // answer says whether acknowledged records are safe, and whether producers and consumers make progress.
 func answer(a *engine.Answer) {
@@ -28,9 +48,14 @@ func answer(a *engine.Answer) {
 			stuck = op
 		}
 	}
-	if len(a.Waiting) > 0 && a.Since(a.Past.Returned(a.Waiting[0].Op)) >= lagPatience {
-		lagging = a.History.Op(a.Waiting[0].Op)
+	for i, h := range a.Waiting[:min(len(a.Waiting), lagSamples)] {
+		op := a.History.Op(h.Op)
+		if at, _ := op.Out.(Sent); i == 0 && a.Since(a.Past.Called(h.Op)) >= lagPatience || absentOwner(a, at.Partition) != 0 {
+			lagging = op
+			break
+		}
 	}
+
 	a.Count("Acknowledged", "%", sends.Acknowledged).Noting("of % sent", sends.Sent)
 	if c := a.Count("Waiting", "%", sends.Open).When(stuck.ID != 0 || sends.Failing, engine.Degraded); sends.Failed > 0 {
 		c.Noting("and % failed", sends.Failed)
@@ -48,7 +73,7 @@ func answer(a *engine.Answer) {
 	case len(a.Lost) > 0:
 		explainLoss(a)
 	case len(a.Duplicated) > 0:
-		explainDuplicate(a, fault)
+		explainDuplicate(a)
 	case stuck.ID != 0:
 		explainWait(a, fault, stuck, sends.Open)
 	case sends.Failing:
@@ -71,6 +96,23 @@ func withText(text string) func(engine.Moment) bool {
 	return func(m engine.Moment) bool { return m.Text == text }
 }
 
+// faultBehind returns the standing fault, among some actions, that explains a symptom on a partition: one on its replicas or on
+// another node that is involved, or else on the controller.
+func faultBehind(a *engine.Answer, actions engine.Moments, symptom engine.Moment, partition int, others ...engine.NodeID) engine.Moment {
+	if partitions := metadataOf(a.Running).Partitions; partition >= 0 && partition < len(partitions) {
+		others = append(others, partitions[partition].Replicas...)
+	}
+	return cmp.Or(cause.Behind(actions, symptom, others...), cause.Behind(actions, symptom, a.OfRole("controller")...))
+}
+
+// faultOf returns the fault that has kept a broker's heartbeats from the controller before a moment.
+func faultOf(a *engine.Answer, broker engine.NodeID, m engine.Moment) engine.Moment {
+	actions := a.Past.Actions().Before(m)
+	return cmp.Or(cause.Apart(actions, engine.ID('k', 1), broker), actions.Last(func(f engine.Moment) bool {
+		return cause.IsFault(f) && f.Node == broker
+	}))
+}
+
 // becauseElected adds a partition's latest change of leader since a fault.
 func becauseElected(a *engine.Answer, fault engine.Moment, partition int) {
 	switch m := a.Past.Remembered(leaderElected).From(fault).Last(withText(stripName(partition))); {
@@ -84,7 +126,6 @@ func becauseElected(a *engine.Answer, fault engine.Moment, partition int) {
 // explainWait finds out from a producer's state why its oldest batch has no acknowledgment.
 func explainWait(a *engine.Answer, fault engine.Moment, stuck engine.Op, open int) {
 	a.Conclude(engine.Degraded, "Writes waiting", "No acknowledged record is lost, but % waiting", say.Count(open, "write is", "writes are"))
-	a.BecauseOf(fault)
 	n, up := engine.Find[*producer](a.Running, stuck.Client)
 	partitions, p, now, value := metadataOf(a.Running).Partitions, a.Params.(Params), a.Past.Present(), stuck.In.(Send).Value
 	for i := 0; up && i < min(len(n.queues), len(partitions)); i++ {
@@ -92,14 +133,23 @@ func explainWait(a *engine.Answer, fault engine.Moment, stuck engine.Op, open in
 		if len(q.Batch) == 0 || q.Batch[0].Op != stuck.ID {
 			continue
 		}
-		held := a.Past.Remembered(leaderAppended).From(a.Past.Called(stuck.ID)).Last(withText(value))
+		called := a.Past.Called(stuck.ID)
+		if old := q.Leader.ID; old != 0 && old != part.Leader.ID {
+			fault = cmp.Or(faultOf(a, old, now), fault)
+		} else {
+			fault = cmp.Or(faultBehind(a, a.Past.Actions(), called, i, n.ID), fault)
+		}
+		a.BecauseOf(fault)
+		held := a.Past.Remembered(leaderAppended).From(called).Last(withText(value))
 		if held.Happened() && p.Acks == acksAll {
 			a.Because(held, "", "% appends %, but may not acknowledge it until the in-sync replicas have it", held.Node, value)
 		} else {
-			a.Because(a.Past.Called(stuck.ID), "", "% sends % to %, and gets no acknowledgment", n.ID, value, stripName(i))
+			a.Because(called, "", "% sends % to %, and gets no acknowledgment", n.ID, value, stripName(i))
 		}
 		becauseElected(a, fault, i)
 		switch leader := part.Leader.ID; {
+		case leader == 0 && p.Unclean:
+			a.Explain("% is offline until one of its replicas returns.", stripName(i))
 		case leader == 0:
 			a.Explain("% is offline until an in-sync replica returns. Another replica could lack acknowledged records.", stripName(i))
 		case q.Leader.ID != 0 && q.Leader.ID != leader:
@@ -115,6 +165,7 @@ func explainWait(a *engine.Answer, fault engine.Moment, stuck engine.Op, open in
 		a.Because(now, engine.At(n.ID), "% keeps % and the records behind it, so it can send them again", n.ID, value)
 		return
 	}
+	a.BecauseOf(fault)
 }
 
 // explainLag says why the group has not processed its oldest waiting record.
@@ -122,40 +173,54 @@ func explainLag(a *engine.Answer, fault engine.Moment, oldest engine.Op) {
 	at, _ := oldest.Out.(Sent)
 	partitions, p, now := metadataOf(a.Running).Partitions, a.Params.(Params), a.Past.Present()
 	a.Conclude(engine.Degraded, "Lagging", "No record is lost, but % for the consumers", say.Count(len(a.Waiting), "is waiting", "are waiting"))
-	a.BecauseOf(fault)
-	a.Because(a.Past.Returned(oldest.ID), "", "% is written to %", oldest.In.(Send).Value, stripName(at.Partition))
+	actions, written := a.Past.Actions(), a.Past.Returned(oldest.ID)
+	a.Because(written, "", "% is written to %", oldest.In.(Send).Value, stripName(at.Partition))
 	if at.Partition >= len(partitions) {
 		return
 	}
 	part, name := &partitions[at.Partition], stripName(at.Partition)
+	ofReplicas := cmp.Or(faultBehind(a, actions, written, at.Partition), fault)
 	switch {
 	case part.Leader.ID == 0:
-		becauseElected(a, fault, at.Partition)
+		a.BecauseOf(ofReplicas)
+		becauseElected(a, ofReplicas, at.Partition)
 		a.Explain("% is offline, so it can't be read.", name)
 		return
 	case len(part.ISR) < p.minISR(part):
 		a.Explain("% has % of the % in-sync replicas that it needs to commit a record.", name, len(part.ISR), p.minISR(part))
+		a.BecauseOf(ofReplicas)
 		a.Because(now, engine.At(part.Leader.ID), "The high watermark can't advance, and consumers read only up to it")
 		return
 	}
 	for id, n := range engine.Each[*consumer](&a.Global) {
-		if m := a.Member(id); n.claim(at.Partition) != nil && (n.stalls != 0 || m.Paused || m.Down) {
+		if absence, _ := cause.Absence(actions, id); n.claim(at.Partition) != nil &&
+			(n.stalls != 0 && !absence.Happened() || id == absentOwner(a, at.Partition)) {
+			a.BecauseOf(cmp.Or(absence, serving.LastCall(&a.Snapshot, id, serving.Of[Stall])))
 			a.Explain("Only a partition's owner reads it, and % has stopped processing %.", id, name)
 			a.Because(now, engine.At(id), "The group has not rebalanced, so % still owns %", id, name)
 			return
 		}
 	}
-	a.Because(now, engine.AtName("Consumer group"), "The group has not processed it after %", a.Since(a.Past.Returned(oldest.ID)))
+	ofGroup := actions.Last(func(m engine.Moment) bool { return engine.IsFault(m) && a.Member(m.Node).Role == "consumer" })
+	a.BecauseOf(cmp.Or(faultBehind(a, actions, written, at.Partition, a.OfRole("consumer")...), ofGroup, fault))
+	a.Because(now, engine.AtName("Consumer group"), "The group has not processed it after %", a.Since(written))
 }
 
 func explainProgress(a *engine.Answer, fault engine.Moment, sends *engine.Service) {
 	a.Conclude(engine.Good, "Healthy", "No acknowledged record was lost")
-	a.BecauseOf(fault)
 	elected := a.Past.Remembered(leaderElected).From(fault).Last(func(m engine.Moment) bool { return m.N > 0 && m.Text != stripName(offsetsPartition) })
 	fenced := a.Past.Remembered(brokerFenced).From(fault).First(nil)
+	if fenced.Happened() && fenced.Event <= elected.Event {
+		fault = cmp.Or(faultOf(a, brokerOf(fenced), fenced), fault)
+	}
+	a.BecauseOf(fault)
 	a.Because(fenced, "", "% has had no heartbeat from % for %, and fences it", fenced.Node, brokerOf(fenced), a.Params.(Params).BrokerSession)
 	if fault.Happened() && elected.Happened() {
 		a.Conclude(engine.Good, "Recovered", "% took over after %, and no acknowledged record was lost", brokerOf(elected), engine.Duration(elected.At-fault.At))
+		if brokerOf(elected) == fault.Node {
+			a.Conclude(engine.Good, "Recovered", "% leads again after %, and no acknowledged record was lost",
+				fault.Node, cause.Between(fault, elected))
+		}
 		a.Because(elected, engine.At(brokerOf(elected)), "% elects % leader of %", elected.Node, brokerOf(elected), elected.Text)
 	} else {
 		a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))

@@ -1,10 +1,14 @@
 package kafka
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/serving"
 )
 
 // explainLoss follows the first lost record from its append to the event after which no eligible replica had it.
@@ -18,18 +22,27 @@ func explainLoss(a *engine.Answer) {
 	}
 	name, faults := stripName(at.Partition), a.Past.Actions()
 	a.Conclude(engine.Broken, "Data lost", "% lost", say.Count(len(a.Lost), "acknowledged record was", "acknowledged records were"))
+	skipped := func(h engine.Harm) bool { return strings.HasPrefix(h.Text, skippedRecord) }
 	switch {
-	case strings.HasPrefix(a.Lost[0].Text, skippedRecord):
-		a.Conclude(engine.Broken, "Skipped", "The group skipped %", say.Count(len(a.Lost), "acknowledged record", "acknowledged records"))
+	case skipped(a.Lost[0]):
+		if !slices.ContainsFunc(a.Lost, func(h engine.Harm) bool { return !skipped(h) }) {
+			a.Conclude(engine.Broken, "Skipped", "The group skipped %", say.Count(len(a.Lost), "acknowledged record", "acknowledged records"))
+		}
 		a.Explain("% is still in the log, but the group has committed an offset past it.", value)
 		a.Because(stored, "", "% appends % to %", stored.Node, value, name)
 		a.BecauseOf(faults.Last(engine.IsFault))
 		a.Because(a.Onset(), "", "The group will resume after %, which no consumer has processed", value)
 		return
 	case !stored.Happened():
-		a.Conclude(engine.Broken, "Data lost", "% sent, but never stored", say.Count(len(a.Lost), "record was", "records were"))
+		appended := map[string]bool{}
+		for _, m := range appends {
+			appended[m.Text] = true
+		}
+		if !slices.ContainsFunc(a.Lost, func(h engine.Harm) bool { return appended[a.History.Op(h.Op).In.(Send).Value] }) {
+			a.Conclude(engine.Broken, "Data lost", "% sent, but never stored", say.Count(len(a.Lost), "record was", "records were"))
+		}
 		a.Explain("% waits for no acknowledgment, so it can't tell that % did not arrive.", op.Client, value)
-		a.BecauseOf(faults.Before(returned).Last(engine.IsFault))
+		a.BecauseOf(cmp.Or(faultBehind(a, faults.Before(returned), returned, at.Partition, op.Client), faults.From(returned).First(engine.IsFault)))
 		a.Because(returned, "", "% sends %, and counts it as written", op.Client, value)
 		a.Because(a.Onset(), "", "No leader of % appends %", name, value)
 		return
@@ -60,7 +73,8 @@ func explainLoss(a *engine.Answer) {
 		a.Because(a.Past.Present(), engine.At(stored.Node), "% was only in the page cache, and no replica that can lead has it on disk", value)
 	case elected.Happened() && leader != stored.Node:
 		a.Explain("The new leader of %, %, does not have it.", name, leader)
-		becauseFault(a, faults.Before(elected))
+		cut := cause.Cut(faults.Before(stored), engine.ID('k', 1), stored.Node)
+		becauseFault(a, cmp.Or(cut, faultOf(a, stored.Node, elected)), faults.Before(elected))
 		a.Because(elected, engine.At(leader), "% elects % leader of %, although it lacks %", elected.Node, leader, name, value)
 		if kept {
 			a.Because(a.Past.Present(), engine.At(stored.Node), "% still has %, but must truncate its log to match %'s when it rejoins", stored.Node, value, leader)
@@ -69,19 +83,19 @@ func explainLoss(a *engine.Answer) {
 		}
 	default:
 		a.Explain("No replica that can become leader has it.")
-		becauseFault(a, faults)
+		becauseFault(a, faultOf(a, stored.Node, a.Past.Present()), faults)
 		a.Because(a.Onset(), "", "No replica that can lead % has % any more", name, value)
 	}
 }
 
-// becauseFault adds the latest fault among some actions, at the first action of its moment.
-func becauseFault(a *engine.Answer, actions engine.Moments) {
-	last := actions.Last(engine.IsFault)
+// becauseFault adds a fault, or else the latest among some actions, at the first action of its moment.
+func becauseFault(a *engine.Answer, fault engine.Moment, actions engine.Moments) {
+	last := cmp.Or(fault, actions.Last(engine.IsFault))
 	a.BecauseOf(actions.First(func(m engine.Moment) bool { return engine.IsFault(m) && m.At == last.At }))
 }
 
 // explainDuplicate tells a record that was appended twice from one that was processed twice.
-func explainDuplicate(a *engine.Answer, fault engine.Moment) {
+func explainDuplicate(a *engine.Answer) {
 	op := a.History.Op(a.Duplicated[0].Op)
 	send, _ := op.In.(Send)
 	records := say.Count(len(a.Duplicated), "record was", "records were")
@@ -94,13 +108,18 @@ func explainDuplicate(a *engine.Answer, fault engine.Moment) {
 		a.Conclude(engine.Broken, "Duplicated", "% written twice", records)
 		a.Explain("% had no acknowledgment for %, so it sent the record again.", op.Client, send.Value)
 		a.Because(first, "", "% appends %, but its acknowledgment does not reach % in time", first.Node, send.Value, op.Client)
-		becauseFault(a, a.Past.Actions().Before(last))
+		becauseFault(a, faultOf(a, first.Node, last), a.Past.Actions().Before(last))
 		a.Because(last, "", "% takes the retry for a new record, and appends % again", last.Node, send.Value)
 	} else if first, last, ok := twice(recordProcessed); ok {
 		a.Conclude(engine.Broken, "Duplicated", "% processed twice", records)
 		a.Explain("A partition's new owner starts at the last committed offset, which was before %.", send.Value)
 		a.Because(first, "", "% processes %", first.Node, send.Value)
-		a.BecauseOf(fault)
+		stall := serving.LastCall(&a.Snapshot, first.Node, serving.Of[Stall])
+		if stall.Event > last.Event {
+			stall = engine.Moment{}
+		}
+		own := a.Past.Actions().Before(last).Last(func(m engine.Moment) bool { return engine.IsFault(m) && m.Node == first.Node })
+		a.BecauseOf(cmp.Or(own, stall, serving.FaultBefore(&a.Snapshot, last, serving.Of[Stall], serving.Of[Shutdown])))
 		a.Because(last, "", "% processes % again", last.Node, send.Value)
 	}
 }

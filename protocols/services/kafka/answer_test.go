@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/sim"
 )
 
 func TestAnswer(t *testing.T) {
@@ -21,4 +22,41 @@ func TestAnswer(t *testing.T) {
 		{Incidents: "Kill the followers; Kill the last leader", Verdict: engine.Degraded, Says: "is offline"},
 		{Settings: "unclean=true", Incidents: "Kill the followers; Kill the last leader", Verdict: engine.Broken, Says: "does not have it"},
 	}, func(r *stagetest.Run) { r.Expect("Acknowledged", count(&r.Snapshot)) })
+}
+
+func TestCardsAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "crash g2 + Kill the leader", Verdict: engine.Degraded, Says: "g2 has stopped processing", Blames: "crash g2"},
+		{Incidents: "Kill the leader + Stall a consumer", Verdict: engine.Degraded,
+			Says: "has stopped processing", Blames: "command g1 stall"},
+		{Settings: "acks=all", Incidents: "Kill the followers + crash g1", Verdict: engine.Degraded,
+			Says: "in-sync replicas that a write needs", Blames: "crash n"},
+		{Incidents: "isolate g1", Verdict: engine.Degraded, Says: "g1 has stopped processing", Blames: "isolate g1"},
+		{Settings: "unclean=true acks=all", Incidents: "Power outage", Verdict: engine.Degraded,
+			Says: "offline until one of its replicas returns"},
+		{Settings: "min-insync-replicas=3", Incidents: "crash n2", Verdict: engine.Degraded,
+			Says: "in-sync replicas that it needs to commit", Blames: "crash n2"},
+		{Settings: "broker=5 partitions=2", Incidents: "crash n2 + crash n5", Verdict: engine.Good,
+			Says: "took over after 9.01 s", Blames: "crash n2"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
+		sends := stagetest.Ops[Send](r)
+		r.Expect("Acknowledged", stagetest.Count(sends, stagetest.Succeeded))
+		r.Expect("Waiting", stagetest.Count(sends, func(op sim.Op) bool { return op.Open() }))
+		waits := map[string]bool{} // in a log, and neither processed nor lost
+		for _, m := range r.Past.Remembered(leaderAppended) {
+			waits[m.Text] = true
+		}
+		for _, m := range r.Past.Remembered(recordProcessed) {
+			waits[m.Text] = false
+		}
+		for _, h := range r.Lost {
+			waits[r.History.Op(h.Op).In.(Send).Value] = false
+		}
+		r.Expect("Consumer lag", stagetest.Count(sends, func(op sim.Op) bool { return op.Succeeded() && waits[op.In.(Send).Value] }))
+		r.CheckCard()
+	})
 }

@@ -1,30 +1,39 @@
 package memcached
 
 import (
+	"cmp"
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
 // answer says how much load the cache has let through to the database, and why.
 func answer(a *engine.Answer) {
 	s := &a.Snapshot
-	fault := serving.LastFault(s, serving.Of[Delete])
-	if restart := a.Past.Actions().From(fault).Last(engine.Is("restart")); restart.Happened() {
-		fault = restart
+	latest := serving.LastFault(s, serving.Of[Delete])
+	if restart := a.Past.Actions().From(latest).Last(engine.Is("restart")); restart.Happened() {
+		latest = restart
 	}
+	server, silence, outage := silentServer(s, latest)
+	fault := cmp.Or(silence, latest)
 	all := a.Past.Remembered(queried)
-	queries, bypasses := all.From(fault), a.Past.Remembered(bypassed).From(fault)
+	queries := all.From(fault)
+	bypasses := slices.DeleteFunc(slices.Clone(a.Past.Remembered(bypassed).From(fault)), func(m engine.Moment) bool {
+		return serverOf(m) != server
+	})
 	largest := herdsOf(s, serving.Within(s, queries, recent), nil)
 	ongoing := largest.size >= stampedeSize
 	if !ongoing && fault.Happened() {
-		largest = herdsOf(s, queries, nil)
+		largest = herdsOf(s, all.From(latest), nil)
 	}
 	reads := serving.Measure(s, fault, engine.Hour, serving.Of[Fetch])
 	lastBypass := bypasses.Last(nil)
-	server := engine.ID('n', int(lastBypass.N))
-	outage := lastBypass.Happened() && (a.Member(server).Down || a.Member(server).Paused || a.Impaired && a.Since(lastBypass) < recent)
 	ongoing = ongoing && largest.first.Event > lastBypass.Event
+
+	abandoned := abandonedLease(s)
 
 	a.Count("Hit rate", "%", hitRate(s)).Noting("last 5 s").When(outage, engine.Degraded)
 	a.Count("Database queries", "%", len(serving.Within(s, all, recent))).Noting("last 5 s").When(outage || ongoing, engine.Degraded)
@@ -32,28 +41,59 @@ func answer(a *engine.Answer) {
 		c.Noting("for %", largest.first.Text)
 	}
 	a.Count("Evictions", "%", len(a.Past.Remembered(evicted)))
-	a.Count("Slowest fetch", "%", reads.Slowest)
+	reads.CountSlowest(a, "Slowest fetch", fault)
 
 	switch {
 	case reads.Sent == 0: // the commands of a lock or a counter: only the application knows what they should return
 	case outage:
 		a.Conclude(engine.Degraded, "Cache down", "Every read of %'s keys now goes to the database", server)
-		a.Explain("Clients don't move keys to another server, so % have bypassed the cache.", say.Count(len(bypasses), "read", "reads"))
-		explainBypass(a, fault, bypasses[0])
+		a.Explain("Clients don't move keys to another server, so % bypassed the cache.", say.Count(len(bypasses), "read has", "reads have"))
+		explainBypass(a, fault, bypasses.First(nil))
 		a.Because(a.Past.Present(), engine.AtName(database), "Nothing caches the results, so the next read queries again")
+	case abandoned.Happened():
+		explainAbandoned(a, fault, abandoned)
 	case largest.size >= stampedeSize && largest.first.Event > lastBypass.Event:
-		explainStampede(a, fault, largest, ongoing)
+		explainStampede(a, latest, largest, ongoing)
 	case lastBypass.Happened():
 		a.Conclude(engine.Good, "Recovered", "While % was not responding, % went to the database", server, say.Count(len(bypasses), "read", "reads"))
 		a.Explain("The slowest took %.", reads.Slowest)
 		explainBypass(a, fault, bypasses[0])
-		a.BecauseOf(serving.RepairOf(s, fault))
+		a.BecauseOf(a.Past.Actions().From(fault).Last(func(m engine.Moment) bool {
+			return engine.IsRepair(m) && (m.Node == server || m.Name == "heal")
+		}))
 	case fault.Name == "load":
 		explainScan(a, fault, len(queries))
 	default:
 		explainRefill(a, fault, queries, reads.Sent, len(all))
 	}
 	reads.Summarize(a)
+}
+
+func serverOf(bypass engine.Moment) engine.NodeID { return engine.ID('n', int(bypass.N)) }
+
+// silentServer returns the server that reads have had to bypass since the latest incident, or still have to, and the fault behind that.
+// outage says that it is still not responding.
+func silentServer(s *engine.Snapshot, latest engine.Moment) (id engine.NodeID, fault engine.Moment, outage bool) {
+	actions, bypasses := s.Past.Actions(), s.Past.Remembered(bypassed)
+	absent := s.Select(func(m engine.Member) bool {
+		_, how := cause.Absence(actions, m.ID)
+		return m.Role == "server" && how != ""
+	})
+	if last := bypasses.Last(func(m engine.Moment) bool { return slices.Contains(absent, serverOf(m)) }); last.Happened() {
+		fault, _ = cause.Absence(actions, serverOf(last))
+		return serverOf(last), fault, true
+	}
+	last := bypasses.From(latest).Last(nil)
+	if !last.Happened() {
+		return 0, fault, false
+	}
+	id = serverOf(last)
+	if fault = cause.Behind(actions, last, id); fault.Happened() {
+		return id, fault, s.Since(last) < recent
+	}
+	return id, actions.Before(last).Last(func(m engine.Moment) bool {
+		return engine.IsFault(m) && slices.Contains(cause.Nodes(m), id)
+	}), false
 }
 
 // hitRate covers the recent reads. One that got no response is a miss, and polling for a lease holder's result is not a read.
@@ -75,7 +115,37 @@ func hitRate(s *engine.Snapshot) string {
 
 func explainBypass(a *engine.Answer, fault, first engine.Moment) {
 	a.BecauseOf(fault)
-	a.Because(first, "", "% gets no value from %, so it asks the database for %", first.Node, engine.ID('n', int(first.N)), first.Text)
+	a.Because(first, "", "% gets no value from %, so it asks the database for %", first.Node, serverOf(first), first.Text)
+}
+
+// abandonedLease returns a fetch's first wait for a lease that no client is going to use. A holder needs no longer than a timeout to
+// start its query, or to store the result.
+func abandonedLease(s *engine.Snapshot) engine.Moment {
+	waits, patience := s.Past.Remembered(waited), 2*s.Params.(Params).Timeout
+	poll := serving.Within(s, waits, patience+leasePause).Last(func(m engine.Moment) bool {
+		return !s.Past.Returned(engine.OpID(m.N)).Happened()
+	})
+	if !poll.Happened() {
+		return poll
+	}
+	for _, c := range engine.Each[*client](s.Running) {
+		for _, f := range c.fetches { // order: any holder will do
+			if f.Key == poll.Text && f.Lease != 0 {
+				return engine.Moment{}
+			}
+		}
+	}
+	return waits.First(func(m engine.Moment) bool {
+		return m.Text == poll.Text && s.Since(m) >= patience && !s.Past.Returned(engine.OpID(m.N)).Happened()
+	})
+}
+
+func explainAbandoned(a *engine.Answer, fault, wait engine.Moment) {
+	a.Conclude(engine.Degraded, "Lease abandoned", "Reads of “%” wait for a lease that no client is using", wait.Text)
+	a.Explain("The server granted it to a request whose client had stopped waiting. It expires after %.", a.Params.(Params).LeaseTTL)
+	a.BecauseOf(fault)
+	a.Because(wait, "", "The lease for % is taken, so % waits instead of querying", wait.Text, wait.Node)
+	a.Because(a.Past.Present(), engine.AtName(database), "No query for % is running, so nothing refills the key", wait.Text)
 }
 
 func explainStampede(a *engine.Answer, fault engine.Moment, h herd, ongoing bool) {
@@ -171,7 +241,7 @@ func explainRefill(a *engine.Answer, fault engine.Moment, queries engine.Moments
 		a.Conclude(engine.Good, "Refilled", "Refilling % costs the database %", hot, say.Count(count, "query", "queries"))
 		a.Because(first, engine.AtName(database), "% misses %, and queries the database", first.Node, hot)
 	default:
-		a.Conclude(engine.Good, "Healthy", "% of % have needed the database", total, say.Count(fetches, "read", "reads"))
+		a.Conclude(engine.Good, "Healthy", "% of % needed the database", total, say.Count(fetches, "read has", "reads have"))
 		a.Because(queries.First(nil), engine.AtName(database), "A miss costs one query, whose result is then cached")
 		becauseHit(a, hot)
 		return

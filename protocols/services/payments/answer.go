@@ -1,8 +1,11 @@
 package payments
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -15,13 +18,14 @@ const (
 
 // answer says whether an order was charged twice, and whether the shop knows what it has charged.
 func answer(a *engine.Answer) {
-	l, fault := ledgerOf(a.Running), serving.LastFault(&a.Snapshot)
+	l, fault := ledgerOf(a.Running), serving.Culprit(&a.Snapshot, nil)
 	orders := a.Service(serving.Window, func(op engine.Op) bool { return serving.Of[Charge](op) && !op.Refused() })
 	retries, replays := a.Past.Remembered(retried), a.Past.Remembered(replayed)
 	provider := a.Member(engine.ID('n', 1))
 	faulty := a.Impaired || provider.Down || provider.Paused || provider.Slow
 	unsettled := orders.Open > 0 || orders.LastFailure.Event > orders.LastSuccess.Event
-	failing := orders.Failing && unsettled || faulty && len(retries.From(fault))+orders.Failed > 0
+	troubled := len(retries.From(fault)) > 0 || orders.LastFailure.Event > fault.Event
+	failing := orders.Failing && unsettled || faulty && troubled
 	a.Count("Orders confirmed", "%", orders.Acknowledged).Noting("of %", orders.Sent)
 	a.Count("Outcome unknown", "%", orders.Failed).When(failing && orders.Failed > 0, engine.Degraded)
 	a.Count("Retries", "%", len(retries)).When(failing && len(retries) > 0, engine.Degraded)
@@ -44,11 +48,16 @@ func answer(a *engine.Answer) {
 		a.Because(first, "", "% charges order %, and saves the result under its idempotency key", first.Node, first.Text)
 		becauseRetried(a, retries.Before(replay).Last(about(replay.Text)))
 		a.Because(replay, "", "% knows the key, so it returns % again and charges nothing", replay.Node, chargeID(int(replay.N)))
-	case failing && orders.Failed > 0:
+	case failing && orders.LastFailure.Event > fault.Event:
 		a.Conclude(engine.Degraded, "Outcome unknown", "The shop can't tell whether % charged", say.Count(orders.Failed, "order was", "orders were"))
 		becauseRetried(a, retry)
-		a.Because(orders.FirstFailure, "", "% gives up on an order without knowing the outcome", orders.FirstFailure.Node)
+		abandoned := serving.Measure(&a.Snapshot, fault, engine.Hour, func(op engine.Op) bool { return op.Unsure }).FirstFailure
+		a.Because(abandoned, "", "% gives up on an order without knowing the outcome", abandoned.Node)
 		a.Because(a.Past.Present(), engine.At(provider.ID), "Only the provider's ledger says which orders were charged")
+	case failing && orders.Open == 0:
+		a.Conclude(engine.Degraded, "Retrying", "No order is charged twice so far, but the shop has had to retry")
+		becauseRetried(a, retry)
+		a.Because(orders.LastSuccess, "", "% gets a response in time", orders.LastSuccess.Node)
 	case failing:
 		a.Conclude(engine.Degraded, "Waiting", "No order is charged twice so far, but responses are overdue")
 		becauseRetried(a, retry)
@@ -59,6 +68,9 @@ func answer(a *engine.Answer) {
 		last := a.Past.Remembered(charged).Last(nil)
 		a.Because(last, "", "% charges order %", last.Node, last.Text)
 		a.Because(orders.LastSuccess, "", "% gets a response in time", orders.LastSuccess.Node)
+	}
+	if a.Verdict == engine.Good && orders.Failed > 0 {
+		a.Explain("The shop gave up on % without knowing the outcome.", say.Count(orders.Failed, "order", "orders"))
 	}
 	if n := len(a.FailedButApplied); n > 0 {
 		a.Explain("% charged after all, and the shop doesn't know it.", say.Count(n, "abandoned order was", "abandoned orders were"))
@@ -101,8 +113,10 @@ func explainDoubleCharge(a *engine.Answer, l *ledger) {
 		why = "has let the key expire"
 	}
 	a.Why = nil
-	a.BecauseOf(a.Past.Actions().Before(second).Last(engine.IsFault))
+	retry := a.Past.Remembered(retried).First(about(second.Text))
+	sent := a.Past.Sent(CreateCharge{}).First(func(m engine.Moment) bool { return m.Value.(CreateCharge).Charge.Order == second.Text })
+	a.BecauseOf(cmp.Or(cause.Behind(a.Past.Actions().Before(retry), sent), serving.FaultBefore(&a.Snapshot, retry)))
 	a.Because(first, "", "% charges order % as %", first.Node, first.Text, chargeID(int(first.N)))
-	becauseRetried(a, a.Past.Remembered(retried).First(about(second.Text)))
+	becauseRetried(a, retry)
 	a.Because(second, engine.AtName("network"), "% %, and charges % again as %", second.Node, why, second.Text, chargeID(int(second.N)))
 }

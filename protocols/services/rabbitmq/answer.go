@@ -1,10 +1,12 @@
 package rabbitmq
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -17,6 +19,7 @@ const (
 	jobRedelivered = "redelivered" // N is the consumer's number
 	jobAckedEarly  = "ackedEarly"
 	jobProcessed   = "processed"
+	jobFailed      = "failed" // a consumer fails to process it
 )
 
 var deaths = [...]string{maxLen, expired, rejected, deliveryLimit}
@@ -42,25 +45,30 @@ func answer(a *engine.Answer) {
 	}
 	confirmed := a.Count("Confirmed", "%", published.Acknowledged).Noting("of % published", len(a.Past.Remembered(jobPublished)))
 	confirmed.When(published.Failing, engine.Degraded)
-	a.Count("Ready", "%", ready).Noting("and % unacked", unacked).When(trouble != nil, engine.Degraded)
+	if server.serves {
+		a.Count("Ready", "%", ready).Noting("and % unacked", unacked).When(trouble != nil, engine.Degraded)
+	} else {
+		a.Count("Ready", "–")
+	}
 	a.CountLost("Lost")
 	a.CountDuplicated("Duplicated")
 	a.Count("Redelivered", "%", len(a.Past.Remembered(jobRedelivered)))
 
 	fault := serving.LastFault(&a.Snapshot)
+	absence, absent := serving.AllAbsent(&a.Snapshot, "broker")
 	switch {
 	case len(a.Lost) > 0:
-		explainLoss(a, fault)
+		explainLoss(a)
 	case len(a.Duplicated) > 0:
 		explainDuplicate(a)
-	case trouble != nil:
+	case trouble != nil && (absent == "" || !published.Failing):
 		explainBacklog(a, server, trouble, fault)
 	case published.Failing:
-		explainRefusals(a, server, fault, &published)
+		explainRefusals(a, server, absence, &published)
 	case server.serves && published.Acknowledged > 0:
 		explainProgress(a, fault, &published)
 	}
-	if a.Detail == "" {
+	if a.Detail == "" && server.serves {
 		a.Explain("The broker has confirmed %, and holds %.", say.Count(published.Acknowledged, "message", "messages"), server.stored)
 	}
 }
@@ -70,13 +78,18 @@ func consumersOf(a *engine.Answer, n *broker, q *queue) (faulty engine.NodeID, h
 	for _, id := range a.OfRole("consumer") {
 		switch m := a.Member(id); {
 		case n.Params.Queues == own && q.Name != id.String(), n.Params.Queues == shared && q.Name != jobs:
-		case m.Down || m.Paused || m.Slow:
+		case m.Down || m.Paused || m.Slow || a.Impaired && cutOff(a, id).Happened():
 			faulty = id
 		default:
 			healthy = true
 		}
 	}
 	return faulty, healthy || faulty == 0
+}
+
+// cutOff returns the fault that keeps a consumer from the brokers, if there is one.
+func cutOff(a *engine.Answer, id engine.NodeID) engine.Moment {
+	return cause.Standing(a.Past.Actions(), id).First(engine.Is("isolate", "cut"))
 }
 
 func poisonIn(q *queue) *message {
@@ -95,65 +108,15 @@ func jobOf(a *engine.Answer, op engine.OpID) engine.Moment {
 	return a.Past.Remembered(jobPublished).First(func(m engine.Moment) bool { return m.N == int64(op) })
 }
 
-func explainLoss(a *engine.Answer, fault engine.Moment) {
-	sent := jobOf(a, a.Lost[0].Op)
-	job, confirmed := sent.Text, !a.History.Op(a.Lost[0].Op).Unsure
-	find := func(topic string) engine.Moment { return a.Past.Remembered(topic).From(sent).Last(about(job)) }
-	enqueued, dropped, early, unroutable := find(jobEnqueued), find(jobDropped), find(jobAckedEarly), find(jobUnroutable)
-	crashOf := func(m engine.Moment) engine.Moment {
-		return a.Past.Actions().From(m).First(func(c engine.Moment) bool { return engine.Is("crash", "lose", "remove")(c) && c.Node == m.Node })
-	}
-	messages := say.Count(len(a.Lost), "message was", "messages were")
-	if confirmed {
-		messages = say.Count(len(a.Lost), "confirmed message was", "confirmed messages were")
-		a.Because(enqueued, "", "% enqueues %, and confirms it", enqueued.Node, job)
-	} else {
-		a.Because(sent, "", "% publishes %, and asks for no confirm", sent.Node, job)
-	}
-	a.Conclude(engine.Broken, "Data lost", "% lost", messages)
-	switch {
-	case dropped.Happened() && dropped.N >= 0:
-		if deaths[dropped.N] == maxLen {
-			a.Label, a.Title = "Overflow", a.Title+" when the queue overflowed"
-			a.Explain("A full queue dropped its oldest ready message, %, to make room. The publisher is not told.", job)
-		} else {
-			a.Explain("% dropped %, because %.", dropped.Node, job, reasonText(deaths[dropped.N]))
-		}
-		if fault.Event < dropped.Event {
-			a.BecauseOf(fault)
-		}
-		a.Because(dropped, "", "% drops %: %", dropped.Node, job, reasonText(deaths[dropped.N]))
-	case unroutable.Happened():
-		a.Explain("A confirm says that the broker has handled a message, even if no queue got it.")
-		a.Because(sent, "", "% publishes %", sent.Node, job)
-		a.Because(unroutable, "", "No binding matches %'s routing key, so % drops it", job, unroutable.Node)
-	case early.Happened() && crashOf(early).Happened():
-		a.Title += " with " + early.Node.String()
-		a.Explain("The message % was acked before it was processed, so the broker had already deleted it.", job)
-		a.Because(early, "", "The message % is acked as soon as it is delivered to %", job, early.Node)
-		a.Because(crashOf(early), "", "% crashes before it has processed %", early.Node, job)
-	case early.Happened() && a.History.Op(a.Lost[0].Op).In.(Publish).Poison:
-		a.Explain("The message % was acked before it was processed, so it can't be requeued.", job)
-		a.Because(early, "", "The message % is acked as soon as it is delivered to %", job, early.Node)
-		a.Because(a.Onset(), engine.At(early.Node), "% fails to process it, and the broker has already deleted it", early.Node)
-	case enqueued.Happened() && crashOf(enqueued).Happened():
-		a.Title += " when " + enqueued.Node.String() + " crashed"
-		a.Explain("% had % only in memory.", enqueued.Node, job)
-		a.Because(crashOf(enqueued), "", "% crashes, and % is not on its disk", enqueued.Node, job)
-		back := a.Past.Actions().From(crashOf(enqueued)).First(func(m engine.Moment) bool { return m.Name == "restart" && m.Node == enqueued.Node })
-		a.Because(back, "", "% restarts without %, and the publisher will not send it again", back.Node, job)
-	default:
-		a.BecauseOf(fault)
-		a.Because(a.Onset(), "", "No queue or consumer has % any more", job)
-	}
-}
-
 func explainDuplicate(a *engine.Answer) {
 	sent := jobOf(a, a.Duplicated[0].Op)
 	job, done := sent.Text, a.Past.Remembered(jobProcessed).From(sent)
 	first, last, again := done.First(about(job)), done.Last(about(job)), a.Past.Remembered(jobRedelivered).From(sent).First(about(job))
 	a.Conclude(engine.Broken, "Duplicated", "% processed twice", say.Count(len(a.Duplicated), "message was", "messages were"))
-	a.BecauseOf(a.Past.Actions().Before(last).Last(engine.IsFault))
+	path := append(a.OfRole("broker"), sent.Node, first.Node)
+	a.BecauseOf(a.Past.Actions().Before(cmp.Or(again, last)).Last(func(m engine.Moment) bool {
+		return engine.IsFault(m) && (m.Node == 0 || m.Name == "partition" || slices.Contains(path, m.Node))
+	}))
 	a.Because(first, "", "% processes %", first.Node, job)
 	if enqueues := a.Past.Remembered(jobEnqueued).From(sent); again.Happened() {
 		a.Explain("The broker had no ack for %, so it could not tell that the work was done.", job)
@@ -167,7 +130,9 @@ func explainDuplicate(a *engine.Answer) {
 
 func explainBacklog(a *engine.Answer, n *broker, q *queue, fault engine.Moment) {
 	now := a.Past.Present()
-	if m := poisonIn(q); m != nil {
+	w, healthy := consumersOf(a, n, q)
+	_, absent := cause.Absence(a.Past.Actions(), w)
+	if m := poisonIn(q); m != nil && (healthy || absent == "") {
 		again, first := a.Past.Remembered(jobRedelivered).Last(about(m.Job)), a.Past.Remembered(jobEnqueued).Last(about(m.Job))
 		a.Conclude(engine.Degraded, "Poison loop", "The message % has failed %, and is requeued every time", m.Job, say.Count(m.Returned, "time", "times"))
 		a.Explain("It is never lost, but each attempt takes a consumer's time.")
@@ -176,28 +141,40 @@ func explainBacklog(a *engine.Answer, n *broker, q *queue, fault engine.Moment) 
 		a.Because(again, engine.At(engine.ID('w', int(again.N))), "The broker delivers % again", m.Job)
 		return
 	}
-	w, _ := consumersOf(a, n, q)
 	waiting := say.Count(len(q.Jobs), "message waits", "messages wait")
+	fault = cmp.Or(cause.Behind(a.Past.Actions(), engine.Moment{}, w), fault)
 	a.BecauseOf(fault)
-	if a.Member(w).Down {
+	if a.Member(w).Down || cutOff(a, w).Happened() {
 		a.Conclude(engine.Degraded, "No consumer", "Nothing is lost: % in the queue until % is back", waiting, w)
 		closed := a.Past.Handled(engine.Closed{}).From(fault).First(func(m engine.Moment) bool { return m.Peer == w })
-		a.Because(closed, "", "% sees the connection close, and requeues what % had not acked", closed.Node, w)
+		if a.Because(closed, "", "% sees the connection close, and requeues what % had not acked", closed.Node, w); !closed.Happened() {
+			a.Because(now, engine.At(w), "No ack arrives from %", w)
+		}
 	} else {
 		a.Conclude(engine.Degraded, "Backlog", "Nothing is lost, but % for % to catch up", waiting, w)
 		a.Because(now, engine.At(w), "% holds % without an ack", w, say.Count(len(q.Jobs)-q.Ready, "delivery", "deliveries"))
 	}
-	a.Because(now, engine.At(n.ID), "The queue keeps the other messages: % ready", say.Count(q.Ready, "is", "are"))
+	if q.Ready == 0 {
+		a.Because(now, engine.At(n.ID), "The queue has delivered every message, and keeps each until it is acked")
+	} else {
+		a.Because(now, engine.At(n.ID), "The queue keeps the other messages: % ready", say.Count(q.Ready, "is", "are"))
+	}
 }
 
-func explainRefusals(a *engine.Answer, n *broker, fault engine.Moment, published *engine.Service) {
+func explainRefusals(a *engine.Answer, n *broker, absence engine.Moment, published *engine.Service) {
 	a.Conclude(engine.Degraded, "Not confirming", "No confirmed message is lost, but new ones get no confirm")
-	if slices.ContainsFunc(n.queues, n.full) {
+	if !absence.Happened() && slices.ContainsFunc(n.queues, n.full) {
 		a.Conclude(engine.Degraded, "Queue full", "The full queue rejects new messages, and loses no confirmed one")
 	}
 	a.Explain("The publisher is still responsible for %.", say.Count(published.Failed+published.Open, "message", "messages"))
-	a.BecauseOf(fault)
-	a.Because(published.FirstFailure, "", "The broker refuses a message, and tells %", published.FirstFailure.Node)
+	if absence.Happened() {
+		a.BecauseOf(absence)
+		next := a.Past.Remembered(jobPublished).From(absence).First(nil)
+		a.Because(next, "", "% publishes %, and no broker confirms it", next.Node, next.Text)
+	} else {
+		a.BecauseOf(serving.Outset(&a.Snapshot))
+		a.Because(published.FirstFailure, "", "The broker refuses a message, and tells %", published.FirstFailure.Node)
+	}
 	a.Because(a.Past.Present(), engine.At(a.OfRole("broker")[0]), "Messages still go unconfirmed")
 }
 
@@ -212,6 +189,8 @@ func explainProgress(a *engine.Answer, fault engine.Moment, published *engine.Se
 		kept := a.Past.Remembered(jobEnqueued).From(fault).First(nil)
 		a.Because(kept, "", "% enqueues %, and keeps it until it is acked", kept.Node, kept.Text)
 	}
-	a.Because(published.FirstFailure, "", "The broker refuses a message, and tells %", published.FirstFailure.Node)
+	if published.LastFailure.Event > fault.Event {
+		a.Because(published.LastFailure, "", "The broker refuses a message, and tells %", published.LastFailure.Node)
+	}
 	a.Because(done, "", "% processes %", done.Node, done.Text)
 }

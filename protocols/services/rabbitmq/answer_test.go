@@ -22,3 +22,32 @@ func TestAnswer(t *testing.T) {
 		{Incidents: "Send poison", Verdict: engine.Degraded, Says: "bad has failed 4 times"},
 	}, func(r *stagetest.Run) { r.Expect("Confirmed", count(&r.Snapshot)) })
 }
+
+func TestCardsAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Send poison; crash w3", Verdict: engine.Degraded, Says: "until w3 is back", Blames: "crash w3"},
+		{Settings: "ack=early", Incidents: "Kill a consumer + Publish a burst", Verdict: engine.Broken,
+			Says: "confirmed messages were lost. "},
+		{Settings: "max-length=0", Incidents: "isolate w1", Verdict: engine.Degraded, Says: "until w1 is back", Blames: "isolate w1"},
+		{Settings: "max-length=0", Incidents: "Slow a consumer + slow w2 speed=20%", Verdict: engine.Degraded,
+			Says: "for w1 to catch up", Blames: "slow w1"},
+		{Settings: "persistent=true", Incidents: "crash n1", Verdict: engine.Degraded,
+			Says: "new ones get no confirm", Blames: "crash n1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 20, func(r *stagetest.Run) {
+		r.Expect("Confirmed", stagetest.Count(stagetest.Ops[Publish](r), stagetest.Succeeded))
+		r.Expect("Redelivered", stagetest.Count(r.Past.Sent(basicDeliver{}), func(m engine.Moment) bool {
+			return m.Value.(basicDeliver).Redelivered
+		}))
+
+		// A message is ready from when it is enqueued until it is first delivered or dropped. A crash can requeue or lose it.
+		if !r.Past.Actions().First(engine.Is("crash")).Happened() &&
+			r.Counter("Redelivered").Value == "0" && len(r.Past.Remembered(jobFailed)) == 0 {
+			r.Expect("Ready", len(r.Past.Remembered(jobEnqueued))-len(r.Past.Sent(basicDeliver{}))-len(r.Past.Remembered(jobDropped)))
+		}
+		r.CheckCard()
+	})
+}

@@ -200,6 +200,9 @@ func (w *consumer) worked(no int, out *engine.Out) {
 		out.ObserveUnsynced(unfinished{t.Job, -1})
 	}
 	done := t.basicDeliver
+	if done.Poison {
+		out.Remember(jobFailed, done.Job, 0)
+	}
 	w.working = slices.Delete(w.working, at, at+1)
 	if !done.Poison {
 		w.ackLate(&done, out)

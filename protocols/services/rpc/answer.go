@@ -1,8 +1,11 @@
 package rpc
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -18,7 +21,7 @@ const busyCalls = 10
 // answer says whether calls succeed, and what retries have added to the load and to the charges.
 func answer(a *engine.Answer) {
 	s, p := &a.Snapshot, a.Params.(Params)
-	fault := serving.LastFault(s, failsCalls(true))
+	fault := serving.Culprit(s, nil, failsCalls(true))
 	t := serving.Measure(s, fault, max(serving.Window, p.Deadline), func(op engine.Op) bool { return !serving.Of[Fail](op) && !serving.Of[Subscribe](op) })
 	retries := a.Past.Remembered(retried)
 	recent, extra := len(serving.Within(s, retries, serving.Window)), "Retries"
@@ -48,6 +51,10 @@ func answer(a *engine.Answer) {
 		a.Because(retry, "", "A call to % fails or times out, so % retries it", engine.ID('n', int(retry.N)), retry.Node)
 	}
 	load := engine.Sprint("The last 2 s saw % and %.", say.Count(t.RecentSent, "new call", "new calls"), say.Count(recent, "retry", "retries"))
+	absent, _ := cause.Absence(a.Past.Actions(), engine.ID('n', 1))
+	if absent.Happened() && absent.Name != "pause" { // no call joins a queue any more
+		busiest = nil
+	}
 	switch {
 	case t.Failing() && busiest != nil:
 		explainOverload(a, &t, busiest, !faulty, recent, repair)
@@ -58,7 +65,11 @@ func answer(a *engine.Answer) {
 			a.Title = engine.Sprint("% of % failed or timed out", max(t.Failed, t.RecentFailed), say.Count(t.Sent, "call", "calls"))
 		}
 		if n := len(retries.From(fault)); n > 0 {
-			a.Explain("Callers have made %.", say.Count(n, "extra attempt", "extra attempts"))
+			since := ""
+			if n < len(retries) {
+				since = " since the fault"
+			}
+			a.Explain("Callers have made %.", say.Count(n, "extra attempt", "extra attempts")+since)
 		}
 		a.Because(t.FirstFailure, "", "A call has no attempt left, and the client gets an error")
 		a.Because(a.Past.Present(), engine.At(t.LastFailure.Node), "Calls are still failing")
@@ -90,7 +101,7 @@ func answer(a *engine.Answer) {
 		a.Because(t.LastSuccess, "", "Calls succeed")
 	}
 	if len(a.Duplicated) > 0 {
-		explainDuplicates(a, fault, retry, t.Failing() && busiest != nil)
+		explainDuplicates(a, t.Failing() && busiest != nil)
 	}
 	t.Summarize(a)
 }
@@ -117,7 +128,7 @@ func explainOverload(a *engine.Answer, t *serving.Traffic, n *service, repaired 
 		a.Conclude(engine.Degraded, "Overloaded", "% can't keep up, and retries only add to its queue", n.ID)
 	default:
 		a.Conclude(engine.Degraded, "Overloaded", "% can't keep up, and % of calls fail", n.ID, t.FailureRate())
-		a.Because(t.FirstFailure, "", "The first call fails")
+		t.BecauseFailed(a, "call")
 	}
 	if !n.pastDeadline() {
 		a.Because(a.Past.Present(), engine.At(n.ID), "% calls are queued at %", len(n.station.Queue()), n.ID)
@@ -127,7 +138,7 @@ func explainOverload(a *engine.Answer, t *serving.Traffic, n *service, repaired 
 }
 
 // explainDuplicates makes the verdict red. An overload that continues keeps the title.
-func explainDuplicates(a *engine.Answer, fault, retry engine.Moment, overloaded bool) {
+func explainDuplicates(a *engine.Answer, overloaded bool) {
 	what := say.Count(len(a.Duplicated), "charge was", "charges were")
 	if !serving.Of[Charge](a.History.Op(a.Duplicated[0].Op)) {
 		what = say.Count(len(a.Duplicated), "update was", "updates were")
@@ -140,7 +151,11 @@ func explainDuplicates(a *engine.Answer, fault, retry engine.Moment, overloaded 
 	a.Detail, a.Why = "", nil
 	a.Conclude(engine.Broken, "Duplicated", "% applied more than once", what)
 	a.Explain("A caller that gets no response can't tell whether the work was done.")
-	a.BecauseOf(fault)
+	called := a.Past.Called(a.Duplicated[0].Op)
+	retry := a.Past.Remembered(retried).From(called).First(func(m engine.Moment) bool {
+		return m.Text == string(charge) || m.Text == string(put)
+	})
+	a.BecauseOf(cmp.Or(cause.Behind(a.Past.Actions().Before(retry), called), serving.FaultBefore(&a.Snapshot, retry, failsCalls(true))))
 	a.Because(retry, "", "% has no successful response, so it sends a call again", retry.Node)
 	a.Because(a.Onset(), "", "The service takes another attempt for a new call, and applies it too")
 }

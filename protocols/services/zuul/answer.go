@@ -1,10 +1,12 @@
 package zuul
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -28,7 +30,9 @@ func (g *gateway) rememberShed(out *engine.Out) {
 type lane struct {
 	Route
 	serving.Traffic
-	priority int // the most important that its requests have had
+	fault    engine.Moment // where the traffic's figures for one incident begin
+	dead     bool          // its only origin is out of service, so it would fail with any capacity
+	priority int           // the most important that its requests have had
 }
 
 func lanesOf(a *engine.Answer, fault engine.Moment) (lanes []*lane) {
@@ -37,8 +41,16 @@ func lanesOf(a *engine.Answer, fault engine.Moment) (lanes []*lane) {
 		if slices.ContainsFunc(lanes, func(l *lane) bool { return l.Path == route.Path }) {
 			continue
 		}
-		l := &lane{Route: route, priority: 100}
-		l.Traffic = serving.Measure(&a.Snapshot, fault, serving.Window, func(op engine.Op) bool {
+		var origins []engine.NodeID
+		for _, r := range p.Routes {
+			if r.Path == route.Path {
+				origins = append(origins, r.Origin)
+			}
+		}
+		own := cause.Behind(a.Past.Actions(), engine.Moment{}, origins...)
+		l := &lane{Route: route, priority: 100, fault: cmp.Or(own, fault)}
+		l.dead = own.Happened() && !engine.Is("slow", "link")(own) && len(origins) == 1
+		l.Traffic = serving.Measure(&a.Snapshot, l.fault, serving.Window, func(op engine.Op) bool {
 			ask, is := op.In.(Ask)
 			if is = is && route.serves(ask.Path); is {
 				l.priority = min(l.priority, ask.Priority)
@@ -52,7 +64,8 @@ func lanesOf(a *engine.Answer, fault engine.Moment) (lanes []*lane) {
 
 // answer says which routes are failing, and whether one has dragged another down.
 func answer(a *engine.Answer) {
-	fault := serving.LastFault(&a.Snapshot)
+	absence, absent := serving.AllAbsent(&a.Snapshot, "gateway")
+	fault := cmp.Or(absence, serving.Outset(&a.Snapshot))
 	lanes, all := lanesOf(a, fault), serving.Measure(&a.Snapshot, fault, serving.Window, serving.Of[Ask])
 	sheds := a.Past.Remembered(shedBecause)
 	shed := serving.Within(&a.Snapshot, sheds, serving.Window).Last(nil)
@@ -68,7 +81,7 @@ func answer(a *engine.Answer) {
 			if l.RecentServed > 0 {
 				healthy = l
 			}
-		case hog != nil && l.priority < hog.priority && l.LastFailure.Value == Failed{tooManyRequests}:
+		case hog != nil && !l.dead && l.priority < hog.priority && l.LastFailure.Value == Failed{tooManyRequests}:
 			victim = l
 		default:
 			failing = l
@@ -84,28 +97,35 @@ func answer(a *engine.Answer) {
 	for _, g := range engine.Each[*gateway](a.Running) {
 		inFlight, capacity = inFlight+g.inFlight, capacity+g.Params.Capacity
 	}
-	a.Count("In flight", "%", inFlight).Noting("of %", capacity).When(shed.Happened(), engine.Degraded)
+	if c := a.Count("In flight", "%", inFlight).When(shed.Happened(), engine.Degraded); capacity > 0 {
+		c.Noting("of %", capacity)
+	}
 	a.Count("Shed (429)", "%", len(sheds)).When(shed.Happened(), engine.Degraded)
 	all.CountP99(a)
 
-	a.BecauseOf(fault)
 	switch {
+	case absent != "" && all.Failing():
+		all.Unreachable(a, absence, absent, "no route can be reached")
 	case victim != nil:
-		explainCascade(a, fault, hog, victim)
+		explainCascade(a, hog, victim)
 	case failing != nil && healthy != nil:
 		a.Conclude(engine.Degraded, "Contained", "% keeps working, while % of % requests fail", healthy.Path, failing.FailureRate(), failing.Path)
-		becauseFailing(a, fault, failing)
+		a.BecauseOf(failing.fault)
+		becauseFailing(a, failing)
 		a.Because(healthy.LastSuccess, "", "The gateway has room left, so % is served", healthy.Path)
 	case failing != nil:
 		a.Conclude(engine.Degraded, "Failing", "% of all requests fail", all.FailureRate())
-		becauseFailing(a, fault, failing)
+		a.BecauseOf(failing.fault)
+		becauseFailing(a, failing)
 		a.Because(all.LastFailure, "", "Requests are still failing")
 	case all.Failing():
+		a.BecauseOf(fault)
 	case slices.ContainsFunc(lanes, func(l *lane) bool { return l.FailedSince > 0 }):
 		explainRecovery(a, fault, lanes, &all)
 	case all.Served > 0 && all.FailedSince == 0:
 		a.Conclude(engine.Good, "Healthy", "Every route is being served")
 		a.Explain("The slowest request took %.", all.Slowest)
+		a.BecauseOf(fault)
 		a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))
 		a.Because(all.LastSuccess, "", "Requests succeed")
 	}
@@ -114,18 +134,20 @@ func answer(a *engine.Answer) {
 
 // explainCascade covers a less important route that has taken the capacity of a more important one. That is red, and not amber: keeping
 // them apart is the gateway's purpose.
-func explainCascade(a *engine.Answer, fault engine.Moment, hog, victim *lane) {
+func explainCascade(a *engine.Answer, hog, victim *lane) {
 	a.Conclude(engine.Broken, "Cascading failure", "% fills the gateway, so % of % requests now fail", hog.Path, victim.FailureRate(), victim.Path)
 	a.Explain("That covers the last %; the clients' charts go back further.", serving.Window)
-	a.Explain("The gateway rejects requests with 429 before they reach %. So far, % have failed.", victim.Origin, victim.FailedSince)
-	first := a.Past.Remembered(shedBecause).From(fault).First(func(m engine.Moment) bool { return m.Text == hog.Path })
+	a.Explain("The gateway rejects requests with 429 before they reach %. So far, % failed.", victim.Origin, say.Count(victim.Failed, "has", "have"))
+	a.BecauseOf(hog.fault)
+	first := a.Past.Remembered(shedBecause).From(hog.fault).First(func(m engine.Moment) bool { return m.Text == hog.Path })
 	a.Because(first, engine.At(first.Node).Part("endpoint"), "Requests that wait for % take % of the gateway's % slots", hog.Path, first.N,
 		a.Params.(Params).Capacity)
 	a.Because(victim.LastFailure, engine.At(first.Node).Part("inbound"), "Short of slots, the gateway sheds % too, despite its priority", victim.Path)
 }
 
 // becauseFailing adds the reasons for a route's failures.
-func becauseFailing(a *engine.Answer, fault engine.Moment, l *lane) {
+func becauseFailing(a *engine.Answer, l *lane) {
+	fault := l.fault
 	full := a.Past.Remembered(poolFull).From(fault).First(func(m engine.Moment) bool { return m.Text == l.Path })
 	shed := a.Past.Remembered(shedBecause).From(fault).First(nil)
 	switch failure, _ := l.FirstFailure.Value.(Failed); {
@@ -133,7 +155,8 @@ func becauseFailing(a *engine.Answer, fault engine.Moment, l *lane) {
 		a.Because(full, engine.At(full.Node).Part("endpoint"), "All % connections to % are busy, so further % requests get 503 at once",
 			a.Params.(Params).MaxConnections, engine.ID('o', int(full.N)), l.Path)
 	case failure.Status == tooManyRequests:
-		a.Because(shed, engine.At(shed.Node).Part("inbound"), "With % requests in flight for %, the gateway begins to shed load", shed.N, shed.Text)
+		a.Because(shed, engine.At(shed.Node).Part("inbound"), "With % in flight for %, the gateway begins to shed load",
+			say.Count(shed.N, "request", "requests"), shed.Text)
 	case failure.Status == gatewayTimeout:
 		a.Because(l.FirstFailure, "", "A % request gets 504: its origin has not responded", l.Path)
 	case failure.Status == badGateway:
@@ -145,9 +168,10 @@ func becauseFailing(a *engine.Answer, fault engine.Moment, l *lane) {
 
 func explainRecovery(a *engine.Answer, fault engine.Moment, lanes []*lane, all *serving.Traffic) {
 	a.Conclude(engine.Good, "Recovered", "Every route works again, after %", say.Count(all.FailedSince, "failed request", "failed requests"))
+	a.BecauseOf(fault)
 	for _, l := range lanes[:min(3, len(lanes))] {
 		if a.Explain("% lost %.", l.Path, say.Count(l.FailedSince, "request", "requests")); l.FirstFailure.Event == all.FirstFailure.Event && len(a.Why) < 2 {
-			becauseFailing(a, fault, l)
+			becauseFailing(a, l)
 		}
 	}
 	a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))
