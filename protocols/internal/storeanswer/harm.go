@@ -100,7 +100,10 @@ func (s *Store) staleRead(prefix string, mostRecent bool) {
 	}
 	s.Explain("% stale.", say.Count(len(s.Stale), "read was", "reads were"))
 	fault := s.FaultBefore(s.Past.Returned(read.ID))
-	if !s.Past.Actions().From(fault).Before(s.Past.Called(write.ID)).First(engine.IsRepair).Happened() {
+	acknowledged := s.Past.Returned(write.ID)
+	if standing := cause.Behind(s.Past.Actions().Before(acknowledged), acknowledged, nodesIn(asked)...); standing.Happened() {
+		s.BecauseOf(standing) // it kept the write from the replicas that the read asked
+	} else if !s.Past.Actions().From(fault).Before(s.Past.Called(write.ID)).First(engine.IsRepair).Happened() {
 		s.BecauseOf(fault)
 	}
 	s.BecauseServed(write)
@@ -125,13 +128,31 @@ func (s *Store) LostWrite() {
 	}
 	s.Explain("% lost.", say.Count(len(s.Lost), "acknowledged write is", "acknowledged writes are"))
 	s.BecauseServed(op)
-	s.BecauseOf(cmp.Or(s.Past.Actions().From(s.Past.Called(op.ID)).Last(engine.Is("lose", "remove")), s.Fault))
+	destroyed := s.Past.Actions().From(s.Past.Called(op.ID)).Last(engine.Is("lose", "remove"))
+	if faults := cause.Standing(s.Past.Actions(), s.Involved...); s.Involved != nil && len(faults) > 0 && !destroyed.Happened() {
+		s.BecauseOf(faults[0])
+		s.BecauseOf(faults.First(func(m engine.Moment) bool { return m.At > max(faults[0].At, acknowledged.At) }))
+	} else {
+		s.BecauseOf(cmp.Or(destroyed, s.Fault))
+	}
 	if len(s.Values(op)) == 0 {
 		s.Conclude(engine.Broken, "Delete lost", "%'s % was acknowledged, but the data came back", op.Client, s.Name(op))
 		s.Because(s.Onset(), engine.At(op.Client), "A replica still has the value, and nothing overrides it")
 	} else {
 		s.Because(s.Onset(), engine.At(op.Client), "No read can return the write any more")
 	}
+}
+
+// DuplicateWrite concludes that a retried write has become two versions, in a store that keeps siblings.
+func (s *Store) DuplicateWrite() {
+	op := s.History.Op(s.Duplicated[0].Op)
+	called, ended := s.Past.Called(op.ID), s.Past.Returned(op.ID)
+	s.Conclude(engine.Broken, "Duplicated", "%'s % was stored twice, as two siblings", op.Client, s.Name(op))
+	s.Explain("A retry can't tell that the first attempt took effect, so it gets a vector clock that is concurrent with it.")
+	s.Explain("% duplicated.", say.Count(len(s.Duplicated), "write was", "writes were"))
+	s.BecauseOf(cmp.Or(cause.Behind(s.Past.Actions().Before(cmp.Or(ended, s.Past.Present())), called), s.FaultBefore(ended)))
+	s.Because(called, "", "% starts its %; an attempt times out, and is repeated", op.Client, s.Name(op))
+	s.Because(s.Onset(), engine.At(op.Client), "Both attempts have created a version, and neither replaces the other")
 }
 
 // LostInFailover concludes that a promotion has lost an acknowledged write, and adds three steps. promotion is the latest one for the

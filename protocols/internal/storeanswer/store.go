@@ -18,6 +18,9 @@ type Store struct {
 	Fault   engine.Moment // the latest fault, or the first of several that struck together
 	Stuck   engine.Op     // a request that shows an outage to continue; it has no ID if there is none
 
+	// Involved lists the nodes that the stuck request or the lost write depends on, so that a fault elsewhere is not blamed. nil means all.
+	Involved []engine.NodeID
+
 	// Name names a request: "write of v4". The default derives it from the accesses.
 	Name     func(engine.Op) string
 	accesses func(in, out any) []engine.Access
@@ -60,6 +63,11 @@ func (s *Store) FaultBefore(m engine.Moment) engine.Moment {
 	}
 	last := actions.Last(cause.IsFault)
 	return actions.First(func(m engine.Moment) bool { return m.At == last.At && cause.IsFault(m) })
+}
+
+// FaultOf returns the fault that keeps a node out of service or out of reach, or else the latest fault.
+func (s *Store) FaultOf(id engine.NodeID) engine.Moment {
+	return cmp.Or(cause.Behind(s.Past.Actions(), engine.Moment{}, id), s.Fault)
 }
 
 // Repair returns the action that ended the latest fault. A restart at the fault's own time is part of that fault.
@@ -187,7 +195,11 @@ func (s *Store) Last(match func(engine.Op) bool) engine.Op {
 func (s *Store) Unavailable(format string, args ...any) {
 	op := s.Stuck
 	s.Conclude(engine.Degraded, "Unavailable", format, args...)
-	s.BecauseOf(cause.OfFailure(&s.Snapshot, op))
+	fault, involved := cause.OfFailure(&s.Snapshot, op), append(slices.Clip(s.Involved), op.Client)
+	if s.Involved != nil && cause.Standing(s.Past.Actions(), involved...).From(fault).First(nil).Event != fault.Event {
+		fault = cmp.Or(cause.Behind(s.Past.Actions(), fault, involved...), fault)
+	}
+	s.BecauseOf(fault)
 	s.Because(s.Past.Called(op.ID), "", "% starts its %", op.Client, s.Name(op))
 	switch ended := s.Past.Returned(op.ID); {
 	case !ended.Happened():

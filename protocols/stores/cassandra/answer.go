@@ -22,12 +22,18 @@ func answer(a *engine.Answer) {
 	for id, n := range engine.Each[*node](&a.Global) {
 		if ring == nil && n.self() != nil && !a.Member(id).Down {
 			ring = n.ring
+			if key := s.Key(s.Stuck); s.Failing() && key != "" {
+				s.Involved = n.replicas(ring, key)
+			}
 		}
 		for _, q := range n.hints {
 			if len(q.Hints) > 0 {
 				hints.Backlogs = append(hints.Backlogs, keystage.Backlog{Holder: id, For: q.For, Count: len(q.Hints)})
 			}
 		}
+	}
+	if c, ok := engine.Find[*client](&a.Global, s.Stuck.Client); ok && s.Involved != nil {
+		s.Involved = append(slices.Clip(s.Involved), c.currentCoordinator())
 	}
 	a.CountStale("Stale reads")
 	s.CountFailed()
@@ -52,7 +58,8 @@ func answer(a *engine.Answer) {
 		s.Conclude(engine.Good, "Failed over", "% took over as %'s coordinator, after a timeout", failover.Peer, failover.Node)
 		s.Explain("Any node can coordinate, but the driver waits for its timeout first.")
 		s.Cost()
-		s.BecauseOf(s.Fault)
+		silent := a.Past.Sent(Query{}).Before(failover).Last(func(m engine.Moment) bool { return m.Node == failover.Node }).Peer
+		s.BecauseOf(s.FaultOf(silent))
 		s.Because(failover, "", "% times out, and retries with % as its coordinator", failover.Node, failover.Peer)
 		s.BecauseServing()
 	default:

@@ -133,7 +133,9 @@ func (s *ringScene) node(n *node) {
 
 // viewerAlone reports whether the viewer has marked several running nodes down and none up, which says more about it than about them.
 func (s *ringScene) viewerAlone() bool {
-	others := s.Select(func(m engine.Member) bool { return m.Role == s.Member(s.viewer.ID).Role && m.ID != s.viewer.ID && !m.Down })
+	others := s.Select(func(m engine.Member) bool {
+		return m.Role == s.Member(s.viewer.ID).Role && m.ID != s.viewer.ID && !m.Down
+	})
 	return len(others) > 1 && !slices.ContainsFunc(others, s.viewer.alive)
 }
 

@@ -37,6 +37,8 @@ func answer(a *engine.Answer) {
 	switch {
 	case len(a.Lost) > 0:
 		s.LostWrite()
+	case len(a.Duplicated) > 0:
+		s.DuplicateWrite()
 	case len(a.Stale) > 0 && overlap > 0:
 		if s.StaleRead("Despite R + W > N, "); strings.Contains(a.Detail, fallbackMark) {
 			a.Explain("Fallback nodes count toward a sloppy quorum, so two quorums need not overlap.")
@@ -44,6 +46,9 @@ func answer(a *engine.Answer) {
 	case len(a.Stale) > 0:
 		s.StaleRead("")
 	case s.Failing():
+		if p.Strict && key != "" {
+			s.Involved = view.preferenceList(key)
+		}
 		s.Unavailable("% can't reach a quorum", s.Stuck.Client)
 	case a.Past.Returned(siblings.ID).Event > max(s.Fault.Event, leave.Event):
 		explainSiblings(s, siblings)

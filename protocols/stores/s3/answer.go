@@ -1,10 +1,12 @@
 package s3
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
 )
@@ -60,7 +62,11 @@ func answer(a *engine.Answer) {
 		a.Count("Can still lose", "–")
 		a.Count("Most in one zone", "–")
 	} else {
-		a.Count("Can still lose", "%", max(0, o.spare())).Noting("shards: % has %, needs %", o.Key, o.intact, o.Data).
+		unit := "shards"
+		if o.spare() == 1 {
+			unit = "shard"
+		}
+		a.Count("Can still lose", "%", max(0, o.spare())).Noting("%: % has %, needs %", unit, o.Key, o.intact, o.Data).
 			When(o.spare() <= 0, engine.Degraded)
 		a.Count("Most in one zone", "%", o.mostInOneZone(a)).Noting("of % shards", len(o.At))
 	}
@@ -69,6 +75,7 @@ func answer(a *engine.Answer) {
 	percent := 100 * (p.Data + p.Parity) / p.Data
 	a.Count("Storage used", "%", say.Sprintf("%d%%", percent)).Noting("of the data's size")
 
+	indexFault, indexState := cause.Absence(a.Past.Actions(), theIndex())
 	switch {
 	case len(a.Lost) > 0 && o.Entry != nil && o.spare() < 0:
 		explainLoss(s, o)
@@ -78,6 +85,13 @@ func answer(a *engine.Answer) {
 		s.StaleRead("")
 	case s.Failing():
 		s.Unavailable("%'s % can't be served", s.Stuck.Client, s.Name(s.Stuck))
+	case indexState != "" && o.Entry != nil && o.spare() > 0:
+		s.Conclude(engine.Degraded, "No index", "The index %, so nothing can be written or repaired", indexState)
+		s.Explain("The object % has % of % shards. A front end can serve only what its cache knows.", o.Key, o.intact, len(o.At))
+		becauseStored(s, o)
+		s.BecauseOf(indexFault)
+		becauseRead(s, o, indexFault)
+		s.Because(a.Past.Present(), engine.At(theIndex()), "Every PUT and every scrub needs the index")
 	case o.Entry != nil && o.spare() >= 0 && o.intact < len(o.At):
 		explainDamage(s, o)
 	case o.Entry != nil && o.spare() >= 0:
@@ -89,21 +103,40 @@ func about(key string) func(engine.Moment) bool {
 	return func(m engine.Moment) bool { return m.Text == key }
 }
 
-// becauseDamaged adds the latest bit flip in an object or loss of disks as a step, and returns it.
+// becauseDamaged adds as steps the loss of disks and the bit flip that have cost an object the shards that it lacks. It returns the later.
 func becauseDamaged(s *storeanswer.Store, o object) engine.Moment {
-	rotted, lost := s.Past.Remembered(rottedTopic).Last(about(o.Key)), s.Past.Actions().Last(engine.Is("lose"))
-	if rotted.Event > lost.Event {
-		s.Because(rotted, "", "A bit flips in shard % of %, and % doesn't notice yet", rotted.N+1, o.Key, rotted.Node)
-		return rotted
+	parts, _ := o.Entry.intact(pieces(s.Running))
+	lacks := func(id engine.NodeID) bool {
+		for n, at := range o.At {
+			if at == id && parts[n] == nil {
+				return true
+			}
+		}
+		return false
 	}
 	var disks []engine.NodeID
+	var lost engine.Moment
 	for _, m := range s.Past.Actions() {
-		if m.Name == "lose" && m.At == lost.At {
-			disks = append(disks, m.Node)
+		if m.Name == "lose" && lacks(m.Node) && !slices.Contains(disks, m.Node) {
+			disks, lost = append(disks, m.Node), m
 		}
 	}
-	s.Because(lost, "", "% destroyed", prose.NodesThat(disks, "is", "are"))
+	if first := s.Past.Actions().First(func(m engine.Moment) bool { return m.Name == "lose" && lacks(m.Node) }); first.At == lost.At {
+		s.Because(lost, "", "% destroyed", prose.NodesThat(disks, "is", "are"))
+	} else {
+		s.Because(lost, "", "By now, % destroyed", prose.NodesThat(disks, "is", "are"))
+	}
+	rotted := s.Past.Remembered(rottedTopic).Last(func(m engine.Moment) bool {
+		return m.Text == o.Key && lacks(m.Node) && !slices.Contains(disks, m.Node)
+	})
+	if becauseRotted(s, rotted); rotted.Event > lost.Event {
+		return rotted
+	}
 	return lost
+}
+
+func becauseRotted(s *storeanswer.Store, m engine.Moment) {
+	s.Because(m, "", "A bit flips in shard % of %, and % doesn't notice yet", m.N+1, m.Text, m.Node)
 }
 
 func becauseStored(s *storeanswer.Store, o object) {
@@ -128,10 +161,11 @@ func explainLoss(s *storeanswer.Store, o object) {
 	s.Explain("% lost.", say.Count(len(s.Lost), "acknowledged object is", "acknowledged objects are"))
 	becauseStored(s, o)
 	becauseDamaged(s, o)
-	if s.Stuck.Refused() {
+	if s.Stuck.Refused() && len(s.Why) < 3 {
 		s.Because(s.Past.Returned(s.Stuck.ID), "", "%'s % fails with 503", s.Stuck.Client, s.Name(s.Stuck))
 	}
-	s.Because(s.Past.Present(), engine.At(theIndex()), "With % of the % shards that it needs, % can't be rebuilt", o.intact, o.Data, o.Key)
+	s.Because(s.Past.Present(), engine.At(theIndex()), "With % of the % that it needs, % can't be rebuilt", o.intact,
+		say.Count(o.Data, "shard", "shards"), o.Key)
 }
 
 func explainDamage(s *storeanswer.Store, o object) {
@@ -143,7 +177,7 @@ func explainDamage(s *storeanswer.Store, o object) {
 	s.Explain("Any % of them can reconstruct it.", o.Data)
 	becauseStored(s, o)
 	becauseRead(s, o, becauseDamaged(s, o))
-	if slices.ContainsFunc(indexOf(s.Running).missing, func(h Held) bool { return h.Write == o.Write }) {
+	if len(s.Why) < 4 && slices.ContainsFunc(indexOf(s.Running).missing, func(h Held) bool { return h.Write == o.Write }) {
 		s.Because(s.Past.Present(), engine.At(theIndex()), "The index knows what is missing, and needs a free disk for each shard that it rebuilds")
 	}
 }
@@ -154,21 +188,27 @@ func explainWhole(s *storeanswer.Store, o object) {
 	switch {
 	case bypass.Happened() && len(s.Down("witness")) > 0:
 		s.Conclude(engine.Good, "Consistent", "Reads bypass the cache, so they stay consistent without the witness")
-		s.BecauseOf(s.Fault)
+		s.BecauseOf(s.FaultOf(s.Down("witness")[0]))
 		s.Because(bypass, "", "% can't validate its cache, so it reads the index instead", bypass.Node)
 		becauseRead(s, o, s.Fault)
 	case rebuilt.Happened():
-		if rotted := s.Past.Remembered(rottedTopic).From(s.Fault).Last(nil); rotted.Happened() {
-			rebuilt = s.Past.Remembered(rebuiltTopic).Last(about(rotted.Text))
+		sameShard := func(a engine.Moment) func(engine.Moment) bool {
+			return func(b engine.Moment) bool { return a.Text == b.Text && a.N == b.N }
 		}
-		if e := indexOf(s.Running).entry(rebuilt.Text); e.exists() {
-			o.Entry = &e
+		rotted := s.Past.Remembered(rottedTopic).From(s.Fault).Last(nil)
+		if mended := s.Past.Remembered(rebuiltTopic).From(rotted).Last(sameShard(rotted)); mended.Happened() {
+			rebuilt = mended
+			becauseRotted(s, rotted)
+		} else {
+			fault := s.Past.Actions().Before(rebuilt).Last(func(m engine.Moment) bool {
+				return cause.IsFault(m) && m.Node.Letter() == 'd'
+			})
+			s.BecauseOf(cmp.Or(fault, s.Fault))
+			s.BecauseOf(cause.Repair(s.Past.Actions().Before(rebuilt), fault))
 		}
 		s.Conclude(engine.Good, "Repaired", "A scrub found the damage, and % rebuilt shard % of %", rebuilt.Node, rebuilt.N+1, rebuilt.Text)
-		becauseDamaged(s, o)
-		s.BecauseOf(s.Repair())
 		s.Because(s.Past.Remembered(missingTopic).Before(rebuilt).Last(about(rebuilt.Text)), "", "A scrub finds a shard of % missing or corrupt", rebuilt.Text)
-		s.Because(rebuilt, "", "% rebuilds the shard from % others", rebuilt.Node, o.Data)
+		s.Because(rebuilt, "", "% rebuilds the shard from %", rebuilt.Node, say.Count(o.Data, "other", "others"))
 	default:
 		s.Conclude(engine.Good, "Durable", "The object % has all % shards, and can lose any %", o.Key, len(o.At), o.spare())
 		becauseStored(s, o)

@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storecard"
 	"quorumlab/protocols/stores/transactions/internal/anomaly"
@@ -68,12 +69,19 @@ func answer(a *engine.Answer) {
 
 	fault, failure := a.Past.Actions().Last(engine.IsFault), a.Past.Remembered(errorTopic).Last(nil)
 	lastStep, scripts := a.Past.Remembered(stepTopic).Last(nil), a.Past.Handled(Script{})
+	absence, absent := cause.Absence(a.Past.Actions(), databaseID)
 	switch {
 	case !started || len(a.Lost) > 0:
 	case s.graph.Total > 0:
 		explainAnomaly(a, s)
 	case down:
-		explainCrash(a, fault)
+		explainCrash(a, absence)
+	case absent == "is isolated":
+		a.Conclude(engine.Degraded, "Unreachable", "The server is isolated, so no statement can reach it")
+		a.Explain("Its committed rows are safe.")
+		a.BecauseOf(absence)
+		a.Because(absence, engine.AtName("locks"), "An open transaction keeps its locks until the server gives up on its session")
+		a.Because(a.Past.Present(), engine.At(databaseID), "There is no replica to take over")
 	case len(blocked) > 0:
 		explainBlocked(a, blocked[0])
 	case a.Service(engine.Second, func(op engine.Op) bool { return !op.Refused() && !a.Member(op.Client).Down }).Failing:
@@ -90,12 +98,19 @@ func answer(a *engine.Answer) {
 		explainAbort(a, failure)
 	case s.commits > 0:
 		a.Conclude(engine.Good, "No anomaly", "% committed without an anomaly", say.Count(s.commits, "transaction", "transactions"))
-		a.Explain("Their dependencies form no cycle, so the result matches some serial order.")
+		if s.commits > 1 {
+			a.Explain("Their dependencies form no cycle, so the result matches some serial order.")
+		}
 		if s.aborts > 0 {
 			a.Explain("% aborted.", say.Count(s.aborts, "other", "others"))
 		}
 		becauseSteps(a, a.Past.Remembered(stepTopic), 2)
 		becauseSteps(a, a.Past.Remembered(commitTopic), 2)
+	case cause.Repair(a.Past.Actions(), fault).Happened():
+		a.Conclude(engine.Good, "Recovered", "The fault is over, and no transaction has committed yet")
+		a.BecauseOf(fault)
+		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
+		a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
 	}
 }
 
@@ -112,6 +127,16 @@ func of(x db.XID) func(engine.Moment) bool {
 
 func explainAnomaly(a *engine.Answer, s *server) {
 	found, revealed := s.graph.Last, a.Past.Remembered(anomalyTopic).Last(nil)
+	if found.Kind == 0 { // the server has restarted, and has kept only the count
+		a.Conclude(engine.Broken, "Anomaly", "% committed before the server crashed", say.Count(s.graph.Total, "anomaly", "anomalies"))
+		a.Explain("A restart doesn't undo committed transactions.")
+		becauseSteps(a, a.Past.Remembered(commitTopic).Before(revealed), 1)
+		a.Because(revealed, engine.AtName("graph"), "% ends, which reveals the anomaly", db.XID(revealed.N).String())
+		a.BecauseOf(a.Past.Actions().From(revealed).First(func(m engine.Moment) bool {
+			return m.Name == "crash" && m.Node == databaseID
+		}))
+		return
+	}
 	var txns []db.XID
 	for _, e := range found.Cycle {
 		txns = append(txns, e.From, e.To)

@@ -1,6 +1,8 @@
 package voldemort
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
@@ -31,9 +33,12 @@ func conclude(a *engine.Answer) {
 	switch {
 	case len(a.Lost) > 0:
 		s.LostWrite()
+	case len(a.Duplicated) > 0:
+		s.DuplicateWrite()
 	case len(a.Stale) > 0:
 		s.LatestStaleRead()
 	case s.Failing():
+		s.Involved = ringOf(&a.Global).preferenceList(cmp.Or(s.Key(s.Stuck), s.LatestKey()), a.Params.(Params).ReplicationFactor)
 		s.Unavailable("Too few replicas respond to %'s %", s.Stuck.Client, s.Name(s.Stuck))
 	case rejected.Happened() && rejected.N > 0 && slops.Total() == 0:
 		put := a.History.Op(engine.OpID(rejected.N))

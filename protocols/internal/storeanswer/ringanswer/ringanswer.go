@@ -2,11 +2,13 @@
 package ringanswer
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/hashring"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/keystage"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
@@ -42,7 +44,6 @@ func Available(s *storeanswer.Store, role string, h *Hints) {
 	if s.Clients.Acknowledged == 0 {
 		return
 	}
-	s.BecauseOf(s.Fault)
 	delivered, down := h.Delivered.From(s.Fault).Last(nil), s.Down(role)
 	switch {
 	case len(h.Backlogs) > 0:
@@ -53,16 +54,23 @@ func Available(s *storeanswer.Store, role string, h *Hints) {
 				holders, count = append(holders, b.Holder), count+b.Count
 			}
 		}
+		s.BecauseOf(s.FaultOf(target))
 		kept := say.Count(count, h.One, h.Many)
 		s.Conclude(engine.Good, "Available", "Requests succeed, while % % for %", prose.NodesThat(slices.Compact(holders), "keeps", "keep"), kept, target)
 		s.Because(s.Past.Present(), engine.AtName("hints"), "Hinted handoff will deliver % to % when it can be reached", kept, target)
 	case len(down) > 0:
 		s.Conclude(engine.Good, "Available", "Requests succeed without %", prose.Nodes(down))
+		s.BecauseOf(s.FaultOf(down[0]))
 	case s.Fault.Happened() && delivered.Happened():
 		s.Conclude(engine.Good, "Recovered", "% has caught up through hinted handoff", delivered.Node)
+		missed := s.Past.Actions().Before(delivered).Last(func(m engine.Moment) bool {
+			return engine.IsFault(m) && slices.Contains(cause.Nodes(m), delivered.Node)
+		})
+		s.BecauseOf(cmp.Or(missed, s.Fault))
 		s.Because(delivered, "", "% receives from % what it had missed", delivered.Node, delivered.Peer)
 	default:
 		s.Conclude(engine.Good, "Consistent", "No read has missed an acknowledged write")
+		s.BecauseOf(s.Fault)
 		s.BecauseOf(s.Repair())
 	}
 	s.Cost()

@@ -1,0 +1,39 @@
+package cassandra
+
+import (
+	"slices"
+	"testing"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/sim"
+)
+
+func TestCardsAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "crash n1 + crash n6", Verdict: engine.Good, Says: "took over as c1's coordinator", Blames: "crash n1"},
+		{Settings: "replication-factor=1", Incidents: "crash n2 + crash n6", Verdict: engine.Degraded,
+			Says: "can't reach its consistency level", Blames: "crash n2"},
+		{Incidents: "Isolate a replica + crash n6", Verdict: engine.Broken, Says: "no node was in both", Blames: "partition"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 8, func(r *stagetest.Run) {
+		requests := slices.DeleteFunc(stagetest.Ops[any](r), func(op sim.Op) bool { return op.Client.Letter() != 'c' })
+		r.Expect("Failed requests", stagetest.Count(requests, stagetest.Failed))
+		r.ExpectSlowest("Longest wait", requests)
+		hints := 0
+		for slot := range r.IDs {
+			for _, q := range hintsOn(r.Recording.Head().DiskAt(slot), r.OfRole("node")) {
+				hints += len(q.Hints)
+			}
+		}
+		r.Expect("Hints", hints)
+		for _, n := range engine.Each[*node](r.Running) {
+			r.ExpectLargestShare("Largest share", func(key string) engine.NodeID { return n.replicas(n.ring, key)[0] })
+			break
+		}
+		r.CheckCard()
+	})
+}
