@@ -91,7 +91,8 @@ export class Partition implements PartitionPicture {
       let end = i + 1;
       while (side(end) === side(i)) end++;
       const from = between(i), chord = legsOf([from, n > 2 ? between(end) : { x: from.x, y: from.y + 1 }])[0] as Leg;
-      const reach = (d: number, step: number, left = 12): Point => (left && contains(ring, onLeg(chord, d + step)) ? reach(d + step, step, left - 1) : onLeg(chord, d));
+      // The line around a single node is shorter, so that it stays clear of its neighbors' labels.
+      const reach = (d: number, step: number, left = end - i > 1 ? 12 : 5): Point => (left && contains(ring, onLeg(chord, d + step)) ? reach(d + step, step, left - 1) : onLeg(chord, d));
       this.#lines.push(...legsOf([reach(0, -8), reach(chord.length, 8)]));
     }
   }
@@ -99,7 +100,10 @@ export class Partition implements PartitionPicture {
   /** Draws the lines, and names the first one that has room. */
   draw(pen: Pen, labels: Labels): void {
     for (const line of [...this.#lines, ...this.#inGrids]) pen.path("sg-partition", roundedPath([line]));
-    const places = this.#lines.flatMap((line) => [0.5, 0.3, 0.7, 0.12, 0.88, 0.04].map((part): [Leg, Point] => [line, onLeg(line, line.length * part)]));
-    [Words.partition, Words.partitionShort].some((text) => labels.write(pen, "t-s t-b t-fault t-halo", text, places, 5));
+    // A label above a slanted line would cross it, so it goes beside it, as for a vertical one.
+    const slanted = ({ ux, uy }: Leg): boolean => Math.abs(ux) > 0.25 && Math.abs(uy) > 0.25;
+    const places = this.#lines.flatMap((line) =>
+      [0.5, 0.3, 0.7, 0.12, 0.88, 0.04].map((part): [Leg, Point] => [slanted(line) ? { ...line, ux: 0 } : line, onLeg(line, line.length * part)]));
+    [Words.partition, Words.partitionShort].some((text) => labels.write(pen, "t-s t-b t-fault t-halo", text, places, this.#lines.some(slanted) ? 12 : 5));
   }
 }
