@@ -1,6 +1,8 @@
 package story
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/sandbox"
@@ -28,7 +30,8 @@ func (t *Teller) suggest(o *Outcome) {
 	}
 	p := t.head.Protocol()
 	if applying := repairs(t.seek(t.Last)); len(applying) > 0 && t.final.Ending == nil {
-		o.Recover = &Recovery{Incident: applying[0], Title: p.Sandbox.Incidents[applying[0]].Title}
+		i := applying[max(0, slices.IndexFunc(applying, func(i int) bool { return t.addresses(&p.Sandbox.Incidents[i]) }))]
+		o.Recover = &Recovery{Incident: i, Title: p.Sandbox.Incidents[i].Title}
 	}
 	for _, m := range t.Marks {
 		if in := sandbox.Find(p, m.Incident); in != nil && !in.Repairs && m.Count > 0 && m.Event <= t.Last {
@@ -38,6 +41,12 @@ func (t *Teller) suggest(o *Outcome) {
 			}
 		}
 	}
+}
+
+// addresses reports whether a repair is for a kind of fault that the answer gives as a reason.
+func (t *Teller) addresses(repair *engine.Incident) bool {
+	faults := map[string][]string{"heal": {"cut", "isolate", "partition"}, "restart": {"crash"}}[repair.Icon]
+	return t.final.Answer != nil && slices.ContainsFunc(t.final.Answer.Why, func(r engine.Reason) bool { return engine.Is(faults...)(r.Moment) })
 }
 
 // A Recovery is an incident that would end a run's fault.
