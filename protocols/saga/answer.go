@@ -79,7 +79,7 @@ func (r *report) count(stalled, rejecting bool) {
 	a.Count("Orders completed", "%", completed).Noting("of %", len(r.desk.Jobs)).When(stalled || rejecting, engine.Degraded)
 	a.Count("Compensations done", "%", compensated).Noting("of %", needed).When(compensated < needed, engine.Degraded)
 	if c := a.Count("Owed to customers", "%", dollars(owed)); unpaid != nil {
-		c.Noting("charged % ago", r.Since(r.memo(unpaid, memoCommitted, Paying))).When(stalled || unpaid.doomed(), engine.Degraded)
+		c.Noting("charged at %", r.memo(unpaid, memoCommitted, Paying).At).When(stalled || unpaid.doomed(), engine.Degraded)
 	}
 	held := say.Count(reserved, "chair", "chairs")
 	if r.params.Pending { // readers can tell that such a chair may come back
@@ -191,8 +191,7 @@ func (r *report) explainStall(p *progress) {
 	if p.undecided() || p.refundDue() {
 		pin = engine.At(p.Customer)
 	}
-	a.Because(a.Past.Present(), pin, "% is still open after %, because % %", p.name(), r.Since(r.memo(p, memoPlaced, 0)), awaited.subject(),
-		r.condition(awaited))
+	a.Because(a.Past.Present(), pin, "% is still open, because % %", p.name(), awaited.subject(), r.condition(awaited))
 }
 
 // explainOutage reports whether a customer can't be served although no order has stalled, and if so says why.
@@ -212,7 +211,7 @@ func (r *report) explainOutage() bool {
 		if op.Acknowledged() || op.Failed() || r.Since(called) < 2*r.patience()+r.params.Reread || r.Member(op.Client).Down {
 			continue
 		}
-		a.Conclude(engine.Degraded, "No response", "% has been waiting for a response for %", op.Client, r.Since(called))
+		a.Conclude(engine.Degraded, "No response", "% has been waiting for a response since %", op.Client, called.At)
 		a.BecauseOf(cause.During(r.Past, called, r.Past.Present(), op.Client, Ordering.at()))
 		a.Because(called, "", "% sends its request", op.Client)
 		a.Because(a.Past.Present(), engine.At(op.Client), "% is still retrying", op.Client)

@@ -306,3 +306,20 @@ func TestRunningClocksAreReadAtTheEnd(t *testing.T) {
 		t.Errorf("the frame has %+v and the command line %+v, expected %s", doubt, card.Counters[1], want)
 	}
 }
+
+func TestTheSecondIncidentGetsItsPhaseAndItsRepair(t *testing.T) {
+	for _, c := range []struct {
+		protocol      string
+		first, second int
+		title, repair string
+	}{
+		{"raft", 2, 3, "Only n3 can commit", "Heal the network"},                        // a follower is down too
+		{"threephase", 4, 0, "The running participants aborted", "Restart nodes"}, // a participant is down
+	} {
+		p := after(t, all.Protocol(c.protocol), "", c.first)
+		p.press(c.second, p.story().End)
+		if o := p.story().Outcome; !strings.HasPrefix(o.Title, c.title) || o.Recover == nil || o.Recover.Title != c.repair {
+			t.Errorf("%+v: %v", c, o)
+		}
+	}
+}

@@ -48,7 +48,7 @@ func (r *run) conclude(a *engine.Answer, t *tx) {
 		r.explainAborts(a, absent, last)
 	case r.starved().Happened():
 		a.Conclude(engine.Degraded, "Unavailable", "% gets no response to its request", r.starved().Node)
-		a.Explain("It has been retrying for %.", r.Since(r.starved()))
+		a.Explain("It has been retrying since %.", r.starved().At)
 		a.BecauseOf(cmp.Or(r.apart(r.starved().Node), r.fault))
 		a.Because(r.starved(), "", "% sends a request", r.starved().Node)
 		a.Because(r.Past.Present(), engine.At(r.starved().Node), "It is still retrying")
@@ -127,7 +127,10 @@ func (r *run) explainDoubt(a *engine.Answer, t *tx, waiting []engine.NodeID, ask
 		a.Because(crash, engine.At(n1), "% %", n1, either(r.has(n1, t, bank.Committing),
 			"logs a commit record, but crashes before any participant learns of it", "crashes before it logs a decision"))
 	} else {
-		a.BecauseOf(cmp.Or(r.apart(first), r.during(t, r.Past.Present(), first)))
+		fault := cmp.Or(r.apart(first), r.during(t, r.Past.Present(), first))
+		if a.BecauseOf(fault); r.coordinator.Down && fault.Event != crash.Event {
+			a.Explain("% is down too, so no new transaction can begin.", n1)
+		}
 	}
 	if !asked {
 		a.Because(r.Past.Present(), engine.At(first), "% has not heard the outcome, and keeps its locks", first)
@@ -150,8 +153,13 @@ func (r *run) explainDoubt(a *engine.Answer, t *tx, waiting []engine.NodeID, ask
 // explainWithoutCoordinator is for a crashed coordinator that no running participant is waiting for.
 func (r *run) explainWithoutCoordinator(a *engine.Answer, t *tx) {
 	n1 := bank.CoordinatorID()
-	crash, steps := r.lastAction("crash", n1), r.written(t)
+	crash := r.lastAction("crash", n1)
 	settles := func(m engine.Moment) bool { return atParticipant(m) && isOutcome(m) }
+	// The focus may be an earlier transaction, about which a crashed participant is still in doubt.
+	if newest := &r.txs[len(r.txs)-1]; r.written(newest).From(crash).First(settles).Happened() {
+		t = newest
+	}
+	steps := r.written(t)
 	first, last := steps.From(crash).First(settles), steps.Last(settles)
 	verdict, label := engine.Good, "Not blocked"
 	if r.isNeeded(crash) {
@@ -167,7 +175,7 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer, t *tx) {
 		a.Because(r.Past.Present(), engine.At(n1), "% is still down", n1)
 		return
 	}
-	deciders := either(len(r.doubters(t)) == 0, "The participants", "The running participants")
+	deciders := either(r.locks() == 0, "The participants", "The running participants")
 	a.Conclude(verdict, label, "% % % without % and released their locks", deciders, r.outcome(t), t.name, n1)
 	how := r.decision(first)
 	if how.N == guessed {

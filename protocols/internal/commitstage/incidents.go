@@ -18,14 +18,17 @@ func AfterVotes(s *engine.Snapshot) bool { return inPhase(s, true) }
 // AfterSecondRound holds when the coordinator has all the votes and has sent Commit or PreCommit, which no participant has received.
 func AfterSecondRound(s *engine.Snapshot) bool { return inPhase(s, false) }
 
-// inPhase also holds while another fault lasts, because the phase may then never come.
+// inPhase also holds while another fault may keep the phase from coming. The votes do come while only some participants are stopped.
 func inPhase(s *engine.Snapshot, voting bool) bool {
 	c, up := engine.Find[Coordinator](s.Running, bank.CoordinatorID())
-	if !up || s.Impaired || slices.ContainsFunc(s.Members, func(m engine.Member) bool { return m.Down }) {
+	stopped := s.Select(func(m engine.Member) bool { return m.Down || m.Paused })
+	running := only(s.OfRole("participant"), func(id engine.NodeID) bool { return !slices.Contains(stopped, id) })
+	onlyParticipants := len(running) > 0 && len(only(stopped, bank.IsParticipant)) == len(stopped)
+	if !up || s.Impaired || len(stopped) > 0 && !(voting && onlyParticipants) {
 		return true
 	}
 	return slices.ContainsFunc(c.Progress().Open, func(o Open) bool {
-		return o.Voting == voting && !slices.ContainsFunc(s.OfRole("participant"), func(id engine.NodeID) bool {
+		return o.Voting == voting && !slices.ContainsFunc(running, func(id engine.NodeID) bool {
 			p, ok := engine.Find[bank.Participant](s.Running, id)
 			if !ok {
 				return true

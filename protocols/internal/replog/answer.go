@@ -232,7 +232,7 @@ func (s *situation) explainBlocked() {
 		text = "a request"
 	}
 	if s.reaches(op) {
-		s.Conclude(engine.Degraded, "Waiting", "% leads, but % has waited % for a response", leader.ID, op.Client, s.Since(called))
+		s.Conclude(engine.Degraded, "Waiting", "% leads, but % has had no response since %", leader.ID, op.Client, called.At)
 		if own := s.server(op.Client); own != nil && own.find(text) > 0 && leader.find(text) == 0 {
 			s.Explain("% is in %'s log, but not in the leader's. It stays there until a new entry overwrites it.", text, own.ID)
 		}
