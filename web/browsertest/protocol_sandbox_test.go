@@ -122,3 +122,32 @@ func TestALinkStartsAnIncidentWhoseEndCardExplainsIt(t *testing.T) {
 	p.run(`lab.figure.show(0)`)
 	p.until("neither shows before the incident", `headline() === original && !$('.chapters .degraded')`)
 }
+
+func TestALateRivalRewindsPaxos(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/play/paxos?at=3s", sight{width: 1366, height: 768, theme: "light", calm: true})
+	p.run(sandboxHelpers)
+	p.until("foo is chosen", `counter('Chosen') === 'foo'`)
+	p.click(`usable('Propose a rival')`)
+	p.until("the run goes back, and says so", `/went back to 100/.test($('.notice').innerText) && /bar wins/.test(lab.figure.shown().story?.outcome?.title)`)
+}
+
+func TestTimeInDoubtFollowsThePlayhead(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/play/twophase", sight{width: 1366, height: 768, theme: "light", calm: true})
+	p.run(sandboxHelpers)
+	p.click(`usable('Kill the coordinator')`)
+	p.until("the incident has started", `lab.figure.shown().story?.outcome?.steps`)
+	// The participants vote at the first step. Nothing happens between 2.3 s and 2.4 s later.
+	for _, c := range [][2]string{{"2_300_000", "2.3 s"}, {"2_400_000", "2.4 s"}} {
+		p.run(`lab.figure.player.pause(); lab.figure.seek(lab.figure.shown().story.outcome.steps[0].t + ` + c[0] + `)`)
+		p.until("the counter and the cards say "+c[1], `counter('Time in doubt') === '`+c[1]+`' && $('[data-card=n2]').textContent.includes('in doubt `+c[1]+`')`)
+	}
+}
+
+func TestTheSpaceTimeDiagramUsesTheStagesNames(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/play/saga", sight{width: 1366, height: 768, theme: "light", calm: true})
+	p.click(`document.querySelector('[data-opens=expert]')`)
+	p.until("a lane is labeled Payment, and none n2", `(labels => labels.includes('Payment') && !labels.includes('n2'))($$('.st text').map(e => e.textContent))`)
+}

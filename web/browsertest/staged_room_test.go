@@ -70,3 +70,16 @@ func TestARoomTellsOnlyTheChaptersThatItHasReached(t *testing.T) {
 	teacher.until("the room is back before it", `lab.room.view.t === 50000 && still()`)
 	teacher.must("the chapter is gone", `!/elected|leader|wins/.test(`+chapterTitles+`)`)
 }
+
+func TestAStudentSeesBothRolesOfAPaxosServer(t *testing.T) {
+	t.Parallel()
+	teacher := figure(t, "/play/paxos", sight{width: 1440, height: 900, theme: "light", calm: true})
+	teacher.click(`document.querySelector('[data-opens=expert]')`)
+	teacher.click(`document.querySelector('[data-opens=room]')`)
+	teacher.inRoom()
+	ana := joinRoom(t, get[string](teacher, `lab.room.code`), "Ana", phone)
+	teacher.asks(`own('n1', 2)`)
+	ana.click(`document.querySelector('.ql-bar4 [role=tab]')`)
+	ana.until("she sees her proposer above her acceptor", `(([proposer, acceptor]) => proposer && acceptor && proposer.bottom <= acceptor.top)(
+		['n1/proposer', 'n1'].map(id => document.querySelector('.ql-own-card [data-card="' + id + '"]')?.getBoundingClientRect()))`)
+}

@@ -29,7 +29,7 @@ export function narrate(view: View, past: number): Sentence[] {
   const headline = caption ?? (latest && { ...latest, large: t - latest.t <= Math.max(1_000_000, 3_000_000 * speedOf(view.decl)) });
   if (!headline) return plain;
   const differs = (s: Sentence): boolean => !gist(headline).includes(gist(s)) && !gist(s).includes(gist(headline));
-  const after = [...told.slice(caption ? at : told.length), ...(caption && !past ? [] : plain)].filter(differs).slice(-1).slice(0, caption ? past : 1);
+  const after = [...told.slice(caption ? at : told.length), ...(caption && (!past || caption.t > run.timeOf(k)) ? [] : plain)].filter(differs).slice(-1).slice(0, caption ? past : 1);
   // A caption retells the events of its moment in other words.
   const before = told.slice(0, at).filter((s) => differs(s) && s.t !== caption?.t);
   return [...before.slice(Math.max(0, before.length + after.length - past)), headline, ...after];

@@ -10,6 +10,6 @@ export enum Words {
 
 export const unknownIncident = (name: string, valid: readonly string[]): string =>
   `This sandbox has no incident named “${name}”. Its incidents are: ${valid.join(", ")}.`;
-export const rewoundTo = (time: string): string => `It was too late for that, so the run went back to ${time}.`;
+export const rewoundTo = (time: string): string => `It was too late for that, so the run went back to ${time.replace(" ", "\u00a0")}.`;
 export const decrease = (setting: string): string => `Decrease ${setting}`;
 export const increase = (setting: string): string => `Increase ${setting}`;
