@@ -3,6 +3,7 @@ package abd
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/registerstage"
 	"quorumlab/protocols/register"
 )
@@ -26,24 +27,24 @@ func answer(a *engine.Answer) {
 			current++
 		}
 	}
-	servers, service, splits := len(a.OfRole("server")), a.Service(patience, nil), a.Past.Remembered(disagreement)
+	servers, service, splits := len(a.OfRole("server")), cause.Service(&a.Snapshot, patience, nil), a.Past.Remembered(disagreement)
+	service.Stall(&a.Snapshot)
 	a.CountStale("Stale reads")
 	a.Count("Replicas up to date", "%", current).Noting("of %; a quorum is %", servers, servers/2+1)
 	a.Count("Quorum disagreed", "%", say.Count(len(splits), "read", "reads"))
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
-	fault := a.Past.Actions().Last(engine.IsFault)
+	fault := cause.LastFault(a.Past)
 	switch split := splits.Last(nil); {
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Unavailable", "A client is still waiting for a response")
 		a.Explain("An operation needs its coordinator and a majority of the replicas, and clients don't retry.")
-		a.BecauseOf(fault)
-		a.Because(a.Past.Present(), "", "A request has been waiting for %", service.Slowest)
+		service.ExplainWait(a)
 	case split.Happened() && !a.Params.(Params).NoWriteBack:
 		behind := engine.ID('n', int(split.N))
 		a.Conclude(engine.Good, "No stale read", "% was behind, but each read took the newest value of a majority", behind)
 		a.Explain("Any two majorities share a replica, so every read meets the last completed write.")
-		a.Because(a.Past.Actions().Before(split).Last(engine.IsFault), engine.At(behind), "")
+		a.Because(cause.Of(a.Past, split, behind), engine.At(behind), "")
 		a.Because(split, engine.At(behind), "A read asks a majority, in which % has an older value", behind)
 		a.Because(split, "", "% picks %, which has the highest timestamp, and writes it back to a majority", split.Node, split.Text)
 		reply := a.Past.Sent(register.GetOk{}).From(split).First(func(m engine.Moment) bool { return m.Node == split.Node })
@@ -55,6 +56,6 @@ func answer(a *engine.Answer) {
 		a.BecauseOf(fault)
 		a.Because(written, "", "% acknowledges a write, once a majority has it", written.Node)
 		a.Because(read, "", "% responds to a read with the newest value of a majority", read.Node)
-		a.Because(a.Past.Present(), engine.AtName(registerstage.History), "% of % replicas have the newest value", current, servers)
+		a.Because(a.Past.Present(), engine.AtName(registerstage.History), "The newest value is on % of % replicas", current, servers)
 	}
 }

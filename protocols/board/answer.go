@@ -3,6 +3,7 @@ package board
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 )
 
 // patience is how long a client waits before the board counts as unavailable.
@@ -10,14 +11,15 @@ const patience = 2 * engine.Second
 
 // answer says whether the board shows a post before one that caused it.
 func answer(a *engine.Answer) {
-	posts, service := entries(&a.Global), a.Service(patience, nil)
-	inverted, effect, cause := inversions(posts)
+	posts, service := entries(&a.Global), cause.Service(&a.Snapshot, patience, nil)
+	service.Stall(&a.Snapshot)
+	inverted, effect, origin := inversions(posts)
 	a.Count("Posts", "%", len(posts))
 	a.Count("Out of causal order", "%", inverted).When(inverted > 0, engine.Broken)
 	a.Count("Clock difference", "%", clockSpread(a)).Noting("between servers")
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
-	fault, lamport := a.Past.Actions().Last(engine.IsFault), a.Params.(Params).Stamps == lamportClock
+	fault, lamport := cause.LastFault(a.Past), a.Params.(Params).Stamps == lamportClock
 	switch {
 	case inverted > 0:
 		what := "reply"
@@ -26,9 +28,9 @@ func answer(a *engine.Answer) {
 		}
 		a.Conclude(engine.Broken, "Out of order", "%'s % is shown before the post that led to it", effect.Author, what)
 		a.Explain("The board sorts by timestamp, and % out of causal order.", say.Count(inverted, "post is", "posts are"))
-		early, late := stamping(a, cause), stamping(a, effect)
+		early, late := stamping(a, origin), stamping(a, effect)
 		a.BecauseOf(a.Past.Actions().Before(late).Last(engine.Is("skew")))
-		a.Because(early, "", "% gives %'s post the timestamp %", cause.Server, cause.Author, cause.Stamp.readable())
+		a.Because(early, "", "% gives %'s post the timestamp %", origin.Server, origin.Author, origin.Stamp.readable())
 		a.Because(late, "", "%'s % comes later, but % gives it the timestamp %", effect.Author, what, effect.Server, effect.Stamp.readable())
 		a.Because(a.Past.Present(), engine.At(effect.Server), "The board shows the % first", what)
 	case len(a.Violations) > 0:
@@ -40,8 +42,7 @@ func answer(a *engine.Answer) {
 		a.Because(a.Past.Present(), "", "The timestamps can't tell which came first")
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Unavailable", "The posts are in order, but a client can't post")
-		a.BecauseOf(fault)
-		a.Because(a.Past.Present(), "", "A post is still waiting for its timestamp")
+		service.ExplainWait(a)
 	case len(posts) > 0:
 		a.Conclude(engine.Good, "In order", "Every post is shown after those that led to it")
 		if lamport {
@@ -57,14 +58,14 @@ func answer(a *engine.Answer) {
 }
 
 // inversions counts the posts that are shown before one that they follow, and returns the last such pair.
-func inversions(posts []Entry) (n int, effect, cause *Entry) {
+func inversions(posts []Entry) (n int, effect, origin *Entry) {
 	var oldest []*Entry // by author: the lowest-numbered post among those that are shown later
 	for i := len(posts) - 1; i >= 0; i-- {
 		e := &posts[i]
 		for _, f := range oldest {
 			if f != nil && e.follows(f) {
 				if n++; effect == nil {
-					effect, cause = e, f
+					effect, origin = e, f
 				}
 				break
 			}
@@ -77,7 +78,7 @@ func inversions(posts []Entry) (n int, effect, cause *Entry) {
 			oldest[author] = e
 		}
 	}
-	return n, effect, cause
+	return n, effect, origin
 }
 
 // stamping returns the moment at which a post got its timestamp.

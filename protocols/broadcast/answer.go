@@ -5,26 +5,31 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 )
 
 // deliveries is the topic under which a process remembers each delivery. The text is the message's value, and the number is its key.
 const deliveries = "delivery"
 
+// broadcasts is the topic of each broadcast. A process's own count does not survive its restart.
+const broadcasts = "broadcast"
+
 func (id messageID) key() int64 { return int64(id.Seq)*processesMax + int64(slot(id.Sender)) }
 
 // answer says who has delivered what, and which property that violates.
 func answer(a *engine.Answer) {
 	var group []*process // the correct processes
-	sent, delivered, held := 0, 0, 0
+	sent, delivered, held := len(a.Past.Remembered(broadcasts)), 0, 0
 	for id, p := range engine.Each[*process](&a.Global) {
-		if sent += p.sent; !a.Member(id).Down && !p.stopped {
+		if !a.Member(id).Down && !p.stopped {
 			group, delivered, held = append(group, p), delivered+p.count, held+len(p.holdBack)
 		}
 	}
 	stuck := held > 0 && len(a.Running.InFlight()) == 0
 	a.Count("Broadcasts", "%", sent)
-	a.Count("Deliveries", "%", delivered).Noting("by % correct processes", len(group))
+	a.Count("Deliveries", "%", delivered).Noting("by %", say.Count(len(group), "correct process", "correct processes"))
 	a.Count("Held back", "%", held).When(stuck, engine.Degraded)
 	violated := a.Count("Properties violated", "%", len(a.Violations)).When(len(a.Violations) > 0, engine.Broken)
 
@@ -80,8 +85,12 @@ func explainGap(a *engine.Answer, group []*process, violation engine.Moment) {
 			a.Conclude(engine.Broken, "Disagreement", "Only % %; %", prose.NodesThat(have, "delivers", "deliver"), name, prose.NodesThat(lack, "never does", "never do"))
 		}
 		a.Because(sending, "", "% broadcasts %", sender, value)
-		fault := a.Past.Actions().From(sending).First(engine.Is("crash"))
-		a.Because(fault, "", "% crashes before the message has reached every process", fault.Node)
+		crash := a.Past.Actions().From(sending).First(func(m engine.Moment) bool { return m.Name == "crash" && m.Node == sender })
+		if crash.Happened() && crash.Event <= violation.Event {
+			a.Because(crash, "", "% crashes before the message has reached every process", sender)
+		} else {
+			a.BecauseOf(cmp.Or(a.Past.Actions().From(sending).First(engine.Is("crash")), cause.During(a.Past, sending, violation, lack[0], sender)))
+		}
 		a.Because(last, "", "% delivers it", last.Node)
 		a.Because(violation, engine.At(lack[0]), "No message is in flight any more, so % it", prose.NodesThat(lack, "never gets", "never get"))
 		return
@@ -98,7 +107,7 @@ func explainOrder(a *engine.Answer, violation engine.Moment) {
 	a.Conclude(engine.Broken, "Out of order", "% delivers % out of %", wrong.Node, wrong.Text, violation.Name)
 	a.Explain("%.", violation.Text)
 	origin := all.First(func(m engine.Moment) bool { return m.N == wrong.N })
-	a.BecauseOf(a.Past.Actions().Before(wrong).Last(engine.IsFault))
+	a.BecauseOf(cause.During(a.Past, a.Past.Handled(Broadcast{}).Before(origin).Last(nil), wrong, wrong.Node))
 	if origin.Event != wrong.Event {
 		a.Because(origin, "", "% is the first to deliver %", origin.Node, origin.Text)
 	}
@@ -113,7 +122,7 @@ func explainAgreement(a *engine.Answer, group []*process) {
 	if final.Event < crash.Event || !slices.ContainsFunc(group, func(p *process) bool { return p.ID == final.Node }) {
 		a.Conclude(engine.Good, "In agreement", "No delivery has violated any of the properties")
 		last := all.Last(nil)
-		a.BecauseOf(a.Past.Actions().Last(engine.IsFault))
+		a.BecauseOf(cause.LastFault(a.Past))
 		sending := a.Past.Handled(Broadcast{}).Last(nil)
 		a.Because(sending, "", "% broadcasts another message", sending.Node)
 		a.Because(last, "", "% delivers %", last.Node, last.Text)

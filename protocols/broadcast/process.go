@@ -70,6 +70,7 @@ func (p *process) broadcast(value string, out *engine.Out) {
 	deps := p.delivered.latest()
 	deps[slot(p.ID)] = p.sent
 	p.sent++
+	out.Remember(broadcasts, "", 0)
 	if value == "" {
 		value = messageID{p.ID, p.sent}.defaultValue()
 	}

@@ -16,10 +16,14 @@ type general struct {
 
 	committed, commitments int // the last plan that it resolved to attack for, and how many there were
 	attacked, attacks      int // the last plan that it attacked for, and how many there were
+
+	restarted bool // so it has forgotten those counts
 }
 
 func (g *general) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
+	case engine.Start:
+		g.restarted = e.Restart
 	case Attack:
 		if g.ops = append(g.ops, in.Op); g.waiting {
 			out.Note("% has already proposed an attack for the coming dawn.", g.ID)
@@ -89,6 +93,7 @@ func (g *general) decide(out *engine.Out) {
 	var result any = Retreated{}
 	if g.committed == g.plan {
 		g.attacked, g.attacks, result = g.plan, g.attacks+1, Attacked{}
+		out.Remember(attackTopic, "", int64(g.dawn))
 		out.Note("At dawn, % attacks.", g.ID)
 		out.Chapter("Dawn %: % attacks", g.plan, g.ID)
 	} else {
@@ -102,8 +107,11 @@ func (g *general) decide(out *engine.Out) {
 }
 
 // loneAttacks counts the attacks that g made without the other general. Dawn is the same moment for both, so the other one counts as
-// attacking if it had resolved to by then, whichever timer fires first.
+// attacking if it had resolved to by then, whichever timer fires first. After a restart, the counts can't be compared.
 func (g *general) loneAttacks(other *general) int {
+	if g.restarted || other.restarted {
+		return 0
+	}
 	joined := other.commitments
 	if other.committed > g.attacked {
 		joined-- // for a dawn that is still to come

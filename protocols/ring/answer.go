@@ -1,8 +1,11 @@
 package ring
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 )
 
@@ -18,10 +21,10 @@ func answer(a *engine.Answer) {
 			informed++
 		}
 	}
-	start, elected := a.Past.Handled(Elect{}).First(nil), a.Past.Statuses().First(engine.Is("leader"))
+	start, elected := a.Past.Handled(Elect{}).First(nil), a.Past.Statuses().Last(engine.Is("leader"))
 	votes, announcements := a.Past.Sent(Election{}), a.Past.Sent(Elected{})
 	stopped := a.Select(func(m engine.Member) bool { return m.Down || m.Paused })
-	stalled := start.Happened() && informed < len(a.Members) && (len(stopped) > 0 || len(a.Running.InFlight()) == 0)
+	stalled := start.Happened() && informed < len(a.Members) && (len(stopped) > 0 || cause.Quiet(&a.Snapshot))
 
 	took := a.Since(start)
 	if leader == nil {
@@ -41,11 +44,24 @@ func answer(a *engine.Answer) {
 		if len(stopped) > 0 {
 			a.Explain("Each process sends only to its successor, and % not responding.", prose.NodesThat(stopped, "is", "are"))
 		}
-		a.BecauseOf(a.Past.Actions().Last(engine.IsFault))
+		fault := cause.Lasting(a.Past.Actions(), cause.IsFault)
+		if len(stopped) > 0 {
+			fault = cause.Outage(a.Past.Actions(), stopped[0])
+		} else if !fault.Happened() {
+			fault = cause.LastFault(a.Past)
+			a.Conclude(engine.Degraded, "Stalled", "Nothing is in flight, but not every process knows a leader")
+			a.Explain("The algorithm resends nothing, and a process that restarts forgets the election.")
+		}
+		a.BecauseOf(fault)
 		if last := votes.Last(nil); leader == nil && last.Happened() {
 			a.Because(last, "", "% sends ID % to %, and it gets no further", last.Node, last.Value.(Election).Number, last.Peer)
 		}
-		a.Because(a.Past.Present(), engine.AtName("election"), "% of % processes know a leader", informed, len(a.Members))
+		a.Because(a.Past.Present(), engine.AtName("election"), "The leader is known to % of % processes", informed, len(a.Members))
+	case leader != nil && slices.Contains(stopped, leader.ID):
+		a.Conclude(engine.Degraded, "Leader down", "% won, but is not running, and no process notices", leader.ID)
+		a.Explain("The algorithm has no failure detector, so nothing starts another election.")
+		a.Because(elected, "", "% receives its own ID back, so it is the leader", leader.ID)
+		a.BecauseOf(cause.Outage(a.Past.Actions(), leader.ID))
 	case leader != nil:
 		a.Conclude(engine.Good, "Elected", "% wins, because only its ID, %, gets all the way around", leader.ID, leader.number)
 		a.Explain("A process forwards a higher ID and discards a lower one. Finding the leader took %, and % more announced it.",

@@ -1,7 +1,10 @@
 package singlecopy
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/register"
 )
 
@@ -10,13 +13,14 @@ const patience = engine.Second
 
 // answer says what became of the value, and of the clients that wanted it.
 func answer(a *engine.Answer) {
-	servers, service := a.OfRole("server"), a.Service(patience, nil)
+	servers, service := a.OfRole("server"), cause.Service(&a.Snapshot, patience, nil)
+	service.Stall(&a.Snapshot)
 	a.Count("Operations served", "%", service.Acknowledged).Noting("of %", service.Sent).When(service.Failing, engine.Degraded)
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 	a.CountLost("Values lost")
 	a.CountStale("Stale reads")
 
-	fault := a.Past.Actions().Last(engine.IsFault)
+	fault := cause.LastFault(a.Past)
 	switch {
 	case len(a.Lost) > 0:
 		explainLoss(a)
@@ -24,14 +28,13 @@ func answer(a *engine.Answer) {
 		explainStaleRead(a)
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Unavailable", "A client gets no response, and there is no replica to ask")
-		a.Explain("No value is lost, but a request has been waiting for %.", service.Slowest)
-		a.BecauseOf(fault)
-		a.Because(a.Past.Present(), engine.At(servers[0]), "Requests are still waiting")
-	case fault.Name == "pause":
+		a.Explain("No value is lost, but % has been waiting since %.", service.Stuck.Client, a.Past.Called(service.Stuck.ID).At)
+		service.ExplainWait(a)
+	case fault.Name == "pause" && !a.Member(fault.Node).Outside && cause.Runs(&a.Snapshot, fault.Node):
 		a.Conclude(engine.Good, "Recovered", "The copy survives a pause, but clients have to wait")
 		a.Explain("No other server could respond, so a request waited for %.", service.Slowest)
 		a.BecauseOf(fault)
-		resumed := a.Past.Actions().From(fault).First(engine.IsRepair)
+		resumed := cause.Repair(a.Past.Actions(), fault)
 		a.Because(resumed, "", "% resumes with its memory intact", fault.Node)
 		a.Because(a.Past.Sent(register.GetOk{}).From(fault).First(func(m engine.Moment) bool { return m.Node == fault.Node }), "",
 			"% responds to a read again", fault.Node)
@@ -52,9 +55,9 @@ func explainLoss(a *engine.Answer) {
 	a.Explain("% had acknowledged the write, but kept the value only in memory.", stored.Node)
 	a.Because(stored, "", "% stores % in memory and acknowledges it", stored.Node, value)
 	a.Because(crash, "", "% crashes, and no other server has a copy", stored.Node)
-	a.Because(a.Past.Actions().From(crash).First(engine.Is("restart")), "", "% restarts with no value", stored.Node)
-	if len(a.Stale) > 0 {
-		read := a.Past.Returned(a.Stale[0].Op)
+	a.Because(cause.Repair(a.Past.Actions(), crash), "", "% restarts with no value", stored.Node)
+	if i := slices.IndexFunc(a.Stale, func(h engine.Harm) bool { return a.Past.Returned(h.Op).Event > crash.Event }); i >= 0 {
+		read := a.Past.Returned(a.Stale[i].Op)
 		a.Because(read, "", "%'s read misses an acknowledged write", read.Node)
 	}
 }

@@ -1,6 +1,11 @@
 package twophasespec
 
-import "quorumlab/protocols/engine"
+import (
+	"cmp"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
+)
 
 // answer says how the transaction ended, or who is still waiting for the TM.
 func answer(a *engine.Answer) {
@@ -12,7 +17,7 @@ func answer(a *engine.Answer) {
 		in[s] = append(in[s], r)
 	}
 	split := len(in[committed]) > 0 && len(in[aborted]) > 0
-	fault := a.Past.Actions().Last(engine.IsFault)
+	fault := cause.LastFault(a.Past)
 	decision, voted := a.Past.Sent(Commit{}).First(nil), a.Past.Handled(RMPrepare{})
 	if t.status == aborted {
 		decision = a.Past.Sent(Abort{}).First(nil)
@@ -28,6 +33,12 @@ func answer(a *engine.Answer) {
 		a.Count("Last decision at", "–")
 	}
 
+	var unheard engine.Moment // keeps an RM's vote from the TM
+	for _, r := range rms {
+		if !a.Past.Handled(Prepared{}).First(func(m engine.Moment) bool { return m.Peer == r }).Happened() {
+			unheard = cmp.Or(unheard, cause.Apart(a.Past.Actions(), id, r))
+		}
+	}
 	chose, tally := a.Past.Handled(RMChooseToAbort{}).First(nil), engine.At(id).Row("tmPrepared")
 	switch {
 	case split:
@@ -44,13 +55,13 @@ func answer(a *engine.Answer) {
 		} else {
 			a.Explain("The TM has %, but the specification never resends a decision.", t.status.String())
 		}
-		a.BecauseOf(fault)
+		a.BecauseOf(cmp.Or(cause.Apart(a.Past.Actions(), r, id), cause.Of(a.Past, a.Past.Present(), r, id), fault))
 		a.Because(voted.First(func(m engine.Moment) bool { return m.Node == r }), "", "% prepares, which gives up its right to abort", r)
 		a.Because(decision, "", "The TM decides, but its message has not reached %", r)
 		a.Because(a.Past.Present(), engine.At(r).Row("actions"), "Only a message from the TM can end %'s wait", r)
 	case t.status == working && a.Member(id).Down:
 		a.Conclude(engine.Degraded, "No TM", "The transaction cannot commit without the TM")
-		a.BecauseOf(fault)
+		a.BecauseOf(cause.Outage(a.Past.Actions(), id))
 	case chose.Happened() && t.status != committed && !voted.First(func(m engine.Moment) bool { return m.Node == chose.Node }).Happened():
 		a.Conclude(engine.Good, "Consistent", "After % aborts, no RM can commit", chose.Node)
 		a.Explain("The TM may commit only with Prepared from every RM, and only its Commit lets an RM commit.")
@@ -72,13 +83,19 @@ func answer(a *engine.Answer) {
 			a.Because(a.Past.Handled(Prepared{}).Last(nil), tally, "The TM has Prepared from every RM")
 			a.Because(decision, "", "The TM commits, and sends Commit")
 		} else {
-			a.BecauseOf(fault)
+			a.BecauseOf(a.Past.Actions().Before(decision).Last(cause.IsFault))
 			a.Because(decision, "", "The TM aborts, which it may until it has committed")
 			a.Because(decision, engine.At(id).Row("actions"), "It sends Abort, and can never commit now")
 		}
 		if len(in[t.status]) > 0 {
 			a.Because(last, "", "% follows the decision", last.Node)
 		}
+	case unheard.Happened():
+		a.Conclude(engine.Degraded, "Waiting", "The TM cannot commit, because it cannot hear from every RM")
+		a.Explain("It has Prepared from % of % RMs, and may still abort.", t.prepared.count(), len(rms))
+		a.BecauseOf(unheard)
+		a.Because(a.Past.Handled(Prepared{}).Last(nil), tally, "The TM receives another Prepared")
+		a.Because(a.Past.Present(), engine.At(id).Row("actions"), "Commit stays disabled without the missing Prepared")
 	default:
 		a.Conclude(engine.Good, "Undecided", "The TM has not decided, and has Prepared from % of % RMs", t.prepared.count(), len(rms))
 		a.Explain("It may still abort, and so may any RM that has not prepared.")

@@ -85,6 +85,9 @@ func answer(a *engine.Answer) {
 	sets, actions := engine.AtName("copysets"), a.Past.Actions()
 	a.Because(a.Past.Sent(Place{}).First(nil), "", "The master spreads % chunks over %", p.Chunks, say.Count(len(plan.Sets), "copyset", "copysets"))
 	fault := actions.Last(func(m engine.Moment) bool {
+		if len(a.Lost) > 0 && !engine.Is("lose", "remove")(m) {
+			return false
+		}
 		return cause.IsFault(m) && (len(failed) == 0 || slices.Contains(hit, m.Node) || hit == nil && slices.Contains(failed, m.Node))
 	})
 	a.BecauseOf(actions.First(func(m engine.Moment) bool { return m.At == fault.At && cause.IsFault(m) }))

@@ -190,9 +190,17 @@ func explainLoss(s *storeanswer.Store) {
 	rival := s.Last(func(o engine.Op) bool {
 		return o.Out == any(Done{}) && key(o.In) == k && s.Response(o).Node != ack.Node && s.Response(o).Event < cmp.Or(discard, merged).Event
 	})
-	s.Explain("% acknowledged %'s % at %, and now has %.", ack.Node, op.Client, requestName(op), ack.At, now.describe())
+	if _, isPut := op.In.(Put); isPut && slices.Equal(now.values(), s.Values(op)) { // a later write has brought the value back
+		s.Explain("% acknowledged %'s % at %.", ack.Node, op.Client, requestName(op), ack.At)
+	} else {
+		s.Explain("% acknowledged %'s % at %, but now has %.", ack.Node, op.Client, requestName(op), ack.At, now.describe())
+	}
 	skew := s.Past.Actions().Before(ack).Last(engine.Is("skew"))
-	s.BecauseOf(cmp.Or(cause.Apart(s.Past.Actions().Before(ack), ack.Node, s.Response(rival).Node), skew))
+	if discard.Event == ack.Event {
+		s.BecauseOf(skew)
+	} else {
+		s.BecauseOf(cmp.Or(cause.Apart(s.Past.Actions().Before(ack), ack.Node, s.Response(rival).Node), skew))
+	}
 	becauseWrote(s, op, rival)
 	put, isPut := op.In.(Put)
 	switch {

@@ -45,6 +45,7 @@ func conclude(a *engine.Answer) {
 	s.CountFailed()
 
 	promotion := a.Past.Remembered(promotedTopic).Last(nil)
+	untested := cause.Lasting(a.Past.Actions().From(s.Clients.LastSuccess), cause.Inside(&a.Snapshot))
 	switch {
 	case len(a.Lost) > 0:
 		if promotion = fatalPromotion(s); s.LostInFailover(promotion) {
@@ -66,6 +67,11 @@ func conclude(a *engine.Answer) {
 		becausePromoted(s, promotion)
 		old := leaders[slices.IndexFunc(leaders, func(id engine.NodeID) bool { return id != newest.ID })]
 		s.Because(a.Past.Present(), engine.At(old), "% has not heard of the new epoch, so it has not stepped down", old)
+	case len(s.Down("client")) == len(a.OfRole("client")) && s.Clients.Acknowledged > 0 && untested.Happened():
+		s.Conclude(engine.Degraded, "No client", "No client is running, and no write has succeeded since %", cause.Noun(untested))
+		s.BecauseServed(s.Last(s.Writes))
+		s.BecauseOf(untested)
+		s.BecauseOf(s.Fault)
 	case len(leaders) == 1 && s.Clients.Acknowledged > 0:
 		explainService(s, leaders[0], promotion)
 	}
@@ -85,7 +91,7 @@ func failoverOf(s *storeanswer.Store, promotion engine.Moment) (decision, fault 
 	if !decision.Happened() {
 		return decision, s.FaultBefore(promotion)
 	}
-	return decision, cause.During(s.Past, engine.Moment{}, decision, cause.Subject(decision), decision.Node)
+	return decision, cause.Of(s.Past, decision, cause.Subject(decision), decision.Node)
 }
 
 func becauseFailover(s *storeanswer.Store, promotion engine.Moment) {

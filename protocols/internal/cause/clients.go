@@ -1,20 +1,21 @@
 package cause
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 )
 
-// Abandoned reports whether an operation is open only because its own client is paused, or has been down since the call.
+// Abandoned reports whether an operation is open only because its own client is not running, or has restarted since the call.
 func Abandoned(s *engine.Snapshot, op engine.Op) bool {
 	if op.Acknowledged() || op.Failed() {
 		return false
 	}
 	client := s.Member(op.Client)
-	return client.Outside && (client.Down || client.Paused || s.Past.Actions().From(s.Past.Called(op.ID)).First(func(m engine.Moment) bool {
+	return client.Outside && (client.Down || client.Paused) || s.Past.Actions().From(s.Past.Called(op.ID)).First(func(m engine.Moment) bool {
 		return m.Name == "restart" && m.Node == op.Client
-	}).Happened())
+	}).Happened()
 }
 
 // Clients is an [engine.Service] without the abandoned operations, and in which one client's outage counts although others are served.
@@ -41,7 +42,7 @@ func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) b
 		case slices.Contains(served, op.Client):
 		case op.Acknowledged():
 			served = append(served, op.Client)
-		case s.Since(s.Past.Called(op.ID)) >= window:
+		case s.Since(s.Past.Called(op.ID)) >= window || s.Impaired && isolated(s, op.Client):
 			overdue = op
 		default:
 			open = op
@@ -59,6 +60,11 @@ func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) b
 	return c
 }
 
+func isolated(s *engine.Snapshot, id engine.NodeID) bool {
+	m := Network(s.Past.Actions(), id)
+	return m.Name == "isolate" && m.Node == id && s.Member(id).Outside
+}
+
 func (c *Clients) stuckAt(s *engine.Snapshot, op engine.Op) {
 	c.Failing, c.Stuck, c.Fault = true, op, OfFailure(s, op)
 	if !op.Failed() {
@@ -66,14 +72,37 @@ func (c *Clients) stuckAt(s *engine.Snapshot, op engine.Op) {
 	}
 }
 
-// Stall makes an open operation count as an outage if a fault has left no message in flight, except to nodes that are not running. In a
-// protocol without timeouts no further event may follow, so the operation would never become overdue.
+// Stall makes an open operation count as an outage if a fault has left the network [Quiet]. In a protocol without timeouts no further
+// event may follow, so the operation would never become overdue.
 func (c *Clients) Stall(s *engine.Snapshot) {
-	arrives := func(e engine.Envelope) bool { return !s.Member(e.To).Paused && !s.Member(e.To).Down }
-	if !c.Failing && c.Stuck.ID != 0 && LastFault(s.Past).Happened() && !slices.ContainsFunc(s.Running.InFlight(), arrives) {
+	if !c.Failing && c.Stuck.ID != 0 && LastFault(s.Past).Happened() && Quiet(s) {
 		c.stuckAt(s, c.Stuck)
 	}
 }
+
+// ExplainWait adds three steps for a Stuck operation that is still open: the fault, the call, and the present.
+func (c *Clients) ExplainWait(a *engine.Answer) {
+	client := c.Stuck.Client
+	a.BecauseOf(c.Fault)
+	a.Because(a.Past.Called(c.Stuck.ID), "", "% starts a request", client)
+	a.Because(a.Past.Present(), engine.At(client), "% still has no response", client)
+}
+
+// Quiet reports whether no message can arrive until a fault is repaired.
+func Quiet(s *engine.Snapshot) bool {
+	return !slices.ContainsFunc(s.Running.InFlight(), func(e engine.Envelope) bool {
+		return Runs(s, e.To) && !Cut(s.Past.Actions(), e.From, e.To).Happened()
+	})
+}
+
+// Runs reports whether a node exists, and is neither down nor paused.
+func Runs(s *engine.Snapshot, id engine.NodeID) bool {
+	m := s.Member(id)
+	return m.ID != 0 && !m.Down && !m.Paused
+}
+
+// usualLatency is how long a healthy operation may take. One that a later fault hits was probably stuck already.
+const usualLatency = engine.Second
 
 // OfFailure returns the fault that best explains why an operation failed or is overdue.
 func OfFailure(s *engine.Snapshot, op engine.Op) engine.Moment {
@@ -84,5 +113,11 @@ func OfFailure(s *engine.Snapshot, op engine.Op) engine.Moment {
 		}
 	}
 	inside, ended := Inside(s, op.Client), s.Past.Returned(op.ID)
-	return Since(s.Past, worked, func(m engine.Moment) bool { return inside(m) && (!ended.Happened() || m.Event < ended.Event) })
+	before := func(m engine.Moment) bool { return inside(m) && (!ended.Happened() || m.Event < ended.Event) }
+	early := func(m engine.Moment) bool { return before(m) && Between(s.Past.Called(op.ID), m) < usualLatency }
+	fault := cmp.Or(Since(s.Past, worked, early), Since(s.Past, worked, before))
+	if Repair(s.Past.Actions(), fault).Happened() && isolated(s, op.Client) {
+		return Network(s.Past.Actions(), op.Client)
+	}
+	return fault
 }

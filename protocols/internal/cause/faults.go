@@ -128,9 +128,14 @@ func FirstCut(actions engine.Moments, a, b engine.NodeID) (first engine.Moment) 
 	return first
 }
 
-// Apart returns the fault that keeps a from getting a response from b: an outage of either, or a cut link.
-func Apart(actions engine.Moments, a, b engine.NodeID) engine.Moment {
-	return cmp.Or(Outage(actions, b), Cut(actions, a, b), Outage(actions, a))
+// Apart returns the fault that keeps a from getting a response from b: an outage of either, or a cut link. Of several, it is the first.
+func Apart(actions engine.Moments, a, b engine.NodeID) (first engine.Moment) {
+	for _, m := range [...]engine.Moment{Outage(actions, a), Outage(actions, b), FirstCut(actions, a, b)} {
+		if m.Happened() && (!first.Happened() || m.Event < first.Event) {
+			first = m
+		}
+	}
+	return first
 }
 
 // During returns the fault of some nodes, or of their links, that best explains what happened to them between two moments. That is one
@@ -147,13 +152,29 @@ func During(past engine.Past, from, to engine.Moment, ids ...engine.NodeID) engi
 	})
 }
 
+// Of is [During], from the start of the run.
+func Of(past engine.Past, effect engine.Moment, ids ...engine.NodeID) engine.Moment {
+	return During(past, engine.Moment{}, effect, ids...)
+}
+
 // Since returns the fault that best explains why something that worked at a moment no longer does: the first one after it, and
-// preferably one that lasts. If there is none, it is the last one before. It considers only the faults that match.
+// preferably one that lasts. If there is none, it is the last one before, or the last to end. It considers only those that match.
 func Since(past engine.Past, worked engine.Moment, match func(engine.Moment) bool) engine.Moment {
 	actions := past.Actions()
 	fault := func(m engine.Moment) bool { return IsFault(m) && match(m) }
 	lasting := func(m engine.Moment) bool { return fault(m) && lasts(actions, m) }
-	return cmp.Or(actions.From(worked).First(lasting), actions.From(worked).First(fault), actions.Last(lasting), actions.Last(fault))
+	if m := cmp.Or(actions.From(worked).First(lasting), actions.From(worked).First(fault), actions.Last(lasting)); m.Happened() {
+		return m
+	}
+	var last, ended engine.Moment
+	for _, m := range actions {
+		if fault(m) {
+			if end := cmp.Or(Repair(actions, m), m); end.Event >= ended.Event {
+				last, ended = m, end
+			}
+		}
+	}
+	return last
 }
 
 // Inside matches the actions that don't concern clients alone, unless they concern one of these.

@@ -173,7 +173,8 @@ func (s *Store) LostInFailover(promotion engine.Moment) bool {
 	} else {
 		s.Explain("% acknowledged %'s % at %, although % had taken over at %.", ack.Node, op.Client, s.Name(op), ack.At, promotion.Node, promotion.At)
 	}
-	s.BecauseOf(cmp.Or(cause.During(s.Past, engine.Moment{}, promotion, ack.Node), s.FaultBefore(promotion)))
+	cut := cause.Cut(s.Past.Actions().Before(ack), ack.Node, promotion.Node) // it kept the write from the successor
+	s.BecauseOf(cmp.Or(cut, cause.Of(s.Past, promotion, ack.Node), s.FaultBefore(promotion)))
 	s.Because(ack, "", "% acknowledges %'s %, which % does not have", ack.Node, op.Client, s.Name(op), promotion.Node)
 	s.Because(promotion, "", "% takes over without the write, and its log is now the one that counts", promotion.Node)
 	return true

@@ -201,12 +201,13 @@ func (s *Store) Unavailable(format string, args ...any) {
 	}
 	s.BecauseOf(fault)
 	s.Because(s.Past.Called(op.ID), "", "% starts its %", op.Client, s.Name(op))
+	access, known := s.Access(op)
 	switch ended := s.Past.Returned(op.ID); {
 	case !ended.Happened():
 		waited := s.Since(s.Past.Called(op.ID))
 		s.Explain("%'s % has been waiting for %.", op.Client, s.Name(op), waited)
 		s.Because(s.Past.Present(), engine.At(op.Client), "% still has no response after %", op.Client, waited)
-	case op.Unsure && !s.Writes(op):
+	case op.Unsure && known && access.Kind != engine.WriteAccess:
 		s.Because(ended, "", "The request fails")
 	case op.Unsure:
 		s.Because(ended, "", "The request fails, and % can't tell whether it took effect", op.Client)

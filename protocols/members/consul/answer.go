@@ -59,7 +59,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, a.Label, "% stays listed, because gossip has not declared it dead", cut.Node)
 		a.Explain("Other nodes can relay gossip probes around a cut link, but not an agent's health check results.")
 	}
-	lookups := a.Service(fleet.Patience, func(op engine.Op) bool { _, is := op.In.(fleet.Lookup); return is })
+	lookups := cause.Service(&a.Snapshot, fleet.Patience, func(op engine.Op) bool { _, is := op.In.(fleet.Lookup); return is })
 	a.Count("Failed lookups", "%", lookups.Failed).Noting("of %", lookups.Sent).When(lookups.Failed > 0, engine.Degraded)
 }
 

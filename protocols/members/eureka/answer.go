@@ -1,6 +1,8 @@
 package eureka
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/members/internal/discovery"
@@ -53,13 +55,13 @@ func answer(a *engine.Answer) {
 	r.Answer(a)
 	a.Count("Self-preservation", "%", len(preserving)).Noting("of % servers", len(a.OfRole("server"))).When(len(preserving) > 0, engine.Degraded)
 
-	fault := cause.LastFault(a.Past)
 	if a.Label != "" && a.Verdict == engine.Good && len(preserving) > 0 && len(preserving[0].expired()) > 0 {
 		n := preserving[0]
 		a.Detail, a.Why = "", nil
 		a.Conclude(engine.Degraded, "Self-preservation", "% misses renewals, but keeps the instances listed", n.ID)
 		a.Explain("Every caller's list is right, but % would not evict a dead instance either.", n.ID)
-		a.BecauseOf(fault)
+		began := a.Past.Remembered(memoPreserves).Last(func(m engine.Moment) bool { return m.Node == n.ID })
+		a.BecauseOf(cmp.Or(cause.Network(a.Past.Actions().Before(began), n.ID), a.Past.Actions().Before(began).Last(cause.IsFault)))
 		n.explainPreservation(a)
 		a.Because(a.Past.Present(), engine.At(n.ID), "% keeps its expired leases: % of %", n.ID, len(n.expired()), len(n.leases))
 	}

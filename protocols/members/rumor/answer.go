@@ -15,16 +15,13 @@ const (
 // answer says how many sites the rumor has reached, and at what cost.
 func answer(a *engine.Answer) {
 	var missed []engine.NodeID
-	sent, down := 0, 0
+	sent, down := len(a.Past.Sent(Push{}))+len(a.Past.Sent(News{})), 0
 	for i, id := range a.Running.IDs {
 		if m := a.Member(id); m.ID != 0 && !knows(a.Running, i) {
 			if missed = append(missed, id); m.Down {
 				down++
 			}
 		}
-	}
-	for _, s := range engine.Each[*site](&a.Global) {
-		sent += s.Sent
 	}
 	sites, infective, infections := len(a.Members), spreading(a.Running), a.Past.Remembered(memoInfected)
 	first, last, reached := infections.First(nil), infections.Last(nil), sites-len(missed)

@@ -1,6 +1,9 @@
 package swim
 
 import (
+	"cmp"
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -48,15 +51,21 @@ func deaths(past engine.Past) (all []death) {
 		if i := (incarnation{m.Text, m.N}); !seen[i] {
 			seen[i] = true
 			id := cause.Subject(m)
-			fault := cause.Silence(past.Actions().Before(m), id)
+			fault := cause.Outage(past.Actions().Before(m), id)
 			alive := !engine.Is("crash", "lose", "remove")(fault)
-			if !fault.Happened() { // it may have ended while the member was suspect
-				fault = cause.Silence(past.Actions().Before(firstSuspicion(past, m)), id)
+			if alive {
+				fault = cmp.Or(behind(past, cmp.Or(firstSuspicion(past, m), m)), fault)
 			}
 			all = append(all, death{id, m, fault, alive})
 		}
 	}
 	return all
+}
+
+// behind returns the fault that made a member's probe fail. It may have ended while the probe was in progress.
+func behind(past engine.Past, suspicion engine.Moment) engine.Moment {
+	id := cause.Subject(suspicion)
+	return cmp.Or(cause.Apart(past.Actions().Before(suspicion), suspicion.Node, id), cause.Of(past, suspicion, id, suspicion.Node))
 }
 
 func firstSuspicion(past engine.Past, declared engine.Moment) engine.Moment {
@@ -116,7 +125,7 @@ func answer(a *engine.Answer) {
 	case unlisted.wrong > 0 && d.alive:
 		a.Conclude(engine.Degraded, "False positive", "% is alive, but dead to % of % other members", d.member, unlisted.wrong, running-1)
 		a.Explain("A member that doesn't respond in time looks the same as one that has crashed.")
-		if d.fault.Happened() && !cause.Silence(a.Past.Actions(), d.member).Happened() {
+		if cause.Repair(a.Past.Actions(), d.fault).Happened() && !cause.Silence(a.Past.Actions(), d.member).Happened() {
 			a.Explain("The fault has ended, but no member probes one that it considers dead.")
 		}
 		d.explain(a)
@@ -124,8 +133,9 @@ func answer(a *engine.Answer) {
 	case unlisted.wrong > 0:
 		a.Conclude(engine.Degraded, "Joining", "% is running, but % of % other members don't list it", unlisted.member, unlisted.wrong, running-1)
 		a.Explain("A member that starts late knows only itself until it has synced with another.")
-		a.BecauseOf(fault)
-		a.BecauseOf(a.Past.Actions().Last(engine.Is("restart", "add")))
+		start := a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "add" || m.Name == "restart" && m.Node == unlisted.member })
+		a.BecauseOf(cause.Outage(a.Past.Actions().Before(start), unlisted.member))
+		a.BecauseOf(start)
 		a.Because(now, engine.At(unlisted.member), "The member lists have not converged")
 	case undetected.wrong > 0:
 		id := undetected.member
@@ -137,9 +147,7 @@ func answer(a *engine.Answer) {
 	case suspected.wrong > 0:
 		id := suspected.member
 		a.Conclude(engine.Degraded, "Suspected", "% is alive, but suspect to % of % other members", id, suspected.wrong, running-1)
-		silenced := cause.Silence(a.Past.Actions(), id)
-		a.BecauseOf(silenced)
-		explainSuspicion(a, id, silenced)
+		explainLastSuspicion(a, id, a.Past.Remembered(memoSuspected))
 		a.Because(now, engine.At(id), "% will be declared dead unless its refutation arrives in time", id)
 	case d.member != 0:
 		d.conclude(a)
@@ -203,22 +211,36 @@ func explainSuspicion(a *engine.Answer, id engine.NodeID, since engine.Moment) {
 	a.Because(m, "", "%'s probe of % gets no ack, so it gossips that % is suspect", m.Node, id, id)
 }
 
+// explainLastSuspicion adds the first suspicion of a member's last suspected incarnation, and its cause.
+func explainLastSuspicion(a *engine.Answer, id engine.NodeID, suspicions engine.Moments) {
+	if last := suspicions.Last(cause.About(id)); last.Happened() {
+		first := cmp.Or(firstSuspicion(a.Past, last), last)
+		a.BecauseOf(behind(a.Past, first))
+		explainSuspicion(a, id, first)
+	}
+}
+
 // concludeWithoutDeath describes a run in which nobody has been declared dead since the last fault.
 func concludeWithoutDeath(a *engine.Answer, fault engine.Moment) {
-	a.BecauseOf(fault)
 	refuted, relayed := a.Past.Remembered(memoRefuted).From(fault).First(nil), a.Past.Remembered(memoRelayed).From(fault)
 	switch {
+	case refuted.Happened() && slices.ContainsFunc(deaths(a.Past), func(d death) bool { return d.refutation(a).Event == refuted.Event }):
+		a.Conclude(engine.Good, "Rejoined", "% was declared dead, and is back in every member's list", refuted.Node)
+		explainLastSuspicion(a, refuted.Node, a.Past.Remembered(memoSuspected).Before(refuted))
+		a.Because(refuted, "", "% hears the news, and overrides it with incarnation %", refuted.Node, refuted.N)
 	case refuted.Happened():
 		a.Conclude(engine.Good, "Refuted", "% was suspected, and refuted it before it was declared dead", refuted.Node)
-		explainSuspicion(a, refuted.Node, fault)
+		explainLastSuspicion(a, refuted.Node, a.Past.Remembered(memoSuspected).Before(refuted))
 		a.Because(refuted, "", "% hears the suspicion, and overrides it with incarnation %", refuted.Node, refuted.N)
 	case len(relayed) > 0:
 		m := relayed[0]
 		a.Conclude(engine.Good, "Routed around", "% stays alive, because % can probe it through others", m.Text, m.Node)
 		a.Explain("% succeeded after a direct ping had failed.", say.Count(len(relayed), "indirect probe", "indirect probes"))
+		a.BecauseOf(behind(a.Past, m))
 		a.Because(m, "", "%'s ping to % times out, but another member relays an ack", m.Node, m.Text)
 	default:
 		a.Conclude(engine.Good, "Converged", "Every member lists exactly the running members")
+		a.BecauseOf(fault)
 		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 	}
 	if fault.Happened() {

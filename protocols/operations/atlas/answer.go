@@ -1,10 +1,12 @@
 package atlas
 
 import (
+	"cmp"
 	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -30,11 +32,11 @@ func answer(a *engine.Answer) {
 	for _, m := range engine.Each[*mirror](a.Running) {
 		mirrors, series = mirrors+1, max(series, len(m.store.Series))
 	}
-	cause := outageOf(a, fault)
-	fired := a.Past.Remembered(alertFired).From(cause).First(nil)
-	delay, detected := engine.Duration(fired.At-cause.At), cause.Happened() && fired.Happened()
-	if t.Failing() && cause.Happened() {
-		fault = cause
+	outage := outageOf(a, fault)
+	fired := a.Past.Remembered(alertFired).From(outage).First(nil)
+	delay, detected := engine.Duration(fired.At-outage.At), outage.Happened() && fired.Happened()
+	if t.Failing() && outage.Happened() {
+		fault = outage
 	}
 
 	t.CountSuccess(a, "Success rate")
@@ -49,14 +51,25 @@ func answer(a *engine.Answer) {
 	a.Count("Alerts firing", "%", firing).Noting("of %", say.Count(rules, "rule", "rules")).When(firing > 0, engine.Degraded)
 	a.Count("Time series", "%", series)
 	a.Count("Mirrors up", "%", mirrors).Noting("of %", len(a.OfRole("atlas"))).When(mirrors == 0, engine.Degraded)
+	alerts := engine.At(engine.ID('e', 1))
+	if mute := gap(a, "alert"); mute.Happened() && len(a.Past.Handled(Rule{})) > 0 && !gap(a, "publish").Happened() {
+		a.Conclude(engine.Degraded, "No alerting", "No rule is evaluated, so an outage would fire no alert")
+		a.BecauseOf(mute)
+		a.Because(a.Past.Sent(Signal{}).Last(nil), "", "The rules are evaluated for the last time so far")
+		a.Because(a.Past.Present(), alerts, "Atlas keeps receiving metrics, but nothing compares them with the rules")
+		t.Summarize(a)
+		return
+	}
 	if rules == 0 {
 		return
 	}
 
-	a.BecauseOf(fault)
-	publisher, alerts := a.Member(engine.ID('p', 1)), engine.At(engine.ID('e', 1))
-	switch blind := mirrors == 0 || publisher.Down || publisher.Paused; {
-	case blind:
+	blind := gap(a, "publish")
+	if blind.Happened() {
+		fault = blind
+	}
+	switch a.BecauseOf(fault); {
+	case blind.Happened():
 		a.Conclude(engine.Degraded, "Blind", "No metrics reach Atlas, so an outage would fire no alert")
 		a.Explain("A threshold is never exceeded by missing data.")
 		lost := a.Past.Sent(Publish{}).From(fault).First(func(m engine.Moment) bool { return m.Node.Letter() == 'i' })
@@ -64,7 +77,7 @@ func answer(a *engine.Answer) {
 		a.Because(a.Past.Present(), alerts, "The rules have no current data to compare")
 	case detected && (firing > 0 || t.Failing()):
 		a.Conclude(engine.Degraded, "Alert fired", "The alert fires % after the fault", delay)
-		if explainDelay(a, cause, fired, p.Step); firing == 0 {
+		if explainDelay(a, outage, fired, p.Step); firing == 0 {
 			a.Explain("It has since resolved, although requests still fail.")
 		}
 	case firing > 0:
@@ -74,7 +87,7 @@ func answer(a *engine.Answer) {
 		a.Because(a.Past.Present(), alerts, "The rule is still true")
 	case t.Failing():
 		explainSilence(a, fault, &t, alerts)
-	case detected && cause.Event == fault.Event:
+	case detected && outage.Event == fault.Event:
 		a.Conclude(engine.Good, "Resolved", "The alert fired % after the fault, and has resolved", delay)
 		a.Because(fired, "", "% fires, because %", fired.Node, fired.Text)
 		a.BecauseOf(serving.RepairOf(s, fault, serving.Of[Recover]))
@@ -96,12 +109,35 @@ func answer(a *engine.Answer) {
 	t.Summarize(a)
 }
 
+// gap returns a fault that keeps the node of a role from every mirror.
+func gap(a *engine.Answer, role string) (fault engine.Moment) {
+	for _, id := range a.OfRole(role) {
+		for _, mirror := range a.OfRole("atlas") {
+			m := cause.Apart(a.Past.Actions(), id, mirror)
+			if !m.Happened() {
+				return m
+			}
+			if m.Event > fault.Event {
+				fault = m
+			}
+		}
+	}
+	return fault
+}
+
 // outageOf returns the latest fault of the service itself. A later one in the metrics pipeline doesn't restart the clock.
 func outageOf(a *engine.Answer, fault engine.Moment) engine.Moment {
-	if fault.Node.Letter() == 'i' || fault.Name == "load" {
+	ofInstance := func(m engine.Moment) bool { return m.Node.Letter() == 'i' }
+	if lasting := cause.Lasting(a.Past.Actions(), ofInstance); lasting.Happened() && cause.Repair(a.Past.Actions(), fault).Happened() {
+		fault = lasting
+	}
+	if ofInstance(fault) { // a second fault of the same instance doesn't either
+		return cmp.Or(cause.Silence(a.Past.Actions().Before(fault), fault.Node), fault)
+	}
+	if fault.Name == "load" {
 		return fault
 	}
-	action := a.Past.Actions().Before(fault).Last(func(m engine.Moment) bool { return engine.IsFault(m) && m.Node.Letter() == 'i' })
+	action := a.Past.Actions().Before(fault).Last(func(m engine.Moment) bool { return cause.IsFault(m) && ofInstance(m) })
 	if command := a.Past.Handled(Fail{}).Last(nil); command.Event > action.Event {
 		return command
 	}

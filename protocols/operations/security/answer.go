@@ -3,6 +3,7 @@ package security
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -17,7 +18,7 @@ const (
 
 // answer says whether an attack got a payment made or a file written, or what stopped it.
 func answer(a *engine.Answer) {
-	transfers, payments := a.Service(2*a.Params.(Params).Retry, serving.Of[Transfer]), a.Past.Remembered(paymentMade)
+	transfers, payments := cause.Service(&a.Snapshot, 2*a.Params.(Params).Retry, serving.Of[Transfer]), a.Past.Remembered(paymentMade)
 	requested := map[string]bool{}
 	for op := range a.Recent(a.History.Count()) {
 		if name, is := transferOf(&op); is {
@@ -42,6 +43,11 @@ func answer(a *engine.Answer) {
 
 	attack, compile := a.Past.Remembered(attacked).Last(nil), a.Past.Handled(Compile{}).Last(nil)
 	stop, leak := a.Past.Remembered(stopped).From(attack).First(nil), a.Past.Handled(Leak{}).Last(nil)
+	obstacle := cause.Lasting(a.Past.Actions(), func(m engine.Moment) bool {
+		role := a.Member(m.Node).Role
+		onPath := role == "network" || role == "payments" || role == "gateway" && len(a.OfRole(role)) == 1
+		return onPath && engine.Is("crash", "lose", "pause", "isolate")(m)
+	})
 	switch {
 	case len(forged) > 0:
 		explainForgery(a, forged)
@@ -52,7 +58,15 @@ func answer(a *engine.Answer) {
 		a.Explain("The user has no permission to write it, but the gateway has.")
 		becauseCompiled(a, overwrites[0])
 		a.Because(overwrites[0], "", "% checks the gateway's permissions, and overwrites %", overwrites[0].Node, overwrites[0].Text)
-	case len(a.Lost) > 0 || transfers.Failing:
+	case len(a.Lost) > 0 || transfers.Failing && transfers.Stuck.Failed():
+	case transfers.Failing:
+		a.Conclude(engine.Degraded, "Waiting", "No attack has succeeded, but a transfer gets no response")
+		transfers.ExplainWait(a)
+	case obstacle.Happened():
+		a.Conclude(engine.Degraded, "Unavailable", "No attack has succeeded, but transfers can't get through")
+		a.BecauseOf(obstacle)
+		a.Because(payments.Last(nil), "", "% makes the last payment so far", payments.Last(nil).Node)
+		a.Because(a.Past.Present(), engine.At(obstacle.Node), "Every transfer needs the network, its gateway and the payment service")
 	case attack.Event > max(leak.Event, compile.Event) && stop.Happened():
 		a.Conclude(engine.Good, "Attack stopped", "The % request moves no money", attack.Text)
 		a.Explain("% stops it: %.", stop.Node, stop.Text)

@@ -1,6 +1,11 @@
 package snapshot
 
-import "quorumlab/protocols/engine"
+import (
+	"cmp"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
+)
 
 // The topics that a process remembers. N is the snapshot's number, except for balanceNoted, where it is the balance.
 const (
@@ -38,7 +43,7 @@ func answer(a *engine.Answer) {
 	a.Count("Processes done", "%", done).Noting("of %", count)
 
 	if naive {
-		explainNotes(a, total, all, wrong)
+		explainNotes(a, total, all, done, wrong)
 		return
 	}
 	current := func(m engine.Moment) bool { return m.N == int64(last) }
@@ -57,26 +62,49 @@ func answer(a *engine.Answer) {
 	switch {
 	case last == 0:
 		a.Conclude(engine.Good, "Running", "No snapshot has been taken yet")
-	case done < count && a.Since(start) >= patience:
-		a.Conclude(engine.Degraded, "Incomplete", "Only % of % processes have received all their markers", done, count)
+	case done < count && (a.Since(start) >= patience || obstacle(a, last).Happened()):
+		a.Conclude(engine.Degraded, "Incomplete", "The snapshot is waiting: % of % processes have all their markers", done, count)
+		a.BecauseOf(obstacle(a, last))
 	case done < count:
 		a.Conclude(engine.Good, "Recording", "The snapshot is in progress: % of % processes are done", done, count)
 	case wrong:
 		a.Conclude(engine.Broken, "Inconsistent", "The snapshot adds up to %, but the system holds %", dollars(total), dollars(all))
-		a.Explain("A transfer and a marker arrived in the wrong order, so the transfer was counted twice or not at all.")
+		if crash := a.Past.Actions().Before(end).Last(engine.Is("crash", "lose")); crash.Happened() {
+			a.Explain("% crashed, which the algorithm does not tolerate.", crash.Node)
+		} else {
+			a.Explain("A transfer and a marker arrived in the wrong order, so the transfer was counted twice or not at all.")
+		}
 		a.Because(end, engine.AtName("snapshot"), "The last marker arrives, and the total is %", dollars(total))
 	case total == all:
 		a.Conclude(engine.Good, "Consistent", "The snapshot finds all %: % in balances and % in flight", dollars(all), dollars(balances), dollars(inFlight))
 		a.Explain("It took %, and no process had to pause.", engine.Duration(end.At-start.At))
 		a.Because(end, engine.AtName("snapshot"), "% is the last to get all its markers, so the snapshot is complete", end.Node)
 	}
+	if fault := obstacle(a, last+1); a.Title != "" && a.Verdict == engine.Good && fault.Happened() {
+		a.Verdict = engine.Degraded
+		a.Explain("After %, a new snapshot could not finish.", cause.Noun(fault))
+	}
 	if a.Detail == "" {
 		a.Explain("The processes hold % in all, including what is in flight.", dollars(all))
 	}
 }
 
+// obstacle returns a fault that has stopped or cut off a process which is still waiting for a snapshot's markers.
+func obstacle(a *engine.Answer, snapshot int) engine.Moment {
+	for id, p := range engine.Each[*process](&a.Global) {
+		if own := p.local(snapshot); own == nil || !own.complete() {
+			for _, other := range a.Members {
+				if fault := cmp.Or(cause.Outage(a.Past.Actions(), id), cause.Cut(a.Past.Actions(), id, other.ID)); fault.Happened() {
+					return fault
+				}
+			}
+		}
+	}
+	return engine.Moment{}
+}
+
 // explainNotes covers balances that were recorded without markers.
-func explainNotes(a *engine.Answer, total, all int, wrong bool) {
+func explainNotes(a *engine.Answer, total, all, done int, wrong bool) {
 	notes := a.Past.Remembered(balanceNoted)
 	notes = notes[max(0, len(notes)-len(a.Members)):]
 	first, last := notes.First(nil), notes.Last(nil)
@@ -95,6 +123,9 @@ func explainNotes(a *engine.Answer, total, all int, wrong bool) {
 	case fewest == most && total == all:
 		a.Conclude(engine.Good, "Lucky", "The balances happen to add up to %", dollars(all))
 		a.Explain("Without markers, money in flight would have been missed.")
+	case done < len(a.Members) && cause.LastFault(a.Past).Happened():
+		a.Conclude(engine.Degraded, "Incomplete", "A balance is on record for only % of % processes", done, len(a.Members))
+		a.BecauseOf(cause.LastFault(a.Past))
 	default:
 		return
 	}

@@ -1,10 +1,12 @@
 package stack
 
 import (
+	"cmp"
 	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -23,7 +25,7 @@ const overdue = 5 * engine.Second
 // answer says whether confirmed orders are safe, whether pages are current, and whether shoppers are served.
 func answer(a *engine.Answer) {
 	fault := serving.LastFault(&a.Snapshot)
-	t, orders := serving.Measure(&a.Snapshot, fault, overdue, func(engine.Op) bool { return true }), a.Service(overdue, serving.Of[Order])
+	t, orders := serving.Measure(&a.Snapshot, fault, overdue, everything), cause.Service(&a.Snapshot, overdue, serving.Of[Order])
 	stuck := len(a.Waiting) > 0 && a.Since(a.Past.Returned(a.Waiting[0].Op)) >= overdue
 	failing := t.Failing() || orders.Failing
 	if c := a.Count("Orders confirmed", "%", orders.Acknowledged).Noting("of %", orders.Sent); stuck {
@@ -44,9 +46,12 @@ func answer(a *engine.Answer) {
 		if !t.Failing() {
 			a.Title = "No confirmed order is lost, but new orders are not confirmed"
 		}
+		if fault.Name != "load" {
+			fault = cmp.Or(orders.Fault, cause.Since(a.Past, t.LastSuccess, cause.Inside(&a.Snapshot)))
+		}
 		a.BecauseOf(fault)
 		becauseTookOver(a, takeover)
-		a.Because(t.FirstFailure, "", "A request has nowhere else to go, and fails")
+		a.Because(serving.Measure(&a.Snapshot, fault, overdue, everything).FirstFailure, "", "A request has nowhere else to go, and fails")
 		a.Because(a.Past.Present(), engine.At(a.OfRole("visitors")[0]), "Requests are still waiting or failing")
 	case stuck:
 		explainQueue(a, fault, takeover)
@@ -57,13 +62,17 @@ func answer(a *engine.Answer) {
 		if m := a.Member(fault.Node); m.Down {
 			a.Conclude(engine.Good, "Still serving", "The shop works without %, and has every confirmed order", m.ID)
 		}
-		a.Explain("% failed, and the slowest took %.", say.Count(t.FailedSince, "request", "requests"), t.Slowest)
-		a.BecauseOf(fault)
-		skip := a.Past.Remembered(skipped).From(fault).First(nil)
+		if t.FailedSince == 0 {
+			a.Explain("No request failed%, and the slowest took %.", since(t), t.Slowest)
+		} else {
+			a.Explain("% failed%, and the slowest took %.", say.Count(t.FailedSince, "request", "requests"), since(t), t.Slowest)
+		}
+		a.BecauseOf(cmp.Or(takeoverFault(a, takeover), fault))
+		skip := a.Past.Remembered(skipped).From(fault).First(cause.About(fault.Node))
 		if becauseTookOver(a, takeover); !takeover.Happened() {
 			a.Because(skip, "", "A request to % times out, so % skips it and tries elsewhere", skip.Text, skip.Node)
 		}
-		a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))
+		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 		if len(a.Why) < 2 {
 			stored := a.Past.Remembered(orderStored).Last(nil)
 			a.Because(stored, "", "% stores order %", stored.Node, orderName(stored.Text))
@@ -72,6 +81,21 @@ func answer(a *engine.Answer) {
 		a.Because(t.LastSuccess, "", "Requests succeed")
 	}
 	t.Summarize(a)
+}
+
+func everything(engine.Op) bool { return true }
+
+func since(t serving.Traffic) string {
+	if t.FailedSince < t.Failed {
+		return " after the last fault"
+	}
+	return ""
+}
+
+// takeoverFault returns the fault that kept the primary's heartbeats from the database that took over.
+func takeoverFault(a *engine.Answer, takeover engine.Moment) engine.Moment {
+	old := a.Past.Remembered(orderStored).Before(takeover).Last(func(m engine.Moment) bool { return m.Node != takeover.Node })
+	return cause.Of(a.Past, takeover, old.Node, takeover.Node)
 }
 
 func becauseTookOver(a *engine.Answer, m engine.Moment) {
@@ -99,14 +123,14 @@ func explainLoss(a *engine.Answer) {
 	a.Conclude(engine.Broken, "Orders lost", "% lost", say.Count(len(a.Lost), "confirmed order was", "confirmed orders were"))
 	if !stored.Happened() || !takeover.Happened() {
 		a.Because(a.Past.Returned(op), "", "Order % is confirmed", orderName(label))
-		a.BecauseOf(a.Past.Actions().Last(engine.IsFault))
+		a.BecauseOf(cmp.Or(a.Past.Actions().From(a.Past.Called(op)).Last(engine.Is("lose", "remove")), cause.LastFault(a.Past)))
 		a.Because(a.Onset(), "", "No machine has the order any more")
 		return
 	}
 	a.Title += " in the failover"
 	a.Explain("% stored order %, but had not replicated it to %.", stored.Node, orderName(label), takeover.Node)
 	a.Because(stored, "", "% stores order %, and acknowledges it before % has it", stored.Node, orderName(label), takeover.Node)
-	a.BecauseOf(a.Past.Actions().Before(takeover).Last(engine.IsFault))
+	a.BecauseOf(takeoverFault(a, takeover))
 	a.Because(takeover, "", "% takes over as primary without that order", takeover.Node)
 }
 
@@ -118,7 +142,9 @@ func explainQueue(a *engine.Answer, fault, takeover engine.Moment) {
 	case len(leader.waiting) > 0:
 		a.Explain("% waits for a replica to copy each order, and none responds.", leader.ID)
 	}
-	a.BecauseOf(fault)
+	a.BecauseOf(cmp.Or(cause.Since(a.Past, a.Past.Remembered(orderStored).Last(nil), func(m engine.Moment) bool {
+		return m.Node.Letter() == stores || m.Node.Letter() == queues
+	}), fault))
 	becauseTookOver(a, takeover)
 	queue, op := engine.At(engine.ID(queues, 1)), a.Waiting[0].Op
 	a.Because(a.Past.Returned(op), queue, "The queue confirms order % by itself", orderName(labelOf(a, op)))

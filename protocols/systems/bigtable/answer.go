@@ -1,6 +1,8 @@
 package bigtable
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -15,7 +17,7 @@ const (
 
 // answer says whether acknowledged writes survived, and how long their tablets were unavailable.
 func answer(a *engine.Answer) {
-	service := a.Service(3*a.Params.(Params).Retry, nil)
+	service := cause.Service(&a.Snapshot, 3*a.Params.(Params).Retry, nil)
 	loads, replayed, tables := a.Past.Remembered(memoLoaded), int64(0), 0
 	for _, m := range loads {
 		replayed += m.N
@@ -53,7 +55,7 @@ func answer(a *engine.Answer) {
 		a.Because(now, engine.AtName("Tablet servers"), "No tablet server can renew its lease")
 	case service.Failing || unserved != "" && fault.Happened():
 		a.Conclude(engine.Degraded, "Unavailable", "No write is lost, but operations fail or wait")
-		a.BecauseOf(fault)
+		a.BecauseOf(cmp.Or(service.Fault, fault))
 		explainUnlock()
 		if unserved == "" {
 			a.Because(now, engine.AtName("Tablet servers"), "Every tablet has a server, but not every request gets through")
@@ -72,6 +74,8 @@ func answer(a *engine.Answer) {
 		a.Because(written, "", "GFS stores the result, and the log before it is no longer needed")
 		a.Because(now, engine.At(major.Node), "Later writes go to a new memtable")
 	case fault.Happened() && loaded.Happened():
+		unlocked = a.Past.Remembered(memoUnlocked).Before(loaded).Last(nil)
+		fault = cmp.Or(cause.Of(a.Past, unlocked, cause.Subject(unlocked), unlocked.Node), fault)
 		a.Conclude(engine.Good, "Recovered", "% rebuilt the memtable from the commit log, and no write was lost", loaded.Node)
 		if loaded.N == 0 {
 			a.Conclude(engine.Good, "Recovered", "% took over tablet “%”, whose writes were all in SSTables", loaded.Node, spans[loaded.Text])
@@ -106,7 +110,7 @@ func answer(a *engine.Answer) {
 // longestWait is the worst of the clients' longest waits, because each may use a different tablet.
 func longestWait(a *engine.Answer) (longest engine.Duration) {
 	for _, id := range a.OfRole("client") {
-		longest = max(longest, a.Service(engine.Second, func(op engine.Op) bool { return op.Client == id }).LongestWait)
+		longest = max(longest, cause.Service(&a.Snapshot, engine.Second, func(op engine.Op) bool { return op.Client == id }).LongestWait)
 	}
 	return longest
 }

@@ -1,9 +1,11 @@
 package chubby
 
 import (
+	"cmp"
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
 )
 
@@ -62,10 +64,14 @@ func answer(a *engine.Answer) {
 		explainStuckLock(a, stuck)
 	case blockedClient(a) != 0:
 		id := blockedClient(a)
+		fault = cmp.Or(blocker(a, id), fault)
+		granted = a.Past.Remembered(memoGranted).From(fault).Last(nil)
 		a.Conclude(engine.Degraded, "Blocked", "% gets no response, so its work is blocked", id)
-		a.BecauseOf(fault)
-		explainJeopardy(a, fault, id)
-		if a.Member(id).Status.Name == "jeopardy" && !a.Params.(Params).IgnoresJeopardy && granted.Happened() && cause.Subject(granted) != id {
+		if a.BecauseOf(fault); a.Member(fault.Node).Role != "server" {
+			explainJeopardy(a, fault, id)
+		}
+		holds := granted.Happened() && master.cell.Locks.Lock(lockIn(granted)).Holder == cause.Subject(granted)
+		if a.Member(id).Status.Name == "jeopardy" && !a.Params.(Params).IgnoresJeopardy && holds && cause.Subject(granted) != id {
 			a.Conclude(engine.Degraded, "Blocked", "% stopped when its lease ran out, and % now has the lock", id, cause.Subject(granted))
 			a.Because(granted, engine.AtName("namespace"), "% grants the lock to %", granted.Node, cause.Subject(granted))
 		}
@@ -76,7 +82,8 @@ func answer(a *engine.Answer) {
 		a.Explain("Each write carries a sequencer with the lock's generation, which serves as a fencing token.")
 		explainHandover(a, m)
 		a.Because(m, "", "%'s write arrives with the stale generation %, and % rejects it", cause.Subject(m), m.N, m.Node)
-	case fault.Happened() && granted.N > 1:
+	case fault.Happened() && granted.N > 1 && holderFault(a, granted).Happened():
+		fault = holderFault(a, granted)
 		a.Conclude(engine.Good, "Handed over", "The lock passed to % % after %", cause.Subject(granted),
 			cause.Between(fault, granted), cause.Noun(fault))
 		a.Explain("No write was accepted after a later holder's.")
@@ -87,6 +94,8 @@ func answer(a *engine.Answer) {
 		}
 		explainGrant(a, granted)
 	case fault.Happened() && elected.Happened():
+		old := a.Past.Remembered(memoElected).Before(elected).Last(nil)
+		fault = cmp.Or(cause.During(a.Past, old, elected, old.Node), a.Past.Actions().Before(elected).Last(ofReplica(a)), fault)
 		a.Conclude(engine.Good, "Failed over", "% became the master % after %", elected.Node, cause.Between(fault, elected), cause.Noun(fault))
 		a.BecauseOf(fault)
 		a.Because(elected, "", "% takes over the sessions and locks, and gives each session a full lease", elected.Node)
@@ -104,6 +113,37 @@ func answer(a *engine.Answer) {
 			a.Because(now, engine.AtName("namespace"), "% is the master, and serves the locks", master.ID)
 		}
 	}
+}
+
+func ofReplica(a *engine.Answer) func(engine.Moment) bool {
+	return func(m engine.Moment) bool {
+		return cause.IsFault(m) && (m.Name == "partition" || a.Member(m.Node).Role == "replica")
+	}
+}
+
+// holderFault returns the fault that cost a lock's previous holder its session, if that is how the lock came to be granted.
+func holderFault(a *engine.Answer, granted engine.Moment) engine.Moment {
+	previous := a.Past.Remembered(memoGranted).Before(granted).Last(func(m engine.Moment) bool { return lockIn(m) == lockIn(granted) })
+	id := cause.Subject(previous)
+	expired := a.Past.Remembered(memoExpired).From(previous).First(func(m engine.Moment) bool { return atMaster(m) && of(id)(m) })
+	if expired.Event > granted.Event {
+		return engine.Moment{}
+	}
+	return cause.During(a.Past, previous, expired, id)
+}
+
+// blocker returns the fault that keeps a client from its file server, or else from the cell.
+func blocker(a *engine.Answer, id engine.NodeID) engine.Moment {
+	actions := a.Past.Actions()
+	if fault := cause.Silence(actions, id); fault.Happened() {
+		return fault
+	}
+	for _, server := range a.OfRole("server") {
+		if fault := cause.Silence(actions, server); fault.Happened() && a.Member(id).Status.Name != "jeopardy" {
+			return fault
+		}
+	}
+	return cause.Lasting(actions, ofReplica(a))
 }
 
 func expiredSessions(a *engine.Answer) int {
@@ -144,7 +184,7 @@ func stuckLock(a *engine.Answer) string {
 // a lock doesn't count.
 func blockedClient(a *engine.Answer) engine.NodeID {
 	for id, c := range engine.Each[*client](a.Running) {
-		overdue := c.task.Op != 0 && a.Since(a.Past.Called(c.task.Op)) > c.Params.Work+3*c.Params.Timeout
+		overdue := c.task.Op != 0 && !a.Member(id).Paused && a.Since(a.Past.Called(c.task.Op)) > c.Params.Work+3*c.Params.Timeout
 		if c.state == jeopardy || overdue && (c.state == opening || c.task.Do != acquire && (c.task.Do != write || c.task.Sent)) {
 			return id
 		}
@@ -203,7 +243,9 @@ func explainHandover(a *engine.Answer, write engine.Moment) {
 func explainNoMaster(a *engine.Answer, fault engine.Moment) {
 	running := a.Select(func(m engine.Member) bool { return m.Role == "replica" && !m.Down && !m.Paused })
 	a.Conclude(engine.Degraded, "No master", "Without a master, clients work only until their leases run out")
-	a.Explain("% of % replicas are running. No lock can change hands.", len(running), len(a.OfRole("replica")))
+	a.Explain("With % of % running, no lock can change hands.", len(running), say.Count(len(a.OfRole("replica")), "replica", "replicas"))
+	old := a.Past.Remembered(memoElected).Last(nil)
+	fault = cmp.Or(cause.Silence(a.Past.Actions(), old.Node), cause.Lasting(a.Past.Actions(), ofReplica(a)), fault)
 	a.BecauseOf(fault)
 	explainJeopardy(a, fault, 0)
 	expired := a.Past.Remembered(memoExpired).From(fault).First(func(m engine.Moment) bool { return !atMaster(m) })
@@ -220,11 +262,12 @@ func explainStuckLock(a *engine.Answer, lock string) {
 		a.Because(now, engine.AtName("namespace"), "The master can't tell a dead client from a slow one, so it waits")
 		return
 	}
-	expired := a.Past.Remembered(memoExpired).Last(atMaster)
+	holder := cause.Subject(a.Past.Remembered(memoGranted).Last(func(m engine.Moment) bool { return lockIn(m) == lock }))
+	expired := a.Past.Remembered(memoExpired).Last(func(m engine.Moment) bool { return atMaster(m) && of(holder)(m) })
 	a.Conclude(engine.Degraded, "Lock-delay", "No client can take the lock until its lock-delay has passed")
 	a.Explain("The delay gives the failed holder's last writes time to arrive.")
 	explainLateWrite(a, expired)
-	a.BecauseOf(cause.Silence(a.Past.Actions().Before(expired), cause.Subject(expired)))
+	a.BecauseOf(cause.Of(a.Past, expired, holder))
 	explainExpiry(a, expired)
 	a.Because(now, engine.AtName("namespace"), "The lock stays unavailable for % after that", k.Delay)
 }

@@ -17,7 +17,7 @@ const (
 // answer says whether the log has each operation once, and whether the read models keep up.
 func answer(a *engine.Answer) {
 	events := logOf(a.Running)
-	service := a.Service(3*a.Params.(Params).Retry, func(op engine.Op) bool { return !op.Refused() })
+	service := cause.Service(&a.Snapshot, 3*a.Params.(Params).Retry, func(op engine.Op) bool { return !op.Refused() })
 	conflicts, rebuilt := a.Past.Remembered(memoConflict), a.Past.Remembered(memoRebuilt).Last(nil)
 	balance, overdrawn := 0, 0
 	for version, e := range events {
@@ -45,7 +45,11 @@ func answer(a *engine.Answer) {
 	case overdrawn > 0:
 		e := events[overdrawn]
 		a.Conclude(engine.Broken, "Overdrawn", "%'s withdrawal took the balance to %", e.Name.Client, dollars(fold(events[:overdrawn+1]).Balance))
-		explainRace(a, events, e.Name.Client, overdrawn-1)
+		rival := overdrawn - 1
+		for rival > 0 && events[rival].Amount >= 0 {
+			rival--
+		}
+		explainRace(a, events, e.Name.Client, rival)
 		a.Because(appended(a, overdrawn), "", "The store appends %'s event too, without checking the version that it read", e.Name.Client)
 	case len(a.Violations) > 0:
 	case len(stores) > 0:
@@ -53,20 +57,20 @@ func answer(a *engine.Answer) {
 		outage := cause.Outage(a.Past.Actions(), stores[0])
 		a.BecauseOf(outage)
 		timeout := a.Past.Handled(retry{}).From(outage).First(nil)
-		a.Because(timeout, "", "%'s request to the store times out, and it keeps retrying", timeout.Node)
+		a.Because(timeout, "", "%'s request times out, and it keeps retrying", timeout.Node)
 		if query := a.Past.Handled(Query{}).From(outage).First(nil); query.Happened() {
 			a.Because(query, "", "% still answers %'s query from its read model", query.Node, query.Peer)
 		}
 		a.Because(now, engine.At(stores[0]), "Every command waits for the store")
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Waiting", "An operation gets no response, but none is counted twice")
-		a.BecauseOf(fault)
-		timeout := a.Past.Handled(retry{}).From(fault).Last(nil)
+		a.BecauseOf(service.Fault)
+		timeout := a.Past.Handled(retry{}).From(service.Fault).Last(func(m engine.Moment) bool { return m.Node == service.Stuck.Client })
 		a.Because(timeout, "", "%'s request times out, and it retries", timeout.Node)
 		a.Because(now, "", "The operation is still open")
 	case ignored.Event > max(conflict.Event, rebuilt.Event):
 		a.Conclude(engine.Good, "Deduplicated", "The store recognized the retry, and counted the operation once")
-		a.BecauseOf(fault)
+		a.BecauseOf(cause.During(a.Past, appended(a, int(ignored.N)), ignored, ignored.Node))
 		a.Because(appended(a, int(ignored.N)), "", "The store appends version %, but the client gets no acknowledgment in time", ignored.N)
 		a.Because(ignored, "", "The retry has the same event ID, so the store only acknowledges it again")
 	case conflict.Event > rebuilt.Event && int(conflict.N) < len(events):
@@ -113,7 +117,7 @@ func answer(a *engine.Answer) {
 
 // longestWait returns the longest wait of the queries, or of the other operations.
 func longestWait(a *engine.Answer, queries bool) engine.Duration {
-	return a.Service(engine.Second, func(op engine.Op) bool {
+	return cause.Service(&a.Snapshot, engine.Second, func(op engine.Op) bool {
 		_, query := op.In.(Balance)
 		return query == queries && !op.Refused()
 	}).LongestWait
@@ -148,7 +152,7 @@ func explainDuplicate(a *engine.Answer, events []Event, second int) {
 		a.Explain("One % of % is in the log as version %, and again as %.", what, dollars(e.Amount), first, second)
 	}
 	a.Explain("The store can recognize a retry only by its event ID.")
-	a.BecauseOf(a.Past.Actions().Before(again).Last(engine.IsFault))
+	a.BecauseOf(cause.During(a.Past, original, again, e.Name.Client, again.Node))
 	a.Because(original, "", "The store appends %'s % as version %", e.Name.Client, what, first)
 	timeout := a.Past.Handled(retry{}).Before(again).Last(func(m engine.Moment) bool { return m.Node == e.Name.Client })
 	a.Because(timeout, "", "% gets no acknowledgment, and retries with a new event ID", e.Name.Client)

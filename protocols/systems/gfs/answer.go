@@ -1,6 +1,8 @@
 package gfs
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -18,7 +20,7 @@ const (
 // answer says whether each record is in the file once, and whether clients can append.
 func answer(a *engine.Answer) {
 	p := a.Params.(Params)
-	service, short := a.Service(3*p.Timeout, nil), underReplicated(&a.Snapshot)
+	service, short := cause.Service(&a.Snapshot, 3*p.Timeout, nil), underReplicated(&a.Snapshot)
 	a.CountDuplicated("Duplicate records")
 	a.Count("Failed operations", "%", service.Failed).Noting("of %", service.Sent).When(service.Failed > 0, engine.Degraded)
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
@@ -35,8 +37,8 @@ func answer(a *engine.Answer) {
 	case len(masters) > 0:
 		a.Conclude(engine.Degraded, "No master", "Without the master, appends stop when a lease or a chunk runs out")
 		a.Explain("Data bypasses the master, but only it can extend a lease or add a chunk.")
-		a.BecauseOf(cause.Outage(a.Past.Actions(), masters[0]))
-		if service.LastSuccess.Event > fault.Event {
+		fault = cause.Outage(a.Past.Actions(), masters[0])
+		if a.BecauseOf(fault); service.LastSuccess.Event > fault.Event {
 			a.Because(service.LastSuccess, "", "%'s last successful operation uses its cached chunk locations", service.LastSuccess.Node)
 		} else {
 			a.Because(service.LastSuccess, "", "%'s last operation succeeds", service.LastSuccess.Node)
@@ -47,6 +49,7 @@ func answer(a *engine.Answer) {
 		if n := len(a.FailedButApplied); n > 0 {
 			a.Explain("% in the file although the client got an error.", say.Count(n, "write is", "writes are"))
 		}
+		fault = service.Fault
 		a.BecauseOf(fault)
 		if failed := a.Past.Remembered(memoFailed).From(fault).First(nil); failed.Happened() {
 			explainFailure(a, failed)
@@ -54,11 +57,14 @@ func answer(a *engine.Answer) {
 			timeout := a.Past.Handled(retry{}).From(fault).Last(nil)
 			a.Because(timeout, "", "%'s request times out", timeout.Node)
 		}
-		a.Because(service.LastFailure, "", "% gives up after its last attempt", service.LastFailure.Node)
+		if m := service.LastFailure; m.Event > fault.Event {
+			a.Because(m, "", "% gives up after its last attempt", m.Node)
+		}
 		a.Because(now, engine.AtName("Chunkservers"), "A mutation needs a primary with a lease, and every replica's confirmation")
 	case short > 0:
 		a.Conclude(engine.Degraded, "Under-replicated", "% fewer than % running replicas", say.Count(short, "chunk has", "chunks have"), p.Replicas)
-		if fault.Happened() && service.LastSuccess.Event > fault.Event {
+		recovered := fault.Happened() && service.LastSuccess.Event > fault.Event
+		if fault = cmp.Or(cause.Since(a.Past, a.Past.Remembered(memoCloned).Last(nil), ofChunkserver), fault); recovered {
 			a.Explain("%.", a.Title)
 			a.Conclude(engine.Degraded, a.Label, "Clients waited up to %, and can write again", waitSince(a, fault))
 		}
@@ -66,7 +72,7 @@ func answer(a *engine.Answer) {
 		a.Because(now, engine.AtName("Chunkservers"), "The missing replicas stay missing until the master re-replicates them")
 	case len(cloned) > 0:
 		a.Conclude(engine.Good, "Re-replicated", "The master cloned %, and none is short of replicas", say.Count(len(cloned), "chunk", "chunks"))
-		explainFault(a, fault)
+		explainFault(a, a.Past.Actions().Before(cloned[0]).Last(ofChunkserver))
 		a.Because(cloned[0], "", "% has chunk % copied from a surviving replica", cloned[0].Node, cloned[0].N)
 	case fault.Happened() && service.LastSuccess.Event > fault.Event:
 		a.Conclude(engine.Good, "Serving", "Operations succeed, and no record is duplicated")
@@ -81,13 +87,16 @@ func answer(a *engine.Answer) {
 	}
 }
 
-// underReplicated counts the chunks that have fewer running, up-to-date replicas than they should.
+func ofChunkserver(m engine.Moment) bool { return cause.IsFault(m) && m.Node.Letter() == 's' }
+
+// underReplicated counts the chunks that have fewer running, up-to-date replicas than they should. A master that is down still shows
+// which replicas it knew.
 func underReplicated(s *engine.Snapshot) (chunks int) {
-	for _, m := range engine.Each[*master](s.Running) {
+	for _, m := range engine.Each[*master](&s.Global) {
 		for k := range m.chunks {
 			running := 0
 			for _, id := range m.chunks[k].has {
-				if server := s.Member(id); server.ID != 0 && !server.Down {
+				if cause.Runs(s, id) {
 					running++
 				}
 			}
@@ -127,8 +136,10 @@ func explainDuplicate(a *engine.Answer) {
 	first, last := written.First(own), written.Last(own)
 	a.Conclude(engine.Broken, "Duplicated", "Record % was appended once, but is in the file more than once", record.Text)
 	a.Explain("Record append is at least once: a retry gets a new offset, and readers must skip the duplicates.")
-	a.BecauseOf(a.Past.Actions().Before(last).Last(engine.IsFault))
+	failed := a.Past.Remembered(memoFailed).Before(last).First(own)
+	lost := cmp.Or(failed, last) // by then, the first attempt had gone wrong
+	a.BecauseOf(cmp.Or(cause.During(a.Past, first, lost, first.Node, op.Client), a.Past.Actions().Before(lost).Last(ofChunkserver)))
 	a.Because(first, "", "The primary % writes record %, and forwards it to the secondaries", first.Node, record.Text)
-	explainFailure(a, a.Past.Remembered(memoFailed).Before(last).First(own))
+	explainFailure(a, failed)
 	a.Because(last, "", "% retries, and % writes record % again at a new offset", op.Client, last.Node, record.Text)
 }

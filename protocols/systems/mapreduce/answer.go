@@ -1,6 +1,7 @@
 package mapreduce
 
 import (
+	"cmp"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -57,15 +58,16 @@ func answer(a *engine.Answer) {
 
 	fault, now := cause.LastFault(a.Past), a.Past.Present()
 	essential := a.Select(func(m engine.Member) bool { return m.Role != "worker" && (m.Down || m.Paused) })
-	a.BecauseOf(fault)
 	switch failure := failures.From(fault).First(func(m engine.Moment) bool { return m.N > 0 }); {
 	case len(a.Lost)+len(a.Duplicated)+len(a.Violations) > 0:
 	case len(essential) > 0:
 		a.Conclude(engine.Degraded, "Stalled", "No job can finish while % is not running", essential[0])
+		a.BecauseOf(cause.Outage(a.Past.Actions(), essential[0]))
 		a.Because(now, engine.At(essential[0]), "Only workers can be replaced")
 	case s.worker != 0:
 		a.Conclude(engine.Degraded, "Straggler", "One slow worker, %, held up the whole job for %", s.worker, s.wait)
 		a.Explain("A phase ends only with its last task, and no other worker was given a copy of it.")
+		a.BecauseOf(a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "slow" && m.Node == s.worker }))
 		a.Because(s.alone, engine.At(s.worker), "Every other task of the phase is complete, and % is still running %", s.worker, s.task)
 		if s.ended.Happened() && running.Event > s.ended.Event {
 			s.task += " of an earlier job"
@@ -74,6 +76,8 @@ func answer(a *engine.Answer) {
 		a.Because(now, engine.At(s.worker), "% still answers pings, so the master keeps giving it tasks", s.worker)
 	case fault.Happened() && running.Happened() && (finished.Event < fault.Event || a.Since(running) > 3*longestFinished):
 		a.Conclude(engine.Degraded, "Unfinished", "The job is still running after %", a.Since(running))
+		fault = cause.Since(a.Past, finished, cause.Inside(&a.Snapshot, running.Node))
+		a.BecauseOf(fault)
 		explainFailure(a, failure)
 		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 		j := jobOf(a.Running)
@@ -81,8 +85,16 @@ func answer(a *engine.Answer) {
 	case fault.Happened() && finished.Event > fault.Event:
 		done := firstFinish(a, fault)
 		backup := backups.From(fault).First(nil)
-		switch {
-		case failure.Happened():
+		reexecuted := failure.Happened() && finished.Event > failure.Event
+		if reexecuted {
+			fault = cmp.Or(cause.Of(a.Past, failure, cause.Subject(failure), failure.Node), fault)
+		}
+		switch a.BecauseOf(fault); {
+		case failure.Happened() && !reexecuted:
+			a.Conclude(engine.Good, "Re-executing", "% went silent, and the job continues without it", cause.Subject(failure))
+			explainFailure(a, failure)
+			done = engine.Moment{}
+		case reexecuted:
 			done = firstFinish(a, failure)
 			a.Conclude(engine.Good, "Re-executed", "% went silent, and the job finished after % ran again", cause.Subject(failure),
 				say.Count(failure.N, "task", "tasks"))
@@ -133,7 +145,8 @@ type straggler struct {
 // stragglerOf returns the longest wait for a worker that is still slow, or the zero value.
 func stragglerOf(a *engine.Answer) (worst straggler) {
 	consider := func(s straggler) {
-		if m := a.Member(s.worker); m.Slow && !m.Down && s.alone.Happened() && s.wait > max(heldUp, worst.wait) {
+		answers := !cause.Silence(a.Past.Actions(), s.worker).Happened()
+		if a.Member(s.worker).Slow && answers && s.alone.Happened() && s.wait > max(heldUp, worst.wait) {
 			worst = s
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
 )
 
 // Topics of [engine.Out.Remember]. The number is the new map's version.
@@ -23,15 +24,15 @@ const hotReads = 20
 type census struct {
 	keys, fullest, unavailable, requests int
 	busiest                              *shard
-	down                                 engine.NodeID // a shard that is not running
+	down                                 []engine.NodeID // the shards that are not running, or that no request can reach
 }
 
 func censusOf(a *engine.Answer) census {
 	c := census{busiest: new(shard)}
 	for id, s := range engine.Each[*shard](&a.Global) {
 		c.keys, c.fullest, c.requests = c.keys+len(s.keys), max(c.fullest, len(s.keys)), c.requests+s.served
-		if m := a.Member(id); m.Down || m.Paused {
-			c.unavailable, c.down = c.unavailable+len(s.keys), id
+		if obstacle(a, id).Happened() {
+			c.unavailable, c.down = c.unavailable+len(s.keys), append(c.down, id)
 		}
 		if s.served > c.busiest.served {
 			c.busiest = s
@@ -40,9 +41,27 @@ func censusOf(a *engine.Answer) census {
 	return c
 }
 
+// obstacle returns the fault that has a shard stopped, or cut off from all nodes that route requests.
+func obstacle(a *engine.Answer, id engine.NodeID) (fault engine.Moment) {
+	if fault = cause.Outage(a.Past.Actions(), id); fault.Happened() || !a.Impaired {
+		return fault
+	}
+	role := "router"
+	if a.Params.(Params).Via == viaClient {
+		role = "client"
+	}
+	for _, from := range a.OfRole(role) {
+		if fault = cause.Cut(a.Past.Actions(), from, id); !fault.Happened() || fault.Name == "isolate" && fault.Node == from {
+			return engine.Moment{}
+		}
+	}
+	return fault
+}
+
 // answer says how many keys the last resharding moved, how even the load is, and which keys are unavailable.
 func answer(a *engine.Answer) {
-	c, service := censusOf(a), a.Service(2*a.Params.(Params).Retry, func(op engine.Op) bool { return op.Client.Letter() == 'c' && !op.Refused() })
+	c := censusOf(a)
+	service := cause.Service(&a.Snapshot, 2*a.Params.(Params).Retry, func(op engine.Op) bool { return op.Client.Letter() == 'c' && !op.Refused() })
 	started := a.Past.Remembered(memoStarted).Last(nil)
 	imports := a.Past.Remembered(memoImported).From(started)
 	a.Count("Keys moved", "%", len(imports)).Noting("of %", c.keys)
@@ -58,27 +77,36 @@ func answer(a *engine.Answer) {
 	}
 	switch {
 	case len(a.Lost)+len(a.Stale)+len(a.Violations) > 0:
-	case c.down != 0:
-		a.Conclude(engine.Degraded, "Partly down", "% of % keys are unavailable until % is back", c.unavailable, c.keys, c.down)
-		a.Explain("Sharding splits the data, but does not replicate it. The other shards keep their keys.")
-		a.BecauseOf(cause.Outage(a.Past.Actions(), c.down))
+	case len(c.down) > 0:
+		fault = obstacle(a, c.down[0])
+		a.Conclude(engine.Degraded, "Partly down", "% of % keys are unavailable until % back", c.unavailable, c.keys,
+			prose.NodesThat(c.down, "is", "are"))
+		a.Explain("Sharding splits the data, but does not replicate it.")
+		if len(c.down) < len(a.OfRole("shard")) {
+			a.Explain("The other shards keep their keys.")
+		} else {
+			a.Conclude(engine.Degraded, "Unavailable", "No request can reach any shard")
+		}
+		a.BecauseOf(fault)
 		timeout := a.Past.Handled(retry{}).From(fault).First(nil)
 		a.Because(timeout, "", "%'s request times out, and it keeps retrying", timeout.Node)
 		if !timeout.Happened() {
 			explainLastSuccess()
 		}
-		a.Because(now, engine.At(c.down), "No other shard has a copy of %'s keys", c.down)
+		a.Because(now, engine.At(c.down[0]), "No other shard has a copy of %'s keys", c.down[0])
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Blocked", "A request gets no response, although every shard is running")
-		a.BecauseOf(fault)
+		a.BecauseOf(service.Fault)
 		explainLastSuccess()
-		if len(routers) > 0 {
+		if len(routers) > 0 && a.Params.(Params).Via == viaRouter {
 			a.Conclude(engine.Degraded, "No router", "Every shard is running, but requests wait for the router")
 			a.Because(now, engine.At(routers[0]), "Clients keep retrying, and nothing forwards their requests")
+		} else {
+			a.Because(now, engine.At(service.Stuck.Client), "% has been waiting for %", service.Stuck.Client, service.Waited)
 		}
 	case len(routers) > 0 && service.LastSuccess.Event > fault.Event && a.Params.(Params).Via == viaClient:
 		a.Conclude(engine.Good, "Serving", "Clients know the shard map, so they work without the router")
-		a.BecauseOf(fault)
+		a.BecauseOf(cause.Outage(a.Past.Actions(), routers[0]))
 		a.Because(service.LastSuccess, "", "% gets a response directly from a shard", service.LastSuccess.Node)
 		a.Because(now, engine.At(routers[0]), "The shard map can't change until the router is back")
 	case len(routers) > 0:

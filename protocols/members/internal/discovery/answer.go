@@ -51,7 +51,8 @@ type survey struct {
 	*engine.Answer
 	*Registry
 	stale, missing []entry
-	calls          engine.Service
+	unreachable    []entry // listed and running, but behind a cut link
+	calls          cause.Clients
 	removal        Removal // of the first stale or missing instance, or else of the last that was delisted
 	lostLeader     engine.Moment
 	elected        engine.Moment // after lostLeader
@@ -64,8 +65,8 @@ func (s *survey) dead(id engine.NodeID) bool {
 
 // Answer adds the counters that all registries share, and concludes.
 func (r *Registry) Answer(a *engine.Answer) {
-	s := survey{Answer: a, Registry: r, calls: a.Service(window, func(op engine.Op) bool { return op.In == any(fleet.Call{}) })}
-	instances := a.OfRole("instance")
+	s := survey{Answer: a, Registry: r, calls: cause.Service(&a.Snapshot, window, func(op engine.Op) bool { return op.In == any(fleet.Call{}) })}
+	instances, actions := a.OfRole("instance"), a.Past.Actions()
 	for id, c := range engine.Each[lister](a.Running) {
 		if cutOff(a, id) {
 			r.Detached = append(r.Detached, id)
@@ -73,6 +74,8 @@ func (r *Registry) Answer(a *engine.Answer) {
 		for _, i := range c.List() {
 			if s.dead(i) {
 				s.stale = append(s.stale, entry{id, i})
+			} else if a.Impaired && cause.Cut(actions, id, i).Happened() {
+				s.unreachable = append(s.unreachable, entry{id, i})
 			}
 		}
 		for _, i := range instances {
@@ -81,6 +84,7 @@ func (r *Registry) Answer(a *engine.Answer) {
 			}
 		}
 	}
+	r.Detached = slices.DeleteFunc(r.Detached, func(id engine.NodeID) bool { return a.Member(id).Paused })
 	switch last := a.Past.Remembered(delisted).Last(nil); {
 	case len(s.stale) > 0:
 		s.removal = s.follow(s.stale[0].instance, a.Past.Present())
@@ -110,27 +114,35 @@ func (r *Registry) Answer(a *engine.Answer) {
 
 // cutOff reports whether a caller's links to all servers are cut, which it may not have noticed.
 func cutOff(a *engine.Answer, caller engine.NodeID) bool {
-	actions := a.Past.Actions()
-	actions = actions.From(actions.Last(engine.Is("heal")))
 	return a.Impaired && !slices.ContainsFunc(a.OfRole("server"), func(server engine.NodeID) bool {
-		return !actions.Last(func(m engine.Moment) bool {
-			return m.Name == "cut" && slices.Contains(cause.Nodes(m), caller) && slices.Contains(cause.Nodes(m), server)
-		}).Happened()
+		return !cause.Apart(a.Past.Actions(), caller, server).Happened()
 	})
 }
 
-// findFailover finds the last fault among the servers before the current or the last time without a leader.
+// findFailover finds the fault that began the current or the last time without a leader: the one that left the old leader without a
+// majority. If no fault did, such as before the first election, it is the last one among the servers.
 func (s *survey) findFailover() {
-	elections, actions := s.Past.Remembered(Elected), s.Past.Actions()
+	elections, actions, servers := s.Past.Remembered(Elected), s.Past.Actions(), s.OfRole("server")
 	if s.Serving != 0 {
 		s.elected = elections.Last(nil)
 		elections, actions = elections.Before(s.elected), actions.Before(s.elected)
 	}
-	s.lostLeader = actions.From(elections.Last(nil)).Last(amongServers)
+	old := elections.Last(nil)
+	leads := func(actions engine.Moments) bool {
+		reached := slices.DeleteFunc(slices.Clone(servers), func(id engine.NodeID) bool { return cause.Apart(actions, old.Node, id).Happened() })
+		return 2*len(reached) > len(servers)
+	}
+	s.lostLeader = actions.From(old).Last(func(m engine.Moment) bool {
+		before := actions.Before(m)
+		return old.Happened() && amongServers(m) && leads(before) && !leads(actions[:len(before)+1])
+	})
+	if !s.lostLeader.Happened() {
+		s.lostLeader = actions.From(old).Last(amongServers)
+	}
 }
 
 func amongServers(m engine.Moment) bool {
 	ids := cause.Nodes(m)
 	others := slices.ContainsFunc(ids, func(id engine.NodeID) bool { return id.Letter() != fleet.Server })
-	return engine.IsFault(m) && (m.Name == "partition" || !others)
+	return cause.IsFault(m) && (m.Name == "partition" || !others)
 }

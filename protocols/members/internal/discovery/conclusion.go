@@ -1,6 +1,8 @@
 package discovery
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -10,7 +12,7 @@ import (
 // conclude describes the worst problem that continues, or else the last one that has ended.
 func (s *survey) conclude() {
 	fault, now := cause.LastFault(s.Past), s.Past.Present()
-	others := s.Service(window, func(op engine.Op) bool { return op.In != any(fleet.Call{}) })
+	others := cause.Service(&s.Snapshot, window, func(op engine.Op) bool { return op.In != any(fleet.Call{}) })
 	failedOver := s.lostLeader.Happened() && s.elected.Event > fault.Event
 	switch r := s.removal; {
 	case s.Serving == 0 && fault.Happened():
@@ -25,8 +27,19 @@ func (s *survey) conclude() {
 			s.Explain("It gets no calls from % until it is listed again.", e.caller)
 			s.explainRemoval()
 		}
+	case len(s.unreachable) > 0:
+		e := s.unreachable[0]
+		cut := cause.Cut(s.Past.Actions(), e.caller, e.instance)
+		s.Conclude(engine.Degraded, "Unreachable", "% lists %, but can't reach it", e.caller, e.instance)
+		s.explainCalls(cut)
+		s.BecauseOf(cut)
+		if m := s.calls.LastFailure; m.Event > cut.Event {
+			s.Because(m, "", "A call from % fails", m.Node)
+		}
+		s.Because(now, engine.At(e.caller), "% keeps % in its round robin", e.caller, e.instance)
 	case len(s.Detached) > 0:
 		id := s.Detached[0]
+		fault = cmp.Or(cause.Network(s.Past.Actions(), id), s.Past.Actions().Last(amongServers), fault)
 		s.Conclude(engine.Degraded, "Cached list", "% gets no updates, and keeps calling from its cached list", id)
 		s.Explain("The list is still right, but % would not learn of a failed instance.", id)
 		s.BecauseOf(fault)
@@ -35,12 +48,12 @@ func (s *survey) conclude() {
 	case s.calls.Failing && s.calls.LastFailure.At > r.Delisted.At+engine.Time(fleet.Patience) && fault.Happened():
 		m := s.calls.LastFailure
 		s.Conclude(engine.Degraded, "Calls failing", "Every list is right, but calls have just failed")
-		s.BecauseOf(fault)
+		s.BecauseOf(s.calls.Fault)
 		s.Because(m, "", "A call from % fails", m.Node)
 		s.Because(now, s.Store, "Callers list exactly the running instances")
 	case others.Failing && others.LastSuccess.Event < others.LastFailure.Event || others.Failing && others.Open > 0:
 		s.Conclude(engine.Degraded, "Requests failing", "Requests to the registry fail or are still waiting")
-		s.BecauseOf(fault)
+		s.BecauseOf(others.Fault)
 		s.Because(others.LastFailure, "", "%'s request fails", others.LastFailure.Node)
 		s.Because(now, s.Store, "The callers' cached lists are still right")
 	case r.Delisted.Event > fault.Event && !(failedOver && s.relisted().Happened()):
@@ -53,7 +66,7 @@ func (s *survey) conclude() {
 		}
 		s.explainCalls(s.lostLeader)
 		s.BecauseOf(s.lostLeader)
-		s.BecauseOf(s.Past.Actions().From(s.lostLeader).Before(s.elected).Last(engine.IsRepair))
+		s.BecauseOf(cause.Repair(s.Past.Actions().Before(s.elected), s.lostLeader))
 		s.Because(s.elected, "", "A majority elects %, so the registry accepts changes again", s.elected.Node)
 		s.Because(now, s.Store, "Every running instance has its %", s.Entry)
 	default:
@@ -174,11 +187,17 @@ func (s *survey) explainCalls(since engine.Moment) {
 	calls := s.Service(window, func(op engine.Op) bool {
 		return op.In == any(fleet.Call{}) && s.Past.Returned(op.ID).Event > since.Event
 	})
+	when := ""
+	if calls.Failed < s.calls.Failed {
+		when = " after " + Noun(since)
+	}
 	switch {
 	case calls.Failed > 0:
-		s.Explain("% failed.", say.Count(calls.Failed, "call", "calls"))
+		s.Explain("% failed%.", say.Count(calls.Failed, "call", "calls"), when)
+	case calls.Acknowledged > 0 && (since.Node.Letter() != fleet.Instance || since.Name == "cut"):
+		s.Explain("No call failed%, because calls don't go through the registry.", when)
 	case calls.Acknowledged > 0:
-		s.Explain("No call failed, because calls don't go through the registry.")
+		s.Explain("No call failed%.", when)
 	}
 }
 

@@ -1,6 +1,8 @@
 package discovery
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/members/fleet"
@@ -33,7 +35,8 @@ func (s *survey) faultOf(id engine.NodeID, at engine.Moment) engine.Moment {
 	case outage.Happened():
 		return outage
 	}
-	return cause.Network(actions, id)
+	isolatesServer := func(m engine.Moment) bool { return m.Name == "isolate" && m.Node.Letter() == fleet.Server }
+	return cmp.Or(cause.Network(actions, id), cause.Lasting(actions, isolatesServer))
 }
 
 // follow follows an instance's failure from the fault that was in effect at a moment.
