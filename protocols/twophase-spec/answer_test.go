@@ -23,3 +23,21 @@ func TestAnswers(t *testing.T) {
 		}
 	}
 }
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "tm-abort=1h", Incidents: "isolate r1", Verdict: engine.Degraded,
+			Says: "cannot hear from every RM", Blames: "isolate r1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 20, func(r *stagetest.Run) {
+		for counter, status := range map[string]string{"Prepared": "prepared", "Committed": "committed", "Aborted": "aborted"} {
+			r.Expect(counter, stagetest.Count(r.OfRole("rm"), func(id engine.NodeID) bool {
+				return r.Past.Statuses().Last(func(m engine.Moment) bool { return m.Node == id }).Name == status
+			}))
+		}
+		r.CheckOwnCard()
+	})
+}

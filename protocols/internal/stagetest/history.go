@@ -137,3 +137,11 @@ func (r *Run) CheckCard() {
 		r.t.Errorf("the card is green, but only %d of the next %d operations succeed\n%s", served, len(next), card)
 	}
 }
+
+// CheckOwnCard is [Run.CheckCard] for an engine that leaves some harm to the page's general words. It skips a run with such harm.
+func (r *Run) CheckOwnCard() {
+	r.t.Helper()
+	if len(r.Lost)+len(r.Duplicated)+len(r.Stale)+len(r.Violations) == 0 || r.Verdict == engine.Broken {
+		r.CheckCard()
+	}
+}

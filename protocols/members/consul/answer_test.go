@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/members/internal/discoverytest"
 )
 
 func TestAnswers(t *testing.T) {
@@ -15,5 +16,18 @@ func TestAnswers(t *testing.T) {
 	})
 	stagetest.CheckCount(t, rec, "Failed calls", func(s *engine.Snapshot) int {
 		return s.History.Totals(0).Failed
+	})
+}
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "serf=false", Incidents: "isolate i2", Verdict: engine.Degraded,
+			Says: "c1 lists i2, but can't reach it", Blames: "isolate i2"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 4, func(r *stagetest.Run) {
+		discoverytest.Check(r)
 	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/members/internal/discoverytest"
 )
 
 func TestAnswers(t *testing.T) {
@@ -15,5 +16,20 @@ func TestAnswers(t *testing.T) {
 	})
 	stagetest.CheckCount(t, rec, "Failed calls", func(s *engine.Snapshot) int {
 		return s.History.Totals(0).Failed
+	})
+}
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "server=5", Incidents: "Kill the leader + crash n1", Verdict: engine.Good,
+			Says: "n2 became the leader 1.57 s after", Blames: "crash n3"},
+		{Incidents: "Kill an instance; pause i2 for=100ms", Verdict: engine.Good,
+			Says: "No call failed after the pause began."},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 6, func(r *stagetest.Run) {
+		discoverytest.Check(r)
 	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/members/internal/discoverytest"
 )
 
 func TestAnswers(t *testing.T) {
@@ -15,5 +16,17 @@ func TestAnswers(t *testing.T) {
 	})
 	stagetest.CheckCount(t, rec, "Stale entries", func(s *engine.Snapshot) int {
 		return len(s.Select(func(m engine.Member) bool { return m.Down }))
+	})
+}
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "isolate n1; pause i1 for=1s", Verdict: engine.Degraded, Says: "n1 misses renewals", Blames: "isolate n1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 4, func(r *stagetest.Run) {
+		discoverytest.Check(r)
 	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/members/internal/discoverytest"
 )
 
 func TestAnswers(t *testing.T) {
@@ -16,5 +17,18 @@ func TestAnswers(t *testing.T) {
 	})
 	stagetest.CheckCount(t, rec, "Failed calls", func(s *engine.Snapshot) int {
 		return s.History.Totals(0).Failed
+	})
+}
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "pause i3 for=3s + crash c2; pause i1 for=100ms", Verdict: engine.Good,
+			Says: "No caller lists a dead instance"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 6, func(r *stagetest.Run) {
+		discoverytest.Check(r)
 	})
 }

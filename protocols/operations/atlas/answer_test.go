@@ -1,6 +1,8 @@
 package atlas
 
 import (
+	"maps"
+	"slices"
 	"testing"
 
 	"quorumlab/protocols/engine"
@@ -17,4 +19,25 @@ func TestAnswer(t *testing.T) {
 		{Incidents: "Break an instance", Verdict: engine.Degraded, Says: "The alert fires 10 s after the fault. By then, 20 requests"},
 		{Incidents: "Kill all instances", Verdict: engine.Degraded, Says: "no alert has fired"},
 	}, func(r *stagetest.Run) { r.Expect("Time series", count(&r.Snapshot)) })
+}
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "crash e1", Verdict: engine.Degraded, Says: "No rule is evaluated", Blames: "crash e1"},
+		{Incidents: "isolate p1 + crash a2", Verdict: engine.Degraded, Says: "No metrics reach Atlas", Blames: "isolate p1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 4, func(r *stagetest.Run) {
+		on := map[int]bool{}
+		for _, m := range r.Past.Handled(Signal{}) {
+			on[m.Value.(Signal).Rule] = m.Value.(Signal).On
+		}
+		crashed := r.Past.Actions().Last(func(m engine.Moment) bool { return m.Node.Letter() == 'e' && m.Name == "crash" })
+		if !crashed.Happened() && len(r.Past.Handled(numberedSignal{})) == 0 {
+			r.Expect("Alerts firing", stagetest.Count(slices.Collect(maps.Values(on)), func(on bool) bool { return on }))
+		}
+		r.CheckOwnCard()
+	})
 }

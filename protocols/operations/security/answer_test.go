@@ -21,3 +21,18 @@ func TestAnswer(t *testing.T) {
 		{Settings: "deputy=own-rights", Incidents: "Confuse the deputy", Verdict: engine.Broken, Says: "overwrite sysx/bill"},
 	}, func(r *stagetest.Run) { r.Expect("Payments made", count(&r.Snapshot)) })
 }
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "isolate c1; isolate f1", Verdict: engine.Degraded,
+			Says: "a transfer gets no response", Blames: "isolate c1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
+		p, _ := engine.Find[*payments](&r.Global, engine.ID('p', 1))
+		r.Expect("Forged payments", stagetest.Count(p.paid, func(x Payment) bool { return x.To == "Mallory" }))
+		r.CheckOwnCard()
+	})
+}

@@ -18,3 +18,28 @@ func TestAnswer(t *testing.T) {
 		{Settings: "order=any", Incidents: "Delay a marker", Verdict: engine.Broken, Says: "adds up to $320"},
 	}, func(r *stagetest.Run) { r.Expect("Recorded in flight", count(&r.Snapshot)) })
 }
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "isolate n3 + Take a snapshot", Verdict: engine.Degraded,
+			Says: "The snapshot is waiting", Blames: "isolate n3"},
+		{Incidents: "Take a snapshot; crash n2", Verdict: engine.Degraded, Says: "a new snapshot could not finish"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
+		inFlight, last := 0, latest(&r.Global) // what arrived between a process's first marker and that channel's own
+		for _, m := range r.Past.Handled(Transfer{}) {
+			marker := func(x engine.Moment) bool { return x.Node == m.Node && x.Value == any(Marker{last}) }
+			closed := r.Past.Handled(Marker{}).Before(m).First(func(x engine.Moment) bool { return marker(x) && x.Peer == m.Peer })
+			if r.Past.Sent(Marker{}).Before(m).First(marker).Happened() && !closed.Happened() {
+				inFlight += m.Value.(Transfer).Amount
+			}
+		}
+		if len(r.Past.Handled(Note{})) == 0 && !r.Past.Actions().Last(engine.Is("restart")).Happened() {
+			r.Expect("Recorded in flight", inFlight)
+		}
+		r.CheckOwnCard()
+	})
+}

@@ -20,3 +20,18 @@ func TestAnswer(t *testing.T) {
 		{Incidents: "Kill an app server", Verdict: engine.Good, Says: "works without a1"},
 	}, func(r *stagetest.Run) { r.Expect("Orders confirmed", count(&r.Snapshot)) })
 }
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "app=1", Incidents: "crash b1 + crash k1", Verdict: engine.Degraded, Says: "of requests fail", Blames: "crash b1"},
+		{Incidents: "crash k1", Verdict: engine.Good, Says: "No request failed"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 6, func(r *stagetest.Run) {
+		r.Expect("Orders confirmed", stagetest.Count(stagetest.Ops[Order](r), stagetest.Succeeded))
+		r.Expect("Failed requests", stagetest.Count(stagetest.Ops[any](r), stagetest.Failed))
+		r.CheckOwnCard()
+	})
+}

@@ -1,10 +1,12 @@
 package bigtable
 
 import (
+	"slices"
 	"testing"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/sim"
 )
 
 func TestAnswers(t *testing.T) {
@@ -20,5 +22,20 @@ func TestAnswers(t *testing.T) {
 			}
 		}
 		return n
+	})
+}
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "isolate s3 + pause c1 for=1s", Verdict: engine.Good, Says: "after the partition", Blames: "isolate s3"},
+		{Incidents: "pause g1 + command s2 major", Verdict: engine.Degraded,
+			Says: "operations fail or wait", Blames: "pause g1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 6, func(r *stagetest.Run) {
+		r.ExpectSlowest("Longest wait", slices.DeleteFunc(stagetest.Ops[any](r), func(op sim.Op) bool { return op.Client.Letter() != 'c' }))
+		r.CheckOwnCard()
 	})
 }

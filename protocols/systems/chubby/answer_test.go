@@ -22,3 +22,27 @@ func TestAnswers(t *testing.T) {
 		return n
 	})
 }
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "crash n5 + pause c2 for=100ms", Verdict: engine.Good, Says: "after the crash", Blames: "crash n5"},
+		{Incidents: "isolate c1; crash c2", Verdict: engine.Degraded, Says: "c1 gets no response", Blames: "isolate c1"},
+		{Incidents: "pause s1 + crash n1", Verdict: engine.Degraded, Says: "its work is blocked", Blames: "pause s1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 6, func(r *stagetest.Run) {
+		rejected := map[Reply]bool{}
+		for _, m := range r.Past.Sent(Reply{}) {
+			if reply := m.Value.(Reply); reply.Stale {
+				rejected[reply] = true
+			}
+		}
+		r.Expect("Writes fenced", len(rejected))
+		if violated := r.Violations.First(engine.Is("mutual exclusion")).Happened(); violated != (r.Counter("Stale writes").Value != "0") {
+			r.Errorf("the monitor disagrees about stale writes")
+		}
+		r.CheckOwnCard()
+	})
+}

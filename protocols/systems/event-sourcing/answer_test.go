@@ -18,3 +18,33 @@ func TestAnswers(t *testing.T) {
 		return s.History.Totals(0).Failed
 	})
 }
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "isolate c1; pause p2 for=1s; command p1 rebuild", Verdict: engine.Degraded,
+			Says: "An operation gets no response", Blames: "isolate c1"},
+		{Settings: "names=kept", Incidents: "Drop append acks; pause p1 for=1s", Verdict: engine.Good,
+			Says: "recognized the retry", Blames: "link n1 c1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
+		balance, open := 0, 0
+		for _, op := range stagetest.Ops[any](r) {
+			deposit, _ := op.In.(Deposit)
+			withdrawal, _ := op.In.(Withdraw)
+			if op.Succeeded() {
+				balance += deposit.Amount - withdrawal.Amount
+			} else if op.Open() {
+				open += deposit.Amount + withdrawal.Amount
+			}
+		}
+		if open == 0 && len(r.Duplicated) == 0 {
+			r.Expect("Balance in the log", dollars(balance))
+		}
+		if !r.Past.Actions().Last(engine.Is("link")).Happened() { // over a lossy link, a healthy append can take many retries
+			r.CheckOwnCard()
+		}
+	})
+}

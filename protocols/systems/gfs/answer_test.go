@@ -20,3 +20,35 @@ func TestAnswers(t *testing.T) {
 		return s.History.Totals(0).Failed
 	})
 }
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "isolate m1; isolate s3", Verdict: engine.Degraded, Says: "Operations fail or wait", Blames: "isolate m1"},
+		{Incidents: "cut s1 s3 + pause s4 for=1s", Verdict: engine.Broken, Says: "more than once", Blames: "cut s1 s3"},
+		{Incidents: "crash s1 + pause s4 for=100ms", Verdict: engine.Degraded, Says: "can write again", Blames: "crash s1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
+		r.Expect("Failed operations", stagetest.Count(stagetest.Ops[any](r), stagetest.Failed))
+		r.ExpectSlowest("Longest wait", stagetest.Ops[any](r))
+		short := 0 // by what the chunkservers store, and not by what the master has heard
+		m, _ := engine.Find[*master](&r.Global, engine.ID('m', 1))
+		for k, chunk := range m.chunks {
+			replicas := 0
+			for _, s := range engine.Each[*chunkserver](r.Running) {
+				if k < len(s.chunks) && s.chunks[k].Version >= chunk.Version {
+					replicas++
+				}
+			}
+			if chunk.Version > 0 && replicas < min(m.Params.Replicas, len(r.OfRole("chunkserver"))) {
+				short++
+			}
+		}
+		if r.Settled && !r.Impaired {
+			r.Expect("Under-replicated", short)
+		}
+		r.CheckOwnCard()
+	})
+}

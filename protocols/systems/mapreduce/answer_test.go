@@ -23,3 +23,20 @@ func TestAnswers(t *testing.T) {
 		return n
 	})
 }
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "pause g1 + isolate w2", Verdict: engine.Degraded, Says: "while g1 is not running", Blames: "pause g1"},
+		{Incidents: "crash w2 + pause w5 for=1ms", Verdict: engine.Good, Says: "w2 went silent", Blames: "crash w2"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 8, func(r *stagetest.Run) {
+		r.Expect("Jobs finished", stagetest.Count(stagetest.Ops[any](r), stagetest.Succeeded))
+		if !r.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "crash" && m.Node.Letter() == 'm' }).Happened() {
+			r.ExpectSlowest("Longest job", stagetest.Ops[any](r))
+		}
+		r.CheckOwnCard()
+	})
+}

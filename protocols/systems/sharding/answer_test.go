@@ -1,11 +1,13 @@
 package sharding
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/sim"
 )
 
 func TestAnswers(t *testing.T) {
@@ -26,4 +28,26 @@ func TestAnswerReportsOnlyASkewedSum(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", file, got, want)
 		}
 	}
+}
+
+func TestAnswersAfterSeveralFaults(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Add a shard + isolate n1", Verdict: engine.Degraded,
+			Says: "keys are unavailable until n1 is back", Blames: "isolate n1"},
+	})
+}
+
+func TestRandomIncidents(t *testing.T) {
+	stagetest.PlayRandom(t, &Protocol, 10, func(r *stagetest.Run) {
+		unavailable := 0
+		for id, s := range engine.Each[*shard](&r.Global) {
+			isolated := slices.ContainsFunc(r.Recording.Head().Links(), func(l sim.LinkView) bool { return l.To == id && l.From.Letter() == 'c' })
+			if isolated || r.Member(id).Down {
+				unavailable += len(s.keys)
+			}
+		}
+		r.Expect("Keys unavailable", unavailable)
+		r.ExpectSlowest("Longest wait", slices.DeleteFunc(stagetest.Ops[any](r), func(op sim.Op) bool { return op.Client.Letter() != 'c' }))
+		r.CheckOwnCard()
+	})
 }
