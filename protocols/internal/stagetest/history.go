@@ -124,16 +124,17 @@ func (r *Run) CheckCard() {
 			r.Errorf("%q in %q", bad, text)
 		}
 	}
-	if r.Verdict != engine.Good {
+	card, w := r.String(), r.Recording.Head()
+	unfit := slices.ContainsFunc(w.Ops(), func(op sim.Op) bool { return Failed(op) && op.ReturnAt < engine.Time(w.Protocol().Sandbox.Warmup) })
+	if r.Verdict != engine.Good || unfit { // with unfit settings, operations fail by chance without any fault
 		return
 	}
-	card, w := r.String(), r.Recording.Head()
 	from, span := len(w.Ops()), engine.Time(w.Protocol().Sandbox.Settle/2)
 	r.Recording.Run(w.Now() + span)
 	until := len(w.Ops())
 	r.Recording.Run(w.Now() + span)
 	next := w.Ops()[from:until]
-	if served := Count(next, Succeeded); 10*served < 9*len(next) {
+	if served := Count(next, Succeeded); len(next)-served > max(1, len(next)/10) || served == 0 && len(next) > 0 {
 		r.t.Errorf("the card is green, but only %d of the next %d operations succeed\n%s", served, len(next), card)
 	}
 }

@@ -115,7 +115,7 @@ func answer(a *engine.Answer) {
 		a.Explain("The circuit breaker and the fallback run in the caller. They protect it only from its dependencies.")
 	case tripped > 0 && opening.Happened():
 		explainOpen(a, fault, opening, last, cost)
-	case failing && (last.N != reclosed || t.LastFailure.Event > last.Event):
+	case failing && (last.N != reclosed || t.LastFailure.Event > last.Event), t.FailedSince > 0 && failsCalls(a):
 		a.Conclude(engine.Degraded, "Circuit closed", "The circuit is closed, although % failed", say.Count(t.FailedSince, "call has", "calls have"))
 		if t.FailedSince == 0 {
 			a.Title = engine.Sprint("The circuit is closed, although % failing or overdue", say.Count(t.RecentFailed, "call is", "calls are"))
@@ -136,6 +136,11 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "Healthy", "Calls succeed, and the circuit is closed")
 	}
 	t.Summarize(a)
+}
+
+// failsCalls reports whether a shard is set to fail some calls, so that a run of successes is only luck.
+func failsCalls(a *engine.Answer) bool {
+	return len(serving.Matching(func(s *shard) bool { return s.fails > 0 })(&a.Snapshot)) > 0
 }
 
 func becauseFailed(a *engine.Answer, first engine.Moment) {

@@ -26,6 +26,7 @@ func TestAnswer(t *testing.T) {
 
 func TestCardsAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "command s1 fail share=5%", Verdict: engine.Degraded, Says: "The circuit is closed, although"},
 		{Incidents: "crash n1 + Hang the dependency", Verdict: engine.Degraded,
 			Says: "n1 is down, so calls get neither a response nor a fallback", Blames: "crash n1"},
 		{Incidents: "crash n1 + restart n1", Verdict: engine.Good, Says: "Calls succeed again, after", Blames: "crash n1"},

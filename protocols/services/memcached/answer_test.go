@@ -50,8 +50,9 @@ func TestRandomIncidents(t *testing.T) {
 			}
 			r.Expect("Evictions", evictions)
 		}
+		const latency = engine.Time(5 * engine.Millisecond)
 		hits := stagetest.Count(r.Past.Handled(CacheResponse{}), func(m engine.Moment) bool {
-			return m.At > since && m.Value.(CacheResponse).Status == Hit
+			return m.At-latency > since && m.Value.(CacheResponse).Status == Hit
 		})
 		if !r.Past.Actions().First(engine.Is("pause")).Happened() { // a resumed server responds to clients that have stopped waiting
 			r.ExpectPercent("Hit rate", hits, hits+queries, 3)

@@ -22,6 +22,8 @@ func TestAnswer(t *testing.T) {
 
 func TestCardsAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "transport=grpc seed=254", Idle: 220 * engine.Millisecond, Incidents: "Slow the backend", Verdict: engine.Degraded,
+			Says: "Calls succeed for now, but n2 is still slow"},
 		{Incidents: "crash n1 + Pause the backend", Verdict: engine.Degraded, Says: "100% of calls fail", Blames: "crash n1"},
 	})
 }
@@ -53,6 +55,7 @@ func lateResponses(r *stagetest.Run) int {
 	}
 	return stagetest.Count(r.Past.Handled(Response{}), func(m engine.Moment) bool {
 		request := sent[attempt{m.Node, m.Value.(Response).Call, m.Value.(Response).Attempt}]
-		return engine.Duration(m.At-request.At) >= r.Params.(Params).Deadline
+		restart := r.Past.Actions().Before(m).From(request).First(func(a engine.Moment) bool { return a.Name == "restart" && a.Node == m.Node })
+		return restart.Happened() || engine.Duration(m.At-request.At) >= r.Params.(Params).Deadline
 	})
 }

@@ -33,7 +33,10 @@ func TestRandomIncidents(t *testing.T) {
 				rotted := stagetest.Count(r.Past.Remembered(rottedTopic).From(stored), func(m engine.Moment) bool {
 					return m.Node == stored.Node && m.Text == key && m.N == n
 				})
-				if !destroyed.Happened() && rotted%2 == 0 { // a second flip restores the bit
+				rewritten := r.Past.Remembered(rebuiltTopic).From(stored).Last(func(m engine.Moment) bool {
+					return m.Node == stored.Node && m.Text == key && m.N == n
+				})
+				if !destroyed.Happened() && rewritten.Event <= stored.Event && rotted%2 == 0 { // a second flip restores the bit
 					intact[n] = true
 				}
 			}
