@@ -42,3 +42,9 @@ func TestRandomIncidents(t *testing.T) {
 		r.CheckOwnCard()
 	})
 }
+
+func TestMessagesStayCountedAfterARestart(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Start a rumor; crash n1 + restart n1", Verdict: engine.Degraded, Title: "21 of 100 sites never heard it"},
+	}, func(r *stagetest.Run) { r.Expect("Rumor messages", len(r.Past.Handled(Push{}))) })
+}
