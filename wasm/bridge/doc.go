@@ -70,6 +70,8 @@
 //
 //	story S [sandbox] [events=N] the branch shown, in chapters:              Story
 //	story S upto=K [events=N]    the same as if the run ended at event K, without end, outcome or description
+//	story S upto=K paused=T      for a room that is paused at time T, in µs. It adds end and outcome if the run is a sandbox's, and has
+//	                             ended or settled since its last action
 //	sandbox S K                  each declared setting's value, and whether each incident applies after event K:
 //	                                                                         {"values":["3","all"],"available":[true,false]}
 //	incident S K T I             applies all actions of incident I (from 0), or none, as act does, and records a chapter line: Run

@@ -20,6 +20,10 @@ func (s *session) story(d *doc, args []string, budget int) error {
 	if err != nil {
 		return err
 	}
+	paused, err := option(args, "paused=", 0, 1<<50, -1)
+	if err != nil {
+		return err
+	}
 	s.sandbox = s.sandbox || slices.Contains(args, "sandbox")
 	src, ready := s.source(), true
 	if upto >= 0 {
@@ -28,6 +32,9 @@ func (s *session) story(d *doc, args []string, budget int) error {
 			return err
 		}
 		src.Last, src.Until, src.Hidden = w.Count(), s.rec.PositionOf(w.Count()).At, true
+		if at := engine.Time(paused); at >= src.Until && s.settledAt(src.Last, at) {
+			src.Complete, src.Until = true, at
+		}
 	} else {
 		src, ready = s.wholeSource(&budget)
 	}
@@ -66,6 +73,19 @@ func (s *session) story(d *doc, args []string, budget int) error {
 		d.object(func() { d.endCard(o) })
 	}
 	return nil
+}
+
+// settledAt reports whether a sandbox would show its end card by event k and time t: its run has ended, or its last fault has had
+// time to show its effects.
+func (s *session) settledAt(k sim.EventID, t engine.Time) bool {
+	last := engine.Time(0)
+	for _, a := range s.rec.Actions() {
+		if a.At.At <= t {
+			last = a.At.At
+		}
+	}
+	ending := s.rec.Head().Ending()
+	return s.isSandbox() && last > 0 && (ending != nil && ending.Event <= k || t >= last+engine.Time(sandbox.Settle(s.script.Cluster.Protocol)))
 }
 
 func (d *doc) endCard(o *story.Outcome) {

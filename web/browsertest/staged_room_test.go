@@ -60,6 +60,36 @@ func TestAKafkaSandboxOpensInARoomWithItsStageAndChapters(t *testing.T) {
 	}
 }
 
+func TestAPausedRoomShowsASandboxsEndCardUnlessAPollIsOpen(t *testing.T) {
+	t.Parallel()
+	teacher := figure(t, "/play/saga", sight{width: 1366, height: 768, theme: "light", calm: true})
+	teacher.click(`document.querySelector('[data-opens=expert]')`)
+	teacher.click(`document.querySelector('[data-opens=room]')`)
+	teacher.inRoom()
+	ana := joinRoom(t, get[string](teacher, `lab.room.code`), "Ana", phone)
+	const card = `$('.end-card.full')`
+	crashed := get[int](teacher, `Math.floor(lab.room.view.t)`)
+	teacher.asks(`act('crash n1')`)
+	teacher.until("the crash begins a chapter", chapterTitles+`.includes('Order service crashes')`)
+	teacher.must("its effects have not shown yet, so there is no card", card+`.hidden`)
+
+	teacher.asks(fmt.Sprintf(`seek([%d])`, crashed+4_000_000))
+	for _, p := range []*tab{teacher, ana} {
+		p.until("the card explains the outage", card+`.checkVisibility() && `+card+`.matches('.degraded') && `+card+`.innerText.includes('Order service')`)
+		p.must("it offers no rerun or repair", `!$('.end-card .next').checkVisibility()`)
+	}
+	teacher.must("it is above the room's panels", card+`.getBoundingClientRect().bottom < innerHeight`)
+	ana.click(`$('.end-card .steps button')`)
+	ana.until("a step moves Ana's view, and the card stays", `!lab.room.following && $('.end-card .steps [aria-current]')`)
+
+	teacher.asks(`ask({text: 'Who undoes the charge?', options: ['n1', 'n2']})`)
+	for _, p := range []*tab{teacher, ana} {
+		p.until("the poll hides the card", card+`.hidden`)
+	}
+	teacher.asks(`close(1)`)
+	teacher.until("the card is back", `!`+card+`.hidden`)
+}
+
 func TestARoomTellsOnlyTheChaptersThatItHasReached(t *testing.T) {
 	t.Parallel()
 	r := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": "cluster raft nodes=3 seed=5\n", "at": []int{50_000}, "can": 1})

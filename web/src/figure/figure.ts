@@ -16,6 +16,7 @@ import { Barred, Dead, Refused, Unreachable } from "../engine/failures";
 import { ended as sentenceOf } from "../engine/sentences";
 import type { Asks, Session } from "../engine/session";
 import { parseMoment, type Moment } from "../engine/time";
+import { endingOf } from "../story/paced";
 import { Teller } from "../story/teller";
 import * as Say from "../words/player";
 import { Words } from "../words/player";
@@ -420,7 +421,8 @@ export class Figure implements Host, ExecutorHost {
     const gate = player.gate?.t ?? Infinity, run = this.veil.run(session.run, player.last);
     const frame = this.veil.frame(markLocked(approximateFrame(this.#frame, session.run, k)));
     void this.#refreshStory(player);
-    const { teller, atEnd } = player;
+    const { teller, atEnd } = player, story = teller ? teller.story : this.veil.client === undefined ? executor.story?.() : undefined;
+    const ending = teller ? (atEnd ? teller.ending() : undefined) : k === story?.last && !player.playing ? endingOf(story) : undefined;
     const view: View = {
       session,
       run,
@@ -433,8 +435,8 @@ export class Figure implements Host, ExecutorHost {
       calm: player.calm,
       speed: player.pace,
       auto: teller && player.auto,
-      story: teller ? teller.story : this.veil.client === undefined ? executor.story?.() : undefined,
-      ending: atEnd && !this.undecided ? teller?.ending() : undefined,
+      story,
+      ending: this.undecided ? undefined : ending,
       replays: this.#replays,
       stepped: player.stepped,
       chosen: this.#selected,

@@ -99,7 +99,10 @@ export class Display {
 
   /** The story of the branch shown, as far as the room has come. */
   story(): PacedStory | undefined {
-    return this.seen && this.#reached !== undefined ? this.#story?.upTo(this.#reached) : undefined;
+    // An outcome would answer an open poll, and the projector has no place for one.
+    const { running, questions } = this.room.state, { at } = this;
+    const concludes = !running && at?.k === this.#reached && questions.every((q) => q.closed) && !this.figure.element.classList.contains("projected");
+    return this.seen && this.#reached !== undefined ? this.#story?.upTo(this.#reached, concludes ? at?.t : undefined) : undefined;
   }
 
   /** Hides what was done to the cluster, or shows it. */

@@ -18,6 +18,9 @@ export class RoomStory {
   #reached = 0;
   /** The event that the story was fetched for; undefined if the run has changed since. */
   #fetched: number | undefined;
+  /** The time at which the room is paused, if it may have an outcome there, and the time that the story was fetched for. */
+  #paused: number | undefined;
+  #fetchedPaused: number | undefined;
   #pending = false;
   #nextAt = 0;
 
@@ -25,15 +28,21 @@ export class RoomStory {
     this.#edits = mirror.edits;
   }
 
-  /** Returns what is known of the story up to event k, and schedules a request if that is out of date. */
-  upTo(k: number): PacedStory | undefined {
+  /**
+   * Returns what is known of the story up to event k, and schedules a request if that is out of date. paused: the room's time, if it
+   * is paused and may show an outcome.
+   */
+  upTo(k: number, paused?: number): PacedStory | undefined {
     const { edits, kept } = this.mirror, edited = edits !== this.#edits;
     // After several edits, kept describes only the last.
     const certain = !edited ? k : edits === this.#edits + 1 ? Math.min(k, kept) : 0;
     if (edited) this.#fetched = undefined;
     [this.#edits, this.#reached] = [edits, k];
     this.#story &&= storyUpTo(this.#story, certain);
-    if (this.#fetched !== k && !this.#pending) {
+    this.#paused = paused !== undefined && isSandboxRun(this.mirror) ? Math.floor(paused) : undefined;
+    const stale = this.#fetched !== k || this.#fetchedPaused !== this.#paused;
+    if (stale && this.#story?.outcome) this.#story = { chapters: this.#story.chapters, ticks: this.#story.ticks, stretches: [] };
+    if (stale && !this.#pending) {
       this.#pending = true;
       setTimeout(() => void this.#fetch(), this.#nextAt - performance.now());
     }
@@ -43,20 +52,24 @@ export class RoomStory {
   async #fetch(): Promise<void> {
     // A page that has joined late loads the run's past first.
     await this.mirror.whole;
-    const { mirror, figure } = this, k = this.#reached, edits = this.#edits, start = performance.now();
+    const { mirror, figure } = this, k = this.#reached, paused = this.#paused, edits = this.#edits, start = performance.now();
     // A phone shows the figure in one of its tabs. Opening that tab redraws it, which asks again.
     const visible = figure.element.clientWidth > 0;
     let story: Story | undefined;
     if (visible) {
+      const options = `${isSandboxRun(mirror) ? " sandbox" : ""} upto=${k}${paused === undefined ? "" : ` paused=${paused}`}`;
       // The room goes on without a story. If the engine has died, the next frame request reports it.
-      do story = await mirror.ask<Story>(`story ${mirror.id}${isSandboxRun(mirror) ? " sandbox" : ""} upto=${k}`).catch(() => undefined);
+      do story = await mirror.ask<Story>(`story ${mirror.id}${options}`).catch(() => undefined);
       while (story?.more && edits === mirror.edits);
     }
     const now = performance.now();
     this.#nextAt = now + Math.min(maxIntervalMs, Math.max(minIntervalMs, restFactor * (now - start)));
     this.#pending = false;
     if (!visible) return;
-    if (edits === mirror.edits) [this.#story, this.#fetched] = [story && { chapters: story.chapters, ticks: story.ticks, stretches: [] }, k];
+    if (edits === mirror.edits) {
+      const ending = story?.outcome && { outcome: story.outcome, last: k };
+      [this.#story, this.#fetched, this.#fetchedPaused] = [story && { chapters: story.chapters, ticks: story.ticks, stretches: [], ...ending }, k, paused];
+    }
     figure.redraw();
   }
 }

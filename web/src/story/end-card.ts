@@ -42,10 +42,11 @@ export class EndCard implements Part {
   readonly #reruns = h("p", { class: "reruns" });
   readonly #fix = button("fix", () => this.#rerun());
   readonly #choices = h("div", { class: "choices" });
+  readonly #next = h("section", { class: "next" }, h("h2", { class: "ql-h" }, Words.next), this.#choices);
   readonly #back = button("back", () => this.explanation.setClosed(true), icon("right"), Words.back);
   readonly #reopen = button("reopen", () => this.explanation.setClosed(false));
   readonly element = h("section", { class: "end-card full", role: "group", "aria-label": Words.outcome, hidden: true },
-    this.#back, this.#reopen, this.#answer, this.#why, h("section", { class: "next" }, h("h2", { class: "ql-h" }, Words.next), this.#choices));
+    this.#back, this.#reopen, this.#answer, this.#why, this.#next);
   /** In one column, it repeats the answer or the current step over the narration while the card is out of view. */
   readonly banner = button("banner", () => this.#answer.scrollIntoView({ block: "start" }));
   /** On a phone, it repeats the card's main choice in the playback bar. */
@@ -92,12 +93,14 @@ export class EndCard implements Part {
     const main = this.#choices.querySelector(".main"), name = main?.textContent ?? "";
     setText(this.shortcut, main === this.#fix && name.length > maxShortcutLength ? Words.rerunWithFix : name);
     this.shortcut.hidden = !main;
+    // A room puts its panels at the head of the column.
+    if (card && fresh && !oneColumn && view.session.shared && element.previousSibling) side.prepend(element);
     if (card && fresh) side.scrollTop = 0;
     // The focus follows when the control that had it goes away.
     if (focused && !focused.getClientRects().length) (!card ? this.host.element : closed ? this.#reopen : this.#answer).focus({ preventScroll: true });
   }
 
-  #draw({ outcome }: Card, { nodes, story, decl }: View): void {
+  #draw({ outcome }: Card, { nodes, story, decl, session }: View): void {
     const { hands } = this, { kind, verdict, label, title, text, why, steps = [], recover, compare } = outcome;
     fill(this.#answer, h("p", { class: "label" }, verdictIcon(verdict), label), h("h2", {}, richText(title, nodes)), text && h("p", {}, richText(text, nodes)));
     setText(this.status, [label, title, text].filter(Boolean).map((s) => s.replaceAll("`", "").replace(/\.$/, "")).join(". "));
@@ -108,6 +111,9 @@ export class EndCard implements Part {
         h("b", { class: "disc" }, String(i + 1)), " ", h("span", {}, richText(step.text, nodes)), " ", h("small", {}, now ? Words.now : moment(step.t))));
     }));
     this.#why.hidden = !steps.length;
+    // The next steps would change or leave a room's run.
+    this.#next.hidden = session.shared;
+    if (session.shared) return;
     const links = (["lesson", "lab"] as const).flatMap((of) => relatedLinks(this.host.element, of).slice(0, 1));
     const others = abroad ? [] : (compare?.others ?? []);
     fill(this.#choices,

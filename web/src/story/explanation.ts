@@ -4,6 +4,7 @@
 import type { Player } from "../figure/player";
 import type { Hands, View } from "../figure/view";
 import type { Outcome } from "../engine/story";
+import { endingOf } from "./paced";
 
 /** What this module needs from the figure. */
 interface Host extends Pick<Hands, "show" | "seek" | "why"> {
@@ -23,7 +24,7 @@ export class Explanation {
   extend(view: View): View {
     const { player } = this.host;
     if (view.playing || this.#held?.player !== player || this.#held?.edits !== view.session.edits) this.#held = undefined;
-    const held = this.#held, ending = view.ending ?? (held && player?.teller?.ending());
+    const held = this.#held, ending = view.ending ?? (held && (player?.teller ? player.teller.ending() : endingOf(view.story)));
     if (!ending) {
       this.#closed = false;
       return view;

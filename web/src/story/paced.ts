@@ -33,6 +33,10 @@ export interface Card extends Ending {
   readonly closed: boolean;
 }
 
+/** endingOf returns the ending of a room's story, which is never followed by a search for a fix. */
+export const endingOf = (story: Story | undefined): Ending | undefined =>
+  story?.outcome && { outcome: story.outcome, fix: undefined, reruns: undefined, was: undefined };
+
 /** chapterAt returns the index of the chapter that event k belongs to. */
 export const chapterAt = (chapters: readonly Chapter[], k: number): number => Math.max(0, chapters.filter((c) => c.event <= k).length - 1);
 
