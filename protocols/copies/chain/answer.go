@@ -89,7 +89,7 @@ func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {
 		s.Conclude(engine.Good, "Repaired", "% became the tail after %, and nothing was lost", relinked.Node, took)
 		s.Because(relinked, "", "% becomes the tail, which commits its pending updates", relinked.Node)
 	default:
-		s.Conclude(engine.Good, "Repaired", "The chain closed around % after %, and nothing was lost", gone, took)
+		s.Conclude(engine.Good, "Repaired", "The chain bypassed % after %, and nothing was lost", gone, took)
 		s.Because(relinked, "", "% links to %, and sends it % from its Sent list", relinked.Node, relinked.Text, say.Count(relinked.N, "update", "updates"))
 	}
 	s.Explain("An update is acknowledged only once every server has it, so clients wait for the repair.")

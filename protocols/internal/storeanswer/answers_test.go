@@ -41,7 +41,7 @@ func TestTheStoresAnswerTheirQuestions(t *testing.T) {
 		{&espresso.Protocol, "", "Isolate a master", broken, "n1 acknowledged c1's write of k8=a at 3.8 s, but n2 took over at 4.54 s"},
 		{&espresso.Protocol, "", "Kill the relay", degraded, "15 changes exist only on n1 and n2"},
 		{&espresso.Protocol, "", "Rebalance", good, "n2 took over P1 after 50 ms"},
-		{&s3.Protocol, "", "Lose zone + 1 disk", broken, "could survive the loss of 3 shards, but lost 4"},
+		{&s3.Protocol, "", "Lose zone + 1 disk", broken, "can lose 3 of its 9 disks, but “cat” lost 4"},
 		{&s3.Protocol, "", "Lose a zone", degraded, "6 of 9 shards, but can lose no more"},
 		{&s3.Protocol, "data=4", "Flip a bit", good, "A scrub found the damage"},
 		{&transactions.Protocol, "", "Run a race", broken, "T1 and T2 committed, and now no doctor is on call"},
@@ -54,7 +54,7 @@ func TestTheStoresAnswerTheirQuestions(t *testing.T) {
 		{&multileader.Protocol, "", "Write concurrently", broken, "blue replaced the acknowledged red"},
 		{&multileader.Protocol, "", "Set a clock ahead", broken, "red replaced the acknowledged blue"},
 		{&multileader.Protocol, "stamps=hybrid", "Set a clock ahead", good, "color = blue"},
-		{&chain.Protocol, "", "Kill a middle server", good, "The chain closed around n2 after 1.15 s"},
+		{&chain.Protocol, "", "Kill a middle server", good, "The chain bypassed n2 after 1.15 s"},
 		{&copysets.Protocol, "", "Destroy 3 machines", broken, "Losing n1, n4 and n7 destroyed 1 of 100 chunks"},
 		{&copysets.Protocol, "placement=copysets", "Destroy 3 machines", good, "Every chunk survives"},
 	} {

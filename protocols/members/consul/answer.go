@@ -69,7 +69,7 @@ func notice(m engine.Moment) string {
 	if byOwnAgent(m) {
 		return engine.Sprint("%'s local health check fails, and its agent reports that to the servers", m.Node)
 	}
-	return engine.Sprint("% answers no gossip probes, so the leader % marks its serfHealth check critical", m.Text, m.Node)
+	return engine.Sprint("% answers no probes, so gossip reports it as failed, and the leader % marks it critical", m.Text, m.Node)
 }
 
 func whoNoticed(r discovery.Removal) string {
@@ -77,5 +77,5 @@ func whoNoticed(r discovery.Removal) string {
 	if byOwnAgent(r.Noticed) {
 		return engine.Sprint("%'s own agent noticed, % after %", r.Instance, after, fault)
 	}
-	return engine.Sprint("The gossip pool noticed %'s silence, % after %", r.Instance, after, fault)
+	return engine.Sprint("The other nodes noticed by probing %, % after %", r.Instance, after, fault)
 }

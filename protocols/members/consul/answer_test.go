@@ -10,7 +10,7 @@ import (
 
 func TestAnswers(t *testing.T) {
 	rec := stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Incidents: "Kill a node", Verdict: engine.Good, Title: "The gossip pool noticed i1's silence"},
+		{Incidents: "Kill a node", Verdict: engine.Good, Title: "The other nodes noticed by probing i1"},
 		{Incidents: "Hang a service", Verdict: engine.Good, Title: "i1's own agent noticed"},
 		{Settings: "serf=false", Incidents: "Kill a node", Verdict: engine.Degraded, Title: "No server has noticed"},
 	})

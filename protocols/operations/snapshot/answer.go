@@ -58,7 +58,7 @@ func answer(a *engine.Answer) {
 	if final.Event != start.Event {
 		a.Because(final, "", "% is the last to record its balance, %", final.Node, final.Text)
 	}
-	a.Because(caught, "", "% gets % before that channel's marker, and records it as in flight", caught.Node, caught.Text)
+	a.Because(caught, "", "% gets % before that channel's marker. It records any such transfer as in flight", caught.Node, caught.Text)
 	switch {
 	case last == 0:
 		a.Conclude(engine.Good, "Running", "No snapshot has been taken yet")

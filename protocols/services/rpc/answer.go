@@ -50,7 +50,7 @@ func answer(a *engine.Answer) {
 	} else {
 		a.Because(retry, "", "A call to % fails or times out, so % retries it", engine.ID('n', int(retry.N)), retry.Node)
 	}
-	load := engine.Sprint("The last 2 s saw % and %.", say.Count(t.RecentSent, "new call", "new calls"), say.Count(recent, "retry", "retries"))
+	load := engine.Sprint("The last 2 s saw % and, on all hops together, %.", say.Count(t.RecentSent, "new call", "new calls"), say.Count(recent, "retry", "retries"))
 	absent, _ := cause.Absence(a.Past.Actions(), engine.ID('n', 1))
 	if absent.Happened() && absent.Name != "pause" { // no call joins a queue any more
 		busiest = nil

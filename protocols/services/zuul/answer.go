@@ -136,13 +136,13 @@ func answer(a *engine.Answer) {
 // them apart is the gateway's purpose.
 func explainCascade(a *engine.Answer, hog, victim *lane) {
 	a.Conclude(engine.Broken, "Cascading failure", "% fills the gateway, so % of % requests now fail", hog.Path, victim.FailureRate(), victim.Path)
-	a.Explain("That covers the last %; the clients' charts go back further.", serving.Window)
-	a.Explain("The gateway rejects requests with 429 before they reach %. So far, % failed.", victim.Origin, say.Count(victim.Failed, "has", "have"))
+	a.Explain("That is over the last %. The gateway rejects requests with 429 before they reach %.", serving.Window, victim.Origin)
+	a.Explain("In all, % to % failed.", say.Count(victim.Failed, "request", "requests"), victim.Path)
 	a.BecauseOf(hog.fault)
 	first := a.Past.Remembered(shedBecause).From(hog.fault).First(func(m engine.Moment) bool { return m.Text == hog.Path })
 	a.Because(first, engine.At(first.Node).Part("endpoint"), "Requests that wait for % take % of the gateway's % slots", hog.Path, first.N,
 		a.Params.(Params).Capacity)
-	a.Because(victim.LastFailure, engine.At(first.Node).Part("inbound"), "Short of slots, the gateway sheds % too, despite its priority", victim.Path)
+	a.Because(victim.LastFailure, engine.At(first.Node).Part("inbound"), "Short of slots, the gateway keeps shedding % too, despite its priority", victim.Path)
 }
 
 // becauseFailing adds the reasons for a route's failures.

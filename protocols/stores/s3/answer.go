@@ -87,7 +87,7 @@ func answer(a *engine.Answer) {
 		s.Unavailable("%'s % can't be served", s.Stuck.Client, s.Name(s.Stuck))
 	case indexState != "" && o.Entry != nil && o.spare() > 0:
 		s.Conclude(engine.Degraded, "No index", "The index %, so nothing can be written or repaired", indexState)
-		s.Explain("The object % has % of % shards. A front end can serve only what its cache knows.", o.Key, o.intact, len(o.At))
+		s.Explain("The object “%” has % of % shards. A front end can serve only what its cache knows.", o.Key, o.intact, len(o.At))
 		becauseStored(s, o)
 		s.BecauseOf(indexFault)
 		becauseRead(s, o, indexFault)
@@ -153,11 +153,14 @@ func becauseRead(s *storeanswer.Store, o object, after engine.Moment) {
 }
 
 func explainLoss(s *storeanswer.Store, o object) {
-	s.Conclude(engine.Broken, "Data lost", "The object % could survive the loss of %, but lost %", o.Key, say.Count(len(o.At)-o.Data, "shard", "shards"), len(o.At)-o.intact)
-	if disks := slices.Compact(slices.Sorted(slices.Values(o.At))); len(disks) == len(o.At) {
-		s.Explain("Each shard had a disk to itself.")
+	spare, lost := len(o.At)-o.Data, len(o.At)-o.intact
+	s.Conclude(engine.Broken, "Data lost", "The object “%” could survive the loss of %, but lost %", o.Key, say.Count(spare, "shard", "shards"), lost)
+	disks := slices.Compact(slices.Sorted(slices.Values(o.At)))
+	down := s.Select(func(m engine.Member) bool { return m.Down && slices.Contains(disks, m.ID) })
+	if len(disks) == len(o.At) && len(down) == lost {
+		s.Conclude(engine.Broken, "Data lost", "An object can lose % of its % disks, but “%” lost %", spare, len(disks), o.Key, lost)
 	}
-	s.Explain("The object has % of % left, and it takes % to decode or repair it.", o.intact, len(o.At), o.Data)
+	s.Explain("It has % of % shards left, and it takes % to decode or repair it.", o.intact, len(o.At), o.Data)
 	s.Explain("% lost.", say.Count(len(s.Lost), "acknowledged object is", "acknowledged objects are"))
 	becauseStored(s, o)
 	becauseDamaged(s, o)
@@ -170,9 +173,9 @@ func explainLoss(s *storeanswer.Store, o object) {
 
 func explainDamage(s *storeanswer.Store, o object) {
 	if o.spare() == 0 {
-		s.Conclude(engine.Degraded, "At risk", "The object % survives with % of % shards, but can lose no more", o.Key, o.intact, len(o.At))
+		s.Conclude(engine.Degraded, "At risk", "The object “%” survives with % of % shards, but can lose no more", o.Key, o.intact, len(o.At))
 	} else {
-		s.Conclude(engine.Good, "Readable", "The object % survives with % of % shards, and can lose % more", o.Key, o.intact, len(o.At), o.spare())
+		s.Conclude(engine.Good, "Readable", "The object “%” survives with % of % shards, and can lose % more", o.Key, o.intact, len(o.At), o.spare())
 	}
 	s.Explain("Any % of them can reconstruct it.", o.Data)
 	becauseStored(s, o)
@@ -210,7 +213,7 @@ func explainWhole(s *storeanswer.Store, o object) {
 		s.Because(s.Past.Remembered(missingTopic).Before(rebuilt).Last(about(rebuilt.Text)), "", "A scrub finds a shard of % missing or corrupt", rebuilt.Text)
 		s.Because(rebuilt, "", "% rebuilds the shard from %", rebuilt.Node, say.Count(o.Data, "other", "others"))
 	default:
-		s.Conclude(engine.Good, "Durable", "The object % has all % shards, and can lose any %", o.Key, len(o.At), o.spare())
+		s.Conclude(engine.Good, "Durable", "The object “%” has all % shards, and can lose any %", o.Key, len(o.At), o.spare())
 		becauseStored(s, o)
 		s.BecauseOf(s.Fault)
 		s.BecauseOf(s.Repair())

@@ -150,7 +150,7 @@ func explainAnomaly(a *engine.Answer, s *server) {
 	onCall := func(r db.Row) bool { return r.Value != 0 }
 	if p := s.Params; found.Kind&anomaly.WriteSkew != 0 && p.Table == "doctors" && p.Tables == "" && !slices.ContainsFunc(s.db.Checkpoint().Rows, onCall) {
 		a.Conclude(engine.Broken, "Write skew", "% committed, and now no doctor is on call", prose.List(names))
-		a.Explain("They wrote different rows, so nothing conflicted.")
+		a.Explain("The rule is that one must stay on call. Each transaction alone keeps it, and they wrote different rows, so nothing conflicted.")
 	} else {
 		a.Conclude(engine.Broken, "Anomaly", "% caused an anomaly: %", prose.List(names), found.Title())
 	}

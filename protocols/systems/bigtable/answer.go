@@ -79,6 +79,9 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "Recovered", "% rebuilt the memtable from the commit log, and no write was lost", loaded.Node)
 		if loaded.N == 0 {
 			a.Conclude(engine.Good, "Recovered", "% took over tablet “%”, whose writes were all in SSTables", loaded.Node, spans[loaded.Text])
+		} else if fault.Name == "crash" && fault.Node == cause.Subject(unlocked) {
+			a.Conclude(engine.Good, "Recovered", "The memtable died with %, but % rebuilt it from the commit log", fault.Node, loaded.Node)
+			a.Explain("It was only in memory, but no write was lost.")
 		}
 		a.Explain("Each write is logged in GFS before it is acknowledged. Tablet “%” had a new server % after %.", spans[loaded.Text],
 			cause.Between(fault, loaded), cause.Noun(fault))

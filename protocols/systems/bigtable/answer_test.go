@@ -11,7 +11,7 @@ import (
 
 func TestAnswers(t *testing.T) {
 	rec := stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Incidents: "Kill a tablet server", Verdict: engine.Good, Title: "s3 rebuilt the memtable from the commit log"},
+		{Incidents: "Kill a tablet server", Verdict: engine.Good, Title: "The memtable died with s2, but s3 rebuilt it from the commit log"},
 		{Incidents: "Kill the master; Kill a tablet server", Verdict: engine.Degraded, Title: "no server is serving tablet “before m”"},
 		{Incidents: "Kill Chubby", Verdict: engine.Degraded, Title: "Without Chubby"},
 	})

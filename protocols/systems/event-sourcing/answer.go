@@ -136,6 +136,15 @@ func explainRace(a *engine.Answer, events []Event, loser engine.NodeID, version 
 		dollars(events[version].Amount))
 }
 
+// extraEvents counts the events whose operation already has one.
+func extraEvents(events []Event) int {
+	operations := map[Name]bool{}
+	for _, e := range events {
+		operations[e.Name.operation()] = true
+	}
+	return len(events) - len(operations)
+}
+
 func explainDuplicate(a *engine.Answer, events []Event, second int) {
 	e, first := events[second], 0
 	for events[first].Name.operation() != e.Name.operation() {
@@ -148,7 +157,7 @@ func explainDuplicate(a *engine.Answer, events []Event, second int) {
 	}
 	a.Conclude(engine.Broken, "Counted twice", "One % of % is in the log twice, as versions % and %", what, dollars(e.Amount), first, second)
 	if n := len(a.Duplicated); n > 1 {
-		a.Conclude(engine.Broken, "Counted twice", "% operations were counted more than once", n)
+		a.Conclude(engine.Broken, "Counted twice", "% operations were counted more than once, with % extra events", n, extraEvents(events))
 		a.Explain("One % of % is in the log as version %, and again as %.", what, dollars(e.Amount), first, second)
 	}
 	a.Explain("The store can recognize a retry only by its event ID.")

@@ -70,7 +70,7 @@ func answer(a *engine.Answer) {
 		a.BecauseOf(a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "slow" && m.Node == s.worker }))
 		a.Because(s.alone, engine.At(s.worker), "Every other task of the phase is complete, and % is still running %", s.worker, s.task)
 		if s.ended.Happened() && running.Event > s.ended.Event {
-			s.task += " of an earlier job"
+			a.Explain("The master has since started another job.")
 		}
 		a.Because(s.ended, engine.At(s.worker), "% completes %, and the phase can end", s.worker, s.task)
 		a.Because(now, engine.At(s.worker), "% still answers pings, so the master keeps giving it tasks", s.worker)

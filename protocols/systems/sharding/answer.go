@@ -146,7 +146,7 @@ func explainResharding(a *engine.Answer, c census, started engine.Moment, import
 		a.Conclude(engine.Degraded, "Migrating", "The migration is not finished: % of % keys have moved", len(imports), c.keys)
 		a.Because(a.Past.Present(), engine.At(started.Node), "The new shard map is not live yet")
 	case len(receivers) == 1:
-		a.Conclude(engine.Good, "Rebalanced", "% of % keys moved, all of them to %", len(imports), c.keys, first.Node)
+		a.Conclude(engine.Good, "Migrated", "% of % keys moved, all of them to %", len(imports), c.keys, first.Node)
 	case len(receivers) > 1:
 		a.Conclude(engine.Good, "Reshuffled", "% of % keys moved, to % different shards", len(imports), c.keys, len(receivers))
 	default:
@@ -161,7 +161,7 @@ func explainResharding(a *engine.Answer, c census, started engine.Moment, import
 		for id, s := range engine.Each[*shard](&a.Global) {
 			isNew := id == first.Node && id == a.OfRole("shard")[shards-1] && len(receivers) == 1
 			if extra := len(s.keys) - len(imports); isNew && extra > 0 && len(imports) == len(a.Past.Remembered(memoImported)) {
-				a.Explain("Clients have since added % to %.", say.Count(extra, "new key", "new keys"), id)
+				a.Explain("% also has % that clients added later.", id, say.Count(extra, "key", "keys"))
 			}
 		}
 		a.Because(added, "", "A new shard joins, with no keys")

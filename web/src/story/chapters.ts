@@ -27,9 +27,11 @@ const labeledWait = 1_000_000;
 const percent = (fraction: number): string => `${(100 * fraction).toFixed(2)}%`;
 
 /** A chapter's verdict at event k, unless it is good. It shows once playback has reached the chapter, and the harm in it. */
-function verdictAt({ event, verdict, harm }: Chapter, k: number): Exclude<Verdict, "good"> | undefined {
+function verdictAt({ event, verdict, harm }: Chapter, k: number, last: Verdict | undefined): Exclude<Verdict, "good"> | undefined {
   if (k < (harm?.event ?? event)) return undefined;
-  return harm ? "broken" : verdict === "good" ? undefined : verdict;
+  // Harm that the end card calls only degraded, such as a stale read, is amber here too.
+  if (harm) return verdict !== "broken" && last === "degraded" ? last : "broken";
+  return verdict === "good" ? undefined : verdict;
 }
 
 export class Chapters implements Part {
@@ -94,7 +96,7 @@ export class Chapters implements Part {
     while (bars.children.length > at + 1) bars.lastElementChild?.remove();
     chapters.slice(0, at + 1).forEach((c, i) => {
       const bar = bars.children[i] ?? bars.appendChild(make("rect", "", { y: 15, height: 5 })), start = i / chapters.length;
-      setAttr(bar, "class", `played ${verdictAt(c, k) ?? ""}`);
+      setAttr(bar, "class", `played ${verdictAt(c, k, story?.outcome?.verdict) ?? ""}`);
       setAttr(bar, "x", percent(start));
       setAttr(bar, "width", percent(Math.min(x - start, 1 / chapters.length)));
     });
@@ -115,7 +117,7 @@ export class Chapters implements Part {
   #drawNames({ chapters, stretches }: Scale, k: number, at: number): void {
     const names = chapters.map((c, i) => {
       const wait = stretches[i]?.reduce((sum, s) => (s.wait ? sum + s.to - s.from : sum), 0) ?? 0, harm = c.harm && c.harm.event <= k ? c.harm.text : "";
-      return { verdict: verdictAt(c, k), title: harm ? `${c.title}: ${harm}` : c.title, sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? moment(c.t) : `${moment(c.t)}, ${Say.skips(hms(wait))}` };
+      return { verdict: verdictAt(c, k, this.#story?.outcome?.verdict), title: harm ? `${c.title}: ${harm}` : c.title, sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? moment(c.t) : `${moment(c.t)}, ${Say.skips(hms(wait))}` };
     }).filter((n) => n.title);
     const key = JSON.stringify([names, at]), list = this.#names;
     if (key === this.#namesKey) return;
