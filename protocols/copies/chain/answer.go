@@ -44,7 +44,9 @@ func answer(a *engine.Answer) {
 
 	removed := a.Past.Remembered(removedTopic).From(s.Fault).Last(nil)
 	relinked, joined := a.Past.Remembered(relinkedTopic).From(removed).First(nil), a.Past.Remembered(joinedTopic).From(s.Fault).Last(nil)
-	switch {
+	switch restart := earlyRestart(a); {
+	case restart.Happened():
+		explainRestart(s, restart)
 	case len(a.Lost) > 0:
 		s.LostWrite()
 	case len(a.Stale) > 0: // the page explains why the history is not linearizable
@@ -73,6 +75,24 @@ func answer(a *engine.Answer) {
 		s.BecauseOf(s.Fault)
 		s.BecauseServing()
 	}
+}
+
+// earlyRestart returns the restart of a server in the chain that led to the first violation, if one did.
+func earlyRestart(a *engine.Answer) engine.Moment {
+	violation := a.Violations.First(nil)
+	return a.Past.Actions().Last(func(m engine.Moment) bool {
+		removal := func(r engine.Moment) bool { return engine.NodeID(r.N) == m.Node }
+		return m.Name == "restart" && m.Node.Letter() == 'n' && violation.Happened() && m.At <= violation.At &&
+			!a.Past.Remembered(removedTopic).Before(violation).First(removal).Happened()
+	})
+}
+
+func explainRestart(s *storeanswer.Store, restart engine.Moment) {
+	s.Conclude(engine.Broken, "Not fail-stop", "% came back empty before the master had removed it", restart.Node)
+	s.Explain("Chain replication assumes fail-stop servers, which never return. A repaired server must join as a new one, at the tail.")
+	s.BecauseOf(cause.Outage(s.Past.Actions().Before(restart), restart.Node))
+	s.Because(restart, "", "% restarts without its history, and is still in the chain", restart.Node)
+	s.Because(s.Violations.First(nil), engine.At(restart.Node), "%", s.Violations.First(nil).Text)
 }
 
 func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {

@@ -15,9 +15,25 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 	})
 }
 
+func TestARestartBeforeTheRemovalWaivesTheInvariants(t *testing.T) {
+	var outcomes []stagetest.Outcome
+	for _, id := range []string{"n1", "n2", "n3"} {
+		outcomes = append(outcomes, stagetest.Outcome{Settings: "check=2s", Incidents: "crash " + id + " + restart " + id,
+			Verdict: engine.Broken, Title: id + " came back empty", Says: "assumes fail-stop servers", Blames: "crash " + id})
+	}
+	stagetest.CheckOutcomes(t, &Protocol, outcomes, func(r *stagetest.Run) {
+		if w := r.Recording.Head(); w.Ending() != nil || len(w.Lapses()) == 0 {
+			r.Errorf("the run ends with %v, and has %d lapses", w.Ending(), len(w.Lapses()))
+		}
+	})
+}
+
 func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
 		r.ExpectSlowest("Longest wait", stagetest.Ops[any](r))
+		if e := r.Recording.Head().Ending(); e != nil {
+			r.Errorf("the run ends: %s", e.Text)
+		}
 		r.CheckOwnCard()
 	})
 }

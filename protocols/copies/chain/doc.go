@@ -5,6 +5,8 @@
 //
 // Operations are linearizable as long as one server with a full replica survives. This assumes reliable FIFO links and fail-stop servers:
 // the master never mistakes a running server for a failed one, and a failed server never returns. The invariants use the paper's names.
+// A server that restarts before the master has removed it stays in the chain with an empty history. The violations that follow are
+// reported as not guaranteed, and the run continues.
 //
 // # What is modeled
 //

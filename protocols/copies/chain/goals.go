@@ -35,7 +35,7 @@ func invariants() []engine.Invariant {
 }
 
 // pairs checks each running server against the next one in the master's order. The invariants are transitive, so checking neighbors is
-// enough.
+// enough. They assume fail-stop servers, so they are not guaranteed once a server has restarted.
 func pairs(check func(a, b *server) error) func(g *engine.Global) error {
 	return func(g *engine.Global) error {
 		for _, m := range engine.Each[*master](g) {
@@ -47,7 +47,7 @@ func pairs(check func(a, b *server) error) func(g *engine.Global) error {
 				}
 				if before != nil {
 					if err := check(before, s); err != nil {
-						return err
+						return waiveAfterRestart(g, err)
 					}
 				}
 				before = s
@@ -55,6 +55,16 @@ func pairs(check func(a, b *server) error) func(g *engine.Global) error {
 		}
 		return nil
 	}
+}
+
+// waiveAfterRestart excuses a violation if a server has restarted. One that has been removed since may have passed on its empty history.
+func waiveAfterRestart(g *engine.Global, violation error) error {
+	for _, s := range engine.Each[*server](g) {
+		if s.restarted {
+			return engine.Unguaranteed{Text: violation.Error(), Because: "a server that restarts instead of failing for good"}
+		}
+	}
+	return violation
 }
 
 func goals() []engine.Goal {

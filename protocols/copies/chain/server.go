@@ -15,6 +15,7 @@ type server struct {
 	committed  int           // length of the prefix known to be committed; the rest is the paper's Sent list
 	prev, next engine.NodeID // prev is 0 at the head, and next is 0 at the tail
 	joining    bool          // added, and waiting for the state transfer
+	restarted  bool          // it has come back from a crash without its history, which a fail-stop server never does
 
 	// Requests from clients that learned of a reconfiguration before this server did.
 	updates []UpdateMsg
@@ -24,6 +25,7 @@ type server struct {
 func (s *server) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
+		s.restarted = e.Restart
 		s.start(out)
 	case UpdateMsg:
 		s.update(in.From, e, out)
@@ -113,7 +115,7 @@ func (s *server) reply(r Request, value string, out *engine.Out) {
 // acked records the tail's progress and forwards it toward the head.
 func (s *server) acked(no int, out *engine.Out) {
 	if no > s.committed {
-		s.committed = no
+		s.committed = min(no, len(s.hist)) // a restarted server can hear of updates that it no longer has
 	}
 	if s.prev != 0 {
 		out.Send(s.prev, Ack{s.committed})
