@@ -16,6 +16,12 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 	})
 }
 
+func TestASecondBitFlipDamagesAnotherShard(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "repair=1m data=5 parity=4", Incidents: "Flip a bit + Flip a bit", Verdict: engine.Good, Title: "7 of 9 shards"},
+	}, func(r *stagetest.Run) { r.Expect("Can still lose", 2) })
+}
+
 func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
 		r.Expect("Failed requests", stagetest.Count(stagetest.Ops[Get](r), stagetest.Failed))
@@ -36,7 +42,7 @@ func TestRandomIncidents(t *testing.T) {
 				rewritten := r.Past.Remembered(rebuiltTopic).From(stored).Last(func(m engine.Moment) bool {
 					return m.Node == stored.Node && m.Text == key && m.N == n
 				})
-				if !destroyed.Happened() && rewritten.Event <= stored.Event && rotted%2 == 0 { // a second flip restores the bit
+				if !destroyed.Happened() && rewritten.Event <= stored.Event && rotted == 0 {
 					intact[n] = true
 				}
 			}

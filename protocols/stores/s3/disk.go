@@ -99,14 +99,23 @@ func (d *disk) fetch(from engine.NodeID, e Fetch, out *engine.Out) {
 	out.Send(from, Fetched{e.Write, e.N, p.Bytes, true})
 }
 
+// firstShard returns the shard of an object that arrived first, or nil.
+func (d *disk) firstShard(key string) *Piece {
+	for _, p := range d.within(page{}) {
+		if p.Key == key && len(p.Bytes) > 0 {
+			return &p.Piece
+		}
+	}
+	return nil
+}
+
 func (d *disk) rot(op engine.OpID, key string, out *engine.Out) {
-	all := d.within(page{})
-	i := slices.IndexFunc(all, func(p *storedShard) bool { return p.Key == key && len(p.Bytes) > 0 })
-	if i < 0 {
+	shard := d.firstShard(key)
+	if shard == nil {
 		out.Return(op, NoSuchKey{})
 		return
 	}
-	p := all[i].Piece
+	p := *shard
 	p.Bytes = slices.Clone(p.Bytes)
 	p.Bytes[0] ^= 1
 	out.Note("A bit flips in shard % of % on %. The corruption is silent.", p.N+1, key, d.ID)

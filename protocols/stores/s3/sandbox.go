@@ -24,7 +24,7 @@ func sandbox() *engine.Sandbox {
 				Chapter: "A zone fails", Icon: "disk", Lines: destroy(3)},
 			{Title: "Lose a disk", Chapter: "% fails", Icon: "disk", Lines: incident.First(incident.Status("disk"), "lose %")},
 			{Title: "Flip a bit", Question: "Is silent corruption found and repaired?",
-				Chapter: "A bit flips on %", Icon: "command", Lines: incident.First(holdersOf("cat"), "command % rot key=cat")},
+				Chapter: "A bit flips on %", Icon: "command", Lines: incident.First(intactHolders("cat"), "command % rot key=cat")},
 			incident.Asking("Can reads go on without the witness?", incident.Crash("Kill the witness", incident.Role("witness"))),
 			incident.Restart("Replace failed nodes"),
 		},
@@ -50,11 +50,11 @@ func destroy(count int) func(*engine.Snapshot) []string {
 	}
 }
 
-// holdersOf targets the disks that store a shard of an object.
-func holdersOf(key string) incident.Target {
+// intactHolders targets the disks on which a bit flip would damage a shard of an object. In a corrupt one, it would restore the bit.
+func intactHolders(key string) incident.Target {
 	return func(s *engine.Snapshot) (ids []engine.NodeID) {
 		for id, d := range engine.Each[*disk](s.Running) {
-			if slices.ContainsFunc(d.pieces, func(p storedShard) bool { return p.Key == key && len(p.Bytes) > 0 }) {
+			if p := d.firstShard(key); p != nil && p.intact() {
 				ids = append(ids, id)
 			}
 		}
