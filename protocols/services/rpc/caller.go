@@ -93,8 +93,9 @@ func (c *caller) send(x *call, now engine.Time, out *engine.Out) {
 	p := &c.Params
 	x.Attempts++
 	x.Open |= bit(x.Attempts)
+	afterConflict := x.Paused && x.Ask.Method == read
 	x.Paused = false
-	if c.attempts++; x.Failures > 0 || p.Hedge > 0 && x.Attempts > 1 {
+	if c.attempts++; x.Failures > 0 || afterConflict || p.Hedge > 0 && x.Attempts > 1 {
 		out.Remember(retried, string(x.Ask.Method), int64(x.To.Index()))
 	}
 	r := Request{Call: x.No, Attempt: x.Attempts, Ask: x.Ask, Key: x.Key}
