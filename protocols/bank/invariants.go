@@ -146,6 +146,11 @@ func saysMoney(g *engine.Global) string {
 	if !up {
 		return "a participant is down"
 	}
+	for _, p := range engine.Each[Participant](g) {
+		if p.Kept().MayMixUnits() {
+			return "the totals are unchanged"
+		}
+	}
 	return say.Sprintf("the balances total %d", now)
 }
 

@@ -89,6 +89,13 @@ func (k *Keeper) BeginsAnew(out *engine.Out) {
 	out.Note("% restarts with an empty disk. Its accounts are reset to their initial balances.", k.self.id)
 }
 
+// MayMixUnits reports whether a scenario has given the participant several accounts. Unlike the default ones, they may count different
+// things, such as chairs and dollars.
+func (k *Keeper) MayMixUnits() bool {
+	sameName := func(a, b Holding) bool { return a.Name == b.Name }
+	return len(k.Accounts) > 1 && !slices.EqualFunc(k.Accounts, AccountsOf(k.self.id, 0), sameName)
+}
+
 // Sum is what is on all accounts.
 func (b *Books) Sum() (n int64) {
 	for _, h := range b.Accounts {

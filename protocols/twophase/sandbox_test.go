@@ -75,6 +75,14 @@ func TestTheStageShowsAnOrderWithoutDollars(t *testing.T) {
 	stagetest.Shows(t, s, "n3", "chairs 1 0 if o1 commits", "sold 0 1 if o1 commits")
 }
 
+func TestAccountsThatMayCountDifferentThingsAreNotAddedUp(t *testing.T) {
+	s := stagetest.Text(t, &Protocol, "cluster twophase nodes=3\ndisk n2 accounts=card:100,shop:0\ndisk n3 accounts=chairs:1,sold:0\nrun 1ms\n")
+	stagetest.Shows(t, s, "n3", "chairs 1")
+	if total := engine.AnswerOf(&Protocol, &s.Snapshot).Counters[4].Value; total != "unchanged" {
+		t.Errorf("before any transaction, the total is %s", total)
+	}
+}
+
 func TestTheStageShowsOnlyRecordsThatReachedTheDisk(t *testing.T) {
 	const crash = "cluster twophase fsync=5ms seed=7\ncommand n1 begin from=n2.alice to=n3.bob amount=40\n" +
 		"run until=prepared n2 limit=1s\nrun until=unsynced n1 limit=1s\ncrash n1 disk="

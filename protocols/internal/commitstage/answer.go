@@ -348,7 +348,11 @@ func (r *run) explainSplit(a *engine.Answer, t *tx, drift int64) {
 		r.becauseVoted(a, t, r.having(t, bank.Preparing))
 	}
 	second := slices.MaxFunc([]engine.Moment{commit, abort}, func(a, b engine.Moment) int { return cmp.Compare(a.Event, b.Event) })
-	a.BecauseOf(r.during(t, second, bank.CoordinatorID(), abort.Node, commit.Node))
+	fault := r.during(t, second, bank.CoordinatorID(), abort.Node, commit.Node)
+	if r.decision(abort).N == guessed { // a later fault would not have mattered if the decision had arrived
+		fault = cmp.Or(r.Past.Actions().From(commit).Before(fault).First(engine.Is("delay", "drop", "hold")), fault)
+	}
+	a.BecauseOf(fault)
 	r.becauseDecided(a, t, commit)
 	r.becauseDecided(a, t, abort)
 }

@@ -73,6 +73,8 @@ func (r *run) countMoney(a *engine.Answer) {
 	total, drift, pending := r.totals()
 	c := a.Count("Total balance", "%", r.amount(total)).When(drift != 0, engine.Broken)
 	switch {
+	case !r.money && r.hasAllAccounts(): // a sum of chairs and dollars means nothing
+		c.Value = either(drift == 0, "unchanged", "changed")
 	case drift < 0:
 		c.Noting("% missing", r.amount(-drift))
 	case drift > 0:

@@ -95,6 +95,11 @@ func (p Protocol) read(s *engine.Snapshot) *run {
 			}
 		}
 	}
+	for _, id := range r.participants { // only a transaction shows what its accounts count
+		if r.keeper(id).MayMixUnits() && !slices.ContainsFunc(r.touched, func(a bank.Account) bool { return a.Node == id }) {
+			r.money = false
+		}
+	}
 	r.fault = s.Past.Actions().Last(engine.IsFault)
 	if crash := s.Past.Actions().Last(engine.Is("crash")); crash.Happened() && crash.At == r.fault.At {
 		r.fault = crash
