@@ -41,6 +41,8 @@ func (s *situation) countAll() {
 		leaders.Noting("% is paused", s.leaders[0].ID)
 	case s.active == nil:
 		leaders.Noting("% has no majority", s.leaders[0].ID)
+	case slices.ContainsFunc(s.leaders, func(l *server) bool { return l != s.active && s.hasMajority(l) }):
+		leaders.Noting("with different majorities")
 	case len(s.leaders) > 1:
 		leaders.Noting("only % has a majority", s.active.ID)
 	default:
@@ -75,7 +77,7 @@ func (s *situation) countAll() {
 	s.CountLost(noun + "lost")
 }
 
-// explainHarm has words for a committed entry that a later leader lacks, and for two leaders of one epoch.
+// explainHarm has words for a committed entry that a later leader lacks or could lack, and for two leaders of one epoch.
 func (s *situation) explainHarm() {
 	if len(s.leaders) == 0 {
 		return
@@ -83,7 +85,12 @@ func (s *situation) explainHarm() {
 	newest := s.leaders[len(s.leaders)-1]
 	if n := len(s.leaders); n > 1 && s.leaders[n-2].Epoch == newest.Epoch {
 		s.Conclude(engine.Broken, "Split brain", "% and % both lead % %", s.leaders[n-2].ID, newest.ID, s.Epoch, newest.Epoch)
-		s.BecauseOf(s.fault)
+		other := s.leaders[n-2]
+		if other.count(s.IDs) != newest.count(s.IDs) && s.hasMajority(other) && s.hasMajority(newest) {
+			s.Explain("Each has a majority of a different configuration: % has %, and % has %.", other.ID,
+				other.count(s.supporters(other)).Text, newest.ID, newest.count(s.supporters(newest)).Text)
+		}
+		s.BecauseOf(cmp.Or(cause.Apart(s.Past.Actions(), other.ID, newest.ID), s.fault))
 		for _, l := range s.leaders[n-2:] {
 			s.Because(s.electionOf(l), "", "% wins % %", l.ID, s.Epoch, l.Epoch)
 		}
@@ -94,13 +101,33 @@ func (s *situation) explainHarm() {
 		return int(m.N) > newest.Snapshot && newest.entry(int(m.N)).Text != m.Text
 	})
 	if !commit.Happened() {
+		s.explainUnsafeCommit(newest)
 		return
 	}
 	s.Conclude(engine.Broken, "Entry lost", "% leads % % without %, which was %", newest.ID, s.Epoch, newest.Epoch, commit.Text, s.Committed)
 	s.Because(commit, logOf(commit.Node), "% marks % as % % %", commit.Node, commit.Text, s.Committed, s.At, commit.N)
 	s.BecauseOf(s.Past.Actions().From(commit).Before(elected).Last(engine.IsFault))
 	s.Because(elected, "", "% wins % %", newest.ID, s.Epoch, newest.Epoch)
-	s.Because(s.Onset(), logOf(newest.ID), "Its log does not have % % %", commit.Text, s.At, commit.N)
+	s.Because(elected, logOf(newest.ID), "%'s log does not have % % %", newest.ID, commit.Text, s.At, commit.N)
+}
+
+// explainUnsafeCommit explains a write that counts as lost although the leader still has it, because a more up-to-date log does not.
+func (s *situation) explainUnsafeCommit(leader *server) {
+	commit := s.Past.Remembered(topicCommit).Last(func(m engine.Moment) bool { return m.Node == leader.ID && s.lost(&s.Snapshot, m.Text) })
+	index, own := int(commit.N), leader.entry(leader.Last).Epoch
+	i := slices.IndexFunc(s.servers, func(x *server) bool { return x.entry(x.Last).Epoch > own && x.find(commit.Text) == 0 })
+	if !commit.Happened() || i < 0 || s.Reproposes {
+		return
+	}
+	rival := s.servers[i]
+	term := rival.entry(rival.Last).Epoch
+	s.Conclude(engine.Broken, "Unsafe commit", "% acknowledged %, but % can still overwrite it", leader.ID, commit.Text, rival.ID)
+	s.Explain("% servers have %, but it counts as lost: %'s log lacks it and is more up to date, so % can be elected.",
+		leader.count(s.holders(leader, index)).Text, commit.Text, rival.ID, rival.ID)
+	s.Because(s.electionOf(rival), logOf(rival.ID), "% wins term %, and its log does not have %", rival.ID, term, commit.Text)
+	s.Because(s.electionOf(leader), "", "% wins term %", leader.ID, leader.Epoch)
+	s.Because(commit, logOf(leader.ID), "% commits % by counting replicas, although it is from term %", leader.ID, commit.Text,
+		leader.entry(index).Epoch)
 }
 
 // item returns what a client adds to the log.
@@ -164,6 +191,9 @@ func (s *situation) explainOutage() {
 			s.Explain("The candidates have gone from % % to % without a winner.", s.Epoch, first.N, last.N)
 		}
 		s.Explain("No new % is % until a candidate has % %.", s.item(), s.Committed, best.count(group).Need, s.Votes)
+		if rival := s.deposer(); len(s.Why) < 2 && rival.Happened() {
+			s.Because(rival, "", "% starts an election in % %", rival.Node, s.Epoch, rival.N)
+		}
 		s.Because(first, "", "% starts an election", first.Node)
 		if last.Event != first.Event {
 			s.Because(last, "", "No candidate has won, so % tries % %", last.Node, s.Epoch, last.N)
@@ -238,7 +268,7 @@ func (s *situation) explainBlocked() {
 		}
 	} else {
 		s.Conclude(engine.Degraded, "Cut off", "% leads with a majority, but % can't reach it", leader.ID, op.Client)
-		s.Explain("A write needs the leader, so % is not served on this side of the partition.", op.Client)
+		s.Explain("Its request needs the leader, so % is not served on this side of the partition.", op.Client)
 	}
 	actions := s.Past.Actions()
 	s.BecauseOf(cmp.Or(cause.Apart(actions, op.Client, leader.ID), cause.Apart(actions.Before(s.elected), op.Client, leader.ID), s.fault))

@@ -20,6 +20,8 @@ func (s *situation) explainProgress() {
 		s.explainInherited(op, text)
 	case recent:
 		s.explainFailover()
+	case s.fault.Event > s.elected.Event && s.heldBack():
+		s.explainHeldBack()
 	case s.fault.Event > s.elected.Event:
 		s.explainSurvival()
 	default:
@@ -51,12 +53,38 @@ func (s *situation) explainHealth() {
 	s.becauseOfCommit(commit)
 }
 
+// heldBack reports whether messages are being held, and the leader has entries to commit but has committed none since.
+func (s *situation) heldBack() bool {
+	hold := s.Past.Actions().Last(engine.Is("hold", "release"))
+	return hold.Name == "hold" && s.active.Last > s.active.Commit && !s.commitSince(hold, nil).Happened()
+}
+
+// explainHeldBack explains a leader that waits for responses, which a held message may be keeping from it.
+func (s *situation) explainHeldBack() {
+	leader := s.active
+	index := leader.Last
+	for index > leader.Commit+1 && leader.entry(index).Text == NoOp {
+		index--
+	}
+	e := leader.entry(index)
+	s.Conclude(engine.Degraded, "Uncommitted", "% leads % %, but % is not % yet", leader.ID, s.Epoch, leader.Epoch, e.Text, s.Committed)
+	if int64(e.Epoch) < leader.Epoch && !s.Reproposes {
+		s.Explain("It is from term %, and a leader counts replicas only for entries from its own term.", e.Epoch)
+	}
+	s.becauseElected()
+	s.BecauseOf(s.Past.Actions().Last(engine.Is("hold")))
+	s.Because(s.Past.Present(), logOf(leader.ID), "% is on % servers", e.Text, leader.count(s.holders(leader, index)).Text)
+}
+
 // explainSurvival explains a fault that the leader has outlasted.
 func (s *situation) explainSurvival() {
 	leader, group := s.active, s.supporters(s.active)
 	tally := leader.count(group)
 	s.Conclude(engine.Good, "Available", "% still leads % %, with % servers", leader.ID, s.Epoch, leader.Epoch, tally.Text)
 	s.Explain("A majority takes %, so %s are still %.", tally.Need, s.item(), s.Committed)
+	if wait := s.longestWrite(s.fault); wait >= patience/2 {
+		s.Explain("One had to wait for %.", wait)
+	}
 	s.BecauseOf(s.fault)
 	s.Because(s.repair, engine.At(cmp.Or(s.repair.Node, leader.ID)), "")
 	ahead := slices.MaxFunc(s.servers, func(a, b *server) int { return int(a.Epoch - b.Epoch) })
@@ -79,9 +107,24 @@ func (s *situation) explainSurvival() {
 	if s.repair.Happened() {
 		since = s.repair
 	}
-	if !s.becauseCommitted(since) {
+	if s.becauseCommitted(since) {
+		return
+	}
+	if commit := s.commitSince(since, nil); commit.Happened() {
+		s.becauseOfCommit(commit)
+	} else {
 		s.Because(s.Past.Present(), engine.At(leader.ID), "% is still the leader", leader.ID)
 	}
+}
+
+// longestWrite returns the latency of the slowest recent write that began after a moment and was acknowledged.
+func (s *situation) longestWrite(since engine.Moment) (longest engine.Duration) {
+	for op := range s.Recent(searchDepth) {
+		if op.Call > since.Event && op.Acknowledged() && s.Write(op.In) != "" {
+			longest = max(longest, cause.Between(s.Past.Called(op.ID), s.Past.Returned(op.ID)))
+		}
+	}
+	return longest
 }
 
 // concludeTakeover says who took over, in which epoch and after how long.
@@ -96,7 +139,7 @@ func (s *situation) concludeTakeover() {
 func (s *situation) explainFailover() {
 	f := s.failover
 	s.concludeTakeover()
-	rival := s.Past.Statuses().From(f.old).Before(f.cause).First(func(m engine.Moment) bool { return isCandidacy(m) && m.N == f.cause.N })
+	rival := s.deposer()
 	if old := s.stale(); old != nil {
 		s.Label = "Two leaders"
 		s.Explain("% still acts as leader of % %, but only % has a majority.", old.ID, s.Epoch, old.Epoch, f.won.Node)

@@ -47,7 +47,7 @@ func (e *Engine) assess(a *engine.Answer) *situation {
 		s.net.stopped[m.ID] = m.Down || m.Paused
 	}
 	for _, l := range s.leaders {
-		if l.count(s.supporters(l)).Majority {
+		if s.hasMajority(l) {
 			s.active = l
 		}
 	}
@@ -59,7 +59,12 @@ func (e *Engine) assess(a *engine.Answer) *situation {
 	if s.active == nil {
 		s.failover = s.findFailover(s.elected, engine.Moment{})
 	} else {
-		s.failover = s.findFailover(a.Past.Statuses().Before(s.elected).Last(engine.Is("leader")), s.elected)
+		// If an epoch has two leaders, the first of them ended the failover.
+		old, won := a.Past.Statuses().Before(s.elected).Last(engine.Is("leader")), s.elected
+		if old.Happened() && old.N == won.N && old.Node != won.Node {
+			old, won = a.Past.Statuses().Before(old).Last(engine.Is("leader")), old
+		}
+		s.failover = s.findFailover(old, won)
 	}
 	s.countWrites()
 	return s
@@ -73,6 +78,17 @@ func (s *situation) reachable(from *server) []engine.NodeID {
 // supporters returns the servers that a leader can reach and that would accept its entries.
 func (s *situation) supporters(leader *server) []engine.NodeID {
 	return s.where(func(x *server) bool { return s.net.connects(leader.ID, x.ID) && x.Epoch <= leader.Epoch })
+}
+
+// hasMajority reports whether a leader's supporters are a majority of its own configuration.
+func (s *situation) hasMajority(leader *server) bool {
+	return leader.count(s.supporters(leader)).Majority
+}
+
+// deposer returns the candidacy whose epoch made the last leader step down, if that began the failover.
+func (s *situation) deposer() engine.Moment {
+	f := s.failover
+	return s.Past.Statuses().From(f.old).Before(f.cause).First(func(m engine.Moment) bool { return isCandidacy(m) && m.N == f.cause.N })
 }
 
 // stale returns the running leader with the highest epoch other than the active one, or nil.
@@ -259,7 +275,9 @@ func (s *situation) inherited() (op engine.Op, text string) {
 	return engine.Op{}, ""
 }
 
-// commitSince returns the active leader's first commit since a moment that matches.
+// commitSince returns the active leader's first commit since a moment that matches. A nil match accepts any.
 func (s *situation) commitSince(m engine.Moment, match func(engine.Moment) bool) engine.Moment {
-	return s.Past.Remembered(topicCommit).From(m).First(func(m engine.Moment) bool { return m.Node == s.active.ID && match(m) })
+	return s.Past.Remembered(topicCommit).From(m).First(func(m engine.Moment) bool {
+		return m.Node == s.active.ID && (match == nil || match(m))
+	})
 }
