@@ -99,6 +99,10 @@ func TestALinkStartsAnIncidentWhoseEndCardExplainsIt(t *testing.T) {
 	p.must("it leads on", `$('.next a[data-kind=lesson]') && button('Copy link')`)
 	p.until("its steps are pinned", `$$('.steps li').length >= 3 && $$('.callout').length > 0 && !$('.callout.is-lit')`)
 
+	p.run(`$('.steps ol').style.paddingBottom = '600px'`)
+	p.until("its main choice comes first, and stays in view however long the card is", `$('.choices > :first-child').matches('.main') && onScreen('.choices > .main')`)
+	p.run(`$('.steps ol').style.paddingBottom = ''`)
+
 	p.run(`window.first = lab.figure.shown().story.outcome.steps[0]; $('.steps li button').focus()`)
 	p.press(kb.Enter)
 	p.until("a step goes to its event and lights its pin", `shown() === first.event && $('.callout.is-lit')?.textContent === '1' && $('.steps li [aria-current]')`)

@@ -116,11 +116,14 @@ export class EndCard implements Part {
     if (session.shared) return;
     const links = (["lesson", "lab"] as const).flatMap((of) => relatedLinks(this.host.element, of).slice(0, 1));
     const others = abroad ? [] : (compare?.others ?? []);
+    // The main choice comes first. No repair undoes harm, so after harm it is the rerun, which goes before its result.
+    const harm = verdict === "broken";
+    const repair = recover && button(harm ? "" : "main", () => this.#recover(recover.incident), incidentIcon(decl.sandbox?.incidents[recover.incident]?.icon ?? ""), recover.title);
     fill(this.#choices,
-      // No repair undoes harm, so after harm the rerun is the main choice.
-      recover && button(verdict === "broken" ? "" : "main", () => this.#recover(recover.incident), incidentIcon(decl.sandbox?.incidents[recover.incident]?.icon ?? ""), recover.title),
+      !harm && repair,
       kind === "limit" && button("main", () => this.#startOver(), Story.startOver),
       this.#reruns,
+      harm && repair,
       !steps.length && why !== undefined && button("", () => this.#go(0), Story.showWhy),
       others.length > 0 && h("div", { class: "others", role: "group", "aria-label": compare?.title }, h("span", {}, compare?.title),
         ...others.map((o) => h("a", { class: "ql-b", href: `/play/${o.protocol}?incident=${encodeURIComponent(o.incident)}` }, o.label))),
