@@ -45,6 +45,10 @@ func TestALessonsFigureAndItsControlsFitOnOnePhoneScreen(t *testing.T) {
 		p.run(`one.conductor.pause(); [...document.querySelectorAll('form.ql-challenge button')].find(b => b.textContent.trim() === 'Start').click()`)
 		p.until("the challenge has started", `(window.one = document.querySelector('.ql-tried quorum-lab'))?.conductor && inside(one, '.narr').length > 0`)
 		seen("its figure")
+		p.run(`one.shadowRoot.querySelector('.cluster').style.height = '1200px'; one.scrollIntoView({ behavior: 'instant' })`)
+		if get[bool](p, `inside(one, '.staged').length > 0`) {
+			p.until("the controls stay in view over a stage that is taller than the screen", `inside(one, '.thumb').some(bare)`)
+		}
 	}
 }
 

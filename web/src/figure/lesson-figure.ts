@@ -36,7 +36,7 @@ export async function lesson({ hands, stage, consoles, narration, explanation, n
       shows("consoles") ? consoles.element : null,
       scene.element,
       notice.element,
-      // The controls stick to the bottom of the screen. They may cover what is below the cluster, but never the cluster or its narration.
+      // The controls stick to the bottom of the screen. They may cover what is below the cluster, and on a phone a tall stage too.
       h("div", { class: "under" },
         // A system's results arrive later, and must not move the page.
         view.includes("results") && h("div", { class: "results-room" }),
