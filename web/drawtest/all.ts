@@ -4,7 +4,10 @@ import { bringMap } from "../src/draw/map-loader";
 import { bringWidgets } from "../src/stage/graph-loader";
 import { anOperationIsTold, faultsShareTheAxisOfWhatWasAsked, wordsOfOperationsCoverNothing } from "./asked";
 import { aCallLooksAsItEnded, wordsOfCallsCoverNothing } from "./calls";
-import { aDiagramFitsAndCoversNothing, aDiagramIsDescribed, aPartitionIsALineBetweenItsSides, calloutsStandAtTheirPlaces, loadDiagrams, pressesOnADiagramMeetTheirTargets } from "./diagram";
+import {
+  aCalloutTouchesItsDiscOrHasALine, aDiagramFitsAndCoversNothing, aDiagramIsDescribed, aPartitionIsALineBetweenItsSides, aPhoneHasLikeCardsSideBySide,
+  calloutsStandAtTheirPlaces, loadDiagrams, pressesOnADiagramMeetTheirTargets,
+} from "./diagram";
 import { aGraphIsDescribed, wordsOfAGraphCoverNothing } from "./graph";
 import { aClickInTimeIsAnEventOrAMoment, handsMeetWhatTheyPointAt } from "./hands";
 import { aLowRingOfKeysHasRoomForItsNodes, aPlaceIsWhereItSays, wordsOfARingOfKeysCoverNothing } from "./key-ring";
@@ -24,6 +27,7 @@ const LOOKS = {
   nothingInAPanelIsCutOrCovered, whatAStepChangedIsWashed, aChartKeepsItsNumbers, aLogThatWentOnIsAsOneDrawnAnew,
   wordsOfAGraphCoverNothing, aGraphIsDescribed,
   aDiagramFitsAndCoversNothing, aDiagramIsDescribed, aPartitionIsALineBetweenItsSides, calloutsStandAtTheirPlaces, pressesOnADiagramMeetTheirTargets,
+  aCalloutTouchesItsDiscOrHasALine, aPhoneHasLikeCardsSideBySide,
   wordsOfATimelineCoverNothing, aPressOnASignOfTheTimelineMeetsIt,
 };
 

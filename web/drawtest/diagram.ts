@@ -104,8 +104,32 @@ export function calloutsStandAtTheirPlaces(root: HTMLElement): string[] {
     ...inspect(svg, `scene ${i} at ${size.width} px`).filter((fault) => !/“\d” leaves/.test(fault)),
     svg.querySelectorAll(".callout").length !== callouts.length && `scene ${i}: a callout is missing`,
     svg.querySelector(".is-lit")?.textContent !== "3" && `scene ${i}: the wrong callout is lit`,
-    !i && Math.abs(middleOf(svg, ".callout")[1] - middleOf(svg, '[data-card="n2"] .is-caution')[1]) > 1 && "a callout is not at its row",
+    // In a slim card it follows the row's name, which is above the chips.
+    !i && Math.abs(middleOf(svg, ".callout")[1] + (size === phone ? 18 : 0) - middleOf(svg, '[data-card="n2"] .is-caution')[1]) > 1 && "a callout is not at its row",
   ])));
+}
+
+export function aCalloutTouchesItsDiscOrHasALine(root: HTMLElement): string[] {
+  const scene = logs(6), ids = scene.frame.nodes.filter((n) => !n.outside).map((n) => n.id);
+  const stage: Stage = { cards: ids.map((id) => ({ id, title: "Node", icon: "server", tier: 0, group: "Ring" })), groups: [{ name: "Ring", ring: true }], thumbnail: [] };
+  return [2, 10].flatMap((n) => {
+    const callouts = Array.from({ length: n }, (_, i) => ({ label: String(i), at: "n2", lit: false }));
+    return drawn(root, { ...scene, ...laptop, flying: [], callouts, frame: { ...scene.frame, links: [], stage } }, (svg) => {
+      const [x, y] = middleOf(svg, '[data-card="n2"] .s'), reach = boxOf(svg, '[data-card="n2"] .s').width / 2 + 10;
+      const apart = callouts.map((_, i) => middleOf(svg, `.callout:nth-of-type(${i + 1}) circle`)).filter(([px, py]) => Math.hypot(px - x, py - y) > reach).length;
+      const lines = svg.querySelectorAll(".callout-line").length;
+      return [(apart > 0) !== (n > 2) && `${apart} of ${n} callouts don't touch their disc`, lines !== apart && `${apart} callouts are apart, and ${lines} have a line`];
+    });
+  });
+}
+
+export function aPhoneHasLikeCardsSideBySide(root: HTMLElement): string[] {
+  return ([[votes(3), ["n2", "n3", "n4"]], [steps(), ["n2", "n3", "n4"]], [ballots(5), ["n1/proposer", "n5/proposer"]]] as const).flatMap(([scene, ids]) =>
+    drawn(root, { ...scene, ...phone, width: 358 }, (svg) => [
+      ...inspect(svg, ids.join()),
+      new Set(ids.map((id) => boxOf(svg, `[data-card="${id}"] .sg-box`).y)).size > 1 && `${ids.join()} are not in one row`,
+      ...ids.map((id) => svg.querySelector(`[data-card="${id}"]`)?.textContent ?? "").map((text) => text.includes("…") && `a text is cut in “${text}”`),
+    ]));
 }
 
 export function aDiagramIsDescribed(): string[] {

@@ -11,6 +11,10 @@ export interface Box extends Rect {
   parent?: string;
   /** Set on a circle of large discs, and on those. */
   large?: boolean;
+  /** Set on a slim card, which has no room at its sides. */
+  slim?: boolean;
+  /** Set on the heading above a phone's row. Links pass behind it. */
+  heading?: boolean;
   /** Its position among its neighbors in a tier, from −1/2 upward around 0, and their number. Links use it to pick a lane of their own. */
   slot: number;
   slots: number;
@@ -21,6 +25,8 @@ export interface Block {
   tight: number;
   min: number;
   want: number;
+  /** The least width of a card in its slim form, in which a phone puts a diagram's cards side by side. */
+  slim?: number;
   /** On a phone it takes a row of its own. */
   wide: boolean;
   /** It is a circle, which gains nothing from more width than it wants. */

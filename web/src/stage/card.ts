@@ -17,7 +17,7 @@ const painters: Readonly<Record<string, Painter>> = { facts, table, log, queue, 
 
 export const painterOf = ({ kind }: Widget): Painter => (painters[kind] ?? diagram?.painters[kind]) as Painter;
 
-const padding = 10, statusHeight = 18, widgetGap = 8, iconWidth = 23;
+const padding = 10, slimPadding = 4, statusHeight = 18, widgetGap = 8, iconWidth = 23;
 export const headerHeight = 28;
 /** A card that wants at least this much has its status in the header, and a row of its own on a phone. */
 const wideFrom = 260;
@@ -30,35 +30,51 @@ export interface CardSize {
   tight: number;
   min: number;
   want: number;
+  slim: number;
   height: number;
   wide: boolean;
   /** The top of each widget. */
   tops: number[];
 }
 
-/** A bare card has no padding, and a tight one has less. */
-const paddingOf = (card: Card, width: number, min: number): number => (card.style === "bare" ? 0 : width < min ? padding - 3 : padding);
+/** A bare card has no padding, and a tight or a slim one has less. */
+function paddingOf(card: Card, width: number, { min, tight, slim }: CardSize): number {
+  if (card.style === "bare") return 0;
+  return width < tight && slim < tight ? slimPadding + (width > 140 ? 2 : 0) : width < min ? padding - 3 : padding;
+}
 
 /** Measures a card. Widgets that wrap need its width for their height. */
 export function cardSize(card: Card, axis: boolean, width?: number): CardSize {
-  const inner = width && width - 2 * paddingOf(card, width, cardSize(card, axis).min), sizes = (card.widgets ?? []).map((w) => painterOf(w).size(w, axis, inner));
+  const inner = width && width - 2 * paddingOf(card, width, cardSize(card, axis));
+  const sizes = (card.widgets ?? []).map((w) => painterOf(w).size(w, axis, w.kind === "footer" ? width : inner));
   const title = nodeOf(card.id) ? widthOf(card.title, "t-h t-b") : 0, header = iconWidth + title + widthOf(shownId(card), "t-s") + 6;
   const least = Math.max(0, ...sizes.map((s) => s.min)), most = Math.max(0, ...sizes.map((s) => s.want)), wide = most + 2 * padding >= wideFrom;
   const head = card.style && !card.title ? padding : card.badge || card.widgets?.[0]?.kind === "rows" || card.widgets?.[0]?.kind === "grid" ? headerHeight + 3 : headerHeight;
   const top = head + (card.status !== undefined && !wide ? statusHeight : 0), tops = sizes.map((_, i) => top + sum(sizes.slice(0, i).map((s) => s.height + widgetGap)));
   const outer = (...widths: number[]): number => Math.ceil(Math.max(...widths)) + 2 * padding;
+  const tight = outer(least, card.named || !title ? title : header - iconWidth, 70) - 6;
+  const slim = nodeOf(card.id) && sizes.some((s) => s.slim) ? Math.ceil(Math.max(...sizes.map((s) => s.slim ?? s.min))) + 2 * slimPadding : tight;
   return {
-    tight: outer(least, card.named || !title ? title : header - iconWidth, 70) - 6, min: outer(least, header, 96), want: outer(most, header, 116), wide, tops,
+    tight, slim, min: outer(least, header, 96), want: outer(most, header, 116), wide, tops,
     height: Math.ceil(top + sum(sizes.map((s) => s.height + widgetGap)) + (card.widgets?.at(-1)?.kind === "footer" ? -widgetGap : sizes.length ? 1 : 2)),
   };
 }
 
-/** The vertical center of a card's line and its empty part, from the card's top left corner; undefined if the line is not shown. */
-export function lineOf(card: Card, name: string, axis: boolean, width: number): { y: number; gap: number[] } | undefined {
-  const { tops, min } = cardSize(card, axis, width), pad = paddingOf(card, width, min);
+/** A line's vertical center, its empty part, and how far it continues below if it is set on two. */
+export interface LinePlace {
+  y: number;
+  gap: number[];
+  depth: number;
+}
+
+/** Where a card's line is, from the card's top left corner; undefined if the line is not shown. */
+export function lineOf(card: Card, name: string, axis: boolean, width: number): LinePlace | undefined {
+  const size = cardSize(card, axis, width), pad = paddingOf(card, width, size), inner = width - 2 * pad;
   for (const [k, w] of (card.widgets ?? []).entries()) {
-    const i = w.lines?.findIndex((l) => (l.name ?? l.cells[0]?.text) === name) ?? -1, y = i < 0 ? undefined : painterOf(w).lineY?.(w, i, axis, width - 2 * pad);
-    if (y !== undefined) return { y: Math.round((tops[k] ?? 0) + y), gap: painterOf(w).lineGap?.(w, i, width - 2 * pad).map((x) => x + pad) ?? [] };
+    const i = w.lines?.findIndex((l) => (l.name ?? l.cells[0]?.text) === name) ?? -1, y = i < 0 ? undefined : painterOf(w).lineY?.(w, i, axis, inner);
+    if (y === undefined) continue;
+    const gap = painterOf(w).lineGap?.(w, i, inner).map((x) => x + pad) ?? [];
+    return { y: Math.round((size.tops[k] ?? 0) + y), gap, depth: painterOf(w).lineDepth?.(w, inner) ?? 0 };
   }
   return undefined;
 }
@@ -72,7 +88,9 @@ function drawStatus(pen: Pen, sign: Sign | undefined, text: string, x: number, y
 /** Draws the icon, title and ID, leaving out what doesn't fit. Returns where they end. */
 function drawTitle(pen: Pen, card: Card, left: number, room: number, facet: boolean): number {
   if (card.style) return left + pen.text(card.style === "bare" ? "t-s t-faint" : "t-h t-b", left, 19, card.title, room) + 6;
-  const title = widthOf(card.title, "t-h t-b"), id = facet ? Say.onNode(nodeOf(card.id)) : shownId(card), idWidth = id ? widthOf(id, "t-s") + 5 : 0;
+  const title = widthOf(card.title, "t-h t-b"), id = !facet ? shownId(card) : room < 110 ? nodeOf(card.id) : Say.onNode(nodeOf(card.id)), idWidth = id ? widthOf(id, "t-s") + 5 : 0;
+  // A slim card has room for only its ID. Its row's heading says what it is.
+  if (id && !card.named && room < 70) return left + pen.text("t-h t-b", left, 19, id, room);
   let x = left;
   if (iconWidth + title + idWidth <= room || !nodeOf(card.id)) {
     pen.group(`sg-ink${epochClass(card.ink)}`).icon(card.icon, x - 1, 5.5);
@@ -95,10 +113,11 @@ function drawFlags(pen: Pen, flags: readonly string[], width: number): void {
 /** Draws a card, or the frame of a node with parts, with its top left corner at the origin. */
 export function drawCard(pen: Pen, card: Card, box: Rect & { parent?: string }, flags: readonly string[], context: WidgetContext): void {
   if (card.style === "heading") return diagram?.drawHeading(pen, card, box);
-  const { w, h } = box, size = cardSize(card, context.axis, w), pad = paddingOf(card, w, size.min), inner = w - 2 * pad, down = isDown(flags), part = box.parent === nodeOf(card.id);
+  const { w, h } = box, size = cardSize(card, context.axis, w), pad = paddingOf(card, w, size), inner = w - 2 * pad, down = isDown(flags), part = box.parent === nodeOf(card.id);
   const g = pen.group(`${card.parts || card.style ? "sg-frame" : "sg-card"}${down ? " is-down" : card.excluded ? " is-out" : ""}`);
   if (card.style !== "bare") g.rect("sg-box", { x: 0.5, y: 0.5, w: w - 1, h: h - 1 }, 3);
-  const titleEnd = drawTitle(g, card, pad, inner, !part && card.id.includes("/") && nodeOf(card.id) !== ""), more = card.widgets?.find((x) => x.kind === "log" || x.kind === "blocks")?.more;
+  const titleRoom = inner - (card.badge && w < size.tight ? widthOf(card.badge.text, "t-xs t-b") + 14 : 0);
+  const titleEnd = drawTitle(g, card, pad, titleRoom, !part && card.id.includes("/") && nodeOf(card.id) !== ""), more = card.widgets?.find((x) => x.kind === "log" || x.kind === "blocks")?.more;
   const status = [card.status, more && Say.more(more)].filter(Boolean).join(" · "), sign = down ? undefined : card.shape;
   // A state machine shows its own state, so the status adds only the reason, which a lesson hides until its prediction is answered.
   const statusPen = card.widgets?.some((x) => x.kind === "states") ? g.group("sg-reason") : g;

@@ -8,6 +8,8 @@ import type { Pen } from "./pen";
 export interface WidgetSize {
   min: number;
   want: number;
+  /** The least width of its slim form, if it has one. That form is taller, and is used below min. */
+  slim?: number | undefined;
   height: number;
 }
 
@@ -37,4 +39,6 @@ export interface Painter {
   lineY?(widget: Widget, i: number, axis: boolean, width?: number): number;
   /** The part of line i, from left to right, in which nothing is drawn. */
   lineGap?(widget: Widget, i: number, width: number): [number, number];
+  /** How far a line continues below that, if it is set on two. */
+  lineDepth?(widget: Widget, width: number): number;
 }

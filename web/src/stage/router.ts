@@ -41,7 +41,7 @@ export class Router {
   readonly #routes = new Map<string, Point[]>();
 
   constructor(private readonly layout: Layout) {
-    this.#boxes = [...layout.boxes.values()].filter((b) => !isMember(b));
+    this.#boxes = [...layout.boxes.values()].filter((b) => !isMember(b) && !b.heading);
   }
 
   /** The cheapest route between two boxes. A peer route prefers the right side, near the top, where no other links end. */
@@ -53,6 +53,7 @@ export class Router {
   }
 
   #search(a: RouteEnd, b: RouteEnd, peer: boolean): Point[] {
+    if (this.layout.rows && this.layout.narrow && a.box.y === b.box.y) return beneath(a.box, b.box);
     // The end with fewer neighbors picks the lane, so that its links fan out from one trunk.
     const shift = peer ? 0 : 8 * (a.box.slots <= b.box.slots ? a.box.slot : b.box.slot);
     const positions = (lanes: readonly Lane[]): number[] => [...new Set(lanes.map((l) => Math.round(l.at + (l.play > 0 ? clamp(shift, -l.play, l.play) : 0))))];
@@ -114,6 +115,13 @@ export class Router {
     }
     return exits;
   }
+}
+
+/** On a phone a diagram's cards stand close together, so a link within a row loops beneath them. One that passes a card runs lower. */
+function beneath(a: Box, b: Box): Point[] {
+  const side = Math.sign(b.x - a.x), near = Math.abs(a.slot - b.slot) < 2, shift = near ? 0.12 : 0, y = a.y + a.h + (near ? 12 : 16);
+  const from = Math.round(center(a).x + side * shift * a.w), to = Math.round(center(b).x - side * shift * b.w);
+  return [{ x: from, y: a.y + a.h }, { x: from, y }, { x: to, y }, { x: to, y: b.y + b.h }];
 }
 
 /** A straight line between two boxes that face each other, at the middle of the smaller one. */

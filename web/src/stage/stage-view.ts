@@ -8,7 +8,7 @@ import type { Frame } from "../engine/answers";
 import type { Card, Stage } from "../engine/stage";
 import * as Say from "../words/stage";
 import type { Box, Layout } from "./box";
-import { cardSize, drawCard, drawIconCard, headerHeight, lineOf } from "./card";
+import { cardSize, drawCard, drawIconCard, headerHeight, lineOf, type LinePlace } from "./card";
 import { around, center, clamp, contains, distance, distanceToLeg, roundedPath, type Point, type Rect } from "./geometry";
 import { boxes, diagram } from "./graph-loader";
 import { Labels } from "./labels";
@@ -149,7 +149,9 @@ export class StageView {
         else pen.rect("sg-well", box, 3);
         if (!title || !group) continue;
         const room = box.x + box.w - title.x - 8, width = pen.text("t-b", title.x, box.y + 19, group.name, room) + 7;
-        const note = !layout.narrow || widthOf(group.note ?? "") <= room - width ? pen.text("t-faint", title.x + width, box.y + 19, group.note, room - width) : 0;
+        // On a phone, links come down through the note, so it lies above them.
+        const [notePen, style] = layout.narrow ? [this.#ringLabels, "t-faint t-halo on-well"] : [pen, "t-faint"];
+        const note = !layout.narrow || widthOf(group.note ?? "") <= room - width ? notePen.text(style, title.x + width, box.y + 19, group.note, room - width) : 0;
         this.#framesTaken.push({ ...title, w: width + note });
       }
       const dots = [...layout.boxes.values()].some((box) => box.kind === "dot");
@@ -270,10 +272,10 @@ export class StageView {
   }
 
   /** The vertical center of a card's line, such as "n1#log", and its empty part; undefined if it is not shown. */
-  lineAt(end: string): { y: number; gap: number[] } | undefined {
+  lineAt(end: string): LinePlace | undefined {
     const at = end.indexOf("#"), id = end.slice(0, at), box = this.#boxOf(id), card = this.#stage?.cards.flatMap((c) => [c, ...(c.parts ?? [])]).find((c) => c.id === id);
     const line = at > 0 && card && box?.kind === "card" && box.h > 30 ? lineOf(card, end.slice(at + 1), id === this.#layout?.axis, box.w) : undefined;
-    return box && line && { y: (box.y + line.y) * this.#scale, gap: line.gap.map((x) => (box.x + x) * this.#scale) };
+    return box && line && { depth: line.depth, y: (box.y + line.y) * this.#scale, gap: line.gap.map((x) => (box.x + x) * this.#scale) };
   }
 
   /** What marks on top of the stage must not cover: its labels, and its cards without their padding. */

@@ -55,7 +55,7 @@ export function drawChip(pen: Pen, chip: Chip, box: Rect, inGrid = false): void 
     if (mark === "struck" && first) g.path("sg-strike", `M${Math.round(x + lead - 1)} ${Math.round(y) + 0.5}h${Math.ceil(own + 2)}`);
   };
   const tall = box.h > 30, weight = chip.style === "plain" || mark === "missing" || !(inGrid || chip.style) ? "" : " t-b";
-  const sizes = [...(chip.style === "large" ? ["t-l"] : []), ...(chip.style || tall ? ["t-h"] : []), "t-m", "t-xs"].map((size) => size + weight);
+  const sizes = [...(chip.style === "large" ? ["t-l"] : []), ...(chip.style || tall ? ["t-h"] : []), ...(box.h < 20 && boxed ? [] : ["t-m"]), "t-xs"].map((size) => size + weight);
   const fitting = (styles: readonly string[]): string => styles.find((s) => widthOf(text, s) + (icon ? iconWidth : 0) <= room) ?? `t-xs${weight}`;
   if (!tall || (chip.style === "large" && chipWidth(chip) + 8 <= room)) return line(fitting(sizes), text, middle, true, note);
   const style = fitting(sizes.filter((s) => !s.startsWith("t-l"))), most = Math.floor((box.h - 2) / linePitch);
@@ -63,6 +63,15 @@ export function drawChip(pen: Pen, chip: Chip, box: Rect, inGrid = false): void 
   const top = middle - ((texts.length + notes.length - 1) * linePitch) / 2;
   texts.forEach((words, i) => line(style, words, top + i * linePitch, i === 0));
   notes.forEach((words, i) => g.text("t-xs t-dim", box.x + box.w / 2, top + (texts.length + i) * linePitch + 4.5, words, room + 1, "middle"));
+}
+
+/** A chip's least width, and how to draw it in small type, for a slim card. */
+export function slimChip(chip: Chip): { w: number; draw(pen: Pen, x: number, y: number, w: number): void } {
+  const own: Chip = chip.style === "large" ? { ...chip, style: "bold" } : chip;
+  return {
+    w: own.style ? chipWidth({ ...own, note: "" }) : Math.ceil(widthOf(own.text, "t-xs")) + 5,
+    draw: (pen, x, y, w) => drawChip(pen, own, { x, y, w, h: 17 }),
+  };
 }
 
 /** Draws a card's badge, which ends at right, if it has room. */

@@ -31,7 +31,7 @@ function metricsOf({ columns, tall, width: chars = 4, chars: noteChars = 0, tota
   const stacked = n > 1 && width < n * (0.85 * need + gap) + namesWidth + notes, cramped = n > 0 && width < n * need;
   // Logs that are too narrow for totals are also lower, so that they fit on a phone's screen with their nodes.
   const low = !columns && width < leastLogWidth + namesWidth + breakWidth;
-  const chipHeight = !tall ? 24 : low ? 32 : cramped && n > 1 ? 62 : 40, between = low ? 3 : tall && n > 1 && !stacked ? 20 : tall ? 10 : 5;
+  const chipHeight = !tall ? (n === 1 && width < 0.8 * need ? 32 : 24) : low ? 32 : cramped && n > 1 ? 62 : 40, between = low ? 3 : tall && n > 1 && !stacked ? 20 : tall ? 10 : 5;
   const head = !columns ? ((tall || totals) && !low ? 31 : 17) : columns.some((c) => c.name) ? 17 : 0;
   return { need, notes, stacked, head, chipHeight, pitch: chipHeight + between + (stacked ? nameLine : 0) };
 }
@@ -113,7 +113,7 @@ function drawLog(pen: Pen, { length = 0, bar }: StageLine, columns: readonly Col
 export const grid: Painter = {
   size(w, _, width) {
     const m = metricsOf(w, width), n = w.columns?.length ?? 0, all = n ? n * (m.need + gap) + (n > 1 ? namesWidth : 0) + m.notes : 62 + 5 * (m.need + gap) + 3 * totalWidth;
-    return { min: n === 1 ? 0.8 * all : Math.min(all, n ? 280 : 400), want: all + 12 * n, height: chipTop(m, (w.height ?? 1) - 1) + m.chipHeight };
+    return { min: n === 1 ? 0.8 * all : Math.min(all, n ? 280 : 400), want: all + 12 * n, slim: n === 1 ? 0.62 * all : undefined, height: chipTop(m, (w.height ?? 1) - 1) + m.chipHeight };
   },
   lineY(w, i, _, width) {
     const m = metricsOf(w, width);

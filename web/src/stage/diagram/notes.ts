@@ -1,6 +1,6 @@
 // The parts of a diagram that explain it: paragraphs, step charts, footers and the headings of rows.
 
-import type { Card } from "../../engine/stage";
+import type { Card, Widget } from "../../engine/stage";
 import { clamp, overlaps, type Rect } from "../geometry";
 import type { Painter } from "../painter";
 import { markStyle, widthOf, type Pen } from "../pen";
@@ -9,14 +9,19 @@ import { drawIcon, iconWidth, wrap } from "./chips";
 /** The styles, line pitch and average character width of ordinary and of large text. */
 const small = { lead: "t-m t-b", rest: "t-m t-dim", pitch: 17, char: 6.1 }, large = { lead: "t-serif", rest: "t-serif", pitch: 25, char: 9.4 };
 
+/** Large text becomes small in less than its least width. */
+function typeOf({ tall, chars = 40 }: Widget, width = Infinity): typeof small {
+  return !tall ? small : width < Math.min(200, Math.floor(chars * large.char)) ? { ...small, rest: "t-m" } : large;
+}
+
 export const text: Painter = {
-  size({ tall, chars = 40 }, _, width) {
-    const { pitch, char } = tall ? large : small, all = chars * char, min = Math.min(all, tall ? 200 : 104), room = width ?? min;
+  size(w, _, width) {
+    const { tall, chars = 40 } = w, { pitch, char } = typeOf(w, width), all = chars * char, min = Math.min(all, tall ? 200 : 104), room = width ?? min;
     // Wrapping wastes about half a word on each line.
     return { min, want: Math.min(all, 2 * min), height: (all <= room ? 1 : Math.ceil(all / (room - 3 * char))) * pitch - 2 };
   },
   draw(pen, w, width) {
-    const type = w.tall ? large : small, most = Math.round((text.size(w, false, width).height + 2) / type.pitch), y = (i: number): number => (i + 0.74) * type.pitch;
+    const type = typeOf(w, width), most = Math.round((text.size(w, false, width).height + 2) / type.pitch), y = (i: number): number => (i + 0.74) * type.pitch;
     const lead = wrap(w.name ?? "", type.lead, width, most), last = lead.length - 1, indent = w.name ? widthOf(`${lead[last]} `, type.lead) + 1 : 0;
     lead.forEach((line, i) => pen.text(`${type.lead} ${markStyle(w.mark)}`, 0, y(i), line, width + 1));
     wrap(w.text ?? "", type.rest, width, most - last, indent).forEach((line, i) => pen.text(type.rest, i ? 0 : indent, y(last + i), line, width + 1 - (i ? 0 : indent)));
@@ -51,15 +56,28 @@ export const steps: Painter = {
   },
 };
 
-const footerHeight = 29;
+/** In a card that is narrower than twoLinesBelow, a footer has two lines. */
+const twoLinesBelow = 200, footerHeight = (width = Infinity): number => (width < twoLinesBelow ? 35 : 29);
+
+/** Writes a footer's name above its note, or wraps it if there is none. The icon stands before the note, or the whole name. */
+function writeTwoLines(pen: Pen, { name = "", text: note, label: icon }: Widget, tone: string, width: number): void {
+  const style = tone ? `t-xs t-b ${tone}` : "t-xs", room = width - 8;
+  const indent = icon && (!note || widthOf(note, "t-xs t-b") + iconWidth <= room) ? iconWidth - 2 : 0;
+  const lines = note ? [name] : wrap(name, style, room - indent, 2), top = note || lines.length > 1 ? 14 : 21, left = note ? 0 : indent;
+  if (icon && indent) drawIcon(pen, icon, 2, note ? 15.5 : 8);
+  lines.forEach((line, i) => pen.text(style, 5 + left, top + i * 14, line, room - left));
+  pen.text(`t-xs t-b ${tone}`, 5 + indent, 29, note, room - indent);
+}
 
 /** A footer is drawn across the whole card, without its padding. */
 export const footer: Painter = {
-  size: () => ({ min: 0, want: 0, height: footerHeight }),
-  draw(pen, { name = "", text: note = "", label: icon, mark }, width) {
+  size: (_w, _axis, width) => ({ min: 0, want: 0, height: footerHeight(width) }),
+  draw(pen, w, width) {
+    const { name = "", text: note = "", label: icon, mark } = w;
     const tone = markStyle(mark), g = pen.group(`sg-footer${tone && ` is-${tone.slice(2)}`}`), style = tone ? `t-m t-b ${tone}` : "t-m", left = 10 + (icon ? iconWidth : 0);
-    g.rect("", { x: 1, y: 0, w: width - 2, h: footerHeight - 1 });
+    g.rect("", { x: 1, y: 0, w: width - 2, h: footerHeight(width) - 1 });
     g.path("sg-rule", `M1 .5H${width - 1}`);
+    if (width < twoLinesBelow) return writeTwoLines(g, w, tone, width);
     if (icon) drawIcon(g, icon, 9, 5);
     const room = width - left - 10, need = widthOf(name, style) + widthOf(note, "t-m t-b") + 8, size = need > room ? "t-xs" : "t-m";
     const used = g.text(style.replace("t-m", size), left, 18.5, name, room);
@@ -69,7 +87,7 @@ export const footer: Painter = {
 
 /** Draws a row's heading: on one line if the box is that low, and otherwise with its note wrapped beneath. */
 export function drawHeading(pen: Pen, { title, note = "" }: Card, { w, h }: Rect): void {
-  const low = h < 30, width = pen.text("t-m t-b", 0, low ? 12 : 19, title, w + 4) + 6;
-  if (low) pen.text("t-s t-faint", width, 12, note, w - width + 1);
+  const low = h < 30, width = pen.text("t-m t-b t-halo", 0, low ? 12 : 19, title, w + 4) + 6;
+  if (low) pen.text("t-s t-faint t-halo", width, 12, note, w - width + 1);
   else wrap(note, "t-s", w, Math.floor((h - 24) / 15)).forEach((line, i) => pen.text("t-s t-faint", 0, 35 + i * 15, line, w + 4));
 }
