@@ -34,8 +34,9 @@ func TestAPhoneShowsTheNodeThatAnIncidentHitsUnderTheHeadline(t *testing.T) {
 
 	const inPicture = `; window.inPicture = s => onScreen(s) && box(s).top >= box('.caption').bottom`
 	for _, c := range []struct{ sandbox, incident, shown, repair string }{
-		{"twophase", "Kill the coordinator", `['[data-card=n1]', '[data-card=n2] .sg-footer.is-doubt']`, "Restart"},
-		{"saga", "Fill the truck", `['[data-card=n4]', '[data-card=n2]']`, "Empty the truck"}, // a command, not a fault
+		{"twophase", "Kill the coordinator", `['[data-card=n1]', ...[2, 3, 4].map(i => '[data-card=n' + i + '] .sg-footer.is-doubt')]`, "Restart"},
+		{"transactions", "Run a race", `['[data-card=n1]', '.sg-graph']`, "Rerun"}, // its consoles make way
+		{"saga", "Fill the truck", `['[data-card=n4]', '[data-card=n2]', '[data-card=n1]']`, "Empty the truck"}, // a command, not a fault
 	} {
 		p = figure(t, "/play/"+c.sandbox, sight{width: 390, height: 844, theme: "light", calm: true})
 		p.run(sandboxHelpers + ";" + layoutHelpers + inPicture)
@@ -45,7 +46,7 @@ func TestAPhoneShowsTheNodeThatAnIncidentHitsUnderTheHeadline(t *testing.T) {
 		p.run(`lab.figure.seek(lab.figure.shown().story.end)`)
 		p.until(c.sandbox+": the verdict is above the node that was hit and the answer", `onScreen('.banner') && `+c.shown+`.every(inPicture)`)
 		p.must(c.sandbox+": the banner covers none of the stage", `scrollY === 0 && box('.banner').bottom <= box('.cluster').top`)
-		p.must(c.sandbox+": the playback bar offers the repair", `$('.shortcut').checkVisibility() && $('.shortcut').textContent.startsWith(`+text(c.repair)+`)`)
+		p.until(c.sandbox+": the playback bar offers the repair", `$('.shortcut').checkVisibility() && $('.shortcut').textContent.startsWith(`+text(c.repair)+`)`)
 	}
 
 	p.run(`window.chapterTitles = () => $$('.chapters li > button').map(b => {

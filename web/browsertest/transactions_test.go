@@ -29,6 +29,7 @@ func TestAReaderCausesWriteSkewAndSerializableRejectsIt(t *testing.T) {
 	p.until("the cycle is drawn and named", `$$('.sg-graph .is-cycle').length === 2 && $('.sg-graph').textContent.includes('write skew (G2-item)')`)
 	p.must("the consoles and the graph fit on the screen",
 		`$('.consoles').getBoundingClientRect().top >= 0 && $('.sg-graph').getBoundingClientRect().bottom <= $('.ql-transport').getBoundingClientRect().top`)
+	p.must("no line of a transcript is sliced", `$$('.console .transcript').every(e => e.offsetHeight % parseFloat(getComputedStyle(e).lineHeight) === 0)`)
 
 	p.click(`button('serializable')`)
 	p.until("the second COMMIT fails as it does in PostgreSQL", `transcript(1).endsWith(`+text(`UPDATE 1

@@ -35,8 +35,8 @@ func stage(s *engine.Scene) {
 	if p.control() == db.Optimistic {
 		locks = "Read and write sets"
 	}
-	database.drawLocks(s.Inset("locks", locks, engine.LockIcon, 2))
-	database.drawGraph(s.Inset("graph", "Dependencies", engine.EyeIcon, 3))
+	database.drawLocks(s.Inset("locks", locks, engine.LockIcon, 3))
+	database.drawGraph(s.Inset("graph", "Dependencies", engine.EyeIcon, 2)) // next to the table, so that a phone shows both
 	s.Legend(engine.Sample(engine.Committed), "latest committed value")
 	s.Legend(engine.Sample(engine.Doubtful), "running transaction")
 	s.Legend(engine.Sample(engine.Undone), "aborted transaction")

@@ -1,4 +1,4 @@
-// One console: a title, a transcript, a prompt, and the statements that are queued.
+// One console: a title, a transcript, the statements that are queued, and a prompt.
 
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { epochClass } from "../draw/ink";
@@ -29,11 +29,12 @@ export class Console {
   readonly #queued = h("ol", { class: "queued" });
   readonly #examples = h("select", { class: "ql-in", change: () => this.#pickExample() });
   readonly #next = h("button", { type: "button", class: "ql-b main", click: () => this.#runNext() }, Words.runNext);
+  readonly #script = h("div", { class: "script" }, this.#queued, this.#next);
   readonly element = h("div", { role: "group" },
-    h("div", { class: "head" }, this.#title, this.#note),
+    h("div", { class: "head" }, this.#title, this.#note, this.#examples),
     h("div", { class: "screen" }, this.#transcript.element, this.#refusal),
+    this.#script,
     h("div", { class: "entry" }, this.#prompt, this.#input.element, this.#enter, this.#busy),
-    h("div", { class: "foot" }, this.#queued, this.#examples, this.#next),
   );
   #shown: StageConsole | undefined;
   #key = "";
@@ -56,10 +57,11 @@ export class Console {
     setAttr(this.#queued, "tabindex", queued.length ? "0" : undefined);
     if (examples.join("\n") !== was?.examples.join("\n")) fill(this.#examples, ...[Words.examples, ...examples].map((text) => h("option", {}, text)));
     for (const e of [this.#input.element, this.#enter]) e.toggleAttribute("hidden", !types);
-    this.#examples.toggleAttribute("hidden", !types || !examples.length || (steps && queued.length > 0));
+    this.#examples.toggleAttribute("hidden", !types || !examples.length);
     // Keep the focus in the console when the button that has it goes away.
     if (!queued.length && (this.element.getRootNode() as Document | ShadowRoot).activeElement === this.#next) this.#transcript.element.focus({ preventScroll: true });
     this.#next.toggleAttribute("hidden", !steps || !queued.length);
+    this.#script.toggleAttribute("hidden", !queued.length);
     setAttr(this.#next, "aria-disabled", c.busy ? "true" : undefined);
   }
 

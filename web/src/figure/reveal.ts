@@ -1,5 +1,6 @@
 // On a phone, brings the node that an incident hits onto the first screen, with as many as possible of the cards that the end card will
 // pin. The page stays where it is, with its headline and its scoreboard, and the picture scrolls within the room that they leave.
+// Consoles would fill that room, so they move below the picture unless the reader is working in them.
 
 import type { Session } from "../engine/session";
 import type { Cluster } from "./cluster";
@@ -46,22 +47,31 @@ export class Reveal implements Part {
   /** What the picture was last scrolled for. */
   #key = "";
   #session: Session | undefined;
+  /** Whether the reader has used a console since they last used the playback bar, which has the incidents. */
+  #typing = false;
 
-  constructor(private readonly cluster: Cluster, private readonly footer: HTMLElement) {
+  constructor(private readonly cluster: Cluster, private readonly consoles: Element, private readonly footer: HTMLElement) {
     this.element = cluster.focusable;
+    for (const type of ["click", "keydown"]) {
+      for (const e of [consoles, footer]) e.addEventListener(type, () => (this.#typing = e === consoles), true);
+    }
   }
 
   update(view: View): void {
     const { story, session, card } = view, { element } = this;
     if (!view.narrow || (story && !story.outcome && session !== this.#session)) {
       if (this.#key) this.#key = element.style.cssText = "";
+      this.consoles.removeAttribute("data-below");
       return;
     }
     // A step of the end card scrolls to its pin.
     if (!story?.outcome || card?.step !== undefined) return;
-    const k = lastIncident(view), key = `${session.id} ${session.edits} ${k} ${Boolean(card)}`;
+    // Queued statements wait for the reader to run them.
+    const waiting = view.frame.stage?.consoles?.some((c) => c.queued.length);
+    const k = lastIncident(view), key = `${session.id} ${session.edits} ${k} ${Boolean(card)} ${waiting}`;
     if (key === this.#key) return;
     [this.#key, this.#session] = [key, session];
+    if (waiting !== undefined && !this.#typing) this.consoles.toggleAttribute("data-below", !waiting);
     if (session.run.timeOf(k) >= (view.decl.sandbox?.warmup ?? 0)) setTimeout(() => this.#show(this.#bands(view, k), view.calm));
   }
 
@@ -75,7 +85,7 @@ export class Reveal implements Part {
     };
     const pins = story?.outcome?.steps?.flatMap((step) => step.pins.map((pin) => pin.replace(/#.*/, ""))) ?? [];
     return [
-      ...(target ? band(target, nodes.find((n) => n.id === target)?.outside ? 1 : 1000) : []),
+      ...(target ? band(target, nodes.find((n) => n.id === target)?.outside ? 0.4 : 1000) : []),
       ...nodes.filter((n) => n.flags?.includes("crashed")).flatMap((n) => band(n.id, 20)),
       ...pins.flatMap((id) => band(id, 1)),
     ];

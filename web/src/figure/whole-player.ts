@@ -68,5 +68,5 @@ export async function whole({ hands, stage, consoles, narration, explanation, no
   // The charts come before the stage, whose width depends on them.
   const parts: Part[] = [charts, panels, tools, scoreboard, consoles, stage, new ClickHint(stage.element), caption, card, spacetime, tabs, inspector, operations, checks, chapters, timeline, playing, until, speed, branches,
     { element: search, update: (view) => void (search.hidden = !searchable(view.session)) }];
-  return { content: [h("div", { class: "body" }, main, tabs.element, side), footer], parts: sandbox ? [...parts, sandbox, new Reveal(stage, footer)] : parts };
+  return { content: [h("div", { class: "body" }, main, tabs.element, side), footer], parts: sandbox ? [...parts, sandbox, new Reveal(stage, consoles.element, footer)] : parts };
 }
