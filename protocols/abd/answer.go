@@ -44,7 +44,7 @@ func answer(a *engine.Answer) {
 		behind := engine.ID('n', int(split.N))
 		a.Conclude(engine.Good, "No stale read", "% was behind, but each read took the newest value of a majority", behind)
 		a.Explain("Any two majorities share a replica, so every read meets the last completed write.")
-		a.Because(cause.Of(a.Past, split, behind), engine.At(behind), "")
+		a.Because(cause.OfEvent(a.Past, engine.Moment{}, split, behind), engine.At(behind), "")
 		a.Because(split, engine.At(behind), "A read asks a majority, in which % has an older value", behind)
 		a.Because(split, "", "% picks %, which has the highest timestamp, and writes it back to a majority", split.Node, split.Text)
 		reply := a.Past.Sent(register.GetOk{}).From(split).First(func(m engine.Moment) bool { return m.Node == split.Node })

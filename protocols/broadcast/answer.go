@@ -89,7 +89,7 @@ func explainGap(a *engine.Answer, group []*process, violation engine.Moment) {
 		if crash.Happened() && crash.Event <= violation.Event {
 			a.Because(crash, "", "% crashes before the message has reached every process", sender)
 		} else {
-			a.BecauseOf(cmp.Or(a.Past.Actions().From(sending).First(engine.Is("crash")), cause.During(a.Past, sending, violation, lack[0], sender)))
+			a.BecauseOf(cmp.Or(a.Past.Actions().From(sending).First(engine.Is("crash")), cause.OfEvent(a.Past, sending, violation, lack[0], sender)))
 		}
 		a.Because(last, "", "% delivers it", last.Node)
 		a.Because(violation, engine.At(lack[0]), "No message is in flight any more, so % it", prose.NodesThat(lack, "never gets", "never get"))
@@ -107,7 +107,7 @@ func explainOrder(a *engine.Answer, violation engine.Moment) {
 	a.Conclude(engine.Broken, "Out of order", "% delivers % out of %", wrong.Node, wrong.Text, violation.Name)
 	a.Explain("%.", violation.Text)
 	origin := all.First(func(m engine.Moment) bool { return m.N == wrong.N })
-	a.BecauseOf(cause.During(a.Past, a.Past.Handled(Broadcast{}).Before(origin).Last(nil), wrong, wrong.Node))
+	a.BecauseOf(cause.OfEvent(a.Past, a.Past.Handled(Broadcast{}).Before(origin).Last(nil), wrong, wrong.Node))
 	if origin.Event != wrong.Event {
 		a.Because(origin, "", "% is the first to deliver %", origin.Node, origin.Text)
 	}

@@ -71,7 +71,7 @@ func explainLoneAttack(a *engine.Answer, attack engine.Moment) {
 	other := engine.ID('n', 3-loner.Index())
 	a.Conclude(engine.Broken, "Attacked alone", "% attacked alone, because its last message never arrived in time", loner)
 	a.Explain("Some message is always the last, and its sender can't know whether it arrived.")
-	a.BecauseOf(cause.During(a.Past, sent, attack, other, loner))
+	a.BecauseOf(cause.OfEvent(a.Past, sent, attack, other, loner))
 	a.Because(sent, "", "% sends the last message. It expects no reply, so it commits to the attack", sent.Node)
 	crash := a.Past.Actions().From(sent).Before(attack).Last(func(m engine.Moment) bool { return engine.Is("crash", "lose")(m) && m.Node == other })
 	if crash.Happened() {

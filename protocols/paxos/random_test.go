@@ -6,13 +6,12 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/faulttest"
 	"quorumlab/protocols/internal/stagetest"
 )
 
 // The agreement monitor keeps its own history of acceptances, with which the cards must agree.
 func TestRandomIncidents(t *testing.T) {
-	faulttest.Play(t, &Protocol, 60, func(r *stagetest.Run) {
+	stagetest.PlayRandom(t, stagetest.WithMoreFaults(&Protocol), 60, stagetest.OnEndCard(func(r *stagetest.Run) {
 		chosen := r.Recording.Head().Observers()[0].(*votes).chosen
 		if chosen.Ballot == 0 {
 			r.Expect("Chosen", "nothing")
@@ -21,7 +20,7 @@ func TestRandomIncidents(t *testing.T) {
 		}
 		var cutOff []engine.NodeID // the proposers without a majority
 		for id, n := range engine.Each[*server](r.Running) {
-			if len(n.ops) > 0 && len(faulttest.Reachable(r, id)) < majority(n.acceptors) {
+			if len(n.ops) > 0 && len(r.Reachable(id)) < majority(n.acceptors) {
 				cutOff = append(cutOff, id)
 			}
 		}
@@ -29,7 +28,7 @@ func TestRandomIncidents(t *testing.T) {
 		case r.Verdict == engine.Broken, r.Verdict == engine.Good && len(cutOff) > 0, r.Label == "Blocked" && !slices.ContainsFunc(cutOff, named):
 			r.Errorf("the proposers without a majority are %v", cutOff)
 		case r.Label == "Blocked":
-			faulttest.CheckCause(r)
+			r.CheckCause()
 		}
-	})
+	}))
 }

@@ -44,7 +44,7 @@ func answer(a *engine.Answer) {
 		if len(stopped) > 0 {
 			a.Explain("Each process sends only to its successor, and % not responding.", prose.NodesThat(stopped, "is", "are"))
 		}
-		fault := cause.Lasting(a.Past.Actions(), cause.IsFault)
+		fault := cause.Standing(a.Past.Actions()).Last(nil)
 		if len(stopped) > 0 {
 			fault = cause.Outage(a.Past.Actions(), stopped[0])
 		} else if !fault.Happened() {

@@ -141,13 +141,13 @@ func (r *report) caller(step Step) Step {
 
 // cutOff returns the action that has cut the link between a service and its caller, if one has.
 func (r *report) cutOff(step Step) engine.Moment {
-	return cause.FirstCut(r.Past.Actions(), r.caller(step).at(), step.at())
+	return cause.Cut(r.Past.Actions(), r.caller(step).at(), step.at())
 }
 
 // lastFault returns the fault that keeps a service from responding, or else the last one that concerns it since a moment.
 func (r *report) lastFault(step Step, since engine.Moment) engine.Moment {
 	return cmp.Or(cause.Outage(r.Past.Actions(), step.at()), r.cutOff(step),
-		cause.During(r.Past, since, r.Past.Present(), step.at(), r.caller(step).at()))
+		cause.OfEvent(r.Past, since, r.Past.Present(), step.at(), r.caller(step).at()))
 }
 
 // explainStall tells what an order waits for. Its committed steps hold no locks, so everyone can see them.
@@ -212,7 +212,7 @@ func (r *report) explainOutage() bool {
 			continue
 		}
 		a.Conclude(engine.Degraded, "No response", "% has been waiting for a response since %", op.Client, called.At)
-		a.BecauseOf(cause.During(r.Past, called, r.Past.Present(), op.Client, Ordering.at()))
+		a.BecauseOf(cause.OfEvent(r.Past, called, r.Past.Present(), op.Client, Ordering.at()))
 		a.Because(called, "", "% sends its request", op.Client)
 		a.Because(a.Past.Present(), engine.At(op.Client), "% is still retrying", op.Client)
 		return true

@@ -123,7 +123,7 @@ func (r *report) explainCancellation(p *progress) {
 func (r *report) explainGivingUp(p *progress) {
 	a, step, gaveUp := r.a, p.job.Top, r.memo(p, memoGaveUp, 0)
 	committed := r.memo(p, memoCommitted, step)
-	fault := cause.During(r.Past, r.memo(p, memoPlaced, 0), gaveUp, step.at(), Ordering.at())
+	fault := cause.OfEvent(r.Past, r.memo(p, memoPlaced, 0), gaveUp, step.at(), Ordering.at())
 	if r.memo(p, memoFailed, step).Happened() {
 		fault = r.Past.Handled(Fail{}).Before(gaveUp).Last(func(m engine.Moment) bool { return m.Node == step.at() })
 	}
@@ -160,7 +160,7 @@ func (r *report) explainCompletion(p *progress, incident engine.Moment) {
 	took := engine.Duration(ended.At - placed.At)
 	failed, resumed, repeated := r.memo(p, memoFailed, 0), r.memo(p, memoResumed, 0), r.memo(p, memoRepeated, 0)
 	if repeated.Happened() && repeated.Event < incident.Event && !resumed.Happened() && !failed.Happened() {
-		incident = cause.During(r.Past, placed, repeated, repeated.Node, r.caller(stepOf(repeated.Node)).at())
+		incident = cause.OfEvent(r.Past, placed, repeated, repeated.Node, r.caller(stepOf(repeated.Node)).at())
 	}
 	r.becauseOf(incident)
 	switch {

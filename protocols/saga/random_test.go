@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/faulttest"
 	"quorumlab/protocols/internal/stagetest"
 )
 
@@ -19,7 +18,7 @@ func ordersDone(s *engine.Snapshot) (n int) {
 
 // The cards must agree with the services' books, and with how the run goes on.
 func TestRandomIncidents(t *testing.T) {
-	faulttest.Play(t, &Protocol, 40, func(r *stagetest.Run) {
+	stagetest.PlayRandom(t, stagetest.WithMoreFaults(&Protocol), 40, stagetest.OnEndCard(func(r *stagetest.Run) {
 		if r.Verdict == engine.Broken {
 			r.Errorf("no bug is injected")
 		}
@@ -34,13 +33,13 @@ func TestRandomIncidents(t *testing.T) {
 			}
 		}
 		r.Expect("Owed to customers", owed)
-		later := faulttest.Later(r, 15*engine.Second)
+		later := r.Later(15 * engine.Second)
 		progress := ordersDone(later) > ordersDone(&r.Snapshot)+1
 		switch {
 		case r.Verdict == engine.Good && !progress, r.Verdict != engine.Good && progress && r.Label != "Compensating":
 			r.Errorf("orders complete when the run goes on: %v", progress)
 		case !progress && r.Label != "Compensated":
-			faulttest.CheckCause(r)
+			r.CheckCause()
 		}
-	})
+	}))
 }

@@ -75,7 +75,7 @@ func explainRetry(a *engine.Answer, sales engine.Moments, retry engine.Moment, f
 	sale := sales.Last(sameRequest(retry))
 	began := a.Past.Handled(Buy{}).Before(sale).Last(func(m engine.Moment) bool { return m.Node == client })
 	resent := a.Past.Handled(again{}).From(began).Before(retry).Last(func(m engine.Moment) bool { return m.Node == client })
-	a.BecauseOf(cause.During(a.Past, began, resent, retry.Node, client))
+	a.BecauseOf(cause.OfEvent(a.Past, began, resent, retry.Node, client))
 	a.Because(sale, "", "The office sells % a ticket, and logs its request ID, %", client, lives.Count(int(retry.N)))
 	if a.Because(resent, "", "% has no response, and retries with the same request ID", client); !resent.Happened() {
 		a.Because(retry, "", "The network delivers a second copy of the request")

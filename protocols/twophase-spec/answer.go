@@ -55,7 +55,7 @@ func answer(a *engine.Answer) {
 		} else {
 			a.Explain("The TM has %, but the specification never resends a decision.", t.status.String())
 		}
-		a.BecauseOf(cmp.Or(cause.Apart(a.Past.Actions(), r, id), cause.Of(a.Past, a.Past.Present(), r, id), fault))
+		a.BecauseOf(cmp.Or(cause.Apart(a.Past.Actions(), r, id), cause.OfEvent(a.Past, engine.Moment{}, a.Past.Present(), r, id), fault))
 		a.Because(voted.First(func(m engine.Moment) bool { return m.Node == r }), "", "% prepares, which gives up its right to abort", r)
 		a.Because(decision, "", "The TM decides, but its message has not reached %", r)
 		a.Because(a.Past.Present(), engine.At(r).Row("actions"), "Only a message from the TM can end %'s wait", r)

@@ -61,7 +61,7 @@ func answer(a *engine.Answer) {
 		}
 	case length == 0 && removed.Happened():
 		s.Conclude(engine.Degraded, "No chain", "The master has removed every server from the chain")
-		s.BecauseOf(cause.Of(a.Past, removed, engine.NodeID(removed.N), removed.Node))
+		s.BecauseOf(cause.OfEvent(a.Past, engine.Moment{}, removed, engine.NodeID(removed.N), removed.Node))
 		s.Because(removed, "", "% fails a health check, so % removes it from the chain", engine.NodeID(removed.N), removed.Node)
 		s.Because(a.Past.Present(), engine.At(removed.Node), "No server is left to serve a request")
 	case s.Failing():
@@ -97,7 +97,7 @@ func explainRestart(s *storeanswer.Store, restart engine.Moment) {
 
 func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {
 	gone := engine.NodeID(removed.N)
-	fault := cmp.Or(cause.Of(s.Past, removed, gone, removed.Node), s.Fault)
+	fault := cmp.Or(cause.OfEvent(s.Past, engine.Moment{}, removed, gone, removed.Node), s.Fault)
 	took := cause.Between(fault, relinked)
 	s.BecauseOf(fault)
 	s.Because(removed, "", "% fails a health check, so % removes it from the chain", gone, removed.Node)

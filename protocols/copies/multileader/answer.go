@@ -110,7 +110,7 @@ func obstacleOf(a *engine.Answer, id engine.NodeID, n *leader) engine.Moment {
 	actions := a.Past.Actions()
 	for _, peer := range a.OfRole("leader") {
 		if slices.ContainsFunc(n.pending, func(key string) bool { return n.object(key).Unacked&bit(peer) > 0 }) {
-			lossy := cause.Lasting(actions, func(m engine.Moment) bool { return engine.Is("link", "hold")(m) || cause.Nodes(m) == nil })
+			lossy := cause.Standing(actions).Last(func(m engine.Moment) bool { return engine.Is("link", "hold")(m) || cause.Nodes(m) == nil })
 			if m := cmp.Or(cause.Apart(actions, id, peer), lossy); m.Happened() {
 				return m
 			}

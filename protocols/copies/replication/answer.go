@@ -45,7 +45,7 @@ func conclude(a *engine.Answer) {
 	s.CountFailed()
 
 	promotion := a.Past.Remembered(promotedTopic).Last(nil)
-	untested := cause.Lasting(a.Past.Actions().From(s.Clients.LastSuccess), cause.Inside(&a.Snapshot))
+	untested := cause.Standing(a.Past.Actions().From(s.Clients.LastSuccess)).Last(cause.Inside(&a.Snapshot))
 	switch {
 	case len(a.Lost) > 0:
 		if promotion = fatalPromotion(s); s.LostInFailover(promotion) {
@@ -59,7 +59,7 @@ func conclude(a *engine.Answer) {
 		s.Unavailable("%'s % can't complete", s.Stuck.Client, s.Name(s.Stuck))
 	case len(leaders) == 0 && s.Fault.Happened() && len(a.OfRole("server")) > 0:
 		s.Conclude(engine.Degraded, "No leader", "No server accepts writes")
-		s.BecauseOf(cause.Since(a.Past, s.Clients.LastSuccess, cause.Inside(&a.Snapshot)))
+		s.BecauseOf(cause.OfBreakdown(a.Past, s.Clients.LastSuccess, cause.Inside(&a.Snapshot)))
 		s.Because(a.Past.Present(), engine.At(s.OfRole("server")[0]), "No other server has taken over")
 	case len(leaders) > 1:
 		s.Conclude(engine.Degraded, "Split brain", "No write is lost, but % each act as the leader", prose.Nodes(leaders))
@@ -91,7 +91,7 @@ func failoverOf(s *storeanswer.Store, promotion engine.Moment) (decision, fault 
 	if !decision.Happened() {
 		return decision, s.FaultBefore(promotion)
 	}
-	return decision, cause.Of(s.Past, decision, cause.Subject(decision), decision.Node)
+	return decision, cause.OfEvent(s.Past, engine.Moment{}, decision, cause.Subject(decision), decision.Node)
 }
 
 func becauseFailover(s *storeanswer.Store, promotion engine.Moment) {

@@ -1,5 +1,22 @@
 // Package cause finds the faults that an engine's answer names. The latest fault need not be the cause of anything, so an answer asks
-// for the one that hit the nodes in question, or that ended a client's run of successes.
+// about the nodes or the request in question. A function that finds no fault returns the zero Moment, so cmp.Or can chain them.
+//
+// These say which fault is in effect after some actions. To ask about an earlier moment, pass the actions before it.
+//
+//   - [Outage]: a node is down or paused.
+//   - [Absence]: it is down, paused or isolated, so no node can reach it. This also returns the words for that.
+//   - [Silence]: it is down or paused, or any of its links has a fault, so some nodes may not hear from it.
+//   - [Cut]: the link between two nodes is cut.
+//   - [Apart]: two nodes can't communicate, because of a cut link or an outage of either.
+//   - [Standing] lists all faults in effect, for any other question. [Repair] finds the action that ended one.
+//
+// These choose the fault to blame, by what the answer has observed.
+//
+//   - [OfEvent]: something happened at certain nodes, such as a failover. The fault may be over by now.
+//   - [OfSymptom]: something is still wrong. The fault is still in effect.
+//   - [OfBreakdown]: something worked until a known moment, and it is not known at which nodes it broke.
+//   - [OfFailure]: a client's operation failed or is overdue. [Service] finds that operation.
+//   - [LastFault]: nothing went wrong, and the card names the fault that the cluster survived.
 package cause
 
 import (

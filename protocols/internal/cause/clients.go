@@ -1,7 +1,6 @@
 package cause
 
 import (
-	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -61,7 +60,7 @@ func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) b
 }
 
 func isolated(s *engine.Snapshot, id engine.NodeID) bool {
-	m := Network(s.Past.Actions(), id)
+	m := linkFault(s.Past.Actions(), id)
 	return m.Name == "isolate" && m.Node == id && s.Member(id).Outside
 }
 
@@ -99,25 +98,4 @@ func Quiet(s *engine.Snapshot) bool {
 func Runs(s *engine.Snapshot, id engine.NodeID) bool {
 	m := s.Member(id)
 	return m.ID != 0 && !m.Down && !m.Paused
-}
-
-// usualLatency is how long a healthy operation may take. One that a later fault hits was probably stuck already.
-const usualLatency = engine.Second
-
-// OfFailure returns the fault that best explains why an operation failed or is overdue.
-func OfFailure(s *engine.Snapshot, op engine.Op) engine.Moment {
-	var worked engine.Moment
-	for id := op.ID - 1; id > 0 && !worked.Happened(); id-- {
-		if earlier := s.History.Op(id); earlier.Client == op.Client && earlier.Acknowledged() {
-			worked = s.Past.Called(id)
-		}
-	}
-	inside, ended := Inside(s, op.Client), s.Past.Returned(op.ID)
-	before := func(m engine.Moment) bool { return inside(m) && (!ended.Happened() || m.Event < ended.Event) }
-	early := func(m engine.Moment) bool { return before(m) && Between(s.Past.Called(op.ID), m) < usualLatency }
-	fault := cmp.Or(Since(s.Past, worked, early), Since(s.Past, worked, before))
-	if Repair(s.Past.Actions(), fault).Happened() && isolated(s, op.Client) {
-		return Network(s.Past.Actions(), op.Client)
-	}
-	return fault
 }

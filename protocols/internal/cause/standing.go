@@ -1,7 +1,7 @@
 package cause
 
 import (
-	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 )
@@ -17,17 +17,13 @@ func Standing(actions engine.Moments, ids ...engine.NodeID) (faults engine.Momen
 	return faults
 }
 
-// Behind returns the standing fault that best explains a symptom at some nodes: the latest before the symptom began, or else the
-// earliest. A slow node or a poor link counts only if nothing worse stands.
-func Behind(actions engine.Moments, symptom engine.Moment, ids ...engine.NodeID) engine.Moment {
-	faults := Standing(actions, ids...)
-	if severe := slices.DeleteFunc(slices.Clone(faults), engine.Is("slow", "link")); len(severe) > 0 {
-		faults = severe
+// Outage returns the action that has a node down, paused or removed after some actions, if there is one.
+func Outage(actions engine.Moments, id engine.NodeID) engine.Moment {
+	last := actions.Last(func(m engine.Moment) bool { return m.Node == id && (stops(m) || engine.Is("restart", "resume")(m)) })
+	if engine.IsRepair(last) {
+		return engine.Moment{}
 	}
-	if last := faults.Before(symptom).Last(nil); last.Happened() {
-		return faults.First(func(m engine.Moment) bool { return m.At == last.At })
-	}
-	return faults.First(nil)
+	return last
 }
 
 // Absence returns the standing fault that keeps a node from everyone else, and says how: "is down", "is paused" or "is isolated".
@@ -41,4 +37,56 @@ func Absence(actions engine.Moments, id engine.NodeID) (fault engine.Moment, how
 		}
 	}
 	return engine.Moment{}, ""
+}
+
+// Silence returns the fault that can explain why others don't hear from a node: its outage, or else a fault of its links.
+func Silence(actions engine.Moments, id engine.NodeID) engine.Moment {
+	if m := Outage(actions, id); m.Happened() {
+		return m
+	}
+	return linkFault(actions, id)
+}
+
+// linkFault returns the last standing fault of a node's links.
+func linkFault(actions engine.Moments, id engine.NodeID) engine.Moment {
+	return Standing(actions, id).Last(func(m engine.Moment) bool { return cuts(m) || engine.Is("link", "hold")(m) })
+}
+
+// Cut returns the action since which a link between two nodes has been cut, in either direction. A later one may have cut it again.
+func Cut(actions engine.Moments, a, b engine.NodeID) (first engine.Moment) {
+	for m := lastCut(actions, a, b); m.Happened(); m = lastCut(actions.Before(m), a, b) {
+		first = m
+	}
+	return first
+}
+
+func lastCut(actions engine.Moments, a, b engine.NodeID) engine.Moment {
+	if a == b {
+		return engine.Moment{}
+	}
+	last := actions.Last(func(m engine.Moment) bool {
+		switch m.Name {
+		case "isolate":
+			return m.Node == a || m.Node == b
+		case "heal":
+			return m.Node == 0 || names(m, a, b)
+		}
+		return cuts(m) && names(m, a, b)
+	})
+	for side := range strings.SplitSeq(last.Text, "|") {
+		if last.Name == "heal" || last.Name == "partition" && names(engine.Moment{Text: side}, a, b) {
+			return engine.Moment{}
+		}
+	}
+	return last
+}
+
+// Apart returns the fault that keeps a from getting a response from b: an outage of either, or a cut link. Of several, it is the first.
+func Apart(actions engine.Moments, a, b engine.NodeID) (first engine.Moment) {
+	for _, m := range [...]engine.Moment{Outage(actions, a), Outage(actions, b), Cut(actions, a, b)} {
+		if m.Happened() && (!first.Happened() || m.Event < first.Event) {
+			first = m
+		}
+	}
+	return first
 }

@@ -7,7 +7,6 @@ import (
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	_ "quorumlab/protocols/enginetest" // for the flags -seeds and -seed
-	"quorumlab/protocols/internal/faulttest"
 	"quorumlab/protocols/internal/stagetest"
 	"quorumlab/protocols/threephase"
 	"quorumlab/protocols/twophase"
@@ -15,7 +14,9 @@ import (
 
 func TestRandomIncidents(t *testing.T) {
 	for _, p := range []*engine.Protocol{&twophase.Protocol, &threephase.Protocol} {
-		t.Run(p.Name, func(t *testing.T) { faulttest.Play(t, p, 40, checkCard) })
+		t.Run(p.Name, func(t *testing.T) {
+			stagetest.PlayRandom(t, stagetest.WithMoreFaults(p), 40, stagetest.OnEndCard(checkCard))
+		})
 	}
 }
 
@@ -56,7 +57,7 @@ func checkCard(r *stagetest.Run) {
 	if r.Verdict == engine.Broken {
 		return
 	}
-	later := faulttest.Later(r, 5*engine.Second)
+	later := r.Later(5 * engine.Second)
 	if len(later.Violations) > 0 { // a timeout may yet split the decision
 		return
 	}
@@ -73,6 +74,6 @@ func checkCard(r *stagetest.Run) {
 		r.Errorf("transfers commit when the run goes on: %v", progress)
 	}
 	if !progress {
-		faulttest.CheckCause(r)
+		r.CheckCause()
 	}
 }

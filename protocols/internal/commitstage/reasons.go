@@ -16,7 +16,7 @@ func (r *run) lastAction(verb string, id engine.NodeID) engine.Moment {
 // apart returns the fault that keeps a node and the coordinator from communicating, if one does.
 func (r *run) apart(id engine.NodeID) engine.Moment {
 	actions, n1 := r.Past.Actions(), bank.CoordinatorID()
-	return cmp.Or(cause.Outage(actions, id), cause.FirstCut(actions, n1, id), cause.Outage(actions, n1))
+	return cmp.Or(cause.Outage(actions, id), cause.Cut(actions, n1, id), cause.Outage(actions, n1))
 }
 
 // during returns the fault that best explains what happened to a transaction at some nodes, up to a moment.
@@ -25,7 +25,7 @@ func (r *run) during(t *tx, until engine.Moment, ids ...engine.NodeID) (fault en
 	for _, id := range ids {
 		fault = cmp.Or(fault, cause.Apart(r.Past.Actions().Before(until), n1, id))
 	}
-	return cmp.Or(fault, cause.During(r.Past, t.begun, until, append(ids, n1)...))
+	return cmp.Or(fault, cause.OfEvent(r.Past, t.begun, until, append(ids, n1)...))
 }
 
 // canTalk reports whether some nodes could all communicate at a moment.

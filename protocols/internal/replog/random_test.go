@@ -7,7 +7,6 @@ import (
 
 	"quorumlab/protocols/engine"
 	_ "quorumlab/protocols/enginetest" // for the flags -seeds and -seed
-	"quorumlab/protocols/internal/faulttest"
 	"quorumlab/protocols/internal/stagetest"
 	multipaxos "quorumlab/protocols/multi-paxos"
 	"quorumlab/protocols/raft"
@@ -16,14 +15,16 @@ import (
 
 func TestRandomIncidents(t *testing.T) {
 	for _, p := range []*engine.Protocol{&raft.Protocol, &raftsmall.Protocol, &multipaxos.Protocol} {
-		t.Run(p.Name, func(t *testing.T) { faulttest.Play(t, p, 25, checkCard) })
+		t.Run(p.Name, func(t *testing.T) {
+			stagetest.PlayRandom(t, stagetest.WithMoreFaults(p), 25, stagetest.OnEndCard(checkCard))
+		})
 	}
 }
 
 // checkCard compares a card with the servers' statuses, the simulator's links, and what becomes of a new write.
 func checkCard(r *stagetest.Run) {
 	servers := r.OfRole("server")
-	hasMajority := func(id engine.NodeID) bool { return 2*len(faulttest.Reachable(r, id)) > len(servers) }
+	hasMajority := func(id engine.NodeID) bool { return 2*len(r.Reachable(id)) > len(servers) }
 	leaders := r.Select(func(m engine.Member) bool { return m.Status.Name == "leader" && !m.Down })
 	r.Expect("Leaders", len(leaders))
 	var leader engine.Member
@@ -37,7 +38,7 @@ func checkCard(r *stagetest.Run) {
 		r.Errorf("some server reaches a majority: %v", possible)
 	}
 	if !possible {
-		faulttest.CheckCause(r)
+		r.CheckCause()
 	}
 	if r.Verdict != engine.Good {
 		return
@@ -50,7 +51,7 @@ func checkCard(r *stagetest.Run) {
 	if clients := r.OfRole("client"); len(clients) > 0 {
 		writer, write = clients[0], "put key=y value=new"
 	}
-	later := faulttest.Later(r, 3*engine.Second, "command "+writer.String()+" "+write)
+	later := r.Later(3*engine.Second, "command "+writer.String()+" "+write)
 	if later.History.Totals(writer).Acknowledged == r.History.Totals(writer).Acknowledged {
 		r.Errorf("the card is green, but a new write is not acknowledged")
 	}

@@ -58,7 +58,7 @@ func failedJustBefore(s *engine.Snapshot, m engine.Moment) bool {
 // Culprit returns the fault to blame for trouble on a path through some nodes, or through all: one that still stands, or else the
 // [Outset].
 func Culprit(s *engine.Snapshot, path []engine.NodeID, commands ...func(engine.Op) bool) engine.Moment {
-	return cmp.Or(cause.Behind(s.Past.Actions(), engine.Moment{}, path...), Outset(s, commands...))
+	return cmp.Or(cause.OfSymptom(s.Past.Actions(), engine.Moment{}, path...), Outset(s, commands...))
 }
 
 // LastCall returns the event at which a node was last given a command that matches.

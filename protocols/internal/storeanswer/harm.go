@@ -101,7 +101,7 @@ func (s *Store) staleRead(prefix string, mostRecent bool) {
 	s.Explain("% stale.", say.Count(len(s.Stale), "read was", "reads were"))
 	fault := s.FaultBefore(s.Past.Returned(read.ID))
 	acknowledged := s.Past.Returned(write.ID)
-	if standing := cause.Behind(s.Past.Actions().Before(acknowledged), acknowledged, nodesIn(asked)...); standing.Happened() {
+	if standing := cause.OfSymptom(s.Past.Actions().Before(acknowledged), acknowledged, nodesIn(asked)...); standing.Happened() {
 		s.BecauseOf(standing) // it kept the write from the replicas that the read asked
 	} else if !s.Past.Actions().From(fault).Before(s.Past.Called(write.ID)).First(engine.IsRepair).Happened() {
 		s.BecauseOf(fault)
@@ -150,7 +150,7 @@ func (s *Store) DuplicateWrite() {
 	s.Conclude(engine.Broken, "Duplicated", "%'s % was stored twice, as two siblings", op.Client, s.Name(op))
 	s.Explain("A retry can't tell that the first attempt took effect, so it gets a vector clock that is concurrent with it.")
 	s.Explain("% duplicated.", say.Count(len(s.Duplicated), "write was", "writes were"))
-	s.BecauseOf(cmp.Or(cause.Behind(s.Past.Actions().Before(cmp.Or(ended, s.Past.Present())), called), s.FaultBefore(ended)))
+	s.BecauseOf(cmp.Or(cause.OfSymptom(s.Past.Actions().Before(cmp.Or(ended, s.Past.Present())), called), s.FaultBefore(ended)))
 	s.Because(called, "", "% starts its %; an attempt times out, and is repeated", op.Client, s.Name(op))
 	s.Because(s.Onset(), engine.At(op.Client), "Both attempts have created a version, and neither replaces the other")
 }
@@ -174,7 +174,7 @@ func (s *Store) LostInFailover(promotion engine.Moment) bool {
 		s.Explain("% acknowledged %'s % at %, although % had taken over at %.", ack.Node, op.Client, s.Name(op), ack.At, promotion.Node, promotion.At)
 	}
 	cut := cause.Cut(s.Past.Actions().Before(ack), ack.Node, promotion.Node) // it kept the write from the successor
-	s.BecauseOf(cmp.Or(cut, cause.Of(s.Past, promotion, ack.Node), s.FaultBefore(promotion)))
+	s.BecauseOf(cmp.Or(cut, cause.OfEvent(s.Past, engine.Moment{}, promotion, ack.Node), s.FaultBefore(promotion)))
 	s.Because(ack, "", "% acknowledges %'s %, which % does not have", ack.Node, op.Client, s.Name(op), promotion.Node)
 	s.Because(promotion, "", "% takes over without the write, and its log is now the one that counts", promotion.Node)
 	return true

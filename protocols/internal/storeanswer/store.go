@@ -67,7 +67,7 @@ func (s *Store) FaultBefore(m engine.Moment) engine.Moment {
 
 // FaultOf returns the fault that keeps a node out of service or out of reach, or else the latest fault.
 func (s *Store) FaultOf(id engine.NodeID) engine.Moment {
-	return cmp.Or(cause.Behind(s.Past.Actions(), engine.Moment{}, id), s.Fault)
+	return cmp.Or(cause.OfSymptom(s.Past.Actions(), engine.Moment{}, id), s.Fault)
 }
 
 // Repair returns the action that ended the latest fault. A restart at the fault's own time is part of that fault.
@@ -197,7 +197,7 @@ func (s *Store) Unavailable(format string, args ...any) {
 	s.Conclude(engine.Degraded, "Unavailable", format, args...)
 	fault, involved := cause.OfFailure(&s.Snapshot, op), append(slices.Clip(s.Involved), op.Client)
 	if s.Involved != nil && cause.Standing(s.Past.Actions(), involved...).From(fault).First(nil).Event != fault.Event {
-		fault = cmp.Or(cause.Behind(s.Past.Actions(), fault, involved...), fault)
+		fault = cmp.Or(cause.OfSymptom(s.Past.Actions(), fault, involved...), fault)
 	}
 	s.BecauseOf(fault)
 	s.Because(s.Past.Called(op.ID), "", "% starts its %", op.Client, s.Name(op))

@@ -55,7 +55,7 @@ func answer(a *engine.Answer) {
 	}
 	r.Answer(a)
 	if cut := cause.LastFault(a.Past); a.Label == discovery.InSync && cut.Name == "cut" && cut.Node.Letter() == fleet.Instance &&
-		cause.Network(a.Past.Actions(), cut.Node).Happened() && a.Params.(Params).Serf {
+		!cause.Repair(a.Past.Actions(), cut).Happened() && a.Params.(Params).Serf {
 		a.Conclude(engine.Good, a.Label, "% stays listed, because gossip has not declared it dead", cut.Node)
 		a.Explain("Other nodes can relay gossip probes around a cut link, but not an agent's health check results.")
 	}

@@ -61,7 +61,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "Self-preservation", "% misses renewals, but keeps the instances listed", n.ID)
 		a.Explain("Every caller's list is right, but % would not evict a dead instance either.", n.ID)
 		began := a.Past.Remembered(memoPreserves).Last(func(m engine.Moment) bool { return m.Node == n.ID })
-		a.BecauseOf(cmp.Or(cause.Network(a.Past.Actions().Before(began), n.ID), a.Past.Actions().Before(began).Last(cause.IsFault)))
+		a.BecauseOf(cmp.Or(cause.Silence(a.Past.Actions().Before(began), n.ID), a.Past.Actions().Before(began).Last(cause.IsFault)))
 		n.explainPreservation(a)
 		a.Because(a.Past.Present(), engine.At(n.ID), "% keeps its expired leases: % of %", n.ID, len(n.expired()), len(n.leases))
 	}

@@ -65,7 +65,8 @@ func deaths(past engine.Past) (all []death) {
 // behind returns the fault that made a member's probe fail. It may have ended while the probe was in progress.
 func behind(past engine.Past, suspicion engine.Moment) engine.Moment {
 	id := cause.Subject(suspicion)
-	return cmp.Or(cause.Apart(past.Actions().Before(suspicion), suspicion.Node, id), cause.Of(past, suspicion, id, suspicion.Node))
+	return cmp.Or(cause.Apart(past.Actions().Before(suspicion), suspicion.Node, id),
+		cause.OfEvent(past, engine.Moment{}, suspicion, id, suspicion.Node))
 }
 
 func firstSuspicion(past engine.Past, declared engine.Moment) engine.Moment {

@@ -128,7 +128,7 @@ func gap(a *engine.Answer, role string) (fault engine.Moment) {
 // outageOf returns the latest fault of the service itself. A later one in the metrics pipeline doesn't restart the clock.
 func outageOf(a *engine.Answer, fault engine.Moment) engine.Moment {
 	ofInstance := func(m engine.Moment) bool { return m.Node.Letter() == 'i' }
-	if lasting := cause.Lasting(a.Past.Actions(), ofInstance); lasting.Happened() && cause.Repair(a.Past.Actions(), fault).Happened() {
+	if lasting := cause.Standing(a.Past.Actions()).Last(ofInstance); lasting.Happened() && cause.Repair(a.Past.Actions(), fault).Happened() {
 		fault = lasting
 	}
 	if ofInstance(fault) { // a second fault of the same instance doesn't either

@@ -43,7 +43,7 @@ func answer(a *engine.Answer) {
 
 	attack, compile := a.Past.Remembered(attacked).Last(nil), a.Past.Handled(Compile{}).Last(nil)
 	stop, leak := a.Past.Remembered(stopped).From(attack).First(nil), a.Past.Handled(Leak{}).Last(nil)
-	obstacle := cause.Lasting(a.Past.Actions(), func(m engine.Moment) bool {
+	obstacle := cause.Standing(a.Past.Actions()).Last(func(m engine.Moment) bool {
 		role := a.Member(m.Node).Role
 		onPath := role == "network" || role == "payments" || role == "gateway" && len(a.OfRole(role)) == 1
 		return onPath && engine.Is("crash", "lose", "pause", "isolate")(m)

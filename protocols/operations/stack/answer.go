@@ -47,7 +47,7 @@ func answer(a *engine.Answer) {
 			a.Title = "No confirmed order is lost, but new orders are not confirmed"
 		}
 		if fault.Name != "load" {
-			fault = cmp.Or(orders.Fault, cause.Since(a.Past, t.LastSuccess, cause.Inside(&a.Snapshot)))
+			fault = cmp.Or(orders.Fault, cause.OfBreakdown(a.Past, t.LastSuccess, cause.Inside(&a.Snapshot)))
 		}
 		a.BecauseOf(fault)
 		becauseTookOver(a, takeover)
@@ -95,7 +95,7 @@ func since(t serving.Traffic) string {
 // takeoverFault returns the fault that kept the primary's heartbeats from the database that took over.
 func takeoverFault(a *engine.Answer, takeover engine.Moment) engine.Moment {
 	old := a.Past.Remembered(orderStored).Before(takeover).Last(func(m engine.Moment) bool { return m.Node != takeover.Node })
-	return cause.Of(a.Past, takeover, old.Node, takeover.Node)
+	return cause.OfEvent(a.Past, engine.Moment{}, takeover, old.Node, takeover.Node)
 }
 
 func becauseTookOver(a *engine.Answer, m engine.Moment) {
@@ -142,7 +142,7 @@ func explainQueue(a *engine.Answer, fault, takeover engine.Moment) {
 	case len(leader.waiting) > 0:
 		a.Explain("% waits for a replica to copy each order, and none responds.", leader.ID)
 	}
-	a.BecauseOf(cmp.Or(cause.Since(a.Past, a.Past.Remembered(orderStored).Last(nil), func(m engine.Moment) bool {
+	a.BecauseOf(cmp.Or(cause.OfBreakdown(a.Past, a.Past.Remembered(orderStored).Last(nil), func(m engine.Moment) bool {
 		return m.Node.Letter() == stores || m.Node.Letter() == queues
 	}), fault))
 	becauseTookOver(a, takeover)

@@ -48,7 +48,7 @@ func condition(s *engine.Snapshot, id engine.NodeID) string {
 
 // faultOf returns the event that has broken a host.
 func faultOf(s *engine.Snapshot, id engine.NodeID) engine.Moment {
-	return cmp.Or(cause.Behind(s.Past.Actions(), engine.Moment{}, id),
+	return cmp.Or(cause.OfSymptom(s.Past.Actions(), engine.Moment{}, id),
 		serving.LastCall(s, id, func(op engine.Op) bool { return serving.Of[Fail](op) || serving.Of[Slow](op) }))
 }
 

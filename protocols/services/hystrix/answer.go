@@ -82,7 +82,7 @@ func answer(a *engine.Answer) {
 	case absent != "":
 		fault = absence
 	case tripped > 0 && opening.Happened() && opening.Event < fault.Event: // something else has opened the circuit
-		fault = cmp.Or(cause.Behind(a.Past.Actions().Before(opening), opening), serving.FaultBefore(&a.Snapshot, opening, serving.Of[Fail]))
+		fault = cmp.Or(cause.OfSymptom(a.Past.Actions().Before(opening), opening), serving.FaultBefore(&a.Snapshot, opening, serving.Of[Fail]))
 	}
 	t := serving.Measure(&a.Snapshot, fault, serving.Window+a.Params.(Params).Timeout, serving.Of[Get])
 	total, failing := resultsSince(a, engine.Moment{}), t.Failing() || tripped > 0

@@ -102,7 +102,7 @@ func faultBehind(a *engine.Answer, actions engine.Moments, symptom engine.Moment
 	if partitions := metadataOf(a.Running).Partitions; partition >= 0 && partition < len(partitions) {
 		others = append(others, partitions[partition].Replicas...)
 	}
-	return cmp.Or(cause.Behind(actions, symptom, others...), cause.Behind(actions, symptom, a.OfRole("controller")...))
+	return cmp.Or(cause.OfSymptom(actions, symptom, others...), cause.OfSymptom(actions, symptom, a.OfRole("controller")...))
 }
 
 // faultOf returns the fault that has kept a broker's heartbeats from the controller before a moment.

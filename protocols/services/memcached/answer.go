@@ -88,7 +88,7 @@ func silentServer(s *engine.Snapshot, latest engine.Moment) (id engine.NodeID, f
 		return 0, fault, false
 	}
 	id = serverOf(last)
-	if fault = cause.Behind(actions, last, id); fault.Happened() {
+	if fault = cause.OfSymptom(actions, last, id); fault.Happened() {
 		return id, fault, s.Since(last) < recent
 	}
 	return id, actions.Before(last).Last(func(m engine.Moment) bool {

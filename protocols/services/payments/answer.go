@@ -115,7 +115,7 @@ func explainDoubleCharge(a *engine.Answer, l *ledger) {
 	a.Why = nil
 	retry := a.Past.Remembered(retried).First(about(second.Text))
 	sent := a.Past.Sent(CreateCharge{}).First(func(m engine.Moment) bool { return m.Value.(CreateCharge).Charge.Order == second.Text })
-	a.BecauseOf(cmp.Or(cause.Behind(a.Past.Actions().Before(retry), sent), serving.FaultBefore(&a.Snapshot, retry)))
+	a.BecauseOf(cmp.Or(cause.OfSymptom(a.Past.Actions().Before(retry), sent), serving.FaultBefore(&a.Snapshot, retry)))
 	a.Because(first, "", "% charges order % as %", first.Node, first.Text, chargeID(int(first.N)))
 	becauseRetried(a, retry)
 	a.Because(second, engine.AtName("network"), "% %, and charges % again as %", second.Node, why, second.Text, chargeID(int(second.N)))

@@ -142,7 +142,7 @@ func explainBacklog(a *engine.Answer, n *broker, q *queue, fault engine.Moment) 
 		return
 	}
 	waiting := say.Count(len(q.Jobs), "message waits", "messages wait")
-	fault = cmp.Or(cause.Behind(a.Past.Actions(), engine.Moment{}, w), fault)
+	fault = cmp.Or(cause.OfSymptom(a.Past.Actions(), engine.Moment{}, w), fault)
 	a.BecauseOf(fault)
 	if a.Member(w).Down || cutOff(a, w).Happened() {
 		a.Conclude(engine.Degraded, "No consumer", "Nothing is lost: % in the queue until % is back", waiting, w)

@@ -160,7 +160,7 @@ func explainDuplicates(a *engine.Answer, overloaded bool) {
 	retry := a.Past.Remembered(retried).From(called).First(func(m engine.Moment) bool {
 		return m.Text == string(charge) || m.Text == string(put)
 	})
-	a.BecauseOf(cmp.Or(cause.Behind(a.Past.Actions().Before(retry), called), serving.FaultBefore(&a.Snapshot, retry, failsCalls(true))))
+	a.BecauseOf(cmp.Or(cause.OfSymptom(a.Past.Actions().Before(retry), called), serving.FaultBefore(&a.Snapshot, retry, failsCalls(true))))
 	a.Because(retry, "", "% has no successful response, so it sends a call again", retry.Node)
 	a.Because(a.Onset(), "", "The service takes another attempt for a new call, and applies it too")
 }

@@ -47,7 +47,7 @@ func lanesOf(a *engine.Answer, fault engine.Moment) (lanes []*lane) {
 				origins = append(origins, r.Origin)
 			}
 		}
-		own := cause.Behind(a.Past.Actions(), engine.Moment{}, origins...)
+		own := cause.OfSymptom(a.Past.Actions(), engine.Moment{}, origins...)
 		l := &lane{Route: route, priority: 100, fault: cmp.Or(own, fault)}
 		l.dead = own.Happened() && !engine.Is("slow", "link")(own) && len(origins) == 1
 		l.Traffic = serving.Measure(&a.Snapshot, l.fault, serving.Window, func(op engine.Op) bool {

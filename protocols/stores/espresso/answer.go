@@ -59,7 +59,7 @@ func answer(a *engine.Answer) {
 	s, p, c := storeanswer.New(a, patience, keyAccesses, nil), a.Params.(Params), takeCensus(a)
 	relayFault, relayDown := cause.Absence(a.Past.Actions(), engine.ID('r', 1))
 	if relayDown == "" && c.unrelayed > 0 {
-		relayFault = cause.Behind(a.Past.Actions(), engine.Moment{}, c.holders...)
+		relayFault = cause.OfSymptom(a.Past.Actions(), engine.Moment{}, c.holders...)
 		if relayFault.Name != "cut" || !slices.Contains(cause.Nodes(relayFault), engine.ID('r', 1)) {
 			relayFault = engine.Moment{}
 		}
@@ -139,7 +139,7 @@ func explainService(s *storeanswer.Store) {
 		s.Because(rebalance, "", "% starts a rebalance: an old master steps down before the new one starts", rebalance.Node)
 	} else {
 		if expired = s.Past.Remembered(expiredTopic).Before(promotion).From(start).Last(nil); expired.Happened() {
-			start = cmp.Or(cause.Behind(s.Past.Actions().Before(expired), engine.Moment{}, engine.NodeID(expired.N)), start)
+			start = cmp.Or(cause.OfSymptom(s.Past.Actions().Before(expired), engine.Moment{}, engine.NodeID(expired.N)), start)
 		}
 		s.BecauseOf(start)
 	}

@@ -75,7 +75,7 @@ func answer(a *engine.Answer) {
 		a.Because(now, engine.At(major.Node), "Later writes go to a new memtable")
 	case fault.Happened() && loaded.Happened():
 		unlocked = a.Past.Remembered(memoUnlocked).Before(loaded).Last(nil)
-		fault = cmp.Or(cause.Of(a.Past, unlocked, cause.Subject(unlocked), unlocked.Node), fault)
+		fault = cmp.Or(cause.OfEvent(a.Past, engine.Moment{}, unlocked, cause.Subject(unlocked), unlocked.Node), fault)
 		a.Conclude(engine.Good, "Recovered", "% rebuilt the memtable from the commit log, and no write was lost", loaded.Node)
 		if loaded.N == 0 {
 			a.Conclude(engine.Good, "Recovered", "% took over tablet “%”, whose writes were all in SSTables", loaded.Node, spans[loaded.Text])

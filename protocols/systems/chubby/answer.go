@@ -95,7 +95,7 @@ func answer(a *engine.Answer) {
 		explainGrant(a, granted)
 	case fault.Happened() && elected.Happened():
 		old := a.Past.Remembered(memoElected).Before(elected).Last(nil)
-		fault = cmp.Or(cause.During(a.Past, old, elected, old.Node), a.Past.Actions().Before(elected).Last(ofReplica(a)), fault)
+		fault = cmp.Or(cause.OfEvent(a.Past, old, elected, old.Node), a.Past.Actions().Before(elected).Last(ofReplica(a)), fault)
 		a.Conclude(engine.Good, "Failed over", "% became the master % after %", elected.Node, cause.Between(fault, elected), cause.Noun(fault))
 		a.BecauseOf(fault)
 		a.Because(elected, "", "% takes over the sessions and locks, and gives each session a full lease", elected.Node)
@@ -129,7 +129,7 @@ func holderFault(a *engine.Answer, granted engine.Moment) engine.Moment {
 	if expired.Event > granted.Event {
 		return engine.Moment{}
 	}
-	return cause.During(a.Past, previous, expired, id)
+	return cause.OfEvent(a.Past, previous, expired, id)
 }
 
 // blocker returns the fault that keeps a client from its file server, or else from the cell.
@@ -143,7 +143,7 @@ func blocker(a *engine.Answer, id engine.NodeID) engine.Moment {
 			return fault
 		}
 	}
-	return cause.Lasting(actions, ofReplica(a))
+	return cause.Standing(actions).Last(ofReplica(a))
 }
 
 func expiredSessions(a *engine.Answer) int {
@@ -245,7 +245,7 @@ func explainNoMaster(a *engine.Answer, fault engine.Moment) {
 	a.Conclude(engine.Degraded, "No master", "Without a master, clients work only until their leases run out")
 	a.Explain("With % of % running, no lock can change hands.", len(running), say.Count(len(a.OfRole("replica")), "replica", "replicas"))
 	old := a.Past.Remembered(memoElected).Last(nil)
-	fault = cmp.Or(cause.Silence(a.Past.Actions(), old.Node), cause.Lasting(a.Past.Actions(), ofReplica(a)), fault)
+	fault = cmp.Or(cause.Silence(a.Past.Actions(), old.Node), cause.Standing(a.Past.Actions()).Last(ofReplica(a)), fault)
 	a.BecauseOf(fault)
 	explainJeopardy(a, fault, 0)
 	expired := a.Past.Remembered(memoExpired).From(fault).First(func(m engine.Moment) bool { return !atMaster(m) })
@@ -267,7 +267,7 @@ func explainStuckLock(a *engine.Answer, lock string) {
 	a.Conclude(engine.Degraded, "Lock-delay", "No client can take the lock until its lock-delay has passed")
 	a.Explain("The delay gives the failed holder's last writes time to arrive.")
 	explainLateWrite(a, expired)
-	a.BecauseOf(cause.Of(a.Past, expired, holder))
+	a.BecauseOf(cause.OfEvent(a.Past, engine.Moment{}, expired, holder))
 	explainExpiry(a, expired)
 	a.Because(now, engine.AtName("namespace"), "The lock stays unavailable for % after that", k.Delay)
 }

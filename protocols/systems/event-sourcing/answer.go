@@ -70,7 +70,7 @@ func answer(a *engine.Answer) {
 		a.Because(now, "", "The operation is still open")
 	case ignored.Event > max(conflict.Event, rebuilt.Event):
 		a.Conclude(engine.Good, "Deduplicated", "The store recognized the retry, and counted the operation once")
-		a.BecauseOf(cause.During(a.Past, appended(a, int(ignored.N)), ignored, ignored.Node))
+		a.BecauseOf(cause.OfEvent(a.Past, appended(a, int(ignored.N)), ignored, ignored.Node))
 		a.Because(appended(a, int(ignored.N)), "", "The store appends version %, but the client gets no acknowledgment in time", ignored.N)
 		a.Because(ignored, "", "The retry has the same event ID, so the store only acknowledges it again")
 	case conflict.Event > rebuilt.Event && int(conflict.N) < len(events):
@@ -161,7 +161,7 @@ func explainDuplicate(a *engine.Answer, events []Event, second int) {
 		a.Explain("One % of % is in the log as version %, and again as %.", what, dollars(e.Amount), first, second)
 	}
 	a.Explain("The store can recognize a retry only by its event ID.")
-	a.BecauseOf(cause.During(a.Past, original, again, e.Name.Client, again.Node))
+	a.BecauseOf(cause.OfEvent(a.Past, original, again, e.Name.Client, again.Node))
 	a.Because(original, "", "The store appends %'s % as version %", e.Name.Client, what, first)
 	timeout := a.Past.Handled(retry{}).Before(again).Last(func(m engine.Moment) bool { return m.Node == e.Name.Client })
 	a.Because(timeout, "", "% gets no acknowledgment, and retries with a new event ID", e.Name.Client)

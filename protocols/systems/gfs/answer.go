@@ -64,7 +64,7 @@ func answer(a *engine.Answer) {
 	case short > 0:
 		a.Conclude(engine.Degraded, "Under-replicated", "% fewer than % running replicas", say.Count(short, "chunk has", "chunks have"), p.Replicas)
 		recovered := fault.Happened() && service.LastSuccess.Event > fault.Event
-		if fault = cmp.Or(cause.Since(a.Past, a.Past.Remembered(memoCloned).Last(nil), ofChunkserver), fault); recovered {
+		if fault = cmp.Or(cause.OfBreakdown(a.Past, a.Past.Remembered(memoCloned).Last(nil), ofChunkserver), fault); recovered {
 			a.Explain("%.", a.Title)
 			a.Conclude(engine.Degraded, a.Label, "Clients waited up to %, and can write again", waitSince(a, fault))
 		}
@@ -138,7 +138,7 @@ func explainDuplicate(a *engine.Answer) {
 	a.Explain("Record append is at least once: a retry gets a new offset, and readers must skip the duplicates.")
 	failed := a.Past.Remembered(memoFailed).Before(last).First(own)
 	lost := cmp.Or(failed, last) // by then, the first attempt had gone wrong
-	a.BecauseOf(cmp.Or(cause.During(a.Past, first, lost, first.Node, op.Client), a.Past.Actions().Before(lost).Last(ofChunkserver)))
+	a.BecauseOf(cmp.Or(cause.OfEvent(a.Past, first, lost, first.Node, op.Client), a.Past.Actions().Before(lost).Last(ofChunkserver)))
 	a.Because(first, "", "The primary % writes record %, and forwards it to the secondaries", first.Node, record.Text)
 	explainFailure(a, failed)
 	a.Because(last, "", "% retries, and % writes record % again at a new offset", op.Client, last.Node, record.Text)

@@ -76,7 +76,7 @@ func answer(a *engine.Answer) {
 		a.Because(now, engine.At(s.worker), "% still answers pings, so the master keeps giving it tasks", s.worker)
 	case fault.Happened() && running.Happened() && (finished.Event < fault.Event || a.Since(running) > 3*longestFinished):
 		a.Conclude(engine.Degraded, "Unfinished", "The job is still running after %", a.Since(running))
-		fault = cause.Since(a.Past, finished, cause.Inside(&a.Snapshot, running.Node))
+		fault = cause.OfBreakdown(a.Past, finished, cause.Inside(&a.Snapshot, running.Node))
 		a.BecauseOf(fault)
 		explainFailure(a, failure)
 		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
@@ -87,7 +87,7 @@ func answer(a *engine.Answer) {
 		backup := backups.From(fault).First(nil)
 		reexecuted := failure.Happened() && finished.Event > failure.Event
 		if reexecuted {
-			fault = cmp.Or(cause.Of(a.Past, failure, cause.Subject(failure), failure.Node), fault)
+			fault = cmp.Or(cause.OfEvent(a.Past, engine.Moment{}, failure, cause.Subject(failure), failure.Node), fault)
 		}
 		switch a.BecauseOf(fault); {
 		case failure.Happened() && !reexecuted:

@@ -39,7 +39,7 @@ func (s *survey) conclude() {
 		s.Because(now, engine.At(e.caller), "% keeps % in its round robin", e.caller, e.instance)
 	case len(s.Detached) > 0:
 		id := s.Detached[0]
-		fault = cmp.Or(cause.Network(s.Past.Actions(), id), s.Past.Actions().Last(amongServers), fault)
+		fault = cmp.Or(cause.Silence(s.Past.Actions(), id), s.Past.Actions().Last(amongServers), fault)
 		s.Conclude(engine.Degraded, "Cached list", "% gets no updates, and keeps calling from its cached list", id)
 		s.Explain("The list is still right, but % would not learn of a failed instance.", id)
 		s.BecauseOf(fault)

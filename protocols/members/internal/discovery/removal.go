@@ -36,7 +36,7 @@ func (s *survey) faultOf(id engine.NodeID, at engine.Moment) engine.Moment {
 		return outage
 	}
 	isolatesServer := func(m engine.Moment) bool { return m.Name == "isolate" && m.Node.Letter() == fleet.Server }
-	return cmp.Or(cause.Network(actions, id), cause.Lasting(actions, isolatesServer))
+	return cmp.Or(cause.Silence(actions, id), cause.Standing(actions).Last(isolatesServer))
 }
 
 // follow follows an instance's failure from the fault that was in effect at a moment.

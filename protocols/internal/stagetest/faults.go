@@ -1,34 +1,34 @@
-// Package faulttest checks the answers of the consensus and commit protocols after random faults. It adds pauses and partitions to what
-// [stagetest.PlayRandom] draws, and finds out from the simulator, not from a run's past, which nodes can communicate.
-package faulttest
+package stagetest
 
 import (
 	"math/rand/v2"
 	"slices"
-	"testing"
 	"unicode/utf8"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/stagetest"
 	"quorumlab/protocols/sim"
 )
 
-// Play plays random runs of a sandbox, and calls check for each end card, after it has checked the card's form.
-func Play(t *testing.T, p *engine.Protocol, seeds int, check func(*stagetest.Run)) {
-	t.Helper()
+// WithMoreFaults returns a copy of a protocol in which [PlayRandom] also draws pauses, partitions and cut links.
+func WithMoreFaults(p *engine.Protocol) *engine.Protocol {
 	protocol, box := *p, *p.Sandbox
 	protocol.Sandbox = &box
 	box.Incidents = append(slices.Clone(box.Incidents), engine.Incident{Title: "pause", Lines: pause(box.Settle)},
 		engine.Incident{Title: "partition", Lines: partition}, engine.Incident{Title: "cut", Lines: cut})
-	stagetest.PlayRandom(t, &protocol, seeds, func(r *stagetest.Run) {
+	return &protocol
+}
+
+// OnEndCard restricts a check to the end cards that the engine words itself. It first checks their title's length and their steps.
+func OnEndCard(check func(*Run)) func(*Run) {
+	return func(r *Run) {
 		if r.Settled && (r.Title != "" || len(r.Violations) == 0) { // the page has general words for a violation
 			checkForm(r)
 			check(r)
 		}
-	})
+	}
 }
 
-func checkForm(r *stagetest.Run) {
+func checkForm(r *Run) {
 	if n := utf8.RuneCountInString(r.Title); n == 0 || n >= 80 || len(r.Why) < 3 || len(r.Why) > 4 {
 		r.Errorf("a title of %d characters and %d steps; expected 1 to 79, and 3 or 4", n, len(r.Why))
 	}
@@ -75,8 +75,9 @@ func cut(s *engine.Snapshot) []string {
 	return nil
 }
 
-// Reachable returns the servers with which a node can exchange messages at the end of a run, including itself.
-func Reachable(r *stagetest.Run, from engine.NodeID) []engine.NodeID {
+// Reachable returns the servers with which a node can exchange messages at the end of a run, including itself. It asks the
+// simulator, and not the run's past as an answer does.
+func (r *Run) Reachable(from engine.NodeID) []engine.NodeID {
 	links := r.Recording.Head().Links()
 	return r.Select(func(m engine.Member) bool {
 		return !m.Outside && !m.Down && !m.Paused && !r.Member(from).Down && !r.Member(from).Paused &&
@@ -87,31 +88,19 @@ func Reachable(r *stagetest.Run, from engine.NodeID) []engine.NodeID {
 }
 
 // Later returns the snapshot of a copy of a run that goes on for a while, after some more actions.
-func Later(r *stagetest.Run, d engine.Duration, lines ...string) *engine.Snapshot {
+func (r *Run) Later(d engine.Duration, lines ...string) *engine.Snapshot {
 	rec, err := r.Recording.Fork(r.Recording.Head().Count())
 	if err != nil {
 		r.Errorf("%v", err)
 		return &r.Snapshot
 	}
-	for _, line := range lines {
-		words, err := engine.Words(line)
-		var a sim.Action
-		if err == nil {
-			a, err = rec.Head().ParseAction(words)
-		}
-		if err == nil {
-			err = rec.Act(a)
-		}
-		if err != nil {
-			r.Errorf("%s: %v", line, err)
-		}
-	}
+	Press(r.t, rec, engine.Incident{Title: "later", Lines: func(*engine.Snapshot) []string { return lines }}, 0)
 	rec.Run(r.Recording.Head().Now() + engine.Time(d))
 	return rec.Head().Snapshot(nil)
 }
 
 // CheckCause requires a card about an outage to name a fault that still lasts, if there is one, and no fault that has been repaired.
-func CheckCause(r *stagetest.Run) {
+func (r *Run) CheckCause() {
 	lasts := func(m engine.Moment) bool {
 		later := r.Past.Actions().From(m)
 		switch m.Name {
