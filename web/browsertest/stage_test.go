@@ -35,7 +35,7 @@ func TestAPhoneShowsTheNodeThatAnIncidentHitsUnderTheHeadline(t *testing.T) {
 	const inPicture = `; window.inPicture = s => onScreen(s) && box(s).top >= box('.caption').bottom`
 	for _, c := range []struct{ sandbox, incident, shown, repair string }{
 		{"twophase", "Kill the coordinator", `['[data-card=n1]', ...[2, 3, 4].map(i => '[data-card=n' + i + '] .sg-footer.is-doubt')]`, "Restart"},
-		{"transactions", "Run a race", `['[data-card=n1]', '.sg-graph']`, "Rerun"}, // its consoles make way
+		{"transactions", "Run a race", `['[data-card=n1]', '.sg-graph']`, "Rerun"},                              // its consoles make way
 		{"saga", "Fill the truck", `['[data-card=n4]', '[data-card=n2]', '[data-card=n1]']`, "Empty the truck"}, // a command, not a fault
 	} {
 		p = figure(t, "/play/"+c.sandbox, sight{width: 390, height: 844, theme: "light", calm: true})
