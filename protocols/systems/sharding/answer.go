@@ -43,7 +43,7 @@ func censusOf(a *engine.Answer) census {
 
 // obstacle returns the fault that has a shard stopped, or cut off from all nodes that route requests.
 func obstacle(a *engine.Answer, id engine.NodeID) (fault engine.Moment) {
-	if fault = cause.Outage(a.Past.Actions(), id); fault.Happened() || !a.Impaired {
+	if fault, _ = cause.Absence(a.Past.Actions(), id); fault.Happened() || !a.Impaired {
 		return fault
 	}
 	role := "router"

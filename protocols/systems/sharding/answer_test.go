@@ -21,6 +21,13 @@ func TestAnswers(t *testing.T) {
 	})
 }
 
+func TestAnIsolatedShardCountsAlthoughTheRouterIsIsolatedToo(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "via=router", Incidents: "isolate r1 + isolate n2", Verdict: engine.Degraded, Blames: "isolate n2"},
+		{Settings: "via=router", Incidents: "isolate n2 + isolate r1", Verdict: engine.Degraded, Blames: "isolate n2"},
+	})
+}
+
 func TestAnswerReportsOnlyASkewedSum(t *testing.T) {
 	for file, want := range map[string]string{"sum-sees-90": "returned 90, but the keys add up to 100", "sum-at-a-moment": ""} {
 		s := stagetest.File(t, &Protocol, "scenarios/"+file+".txt", -1)
