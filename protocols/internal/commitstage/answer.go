@@ -145,7 +145,7 @@ func (r *run) explainDoubt(a *engine.Answer, t *tx, waiting []engine.NodeID, ask
 	case len(waiting) == 1 || !r.canTalk(waiting, inquiry):
 		a.Because(inquiry, "", "% times out and asks the other nodes, but gets no answer", inquiry.Node)
 	default:
-		a.Because(inquiry, engine.At(asker), "They time out and ask each other, but % in doubt", either(len(waiting) == 2, "both are", "all are"))
+		a.Because(inquiry, engine.At(asker), "% time out and ask each other, but % in doubt", who(waiting), either(len(waiting) == 2, "both are", "all are"))
 	}
 	a.Because(r.Past.Present(), engine.At(first), "% can't tell if % committed or aborted, so % must wait", who(waiting), n1, either(len(waiting) == 1, "it", "they"))
 }

@@ -75,10 +75,8 @@ func (r *run) countMoney(a *engine.Answer) {
 	switch {
 	case !r.money && r.hasAllAccounts(): // a sum of chairs and dollars means nothing
 		c.Value = either(drift == 0, "unchanged", "changed")
-	case drift < 0:
-		c.Noting("% missing", r.amount(-drift))
-	case drift > 0:
-		c.Noting("% too much", r.amount(drift))
+	case drift != 0:
+		c.Noting("% %", r.amount(max(drift, -drift)), either(drift < 0, "missing", "too much")+either(pending, " once applied", ""))
 	case pending:
 		c.Noting("once applied")
 	case !r.hasAllAccounts():

@@ -75,14 +75,18 @@ func (r *run) drawClient(s *engine.Scene, id engine.NodeID) {
 	c := s.Card(id, "Client", engine.ClientIcon, coordinatorTier)
 	rows := c.Rows(2, 5, 17)
 	rows.Text = "no requests"
+	isShown := func(op engine.Op) bool {
+		b, ok := bank.BeginOf(op.ID, op.In)
+		return ok && slices.ContainsFunc(r.shown, func(t *tx) bool { return t.name == b.Tx })
+	}
 	var ops []engine.Op
 	for op := range r.Recent(64) {
 		if op.Client != id {
 			continue
 		}
-		if b, ok := bank.BeginOf(op.ID, op.In); len(ops) < 2 {
+		if len(ops) < 2 {
 			ops = slices.Insert(ops, 0, op)
-		} else if ok && len(r.shown) > 0 && b.Tx == r.shown[0].name {
+		} else if isShown(op) && !isShown(ops[0]) {
 			ops[0] = op
 		}
 	}

@@ -262,5 +262,11 @@ func (c *cluster) drawDiscard(s *engine.Scene, line *engine.Line, d *discard) {
 	}
 	line.Value(engine.BoldChip, "Discarded:")
 	line.Chip(mark, "%", d.Text).Epoch = int64(d.Epoch)
-	line.Value(engine.PlainChip, "").Note = engine.Sprint("% % on %", c.At, d.index, list(d.servers))
+	note := engine.Sprint("% % on %", c.At, d.index, list(d.servers))
+	if len(c.leaders) > 0 && c.Client != nil {
+		if index := c.leaders[len(c.leaders)-1].find(d.Text); index > d.index {
+			note += engine.Sprint("; retried at %", index)
+		}
+	}
+	line.Value(engine.PlainChip, "").Note = note
 }

@@ -40,7 +40,7 @@ func TestAPartitionShowsTwoLeadersWithTheirMatchIndexes(t *testing.T) {
 }
 
 func TestHealingStrikesOutTheUnacknowledgedEntry(t *testing.T) {
-	stagetest.Shows(t, stagetest.Text(t, &raft.Protocol, split+"heal\nrun 500ms\n"), "@Logs", "Discarded: x=3[struck] at index 3 on n1 and n2")
+	stagetest.Shows(t, stagetest.Text(t, &raft.Protocol, split+"heal\nrun 500ms\n"), "@Logs", "Discarded: x=3[struck] at index 3 on n1 and n2; retried at 5")
 }
 
 func TestLogs(t *testing.T) {

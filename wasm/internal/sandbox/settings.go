@@ -23,11 +23,19 @@ func RealNames(p *engine.Protocol, settings string) string {
 	return strings.Join(words, separator)
 }
 
-func realName(p *engine.Protocol, key string) string {
+// SettingName returns the name under which a sandbox offers a parameter, or "".
+func SettingName(p *engine.Protocol, key string) string {
 	for _, s := range Of(p).Settings {
-		if s.Param == key && s.Name != "" {
+		if s.Param == key {
 			return s.Name
 		}
+	}
+	return ""
+}
+
+func realName(p *engine.Protocol, key string) string {
+	if name := SettingName(p, key); name != "" {
+		return name
 	}
 	fields, _ := engine.Describe(p.Params)
 	if i := engine.FieldIndex(fields, key); i >= 0 {

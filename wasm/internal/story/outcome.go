@@ -255,6 +255,9 @@ func (t *Teller) faultBefore(after, upTo sim.EventID) (repair *candidate) {
 // rerun can show one. named says that the card's title does not name the invariant, so the caveat must.
 func (t *Teller) caveat(named bool) string {
 	if bugs := sandbox.Bugs(&t.Script.Cluster); len(bugs) > 0 {
+		if name := sandbox.SettingName(t.head.Protocol(), bugs[0].Name); name != "" {
+			return "The setting “" + name + "” is switched on: " + bugs[0].Mistake + "."
+		}
 		return "The bug `" + bugs[0].Name + "` is switched on: " + bugs[0].Mistake + "."
 	}
 	f := t.final

@@ -43,11 +43,11 @@ function say({ run, mine }: View, event: number): Sentence {
   return { event, t: run.timeOf(event), text: e ? sentence(e, run, mine.has(event)) : "", large: false };
 }
 
-/** At the end of an incident, the explanation's last step says more than whichever event happened last. */
+/** At the end of an incident, the explanation's step about the present, or else the answer, says more than whichever event happened last. */
 function closingStep({ ending, story, k, t, stepped, lit }: View): Sentence | undefined {
   const step = ending?.outcome.steps?.at(-1);
-  if (!step || stepped || lit === k || !story?.chapters.some((c) => c.question)) return undefined;
-  return { event: step.event, t: step.event === k ? t : step.t, text: step.text, large: true };
+  if (!ending || !step || stepped || lit === k || !story?.chapters.some((c) => c.question)) return undefined;
+  return { event: k, t, text: step.event === k ? step.text : ending.outcome.title, large: true };
 }
 
 /** The current chapter's caption, while it is recent. It gives way to an event that the reader has stepped to, asked about or caused. */
