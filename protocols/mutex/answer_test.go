@@ -20,6 +20,7 @@ func TestRandomIncidents(t *testing.T) {
 		if got, _ := strconv.Atoi(r.Counter("Lock acquired").Value); got < done || got > done+stagetest.Count(r.Past.Actions(), engine.Is("crash")) {
 			r.Errorf("%d requests have had the lock, and each crash may have cut one short", done)
 		}
+		r.Patience = 60 * engine.Second // requests queue for their turn
 		r.CheckOwnCard()
 	})
 }

@@ -1,6 +1,8 @@
 package ring
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/incident"
 )
@@ -14,7 +16,7 @@ func sandbox() *engine.Sandbox {
 	// A fault shows only in an election, so it comes with one, unless one has begun.
 	elect := func(s *engine.Snapshot) []string {
 		ids := idle(s)
-		if len(ids) < len(s.Members) {
+		if len(ids) < len(s.Members) || slices.ContainsFunc(s.Members, func(m engine.Member) bool { return m.Down }) {
 			return nil
 		}
 		return []string{"command " + ids[1].String() + " elect"}

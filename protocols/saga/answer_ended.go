@@ -105,7 +105,7 @@ func (r *report) explainExposure(p *progress) {
 func (r *report) explainCancellation(p *progress) {
 	a := r.a
 	if p.job.Kept {
-		a.Conclude(engine.Good, "Partly undone", "% was refunded, but its parcel could not be recalled", p.name())
+		a.Conclude(engine.Degraded, "Partly undone", "% was refunded, but its parcel could not be recalled", p.name())
 		a.Explain("Shipping is the pivot transaction: once it commits, no compensation brings the chair back. % has both the chair and the money.",
 			p.Customer)
 		a.Because(r.memo(p, memoCommitted, Shipping), r.pin(p, Shipping), "Shipping ships the parcel for %", p.name())

@@ -41,7 +41,7 @@ func TestAnswers(t *testing.T) {
 		{events, "Kill order service", engine.Degraded, "on their own, but c1 has not heard", "$0"},
 		{"", "Kill order service,Restart services", engine.Good, "resumed o3 from its saga log and completed it", "$0"},
 		{"", "Pause Payment", engine.Good, "Payment timed out but did charge the card, so the step was undone", "$0"},
-		{"", "Cancel an order", engine.Good, "o3 was refunded, but its parcel could not be recalled", "$0"},
+		{"", "Cancel an order", engine.Degraded, "o3 was refunded, but its parcel could not be recalled", "$0"},
 		{"tries=5", "Make Shipping fail", engine.Good, "Shipping failed, but a retry completed o3", "$0"},
 	} {
 		rec := play(t, c.settings, 0, strings.Split(c.incidents, ",")...)

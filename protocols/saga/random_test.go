@@ -1,6 +1,7 @@
 package saga
 
 import (
+	"slices"
 	"testing"
 
 	"quorumlab/protocols/engine"
@@ -35,8 +36,9 @@ func TestRandomIncidents(t *testing.T) {
 		r.Expect("Owed to customers", owed)
 		later := r.Later(15 * engine.Second)
 		progress := ordersDone(later) > ordersDone(&r.Snapshot)+1
+		despiteProgress := []string{"Compensating", "Partly undone"}
 		switch {
-		case r.Verdict == engine.Good && !progress, r.Verdict != engine.Good && progress && r.Label != "Compensating":
+		case r.Verdict == engine.Good && !progress, r.Verdict != engine.Good && progress && !slices.Contains(despiteProgress, r.Label):
 			r.Errorf("orders complete when the run goes on: %v", progress)
 		case !progress && r.Label != "Compensated":
 			r.CheckCause()

@@ -25,6 +25,7 @@ func answer(a *engine.Answer) {
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
 	office, fault, last := engine.ID('n', 1), cause.LastFault(a.Past), duplicates.Last(nil)
+	cutOff, _ := cause.Absence(a.Past.Actions(), office)
 	switch {
 	case len(a.Duplicated) > 0:
 		explainSecondSale(a, sales)
@@ -44,11 +45,16 @@ func answer(a *engine.Answer) {
 		a.BecauseOf(fault)
 		a.Because(retry, "", "% gets no response, and retries with the same request ID", retry.Node)
 		a.Because(a.Past.Present(), engine.At(office), "The office is still not running")
-	case last.Happened() && (!service.Failing || last.Event > a.Past.Called(service.Stuck.ID).Event && last.Text == service.Stuck.Client.String()):
+	case last.Happened() && (!service.Failing && !cutOff.Happened() || service.Failing && last.Event > a.Past.Called(service.Stuck.ID).Event && last.Text == service.Stuck.Client.String()):
 		explainRetry(a, sales, last, service.Failing)
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Waiting", "No ticket is sold twice, but a client has no response")
 		service.ExplainWait(a)
+	case cutOff.Happened():
+		a.Conclude(engine.Degraded, "Unavailable", "No ticket is sold twice, but no client can reach the office")
+		a.Because(sales.Last(nil), "", "The office sells its last ticket so far")
+		a.BecauseOf(cutOff)
+		a.Because(a.Past.Present(), engine.At(office), "The office is still isolated")
 	case len(sales) > 0:
 		sale := sales.Last(nil)
 		a.Conclude(engine.Good, "Sold once", "Every request has bought at most one ticket")

@@ -10,6 +10,7 @@ import (
 
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "retry=2s prints=100ms", Incidents: "isolate n1", Verdict: engine.Degraded},
 		{Incidents: "crash n1 + pause c2 for=1s", Verdict: engine.Degraded, Says: "none can be sold", Blames: "crash n1"},
 		{Incidents: "pause n1 + crash c1 + crash c2", Verdict: engine.Degraded, Says: "none can be sold", Blames: "pause n1"},
 		{Incidents: "isolate c1", Verdict: engine.Degraded, Says: "a client has no response", Blames: "isolate c1"},

@@ -26,6 +26,9 @@ func (e *Engine) Answer(a *engine.Answer) {
 	default:
 		s.explainProgress()
 	}
+	if len(a.Why) == 2 { // the fault that set off the election is over, or hit none of the servers named
+		a.BecauseOf(cause.LastFault(a.Past))
+	}
 	if n := len(a.FailedButApplied); n > 0 && a.Title != "" {
 		a.Explain("% failed, but took effect anyway.", say.Count(n, "write", "writes"))
 	}

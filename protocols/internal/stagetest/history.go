@@ -132,7 +132,7 @@ func (r *Run) CheckCard() {
 	from, span := len(w.Ops()), engine.Time(w.Protocol().Sandbox.Settle/2)
 	r.Recording.Run(w.Now() + span)
 	until := len(w.Ops())
-	r.Recording.Run(w.Now() + span)
+	r.Recording.Run(w.Now() + max(span, engine.Time(r.Patience)))
 	next := w.Ops()[from:until]
 	if served := Count(next, Succeeded); len(next)-served > max(1, len(next)/10) || served == 0 && len(next) > 0 {
 		r.t.Errorf("the card is green, but only %d of the next %d operations succeed\n%s", served, len(next), card)

@@ -16,6 +16,8 @@ type Run struct {
 	*engine.Answer
 	Recording *sim.Recording
 	Settled   bool // the last action has had the sandbox's time to play out, so the page would show the end card
+	// Patience is how long a healthy operation can take, if that is more than half of the sandbox's Settle. A test may set it.
+	Patience engine.Duration
 
 	t     *testing.T
 	setup string // the settings

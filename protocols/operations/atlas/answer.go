@@ -52,11 +52,11 @@ func answer(a *engine.Answer) {
 	a.Count("Time series", "%", series)
 	a.Count("Mirrors up", "%", mirrors).Noting("of %", len(a.OfRole("atlas"))).When(mirrors == 0, engine.Degraded)
 	alerts := engine.At(engine.ID('e', 1))
-	if mute := gap(a, "alert"); mute.Happened() && len(a.Past.Handled(Rule{})) > 0 && !gap(a, "publish").Happened() {
+	if mute := gap(a, "alert"); mute.Happened() && len(a.Past.Handled(Rule{})) > 0 && (rules == 0 || !gap(a, "publish").Happened()) {
 		a.Conclude(engine.Degraded, "No alerting", "No rule is evaluated, so an outage would fire no alert")
 		a.BecauseOf(mute)
 		a.Because(a.Past.Sent(Signal{}).Last(nil), "", "The rules are evaluated for the last time so far")
-		a.Because(a.Past.Present(), alerts, "Atlas keeps receiving metrics, but nothing compares them with the rules")
+		a.Because(a.Past.Present(), alerts, "Nothing compares the metrics with the rules")
 		t.Summarize(a)
 		return
 	}

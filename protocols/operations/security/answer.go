@@ -45,8 +45,10 @@ func answer(a *engine.Answer) {
 	stop, leak := a.Past.Remembered(stopped).From(attack).First(nil), a.Past.Handled(Leak{}).Last(nil)
 	obstacle := cause.Standing(a.Past.Actions()).Last(func(m engine.Moment) bool {
 		role := a.Member(m.Node).Role
+		// A user's requests run in order, so one that waits for the issuer or the file service holds up the transfers behind it.
+		holdsUp := (role == "issuer" || role == "files") && a.History.Totals(0).Open > 0
 		onPath := role == "network" || role == "payments" || role == "gateway" && len(a.OfRole(role)) == 1
-		return onPath && engine.Is("crash", "lose", "pause", "isolate")(m)
+		return (onPath || holdsUp) && engine.Is("crash", "lose", "pause", "isolate")(m)
 	})
 	switch {
 	case len(forged) > 0:
@@ -66,7 +68,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "Unavailable", "No attack has succeeded, but transfers can't get through")
 		a.BecauseOf(obstacle)
 		a.Because(payments.Last(nil), "", "% makes the last payment so far", payments.Last(nil).Node)
-		a.Because(a.Past.Present(), engine.At(obstacle.Node), "Every transfer needs the network, its gateway and the payment service")
+		a.Because(a.Past.Present(), engine.At(obstacle.Node), "A request needs %, and the user's later transfers wait behind it", obstacle.Node)
 	case attack.Event > max(leak.Event, compile.Event) && stop.Happened():
 		a.Conclude(engine.Good, "Attack stopped", "The % request moves no money", attack.Text)
 		a.Explain("% stops it: %.", stop.Node, stop.Text)

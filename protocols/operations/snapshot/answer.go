@@ -44,6 +44,7 @@ func answer(a *engine.Answer) {
 
 	if naive {
 		explainNotes(a, total, all, done, wrong)
+		noteObstacle(a, last+1)
 		return
 	}
 	current := func(m engine.Moment) bool { return m.N == int64(last) }
@@ -80,12 +81,17 @@ func answer(a *engine.Answer) {
 		a.Explain("It took %, and no process had to pause.", engine.Duration(end.At-start.At))
 		a.Because(end, engine.AtName("snapshot"), "% is the last to get all its markers, so the snapshot is complete", end.Node)
 	}
-	if fault := obstacle(a, last+1); a.Title != "" && a.Verdict == engine.Good && fault.Happened() {
-		a.Verdict = engine.Degraded
-		a.Explain("After %, a new snapshot could not finish.", cause.Noun(fault))
-	}
+	noteObstacle(a, last+1)
 	if a.Detail == "" {
 		a.Explain("The processes hold % in all, including what is in flight.", dollars(all))
+	}
+}
+
+// noteObstacle turns a green card amber if a fault would block the next snapshot.
+func noteObstacle(a *engine.Answer, next int) {
+	if fault := obstacle(a, next); a.Title != "" && a.Verdict == engine.Good && fault.Happened() {
+		a.Verdict = engine.Degraded
+		a.Explain("After %, a new snapshot could not finish.", cause.Noun(fault))
 	}
 }
 

@@ -122,6 +122,7 @@ func answer(a *engine.Answer) {
 
 	first := a.Past.Remembered(removed).From(fault).First(nil)
 	slowest, took := r.slowestRemoval(s)
+	open, workers := a.History.Totals(0).Open, (len(a.OfRole("host"))-r.excluded)*a.Params.(Params).Workers
 	a.BecauseOf(fault)
 	a.Because(first, engine.At(hostOf(first)), "% takes % out of rotation after %", first.Node, hostOf(first), first.Text)
 	if t.FailedSince > 0 {
@@ -139,6 +140,10 @@ func answer(a *engine.Answer) {
 		}
 		t.BecauseFailed(a, "request")
 		a.Because(t.LastFailure, "", "Requests are still failing")
+	case slowest != 0 && open > 2*workers:
+		a.Conclude(engine.Degraded, "Overloaded", "The broken hosts are out of rotation, but the others can't keep up")
+		a.Explain("% requests are in flight, and the remaining hosts can work on % at a time.", open, workers)
+		a.Because(a.Past.Present(), engine.AtName(upstreamName), "Requests queue at the remaining hosts")
 	case slowest != 0:
 		who := r.broken[0].String() + " is"
 		if len(r.broken) == 2 {

@@ -26,6 +26,7 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 			Says: "p1 is isolated, so no request reaches a host", Blames: "isolate p1"},
 		{Settings: "outliers=false", Incidents: "isolate n5", Verdict: engine.Degraded,
 			Says: "n5 is unreachable, but stays in rotation", Blames: "isolate n5"},
+		{Settings: "host=10 max-ejection=70%", Incidents: "crash n1; crash n2; crash n3; crash n4; crash n5", Verdict: engine.Degraded},
 		{Incidents: "crash n1; crash n2", Verdict: engine.Good,
 			Says: "Both broken hosts are out of rotation, each within 1.", Blames: "crash n1"},
 	})

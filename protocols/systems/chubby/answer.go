@@ -99,7 +99,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "Failed over", "% became the master % after %", elected.Node, cause.Between(fault, elected), cause.Noun(fault))
 		a.BecauseOf(fault)
 		a.Because(elected, "", "% takes over the sessions and locks, and gives each session a full lease", elected.Node)
-		if len(a.Past.Remembered(memoExpired).From(fault)) == 0 {
+		if len(a.Past.Remembered(memoExpired).From(fault)) == 0 && !a.Past.Remembered(memoGranted).From(fault).Last(nil).Happened() {
 			a.Explain("%, and no session expired.", a.Title)
 			a.Conclude(engine.Good, a.Label, "Every client kept its locks through the failover")
 		}

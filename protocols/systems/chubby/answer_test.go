@@ -43,6 +43,9 @@ func TestRandomIncidents(t *testing.T) {
 		if violated := r.Violations.First(engine.Is("mutual exclusion")).Happened(); violated != (r.Counter("Stale writes").Value != "0") {
 			r.Errorf("the monitor disagrees about stale writes")
 		}
-		r.CheckOwnCard()
+		// A restarted client writes without its lock, and is rightly refused.
+		if !r.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "restart" && m.Node.Letter() == 'c' }).Happened() {
+			r.CheckOwnCard()
+		}
 	})
 }

@@ -58,12 +58,19 @@ func answer(a *engine.Answer) {
 
 	fault, now := cause.LastFault(a.Past), a.Past.Present()
 	essential := a.Select(func(m engine.Member) bool { return m.Role != "worker" && (m.Down || m.Paused) })
+	killed := a.Past.Actions().Last(func(m engine.Moment) bool { return engine.Is("crash", "lose")(m) && a.Member(m.Node).Role == "master" })
 	switch failure := failures.From(fault).First(func(m engine.Moment) bool { return m.N > 0 }); {
 	case len(a.Lost)+len(a.Duplicated)+len(a.Violations) > 0:
 	case len(essential) > 0:
 		a.Conclude(engine.Degraded, "Stalled", "No job can finish while % is not running", essential[0])
 		a.BecauseOf(cause.Outage(a.Past.Actions(), essential[0]))
 		a.Because(now, engine.At(essential[0]), "Only workers can be replaced")
+	case !running.Happened() && killed.Happened() && finished.Event < killed.Event && a.History.Totals(0).Open > 0:
+		a.Conclude(engine.Degraded, "Job lost", "The master has restarted, but its job is gone")
+		a.Explain("It kept the job's progress only in memory, so the job has to be submitted again.")
+		a.BecauseOf(killed)
+		a.BecauseOf(cause.Repair(a.Past.Actions(), killed))
+		a.Because(now, engine.At(killed.Node), "% has no job, so it gives out no tasks", killed.Node)
 	case s.worker != 0:
 		a.Conclude(engine.Degraded, "Straggler", "One slow worker, %, held up the whole job for %", s.worker, s.wait)
 		a.Explain("A phase ends only with its last task, and no other worker was given a copy of it.")

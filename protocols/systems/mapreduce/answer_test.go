@@ -10,6 +10,7 @@ import (
 func TestAnswers(t *testing.T) {
 	rec := stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Settings: "backups=true", Incidents: "Slow down a worker", Verdict: engine.Good, Title: "the longest job took 7.31 s"},
+		{Incidents: "crash m1 + restart m1", Verdict: engine.Degraded, Title: "The master has restarted, but its job is gone"},
 		{Incidents: "Slow down a worker", Verdict: engine.Degraded, Title: "w1, held up the whole job for 8.44 s"},
 		{Idle: 4 * engine.Second, Incidents: "Slow down a worker", Verdict: engine.Degraded, Title: "held up the whole job"},
 		{Incidents: "Kill a worker", Verdict: engine.Good, Title: "2 tasks ran again"},
@@ -37,6 +38,7 @@ func TestRandomIncidents(t *testing.T) {
 		if !r.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "crash" && m.Node.Letter() == 'm' }).Happened() {
 			r.ExpectSlowest("Longest job", stagetest.Ops[any](r))
 		}
+		r.Patience = 60 * engine.Second // an operation is a whole job
 		r.CheckOwnCard()
 	})
 }
