@@ -256,7 +256,7 @@ func (t teller) explainWin(won *ballot, loser proposal) {
 		a.Because(called, proposerEnd(loser.by), "% is asked to propose %", loser.by, lost)
 		t.becauseProposed(won)
 	case beaten != nil && !won.adopted():
-		a.Conclude(engine.Good, "Chosen", "The value % wins: its higher ballot came before % was chosen", value, lost)
+		a.Conclude(engine.Good, "Chosen", "The value % wins: its higher ballot kept % from being chosen", value, lost)
 		a.Explain("Proposing first gives no priority. An acceptor that has promised ballot % rejects ballot %, and no promise to % reported %.",
 			won.number, beaten.number, won.proposer, lost)
 		a.Explain("With a very short backoff, two proposers can keep preempting each other.")

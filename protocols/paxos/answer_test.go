@@ -17,7 +17,7 @@ func TestAnswers(t *testing.T) {
 		verdict   engine.Verdict
 		title     string
 	}{
-		{"", early, "Propose a rival", engine.Good, "The value bar wins: its higher ballot came before foo was chosen"},
+		{"", early, "Propose a rival", engine.Good, "The value bar wins: its higher ballot kept foo from being chosen"},
 		{"", late, "Propose a rival", engine.Good, "The value foo wins: it was chosen before n5 asked for bar"},
 		{"backoff=100ms", early, "Propose a rival", engine.Degraded, "No value wins: n1 and n5 keep preempting each other"},
 		{"", early, "Kill the proposer", engine.Degraded, "Nothing is chosen, and foo is lost unless a server proposes it again"},

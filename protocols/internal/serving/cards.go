@@ -94,7 +94,7 @@ func Outcomes(s *engine.Scene, c *engine.Card, client engine.NodeID, inFlight ma
 			completed++
 		}
 	}
-	bars := c.Bars("success", buckets)
+	bars := c.Bars("average success", buckets)
 	bars.Label, bars.Text = "earlier", "–"
 	if !s.Member(client).Down {
 		completed += retrying

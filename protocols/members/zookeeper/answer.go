@@ -22,4 +22,7 @@ func answer(a *engine.Answer) {
 		}
 	}
 	r.Answer(a)
+	if a.Label == "Delisted" {
+		a.Explain("The % timeout runs from when the leader last learns of a ping, and the leader checks it only every %.", p.session(), p.Tick)
+	}
 }

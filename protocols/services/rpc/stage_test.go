@@ -22,13 +22,13 @@ func TestAFailingServiceLooksUnhealthy(t *testing.T) {
 func TestStageCountsTimeoutsAsFailedButNotCallsInFlight(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, "cluster rpc service=1 transport=http deadline=1s tries=2 seed=1\n"+
 		"command c1 get\nrun 1s\npause n1\ncommand c1 get\nrun 3s\ncommand c1 get\nrun 100ms")
-	stagetest.Shows(t, s, "c1", "success 50%", "calls 3", "attempts 4", "attempts of call 2 timeout[undone] timeout[undone]")
+	stagetest.Shows(t, s, "c1", "average success 50%", "calls 3", "attempts 4", "attempts of call 2 timeout[undone] timeout[undone]")
 }
 
 func TestStageShowsAnOutageWhileCallsAreStillBeingRetried(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, "cluster rpc service=1 transport=http deadline=1s tries=3 seed=1\n"+
 		"command c1 get\nrun 1s\npause n1\ncommand c1 get\nrun 1500ms")
-	stagetest.Shows(t, s, "c1", "success 50%")
+	stagetest.Shows(t, s, "c1", "average success 50%")
 	stagetest.Shows(t, s, "n1", "queue delay –")
 }
 
@@ -36,5 +36,5 @@ func TestStageCountsWritersThatAreBackingOff(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, "cluster rpc service=1 jitter=exponential backoff=10ms..2s takes=0ms workers=100 latency=normal(10ms,2ms) order=any seed=1\n"+
 		"load c1 update every=1us count=100\nrun 5s")
 	stagetest.Shows(t, s, "n1", "Service row version 27")
-	stagetest.Shows(t, s, "c1", "success 27%")
+	stagetest.Shows(t, s, "c1", "average success 27%")
 }

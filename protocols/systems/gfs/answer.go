@@ -133,13 +133,14 @@ func explainDuplicate(a *engine.Answer) {
 	}
 	own := func(m engine.Moment) bool { return m.N == int64(op.ID) }
 	written := a.Past.Remembered(memoWritten)
-	first, last := written.First(own), written.Last(own)
+	first := written.First(own)
+	again := cmp.Or(written.First(func(m engine.Moment) bool { return own(m) && m.Event > first.Event }), first)
 	a.Conclude(engine.Broken, "Duplicated", "Record % was appended once, but is in the file more than once", record.Text)
 	a.Explain("Record append is at least once: a retry gets a new offset, and readers must skip the duplicates.")
-	failed := a.Past.Remembered(memoFailed).Before(last).First(own)
-	lost := cmp.Or(failed, last) // by then, the first attempt had gone wrong
+	failed := a.Past.Remembered(memoFailed).Before(again).First(own)
+	lost := cmp.Or(failed, again) // by then, the first attempt had gone wrong
 	a.BecauseOf(cmp.Or(cause.OfEvent(a.Past, first, lost, first.Node, op.Client), a.Past.Actions().Before(lost).Last(ofChunkserver)))
 	a.Because(first, "", "The primary % writes record %, and forwards it to the secondaries", first.Node, record.Text)
 	explainFailure(a, failed)
-	a.Because(last, "", "% retries, and % writes record % again at a new offset", op.Client, last.Node, record.Text)
+	a.Because(again, "", "% retries, and % writes record % again at a new offset", op.Client, again.Node, record.Text)
 }

@@ -154,9 +154,9 @@ func explainResharding(a *engine.Answer, c census, started engine.Moment, import
 	}
 	added := a.Past.Actions().From(a.Past.Remembered(memoPublished).Before(started).Last(nil)).Before(started).Last(engine.Is("add"))
 	if added.Happened() {
-		a.Explain("An even share for one of % shards is %.", shards, say.Count((c.keys+shards/2)/shards, "key", "keys"))
+		a.Explain("Ideally, only the new shard's even share moves: 1 key in %, or about %.", shards, (c.keys+shards/2)/shards)
 		if a.Params.(Params).By == byRing {
-			a.Explain("On a hash ring, the actual share depends on where its virtual nodes land.")
+			a.Explain("On a hash ring, it gets the arcs that end at its randomly placed points, which can be more or less.")
 		}
 		for id, s := range engine.Each[*shard](&a.Global) {
 			isNew := id == first.Node && id == a.OfRole("shard")[shards-1] && len(receivers) == 1

@@ -6,7 +6,7 @@ import { span } from "../engine/time";
 import type { Notice } from "../figure/notice";
 import type { Player } from "../figure/player";
 import { shows } from "../story/cruise";
-import { rewoundTo, unknownIncident, Words } from "../words/sandbox";
+import { rewoundTo, unknownIncident } from "../words/sandbox";
 
 /** What starting an incident needs from the figure. */
 export interface IncidentHost {
@@ -33,7 +33,7 @@ export async function startIncident(host: IncidentHost, incident: number): Promi
     player.show(await player.session.act(player.k, player.t, incident));
     player.play();
     const { rewound } = player.session;
-    if (rewound !== undefined) host.notice.show(rewoundTo(span(rewound)), false, { label: Words.dismiss, go: () => host.notice.hide() });
+    if (rewound !== undefined) host.notice.brief(rewoundTo(span(rewound)), false);
   } catch (e) {
     if (e instanceof Refused) host.notice.brief(e.message, false);
     else host.failed(e as Error);

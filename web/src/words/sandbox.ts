@@ -5,7 +5,6 @@ export enum Words {
   settingsNote = "a change reruns the incidents",
   incidents = "Incidents",
   startOver = "Start over",
-  dismiss = "Dismiss",
   idlePause = "Paused to save power. Press Play to continue.",
 }
 

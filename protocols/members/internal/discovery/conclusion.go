@@ -178,7 +178,7 @@ func (s *survey) explainRemoval() {
 	if r.Dropped.Node == r.Delisted.Node {
 		s.Because(r.Delisted, "", "% receives the change, and stops calling %", r.Delisted.Node, r.Instance)
 	} else {
-		s.Because(r.Delisted, "", "% is the last caller to receive the change and stop calling %", r.Delisted.Node, r.Instance)
+		s.Because(r.Delisted, "", "The callers receive the change and stop calling %: first %, and last %", r.Instance, r.Dropped.Node, r.Delisted.Node)
 	}
 }
 
