@@ -12,6 +12,9 @@ type Sandbox struct {
 	Settings  []Setting  // up to 6
 	Incidents []Incident // up to 8; the first should answer the Question
 
+	// RewindReason tells the reader why a missed incident has to rewind the run: "A chosen value never changes". It is optional.
+	RewindReason string
+
 	// Warmup is how long the cluster needs to reach its steady state. The page opens at that time.
 	Warmup Duration
 	// Settle is how long the effects of an incident take to play out. Playback stops that long after the last one, and shows the outcome.

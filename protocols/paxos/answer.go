@@ -257,8 +257,8 @@ func (t teller) explainWin(won *ballot, loser proposal) {
 		t.becauseProposed(won)
 	case beaten != nil && !won.adopted():
 		a.Conclude(engine.Good, "Chosen", "The value % wins: its higher ballot kept % from being chosen", value, lost)
-		a.Explain("Proposing first gives no priority. An acceptor that has promised ballot % rejects ballot %, and no promise to % reported %.",
-			won.number, beaten.number, won.proposer, lost)
+		a.Explain("An acceptor that has promised ballot % rejects ballot %. Had % been chosen first, no ballot could have changed that.",
+			won.number, beaten.number, lost)
 		a.Explain("With a very short backoff, two proposers can keep preempting each other.")
 		a.Because(won.prepared, t.pin(won), "% wants %, and starts ballot %, which outranks %'s ballot %", won.proposer, value, won.number,
 			loser.by, beaten.number)

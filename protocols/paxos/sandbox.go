@@ -37,6 +37,8 @@ func sandbox() *engine.Sandbox {
 			restart(),
 			incident.Heal(),
 		},
+		RewindReason: "A chosen value never changes. This has to happen before one is chosen",
+
 		Fixes:  []string{"backoff=1s..4s"},
 		Warmup: 100 * engine.Millisecond,
 		Settle: 8 * engine.Second,

@@ -95,7 +95,7 @@ func (r *report) explainExposure(p *progress) {
 	if !charged.Happened() || !refunded.Happened() {
 		return
 	}
-	r.a.Explain("A compensation is a new transaction, not a rollback: % was out % for %, and other transactions could see that.", p.Customer,
+	r.a.Explain("A compensation is a new transaction, not a rollback: % was out % for %. A saga has no isolation, so other transactions could see that.", p.Customer,
 		dollars(p.Price), engine.Duration(refunded.At-charged.At))
 	if n := r.books[Reserving].Misled; n > 0 {
 		r.a.Explain("% found no chair in stock.", say.Count(n, "dirty read", "dirty reads"))

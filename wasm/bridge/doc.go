@@ -356,6 +356,7 @@
 //	 "assumes":"…",
 //	 "sandbox":{"question":"…","settings":[{"param":"acks","name":"acks","choices":["0","1","all"]}],   engine.Sandbox, if it has one
 //	   "incidents":[{"name":"kill-the-leader","title":"Kill the leader","icon":"crash"}],"warmup":6000000,"settle":14000000}}
+//	The sandbox may also have "rewindReason".
 //	Field: {"name":"tick","type":"duration","value":"10ms","help":"…","min":"1ms","max":"1s"}
 //	"alias":"linger.ms:ms" and "values":"-1=all" are the real system's keys and values, as in the tags of engine.Field.
 //	"required":true marks a key=value field that a line must give.

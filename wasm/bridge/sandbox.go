@@ -27,6 +27,7 @@ func (d *doc) declareSandbox(box *engine.Sandbox) {
 			d.close('}')
 		}
 	})
+	d.kopt("rewindReason", box.RewindReason)
 	d.klist("incidents", func() {
 		for _, in := range box.Incidents {
 			d.open('{')

@@ -133,7 +133,7 @@ func TestALateRivalRewindsPaxos(t *testing.T) {
 	p.run(sandboxHelpers)
 	p.until("foo is chosen", `counter('Chosen') === 'foo'`)
 	p.click(`usable('Propose a rival')`)
-	p.until("the run goes back, and says so", `/went back to 100/.test($('.notice').innerText) && /bar wins/.test(lab.figure.shown().story?.outcome?.title)`)
+	p.until("the run goes back, and says so", `/A chosen value never changes.*went back to 100/.test($('.notice').innerText) && /bar wins/.test(lab.figure.shown().story?.outcome?.title)`)
 }
 
 func TestTimeInDoubtFollowsThePlayhead(t *testing.T) {

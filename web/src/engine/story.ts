@@ -112,6 +112,8 @@ export interface SandboxDecl {
   question: string;
   settings: { param: string; name: string; choices: string[] }[];
   incidents: { name: string; title: string; icon: string }[];
+  /** Why an incident that comes too late rewinds the run. */
+  rewindReason?: string;
   warmup: number;
   settle: number;
 }

@@ -33,7 +33,7 @@ export async function startIncident(host: IncidentHost, incident: number): Promi
     player.show(await player.session.act(player.k, player.t, incident));
     player.play();
     const { rewound } = player.session;
-    if (rewound !== undefined) host.notice.brief(rewoundTo(span(rewound)), false);
+    if (rewound !== undefined) host.notice.brief(rewoundTo(span(rewound), player.session.decl.sandbox?.rewindReason), false);
   } catch (e) {
     if (e instanceof Refused) host.notice.brief(e.message, false);
     else host.failed(e as Error);

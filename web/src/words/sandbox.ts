@@ -10,7 +10,7 @@ export enum Words {
 
 export const unknownIncident = (name: string, valid: readonly string[]): string =>
   `This sandbox has no incident named “${name}”. Its incidents are: ${valid.join(", ")}.`;
-export const rewoundTo = (time: string): string =>
-  `This incident has to come earlier, so the run went back to ${time.replace(" ", "\u00a0")}. What you saw after that time no longer happens.`;
+export const rewoundTo = (time: string, reason = "It was too late for that"): string =>
+  `${reason}, so the run went back to ${time.replace(" ", "\u00a0")} and starts again from there.`;
 export const decrease = (setting: string): string => `Decrease ${setting}`;
 export const increase = (setting: string): string => `Increase ${setting}`;
