@@ -161,6 +161,8 @@ export class Hand {
   /** Steps forward, and reports whether there was another event. A step past the last one before the deadline is undone. */
   async #step(): Promise<boolean> {
     const { event, time } = this.#conductor;
+    // An earlier step's notice would be taken for this one's.
+    this.#lab?.figure?.notice.hide();
     await press("Step", () => this.#all("button").find((b) => named(b) === "Step"));
     const what = await until("a step", () => this.#conductor.over ? "over" : this.#conductor.event !== event ? "moved" : this.#all(".notice")[0] && "still");
     if (what === "over") {
