@@ -25,7 +25,8 @@ func systemTools() []string {
 
 // forTests are the packages that only the tests of engines import.
 func forTests() []string {
-	return []string{"quorumlab/protocols/internal/readback", "quorumlab/protocols/internal/runtest", "quorumlab/protocols/internal/stagetest"}
+	return []string{"quorumlab/protocols/internal/readback", "quorumlab/protocols/internal/runtest", "quorumlab/protocols/internal/stagetest",
+		"quorumlab/protocols/members/internal/discoverytest"}
 }
 
 // registries are the packages that list a family's engines.
