@@ -56,7 +56,7 @@ func (s *session) retract(k int) {
 
 type bulkSummarizer struct {
 	s      *session
-	bulk   []bool               // by message type
+	bulk   []any                // by number in the type table, a sample of each bulk message, or nil
 	summed map[engine.Time]bool // cache for sums, by interval number
 }
 
@@ -68,20 +68,22 @@ type status struct {
 
 // newSummarizer returns nil for a protocol without bulk messages.
 func newSummarizer(s *session) summarizer {
-	m, some := bulkSummarizer{s: s, summed: map[engine.Time]bool{}}, false
-	p := s.script.Cluster.Protocol
-	for _, x := range p.Messages { // messages come first in the type table
-		bulk := slices.ContainsFunc(p.Kinds, func(k engine.Kind) bool { return k.Bulk && k.Name == engine.KindOf(x) })
-		m.bulk, some = append(m.bulk, bulk), some || bulk
+	m, p := bulkSummarizer{s: s, summed: map[engine.Time]bool{}}, s.script.Cluster.Protocol
+	for _, x := range p.Messages {
+		if slices.ContainsFunc(p.Kinds, func(k engine.Kind) bool { return k.Bulk && k.Name == engine.KindOf(x) }) {
+			n := s.rec.Head().Table().Index(x)
+			m.bulk = append(m.bulk, make([]any, max(0, n+1-len(m.bulk)))...)
+			m.bulk[n] = x
+		}
 	}
-	if !some {
+	if m.bulk == nil {
 		return nil
 	}
 	return &m
 }
 
 func (m *bulkSummarizer) isBulk(kind int16) bool {
-	return kind >= 0 && int(kind) < len(m.bulk) && m.bulk[kind]
+	return kind >= 0 && int(kind) < len(m.bulk) && m.bulk[kind] != nil
 }
 
 // sums is true if the second before the interval was busy.
@@ -283,7 +285,7 @@ next:
 // intent returns a sent message's intent. It decodes the message only if the intent depends on its content.
 func (m *bulkSummarizer) intent(x *sim.Effect) engine.Intent {
 	p := m.s.script.Cluster.Protocol
-	body := p.Messages[x.Type]
+	body := m.bulk[x.Type]
 	if _, chooses := body.(engine.Intender); chooses {
 		body = m.s.value(x.Off, x.Len)
 	}
@@ -299,7 +301,7 @@ func (m *bulkSummarizer) write(d *doc, flows []flow, asked []opCounts) {
 			d.list(func() {
 				d.str(w.Global().IDs[f.from].String())
 				d.str(f.to.String())
-				d.str(engine.KindOf(m.s.script.Cluster.Protocol.Messages[f.kind]))
+				d.str(engine.KindOf(m.bulk[f.kind]))
 				d.str(string(f.intent))
 				d.int(int64(f.many))
 				d.int(int64(f.lost))
