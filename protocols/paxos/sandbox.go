@@ -37,7 +37,7 @@ func sandbox() *engine.Sandbox {
 			restart(),
 			incident.Heal(),
 		},
-		RewindReason: "A chosen value never changes. This has to happen before one is chosen",
+		RewindReason: "A chosen value never changes. This incident has to come before the choice",
 
 		Fixes:  []string{"backoff=1s..4s"},
 		Warmup: 100 * engine.Millisecond,
