@@ -68,6 +68,7 @@ func answer(a *engine.Answer) {
 	if blind.Happened() {
 		fault = blind
 	}
+	absent, how := cause.Absence(a.Past.Actions(), fault.Node)
 	switch a.BecauseOf(fault); {
 	case blind.Happened():
 		a.Conclude(engine.Degraded, "Blind", "No metrics reach Atlas, so an outage would fire no alert")
@@ -87,6 +88,10 @@ func answer(a *engine.Answer) {
 		a.Because(a.Past.Present(), alerts, "The rule is still true")
 	case t.Failing():
 		explainSilence(a, fault, &t, alerts)
+	case absent.Happened() && absent.Node.Letter() == 'i' && t.FailedSince > 0: // its latest requests are not overdue yet
+		a.Conclude(engine.Degraded, "No alert", "% %, so its requests fail, and no alert is firing", absent.Node, how)
+		a.Because(t.LastFailure, "", "A request fails")
+		a.Because(a.Past.Present(), alerts, "No rule is true for the last complete step")
 	case detected && outage.Event == fault.Event:
 		a.Conclude(engine.Good, "Resolved", "The alert fired % after the fault, and has resolved", delay)
 		a.Because(fired, "", "% fires, because %", fired.Node, fired.Text)
