@@ -115,7 +115,7 @@ func (s *server) reply(r Request, value string, out *engine.Out) {
 // acked records the tail's progress and forwards it toward the head.
 func (s *server) acked(no int, out *engine.Out) {
 	if no > s.committed {
-		s.committed = min(no, len(s.hist)) // a restarted server can hear of updates that it no longer has
+		s.committed = min(no, len(s.hist)) // after a restart, an Ack can cover updates that the server has lost
 	}
 	if s.prev != 0 {
 		out.Send(s.prev, Ack{s.committed})

@@ -80,7 +80,7 @@ func (s *situation) supporters(leader *server) []engine.NodeID {
 	return s.where(func(x *server) bool { return s.net.connects(leader.ID, x.ID) && x.Epoch <= leader.Epoch })
 }
 
-// hasMajority reports whether a leader's supporters are a majority of its own configuration.
+// hasMajority reports whether a leader's supporters are a majority in the leader's configuration.
 func (s *situation) hasMajority(leader *server) bool {
 	return leader.count(s.supporters(leader)).Majority
 }

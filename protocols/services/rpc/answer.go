@@ -87,7 +87,7 @@ func answer(a *engine.Answer) {
 	case t.FailedSince > 0 && fault.Name == "slow" && a.Member(fault.Node).Slow:
 		a.Conclude(engine.Degraded, "Intermittent", "Calls succeed for now, but % is still slow, and % failed", fault.Node,
 			say.Count(t.FailedSince, "has", "have"))
-		a.Because(t.LastFailure, "", "This is the latest call that fails")
+		a.Because(t.LastFailure, "", "The latest failed call returns its error")
 		a.Because(t.LastSuccess, "", "Calls succeed while the queue is short")
 	case t.FailedSince > 0 && t.LastSuccess.Event > t.LastFailure.Event:
 		a.Conclude(engine.Good, "Recovered", "Calls succeed again, after % and %", say.Count(t.FailedSince, "failure", "failures"),
