@@ -92,7 +92,7 @@ func prepared(t testing.TB, ctx context.Context, address string, s sight) *tab {
 	p := &tab{TB: t, ctx: ctx}
 	testkit.WatchConsole(t, ctx, address, s.allow)
 	p.look(s)
-	scripts := []string{helpers}
+	scripts := []string{helpers, postsFrom(newClientAddress())}
 	if s.safari {
 		scripts = append(scripts, safari)
 	}

@@ -8,7 +8,6 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -21,8 +20,6 @@ const election = "cluster raft nodes=3 seed=5\nrun until=leader\n"
 
 // A pass opens a room.
 type pass struct{ Room, Code, Who, Secret string }
-
-var openers atomic.Int32
 
 // openRoom opens a room as somebody would who has no browser.
 func openRoom(t testing.TB, body map[string]any) pass {
@@ -40,8 +37,7 @@ func openRoomAt(t testing.TB, site string, body map[string]any) pass {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// One address opens a few rooms an hour: each test has its own.
-	ask.Header.Set("X-Forwarded-For", fmt.Sprintf("10.0.0.%d", openers.Add(1)))
+	ask.Header.Set("X-Forwarded-For", newClientAddress())
 	r, err := http.DefaultClient.Do(ask)
 	if err != nil {
 		t.Fatal(err)

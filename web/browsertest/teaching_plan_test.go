@@ -9,8 +9,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/chromedp/cdproto/network"
-
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/roomlog"
@@ -72,7 +70,6 @@ type scriptedClass struct {
 // teachPlan opens a plan and follows its instructions, and nothing else.
 func teachPlan(t *testing.T, path string) {
 	c := &scriptedClass{T: t, teacher: open(t, path, desktop)}
-	call(c.teacher, network.SetExtraHTTPHeaders, network.SetExtraHTTPHeadersParams{Headers: network.Headers{"X-Forwarded-For": fmt.Sprintf("10.0.0.%d", openers.Add(1))}})
 	plan := get[[]planPart](c.teacher, readsPlan)
 	if len(plan) == 0 {
 		t.Fatalf("%s has no plan", path)
