@@ -71,17 +71,18 @@ func TestQueriesGiveWhatTheServerGives(t *testing.T) {
 		site := serveWith(t, filesWithout("offline", "quorum-lab", "lab")).site
 		p := open(t, site+"/lessons/")
 		p.must("links lead straight to the filtered pages", `document.querySelector('a[href$="/lessons/way=new/"]') && !document.querySelector('a[href*="?"]')`)
-		for target, path := range map[string]string{
-			"/lessons?topic=consensus&way=on-call": "/lessons/way=on-call/",
-			"/lessons?way=no-such&topic=consensus": "/lessons/topic=consensus/",
-			"/lessons?way=constructor":             "/lessons/",
-			"/play?topic=consensus":                "/play/topic=consensus/",
-			"/map?as=text#protocols":               "/map/as=text/#protocols",
-			"/labs/new?example=raft.py":            "/labs/new/example=raft.py/",
+		for _, c := range []struct{ target, path string }{
+			{"/lessons?way=constructor", "/lessons/"},
+			{"/lessons?topic=consensus&way=on-call", "/lessons/way=on-call/"},
+			{"/lessons?way=no-such&topic=consensus", "/lessons/topic=consensus/"},
+			{"/play?topic=consensus", "/play/topic=consensus/"},
+			{"/map?as=text#protocols", "/map/as=text/#protocols"},
+			{"/labs/new?example=raft.py", "/labs/new/example=raft.py/"},
 		} {
-			p.run(`location.href = ` + quote(site+target))
-			p.until(target+" leads to "+path, `location.pathname + location.hash === `+quote(base+path))
-			p.sameAs(target, served(target), main)
+			// The page that is being left may have the expected path too.
+			p.run(`window.former = true; location.href = ` + quote(site+c.target))
+			p.until(c.target+" leads to "+c.path, `!window.former && location.pathname + location.hash === `+quote(base+c.path))
+			p.sameAs(c.target, served(c.target), main)
 		}
 	})
 
