@@ -21,7 +21,7 @@ func newClientAddress() string {
 }
 
 // postsFrom returns a script that makes a page's POST requests to its own site come from an address. DevTools could add the header
-// to all requests, but those of an embed would then need a CORS preflight that real visitors' requests don't.
+// to all requests, but that could add CORS preflights to an embed's cross-origin requests.
 func postsFrom(address string) string {
 	return `{
 		const send = fetch;
