@@ -65,6 +65,7 @@ type Entry struct {
 	Build    string
 	Scenario string   // its text
 	Lesson   string   // the id of the lesson that the scenario belongs to; "": none
+	Page     string   // the path of the page that shows the scenario; "": the room's own
 	Anchor   string   // of a refer: the ID of an element on the lesson's page
 	View     []string // what the lesson shows of it besides
 	Rules    []string
@@ -90,7 +91,7 @@ const Everyone = 0
 // size is about how many bytes the fold may keep of what an entry lists and says.
 func (e *Entry) size() int {
 	n := 8 * (len(e.Counts) + len(e.Who))
-	for _, s := range [...]string{e.Do, e.Cond, e.U, e.Name, e.Node, e.Build, e.Scenario, e.Lesson, e.Anchor, e.Text, e.Right, e.Goal, e.Allow} {
+	for _, s := range [...]string{e.Do, e.Cond, e.U, e.Name, e.Node, e.Build, e.Scenario, e.Lesson, e.Page, e.Anchor, e.Text, e.Right, e.Goal, e.Allow} {
 		n += len(s)
 	}
 	for _, list := range [...][]string{e.Acts, e.Options, e.Lock, e.Rules, e.Like, e.View} {

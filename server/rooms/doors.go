@@ -24,7 +24,7 @@ func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass w
 		return pass, err
 	}
 	id, who := uuid.NewString(), uuid.NewString()
-	open := roomlog.Entry{Is: "open", V: roomlog.LatestVersion, Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, View: o.View, At: position(o.At), Num: o.Num, Den: o.Den, Rules: o.Rules, Can: roomlog.Can(o.Can)}
+	open := roomlog.Entry{Is: "open", V: roomlog.LatestVersion, Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, Page: o.Page, View: o.View, At: position(o.At), Num: o.Num, Den: o.Den, Rules: o.Rules, Can: roomlog.Can(o.Can)}
 	join := roomlog.Entry{Is: "join", U: who, Name: norm.NFC.String(o.Name), Like: skeletons(o.Name)}
 	first := roomlog.New(h.Protocol)
 	for _, e := range []roomlog.Entry{open, join} {

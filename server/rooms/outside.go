@@ -67,7 +67,7 @@ func (h *Rooms) goesOn(ctx context.Context, from string, o wire.Opening) (pass w
 	if !h.together(r, o.Scenario) {
 		return pass, refused(http.StatusConflict, "engines", "This room's engines don't include that run's protocol. Create a new room for it.")
 	}
-	return *o.In, r.put(ctx, roomlog.Entry{Is: "scenario", Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, View: o.View, At: position(o.At), Num: o.Num, Den: o.Den})
+	return *o.In, r.put(ctx, roomlog.Entry{Is: "scenario", Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, Page: o.Page, View: o.View, At: position(o.At), Num: o.Num, Den: o.Den})
 }
 
 // together tells whether pages can run another scenario beside those that a room has had: each folds the whole log with one module.

@@ -43,6 +43,9 @@ type Opening struct {
 	Can      int      `json:"can,omitempty"`
 	Lesson   string   `json:"lesson,omitempty"` // the id of the one that the scenario belongs to
 	View     []string `json:"view,omitempty"`   // what that lesson shows of it besides: panels, and curtain
+	Page     string   `json:"page,omitempty"`   // the path of the page that shows the scenario
+	V        int      `json:"v,omitempty"`      // the version of the log; 4 if it is left out
+	Auto     bool     `json:"auto,omitempty"`   // the story sets the speed; from version 5
 	Key      string   `json:"key,omitempty"`    // where not everybody may open rooms
 	In       *Pass    `json:"in,omitempty"`     // of who teaches in a room that is to go on with this, instead of a new one
 }

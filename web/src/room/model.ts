@@ -258,6 +258,8 @@ export interface Part {
   readonly title: string;
   /** The id of the lesson that it belongs to; "": none, or nobody has said so. */
   readonly lesson: string;
+  /** The path of the page that shows it; "" if that is the room's own page. */
+  readonly page: string;
   /** Panels that the lesson shows of the run besides. */
   readonly view: readonly string[];
   /** The entry with which it began. */

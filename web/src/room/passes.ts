@@ -102,6 +102,12 @@ export interface Opening {
   readonly lesson: string;
   /** What that shows of the run besides. */
   readonly view?: readonly string[];
+  /** The path of the page that shows it. */
+  readonly page?: string;
+  /** The version of the log. */
+  readonly v?: number;
+  /** Whether the story sets the speed. */
+  readonly auto?: boolean;
   /** Where not everybody may open rooms. */
   readonly key: string;
 }

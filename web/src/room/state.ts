@@ -100,7 +100,7 @@ export function partsOf({ branches, b, questions }: RoomState, log: readonly Ent
     const entry = begun.length === roots ? begun[n++] : undefined;
     const view = (entry?.["view"] ?? []) as string[], since = entry ? log.indexOf(entry) + 1 : 0;
     return {
-      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: typeof entry?.["lesson"] === "string" ? entry["lesson"] : "", shown: i === now, view: view.filter((v) => v !== curtain), since,
+      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: typeof entry?.["lesson"] === "string" ? entry["lesson"] : "", page: String(entry?.["page"] ?? ""), shown: i === now, view: view.filter((v) => v !== curtain), since,
       incident: view.includes(curtain),
       hidden: view.includes(curtain) && !questions.some(({ closed = 0, answered = closed }) => closed > since && answerTo(log, answered).right),
     };
