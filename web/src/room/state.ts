@@ -119,12 +119,13 @@ export function mayOf(v: number | undefined, can: number, lock: readonly Lock[] 
   return left === undefined ? may : { ...may, net: left };
 }
 
-/** Two letters for each name, which nobody before it has: of the name, else of the alphabet. */
+/** Returns unique initials for each name: "G2" for Guest 2, "AL" for Ann Lee, "AN" for Ann. A later name takes other letters if it must. */
 export function tagsOf(names: readonly string[]): string[] {
   const taken = new Set<string>();
   return names.map((name) => {
-    const letters = [...name.toUpperCase().replace(/[^\p{L}\p{N}]/gu, "")], first = letters[0] ?? "?";
-    const tries = [...letters.slice(1), ..."23456789ABCDEFGHIJKLMNOPQRSTUVWXYZ"].map((second) => first + second);
+    const words = name.toUpperCase().match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu) ?? [], letters = [...words.join("").replace(/\p{M}/gu, "")], first = letters[0] ?? "?";
+    const last = words.slice(1).slice(-1).map((word) => /^\d{1,3}$/.exec(word)?.[0] ?? [...word][0] ?? "");
+    const tries = [...last, ...letters.slice(1), ..."23456789ABCDEFGHIJKLMNOPQRSTUVWXYZ"].map((second) => first + second);
     const tag = tries.find((t) => !taken.has(t)) ?? first;
     taken.add(tag);
     return tag;
