@@ -54,6 +54,9 @@ func (s *Server) roomPage(w http.ResponseWriter, r *http.Request, screen bool) {
 	s.page(w, r, http.StatusOK, pages.Door{Frame: s.roomed(frame), Code: code, Screen: screen, Ways: s.ways(r, code)}.Page())
 }
 
+// namesRoom reports whether a page is to show a room instead of its own run. The page's script checks the code.
+func namesRoom(r *http.Request) bool { return r.URL.Query().Get("room") != "" }
+
 // roomed is the frame of a page that has a room, or leads into one.
 func (s *Server) roomed(f pages.Frame) pages.Frame {
 	f.Styles = append(f.Styles, s.files.RoomStyles)

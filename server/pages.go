@@ -162,6 +162,7 @@ func (s *Server) play(w http.ResponseWriter, r *http.Request) {
 		Speed:    speed,
 		Lines:    s.lines(r, scenario, protocol, ""),
 		Related:  s.relatedTo(protocol),
+		InRoom:   namesRoom(r),
 	}
 	if page.ShowsRealRuns() {
 		page.Frame = s.withEvidenceStyles(r, frame)

@@ -15,7 +15,7 @@ func (s *Server) sandbox(w http.ResponseWriter, r *http.Request, p catalog.Proto
 		frame.Canonical = s.URL + "/play/" + p.Name
 	}
 	s.page(w, r, http.StatusOK, pages.Sandbox{
-		Play: pages.Play{Frame: frame, Scenario: scenario, Protocol: p, At: momentAsked(r), Lines: s.lines(r, scenario, p, ""), Related: s.relatedTo(p)},
+		Play: pages.Play{Frame: frame, Scenario: scenario, Protocol: p, At: momentAsked(r), Lines: s.lines(r, scenario, p, ""), Related: s.relatedTo(p), InRoom: namesRoom(r)},
 	}.Page())
 }
 

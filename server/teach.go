@@ -10,6 +10,9 @@ import (
 	"quorumlab/server/pages"
 )
 
+// generalPlan is the value of ?plan= in the links of the plan that belongs to no lesson. With it, Invite opens a class room.
+const generalPlan = "class"
+
 // teach serves the guide for teachers.
 func (s *Server) teach(w http.ResponseWriter, r *http.Request) {
 	words := &s.words.Teach
@@ -24,6 +27,7 @@ func (s *Server) teach(w http.ResponseWriter, r *http.Request) {
 				stage.Name = l.Name
 			}
 		}
+		stage.Plan = generalPlan
 		page.Plan = append(page.Plan, stage)
 	}
 	page.Parts = catalog.Parts(s.now().path)

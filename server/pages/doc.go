@@ -182,6 +182,7 @@ type Play struct {
 	Speed    string // as fast as this says; "" for the protocol's own speed
 	Lines    Lines  // what puts it into another page
 	Related  Related
+	InRoom   bool // the URL names a room, which supplies the run
 }
 
 // Lines put a run into another page: by the element's tag, and by a frame. As templates they have {run} where the fragment

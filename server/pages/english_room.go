@@ -54,7 +54,7 @@ func englishTeach() TeachWords {
 		Steps: []string{
 			"Start the server on a computer that the phones can reach. Plain HTTP works, so you don’t need a certificate.",
 			"Open this page on your own phone. If it doesn’t load, the Wi-Fi probably uses client isolation, as many school networks do. Use a hotspot, your own router or a public server instead.",
-			"Open any scenario and press “Room” in the top bar to create a room. Scan the QR code with your phone to try joining.",
+			"Open any scenario and press “Invite” in the top bar to create a room. Scan the QR code with your phone to try joining.",
 			"Press “Open projector view” in the room and move that window to the projector. It follows your view and doesn’t count as a participant. On another computer, open the join link and choose “Projector view”.",
 		},
 		OnYourOwn:     "On your own computer, on the same Wi-Fi as the phones",
@@ -64,7 +64,7 @@ func englishTeach() TeachWords {
 		Told:          "Each phone downloads 2 MB, once, when it first joins. With 60 phones this can take a minute, so have students join while you talk.",
 
 		Plan:      "A 90-minute class",
-		PlanAbout: "The whole class uses one room and one join code. Open the first run and press “Room” to load this plan. The blue button at the top of the room is always the plan’s next step.",
+		PlanAbout: "The whole class uses one room and one join code. Open the first run and press “Invite” to load this plan. The blue button at the top of the room is always the plan’s next step.",
 		Minutes:   "{from}–{to} min",
 		TheClass:  "The class",
 		YouPress:  "Buttons to press",
@@ -136,7 +136,7 @@ func englishTeach() TeachWords {
 		Foretells:     "watches the run up to the deciding moment and predicts the outcome in a poll. The rest of the run shows the answer.",
 		TriesHeading:  "Challenge",
 		Tries:         "opens the lesson on their phones and tries its challenge: “{ask}” Students who solve it show a neighbor how.",
-		PlanBegins:    "Open the first run, press “Room” and show the join code. The room loads this plan, and the phones and projector follow you automatically.",
+		PlanBegins:    "Open the first run, press “Invite” and show the join code. The room loads this plan, and the phones and projector follow you automatically.",
 		Sees:          "follows the lesson on the projector and calls out predictions. Select the most popular one and run it to see the answer.",
 		VotesThenSees: "sees the run up to the deciding moment and votes. After you reveal the answer, show the lesson on the projector and run the most popular choice.",
 		SeesThenVotes: "looks at the figure, which you project from the lesson’s page, then votes in the room. After you reveal the answer, go back to the lesson and run it.",

@@ -90,7 +90,7 @@ func (m Play) Page() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = m.first(m.firstKey(), m.scenarioNotes(), templ.NopComponent).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = m.first(m.firstKey(""), m.scenarioNotes(), templ.NopComponent).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -152,18 +152,21 @@ func (m Play) attributes() templ.Attributes {
 	if m.ShowsRealRuns() {
 		a["data-checked"] = true
 	}
+	if m.InRoom {
+		a["room"] = true
+	}
 	if m.Hidden {
 		a["curtain"] = "*"
 	}
 	return a
 }
 
-// firstKey is what stands there until the figure is alive: nothing, where it would give away what is hidden.
-func (m Play) firstKey() string {
-	if m.Hidden {
+// firstKey names the prerendered figure. There is none if it would reveal hidden actions, or if a room supplies the run.
+func (m Play) firstKey(at string) string {
+	if m.Hidden || m.InRoom {
 		return ""
 	}
-	return catalog.FirstKey(catalog.InPlayer, m.Scenario.Name, "", "")
+	return catalog.FirstKey(catalog.InPlayer, m.Scenario.Name, at, "")
 }
 
 var _ = templruntime.GeneratedTemplate

@@ -73,7 +73,7 @@ type Stage struct {
 	Opens    string   // the scenario to open a room with; "" where the last one goes on
 	At       string   // the moment at which; "" for the beginning
 	Until    string   // the moment at which the run has answered; "" where it goes on
-	Plan     string   // the lesson whose plan it is; "" for the one for ninety minutes
+	Plan     string   // the ?plan= of its link: the lesson whose plan it is, or "class" for the 90-minute plan
 	View     []string // what is shown of the run besides: panels that are read off it, and Curtain
 	Class    string   // what the class does
 	Ask      Question

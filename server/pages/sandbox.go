@@ -21,7 +21,7 @@ type Sandbox struct {
 type SandboxWords struct {
 	Share, ExpertTools string
 	Lessons            string
-	Sandbox            string
+	Sandbox, Invite    string
 
 	// Deprecated: The Share menu copies the link, and a tab leads to the sandbox.
 	Link, Open string
@@ -30,6 +30,7 @@ type SandboxWords struct {
 func englishSandbox() SandboxWords {
 	return SandboxWords{
 		Share:       "Share",
+		Invite:      "Invite",
 		Link:        "Link",
 		ExpertTools: "Expert tools",
 		Lessons:     "Lessons",
@@ -42,6 +43,8 @@ func englishSandbox() SandboxWords {
 func (f Frame) sandboxWords() SandboxWords {
 	return cmp.Or(f.Words.Sandbox, englishSandbox())
 }
+
+func (f Frame) inviteWord() string { return cmp.Or(f.Words.Sandbox.Invite, englishSandbox().Invite) }
 
 // row returns the title row. Links to the sections of the list of scenarios may name the sandbox's page.
 func (m Sandbox) row() titleRow {

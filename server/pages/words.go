@@ -51,12 +51,13 @@ type SiteWords struct {
 	Copy, Copied                          string
 	FirstFrame                            string // what a figure shows at first, in words: the list of that, for the ear
 	Scenario, Link, Keys                  string // what the player's bar opens
-	Room, OpenRoom                        string // a room at the moment shown
-	Footer                                string
-	Licenses, Source                      string
-	Minutes                               Plural
-	And                                   string // before the last of several
-	Done, Begun                           string
+	// Deprecated: The button is now [SandboxWords.Invite].
+	Room, OpenRoom   string
+	Footer           string
+	Licenses, Source string
+	Minutes          Plural
+	And              string // before the last of several
+	Done, Begun      string
 }
 
 // HomeWords are the front page's.

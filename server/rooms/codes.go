@@ -115,9 +115,11 @@ func (h *Rooms) checkCode(ctx context.Context, from string, j wire.Joining) (to 
 		return to, errJoins
 	}
 	err = h.limitedLookup(from, j.Code, func(code string) error {
-		_, err := h.journal.RoomOf(ctx, code)
+		id, err := h.journal.RoomOf(ctx, code)
 		if errors.Is(err, journal.ErrNoRoom) {
 			to, err = h.lookUpTransfer(ctx, code)
+		} else if err == nil {
+			to.Page, err = h.pageOf(ctx, id)
 		}
 		return err
 	})

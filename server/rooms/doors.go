@@ -17,6 +17,9 @@ import (
 
 // opened begins a room. Its log begins with its opening and its teacher, both or none.
 func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass wire.Pass, err error) {
+	if o.Page != "" && !isPage(o.Page) {
+		return pass, errPage
+	}
 	if o.In != nil {
 		return h.goesOn(ctx, from, o)
 	}
@@ -96,11 +99,23 @@ func (h *Rooms) joined(ctx context.Context, from string, j wire.Joining) (pass w
 	if err != nil {
 		return pass, err
 	}
-	e := r.normalizeName(roomlog.Entry{Is: "join", U: uuid.NewString(), Name: j.Name})
+	if j.Guest && j.Name == "" {
+		j.Name = r.guestName()
+	}
+	pass, err = h.joinAs(ctx, r, rec, j.Name)
+	for tries := 0; j.Guest && isTaken(err) && tries < maxGuestNames; tries++ {
+		pass, err = h.joinAs(ctx, r, rec, r.guestName())
+	}
+	return pass, err
+}
+
+// joinAs adds a participant with this nickname.
+func (h *Rooms) joinAs(ctx context.Context, r *room, rec record, name string) (pass wire.Pass, err error) {
+	e := r.normalizeName(roomlog.Entry{Is: "join", U: uuid.NewString(), Name: name})
 	if v := r.try(e); v.Reason != "" {
 		return pass, voided(r.explainTaken(e, v))
 	}
-	if pass, err = h.newPass(ctx, id, rec, e.U); err != nil {
+	if pass, err = h.newPass(ctx, r.id, rec, e.U); err != nil {
 		return pass, err
 	}
 	v, err := r.join(ctx, e)

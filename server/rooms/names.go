@@ -1,6 +1,8 @@
 package rooms
 
 import (
+	"errors"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -51,4 +53,20 @@ func (r *room) explainTaken(e roomlog.Entry, v roomlog.Void) roomlog.Void {
 		v.Say = name + " has already joined and is offline. If that's you, rejoin from the same browser, or ask your teacher for a transfer code (under your name in the participant list). Otherwise, choose a different nickname."
 	}
 	return v
+}
+
+// maxGuestNames is how many names are tried for one guest. Another server may be giving out the same ones.
+const maxGuestNames = 50
+
+// guestName returns the next of "Guest 2", "Guest 3" and so on. Guests who join at the same time get different ones.
+func (r *room) guestName() string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.guest = max(r.guest, len(r.fold.Participants())) + 1
+	return "Guest " + strconv.Itoa(r.guest)
+}
+
+func isTaken(err error) bool {
+	no, ok := errors.AsType[refusal](err)
+	return ok && no.Code == string(roomlog.Taken)
 }

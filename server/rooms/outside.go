@@ -151,7 +151,7 @@ func (r *room) describe(ctx context.Context, k *wire.Kept, p int) error {
 	if s := r.fold.Scenario(r.fold.Branch()); s != nil {
 		k.Protocol, k.About = s.Cluster.Protocol.Title, about(s)
 	}
-	k.Name = r.fold.Participants()[p-1].Name
+	k.Name, k.Page = r.fold.Participants()[p-1].Name, r.page()
 	for i, other := range r.fold.Participants() {
 		if i+1 == p || other.Can == 0 {
 			continue

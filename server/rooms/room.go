@@ -47,6 +47,8 @@ type room struct {
 	hurry   atomic.Bool     // the log has something that is not sent yet
 	sorting int             // the entry with which somebody here may have to go: sent out, or the room has ended; 0 for none
 	dropped map[string]bool // codes by which screens came that lead nowhere any more
+	pages   map[int]string  // the page that shows each scenario, by its first branch
+	guest   int             // the number in the last guest name that this server gave out
 
 	// overtaken stops a round of log entries. Invariant: while it is set, the next round is one of log entries, and may begin at once.
 	overtaken atomic.Bool
@@ -64,8 +66,8 @@ func newRoom(h *Rooms, id string) *room {
 		ready: make(chan struct{}), wake: make(chan struct{}, 1),
 		fold:    roomlog.New(h.Protocol),
 		sockets: map[*socket]bool{}, flying: map[int][]flight{}, joining: map[string]chan roomlog.Void{},
-		dropped: map[string]bool{},
-		paces:   map[int]*rate.Limiter{}, paced: rate.NewLimiter(actsAll, actsAllBurst),
+		dropped: map[string]bool{}, pages: map[int]string{},
+		paces: map[int]*rate.Limiter{}, paced: rate.NewLimiter(actsAll, actsAllBurst),
 		presence: newPresence(), votes: newVotes(), tries: newTries(), hashes: newHashes(),
 	}
 	r.ctx, r.end = context.WithCancel(h.ctx)
@@ -180,6 +182,9 @@ func (r *room) apply(from journal.Entry) {
 	r.landed(e.By, e.K)
 	if v.Reason != "" {
 		r.regret(&e, v)
+	}
+	if v.Reason == "" && (e.Is == "open" || e.Is == "scenario") {
+		r.notePage(&e)
 	}
 	switch e.Is {
 	case "join":

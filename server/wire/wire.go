@@ -52,8 +52,9 @@ type Opening struct {
 
 // A Joining is the body of POST /rooms/join, and without a name of POST /rooms/move and /rooms/code.
 type Joining struct {
-	Code string `json:"code"`
-	Name string `json:"name,omitempty"`
+	Code  string `json:"code"`
+	Name  string `json:"name,omitempty"`
+	Guest bool   `json:"guest,omitempty"` // if Name is empty or taken, the server picks one: "Guest 2", "Guest 3" and so on
 }
 
 // Leads is where a code leads: into a room, to somebody's place in one, or nowhere, and why.
@@ -62,6 +63,7 @@ type Leads struct {
 	Room     string `json:"room,omitempty"`  // of a place: the room, its code, and whose place it is
 	In       string `json:"in,omitempty"`
 	Name     string `json:"name,omitempty"`
+	Page     string `json:"page,omitempty"` // of a room: the path of the page that shows it now
 	*Refusal        // nil: it leads somewhere
 }
 
@@ -95,6 +97,7 @@ type (
 		Teaches  bool   `json:"teaches,omitempty"` // who asks
 		Used     int64  `json:"used,omitempty"`    // seconds since 1970: when somebody was last there, to the hour
 		Until    int64  `json:"until,omitempty"`   // likewise: when it is gone if nobody comes any more
+		Page     string `json:"page,omitempty"`    // the path of the page that shows the room now
 	}
 )
 

@@ -57,6 +57,7 @@ class Fake implements Room {
   code = "KHD472M";
   open = true;
   line: Line = { is: "well" };
+  current = true;
   me = 1;
   people: Person[];
   rules: readonly string[] = [];
@@ -156,7 +157,7 @@ class Fake implements Room {
   }
 
   get parts(): Part[] {
-    return this.#begun.map((branch) => ({ branch, title: this.view?.decl.title ?? "", lesson: "", view: [], since: 1, hidden: false, shown: branch === this.#begun.at(-1) }));
+    return this.#begun.map((branch) => ({ branch, title: this.view?.decl.title ?? "", lesson: "", page: "", view: [], since: 1, hidden: false, shown: branch === this.#begun.at(-1) }));
   }
 
   watch(heard: () => void): () => void {

@@ -256,7 +256,7 @@ export class QuorumLab extends HTMLElement {
     return this.#figure?.link();
   }
 
-  /** Creates a room at the current moment and navigates to it. */
+  /** Invites people to the run, in a room that opens at the current moment. */
   openRoom(): Promise<void> | undefined {
     return this.#figure?.openRoom();
   }

@@ -740,12 +740,9 @@ export class Figure implements Host, ExecutorHost {
     return !this.#executor.refuses;
   }
 
-  /** Creates a room at the current moment and navigates to it. */
+  /** Invites people to the run, in a room that opens at the current moment. */
   async openRoom(): Promise<void> {
-    const player = this.#player;
-    player?.pause();
-    player?.settle();
-    if (player) await import("../room/opening").then((m) => m.openHere(player, this.notice), () => this.notice.show(Words.partMissing, true, reloadPage));
+    if (this.#player) await import("../room/invite").then((m) => m.invite(this), () => this.notice.show(Words.partMissing, true, reloadPage));
   }
 
   async link(): Promise<void> {

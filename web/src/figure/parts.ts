@@ -103,8 +103,8 @@ export class Parts {
 
   #playgroundLink(label: string | Element): HTMLElement | null {
     const { host } = this, { more, view } = host.options, link = more ? playerLink(more, label, () => host.address()) : null;
-    // A teacher can open any lesson figure in a room with one click.
-    return link && view ? h("span", { class: "onward" }, button(Words.openARoom, { class: "ql-b quiet", title: Words.openARoom, click: () => host.openRoom() }, icon("room")), link) : link;
+    // One press opens a room on any lesson figure.
+    return link && view ? h("span", { class: "onward" }, button(Words.invite, { class: "ql-b quiet", title: Words.invite, click: () => host.openRoom() }, icon("room")), link) : link;
   }
 
   /** Waits until the parts have loaded. Throws Incomplete if they fail to. */

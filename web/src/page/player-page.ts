@@ -58,7 +58,7 @@ function autoplay(): void {
   const name = lab?.getAttribute("controls") === "full" && new URLSearchParams(location.search).get("incident");
   lab?.addEventListener("ql-alive", () => {
     const { figure } = lab, plays = lab.hasAttribute("data-autoplay") && !location.hash && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-    if (!figure) return;
+    if (!figure || lab.hasAttribute("room")) return;
     // A share link has its incidents in it.
     if ((name && !/^#\d+\./.test(location.hash) && startNamedIncident(figure, name)) || !plays) return;
     figure.toggle();
@@ -81,13 +81,21 @@ function followQuestion(): void {
   });
 }
 
-/** Whether this tab belongs to a teacher with an open room. */
-function isTeacher(): boolean {
+/** The code of a room that this tab has left open: "ql-class" for a class, "ql-hosting" for a room on a page. */
+function leftOpen(key: string): string | null {
   try {
-    return sessionStorage.getItem("ql-class") !== null;
+    return sessionStorage.getItem(key);
   } catch {
-    return false;
+    return null;
   }
+}
+
+/** Joins the room that the URL names, or offers a host to bring their room to this page. */
+function serveRoom(): void {
+  const lab = document.querySelector<Lab>(".ql-title ~ main > quorum-lab[controls=full]"), code = new URLSearchParams(location.search).get("room"), hosted = leftOpen("ql-hosting");
+  if (!lab) return;
+  if (code && lab.hasAttribute("room")) import("../room/arrival").then((m) => m.arrive(code, lab)).catch(() => lab.figure?.notice.show(Words.partMissing, true));
+  else if (hosted) void import("../room/bring-along").then((m) => m.offerToBring(hosted, lab));
 }
 
 export function servePage(): void {
@@ -96,6 +104,7 @@ export function servePage(): void {
   servePrint();
   autoplay();
   followQuestion();
+  serveRoom();
   if (document.querySelector("[data-join], [data-room], [data-rooms]")) void import("../room/entrance").then((m) => m.entrance());
   document.addEventListener("click", (e) => {
     const button = e.target instanceof Element ? e.target.closest<HTMLElement>("[data-opens]") : null;
@@ -106,7 +115,7 @@ export function servePage(): void {
     else if (shown) openPart(lab, button);
     else pendingOpen = () => openPart(lab, button);
   });
-  if (isTeacher() && document.querySelector("html:not([data-static]) [data-opens=room]")) void import("./class-code").then((m) => m.showClassCode());
+  if (leftOpen("ql-class") && document.querySelector("html:not([data-static]) [data-opens=room]")) void import("./class-code").then((m) => m.showClassCode());
   const box = document.getElementById("embedding");
   box?.addEventListener("toggle", (e) => {
     const lab = document.querySelector<Lab>("quorum-lab");

@@ -308,6 +308,10 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
     return this.state.running && this.pulse.waits(performance.now() * 1000) ? { is: "waiting" } : { is: "well" };
   }
 
+  get current(): boolean {
+    return !this.#line && !this.#welcome && this.state.n === this.#log.length;
+  }
+
   get may(): May {
     return this.state.ended || this.#older ? nothing : (this.people[this.me - 1]?.may ?? nothing);
   }

@@ -8,6 +8,7 @@ import { enter } from "./door";
 import { keptLog } from "./stored-log";
 import type { Pass, Refusal, Screen } from "./model";
 import { nickname } from "./nickname";
+import { followPage, goToPage } from "./page-path";
 import { join, kept, leads, type Leads } from "./passes";
 import { takeOver } from "./device-transfer";
 
@@ -78,6 +79,10 @@ function askName(form: HTMLFormElement, code: string): void {
   name.value ||= nickname.kept;
   let begun: Entered | undefined, joined = false;
   void leads(code).then((to) => {
+    if (goToPage(to.page, code)) return;
+    form.parentElement?.setAttribute("data-asks", "");
+    listens(form.querySelector("button"));
+    name.focus();
     // The server may have forgotten a room whose run this browser has kept.
     if (to.code && keptLog(code)) void open({ code });
     else if (to.code) tell(to);
@@ -96,7 +101,6 @@ function askName(form: HTMLFormElement, code: string): void {
       void open(pass, begun);
     }, tell);
   });
-  listens(form.querySelector("button"));
 }
 
 /** Nobody joins a room that has ended: whoever comes late is shown what it was. */
@@ -142,6 +146,7 @@ async function open(pass: Pass | Screen, begun?: Entered): Promise<void> {
   for (const e of [...main.children]) if (e !== begun?.lab) e.remove();
   const { lab, room } = begun ?? put(pass, main, false);
   lab.inert = false;
+  if (!screen && "secret" in pass) followPage(room);
   document.querySelector("[data-opens=share]")?.toggleAttribute("hidden", screen);
   show(room, { main, lab, is, hands, invitation, screen }, "secret" in pass ? pass : undefined);
 }

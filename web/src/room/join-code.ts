@@ -7,7 +7,7 @@ import { codeInGroups } from "./code";
 import type { Room } from "./model";
 
 /** Fetches the invitation for a join code: the code, a QR code and a link. */
-async function fetchInvitation(code: string): Promise<DocumentFragment | undefined> {
+export async function fetchInvitation(code: string): Promise<DocumentFragment | undefined> {
   const page = new DOMParser().parseFromString(await (await fetch(`/room/${code}`)).text(), "text/html");
   return page.querySelector<HTMLTemplateElement>("template#invitation")?.content;
 }

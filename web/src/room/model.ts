@@ -297,6 +297,8 @@ export interface Room {
   /** Whether people can join by the code. */
   readonly open: boolean;
   readonly line: Line;
+  /** Whether this page is connected, and has read all of the log that it has been told of. */
+  readonly current: boolean;
   /** My number; 0: this is a screen. */
   readonly me: number;
   /** All who ever joined, in that order; person p is people[p - 1]. Who is here: those with `here`. */

@@ -1,5 +1,4 @@
-// A room from what a figure shows: everybody who comes sees that very moment, and goes on from there. A class that is in a room
-// already is taken along.
+// Opens a class room on a figure's run, on the room's own page, or moves an open one to that run.
 
 import { h } from "../dom/dom";
 import type { Notice } from "../figure/notice";
@@ -8,7 +7,7 @@ import * as Say from "../words/room";
 import { Words } from "../words/room";
 import type { Pass, Refusal } from "./model";
 import { nickname, openKey } from "./nickname";
-import { taught } from "./own";
+import { taught, type Own } from "./own";
 import { openingFor } from "./run-opening";
 import { opened } from "./passes";
 import { handOn, prepared } from "./ready";
@@ -19,7 +18,7 @@ const lasts = 3 * 3600;
 const most = 2;
 
 /** The lesson that the page's runs belong to, by its id: it is that lesson's own, or has one of its figures in the player. */
-const lessonOf = (): string => decodeURIComponent(/\/lessons\/([^/]+)$|\/play\/lesson\/([^/]+)\//.exec(location.pathname)?.slice(1).find(Boolean) ?? "");
+export const lessonOf = (): string => decodeURIComponent(/\/lessons\/([^/]+)$|\/play\/lesson\/([^/]+)\//.exec(location.pathname)?.slice(1).find(Boolean) ?? "");
 
 /** Opens it, or has another go on with it, and goes there. Where that takes a key, it is asked for. */
 export async function open(player: Player, notice: Notice, lesson: string, within?: Pass): Promise<void> {
@@ -48,11 +47,17 @@ function askKey(notice: Notice, why: string, again: () => void): void {
   key.focus();
 }
 
-/** Who has a class in a room is asked whether it comes along. Whether it is there now is no matter of this device's clock. */
+/** The rooms that this browser teaches in and may want to go on with. This device's clock doesn't matter while people are there. */
+export async function recentRooms(): Promise<Own[]> {
+  const now = Date.now() / 1000;
+  return (await taught().catch(() => [])).filter((r) => !r.ended && (r.here || (!r.page && now - (r.used ?? 0) < lasts))).slice(0, most);
+}
+
+/** Opens a class room, after asking a teacher who already has one whether to use it. */
 export async function openHere(player: Player, notice: Notice): Promise<void> {
   if (document.documentElement.hasAttribute("data-static")) return notice.show(Words.needsServer, false, { label: Words.dismiss, go: () => notice.hide() });
   const lesson = lessonOf();
-  const now = Date.now() / 1000, rooms = (await taught().catch(() => [])).filter((r) => !r.ended && (r.here || now - (r.used ?? 0) < lasts)).slice(0, most);
+  const rooms = await recentRooms();
   if (!rooms.length) return open(player, notice, lesson);
   const along = rooms.map(({ pass, people = 0 }, i) => h("button", { type: "button", class: i ? "ql-b" : "ql-b main", click: () => void open(player, notice, lesson, pass) }, Say.takeAlong(pass.code, people)));
   notice.put(h("div", { class: "ql-toast" }, h("p", {}, rooms.some((r) => r.people) ? Words.classWaits : Words.roomWaits), ...along, h("button", { type: "button", class: "ql-b", click: () => void open(player, notice, lesson) }, Words.anotherRoom)));

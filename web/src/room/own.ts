@@ -17,6 +17,8 @@ export interface Kept {
   readonly teaches?: boolean;
   readonly used?: number;
   readonly until?: number;
+  /** The path of the page that shows it now. */
+  readonly page?: string;
 }
 
 export interface Own extends Kept {
@@ -25,6 +27,10 @@ export interface Own extends Kept {
 
 /** So many are asked for at once. */
 const most = 50;
+
+/** What the server says of one room; undefined if it can't be reached. */
+export const describe = (pass: Pass): Promise<Kept | undefined> =>
+  ask<{ rooms: readonly Kept[] }>("/rooms/kept", { passes: [pass] }).then(({ rooms }) => rooms[0], () => undefined);
 
 /** Those in which one teaches, the last used first. What is gone is forgotten. */
 export async function taught(): Promise<Own[]> {

@@ -82,8 +82,11 @@ const pass = async (path: string, body: unknown): Promise<Pass> => keep(await as
 
 export const join = (code: string, name: string): Promise<Pass> => pass("/rooms/join", { code, name });
 
+/** Joins without asking for a nickname. If this one is empty or taken, the server picks one. */
+export const joinAsGuest = (code: string, name: string): Promise<Pass> => pass("/rooms/join", { code, name, guest: true });
+
 /** Where a code leads: into a room, to somebody's place in one, or nowhere, and why. */
-export type Leads = Partial<Refusal> & { readonly moves?: boolean; readonly room?: string; readonly in?: string; readonly name?: string };
+export type Leads = Partial<Refusal> & { readonly moves?: boolean; readonly room?: string; readonly in?: string; readonly name?: string; readonly page?: string };
 
 export const leads = (code: string): Promise<Leads> => ask<Leads>("/rooms/code", { code }).catch((why: Refusal) => why);
 
@@ -104,6 +107,8 @@ export interface Opening {
   readonly view?: readonly string[];
   /** The path of the page that shows it. */
   readonly page?: string;
+  /** What everyone else may do, as a sum of rights. By default they watch. */
+  readonly can?: number;
   /** The version of the log. */
   readonly v?: number;
   /** Whether the story sets the speed. */
@@ -112,5 +117,5 @@ export interface Opening {
   readonly key: string;
 }
 
-/** Opens a room, in which everybody else may watch at first; or has one go on with it, in which one teaches. */
-export const opened = (opening: Opening, within?: Pass): Promise<Pass> => pass("/rooms", { ...opening, can: 1, in: within });
+/** Opens a room or, given a teacher's pass, moves that room on to the scenario. */
+export const opened = (opening: Opening, within?: Pass): Promise<Pass> => pass("/rooms", { can: 1, ...opening, in: within });

@@ -164,7 +164,7 @@ class ShareMenu {
   }
 }
 
-function showEmbed(box: HTMLElement): void {
+export function showEmbed(box: HTMLElement): void {
   const close = box.querySelector("button");
   // Before Safari 17, the polyfill in popover.ts toggles a popover when any of its buttons is clicked.
   if (typeof box.showPopover === "function") box.showPopover();

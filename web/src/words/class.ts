@@ -26,7 +26,7 @@ export enum Words {
   play = "Play",
   skip = "Skip to the next part",
   allParts = "All parts",
-  noRun = "Can’t load this run here. Open it in the player and press “Room” there.",
+  noRun = "Can’t load this run here. Open it in the player and press “Invite” there.",
   // predictions
   predict = "Poll",
   askTheRoom = "New poll",
@@ -123,7 +123,7 @@ export enum Words {
   thisRoom = "This room",
   parts = "Runs in this room",
   goOn = "Switch to another run",
-  goOnHelp = "Pick a run and press “Room” there. Everyone moves with you, and the join code stays the same.",
+  goOnHelp = "Pick a run and press “Invite” there. Everyone moves with you, and the join code stays the same.",
   screen = "Open projector view",
   screenHelp = "A read-only view that follows yours.",
   anotherDevice = "Switch device",

@@ -11,7 +11,7 @@ import type { Decl } from "../engine/answers";
 import { plural, type Put } from "./put";
 
 export enum Words {
-  openARoom = "Open a room from here",
+  invite = "Invite",
   startedAgain = "it was restarted",
   programHung = "the program took too long to respond",
   noWorker = "the worker could not be started",

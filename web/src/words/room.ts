@@ -10,7 +10,7 @@ export enum Words {
   notDriving = "The teacher controls playback. You can still rewind your own view.",
   notTeaching = "Only the teacher can do this.",
   branchStays = "Branches in a room can’t be renamed or deleted.",
-  oneRun = "Everyone in a room shares one run. Open this scenario in the player, then press “Room” there.",
+  oneRun = "Everyone in a room shares one run. Open this scenario in the player, then press “Invite” there.",
   over = "The room has ended.",
   pastComes = "Loading earlier events…",
   older = "This room was created with an older version and is read-only.",

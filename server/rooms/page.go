@@ -1,0 +1,45 @@
+package rooms
+
+import (
+	"context"
+	"net/http"
+	"regexp"
+
+	"quorumlab/protocols/roomlog"
+)
+
+// pagePath matches the paths of the pages that can show a room. Guests are sent there, so it admits no other site, no
+// query and no dot segment. web/src/room/page-path.ts has the same pattern.
+var pagePath = regexp.MustCompile(`^/(design|(play|labs)(/(\w|%[89A-F][0-9A-F])([\w.~-]|%[89A-F][0-9A-F])*){1,6})$`)
+
+const maxPageLength = 300
+
+var errPage = refused(http.StatusBadRequest, string(roomlog.Malformed), `Field "page" must be the path of a sandbox, scenario, design or lab on this site, such as /play/raft.`)
+
+func isPage(path string) bool { return len(path) <= maxPageLength && pagePath.MatchString(path) }
+
+// notePage records the page of the scenario that an entry has just begun. The caller holds r.mu.
+func (r *room) notePage(e *roomlog.Entry) {
+	if isPage(e.Page) {
+		r.pages[r.fold.Root(r.fold.Branch())] = e.Page
+	}
+}
+
+// page returns the path of the page that shows the room now, or "" for the room's own page. The caller holds r.mu.
+func (r *room) page() string {
+	if r.fold.Branches() == 0 || r.fold.Ended() {
+		return ""
+	}
+	return r.pages[r.fold.Root(r.fold.Branch())]
+}
+
+// pageOf returns the page of the room with this ID.
+func (h *Rooms) pageOf(ctx context.Context, id string) (string, error) {
+	r, err := h.room(ctx, id)
+	if err != nil {
+		return "", err
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.page(), nil
+}

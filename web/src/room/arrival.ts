@@ -1,0 +1,46 @@
+// Joins the room that a page's URL names, without asking anything. If that fails, the page says why and starts its own run.
+
+import { h } from "../dom/dom";
+import type { QuorumLab } from "../element/quorum-lab";
+import { Words } from "../words/invite";
+import { attach } from "./attach";
+import { InviteDialog } from "./invite-dialog";
+import type { Pass, Refusal } from "./model";
+import { nickname } from "./nickname";
+import { describe } from "./own";
+import { goToPage } from "./page-path";
+import { forget, joinAsGuest, kept } from "./passes";
+import { inviting } from "./tab-marks";
+import { action, pageActions, showBanner } from "./title-row";
+
+/** Returns this browser's pass for a room, joining it if there is none. Rejects with a Refusal. */
+async function passFor(code: string): Promise<{ pass: Pass; page?: string | undefined }> {
+  const pass = kept(code);
+  if (!pass) return { pass: await joinAsGuest(code, nickname.kept) };
+  // If the server is down, the room keeps trying by itself.
+  const { gone, out, ended, page } = (await describe(pass)) ?? {};
+  if (gone) forget(pass.code);
+  const say = gone ? Words.expired : out ? Words.removed : ended ? Words.ended : "";
+  if (say) throw { code: ended ? "ended" : "gone", say } satisfies Refusal;
+  return { pass, page };
+}
+
+/** lab: the page's <quorum-lab controls="full" room>. */
+export async function arrive(code: string, element: HTMLElement): Promise<void> {
+  const lab = element as QuorumLab, actions = pageActions();
+  const found = await passFor(code).catch((why: Refusal) => goOnAlone(code, lab, why));
+  if (!found || !actions || goToPage(found.page, code)) return;
+  const room = attach(found.pass, lab, actions);
+  if (inviting.take() === code && lab.figure) new InviteDialog(lab.figure).showRoom(room);
+}
+
+function goOnAlone(code: string, lab: QuorumLab, { code: reason, say }: Refusal): undefined {
+  const invitation = location.href, retry = reason === "down" || reason === "rate";
+  const actions = retry ? [action(Words.tryAgain, () => location.replace(invitation))]
+    : reason === "ended" ? [h("a", { class: "ql-b", href: `/room/${encodeURIComponent(code)}` }, Words.seeEnded)] : [];
+  history.replaceState(history.state, "", location.pathname);
+  showBanner(`${reason === "no room" ? Words.noRoom : say} ${Words.onYourOwn}`, ...actions);
+  lab.removeAttribute("room");
+  lab.renew();
+  return undefined;
+}

@@ -1,0 +1,51 @@
+// Puts a room on the page that is already open. The page's figure shows the shared run, and its title row gains avatars and the state
+// of the connection. Import it lazily.
+
+import { h } from "../dom/dom";
+import type { QuorumLab } from "../element/quorum-lab";
+import { avatarStyles } from "./avatar";
+import { Avatars } from "./avatars";
+import type { Core } from "./core";
+import { enter } from "./door";
+import { saveSession } from "./leaving";
+import type { Pass, Room } from "./model";
+import { addressOf, followPage } from "./page-path";
+import { Outside, Status } from "./status";
+import { hosting } from "./tab-marks";
+import { hideBanner, rowStyles } from "./title-row";
+
+/** lab: the page's <quorum-lab controls="full">. actions: the title row's buttons. */
+export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core {
+  lab.setAttribute("room", "");
+  hideBanner();
+  const room = enter(pass, lab), avatars = new Avatars(room, () => void leave(room, lab as QuorumLab));
+  const status = new Status(room, () => ""), outside = new Outside(room, () => saveSession(room));
+  const presence = h("div", { class: "ql-presence" }, status.element, avatars.element);
+  actions.insertBefore(presence, actions.querySelector(":scope > [data-opens=room]"));
+  outside.element.classList.add("on-page");
+  document.querySelector("main")?.before(outside.element);
+  for (const styles of [avatarStyles, rowStyles]) styles.on(presence);
+  let address = "", hosts: string | undefined;
+  const update = (): void => {
+    status.update();
+    outside.update();
+    avatars.update();
+    // The code can change, and a reload must rejoin.
+    const now = addressOf(location.pathname, room.code), hosted = room.may.teach ? room.code : undefined;
+    if (now !== address) history.replaceState(history.state, "", (address = now));
+    if (hosted !== hosts) hosting.set((hosts = hosted));
+  };
+  hosting.set(undefined);
+  update();
+  room.watch(update);
+  followPage(room);
+  return room;
+}
+
+/** Reloads the page with a copy of the run. The browser keeps the pass, so the link leads back in under the same name. */
+async function leave(room: Room, lab: QuorumLab): Promise<void> {
+  // A link would reveal an incident that the teacher has hidden.
+  const run = room.part?.hidden ? "" : await lab.runFragment()?.catch(() => "");
+  hosting.set(undefined);
+  location.replace(location.pathname + (run ?? ""));
+}

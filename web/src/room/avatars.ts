@@ -1,0 +1,63 @@
+// The avatars of the people who are here, yourself first. Yours opens a dialog to rename yourself or leave.
+
+import { fill, h, setAttr, setText } from "../dom/dom";
+import * as Say from "../words/invite";
+import { Words } from "../words/invite";
+import { avatar, moreAvatars } from "./avatar";
+import type { Room } from "./model";
+import { nickname } from "./nickname";
+import { named, whoKey } from "./person";
+import { action, showDialog } from "./title-row";
+
+/** The title row has space for four avatars, and on a phone for two. */
+const phone = matchMedia("(max-width: 719px)");
+
+export class Avatars {
+  readonly element = h("div", { class: "ql-avatars", role: "group", "aria-label": Words.people });
+  readonly #mine = h("button", { type: "button", hidden: true, "aria-haspopup": "dialog", click: () => this.#open() });
+  readonly #others = h("span");
+  readonly #more = h("button", { type: "button", hidden: true, "aria-haspopup": "dialog", click: () => this.#open() });
+  readonly #list = h("ul", { class: "ql-present" });
+  #rendered = "";
+
+  constructor(private readonly room: Room, private readonly leave: () => void) {
+    this.element.append(this.#mine, this.#others, this.#more);
+    phone.addEventListener("change", () => this.update());
+  }
+
+  update(): void {
+    const { people, me } = this.room, self = people[me - 1], others = people.filter((p) => p.here && !p.out && p.p !== me);
+    const places = phone.matches ? 1 : 3, key = [places, whoKey(self), ...others.map(whoKey)].join("\n");
+    if (!self || key === this.#rendered) return;
+    this.#rendered = key;
+    const shown = others.length > places ? others.slice(0, places - 1) : others, rest = others.length - shown.length;
+    this.#mine.hidden = false;
+    fill(this.#mine, avatar(self, true));
+    for (const name of ["aria-label", "title"]) setAttr(this.#mine, name, Say.yourAvatar(self.name));
+    fill(this.#others, ...shown.map(({ name, tag }) => h("span", { role: "img", "aria-label": name, title: name }, avatar({ tag }))));
+    this.#more.hidden = !rest;
+    setAttr(this.#more, "aria-label", Say.more(rest));
+    fill(this.#more, moreAvatars(rest));
+    fill(this.#list, h("li", {}, avatar(self, true), named(Say.you(self.name))), ...others.map((p) => h("li", {}, avatar(p), named(p.name))));
+  }
+
+  #open(): void {
+    const { room } = this, refused = h("p", { class: "fault small", role: "alert" });
+    const field = h("input", { class: "ql-in", required: true, maxlength: 32, dir: "auto", autocomplete: "nickname", spellcheck: "false", autofocus: !phone.matches });
+    field.value = room.people[room.me - 1]?.name ?? "";
+    const rename = async (e: Event): Promise<void> => {
+      e.preventDefault();
+      const name = field.value.trim(), why = await room.name(room.me, name);
+      setText(refused, why ?? "");
+      if (why) return;
+      nickname.keep(name);
+      dialog.close();
+    };
+    const dialog = showDialog(Words.people,
+      this.#list,
+      h("form", { class: "ql-field-row", submit: (e) => void rename(e) }, h("label", { class: "ql-field" }, h("span", {}, Words.yourName), field), h("button", { class: "ql-b" }, Words.rename)),
+      refused,
+      h("footer", {}, action(Words.leave, this.leave), h("span", { class: "small dim" }, Words.leaveHelp)));
+    if (!phone.matches) field.select();
+  }
+}

@@ -1,0 +1,108 @@
+// The Invite dialog: a room's link, QR code and join code, and the ways to share a run that need no room.
+
+import { fill, h } from "../dom/dom";
+import { icon, type IconName } from "../draw/index";
+import type { Shared } from "../share/menu";
+import { copy } from "../share/moment-link";
+import * as Say from "../words/invite";
+import { Words } from "../words/invite";
+import { Words as RoomWords } from "../words/room";
+import { codeInGroups } from "./code";
+import { fetchInvitation } from "./join-code";
+import type { Room } from "./model";
+import { openKey } from "./nickname";
+import { addressOf } from "./page-path";
+import { showDialog } from "./title-row";
+
+export class InviteDialog {
+  readonly #body = h("div", { class: "ql-invite" }, h("p", { class: "dim", role: "status" }, Words.opening));
+  readonly #dialog: HTMLDialogElement;
+
+  constructor(private readonly figure: Shared) {
+    this.#dialog = showDialog(Words.invite, this.#body, this.#otherWays());
+  }
+
+  close(): void {
+    this.#dialog.close();
+  }
+
+  #otherWays(): HTMLElement {
+    const { figure } = this, embed = document.getElementById("embedding"), button = document.querySelector<HTMLElement>("[data-opens=room]");
+    const entry = (label: string, sign: IconName, go: () => unknown, title?: string): HTMLElement =>
+      h("button", { type: "button", class: "ql-b quiet", title, click: () => {
+        this.close();
+        void go();
+      } }, icon(sign), label);
+    const menu = (): Promise<typeof import("../share/menu")> => import("../share/menu");
+    // A lesson figure has none of these. Its link to the playground leads to them.
+    return h("footer", { role: "group", "aria-label": Words.withoutRoom, hidden: !figure.options.whole },
+      entry(Words.copyLink, "link", () => figure.link(), Words.copyLinkHelp),
+      embed && entry(Words.embed, "paste", async () => (await menu()).showEmbed(embed)),
+      button && entry(Words.export, "disk", async () => (await menu()).openShare(figure, button)));
+  }
+
+  /** Shows a message in place of the invitation, with the buttons that answer it. */
+  say(text: string, ...actions: HTMLElement[]): void {
+    fill(this.#body, h("p", { role: "alert" }, text), actions.length > 0 && h("div", { class: "ql-choices" }, ...actions));
+    actions[0]?.focus();
+  }
+
+  /** Asks for the site's access key, keeps it, and calls back. */
+  askKey(why: string, again: () => void): void {
+    const key = h("input", { class: "ql-in", type: "password", required: true, autocomplete: "off", "aria-label": RoomWords.openKey });
+    const submit = (e: Event): void => {
+      e.preventDefault();
+      openKey.keep(key.value);
+      again();
+    };
+    fill(this.#body, h("p", { role: "alert" }, why), h("form", { class: "ql-field-row", submit }, key, h("button", { class: "ql-b main" }, RoomWords.openRoom)));
+    key.focus();
+  }
+
+  /** Shows how to join a room, and keeps that up to date while the dialog is open. */
+  showRoom(room: Room): void {
+    const about = h("p"), ways = h("div"), news = h("p", { class: "small good", role: "status" });
+    let shown = "", known: number | undefined;
+    const update = (): void => {
+      const { code, open, usual, people, line } = room, now = line.is === "ended" ? Words.ended : open ? code : Words.locked;
+      about.textContent = now !== code ? now : usual?.act === false ? Words.aboutWatching : Words.about;
+      if (known && people.length > known) news.textContent = Say.joined(people.at(-1)?.name ?? "");
+      known = people.length;
+      if (now === shown) return;
+      shown = now;
+      if (now !== code) fill(ways);
+      else void waysIn(code).then((parts) => {
+        if (shown !== code) return;
+        fill(ways, ...parts);
+        ways.querySelector("button")?.focus();
+      });
+    };
+    fill(this.#body, about, ways, news);
+    update();
+    if (this.#dialog.open) this.#dialog.addEventListener("close", room.watch(update));
+  }
+}
+
+/** The link with its Copy button, then the code and the QR code. The server knows an address that other devices can reach. */
+async function waysIn(code: string): Promise<Node[]> {
+  const fetched = await fetchInvitation(code).catch(() => undefined), invitation = fetched && document.importNode(fetched, true);
+  const link = new URL(addressOf(location.pathname, code), invitation?.querySelector("#room-link")?.textContent ?? location.href).href;
+  const field = h("input", { class: "ql-in", readonly: true, value: link, "aria-label": Words.link, focus: () => field.select() }), label = h("span", { role: "status" }, Words.copy);
+  const press = async (): Promise<void> => {
+    let copied = await copy(Promise.resolve(link));
+    // The Clipboard API is unavailable over plain HTTP, as on a local network.
+    if (!copied) {
+      field.focus();
+      copied = document.execCommand("copy");
+    }
+    if (copied) label.textContent = Words.copied;
+  };
+  // The field replaces the invitation's own link. Only the server's other addresses are still of use.
+  const details = invitation?.querySelector("details"), others = details?.querySelector("ul");
+  if (others) details?.replaceChildren(h("summary", {}, others.previousElementSibling?.textContent), others);
+  else details?.remove();
+  return [
+    h("div", { class: "ql-field-row" }, field, h("button", { type: "button", class: "ql-b main", click: () => void press() }, icon("copy"), label)),
+    invitation ?? h("b", { class: "ql-typed" }, codeInGroups(code)),
+  ];
+}

@@ -1,0 +1,112 @@
+// The Invite button. It opens a room on the figure's run, in which guests act and drive as equals, and shows how to join it.
+
+import type { QuorumLab } from "../element/quorum-lab";
+import type { Figure } from "../figure/figure";
+import { Words } from "../words/invite";
+import * as Say from "../words/room";
+import { attach } from "./attach";
+import { InviteDialog } from "./invite-dialog";
+import type { Pass, Refusal, Room } from "./model";
+import { nickname, openKey } from "./nickname";
+import { lessonOf, open, openHere, recentRooms } from "./opening";
+import type { Own } from "./own";
+import { addressOf, isPage } from "./page-path";
+import { opened } from "./passes";
+import { prepared } from "./ready";
+import { openingFor } from "./run-opening";
+import { rights } from "./state";
+import { inviting } from "./tab-marks";
+import { action, pageActions } from "./title-row";
+
+const labOf = (figure: Figure): QuorumLab => (figure.element.getRootNode() as ShadowRoot).host as QuorumLab;
+
+/** The page that shows a figure's run in a room: this one for the full player, else the figure's page in the playground. */
+export function pageFor({ options: { whole, more } }: Figure): string | undefined {
+  const page = whole ? location.pathname : more && new URL(more, location.href).pathname;
+  return isPage(page) && page.startsWith("/play/") ? page : undefined;
+}
+
+/** Whether a class plan's link led here. The page of a scenario that some plan uses has that plan in any case. */
+const fromPlan = (): boolean => new URLSearchParams(location.search).has("plan") && prepared().plan !== undefined;
+
+/** Figures whose room is being opened. A second press must not open another. */
+const opening = new WeakSet<Figure>();
+
+export async function invite(figure: Figure): Promise<void> {
+  const { player } = figure, { room } = labOf(figure), page = pageFor(figure);
+  if (!player || opening.has(figure)) return;
+  if (room && page) return new InviteDialog(figure).showRoom(room);
+  // A class plan, and a run that no page shows, use the room's own page.
+  if (!page || fromPlan()) {
+    stop(figure);
+    return openHere(player, figure.notice);
+  }
+  const dialog = new InviteDialog(figure);
+  if (document.documentElement.hasAttribute("data-static")) return dialog.say(Say.Words.needsServer);
+  const start = async (within?: Pass): Promise<void> => {
+    try {
+      const shared = await share(figure, page, within);
+      if (shared) dialog.showRoom(shared);
+    } catch (e) {
+      const { code, say = (e as Error).message } = e as Partial<Refusal>;
+      if (code === "key") dialog.askKey(say, () => void start());
+      else dialog.say(say, action(Words.tryAgain, () => void start(within), true));
+    }
+  };
+  // A class on the room's own page stays there, where it has its polls.
+  const use = ({ pass, page: on }: Own): void => {
+    if (on) return void start(pass);
+    dialog.close();
+    stop(figure);
+    void open(figure.player ?? player, figure.notice, lessonOf(), pass);
+  };
+  opening.add(figure);
+  const rooms = await recentRooms();
+  opening.delete(figure);
+  if (!rooms.length) return start();
+  dialog.say(Say.Words.roomWaits, ...rooms.map((r, i) => action(Say.takeAlong(r.pass.code, r.people ?? 0), () => use(r), i === 0)), action(Say.Words.anotherRoom, () => void start()));
+}
+
+function stop({ player }: Figure): void {
+  player?.pause();
+  player?.settle();
+}
+
+/**
+ * Opens a room at the figure's moment or, given a host's pass, moves that room here. Returns the room if this page shows it; otherwise
+ * the browser is going to the page that does. Rejects with a Refusal.
+ */
+export async function share(figure: Figure, page: string, within?: Pass): Promise<Room | undefined> {
+  const { player } = figure, actions = pageActions();
+  if (!player || opening.has(figure)) return undefined;
+  const { playing } = player;
+  opening.add(figure);
+  stop(figure);
+  try {
+    const { opening: run } = await openingFor(player.session, player.k, player.t, player.speed);
+    const can = rights.watch + rights.act + rights.drive;
+    const pass = await opened({ ...run, name: nickname.kept || Words.host, rules: ["adopt", "freeze"], can, page, lesson: lessonOf(), key: openKey.kept }, within);
+    if (page !== location.pathname || !actions) {
+      inviting.set(pass.code);
+      location.assign(addressOf(page, pass.code));
+      return undefined;
+    }
+    const room = attach(pass, labOf(figure), actions);
+    if (playing) playOnceShown(room);
+    return room;
+  } catch (e) {
+    if (playing && !player.playing) figure.toggle();
+    throw e;
+  } finally {
+    opening.delete(figure);
+  }
+}
+
+/** Resumes playback once the figure shows the room's run, so that the host misses nothing. */
+function playOnceShown(room: Room): void {
+  const done = room.watch(() => {
+    if (room.line.is !== "well") return;
+    done();
+    if (!room.clock.playing) void room.play();
+  });
+}
