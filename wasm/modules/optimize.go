@@ -11,8 +11,8 @@ import (
 // plainSwitch is the environment variable that turns the direct-branch pass off.
 const plainSwitch = "QUORUMLAB_PLAIN_WASM"
 
-// WhyPlain returns the reason why a module is left without direct branches, and so runs about half as fast. It returns "" if the
-// module has them, or would get them from [Optimize].
+// WhyPlain returns the reason why a module is left without direct branches, and so is larger and runs about half as fast. It returns ""
+// if the module has them, or would get them from [Optimize].
 func WhyPlain(module []byte) string {
 	if value := os.Getenv(plainSwitch); value != "" && value != "0" {
 		return plainSwitch + " is set"

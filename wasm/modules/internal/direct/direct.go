@@ -5,6 +5,9 @@
 // function's control flow from the browser's compiler. The table is needed only to resume a goroutine after a call. [Rewrite] keeps
 // it for that, and turns all other jumps into direct branches and loops.
 //
+// It also makes the download smaller. It writes the code around a call in the same bytes everywhere, so that similar functions compress
+// well, and it shortens loads and stores in a function's stack frame.
+//
 // The pass depends on the shape of the compiler's output, so callers apply it only where [Tested] allows.
 package direct
 
@@ -80,7 +83,7 @@ func rewriteCode(r *reader) (out []byte, counts Counts, err error) {
 			return nil, Counts{}, fmt.Errorf("function %d of the code section: %w", i, err)
 		}
 		if table := slices.IndexFunc(code, is(opBrTable)); table >= 0 {
-			if rewritten, ok := rewriteFunction(locals, code, table); ok {
+			if rewritten, ok := rewriteFunction(i, locals, code, table); ok {
 				body.data = rewritten
 				counts.Rewritten++
 			} else {
@@ -93,12 +96,13 @@ func rewriteCode(r *reader) (out []byte, counts Counts, err error) {
 }
 
 // rewriteFunction returns the new body of a function whose br_table is code[table], or false if its shape is unfamiliar.
-func rewriteFunction(locals []byte, code []instruction, table int) ([]byte, bool) {
+func rewriteFunction(index int, locals []byte, code []instruction, table int) ([]byte, bool) {
 	f, ok := parse(code, table)
 	if !ok {
 		return nil, false
 	}
-	w := writer{function: f, out: slices.Clone(locals)}
+	w := writer{function: f}
+	w.begin(index, locals, code)
 	w.copy(f.head)
 	w.region(0, len(f.segments), false)
 	w.copy(f.tail)

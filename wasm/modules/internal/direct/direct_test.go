@@ -82,7 +82,7 @@ func TestADamagedModuleIsAnError(t *testing.T) {
 
 func TestConstantsAreSigned(t *testing.T) {
 	for n, want := range map[int][]byte{0: {0}, 63: {0x3f}, 64: {0xc0, 0}, 128: {0x80, 1}, 8192: {0x80, 0xc0, 0}} {
-		if got := appendConst(nil, n)[1:]; !bytes.Equal(got, want) {
+		if got := appendConst(nil, opI32Const, n)[1:]; !bytes.Equal(got, want) {
 			t.Errorf("%d: got % x, want % x", n, got, want)
 		}
 	}
@@ -96,6 +96,70 @@ func TestOnlyListedReleasesCountAsTested(t *testing.T) {
 	} {
 		if got := Tested(version); got != want {
 			t.Errorf("%q: got %t", version, got)
+		}
+	}
+}
+
+// caller returns the body of function index as Go compiles it. The function makes one call, and then copies its one other local.
+func caller(index int) []byte {
+	return slices.Concat(
+		[]byte{2, 1, typeI32, 1, typeI64, opGlobalGet, 0, opLocalSet, spLocal},
+		[]byte{opBlock, void, opBlock, void, opBlock, void, opLocalGet, pcLocal, opBrTable, 1, 0, 1, opEnd},
+		appendConst([]byte{opLocalGet, spLocal}, opI64Const, (firstFunction+index)<<placeBits+1),
+		[]byte{i64Store, 3, 0, opI32Const, 0, opCall, 9, opBrIf, 1, opEnd},
+		[]byte{opLocalGet, 2, opLocalTee, 2, opLocalSet, 2, opUnreachable, opEnd, opI32Const, 1, opEnd},
+	)
+}
+
+const i64Load, i64Store = 0x29, 0x37
+
+func TestCallsDoNotDependOnTheirFunction(t *testing.T) {
+	module := appendVector(append([]byte(header), codeSection), appendVector(appendVector([]byte{2}, caller(0)), caller(1)))
+	got, counts, err := Rewrite(module)
+	if err != nil || counts != (Counts{Rewritten: 2}) {
+		t.Fatalf("got %+v, %v", counts, err)
+	}
+	rest := []byte{
+		opLocalGet, addressLocal, opI64Const, 1, opI64Add, i64Store, 3, 0, opI32Const, 0, opCall, 9,
+		opIf, void, opI32Const, 1, opReturn, opEnd, opEnd,
+		opLocalGet, 3, opLocalTee, 3, opLocalSet, 3,
+	}
+	if n := bytes.Count(got, rest); n != 2 {
+		t.Errorf("% x\ncontains\n% x\n%d times, want once per function", got, rest, n)
+	}
+	for i := range 2 {
+		start := appendConst([]byte{3, 1, typeI32, 1, typeI64, 1, typeI64}, opI64Const, (firstFunction+i)<<placeBits)
+		if !bytes.Contains(got, append(start, opLocalSet, addressLocal)) {
+			t.Errorf("function %d does not start by setting its address:\n% x", i, got)
+		}
+	}
+}
+
+func TestFrameSlotsBecomeOffsets(t *testing.T) {
+	slot := func(local, constant byte) []byte {
+		return []byte{opLocalGet, local, opI64ExtendU, opI64Const, constant, opI64Add, opI32Wrap}
+	}
+	load := func(offset byte) []byte { return []byte{i64Load, 3, offset} }
+	store := func(offset byte) []byte { return []byte{i64Store, 3, offset} }
+	sp, value := []byte{opLocalGet, spLocal}, []byte{opLocalGet, 2}
+	const minus8 = 0x78
+	for name, c := range map[string]struct{ in, want [][]byte }{ // without want, the code must not change
+		"a load":                {[][]byte{slot(spLocal, 8), load(4)}, [][]byte{sp, load(12)}},
+		"a store":               {[][]byte{slot(spLocal, 8), value, store(4)}, [][]byte{sp, value, store(12)}},
+		"a copy between slots":  {[][]byte{slot(spLocal, 8), slot(spLocal, 16), load(0), store(0)}, [][]byte{sp, sp, load(16), store(8)}},
+		"a stored address":      {in: [][]byte{sp, slot(spLocal, 8), store(0)}},
+		"a negative constant":   {in: [][]byte{slot(spLocal, minus8), load(16)}},
+		"another local":         {in: [][]byte{slot(2, 8), load(0)}},
+		"a further computation": {in: [][]byte{slot(spLocal, 8), {opI64ExtendU}, value, {opI64Add, opI32Wrap}, load(0)}},
+		"a call in between":     {in: [][]byte{slot(spLocal, 8), {opCall, 9}, load(0)}},
+	} {
+		if c.want == nil {
+			c.want = c.in
+		}
+		var w writer
+		w.copy(foldFrameSlots(decode(&reader{data: slices.Concat(c.in...)}, nil)))
+		if want := slices.Concat(c.want...); !bytes.Equal(w.out, want) {
+			t.Errorf("%s: got\n% x, want\n% x", name, w.out, want)
 		}
 	}
 }

@@ -25,8 +25,11 @@ const (
 	opSelect       = 0x1b
 	opLocalGet     = 0x20
 	opLocalSet     = 0x21
+	opLocalTee     = 0x22
+	opGlobalGet    = 0x23
 	opGlobalSet    = 0x24
 	opFirstLoad    = 0x28
+	opFirstStore   = 0x36
 	opLastStore    = 0x3e
 	opMemorySize   = 0x3f
 	opI32Const     = 0x41
@@ -35,6 +38,9 @@ const (
 	opF64Const     = 0x44
 	opFirstNumeric = 0x45
 	opI32Sub       = 0x6b
+	opI64Add       = 0x7c
+	opI32Wrap      = 0xa7
+	opI64ExtendU   = 0xad
 	opLastNumeric  = 0xc4
 	opPrefix       = 0xfc
 
@@ -43,7 +49,9 @@ const (
 	memoryCopy     = 10
 	memoryFill     = 11
 
-	void = 0x40 // the type of a block without results
+	typeI32 = 0x7f
+	typeI64 = 0x7e
+	void    = 0x40 // the type of a block without results
 )
 
 // An instruction is a decoded instruction, with its first operand if the pass needs it.
@@ -149,9 +157,9 @@ func appendVector(b, content []byte) []byte {
 	return append(appendUnsigned(b, len(content)), content...)
 }
 
-// appendConst appends i32.const n for n >= 0. The operand is signed, so bit 6 of its last byte must be clear.
-func appendConst(b []byte, n int) []byte {
-	for b = append(b, opI32Const); n >= 0x40; n >>= 7 {
+// appendConst appends i32.const n or i64.const n, for n >= 0. The operand is signed, so bit 6 of its last byte must be clear.
+func appendConst(b []byte, op byte, n int) []byte {
+	for b = append(b, op); n >= 0x40; n >>= 7 {
 		b = append(b, byte(n)|0x80)
 	}
 	return append(b, byte(n))

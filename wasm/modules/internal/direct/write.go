@@ -15,13 +15,15 @@ type writer struct {
 	labels []span // for each open block, the item that follows it; for each open loop, its first segment
 	out    []byte
 	failed bool // a jump had no label to branch to
+
+	address int // the value of addressLocal, or 0 if the function has none
 }
 
 func (w *writer) emit(b ...byte) { w.out = append(w.out, b...) }
 
 func (w *writer) copy(code []instruction) {
 	for _, in := range code {
-		w.emit(in.raw...)
+		w.instruction(in)
 	}
 }
 
@@ -35,7 +37,9 @@ func (w *writer) close() {
 	w.labels = w.labels[:len(w.labels)-1]
 }
 
-func (w *writer) setPC(pc int) { w.out = append(appendConst(w.out, pc), opLocalSet, pcLocal) }
+func (w *writer) setPC(pc int) {
+	w.out = append(appendConst(w.out, opI32Const, pc), opLocalSet, pcLocal)
+}
 
 // hasTable reports whether a region can be entered elsewhere than at its start.
 func (w *writer) hasTable(from, to int) bool {
@@ -76,7 +80,7 @@ func (w *writer) region(from, to int, inLoop bool) {
 			continue
 		}
 		for _, s := range w.segments[item.from:item.to] {
-			w.segment(s.code)
+			w.segment(foldFrameSlots(s.code))
 		}
 	}
 }
@@ -101,7 +105,7 @@ func (w *writer) dispatch(items []span) {
 	}
 	w.emit(opLocalGet, pcLocal, opIf, void, opBlock, void, opLocalGet, pcLocal)
 	if base > 0 {
-		w.out = append(appendConst(w.out, base), opI32Sub)
+		w.out = append(appendConst(w.out, opI32Const, base), opI32Sub)
 	}
 	w.out = appendUnsigned(append(w.out, opBrTable), len(labels)-1)
 	for _, label := range labels {
@@ -122,13 +126,14 @@ func (w *writer) segment(code []instruction) {
 		case in.op == opCall && depth > 0 && len(rest) >= 3 && rest[2].op == opUnwind:
 			// Only runtime.sigpanic and runtime.morestack unwind from inside an if, and they always do. Returning at once spares the
 			// browser's compiler from saving registers around each nil check. The two instructions between reload the stack pointer.
-			w.emit(in.raw...)
+			w.instruction(in)
 			w.emit(opReturn)
 			i += 3
 		case in.op == opUnwind:
-			w.out = appendUnsigned(append(w.out, opBrIf), depth+len(w.labels))
+			// Go branches to the function's exit, which returns 1. Returning here needs no label, so every call ends in the same bytes.
+			w.emit(opIf, void, opI32Const, 1, opReturn, opEnd)
 		default:
-			w.emit(in.raw...)
+			w.instruction(in)
 			depth += in.nesting()
 		}
 	}
