@@ -210,8 +210,8 @@ bench-web: build chromium ## benchmark cold page loads in a browser; fails on a 
 screenshots: build chromium ## capture every page and state at 1440, 768 and 360 px in both themes, in build/shots (filter: ONLY=regexp; alias: shots)
 	$(GO) run ./web/shots -only "$(ONLY)"
 
-test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout shift, challenges, class plans and label overlap (alias: looks)
-	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty' ./web/browsertest -args -every
+test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout shift, challenges, class plans, embeds and label overlap (alias: looks)
+	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits' ./web/browsertest -args -every
 	$(GO) test -timeout 0 -run TestNoWordCovers ./web/drawtest -args -every
 
 size: $(ASSETS) ## report download sizes; fails 3% above a baseline, or above a ceiling (store new baselines: RECORD=1)

@@ -38,6 +38,7 @@ func (s *Server) embed(w http.ResponseWriter, r *http.Request) {
 		Frame: f, Scenario: scenario, Protocol: protocol,
 		At: momentAsked(r), Seed: only(numberText, asked.Get("seed")), Nodes: only(numberText, asked.Get("nodes")),
 		Theme: only(themeText, asked.Get("theme")), Compact: asked.Has("compact"),
+		Show: only(wordsText, asked.Get("show")), Settings: only(wordsText, asked.Get("settings")),
 	}.Page())
 }
 
@@ -46,6 +47,7 @@ var (
 	momentText = regexp.MustCompile(`^[0-9]{1,12}(\.[0-9]{1,6})?(us|ms|s|m|h)(#[0-9]{1,9})?$`)
 	numberText = regexp.MustCompile(`^[0-9]{1,19}$`)
 	themeText  = regexp.MustCompile(`^(light|dark)$`)
+	wordsText  = regexp.MustCompile(`^[ -~]{1,500}$`) // the element checks the words, and explains any mistake
 )
 
 // momentAsked is the moment that an address asks for. What the sentence that a link stood in left behind it is none of it.
@@ -91,6 +93,7 @@ run 1s
 </pre>
 
 </quorum-lab>`,
+		Fenced: "<quorum-lab show=\"stage code\">\n\n```python\n" + exampleProgram + "```\n\n</quorum-lab>",
 		Colours: `quorum-lab {
   --ql-paper: #f4f6ef;
   --ql-ink: #26301f;
@@ -105,8 +108,37 @@ run 1s
 	}
 	page.Protocol, _ = s.now().Catalog.Protocol(page.Figure.Protocol)
 	page.Lines = s.lines(r, page.Figure, page.Protocol, page.At)
+	if p, ok := s.hero(); ok {
+		sandbox, _ := p.SandboxScenario()
+		page.Sandbox, page.SandboxLines = p.Name, s.lines(r, sandbox, p, "")
+	}
 	s.page(w, r, http.StatusOK, page.Page())
 }
+
+// exampleProgram is a Python protocol and its scenario, short enough to read in the embedding guide.
+const exampleProgram = `class Server:
+    def start(self):
+        self.status = "waiting"
+        if self.id == "n1":
+            send(self.peers, "hello")
+
+    def on_hello(self, sender):
+        self.status = "greeted"
+====
+cluster script
+run 100ms
+`
+
+// vitePressConfig loads the element on every page of a VitePress site. A <script> in a page would be bundled, which fails the build.
+const vitePressConfig = `// .vitepress/config.mjs
+export default {
+  head: [["script", { type: "module", src: %q }]],
+  vue: {
+    template: {
+      compilerOptions: { isCustomElement: (tag) => tag === "quorum-lab" },
+    },
+  },
+};`
 
 // quoted is text between double quotes; an apostrophe stays one.
 var quoted = strings.NewReplacer("&", "&amp;", `"`, "&quot;", "<", "&lt;")
@@ -118,20 +150,31 @@ const frameHeight = 720
 func (s *Server) lines(r *http.Request, of catalog.Scenario, p catalog.Protocol, at string) pages.Lines {
 	origin := html.EscapeString(s.origin(r))
 	title := quoted.Replace(pages.Put(s.words.Embed.Title, "protocol", p.Title, "scenario", of.Title()))
-	tag := func(more string) string {
-		return fmt.Sprintf(`<script type="module" src="%s/element.js"></script>
-<quorum-lab scenario="%s"%s></quorum-lab>`, origin, of.Name, more)
+	script := fmt.Sprintf(`<script type="module" src="%s/element.js"></script>`, origin)
+	names, defaults := `scenario="`+of.Name+`"`, ""
+	if of.Name == catalog.SandboxName(p.Name) {
+		names, defaults = `sandbox="`+p.Name+`"`, ` show="counters stage incidents settings"`
 	}
+	tag := func(more string) string { return script + "\n<quorum-lab " + names + more + "></quorum-lab>" }
+	// Markdown puts a tag into a paragraph unless it is alone on its line.
+	block := func(more string) string { return "<quorum-lab " + names + more + ">\n</quorum-lab>" }
 	frame := func(more string) string {
 		return fmt.Sprintf(`<iframe src="%s/embed/%s%s"
   title="%s"
   width="100%%" height="%d" loading="lazy"></iframe>`, origin, of.Name, more, title, frameHeight)
 	}
-	lines := pages.Lines{Tag: tag(""), TagRun: tag(` run="{run}"`), Frame: frame(""), FrameRun: frame("{run}")}
+	const run = ` run="{run}"`
+	query := ""
 	if at != "" {
-		lines.Tag, lines.Frame = tag(` at="`+at+`"`), frame("?at="+url.QueryEscape(at))
+		defaults, query = defaults+` at="`+at+`"`, "?at="+url.QueryEscape(at)
 	}
-	return lines
+	return pages.Lines{
+		Tag: tag(defaults), TagRun: tag(run),
+		Frame: frame(query), FrameRun: frame("{run}"),
+		Markdown: script + "\n\n" + block(defaults), MarkdownRun: script + "\n\n" + block(run),
+		VitePress: block(defaults), VitePressRun: block(run),
+		VitePressConfig: fmt.Sprintf(vitePressConfig, s.origin(r)+"/element.js"),
+	}
 }
 
 // origin is where the reader has this site: as the server was told, else as the request says.

@@ -190,6 +190,10 @@ type Play struct {
 type Lines struct {
 	Tag, TagRun     string
 	Frame, FrameRun string
+
+	Markdown, MarkdownRun   string
+	VitePress, VitePressRun string // for a page; the script comes from VitePressConfig
+	VitePressConfig         string
 }
 
 // Embedding says how a figure gets into a page of the reader's.
@@ -202,6 +206,10 @@ type Embedding struct {
 	Own      string // lines with a scenario of the author's own
 	Colours  string // lines that give the figure the page's colours
 	Policies Policies
+
+	Sandbox      string // the protocol of the example sandbox; "" if the site has none
+	SandboxLines Lines
+	Fenced       string // Markdown with a Python program in a fenced code block
 }
 
 // Policies are what the Content-Security-Policy of the page must have, as lines of it.
@@ -218,6 +226,8 @@ type Embed struct {
 	Nodes    string // another number of nodes
 	Theme    string // "light" or "dark"; "" for the system's
 	Compact  bool   // low: a picture, one sentence, one row
+	Show     string // the parts of the sandbox page to show; "" for the default
+	Settings string // changes to the cluster line
 }
 
 // Protocols is all references.

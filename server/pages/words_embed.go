@@ -25,6 +25,17 @@ type EmbedWords struct {
 	ColoursText                  []string
 	Keeps                        string
 	KeepsText                    []string
+
+	Parts, WithSettings                       string // in a sandbox's dialog
+	PartNames                                 []Told // a word of the show attribute, and its label
+	Whole, WholeAbout, WholeLines             string // the section about sandboxes
+	WholeText, WholeAfter                     []string
+	PartTerms                                 []Told
+	Markdown, MarkdownAbout, MarkdownLines    string
+	FencedText                                []string
+	FencedLines                               string
+	VitePress, VitePressAbout, VitePressLines string
+	VitePressPage, VitePressConfigLines       string
 }
 
 // A Told is a word that can be written, and what it does.

@@ -16,7 +16,9 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 
 	"quorumlab/protocols"
+	"quorumlab/protocols/all"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/catalog"
 )
 
 // overrideSources replaces each site-specific source with src/package/NAME.ts, except in imports from src/package itself.
@@ -63,7 +65,7 @@ func inlineEngines(dist fs.FS, m *manifest.Manifest) api.Plugin {
 	})
 }
 
-// inlineScenarios turns the scenarios into scripts, one per protocol and one per lesson.
+// inlineScenarios turns the scenarios into scripts, one per protocol, with its sandbox, and one per lesson.
 func inlineScenarios(library *protocols.Library) api.Plugin {
 	folders := make(map[string]map[string]string)
 	for _, name := range library.Names() {
@@ -72,6 +74,11 @@ func inlineScenarios(library *protocols.Library) api.Plugin {
 			folders[folder] = make(map[string]string)
 		}
 		folders[folder][name], _ = library.Text(name)
+	}
+	for _, e := range all.Playable() {
+		if p := e.Protocol; p.Sandbox != nil && folders[p.Name] != nil {
+			folders[p.Name][catalog.SandboxName(p.Name)] = p.Sandbox.Scenario
+		}
 	}
 	return lazyModule("scenarios", folders, func(texts map[string]string) (string, api.Loader, error) {
 		data, err := json.Marshal(texts)

@@ -63,6 +63,8 @@ export interface Scene {
   height?: number | undefined;
   /** A stage that is higher than this, and than height, is scaled down as far as it stays legible. */
   maxHeight?: number | undefined;
+  /** The stage may be rearranged to fit maxHeight, but not scaled down. */
+  unscaled?: boolean;
   /** Phone manners: labels under nodes, only what is held, dropped or late is named. Default: under 520 px. */
   narrow?: boolean | undefined;
   /** How a stage draws its cards: with their widgets (the default), as icons, or as icons with IDs. */

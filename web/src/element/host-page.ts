@@ -8,7 +8,7 @@ interface Lab extends HTMLElement {
 }
 
 /** The attributes that determine the run. */
-const runAttributes = ["scenario", "at", "seed", "nodes", "clocks", "run", "compact"];
+const runAttributes = ["scenario", "sandbox", "show", "at", "seed", "nodes", "settings", "clocks", "run", "compact"];
 
 /** How long an engine without figures is kept, in ms. A page that re-renders may remove one figure and then add another. */
 const engineGraceMs = 3000;

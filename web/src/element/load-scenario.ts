@@ -1,28 +1,40 @@
-// Loads a scenario from the site when the page gives only its name, and applies the element's seed and nodes attributes.
+// Loads a scenario from the site when the page gives only its name, and applies the element's seed, nodes and settings attributes.
+// It also reports mistakes in the element's markup.
 
 import { fill, h } from "../dom/dom";
 import "../fold";
 import type { Figure } from "../figure/figure";
-import { withSettings } from "../engine/rerun";
+import { embedParts } from "../figure/options";
+import { settingsIn, withSettings } from "../engine/rerun";
 import { scenario, type Start } from "../engine/site-scenario";
-import { ownText } from "./own-text";
+import { ownText, renderedText } from "./own-text";
+import { namesSandbox, scenarioName } from "./shown-parts";
+import { unrender } from "./unrender";
 import { site } from "../dom/site";
 import { Words } from "../words/guest";
 import * as Say from "../words/guest";
 
 /** Supplies the figure's scenario, and returns whether that succeeded. On failure, the figure shows the reason. */
 export async function loadScenario(lab: HTMLElement, figure: Figure, fallback: Element): Promise<boolean> {
-  const name = lab.getAttribute("scenario") ?? "", own = ownText(lab);
+  const name = scenarioName(lab), rendered = renderedText(lab), own = rendered ? unrender(rendered) : ownText(lab);
+  const { show } = figure.options, unknown = show?.find((part) => !embedParts.includes(part));
+  const settings = settingsIn(lab.getAttribute("settings") ?? ""), valueless = [...settings].find(([, value]) => value === undefined)?.[0];
+  const mistake = unknown ? Say.unknownPart(unknown, embedParts.join(", ")) : valueless ? Say.settingWithoutValue(valueless) : own === undefined && Words.changedByMarkdown;
+  if (mistake) {
+    figure.lacks(mistake);
+    return false;
+  }
   try {
     const found = own ? { text: own } : await scenario(name);
     if (!found) {
       const see = { label: Words.seeWhatThereIs, go: () => void open(`${site}/play`, "_blank", "noopener") };
-      if (name) figure.lacks(Say.noScenario(name), see);
+      if (name) figure.lacks(namesSandbox(lab) ? Say.noSandbox(name.replace(/\/.*/, "")) : Say.noScenario(name), see);
       else figure.lacks(Words.namesNothing, see);
       return false;
     }
-    const overrides = new Map(["seed", "nodes"].flatMap((w) => (lab.hasAttribute(w) ? [[w, lab.getAttribute(w) ?? ""] as const] : [])));
-    const plain = !overrides.size && !["at", "run", "compact"].some((a) => lab.hasAttribute(a));
+    const overrides = new Map([...settings].map(([w, value = ""]) => [w, value]));
+    for (const w of ["seed", "nodes"]) if (lab.hasAttribute(w)) overrides.set(w, lab.getAttribute(w) ?? "");
+    const plain = !overrides.size && !show && !["at", "run", "compact"].some((a) => lab.hasAttribute(a));
     figure.bring(overrides.size ? withSettings(found.text, overrides) : found.text, found.module, overrides.size > 0);
     if (!own) addPlaceholder(lab, figure.element, found, plain, fallback);
     return true;

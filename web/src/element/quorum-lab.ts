@@ -1,11 +1,12 @@
 // <quorum-lab scenario="PROTOCOL/NAME"></quorum-lab> shows a live run on any page that loads this script. The element's content is the
-// fallback, shown until the run is live or if it can't start. The scenario comes from a <pre slot="text"> child if there is one, and is
-// otherwise fetched from the site by name.
+// fallback, shown until the run is live or if it can't start. The scenario comes from a <pre slot="text"> child or a code block if there is
+// one, and is otherwise fetched from the site by name.
 //
-// Public attributes: scenario, at="381ms", seed="9", nodes="7", theme="light|dark", run (the fragment of a moment link, or "address" to use
-// the page's own), and clocks="lamport|vector" (the initial logical clocks, which the reader can change).
-// Our own pages also use controls="full|figure|lesson|hero", sandbox, module="NAME", more="URL", compare="left right", and the attributes of
-// lesson figures.
+// Public attributes: scenario, sandbox="kafka", show="counters stage incidents settings code", at="381ms", seed="9", nodes="7",
+// settings="acks=all", theme="light|dark", compact, run (the fragment of a moment link, or "address" to use the page's own), and
+// clocks="lamport|vector" (the initial logical clocks, which the reader can change).
+// Our own pages also use controls="full|figure|lesson|hero", sandbox without a value, module="NAME", more="URL", compare="left right", and
+// the attributes of lesson figures.
 
 import type { Conductor } from "./conductor";
 import { h } from "../dom/dom";
@@ -14,8 +15,9 @@ import { Figure } from "../figure/figure";
 import type { Room } from "../room/model";
 import { nextTask } from "../dom/lazy";
 import { abroad, site } from "../dom/site";
-import { ownText } from "./own-text";
+import { ownText, renderedText } from "./own-text";
 import { pageEngine } from "./page-engine";
+import { namesSandbox, scenarioName, shownParts } from "./shown-parts";
 import { styles } from "./styles";
 import { questionAt } from "../story/paced";
 import { parseMoment } from "../engine/time";
@@ -80,13 +82,14 @@ export class QuorumLab extends HTMLElement {
   wake(): void {
     if (this.#figure || !this.isConnected) return;
     this.#proximity?.disconnect();
-    const shadow = this.shadowRoot, lesson = this.getAttribute("controls") === "lesson", name = this.getAttribute("scenario") ?? "", run = this.getAttribute("run") ?? "";
+    const shadow = this.shadowRoot, lesson = this.getAttribute("controls") === "lesson", name = scenarioName(this), show = shownParts(this), run = this.getAttribute("run") ?? "";
     if (!shadow) return;
     const figure = new Figure(pageEngine(), {
       whole: this.#whole,
       compact: this.hasAttribute("compact"),
       hero: this.getAttribute("controls") === "hero",
-      sandbox: this.hasAttribute("sandbox"),
+      show,
+      sandbox: this.hasAttribute("sandbox") || (show !== undefined && namesSandbox(this)),
       checked: this.hasAttribute("data-checked"),
       name: name.replace("/", ": ").replaceAll("-", " "),
       text: ownText(this),
@@ -157,7 +160,8 @@ export class QuorumLab extends HTMLElement {
     const started = this.#start(figure, fallback), first = this.#prerendered;
     if (first) void bringRenderer(first.querySelector(".sg") !== null).catch(() => undefined);
     if (this.getAttribute("controls") === "lesson") void import("./conductor").catch(() => undefined);
-    const own = this.getAttribute("controls") === "lesson" ? import("../figure/lesson-figure") : figure.options.compact ? import("../figure/compact-figure") : undefined;
+    const own = this.getAttribute("controls") === "lesson" ? import("../figure/lesson-figure") : figure.options.compact ? import("../figure/compact-figure")
+      : figure.options.show && import("../figure/embed-figure");
     const sheet = await styles(), more = await own?.then((m) => m.styles()).catch(() => undefined);
     if (abroad) shadow.adoptedStyleSheets = [(await import("./host-page")).follow(this)];
     if (!CSS.supports("color", "light-dark(#000,#fff)")) await import("./dark").then((m) => m.trackDarkMode(this, shadow), () => undefined);
@@ -174,7 +178,7 @@ export class QuorumLab extends HTMLElement {
   async #start(figure: Figure, fallback: Element): Promise<void> {
     // A room supplies its own run.
     if (this.hasAttribute("room")) return;
-    if (!figure.options.text || (!this.#savedState && (this.hasAttribute("seed") || this.hasAttribute("nodes")))) {
+    if (!figure.options.text || (!this.#savedState && (["seed", "nodes", "settings", "show"].some((name) => this.hasAttribute(name)) || renderedText(this)))) {
       const { loadScenario } = await import("./load-scenario");
       if (!(await loadScenario(this, figure, fallback))) return;
     }

@@ -11,10 +11,23 @@ function clusterWords(text: string): string[] {
   return words((clusterLine.exec(scenarioOf(text))?.[0] ?? "").replace(/\s#.*$/, ""));
 }
 
+/** Splits a word such as acks=all into its name and its unquoted value. A word without "=" has no value. */
+function parseSetting(word: string): [name: string, value: string | undefined] {
+  const [, name = word, value] = /^([^=]+)=(.*)$/.exec(word) ?? [];
+  return [name, value && /^".*"$/.test(value) ? (JSON.parse(value) as string) : value];
+}
+
+/** The settings in a line such as "acks=all nodes=5". */
+export const settingsIn = (line: string): Map<string, string | undefined> => new Map(words(line).map(parseSetting));
+
 /** The unquoted value of a setting in the cluster line. */
-export function clusterSetting(text: string, name: string): string | undefined {
-  const word = clusterWords(text).find((w) => w.startsWith(`${name}=`))?.slice(name.length + 1);
-  return word?.startsWith('"') ? (JSON.parse(word) as string) : word;
+export const clusterSetting = (text: string, name: string): string | undefined => clusterWords(text).map(parseSetting).find(([n, value]) => n === name && value !== undefined)?.[1];
+
+/** The settings that turn one scenario's cluster line into another's, as a line for settingsIn. */
+export function changedSettings(from: string, to: string): string {
+  const before = clusterWords(from), after = clusterWords(to), kept = new Set(after.map((w) => parseSetting(w)[0]));
+  const removed = before.map((w) => parseSetting(w)[0]).filter((name) => !kept.has(name)).map((name) => `${name}=`);
+  return [...after.filter((w) => !before.includes(w)), ...removed].join(" ");
 }
 
 /** Returns the scenario with these settings in its cluster line. An empty value removes a setting. */

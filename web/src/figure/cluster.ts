@@ -48,6 +48,8 @@ export class Cluster implements Part {
   maxHeight: ((view: View) => number | undefined) | undefined;
   /** Whether the figure has a fixed, low height, in which a stage is drawn as icons. */
   compact = false;
+  /** Whether a stage keeps the size of its text, however tall it is. */
+  unscaled = false;
   /** The width to draw at while the diagram is hidden, for saving it as a picture. By default a hidden diagram is not drawn. */
   declare closedWidth?: number | undefined;
 
@@ -113,6 +115,7 @@ export class Cluster implements Part {
       width: wide,
       height,
       maxHeight: this.surface.fit ? undefined : (this.maxHeight?.(view) ?? (stage?.rows && maxDiagramHeight)) || undefined,
+      unscaled: this.unscaled,
       callouts: view.callouts,
       decl: view.decl,
       frame,

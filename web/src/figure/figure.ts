@@ -8,6 +8,7 @@ import { isTyping, containKey, handleKey } from "../actions/keys";
 import type { Overlays, Host } from "./overlays";
 import { h } from "../dom/dom";
 import { Lazy } from "../dom/lazy";
+import { abroad } from "../dom/site";
 import { bringPicture } from "../draw/renderers";
 import type { Ref } from "../draw/scene";
 import type { Frame, ModuleName } from "../engine/answers";
@@ -203,7 +204,8 @@ export class Figure implements Host, ExecutorHost {
       await this.put(text, own, (session) => playerAt(this, session, at));
     } catch (e) {
       this.failed(e as Error);
-      if (e instanceof Refused) void this.#edit(text, undefined, e);
+      // The editor would cover an embedding page and take its focus. There, the notice offers it.
+      if (e instanceof Refused && (this.options.whole || !(abroad || this.options.show))) void this.#edit(text, undefined, e);
     }
   }
 

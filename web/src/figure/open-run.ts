@@ -3,6 +3,7 @@
 import type { Frame, ModuleName } from "../engine/answers";
 import { Session, type Asks } from "../engine/session";
 import { parseMoment } from "../engine/time";
+import type { FigureOptions } from "./options";
 import type { Player } from "./player";
 
 /** A run that is ready for its first render. */
@@ -51,9 +52,10 @@ export function openScenario(host: Host, module: ModuleName, text: string, seek:
   return opening;
 }
 
-/** A player positioned at a moment such as "381ms". */
-export async function playerAt(host: Host, session: Session, at: string): Promise<Player> {
-  const moment = parseMoment(at), player = host.playerOf(session);
+/** A player positioned at a moment such as "381ms". Without one, an embedded sandbox opens after its warm-up. */
+export async function playerAt(host: Host & { readonly options: FigureOptions }, session: Session, at: string): Promise<Player> {
+  const { show, sandbox } = host.options, warmup = show && sandbox && session.decl.sandbox?.warmup;
+  const moment = parseMoment(at || (warmup ? `${warmup}us` : "")), player = host.playerOf(session);
   if (moment) {
     await session.reach(moment.t);
     player.goTo(moment);

@@ -3,6 +3,11 @@
 import type { ModuleName } from "../engine/answers";
 import type { View } from "./view";
 
+/** The parts that a sandbox shows by default on another page. */
+export const sandboxParts: readonly string[] = ["counters", "stage", "incidents", "settings"];
+/** The parts that an author can list. */
+export const embedParts: readonly string[] = [...sandboxParts, "code"];
+
 export interface FigureOptions {
   /** The full player, rather than a small figure with controls to inject faults and step. */
   whole: boolean;
@@ -10,6 +15,8 @@ export interface FigureOptions {
   compact?: boolean;
   /** The home page's figure: part of a sandbox's stage, and one incident. */
   hero?: boolean;
+  /** The parts of the sandbox page to show, from embedParts. */
+  show?: readonly string[] | undefined;
   /** The run has no script to finish: it plays on until the reader starts an incident. */
   sandbox?: boolean;
   /** The page shows a comparison with real servers above the player. */

@@ -55,6 +55,9 @@ const consolesHeight = (): number => (innerHeight <= 800 ? 244 : 276);
 /** The height of the home page's stage, in px. hero.css reserves the same. */
 const heroHeight = 522;
 
+/** The least height of an embedded sandbox's stage, and the height above which its cards move side by side, in px. */
+const embedStage = { least: 320, most: 420 };
+
 /** An essential part failed to load. */
 export class Incomplete extends Error {}
 
@@ -81,17 +84,18 @@ export class Parts {
     this.cluster.maxHeight = (view) => this.#maxHeight(view);
     this.spacetime = new SpaceTime(host, host.options.spans, host.options.clocks);
     this.#consoles = new ConsoleLoader(host);
-    this.#explanation = new Explanation(host, host.options.whole);
+    this.#explanation = new Explanation(host, host.options.whole || (host.options.show ?? []).some((part) => part === "incidents" || part === "settings"));
     void this.#parts.get().catch(() => undefined);
   }
 
   async #compose(): Promise<Part[]> {
-    const { host } = this, { options, element, notice } = host, { whole, view, compact } = options, screenReader = new ScreenReader();
-    const basics = { hands: host, stage: this.cluster, consoles: this.#consoles, narration: new Narration(whole ? 1 : compact || options.hero ? 0 : 2), explanation: this.#explanation, notice, spacetime: this.spacetime, playing: new PlayBar(host, whole) };
+    const { host } = this, { options, element, notice } = host, { whole, view, compact, show } = options, screenReader = new ScreenReader();
+    const basics = { hands: host, stage: this.cluster, consoles: this.#consoles, narration: new Narration(whole ? 1 : compact || options.hero || show ? 0 : 2), explanation: this.#explanation, notice, spacetime: this.spacetime, playing: new PlayBar(host, whole) };
     let arranged: layout.Layout;
     if (whole) arranged = await (await import("./whole-player")).whole(basics, this.#footer, host, options.sandbox ?? false);
     else if (view) arranged = await (await import("./lesson-figure")).lesson(basics, options, view, this.#playgroundLink(h("span", {}, Words.playground)));
     else if (options.hero) arranged = (await import("../sandbox/hero")).hero(host, basics, this.#playgroundLink(Words.openTheSandbox));
+    else if (show) arranged = (await import("./embed-figure")).embed(host, basics, show, options.sandbox ?? false, this.#playgroundLink(options.sandbox ? Words.openTheSandbox : Words.openInThePlayground));
     else if (compact) arranged = (await import("./compact-figure")).low(element, basics, this.#playgroundLink(Words.openInThePlayground));
     else arranged = layout.small(basics, options, this.#playgroundLink(Words.openInThePlayground));
     element.prepend(...arranged.content.filter((e) => e instanceof Element), screenReader.element);
@@ -175,6 +179,7 @@ export class Parts {
     // Consoles take the spare room, and so do a system's charts.
     if (view.frame.stage?.consoles) return 150;
     if (view.session.module === "system") return view.frame.stage ? 150 : view.narrow ? 330 : 260;
+    if (this.host.options.show) return embedStage.least;
     // A crowded figure with four tiers needs extra height for the labels between them.
     if (!view.whole) return !view.narrow ? Math.max(340, 537 - this.spacetime.height(view)) : this.host.options.view && nodes.length < 4 ? 230 : nodes[9] && nodes.some((n) => n.tier === 3) ? 390 : 318;
     if (nodes.length === 1 && !view.frame.stage) return 150;
@@ -189,6 +194,7 @@ export class Parts {
 
   /** The height into which the full player's stage must fit, where the page doesn't scroll. A system's stage has its own layout. */
   #maxHeight(view: View): number | undefined {
+    if (this.host.options.show) return embedStage.most;
     if (!view.whole || view.narrow || this.host.element.classList.contains("mid") || view.session.module === "system") return undefined;
     return this.#room() - (view.frame.stage?.consoles ? consolesHeight() : 0);
   }

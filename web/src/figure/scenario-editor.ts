@@ -3,9 +3,9 @@
 import { fill, h, newId, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import { Refused } from "../engine/failures";
-import { cutProgram } from "../engine/program";
 import { Words } from "../words/texts";
 import * as Say from "../words/texts";
+import { highlight } from "./highlight";
 
 /** The text is checked after this long without typing, in ms. */
 const debounceMs = 250;
@@ -195,32 +195,6 @@ export class ScenarioEditor {
   // A textarea can't do syntax highlighting, so its text is transparent and a highlighted copy lies underneath.
   #highlight(): void {
     this.#undo.hidden = this.#text.value === this.#originalText;
-    const lines = this.#text.value.split("\n"), [program, scenario] = cutProgram(this.#text.value);
-    const programLines = program.split("\n").length - (scenario || !program ? 1 : 0);
-    fill(this.#highlighted, ...lines.map((text, i) => {
-      const line = h("span", { class: i + 1 === this.#errorLine ? "err" : undefined });
-      line.append(...(i < programLines ? tokenizePython : tokenize)(text), "\n");
-      return line;
-    }));
+    fill(this.#highlighted, ...highlight(this.#text.value, this.#errorLine));
   }
-}
-
-const pythonToken = /("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|#.*|\b(?:and|assert|break|class|continue|def|del|elif|else|for|if|in|is|lambda|not|or|pass|return|while)\b)/;
-
-function tokenizePython(line: string): (Node | string)[] {
-  return line.split(pythonToken).map((part, i) => (i % 2 ? h("span", { class: part.startsWith("#") ? "c" : /^\w/.test(part) ? "k" : "v" }, part) : part));
-}
-
-function* tokenize(line: string): Generator<Node | string> {
-  if (/^\s*#/.test(line)) {
-    yield h("span", { class: "c" }, line);
-    return;
-  }
-  const verb = /^(\s*(?:at\s+\S+\s+)?[a-z-]+)(.*)$/.exec(line);
-  if (!verb) {
-    yield line;
-    return;
-  }
-  yield h("span", { class: "k" }, verb[1] ?? "");
-  for (const part of (verb[2] ?? "").split(/((?<==)[^\s]+)/)) yield part && /^[\d.]/.test(part) ? h("span", { class: "v" }, part) : part;
 }

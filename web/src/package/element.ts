@@ -1,6 +1,7 @@
 // The npm package's element. It runs without our site: the engines and scenarios are bundled, and moment links point to the host page.
 
 import { QuorumLab } from "../element/quorum-lab";
+import { scenarioName } from "../element/shown-parts";
 import { decode, type Link } from "../share/link";
 
 /** The moment link in the page's URL, until the matching figure claims it. */
@@ -10,7 +11,7 @@ class PackagedLab extends QuorumLab {
   override connectedCallback(): void {
     // There is no playground to link to, unless the page's author names one.
     if (!this.hasAttribute("more")) this.setAttribute("more", "");
-    if (pendingLink && !this.hasAttribute("run") && pendingLink.scenario === (this.getAttribute("scenario") ?? "")) {
+    if (pendingLink && !this.hasAttribute("run") && pendingLink.scenario === scenarioName(this)) {
       this.setAttribute("run", location.hash);
       pendingLink = undefined;
     }

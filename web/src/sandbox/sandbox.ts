@@ -1,4 +1,4 @@
-// A sandbox's controls: its settings and its incidents. Only sandbox pages load this.
+// A sandbox's controls: its settings and its incidents. Only sandbox pages and embedded sandboxes load this.
 
 import { fill, h, setAttr } from "../dom/dom";
 import type { Frame } from "../engine/answers";
@@ -46,12 +46,14 @@ export class Sandbox implements Part {
   /** The last change or incident. They take turns, so that an incident applies to the run that the settings show. */
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(private readonly host: SandboxHost) {
+  /** shown: the sections to offer. */
+  constructor(private readonly host: SandboxHost, shown: readonly ("incidents" | "settings")[] = ["incidents", "settings"]) {
     const startOver = h("button", { type: "button", class: "as-link", click: () => this.#act(() => host.startOver()) }, Words.startOver);
     const settings = section("settings", Words.settings, h("small", {}, Words.settingsNote), this.#settingList);
     const incidents = section("incidents", Words.incidents, startOver, this.#incidentList);
-    this.element.append(incidents, settings);
-    this.footer = [this.#sheet.opener(incidents, Words.incidents), this.#sheet.opener(settings, Words.settings), this.#sheet.element];
+    const sections = { incidents, settings };
+    this.element.append(...shown.map((name) => sections[name]));
+    this.footer = [...shown.map((name) => this.#sheet.opener(sections[name], name, Words[name])), this.#sheet.element];
   }
 
   bring(frame: Frame, session: Session): Promise<void> {
@@ -119,7 +121,7 @@ export class Sandbox implements Part {
 
   /** Runs a task whose effect the reader wants to watch, so the sheet makes way for the stage. */
   #act(task: () => Promise<void>): void {
-    if (this.#sheet.close()) scrollTo(0, 0);
+    if (this.#sheet.close() && this.host.element.classList.contains("whole")) scrollTo(0, 0);
     void this.#enqueue(task);
   }
 }

@@ -9,8 +9,8 @@ export class Sheet {
   #open: { section: HTMLElement; button: HTMLElement } | undefined;
 
   /** Returns a button that toggles the section. */
-  opener(section: HTMLElement, label: string): HTMLElement {
-    const button = h("button", { type: "button", class: "ql-b opener", "aria-expanded": "false", click: () => this.#toggle(section, button) }, label);
+  opener(section: HTMLElement, name: string, label: string): HTMLElement {
+    const button = h("button", { type: "button", class: `ql-b opener for-${name}`, "aria-expanded": "false", click: () => this.#toggle(section, button) }, label);
     section.tabIndex = -1;
     section.addEventListener("keydown", (e) => {
       if (e.key !== "Escape" || !this.#open) return;

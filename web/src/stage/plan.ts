@@ -19,7 +19,7 @@ export interface StagePlan {
 /** The scales to try, and whether tall stacks of cards may take more columns. At the last scale, the smallest text is 9 px. */
 const attempts = [[0.95, false], [1, true], [0.9, false], [0.95, true], [0.9, true], [0.86, false], [0.86, true], [0.82, false], [0.82, true]] as const;
 
-export function planStage({ width, height = 0, maxHeight, detail = "full" }: Scene, stage: Stage): StagePlan {
+export function planStage({ width, height = 0, maxHeight, unscaled, detail = "full" }: Scene, stage: Stage): StagePlan {
   const limited = maxHeight !== undefined && width >= 0.85 * phoneWidth, most = Math.max(height, maxHeight ?? 0);
   const plan = (scale: number, dense: boolean): StagePlan => {
     const wide = Math.floor(width / scale), legend = detail === "full" ? legendHeight(stage, wide) : 0;
@@ -30,6 +30,7 @@ export function planStage({ width, height = 0, maxHeight, detail = "full" }: Sce
   if (!limited || natural.height <= most) return natural;
   let lowest = natural;
   for (const [scale, dense] of attempts) {
+    if (unscaled && scale < 1) continue;
     const other = plan(scale, dense);
     if (other.height <= most) return other;
     if (other.height < lowest.height) lowest = other;

@@ -14,6 +14,8 @@ const valid = {
   at: /^[0-9]{1,12}(\.[0-9]{1,6})?(us|ms|s|m|h)(#[0-9]{1,9})?$/,
   seed: /^[0-9]{1,19}$/,
   nodes: /^[0-9]{1,19}$/,
+  show: /^[ -~]{1,500}$/,
+  settings: /^[ -~]{1,500}$/,
   theme: /^(light|dark)$/,
   play: /^(1\/)?[1-9][0-9]{0,2}$/,
 };
@@ -51,7 +53,7 @@ function inEmbed(lab: HTMLElement, query: URLSearchParams): void {
   const theme = parameter(query, "theme");
   if (theme) document.documentElement.dataset["theme"] = theme;
   let changed = lab.toggleAttribute("compact", query.has("compact"));
-  for (const name of ["at", "seed", "nodes"] as const) {
+  for (const name of ["at", "seed", "nodes", "show", "settings"] as const) {
     const value = parameter(query, name);
     if (value) lab.setAttribute(name, value);
     changed ||= value !== "";

@@ -25,6 +25,8 @@ interface Host extends IncidentHost {
 interface Places {
   readonly side: HTMLElement;
   readonly scene: HTMLElement;
+  /** In an embedded figure, the element that the scene scrolls in. The card then stays in side, and never scrolls the page. */
+  readonly viewport?: HTMLElement;
 }
 
 /** The card counts as out of view in this much of the window's foot, in px. The playback bar covers most of it. */
@@ -34,6 +36,11 @@ const maxShortcutLength = 32;
 
 const button = (style: string, click: () => void, ...content: (Node | string)[]): HTMLElement =>
   h("button", { type: "button", class: `ql-b ${style}`, click }, ...content);
+
+/** Scrolls an element to the middle of a viewport. Unlike scrollIntoView, it leaves the page where it is. */
+function centerIn(viewport: Element, element: Element): void {
+  viewport.scrollTop += element.getBoundingClientRect().top - viewport.getBoundingClientRect().top - viewport.clientHeight / 2;
+}
 
 export class EndCard implements Part {
   readonly #answer = h("div", { class: "answer", tabindex: -1 });
@@ -72,8 +79,8 @@ export class EndCard implements Part {
   }
 
   update(view: View): void {
-    const { element, places: { side, scene } } = this, { card } = (this.#view = view);
-    const oneColumn = view.narrow || this.host.element.classList.contains("mid"), replaces = this.sandbox && !oneColumn;
+    const { element, places: { side, scene, viewport } } = this, { card } = (this.#view = view);
+    const oneColumn = !viewport && (view.narrow || this.host.element.classList.contains("mid")), replaces = this.sandbox && !oneColumn;
     if (oneColumn === (element.parentElement === side)) {
       if (oneColumn) scene.after(element);
       else side.prepend(element);
@@ -147,10 +154,14 @@ export class EndCard implements Part {
   }
 
   #go(step: number): void {
-    const outcome = this.#view?.card?.outcome, { scene } = this.places;
+    const outcome = this.#view?.card?.outcome, { scene, viewport } = this.places;
     if (outcome) this.explanation.go(outcome, step);
     // The pin is drawn in the next frame. A tall stage may have it out of view.
-    requestAnimationFrame(() => requestAnimationFrame(() => (scene.querySelector(".callout.is-lit") ?? scene).scrollIntoView({ block: "nearest" })));
+    requestAnimationFrame(() => requestAnimationFrame(() => {
+      const pin = scene.querySelector(".callout.is-lit");
+      if (!viewport) (pin ?? scene).scrollIntoView({ block: "nearest" });
+      else if (pin) centerIn(viewport, pin);
+    }));
   }
 
   /** The repair applies at the end of the story, whichever step the reader is looking at. */
@@ -170,6 +181,7 @@ export class EndCard implements Part {
 
   /** A sandbox on a phone has everything for watching a run on its first screen. */
   #showStage(): void {
+    if (this.places.viewport) return;
     if (this.sandbox && this.#view?.narrow) scrollTo(0, 0);
     else this.places.scene.scrollIntoView({ block: "nearest" });
   }

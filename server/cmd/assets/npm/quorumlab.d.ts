@@ -2,6 +2,12 @@
 export interface QuorumLabAttributes {
   /** A scenario from SCENARIOS.md: "raft/leader-crash". To run your own, put it in a <pre slot="text"> inside the element. */
   scenario?: string;
+  /** A system's sandbox to run in place of a scenario: "kafka". */
+  sandbox?: string;
+  /** The parts to show, from "counters stage incidents settings code". */
+  show?: string;
+  /** Overrides settings in the scenario's cluster line: "acks=all broker=5". */
+  settings?: string;
   /** The time to start at: "513ms". */
   at?: string;
   /** Overrides the random seed. */

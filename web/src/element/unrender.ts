@@ -1,0 +1,41 @@
+// Recovers the text of a <pre slot="text"> that a Markdown renderer has processed. Without a blank line before the <pre>, Markdown
+// takes the text's first blank line as the end of the HTML, and renders the rest: indented lines become code blocks, comments become
+// headings, and other lines become paragraphs.
+
+const indentStep = "    ";
+
+/** The original text; undefined if the renderer has dropped something that changes its meaning. */
+export function unrender(pre: Element): string | undefined {
+  let text = "";
+  for (const node of pre.childNodes) {
+    const source = node instanceof Element ? sourceOf(node) : node instanceof Text ? node.data : "";
+    if (source === undefined) return undefined;
+    text += node instanceof Element ? `\n${source}\n` : source;
+  }
+  // Directly under a paragraph, "====" is the underline of a heading, and disappears.
+  return /^class /m.test(text) && /^cluster /m.test(text) && !/^====/m.test(text) ? undefined : text;
+}
+
+function sourceOf(block: Element): string | undefined {
+  const code = block.matches("pre") ? block : block.querySelector("pre"), level = /^h([1-6])$/.exec(block.localName)?.[1];
+  if (code) return code.textContent.replace(/^(?=.)/gm, indentStep);
+  // VitePress ends a heading with a link that holds a zero-width space. Some renderers curl quotes.
+  const text = block.textContent.replaceAll("\u200b", "").replace(/[“”]/g, '"').replace(/[‘’]/g, "'");
+  if (level) return text.trim().includes("\n") ? undefined : `${"#".repeat(Number(level))} ${text}`;
+  return block.matches("p") && !block.querySelector("em, strong, code, a") ? reindent(text.split("\n")) : undefined;
+}
+
+/** A paragraph loses its indentation. That of classes and methods is certain, but the end of any other block is not. */
+function reindent(lines: readonly string[]): string | undefined {
+  const restored: string[] = [];
+  let depth = 0, inClass = false;
+  for (const line of lines.map((l) => l.trim())) {
+    const opens = /^(\w+)\b[^#]*:\s*(#.*)?$/.exec(line)?.[1];
+    if (opens === "class" || line === "====") [depth, inClass] = [0, opens === "class"];
+    else if (opens === "def") depth = inClass && /\(\s*self\b/.test(line) ? 1 : 0;
+    else if (opens) return undefined;
+    restored.push(indentStep.repeat(depth) + line);
+    if (opens) depth++;
+  }
+  return restored.join("\n");
+}

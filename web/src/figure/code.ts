@@ -1,0 +1,27 @@
+// The text of a figure's run: its scenario, after its Python program if it has one. It follows the reader's settings and incidents.
+
+import { fill, h } from "../dom/dom";
+import { cutProgram } from "../engine/program";
+import { Words } from "../words/embed";
+import { highlight } from "./highlight";
+import type { Part, View } from "./view";
+
+export class Code implements Part {
+  readonly #title = h("summary", {}, Words.scenario);
+  readonly #text = h("pre", { class: "ql-code", tabindex: 0, role: "region", "aria-label": Words.code });
+  readonly element: HTMLElement;
+  #shown: string | undefined;
+
+  constructor(open: boolean) {
+    this.element = h("details", { class: "code", open }, this.#title, this.#text);
+  }
+
+  update({ session }: View): void {
+    // The engine prints a run without the author's comments.
+    const text = session.edits ? session.text : session.opened;
+    if (text === this.#shown) return;
+    this.#shown = text;
+    fill(this.#title, cutProgram(text)[0] ? Words.program : Words.scenario);
+    fill(this.#text, ...highlight(text.trim()));
+  }
+}
