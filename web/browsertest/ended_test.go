@@ -56,7 +56,7 @@ func (p *tab) checkRunIsKept() {
 	p.Helper()
 	p.until("the room has ended", `document.querySelector('main h2')?.innerText === 'The room has ended'`)
 	p.until("only her own action is listed", `[...document.querySelectorAll('.ql-did li')].map(l => l.innerText.split('\n').at(-1)).join() === 'crash n2'`)
-	p.until("her action is marked in the run", `$('.authors > .mine')?.textContent === 'AN' && lab.shadowRoot.querySelectorAll('.authors > i').length >= 1`)
+	p.until("her action is marked in the run", `$('.action-pins > :has(.mine)')?.title.replace(/[\u2068\u2069]/g, '').includes('You crashed n2')`)
 	end := get[float64](p, `lab.room.view.t`)
 	p.click(`document.querySelector('.ql-did button')`)
 	p.until("clicking the action seeks to it", `lab.room.view.frame.nodes.find(n => n.id === 'n2').flags?.includes('crashed') && still()`)
@@ -81,7 +81,7 @@ func TestStudentsKeepTheLessonAndTheRunOfAnEndedRoom(t *testing.T) {
 	late.until("the page shows that the room has ended, without asking for a name", `document.querySelector('main h2')?.innerText === 'The room has ended' && !document.querySelector('[data-name]')`)
 	late.until("the run is shown", `still() && !lab.inert && lab.room.view.frame.nodes.some(n => n.flags?.includes('crashed'))`)
 	late.until("the page links to the lesson", `document.querySelector('.ql-outside a[href="/lessons/elections"]')`)
-	late.must("no action is marked as the visitor's", `!document.querySelector('.ql-did li') && !$('.authors > .mine')`)
+	late.must("no action is marked as the visitor's", `!document.querySelector('.ql-did li') && !$('.action-pins .mine')`)
 }
 
 func TestABrowserKeepsTheRunsOfTheLastFiveRoomsThatHaveEnded(t *testing.T) {

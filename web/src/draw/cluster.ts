@@ -35,7 +35,7 @@ export class ClusterView {
   private readonly linkLayer = make("g");
   private readonly messageLayer = make("g");
   private readonly nodeLayer = make("g");
-  private readonly nameLayer = make("g");
+  private readonly nameLayer = make("g", "traffic");
   private readonly links = new Keyed(this.linkLayer, () => new LinkMark());
   private readonly messages = new Keyed(this.messageLayer, () => new MessageMark());
   private readonly words = new Keyed(this.nodeLayer, () => new WordsMark());

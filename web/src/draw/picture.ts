@@ -76,10 +76,10 @@ export class Picture {
     return box ? { x: box.x + box.w / 2, y: box.y + box.h / 2, r: Math.min(box.w, box.h) / 2 } : this.#circles?.nodeAt(id);
   }
 
-  /** The top and the height of a card, a group or a node. */
-  boxOf(id: string): { y: number; h: number; kind?: string } | undefined {
+  /** The box of a card, a group or a node. */
+  boxOf(id: string): (Point & { w: number; h: number; kind?: string; large?: boolean }) | undefined {
     const node = this.#circles?.nodeAt(id);
-    return node ? { y: node.y - node.r, h: 2 * node.r } : this.#stage?.boxOf(id);
+    return node ? { x: node.x - node.r, y: node.y - node.r, w: 2 * node.r, h: 2 * node.r } : this.#stage?.boxOf(id);
   }
 
   messageAt(id: string): Point | undefined {

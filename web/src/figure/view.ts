@@ -13,9 +13,6 @@ import type { Card, Ending, PacedStory } from "../story/paced";
 export interface Author {
   readonly name: string;
   readonly tag: string;
-  /** An index into the epoch colors. */
-  readonly tone: number;
-  readonly may?: { readonly teach: boolean };
 }
 
 export interface View {

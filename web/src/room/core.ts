@@ -10,7 +10,6 @@ import * as Say from "../words/room";
 import { Words } from "../words/room";
 import { Agreeing, type Compared } from "./agreeing";
 import { Attempts } from "./attempts";
-import { Authors } from "./authors";
 import { Checking } from "./checking";
 import { Clock } from "./clock";
 import { Connection, type Hears } from "./connection";
@@ -26,6 +25,7 @@ import { open } from "./opening";
 import type { Agreement, Answer, Ask, Challenge, Clock as Time, Deed, Done, Grant, Letter, Line, May, Mine, Part, Pass, Person, Question, Referral, Refusal, Room, Screen, Sent, Trying } from "./model";
 import { Outbox } from "./outbox";
 import { forget, opened, renamed } from "./passes";
+import { PresenceMarks } from "./presence";
 import { ScriptPlayback } from "./script-playback";
 import { sessionsOf } from "./sessions";
 import { challengesOf, clockOf, mayOf, nothing, nowhere, partsOf, peopleOf, questionsOf, referralOf, rights, rootOf, type Outcome, type RoomState } from "./state";
@@ -62,7 +62,7 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
   readonly #hands: SharedHands;
   readonly #attempts: Attempts;
   readonly #finding: RoomSearch;
-  readonly #authors = new Authors();
+  readonly #marks: PresenceMarks;
   readonly #watchers = new Set<() => void>();
   readonly #here = new Map<number, Presence>();
   readonly #voted = new Map<number, readonly number[]>();
@@ -92,6 +92,7 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
   constructor(private pass: Pass | Screen, figure: Figure, seen: boolean) {
     this.code = pass.code;
     this.#display = new Display(this, figure, seen);
+    this.#marks = new PresenceMarks(this, figure, () => this.#log);
     this.#finding = new RoomSearch(this, figure);
     this.#hands = new SharedHands(figure, this, this.#finding);
     this.#attempts = new Attempts(this, figure, (frame) => this.#connection.send(frame), () => this.changed());
@@ -111,6 +112,7 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
   changed(): void {
     this.#telling ||= requestAnimationFrame(() => {
       this.#telling = 0;
+      this.#marks.update();
       for (const heard of this.#watchers) heard();
     });
   }
@@ -423,7 +425,6 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
     const { view, may } = this, { element } = this.#display.figure, rest = this.#apart;
     element.classList.toggle("led", !may.drive && !rest);
     element.classList.toggle("idle", !rest && this.#hands.tools?.size === 0);
-    if (view && !rest) this.#authors.update(view, element, this.mirror?.begins ?? 0);
     // The others see what one looks at.
     if (view && (view.chosen?.kind === "node" ? view.chosen.id : undefined) !== this.#presence.on) this.#tellHere();
     this.changed();

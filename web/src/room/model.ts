@@ -97,10 +97,8 @@ export interface Person {
   /** His number, from 1: 1 is who has opened the room. */
   readonly p: number;
   readonly name: string;
-  /** Two letters that nobody else here has: what stands on the timeline. */
+  /** The initials on their avatar, which are unique in the room. */
   readonly tag: string;
-  /** A colour of the set --ql-e1 … --ql-e6 (style="--who:var(--ql-e3)"), the same on every screen. */
-  readonly tone: number;
   readonly may: May;
   /** Nodes that are his. */
   readonly nodes: readonly string[];

@@ -137,7 +137,7 @@ export function peopleOf(state: RoomState, here: ReadonlyMap<number, Presence>):
   return state.participants.map(({ name, can, lock, away, left }, i): Person => {
     const p = i + 1, is = here.get(p);
     return {
-      p, name, tag: tags[i] ?? "", tone: (i % 6) + 1,
+      p, name, tag: tags[i] ?? "",
       may: mayOf(state.v, can, lock, left),
       nodes: state.owners.filter((o) => o.p === p).map((o) => o.node),
       out: can === 0, away: away ?? false,

@@ -25,7 +25,7 @@ export function streamsByWire(streams: readonly Stream[], wiring: Wiring): Map<W
 }
 
 export class Traffic {
-  readonly root = make("g");
+  readonly root = make("g", "traffic");
   readonly #ways = make("path", "sg-link is-way");
   readonly #dots = make("path", "sg-stream");
   readonly #failedDots = make("path", "sg-stream is-failing");
