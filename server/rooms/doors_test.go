@@ -4,10 +4,12 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 
+	"quorumlab/protocols/roomlog"
 	"quorumlab/server/wire"
 )
 
@@ -72,6 +74,36 @@ func TestOfTwoWhoWantOneNameAtOnceOneGetsIt(t *testing.T) {
 	}
 }
 
+func TestGuestsWhoJoinAtOnceGetDifferentNames(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	pass := s.opened()
+	join := func(name string) {
+		if _, no, status := s.post("/rooms/join", wire.Joining{Code: pass.Code, Name: name, Guest: true}); status != 200 {
+			t.Errorf("%q: %d %+v", name, status, no)
+		}
+	}
+	for _, name := range []string{"", "Guest 4", "ana"} { // Ana is the host, and "Guest 4" would be next
+		join(name)
+	}
+	var guests sync.WaitGroup
+	for range 4 {
+		guests.Go(func() { join("") })
+	}
+	guests.Wait()
+	log, _, _ := post[wire.Log](s, "/rooms/log", pass)
+	var names []string
+	for _, text := range log.E[1:] {
+		if e, _ := roomlog.ParseEntry(text); e.Is == "join" {
+			names = append(names, e.Name)
+		}
+	}
+	slices.Sort(names)
+	if got, want := strings.Join(names, ", "), "Ana, Guest 2, Guest 4, Guest 5, Guest 6, Guest 7, Guest 8, Guest 9"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func TestTheTeacherLocksTheDoorAndOpensItWithANewCode(t *testing.T) {
 	t.Parallel()
 	s := open(t, nil)
@@ -111,14 +143,14 @@ func TestOpeningIsLimitedAndMayNeedAKey(t *testing.T) {
 	if _, no, status := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample}); status != 403 || no.Code != "key" {
 		t.Errorf("without the key: %d %+v", status, no)
 	}
-	for range 10 {
+	for range 60 {
 		if _, no, status := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Key: "sesame"}); status != 200 {
 			t.Fatalf("with the key: %d %+v", status, no)
 		}
 	}
 	_, no, status := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Key: "sesame"})
-	if status != 429 || !strings.Contains(no.Say, "new rooms from your IP address: the limit is 5 per hour") {
-		t.Errorf("the 11th: %d %+v", status, no)
+	if status != 429 || !strings.Contains(no.Say, "new rooms from your IP address: the limit is 30 per hour") {
+		t.Errorf("the 61st: %d %+v", status, no)
 	}
 }
 

@@ -13,7 +13,8 @@ import (
 	"quorumlab/server/wire"
 )
 
-// limits are how much one address may ask for. A school is one address: a class has to get in at once.
+// limits are how much one address may ask for. A school is one address: a class has to get in at once,
+// and each of its students may press Invite.
 type limits struct {
 	openings, joins, keys, sockets *meter
 	guesses                        *guessLimiter
@@ -21,7 +22,7 @@ type limits struct {
 
 func newLimits() limits {
 	return limits{
-		openings: newMeter(rate.Every(12*time.Minute), 10),
+		openings: newMeter(rate.Every(2*time.Minute), 60),
 		joins:    newMeter(10, 200),
 		keys:     newMeter(rate.Every(3*time.Second), 20),
 		sockets:  newMeter(50, 1000),
@@ -30,7 +31,7 @@ func newLimits() limits {
 }
 
 var (
-	errOpenings = refused(http.StatusTooManyRequests, "rate", "Too many new rooms from your IP address: the limit is 5 per hour. Use an existing room, or try again later.")
+	errOpenings = refused(http.StatusTooManyRequests, "rate", "Too many new rooms from your IP address: the limit is 30 per hour. Use an existing room, or try again later.")
 	errJoins    = refused(http.StatusTooManyRequests, "rate", "Too many joins from your IP address: the limit is 10 per second. Try again in a moment.")
 	errWrong    = refused(http.StatusTooManyRequests, "rate", "Too many wrong codes from your IP address: the limit is 20 per minute. Check the code and try again in a minute.")
 	errKeys     = refused(http.StatusTooManyRequests, "rate", "Too many wrong keys from your IP address: the limit is 20 per minute. Check the key and try again in a minute.")

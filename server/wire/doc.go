@@ -20,6 +20,12 @@
 // Nobody is called as somebody else is, nor by a name that looks like theirs. Who was there and comes without their Pass is told what
 // to do: who teaches can give them a code for move.
 //
+// A join with "guest":true needs no name. If its name is empty or taken, the server picks the next of "Guest 2", "Guest 3" and so on.
+//
+// An opening may have "page", the path of the page that shows its scenario: /play/…, /labs/… or /design, without a query. Any other
+// value is refused. Browsers show the room at PAGE?room=CODE, and follow it when it goes on with another page's scenario. Until the room
+// ends, the answers of /rooms/code and /rooms/kept have its current "page".
+//
 // Where a code leads can be asked before; it counts as a try to join:
 //
 //	POST /rooms/code   {"code":"khd 472m"}     {} into a room; {"code":"no room","say":"…"} nowhere;
@@ -144,7 +150,7 @@
 //	hashes                   one in 2 s, 5 at once
 //	answers, attempts, move  2 a second, 30 at once; a question takes 20 answers of each
 //	from one address         10 who join a second, 200 at once; 20 wrong codes a minute; 50 connections a second, 1000 at once;
-//	                         5 rooms opened an hour, 10 at once. One wrong code counts once, however often it is tried, and a
+//	                         30 rooms opened an hour, 60 at once. One wrong code counts once, however often it is tried, and a
 //	                         pass that is right is let in always
 //
 // # Closing
