@@ -109,6 +109,7 @@ export class QuorumLab extends HTMLElement {
       tools: lesson || this.hasAttribute("tools") ? new Set(this.#listAttribute("tools")) : undefined,
       first: () => this.#prerendered !== null,
       drawn: () => figure === this.#figure && this.#replace(figure),
+      invite: (): Promise<void> => import("../room/invite").then((m) => m.invite(figure)),
       stopped: () => this.#emit("ql-stopped"),
       failed: (is) => this.toggleAttribute("data-failed", is),
       alive: () => void this.#onAlive(lesson),

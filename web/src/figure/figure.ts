@@ -744,7 +744,7 @@ export class Figure implements Host, ExecutorHost {
 
   /** Invites people to the run, in a room that opens at the current moment. */
   async openRoom(): Promise<void> {
-    if (this.#player) await import("../room/invite").then((m) => m.invite(this), () => this.notice.show(Words.partMissing, true, reloadPage));
+    if (this.#player) await this.options.invite?.().catch(() => this.notice.show(Words.partMissing, true, reloadPage));
   }
 
   async link(): Promise<void> {

@@ -57,4 +57,6 @@ export interface FigureOptions {
   alive(): void;
   /** Called when the playhead has moved or more of the run is known. */
   moved(view: View): void;
+  /** Opens a room on the run. It rejects if the code for that can't be loaded. */
+  invite?(): Promise<void>;
 }

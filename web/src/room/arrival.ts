@@ -1,9 +1,9 @@
 // Joins the room that a page's URL names, without asking anything. If that fails, the page says why and starts its own run.
 
 import { h } from "../dom/dom";
-import type { QuorumLab } from "../element/quorum-lab";
 import { Words } from "../words/invite";
 import { attach } from "./attach";
+import type { Lab } from "./door";
 import { InviteDialog } from "./invite-dialog";
 import type { Pass, Refusal } from "./model";
 import { nickname } from "./nickname";
@@ -27,19 +27,19 @@ async function passFor(code: string): Promise<{ pass: Pass; page?: string | unde
 
 /** lab: the page's <quorum-lab controls="full" room>. */
 export async function arrive(code: string, element: HTMLElement): Promise<void> {
-  const lab = element as QuorumLab, actions = pageActions();
+  const lab = element as Lab, actions = pageActions();
   const found = await passFor(code).catch((why: Refusal) => goOnAlone(code, lab, why));
   if (!found || !actions || goToPage(found.page, code)) return;
   const room = attach(found.pass, lab, actions);
   if (inviting.take() === code && lab.figure) new InviteDialog(lab.figure).showRoom(room);
 }
 
-function goOnAlone(code: string, lab: QuorumLab, { code: reason, say }: Refusal): undefined {
+function goOnAlone(code: string, lab: Lab, { code: reason, say }: Refusal): undefined {
   const invitation = location.href, retry = reason === "down" || reason === "rate";
   const actions = retry ? [action(Words.tryAgain, () => location.replace(invitation))]
     : reason === "ended" ? [h("a", { class: "ql-b", href: `/room/${encodeURIComponent(code)}` }, Words.seeEnded)] : [];
   history.replaceState(history.state, "", location.pathname);
-  showBanner(`${reason === "no room" ? Words.noRoom : say} ${Words.onYourOwn}`, ...actions);
+  showBanner(`${reason === "no room" ? Words.noRoom : say} ${Words.onYourOwn}`, actions);
   lab.removeAttribute("room");
   lab.renew();
   return undefined;

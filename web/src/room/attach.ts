@@ -1,12 +1,11 @@
 // Puts a room on the page that is already open. The page's figure shows the shared run, and its title row gains avatars and the state
 // of the connection. Import it lazily.
 
-import { h } from "../dom/dom";
-import type { QuorumLab } from "../element/quorum-lab";
+import { h, setAttr } from "../dom/dom";
 import { avatarStyles } from "./avatar";
 import { Avatars } from "./avatars";
 import type { Core } from "./core";
-import { enter } from "./door";
+import { enter, type Lab } from "./door";
 import { saveSession } from "./leaving";
 import type { Pass, Room } from "./model";
 import { addressOf, followPage } from "./page-path";
@@ -18,7 +17,7 @@ import { hideBanner, rowStyles } from "./title-row";
 export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core {
   lab.setAttribute("room", "");
   hideBanner();
-  const room = enter(pass, lab), avatars = new Avatars(room, () => void leave(room, lab as QuorumLab));
+  const room = enter(pass, lab), avatars = new Avatars(room, () => void leave(room, lab as Lab));
   const status = new Status(room, () => ""), outside = new Outside(room, () => saveSession(room));
   const presence = h("div", { class: "ql-presence" }, status.element, avatars.element);
   actions.insertBefore(presence, actions.querySelector(":scope > [data-opens=room]"));
@@ -28,6 +27,8 @@ export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core
   let address = "", hosts: string | undefined;
   const update = (): void => {
     status.update();
+    // Where the row shows only the icon.
+    setAttr(status.element, "title", status.element.textContent ?? "");
     outside.update();
     avatars.update();
     // The code can change, and a reload must rejoin.
@@ -43,7 +44,7 @@ export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core
 }
 
 /** Reloads the page with a copy of the run. The browser keeps the pass, so the link leads back in under the same name. */
-async function leave(room: Room, lab: QuorumLab): Promise<void> {
+async function leave(room: Room, lab: Lab): Promise<void> {
   // A link would reveal an incident that the teacher has hidden.
   const run = room.part?.hidden ? "" : await lab.runFragment()?.catch(() => "");
   hosting.set(undefined);

@@ -1,10 +1,10 @@
 // When a host follows a link out of their room's page, offers to bring everyone to the new one, under the same code.
 
 import { h } from "../dom/dom";
-import type { QuorumLab } from "../element/quorum-lab";
 import * as Say from "../words/invite";
 import { Words } from "../words/invite";
 import { codeInGroups } from "./code";
+import type { Lab } from "./door";
 import { pageFor, share } from "./invite";
 import type { Refusal } from "./model";
 import { describe } from "./own";
@@ -14,13 +14,13 @@ import { hosting } from "./tab-marks";
 import { action, showBanner } from "./title-row";
 
 export async function offerToBring(code: string, element: HTMLElement): Promise<void> {
-  const lab = element as QuorumLab, pass = kept(code), room = pass && (await describe(pass));
+  const lab = element as Lab, pass = kept(code), room = pass && (await describe(pass));
   if (!pass || !room || lab.room) return;
   if (!room.teaches || !isPage(room.page)) return hosting.set(undefined);
   if (!lab.figure?.player) await new Promise((alive) => lab.addEventListener("ql-alive", alive, { once: true }));
   const { figure } = lab, page = figure && pageFor(figure);
   if (!figure || !page) return;
   const back = h("a", { class: "ql-b", href: addressOf(room.page, pass.code) }, Words.backToRoom);
-  const bring = action(Words.bring, () => void share(figure, page, pass).catch((e: unknown) => showBanner((e as Refusal).say ?? (e as Error).message, bring, back)), true);
-  showBanner(Say.waiting(codeInGroups(pass.code), room.here ?? 0), bring, back);
+  const bring = action(Words.bring, () => void share(figure, page, pass).catch((e: unknown) => showBanner((e as Refusal).say ?? (e as Error).message, [bring, back])), true);
+  showBanner(Say.waiting(codeInGroups(pass.code), room.here ?? 0), [bring, back], () => hosting.set(undefined));
 }

@@ -1,6 +1,6 @@
 // The Invite dialog: a room's link, QR code and join code, and the ways to share a run that need no room.
 
-import { fill, h } from "../dom/dom";
+import { fill, h, setText } from "../dom/dom";
 import { icon, type IconName } from "../draw/index";
 import type { Shared } from "../share/menu";
 import { copy } from "../share/moment-link";
@@ -15,11 +15,16 @@ import { addressOf } from "./page-path";
 import { showDialog } from "./title-row";
 
 export class InviteDialog {
-  readonly #body = h("div", { class: "ql-invite" }, h("p", { class: "dim", role: "status" }, Words.opening));
+  readonly #body = h("div", { class: "ql-invite" });
   readonly #dialog: HTMLDialogElement;
 
   constructor(private readonly figure: Shared) {
     this.#dialog = showDialog(Words.invite, this.#body, this.#otherWays());
+    this.wait();
+  }
+
+  wait(): void {
+    fill(this.#body, h("p", { class: "dim", role: "status" }, Words.opening));
   }
 
   close(): void {
@@ -65,8 +70,8 @@ export class InviteDialog {
     let shown = "", known: number | undefined;
     const update = (): void => {
       const { code, open, usual, people, line } = room, now = line.is === "ended" ? Words.ended : open ? code : Words.locked;
-      about.textContent = now !== code ? now : usual?.act === false ? Words.aboutWatching : Words.about;
-      if (known && people.length > known) news.textContent = Say.joined(people.at(-1)?.name ?? "");
+      setText(about, now !== code ? now : usual?.act === false ? Words.aboutWatching : Words.about);
+      if (known && people.length > known) setText(news, Say.joined(people.at(-1)?.name ?? ""));
       known = people.length;
       if (now === shown) return;
       shown = now;

@@ -1,10 +1,11 @@
 // The Invite button. It opens a room on the figure's run, in which guests act and drive as equals, and shows how to join it.
 
-import type { QuorumLab } from "../element/quorum-lab";
+import { abroad } from "../dom/site";
 import type { Figure } from "../figure/figure";
 import { Words } from "../words/invite";
 import * as Say from "../words/room";
 import { attach } from "./attach";
+import type { Lab } from "./door";
 import { InviteDialog } from "./invite-dialog";
 import type { Pass, Refusal, Room } from "./model";
 import { nickname, openKey } from "./nickname";
@@ -18,10 +19,12 @@ import { rights } from "./state";
 import { inviting } from "./tab-marks";
 import { action, pageActions } from "./title-row";
 
-const labOf = (figure: Figure): QuorumLab => (figure.element.getRootNode() as ShadowRoot).host as QuorumLab;
+const labOf = (figure: Figure): Lab => (figure.element.getRootNode() as ShadowRoot).host as Lab;
 
 /** The page that shows a figure's run in a room: this one for the full player, else the figure's page in the playground. */
 export function pageFor({ options: { whole, more } }: Figure): string | undefined {
+  // The site's pages can't be shown in a frame.
+  if (abroad || self !== top) return undefined;
   const page = whole ? location.pathname : more && new URL(more, location.href).pathname;
   return isPage(page) && page.startsWith("/play/") ? page : undefined;
 }
@@ -44,9 +47,12 @@ export async function invite(figure: Figure): Promise<void> {
   const dialog = new InviteDialog(figure);
   if (document.documentElement.hasAttribute("data-static")) return dialog.say(Say.Words.needsServer);
   const start = async (within?: Pass): Promise<void> => {
+    dialog.wait();
     try {
       const shared = await share(figure, page, within);
       if (shared) dialog.showRoom(shared);
+      // Back may restore this page as it is.
+      else addEventListener("pagehide", () => dialog.close(), { once: true });
     } catch (e) {
       const { code, say = (e as Error).message } = e as Partial<Refusal>;
       if (code === "key") dialog.askKey(say, () => void start());

@@ -31,12 +31,16 @@ export function showDialog(title: string, ...content: Element[]): HTMLDialogElem
 }
 
 /** Shows a message above the page's content, in place of any earlier one. */
-export function showBanner(text: string, ...actions: Element[]): void {
+export function showBanner(text: string, actions: readonly Element[], dismissed?: () => void): void {
   hideBanner();
   const banner = h("section", { class: "ql-room-banner", role: "status" });
   document.querySelector("main")?.before(banner);
   rowStyles.on(banner);
-  fill(banner, h("p", {}, text), ...actions, h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.dismiss, click: hideBanner }, icon("close")));
+  const dismiss = (): void => {
+    hideBanner();
+    dismissed?.();
+  };
+  fill(banner, h("p", {}, text), ...actions, h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.dismiss, click: dismiss }, icon("close")));
 }
 
 export function hideBanner(): void {
