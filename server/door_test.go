@@ -92,7 +92,7 @@ func TestWhereOnlyPhonesOfTheSameNetworkFindARoomItSaysSo(t *testing.T) {
 func TestThePageForTeachersHasThePlanWithItsLessons(t *testing.T) {
 	has(t, rich(t), "/teach",
 		"Teach a class", "Before class", "quorumlab serve", "https://quorumlab.example",
-		"A 90-minute class", "0–8 min", `href="/play/lesson/what-breaks/how-many?at=418.413ms"`, "<li>Room</li>",
+		"A 90-minute class", "0–8 min", `href="/play/lesson/what-breaks/how-many?at=418.413ms&amp;plan=class"`, "<li>Invite</li>",
 		"20–45 min", `href="/lessons/elections">Elections</a>`, "Close and play",
 		"Connection and server problems", "Guarantees", "The server stores nicknames and room activity.")
 }

@@ -37,6 +37,16 @@ func TestAProtocolsPageIsItsSandbox(t *testing.T) {
 	has(t, s, "/play/raft/leader-crash", `<p id="question">Leader crash</p>`, `data-opens="expert" aria-pressed="true"`)
 }
 
+func TestAPageThatNamesARoomWaitsForTheRoomsRun(t *testing.T) {
+	s := withSandbox(t)
+	for _, path := range []string{"/play/raft", "/play/raft/leader-crash"} {
+		waits := regexp.MustCompile(`<quorum-lab [^>]* room[ >]`)
+		if waits.MatchString(s.ask(t, "GET", path).body) || !waits.MatchString(s.ask(t, "GET", path+"?room=KHD472M").body) {
+			t.Errorf("%s should have the attribute room only with ?room=", path)
+		}
+	}
+}
+
 func TestEveryPageOfASystemHasItsThreeTabs(t *testing.T) {
 	s := withSandbox(t)
 	tab := regexp.MustCompile(`<a href="([^"]+)"( aria-current="\w+")?[^>]*>(Sandbox|Scenarios|Reference)</a>`)

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strconv"
@@ -195,7 +196,7 @@ func stepsToReach(w *pages.TeachWords, before []pages.Stage, next pages.Stage) [
 		if next.Opens == "" {
 			return nil
 		}
-		return []string{w.PressRoom}
+		return []string{cmp.Or(w.PressInvite, w.PressRoom)}
 	case slices.ContainsFunc(before[len(before)-1].Presses, func(press string) bool { return slices.Contains(w.PressLesson, press) }):
 		return []string{w.PressRoom, w.PressNext}
 	}

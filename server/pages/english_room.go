@@ -76,7 +76,7 @@ func englishTeach() TeachWords {
 			{
 				From: 0, To: 8, Heading: "Join and crash a node", Opens: "lesson/what-breaks/how-many", At: "418.413ms",
 				Class:   "joins with the code and sees your cluster. When a student crashes a node, it goes down on every screen. How many nodes can crash before c1 stops getting responses?",
-				Presses: []string{"Room", "Everyone", "Play"},
+				Presses: []string{"Invite", "Everyone", "Play"},
 			},
 			{
 				From: 8, To: 20, Heading: "Slow or dead?", Lesson: "what-breaks", Part: "fig-curtain",
@@ -142,6 +142,7 @@ func englishTeach() TeachWords {
 		SeesThenVotes: "looks at the figure, which you project from the lesson’s page, then votes in the room. After you reveal the answer, go back to the lesson and run it.",
 		PressReveal:   []string{"Start poll", "Reveal the answer"},
 		PressLesson:   []string{"Open lesson"},
+		PressInvite:   "Invite",
 		PressRoom:     "Room",
 		PressNext:     "Next",
 		PressVote:     []string{"Start poll", "Close and play"},

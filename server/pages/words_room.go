@@ -42,7 +42,7 @@ type TeachWords struct {
 	Sees                                      string // what it does where the lesson shows the answer
 	VotesThenSees, SeesThenVotes              string // the same in a room: with the run up to the question, and without
 	PressReveal, PressLesson                  []string
-	PressRoom, PressNext                      string
+	PressInvite, PressRoom, PressNext         string
 	PressVote, PressLook, PressSaw, PressTry  []string
 	Incident                                  string // {number}
 	OnCall                                    string // what the class does

@@ -22,13 +22,13 @@ func TestAClassGoesOnFromRaftToTwoPhaseCommitWithItsPhonesAndItsScreen(t *testin
 	all := []*tab{teacher, ana, ben, screen}
 	was := same(t, all...)
 
-	// He opens a run of the next part, and presses Room.
+	// The teacher opens a run of the next part, and presses Invite.
 	teacher.do(chromedp.Navigate(site + "/play/twophase/first-vote"))
 	teacher.until("the run is there", `fig()?.matches('.alive') && still()`)
 	teacher.until("the class's code is in sight", `document.querySelector('.ql-top > a[href="/room/`+p.Code+`"]')`)
 	teacher.click(`document.querySelector('[data-opens=room]')`)
-	teacher.until("he is asked for his class", `[...fig().querySelectorAll('.notice button')].some(b => b.textContent.includes('2 participants'))`)
-	teacher.click(`fig().querySelector('.notice button.main')`)
+	teacher.until("he is asked for his class", `[...document.querySelectorAll('.ql-invite button')].some(b => b.textContent.includes('2 participants'))`)
+	teacher.click(`document.querySelector('.ql-invite .main')`)
 	teacher.inRoom()
 	for _, p := range all {
 		p.until("two-phase commit is there", `lab.room.view?.session.decl.name === 'twophase' && lab.room.line.is === 'well'`)
@@ -181,9 +181,9 @@ func TestWhereOpeningTakesAKeyItIsAskedForOnce(t *testing.T) {
 	p.run(`const ask = fetch; window.fetch = (at, o) => at === '/rooms' && JSON.parse(o.body).key !== 'sesame'
 		? Promise.resolve(Response.json({error: {code: 'key', say: 'You need the key.'}}, {status: 403})) : ask(at, o)`)
 	p.click(`document.querySelector('[data-opens=room]')`)
-	p.until("the key is asked for", `fig().querySelector('.notice input')`)
-	p.run(`fig().querySelector('.notice input').value = 'sesame'`)
-	p.click(`fig().querySelector('.notice .main')`)
+	p.until("the key is asked for", `document.querySelector('.ql-invite input')`)
+	p.run(`document.querySelector('.ql-invite input').value = 'sesame'`)
+	p.click(`document.querySelector('.ql-invite .main')`)
 	p.inRoom()
 	p.must("it is remembered", `localStorage.getItem('ql-open-key') === 'sesame'`)
 }
@@ -204,6 +204,6 @@ func taught() []state {
 	}
 	return []state{
 		{name: "a teacher with a room", path: "/teach", sizes: both, reach: has("/teach", `document.querySelector('.ql-rooms li')`)},
-		{name: "a class that can come along", path: "/play/mutex/contention", sizes: both, reach: has("", `$('.notice .main')`)},
+		{name: "a class that can come along", path: "/play/mutex/contention", sizes: both, reach: has("", `document.querySelector('.ql-invite .main')`)},
 	}
 }

@@ -101,12 +101,13 @@ func TestAFigureOfALessonOpensARoomThatPhonesJoin(t *testing.T) {
 	teacher := figure(t, "/lessons/elections", desktop)
 	teacher.moved("a step is taken", func() { teacher.click(`button('Step')`) })
 	was := get[seen](teacher, `({k: shown(), hash: fig().dataset.hash})`)
-	teacher.click(`button('Open a room from here')`)
+	teacher.click(`button('Invite')`)
 	teacher.inRoom()
+	teacher.until("the figure's page opens with the invitation", `location.pathname.startsWith('/play/lesson/elections/') && `+inviteLink)
 	code := get[string](teacher, `lab.room.code`)
-	ana, ben := joinRoom(t, code, "Ana", phone), atDoor(t, code, phone)
-	ben.enters("Ben")
+	ana, ben := open(t, "/room/"+code, phone), atDoor(t, code, phone)
 	for _, p := range []*tab{teacher, ana, ben} {
+		p.inRoom()
 		p.until("it stands at the moment of the lesson", fmt.Sprintf(`shown() === %d && still() && fig().dataset.hash === %s`, was.K, text(was.Hash)))
 	}
 	teacher.asks(`play()`)

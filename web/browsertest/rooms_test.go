@@ -298,16 +298,15 @@ func TestARoomWorksWhereBrowsersSeeNoSecureContext(t *testing.T) {
 	teacher.must("this is no secure context", `!isSecureContext && !crypto.randomUUID && !crypto.subtle && !navigator.clipboard`)
 	teacher.click(`document.querySelector('[data-opens=room]')`)
 	teacher.inRoom()
-	link := get[string](teacher, `document.querySelector('#room-link').textContent`)
-	teacher.click(`document.querySelector('.ql-invites + details summary')`)
-	teacher.click(`document.querySelector('[data-copy=room-link]')`)
-	teacher.until("its link is copied", `document.querySelector('[data-copy=room-link]').textContent === 'Copied'`)
-	teacher.asks(`grant('*', {act: true})`)
-	if !strings.HasPrefix(link, at+"/room/") {
+	teacher.until("the dialog has the link", inviteLink)
+	link := get[string](teacher, inviteLink+`.value`)
+	teacher.click(`document.querySelector('.ql-invite .main')`)
+	teacher.until("its link is copied", `document.querySelector('.ql-invite .main').textContent === 'Copied'`)
+	if !strings.HasPrefix(link, at+"/play/raft/leader-crash?room=") {
 		t.Fatalf("the room's link is %q, and the page's address begins with %s", link, at)
 	}
 	ana := openIn(t, browser, link, there)
-	ana.enters("Ana")
+	ana.inRoom()
 	ana.asks(`act('crash n1')`)
 	ana.until("what was done is seen", `lab.room.view.frame.nodes.some(n => n.flags?.includes('crashed'))`)
 }

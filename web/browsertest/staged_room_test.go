@@ -21,9 +21,7 @@ const (
 func TestAKafkaSandboxOpensInARoomWithItsStageAndChapters(t *testing.T) {
 	t.Parallel()
 	teacher := figure(t, "/play/kafka", sight{width: 1440, height: 900, theme: "light", calm: true})
-	teacher.click(`document.querySelector('[data-opens=expert]')`)
-	teacher.click(`document.querySelector('[data-opens=room]')`)
-	teacher.inRoom()
+	teacher.opensClass()
 	code := get[string](teacher, `lab.room.code`)
 	ana, screen := joinRoom(t, code, "Ana", phone), open(t, "/room/"+code+"/screen", projectors[0])
 	screen.until("the stage fits beside the invitation", `lab?.room?.line.is === 'well' && lab.dataset.beside === 'joins' && `+cardsFit)
@@ -63,9 +61,7 @@ func TestAKafkaSandboxOpensInARoomWithItsStageAndChapters(t *testing.T) {
 func TestAPausedRoomShowsASandboxsEndCardUnlessAPollIsOpen(t *testing.T) {
 	t.Parallel()
 	teacher := figure(t, "/play/saga", sight{width: 1366, height: 768, theme: "light", calm: true})
-	teacher.click(`document.querySelector('[data-opens=expert]')`)
-	teacher.click(`document.querySelector('[data-opens=room]')`)
-	teacher.inRoom()
+	teacher.opensClass()
 	ana := joinRoom(t, get[string](teacher, `lab.room.code`), "Ana", phone)
 	const card = `$('.end-card.full')`
 	crashed := get[int](teacher, `Math.floor(lab.room.view.t)`)
@@ -104,9 +100,7 @@ func TestARoomTellsOnlyTheChaptersThatItHasReached(t *testing.T) {
 func TestAStudentSeesBothRolesOfAPaxosServer(t *testing.T) {
 	t.Parallel()
 	teacher := figure(t, "/play/paxos", sight{width: 1440, height: 900, theme: "light", calm: true})
-	teacher.click(`document.querySelector('[data-opens=expert]')`)
-	teacher.click(`document.querySelector('[data-opens=room]')`)
-	teacher.inRoom()
+	teacher.opensClass()
 	ana := joinRoom(t, get[string](teacher, `lab.room.code`), "Ana", phone)
 	teacher.asks(`own('n1', 2)`)
 	ana.click(`document.querySelector('.ql-bar4 [role=tab]')`)

@@ -114,7 +114,7 @@ func (c *scriptedClass) press(part planPart, name string) {
 	}
 	p.click(`pressed(` + text(name) + `)`)
 	switch {
-	case name == "Room" && strings.HasPrefix(where, "/play/"):
+	case name == "Invite":
 		p.inRoom()
 		c.joinClass()
 	case name == "Room":

@@ -37,7 +37,7 @@ func rooms() []state {
 		{name: "teach", path: "/teach", whole: true},
 		{name: "teach-rooms", path: "/teach", first: teaches, steps: []string{`await until(() => document.querySelector('.ql-rooms li'))`}},
 		{name: "teach-rooms-end", path: "/teach", first: teaches, steps: []string{`await until(() => document.querySelector('.ql-rooms li')); document.querySelector('.ql-rooms .danger').click(); await rest(300)`}},
-		{name: "room-onward", path: "/play/twophase/first-vote", first: teaches, steps: []string{alive, `document.querySelector('[data-opens=room]').click(); await until(() => $('.notice .main'))`}},
+		{name: "room-onward", path: "/play/twophase/first-vote", first: teaches, steps: []string{alive, `document.querySelector('[data-opens=room]').click(); await until(() => document.querySelector('.ql-invite .main'))`}},
 		{name: "teach-paper", path: "/teach", whole: true, way: paper},
 		{name: "room-door", path: "/room"},
 		{name: "room-door-wrong", path: "/room?code=hello"},

@@ -20,7 +20,7 @@ func TestThePlayerSaysThatRoomsNeedTheServerAndEmbedsFromItsOwnOrigin(t *testing
 	p := open(t, site+"/play/paxos")
 	p.until("the sandbox runs", `alive()`)
 	p.run(`document.querySelector('[data-opens=room]').click()`)
-	p.until("a notice explains it", `$('.notice').innerText.includes('Rooms need the Quorumlab server')`)
+	p.until("the dialog explains it", `document.querySelector('.ql-invite')?.innerText.includes('Rooms need the Quorumlab server')`)
 	p.must("no request was made for a room", `!performance.getEntriesByType('resource').some(r => /\/(rooms|ws|builds)\b/.test(new URL(r.name).pathname.replace(/\/assets\/.*/, '')))`)
 	p.must("the embed code has the site's origin", `(e => [e.textContent, e.dataset.run].every(code => code.includes(`+quote(site+"/element.js")+`)))(document.getElementById('tag-lines'))`)
 }

@@ -1,0 +1,59 @@
+package rooms
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"quorumlab/server/wire"
+)
+
+func TestOnlyAPageOfThisSiteCanShowARoom(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	host := s.opened()
+	for page, valid := range map[string]bool{
+		"/play/raft": true, "/play/lesson/elections/first-vote": true, "/play/mine/%C3%A9t%C3%A9": true, "/design": true, "/labs/new": true,
+		"https://example.test/play/raft": false, "//example.test/play/raft": false, `/play/\example.test`: false, "play/raft": false,
+		"/play": false, "/play//raft": false, "/play/../room": false, "/play/%2E%2E/room": false, "/play/raft?at=1s": false,
+		"/play/raft#1.x": false, "/play/raft\n": false, "/about": false, "/play/" + strings.Repeat("a", maxPageLength): false,
+	} {
+		for _, in := range []*wire.Pass{nil, &host} {
+			_, no, status := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Page: page, In: in})
+			if (status == 200) != valid || !valid && no.Say != errPage.Error() {
+				t.Errorf("%.40q: %d %+v", page, status, no)
+			}
+		}
+	}
+}
+
+func TestTheBrowserChecksAPageWithTheSamePattern(t *testing.T) {
+	source, err := os.ReadFile("../../web/src/room/page-path.ts")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := "/" + strings.ReplaceAll(pagePath.String(), "/", `\/`) + "/;"; !strings.Contains(string(source), want) {
+		t.Errorf("page-path.ts lacks %s", want)
+	}
+}
+
+func TestACodeLeadsToThePageThatShowsTheRoomNow(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	host, _, _ := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Page: "/play/mutex"})
+	leadsTo := func(page string) {
+		t.Helper()
+		s.until("the code and the pass lead to "+jsonOf(page), func() bool {
+			to, _, _ := post[wire.Leads](s, "/rooms/code", wire.Joining{Code: host.Code})
+			own, _, _ := post[wire.Rooms](s, "/rooms/kept", wire.Asking{Passes: []wire.Pass{host}})
+			return to.Page == page && own.Rooms[0].Page == page
+		})
+	}
+	leadsTo("/play/mutex")
+	for _, page := range []string{"", "/play/mutex/contention"} {
+		s.post("/rooms", wire.Opening{Scenario: sample, Page: page, In: &host})
+		leadsTo(page)
+	}
+	s.post("/rooms/end", host)
+	leadsTo("")
+}
