@@ -18,29 +18,30 @@ type Act struct {
 	N   int           // its entry
 	By  int           // its author; 0: the opening, or the room itself
 	For engine.NodeID // the node that its author owns, if he did it as the owner: its message has to be for that node
+
+	// From PlayingVersion on, Action is usually nil and one of these says what is done. The run reads it.
+	Line     string // an action
+	Incident string // the name of one of the sandbox's incidents
+	Script   string // SkipGoal or StopScript
 }
 
 // act does an action where the clock stands, or where its author saw it stand if the room stops there.
 func (r *Room) act(e *Entry) Void {
-	if e.B != r.clock().branch {
-		return void(Stale, "The room has switched to another branch.")
+	if v := r.current(e); v.Reason != "" {
+		return v
 	}
-	a, err := r.action(e.Do)
+	a, class, err := r.read(e)
 	if err != nil {
 		return malformed(err)
 	}
-	node, err := concerned(a, r.System().ResolveText(e.Node))
-	if err != nil {
-		return malformed(err)
-	}
-	freezes := r.freezes()
-	if e.Hold && !freezes && r.until.N == 0 && r.rights(e.By)&CanDrive == 0 {
+	freezes, drives := r.freezes(), r.rights(e.By)&CanDrive != 0
+	if e.Hold && !freezes && r.until.N == 0 && !drives {
 		return lacking(CanDrive)
 	}
-	owns := node != 0 && e.By != 0 && r.Owner(node) == e.By && r.plays(r.participant(e.By))
+	owns := a.For != 0 && e.By != 0 && r.Owner(a.For) == e.By && r.plays(r.participant(e.By))
 	if !owns {
-		node = 0
-		if v := r.charge(e.By, a); v.Reason != "" {
+		a.For = 0
+		if v := r.charge(e.By, class); v.Reason != "" {
 			return v
 		}
 	}
@@ -51,21 +52,51 @@ func (r *Room) act(e *Entry) Void {
 		r.await(r.now())
 	case hold:
 		r.halt(r.seen(e.At))
+	case drives && r.Auto() && r.Running() && r.until.N == 0: // the pace may have skipped a wait since
+		r.resume(r.seen(e.At))
 	}
-	r.do(a, e.By, node)
-	return Void{}
+	var v Void
+	if a.At, v = r.place(e, r.now()); v.Reason == "" {
+		a.N, a.By = r.n, e.By
+		r.add(a)
+	}
+	return v
+}
+
+// read returns an entry's action and its class. For is the node whose owner may do it.
+func (r *Room) read(e *Entry) (a Act, class string, err error) {
+	if r.playing() {
+		a, class, owners := skim(e.Do)
+		if owners && e.Node != "" {
+			a.For, err = engine.ParseID(e.Node)
+		}
+		return a, class, err
+	}
+	if a.Action, err = action(r.Scenario(r.Branch()), e.Do); err != nil {
+		return a, "", err
+	}
+	a.For, err = concerned(a.Action, r.System().ResolveText(e.Node))
+	return a, Class(a.Action), err
 }
 
 // freezes tells whether every act stops the room now.
 func (r *Room) freezes() bool {
 	num, den := r.Speed()
-	return r.Running() && num > FreezeSpeed*den && slices.Contains(r.rules, Freeze)
+	return r.Running() && !r.Auto() && num > FreezeSpeed*den && slices.Contains(r.rules, Freeze)
 }
 
-// do puts an action into the branch shown, where the clock stands.
+// do puts an action into the branch shown, where the clock stands, or after the last act if that is later.
 func (r *Room) do(a sim.Action, by int, node engine.NodeID) {
-	r.shown().add(Act{sim.Placed{At: r.now(), Action: a}, r.n, by, node})
-	r.bytes += actBytes + listBytes(a)
+	r.add(Act{Placed: sim.Placed{At: later(r.now(), r.shown().floor()), Action: a}, N: r.n, By: by, For: node})
+}
+
+// add appends an act to the branch shown.
+func (r *Room) add(a Act) {
+	r.shown().add(a)
+	r.bytes += actBytes + listBytes(a.Action)
+	if r.pace != nil {
+		r.repace(nil)
+	}
 	if u := &r.until; u.N > 0 && r.Running() { // what follows may differ now: a claim is void, the wish stands
 		u.Found = false
 		r.clock().stop = u.Limit
@@ -93,7 +124,7 @@ func listBytes(a sim.Action) (n int) {
 var asked = scenario.Bounds{Events: 250_000, Bytes: 256 << 20}
 
 // action reads a scenario line that does something.
-func (r *Room) action(line string) (sim.Action, error) {
+func action(s *scenario.Script, line string) (sim.Action, error) {
 	if len(line) > LineMax {
 		return nil, say.Errorf("action is too long: the limit is %d bytes, got %d", LineMax, len(line))
 	}
@@ -101,7 +132,7 @@ func (r *Room) action(line string) (sim.Action, error) {
 	if err != nil {
 		return nil, err
 	}
-	a, err := r.shown().scenario.ParseAction(words)
+	a, err := s.ParseAction(words)
 	if err != nil {
 		return nil, err
 	}

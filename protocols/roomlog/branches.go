@@ -3,13 +3,13 @@ package roomlog
 import (
 	"slices"
 
-	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )
 
 // A branch is one run. Its number is the count of those before it; the first is 0.
 type branch struct {
-	scenario *scenario.Script // its cluster with its disks, in which nobody has acted; nil before the room is open
+	source   *source // nil before the room is open
+	replaced bool    // of one that begins a scenario: a revision has taken its place
 
 	parent int // −1 for one that begins a scenario
 	shared int // how many of its parent's acts it begins with
@@ -19,7 +19,7 @@ type branch struct {
 	stands sim.Position // the clock, while another branch is shown
 }
 
-// floor is where its last act is done: the clock never stands before it.
+// floor is where its last act is done. Before PlayingVersion the clock never stands before it.
 func (b *branch) floor() sim.Position {
 	if len(b.acts) == 0 {
 		return b.fork
@@ -97,10 +97,14 @@ func (r *Room) fork(e *Entry) Void {
 		return void(Malformed, "Branch %d does not exist.", e.From)
 	case !r.onBranch(e.At):
 		return void(Malformed, "Field \"at\" must be from 0 to %d.", int(r.most()))
-	case len(r.branches) == BranchesMax:
-		return void(Limit, "This room has reached its limit of %d branches.", BranchesMax)
 	}
-	b := branch{scenario: r.branches[e.From].scenario, parent: e.From, fork: *e.At}
+	if v := r.allows(e.From); v.Reason != "" {
+		return v
+	}
+	if v := r.full(); v.Reason != "" {
+		return v
+	}
+	b := branch{source: r.branches[e.From].source, parent: e.From, fork: *e.At}
 	for _, a := range before(r.Acts(e.From), *e.At, e.Upto) {
 		b.shared++
 		b.settle(a)
@@ -115,20 +119,61 @@ func (r *Room) fork(e *Entry) Void {
 	return Void{}
 }
 
-// bring gives a branch the acts of a private attempt.
+// full returns why the room can have no further branch.
+func (r *Room) full() Void {
+	most := BranchesMax
+	if r.playing() {
+		most = RunsMax
+	}
+	if len(r.branches) < most {
+		return Void{}
+	}
+	return void(Limit, "This room has reached its limit of %d branches.", most)
+}
+
+// allows returns why a branch's scenario can have no further branch.
+func (r *Room) allows(from int) Void {
+	n := 0
+	for i := range r.branches {
+		if r.branches[i].source == r.branches[from].source {
+			n++
+		}
+	}
+	switch {
+	case r.branches[r.Root(from)].replaced:
+		return revised
+	case n == BranchesMax && r.playing():
+		return void(Limit, "This scenario has reached its limit of %d branches. Start over to go on.", BranchesMax)
+	}
+	return Void{}
+}
+
+// bring gives a branch the acts of a private attempt, in which the scenario played no further.
 func (r *Room) bring(e *Entry, b *branch) Void {
-	if p := r.participant(e.By); p != nil && p.Can&CanTeach == 0 && (p.Can&CanAct == 0 || len(p.Lock) > 0 || p.budget > 0) {
+	if !r.unrestricted(e.By) {
 		return void(NoRight, "You need permission for all actions to show an attempt to the class.")
 	}
 	if len(e.Acts) > ActsMax {
 		return void(Limit, "An attempt can have at most %d actions.", ActsMax)
 	}
-	placed, err := r.placed(b.scenario, e.Acts, b.fork)
+	var acts []Act
+	var err error
+	if r.playing() {
+		acts, err = r.skimAll(e.Acts, b.fork)
+		b.add(Act{Placed: sim.Placed{At: b.fork}, Script: StopScript, N: r.n})
+	} else {
+		var placed []sim.Placed
+		placed, err = r.placed(r.Scenario(e.From), e.Acts, b.fork)
+		for _, a := range placed {
+			acts = append(acts, Act{Placed: a})
+		}
+	}
 	if err != nil {
 		return malformed(err)
 	}
-	for _, a := range placed {
-		b.add(Act{Placed: a, N: r.n, By: e.By})
+	for _, a := range acts {
+		a.N, a.By = r.n, e.By
+		b.add(a)
 	}
 	return Void{}
 }
@@ -144,6 +189,9 @@ func (r *Room) show(e *Entry) Void {
 	if e.B < 0 || e.B >= len(r.branches) {
 		return void(Malformed, "Branch %d does not exist.", e.B)
 	}
+	if r.branches[r.Root(e.B)].replaced {
+		return revised
+	}
 	r.turn(e.B)
 	return Void{}
 }
@@ -153,7 +201,7 @@ func (r *Room) turn(branch int) {
 	if r.Root(branch) != r.Root(r.Branch()) {
 		r.owners = nil
 	}
-	r.shown().stands = r.now()
+	r.shown().stands, r.pace = r.now(), nil
 	r.halt(r.branches[branch].stands)
 	r.clock().branch = branch
 	r.mind()

@@ -15,8 +15,8 @@ type Challenge struct {
 	Upto   int // the last entry whose acts lead to it
 	Branch int
 	At     sim.Position
-	Text   string // of the rules
-	Rules  *challenge.Rules
+	Text   string           // of the rules
+	Rules  *challenge.Rules // from PlayingVersion on, nil until an attempt has begun
 }
 
 // Challenges are all that have been set, in their order.
@@ -31,8 +31,12 @@ func (r *Room) Attempt(c int) (*scenario.Script, *Entry, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	s := r.Scenario(x.Branch)
+	if x.Rules == nil {
+		x.Rules, err = challenge.Parse(s.Cluster.Protocol, x.Text)
+	}
 	t.Name = scenario.Main
-	return r.branches[x.Branch].scenario.Recorded([]scenario.Take{t}), e, nil
+	return s.Recorded([]scenario.Take{t}), e, err
 }
 
 // challenge reads the rules; attempts are no entries, and are judged where they are run.
@@ -43,16 +47,13 @@ func (r *Room) challenge(e *Entry) Void {
 	if len(r.challenges) == ChallengesMax {
 		return void(Limit, "This room has reached its limit of %d challenges.", ChallengesMax)
 	}
-	text := "goal " + e.Goal
-	if e.Allow != "" {
-		text += "\nbudget " + e.Allow
-	}
-	if e.Limit != 0 {
-		text += "\nactions " + strconv.Itoa(e.Limit)
-	}
-	rules, err := challenge.Parse(r.branches[e.From].scenario.Cluster.Protocol, text)
-	if err != nil {
-		return malformed(err)
+	text := e.rules()
+	var rules *challenge.Rules
+	if !r.playing() {
+		var err error
+		if rules, err = challenge.Parse(r.Scenario(e.From).Cluster.Protocol, text); err != nil {
+			return malformed(err)
+		}
 	}
 	upto := r.n
 	if e.Upto > 0 {
@@ -60,4 +61,16 @@ func (r *Room) challenge(e *Entry) Void {
 	}
 	r.challenges = append(r.challenges, Challenge{r.n, upto, e.From, *e.At, text, rules})
 	return Void{}
+}
+
+// rules returns the text of a challenge entry's rules.
+func (e *Entry) rules() string {
+	text := "goal " + e.Goal
+	if e.Allow != "" {
+		text += "\nbudget " + e.Allow
+	}
+	if e.Limit != 0 {
+		text += "\nactions " + strconv.Itoa(e.Limit)
+	}
+	return text
 }

@@ -23,18 +23,25 @@ type segment struct {
 	playing  bool
 	num, den int          // µs of virtual time that pass in so many of room time
 	stop     sim.Position // the clock runs no further. Invariant: it is not before base
+
+	auto bool // the pace sets the speed, as far as it reaches
+	pace *Pace
+	wait int64 // room time that passes before the clock moves
 }
 
 // at is the clock: the position at a room time.
 func (s *segment) at(e int64) sim.Position {
-	if !s.playing || e <= s.from {
+	if !s.playing || e <= s.from+s.wait {
 		return s.base
 	}
-	gone := (e - s.from) * int64(s.num) / int64(s.den)
-	if gone == 0 { // less than a microsecond has passed: nothing more has happened
+	t, elapsed := s.base.At, e-s.from-s.wait
+	if s.auto {
+		t, elapsed = s.pace.after(t, elapsed)
+	}
+	if t += engine.Time(elapsed * int64(s.num) / int64(s.den)); t == s.base.At { // less than a microsecond has passed: nothing more has happened
 		return s.base
 	}
-	return earlier(sim.Position{At: s.base.At + engine.Time(gone), Place: All}, s.stop)
+	return earlier(sim.Position{At: t, Place: All}, s.stop)
 }
 
 // tick lets room time go on to the stamp of an entry. A step back adds nothing and is the new reference, so the room does not
@@ -67,7 +74,7 @@ func (r *Room) Speed() (num, den int) { return r.clock().num, r.clock().den }
 // stand begins a segment at a position; speed, branch and stop stay.
 func (r *Room) stand(p sim.Position, playing bool) {
 	s := *r.clock()
-	s.from, s.base, s.playing = r.e, p, playing
+	s.from, s.base, s.playing, s.pace, s.wait = r.e, p, playing, r.pace, 0
 	r.segments = append(r.segments, s)
 	for len(r.segments) > 1 && r.segments[1].from < r.e-keptFor {
 		r.segments = r.segments[1:]
@@ -81,6 +88,17 @@ func (r *Room) halt(p sim.Position) {
 	r.clock().stop = r.last()
 }
 
+// done is the position of the last act, unless the clock has been turned back before it.
+func (r *Room) done() sim.Position {
+	if floor := r.shown().floor(); !r.now().Before(floor) {
+		return floor
+	}
+	return sim.Position{}
+}
+
+// Stop is where the clock will stop by itself.
+func (r *Room) Stop() sim.Position { return r.clock().stop }
+
 // seen is what an author says to have seen, as far as it can be: not before the last act, which is done, nor longer ago than
 // LookBackMax, nor in the future.
 func (r *Room) seen(at *sim.Position) sim.Position {
@@ -88,7 +106,7 @@ func (r *Room) seen(at *sim.Position) sim.Position {
 	if at == nil {
 		return now
 	}
-	least := later(r.shown().floor(), r.clock().at(r.e-LookBackMax))
+	least := later(r.done(), r.clock().at(r.e-LookBackMax))
 	return earlier(later(*at, least), now)
 }
 

@@ -43,24 +43,29 @@
 //
 //	is         members                              needs    what it does
 //	open       build scenario at num den rules can  server   begins the room; can is what everyone may do who joins
-//	           v lesson view                                 the version by which the log is read, see below
+//	           v lesson view page auto name                  the version by which the log is read, see below
 //	beat                                            server   lets room time go on
 //	scenario   scenario at num den build lesson     teach    goes on with another scenario, in a new branch
-//	           view
+//	           view page auto name
 //	end                                             teach    ends the room
 //
 //	play                                            drive    lets time go on
 //	pause      at                                   drive    stops it
-//	speed      num den                              drive    num µs of virtual time pass in den µs of room time
-//	seek       at                                   drive    moves to a position after the last act
+//	speed      num den auto                         drive    num µs of virtual time pass in den µs of room time
+//	seek       at                                   drive    moves to a position; before version 5, not behind the last act
 //	until      cond limit again                     drive    plays up to a goal, for at most limit µs
 //	stop       of upto at                           drive    the goal of entry of is reached there; the author knew upto
 //	branch     from at upto acts                    drive    begins a branch, with the parent's acts up to there
 //	show       b                                    drive    turns to another branch, where it stood
-//	act        b do at hold node                    below    does a scenario's action
+//	act        b do at hold node upto               below    does a scenario's action
+//
+//	incident   b do at upto                         drive    causes the sandbox's incident do, and plays on
+//	revise     b upto scenario at hold who name     drive    replaces the scenario shown, and plays unless it says hold
+//	script     b do at upto                         drive    skips the goal that the scenario waits for, or stops it
+//	pace       b upto at spans hold                 drive    says how fast the run plays from at on; with hold it stops at the end
 //
 //	join       u name like                          server   takes somebody in; the first is the teacher
-//	name       p name like                          teach    gives them another name; like are its forms, from the server
+//	name       p name like                          below    gives them another name; like are its forms, from the server
 //	away back  p                                    server   he has gone; he is there again
 //	grant      to can net lock                      teach    what they may do from here on, instead of what they could do
 //	own        node p                               below    gives somebody a node to play; 0 takes it away
@@ -87,6 +92,26 @@
 // rights, and can turn back to a branch of an earlier one. Nobody has a node of a cluster that the room turns to, and questions
 // that are open when it goes on are closed. build is the room's own: its engines run all that it has.
 //
+// # Scenarios that play
+//
+// From version 5 a scenario's lines play as the room runs, and people act between them (see [scenario.Live]). An untouched room has the
+// hash of the scenario run alone. A room may open at any moment; page is the path of the site's page that shows it. The entries incident,
+// revise, script and pace are new, and all but pace need permission for every action as well as the right to drive.
+//
+// The fold reads no scenario, action or challenge, so it gives the same result whichever protocols a reader has, and one room can go from
+// any protocol to any other. It judges an act by its first word and its node. Whoever writes the log passes each entry through
+// [Room.Check], which refuses what is malformed and adds name, the protocol's title.
+//
+// A revise begins a branch, and the scenario that it replaces can't be shown again. It is stale if its author did not know the last act
+// (upto) or revision (b), so of two simultaneous edits one wins. who names the author of each action line. Owners keep their nodes, and
+// polls stay open. The limit of 64 branches is per scenario.
+//
+// The clock may be turned back before an act, which then happens again. Someone who may drive and acts there, knowing the last act
+// (upto), begins a branch without the later acts. Anyone else's act is done after the last one.
+//
+// With auto, the speed comes from a pace: spans alternates µs of virtual time with the ms that they take. An act ends a pace. The clock
+// then waits up to PaceWait for the next, and runs at num and den wherever it has none.
+//
 // # Rights
 //
 // can is a sum: 1 is to be here, 2 to do actions, 4 to drive, 8 to teach, which includes the others, and 32 to play the nodes that one
@@ -103,6 +128,8 @@
 // An until with again lets a room wait for people: once the clock stands at its goal, an owner's act starts it anew.
 //
 // # Names
+//
+// The teacher may rename anyone. From version 5, those who may drive may rename themselves.
 //
 // No two have names that differ in case and spaces alone, or look alike. Which letters do in all the scripts of the world is a table
 // that grows, so the server draws the forms of a name that count (like), and the log has them: names that share a form are one.

@@ -7,9 +7,10 @@ const (
 	EntriesMax      = 50_000  // of a room
 	BytesMax        = 4 << 20 // of text that a room keeps
 	ParticipantsMax = 500
-	OwnedMax        = 64 // nodes that have an owner
-	BranchesMax     = 64
-	ActsMax         = 500 // that a branch brings along
+	OwnedMax        = 64   // nodes that have an owner
+	BranchesMax     = 64   // of a room; from PlayingVersion on, of one scenario
+	RunsMax         = 2000 // branches of a room from PlayingVersion on, including those of scenarios that were revised
+	ActsMax         = 500  // that a branch brings along
 	LineMax         = 1 << 10
 	NameMax         = 32 // characters
 	QuestionsMax    = 200
@@ -18,11 +19,14 @@ const (
 	ChallengesMax   = 100
 )
 
-// Version is the log version of the second release. Its value is fixed; new logs use [LatestVersion].
+// Version is the log version of the second release. Its value is fixed.
 const Version = 3
 
-// LatestVersion is the version of new logs. A log of an earlier version keeps its meaning.
+// LatestVersion is the version of a new log that does not ask for one. Every released reader can read it.
 const LatestVersion = 4
+
+// PlayingVersion is the newest version, in which scenarios play. A log of an earlier version keeps its meaning.
+const PlayingVersion = 5
 
 // Rules of an opening.
 const (
@@ -49,6 +53,8 @@ type Entry struct {
 	Cond  string        // a goal, as `run until=` takes it
 	Limit int           // of an until: µs of virtual time; of a challenge: actions
 	Again bool          // an until begins anew when an owner has acted
+	Auto  bool          // the pace sets the speed
+	Spans []int         // of a pace, in pairs: µs of virtual time, and the ms that they take
 	Of    int           // the until that a stop is about: its place in the log
 
 	P    int    // a participant
@@ -75,7 +81,7 @@ type Entry struct {
 	Options []string
 	Free    bool   // other answers than the options count too
 	Counts  []int  // how many chose each option
-	Who     []int  // the participants who answered
+	Who     []int  // the participants who answered; of a revise, the author of each action line
 	Right   string // the option that the run has shown to be right
 
 	Goal  string // what an expect line takes after its first word
@@ -90,7 +96,7 @@ const Everyone = 0
 
 // size is about how many bytes the fold may keep of what an entry lists and says.
 func (e *Entry) size() int {
-	n := 8 * (len(e.Counts) + len(e.Who))
+	n := 8 * (len(e.Counts) + len(e.Who) + len(e.Spans))
 	for _, s := range [...]string{e.Do, e.Cond, e.U, e.Name, e.Node, e.Build, e.Scenario, e.Lesson, e.Page, e.Anchor, e.Text, e.Right, e.Goal, e.Allow} {
 		n += len(s)
 	}

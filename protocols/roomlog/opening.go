@@ -11,12 +11,12 @@ import (
 
 // begin opens the room with a scenario.
 func (r *Room) begin(e *Entry) Void {
-	if r.Scenario(0) != nil {
+	if r.version != 0 {
 		return void(Duplicate, "The room is already open.")
 	}
 	version := max(e.V, 1)
-	if version > LatestVersion {
-		return void(Malformed, "This build supports room logs up to version %d, not version %d.", LatestVersion, version)
+	if version > PlayingVersion {
+		return void(Malformed, "This build supports room logs up to version %d, not version %d.", PlayingVersion, version)
 	}
 	if version > 1 && !e.Can.granted() {
 		return malformed(errCan)
@@ -38,18 +38,18 @@ func (r *Room) begin(e *Entry) Void {
 	}
 	r.branches[0] = b
 	r.halt(b.stands)
-	r.clock().num, r.clock().den = e.Num, e.Den
+	r.setSpeed(e)
 	return Void{}
 }
 
 // goOn lets the room go on with another scenario. Who is here stays, with the rights that he has; what was asked was about the one
 // before.
 func (r *Room) goOn(e *Entry) Void {
-	switch {
-	case e.Build != r.build:
+	if e.Build != r.build {
 		return void(Stale, "This room runs a different version of the engines. Create a new room.")
-	case len(r.branches) == BranchesMax:
-		return void(Limit, "This room has reached its limit of %d branches.", BranchesMax)
+	}
+	if v := r.full(); v.Reason != "" {
+		return v
 	}
 	b, v := r.root(e)
 	if v.Reason != "" {
@@ -62,33 +62,23 @@ func (r *Room) goOn(e *Entry) Void {
 	}
 	r.referred = 0
 	r.grow(b)
-	r.clock().num, r.clock().den = e.Num, e.Den
+	r.setSpeed(e)
 	return Void{}
 }
 
-// root is the branch that an entry's scenario begins, at a moment from its last action on.
+// root is the branch that an entry's scenario begins. Before PlayingVersion its actions become acts, and it stands after them.
 func (r *Room) root(e *Entry) (b branch, v Void) {
 	if e.Num == 0 && e.Den == 0 {
 		e.Num, e.Den = 1, 1
 	}
-	if v := e.pace(); v.Reason != "" {
+	if v := e.speed(); v.Reason != "" {
 		return b, v
 	}
-	s, err := scenario.Parse(e.Scenario, r.lookup)
-	if err == nil {
-		err = asked.Check(s)
-	}
-	if err != nil {
-		return b, malformed(err)
-	}
-	acts, err := r.placedFrom(s, sim.Position{})
-	if err != nil {
-		return b, malformed(err)
-	}
-	// What the script expects is about its own lines; its cluster and its disks stay.
-	b = branch{scenario: s.Recorded([]scenario.Take{{Name: scenario.Main, Until: -1}}), parent: -1}
-	for _, a := range acts {
-		b.add(Act{Placed: a, N: r.n})
+	b = branch{source: &source{Origin: Origin{r.n, r.n, e.Name}, text: e.Scenario}, parent: -1}
+	if !r.playing() {
+		if err := r.flatten(&b); err != nil {
+			return b, malformed(err)
+		}
 	}
 	b.stands = b.floor()
 	if e.At != nil {
@@ -101,6 +91,21 @@ func (r *Room) root(e *Entry) (b branch, v Void) {
 		return b, void(Malformed, "Field \"at\" must be from 0 to %d.", int(r.most()))
 	}
 	return b, Void{}
+}
+
+// flatten turns the actions of a branch's scenario into acts. What the script expects is about its own lines, and is dropped.
+func (r *Room) flatten(b *branch) error {
+	s, err := r.parse(b.source.text)
+	if err != nil {
+		return err
+	}
+	acts, err := r.placedFrom(s, sim.Position{})
+	for _, a := range acts {
+		b.add(Act{Placed: a, N: r.n})
+	}
+	bare := withoutLines(s)
+	b.source.parsed, b.source.script, b.source.cluster, b.source.Title = true, bare, bare, s.Cluster.Protocol.Title
+	return err
 }
 
 // placed reads lines of a scenario that act from a position on.

@@ -25,7 +25,7 @@ func (r *Room) Owner(node engine.NodeID) int {
 
 // System names the machines of the scenario shown. It is nil unless that is a system.
 func (r *Room) System() *engine.System {
-	if s := r.shown().scenario; s != nil {
+	if s := r.Scenario(r.Branch()); s != nil {
 		return s.Cluster.Protocol.System
 	}
 	return nil
@@ -43,7 +43,10 @@ func (r *Room) Owned() []engine.NodeID {
 // own gives a node to a participant, who may play it from then on, or with p 0 to nobody. Where the rules say adopt, whoever may act
 // takes a free node, and an owner gives theirs back.
 func (r *Room) own(e *Entry) Void {
-	node, err := engine.ParseID(r.System().ResolveText(e.Node))
+	if !r.playing() {
+		e.Node = r.System().ResolveText(e.Node)
+	}
+	node, err := engine.ParseID(e.Node)
 	if err != nil {
 		return malformed(err)
 	}

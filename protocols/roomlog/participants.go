@@ -54,6 +54,11 @@ func (r *Room) join(e *Entry) Void {
 
 func (r *Room) rename(e *Entry) Void {
 	p := r.participant(e.P)
+	switch {
+	case r.rights(e.By)&CanTeach != 0:
+	case !r.playing() || e.P != e.By || r.rights(e.By)&CanDrive == 0: // a student can't undo the teacher's choice
+		return lacking(CanTeach)
+	}
 	if p == nil {
 		return void(Malformed, "There is no participant %d in this room.", e.P)
 	}

@@ -12,6 +12,12 @@ import (
 // Do does the act in a recording that has come to its position. The error says why the run refuses it, which changes nothing:
 // every run of the branch refuses it there.
 func (a *Act) Do(rec *sim.Recording) error {
+	if a.Action == nil {
+		return say.Errorf("roomlog: only a Run can do an act of a version %d log", PlayingVersion)
+	}
+	if node, _ := concerned(a.Action, a.For.String()); a.For != 0 && node != a.For {
+		return say.Errorf("the owner of %v can't do this", a.For)
+	}
 	if id, ok := message(a.Action); ok && a.For != 0 {
 		if !slices.ContainsFunc(rec.Head().InFlight(), func(m sim.Message) bool { return m.ID == id && m.To == a.For }) {
 			return say.Errorf("message %v is not in flight to %v or in its inbox", id, a.For)
@@ -22,10 +28,10 @@ func (a *Act) Do(rec *sim.Recording) error {
 
 // Record begins a recording of a branch's cluster, in which nobody has acted yet.
 func (r *Room) Record(branch int) (*sim.Recording, error) {
-	s := r.branches[branch].scenario
-	if s == nil {
-		return nil, say.Errorf("roomlog: the room is not open yet")
+	if _, err := r.Playing(branch); err != nil {
+		return nil, err
 	}
+	s := r.Scenario(branch)
 	run, err := s.Start(scenario.Main, nil)
 	if err != nil {
 		return nil, err
@@ -36,12 +42,12 @@ func (r *Room) Record(branch int) (*sim.Recording, error) {
 // Script is the scenario that gives the same run as a branch, up to where it stands. It runs the branch to know which acts make
 // sense, and takes as long.
 func (r *Room) Script(branch int) (*scenario.Script, error) {
-	t, err := r.take(branch, r.Stands(branch), 0)
+	t, err := r.take(branch, r.reached(branch), 0)
 	if err != nil {
 		return nil, err
 	}
 	t.Name = scenario.Main
-	return r.branches[branch].scenario.Recorded([]scenario.Take{t}), nil
+	return r.Scenario(branch).Recorded([]scenario.Take{t}), nil
 }
 
 // Session is the scenario that gives the same runs as all branches that have the scenario of one.
@@ -52,7 +58,7 @@ func (r *Room) Session(branch int) (*scenario.Script, error) {
 		if r.Root(i) != root {
 			continue
 		}
-		t, err := r.take(i, r.Stands(i), 0)
+		t, err := r.take(i, r.reached(i), 0)
 		if err != nil {
 			return nil, err
 		}
@@ -61,7 +67,12 @@ func (r *Room) Session(branch int) (*scenario.Script, error) {
 		}
 		takes = append(takes, t)
 	}
-	return r.branches[root].scenario.Recorded(takes), nil
+	return r.Scenario(root).Recorded(takes), nil
+}
+
+// reached is where a branch stands, or its last act if the clock has been turned back before that.
+func (r *Room) reached(branch int) sim.Position {
+	return later(r.Stands(branch), r.branches[branch].floor())
 }
 
 // Name is what scenarios call a branch: main for one that begins a scenario, b1, b2 … by their numbers for the others.
@@ -93,5 +104,5 @@ func (r *Room) take(branch int, at sim.Position, upto int) (t scenario.Take, err
 		at.At--
 	}
 	rec := run.Recording()
-	return scenario.Take{Name: r.Name(branch), Actions: rec.Actions(), Until: at.At, Ending: rec.Head().Ending()}, nil
+	return scenario.Take{Name: r.Name(branch), Actions: rec.Actions(), Until: at.At, Ending: rec.Head().Ending(), Marks: run.live.Runner().Marks()}, nil
 }

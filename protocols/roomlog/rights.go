@@ -89,6 +89,10 @@ func Verbs(class string) []string {
 // Class is the class of an action.
 func Class(a sim.Action) string {
 	verb, _, _ := strings.Cut(sim.Line(a), " ")
+	return classOf(verb)
+}
+
+func classOf(verb string) string {
 	for _, class := range Classes() {
 		if slices.Contains(Verbs(class), verb) {
 			return class
@@ -116,13 +120,19 @@ func (r *Room) Left(p int) int {
 	return -1
 }
 
+// unrestricted reports whether an author may do every action, as often as they like.
+func (r *Room) unrestricted(by int) bool {
+	p := r.participant(by)
+	return p == nil || p.Can&CanTeach != 0 || p.Can&CanAct != 0 && len(p.Lock) == 0 && p.budget == 0
+}
+
 // charge lets somebody do an action by what the teacher has given him, and takes it from his budget.
-func (r *Room) charge(by int, a sim.Action) Void {
+func (r *Room) charge(by int, class string) Void {
 	can := r.rights(by)
 	if can&CanTeach != 0 {
 		return Void{}
 	}
-	p, class := r.participant(by), Class(a)
+	p := r.participant(by)
 	switch {
 	case slices.Contains(p.Lock, class):
 		return void(NoRight, "The teacher has restricted actions on the %s.", class)

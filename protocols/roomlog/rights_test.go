@@ -22,7 +22,7 @@ func TestEveryActionHasAClass(t *testing.T) {
 		Cluster: {"set loss=1%", "reseed 2", "add process", "remove n1"},
 	} {
 		for _, line := range lines {
-			if a, err := r.action(line); err != nil || Class(a) != class {
+			if a, err := action(r.Scenario(0), line); err != nil || Class(a) != class {
 				t.Errorf("%s: expected an action of the class %s, got %v (%v)", line, class, a, err)
 			}
 		}

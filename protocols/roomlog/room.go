@@ -25,6 +25,7 @@ type Room struct {
 
 	segments []segment // of the last keptFor; the last is the clock
 	until    Until     // what the clock runs for; its N is 0 when that is nothing
+	pace     *Pace     // of the branch shown
 	branches []branch
 
 	participants []Participant // p is at p−1
@@ -73,8 +74,13 @@ var kinds = [...]kind{
 	{"show", CanDrive, (*Room).show},
 	{"act", CanWatch, (*Room).act},
 
+	{"incident", CanDrive, (*Room).incident},
+	{"revise", CanDrive, (*Room).revise},
+	{"script", CanDrive, (*Room).command},
+	{"pace", CanDrive, (*Room).setPace},
+
 	{"join", server, (*Room).join},
-	{"name", CanTeach, (*Room).rename},
+	{"name", CanWatch, (*Room).rename},
 	{"away", server, (*Room).away},
 	{"back", server, (*Room).back},
 	{"grant", CanTeach, (*Room).grant},
@@ -88,6 +94,9 @@ var kinds = [...]kind{
 	{"challenge", CanTeach, (*Room).challenge},
 }
 
+// playingKinds are unknown before PlayingVersion.
+var playingKinds = []string{"incident", "revise", "script", "pace"}
+
 // Apply takes the log's next entry in. Room time goes on whatever becomes of it.
 func (r *Room) Apply(e Entry) Outcome {
 	r.tick(e.T)
@@ -95,14 +104,19 @@ func (r *Room) Apply(e Entry) Outcome {
 	v := r.judge(&e)
 	if v.Reason == "" {
 		r.bytes += e.size()
+	} else {
+		v.Say = r.System().Display(v.Say)
 	}
-	v.Say = r.System().Display(v.Say)
 	return Outcome{r.n, v, r.clock().branch, r.now()}
 }
 
 // Try tells what would become of an entry if it were the next, and changes nothing. So a server refuses early what the log would
 // find void.
 func (r *Room) Try(e Entry) Outcome {
+	e, v := r.Check(e)
+	if v.Reason != "" {
+		return Outcome{r.n + 1, v, r.Branch(), r.now()}
+	}
 	c := *r // what is only ever appended to may be shared
 	c.segments, c.branches = slices.Clone(r.segments), slices.Clone(r.branches)
 	c.participants, c.budgets, c.owners = slices.Clone(r.participants), slices.Clone(r.budgets), slices.Clone(r.owners)
@@ -116,9 +130,9 @@ func (r *Room) judge(e *Entry) Void {
 	}
 	i := slices.IndexFunc(kinds[:], func(k kind) bool { return k.is == e.Is })
 	switch {
-	case i < 0:
+	case i < 0, !r.playing() && slices.Contains(playingKinds, e.Is):
 		return void(Malformed, "This version does not support log entries of type %s.", engine.Quote(e.Is))
-	case r.Scenario(0) == nil && e.Is != "open":
+	case r.version == 0 && e.Is != "open":
 		return void(Stale, "The room is not open yet.")
 	case r.ended:
 		return void(Stale, "The room has ended.")
@@ -155,8 +169,14 @@ func (r *Room) end(*Entry) Void {
 // Ended tells whether the room is over.
 func (r *Room) Ended() bool { return r.ended }
 
-// Scenario is the cluster of a branch with its disks, in which nobody has acted; nil before the room is open.
-func (r *Room) Scenario(branch int) *scenario.Script { return r.branches[branch].scenario }
+// Scenario is the cluster of a branch with its disks, in which nobody has acted. It is nil before the room is open, and where
+// [Room.Playing] fails.
+func (r *Room) Scenario(branch int) *scenario.Script {
+	if _, err := r.Playing(branch); err != nil {
+		return nil
+	}
+	return r.branches[branch].source.cluster
+}
 
 // Version is the one by which the log is read, which its opening says.
 func (r *Room) Version() int { return r.version }

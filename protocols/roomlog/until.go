@@ -63,7 +63,7 @@ func (r *Room) found(e *Entry) Void {
 		return void(Stale, "That time is outside the range searched for this goal.")
 	}
 	u.Found = true
-	at := later(*e.At, r.shown().floor())
+	at := later(*e.At, r.done())
 	if !r.now().Before(at) {
 		r.stand(at, true)
 	}

@@ -110,7 +110,7 @@ func TestAVersion1LogKeepsItsMeaning(t *testing.T) {
 		t.Errorf("got %v, want the node to remain under manual control", acts)
 	}
 	l = &lesson{Room: New(lookup), t: t}
-	l.refused(Malformed, 0, Entry{Is: "open", Scenario: "cluster mutex", V: LatestVersion + 1})
+	l.refused(Malformed, 0, Entry{Is: "open", Scenario: "cluster mutex", V: PlayingVersion + 1})
 }
 
 func TestABranchMayLastForADaySinceVersion3(t *testing.T) {

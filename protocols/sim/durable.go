@@ -157,16 +157,25 @@ func (w *World) trackSyncs(to engine.Time) {
 // sync alone can satisfy.
 func (w *World) Onward(until engine.Time) bool {
 	for {
-		to := min(until, w.settings.Time) + 1
-		if at, ok := w.queue.peek(); ok {
-			to = min(to, at+1)
-		}
-		if at := w.nextSync(to); at > 0 && w.ending == nil {
-			w.reach(at)
+		if w.toSync(until) {
 			return true
 		}
 		if happened, more := w.tick(until); happened || !more {
 			return happened
 		}
 	}
+}
+
+// toSync advances to the next disk sync, and reports whether there is one up to until and the next event.
+func (w *World) toSync(until engine.Time) bool {
+	to := min(until, w.settings.Time) + 1
+	if at, ok := w.queue.peek(); ok {
+		to = min(to, at+1)
+	}
+	at := w.nextSync(to)
+	if at == 0 || w.ending != nil {
+		return false
+	}
+	w.reach(at)
+	return true
 }

@@ -104,6 +104,16 @@ func (r *Recording) Onward(until engine.Time) bool {
 	return ok
 }
 
+// OnwardTo is StepTo that also stops at disk syncs. changed reports an event or a sync: the points at which Onward returns.
+func (r *Recording) OnwardTo(p Position) (changed, more bool) {
+	if r.head.toSync(p.At) {
+		return true, true
+	}
+	was := r.head.count
+	more = r.StepTo(p)
+	return r.head.count != was, more
+}
+
 // mayKeep keeps what makes it cheap to come back to the head, or to compare it, when it is time.
 func (r *Recording) mayKeep() {
 	r.sign()
