@@ -21,6 +21,8 @@ const (
 	actsAll, actsAllBurst   = 200, 400 // of a room
 )
 
+const tooLarge = "This run is too large for a room: its scenario and any program must fit in 64 kB."
+
 const diskFull = "The server is out of storage, so new actions can't be saved. Earlier ones are safe. Contact the site administrator."
 
 // A flight is an entry on its way into the log.
@@ -38,7 +40,9 @@ func (s *socket) do(text []byte, h head) {
 	switch {
 	case err != nil:
 		v = roomlog.Void{Reason: roomlog.Malformed, Say: "Invalid input: " + engine.Plain(err.Error()) + "."}
-	case len(text) > wire.FrameMax && len(e.Acts) == 0:
+	case len(e.Scenario) > bodyMax:
+		v = roomlog.Void{Reason: roomlog.Limit, Say: tooLarge}
+	case len(text) > wire.FrameMax && len(e.Acts) == 0 && e.Is != "revise":
 		v = roomlog.Void{Reason: roomlog.Limit, Say: "This message is too large: the limit is 16 KiB."}
 	case s.p == 0:
 		v = roomlog.Void{Reason: roomlog.NoRight, Say: "The projector view is read-only. Join the room to take part."}
@@ -73,7 +77,10 @@ func (r *room) write(s *socket, e roomlog.Entry) (sent bool, v roomlog.Void) {
 	if e.Like = nil; e.Is == "name" {
 		e = r.normalizeName(e)
 	}
-	if v = r.pace(e.By); v.Reason == "" && len(r.flying[e.By]) == 0 {
+	if v = r.pace(e.By); v.Reason == "" {
+		e, v = r.fold.Check(e)
+	}
+	if v.Reason == "" && len(r.flying[e.By]) == 0 {
 		v = r.fold.Try(e).Void
 	}
 	if v.Reason == "" && r.journal.Space() != nil {

@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"cmp"
 	"context"
 	"crypto/subtle"
 	"net/http"
@@ -27,9 +28,16 @@ func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass w
 		return pass, err
 	}
 	id, who := uuid.NewString(), uuid.NewString()
-	open := roomlog.Entry{Is: "open", V: roomlog.LatestVersion, Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, Page: o.Page, View: o.View, At: position(o.At), Num: o.Num, Den: o.Den, Rules: o.Rules, Can: roomlog.Can(o.Can)}
+	open := roomlog.Entry{Is: "open", V: cmp.Or(o.V, roomlog.LatestVersion), Auto: o.Auto && o.Page != "", Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, Page: o.Page, View: o.View, At: position(o.At), Num: o.Num, Den: o.Den, Rules: o.Rules, Can: roomlog.Can(o.Can)}
 	join := roomlog.Entry{Is: "join", U: who, Name: norm.NFC.String(o.Name), Like: skeletons(o.Name)}
 	first := roomlog.New(h.Protocol)
+	if open.V < roomlog.LatestVersion || open.V > roomlog.PlayingVersion {
+		return pass, refused(http.StatusBadRequest, string(roomlog.Malformed), "Field \"v\" must be %d or %d.", roomlog.LatestVersion, roomlog.PlayingVersion)
+	}
+	open, v := first.Check(open)
+	if v.Reason != "" {
+		return pass, voided(v)
+	}
 	for _, e := range []roomlog.Entry{open, join} {
 		if out := first.Apply(e); out.Reason != "" {
 			return pass, voided(out.Void)

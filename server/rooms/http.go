@@ -75,8 +75,8 @@ func (h *Rooms) read(w http.ResponseWriter, r *http.Request, body any) error {
 		return refused(http.StatusForbidden, "origin", "Cross-origin request rejected. Create or join rooms from this site's own pages.")
 	}
 	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, bodyMax)).Decode(body)
-	if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge && r.URL.Path == "/rooms" {
-		return refused(http.StatusBadRequest, string(roomlog.Malformed), "This run is too large for a room: its scenario and any program must fit in %d kB.", bodyMax>>10)
+	if _, over := errors.AsType[*http.MaxBytesError](err); over && r.URL.Path == "/rooms" {
+		return refused(http.StatusBadRequest, string(roomlog.Malformed), "%s", tooLarge)
 	}
 	if err != nil {
 		return refused(http.StatusBadRequest, string(roomlog.Malformed), "Invalid request: %v.", err)

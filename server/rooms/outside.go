@@ -51,6 +51,9 @@ func (r *room) put(ctx context.Context, e roomlog.Entry) error {
 	if v := r.try(e); v.Reason != "" {
 		return voided(v)
 	}
+	r.mu.Lock()
+	e, _ = r.fold.Check(e)
+	r.mu.Unlock()
 	_, err := r.journal.Append(ctx, r.id, e.Append(nil))
 	return err
 }
@@ -67,10 +70,11 @@ func (h *Rooms) goesOn(ctx context.Context, from string, o wire.Opening) (pass w
 	if !h.together(r, o.Scenario) {
 		return pass, refused(http.StatusConflict, "engines", "This room's engines don't include that run's protocol. Create a new room for it.")
 	}
-	return *o.In, r.put(ctx, roomlog.Entry{Is: "scenario", Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, Page: o.Page, View: o.View, At: position(o.At), Num: o.Num, Den: o.Den})
+	return *o.In, r.put(ctx, roomlog.Entry{Is: "scenario", Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, Page: o.Page, Auto: o.Auto && o.Page != "", View: o.View, At: position(o.At), Num: o.Num, Den: o.Den})
 }
 
-// together tells whether pages can run another scenario beside those that a room has had: each folds the whole log with one module.
+// together tells whether pages can run another scenario beside those that a room has had. Before version 5, each folds the whole log with
+// one module.
 func (h *Rooms) together(r *room, text string) bool {
 	s, err := scenario.Parse(text, h.Protocol)
 	if h.Together == nil || err != nil { // the log says what is wrong
@@ -78,6 +82,9 @@ func (h *Rooms) together(r *room, text string) bool {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if r.fold.Version() >= roomlog.PlayingVersion {
+		return true
+	}
 	names := []string{s.Cluster.Protocol.Name}
 	for b := range r.fold.Branches() {
 		if had := r.fold.Scenario(b); had != nil {

@@ -37,6 +37,10 @@
 // With "lesson", the id of the lesson that the scenario belongs to, those who were there are led to it once the room has ended. "view" is
 // what that lesson shows of the run besides, as the entry has it.
 //
+// A room's log has version 4 unless the request says "v":5. In version 5 the scenario plays as the room runs, "at" can be any moment
+// (by default the start), "auto" lets the story on its "page" set the speed, and the room can go on to any protocol. Clients from before version 5 can't
+// read such a room, and say so.
+//
 // A room is kept until nobody has come for a time (keep, in welcome), and then it is gone. Who has Passes is told of their rooms
 // without coming in:
 //
@@ -143,7 +147,7 @@
 //
 // What a client has to keep to:
 //
-//	a frame                  16 KiB; 64 KiB where an entry brings acts along
+//	a frame                  16 KiB; 64 KiB where an entry brings acts or a scenario along
 //	frames                   50 a second, 200 at once
 //	entries                  10 a second, 20 at once; of all in a room 200 and 400. Who has 32 on their way is not listened to
 //	                         before one has landed

@@ -12,7 +12,6 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/wasm/answer"
-	"quorumlab/wasm/internal/sandbox"
 )
 
 var (
@@ -40,7 +39,7 @@ func TestSandboxes(t *testing.T) {
 			}
 			for _, settings := range variants {
 				for i := range p.Sandbox.Incidents {
-					t.Run(strings.TrimSuffix(sandbox.Name(&p.Sandbox.Incidents[i])+"/"+settings, "/"), func(t *testing.T) { checkIncident(t, p, settings, i) })
+					t.Run(strings.TrimSuffix(scenario.IncidentName(&p.Sandbox.Incidents[i])+"/"+settings, "/"), func(t *testing.T) { checkIncident(t, p, settings, i) })
 				}
 			}
 			t.Run("healthy", func(t *testing.T) { checkHealthy(t, p) })
@@ -53,7 +52,7 @@ func checkDeclaration(t *testing.T, p *engine.Protocol) {
 	for _, in := range p.Sandbox.Incidents {
 		atMost(t, "a question", in.Question, 52)
 		for _, c := range in.Compare {
-			if other := all.Protocol(c.Protocol); other == nil || sandbox.Find(other, sandbox.Name(&engine.Incident{Title: c.Incident})) == nil {
+			if other := all.Protocol(c.Protocol); other == nil || scenario.FindIncident(other, scenario.IncidentName(&engine.Incident{Title: c.Incident})) == nil {
 				t.Errorf("%s is compared with %+v, which does not exist", in.Title, c)
 			}
 		}
@@ -284,7 +283,7 @@ func TestRewindingKeepsEarlierIncidents(t *testing.T) {
 		protocol := all.Protocol(c.protocol)
 		p, at := open(t, protocol, ""), int64(5*engine.Second)
 		for name := range strings.FieldsSeq(c.incidents) {
-			if !p.press(slices.IndexFunc(protocol.Sandbox.Incidents, func(in engine.Incident) bool { return sandbox.Name(&in) == name }), at) {
+			if !p.press(slices.IndexFunc(protocol.Sandbox.Incidents, func(in engine.Incident) bool { return scenario.IncidentName(&in) == name }), at) {
 				t.Fatalf("%+v: %s does not apply", c, name)
 			}
 			at = p.story().End

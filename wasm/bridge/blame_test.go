@@ -9,7 +9,7 @@ import (
 
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
-	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/protocols/scenario"
 )
 
 var every = flag.Bool("every", false, "check the end card of every sandbox incident with every choice of each setting, not of a sample")
@@ -121,7 +121,7 @@ func TestACardBlamesOnlyWhatARerunConfirms(t *testing.T) {
 		}
 		for k := range incidents {
 			for _, settings := range variants {
-				t.Run(e.Protocol.Name+"/"+sandbox.Name(&incidents[k])+"/"+settings, func(t *testing.T) {
+				t.Run(e.Protocol.Name+"/"+scenario.IncidentName(&incidents[k])+"/"+settings, func(t *testing.T) {
 					if p := afterIncident(t, e.Protocol, settings, k); p != nil {
 						if c := p.card(); c.Kind == "harm" || c.Kind == "violated" {
 							checkCard(t, p, c)

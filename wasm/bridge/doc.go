@@ -49,6 +49,7 @@
 //	                             "outcome":"violated","says":"…","implied":false,"strongest":false,"witness":[{"client":"c1","call":"get x",
 //	                             "event":9,"answer":"1"}]},…]}; implied: by a weaker model's violation; {"judging":true}: ask again
 //	opening S K T                the branch shown up to event K, when it is T, as a room is opened with it: {"scenario":"…","at":[µs]}
+//	opening S K T plays          the same for a room in which the scenario plays: the whole branch
 //	replay S K                   replays to K from nothing:                  {"events":K,"hash":"…"}
 //	text S                       the scenario as it is now:                  {"text":"…"}
 //	text S K T                   the branch shown up to event K, when it is T, as a scenario that ends there: {"text":"…"}
@@ -92,7 +93,7 @@
 //
 // The end is that of the script, or of the challenge, or a violation or limit before it. After a reader's action it is at least the
 // protocol's settling time later. A sandbox run ends that long after its last action; before the first it has no end, and neither has a
-// room. A run is a sandbox run if it has an incident, if its script is the sandbox's apart from settings and warm-up, or once story has
+// room before version 5. A run is a sandbox run if it has an incident, if its script is the sandbox's apart from settings and warm-up, or once story has
 // been asked with the word sandbox. The requests story and fix compute the run up to its end; extend tells the page of those events.
 //
 // An outcome also has a "verdict" (good, degraded or broken), a "label", and "steps":[{"event":40,"t":2030000,"text":"…","pins":["n1"]}].
@@ -153,6 +154,18 @@
 // asked: text S is the branch shown, up to where it stands in the room, and text S all has all branches; both run it anew. The "event"
 // of a branch is 0 until it has been looked at. What would change the run (act, incident, until, branch, name, prune, challenge, judge) is
 // refused: there the log does that. An attempt is a session like any other, with a challenge: act, judge and all the rest work on it.
+//
+// In a room of version 5 the scenario plays, and story, fix, sandbox and vary work as in any session. The request incident changes
+// nothing there: it answers {"at":[…]}, where an incident entry is to put it, and "rewound" as usual. The answer to vary adds "who", as a
+// revise entry takes it. join fails if the branch's protocol is not in the module, but fold works with any. A Run adds
+//
+//	"changed":true,                  someone has acted, so the scenario's expectations are no longer judged
+//	"authors":[1290,8,1291,8],       in pairs: an action's event, and the participant behind it
+//	"notes":[{"kind":"skipped","line":"crash n1","why":"…","from":T,"to":T}]   see scenario.Note
+//
+// and a Room adds "auto", "last" (the entry of the last act on the branch shown), "stop" (where the clock will stop by itself) and
+// "pace":{"from":T,"to":T,"stops":true}, or null. A branch that begins a scenario has "n" (its open or scenario entry), "text" (the entry
+// with its text) and, after a revision, "replaced".
 //
 // Who joins late need not wait for the past. With since=T an answer tells of no event before the run has come to T, which takes a
 // quarter of the time; "now" stands still until then. Of what happened before T it then leaves out all but the last 500 events:

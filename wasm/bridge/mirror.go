@@ -8,6 +8,8 @@ import (
 	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/effort"
+	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/story"
 )
 
 // runsMax is how many branches of a room a mirror keeps computed: the last that were looked at.
@@ -28,15 +30,19 @@ func (b *Bridge) join(args []string) (*session, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Scenario(0) == nil {
+	if r.Version() == 0 {
 		return nil, errors.New("join: the room is not open yet")
 	}
 	n := r.Branch()
 	if asked, err := numberOf(args, 2); err == nil && asked < int64(r.Branches()) {
 		n = int(asked)
 	}
-	script := r.Scenario(n)
+	script, err := r.Playing(n)
+	if err != nil {
+		return nil, err
+	}
 	s := &session{script: script, next: len(script.Branches), mirror: &mirror{room: r, root: r.Root(n)}}
+	s.sandbox = s.plays() && sandbox.Matches(script)
 	s.grow()
 	return s, s.turn(s.find(r.Name(n)))
 }
@@ -77,6 +83,7 @@ func (s *session) follow(b *branch) error {
 			copy(m.recent[i:], m.recent[i+1:])
 			m.recent[len(m.recent)-1] = b
 			err := b.run.Sync()
+			b.adopt()
 			if b == s.shown { // what the page was told of a future that is void
 				s.retract(int(b.rec.Head().Count()))
 			}
@@ -88,11 +95,12 @@ func (s *session) follow(b *branch) error {
 		return err
 	}
 	b.run, b.rec = run, run.Recording()
+	b.adopt()
 	if m.recent = append(m.recent, b); len(m.recent) > runsMax {
 		if m.recent[0] == s.shown {
 			m.recent[0], m.recent[1] = m.recent[1], m.recent[0]
 		}
-		m.recent[0].run, m.recent[0].rec = nil, nil
+		m.recent[0].run, m.recent[0].rec, m.recent[0].runner, m.recent[0].teller, m.recent[0].fix = nil, nil, nil, story.Teller{}, fixSearch{}
 		m.recent = m.recent[1:]
 	}
 	return nil
@@ -115,6 +123,7 @@ func (b *branch) catchUp(budget int) {
 			return
 		}
 		b.run.Step(at)
+		b.adopt()
 		if _, ok := b.run.Pending(); !ok {
 			b.reach(at.At, budgetUsual)
 		}
@@ -149,7 +158,7 @@ func (s *session) reflected(d *doc, verb string, args []string, budget int) (ok 
 			return true, say.Errorf("%s: this session does not belong to a room", verb)
 		}
 	case "act", "incident", "until", "branch", "name", "prune", "challenge", "judge":
-		if s.mirror != nil {
+		if s.mirror != nil && (verb != "incident" || !s.plays()) {
 			return true, say.Errorf("%s: a room's run can only be changed through the room's log", verb)
 		}
 	}
@@ -240,8 +249,10 @@ func (b *branch) reach(t engine.Time, budget int) bool {
 
 // step lets the next thing up to a time happen.
 func (b *branch) step(until engine.Time) bool {
-	if b.run != nil {
-		return b.run.Step(sim.Position{At: until, Place: roomlog.All})
+	if b.run == nil {
+		return b.rec.Onward(until)
 	}
-	return b.rec.Onward(until)
+	more := b.run.Step(sim.Position{At: until, Place: roomlog.All})
+	b.adopt()
+	return more
 }

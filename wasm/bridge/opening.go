@@ -2,7 +2,6 @@ package bridge
 
 import (
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )
@@ -13,18 +12,19 @@ func (s *session) taken(w *sim.World) scenario.Take {
 	return scenario.Take{Name: scenario.Main, Actions: s.rec.Actions()[:w.Actions()], Until: -1, Marks: marks}
 }
 
-// opening are the members of a room's first entry: the branch shown up to event k, when it is t.
-func (s *session) opening(d *doc, k sim.EventID, t engine.Time) error {
+// opening are the members of a room's first entry: the branch shown up to event k, when it is t. For a room in which the scenario plays,
+// it is the whole branch.
+func (s *session) opening(d *doc, k sim.EventID, t engine.Time, plays bool) error {
 	w, err := s.rec.Seek(k)
 	if err != nil {
 		return err
 	}
-	at := sim.Position{At: max(t, s.rec.PositionOf(w.Count()).At), Place: roomlog.All} // behind its last event a run is computed on
-	if w.Count() < s.rec.CountAt(at.At) {                                              // others of its moment come after it
-		at = s.rec.PositionOf(w.Count())
+	script := s.script.Recorded([]scenario.Take{s.taken(w)})
+	if plays {
+		script = s.whole()
 	}
-	d.ksource("scenario", s.script.Recorded([]scenario.Take{s.taken(w)}).String())
-	d.kat("at", at)
+	d.ksource("scenario", script.String())
+	d.kat("at", s.position(w.Count(), t))
 	return nil
 }
 

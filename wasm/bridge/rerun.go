@@ -2,6 +2,7 @@ package bridge
 
 import (
 	"errors"
+	"math"
 
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/rerun"
@@ -27,15 +28,25 @@ func (s *session) original() *rerun.Original {
 
 // vary writes the branch shown as a scenario with other settings.
 func (s *session) vary(d *doc, settings string) error {
+	if budget := math.MaxInt; s.plays() {
+		s.shown.finish(&budget)
+	}
 	if s.scripted() {
 		return errors.New("vary: the scenario is still running; wait for it to finish")
 	}
-	text, dropped, err := rerun.Vary(s.original(), settings, bounds())
+	v, err := rerun.Vary(s.original(), settings, bounds())
 	if err != nil {
 		return err
 	}
-	d.ksource("text", text)
-	each(d, "dropped", dropped, func(d *doc, x rerun.Dropped) {
+	d.ksource("text", v.Text)
+	if s.plays() {
+		d.klist("who", func() {
+			for _, i := range v.From {
+				d.int(int64(s.shown.run.Authors()[i].By))
+			}
+		})
+	}
+	each(d, "dropped", v.Dropped, func(d *doc, x rerun.Dropped) {
 		d.kstr("line", x.Line)
 		d.kstr("why", x.Why)
 	})

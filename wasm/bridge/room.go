@@ -159,6 +159,9 @@ func (r *room) state(d *doc) {
 	shown := r.Branch()
 	d.kint("b", int64(shown))
 	d.kat("at", r.Stands(shown))
+	if r.Version() >= roomlog.PlayingVersion {
+		r.pace(d)
+	}
 	d.kint("referred", int64(r.Referred()))
 	d.key("until")
 	if u, ok := r.Until(); ok {
@@ -185,6 +188,24 @@ func (r *room) state(d *doc) {
 			r.told[i] = string(text)
 		}
 	}
+}
+
+// pace writes what sets the clock's speed, and where it stops.
+func (r *room) pace(d *doc) {
+	d.kbool("auto", r.Auto())
+	d.kint("last", int64(r.LastAct(r.Branch())))
+	d.kat("stop", r.Stop())
+	d.key("pace")
+	p := r.Pace()
+	if p == nil {
+		d.null()
+		return
+	}
+	d.object(func() {
+		d.kint("from", int64(p.From))
+		d.kint("to", int64(p.To))
+		d.kbool("stops", p.Stops)
+	})
 }
 
 func (r *room) participants(d *doc) {
@@ -219,8 +240,11 @@ func (r *room) branches(d *doc) {
 		d.object(func() {
 			of, at := r.Fork(b)
 			d.kint("of", int64(of))
-			if s := r.Scenario(b); of < 0 && s != nil {
-				d.kstr("title", s.Cluster.Protocol.Title)
+			if o, replaced := r.Origin(b); of < 0 && o.N > 0 {
+				d.kstr("title", o.Title)
+				d.kint("n", int64(o.N))
+				d.kint("text", int64(o.Text))
+				d.ktrue("replaced", replaced)
 			}
 			d.kat("at", at)
 			if b != r.Branch() {

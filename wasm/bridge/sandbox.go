@@ -31,7 +31,7 @@ func (d *doc) declareSandbox(box *engine.Sandbox) {
 	d.klist("incidents", func() {
 		for _, in := range box.Incidents {
 			d.open('{')
-			d.kstr("name", sandbox.Name(&in))
+			d.kstr("name", scenario.IncidentName(&in))
 			d.kstr("title", in.Title)
 			d.kstr("icon", in.Icon)
 			d.close('}')
@@ -57,7 +57,7 @@ func (s *session) sandboxState(d *doc, k sim.EventID) error {
 			d.str(s.script.Cluster.Setting(setting.Param))
 		}
 	})
-	open := w.Ending() == nil && s.mirror == nil && s.challenge == nil
+	open := w.Ending() == nil && (s.mirror == nil || s.plays()) && s.challenge == nil
 	snapshot, applies := w.Snapshot(nil), make([]bool, len(box.Incidents))
 	for i, in := range box.Incidents {
 		applies[i] = open && len(in.Lines(snapshot)) > 0
@@ -74,6 +74,7 @@ func (s *session) sandboxState(d *doc, k sim.EventID) error {
 }
 
 // incident applies one of the sandbox's incidents after event k, as act does. args are the event, the time and the incident's index.
+// A mirror only says where the incident applies, for the room's log.
 func (s *session) incident(d *doc, k sim.EventID, args []string) error {
 	t, err := numberOf(args, 1)
 	if err != nil {
@@ -106,11 +107,22 @@ func (s *session) incident(d *doc, k sim.EventID, args []string) error {
 			sandbox.Await(w, &incidents[i])
 		}
 	}
-	actions, chapter, err := sandbox.Resolve(s.script, w, &incidents[i])
+	actions, chapter, err := s.script.ResolveIncident(w, &incidents[i])
 	if err != nil {
 		return err
 	}
 	waited := w.Count() > pressed
+	if rewound {
+		d.kint("rewound", int64(at))
+	}
+	if s.mirror != nil {
+		where := s.position(pressed, engine.Time(t))
+		if waited {
+			where = w.Position()
+		}
+		d.kat("at", where)
+		return nil
+	}
 	if waited {
 		if err := s.drive(k); err != nil {
 			return err
@@ -132,9 +144,6 @@ func (s *session) incident(d *doc, k sim.EventID, args []string) error {
 		pressed = s.rec.Head().Count()
 	}
 	s.run(d, pressed)
-	if rewound {
-		d.kint("rewound", int64(at))
-	}
 	return nil
 }
 

@@ -292,7 +292,7 @@ func (s *session) answer(d *doc, verb string, args []string, body string) error 
 		if err != nil {
 			return err
 		}
-		return s.opening(d, k, engine.Time(t))
+		return s.opening(d, k, engine.Time(t), slices.Contains(args, "plays"))
 	case "past":
 		s.events(d, int(k), min(int(k)+min(budget, toldMax), s.told))
 		return nil
@@ -375,7 +375,7 @@ func (s *session) pending() bool {
 }
 
 func (s *session) extend(t engine.Time, budget int) {
-	if r := s.shown.runner; r != nil && !r.Done() {
+	if s.mirror == nil && s.scripted() {
 		return // the script itself goes on first
 	}
 	for meter := effort.From(s.rec.Head()); budget > 0; budget -= meter.Event(s.rec.Head()) {
@@ -654,6 +654,9 @@ func (s *session) run(d *doc, at sim.EventID) {
 	if s.mirror != nil {
 		s.mirror.deeds(d, s.shown.run, sim.EventID(to))
 	}
+	if s.plays() {
+		s.playback(d)
+	}
 	d.kint("count", int64(w.Count()))
 	d.kint("now", int64(s.known))
 	d.kbool("more", s.pending() || !waits && to < int(w.Count()))
@@ -713,11 +716,7 @@ func (s *session) print() string {
 	}
 	takes := make([]scenario.Take, 0, len(s.branches))
 	for _, b := range s.branches {
-		t := scenario.Take{Name: b.name, Of: b.of, At: b.at, Actions: b.rec.Actions(), Until: b.until, Ending: b.rec.Head().Ending(), Marks: b.marks}
-		if n := len(t.Actions); n > 0 {
-			t.Until = max(t.Until, t.Actions[n-1].At.At)
-		}
-		takes = append(takes, t)
+		takes = append(takes, b.take())
 	}
 	return s.script.Recorded(takes).String()
 }

@@ -121,7 +121,7 @@ func (d *doc) endCard(o *story.Outcome) {
 			each(d, "others", o.Compare, func(d *doc, c engine.Comparison) {
 				d.kstr("label", c.Label)
 				d.kstr("protocol", c.Protocol)
-				d.kstr("incident", sandbox.Name(&engine.Incident{Title: c.Incident}))
+				d.kstr("incident", scenario.IncidentName(&engine.Incident{Title: c.Incident}))
 			})
 		})
 	}
@@ -162,6 +162,9 @@ func (s *session) source() story.Source {
 
 // wholeSource computes the branch shown up to its end, and returns it. ready is false if the script or the budget has not got there.
 func (s *session) wholeSource(budget *int) (src story.Source, ready bool) {
+	if s.plays() {
+		s.shown.finish(budget)
+	}
 	if s.scripted() {
 		return s.source(), false
 	}
@@ -189,7 +192,12 @@ func (s *session) wholeSource(budget *int) (src story.Source, ready bool) {
 }
 
 // scripted reports whether the script's lines are still being carried out in the branch shown.
-func (s *session) scripted() bool { return s.shown.runner != nil && !s.shown.runner.Done() }
+func (s *session) scripted() bool {
+	if s.mirror != nil {
+		return s.plays() && s.shown.unfinished()
+	}
+	return s.shown.runner != nil && !s.shown.runner.Done()
+}
 
 // end returns the time at which playback of the branch shown stops, unless the run ends earlier.
 func (s *session) end() engine.Time {
@@ -200,7 +208,7 @@ func (s *session) end() engine.Time {
 	}
 	settled := last + engine.Time(sandbox.Settle(s.script.Cluster.Protocol))
 	switch {
-	case s.mirror != nil:
+	case s.mirror != nil && !s.plays():
 		return noEnd
 	case s.challenge != nil:
 		return s.challenge.Until()

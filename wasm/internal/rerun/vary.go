@@ -37,6 +37,7 @@ type Dropped struct{ Line, Why string }
 // A variation is the original's actions, applied at the same times to a cluster with other settings.
 type variation struct {
 	dropped []Dropped
+	from    []int
 
 	original *Original
 	script   *scenario.Script
@@ -48,18 +49,25 @@ type variation struct {
 	skipped  bool // an incident did not apply
 }
 
+// A Varied is the original with other settings.
+type Varied struct {
+	Text    string
+	Dropped []Dropped
+	From    []int // for each action of Text, the index of the original's action that it stands for
+}
+
 // Vary returns scenario text for the original with other settings, and the lines that it had to drop. It simulates the run as far as
 // needed to resolve incidents and to find the end.
-func Vary(o *Original, settings string, bounds scenario.Bounds) (text string, dropped []Dropped, err error) {
+func Vary(o *Original, settings string, bounds scenario.Bounds) (Varied, error) {
 	v, err := begin(o, settings, bounds, false)
 	if err != nil {
-		return "", nil, err
+		return Varied{}, err
 	}
 	budget := math.MaxInt
 	if v.act(&budget); !v.loaded || v.world.Protocol().System != nil {
 		v.finish(&budget)
 	}
-	return v.script.Recorded([]scenario.Take{v.take}).String(), v.dropped, nil
+	return Varied{v.script.Recorded([]scenario.Take{v.take}).String(), v.dropped, v.from}, nil
 }
 
 func begin(o *Original, settings string, bounds scenario.Bounds, check bool) (*variation, error) {
@@ -103,7 +111,7 @@ func (v *variation) act(budget *int) bool {
 		}
 		actions := []sim.Action{o.Actions[v.next].Action}
 		i := slices.IndexFunc(o.Marks, func(m scenario.Mark) bool {
-			return m.First == v.next && m.Count > 0 && sandbox.Find(v.world.Protocol(), m.Incident) != nil
+			return m.First == v.next && m.Count > 0 && scenario.FindIncident(v.world.Protocol(), m.Incident) != nil
 		})
 		if i < 0 {
 			v.apply(actions)
@@ -118,9 +126,9 @@ func (v *variation) act(budget *int) bool {
 
 // incident resolves an incident again, on the varied cluster.
 func (v *variation) incident(m scenario.Mark) {
-	in := sandbox.Find(v.world.Protocol(), m.Incident)
+	in := scenario.FindIncident(v.world.Protocol(), m.Incident)
 	sandbox.Await(v.world, in)
-	actions, chapter, err := sandbox.Resolve(v.script, v.world, in)
+	actions, chapter, err := v.script.ResolveIncident(v.world, in)
 	if err != nil {
 		v.drop(m.At, m.Chapter.String(), err.Error())
 		v.skipped = true
@@ -143,7 +151,7 @@ func (v *variation) apply(actions []sim.Action) {
 			v.drop(v.original.Actions[v.next].At, sim.Line(a), err.Error())
 			continue
 		}
-		v.take.Actions = append(v.take.Actions, sim.Placed{At: at, Action: a})
+		v.take.Actions, v.from = append(v.take.Actions, sim.Placed{At: at, Action: a}), append(v.from, v.next)
 		if p, ok := a.(sim.Partition); ok {
 			v.checkSides(at, p)
 		}

@@ -1,17 +1,14 @@
-// Package sandbox applies a protocol's [engine.Sandbox] to runs: it resolves incidents, translates the names of settings, and
+// Package sandbox applies a protocol's [engine.Sandbox] to runs: it finds the moment for an incident, translates the names of settings, and
 // recognizes the sandbox's scenario.
 package sandbox
 
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/phrase"
 )
 
 // Of returns a protocol's sandbox, or an empty one.
@@ -22,29 +19,13 @@ func Of(p *engine.Protocol) *engine.Sandbox {
 	return p.Sandbox
 }
 
-// Name returns an incident's name in a chapter line: kill-the-leader.
-func Name(in *engine.Incident) string {
-	return strings.Join(strings.FieldsFunc(sim.InvariantWord(in.Title), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') }), "-")
-}
-
-// Find returns the incident with a name, or nil.
-func Find(p *engine.Protocol, name string) *engine.Incident {
-	incidents := Of(p).Incidents
-	for i := range incidents {
-		if Name(&incidents[i]) == name {
-			return &incidents[i]
-		}
-	}
-	return nil
-}
-
 // Await runs a world on until the phase that an incident is tied to, for at most the sandbox's time to settle. It does nothing if the
 // incident has no phase, or does not apply.
 func Await(w *sim.World, in *engine.Incident) {
 	if in.When == nil || len(in.Lines(w.Snapshot(nil))) == 0 {
 		return
 	}
-	for limit := w.Now() + engine.Time(Settle(w.Protocol())); len(lines(w, in)) == 0 && w.Next(limit); {
+	for limit := w.Now() + engine.Time(Settle(w.Protocol())); len(scenario.IncidentLines(w, in)) == 0 && w.Next(limit); {
 	}
 }
 
@@ -70,48 +51,6 @@ func Rewind(rec *sim.Recording, k sim.EventID, in *engine.Incident) (to sim.Even
 	}
 	s := w.Snapshot(nil)
 	return to, at, !in.Missed(s) && len(in.Lines(s)) > 0
-}
-
-// lines returns an incident's actions in a world, or nil if it does not apply there or is not in its phase.
-func lines(w *sim.World, in *engine.Incident) []string {
-	s := w.Snapshot(nil)
-	if in.When != nil && !in.When(s) {
-		return nil
-	}
-	return in.Lines(s)
-}
-
-// Resolve returns the actions that cause an incident in a world, and the chapter that they begin.
-func Resolve(s *scenario.Script, w *sim.World, in *engine.Incident) (actions []sim.Action, c scenario.Chapter, err error) {
-	var named []string
-	for _, line := range lines(w, in) {
-		words, err := engine.Words(line)
-		if err != nil {
-			return nil, c, err
-		}
-		a, err := s.ParseAction(words)
-		if err == nil {
-			a, err = w.Resolve(a)
-		}
-		if err != nil {
-			return nil, c, err
-		}
-		actions, named = append(actions, a), append(named, phrase.NodesIn(sim.Line(a))...)
-	}
-	if len(actions) == 0 {
-		return nil, c, say.Errorf("%q does not apply to the cluster at this time", in.Title)
-	}
-	title := in.Chapter
-	if title == "" {
-		title = in.Title
-	}
-	for i := range len(title) {
-		if title[i] == '%' && (i == 0 || title[i-1] < '0' || title[i-1] > '9') { // not a percentage
-			title = title[:i] + append(named, "A node")[0] + title[i+1:]
-			break
-		}
-	}
-	return actions, scenario.Chapter{Title: title, Incident: Name(in)}, nil
 }
 
 // Matches reports whether a script is its protocol's sandbox scenario, apart from the settings and a warm-up.

@@ -83,7 +83,7 @@ func (t *Teller) candidates() (all []candidate) {
 	for _, m := range t.Marks {
 		if m.Incident != "" && m.Count > 0 && m.Event <= t.Last {
 			c := candidate{Chapter: t.marked(m, all), rank: incidentRank}
-			if in := sandbox.Find(t.head.Protocol(), m.Incident); in != nil && c.Icon == "" {
+			if in := scenario.FindIncident(t.head.Protocol(), m.Incident); in != nil && c.Icon == "" {
 				c.Icon = in.Icon
 			}
 			all = append(all, c)

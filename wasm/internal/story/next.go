@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/sandbox"
 )
@@ -34,7 +35,7 @@ func (t *Teller) suggest(o *Outcome) {
 		o.Recover = &Recovery{Incident: i, Title: p.Sandbox.Incidents[i].Title}
 	}
 	for _, m := range t.Marks {
-		if in := sandbox.Find(p, m.Incident); in != nil && !in.Repairs && m.Count > 0 && m.Event <= t.Last {
+		if in := scenario.FindIncident(p, m.Incident); in != nil && !in.Repairs && m.Count > 0 && m.Event <= t.Last {
 			o.Compared, o.Compare = "Same fault", in.Compare
 			if in.Icon == "crash" {
 				o.Compared = "Same crash"
@@ -58,7 +59,7 @@ type Recovery struct {
 // question returns the headline that the incident at an event sets, or "".
 func (t *Teller) question(c *Chapter) string {
 	for _, m := range t.Marks {
-		if in := sandbox.Find(t.head.Protocol(), m.Incident); in != nil && m.Count > 0 && m.At.At == c.At {
+		if in := scenario.FindIncident(t.head.Protocol(), m.Incident); in != nil && m.Count > 0 && m.At.At == c.At {
 			if in.Question == "" && !in.Repairs {
 				return t.head.Protocol().Sandbox.Question
 			}
