@@ -4,7 +4,7 @@
 import type { Figure } from "../src/figure/figure";
 import { Clock } from "../src/room/clock";
 import { Display, type Rooms } from "../src/room/display";
-import type { SharedHands } from "../src/room/hands";
+import type { Driver } from "../src/room/driver";
 import { nowhere } from "../src/room/state";
 
 Object.assign(globalThis, { requestAnimationFrame: (f: () => void) => setTimeout(f) });
@@ -24,13 +24,13 @@ const figure = {
   },
 };
 const room = {
-  id: 1, module: "core", lead: undefined, state, pulse: new Clock(), request: () => Promise.resolve({ b: 0, at: state.at }),
+  id: 1, log: [], module: "core", lead: undefined, state, pulse: new Clock(), request: () => Promise.resolve({ b: 0, at: state.at }),
   reached: (): void => undefined, claim: (): void => undefined, changed: (): void => undefined, failed: (e: Error): void => { throw e; },
 };
 const wait = (): Promise<void> => new Promise((then) => setTimeout(then, 50));
 
 const display = new Display(room as unknown as Rooms, figure as unknown as Figure, true);
-await display.board({} as SharedHands);
+await display.board({} as Driver);
 await wait();
 Object.assign(state, { running: false, at: [90_000], until: { ...until, found: true } });
 display.wake();

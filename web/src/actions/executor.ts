@@ -20,13 +20,47 @@ export interface Executor extends Pick<Hands, "step" | "back" | "toggle" | "seek
   /** In a shared run, the story as far as the room has come. */
   story?(): PacedStory | undefined;
   /** Why no other scenario can be loaded here; undefined if one can. */
-  readonly refuses?: string;
+  readonly refuses?: string | undefined;
+  /** Plays on, if the run is paused. */
+  play(): void;
+  /** Lets the story set the speed of a shared run. */
+  autoSpeed?(): void;
+  /** Causes a sandbox's incident at the playhead, and plays on. Returns the time to which that rewound the run, if it did. Throws Refused. */
+  incident(index: number): Promise<number | undefined>;
+  /** The state of a shared run that can be revised; undefined for any other run. */
+  readonly basis?: Basis | undefined;
+  /** Replaces the shared run with a player's run, paused at its playhead. Throws Refused. */
+  revise?(player: Player, revision: Revision): Promise<void>;
+  /** Whether a shared run is still its page's scenario, in which nobody has acted. */
+  readonly untouched?: boolean;
+  /** False if another user's page does what a shared run needs without being asked. */
+  readonly leads?: boolean;
   /** Moves a paused room on to time t, if the user controls its playback. */
   advance?(t: number): void;
   /** Restarts after the engine has died. If absent, the figure does this itself. */
   again?(): void;
   /** The room that shares the run, if the user may search it for a bad run. */
   readonly company?: Company;
+}
+
+/** What a user had seen of a shared run: its branch, and the entry of its last action. A change that is based on less is refused. */
+export interface Basis {
+  readonly b: number;
+  readonly upto: number;
+}
+
+/** What others are told about a run that replaces a shared one. */
+export interface Revision {
+  /** By default, the run as it is now. */
+  readonly basis?: Basis | undefined;
+  /** Whether the reader supplied the scenario. */
+  readonly own?: boolean;
+  /** The participant behind each action. */
+  readonly who?: readonly number[] | undefined;
+  /** The settings that were changed. */
+  readonly settings?: string;
+  /** Whether the run starts over. */
+  readonly afresh?: boolean;
 }
 
 /** A point in a shared run: a branch, and the last entry of the room's log that it includes. */
@@ -110,6 +144,20 @@ export class Alone implements Executor {
     const { player } = this.host;
     if (player?.playing) player.pause();
     else player?.play();
+  }
+
+  play(): void {
+    this.host.player?.play();
+  }
+
+  async incident(index: number): Promise<number | undefined> {
+    const { player } = this.host;
+    if (!player) return undefined;
+    player.pause();
+    player.settle();
+    player.show(await player.session.act(player.k, player.t, index));
+    player.play();
+    return player.session.rewound;
   }
 
   seek(t: number): void {

@@ -319,6 +319,18 @@ export interface Run {
   took?: number;
   /** In a room: the outcomes of the actions that have been applied. */
   acts?: { n: number; by: number; event: number; refused?: string }[];
+  /** In a room whose scenario plays: in pairs, an action's event and the participant behind it. */
+  authors?: number[];
+  notes?: ScenarioNote[];
+}
+
+/** Why a line of a room's scenario did not do what its author meant. For a goal, from and to span the wait. */
+export interface ScenarioNote {
+  kind: "skipped" | "waiting" | "stopped";
+  line: string;
+  why?: string;
+  from: number;
+  to: number;
 }
 
 export type NodeFlag = "crashed" | "paused" | "skewed" | "unsynced" | "locked" | "manual" | "ended" | "slow";

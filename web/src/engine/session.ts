@@ -66,6 +66,8 @@ export class Session {
   deadline: number | undefined;
   /** Whether a room controls the run. */
   shared = false;
+  /** Whether the run is computed to the end of its story. A room's is not, if its future is to stay hidden. */
+  ahead = true;
 
   constructor(
     readonly engine: Asks,
@@ -216,9 +218,11 @@ export class Session {
     return this.#switchRun(`prune ${this.id} ${name}`);
   }
 
-  /** The scenario and moment for a room that continues from event k, at time t. */
-  opening(k: number, t: number): Promise<{ scenario: string; at: number[] }> {
-    return this.ask(`opening ${this.id} ${k} ${Math.floor(t)}`);
+  /** The scenario and moment for a room that continues from event k, at time t. plays: the scenario includes what is still to come. */
+  async opening(k: number, t: number, plays = false): Promise<{ scenario: string; at: number[] }> {
+    if (plays) await this.reachScriptEnd();
+    const { scenario, at } = await this.ask<{ scenario: string; at: number[] }>(`opening ${this.id} ${k} ${Math.floor(t)}${plays ? " plays" : ""}`);
+    return { scenario, at };
   }
 
   /** The scenario that reproduces this run. */

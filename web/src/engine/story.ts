@@ -96,6 +96,8 @@ export interface Variation {
   text: string;
   /** The lines that no longer apply, and why. */
   dropped?: { line: string; why: string }[];
+  /** In a room: the participant behind each action. */
+  who?: number[];
 }
 
 /** The response to `fix S`. */

@@ -1,7 +1,7 @@
 // A figure: one session, one playhead, and the parts that display them. It renders at most once per animation frame and has at most one
 // frame request in flight.
 
-import { Alone, type Company, type ExecutorHost, type Executor } from "../actions/executor";
+import { Alone, type Basis, type Company, type ExecutorHost, type Executor, type Revision } from "../actions/executor";
 import { nodesOf } from "../engine/names";
 import type { Surface } from "../actions/cut-tool";
 import { isTyping, containKey, handleKey } from "../actions/keys";
@@ -209,12 +209,32 @@ export class Figure implements Host, ExecutorHost {
     }
   }
 
-  /** Runs a scenario in place of the current one, starting at the moment that seek selects. */
+  /** Runs a scenario in place of the current one, starting at the moment that seek selects. With an executor, it is not shared. */
   async put(text: string, own: boolean, seek: (session: Session) => Promise<Player>, executor?: Executor): Promise<OpenedRun | undefined> {
-    this.#player?.pause();
+    return executor ? this.#put(text, seek, (opened) => this.#showNewRun(opened, own, executor)) : this.revise(text, { own }, seek);
+  }
+
+  /** Like put. On a shared page it changes everyone's run, and throws Refused if someone else has changed it first. */
+  revise(text: string, revision: Revision, seek: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined> {
+    return this.#put(text, seek, (opened) => this.#showNewRun(opened, revision.own ?? false), revision);
+  }
+
+  /** Opens a scenario, and shows it or, with a revision of a shared run, hands it to the room. */
+  async #put(text: string, seek: (session: Session) => Promise<Player>, show: (opened: OpenedRun) => void, revision?: Revision): Promise<OpenedRun | undefined> {
+    const executor = this.#executor, { basis } = executor;
+    if (!basis) this.#player?.pause();
     const opened = await openScenario(this, await this.#module(text), text, seek);
-    if (opened) this.#showNewRun(opened, own, executor);
-    return opened;
+    if (!opened) return undefined;
+    if (!basis || !revision) {
+      show(opened);
+      return opened;
+    }
+    try {
+      await executor.revise?.(opened.player, { basis, ...revision });
+    } finally {
+      opened.player.session.close();
+    }
+    return this.#player && this.#frame && { player: this.#player, frame: this.#frame };
   }
 
   /** Shows a new run, with the window and selection reset. */
@@ -258,14 +278,13 @@ export class Figure implements Host, ExecutorHost {
 
   /** Like put, but keeps the window and the selection. For a run that is nearly the same, such as after an edit of its program. */
   async replace(text: string, seek: (session: Session) => Promise<Player>): Promise<void> {
-    this.#player?.pause();
-    const opened = await openScenario(this, await this.#module(text), text, seek);
+    const own = this.#customScenario;
+    await this.#put(text, seek, (opened) => this.#attach(opened, own), { own });
     this.#engineDead = false;
-    if (opened) this.#attach(opened, this.#customScenario);
   }
 
-  /** Replaces the current run with a shared one, starting at the event that open returns. */
-  async board(make: SessionFactory, open: () => Promise<number>, executor: Executor): Promise<Player | undefined> {
+  /** Replaces the current run with a shared one, starting at the event that open returns. own: a reader supplied its scenario. */
+  async board(make: SessionFactory, open: () => Promise<number>, executor: Executor, own = false): Promise<Player | undefined> {
     const opened = await openSession(this, make, async (session) => {
       session.shared = true;
       const at = await open(), player = this.playerOf(session);
@@ -275,7 +294,7 @@ export class Figure implements Host, ExecutorHost {
     if (!opened) return undefined;
     this.#engineDead = false;
     this.#setFailed(false);
-    this.#showNewRun(opened, false, executor);
+    this.#showNewRun(opened, own, executor);
     return opened.player;
   }
 
@@ -296,7 +315,7 @@ export class Figure implements Host, ExecutorHost {
     player.auto = this.#speed === undefined;
     player.gate = this.gate;
     player.floor = this.floor;
-    if (!session.shared) {
+    if (session.ahead) {
       const { sandbox = false, whole, view, at } = this.options;
       player.teller = new Teller(session, { sandbox, fixes: !view, opensAt: whole ? 0 : (parseMoment(at)?.t ?? 0) }, () => player === this.#player && this.#schedulePaint("seek", true));
     }
@@ -349,8 +368,8 @@ export class Figure implements Host, ExecutorHost {
 
   async reopen(text: string): Promise<Refused | undefined> {
     const { refuses } = this.#executor, problem = refuses ? new Refused({ line: 0, text: refuses }) : await this.#check(text);
-    if (!problem) await this.#open(text, "", true);
-    return problem;
+    if (problem || !this.basis) return problem ?? void (await this.#open(text, "", true));
+    return this.#rerunWith(async () => void (await this.put(text, true, (session) => playerAt(this, session, ""))));
   }
 
   failed(why: Error): void {
@@ -518,7 +537,7 @@ export class Figure implements Host, ExecutorHost {
     const { session, k } = view, problem = violationText(view), ended = k >= session.run.count ? session.ended : undefined;
     // The end card says the same. During playback the chapters do, and a notice that comes and goes would move the stage. A room
     // keeps playing after its run has ended.
-    const shows = Boolean(problem ?? ended) && !view.ending && !(view.playing && view.story && !session.shared);
+    const shows = Boolean(problem ?? ended) && !view.ending && !(view.playing && view.story && session.ahead);
     if (this.#endNotice && !shows) this.notice.hide();
     this.#endNotice = shows;
     this.element.classList.toggle("over", Boolean(problem ?? ended));
@@ -539,8 +558,28 @@ export class Figure implements Host, ExecutorHost {
   }
 
   toggle(): void {
-    if (this.#replays) this.#player?.show(0);
+    if (this.#replays) this.#executor.show(0);
     this.#executor.toggle();
+  }
+
+  play(): void {
+    this.#executor.play();
+  }
+
+  incident(index: number): Promise<number | undefined> {
+    return this.#executor.incident(index);
+  }
+
+  get refuses(): string | undefined {
+    return this.#executor.refuses;
+  }
+
+  get basis(): Basis | undefined {
+    return this.#executor.basis;
+  }
+
+  get leads(): boolean {
+    return this.#executor.leads ?? true;
   }
 
   /** Whether Play starts from the beginning. In a sandbox it continues the run, if it can. */
@@ -568,6 +607,7 @@ export class Figure implements Host, ExecutorHost {
   }
 
   autoSpeed(): void {
+    if (this.#executor.autoSpeed) return this.#executor.autoSpeed();
     const player = this.#player;
     this.#speed = undefined;
     if (player) [player.speed, player.auto] = [speedOf(player.session.decl), true];
@@ -724,6 +764,7 @@ export class Figure implements Host, ExecutorHost {
 
   get untouched(): boolean {
     const session = this.#session;
+    if (session?.shared) return this.origin !== "" && this.#executor.untouched === true;
     return session !== undefined && this.origin !== "" && this.addressed && session.text === this.#originalText;
   }
 
@@ -739,7 +780,7 @@ export class Figure implements Host, ExecutorHost {
 
   /** Whether the page's URL can refer to the current run. In a room it refers to the room instead. */
   get addressed(): boolean {
-    return !this.#executor.refuses;
+    return !this.#executor.refuses && !this.#session?.shared;
   }
 
   /** Invites people to the run, in a room that opens at the current moment. */

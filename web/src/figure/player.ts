@@ -38,7 +38,7 @@ export class Player {
   speed = defaultSpeed;
   /** Whether the story sets the speed. */
   auto = true;
-  /** The source of the story. A shared run has none, since its story sets no pace. */
+  /** The source of the story. A room whose future is hidden has none. */
   teller: Teller | undefined;
   /** Paced playback is sped up to get from this time to the stop within ms. */
   hurry: { readonly from: number; readonly ms: number } | undefined;
@@ -223,7 +223,7 @@ export class Player {
     clearTimeout(this.#timer);
     this.#looping = false;
     if (this.k === k && this.t === t && this.playing === playing) return;
-    [this.k, this.t, this.playing] = [k, t, playing];
+    [this.k, this.t, this.playing, this.stepped] = [k, t, playing, false];
     this.moved(playing ? "play" : "seek");
   }
 

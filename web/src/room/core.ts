@@ -14,10 +14,11 @@ import { Checking } from "./checking";
 import { Clock } from "./clock";
 import { Connection, type Hears } from "./connection";
 import { Display, type Rooms } from "./display";
-import { modulesOf, runBuild } from "./engines";
+import { Driver, type DriverHost } from "./driver";
+import { fold, runBuild } from "./engines";
 import { RoomSearch, type SearchHost } from "./search";
 import type { At, Entry, FromServer, Presence, Welcome } from "./frames";
-import { forbidden, SharedHands, type Shared } from "./hands";
+import { forbidden, type Shared } from "./hands";
 import { keepLog, keptLog } from "./stored-log";
 import { main, positionOf, type Mirror } from "./mirror";
 import { openKey } from "./nickname";
@@ -28,7 +29,7 @@ import { forget, opened, renamed } from "./passes";
 import { PresenceMarks } from "./presence";
 import { ScriptPlayback } from "./script-playback";
 import { sessionsOf } from "./sessions";
-import { challengesOf, clockOf, mayOf, nothing, nowhere, partsOf, peopleOf, questionsOf, referralOf, rights, rootOf, type Outcome, type RoomState } from "./state";
+import { challengesOf, clockOf, mayOf, nothing, nowhere, partsOf, peopleOf, questionsOf, referralOf, rights, rootOf } from "./state";
 
 /** Presence is told so often at most, in ms. */
 const hereEach = 500;
@@ -39,7 +40,7 @@ const moveMax = 5 * 60_000;
 
 let rooms = 0;
 
-export class Core implements Room, Hears, Shared, Rooms, SearchHost {
+export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   readonly id = ++rooms;
   readonly pulse = new Clock();
   state = nowhere;
@@ -59,7 +60,7 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
   readonly #outbox = new Outbox((entry) => this.#connection.send({ m: "do", ...entry }), elapsed, () => this.changed());
   readonly #agreeing = new Agreeing((frame) => this.#connection.send(frame), () => this.#agreed(), () => this.#display.wake());
   readonly #display: Display;
-  readonly #hands: SharedHands;
+  readonly #hands: Driver;
   readonly #attempts: Attempts;
   readonly #finding: RoomSearch;
   readonly #marks: PresenceMarks;
@@ -94,7 +95,7 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
     this.#display = new Display(this, figure, seen);
     this.#marks = new PresenceMarks(this, figure, () => this.#log);
     this.#finding = new RoomSearch(this, figure);
-    this.#hands = new SharedHands(figure, this, this.#finding);
+    this.#hands = new Driver(figure, this, this.#finding);
     this.#attempts = new Attempts(this, figure, (frame) => this.#connection.send(frame), () => this.changed());
     this.#checking = new Checking(this, figure.engine, (frame) => this.#connection.send(frame), () => {
       this.#lists();
@@ -125,6 +126,23 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
 
   get length(): number {
     return this.#log.length;
+  }
+
+  get log(): readonly Entry[] {
+    return this.#log;
+  }
+
+  get watches(): boolean {
+    return !("secret" in this.pass);
+  }
+
+  get author(): boolean {
+    const { last = 0, branches, b } = this.state, changed = this.#log[(last || (branches[rootOf(branches, b)]?.text ?? 0)) - 1]?.by;
+    return changed && this.people[changed - 1]?.may.drive ? changed === this.me : this.#hands.leads;
+  }
+
+  arrive(): Promise<void> {
+    return this.#display.arrive();
   }
 
   turn(told: Line | undefined): void {
@@ -261,11 +279,9 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
     const { engine } = this.#display.figure, was = this.state;
     if (was.n >= log.length) return;
     if (!was.n) this.#older = !(await runBuild(engine, String(log[0]?.["build"] ?? "")));
-    const module = await modulesOf(engine, log.slice(was.n), was.n ? this.module : undefined), first = !was.n || module !== this.module;
-    // Engines of another module know nothing of the room yet.
-    if (first) await engine.ask(module, `room ${this.id}\n`);
-    const entries = first ? [...log] : log.slice(was.n), { room, outcomes } = await engine.ask<{ room: RoomState; outcomes: readonly Outcome[] }>(module, `fold ${this.id} by=${this.me}\n${JSON.stringify(entries)}`);
-    [this.module, this.state] = [module, { ...(first ? nowhere : was), ...room }];
+    const { module, state, outcomes } = await fold(engine, this.id, log, this.me, { module: this.module, state: was }, this.#display.figure.player && this.#display.figure.module);
+    const first = !was.n || module !== this.module, entries = log.slice(was.n, state.n);
+    [this.module, this.state] = [module, state];
     for (const o of outcomes) if (this.me && o.by === this.me) this.#outbox.landed(o.k, log[o.n - 1]?.t ?? 0, o.void ? (o.say ?? o.void) : undefined);
     this.#people();
     this.#lists();
@@ -425,6 +441,7 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
     const { view, may } = this, { element } = this.#display.figure, rest = this.#apart;
     element.classList.toggle("led", !may.drive && !rest);
     element.classList.toggle("idle", !rest && this.#hands.tools?.size === 0);
+    if (view) this.#display.painted(view);
     // The others see what one looks at.
     if (view && (view.chosen?.kind === "node" ? view.chosen.id : undefined) !== this.#presence.on) this.#tellHere();
     this.changed();
@@ -476,7 +493,7 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
   act(line: string): Done {
     const [verb = "", m = ""] = line.split(" "), to = /^(deliver|drop|delay|duplicate)$/.test(verb) ? this.mirror?.run.message(m)?.send.to : undefined, { stopped } = this.#display;
     // At a goal that the room does not know of yet, an act belongs where this page has stopped.
-    return this.do("act", { b: this.state.b, do: line, at: this.#seen, ...(to ? { node: to } : {}), ...(stopped ? { hold: true } : {}) });
+    return this.do("act", { b: this.state.b, do: line, at: this.#seen, ...this.#hands.basis, ...(to ? { node: to } : {}), ...(stopped ? { hold: true } : {}) });
   }
 
   command(): void {
@@ -549,7 +566,7 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
   async goOnWith(scenario: string): Done {
     if (!("secret" in this.pass)) return Words.screenWatches;
     const { num, den } = this.state;
-    return opened({ name: "", scenario, num, den, rules: [], lesson: this.lesson, key: openKey.kept }, this.pass).then(() => undefined, (e: unknown) => (e as Refusal).say);
+    return opened({ name: "", scenario, num, den, page: this.part?.page ?? "", auto: this.mirror?.ahead ?? this.state.auto ?? false, rules: [], lesson: this.lesson, key: openKey.kept }, this.pass).then(() => undefined, (e: unknown) => (e as Refusal).say);
   }
 
   ask({ text, options, free }: Ask): Done {
@@ -730,7 +747,7 @@ export class Core implements Room, Hears, Shared, Rooms, SearchHost {
   }
 
   sessions(): Promise<string[]> {
-    return sessionsOf(this.#display.figure.engine, this.module, this.id, this.state.branches);
+    return sessionsOf(this.#display.figure.engine, this.id, this.#log, this);
   }
 
   keep(): void {

@@ -5,14 +5,18 @@ import inside from "../../styles/room-run.css";
 import type { Figure } from "../figure/figure";
 import { operator } from "../figure/hidden-future";
 import type { Player } from "../figure/player";
+import type { View } from "../figure/view";
 import type { Moment } from "../engine/time";
 import type { ModuleName } from "../engine/answers";
 import type { PacedStory } from "../story/paced";
+import * as Say from "../words/playing";
 import type { Clock } from "./clock";
 import type { At, Entry, Presence } from "./frames";
-import type { SharedHands } from "./hands";
+import type { Driver } from "./driver";
 import { eventsAt, Mirror, type Goal } from "./mirror";
-import { momentOf, rootOf, type RoomState } from "./state";
+import { Pacer, type PacerHost } from "./pacer";
+import { ScenarioNotes } from "./scenario-notes";
+import { momentOf, originOf, ownScenario, rootOf } from "./state";
 import { RoomStory } from "./story";
 
 /** How much real time is computed ahead of what is shown, µs: enough for one answer of the engine. */
@@ -22,10 +26,18 @@ const behindMax = 300_000;
 /** What nobody looks at yet keeps up with the room, and is drawn again after so long, in ms: somebody types his name meanwhile. */
 const unseenEach = 500;
 
+/** The entries that put the playhead somewhere, and how many of the latest entries are searched for one. */
+const moves: readonly string[] = ["seek", "incident", "revise"], movesMax = 20;
+/** The most that a display lags behind the log, in µs. */
+const lagMax = 1_000_000;
+
 /** What it needs of the room. */
-export interface Rooms {
+export interface Rooms extends PacerHost {
   readonly id: number;
-  readonly state: RoomState;
+  readonly me: number;
+  readonly log: readonly Entry[];
+  /** Whether this page only watches. */
+  readonly watches: boolean;
   readonly pulse: Clock;
   readonly module: ModuleName;
   /** Where the teacher looks while the room stands, for those who follow. */
@@ -50,8 +62,16 @@ export class Display {
   at: { readonly t: number; readonly k: number } | undefined;
   /** Whether there is more to be computed than a moment's worth. */
   behind = true;
-  #hands: SharedHands | undefined;
+  #hands: Driver | undefined;
   #story: RoomStory | undefined;
+  #pacer: Pacer | undefined;
+  #notes: ScenarioNotes | undefined;
+  /** Whether the moment shown is moving. */
+  #playing = false;
+  /** The scenario that is on its way into the figure. */
+  #boarding: { readonly root: number; readonly module: ModuleName; readonly done: Promise<void> } | undefined;
+  /** The last of this user's acts whose refusal has been shown. */
+  #refused = 0;
   /** The last event of the branch shown that the room has reached. Undefined until this page has computed it. */
   #reached: number | undefined;
   #frame = 0;
@@ -68,18 +88,66 @@ export class Display {
   constructor(private readonly room: Rooms, readonly figure: Figure, private seen: boolean) {}
 
   /** Puts the room's run into the figure. */
-  async board(hands: SharedHands): Promise<void> {
-    const { room, figure } = this;
+  board(hands: Driver): Promise<void> {
+    const { state: { branches, b }, module } = this.room, root = rootOf(branches, b), was = this.#boarding;
+    if (was?.root === root && was.module === module) return was.done;
+    // They take turns, so that an earlier scenario can't arrive last.
+    const done = (was?.done.catch(() => undefined) ?? Promise.resolve()).then(() => this.#board(hands)).finally(() => {
+      if (this.#boarding?.done === done) this.#boarding = undefined;
+    });
+    this.#boarding = { root, module, done };
+    return done;
+  }
+
+  /** Waits until the figure has the scenario that the room shows. */
+  async arrive(): Promise<void> {
+    const { branches, b } = this.room.state;
+    if (this.#hands && this.mirror?.root !== rootOf(branches, b)) await this.board(this.#hands);
+  }
+
+  async #board(hands: Driver): Promise<void> {
+    const { room, figure } = this, { state, module } = room, { begun, written } = originOf(state, room.log, state.b), ahead = begun?.["auto"] === true && !room.watches;
+    const revised = this.mirror && written !== begun ? written : undefined, own = ((written?.["view"] ?? []) as string[]).includes(ownScenario);
+    const was = revised?.["do"] ? await this.player?.teller?.totals().catch(() => undefined) : undefined;
     let mirror: Mirror | undefined;
     this.#hands = hands;
     this.behind = true;
-    const player = await figure.board((changed, failed) => (mirror = new Mirror(figure.engine, room.module, changed, failed)),
-      async () => (await mirror?.join(room.id, room.state.b, rootOf(room.state.branches, room.state.b), room.state.at)) ?? 0, hands);
-    if (!player) return;
+    const make = (changed: () => void, failed: (why: Error) => void): Mirror => {
+      mirror = new Mirror(figure.engine, module, changed, failed);
+      if (ahead) Object.assign(mirror, { ahead, text: written?.["scenario"], opened: written?.["scenario"], described: written === begun && !own && !figure.options.sandbox });
+      return mirror;
+    };
+    const player = await figure.board(make, async () => (await mirror?.join(room.id, state.b, rootOf(state.branches, state.b), state.at)) ?? 0, hands, own);
+    if (!player || !mirror) return;
     [this.mirror, this.player, this.following] = [mirror, player, true];
-    [this.#story, this.#reached] = [mirror && new RoomStory(mirror, figure), undefined];
+    [this.#story, this.#reached, this.#refused] = [new RoomStory(mirror, figure), undefined, state.n];
+    this.#pacer = ahead ? new Pacer(room, mirror, player, () => this.at && { t: this.at.t, playing: this.#playing }) : undefined;
+    const may = (): boolean => hands.drives && !hands.tools;
+    this.#notes = new ScenarioNotes({ notice: figure.notice, get may() { return may(); }, script: (command) => hands.script(command), release: () => void figure.act("release") }, mirror);
+    this.at = undefined;
+    if (player.teller) player.teller.was = was;
+    if (revised && revised.by !== room.me) this.#announce(revised);
     this.#dress();
     await this.sync(); // what was folded meanwhile went to the mirror before it
+  }
+
+  /** Says why the run has been replaced. */
+  #announce({ by = 0, do: settings, again }: Entry): void {
+    const name = this.room.state.participants[by - 1]?.name ?? Say.Words.someone, declared = this.mirror?.decl.sandbox?.settings ?? [];
+    const named = typeof settings === "string" && settings.replace(/[^\s=]+(?==)/g, (param) => declared.find((s) => s.param === param)?.name ?? param);
+    this.figure.notice.brief(named ? Say.changedSetting(name, named) : again ? Say.startedOver(name) : Say.changedScenario(name), false);
+  }
+
+  /** The figure has drawn a moment of the room's run. */
+  painted(view: View): void {
+    const { mirror, room } = this;
+    if (view.session !== mirror) return;
+    this.#notes?.update(view);
+    if (this.following && this.#hands?.drives) this.#pacer?.update();
+    const refused = mirror.ahead ? mirror.acts.findLast((a) => a.refused && a.by === room.me && a.n > this.#refused) : undefined;
+    if (!refused) return;
+    this.#refused = refused.n;
+    this.figure.notice.brief(Say.notApplied(refused.refused ?? ""));
   }
 
   /** The player has what a room needs, and not what it can't do. */
@@ -94,7 +162,7 @@ export class Display {
 
   /** The figure shows something else: there is no run of the room in this page. */
   leave(): void {
-    this.mirror = this.player = this.at = this.#story = undefined;
+    this.mirror = this.player = this.at = this.#story = this.#pacer = this.#notes = this.#boarding = undefined;
   }
 
   /** The story of the branch shown, as far as the room has come. */
@@ -128,7 +196,7 @@ export class Display {
   }
 
   /** The room has ended, and the reader looks at another of its branches. */
-  visit(b: number, at: At, hands: SharedHands): void {
+  visit(b: number, at: At, hands: Driver): void {
     const elsewhere = this.mirror?.root !== rootOf(this.room.state.branches, b);
     this.#visited = { b, at };
     this.following = true;
@@ -175,12 +243,16 @@ export class Display {
   async #show(): Promise<boolean> {
     const { room, mirror, player } = this;
     if (!mirror || !player) return false;
-    const { pulse, state } = room, t = pulse.at(performance.now() * 1000), { b, at } = this.#visited ?? (await room.request<{ b: number; at: At }>(`shown ${room.id} ${Math.floor(t)}`));
-    const { running, num, den } = state, pace = num / den, led = this.following ? room.lead : undefined, lead = led && rootOf(state.branches, led.b ?? 0) === mirror.root ? led : undefined, [branch, wanted] = lead?.at ? [lead.b ?? 0, lead.at] : [b, at];
+    // One playhead goes at once to where someone has put it, instead of lagging.
+    const { pulse, state } = room, moved = mirror.ahead ? room.log.slice(Math.max(0, state.n - movesMax), state.n).findLast((e) => moves.includes(e.is))?.t : undefined;
+    const lagging = pulse.at(performance.now() * 1000), t = Math.max(lagging, Math.min(moved ?? 0, lagging + lagMax)), { b, at } = this.#visited ?? (await room.request<{ b: number; at: At }>(`shown ${room.id} ${Math.floor(t)}`));
+    const { running, num, den } = state, pace = num / den, led = this.following && !mirror.ahead ? room.lead : undefined, lead = led && rootOf(state.branches, led.b ?? 0) === mirror.root ? led : undefined, [branch, wanted] = lead?.at ? [lead.b ?? 0, lead.at] : [b, at];
     if (this.mirror !== mirror || (await this.#goesOn(mirror, b))) return true;
     // Who looks at an earlier moment needs all that comes after it.
     mirror.since = this.following ? at[0] : 0;
-    mirror.limit = at[0] + (running ? ahead * pace : 0);
+    // A pace may skip a wait much faster than the plain speed.
+    const paced = !state.auto || !state.pace ? 0 : mirror.ahead ? state.pace.to : Math.min(state.pace.to, 4 * at[0] - 3 * (this.at?.t ?? at[0]));
+    mirror.limit = Math.max(at[0] + (running ? ahead * pace : 0), running ? paced : 0);
     if (this.following && mirror.branch !== mirror.named(branch)) await mirror.switchTo(mirror.named(branch));
     mirror.computeTo(mirror.limit);
     // What this page has looked through is no bound where the room stands: there all know of the goal.
@@ -204,17 +276,20 @@ export class Display {
     const reached = untold ? undefined : lead && mirror.branch === mirror.named(b) ? eventsAt(mirror.run, momentOf(at)) : k;
     if (reached !== this.#reached && !running) this.figure.redraw();
     this.#reached = reached;
-    player.speed = pace;
+    [player.speed, player.auto] = [pace, state.auto ?? false];
+    // The log says that the clock has stopped only with its next entry.
+    this.#playing = running && this.#goal?.found === undefined && !(mirror.ahead && state.stop && !state.until && at[0] >= state.stop[0]);
     this.#hide(player, !running && state.questions.some((q) => !q.closed) ? { t: at[0], place: undefined } : undefined);
     this.#stand(mirror, state.ended || running || this.#hands?.drives ? Infinity : k);
-    if (this.following && !untold) player.follow(k, to.t, running && this.#goal?.found === undefined);
+    if (this.following && !untold) player.follow(k, to.t, this.#playing);
     // Whoever has come to where the others are, is with them again.
     else if (player.playing && this.at && player.t >= this.at.t) this.following = true;
     const waits = running && pulse.waits(performance.now() * 1000);
     if (was !== this.behind || waits !== this.#waits) room.changed();
     this.#waits = waits;
     if (!this.behind) room.reached(t);
-    return running || untold || missing > 0 || t < pulse.horizon;
+    if (this.following && this.#hands?.drives) this.#pacer?.update();
+    return running || untold || missing > 0 || lagging < pulse.horizon;
   }
 
   /** While the room stands and something is asked, what is computed already is nobody's to see. */

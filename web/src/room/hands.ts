@@ -65,27 +65,30 @@ export interface Shared {
   again(): void;
 }
 
-export class SharedHands implements Executor {
-  readonly refuses = Words.oneRun;
-  readonly #alone: Alone;
-  #told: { acts: readonly Act[]; people: readonly Person[]; authors: Map<number, Author>; mine: Set<number> } | undefined;
+export abstract class SharedHands implements Omit<Executor, "play" | "incident"> {
+  protected readonly alone: Alone;
+  #told: { acts: readonly Act[] | readonly number[]; people: readonly Person[]; authors: Map<number, Author>; mine: Set<number> } | undefined;
   #pace: ReturnType<typeof setTimeout> | undefined;
   #tools: { me: Person | undefined; set: ReadonlySet<string> | undefined } | undefined;
 
-  constructor(private readonly deck: ExecutorHost, private readonly room: Shared, readonly company: Company) {
-    this.#alone = new Alone(deck);
+  constructor(protected readonly deck: ExecutorHost, protected readonly room: Shared, readonly company: Company) {
+    this.alone = new Alone(deck);
   }
 
-  get #me(): Person | undefined {
+  protected get me(): Person | undefined {
     return this.room.people[this.room.me - 1];
   }
 
+  get refuses(): string | undefined {
+    return Words.oneRun;
+  }
+
   get drives(): boolean {
-    return this.#me?.may.drive ?? false;
+    return this.me?.may.drive ?? false;
   }
 
   get tools(): ReadonlySet<string> | undefined {
-    const me = this.#me;
+    const me = this.me;
     if (!this.#tools || this.#tools.me !== me) this.#tools = { me, set: me ? toolsOf(this.room.state.classes, me.may, me.nodes.length > 0) : new Set() };
     return this.#tools.set;
   }
@@ -104,14 +107,14 @@ export class SharedHands implements Executor {
 
   /** Whose the events are that somebody has brought about. */
   #who(): { authors: Map<number, Author>; mine: Set<number> } {
-    const { people, mirror, me } = this.room, acts = mirror?.acts ?? none;
+    const { people, mirror, me } = this.room, acts = mirror?.authors ?? mirror?.acts ?? none;
     if (this.#told?.acts !== acts || this.#told.people !== people) {
       const authors = new Map<number, Author>(), mine = new Set<number>();
-      for (const { by, event, refused } of acts) {
-        const who = people[by - 1];
-        if (refused || !who) continue;
-        authors.set(event, who);
-        if (by === me) mine.add(event);
+      const pairs = mirror?.authors ?? (mirror?.acts ?? none).flatMap((a) => (a.refused ? [] : [a.event, a.by]));
+      for (let i = 0; i < pairs.length; i += 2) {
+        const [event = 0, by = 0] = pairs.slice(i, i + 2), who = people[by - 1];
+        if (who) authors.set(event, who);
+        if (who && by === me) mine.add(event);
       }
       this.#told = { acts, people, authors, mine };
     }
@@ -119,14 +122,14 @@ export class SharedHands implements Executor {
   }
 
   /** Says what is in the way, if anything is. */
-  #tell(done: Done): void {
+  protected tell(done: Done): void {
     void done.then((why) => why && this.deck.notice.brief(why));
   }
 
   async #answer(done: Done): Promise<Refused | undefined> {
     const late = new Promise<undefined>((go) => setTimeout(go, answerMax));
     const why = await Promise.race([done, late]);
-    if (why === undefined) this.#tell(done);
+    if (why === undefined) this.tell(done);
     return why === undefined ? undefined : new Refused({ line: 0, text: why });
   }
 
@@ -135,22 +138,22 @@ export class SharedHands implements Executor {
     const { player } = this.deck, end = this.room.room;
     if (!player || !end) return;
     player.stop = { t: end.t, place: undefined };
-    if (!this.room.following && player.t < end.t) return this.#alone.toggle();
+    if (!this.room.following && player.t < end.t) return this.alone.toggle();
     this.#look(0, () => {
       player.show(player.session.first);
-      this.#alone.toggle();
+      this.alone.toggle();
     });
   }
 
   toggle(): void {
     const { room } = this, { running, ended } = room.state;
     if (ended) return this.#replay();
-    if (!room.following && (running || !this.#isAhead)) return this.#alone.toggle();
+    if (!room.following && (running || !this.#isAhead)) return this.alone.toggle();
     // Whoever can't stop the room stops his own picture of it.
     if (!this.drives) return running ? room.roam() : this.deck.notice.brief(Words.notDriving, false);
-    if (running) return this.#tell(room.pause());
-    if (!room.following) this.#tell(room.bring());
-    this.#tell(room.play());
+    if (running) return this.tell(room.pause());
+    if (!room.following) this.tell(room.bring());
+    this.tell(room.play());
   }
 
   /** Whether the reader looks at a moment that the room can go to: nobody has done anything after it. */
@@ -162,15 +165,15 @@ export class SharedHands implements Executor {
   step(): void {
     const { room, deck } = this, { player } = deck, { mirror } = room;
     if (!player || !mirror) return;
-    if (room.state.ended) return room.following ? undefined : this.#alone.step();
+    if (room.state.ended) return room.following ? undefined : this.alone.step();
     if (!room.following && this.#isWithOthers(mirror.run.next(player.k))) return room.follow();
     if (!room.following || room.state.running) {
       room.roam();
-      return this.#alone.step();
+      return this.alone.step();
     }
     if (!this.drives) return deck.notice.brief(Words.notDriving, false);
     // Who drives takes all to the next event, which nobody has computed yet.
-    void this.#next(mirror, player.k).then((at) => at && this.#tell(room.seek(at)), (e: unknown) => deck.failed(e as Error));
+    void this.#next(mirror, player.k).then((at) => at && this.tell(room.seek(at)), (e: unknown) => deck.failed(e as Error));
   }
 
   async #next(mirror: Mirror, k: number): Promise<At | undefined> {
@@ -187,7 +190,7 @@ export class SharedHands implements Executor {
 
   back(): void {
     const { player } = this.deck, { mirror } = this.room;
-    this.#look(mirror?.run.previous(player?.k ?? 0, mirror.begins), () => this.#alone.back());
+    this.#look(mirror?.run.previous(player?.k ?? 0, mirror.begins), () => this.alone.back());
   }
 
   /** Looks at another moment than the others: after event k. Whoever has come late waits until he is told of it. */
@@ -202,12 +205,12 @@ export class SharedHands implements Executor {
     const { room } = this, now = room.room;
     // Whoever goes to where the others are is with them again.
     if (now && t >= now.t) return room.follow();
-    this.#look(room.mirror?.run.countAt(t), () => this.#alone.seek(t));
+    this.#look(room.mirror?.run.countAt(t), () => this.alone.seek(t));
   }
 
   show(k: number): void {
     if (this.#isWithOthers(k)) return this.room.follow();
-    this.#look(k, () => this.#alone.show(k));
+    this.#look(k, () => this.alone.show(k));
   }
 
   /** Whether event k, or the end of what there is, is where the others are. */
@@ -221,20 +224,20 @@ export class SharedHands implements Executor {
     const { num, den } = fraction(factor);
     // A hand on the slider passes many speeds, and means the last.
     clearTimeout(this.#pace);
-    this.#pace = setTimeout(() => this.#tell(this.room.speed(num, den)), 150);
+    this.#pace = setTimeout(() => this.tell(this.room.speed(num, den)), 150);
   }
 
   async act(line: string): Promise<Refused | undefined> {
     const { room } = this;
-    if (room.following) return this.#echoed(line, room.act(line));
+    if (room.following) return this.echoed(line, room.act(line));
     if (!this.drives) return new Refused({ line: 0, text: Words.lookingBack });
     // What is done in the past makes another future beside the one that there is.
     const why = await room.branch();
-    return why ? new Refused({ line: 0, text: why }) : this.#echoed(line, room.act(line));
+    return why ? new Refused({ line: 0, text: why }) : this.echoed(line, room.act(line));
   }
 
   /** What takes longer than a moment is on its way, and the reader hears of that. */
-  #echoed(line: string, done: Done): Promise<Refused | undefined> {
+  protected echoed(line: string, done: Done): Promise<Refused | undefined> {
     const { notice } = this.deck;
     let told = false;
     const echo = setTimeout(() => {
@@ -249,7 +252,7 @@ export class SharedHands implements Executor {
   }
 
   advance(t: number): void {
-    if (this.drives && !this.room.state.running) this.#tell(this.room.seek([Math.ceil(t)]));
+    if (this.drives && !this.room.state.running) this.tell(this.room.seek([Math.ceil(t)]));
   }
 
   until(goal: string): Promise<Refused | undefined> {
@@ -257,16 +260,16 @@ export class SharedHands implements Executor {
   }
 
   fork(): void {
-    this.#tell(this.room.branch());
+    this.tell(this.room.branch());
   }
 
   switchTo(branch: string): void {
     const { room } = this, b = room.mirror?.numberOf(branch) ?? 0;
     if (b === room.state.b && !room.following) room.follow();
-    else if (this.drives) this.#tell(room.show(b));
+    else if (this.drives) this.tell(room.show(b));
     else {
       room.roam();
-      this.#alone.switchTo(branch);
+      this.alone.switchTo(branch);
     }
   }
 

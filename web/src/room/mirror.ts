@@ -3,7 +3,7 @@
 import { RunModel } from "../engine/run";
 import { Session } from "../engine/session";
 import type { Moment } from "../engine/time";
-import type { ModuleName, Run, RunEvent } from "../engine/answers";
+import type { ModuleName, Run, RunEvent, ScenarioNote } from "../engine/answers";
 import type { At } from "./frames";
 import { runSince } from "./past";
 import { momentOf } from "./state";
@@ -41,12 +41,18 @@ export function positionOf(run: RunModel, k: number, t: number): At {
 }
 
 export class Mirror extends Session {
-  /** Nothing after it is computed: what will come is for nobody to see. µs. */
+  /** Unless the mirror runs ahead, nothing after it is computed: what will come is for nobody to see. µs. */
   limit = 0;
   /** The moment that is to be shown. Whoever comes late is told of what led there last, µs. */
   since = 0;
   /** What has become of acts of the branch shown, in their order. */
   acts: Act[] = [];
+  /** Where the scenario plays: in pairs, an action's event and the participant behind it. */
+  authors: readonly number[] | undefined;
+  notes: readonly ScenarioNote[] = [];
+  /** Whether the scenario is an author's account of a run, which an action may contradict. */
+  described = false;
+  override ahead = false;
   /** The room's branch that begins the scenario: the mirror has those that come from it. */
   root = 0;
   /** The event at which the room stands, for a reader who can't let it go on. */
@@ -65,6 +71,11 @@ export class Mirror extends Session {
     await this.begin(`join ${this.id} ${room} ${b}`);
     await this.reach(at[0]);
     return eventsAt(this.run, momentOf(at));
+  }
+
+  /** The entry of the last act that it has computed; 0 for none. */
+  get upto(): number {
+    return this.acts.at(-1)?.n ?? 0;
   }
 
   /** What it calls a branch of the room, and the other way round. */
@@ -105,13 +116,13 @@ export class Mirror extends Session {
   }
 
   override computeTo(t: number): void {
-    super.computeTo(Math.min(t, this.limit));
+    super.computeTo(this.ahead ? t : Math.min(t, this.limit));
   }
 
   /** Steps look for the next event: there is none before the limit has moved. */
   override async reachEvent(k: number): Promise<void> {
-    await (this.now < this.limit ? this.reach(this.limit) : undefined);
-    void k;
+    if (this.ahead) await super.reachEvent(k);
+    else if (this.now < this.limit) await this.reach(this.limit);
   }
 
   override over(k: number, run: RunModel): boolean {
@@ -125,6 +136,10 @@ export class Mirror extends Session {
   protected override fold(run: Run): void {
     if (run.branch !== this.branch || run.decl) [this.acts, this.run, this.begins, this.#past] = [[], new RunModel(), 0, undefined];
     if (run.acts?.length) this.acts = [...this.acts, ...run.acts];
+    // An act changes the story even if it withdraws no event.
+    if (run.acts?.length && this.ahead && run.keep >= this.run.count) [this.edits, this.kept] = [this.edits + 1, run.keep];
+    if (String(run.authors) !== String(this.authors)) this.authors = run.authors;
+    this.notes = run.notes ?? [];
     // It has not come to the moment that is to be shown yet: there is nothing new to be drawn.
     if (run.now < this.since && run.keep === this.run.count && !run.events.length && !run.decl && !run.ended) {
       this.more = run.more ?? false;

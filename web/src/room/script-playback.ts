@@ -1,6 +1,5 @@
-// Plays the rest of a scenario in a room that was opened partway through it. The room's log has only the actions up to
-// that point, so the teacher's page runs the room to each remaining action, submits it and continues until the outcome.
-// After any unscripted action, the run plays on without the script.
+// Plays a part of a class plan up to its outcome. Before version 5 a room's log has only the actions up to its opening, so there the
+// teacher's page also submits each remaining action at its time. After any unscripted action, the run plays on.
 
 import type { Clock } from "./clock";
 import type { At, Entry } from "./frames";

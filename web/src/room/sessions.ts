@@ -3,17 +3,18 @@
 
 import { Engine } from "../engine/engine";
 import type { Asks } from "../engine/session";
-import type { ModuleName } from "../engine/answers";
-import { modulesOf, runBuild } from "./engines";
+import { fold, foldIn, moduleFor, runBuild, type Folded } from "./engines";
 import type { Entry } from "./frames";
 import { Mirror } from "./mirror";
-import type { RoomState } from "./state";
+import { nowhere } from "./state";
 
-export async function sessionsOf(engine: Asks, module: ModuleName, room: number, branches: RoomState["branches"]): Promise<string[]> {
+/** room: the number under which the log has been folded. */
+export async function sessionsOf(engine: Asks, room: number, log: readonly Entry[], folded: Omit<Folded, "outcomes">): Promise<string[]> {
   const texts: string[] = [];
-  for (const [b, { of }] of branches.entries()) {
-    if (of >= 0) continue;
-    const mirror = new Mirror(engine, module, () => undefined, () => undefined);
+  for (const [b, { of, replaced }] of folded.state.branches.entries()) {
+    if (of >= 0 || replaced) continue;
+    const module = await moduleFor(engine, log, folded, b), mirror = new Mirror(engine, module, () => undefined, () => undefined);
+    if (module !== folded.module) await foldIn(engine, module, room, log, 0);
     try {
       await mirror.join(room, b, b);
       texts.push(await mirror.script(true));
@@ -32,10 +33,7 @@ export async function sessionsIn(log: readonly Entry[]): Promise<string[]> {
   const engine = new Engine();
   try {
     await runBuild(engine, String(log[0]?.["build"] ?? ""));
-    const module = await modulesOf(engine, log, undefined);
-    await engine.ask(module, `room ${only}\n`);
-    const { room } = await engine.ask<{ room: RoomState }>(module, `fold ${only}\n${JSON.stringify(log)}`);
-    return await sessionsOf(engine, module, only, room.branches);
+    return await sessionsOf(engine, only, log, await fold(engine, only, log, 0, { module: "", state: nowhere }));
   } finally {
     engine.restart();
   }

@@ -16,6 +16,16 @@ export interface Until {
   readonly limit: At;
 }
 
+/** The period for which the log says how fast the run plays, µs, and whether playback stops at its end. */
+export interface Pace {
+  readonly from: number;
+  readonly to: number;
+  readonly stops: boolean;
+}
+
+/** The first version of the log in which scenarios play. */
+export const playingVersion = 5;
+
 /** What the request fold answers: package wasm/bridge has it whole. Lists are absent while they are as last told. */
 export interface RoomState {
   readonly n: number;
@@ -31,11 +41,20 @@ export interface RoomState {
   readonly b: number;
   readonly at: At;
   readonly until: Until | null;
+  /** From playingVersion on: whether the pace sets the speed, where the clock will stop, and the entry of the shown branch's last act. */
+  readonly auto?: boolean;
+  readonly pace?: Pace | null;
+  readonly stop?: At;
+  readonly last?: number;
   /** The refer entry that is in force; 0 or absent for none. */
   readonly referred?: number;
   readonly participants: readonly { readonly name: string; readonly can: number; readonly lock?: readonly Lock[]; readonly away?: boolean; readonly left?: number }[];
   readonly owners: readonly { readonly node: string; readonly p: number }[];
-  readonly branches: readonly { readonly of: number; readonly title?: string; readonly at: At; readonly stands?: At }[];
+  readonly branches: readonly {
+    readonly of: number; readonly title?: string; readonly at: At; readonly stands?: At;
+    /** Of one that begins a scenario: its open or scenario entry, the entry with its text, and whether a revision has replaced it. Older engines omit these. */
+    readonly n?: number; readonly text?: number; readonly replaced?: boolean;
+  }[];
   readonly questions: readonly {
     readonly text: string; readonly options: readonly string[] | null; readonly free: boolean; readonly closed?: number; readonly counts?: readonly number[]; readonly who?: readonly number[];
     /** The entry that revealed the answer. Older engines omit it: there, only the close entry can. */
@@ -89,18 +108,26 @@ export function referralOf({ referred = 0 }: RoomState, log: readonly Entry[]): 
 
 /** Where a scenario's entry names it, a curtain is down until the next question that is closed with what was right. */
 const curtain = "curtain";
+/** Where an entry's view has this word, a reader supplied its scenario. */
+export const ownScenario = "own";
+
+/** The entry that began the scenario of a branch, and the one that has its text. They differ after a revision. */
+export function originOf({ branches }: RoomState, log: readonly Entry[], b: number): { begun: Entry | undefined; written: Entry | undefined } {
+  const { n = 0, text = 0 } = branches[rootOf(branches, b)] ?? {};
+  return { begun: log[n - 1], written: log[text - 1] };
+}
 
 /** The runs that the room has had, each by its own name, or by its protocol's where it has none. */
 export function partsOf({ branches, b, questions }: RoomState, log: readonly Entry[]): Part[] {
   const now = rootOf(branches, b), begun = log.filter((e) => e.is === "open" || e.is === "scenario"), roots = branches.filter(({ of }) => of < 0).length;
   let n = 0;
-  return branches.flatMap(({ of, title = "" }, i) => {
-    if (of >= 0) return [];
+  return branches.flatMap(({ of, title = "", n: known, replaced }, i) => {
+    if (of >= 0 || replaced) return [];
     // One that the log has refused begins no branch.
-    const entry = begun.length === roots ? begun[n++] : undefined;
+    const entry = known ? log[known - 1] : begun.length === roots ? begun[n++] : undefined;
     const view = (entry?.["view"] ?? []) as string[], since = entry ? log.indexOf(entry) + 1 : 0;
     return {
-      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: typeof entry?.["lesson"] === "string" ? entry["lesson"] : "", page: String(entry?.["page"] ?? ""), shown: i === now, view: view.filter((v) => v !== curtain), since,
+      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: typeof entry?.["lesson"] === "string" ? entry["lesson"] : "", page: String(entry?.["page"] ?? ""), shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario), since,
       incident: view.includes(curtain),
       hidden: view.includes(curtain) && !questions.some(({ closed = 0, answered = closed }) => closed > since && answerTo(log, answered).right),
     };

@@ -12,6 +12,7 @@ import { rewoundTo, unknownIncident } from "../words/sandbox";
 export interface IncidentHost {
   readonly player: Player | undefined;
   readonly notice: Notice;
+  incident(index: number): Promise<number | undefined>;
   failed(why: Error): void;
 }
 
@@ -24,16 +25,10 @@ export const incidentIcon = (name: string): Element => icon(incidentIcons[name] 
 
 /** Starts an incident at the playhead, and plays on. */
 export async function startIncident(host: IncidentHost, incident: number): Promise<void> {
-  const { player } = host;
-  if (!player) return;
-  player.pause();
-  player.settle();
   host.notice.hide();
   try {
-    player.show(await player.session.act(player.k, player.t, incident));
-    player.play();
-    const { rewound } = player.session;
-    if (rewound !== undefined) host.notice.brief(rewoundTo(span(rewound), player.session.decl.sandbox?.rewindReason), false);
+    const rewound = await host.incident(incident);
+    if (rewound !== undefined) host.notice.brief(rewoundTo(span(rewound), host.player?.session.decl.sandbox?.rewindReason), false);
   } catch (e) {
     if (e instanceof Refused) host.notice.brief(e.message, false);
     else host.failed(e as Error);

@@ -4,22 +4,21 @@ import { fill, h, setAttr } from "../dom/dom";
 import type { Frame } from "../engine/answers";
 import type { Session } from "../engine/session";
 import type { SandboxDecl, SandboxState } from "../engine/story";
-import type { Notice } from "../figure/notice";
-import type { Player } from "../figure/player";
 import type { Hands, Part, View } from "../figure/view";
 import { Words } from "../words/sandbox";
-import { incidentIcon, startIncident } from "./incident";
+import { incidentIcon, startIncident, type IncidentHost } from "./incident";
 import { renewAtLimit } from "./renewal";
 import { Setting } from "./setting";
 import { Sheet } from "./sheet";
 
 /** What the sandbox needs from the figure. */
-export interface SandboxHost extends Pick<Hands, "vary" | "startOver"> {
+export interface SandboxHost extends IncidentHost, Pick<Hands, "vary" | "startOver"> {
   readonly element: HTMLElement;
-  readonly player: Player | undefined;
-  readonly notice: Notice;
+  /** Why this user can't change the run; undefined if they can. */
+  readonly refuses: string | undefined;
+  /** False if another user's page restarts a shared run at its limit. */
+  readonly leads: boolean;
   redraw(): void;
-  failed(why: Error): void;
 }
 
 /** The minimum time between requests for the sandbox's state during playback, in ms. */
@@ -62,7 +61,7 @@ export class Sandbox implements Part {
 
   update(view: View): void {
     const { decl: { sandbox }, session, k, playing, narrow } = view;
-    renewAtLimit(view, this.host);
+    if (this.host.leads) renewAtLimit(view, this.host);
     if (sandbox !== this.#decl) this.#build(sandbox);
     if (!narrow && !this.host.element.classList.contains("mid")) this.#sheet.close();
     if (!sandbox) return;
@@ -70,7 +69,7 @@ export class Sandbox implements Part {
     if (!state || !playing || performance.now() > this.#requestedAt + refreshIntervalMs) void this.#fetch(session, k);
     if (!state) return;
     this.#settings.forEach((s, i) => s.show(state.values[i] ?? ""));
-    [...this.#incidentList.children].forEach((b, i) => setAttr(b, "aria-disabled", state.available[i] ? undefined : "true"));
+    [...this.#incidentList.children].forEach((b, i) => setAttr(b, "aria-disabled", state.available[i] && !this.host.refuses ? undefined : "true"));
   }
 
   /** Creates the controls. A rerun has an equal declaration and keeps them, so that the focus stays where it is. */

@@ -109,7 +109,7 @@ export class Chapters implements Part {
     const wait = view.playing && view.auto ? story?.stretches.find((s) => s.wait && s.from <= t && t < s.to && s.to - s.from >= labeledWait) : undefined;
     const skipping = wait && Say.skips(hms(wait.to - wait.from)), pace = speed < 0.67 ? Say.slowed(speedText(speed)) : speedText(Math.max(1, speed));
     setText(this.#time, moment(t));
-    setText(this.#pace, skipping ?? (view.ending && !view.session.shared ? Words.endOfRun : view.playing ? pace : ""));
+    setText(this.#pace, skipping ?? (view.ending && view.session.ahead ? Words.endOfRun : view.playing ? pace : ""));
     setText(this.#title, title);
     setText(this.#progress, skipping ?? (title ? `${Say.nthOf(at + 1, chapters.length)} · ${moment(t)}` : moment(t)));
   }

@@ -19,6 +19,8 @@ import { outcomeClasses, verdictIcon } from "./verdict";
 /** What the card needs from the figure, besides its commands. */
 interface Host extends IncidentHost {
   readonly element: HTMLElement;
+  /** Why this user can't change the run; undefined if they can. */
+  readonly refuses: string | undefined;
 }
 
 /** The elements that the card stands next to. */
@@ -107,7 +109,7 @@ export class EndCard implements Part {
     if (focused && !focused.getClientRects().length) (!card ? this.host.element : closed ? this.#reopen : this.#answer).focus({ preventScroll: true });
   }
 
-  #draw({ outcome }: Card, { nodes, story, decl, session }: View): void {
+  #draw({ outcome }: Card, { nodes, story, decl }: View): void {
     const { hands } = this, { kind, verdict, label, title, text, why, steps = [], recover, compare } = outcome;
     fill(this.#answer, h("p", { class: "label" }, verdictIcon(verdict), label), h("h2", {}, richText(title, nodes)), text && h("p", {}, richText(text, nodes)));
     setText(this.status, [label, title, text].filter(Boolean).map((s) => s.replaceAll("`", "").replace(/\.$/, "")).join(". "));
@@ -118,9 +120,9 @@ export class EndCard implements Part {
         h("b", { class: "disc" }, String(i + 1)), " ", h("span", {}, richText(step.text, nodes)), " ", h("small", {}, now ? Words.now : moment(step.t))));
     }));
     this.#why.hidden = !steps.length;
-    // The next steps would change or leave a room's run.
-    this.#next.hidden = session.shared;
-    if (session.shared) return;
+    // The next steps change the run.
+    this.#next.hidden = this.host.refuses !== undefined;
+    if (this.#next.hidden) return;
     const links = (["lesson", "lab"] as const).flatMap((of) => relatedLinks(this.host.element, of).slice(0, 1));
     const others = abroad ? [] : (compare?.others ?? []);
     // The main choice comes first. No repair undoes harm, so after harm it is the rerun, which goes before its result.

@@ -24,13 +24,17 @@ export class Explanation {
   extend(view: View): View {
     const { player } = this.host;
     if (view.playing || this.#held?.player !== player || this.#held?.edits !== view.session.edits) this.#held = undefined;
+    // On a shared page, someone else may go to a step.
+    const shared = view.session.shared && view.session.ahead;
+    if (shared && view.ending && player) this.#held ??= { player, edits: view.session.edits, step: undefined };
     const held = this.#held, ending = view.ending ?? (held && (player?.teller ? player.teller.ending() : endingOf(view.story)));
     if (!ending) {
       this.#closed = false;
       return view;
     }
     const { steps = [] } = ending.outcome, closed = this.#closed;
-    const step = held?.step !== undefined && steps[held.step]?.event === view.k ? held.step : undefined;
+    const chosen = held?.step !== undefined && steps[held.step]?.event === view.k ? held.step : undefined;
+    const visited = shared && !view.ending ? steps.findIndex((s) => s.event === view.k) : -1, step = chosen ?? (visited < 0 ? undefined : visited);
     const pinned = !closed && (this.listsSteps || held) ? steps : [];
     const callouts = pinned.flatMap(({ pins }, i) => pins.map((at) => ({ label: String(i + 1), at, lit: i === step })));
     return { ...view, card: { ...ending, step, closed }, callouts };

@@ -2,6 +2,7 @@
 
 import type { Session } from "../engine/session";
 import type { FixSearch, Story } from "../engine/story";
+import { elapsed } from "../engine/time";
 import type { Ending, PacedStory, Totals } from "./paced";
 import { plan } from "./pacing";
 
@@ -40,6 +41,20 @@ export class Teller {
   #fix: FixSearch | undefined;
 
   constructor(private readonly session: Session, readonly telling: Telling, private readonly changed: () => void) {}
+
+  /** Whether story is that of the run as it is now. */
+  get current(): boolean {
+    return !this.stale && this.#edits === this.session.edits;
+  }
+
+  /** The totals at the end of the story, with their running clocks read there. */
+  async totals(): Promise<Totals | undefined> {
+    const { session } = this, end = this.story?.end;
+    if (end === undefined) return undefined;
+    const totals: Totals = await session.frame(session.run.countAt(end));
+    const counters = totals.counters?.map((c) => (c.since === undefined ? c : { ...c, value: elapsed(c.since, end) }));
+    return counters ? { ...totals, counters } : totals;
+  }
 
   /** Brings the story up to date. It is cheap if nothing has changed. hidden: the reader may see none of it. */
   refresh(limit: Limit | undefined, hidden: boolean): Promise<void> | undefined {

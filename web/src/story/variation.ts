@@ -1,17 +1,16 @@
 // Replaces a figure's run with a variation of it. This module loads on demand.
 
+import type { Basis, Revision } from "../actions/executor";
 import { restTime } from "../console/rest";
 import { Refused } from "../engine/failures";
-import type { Session } from "../engine/session";
+import { Session } from "../engine/session";
 import type { SandboxState, Variation } from "../engine/story";
-import { elapsed } from "../engine/time";
 import type { Notice } from "../figure/notice";
 import type { OpenedRun } from "../figure/open-run";
 import type { FigureOptions } from "../figure/options";
 import type { Player } from "../figure/player";
 import * as Say from "../words/story";
 import { Words } from "../words/story";
-import type { Totals } from "./paced";
 
 /** What this module needs from the figure. */
 interface Host {
@@ -20,17 +19,13 @@ interface Host {
   /** The name of the built-in scenario that the run comes from; "" if the reader supplied it. */
   readonly origin: string;
   playerOf(session: Session): Player;
-  put(text: string, own: boolean, seek: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined>;
+  readonly basis: Basis | undefined;
+  revise(text: string, revision: Revision, seek: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined>;
+  play(): void;
 }
 
 /** The verbs that put load on a cluster. Any other action is a fault or its repair. */
 const isFault = (session: Session, k: number): boolean => !/^(load|run|seed)\b/.test(session.run.event(k)?.x ?? "");
-
-/** The totals with their running clocks read at time t. */
-function stopped(totals: Totals, t: number): Totals {
-  const counters = totals.counters?.map((c) => (c.since === undefined ? c : { ...c, value: elapsed(c.since, t) }));
-  return counters ? { ...totals, counters } : totals;
-}
 
 /**
  * vary reruns the same faults with other settings, and plays from the first of them. Without any, it stays at the current moment.
@@ -39,11 +34,11 @@ function stopped(totals: Totals, t: number): Totals {
 export async function vary(host: Host, old: Player, settings: string): Promise<void> {
   const { session: before, t, playing } = old, end = old.teller?.story?.end;
   if (before.deadline !== undefined) throw new Refused({ line: 0, text: Words.cannotVary });
-  const { text, dropped } = await before.ask<Variation>(`vary ${before.id}`, settings);
-  const was = end === undefined ? undefined : stopped(await before.frame(before.run.countAt(end)), end);
+  const { basis } = host, { text, dropped, who } = await before.ask<Variation>(`vary ${before.id}`, settings);
+  const was = await old.teller?.totals();
   const typed = host.options.sandbox && (await before.frame(old.k)).stage?.consoles !== undefined, finished = before.run.actions.every((k) => k <= old.k);
   let plays = playing;
-  const opened = await host.put(text, host.origin === "", async (session) => {
+  const opened = await host.revise(text, { own: host.origin === "", basis, who, settings }, async (session) => {
     await session.reachScriptEnd();
     const { run } = session, player = host.playerOf(session), fault = run.actions.find((k) => isFault(session, k));
     if (player.teller) player.teller.was = was;
@@ -58,23 +53,40 @@ export async function vary(host: Host, old: Player, settings: string): Promise<v
     }
     return player;
   });
-  if (plays) opened?.player.play();
+  if (plays && opened) host.play();
   if (dropped?.length) host.notice.show(Say.dropped(dropped, text), false);
 }
 
 /** startOver plays the page's scenario from its start. A sandbox keeps its settings, and skips its warm-up. */
 export async function startOver(host: Host, { session: before, k }: Player): Promise<void> {
-  const { sandbox, text } = host.options, settings = (sandbox && before.decl.sandbox?.settings) || [];
-  const valuesOf = async (session: Session, at: number): Promise<string[]> => (settings.length ? (await session.ask<SandboxState>(`sandbox ${session.id} ${at}`)).values : []);
-  const values = await valuesOf(before, k), opened = await host.put(text, false, async (session) => {
+  const { sandbox } = host.options, { basis } = host, text = sandbox ? await withSettingsOf(before, k, host.options.text) : host.options.text;
+  const opened = await host.revise(text, { basis, afresh: true }, async (session) => {
     const player = host.playerOf(session), start = (sandbox && session.decl.sandbox?.warmup) || 0;
     await session.reach(start);
     if (start) player.seek(start);
     return player;
   });
-  if (!opened) return;
-  const { player } = opened, defaults = await valuesOf(player.session, player.k);
-  const changed = settings.flatMap((s, i) => (values[i] === defaults[i] ? [] : [`${s.param}=${values[i]}`]));
-  player.play();
-  if (changed.length) await vary(host, player, changed.join(" "));
+  if (opened) host.play();
+}
+
+/** Returns a sandbox's scenario with the settings that a run of the same protocol has after event k. */
+async function withSettingsOf(run: Session, k: number, text: string): Promise<string> {
+  const settings = run.decl.sandbox?.settings ?? [], fresh = new Session(run.engine, run.module, () => undefined, () => undefined);
+  const valuesOf = async (session: Session, at: number): Promise<string[]> => (await session.ask<SandboxState>(`sandbox ${session.id} ${at}`)).values;
+  if (!settings.length) return text;
+  try {
+    await fresh.open(text);
+    if (fresh.decl.name !== run.decl.name) return text;
+    const values = await valuesOf(run, k), defaults = await valuesOf(fresh, 0);
+    const changed = settings.flatMap((s, i) => (values[i] === defaults[i] ? [] : [`${s.param}=${values[i]}`]));
+    if (!changed.length) return text;
+    await fresh.reachScriptEnd();
+    return (await fresh.ask<Variation>(`vary ${fresh.id}`, changed.join(" "))).text;
+  } catch (e) {
+    // The reader has loaded a protocol from another module.
+    if (e instanceof Refused && !fresh.decl) return text;
+    throw e;
+  } finally {
+    fresh.close();
+  }
 }

@@ -1,0 +1,149 @@
+// The commands of a page that is shared as it is: one playhead for all who may drive, and incidents, settings and edits through the
+// room's log. Those who may not drive have the ordinary commands of a room.
+
+import type { Basis, Company, Executor, ExecutorHost, Revision } from "../actions/executor";
+import type { Run } from "../engine/answers";
+import { Refused } from "../engine/failures";
+import type { Player } from "../figure/player";
+import { Words } from "../words/playing";
+import type { At, Entry } from "./frames";
+import { SharedHands, type Shared } from "./hands";
+import { positionOf } from "./mirror";
+import type { Done } from "./model";
+import { ownScenario } from "./state";
+
+/** A hand on the timeline passes many moments. The room goes to the one at which it rests for this long, in ms. */
+const restMs = 150;
+
+export interface DriverHost extends Shared {
+  do(is: string, members?: Omit<Entry, "is">): Done;
+  /** Waits until the figure has the scenario that the room shows. */
+  arrive(): Promise<void>;
+}
+
+export class Driver extends SharedHands implements Executor {
+  /** A move of the playhead that only this page has seen so far. plays: playback continues from there. */
+  #move: { timer: ReturnType<typeof setTimeout>; plays: boolean } | undefined;
+  #moves = 0;
+
+  constructor(deck: ExecutorHost, protected override readonly room: DriverHost, company: Company) {
+    super(deck, room, company);
+  }
+
+  /** Whether this user's playhead is everyone's. */
+  get #steers(): boolean {
+    return this.room.mirror?.ahead === true && this.drives && !this.room.state.ended;
+  }
+
+  override get refuses(): string | undefined {
+    const may = this.me?.may;
+    if (!this.room.mirror?.ahead) return super.refuses;
+    return may?.act && this.#steers && !may.lock.length && may.net === undefined ? undefined : Words.mayNotChange;
+  }
+
+  /** Whether this is the one page that does what a run needs without being asked. */
+  get leads(): boolean {
+    return this.room.people.find((p) => p.here && p.may.drive && p.may.act)?.p === this.room.me;
+  }
+
+  get untouched(): boolean {
+    const { mirror, state: { branches } } = this.room, root = branches[mirror?.root ?? 0];
+    return mirror?.ahead === true && mirror.acts.length === 0 && root?.n === root?.text;
+  }
+
+  get basis(): Basis | undefined {
+    const { mirror } = this.room;
+    return mirror?.ahead ? { b: mirror.numberOf(mirror.branch), upto: mirror.upto } : undefined;
+  }
+
+  /** Shows a move at once, and sends it when the hand rests. */
+  #preview(go: () => void, keepsPlaying: boolean): void {
+    const plays = keepsPlaying && (this.#move?.plays ?? this.deck.player?.playing ?? false);
+    clearTimeout(this.#move?.timer);
+    this.#move = { timer: setTimeout(() => this.#send(), restMs), plays };
+    this.#moves++;
+    this.room.roam();
+    go();
+  }
+
+  /** Sends the move that is waiting, if any. Entries keep their order, so what is sent next happens there. Returns whether it plays on. */
+  #send(plays = this.#move?.plays ?? false): boolean {
+    const { room, deck: { player } } = this, move = this.#move, moves = this.#moves;
+    if (!move || !player) return false;
+    clearTimeout(move.timer);
+    this.#move = undefined;
+    player.settle();
+    const sought = room.seek(positionOf(player.session.run, player.k, player.t)), atEnd = player.t === player.teller?.story?.end;
+    this.tell(sought);
+    void (plays && !atEnd ? room.play() : sought).then(() => moves === this.#moves && room.follow());
+    return move.plays;
+  }
+
+  override seek(t: number): void {
+    if (this.#steers) this.#preview(() => this.alone.seek(t), true);
+    else super.seek(t);
+  }
+
+  override show(k: number): void {
+    if (this.#steers) this.#preview(() => this.alone.show(k), false);
+    else super.show(k);
+  }
+
+  override back(): void {
+    if (this.#steers) this.#preview(() => this.alone.back(), false);
+    else super.back();
+  }
+
+  override step(): void {
+    if (this.#steers) this.#preview(() => this.alone.step(), false);
+    else super.step();
+  }
+
+  override toggle(): void {
+    if (!this.#steers) return super.toggle();
+    const plays = this.#move ? this.#send(false) : this.deck.player?.playing;
+    this.tell(plays ? this.room.pause() : this.room.play());
+  }
+
+  play(): void {
+    this.tell(this.room.play());
+  }
+
+  autoSpeed(): void {
+    const { num, den } = this.room.state;
+    this.tell(this.room.do("speed", { num, den, auto: true }));
+  }
+
+  override act(line: string): Promise<Refused | undefined> {
+    if (!this.#steers) return super.act(line);
+    this.#send();
+    return this.echoed(line, this.room.act(line));
+  }
+
+  async incident(index: number): Promise<number | undefined> {
+    const { room, refuses, basis, deck: { player } } = this;
+    if (refuses) throw new Refused({ line: 0, text: refuses });
+    if (!player) return undefined;
+    this.#send();
+    const { session, k, t } = player, { at, rewound } = await session.ask<Pick<Run, "rewound"> & { at: At }>(`incident ${session.id} ${k} ${Math.floor(t)} ${index}`);
+    const why = await room.do("incident", { ...basis, do: session.decl.sandbox?.incidents[index]?.name, at });
+    if (why) throw new Refused({ line: 0, text: why });
+    return rewound;
+  }
+
+  /** Skips the goal that the scenario waits for, or stops the scenario. */
+  script(command: "skip" | "stop"): void {
+    const { player } = this.deck;
+    this.#send();
+    if (player) this.tell(this.room.do("script", { ...this.basis, do: command, at: positionOf(player.session.run, player.k, player.t) }));
+  }
+
+  async revise({ session, k, t }: Player, { basis = this.basis, own, who, settings, afresh }: Revision): Promise<void> {
+    const { room, refuses } = this;
+    if (refuses) throw new Refused({ line: 0, text: refuses });
+    const opening = await session.opening(k, t, true);
+    const why = await room.do("revise", { ...basis, ...opening, hold: true, who, do: settings, again: afresh, view: own ? [ownScenario] : [] });
+    if (why) throw new Refused({ line: 0, text: why });
+    await room.arrive();
+  }
+}

@@ -1,0 +1,21 @@
+// What a room says about its playing scenario, and about changes to it.
+
+import type { Put } from "./put";
+
+export enum Words {
+  skip = "Skip",
+  stopScenario = "Stop the scenario",
+  release = "Release held messages",
+  dismiss = "Dismiss",
+  changed = "Someone has changed this run, so it may no longer match the scenario’s description.",
+  mayNotChange = "The teacher hasn’t given you permission to change this run.",
+  someone = "Someone",
+}
+
+export const waitingFor = (goal: Put): string => `The scenario is waiting for “${goal}”, which no longer happens in this run.`;
+export const skipped = (line: Put, why: Put): string => `The scenario skipped “${line}”: ${why}.`;
+export const stoppedAt = (line: Put): string => `The scenario stopped at “${line}”. After a change, that number may refer to a different message.`;
+export const changedSetting = (name: Put, settings: Put): string => `${name} set ${settings}.`;
+export const startedOver = (name: Put): string => `${name} started over.`;
+export const changedScenario = (name: Put): string => `${name} changed the scenario.`;
+export const notApplied = (why: Put): string => `Your action had no effect: ${why}.`;
