@@ -15,7 +15,7 @@ import { addressOf, isPage } from "./page-path";
 import { opened } from "./passes";
 import { prepared } from "./ready";
 import { openingFor } from "./run-opening";
-import { rights } from "./state";
+import { ownScenario, rights } from "./state";
 import { inviting } from "./tab-marks";
 import { action, pageActions } from "./title-row";
 
@@ -90,8 +90,8 @@ export async function share(figure: Figure, page: string, within?: Pass): Promis
   stop(figure);
   try {
     const { opening: run } = await openingFor(player.session, player.k, player.t, player.speed);
-    const can = rights.watch + rights.act + rights.drive;
-    const pass = await opened({ ...run, name: nickname.kept || Words.host, rules: ["adopt", "freeze"], can, page, lesson: lessonOf(), key: openKey.kept }, within);
+    const can = rights.watch + rights.act + rights.drive, view = figure.shown()?.own ? [ownScenario] : [];
+    const pass = await opened({ ...run, name: nickname.kept || Words.host, rules: ["adopt", "freeze"], can, page, view, lesson: lessonOf(), key: openKey.kept }, within);
     if (page !== location.pathname || !actions) {
       inviting.set(pass.code);
       location.assign(addressOf(page, pass.code));
