@@ -165,7 +165,7 @@ func englishTeach() TeachWords {
 		InTheRoomAbout: "You’ll find these next to the run in your room.",
 		Doings: []Case{
 			{"Permissions", "Choose who can act on the cluster: only you, selected students or everyone. You can also restrict types of action, such as crashes, to teachers."},
-			{"Assign a node", "The node’s messages wait for its owner to deliver, delay or drop them. It runs automatically if its owner leaves or you press “Only me”. “Assign nodes” gives every node an owner at once."},
+			{"Assign a node", "The node’s messages wait for its owner to deliver, delay or drop them. It runs automatically if its owner leaves or you press “Only me”. “Assign nodes” gives every node an owner at once, and each owner’s phone shows their node."},
 			{"Polls", "Use the nodes as options, or write your own. Then play the run, or mark the correct answer under the results."},
 			{"Network vs. clients", "One team gets a limited number of network actions and tries to break an invariant. Everyone else plays the clients."},
 			{"Challenges", "Set a goal that each student tries to reach from the current point in the run. You see who solved it and in how many actions, and can show any attempt to the class."},
@@ -180,7 +180,7 @@ func englishTeach() TeachWords {
 		NetworkAbout: "No one needs to reload. Each device shows its connection status.",
 		Failures: []Case{
 			{"A phone sleeps", "When it wakes, it shows when it went inactive and catches up. After 20 seconds away, the student’s node runs automatically until they return."},
-			{"A phone loses Wi-Fi", "It shows the last known state, reports that it is offline and reconnects automatically. Actions taken while offline are then sent. If they are out of date, the phone discards them and says so."},
+			{"A phone loses Wi-Fi", "It shows the last known state, reports that it is offline and reconnects automatically. Poll answers and challenge attempts are then sent, even after a reload. So are actions from the last 10 seconds. The phone reports anything that came too late."},
 			{"The server stops", "Everyone reconnects automatically when it restarts. No logged action is lost or repeated, and the room’s clock advances by at most 5 seconds."},
 			{"The server’s writes stall", "Devices show “saving”, and actions take effect after a short delay."},
 			{"The server’s disk is full", "New actions are rejected with an explanation. No action is partly applied."},

@@ -24,6 +24,7 @@ type word struct {
 	Attempt *wire.Attempt   `json:"attempt,omitempty"` // what somebody says of his
 	Hash    *wire.Hash      `json:"hash,omitempty"`    // what P has computed
 	Door    *codeChange     `json:"door,omitempty"`    // has changed
+	Plan    bool            `json:"plan,omitempty"`    // the class plan has changed
 }
 
 // A claim says that participant P has a connection, known by its lot, at the server that says so.
@@ -98,6 +99,8 @@ func (h *Rooms) hear(id, from string, text []byte) {
 		r.spoken = time.Time{} // his server may not know yet who is here
 	case w.Door != nil:
 		r.applyCodeChange(*w.Door)
+	case w.Plan:
+		r.teachers(planChanged)
 	case w.Q > 0:
 		r.hasVoted(w.Q, w.P)
 	case w.Attempt != nil:

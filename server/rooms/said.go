@@ -95,7 +95,7 @@ func (s *socket) heed(text []byte) error {
 		s.do(text, h)
 		return nil
 	}
-	if len(text) > wire.FrameMax {
+	if len(text) > wire.FrameMax && h.M != "plan" {
 		s.refuse(wire.No{Code: string(roomlog.Limit), Say: "This message is too large: the limit is 16 KiB."})
 		return nil
 	}
@@ -108,6 +108,8 @@ func (s *socket) heed(text []byte) error {
 		return heard(text, s.try)
 	case "open":
 		return heard(text, s.open)
+	case "plan":
+		return heard(text, s.plan)
 	case "hash":
 		return heard(text, s.hash)
 	case "move":

@@ -33,6 +33,10 @@ func (s *socket) vote(v wire.Vote) {
 	}
 	v.X = strings.Join(strings.Fields(v.X), " ")
 	may := s.room.mayVote(s.p, v)
+	if may.Reason == roomlog.Stale && s.stored(v) {
+		s.say(wire.OK{M: "ok", Q: v.Q})
+		return
+	}
 	if !s.kept(wire.No{Q: v.Q}, may, func(ctx context.Context) error { return s.hub.journal.Vote(ctx, s.room.id, v.Q, s.p, v.X) }) {
 		return
 	}
@@ -40,6 +44,16 @@ func (s *socket) vote(v wire.Vote) {
 	defer s.room.mu.Unlock()
 	s.room.hasVoted(v.Q, s.p)
 	s.room.tellOthers(word{Q: v.Q, P: s.p})
+}
+
+// stored reports whether v is the participant's stored answer. A client that missed the ok resends its answer, possibly after the
+// poll has closed.
+func (s *socket) stored(v wire.Vote) bool {
+	ctx, cancel := s.patient()
+	defer cancel()
+	all, err := s.hub.journal.Votes(ctx, s.room.id, v.Q, 0)
+	x, ok := all[s.p]
+	return err == nil && ok && x == v.X
 }
 
 // mayVote refuses what can't be an answer.

@@ -75,9 +75,11 @@
 //	                                     screen of theirs, which outlives the code, and ends when they are sent out
 //	do       k is …                      an entry for the log, without t and by; k is the author's own counter, strictly rising
 //	vote     q x                         an answer to question q: an option's text, or another where those count; the last one
-//	                                     before the question is closed counts
+//	                                     before the question is closed counts. Repeating that one afterwards gets ok
 //	try      c text acts goal            an attempt at challenge c so far: the scenario, how many actions, whether the goal is reached
 //	open     c p                         the attempt of participant p, for who teaches
+//	plan     text                        stores the class plan, for teachers only. The server doesn't interpret the text. Without
+//	                                     text, it asks for the stored plan
 //	here     hand roam b at on apart     a hand that is up, and where one looks when not with the others; apart: most others have
 //	         finds                       another hash (differ), also after all was computed anew;
 //	                                     finds: one looks for a bad run
@@ -94,12 +96,14 @@
 //	log      n h e                       entries e, of which the first has the number n; each has its t
 //	tick     h                           nothing new, and the log is complete up to h
 //	echo                                 the answer to echo
-//	no       k q c code say              entry k is not in the log, or has no effect; q: an answer, c: an attempt is not kept; with
-//	                                     none of them it is about another frame
+//	no       k q c plan code say         entry k is not in the log, or has no effect; q: an answer, c: an attempt is not kept;
+//	                                     plan: the plan was not stored or read; with none of them it is about another frame
 //	ok       q c                         the answer to q, or the attempt at c, is kept
 //	votes    q who                       the participants who have answered, to those who teach
 //	tries    c t                         attempts that are new: a list of {p acts goal}, to those who teach
 //	tried    c p text                    what open has asked for
+//	plan     text                        the stored class plan, to the teacher who asked for it; no text if there is none
+//	planned                              a class plan was stored, to all teachers
 //	who      here                        who is here: a list of {p hand roam b at on apart finds}, all at first and then those of whom
 //	                                     something has changed; {p gone} has left
 //	moved    p code                      what move has asked for; it is good once, for MoveTime, and until the next for the same place
@@ -147,12 +151,13 @@
 //
 // What a client has to keep to:
 //
-//	a frame                  16 KiB; 64 KiB where an entry brings acts or a scenario along
+//	a frame                  16 KiB; 64 KiB where an entry brings acts or a scenario along, and for a plan
+//	a class plan             48 KiB of text
 //	frames                   50 a second, 200 at once
 //	entries                  10 a second, 20 at once; of all in a room 200 and 400. Who has 32 on their way is not listened to
 //	                         before one has landed
 //	hashes                   one in 2 s, 5 at once
-//	answers, attempts, move  2 a second, 30 at once; a question takes 20 answers of each
+//	answers, attempts, move  2 a second, 30 at once; a question takes 20 answers of each. Storing a plan counts as one of these
 //	from one address         10 who join a second, 200 at once; 20 wrong codes a minute; 50 connections a second, 1000 at once;
 //	                         30 rooms opened an hour, 60 at once. One wrong code counts once, however often it is tried, and a
 //	                         pass that is right is let in always

@@ -18,7 +18,7 @@ func frames(t *testing.T) map[string][]string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all := map[string][]string{"do": {"is", "k"}, "move": nil, "echo": nil, "door": {"code"}} // an entry; a name alone; a Moved of another name
+	all := map[string][]string{"do": {"is", "k"}, "move": nil, "echo": nil, "planned": nil, "door": {"code"}} // an entry; a name alone; a Moved of another name
 	ast.Inspect(file, func(n ast.Node) bool {
 		s, ok := n.(*ast.TypeSpec)
 		if !ok {

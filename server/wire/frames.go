@@ -30,6 +30,10 @@ type (
 		C int    `json:"c"`
 		P int    `json:"p"`
 	}
+	Plan struct { // also the server's response to a read
+		M    string `json:"m"`
+		Text string `json:"text,omitempty"` // at most PlanMax bytes
+	}
 	Here struct {
 		M     string  `json:"m,omitempty"`
 		Hand  bool    `json:"hand,omitempty"`
@@ -86,6 +90,7 @@ type (
 		K    int64  `json:"k,omitempty"`
 		Q    int    `json:"q,omitempty"`
 		C    int    `json:"c,omitempty"`
+		Plan bool   `json:"plan,omitempty"`
 		Code string `json:"code"`
 		Say  string `json:"say"`
 	}

@@ -14,6 +14,7 @@ const (
 	MoveTime  = 5 * time.Minute
 	FrameMax  = 16 << 10 // bytes, from a client; of an entry that brings acts along: BranchMax
 	BranchMax = 64 << 10
+	PlanMax   = 48 << 10 // bytes of a class plan's text; its frame may be as large as BranchMax
 	OnMax     = 64
 	KeptMax   = 50 // rooms asked for at once
 )

@@ -113,6 +113,18 @@ func TestTheRoomWaitsForPeopleWhoHaveNodes(t *testing.T) {
 	}
 }
 
+func TestAssignedNodesWaitForTheirOwners(t *testing.T) {
+	t.Parallel()
+	teacher, others := class(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1}, "Ana")
+	ana := others[0]
+	teacher.until("Ana is here", `press('Assign nodes')`)
+	teacher.click(`press('Assign nodes')`)
+	ana.until("her phone turns to her node", `document.querySelector('.ql-me')?.checkVisibility() && lab.room.mine[0].manual`)
+	ana.click(`press('Watch')`)
+	teacher.click(`press('Wait for owners')`)
+	ana.until("the run waits for her, and her phone turns back", `!lab.room.clock.playing && lab.room.mine[0].letters.some(l => l.is === 'waits') && press('Deliver')`)
+}
+
 func TestWhoeverHasANodeIsToldHowLongAMessageWaits(t *testing.T) {
 	t.Parallel()
 	teacher, others := class(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1, "num": 1, "den": 50, "at": []int{200_000}, "rules": []string{"adopt"}}, "Ana")

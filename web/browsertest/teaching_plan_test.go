@@ -207,7 +207,7 @@ func (c *scriptedClass) checkOutcome(part planPart) {
 	for _, p := range c.pupils {
 		p.until("the run is visible", inViewport+`(fig()) && lab.checkVisibility()`)
 	}
-	until := get[float64](c.teacher, `JSON.parse(sessionStorage.getItem('ql-ready-' + lab.room.code)).script?.until ?? 0`)
+	until := get[float64](c.teacher, `(text => JSON.parse(text.slice(text.indexOf(' '))))(localStorage[Object.keys(localStorage).find(k => /^ql-own-.*-plan$/.test(k))]).ready.script?.until ?? 0`)
 	if until == 0 {
 		c.all("the run resumes", `lab.room.clock.playing`)
 		return

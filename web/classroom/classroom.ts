@@ -68,6 +68,7 @@ class Fake implements Room {
   challenges: Challenge[] = [];
   trying: Trying | undefined;
   sent: Sent[] = [];
+  unsent: string[] = [];
   deeds: Deed[] = [];
   agreement = { hash: "7c1ea4f0", is: "same" } as const;
   length = 214;
@@ -230,6 +231,7 @@ class Fake implements Room {
   try = (c: number): Done => this.#done(`try ${c}`, () => (this.trying = { c, p: this.me, acts: 0, goal: false, kept: false }));
   openTry = (c: number, p: number): Done => this.#done(`open ${c} ${p}`, () => (this.trying = { c, p, acts: 3, goal: true, kept: true }));
   present = (): Done => this.#done("present", () => (this.trying = undefined));
+  dismissUnsent = (): void => void (this.unsent = []);
   follow = (): void => void this.#done("follow", () => (this.trying = undefined));
   hand = (up: boolean): void => void this.#done(`hand ${up}`, () => this.#be(this.me, { hand: up }));
   move = (p = this.me): void => void this.#done(p === this.me ? "move" : `move ${p}`, () => (this.moved = { p, code: "TQ48RX2", until: Date.UTC(2026, 11, 17, 18, 40) }));

@@ -8,7 +8,7 @@ const sent: string[] = [], ended: string[] = [];
 const box = new Outbox((e: Entry) => {
   if (connected) sent.push(`${String(e["do"] ?? e.is)}`);
   return connected;
-}, () => now, () => undefined);
+}, () => now, () => undefined, () => undefined);
 const add = (what: string, knew: number): void => void box.add({ is: "act", do: what }, knew).then((why) => ended.push(`${what}: ${why ?? "done"}`));
 
 add("first", 5);

@@ -15,6 +15,15 @@ import (
 // such as "http://127.0.0.1:40001", and a function that stops it. If the server exits before that function is called,
 // the end of its log is printed on standard error.
 func Serve(program string, options ...string) (address string, stop func(), err error) {
+	return serve(os.Interrupt, program, options)
+}
+
+// ServeUntilKilled is like Serve, but the server gets no chance to shut down.
+func ServeUntilKilled(program string, options ...string) (address string, kill func(), err error) {
+	return serve(os.Kill, program, options)
+}
+
+func serve(signal os.Signal, program string, options []string) (address string, stop func(), err error) {
 	cmd := exec.Command(program, append([]string{"serve", "--admin-addr", "", "--addr", "127.0.0.1:0"}, options...)...)
 	var log bytes.Buffer // read only after the server has exited
 	cmd.Stderr = &log
@@ -47,7 +56,7 @@ func Serve(program string, options ...string) (address string, stop func(), err 
 	}()
 	return address, func() {
 		stopping.Store(true)
-		_ = cmd.Process.Signal(os.Interrupt) // it may have exited
+		_ = cmd.Process.Signal(signal) // it may have exited
 		<-exited
 	}, nil
 }

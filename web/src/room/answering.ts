@@ -14,11 +14,14 @@ import type { Challenge, Question, Room } from "./model";
 import { named, tag } from "./person";
 import { bars, barsKey, sign } from "./votes";
 
+const missed = (q: Question): HTMLElement[] => (q.missed === undefined ? [] : [h("p", { class: "small doubt" }, Say.missed(q.missed))]);
+
 export class Answering {
   readonly element = h("div", { class: "ql-answering" });
   readonly #tries = h("section", { class: "ql-tried", hidden: true });
   readonly #now = h("div");
   readonly #wrong = h("p", { class: "fault small", role: "alert" });
+  readonly #delivered = h("p", { class: "small", role: "status" });
   readonly #before = h("div", { class: "ql-before" });
   #was = "";
   #asked = 0;
@@ -37,15 +40,15 @@ export class Answering {
   update(): void {
     const { questions, challenges, view } = this.room, open = questions.findLast((q) => q.is !== "shown"), c = challenges.at(-1);
     this.#try(c);
-    const key = JSON.stringify([view !== undefined, ...questions.map(barsKey)]);
+    const online = this.room.line.is !== "lost", key = JSON.stringify([view !== undefined, online, ...questions.map((q) => [barsKey(q), q.pending, q.missed])]);
     if (key === this.#was) return;
     this.#was = key;
     // Who has a finger on an option keeps it.
     if (open?.q !== this.#asked || open?.is !== "open") fill(this.#now, ...(open ? this.#ask(open) : this.#nothing()));
-    else this.#mark(open);
+    if (open?.is === "open") this.#mark(open, online);
     this.#asked = open?.q ?? 0;
     const shown = questions.filter((q) => q.is === "shown").slice(-5).reverse();
-    fill(this.#before, ...shown.map((q) => h("section", {}, h("h3", { class: "ql-h" }, h("bdi", {}, q.text), h("small", {}, Faces.Words.closed)), bars(q), ...explanation(q, view?.nodes))));
+    fill(this.#before, ...shown.map((q) => h("section", {}, h("h3", { class: "ql-h" }, h("bdi", {}, q.text), h("small", {}, Faces.Words.closed)), bars(q), ...missed(q), ...explanation(q, view?.nodes))));
   }
 
   #nothing(): HTMLElement[] {
@@ -55,19 +58,19 @@ export class Answering {
   #ask(q: Question): HTMLElement[] {
     const teacher = this.room.people.find((p) => p.may.teach), heading = h("h2", {}, h("bdi", {}, q.text));
     const by = h("p", { class: "small dim ql-who" }, ...(teacher ? [tag(teacher), named(Say.asks(teacher.name))] : []));
-    if (q.is === "closed") return [by, heading, h("p", { class: "dim", role: "status" }, Faces.Words.counting)];
+    if (q.is === "closed") return [by, heading, h("p", { class: "dim", role: "status" }, Faces.Words.counting), ...missed(q)];
     return [
       by, heading,
       h("div", { role: "radiogroup", "aria-label": q.text }, ...q.options.map((option) => this.#option(q, option))),
       ...(q.free ? [this.#free(q)] : []),
+      this.#delivered,
       h("p", { class: "dim" }, Words.changeIt),
     ];
   }
 
-  #option({ q, mine }: Question, option: string): HTMLElement {
+  #option({ q }: Question, option: string): HTMLElement {
     const { view } = this.room, status = view && labelOf(view.decl.statuses, nodeFrame(view, option)?.status ?? ""), input = h("input", { type: "radio", name: `question-${q}`, value: option, change: () => void this.#vote(q, option) });
-    input.checked = mine === option;
-    return h("label", { class: "ql-opt" }, h("span", {}, sign(option, view, 10)), h("span", {}, status ? h("b", {}, option) : named(option), status ? ` ${status}` : null), h("span", { class: "small dim yours" }, Faces.Words.yourVote), input);
+    return h("label", { class: "ql-opt" }, h("span", {}, sign(option, view, 10)), h("span", {}, status ? h("b", {}, option) : named(option), status ? ` ${status}` : null), h("span", { class: "small dim yours" }), input);
   }
 
   #free({ q, options, mine }: Question): HTMLElement {
@@ -81,7 +84,11 @@ export class Answering {
     return h("form", { class: "ql-beside", submit: send }, h("label", { class: "ql-field" }, h("span", {}, Words.otherAnswer), text), h("button", { class: "ql-b" }, Words.answer));
   }
 
-  #mark({ mine }: Question): void {
+  /** Shows the answer, and whether the server has it. */
+  #mark({ mine, pending }: Question, online: boolean): void {
+    for (const label of this.#now.querySelectorAll(".yours")) setText(label, pending ? Words.notSentYet : Faces.Words.yourVote);
+    setText(this.#delivered, mine === undefined ? "" : pending ? (online ? Words.sending : Words.willSend) : Say.answerSaved(mine));
+    this.#delivered.classList.toggle("doubt", pending === true && !online);
     for (const input of this.#now.querySelectorAll<HTMLInputElement>("input[type=radio]")) input.checked = input.value === mine;
   }
 

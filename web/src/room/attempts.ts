@@ -7,9 +7,9 @@ import type { Figure } from "../figure/figure";
 import { Alone } from "../actions/executor";
 import type { ModuleName } from "../engine/answers";
 import { Words } from "../words/room";
-import type { FromClient } from "./frames";
 import { Attempt, type Deeds } from "./mirror";
 import type { Done, Trying } from "./model";
+import type { Submitter } from "./submissions";
 
 /** What was done is told to the server so long after it, in ms. */
 const saveAfter = 1000;
@@ -22,27 +22,31 @@ interface Tried {
 }
 
 export class Attempts {
-  now: Trying | undefined;
+  #now: Omit<Trying, "kept"> | undefined;
+  /** How many actions the run had when it was last stored. */
+  #actions = 0;
   #session: Attempt | undefined;
   #saving: ReturnType<typeof setTimeout> | undefined;
-  #text = "";
   #judged: { readonly text: string; readonly goal: boolean } | undefined;
 
-  constructor(private readonly room: Tried, private readonly figure: Figure, private readonly send: (frame: FromClient) => boolean, private readonly changed: () => void) {}
+  constructor(private readonly room: Tried, private readonly figure: Figure, private readonly submitter: Submitter, private readonly changed: () => void) {}
 
-  #key(c: number): string {
-    return `ql-try-${this.room.code}-${c}`;
+  get now(): Trying | undefined {
+    const now = this.#now;
+    return now && { ...now, kept: now.p !== this.room.me || (this.submitter.attempt(now.c)?.is ?? "saved") === "saved" };
   }
 
   /** Begins one's own, or goes on with it. */
   begin(c: number): Done {
-    let kept = "";
+    return this.show(c, this.room.me, this.submitter.attempt(c)?.frame.text ?? this.#fromEarlierRelease(c));
+  }
+
+  #fromEarlierRelease(c: number): string {
     try {
-      kept = localStorage.getItem(this.#key(c)) ?? "";
+      return localStorage.getItem(`ql-try-${this.room.code}-${c}`) ?? "";
     } catch {
-      // Nothing is kept here: it begins anew.
+      return "";
     }
-    return this.show(c, this.room.me, kept);
   }
 
   /** Puts an attempt into the figure. */
@@ -63,38 +67,46 @@ export class Attempts {
       if (e instanceof Refused) return e.message;
       throw e;
     }
-    [this.#session, this.#text, this.#judged] = [session, text, undefined];
-    this.now = { c, p, acts: text.split("\n").filter(Boolean).length, goal: false, kept: true };
+    [this.#session, this.#judged] = [session, undefined];
+    this.#now = { c, p, acts: text.split("\n").filter(Boolean).length, goal: false };
     this.#did();
     this.changed();
     return undefined;
   }
 
-  /** Something may have been done: it is kept a moment later. */
+  /** Something may have been done. A new action is stored at once, and sent when it has been checked against the goal. */
   #did(): void {
+    const actions = this.#session?.run.actions.length ?? 0;
+    if (actions !== this.#actions) void this.#store().catch(() => undefined);
+    this.#actions = actions;
     clearTimeout(this.#saving);
-    this.#saving = setTimeout(() => void this.#save().catch(() => undefined), saveAfter);
+    this.#saving = setTimeout(() => this.#send(), saveAfter);
   }
 
-  async #save(): Promise<void> {
-    const session = this.#session, now = this.now;
-    if (!session || !now) return;
-    const { acts } = await session.deeds(), text = acts.join("\n"), goal = await this.#reaches(session, text);
-    if (text === this.#text && goal === now.goal && now.kept) return;
-    this.#text = text;
-    let kept = true;
-    if (now.p === this.room.me) {
-      try {
-        localStorage.setItem(this.#key(now.c), text);
-      } catch {
-        // Then the server alone has it.
-      }
-      kept = this.send({ m: "try", c: now.c, text, acts: acts.length, goal });
-      // Without a connection it is told as soon as there is one.
-      if (!kept) this.#did();
-    }
-    this.now = { ...now, acts: acts.length, goal, kept };
+  async #store(): Promise<void> {
+    const session = this.#session, now = this.#now;
+    if (!session || now?.p !== this.room.me) return;
+    const { acts } = await session.deeds(), text = acts.join("\n");
+    if (text === (this.submitter.attempt(now.c)?.frame.text ?? "")) return;
+    this.submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal: false });
     this.changed();
+  }
+
+  #send(): void {
+    void this.#judge().catch(() => undefined).then(() => {
+      this.submitter.flush();
+      this.changed();
+    });
+  }
+
+  async #judge(): Promise<void> {
+    const session = this.#session, now = this.#now;
+    if (!session || !now) return;
+    const { acts } = await session.deeds(), text = acts.join("\n"), asked = this.#actions, goal = await this.#reaches(session, text);
+    // An action during the check has stored a newer text.
+    if (session === this.#session && asked !== this.#actions) return;
+    if (now.p === this.room.me && (text || goal || this.submitter.attempt(now.c))) this.submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal });
+    if (session === this.#session) this.#now = { ...now, acts: acts.length, goal };
   }
 
   /** Whether what was done leads to the goal: that may take longer than anybody watches, so a fresh world goes on with it. */
@@ -104,19 +116,12 @@ export class Attempts {
     return this.#judged.goal;
   }
 
-  /** The connection is gone, and perhaps what was told last with it: it is told again. */
-  cut(): void {
-    if (this.now?.p !== this.room.me) return;
-    this.now = { ...this.now, kept: false };
-    this.#did();
-  }
-
   deeds(): Promise<Deeds> | undefined {
     return this.#session?.deeds();
   }
 
   leave(): void {
-    void this.#save().catch(() => undefined);
-    this.now = this.#session = undefined;
+    this.#send();
+    this.#now = this.#session = undefined;
   }
 }

@@ -1,6 +1,7 @@
-// Moves a student's view to a poll when it opens, and to the run when it starts to show the outcome. A student who is
-// typing is not interrupted.
+// Moves a student's view to a poll when it opens, and to the run when it starts to show the outcome. An owner moves to their
+// node when it is assigned, and when the room starts to wait for owners. A student who is typing is not interrupted.
 
+import { waitsForOwners } from "./assign";
 import type { Room } from "./model";
 
 /** Time without input after which the user has stopped typing, in ms. */
@@ -16,12 +17,16 @@ export class AutoFollow {
   #lastRun: number;
   /** The last poll whose answer this view moved to. */
   #lastAnswer: number;
+  #nodes: readonly string[];
+  /** Whether the room was waiting for this owner. */
+  #needed = false;
   #lastInput = -Infinity;
   #pending: (() => void) | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(private readonly room: Room, private readonly to: { question(): void; run(): void }) {
+  constructor(private readonly room: Room, private readonly to: { question(): void; run(): void; node(): void }) {
     const { signal } = this.#listening, q = room.questions.at(-1);
+    this.#nodes = room.people[room.me - 1]?.nodes ?? [];
     this.#lastPoll = q?.q ?? 0;
     this.#lastRun = q && q.is !== "open" ? q.q : 0;
     this.#lastAnswer = q?.right === undefined ? 0 : q.q;
@@ -33,6 +38,19 @@ export class AutoFollow {
   }
 
   update(): void {
+    this.#followPoll();
+    this.#followNode();
+    this.#flush();
+  }
+
+  #followNode(): void {
+    const { people, me, may, questions } = this.room, nodes = people[me - 1]?.nodes ?? [], q = questions.at(-1);
+    const needed = nodes.length > 0 && may.own && waitsForOwners(this.room) && !(q?.is === "open" && q.mine === undefined);
+    if (nodes.some((node) => !this.#nodes.includes(node)) || (needed && !this.#needed)) this.#pending = () => this.to.node();
+    [this.#nodes, this.#needed] = [nodes, needed];
+  }
+
+  #followPoll(): void {
     const { questions, clock } = this.room, q = questions.at(-1);
     if (!q) return;
     if (q.is === "open" && q.q !== this.#lastPoll && q.mine === undefined) {
@@ -43,9 +61,8 @@ export class AutoFollow {
       this.#pending = () => this.to.run();
     } else if (q.is !== "open" && q.q !== this.#lastRun && !q.past && (clock.playing || q.ran)) {
       this.#lastRun = q.q;
-      this.#pending = () => this.to.run();
+      if (!this.#needed) this.#pending = () => this.to.run();
     }
-    this.#flush();
   }
 
   #flush(): void {

@@ -15,6 +15,8 @@ const silenceMax = 10_000;
 const quietMax = 12_000;
 /** What it has not answered by then won't come. It gives a slow line as long for a frame. */
 const echoMax = 10_000;
+/** How often a removed participant's page asks whether they have been readmitted, in ms. */
+const readmitEach = 5000;
 /** So often it is looked for silence, in ms. */
 const lookEach = 1000;
 
@@ -106,7 +108,8 @@ export class Connection {
     this.#drop();
     const bye = this.#bye;
     if (bye && ((bye.after ?? 0) < 0 || closing[bye.code])) {
-      this.#over = true;
+      this.#over = closing[bye.code] !== "out";
+      if (!this.#over) this.#timer = setTimeout(() => this.open(), readmitEach);
       this.room.turn({ is: closing[bye.code] ?? "closed", ...(bye.say ? { say: bye.say } : {}) });
       return;
     }

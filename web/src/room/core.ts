@@ -1,7 +1,6 @@
 // The core of a room in a page. It keeps the log, has the engines fold it, and lets the figure show what the room shows; what a
 // face or a hand wants of the room, it asks the log for.
 
-import { elapsed } from "./elapsed";
 import type { Figure } from "../figure/figure";
 import { hasFlag, type View } from "../figure/view";
 import type { ModuleName } from "../engine/answers";
@@ -13,6 +12,7 @@ import { Attempts } from "./attempts";
 import { Checking } from "./checking";
 import { Clock } from "./clock";
 import { Connection, type Hears } from "./connection";
+import { Delivery } from "./delivery";
 import { Display, type Rooms } from "./display";
 import { Driver, type DriverHost } from "./driver";
 import { fold, runBuild } from "./engines";
@@ -24,7 +24,6 @@ import { main, positionOf, type Mirror } from "./mirror";
 import { openKey } from "./nickname";
 import { open } from "./opening";
 import type { Agreement, Answer, Ask, Challenge, Clock as Time, Deed, Done, Grant, Letter, Line, May, Mine, Part, Pass, Person, Question, Referral, Refusal, Room, Screen, Sent, Trying } from "./model";
-import { Outbox } from "./outbox";
 import { forget, opened, renamed } from "./passes";
 import { PresenceMarks } from "./presence";
 import { ScriptPlayback } from "./script-playback";
@@ -57,7 +56,8 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
 
   #log: Entry[] = [];
   readonly #connection: Connection;
-  readonly #outbox = new Outbox((entry) => this.#connection.send({ m: "do", ...entry }), elapsed, () => this.changed());
+  readonly #delivery = new Delivery(this, (frame) => this.#connection.send(frame));
+  readonly #outbox = this.#delivery.outbox;
   readonly #agreeing = new Agreeing((frame) => this.#connection.send(frame), () => this.#agreed(), () => this.#display.wake());
   readonly #display: Display;
   readonly #hands: Driver;
@@ -67,9 +67,6 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   readonly #watchers = new Set<() => void>();
   readonly #here = new Map<number, Presence>();
   readonly #voted = new Map<number, readonly number[]>();
-  readonly #answers = new Map<number, string>();
-  /** Questions whose answers the server has not said that it keeps. */
-  readonly #unkept = new Set<number>();
   readonly #checking: Checking;
   readonly #scripted = new ScriptPlayback(this, () => this.#log);
   /** Attempts that this reader wants to see. */
@@ -96,7 +93,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
     this.#marks = new PresenceMarks(this, figure, () => this.#log);
     this.#finding = new RoomSearch(this, figure);
     this.#hands = new Driver(figure, this, this.#finding);
-    this.#attempts = new Attempts(this, figure, (frame) => this.#connection.send(frame), () => this.changed());
+    this.#attempts = new Attempts(this, figure, this.#delivery.submitter, () => this.changed());
     this.#checking = new Checking(this, figure.engine, (frame) => this.#connection.send(frame), () => {
       this.#lists();
       this.changed();
@@ -149,13 +146,12 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
     const line = told && this.#recall(told) ? { is: "ended" as const } : told;
     this.#line = line;
     if (line) {
-      this.#outbox.cut();
+      this.#delivery.cut(line);
       this.#checking.cut();
-      this.#attempts.cut();
       this.#here.clear();
       this.#people();
+      this.#lists();
     }
-    if (line && line.is !== "lost" && line.is !== "elsewhere") this.#outbox.close();
     this.changed();
   }
 
@@ -171,6 +167,9 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   }
 
   hear(frame: FromServer): void {
+    // A refusal to open an attempt names its challenge, as does a refusal to save one.
+    if (frame.m === "no" && frame.c && this.#checking.refused(frame.c)) return;
+    this.#delivery.hear(frame);
     switch (frame.m) {
       case "welcome":
         this.#server = undefined;
@@ -179,8 +178,8 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
         this.pulse.reset();
         if (frame.h) this.pulse.heard(performance.now() * 1000, frame.h);
         this.#folding = this.#folding.then(() => this.#caughtUp());
+        if (this.me && "secret" in this.pass && this.#delivery.welcomed(this.pass.who)) this.#presence = { ...this.#presence, hand: true };
         if (this.me) this.#connection.send({ m: "here", ...this.#presence });
-        for (const q of this.#unkept) this.#connection.send({ m: "vote", q, x: this.#answers.get(q) ?? "" });
         break;
       case "log":
         this.#take(frame.n, frame.e);
@@ -192,18 +191,12 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
         this.#display.wake();
         return;
       case "no":
-        // The second of two that are the same has no effect: the first has.
-        if (frame.k && frame.code !== "duplicate") this.#outbox.refused(frame.k, frame.say);
-        if (frame.q) {
-          this.#answers.delete(frame.q);
-          this.#unkept.delete(frame.q);
-        }
-        if (frame.q || (frame.c && !this.#checking.refused(frame.c))) this.#display.figure.notice.brief(frame.say);
+        if (frame.c && this.#opening.size) this.#display.figure.notice.brief(frame.say);
         this.#lists();
         break;
       case "ok":
-        if (frame.q) this.#unkept.delete(frame.q);
-        return;
+        this.#lists();
+        break;
       case "votes":
         this.#voted.set(frame.q, frame.who ?? []);
         this.#lists();
@@ -287,6 +280,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
     this.#lists();
     this.#checking.next();
     this.#caughtUp();
+    if (!this.#welcome) this.#delivery.teaches(this.may.teach);
     if (first) await this.#display.board(this.#hands);
     else if (entries.some((e) => e.is !== "beat")) await this.#display.sync();
     else this.#display.wake();
@@ -301,6 +295,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
     if (!welcome || this.state.n < (welcome.n ?? 0)) return;
     this.#welcome = undefined;
     this.#outbox.again(welcome.k ?? 0);
+    this.#delivery.teaches(this.may.teach);
     if (this.state.ended) this.turn({ is: "ended" });
   }
 
@@ -309,7 +304,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   }
 
   #lists(): void {
-    this.questions = questionsOf(this.state, this.#voted, this.#answers, this.#log);
+    this.questions = questionsOf(this.state, this.#voted, this.#log).map((q) => this.#delivery.withAnswer(q, this.me));
     this.challenges = challengesOf(this.state, this.#checking.tries);
     this.part = this.parts.find((p) => p.shown);
     this.#display.curtain(this.part?.hidden === true && !this.state.ended);
@@ -400,6 +395,14 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
 
   get sent(): readonly Sent[] {
     return this.#outbox.sent;
+  }
+
+  get unsent(): readonly string[] {
+    return this.#delivery.unsent;
+  }
+
+  dismissUnsent(): void {
+    this.#delivery.dismiss();
   }
 
   get agreement(): Agreement {
@@ -547,7 +550,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   }
 
   door(open: boolean): void {
-    this.#connection.send({ m: "door", open });
+    this.#delivery.request({ m: "door", open });
   }
 
   name(p: number, name: string): Done {
@@ -574,9 +577,10 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   }
 
   vote(q: number, x: string): Done {
-    if (!this.#connection.send({ m: "vote", q, x })) return Promise.resolve(Words.noAnswer);
-    this.#answers.set(q, x);
-    this.#unkept.add(q);
+    if (!this.me) return Promise.resolve(Words.screenWatches);
+    if (this.state.ended) return Promise.resolve(Words.over);
+    this.#delivery.submitter.put({ m: "vote", q, x });
+    this.#delivery.submitter.flush();
     this.#lists();
     this.changed();
     return Promise.resolve(undefined);
@@ -607,12 +611,14 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   async instead(begin: () => Done): Promise<string | undefined> {
     this.#display.leave();
     const why = await begin();
+    // The room's run may have finished loading meanwhile. Its session is closed now.
+    this.#display.leave();
     if (why) await this.#display.board(this.#hands);
     return why;
   }
 
   openTry(c: number, p: number): Done {
-    if (!this.#connection.send({ m: "open", c, p })) return Promise.resolve(Words.noAnswer);
+    if (!this.#delivery.requireConnection() || !this.#connection.send({ m: "open", c, p })) return Promise.resolve(Words.noAnswer);
     this.#opening.add(`${c} ${p}`);
     return Promise.resolve(undefined);
   }
@@ -660,6 +666,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   }
 
   hand(hand: boolean): void {
+    if (!this.#delivery.hand(hand)) return;
     this.#presence = { ...this.#presence, hand };
     this.#tellHere();
   }
@@ -687,7 +694,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   }
 
   move(p?: number): void {
-    this.#connection.send({ m: "move", ...(p ? { p } : {}) });
+    this.#delivery.request({ m: "move", ...(p ? { p } : {}) });
   }
 
   resume(): void {
@@ -772,7 +779,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
 
   leave(): void {
     this.#connection.close();
-    this.#outbox.close();
+    this.#delivery.close();
     void this.request(`leave ${this.id}`).catch(() => undefined);
     forget(this.pass.code);
   }

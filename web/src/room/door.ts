@@ -3,6 +3,7 @@
 import type { Figure } from "../figure/figure";
 import { Core } from "./core";
 import type { Pass, Room, Screen } from "./model";
+import { showUnsent } from "./unsent-notice";
 
 /** What a room needs of a <quorum-lab>. The element loads this code, so importing its class would make a cycle. */
 export interface Lab extends HTMLElement {
@@ -22,5 +23,6 @@ export function enter(pass: Pass | Screen, lab: HTMLElement): Core {
   const room = new Core(pass, figure, !lab.inert);
   element.addEventListener("ql-moment", () => room.painted());
   element.room = room;
+  showUnsent(room);
   return room;
 }

@@ -32,6 +32,7 @@ export type FromClient =
   | { readonly m: "try"; readonly c: number; readonly text: string; readonly acts: number; readonly goal: boolean }
   | { readonly m: "open"; readonly c: number; readonly p: number }
   | ({ readonly m: "here" } & Presence)
+  | { readonly m: "plan"; readonly text?: string }
   | { readonly m: "hash"; readonly b: number; readonly ev: number; readonly a: number; readonly x: string }
   | { readonly m: "move"; readonly p?: number }
   | { readonly m: "door"; readonly open: boolean }
@@ -58,13 +59,34 @@ export interface Bye {
   readonly after?: number;
 }
 
+export interface No {
+  readonly m: "no";
+  readonly k?: number;
+  readonly q?: number;
+  readonly c?: number;
+  readonly plan?: boolean;
+  readonly code: string;
+  readonly say: string;
+}
+
+/** Reports whether the server may accept the same frame later. */
+export const isTemporary = ({ code }: No): boolean => code === "rate" || code === "down" || code === "full";
+
+/** How long to wait before resending such a frame, in ms. */
+export const retryAfter = 2000;
+
+/** Reports whether a frame that is not a log entry is within the server's size limit. */
+export const fits = (frame: FromClient): boolean => new TextEncoder().encode(JSON.stringify(frame)).length <= (frame.m === "plan" ? 64 : 16) * 1024;
+
 export type FromServer =
   | Welcome
   | Bye
   | { readonly m: "log"; readonly n: number; readonly h?: number; readonly e: readonly Entry[] }
   | { readonly m: "tick"; readonly h: number }
   | { readonly m: "echo" }
-  | { readonly m: "no"; readonly k?: number; readonly q?: number; readonly c?: number; readonly code: string; readonly say: string }
+  | No
+  | { readonly m: "plan"; readonly text?: string }
+  | { readonly m: "planned" }
   | { readonly m: "ok"; readonly q?: number; readonly c?: number }
   | { readonly m: "votes"; readonly q: number; readonly who: readonly number[] | null }
   | { readonly m: "tries"; readonly c: number; readonly t: readonly { readonly p: number; readonly acts?: number; readonly goal?: boolean }[] | null }

@@ -134,6 +134,10 @@ export interface Question {
   readonly who: readonly number[];
   /** What I have answered, as far as this device knows. */
   readonly mine?: string;
+  /** The server has not confirmed `mine` yet. It is resent until it does. */
+  readonly pending?: boolean;
+  /** An answer of mine that was not counted, because the poll closed first. */
+  readonly missed?: string;
   /** The entry that has closed it. */
   readonly closed?: number;
   /** The correct option, once revealed; "?" for an incident without one. And why, and when that is to be seen, µs. */
@@ -329,6 +333,8 @@ export interface Room {
   readonly challenges: readonly Challenge[];
   readonly trying: Trying | undefined;
   readonly sent: readonly Sent[];
+  /** A sentence for each thing that was not sent, until dismissUnsent(). */
+  readonly unsent: readonly string[];
   /** What was done in the branch shown, in its order. */
   readonly deeds: readonly Deed[];
   readonly agreement: Agreement;
@@ -374,7 +380,7 @@ export interface Room {
   copy(): void;
 
   ask(question: Ask): Done;
-  /** An option, or free text. May be changed until the question is closed. */
+  /** An option, or free text. May be changed until the question is closed. Settles at once: see Question.pending. */
   vote(q: number, x: string): Done;
   /** Ends the answers and shows them. run: and lets time go on. */
   close(q: number, run?: boolean): Done;
@@ -415,6 +421,7 @@ export interface Room {
   keep(): void;
   /** For who wants to know why this screen differs: the run as a scenario, and over it what was compared. */
   report(): Promise<string>;
+  dismissUnsent(): void;
   /** Connects now, after elsewhere or lost. */
   resume(): void;
   /** Leaves the room, and forgets the pass. */

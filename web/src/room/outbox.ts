@@ -1,9 +1,11 @@
 // What this participant has asked the log for, until that has it. What the server has not acknowledged is sent again after a cut,
 // under the same counter and in the same order: the log counts it once. What the room has moved away from is not.
+// Unacknowledged entries are stored in the browser, so the same holds after a reload.
 
 import { Words } from "../words/room";
 import type { Entry } from "./frames";
 import type { Sent } from "./model";
+import type { Stored } from "./stored";
 
 /** What was done longer ago than this, in ms, without a connection, is not done any more. */
 const offlineMax = 10_000;
@@ -19,8 +21,15 @@ interface Item {
   is: Sent["is"];
   /** Once it is saved: its stamp. */
   t?: number;
-  settle(why: string | undefined): void;
+  /** Absent if an earlier page added the entry. */
+  readonly settle?: (why: string | undefined) => void;
 }
+
+/** An item in storage, where `made` is a time of Date.now(). */
+export type StoredItem = Pick<Item, "k" | "entry" | "made" | "knew">;
+
+/** A page sends these by itself, so nobody misses one. */
+const isAutomatic = ({ is }: Entry): boolean => is === "stop" || is === "pace";
 
 export class Outbox {
   #items: Item[] = [];
@@ -28,12 +37,33 @@ export class Outbox {
   #k = 0;
   /** The last entry that was a turn of somebody else's. */
   #turned = 0;
+  #stored: Stored<readonly StoredItem[]> | undefined;
 
   constructor(
     private readonly send: (entry: Entry) => boolean,
     private readonly now: () => number,
     private readonly changed: () => void,
+    /** Reports an entry that was lost to the connection or the server, or whose caller is gone. */
+    private readonly dropped: (entry: Entry, why: string) => void,
   ) {}
+
+  /** Takes over what an earlier page left unacknowledged. Call it before the log arrives, which may have some of it. */
+  restore(stored: Stored<readonly StoredItem[]>): void {
+    if (this.#stored) return;
+    this.#stored = stored;
+    const earlier = (stored.read() ?? []).map((item): Item => {
+      // If the clock was set back, the age is unknown.
+      const age = Date.now() - item.made;
+      return { ...item, made: age < 0 ? -Infinity : this.now() - age, is: "waits" };
+    });
+    this.#items = [...earlier, ...this.#items];
+    this.#k = Math.max(this.#k, ...earlier.map(({ k }) => k));
+  }
+
+  #store(): void {
+    const open = this.#items.filter(({ is, entry }) => is !== "saved" && !isAutomatic(entry));
+    this.#stored?.write(open.length ? open.map(({ k, entry, made, knew }) => ({ k, entry, knew, made: Math.max(0, Math.floor(Date.now() - (this.now() - made))) })) : undefined);
+  }
 
   get sent(): readonly Sent[] {
     return this.#items.map(({ k, entry, is }) => ({ k, what: entry.is === "act" ? String(entry["do"]) : entry.is, act: entry.is === "act", is }));
@@ -44,8 +74,10 @@ export class Outbox {
     // A page that is loaded anew does not know what the last one still had on its way: the time is always later than that.
     const k = (this.#k = Math.max(this.#k + 1, Date.now()));
     return new Promise((settle) => {
-      const made = this.now(), sent = this.send({ ...entry, k });
+      // The log ignores a counter below one that it has, so an entry must not overtake those that wait.
+      const made = this.now(), sent = !this.#items.some(({ is }) => is === "waits") && this.send({ ...entry, k });
       this.#items.push({ k, entry, made, knew, is: sent ? "sent" : "waits", settle });
+      this.#store();
       this.changed();
     });
   }
@@ -62,7 +94,7 @@ export class Outbox {
     for (const item of [...this.#items]) {
       if (item.is !== "waits") continue;
       const gone = item.k <= k || this.now() - item.made > offlineMax || this.#turned > item.knew;
-      if (gone) this.#end(item, Words.movedOn);
+      if (gone) this.#end(item, Words.movedOn, true);
       else if (this.send({ ...item.entry, k: item.k })) item.is = "sent";
     }
     this.changed();
@@ -81,13 +113,15 @@ export class Outbox {
     if (why !== undefined) return this.#end(item, why);
     item.is = "saved";
     item.t = t;
-    item.settle(undefined);
+    item.settle?.(undefined);
+    this.#store();
     this.changed();
   }
 
-  refused(k: number, why: string): void {
+  /** serverFault: the entry itself was acceptable. */
+  refused(k: number, why: string, serverFault: boolean): void {
     const item = this.#items.find((i) => i.k === k);
-    if (item) this.#end(item, why);
+    if (item) this.#end(item, why, serverFault);
   }
 
   /** The display has come to a moment of the log's clock: what was saved by then is seen. */
@@ -100,12 +134,14 @@ export class Outbox {
 
   /** Nothing more can be sent. */
   close(): void {
-    for (const item of [...this.#items]) this.#end(item, Words.notSent);
+    for (const item of [...this.#items]) this.#end(item, Words.notSent, true);
   }
 
-  #end(item: Item, why: string): void {
+  #end(item: Item, why: string, lost = false): void {
     this.#items = this.#items.filter((i) => i !== item);
-    item.settle(why);
+    item.settle?.(why);
+    this.#store();
+    if ((lost || !item.settle) && item.is !== "saved" && !isAutomatic(item.entry)) this.dropped(item.entry, why);
     this.changed();
   }
 }

@@ -12,12 +12,10 @@ import { isDown, type View } from "../figure/view";
 import type { NodeFrame, TimerState } from "../engine/answers";
 import * as Say from "../words/seat";
 import { Words } from "../words/seat";
+import { manualOn } from "./assign";
 import type { Done, Letter, Mine, Room } from "./model";
 import { OwnCard } from "./own-card";
 import { Rows, type Row } from "./rows";
-
-/** How long a message waits for its owner before it is delivered all the same. */
-const patience = "600ms";
 
 /** How many entries of a log are told. */
 const logged = 12;
@@ -25,7 +23,7 @@ const logged = 12;
 /** Takes a node into one's hands, or lets it run by itself; or brings it back up. */
 function turned(node: NodeFrame, manual: boolean): string {
   if (isDown(node)) return `restart ${node.id}`;
-  return manual ? `manual ${node.id} off` : `manual ${node.id} on patience=${patience}`;
+  return manual ? `manual ${node.id} off` : manualOn(node.id);
 }
 
 export class OwnNode {

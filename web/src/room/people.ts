@@ -6,20 +6,18 @@ import { icon } from "../draw/index";
 import * as Faces from "../words/faces";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
+import { assign, assignAll, inbox, waitsForOwners } from "./assign";
 import { JoinControls } from "./join-code";
 import { movedTo } from "./leaving";
-import type { Person, Room } from "./model";
+import type { Done, Person, Room } from "./model";
 import { who, whoKey } from "./person";
 import { grantOf, students } from "./rights";
 import { Rows, type Row } from "./rows";
 
-/** A message waits at a node that is driven by hand. */
-const inbox = "inbox";
-
 /** So many times slower than its own time a run leaves people the time to decide. */
 const slow = 20;
 
-/** So many nodes are handed out at a press, no more than the server takes at once. */
+/** So many nodes are handed out at a press. */
 const handMost = 15;
 
 /** How many are there before all are asked for. */
@@ -33,8 +31,9 @@ export class People {
   readonly #bring = h("button", { type: "button", class: "ql-b", title: Words.bringHelp, click: () => void this.room.bring() }, icon("until"), Words.bringAll);
   readonly #wait = h("button", { type: "button", class: "ql-b", title: Words.waitHelp, click: () => this.patient() }, icon("hand"), Words.waitForPeople);
   readonly #slow = h("button", { type: "button", class: "ql-b", title: Words.slowHelp, click: () => void this.room.speed(1, slow) }, icon("skew"), Words.slowMotion);
-  readonly #out = h("button", { type: "button", class: "ql-b", title: Words.handOutHelp, click: () => this.handOut() }, icon("hand"), Words.handOut);
+  readonly #out = h("button", { type: "button", class: "ql-b", title: Words.handOutHelp, click: () => void this.handOut().then((why) => setText(this.#refused, why ?? "")) }, icon("hand"), Words.handOut);
   readonly #none = h("p", { class: "small dim" }, Words.noneHere);
+  readonly #refused = h("p", { class: "fault small", role: "alert" });
   #all = false;
   /** With whom something is being done, and where he stood: he stays there meanwhile. */
   #held: { p: number; rank: number } | undefined;
@@ -42,7 +41,7 @@ export class People {
   constructor(private readonly room: Room) {
     this.#list = new Rows(h("ul", { class: "ql-people" }), (p) => String(p.p), (p) => new Somebody(room, p.p));
     this.#list.element.addEventListener("toggle", () => this.#hold(), true);
-    this.element.append(h("h2", { class: "ql-h" }, h("span", {}, Words.here), this.#count), this.#none, this.#list.element, h("div", { class: "ql-ctl" }, this.#more, this.#bring, this.#out, this.#wait, this.#slow));
+    this.element.append(h("h2", { class: "ql-h" }, h("span", {}, Words.here), this.#count), this.#none, this.#list.element, h("div", { class: "ql-ctl" }, this.#more, this.#bring, this.#out, this.#wait, this.#slow), this.#refused);
   }
 
   /** Shows all, for somebody to be chosen. */
@@ -60,18 +59,13 @@ export class People {
   }
 
   /** Gives each free node to a participant who has none. */
-  handOut(): void {
-    for (const [node, p] of this.#pairs) void this.room.own(node, p);
-  }
-
-  get #waits(): boolean {
-    const { until } = this.room.clock;
-    return until?.again === true && until.goal === inbox;
+  handOut(): Done {
+    return assignAll(this.room, this.#pairs);
   }
 
   /** Time stands whenever somebody has something to decide; or goes on as it does. */
   patient(): void {
-    void (this.#waits ? this.room.pause() : this.room.until(inbox, true));
+    void (waitsForOwners(this.room) ? this.room.pause() : this.room.until(inbox, true));
   }
 
   #hold(): void {
@@ -95,7 +89,7 @@ export class People {
     this.#out.hidden = this.#pairs.length === 0;
     this.#wait.hidden = !owned;
     this.#slow.hidden = !owned || num * slow <= den;
-    setAttr(this.#wait, "aria-pressed", String(this.#waits));
+    setAttr(this.#wait, "aria-pressed", String(waitsForOwners(this.room)));
     this.#more.hidden = others.length <= first;
     setText(this.#more, this.#all ? Words.showFewer : Faces.others(others.length - first));
   }
@@ -231,7 +225,7 @@ class Hands {
   async #own(): Promise<void> {
     const { value } = this.#node, old = this.#person?.nodes ?? [];
     for (const node of old) if (node !== value) await this.#say(this.room.own(node, 0));
-    if (value) await this.#say(this.room.own(value, this.p));
+    if (value) await this.#say(assign(this.room, value, this.p));
   }
 
   async #say(done: Promise<string | undefined>): Promise<void> {

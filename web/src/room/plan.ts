@@ -20,6 +20,8 @@ export class Plan {
   readonly #content = h("div");
   readonly #error = h("p", { class: "fault small", role: "alert" });
   #renderedKey: string | undefined;
+  /** The part that the forms were last prepared for. */
+  #preparedKey: string | undefined;
   #switching = false;
 
   constructor(private readonly room: Room, private readonly pass: Pass | undefined, /** Called when the prepared poll or goal changes. */ private readonly onPartChange: () => void) {
@@ -35,6 +37,10 @@ export class Plan {
     const now = plan[part], next = plan[part + 1];
     this.element.hidden = !now;
     if (!now) return;
+    // The plan can also come from the room, after the page has loaded or from a co-teacher.
+    const partKey = JSON.stringify([now, part]);
+    if (partKey !== this.#preparedKey) this.onPartChange();
+    this.#preparedKey = partKey;
     const others = plan.map((p, i) => h("li", {}, i === part ? h("b", {}, p.name) : this.#button(p.name, "ql-b quiet", () => this.#go(p, i))));
     fill(
       this.#content,
@@ -78,11 +84,13 @@ export class Plan {
     return h("button", { type: "button", class: className, disabled: this.#switching, click }, icon("play"), label);
   }
 
-  #go(to: Part, part: number): Done {
+  async #go(to: Part, part: number): Done {
     if (to.run) return this.#switchRun(to, part);
-    const { plan = [], script } = readyFor(this.room.code);
+    const was = readyFor(this.room.code), { plan = [], script } = was;
     this.#setPart({ ...readyAt(plan, part), ...(script ? { script } : {}) });
-    return this.#refer(to);
+    const refused = await this.#refer(to);
+    if (refused !== undefined && readyFor(this.room.code).part === part) this.#setPart(was);
+    return refused;
   }
 
   #setPart(ready: Ready): void {

@@ -1,5 +1,8 @@
 // The plan for a class, as the run's page has it: the page hands it on to the room that its teacher opens there, with what is asked
-// first, and with what the run's script does from then on.
+// first, and with what the run's script does from then on. The browser stores it, and plan-sync.ts shares it with the room.
+
+import { kept } from "./passes";
+import { Stored } from "./stored";
 
 /** What is asked, or is to be reached by everyone who tries. */
 export interface Posed {
@@ -52,7 +55,15 @@ export interface Ready extends Posed {
   readonly script?: Script;
 }
 
-const key = (code: string): string => `ql-ready-${code}`;
+/** A state of the plan, and when it was set, as Date.now() counts. */
+export interface Version {
+  readonly at: number;
+  readonly ready: Ready;
+}
+
+/** The versions that this page has seen, by join code. */
+const versions = new Map<string, Version>();
+const listeners = new Set<() => void>();
 
 /** What the page has ready. */
 export function prepared(): Ready {
@@ -66,19 +77,46 @@ export function readyAt(plan: readonly Part[], part: number): Ready {
   return { ...(text ? { text } : {}), ...(options ? { options } : {}), ...(goal ? { goal } : {}), ...(right ? { right } : {}), ...(why ? { why } : {}), ...(whys ? { whys } : {}), ...(see ? { see } : {}), part, plan };
 }
 
-export function handOn(code: string, ready: Ready): void {
+function storedFor(code: string): Stored<Version> | undefined {
+  const pass = kept(code);
+  return pass && new Stored(pass.who, "plan");
+}
+
+/** Earlier releases kept the plan in the tab. Any other version is newer. */
+function fromTab(code: string): Version | undefined {
   try {
-    if (ready.plan || ready.script) sessionStorage.setItem(key(code), JSON.stringify(ready));
-    else sessionStorage.removeItem(key(code));
+    const text = sessionStorage.getItem(`ql-ready-${code}`);
+    return text ? { at: 0, ready: JSON.parse(text) as Ready } : undefined;
   } catch {
-    // Then the teacher types it.
+    return undefined;
   }
 }
 
-export function readyFor(code: string): Ready {
-  try {
-    return JSON.parse(sessionStorage.getItem(key(code)) ?? "{}") as Ready;
-  } catch {
-    return {};
-  }
+/** Returns this browser's version of a room's plan. */
+export function versionFor(code: string): Version | undefined {
+  const version = versions.get(code) ?? storedFor(code)?.read() ?? fromTab(code);
+  if (version) versions.set(code, version);
+  return version;
 }
+
+/** Replaces this browser's version. */
+export function adopt(code: string, version: Version): void {
+  versions.set(code, version);
+  storedFor(code)?.write(version);
+}
+
+/** Sets a room's plan and the teacher's place in it. The room gets them once a page is connected to it. */
+export function handOn(code: string, ready: Ready): void {
+  const was = versionFor(code);
+  if (!was && !ready.plan && !ready.script) return;
+  adopt(code, { at: Math.max(Date.now(), (was?.at ?? 0) + 1), ready });
+  for (const listener of listeners) listener();
+}
+
+/** Calls the listener after each handOn. Returns a function that stops this. */
+export function onHandOn(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+export const readyFor = (code: string): Ready => versionFor(code)?.ready ?? {};

@@ -49,7 +49,7 @@ export class Seat implements Face {
     });
     this.#apart = new Apart(room);
     this.#said = new PollSummary(room);
-    this.#bringing = new AutoFollow(room, { question: () => this.#bring("predict"), run: () => this.#bring("watch") });
+    this.#bringing = new AutoFollow(room, { question: () => this.#bring("predict"), run: () => this.#bring("watch"), node: () => this.#bring("node") });
     this.#status = new Status(room);
     this.#outside = new Outside(room, () => saveSession(room));
     const panel = (of: Exclude<Tab, "watch">, element: HTMLElement): void => {
@@ -115,10 +115,10 @@ export class Seat implements Face {
   }
 
   /** Shows what all are to see now. Beside the run there is place for the question, and so for its answers. */
-  #bring(to: "predict" | "watch"): void {
+  #bring(to: "predict" | "watch" | "node"): void {
     const { room, lab } = this;
     if (!room.following) room.follow();
-    if (to === "predict" || this.#phone.matches) this.#show(to);
+    if (to !== "watch" || this.#phone.matches) this.#show(to);
     // A revealed answer is above the run.
     if (to === "watch" && room.questions.at(-1)?.right !== undefined) scrollTo(0, 0);
     else (to === "watch" ? lab : this.#panels.get(to))?.scrollIntoView({ block: "start" });

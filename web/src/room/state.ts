@@ -189,12 +189,12 @@ function wentOn(log: readonly Entry[], closed: number): boolean {
   });
 }
 
-export function questionsOf(state: RoomState, voted: ReadonlyMap<number, readonly number[]>, mine: ReadonlyMap<number, string>, log: readonly Entry[]): Question[] {
+export function questionsOf(state: RoomState, voted: ReadonlyMap<number, readonly number[]>, log: readonly Entry[]): Question[] {
   return state.questions.map(({ text, options, free, closed, counts, who, answered = closed ?? 0 }, i): Question => {
-    const q = i + 1, answer = mine.get(q), past = counts !== undefined && (q < state.questions.length || (state.referred ?? 0) > answered || wentOn(log, answered));
+    const q = i + 1, past = counts !== undefined && (q < state.questions.length || (state.referred ?? 0) > answered || wentOn(log, answered));
     return {
       q, text, options: options ?? [], free, is: counts ? "shown" : closed ? "closed" : "open",
-      ...(counts ? { counts } : {}), who: who ?? voted.get(q) ?? [], ...(answer === undefined ? {} : { mine: answer }), ...(past ? { past } : {}),
+      ...(counts ? { counts } : {}), who: who ?? voted.get(q) ?? [], ...(past ? { past } : {}),
       ...(closed ? { closed, ran: log.slice(closed).some(setsOut), ...answerTo(log, answered) } : {}),
     };
   });

@@ -98,7 +98,7 @@ export enum Words {
   openDoor = "Unlock with a new code",
   doorClosed = "The room is locked. No one else can join.",
   handOut = "Assign nodes",
-  handOutHelp = "Give each unassigned node to a participant who doesn’t have one",
+  handOutHelp = "Give each unassigned node to a participant who doesn’t have one. Its messages then wait for that owner.",
   bringAll = "Bring everyone here",
   bringHelp = "Move everyone to the point in the run that you’re viewing",
   waitForPeople = "Wait for owners",

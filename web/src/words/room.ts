@@ -5,6 +5,10 @@ import { plural, type Put } from "./put";
 export enum Words {
   movedOn = "Not sent: the room changed while you were offline.",
   notSent = "Not sent: you are no longer in the room.",
+  offline = "Not sent: you’re offline. Try again when you have reconnected.",
+  unconfirmed = "The connection was lost before the server responded. Check the code, and try again if it hasn’t changed.",
+  removed = "You were removed from the room.",
+  tooLarge = "It is too large to send.",
   screenWatches = "The projector view is read-only.",
   notWithYou = "The teacher hasn’t given you permission to act on the cluster.",
   notDriving = "The teacher controls playback. You can still rewind your own view.",
@@ -40,6 +44,18 @@ export const placeOf = (name: Put, code: Put): string => `This browser will join
 export const placeLost = (name: Put, teaches: boolean): string => `You’re already in that room as ${name}${teaches ? ", a teacher" : ""}. If you continue, this browser loses that access.`;
 export const stay = (name: Put): string => `Stay as ${name}`;
 export const takePlace = (name: Put): string => `Continue as ${name}`;
+
+const entryNames: Readonly<Record<string, string>> = {
+  play: "Play", pause: "Pause", until: "Play", speed: "Speed change", ask: "New poll", close: "Closing the poll", answer: "Revealing the answer", grant: "Permission change",
+  own: "Node assignment", name: "Name change", challenge: "New challenge", branch: "New branch", end: "Ending the room", incident: "Incident", revise: "Scenario change",
+};
+
+/** Names a log entry for its author. text: an action's line, or the text of a poll or of a plan's part. */
+export const entryName = (kind: string, text: string): string => (text && (kind === "act" || kind === "ask" || kind === "refer") ? `“${text}”` : (entryNames[kind] ?? "Your last action"));
+export const about = (what: Put, why: Put): string => `${what} · ${why}`;
+export const notCounted = (answer: Put, why: Put): string => `Your answer “${answer}” wasn’t counted. ${why}`;
+export const attemptNotSaved = (why: Put): string => `Your attempt wasn’t saved for the teacher. ${why}`;
+export const planNotSaved = (why: Put): string => `The class plan is saved only in this browser. ${why}`;
 
 /** What takes a class along: its code, and how many it has. */
 export const takeAlong = (code: string, people: number): string => `Use room ${code.slice(0, 3)} ${code.slice(3)}${people ? ` (${plural(people, "1 participant", `${people} participants`)})` : ""}`;

@@ -39,6 +39,9 @@ export enum Words {
   nothingAsked = "No open poll",
   nothingAskedText = "When your teacher starts a poll, it appears here.",
   changeIt = "You can change your answer until the poll closes. Answers stay hidden until then.",
+  notSentYet = "not sent yet",
+  sending = "Sending your answer…",
+  willSend = "Your answer isn’t sent yet. It will be sent when you reconnect, if the poll is still open.",
   otherAnswer = "Other answer",
   youSaid = "You answered",
   answer = "Submit",
@@ -72,6 +75,8 @@ export const leftOf = (time: Put): string => `${time} left`;
 export const take = (node: Put): string => `Take ${node}`;
 export const logOf = (entries: Put, committed: Put): string => `log: ${entries} (${committed} committed)`;
 export const asks = (name: Put): string => `${name} asks`;
+export const answerSaved = (answer: Put): string => `Your answer “${answer}” is saved.`;
+export const missed = (answer: Put): string => `The poll closed before your answer “${answer}” arrived, so it wasn’t counted.`;
 export const asDid = (n: Put, all: Put): string => `${n} of ${all} chose this`;
 export const chosen = (what: Put): string => `Selected: ${what}`;
 export const linkOf = (from: Put, to: Put): string => `the link from ${from} to ${to}`;
