@@ -161,6 +161,7 @@
 //
 //	"changed":true,                  someone has acted, so the scenario's expectations are no longer judged
 //	"authors":[1290,8,1291,8],       in pairs: an action's event, and the participant behind it
+//	"incidents":[{"name":"kill-the-leader","event":1290,"actions":2}],   the event of each one's first action, and how many it has
 //	"notes":[{"kind":"skipped","line":"crash n1","why":"…","from":T,"to":T}]   see scenario.Note
 //
 // and a Room adds "auto", "last" (the entry of the last act on the branch shown), "stop" (where the clock will stop by itself) and

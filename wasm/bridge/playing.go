@@ -1,6 +1,8 @@
 package bridge
 
 import (
+	"slices"
+
 	"math"
 
 	"quorumlab/protocols/engine"
@@ -56,6 +58,12 @@ func (s *session) playback(d *doc) {
 				d.int(int64(a.By))
 			}
 		}
+	})
+	incidents := slices.DeleteFunc(slices.Clone(s.shown.marks), func(m scenario.Mark) bool { return m.Incident == "" || m.Count == 0 })
+	each(d, "incidents", incidents, func(d *doc, m scenario.Mark) {
+		d.kstr("name", m.Incident)
+		d.kint("event", int64(m.Event))
+		d.kint("actions", int64(m.Count))
 	})
 }
 

@@ -131,6 +131,17 @@ func TestAnIncidentAndASettingGiveTheSameAnswerInARoomAsAlone(t *testing.T) {
 				if authors := request[struct{ Authors []int }](l.page, "more 1").Authors; len(varied.Dropped) == 0 && (len(authors) == 0 || authors[1] != 2) {
 					t.Errorf("after the setting, the authors are %v; want the incident to stay participant 2's", authors)
 				}
+				told := request[struct {
+					Authors   []int
+					Incidents []struct {
+						Name           string
+						Event, Actions int
+					}
+				}](l.page, "more 1")
+				if in := told.Incidents; len(varied.Dropped) == 0 &&
+					(len(in) != 1 || in[0].Name != scenario.IncidentName(&box.Incidents[k]) || in[0].Event != told.Authors[0] || 2*in[0].Actions != len(told.Authors)) {
+					t.Errorf("after the setting, the incidents are %v; want one, with the actions of the authors %v", in, told.Authors)
+				}
 			})
 		}
 	}

@@ -321,6 +321,8 @@ export interface Run {
   acts?: { n: number; by: number; event: number; refused?: string }[];
   /** In a room whose scenario plays: in pairs, an action's event and the participant behind it. */
   authors?: number[];
+  /** In such a room: each incident, with the event of its first action and the number of its actions. */
+  incidents?: { name: string; event: number; actions: number }[];
   notes?: ScenarioNote[];
 }
 

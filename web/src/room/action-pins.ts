@@ -41,17 +41,17 @@ export class ActionPins {
     this.#width = new Width(this.element, resized);
   }
 
-  /** faultsHidden leaves only commands and the reader's own actions. phraseOf says what a person did to cause an event. */
-  update(view: View, faultsHidden: boolean, phraseOf: (event: number) => string): void {
+  /** events returns those that get a pin. phraseOf says what a person did to cause an event. */
+  update(view: View, events: () => readonly number[], phraseOf: (event: number) => string): void {
     const { run, authors, mine, story } = view, scale = new Scale(view), width = this.#width.told;
     // An endless run's scale grows with it. Following it in steps of 0.2% is enough.
-    const inputs = [run, run.version, authors, faultsHidden, story?.chapters.length, story?.stretches.length, story?.end, width, Math.round(500 * Math.log(scale.end))];
+    const inputs = [run, run.version, authors, story?.chapters, story?.stretches, width, Math.round(500 * Math.log(scale.end))];
     if (!width || inputs.every((x, i) => x === this.#inputs[i])) return;
     this.#inputs = inputs;
-    // The run omits the actions that the reader may not see, so they get no pin.
-    const visible = (event: number, e = run.event(event)): boolean => Boolean(e?.n || e?.x) && (!faultsHidden || e?.k === "command" || mine.has(event));
-    const actions = [...(authors ?? [])].filter(([event]) => visible(event)).sort(([a], [b]) => a - b)
-      .map(([event, author]): Action => ({ event, author, x: scale.place(run.timeOf(event)) * width }));
+    const actions = events().flatMap((event): Action[] => {
+      const author = authors?.get(event);
+      return author ? [{ event, author, x: scale.place(run.timeOf(event)) * width }] : [];
+    });
     const name = ({ event, author }: Action): string => (mine.has(event) ? Words.you : author.name);
     const phrase = ({ event }: Action): string => phraseOf(event);
     const pins = layOutPins(actions, width, (a) => Math.min(maxNameWidth, textWidth(name(a), fontSize, true)) + Math.min(maxPhraseWidth, textWidth(` ${phrase(a)}`, fontSize)) + 4);

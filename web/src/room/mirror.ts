@@ -49,6 +49,7 @@ export class Mirror extends Session {
   acts: Act[] = [];
   /** Where the scenario plays: in pairs, an action's event and the participant behind it. */
   authors: readonly number[] | undefined;
+  incidents: NonNullable<Run["incidents"]> = [];
   notes: readonly ScenarioNote[] = [];
   /** Whether the scenario is an author's account of a run, which an action may contradict. */
   described = false;
@@ -139,6 +140,7 @@ export class Mirror extends Session {
     // An act changes the story even if it withdraws no event.
     if (run.acts?.length && this.ahead && run.keep >= this.run.count) [this.edits, this.kept] = [this.edits + 1, run.keep];
     if (String(run.authors) !== String(this.authors)) this.authors = run.authors;
+    this.incidents = run.incidents ?? [];
     this.notes = run.notes ?? [];
     // It has not come to the moment that is to be shown yet: there is nothing new to be drawn.
     if (run.now < this.since && run.keep === this.run.count && !run.events.length && !run.decl && !run.ended) {

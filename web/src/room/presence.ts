@@ -47,7 +47,7 @@ export class PresenceMarks {
     const { view, me, people, part, questions, trying, aside } = this.room, own = trying !== undefined || aside === true;
     if (!view) return;
     this.#attach();
-    this.#pins.update(view, part?.hidden === true, (event) => this.#phrase(view, event));
+    this.#pins.update(view, () => this.#pinned(view, part?.hidden === true), (event) => this.#phrase(view, event));
     this.#noteClock();
     this.#clockNote.hidden = own;
     this.#coverUntold(view, own);
@@ -66,13 +66,26 @@ export class PresenceMarks {
     surface.svg.parentElement?.after(this.#viewers.element);
   }
 
+  /** Returns the events that get a pin, in order. */
+  #pinned({ run, authors, mine }: View, faultsHidden: boolean): number[] {
+    const events = [...(authors?.keys() ?? [])].sort((a, b) => a - b);
+    for (const { event, actions } of this.room.mirror?.incidents ?? []) if (authors?.has(event)) events.splice(events.indexOf(event) + 1, actions - 1);
+    return events.filter((event) => {
+      // The run has blanks for the events that the reader may not see.
+      const { k, n, x } = run.event(event) ?? {};
+      return (n || x) && (!faultsHidden || k === "command" || mine.has(event));
+    });
+  }
+
   /** Returns what a person did to cause an event. */
   #phrase({ decl, run }: View, event: number): string {
-    const entry = this.log()[(this.room.mirror?.acts.find((a) => a.event === event)?.n ?? 0) - 1], { k, n, x = "" } = run.event(event) ?? {};
-    const incident = entry?.is === "incident" ? decl.sandbox?.incidents.find((i) => i.name === entry["do"]) : undefined;
+    const { mirror } = this.room, name = mirror?.incidents.find((i) => i.event === event)?.name, { k, n, m, x = "" } = run.event(event) ?? {};
+    const incident = decl.sandbox?.incidents.find((i) => i.name === name);
     if (incident) return Say.incidentPhrase(incident.title);
-    // An action's event names the node, where the log may have a status such as "leader".
-    return Say.actionPhrase(k === "command" ? `command ${n} ${x}` : k !== "action" && entry?.is === "act" ? String(entry["do"]) : x, run);
+    // Some actions have no event of their own, only that of their effect. The log has their line, unless a settings change reran them.
+    const entry = this.log()[(mirror?.acts.find((a) => a.event === event)?.n ?? 0) - 1];
+    const lines: Partial<Record<string, string>> = { command: `command ${n} ${x}`, recv: `deliver ${m}`, timer: `fire ${n} ${x}`, start: `restart ${n}` };
+    return Say.actionPhrase(k === "action" ? x : entry?.is === "act" ? String(entry["do"]) : (lines[k ?? ""] ?? x), run);
   }
 
   #noteClock(): void {
