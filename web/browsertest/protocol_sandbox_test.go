@@ -79,7 +79,7 @@ func TestASandboxKeepsTheExpertToolsOnePressAway(t *testing.T) {
 	p.until("the expert tools remove nothing", tools+`.every(Boolean) && ['.settings', '.incidents', '.scoreboard'].every(s => $(s).checkVisibility())`)
 	p.until("the timeline has the chapters' scale", `(([a, b]) => Math.abs(a - b) < 2)(['.timeline .head', '.chapters .playhead'].map(s => (r => r.left + r.width / 2)($(s).getBoundingClientRect())))`)
 	p.share("Embed")
-	p.until("the sandbox can be embedded", `document.querySelector('#tag-lines').innerText.includes('scenario="kafka/sandbox"')`)
+	p.until("the sandbox can be embedded", `document.querySelector('#tag-lines').innerText.includes('sandbox="kafka"')`)
 
 	p.run(`location.hash = 'runs-2'; setTimeout(() => location.reload())`)
 	p.until("a link to a group of scenarios leads to their tab", `location.pathname === '/protocols/kafka/scenarios' && document.querySelector(':target')?.id === 'runs-2'`)

@@ -12,7 +12,7 @@ export function ownText(lab: Element): string {
 }
 
 /** A program may be indented with the markup around it, so the indentation of its line "====" is removed from every line. */
-function dedent(text: string): string {
+export function dedent(text: string): string {
   const indent = /^([ \t]*)====\s*$/m.exec(text)?.[1];
   return indent ? text.replace(new RegExp(`^${indent}`, "gm"), "") : text;
 }

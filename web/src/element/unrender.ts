@@ -2,6 +2,8 @@
 // takes the text's first blank line as the end of the HTML, and renders the rest: indented lines become code blocks, comments become
 // headings, and other lines become paragraphs.
 
+import { dedent } from "./own-text";
+
 const indentStep = "    ";
 
 /** The original text; undefined if the renderer has dropped something that changes its meaning. */
@@ -10,10 +12,12 @@ export function unrender(pre: Element): string | undefined {
   for (const node of pre.childNodes) {
     const source = node instanceof Element ? sourceOf(node) : node instanceof Text ? node.data : "";
     if (source === undefined) return undefined;
-    text += node instanceof Element ? `\n${source}\n` : source;
+    text = node instanceof Element ? `${text.trimEnd()}\n\n${source.trimEnd()}` : text + source;
   }
-  // Directly under a paragraph, "====" is the underline of a heading, and disappears.
-  return /^class /m.test(text) && /^cluster /m.test(text) && !/^====/m.test(text) ? undefined : text;
+  text = dedent(text);
+  if (!/^\s*class /m.test(text)) return text;
+  // Directly under a paragraph, "====" is the underline of a heading, and disappears. So does an indentation of less than four spaces.
+  return (/^\s*cluster /m.test(text) && !/^====/m.test(text)) || /^ {1,3}\S/m.test(text) ? undefined : text;
 }
 
 function sourceOf(block: Element): string | undefined {
@@ -32,7 +36,8 @@ function reindent(lines: readonly string[]): string | undefined {
   for (const line of lines.map((l) => l.trim())) {
     const opens = /^(\w+)\b[^#]*:\s*(#.*)?$/.exec(line)?.[1];
     if (opens === "class" || line === "====") [depth, inClass] = [0, opens === "class"];
-    else if (opens === "def") depth = inClass && /\(\s*self\b/.test(line) ? 1 : 0;
+    else if (opens === "def" && !/\(\s*self\b/.test(line)) depth = 0;
+    else if (opens === "def" && inClass) depth = 1;
     else if (opens) return undefined;
     restored.push(indentStep.repeat(depth) + line);
     if (opens) depth++;

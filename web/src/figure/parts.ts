@@ -56,7 +56,7 @@ const consolesHeight = (): number => (innerHeight <= 800 ? 244 : 276);
 const heroHeight = 522;
 
 /** The least height of an embedded sandbox's stage, and the height above which its cards move side by side, in px. */
-const embedStage = { least: 320, most: 420 };
+const embedStage = { least: 300, most: 420 };
 
 /** An essential part failed to load. */
 export class Incomplete extends Error {}

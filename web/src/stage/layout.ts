@@ -13,7 +13,8 @@ import { Ring } from "./ring";
 /** full: cards with widgets. icons: each card is an icon. named: an icon and an ID. */
 export type Detail = "full" | "icons" | "named";
 
-export const phoneWidth = 600;
+/** A narrower stage, in px, stacks its tiers. A 600 px column with a scrollbar is still wide enough. */
+export const phoneWidth = 584;
 const maxCards = 7, maxInRow = 12, maxTiles = 48, maxNarrowWidth = 560, maxSideBySide = 380;
 
 /** The name of a card's group. Many cards with the same title form one by themselves. */

@@ -20,7 +20,7 @@ export interface StagePlan {
 const attempts = [[0.95, false], [1, true], [0.9, false], [0.95, true], [0.9, true], [0.86, false], [0.86, true], [0.82, false], [0.82, true]] as const;
 
 export function planStage({ width, height = 0, maxHeight, unscaled, detail = "full" }: Scene, stage: Stage): StagePlan {
-  const limited = maxHeight !== undefined && width >= 0.85 * phoneWidth, most = Math.max(height, maxHeight ?? 0);
+  const limited = maxHeight !== undefined && width >= 0.875 * phoneWidth, most = Math.max(height, maxHeight ?? 0);
   const plan = (scale: number, dense: boolean): StagePlan => {
     const wide = Math.floor(width / scale), legend = detail === "full" ? legendHeight(stage, wide) : 0;
     const layout = layOut(stage, wide, Math.floor(height / scale) - legend, detail, dense ? most / scale - legend : Infinity);
