@@ -45,7 +45,7 @@ export class AutoFollow {
 
   #followNode(): void {
     const { people, me, may, questions } = this.room, nodes = people[me - 1]?.nodes ?? [], q = questions.at(-1);
-    const needed = nodes.length > 0 && may.own && waitsForOwners(this.room) && !(q?.is === "open" && q.mine === undefined);
+    const needed = nodes.length > 0 && may.own && waitsForOwners(this.room) && !(q?.is === "open" && (q.mine === undefined || q.pending));
     if (nodes.some((node) => !this.#nodes.includes(node)) || (needed && !this.#needed)) this.#pending = () => this.to.node();
     [this.#nodes, this.#needed] = [nodes, needed];
   }
