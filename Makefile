@@ -211,7 +211,8 @@ screenshots: build chromium ## capture every page and state at 1440, 768 and 360
 	$(GO) run ./web/shots -only "$(ONLY)"
 
 test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout shift, challenges, class plans, embeds and label overlap (alias: looks)
-	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits' ./web/browsertest -args -every
+	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits|TestTwoPeopleCause' ./web/browsertest -args -every
+	$(GO) test -timeout 0 -run ShareASandbox ./web/crosstest -args -every
 	$(GO) test -timeout 0 -run TestNoWordCovers ./web/drawtest -args -every
 
 size: $(ASSETS) ## report download sizes; fails 3% above a baseline, or above a ceiling (store new baselines: RECORD=1)
@@ -239,7 +240,7 @@ test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1
 	$(GO) test -timeout 0 -run DeliversAPrefix ./protocols/sim -args -seeds $(SEEDS)00
 	$(GO) test -timeout 0 ./protocols/history -args -seeds $(SEEDS)
 	$(GO) test -timeout 0 -run AgreeOrSayWhy ./protocols/all -args -compared 200
-	$(GO) test -timeout 0 -run ACardBlames ./wasm/bridge -args -every
+	$(GO) test -timeout 0 -run 'ACardBlames|InARoomAsAlone|ARoomOpenedFromAPage' ./wasm/bridge -args -every
 	$(GO) test -timeout 0 ./wasm/answer -args -every
 	$(GO) test -timeout 0 -run TestNoWordCovers/. ./web/drawtest
 	$(GO) test -timeout 0 -run Published ./protocols/experiment -args -trials 0

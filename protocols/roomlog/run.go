@@ -10,6 +10,7 @@ import (
 type Run struct {
 	room    *Room
 	branch  int
+	source  *source // Step reads nothing of the room, which may be folding meanwhile
 	live    *scenario.Live
 	rec     *sim.Recording
 	acts    []Act // of the branch, as far as they are taken in
@@ -42,7 +43,8 @@ func (r *Room) Run(branch int) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Run{room: r, branch: branch, live: live, rec: live.Runner().Recording(), acts: r.Acts(branch), own: len(r.branches[branch].acts)}, nil
+	b := &r.branches[branch]
+	return &Run{room: r, branch: branch, source: b.source, live: live, rec: live.Runner().Recording(), acts: r.Acts(branch), own: len(b.acts)}, nil
 }
 
 // Recording is the run so far. It is to be read: the run's own methods drive it.
@@ -95,7 +97,7 @@ func (r *Run) Step(to sim.Position) bool {
 
 // play steps the scenario.
 func (r *Run) play(to sim.Position) bool {
-	by, who, was := 0, r.room.branches[r.branch].source.who, r.rec.Head().Count()
+	by, who, was := 0, r.source.who, r.rec.Head().Count()
 	if line := r.live.Acted(); line < len(who) {
 		by = who[line]
 	}
@@ -114,7 +116,7 @@ func (r *Run) credit(by int, since sim.EventID) {
 
 // do carries out an act that the run has come to.
 func (r *Run) do(a *Act) (err error) {
-	s := r.room.branches[r.branch].source.script
+	s := r.source.script
 	switch {
 	case a.Script == SkipGoal:
 		return r.live.Skip(a.At)

@@ -530,7 +530,8 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   }
 
   async bring(): Promise<string | undefined> {
-    const why = this.#from === this.state.b ? await this.seek(this.#seen) : "";
+    const acted = (this.mirror?.acts.at(-1)?.event ?? 0) > (this.#display.player?.k ?? 0) && !this.mirror?.ahead;
+    const why = this.#from === this.state.b && !acted ? await this.seek(this.#seen) : "";
     if (why === undefined) this.follow();
     // Where somebody has done something since, another branch begins.
     return why === undefined ? undefined : this.branch();
