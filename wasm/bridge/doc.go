@@ -159,7 +159,6 @@
 // nothing there: it answers {"at":[…]}, where an incident entry is to put it, and "rewound" as usual. The answer to vary adds "who", as a
 // revise entry takes it. join fails if the branch's protocol is not in the module, but fold works with any. A Run adds
 //
-//	"changed":true,                  someone has acted, so the scenario's expectations are no longer judged
 //	"authors":[1290,8,1291,8],       in pairs: an action's event, and the participant behind it
 //	"incidents":[{"name":"kill-the-leader","event":1290,"actions":2}],   the event of each one's first action, and how many it has
 //	"notes":[{"kind":"skipped","line":"crash n1","why":"…","from":T,"to":T}]   see scenario.Note

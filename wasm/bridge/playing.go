@@ -1,9 +1,8 @@
 package bridge
 
 import (
-	"slices"
-
 	"math"
+	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/roomlog"
@@ -43,7 +42,6 @@ func (b *branch) finish(budget *int) {
 // playback writes what the page shows of a playing scenario besides its events.
 func (s *session) playback(d *doc) {
 	run := s.shown.run
-	d.ktrue("changed", run.Live().Changed())
 	each(d, "notes", run.Live().Notes(), func(d *doc, n scenario.Note) {
 		d.kstr("kind", n.Kind)
 		d.kstr("line", n.Line)
