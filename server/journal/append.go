@@ -9,9 +9,11 @@ import (
 	"time"
 )
 
+// EntryMax is the largest entry that can be appended, in bytes.
+const EntryMax = 72 << 10
+
 // Limits of what is appended.
 const (
-	entryMax       = 72 << 10 // bytes
 	messageEntries = 64
 	messageBytes   = 96 << 10
 	waitingMax     = 4096 // entries a room
@@ -83,8 +85,8 @@ func newWrite(entries []json.RawMessage) (*write, error) {
 	}
 	w := &write{entries: len(entries)}
 	for i, e := range entries {
-		if len(e) > entryMax {
-			return nil, fmt.Errorf("journal: entry is %d bytes: expected at most %d", len(e), entryMax)
+		if len(e) > EntryMax {
+			return nil, fmt.Errorf("journal: entry is %d bytes: expected at most %d", len(e), EntryMax)
 		}
 		if len(e) == 0 || e[0] != '{' || !json.Valid(e) {
 			return nil, fmt.Errorf("journal: entry %.40q: expected a JSON object", e)

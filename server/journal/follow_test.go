@@ -137,7 +137,7 @@ func deaf(t *testing.T, j *Journal, do func()) {
 func TestAFollowerThatDoesNotKeepUpIsToldSoAndHoldsUpNobody(t *testing.T) {
 	t.Parallel()
 	j := open(t, Config{})
-	large := entry("%s", strings.Repeat("x", entryMax-20))
+	large := entry("%s", strings.Repeat("x", EntryMax-20))
 	appended := 0
 	var last error
 	for b, err := range j.Follow(t.Context(), "a", 1) {

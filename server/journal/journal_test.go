@@ -129,7 +129,7 @@ func TestAClosedJournalLeavesNoGoroutineBehind(t *testing.T) {
 func TestWhatCannotBeAnEntryOrARoomIsRefusedWithWhatWasExpected(t *testing.T) {
 	t.Parallel()
 	j := open(t, Config{})
-	large := entry("%s", strings.Repeat("x", entryMax-20))
+	large := entry("%s", strings.Repeat("x", EntryMax-20))
 	for _, c := range []struct {
 		room    string
 		entries []json.RawMessage
@@ -140,7 +140,7 @@ func TestWhatCannotBeAnEntryOrARoomIsRefusedWithWhatWasExpected(t *testing.T) {
 		{"a", make([]json.RawMessage, 65), "expected 1 to 64"},
 		{"a", []json.RawMessage{[]byte(`{"a":}`)}, "expected a JSON object"},
 		{"a", []json.RawMessage{[]byte(`[1]`)}, "expected a JSON object"},
-		{"a", []json.RawMessage{entry("%s", strings.Repeat("x", entryMax))}, "expected at most 73728"},
+		{"a", []json.RawMessage{entry("%s", strings.Repeat("x", EntryMax))}, "expected at most 73728"},
 		{"a", []json.RawMessage{large, large}, "expected at most 98304"},
 	} {
 		if _, err := j.Append(t.Context(), c.room, c.entries...); err == nil || !strings.Contains(err.Error(), c.say) {

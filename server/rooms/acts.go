@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -21,32 +22,32 @@ const (
 	actsAll, actsAllBurst   = 200, 400 // of a room
 )
 
-const tooLarge = "This run is too large for a room: its scenario and any program must fit in 64 kB."
-
 const diskFull = "The server is out of storage, so new actions can't be saved. Earlier ones are safe. Contact the site administrator."
 
 // A flight is an entry on its way into the log.
 type flight struct {
-	k int64
-	s *socket
+	k     int64
+	s     *socket
+	turns chan struct{} // of an entry that may turn the room to another scenario: closed when it has landed
 }
+
+// turning are the kinds of entry after which the room may show another scenario.
+var turning = []string{"scenario", "revise", "branch", "show"}
 
 // do puts an entry into the log. Who its author is the connection says, and nobody else.
 func (s *socket) do(text []byte, h head) {
 	var k int64
 	_ = json.Unmarshal(h.K, &k) // to name what is refused, if that has a name
 	e, err := roomlog.ParseEntry(text)
-	var v roomlog.Void
+	v := cmp.Or(scenarioFits(e.Scenario), frameFits(&e, len(text)))
 	switch {
 	case err != nil:
 		v = roomlog.Void{Reason: roomlog.Malformed, Say: "Invalid input: " + engine.Plain(err.Error()) + "."}
-	case len(e.Scenario) > bodyMax:
-		v = roomlog.Void{Reason: roomlog.Limit, Say: tooLarge}
-	case len(text) > wire.FrameMax && len(e.Acts) == 0 && e.Is != "revise":
-		v = roomlog.Void{Reason: roomlog.Limit, Say: "This message is too large: the limit is 16 KiB."}
+	case v.Reason != "":
 	case s.p == 0:
 		v = roomlog.Void{Reason: roomlog.NoRight, Say: "The projector view is read-only. Join the room to take part."}
 	default:
+		s.awaitTurn()
 		select {
 		case s.pending <- struct{}{}: // else nothing more is heard before an earlier entry has landed
 		case <-s.ctx.Done():
@@ -60,6 +61,22 @@ func (s *socket) do(text []byte, h head) {
 	}
 	if v.Reason != "" {
 		s.refuse(wire.No{K: k, Code: string(v.Reason), Say: v.Say})
+	}
+}
+
+// awaitTurn waits until the participant has no entry in flight that may change the scenario. From log version 5, only the server checks
+// an action against its scenario, so it has to know that scenario first.
+func (s *socket) awaitTurn() {
+	s.room.mu.Lock()
+	flights := slices.Clone(s.room.flying[s.p])
+	s.room.mu.Unlock()
+	for _, f := range flights {
+		if f.turns != nil {
+			select {
+			case <-f.turns:
+			case <-s.ctx.Done():
+			}
+		}
 	}
 }
 
@@ -83,6 +100,10 @@ func (r *room) write(s *socket, e roomlog.Entry) (sent bool, v roomlog.Void) {
 	if v.Reason == "" && len(r.flying[e.By]) == 0 {
 		v = r.fold.Try(e).Void
 	}
+	var text []byte
+	if v.Reason == "" {
+		text, v = encode(&e)
+	}
 	if v.Reason == "" && r.journal.Space() != nil {
 		v = roomlog.Void{Reason: wire.NoRoom, Say: diskFull}
 	}
@@ -94,11 +115,15 @@ func (r *room) write(s *socket, e roomlog.Entry) (sent bool, v roomlog.Void) {
 		if err != nil {
 			r.lost(s, &e, err)
 		}
-	}, e.Append(nil))
+	}, text)
 	if err != nil {
 		return false, r.unsaved(err)
 	}
-	r.flying[e.By] = append(r.flying[e.By], flight{e.K, s})
+	f := flight{k: e.K, s: s}
+	if r.fold.Version() >= roomlog.PlayingVersion && slices.Contains(turning, e.Is) {
+		f.turns = make(chan struct{})
+	}
+	r.flying[e.By] = append(r.flying[e.By], f)
 	return true, v
 }
 
@@ -122,6 +147,9 @@ func (r *room) landed(p int, k int64) {
 	for i, f := range fs {
 		if f.k == k {
 			<-f.s.pending
+			if f.turns != nil {
+				close(f.turns)
+			}
 			r.flying[p] = append(fs[:i:i], fs[i+1:]...)
 			break
 		}

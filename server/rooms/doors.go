@@ -43,6 +43,10 @@ func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass w
 			return pass, voided(out.Void)
 		}
 	}
+	text, v := encode(&open)
+	if v.Reason != "" {
+		return pass, errTooLarge
+	}
 	if err := h.journal.Space(); err != nil {
 		return pass, refused(http.StatusInsufficientStorage, wire.NoRoom, "%s", diskFull)
 	}
@@ -60,7 +64,7 @@ func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass w
 	if pass, err = h.newPass(ctx, id, rec, who); err != nil {
 		return pass, err
 	}
-	_, err = h.journal.Append(ctx, id, open.Append(nil), join.Append(nil))
+	_, err = h.journal.Append(ctx, id, text, join.Append(nil))
 	return pass, err
 }
 

@@ -135,9 +135,8 @@ func (h *Rooms) welcome(s *socket) error {
 }
 
 func (s *socket) hello() (hello wire.Hello, err error) {
-	s.SetReadLimit(2 * wire.BranchMax)
 	_ = s.SetReadDeadline(time.Now().Add(wire.HelloTime))
-	text, err := s.read()
+	text, err := s.read(wire.BranchMax)
 	if timeout, ok := errors.AsType[net.Error](err); ok && timeout.Timeout() { // a busy device or a slow network, so worth a retry
 		return hello, errLate
 	}

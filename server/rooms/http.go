@@ -47,6 +47,8 @@ func refused(status int, code, format string, v ...any) error {
 	return refusal{status, wire.Refusal{Code: code, Say: fmt.Sprintf(format, v...)}}
 }
 
+var errTooLarge = refused(http.StatusBadRequest, string(roomlog.Malformed), "%s", tooLarge.Say)
+
 // voided is a refusal by the fold.
 func voided(v roomlog.Void) error {
 	return refused(http.StatusConflict, string(v.Reason), "%s", v.Say)
@@ -74,9 +76,14 @@ func (h *Rooms) read(w http.ResponseWriter, r *http.Request, body any) error {
 	if !h.ours(r) {
 		return refused(http.StatusForbidden, "origin", "Cross-origin request rejected. Create or join rooms from this site's own pages.")
 	}
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, bodyMax)).Decode(body)
-	if _, over := errors.AsType[*http.MaxBytesError](err); over && r.URL.Path == "/rooms" {
-		return refused(http.StatusBadRequest, string(roomlog.Malformed), "%s", tooLarge)
+	limit := int64(bodyMax)
+	opening, opens := body.(*wire.Opening)
+	if opens {
+		limit = readMax
+	}
+	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, limit)).Decode(body)
+	if _, over := errors.AsType[*http.MaxBytesError](err); opens && (over || scenarioFits(opening.Scenario).Reason != "") {
+		return errTooLarge
 	}
 	if err != nil {
 		return refused(http.StatusBadRequest, string(roomlog.Malformed), "Invalid request: %v.", err)

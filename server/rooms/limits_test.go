@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"quorumlab/server/journal"
 	"quorumlab/server/wire"
 )
 
@@ -38,6 +39,8 @@ func TestThePageForClientsSaysTheLimitsThatAreKept(t *testing.T) {
 	l := newLimits()
 	for _, want := range []string{
 		fmt.Sprintf("a frame %d KiB; %d KiB where", wire.FrameMax>>10, wire.BranchMax>>10),
+		fmt.Sprintf("a scenario %d KiB with its program, before JSON escaping, and %d KiB as", wire.ScenarioMax>>10, journal.EntryMax>>10),
+		fmt.Sprintf("a frame of more than %d KiB closes", readMax>>10),
 		fmt.Sprintf("frames %d a second, %d at once", saidOften, saidBurst),
 		fmt.Sprintf("entries %d a second, %d at once; of all in a room %d and %d. Who has %d on", actsEach, actsEachBurst, actsAll, actsAllBurst, pendingMax),
 		fmt.Sprintf("move %d a second, %d at once; a question takes %d answers", keepsOften, keepsBurst, votesEach),

@@ -54,7 +54,11 @@ func (r *room) put(ctx context.Context, e roomlog.Entry) error {
 	r.mu.Lock()
 	e, _ = r.fold.Check(e)
 	r.mu.Unlock()
-	_, err := r.journal.Append(ctx, r.id, e.Append(nil))
+	text, v := encode(&e)
+	if v.Reason != "" {
+		return errTooLarge
+	}
+	_, err := r.journal.Append(ctx, r.id, text)
 	return err
 }
 

@@ -21,7 +21,7 @@ func isPage(path string) bool { return len(path) <= maxPageLength && pagePath.Ma
 // notePage records the page of the scenario that an entry has just begun. The caller holds r.mu.
 func (r *room) notePage(e *roomlog.Entry) {
 	if isPage(e.Page) {
-		r.pages[r.fold.Root(r.fold.Branch())] = e.Page
+		r.pages[r.fold.Len()] = e.Page
 	}
 }
 
@@ -30,7 +30,8 @@ func (r *room) page() string {
 	if r.fold.Branches() == 0 || r.fold.Ended() {
 		return ""
 	}
-	return r.pages[r.fold.Root(r.fold.Branch())]
+	origin, _ := r.fold.Origin(r.fold.Branch())
+	return r.pages[origin.N]
 }
 
 // pageOf returns the page of the room with this ID.

@@ -47,7 +47,7 @@ type room struct {
 	hurry   atomic.Bool     // the log has something that is not sent yet
 	sorting int             // the entry with which somebody here may have to go: sent out, or the room has ended; 0 for none
 	dropped map[string]bool // codes by which screens came that lead nowhere any more
-	pages   map[int]string  // the page that shows each scenario, by its first branch
+	pages   map[int]string  // the page that shows each scenario, by the entry that began it, which its revisions share
 	guest   int             // the number in the last guest name that this server gave out
 
 	// overtaken stops a round of log entries. Invariant: while it is set, the next round is one of log entries, and may begin at once.

@@ -19,8 +19,9 @@ var (
 	errBinary = errors.New("only text frames are supported")
 )
 
-// read returns the next message. The connection's own limit counts packed bytes, this one what they unfold to.
-func (s *socket) read() ([]byte, error) {
+// read returns the next message, if it has at most limit bytes once it is decompressed.
+func (s *socket) read(limit int) ([]byte, error) {
+	s.SetReadLimit(2 * int64(limit)) // which counts compressed bytes
 	kind, from, err := s.NextReader()
 	if err != nil {
 		return nil, err
@@ -28,8 +29,8 @@ func (s *socket) read() ([]byte, error) {
 	if kind != websocket.TextMessage {
 		return nil, errBinary
 	}
-	text, err := io.ReadAll(io.LimitReader(from, wire.BranchMax+1))
-	if err == nil && len(text) > wire.BranchMax {
+	text, err := io.ReadAll(io.LimitReader(from, int64(limit)+1))
+	if err == nil && len(text) > limit {
 		err = errLong
 	}
 	return text, err
@@ -48,7 +49,7 @@ func (s *socket) alive() error {
 func (s *socket) listen() {
 	s.SetPongHandler(func(string) error { return s.alive() })
 	for s.alive() == nil {
-		text, err := s.read()
+		text, err := s.read(readMax)
 		if err == nil {
 			err = s.heed(text)
 		}
@@ -84,7 +85,7 @@ type head struct {
 
 // heed does what one frame says. An error is about the frame's form.
 func (s *socket) heed(text []byte) error {
-	if !s.said.Allow() {
+	if !s.said.AllowN(time.Now(), 1+len(text)/wire.BranchMax) {
 		return errMuch
 	}
 	var h head
@@ -94,6 +95,9 @@ func (s *socket) heed(text []byte) error {
 	if h.M == "do" {
 		s.do(text, h)
 		return nil
+	}
+	if len(text) > wire.BranchMax {
+		return errLong
 	}
 	if len(text) > wire.FrameMax && h.M != "plan" {
 		s.refuse(wire.No{Code: string(roomlog.Limit), Say: "This message is too large: the limit is 16 KiB."})

@@ -38,8 +38,11 @@
 // what that lesson shows of the run besides, as the entry has it.
 //
 // A room's log has version 4 unless the request says "v":5. In version 5 the scenario plays as the room runs, "at" can be any moment
-// (by default the start), "auto" lets the story on its "page" set the speed, and the room can go on to any protocol. Clients from before version 5 can't
-// read such a room, and say so.
+// (by default the start), "auto" lets the story on its "page" set the speed, and the room can go on to any protocol. Any other "v" than 4
+// or 5 is refused. A room keeps its version, so "v" is ignored with "in". Clients from before version 5 can't read such a room, and say so.
+//
+// The fold of version 5 reads no scenario, action, incident or challenge. The server checks each, and refuses a malformed one with its
+// cause instead of logging it. To do so, it handles nothing more from an author until their scenario, revise, branch or show is logged.
 //
 // A room is kept until nobody has come for a time (keep, in welcome), and then it is gone. Who has Passes is told of their rooms
 // without coming in:
@@ -151,9 +154,11 @@
 //
 // What a client has to keep to:
 //
-//	a frame                  16 KiB; 64 KiB where an entry brings acts or a scenario along, and for a plan
+//	a frame                  16 KiB; 64 KiB where an entry brings acts along, and for a plan
 //	a class plan             48 KiB of text
-//	frames                   50 a second, 200 at once
+//	a scenario               64 KiB with its program, before JSON escaping, and 72 KiB as an entry. A larger one is refused with
+//	                         limit; only a frame of more than 512 KiB closes the connection
+//	frames                   50 a second, 200 at once; a frame counts once more for each 64 KiB
 //	entries                  10 a second, 20 at once; of all in a room 200 and 400. Who has 32 on their way is not listened to
 //	                         before one has landed
 //	hashes                   one in 2 s, 5 at once

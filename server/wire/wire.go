@@ -19,6 +19,9 @@ const (
 	KeptMax   = 50 // rooms asked for at once
 )
 
+// ScenarioMax is the largest scenario that a room takes, with any program, in bytes before JSON escaping.
+const ScenarioMax = 64 << 10
+
 // Codes with which the server closes a connection.
 const (
 	Malformed = 4000
