@@ -1,6 +1,7 @@
 package guest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strconv"
@@ -38,7 +39,7 @@ func name(r *roomlog.Room, p int) string {
 // what is an act as its scenario line, and any other entry as its kind with what it is about.
 func what(r *roomlog.Room, e roomlog.Entry) string {
 	if e.Is == "act" {
-		return e.Do
+		return r.System().Display(e.Do)
 	}
 	words := []string{e.Is}
 	add := func(given bool, format string, v any) {
@@ -47,16 +48,21 @@ func what(r *roomlog.Room, e roomlog.Entry) string {
 		}
 	}
 	add(e.Is == "show", "%s", roomlog.BranchName(e.B))
-	_, cluster, _ := strings.Cut("\n"+e.Scenario, "\ncluster ")
-	cluster, _, _ = strings.Cut(cluster, "\n")
-	add(cluster != "", "%s", cluster)
+	add(e.Is == "incident" || e.Is == "script", "%s", e.Do)
+	if e.Scenario != "" { // its name is the protocol's title
+		_, cluster, _ := strings.Cut("\n"+e.Scenario, "\ncluster ")
+		cluster, _, _ = strings.Cut(cluster, "\n")
+		about := cmp.Or(cluster, e.Name)
+		add(about != "", "%s", about)
+	}
 	if e.At != nil {
 		add(true, "at %v", e.At.At)
 	}
 	add(e.Num > 0, "%d", e.Num)
 	add(e.Den > 1, "/ %d", e.Den)
+	add(e.Auto, "%s", "auto")
 	add(e.Cond != "", "%s", e.Cond)
-	add(e.Node != "", "%s", e.Node)
+	add(e.Node != "", "%s", r.System().Display(e.Node))
 	if e.P > 0 {
 		add(true, "%s", name(r, e.P))
 	}
@@ -67,7 +73,7 @@ func what(r *roomlog.Room, e roomlog.Entry) string {
 			add(true, "%s", name(r, p))
 		}
 	}
-	add(e.Name != "", "%s", e.Name)
+	add(e.Name != "" && e.Scenario == "", "%s", e.Name)
 	add(e.Can != 0, "%s", rights(e.Can))
 	add(e.Net > 0, "with network budget %d", e.Net)
 	add(len(e.Lock) > 0, "except %s", strings.Join(e.Lock, ", "))
@@ -120,6 +126,9 @@ func Rights(word string) (roomlog.Can, error) {
 // (teaching.go); anything else is an action in the branch that the room shows, as a scenario line has it.
 func (g *Guest) Type(ctx context.Context, line string) (roomlog.Outcome, error) {
 	line = strings.TrimSpace(line)
+	if err := g.Arrive(ctx); err != nil { // only the log says which branch is shown, and who has which name
+		return roomlog.Outcome{}, err
+	}
 	if did, v := g.sendCodeCommand(line); did || v.Reason != "" {
 		return roomlog.Outcome{Void: v}, nil
 	}
@@ -136,6 +145,9 @@ func (g *Guest) Type(ctx context.Context, line string) (roomlog.Outcome, error) 
 	if e.Is == "act" {
 		g.mu.Lock()
 		e.B = g.room.Branch()
+		if g.room.Version() >= roomlog.PlayingVersion { // as in a browser, a driver who acts before a later act begins a branch
+			e.Upto = g.room.Len()
+		}
 		g.mu.Unlock()
 	}
 	return g.Do(ctx, e)

@@ -41,7 +41,11 @@ func (g *Guest) Last() (Moment, error) {
 func (g *Guest) Refusal(act roomlog.Outcome) error {
 	g.computing.Lock()
 	defer g.computing.Unlock()
-	run, err := g.follow(act.Branch, act.At)
+	at, acts := g.placeOf(act)
+	if !acts {
+		return nil
+	}
+	run, err := g.follow(act.Branch, at)
 	if err != nil {
 		return err
 	}
@@ -53,15 +57,45 @@ func (g *Guest) Refusal(act roomlog.Outcome) error {
 	return nil
 }
 
+// placeOf returns where an entry's act is done, if it has one. That is ahead of the clock if the clock stands before an earlier act.
+func (g *Guest) placeOf(entry roomlog.Outcome) (at sim.Position, ok bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if entry.Branch < 0 || entry.Branch >= g.room.Branches() {
+		return at, false
+	}
+	for _, a := range g.room.Acts(entry.Branch) {
+		if a.N == entry.N {
+			return a.At, true
+		}
+	}
+	return at, false
+}
+
 // follow is the run of a branch with all that the log has of it, computed up to a position at least. Whoever asks holds computing.
 func (g *Guest) follow(branch int, to sim.Position) (*roomlog.Run, error) {
 	run, err := g.sync(branch)
 	if err != nil {
 		return nil, err
 	}
-	for run.Step(to) {
+	for g.advance(run, to) {
 	}
 	return run, nil
+}
+
+// stepsAtOnce is how far a run is computed before new entries are let in.
+const stepsAtOnce = 256
+
+// advance computes a part of a run, and reports whether there is more. A run reads its room, so no entry may be folded meanwhile.
+func (g *Guest) advance(run *roomlog.Run, to sim.Position) bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for range stepsAtOnce {
+		if !run.Step(to) {
+			return false
+		}
+	}
+	return true
 }
 
 func (g *Guest) sync(branch int) (run *roomlog.Run, err error) {

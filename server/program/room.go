@@ -24,7 +24,8 @@ import (
 type guestOptions struct {
 	servers []string
 	name    string
-	do      []string // commands; "-" reads them from standard input
+	do      []string     // commands; "-" reads them from standard input
+	from    *engine.Time // where a new room starts, with its scenario playing
 	until   *engine.Time
 	hash    bool
 	can     roomlog.Can // permissions of participants in a new room
@@ -38,12 +39,8 @@ func (m *Main) room() (*flag.FlagSet, cli.Action) {
 	flags.Func("server", "", o.setServers)
 	flags.StringVar(&o.name, "as", "", "")
 	flags.Func("do", "", func(line string) error { o.do = append(o.do, line); return nil })
-	flags.Func("until", "", func(text string) error {
-		d, err := engine.ParseDuration(text)
-		t := engine.Time(d)
-		o.until = &t
-		return err
-	})
+	flags.Func("from", "", func(text string) (err error) { o.from, err = parseRoomTime(text); return err })
+	flags.Func("until", "", func(text string) (err error) { o.until, err = parseRoomTime(text); return err })
 	flags.BoolVar(&o.hash, "hash", false, "")
 	flags.Func("can", "watch|act|drive", func(word string) (err error) { o.can, err = guest.Rights(word); return err })
 	flags.StringVar(&o.key, "open-key", "", "")
@@ -54,6 +51,12 @@ func (m *Main) room() (*flag.FlagSet, cli.Action) {
 		if o.name == "" && (args[0] == "open" || len(o.do) > 0) {
 			return m.Usage("room", "--as NAME is required to open a room or use --do")
 		}
+		if o.from != nil && args[0] != "open" {
+			return m.Usage("room", "--from applies only to `room open`")
+		}
+		if o.from != nil && *o.from < 0 {
+			return m.Usage("room", "--from must be 0s or later")
+		}
 		ok, err := m.enterRoom(ctx, args[0], args[1], o)
 		if err != nil {
 			return m.Fail("room", err)
@@ -63,6 +66,12 @@ func (m *Main) room() (*flag.FlagSet, cli.Action) {
 		}
 		return cli.ExitOK
 	}
+}
+
+// parseRoomTime parses --from and --until.
+func parseRoomTime(text string) (*engine.Time, error) {
+	d, err := engine.ParseDuration(text)
+	return new(engine.Time(d)), err
 }
 
 // setServers parses --server.
@@ -100,7 +109,7 @@ func (m *Main) enterRoom(ctx context.Context, how, what string, o guestOptions) 
 		}
 		m.printStatus(roomlog.Printable("You joined as " + to.Name + "."))
 	case how == "open":
-		opening, err := m.opening(what)
+		opening, err := m.opening(what, o.from)
 		if err != nil {
 			return false, err
 		}
@@ -124,11 +133,21 @@ func (m *Main) enterRoom(ctx context.Context, how, what string, o guestOptions) 
 	return ok, m.waitAndReport(ctx, g, o)
 }
 
-// opening runs a scenario's main branch and returns a request to open a room at its end.
-func (m *Main) opening(name string) (o wire.Opening, err error) {
+// opening returns a request to open a room on a scenario's main branch. With from, the room starts there and the scenario plays in it.
+// Otherwise the scenario is run first, and the room starts at its end.
+func (m *Main) opening(name string, from *engine.Time) (o wire.Opening, err error) {
 	script, err := m.Read(name)
 	if err != nil {
 		return o, err
+	}
+	o.Lesson = catalog.Scenario{Name: name}.Lesson()
+	if from != nil {
+		if len(script.Branches) > 1 {
+			m.printStatus("This scenario has branches. The room plays only its main branch.")
+		}
+		main := scenario.Script{Head: script.Head, Cluster: script.Cluster, Branches: script.Branches[:1]}
+		o.V, o.Scenario, o.At = roomlog.PlayingVersion, main.String(), []int64{int64(*from)}
+		return o, nil
 	}
 	result, err := scenario.Run(script)
 	if err != nil {
@@ -137,7 +156,6 @@ func (m *Main) opening(name string) (o wire.Opening, err error) {
 	run := result.Branches[0].Recording()
 	o.Scenario = script.Recorded([]scenario.Take{{Name: scenario.Main, Actions: run.Actions(), Until: -1}}).String()
 	o.At = []int64{int64(run.Head().Now())}
-	o.Lesson = catalog.Scenario{Name: name}.Lesson()
 	return o, nil
 }
 
