@@ -12,8 +12,11 @@ import (
 	"time"
 
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/sim"
 	"quorumlab/server/guest"
+	"quorumlab/server/internal/roomload"
 	"quorumlab/server/wire"
 )
 
@@ -31,27 +34,43 @@ type author struct {
 	*guest.Guest
 	id    int
 	view  view
-	fates []string     // of act k, at k−1: "saved", "refused", or "" for unknown
+	fates []string     // of act k, at k−1: "saved", "refused", "void" (logged without effect), or "" for unknown
 	acked atomic.Int64 // when he was last told that something is saved, on the history's clock
 }
 
 func (a *author) act(ctx context.Context, h *history) {
 	pace := time.NewTicker(actEvery)
 	defer pace.Stop()
+	if a.Arrive(ctx) != nil {
+		return
+	}
 	for k := 1; ctx.Err() == nil; k++ {
+		var e roomlog.Entry
+		var races bool
+		_ = a.Wait(ctx, func(r *roomlog.Room) bool { // Do reports an error, too
+			e, races = roomload.Entry(r, k), r.Version() >= roomlog.PlayingVersion
+			return true
+		})
 		call := h.now()
-		out, err := a.Do(context.WithoutCancel(ctx), roomlog.Entry{Is: "act", Do: fmt.Sprintf("command n%d acquire", k%3+1)})
+		out, err := a.Do(context.WithoutCancel(ctx), e)
 		switch {
 		case err != nil:
 			a.fates = append(a.fates, "")
 		case out.N == 0:
 			a.fates = append(a.fates, "refused")
 		default:
-			a.fates = append(a.fates, "saved")
+			fate := "saved"
+			if races && out.Reason != "" && out.Reason != roomlog.Duplicate {
+				fate = "void"
+			}
+			a.fates = append(a.fates, fate)
 			log := a.Log()
 			a.view = seen(a.view, log[a.view.n:out.N])
 			h.note(a.id, call, log[out.N-1], a.view)
 			a.acked.Store(h.now())
+			if races {
+				_, _ = a.Last() // keeps the run up with the log, as a page does; ends reports what fails
+			}
 		}
 		<-pace.C
 	}
@@ -63,25 +82,38 @@ type class struct {
 	teacher *guest.Guest
 	pass    wire.Pass
 	authors []*author
+	kinds   map[string]int // how many entries of each have taken effect; guarded by the teacher
 	history *history
 	stop    context.CancelFunc
 	acting  sync.WaitGroup
 }
 
 func (l *lab) enter(first int, pass wire.Pass, screen bool) *guest.Guest {
-	return guest.Enter(l.t.Context(), guest.Config{
-		Servers: l.addresses(first), Pass: pass, Screen: screen, Protocol: all.Protocol,
-		Say: func(text string) { l.t.Logf("who began at site %d: %s", first, text) },
-	})
+	return guest.Enter(l.t.Context(), l.config(first, pass, screen))
 }
 
-func (l *lab) class() *class {
+func (l *lab) config(first int, pass wire.Pass, screen bool) guest.Config {
+	return guest.Config{
+		Servers: l.addresses(first), Pass: pass, Screen: screen, Protocol: all.Protocol,
+		Say: func(text string) { l.t.Logf("who began at site %d: %s", first, text) },
+	}
+}
+
+// class opens a room with a log of this version.
+func (l *lab) class(version int) *class {
 	l.t.Helper()
-	pass, err := guest.Open(l.t.Context(), l.addresses(0)[0], wire.Opening{Name: "Ana", Scenario: sample, Can: 3})
+	pass, err := guest.Open(l.t.Context(), l.addresses(0)[0], wire.Opening{Name: "Ana", Scenario: sample, Can: 7, V: version})
 	if err != nil {
 		l.t.Fatal(err)
 	}
-	c := &class{lab: l, pass: pass, teacher: l.enter(0, pass, false), history: newHistory()}
+	c := &class{lab: l, pass: pass, kinds: map[string]int{}, history: newHistory()}
+	config := l.config(0, pass, false)
+	config.Entry = func(_ *roomlog.Room, e roomlog.Entry, out roomlog.Outcome) {
+		if out.Reason == "" {
+			c.kinds[e.Is]++
+		}
+	}
+	c.teacher = guest.Enter(l.t.Context(), config)
 	c.must("speed 1/10")
 	c.must("play")
 	ctx, stop := context.WithCancel(context.Background())
@@ -90,6 +122,12 @@ func (l *lab) class() *class {
 		pass, err := guest.Join(l.t.Context(), l.addresses(i)[0], pass.Code, fmt.Sprint("Student ", i))
 		if err != nil {
 			l.t.Fatal(err)
+		}
+		if i == 0 { // only a teacher can switch to another scenario
+			grant := roomlog.Entry{Is: "grant", To: roomlog.Participants{2}, Can: roomlog.CanWatch | roomlog.CanTeach}
+			if out, err := c.teacher.Do(l.t.Context(), grant); err != nil || out.Reason != "" {
+				l.t.Fatalf("%+v, %v", out, err)
+			}
 		}
 		a := &author{Guest: l.enter(i, pass, false), id: i}
 		c.authors = append(c.authors, a)
@@ -125,17 +163,26 @@ func (c *class) well(when string) {
 }
 
 // suffers lets something happen. People go on while it lasts, and when it is over.
-func (c *class) suffers(what string, happens func() (undo func())) {
-	c.t.Helper()
+func suffers(classes []*class, what string, happens func() (undo func())) {
 	undo := happens()
-	c.well(what + ":")
+	for _, c := range classes {
+		c.well(what + ":")
+	}
 	undo()
-	c.well(what + " is over:")
+	for _, c := range classes {
+		c.well(what + " is over:")
+	}
 }
 
 // ends ends the class, and holds what its authors know against the log.
 func (c *class) ends() {
 	c.t.Helper()
+	ctx, cancel := context.WithTimeout(c.t.Context(), wellTime)
+	defer cancel()
+	var missing []string
+	if err := c.teacher.Wait(ctx, func(r *roomlog.Room) bool { missing = roomload.Missing(r, c.kinds); return len(missing) == 0 }); err != nil {
+		c.t.Errorf("no entry of these kinds has taken effect: %v (%v)", missing, err)
+	}
 	c.stop()
 	c.acting.Wait()
 	last := c.must("pause")
@@ -153,7 +200,7 @@ func (c *class) ends() {
 			c.t.Fatal(err)
 		}
 		got := g.Log()[:last.N]
-		m, err := g.Compute(last.Branch, last.At)
+		m, err := g.Compute(last.Branch, sim.Position{At: last.At.At + engine.Time(engine.Second), Place: roomlog.All})
 		if err != nil {
 			c.t.Fatal(err)
 		}
@@ -191,12 +238,13 @@ func (c *class) judge(log []json.RawMessage) {
 		for i, fate := range a.fates {
 			told[fate]++
 			times := counted[[2]int64{int64(p), int64(i) + 1}]
-			if times > 1 || fate == "saved" && times == 0 || fate == "refused" && times > 0 {
+			if times > 1 || fate == "saved" && times == 0 || (fate == "refused" || fate == "void") && times > 0 {
 				c.t.Errorf("author %d, act %d: he was told %q, and it counts %d times", a.id, i+1, fate, times)
 			}
 		}
 	}
-	c.t.Logf("%d entries; of the acts %d are saved, %d refused, of %d it is not known", len(log), told["saved"], told["refused"], told[""])
+	c.t.Logf("version %d: %d entries; of the authors' %d are saved, %d void, %d refused and %d unknown; in effect: %v",
+		room.Version(), len(log), told["saved"], told["void"], told["refused"], told[""], c.kinds)
 }
 
 func TestARoomOutlivesWhateverHappensToOneOfItsServers(t *testing.T) {
@@ -221,10 +269,12 @@ func TestARoomOutlivesWhateverHappensToOneOfItsServers(t *testing.T) {
 		happenings = happenings[:4]
 	}
 	for range max(*rounds, 1) {
-		c := l.class()
+		classes := []*class{l.class(roomlog.LatestVersion), l.class(roomlog.PlayingVersion)}
 		for _, h := range happenings {
-			c.suffers(h.what, h.do)
+			suffers(classes, h.what, h.do)
 		}
-		c.ends()
+		for _, c := range classes {
+			c.ends()
+		}
 	}
 }

@@ -21,7 +21,7 @@ func TestWhoComesToAServerReadsAllThatItHasSaid(t *testing.T) {
 	}
 	l := &lab{t: t, sites: []site{{Addr: addrs[0], Dir: t.TempDir()}}}
 	role(t, siteRole, l.sites[0])
-	c := l.class()
+	c := l.class(roomlog.LatestVersion)
 	var readers sync.WaitGroup
 	for i := range 4 {
 		readers.Go(func() {
@@ -45,7 +45,7 @@ func TestWhatCannotBeKeptIsRefusedAndNotHalfDone(t *testing.T) {
 		t.Skip("it takes the time after which a server gives up: make chaos has it")
 	}
 	l := newLab(t)
-	c := l.class()
+	c := l.class(roomlog.LatestVersion)
 	back := []func(){l.freezeMember(0), l.freezeMember(1)} // the third can't keep anything alone
 	opening := wire.Opening{Name: "Eve", Scenario: sample}
 	if _, err := guest.Open(t.Context(), l.addresses(0)[0], opening); err == nil {

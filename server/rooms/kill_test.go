@@ -19,7 +19,10 @@ import (
 	"github.com/gorilla/websocket"
 
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/sim"
+	"quorumlab/server/internal/roomload"
 	"quorumlab/server/journal"
 	"quorumlab/server/wire"
 )
@@ -84,19 +87,22 @@ func TestKilledAtAnyMomentNoActThatSomebodySawIsLostAndNoneCountsTwice(t *testin
 	l.Close()
 	kill := start(t, dir, addr)
 	s := &site{t: t, url: "http://" + addr}
-	pass, no, status := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Can: 7})
-	if status != 200 {
-		t.Fatal(no)
-	}
-	stop := make(chan bool)
-	authors, work := make([]*author, 6), sync.WaitGroup{}
-	for i := range authors {
-		p := pass
-		if i > 0 {
-			p = s.joined(pass.Code, fmt.Sprint("Student ", i))
+	stop, work := make(chan bool), sync.WaitGroup{}
+	classes := map[wire.Pass][]*author{}
+	for _, version := range []int{roomlog.LatestVersion, roomlog.PlayingVersion} {
+		pass, no, status := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Can: 7, V: version})
+		if status != 200 {
+			t.Fatal(no)
 		}
-		authors[i] = &author{url: "ws://" + addr + "/ws", pass: p, fate: map[int64]string{}}
-		work.Go(func() { authors[i].act(stop) })
+		for i := range 6 {
+			p := pass
+			if i > 0 {
+				p = s.joined(pass.Code, fmt.Sprint("Student ", i))
+			}
+			a := newAuthor("ws://"+addr+"/ws", p)
+			classes[pass] = append(classes[pass], a)
+			work.Go(func() { a.act(stop) })
+		}
 	}
 	for range *kills {
 		time.Sleep(rand.N(400 * time.Millisecond))
@@ -106,15 +112,20 @@ func TestKilledAtAnyMomentNoActThatSomebodySawIsLostAndNoneCountsTwice(t *testin
 	close(stop)
 	work.Wait()
 
-	whole := s.enter(pass)
-	whole.has(whole.welcome.N)
-	kill()
-	judge(t, whole.log, authors)
+	defer kill()
+	for pass, authors := range classes {
+		whole := s.enter(pass)
+		whole.has(whole.welcome.N)
+		for _, a := range authors { // each catches up once more
+			a.act(stop)
+		}
+		judge(t, whole.log, authors)
+	}
 }
 
 // judge holds what the authors have seen against the log as it is at the end.
 func judge(t *testing.T, log []json.RawMessage, authors []*author) {
-	room, counted := roomlog.New(all.Protocol), map[[2]int64]int{}
+	room, counted, kinds := roomlog.New(all.Protocol), map[[2]int64]int{}, map[string]int{}
 	for _, text := range log {
 		e, err := roomlog.ParseEntry(text)
 		if err != nil {
@@ -122,15 +133,28 @@ func judge(t *testing.T, log []json.RawMessage, authors []*author) {
 		}
 		if room.Apply(e).Reason == "" {
 			counted[[2]int64{int64(e.By), e.K}]++
+			kinds[e.Is]++
 		}
 	}
+	if missing := roomload.Missing(room, kinds); len(missing) > 0 {
+		t.Errorf("no entry of these kinds has taken effect: %v", missing)
+	}
+	fresh, err := room.Run(room.Branch())
+	if err != nil {
+		t.Fatal(err)
+	}
+	end := sim.Position{At: room.Stands(room.Branch()).At + engine.Time(engine.Second), Place: roomlog.All}
+	want := hashAt(t, fresh, end)
 	saved := 0
 	for _, a := range authors {
 		if a.wrong != "" {
 			t.Errorf("participant %d: %s", a.p, a.wrong)
 		}
-		if len(a.log) > len(log) || !slices.EqualFunc(a.log, log[:len(a.log)], func(a, b json.RawMessage) bool { return string(a) == string(b) }) {
+		if len(a.log) < len(log) || !slices.EqualFunc(a.log[:len(log)], log, func(a, b json.RawMessage) bool { return string(a) == string(b) }) {
 			t.Errorf("participant %d saw another log", a.p)
+		}
+		if got := hashAt(t, a.run, end); got != want {
+			t.Errorf("participant %d has the hash %x, and a new reader %x", a.p, got, want)
 		}
 		for k := int64(1); k <= a.k; k++ {
 			times := counted[[2]int64{int64(a.p), k}]
@@ -140,7 +164,7 @@ func judge(t *testing.T, log []json.RawMessage, authors []*author) {
 			saved += times
 		}
 	}
-	t.Logf("%d kills, %d entries, %d acts saved", *kills, len(log), saved)
+	t.Logf("version %d: %d kills, %d entries, %d of the authors' saved: %v", room.Version(), *kills, len(log), saved, kinds)
 }
 
 // An author acts without a pause, and comes back whenever his connection ends, as wire's page tells a client to.
@@ -153,6 +177,32 @@ type author struct {
 	log   []json.RawMessage
 	fate  map[int64]string // of each act: "saved", or why not
 	wrong string           // what the server should not have done
+
+	frames map[int64][]byte // by counter, to send again
+	logged map[int64]bool
+	room   *roomlog.Room
+	kinds  map[string]int // how many entries of each have taken effect
+	run    *roomlog.Run   // of the branch shown, computed as the entries arrive
+	branch int
+	giveUp time.Time // on waiting for every kind of entry to take effect
+}
+
+func newAuthor(url string, pass wire.Pass) *author {
+	return &author{url: url, pass: pass, fate: map[int64]string{}, frames: map[int64][]byte{}, logged: map[int64]bool{},
+		room: roomlog.New(all.Protocol), kinds: map[string]int{}}
+}
+
+// finished reports whether the author has been told to stop, and has seen every kind of entry take effect.
+func (a *author) finished(stop chan bool) bool {
+	select {
+	case <-stop:
+	default:
+		return false
+	}
+	if a.giveUp.IsZero() {
+		a.giveUp = time.Now().Add(time.Minute)
+	}
+	return len(roomload.Missing(a.room, a.kinds)) == 0 || time.Now().After(a.giveUp)
 }
 
 func (a *author) act(stop chan bool) {
@@ -191,11 +241,8 @@ func (a *author) session(c *websocket.Conn, stop chan bool) (done bool) {
 		}
 	}
 	for {
-		stopped := false
-		select {
-		case <-stop:
-			stopped = true
-		default:
+		stopped := a.finished(stop)
+		if !stopped {
 			a.k++
 			if !a.send(c, a.k) {
 				return false
@@ -213,7 +260,12 @@ func (a *author) session(c *websocket.Conn, stop chan bool) (done bool) {
 }
 
 func (a *author) send(c *websocket.Conn, k int64) bool {
-	return c.WriteMessage(websocket.TextMessage, fmt.Appendf(nil, `{"m":"do","k":%d,"is":"act","do":"command n%d acquire"}`, k, k%3+1)) == nil
+	if a.frames[k] == nil {
+		e := roomload.Entry(a.room, int(k))
+		e.K = k
+		a.frames[k] = append([]byte(`{"m":"do",`), e.Append(nil)[1:]...)
+	}
+	return c.WriteMessage(websocket.TextMessage, a.frames[k]) == nil
 }
 
 // open is how many acts nobody knows the fate of.
@@ -243,14 +295,44 @@ func (a *author) read(c *websocket.Conn) bool {
 	}
 	for _, text := range f.E {
 		a.log = append(a.log, text)
-		var e struct {
-			By int
-			K  int64
-			Is string
-		}
-		if json.Unmarshal(text, &e) == nil && e.By == a.p {
-			a.fate[e.K] = "saved"
-		}
+		a.fold(text)
 	}
+	a.compute()
 	return true
+}
+
+// fold takes in an entry, and notes the fate of one of the author's own.
+func (a *author) fold(text json.RawMessage) {
+	e, err := roomlog.ParseEntry(text)
+	if err != nil {
+		a.wrong = err.Error()
+	}
+	out := a.room.Apply(e)
+	if out.Reason == "" {
+		a.kinds[e.Is]++
+	}
+	if e.By != a.p || a.logged[e.K] {
+		return
+	}
+	a.logged[e.K], a.fate[e.K] = true, "saved"
+	if out.Reason != "" && out.Reason != roomlog.Duplicate && a.room.Version() >= roomlog.PlayingVersion { // it lost a race, or needs a teacher
+		a.fate[e.K] = string(out.Reason)
+	}
+}
+
+// compute runs ahead of the room's clock, as a page does, so that new acts rewind the run.
+func (a *author) compute() {
+	var err error
+	if b := a.room.Branch(); a.run == nil || a.branch != b {
+		a.branch = b
+		a.run, err = a.room.Run(b)
+	} else {
+		err = a.run.Sync()
+	}
+	if err != nil {
+		a.wrong = err.Error()
+		return
+	}
+	for a.run.Step(sim.Position{At: a.room.Stands(a.branch).At + engine.Time(250*engine.Millisecond), Place: roomlog.All}) {
+	}
 }
