@@ -23,7 +23,7 @@ func TestAFigureOnAnotherPageLeavesTheAuthorsConsoleEmpty(t *testing.T) {
 	t.Cleanup(author.Close)
 	f := startFirefox(t).(*firefox)
 	p := page{t, f}
-	p.check(f.call("session.subscribe", object{"events": []string{"log.entryAdded"}}, nil))
+	p.check(f.call("session.subscribe", object{"events": []string{"log.entryAdded"}, "contexts": []string{f.context}}, nil))
 	p.run(`console.warn('heard')`)
 	p.run(`0`) // earlier console events arrive before this response
 	if len(f.said) != 1 {

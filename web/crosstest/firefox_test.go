@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"sync"
 	"testing"
 	"time"
 
@@ -16,30 +17,89 @@ import (
 // A firefox drives Firefox through its built-in WebDriver BiDi support (https://w3c.github.io/webdriver-bidi/).
 type firefox struct {
 	line    *websocket.Conn
+	stop    func()
 	asked   int
-	context string   // its tab
+	context string   // the current test's tab
 	said    []string // console warnings and errors, if the test has subscribed to them
 }
 
+// firefoxes are the running browsers that no test is using. Starting one costs more than most tests do.
+var firefoxes struct {
+	sync.Mutex
+	idle []*firefox
+}
+
+// startFirefox opens a tab in a browser that the test has to itself. The tab is in a new user context, so its storage, cookies and
+// cache are empty. If the test passes, a later one gets the browser.
 func startFirefox(t *testing.T) driver {
 	t.Helper()
 	suite.Require(t)
 	prereq.Require(t, prereq.Program("firefox-esr", "firefox-esr"))
-	cmd := exec.Command("firefox-esr", "--headless", "--no-remote", "--profile", t.TempDir(), "--remote-debugging-port", "0", "about:blank")
-	cmd.Env = append(os.Environ(), "HOME="+t.TempDir())
-	line, _, err := websocket.DefaultDialer.Dial(startAndRead(t, cmd, cmd.StderrPipe, "WebDriver BiDi listening on ")+"/session", nil)
-	if err != nil {
-		t.Fatal(err)
+	f := idleFirefox()
+	if f == nil {
+		f = launchFirefox(t)
 	}
-	f := &firefox{line: line}
-	if err := f.call("session.new", object{"capabilities": object{}}, nil); err != nil {
+	var user struct{ UserContext string }
+	t.Cleanup(func() {
+		if t.Failed() || f.call("browser.removeUserContext", object{"userContext": user.UserContext}, nil) != nil {
+			f.stop()
+			return
+		}
+		firefoxes.Lock()
+		defer firefoxes.Unlock()
+		firefoxes.idle = append(firefoxes.idle, f)
+	})
+	if err := f.call("browser.createUserContext", object{}, &user); err != nil {
 		t.Fatal(err)
 	}
 	var tab struct{ Context string }
-	if err := f.call("browsingContext.create", object{"type": "tab"}, &tab); err != nil {
+	if err := f.call("browsingContext.create", object{"type": "tab", "userContext": user.UserContext}, &tab); err != nil {
 		t.Fatal(err)
 	}
-	f.context = tab.Context
+	f.context, f.said = tab.Context, nil
+	return f
+}
+
+// idleFirefox takes a browser from the idle ones, or returns nil.
+func idleFirefox() *firefox {
+	firefoxes.Lock()
+	defer firefoxes.Unlock()
+	last := len(firefoxes.idle) - 1
+	if last < 0 {
+		return nil
+	}
+	f := firefoxes.idle[last]
+	firefoxes.idle = firefoxes.idle[:last]
+	return f
+}
+
+func stopFirefoxes() {
+	for f := idleFirefox(); f != nil; f = idleFirefox() {
+		f.stop()
+	}
+}
+
+// launchFirefox starts a browser with a new profile. It outlives the test.
+func launchFirefox(t *testing.T) *firefox {
+	t.Helper()
+	home, err := os.MkdirTemp(scratch, "firefox-")
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.Command("firefox-esr", "--headless", "--no-remote", "--profile", home, "--remote-debugging-port", "0", "about:blank")
+	cmd.Env = append(os.Environ(), "HOME="+home)
+	address, err := startAndRead(cmd, cmd.StderrPipe, "WebDriver BiDi listening on ")
+	if err != nil {
+		t.Fatal(err)
+	}
+	f := &firefox{stop: func() { stop(cmd) }}
+	if f.line, _, err = websocket.DefaultDialer.Dial(address+"/session", nil); err == nil {
+		err = f.call("session.new", object{"capabilities": object{}}, nil)
+	}
+	if err != nil {
+		f.stop()
+		t.Fatal(err)
+	}
 	return f
 }
 
@@ -109,4 +169,27 @@ func (f *firefox) eval(script string, answer any) error {
 
 func (f *firefox) act(actions []object) error {
 	return f.call("input.performActions", object{"context": f.context, "actions": actions}, nil)
+}
+
+// It is not parallel, so that the second subtest gets the browser that the first has released.
+func TestAReusedFirefoxKeepsNothingOfTheLastTest(t *testing.T) {
+	var used driver
+	const sheet = `performance.getEntriesByName(document.querySelector('link[rel=stylesheet]').href)[0]`
+	t.Run("a page stores things", func(t *testing.T) {
+		used = startFirefox(t)
+		p := page{t, used}
+		p.check(p.size(390, 800))
+		p.visit("/about")
+		p.run(`localStorage.left = 'behind'; document.cookie = 'left=behind; max-age=3600'`)
+	})
+	t.Run("the next finds none of them", func(t *testing.T) {
+		p := page{t, startFirefox(t)}
+		if p.driver != used {
+			t.Fatal("the browser was not reused")
+		}
+		p.visit("/about")
+		p.must("storage is empty", `localStorage.length === 0 && document.cookie === ''`)
+		p.must("the window has its default size", `innerWidth > 390`)
+		p.must("the style sheet came from the server", sheet+`.transferSize > 0`)
+	})
 }

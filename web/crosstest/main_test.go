@@ -13,6 +13,9 @@ var site string
 // program is the path of the quorumlab binary.
 var program string
 
+// scratch is a folder that lasts as long as the tests.
+var scratch string
+
 var suite = testkit.Suite{Setup: setUp}
 
 func TestMain(m *testing.M)          { suite.Main(m) }
@@ -24,6 +27,7 @@ func setUp(f *testkit.Fixture) error {
 		return err
 	}
 	f.Cleanup(stop)
-	program, site = f.Program, address
+	f.Cleanup(stopFirefoxes)
+	program, site, scratch = f.Program, address, f.Dir
 	return nil
 }

@@ -38,10 +38,17 @@ func startWebKit(t *testing.T, without ...string) driver {
 	}
 	_, port, _ := net.SplitHostPort(address)
 	screen := exec.Command("Xvfb", "-displayfd", "1", "-screen", "0", "1400x1100x24", "-nolisten", "tcp")
-	display := ":" + startAndRead(t, screen, screen.StdoutPipe, "")
+	display, err := startAndRead(screen, screen.StdoutPipe, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { stop(screen) })
 	cmd := exec.Command("WebKitWebDriver", "--port="+port)
-	cmd.Env = append(os.Environ(), "DISPLAY="+display, "HOME="+home, "XDG_CONFIG_HOME="+filepath.Join(home, ".config"), "GDK_BACKEND=x11", "NO_AT_BRIDGE=1")
-	start(t, cmd)
+	cmd.Env = append(os.Environ(), "DISPLAY=:"+display, "HOME="+home, "XDG_CONFIG_HOME="+filepath.Join(home, ".config"), "GDK_BACKEND=x11", "NO_AT_BRIDGE=1")
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { stop(cmd) })
 	w := &webkit{"http://" + address}
 	for began := time.Now(); w.call("GET", "/status", nil, nil) != nil; time.Sleep(10 * time.Millisecond) {
 		if time.Since(began) > patience {
