@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
 	"quorumlab/server/assets"
@@ -280,9 +279,7 @@ func TestAnswersGivenInTwoTabsAreBothKept(t *testing.T) {
 	t.Parallel()
 	url := lessonSite(t)
 	p := lesson(t, url, desktop)
-	ctx, cancel := chromedp.NewContext(p.ctx)
-	t.Cleanup(cancel)
-	other := prepared(t, ctx, url+"/lesson", desktop)
+	other := p.besideAt(url+"/lesson", desktop)
 	other.run(lessonHelpers)
 	other.until("its script has come", `does(form('.ql-question'), 'Check answer')`)
 	p.run(`form('.ql-question').querySelector('[value=B]').click(); does(form('.ql-question'), 'Check answer').click()`)

@@ -78,12 +78,18 @@ func openIn(t testing.TB, browser context.Context, address string, s sight) *tab
 	return prepared(t, ctx, address, s)
 }
 
-// beside opens another page in the same profile.
+// beside opens another page of the site in the same profile.
 func (p *tab) beside(path string, s sight) *tab {
 	p.Helper()
-	ctx, cancel := chromedp.NewContext(p.ctx)
+	return p.besideAt(site+path, s)
+}
+
+// besideAt is like beside, for a page of any site.
+func (p *tab) besideAt(address string, s sight) *tab {
+	p.Helper()
+	ctx, cancel := chromedp.NewContext(p.ctx, chromedp.WithNewWindow(true)) // a tab behind another is not drawn
 	p.Cleanup(cancel)
-	return prepared(p.TB, ctx, site+path, s)
+	return prepared(p.TB, ctx, address, s)
 }
 
 func prepared(t testing.TB, ctx context.Context, address string, s sight) *tab {

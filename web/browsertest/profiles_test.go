@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	windows "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/storage"
@@ -15,6 +16,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"quorumlab/server/assets"
+	"quorumlab/web/internal/testkit"
 )
 
 // A profile is a browser context that tests use one after another. A page in a new context has to start
@@ -52,7 +54,8 @@ func pooledTab(t testing.TB, address string) (context.Context, bool) {
 			t.Fatalf("creating a browser profile: %v", err)
 		}
 	}
-	ctx, closeTab := chromedp.NewContext(p.anchor, chromedp.WithListener(p.noteOrigin))
+	// A tab in the anchor's window is cheaper than a new window.
+	ctx, closeTab := chromedp.NewContext(p.anchor, chromedp.WithListener(p.noteOrigin), chromedp.WithNewWindow(false))
 	t.Cleanup(closeTab)
 	return ctx, true
 }
@@ -102,11 +105,24 @@ func (p *profile) start() error {
 	}
 	ctx, cancel := context.WithTimeout(p.anchor, 2*patience)
 	defer cancel()
+	if err := hideToolbar(ctx); err != nil {
+		return err
+	}
 	if err := chromedp.Do(ctx, chromedp.Navigate(site+"/healthz")); err != nil {
 		return err
 	}
 	_, err = chromedp.Run(ctx, chromedp.Evaluate[int](hold, chromedp.EvalAwaitPromise))
 	return err
+}
+
+// hideToolbar puts a tab's window in full screen. Otherwise the browser draws and animates its toolbar and tab strip for each page.
+func hideToolbar(ctx context.Context) error {
+	window, err := chromedp.Call(ctx, windows.GetWindowForTarget, windows.GetWindowForTargetParams{})
+	if err != nil {
+		return err
+	}
+	bounds := &windows.Bounds{WindowState: windows.WindowStateFullscreen}
+	return testkit.Call(ctx, windows.SetWindowBounds, windows.SetWindowBoundsParams{WindowID: window.WindowID, Bounds: bounds})
 }
 
 // holdEngines is the script with which an anchor holds the two modules that nearly all tests run.

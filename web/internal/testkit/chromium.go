@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
@@ -53,6 +54,7 @@ func Prepare(ctx context.Context, scripts ...string) error {
 	err := errors.Join(
 		Call(ctx, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true}),
 		Call(ctx, page.BringToFront, cdp.Empty{}),
+		Call(ctx, css.Disable, cdp.Empty{}), // chromedp has the inspector track every style sheet, which no test asks about
 	)
 	for _, script := range scripts {
 		params := page.AddScriptToEvaluateOnNewDocumentParams{Source: script}
