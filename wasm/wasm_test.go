@@ -179,7 +179,7 @@ func TestEachScenarioIsTheSameRunNativelyAndAsWebAssembly(t *testing.T) {
 			}
 			names := slices.Sorted(maps.Keys(texts))
 			if !*every {
-				names = testinput.Sample(names, 3)
+				names = testinput.Sample(names, 6)
 			}
 			for _, name := range names {
 				passed := t.Run(name, func(t *testing.T) {

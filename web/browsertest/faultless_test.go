@@ -176,7 +176,7 @@ func figures() []state {
 func lessonStates(t *testing.T) []state {
 	var all []state
 	for i, path := range lessonPaths(t) {
-		if !*every && i%5 != 0 {
+		if !*every && i%16 != 0 {
 			continue // they are made alike
 		}
 		all = append(all, state{id: strings.TrimPrefix(path, "/lessons/"), path: path, sizes: both, reach: func(p *tab) {

@@ -55,7 +55,7 @@ func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	if err := chromedp.Do(ctx, chromedp.WaitReady("#ready")); err != nil {
 		t.Fatal(err)
 	}
-	names, most := testinput.Sample(library.Names(), 3), someFrames
+	names, most := testinput.Sample(library.Names(), 6), someFrames
 	if *every {
 		names, most = library.Names(), 1<<20
 	}
