@@ -48,6 +48,11 @@ func TestAGuestJoinsTheHostsPageAndFollowsToTheNext(t *testing.T) {
 	guest.asks(`act('crash n1')`)
 	host.until("the crash reaches the host", `lab.room.view.frame.nodes[0].flags?.includes('crashed')`)
 
+	guest.click(`document.querySelector('.ql-avatars button')`)
+	guest.run(`document.querySelector('.ql-row-dialog input').value = 'Ben'`)
+	guest.click(`document.querySelector('.ql-row-dialog form button')`)
+	host.until("the guest has a new name", avatarNames+`.endsWith('; Ben')`)
+
 	host.do(chromedp.Navigate(site + "/play/raft/leader-crash"))
 	const bring = `document.querySelector('.ql-room-banner .main')`
 	host.until("the host can bring everyone along", bring)

@@ -69,7 +69,7 @@ export class InviteDialog {
     const about = h("p"), ways = h("div"), news = h("p", { class: "small good", role: "status" });
     let shown = "", known: number | undefined;
     const update = (): void => {
-      const { code, open, usual, people, line } = room, now = line.is === "ended" ? Words.ended : open ? code : Words.locked;
+      const { code, open, usual, people, line } = room, now = line.is === "ended" ? Words.endedHere : open ? code : Words.locked;
       setText(about, now !== code ? now : usual?.act === false ? Words.aboutWatching : Words.about);
       if (known && people.length > known) setText(news, Say.joined(people.at(-1)?.name ?? ""));
       known = people.length;
