@@ -57,3 +57,13 @@ func TestACodeLeadsToThePageThatShowsTheRoomNow(t *testing.T) {
 	s.post("/rooms/end", host)
 	leadsTo("")
 }
+
+func TestARoomKeepsItsPageAfterAChangeOfSettings(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	pass, _, _ := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Page: "/play/mutex", V: 5})
+	s.enter(pass).must(revise(0, "cluster mutex nodes=4\n"))
+	if to, _, _ := post[wire.Leads](s, "/rooms/code", wire.Joining{Code: pass.Code}); to.Page != "/play/mutex" {
+		t.Errorf("the code leads to %q", to.Page)
+	}
+}
