@@ -76,8 +76,8 @@ func TestEveryPageOfASystemHasItsThreeTabs(t *testing.T) {
 func TestASandboxCanBeEmbeddedButIsNotListed(t *testing.T) {
 	s := withSandbox(t)
 	has(t, s, "/embed/raft/sandbox", `scenario="raft/sandbox"`)
-	has(t, s, "/embed/raft/sandbox?show=stage+code&settings=a%3D%22b", `show="stage code"`, `settings="a=&#34;b"`)
-	has(t, s, "/play/raft", `&lt;quorum-lab sandbox=&#34;raft&#34; show=&#34;counters stage incidents settings&#34;&gt;`, `data-parts`, `isCustomElement`)
+	has(t, s, "/embed/raft/sandbox?show=stage+code&settings=a%3D%22b", `settings="a=&#34;b"`, `show="stage code"`)
+	has(t, s, "/play/raft", `data-parts`, `&lt;quorum-lab sandbox=&#34;raft&#34; show=&#34;counters stage incidents settings&#34;&gt;`, `isCustomElement`)
 	if got := s.ask(t, "GET", "/scenarios/raft/sandbox.txt").body; got != sandboxText {
 		t.Errorf("its text is %q", got)
 	}
