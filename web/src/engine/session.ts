@@ -21,6 +21,8 @@ export interface Asks {
 
 /** The target duration of one slice of computation, which bounds how long other requests wait. */
 const sliceMs = 40;
+/** The most events in one slice. */
+const maxSlice = 20_000;
 const maxCachedFrames = 96;
 
 let lastSessionId = 0;
@@ -148,7 +150,10 @@ export class Session {
 
   async #computeSlice(t: number): Promise<void> {
     const verb = this.more ? `more ${this.id}` : `extend ${this.id} ${Math.ceil(t)}`;
-    this.fold(await this.#timed(verb));
+    const run = await this.#timed(verb);
+    // With bulk traffic, a response repeats the unfinished interval. Slices shorter than that would spend their time on the repeat.
+    if (this.decl.masses) this.slice = Math.min(Math.max(this.slice, this.run.count - run.keep), maxSlice);
+    this.fold(run);
   }
 
   // Sends a request and adapts the slice size to the engine's speed. It uses the engine's own timing where available: counting time spent
@@ -159,7 +164,7 @@ export class Session {
     const took = run.took ?? performance.now() - start;
     if (run.count - this.#count >= this.slice / 2 && took > 0) {
       const fit = this.slice * (sliceMs / took);
-      this.slice = Math.round(Math.min(Math.max(fit, this.slice / 2, 50), this.slice * 2, 20_000));
+      this.slice = Math.round(Math.min(Math.max(fit, this.slice / 2, 50), this.slice * 2, maxSlice));
     }
     this.#count = run.count;
     return run;

@@ -6,6 +6,7 @@ import { placeInWindow, placeOn } from "../dom/coordinates";
 import { Picture, labelOf, type Flying, type Ref } from "../draw/index";
 import type { Stream } from "../draw/scene";
 import { staged } from "../draw/renderers";
+import { describeLinks } from "./link-list";
 import { withTrails } from "./trails";
 import { span } from "../engine/time";
 import { hasFlag, nodeFrame, sameRef, type Hands, type Part, type View } from "./view";
@@ -17,8 +18,6 @@ import * as Say from "../words/player";
 
 /** The minimum time between updates of the screen reader's list during playback, in ms. */
 const listIntervalMs = 1000;
-/** Up to this many nodes, every link is listed with its state. */
-const maxNodesForAllLinks = 16;
 /** Outside the full player, a diagram that would be higher than this, in px, is scaled down. */
 const maxDiagramHeight = 480;
 
@@ -203,7 +202,7 @@ export class Cluster implements Part {
   }
 
   #allOptions(view: View): Option[] {
-    return [...describeItems(view, this.#flying), ...links(view)];
+    return [...describeItems(view, this.#flying), ...describeLinks(view.frame)];
   }
 
   #updateList(view: View): void {
@@ -223,9 +222,12 @@ export class Cluster implements Part {
 /** Text descriptions of the diagram's nodes and in-flight messages. */
 export function describeItems(view: View, flying: readonly Flying[]): Option[] {
   // A circle's bare disc says nothing that its node does not.
-  const { cards = [], groups } = view.frame.stage ?? {}, telling = cards.filter((c) => c.widgets ?? !groups?.some((g) => g.large && g.name === c.group));
-  const cardsOf = (id: string): (string | undefined)[] => telling.filter((c) => c.id === id || c.id.startsWith(`${id}/`)).map((c) => staged()?.cardText(c, view.gate !== undefined));
-  const nodes = view.frame.nodes.map((n): Option => ({ ref: { kind: "node", id: n.id }, text: [nodeText(n, view), ...cardsOf(n.id)].filter(Boolean).join("; ") }));
+  const { cards = [], groups } = view.frame.stage ?? {}, texts = new Map<string, (string | undefined)[]>();
+  for (const c of cards) {
+    const [node = ""] = c.id.split("/");
+    if (c.widgets ?? !groups?.some((g) => g.large && g.name === c.group)) texts.set(node, [...(texts.get(node) ?? []), staged()?.cardText(c, view.gate !== undefined)]);
+  }
+  const nodes = view.frame.nodes.map((n): Option => ({ ref: { kind: "node", id: n.id }, text: [nodeText(n, view), ...(texts.get(n.id) ?? [])].filter(Boolean).join("; ") }));
   const regions = (view.frame.regions ?? []).map((r): Option => ({ ref: { kind: "node", id: r.name }, text: nodeText(nodeFrame(view, r.name) as NodeFrame, view) + (r.nodes.length ? `: ${r.nodes.join(", ")}` : "") }));
   return [...nodes, ...regions, ...flying.map((f): Option => ({ ref: { kind: "message", id: f.id }, text: messageText(f, view) }))];
 }
@@ -243,22 +245,4 @@ function messageText(f: Flying, view: View): string {
   const lands = view.run.message(f.id)?.send.lands ?? 0;
   const when = f.state === "flying" && lands > view.t ? Say.landsIn(span(lands - view.t)) : "";
   return [[f.kind, f.arg].filter(Boolean).join(" "), Say.way(f.from, f.to), when, f.state === "flying" ? "" : f.state, f.note].filter(Boolean).join(", ");
-}
-
-function links(view: View): Option[] {
-  const regions = view.frame.regions?.map((r) => r.name) ?? [], options: Option[] = [];
-  // Links between two regions are listed as one. In a large or multi-region cluster, only impaired node links are listed.
-  const impaired = new Set(view.frame.links?.flatMap((l) => [`${l.from} ${l.to}`, `${l.to} ${l.from}`])), crowded = view.frame.nodes.length > maxNodesForAllLinks;
-  const skip = (a: string, b: string): boolean => (crowded || regions.length > 0) && !regions.includes(a) && !impaired.has(`${a} ${b}`);
-  const ids = [...regions, ...view.frame.nodes.map((n) => n.id)];
-  const state = (a: string, b: string): string | undefined => view.frame.links?.find((l) => l.from === a && l.to === b)?.state;
-  ids.forEach((from, i) => {
-    for (const to of ids.slice(i + 1)) {
-      if (regions.includes(from) !== regions.includes(to) || skip(from, to)) continue;
-      const forward = state(from, to), back = state(to, from);
-      const says = forward === back ? (forward ?? Words.open) : [forward && `${Say.way(from, to)} ${forward}`, back && `${Say.way(to, from)} ${back}`].filter(Boolean).join(", ");
-      options.push({ ref: { kind: "link", from, to }, text: Say.linkIs(from, to, says) });
-    }
-  });
-  return options;
 }

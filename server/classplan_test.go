@@ -1,0 +1,117 @@
+package server
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"strings"
+	"testing"
+
+	"quorumlab/lessons"
+	"quorumlab/protocols/all"
+	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/sim"
+	"quorumlab/server/lesson"
+	"quorumlab/server/pages"
+	"quorumlab/wasm/bridge"
+)
+
+// A room's log has limits on scenarios, questions and answers that a lesson does not have.
+func TestARoomAcceptsEveryPartOfEveryClassPlan(t *testing.T) {
+	course, err := lesson.Load(lessons.Files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := rich(t)
+	plans := map[string][]pages.Stage{"90 minutes": s.words.Teach.Stages}
+	for _, l := range course.Lessons() {
+		plans[l.ID] = s.planOf(l)
+	}
+	for name, plan := range plans {
+		var room *roomlog.Room
+		var k int64
+		for _, part := range plan {
+			apply := func(e roomlog.Entry) {
+				t.Helper()
+				if e.Is != "open" && e.Is != "join" {
+					k++
+					e.By, e.K = 1, k
+				}
+				if out := room.Apply(e); out.Reason != "" {
+					t.Errorf("%s, %q: the room refuses %s: %s", name, part.Heading, e.Is, out.Say)
+				}
+			}
+			switch {
+			case part.Opens != "" && room == nil:
+				room = roomlog.New(all.Protocol)
+				open := runOf(t, part)
+				open.Is, open.V = "open", roomlog.LatestVersion
+				apply(open)
+				apply(roomlog.Entry{Is: "join", U: "00000000-0000-4000-8000-000000000001", Name: "Teacher"})
+			case part.Opens != "":
+				apply(runOf(t, part))
+			case room == nil: // the class is still on the lesson's page
+				continue
+			}
+			if part.Part != "" {
+				apply(roomlog.Entry{Is: "refer", Text: part.Heading, Lesson: part.Lesson, Anchor: part.Part})
+			}
+			if ask := part.Ask; len(ask.Options) > 0 {
+				apply(roomlog.Entry{Is: "ask", Text: ask.Text, Options: ask.Options})
+				answer := roomlog.Entry{Is: "close", Q: len(room.Questions())}
+				if ask.Right > 0 {
+					answer.Right, answer.Text, answer.Options = ask.Options[ask.Right-1], part.Why, ask.Whys
+				}
+				apply(answer)
+			}
+			if part.Goal != "" {
+				apply(roomlog.Entry{Is: "challenge", From: room.Branch(), At: runOf(t, part).At, Goal: part.Goal, Allow: "crash=1"})
+			}
+		}
+	}
+}
+
+// runOf returns the entry that moves a room to a part's run. It makes the same requests to the engine as the teacher's page.
+func runOf(t *testing.T, part pages.Stage) roomlog.Entry {
+	t.Helper()
+	text, err := fs.ReadFile(lessons.Files, strings.TrimPrefix(part.Opens, "lesson/")+".txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	start, err := sim.ParsePosition(cmp.Or(part.At, "0ms"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var answer struct {
+		Error    any
+		More     bool
+		Now      engine.Time
+		Count    int
+		Scenario string
+		At       []int
+	}
+	b := bridge.New(core.Engines(all.Playable())).WithMasses()
+	ask := func(format string, args ...any) {
+		t.Helper()
+		answer.More = false
+		if err := json.Unmarshal(b.Handle(fmt.Appendf(nil, format, args...)), &answer); err != nil || answer.Error != nil {
+			t.Fatalf("%s: %v %v", part.Opens, err, answer.Error)
+		}
+	}
+	for ask("open 1 events=400\n%s", text); answer.More && answer.Now <= start.At; {
+		ask("more 1 events=400\n")
+	}
+	if !answer.More {
+		ask("extend 1 %d\n", start.At)
+	}
+	ask("count 1 %d\n", start.At)
+	ask("opening 1 %d %d\n", answer.Count, start.At)
+	at := sim.Position{At: engine.Time(answer.At[0]), Place: roomlog.All}
+	if len(answer.At) > 1 {
+		at.Place = answer.At[1]
+	}
+	return roomlog.Entry{Is: "scenario", Scenario: answer.Scenario, At: &at, Lesson: part.Lesson, View: part.View}
+}
