@@ -55,7 +55,7 @@ func englishTeach() TeachWords {
 			"Start the server on a computer that the phones can reach. Plain HTTP works, so you don’t need a certificate.",
 			"Open this page on your own phone. If it doesn’t load, the Wi-Fi probably uses client isolation, as many school networks do. Use a hotspot, your own router or a public server instead.",
 			"Open any scenario and press “Invite” in the top bar to create a room. Scan the QR code with your phone to try joining.",
-			"Press “Open projector view” in the room and move that window to the projector. It follows your view and doesn’t count as a participant. On another computer, open the join link and choose “Projector view”.",
+			"Press “Teach”, then “Open projector view”, and move that window to the projector. It follows your view and doesn’t count as a participant. On another computer, open the join link and choose “Projector view”.",
 		},
 		OnYourOwn:     "On your own computer, on the same Wi-Fi as the phones",
 		OnAServer:     "On a server with a domain name",
@@ -64,7 +64,7 @@ func englishTeach() TeachWords {
 		Told:          "Each phone downloads 2 MB, once, when it first joins. With 60 phones this can take a minute, so have students join while you talk.",
 
 		Plan:      "A 90-minute class",
-		PlanAbout: "The whole class uses one room and one join code. Open the first run and press “Invite” to load this plan. The blue button at the top of the room is always the plan’s next step.",
+		PlanAbout: "The whole class uses one room and one join code. Open the first run and press “Invite” to load this plan. The blue button at the top of the Teach drawer is always the plan’s next step.",
 		Minutes:   "{from}–{to} min",
 		TheClass:  "The class",
 		YouPress:  "Buttons to press",
@@ -162,9 +162,9 @@ func englishTeach() TeachWords {
 		},
 
 		InTheRoom:      "Teacher controls",
-		InTheRoomAbout: "You’ll find these next to the run in your room.",
+		InTheRoomAbout: "Press “Teach” in your room to open these next to the run. Press it again to get the fault tools back.",
 		Doings: []Case{
-			{"Permissions", "Choose who can act on the cluster: only you, selected students or everyone. You can also restrict types of action, such as crashes, to teachers."},
+			{"Permissions", "Choose who can act on the cluster: only you, selected students or everyone. You can also restrict types of action, such as crashes, to teachers. A room that you open from a class plan starts with only you. In a room opened with “Invite” on any other page, everyone can act and control playback."},
 			{"Assign a node", "The node’s messages wait for its owner to deliver, delay or drop them. It runs automatically if its owner leaves or you press “Only me”. “Assign nodes” gives every node an owner at once, and each owner’s phone shows their node."},
 			{"Polls", "Use the nodes as options, or write your own. Then play the run, or mark the correct answer under the results."},
 			{"Network vs. clients", "One team gets a limited number of network actions and tries to break an invariant. Everyone else plays the clients."},

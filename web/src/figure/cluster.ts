@@ -168,8 +168,9 @@ export class Cluster implements Part {
     const again = sameRef(ref, view.chosen);
     this.hands.choose(ref);
     if (!ref) return;
-    // With the expert tools, and in a system, the first click on a node only fills the inspector, which offers the actions.
-    if (view.narrow || this.menus || (this.element.closest(".plain") && view.session.module !== "system") || ref.kind !== "node" || again) this.hands.menu(ref, { x: e.clientX, y: e.clientY });
+    // With the expert tools, and in a system, the first click on a node only fills the inspector, which offers the actions. A room's
+    // drawer may cover the inspector.
+    if (view.narrow || this.menus || this.element.closest(".covered") || (this.element.closest(".plain") && view.session.module !== "system") || ref.kind !== "node" || again) this.hands.menu(ref, { x: e.clientX, y: e.clientY });
   }
 
   #onContextMenu(e: MouseEvent): void {

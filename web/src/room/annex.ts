@@ -7,12 +7,19 @@ import { h } from "../dom/dom";
 export class Annex {
   readonly #slot = h("slot", { name: "annex" });
   #narrow: boolean | undefined;
+  #covered = false;
 
   constructor(private readonly lab: HTMLElement) {}
 
   put(element: HTMLElement): void {
     element.slot = "annex";
     this.lab.append(element);
+  }
+
+  /** Hides the side column's own sections, or shows them again. */
+  cover(covered: boolean): void {
+    this.#covered = covered;
+    this.#slot.closest(".lab")?.classList.toggle("covered", covered);
   }
 
   /** Finds its place, once there is a player, and again when that folds. */
@@ -24,6 +31,7 @@ export class Annex {
     this.#narrow = narrow;
     if (narrow) tabs.before(this.#slot);
     else side.prepend(this.#slot);
+    this.cover(this.#covered);
   }
 
   #dress(root: ShadowRoot | null): void {

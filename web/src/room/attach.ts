@@ -2,6 +2,7 @@
 // of the connection. Import it lazily.
 
 import { h, setAttr } from "../dom/dom";
+import { Words } from "../words/player";
 import { avatarStyles } from "./avatar";
 import { Avatars } from "./avatars";
 import type { Core } from "./core";
@@ -40,6 +41,7 @@ export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core
   update();
   room.watch(update);
   followPage(room);
+  import("./page-faces").then((m) => m.showOnPage(room, pass, lab, actions)).catch(() => (lab as Lab).figure?.notice.show(Words.partMissing, true));
   return room;
 }
 

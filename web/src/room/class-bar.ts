@@ -1,5 +1,5 @@
-// The bar that stays at the top of the teacher's page. Its primary button is the plan's next step; beside it are the other ways to
-// end an open poll.
+// The bar that stays at the top of the Teach drawer. Its primary button is the plan's next step; below it are the other ways to end
+// an open poll.
 
 import { fill, h, setAttr, setText } from "../dom/dom";
 import * as Say from "../words/class";
@@ -17,10 +17,6 @@ export interface Panel {
   readonly controls: ReadonlyMap<string, () => Done | void>;
   /** Starts the plan's poll. */
   ask(): Done;
-  /** Opens the form for a poll of the teacher's own. */
-  compose(): void;
-  /** Scrolls to the panel. */
-  show(): void;
 }
 
 interface Action {
@@ -39,24 +35,23 @@ export class ClassBar {
   #busy = false;
 
   constructor(private readonly room: Room, private readonly lab: HTMLElement, private readonly panel: Panel) {
-    const toPanel = h("button", { type: "button", class: "ql-b quiet", click: () => panel.show() }, Words.controls);
-    fill(this.element, h("p", {}, this.#place, this.#count), h("div", {}, ...this.#buttons, toPanel), this.#error);
+    fill(this.element, h("p", {}, this.#place, this.#count), h("div", {}, ...this.#buttons), this.#error);
   }
 
   update(): void {
     const { questions, people, line, code, may } = this.room, { plan = [], part = 0 } = readyFor(code), current = plan[part];
     const open = questions.findLast((q) => q.is === "open"), primary = may.teach ? this.#primary(open) : undefined;
-    this.element.hidden = line.is === "ended";
     setAttr(this.element, "aria-busy", String(this.panel.plan.switching));
     if (this.panel.plan.switching) return;
     this.#actions = [primary, ...this.#others(open).filter((a) => a.label !== primary?.label)];
+    this.element.hidden = line.is === "ended" || (!current && !this.#actions.some(Boolean));
     this.#buttons.forEach((button, i) => {
       button.hidden = !this.#actions[i];
       setText(button, this.#actions[i]?.label ?? "");
     });
     setText(this.#place, current ? Say.partNamed(part + 1, plan.length, current.name) : (open?.text ?? ""));
     setText(this.#count, open ? Say.voted(open.who.length, people.filter((p) => p.here && !p.may.teach).length) : "");
-    this.lab.toggleAttribute("data-guided", primary !== undefined);
+    this.lab.toggleAttribute("data-guided", primary !== undefined && !this.element.closest("[hidden]"));
   }
 
   async #press(i: number, e: Event): Promise<void> {
@@ -96,7 +91,7 @@ export class ClassBar {
   #others(open: Question | undefined): Action[] {
     const { room } = this, last = open ?? room.questions.at(-1), graded = last && last.right === undefined && plannedAnswer(room, last);
     if (open) return [this.#close(open, Words.closeAndShow), this.#close(open, graded ? Words.lift : Words.closeAndRun)];
-    return [graded ? this.#close(last, Words.lift) : { label: Words.askTheRoom, run: () => this.panel.compose() }];
+    return graded ? [this.#close(last, Words.lift)] : [];
   }
 
   /** Returns the action that ends a poll in the named way. Showing only the results lets the class discuss and vote again. */

@@ -6,7 +6,7 @@ import { icon } from "../draw/index";
 import { moment } from "../engine/time";
 import * as Say from "../words/ended-room";
 import { Words } from "../words/ended-room";
-import type { Face, Places } from "./class";
+import type { Face, PagePlaces, Places } from "./places";
 import { saveSession } from "./leaving";
 import type { Deed, Room } from "./model";
 import { roomSign } from "./signs";
@@ -28,7 +28,7 @@ export class EndedRoom implements Face {
   #linkedLesson = "";
   #logStored = false;
 
-  constructor(private readonly room: Room, places: Places, private readonly lab: HTMLElement) {
+  constructor(private readonly room: Room, places: Places | PagePlaces, private readonly lab: HTMLElement) {
     const button = (label: string, sign: Element, go: () => void): HTMLElement => h("button", { type: "button", class: "ql-b", click: go }, sign, label);
     this.#status = new Status(room);
     this.#element.append(
@@ -39,8 +39,11 @@ export class EndedRoom implements Face {
         h("p", { class: "small dim" }, Words.keepHelp)),
       h("section", { class: "ql-p ql-next" }, next()),
     );
-    places.is.append(this.#status.element);
-    places.main.prepend(this.#head);
+    // Any other page than the room's own says itself that the room has ended.
+    if ("is" in places) {
+      places.is.append(this.#status.element);
+      places.main.prepend(this.#head);
+    }
     places.annex.put(this.#element);
   }
 

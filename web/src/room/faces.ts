@@ -4,12 +4,12 @@ import { h } from "../dom/dom";
 import * as Say from "../words/faces";
 import { Annex } from "./annex";
 import { codeInGroups } from "./code";
-import { Class, type Face, type Places } from "./class";
-import { ReferralNotice } from "./referral";
-import { RevealedAnswer } from "./revealed-answer";
+import { Class } from "./class";
 import type { Line, Pass, Room } from "./model";
 import { EndedRoom } from "./ended-room";
 import { LessonPanels } from "./lesson-panels";
+import { Notices } from "./notices";
+import type { Face, Places } from "./places";
 import { Screen } from "./screen";
 import { Seat } from "./seat";
 
@@ -49,9 +49,9 @@ function shut(lab: HTMLElement): void {
 
 /** Shows a room until it is told to stop. */
 export function show(room: Room, page: Page, pass?: Pass): () => void {
-  const annex = new Annex(page.lab), readings = new LessonPanels(room, page.lab), lifted = new RevealedAnswer(room), referral = new ReferralNotice(room);
+  const annex = new Annex(page.lab), readings = new LessonPanels(room, page.lab), notices = new Notices(room, page.lab);
   const heading = h("h1", { class: "ql-vh" });
-  page.main.prepend(heading, referral.element, lifted.element);
+  page.main.prepend(heading, notices.element);
   let face: Face | undefined, kind = "", out = false;
   const draw = (): void => {
     name(room, page, heading);
@@ -64,14 +64,13 @@ export function show(room: Room, page: Page, pass?: Pass): () => void {
       face?.close();
       kind = now;
       page.main.dataset["face"] = kind;
-      const invitation = document.importNode(page.invitation?.content ?? document.createDocumentFragment(), true), places: Places = { ...page, annex, invitation };
+      const invitation = document.importNode(page.invitation?.content ?? document.createDocumentFragment(), true), places: Places = { ...page, notices: notices.element, annex, invitation };
       face = kind === "screen" ? new Screen(room, places, page.lab, page.screen) : kind === "over" ? new EndedRoom(room, places, page.lab) : kind === "class" ? new Class(room, places, pass) : new Seat(room, places, page.lab);
     }
     annex.update(view?.narrow ?? false);
     face?.update();
     readings.update();
-    lifted.update();
-    referral.update();
+    notices.update();
   };
   draw();
   return room.watch(draw);

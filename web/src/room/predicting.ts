@@ -55,12 +55,6 @@ export class Predicting {
     return room.ask({ text, options });
   }
 
-  /** Opens the form for a new poll. */
-  compose(): void {
-    this.#form.element.open = true;
-    this.#form.element.scrollIntoView({ block: "center" });
-  }
-
   #open(q: Question, all: number): HTMLElement[] {
     return [
       h("h2", { class: "ql-h" }, roomSign("hidden"), h("bdi", {}, q.text), h("small", {}, Say.voted(q.who.length, all))),

@@ -16,10 +16,12 @@ type Who = "me" | "some" | "all";
 export const students = (people: readonly Person[]): Person[] => people.filter((p) => !p.may.teach && !p.out);
 
 export class Rights {
-  readonly element = h("div", { class: "ql-rights" });
+  readonly element = h("section", { class: "ql-p ql-rights" });
   readonly #who: readonly (readonly [Who, HTMLButtonElement])[];
   readonly #locks = new Map<Lock, HTMLInputElement>();
   readonly #opens = h("span");
+  readonly #drive = h("input", { type: "checkbox", class: "ql-check", change: () => this.#letAllAct(this.#drive.checked) });
+  readonly #driveLabel = h("label", { class: "ql-tick" }, this.#drive, Words.allDrive);
   #was = "";
 
   constructor(private readonly room: Room, private readonly choose: () => void) {
@@ -33,7 +35,9 @@ export class Rights {
     });
     const id = "ql-locks";
     this.element.append(
+      h("h2", { class: "ql-h" }, Words.whoMayAct),
       h("div", { class: "ql-seg", role: "group", "aria-label": Words.whoMayAct }, ...this.#who.map(([, b]) => b)),
+      this.#driveLabel,
       h("button", { type: "button", class: "ql-b quiet", popovertarget: id }, icon("lock"), this.#opens),
       h("div", { id, popover: true, class: "ql-menu ql-over" }, h("h2", { class: "ql-h" }, Words.locks, h("small", {}, Words.locksHelp)), ...locks),
     );
@@ -43,7 +47,7 @@ export class Rights {
     const { people, usual } = this.room, all = students(people), busy = all.filter(plays), lock = this.#locked(all), alone = people.filter((p) => p.may.teach).length < 2;
     const everyone = usual ? usual.act && all.every((p) => p.may.act) : all.length > 0 && all.every((p) => p.may.act);
     const who: Who = everyone ? "all" : busy.length || usual?.act ? "some" : "me";
-    const key = JSON.stringify([who, busy.length, lock, alone]);
+    const drive = everyone && (usual?.drive ?? all.every((p) => p.may.drive)), key = JSON.stringify([who, busy.length, lock, alone, drive]);
     if (key === this.#was) return;
     this.#was = key;
     for (const [of, b] of this.#who) {
@@ -51,6 +55,8 @@ export class Rights {
       if (of === "some") setText(b, who === "some" && busy.length ? Say.drivers(busy.length) : Words.chosen);
       if (of === "me") setText(b, alone ? Words.onlyMe : Words.onlyTeachers);
     }
+    this.#driveLabel.hidden = !everyone;
+    this.#drive.checked = drive;
     for (const [of, box] of this.#locks) box.checked = lock.includes(of);
     const labels = classes.filter(([of]) => lock.includes(of)).map(([, label]) => label);
     fill(this.#opens, labels.length ? Say.locked(labels.join(", ")) : Words.nothingLocked);
@@ -65,11 +71,16 @@ export class Rights {
   /** Sets who may act. */
   give(who: Who): void {
     const lock = this.#chosen();
-    if (who !== "some") return void this.room.grant("*", { act: who === "all", lock });
+    if (who === "all") return this.#letAllAct(this.#drive.checked);
+    if (who === "me") return void this.room.grant("*", { act: false, lock });
     const all = students(this.room.people), owners = all.filter((p) => p.nodes.length).map((p) => p.p);
     // Those who have nodes are chosen already.
     if (!all.some(plays) && owners.length) void this.room.grant(owners, { own: true, lock });
     this.choose();
+  }
+
+  #letAllAct(drive: boolean): void {
+    void this.room.grant("*", { act: true, ...(drive ? { drive } : {}), lock: this.#chosen() });
   }
 
   #chosen(): Lock[] {

@@ -5,7 +5,7 @@ import { prose } from "../engine/sentences";
 import type { View } from "../figure/view";
 import * as Say from "../words/faces";
 import { Words } from "../words/faces";
-import type { Face, Places } from "./class";
+import type { Face, Places } from "./places";
 import { Invitation } from "./join-code";
 import { saveSession } from "./leaving";
 import type { Challenge, Room } from "./model";

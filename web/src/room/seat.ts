@@ -1,14 +1,13 @@
 // A seat in the room. On a phone or a tablet it has four tabs at the thumb: one's node, the run, what is asked, the network. Where
 // there is room the run stands by itself, and the other three beside it.
 
-import { fill, h, newId, setAttr, setText } from "../dom/dom";
+import { h, newId, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
-import * as Faces from "../words/faces";
-import { Words as Elsewhere } from "../words/room";
 import { Words } from "../words/seat";
 import { Answering } from "./answering";
+import { Apart } from "./apart";
 import { AutoFollow } from "./auto-follow";
-import type { Face, Places } from "./class";
+import type { Face, Places } from "./places";
 import { saveSession } from "./leaving";
 import type { Room } from "./model";
 import { Network } from "./network";
@@ -175,29 +174,5 @@ export class Seat implements Face {
     this.#status.close();
     this.#bringing.close();
     for (const e of [this.#seat, this.#list, this.#hand, this.#me, this.#outside.element, this.#apart.element, this.#said.element, this.#network.head]) e.remove();
-  }
-}
-
-/** What the figure shows in the place of what the others see: an attempt of one's own, or another moment; and the way back. */
-class Apart {
-  readonly element = h("div", { class: "ql-apart", role: "status", hidden: true });
-  readonly #sign = h("span");
-  readonly #says = h("b");
-  readonly #left = h("small");
-  #was: boolean | undefined;
-
-  constructor(private readonly room: Room) {
-    this.element.append(this.#sign, h("span", {}, this.#says, this.#left), h("button", { type: "button", class: "ql-b", click: () => room.follow() }, Faces.Words.backToRoom));
-  }
-
-  update(): void {
-    const { trying, following, aside, challenges, view } = this.room, tries = trying !== undefined;
-    this.element.hidden = following && !tries;
-    if (this.element.hidden) return;
-    if (tries !== this.#was) fill(this.#sign, tries ? icon("branch") : roomSign("eye"));
-    this.#was = tries;
-    const budgets = (view?.frame.challenge?.left ?? []).map((b) => `${b.verb} ${b.left}`);
-    setText(this.#says, trying ? `${Faces.Words.yourAttempt} ${Faces.attempt(trying.acts, trying.goal)}` : aside ? Elsewhere.ownRun : Elsewhere.lookingBack);
-    setText(this.#left, trying ? [challenges.find((c) => c.c === trying.c)?.goal, ...budgets, trying.kept ? Words.kept : Words.notKept].filter(Boolean).join(" · ") : "");
   }
 }

@@ -3,7 +3,7 @@
 import { plural, type Put } from "./put";
 
 export enum Words {
-  theClass = "Class controls",
+  teach = "Teach",
   join = "Join code",
   // who may act
   whoMayAct = "Who can act",
@@ -17,12 +17,12 @@ export enum Words {
   network = "Network",
   nodes = "Crashes, pauses, timers",
   cluster = "Membership and parameters",
+  allDrive = "Everyone can control playback",
   nothingLocked = "No restrictions",
   // the plan
   plan = "Class plan",
   itsLesson = "Open lesson",
   nextStep = "Next step",
-  controls = "Controls",
   play = "Play",
   skip = "Skip to the next part",
   allParts = "All parts",

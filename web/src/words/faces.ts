@@ -4,6 +4,7 @@ import type { Line } from "../room/model";
 import { plural, type Put } from "./put";
 
 export enum Words {
+  close = "Close",
   youAre = "you",
   teaches = "teacher",
   yourVote = "your answer",

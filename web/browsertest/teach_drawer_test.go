@@ -1,0 +1,63 @@
+package browsertest
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// pressOnPage clicks the visible control outside the figure that has this name.
+func (p *tab) pressOnPage(name string) {
+	p.Helper()
+	control := `[...document.querySelectorAll('button, summary')].find(b => b.checkVisibility() && named(b) === ` + text(name) + `)`
+	p.until("the page has "+name, control)
+	p.click(control)
+}
+
+func TestTheTeachDrawerReachesGuestsOnAnOrdinaryPage(t *testing.T) {
+	t.Parallel()
+	const (
+		drawer = `document.querySelector('.ql-drawer')`
+		stage  = `JSON.stringify($('.stage').getBoundingClientRect())`
+		extras = `[...document.querySelectorAll('.ql-page-hands > *, .ql-drawer, .ql-notices > *')].filter(e => e.checkVisibility()).map(e => e.ariaLabel).join()`
+	)
+	host := figure(t, "/play/raft?at=1s", desktop)
+	host.invites()
+	guest := open(t, get[string](host, `location.pathname + location.search`), phone)
+	guest.inRoom()
+	host.until("the host has only the Teach button", extras+` === 'Teach'`)
+	guest.until("the guest has nothing extra", drawer+` && `+extras+` === ''`)
+
+	before := get[string](host, stage)
+	host.pressOnPage("Teach")
+	host.must("the drawer replaces the side column, and the stage stays as it was", stage+` === `+text(before)+
+		` && !$('.sandbox').checkVisibility() && `+drawer+`.getBoundingClientRect().left >= $('.stage').getBoundingClientRect().right`)
+	host.pressOnPage("Only me")
+	guest.pressOnPage("Raise hand")
+	host.until("the host sees the hand", `document.querySelector('.ql-people').innerText.includes('hand raised')`)
+	host.pressOnPage("Everyone")
+	host.until("playback can be shared again", `document.querySelector('.ql-rights > .ql-tick').checkVisibility()`)
+	host.click(`document.querySelector('.ql-rights > .ql-tick')`)
+	guest.until("the guest is an equal again", `lab.room.may.act && lab.room.may.drive`)
+	guest.pressOnPage("Raise hand")
+
+	host.asks(`ask({text: 'Who leads?', options: ['n1', 'n2']})`)
+	guest.until("the poll is in view", inViewport+`(document.querySelector('.ql-drawer .ql-opt'))`)
+	guest.click(`document.querySelector('.ql-drawer .ql-opt')`)
+	host.until("the answer arrives", `document.querySelector('.ql-class-bar').innerText.includes('1 of 1 answered')`)
+	host.asks(`lift(1, {right: 'n2'})`)
+	guest.until("the correct answer replaces the poll", inViewport+`(document.querySelector('.ql-lifted .ql-correct')) && !`+drawer+`.checkVisibility()`)
+
+	host.asks(`own('n2', 2)`)
+	guest.until("the guest has their node", `document.querySelector('.ql-me h2').checkVisibility() && document.querySelector('.ql-me h2').innerText === 'You are n2'`)
+	host.asks(`challenge('leader n3', 'crash=2', 4)`)
+	guest.until("the challenge is offered", `document.querySelector('.ql-tried').checkVisibility()`)
+	guest.click(`document.querySelector('.ql-tried button')`)
+	guest.until("the attempt has the page", `document.querySelector('.ql-apart').checkVisibility() && !`+drawer+`.checkVisibility()`)
+
+	host.run(drawer + `.focus()`)
+	host.press(kb.Escape)
+	host.until("Escape brings the side column back", `$('.sandbox').checkVisibility() && document.activeElement.ariaLabel === 'Teach'`)
+	host.asks(`end()`)
+	guest.until("the guest can keep the ended room's run", `document.querySelector('.ql-over-room') && !`+drawer)
+}

@@ -1,0 +1,32 @@
+// Tells a participant that their figure shows their own attempt or another moment, and offers the way back to the room.
+
+import { fill, h, setText } from "../dom/dom";
+import { icon } from "../draw/index";
+import * as Faces from "../words/faces";
+import { Words as Elsewhere } from "../words/room";
+import { Words } from "../words/seat";
+import type { Room } from "./model";
+import { roomSign } from "./signs";
+
+export class Apart {
+  readonly element = h("div", { class: "ql-apart", role: "status", hidden: true });
+  readonly #sign = h("span");
+  readonly #says = h("b");
+  readonly #left = h("small");
+  #was: boolean | undefined;
+
+  constructor(private readonly room: Room) {
+    this.element.append(this.#sign, h("span", {}, this.#says, this.#left), h("button", { type: "button", class: "ql-b", click: () => room.follow() }, Faces.Words.backToRoom));
+  }
+
+  update(): void {
+    const { trying, following, aside, challenges, view } = this.room, tries = trying !== undefined;
+    this.element.hidden = following && !tries;
+    if (this.element.hidden) return;
+    if (tries !== this.#was) fill(this.#sign, tries ? icon("branch") : roomSign("eye"));
+    this.#was = tries;
+    const budgets = (view?.frame.challenge?.left ?? []).map((b) => `${b.verb} ${b.left}`);
+    setText(this.#says, trying ? `${Faces.Words.yourAttempt} ${Faces.attempt(trying.acts, trying.goal)}` : aside ? Elsewhere.ownRun : Elsewhere.lookingBack);
+    setText(this.#left, trying ? [challenges.find((c) => c.c === trying.c)?.goal, ...budgets, trying.kept ? Words.kept : Words.notKept].filter(Boolean).join(" · ") : "");
+  }
+}

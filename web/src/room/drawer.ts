@@ -1,0 +1,85 @@
+// A panel that a button opens. Beside a two-column player it takes the side column's place, so the stage keeps its size. In a
+// narrower window it is a sheet at the bottom.
+
+import { h, newId, setAttr, setText } from "../dom/dom";
+import { icon } from "../draw/index";
+import { Words } from "../words/faces";
+import type { Annex } from "./annex";
+
+export class Drawer {
+  readonly element = h("aside", { class: "ql-drawer", id: newId(), hidden: true, tabindex: -1, keydown: (e) => this.#onKey(e as KeyboardEvent) });
+  readonly button = h("button", { type: "button", class: "ql-b quiet ql-drawer-button", "aria-expanded": "false", "aria-controls": this.element.id, click: () => this.#toggle() });
+  readonly #title = h("h2");
+  readonly #label = h("span", { class: "no-phone" });
+  readonly #count = h("em", { hidden: true });
+  readonly #wide = matchMedia("(min-width: 1121px)");
+
+  constructor(private readonly places: { readonly main: HTMLElement; readonly annex: Annex }, sign: Element, /** Called after it opens or closes. */ private readonly toggled: () => void) {
+    const close = h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.close, click: () => this.#toggle() }, icon("close"));
+    this.element.append(h("header", {}, this.#title, close));
+    this.button.append(sign, this.#label, this.#count);
+    this.#wide.addEventListener("change", this.#place);
+    this.#place();
+  }
+
+  /** Whether it is in the side column rather than a sheet. */
+  get docked(): boolean {
+    return this.#wide.matches;
+  }
+
+  get open(): boolean {
+    return !this.element.hidden;
+  }
+
+  set open(open: boolean) {
+    if (open === this.open) return;
+    // Hiding the focused element would send the keyboard back to the top of the page.
+    if (!open && this.element.contains(document.activeElement)) this.button.focus({ preventScroll: true });
+    this.element.hidden = !open;
+    setAttr(this.button, "aria-expanded", String(open));
+    this.#cover();
+    this.toggled();
+  }
+
+  /** Sets its name, and the number of things in it that need attention. The button shows that number while it is closed. */
+  label(name: string, waiting: number): void {
+    for (const e of [this.#title, this.#label]) setText(e, name);
+    for (const e of [this.element, this.button]) setAttr(e, "aria-label", name);
+    this.#count.hidden = waiting === 0 || this.open;
+    setText(this.#count, String(waiting));
+  }
+
+  #toggle(): void {
+    this.open = !this.open;
+    if (this.open) this.element.focus({ preventScroll: true });
+  }
+
+  #onKey(e: KeyboardEvent): void {
+    // In a popover, Escape closes only the popover.
+    if (e.key !== "Escape" || (e.target as Element).closest("[popover], [popovertarget]")) return;
+    e.stopPropagation();
+    this.open = false;
+  }
+
+  readonly #place = (): void => {
+    const { element, docked, places: { annex, main } } = this;
+    element.classList.toggle("bottom", !docked);
+    if (docked) annex.put(element);
+    else {
+      element.removeAttribute("slot");
+      main.append(element);
+    }
+    this.#cover();
+  };
+
+  #cover(): void {
+    this.places.annex.cover(this.open && this.docked);
+  }
+
+  close(): void {
+    this.#wide.removeEventListener("change", this.#place);
+    this.places.annex.cover(false);
+    this.element.remove();
+    this.button.remove();
+  }
+}
