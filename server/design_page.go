@@ -9,10 +9,10 @@ import (
 	"quorumlab/server/pages"
 )
 
-// design serves the canvas. The reader's design is in the URL's fragment, so the server never sees it.
+// design serves the canvas. The reader's design is in the URL's fragment, so the server sees it only in a room.
 func (s *Server) design(w http.ResponseWriter, r *http.Request) {
 	words := s.words.DesignOrEnglish()
-	page := pages.Design{Frame: s.figured(s.frame(r, words.Heading, words.Description)), Text: edit.Empty(), Palette: edit.Palette()}
+	page := pages.Design{Frame: s.figured(s.frame(r, words.Heading, words.Description)), Text: edit.Empty(), Palette: edit.Palette(), InRoom: namesRoom(r)}
 	page.Preloads = s.files.WholeNeeds
 	for name, list := range map[string]*[]string{"design.css": &page.Styles, "design.js": &page.Scripts} {
 		if url, err := s.Assets.URL(name); err == nil {

@@ -27,7 +27,7 @@ func (s *Server) lab(w http.ResponseWriter, r *http.Request) {
 		s.missingLab(w, r, id)
 		return
 	}
-	page := pages.Lab{Frame: s.labFrame(r, all[at].Title, all[at].Summary), Lab: all[at]}
+	page := pages.Lab{Frame: s.labFrame(r, all[at].Title, all[at].Summary), Lab: all[at], InRoom: namesRoom(r)}
 	if at+1 < len(all) {
 		page.Next = all[at+1]
 	}
@@ -56,7 +56,7 @@ func (s *Server) missingLab(w http.ResponseWriter, r *http.Request, id string) {
 // freeLab serves the editor without a task.
 func (s *Server) freeLab(w http.ResponseWriter, r *http.Request) {
 	words := s.words.LabsOrEnglish()
-	page := pages.FreeLab{Frame: s.labFrame(r, words.Free, words.FreeAbout), Examples: labExamples()}
+	page := pages.FreeLab{Frame: s.labFrame(r, words.Free, words.FreeAbout), Examples: labExamples(), InRoom: namesRoom(r)}
 	if file := r.URL.Query().Get("example"); file != "" {
 		if page.First = slices.IndexFunc(page.Examples, func(e pages.LabExample) bool { return e.File == file }); page.First < 0 {
 			s.missing(w, r, words.NotFound, pages.Put(words.NotFoundCalled, "name", file))

@@ -13,6 +13,7 @@ type Design struct {
 	Text    string // of the empty design
 	Palette []edit.Kind
 	Starts  []catalog.Scenario // the built-in systems
+	InRoom  bool               // the URL names a room, which supplies the text
 }
 
 // DesignWords are the texts of the canvas. Those that its script shows are in web/src/words/design.ts.

@@ -53,13 +53,15 @@ type Lab struct {
 	Lab    *labs.Lab
 	Lesson *lesson.Lesson // to read first, or nil
 	Next   *labs.Lab      // nil for the last one
+	InRoom bool           // the URL names a room, which supplies the text
 }
 
 // FreeLab is the editor without a task.
 type FreeLab struct {
 	Frame
 	Examples []LabExample
-	First    int // the example that it starts with
+	First    int  // the example that it starts with
+	InRoom   bool // the URL names a room, which supplies the text
 }
 
 // draft names the reader's draft. Each starting example has one, so that following a lesson's link never hides other work.

@@ -97,3 +97,38 @@ func TestTheCanvasAndItsTextFollowEachOther(t *testing.T) {
 	p.click(`document.querySelector('#design-detour [data-do=back]')`)
 	p.until("the design's run is back", designReady+` && !document.getElementById('design-detour').firstChild && !lab.figure.player.session.text.includes('crash db.n1')`)
 }
+
+func TestTwoPeopleEditOneDesign(t *testing.T) {
+	t.Parallel()
+	const conflict = `document.querySelector('.ql-conflict')`
+	typeAtEnd := func(p *tab, more string) {
+		p.run(`const area = document.getElementById('design-text');
+			area.value += ` + text(more) + `; area.dispatchEvent(new Event('input')); area.dispatchEvent(new Event('blur'))`)
+	}
+	host := figure(t, "/design", desktop)
+	host.until("the empty design has run", designReady)
+	host.invites()
+	guest := open(t, get[string](host, `location.pathname + location.search`), desktop)
+	guest.inRoom()
+	guest.until("the guest has the design's results", designReady)
+	guest.click(`document.querySelector('#design-boxes [data-select=people]')`)
+	guest.run(`lab.figure.zoom(0.5); window.zoomed = lab.figure.sight`)
+
+	typeAtEnd(host, "#   first\n")
+	guest.until("the edit arrives as it was typed", designReady+` && `+designText+`.endsWith('#   first\n')`)
+	guest.must("the selection and the zoom stay", `lab.getAttribute('selected-box') === 'people' && lab.figure.sight === zoomed`)
+
+	typeAtEnd(guest, "unfinished")
+	guest.until("the guest has an error", `document.getElementById('design-problem').textContent`)
+	typeAtEnd(host, "# second\n")
+	guest.until("the guest is told, and keeps the text", conflict+`.textContent.startsWith('Host made a change') && `+designText+`.endsWith('unfinished')`)
+	guest.run(`const area = document.getElementById('design-text'); area.value = area.value.replace('unfinished', '')`)
+	typeAtEnd(guest, "# mine\n")
+	guest.until("the corrected text has run", designReady)
+	guest.must("only the host's edits were sent", `lab.room.log.filter(e => e.is === 'revise').map(e => e.by).join() === '1,1'`)
+
+	guest.click(conflict + `.querySelector('button:last-child')`)
+	host.until("the guest's version wins", designText+`.endsWith('first\n# mine\n')`)
+	guest.click(`document.getElementById('design-undo')`)
+	host.until("Undo restores the other one", designText+`.endsWith('# second\n')`)
+}

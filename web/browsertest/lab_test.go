@@ -95,3 +95,36 @@ func TestALabFromAnErrorToAFullScore(t *testing.T) {
 	p.run(labHelpers)
 	p.until("the link runs the shared code", `labText('verdict') === 'This run passes.' && lab.figure.player.session.opened.startsWith(`+text(right)+`)`)
 }
+
+func TestTwoPeopleShareALabButNotTheirDraftsOrChecks(t *testing.T) {
+	t.Parallel()
+	const (
+		draft     = `localStorage['ql-lab-draft:at-most-once-rpc']`
+		firstLine = `inEditor('.cm-content')?.textContent`
+		revisers  = `lab.room.log.filter(e => e.is === 'revise').map(e => e.by).join()`
+	)
+	right, _ := rpcSolutions(t)
+	host := figure(t, rpcLab, desktop)
+	host.pasteCode("# host\n" + right)
+	host.invites()
+	guest := open(t, "/labs", desktop)
+	guest.run(draft + ` = ` + text("# draft\n"+right))
+	guest.do(chromedp.Navigate(site + get[string](host, `location.pathname + location.search`)))
+	guest.inRoom()
+	guest.run(labHelpers)
+	guest.until("the guest has the host's code", firstLine+`?.startsWith('# host') && labText('verdict') === 'This run passes.'`)
+
+	host.pasteCode("# broken\ndef (")
+	host.until("the host has an error", `inEditor('.problem')`)
+	guest.pasteCode("# guest\n" + right)
+	host.until("the host is told, and keeps the code", `document.querySelector('.ql-conflict').textContent.startsWith('Guest 2') && `+firstLine+`.startsWith('# broken')`)
+	host.click(`document.querySelector('.ql-conflict button')`)
+	host.until("the host takes the guest's code", firstLine+`.startsWith('# guest') && labText('verdict') === 'This run passes.'`)
+	host.must("only the guest's edit was sent", revisers+` === '2'`)
+	host.must("the host's draft is the host's", draft+`.startsWith('# broken')`)
+	guest.must("the guest's draft is unchanged", draft+`.startsWith('# draft')`)
+
+	host.failCheck()
+	host.must("the counterexample is private", `!lab.figure.player.session.shared`)
+	guest.must("the guest has no results", `!document.querySelector('#lab-checks [data-status]') && labText('run-heading') === 'Run'`)
+}

@@ -5,6 +5,7 @@ import { h, setAttr } from "../dom/dom";
 import type { QuorumLab } from "../element/quorum-lab";
 import { scenario } from "../engine/site-scenario";
 import type { Figure } from "../figure/figure";
+import { SharedText } from "../room/shared-text";
 import * as Say from "../words/design";
 import { Words } from "../words/design";
 import { linksToMoment, savedText, saveText } from "./address";
@@ -22,10 +23,12 @@ import { Source } from "./source";
 export class Canvas {
   readonly #design: Design;
   readonly #runs: Runs;
+  readonly #shared: SharedText;
   readonly #sheet = new Sheet(() => this.#render());
   readonly #source = new Source((text) => void this.#design.replace(text, true));
   readonly #refusal = h("p", { class: "refusal", role: "alert" });
   #followed = false;
+  #borrowed = false;
   #diverged = false;
   #grade: Situation["grade"];
   #connected: string | undefined;
@@ -37,26 +40,46 @@ export class Canvas {
     private readonly graded: boolean,
   ) {
     this.#design = new Design(figure.engine);
-    this.#runs = new Runs(figure, () => this.#render());
+    this.#shared = new SharedText(element, {
+      text: () => this.#source.typed ?? this.#design.text,
+      settled: () => this.#design.settled(),
+      take: (text) => this.#take(text),
+      overrule: (theirs) => {
+        this.#design.remember(theirs);
+        this.#run();
+      },
+      returned: () => {
+        this.#runs.previewed = undefined;
+        this.#render();
+      },
+    });
+    this.#runs = new Runs(figure, this.#shared, () => this.#render());
+    part("detour").before(this.#shared.element);
+    figure.beforeInvite = () => (this.#runs.previewed === undefined || this.#shared.inRoom ? this.#runs.opened : this.#runs.run(this.#design.text));
   }
 
-  /** Opens the design in the URL, the built-in system named by ?from=, or the empty design. */
+  /** Opens the room's design, the one in the URL, the built-in system named by ?from=, or the empty design. */
   async start(): Promise<DesignHost> {
     const design = this.#design, runs = this.#runs, opened = runs.session?.opened, from = new URLSearchParams(location.search).get("from");
-    const saved = savedText() ?? (linksToMoment() && opened !== this.#source.initial ? opened : undefined);
+    const shared = this.#shared, saved = shared.inRoom ? opened : savedText() ?? (linksToMoment() && opened !== this.#source.initial ? opened : undefined);
     const builtIn = saved === undefined && from ? await this.#builtIn(from).catch((e: unknown) => e as Error) : undefined;
     await design.open(saved ?? (typeof builtIn === "string" ? builtIn : this.#source.initial));
-    design.listeners.add((text) => {
-      saveText(text);
-      this.#run();
+    design.listeners.add((_, received) => {
+      this.#save();
+      if (received) this.#show();
+      else this.#run();
     });
+    this.#borrowed = shared.inRoom;
+    shared.start();
     this.#listen();
     this.#source.setText(design.text);
-    if (design.text === opened) void runs.adopt();
+    if (shared.inRoom) this.#render();
+    else if (design.text === opened) void runs.adopt();
     else this.#run();
     if (builtIn instanceof Error) this.#refuse(part("start"), builtIn);
     return {
       saved: saved !== undefined,
+      borrowed: () => this.#borrowed,
       text: () => design.text,
       replace: (text) => void design.replace(text),
       onChange: (listener) => {
@@ -77,15 +100,35 @@ export class Canvas {
     };
   }
 
+  /** In a room, the URL names the room instead. */
+  #save(): void {
+    if (!this.#shared.inRoom) saveText(this.#design.text);
+  }
+
+  /** Shows the room's text, which the player already runs. */
+  #take(text: string): string {
+    this.#borrowed ||= text !== this.#design.text;
+    // The engine takes a moment to describe it. What is typed meanwhile must go into the new text.
+    this.#source.setText(text);
+    void this.#design.receive(text);
+    void this.#runs.adopt();
+    return text;
+  }
+
   #run(): void {
     const { text, problem } = this.#design;
+    this.#scrollToStage();
+    if (!problem) void this.#runs.run(text);
+    this.#show();
+  }
+
+  /** Shows the design after a change. */
+  #show(): void {
     [this.#followed, this.#connected] = [false, undefined];
     if (!this.#design.description?.components.some((c) => c.name === this.element.getAttribute("open-part"))) this.element.removeAttribute("open-part");
     this.#refusal.remove();
-    this.#source.setText(text);
-    this.#scrollToStage();
-    if (problem) this.#render();
-    else void this.#runs.run(text);
+    this.#source.setText(this.#design.text);
+    this.#render();
   }
 
   /** A built-in system, with the canvas's targets in place of its own expectations. */
@@ -143,7 +186,7 @@ export class Canvas {
     addEventListener("hashchange", () => {
       const text = savedText();
       if (text !== undefined) void this.#design.replace(text);
-      else if (!linksToMoment()) saveText(this.#design.text); // the skip link
+      else if (!linksToMoment()) this.#save(); // the skip link
     });
   }
 
@@ -215,7 +258,7 @@ export class Canvas {
         this.#run();
         return focusGuide();
       case "adopt":
-        void this.#design.replace(this.#runs.session?.text ?? this.#design.text).then(() => this.#runs.diverged && this.#run());
+        void this.#adopt();
         return focusGuide();
       case "palette":
         return setAttr(part("adding"), "aria-expanded", String(part("adding").getAttribute("aria-expanded") !== "true"));
@@ -227,6 +270,12 @@ export class Canvas {
         this.element.setAttribute("open-part", selected ?? "");
         return this.#showPlayer();
     }
+  }
+
+  /** Makes the player's run, with its actions, the design. */
+  async #adopt(): Promise<void> {
+    await this.#design.replace((await this.#runs.session?.script()) ?? this.#design.text);
+    if (this.#runs.diverged) this.#run();
   }
 
   async #follow(): Promise<void> {

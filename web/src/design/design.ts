@@ -11,11 +11,13 @@ export class Design {
   /** Of the last text that had no error. */
   description: Description | undefined;
   problem: Problem | undefined;
-  readonly listeners = new Set<(text: string) => void>();
+  /** received: the change came from a room. */
+  readonly listeners = new Set<(text: string, received: boolean) => void>();
 
   readonly #past: string[] = [];
   readonly #future: string[] = [];
   #typing = false;
+  #waiting = 0;
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly engine: Asks) {}
@@ -36,6 +38,22 @@ export class Design {
   /** Replaces the text. Typed changes in a row are undone together. */
   replace(text: string, typed = false): Promise<void> {
     return this.#inTurn(() => this.#change(text, typed));
+  }
+
+  /** Replaces the text with a room's. */
+  receive(text: string): Promise<void> {
+    return this.#inTurn(() => (text === this.text ? this.#show(text, true) : this.#change(text, false, true)));
+  }
+
+  /** Makes another text the one that Undo restores. */
+  remember(text: string): void {
+    this.#past.push(text);
+    this.#typing = false;
+  }
+
+  /** Resolves when no change is waiting for its turn. */
+  async settled(): Promise<void> {
+    while (this.#waiting) await this.#queue;
   }
 
   /** Applies a gesture, and returns the name of what it added, or "". Rejects with the reason if it is refused. */
@@ -71,25 +89,26 @@ export class Design {
     });
   }
 
-  async #change(text: string, typed: boolean): Promise<void> {
+  async #change(text: string, typed: boolean, received = false): Promise<void> {
     if (text === this.text) return;
     if (!(typed && this.#typing) && this.#past.push(this.text) > maxUndo) this.#past.shift();
     [this.#typing, this.#future.length] = [typed, 0];
-    await this.#show(text);
+    await this.#show(text, received);
   }
 
-  async #show(text: string): Promise<void> {
+  async #show(text: string, received = false): Promise<void> {
     try {
       [this.description, this.problem] = [await this.engine.ask<Description>("system", `describe\n${text}`), undefined];
     } catch (e) {
       this.problem = problemOf(e) ?? { line: 0, text: (e as Error).message };
     }
     this.text = text;
-    for (const listener of this.listeners) listener(text);
+    for (const listener of this.listeners) listener(text, received);
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(work);
+    this.#waiting++;
+    const done = this.#queue.then(work).finally(() => this.#waiting--);
     this.#queue = done.catch(() => undefined);
     return done;
   }

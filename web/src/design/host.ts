@@ -1,7 +1,10 @@
 /** What the canvas offers to a panel that it hosts, such as an exercise. */
 export interface DesignHost {
-  /** Whether the page opened with a design in its URL. If it did, a panel should not replace that design unasked. */
+  /** Whether the page opened with a design in its URL or from a room. If it did, a panel should not replace that design unasked. */
   readonly saved: boolean;
+
+  /** Whether the design has come from someone else in a room. If so, a panel must not save it over the reader's draft. */
+  borrowed(): boolean;
 
   /** The scenario text of the design. It may be half built, or have an error. */
   text(): string;

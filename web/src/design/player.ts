@@ -22,6 +22,8 @@ export async function startPlayer(element: QuorumLab): Promise<Figure> {
   if (figure.element.isConnected) styles.on(figure.element);
   else new MutationObserver(() => styles.on(figure.element)).observe(shadowRoot, { childList: true });
   if (!figure.player) await new Promise((resolve) => element.addEventListener("ql-alive", resolve, { once: true }));
+  // If a room can't be joined, the element starts again with a new figure.
+  if (element.figure !== figure) return startPlayer(element);
   // The expert tools start closed, but Break stays at hand.
   figure.element.classList.toggle("plain", document.querySelector("[data-opens=expert]")?.getAttribute("aria-pressed") !== "true");
   figure.element.querySelector(".scoreboard")?.setAttribute("data-label", Words.counters);

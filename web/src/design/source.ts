@@ -14,18 +14,21 @@ export class Source {
   #problem: Problem | undefined;
   #marked: readonly number[] = [];
 
-  constructor(typed: (text: string) => void) {
-    const commit = (): void => {
-      clearTimeout(this.#timer);
-      this.#timer = undefined;
-      typed(this.#area.value);
-    };
+  constructor(private readonly changed: (text: string) => void) {
+    const commit = (): void => this.#commit();
     this.#area.addEventListener("input", () => {
       clearTimeout(this.#timer);
       this.#timer = setTimeout(commit, typingDelayMs);
       this.#number();
     });
-    this.#area.addEventListener("blur", () => this.#timer !== undefined && commit());
+    this.#area.addEventListener("blur", commit);
+  }
+
+  #commit(): void {
+    const { typed } = this;
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (typed !== undefined) this.changed(typed);
   }
 
   /** The text that the page came with. */
@@ -33,9 +36,20 @@ export class Source {
     return this.#area.defaultValue;
   }
 
+  /** The text, if the reader has typed something that the design doesn't have yet. */
+  get typed(): string | undefined {
+    return this.#timer === undefined ? undefined : this.#area.value;
+  }
+
   /** Shows the design's text, unless the reader has typed on since. */
   setText(text: string): void {
-    if (this.#timer === undefined && this.#area.value !== text) this.#area.value = text;
+    const area = this.#area, { value, selectionStart } = area;
+    if (this.#timer !== undefined || value === text) return;
+    area.value = text;
+    if (document.activeElement !== area) return;
+    // The cursor stays with the text that follows it, or else at its offset.
+    const cursor = text.endsWith(value.slice(selectionStart)) ? selectionStart + text.length - value.length : selectionStart;
+    area.setSelectionRange(cursor, cursor);
   }
 
   /** marked: the lines of the selected box. */

@@ -68,6 +68,10 @@ export class Session {
   deadline: number | undefined;
   /** Whether a room controls the run. */
   shared = false;
+  /** Who put a shared run's scenario into the room. */
+  writer: { readonly name: string; readonly me: boolean } | undefined;
+  /** The original text as the engine prints it. */
+  #printed: string | undefined;
   /** Whether the run is computed to the end of its story. A room's is not, if its future is to stay hidden. */
   ahead = true;
 
@@ -84,6 +88,7 @@ export class Session {
   async open(text: string): Promise<void> {
     this.text = this.opened = text;
     await this.begin(`open ${this.id}`, text);
+    this.#printed = this.text;
   }
 
   /** Starts a run with the given request. Returns the event to show. */
@@ -227,7 +232,8 @@ export class Session {
   async opening(k: number, t: number, plays = false): Promise<{ scenario: string; at: number[] }> {
     if (plays) await this.reachScriptEnd();
     const { scenario, at } = await this.ask<{ scenario: string; at: number[] }>(`opening ${this.id} ${k} ${Math.floor(t)}${plays ? " plays" : ""}`);
-    return { scenario, at };
+    // An unchanged scenario keeps its author's comments and layout.
+    return { scenario: plays && this.text === this.#printed && this.branches.length === 1 ? this.opened : scenario, at };
   }
 
   /** The scenario that reproduces this run. */

@@ -44,7 +44,7 @@ class Panel {
     this.#draw();
     if (!host.saved) host.replace(this.#notes.get(draft) ?? exercise.start);
     host.onChange((text) => {
-      if (text !== exercise.reference) this.#notes.set(draft, text);
+      if (text !== exercise.reference && !host.borrowed()) this.#notes.set(draft, text);
       this.#showVerdict();
     });
   }

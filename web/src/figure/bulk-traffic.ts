@@ -159,7 +159,8 @@ export class BulkTraffic implements Part {
   #fitWindow({ session, run, t, from, to, wanted }: View): void {
     const { hands } = this, begun = t > run.timeOf(session.first), factor = Math.min(maxInitialWindow, Math.max(wanted, 1_000_000)) / (to - from);
     if (begun || !session.more) this.#fittedSession = session;
-    if (begun || hands.options.window) return;
+    // A room's run doesn't know its length yet, and another person's edit must not change the reader's zoom.
+    if (begun || hands.options.window || session.shared) return;
     if (Math.abs(factor - 1) > 0.05) hands.zoom(factor, 0);
   }
 

@@ -15,7 +15,7 @@ import type { Frame, ModuleName } from "../engine/answers";
 import { Engine } from "../engine/engine";
 import { Barred, Dead, Refused, Unreachable } from "../engine/failures";
 import { ended as sentenceOf } from "../engine/sentences";
-import type { Asks, Session } from "../engine/session";
+import { Session, type Asks } from "../engine/session";
 import { parseMoment, type Moment } from "../engine/time";
 import { endingOf } from "../story/paced";
 import { Teller } from "../story/teller";
@@ -63,6 +63,8 @@ export class Figure implements Host, ExecutorHost {
   undecided = false;
   /** Called when the figure scrolls back into view. */
   returned: (() => void) | undefined;
+  /** Lets the page put the run that it wants to share into the figure, before Invite opens a room on it. */
+  beforeInvite: (() => Promise<unknown>) | undefined;
   readonly #resize = new ResizeObserver(() => this.#measure());
   readonly #parts: Parts;
   readonly #visibility: IntersectionObserver;
@@ -283,8 +285,22 @@ export class Figure implements Host, ExecutorHost {
     this.#engineDead = false;
   }
 
-  /** Replaces the current run with a shared one, starting at the event that open returns. own: a reader supplied its scenario. */
-  async board(make: SessionFactory, open: () => Promise<number>, executor: Executor, own = false): Promise<Player | undefined> {
+  /** Runs a scenario without showing it, for as long as use takes. Throws Refused. */
+  async rehearse<T>(text: string, use: (session: Session) => Promise<T>): Promise<T> {
+    const session = new Session(this.engine, await this.#module(text), () => undefined, () => undefined);
+    try {
+      await session.open(text);
+      return await use(session);
+    } finally {
+      session.close();
+    }
+  }
+
+  /**
+   * Replaces the current run with a shared one, starting at the event that open returns. own: a reader supplied its scenario. edited: it is
+   * an edit of the current one, which keeps the window and the selection.
+   */
+  async board(make: SessionFactory, open: () => Promise<number>, executor: Executor, own = false, edited = false): Promise<Player | undefined> {
     const opened = await openSession(this, make, async (session) => {
       session.shared = true;
       const at = await open(), player = this.playerOf(session);
@@ -294,7 +310,8 @@ export class Figure implements Host, ExecutorHost {
     if (!opened) return undefined;
     this.#engineDead = false;
     this.#setFailed(false);
-    this.#showNewRun(opened, own, executor);
+    if (edited && opened.player.session.decl.name === this.#session?.decl.name) this.#attach(opened, own, executor);
+    else this.#showNewRun(opened, own, executor);
     return opened.player;
   }
 
@@ -785,6 +802,7 @@ export class Figure implements Host, ExecutorHost {
 
   /** Invites people to the run, in a room that opens at the current moment. */
   async openRoom(): Promise<void> {
+    await this.beforeInvite?.();
     if (this.#player) await this.options.invite?.().catch(() => this.notice.show(Words.partMissing, true, reloadPage));
   }
 

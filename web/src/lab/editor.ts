@@ -59,6 +59,15 @@ export class Editor {
     this.#view.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert: code }, selection: { anchor: 0 }, scrollIntoView: true, annotations: isolateHistory.of("full") });
   }
 
+  /** Like replace, but changes only what differs, so that the cursor and the scroll position stay. */
+  update(code: string): void {
+    const old = this.#view.state.doc.toString(), shorter = Math.min(old.length, code.length);
+    let from = 0, kept = 0;
+    while (from < shorter && old[from] === code[from]) from++;
+    while (from + kept < shorter && old.at(-1 - kept) === code.at(-1 - kept)) kept++;
+    this.#view.dispatch({ changes: { from, to: old.length - kept, insert: code.slice(from, code.length - kept) }, annotations: isolateHistory.of("full") });
+  }
+
   annotate(notes: Notes): void {
     this.#view.dispatch({ effects: setNotes.of(notes) });
   }

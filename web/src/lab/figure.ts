@@ -20,5 +20,6 @@ export async function startFigure(element: QuorumLab): Promise<Figure> {
   if (figure.element.isConnected) styles.on(figure.element);
   else new MutationObserver(() => styles.on(figure.element)).observe(shadowRoot, { childList: true });
   if (!figure.player) await new Promise((resolve) => element.addEventListener("ql-alive", resolve, { once: true }));
-  return figure;
+  // If a room can't be joined, the element starts again with a new figure.
+  return element.figure === figure ? figure : startFigure(element);
 }

@@ -3,6 +3,7 @@
 import type { QuorumLab } from "../element/quorum-lab";
 import { fill, h, setText } from "../dom/dom";
 import type { CheckResult } from "../engine/grader";
+import { SharedText } from "../room/shared-text";
 import * as Say from "../words/lab";
 import { Words } from "../words/lab";
 import type { ExecutedLine, Problem } from "./notes";
@@ -12,6 +13,8 @@ import type { Source } from "./source";
 
 /** The pause in typing after which the scenario reruns, in ms. */
 const rerunDelayMs = 100;
+/** The same in a room, where each rerun interrupts everyone and is stored. */
+const shareDelayMs = 1000;
 /** A line that is being typed is rarely valid, so its error waits for this much longer, in ms. */
 const errorDelayMs = 500;
 
@@ -42,6 +45,7 @@ export class Preview {
   stepped: () => void = () => undefined;
 
   readonly #runner: Runner;
+  readonly #shared: SharedText;
   readonly #section = part("run");
   readonly #verdict = part("verdict");
   #counterexample: Counterexample | undefined;
@@ -49,14 +53,51 @@ export class Preview {
 
   /** Without a lab, the code includes its scenario. */
   constructor(element: QuorumLab, private readonly source: Source, private readonly lab?: LabParts) {
-    this.#runner = new Runner(element);
+    this.#shared = new SharedText(element, {
+      text: () => this.#textOf(lab?.scenario),
+      take: (text, displaces) => this.#take(text, displaces),
+      overrule: (theirs) => {
+        const mine = source.code;
+        source.receive(this.#codeOf(theirs), false);
+        source.replace(mine, Words.overruled);
+        void this.run();
+      },
+      returned: () => this.#counterexample && this.#switchTo(undefined),
+    });
+    part("editor").before(this.#shared.element);
+    this.#runner = new Runner(element, this.#shared);
     this.#runner.selected = (...selection) => this.#markLines(...selection);
     this.#runner.stepped = () => this.stepped();
+    void this.#runner.figure.then((figure) => {
+      this.#shared.start();
+      figure.beforeInvite = () => this.#showOwnRun();
+    });
   }
 
   edited(): void {
+    const { inRoom } = this.#shared;
+    // A counterexample is private, and the others should see the edit.
+    if (inRoom && this.#counterexample) return this.close();
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.run(), rerunDelayMs);
+    this.#timer = setTimeout(() => void this.run(), inRoom ? shareDelayMs : rerunDelayMs);
+  }
+
+  /** Makes sure that a new room gets the normal run of the code as it is now. */
+  async #showOwnRun(): Promise<void> {
+    if (this.#shared.inRoom) return;
+    if (this.#counterexample) {
+      this.#switchTo(undefined);
+      await this.run({ event: 0 });
+    } else if (this.#shared.unsent) await this.run();
+  }
+
+  /** Shows the room's code, which the figure already runs. */
+  #take(text: string, displaces: boolean): string {
+    if (this.#counterexample) this.#switchTo(undefined);
+    this.source.receive(this.#codeOf(text), displaces);
+    // This also cancels the rerun that the change of the code has scheduled.
+    void this.#await(text, this.#runner.adopt(text), true);
+    return this.#text;
   }
 
   /** Shows a failed check's run, at the step to look at. */
@@ -80,6 +121,7 @@ export class Preview {
       heading.focus();
     };
     this.#counterexample = counterexample;
+    this.#runner.graded = counterexample !== undefined;
     this.#runner.fromSearch = Boolean(counterexample?.result.states);
     this.#section.classList.toggle("searched", this.#runner.fromSearch);
     setText(heading, counterexample ? Words.counterexample : Words.run);
@@ -87,21 +129,37 @@ export class Preview {
     this.switched(counterexample?.result);
   }
 
-  async run(moment?: Moment): Promise<void> {
+  run(moment?: Moment): Promise<void> {
+    const text = this.#text;
+    return this.#await(text, this.#runner.run(text, moment), moment !== undefined);
+  }
+
+  /** Reports a run's outcome. prompt: even an error is reported at once. */
+  async #await(text: string, running: Promise<Outcome | undefined>, prompt: boolean): Promise<void> {
     clearTimeout(this.#timer);
     const slow = (this.#timer = setTimeout(() => this.#say("dim", Words.running), slowRunMs));
-    const text = this.#text, outcome = await this.#runner.run(text, moment);
+    const outcome = await running;
     clearTimeout(slow);
     if (this.#timer !== slow) return; // a later edit or run has taken over
     if (!outcome) return this.#say("", ""); // the figure says why
     const report = (): void => this.#report(outcome, text);
-    if (!moment && this.source.focused && (outcome.kind === "refused" || outcome.kind === "error")) this.#timer = setTimeout(report, errorDelayMs);
+    if (!prompt && this.source.focused && (outcome.kind === "refused" || outcome.kind === "error")) this.#timer = setTimeout(report, errorDelayMs);
     else report();
   }
 
   get #text(): string {
+    return this.#textOf(this.#counterexample?.result.replay ?? this.lab?.scenario);
+  }
+
+  /** The code with a lab's scenario. */
+  #textOf(scenario = ""): string {
     const { lab, source: { code } } = this;
-    return lab ? `${programOf(code)}${lab.module}====\n${this.#counterexample?.result.replay ?? lab.scenario}` : code;
+    return lab ? `${programOf(code)}${lab.module}====\n${scenario}` : code;
+  }
+
+  /** The part of a run's text that belongs in the editor. */
+  #codeOf(text: string): string {
+    return this.lab ? programOf(text) : text;
   }
 
   /** Whether a line of the whole text is in the editor. */
@@ -148,6 +206,7 @@ export class Preview {
     const suspect = shown?.code === this.source.code && shown.result.event === event ? shown.result.line : 0;
     this.source.annotate({ executed, suspect });
     // The first executed line is the handler's def.
-    if (byReader || suspect) this.source.reveal([suspect, ...executed.map((l) => l.line)].filter(Boolean));
+    // In a room, others move the playhead too, which must not scroll the code away from someone who is typing.
+    if ((byReader && !(this.#shared.inRoom && this.source.focused)) || suspect) this.source.reveal([suspect, ...executed.map((l) => l.line)].filter(Boolean));
   }
 }

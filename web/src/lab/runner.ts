@@ -6,6 +6,7 @@ import type { Refused } from "../engine/failures";
 import type { Session } from "../engine/session";
 import type { Figure } from "../figure/figure";
 import type { Player } from "../figure/player";
+import type { Seek, SharedText } from "../room/shared-text";
 import * as Say from "../words/lab";
 import { startFigure } from "./figure";
 import type { ExecutedLine, Problem } from "./notes";
@@ -17,8 +18,8 @@ export interface Moment {
 }
 
 /**
- * refused: the text has an error, and the figure keeps its run. error: the program failed during the run. failed: the run violates an
- * invariant or an expectation. A problem's line is 0 if it has none.
+ * refused: the text has an error, and the figure keeps its run. error: the program failed during the run; in a room, that is refused too.
+ * failed: the run violates an invariant or an expectation. A problem's line is 0 if it has none.
  */
 export type Outcome = { readonly kind: "passed" } | { readonly kind: "refused" | "error" | "failed"; readonly problem: Problem };
 
@@ -27,7 +28,8 @@ const maxEventsAtOnce = 60;
 /** The longest time that the diagram opens with, in µs. Beyond it, messages are too steep to follow. */
 const maxWindow = 1_500_000;
 
-class Superseded extends Error {}
+/** Ends the opening of a run that is not to be shown. */
+class Abandoned extends Error {}
 
 export class Runner {
   /** Called when the lines of the selected event are known. text is the run's. byReader: the reader has moved the playhead. */
@@ -36,8 +38,10 @@ export class Runner {
   stepped: () => void = () => undefined;
   /** Whether the runs are a search's counterexample. */
   fromSearch = false;
+  /** Whether the runs are a check's. A room doesn't see those. */
+  graded = false;
+  readonly figure: Promise<Figure>;
 
-  readonly #figure: Promise<Figure>;
   /** The moment that the reader chose. A run that ends before it doesn't change it. */
   #moment: Moment = { event: 0 };
   /** Where the playhead was last put or seen. */
@@ -54,8 +58,8 @@ export class Runner {
   /** The time that the diagram should span once the run is drawn. */
   #reach = 0;
 
-  constructor(private readonly element: QuorumLab) {
-    this.#figure = startFigure(element);
+  constructor(private readonly element: QuorumLab, private readonly shared: SharedText) {
+    this.figure = startFigure(element);
     element.addEventListener("ql-moment", () => this.#moved());
   }
 
@@ -69,32 +73,58 @@ export class Runner {
     return outcome;
   }
 
+  /** Takes the room's run, which the figure already shows, in place of any run that is still opening. */
+  async adopt(text: string): Promise<Outcome | undefined> {
+    const request = ++this.#requests;
+    this.#opening?.close();
+    this.#fresh = false;
+    const figure = await this.figure;
+    try {
+      // The room's run is computed only as far as it is shown.
+      const outcome = await figure.rehearse(text, async (session) => {
+        if (request === this.#requests) await (this.#opening = session).reachScriptEnd();
+        return judge(session);
+      });
+      return request === this.#requests ? outcome : undefined;
+    } catch (e) {
+      if (isRefusal(e)) return { kind: "refused", problem: { line: e.line, text: e.message } };
+      figure.failed(e as Error);
+      return undefined;
+    }
+  }
+
   async #open(text: string, superseded: () => boolean): Promise<Outcome | undefined> {
-    const figure = await this.#figure;
+    const figure = await this.figure;
     if (superseded()) return undefined;
-    const restarts = this.#engineFailed;
-    if (restarts) figure.engine.restart();
+    const { shared, graded } = this, restarts = this.#engineFailed;
+    if (restarts && shared.inRoom) await figure.anew();
+    else if (restarts) figure.engine.restart();
     this.#engineFailed = false;
     let outcome: Outcome | undefined;
     const seek = async (session: Session): Promise<Player> => {
       this.#opening = session;
       if (!superseded()) await session.reachScriptEnd();
       outcome = judge(session);
+      if (outcome.kind === "error" && shared.inRoom && !graded) {
+        outcome = { ...outcome, kind: "refused" };
+        throw new Abandoned();
+      }
       if (this.fromSearch) skipSetUp(session);
       const end = openingWindow(session, this.#moment.event);
       await session.reach(this.#moment.time ?? 0);
       this.#opening = undefined;
-      if (superseded()) throw new Superseded();
+      if (superseded()) throw new Abandoned();
       this.element.classList.toggle("searched", this.fromSearch);
       [this.#reach, this.#fresh] = [this.#fresh ? end : 0, false];
       return this.#place(figure.playerOf(session));
     };
+    const open = (go: Seek): Promise<unknown> => (this.#fresh && !restarts ? figure.put(text, false, go) : figure.replace(text, go));
     try {
-      await (this.#fresh && !restarts ? figure.put(text, false, seek) : figure.replace(text, seek));
+      await (graded ? shared.showPrivately(text, seek, open) : shared.put(text, seek, open));
     } catch (e) {
       this.#opening = undefined;
       if (isRefusal(e)) outcome = { kind: "refused", problem: { line: e.line, text: e.message } };
-      else if (!(e instanceof Superseded)) {
+      else if (!(e instanceof Abandoned) && !(graded && shared.inRoom && superseded())) {
         this.#engineFailed = true;
         figure.failed(e as Error);
         return undefined;
@@ -116,8 +146,14 @@ export class Runner {
   }
 
   #moved(): void {
-    const { figure } = this.element, player = figure?.player, was = this.#playhead;
+    const { figure } = this.element, player = figure?.player;
     if (!figure || !player) return;
+    // A room makes its own player for each text.
+    if (player.session.shared && this.#playhead?.player !== player && !this.#fresh) {
+      this.#playhead = { player, k: player.k, t: player.t };
+      this.#moment = { event: player.k, time: player.t };
+    }
+    const was = this.#playhead;
     if (was?.player === player && this.#reach) {
       const wider = (1.1 * this.#reach) / figure.sight;
       if (wider > 1) {

@@ -32,6 +32,7 @@ export class Source {
   readonly #plain = this.#host.querySelector("code") ?? this.#host;
   readonly #message = part("message");
   readonly #keys = this.#message.textContent ?? "";
+  readonly #keep = h("button", { type: "button", class: "ql-b", click: () => this.#save(Words.savedAsDraft) }, Words.saveAsDraft);
   readonly #starter: string;
   readonly #editor = new Lazy(() => this.#createEditor());
   #notes: Notes = { executed: [], suspect: 0, problem: undefined };
@@ -40,6 +41,8 @@ export class Source {
   /** The code that Undo restores: what the reader had before resetting it or opening one file after another. */
   #replaced: string | undefined;
   #saved = true;
+  /** Whether the code has come from a room. From then on it is not saved unasked, because that would overwrite the reader's draft. */
+  #borrowed = false;
 
   constructor(private readonly options: SourceOptions) {
     this.#starter = options.starter ?? this.#plain.textContent ?? "";
@@ -90,9 +93,18 @@ export class Source {
     this.say(this.#saved ? message : Words.notSaved, !this.#saved, h("button", { type: "button", class: "ql-b", click: undo }, Words.undo));
   }
 
-  #set(code: string): void {
+  /** Shows a room's code. displaces: it takes the place of changes that the room doesn't have. */
+  receive(code: string, displaces: boolean): void {
+    if (code === this.code) return;
+    if (!this.#borrowed) this.options.show();
+    this.#borrowed = this.#saved = true;
+    if (displaces || this.#replaced !== undefined) this.replace(code, Words.fromRoom);
+    else this.#set(code, true);
+  }
+
+  #set(code: string, keepsCursor = false): void {
     this.annotate({ executed: [], suspect: 0, problem: undefined });
-    if (this.#editor.now) return this.#editor.now.replace(code);
+    if (this.#editor.now) return keepsCursor ? this.#editor.now.update(code) : this.#editor.now.replace(code);
     this.#plain.textContent = code;
     this.#changed(code);
   }
@@ -100,10 +112,15 @@ export class Source {
   #changed(code: string): void {
     this.code = code;
     this.#replaced = undefined;
-    // Without a draft, the reader gets later versions of the starter code.
-    this.#saved = saveDraft(this.options.draft, this.untouched ? undefined : code);
-    this.say(this.#saved ? this.#keys : Words.notSaved, !this.#saved);
+    if (!this.#borrowed) this.#save(this.#keys);
+    else if (this.#message.lastChild !== this.#keep) this.say(Words.fromRoom, false, this.#keep);
     this.edited();
+  }
+
+  #save(message: string): void {
+    // Without a draft, the reader gets later versions of the starter code.
+    this.#saved = saveDraft(this.options.draft, this.untouched ? undefined : this.code);
+    this.say(this.#saved ? message : Words.notSaved, !this.#saved);
   }
 
   async #open(picker: HTMLInputElement): Promise<void> {

@@ -92,7 +92,7 @@ function leftOpen(key: string): string | null {
 
 /** Joins the room that the URL names, or offers a host to bring their room to this page. */
 function serveRoom(): void {
-  const lab = document.querySelector<Lab>(".ql-title ~ main > quorum-lab[controls=full]"), code = new URLSearchParams(location.search).get("room"), hosted = leftOpen("ql-hosting");
+  const lab = document.querySelector<Lab>(".ql-title ~ main > quorum-lab[controls=full], quorum-lab[data-main]"), code = new URLSearchParams(location.search).get("room"), hosted = leftOpen("ql-hosting");
   if (!lab) return;
   if (code && lab.hasAttribute("room")) import("../room/arrival").then((m) => m.arrive(code, lab)).catch(() => lab.figure?.notice.show(Words.partMissing, true));
   else if (hosted) void import("../room/bring-along").then((m) => m.offerToBring(hosted, lab));

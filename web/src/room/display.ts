@@ -114,10 +114,11 @@ export class Display {
     this.behind = true;
     const make = (changed: () => void, failed: (why: Error) => void): Mirror => {
       mirror = new Mirror(figure.engine, module, changed, failed);
+      mirror.writer = { name: state.participants[(written?.by || 1) - 1]?.name ?? Say.Words.someone, me: (written?.by || 1) === room.me };
       if (ahead) Object.assign(mirror, { ahead, text: written?.["scenario"], opened: written?.["scenario"], described: written === begun && !own && !figure.options.sandbox });
       return mirror;
     };
-    const player = await figure.board(make, async () => (await mirror?.join(room.id, state.b, rootOf(state.branches, state.b), state.at)) ?? 0, hands, own);
+    const player = await figure.board(make, async () => (await mirror?.join(room.id, state.b, rootOf(state.branches, state.b), state.at)) ?? 0, hands, own, revised && !revised["do"] && !revised["again"]);
     if (!player || !mirror) return;
     [this.mirror, this.player, this.following] = [mirror, player, true];
     [this.#story, this.#reached, this.#refused] = [new RoomStory(mirror, figure), undefined, state.n];

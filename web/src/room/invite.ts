@@ -21,12 +21,13 @@ import { action, pageActions } from "./title-row";
 
 const labOf = (figure: Figure): Lab => (figure.element.getRootNode() as ShadowRoot).host as Lab;
 
-/** The page that shows a figure's run in a room: this one for the full player, else the figure's page in the playground. */
-export function pageFor({ options: { whole, more } }: Figure): string | undefined {
+/** The page that shows a figure's run in a room: this one for its main figure, else the figure's page in the playground. */
+export function pageFor(figure: Figure): string | undefined {
+  const { whole, more } = figure.options;
   // The site's pages can't be shown in a frame.
   if (abroad || self !== top) return undefined;
-  const page = whole ? location.pathname : more && new URL(more, location.href).pathname;
-  return isPage(page) && page.startsWith("/play/") ? page : undefined;
+  const page = whole || labOf(figure).hasAttribute("data-main") ? location.pathname : more && new URL(more, location.href).pathname;
+  return isPage(page) ? page : undefined;
 }
 
 /** Whether a class plan's link led here. The page of a scenario that some plan uses has that plan in any case. */

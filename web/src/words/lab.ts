@@ -10,6 +10,10 @@ export const Words = {
   restored: "Restored the starter code.",
   undo: "Undo",
   fromLink: "This code came from a link. Your own draft is unchanged.",
+  fromRoom: "This is the room’s code. Your own draft is unchanged.",
+  saveAsDraft: "Save as my draft",
+  savedAsDraft: "Saved as your draft.",
+  overruled: "Your version replaces theirs.",
 
   run: "Run",
   counterexample: "Counterexample",
