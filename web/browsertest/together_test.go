@@ -48,7 +48,9 @@ func TestAScenarioPlaysInItsRoomAndGoesOnToAnotherModule(t *testing.T) {
 	}
 
 	guest.run(`lab.figure.show(0); await lab.figure.act('crash n1')`)
-	host.until("the scenario's first line is skipped", `$('.notice').innerText.includes('The scenario skipped')`)
+	host.until("the scenario waits for a decision that never comes", `$('.notice').innerText.includes('is waiting for “decided”')`)
+	host.click(`button('Skip')`)
+	guest.until("its own crash is skipped", `$('.notice').innerText.includes('The scenario skipped “crash n1”')`)
 
 	host.do(chromedp.Navigate(site + "/play/kafka"))
 	const bring = `document.querySelector('.ql-room-banner .main')`

@@ -39,7 +39,7 @@ func (s Session) Play(host, guest Person) {
 	host.Click(`document.querySelector('[data-opens=room]')`)
 	host.Until("the dialog has the link", link)
 	guest.Visit(host.text(`(u => u.pathname + u.search)(new URL(` + link + `.value))`))
-	host.Click(`document.querySelector('.ql-invite [aria-label=Close]')`)
+	host.Click(`document.querySelector('dialog[open] [aria-label=Close]')`)
 
 	incident := `$$('.incidents .buttons button').find(b => b.textContent === ` + strconv.Quote(s.Incident) + ` && !b.hasAttribute('aria-disabled'))`
 	guest.Until("the incident is available", `lab.room?.view && `+incident)
