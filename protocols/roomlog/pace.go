@@ -7,7 +7,7 @@ import (
 
 // Limits of a pace entry.
 const (
-	SpansMax  = 1000   // spans
+	SpansMax  = listMax / 2
 	SpanMsMax = 60_000 // ms of room time that one may take
 )
 

@@ -162,6 +162,11 @@ func TestTheClockFollowsThePaceAndStopsAtItsEnd(t *testing.T) {
 	l.must(0, Entry{Is: "beat"})
 	l.stands(at(1_101_000))
 	l.refused(Malformed, 3, Entry{Is: "pace", At: saw(0), Spans: []int{5, 0}, Upto: l.Len()})
+	longest, err := ParseEntry((&Entry{Is: "pace", At: saw(0), Spans: slices.Repeat([]int{1}, 2*SpansMax), Upto: l.Len()}).Append(nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	l.must(3, longest)
 }
 
 func TestOlderLogsDoNotKnowTheNewEntries(t *testing.T) {

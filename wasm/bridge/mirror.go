@@ -86,6 +86,7 @@ func (s *session) follow(b *branch) error {
 			b.adopt()
 			if b == s.shown { // what the page was told of a future that is void
 				s.retract(int(b.rec.Head().Count()))
+				s.known = min(s.known, b.rec.Head().Now())
 			}
 			return err
 		}

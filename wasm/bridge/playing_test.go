@@ -146,3 +146,13 @@ func TestAnIncidentAndASettingGiveTheSameAnswerInARoomAsAlone(t *testing.T) {
 		}
 	}
 }
+
+func TestAPageThatHasComputedAheadLearnsHowLittleOfThatIsLeftAfterAnAct(t *testing.T) {
+	l := playingRoom(t, busyMutex)
+	l.mirror("extend 1 900000 events=20000")
+	l.put(2, `"is":"seek","at":[100000]`)
+	l.put(2, `"is":"act","do":"crash n1"`)
+	if now := l.mirror("sync 1 since=500000").Now; now > 100_000 {
+		t.Errorf("the run is said to be known up to %d µs, but was rewound to 100000", now)
+	}
+}

@@ -56,6 +56,6 @@ func TestAScenarioPlaysInItsRoomAndGoesOnToAnotherModule(t *testing.T) {
 	const bring = `document.querySelector('.ql-room-banner .main')`
 	host.until("the host can bring everyone along", bring)
 	host.click(bring)
-	guest.until("the guest follows to Kafka without rejoining", `lab?.room?.me === 2 && lab.room.view?.decl.name === 'kafka'`)
+	guest.until("the guest follows to Kafka without rejoining", `location.pathname === '/play/kafka' && lab?.room?.me === 2 && lab.room.view?.decl.name === 'kafka'`)
 	guest.must("both runs can be saved", `lab.room.sessions().then(([a, b]) => a.includes('crash n1') && b.includes('cluster kafka'))`)
 }

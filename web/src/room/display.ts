@@ -250,7 +250,7 @@ export class Display {
     const { running, num, den } = state, pace = num / den, led = this.following && !mirror.ahead ? room.lead : undefined, lead = led && rootOf(state.branches, led.b ?? 0) === mirror.root ? led : undefined, [branch, wanted] = lead?.at ? [lead.b ?? 0, lead.at] : [b, at];
     if (this.mirror !== mirror || (await this.#goesOn(mirror, b))) return true;
     // Who looks at an earlier moment needs all that comes after it.
-    mirror.since = this.following ? at[0] : 0;
+    mirror.since = this.following && !mirror.ahead ? at[0] : 0;
     // A pace may skip a wait much faster than the plain speed.
     const paced = !state.auto || !state.pace ? 0 : mirror.ahead ? state.pace.to : Math.min(state.pace.to, 4 * at[0] - 3 * (this.at?.t ?? at[0]));
     mirror.limit = Math.max(at[0] + (running ? ahead * pace : 0), running ? paced : 0);

@@ -15,6 +15,9 @@ import { ownScenario } from "./state";
 /** A hand on the timeline passes many moments. The room goes to the one at which it rests for this long, in ms. */
 const restMs = 150;
 
+/** A list in an entry has at most this many items. Later actions lose their author. */
+const authorsMax = 500;
+
 export interface DriverHost extends Shared {
   do(is: string, members?: Omit<Entry, "is">): Done;
   /** Waits until the figure has the scenario that the room shows. */
@@ -142,7 +145,7 @@ export class Driver extends SharedHands implements Executor {
     const { room, refuses } = this;
     if (refuses) throw new Refused({ line: 0, text: refuses });
     const opening = await session.opening(k, t, true);
-    const why = await room.do("revise", { ...basis, ...opening, hold: true, who, do: settings, again: afresh, view: own ? [ownScenario] : [] });
+    const why = await room.do("revise", { ...basis, ...opening, hold: true, who: who?.slice(0, authorsMax), do: settings, again: afresh, view: own ? [ownScenario] : [] });
     if (why) throw new Refused({ line: 0, text: why });
     await room.arrive();
   }

@@ -143,7 +143,7 @@ export class Mirror extends Session {
     this.incidents = run.incidents ?? [];
     this.notes = run.notes ?? [];
     // It has not come to the moment that is to be shown yet: there is nothing new to be drawn.
-    if (run.now < this.since && run.keep === this.run.count && !run.events.length && !run.decl && !run.ended) {
+    if (run.now < this.since && run.now >= this.now && run.keep === this.run.count && !run.events.length && !run.decl && !run.ended) {
       this.more = run.more ?? false;
       return;
     }

@@ -15,8 +15,8 @@ const graceMs = 500;
 const cruiseMs = 10_000, stepMs = 100;
 /** The share of such a pace that plays before the next is written. */
 const renewAfter = 0.6;
-/** Limits of the log: a span's virtual and real length, and the spans that fit one frame. */
-const spanMax = 2 ** 31 - 1, spanMsMax = 60_000, spansMax = 500;
+/** Limits of the log: a span's virtual and real length, and the spans of one entry. */
+const spanMax = 2 ** 31 - 1, spanMsMax = 60_000, spansMax = 250;
 
 export interface PacerHost {
   readonly state: RoomState;
@@ -59,7 +59,7 @@ export class Pacer {
     if (this.#busy || !this.#needed()) return;
     this.#busy = true;
     // A failed request means that the run has changed or the engine has died, which the figure reports.
-    const write = (): void => void this.#write().catch(() => undefined).then(() => setTimeout(() => (this.#busy = false), stepMs));
+    const write = (): void => void this.#write().catch(() => undefined).then((refused) => setTimeout(() => (this.#busy = false), refused ? graceMs : stepMs));
     setTimeout(write, this.room.author ? 0 : graceMs * (1 + Math.random()));
   }
 
@@ -73,12 +73,13 @@ export class Pacer {
     return teller.telling.sandbox ? "cruise" : pace ? undefined : "none";
   }
 
-  async #write(): Promise<void> {
+  /** Returns why the room refused the pace, if it did. */
+  async #write(): Promise<string | undefined> {
     const { mirror, room } = this, kind = this.#needed(), t = Math.floor(this.playhead()?.t ?? 0), { edits, upto } = mirror, { b } = room.state;
-    if (!kind) return;
+    if (!kind) return undefined;
     const all = kind === "story" ? this.#story(t) : kind === "cruise" ? await this.#cruise(t) : [], spans = spansOf(all);
-    if (edits !== mirror.edits) return;
-    await room.do("pace", { b, upto, at: [Math.round(all[0]?.from ?? t)], spans: spans.slice(0, 2 * spansMax), hold: kind === "story" && spans.length <= 2 * spansMax });
+    if (edits !== mirror.edits) return undefined;
+    return room.do("pace", { b, upto, at: [Math.round(all[0]?.from ?? t)], spans: spans.slice(0, 2 * spansMax), hold: kind === "story" && spans.length <= 2 * spansMax });
   }
 
   /** The story's stretches. All of them if they fit, so that a seek needs no other pace. */
