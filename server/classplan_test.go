@@ -48,7 +48,7 @@ func TestARoomAcceptsEveryPartOfEveryClassPlan(t *testing.T) {
 			case part.Opens != "" && room == nil:
 				room = roomlog.New(all.Protocol)
 				open := runOf(t, part)
-				open.Is, open.V = "open", roomlog.LatestVersion
+				open.Is, open.V = "open", roomlog.PlayingVersion
 				apply(open)
 				apply(roomlog.Entry{Is: "join", U: "00000000-0000-4000-8000-000000000001", Name: "Teacher"})
 			case part.Opens != "":
@@ -88,7 +88,6 @@ func runOf(t *testing.T, part pages.Stage) roomlog.Entry {
 	var answer struct {
 		Error    any
 		More     bool
-		Now      engine.Time
 		Count    int
 		Scenario string
 		At       []int
@@ -101,17 +100,24 @@ func runOf(t *testing.T, part pages.Stage) roomlog.Entry {
 			t.Fatalf("%s: %v %v", part.Opens, err, answer.Error)
 		}
 	}
-	for ask("open 1 events=400\n%s", text); answer.More && answer.Now <= start.At; {
-		ask("more 1 events=400\n")
+	ask("open 1 events=400\n%s", text)
+	openingAt := func(moment engine.Time) {
+		t.Helper()
+		for answer.More {
+			ask("more 1 events=20000\n")
+		}
+		ask("extend 1 %d events=20000\n", moment)
+		ask("count 1 %d\n", moment)
+		ask("opening 1 %d %d\n", answer.Count, moment)
 	}
-	if !answer.More {
-		ask("extend 1 %d\n", start.At)
-	}
-	ask("count 1 %d\n", start.At)
-	ask("opening 1 %d %d\n", answer.Count, start.At)
+	openingAt(start.At)
 	at := sim.Position{At: engine.Time(answer.At[0]), Place: roomlog.All}
 	if len(answer.At) > 1 {
 		at.Place = answer.At[1]
+	}
+	// The room's scenario includes the actions up to the poll's outcome.
+	if end, err := sim.ParsePosition(part.Until); err == nil && end.At > start.At {
+		openingAt(end.At)
 	}
 	return roomlog.Entry{Is: "scenario", Scenario: answer.Scenario, At: &at, Lesson: part.Lesson, View: part.View}
 }
