@@ -33,3 +33,13 @@ func TestASlowEngineDoesNotResendABurstOverAndOver(t *testing.T) {
 		t.Errorf("a burst of 3,000 events took %d to send", sent)
 	}
 }
+
+func TestAPausedRoomShowsEveryEventOfABusyMoment(t *testing.T) {
+	var shown int
+	if err := json.Unmarshal(testkit.Node(t, "busy-moment.ts"), &shown); err != nil {
+		t.Fatal(err)
+	}
+	if shown != 1000 {
+		t.Errorf("it shows %d of the moment's 1,000 events", shown)
+	}
+}

@@ -97,6 +97,11 @@ export class Mirror extends Session {
   /** How many events have happened at a position. Where masses are told in sums only the engine knows that to the event. */
   async countAt(at: Moment): Promise<number> {
     if (!this.decl.masses) return eventsAt(this.run, at);
+    // A slice can end amid the many events of one moment, and then reports that moment as reached.
+    for (let before = -1; this.now === at.t && before !== this.run.count;) {
+      before = this.run.count;
+      this.fold(await this.ask<Run>(`extend ${this.id} ${at.t} events=${this.slice}${this.late}`));
+    }
     return (await this.ask<{ count: number }>(`count ${this.id} ${Math.floor(at.t)}${at.place === undefined ? "" : ` ${at.place}`}`)).count;
   }
 
