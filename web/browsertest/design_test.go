@@ -107,7 +107,9 @@ func TestTwoPeopleEditOneDesign(t *testing.T) {
 	}
 	host := figure(t, "/design", desktop)
 	host.until("the empty design has run", designReady)
+	host.run(`lab.figure.zoom(0.5); window.zoomed = lab.figure.sight`)
 	host.invites()
+	host.must("Invite keeps the zoom", `lab.figure.sight === zoomed`)
 	guest := open(t, get[string](host, `location.pathname + location.search`), desktop)
 	guest.inRoom()
 	guest.until("the guest has the design's results", designReady)

@@ -298,7 +298,7 @@ export class Figure implements Host, ExecutorHost {
 
   /**
    * Replaces the current run with a shared one, starting at the event that open returns. own: a reader supplied its scenario. edited: it is
-   * an edit of the current one, which keeps the window and the selection.
+   * an edit of the current one, which keeps the window and the selection, as does sharing the current one.
    */
   async board(make: SessionFactory, open: () => Promise<number>, executor: Executor, own = false, edited = false): Promise<Player | undefined> {
     const opened = await openSession(this, make, async (session) => {
@@ -310,7 +310,8 @@ export class Figure implements Host, ExecutorHost {
     if (!opened) return undefined;
     this.#engineDead = false;
     this.#setFailed(false);
-    if (edited && opened.player.session.decl.name === this.#session?.decl.name) this.#attach(opened, own, executor);
+    const was = this.#session, now = opened.player.session, invited = was?.shared === false && was.opened === now.opened;
+    if (invited || (edited && now.decl.name === was?.decl.name)) this.#attach(opened, own, executor);
     else this.#showNewRun(opened, own, executor);
     return opened.player;
   }
