@@ -65,3 +65,19 @@ func TestAWrongCodeLeavesTheOrdinaryPage(t *testing.T) {
 	p := figure(t, "/play/mutex/contention?room=wrong", sight{width: 1366, height: 768, theme: "light", allow: "404"})
 	p.must("it says why", `document.querySelector('.ql-room-banner').innerText.includes('No room has this code') && !lab.room && !location.search`)
 }
+
+func TestASecondTabOfTheHostsBrowserBecomesAGuest(t *testing.T) {
+	t.Parallel()
+	host := figure(t, "/play/mutex/contention", desktop)
+	host.invites()
+	host.until("the host's tab holds its seat", `navigator.locks.query().then(({held}) => held.length === 1)`)
+	second := host.beside(get[string](host, `location.pathname + location.search`), desktop)
+	for i, p := range []*tab{host, second} {
+		p.inRoom()
+		p.do(chromedp.Reload())
+		p.inRoom()
+		if me := get[int](p, `lab.room.me`); me != i+1 {
+			t.Errorf("after a reload, tab %d is participant %d", i+1, me)
+		}
+	}
+}

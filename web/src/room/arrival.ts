@@ -7,9 +7,10 @@ import type { Lab } from "./door";
 import { InviteDialog } from "./invite-dialog";
 import type { Pass, Refusal } from "./model";
 import { nickname } from "./nickname";
+import { isSeatTaken } from "./other-tabs";
 import { describe } from "./own";
 import { goToPage } from "./page-path";
-import { forget, joinAsGuest, kept } from "./passes";
+import { forget, joinAsGuest, joinInTab, kept } from "./passes";
 import { inviting } from "./tab-marks";
 import { action, pageActions, showBanner } from "./title-row";
 
@@ -17,8 +18,10 @@ import { action, pageActions, showBanner } from "./title-row";
 async function passFor(code: string): Promise<{ pass: Pass; page?: string | undefined }> {
   const pass = kept(code);
   if (!pass) return { pass: await joinAsGuest(code, nickname.kept) };
+  const [known, seated] = await Promise.all([describe(pass), isSeatTaken(pass)]);
+  if (seated) return { pass: await joinInTab(pass.code) };
   // If the server is down, the room keeps trying by itself.
-  const { gone, out, ended, page } = (await describe(pass)) ?? {};
+  const { gone, out, ended, page } = known ?? {};
   if (gone) forget(pass.code);
   const say = gone ? Words.expired : out ? Words.removed : ended ? Words.ended : "";
   if (say) throw { code: ended ? "ended" : "gone", say } satisfies Refusal;

@@ -9,6 +9,7 @@ import type { Core } from "./core";
 import { enter, type Lab } from "./door";
 import { saveSession } from "./leaving";
 import type { Pass, Room } from "./model";
+import { holdSeat } from "./other-tabs";
 import { addressOf, followPage } from "./page-path";
 import { Outside, Status } from "./status";
 import { hosting } from "./tab-marks";
@@ -41,6 +42,7 @@ export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core
   update();
   room.watch(update);
   followPage(room);
+  holdSeat(room, pass);
   import("./page-faces").then((m) => m.showOnPage(room, pass, lab, actions)).catch(() => (lab as Lab).figure?.notice.show(Words.partMissing, true));
   return room;
 }

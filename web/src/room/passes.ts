@@ -9,8 +9,11 @@ const codesMost = 50;
 /** A code as it is kept, however it was typed. */
 const key = (code: string): string => prefix + code.toUpperCase().replace(/[^A-Z0-9]/g, "");
 
+/** A tab that has joined as a second guest of this browser keeps its pass to itself. */
+const placeOf = (code: string): Storage => (sessionStorage.getItem(key(code)) === null ? localStorage : sessionStorage);
+
 /** What stands under a code: a pass, or, where the room has another by now, that one. */
-const found = (code: string): Partial<Pass> | null => JSON.parse(localStorage.getItem(key(code)) ?? "null") as Partial<Pass> | null;
+const found = (code: string): Partial<Pass> | null => JSON.parse(placeOf(code).getItem(key(code)) ?? "null") as Partial<Pass> | null;
 
 /** What this browser has of a room, by the code that it has or had. */
 export function kept(code: string): Pass | undefined {
@@ -37,16 +40,16 @@ export function all(): Pass[] {
 
 export function forget(code: string): void {
   try {
-    localStorage.removeItem(key(code));
+    placeOf(code).removeItem(key(code));
   } catch {
     // It was never there.
   }
 }
 
 /** Keeps a pass, in the place of one that this browser has had for the room: whoever may have another asks first (device-transfer.ts). */
-export function keep(pass: Pass): Pass {
+export function keep(pass: Pass, place = (): Storage => placeOf(pass.code)): Pass {
   try {
-    localStorage.setItem(key(pass.code), JSON.stringify(pass));
+    place().setItem(key(pass.code), JSON.stringify(pass));
   } catch {
     // Without a place to keep it, the room is left with the page.
   }
@@ -55,9 +58,9 @@ export function keep(pass: Pass): Pass {
 
 /** The room has another code: its address of before still leads to the pass. */
 export function renamed(pass: Pass, code: string): Pass {
-  const now = keep({ ...pass, code });
+  const now = keep({ ...pass, code }, () => placeOf(pass.code));
   try {
-    localStorage.setItem(key(pass.code), JSON.stringify({ code }));
+    placeOf(pass.code).setItem(key(pass.code), JSON.stringify({ code }));
   } catch {
     // The room is left with the page.
   }
@@ -84,6 +87,9 @@ export const join = (code: string, name: string): Promise<Pass> => pass("/rooms/
 
 /** Joins without asking for a nickname. If this one is empty or taken, the server picks one. */
 export const joinAsGuest = (code: string, name: string): Promise<Pass> => pass("/rooms/join", { code, name, guest: true });
+
+/** Joins as another guest, for this tab only. */
+export const joinInTab = async (code: string): Promise<Pass> => keep(await ask<Pass>("/rooms/join", { code, name: "", guest: true }), () => sessionStorage);
 
 /** Where a code leads: into a room, to somebody's place in one, or nowhere, and why. */
 export type Leads = Partial<Refusal> & { readonly moves?: boolean; readonly room?: string; readonly in?: string; readonly name?: string; readonly page?: string };

@@ -3,7 +3,7 @@
 class TabMark {
   constructor(private readonly key: string) {}
 
-  /** Marks the room with this code, or none. */
+  /** Sets the mark, or clears it. */
   set(code: string | undefined): void {
     try {
       if (code) sessionStorage.setItem(this.key, code);
@@ -13,7 +13,7 @@ class TabMark {
     }
   }
 
-  /** Clears the mark, and returns its code. */
+  /** Clears the mark, and returns what it was. */
   take(): string | null {
     try {
       return sessionStorage.getItem(this.key);
@@ -29,3 +29,5 @@ class TabMark {
 export const hosting = new TabMark("ql-hosting");
 /** The room that was just opened from another page, and whose Invite dialog is still to be shown. */
 export const inviting = new TabMark("ql-inviting");
+/** The participant that this tab was on its last shared page. */
+export const seated = new TabMark("ql-seated");
