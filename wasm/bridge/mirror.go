@@ -96,6 +96,9 @@ func (s *session) follow(b *branch) error {
 		return err
 	}
 	b.run, b.rec = run, run.Recording()
+	if s.plays() { // a page asks for nothing more of a moment that it has been told of
+		b.reach(0, budgetUsual)
+	}
 	b.adopt()
 	if m.recent = append(m.recent, b); len(m.recent) > runsMax {
 		if m.recent[0] == s.shown {

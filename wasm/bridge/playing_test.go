@@ -156,3 +156,10 @@ func TestAPageThatHasComputedAheadLearnsHowLittleOfThatIsLeftAfterAnAct(t *testi
 		t.Errorf("the run is said to be known up to %d µs, but was rewound to 100000", now)
 	}
 }
+
+func TestARoomAtItsFirstMomentHasTheLinesOfThatMoment(t *testing.T) {
+	events := playingRoom(t, "cluster mutex\nat 0ms crash n1").run("join 1 1").Events
+	if last := events[len(events)-1]; !strings.HasPrefix(last.X, "crash n1") {
+		t.Errorf("the last event is %+v, want the crash", last)
+	}
+}
