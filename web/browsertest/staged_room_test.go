@@ -70,6 +70,8 @@ func TestAPausedRoomShowsASandboxsEndCardUnlessAPollIsOpen(t *testing.T) {
 	teacher.must("its effects have not shown yet, so there is no card", card+`.hidden`)
 
 	teacher.asks(fmt.Sprintf(`seek([%d])`, crashed+4_000_000))
+	teacher.until("the answer shows while the Teach drawer covers its card", `$('.banner.degraded')?.checkVisibility({visibilityProperty: true})`)
+	teacher.click(`$('.banner')`)
 	for _, p := range []*tab{teacher, ana} {
 		p.until("the card explains the outage", card+`.checkVisibility() && `+card+`.matches('.degraded') && `+card+`.innerText.includes('Order service')`)
 		p.must("it offers no rerun or repair", `!$('.end-card .next').checkVisibility()`)

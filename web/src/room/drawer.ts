@@ -19,6 +19,7 @@ export class Drawer {
     this.element.append(h("header", {}, this.#title, close));
     this.button.append(sign, this.#label, this.#count);
     this.#wide.addEventListener("change", this.#place);
+    places.main.addEventListener("ql-uncover", this.#uncover);
     this.#place();
   }
 
@@ -72,12 +73,18 @@ export class Drawer {
     this.#cover();
   };
 
+  /** The reader has asked for the end card, which is in the side column. */
+  readonly #uncover = (): void => {
+    if (this.docked) this.open = false;
+  };
+
   #cover(): void {
     this.places.annex.cover(this.open && this.docked);
   }
 
   close(): void {
     this.#wide.removeEventListener("change", this.#place);
+    this.places.main.removeEventListener("ql-uncover", this.#uncover);
     this.places.annex.cover(false);
     this.element.remove();
     this.button.remove();

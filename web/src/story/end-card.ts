@@ -56,8 +56,8 @@ export class EndCard implements Part {
   readonly #reopen = button("reopen", () => this.explanation.setClosed(false));
   readonly element = h("section", { class: "end-card full", role: "group", "aria-label": Words.outcome, hidden: true },
     this.#back, this.#reopen, this.#answer, this.#why, this.#next);
-  /** In one column, it repeats the answer or the current step over the narration while the card is out of view. */
-  readonly banner = button("banner", () => this.#answer.scrollIntoView({ block: "start" }));
+  /** In one column, or while a room's drawer covers the card, it repeats the answer or the current step over the narration while the card is out of view. */
+  readonly banner = button("banner", () => this.#reveal());
   /** On a phone, it repeats the card's main choice in the playback bar. */
   readonly shortcut = button("shortcut", () => this.#choices.querySelector<HTMLElement>(".main")?.click());
   /** Announces the answer. A live region must be in the page before its text is. */
@@ -153,6 +153,11 @@ export class EndCard implements Part {
     setAttr(this.banner, "class", `ql-b banner ${verdict ?? ""}`);
     fill(this.banner, current ? h("b", { class: "disc" }, String((step ?? 0) + 1)) : verdictIcon(verdict),
       h("span", {}, !current && label && h("span", { class: "label" }, `${label}: `), richText(current?.text ?? title, nodes)), icon("down"));
+  }
+
+  #reveal(): void {
+    this.element.dispatchEvent(new Event("ql-uncover", { bubbles: true, composed: true }));
+    this.#answer.scrollIntoView({ block: "start" });
   }
 
   #go(step: number): void {
