@@ -46,27 +46,27 @@ func TestARoomIsInStepBehindItsDoorBeforeANameIsSaid(t *testing.T) {
 	same(t, teacher, ana)
 }
 
-// hasty holds back where a code leads until somebody has his pass, and keeps the page's connections.
-const hasty = `
-	const ask = fetch, keep = Storage.prototype.setItem, joined = Promise.withResolvers();
-	Storage.prototype.setItem = function (key, value) {
-		keep.call(this, key, value);
-		if (key.startsWith('ql-room-')) joined.resolve();
-	};
+// slowLookup holds back where a code leads until the test releases it, and keeps the page's connections.
+const slowLookup = `
+	const ask = fetch;
+	window.lookup = Promise.withResolvers();
 	window.fetch = async (path, ...more) => {
 		const answer = await ask(path, ...more);
-		if (path === '/rooms/code') await joined.promise;
+		if (path === '/rooms/code') await lookup.promise;
 		return answer;
 	};
 	window.sockets = [];
 	window.WebSocket = class extends WebSocket { constructor(...all) { super(...all); sockets.push(this) } };`
 
-func TestWhoeverJoinsBeforeHisCodeIsLookedUpIsInTheRoomOnce(t *testing.T) {
+func TestTheDoorAsksForANameOnlyOnceItKnowsWhereTheCodeLeads(t *testing.T) {
 	t.Parallel()
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})
 	ana := open(t, "/room", phone)
-	call(ana, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: hasty})
+	call(ana, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: slowLookup})
 	ana.do(chromedp.Navigate(site + "/room/" + p.Code))
+	ana.until("the page has arrived", `document.querySelector('form[data-join] button')`)
+	ana.must("nobody can join yet, since the room may be on another page", `document.querySelector('form[data-join] button').disabled`)
+	ana.run(`lookup.resolve()`)
 	ana.enters("Ana")
 	ana.run(`await rest(500)`)
 	ana.must("she has one connection", `sockets.filter(s => s.readyState < 2).length === 1`)

@@ -36,7 +36,7 @@ func TestAVisitorOnAPhoneLosesARecordFixesItAndSharesTheRun(t *testing.T) {
 
 	p.click(`button('Rerun with acks=all')`)
 	p.until("the same incident does no harm", `$('.end-card.ended:not(.broken)') && counter('Lost') === '0' && $('.scoreboard .was')`)
-	p.share("Link to this moment")
+	p.click(`button('Copy link')`)
 	p.until("the link is copied", `window.copied`)
 	link := get[string](p, `copied`)
 	if !strings.HasPrefix(link, site+"/play/kafka#1.") {

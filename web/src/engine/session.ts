@@ -2,6 +2,7 @@
 // resulting run.
 
 import type { Reign } from "../draw/scene";
+import { scenarioOf } from "./program";
 import { RunModel } from "./run";
 import type { BranchInfo, Costs, Decl, Expectation, Frame, ModuleName, Run, Sight } from "./answers";
 import { Words } from "../words/player";
@@ -232,8 +233,9 @@ export class Session {
   async opening(k: number, t: number, plays = false): Promise<{ scenario: string; at: number[] }> {
     if (plays) await this.reachScriptEnd();
     const { scenario, at } = await this.ask<{ scenario: string; at: number[] }>(`opening ${this.id} ${k} ${Math.floor(t)}${plays ? " plays" : ""}`);
-    // An unchanged scenario keeps its author's comments and layout.
-    return { scenario: plays && this.text === this.#printed && this.branches.length === 1 ? this.opened : scenario, at };
+    // An unchanged scenario keeps its author's comments and layout, unless it has recorded output, which can be large.
+    const asWritten = plays && this.text === this.#printed && this.branches.length === 1 && !/^----\s*$/m.test(scenarioOf(this.opened));
+    return { scenario: asWritten ? this.opened : scenario, at };
   }
 
   /** The scenario that reproduces this run. */

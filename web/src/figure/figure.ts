@@ -93,6 +93,8 @@ export class Figure implements Host, ExecutorHost {
   #varying: Promise<Refused | undefined> = Promise.resolve(undefined);
   /** Whether the notice is about a violation or the end of the run. */
   #endNotice = false;
+  /** Counts the calls of board. Of two runs on their way, only the later is shown, whichever is ready first. */
+  #boardings = 0;
   #engineDead = false;
   #closed = false;
 
@@ -213,7 +215,9 @@ export class Figure implements Host, ExecutorHost {
 
   /** Runs a scenario in place of the current one, starting at the moment that seek selects. With an executor, it is not shared. */
   async put(text: string, own: boolean, seek: (session: Session) => Promise<Player>, executor?: Executor): Promise<OpenedRun | undefined> {
-    return executor ? this.#put(text, seek, (opened) => this.#showNewRun(opened, own, executor)) : this.revise(text, { own }, seek);
+    if (!executor) return this.revise(text, { own }, seek);
+    this.#boardings++;
+    return this.#put(text, seek, (opened) => this.#showNewRun(opened, own, executor));
   }
 
   /** Like put. On a shared page it changes everyone's run, and throws Refused if someone else has changed it first. */
@@ -301,13 +305,14 @@ export class Figure implements Host, ExecutorHost {
    * an edit of the current one, which keeps the window and the selection, as does sharing the current one.
    */
   async board(make: SessionFactory, open: () => Promise<number>, executor: Executor, own = false, edited = false): Promise<Player | undefined> {
-    const opened = await openSession(this, make, async (session) => {
+    const request = ++this.#boardings, opened = await openSession(this, make, async (session) => {
       session.shared = true;
       const at = await open(), player = this.playerOf(session);
       player.show(at);
       return player;
     });
-    if (!opened) return undefined;
+    if (request !== this.#boardings) opened?.player.session.close();
+    if (!opened || request !== this.#boardings) return undefined;
     this.#engineDead = false;
     this.#setFailed(false);
     const was = this.#session, now = opened.player.session, invited = was?.shared === false && was.opened === now.opened;

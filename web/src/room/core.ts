@@ -612,8 +612,6 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   async instead(begin: () => Done): Promise<string | undefined> {
     this.#display.leave();
     const why = await begin();
-    // The room's run may have finished loading meanwhile. Its session is closed now.
-    this.#display.leave();
     if (why) await this.#display.board(this.#hands);
     return why;
   }

@@ -70,6 +70,8 @@ export class Display {
   #playing = false;
   /** The scenario that is on its way into the figure. */
   #boarding: { readonly root: number; readonly module: ModuleName; readonly done: Promise<void> } | undefined;
+  /** Counts the calls of leave, each of which cancels the runs that are on their way. */
+  #leaves = 0;
   /** The last of this user's acts whose refusal has been shown. */
   #refused = 0;
   /** The last event of the branch shown that the room has reached. Undefined until this page has computed it. */
@@ -92,7 +94,7 @@ export class Display {
     const { state: { branches, b }, module } = this.room, root = rootOf(branches, b), was = this.#boarding;
     if (was?.root === root && was.module === module) return was.done;
     // They take turns, so that an earlier scenario can't arrive last.
-    const done = (was?.done.catch(() => undefined) ?? Promise.resolve()).then(() => this.#board(hands)).finally(() => {
+    const leaves = this.#leaves, done = (was?.done.catch(() => undefined) ?? Promise.resolve()).then(() => this.#board(hands, leaves)).finally(() => {
       if (this.#boarding?.done === done) this.#boarding = undefined;
     });
     this.#boarding = { root, module, done };
@@ -105,12 +107,13 @@ export class Display {
     if (this.#hands && this.mirror?.root !== rootOf(branches, b)) await this.board(this.#hands);
   }
 
-  async #board(hands: Driver): Promise<void> {
+  async #board(hands: Driver, leaves: number): Promise<void> {
     const { room, figure } = this, { state, module } = room, { begun, written } = originOf(state, room.log, state.b), ahead = begun?.["auto"] === true && !room.watches;
     const revised = this.mirror && written !== begun ? written : undefined, own = ((written?.["view"] ?? []) as string[]).includes(ownScenario);
     const was = revised?.["do"] ? await this.player?.teller?.totals().catch(() => undefined) : undefined;
     let mirror: Mirror | undefined;
     this.#hands = hands;
+    if (leaves !== this.#leaves) return;
     this.behind = true;
     const make = (changed: () => void, failed: (why: Error) => void): Mirror => {
       mirror = new Mirror(figure.engine, module, changed, failed);
@@ -119,7 +122,7 @@ export class Display {
       return mirror;
     };
     const player = await figure.board(make, async () => (await mirror?.join(room.id, state.b, rootOf(state.branches, state.b), state.at)) ?? 0, hands, own, revised && !revised["do"] && !revised["again"]);
-    if (!player || !mirror) return;
+    if (!player || !mirror || leaves !== this.#leaves) return;
     [this.mirror, this.player, this.following] = [mirror, player, true];
     [this.#story, this.#reached, this.#refused] = [new RoomStory(mirror, figure), undefined, state.n];
     this.#pacer = ahead ? new Pacer(room, mirror, player, () => this.at && { t: this.at.t, playing: this.#playing }) : undefined;
@@ -163,6 +166,7 @@ export class Display {
 
   /** The figure shows something else: there is no run of the room in this page. */
   leave(): void {
+    this.#leaves++;
     this.mirror = this.player = this.at = this.#story = this.#pacer = this.#notes = this.#boarding = undefined;
   }
 

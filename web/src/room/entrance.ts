@@ -90,7 +90,7 @@ function askName(form: HTMLFormElement, code: string): void {
       // Whoever has sent the link may have meant anything by it.
       history.replaceState(history.state, "", "/room");
       void takeOver(form, { code, to }, true).then(enterRoom, tell);
-    } else if (!joined) unlessEnded((begun = put({ code }, main, true)), () => joined || void open({ code }, begun));
+    } else unlessEnded((begun = put({ code }, main, true)), () => joined || void open({ code }, begun));
   });
   form.addEventListener("submit", (e) => {
     e.preventDefault();

@@ -196,6 +196,8 @@ export interface Deeds {
 
 /** A try at a challenge of a room: a run of one's own. */
 export class Attempt extends Session {
+  override ahead = false;
+
   constructor(engine: Session["engine"], module: ModuleName, changed: () => void, failed: (why: Error) => void, readonly c: number, readonly p: number) {
     super(engine, module, changed, failed);
   }
