@@ -72,8 +72,8 @@ func TestASecondTabOfTheHostsBrowserBecomesAGuest(t *testing.T) {
 	host.invites()
 	host.until("the host's tab holds its seat", `navigator.locks.query().then(({held}) => held.length === 1)`)
 	second := host.beside(get[string](host, `location.pathname + location.search`), desktop)
+	second.inRoom()
 	for i, p := range []*tab{host, second} {
-		p.inRoom()
 		p.do(chromedp.Reload())
 		p.inRoom()
 		if me := get[int](p, `lab.room.me`); me != i+1 {
