@@ -246,7 +246,7 @@ test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1
 	$(GO) test -timeout 0 -run Published ./protocols/experiment -args -trials 0
 	$(GO) test -timeout 0 -run Published ./protocols/services/envoy ./protocols/services/rpc ./protocols/systems/mapreduce -args -full
 	$(GO) test -timeout 0 -run NoRandomRun ./protocols/stores/cassandra -args -full
-	$(GO) test -timeout 0 -run 'IsPlayedByItsText|ASearchFindsEveryKnownMistake|NineInTen' ./protocols/all -args -every
+	$(GO) test -timeout 0 -run 'IsPlayedByItsText|ASearchFindsEveryKnownMistake|NineInTen|PlaysInARoom' ./protocols/all -args -every
 	$(GO) test -timeout 0 -run GeneratedSystems ./protocols/compose -args -systems 1000
 	$(GO) test -timeout 0 -run PrintsACommandThatDoes ./server/cli -args -every
 	$(GO) test -timeout 0 -run NoOrderOfEvents ./protocols/members/zookeeper -args -every

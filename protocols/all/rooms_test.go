@@ -12,7 +12,7 @@ import (
 	"quorumlab/protocols/sim"
 )
 
-// interferedMax is the number of events above which a scenario is only compared untouched.
+// interferedMax is the number of events above which a scenario is only compared untouched, as is every second one, unless -every is set.
 const interferedMax = 3000
 
 func TestEveryScenarioPlaysInARoomAsItDoesAlone(t *testing.T) {
@@ -49,7 +49,7 @@ func TestEveryScenarioPlaysInARoomAsItDoesAlone(t *testing.T) {
 			if got := run.Recording().Head(); got.Hash() != want.Hash() || run.Live().End() != want.Now() || !run.Live().Runner().OK() || len(run.Live().Notes()) > 0 {
 				t.Fatalf("the room ends at %v with %x and the notes %v, want %v and %x", run.Live().End(), got.Hash(), run.Live().Notes(), want.Now(), want.Hash())
 			}
-			if want.Count() <= interferedMax && want.Now() > 0 {
+			if want.Now() > 0 && (*every || want.Count() <= interferedMax && i%2 == 0) {
 				interfere(t, room, run, random)
 			}
 		})
