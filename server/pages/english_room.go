@@ -3,8 +3,8 @@ package pages
 func englishDoor() DoorWords {
 	return DoorWords{
 		Title:         "Join a room",
-		Description:   "Enter your teacher’s join code and a nickname. No account needed.",
-		Lede:          "A room lets a whole class share one live cluster. Enter the join code from your teacher.",
+		Description:   "Enter a join code to share a live cluster. No account needed.",
+		Lede:          "A room lets friends or a whole class share one live cluster. Enter the join code that you were given.",
 		TheRoom:       "Room",
 		Room:          "Room {code}",
 		Of:            "Room {code}",

@@ -58,6 +58,10 @@ func TestAGuestJoinsTheHostsPageAndFollowsToTheNext(t *testing.T) {
 	host.until("the host can bring everyone along", bring)
 	host.click(bring)
 	guest.until("the guest follows without rejoining", `location.pathname === '/play/raft/leader-crash' && lab?.room?.me === 2`)
+
+	guest.inRoom()
+	guest.do(chromedp.Navigate(site + "/play/raft"))
+	guest.until("a guest who wanders off is led back", `document.querySelector('.ql-room-banner a')?.pathname === '/play/raft/leader-crash'`)
 }
 
 func TestAWrongCodeLeavesTheOrdinaryPage(t *testing.T) {

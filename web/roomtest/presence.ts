@@ -48,6 +48,7 @@ const named = (running: boolean, ...entries: string[]): number | undefined =>
   lastPlayOrPause(entries.map((e) => e.split(" ")).map(([is = "", by]) => ({ is, by: Number(by ?? 0) })), { n: entries.length, running })?.by;
 expect("a pause, then an action", named(false, "play 1", "pause 2", "act 3", "beat"), 2);
 expect("a resume", named(true, "pause 2", "play 3", "beat"), 3);
+expect("a seek", named(false, "play 2", "seek 3"), 3);
 expect("a room that stopped at the end of its story", named(false, "pause 2", "play 3", "pace 1"), undefined);
 expect("a room that stopped after an incident", named(false, "pause 2", "incident 3"), undefined);
 expect("a room that reached a goal", named(false, "pause 2", "until 1", "stop 2"), undefined);

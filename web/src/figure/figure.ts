@@ -832,6 +832,8 @@ export class Figure implements Host, ExecutorHost {
   async search(): Promise<void> {
     // A student must solve a room's challenge without the model checker.
     const { refuses, company } = this.#executor;
+    // The panel opens in the side column, which a room's drawer may cover.
+    this.element.dispatchEvent(new Event("ql-uncover", { bubbles: true, composed: true }));
     if (refuses && !company) this.notice.brief(refuses, false);
     else if (!this.#blockedByCurtain()) await (await this.#loadOverlays())?.search();
   }

@@ -90,7 +90,7 @@ function leftOpen(key: string): string | null {
   }
 }
 
-/** Joins the room that the URL names, or offers a host to bring their room to this page. */
+/** Joins the room that the URL names, or offers a way to the room that this tab has left. */
 function serveRoom(): void {
   const lab = document.querySelector<Lab>(".ql-title ~ main > quorum-lab[controls=full], quorum-lab[data-main]"), code = new URLSearchParams(location.search).get("room"), hosted = leftOpen("ql-hosting");
   if (!lab) return;

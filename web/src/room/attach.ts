@@ -34,7 +34,7 @@ export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core
     outside.update();
     avatars.update();
     // The code can change, and a reload must rejoin.
-    const now = addressOf(location.pathname, room.code), hosted = room.may.teach ? room.code : undefined;
+    const now = addressOf(location.pathname, room.code), hosted = room.me && room.line.is !== "ended" && room.line.is !== "out" ? room.code : undefined;
     if (now !== address) history.replaceState(history.state, "", (address = now));
     if (hosted !== hosts) hosting.set((hosts = hosted));
   };

@@ -1,4 +1,4 @@
-// When a host follows a link out of their room's page, offers to bring everyone to the new one, under the same code.
+// When someone follows a link out of their room's page, offers the way back. A host can also bring everyone along, under the same code.
 
 import { h } from "../dom/dom";
 import * as Say from "../words/invite";
@@ -16,11 +16,12 @@ import { action, showBanner } from "./title-row";
 export async function offerToBring(code: string, element: HTMLElement): Promise<void> {
   const lab = element as Lab, pass = kept(code), room = pass && (await describe(pass));
   if (!pass || !room || lab.room) return;
-  if (!room.teaches || !isPage(room.page)) return hosting.set(undefined);
+  if (room.ended || !isPage(room.page)) return hosting.set(undefined);
+  const back = h("a", { class: room.teaches ? "ql-b" : "ql-b main", href: addressOf(room.page, pass.code) }, Words.backToRoom);
+  if (!room.teaches) return showBanner(Say.leftRoom(codeInGroups(pass.code)), [back], () => hosting.set(undefined));
   if (!lab.figure?.player) await new Promise((alive) => lab.addEventListener("ql-alive", alive, { once: true }));
   const { figure } = lab, page = figure && pageFor(figure);
   if (!figure || !page) return;
-  const back = h("a", { class: "ql-b", href: addressOf(room.page, pass.code) }, Words.backToRoom);
   const bring = action(Words.bring, () => void share(figure, page, pass).catch((e: unknown) => showBanner((e as Refusal).say ?? (e as Error).message, [bring, back])), true);
   showBanner(Say.waiting(codeInGroups(pass.code), room.here ?? 0), [bring, back], () => hosting.set(undefined));
 }

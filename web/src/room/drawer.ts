@@ -73,7 +73,7 @@ export class Drawer {
     this.#cover();
   };
 
-  /** The reader has asked for the end card, which is in the side column. */
+  /** The reader has asked for something in the side column. */
   readonly #uncover = (): void => {
     if (this.docked) this.open = false;
   };

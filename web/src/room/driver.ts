@@ -28,6 +28,8 @@ export class Driver extends SharedHands implements Executor {
   /** A move of the playhead that only this page has seen so far. plays: playback continues from there. */
   #move: { timer: ReturnType<typeof setTimeout>; plays: boolean } | undefined;
   #moves = 0;
+  /** Whether playback continued after the last move. It holds until the room has taken the playhead back. */
+  #playedOn = false;
 
   constructor(deck: ExecutorHost, protected override readonly room: DriverHost, company: Company) {
     super(deck, room, company);
@@ -59,12 +61,12 @@ export class Driver extends SharedHands implements Executor {
     return mirror?.ahead ? { b: mirror.numberOf(mirror.branch), upto: mirror.upto } : undefined;
   }
 
-  /** Shows a move at once, and sends it when the hand rests. */
-  #preview(go: () => void, keepsPlaying: boolean): void {
-    const plays = keepsPlaying && (this.#move?.plays ?? this.deck.player?.playing ?? false);
+  /** Shows a move at once, and sends it when the hand rests. t: a time to seek, which may not have been computed yet. */
+  #preview(go: () => void, t?: number): void {
+    const { player } = this.deck, plays = t !== undefined && (this.#move?.plays ?? (this.room.following ? player?.playing === true : this.#playedOn));
+    const moves = ++this.#moves, rest = (): void => void player?.session.reach(t ?? 0).then(() => moves === this.#moves && this.#send(), () => undefined);
     clearTimeout(this.#move?.timer);
-    this.#move = { timer: setTimeout(() => this.#send(), restMs), plays };
-    this.#moves++;
+    this.#move = { timer: setTimeout(rest, restMs), plays };
     this.room.roam();
     go();
   }
@@ -74,7 +76,7 @@ export class Driver extends SharedHands implements Executor {
     const { room, deck: { player } } = this, move = this.#move, moves = this.#moves;
     if (!move || !player) return false;
     clearTimeout(move.timer);
-    this.#move = undefined;
+    [this.#move, this.#playedOn] = [undefined, plays];
     player.settle();
     const sought = room.seek(positionOf(player.session.run, player.k, player.t)), atEnd = player.t === player.teller?.story?.end;
     this.tell(sought);
@@ -83,22 +85,22 @@ export class Driver extends SharedHands implements Executor {
   }
 
   override seek(t: number): void {
-    if (this.#steers) this.#preview(() => this.alone.seek(t), true);
+    if (this.#steers) this.#preview(() => this.alone.seek(t), t);
     else super.seek(t);
   }
 
   override show(k: number): void {
-    if (this.#steers) this.#preview(() => this.alone.show(k), false);
+    if (this.#steers) this.#preview(() => this.alone.show(k));
     else super.show(k);
   }
 
   override back(): void {
-    if (this.#steers) this.#preview(() => this.alone.back(), false);
+    if (this.#steers) this.#preview(() => this.alone.back());
     else super.back();
   }
 
   override step(): void {
-    if (this.#steers) this.#preview(() => this.alone.step(), false);
+    if (this.#steers) this.#preview(() => this.alone.step());
     else super.step();
   }
 

@@ -97,7 +97,7 @@ export class PresenceMarks {
     // A resume from before the reader joined is no news.
     if (key === before.key || (state.running && !before.state)) return;
     clearTimeout(this.#noteTimer);
-    if (person) fill(this.#clockNote, h("bdi", {}, person.name), state.running ? Words.resumed : Words.paused);
+    if (person) fill(this.#clockNote, h("bdi", {}, person.name), last?.moved ? Words.moved : state.running ? Words.resumed : Words.paused);
     else fill(this.#clockNote);
     if (state.running) this.#noteTimer = setTimeout(() => fill(this.#clockNote), resumedMs);
   }

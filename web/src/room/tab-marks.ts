@@ -25,7 +25,7 @@ class TabMark {
   }
 }
 
-/** The room that this tab hosts. page/player-page.ts reads it. */
+/** The room that this tab is in, as host or guest. page/player-page.ts reads it. */
 export const hosting = new TabMark("ql-hosting");
 /** The room that was just opened from another page, and whose Invite dialog is still to be shown. */
 export const inviting = new TabMark("ql-inviting");

@@ -40,5 +40,6 @@ export const you = (name: Put): string => `${name} (you)`;
 export const yourAvatar = (name: Put): string => `${name} (you): rename or leave`;
 export const more = (n: number): string => plural(n, "1 more person", `${n} more people`);
 export const joined = (name: Put): string => `${name} joined.`;
+export const leftRoom = (code: Put): string => `This page isn’t shared with room ${code}. Only you see it.`;
 export const waiting = (code: Put, n: number): string =>
   n ? plural(n, `1 person is still in your room, ${code}.`, `${n} people are still in your room, ${code}.`) : `Your room, ${code}, is still open.`;

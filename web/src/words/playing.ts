@@ -12,7 +12,7 @@ export enum Words {
   someone = "Someone",
 }
 
-export const waitingFor = (goal: Put): string => `The scenario is waiting for “${goal}”, which no longer happens in this run.`;
+export const waitingFor = (goal: Put): string => `The scenario is waiting for “${goal}”, which no longer happens in this run. You can skip to its next line, or go on without it.`;
 export const skipped = (line: Put, why: Put): string => `The scenario skipped “${line}”: ${why}.`;
 export const stoppedAt = (line: Put): string => `The scenario stopped at “${line}”. After a change, that number may refer to a different message.`;
 export const changedSetting = (name: Put, settings: Put): string => `${name} set ${settings}.`;

@@ -11,6 +11,7 @@ export enum Words {
   actions = "Who did what",
   paused = "paused",
   resumed = "resumed",
+  moved = "moved here",
   viewing = "viewing",
 }
 
