@@ -91,7 +91,7 @@ class Fake implements Room {
   constructor(wish: Wish) {
     const all = wish.hostile ? names.map((n, i) => hostile[i - 1] ?? n) : wish.empty ? names.slice(0, 1) : names;
     this.people = all.map((name, i): Person => ({
-      p: i + 1, name, tag: [...name.replace(/[^\p{L}]/gu, "")].slice(0, 2).join("").toUpperCase() || "?", may: i ? none : { ...none, act: true, drive: true, teach: true }, nodes: [], out: false, away: false, here: true, hand: false, roam: false,
+      p: i + 1, name, tag: Array.from(name.replace(/[^\p{L}]/gu, "")).slice(0, 2).join("").toUpperCase() || "?", may: i ? none : { ...none, act: true, drive: true, teach: true }, nodes: [], out: false, away: false, here: true, hand: false, roam: false,
     }));
     if (!wish.empty) {
       this.#be(2, { may: { ...none, act: true, drive: true, own: true }, nodes: ["n1"] });

@@ -391,8 +391,14 @@ export class Figure implements Host, ExecutorHost {
 
   async reopen(text: string): Promise<Refused | undefined> {
     const { refuses } = this.#executor, problem = refuses ? new Refused({ line: 0, text: refuses }) : await this.#check(text);
-    if (problem || !this.basis) return problem ?? void (await this.#open(text, "", true));
-    return this.#rerunWith(async () => void (await this.put(text, true, (session) => playerAt(this, session, ""))));
+    if (problem) return problem;
+    if (this.basis) {
+      return this.#rerunWith(async () => {
+        await this.put(text, true, (session) => playerAt(this, session, ""));
+      });
+    }
+    await this.#open(text, "", true);
+    return undefined;
   }
 
   failed(why: Error): void {

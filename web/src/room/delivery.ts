@@ -31,7 +31,7 @@ export class Delivery {
   #hand: Stored<number> | undefined;
 
   constructor(private readonly room: Host, private readonly send: (frame: FromClient) => boolean) {
-    this.outbox = new Outbox((entry) => send({ m: "do", ...entry }), elapsed, () => room.changed(), (entry, why) => this.#report(Say.about(Say.entryName(entry.is, String(entry["do"] ?? entry["text"] ?? "")), why)));
+    this.outbox = new Outbox((entry) => send({ m: "do", ...entry }), elapsed, () => room.changed(), (entry, why) => this.#report(Say.about(Say.entryName(entry.is, [entry["do"], entry["text"]].find((x) => typeof x === "string") ?? ""), why)));
     this.submitter = new Submitter((frame) => this.#online && send(frame), (frame, why) => this.#report(frame.m === "vote" ? Say.notCounted(frame.x, why) : Say.attemptNotSaved(why)));
     this.#plan = new PlanSync(room, send, (why) => this.#report(Say.planNotSaved(why)));
     sweep();

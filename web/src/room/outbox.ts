@@ -134,7 +134,7 @@ export class Outbox {
 
   /** Nothing more can be sent. */
   close(): void {
-    for (const item of [...this.#items]) this.#end(item, Words.notSent, true);
+    for (const item of this.#items) this.#end(item, Words.notSent, true);
   }
 
   #end(item: Item, why: string, lost = false): void {

@@ -108,7 +108,10 @@ export class SharedText {
   /** Shows a run that is not the editor's, such as a graded one. In a room, only this reader sees it. Calls must take turns with put. */
   async showPrivately(text: string, seek: Seek, open: (seek: Seek) => Promise<unknown>): Promise<void> {
     const { figure } = this.lab;
-    if (!this.inRoom) return void (await open(seek));
+    if (!this.inRoom) {
+      await open(seek);
+      return;
+    }
     if (!figure?.company) await this.#rejoin();
     // aside reports an error without its line.
     await figure?.rehearse(text, (session) => session.reachScriptEnd());

@@ -127,7 +127,7 @@ export function partsOf({ branches, b, questions }: RoomState, log: readonly Ent
     const entry = known ? log[known - 1] : begun.length === roots ? begun[n++] : undefined;
     const view = (entry?.["view"] ?? []) as string[], since = entry ? log.indexOf(entry) + 1 : 0;
     return {
-      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: typeof entry?.["lesson"] === "string" ? entry["lesson"] : "", page: String(entry?.["page"] ?? ""), shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario), since,
+      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: typeof entry?.["lesson"] === "string" ? entry["lesson"] : "", page: typeof entry?.["page"] === "string" ? entry["page"] : "", shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario), since,
       incident: view.includes(curtain),
       hidden: view.includes(curtain) && !questions.some(({ closed = 0, answered = closed }) => closed > since && answerTo(log, answered).right),
     };
@@ -150,9 +150,9 @@ export function mayOf(v: number | undefined, can: number, lock: readonly Lock[] 
 export function tagsOf(names: readonly string[]): string[] {
   const taken = new Set<string>();
   return names.map((name) => {
-    const words = name.toUpperCase().match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu) ?? [], letters = [...words.join("").replace(/\p{M}/gu, "")], first = letters[0] ?? "?";
-    const last = words.slice(1).slice(-1).map((word) => /^\d{1,3}$/.exec(word)?.[0] ?? [...word][0] ?? "");
-    const tries = [...last, ...letters.slice(1), ..."23456789ABCDEFGHIJKLMNOPQRSTUVWXYZ"].map((second) => first + second);
+    const words = name.toUpperCase().match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu) ?? [], letters = Array.from(words.join("").replace(/\p{M}/gu, "")), first = letters[0] ?? "?";
+    const last = words.slice(1).slice(-1).map((word) => /^\d{1,3}$/.exec(word)?.[0] ?? Array.from(word)[0] ?? "");
+    const tries = [...last, ...letters.slice(1), ..."23456789ABCDEFGHIJKLMNOPQRSTUVWXYZ".split("")].map((second) => first + second);
     const tag = tries.find((t) => !taken.has(t)) ?? first;
     taken.add(tag);
     return tag;

@@ -59,7 +59,7 @@ export class Viewers {
   /** people: those whose selections to show. nodes: the IDs of all nodes. */
   update(people: readonly Person[], nodes: readonly string[]): void {
     [this.#people, this.#nodes] = [people, nodes];
-    if (people.length || this.#drawn) this.#timer ??= setTimeout(() => this.#place(), this.#placedAt + placeIntervalMs - performance.now());
+    if (!this.#timer && (people.length || this.#drawn)) this.#timer = setTimeout(() => this.#place(), this.#placedAt + placeIntervalMs - performance.now());
   }
 
   #place(): void {
