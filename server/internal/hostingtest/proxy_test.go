@@ -136,7 +136,7 @@ func (d deployment) openFrom(t *testing.T, ip string) int {
 }
 
 func (d deployment) testLimits(t *testing.T) {
-	const burst = 10 // rooms that the page says one address may open at once
+	const burst = 60 // rooms that the page says one address may open at once
 	for i := range burst {
 		if status := d.openFrom(t, "127.0.0.2"); status != http.StatusOK {
 			t.Fatalf("room %d: got status %d", i+1, status)

@@ -32,7 +32,8 @@ const Arrived = `(document.readyState === 'complete' ||
 
 // summary describes a page, its figure and its room for the report of a timeout.
 const summary = `(lab => [
-	location.href, document.body?.innerText.slice(0, 300), lab?.shadowRoot?.querySelector('.lab')?.innerText.slice(0, 900),
+	location.href, document.body?.innerText.slice(0, 300), document.querySelector('dialog[open]')?.innerText,
+	lab?.shadowRoot?.querySelector('.lab')?.innerText.slice(0, 900),
 	(r => r && JSON.stringify({clock: r.clock, line: r.line, sent: r.sent, deeds: r.deeds.slice(-3), k: r.view?.k, t: r.view?.t}))(lab?.room),
 ].filter(Boolean).join(' | '))(document.querySelector('quorum-lab'))`
 

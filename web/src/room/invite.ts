@@ -40,13 +40,13 @@ export async function invite(figure: Figure): Promise<void> {
   const { player } = figure, { room } = labOf(figure), page = pageFor(figure);
   if (!player || opening.has(figure)) return;
   if (room && page) return new InviteDialog(figure).showRoom(room);
+  if (document.documentElement.hasAttribute("data-static")) return new InviteDialog(figure).say(Say.Words.needsServer);
   // A class plan, and a run that no page shows, use the room's own page.
   if (!page || fromPlan()) {
     stop(figure);
     return openHere(player, figure.notice);
   }
   const dialog = new InviteDialog(figure);
-  if (document.documentElement.hasAttribute("data-static")) return dialog.say(Say.Words.needsServer);
   const start = async (within?: Pass): Promise<void> => {
     dialog.wait();
     try {
