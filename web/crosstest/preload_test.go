@@ -59,3 +59,14 @@ func TestEveryBrowserDownloadsAPreloadedModuleOnce(t *testing.T) {
 		}
 	})
 }
+
+// With streaming compilation, about one try in four hung.
+func TestFirefoxStartsASandboxAfterLeavingTheHomePageAtOnce(t *testing.T) {
+	t.Parallel()
+	p := page{t, startFirefox(t)}
+	for range 6 {
+		p.visit("/")
+		p.click(`[...document.querySelectorAll('main a[href="/play/twophase"]')].find(a => a.getClientRects().length)`)
+		p.untilNavigated("the sandbox to start", `location.pathname === '/play/twophase' && document.querySelector('quorum-lab').figure?.player`)
+	}
+}

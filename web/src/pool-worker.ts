@@ -2,6 +2,7 @@
 // compiles the module, and passes it to the others through the page, which may not be allowed to compile it itself.
 
 import "wasm_exec";
+import { compileModule } from "./engine/compile";
 import { Download, type Coming } from "./engine/download";
 
 const files = {
@@ -40,7 +41,7 @@ async function compile(kind: PoolKind): Promise<WebAssembly.Module> {
   const [url, size] = files[kind], file = new Download(url, size);
   const progressTimer = setInterval(() => file.coming.of && scope.postMessage({ coming: file.coming }), progressMs);
   try {
-    const module = await WebAssembly.compileStreaming(new Response(file.body, { headers: { "Content-Type": "application/wasm" } }));
+    const module = await compileModule(file);
     scope.postMessage({ module });
     return module;
   } finally {

@@ -2,6 +2,7 @@
 // was asked for. Bytes go in, bytes come out; what they say is wasm/bridge's matter, not the worker's.
 
 import "wasm_exec";
+import { compileModule } from "./engine/compile";
 import { Download } from "./engine/download";
 import type { FromWorker, ToWorker } from "./engine/messages";
 import type { ModuleName } from "./engine/answers";
@@ -36,7 +37,7 @@ async function compile(url: string, size: number, preload?: MessagePort): Promis
   const file = new Download(url, size, preload), began = performance.now();
   const telling = setInterval(() => performance.now() - began > toldAfter && scope.postMessage({ coming: file.coming }, []), toldEach);
   try {
-    return await WebAssembly.compileStreaming(new Response(file.body, { headers: { "Content-Type": "application/wasm" } }));
+    return await compileModule(file);
   } finally {
     clearInterval(telling);
   }
