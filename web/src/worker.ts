@@ -32,7 +32,7 @@ const dead = new Map<ModuleName, string>();
 const toldAfter = 1500;
 const toldEach = 500;
 
-/** Compiles a module while its bytes arrive, and tells how far it has come. */
+/** Downloads and compiles a module, and tells how far it has come. */
 async function compile(url: string, size: number, preload?: MessagePort): Promise<WebAssembly.Module> {
   const file = new Download(url, size, preload), began = performance.now();
   const telling = setInterval(() => performance.now() - began > toldAfter && scope.postMessage({ coming: file.coming }, []), toldEach);

@@ -1,6 +1,7 @@
 // Plays sandboxes with the real player on a simulated clock, and writes what a reader would see to a file. The engines answer on
 // standard input and output. Arguments: the file with the sandboxes, and the file for the results.
 
+import { Alone, type ExecutorHost } from "../../src/actions/executor";
 import { readFileSync, writeFileSync } from "node:fs";
 import { Told } from "../../src/build/engines";
 import type { ModuleName } from "../../src/engine/answers";
@@ -52,7 +53,7 @@ async function play({ module, text, ms, action }: Sandbox): Promise<Playback> {
   player.seek(warmup);
   if (action) player.show(await session.act(player.k, player.t, action));
   player.play();
-  await startIfDormant({ player, notice: { hide: () => undefined } } as IncidentHost);
+  await startIfDormant({ player, notice: { hide: () => undefined }, incident: (i: number) => new Alone({ player } as ExecutorHost).incident(i) } as IncidentHost);
   let changedAt = now, changes = 0, longestStillMs = 0, restarts = 0;
   for (const end = now + ms; now < end && player.playing && !restarts; ) {
     const from = player.k;
