@@ -39,7 +39,8 @@
 //
 // A room's log has version 4 unless the request says "v":5. In version 5 the scenario plays as the room runs, "at" can be any moment
 // (by default the start), "auto" lets the story on its "page" set the speed, and the room can go on to any protocol. Any other "v" than 4
-// or 5 is refused. A room keeps its version, so "v" is ignored with "in". Clients from before version 5 can't read such a room, and say so.
+// or 5 is refused. A room keeps its version, so "v" is ignored with "in". Clients from before version 5 can't read such a room: to them
+// it is "not open yet".
 //
 // The fold of version 5 reads no scenario, action, incident or challenge. The server checks each, and refuses a malformed one with its
 // cause instead of logging it. To do so, it handles nothing more from an author until their scenario, revise, branch or show is logged.
