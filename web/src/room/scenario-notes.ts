@@ -33,6 +33,8 @@ export class ScenarioNotes {
       else notice.hide();
       this.#waiting = key;
     }
+    // A note implies that the run has changed, and must not be replaced by that.
+    if (notes.length) this.#told.add("changed");
     if (waiting) return;
     const note = notes.findLast((n) => n.kind !== "waiting");
     if (note && this.#isNew(keyOf(note))) {
