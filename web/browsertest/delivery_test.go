@@ -38,7 +38,8 @@ func TestWhatIsSentArrivesOrIsReportedAsNotSent(t *testing.T) {
 	t.Parallel()
 	s := newKillableSite(t)
 	desk, there := desktop, phone
-	desk.allow, there.allow = "WebSocket", "WebSocket"
+	const killed = "WebSocket|net::ERR_CONNECTION_|net::ERR_EMPTY_RESPONSE" // a kill can also interrupt a prefetch
+	desk.allow, there.allow = killed, killed
 	p := openRoomAt(t, s.address, map[string]any{"name": "Ms Okafor", "scenario": election, "at": []int{100_000}, "can": 1})
 	teacher := enterAt(t, s.address, p, desk)
 	teacher.inRoom()

@@ -3,6 +3,7 @@ package browsertest
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/cdp"
@@ -25,7 +26,7 @@ type sight struct {
 	forced        bool   // the reader's colours are in the place of the page's
 	safari        bool   // a press gives buttons no focus, as in Safari
 	cold          bool   // the profile is new, with nothing cached or compiled, and no later test gets it
-	allow         string // a complaint of the browser that this test provokes
+	allow         string // complaints of the browser that this test provokes, separated by |
 }
 
 var (
@@ -96,7 +97,7 @@ func prepared(t testing.TB, ctx context.Context, address string, s sight) *tab {
 	t.Helper()
 	suite.Require(t)
 	p := &tab{TB: t, ctx: ctx}
-	testkit.WatchConsole(t, ctx, address, s.allow)
+	testkit.WatchConsole(t, ctx, address, strings.Split(s.allow, "|")...)
 	p.look(s)
 	scripts := []string{helpers, postsFrom(newClientAddress())}
 	if s.safari {
