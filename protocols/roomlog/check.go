@@ -11,7 +11,7 @@ import (
 )
 
 // Check judges what only a reader with the entry's protocol can, and returns the entry as it is to be written. From PlayingVersion on the
-// fold reads no scenario, action or rule, so whoever writes a log calls this first; a run refuses whatever has got past it. For earlier
+// fold reads no scenario, action or rule, so a log's writer calls this first; a run refuses whatever has got past it. For earlier
 // versions it returns the entry as it is.
 func (r *Room) Check(e Entry) (Entry, Void) {
 	var err error

@@ -99,7 +99,7 @@
 // revise, script and pace are new, and all but pace need permission for every action as well as the right to drive.
 //
 // The fold reads no scenario, action or challenge, so it gives the same result whichever protocols a reader has, and one room can go from
-// any protocol to any other. It judges an act by its first word and its node. Whoever writes the log passes each entry through
+// any protocol to any other. It judges an act by its first word and its node. The log's writer passes each entry through
 // [Room.Check], which refuses what is malformed and adds name, the protocol's title.
 //
 // A revise begins a branch, and the scenario that it replaces can't be shown again. It is stale if its author did not know the last act

@@ -9,7 +9,7 @@ const (
 	ParticipantsMax = 500
 	OwnedMax        = 64   // nodes that have an owner
 	BranchesMax     = 64   // of a room; from PlayingVersion on, of one scenario
-	RunsMax         = 2000 // branches of a room from PlayingVersion on, including those of scenarios that were revised
+	RunsMax         = 2000 // branches of a room from PlayingVersion on, counting revised scenarios too
 	ActsMax         = 500  // that a branch brings along
 	LineMax         = 1 << 10
 	NameMax         = 32 // characters
