@@ -68,6 +68,7 @@ type Out struct {
 	rename  func(NodeID) NodeID // for the nodes that a guest's notes mention
 
 	discarded bool
+	deciding  *deciding // nil while the protocol decides everything
 }
 
 // Send sends m, a value of a declared message type, which nobody may change from now on.
@@ -319,7 +320,7 @@ func NewOut(t *canon.Table, explain bool) *Out { return &Out{table: t, explain: 
 func (o *Out) Begin(r Rand, script *Choices) {
 	clear(o.effects) // bodies must not outlive their step
 	o.effects, o.buf, o.facts, o.notes, o.scope = o.effects[:0], o.buf[:0], o.facts[:0], o.notes[:0], ""
-	o.quiet, o.rename, o.discarded = false, nil, false
+	o.quiet, o.rename, o.discarded, o.deciding = false, nil, false, nil
 	o.rand, o.script, o.picks, o.stayed = r, script, nil, false
 }
 

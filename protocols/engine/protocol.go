@@ -57,6 +57,11 @@ type Protocol struct {
 	// Answer computes the counters and the verdict of a run. If it is nil, the page counts client operations and data anomalies.
 	Answer func(a *Answer)
 
+	// Decisions are those that people may make for its nodes. See [Out.Decide].
+	Decisions []*Decision
+	// Roleplay is nil unless people can play its nodes through staged rounds.
+	Roleplay *Roleplay
+
 	// Program is set if a user's program declares the protocol, instead of Go code.
 	Program *Program
 	// System is set if the protocol is composed of others, as a scenario's declarations say.

@@ -259,12 +259,12 @@ var simple = [...]struct {
 	{"deliver", Deliver{}}, {"drop", Drop{}}, {"duplicate", Duplicate{}}, {"delay", Delay{}}, {"hold", Hold{}},
 	{"release", Release{}}, {"manual", Manual{}}, {"crash", Crash{}}, {"restart", Restart{}}, {"pause", Pause{}},
 	{"resume", Resume{}}, {"skew", Skew{}}, {"slow", Slow{}}, {"lose", Lose{}}, {"cut", Cut{}}, {"heal", Heal{}}, {"link", Link{}},
-	{"add", Add{}}, {"remove", Remove{}}, {"reseed", Reseed{}}, {"isolate", Isolate{}},
+	{"add", Add{}}, {"remove", Remove{}}, {"reseed", Reseed{}}, {"isolate", Isolate{}}, {"decide", Decide{}},
 }
 
 // Verbs are the first words of all actions, in the order in which help shows them.
 func Verbs() []string {
-	return []string{"command", "crash", "restart", "pause", "resume", "skew", "slow", "lose", "fail", "manual", "fire", "choose", "deliver", "drop",
+	return []string{"command", "crash", "restart", "pause", "resume", "skew", "slow", "lose", "fail", "manual", "fire", "choose", "decide", "deliver", "drop",
 		"duplicate", "delay", "hold", "release", "partition", "isolate", "cut", "heal", "link", "set", "reseed", "add", "remove", "load", "region", "disk"}
 }
 

@@ -28,6 +28,8 @@ type node struct {
 	inbox                       []item // what waits while it is paused or driven by hand
 	tickets                     uint32 // given to what waits, each time that patience with it begins
 
+	rulings []engine.Ruling // for its next decisions; never changed in place
+
 	timers timers
 	clock  clock
 	speed  speed

@@ -53,6 +53,8 @@ func spellAction(p *engine.Protocol, verb string, action Action) (Action, error)
 	case DropHeld:
 		err = spellKind(p, &a.Kind)
 		action = a
+	case Decide:
+		return a, a.check(p)
 	}
 	if err != nil {
 		return nil, say.Errorf("%s: %w", verb, err)

@@ -32,6 +32,7 @@ func (w *World) step(slot int32, k Kind, it *item, in *engine.Input) {
 	o := w.out
 	o.Begin(n.rand, nil)
 	o.Dictate(n.picks)
+	delegated := (w.hooks != nil || len(n.rulings) > 0) && w.delegate(n)
 	if w.hooks != nil {
 		var sent []byte
 		if w.trace != nil && it.kind == itemDeliver {
@@ -52,6 +53,9 @@ func (w *World) step(slot int32, k Kind, it *item, in *engine.Input) {
 		w.hooks.After(int(slot), *in, n.impl, o)
 	}
 	n.rand, n.picks = o.Rand(), o.Dictated()
+	if delegated && failure == nil {
+		w.noteDecisions(n)
+	}
 	stays := o.Stayed() && n.looked == w.acted // an action may have changed what no step has
 	n.looked = w.acted
 

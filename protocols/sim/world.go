@@ -102,6 +102,9 @@ type Stats struct{ Sent, Delivered, Lost int }
 type Hooks struct {
 	Before func(slot int, in engine.Input, n engine.Node, r engine.Rand, sent []byte)
 	After  func(slot int, in engine.Input, n engine.Node, out *engine.Out)
+
+	// Ask, if set, makes the decisions that no action has settled. It is called between Before and After, and returns an option.
+	Ask func(q *engine.Question) string
 }
 
 // New makes a world at time 0, with all nodes started. It fails when the protocol's declaration is wrong, or counts,
