@@ -1,0 +1,63 @@
+// The page /roles/PROTOCOL, as solo play and rooms see it. The server renders its start screen, which a game replaces.
+
+import { fill, h } from "../dom/dom";
+import type { Engine } from "../engine/engine";
+import { Barred, Unreachable } from "../engine/failures";
+import { Words } from "../words/roles";
+
+export class RolesPage {
+  /** The protocol's name in requests and URLs. */
+  readonly protocol: string;
+  /** What the page calls the protocol: "Raft" for raft-small. */
+  readonly title: string;
+  readonly #start: HTMLElement;
+  readonly #game = h("div", { class: "rp-game" });
+  readonly #failure = h("div", { class: "rp-failure", role: "alert" });
+
+  constructor(
+    start: HTMLElement,
+    readonly engine: Engine,
+  ) {
+    this.protocol = start.dataset["roles"] ?? "";
+    this.title = start.dataset["title"] ?? "";
+    this.#start = start;
+    start.after(this.#game, this.#failure);
+  }
+
+  /** Shows an element in place of the start screen. It does nothing if the element is already shown. */
+  show(element: HTMLElement): void {
+    this.clearFailure();
+    if (element.parentNode === this.#game) return;
+    this.#start.hidden = true;
+    fill(this.#game, element);
+    scrollTo(0, 0);
+  }
+
+  /** Returns to the start screen. */
+  showStart(): void {
+    fill(this.#game);
+    this.#start.hidden = false;
+    this.#start.querySelector("h1")?.focus();
+  }
+
+  /** A copy of the links to the lesson and the other protocols. */
+  links(): Node | undefined {
+    return this.#start.querySelector(".rp-more")?.cloneNode(true);
+  }
+
+  /** Reports an error over whatever is shown, until the next call of show. */
+  fail(why: unknown, retry?: () => void): void {
+    const lead = why instanceof Barred ? Words.noWasm : why instanceof Unreachable ? Words.notLoaded : Words.failed;
+    const click = (): void => {
+      this.clearFailure();
+      retry?.();
+    };
+    fill(this.#failure, h("div", { class: "ql-toast alarm" },
+      h("p", {}, h("b", {}, lead), " ", why instanceof Error ? why.message : String(why)),
+      h("button", { type: "button", class: "ql-b", click }, retry ? Words.retry : Words.close)));
+  }
+
+  clearFailure(): void {
+    fill(this.#failure);
+  }
+}
