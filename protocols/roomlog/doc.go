@@ -77,6 +77,10 @@
 //	reveal     q options counts who                 server   how the room has answered
 //	challenge  from at upto goal allow limit        teach    everyone tries; the rules are those of package challenge
 //
+//	tables     do limit free of                     drive    splits the room into tables of limit seats, to play protocol do
+//	deal       table of round shift keep seed       below    starts a round at a table, or rewinds it
+//	choice     table of q seat do                   below    answers a table's question q with option do
+//
 // at is [µs], or [µs, place]. to is a participant, a list of them, or "*": all but who teaches or has been sent out, and
 // whoever joins later. acts and scenario are lines of a scenario, each action of which says at which moment it is done, as a recording
 // prints them; the other texts are single lines. lesson is the id of the lesson that a scenario belongs to, if it is of one: to whoever
@@ -111,6 +115,27 @@
 //
 // With auto, the speed comes from a pace: spans alternates µs of virtual time with the ms that they take. An act ends a pace. The clock
 // then waits up to PaceWait for the next, and runs at num and den wherever it has none.
+//
+// # Tables
+//
+// From version 5 a room can split into tables, at which people play a protocol's nodes. Each table has a [Deal]: a round, a seed, the
+// seats that people play, and their answers so far. Package roleplay computes the round from that; the room's own run and clock have no
+// part in it. The fold knows neither rounds nor questions, so the log's writer checks those. A scenario entry ends the tables.
+//
+// A tables entry divides those present evenly among as few tables as hold them: 30 people make six tables of 4 and two of 3. Teachers
+// sit out, except for the author with free. Each table starts round 0, with a seed derived from the entry's timestamp. Someone who joins
+// or comes back later takes a free seat at the smallest table, and is asked only after its next answer. If there is none, they wait at a
+// table where someone is away or was removed, and get that seat with its next round. Failing that, they start a new table.
+//
+// Any member of a table, or a teacher, may write a deal. It starts a round in which member i has seat (i + shift) mod limit, and those
+// who were removed have none. With keep it rewinds instead: round, seed and seats stay, and so do the first keep answers. A table
+// remembers its last 32 deals.
+//
+// Only a seat's player may choose an option. A choice without do lets the protocol decide. The player may always write that; other
+// members and teachers may once the player is away or removed, or 15 seconds after the table's last deal or choice.
+//
+// Two simultaneous presses count once. In tables, of is the tables entry in force, or 0; in deal and choice, it is the entry that began
+// the table's current deal. An entry with any other is stale, and so is a choice whose q is not above that of the last answer.
 //
 // # Rights
 //

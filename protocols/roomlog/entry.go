@@ -45,17 +45,17 @@ type Entry struct {
 	B     int           // the branch that the author sees, or wants to show
 	From  int           // the branch to fork from
 	Upto  int           // the last entry that the author knew
-	Do    string        // an action, as a scenario line has it
+	Do    string        // an action, as a scenario line has it; of tables, a protocol; of a choice, an option
 	Hold  bool          // the room stops at the act
 	Acts  []string      // lines of a scenario
 	Num   int           // so many µs of virtual time pass
 	Den   int           // in so many of room time
 	Cond  string        // a goal, as `run until=` takes it
-	Limit int           // of an until: µs of virtual time; of a challenge: actions
+	Limit int           // of an until: µs of virtual time; of a challenge: actions; of tables: seats
 	Again bool          // an until begins anew when an owner has acted
 	Auto  bool          // the pace sets the speed
 	Spans []int         // of a pace, in pairs: µs of virtual time, and the ms that they take
-	Of    int           // the until that a stop is about: its place in the log
+	Of    int           // the entry that this one is about: the until of a stop, the tables or deal that its author knew
 
 	P    int    // a participant
 	U    string // what the server knows a participant by, a UUID
@@ -79,13 +79,20 @@ type Entry struct {
 	Q       int    // the number of a question
 	Text    string // what it asks
 	Options []string
-	Free    bool   // other answers than the options count too
+	Free    bool   // other answers than the options count too; of tables: the author plays, even as a teacher
 	Counts  []int  // how many chose each option
 	Who     []int  // the participants who answered; of a revise, the author of each action line
 	Right   string // the option that the run has shown to be right
 
 	Goal  string // what an expect line takes after its first word
 	Allow string // budgets, such as crash=1 cut=2
+
+	Table int // from 1
+	Round int // from 0
+	Shift int // how many seats the table's members move on
+	Keep  int // how many answers a rewind keeps
+	Seed  int64
+	Seat  int // from 0
 }
 
 // Participants are some of a room, by their numbers, or Everyone.

@@ -60,7 +60,7 @@ func (r *Room) goOn(e *Entry) Void {
 			q.Closed = r.n
 		}
 	}
-	r.referred = 0
+	r.referred, r.tables = 0, Tables{}
 	r.grow(b)
 	r.setSpeed(e)
 	return Void{}

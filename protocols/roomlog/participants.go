@@ -49,6 +49,7 @@ func (r *Room) join(e *Entry) Void {
 		p.Rights = Rights{Can: canMax}
 	}
 	r.participants = append(r.participants, p)
+	r.seatArrivals()
 	return Void{}
 }
 
@@ -83,5 +84,6 @@ func (r *Room) attend(n int, away bool) Void {
 	}
 	p.Away = away
 	r.mind()
+	r.seatArrivals()
 	return Void{}
 }

@@ -216,8 +216,14 @@ func TestAFoldWithoutTheProtocolAgreesWithOneThatHasIt(t *testing.T) {
 			if rapid.IntRange(0, 3).Draw(t, "new") == 0 {
 				e.Is, e.Spans = rapid.SampledFrom(playingKinds).Draw(t, "kind"), []int{e.Limit, 700}
 			}
-			if e.Is == "script" {
+			switch e.Is {
+			case "script":
 				e.Do = SkipGoal
+			case "tables", "deal", "choice":
+				if server.Tables().N == 0 {
+					write(Entry{Is: "tables", By: 1, Do: "saga", Limit: 3, Free: true})
+				}
+				e.Table, e.Of, e.Limit, e.Q = 1, server.Tables().N, 3, server.Len()
 			}
 			write(e)
 		}

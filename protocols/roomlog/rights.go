@@ -81,7 +81,7 @@ func Verbs(class string) []string {
 	case Network:
 		return strings.Fields("deliver drop duplicate delay hold release partition isolate cut heal link")
 	case Nodes:
-		return strings.Fields("crash restart fail pause resume skew slow lose manual fire choose")
+		return strings.Fields("crash restart fail pause resume skew slow lose manual fire choose decide")
 	}
 	return strings.Fields("set reseed add remove region")
 }
@@ -182,5 +182,6 @@ func (r *Room) grant(e *Entry) Void {
 		}
 	}
 	r.mind()
+	r.seatArrivals()
 	return Void{}
 }

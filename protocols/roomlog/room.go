@@ -34,6 +34,7 @@ type Room struct {
 	questions    []Question
 	challenges   []Challenge
 	referred     int // see Referred
+	tables       Tables
 }
 
 // New is a room without entries. lookup finds a protocol by its name, and answers nil for one that is not here.
@@ -92,10 +93,14 @@ var kinds = [...]kind{
 	{"answer", CanTeach, (*Room).answer},
 	{"refer", CanTeach, (*Room).refer},
 	{"challenge", CanTeach, (*Room).challenge},
+
+	{"tables", CanDrive, (*Room).split},
+	{"deal", CanWatch, (*Room).deal},
+	{"choice", CanWatch, (*Room).choose},
 }
 
 // playingKinds are unknown before PlayingVersion.
-var playingKinds = []string{"incident", "revise", "script", "pace"}
+var playingKinds = []string{"incident", "revise", "script", "pace", "tables", "deal", "choice"}
 
 // Apply takes the log's next entry in. Room time goes on whatever becomes of it.
 func (r *Room) Apply(e Entry) Outcome {
@@ -120,7 +125,7 @@ func (r *Room) Try(e Entry) Outcome {
 	c := *r // what is only ever appended to may be shared
 	c.segments, c.branches = slices.Clone(r.segments), slices.Clone(r.branches)
 	c.participants, c.budgets, c.owners = slices.Clone(r.participants), slices.Clone(r.budgets), slices.Clone(r.owners)
-	c.questions = slices.Clone(r.questions)
+	c.questions, c.tables.All = slices.Clone(r.questions), slices.Clone(r.tables.All)
 	return c.Apply(e)
 }
 

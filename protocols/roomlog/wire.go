@@ -16,7 +16,7 @@ type member struct {
 }
 
 // members are all that an entry may have, in the order in which they are written.
-func (e *Entry) members() [45]member {
+func (e *Entry) members() [51]member {
 	return [...]member{
 		{"t", &e.T}, {"by", &e.By}, {"k", &e.K}, {"is", &e.Is},
 		{"b", &e.B}, {"from", &e.From}, {"at", &e.At}, {"upto", &e.Upto}, {"do", &e.Do}, {"hold", &e.Hold}, {"acts", &e.Acts},
@@ -25,6 +25,7 @@ func (e *Entry) members() [45]member {
 		{"node", &e.Node}, {"v", &e.V}, {"build", &e.Build}, {"scenario", &e.Scenario}, {"lesson", &e.Lesson}, {"view", &e.View}, {"rules", &e.Rules},
 		{"q", &e.Q}, {"text", &e.Text}, {"options", &e.Options}, {"free", &e.Free}, {"counts", &e.Counts}, {"who", &e.Who}, {"right", &e.Right},
 		{"goal", &e.Goal}, {"allow", &e.Allow}, {"anchor", &e.Anchor}, {"page", &e.Page}, {"auto", &e.Auto}, {"spans", &e.Spans},
+		{"table", &e.Table}, {"round", &e.Round}, {"shift", &e.Shift}, {"keep", &e.Keep}, {"seed", &e.Seed}, {"seat", &e.Seat},
 	}
 }
 

@@ -10,11 +10,11 @@ import (
 
 // pagePath matches the paths of the pages that can show a room. Guests are sent there, so it admits no other site, no
 // query and no dot segment. web/src/room/page-path.ts has the same pattern.
-var pagePath = regexp.MustCompile(`^/(design|(play|labs)(/(\w|%[89A-F][0-9A-F])([\w.~-]|%[89A-F][0-9A-F])*){1,6})$`)
+var pagePath = regexp.MustCompile(`^/(design|(play|labs|roles)(/(\w|%[89A-F][0-9A-F])([\w.~-]|%[89A-F][0-9A-F])*){1,6})$`)
 
 const maxPageLength = 300
 
-var errPage = refused(http.StatusBadRequest, string(roomlog.Malformed), `Field "page" must be the path of a sandbox, scenario, design or lab on this site, such as /play/raft.`)
+var errPage = refused(http.StatusBadRequest, string(roomlog.Malformed), `Field "page" must be the path of a sandbox, scenario, design, lab or role play on this site, such as /play/raft.`)
 
 func isPage(path string) bool { return len(path) <= maxPageLength && pagePath.MatchString(path) }
 

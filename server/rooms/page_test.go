@@ -14,6 +14,7 @@ func TestOnlyAPageOfThisSiteCanShowARoom(t *testing.T) {
 	host := s.opened()
 	for page, valid := range map[string]bool{
 		"/play/raft": true, "/play/lesson/elections/first-vote": true, "/play/mine/%C3%A9t%C3%A9": true, "/design": true, "/labs/new": true,
+		"/roles/raft-small": true, "/roles": false,
 		"https://example.test/play/raft": false, "//example.test/play/raft": false, `/play/\example.test`: false, "play/raft": false,
 		"/play": false, "/play//raft": false, "/play/../room": false, "/play/%2E%2E/room": false, "/play/raft?at=1s": false,
 		"/play/raft#1.x": false, "/play/raft\n": false, "/about": false, "/play/" + strings.Repeat("a", maxPageLength): false,

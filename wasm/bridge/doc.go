@@ -137,6 +137,7 @@
 //	                             is changed):                                {"outcomes":[Outcome,…]}
 //	shown R T                    what a display shows when the log is complete up to T, µs since 1970 on the log's clock:
 //	                                                                         {"b":0,"at":[12345678]}
+//	tables R                     the groups in which the room plays a protocol's nodes: Tables
 //	leave R                      forgets a room; its sessions stay as they are: {}
 //	join S R [B] [events=N]      starts session S, which mirrors the room's run, at the branch that the room shows, or at branch B: Run,
 //	                             with "decl"
@@ -193,6 +194,14 @@
 //	 "questions":[{"n":9,"text":"…","options":["…"],"free":false,"closed":12,"counts":[3,5],"who":[2,4]}],   question q is at q−1; closed, answered: by that entry; counts once it is revealed
 //	 "challenges":[{"n":93,"b":0,"at":[…],"rules":"goal …"}],   challenge c is at c−1
 //	 "classes":[{"name":"clients","verbs":["command","load"]}]}     what a grant can lock
+//
+// Tables has "n", the tables entry, which is 0 while there are none. A Deal is as in web/src/roles/model.ts.
+//
+//	{"n":40,"protocol":"twophase","size":4,       size: seats per table
+//	 "tables":[{"table":1,"of":52,"shift":0,      of: the entry that began its deal
+//	   "since":1764000123400000,                  the timestamp of its last deal or choice
+//	   "members":[{"p":2,"seat":0,"name":"Bo","away":false}],   seat is −1 for one who waits for the next round; away includes removed
+//	   "deal":Deal,"played":[Deal,…]}]}           played: its earlier deals, oldest first
 //
 // An Outcome is what became of an entry: {"n":412,"by":8,"k":101,"is":"act","b":0,"at":[…]}, at being where an act is done and
 // where the room stands else; or, of one that has no effect, {…,"void":"stale","say":"The room shows another branch now."}.

@@ -145,7 +145,7 @@ func (b *Bridge) answer(d *doc, verb string, args []string, body string) error {
 		return b.others(d, args, body)
 	case "open", "join", "attempt":
 		return b.openSession(d, verb, args, body)
-	case "room", "fold", "try", "shown", "leave":
+	case "room", "fold", "try", "shown", "tables", "leave":
 		return b.answerRoom(d, verb, args, body)
 	}
 	if own := b.verbs[verb]; own != nil {

@@ -41,6 +41,9 @@ func (b *Bridge) answerRoom(d *doc, verb string, args []string, body string) err
 		return r.fold(d, args[1:], body)
 	case "try":
 		return r.try(d, body)
+	case "tables":
+		r.tables(d)
+		return nil
 	case "shown":
 		t, err := numberOf(args, 1)
 		if err != nil {

@@ -3,7 +3,7 @@
 import type { Room } from "./model";
 
 /** server/rooms/page.go has the same pattern. */
-const pagePath = /^\/(design|(play|labs)(\/(\w|%[89A-F][0-9A-F])([\w.~-]|%[89A-F][0-9A-F])*){1,6})$/;
+const pagePath = /^\/(design|(play|labs|roles)(\/(\w|%[89A-F][0-9A-F])([\w.~-]|%[89A-F][0-9A-F])*){1,6})$/;
 
 export const isPage = (path: string | undefined): path is string => path !== undefined && pagePath.test(path);
 
