@@ -17,7 +17,12 @@ type Roleplay struct {
 	Says func(self, peer NodeID, event any) Wording
 	// Outcome says how a round ended, in one or two sentences that are true whatever the players chose.
 	Outcome func(s *Snapshot) string
+	// Labels head the debrief of a violation: the first whose invariant is violated. Without one, it is the invariant's name and "violated".
+	Labels []ViolationLabel
 }
+
+// A ViolationLabel says in a few words that an invariant is violated: "Charged twice".
+type ViolationLabel struct{ Invariant, Text string }
 
 // A Seat is a node that a person can play.
 type Seat struct {

@@ -6,6 +6,10 @@ package main
 import (
 	"quorumlab/protocols/all/core"
 	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/roles"
 )
 
-func main() { bridge.Serve(core.Engines(core.Protocols())) }
+func main() {
+	engines := core.Engines(core.Protocols())
+	bridge.New(engines).With(roles.Verbs(engines)).Serve()
+}

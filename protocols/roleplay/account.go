@@ -1,0 +1,158 @@
+package roleplay
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
+)
+
+// A Step is one item in the account of what happened on every node.
+type Step struct {
+	At         engine.Time
+	Lead, Text string // Lead is a player's choice, or empty
+	Kind       StepKind
+	Seat       int // of a choice; otherwise -1
+}
+
+// A StepKind says what a Step is.
+type StepKind string
+
+// The kinds of Step. A player's choice is safe, lucky or blamed.
+const (
+	EventStep     StepKind = "event"
+	FaultStep     StepKind = "fault"
+	SafeStep      StepKind = "safe"
+	LuckyStep     StepKind = "lucky"
+	BlamedStep    StepKind = "blamed"
+	ViolationStep StepKind = "violation"
+)
+
+// account lists the round's decisions, key events and faults in their order.
+func (g *Game) account(viewer int, blamed []*choice, violated []Violation) (steps []Step) {
+	r, fates := g.run, g.fates()
+	tell := func(at engine.Time, kind StepKind, text string) {
+		if text != "" && !slices.ContainsFunc(steps, func(s Step) bool { return s.Text == text }) {
+			steps = append(steps, Step{At: at, Text: text, Kind: kind, Seat: -1})
+		}
+	}
+	r.events(func(id sim.EventID, e *sim.Event, line string) {
+		if line != "" {
+			if text := g.fault(line); text != "" {
+				steps = append(steps, Step{At: e.At, Text: text, Kind: FaultStep, Seat: -1})
+			}
+			return
+		}
+		notes, key := g.notes(e)
+		had := len(steps)
+		for _, c := range r.choices {
+			if key = key || c.event == id; c.event == id && c.picked != nil {
+				steps = append(steps, g.chose(c, viewer, blamed))
+			}
+		}
+		if len(steps) > had {
+			steps[len(steps)-1].Text = notes
+		} else if key {
+			tell(e.At, EventStep, notes)
+		}
+		for _, fate := range []string{delayed, lost} {
+			for _, s := range g.sends(e, func(f *sim.Effect) bool { return fates[f.Msg] == fate }) {
+				if s.Head != "" {
+					tell(e.At, FaultStep, engine.Sprint("“%” from % to % is %.", s.Head, g.name(r.idOf(e)), list(s.to), fate))
+				}
+			}
+		}
+	})
+	for _, v := range violated {
+		tell(r.rec.Head().Now(), ViolationStep, v.Text)
+	}
+	return steps
+}
+
+func (g *Game) chose(c *choice, viewer int, blamed []*choice) Step {
+	s := Step{At: g.run.rec.Trace().Event(c.event).At, Kind: SafeStep, Seat: c.Seat, Lead: g.who(c.Seat, viewer) + " chooses " + quoted(c.picked) + "."}
+	if c.Seat == viewer {
+		s.Lead = "You choose " + quoted(c.picked) + "."
+	}
+	if slices.Contains(blamed, c) {
+		s.Kind = BlamedStep
+	} else if c.unsafe() {
+		s.Kind = LuckyStep
+	}
+	return s
+}
+
+// notes returns a step's sentences, and whether it is a chapter or its input is a key one.
+func (g *Game) notes(e *sim.Event) (text string, key bool) {
+	var sentences []string
+	for _, line := range strings.Split(string(g.run.rec.Trace().Bytes(e.Notes, uint32(e.NotesLen))), "\n") {
+		if title, _ := engine.ChapterTitle(line); title != "" {
+			key = true
+		} else if line != "" && line[0] != engine.AsideMark {
+			sentences = append(sentences, line)
+		}
+	}
+	if self := g.run.idOf(e); !key && g.run.seatOf(self) >= 0 && (e.Kind == sim.KindRecv || e.Kind == sim.KindTimer || e.Kind == sim.KindCommand) {
+		key = g.run.says(self, e.From, e.Off, e.Len).Key
+	}
+	return g.named(strings.Join(sentences, " ")), key
+}
+
+// What the network does to a message. Each completes "is".
+const (
+	delayed = "delayed in the network"
+	lost    = "lost"
+)
+
+// fates returns the messages that were held back or lost. It leaves out those that found their receiver down, which its crash explains.
+func (g *Game) fates() map[sim.MsgID]string {
+	fates, down := map[sim.MsgID]string{}, map[int32]bool{}
+	g.run.events(func(_ sim.EventID, e *sim.Event, line string) {
+		if verb, _, _ := strings.Cut(line, " "); verb == "crash" || verb == "restart" {
+			down[e.Node] = verb == "crash"
+		}
+		if e.Kind == sim.KindLost && !down[e.Node] {
+			fates[e.Msg] = lost
+		}
+		for f := range g.run.rec.Trace().EffectsOf(e) {
+			sent := f.Kind == engine.Send || f.Kind == engine.SendUnsynced
+			switch {
+			case f.Kind == engine.FateDropped, sent && (f.Fate == sim.LostByChance || f.Fate == sim.WayCut):
+				fates[f.Msg] = lost
+			case f.Kind == engine.FateHeld, sent && f.Fate == sim.Held:
+				fates[f.Msg] = delayed
+			}
+		}
+	})
+	return fates
+}
+
+// fault describes an action on a node or on the network. It returns "" for one that only stages the round, or whose effect is told of each
+// message.
+func (g *Game) fault(line string) string {
+	verb, rest, _ := strings.Cut(line, " ")
+	words := strings.Fields(rest)
+	switch verb {
+	case "crash":
+		return g.named(words[0] + " crashes.")
+	case "restart", "pause", "resume":
+		return g.named(words[0] + " " + verb + "s.")
+	case "isolate":
+		return g.named(words[0] + " is cut off from the network.")
+	case "cut":
+		return g.named("The link from " + words[0] + " to " + words[1] + " fails.")
+	case "partition":
+		var groups []string
+		for _, group := range strings.Split(rest, "|") {
+			groups = append(groups, list(strings.Fields(group)))
+		}
+		return g.named("A network partition separates " + strings.Join(groups, " from ") + ".")
+	case "heal":
+		if len(words) == 2 {
+			return g.named("The link between " + words[0] + " and " + words[1] + " is restored.")
+		}
+		return "The network heals."
+	}
+	return ""
+}

@@ -1,0 +1,186 @@
+package roleplay
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
+)
+
+// A Debrief tells one viewer how a round ended, and why.
+type Debrief struct {
+	Verdict    Verdict
+	Label      string // "Atomicity violated"
+	Title      string // "You aborted alone after voting yes."
+	Text       string // the state at the end
+	Violations []Violation
+	Nodes      []Node // by seat
+	Steps      []Step
+	Lessons    []Lesson
+	Rewind     int    // the number of answers to keep in order to make the most instructive choice again
+	Scenario   string // the round with its choices as decide actions
+}
+
+// A Verdict sums a round up.
+type Verdict string
+
+// The verdicts.
+const (
+	Safe     Verdict = "safe"     // nobody broke a rule
+	Lucky    Verdict = "lucky"    // someone did, and no invariant was violated
+	Violated Verdict = "violated" // an invariant was
+)
+
+// A Violation is an invariant that is false at the end of a round.
+type Violation struct{ Name, Title, Text string }
+
+// A Lesson explains one choice.
+type Lesson struct {
+	Kind       LessonKind
+	Seat       int
+	Lead, Text string
+}
+
+// A LessonKind says why a choice is worth explaining.
+type LessonKind string
+
+// The kinds of Lesson.
+const (
+	BlamedLesson  LessonKind = "blamed"  // it caused the violation
+	LuckyLesson   LessonKind = "lucky"   // it was unsafe, and caused none
+	CostLesson    LessonKind = "cost"    // it was safe, at a price
+	AvoidedLesson LessonKind = "avoided" // another option would have caused a violation
+)
+
+// Debrief explains the round to the player of a seat, or to a spectator if viewer is -1. It returns nil until the round is over.
+func (g *Game) Debrief(viewer int) *Debrief {
+	if g.run.open != nil {
+		return nil
+	}
+	d := &Debrief{Verdict: Safe, Label: "Guarantee kept", Title: "Every node followed the rules.", Text: g.outcome(),
+		Violations: g.run.violations(), Scenario: g.scenario()}
+	for seat := range g.seats() {
+		d.Nodes = append(d.Nodes, g.Node(seat))
+	}
+	blamed := g.blame(d.Violations)
+	lucky := slices.DeleteFunc(slices.Clone(g.run.choices), func(c *choice) bool { return !c.unsafe() || slices.Contains(blamed, c) })
+	for i := range d.Violations {
+		d.Violations[i].Text = capital(g.named(d.Violations[i].Text)) + "."
+	}
+	aside := "That was unsafe, but no harm came of it this time."
+	if len(d.Violations) > 0 {
+		d.Verdict, d.Label, d.Title = Violated, g.label(d.Violations), d.Violations[0].Text
+		aside = "That was unsafe too, although it did not cause this violation."
+	}
+	switch {
+	case len(blamed) > 0:
+		c := foremost(blamed, viewer)
+		d.Title, d.Rewind = g.did(c, blamed, viewer)+".", c.answer
+	case len(lucky) > 0 && d.Verdict == Safe:
+		c := foremost(lucky, viewer)
+		d.Verdict, d.Label, d.Title, d.Rewind = Lucky, "Guarantee kept, by luck", g.did(c, lucky, viewer)+", and got away with it.", c.answer
+	}
+	for _, c := range blamed {
+		d.teach(Lesson{BlamedLesson, c.Seat, g.did(c, blamed, viewer) + ".", g.named(c.picked.Lesson)})
+	}
+	for _, c := range lucky {
+		d.teach(Lesson{LuckyLesson, c.Seat, g.did(c, lucky, viewer) + ". " + aside, g.named(c.picked.Lesson)})
+	}
+	for _, c := range g.run.choices {
+		if c.picked != nil && !c.unsafe() && c.picked.Lesson != "" && (c.Seat == viewer || c.picked.Option != c.Own) {
+			d.teach(Lesson{CostLesson, c.Seat, g.who(c.Seat, viewer) + " chose " + quoted(c.picked) + ", which is safe.", g.named(c.picked.Lesson)})
+		}
+	}
+	if d.Verdict == Safe {
+		g.tempt(d, viewer)
+	}
+	d.Steps = g.account(viewer, blamed, d.Violations)
+	return d
+}
+
+// teach adds a lesson, without repeating an earlier one's text.
+func (d *Debrief) teach(l Lesson) {
+	for _, earlier := range d.Lessons {
+		if earlier.Lead == l.Lead {
+			return
+		}
+		if earlier.Text == l.Text {
+			l.Text = ""
+		}
+	}
+	d.Lessons = append(d.Lessons, l)
+}
+
+// foremost returns the viewer's first choice among some, or else the first.
+func foremost(some []*choice, viewer int) *choice {
+	return some[max(0, slices.IndexFunc(some, func(c *choice) bool { return c.Seat == viewer }))]
+}
+
+// did says who, among some choices, did the same unsafe thing as c: "You and n3 aborted alone after voting yes".
+func (g *Game) did(c *choice, among []*choice, viewer int) string {
+	var names []string
+	for _, other := range among {
+		name := g.seats()[other.Seat].Name
+		switch {
+		case other.picked.Did != c.picked.Did || slices.Contains(names, name):
+		case other.Seat != viewer:
+			names = append(names, name)
+		case !slices.Contains(names, "you"):
+			names = slices.Insert(names, 0, "you")
+		}
+	}
+	return capital(list(names)) + " " + g.named(c.picked.Did)
+}
+
+// label names what was violated. The Roleplay's labels come first, in their order.
+func (g *Game) label(violated []Violation) string {
+	for _, l := range g.protocol.Roleplay.Labels {
+		if slices.ContainsFunc(violated, func(v Violation) bool { return v.Name == l.Invariant }) {
+			return l.Text
+		}
+	}
+	return capital(violated[0].Name) + " violated"
+}
+
+// tempt adds to a safe round the viewer's first unsafe option that would have violated an invariant, if a replay finds one.
+func (g *Game) tempt(d *Debrief, viewer int) {
+	for _, c := range g.run.choices {
+		for _, o := range c.Offers {
+			if c.Seat != viewer || c.answer < 0 || o.Did == "" {
+				continue
+			}
+			if r, err := g.replay(map[key]string{c.key: o.Option}); err == nil && len(r.violations()) > 0 {
+				lead := "You could have chosen " + quoted(o) + ". That would have broken the guarantee: rewind and see."
+				d.Lessons, d.Rewind = slices.Insert(d.Lessons, 0, Lesson{AvoidedLesson, viewer, lead, g.named(o.Lesson)}), c.answer
+				return
+			}
+		}
+	}
+}
+
+// outcome describes the nodes as the invariants saw them, which includes writes that have yet to reach a disk.
+func (g *Game) outcome() string {
+	w := g.run.rec.Head()
+	s := w.Snapshot(w.Harms())
+	for slot := range s.Nodes {
+		if s.Nodes[slot] != nil {
+			s.Nodes[slot] = w.LastEngine(slot)
+		}
+	}
+	return g.named(g.protocol.Roleplay.Outcome(s))
+}
+
+// scenario returns the text of a scenario that replays the round.
+func (g *Game) scenario() string {
+	w, actions := g.run.rec.Head(), slices.Clone(g.run.rec.Actions())
+	for _, c := range slices.Backward(g.run.choices) {
+		if c.picked != nil {
+			decide := sim.Decide{Node: g.seats()[c.Seat].Node, Decision: c.Decision.Name, Option: c.picked.Option, About: c.About}
+			actions = slices.Insert(actions, c.action, sim.Placed{At: c.before, Action: decide})
+		}
+	}
+	recorded := g.script.Recorded([]scenario.Take{{Name: scenario.Main, Actions: actions, Until: w.Now(), Ending: w.Ending()}})
+	recorded.Head = nil
+	return engine.Sprint("# Title: Round %: %\n", g.deal.Round+1, g.protocol.Roleplay.Rounds[g.deal.Round].Title) + recorded.String()
+}

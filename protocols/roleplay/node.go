@@ -1,0 +1,135 @@
+package roleplay
+
+import (
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
+)
+
+// A Node is what a seat's node knows.
+type Node struct {
+	Seat     int
+	Down     bool
+	Sheet    engine.Sheet
+	Messages []Message // oldest first
+}
+
+// A Message is something that a node has seen or done.
+type Message struct {
+	Kind       MessageKind
+	Peers      string // the sender, or the receivers
+	Head, Text string // of a choice, Head is the option's label
+	Times      int    // how often it happened in a row
+	Current    bool   // the open question is about it
+}
+
+// A MessageKind says what a Message is.
+type MessageKind string
+
+// The kinds of Message.
+const (
+	Received  MessageKind = "from"
+	Sent      MessageKind = "to"
+	Timeout   MessageKind = "timeout"
+	Requested MessageKind = "client"
+	Crashed   MessageKind = "crash"
+	Restarted MessageKind = "restart"
+	Chosen    MessageKind = "choice"   // by the player
+	Defaulted MessageKind = "protocol" // chosen by the protocol in place of the player
+)
+
+// Node returns what a seat's node knows at the open question, or at the end of the round.
+func (g *Game) Node(seat int) Node {
+	r := g.run
+	if r.nodes == nil {
+		r.nodes = r.sheets()
+	}
+	n, self := r.nodes[seat], g.seats()[seat].Node
+	r.events(func(id sim.EventID, e *sim.Event, line string) {
+		if r.idOf(e) != self {
+			return
+		}
+		asked := r.open != nil && id == r.open.event
+		if m := g.input(e, line); m.Kind != "" {
+			m.Current = asked
+			n.add(m)
+		}
+		for _, c := range r.choices {
+			switch {
+			case c.event != id || c.answer < 0:
+			case c.picked != nil:
+				n.add(Message{Kind: Chosen, Head: c.picked.Label})
+			default:
+				n.add(Message{Kind: Defaulted, Head: c.Offered(c.Own).Label})
+			}
+		}
+		if !asked { // what that step sends depends on the answer
+			for _, s := range g.sends(e, func(*sim.Effect) bool { return true }) {
+				n.add(Message{Kind: Sent, Peers: strings.Join(s.to, ", "), Head: s.Head, Text: s.Text})
+			}
+		}
+	})
+	return n
+}
+
+// add appends a message, or counts it if it repeats the last one.
+func (n *Node) add(m Message) {
+	if i := len(n.Messages) - 1; i >= 0 {
+		if m.Times = n.Messages[i].Times; m == n.Messages[i] {
+			n.Messages[i].Times++
+			return
+		}
+	}
+	m.Times = 1
+	n.Messages = append(n.Messages, m)
+}
+
+// input describes what happened to the node of an event. Its Kind is empty if the node did not notice, or if it is routine.
+func (g *Game) input(e *sim.Event, line string) (m Message) {
+	switch {
+	case strings.HasPrefix(line, "crash "):
+		return Message{Kind: Crashed}
+	case strings.HasPrefix(line, "restart "):
+		return Message{Kind: Restarted}
+	case e.Kind == sim.KindRecv:
+		m = Message{Kind: Received, Peers: g.name(e.From)}
+	case e.Kind == sim.KindTimer:
+		m.Kind = Timeout
+	case e.Kind == sim.KindCommand:
+		m.Kind = Requested
+	default:
+		return m
+	}
+	says := g.run.says(g.run.idOf(e), e.From, e.Off, e.Len)
+	if says.Head == "" && says.Text == "" {
+		return Message{}
+	}
+	m.Head, m.Text = g.named(says.Head), g.named(says.Text)
+	return m
+}
+
+// A sending is a message with the names of its receivers.
+type sending struct {
+	engine.Wording
+	to []string
+}
+
+// sends returns the messages of a step that match and are not routine. Those that read alike count as one.
+func (g *Game) sends(e *sim.Event, match func(*sim.Effect) bool) (all []sending) {
+	for f := range g.run.rec.Trace().EffectsOf(e) {
+		if f.Kind != engine.Send && f.Kind != engine.SendUnsynced || f.Fate == sim.Doubled || !match(f) {
+			continue
+		}
+		says := g.run.says(g.run.idOf(e), f.To, f.Off, f.Len)
+		says.Head, says.Text = g.named(says.Head), g.named(says.Text)
+		switch last := len(all) - 1; {
+		case says.Head == "" && says.Text == "":
+		case last >= 0 && all[last].Wording == says:
+			all[last].to = append(all[last].to, g.name(f.To))
+		default:
+			all = append(all, sending{says, []string{g.name(f.To)}})
+		}
+	}
+	return all
+}

@@ -1,0 +1,76 @@
+// Package roles adds the requests of "Play a node" to package wasm/bridge. Each is self-contained. web/src/roles/model.ts has the
+// responses' types.
+//
+//	roleplay PROTOCOL                the protocol's seats and rounds: a Roleplay
+//	round PROTOCOL ROUND SEED SEAT   what a seat sees of a deal, or a spectator if SEAT is -1: a View. Each line of the body is
+//	                                 "player SEAT AFTER" or "answer Q OPTION", without OPTION where the protocol decided
+package roles
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/roleplay"
+	"quorumlab/wasm/bridge"
+)
+
+// Verbs returns the requests, for those of the protocols that have a Roleplay.
+func Verbs(protocols []*engine.Protocol) map[string]bridge.Verb {
+	verb := func(respond func(p *engine.Protocol, args []string, body string) (bridge.Object, error)) bridge.Verb {
+		return func(args []string, body string) ([]byte, error) {
+			i := slices.IndexFunc(protocols, func(p *engine.Protocol) bool { return len(args) > 0 && p.Name == args[0] && p.Roleplay != nil })
+			if i < 0 {
+				return nil, say.Errorf("expected the name of a protocol whose nodes can be played")
+			}
+			response, err := respond(protocols[i], args[1:], body)
+			return response.Members(), err
+		}
+	}
+	return map[string]bridge.Verb{"roleplay": verb(declare), "round": verb(round)}
+}
+
+func round(p *engine.Protocol, args []string, body string) (bridge.Object, error) {
+	n, ok := numbers(args)
+	if !ok || len(n) != 3 || n[1] < 0 || n[2] < -1 || n[2] >= len(p.Roleplay.Seats) {
+		return nil, say.Errorf("round: expected a round, a seed, and a seat from -1 to %d", len(p.Roleplay.Seats)-1)
+	}
+	deal := roleplay.Deal{Round: n[0], Seed: uint64(n[1])}
+	for i, line := range strings.Split(body, "\n") {
+		if words := strings.Fields(line); len(words) > 0 && !read(&deal, words) {
+			return nil, say.Errorf("round: line %d: expected player SEAT AFTER or answer Q OPTION", i+1)
+		}
+	}
+	game, err := roleplay.Play(p, deal)
+	if err != nil {
+		return nil, err
+	}
+	return view(game, n[2]), nil
+}
+
+// read adds one line of a request to a deal, and reports whether it is well formed.
+func read(deal *roleplay.Deal, words []string) bool {
+	if n, ok := numbers(words[1:]); ok && words[0] == "player" && len(n) == 2 {
+		deal.Players = append(deal.Players, roleplay.Player{Seat: n[0], After: n[1]})
+		return true
+	}
+	if words[0] != "answer" || len(words) < 2 || len(words) > 3 {
+		return false
+	}
+	q, err := strconv.Atoi(words[1])
+	deal.Answers = append(deal.Answers, roleplay.Answer{Q: q, Option: strings.Join(words[2:], "")})
+	return err == nil
+}
+
+func numbers(words []string) (all []int, ok bool) {
+	for _, w := range words {
+		n, err := strconv.Atoi(w)
+		if err != nil {
+			return nil, false
+		}
+		all = append(all, n)
+	}
+	return all, true
+}
