@@ -178,6 +178,26 @@ func checkReplay(t *testing.T, g *Game, d *Debrief) {
 	if e := w.Ending(); (e != nil) != (d.Verdict == Violated) || e != nil && e.Name != d.Violations[0].Name {
 		t.Fatalf("%s: the verdict is %s, but the scenario ends with %+v", spell(g.deal), d.Verdict, e)
 	}
+	if d.Verdict == Safe && len(w.Lapses()) > 0 {
+		t.Fatalf("%s: safe choices violate the waived invariant %s", spell(g.deal), w.Lapses()[0].Name)
+	}
+	if d.Verdict != Violated {
+		checkAftermath(t, g, w)
+	}
+}
+
+// checkAftermath repairs every fault and runs on, since a round that is called safe or lucky must not have ended just before the damage.
+func checkAftermath(t *testing.T, g *Game, w *sim.World) {
+	repairs := []sim.Action{sim.Heal{}, sim.Release{}}
+	for _, id := range w.Global().IDs {
+		repairs = append(repairs, sim.Restart{Node: id}, sim.Resume{Node: id})
+	}
+	for _, a := range repairs {
+		_ = w.Apply(a) // refused where there is nothing to repair
+	}
+	if w.Run(w.Now() + engine.Time(2*engine.Second)); w.Ending() != nil {
+		t.Fatalf("%s: the round ends without a violation, but once its faults are repaired: %s", spell(g.deal), w.Ending().Text)
+	}
 }
 
 func runText(t *testing.T, p *engine.Protocol, text string) *sim.World {

@@ -1,0 +1,162 @@
+package roleplay
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"quorumlab/protocols/engine"
+)
+
+const (
+	ask     = "command n1 toy-go\nrun 50ms\n"
+	inspect = "command n1 toy-inspect\nrun 1ms\n"
+)
+
+func answers(options ...string) (all []Answer) {
+	for q, option := range options {
+		all = append(all, Answer{q, option})
+	}
+	return all
+}
+
+func played(t *testing.T, p *engine.Protocol, options ...string) *Game {
+	t.Helper()
+	d := fullTable(p, 0, 0)
+	d.Answers = answers(options...)
+	return mustPlay(t, p, d)
+}
+
+func TestOnlyPlayersAreAsked(t *testing.T) {
+	p := toy(ask + ask + inspect)
+	for _, c := range []struct {
+		name    string
+		deal    Deal
+		q, seat int
+	}{
+		{"alone", Deal{Players: []Player{{Seat: 1}}}, 1, 1},
+		{"after an answer", Deal{Players: []Player{{Seat: 1}}, Answers: []Answer{{1, "one"}}}, 4, 1},
+		{"a newcomer waits for the next answer", Deal{Players: []Player{{Seat: 1}, {Seat: 0, After: 1}}}, 1, 1},
+		{"and then has a turn", Deal{Players: []Player{{Seat: 1}, {Seat: 0, After: 1}}, Answers: []Answer{{1, ""}}}, 3, 0},
+	} {
+		if turn := mustPlay(t, p, c.deal).Turn(); turn == nil || turn.Q != c.q || turn.Seat != c.seat {
+			t.Errorf("%s: got %+v, want question %d for seat %d", c.name, turn, c.q, c.seat)
+		}
+	}
+	if g := mustPlay(t, p, Deal{}); g.Turn() != nil || g.Debrief(-1).Verdict != Safe {
+		t.Error("a table without players does not finish safely")
+	}
+}
+
+func TestARepeatedQuestionGoesBackToTheProtocol(t *testing.T) {
+	p := toy(strings.Repeat(ask, RepeatsMax+1) + inspect)
+	if got := len(mustPlay(t, p, Deal{}).run.choices); got != 3*RepeatsMax {
+		t.Errorf("got %d questions, want %d", got, 3*RepeatsMax)
+	}
+}
+
+func TestANodeShowsNothingOfOthersOrOfTheFuture(t *testing.T) {
+	p := toy(ask + inspect)
+	quiet, loaded := played(t, p, "none"), played(t, p, "two")
+	for seat, want := range [][]Message{1: {{Kind: Received, Peers: "n1", Head: "Ask", Times: 1, Current: true}}, 2: nil} {
+		for _, g := range []*Game{quiet, loaded} {
+			if n := g.Node(seat); seat > 0 && (!slices.Equal(n.Messages, want) || n.Sheet.Status != "carries 0") {
+				t.Errorf("seat %d sees %+v", seat, n)
+			}
+		}
+	}
+	if n := loaded.Node(0); n.Sheet.Status != "carries 2" || n.Messages[1] != (Message{Kind: Chosen, Head: "Two", Times: 1}) {
+		t.Errorf("the player who chose sees %+v", n)
+	}
+	if m := played(t, p, "").Node(0).Messages[1]; m.Kind != Defaulted || m.Head != "None" {
+		t.Errorf("the player who was passed over sees %+v", m)
+	}
+	if loaded.Debrief(0) != nil {
+		t.Error("there is a debrief before the end")
+	}
+}
+
+// A choice is at fault if some set of other unsafe choices stays under 3 without it, and reaches 3 with it but not without any one
+// of them. The test works that out from the numbers alone.
+func TestBlameAgreesWithArithmetic(t *testing.T) {
+	p, options := toy(ask+inspect), []string{"none", "one", "two", "rest"}
+	for n := range 64 {
+		picks := []int{n % 4, n / 4 % 4, n / 16}
+		want, total := []StepKind{SafeStep, SafeStep, SafeStep}, 0
+		for seat, pick := range picks {
+			if total += pick % 3; pick%3 > 0 {
+				want[seat] = LuckyStep
+			}
+		}
+		for set := range 8 {
+			sum, least := 0, 3
+			for seat, pick := range picks {
+				if set>>seat&1 == 1 {
+					sum, least = sum+pick%3, min(least, pick%3)
+				}
+			}
+			for seat := range picks {
+				if set>>seat&1 == 1 && sum >= 3 && sum-least < 3 {
+					want[seat] = BlamedStep
+				}
+			}
+		}
+		g := played(t, p, options[picks[0]], options[picks[1]], options[picks[2]])
+		d := g.Debrief(0)
+		var got []StepKind
+		for _, s := range d.Steps {
+			if s.Seat >= 0 {
+				got = append(got, s.Kind)
+			}
+		}
+		if verdict := []Verdict{Safe, Lucky, Lucky, Violated}[min(total, 3)]; !slices.Equal(got, want) || d.Verdict != verdict {
+			t.Errorf("%s: got %s %v, want %s %v", spell(g.deal), d.Verdict, got, verdict, want)
+		}
+		checkReplay(t, g, d)
+	}
+}
+
+func TestTheDebriefAddressesItsViewer(t *testing.T) {
+	g := played(t, toy(ask+inspect), "rest", "two", "two")
+	for viewer, want := range map[int]string{-1: "n3 and n4 added two.", 0: "n3 and n4 added two.", 2: "You and n3 added two."} {
+		if d := g.Debrief(viewer); d.Title != want || d.Label != "Capacity violated" || d.Text != "The total is 4." || d.Rewind != max(viewer, 1) {
+			t.Errorf("viewer %d: got %q, %q, %q and rewind %d", viewer, d.Label, d.Title, d.Text, d.Rewind)
+		}
+	}
+}
+
+func TestAChoiceInsideAnActionIsReplayed(t *testing.T) {
+	g := played(t, toy("hold from=n1\n"+ask+"deliver n1.2\ndeliver n1.1\n"+inspect), "two", "one")
+	d := g.Debrief(-1)
+	if !strings.Contains(d.Scenario, "decide n3 load two about=bridge\nat 50ms deliver n1.2\n") || d.Verdict != Violated {
+		t.Errorf("got %s:\n%s", d.Verdict, d.Scenario)
+	}
+	checkReplay(t, g, d)
+}
+
+func TestBadDealsAndAnswersAreRefused(t *testing.T) {
+	p := toy(ask)
+	for want, d := range map[string]Deal{
+		"toy has rounds 0 to 0, not 1":             {Round: 1},
+		"toy has seats 0 to 2, not 3":              {Players: []Player{{Seat: 3}}},
+		"the answer to question 1 is out of order": {Answers: []Answer{{1, ""}, {1, ""}}},
+	} {
+		if _, err := Play(p, d); err == nil || err.Error() != want {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+	g := played(t, p, "none")
+	for want, err := range map[string]error{
+		"question 0 for seat 0 is not the open one":                    g.Check(0, Answer{0, "one"}),
+		"question 1 for seat 0 is not the open one":                    g.Check(0, Answer{1, "one"}),
+		`unknown option "three"; expected one of none, rest, one, two`: g.Check(1, Answer{1, "three"}),
+		"the round is over": played(t, p, "", "", "").Check(0, Answer{3, ""}),
+	} {
+		if err == nil || err.Error() != want {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+	if err := g.Check(1, Answer{1, ""}); err != nil {
+		t.Error(err)
+	}
+}
