@@ -31,10 +31,12 @@ func answer(a *engine.Answer) {
 	case stalled >= 0:
 		r.explainStall(r.open[stalled])
 	case r.explainOutage():
-	case rejected != nil:
+	case rejected != nil && !r.overridden(rejected):
 		r.explainRejection(rejected)
 		a.Verdict = engine.Degraded
 		a.Explain("The %, so the next order will be rejected too.", rejected.rejecter().obstacle())
+	case undoing >= 0 && r.overridden(r.open[undoing]):
+		r.explainOverride(r.open[undoing])
 	case undoing >= 0:
 		p := r.open[undoing]
 		a.Conclude(engine.Degraded, "Compensating", "% can't complete, so its steps are being undone", p.name())
@@ -294,11 +296,13 @@ func (r *report) becauseTurned(p *progress) bool {
 	switch step := p.rejecter(); {
 	case p.job.Back:
 		a.Because(r.memo(p, memoCanceled, 0), "", "% cancels %, so the Order service starts to compensate", p.Customer, p.name())
+	case r.memo(p, memoGaveUp, 0).Happened() && r.memo(p, memoOverridden, Ordering).Happened():
+		a.Because(r.memo(p, memoGaveUp, 0), "", "The Order service gives up on %. The step may have run, so it is compensated too", p.job.Top.service())
 	case r.memo(p, memoGaveUp, 0).Happened():
 		a.Because(r.memo(p, memoGaveUp, 0), "", "The Order service gives up on % after %. The step may have run, so it is compensated too",
 			p.job.Top.service(), say.Count(r.params.Tries, "attempt", "attempts"))
 	case step != 0:
-		a.Because(r.memo(p, memoRejected, step), r.pin(p, step), "% rejects %, because the %", step.service(), p.name(), step.obstacle())
+		a.Because(r.memo(p, memoRejected, step), r.pin(p, step), "% rejects %, because the %", step.service(), p.name(), r.obstacleTo(p, step))
 	}
 	return len(a.Why) > before
 }

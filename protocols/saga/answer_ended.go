@@ -30,7 +30,7 @@ func (r *report) explainLastIncident() {
 	a, incident := r.a, r.lastIncident()
 	since := r.memos.From(incident)
 	memo := since.Last(func(m engine.Moment) bool {
-		turned := m.Text == memoRejected || m.Text == memoGaveUp || m.Text == memoCanceled || m.Text == memoDenied
+		turned := m.Text == memoRejected || m.Text == memoGaveUp || m.Text == memoCanceled || m.Text == memoDenied || m.Text == memoOverridden
 		return turned && r.progressOf(Order{N: uint32(m.N)}).job.Phase.over()
 	})
 	ended := func(m engine.Moment) bool { return m.Text == memoEnded }
@@ -48,6 +48,8 @@ func (r *report) explainLastIncident() {
 		if len(r.open) > 0 {
 			a.Conclude(engine.Good, "In progress", "% is in progress, and each step commits on its own", r.open[0].name())
 		}
+	case r.overridden(p):
+		r.explainOverride(p)
 	case memo.Text == memoDenied:
 		a.Conclude(engine.Good, "Not canceled", "% stands, because no service reacts to a cancellation", p.name())
 		a.Explain("Without an orchestrator, no service knows every step. A cancellation would need its own event, and a handler in each service.")

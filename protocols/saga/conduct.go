@@ -53,37 +53,75 @@ func (s *orders) hear(from engine.NodeID, e Reply, now int, out *engine.Out) {
 		return
 	}
 	t := &j.Times[len(j.Times)-1]
-	t.To, t.Says = now, e.Says
+	if t.To, t.Says = now, e.Says; e.Says == claimed {
+		t.Says = Done
+	}
 	switch {
 	case e.Amends:
 		s.amended(j, e.Says, now, out)
 	case e.Says == Refused:
-		out.Note("% rejected %, so % compensates the earlier steps.", from, j.Order.name(), s.ID)
-		j.Why = from.String() + " refused it"
-		s.amend(j, j.At-1, now, out)
+		s.rejected(j, from, now, out)
 	default:
 		out.Note("% has committed its step of %, and % records that in its saga log.", from, j.Order.name(), s.ID)
 		s.next(j, now, out)
 	}
 }
 
+// rejected compensates the steps before the one that a service has rejected.
+func (s *orders) rejected(j *job, by engine.NodeID, now int, out *engine.Out) {
+	chosen := decide(out, rejectionDecision, j.Order, optCompensate, j.wordRejection)
+	if chosen == optContinue {
+		out.Note("% rejected %, but % carries on.", by, j.Order.name(), s.ID)
+		s.next(j, now, out)
+		return
+	}
+	j.Why = by.String() + " refused it"
+	if chosen == optCancel {
+		out.Note("% rejected %, and % compensates nothing.", by, j.Order.name(), s.ID)
+		s.end(j, cancelled, out)
+		return
+	}
+	out.Note("% rejected %, so % compensates the earlier steps.", by, j.Order.name(), s.ID)
+	s.amend(j, j.At-1, now, out)
+}
+
+// onTimeout decides what to do when a response is overdue. A compensation or a confirmation is always retried.
+func (s *orders) onTimeout(j *job, out *engine.Out) string {
+	if j.Phase != doing || j.At >= Confirming {
+		return optRetry
+	}
+	own := optRetry
+	if s.Params.Tries > 0 && j.Tries >= s.Params.Tries {
+		own = optCompensate
+	}
+	return decide(out, timeoutDecision, j.Order, own, j.wordTimeout)
+}
+
 // insist asks again when no answer has come. After some tries it gives the order up: nobody knows whether the step was done, so
 // amends are made for that step too.
 func (s *orders) insist(n uint32, now int, out *engine.Out) {
 	j := &s.Jobs[int(n)-s.base-1]
-	switch {
-	case j.Phase.over():
+	if j.Phase.over() {
 		return
-	case j.Phase == doing && j.At < Confirming && s.Params.Tries > 0 && j.Tries >= s.Params.Tries:
+	}
+	switch s.onTimeout(j, out) {
+	case optCompensate:
 		out.Note("% gives up on the % for % after %. The step may have succeeded, so it must be compensated too.", s.ID, j.At.String(), j.Order.name(), say.Count(j.Tries, "attempt", "attempts"))
 		out.Chapter("Compensation begins")
 		remember(out, memoGaveUp, j.Order)
 		j.Why = "no word came from " + j.At.at().String()
 		s.amend(j, j.At, now, out)
-		return
+	case optAbandon:
+		out.Note("% assumes that the % for % failed, and does not compensate that step.", s.ID, j.At.String(), j.Order.name())
+		j.Why = "no word came from " + j.At.at().String()
+		s.amend(j, j.At-1, now, out)
+	case optContinue:
+		out.Note("% assumes that the % for % succeeded, and carries on.", s.ID, j.At.String(), j.Order.name())
+		s.next(j, now, out)
+	default:
+		out.Aside("% gets no successful response from % for % and retries.", s.ID, j.At.at(), j.Order.name())
+		s.ask(j, now, out)
 	}
-	out.Aside("% gets no successful response from % for % and retries.", s.ID, j.At.at(), j.Order.name())
-	s.ask(j, now, out)
 }
 
 // amend begins to make amends: for the steps up to top, the last one first.
@@ -123,7 +161,7 @@ func (s *orders) amended(j *job, says Answer, now int, out *engine.Out) {
 		s.end(j, cancelled, out)
 		return
 	}
-	if j.At == Paying && !j.Kept {
+	if j.At == Paying && !j.Kept && says != claimed {
 		out.Note("% holds no chair for % now, so % asks % to refund $%.", Reserving.at(), j.Order.name(), s.ID, j.At.at(), j.Order.Price)
 	}
 	j.Tries = 0

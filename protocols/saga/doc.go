@@ -33,6 +33,32 @@
 // countermeasures are available: a semantic lock (semantic-lock=true) shows such a chair as pending, and with reread the customer checks
 // again before giving up.
 //
+// # Decisions
+//
+// A person can make these decisions in place of the protocol, as in decide n2 duplicate do about=o1. The subject is always the order.
+// A service decides:
+//
+//   - step: the first request for an order arrives, and the service is able to carry it out. It can do the step or decline. Both are safe.
+//   - duplicate: the request arrives again. The protocol's choice is to repeat the response. To do the step again violates once. To
+//     decline leaves the step in effect in an order that may then be canceled.
+//   - late: the request arrives after its compensation. The protocol's choice is to decline, because no compensation would follow do.
+//   - compensation: Payment or Inventory is asked to compensate its step. It must undo the step the first time, and skip any repetition.
+//     It responds Done either way.
+//   - early: a compensation arrives for an order that the service has never seen. The protocol's choice is to record it. With skip, a
+//     late request looks new. With undo, the service refunds money that it never took, or releases a chair that it never reserved.
+//     Shipping has nothing that it could undo, so it treats undo as record.
+//
+// The orchestrator decides:
+//
+//   - timeout: a step's response is overdue. It is safe to retry, or to compensate that step and the earlier ones. It is not safe to
+//     abandon the step, which compensates only the earlier ones, or to continue as if it had succeeded.
+//   - rejection: a service has rejected the order. The protocol's choice is to compensate the earlier steps. It is not safe to cancel
+//     the order without that, or to continue.
+//
+// In "Play a node", the seats are Payment, the Order service, Inventory and Shipping, and each round has two orders. In the first round,
+// the truck has room for only one. In the second, each service's reply is lost once. The third has one of several faults, such as a
+// request that its compensation overtakes.
+//
 // # Simplifications
 //
 //   - Slow payments, partial refunds, orders of several chairs and parallel steps are not modeled.

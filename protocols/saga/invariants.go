@@ -111,7 +111,9 @@ func ends(g *engine.Global) error {
 			if j.Phase == done || j.Kept && step != Paying {
 				want = 1
 			}
-			if got := s.stands(step, j.Order.N); got != want {
+			if got := s.stands(step, j.Order.N); got < 0 {
+				return engine.Violated("%s is %s, and its %s was compensated although it never took effect", j.Order.name(), j.Phase.String(), step.String())
+			} else if got != want {
 				return engine.Violated("%s is %s, but its %s is in effect %s instead of %d", j.Order.name(), j.Phase.String(), step.String(), say.Count(got, "time", "times"), want)
 			}
 		}

@@ -46,6 +46,23 @@ type stretch struct {
 	From, To int
 }
 
+// confirmed reports whether the saga log shows that every step took effect. A parcel that can't be recalled has shipped.
+func (j *job) confirmed() bool {
+	for step := Paying; step <= Shipping; step++ {
+		if !slices.ContainsFunc(j.Times, func(t stretch) bool {
+			return t.Step == step && (t.Says == Done && !t.Amends || t.Says == Refused && t.Amends)
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+// passed reports whether the orchestrator has gone on to a later step, or has completed the order.
+func (j *job) passed(step Step) bool {
+	return j.Phase == done || slices.ContainsFunc(j.Times, func(t stretch) bool { return t.Step > step && !t.Amends })
+}
+
 // desk is what the order service must not forget.
 type desk struct {
 	Jobs   []job // by number, from o1 on
@@ -227,7 +244,11 @@ func (s *orders) end(j *job, p phase, out *engine.Out) {
 	j.Phase, j.At = p, 0
 	remember(out, memoEnded, j.Order)
 	if p == done {
-		out.Note("% marks % as completed: it is paid for and shipped.", s.ID, j.Order.name())
+		if s.Params.Style == choreographed || j.confirmed() {
+			out.Note("% marks % as completed: it is paid for and shipped.", s.ID, j.Order.name())
+		} else {
+			out.Note("% marks % as completed, although not every service has replied Done.", s.ID, j.Order.name())
+		}
 		if len(s.Jobs) == 1 { // later orders are routine
 			out.Chapter("Order % completes", j.Order.name())
 		}

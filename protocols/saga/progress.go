@@ -26,6 +26,8 @@ const (
 	memoDenied      = "denied" // a cancellation
 	memoResumed     = "resumed"
 	memoEnded       = "ended"
+	memoOverridden  = "overridden" // someone decided against the protocol
+	memoDeclined    = "declined"   // a service rejected the order by choice
 )
 
 func remember(out *engine.Out, what string, o Order) { out.Remember(memoTopic, what, int64(o.N)) }
@@ -103,9 +105,14 @@ func tail[T any](all []T, n int) []T { return all[max(0, len(all)-n):] }
 // holds reports whether a step has committed and has not been compensated.
 func (p *progress) holds(step Step) bool { return p.deeds[step].held() > 0 }
 
-// rejecter returns the step that was rejected, or 0.
+// rejecter returns the step that was rejected, or 0. A rejection that the orchestrator has ignored does not count.
 func (p *progress) rejecter() Step {
-	return Step(max(0, slices.IndexFunc(p.deeds[:], func(d deed) bool { return d.Says == Refused })))
+	for step := Paying; step <= Shipping; step++ {
+		if p.deeds[step].Says == Refused && !p.job.passed(step) {
+			return step
+		}
+	}
+	return 0
 }
 
 // doomed reports whether the order must be compensated. One that was given up still completes if its parcel has shipped.
@@ -169,6 +176,14 @@ func (s Step) service() string {
 // obstacle says why the service for a step rejects orders.
 func (s Step) obstacle() string {
 	return [...]string{Paying: "credit is used up", Reserving: "stock is empty", Shipping: "truck is full"}[s]
+}
+
+// obstacleTo says why a service rejected one order.
+func (v *overview) obstacleTo(p *progress, step Step) string {
+	if v.memo(p, memoDeclined, step).Happened() {
+		return "service declined"
+	}
+	return step.obstacle()
 }
 
 func dollars(n int64) string {

@@ -28,6 +28,8 @@ var Protocol = engine.Protocol{
 	Goals:      goals(),
 	Audit:      engine.Audit{Lost: lostOrders, Duplicated: duplicatedOrders, FailedButApplied: uncompensatedOrders},
 	Explore:    exploration(),
+	Decisions:  decisions(),
+	Roleplay:   roleplay(),
 
 	Stage:    stage,
 	Answer:   answer,

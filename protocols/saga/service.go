@@ -137,32 +137,60 @@ func (s *service) do(o Order, step Step, amends bool, out *engine.Out) (deed, An
 
 // perform does the step, once: an order that comes again is known by its number.
 func (s *service) perform(d deed, out *engine.Out) (deed, Answer) {
-	name := d.Order.name()
-	if d.Closed {
-		out.Note("% rejects a late % request for %, which it has already compensated.", s.ID, stepOf(s.ID).String(), name)
-		return deed{}, Refused
+	o, name, why := d.Order, d.Order.name(), s.refusal(d.Order)
+	switch {
+	case d.Closed:
+		if why != "" || decide(out, lateDecision, o, optDecline, func(q *engine.Question) { s.wordLate(q, o) }) == optDecline {
+			out.Note("% rejects a late % request for %, which it has already compensated.", s.ID, stepOf(s.ID).String(), name)
+			return deed{}, Refused
+		}
+		out.Note("% accepts a late request for %, which it has already compensated.", s.ID, name)
+		d.Closed = d.Amended > 0 // if the compensation comes again, it now has something to undo
+	case d.Says != 0:
+		switch s.onDuplicate(d, out) {
+		case optRepeat:
+			out.Note("% recognizes the idempotency key for % and does not repeat the step.", s.ID, name)
+			remember(out, memoRepeated, o)
+			return deed{}, d.Says
+		case optDecline:
+			out.Note("% declines % although it has already done the step, which stays in effect.", s.ID, name)
+			remember(out, memoDeclined, o)
+			return d, Refused
+		}
+		if why == "" && s.Params.NoKeys {
+			out.Note("% cannot tell that the request for % is a duplicate, so it executes it again.", s.ID, name)
+		} else if !s.Params.NoKeys {
+			out.Note("% treats the repeated request for % as a new one.", s.ID, name)
+		}
+	case why == "" && decide(out, stepDecision, o, optDo, func(q *engine.Question) { s.wordStep(q, o) }) == optDecline:
+		why = "it chooses to decline"
+		remember(out, memoDeclined, o)
 	}
-	if d.Says != 0 && !(s.Params.NoKeys && d.Says == Done) {
-		out.Note("% recognizes the idempotency key for % and does not repeat the step.", s.ID, name)
-		remember(out, memoRepeated, d.Order)
-		return deed{}, d.Says
-	}
-	if why := s.refusal(d.Order); why != "" {
+	if why != "" {
 		out.Note("% rejects %: %.", s.ID, name, why)
 		out.Chapter("% rejects %", s.ID, name)
-		remember(out, memoRejected, d.Order)
+		remember(out, memoRejected, o)
 		d.Says = Refused
 		return d, Refused
-	}
-	if d.Done > 0 {
-		out.Note("% cannot tell that the request for % is a duplicate, so it executes it again.", s.ID, name)
 	}
 	d.Says = Done
 	d.Done++
 	s.change(&d, 1)
 	s.tell(&d, out)
-	remember(out, memoCommitted, d.Order)
+	remember(out, memoCommitted, o)
 	return d, Done
+}
+
+// onDuplicate decides what to do with a request that the service has already responded to. A rejection is always repeated.
+func (s *service) onDuplicate(d deed, out *engine.Out) string {
+	if d.Says != Done {
+		return optRepeat
+	}
+	own := optRepeat
+	if s.Params.NoKeys {
+		own = optDo
+	}
+	return decide(out, duplicateDecision, d.Order, own, func(q *engine.Question) { s.wordDuplicate(q, d.Order) })
 }
 
 // refusal says why the service can't do its step for an order; "" when it can.
@@ -206,21 +234,50 @@ func (s *service) tell(d *deed, out *engine.Out) {
 	}
 }
 
+// onCompensation decides what to do with a request for the compensation: optUndo, optRecord or optSkip.
+func (s *service) onCompensation(d deed, out *engine.Out) string {
+	switch {
+	case d.Done > 0:
+		own := optUndo
+		if d.Closed && !s.Params.RefundsMore {
+			own = optSkip
+		}
+		return decide(out, compensationDecision, d.Order, own, func(q *engine.Question) { s.wordCompensation(q, d) })
+	case d.Closed:
+		return optSkip
+	case d.Says == Refused:
+		return optRecord
+	}
+	chosen := decide(out, earlyDecision, d.Order, optRecord, func(q *engine.Question) { s.wordEarly(q, d.Order) })
+	if chosen == optUndo && stepOf(s.ID) == Shipping {
+		return optRecord // Shipping has no compensating transaction to run
+	}
+	return chosen
+}
+
 // amend makes amends for the step, once. Where it was never done nothing is to be undone, and it never will be done.
 func (s *service) amend(d deed, out *engine.Out) (deed, Answer) {
 	name := d.Order.name()
-	switch {
-	case stepOf(s.ID) == Shipping && d.Done > 0:
+	if stepOf(s.ID) == Shipping && d.Done > 0 {
 		out.Note("% cannot recall the parcel for %: it has already shipped.", s.ID, name)
 		remember(out, memoTooLate, d.Order)
 		return deed{}, Refused
-	case d.Closed && !(s.Params.RefundsMore && d.Amended > 0):
-		out.Note("% has already compensated % and does not repeat it.", s.ID, name)
-		return deed{}, Done
-	case d.Done == 0:
+	}
+	switch chosen := s.onCompensation(d, out); {
+	case chosen == optRecord:
 		out.Note("% has nothing to undo for %. It records the compensation so that it can reject a late request.", s.ID, name)
 		d.Closed = true
 		return d, Done
+	case chosen == optUndo:
+	case d.Closed:
+		out.Note("% has already compensated % and does not repeat it.", s.ID, name)
+		return deed{}, Done
+	case d.Done == 0:
+		out.Note("% has nothing to undo for %, and keeps no record of the compensation.", s.ID, name)
+		return deed{}, Done
+	default:
+		out.Note("% reports % as compensated, but leaves its % in effect.", s.ID, name, stepOf(s.ID).String())
+		return d, claimed
 	}
 	d.Closed = true
 	d.Amended++

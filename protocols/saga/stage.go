@@ -134,8 +134,8 @@ func (v *overview) drawRecords(line *engine.Line, step Step, d *deed) {
 			line.Chip(mark, "%", text)
 		}
 	}
-	add(engine.Committed, [...]string{Paying: "charged", Reserving: "reserved", Shipping: "shipped"}[step], d.Done)
-	add(engine.Caution, [...]string{Paying: "refunded", Reserving: "released", Shipping: ""}[step], d.Amended)
+	add(engine.Committed, step.pastTense(false), d.Done)
+	add(engine.Caution, step.pastTense(true), d.Amended)
 	switch {
 	case d.Says == Refused:
 		line.Chip(engine.Outlined, "rejected")

@@ -74,7 +74,7 @@ func (v *overview) drawFlow(c *engine.Card, p *progress) {
 	for step := Paying; step <= Shipping; step++ {
 		forward, at := v.callOf(p, step, false), int(step-Paying)
 		name := [...]string{Paying: "Charge " + price, Reserving: "Reserve a chair", Shipping: "Ship"}[step]
-		forward.draw(steps.Chip(engine.Missing, "%", name), engine.Committed, engine.Unmarked, step.obstacle())
+		forward.draw(steps.Chip(engine.Missing, "%", name), engine.Committed, engine.Unmarked, v.obstacleTo(p, step))
 		if step < Shipping {
 			arrow := engine.Arrow{FromColumn: at, ToColumn: at + 1, Mark: engine.Missing}
 			if forward.says == Done {
@@ -85,10 +85,14 @@ func (v *overview) drawFlow(c *engine.Card, p *progress) {
 
 		name = [...]string{Paying: "Refund " + price, Reserving: "Release the chair", Shipping: "Stop the parcel"}[step]
 		switch {
+		case forward.says == Refused && p.holds(step) && v.overridden(p):
+			compensations.Value(engine.PlainChip, "never undone")
 		case forward.says == Refused:
 			compensations.Value(engine.PlainChip, "nothing to undo")
 		case step == Reserving && p.job.Kept:
 			compensations.Chip(engine.Missing, "%", name).Note = "skipped: it has shipped"
+		case p.holds(step) && v.overridden(p) && v.callOf(p, step, true).says == Done:
+			compensations.Chip(engine.Outlined, "%", name).Note = "reported, not undone"
 		case step < Shipping || top == Shipping:
 			v.callOf(p, step, true).draw(compensations.Chip(engine.Missing, "%", name), engine.Caution, engine.Doubtful, "too late")
 		}

@@ -45,9 +45,13 @@ const (
 	Done Answer = iota + 1
 	Refused
 	Failed
+
+	// claimed is Done from a service that has skipped its compensation. It looks and acts like Done, but keeps the narration from
+	// saying that the step was undone.
+	claimed
 )
 
-func (a Answer) String() string { return [...]string{"none", "Done", "Refused", "Failed"}[a] }
+func (a Answer) String() string { return [...]string{"none", "Done", "Refused", "Failed", "Done"}[a] }
 
 // What is an event of a choreographed saga: something that a service has done, or won't do.
 type What uint8
