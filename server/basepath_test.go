@@ -62,7 +62,7 @@ func TestURLsInScriptsAreRecognizedByTheirPrefix(t *testing.T) {
 func TestAnInvalidOrConflictingBasePathIsRejected(t *testing.T) {
 	for address, ok := range map[string]bool{
 		"": true, "https://a.example": true, "https://a.example/": true, "https://a.example/lab/": true, "https://a.example/depts/play": true,
-		"https://a.example/labs": true, "https://a.example/design": true, "https://a.example/play": false, "https://a.example/play/x": false, "https://a.example/a b": false, "https://a.example/a//b": false,
+		"https://a.example/labs": true, "https://a.example/design": true, "https://a.example/roles": true, "https://a.example/play": false, "https://a.example/play/x": false, "https://a.example/a b": false, "https://a.example/a//b": false,
 	} {
 		if _, err := Path(address); (err == nil) != ok {
 			t.Errorf("%s: %v", address, err)

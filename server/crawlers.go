@@ -44,7 +44,7 @@ func (s *Server) sitemap(w http.ResponseWriter, r *http.Request) {
 // indexedPaths lists the pages that search engines should index, including the lessons currently in the --lessons folder.
 // It omits rooms, and the runs behind a lesson's figures, which are read in the lesson.
 func (s *Server) indexedPaths() []string {
-	paths := []string{"/", "/lessons", "/map", "/glossary", "/interview", "/play", "/design", "/evidence", "/teach", "/syllabus", "/embed", "/about"}
+	paths := []string{"/", "/lessons", "/map", "/glossary", "/interview", "/play", "/design", "/roles", "/evidence", "/teach", "/syllabus", "/embed", "/about"}
 	now := s.now()
 	for _, l := range now.path {
 		paths = append(paths, "/lessons/"+l.ID, "/teach/"+l.ID)
@@ -57,6 +57,9 @@ func (s *Server) indexedPaths() []string {
 	paths = append(paths, "/labs", "/labs/new", "/labs/reference", "/labs/reference/scenarios")
 	for _, l := range s.labs() {
 		paths = append(paths, "/labs/"+l.ID)
+	}
+	for _, g := range now.Catalog.Games() {
+		paths = append(paths, g.Path())
 	}
 	if s.Interview != nil {
 		for _, q := range s.Interview.Questions() {

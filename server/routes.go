@@ -27,6 +27,8 @@ func (s *Server) routes() *http.ServeMux {
 	mux.Handle("/lessons/{id}/{language}", s.reading(s.lesson))
 	mux.Handle("/lessons/{id}/files/{name...}", s.allow(s.attachment, http.MethodGet, http.MethodHead))
 	mux.Handle("/design", s.reading(s.design))
+	mux.Handle("/roles", s.reading(s.games))
+	mux.Handle("/roles/{protocol}", s.reading(s.game))
 	mux.Handle("/labs", s.reading(s.labIndex))
 	mux.Handle("/labs/new", s.reading(s.freeLab))
 	mux.Handle("/labs/{id}", s.reading(s.lab))
@@ -57,7 +59,7 @@ func (s *Server) routes() *http.ServeMux {
 		mux.Handle("/room/{code}/screen", s.reading(s.screen))
 		mux.Handle("/room/{code}/qr.svg", s.reading(s.picture))
 	}
-	for _, list := range []string{"/lessons", "/labs", "/design", "/interview", "/play", "/map", "/find", "/glossary", "/protocols", "/evidence", "/embed", "/about", "/syllabus", "/teach", "/room"} {
+	for _, list := range []string{"/lessons", "/labs", "/design", "/roles", "/interview", "/play", "/map", "/find", "/glossary", "/protocols", "/evidence", "/embed", "/about", "/syllabus", "/teach", "/room"} {
 		mux.Handle(list+"/{$}", s.reading(http.RedirectHandler(list, http.StatusMovedPermanently).ServeHTTP))
 	}
 	mux.Handle("/scenarios/all.json", s.reading(s.allScenarios))

@@ -40,6 +40,8 @@ var sitePaths = map[string]int{
 	"/evidence":                         http.StatusOK,
 	"/evidence/":                        http.StatusMovedPermanently,
 	"/evidence/no-such":                 http.StatusNotFound,
+	"/roles":                            http.StatusOK,
+	"/roles/nothing":                    http.StatusNotFound,
 	"/design":                           http.StatusOK,
 	"/labs":                             http.StatusOK,
 	"/labs/":                            http.StatusMovedPermanently,

@@ -25,6 +25,9 @@ func (s *Server) StaticPaths() []string {
 	if _, ok := now.Catalog.Protocol(scenario.Scripted); ok {
 		paths = append(paths, "/play/"+scenario.Scripted, "/protocols/"+scenario.Scripted) // redirects
 	}
+	if _, ok := now.Catalog.Game("raft"); ok {
+		paths = append(paths, "/roles/raft") // a redirect
+	}
 	attach := func(id string, names []string) {
 		for _, name := range names {
 			paths = append(paths, "/lessons/"+id+"/files/"+name)

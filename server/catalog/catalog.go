@@ -11,6 +11,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/internal/evidence"
 	"quorumlab/server/reference"
@@ -29,6 +30,7 @@ type Protocol struct {
 	Groups    []Group            // of its scenarios without a mistake, in an order that is good to read; New sees that they are all there
 	Reference reference.Protocol // what it declares
 	Sandbox   *Sandbox           // nil if it has none
+	Roleplay  *engine.Roleplay   // nil unless people can play its nodes
 	Evidence  *evidence.Engine   // its sources and its runs on real servers; may be nil
 	Displaces []Scenario         // for a user's protocol with a built-in one's name: the lessons' figures that need the built-in one
 	place     int                // among all, as families has them

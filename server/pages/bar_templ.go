@@ -156,7 +156,7 @@ func (f Frame) siteSections() []siteSection {
 	w := &f.Words.Site
 	return []siteSection{
 		{place{"/lessons", f.headerWords().Learn}, []string{"/labs", "/interview", "/map", "/glossary"}},
-		{place{"/play", w.Playground}, []string{"/protocols", "/evidence"}},
+		{place{"/play", w.Playground}, []string{"/protocols", "/evidence", "/roles"}},
 		{place{"/design", f.Words.DesignOrEnglish().Title}, nil},
 		{place{"/teach", w.Teach}, []string{"/syllabus"}},
 	}

@@ -26,6 +26,7 @@ func English() *Words {
 		Evidence:  englishEvidence(),
 		Labs:      englishLabs(),
 		Design:    englishDesign(),
+		Roles:     englishRoles(),
 		Header:    englishHeader(),
 		Related:   englishRelated(),
 	})

@@ -34,6 +34,7 @@ type Words struct {
 	Evidence  EvidenceWords
 	Labs      LabsWords
 	Design    DesignWords
+	Roles     RolesWords
 	Static    StaticWords
 	Header    HeaderWords
 	Related   RelatedWords

@@ -69,6 +69,7 @@ func (m *Main) catalogEntry(e all.Entry, folder, doc string, files fs.FS) (catal
 		catalog.PlacedFirst(&p)
 	} else {
 		catalog.Placed(&p)
+		p.Roleplay = e.Protocol.Roleplay // the page runs only the core module
 		basis = evidence.BasisOf(p.Name)
 	}
 	p.Evidence = evidence.New(basis, files)

@@ -73,6 +73,9 @@ func (n needsFinder) of(page []byte) []string {
 	if has(` data-lab="`) { // its checks
 		needs = append(needs, n.pool("script"))
 	}
+	if has(` data-roles="`) {
+		needs = append(needs, n.modules["core"])
+	}
 	if searchScript.Match(page) {
 		needs = append(needs, n.modules["site-search"], "find/entries.json")
 	}
