@@ -1,19 +1,25 @@
 // The script of "Play a node", /roles/PROTOCOL.
 
-import { Engine } from "./engine/engine";
 import { claimPreload } from "./engine/preload";
 import { RolesPage } from "./roles/page";
 import type { Entrance } from "./roles/room/entry";
+import { Solo } from "./roles/solo";
 
 function serve(start: HTMLElement): void {
   claimPreload();
-  const page = new RolesPage(start, new Engine());
+  const page = new RolesPage(start), solo = new Solo(page);
+  const attempt = (action: () => Promise<void>): void => void action().catch((why: unknown) => page.fail(why, () => attempt(action)));
   const enter = (entrance: Entrance): void => {
-    import("./roles/room/entry").then((room) => room.enter(page, entrance)).catch((why: unknown) => page.fail(why, () => enter(entrance)));
+    solo.stop();
+    attempt(async () => (await import("./roles/room/entry")).enter(page, entrance));
   };
-  for (const open of ["friends", "class"] as const) start.querySelector(`[data-play=${open}]`)?.addEventListener("click", () => enter({ open }));
-  const room = new URLSearchParams(location.search).get("room");
+  const onPlay = (how: string, listener: () => void): void => start.querySelector(`[data-play=${how}]`)?.addEventListener("click", listener);
+  onPlay("alone", () => attempt(() => solo.start(Number(start.querySelector<HTMLInputElement>("[name=seat]:checked")?.value ?? 0))));
+  for (const open of ["friends", "class"] as const) onPlay(open, () => enter({ open }));
+  // The server offers those two only if it has rooms.
+  const room = start.querySelector("[data-play=friends]") && new URLSearchParams(location.search).get("room");
   if (room) enter({ room });
+  else attempt(() => solo.resume());
 }
 
 const start = document.querySelector<HTMLElement>("[data-roles]");

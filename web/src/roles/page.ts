@@ -1,8 +1,9 @@
 // The page /roles/PROTOCOL, as solo play and rooms see it. The server renders its start screen, which a game replaces.
 
-import { fill, h } from "../dom/dom";
-import type { Engine } from "../engine/engine";
-import { Barred, Unreachable } from "../engine/failures";
+import { fill, h, setText } from "../dom/dom";
+import { Engine } from "../engine/engine";
+import { Barred, Dead, Unreachable } from "../engine/failures";
+import * as Say from "../words/roles";
 import { Words } from "../words/roles";
 
 export class RolesPage {
@@ -10,14 +11,14 @@ export class RolesPage {
   readonly protocol: string;
   /** What the page calls the protocol: "Raft" for raft-small. */
   readonly title: string;
+  readonly engine = new Engine(() => this.#showProgress());
   readonly #start: HTMLElement;
   readonly #game = h("div", { class: "rp-game" });
   readonly #failure = h("div", { class: "rp-failure", role: "alert" });
+  /** The number of promises that loading waits for. */
+  #loading = 0;
 
-  constructor(
-    start: HTMLElement,
-    readonly engine: Engine,
-  ) {
+  constructor(start: HTMLElement) {
     this.protocol = start.dataset["roles"] ?? "";
     this.title = start.dataset["title"] ?? "";
     this.#start = start;
@@ -37,7 +38,25 @@ export class RolesPage {
   showStart(): void {
     fill(this.#game);
     this.#start.hidden = false;
+    for (const part of this.#start.querySelectorAll<HTMLElement>(".rp-ways, .rp-joining")) part.hidden = part.matches(".rp-joining");
     this.#start.querySelector("h1")?.focus();
+  }
+
+  /** Shows the engine's download on the start screen until work is done. */
+  async loading<T>(work: Promise<T>): Promise<T> {
+    this.#loading++;
+    this.#showProgress();
+    try {
+      return await work;
+    } finally {
+      this.#loading--;
+      this.#showProgress();
+    }
+  }
+
+  #showProgress(): void {
+    const line = this.#start.querySelector(".rp-loading"), { coming } = this.engine;
+    if (line) setText(line, !this.#loading ? "" : coming?.of ? Say.downloaded(coming.have, coming.of) : Words.loading);
   }
 
   /** A copy of the links to the lesson and the other protocols. */
@@ -47,6 +66,7 @@ export class RolesPage {
 
   /** Reports an error over whatever is shown, until the next call of show. */
   fail(why: unknown, retry?: () => void): void {
+    if (why instanceof Dead) this.engine.restart();
     const lead = why instanceof Barred ? Words.noWasm : why instanceof Unreachable ? Words.notLoaded : Words.failed;
     const click = (): void => {
       this.clearFailure();

@@ -1,6 +1,5 @@
 // Text for "Play a node". The start screen's is in server/pages/roles.go, and each protocol words its own questions.
 
-import { number } from "./numbers";
 import { plural } from "./put";
 
 export enum Words {
@@ -54,7 +53,6 @@ export enum Words {
   keptByLuck = "The guarantee held, but only by luck.",
   broken = "You saw what breaks the guarantee.",
   tryUnsafe = "Now try to break it: replay a round and take the tempting option.",
-  rewound = "Before you rewound",
   playAgain = "Play again",
   surprise = "Play another surprise",
   otherSeat = "Choose another node",
@@ -70,4 +68,5 @@ export const from = (peers: string): string => `from ${peers}`;
 export const to = (peers: string): string => `to ${peers}`;
 export const times = (n: number): string => `${n} ${plural(n, "time", "times")}`;
 export const playRoundAgain = (n: number): string => `Play again: round ${n}`;
-export const downloaded = (have: number, of: number): string => `${Words.loading} ${number((100 * have) / of)}%`;
+export const earlierTry = (label: string): string => `On an earlier try: ${label}.`;
+export const downloaded = (have: number, of: number): string => `${Words.loading} ${10 * Math.floor((10 * have) / of)}%`;

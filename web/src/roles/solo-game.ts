@@ -1,0 +1,43 @@
+// The state of a game played alone, which the browser keeps across reloads.
+
+import { read, write } from "../lesson/kept";
+import type { Deal, Debrief } from "./model";
+
+/** How a round ended. */
+export type Result = Pick<Debrief, "verdict" | "label" | "title" | "lessons">;
+
+export interface SoloGame {
+  /** Answers name questions by number, so they hold only for the build that asked them. */
+  build: string;
+  /** It has one player. */
+  deal: Deal;
+  /** By round: its latest result, and the latest violation before that one. */
+  results: Record<number, { last: Result; earlier?: Result | undefined } | undefined>;
+  /** The summary is showing. */
+  finished: boolean;
+}
+
+export function newDeal(protocol: string, round: number, seat: number, seed = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0): Deal {
+  return { protocol, round, seed, players: [{ seat, after: 0 }], answers: [] };
+}
+
+export const seatOf = ({ deal }: SoloGame): number => deal.players[0]?.seat ?? 0;
+
+export function withResult(game: SoloGame, { verdict, label, title, lessons }: Debrief): SoloGame {
+  const { round } = game.deal, before = game.results[round];
+  const earlier = before?.last.verdict === "violated" ? before.last : before?.earlier;
+  return { ...game, results: { ...game.results, [round]: { last: { verdict, label, title, lessons }, earlier: verdict === "violated" ? undefined : earlier } } };
+}
+
+const key = (protocol: string): string => `ql-roles-${protocol}`;
+
+/** The saved game, if this build saved it. The engine validates its deal. */
+export function savedGame(protocol: string): SoloGame | undefined {
+  const { build, deal, results, finished } = read<SoloGame>(key(protocol));
+  return build === __BUILD__ && deal?.protocol === protocol && Array.isArray(deal.players) && results ? { build, deal, results, finished: finished === true } : undefined;
+}
+
+/** If storage is blocked, the game lasts until the page is closed. */
+export function saveGame(protocol: string, game: SoloGame | undefined): void {
+  write(key(protocol), game ?? {});
+}
