@@ -123,7 +123,7 @@
 // part in it. The fold knows neither rounds nor questions, so the log's writer checks those. A scenario entry ends the tables.
 //
 // A tables entry divides those present evenly among as few tables as hold them: 30 people make six tables of 4 and two of 3. Teachers
-// sit out, except for the author with free. Each table starts round 0, with a seed derived from the entry's timestamp. Someone who joins
+// sit out, unless the entry says free. Each table starts round 0, with a seed derived from the entry's timestamp. Someone who joins
 // or comes back later takes a free seat at the smallest table, and is asked only after its next answer. If there is none, they wait at a
 // table where someone is away or was removed, and get that seat with its next round. Failing that, they start a new table.
 //
@@ -154,7 +154,7 @@
 //
 // # Names
 //
-// The teacher may rename anyone. From version 5, those who may drive may rename themselves.
+// The teacher may rename anyone. From version 5 people may rename themselves, but only those who may drive can undo a teacher's choice.
 //
 // No two have names that differ in case and spaces alone, or look alike. Which letters do in all the scripts of the world is a table
 // that grows, so the server draws the forms of a name that count (like), and the log has them: names that share a form are one.

@@ -29,3 +29,13 @@ func TestANameCanNeitherHideNorPassForAnother(t *testing.T) {
 		l.must(0, join(strconv.Itoa(i), name))
 	}
 }
+
+func TestAStudentMayChooseANameUntilTheTeacherDoes(t *testing.T) {
+	l := begin(t, 2, Entry{V: PlayingVersion, Can: CanWatch})
+	l.must(2, Entry{Is: "name", P: 2, Name: "Bo"})
+	l.refused(NoRight, 2, Entry{Is: "name", P: 3, Name: "Cy"})
+	l.must(1, Entry{Is: "name", P: 2, Name: "Robert"})
+	l.refused(NoRight, 2, Entry{Is: "name", P: 2, Name: "Bo"})
+	l.must(1, Entry{Is: "grant", To: Participants{3}})
+	l.refused(NoRight, 3, Entry{Is: "name", P: 3, Name: "Cy"})
+}

@@ -12,6 +12,7 @@ type Participant struct {
 
 	looks [2]string // of his name
 	like  []string  // of his name, as its entry has it
+	given bool      // a teacher chose the name
 }
 
 func (p *Participant) call(name string, like []string) {
@@ -57,7 +58,7 @@ func (r *Room) rename(e *Entry) Void {
 	p := r.participant(e.P)
 	switch {
 	case r.rights(e.By)&CanTeach != 0:
-	case !r.playing() || e.P != e.By || r.rights(e.By)&CanDrive == 0: // a student can't undo the teacher's choice
+	case !r.playing() || e.P != e.By || p == nil || p.given && r.rights(e.By)&CanDrive == 0: // a student can't undo the teacher's choice
 		return lacking(CanTeach)
 	}
 	if p == nil {
@@ -66,6 +67,7 @@ func (r *Room) rename(e *Entry) Void {
 	name, v := r.free(e, e.P)
 	if v.Reason == "" {
 		p.call(name, e.Like)
+		p.given = e.P != e.By
 	}
 	return v
 }

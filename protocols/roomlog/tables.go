@@ -19,7 +19,7 @@ type Tables struct {
 	Size     int     // seats per table
 	All      []Table // table t is at t−1
 
-	host int // the participant who plays even if they teach
+	teachersPlay bool
 }
 
 // A Table is a group that plays one round at a time.
@@ -72,10 +72,7 @@ func (r *Room) split(e *Entry) Void {
 	case e.Do == "" || len(e.Do) > NameMax || e.Limit < 1 || e.Limit > SeatsMax:
 		return void(Malformed, "Tables need a protocol and 1 to %d seats.", SeatsMax)
 	}
-	r.tables = Tables{N: r.n, Protocol: e.Do, Size: e.Limit}
-	if e.Free {
-		r.tables.host = e.By
-	}
+	r.tables = Tables{N: r.n, Protocol: e.Do, Size: e.Limit, teachersPlay: e.Free}
 	players := r.unseated()
 	for left := (len(players) + e.Limit - 1) / e.Limit; left > 0; left-- {
 		n := (len(players) + left - 1) / left
@@ -94,7 +91,7 @@ func (r *Room) unseated() (players []int) {
 		}
 	}
 	for p := 1; p <= len(r.participants); p++ {
-		if !seated[p] && !r.Absent(p) && (r.rights(p)&CanTeach == 0 || p == r.tables.host) {
+		if !seated[p] && !r.Absent(p) && (r.rights(p)&CanTeach == 0 || r.tables.teachersPlay) {
 			players = append(players, p)
 		}
 	}

@@ -67,7 +67,7 @@ func TestARoomSplitsEvenlyIntoAsFewTablesAsHoldIt(t *testing.T) {
 	}
 }
 
-func TestTeachersSitOutExceptForAnAuthorWhoAsksToPlay(t *testing.T) {
+func TestTeachersSitOutUnlessTheEntrySaysFree(t *testing.T) {
 	l := begin(t, 3, Entry{V: PlayingVersion})
 	l.must(1, Entry{Is: "grant", To: Participants{2}, Can: CanTeach})
 	split := Entry{Is: "tables", Do: "saga", Limit: 4}
@@ -76,7 +76,7 @@ func TestTeachersSitOutExceptForAnAuthorWhoAsksToPlay(t *testing.T) {
 	l.seats("[[3 4]]")
 	split.Free = true
 	l.must(2, split)
-	l.seats("[[2 3 4]]")
+	l.seats("[[1 2 3 4]]")
 	l.refused(Stale, 1, split) // pressed at the same time
 }
 
@@ -249,4 +249,12 @@ func TestEveryonePresentIsAtOneTableAndTryingChangesNone(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestTheHostPlaysWhicheverFriendStartsTheGame(t *testing.T) {
+	l := together(t)
+	l.must(2, Entry{Is: "tables", Do: "twophase", Limit: 4, Free: true})
+	if got := l.Tables().All[0].Members; !slices.Equal(got, []int{1, 2, 3}) {
+		t.Errorf("got members %v, want 1, 2 and 3", got)
+	}
 }
