@@ -44,7 +44,7 @@ func narration(w *sim.World) string {
 }
 
 func TestDecisionsAreCarriedOutAndDescribed(t *testing.T) {
-	calm, full, lost, late := twoOrders("", "", ""), twoOrders("places=1", "", ""), lostReplies(0), overtaken(Paying)
+	calm, full, lost, late := twoOrders("", "", ""), twoOrders("places=1", "", ""), lostReplies(0), overtaken(Paying, "")
 	for _, c := range []struct {
 		round, decision, violated string
 		till                      int64
@@ -52,12 +52,12 @@ func TestDecisionsAreCarriedOutAndDescribed(t *testing.T) {
 	}{
 		{calm, "n4 step decline", "", 40, "rejected: service declined", "truck is full"},
 		{lost, "n2 duplicate do", "once", 120, "treats the repeated request for o2 as a new one", "cannot tell"},
-		{lost, "n2 duplicate decline", "ends", 80, "never undone", "credit is used up"},
+		{lost, "n2 duplicate decline", "ends", 80, "not undone", "credit is used up"},
 		{surprises()[2], "n2 duplicate decline", "", 80, "o2 completed, although Payment overrode", "rejected"},
 		{late, "n2 late do", "ends", 80, "accepts a late request", "rejects a late"},
 		{late, "n2 early skip", "ends", 80, "keeps no record", "It records"},
 		{late, "n2 early undo", "ends", 0, "refunds $40", "It records"},
-		{full, "n3 compensation skip", "ends", 40, "reported, not undone", "holds no chair"},
+		{full, "n3 compensation skip", "ends", 40, "step still in effect", "holds no chair"},
 		{lost, "n1 timeout compensate", "", 40, "o2 was canceled after the Order service overrode", "5 attempts"},
 		{lost, "n1 timeout abandon", "ends", 80, "assumes that the payment for o2 failed", "refunds"},
 		{lost, "n1 timeout continue", "", 80, "o2 as completed, although not every service has replied Done", "o2 as completed: it is paid"},
@@ -83,10 +83,17 @@ func TestDecisionsAreCarriedOutAndDescribed(t *testing.T) {
 	}
 }
 
+func TestAChoreographedOrderDoesNotWaitForASkippedCompensation(t *testing.T) {
+	rec := decided(t, "cluster saga places=0 latency=10ms\ncommand c1 buy\nat 50ms crash n2\nrun 1s\n", "style=choreographed", "n3 compensation skip")
+	if a := stagetest.Answer(rec); !strings.Contains(a.Title, "its refund waits for Payment") {
+		t.Error(a.Title)
+	}
+}
+
 // Scenarios can decide in states that no round reaches.
 func TestEveryOptionWorksWithEverySetting(t *testing.T) {
 	for _, settings := range []string{"style=choreographed", "pending=true forwards=true", "no-keys=true refunds-more=true"} {
-		for _, round := range []string{lostReplies(0), surprises()[1], overtaken(Paying), overtaken(Shipping)} {
+		for _, round := range []string{lostReplies(0), surprises()[1], overtaken(Paying, ""), overtaken(Shipping, "")} {
 			for _, d := range Protocol.Decisions {
 				for _, o := range d.Options {
 					var lines []string

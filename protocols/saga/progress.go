@@ -27,6 +27,7 @@ const (
 	memoResumed     = "resumed"
 	memoEnded       = "ended"
 	memoOverridden  = "overridden" // someone decided against the protocol
+	memoSkipped     = "skipped"    // a service reported a compensation without doing it
 	memoDeclined    = "declined"   // a service rejected the order by choice
 )
 
@@ -134,7 +135,7 @@ func (v *overview) awaited(p *progress) Step {
 		return stepOf(p.job.At.at())
 	case p.rejecter() != 0:
 		for step := p.rejecter() - 1; step >= Paying; step-- {
-			if p.holds(step) {
+			if p.holds(step) && !v.memo(p, memoSkipped, step).Happened() {
 				return step
 			}
 		}

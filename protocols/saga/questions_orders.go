@@ -19,17 +19,17 @@ func (j *job) goingOn() string {
 	if j.At >= Shipping {
 		return "Tell the customer that the order is complete"
 	}
-	return "Send " + (j.At + 1).request(false) + " to " + (j.At + 1).service()
+	return "Go on to " + (j.At + 1).service()
 }
 
 func (j *job) wordTimeout(q *engine.Question) {
 	who, request, name := j.At.service(), j.At.request(false), j.Order.name()
 	w := vocabularyOf(j.At, j.Order)
 	q.Ask("You asked % to % for %, and it is silent. What do you do?", who, w.task, name)
-	q.Offer(optRetry, "Ask again", "Resend % and wait", request).Costs("Retrying is safe, because a service recognizes an order that it has seen. " +
+	q.Offer(optRetry, "Ask again", "Resend % and wait", request).Costs("A service recognizes a request that it has seen, so a retry does no harm. " +
 		"But the customer keeps waiting, and others can see the half-finished order.")
-	q.Offer(optCompensate, "Undo this step and cancel", "%", undoing(j.At)).Costs("Compensating a silent step is safe whether or not it happened. " +
-		"But it gives up on an order that a retry might have completed.")
+	q.Offer(optCompensate, "Undo this step and cancel", "%", undoing(j.At)).Costs("The compensation works whether or not the silent step happened. " +
+		"But a retry might have completed the order.")
 	q.Offer(optAbandon, "Assume it failed", "%", undoing(j.At-1)).Unsafe("took "+who+"'s silence for a failure",
 		"A timeout doesn't mean that the step failed. The reply may be lost, or the request may still arrive, and then "+w.leftover+
 			". Ask again, or compensate the silent step too.")
@@ -44,10 +44,10 @@ func (j *job) wordRejection(q *engine.Question) {
 	if j.At == Paying {
 		q.Offer(optCompensate, "Cancel the order", "Tell the customer that it is canceled")
 	} else {
-		q.Offer(optCancel, "Cancel the order", "Tell the customer that it is canceled").Unsafe("canceled "+name+" without undoing its earlier steps",
+		q.Offer(optCancel, "Cancel right away", "Tell the customer that it is canceled").Unsafe("canceled "+name+" without undoing its earlier steps",
 			"Each step of a saga commits at once, so canceling the order rolls nothing back. "+
 				"The customer stays charged unless you ask each earlier service to compensate its step.")
-		q.Offer(optCompensate, "Work backward", "%", undoing(j.At-1))
+		q.Offer(optCompensate, "Undo the earlier steps", "%", undoing(j.At-1))
 	}
 	q.Offer(optContinue, "Carry on", "%", j.goingOn()).Unsafe("carried on with "+name+" after "+who+" refused it",
 		"An order needs all three steps: the payment, the reservation and the shipment. A refusal is final, "+

@@ -51,8 +51,7 @@ func (w *vocabulary) offerDecline(q *engine.Question) *engine.Offer {
 
 func (s *service) wordStep(q *engine.Question, o Order) {
 	w, _ := s.askStep(q, o, "asks")
-	w.offerDecline(q).Costs("A service may decline a step that it has not done. That is safe, but the shop loses the sale, " +
-		"and any earlier steps have to be undone.")
+	w.offerDecline(q).Costs("A service may decline a step that it has not done. But the shop loses the sale, and any earlier steps have to be undone.")
 }
 
 func (s *service) wordDuplicate(q *engine.Question, o Order) {
@@ -63,14 +62,14 @@ func (s *service) wordDuplicate(q *engine.Question, o Order) {
 	again.Unsafe(w.did+" twice for "+o.name(), "A request can arrive twice, because the Order service can't tell a lost reply from a lost request. "+
 		"So a step must be idempotent: if you have already done it for that order, only repeat your reply.")
 	q.Offer(optRepeat, "Repeat your reply", "% and reply Done", w.idle)
-	w.offerDecline(q).Unsafe("declined "+o.name()+" after having "+w.did, "Refused means that the step never happened, so the Order service won't undo it. "+
-		"If it cancels the order on your word, "+w.leftover+". The same request must always get the same reply.")
+	w.offerDecline(q).Unsafe(w.did+" for "+o.name()+" but replied Refused", "Refused means that the step never happened, so the Order service won't undo it. "+
+		"If it cancels the order on your word, "+w.leftover+". If the step is done, say so again.")
 }
 
 func (s *service) wordLate(q *engine.Question, o Order) {
 	w, late := s.askStep(q, o, "asks")
 	late.Unsafe(w.did+" for "+o.name()+" after it was called off", "A delayed request can arrive after the compensation that undoes it. "+
-		"No second compensation has to follow, so "+w.leftover+". Once an order is compensated, decline it.")
+		"If you carry it out, you can't count on another compensation, and without one "+w.leftover+". Decline an order that was called off.")
 	w.offerDecline(q)
 }
 
@@ -89,8 +88,8 @@ func (s *service) wordCompensation(q *engine.Question, d deed) {
 	w, name := s.askCompensation(q, d.Order), d.Order.name()
 	undo, skip := w.offerUndo(q), q.Offer(optSkip, "Only reply", "% and reply Done", w.undoIdle)
 	if !d.Closed {
-		skip.Unsafe("replied Done without undoing "+name, "Each step of a saga commits at once, so nothing rolls it back. Only your compensation can undo it, "+
-			"and the Order service stops asking when it hears Done. Then "+w.leftover+".")
+		skip.Unsafe("replied Done without undoing "+name, "Each step of a saga commits at once, so nothing rolls it back. Only your compensation can undo it. "+
+			"Once the Order service hears Done, it stops asking and "+w.leftover+".")
 	} else {
 		undo.Unsafe(w.undid+" twice for "+name, "A compensation is resent until its reply gets through, so it must be idempotent: "+
 			"if you have already done it for that order, only repeat your reply. Doing it again "+w.excess+".")

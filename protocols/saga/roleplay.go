@@ -19,7 +19,7 @@ func roleplay() *engine.Roleplay {
 			seat(Reserving, "Inventory", "You reserve a chair for an order, and release it if the order is called off."),
 			seat(Shipping, "Shipping", "You ship the chair for an order, and can't get it back afterward."),
 		},
-		Labels:  []engine.ViolationLabel{{Invariant: "once", Text: "Executed twice"}, {Invariant: "ends", Text: "Order left half done"}},
+		Labels:  []engine.ViolationLabel{{Invariant: "once", Text: "Executed twice"}, {Invariant: "ends", Text: "Inconsistent order"}},
 		Rounds:  rounds(),
 		Knows:   knows,
 		Says:    wording,

@@ -36,29 +36,33 @@ func losing(from, to Step, at int) string {
 		engine.Sprint("at %ms link % % ", at+5, from.at(), to.at()) + "loss=0%\n"
 }
 
+// duplicating returns the line that makes a kind of request for the second order reach Payment twice.
+func duplicating(kind string) string { return "at 1s link n1 n2 kind=" + kind + " dup=100%\n" }
+
 // lostReplies loses each service's first reply.
 func lostReplies(int) string {
 	return twoOrders("", "", losing(Paying, Ordering, 1020)+losing(Reserving, Ordering, 1140)+losing(Shipping, Ordering, 1260))
 }
 
-// overtaken delays the request for a step until the orchestrator has given up on it and compensated it.
-func overtaken(step Step) string {
-	return twoOrders("tries=1", "", "at 1s hold kind="+step.request(false)+"\nat 1600ms release\n")
+// overtaken delays the request for a step until the orchestrator has given up on it and compensated it. The order meets further
+// faults too.
+func overtaken(step Step, faults string) string {
+	return twoOrders("tries=1", "", faults+"at 1s hold kind="+step.request(false)+"\nat 1600ms release\n")
 }
 
 // surprises returns the variants of the last round.
 func surprises() []string {
 	return []string{
-		overtaken(Paying),
+		overtaken(Paying, ""),
 		// The truck is full, and the reply to Refund is lost.
 		twoOrders("places=1", "", losing(Paying, Ordering, 1100)),
 		// Charge is duplicated, so it does no harm to decline the copy. Then Reserve is lost, so the silent step really has not happened.
-		twoOrders("", "", "at 1s link n1 n2 kind=Charge dup=100%\n"+losing(Ordering, Reserving, 1030)),
-		overtaken(Reserving),
+		twoOrders("", "", duplicating("Charge")+losing(Ordering, Reserving, 1030)),
+		overtaken(Reserving, duplicating("Refund")),
 		// Charge is lost, so Refund has nothing to undo and no late request follows.
 		twoOrders("tries=1", "", losing(Ordering, Paying, 1010)),
 		// The orchestrator crashes before it hears from Payment. Later the truck is full, and the reply to Release is lost.
 		twoOrders("places=1", "at 25ms crash n1\nat 200ms restart n1\n", losing(Reserving, Ordering, 1080)),
-		overtaken(Shipping),
+		overtaken(Shipping, duplicating("Charge")),
 	}
 }

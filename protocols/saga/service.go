@@ -277,6 +277,7 @@ func (s *service) amend(d deed, out *engine.Out) (deed, Answer) {
 		return deed{}, Done
 	default:
 		out.Note("% reports % as compensated, but leaves its % in effect.", s.ID, name, stepOf(s.ID).String())
+		remember(out, memoSkipped, d.Order)
 		return d, claimed
 	}
 	d.Closed = true

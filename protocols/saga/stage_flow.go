@@ -86,13 +86,13 @@ func (v *overview) drawFlow(c *engine.Card, p *progress) {
 		name = [...]string{Paying: "Refund " + price, Reserving: "Release the chair", Shipping: "Stop the parcel"}[step]
 		switch {
 		case forward.says == Refused && p.holds(step) && v.overridden(p):
-			compensations.Value(engine.PlainChip, "never undone")
+			compensations.Value(engine.PlainChip, "not undone")
 		case forward.says == Refused:
 			compensations.Value(engine.PlainChip, "nothing to undo")
 		case step == Reserving && p.job.Kept:
 			compensations.Chip(engine.Missing, "%", name).Note = "skipped: it has shipped"
 		case p.holds(step) && v.overridden(p) && v.callOf(p, step, true).says == Done:
-			compensations.Chip(engine.Outlined, "%", name).Note = "reported, not undone"
+			compensations.Chip(engine.Outlined, "%", name).Note = "step still in effect"
 		case step < Shipping || top == Shipping:
 			v.callOf(p, step, true).draw(compensations.Chip(engine.Missing, "%", name), engine.Caution, engine.Doubtful, "too late")
 		}
