@@ -53,10 +53,12 @@ func (g *Game) account(viewer int, blamed []*choice, violated []Violation) (step
 		}
 		if len(steps) > had {
 			steps[len(steps)-1].Text = notes
+		} else if e.Kind == sim.KindStart && had > 0 && strings.HasPrefix(notes, strings.TrimSuffix(steps[had-1].Text, ".")) {
+			steps[had-1].Text = notes // "n1 restarts and finds…"
 		} else if key {
 			tell(e.At, EventStep, notes)
 		}
-		for _, fate := range []string{delayed, lost} {
+		for _, fate := range []string{delayed, duplicated, lost} {
 			for _, s := range g.sends(e, func(f *sim.Effect) bool { return fates[f.Msg] == fate }) {
 				if s.Head != "" {
 					tell(e.At, FaultStep, engine.Sprint("“%” from % to % is %.", s.Head, g.name(r.idOf(e)), list(s.to), fate))
@@ -87,8 +89,8 @@ func (g *Game) chose(c *choice, viewer int, blamed []*choice) Step {
 func (g *Game) notes(e *sim.Event) (text string, key bool) {
 	var sentences []string
 	for _, line := range strings.Split(string(g.run.rec.Trace().Bytes(e.Notes, uint32(e.NotesLen))), "\n") {
-		if title, _ := engine.ChapterTitle(line); title != "" {
-			key = true
+		if title, marked := engine.ChapterTitle(line); marked {
+			key = key || title != ""
 		} else if line != "" && line[0] != engine.AsideMark {
 			sentences = append(sentences, line)
 		}
@@ -101,11 +103,12 @@ func (g *Game) notes(e *sim.Event) (text string, key bool) {
 
 // What the network does to a message. Each completes "is".
 const (
-	delayed = "delayed in the network"
-	lost    = "lost"
+	delayed    = "delayed in the network"
+	duplicated = "duplicated by the network"
+	lost       = "lost"
 )
 
-// fates returns the messages that were held back or lost. It leaves out those that found their receiver down, which its crash explains.
+// fates returns the messages that were held back, duplicated or lost. It leaves out those that found their receiver down, which its crash explains.
 func (g *Game) fates() map[sim.MsgID]string {
 	fates, down := map[sim.MsgID]string{}, map[int32]bool{}
 	g.run.events(func(_ sim.EventID, e *sim.Event, line string) {
@@ -122,6 +125,8 @@ func (g *Game) fates() map[sim.MsgID]string {
 				fates[f.Msg] = lost
 			case f.Kind == engine.FateHeld, sent && f.Fate == sim.Held:
 				fates[f.Msg] = delayed
+			case f.Kind == engine.FateDuplicated, sent && f.Fate == sim.Doubled:
+				fates[f.Msg] = duplicated
 			}
 		}
 	})

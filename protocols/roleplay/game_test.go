@@ -125,6 +125,19 @@ func TestTheDebriefAddressesItsViewer(t *testing.T) {
 	}
 }
 
+func TestTheAccountHasNotesAndFaults(t *testing.T) {
+	g := played(t, toy("hold to=n3\ncut n1 n4\n"+ask+"crash n4\nrelease\nrun 10ms\n"+inspect), "one", "")
+	var got []string
+	for _, s := range g.Debrief(0).Steps {
+		got = append(got, strings.TrimSpace(s.Lead+" "+s.Text))
+	}
+	want := []string{"The link from n1 to n4 fails.", "“Ask” from n1 to n3 is delayed in the network.", "“Ask” from n1 to n4 is lost.",
+		"You choose “One”. n2 carries 1.", "n4 crashes.", "n3 carries 0."}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestAChoiceInsideAnActionIsReplayed(t *testing.T) {
 	g := played(t, toy("hold from=n1\n"+ask+"deliver n1.2\ndeliver n1.1\n"+inspect), "two", "one")
 	d := g.Debrief(-1)

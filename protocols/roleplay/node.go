@@ -66,6 +66,9 @@ func (g *Game) Node(seat int) Node {
 		}
 		if !asked { // what that step sends depends on the answer
 			for _, s := range g.sends(e, func(*sim.Effect) bool { return true }) {
+				for i, name := range s.to {
+					s.to[i] = Title(name)
+				}
 				n.add(Message{Kind: Sent, Peers: strings.Join(s.to, ", "), Head: s.Head, Text: s.Text})
 			}
 		}
@@ -93,7 +96,7 @@ func (g *Game) input(e *sim.Event, line string) (m Message) {
 	case strings.HasPrefix(line, "restart "):
 		return Message{Kind: Restarted}
 	case e.Kind == sim.KindRecv:
-		m = Message{Kind: Received, Peers: g.name(e.From)}
+		m = Message{Kind: Received, Peers: Title(g.name(e.From))}
 	case e.Kind == sim.KindTimer:
 		m.Kind = Timeout
 	case e.Kind == sim.KindCommand:

@@ -28,7 +28,7 @@ func list[T any](items []T, encode func(T) bridge.Object) (l bridge.List) {
 func declare(p *engine.Protocol, _ []string, _ string) (bridge.Object, error) {
 	return object("protocol", p.Name, "title", p.Title, "guarantee", p.Roleplay.Guarantee,
 		"seats", list(p.Roleplay.Seats, func(s engine.Seat) bridge.Object {
-			return object("node", s.Node.String(), "name", s.Name, "role", s.Role, "job", s.Job)
+			return object("node", s.Node.String(), "name", roleplay.Title(s.Name), "role", s.Role, "job", s.Job)
 		}),
 		"rounds", list(p.Roleplay.Rounds, func(r engine.Round) bridge.Object { return object("title", r.Title, "intro", r.Intro) })), nil
 }

@@ -12,7 +12,7 @@ export interface Roleplay {
 
 export interface Seat {
   node: string;
-  /** What sentences call it: "n2", "Payment". */
+  /** Its short name: "n2", "Payment". */
   name: string;
   /** Completes "You are". */
   role: string;
