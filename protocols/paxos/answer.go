@@ -31,6 +31,8 @@ func answer(a *engine.Answer) {
 	case t.rival() != nil:
 		t.explainDisagreement(t.chosen[0], t.rival())
 	case len(a.Violations) > 0 || t.masked || len(t.ballots) == 0:
+	case len(t.chosen) > 0 && len(t.breaches) > 0:
+		t.explainLuck(t.chosen[0], t.breaches[len(t.breaches)-1])
 	case len(t.chosen) > 0:
 		t.explainChoice(t.chosen[0], blocked)
 	case blocked != 0:
@@ -44,6 +46,11 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "In progress", "No value is chosen yet; the highest ballot is %'s", b.proposer)
 		t.becausePrepared(b)
 		t.becauseProposed(b)
+		if b.declined.Happened() {
+			a.Because(b.declined, "", "% chooses to reject ballot %", b.declined.Node, b.number)
+		} else if !b.proposed.Happened() {
+			a.Because(b.waited, t.pin(b), "% has enough promises, but chooses to wait", b.proposer)
+		}
 		a.Because(a.Past.Present(), t.rowOf(b), "% of the % acceptors needed have accepted", len(b.accepted), t.majority())
 	}
 }
@@ -142,7 +149,7 @@ func (h *history) blocked() engine.NodeID {
 		b := h.lastOf(id)
 		timeout := h.last(func(o *ballot) bool { return o.proposer == id && o.timedOut.Event == b.prepared.Event })
 		starved := timeout != nil && timeout.timedOut.Event > repair.Event && !b.proposed.Happened() && !b.preempted.Happened()
-		if h.obstacle(id).Happened() || starved {
+		if h.obstacle(id).Happened() || starved && !timeout.hindered() && !b.hindered() {
 			return id
 		}
 	}
@@ -244,6 +251,15 @@ func (t teller) explainChoice(won *ballot, blocked engine.NodeID) {
 	}
 }
 
+// explainLuck describes a run in which only one value is chosen, although a person made a server break a rule.
+func (t teller) explainLuck(won *ballot, breach engine.Moment) {
+	t.a.Conclude(engine.Degraded, "At risk", "The value % is chosen, but % broke a safety rule", short(won.value), breach.Node)
+	t.a.Explain("No second value is chosen so far. Paxos rules one out only if every server follows its rules.")
+	t.becausePrepared(won)
+	t.a.Because(breach, "", "%", breach.Text)
+	t.becauseChosen(won)
+}
+
 // explainWin tells why a chosen value beat the one that another proposer wanted.
 func (t teller) explainWin(won *ballot, loser proposal) {
 	a, value, lost, called := t.a, short(won.value), short(loser.wanted), t.a.Past.Called(loser.first)
@@ -255,7 +271,7 @@ func (t teller) explainWin(won *ballot, loser proposal) {
 		a.Explain("A higher ballot can't change a chosen value. Any two majorities overlap, so a promise reports %, and its proposer must adopt it.", value)
 		a.Because(called, proposerEnd(loser.by), "% is asked to propose %", loser.by, lost)
 		t.becauseProposed(won)
-	case beaten != nil && !won.adopted():
+	case beaten != nil && !beaten.hindered() && !won.adopted():
 		a.Conclude(engine.Good, "Chosen", "The value % wins: its higher ballot kept % from being chosen", value, lost)
 		a.Explain("An acceptor that has promised ballot % rejects ballot %. Had % been chosen first, no ballot could have changed that.",
 			won.number, beaten.number, lost)
@@ -362,6 +378,13 @@ func (t teller) explainDisagreement(first, second *ballot) {
 	t.becauseChosen(first)
 	t.becauseProposed(high)
 	t.becauseChosen(second)
+	if len(t.breaches) > 0 {
+		between := t.breaches.Last(func(m engine.Moment) bool { return int(m.N) >= low.number && int(m.N) <= high.number })
+		if m := cmp.Or(between, t.breaches[0]); m.Event != high.proposed.Event {
+			a.Because(m, "", "%", m.Text)
+		}
+		return
+	}
 	for _, r := range high.reports {
 		if m := low.accepted.From(high.proposed).First(func(m engine.Moment) bool { return m.Node == r.from }); m.Happened() {
 			a.Because(m, "", "% accepts ballot %, although it had promised ballot %", r.from, low.number, high.number)

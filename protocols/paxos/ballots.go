@@ -25,6 +25,11 @@ const (
 	memoTimedOut  = "timeout"
 	memoLearned   = "learned"
 	memoRecovered = "recovered" // the ballot is the accepted one on the server's disk
+
+	// Only a person's decision leads to these.
+	memoDeclined = "declined" // an acceptor rejects a ballot that it was free to promise or accept
+	memoWaited   = "waited"   // a proposer waits although it has a quorum
+	memoBreach   = "breach"   // a server breaks a safety rule; the value says how, as a sentence
 )
 
 func remember(out *engine.Out, kind string, ballot int, value string) {
@@ -37,6 +42,10 @@ func rememberPromise(out *engine.Out, from engine.NodeID, m Promise) {
 	if out.Explains() {
 		remember(out, memoPromised, m.Ballot, from.String()+" "+strconv.Itoa(m.Voted)+" "+m.Value)
 	}
+}
+
+func rememberBreach(out *engine.Out, ballot int, format string, args ...any) {
+	remember(out, memoBreach, ballot, engine.Sprint(format, args...))
 }
 
 // A report is a promise that a proposer has counted.
@@ -55,8 +64,11 @@ type ballot struct {
 	accepted      engine.Moments // one for each acceptor
 	rejected      set
 
-	prepared, proposed, preempted, timedOut engine.Moment
+	prepared, proposed, preempted, timedOut, declined, waited engine.Moment
 }
+
+// hindered reports whether a person's decision held the ballot up.
+func (b *ballot) hindered() bool { return b.declined.Happened() || b.waited.Happened() }
 
 // highest returns the report of the highest ballot, whose voted is 0 if no promise had a value.
 func (b *ballot) highest() (top report) {
@@ -82,6 +94,8 @@ type history struct {
 	acceptors int
 	ballots   []*ballot // by number
 	learned   engine.Moments
+	votes     engine.Moments // all acceptances, in order
+	breaches  engine.Moments // decisions that broke a safety rule
 	// chosen has the ballots that a majority has accepted, in the order in which it did. Later acceptances can't take one back.
 	chosen []*ballot
 	// masked says that the state of crashed servers is hidden from the reader.
@@ -121,6 +135,10 @@ func (h *history) add(m engine.Moment) {
 		m.Text = value
 		h.learned = append(h.learned, m)
 		return
+	case memoBreach:
+		m.Text = value
+		h.breaches = append(h.breaches, m)
+		return
 	case memoRecovered:
 		h.dropUnsynced(m.Node, int(m.N))
 		return
@@ -145,6 +163,7 @@ func (h *history) add(m engine.Moment) {
 			b.value = value
 		}
 	case memoAccepted:
+		h.votes = append(h.votes, m)
 		if value == b.value && !b.acceptedBy(m.Node) {
 			b.accepted = append(b.accepted, m)
 		}
@@ -154,17 +173,20 @@ func (h *history) add(m engine.Moment) {
 		b.preempted = m
 	case memoTimedOut:
 		b.timedOut = m
+	case memoDeclined:
+		b.declined = m
+	case memoWaited:
+		b.waited = m
 	}
 }
 
 // dropUnsynced forgets the acceptances that a crash kept from reaching a server's disk, which has the one for a ballot. The server had
 // told no other server of them.
 func (h *history) dropUnsynced(id engine.NodeID, voted int) {
-	lost := h.lostDisk(id)
+	synced := h.votes.Last(func(m engine.Moment) bool { return m.Node == id && m.N == int64(voted) })
+	since := max(synced.Event, h.lostDisk(id).Event)
 	for _, b := range h.ballots {
-		if b.number > voted {
-			b.accepted = slices.DeleteFunc(b.accepted, func(m engine.Moment) bool { return m.Node == id && m.Event > lost.Event })
-		}
+		b.accepted = slices.DeleteFunc(b.accepted, func(m engine.Moment) bool { return m.Node == id && m.Event > since })
 	}
 }
 

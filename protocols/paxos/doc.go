@@ -43,6 +43,21 @@
 //   - ignores-votes: a proposer ignores the accepted values reported in promises and proposes its own.
 //   - half-quorum: half of the acceptors count as a quorum.
 //
+// # Decisions
+//
+// A person can make three decisions for a server, as in "decide n2 accept reject about=4". The subject is the ballot.
+//
+//   - promise, when a Prepare arrives: promise, reject, or conceal, which promises without reporting the accepted value. Only
+//     concealing is unsafe. A promise for a lower ballot is harmless, because the server keeps its higher promise.
+//   - accept, when an Accept arrives: accept or reject. Accepting a ballot below the server's promise is unsafe.
+//   - value, when a proposer has a quorum of promises: own, reported (the value with the highest ballot, or its own if there is none),
+//     or wait, for another promise or the timeout. Its own value is unsafe if that differs from the reported one.
+//
+// Rejecting and waiting are always safe, and only cost time. A proposer always promises and accepts its own ballot, and a request for
+// what a server has just promised or accepted needs no decision. The open outcomes assume that all later decisions are the protocol's.
+//
+// In "Play a node", three people make these decisions through three staged rounds.
+//
 // # Verification
 //
 // A test checks every step of random runs against package paxosspec, which models the TLA+ specification.

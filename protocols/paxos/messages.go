@@ -35,6 +35,9 @@ type (
 	Learned struct{ Value string }
 )
 
+// preempts reports whether a higher ballot is the reason for the rejection. It always is, unless a person decided to reject.
+func (m Nack) preempts() bool { return m.Promised > m.Ballot }
+
 // Label is shown next to the message's name.
 func (m Prepare) Label() string { return strconv.Itoa(m.Ballot) }
 func (m Promise) Label() string {

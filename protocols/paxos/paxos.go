@@ -24,6 +24,8 @@ var Protocol = engine.Protocol{
 	Stage:      stage,
 	Answer:     answer,
 	Sandbox:    sandbox(),
+	Decisions:  []*engine.Decision{promiseDecision, acceptDecision, valueDecision},
+	Roleplay:   roleplay(),
 	Layout:     engine.Ring,
 	Epoch:      "ballot",
 	Statuses:   statuses(),

@@ -112,12 +112,19 @@ func (s *server) countPromise(from engine.NodeID, m Promise, out *engine.Out) {
 	if s.from.size() < s.quorum() {
 		return
 	}
-	switch {
+	switch choice := s.decideValue(from, m, out); {
+	case choice == optionWait:
+		out.Note("% has % of % promises, which is enough, but it waits.", s.ID, s.from.size(), s.acceptors)
+		remember(out, memoWaited, s.ballot, "")
+		return
 	case s.latest == 0:
 		out.Note("% has % of % promises, with no accepted value. It sends Accept(%, %).", s.ID, s.from.size(), s.acceptors, s.ballot, s.own)
 		s.proposal = s.own
-	case s.Params.IgnoresVotes:
+	case choice == optionOwn && (s.Params.IgnoresVotes || s.own != s.proposal):
 		out.Note("% has % of % promises. It proposes its own value, %, ignoring the accepted value % that they report.", s.ID, s.from.size(), s.acceptors, s.own, s.proposal)
+		if !s.Params.IgnoresVotes {
+			rememberBreach(out, s.ballot, "% ignores the reported %, and proposes %", s.ID, short(s.proposal), short(s.own))
+		}
 		s.proposal = s.own
 	default:
 		out.Note("% has % of % promises. The latest accepted value is %, from ballot %, so it must send Accept(%, %).", s.ID, s.from.size(), s.acceptors, s.proposal, s.latest, s.ballot, s.proposal)
@@ -135,6 +142,11 @@ func (s *server) refused(from engine.NodeID, m Nack, out *engine.Out) {
 		out.Aside("% has already abandoned ballot %.", s.ID, m.Ballot)
 		return
 	}
+	if !m.preempts() {
+		out.Note("% abandons ballot %: % has rejected it.", s.ID, s.ballot, from)
+		s.backOff(out)
+		return
+	}
 	out.Note("% abandons ballot %: % has promised ballot %.", s.ID, s.ballot, from, m.Promised)
 	s.giveUp(out)
 }
@@ -149,6 +161,10 @@ func (s *server) abandonIfPreempted(out *engine.Out) {
 
 func (s *server) giveUp(out *engine.Out) {
 	remember(out, memoPreempted, s.ballot, "")
+	s.backOff(out)
+}
+
+func (s *server) backOff(out *engine.Out) {
 	s.resetProposer()
 	out.SetTimerIn(again{}, s.Params.Backoff)
 }

@@ -104,6 +104,8 @@ func (h *history) drawProposer(s *engine.Scene, p proposal) *engine.Card {
 		c.Footer("", engine.CheckIcon, engine.Sprint("Learned that % is chosen", n.chosen), "")
 	case len(n.ops) == 0:
 		c.Footer("", "", "Restarted, with no proposal in progress", "")
+	case n.phase == idle && max(n.higher, n.Promised) <= n.ballot:
+		c.Footer(engine.Caution, engine.ClockIcon, engine.Sprint("Ballot % was rejected; backs off", n.ballot), "")
 	case n.phase == idle:
 		c.Footer(engine.Caution, engine.ClockIcon, engine.Sprint("Preempted by ballot %; backs off", max(n.higher, n.Promised)), "")
 	default:

@@ -83,6 +83,8 @@ func (h *history) drawTable(s *engine.Scene) {
 			line.Note = "preempted"
 		case b.timedOut.Happened():
 			line.Note = "timed out"
+		case b.declined.Happened():
+			line.Note = "rejected"
 		case slices.Contains(h.active(), b.proposer) && h.lastOf(b.proposer) == b:
 			line.Note = "preparing"
 		default:
