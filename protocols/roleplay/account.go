@@ -14,6 +14,8 @@ type Step struct {
 	Lead, Text string // Lead is a player's choice, or empty
 	Kind       StepKind
 	Seat       int // of a choice; otherwise -1
+
+	q int // of a choice
 }
 
 // A StepKind says what a Step is.
@@ -73,7 +75,8 @@ func (g *Game) account(viewer int, blamed []*choice, violated []Violation) (step
 }
 
 func (g *Game) chose(c *choice, viewer int, blamed []*choice) Step {
-	s := Step{At: g.run.rec.Trace().Event(c.event).At, Kind: SafeStep, Seat: c.Seat, Lead: g.who(c.Seat, viewer) + " chooses " + quoted(c.picked) + "."}
+	s := Step{At: g.run.rec.Trace().Event(c.event).At, Kind: SafeStep, Seat: c.Seat, q: c.Q}
+	s.Lead = g.who(c.Seat, viewer) + " chooses " + quoted(c.picked) + "."
 	if c.Seat == viewer {
 		s.Lead = "You choose " + quoted(c.picked) + "."
 	}

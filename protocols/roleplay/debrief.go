@@ -92,10 +92,9 @@ func (g *Game) Debrief(viewer int) *Debrief {
 			d.teach(Lesson{CostLesson, c.Seat, g.who(c.Seat, viewer) + " chose " + quoted(c.picked) + ", which is safe.", g.named(c.picked.Lesson)})
 		}
 	}
-	if d.Verdict == Safe {
+	if d.Steps = g.account(viewer, blamed, d.Violations); d.Verdict == Safe {
 		g.tempt(d, viewer)
 	}
-	d.Steps = g.account(viewer, blamed, d.Violations)
 	return d
 }
 
@@ -145,13 +144,17 @@ func (g *Game) label(violated []Violation) string {
 
 // tempt adds to a safe round the viewer's first unsafe option that would have violated an invariant, if a replay finds one.
 func (g *Game) tempt(d *Debrief, viewer int) {
-	for _, c := range g.run.choices {
+	for i, s := range d.Steps {
+		if s.Seat < 0 || s.Seat != viewer {
+			continue
+		}
+		c := g.run.choices[s.q]
 		for _, o := range c.Offers {
-			if c.Seat != viewer || c.answer < 0 || o.Did == "" {
+			if o.Did == "" {
 				continue
 			}
 			if r, err := g.replay(map[key]string{c.key: o.Option}); err == nil && len(r.violations()) > 0 {
-				lead := "You could have chosen " + quoted(o) + ". That would have broken the guarantee: rewind and see."
+				lead := engine.Sprint("Choosing % at step % would have broken the guarantee. Rewind to try it.", quoted(o), i+1)
 				d.Lessons, d.Rewind = slices.Insert(d.Lessons, 0, Lesson{AvoidedLesson, viewer, lead, g.named(o.Lesson)}), c.answer
 				return
 			}

@@ -138,6 +138,23 @@ func TestTheAccountHasNotesAndFaults(t *testing.T) {
 	}
 }
 
+func TestASafeRoundNamesOnlyATemptationThatDoesHarm(t *testing.T) {
+	p := toy(ask + inspect)
+	if d := played(t, p, "none", "none", "none").Debrief(1); len(d.Lessons) > 0 {
+		t.Errorf("no single choice breaks this bridge, but got %+v", d.Lessons)
+	}
+	p.Invariants[0].Check = func(g *engine.Global) error {
+		if total, _ := toyTotal(g); total >= 2 {
+			return engine.Violated("the weak bridge carries %d", total)
+		}
+		return nil
+	}
+	d := played(t, p, "none", "none", "none").Debrief(1)
+	if len(d.Lessons) != 1 || !strings.HasPrefix(d.Lessons[0].Lead, "Choosing “Two” at step 2 ") || d.Rewind != 1 {
+		t.Errorf("got %+v and rewind %d", d.Lessons, d.Rewind)
+	}
+}
+
 func TestAChoiceInsideAnActionIsReplayed(t *testing.T) {
 	g := played(t, toy("hold from=n1\n"+ask+"deliver n1.2\ndeliver n1.1\n"+inspect), "two", "one")
 	d := g.Debrief(-1)
