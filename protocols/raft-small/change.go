@@ -66,7 +66,7 @@ func (s *server) reconfigure(op engine.OpID, r Reconfigure, out *engine.Out) {
 		out.Note("Servers that have not received it still use the old configuration.")
 	}
 	s.send(out)
-	s.advance(out)
+	s.advance(0, out)
 }
 
 // adopt puts a configuration into a leader's log. The leader uses it from then on.

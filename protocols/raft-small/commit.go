@@ -7,10 +7,15 @@ import (
 	"quorumlab/protocols/internal/replog"
 )
 
-// advance commits what can be committed now, and lets a change of membership go on when its configuration is.
-func (s *server) advance(out *engine.Out) {
+// advance commits what can be committed now, and lets a change of membership go on when its configuration is. If nothing can be,
+// a person may still commit the entry at index early; 0 offers none.
+func (s *server) advance(early int, out *engine.Out) {
+	s.deferred = false
 	for s.status == leader {
 		to := s.decided()
+		if out.Decides() {
+			to, early = s.decideCommit(to, early, out), 0
+		}
 		if to == s.commit {
 			return
 		}
@@ -88,6 +93,8 @@ func (s *server) sayCommit(to int, out *engine.Out) {
 	replog.Committed(out, to, s.log[to-1].label())
 	on := s.newest().count(s.holders(to))
 	switch e := s.log[to-1]; {
+	case !s.newest().agree(s.holders(to)):
+		out.Note("% commits entry % (%) without a majority: it knows of a copy on only % servers.", s.ID, to, e.label(), on)
 	case e.Term != s.Term:
 		out.Note("% commits entry % (%) because it is on % servers. That is unsafe: it is from term %, not the current term %.", s.ID, to, e.label(), on, e.Term, s.Term)
 	case s.newest().all().without(s.ID) == 0:
@@ -102,7 +109,7 @@ func (s *server) sayCommit(to int, out *engine.Out) {
 // sayMatch says on how many logs an entry is that is not committed yet, and why a majority may not be enough.
 func (s *server) sayMatch(from engine.NodeID, index int, out *engine.Out) {
 	if !out.Explains() || index > s.commit && s.decided() >= index {
-		return // sayCommit says it
+		return // sayCommit or decideCommit says it
 	}
 	now, on := s.newest(), s.holders(index)
 	switch {

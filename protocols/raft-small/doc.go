@@ -45,6 +45,22 @@
 //
 // The audit counts lost writes. Nothing is retried or read, so it does not count duplicate writes or stale reads.
 //
+// # Decisions
+//
+// A person can make four decisions in a server's place, in "Play a node" or with the action decide, as in decide n2 vote grant about=n3.
+// Waiting and rejecting are always safe, and only cost progress. An engine that embeds this one has no decisions.
+//
+//   - timeout (stand, wait, lead): the election timer expires. The subject is the next term. With lead, the server becomes leader of
+//     that term without an election, which can give the term two leaders or lose committed entries (§5.2).
+//   - vote (grant, reject): a candidate, the subject, requests a vote. It is unsafe to grant a second vote in a term (§5.2), or a vote
+//     to a less up-to-date log (§5.4.1). A request from a stale term, or one that the server has already granted, is no decision.
+//   - append (accept, reject): a leader, the subject, sends entries. It is unsafe to accept them from a stale term (§5.1), or if the log
+//     does not match at prevLogIndex (§5.3). Entries that would leave a gap go at the end of the log. An unsafe accept waives log
+//     matching, so the run continues until a server applies the wrong entry. Heartbeats and duplicates are no decision.
+//   - commit (commit, wait): a follower acknowledges an uncommitted entry, or a heartbeat is due while the last entry is uncommitted,
+//     or a leader's own copy is a majority. The subject is the entry's index. It is unsafe to commit without a majority (§5.3), or to
+//     commit an entry from an earlier term by counting replicas (§5.4.2). After wait, the decision returns with the next heartbeat.
+//
 // # Injectable bugs
 //
 //   - count-old-terms: a leader commits entries from earlier terms once they are on a majority of servers. Committed entries can then

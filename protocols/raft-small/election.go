@@ -12,6 +12,9 @@ func (s *server) timeout(out *engine.Out) {
 	if !s.Params.Timers {
 		return // it was armed before they were turned off
 	}
+	if out.Decides() && s.overrideTimeout(out) {
+		return
+	}
 	if s.status == candidate {
 		out.Note("%'s election timeout expires without a majority. It starts a new election in term %.", s.ID, s.Term+1)
 	} else {
@@ -65,6 +68,10 @@ func (s *server) voteFor(from engine.NodeID, m RequestVote, out *engine.Out) {
 		had = hard{Term: m.Term}
 	}
 	grants := m.Term == had.Term && (had.Vote == 0 || had.Vote == from) && s.upToDate(m.LastLogTerm, m.LastLogIndex)
+	overridden := out.Decides() && m.Term == had.Term && had.Vote != from && s.decideVote(from, m, had.Vote, out) != grants
+	if overridden {
+		grants = !grants
+	}
 	h := had
 	if grants {
 		h.Vote = from
@@ -76,6 +83,8 @@ func (s *server) voteFor(from engine.NodeID, m RequestVote, out *engine.Out) {
 		s.wait(out)
 	}
 	switch {
+	case overridden:
+		s.sayVoteOverride(from, grants, had.Vote, out)
 	case grants && again:
 		out.Note("% repeats its term % vote for %.", s.ID, s.Term, from)
 	case grants:
@@ -128,8 +137,7 @@ func (s *server) voted(from engine.NodeID, m RequestVoteReply, out *engine.Out) 
 	s.win(out)
 }
 
-// win makes a candidate the leader once it has the votes of a majority (§5.2). It lets all know by a first round of
-// AppendEntries, with the no-op in it where there is one (§8).
+// win makes a candidate the leader once it has the votes of a majority (§5.2).
 func (s *server) win(out *engine.Out) {
 	if s.status != candidate || !s.newest().agree(s.votes) {
 		return
@@ -138,6 +146,12 @@ func (s *server) win(out *engine.Out) {
 		out.Note("% becomes leader of term % with % votes (%).", s.ID, s.Term, s.newest().count(s.votes), (s.votes & s.newest().all()).String())
 		out.Chapter("% is elected", s.ID)
 	}
+	s.lead(out)
+}
+
+// lead makes the server the leader of its term. It announces that with a first round of AppendEntries, which carries the no-op if
+// there is one (§8).
+func (s *server) lead(out *engine.Out) {
 	s.status, s.votes = leader, 0
 	out.CancelTimer(election{})
 	out.Observe(Elected{Term: s.Term, Log: slices.Clip(s.log)})
@@ -147,7 +161,7 @@ func (s *server) win(out *engine.Out) {
 	}
 	s.proceed(out)
 	s.send(out)
-	s.advance(out)
+	s.advance(0, out)
 }
 
 // begin puts a no-op into a new leader's log: an entry of its own term, with which those of earlier ones can be committed.

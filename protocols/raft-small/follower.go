@@ -7,13 +7,16 @@ import (
 
 // take is what a server does with AppendEntries: the five rules of Figure 2.
 func (s *server) take(from engine.NodeID, m AppendEntries, out *engine.Out) {
+	if out.Decides() && s.overrideAppend(from, m, out) {
+		return
+	}
 	if m.Term < s.Term {
 		out.Send(from, AppendEntriesReply{Term: s.Term})
 		out.Note("% rejects %'s message: term % is stale, and the current term is %.", s.ID, from, m.Term, s.Term)
 		return
 	}
 	s.follow(from, m.Term, out)
-	if m.PrevLogIndex > s.last() || s.term(m.PrevLogIndex) != m.PrevLogTerm {
+	if !s.matches(m) {
 		s.deny(from, m, out)
 		s.wait(out)
 		return
@@ -23,9 +26,19 @@ func (s *server) take(from engine.NodeID, m AppendEntries, out *engine.Out) {
 	if now := s.newest(); now != used && out.Explains() {
 		out.Note("% adopts the latest configuration in its log: a quorum is now %.", s.ID, now.String())
 	}
+	s.acknowledge(from, m, out)
+}
+
+// matches reports whether the log has the entry that precedes those of a message.
+func (s *server) matches(m AppendEntries) bool {
+	return m.PrevLogIndex <= s.last() && s.term(m.PrevLogIndex) == m.PrevLogTerm
+}
+
+// acknowledge tells a leader that its entries are stored, and applies those that it has committed.
+func (s *server) acknowledge(from engine.NodeID, m AppendEntries, out *engine.Out) {
 	matched := m.PrevLogIndex + len(m.Entries)
-	out.Send(from, AppendEntriesReply{Term: s.Term, Success: true, MatchIndex: matched})
-	if to := min(m.LeaderCommit, matched); to > s.commit {
+	out.Send(from, AppendEntriesReply{Term: m.Term, Success: true, MatchIndex: matched})
+	if to := min(m.LeaderCommit, matched, s.last()); to > s.commit {
 		s.sayLearned(to, out)
 		s.apply(to, out)
 	}
@@ -72,12 +85,7 @@ func (s *server) deny(from engine.NodeID, m AppendEntries, out *engine.Out) {
 // store makes the log agree with the leader's: an entry that conflicts with one of the leader's goes, with all that
 // follow it, and what is missing is appended (§5.3). Entries that are there already stay: the message may be an old one.
 func (s *server) store(from engine.NodeID, m AppendEntries, out *engine.Out) {
-	i, next := 0, m.PrevLogIndex+1
-	for i < len(m.Entries) && next <= s.last() && s.term(next) == m.Entries[i].Term {
-		i++
-		next++
-	}
-	rest := m.Entries[i:]
+	next, rest := s.news(m)
 	switch {
 	case len(rest) > 0 && next <= s.last():
 		out.Note("% truncates its log from index %, where it conflicts with %'s, and appends %.", s.ID, next, from, labels(rest))
@@ -93,4 +101,13 @@ func (s *server) store(from engine.NodeID, m AppendEntries, out *engine.Out) {
 		out.Aside("% receives a heartbeat from %, the leader of term %, and resets its election timer.", s.ID, from, s.Term)
 	}
 	s.append(out, rest...)
+}
+
+// news returns the entries of a message that the log lacks, and the index at which they go.
+func (s *server) news(m AppendEntries) (next int, rest []Entry) {
+	next, rest = min(m.PrevLogIndex, s.last())+1, m.Entries
+	for len(rest) > 0 && next <= s.last() && s.term(next) == rest[0].Term {
+		next, rest = next+1, rest[1:]
+	}
+	return next, rest
 }

@@ -34,7 +34,8 @@ type (
 	}
 	// AppendEntriesReply says that the log matches the leader's up to MatchIndex, or that it has no entry PrevLogIndex of
 	// the leader's term there. ConflictTerm and ConflictIndex are for probe=terms: the term of the follower's own entry there,
-	// and the first index that it stores for that term; without an entry there, 0 and where its log ends.
+	// and the first index that it stores for that term; without an entry there, 0 and where its log ends. If a person rejects
+	// entries that match, PrevLogIndex is 0 and ConflictIndex is the index of the first.
 	AppendEntriesReply struct {
 		Term                                      int
 		Success                                   bool
@@ -95,6 +96,9 @@ func (m AppendEntriesReply) Label() string {
 	}
 	return "no, mismatch at " + strconv.Itoa(m.PrevLogIndex)
 }
+
+// declines reports whether a person has rejected entries that match the follower's log.
+func (m AppendEntriesReply) declines() bool { return m.PrevLogIndex == 0 && m.ConflictIndex > 0 }
 
 // entriesMax bounds how many entries a text lists.
 const entriesMax = 8

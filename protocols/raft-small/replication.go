@@ -16,7 +16,7 @@ func (s *server) propose(op engine.OpID, p Propose, out *engine.Out) {
 	s.pending = append(s.pending, pending{Index: s.last(), Term: s.Term, Op: op})
 	out.Note("% appends % to its log at index %.", s.ID, withSessionText(p.Value), s.last())
 	s.send(out)
-	s.advance(out)
+	s.advance(0, out)
 }
 
 // refuse answers a command that makes no sense now.
@@ -60,6 +60,9 @@ func (s *server) sendTo(p *progress, out *engine.Out) {
 func (s *server) beat(out *engine.Out) {
 	if s.status == leader && s.Params.Timers {
 		out.Aside("% sends heartbeats as leader of term %.", s.ID, s.Term)
+		if s.deferred || out.Decides() {
+			s.advance(s.last(), out)
+		}
 		s.send(out)
 	}
 }
@@ -80,13 +83,16 @@ func (s *server) acknowledged(from engine.NodeID, m AppendEntriesReply, out *eng
 	default:
 		s.others[i].match, s.others[i].next = m.MatchIndex, m.MatchIndex+1
 		s.sayMatch(from, m.MatchIndex, out)
-		s.advance(out)
+		s.advance(m.MatchIndex, out)
 	}
 }
 
 // goBack tries an earlier entry for a follower whose log does not match where it was thought to.
 func (s *server) goBack(p *progress, m AppendEntriesReply, out *engine.Out) {
 	switch {
+	case m.declines():
+		out.Note("% will send % the rejected entries again with its next heartbeat.", s.ID, p.id)
+		return
 	case m.PrevLogIndex != p.next-1 || m.PrevLogIndex <= p.match:
 		out.Aside("% ignores a stale rejection from %.", s.ID, p.id)
 		return

@@ -45,10 +45,11 @@ type server struct {
 	config []int    // the indexes of configurations in the log: derived from it
 	commit int      // commitIndex, and lastApplied
 
-	status  status
-	votes   set        // a candidate's: who has voted for it
-	others  []progress // a leader's: all others who are or were members, in order
-	pending []pending  // operations begun here, by index
+	status   status
+	deferred bool       // a leader's: a person has put off a commit, which the next heartbeat takes up
+	votes    set        // a candidate's: who has voted for it
+	others   []progress // a leader's: all others who are or were members, in order
+	pending  []pending  // operations begun here, by index
 }
 
 // Step is one input.
@@ -147,7 +148,7 @@ func (s *server) stepDown(out *engine.Out) (deposed bool) {
 	if deposed = s.status == leader; deposed {
 		out.CancelTimer(heartbeat{})
 	}
-	s.status, s.votes, s.others = follower, 0, nil
+	s.status, s.deferred, s.votes, s.others = follower, false, 0, nil
 	return deposed
 }
 

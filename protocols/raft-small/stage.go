@@ -22,7 +22,7 @@ func describeLog(n engine.Node) *replog.Log {
 	tally := func(some set) replog.Tally {
 		return replog.Tally{Text: config.count(some), Need: config.need(), Majority: config.agree(some)}
 	}
-	log := &replog.Log{Last: s.last(), Commit: s.commit, At: s.describeEntry, Votes: tally(s.votes)}
+	log := &replog.Log{Last: s.last(), Commit: s.commit, At: s.describeEntry, Votes: tally(s.votes), Deferred: s.deferred}
 	log.Count = func(in func(engine.NodeID) bool) replog.Tally {
 		return tally(setOf(slices.DeleteFunc(config.all().ids(), func(id engine.NodeID) bool { return !in(id) })))
 	}

@@ -14,6 +14,9 @@ func (e *Engine) Answer(a *engine.Answer) {
 	s := e.assess(a)
 	s.countAll()
 	switch {
+	case len(a.Past.Remembered(topicBreach)) > 0:
+		s.explainBreach()
+		return
 	case len(a.Lost)+len(a.Duplicated)+len(a.Stale)+len(a.Violations) > 0:
 		s.explainHarm()
 	case s.net.unknown || len(s.servers) == 0:

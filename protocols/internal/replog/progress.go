@@ -41,7 +41,11 @@ func (s *situation) explainHealth() {
 	if !commit.Happened() {
 		return
 	}
-	s.Conclude(engine.Good, "Healthy", "% was % as soon as a majority had it", commit.Text, s.Committed)
+	when := "as soon as"
+	if len(s.Past.Remembered(topicDeferral)) > 0 {
+		when = "after"
+	}
+	s.Conclude(engine.Good, "Healthy", "% was % % a majority had it", commit.Text, s.Committed, when)
 	tally := leader.count(s.holders(leader, int(commit.N)))
 	s.Explain("% leads % %, and needs % servers for each entry, including itself.", leader.ID, s.Epoch, leader.Epoch, tally.Need)
 	for op := range s.Recent(searchDepth) {

@@ -69,6 +69,8 @@ type Log struct {
 	Count func(in func(engine.NodeID) bool) Tally
 	// Votes is what a candidate has collected.
 	Votes Tally
+	// Deferred is set while a leader could commit, and a person has chosen to wait.
+	Deferred bool
 	// Match returns a leader's match index for a server. It is nil for other servers, and if the protocol has none.
 	Match func(engine.NodeID) (index int, known bool)
 }

@@ -239,6 +239,8 @@ func (c *cluster) describeEntry(l *server) [2]string {
 		return [2]string{lead + ": " + c.Committed + "."}
 	case int64(e.Epoch) < l.Epoch:
 		return [2]string{lead + ".", engine.Sprint("It is from % %, and % leads % %.", c.Epoch, e.Epoch, l.ID, c.Epoch, l.Epoch)}
+	case l.Deferred:
+		return [2]string{lead + ".", engine.Sprint("% has chosen to wait.", l.ID)}
 	case tally.Majority:
 		return [2]string{lead + ".", engine.Sprint("% doesn't know that yet.", l.ID)}
 	}
