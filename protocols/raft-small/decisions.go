@@ -51,7 +51,7 @@ func (s *server) overrideTimeout(out *engine.Out) bool {
 		}
 		q.Offer("stand", "Stand for election", "Start term %, vote for yourself and ask for votes", term)
 		q.Offer("wait", "Keep waiting", "Stay in term % and restart your timer", s.Term).
-			Costs("Waiting is always safe. But if there is no leader, no write is committed until some server stands for election.")
+			Costs("If there is no leader, no write is committed until some server stands for election.")
 		q.Offer("lead", "Take over", "Start term % as its leader, right away", term).Unsafe(b.did, b.rule)
 	}) {
 	case "wait":
@@ -89,7 +89,7 @@ func (s *server) decideVote(from engine.NodeID, m RequestVote, had engine.NodeID
 		q.Ask("% asks for your vote in term %. Its log %. How do you vote?", from, m.Term, logEnd(m))
 		q.Offer("grant", "Vote yes", "Give % your vote in term %", from, m.Term).Unsafe(b.did, b.rule)
 		if no := q.Offer("reject", "Vote no", "Refuse % your vote", from); b.none() {
-			no.Costs("Voting no is always safe. But a candidate needs a majority, and no write is committed without a leader.")
+			no.Costs("Raft would have voted yes. A candidate needs a majority, and no write is committed without a leader.")
 		}
 	}) == "grant"
 	if grants {
@@ -152,7 +152,7 @@ func (s *server) overrideAppend(from engine.NodeID, m AppendEntries, out *engine
 		}
 		q.Offer("accept", "Accept", "% and reply OK", change).Unsafe(b.did, b.rule)
 		if no := q.Offer("reject", "Reject", "Leave your log as it is and reply no"); b.none() {
-			no.Costs("Rejecting entries is always safe. But the leader has to send them again, and can't commit them until a majority has them.")
+			no.Costs("Raft would have accepted. The leader has to send the entries again, and can't commit them until a majority has them.")
 		}
 	}) {
 	case own:
@@ -222,7 +222,7 @@ func (s *server) decideCommit(allowed, early int, out *engine.Out) int {
 		q.Ask("You have % as entry %, from term %. % acknowledged it%. Do you commit it?", e.label(), index, e.Term, others, client)
 		q.Offer("commit", "Commit", "Apply % and declare it permanent", values(s.log[s.commit:index])).Unsafe(b.did, b.rule)
 		if wait := q.Offer("wait", "Wait", "Leave % uncommitted for now", e.label()); b.none() {
-			wait.Costs("Waiting is always safe, but the client waits too. A majority is enough for an entry from the leader's own term, " +
+			wait.Costs("While the leader waits, so does the client. A majority is enough for an entry from the leader's own term, " +
 				"so one slow or crashed server need not hold up a write.")
 		}
 	})
