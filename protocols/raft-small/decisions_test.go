@@ -46,6 +46,10 @@ func TestDecisions(t *testing.T) {
 		"append after a conflict": {"disk n1 term=2 log=1 values=red; " + missed,
 			"n1 applied entry 1 as red", "n1 appended green to a log that did not match the leader's"},
 		"append after a gap": {missed, "n1 applied entry 1 as green", "n1 appended green to a log that did not match the leader's"},
+		"the run outlasts log matching": {"disk n1 log=1 values=red; disk n2 log=2 values=blue; isolate n1; command n2 campaign; run 200ms; " +
+			"partition n1 n2 | n3; decide n1 append accept; command n2 propose value=green; run 100ms; fire n2 heartbeat; run 100ms; " +
+			"expect violated durability",
+			"although their logs do not match at index 1", "n1 appended green to a log that did not match the leader's"},
 		"put off a commit": {led + "decide n1 commit wait; decide n1 commit wait; command n1 propose value=red; run 100ms; " +
 			"expect not committed red; fire n1 heartbeat; expect committed red",
 			"n1 chooses not to commit entry 1 (red) yet", "red was committed after a majority had it"},
