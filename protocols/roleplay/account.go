@@ -68,8 +68,8 @@ func (g *Game) account(viewer int, blamed []*choice, violated []Violation) (step
 			}
 		}
 	})
-	for _, v := range violated {
-		tell(r.rec.Head().Now(), ViolationStep, v.Text)
+	if len(violated) > 0 {
+		tell(r.rec.Head().Now(), ViolationStep, violated[0].Text)
 	}
 	return steps
 }
