@@ -111,7 +111,8 @@ const (
 	lost       = "lost"
 )
 
-// fates returns the messages that were held back, duplicated or lost. It leaves out those that found their receiver down, which its crash explains.
+// fates returns the messages that were held back, duplicated or lost. It leaves out those that were sent over a cut link or found
+// their receiver down, which an earlier step explains.
 func (g *Game) fates() map[sim.MsgID]string {
 	fates, down := map[sim.MsgID]string{}, map[int32]bool{}
 	g.run.events(func(_ sim.EventID, e *sim.Event, line string) {
@@ -124,7 +125,7 @@ func (g *Game) fates() map[sim.MsgID]string {
 		for f := range g.run.rec.Trace().EffectsOf(e) {
 			sent := f.Kind == engine.Send || f.Kind == engine.SendUnsynced
 			switch {
-			case f.Kind == engine.FateDropped, sent && (f.Fate == sim.LostByChance || f.Fate == sim.WayCut):
+			case f.Kind == engine.FateDropped, sent && f.Fate == sim.LostByChance:
 				fates[f.Msg] = lost
 			case f.Kind == engine.FateHeld, sent && f.Fate == sim.Held:
 				fates[f.Msg] = delayed

@@ -126,12 +126,12 @@ func TestTheDebriefAddressesItsViewer(t *testing.T) {
 }
 
 func TestTheAccountHasNotesAndFaults(t *testing.T) {
-	g := played(t, toy("hold to=n3\ncut n1 n4\n"+ask+"crash n4\nrelease\nrun 10ms\n"+inspect), "one", "")
+	g := played(t, toy("hold to=n3\nhold to=n4\ncut n3 n4\n"+ask+"drop held to=n4\ncrash n4\nrelease\nrun 10ms\n"+inspect), "one", "")
 	var got []string
 	for _, s := range g.Debrief(0).Steps {
 		got = append(got, strings.TrimSpace(s.Lead+" "+s.Text))
 	}
-	want := []string{"The link from n1 to n4 fails.", "“Ask” from n1 to n3 is delayed in the network.", "“Ask” from n1 to n4 is lost.",
+	want := []string{"The link from n3 to n4 fails.", "“Ask” from n1 to n3 is delayed in the network.", "“Ask” from n1 to n4 is lost.",
 		"You choose “One”. n2 carries 1.", "n4 crashes.", "n3 carries 0."}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

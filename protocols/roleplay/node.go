@@ -51,10 +51,11 @@ func (g *Game) Node(seat int) Node {
 			return
 		}
 		asked := r.open != nil && id == r.open.event
-		if m := g.input(e, line); m.Kind != "" {
-			m.Current = asked
-			n.add(m)
+		input := g.input(e, line)
+		if input.Current = asked; input.Kind != "" {
+			n.add(input)
 		}
+		shown := func(f *sim.Effect) bool { return input.Kind != "" || f.To != e.From } // the reply to a routine message is routine too
 		for _, c := range r.choices {
 			switch {
 			case c.event != id || c.answer < 0:
@@ -65,7 +66,7 @@ func (g *Game) Node(seat int) Node {
 			}
 		}
 		if !asked { // what that step sends depends on the answer
-			for _, s := range g.sends(e, func(*sim.Effect) bool { return true }) {
+			for _, s := range g.sends(e, shown) {
 				for i, name := range s.to {
 					s.to[i] = Title(name)
 				}
