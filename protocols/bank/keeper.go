@@ -136,28 +136,38 @@ func (k *Keeper) Lock(account string) *Doubt {
 	return nil
 }
 
-// CanCommit tells whether the participant can do its part, and says why not.
-func (k *Keeper) CanCommit(tx string, moves []Move, out *engine.Out) bool {
-	for _, m := range moves {
-		if m.Account.Node != k.self.id {
-			continue
-		}
-		name := m.Account.Name
-		h := k.Account(name)
-		if h == nil {
-			out.Note("% votes no on %: it has no account named %.", k.self.id, tx, name)
-			return false
-		}
-		if by := k.Lock(name); by != nil {
-			out.Note("% votes no on %: % is locked by %, and transactions do not wait for locks.", k.self.id, tx, name, by.Tx)
-			return false
-		}
-		if h.Amount+m.Amount < 0 {
-			out.Note("% votes no on %: the balance of % is %, too low for a debit of %.", k.self.id, tx, name, h.Amount, -m.Amount)
-			return false
+// Obstacle returns the first of the participant's moves whose account is missing, locked or too low, or nil.
+func (k *Keeper) Obstacle(moves []Move) *Move {
+	for i := range moves {
+		if m := &moves[i]; m.Account.Node == k.self.id && (!k.Covers(m) || k.Lock(m.Account.Name) != nil) {
+			return m
 		}
 	}
-	return true
+	return nil
+}
+
+// Covers reports whether a move's account exists and has enough funds.
+func (b *Books) Covers(m *Move) bool {
+	h := b.Account(m.Account.Name)
+	return h != nil && h.Amount+m.Amount >= 0
+}
+
+// CanCommit tells whether the participant can do its part, and says why not.
+func (k *Keeper) CanCommit(tx string, moves []Move, out *engine.Out) bool {
+	m := k.Obstacle(moves)
+	if m == nil {
+		return true
+	}
+	name := m.Account.Name
+	switch h, by := k.Account(name), k.Lock(name); {
+	case h == nil:
+		out.Note("% votes no on %: it has no account named %.", k.self.id, tx, name)
+	case by != nil:
+		out.Note("% votes no on %: % is locked by %, and transactions do not wait for locks.", k.self.id, tx, name, by.Tx)
+	default:
+		out.Note("% votes no on %: the balance of % is %, too low for a debit of %.", k.self.id, tx, name, h.Amount, -m.Amount)
+	}
+	return false
 }
 
 // Voted lets those who judge the run know of a vote.

@@ -83,10 +83,8 @@ func (c *coordinator) start(e engine.Start, out *engine.Out) {
 	case e.Restart && len(c.txs) == 0:
 		out.Note("% restarts and finds no unfinished commit in its log. Any undecided transaction is presumed aborted.", c.ID)
 	}
-	for i := range c.txs {
-		t := &c.txs[i]
-		out.Note("% restarts and finds a commit record for % but no end record. It resends Commit to all participants.", c.ID, t.Name)
-		c.tell(t, out)
+	for _, t := range slices.Clone(c.txs) { // an abort removes its transaction
+		c.resume(&t, out)
 	}
 	c.sessions.Recover(e.Disk, func(id bank.ID) (committed, known bool) {
 		_, committed = c.find(id)

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/commitstage"
 )
 
 // vote counts a vote, and decides when it is the last one, or a no.
@@ -17,6 +18,10 @@ func (c *coordinator) vote(from engine.NodeID, e bank.Vote, out *engine.Out) {
 		out.Aside("% ignores a duplicate vote from %.", c.ID, from)
 	case e.Yes:
 		c.count(i, from, out)
+	case out.Decide(onNo, e.Tx, optionAbort, func(q *engine.Question) { askNo(q, from) }) == optionCommit:
+		out.Note("% voted no on %, but % commits it anyway.", from, e.Tx, c.ID)
+		commitstage.Guessed(out, "commits, although "+from.String()+" voted no")
+		c.commit(i, out)
 	default:
 		out.Note("% voted no on %, so % aborts it.", from, e.Tx, c.ID)
 		out.Chapter("% votes no", from)
@@ -35,7 +40,7 @@ func (c *coordinator) strayVote(from engine.NodeID, e bank.Vote, out *engine.Out
 	}
 	c.ask(tx{ID: e.ID, Name: e.Tx, Moves: e.Moves}, from, out)
 	if i, _ := c.find(e.ID); c.txs[i].Missing == 0 {
-		c.commit(i, out)
+		c.hasAllVotes(i, out)
 	}
 }
 
@@ -50,15 +55,20 @@ func (c *coordinator) count(i int, from engine.NodeID, out *engine.Out) {
 		return
 	}
 	if t.Missing &^= bit; t.Missing == 0 {
-		c.commit(i, out)
+		c.hasAllVotes(i, out)
 		return
 	}
 	out.Note("% receives %'s yes vote on % and has % of %.", c.ID, from, t.Name, len(voters)-bits.OnesCount32(t.Missing), len(voters))
 }
 
-// commit decides. The record is the decision: before it is on the disk nobody hears of it.
-func (c *coordinator) commit(i int, out *engine.Out) {
-	t := c.txs[i]
+// hasAllVotes decides a transaction on which every participant voted yes.
+func (c *coordinator) hasAllVotes(i int, out *engine.Out) {
+	t := &c.txs[i]
+	if out.Decide(onAllYes, t.Name, optionCommit, askAllYes) == optionAbort {
+		out.Note("All participants voted yes on %, but % chooses to abort it.", t.Name, c.ID)
+		c.abort(i, 0, "the coordinator chose to abort", out)
+		return
+	}
 	if t.ID.N == 1 { // later commits are routine
 		out.Chapter("% decides to commit", c.ID)
 	}
@@ -67,6 +77,12 @@ func (c *coordinator) commit(i int, out *engine.Out) {
 	} else {
 		out.Note("All participants voted yes on %. % logs a commit record, which is the commit point, then sends Commit.", t.Name, c.ID)
 	}
+	c.commit(i, out)
+}
+
+// commit decides. The record is the decision: before it is on the disk nobody hears of it.
+func (c *coordinator) commit(i int, out *engine.Out) {
+	t := c.txs[i]
 	c.write(bank.Record{Kind: bank.Committing, ID: t.ID, Tx: t.Name, Moves: t.Moves}, out)
 	c.decided(&t, true, out)
 	c.sessions.Respond(t.Op, t.ID, bank.Committed{}, out)
@@ -84,12 +100,36 @@ func (c *coordinator) lacksVotes(id bank.ID, out *engine.Out) {
 	if !ok {
 		return
 	}
-	if out.Explains() {
-		out.Chapter("The vote times out")
-		out.Note("% times out waiting for % to vote on %. It has not decided yet, so it aborts.",
-			c.ID, bank.NamesOf(c.missing(nil, &c.txs[i])), c.txs[i].Name)
+	t, silent := &c.txs[i], ""
+	if out.Explains() || out.Decides() {
+		silent = bank.NamesOf(c.missing(nil, t))
 	}
-	c.abort(i, 0, "a vote did not come in time", out)
+	switch out.Decide(onMissingVote, t.Name, optionAbort, func(q *engine.Question) { askMissingVote(q, silent) }) {
+	case optionWait:
+		out.Note("% times out waiting for % to vote on %. It goes on waiting.", c.ID, silent, t.Name)
+		out.SetTimer(voteTimeout{id}, c.Params.Votes)
+	case optionCommit:
+		out.Note("% times out waiting for % to vote on %. It commits anyway.", c.ID, silent, t.Name)
+		commitstage.Guessed(out, "commits without a vote from "+silent)
+		c.commit(i, out)
+	default:
+		out.Chapter("The vote times out")
+		out.Note("% times out waiting for % to vote on %. It has not decided yet, so it aborts.", c.ID, silent, t.Name)
+		c.abort(i, 0, "a vote did not come in time", out)
+	}
+}
+
+// resume continues a committed transaction after a restart.
+func (c *coordinator) resume(t *tx, out *engine.Out) {
+	if out.Decide(onRecovery, t.Name, optionCommit, askRecovery) == optionCommit {
+		out.Note("% restarts and finds a commit record for % but no end record. It resends Commit to all participants.", c.ID, t.Name)
+		c.tell(t, out)
+		return
+	}
+	out.Note("% restarts and finds a commit record for %, but logs an abort and sends Abort to all participants.", c.ID, t.Name)
+	commitstage.Guessed(out, "restarts and aborts, although it had logged a commit")
+	out.Broadcast(bank.Participants(nil, t.Moves), bank.Abort{ID: t.ID, Tx: t.Name})
+	c.write(bank.Record{Kind: bank.Aborting, ID: t.ID, Tx: t.Name}, out)
 }
 
 // abort decides. Of its own transactions the coordinator keeps no record of that: whoever asks about a transaction that is

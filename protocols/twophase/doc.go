@@ -42,7 +42,7 @@
 // # Simplifications
 //
 //   - There is no execution phase: Prepare carries the transaction's updates.
-//   - Read-only votes, trees of coordinators, lock waits and manual (heuristic) decisions are not modeled.
+//   - Read-only votes, trees of coordinators and lock waits are not modeled. A heuristic decision (see Decisions) is never reconciled.
 //   - The coordinator learns about a participant added during a run only when it next starts.
 //
 // # Audit
@@ -55,6 +55,26 @@
 //   - gives-up: a participant that voted yes aborts unilaterally when it times out.
 //   - guesses-commit: a participant that voted yes commits unilaterally when it times out.
 //   - forgets-decision: the coordinator does not log its decision, so after a crash it presumes that a committed transaction aborted.
+//
+// # Decisions
+//
+// A person can decide in a node's place, in "Play a node" or with an action such as "decide n2 doubt abort about=t1". The subject is
+// always the transaction's name. A participant has two decisions:
+//
+//   - vote (yes, no), on a new Prepare. No is always safe. Yes is unsafe if an account is missing, locked or too low: a participant that
+//     cannot apply the change when Commit arrives has to abort.
+//   - doubt (wait, ask, abort, commit), when it times out in doubt. The protocol asks. Aborting or committing alone, known as a heuristic
+//     decision, is unsafe.
+//
+// The coordinator has four:
+//
+//   - all-yes (commit, abort), on the last yes vote. The protocol commits, but both are safe.
+//   - one-no (commit, abort), on a no vote. Commit is unsafe.
+//   - missing-vote (wait, commit, abort), on the vote timeout. The protocol aborts. Commit is unsafe.
+//   - recovery (commit, abort), when it restarts with an unfinished commit in its log. Abort is unsafe.
+//
+// The invariants promise and validity only restate these rules. An unsafe choice waives the one that it breaks, so the run goes on until
+// the balances or the outcomes disagree.
 //
 // # Sources
 //

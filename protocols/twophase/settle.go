@@ -11,6 +11,8 @@ func (p *participant) told(from engine.NodeID, id bank.ID, tx string, commit boo
 	i := p.DoubtOf(id)
 	k, settled := p.Known.Find(id)
 	switch {
+	case i >= 0 && commit && p.failsToCommit(i, out):
+		return
 	case i >= 0 && commit:
 		after := p.After(i)
 		if out.Explains() {
@@ -22,10 +24,10 @@ func (p *participant) told(from engine.NodeID, id bank.ID, tx string, commit boo
 		p.settle(i, bank.Record{Kind: bank.Aborting, ID: id, Tx: tx}, out)
 		return
 	case commit && settled && !p.Known[k].Committed:
-		out.Note("% receives Commit for % from %, but it has already aborted unilaterally and cannot undo that.", p.ID, tx, from)
+		out.Note("% receives Commit for % from %, but it has already aborted% and cannot undo that.", p.ID, tx, from, unilaterally(p.Params.GivesUp))
 		return
 	case !commit && settled && p.Known[k].Committed:
-		out.Note("% receives Abort for % from %, but it has already committed unilaterally and cannot undo that.", p.ID, tx, from)
+		out.Note("% receives Abort for % from %, but it has already committed% and cannot undo that.", p.ID, tx, from, unilaterally(p.Params.GuessesCommit))
 		return
 	default:
 		out.Aside("% is not in doubt about %.", p.ID, tx)
@@ -33,6 +35,42 @@ func (p *participant) told(from engine.NodeID, id bank.ID, tx string, commit boo
 	if commit && id.By == bank.CoordinatorID() && (i >= 0 || from == bank.CoordinatorID()) {
 		out.Send(bank.CoordinatorID(), Ack{id, tx})
 	}
+}
+
+// unilaterally is the adverb for an outcome that an injected bug explains. A participant does not remember how it reached an outcome.
+func unilaterally(bug bool) string {
+	if bug {
+		return " unilaterally"
+	}
+	return ""
+}
+
+// failsToCommit aborts a transaction in doubt if an account can't cover it, and reports whether it did. That takes a yes vote against the
+// protocol.
+func (p *participant) failsToCommit(i int, out *engine.Out) bool {
+	d := &p.Doubts[i]
+	m := p.uncovered(d)
+	if m == nil {
+		return false
+	}
+	why := m.Account.Name + " has too little money"
+	if p.Account(m.Account.Name) == nil {
+		why = "it has no account named " + m.Account.Name
+	}
+	out.Note("% cannot commit %: %. It aborts, although it voted yes.", p.ID, d.Tx, why)
+	commitstage.Guessed(out, "voted yes, but has to abort: "+why)
+	p.settle(i, bank.Record{Kind: bank.Aborting, ID: d.ID, Tx: d.Tx}, out)
+	return true
+}
+
+// uncovered returns the first of the participant's moves in a transaction whose account is missing or too low, or nil.
+func (p *participant) uncovered(d *bank.Doubt) *bank.Move {
+	for i := range d.Moves {
+		if m := &d.Moves[i]; m.Account.Node == p.ID && !p.Covers(m) {
+			return m
+		}
+	}
+	return nil
 }
 
 // settle ends a doubt.
@@ -55,15 +93,26 @@ func (p *participant) timeOut(id bank.ID, out *engine.Out) {
 	if i < 0 {
 		return
 	}
-	d := &p.Doubts[i]
-	switch {
-	case p.Params.GivesUp:
+	d, own := &p.Doubts[i], optionAsk
+	if p.Params.GivesUp {
+		own = optionAbort
+	} else if p.Params.GuessesCommit {
+		own = optionCommit
+	}
+	switch choice := out.Decide(onDoubt, d.Tx, own, func(q *engine.Question) { p.askDoubt(q, d) }); {
+	case choice == optionWait:
+		out.Note("% times out in doubt about %. It keeps its locks and goes on waiting.", p.ID, d.Tx)
+		out.SetTimer(inDoubt{id}, p.Params.Doubt)
+		return
+	case choice == optionAbort:
 		out.Note("% times out waiting for the decision on %. It aborts unilaterally, although it voted yes.", p.ID, d.Tx)
 		out.Chapter("% decides alone", p.ID)
 		commitstage.Guessed(out, "times out and aborts on its own, although it voted yes")
 		p.settle(i, bank.Record{Kind: bank.Aborting, ID: id, Tx: d.Tx}, out)
 		return
-	case p.Params.GuessesCommit:
+	case choice == optionCommit && p.failsToCommit(i, out):
+		return
+	case choice == optionCommit:
 		after := p.After(i)
 		if out.Explains() {
 			out.Note("% times out waiting for the decision on %. It commits unilaterally, %.", p.ID, d.Tx, bank.HoldingsInWords(after))

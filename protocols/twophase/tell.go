@@ -1,6 +1,8 @@
 package twophase
 
 import (
+	"slices"
+
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 )
@@ -71,7 +73,7 @@ func (c *coordinator) inquire(from engine.NodeID, e Inquire, out *engine.Out) {
 		out.Note("% tells % that % committed.", c.ID, from, e.Tx)
 		out.Send(from, bank.Commit{ID: e.ID, Tx: e.Tx})
 		return
-	case known:
+	case known || slices.ContainsFunc(c.log, func(r bank.Record) bool { return r.ID == e.ID && r.Kind == bank.Aborting }):
 		out.Note("% tells % that % aborted.", c.ID, from, e.Tx)
 	case e.ID.By == c.ID:
 		out.Note("% has no record of %. Under presumed abort, it tells % that the transaction aborted.", c.ID, e.Tx, from)

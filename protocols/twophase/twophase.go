@@ -45,6 +45,9 @@ var Protocol = engine.Protocol{
 	Audit:    bank.Audit(),
 	Explore:  exploration(),
 
+	Decisions: []*engine.Decision{onPrepare, onDoubt, onAllYes, onNo, onMissingVote, onRecovery},
+	Roleplay:  roleplay(),
+
 	Stage:    commitstage.TwoPhase.Stage,
 	Answer:   commitstage.TwoPhase.Answer,
 	Sandbox:  sandbox(),

@@ -58,11 +58,7 @@ func (p *participant) prepare(from engine.NodeID, e bank.Prepare, out *engine.Ou
 		out.Note("% votes no on %, which it has already aborted.", p.ID, e.Tx)
 	case p.DoubtOf(e.ID) >= 0:
 		out.Note("% repeats its yes vote on %.", p.ID, e.Tx)
-	case p.CanCommit(e.Tx, e.Moves, out):
-		if out.Explains() {
-			out.Note("% prepares %: it locks %, logs a prepared record and votes yes. It can no longer abort on its own.",
-				p.ID, e.Tx, bank.AccountsInWords(p.ID, e.Moves))
-		}
+	case p.votesYes(e, out):
 		p.promise(e.ID, e.Tx, e.Moves, out)
 	default:
 		p.Write(bank.Record{Kind: bank.Aborting, ID: e.ID, Tx: e.Tx}, out)
@@ -70,6 +66,27 @@ func (p *participant) prepare(from engine.NodeID, e bank.Prepare, out *engine.Ou
 	yes := p.DoubtOf(e.ID) >= 0
 	out.Send(from, bank.Vote{ID: e.ID, Tx: e.Tx, Yes: yes})
 	p.Voted(e.ID, e.Tx, yes, out)
+}
+
+// votesYes decides the vote on a new transaction, and narrates it.
+func (p *participant) votesYes(e bank.Prepare, out *engine.Out) bool {
+	obstacle, own := p.Obstacle(e.Moves), optionYes
+	if obstacle != nil {
+		own = optionNo
+	}
+	yes := out.Decide(onPrepare, e.Tx, own, func(q *engine.Question) { p.askVote(q, e) }) == optionYes
+	switch {
+	case !yes && obstacle != nil:
+		return p.CanCommit(e.Tx, e.Moves, out)
+	case !yes:
+		out.Note("% chooses to vote no on %, and aborts it.", p.ID, e.Tx)
+	case obstacle != nil:
+		out.Note("% votes yes on %, although it cannot guarantee the change to %.", p.ID, e.Tx, obstacle.Account.Name)
+	case out.Explains():
+		out.Note("% prepares %: it locks %, logs a prepared record and votes yes. It can no longer abort on its own.",
+			p.ID, e.Tx, bank.AccountsInWords(p.ID, e.Moves))
+	}
+	return yes
 }
 
 // forget drops outcomes that nobody will ask about.

@@ -8,6 +8,12 @@ import (
 	"quorumlab/protocols/engine"
 )
 
+// Why a transaction aborted.
+const (
+	needsAll = "A commit needs a yes vote from every participant."
+	mayAbort = "The coordinator may abort even if every participant voted yes."
+)
+
 // Answer says whether the participants agree, and whether any of them is blocked.
 func (p Protocol) Answer(a *engine.Answer) {
 	r := p.read(&a.Snapshot)
@@ -36,6 +42,9 @@ func (r *run) conclude(a *engine.Answer, t *tx) {
 		a.Explain("Some participant's accounts do not reflect the transactions that committed.")
 		a.Label = either(drift < 0, a.Label, "Money created")
 		a.BecauseOf(r.fault)
+		if guess := r.guess(t); guess.Happened() {
+			r.becauseDecided(a, t, guess)
+		}
 		a.Because(r.Past.Present(), "", "The balances no longer add up")
 	case len(a.Lost)+len(a.Violations) > 0: // the page has general words for these
 	case len(waiting) > 0 && (r.coordinator.Down || asked && !voting):
@@ -237,10 +246,12 @@ func (r *run) explainAborts(a *engine.Answer, absent []engine.NodeID, last *tx) 
 		a.Conclude(engine.Degraded, "Unavailable", "Transactions that need % cannot commit", who(absent))
 	case len(r.noVoters(last)) > 0:
 		a.Conclude(engine.Degraded, "Aborting", "Transactions abort because % no", subject(r.noVoters(last), "votes", "vote"))
+	case r.abortedFreely(last):
+		a.Conclude(engine.Degraded, "Aborting", "The coordinator chose to abort %", last.name)
 	default:
 		a.Conclude(engine.Degraded, "Aborting", "Transactions abort because votes do not arrive in time")
 	}
-	a.Explain("A commit needs a yes vote from every participant.")
+	a.Explain("%", either(len(absent) == 0 && r.abortedFreely(last), mayAbort, needsAll))
 	if t := r.focus; len(absent) > 0 && r.doubt(absent[0], t) != nil {
 		a.Because(r.written(t).Last(wrote(bank.Preparing, absent[0])), r.atLog(absent[0], t), "% logs a prepared record for % and votes yes", absent[0], t.name)
 		if outcome := r.outcome(t); outcome != "" {
@@ -270,7 +281,7 @@ func (r *run) explainAborts(a *engine.Answer, absent []engine.NodeID, last *tx) 
 // explainRecovery is for a transaction that a fault interrupted, and that has ended.
 func (r *run) explainRecovery(a *engine.Answer, t *tx) {
 	n1, outcome := bank.CoordinatorID(), r.outcome(t)
-	if len(r.doubters(t)) > 0 {
+	if len(r.doubters(t)) > 0 || r.guess(t).Happened() {
 		r.explainOutcome(a, t)
 		return
 	}
@@ -318,11 +329,16 @@ func (r *run) explainOutcome(a *engine.Answer, t *tx) {
 	} else {
 		a.Conclude(engine.Good, "Atomic", "% % at every participant", t.name, outcome)
 	}
-	a.Explain("%", either(outcome == "aborted", "A commit needs a yes vote from every participant.", "Every participant had voted yes."))
 	a.Because(t.begun, "", "% begins %", t.begun.Node, t.name)
-	if outcome == "aborted" {
+	switch guess := r.guess(t); {
+	case guess.Happened():
+		a.Explain("% guessed the outcome, so the nodes can agree only by luck.", guess.Node)
+		r.becauseDecided(a, t, guess)
+	case outcome == "aborted":
+		a.Explain("%", either(r.abortedFreely(t), mayAbort, needsAll))
 		r.becauseAborted(a, t)
-	} else {
+	default:
+		a.Explain("Every participant had voted yes.")
 		r.becauseVoted(a, t, t.participants())
 		a.Because(r.written(t).First(wrote(bank.Committing, n1)), r.atLog(n1, t), "% decides to commit", n1)
 	}
@@ -332,7 +348,11 @@ func (r *run) explainOutcome(a *engine.Answer, t *tx) {
 // explainSplit is for a transaction that one node has committed and another has aborted.
 func (r *run) explainSplit(a *engine.Answer, t *tx, drift int64) {
 	committed, aborted, steps := r.having(t, bank.Committing), r.having(t, bank.Aborting), r.written(t)
-	a.Conclude(engine.Broken, "Split decision", "% committed %, but % aborted it", who(committed), t.name, who(aborted))
+	if n1 := bank.CoordinatorID(); committed[0] == n1 && aborted[0] == n1 {
+		a.Conclude(engine.Broken, "Decision reversed", "% committed %, but % then aborted it", who(committed), t.name, who(aborted))
+	} else {
+		a.Conclude(engine.Broken, "Split decision", "% committed %, but % aborted it", who(committed), t.name, who(aborted))
+	}
 	if drift != 0 {
 		a.Explain("% %.", r.amount(max(drift, -drift)), either(drift < 0, "has vanished", "has appeared from nowhere"))
 	}

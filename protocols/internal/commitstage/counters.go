@@ -81,9 +81,23 @@ func (r *run) countMoney(a *engine.Answer) {
 		c.Noting("once applied")
 	case !r.hasAllAccounts():
 		c.Value = "–"
+	case r.hidden() > 0:
+		c.Noting("with % not shown", r.amount(r.hidden()))
 	default:
 		c.Noting("unchanged")
 	}
+}
+
+// hidden returns the sum of the balances that the stage leaves out.
+func (r *run) hidden() (sum int64) {
+	for _, id := range r.participants {
+		for _, h := range r.keeper(id).Accounts {
+			if !slices.Contains(r.accounts(id), h.Name) {
+				sum += h.Amount
+			}
+		}
+	}
+	return sum
 }
 
 // hasAllAccounts is false while a participant has not started, has lost its disk, or has been removed.
@@ -91,17 +105,12 @@ func (r *run) hasAllAccounts() bool {
 	return !slices.ContainsFunc(r.IDs, func(id engine.NodeID) bool { return bank.IsParticipant(id) && r.node(id) == nil })
 }
 
-// totals returns the sum of the balances on the stage, and by how much all balances differ from their initial sum. As in the invariant,
+// totals returns the sum of all balances, even those that the stage leaves out, and by how much it has changed. As in the invariant,
 // a transaction that some participant has committed also counts at those that are in doubt; pending says that there is one.
 func (r *run) totals() (total, drift int64, pending bool) {
 	for _, id := range r.participants {
 		k := r.keeper(id)
-		drift += k.Sum() - k.Founded
-		for _, name := range r.accounts(id) {
-			if h := k.Account(name); h != nil {
-				total += h.Amount
-			}
-		}
+		total, drift = total+k.Sum(), drift+k.Sum()-k.Founded
 		for _, d := range k.Doubts {
 			if len(only(r.having(r.tx(d.ID), bank.Committing), bank.IsParticipant)) == 0 {
 				continue

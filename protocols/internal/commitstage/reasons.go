@@ -56,6 +56,20 @@ func (r *run) decision(step engine.Moment) engine.Moment {
 	return r.Past.Remembered("decision").Last(func(m engine.Moment) bool { return m.Event == step.Event })
 }
 
+// guess returns the first step that decided a transaction against the protocol's rules.
+func (r *run) guess(t *tx) engine.Moment {
+	return r.written(t).First(func(m engine.Moment) bool { return isOutcome(m) && r.decision(m).N == guessed })
+}
+
+// abortedFreely reports whether a 2PC coordinator aborted a transaction in the step that gave it the last yes vote.
+func (r *run) abortedFreely(t *tx) bool {
+	sent := r.abortSent(t)
+	return r.protocol == TwoPhase && len(r.noVoters(t))+len(r.lateVoters(t)) == 0 && slices.ContainsFunc(t.participants(), func(id engine.NodeID) bool {
+		received, _ := r.vote(id, t)
+		return received.Event == sent.Event
+	})
+}
+
 // verb returns "commit" or "abort" for a step that wrote an outcome.
 func verb(step engine.Moment) string {
 	return either(step.N == int64(bank.Committing), "commit", "abort")
@@ -117,6 +131,8 @@ func (r *run) becauseAborted(a *engine.Answer, t *tx) {
 	}
 	if len(late) > 0 {
 		a.Because(sent, r.atLog(n1, t), "% gets no vote from % in time, so it aborts %", n1, who(late), t.name)
+	} else if r.abortedFreely(t) {
+		a.Because(sent, r.atLog(n1, t), "% has every yes vote, but chooses to abort %", n1, t.name)
 	}
 }
 

@@ -39,7 +39,7 @@ type Open struct {
 // Assumed records that this step decides a transaction by a rule that takes silent nodes to have crashed. how follows the node's name.
 func Assumed(out *engine.Out, how string) { out.Remember("decision", how, assumed) }
 
-// Guessed is like Assumed, for a decision that only an injected bug makes.
+// Guessed is like Assumed, for a decision that only an injected bug or a person makes.
 func Guessed(out *engine.Out, how string) { out.Remember("decision", how, guessed) }
 
 const assumed, guessed = 1, 2
@@ -164,9 +164,10 @@ func (r *run) interrupted() int {
 // splitTx returns a transaction that one node has committed and another has aborted.
 func (r *run) splitTx() *tx {
 	const recent = 64
+	interrupted := r.interrupted()
 	for i := len(r.txs) - 1; i >= max(0, len(r.txs)-recent); i-- {
 		t := &r.txs[i]
-		if suspect := i >= len(r.txs)-2 || len(r.Violations) > 0 || r.open(t) != nil; suspect && r.isSplit(t) {
+		if suspect := i >= len(r.txs)-2 || len(r.Violations) > 0 || r.open(t) != nil || i == interrupted; suspect && r.isSplit(t) {
 			return t
 		}
 	}

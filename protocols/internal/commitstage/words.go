@@ -16,10 +16,13 @@ func isPayment(moves []bank.Move) bool {
 // amount formats a balance. Accounts that count other things than money get no unit.
 func (r *run) amount(n int64) string {
 	if r.money {
-		return engine.Sprint("$%", n)
+		return Dollars(n)
 	}
 	return engine.Sprint("%", n)
 }
+
+// Dollars formats an amount of money.
+func Dollars(n int64) string { return engine.Sprint("%$%", either(n < 0, "−", ""), max(n, -n)) }
 
 // describe says what a transaction does, in two parts: "alice pays $10", "each to bob and carol."
 func (r *run) describe(t *tx) (head, tail string) {
@@ -39,6 +42,12 @@ func (r *run) describe(t *tx) (head, tail string) {
 		return others + either(several, " each", ""), engine.Sprint("% % to %.", either(several, "pay", "pays"), r.amount(-each), first)
 	}
 	return first + " pays " + r.amount(each), either(several, "each to ", "to ") + others + "."
+}
+
+// Payment describes a transfer: "alice pays $10 each to bob and carol".
+func Payment(moves []bank.Move) string {
+	head, tail := (&run{money: true}).describe(&tx{moves: moves})
+	return head + " " + strings.TrimSuffix(tail, ".")
 }
 
 // who names up to three nodes, and counts more.
