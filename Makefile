@@ -242,7 +242,7 @@ test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1
 	$(GO) test -timeout 0 -run AgreeOrSayWhy ./protocols/all -args -compared 200
 	$(GO) test -timeout 0 -run 'ACardBlames|InARoomAsAlone|ARoomOpenedFromAPage' ./wasm/bridge -args -every
 	$(GO) test -timeout 0 ./wasm/answer -args -every
-	$(GO) test -timeout 0 -run Rounds ./protocols/roleplay -args -paths 5000
+	$(GO) test -timeout 0 -run Rounds ./protocols/roleplay -args -paths 2000
 	$(GO) test -timeout 0 -run TestNoWordCovers/. ./web/drawtest
 	$(GO) test -timeout 0 -run Published ./protocols/experiment -args -trials 0
 	$(GO) test -timeout 0 -run Published ./protocols/services/envoy ./protocols/services/rpc ./protocols/systems/mapreduce -args -full

@@ -74,9 +74,30 @@ func (g *Game) account(viewer int, blamed []*choice, violated []Violation) (step
 	return steps
 }
 
+// fold makes one step of equal safe choices that different seats made in a row: "You, n3 and n4 choose “Vote yes”."
+func (g *Game) fold(steps []Step, viewer int) (folded []Step) {
+	var same []*choice // those of the last step
+	for _, s := range steps {
+		if s.Kind != SafeStep {
+			folded, same = append(folded, s), nil
+			continue
+		}
+		c := g.run.choices[s.q]
+		if len(same) == 0 || same[0].picked.Label != c.picked.Label || same[0].About != c.About ||
+			slices.ContainsFunc(same, func(other *choice) bool { return other.Seat == c.Seat }) {
+			folded, same = append(folded, s), []*choice{c}
+			continue
+		}
+		same = append(same, c)
+		last, first := &folded[len(folded)-1], foremost(same, viewer)
+		last.Seat, last.q, last.Lead, last.Text = first.Seat, first.Q, g.who(viewer, same...)+" choose "+quoted(c.picked)+".", ""
+	}
+	return folded
+}
+
 func (g *Game) chose(c *choice, viewer int, blamed []*choice) Step {
 	s := Step{At: g.run.rec.Trace().Event(c.event).At, Kind: SafeStep, Seat: c.Seat, q: c.Q}
-	s.Lead = g.who(c.Seat, viewer) + " chooses " + quoted(c.picked) + "."
+	s.Lead = g.who(viewer, c) + " chooses " + quoted(c.picked) + "."
 	if c.Seat == viewer {
 		s.Lead = "You choose " + quoted(c.picked) + "."
 	}

@@ -68,7 +68,7 @@ func (g *Game) Debrief(viewer int) *Debrief {
 	for i := range d.Violations {
 		d.Violations[i].Text = capital(g.named(d.Violations[i].Text)) + "."
 	}
-	aside := "That was unsafe, but no harm came of it this time."
+	aside := "That was unsafe, although the guarantee held this time."
 	if len(d.Violations) > 0 {
 		d.Verdict, d.Label, d.Title = Violated, g.label(d.Violations), d.Violations[0].Text
 		aside = "That was unsafe too, although it did not cause this violation."
@@ -89,10 +89,10 @@ func (g *Game) Debrief(viewer int) *Debrief {
 	}
 	for _, c := range g.run.choices {
 		if c.picked != nil && !c.unsafe() && c.picked.Lesson != "" && (c.Seat == viewer || c.picked.Option != c.Own) {
-			d.teach(Lesson{CostLesson, c.Seat, g.who(c.Seat, viewer) + " chose " + quoted(c.picked) + ", which is safe.", g.named(c.picked.Lesson)})
+			d.teach(Lesson{CostLesson, c.Seat, g.who(viewer, c) + " chose " + quoted(c.picked) + ", which is safe.", g.named(c.picked.Lesson)})
 		}
 	}
-	if d.Steps = g.account(viewer, blamed, d.Violations); d.Verdict == Safe {
+	if d.Steps = g.fold(g.account(viewer, blamed, d.Violations), viewer); d.Verdict == Safe {
 		g.tempt(d, viewer)
 	}
 	return d
@@ -118,18 +118,8 @@ func foremost(some []*choice, viewer int) *choice {
 
 // did says who, among some choices, did the same unsafe thing as c: "You and n3 aborted alone after voting yes".
 func (g *Game) did(c *choice, among []*choice, viewer int) string {
-	var names []string
-	for _, other := range among {
-		name := g.seats()[other.Seat].Name
-		switch {
-		case other.picked.Did != c.picked.Did || slices.Contains(names, name):
-		case other.Seat != viewer:
-			names = append(names, name)
-		case !slices.Contains(names, "you"):
-			names = slices.Insert(names, 0, "you")
-		}
-	}
-	return capital(list(names)) + " " + g.named(c.picked.Did)
+	same := slices.DeleteFunc(slices.Clone(among), func(other *choice) bool { return other.picked.Did != c.picked.Did })
+	return g.who(viewer, same...) + " " + g.named(c.picked.Did)
 }
 
 // label names what was violated. The Roleplay's labels come first, in their order.

@@ -103,10 +103,10 @@ func TestBlameAgreesWithArithmetic(t *testing.T) {
 		}
 		g := played(t, p, options[picks[0]], options[picks[1]], options[picks[2]])
 		d := g.Debrief(0)
-		var got []StepKind
+		got := []StepKind{SafeStep, SafeStep, SafeStep}
 		for _, s := range d.Steps {
 			if s.Seat >= 0 {
-				got = append(got, s.Kind)
+				got[s.Seat] = s.Kind
 			}
 		}
 		if verdict := []Verdict{Safe, Lucky, Lucky, Violated}[min(total, 3)]; !slices.Equal(got, want) || d.Verdict != verdict {
@@ -150,7 +150,10 @@ func TestASafeRoundNamesOnlyATemptationThatDoesHarm(t *testing.T) {
 		return nil
 	}
 	d := played(t, p, "none", "none", "none").Debrief(1)
-	if len(d.Lessons) != 1 || !strings.HasPrefix(d.Lessons[0].Lead, "Choosing “Two” at step 2 ") || d.Rewind != 1 {
+	if len(d.Steps) != 1 || d.Steps[0].Lead != "You, n2 and n4 choose “None”." {
+		t.Errorf("got the steps %+v", d.Steps)
+	}
+	if len(d.Lessons) != 1 || !strings.HasPrefix(d.Lessons[0].Lead, "Choosing “Two” at step 1 ") || d.Rewind != 1 {
 		t.Errorf("got %+v and rewind %d", d.Lessons, d.Rewind)
 	}
 }

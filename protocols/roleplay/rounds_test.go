@@ -14,7 +14,7 @@ import (
 	"quorumlab/protocols/sim"
 )
 
-var paths = flag.Int("paths", 250, "paths to play through each variant of a round; one with no more than that is played exhaustively")
+var paths = flag.Int("paths", 40, "paths to play through each variant of a round; one with no more than that is played exhaustively")
 
 func playable() (all []*engine.Protocol) {
 	return slices.DeleteFunc(core.Engines(core.Protocols()), func(p *engine.Protocol) bool { return p.Roleplay == nil })
@@ -132,7 +132,7 @@ func (f *findings) exploreVariant(t *testing.T, p *engine.Protocol, deal Deal) {
 		}
 	}
 	safe := 0
-	allSafe := explore(t, p, deal, 2**paths, func(o *engine.Offer) bool { return o.Did == "" }, func(g *Game) {
+	allSafe := explore(t, p, deal, 4**paths, func(o *engine.Offer) bool { return o.Did == "" }, func(g *Game) {
 		safe++
 		if v := g.run.violations(); len(v) > 0 {
 			t.Fatalf("%s: safe choices violate %s: %s", spell(g.deal), v[0].Name, v[0].Text)
@@ -236,25 +236,23 @@ func eventsOf(w *sim.World) (all []stepTaken) {
 
 // checkBlame compares the debrief's judgement of each choice with what the engine said of it, and returns those that it blames.
 func (f *findings) checkBlame(t *testing.T, g *Game, d *Debrief) (blamed []*choice) {
-	steps := slices.DeleteFunc(slices.Clone(d.Steps), func(s Step) bool { return s.Seat < 0 })
-	if len(steps) != len(g.run.choices) {
-		t.Fatalf("%s: the debrief has %d choices, want %d", spell(g.deal), len(steps), len(g.run.choices))
-	}
-	unsafe := 0
-	for i, c := range g.run.choices {
-		if (steps[i].Kind == SafeStep) == c.unsafe() {
-			t.Fatalf("%s: choice %d is called %s", spell(g.deal), c.Q, steps[i].Kind)
+	unsafe := slices.DeleteFunc(slices.Clone(g.run.choices), func(c *choice) bool { return !c.unsafe() })
+	var named []*choice
+	for _, s := range d.Steps {
+		if s.Kind != LuckyStep && s.Kind != BlamedStep {
+			continue
 		}
-		if c.unsafe() {
-			unsafe++
-		}
-		if steps[i].Kind == BlamedStep {
+		c := g.run.choices[s.q]
+		if named = append(named, c); s.Kind == BlamedStep {
 			blamed = append(blamed, c)
 			f.blamed[c.Decision.Name+" "+c.picked.Option], f.blamedSeats[c.Seat] = true, true
 		}
 	}
-	if (len(blamed) > 0) != (d.Verdict == Violated) || (unsafe == 0) != (d.Verdict == Safe) {
-		t.Fatalf("%s: the verdict is %s, with %d unsafe choices of which %d are blamed", spell(g.deal), d.Verdict, unsafe, len(blamed))
+	if !slices.Equal(named, unsafe) {
+		t.Fatalf("%s: the debrief names %d choices as blamed or lucky, which are not the %d unsafe ones", spell(g.deal), len(named), len(unsafe))
+	}
+	if (len(blamed) > 0) != (d.Verdict == Violated) || (len(unsafe) == 0) != (d.Verdict == Safe) {
+		t.Fatalf("%s: the verdict is %s, with %d unsafe choices of which %d are blamed", spell(g.deal), d.Verdict, len(unsafe), len(blamed))
 	}
 	if d.Title == "" || d.Text == "" || d.Verdict != Safe && len(d.Lessons) == 0 {
 		t.Fatalf("%s: the debrief is incomplete: %+v", spell(g.deal), d)

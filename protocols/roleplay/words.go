@@ -1,6 +1,7 @@
 package roleplay
 
 import (
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -54,12 +55,18 @@ func list(names []string) string {
 	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
 }
 
-// who is the subject of a sentence about a seat, for a viewer.
-func (g *Game) who(seat, viewer int) string {
-	if seat == viewer {
-		return "You"
+// who names the seats that made some choices, as the subject of a sentence to a viewer: "You and n3".
+func (g *Game) who(viewer int, made ...*choice) string {
+	var names []string
+	for _, c := range made {
+		switch name := g.seats()[c.Seat].Name; {
+		case c.Seat != viewer && !slices.Contains(names, name):
+			names = append(names, name)
+		case c.Seat == viewer && !slices.Contains(names, "you"):
+			names = slices.Insert(names, 0, "you")
+		}
 	}
-	return capital(g.seats()[seat].Name)
+	return capital(list(names))
 }
 
 func quoted(o *engine.Offer) string { return "“" + o.Label + "”" }
