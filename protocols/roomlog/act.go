@@ -72,7 +72,10 @@ func (r *Room) read(e *Entry) (a Act, class string, err error) {
 		}
 		return a, class, err
 	}
-	if a.Action, err = action(r.Scenario(r.Branch()), e.Do); err != nil {
+	if a.Action, err = action(r.Scenario(r.Branch()), e.Do); err == nil {
+		err = r.admits(a.Action)
+	}
+	if err != nil {
 		return a, "", err
 	}
 	a.For, err = concerned(a.Action, r.System().ResolveText(e.Node))
@@ -146,6 +149,8 @@ func concerned(a sim.Action, node string) (engine.NodeID, error) {
 	case sim.Fire:
 		return a.Node, nil
 	case sim.Manual:
+		return a.Node, nil
+	case sim.Decide:
 		return a.Node, nil
 	}
 	if _, ok := message(a); ok && node != "" {

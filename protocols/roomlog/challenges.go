@@ -51,7 +51,11 @@ func (r *Room) challenge(e *Entry) Void {
 	var rules *challenge.Rules
 	if !r.playing() {
 		var err error
-		if rules, err = challenge.Parse(r.Scenario(e.From).Cluster.Protocol, text); err != nil {
+		p := r.Scenario(e.From).Cluster.Protocol
+		if rules, err = challenge.Parse(p, text); err == nil && allowsDecide(p, rules) {
+			err = errDecide
+		}
+		if err != nil {
 			return malformed(err)
 		}
 	}

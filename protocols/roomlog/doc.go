@@ -145,10 +145,10 @@
 // grant is given share so many actions on the network, whether they may do others or not; one that the run refuses is spent.
 // To stop the room at an act takes the right to drive, unless the room looks for a goal, or stops anyway.
 //
-// Who plays a node may deliver, drop and delay what is sent to it, fire its timers, and take it into their hands or give it back
-// (manual), whatever is locked. To be given a node is to be given that right, and who may do actions has it, too. While its owner is
-// away, or may not play it, a node is automatic. The entry of an act on a message says for which node it is; the run refuses it when
-// that is not so. The teacher says who owns what; with the rule adopt, whoever may do actions may take a free node.
+// Who plays a node may deliver, drop and delay what is sent to it, fire its timers, decide for it, and take it into their hands or
+// give it back (manual), whatever is locked. To be given a node is to be given that right, and who may do actions has it, too. While its
+// owner is away, or may not play it, a node is automatic. The entry of an act on a message says for which node it is; the run refuses it
+// when that is not so. The teacher says who owns what; with the rule adopt, whoever may do actions may take a free node.
 //
 // An until with again lets a room wait for people: once the clock stands at its goal, an owner's act starts it anew.
 //
@@ -165,6 +165,7 @@
 // that they own, and with the rule adopt take a free one; nobody is given the right 32; a node that is taken away stays in hand; and can
 // is not checked at the opening. Before version 3 a branch ended after ten minutes of virtual time; now it ends after a day.
 // Before version 4, names and polls can contain no joiners (see [Printable]) and at most three combining marks in a row.
+// Before version 5, an entry with the action decide is malformed: as an act, in a scenario, among a branch's acts or in a budget.
 //
 // # Voids
 //

@@ -137,6 +137,9 @@ func (r *Room) placedFrom(s *scenario.Script, here sim.Position) (acts []sim.Pla
 			if sim.AtStart(do.Action) {
 				continue
 			}
+			if err := r.admits(do.Action); err != nil {
+				return nil, say.Errorf("line %d: %w", it.Line, err)
+			}
 			if it.At != nil {
 				if it.At.Before(here) {
 					return nil, say.Errorf("line %d: the action must be at %v or later", it.Line, here)

@@ -197,7 +197,7 @@ func skim(line string) (a Act, class string, owners bool) {
 			a.Action = m
 		}
 	}
-	return a, classOf(verb), verb == "deliver" || verb == "drop" || verb == "delay" || verb == "fire" || verb == "manual"
+	return a, classOf(verb), verb == "deliver" || verb == "drop" || verb == "delay" || verb == "fire" || verb == "manual" || verb == "decide"
 }
 
 // skimAll reads the lines that a branch brings along, each of which begins with its time.

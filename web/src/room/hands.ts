@@ -15,7 +15,7 @@ import { fraction } from "./pace";
 
 const none: readonly Act[] = [];
 /** What the owner of a node may do to it. */
-const owners: readonly string[] = ["deliver", "drop", "delay", "fire", "manual"];
+const owners: readonly string[] = ["deliver", "drop", "delay", "fire", "manual", "decide"];
 
 /** An act that the log has sooner, in ms, is seen before anybody could read that it was sent. */
 const echoAfter = 300;
