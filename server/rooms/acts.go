@@ -28,11 +28,11 @@ const diskFull = "The server is out of storage, so new actions can't be saved. E
 type flight struct {
 	k     int64
 	s     *socket
-	turns chan struct{} // of an entry that may turn the room to another scenario: closed when it has landed
+	turns chan struct{} // of an entry of a turning kind: closed when it has landed
 }
 
-// turning are the kinds of entry after which the room may show another scenario.
-var turning = []string{"scenario", "revise", "branch", "show"}
+// turning are the kinds of entry after which the room may show another scenario, or a table may have another question.
+var turning = append([]string{"scenario", "revise", "branch", "show"}, tableKinds...)
 
 // do puts an entry into the log. Who its author is the connection says, and nobody else.
 func (s *socket) do(text []byte, h head) {
@@ -42,7 +42,7 @@ func (s *socket) do(text []byte, h head) {
 	v := cmp.Or(scenarioFits(e.Scenario), frameFits(&e, len(text)))
 	switch {
 	case err != nil:
-		v = roomlog.Void{Reason: roomlog.Malformed, Say: "Invalid input: " + engine.Plain(err.Error()) + "."}
+		v = invalid(err)
 	case v.Reason != "":
 	case s.p == 0:
 		v = roomlog.Void{Reason: roomlog.NoRight, Say: "The projector view is read-only. Join the room to take part."}
@@ -64,8 +64,13 @@ func (s *socket) do(text []byte, h head) {
 	}
 }
 
-// awaitTurn waits until the participant has no entry in flight that may change the scenario. From log version 5, only the server checks
-// an action against its scenario, so it has to know that scenario first.
+// invalid is the verdict on an entry that can't be read or makes no sense.
+func invalid(err error) roomlog.Void {
+	return roomlog.Void{Reason: roomlog.Malformed, Say: "Invalid input: " + engine.Plain(err.Error()) + "."}
+}
+
+// awaitTurn waits until the participant has no entry in flight that may change the scenario or a table. From log version 5, only the
+// server checks an action against its scenario, and a choice against its round, so it has to know those first.
 func (s *socket) awaitTurn() {
 	s.room.mu.Lock()
 	flights := slices.Clone(s.room.flying[s.p])
@@ -85,11 +90,8 @@ func (s *socket) awaitTurn() {
 func (r *room) write(s *socket, e roomlog.Entry) (sent bool, v roomlog.Void) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if s.ctx.Err() != nil { // what was said before may be left undone, and he will say all of it again: a later entry would void that
+	if r.superseded(s, e) {
 		return false, v
-	}
-	if slices.ContainsFunc(r.flying[e.By], func(f flight) bool { return f.k == e.K }) {
-		return false, v // it was sent over an earlier connection, and its fate is not known yet
 	}
 	if e.Like = nil; e.Is == "name" {
 		e = r.normalizeName(e)
@@ -97,7 +99,13 @@ func (r *room) write(s *socket, e roomlog.Entry) (sent bool, v roomlog.Void) {
 	if v = r.pace(e.By); v.Reason == "" {
 		e, v = r.fold.Check(e)
 	}
-	if v.Reason == "" && len(r.flying[e.By]) == 0 {
+	switch {
+	case v.Reason != "":
+	case slices.Contains(tableKinds, e.Is):
+		if v = r.checkTable(e); r.superseded(s, e) { // r.mu may have been released
+			return false, roomlog.Void{}
+		}
+	case len(r.flying[e.By]) == 0:
 		v = r.fold.Try(e).Void
 	}
 	var text []byte
@@ -125,6 +133,12 @@ func (r *room) write(s *socket, e roomlog.Entry) (sent bool, v roomlog.Void) {
 	}
 	r.flying[e.By] = append(r.flying[e.By], f)
 	return true, v
+}
+
+// superseded reports whether another connection takes care of an entry. If this one has ended, its author will send everything again in
+// order, and writing a later entry now would void the earlier ones. If the entry is in flight, an earlier connection has sent it.
+func (r *room) superseded(s *socket, e roomlog.Entry) bool {
+	return s.ctx.Err() != nil || slices.ContainsFunc(r.flying[e.By], func(f flight) bool { return f.k == e.K })
 }
 
 // pace refuses what comes too often.

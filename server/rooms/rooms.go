@@ -1,8 +1,9 @@
 // Package rooms is the server of shared rooms: people send what they do, it puts that into the room's log and passes the
 // log on. Package wire says how it is spoken to, package roomlog what a log means, package journal where it lies.
 //
-// It computes no run. It folds a log to refuse early what the log would find void, and to know who is there. What it
-// knows besides the log (who is here, who has answered) is made up again from those who are here, and from what is kept.
+// It computes no room's run. It folds a log to refuse early what the log would find void, and to know who is there, and it replays a
+// table's round to check a choice. What it knows besides the log (who is here, who has answered) is made up again from those who are
+// here, and from what is kept.
 //
 //	rooms.go     the Rooms of a server: opened beside the site, closed without cutting anyone off
 //	http.go      the requests by which people come in
@@ -22,6 +23,7 @@
 //	tape.go      the log as clients get it
 //	tell.go      frames on their way to everybody
 //	acts.go      from what somebody does to the log, and back to him
+//	tables.go    checking tables, deals and choices against the protocol's rounds
 //	pulse.go     what a room does by the clock
 //	presence.go  who is here, and who has been away for long
 //	votes.go     answers to questions, counted once these are closed

@@ -1,7 +1,7 @@
 // Package wire is what a browser, or any other client, and the server of shared rooms say to each other: version 1.
 //
 // A room is a log (package protocols/roomlog says what its entries mean). Whoever is in it gets all entries in one order and
-// computes the run from them; the server orders, stamps, keeps and passes on, and computes nothing.
+// computes the run from them; the server orders, stamps, keeps and passes on, and does not compute the room's run.
 //
 // # Coming in
 //
@@ -22,9 +22,9 @@
 //
 // A join with "guest":true needs no name. If its name is empty or taken, the server picks the next of "Guest 2", "Guest 3" and so on.
 //
-// An opening may have "page", the path of the page that shows its scenario: /play/…, /labs/… or /design, without a query. Any other
-// value is refused. Browsers show the room at PAGE?room=CODE, and follow it when it goes on with another page's scenario. Until the room
-// ends, the answers of /rooms/code and /rooms/kept have its current "page".
+// An opening may have "page", the path of the page that shows its scenario: /play/…, /labs/…, /roles/… or /design, without a query.
+// Any other value is refused. Browsers show the room at PAGE?room=CODE, and follow it when it goes on with another page's scenario. Until
+// the room ends, the answers of /rooms/code and /rooms/kept have its current "page".
 //
 // Where a code leads can be asked before; it counts as a try to join:
 //
@@ -44,6 +44,11 @@
 //
 // The fold of version 5 reads no scenario, action, incident or challenge. The server checks each, and refuses a malformed one with its
 // cause instead of logging it. To do so, it handles nothing more from an author until their scenario, revise, branch or show is logged.
+//
+// The same goes for the entries tables, deal and choice, with which a room plays a protocol's nodes (package protocols/roleplay). The
+// server refuses a protocol that has no nodes to play, a limit other than its number of seats, and a round that it doesn't have. It
+// replays the table's round, and refuses a choice for any but the open question, or with an option that is not offered; the refusal lists
+// those that are. It skips the replay in a room of another build, whose questions may differ. A choice that comes too late is stale.
 //
 // A room is kept until nobody has come for a time (keep, in welcome), and then it is gone. Who has Passes is told of their rooms
 // without coming in:
