@@ -8,5 +8,6 @@
 //	clock.go    how far a display stays behind the log
 //	run.go      the run at a position
 //	agreeing.go whether it is the others'
+//	table.go    playing a seat at a table
 //	line.go     entries as lines for a terminal, and lines as entries
 package guest

@@ -41,6 +41,17 @@ func what(r *roomlog.Room, e roomlog.Entry) string {
 	if e.Is == "act" {
 		return r.System().Display(e.Do)
 	}
+	switch e.Is {
+	case "tables":
+		return fmt.Sprintf("tables of %d for %s", e.Limit, e.Do)
+	case "deal":
+		if e.Keep > 0 {
+			return fmt.Sprintf("table %d: rewind to answer %d", e.Table, e.Keep)
+		}
+		return fmt.Sprintf("table %d: round %d", e.Table, e.Round+1)
+	case "choice":
+		return fmt.Sprintf("table %d: %s", e.Table, cmp.Or(e.Do, "let the protocol decide"))
+	}
 	words := []string{e.Is}
 	add := func(given bool, format string, v any) {
 		if given {

@@ -54,8 +54,20 @@ func suffer(dir, addr string) {
 	}
 	mux := http.NewServeMux()
 	h.Route(mux)
+	mux.HandleFunc("POST /victim/{room}/gone/{p}", h.backdate)
 	fmt.Println("listening")
 	panic(http.Serve(l, mux))
+}
+
+// freeAddress returns a local address at which nothing listens.
+func freeAddress(t *testing.T) string {
+	t.Helper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	return l.Addr().String()
 }
 
 // start runs a victim until the function that it returns kills it.
@@ -79,12 +91,7 @@ func start(t *testing.T, dir, addr string) (kill func()) {
 
 func TestKilledAtAnyMomentNoActThatSomebodySawIsLostAndNoneCountsTwice(t *testing.T) {
 	t.Parallel()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir, addr := t.TempDir(), l.Addr().String()
-	l.Close()
+	dir, addr := t.TempDir(), freeAddress(t)
 	kill := start(t, dir, addr)
 	s := &site{t: t, url: "http://" + addr}
 	stop, work := make(chan bool), sync.WaitGroup{}
