@@ -6,6 +6,12 @@ import { Words } from "../words/roles";
 /** How long a new screen ignores the pointer, so that the second half of a double tap presses nothing. */
 const settleMs = 450;
 
+/** What a room adds to a screen: a button in the header, and a bar below it. */
+export interface RoomParts {
+  button: HTMLElement;
+  notice: HTMLElement;
+}
+
 export class Frame {
   readonly element: HTMLElement;
   readonly #caption = h("small");
@@ -13,13 +19,13 @@ export class Frame {
   readonly #status = h("p", { class: "ql-vh", role: "status" });
   #settling: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(title: string, leave?: () => void) {
+  constructor(title: string, leave?: () => void, room?: RoomParts) {
     const brand = document.querySelector(".ql-mark > svg")?.cloneNode(true);
     this.element = h("div", { class: "rp-screen" },
       h("header", {},
         h("a", { class: "ql-mark", href: "/roles", "aria-label": Words.allGames }, brand), h("b", {}, title), this.#caption,
-        leave && h("button", { type: "button", class: "ql-b quiet", "data-do": "leave", click: leave }, Words.leave)),
-      this.#body, this.#status);
+        leave && h("button", { type: "button", class: "ql-b quiet", "data-do": "leave", click: leave }, Words.leave), room?.button),
+      room?.notice, this.#body, this.#status);
   }
 
   setCaption(text: string): void {

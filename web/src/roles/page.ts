@@ -64,6 +64,11 @@ export class RolesPage {
     return this.#start.querySelector(".rp-more")?.cloneNode(true);
   }
 
+  /** The other protocols that can be played. */
+  others(): { protocol: string; title: string }[] {
+    return [...this.#start.querySelectorAll<HTMLAnchorElement>(".rp-more a[href^='/roles/']")].map((a) => ({ protocol: a.pathname.slice("/roles/".length), title: a.text }));
+  }
+
   /** Reports an error over whatever is shown, until the next call of show. */
   fail(why: unknown, retry?: () => void): void {
     if (why instanceof Dead) this.engine.restart();

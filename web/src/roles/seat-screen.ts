@@ -5,7 +5,7 @@ import { h } from "../dom/dom";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
 import { debriefView } from "./debrief";
-import { Frame } from "./frame";
+import { Frame, type RoomParts } from "./frame";
 import type { Debrief, Roleplay, View } from "./model";
 import { NodeScreen } from "./node-screen";
 import type { RolesPage } from "./page";
@@ -53,8 +53,9 @@ export class SeatScreen {
   constructor(
     private readonly page: RolesPage,
     private readonly actions: SeatActions,
+    room?: RoomParts,
   ) {
-    this.#frame = new Frame(page.title, actions.leave?.bind(actions));
+    this.#frame = new Frame(page.title, actions.leave?.bind(actions), room);
     this.element = this.#frame.element;
   }
 

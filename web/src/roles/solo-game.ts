@@ -23,7 +23,7 @@ export function newDeal(protocol: string, round: number, seat: number, seed = cr
 
 export const seatOf = ({ deal }: SoloGame): number => deal.players[0]?.seat ?? 0;
 
-export function withResult(game: SoloGame, { verdict, label, title, lessons }: Debrief): SoloGame {
+export function withResult<Game extends Pick<SoloGame, "deal" | "results">>(game: Game, { verdict, label, title, lessons }: Debrief): Game {
   const { round } = game.deal, before = game.results[round];
   const earlier = before?.last.verdict === "violated" ? before.last : before?.earlier;
   return { ...game, results: { ...game.results, [round]: { last: { verdict, label, title, lessons }, earlier: verdict === "violated" ? undefined : earlier } } };

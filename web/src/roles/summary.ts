@@ -1,4 +1,4 @@
-// The summary after the last round of a game played alone.
+// The summary after the last round of a game.
 
 import { h } from "../dom/dom";
 import * as Say from "../words/roles";
@@ -13,7 +13,7 @@ export interface SummaryActions {
   leave(): void;
 }
 
-export function summaryView({ rounds }: Roleplay, results: SoloGame["results"], links: Node | undefined, actions: SummaryActions): HTMLElement {
+export function summaryView({ rounds }: Roleplay, results: SoloGame["results"], links: Node | undefined, actions: SummaryActions, leaveLabel: string = Words.otherSeat): HTMLElement {
   const verdicts = Object.values(results).flatMap((r) => [r?.last.verdict, r?.earlier?.verdict]);
   const broken = verdicts.includes("violated"), headline = broken ? Words.broken : verdicts.includes("lucky") ? Words.keptByLuck : Words.kept;
   const told = new Set<string>();
@@ -34,6 +34,6 @@ export function summaryView({ rounds }: Roleplay, results: SoloGame["results"], 
     h("ol", {}, ...rows),
     h("div", { class: "rp-actions" },
       h("button", { type: "button", class: "ql-b main", "data-do": "surprise", click: () => actions.play(rounds.length - 1) }, Words.surprise),
-      h("button", { type: "button", class: "ql-b", "data-do": "seats", click: () => actions.leave() }, Words.otherSeat)),
+      h("button", { type: "button", class: "ql-b", "data-do": "seats", click: () => actions.leave() }, leaveLabel)),
     links);
 }

@@ -2,31 +2,14 @@
 
 import { h } from "../dom/dom";
 import { Words } from "../words/invite";
+import { passFor } from "./admission";
 import { attach } from "./attach";
 import type { Lab } from "./door";
 import { InviteDialog } from "./invite-dialog";
-import type { Pass, Refusal } from "./model";
-import { nickname } from "./nickname";
-import { isSeatTaken } from "./other-tabs";
-import { describe } from "./own";
+import type { Refusal } from "./model";
 import { goToPage } from "./page-path";
-import { forget, joinAsGuest, joinInTab, kept } from "./passes";
 import { inviting } from "./tab-marks";
 import { action, pageActions, showBanner } from "./title-row";
-
-/** Returns this browser's pass for a room, joining it if there is none. Rejects with a Refusal. */
-async function passFor(code: string): Promise<{ pass: Pass; page?: string | undefined }> {
-  const pass = kept(code);
-  if (!pass) return { pass: await joinAsGuest(code, nickname.kept) };
-  const [known, seated] = await Promise.all([describe(pass), isSeatTaken(pass)]);
-  if (seated) return { pass: await joinInTab(pass.code) };
-  // If the server is down, the room keeps trying by itself.
-  const { gone, out, ended, page } = known ?? {};
-  if (gone) forget(pass.code);
-  const say = gone ? Words.expired : out ? Words.removed : ended ? Words.ended : "";
-  if (say) throw { code: ended ? "ended" : "gone", say } satisfies Refusal;
-  return { pass, page };
-}
 
 /** lab: the page's <quorum-lab controls="full" room>. */
 export async function arrive(code: string, element: HTMLElement): Promise<void> {

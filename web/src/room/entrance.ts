@@ -146,7 +146,7 @@ async function open(pass: Pass | Screen, begun?: Entered): Promise<void> {
   for (const e of [...main.children]) if (e !== begun?.lab) e.remove();
   const { lab, room } = begun ?? put(pass, main, false);
   lab.inert = false;
-  if (!screen && "secret" in pass) followPage(room);
+  if (screen || "secret" in pass) followPage(room, screen);
   document.querySelector("[data-opens=share]")?.toggleAttribute("hidden", screen);
   show(room, { main, lab, is, hands, invitation, screen }, "secret" in pass ? pass : undefined);
 }

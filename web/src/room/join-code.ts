@@ -16,7 +16,7 @@ export class Invitation {
   readonly element = h("div");
   #code: string;
 
-  constructor(private readonly room: Room, first: DocumentFragment) {
+  constructor(private readonly room: Pick<Room, "code" | "open">, first: DocumentFragment) {
     // The page may have been rendered for an earlier join code.
     this.#code = (first.querySelector(".ql-typed")?.textContent ?? "").replace(/\s/g, "");
     this.element.append(first);

@@ -7,7 +7,7 @@ import { seated } from "./tab-marks";
 const lockName = ({ who }: Pass): string => `ql-seat-${who}`;
 
 /** Holds a lock while this tab is in a room of equals. In a class, a browser has one seat, and so one vote. */
-export function holdSeat(room: Room, pass: Pass): void {
+export function holdSeat(room: Pick<Room, "watch" | "usual" | "open" | "may" | "line">, pass: Pass): void {
   let held: Promise<() => void> | undefined;
   seated.set(pass.who);
   if (!("locks" in navigator)) return;

@@ -29,7 +29,10 @@ interface Item {
 export type StoredItem = Pick<Item, "k" | "entry" | "made" | "knew">;
 
 /** A page sends these by itself, so nobody misses one. */
-const isAutomatic = ({ is }: Entry): boolean => is === "stop" || is === "pace";
+const isAutomatic = (entry: Entry): boolean => entry.is === "stop" || entry.is === "pace" || (entry.is === "choice" && !entry["do"]);
+
+/** A player's choice names its question, so it means the same however late it arrives. */
+const isTimeless = (entry: Entry): boolean => entry.is === "choice" && !isAutomatic(entry);
 
 export class Outbox {
   #items: Item[] = [];
@@ -93,7 +96,7 @@ export class Outbox {
     this.#k = Math.max(this.#k, k);
     for (const item of [...this.#items]) {
       if (item.is !== "waits") continue;
-      const gone = item.k <= k || this.now() - item.made > offlineMax || this.#turned > item.knew;
+      const gone = item.k <= k || (!isTimeless(item.entry) && (this.now() - item.made > offlineMax || this.#turned > item.knew));
       if (gone) this.#end(item, Words.movedOn, true);
       else if (this.send({ ...item.entry, k: item.k })) item.is = "sent";
     }

@@ -17,10 +17,26 @@ export function goToPage(page: string | undefined, code: string): boolean {
   return true;
 }
 
+/** Whether a page is one of "Play a node". These show tables instead of a run. */
+export const hasTables = (page = ""): boolean => page.startsWith("/roles/");
+
+/**
+ * The address at which a room belongs, or undefined if this page can show it. The projector view shows any run, but tables need their
+ * own page, which in turn shows nothing else.
+ */
+export function destination(here: string, page: string | undefined, code: string, projector: boolean): string | undefined {
+  if (page === here) return undefined;
+  if (isPage(page) && (!projector || hasTables(page))) return addressOf(page, code) + (projector ? "&screen" : "");
+  return hasTables(here) ? `/room/${encodeURIComponent(code)}${projector ? "/screen" : ""}` : undefined;
+}
+
 /** Follows the room when it goes on with a scenario that another page shows. */
-export function followPage(room: Room): void {
+export function followPage(room: Pick<Room, "watch" | "current" | "line" | "part" | "code">, projector = false): void {
   const stop = room.watch(() => {
     // Until the log has been read to its end, the part may be an earlier one.
-    if (room.current && room.line.is !== "ended" && goToPage(room.part?.page, room.code)) stop();
+    const address = room.current && room.line.is !== "ended" && destination(location.pathname, room.part?.page, room.code, projector);
+    if (!address) return;
+    stop();
+    location.replace(address);
   });
 }

@@ -10,10 +10,11 @@ import { speedOf } from "../figure/player";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
 import { openingFor } from "./run-opening";
-import type { Done, Pass, Refusal, Room } from "./model";
+import type { Done, Pass, Referral, Refusal, Room } from "./model";
 import { kept, opened } from "./passes";
 import { isCurrent } from "./planned-answer";
-import { handOn, readyAt, readyFor, type Part, type Ready } from "./ready";
+import { handOn, readyAt, readyFor, referralAt, type Part, type Ready } from "./ready";
+import { tablesOpening } from "./tables-opening";
 
 export class Plan {
   readonly element = h("section", { class: "ql-p ql-plan-of", "aria-label": Words.plan, hidden: true });
@@ -68,15 +69,8 @@ export class Plan {
   async openLesson(): Promise<void> {
     const { plan = [], part = 0 } = readyFor(this.room.code), now = plan[part];
     if (!now?.page) return;
-    await this.#refer(now);
+    await this.room.refer(referralTo(this.room, now));
     location.assign(now.page);
-  }
-
-  /** Tells everyone where the class is. The lesson has the answer to the part's question, so its link waits for that. */
-  #refer({ name, page = "", text, right }: Part): Done {
-    const { room } = this, unanswered = right !== undefined && !room.questions.some((q) => q.text === text && q.right !== undefined && isCurrent(room, q));
-    const [path = "", anchor = ""] = unanswered ? [] : page.split("#");
-    return room.refer({ text: name, lesson: path.slice(path.lastIndexOf("/") + 1), anchor });
   }
 
   #button(label: string, className: string, go: () => Done): HTMLElement {
@@ -85,10 +79,10 @@ export class Plan {
   }
 
   async #go(to: Part, part: number): Done {
-    if (to.run) return this.#switchRun(to, part);
+    if (to.run ?? to.roles) return this.#switchRun(to, part);
     const was = readyFor(this.room.code), { plan = [], script } = was;
     this.#setPart({ ...readyAt(plan, part), ...(script ? { script } : {}) });
-    const refused = await this.#refer(to);
+    const refused = await this.room.refer(referralTo(this.room, to));
     if (refused !== undefined && readyFor(this.room.code).part === part) this.#setPart(was);
     return refused;
   }
@@ -99,7 +93,7 @@ export class Plan {
     this.update();
   }
 
-  /** Moves everyone to a part's run. */
+  /** Moves everyone to a part's run, or to its tables. */
   async #switchRun(to: Part, part: number): Done {
     const { room } = this, runs = room.parts.length, within = kept(room.code) ?? this.pass, was = readyFor(room.code), { plan = [] } = was;
     this.#switching = true;
@@ -108,7 +102,7 @@ export class Plan {
       const { opening, script } = await this.#openingOf(to);
       // The room may switch before the response arrives, so prepare the poll first.
       this.#setPart({ ...readyAt(plan, part), ...(script ? { script } : {}) });
-      await opened({ ...opening, name: "", rules: [], lesson: /^lesson\/([^/]+)\//.exec(to.run ?? "")?.[1] ?? "", view: to.view ?? [], key: "" }, within);
+      await opened({ ...opening, name: "", rules: [], lesson: /^lesson\/([^/]+)\//.exec(to.run ?? "")?.[1] ?? "", ...(to.view ? { view: to.view } : {}), key: "" }, within);
       await this.#arrival(runs);
       return undefined;
     } catch (e) {
@@ -136,6 +130,7 @@ export class Plan {
 
   /** Computes the opening for a part's run, in a session separate from the room's. */
   async #openingOf(to: Part): ReturnType<typeof openingFor> {
+    if (to.roles) return { opening: tablesOpening(to.roles, to.name, true) };
     const { view } = this.room, start = await scenario(to.run ?? "");
     if (!view || !start?.module) throw new Error(Words.noRun);
     const session = new Session(view.session.engine, start.module as Session["module"], () => undefined, () => undefined);
@@ -148,4 +143,10 @@ export class Plan {
       session.close();
     }
   }
+}
+
+/** Says where the class is. The lesson has the answer to the part's question, so its link waits for that. */
+function referralTo(room: Room, part: Part): Referral {
+  const unanswered = part.right !== undefined && !room.questions.some((q) => q.text === part.text && q.right !== undefined && isCurrent(room, q));
+  return referralAt(part.name, unanswered ? "" : part.page);
 }

@@ -1,6 +1,7 @@
 // The plan for a class, as the run's page has it: the page hands it on to the room that its teacher opens there, with what is asked
 // first, and with what the run's script does from then on. The browser stores it, and plan-sync.ts shares it with the room.
 
+import type { Referral } from "./model";
 import { kept } from "./passes";
 import { Stored } from "./stored";
 
@@ -25,6 +26,8 @@ export interface Part extends Posed {
   readonly at?: string;
   readonly until?: string;
   readonly page?: string;
+  /** The protocol whose nodes the class plays at tables, in place of a run. */
+  readonly roles?: string;
   /** What is shown of the run besides. */
   readonly view?: readonly string[];
   /** The labels of the buttons that the teacher presses, in order. */
@@ -73,8 +76,14 @@ export function prepared(): Ready {
 
 /** What is ready when a class comes to a part of its plan: its question, or that of the next ones that go on with the same run. */
 export function readyAt(plan: readonly Part[], part: number): Ready {
-  const rest = plan.slice(part), ends = rest.findIndex((p, i) => i > 0 && p.run), { text, options, goal, right, why, whys, see } = rest.slice(0, ends < 0 ? undefined : ends).find((p) => p.text ?? p.goal) ?? {};
+  const rest = plan.slice(part), ends = rest.findIndex((p, i) => i > 0 && (p.run ?? p.roles)), { text, options, goal, right, why, whys, see } = rest.slice(0, ends < 0 ? undefined : ends).find((p) => p.text ?? p.goal) ?? {};
   return { ...(text ? { text } : {}), ...(options ? { options } : {}), ...(goal ? { goal } : {}), ...(right ? { right } : {}), ...(why ? { why } : {}), ...(whys ? { whys } : {}), ...(see ? { see } : {}), part, plan };
+}
+
+/** Points a class to a part by its name and, with the address of a lesson's section, lets students open that. */
+export function referralAt(name: string, page = ""): Referral {
+  const [path = "", anchor = ""] = page.split("#");
+  return { text: name, lesson: path.slice(path.lastIndexOf("/") + 1), anchor };
 }
 
 function storedFor(code: string): Stored<Version> | undefined {

@@ -110,6 +110,8 @@ export function referralOf({ referred = 0 }: RoomState, log: readonly Entry[]): 
 const curtain = "curtain";
 /** Where an entry's view has this word, a reader supplied its scenario. */
 export const ownScenario = "own";
+/** Where the view of a "Play a node" page has this word, teachers see the projector instead of taking a seat. */
+export const classTables = "class";
 
 /** The entry that began the scenario of a branch, and the one that has its text. They differ after a revision. */
 export function originOf({ branches }: RoomState, log: readonly Entry[], b: number): { begun: Entry | undefined; written: Entry | undefined } {
@@ -127,7 +129,7 @@ export function partsOf({ branches, b, questions }: RoomState, log: readonly Ent
     const entry = known ? log[known - 1] : begun.length === roots ? begun[n++] : undefined;
     const view = (entry?.["view"] ?? []) as string[], since = entry ? log.indexOf(entry) + 1 : 0;
     return {
-      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: typeof entry?.["lesson"] === "string" ? entry["lesson"] : "", page: typeof entry?.["page"] === "string" ? entry["page"] : "", shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario), since,
+      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: typeof entry?.["lesson"] === "string" ? entry["lesson"] : "", page: typeof entry?.["page"] === "string" ? entry["page"] : "", shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario && v !== classTables), since,
       incident: view.includes(curtain),
       hidden: view.includes(curtain) && !questions.some(({ closed = 0, answered = closed }) => closed > since && answerTo(log, answered).right),
     };

@@ -8,7 +8,7 @@ import type { Room } from "./model";
 /** How many messages are shown: the latest. */
 const maxShown = 4;
 
-export function showUnsent(room: Room): void {
+export function showUnsent(room: Pick<Room, "watch" | "unsent" | "dismissUnsent">): void {
   const element = h("div", { class: "ql-toast alarm ql-unsent", role: "alert" });
   let shown: readonly string[] = [];
   room.watch(() => {

@@ -1,0 +1,54 @@
+// The Room button and its dialog: how to join, your name, and for a host the other protocols, new tables and the end.
+
+import { fill, h } from "../../dom/dom";
+import type { Refusal } from "../../room/model";
+import { openKey } from "../../room/nickname";
+import { opened } from "../../room/passes";
+import { tablesOpening } from "../../room/tables-opening";
+import { action, showDialog } from "../../room/title-row";
+import * as Say from "../../words/tables";
+import { Words } from "../../words/tables";
+import { formTables, hasBegun, type Game } from "./game";
+import { nameForm, Ways } from "./people";
+
+export const menuButton = (game: Game): HTMLElement => h("button", { type: "button", class: "ql-b quiet", "data-do": "room", click: () => showMenu(game) }, Words.menu);
+
+function showMenu(game: Game): void {
+  const { room, page } = game, ways = new Ways(room), plays = room.players.some(({ p }) => p === room.me), close = (): void => dialog.close();
+  ways.update();
+  const dialog = showDialog(Words.menu, h("div", { class: "rp-menu" },
+    ways.element, plays && nameForm(room), ...(room.may.teach ? hostTools(game, close) : []),
+    h("a", { class: "ql-b", href: `/roles/${page.protocol}` }, Words.leave)));
+}
+
+function hostTools(game: Game, close: () => void): (HTMLElement | false)[] {
+  const { room, page } = game;
+  const button = (name: string, label: string, go: () => Promise<unknown>): HTMLElement =>
+    h("button", { type: "button", class: "ql-b", "data-do": name, click: () => {
+      close();
+      go().then((refused) => typeof refused === "string" && page.fail(refused), (why: Refusal) => page.fail(why.say));
+    } }, label);
+  const switchTo = async (protocol: string, title: string): Promise<unknown> =>
+    "secret" in room.pass && opened({ ...tablesOpening(protocol, Say.partTitle(title), room.isClass), name: "", rules: [], lesson: "", key: openKey.kept }, room.pass);
+  const games = page.others(), others = room.people.filter((p) => !p.out && !p.may.teach);
+  return [
+    games.length > 0 && h("section", {}, h("h3", {}, Words.switchTo), h("div", { class: "ql-choices" }, ...games.map(({ protocol, title }) => button(`switch-${protocol}`, title, () => switchTo(protocol, title))))),
+    others.length > 0 && h("details", {}, h("summary", {}, Words.removePlayer),
+      h("div", { class: "ql-choices" }, ...others.map(({ p, name }) => button("remove", Say.removeNamed(name), () => room.do("grant", { to: [p], can: 0 }))))),
+    hasBegun(game) && confirmed("new-tables", Words.newTables, Words.newTablesHelp, button("confirm", Words.newTables, () => formTables(game))),
+    confirmed("end", Words.end, Words.endHelp, button("confirm", Words.end, () => room.do("end"))),
+  ];
+}
+
+/** A button that first says what it does. The one that does it appears below, out of reach of a double tap. */
+function confirmed(name: string, label: string, help: string, confirm: HTMLElement): HTMLElement {
+  const reset = (): void => fill(place, ask);
+  const ask = h("button", { type: "button", class: "ql-b", "data-do": name, click: () => {
+    const cancel = action(Words.cancel, reset);
+    fill(place, h("p", { role: "alert" }, help), h("div", { class: "ql-choices" }, confirm, cancel));
+    cancel.focus();
+  } }, label);
+  const place = h("div", { class: "rp-confirm" }, ask);
+  confirm.classList.add("danger");
+  return place;
+}

@@ -1,0 +1,124 @@
+// The teacher's page in a class, which is meant for the projector: how to join, then a card for each table.
+
+import { fill, h, setText } from "../../dom/dom";
+import { action, showDialog } from "../../room/title-row";
+import { Words as Roles } from "../../words/roles";
+import * as Say from "../../words/tables";
+import { Words } from "../../words/tables";
+import { debriefView } from "../debrief";
+import { Frame } from "../frame";
+import type { Deal } from "../model";
+import { hasBegun, type Face, type Game } from "./game";
+import { StartButton } from "./lobby";
+import { menuButton } from "./menu";
+import { Notice, trouble } from "./notice";
+import { Roster, Ways } from "./people";
+import { nextStep } from "./plan-step";
+import { progressOf, type Progress } from "./progress";
+import { TableCard } from "./table-card";
+
+/** The most cards in a row. */
+const columnsMax = 6;
+
+export class Projector implements Face {
+  readonly #frame: Frame;
+  readonly #notice = new Notice();
+  readonly #next = h("button", { type: "button", class: "ql-b", "data-do": "plan", hidden: true, click: () => void this.#goOn() });
+  readonly #lobby: HTMLElement;
+  readonly #board: HTMLElement;
+  readonly #parts: readonly { update(): void }[];
+  readonly #done = h("h1");
+  readonly #list = h("ul", { class: "rp-tables" });
+  #cards: TableCard[] = [];
+  /** Each table's last known progress. */
+  #progress: (Progress | undefined)[] = [];
+  /** The entry that formed the tables on display. */
+  #formed = 0;
+  /** The debrief that the teacher has opened. */
+  #debrief: HTMLElement | undefined;
+
+  constructor(private readonly game: Game) {
+    const { room, page, roleplay } = game, { teach } = room.may, roster = new Roster(room), ways = new Ways(room), corner = new Ways(room), start = new StartButton(game);
+    this.#parts = [roster, ways, corner, start];
+    this.#frame = new Frame(page.title, undefined, { button: h("div", { class: "rp-tools" }, this.#next, teach && menuButton(game)), notice: this.#notice.element });
+    this.#frame.element.classList.add("rp-projector");
+    this.#lobby = h("div", { class: "rp-hall" },
+      h("section", {}, h("h1", {}, Words.joinOnPhone), ways.element, h("div", { class: "rp-guarantee" }, h("h2", {}, Roles.guarantee), h("p", {}, roleplay.guarantee))),
+      h("div", {}, roster.element, teach && start.element));
+    this.#board = h("div", { class: "rp-board" }, h("header", {}, h("div", {}, this.#done, h("p", {}, Words.legend, " ", Words.selectResult)), corner.element), this.#list);
+  }
+
+  update(): HTMLElement {
+    const { room } = this.game, begun = hasBegun(this.game), next = room.may.teach ? nextStep(room) : undefined;
+    for (const part of this.#parts) part.update();
+    this.#notice.show(trouble(room.line));
+    this.#next.hidden = !next;
+    setText(this.#next, next?.label ?? "");
+    this.#next.classList.toggle("main", begun && !this.#debrief);
+    if (begun) this.#updateBoard();
+    this.#frame.show(begun ? (this.#debrief ?? this.#board) : this.#lobby);
+    return this.#frame.element;
+  }
+
+  #updateBoard(): void {
+    const { room, roleplay, views } = this.game, { n, tables } = room.tables;
+    if (n !== this.#formed) [this.#formed, this.#cards, this.#progress, this.#debrief] = [n, [], [], undefined];
+    if (this.#cards.length !== tables.length) {
+      this.#cards = tables.map(({ table }, i) => this.#cards[i] ?? new TableCard({ open: (deal) => this.#open(table, deal), unblock: room.may.teach ? () => this.#unblock(i) : undefined }));
+      fill(this.#list, ...this.#cards.map((card) => card.element));
+      const rows = Math.max(tables.length > 3 ? 2 : 1, Math.ceil(tables.length / columnsMax));
+      this.#list.style.setProperty("--columns", String(Math.max(3, Math.ceil(tables.length / rows))));
+    }
+    tables.forEach((table, i) => {
+      const offline = table.members.flatMap(({ p }) => (room.people[p - 1]?.here ? [] : [p]));
+      const progress = progressOf(table, roleplay.rounds.length, (deal) => views.of(deal, -1), room.waited(table), offline.length < table.members.length);
+      if (!progress) return;
+      this.#progress[i] = progress;
+      this.#cards[i]?.show(table, progress, offline);
+    });
+    setText(this.#done, Say.tablesDone(tables.length - this.#unfinished(roleplay.rounds.length - 1), tables.length));
+  }
+
+  /** How many tables have no outcome for a round yet. */
+  #unfinished(round: number): number {
+    return this.game.room.tables.tables.filter((_, i) => !this.#progress[i]?.rounds[round]?.length).length;
+  }
+
+  #open(table: number, deal: Deal): void {
+    const playing = this.game.room.tables.tables.filter((t, i) => !this.#progress[i]?.rounds[deal.round]?.length || (t.deal.round === deal.round && this.#progress[i]?.state !== "finished")).length;
+    if (!playing) return this.#showDebrief(table, deal);
+    const show = action(Words.showDebrief, () => {
+      dialog.close();
+      this.#showDebrief(table, deal);
+    }, true);
+    const dialog = showDialog(Say.debriefOf(table, deal.round + 1), h("p", {}, Say.stillPlaying(playing)), h("div", { class: "ql-choices" }, show, action(Words.cancel, () => dialog.close())));
+    dialog.classList.add("rp-asks");
+  }
+
+  /** It names no players, because the class is to discuss the choice and not who made it. */
+  #showDebrief(table: number, deal: Deal): void {
+    const { room, views, roleplay } = this.game, debrief = views.of(deal, -1)?.debrief;
+    const show = (element: HTMLElement | undefined): void => {
+      this.#debrief = element;
+      this.#frame.setCaption(element ? Say.debriefOf(table, deal.round + 1) : "");
+      room.changed();
+    };
+    const back = h("button", { type: "button", class: "ql-b main", "data-do": "back", click: () => show(undefined) }, Words.backToTables);
+    if (!debrief) return;
+    show(debriefView(debrief, { seats: roleplay.seats, seat: -1, names: [] }, h("div", { class: "rp-actions" }, back), h("div", { class: "rp-others" })));
+    this.#frame.settle(this.#debrief?.querySelector("h1") ?? null);
+  }
+
+  #unblock(i: number): void {
+    const { room, views, page } = this.game, table = room.tables.tables[i], turn = table && views.of(table.deal, -1)?.turn;
+    if (table && turn) void room.do("choice", { table: table.table, of: table.of, q: turn.q, seat: turn.seat }).then((refused) => refused && page.fail(refused));
+  }
+
+  async #goOn(): Promise<void> {
+    this.#next.disabled = true;
+    const refused = await nextStep(this.game.room)?.run();
+    if (!refused) return;
+    this.#next.disabled = false;
+    this.game.page.fail(refused);
+  }
+}

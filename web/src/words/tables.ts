@@ -1,0 +1,79 @@
+// Text for "Play a node" with other people: the lobby, a table's phones and the projector.
+
+import { plural, type Put } from "./put";
+
+export enum Words {
+  playANode = "Play a node",
+  opening = "Opening a room…",
+  joining = "Joining the room…",
+  notJoined = "Can’t join this room",
+  notOpened = "Can’t open a room",
+  playAlone = "Play alone",
+  otherCode = "Enter another code",
+  menu = "Room",
+
+  inviteFriends = "Invite your friends",
+  friendsHelp = "Each player uses their own device and sees only their own node. The protocol plays any empty seats.",
+  youAreIn = "You’re in",
+  teacherStarts = "When your teacher starts the game, you get a table and a node. This phone shows only what that node knows.",
+  joinOnPhone = "Join on your phone",
+  nobodyYet = "No one has joined yet.",
+  start = "Start",
+  anyoneStarts = "Anyone can start. Late arrivals get a free seat.",
+  renamed = "Saved.",
+
+  letProtocol = "Let the protocol decide",
+  decidesSoon = "The protocol may decide for you at any moment.",
+  yourTurn = "It’s your turn.",
+  continue = "Continue",
+  swapped = "Your table has swapped roles.",
+  rewound = "Your table has rewound this round.",
+  againSwapped = "Start over in new roles",
+  seatNextRound = "This table is full. You get a seat in the next round.",
+  offline = "You’re offline. Reconnecting…",
+
+  ended = "This room has ended",
+  endedText = "Thanks for playing. You can play every round again by yourself.",
+  olderText = "It can’t play these rounds. Open a new room to play them.",
+
+  safe = "Safe",
+  lucky = "Lucky",
+  violated = "Violated",
+  playing = "Playing",
+  stalled = "Stalled",
+  allAway = "Offline",
+  isOffline = " (offline)",
+  legend = "Safe: no unsafe choice. Lucky: an unsafe choice did no harm. Violated: the guarantee broke.",
+  selectResult = "Select a result to open its debrief.",
+  showDebrief = "Show the debrief",
+  backToTables = "Back to the tables",
+  cancel = "Cancel",
+
+  switchTo = "Switch everyone to",
+  newTables = "Form new tables",
+  newTablesHelp = "Everyone starts again at round 1.",
+  removePlayer = "Remove a player",
+  leave = "Leave the room",
+  end = "End the room",
+  endHelp = "The game ends for everyone.",
+  backToPlan = "Back to the class plan",
+}
+
+export const partTitle = (protocol: Put): string => `${Words.playANode}: ${protocol}`;
+export const table = (n: number): string => `Table ${n}`;
+export const caption = (n: number, name: Put): string => `Table ${n} · ${name}`;
+export const here = (n: number): string => plural(n, "1 player is here", `${n} players are here`);
+export const seats = (n: number): string => `A table has ${n} seats.`;
+export const startTables = (n: number): string => (n > 1 ? `Start with ${n} tables` : Words.start);
+export const decidesIn = (seconds: number): string => `The protocol decides in ${seconds}\u00a0s.`;
+export const sending = (option: Put): string => `Sending “${option}”…`;
+export const sendsLater = (option: Put): string => `You’re offline. “${option}” will be sent when you reconnect.`;
+export const notCounted = (option: Put, why: Put): string => `“${option}” wasn’t counted. ${why}`;
+export const startedRound = (n: number): string => `Your table has started round ${n}.`;
+export const decisions = (round: number, n: number): string => `Round ${round} · ${plural(n, "1 decision", `${n} decisions`)}`;
+export const finished = (round: number): string => `Round ${round} finished`;
+export const tablesDone = (n: number, all: number): string => `${n} of ${plural(all, "1 table", `${all} tables`)} finished`;
+export const debriefOf = (n: number, round: number): string => `Table ${n}, round ${round}`;
+export const openDebrief = (n: number, round: number, verdict: Put): string => `${verdict}: open the debrief of table ${n}, round ${round}`;
+export const stillPlaying = (n: number): string => `${plural(n, "1 table hasn’t", `${n} tables haven’t`)} finished this round. The debrief gives away what happens in it.`;
+export const removeNamed = (name: Put): string => `Remove ${name}`;
