@@ -15,13 +15,14 @@ type classPlan struct {
 	Plan []planStep `json:"plan"`
 }
 
-// A planStep continues a class with a run, a lesson page, or both.
+// A planStep continues a class with a run, a lesson page, both, or "Play a node".
 type planStep struct {
 	Name  string `json:"name"`
 	Run   string `json:"run,omitempty"`
 	At    string `json:"at,omitempty"`
 	Until string `json:"until,omitempty"`
 	Page  string `json:"page,omitempty"`
+	Roles string `json:"roles,omitempty"` // the protocol to play at tables
 
 	View []string `json:"view,omitempty"`
 
@@ -45,7 +46,7 @@ func (s *Server) classPlanJSON(scenario, at, of string) string {
 	}
 	made := classPlan{Part: start, Plan: make([]planStep, len(plan))}
 	for i, x := range plan {
-		made.Plan[i] = planStep{Name: x.Heading, Run: x.Opens, At: x.At, Until: x.Until, Text: x.Ask.Text, Options: x.Ask.Options, Goal: x.Goal, View: x.View, Why: x.Why, Whys: x.Ask.Whys, See: x.See, Presses: x.Presses}
+		made.Plan[i] = planStep{Name: x.Heading, Run: x.Opens, At: x.At, Until: x.Until, Roles: x.Roles, Text: x.Ask.Text, Options: x.Ask.Options, Goal: x.Goal, View: x.View, Why: x.Why, Whys: x.Ask.Whys, See: x.See, Presses: x.Presses}
 		if x.Ask.Right > 0 && x.Ask.Right <= len(x.Ask.Options) {
 			made.Plan[i].Right = x.Ask.Options[x.Ask.Right-1]
 		}

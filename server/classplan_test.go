@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
 	"testing"
 
@@ -120,4 +121,24 @@ func runOf(t *testing.T, part pages.Stage) roomlog.Entry {
 		openingAt(end.At)
 	}
 	return roomlog.Entry{Is: "scenario", Scenario: answer.Scenario, At: &at, Lesson: part.Lesson, View: part.View}
+}
+
+func TestAClassPlaysTheNodesAfterItsLastRun(t *testing.T) {
+	course, err := lesson.Load(lessons.Files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := rich(t)
+	for id, protocol := range playedInClass {
+		l, ok := course.Lesson(id, lesson.English)
+		if p := all.Protocol(protocol); !ok || p == nil || p.Roleplay == nil {
+			t.Errorf("%s: no such lesson, or %s has no rounds", id, protocol)
+			continue
+		}
+		plan := s.planOf(l)
+		// The tables' page leads straight to the next part only if that needs no new run.
+		if i := slices.IndexFunc(plan, func(x pages.Stage) bool { return x.Roles == protocol }); i < 1 || i != len(plan)-2 || plan[i+1].Opens != "" {
+			t.Errorf("%s: the class plays %s in part %d of %d, want just before the challenge", id, protocol, i+1, len(plan))
+		}
+	}
 }

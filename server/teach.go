@@ -55,12 +55,18 @@ func (s *Server) teachLesson(w http.ResponseWriter, r *http.Request) {
 	s.page(w, r, http.StatusOK, page.Page())
 }
 
-// Class time, in minutes, for a vote on a prediction, a vote on an incident, and a challenge.
+// Class time, in minutes, for a vote on a prediction, a vote on an incident, the rounds of "Play a node", and a challenge.
 const (
 	voteMinutes     = 12
 	incidentMinutes = 3
+	rolesMinutes    = 15
 	tryMinutes      = 15
 )
+
+// playedInClass names the protocol whose nodes a class plays, by lesson.
+var playedInClass = map[string]string{
+	"two-phase-commit": "twophase", "saga-orchestrated": "saga", "elections": "raft-small", "replicated-log": "raft-small", "paxos": "paxos",
+}
 
 // A planner builds a class plan from a lesson, one stage at a time.
 type planner struct {
@@ -72,7 +78,7 @@ type planner struct {
 
 // planOf builds the class plan for a lesson. Each prediction becomes a vote that the room's run then answers. If it needs several
 // branches or two runs, the class votes in the room and sees them on the lesson page. Each incident becomes a vote on a finished
-// run. The plan ends with everyone trying the first challenge.
+// run. After the last run the class may play the nodes at tables. The plan ends with everyone trying the first challenge.
 func (s *Server) planOf(l *lesson.Lesson) []pages.Stage {
 	w, p := &s.words.Teach, planner{Server: s, of: l}
 	for _, b := range l.Blocks {
@@ -82,6 +88,9 @@ func (s *Server) planOf(l *lesson.Lesson) []pages.Stage {
 		case *lesson.Incidents:
 			p.incidents(b)
 		}
+	}
+	if protocol := playedInClass[l.ID]; protocol != "" && len(p.runs) > 0 {
+		p.add(pages.Stage{Heading: w.RolesHeading, Class: w.PlaysRoles, Roles: protocol}, rolesMinutes, w.PressRoles)
 	}
 	if cs := l.Challenges(); len(cs) > 0 {
 		presses := w.PressTry

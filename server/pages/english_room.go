@@ -152,6 +152,19 @@ func englishTeach() TeachWords {
 		Incident:      "Incident {number}",
 		OnCall:        "is on call, and something is slow. Students see the traces, logs and machines, but not the injected fault. They vote on the cause, discuss with a neighbor who disagrees and vote again. Then you reveal the answer.",
 		PressIncident: []string{"Start poll", "Show results", "Ask again", "Reveal the answer"},
+		RolesHeading:  "Play a node",
+		PlaysRoles:    "splits into tables. Each student plays one node and makes its decisions, seeing only what that node knows. The projector shows each table’s progress. When the tables have finished, open the debrief of a round that broke the guarantee and discuss it.",
+		PressRoles:    []string{"Start"},
+
+		Roles:      "Play a node",
+		RolesAbout: "Students make the decisions of two-phase commit, a saga, Raft or Paxos, and see what a wrong one breaks.",
+		RolesText: []string{
+			"Choose a protocol and press “Play with a class”. Put that page on the projector, let students join with its code, and press “Start”. The class splits into small tables, and each student’s phone shows only what their node knows. Three rounds take about 15 minutes.",
+			"The projector shows each table’s progress and whether its rounds were safe, lucky or violated the guarantee. It shows what happened in a round only when you open its debrief. No one holds up a table: the protocol decides for a student who takes a minute or has been offline for 15 seconds.",
+			"The class plans for these four topics include this as a step, with the same room and join code.",
+		},
+		RolesLink: "Choose a protocol to play",
+		RolesTry:  "Try the rounds yourself",
 
 		Votes:      "After a poll",
 		VotesAbout: "Answers are hidden until you close the poll. “Show results” keeps the correct answer hidden, so you can ask again. “Close and play” and “Reveal the answer” show it on every screen, with its explanation. There is no timer, and there are no points for speed.",

@@ -80,6 +80,7 @@ type Stage struct {
 	Why, See string // why the right option is right and, where a curtain hides it, the moment that shows it
 	Goal     string // of what everyone tries, as an expect line has it
 	Presses  []string
+	Roles    string // the protocol whose nodes the class plays at tables; "" for none
 
 	// Figure names the figure of the lesson that the class looks at. Part takes precedence.
 	//

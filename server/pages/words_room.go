@@ -47,6 +47,11 @@ type TeachWords struct {
 	Incident                                  string // {number}
 	OnCall                                    string // what the class does
 	PressIncident                             []string
+	RolesHeading, PlaysRoles                  string // the stage at tables, and what the class does there
+	PressRoles                                []string
+	Roles, RolesAbout                         string // the section on "Play a node"
+	RolesText                                 []string
+	RolesLink, RolesTry                       string
 	Votes, VotesAbout                         string
 	VoteRules                                 []Case
 	InTheRoom, InTheRoomAbout                 string

@@ -30,6 +30,7 @@ type planPart struct {
 	Heading string
 	Run     string // the URL of the run to open
 	Page    string // the URL of the lesson
+	Roles   string // the URL of "Play a node"
 	Asks    string
 	Options []string
 	Right   string
@@ -45,7 +46,7 @@ const readsPlan = `[...document.querySelectorAll('.ql-plan > li')].map(li => {
 	const says = e => e?.innerText.trim() ?? '', options = [...li.querySelectorAll('.asks + ul > li')];
 	return {
 		heading: says(li.querySelector('h3')), run: li.querySelector('a[href^="/play/"]')?.getAttribute('href') ?? '', page: li.querySelector('a[href^="/lessons/"]')?.getAttribute('href') ?? '',
-		asks: says(li.querySelector('.asks b')), options: options.map(o => o.firstChild.textContent.trim()), right: options.find(o => o.querySelector('.good'))?.firstChild.textContent.trim() ?? '',
+		roles: li.querySelector('a[href^="/roles/"]')?.getAttribute('href') ?? '', asks: says(li.querySelector('.asks b')), options: options.map(o => o.firstChild.textContent.trim()), right: options.find(o => o.querySelector('.good'))?.firstChild.textContent.trim() ?? '',
 		presses: [...li.querySelectorAll(':scope > ul > li')].map(says)};
 })`
 
@@ -109,7 +110,7 @@ func (c *scriptedClass) press(part planPart, name string) {
 	where := get[string](p, `location.pathname`)
 	if strings.HasPrefix(where, "/room/") {
 		p.until(fmt.Sprintf("%q is the one primary button, and in view", name), `(`+primaryButtons+`).length === 1 && (`+primaryButtons+`)[0] === pressed(`+text(name)+`) && `+inViewport+`(pressed(`+text(name)+`))`)
-	} else if len(c.pupils) > 0 {
+	} else if len(c.pupils) > 0 && !strings.HasPrefix(where, "/roles/") {
 		p.until("the way back to the room is in view", `(r => r?.height > 0 && r.top >= 0 && r.bottom < innerHeight)(document.querySelector('.ql-top > a[href^="/room/"]')?.getBoundingClientRect())`)
 	}
 	p.click(`pressed(` + text(name) + `)`)
@@ -124,6 +125,10 @@ func (c *scriptedClass) press(part planPart, name string) {
 		if part.isIncident() {
 			c.all("everyone sees the traces, and the actions are hidden", `lab.room.part.hidden && lab.room.view.run.actions.length === 0 && !lab.room.view.frame.links && $$('.panels.read .ql-falls').length > 0`)
 		}
+	case name == "Next" && part.Roles != "":
+		c.all("everyone is in the lobby", `location.pathname === `+text(part.Roles)+` && document.querySelectorAll('.rp-roster li').length >= `+fmt.Sprint(classPages))
+	case name == "Start" && part.Roles != "":
+		c.all("everyone is at the tables", `document.querySelector('.rp-intro, .rp-table')`)
 	case name == "Next":
 		for _, pupil := range c.pupils {
 			pupil.until("the phone shows where the class is", `document.querySelector('.ql-referral b')?.checkVisibility() && document.querySelector('.ql-referral b').textContent === `+text(part.Heading))
