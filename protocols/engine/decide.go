@@ -27,6 +27,14 @@ func (d *Decision) Option(name string) *Option {
 	return nil
 }
 
+// OptionNames returns the names of the options, in order.
+func (d *Decision) OptionNames() (names []string) {
+	for _, o := range d.Options {
+		names = append(names, o.Name)
+	}
+	return names
+}
+
 // A Ruling settles a node's next decision of that name. An empty About matches any subject.
 type Ruling struct{ Decision, Option, About string }
 

@@ -65,6 +65,8 @@ func (p *Protocol) Validate() error {
 	p.validateExploration(fail)
 	p.validateLook(fail)
 	p.validateNames(fail)
+	p.validateDecisions(fail)
+	p.validateRoleplay(fail)
 	return errors.Join(errs...)
 }
 

@@ -3,6 +3,7 @@ package enginetest
 import (
 	"fmt"
 	"reflect"
+	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
@@ -43,7 +44,21 @@ func (s *suite) declaration() []string {
 		}
 	}
 	s.commandsCanBeWritten(&f)
+	s.waivedInvariantsExist(&f, w)
 	return f.all
+}
+
+// waivedInvariantsExist checks the names in each option's Waives.
+func (s *suite) waivedInvariantsExist(f *findings, w *sim.World) {
+	for _, d := range s.p.Decisions {
+		for _, o := range d.Options {
+			for _, name := range o.Waives {
+				if !slices.ContainsFunc(w.Judge(), func(x sim.InvariantState) bool { return x.Name == name }) {
+					f.add("decision %s: option %s waives %q, which is not an invariant", d.Name, o.Name, name)
+				}
+			}
+		}
+	}
 }
 
 // plain demands that a node can be copied and encoded.

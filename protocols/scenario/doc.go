@@ -48,6 +48,12 @@
 // that crashed as leader. If no node qualifies, the line is an error. The run is the same as if the line had named the node, and the
 // output shows its ID.
 //
+// # Decisions
+//
+// Some protocols let a person choose for a node. The line below settles n2's next vote on t1, whenever that comes up:
+//
+//	decide n2 vote no about=t1
+//
 // # Regions
 //
 // A region is a named group of nodes, such as a data center or a continent. You can use its name wherever an action takes a node:

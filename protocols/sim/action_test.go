@@ -61,7 +61,7 @@ func drawGroups(t *rapid.T) [][]engine.NodeID {
 }
 
 // actionKinds is how many kinds of actions drawAction draws.
-const actionKinds = 33
+const actionKinds = 34
 
 // drawAction draws an action of one kind; the kinds are all types that a line can be.
 func drawAction(t *rapid.T, kind int) Action {
@@ -103,6 +103,7 @@ func drawAction(t *rapid.T, kind int) Action {
 		Add{rapid.SampledFrom([]string{"server", "client"}).Draw(t, "role"), rapid.SampledFrom([]string{"", "eu"}).Draw(t, "region")}, Remove{drawNode(t)},
 		Place{rapid.SampledFrom([]string{"eu", "us-east-1"}).Draw(t, "region"), rapid.SliceOfN(rapid.Just(drawNode(t)), 1, 3).Draw(t, "nodes")},
 		load, Isolate{drawNode(t)},
+		Decide{drawNode(t), "gossip", rapid.SampledFrom([]string{"keep-quiet", "tell"}).Draw(t, "option"), drawText(t)},
 	}
 	if len(actions) != actionKinds {
 		t.Fatalf("there are %d kinds", len(actions))
@@ -139,7 +140,7 @@ func TestEveryActionIsReadBackFromItsLine(t *testing.T) {
 		rapid.Check(t, check)
 	}
 	for _, a := range []Action{Command{}, Deliver{}, Drop{}, Duplicate{}, Delay{}, DropHeld{}, Hold{}, Release{}, Fire{}, Choose{}, Manual{}, Crash{}, Restart{},
-		Pause{}, Resume{}, Skew{}, Lose{}, Preset{}, Cut{}, Partition{}, Heal{}, Link{}, Set{}, Add{}, Remove{}, Load{}} {
+		Pause{}, Resume{}, Skew{}, Lose{}, Preset{}, Cut{}, Partition{}, Heal{}, Link{}, Set{}, Add{}, Remove{}, Load{}, Decide{}} {
 		if name := reflect.TypeOf(a).Name(); !seen[name] {
 			t.Errorf("%s was never drawn", name)
 		}
@@ -230,6 +231,12 @@ func TestABadLineSaysItsColumnAndWhatWasExpected(t *testing.T) {
 		{"choose n1 -1", "column 11: choose: expected a non-negative integer, not -1"},
 		{"choose n1 01", "column 11: choose: expected a non-negative integer, not 01"},
 		{"choose n1 x=1", "column 11: choose: expected a non-negative integer, not x=1"},
+		{"decide", "decide: expected a node"},
+		{"decide n1 gossip", "decide: expected"},
+		{"decide n1 dance tell", "decide: decision: expected one of gossip or obey, not dance"},
+		{`decide n1 "" tell`, "decide: "},
+		{"decide n1 gossip tel", `decide gossip: option: expected one of keep-quiet or tell, not tel; did you mean "tell"?`},
+		{"decide n1 gossip tell on=x", "column 23: decide: "},
 		{"add", "add: expected a role"},
 		{"disk c1 key=k", "disk: cannot preload c1's disk: toy does not support it"},
 		{"disk n1 wind=3", "column 9: disk: expected one of key=, value= or log=, not wind="},

@@ -16,41 +16,32 @@ type Decide struct {
 	About    string        `help:"the subject, such as a transaction; default: any"`
 }
 
-// check refuses a decision or an option that the protocol does not have.
-func (a Decide) check(p *engine.Protocol) error {
+// spelled returns the action with its decision and option in their declared spelling, or refuses one that the protocol does not have.
+func (a Decide) spelled(p *engine.Protocol) (Decide, error) {
 	if len(p.Decisions) == 0 {
-		return say.Errorf("decide: %s has no decisions", p.Name)
+		return a, say.Errorf("decide: %s has no decisions", p.Name)
 	}
 	var names []string
 	for _, d := range p.Decisions {
-		if d.Name != a.Decision {
-			names = append(names, d.Name)
-			continue
-		}
-		if d.Option(a.Option) != nil {
-			return nil
-		}
-		var options []string
-		for _, o := range d.Options {
-			options = append(options, o.Name)
-		}
-		return unknownAmong("decide "+d.Name, "option", a.Option, options)
+		names = append(names, d.Name)
 	}
-	return unknownAmong("decide", "decision", a.Decision, names)
-}
-
-func unknownAmong(verb, what, word string, valid []string) error {
-	list := valid[0]
-	for _, v := range valid[1:] {
-		list += ", " + v
+	i := engine.Match(a.Decision, names)
+	if i < 0 {
+		return a, say.Errorf("decide: decision: %w", engine.Unknown("decision", a.Decision, names))
 	}
-	return say.Errorf("%s: unknown %s %q; expected one of %s", verb, what, word, list)
+	options := p.Decisions[i].OptionNames()
+	k := engine.Match(a.Option, options)
+	if k < 0 {
+		return a, say.Errorf("decide %s: option: %w", names[i], engine.Unknown("option", a.Option, options))
+	}
+	a.Decision, a.Option = names[i], options[k]
+	return a, nil
 }
 
 func (a Decide) do(w *World) error {
 	_, n, err := w.lookup(a.Node)
 	if err == nil {
-		err = a.check(w.protocol)
+		a, err = a.spelled(w.protocol)
 	}
 	if err != nil {
 		return err
@@ -59,6 +50,21 @@ func (a Decide) do(w *World) error {
 	w.acts(a, nil)
 	return nil
 }
+
+// Undecided returns the decide actions that still wait for their decision, in the order of the nodes.
+func (w *World) Undecided() (all []Decide) {
+	for i := range w.nodes {
+		if n := &w.nodes[i]; !n.removed {
+			for _, r := range n.rulings {
+				all = append(all, Decide{n.id, r.Decision, r.Option, r.About})
+			}
+		}
+	}
+	return all
+}
+
+// Overruled returns the decisions so far that went against the protocol's own choice, in order.
+func (w *World) Overruled() []Decide { return slices.Clip(w.overruled) }
 
 // delegate lets rulings, or the hooks, make a node's decisions in the coming step. It reports whether there are any.
 func (w *World) delegate(n *node) bool {
@@ -73,16 +79,17 @@ func (w *World) delegate(n *node) bool {
 	return true
 }
 
-// noteDecisions uses up the rulings of a step, and waives the invariants that its overrides name.
+// noteDecisions uses up the rulings of a step, records its overrides, and waives the invariants that they name.
 func (w *World) noteDecisions(n *node) {
 	var overrides []engine.Override
 	n.rulings, overrides = w.out.Delegated()
 	for _, o := range overrides {
+		w.overruled = append(slices.Clip(w.overruled), Decide{n.id, o.Decision.Name, o.Option, o.About})
 		waives := o.Decision.Option(o.Option).Waives
 		for k := range w.waivers {
 			if name, _ := invariantAt(w.protocol, k); w.waivers[k] == "" && slices.Contains(waives, name) {
 				w.waivers = slices.Clone(w.waivers)
-				w.waivers[k] = Line(Decide{n.id, o.Decision.Name, o.Option, o.About})
+				w.waivers[k] = say.Sprintf("%v choosing %q in its %q decision", n.id, o.Option, o.Decision.Name)
 			}
 		}
 	}

@@ -65,7 +65,7 @@ func (r *Recording) Sight(id engine.NodeID, k EventID) (Sight, bool, error) {
 			switch verb, _, _ := strings.Cut(string(in.Body), " "); verb {
 			case "crash", "remove":
 				s.Down = true
-			case "choose", "reseed":
+			case "choose", "decide", "reseed":
 				s.Inputs = append(s.Inputs, in)
 			}
 		}

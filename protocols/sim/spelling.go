@@ -37,7 +37,7 @@ func spellKind(p *engine.Protocol, kind *string) error {
 	return nil
 }
 
-// spellAction returns an action with its message kind in the declared spelling.
+// spellAction returns an action with its message kind or decision in the declared spelling.
 func spellAction(p *engine.Protocol, verb string, action Action) (Action, error) {
 	var err error
 	switch a := action.(type) {
@@ -54,7 +54,7 @@ func spellAction(p *engine.Protocol, verb string, action Action) (Action, error)
 		err = spellKind(p, &a.Kind)
 		action = a
 	case Decide:
-		return a, a.check(p)
+		return a.spelled(p)
 	}
 	if err != nil {
 		return nil, say.Errorf("%s: %w", verb, err)

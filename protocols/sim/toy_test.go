@@ -16,7 +16,7 @@ var toy = engine.Protocol{
 	Params: toyParams{Step: 5 * engine.Millisecond},
 	Roles: []engine.Role{
 		{Name: "server", Letter: 'n', Min: 1, Default: 3, Max: 200, New: newToy,
-			Commands: []any{Tell{}, Unsynced{}, Write{}, Log{}, Arm{}, Draw{}, Disarm{}, Panic{}, Flood{}, Report{}, Pick{}, Quit{}, Count{}, Busy{}},
+			Commands: []any{Tell{}, Unsynced{}, Write{}, Log{}, Arm{}, Draw{}, Disarm{}, Panic{}, Flood{}, Report{}, Pick{}, Quit{}, Count{}, Busy{}, Ponder{}},
 			Disk:     toyDisk{}, Write: writeToyDisk},
 		{Name: "client", Letter: 'c', Min: 0, Default: 1, Max: 100, New: newToy, Outside: true, Sequential: true, Commands: []any{Ask{}, Loop{}}},
 		{Name: "crowd", Letter: 'o', Min: 0, Default: 0, Max: 100, New: newToy, Outside: true, Commands: []any{Ask{}}},
@@ -25,6 +25,9 @@ var toy = engine.Protocol{
 	Timers:   []any{alarm{}},
 	Results:  []any{Done{}, No{}, Perhaps{}},
 	Facts:    []any{Fact{}},
+
+	Decisions: []*engine.Decision{gossip, obey},
+
 	Invariants: []engine.Invariant{{Name: "quiet", Title: "Nobody says bad", Check: func(g *engine.Global) error {
 		for id, n := range engine.Each[*toyNode](g) {
 			if n.bad {
@@ -68,6 +71,12 @@ var toy = engine.Protocol{
 		})},
 	},
 }
+
+// A toy decides whether to gossip when it is told to ponder, and whether to obey when it hears "obey".
+var (
+	gossip = &engine.Decision{Name: "gossip", Help: "whether to say bad to n3", Options: []engine.Option{{Name: "keep-quiet"}, {Name: "tell", Waives: []string{"quiet"}}}}
+	obey   = &engine.Decision{Name: "obey", Help: "whether to obey", Options: []engine.Option{{Name: "yes"}, {Name: "no"}}}
+)
 
 type (
 	toyParams struct {
@@ -120,6 +129,7 @@ type (
 	Flood  struct{ Forever bool }
 	Report struct{ Text string }
 	Pick   struct{ N int }
+	Ponder struct{ About string }
 	Quit   struct{} // writes last words, and ends its process
 	Count  struct{} // writes how often it has come
 	Busy   struct{} // has much to do from now on
@@ -246,6 +256,11 @@ func (n *toyNode) Step(in engine.Input, out *engine.Out) {
 		out.SetTimer(alarm{e.Name}, e.After)
 	case Draw:
 		out.SetTimerIn(alarm{e.Name}, e.After)
+	case Ponder:
+		option := out.Decide(gossip, e.About, "keep-quiet", func(q *engine.Question) { q.Ask("Gossip about %?", e.About) })
+		if n.note(in, "%s %s", option, e.About); option == "tell" {
+			out.Send(engine.ID('n', 3), Said{"bad"})
+		}
 	case Disarm:
 		out.CancelTimer(alarm{e.Name})
 	case alarm:
@@ -274,6 +289,10 @@ func (n *toyNode) Step(in engine.Input, out *engine.Out) {
 		n.quit = true
 		out.Persist("k", "last words")
 	case Said:
+		if e.Text == "obey" {
+			n.note(in, "obeys: %s", out.Decide(obey, in.From.String(), "yes", func(*engine.Question) {}))
+			return
+		}
 		n.note(in, "said %s by %v", e.Text, in.From)
 		n.bad = n.bad || e.Text == "bad"
 	case engine.Closed:

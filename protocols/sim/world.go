@@ -73,8 +73,10 @@ type World struct {
 	firmest  engine.Time   // no disk has something to write after that
 	watchers []Watcher
 	trackers []tracker
-	waivers  []string // by invariant, then by monitor: the setting under which it is not guaranteed; never changed in place
+	waivers  []string // by invariant, then by monitor: the setting or choice under which it is not guaranteed; never changed in place
 	lapses   []Lapse  // never changed in place
+
+	overruled []Decide // never changed in place
 
 	unpromised bool // linearizability was not guaranteed under earlier parameters
 
