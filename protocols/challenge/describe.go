@@ -144,6 +144,9 @@ var verbPhrases = map[string]string{
 
 // verbPhrase describes the action or command that a budget applies to.
 func verbPhrase(p *engine.Protocol, verb string) string {
+	if verb == "decide" && len(p.Decisions) > 0 { // in another protocol, it can be the name of a command
+		return "make a node’s next decision"
+	}
 	if says, ok := verbPhrases[verb]; ok {
 		return strings.ReplaceAll(says, "a node", nodeNoun(p, func(r *engine.Role) bool { return !r.Outside }))
 	}

@@ -200,7 +200,7 @@ func (r *Rules) budget(p *engine.Protocol, words []engine.Word) error {
 // isVerb tells whether a budget can be of s: an action that a run can do, or a command of the protocol.
 func isVerb(p *engine.Protocol, s string) bool {
 	for _, v := range sim.Verbs() {
-		if v == s {
+		if v == s && (v != "decide" || len(p.Decisions) > 0) {
 			return v != "disk"
 		}
 	}

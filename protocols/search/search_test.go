@@ -247,6 +247,9 @@ func TestWhatCannotBeSearchedIsSaid(t *testing.T) {
 	p := sender(1)
 	loaded := record(t, p, "cluster sender seed=1\nload n1 begin every=1ms\nrun 5ms\n")
 	broken := record(t, never(sender(1), 1), "cluster sender seed=1\ncommand n1 begin\nrun 1s\n")
+	voter := *p
+	voter.Decisions = []*engine.Decision{{Name: "vote", Help: "never comes up", Options: []engine.Option{{Name: "yes"}, {Name: "no"}}}}
+	undecided := record(t, &voter, "cluster sender seed=1\ndecide n2 vote no\n")
 	reliable := *p
 	reliable.Assumes.Reliable, reliable.Assumes.Crashes = true, engine.Never
 	quick := *p
@@ -258,6 +261,7 @@ func TestWhatCannotBeSearchedIsSaid(t *testing.T) {
 	}{
 		{p, Options{From: loaded}, "search: a load is still issuing commands; start before it begins or after it ends"},
 		{p, Options{From: broken}, "search: the starting run has already ended: n1 has seen [1]"},
+		{&voter, Options{From: undecided}, "search: `decide n2 vote no` has not taken effect yet; start before that line, or after n2 has made the decision"},
 		{p, Options{Workers: 9}, "search: expected 1 to 8 workers, not 9"},
 		{p, Options{Counts: map[byte]int{'n': 10}}, "sender needs 1 to 9 nodes with role node, not 10"},
 		{p, Options{Faults: faults(engine.Faults{Losses: 201})}, "search: each fault budget must be between 0 and 200"},

@@ -66,6 +66,10 @@ func (s *Search) takeOver(hold bool) (*sim.Recording, error) {
 	if w.Loaded() {
 		return nil, say.Errorf("search: a load is still issuing commands; start before it begins or after it ends")
 	}
+	if waiting := w.Undecided(); len(waiting) > 0 { // the search explores only the protocol's own choices
+		return nil, say.Errorf("search: `%s` has not taken effect yet; start before that line, or after %v has made the decision",
+			sim.Line(waiting[0]), waiting[0].Node)
+	}
 	if w.Ending() != nil { // a violation in the initial state
 		return r, nil
 	}

@@ -43,6 +43,11 @@ func (m *monkey) drawOf(verb string) sim.Action {
 		return sim.Skew{Node: id, Rate: []engine.PerMillion{500_000, 1_500_000, 3_000_000}[m.r.IntN(3)]}
 	case "fire":
 		return m.timer(id)
+	case "decide":
+		if all := m.w.Protocol().Decisions; len(all) > 0 {
+			d := all[m.r.IntN(len(all))]
+			return sim.Decide{Node: id, Decision: d.Name, Option: d.Options[m.r.IntN(len(d.Options))].Name}
+		}
 	case "cut":
 		if m.r.IntN(2) == 0 {
 			return m.partition()

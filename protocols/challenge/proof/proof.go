@@ -184,6 +184,9 @@ func (x *Proof) bounds(c *challenge.Challenge) (*bounds.Bounds, error) {
 				return nil, say.Errorf("proof: the rules allow %s, which the model checker cannot explore", b.Verb)
 			}
 		default:
+			if b.Verb == "decide" && b.Most > 0 && len(p.Decisions) > 0 {
+				return nil, say.Errorf("proof: the rules allow decide, which the model checker cannot explore")
+			}
 			if isCommand(p, b.Verb) && b.Most > 0 && len(x.Commands) == 0 {
 				return nil, say.Errorf("proof: the rules allow %s, so add command lines to the proof", b.Verb)
 			}
