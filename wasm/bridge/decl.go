@@ -89,6 +89,17 @@ func (d *doc) declare(p *engine.Protocol) {
 				}
 			}
 		})
+		if len(p.Decisions) > 0 {
+			d.klist("decisions", func() {
+				for _, x := range p.Decisions {
+					d.object(func() {
+						d.kstr("name", x.Name)
+						d.kstr("help", x.Help)
+						d.kstrings("options", x.OptionNames())
+					})
+				}
+			})
+		}
 		d.klist("goals", func() {
 			for _, g := range sim.Goals(p) {
 				d.object(func() {

@@ -371,6 +371,7 @@
 //	 "kinds":[{"name":"MsgVote","intent":"ask","means":"…"}],
 //	 "params":[Field],"mistakes":[Field],
 //	 "commands":[{"name":"put","role":"client","letter":"c","does":"…" where its name is no verb,"help":"…","fields":[Field]}],
+//	 "decisions":[{"name":"vote","help":"…","options":["yes","no"]}],   if it has any
 //	 "goals":[{"name":"leader","help":"…","fields":[Field]}],
 //	 "panels":[{"name":"logs","kind":"log","legend":"…","every":1000000}],   every: of one with curves, which is not in a frame
 //	 "spans":[{"name":"leads","means":"believes that it leads"}],

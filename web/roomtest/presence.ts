@@ -25,6 +25,7 @@ for (const [line, want] of Object.entries({
   "delay n1.4 by=20ms": "delayed Vote from n1 to n2 by 20 ms", "command c1 put key=x value=3": "wrote x=3", "command c1 get key=x": "read x",
   "command n1 campaign": "sent n1 the command “campaign”", "set loss=5%": "set loss to 5%", "reseed 7": "changed the seed", "load c1 get key=x every=1ms": "started a workload",
   "fail n1 every=1s": "scheduled crashes for n1", "add server": "added another server", "region eu n3": "placed n3 in eu", "remove n3": "removed n3",
+  "decide n2 doubt abort about=t1": "set n2’s next “doubt” decision about t1 to “abort”", "decide n2 vote no": "set n2’s next “vote” decision to “no”",
 })) expect(line, actionPhrase(line, run).replace(/\s/g, " "), want);
 
 for (const [title, want] of Object.entries({

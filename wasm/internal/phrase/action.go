@@ -17,7 +17,7 @@ type Action struct {
 }
 
 // wordings has a line for each verb, most significant first: the title, the title for several nodes if there is one, and the past tense.
-// % stands for the first argument, and & for the second.
+// % stands for the first argument, and & for the second, or for the option of decide.
 const wordings = `lose|% loses its disk|% lose their disks|% lost a disk
 crash|% crashes|% crash|% crashed
 remove|% is removed|% are removed|% left the cluster
@@ -40,7 +40,8 @@ hold|Messages are held back||messages were held back
 release|Held messages are released||held messages were released
 duplicate|A message is sent again||a message was duplicated
 delay|A message is delayed||a message was delayed
-load|A workload begins||a workload began`
+load|A workload begins||a workload began
+decide|% will choose “&”|% will choose “&”|% had a decision set`
 
 // firstMinor is the rank of the first verb that is not a fault.
 const firstMinor = 17
@@ -85,8 +86,13 @@ func describe(forms []string, args [][]string) Action {
 			subjects = append(subjects, a[0])
 		}
 	}
-	subject := subjects[0]
+	subject, second := subjects[0], args[0][1]
+	if verb == "decide" { // the option says more than the decision's name
+		second = args[0][2]
+	}
 	switch {
+	case verb == "decide" && slices.ContainsFunc(args, func(a []string) bool { return a[2] != second }):
+		title, subject = "Decisions are set for %", List(subjects, "and")
 	case verb == "cut" && len(args) > 1 && len(subjects) == 1:
 		title, past = "% is cut off", "% was cut off"
 	case verb == "cut" && len(args) > 1:
@@ -109,7 +115,7 @@ func describe(forms []string, args [][]string) Action {
 	fill := func(form string) string {
 		before, after, found := strings.Cut(form, "&")
 		if found {
-			form = before + args[0][1] + after
+			form = before + second + after
 		}
 		if before, after, found = strings.Cut(form, "%"); found {
 			return before + subject + after

@@ -10,28 +10,32 @@ import (
 
 func TestActionsAreNamedAfterTheMostSignificant(t *testing.T) {
 	for lines, want := range map[string]string{
-		"heal;crash n1 disk=lost":       "n1 crashes",
-		"crash n1;crash n2":             "n1 and n2 crash",
-		"pause n1;pause n2;pause n3":    "3 nodes pause",
-		"cut n1 n2 both=true":           "Link from n1 to n2 is cut",
-		"cut n1 n2;cut n1 n3":           "n1 is cut off",
-		"cut n1 n2;cut n3 n4":           "Network partition",
-		"slow n1 speed=100%":            "n1 is back to full speed",
-		"skew n1 rate=100%":             "n1's clock runs at the normal rate",
-		"skew n1 rate=90%":              "n1's clock is skewed",
-		"set loss=10%":                  "Setting changes: loss=10%",
-		"fail n1 every=15s count=1":     "A crash is scheduled",
-		"fail n1,n2 every=15s count=1":  "Crashes are scheduled",
-		"fail n1 every=exp(10m)":        "Random crashes begin",
-		"lose a":                        "region a loses its disk",
-		"choose n1 0;drop n1.4;heal":    "The network heals",
-		"deliver n1.3;drop n1.4;reseed": "A message is dropped",
+		"heal;crash n1 disk=lost":              "n1 crashes",
+		"crash n1;crash n2":                    "n1 and n2 crash",
+		"pause n1;pause n2;pause n3":           "3 nodes pause",
+		"cut n1 n2 both=true":                  "Link from n1 to n2 is cut",
+		"cut n1 n2;cut n1 n3":                  "n1 is cut off",
+		"cut n1 n2;cut n3 n4":                  "Network partition",
+		"slow n1 speed=100%":                   "n1 is back to full speed",
+		"skew n1 rate=100%":                    "n1's clock runs at the normal rate",
+		"skew n1 rate=90%":                     "n1's clock is skewed",
+		"set loss=10%":                         "Setting changes: loss=10%",
+		"fail n1 every=15s count=1":            "A crash is scheduled",
+		"fail n1,n2 every=15s count=1":         "Crashes are scheduled",
+		"fail n1 every=exp(10m)":               "Random crashes begin",
+		"decide n2 doubt abort about=t1":       "n2 will choose “abort”",
+		"decide n2 vote no;decide n3 vote no":  "n2 and n3 will choose “no”",
+		"decide n2 vote no;decide n3 vote yes": "Decisions are set for n2 and n3",
+		"decide n2 vote no;crash n1":           "n1 crashes",
+		"lose a":                               "region a loses its disk",
+		"choose n1 0;drop n1.4;heal":           "The network heals",
+		"deliver n1.3;drop n1.4;reseed":        "A message is dropped",
 	} {
 		if got := phrase.Actions(strings.Split(lines, ";"))[0].Title; got != want {
 			t.Errorf("%s: got %q, want %q", lines, got, want)
 		}
 	}
-	if all := phrase.Actions([]string{"region eu n1", "drop n1.4"}); !all[0].Fault || all[1].Fault {
+	if all := phrase.Actions([]string{"region eu n1", "drop n1.4", "decide n2 vote no"}); !all[0].Fault || all[1].Fault || all[2].Fault {
 		t.Errorf("only the move is a fault: %+v", all)
 	}
 }

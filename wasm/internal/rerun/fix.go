@@ -205,11 +205,11 @@ func (s *Search) try(budget *int) (works, decided bool) {
 	return false, rejected
 }
 
-// evades reports whether a trial is harmless only because it avoids the test: it ends early, escapes a fault, acknowledges nothing, or
-// trades one harm for another.
+// evades reports whether a trial is harmless only because it avoids the test: it ends early, escapes a fault or a decision,
+// acknowledges nothing, or trades one harm for another.
 func (s *Search) evades(fix *Fix, after *story.Findings) bool {
 	switch {
-	case after.Ending != nil || s.trial.skipped:
+	case after.Ending != nil || s.trial.skipped || after.Undecided > s.before.Undecided:
 		return true
 	case fix.origin == fromBug: // in a counterexample, withholding the acknowledgment may be the correct behavior
 		return false

@@ -27,7 +27,10 @@ type Findings struct {
 	Waived []string
 	// Anomaly is the first operation whose result is not linearizable, where the protocol guarantees that; otherwise nil.
 	Anomaly *sim.Op
+	// Undecided is the number of decide actions whose decision has not come up.
+	Undecided int
 
+	overruled    []sim.Decide
 	unsettled    []sim.HarmCount // the kinds of harm that Harms lacks
 	unchecked    int             // invariants
 	event        sim.EventID
@@ -50,6 +53,7 @@ func Examine(w *sim.World, complete bool) *Findings {
 	if !complete {
 		return f
 	}
+	f.Undecided, f.overruled = len(w.Undecided()), w.Overruled()
 	for _, state := range w.Judge() {
 		if state.Unchecked != "" {
 			f.unchecked++

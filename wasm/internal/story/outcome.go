@@ -238,7 +238,7 @@ func (t *Teller) lastFault(after, upTo sim.EventID) string {
 func (t *Teller) faultBefore(after, upTo sim.EventID) (repair *candidate) {
 	for i := len(t.scan.candidates) - 1; i >= 0; i-- {
 		c := &t.scan.candidates[i]
-		if c.actions == nil || c.Event <= after || c.Event > upTo || c.Icon == "" || c.Icon == "load" || c.isSetup() {
+		if c.actions == nil || c.Event <= after || c.Event > upTo || c.Icon == "" || c.Icon == "load" || c.Icon == "decide" || c.isSetup() {
 			continue
 		}
 		if !engine.IsRepair(engine.Moment{Name: c.Icon}) {
@@ -251,9 +251,34 @@ func (t *Teller) faultBefore(after, upTo sim.EventID) (repair *candidate) {
 	return repair
 }
 
-// caveat says which bug is switched on, or else which invariant was violated without being guaranteed. It claims no cause: only a
+// overruled says which choices went against the protocol, or returns "" if none did.
+func (t *Teller) overruled() string {
+	var choices []string
+	for _, d := range t.final.overruled {
+		if choice := say.Sprintf("%v chose “%s” in its “%s” decision", d.Node, d.Option, d.Decision); !slices.Contains(choices, choice) {
+			choices = append(choices, choice)
+		}
+	}
+	if len(choices) == 0 {
+		return ""
+	}
+	if len(choices) > choicesMax {
+		choices = append(choices[:choicesMax-1], say.Sprintf("%d more choices were made", len(choices)-choicesMax+1))
+	}
+	return "Against the protocol, " + t.names.Replace(phrase.List(choices, "and")) + "."
+}
+
+// choicesMax is how many clauses overruled may have.
+const choicesMax = 3
+
+// caveat says which choices went against the protocol, and which bug or setting gave up a guarantee. It claims no cause: only a
 // rerun can show one. named says that the card's title does not name the invariant, so the caveat must.
 func (t *Teller) caveat(named bool) string {
+	return strings.TrimSpace(t.overruled() + " " + t.settingCaveat(named))
+}
+
+// settingCaveat says which bug is switched on, or else which invariant was violated without being guaranteed.
+func (t *Teller) settingCaveat(named bool) string {
 	if bugs := sandbox.Bugs(&t.Script.Cluster); len(bugs) > 0 {
 		if name := sandbox.SettingName(t.head.Protocol(), bugs[0].Name); name != "" {
 			return "The setting “" + name + "” is switched on: " + bugs[0].Mistake + "."
@@ -261,7 +286,7 @@ func (t *Teller) caveat(named bool) string {
 		return "The bug `" + bugs[0].Name + "` is switched on: " + bugs[0].Mistake + "."
 	}
 	f := t.final
-	if len(f.Lapses) == 0 || f.Violated() {
+	if len(f.Lapses) == 0 || f.Violated() || len(f.overruled) > 0 && !strings.Contains(f.Lapses[0].Because, "=") {
 		return ""
 	}
 	words := strings.Fields(f.Lapses[0].Because)

@@ -1,9 +1,9 @@
-// The less common actions: adding and removing nodes, generating load, and fixing the outcome of random choices.
+// The less common actions: adding and removing nodes, generating load, and fixing the outcome of decisions and random choices.
 
 import type { FormField } from "./fields";
 import { words } from "../engine/scenario-lines";
 import type { Choice } from "./menu";
-import type { CommandDecl, NodeFrame } from "../engine/answers";
+import type { CommandDecl, DecisionDecl, NodeFrame } from "../engine/answers";
 import { members } from "./toolbar-actions";
 import { hasFlag, type View } from "../figure/view";
 import { Words } from "../words/hands";
@@ -24,6 +24,8 @@ export function more(view: View): Choice[] {
     "rule",
     ...(members(view).length ? [randomCrashForm(view)] : []),
     ...(nodes.length ? [chooseForm([{ name: "node", type: "node", oneof: nodes.map((n) => n.id), arg: true, value: nodes[0]?.id ?? "" }], "choose")] : []),
+    "rule",
+    ...(view.decl.decisions ?? []).map((decision) => decideForm(decision, view)),
   ];
 }
 
@@ -115,5 +117,25 @@ function chooseForm(who: readonly FormField[], verb: string): Form {
     icon: "settle",
     folded: true,
     line: (w) => `${verb} ${w}`,
+  };
+}
+
+/** The form that settles a node's next decision of one kind. */
+function decideForm({ name, help, options }: DecisionDecl, view: View): Form {
+  const ids = view.frame.nodes.map((n) => n.id);
+  return {
+    form: [
+      { name: "node", type: "node", oneof: ids, arg: true, value: members(view)[0]?.id ?? "" },
+      { name: "option", type: "string", oneof: options, arg: true, value: options[0] ?? "", help },
+      { name: "about", type: "string", help: Words.aboutHelp },
+    ],
+    submit: Words.decide,
+    title: Say.decideNext(name),
+    icon: "settle",
+    folded: true,
+    line: (w) => {
+      const [node = "", ...rest] = words(w);
+      return ["decide", node, name, ...rest].join(" ");
+    },
   };
 }

@@ -122,7 +122,7 @@ const anyInFlight = (view: View): boolean => inFlight(view).length > 0;
 const hasSeveralNodes = (view: View): boolean => view.frame.nodes.length > 1;
 
 /** The verbs of the "More" menu. */
-const moreVerbs = ["add", "remove", "load", "choose"];
+const moreVerbs = ["add", "remove", "load", "choose", "decide"];
 export const offersMore = (view: View): boolean => moreVerbs.some((verb) => offers(view, verb));
 export const mayMore = (view: View): boolean => moreVerbs.some((verb) => may(view, verb));
 

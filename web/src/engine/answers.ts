@@ -74,6 +74,13 @@ export interface CommandDecl {
   fields?: Field[];
 }
 
+/** A point at which a person can choose for a node, with the action decide. */
+export interface DecisionDecl {
+  name: string;
+  help: string;
+  options: string[];
+}
+
 export interface GoalDecl {
   name: string;
   /** A clause that completes "Run until …", or for a measure a noun phrase. */
@@ -138,6 +145,7 @@ export interface Decl {
   /** The parameters of the simulated world, such as latency and loss. */
   world?: Field[];
   commands?: CommandDecl[];
+  decisions?: DecisionDecl[];
   goals?: GoalDecl[];
   panels?: PanelDecl[];
   spans?: SpanDecl[];

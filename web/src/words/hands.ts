@@ -53,6 +53,8 @@ export enum Words {
   diskHelp = "unsynced writes are lost or kept, the last write is torn, or the whole disk is gone",
   crashesHelp = "total number of crashes",
   settleNext = "Set the next random choices",
+  decide = "Decide",
+  aboutHelp = "the subject, such as a transaction; default: any",
   drop = "Drop",
   duplicate = "Duplicate",
   delay = "Delay",
@@ -129,6 +131,7 @@ export const remove = (node: Put): string => `Remove ${node}`;
 export const addAnother = (role: Put): string => `Add another ${role}`;
 export const keepGiving = (command: Put): string => `Start the ${command} workload`;
 export const againAndAgain = (command: Put): string => `Repeat ${command}`;
+export const decideNext = (decision: Put): string => `Make the next “${decision}” decision`;
 export const loseTheDiskOf = (node: Put): string => `Wipe the disk of ${node}`;
 export const slowMachine = (node: Put): string => `Slow down ${node}`;
 export const machineAsOthers = (node: Put): string => `Restore ${node} to normal speed`;

@@ -75,6 +75,10 @@ export function deed(line: string, run: RunModel, mine: boolean): string {
       return say(`fire ${a}’s “${b}” timer`, `${a}’s “${b}” timer is triggered`);
     case "choose":
       return say(`set ${a}’s next random choices to ${what}`, `${a}’s next random choices are set to ${what}`);
+    case "decide": {
+      const about = value(all, "about"), decision = `next “${b}” decision${about ? ` about ${about}` : ""}`;
+      return say(`set ${a}’s ${decision} to “${all[3]}”`, `${a} will choose “${all[3]}” in its ${decision}`);
+    }
     case "cut":
       return say(`cut ${linkName(all)}`, `${atStart(linkName(all))} is cut`);
     case "partition": {
