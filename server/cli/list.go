@@ -26,6 +26,8 @@ type listItem struct {
 	Mistakes   []jsonField `json:"mistakes,omitzero"`
 	Goals      []jsonGoal  `json:"goals,omitzero"`
 
+	Decisions []jsonDecision `json:"decisions,omitempty"`
+
 	untitled bool // Title only repeats Name, so the table shows About
 }
 

@@ -32,6 +32,13 @@ type jsonGoal struct {
 	Aliases []string `json:"aliases,omitempty"`
 }
 
+// A jsonDecision describes a decision that a decide line can make.
+type jsonDecision struct {
+	Name    string   `json:"name"`
+	About   string   `json:"about"`
+	Options []string `json:"options"`
+}
+
 func (l *listItem) declare(p *engine.Protocol) error {
 	r, err := reference.Declared(p)
 	if err != nil {
@@ -43,6 +50,9 @@ func (l *listItem) declare(p *engine.Protocol) error {
 	}
 	for _, f := range r.Mistakes {
 		l.Mistakes = append(l.Mistakes, jsonField{Name: f.Name, Type: f.Type, Default: f.Default, About: f.Mistake, Aliases: f.Aliases})
+	}
+	for _, d := range r.Decisions {
+		l.Decisions = append(l.Decisions, jsonDecision{d.Name, d.Help, d.Options})
 	}
 	declared := map[string]sim.GoalHelp{}
 	for _, g := range sim.GoalsAnd(p, tracing.Goals()...) {

@@ -200,6 +200,8 @@ type ReferenceWords struct {
 	Statuses, StatusesAbout, Epoch          string // {epoch}
 	Messages, MessagesAbout                 string
 	Commands, CommandsAbout                 string
+	Decisions, DecisionsAbout               string
+	Options                                 string // {options}
 	Params, ParamsAbout                     string
 	Mistakes, MistakesAbout, SeeMistake     string
 	Always, AlwaysAbout                     string

@@ -29,6 +29,14 @@ type Protocol struct {
 	Shared   []Form // goals and measures that all protocols have
 	Panels   []Panel
 	Doc      string // the documentation of its package, as HTML
+
+	Decisions []Decision
+}
+
+// A Decision is a point at which a decide line can choose for a node.
+type Decision struct {
+	Name, Help string
+	Options    []string
 }
 
 // A Role is what a node is deployed as.
@@ -112,6 +120,9 @@ func Declared(p *engine.Protocol) (Protocol, error) {
 	}
 	for _, x := range p.Panels {
 		r.Panels = append(r.Panels, Panel{Name: x.Name, Kind: string(x.Kind), Legend: x.Legend, Label: x.Label})
+	}
+	for _, d := range p.Decisions {
+		r.Decisions = append(r.Decisions, Decision{d.Name, d.Help, d.OptionNames()})
 	}
 	for _, x := range p.Invariants {
 		r.Always = append(r.Always, Rule{x.Name, x.Title + caveat(p, x.Guaranteed)})

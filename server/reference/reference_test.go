@@ -115,3 +115,15 @@ func TestThePackageDocumentationIsMarkupThatKeepsItsSigns(t *testing.T) {
 		}
 	}
 }
+
+func TestDecisionsAreListedWithTheirOptions(t *testing.T) {
+	p := sample()
+	p.Decisions = []*engine.Decision{{Name: "vote", Help: "on a transaction", Options: []engine.Option{{Name: "yes"}, {Name: "no"}}}}
+	r, err := Declared(p)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if d := r.Decisions; len(d) != 1 || d[0].Name != "vote" || d[0].Help != "on a transaction" || !slices.Equal(d[0].Options, []string{"yes", "no"}) {
+		t.Errorf("got %+v", d)
+	}
+}
