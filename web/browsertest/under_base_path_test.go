@@ -71,7 +71,7 @@ func TestTheSiteWorksBehindAProxyUnderABasePath(t *testing.T) {
 	same(t, teacher, ana)
 
 	reader := openAt(t, site+"/healthz", desktop)
-	for _, path := range []string{"/", "/lessons", "/map", "/labs", "/labs/reference", rpcLab, "/glossary", "/evidence/swim", "/teach", "/embed", "/find?q=leader", "/interview", "/interview/practice", "/protocols/raft", "/embed/raft/leader-crash"} {
+	for _, path := range []string{"/", "/lessons", "/map", "/labs", "/labs/reference", rpcLab, "/glossary", "/roles", "/roles/twophase", "/evidence/swim", "/teach", "/embed", "/find?q=leader", "/interview", "/interview/practice", "/protocols/raft", "/embed/raft/leader-crash"} {
 		reader.do(chromedp.Navigate(site + path))
 		links := get[[]string](reader, `[...document.querySelectorAll('[href],[src],[action]')].flatMap(e => [e.href, e.src, e.action]).filter(u => typeof u === 'string' && u.startsWith(location.origin))`)
 		if len(links) == 0 {

@@ -205,3 +205,18 @@ func TestWithoutStorageOnlyOfflineUseIsLost(t *testing.T) {
 		})
 	}
 }
+
+func TestANodeIsPlayedAloneOffline(t *testing.T) {
+	first, _ := original(t)
+	host := serveWith(t, &uploads{file: first.file, cacheControl: "no-store"})
+	p := open(t, host.site+"/roles/twophase/", "status of 503")
+	p.until("the page is saved", pageIsSaved)
+	p.must("it offers no room", `!document.querySelector('[data-play=friends], [data-play=class]')`)
+	host.Close()
+
+	p.visit(host.site + "/roles/twophase/")
+	p.click(`document.querySelector('[data-play=alone]')`)
+	p.click(`document.querySelector('[data-do=start]')`)
+	p.until("the round ends", `document.querySelector('[data-option]')?.click(), document.querySelector('[data-do=replay]')`)
+	p.must("links have the base path", `[...document.querySelectorAll('.rp-screen a')].every(a => a.pathname.startsWith(`+quote(base+"/")+`))`)
+}

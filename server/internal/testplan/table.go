@@ -77,6 +77,7 @@ func rules() []rule {
 
 		// The browser's code
 		{paths: []string{"web/src/room", "web/styles/room*", "web/classroom"}, suites: []string{"browser-rooms"}},
+		{paths: []string{"web/src/roles*", "web/styles/roles*"}, suites: []string{"browser-roleplay", "static-site"}},
 		{paths: []string{"web/src/lesson*", "web/src/interview*", "web/src/practice.ts"}, suites: []string{"browser-lessons"}},
 		{paths: []string{"web/src/element*", "web/src/package*", "web/src/engine-frame.ts"}, suites: []string{"browser-embedding"}},
 		{paths: []string{"web/src/page", "web/src/map*", "web/src/find.ts", "web/src/fold.ts"}, suites: []string{"browser-pages"}},
@@ -180,6 +181,7 @@ func suites() []suite {
 		{name: "browser-systems", pkg: browser, tests: []string{"design_exercise_test.go", "design_test.go", "follow_test.go", "system_test.go"}},
 		{name: "browser-links", pkg: browser, tests: []string{"links_test.go", "one_file_test.go", "pictures_test.go", "share_test.go"}},
 		{name: "browser-pages", pkg: browser, tests: []string{"evidence_test.go", "find_test.go", "first_test.go", "gallery_test.go", "home_test.go", "map_test.go", "old_browser_test.go", "pages_test.go", "partial_page_test.go"}},
+		{name: "browser-roleplay", pkg: browser, tests: []string{"roleplay_solo_test.go"}},
 		{name: "browser-player", pkg: browser, tests: []string{
 			"against_test.go", "aids_test.go", "branches_test.go", "calls_test.go", "clients_test.go", "clocks_test.go", "compare_test.go",
 			"consistency_test.go", "engine_test.go", "hands_test.go", "looks_test.go", "bulk_traffic_test.go", "modules_test.go", "outcomes_test.go", "planned_actions_test.go", "player_test.go",

@@ -6,7 +6,7 @@ import { time } from "../words/numbers";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
 import type { Debrief, Lesson, NodeView, Seat, Step } from "./model";
-import { dataCard, messageRow } from "./node-view";
+import { dataCard, listMessages } from "./node-view";
 
 /** The seats as the reader knows them. */
 export interface Table {
@@ -21,8 +21,11 @@ const signs = { safe: FEW.ok, lucky: "M10 3L18 16.5H2ZM10 8V11.5M10 14h.01", vio
 export const verdictLabel = ({ verdict, label }: Pick<Debrief, "verdict" | "label">): HTMLElement =>
   h("p", { class: "rp-verdict", "data-verdict": verdict }, drawSign(signs[verdict]), label);
 
-export const lessonNote = ({ kind, lead, text }: Lesson): HTMLElement =>
-  h("div", { class: "rp-lesson", "data-kind": kind }, h("small", {}, Words[kind]), h("p", {}, lead && h("b", {}, lead), " ", text));
+/** The lead is left out if the headline above it already names the choice. */
+export function lessonNote({ kind, lead, text }: Lesson, headline: string): HTMLElement {
+  const repeats = text !== "" && headline.startsWith(lead.split(/\.(?: |$)/)[0] ?? "");
+  return h("div", { class: "rp-lesson", "data-kind": kind }, h("small", {}, Words[kind]), h("p", {}, !repeats && h("b", {}, lead, " "), text));
+}
 
 function stepRow({ at, lead, text, kind, seat }: Step, { names }: Table): HTMLElement {
   const player = names[seat];
@@ -35,13 +38,14 @@ function stepRow({ at, lead, text, kind, seat }: Step, { names }: Table): HTMLEl
 function nodeTiles({ nodes, steps }: Debrief, { seats, seat, names }: Table): HTMLElement {
   const seen = h("div", { class: "rp-seen", id: newId() });
   const tile = (node: NodeView): HTMLElement => {
-    const name = seats[node.seat]?.name ?? "", mine = node.seat === seat, player = !mine && names[node.seat];
+    const name = Say.bare(seats[node.seat]?.name ?? ""), mine = node.seat === seat, player = !mine && names[node.seat];
     const click = (): void => {
       const opens = button.getAttribute("aria-expanded") === "false";
       for (const t of tiles) t.setAttribute("aria-expanded", String(opens && t === button));
       if (!opens) return fill(seen);
-      fill(seen, dataCard(node, mine ? Words.yourData : Say.dataOf(name)), h("h2", {}, mine ? Words.yourMessages : Say.messagesOf(name)),
-        h("ol", { class: "rp-messages" }, ...node.messages.map((m) => messageRow({ ...m, current: false }, mine))));
+      const list = h("ol", { class: "rp-messages" });
+      listMessages(list, node.messages.map((m) => ({ ...m, current: false })), mine);
+      fill(seen, dataCard(node, mine ? Words.yourData : Say.dataOf(name)), h("h2", {}, mine ? Words.yourMessages : Say.messagesOf(name)), list);
     };
     const blamed = steps.some((s) => s.kind === "blamed" && s.seat === node.seat);
     const button = h("button", { type: "button", "data-seat": node.seat, "data-blamed": blamed, "data-down": node.down, "aria-expanded": "false", "aria-controls": seen.id, click },
@@ -60,7 +64,7 @@ export function debriefView(debrief: Debrief, table: Table, actions: HTMLElement
     h("section", { class: "rp-result" },
       verdictLabel(debrief), h("h1", { tabindex: -1 }, title), h("p", {}, text),
       violations.length > 0 && h("ul", {}, ...violations.map((v) => h("li", {}, h("b", {}, v.name, ": "), v.text))),
-      ...lessons.map(lessonNote)),
+      ...lessons.map((l) => lessonNote(l, title))),
     h("div", { class: "rp-account" },
       nodeTiles(debrief, table),
       h("section", {}, h("h2", {}, Words.steps), h("ol", { class: "rp-steps" }, ...steps.map((s) => stepRow(s, table))))),

@@ -4,7 +4,7 @@ import { fill, h, newId, setText } from "../dom/dom";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
 import type { Message, NodeView, Seat, Turn } from "./model";
-import { dataCard, messageRow } from "./node-view";
+import { dataCard, listMessages } from "./node-view";
 
 const same = (a: Message, b: Message | undefined): boolean => JSON.stringify({ ...a, current: false }) === JSON.stringify({ ...b, current: false });
 
@@ -41,7 +41,7 @@ export class NodeScreen {
     const key = JSON.stringify(node);
     if (key === this.#shownNode) return "";
     this.#shownNode = key;
-    const rows = node.messages.map((m) => messageRow(m, true)), firstNew = node.messages.findIndex((m, i) => !same(m, this.#messages[i]));
+    const rows = listMessages(this.#list, node.messages, true), firstNew = node.messages.findIndex((m, i) => !same(m, this.#messages[i]));
     const arrived = firstNew < 0 ? [] : rows.slice(firstNew);
     arrived.forEach((row, i) => {
       row.classList.add("new");
@@ -49,7 +49,6 @@ export class NodeScreen {
     });
     this.#messages = node.messages;
     fill(this.#data, dataCard(node, Words.yourData));
-    fill(this.#list, ...rows, rows.length === 0 && h("li", { class: "faint" }, Words.noMessages));
     this.#scrollToNewest();
     return arrived.map((row) => row.textContent).join(". ");
   }

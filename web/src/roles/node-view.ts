@@ -1,6 +1,6 @@
 // What one node knows: the card with its data, and its list of messages.
 
-import { h } from "../dom/dom";
+import { fill, h } from "../dom/dom";
 import { drawSign, icon } from "../draw/icon";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
@@ -35,11 +35,18 @@ function origin({ kind, peers }: Message, mine: boolean): string {
   }
 }
 
-/** mine: the reader plays this node. */
-export function messageRow(message: Message, mine: boolean): HTMLElement {
+function messageRow(message: Message, mine: boolean): HTMLElement {
   const { kind, head, text, times, current } = message;
   return h("li", { "data-kind": kind, "aria-current": current && "true" },
     h("small", {}, origin(message, mine)), " ",
-    h("span", {}, head && h("b", {}, head, text && ": "), text),
+    h("span", {}, head && h("b", {}, head, text && ": "), text, kind === "crash" && Words.crashes, kind === "restart" && Words.restarts),
     times > 1 && " ", times > 1 && h("small", {}, Say.times(times)));
+}
+
+/** Fills a list with messages, and returns their rows. mine: the reader plays this node. */
+export function listMessages(list: HTMLElement, messages: readonly Message[], mine: boolean): HTMLElement[] {
+  const rows = messages.map((m) => messageRow(m, mine));
+  list.style.setProperty("--origin-length", String(Math.max(0, ...messages.map((m) => origin(m, mine).length))));
+  fill(list, ...rows, rows.length === 0 && h("li", { class: "faint" }, Words.noMessages));
+  return rows;
 }

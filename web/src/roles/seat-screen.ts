@@ -29,7 +29,7 @@ export interface SeatState {
 /** The screen ignores presses while an action's promise is pending, and the page reports a rejection. A missing action has no button. */
 export interface SeatActions {
   answer(q: number, option: string): void | Promise<void>;
-  /** "Next round", or "See the summary" after the last one. */
+  /** "Next round", or "Finish" after the last one. */
   next?(): void | Promise<void>;
   /** keep: the number of answers to keep. */
   rewind?(keep: number): void | Promise<void>;

@@ -27,7 +27,7 @@ export function summaryView({ rounds }: Roleplay, results: SoloGame["results"], 
       h("button", { type: "button", class: "ql-b", "data-round": i, "aria-label": Say.playRoundAgain(i + 1), click: () => actions.play(i) }, Words.playAgain),
       last && h("p", {}, last.title),
       earlier && h("p", { class: "dim" }, Say.earlierTry(earlier.label)),
-      ...rules.map(lessonNote));
+      ...rules.map((l) => lessonNote(l, last?.title ?? "")));
   });
   return h("div", { class: "rp-summary" },
     h("div", {}, h("p", { class: "rp-eyebrow" }, Words.summary), h("h1", { tabindex: -1 }, headline), !broken && h("p", {}, Words.tryUnsafe)),

@@ -31,6 +31,8 @@ export enum Words {
   client = "client",
   crash = "crash",
   restart = "restart",
+  crashes = "The node crashes",
+  restarts = "The node restarts from its disk",
   chose = "chose",
   youChose = "you chose",
   automatic = "automatic",
@@ -43,7 +45,7 @@ export enum Words {
   avoided = "What you avoided",
   atFault = "At fault: ",
   next = "Next round",
-  finish = "See the summary",
+  finish = "Finish",
   rewind = "Rewind and choose again",
   swap = "Swap roles",
   replay = "Watch the replay",
@@ -61,11 +63,13 @@ export enum Words {
 export const round = (n: number, of: number): string => `Round ${n} of ${of}`;
 export const roundTitled = (n: number, title: string): string => `Round ${n}: ${title}`;
 export const youAre = (role: string): string => `You are ${role}`;
+/** A name without its article, for labels: "Order service". */
+export const bare = (name: string): string => name.replace(/\bthe /g, "");
 export const you = (name: string): string => `${name} (you)`;
 export const dataOf = (name: string): string => `${name}’s data`;
 export const messagesOf = (name: string): string => `${name}’s messages`;
-export const from = (peers: string): string => `from ${peers}`;
-export const to = (peers: string): string => `to ${peers}`;
+export const from = (peers: string): string => `from ${bare(peers)}`;
+export const to = (peers: string): string => `to ${bare(peers)}`;
 export const times = (n: number): string => `${n} ${plural(n, "time", "times")}`;
 export const playRoundAgain = (n: number): string => `Play again: round ${n}`;
 export const earlierTry = (label: string): string => `On an earlier try: ${label}.`;
