@@ -61,7 +61,7 @@ export class NodeScreen {
     if (key === this.#shownTurn) return false;
     this.#shownTurn = key;
     this.#ask.toggleAttribute("data-waiting", !asked);
-    setText(this.#above, asked ? Words.yourTurn : down ? Words.whileDown : Words.othersChoose);
+    setText(this.#above, asked ? Words.yourTurn : Words.othersChoose);
     setText(this.heading, asked?.text ?? (down ? Words.youCrashed : Words.waiting));
     fill(this.#offers, ...(asked?.offers ?? []).map(({ option, label, detail }) =>
       h("button", { type: "button", class: "rp-option", "data-option": option, click: () => asked && this.answer(asked.q, option) }, h("b", {}, label), " ", h("small", {}, detail))));

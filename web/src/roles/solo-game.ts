@@ -34,7 +34,8 @@ const key = (protocol: string): string => `ql-roles-${protocol}`;
 /** The saved game, if this build saved it. The engine validates its deal. */
 export function savedGame(protocol: string): SoloGame | undefined {
   const { build, deal, results, finished } = read<SoloGame>(key(protocol));
-  return build === __BUILD__ && deal?.protocol === protocol && Array.isArray(deal.players) && results ? { build, deal, results, finished: finished === true } : undefined;
+  const valid = Array.isArray(deal?.players) && deal.players.length === 1 && Array.isArray(deal.answers);
+  return build === __BUILD__ && deal?.protocol === protocol && valid && results ? { build, deal, results, finished: finished === true } : undefined;
 }
 
 /** If storage is blocked, the game lasts until the page is closed. */

@@ -22,7 +22,6 @@ export enum Words {
   noMessages = "Nothing has arrived yet.",
   crashed = "crashed",
   youCrashed = "Your node has crashed.",
-  whileDown = "It receives nothing unless it restarts.",
   yourTurn = "Your turn. The clock waits for you.",
   waiting = "Nothing to decide right now.",
   othersChoose = "Another player is choosing.",
