@@ -52,7 +52,7 @@ export enum Words {
   switchTo = "Switch everyone to",
   newTables = "Form new tables",
   newTablesHelp = "Everyone starts again at round 1.",
-  removePlayer = "Remove a player",
+  removePlayer = "Remove or readmit a player",
   leave = "Leave the room",
   end = "End the room",
   endHelp = "The game ends for everyone.",
@@ -72,8 +72,9 @@ export const notCounted = (option: Put, why: Put): string => `“${option}” wa
 export const startedRound = (n: number): string => `Your table has started round ${n}.`;
 export const decisions = (round: number, n: number): string => `Round ${round} · ${plural(n, "1 decision", `${n} decisions`)}`;
 export const finished = (round: number): string => `Round ${round} finished`;
-export const tablesDone = (n: number, all: number): string => `${n} of ${plural(all, "1 table", `${all} tables`)} finished`;
+export const tablesDone = (n: number, all: number): string => `${n} of ${plural(all, "1 table", `${all} tables`)} ${n === 1 || all === 1 ? "has" : "have"} finished the last round`;
 export const debriefOf = (n: number, round: number): string => `Table ${n}, round ${round}`;
 export const openDebrief = (n: number, round: number, verdict: Put): string => `${verdict}: open the debrief of table ${n}, round ${round}`;
 export const stillPlaying = (n: number): string => `${plural(n, "1 table hasn’t", `${n} tables haven’t`)} finished this round. The debrief gives away what happens in it.`;
 export const removeNamed = (name: Put): string => `Remove ${name}`;
+export const readmitNamed = (name: Put): string => `Readmit ${name}`;

@@ -7,7 +7,6 @@ import { passFor } from "../../room/admission";
 import type { Pass, Refusal } from "../../room/model";
 import { nickname, openKey } from "../../room/nickname";
 import { kept, opened } from "../../room/passes";
-import { rights } from "../../room/state";
 import { tablesOpening } from "../../room/tables-opening";
 import { action, rowStyles } from "../../room/title-row";
 import { Words as Invite } from "../../words/invite";
@@ -16,6 +15,7 @@ import * as Say from "../../words/tables";
 import { Words } from "../../words/tables";
 import type { RolesPage } from "../page";
 import { showRoom } from "./faces";
+import { guestRights } from "./game";
 import { messageScreen, waysOut } from "./message";
 
 /** Joining the room that the URL names, or opening a new one. */
@@ -39,9 +39,8 @@ export async function enter(page: RolesPage, entrance: Entrance): Promise<void> 
   });
 }
 
-/** Friends may all start the game. In a class, only the teacher may. */
 function open(page: RolesPage, forClass: boolean): Promise<Pass> {
-  const name = nickname.kept || (forClass ? Room.teacher : Invite.host), can = rights.watch + (forClass ? 0 : rights.act + rights.drive);
+  const name = nickname.kept || (forClass ? Room.teacher : Invite.host), can = guestRights(forClass);
   return opened({ ...tablesOpening(page.protocol, Say.partTitle(page.title), forClass), name, can, rules: ["adopt", "freeze"], lesson: "", key: openKey.kept });
 }
 

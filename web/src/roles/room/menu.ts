@@ -8,7 +8,7 @@ import { tablesOpening } from "../../room/tables-opening";
 import { action, showDialog } from "../../room/title-row";
 import * as Say from "../../words/tables";
 import { Words } from "../../words/tables";
-import { formTables, hasBegun, type Game } from "./game";
+import { formTables, guestRights, hasBegun, type Game } from "./game";
 import { nameForm, Ways } from "./people";
 
 export const menuButton = (game: Game): HTMLElement => h("button", { type: "button", class: "ql-b quiet", "data-do": "room", click: () => showMenu(game) }, Words.menu);
@@ -30,11 +30,12 @@ function hostTools(game: Game, close: () => void): (HTMLElement | false)[] {
     } }, label);
   const switchTo = async (protocol: string, title: string): Promise<unknown> =>
     "secret" in room.pass && opened({ ...tablesOpening(protocol, Say.partTitle(title), room.isClass), name: "", rules: [], lesson: "", key: openKey.kept }, room.pass);
-  const games = page.others(), others = room.people.filter((p) => !p.out && !p.may.teach);
+  const games = page.others(), others = room.people.filter((p) => !p.may.teach);
   return [
     games.length > 0 && h("section", {}, h("h3", {}, Words.switchTo), h("div", { class: "ql-choices" }, ...games.map(({ protocol, title }) => button(`switch-${protocol}`, title, () => switchTo(protocol, title))))),
     others.length > 0 && h("details", {}, h("summary", {}, Words.removePlayer),
-      h("div", { class: "ql-choices" }, ...others.map(({ p, name }) => button("remove", Say.removeNamed(name), () => room.do("grant", { to: [p], can: 0 }))))),
+      h("div", { class: "ql-choices" }, ...others.map(({ p, name, out }) =>
+        button("grant", out ? Say.readmitNamed(name) : Say.removeNamed(name), () => room.do("grant", { to: [p], can: out ? guestRights(room.isClass) : 0 }))))),
     hasBegun(game) && confirmed("new-tables", Words.newTables, Words.newTablesHelp, button("confirm", Words.newTables, () => formTables(game))),
     confirmed("end", Words.end, Words.endHelp, button("confirm", Words.end, () => room.do("end"))),
   ];

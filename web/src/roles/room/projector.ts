@@ -54,8 +54,8 @@ export class Projector implements Face {
     this.#notice.show(trouble(room.line));
     this.#next.hidden = !next;
     setText(this.#next, next?.label ?? "");
-    this.#next.classList.toggle("main", begun && !this.#debrief);
     if (begun) this.#updateBoard();
+    this.#next.classList.toggle("main", begun && !this.#debrief && this.#unfinished === 0);
     this.#frame.show(begun ? (this.#debrief ?? this.#board) : this.#lobby);
     return this.#frame.element;
   }
@@ -76,12 +76,12 @@ export class Projector implements Face {
       this.#progress[i] = progress;
       this.#cards[i]?.show(table, progress, offline);
     });
-    setText(this.#done, Say.tablesDone(tables.length - this.#unfinished(roleplay.rounds.length - 1), tables.length));
+    setText(this.#done, Say.tablesDone(tables.length - this.#unfinished, tables.length));
   }
 
-  /** How many tables have no outcome for a round yet. */
-  #unfinished(round: number): number {
-    return this.game.room.tables.tables.filter((_, i) => !this.#progress[i]?.rounds[round]?.length).length;
+  /** How many tables have no outcome for the last round yet. */
+  get #unfinished(): number {
+    return this.game.room.tables.tables.filter((_, i) => !this.#progress[i]?.rounds.at(-1)?.length).length;
   }
 
   #open(table: number, deal: Deal): void {

@@ -30,7 +30,7 @@ export class TableCard {
     const status = state === "finished" ? Say.finished(deal.round + 1) : Say.decisions(deal.round + 1, deal.answers.length);
     const decide = stuck && unblock && h("button", { type: "button", class: "ql-b", "data-do": "protocol", click: unblock }, Words.letProtocol);
     const letters = members.reduce((sum, { name }) => sum + name.length + 2, 0);
-    this.element.style.setProperty("--fit", letters > 36 ? "0.7" : "1");
+    this.element.style.setProperty("--fit", letters > 42 ? "0.7" : "1");
     setAttr(this.element, "data-state", state);
     fill(this.element, h("div", {},
       h("h2", {}, Say.table(table), stuck && h("span", {}, state === "stalled" ? Words.stalled : Words.allAway)),
