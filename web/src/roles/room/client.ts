@@ -207,7 +207,8 @@ export class TableRoom implements Hears {
   async #fold(log: readonly Entry[]): Promise<void> {
     const { engine } = this, was = this.#state, { outbox } = this.#delivery;
     if (was.n >= log.length) return;
-    if (!was.n) this.#older = !(await runBuild(engine, String(log[0]?.["build"] ?? "")));
+    const build = log[0]?.["build"];
+    if (!was.n && typeof build === "string") this.#older = !(await runBuild(engine, build));
     const { state, outcomes } = await foldIn(engine, "core", id, log, this.me, was);
     this.tables = await engine.ask<Tables>("core", `tables ${id}\n`).catch((why: unknown) => {
       if (!(why instanceof Refused)) throw why;

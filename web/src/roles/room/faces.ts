@@ -31,19 +31,21 @@ export function showRoom(page: RolesPage, pass: Pass | Screen): void {
       room.changed();
     }, (why: unknown) => fail(why, load));
   };
+  /** Keeps the face while its name stays the same. */
+  const use = (name: string, make: () => Face | undefined): void => {
+    if (name !== kind) [kind, face] = [name, make()];
+  };
   const choose = (): void => {
     const { line, isClass, may } = room, still = (element: HTMLElement): Face => ({ update: () => element });
-    const use = (name: string, make: () => Face): void => void (name === kind || ([kind, face] = [name, make()]));
     if (line.is === kind) return;
     const outside = outsideScreen(page, line, () => room.resume()), ready = game;
     if (outside) use(line.is, () => still(outside));
     else if (!ready) use(`joining-${line.is === "lost"}`, () => still(messageScreen(page, Words.joining, line.is === "lost" ? Words.offline : "")));
     // While the room moves to another page, this one stays as it is.
-    else if (room.part?.page !== location.pathname) face = undefined;
+    else if (room.part?.page !== location.pathname) use("moving", () => undefined);
     else if (!("secret" in pass) || (isClass && may.teach)) use(`projector-${may.teach}`, () => new Projector(ready));
     else if (hasBegun(ready)) use("player", () => new Player(ready, pass.who));
     else use(`lobby-${isClass}`, () => new Lobby(ready));
-    if (!face) kind = "";
   };
   const update = (): void => {
     if (!asked && room.current && room.line.is !== "older") load();
