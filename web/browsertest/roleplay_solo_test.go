@@ -28,20 +28,26 @@ func (p *tab) finishSoloRound() {
 	}
 }
 
-func TestAPlayerAloneBreaksAtomicityRewindsAndFinishes(t *testing.T) {
-	t.Parallel()
-	prereq.Require(t, prereq.NodeModules)
+// passesAxe checks a screen of "Play a node" against all accessibility rules.
+func passesAxe(t *testing.T, p *tab) {
+	t.Helper()
 	axe, err := os.ReadFile("../node_modules/axe-core/axe.min.js")
 	if err != nil {
 		t.Fatal(err)
 	}
+	get[int](p, `if (!window.axe) {`+string(axe)+"\n};0")
+	p.faultless(state{over: true}, allRules)
+}
+
+func TestAPlayerAloneBreaksAtomicityRewindsAndFinishes(t *testing.T) {
+	t.Parallel()
+	prereq.Require(t, prereq.NodeModules)
 	small := phone
 	small.width, small.height, small.calm = 360, 640, true
 	p := open(t, "/roles/twophase", small)
 	accessible := func() {
 		t.Helper()
-		get[int](p, `if (!window.axe) {`+string(axe)+"\n};0")
-		p.faultless(state{over: true}, allRules)
+		passesAxe(t, p)
 		p.must("nothing scrolls sideways", `document.documentElement.scrollWidth === 360`)
 	}
 	accessible()

@@ -3,10 +3,13 @@ package browsertest
 import (
 	"testing"
 	"time"
+
+	"quorumlab/protocols/enginetest/prereq"
 )
 
 func TestAProjectorAndTwoPhonesFinishARoundWithoutSeeingEachOthersQuestions(t *testing.T) {
 	t.Parallel()
+	prereq.Require(t, prereq.NodeModules)
 	const (
 		option  = `document.querySelector('[data-option]')`
 		debrief = `document.querySelector('.rp-debrief')`
@@ -23,6 +26,8 @@ func TestAProjectorAndTwoPhonesFinishARoundWithoutSeeingEachOthersQuestions(t *t
 	link := get[string](teacher, `location.pathname + location.search`)
 	phones := []*tab{open(t, link, phone), open(t, link, phone)}
 	teacher.until("both have joined", `document.querySelectorAll('.rp-roster li').length === 2`)
+	passesAxe(t, teacher)
+	passesAxe(t, phones[0])
 	press(teacher, control("tables"))
 	for _, p := range phones {
 		press(p, control("start"))
@@ -49,6 +54,7 @@ func TestAProjectorAndTwoPhonesFinishARoundWithoutSeeingEachOthersQuestions(t *t
 		t.Errorf("%d of %d players got a question", len(asked), len(phones))
 	}
 	teacher.must("the projector has the outcome, but not the debrief", `document.querySelector('.rp-table [data-verdict]') && !`+debrief)
+	passesAxe(t, teacher)
 
 	press(phones[0], control("next"))
 	phones[1].until("the other keeps the debrief", debrief+` && `+control("continue")+`.checkVisibility()`)

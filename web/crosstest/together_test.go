@@ -19,20 +19,22 @@ func (p page) person(width, height int) testkit.Person {
 	}}
 }
 
-func TestFirefoxAndWebKitShareASandbox(t *testing.T) {
+func TestFirefoxAndWebKitShareATableAndASandbox(t *testing.T) {
 	t.Parallel()
 	a, b := page{t, startFirefox(t)}, page{t, startWebKit(t)}
+	forget := func() { // otherwise Invite offers the room that it already has
+		for _, p := range []page{a, b} {
+			p.run(`localStorage.clear(); sessionStorage.clear()`)
+		}
+	}
+	testkit.PlayAtATable(b.person(390, 800), a.person(390, 800))
 	for _, s := range testkit.Sessions {
+		forget()
 		s.Play(a.person(1366, 768), b.person(390, 800))
 		if !*every {
 			return
 		}
-		for _, p := range []page{a, b} { // otherwise Invite offers the room that it already has
-			p.run(`localStorage.clear(); sessionStorage.clear()`)
-		}
+		forget()
 		s.Play(b.person(1366, 768), a.person(390, 800))
-		for _, p := range []page{a, b} {
-			p.run(`localStorage.clear(); sessionStorage.clear()`)
-		}
 	}
 }

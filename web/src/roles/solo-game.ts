@@ -17,9 +17,12 @@ export interface SoloGame {
   finished: boolean;
 }
 
-export function newDeal(protocol: string, round: number, seat: number, seed = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0): Deal {
+export function newDeal(protocol: string, round: number, seat: number, seed = Math.floor(Math.random() * 2 ** 31)): Deal {
   return { protocol, round, seed, players: [{ seat, after: 0 }], answers: [] };
 }
+
+/** The next seed selects the next variant, so a player meets every surprise before one repeats. */
+export const nextSeed = ({ seed }: Deal): number => (seed + 1) % 2 ** 31;
 
 export const seatOf = ({ deal }: SoloGame): number => deal.players[0]?.seat ?? 0;
 

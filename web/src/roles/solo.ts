@@ -7,7 +7,7 @@ import type { Deal, Roleplay } from "./model";
 import type { RolesPage } from "./page";
 import { roleplayOf, viewOf } from "./requests";
 import { SeatScreen } from "./seat-screen";
-import { newDeal, savedGame, saveGame, seatOf, withResult, type SoloGame } from "./solo-game";
+import { newDeal, nextSeed, savedGame, saveGame, seatOf, withResult, type SoloGame } from "./solo-game";
 import { summaryView } from "./summary";
 
 export class Solo {
@@ -70,7 +70,7 @@ export class Solo {
       next: () => {
         const game = this.#game;
         if (game && game.deal.round + 1 >= rounds.length) return this.#show({ ...game, finished: true });
-        return this.#deal((d, seat) => newDeal(d.protocol, d.round + 1, seat));
+        return this.#deal((d, seat) => newDeal(d.protocol, d.round + 1, seat, nextSeed(d)));
       },
       leave: () => this.#leave(),
     });
@@ -78,7 +78,7 @@ export class Solo {
 
   #summarize(roleplay: Roleplay, { results }: SoloGame): void {
     const { page } = this, leave = (): void => this.#leave(), frame = new Frame(page.title, leave);
-    const play = (round: number): void => void this.#deal((d, seat) => newDeal(d.protocol, round, seat)).catch((why: unknown) => page.fail(why));
+    const play = (round: number): void => void this.#deal((d, seat) => newDeal(d.protocol, round, seat, nextSeed(d))).catch((why: unknown) => page.fail(why));
     const summary = summaryView(roleplay, results, page.links(), { play, leave });
     frame.show(summary);
     page.show(frame.element);

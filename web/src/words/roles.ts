@@ -71,5 +71,6 @@ export const from = (peers: string): string => `from ${bare(peers)}`;
 export const to = (peers: string): string => `to ${bare(peers)}`;
 export const times = (n: number): string => `${n} ${plural(n, "time", "times")}`;
 export const playRoundAgain = (n: number): string => `Play again: round ${n}`;
+export const violated = (names: string[]): string => `${names.length > 1 ? "Invariants" : "Invariant"} violated: ${names.join(", ")}`;
 export const earlierTry = (label: string): string => `On an earlier try: ${label}.`;
 export const downloaded = (have: number, of: number): string => `${Words.loading} ${10 * Math.floor((10 * have) / of)}%`;

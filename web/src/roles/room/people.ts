@@ -25,7 +25,7 @@ export class Ways {
 }
 
 export class Roster {
-  readonly #count = h("h2", { role: "status" });
+  readonly #count = h("h2", { "aria-live": "polite" });
   readonly #names = h("ul");
   readonly element = h("section", { class: "rp-roster" }, this.#count, this.#names);
   #shown = "";

@@ -7,6 +7,7 @@ import { Stored } from "../../room/stored";
 import * as Say from "../../words/tables";
 import { Words } from "../../words/tables";
 import type { Turn, View } from "../model";
+import { nextSeed } from "../solo-game";
 import { SeatScreen } from "../seat-screen";
 import type { Face, Game } from "./game";
 import { menuButton } from "./menu";
@@ -18,9 +19,6 @@ import { namesAt, placeOf, wasTimedOut, type Member, type Table } from "./tables
 
 /** In ms: how long a choice is in flight before the screen says so, how long a refusal stays, and the pause between two timeouts of one question. */
 const sendingAfter = 400, refusalFor = 8000, retryAfter = 2000;
-
-/** Each deal gets a new seed, so that the surprise stays one. */
-const newSeed = (): number => Math.floor(Math.random() * 2 ** 31);
 
 export class Player implements Face {
   readonly #screen: SeatScreen;
@@ -84,7 +82,7 @@ export class Player implements Face {
 
   /** Returns the summary, if the player has asked for it and it is ready. */
   #summarize(table: Table, message: Message | undefined): HTMLElement | undefined {
-    const summary = this.#summary, play = (round: number, swaps = 0): void => void this.#deal(({ shift }) => ({ round, seed: newSeed(), shift: shift + swaps }));
+    const summary = this.#summary, play = (round: number, swaps = 0): void => void this.#deal(({ deal, shift }) => ({ round, seed: nextSeed(deal), shift: shift + swaps }));
     if (!summary) return undefined;
     summary.element ??= summaryScreen(this.game, table, { play, leave: () => play(0, 1) }, () => ({ button: menuButton(this.game), notice: summary.notice.element }));
     summary.notice.show(message);
@@ -135,7 +133,7 @@ export class Player implements Face {
 
   async #next(): Promise<void> {
     const { room, roleplay } = this.game, round = (this.#seen?.table.deal.round ?? 0) + 1;
-    if (round < roleplay.rounds.length) return this.#deal(({ shift }) => ({ round, seed: newSeed(), shift }));
+    if (round < roleplay.rounds.length) return this.#deal(({ deal, shift }) => ({ round, seed: nextSeed(deal), shift }));
     this.#summary = { notice: this.#newNotice() };
     room.changed();
   }
