@@ -16,6 +16,7 @@ func (s *Server) home(w http.ResponseWriter, r *http.Request) {
 		At:        s.Moment,
 		Path:      s.now().path,
 		Protocols: s.now().Catalog.Richest(),
+		Games:     s.now().Catalog.Games(),
 	}
 	if s.Featured != "" {
 		home.Protocol, _ = s.now().Catalog.Protocol(s.featured.Protocol)

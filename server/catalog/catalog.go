@@ -34,6 +34,7 @@ type Protocol struct {
 	Evidence  *evidence.Engine   // its sources and its runs on real servers; may be nil
 	Displaces []Scenario         // for a user's protocol with a built-in one's name: the lessons' figures that need the built-in one
 	place     int                // among all, as families has them
+	gamePath  string             // see GamePath
 }
 
 // IsSystem reports whether this entry stands for the scenarios that compose several engines.
@@ -213,6 +214,11 @@ func New(protocols []Protocol, figures []Scenario) (*Catalog, error) {
 	if i := slices.IndexFunc(c.protocols, func(p Protocol) bool { return p.IsSystem() }); i >= 0 {
 		c.systems = c.protocols[i]
 		c.protocols = slices.Delete(c.protocols, i, i+1)
+	}
+	for i := range c.protocols {
+		if g, ok := c.Game(c.protocols[i].Name); ok {
+			c.protocols[i].gamePath = g.Path()
+		}
 	}
 	return c.With(slices.DeleteFunc(slices.Clone(figures), c.displaced))
 }

@@ -17,6 +17,9 @@ type Game struct {
 // Path returns the URL path of the game's page.
 func (g Game) Path() string { return "/roles/" + g.Protocol.Name }
 
+// GamePath returns the path of the game that a catalog's protocol leads to, or "" if it has none.
+func (p *Protocol) GamePath() string { return p.gamePath }
+
 // playedAs maps a protocol that runs a library, whose decisions a person can't make, to our model of it.
 var playedAs = map[string]string{"raft": "raft-small"}
 

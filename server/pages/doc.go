@@ -119,6 +119,7 @@ type Home struct {
 	At        string           // the moment that the figure shows first, as a scenario writes it: "393ms"
 	Path      []catalog.Lesson
 	Protocols []catalog.Protocol
+	Games     []catalog.Game
 
 	// Lines embed the figure in another page. If Lines.Tag is set, the page ends with a section that shows it.
 	//

@@ -36,6 +36,7 @@ type RolesWords struct {
 	ClassNote            string
 	NoScript, Joining    string
 	Others, Lesson       string // {title} in Lesson
+	BeANode, Pitch       string // for links from other pages; {protocol} in BeANode
 }
 
 // RolesOrEnglish returns the text of "Play a node", or the English text if these Words have none.
@@ -69,5 +70,7 @@ func englishRoles() RolesWords {
 		Joining:      "Joining the room…",
 		Others:       "Also play",
 		Lesson:       "Lesson: {title}",
+		BeANode:      "{protocol}, with you as a node",
+		Pitch:        "Make its decisions yourself, and see what a wrong one breaks.",
 	}
 }
