@@ -44,7 +44,9 @@ func startWebKit(t *testing.T, without ...string) driver {
 	}
 	t.Cleanup(func() { stop(screen) })
 	cmd := exec.Command("WebKitWebDriver", "--port="+port)
-	cmd.Env = append(os.Environ(), "DISPLAY=:"+display, "HOME="+home, "XDG_CONFIG_HOME="+filepath.Join(home, ".config"), "GDK_BACKEND=x11", "NO_AT_BRIDGE=1")
+	cmd.Env = append(os.Environ(), "DISPLAY=:"+display, "HOME="+home, "XDG_CONFIG_HOME="+filepath.Join(home, ".config"), "GDK_BACKEND=x11", "NO_AT_BRIDGE=1",
+		// Without a GPU, emulating one takes half of the browser's CPU time.
+		"WEBKIT_DISABLE_COMPOSITING_MODE=1", "WEBKIT_DISABLE_DMABUF_RENDERER=1")
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
