@@ -24,7 +24,7 @@ func TestEveryInjectableBugHasAShortestCounterexampleInTheCatalog(t *testing.T) 
 }
 
 func TestEveryListedPageIsServed(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	c, err := builtin()
 	if err != nil {
 		t.Fatal(err)

@@ -9,7 +9,7 @@ import (
 )
 
 func TestDesignExercisesAreListedAndFound(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	for _, e := range exercise.All() {
 		for _, from := range []string{"/interview", "/find?q=" + url.QueryEscape(e.Title)} {
 			_, body := get(t, site+from)

@@ -121,7 +121,7 @@ func columns(table string) [][]string {
 }
 
 func TestEachQueryGetsTheExpectedFirstResult(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	for _, row := range columns(questions) {
 		_, body := get(t, site+"/find?q="+url.QueryEscape(row[0]))
 		if got := firstAnswer.FindSubmatch(body); got == nil || string(got[1]) != row[1] || strings.Contains(string(body), "No lesson covers") {
@@ -131,7 +131,7 @@ func TestEachQueryGetsTheExpectedFirstResult(t *testing.T) {
 }
 
 func TestATopicWithoutALessonIsReportedWithTheClosestMaterial(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	for _, topic := range catalog.Coming {
 		question, _, _ := strings.Cut(topic.Asked[0], ",")
 		_, body := get(t, site+"/find?q="+url.QueryEscape(question))

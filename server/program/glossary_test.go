@@ -55,7 +55,7 @@ func TestEveryGlossaryFigureAndLessonExists(t *testing.T) {
 }
 
 func TestTheGlossaryPageHasEveryTermAndItsAnchorsResolve(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	_, body := get(t, site+"/glossary")
 	page := string(body)
 	ids := map[string]bool{}
@@ -87,7 +87,7 @@ func TestTheGlossaryPageHasEveryTermAndItsAnchorsResolve(t *testing.T) {
 }
 
 func TestEveryNameOfATermFindsItsDefinitionFirst(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	for _, term := range glossary.Builtin().Terms() {
 		for _, name := range term.Names() {
 			if links := captures(`<a href="([^"]*)"`, results(t, site, name)); len(links) == 0 || links[0] != term.Path() {
@@ -129,7 +129,7 @@ const termQueries = `
 `
 
 func TestAQueryForATermGetsItsDefinitionThenItsFigureAndLesson(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	for _, row := range columns(termQueries) {
 		page, want := results(t, site, row[0]), strings.Fields(row[1])
 		if got := captures(`<a href="([^"]*)"`, page); !slices.Equal(got[:min(len(got), len(want))], want) || strings.Contains(page, "doesn’t cover") {
@@ -154,7 +154,7 @@ const uncoveredQueries = `
 `
 
 func TestAnUncoveredTopicIsReportedWithOnlyTheClosestMaterial(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	for _, row := range columns(uncoveredQueries) {
 		page := results(t, site, row[0])
 		if got := captures(`<a href="([^"]*)"`, page); !slices.Equal(got, strings.Fields(row[2])) || !strings.Contains(page, "doesn’t cover "+row[1]+".") {
@@ -164,7 +164,7 @@ func TestAnUncoveredTopicIsReportedWithOnlyTheClosestMaterial(t *testing.T) {
 }
 
 func TestWeakMatchesAreLabeled(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	for _, query := range []string{"terraform snapshot", "photoshop histogram", "minecraft cluster"} {
 		if page := results(t, site, query); !strings.Contains(page, "Nothing matches well.") && !strings.Contains(page, "No results.") {
 			t.Errorf("%q: got %q", query, captures(`class="said">([^<]*)`, page))

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"flag"
+	"fmt"
 	"io"
 	"io/fs"
 	"net"
@@ -28,7 +29,12 @@ func TestMain(m *testing.M) {
 		return
 	}
 	flag.Parse()
-	os.Exit(m.Run())
+	code := m.Run()
+	if err := stopSharedSite(); err != nil {
+		fmt.Fprintln(os.Stderr, "stopping the shared server:", err)
+		code = 1
+	}
+	os.Exit(code)
 }
 
 // run runs a command that exits on its own.

@@ -57,7 +57,7 @@ func mapStops(t *testing.T, site string) map[string]string {
 }
 
 func TestEachCourseTermLeadsToARunThroughSearchAndTheMap(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	stops := mapStops(t, site)
 	for _, row := range columns(taught) {
 		word, things := row[0], strings.Fields(row[1])
@@ -87,7 +87,7 @@ func TestPlannedItemsAreOnTheMapOnlyUntilTheyExist(t *testing.T) {
 		t.Fatal(err)
 	}
 	const gone = "%s exists: remove it from server/catalog/awaited.go"
-	stops := mapStops(t, served(t))
+	stops := mapStops(t, sharedSite(t))
 	for _, a := range catalog.AwaitedLessons {
 		if stops["/lessons/"+a.ID] != "" {
 			t.Errorf(gone, "the lesson "+a.ID)
@@ -116,7 +116,7 @@ func TestEachRunOnTheMapShowsSomethingAtOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for page, run := range mapStops(t, served(t)) {
+	for page, run := range mapStops(t, sharedSite(t)) {
 		if run == "" {
 			continue
 		}
@@ -204,7 +204,7 @@ func TestPrerequisitesAndFeaturedRunsOnTheMapExist(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	stops := mapStops(t, served(t))
+	stops := mapStops(t, sharedSite(t))
 	for name, stands := range catalog.Stands {
 		for _, on := range append([]string{name}, stands...) {
 			if stops["/play/"+on] == "" && (on == name || stops["/lessons/"+on] == "") {

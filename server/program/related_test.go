@@ -22,7 +22,7 @@ func relatedIDs(t *testing.T, url string) map[string]string {
 }
 
 func TestALessonLinksToItsProtocolsSandbox(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	for id, protocol := range map[string]string{"elections": "raft", "paxos": "paxos", "saga-orchestrated": "saga"} {
 		if _, body := get(t, site+"/lessons/"+id); !strings.Contains(string(body), `<a href="/play/`+protocol+`">`) {
 			t.Errorf("the lesson %s has no link to the sandbox of %s", id, protocol)
@@ -30,8 +30,20 @@ func TestALessonLinksToItsProtocolsSandbox(t *testing.T) {
 	}
 }
 
+func TestALessonLinksToItsProtocolsGame(t *testing.T) {
+	site := sharedSite(t)
+	for id, game := range map[string]string{"elections": "raft-small", "paxos": "paxos", "saga-orchestrated": "saga", "two-phase-commit": "twophase"} {
+		if _, body := get(t, site+"/lessons/"+id); !strings.Contains(string(body), `<a href="/roles/`+game+`">`) {
+			t.Errorf("the lesson %s has no link to the game of %s", id, game)
+		}
+	}
+	if _, body := get(t, site+"/lessons/cassandra"); strings.Contains(string(body), `href="/roles`) {
+		t.Error("the lesson on Cassandra links to a game")
+	}
+}
+
 func TestEverySystemLinksToItsLessonsLabsAndQuestions(t *testing.T) {
-	site := served(t)
+	site := sharedSite(t)
 	c, err := builtin()
 	if err != nil {
 		t.Fatal(err)

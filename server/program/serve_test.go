@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -15,6 +16,7 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -36,28 +38,65 @@ func serveArgs(data string) []string {
 func served(t *testing.T, args ...string) string {
 	t.Helper()
 	prereq.Require(t, prereq.Site)
+	address, stop, err := startServing(append(serveArgs(t.TempDir()), args...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := stop(); err != nil {
+			t.Error(err)
+		}
+	})
+	return address
+}
+
+// sharedSite is like served without arguments, but all tests get the same server. They must only read its pages.
+func sharedSite(t *testing.T) string {
+	t.Helper()
+	prereq.Require(t, prereq.Site)
+	address, err := startSharedSite()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return address
+}
+
+// stopSharedSite stops that server, if a test has started it.
+var stopSharedSite = func() error { return nil }
+
+var startSharedSite = sync.OnceValues(func() (string, error) {
+	data, err := os.MkdirTemp("", "quorumlab-test-")
+	if err != nil {
+		return "", err
+	}
+	address, stop, err := startServing(serveArgs(data))
+	if err != nil {
+		return "", errors.Join(err, os.RemoveAll(data))
+	}
+	stopSharedSite = func() error { return errors.Join(stop(), os.RemoveAll(data)) }
+	return address, nil
+})
+
+// startServing runs a serve command in this process. stop ends it, and fails unless it exits cleanly.
+func startServing(args []string) (address string, stop func() error, err error) {
 	ctx, cancel := context.WithCancel(context.Background())
-	listening := make(chan string, 1)
+	listening, ended := make(chan string, 1), make(chan int, 1)
 	var errs bytes.Buffer
 	m := withStreams(strings.NewReader(""), io.Discard, &errs)
 	m.Listening = func(site, _ net.Addr) { listening <- "http://" + site.String() }
-	ended, data := make(chan int, 1), t.TempDir()
-	go func() {
-		ended <- m.Run(ctx, append(serveArgs(data), args...))
-	}()
+	go func() { ended <- m.Run(ctx, args) }()
 	select {
 	case address := <-listening:
-		t.Cleanup(func() {
+		return address, func() error {
 			cancel()
 			if code := <-ended; code != 0 {
-				t.Errorf("exit %d:\n%s", code, errs.String())
+				return fmt.Errorf("exit %d:\n%s", code, errs.String())
 			}
-		})
-		return address
+			return nil
+		}, nil
 	case code := <-ended:
 		cancel()
-		t.Fatalf("exit %d before it listened:\n%s", code, errs.String())
-		return ""
+		return "", nil, fmt.Errorf("exit %d before it listened:\n%s", code, errs.String())
 	}
 }
 
