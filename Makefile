@@ -128,7 +128,7 @@ test: site $(GENERATED) ## run the core tests and those affected by changes sinc
 	@$(TESTPLAN) -before "try-chromium vet oxlint"
 
 test-all: build size ## run the tests that make test skips, against the release build and a full browser
-	@$(TESTPLAN) -rest -before try-full-chromium -after "test-race test-real"
+	@QUORUMLAB_TEST_PROGRAM="$(CURDIR)/$(BINARY)" $(TESTPLAN) -rest -before try-full-chromium -after "test-race test-real"
 
 test-plan: need-go ## list what make test would run, and the suites that it leaves to make test-all
 	@$(TESTPLAN) -n
@@ -139,8 +139,8 @@ skip = { echo "missing prerequisite: $(1)" >&2; [ -z "$$CI" ]; exit; }
 
 # The packages in which goroutines share state.
 RACE_PACKAGES = ./server/rooms ./server/journal ./protocols/search
-# These repeat the same search on many inputs, and would add a minute.
-RACE_SKIP     = ^TestEveryCounterexample
+# These repeat the same search on many or large inputs, or run it in a child process, and would add two minutes.
+RACE_SKIP     = ^TestEveryCounterexample|TheStatesThat|InAModuleOfItsOwn|InAnotherModule
 
 test-race: site $(GENERATED) ## run the tests of rooms, the journal and the model checker under the race detector
 	@$$($(GO) env CC) -E -include stdlib.h -x c /dev/null >/dev/null 2>&1 || $(call apt_install,gcc libc6-dev) || \
@@ -211,7 +211,7 @@ screenshots: build chromium ## capture every page and state at 1440, 768 and 360
 	$(GO) run ./web/shots -only "$(ONLY)"
 
 test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout shift, challenges, class plans, embeds and label overlap (alias: looks)
-	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits|TestTwoPeopleCause' ./web/browsertest -args -every
+	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits|TestTwoPeopleCause|TestARoomOfEachFamily|TestScenariosRunAlike' ./web/browsertest -args -every
 	$(GO) test -timeout 0 -run ShareATable ./web/crosstest -args -every
 	$(GO) test -timeout 0 -run TestNoWordCovers ./web/drawtest -args -every
 

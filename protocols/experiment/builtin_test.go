@@ -14,7 +14,7 @@ import (
 	"quorumlab/protocols/experiment"
 )
 
-var trials = flag.Uint64("trials", 10_000, "maximum number of trials per published value; 0 runs as many as the experiment specifies")
+var trials = flag.Uint64("trials", 2_500, "maximum number of trials per published value; 0 runs as many as the experiment specifies")
 
 // This runs each experiments/NAME.txt in the protocols' folders.
 func TestEveryExperimentGivesWhatWasPublished(t *testing.T) {

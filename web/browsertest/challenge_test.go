@@ -1,6 +1,7 @@
 package browsertest
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"path/filepath"
@@ -37,7 +38,7 @@ type message struct {
 }
 
 // The presses are derived from each challenge's solution. With -every (make test-ui) the test plays all challenges; otherwise only
-// those that use a control that no earlier one has used.
+// a few that together use every control.
 func TestChallengesAreWonByHandOnAPhone(t *testing.T) {
 	t.Parallel()
 	course, err := texts.Load(lessons.Files)
@@ -56,20 +57,25 @@ func TestChallengesAreWonByHandOnAPhone(t *testing.T) {
 		pages["/interview/"+q.ID] = q.Parts
 	}
 	hand := script(t, "challenge-hand.ts", "hands")
-	pressed := make(map[string]bool)
+	var plays []challengePlay
 	for _, path := range slices.Sorted(maps.Keys(pages)) {
-		wins := map[string]string{}
 		for _, q := range pages[path].Challenges() {
-			does, presses := "claim()", []string{"claim"}
+			play := challengePlay{path, q.Name.Source, "claim()", []string{"claim"}}
 			if !q.Impossible {
 				ds := solutionSteps(t, pages[path], q)
-				does, presses = "win("+string(marshal(t, ds))+")", controlsUsed(ds)
+				play.script, play.controls = "win("+string(marshal(t, ds))+")", controlsUsed(ds)
 			}
-			if *every || slices.ContainsFunc(presses, func(what string) bool { return !pressed[what] }) {
-				wins[q.Name.Source] = does
-			}
-			for _, what := range presses {
-				pressed[what] = true
+			plays = append(plays, play)
+		}
+	}
+	if !*every {
+		plays = coverControls(plays)
+	}
+	for _, path := range slices.Sorted(maps.Keys(pages)) {
+		wins := map[string]string{}
+		for _, play := range plays {
+			if play.path == path {
+				wins[play.name] = play.script
 			}
 		}
 		if len(wins) == 0 {
@@ -99,6 +105,31 @@ func controlsUsed(ds []solutionStep) (all []string) {
 		all = append(all, what)
 	}
 	return all
+}
+
+// A challengePlay is how a challenge on a page is won.
+type challengePlay struct {
+	path, name, script string
+	controls           []string
+}
+
+// coverControls picks plays that together use every control that any of them uses. It takes the play with the most new controls
+// first, and of those the shortest.
+func coverControls(plays []challengePlay) (picked []challengePlay) {
+	used := map[string]bool{}
+	fresh := func(p challengePlay) int {
+		return len(slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(p.controls))), func(c string) bool { return used[c] }))
+	}
+	for {
+		best := slices.MaxFunc(plays, func(a, b challengePlay) int { return cmp.Or(fresh(a)-fresh(b), len(b.controls)-len(a.controls)) })
+		if fresh(best) == 0 {
+			return picked
+		}
+		picked = append(picked, best)
+		for _, c := range best.controls {
+			used[c] = true
+		}
+	}
 }
 
 func marshal(t *testing.T, ds []solutionStep) []byte {

@@ -33,7 +33,8 @@ const runs = `(async name => {
 	return {text, hashes};
 })`
 
-// Package wasm holds every scenario against its native run; one of each protocol says that a page's worker has the same engines.
+// Package wasm holds every scenario against its native run; one of each module says that a page's worker has the same engines.
+// With -every (make test-ui), it takes one of each protocol.
 func TestScenariosRunAlikeInTheBrowserAndOutside(t *testing.T) {
 	t.Parallel()
 	home := sync.OnceValue(func() *tab { return figure(t, "/embed", desktop) }) // opened only if -run selects a protocol
@@ -45,13 +46,20 @@ func TestScenariosRunAlikeInTheBrowserAndOutside(t *testing.T) {
 	if err != nil || len(scenarios) == 0 {
 		t.Fatalf("the program lists no scenario: %v", err)
 	}
+	modules := map[string]string{}
+	for _, e := range all.Playable() {
+		modules[e.Protocol.Name] = e.Module
+	}
 	seen := map[string]bool{}
 	for _, s := range scenarios {
-		protocol, _, _ := strings.Cut(s.Name, "/")
-		if seen[protocol] {
+		group, _, _ := strings.Cut(s.Name, "/")
+		if !*every {
+			group = modules[group]
+		}
+		if seen[group] {
 			continue
 		}
-		seen[protocol] = true
+		seen[group] = true
 		t.Run(s.Name, func(t *testing.T) {
 			got := get[struct {
 				Text   string

@@ -184,6 +184,7 @@ var families = map[string]struct{ scenario, act string }{
 	"systems":    {"cluster sharding seed=5\n", "command c1 get key=Mia"},
 }
 
+// Without -every (make test-ui), it takes an ordinary module and the one that runs systems. Other tests upgrade a Raft room.
 func TestARoomOfEachFamilyGoesOnWhenTheServerIsUpgraded(t *testing.T) {
 	dir, old := t.TempDir(), before(t, bridge.Version)
 	address, stop := host(t, "127.0.0.1:0", dir, old)
@@ -194,6 +195,9 @@ func TestARoomOfEachFamilyGoesOnWhenTheServerIsUpgraded(t *testing.T) {
 		f, ok := families[m.Name]
 		if !ok {
 			t.Fatalf("expected a room for the module %s", m.Name)
+		}
+		if !*every && m.Name != "services" && m.Name != all.SystemModule {
+			continue
 		}
 		p := openRoomAt(t, "http://"+address, map[string]any{"name": "Ms Okafor", "scenario": f.scenario, "can": 1})
 		teachers[m.Name], codes[m.Name] = enterAt(t, "http://"+address, p, there), p.Code

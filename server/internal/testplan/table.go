@@ -15,7 +15,7 @@ func projectTable() table {
 		seconds: map[string]float64{
 			browser: 2000, "server/clonetest": 300, "web/crosstest": 150, "web/drawtest": 130, "wasm": 100,
 			"server/program": 80, "lessons": 95,
-			"protocols/all": 60, "protocols/experiment": 55, "protocols/raft": 40, "protocols/search": 35, "protocols/search/random": 35,
+			"protocols/all": 60, "protocols/experiment": 20, "protocols/raft": 40, "protocols/search": 35, "protocols/search/random": 35,
 			"server/cmd/package": 15, "web/statictest": 60,
 		},
 	}
@@ -167,7 +167,7 @@ func suites() []suite {
 			"TestThreeScreensOfARoomShowTheSameRun",
 			"TestTwoBranchesAreShownSideBySideOnOneClock",
 		}},
-		{name: "browser-engine", pkg: browser, tests: []string{"TestScenariosRunAlikeInTheBrowserAndOutside"}, subtests: byProtocol},
+		{name: "browser-engine", pkg: browser, tests: []string{"TestScenariosRunAlikeInTheBrowserAndOutside"}, subtests: byProtocol, every: true},
 		{name: "browser-challenges", pkg: browser, tests: []string{"TestChallengesAreWonByHandOnAPhone"}, subtests: byLesson, every: true},
 		{name: "browser-class", pkg: browser, tests: []string{"TestAClassOfThirtyIsLedThroughItsPlanByWhatThatNames"}, subtests: byLesson, every: true},
 		{name: "browser-lesson-page", pkg: browser, subtests: byLesson, every: true, tests: []string{

@@ -6,21 +6,19 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
-	"strings"
 )
 
-// Build builds the program at the path to. It first copies the binary from `make build` there, so that the go command can skip
-// linking if nothing has changed.
+// builtEnv is the environment variable in which `make test-all` passes the path of the release binary that it has just built.
+const builtEnv = "QUORUMLAB_TEST_PROGRAM"
+
+// Build builds the program at the path to. Under `make test-all`, it copies the release binary instead.
 func Build(to string) error {
-	root, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}").Output()
-	if err == nil {
-		err = copyFile(filepath.Join(strings.TrimSpace(string(root)), "bin", "quorumlab"), to)
+	if built := os.Getenv(builtEnv); built != "" {
+		if err := copyFile(built, to); err != nil {
+			return fmt.Errorf("programtest: %s: %w", builtEnv, err)
+		}
+		return nil
 	}
-	if err != nil && !os.IsNotExist(err) {
-		return fmt.Errorf("programtest: %w", err)
-	}
-	// Use the same flags as the Makefile.
 	if out, err := exec.Command("go", "build", "-buildvcs=false", "-o", to, "quorumlab/server/cmd/quorumlab").CombinedOutput(); err != nil {
 		return fmt.Errorf("building the program (`make build` makes what it embeds): %w\n%s", err, out)
 	}
