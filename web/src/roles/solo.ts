@@ -22,7 +22,10 @@ export class Solo {
   /** Continues the saved game, if there is one. Otherwise it loads the engine while the player reads the start screen. */
   async resume(): Promise<void> {
     const { page } = this, saved = savedGame(page.protocol);
-    if (!saved) return void (await this.#load());
+    if (!saved) {
+      await this.#load();
+      return;
+    }
     try {
       await page.loading(this.#show(saved));
     } catch (why) {
