@@ -63,10 +63,12 @@ func (s *Sheet) Line(name string) *Line {
 	return l
 }
 
-// A Wording is an entry in a player's list of messages. The zero value leaves a routine event out.
+// A Wording is an entry in a player's list of messages. The zero value leaves an event out.
 type Wording struct {
 	Head string // bold: "Prepare t1"
 	Text string // "take $20 from alice"
 	// Key puts what the node then does into the debrief's account of the round. Decisions, faults and chapters are there anyway.
 	Key bool
+	// Routine leaves a message out, such as a heartbeat, except where its receiver has a note about it. It then counts as Key.
+	Routine bool
 }

@@ -81,7 +81,7 @@ func (s *server) askAccept(q *engine.Question, from engine.NodeID, m Accept) {
 		return // the same value again, in a higher ballot
 	}
 	q.Ask("% asks you to accept % in ballot %. What do you do?", from, m.Value, m.Ballot)
-	accept := q.Offer(optionAccept, engine.Sprint("Accept %", m.Value), "Store it as your accepted value, and tell %", from)
+	accept := q.Offer(optionAccept, engine.Sprint("Accept %", m.Value), "Store it as your accepted value, and announce that")
 	reject := q.Offer(optionReject, "Reject", "Keep your data as it is, and tell % no", from)
 	if q.Own == optionAccept {
 		reject.Costs(rejectionCost)
@@ -122,8 +122,13 @@ func (s *server) askValue(q *engine.Question, from engine.NodeID, m Promise) {
 		return q.Offer(option, engine.Sprint("Propose %", value), "Accept % yourself, and ask the others to accept it", value)
 	}
 	if own := propose(optionOwn, s.own); s.latest > 0 {
-		own.Unsafe(engine.Sprint("proposed % although a promise reported %", s.own, s.proposal),
-			engine.Sprint("A proposer must adopt the reported value with the highest ballot. It hears from only some of the servers, so it "+
+		did := engine.Sprint("proposed % although a promise reported %", s.own, s.proposal)
+		if s.Voted == s.latest {
+			did = engine.Sprint("proposed % after having accepted % in ballot %", s.own, s.proposal, s.latest)
+		}
+		own.Unsafe(did,
+			engine.Sprint("A proposer must adopt the accepted value with the highest ballot among the promises, its own included. "+
+				"It hears from only some of the servers, so it "+
 				"can't tell whether a majority has already accepted %. If so, % is chosen, and any other value would be a second one.", s.proposal, s.proposal))
 		propose(optionReported, s.proposal)
 	}

@@ -121,7 +121,11 @@ func (s *server) countPromise(from engine.NodeID, m Promise, out *engine.Out) {
 		out.Note("% has % of % promises, with no accepted value. It sends Accept(%, %).", s.ID, s.from.size(), s.acceptors, s.ballot, s.own)
 		s.proposal = s.own
 	case choice == optionOwn && (s.Params.IgnoresVotes || s.own != s.proposal):
-		out.Note("% has % of % promises. It proposes its own value, %, ignoring the accepted value % that they report.", s.ID, s.from.size(), s.acceptors, s.own, s.proposal)
+		if !s.Params.IgnoresVotes && s.Voted == s.latest {
+			out.Note("% has % of % promises. It proposes its own value, %, although it has itself accepted %.", s.ID, s.from.size(), s.acceptors, s.own, s.proposal)
+		} else {
+			out.Note("% has % of % promises. It proposes its own value, %, ignoring the accepted value % that they report.", s.ID, s.from.size(), s.acceptors, s.own, s.proposal)
+		}
 		if !s.Params.IgnoresVotes {
 			rememberBreach(out, s.ballot, "% ignores the reported %, and proposes %", s.ID, short(s.proposal), short(s.own))
 		}

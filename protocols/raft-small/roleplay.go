@@ -35,9 +35,9 @@ var roleplay = engine.Roleplay{
 	Outcome: outcome,
 	Labels: []engine.ViolationLabel{
 		{Invariant: "election safety", Text: "Two leaders in one term"},
+		{Invariant: "state machine safety", Text: "Conflicting commits"},
 		{Invariant: "durability", Text: "Committed write lost"},
 		{Invariant: "leader completeness", Text: "Committed write lost"},
-		{Invariant: "state machine safety", Text: "Committed write lost"},
 	},
 }
 
@@ -87,7 +87,7 @@ func knows(n engine.Node, sheet *engine.Sheet) {
 	}
 }
 
-// wording leaves out heartbeats. A reply to one looks like any other, so it is left out only while the log is empty.
+// wording marks heartbeats as routine. A reply to one looks like any other, so it is left out only while the log is empty.
 func wording(_, _ engine.NodeID, event any) engine.Wording {
 	w := func(head, format string, args ...any) engine.Wording {
 		return engine.Wording{Head: head, Text: engine.Sprint(format, args...)}
@@ -108,6 +108,7 @@ func wording(_, _ engine.NodeID, event any) engine.Wording {
 		if len(m.Entries) > 0 {
 			return w("Append "+values(m.Entries), "%; I lead term %", places(m), m.Term)
 		}
+		return engine.Wording{Head: "Heartbeat", Text: engine.Sprint("I lead term %", m.Term), Routine: true}
 	case AppendEntriesReply:
 		switch {
 		case m.Success && m.MatchIndex == 0:

@@ -13,7 +13,7 @@ type Step struct {
 	At         engine.Time
 	Lead, Text string // Lead is a player's choice, or empty
 	Kind       StepKind
-	Seat       int // of a choice; otherwise -1
+	Seat       int // of one seat's choice; otherwise -1
 
 	q int // of a choice
 }
@@ -32,7 +32,7 @@ const (
 )
 
 // account lists the round's decisions, key events and faults in their order.
-func (g *Game) account(viewer int, blamed []*choice, violated []Violation) (steps []Step) {
+func (g *Game) account(viewer int, blamed []*choice) (steps []Step) {
 	r, fates := g.run, g.fates()
 	tell := func(at engine.Time, kind StepKind, text string) {
 		if text != "" && !slices.ContainsFunc(steps, func(s Step) bool { return s.Text == text }) {
@@ -68,9 +68,6 @@ func (g *Game) account(viewer int, blamed []*choice, violated []Violation) (step
 			}
 		}
 	})
-	if len(violated) > 0 {
-		tell(r.rec.Head().Now(), ViolationStep, violated[0].Text)
-	}
 	return steps
 }
 
@@ -90,7 +87,7 @@ func (g *Game) fold(steps []Step, viewer int) (folded []Step) {
 		}
 		same = append(same, c)
 		last, first := &folded[len(folded)-1], foremost(same, viewer)
-		last.Seat, last.q, last.Lead, last.Text = first.Seat, first.Q, g.who(viewer, same...)+" choose "+quoted(c.picked)+".", ""
+		last.Seat, last.q, last.Lead, last.Text = -1, first.Q, g.who(viewer, same...)+" choose "+quoted(c.picked)+".", ""
 	}
 	return folded
 }
@@ -120,7 +117,8 @@ func (g *Game) notes(e *sim.Event) (text string, key bool) {
 		}
 	}
 	if self := g.run.idOf(e); !key && g.run.seatOf(self) >= 0 && (e.Kind == sim.KindRecv || e.Kind == sim.KindTimer || e.Kind == sim.KindCommand) {
-		key = g.run.says(self, e.From, e.Off, e.Len).Key
+		says := g.run.says(self, e.From, e.Off, e.Len)
+		key = says.Key || says.Routine
 	}
 	return g.named(strings.Join(sentences, " ")), key
 }

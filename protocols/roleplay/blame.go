@@ -39,9 +39,14 @@ func (g *Game) suffice(some []*choice, violated []Violation) bool {
 	})
 }
 
+// unsafeBut returns the round's unsafe choices, except for some.
+func (g *Game) unsafeBut(some ...*choice) []*choice {
+	return slices.DeleteFunc(slices.Clone(g.run.choices), func(c *choice) bool { return !c.unsafe() || slices.Contains(some, c) })
+}
+
 // blame returns the choices that belong to a smallest set of unsafe ones that causes a violation, in their order.
 func (g *Game) blame(violated []Violation) []*choice {
-	suspects := slices.DeleteFunc(slices.Clone(g.run.choices), func(c *choice) bool { return !c.unsafe() })
+	suspects := g.unsafeBut()
 	if len(violated) == 0 {
 		return nil
 	}

@@ -48,7 +48,8 @@ type LessonKind string
 // The kinds of Lesson.
 const (
 	BlamedLesson  LessonKind = "blamed"  // it caused the violation
-	LuckyLesson   LessonKind = "lucky"   // it was unsafe, and caused none
+	LuckyLesson   LessonKind = "lucky"   // it was unsafe, and nothing was violated
+	UnsafeLesson  LessonKind = "unsafe"  // it was unsafe, and other choices caused the violation
 	CostLesson    LessonKind = "cost"    // it was safe, at a price
 	AvoidedLesson LessonKind = "avoided" // another option would have caused a violation
 )
@@ -64,36 +65,44 @@ func (g *Game) Debrief(viewer int) *Debrief {
 		d.Nodes = append(d.Nodes, g.Node(seat))
 	}
 	blamed := g.blame(d.Violations)
-	lucky := slices.DeleteFunc(slices.Clone(g.run.choices), func(c *choice) bool { return !c.unsafe() || slices.Contains(blamed, c) })
+	lucky := g.unsafeBut(blamed...)
 	for i := range d.Violations {
 		d.Violations[i].Text = capital(g.named(d.Violations[i].Text)) + "."
 	}
-	aside := "That was unsafe, although the guarantee held this time."
+	harmless, aside := LuckyLesson, "That was unsafe, although the guarantee held this time."
 	if len(d.Violations) > 0 {
 		d.Verdict, d.Label, d.Title = Violated, g.label(d.Violations), d.Violations[0].Text
-		aside = "That was unsafe too, although it did not cause this violation."
+		harmless, aside = UnsafeLesson, "That broke a rule too, but in a replay the violation happens without it."
 	}
 	switch {
 	case len(blamed) > 0:
-		c := foremost(blamed, viewer)
-		d.Title, d.Rewind = g.did(c, blamed, viewer)+".", c.answer
+		latest := slices.Clone(blamed)
+		slices.Reverse(latest) // the last choice at fault is the closest to the damage, and the first is the one to make again
+		d.Title, d.Rewind = g.did(foremost(latest, viewer), blamed, viewer)+".", foremost(blamed, viewer).answer
 	case len(lucky) > 0 && d.Verdict == Safe:
 		c := foremost(lucky, viewer)
 		d.Verdict, d.Label, d.Title, d.Rewind = Lucky, "Guarantee kept, by luck", g.did(c, lucky, viewer)+", and got away with it.", c.answer
 	}
 	for _, c := range blamed {
-		d.teach(Lesson{BlamedLesson, c.Seat, g.did(c, blamed, viewer) + ".", g.named(c.picked.Lesson)})
+		lead := g.did(c, blamed, viewer) + "."
+		if others := g.unsafeBut(c); len(blamed) > 1 && !g.suffice(others, d.Violations) {
+			lead += " It took several mistakes: in a replay without this one, the violation doesn't happen."
+		}
+		d.teach(Lesson{BlamedLesson, c.Seat, lead, g.named(c.picked.Lesson)})
 	}
 	for _, c := range lucky {
-		d.teach(Lesson{LuckyLesson, c.Seat, g.did(c, lucky, viewer) + ". " + aside, g.named(c.picked.Lesson)})
+		d.teach(Lesson{harmless, c.Seat, g.did(c, lucky, viewer) + ". " + aside, g.named(c.picked.Lesson)})
 	}
 	for _, c := range g.run.choices {
 		if c.picked != nil && !c.unsafe() && c.picked.Lesson != "" && (c.Seat == viewer || c.picked.Option != c.Own) {
 			d.teach(Lesson{CostLesson, c.Seat, g.who(viewer, c) + " chose " + quoted(c.picked) + ", which is safe.", g.named(c.picked.Lesson)})
 		}
 	}
-	if d.Steps = g.fold(g.account(viewer, blamed, d.Violations), viewer); d.Verdict == Safe {
+	switch d.Steps = g.fold(g.account(viewer, blamed), viewer); d.Verdict {
+	case Safe:
 		g.tempt(d, viewer)
+	case Violated:
+		d.Steps = append(d.Steps, Step{At: g.run.rec.Head().Now(), Text: d.Label + ".", Kind: ViolationStep, Seat: -1})
 	}
 	return d
 }
@@ -135,7 +144,7 @@ func (g *Game) label(violated []Violation) string {
 // tempt adds to a safe round the viewer's first unsafe option that would have violated an invariant, if a replay finds one.
 func (g *Game) tempt(d *Debrief, viewer int) {
 	for i, s := range d.Steps {
-		if s.Seat < 0 || s.Seat != viewer {
+		if s.Kind != SafeStep || g.run.choices[s.q].Seat != viewer {
 			continue
 		}
 		c := g.run.choices[s.q]

@@ -158,6 +158,17 @@ func TestASafeRoundNamesOnlyATemptationThatDoesHarm(t *testing.T) {
 	}
 }
 
+func TestOnlyANeededMistakeIsSaidToBeNeeded(t *testing.T) {
+	var got []string
+	for _, l := range played(t, toy(ask+inspect), "two", "one", "one").Debrief(-1).Lessons {
+		got = append(got, l.Lead)
+	}
+	want := []string{"n2 added two. It took several mistakes: in a replay without this one, the violation doesn't happen.", "n3 and n4 added one."}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestAChoiceInsideAnActionIsReplayed(t *testing.T) {
 	g := played(t, toy("hold from=n1\n"+ask+"deliver n1.2\ndeliver n1.1\n"+inspect), "two", "one")
 	d := g.Debrief(-1)

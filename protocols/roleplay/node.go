@@ -106,7 +106,7 @@ func (g *Game) input(e *sim.Event, line string) (m Message) {
 		return m
 	}
 	says := g.run.says(g.run.idOf(e), e.From, e.Off, e.Len)
-	if says.Head == "" && says.Text == "" {
+	if notes, _ := g.notes(e); says.Head == "" && says.Text == "" || says.Routine && notes == "" {
 		return Message{}
 	}
 	m.Head, m.Text = g.named(says.Head), g.named(says.Text)
@@ -128,7 +128,7 @@ func (g *Game) sends(e *sim.Event, match func(*sim.Effect) bool) (all []sending)
 		says := g.run.says(g.run.idOf(e), f.To, f.Off, f.Len)
 		says.Head, says.Text = g.named(says.Head), g.named(says.Text)
 		switch last := len(all) - 1; {
-		case says.Head == "" && says.Text == "":
+		case says.Head == "" && says.Text == "", says.Routine:
 		case last >= 0 && all[last].Wording == says:
 			all[last].to = append(all[last].to, g.name(f.To))
 		default:

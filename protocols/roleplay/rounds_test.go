@@ -260,3 +260,29 @@ func (f *findings) checkBlame(t *testing.T, g *Game, d *Debrief) (blamed []*choi
 	f.lucky = f.lucky || d.Verdict == Lucky
 	return blamed
 }
+
+// A candidate that hears from a leader of its term gives up, even if that leader was never elected. Its player has to see why.
+func TestAHeartbeatIsShownWhereItChangesItsReceiver(t *testing.T) {
+	p := core.Named(core.Protocols(), "raft-small")
+	shown, abandoned := 0, 0
+	for variant := range p.Roleplay.Rounds[2].Variants {
+		explore(t, p, fullTable(p, 2, variant), 0, func(o *engine.Offer) bool { return o.Option == "lead" }, func(g *Game) {
+			d := g.Debrief(-1)
+			for _, n := range d.Nodes {
+				for _, m := range n.Messages {
+					if m.Head == "Heartbeat" && (m.Kind != Received || m.Times > 2) {
+						t.Errorf("%s: seat %d sees the routine message %+v", spell(g.deal), n.Seat, m)
+					} else if m.Head == "Heartbeat" {
+						shown++
+					}
+				}
+			}
+			if slices.ContainsFunc(d.Steps, func(s Step) bool { return strings.Contains(s.Text, "abandons its election and follows") }) {
+				abandoned++
+			}
+		})
+	}
+	if shown == 0 || abandoned == 0 {
+		t.Errorf("players saw %d heartbeats, and %d debriefs tell of an abandoned election", shown, abandoned)
+	}
+}

@@ -26,7 +26,7 @@ func (j *job) wordTimeout(q *engine.Question) {
 	who, request, name := j.At.service(), j.At.request(false), j.Order.name()
 	w := vocabularyOf(j.At, j.Order)
 	q.Ask("You asked % to % for %, and it is silent. What do you do?", who, w.task, name)
-	q.Offer(optRetry, "Ask again", "Resend % and wait", request).Costs("A service recognizes a request that it has seen, so a retry does no harm. " +
+	q.Offer(optRetry, "Ask again", "Resend % and wait", request).Costs("A retry is safe as long as the service recognizes a request that it has seen. " +
 		"But the customer keeps waiting, and others can see the half-finished order.")
 	q.Offer(optCompensate, "Undo this step and cancel", "%", undoing(j.At)).Costs("The compensation works whether or not the silent step happened. " +
 		"But a retry might have completed the order.")

@@ -51,7 +51,7 @@ func (w *vocabulary) offerDecline(q *engine.Question) *engine.Offer {
 
 func (s *service) wordStep(q *engine.Question, o Order) {
 	w, _ := s.askStep(q, o, "asks")
-	w.offerDecline(q).Costs("A service may decline a step that it has not done. But the shop loses the sale, and any earlier steps have to be undone.")
+	w.offerDecline(q).Costs("A service may decline a step that it has not done. But then the order can't complete, and any earlier steps have to be undone.")
 }
 
 func (s *service) wordDuplicate(q *engine.Question, o Order) {

@@ -88,6 +88,9 @@ func named(m *manifest.Manifest, name string) manifest.File {
 	if !ok {
 		panic("size: the manifest has no " + name)
 	}
+	if slices.ContainsFunc(m.Files, func(other manifest.File) bool { return other.Name == name && other.Path != f.Path }) {
+		panic("size: two bundles have a " + name + ", so a page may preload the wrong one")
+	}
 	return f
 }
 

@@ -68,7 +68,7 @@ func line(l *engine.Line) bridge.Object {
 
 func debrief(d *roleplay.Debrief) bridge.Object {
 	return object("verdict", string(d.Verdict), "label", d.Label, "title", d.Title, "text", d.Text,
-		"violations", list(d.Violations, func(v roleplay.Violation) bridge.Object { return object("name", v.Name, "text", v.Text) }),
+		"violations", list(d.Violations, func(v roleplay.Violation) bridge.Object { return object("name", v.Name, "text", v.Title) }),
 		"nodes", list(d.Nodes, node),
 		"steps", list(d.Steps, func(s roleplay.Step) bridge.Object {
 			return object("at", int64(s.At), "lead", s.Lead, "text", s.Text, "kind", string(s.Kind), "seat", s.Seat)

@@ -40,6 +40,7 @@ export class Frame {
   show(content: HTMLElement): void {
     if (content.parentNode === this.#body) return;
     fill(this.#body, content);
+    setText(this.#status, "");
     if (this.element.isConnected) scrollTo(0, 0);
   }
 

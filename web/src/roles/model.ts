@@ -109,6 +109,7 @@ export interface Debrief {
   title: string;
   /** How the round ended. */
   text: string;
+  /** Each text states what the invariant requires. */
   violations: { name: string; text: string }[];
   /** Every seat at the end. */
   nodes: NodeView[];
@@ -130,12 +131,12 @@ export interface Step {
   text: string;
   /** A player's choice is safe, lucky or at fault. */
   kind: "event" | "fault" | "safe" | "lucky" | "blamed" | "violation";
-  /** Of a choice; otherwise -1. */
+  /** Of one seat's choice; otherwise -1. */
   seat: number;
 }
 
 export interface Lesson {
-  kind: "blamed" | "lucky" | "cost" | "avoided";
+  kind: "blamed" | "lucky" | "unsafe" | "cost" | "avoided";
   seat: number;
   lead: string;
   text: string;

@@ -20,7 +20,7 @@ export function summaryView({ rounds }: Roleplay, results: SoloGame["results"], 
   const rows = rounds.map(({ title }, i) => {
     const { last, earlier } = results[i] ?? {};
     // The rules that the player broke, each once.
-    const rules = [...(earlier?.lessons ?? []), ...(last?.lessons ?? [])].filter((l) => (l.kind === "blamed" || l.kind === "lucky") && !told.has(l.text) && told.add(l.text));
+    const rules = [...(earlier?.lessons ?? []), ...(last?.lessons ?? [])].filter((l) => ["blamed", "lucky", "unsafe"].includes(l.kind) && !told.has(l.text) && told.add(l.text));
     return h("li", {},
       h("h2", {}, Say.roundTitled(i + 1, title)),
       last && verdictLabel(last),

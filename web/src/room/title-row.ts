@@ -4,7 +4,7 @@ import invitation from "../../styles/invitation.css";
 import own from "../../styles/invite.css";
 import { fill, h, newId } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
-import { icon } from "../draw/index";
+import { icon } from "../draw/icons";
 import { Words } from "../words/invite";
 
 export const rowStyles = new LazyStyles(invitation + own);

@@ -1,7 +1,7 @@
 // How to join a room that is on this page.
 
 import { h } from "../dom/dom";
-import { icon } from "../draw/index";
+import { icon } from "../draw/icons";
 import { copy } from "../share/moment-link";
 import { Words } from "../words/invite";
 import { codeInGroups } from "./code";

@@ -2,7 +2,7 @@
 
 import { BadLink, buildDigits, decode, encode, type Link } from "./link";
 import { h } from "../dom/dom";
-import { icon } from "../draw/index";
+import { icon } from "../draw/icons";
 import type { Player } from "../figure/player";
 import type { Session } from "../engine/session";
 import { site } from "../dom/site";

@@ -40,6 +40,7 @@ export enum Words {
   steps = "What happened, on every node",
   blamed = "Why the rule exists",
   lucky = "Unsafe, but lucky",
+  unsafe = "Also unsafe",
   cost = "Safe, at a cost",
   avoided = "What you avoided",
   atFault = "At fault: ",

@@ -21,18 +21,26 @@ function showMenu(game: Game): void {
     h("a", { class: "ql-b", href: `/roles/${page.protocol}` }, Words.leave)));
 }
 
-function hostTools(game: Game, close: () => void): (HTMLElement | false)[] {
-  const { room, page } = game;
-  const button = (name: string, label: string, go: () => Promise<unknown>): HTMLElement =>
-    h("button", { type: "button", class: "ql-b", "data-do": name, click: () => {
-      close();
-      go().then((refused) => typeof refused === "string" && page.fail(refused), (why: Refusal) => page.fail(why.say));
-    } }, label);
+function hostButton({ page }: Game, close: () => void): (name: string, label: string, go: () => Promise<unknown>) => HTMLElement {
+  return (name, label, go) => h("button", { type: "button", class: "ql-b", "data-do": name, click: () => {
+    close();
+    go().then((refused) => typeof refused === "string" && page.fail(refused), (why: Refusal) => page.fail(why.say));
+  } }, label);
+}
+
+/** The buttons with which a host takes the room to another protocol. */
+export function otherGames(game: Game, heading: "h2" | "h3", close: () => void = () => undefined): HTMLElement {
+  const { room, page } = game, button = hostButton(game, close), games = page.others();
   const switchTo = async (protocol: string, title: string): Promise<unknown> =>
     "secret" in room.pass && opened({ ...tablesOpening(protocol, Say.partTitle(title), room.isClass), name: "", rules: [], lesson: "", key: openKey.kept }, room.pass);
-  const games = page.others(), others = room.people.filter((p) => !p.may.teach);
+  return h("section", { class: "rp-switch", hidden: !games.length }, h(heading, {}, Words.switchTo),
+    h("div", { class: "ql-choices" }, ...games.map(({ protocol, title }) => button(`switch-${protocol}`, title, () => switchTo(protocol, title)))));
+}
+
+function hostTools(game: Game, close: () => void): (HTMLElement | false)[] {
+  const { room } = game, button = hostButton(game, close), others = room.people.filter((p) => !p.may.teach);
   return [
-    games.length > 0 && h("section", {}, h("h3", {}, Words.switchTo), h("div", { class: "ql-choices" }, ...games.map(({ protocol, title }) => button(`switch-${protocol}`, title, () => switchTo(protocol, title))))),
+    otherGames(game, "h3", close),
     others.length > 0 && h("details", {}, h("summary", {}, Words.removePlayer),
       h("div", { class: "ql-choices" }, ...others.map(({ p, name, out }) =>
         button("grant", out ? Say.readmitNamed(name) : Say.removeNamed(name), () => room.do("grant", { to: [p], can: out ? guestRights(room.isClass) : 0 }))))),

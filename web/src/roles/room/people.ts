@@ -17,6 +17,8 @@ export class Ways {
 
   update(): void {
     const code = this.room.open ? this.room.code : "";
+    // The server's warning that nobody can reach it is for a host who is still alone.
+    this.element.toggleAttribute("data-reached", this.room.people.length > 1);
     if (code === this.#code) return;
     this.#code = code;
     if (!code) fill(this.element, h("p", {}, Invite.Words.locked));

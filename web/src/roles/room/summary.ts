@@ -5,15 +5,18 @@ import { Frame, type RoomParts } from "../frame";
 import { withResult, type SoloGame } from "../solo-game";
 import { summaryView, type SummaryActions } from "../summary";
 import type { Game } from "./game";
+import { otherGames } from "./menu";
 import type { Table } from "./tables";
 
 /** Returns undefined until all debriefs are ready. They are a spectator's, because the players may have swapped roles. */
-export function summaryScreen({ page, roleplay, views }: Game, table: Table, actions: SummaryActions, parts: () => RoomParts): HTMLElement | undefined {
+export function summaryScreen(game: Game, table: Table, actions: SummaryActions, parts: () => RoomParts): HTMLElement | undefined {
+  const { page, roleplay, views, room } = game;
   const deals = [...table.played, table.deal].map((deal) => ({ deal, view: views.of(deal, -1) }));
   if (deals.some(({ view }) => !view)) return undefined;
   let results: SoloGame["results"] = {};
   for (const { deal, view } of deals) if (view?.debrief) ({ results } = withResult({ deal, results }, view.debrief));
-  const frame = new Frame(page.title, undefined, parts()), summary = summaryView(roleplay, results, undefined, actions, Words.againSwapped);
+  const next = room.may.teach ? otherGames(game, "h2") : undefined;
+  const frame = new Frame(page.title, undefined, parts()), summary = summaryView(roleplay, results, next, actions, Words.againSwapped);
   frame.show(summary);
   frame.settle(summary.querySelector("h1"));
   return frame.element;
