@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/sim"
 )
 
 // A Debrief tells one viewer how a round ended, and why.
@@ -171,18 +169,4 @@ func (g *Game) outcome() string {
 		}
 	}
 	return g.named(g.protocol.Roleplay.Outcome(s))
-}
-
-// scenario returns the text of a scenario that replays the round.
-func (g *Game) scenario() string {
-	w, actions := g.run.rec.Head(), slices.Clone(g.run.rec.Actions())
-	for _, c := range slices.Backward(g.run.choices) {
-		if c.picked != nil {
-			decide := sim.Decide{Node: g.seats()[c.Seat].Node, Decision: c.Decision.Name, Option: c.picked.Option, About: c.About}
-			actions = slices.Insert(actions, c.action, sim.Placed{At: c.before, Action: decide})
-		}
-	}
-	recorded := g.script.Recorded([]scenario.Take{{Name: scenario.Main, Actions: actions, Until: w.Now(), Ending: w.Ending()}})
-	recorded.Head = nil
-	return engine.Sprint("# Title: Round %: %\n", g.deal.Round+1, g.protocol.Roleplay.Rounds[g.deal.Round].Title) + recorded.String()
 }
