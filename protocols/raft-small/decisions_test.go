@@ -118,7 +118,7 @@ run 3s`, 1+seed%5, seed%3 == 0, []string{probeOneByOne, probeTerms}[seed/2%2], s
 
 func TestOutcome(t *testing.T) {
 	for _, c := range []struct{ scenario, decide, want string }{
-		{oldLeader, "", "n2 leads term 4. The servers have committed blue, but not red."},
+		{oldLeader, "", "n2 leads term 4. Committed: blue. Not committed: red."},
 		{oldLeader, "decide n1 commit commit", "n1 committed red as entry 1, but n2 committed blue there."},
 		{oldLeader, "decide n1 timeout lead", "n2 committed blue, but n1 leads term 3 without it."},
 		{twoCandidates, "decide n3 vote grant about=n2", "n1 and n2 both lead term 1, so they can put different writes at the same place in the log."},

@@ -48,10 +48,10 @@ func knows(n engine.Node, sheet *engine.Sheet) {
 	s := n.(*server)
 	term := sheet.Line("term")
 	term.Value(engine.BoldChip, "%", s.Term)
-	term.Note = "you are a " + s.shown()
+	term.Note = s.shown()
 	sheet.Status = s.shown()
 	if s.status == leader {
-		term.Note, sheet.Status = "you are its leader", engine.Sprint("leads term %", s.Term)
+		sheet.Status = engine.Sprint("leads term %", s.Term)
 	}
 
 	if vote := sheet.Line("vote"); s.Vote == 0 {
@@ -138,9 +138,9 @@ func outcome(s *engine.Snapshot) string {
 	case len(committed) == 0:
 		return text + " No write is committed."
 	case len(open) == 0:
-		return engine.Sprint("% The servers have committed %.", text, prose.List(committed))
+		return engine.Sprint("% Committed: %.", text, prose.List(committed))
 	default:
-		return engine.Sprint("% The servers have committed %, but not %.", text, prose.List(committed), prose.List(open))
+		return engine.Sprint("% Committed: %. Not committed: %.", text, prose.List(committed), prose.List(open))
 	}
 }
 

@@ -8,16 +8,24 @@ import (
 // suspectsMax is the most unsafe choices whose subsets are all replayed. With more, one smallest subset is found by elimination.
 const suspectsMax = 7
 
-// replay runs the round again. The players' safe choices stand wherever they are still offered and safe, those in unsafe have the given
-// option, and the protocol decides everything else.
-func (g *Game) replay(unsafe map[key]string) (*run, error) {
-	safe := map[key]string{}
-	for _, c := range g.run.choices {
-		if c.picked != nil && !c.unsafe() {
-			safe[c.key] = c.picked.Option
-		}
+// optionsOf returns what was picked in some choices.
+func optionsOf(some []*choice) map[key]string {
+	options := map[key]string{}
+	for _, c := range some {
+		options[c.key] = c.picked.Option
 	}
-	return perform(g.script, func(c *choice) bool {
+	return options
+}
+
+// safeOptions returns the players' safe choices.
+func (g *Game) safeOptions() map[key]string {
+	return optionsOf(slices.DeleteFunc(slices.Clone(g.run.choices), func(c *choice) bool { return c.picked == nil || c.unsafe() }))
+}
+
+// replay runs the round again, and returns what it violates. The unsafe options stand wherever they are still offered, and the safe ones
+// wherever they are also still safe. The protocol decides everything else.
+func (g *Game) replay(unsafe, safe map[key]string) []Violation {
+	r, err := perform(g.script, func(c *choice) bool {
 		if option, ok := unsafe[c.key]; ok {
 			c.picked = c.Offered(option)
 		} else if o := c.Offered(safe[c.key]); o != nil && o.Did == "" {
@@ -25,16 +33,15 @@ func (g *Game) replay(unsafe map[key]string) (*run, error) {
 		}
 		return false
 	})
+	if err != nil { // a run that fails is evidence of nothing
+		return nil
+	}
+	return r.violations()
 }
 
 // suffice reports whether some of the unsafe choices violate one of the invariants without the others.
 func (g *Game) suffice(some []*choice, violated []Violation) bool {
-	unsafe := map[key]string{}
-	for _, c := range some {
-		unsafe[c.key] = c.picked.Option
-	}
-	r, err := g.replay(unsafe)
-	return err == nil && slices.ContainsFunc(r.violations(), func(v Violation) bool {
+	return slices.ContainsFunc(g.replay(optionsOf(some), g.safeOptions()), func(v Violation) bool {
 		return slices.ContainsFunc(violated, func(was Violation) bool { return was.Name == v.Name })
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 )
 
 // A Debrief tells one viewer how a round ended, and why.
@@ -57,7 +58,7 @@ func (g *Game) Debrief(viewer int) *Debrief {
 	if g.run.open != nil {
 		return nil
 	}
-	d := &Debrief{Verdict: Safe, Label: "Guarantee kept", Title: "Every node followed the rules.", Text: g.outcome(),
+	d := &Debrief{Verdict: Safe, Label: "Guarantee kept", Title: "Every node followed the rules.", Text: g.outcome() + g.unanswered(),
 		Violations: g.run.violations(), Scenario: g.scenario()}
 	for seat := range g.seats() {
 		d.Nodes = append(d.Nodes, g.Node(seat))
@@ -80,6 +81,9 @@ func (g *Game) Debrief(viewer int) *Debrief {
 	case len(lucky) > 0 && d.Verdict == Safe:
 		c := foremost(lucky, viewer)
 		d.Verdict, d.Label, d.Title, d.Rewind = Lucky, "Guarantee kept, by luck", g.did(c, lucky, viewer)+", and got away with it.", c.answer
+		if len(g.replay(optionsOf(lucky), nil)) > 0 {
+			aside = "That was unsafe. The guarantee held only because of other choices: with the protocol's in their place, it breaks."
+		}
 	}
 	for _, c := range blamed {
 		lead := g.did(c, blamed, viewer) + "."
@@ -150,7 +154,7 @@ func (g *Game) tempt(d *Debrief, viewer int) {
 			if o.Did == "" {
 				continue
 			}
-			if r, err := g.replay(map[key]string{c.key: o.Option}); err == nil && len(r.violations()) > 0 {
+			if len(g.replay(map[key]string{c.key: o.Option}, g.safeOptions())) > 0 {
 				lead := engine.Sprint("Choosing % at step % would have broken the guarantee. Rewind to try it.", quoted(o), i+1)
 				d.Lessons, d.Rewind = slices.Insert(d.Lessons, 0, Lesson{AvoidedLesson, viewer, lead, g.named(o.Lesson)}), c.answer
 				return
@@ -169,4 +173,18 @@ func (g *Game) outcome() string {
 		}
 	}
 	return g.named(g.protocol.Roleplay.Outcome(s))
+}
+
+// unanswered returns a sentence about the questions that players left to the protocol, after a space, or "".
+func (g *Game) unanswered() string {
+	n := 0
+	for _, c := range g.run.choices {
+		if c.answer >= 0 && c.picked == nil {
+			n++
+		}
+	}
+	if n == 0 {
+		return ""
+	}
+	return " The protocol made " + say.Count(n, "choice", "choices") + " for players who didn't answer."
 }

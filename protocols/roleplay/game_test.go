@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/all/core"
 	"quorumlab/protocols/engine"
 )
 
@@ -166,6 +167,30 @@ func TestOnlyANeededMistakeIsSaidToBeNeeded(t *testing.T) {
 	want := []string{"n2 added two. It took several mistakes: in a replay without this one, the violation doesn't happen.", "n3 and n4 added one."}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestTheDebriefCountsUnansweredQuestions(t *testing.T) {
+	if d := played(t, toy(ask), "", "none", "").Debrief(0); d.Text != "The total is 0. The protocol made 2 choices for players who didn't answer." {
+		t.Errorf("got %q", d.Text)
+	}
+}
+
+// In round 2 the protocol commits, so an abort at the first timeout is harmless only if another player has aborted the transaction.
+func TestLuckThatAnotherChoiceMadeIsCredited(t *testing.T) {
+	p := core.Named(core.Protocols(), "twophase")
+	credited := map[bool]int{}
+	explore(t, p, fullTable(p, 1, 0), 300, func(*engine.Offer) bool { return true }, func(g *Game) {
+		if unsafe := g.unsafeBut(); len(unsafe) == 1 && len(g.run.violations()) == 0 && unsafe[0].Decision.Name == "doubt" && unsafe[0].key.repeat == 0 {
+			aborted := slices.ContainsFunc(g.run.choices, func(c *choice) bool { return c.picked.Option == "no" || c.picked.Option == "abort" && !c.unsafe() })
+			says := strings.Contains(g.Debrief(-1).Lessons[0].Lead, "only because of other choices")
+			if credited[says]++; says != aborted {
+				t.Errorf("%s: other choices credited: %v, want %v", spell(g.deal), says, aborted)
+			}
+		}
+	})
+	if credited[true] == 0 || credited[false] == 0 {
+		t.Errorf("want both kinds of luck, got %v", credited)
 	}
 }
 

@@ -22,7 +22,7 @@ export enum Words {
   noMessages = "Nothing has arrived yet.",
   crashed = "crashed",
   youCrashed = "Your node has crashed.",
-  yourTurn = "Your turn. The clock waits for you.",
+  yourTurn = "Your turn. Time stops while you choose.",
   waiting = "Nothing to decide right now.",
   othersChoose = "Another player is choosing.",
 

@@ -15,14 +15,15 @@ export enum Words {
   inviteFriends = "Invite your friends",
   friendsHelp = "Each player uses their own device and sees only their own node. The protocol plays any empty seats.",
   youAreIn = "You’re in",
-  teacherStarts = "When your teacher starts the game, you get a table and a node. This phone shows only what that node knows.",
+  teacherStarts = "When your teacher starts the game, you get a table and a node. This phone shows only what that node knows. The protocol plays any empty seats.",
   joinOnPhone = "Join on your phone",
   nobodyYet = "No one has joined yet.",
   start = "Start",
   anyoneStarts = "Anyone can start. Late arrivals get a free seat.",
   renamed = "Saved.",
 
-  letProtocol = "Let the protocol decide",
+  letProtocol = "Let the protocol decide for them",
+  unblock = "Let the protocol decide",
   decidesSoon = "The protocol may decide for you at any moment.",
   yourTurn = "It’s your turn.",
   continue = "Continue",
@@ -43,13 +44,14 @@ export enum Words {
   stalled = "Stalled",
   allAway = "Offline",
   isOffline = " (offline)",
-  legend = "Safe: no unsafe choice. Lucky: an unsafe choice did no harm. Violated: the guarantee broke.",
+  legend = "Safe: no unsafe choice. Lucky: an unsafe choice, but the guarantee held. Violated: the guarantee broke.",
   selectResult = "Select a result to open its debrief.",
   showDebrief = "Show the debrief",
   backToTables = "Back to the tables",
   cancel = "Cancel",
 
   switchTo = "Switch everyone to",
+  switchHelp = "This clears the tables and their results.",
   newTables = "Form new tables",
   newTablesHelp = "Everyone starts again at round 1.",
   removePlayer = "Remove or readmit a player",
@@ -72,7 +74,8 @@ export const notCounted = (option: Put, why: Put): string => `“${option}” wa
 export const startedRound = (n: number): string => `Your table has started round ${n}.`;
 export const decisions = (round: number, n: number): string => `Round ${round} · ${plural(n, "1 decision", `${n} decisions`)}`;
 export const finished = (round: number): string => `Round ${round} finished`;
-export const tablesDone = (n: number, all: number): string => `${n} of ${plural(all, "1 table", `${all} tables`)} ${n === 1 || all === 1 ? "has" : "have"} finished the last round`;
+export const automatic = (n: number): string => `${n} unanswered`;
+export const tablesDone = (n: number, all: number): string => `${n} of ${plural(all, "1 table", `${all} tables`)} ${n === 1 || all === 1 ? "has" : "have"} finished all rounds`;
 export const debriefOf = (n: number, round: number): string => `Table ${n}, round ${round}`;
 export const openDebrief = (n: number, round: number, verdict: Put): string => `${verdict}: open the debrief of table ${n}, round ${round}`;
 export const stillPlaying = (n: number): string => `${plural(n, "1 table hasn’t", `${n} tables haven’t`)} finished this round. The debrief gives away what happens in it.`;

@@ -33,7 +33,7 @@ export function otherGames(game: Game, heading: "h2" | "h3", close: () => void =
   const { room, page } = game, button = hostButton(game, close), games = page.others();
   const switchTo = async (protocol: string, title: string): Promise<unknown> =>
     "secret" in room.pass && opened({ ...tablesOpening(protocol, Say.partTitle(title), room.isClass), name: "", rules: [], lesson: "", key: openKey.kept }, room.pass);
-  return h("section", { class: "rp-switch", hidden: !games.length }, h(heading, {}, Words.switchTo),
+  return h("section", { class: "rp-switch", hidden: !games.length }, h(heading, {}, Words.switchTo), h("p", { class: "small dim" }, Words.switchHelp),
     h("div", { class: "ql-choices" }, ...games.map(({ protocol, title }) => button(`switch-${protocol}`, title, () => switchTo(protocol, title)))));
 }
 

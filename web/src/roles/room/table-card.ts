@@ -28,7 +28,11 @@ export class TableCard {
     const outcome = ({ deal: played, verdict }: Outcome): HTMLElement =>
       h("button", { type: "button", "data-do": "debrief", "aria-label": Say.openDebrief(table, played.round + 1, Words[verdict]), click: () => this.actions.open(played) }, verdictLabel({ verdict, label: Words[verdict] }));
     const status = state === "finished" ? Say.finished(deal.round + 1) : Say.decisions(deal.round + 1, deal.answers.length);
-    const decide = stuck && unblock && h("button", { type: "button", class: "ql-b", "data-do": "protocol", click: unblock }, Words.letProtocol);
+    const unanswered = (outcomes: readonly Outcome[]): HTMLElement | false => {
+      const n = outcomes[0]?.deal.answers.filter((a) => !a.option).length ?? 0;
+      return outcomes.length === 1 && n > 0 && h("small", { class: "dim" }, Say.automatic(n));
+    };
+    const decide = stuck && unblock && h("button", { type: "button", class: "ql-b", "data-do": "protocol", click: unblock }, Words.unblock);
     const letters = members.reduce((sum, { name }) => sum + name.length + 2, 0);
     this.element.style.setProperty("--fit", letters > 42 ? "0.7" : "1");
     setAttr(this.element, "data-state", state);
@@ -37,6 +41,7 @@ export class TableCard {
       h("ul", {}, ...members.map(({ p, name }) => h("li", { "data-offline": offline.includes(p) }, h("bdi", {}, name), offline.includes(p) && h("span", { class: "ql-vh" }, Words.isOffline)))),
       decide || h("p", {}, status),
       h("ol", {}, ...rounds.map((outcomes, round) =>
-        h("li", {}, ...outcomes.map(outcome), round === deal.round && state !== "finished" && outcomes.length < 2 && h("span", {}, Words.playing))))));
+        h("li", {}, ...outcomes.map(outcome),
+          round === deal.round && state !== "finished" ? outcomes.length < 2 && h("span", {}, Words.playing) : unanswered(outcomes))))));
   }
 }
