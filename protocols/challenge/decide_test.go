@@ -11,7 +11,7 @@ import (
 
 func TestDecideNeedsItsOwnBudgetAndRespectsLocks(t *testing.T) {
 	p := mutex.Protocol
-	p.Decisions = []*engine.Decision{{Name: "enter", Help: "whether to enter", Options: []engine.Option{{Name: "wait"}, {Name: "now"}}}}
+	p.Decisions = []engine.Decision{{Name: "enter", Help: "whether to enter", Options: []engine.Option{{Name: "wait"}, {Name: "now"}}}}
 	w, err := sim.New(&p, sim.Options{})
 	if err != nil {
 		t.Fatal(err)

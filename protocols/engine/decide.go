@@ -95,7 +95,7 @@ type Override struct {
 
 // deciding is the part of an Out that deals with decisions.
 type deciding struct {
-	declared  []*Decision
+	declared  []Decision
 	rulings   []Ruling
 	ask       func(*Question) string
 	overrides []Override
@@ -111,20 +111,24 @@ func (o *Out) Decides() bool { return o.deciding != nil && o.scope == "" }
 //
 // word is called only if someone plays the node. It leaves the question empty where the decision is routine, and must change
 // nothing else. A decision that the run's protocol does not declare, such as one of an embedded engine, is always the protocol's.
-func (o *Out) Decide(d *Decision, about, own string, word func(*Question)) string {
-	if !o.Decides() || !slices.Contains(o.deciding.declared, d) {
+func (o *Out) Decide(d Decision, about, own string, word func(*Question)) string {
+	if !o.Decides() {
 		return own
 	}
 	s, chosen := o.deciding, own
+	at := slices.IndexFunc(s.declared, func(declared Decision) bool { return declared.Name == d.Name && declared.Help == d.Help })
+	if at < 0 {
+		return own
+	}
 	if i := slices.IndexFunc(s.rulings, func(r Ruling) bool { return r.Decision == d.Name && (r.About == "" || r.About == about) }); i >= 0 {
 		chosen, s.rulings = s.rulings[i].Option, slices.Concat(s.rulings[:i], s.rulings[i+1:])
 	} else if s.ask != nil {
-		q := &Question{Decision: d, About: about, Own: own}
+		q := &Question{Decision: &s.declared[at], About: about, Own: own}
 		word(q)
 		chosen = s.ask(q)
 	}
 	if chosen != own {
-		s.overrides = append(s.overrides, Override{d, Ruling{d.Name, chosen, about}})
+		s.overrides = append(s.overrides, Override{&s.declared[at], Ruling{d.Name, chosen, about}})
 	}
 	return chosen
 }

@@ -9,7 +9,7 @@ import (
 // playable is a sound declaration with a decision and a roleplay.
 func playable() Protocol {
 	p := sound()
-	p.Decisions = []*Decision{{Name: "vote", Help: "on a transaction", Options: []Option{{Name: "yes", Waives: []string{"safety"}}, {Name: "no"}}}}
+	p.Decisions = []Decision{{Name: "vote", Help: "on a transaction", Options: []Option{{Name: "yes", Waives: []string{"safety"}}, {Name: "no"}}}}
 	p.Roleplay = &Roleplay{
 		Guarantee: "All agree.",
 		Seats:     []Seat{{ID('n', 1), "n1", "server n1", "You vote."}},
@@ -26,7 +26,6 @@ func TestAWrongDecisionOrRoleplayIsRefused(t *testing.T) {
 		t.Fatal(p.Validate())
 	}
 	for want, spoil := range map[string]func(p *Protocol){
-		"decision 2 is nil":                         func(p *Protocol) { p.Decisions = append(p.Decisions, nil) },
 		"two decisions are called vote":             func(p *Protocol) { p.Decisions = append(p.Decisions, p.Decisions[0]) },
 		`decision "my vote": expected a name`:       func(p *Protocol) { p.Decisions[0].Name = "my vote" },
 		"help and":                                  func(p *Protocol) { p.Decisions[0].Help = "" },
@@ -59,12 +58,12 @@ func TestOnlyADeclaredDecisionOfTheOuterEngineIsDelegated(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	vote, undeclared := p.Decisions[0], *p.Decisions[0]
+	vote, undeclared := p.Decisions[0], Decision{Name: "vote", Help: "for a candidate", Options: p.Decisions[0].Options}
 	rulings, never := []Ruling{{"vote", "yes", ""}}, func(*Question) { t.Error("the question was worded") }
 	o := NewOut(table, false)
 	o.Begin(Rand{}, nil)
 	o.Delegate(&p, rulings, func(*Question) string { return "yes" })
-	if got := o.Decide(&undeclared, "t1", "no", never); got != "no" {
+	if got := o.Decide(undeclared, "t1", "no", never); got != "no" {
 		t.Errorf("an undeclared decision of the same name: got %s", got)
 	}
 	o.scope = "inner/"
@@ -76,7 +75,7 @@ func TestOnlyADeclaredDecisionOfTheOuterEngineIsDelegated(t *testing.T) {
 		t.Errorf("a declared decision: got %s", got)
 	}
 	left, overrides := o.Delegated()
-	if len(left) > 0 || !slices.Equal(overrides, []Override{{vote, Ruling{"vote", "yes", "t1"}}}) || rulings[0].Option != "yes" {
+	if len(left) > 0 || !slices.Equal(overrides, []Override{{&p.Decisions[0], Ruling{"vote", "yes", "t1"}}}) || rulings[0].Option != "yes" {
 		t.Errorf("left %v, overrides %v, the caller's rulings %v", left, overrides, rulings)
 	}
 	if o.Begin(Rand{}, nil); o.Decides() || o.Decide(vote, "t1", "no", never) != "no" {

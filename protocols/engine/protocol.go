@@ -58,7 +58,7 @@ type Protocol struct {
 	Answer func(a *Answer)
 
 	// Decisions are those that people may make for its nodes. See [Out.Decide].
-	Decisions []*Decision
+	Decisions []Decision
 	// Roleplay is nil unless people can play its nodes through staged rounds.
 	Roleplay *Roleplay
 

@@ -7,11 +7,7 @@ import "slices"
 func (p *Protocol) validateDecisions(fail func(string, ...any)) {
 	isWord := func(name string) bool { return name != "" && Hyphens(name) == name && Quote(name) == name }
 	var names []string
-	for i, d := range p.Decisions {
-		if d == nil {
-			fail("decision %d is nil", i+1)
-			continue
-		}
+	for _, d := range p.Decisions {
 		if !isWord(d.Name) || d.Help == "" || len(d.Options) < 2 {
 			fail("decision %q: expected a name of one lower-case word, help and at least two options", d.Name)
 		}

@@ -11,7 +11,7 @@ import (
 
 func TestAnOptionWaivesOnlyDeclaredInvariants(t *testing.T) {
 	p := mutex.Protocol
-	p.Decisions = []*engine.Decision{{Name: "enter", Help: "whether to enter", Options: []engine.Option{
+	p.Decisions = []engine.Decision{{Name: "enter", Help: "whether to enter", Options: []engine.Option{
 		{Name: "wait"}, {Name: "now", Waives: []string{p.Invariants[0].Name, "manners"}},
 	}}}
 	w, err := sim.New(&p, sim.Options{Check: true})

@@ -19,11 +19,11 @@ const (
 
 // No option waives an invariant: each of them describes damage, and none restates a rule.
 var (
-	promiseDecision = &engine.Decision{Name: "promise", Help: "an acceptor receives a Prepare; the subject is its ballot",
+	promiseDecision = engine.Decision{Name: "promise", Help: "an acceptor receives a Prepare; the subject is its ballot",
 		Options: []engine.Option{{Name: optionPromise}, {Name: optionConceal}, {Name: optionReject}}}
-	acceptDecision = &engine.Decision{Name: "accept", Help: "an acceptor receives an Accept; the subject is its ballot",
+	acceptDecision = engine.Decision{Name: "accept", Help: "an acceptor receives an Accept; the subject is its ballot",
 		Options: []engine.Option{{Name: optionAccept}, {Name: optionReject}}}
-	valueDecision = &engine.Decision{Name: "value", Help: "a proposer has a quorum of promises; the subject is its ballot",
+	valueDecision = engine.Decision{Name: "value", Help: "a proposer has a quorum of promises; the subject is its ballot",
 		Options: []engine.Option{{Name: optionOwn}, {Name: optionReported}, {Name: optionWait}}}
 )
 

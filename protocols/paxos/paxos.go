@@ -24,7 +24,7 @@ var Protocol = engine.Protocol{
 	Stage:      stage,
 	Answer:     answer,
 	Sandbox:    sandbox(),
-	Decisions:  []*engine.Decision{promiseDecision, acceptDecision, valueDecision},
+	Decisions:  []engine.Decision{promiseDecision, acceptDecision, valueDecision},
 	Roleplay:   roleplay(),
 	Layout:     engine.Ring,
 	Epoch:      "ballot",

@@ -11,13 +11,13 @@ import (
 // The functions in this file run only in a step that a person may decide.
 
 var (
-	timeoutDecision = &engine.Decision{Name: "timeout", Help: "the election timer expires; the subject is the next term",
+	timeoutDecision = engine.Decision{Name: "timeout", Help: "the election timer expires; the subject is the next term",
 		Options: []engine.Option{{Name: "stand"}, {Name: "wait"}, {Name: "lead"}}}
-	voteDecision = &engine.Decision{Name: "vote", Help: "a candidate requests a vote; the subject is the candidate",
+	voteDecision = engine.Decision{Name: "vote", Help: "a candidate requests a vote; the subject is the candidate",
 		Options: []engine.Option{{Name: "grant"}, {Name: "reject"}}}
-	appendDecision = &engine.Decision{Name: "append", Help: "a leader sends entries; the subject is the leader",
+	appendDecision = engine.Decision{Name: "append", Help: "a leader sends entries; the subject is the leader",
 		Options: []engine.Option{{Name: "accept", Waives: []string{"log matching"}}, {Name: "reject"}}}
-	commitDecision = &engine.Decision{Name: "commit",
+	commitDecision = engine.Decision{Name: "commit",
 		Help:    "an entry is uncommitted when a follower acknowledges it or a heartbeat is due; the subject is its index",
 		Options: []engine.Option{{Name: "commit"}, {Name: "wait"}}}
 )

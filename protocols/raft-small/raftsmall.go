@@ -33,8 +33,8 @@ var Protocol = engine.Protocol{
 		Faults:   engine.Faults{Timeouts: 2, Crashes: 1},
 	},
 
-	Decisions: []*engine.Decision{timeoutDecision, voteDecision, appendDecision, commitDecision},
-	Roleplay:  &roleplay,
+	Decisions: []engine.Decision{timeoutDecision, voteDecision, appendDecision, commitDecision},
+	Roleplay:  roleplay(),
 
 	Stage:    replicatedLog().Stage,
 	Answer:   replicatedLog().Answer,

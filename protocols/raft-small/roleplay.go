@@ -11,34 +11,36 @@ import (
 
 const job = "Elect a leader with the other two servers, and keep the same log of writes as they do."
 
-var roleplay = engine.Roleplay{
-	Guarantee: "Each term has at most one leader, and a committed write is never lost or replaced.",
-	Seats: []engine.Seat{
-		{Node: engine.ID('n', 1), Name: "n1", Role: "server n1", Job: job},
-		{Node: engine.ID('n', 2), Name: "n2", Role: "server n2", Job: job},
-		{Node: engine.ID('n', 3), Name: "n3", Role: "server n3", Job: job},
-	},
-	Rounds: []engine.Round{
-		{Title: "The first write",
-			Intro: "Three servers start with empty logs. They need a leader for a term, which is a numbered period of office, " +
-				"before they can commit a client's write and so make it permanent.",
-			Scenario: func(int) string { return cast(normalCase, "n1", "n2", "n3") }},
-		{Title: "Two clients",
-			Intro:    "n1 has been elected leader of term 1, and two clients are about to write. Messages can get lost.",
-			Scenario: func(int) string { return cast(oldLeader, "n1", "n2", "n3") }},
-		{Title: "Anything can happen",
-			Intro:    "Servers can crash, messages can be late or lost, and the logs may differ. Check your own data before you choose.",
-			Scenario: surprise, Variants: len(surprises)},
-	},
-	Knows:   knows,
-	Says:    wording,
-	Outcome: outcome,
-	Labels: []engine.ViolationLabel{
-		{Invariant: "election safety", Text: "Two leaders in one term"},
-		{Invariant: "state machine safety", Text: "Conflicting commits"},
-		{Invariant: "durability", Text: "Committed write lost"},
-		{Invariant: "leader completeness", Text: "Committed write lost"},
-	},
+func roleplay() *engine.Roleplay {
+	return &engine.Roleplay{
+		Guarantee: "Each term has at most one leader, and a committed write is never lost or replaced.",
+		Seats: []engine.Seat{
+			{Node: engine.ID('n', 1), Name: "n1", Role: "server n1", Job: job},
+			{Node: engine.ID('n', 2), Name: "n2", Role: "server n2", Job: job},
+			{Node: engine.ID('n', 3), Name: "n3", Role: "server n3", Job: job},
+		},
+		Rounds: []engine.Round{
+			{Title: "The first write",
+				Intro: "Three servers start with empty logs. They need a leader for a term, which is a numbered period of office, " +
+					"before they can commit a client's write and so make it permanent.",
+				Scenario: func(int) string { return cast(normalCase, "n1", "n2", "n3") }},
+			{Title: "Two clients",
+				Intro:    "n1 has been elected leader of term 1, and two clients are about to write. Messages can get lost.",
+				Scenario: func(int) string { return cast(oldLeader, "n1", "n2", "n3") }},
+			{Title: "Anything can happen",
+				Intro:    "Servers can crash, messages can be late or lost, and the logs may differ. Check your own data before you choose.",
+				Scenario: surprise, Variants: len(surprises)},
+		},
+		Knows:   knows,
+		Says:    wording,
+		Outcome: outcome,
+		Labels: []engine.ViolationLabel{
+			{Invariant: "election safety", Text: "Two leaders in one term"},
+			{Invariant: "state machine safety", Text: "Conflicting commits"},
+			{Invariant: "durability", Text: "Committed write lost"},
+			{Invariant: "leader completeness", Text: "Committed write lost"},
+		},
+	}
 }
 
 // briefMax is the room for [engine.Sheet.Brief].

@@ -17,7 +17,7 @@ type (
 	}
 )
 
-var toyDecision = &engine.Decision{Name: "load", Help: "how much a node adds to the total", Options: []engine.Option{{Name: "none"}, {Name: "rest"}, {Name: "one"}, {Name: "two"}}}
+var toyDecision = engine.Decision{Name: "load", Help: "how much a node adds to the total", Options: []engine.Option{{Name: "none"}, {Name: "rest"}, {Name: "one"}, {Name: "two"}}}
 
 func (n *toyNode) Step(in engine.Input, out *engine.Out) {
 	switch in.Event.(type) {
@@ -77,6 +77,6 @@ func toy(scripts ...string) *engine.Protocol {
 			}
 			return nil
 		}}},
-		Decisions: []*engine.Decision{toyDecision}, Roleplay: r,
+		Decisions: []engine.Decision{toyDecision}, Roleplay: r,
 	}
 }

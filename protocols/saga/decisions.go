@@ -35,12 +35,12 @@ var (
 		optCompensate, optCancel, optContinue)
 )
 
-func decisions() []*engine.Decision {
-	return []*engine.Decision{stepDecision, duplicateDecision, lateDecision, compensationDecision, earlyDecision, timeoutDecision, rejectionDecision}
+func decisions() []engine.Decision {
+	return []engine.Decision{stepDecision, duplicateDecision, lateDecision, compensationDecision, earlyDecision, timeoutDecision, rejectionDecision}
 }
 
-func decision(name, help string, options ...string) *engine.Decision {
-	d := &engine.Decision{Name: name, Help: help}
+func decision(name, help string, options ...string) engine.Decision {
+	d := engine.Decision{Name: name, Help: help}
 	for _, o := range options {
 		d.Options = append(d.Options, engine.Option{Name: o})
 	}
@@ -48,7 +48,7 @@ func decision(name, help string, options ...string) *engine.Decision {
 }
 
 // decide is Out.Decide for an order. It remembers an override, so that the answer does not credit the protocol with it.
-func decide(out *engine.Out, d *engine.Decision, o Order, own string, word func(*engine.Question)) string {
+func decide(out *engine.Out, d engine.Decision, o Order, own string, word func(*engine.Question)) string {
 	if !out.Decides() {
 		return own
 	}

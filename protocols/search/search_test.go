@@ -248,7 +248,7 @@ func TestWhatCannotBeSearchedIsSaid(t *testing.T) {
 	loaded := record(t, p, "cluster sender seed=1\nload n1 begin every=1ms\nrun 5ms\n")
 	broken := record(t, never(sender(1), 1), "cluster sender seed=1\ncommand n1 begin\nrun 1s\n")
 	voter := *p
-	voter.Decisions = []*engine.Decision{{Name: "vote", Help: "never comes up", Options: []engine.Option{{Name: "yes"}, {Name: "no"}}}}
+	voter.Decisions = []engine.Decision{{Name: "vote", Help: "never comes up", Options: []engine.Option{{Name: "yes"}, {Name: "no"}}}}
 	undecided := record(t, &voter, "cluster sender seed=1\ndecide n2 vote no\n")
 	reliable := *p
 	reliable.Assumes.Reliable, reliable.Assumes.Crashes = true, engine.Never

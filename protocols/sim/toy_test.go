@@ -26,7 +26,7 @@ var toy = engine.Protocol{
 	Results:  []any{Done{}, No{}, Perhaps{}},
 	Facts:    []any{Fact{}},
 
-	Decisions: []*engine.Decision{gossip, obey},
+	Decisions: []engine.Decision{gossip, obey},
 
 	Invariants: []engine.Invariant{{Name: "quiet", Title: "Nobody says bad", Check: func(g *engine.Global) error {
 		for id, n := range engine.Each[*toyNode](g) {
@@ -74,8 +74,8 @@ var toy = engine.Protocol{
 
 // A toy decides whether to gossip when it is told to ponder, and whether to obey when it hears "obey".
 var (
-	gossip = &engine.Decision{Name: "gossip", Help: "whether to say bad to n3", Options: []engine.Option{{Name: "keep-quiet"}, {Name: "tell", Waives: []string{"quiet"}}}}
-	obey   = &engine.Decision{Name: "obey", Help: "whether to obey", Options: []engine.Option{{Name: "yes"}, {Name: "no"}}}
+	gossip = engine.Decision{Name: "gossip", Help: "whether to say bad to n3", Options: []engine.Option{{Name: "keep-quiet"}, {Name: "tell", Waives: []string{"quiet"}}}}
+	obey   = engine.Decision{Name: "obey", Help: "whether to obey", Options: []engine.Option{{Name: "yes"}, {Name: "no"}}}
 )
 
 type (

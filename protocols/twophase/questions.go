@@ -17,17 +17,17 @@ const (
 
 // The decisions that a person can make for a node. The subject of each is the transaction's name.
 var (
-	onPrepare = &engine.Decision{Name: "vote", Help: "a participant receives Prepare for a transaction",
+	onPrepare = engine.Decision{Name: "vote", Help: "a participant receives Prepare for a transaction",
 		Options: []engine.Option{{Name: optionYes, Waives: []string{"promise"}}, {Name: optionNo}}}
-	onDoubt = &engine.Decision{Name: "doubt", Help: "a participant that voted yes on a transaction times out waiting for the decision",
+	onDoubt = engine.Decision{Name: "doubt", Help: "a participant that voted yes on a transaction times out waiting for the decision",
 		Options: []engine.Option{{Name: optionWait}, {Name: optionAsk}, {Name: optionAbort, Waives: []string{"promise"}}, {Name: optionCommit}}}
-	onAllYes = &engine.Decision{Name: "all-yes", Help: "the coordinator has a yes vote on a transaction from every participant",
+	onAllYes = engine.Decision{Name: "all-yes", Help: "the coordinator has a yes vote on a transaction from every participant",
 		Options: []engine.Option{{Name: optionCommit}, {Name: optionAbort}}}
-	onNo = &engine.Decision{Name: "one-no", Help: "the coordinator receives a no vote on a transaction",
+	onNo = engine.Decision{Name: "one-no", Help: "the coordinator receives a no vote on a transaction",
 		Options: []engine.Option{{Name: optionCommit, Waives: []string{"validity"}}, {Name: optionAbort}}}
-	onMissingVote = &engine.Decision{Name: "missing-vote", Help: "the coordinator times out waiting for a vote on a transaction",
+	onMissingVote = engine.Decision{Name: "missing-vote", Help: "the coordinator times out waiting for a vote on a transaction",
 		Options: []engine.Option{{Name: optionWait}, {Name: optionCommit, Waives: []string{"validity"}}, {Name: optionAbort}}}
-	onRecovery = &engine.Decision{Name: "recovery", Help: "the coordinator restarts and finds a transaction's commit record, but no end record",
+	onRecovery = engine.Decision{Name: "recovery", Help: "the coordinator restarts and finds a transaction's commit record, but no end record",
 		Options: []engine.Option{{Name: optionCommit}, {Name: optionAbort}}}
 )
 

@@ -45,7 +45,7 @@ var Protocol = engine.Protocol{
 	Audit:    bank.Audit(),
 	Explore:  exploration(),
 
-	Decisions: []*engine.Decision{onPrepare, onDoubt, onAllYes, onNo, onMissingVote, onRecovery},
+	Decisions: []engine.Decision{onPrepare, onDoubt, onAllYes, onNo, onMissingVote, onRecovery},
 	Roleplay:  roleplay(),
 
 	Stage:    commitstage.TwoPhase.Stage,

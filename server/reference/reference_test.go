@@ -118,7 +118,7 @@ func TestThePackageDocumentationIsMarkupThatKeepsItsSigns(t *testing.T) {
 
 func TestDecisionsAreListedWithTheirOptions(t *testing.T) {
 	p := sample()
-	p.Decisions = []*engine.Decision{{Name: "vote", Help: "on a transaction", Options: []engine.Option{{Name: "yes"}, {Name: "no"}}}}
+	p.Decisions = []engine.Decision{{Name: "vote", Help: "on a transaction", Options: []engine.Option{{Name: "yes"}, {Name: "no"}}}}
 	r, err := Declared(p)
 	if err != nil {
 		t.Fatal(err)
