@@ -28,7 +28,7 @@
 //   - An action on a region counts as one action and targets every node in the region.
 //   - partition shares cut's budget unless it has its own. A command uses the command budget unless its name has one.
 //   - drop held counts as one drop.
-//   - decide is not a command, so it needs a budget of its own.
+//   - decide is not a command, so it needs a separate budget.
 //   - A message on a locked node's link may be dropped, unless the locked node sent it.
 //
 // # Verdicts

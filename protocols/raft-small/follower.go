@@ -29,7 +29,7 @@ func (s *server) take(from engine.NodeID, m AppendEntries, out *engine.Out) {
 	s.acknowledge(from, m, out)
 }
 
-// matches reports whether the log has the entry that precedes those of a message.
+// matches reports whether the log has the entry that precedes a message's entries.
 func (s *server) matches(m AppendEntries) bool {
 	return m.PrevLogIndex <= s.last() && s.term(m.PrevLogIndex) == m.PrevLogTerm
 }

@@ -73,7 +73,7 @@ func (g *Game) account(viewer int, blamed []*choice) (steps []Step) {
 
 // fold makes one step of equal safe choices that different seats made in a row: "You, n3 and n4 choose “Vote yes”."
 func (g *Game) fold(steps []Step, viewer int) (folded []Step) {
-	var same []*choice // those of the last step
+	var same []*choice // the last step's choices
 	for _, s := range steps {
 		if s.Kind != SafeStep {
 			folded, same = append(folded, s), nil
@@ -156,8 +156,8 @@ func (g *Game) fates() map[sim.MsgID]string {
 	return fates
 }
 
-// fault describes an action on a node or on the network. It returns "" for one that only stages the round, or whose effect is told of each
-// message.
+// fault describes an action on a node or on the network. It returns "" for one that only stages the round, or that acts on messages,
+// which fates reports.
 func (g *Game) fault(line string) string {
 	verb, rest, _ := strings.Cut(line, " ")
 	words := strings.Fields(rest)

@@ -70,7 +70,7 @@ func TestANodeShowsNothingOfOthersOrOfTheFuture(t *testing.T) {
 		t.Errorf("the player who chose sees %+v", n)
 	}
 	if m := played(t, p, "").Node(0).Messages[1]; m.Kind != Defaulted || m.Head != "None" {
-		t.Errorf("the player who was passed over sees %+v", m)
+		t.Errorf("the player who timed out sees %+v", m)
 	}
 	if loaded.Debrief(0) != nil {
 		t.Error("there is a debrief before the end")

@@ -283,6 +283,6 @@ func TestAHeartbeatIsShownWhereItChangesItsReceiver(t *testing.T) {
 		})
 	}
 	if shown == 0 || abandoned == 0 {
-		t.Errorf("players saw %d heartbeats, and %d debriefs tell of an abandoned election", shown, abandoned)
+		t.Errorf("players saw %d heartbeats, and %d debriefs mention an abandoned election", shown, abandoned)
 	}
 }

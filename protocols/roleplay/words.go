@@ -18,7 +18,7 @@ func (g *Game) name(id engine.NodeID) string {
 	return id.String()
 }
 
-// Title returns a node's name as it stands outside a sentence: "Order service" for "the Order service".
+// Title returns a node's name for use outside a sentence: "Order service" for "the Order service".
 func Title(name string) string { return strings.TrimPrefix(name, "the ") }
 
 // named replaces the node IDs in a text with their names.

@@ -38,7 +38,7 @@ function stepRow({ at, lead, text, kind, seat }: Step, { names }: Table): HTMLEl
 function nodeTiles({ nodes, steps }: Debrief, { seats, seat, names }: Table): HTMLElement {
   const seen = h("div", { class: "rp-seen", id: newId() });
   const tile = (node: NodeView): HTMLElement => {
-    const name = Say.bare(seats[node.seat]?.name ?? ""), mine = node.seat === seat, player = !mine && names[node.seat];
+    const name = seats[node.seat]?.name ?? "", mine = node.seat === seat, player = !mine && names[node.seat];
     const click = (): void => {
       const opens = button.getAttribute("aria-expanded") === "false";
       for (const t of tiles) t.setAttribute("aria-expanded", String(opens && t === button));

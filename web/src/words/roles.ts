@@ -63,13 +63,11 @@ export enum Words {
 export const round = (n: number, of: number): string => `Round ${n} of ${of}`;
 export const roundTitled = (n: number, title: string): string => `Round ${n}: ${title}`;
 export const youAre = (role: string): string => `You are ${role}`;
-/** A name without its article, for labels: "Order service". */
-export const bare = (name: string): string => name.replace(/\bthe /g, "");
 export const you = (name: string): string => `${name} (you)`;
 export const dataOf = (name: string): string => `${name}’s data`;
 export const messagesOf = (name: string): string => `${name}’s messages`;
-export const from = (peers: string): string => `from ${bare(peers)}`;
-export const to = (peers: string): string => `to ${bare(peers)}`;
+export const from = (peers: string): string => `from ${peers}`;
+export const to = (peers: string): string => `to ${peers}`;
 export const times = (n: number): string => `${n} ${plural(n, "time", "times")}`;
 export const playRoundAgain = (n: number): string => `Play again: round ${n}`;
 export const violated = (names: string[]): string => `${names.length > 1 ? "Invariants" : "Invariant"} violated: ${names.join(", ")}`;
