@@ -34,7 +34,7 @@ func (i *Interpreter) measure(v value, seen map[value]bool) (err error) {
 		i.charge(1)
 		i.checkDepth(depth)
 		switch v.(type) {
-		case *starlark.List, *starlark.Dict, *starlark.Set:
+		case *starlark.List, *starlark.Dict, *starlark.Set, Mutable:
 			if seen[v] {
 				return
 			}
@@ -77,6 +77,9 @@ func parts(v value) (out []value) {
 		return []value{v.fn, v.self}
 	case *variable:
 		return []value{v.value}
+	case Reducible:
+		r := v.Reduce()
+		return append(append(out, r.Parts...), r.Extra)
 	}
 	return out
 }
