@@ -2,6 +2,7 @@ package host
 
 import (
 	"errors"
+	"math"
 	"slices"
 	"strings"
 
@@ -230,6 +231,14 @@ func (m *machine) choose(c call) (starlark.Value, error) {
 		return nil, errors.New("IndexError: cannot choose from an empty sequence")
 	}
 	return options[m.step.out.Choose(len(options))], nil
+}
+
+// draw gives the module random its numbers, from the same stream as choose.
+func (m *machine) draw(n uint64) (uint64, error) {
+	if m.step == nil || m.step.self.readOnly {
+		return 0, errors.New("random numbers can only be drawn while a node runs a handler; draw this one in __init__ or where it is used")
+	}
+	return uint64(m.step.out.Choose(int(min(n, math.MaxInt)))), nil
 }
 
 func (m *machine) now(call) (starlark.Value, error) {

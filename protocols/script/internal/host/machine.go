@@ -85,7 +85,7 @@ func (m *machine) release() {
 func (r *runtime) load(params record.Params, t *tracer) *machine {
 	m := &machine{runtime: r, params: params, tracer: t, lists: listCache{}, methods: map[*program.Method]starlark.Value{},
 		encoder: encoder{limit: stateMax, seen: map[starlark.Value]int{}}}
-	options := interp.Options{Host: m.functions(), Overrides: starlark.StringDict{}}
+	options := interp.Options{Host: m.functions(), Overrides: starlark.StringDict{}, Draw: m.draw}
 	for _, c := range r.Roles {
 		options.Host[c.Name] = classValue{c}
 	}

@@ -49,6 +49,9 @@ func init() {
 		return starlark.Bool(is[starlark.Callable](a[0]))
 	})
 	functions.define("type object", func(i *Interpreter, a arguments) value {
+		if x, ok := a[0].(native); ok {
+			return i.classValue(x.class())
+		}
 		name := TypeName(a[0])
 		if t := i.predeclared[name]; t != nil {
 			if _, ok := nameOfType(t); ok {
@@ -85,6 +88,9 @@ func (i *Interpreter) isInstance(x, class value, depth int) bool {
 			}
 		}
 		return false
+	}
+	if class, ok := class.(classifier); ok {
+		return class.hasInstance(i, x, depth)
 	}
 	name, ok := nameOfType(class)
 	if !ok {

@@ -13,11 +13,12 @@ import (
 
 // arguments holds a value for each parameter of a built-in, or nil for an
 // optional one that was not given. A method's receiver comes first.
-type arguments [4]value
+type arguments [5]value
 
 // A definition is a built-in function or method.
 type definition struct {
 	name     string
+	module   string // of a function of the library
 	params   []string
 	required int
 	rest     int // the index of the *parameter, or -1
@@ -206,7 +207,9 @@ func isInstance(v value, typeName string) bool {
 
 // methodsOf returns the methods of a value of a built-in type.
 func methodsOf(x value) definitions {
-	switch x.(type) {
+	switch x := x.(type) {
+	case native:
+		return x.class().methods
 	case starlark.String, *starlark.List, starlark.Tuple, *starlark.Dict, *starlark.Set,
 		starlark.Int, starlark.Bool, starlark.Float, *integerRange:
 		return types[TypeName(x)]
@@ -216,6 +219,11 @@ func methodsOf(x value) definitions {
 
 // lookUp returns x.name, or nil if there is no such attribute.
 func (i *Interpreter) lookUp(x value, name string) value {
+	if x, ok := x.(attributed); ok {
+		if v := x.attribute(i, name); v != nil {
+			return v
+		}
+	}
 	if methods := methodsOf(x); methods != nil {
 		if d := methods[name]; d != nil {
 			return &builtin{definition: d, i: i, receiver: x}

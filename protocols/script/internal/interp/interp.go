@@ -45,6 +45,9 @@ type Options struct {
 	// OnLine, if not nil, is called before each line runs, including each elif and
 	// each return to the head of a loop. It does not change the units spent.
 	OnLine func(line int)
+	// Draw returns a random number below n, where 2 <= n <= 2**53. It is the source
+	// of the module random, except for streams that the program seeds.
+	Draw func(n uint64) (uint64, error)
 }
 
 // Interpreter is a loaded program. Only one goroutine may use it at a time.
@@ -60,6 +63,10 @@ type Interpreter struct {
 	nesting     int     // iterators that are waiting for other iterators
 	calls       []int   // for each stack depth with a function, how many calls are nested there
 	tallies     map[value]*tally
+
+	members map[memberKey]value // those of the library that the program has used
+	draw    func(n uint64) (uint64, error)
+	random  randomStream // of the functions of the module random
 }
 
 // Load parses a program, runs its top level within one [StepBudget] and freezes
@@ -73,6 +80,7 @@ func Load(source string, o Options) (*Interpreter, error) {
 		return nil, err
 	}
 	i := &Interpreter{predeclared: starlark.StringDict{}, onLine: o.OnLine}
+	i.members, i.draw = map[memberKey]value{}, o.Draw
 	for name, d := range functions {
 		i.predeclared[name] = &builtin{i: i, definition: d}
 	}
@@ -121,7 +129,7 @@ func (i *Interpreter) run(m *python.Module) (err error) {
 func (i *Interpreter) Globals() starlark.StringDict { return i.globals }
 
 // Reset starts a fresh [StepBudget].
-func (i *Interpreter) Reset() { i.spent, i.tallies = 0, nil }
+func (i *Interpreter) Reset() { i.spent, i.tallies, i.random = 0, nil, randomStream{} }
 
 // Spent returns the units spent since the last Reset.
 func (i *Interpreter) Spent() int64 { return i.spent }

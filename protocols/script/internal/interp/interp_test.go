@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -108,11 +109,27 @@ func snippets(t testing.TB) (all []string) {
 	for _, line := range read(t, "expressions.txt", "\n") {
 		all = append(all, "print(repr(("+line+")))")
 	}
-	return append(all, read(t, "programs.txt", "\n\n")...)
+	all = append(all, read(t, "programs.txt", "\n\n")...)
+	for _, name := range caseFiles() {
+		all = append(all, read(t, name+".cases", "\n\n")...)
+	}
+	return all
+}
+
+// caseFiles returns each NAME for which there is a testdata/NAME.cases.
+func caseFiles() []string {
+	names, _ := filepath.Glob("testdata/*.cases")
+	for n, name := range names {
+		names[n] = strings.TrimSuffix(filepath.Base(name), ".cases")
+	}
+	return names
 }
 
 func TestSnippetsAgreeWithCPython(t *testing.T) {
 	all, expected := snippets(t), read(t, "expected.txt", "\n")
+	for _, name := range caseFiles() {
+		expected = append(expected, read(t, name+".expected", "\n")...)
+	}
 	if len(all) != len(expected) {
 		t.Fatalf("%d snippets but %d results; run testdata/record.py", len(all), len(expected))
 	}

@@ -36,6 +36,7 @@ const (
 	HelperDelete     = "$delete"     // (container, key): del container[key]
 	HelperFormat     = "$format"     // (value, conversion, spec): one field of an f-string
 	HelperGenerator  = "$generator"  // (list comprehension): a generator expression
+	HelperImport     = "$import"     // (module, member): a member of a module, or the module if member is ""
 	HelperIs         = "$is"         // (x, y): x is y
 	HelperJoin       = "$join"       // ([strings]): their concatenation
 	HelperMerge      = "$merge"      // ([dicts]): a dict of all their items
@@ -71,6 +72,9 @@ type Module struct {
 	Classes   []*Class
 	Functions []*Function // top-level functions
 	Constants []Constant  // top-level names that are bound exactly once, to a literal
+
+	imports     map[string][]imported
+	unavailable map[string]*Error // the names whose imports failed
 }
 
 // Class is a class definition.

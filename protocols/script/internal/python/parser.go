@@ -25,6 +25,9 @@ type parser struct {
 	// it turns out to be an assignment target.
 	starred map[syntax.Expr][]syntax.Expr
 	bound   map[string]int // how often each top-level name is bound
+
+	all   []token
+	words map[string]bool // the names among all, once import * needs them
 }
 
 // A scope is the top level, a function or a lambda.
@@ -52,10 +55,12 @@ func Parse(source string) (m *Module, err error) {
 	source = normalize(source)
 	options := &syntax.FileOptions{Set: true, While: true, TopLevelControl: true, GlobalReassign: true, Recursion: true}
 	m = &Module{File: &syntax.File{Path: filename, Options: options}}
+	m.imports, m.unavailable = map[string][]imported{}, map[string]*Error{}
 	p := &parser{
 		source: source, tokens: tokenize(source), module: m, scope: &scope{},
 		starred: map[syntax.Expr][]syntax.Expr{}, bound: map[string]int{},
 	}
+	p.all = p.tokens
 	p.next()
 	p.topLevel()
 	checkSize(m.File)

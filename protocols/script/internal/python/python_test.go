@@ -76,8 +76,8 @@ func TestDeclarations(t *testing.T) {
 
 // rejected maps a program to a part of the error on its last line.
 var rejected = map[string]string{
-	"x = 1\nimport random":            "use now() for time",
-	"from a import b":                 "no modules",
+	"x = 1\ndef f(): from a import *": "only allowed at the top level",
+	"from a import":                   "expected a name",
 	"try:":                            "test first",
 	"def f():\n raise 1":              "no exceptions",
 	"with a as b:":                    "needs no lock",

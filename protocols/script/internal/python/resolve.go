@@ -35,6 +35,9 @@ func (m *Module) Resolve(predeclared func(name string) bool) error {
 			return errorAt(id.NamePos, "'%s' is built in and cannot be redefined; choose another name", id.Name)
 		}
 	}
+	if errs := m.checkImports(predeclared); errs != nil {
+		return errs[0]
+	}
 	var undefined *syntax.Ident
 	var where syntax.Stmt
 	known := maps.Clone(builtins) // candidates for a suggestion
@@ -82,6 +85,9 @@ func (m *Module) explain(name string, where syntax.Stmt, known map[string]bool, 
 	}
 	if why, ok := unsupportedNames[name]; ok {
 		return text + "; " + why
+	}
+	if statement := missingImport(name); statement != "" {
+		return text + "; add the line: " + statement
 	}
 	eachVariable(where, func(id *syntax.Ident, scope resolve.Scope) {
 		if scope != resolve.Predeclared {

@@ -152,6 +152,8 @@ func (p *parser) simpleStatement() []syntax.Stmt {
 		stmt = ret
 	case p.accept("assert"):
 		stmt = p.assert(t)
+	case t.is("import"), t.is("from"):
+		return p.importStatement()
 	case p.accept("del"):
 		return p.delete(t.pos, p.expressions())
 	case t.kind == name && t.text == "print" && (p.tokens[0].kind == text || p.tokens[0].kind == name):

@@ -3,7 +3,6 @@ package python
 import "fmt"
 
 const (
-	noModules    = "there are no modules: use now() for time, choose() for randomness, and the built-in list, dict and set"
 	noExceptions = "there are no exceptions: test first (if k in d, d.get(k)), and use assert for what must not happen"
 	noWaiting    = "a handler never waits: send, return, and continue in the handler of the response"
 	noFiles      = "there are no files: list the fields that must survive a crash in durable"
@@ -15,7 +14,6 @@ const (
 
 // unsupportedSyntax explains the keywords and operators that the subset lacks.
 var unsupportedSyntax = map[string]string{
-	"import": noModules, "from": noModules,
 	"try": noExceptions, "except": noExceptions, "finally": noExceptions, "raise": noExceptions,
 	"async": noWaiting, "await": noWaiting,
 	"yield":    "yield is not supported: return a list; " + noWaiting,
@@ -33,7 +31,7 @@ var unsupportedNames = map[string]string{
 	"property": noDecorators, "staticmethod": noDecorators, "classmethod": noDecorators,
 	"bytes": noBytes, "bytearray": noBytes, "memoryview": noBytes,
 	"Exception": noExceptions, "ValueError": noExceptions, "KeyError": noExceptions,
-	"__import__": noModules, "random": noModules, "time": noModules, "math": noModules,
+	"__import__": "write an import statement", "time": noClock,
 	"input":       "there is no keyboard: take input as the parameters of a do_ method",
 	"super":       "there is no inheritance: put shared code in a function that takes self",
 	"issubclass":  "there is no inheritance: use isinstance()",

@@ -1,8 +1,10 @@
-"""Records CPython's result for each snippet in expected.txt.
+"""Records CPython's result for each snippet.
 
-Run it after changing expressions.txt (one expression per line) or programs.txt
-(programs separated by blank lines): python3 record.py
+Run it after changing expressions.txt (one expression per line), or programs.txt or
+a NAME.cases (programs separated by blank lines): python3 record.py
+The results go to expected.txt and NAME.expected.
 """
+import glob
 import os
 import warnings
 
@@ -15,13 +17,18 @@ def read(name):
         return f.read().strip()
 
 
-snippets = [f"print(repr(({line})))" for line in read("expressions.txt").split("\n")]
-snippets += read("programs.txt").split("\n\n")
-with open("expected.txt", "w", encoding="utf-8") as expected:
-    for snippet in snippets:
-        out = []
-        try:
-            exec(snippet, {"print": lambda *args: out.append(" ".join(map(str, args)))})
-        except Exception as e:
-            out.append(f"{type(e).__name__}: {e}")
-        expected.write(" | ".join(out) + "\n")
+def record(snippets, name):
+    with open(name, "w", encoding="utf-8") as expected:
+        for snippet in snippets:
+            out = []
+            try:
+                exec(snippet, {"print": lambda *args: out.append(" ".join(map(str, args)))})
+            except Exception as e:
+                out.append(f"{type(e).__name__}: {e}")
+            expected.write(" | ".join(out) + "\n")
+
+
+expressions = [f"print(repr(({line})))" for line in read("expressions.txt").split("\n")]
+record(expressions + read("programs.txt").split("\n\n"), "expected.txt")
+for name in glob.glob("*.cases"):
+    record(read(name).split("\n\n"), name.removesuffix(".cases") + ".expected")
