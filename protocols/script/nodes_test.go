@@ -68,7 +68,7 @@ command n1 split
 command n1 grow
 run 1s
 `)
-	if got, want := fields(r, 0), "a=[9, 1] b={'k': [1]} c=[[2, 2], …] d=[0, 3, 3]"; got != want {
+	if got, want := fields(r, 0), "a=[9, 1] b={'k': [1]} c=[[2, 2], [2, 2]] d=[0, 3, 3]"; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 }

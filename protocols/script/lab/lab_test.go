@@ -48,7 +48,6 @@ func TestGrading(t *testing.T) {
 		{"typo", "self.total += n", "self.totl += n", 0, 0, "no attribute 'totl'", "n1 receives add(seq=1, n=1) from c1.", 11},
 		{"syntax", "def on_add(self, sender, seq, n):", "def on_add(self, sender, seq, n)", 0, 0, "':'", "", 9},
 		{"no client", "class Client", "class Caller", 0, 0, "can't run its line `cluster script nodes=1 client=1`", "", 0},
-		{"kinder network", "class Client:", "class Check:\n    assume = ['fifo']\nclass Client:", 0, 0, "already define class Check", "", 15},
 		{"reads the clock", "self.seq + 1", "self.seq + 1 + 0 * now()", 3, 2, "now()", "", 0},
 		{"large state space", `set_timer("retry", 100)`, "set_timer('retry', 100); self.noise = choose(range(110))", 7, 2, "self.noise of c1, with 110", "", 0},
 	} {

@@ -80,11 +80,15 @@ func (m *machine) body(c *program.Class, prefix string, kind starlark.Value, fie
 		}
 		return record.Body{}, say.Errorf("TypeError: %s. After %s, %s.%s on line %d takes (%s)", problem, after, c.Name, h.Name, h.Line, strings.Join(h.Fields, ", "))
 	}
-	data, err := encode(values)
+	var self *object
+	if prefix == program.OnTimer {
+		self = m.step.self
+	}
+	data, err := m.encodeFields(values, self)
 	if err != nil {
 		return record.Body{}, say.Errorf("%s %v", h.Kind, err)
 	}
-	return record.Body{Schema: h.Schema, Values: data}, m.running.Charge(effectCost + len(data)/keptBytesPerUnit)
+	return record.Body{Schema: h.Schema, Values: data}, m.interp.Charge(effectCost + len(data)/keptBytesPerUnit)
 }
 
 func match(h *program.Method, c call) (values starlark.Tuple, problem string) {
@@ -108,7 +112,7 @@ func match(h *program.Method, c call) (values starlark.Tuple, problem string) {
 		if values[i] == nil && h.Defaults[i] == "" {
 			return nil, "the field " + h.Fields[i] + " is missing"
 		} else if values[i] == nil {
-			values[i] = decode(h.Defaults[i])
+			values[i] = literal(h.Defaults[i])
 		}
 	}
 	return values, ""
@@ -118,7 +122,7 @@ func (m *machine) send(c call) (_ starlark.Value, err error) {
 	targets := []starlark.Value{c.args[0]}
 	switch c.args[0].(type) {
 	case *starlark.List, starlark.Tuple, *starlark.Set, *starlark.Dict:
-		if targets, err = m.running.Elements(c.args[0]); err != nil {
+		if targets, err = m.interp.Elements(c.args[0]); err != nil {
 			return nil, err
 		}
 	}
@@ -133,7 +137,7 @@ func (m *machine) send(c call) (_ starlark.Value, err error) {
 		}
 		m.step.out.Send(id, record.Message{Body: body})
 		if m.tracer != nil {
-			m.tracer.effect(m.running.Line(), body.Call()+" to "+id.String())
+			m.tracer.effect(m.interp.Line(), body.Call()+" to "+id.String())
 		}
 	}
 	return starlark.None, nil
@@ -175,6 +179,9 @@ func (m *machine) setTimer(c call) (starlark.Value, error) {
 	}
 	body, err := m.body(m.step.self.class, program.OnTimer, c.args[0], call{c.args[2:], c.keywords})
 	if err == nil {
+		if was := m.replaceTimer(body, true); was != body {
+			m.step.out.CancelTimer(record.Timer{Body: was})
+		}
 		m.step.out.SetTimerIn(record.Timer{Body: body}, engine.Between(least, most))
 	}
 	return starlark.None, err
@@ -183,18 +190,18 @@ func (m *machine) setTimer(c call) (starlark.Value, error) {
 func (m *machine) cancelTimer(c call) (starlark.Value, error) {
 	body, err := m.body(m.step.self.class, program.OnTimer, c.args[0], call{c.args[1:], c.keywords})
 	if err == nil {
-		m.step.out.CancelTimer(record.Timer{Body: body})
+		m.step.out.CancelTimer(record.Timer{Body: m.replaceTimer(body, false)})
 	}
 	return starlark.None, err
 }
 
 // kept encodes a value that the run keeps, and charges for it.
 func (m *machine) kept(what string, v starlark.Value) (value.Value, error) {
-	data, err := encode(v)
+	data, err := m.encode(v)
 	if err != nil {
 		return "", say.Errorf("%s %v", what, err)
 	}
-	return data, m.running.Charge(effectCost + len(data)/keptBytesPerUnit)
+	return data, m.interp.Charge(effectCost + len(data)/keptBytesPerUnit)
 }
 
 func (m *machine) done(c call) (starlark.Value, error) {
@@ -216,14 +223,14 @@ func (m *machine) refuse(c call) (starlark.Value, error) {
 func (m *machine) respond(result any, text string) {
 	m.step.out.Return(0, result)
 	m.step.result = text
-	m.tracer.effect(m.running.Line(), text)
+	m.tracer.effect(m.interp.Line(), text)
 }
 
 func (m *machine) choose(c call) (starlark.Value, error) {
 	if r, ok := c.args[0].(starlark.Indexable); ok && r.Type() == "range" && r.Len() > 0 { // it may be too long to list
 		return r.Index(m.step.out.Choose(r.Len())), nil
 	}
-	options, err := m.running.Elements(c.args[0])
+	options, err := m.interp.Elements(c.args[0])
 	if err != nil {
 		return nil, err
 	}
@@ -252,7 +259,7 @@ func (m *machine) print(c call) (starlark.Value, error) {
 	}
 	words := make([]string, len(c.args))
 	for i, arg := range c.args {
-		word, err := m.running.Str(arg)
+		word, err := m.interp.Str(arg)
 		if err != nil {
 			return nil, err
 		}
@@ -260,7 +267,7 @@ func (m *machine) print(c call) (starlark.Value, error) {
 	}
 	m.step.printed = true
 	m.step.out.Note("%: %", m.step.self.node.id, value.Shorten(strings.Join(words, " "), printMax))
-	return starlark.None, m.running.Charge(effectCost)
+	return starlark.None, m.interp.Charge(effectCost)
 }
 
 // nodes returns IDs to a handler, and the running nodes themselves to an invariant or a goal.
@@ -271,7 +278,7 @@ func (m *machine) nodes(c call) (starlark.Value, error) {
 		return nil, say.Errorf("TypeError: nodes takes a class, as in nodes(%s), not %s", m.Roles[0].Name, interp.Repr(c.args[0], 60))
 	case m.step != nil:
 		members := m.step.self.node.members
-		return members.list(class.Class, 0), m.running.Charge(len(members[class.Index]))
+		return members.list(class.Class, 0), m.interp.Charge(len(members[class.Index]))
 	case m.global == nil:
 		return nil, errors.New("nodes can only be called in a handler, an invariant or a goal")
 	}
@@ -281,7 +288,7 @@ func (m *machine) nodes(c call) (starlark.Value, error) {
 			running = append(running, &object{m: m, class: n.class, node: n, state: n.state, readOnly: true})
 		}
 	}
-	return starlark.NewList(running), m.running.Charge(callCost * len(running))
+	return starlark.NewList(running), m.interp.Charge(callCost * len(running))
 }
 
 func (m *machine) agree(c call) (starlark.Value, error) {
@@ -294,7 +301,7 @@ func (m *machine) agree(c call) (starlark.Value, error) {
 	}
 	v, err := m.kept("the value", c.args[1])
 	if err == nil {
-		m.step.out.Observe(record.Agreed{Key: key, Value: v, Line: m.shownLine(m.running.Line())})
+		m.step.out.Observe(record.Agreed{Key: key, Value: v, Line: m.shownLine(m.interp.Line())})
 	}
 	return starlark.None, err
 }

@@ -44,7 +44,7 @@ func (c *invariantCache) setKey(f program.Function, g *engine.Global) bool {
 		if c.key = value.AppendBool(c.key, up); !up {
 			continue
 		}
-		if n.state.shared {
+		if n.state.shared() {
 			return false
 		}
 		for _, name := range c.reads {
@@ -127,9 +127,9 @@ func (m *machine) failed(e *engine.ProgramError) record.Failed {
 	return record.Failed{Why: value.Shorten(e.Text, printMax), Line: m.shownLine(e.Line)}
 }
 
-// shownLine returns a line of the running module, or 0 if that is a lab's checks.
+// shownLine returns a line, or 0 if it is in a lab's checks.
 func (m *machine) shownLine(line int) int {
-	if m.running != m.modules[0] {
+	if m.InChecks(line) {
 		return 0
 	}
 	return line

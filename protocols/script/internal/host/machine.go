@@ -11,6 +11,7 @@ import (
 	"quorumlab/protocols/script/internal/interp"
 	"quorumlab/protocols/script/internal/program"
 	"quorumlab/protocols/script/internal/record"
+	"quorumlab/protocols/script/internal/value"
 )
 
 // Costs in units of the budget, besides those of the interpreter. What the run keeps in memory costs more than what a step discards,
@@ -44,15 +45,17 @@ func New(p *program.Program) program.Runtime {
 type machine struct {
 	*runtime
 	params  record.Params
-	modules []*interp.Interpreter
+	interp  *interp.Interpreter
 	methods map[*program.Method]starlark.Value
-	encoder encoder
+	encoder encoder                // for fields
+	sent    map[starlark.Value]int // encoder.seen for a message
+	heads   map[value.Head]interp.Reduction
 	tracer  *tracer // nil unless the machine was loaded to trace one step
 	cache   invariantCache
 	lists   listCache
 
 	// What is running now.
-	running  *interp.Interpreter
+	module   int            // of the function that was called
 	step     *step          // in a handler
 	global   *engine.Global // in an invariant or a goal
 	units    int64          // spent by finished calls
@@ -73,7 +76,7 @@ func (r *runtime) acquire(params record.Params) *machine {
 }
 
 func (m *machine) release() {
-	m.running, m.step, m.global, m.units, m.overhead = nil, nil, nil, 0, 0
+	m.step, m.global, m.units, m.overhead = nil, nil, 0, 0
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if len(m.idle) > paramSetsMax {
@@ -84,24 +87,25 @@ func (m *machine) release() {
 
 func (r *runtime) load(params record.Params, t *tracer) *machine {
 	m := &machine{runtime: r, params: params, tracer: t, lists: listCache{}, methods: map[*program.Method]starlark.Value{},
-		encoder: encoder{limit: stateMax, seen: map[starlark.Value]int{}}}
+		sent: map[starlark.Value]int{}, heads: map[value.Head]interp.Reduction{}}
+	m.encoder = encoder{m: m, limit: stateMax, seen: map[starlark.Value]int{}}
 	options := interp.Options{Host: m.functions(), Overrides: starlark.StringDict{}, Draw: m.draw}
 	for _, c := range r.Roles {
 		options.Host[c.Name] = classValue{c}
 	}
 	values := params.Values.Items()
 	for i, name := range params.Names() {
-		options.Overrides[name] = decode(values[i])
+		options.Overrides[name] = literal(values[i])
 	}
 	if t != nil {
 		options.OnLine = t.line
 	}
-	for _, source := range r.Modules {
-		module, err := interp.Load(source, options)
-		if err != nil {
-			panic(program.Located(err))
-		}
-		m.modules, options.Overrides = append(m.modules, module), nil
+	var err error
+	if m.interp, err = interp.Load(r.Modules[0], options); err == nil && len(r.Modules) > 1 {
+		err = m.interp.Add(r.Modules[1])
+	}
+	if err != nil {
+		panic(program.Located(err))
 	}
 	for _, c := range r.Roles {
 		m.bind(c)
@@ -114,24 +118,24 @@ func (r *runtime) load(params record.Params, t *tracer) *machine {
 
 func (m *machine) bind(c *program.Class) {
 	for _, method := range c.Order {
-		m.methods[method] = m.modules[c.Module].Globals()[c.Name+"."+method.Name]
+		m.methods[method] = m.interp.GlobalsOf(c.Module)[c.Name+"."+method.Name]
 	}
 }
 
 // call calls a function of a module with a fresh step budget, less the units that are reserved.
 func (m *machine) call(module int, reserved int, fn starlark.Value, args ...starlark.Value) (starlark.Value, error) {
-	m.running = m.modules[module]
-	m.running.Reset()
-	if err := m.running.Charge(reserved); err != nil {
+	m.module = module
+	m.interp.Reset()
+	if err := m.interp.Charge(reserved); err != nil {
 		return nil, err
 	}
-	v, err := m.running.Call(fn, args...)
-	m.units += m.running.Spent()
+	v, err := m.interp.Call(fn, args...)
+	m.units += m.interp.Spent()
 	return v, err
 }
 
 func (m *machine) callFunction(f program.Function, args ...starlark.Value) (starlark.Value, error) {
-	return m.call(f.Module, 0, m.modules[f.Module].Globals()[f.Name], args...)
+	return m.call(f.Module, 0, m.interp.GlobalsOf(f.Module)[f.Name], args...)
 }
 
 // spend adds the work since acquire to one counter of a budget. If that uses up the budget of a run, it panics with an error on the

@@ -49,13 +49,18 @@ func changes(before, after state) (all []string) {
 			if len(all) == changesMax {
 				return append(all, "…")
 			}
-			all = append(all, change(f.name, was, is))
+			all = append(all, change(f.name, was.Expand(), is.Expand()))
+		}
+	}
+	for _, f := range before.fields {
+		if _, ok := after.index(f.name); !ok && len(all) < changesMax {
+			all = append(all, f.name+" is deleted")
 		}
 	}
 	return all
 }
 
-// change describes a new value. Of a container that only grew or changed in one place, it shows that place.
+// change describes a new value. Of a container or a record that only grew or changed in one place, it shows that place.
 func change(name string, was, is value.Value) string {
 	if was == "" {
 		return name + " = " + is.Repr(changeMax)
@@ -65,9 +70,14 @@ func change(name string, was, is value.Value) string {
 	for same < min(len(old), len(now)) && old[same] == now[same] {
 		same++
 	}
-	switch tag := is.Tag(); {
-	case tag != was.Tag():
-	case tag == value.Dict && len(now) == len(old) && same%2 == 1 && slices.Equal(old[same+1:], now[same+1:]):
+	wasHead, _ := was.Head()
+	head, _ := is.Head()
+	onePlace := len(now) == len(old) && same < len(now) && slices.Equal(old[same+1:], now[same+1:])
+	switch tag := is.Like(); {
+	case tag != was.Like() || head != wasHead:
+	case tag == value.Object && head.Shape() == value.Record && onePlace:
+		return change(name+"."+is.Fields()[same], old[same], now[same])
+	case tag == value.Dict && onePlace && same%2 == 1:
 		return change(name+"["+now[same-1].Repr(changeMax)+"]", old[same], now[same])
 	case tag == value.Dict && len(now) == len(old)+2 && same%2 == 0 && slices.Equal(old[same:], now[same+2:]):
 		return change(name+"["+now[same].Repr(changeMax)+"]", "", now[same+1])

@@ -6,7 +6,6 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/script/internal/program"
 	"quorumlab/protocols/script/internal/record"
-	"quorumlab/protocols/script/internal/value"
 )
 
 // A node is one instance of a class.
@@ -18,6 +17,7 @@ type node struct {
 	params  record.Params
 
 	state   state
+	timers  timerTable
 	started bool // its first step has succeeded
 	first   bool // its last step was the start of the run
 }
@@ -61,7 +61,7 @@ func (n *node) Clone() engine.Node {
 }
 
 // AppendState implements [engine.Stateful].
-func (n *node) AppendState(b []byte) []byte { return n.state.appendTo(b) }
+func (n *node) AppendState(b []byte) []byte { return n.timers.appendTo(n.state.appendTo(b)) }
 
 // Configure applies a set action.
 func (n *node) Configure(params any) { n.params = params.(record.Params) }
@@ -75,6 +75,9 @@ type step struct {
 	line    int    // and its line
 	printed bool
 	result  string // what done or refuse was given, for the narration
+
+	timers     timerTable
+	ownsTimers bool // timers is a copy of the node's
 }
 
 // Step implements [engine.Node]. It panics with an *engine.ProgramError if the program fails, and leaves the state as it was.
@@ -88,15 +91,17 @@ func (n *node) Step(in engine.Input, out *engine.Out) {
 }
 
 func (n *node) stepOn(m *machine, in engine.Input, out *engine.Out) {
-	s := &step{self: &object{m: m, class: n.class, node: n, state: n.state}, in: in, out: out, name: n.class.Name, line: n.class.Line}
+	s := &step{self: &object{m: m, class: n.class, node: n, state: n.state}, in: in, out: out, name: n.class.Name, line: n.class.Line,
+		timers: n.timers}
 	m.step = s
-	onDisk := n.state
+	var onDisk saved
 	switch e := in.Event.(type) {
 	case engine.Start:
 		onDisk = m.boot(e.Disk)
 	case record.Message:
 		m.handle(program.OnMessage, e.Body, starlark.String(in.From.String()))
 	case record.Timer:
+		m.replaceTimer(e.Body, false)
 		m.handle(program.OnTimer, e.Body)
 	case record.Command:
 		m.handle(program.OnCommand, e.Body)
@@ -106,7 +111,12 @@ func (n *node) stepOn(m *machine, in engine.Input, out *engine.Out) {
 		panic(err)
 	}
 	if !n.started || !after.equal(n.state) {
-		m.persist(onDisk, after)
+		if len(n.class.Durable) > 0 {
+			if onDisk == nil {
+				onDisk = m.durable(n.state)
+			}
+			m.persist(onDisk, m.durable(after))
+		}
 		m.runHooks(after)
 	}
 	m.spend(out.Budget(), &out.Budget().Steps, s.name, s.line)
@@ -114,13 +124,18 @@ func (n *node) stepOn(m *machine, in engine.Input, out *engine.Out) {
 		s.narrate(n.state, after)
 	}
 	start, isStart := in.Event.(engine.Start)
-	n.state, n.started, n.first = after, true, isStart && !start.Restart
+	n.state, n.timers, n.started, n.first = after, s.timers, true, isStart && !start.Restart
 }
 
 // handle calls the handler for a message, timer or command.
 func (m *machine) handle(prefix string, b record.Body, sender ...starlark.Value) {
 	m.overhead += len(b.Values) / bytesPerUnit
-	m.callMethod(prefix+b.Kind(), append(sender, decode(b.Values).(starlark.Tuple)...)...)
+	m.interp.Reset()
+	fields, err := m.step.self.decode(b.Values)
+	if err != nil {
+		panic(program.Located(err))
+	}
+	m.callMethod(prefix+b.Kind(), append(sender, fields.(starlark.Tuple)...)...)
 }
 
 // callMethod calls a method of the stepping node, if it has one of that name.
@@ -139,35 +154,11 @@ func (m *machine) callMethod(name string, args ...starlark.Value) {
 }
 
 // boot runs __init__, restores the durable fields and runs start. It returns what was on the disk.
-func (m *machine) boot(disk *engine.Disk) state {
-	self := m.step.self
+func (m *machine) boot(disk *engine.Disk) saved {
 	m.callMethod("__init__")
-	restored := &object{m: m, class: self.class}
-	for _, name := range self.class.Durable {
-		if _, ok := self.state.index(name); !ok {
-			panic(program.ErrorAt(self.class.DurableLine, "durable lists %q, but __init__ doesn't set self.%s%s", name, engine.Plain(name),
-				engine.DidYouMean(name, self.class.Fields)))
-		}
-		var data string
-		if disk.Get(name, &data) {
-			self.set(name, decode(value.Value(data)), self.class.DurableLine)
-			restored.set(name, decode(value.Value(data)), self.class.DurableLine)
-		}
-	}
-	m.tracer.restored(self.class.DurableLine)
-	onDisk, _ := restored.save(self.class.DurableLine) // the values were encoded before
+	onDisk := m.restore(disk)
 	m.callMethod("start")
 	return onDisk
-}
-
-// persist writes the durable fields that changed.
-func (m *machine) persist(before, after state) {
-	for _, name := range m.step.self.class.Durable {
-		if data := after.get(name); data != before.get(name) {
-			m.overhead += len(data) / keptBytesPerUnit
-			m.step.out.Persist(name, string(data))
-		}
-	}
 }
 
 // runHooks calls the after_step functions.

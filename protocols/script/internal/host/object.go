@@ -9,7 +9,6 @@ import (
 
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/script/internal/program"
-	"quorumlab/protocols/script/internal/value"
 )
 
 // An object is self, or a node as an invariant sees it. It decodes a field when the program first reads it, so a step costs time only
@@ -20,8 +19,9 @@ type object struct {
 	node  *node // nil for Spec
 
 	state    state
-	copied   bool   // state.fields belongs to the object
-	live     []live // parallel to state.fields; nil until a field is used
+	copied   bool           // state.fields belongs to the object
+	live     []live         // parallel to state.fields; nil until a field is used
+	peers    *starlark.List // self.peers, once it has been read and until it is a field
 	readOnly bool
 }
 
@@ -50,69 +50,105 @@ func (o *object) Attr(name string) (starlark.Value, error) {
 	if o.readOnly {
 		o.m.noteRead(name)
 	}
-	if i, ok := o.state.index(name); ok {
-		return o.field(i), nil
+	if i, ok := o.state.index(name); ok && !o.hides(name) {
+		return o.field(i)
 	}
-	if fn := o.m.methods[o.class.Methods[name]]; fn != nil && o.m.running == o.m.modules[o.class.Module] {
-		return o.m.running.Bind(fn, o), nil
+	if fn := o.m.methods[o.class.Methods[name]]; fn != nil && o.m.module == o.class.Module {
+		return o.m.interp.Bind(fn, o), nil
 	}
 	if v, ok := o.class.Constants[name]; ok {
-		return decode(v), nil
+		return literal(v), nil
 	}
 	switch {
 	case o.node == nil:
 	case name == "id":
 		return starlark.String(o.node.id.String()), nil
 	case name == "peers":
-		return o.node.members.list(o.class, o.node.id), nil
+		return o.givenPeers(), nil
 	case slices.Contains(program.HostFunctions(), name):
 		return nil, say.Errorf("AttributeError: %s is a function, not a method: write %s(…) without self", name, name)
 	}
 	return nil, nil
 }
 
-func (o *object) field(i int) starlark.Value {
-	o.prepare()
+// hides reports whether a lab's checks are reading id or peers. They see the simulator's, whatever the node has assigned.
+func (o *object) hides(name string) bool {
+	return (name == "id" || name == "peers") && o.node != nil && o.readOnly && o.m.InChecks(o.m.interp.Line())
+}
+
+// inherits reports whether an attribute has a value before it is assigned.
+func (o *object) inherits(name string) bool {
+	_, ok := o.class.Constants[name]
+	return ok || name == "id" || name == "peers"
+}
+
+// givenPeers returns the list that self.peers starts as. It becomes a field only if the step changes it or stores it.
+func (o *object) givenPeers() *starlark.List {
+	if o.peers == nil {
+		if o.peers = o.node.members.list(o.class, o.node.id); o.readOnly {
+			o.peers.Freeze()
+		}
+	}
+	return o.peers
+}
+
+func (o *object) field(i int) (_ starlark.Value, err error) {
+	if err := o.prepare(); err != nil {
+		return nil, err
+	}
 	l := &o.live[i]
 	if l.value == nil {
-		l.value = o.m.lists.decode(o.state.fields[i].data)
+		v, err := o.decodeField(o.state.fields[i].data)
+		if err != nil {
+			return nil, err
+		}
+		l.value = v
 		o.m.overhead += len(o.state.fields[i].data) / bytesPerUnit
 	}
 	if o.readOnly {
 		l.value.Freeze()
 	}
-	return l.value
+	return l.value, nil
 }
 
 // prepare makes room for the live fields.
-func (o *object) prepare() {
+func (o *object) prepare() error {
 	if o.live != nil {
-		return
+		return nil
 	}
 	o.live = make([]live, len(o.state.fields))
-	if o.state.shared {
-		for i, v := range o.state.decodeAll() {
-			o.live[i].value = v
-			o.m.overhead += len(o.state.fields[i].data) / bytesPerUnit
-		}
+	if !o.state.shared() {
+		return nil
 	}
+	d := decoder{self: o}
+	for i, f := range o.state.fields {
+		d.Rest = f.data
+		o.live[i].value = d.value()
+		o.m.overhead += len(f.data) / bytesPerUnit
+	}
+	return d.err
 }
 
+var errReadOnly = errors.New("a check may read nodes, but not change them")
+
 func (o *object) SetField(name string, v starlark.Value) error {
-	switch {
-	case o.readOnly:
-		return errors.New("a check may read nodes, but not change them")
-	case o.node != nil && (name == "id" || name == "peers"):
-		return say.Errorf("self.%s is set by the simulator and can't be changed", name)
+	if o.readOnly {
+		return errReadOnly
 	}
-	line := o.m.running.Line()
+	if err := o.prepare(); err != nil {
+		return err
+	}
+	line := o.m.interp.Line()
 	o.set(name, v, line)
 	o.m.tracer.observe(line)
 	return nil
 }
 
+// set assigns a field. If the state is shared, prepare must have succeeded.
 func (o *object) set(name string, v starlark.Value, line int) {
-	o.prepare()
+	if o.live == nil {
+		o.live = make([]live, len(o.state.fields))
+	}
 	i, ok := o.state.index(name)
 	if !ok {
 		o.own()
@@ -121,60 +157,20 @@ func (o *object) set(name string, v starlark.Value, line int) {
 	o.live[i] = live{v, max(line, 1)}
 }
 
+// remove deletes a field, and reports whether there was one. prepare must have succeeded, unless there are no fields.
+func (o *object) remove(name string) bool {
+	i, ok := o.state.index(name)
+	if ok {
+		o.own()
+		o.state.fields, o.live = slices.Delete(o.state.fields, i, i+1), slices.Delete(o.live, i, i+1)
+	}
+	return ok
+}
+
 func (o *object) own() {
 	if !o.copied {
 		o.state.fields, o.copied = slices.Clone(o.state.fields), true
 	}
-}
-
-// save returns the object's state. An error is on the line that assigned the field, or else on the given one.
-func (o *object) save(line int) (state, error) {
-	if o.live == nil {
-		return o.state, nil
-	}
-	s, i, err := o.encode(false)
-	if err == errShared {
-		for i := range o.live {
-			o.field(i)
-		}
-		s, i, err = o.encode(true)
-	}
-	if err != nil {
-		if o.live[i].line > 0 {
-			line = o.live[i].line
-		}
-		return s, program.ErrorAt(line, "self.%s %v", o.state.fields[i].name, err)
-	}
-	return s, nil
-}
-
-// encode encodes the live fields. If it fails, it returns the index of the field.
-func (o *object) encode(shared bool) (s state, failed int, err error) {
-	s = state{fields: slices.Clone(o.state.fields), shared: shared}
-	e := &o.m.encoder
-	clear(e.seen)
-	size, largest := 0, 0
-	for i, l := range o.live {
-		f := &s.fields[i]
-		if l.line > 0 || l.value != nil && f.data.Tag() >= value.Tuple {
-			if e.b, e.base = e.b[:0], len(e.seen); shared {
-				e.base = 0
-			}
-			if err := e.value(l.value, 0); err != nil {
-				return s, i, err
-			}
-			if o.m.overhead += len(e.b) / bytesPerUnit; string(e.b) != string(f.data) {
-				f.data = value.Value(e.b)
-			}
-		}
-		if len(f.data) > len(s.fields[largest].data) {
-			largest = i
-		}
-		if size += len(f.name) + len(f.data); size > stateMax {
-			return s, largest, say.Errorf("makes the node's state too large (limit %d kB)", stateMax>>10)
-		}
-	}
-	return s, 0, nil
 }
 
 // A classValue is a class as the program sees it: the argument of nodes, and the holder of its constants.
@@ -189,7 +185,7 @@ func (c classValue) AttrNames() []string   { return slices.Sorted(maps.Keys(c.Co
 
 func (c classValue) Attr(name string) (starlark.Value, error) {
 	if v, ok := c.Constants[name]; ok {
-		return decode(v), nil
+		return literal(v), nil
 	}
 	return nil, nil
 }

@@ -52,7 +52,7 @@ func (r *runtime) Model() *engine.Model {
 			if checks {
 				return next.err == nil && next.returned.Tag() != value.False, next.state
 			}
-			return next.err == nil && (!known || next.returned == result.Value), next.state
+			return next.err == nil && (!known || value.Equal(next.returned, result.Value)), next.state
 		},
 		Answer: func(state, in any) any {
 			c := specCall{state: state.(string), command: in.(record.Command)}
@@ -125,7 +125,12 @@ func (r *runtime) evaluateSpec(c specCall) (result specResult) {
 		method, _ = r.specMethod(c.command)
 		names, values := c.command.Names(), c.command.Values.Items()
 		for _, name := range method.Fields {
-			args = append(args, decode(append(values, c.result)[slices.Index(append(names, program.ResultField), name)]))
+			m.interp.Reset()
+			arg, err := self.decode(append(values, c.result)[slices.Index(append(names, program.ResultField), name)])
+			if result.err = err; err != nil {
+				return result
+			}
+			args = append(args, arg)
 		}
 	}
 	if method == nil {
@@ -136,7 +141,7 @@ func (r *runtime) evaluateSpec(c specCall) (result specResult) {
 		result.err = err
 		return result
 	}
-	if result.returned, err = encode(v); err != nil {
+	if result.returned, err = m.encode(v); err != nil {
 		result.err = program.ErrorAt(method.Line, "the result %v", err)
 		return result
 	}

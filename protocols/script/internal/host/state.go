@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.starlark.net/starlark"
-
 	"quorumlab/protocols/script/internal/value"
 )
 
@@ -13,9 +11,9 @@ import (
 type state struct {
 	fields []field // sorted by name
 
-	// shared says that two fields refer to one container. References are then numbered across all fields, and the fields can only be
-	// decoded together.
-	shared bool
+	// group is nil unless two fields refer to one mutable value. References are then numbered across all fields, and the fields can
+	// only be decoded together.
+	group *value.Group
 }
 
 type field struct {
@@ -27,39 +25,40 @@ func (s state) index(name string) (int, bool) {
 	return slices.BinarySearchFunc(s.fields, name, func(f field, name string) int { return strings.Compare(f.name, name) })
 }
 
-func (s state) equal(t state) bool { return s.shared == t.shared && slices.Equal(s.fields, t.fields) }
+func (s state) shared() bool { return s.group != nil }
 
-// get returns a field as a value that can be decoded alone, or "" if there is no such field.
+// share marks the fields as encoded together.
+func (s *state) share() {
+	values := make([]value.Value, len(s.fields))
+	for i, f := range s.fields {
+		values[i] = f.data
+	}
+	s.group = value.NewGroup(values)
+}
+
+func (s state) equal(t state) bool {
+	return s.shared() == t.shared() && slices.Equal(s.fields, t.fields)
+}
+
+// get returns a field as a value that can be decoded alone, or "" if there is no such field or it is too deep without the others.
 func (s state) get(name string) value.Value {
 	i, ok := s.index(name)
 	if !ok {
 		return ""
 	}
-	if !s.shared || s.fields[i].data.Tag() < value.Tuple {
+	if !s.shared() || s.fields[i].data.Tag() < value.Tuple {
 		return s.fields[i].data
 	}
-	e := encoder{limit: value.Unlimited, seen: map[starlark.Value]int{}}
-	if e.value(s.decodeAll()[i], 0) != nil {
-		return value.Of(nil) // it is only too deep without the references to other fields
-	}
-	return value.Value(e.b)
+	data, _ := s.group.Extract(i)
+	return data
 }
 
-func (s state) decodeAll() []starlark.Value {
-	values := make([]starlark.Value, len(s.fields))
-	var d decoder
-	for i, f := range s.fields {
-		if d.Rest = f.data; !s.shared {
-			d.seen = nil
-		}
-		values[i] = d.value()
-	}
-	return values
-}
+// shown returns a field as a value whose items can be read alone.
+func (s state) shown(name string) value.Value { return s.get(name).Expand() }
 
-// appendTo appends the canonical encoding of the state.
+// appendTo appends the encoding of the state.
 func (s state) appendTo(b []byte) []byte {
-	b = value.AppendHead(value.AppendBool(b, s.shared), value.Dict, len(s.fields))
+	b = value.AppendHead(value.AppendBool(b, s.shared()), value.Dict, len(s.fields))
 	for _, f := range s.fields {
 		b = append(value.AppendText(b, value.String, f.name), f.data...)
 	}
@@ -69,10 +68,13 @@ func (s state) appendTo(b []byte) []byte {
 // parseState is the inverse of appendTo.
 func parseState(encoded string) state {
 	r := value.Reader{Rest: value.Value(encoded)}
-	s := state{shared: r.Next().Tag == value.True}
+	s, shared := state{}, r.Next().Tag == value.True
 	for range r.Next().Int {
 		name := r.Next().Text
 		s.fields = append(s.fields, field{name, r.Value()})
+	}
+	if shared {
+		s.share()
 	}
 	return s
 }

@@ -2,6 +2,7 @@ package host
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/script/internal/program"
@@ -18,8 +19,8 @@ const (
 
 // View implements [engine.Viewer]. It runs none of the program.
 func (n *node) View(v *engine.View) {
-	status := n.state.get("status")
-	if name, _ := status.Text(); slices.ContainsFunc(n.Protocol.Statuses, func(s engine.Status) bool { return s.Name == name }) {
+	status := statusOf(n.state, n.Protocol)
+	if name, _ := status.Text(); declares(n.Protocol, name) {
 		v.Status(name)
 	} else if v.Status(n.class.RoleName()); status != "" {
 		v.Tally("%", status.Str(factChars))
@@ -33,6 +34,24 @@ func (n *node) View(v *engine.View) {
 	for _, f := range n.state.fields {
 		v.Field(f.name, n.state.get(f.name).Repr(inspectorMax))
 	}
+}
+
+// statusOf returns self.status. A member of an enum stands for its value, if that is a declared status, or else for its name in lower
+// case.
+func statusOf(s state, p *engine.Protocol) value.Value {
+	status := s.shown("status")
+	name, v, ok := status.Member()
+	if !ok {
+		return status
+	}
+	if text, _ := v.Text(); declares(p, text) {
+		return v
+	}
+	return value.Of(strings.ToLower(name))
+}
+
+func declares(p *engine.Protocol, status string) bool {
+	return slices.ContainsFunc(p.Statuses, func(s engine.Status) bool { return s.Name == status })
 }
 
 // Stage implements [program.Runtime]. It draws a column of cards for each class, clients first.
@@ -58,7 +77,7 @@ func (r *runtime) Stage(s *engine.Scene) {
 			if card.Title = c.Name; group != nil { // the ID is drawn beside it
 				card.In(group)
 			}
-			drawFields(card, c, shownState(s, id))
+			r.drawFields(card, c, shownState(s, id))
 		}
 		if previous != "" {
 			s.Link(previous, end, engine.PeerLink, "")
@@ -94,7 +113,7 @@ func side(c *program.Class) int {
 }
 
 // drawFields fills a card. Which widgets it has depends only on the class, so that it keeps its size during a run.
-func drawFields(card *engine.Card, c *program.Class, s state) {
+func (r *runtime) drawFields(card *engine.Card, c *program.Class, s state) {
 	facts, chars := 0, factChars
 	if c.Count == 1 { // a single card has the room
 		chars = 2 * factChars
@@ -103,7 +122,7 @@ func drawFields(card *engine.Card, c *program.Class, s state) {
 		switch data := s.get(name); {
 		case name == "status":
 			if card.NodeStatus(); data != "" {
-				card.StatusText = engine.Plain(data.Str(factChars))
+				card.StatusText = engine.Plain(statusOf(s, r.Protocol).Str(factChars))
 			}
 		case name != "log" && facts < factsMax:
 			facts++
@@ -118,7 +137,7 @@ func drawFields(card *engine.Card, c *program.Class, s state) {
 		}
 	}
 	if slices.Contains(c.Fields, "log") {
-		entries := s.get("log").Items()
+		entries := entriesOf(s.shown("log"))
 		log := card.Log(1, "index")
 		log.Chars = entryChars
 		log.Entries("log", 0, len(entries), func(i int) engine.Cell {
@@ -131,12 +150,35 @@ func drawFields(card *engine.Card, c *program.Class, s state) {
 	}
 }
 
-// entryCell draws an entry of self.log. In a pair or longer sequence that starts with an integer, that is taken for the term.
+// entriesOf returns the entries of self.log. If that is a helper object, they are in its first list.
+func entriesOf(log value.Value) []value.Value {
+	items := log.Items()
+	if log.Like() != value.Object {
+		return items
+	}
+	if i := slices.IndexFunc(items, func(v value.Value) bool { return v.Like() == value.List }); i >= 0 {
+		return items[i].Items()
+	}
+	return nil
+}
+
+// entryCell draws an entry of self.log. Its term is the field of that name, or else the integer that a sequence starts with. The first
+// other part, apart from an index, is its text.
 func entryCell(entry value.Value) engine.Cell {
 	var term int64
-	if parts := entry.Items(); len(parts) > 1 && entry.Tag() <= value.List {
-		if n, ok := parts[0].Int(); ok {
-			term, entry = n, parts[1]
+	parts, fields := entry.Items(), entry.Fields()
+	at := slices.Index(fields, "term")
+	if like := entry.Like(); at < 0 && (like == value.Tuple || like == value.List) {
+		at = 0
+	}
+	if at >= 0 && len(parts) > 1 {
+		if n, ok := parts[at].Int(); ok {
+			term = n
+			for i := len(parts) - 1; i >= 0; i-- {
+				if i != at && (fields == nil || fields[i] != "index") {
+					entry = parts[i]
+				}
+			}
 		}
 	}
 	if entry.Tag() == value.None {

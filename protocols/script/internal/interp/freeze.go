@@ -10,14 +10,14 @@ import (
 // freezeGlobals freezes the globals in the order of their definition. Starlark's
 // Freeze has no limits, so it would hang on shared tuples and overflow the stack
 // on a closure that refers to itself. A charged walk goes ahead of it.
-func (i *Interpreter) freezeGlobals(m *python.Module) error {
+func (i *Interpreter) freezeGlobals(m *python.Module, globals starlark.StringDict) error {
 	seen := map[value]bool{}
 	for _, global := range m.File.Module.(*resolve.Module).Globals {
-		v := i.globals[global.First.Name]
+		v := globals[global.First.Name]
 		if v == nil {
 			continue
 		}
-		if err := i.measure(v, seen); err != nil {
+		if err := i.measure(global.First.Name, v, seen); err != nil {
 			err.(*python.Error).Line = int(global.First.NamePos.Line)
 			return err
 		}
@@ -26,8 +26,8 @@ func (i *Interpreter) freezeGlobals(m *python.Module) error {
 	return nil
 }
 
-// measure visits what v.Freeze would, in the same order.
-func (i *Interpreter) measure(v value, seen map[value]bool) (err error) {
+// measure visits what v.Freeze would, in the same order, and names the constants that it finds.
+func (i *Interpreter) measure(global string, v value, seen map[value]bool) (err error) {
 	defer i.catch(&err, i.mark())
 	var visit func(v value, depth int)
 	visit = func(v value, depth int) {
@@ -40,6 +40,7 @@ func (i *Interpreter) measure(v value, seen map[value]bool) (err error) {
 			}
 			seen[v] = true
 		}
+		i.constants.add(global, v)
 		for _, part := range parts(v) {
 			if part != nil {
 				visit(part, depth+1)

@@ -54,7 +54,10 @@ type Options struct {
 type Interpreter struct {
 	thread      starlark.Thread
 	predeclared starlark.StringDict
-	globals     starlark.StringDict
+	host        starlark.StringDict
+	units       []*unit
+	constants   constantTable
+	factories   map[place]value
 	steps       []meter.Step
 	onLine      func(line int)
 	spent       int64
@@ -69,29 +72,51 @@ type Interpreter struct {
 	random  randomStream // of the functions of the module random
 }
 
+// A unit is one module of a program.
+type unit struct {
+	file      *syntax.File        // metered
+	variables starlark.StringDict // the globals, including those that the program can't name
+	globals   starlark.StringDict
+}
+
 // Load parses a program, runs its top level within one [StepBudget] and freezes
 // its globals. An error is a *python.Error.
 func Load(source string, o Options) (*Interpreter, error) {
-	m, err := python.Parse(source)
-	if err != nil {
-		return nil, err
-	}
-	if err := m.Resolve(o.Host.Has); err != nil {
-		return nil, err
-	}
-	i := &Interpreter{predeclared: starlark.StringDict{}, onLine: o.OnLine}
+	i := &Interpreter{predeclared: starlark.StringDict{}, host: o.Host, onLine: o.OnLine}
 	i.members, i.draw = map[memberKey]value{}, o.Draw
+	i.constants, i.factories = newConstantTable(), map[place]value{}
 	for name, d := range functions {
 		i.predeclared[name] = &builtin{i: i, definition: d}
 	}
 	i.predeclared["None"], i.predeclared["True"], i.predeclared["False"] = starlark.None, starlark.True, starlark.False
 	i.declareOperations()
 	maps.Copy(i.predeclared, o.Host)
-	i.override(m, o.Overrides)
-	if err := i.run(m); err != nil {
+	if err := i.load(source, o.Overrides); err != nil {
 		return nil, err
 	}
 	return i, nil
+}
+
+// Add loads another module as [Load] does. It has its own globals, but the
+// modules can use each other's objects and functions, and share one budget. Its
+// line numbers must follow those of the earlier modules.
+func (i *Interpreter) Add(source string) error {
+	i.Reset()
+	return i.load(source, nil)
+}
+
+func (i *Interpreter) load(source string, overrides starlark.StringDict) error {
+	m, err := python.Parse(source)
+	if err != nil {
+		return err
+	}
+	if err := m.Resolve(i.host.Has); err != nil {
+		return err
+	}
+	u := &unit{}
+	i.override(m, overrides)
+	i.units = append(i.units, u)
+	return i.run(m, u)
 }
 
 // override makes the statements that define constants read predeclared values.
@@ -111,22 +136,25 @@ func (i *Interpreter) override(m *python.Module, overrides starlark.StringDict) 
 	}
 }
 
-func (i *Interpreter) run(m *python.Module) (err error) {
+func (i *Interpreter) run(m *python.Module, u *unit) (err error) {
 	defer i.catch(&err, i.mark())
-	file, steps := meter.Apply(m.File)
-	i.steps = steps
+	u.file, i.steps = meter.Apply(m.File, i.steps...)
 	// Resolve has checked the names. One may still be read before its first
 	// assignment, as in x += 1 at the top level, which is an error when it runs.
-	program, err := starlark.FileProgram(file, func(string) bool { return true })
+	program, err := starlark.FileProgram(u.file, func(string) bool { return true })
 	i.check(err)
-	i.globals, err = program.Init(&i.thread, i.predeclared)
+	u.variables, err = program.Init(&i.thread, i.predeclared)
 	i.check(err)
-	maps.DeleteFunc(i.globals, func(name string, _ value) bool { return strings.HasPrefix(name, "$") })
-	return i.freezeGlobals(m)
+	u.globals = maps.Clone(u.variables)
+	maps.DeleteFunc(u.globals, func(name string, _ value) bool { return strings.HasPrefix(name, "$") })
+	return i.freezeGlobals(m, u.globals)
 }
 
-// Globals returns the program's frozen globals. A method is under "Class.method".
-func (i *Interpreter) Globals() starlark.StringDict { return i.globals }
+// Globals returns the first module's frozen globals. A method is under "Class.method".
+func (i *Interpreter) Globals() starlark.StringDict { return i.GlobalsOf(0) }
+
+// GlobalsOf returns the frozen globals of a module.
+func (i *Interpreter) GlobalsOf(module int) starlark.StringDict { return i.units[module].globals }
 
 // Reset starts a fresh [StepBudget].
 func (i *Interpreter) Reset() { i.spent, i.tallies, i.random = 0, nil, randomStream{} }

@@ -49,6 +49,25 @@ const (
 // gets no Parts and no Extra, and returns an empty value. It calls neither __init__ nor __post_init__.
 var rebuilders = map[string]func(i *Interpreter, r Reduction) value{}
 
+// Reduce takes v apart, if it is a [Reducible], a function or a method.
+func (i *Interpreter) Reduce(v starlark.Value) (Reduction, bool) {
+	switch x := v.(type) {
+	case *starlark.Function:
+		if i.constants.names[v] != "" {
+			return i.constants.refer(v, Reduction{Name: x.Name()}), true
+		}
+		return reduceFunction(x), true
+	case Mutable:
+		return i.constants.refer(v, x.Reduce()), true
+	case Reducible:
+		return x.Reduce(), true
+	}
+	return Reduction{}, false
+}
+
+// Mutable reports whether v, which r is the reduction of, is rebuilt empty and then filled.
+func (r *Reduction) Mutable(v starlark.Value) bool { return is[Mutable](v) && r.Kind != constantKind }
+
 // Rebuild returns a new value from a reduction. If the original was a [Mutable], the new value is empty until [Interpreter.Fill].
 func (i *Interpreter) Rebuild(r Reduction) (v starlark.Value, err error) {
 	defer i.catch(&err, i.mark())

@@ -76,9 +76,9 @@ type meter struct {
 }
 
 // Apply returns a metered copy of a file that [python.Module.Resolve] has
-// accepted, and its steps.
-func Apply(file *syntax.File) (*syntax.File, []Step) {
-	m := &meter{boxed: map[*syntax.Ident]bool{}}
+// accepted, and its steps after the earlier ones.
+func Apply(file *syntax.File, earlier ...Step) (*syntax.File, []Step) {
+	m := &meter{steps: earlier, boxed: map[*syntax.Ident]bool{}}
 	stmts := m.block(file.Stmts, 0)
 	return &syntax.File{Path: file.Path, Options: file.Options, Stmts: stmts}, m.steps
 }

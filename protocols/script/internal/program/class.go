@@ -75,6 +75,9 @@ func (p *Program) readClasses() error {
 	lines := map[string]int{}
 	for module, tree := range p.trees {
 		for _, t := range tree.Classes {
+			if p.replaced(module) && (t.Name == "Spec" || t.Name == "Check") {
+				continue
+			}
 			if first, ok := lines[t.Name]; ok && module > 0 {
 				return ErrorAt(first, "the checks already define class %s; remove or rename this one", t.Name)
 			} else if ok {

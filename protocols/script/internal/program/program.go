@@ -39,6 +39,9 @@ type Program struct {
 
 	Protocol *engine.Protocol
 
+	ownLines  int             // of the first module
+	unordered map[string]bool // see Unordered
+
 	trees []*python.Module
 	check *python.Class
 }
@@ -68,8 +71,8 @@ func Language(newRuntime func(*Program) Runtime) *engine.Protocol {
 func Declare(source string, newRuntime func(*Program) Runtime) (*engine.Protocol, error) {
 	source = strings.TrimSuffix(source, "\n") + "\n"
 	p := &Program{Modules: modules(source), Protocol: Language(newRuntime)}
-	p.Protocol.Program.Source = source
-	for _, step := range []func() error{p.parse, p.readClasses, p.readParams, p.resolve, p.checkSpec, p.scan,
+	p.Protocol.Program.Source, p.ownLines = source, strings.Count(p.Modules[0], "\n")
+	for _, step := range []func() error{p.parse, p.readClasses, p.readParams, p.resolve, p.checkSpec, p.scan, p.scanOrder,
 		func() error { return p.declare(newRuntime(p)) }, p.readCheck, p.Protocol.Validate} {
 		if err := step(); err != nil {
 			return nil, Located(err)
@@ -86,6 +89,12 @@ func modules(source string) []string {
 	}
 	return []string{first + "\n", strings.Repeat("\n", strings.Count(first, "\n")+2) + second}
 }
+
+// InChecks reports whether a line is in the second module.
+func (p *Program) InChecks(line int) bool { return len(p.Modules) > 1 && line > p.ownLines }
+
+// replaced reports whether a module's Spec, Check, invariants and hook are ignored, because a lab's checks take their place.
+func (p *Program) replaced(module int) bool { return module == 0 && len(p.Modules) > 1 }
 
 func (p *Program) parse() error {
 	for _, source := range p.Modules {

@@ -149,6 +149,8 @@ func (p *Program) declareFunction(t *python.Function, module int, r Runtime) err
 	prefix, name, _ := strings.Cut(t.Name, "_")
 	word := record.Word(name)
 	switch {
+	case p.replaced(module) && (prefix != "goal" || !p.keepsGoal(t, word)):
+		return nil
 	case t.Name == "after_step":
 		if len(t.Params) != 1 {
 			return ErrorAt(t.Line, "after_step takes the node that stepped: def after_step(node)")
@@ -164,31 +166,36 @@ func (p *Program) declareFunction(t *python.Function, module int, r Runtime) err
 		return ErrorAt(t.Line, "%s takes no parameters; it reads the cluster with nodes(%s)", t.Name, p.Roles[0].Name)
 	case len(d.Invariants)+len(d.Goals) == checksMax:
 		return ErrorAt(t.Line, "too many invariants and goals (limit %d)", checksMax)
-	case slices.Contains([]string{"not", "violated", "ended", "same-view", "engine", "agreement", "valid-state", sim.Linearizable}, word):
+	case reservedCheck(word):
 		return ErrorAt(t.Line, "the name %s is reserved; rename %s", word, t.Name)
-	}
-	if module > 0 {
-		for _, own := range p.trees[0].Functions {
-			if record.Word(own.Name) == record.Word(t.Name) {
-				return ErrorAt(own.Line, "the checks already define %s; remove or rename this one", t.Name)
-			}
-		}
 	}
 	if prefix == "always" {
 		d.Invariants = append(d.Invariants, engine.Invariant{Name: strings.ReplaceAll(word, "-", " "), Title: phrase(t.Doc), Check: r.Invariant(f)})
 		return nil
-	}
-	if module == 0 && len(p.trees) > 1 && p.builtInGoal(word) {
-		return ErrorAt(t.Line, "the checks may use the built-in goal %s; rename %s", word, t.Name)
 	}
 	says := strings.ReplaceAll(word, "-", " ")
 	d.Goals = append(d.Goals, engine.Goal{Name: word, Help: cmp.Or(phrase(t.Doc), says), Says: says, Form: struct{}{}, AtOnce: true, Value: r.Goal(f)})
 	return nil
 }
 
-// builtInGoal reports whether a word names a goal that every protocol has. A protocol's own goal would hide it.
-func (p *Program) builtInGoal(word string) bool {
-	return slices.ContainsFunc(sim.Goals(&engine.Protocol{Model: p.Protocol.Model}), func(g sim.GoalHelp) bool {
-		return engine.Match(word, append(strings.Fields(g.Alias), g.Name)) >= 0
-	})
+func reservedCheck(word string) bool {
+	return slices.Contains([]string{"not", "violated", "ended", "same-view", "engine", "agreement", "valid-state", sim.Linearizable}, word)
+}
+
+// keepsGoal reports whether a submission's goal is declared beside a lab's checks, whose scenarios may name it. It must not hide one of
+// the lab's goals or a goal that every protocol has, and it must leave room for the lab's.
+func (p *Program) keepsGoal(t *python.Function, word string) bool {
+	d, checks := p.Protocol, 0
+	for _, f := range p.trees[1].Functions {
+		if prefix, name, _ := strings.Cut(f.Name, "_"); prefix == "always" || prefix == "goal" {
+			if checks++; record.Word(name) == word {
+				return false
+			}
+		}
+	}
+	return len(t.Params) == 0 && !reservedCheck(word) && len(d.Goals)+checks < checksMax &&
+		!slices.ContainsFunc(d.Goals, func(g engine.Goal) bool { return g.Name == word }) &&
+		!slices.ContainsFunc(sim.Goals(&engine.Protocol{Model: d.Model}), func(g sim.GoalHelp) bool {
+			return engine.Match(word, append(strings.Fields(g.Alias), g.Name)) >= 0
+		})
 }

@@ -17,7 +17,7 @@ func (a Agreed) Text() string {
 	return engine.Plain(a.Key.Str(labelMax) + " is " + a.Value.Repr(labelMax))
 }
 
-// An Agreement is the monitor for agree: all calls with one key must give one value.
+// An Agreement is the monitor for agree: all calls with equal keys must give equal values.
 type Agreement struct{ values map[value.Value]value.Value }
 
 // Observe implements [engine.Observer].
@@ -26,13 +26,14 @@ func (a *Agreement) Observe(at engine.NodeID, fact any) error {
 	if !ok {
 		return nil
 	}
-	if earlier, ok := a.values[f.Key]; ok && earlier != f.Value {
+	key := f.Key.Key()
+	if earlier, ok := a.values[key]; ok && !value.Equal(earlier, f.Value) {
 		return Failed{say.Sprintf("%v says that %s, but earlier it was %s", at, f.Text(), earlier.Repr(labelMax)), f.Line}.Err()
 	}
 	if a.values == nil {
 		a.values = map[value.Value]value.Value{}
 	}
-	a.values[f.Key] = f.Value
+	a.values[key] = f.Value
 	return nil
 }
 

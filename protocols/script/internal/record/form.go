@@ -45,7 +45,7 @@ func (b Body) field(i int) (name string, t Type) {
 }
 
 func (b Body) form() []engine.Field {
-	values := b.Values.Items()
+	values := b.Values.Expand().Items()
 	fields := make([]engine.Field, len(values))
 	for i, spec := range strings.Split(b.Schema, " ")[1:] {
 		name, typ, _ := strings.Cut(spec, ":")
@@ -69,7 +69,7 @@ func (b Body) with(i int, text string) (Body, error) {
 	case t == Float && tag != value.Int && tag != value.Float:
 		return b, say.Errorf("expected a number, not %s", engine.Quote(text))
 	}
-	values := b.Values.Items()
+	values := b.Values.Expand().Items()
 	values[i] = v
 	return Body{b.Schema, value.Container(value.Tuple, values)}, nil
 }

@@ -49,7 +49,7 @@ func (b Body) Text() string { return strings.TrimSuffix(b.Kind()+" "+b.fields(te
 
 func (b Body) fields(limit int, separator string) string {
 	names := b.Names()
-	for i, v := range b.Values.Items() {
+	for i, v := range b.Values.Expand().Items() {
 		names[i] += "=" + v.Repr(limit)
 	}
 	return engine.Plain(strings.Join(names, separator))

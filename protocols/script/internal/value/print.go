@@ -10,12 +10,12 @@ import (
 // Unlimited is a limit that no value reaches.
 const Unlimited = math.MaxInt32
 
-// Repr formats the value as a Python literal. If that takes more than limit bytes, it is cut and ends in "…".
+// Repr formats the value as Python does, but without calling a __repr__. If that takes more than limit bytes, it is cut and ends in "…".
 func (v Value) Repr(limit int) string {
 	if v == "" {
 		return "None"
 	}
-	p := printer{Reader: Reader{Rest: v}, limit: limit}
+	p := printer{Reader: Reader{Rest: v.Expand()}, limit: limit}
 	p.value()
 	return Shorten(string(p.b), limit)
 }
@@ -66,8 +66,8 @@ func (p *printer) value() {
 		p.write(t.Text)
 	case String:
 		p.quote(t.Text)
-	case Ref:
-		p.write("…")
+	case Object:
+		p.object(t)
 	default:
 		p.container(t)
 	}
@@ -92,6 +92,43 @@ func (p *printer) container(t Token) {
 		p.write(",")
 	}
 	p.write(brackets[1:2])
+}
+
+func (p *printer) object(t Token) {
+	h, n := Head(t.Text), t.parts()
+	_, name, fields := h.Names()
+	p.write(name)
+	switch shape := h.Shape(); {
+	case shape == Named:
+	case shape == Member || shape == MixedMember:
+		p.write("." + fields[0])
+	case n == 0 && shape == FrozenSet:
+		p.write("()")
+	case shape >= Sequence:
+		tag := shape.container()
+		if tag == Dict {
+			n /= 2
+		}
+		p.write("(")
+		p.container(Token{Tag: tag, Int: int64(n)})
+		p.write(")")
+		n = 0
+	default:
+		p.write("(")
+		for i := 0; n > 0 && len(p.b) <= p.limit; i, n = i+1, n-1 {
+			if i > 0 {
+				p.write(", ")
+			}
+			if i < len(fields) {
+				p.write(fields[i] + "=")
+			}
+			p.value()
+		}
+		p.write(")")
+	}
+	for n += t.Items() - t.parts(); n > 0 && len(p.b) <= p.limit; n-- { // what is not shown
+		p.Value()
+	}
 }
 
 func (p *printer) quote(s string) {

@@ -1,5 +1,5 @@
-// Package value holds Python values as canonical bytes: equal values have equal bytes. Messages, commands and node state are kept in
-// this form, so the simulator can copy, hash and print them without an interpreter.
+// Package value holds Python values as bytes. Messages, commands and node state are kept in this form, so the simulator can copy, hash
+// and print them without an interpreter. Values with the same bytes behave the same; for Python's equality, compare [Value.Key].
 package value
 
 import (
@@ -24,9 +24,10 @@ const (
 	String
 	Tuple
 	List
-	Set  // in sorted order
-	Dict // keys and values alternate, in the order of the keys; the count is of pairs
-	Ref  // in place of a count, the number of an earlier list, set or dict of the same state
+	Set    // in sorted order
+	Dict   // keys and values alternate; the count is of pairs
+	Ref    // in place of a count, the number of an earlier value that has an identity
+	Object // a value of any other type; a Head precedes the count of its parts
 )
 
 // DepthMax is how deeply values may be nested.
@@ -120,13 +121,14 @@ func (v Value) Int() (n int64, ok bool) {
 	return r.Next().Int, true
 }
 
-// Items returns the elements of a container, or nil for another value.
+// Items returns the elements of a container or the parts of an object, or nil for another value. If v may hold a Ref, call
+// [Value.Expand] first.
 func (v Value) Items() []Value {
-	if t := v.Tag(); t < Tuple || t > Dict {
+	if t := v.Tag(); t < Tuple || t == Ref {
 		return nil
 	}
 	r := Reader{Rest: v}
-	items := make([]Value, r.Next().Items())
+	items := make([]Value, r.Next().parts())
 	for i := range items {
 		items[i] = r.Value()
 	}
@@ -138,18 +140,31 @@ type Token struct {
 	Tag   Tag
 	Int   int64 // also the count of a container, or the number of a Ref
 	Float float64
-	Text  string
+	Text  string // also the Head of an object
 }
 
 // Items is the number of values that follow a container's token.
 func (t Token) Items() int {
 	switch t.Tag {
-	case Tuple, List, Set:
+	case Tuple, List, Set, Object:
 		return int(t.Int)
 	case Dict:
 		return 2 * int(t.Int)
 	}
 	return 0
+}
+
+// parts is Items without an object's extra value.
+func (t Token) parts() int {
+	if t.Tag == Object && Head(t.Text).HasExtra() {
+		return t.Items() - 1
+	}
+	return t.Items()
+}
+
+// hasIdentity reports whether a Ref can refer to the value.
+func (t Token) hasIdentity() bool {
+	return t.Tag >= List && t.Tag <= Dict || t.Tag == Object && Head(t.Text).Mutable()
 }
 
 // A Reader reads values that this package wrote. It does not validate them.
@@ -167,6 +182,9 @@ func (r *Reader) Next() Token {
 		t.Float = math.Float64frombits(binary.LittleEndian.Uint64([]byte(r.take(8))))
 	case BigInt, String:
 		t.Text = r.take(int(r.uvarint()))
+	case Object:
+		t.Text = r.take(int(r.uvarint()))
+		t.Int = int64(r.uvarint())
 	default:
 		t.Int = int64(r.uvarint())
 	}
