@@ -11,6 +11,23 @@ type Program struct {
 	Scenario string
 	// Compile returns the protocol that another program in the same language declares. Its errors are of type *ProgramError.
 	Compile func(source string) (*Protocol, error)
+	// Generator compiles code that writes scenarios for this program, line by line, and returns a function that writes one. Its errors,
+	// and those of that function, are of type *ProgramError, with a line of source. It is nil if this process can't run programs.
+	Generator func(source string) (func(Generated) error, error)
+}
+
+// Generated is a run whose scenario is written while it runs.
+type Generated interface {
+	// Do carries out one more line of the scenario. The first is the cluster line.
+	Do(line string) error
+	// Advance lets a millisecond pass, and reports whether anything happened in it.
+	Advance() (bool, error)
+	// Goal returns the current value of a goal, which is written as on an expect line.
+	Goal(text string) (int64, error)
+	// Global returns the nodes, or nil before the cluster line.
+	Global() *Global
+	// Draw returns a random number below n, which depends only on the run's seed and the earlier draws.
+	Draw(n uint64) uint64
 }
 
 // A ProgramError is an error in a user's program. A node or an invariant panics with one to end the run.

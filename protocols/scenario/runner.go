@@ -171,6 +171,20 @@ func (r *Runner) OK() bool {
 	return r.rec.Head().Ending() == nil || r.asked
 }
 
+// Append adds a line, from [Script.ParseLine], to a branch that is done, so that Step continues with it. Consecutive lines that only let
+// time pass become one.
+func (r *Runner) Append(it Item) {
+	r.over = false
+	if more, passes := it.Do.(Pass); passes && r.at > 0 {
+		if last, passed := r.branch.Items[r.at-1].Do.(Pass); passed {
+			r.at, r.under, r.target = r.at-1, true, r.target+engine.Time(more.For)
+			r.branch.Items[r.at].Do = Pass{last.For + more.For}
+			return
+		}
+	}
+	r.branch.Items = append(r.branch.Items, it)
+}
+
 // stepWork is how much a user's program may compute before Step returns, however few events that took.
 const stepWork = engine.RunBudget / 200
 

@@ -114,8 +114,11 @@ func (w LabsWords) hint(i int, title string) string {
 }
 
 func (w LabsWords) method(c lab.Check) string {
-	if c.Seeds > 0 {
-		return w.Seeds.Of(c.Seeds)
+	switch {
+	case !c.Searches():
+		return w.Seeds.Of(c.Runs())
+	case c.Runs() > 0:
+		return w.Search + ", " + w.Seeds.Of(c.Runs())
 	}
 	return w.Search
 }

@@ -15,7 +15,6 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/script/lab"
 	"quorumlab/server/cli"
 	"quorumlab/server/internal/child"
 	"quorumlab/server/internal/grading"
@@ -123,11 +122,12 @@ func readChecks(file string) (*labs.Lab, error) {
 	}
 	dir, name := filepath.Split(whole)
 	l := &labs.Lab{ID: strings.TrimSuffix(name, filepath.Ext(name))}
+	beside := dir // the folder of the labs that it may include
 	if name == labs.ChecksFile {
-		l.ID = filepath.Base(dir)
+		l.ID, beside = filepath.Base(dir), filepath.Join(dir, "..")
 	}
 	if l.ChecksText, err = labs.ReadText(os.DirFS(dir), name); err == nil {
-		l.Checks, err = lab.Parse(l.ChecksText)
+		err = l.ParseChecks(os.DirFS(beside))
 	}
 	if err != nil {
 		return nil, lesson.In(file, err)

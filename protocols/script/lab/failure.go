@@ -116,8 +116,8 @@ func describeOp(op history.Op) string {
 func (g *Grading) report(r *Result, f *failure) {
 	k := f.focus()
 	r.Status, r.Text, r.Replay = Failed, f.text, f.replay
-	if f.ended != "engine" && (f.ended == "" || r.Check.Seeds == 0) {
-		r.Advice = r.Check.Advice
+	if f.ended != "engine" && (f.ended == "" || g.part.Seeds == 0) {
+		r.Advice = g.part.Advice
 	}
 	if r.Event = int(k); k > 0 {
 		r.Step = describeEvent(f.rec, k)

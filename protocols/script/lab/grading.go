@@ -2,6 +2,7 @@ package lab
 
 import (
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -9,9 +10,6 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 )
-
-// eventsDefault is the limit on the events of a run whose cluster line sets none. It ends a flood of messages quickly.
-const eventsDefault = 50_000
 
 // A Status says how far a check has come.
 type Status string
@@ -22,8 +20,8 @@ const (
 	Running   Status = "running"
 	Passed    Status = "passed"
 	Failed    Status = "failed"
-	Undecided Status = "undecided" // a search reached a limit before the required depth
-	Skipped   Status = "skipped"   // the first check failed
+	Undecided Status = "undecided" // unused: a search that reaches a limit without finding a bug passes
+	Skipped   Status = "skipped"   // the first check failed; or, for the check with secret seeds, any other
 )
 
 // A Result is the outcome of one check so far.
@@ -34,7 +32,7 @@ type Result struct {
 	Seeds         int // tried
 	States, Depth int // explored by the current search; Depth is in steps
 
-	Text string // what went wrong, in a sentence or two
+	Text string // what went wrong, in a sentence or two; if the check passed, why one of its searches stopped early
 	// Advice is the check's advice, unless the failure is not what the check is about: an error in the program, or a violated
 	// invariant in a test with seeds.
 	Advice string
@@ -56,11 +54,15 @@ type Grading struct {
 	own    string
 	secret string
 	lookup func(string) *engine.Protocol
-	at     int
+	at     int    // the check under way
+	parts  int    // of that check, that have passed
+	part   *Check // under way
 	job    job
+
+	protocol *engine.Protocol // the compiled submission
 }
 
-// A job runs one check. advance works for about the given time, and sets the result's status when it is done.
+// A job runs one part of a check. advance works for about the given time, and sets the result's status when it is done.
 type job interface {
 	advance(r *Result, d time.Duration) error
 }
@@ -80,12 +82,14 @@ func (g *Grading) Step(d time.Duration) (done bool) {
 		r := &g.Results[g.at]
 		if err := g.advance(r, time.Until(end)); err != nil {
 			r.Status = Failed
-			r.Text, r.Line = g.explainError(r.Check, err)
+			r.Text, r.Line = g.explainError(g.part, err)
 		}
-		if r.Status != Running {
-			g.at, g.job = g.at+1, nil
+		if r.Status == Passed && g.parts < len(r.Check.Also) {
+			r.Status, g.parts, g.job = Running, g.parts+1, nil
+		} else if r.Status != Running {
+			g.at, g.parts, g.job = g.at+1, 0, nil
 		}
-		for g.Results[0].Status != Passed && g.at > 0 && g.at < len(g.Results) {
+		for g.at > 0 && g.at < len(g.Results) && g.skips(g.Results[g.at].Check) {
 			g.Results[g.at].Status = Skipped
 			g.at++
 		}
@@ -94,6 +98,15 @@ func (g *Grading) Step(d time.Duration) (done bool) {
 		}
 	}
 	return g.at == len(g.Results)
+}
+
+// skips reports whether an earlier failure keeps the next check from running.
+func (g *Grading) skips(c *Check) bool {
+	needed := g.Results[:1]
+	if c.Secret {
+		needed = g.Results[:g.at]
+	}
+	return slices.ContainsFunc(needed, func(r Result) bool { return r.Status != Passed })
 }
 
 // Finish runs all remaining checks.
@@ -114,20 +127,22 @@ func (g *Grading) Points() (points int) {
 
 func (g *Grading) advance(r *Result, d time.Duration) error {
 	if g.job == nil {
-		script, err := scenario.Parse(g.lab.Text(g.own, r.Check.Scenario), g.lookup)
+		g.part = &r.Check.parts()[g.parts]
+		secret, name := g.secret, r.Check.Name
+		if g.lab.fixedSeeds() && !r.Check.Secret {
+			secret = ""
+		}
+		if g.parts > 0 {
+			name += "/" + strconv.Itoa(g.parts)
+		}
+		runs, err := g.runsOf(g.part, secret+"\n"+name)
 		if err != nil {
 			return err
 		}
-		if c := &script.Cluster; c.Options.Settings.Limit == 0 {
-			c.Options.Settings.Limit = eventsDefault
-			c.Given = append(c.Given, scenario.Given{Name: "limit", Value: strconv.Itoa(eventsDefault)})
-		}
-		protocol := script.Cluster.Protocol
-		g.lookup = func(string) *engine.Protocol { return protocol } // later checks reuse the compiled program
-		if r.Status = Running; r.Check.Seeds > 0 {
-			g.job = &seeded{grading: g, script: script}
+		if r.Status = Running; g.part.Seeds > 0 {
+			g.job = &seeded{grading: g, runs: runs}
 		} else {
-			g.job = &searched{grading: g, script: script}
+			g.job = &searched{grading: g, runs: runs}
 		}
 	}
 	return g.job.advance(r, d)
@@ -139,6 +154,9 @@ func (g *Grading) owns(line int) bool { return line >= 1 && line <= strings.Coun
 // explainError describes an error that kept a check from running, and returns its line if that is in the submission.
 func (g *Grading) explainError(c *Check, err error) (text string, line int) {
 	text = err.Error()
+	if e, ok := errors.AsType[*lineError](err); ok {
+		return "The check can't run its line `" + e.line + "` with your program: " + e.text, 0
+	}
 	if e, ok := errors.AsType[*scenario.Error](err); ok {
 		text, line = e.Text, e.Line
 	} else if e, ok := errors.AsType[*engine.ProgramError](err); ok {

@@ -49,7 +49,7 @@ func TestGrading(t *testing.T) {
 		{"syntax", "def on_add(self, sender, seq, n):", "def on_add(self, sender, seq, n)", 0, 0, "':'", "", 9},
 		{"no client", "class Client", "class Caller", 0, 0, "can't run its line `cluster script nodes=1 client=1`", "", 0},
 		{"reads the clock", "self.seq + 1", "self.seq + 1 + 0 * now()", 3, 2, "now()", "", 0},
-		{"large state space", `set_timer("retry", 100)`, "set_timer('retry', 100); self.noise = choose(range(110))", 7, 2, "self.noise of c1, with 110", "", 0},
+		{"large state space", `set_timer("retry", 100)`, "set_timer('retry', 100); self.noise = choose(range(110))", 10, 2, "self.noise of c1, with 110", "", 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			submission := strings.Replace(right, c.old, c.new, 1)

@@ -24,12 +24,12 @@ const localsMax = 2000
 // A searched job runs a check's scenario, and then its searches, each from where the one before ended.
 type searched struct {
 	grading *Grading
-	script  *scenario.Script
-	runner  *scenario.Runner
-	from    *sim.Recording // nil until the scenario has run
-	stage   int
-	bounds  *bounds.Bounds
-	search  *search.Search
+	runs    *runs
+	*run
+	from   *sim.Recording // nil until the scenario has run
+	stage  int
+	bounds *bounds.Bounds
+	search *search.Search
 }
 
 func (s *searched) advance(r *Result, d time.Duration) error {
@@ -37,7 +37,7 @@ func (s *searched) advance(r *Result, d time.Duration) error {
 	case s.from == nil:
 		return s.runScenario(r)
 	case s.search == nil:
-		return s.begin(r.Check.Stages[s.stage])
+		return s.begin(s.grading.part.Stages[s.stage])
 	}
 	over := s.search.For(max(d, time.Millisecond))
 	found := s.search.Result()
@@ -49,10 +49,10 @@ func (s *searched) advance(r *Result, d time.Duration) error {
 	case v != nil:
 		return s.replay(r, v)
 	case found.Limit != "" && found.Limit != search.LimitDepth:
-		r.Status, r.Text = Undecided, s.explainLimit(found)
+		r.Status, r.Text = Passed, s.explainLimit(found) // a large state space is no fault
 	case len(s.bounds.Until) > 0:
 		r.Status, r.Text = Failed, "No order of events within the check's bounds reaches the goal: "+goalText(s.bounds.Until)+"."
-		r.Advice = r.Check.Advice
+		r.Advice = s.grading.part.Advice
 	default:
 		r.Status = Passed
 	}
@@ -60,19 +60,24 @@ func (s *searched) advance(r *Result, d time.Duration) error {
 }
 
 func (s *searched) runScenario(r *Result) (err error) {
-	if s.script.Cluster.Protocol.Assumes.ReadsClock {
+	if s.grading.protocol.Assumes.ReadsClock {
 		r.Status, r.Text = Failed, "The program calls now(), but this check explores orders of events, not times. Use timers for delays, and counters for IDs."
 		return nil
 	}
-	if s.runner == nil {
-		if s.runner, err = s.script.Start(scenario.Main, nil); err != nil {
-			return err
-		}
+	switch {
+	case s.run != nil:
+	case s.runs.script != nil:
+		s.run, err = begin(s.runs.script)
+	default:
+		s.run, err = s.runs.start(0)
 	}
-	over, err := s.runner.Step(eventsPerSlice)
+	if err != nil {
+		return err
+	}
+	over, err := s.step()
 	switch {
 	case !s.runner.OK():
-		s.grading.report(r, (&seeded{script: s.script, runner: s.runner}).failure())
+		s.grading.report(r, s.failure())
 	case err != nil:
 		return err
 	case over:
@@ -101,7 +106,7 @@ func (s *searched) begin(text string) (err error) {
 
 // replay turns what the search found into a run: a counterexample, or the start of the next search.
 func (s *searched) replay(r *Result, v *search.Violation) error {
-	last := s.stage == len(r.Check.Stages)-1
+	last := s.stage == len(s.grading.part.Stages)-1
 	if v.Name == search.Reached && last {
 		r.Status = Passed
 		return nil
@@ -132,19 +137,20 @@ func goalText(until []scenario.Expect) string {
 }
 
 func (s *searched) explainLimit(found search.Result) string {
+	const stopped = "A search found no bug, but stopped early: "
 	switch found.Limit {
 	case search.LimitMoves:
-		return "One step has too many outcomes to explore. Give choose fewer options."
+		return stopped + "one step has too many outcomes to explore."
 	case search.LimitProgram:
-		return "The search used up its budget of work. Make the handlers do less, or give choose fewer options."
+		return stopped + "the handlers used up its budget of work."
 	case search.LimitJudge:
-		return "Too many operations overlap to check linearizability."
+		return stopped + "too many operations overlap to check linearizability."
 	}
-	text := say.Sprintf("No bug in runs of up to %d steps, but the search stopped at its limit, after %d states.", found.Depth-1, found.Distinct)
+	text := stopped + say.Sprintf("it reached its limit after %d states and %d steps.", found.Distinct, found.Depth-1)
 	if id, name, values := s.busiestField(); values > 1 {
 		text += say.Sprintf(" The field with the most values is self.%s of %v, with %d.", name, id, values)
 	}
-	return text + " Remove counters that only help debugging, reset fields when you are done with them, and send fewer messages."
+	return text
 }
 
 // busiestField returns the field that took the most values in the search.

@@ -126,7 +126,7 @@ func Read(files fs.FS, dir string) (*Lab, error) {
 	var ok bool
 	l.Starter, _ = text(StarterFile)
 	if l.ChecksText, ok = text(ChecksFile); ok {
-		if l.Checks, err = lab.Parse(l.ChecksText); err != nil {
+		if err := l.ParseChecks(parent); err != nil {
 			problems = append(problems, lesson.In(l.ID+"/"+ChecksFile, err))
 		}
 	}
@@ -137,6 +137,23 @@ func Read(files fs.FS, dir string) (*Lab, error) {
 		return nil, err
 	}
 	return l, nil
+}
+
+// ParseChecks writes out the checks that ChecksText includes, from a built-in lab or else from a lab in folder, and sets Checks.
+func (l *Lab) ParseChecks(folder fs.FS) (err error) {
+	l.ChecksText, err = lab.Expand(l.ChecksText, func(id string) (string, error) {
+		if text, err := fs.ReadFile(lessons.Files, Folder+"/"+id+"/"+ChecksFile); err == nil {
+			return string(text), nil
+		}
+		if !lesson.IsFolderName(id) || !Is(folder, id) {
+			return "", errors.New("no built-in lab has that name, and no lab beside this one")
+		}
+		return ReadText(folder, id+"/"+ChecksFile)
+	})
+	if err == nil {
+		l.Checks, err = lab.Parse(l.ChecksText)
+	}
+	return err
 }
 
 // ReadText reads code or checks as UTF-8 with LF line endings.

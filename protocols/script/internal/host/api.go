@@ -226,18 +226,21 @@ func (m *machine) respond(result any, text string) {
 	m.tracer.effect(m.interp.Line(), text)
 }
 
-func (m *machine) choose(c call) (starlark.Value, error) {
-	if r, ok := c.args[0].(starlark.Indexable); ok && r.Type() == "range" && r.Len() > 0 { // it may be too long to list
-		return r.Index(m.step.out.Choose(r.Len())), nil
+func (m *machine) choose(c call) (starlark.Value, error) { return m.pick(c.args[0], m.step.out.Choose) }
+
+// pick returns the element of a collection whose index draw gives.
+func (m *machine) pick(from starlark.Value, draw func(n int) int) (starlark.Value, error) {
+	if r, ok := from.(starlark.Indexable); ok && r.Type() == "range" && r.Len() > 0 { // it may be too long to list
+		return r.Index(draw(r.Len())), nil
 	}
-	options, err := m.interp.Elements(c.args[0])
+	options, err := m.interp.Elements(from)
 	if err != nil {
 		return nil, err
 	}
 	if len(options) == 0 {
 		return nil, errors.New("IndexError: cannot choose from an empty sequence")
 	}
-	return options[m.step.out.Choose(len(options))], nil
+	return options[draw(len(options))], nil
 }
 
 // draw gives the module random its numbers, from the same stream as choose.

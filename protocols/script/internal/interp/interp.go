@@ -105,6 +105,14 @@ func (i *Interpreter) Add(source string) error {
 	return i.load(source, nil)
 }
 
+// Extend predeclares more of the host's names for the modules that are added
+// from now on, and replaces [Options.Draw].
+func (i *Interpreter) Extend(draw func(n uint64) (uint64, error), host starlark.StringDict) {
+	maps.Copy(i.host, host)
+	maps.Copy(i.predeclared, host)
+	i.draw = draw
+}
+
 func (i *Interpreter) load(source string, overrides starlark.StringDict) error {
 	m, err := python.Parse(source)
 	if err != nil {

@@ -61,6 +61,11 @@ type Runtime interface {
 	Stage(s *engine.Scene)
 }
 
+// A generating runtime can also run the code that generates a lab's scenarios: see [engine.Program].
+type generating interface {
+	Generator(source string) (func(engine.Generated) error, error)
+}
+
 // Language returns the protocol that stands for the language. newRuntime is called for each program that it compiles.
 func Language(newRuntime func(*Program) Runtime) *engine.Protocol {
 	compile := func(source string) (*engine.Protocol, error) { return Declare(source, newRuntime) }
@@ -73,13 +78,20 @@ func Declare(source string, newRuntime func(*Program) Runtime) (*engine.Protocol
 	p := &Program{Modules: modules(source), Protocol: Language(newRuntime)}
 	p.Protocol.Program.Source, p.ownLines = source, strings.Count(p.Modules[0], "\n")
 	for _, step := range []func() error{p.parse, p.readClasses, p.readParams, p.resolve, p.checkSpec, p.scan, p.scanOrder,
-		func() error { return p.declare(newRuntime(p)) }, p.readCheck, p.Protocol.Validate} {
+		func() error { return p.attach(newRuntime(p)) }, p.readCheck, p.Protocol.Validate} {
 		if err := step(); err != nil {
 			return nil, Located(err)
 		}
 	}
 	p.trees, p.check = nil, nil
 	return p.Protocol, nil
+}
+
+func (p *Program) attach(r Runtime) error {
+	if g, ok := r.(generating); ok {
+		p.Protocol.Program.Generator = g.Generator
+	}
+	return p.declare(r)
 }
 
 func modules(source string) []string {
