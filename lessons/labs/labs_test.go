@@ -1,10 +1,8 @@
-// The tests of the built-in labs grade each lab's starter and solutions.
-//
-// In a lab's solutions folder, reference.py and reference-*.py must get full marks. Every other file starts with a comment that names its
-// bug, followed by a line "# Fails: NAME" with the first check that it fails.
+// The tests of the built-in labs grade each lab's starter, its solutions (see lessons.Solutions), and mutants of its reference solution.
 package labs_test
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/lessons"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/script/lab"
@@ -23,10 +22,9 @@ const (
 	wrongMin  = 3 // wrong solutions of each lab
 )
 
-var (
-	wrongHeader = regexp.MustCompile(`\A(?:# .+\n)+# Fails: (\S+)\n`)
-	handler     = regexp.MustCompile(`(?m)^( +)def (?:start|on_\w+|timer_\w+|do_\w+)\(.*\):.*\n`)
-)
+var handler = regexp.MustCompile(`(?m)^( +)def (?:start|on_\w+|timer_\w+|do_\w+)\(.*\):.*\n`)
+
+var secrets = flag.Int("secrets", 0, "grade each solution with this many secrets, and compare its grades")
 
 func TestLabs(t *testing.T) {
 	for _, dir := range folders(t) {
@@ -40,17 +38,22 @@ func TestLabs(t *testing.T) {
 			t.Run("does-nothing", func(t *testing.T) {
 				testScoresNothing(t, l, handler.ReplaceAllString(read(t, dir, "solutions", "reference.py"), "${0}${1}    return\n"))
 			})
-			wrong := 0
-			for _, path := range glob(t, dir, "solutions", "*.py") {
-				name, test := strings.TrimSuffix(filepath.Base(path), ".py"), testReference
-				if name != "reference" && !strings.HasPrefix(name, "reference-") {
-					test = testWrong
-					wrong++
-				}
-				t.Run(name, func(t *testing.T) { test(t, l, read(t, path)) })
+			counts := map[bool]int{}
+			for _, s := range solutions(t, dir) {
+				counts[s.Of == ""]++
+				t.Run(s.Name, func(t *testing.T) {
+					if s.Of == "" {
+						testReference(t, l, s.Code)
+					} else {
+						testWrong(t, l, s)
+					}
+					if *secrets > 0 {
+						testSameGrade(t, l, s.Code)
+					}
+				})
 			}
-			if wrong < wrongMin {
-				t.Errorf("%d wrong solutions, want at least %d", wrong, wrongMin)
+			if counts[false] < wrongMin {
+				t.Errorf("%d wrong solutions, want at least %d", counts[false], wrongMin)
 			}
 		})
 	}
@@ -73,21 +76,32 @@ func testReference(t *testing.T, l *lab.Lab, program string) {
 	}
 }
 
-func testWrong(t *testing.T, l *lab.Lab, program string) {
-	header := wrongHeader.FindStringSubmatch(program)
-	if header == nil {
-		t.Fatal(`a wrong solution must start with a comment that names its bug, and then "# Fails: NAME"`)
-	}
-	r := firstNotPassed(l, program)
+func testWrong(t *testing.T, l *lab.Lab, s lessons.Solution) {
+	r := firstNotPassed(l, s.Code)
 	if r == nil {
-		t.Fatalf("passes every check, but should fail %s", header[1])
+		t.Fatalf("passes every check, but should fail %s", s.Fails)
 	}
-	if r.Check.Name != header[1] || r.Status != lab.Failed {
-		t.Fatalf("should fail %s first, but %s", header[1], describe(*r))
+	if r.Check.Name != s.Fails || r.Status != lab.Failed {
+		t.Fatalf("should fail %s first, but %s", s.Fails, describe(*r))
+	}
+	if r.Check.Secret {
+		t.Errorf("passes every check with fixed seeds, so its grade depends on the secret")
 	}
 	t.Log(describe(*r))
-	if r.Replay != "" && run(t, l, program, r.Replay).OK() {
+	if r.Replay != "" && run(t, l, s.Code, r.Replay).OK() {
 		t.Errorf("the replay doesn't fail:\n%s", r.Replay)
+	}
+}
+
+func testSameGrade(t *testing.T, l *lab.Lab, program string) {
+	grades := map[int][]int{}
+	for i := range *secrets {
+		g := l.Grade(program, fmt.Sprint("secret ", i), script.Lookup(nil))
+		g.Finish()
+		grades[g.Points()] = append(grades[g.Points()], i)
+	}
+	if len(grades) > 1 {
+		t.Errorf("the secrets for each grade: %v", grades)
 	}
 }
 
@@ -147,11 +161,24 @@ func folders(t testing.TB) (dirs []string) {
 
 func checks(t testing.TB, dir string) *lab.Lab {
 	t.Helper()
-	l, err := lab.Parse(read(t, dir, "checks.lab"))
+	text, err := lab.Expand(read(t, dir, "checks.lab"), func(other string) (string, error) { return read(t, other, "checks.lab"), nil })
+	if err != nil {
+		t.Fatalf("%s/checks.lab: %v", dir, err)
+	}
+	l, err := lab.Parse(text)
 	if err != nil {
 		t.Fatalf("%s/checks.lab: %v", dir, err)
 	}
 	return l
+}
+
+func solutions(t testing.TB, dir string) []lessons.Solution {
+	t.Helper()
+	all, err := lessons.Solutions(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
 }
 
 func glob(t testing.TB, pattern ...string) []string {
@@ -174,8 +201,12 @@ func read(t testing.TB, path ...string) string {
 
 func TestAMissedGoalPointsAtItsCause(t *testing.T) {
 	noHeartbeats := regexp.MustCompile(`set_timer\("heartbeat".*`).ReplaceAllString(read(t, "raft-election", "solutions", "reference.py"), "pass")
+	silent, err := lessons.FindSolution("two-phase-commit", "silent-after-restart")
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, c := range []struct{ lab, program, text, line string }{
-		{"two-phase-commit", read(t, "two-phase-commit", "solutions", "silent-after-restart.py"), "Since its restart, n2 has received nothing", "def "},
+		{"two-phase-commit", silent.Code, "Since its restart, n2 has received nothing", "def "},
 		{"raft-election", noHeartbeats, "which had received no message for", "def timer_election"},
 	} {
 		r := firstNotPassed(checks(t, c.lab), c.program)

@@ -1,9 +1,10 @@
 package crosstest
 
 import (
-	"os"
 	"strconv"
 	"testing"
+
+	"quorumlab/lessons"
 )
 
 // Browsers differ in the size of a worker's stack, so the program uses all the nested calls that it may.
@@ -19,14 +20,14 @@ func TestEveryBrowserEndsARunawayProgramOnItsLine(t *testing.T) {
 
 func TestEveryBrowserEditsAndGradesALab(t *testing.T) {
 	t.Parallel()
-	wrong, err := os.ReadFile("../../lessons/labs/at-most-once-rpc/solutions/old-duplicate.py")
+	wrong, err := lessons.FindSolution("at-most-once-rpc", "old-duplicate")
 	if err != nil {
 		t.Fatal(err)
 	}
 	const editor = `document.getElementById('lab-editor').shadowRoot`
 	inEachBrowser(t, func(p page) {
 		p.visit("/labs")
-		p.run(`localStorage.setItem('ql-lab-draft:at-most-once-rpc', ` + strconv.Quote(string(wrong)) + `)`)
+		p.run(`localStorage.setItem('ql-lab-draft:at-most-once-rpc', ` + strconv.Quote(wrong.Code) + `)`)
 		p.figure("/labs/at-most-once-rpc")
 		p.until("the editor is styled", editor+`?.querySelector('.cm-line') && getComputedStyle(`+editor+`.querySelector('.cm-scroller')).display === 'flex'`)
 		p.click(`document.getElementById('lab-grade')`)

@@ -25,5 +25,15 @@ func Create(dir string) error {
 	if err != nil {
 		return err
 	}
-	return os.CopyFS(dir, files)
+	if err := os.CopyFS(dir, files); err != nil {
+		return err
+	}
+	if err := errors.Join(os.RemoveAll(filepath.Join(dir, solutions)), os.Mkdir(filepath.Join(dir, solutions), 0o777)); err != nil {
+		return err
+	}
+	all, err := lessons.Solutions(example)
+	for _, s := range all { // as whole programs, so that `quorumlab grade` can try the checks on them
+		err = errors.Join(err, os.WriteFile(filepath.Join(dir, solutions, s.Name+".py"), []byte(s.Code), 0o666))
+	}
+	return err
 }
