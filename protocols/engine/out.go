@@ -208,7 +208,14 @@ func (o *Out) Draw(d Dist) Duration {
 }
 
 // Choose picks one of 0 … n−1: drawn in a run, every one of them in a search.
-func (o *Out) Choose(n int) int {
+func (o *Out) Choose(n int) int { return o.choose(n, 1) }
+
+// ChooseExtreme is [Out.Choose] for more options than a search can afford. A search tries only the first and the last, and is then not
+// exhaustive.
+func (o *Out) ChooseExtreme(n int) int { return o.choose(n, max(n-1, 1)) }
+
+// choose is Choose in a search that tries every so many options.
+func (o *Out) choose(n, every int) int {
 	if len(o.picks) > 0 {
 		p := o.picks[0]
 		if o.picks = o.picks[1:]; p < n {
@@ -220,7 +227,8 @@ func (o *Out) Choose(n int) int {
 		return o.rand.IntN(n)
 	}
 	if c.at == len(c.pick) {
-		c.pick, c.arity = append(c.pick, 0), append(c.arity, n)
+		c.pick, c.arity = append(c.pick, 0), append(c.arity, arity{n, every})
+		c.sampled = c.sampled || every > 1
 	}
 	c.at++
 	return c.pick[c.at-1]
@@ -292,9 +300,17 @@ func (o *Out) encode(e *Effect, v any) {
 
 // Choices is a search's script of what Choose answers. The zero value answers 0 to everything; Next moves on.
 type Choices struct {
-	pick, arity []int
-	at          int
+	pick    []int
+	arity   []arity
+	at      int
+	sampled bool
 }
+
+// An arity is how many options a choice has, and the distance between those that are tried.
+type arity struct{ options, every int }
+
+// Sampled reports whether a choice has had options that the script leaves out.
+func (c *Choices) Sampled() bool { return c.sampled }
 
 // Picks are what the script has answered since it began or moved on.
 func (c *Choices) Picks() []int { return slices.Clone(c.pick[:c.at]) }
@@ -303,7 +319,7 @@ func (c *Choices) Picks() []int { return slices.Clone(c.pick[:c.at]) }
 func (c *Choices) Next() bool {
 	for c.at = 0; len(c.pick) > 0; {
 		last := len(c.pick) - 1
-		if c.pick[last]++; c.pick[last] < c.arity[last] {
+		if c.pick[last] += c.arity[last].every; c.pick[last] < c.arity[last].options {
 			return true
 		}
 		c.pick, c.arity = c.pick[:last], c.arity[:last]

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/canon"
@@ -119,6 +120,8 @@ type memo struct {
 	scratch []byte
 	runs    int
 	bytes   int64 // about what all this takes
+
+	sampled atomic.Bool // a choice had options that were not tried
 }
 
 // A vocabulary is what numbers mean. A worker keeps a copy of its slices' headers, which is good for all numbers that it
@@ -249,6 +252,9 @@ func (m *memo) outcomes(l, in int32) int32 {
 			m.v.trans[last].next = t
 		}
 		last = t
+		if script.Sampled() {
+			m.sampled.Store(true)
+		}
 		if !script.Next() {
 			return first
 		}

@@ -46,6 +46,7 @@ const (
 
 	LimitDepth   Limit = "depth"   // every run of up to Options.MaxDepth steps was explored
 	LimitProgram Limit = "program" // a user's program used up the WorkBudget, or failed in a goal: see Result.Error
+	LimitSampled Limit = "sampled" // every state was explored, but see Result.Sampled
 )
 
 // A Result is what a search has found so far.
@@ -57,6 +58,7 @@ type Result struct {
 	Exhausted bool
 	Limit     Limit
 	Clock     bool // the engine reads its clock, and the clock was not explored
+	Sampled   bool // of some random numbers, only the lowest and the highest value were tried
 	Violation *Violation
 	Error     *engine.ProgramError // from a goal of a user's program
 

@@ -299,6 +299,9 @@ func (s *Search) Result() Result {
 	if s.done && s.limit == "" && s.result == nil && s.scene.unjudged > 0 {
 		r.Limit = LimitJudge
 	}
+	if r.Sampled = s.memo.sampled.Load(); r.Sampled && s.done && r.Limit == "" && s.result == nil {
+		r.Limit = LimitSampled
+	}
 	r.Exhausted = s.done && r.Limit == "" && s.result == nil
 	return r
 }

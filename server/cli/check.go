@@ -455,7 +455,11 @@ func (f *finding) text() string {
 		for i, move := range v.Moves {
 			fmt.Fprintf(&b, "# %2d. %s\n", i+1, engine.Plain(move.String()))
 		}
-		fmt.Fprintf(&b, "#\n# No shorter run exists. Explored %s.\n", effort)
+		shortest := "No shorter run exists. "
+		if r.Sampled {
+			shortest = "" // other random numbers might give one
+		}
+		fmt.Fprintf(&b, "#\n# %sExplored %s.\n", shortest, effort)
 		if clock != "" {
 			b.WriteString("# " + clock)
 		}
@@ -482,6 +486,8 @@ func (f *finding) text() string {
 			why = "it reached the depth limit; raise --max-depth"
 		case search.LimitProgram:
 			why = "the program used up its budget of work; make the handlers do less, or try fewer nodes, commands or faults"
+		case search.LimitSampled:
+			why = "it tried only the lowest and the highest value of some random numbers; for a random delay, write set_timer(\"kind\", (150, 300))"
 		case search.LimitJudge:
 			why = "some histories have too many concurrent operations to check for linearizability"
 		}

@@ -48,8 +48,11 @@ func TestGrading(t *testing.T) {
 		{"typo", "self.total += n", "self.totl += n", 0, 0, "no attribute 'totl'", "n1 receives add(seq=1, n=1) from c1.", 11},
 		{"syntax", "def on_add(self, sender, seq, n):", "def on_add(self, sender, seq, n)", 0, 0, "':'", "", 9},
 		{"no client", "class Client", "class Caller", 0, 0, "can't run its line `cluster script nodes=1 client=1`", "", 0},
-		{"reads the clock", "self.seq + 1", "self.seq + 1 + 0 * now()", 3, 2, "now()", "", 0},
-		{"large state space", `set_timer("retry", 100)`, "set_timer('retry', 100); self.noise = choose(range(110))", 10, 2, "self.noise of c1, with 110", "", 0},
+		{"reads the clock", "self.seq + 1", "self.seq + 1 + 0 * now()", 3, 2, "now()", "", 20},
+		{name: "prints the time", old: "done(total)", new: "done(total); print(f'{now() / 1000:.2f} s', 'at %d' % now())", points: 10},
+		{name: "random timeout", old: `"retry", 100`, new: `"retry", choose(range(100, 300)) + choose(range(100))`, points: 10},
+		{"random IDs", "self.seq + 1", "self.seq + choose(range(2**40))", 7, 2, "random numbers can repeat", "", 13},
+		{"large state space", `set_timer("retry", 100)`, "set_timer('retry', 100); self.noise = choose(range(25)), choose(range(5))", 10, 2, "self.noise of c1, with 125", "", 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			submission := strings.Replace(right, c.old, c.new, 1)

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -17,6 +18,8 @@ const (
 	statesDefault = 2_000_000
 	bytesDefault  = 512 << 20
 )
+
+const stoppedEarly = "A search found no bug, but stopped early: "
 
 // localsMax is how many states of each node are inspected to explain a large state space.
 const localsMax = 2000
@@ -48,8 +51,10 @@ func (s *searched) advance(r *Result, d time.Duration) error {
 		return found.Error
 	case v != nil:
 		return s.replay(r, v)
-	case found.Limit != "" && found.Limit != search.LimitDepth:
+	case found.Limit != "" && found.Limit != search.LimitDepth && found.Limit != search.LimitSampled:
 		r.Status, r.Text = Passed, s.explainLimit(found) // a large state space is no fault
+	case len(s.bounds.Until) > 0 && found.Sampled:
+		r.Status, r.Text = Passed, stoppedEarly+"it tried only the lowest and the highest value of some random numbers."
 	case len(s.bounds.Until) > 0:
 		r.Status, r.Text = Failed, "No order of events within the check's bounds reaches the goal: "+goalText(s.bounds.Until)+"."
 		r.Advice = s.grading.part.Advice
@@ -62,6 +67,10 @@ func (s *searched) advance(r *Result, d time.Duration) error {
 func (s *searched) runScenario(r *Result) (err error) {
 	if s.grading.protocol.Assumes.ReadsClock {
 		r.Status, r.Text = Failed, "The program calls now(), but this check explores orders of events, not times. Use timers for delays, and counters for IDs."
+		r.Line = 1 + slices.IndexFunc(strings.Split(s.grading.own, "\n"), func(line string) bool {
+			code, _, _ := strings.Cut(line, "#")
+			return strings.Contains(code, "now(") && !strings.Contains(code, "print(")
+		})
 		return nil
 	}
 	switch {
@@ -124,6 +133,9 @@ func (s *searched) replay(r *Result, v *search.Violation) error {
 	if f == nil {
 		return say.Errorf("%s: %s", v.Name, v.Text)
 	}
+	if slices.ContainsFunc(v.Moves, func(m search.Move) bool { return len(m.Picks) > 0 }) {
+		f.text += " In a search, random numbers can repeat: safety must not depend on luck."
+	}
 	s.grading.report(r, f)
 	return nil
 }
@@ -137,16 +149,15 @@ func goalText(until []scenario.Expect) string {
 }
 
 func (s *searched) explainLimit(found search.Result) string {
-	const stopped = "A search found no bug, but stopped early: "
 	switch found.Limit {
 	case search.LimitMoves:
-		return stopped + "one step has too many outcomes to explore."
+		return stoppedEarly + "one step has too many outcomes to explore."
 	case search.LimitProgram:
-		return stopped + "the handlers used up its budget of work."
+		return stoppedEarly + "the handlers used up its budget of work."
 	case search.LimitJudge:
-		return stopped + "too many operations overlap to check linearizability."
+		return stoppedEarly + "too many operations overlap to check linearizability."
 	}
-	text := stopped + say.Sprintf("it reached its limit after %d states and %d steps.", found.Distinct, found.Depth-1)
+	text := stoppedEarly + say.Sprintf("it reached its limit after %d states and %d steps.", found.Distinct, found.Depth-1)
 	if id, name, values := s.busiestField(); values > 1 {
 		text += say.Sprintf(" The field with the most values is self.%s of %v, with %d.", name, id, values)
 	}

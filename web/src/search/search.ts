@@ -20,7 +20,7 @@ export interface Progress {
   readonly wait: number;
   readonly rate: number;
   readonly all: boolean;
-  readonly limit: "" | "states" | "bytes" | "moves" | "histories" | "depth" | "program";
+  readonly limit: "" | "states" | "bytes" | "moves" | "histories" | "depth" | "program" | "sampled";
   readonly clock: boolean;
   /** The cluster is too large for an exhaustive search to get far. */
   readonly large: boolean;

@@ -6,7 +6,7 @@ import type { Progress, Search } from "./search";
 
 export type SearchState = Pick<Search, "state" | "progress" | "drawn" | "memory" | "skipped">;
 
-const limitReasons: Readonly<Record<string, string>> = { moves: Words.movesLimit, depth: Words.depthLimit, program: Words.programLimit };
+const limitReasons: Readonly<Record<string, string>> = { moves: Words.movesLimit, depth: Words.depthLimit, program: Words.programLimit, sampled: Words.sampledLimit };
 
 const join = (...sentences: readonly string[]): string => sentences.filter(Boolean).join(" ");
 

@@ -55,6 +55,7 @@ export enum Words {
   notAll = "The search is incomplete.",
   movesLimit = "One step has too many possible outcomes to explore.",
   depthLimit = "It reached the depth limit.",
+  sampledLimit = "It tried only the lowest and the highest value of some random numbers. For a random delay, give set_timer a pair such as (150, 300).",
   programLimit = "The program used up the search’s budget of work. Make its handlers do less, or give choose fewer options.",
   telling = "Found a run. Shortening it…",
   showIt = "Show it",

@@ -226,7 +226,23 @@ func (m *machine) respond(result any, text string) {
 	m.tracer.effect(m.interp.Line(), text)
 }
 
-func (m *machine) choose(c call) (starlark.Value, error) { return m.pick(c.args[0], m.step.out.Choose) }
+func (m *machine) choose(c call) (starlark.Value, error) {
+	if len(m.Modules) > 1 { // a lab's searches must stay short
+		return m.pick(c.args[0], m.sample)
+	}
+	return m.pick(c.args[0], m.step.out.Choose)
+}
+
+// optionsMax is the most values of a random number that a search tries one by one.
+const optionsMax = 25
+
+// sample returns a random number below n.
+func (m *machine) sample(n int) int {
+	if n > optionsMax {
+		return m.step.out.ChooseExtreme(n)
+	}
+	return m.step.out.Choose(n)
+}
 
 // pick returns the element of a collection whose index draw gives.
 func (m *machine) pick(from starlark.Value, draw func(n int) int) (starlark.Value, error) {
@@ -248,7 +264,7 @@ func (m *machine) draw(n uint64) (uint64, error) {
 	if m.step == nil || m.step.self.readOnly {
 		return 0, errors.New("random numbers can only be drawn while a node runs a handler; draw this one in __init__ or where it is used")
 	}
-	return uint64(m.step.out.Choose(int(min(n, math.MaxInt)))), nil
+	return uint64(m.sample(int(min(n, math.MaxInt)))), nil
 }
 
 func (m *machine) now(call) (starlark.Value, error) {

@@ -30,16 +30,22 @@ func (p *Program) scan() (err error) {
 		}
 	}
 	for _, tree := range p.trees {
+		shown := map[*syntax.Ident]bool{}
 		syntax.Walk(tree.File, func(n syntax.Node) bool {
 			switch x := n.(type) {
 			case *syntax.Ident:
-				p.scanName(x.Name)
+				if !shown[x] {
+					p.scanName(x.Name)
+				}
 			case *syntax.Literal:
 				if s, _ := x.Value.(string); shapeOf(s) != "" { // it may reach self.status through a variable
 					p.addStatus(s)
 				}
 			case *syntax.CallExpr:
 				err = cmp.Or(err, p.scanCall(x))
+				if nameOf(x.Fn) == "print" {
+					markShownTimes(x.Args, shown)
+				}
 			}
 			return true
 		})
@@ -73,6 +79,30 @@ func nameOf(e syntax.Expr) string {
 		return id.Name
 	}
 	return ""
+}
+
+// markShownTimes marks the calls of now whose value only reaches the text that print's arguments make.
+func markShownTimes(args []syntax.Expr, shown map[*syntax.Ident]bool) {
+	for _, arg := range args {
+		switch e := arg.(type) {
+		case *syntax.ListExpr:
+			markShownTimes(e.List, shown)
+		case *syntax.TupleExpr:
+			markShownTimes(e.List, shown)
+		case *syntax.BinaryExpr:
+			if e.Op != syntax.AND && e.Op != syntax.OR {
+				markShownTimes([]syntax.Expr{e.X, e.Y}, shown)
+			}
+		case *syntax.CallExpr:
+			method, _ := e.Fn.(*syntax.DotExpr)
+			switch name := nameOf(e.Fn); {
+			case name == "now":
+				shown[e.Fn.(*syntax.Ident)] = true
+			case slices.Contains([]string{python.HelperJoin, python.HelperFormat, "str", "round", "int"}, name), method != nil && method.Name.Name == "format":
+				markShownTimes(e.Args, shown)
+			}
+		}
+	}
 }
 
 func (p *Program) scanName(name string) {
