@@ -120,8 +120,7 @@ func match(h *program.Method, c call) (values starlark.Tuple, problem string) {
 
 func (m *machine) send(c call) (_ starlark.Value, err error) {
 	targets := []starlark.Value{c.args[0]}
-	switch c.args[0].(type) {
-	case *starlark.List, starlark.Tuple, *starlark.Set, *starlark.Dict:
+	if _, ok := c.args[0].(starlark.Iterable); ok {
 		if targets, err = m.interp.Elements(c.args[0]); err != nil {
 			return nil, err
 		}

@@ -40,6 +40,7 @@ type encoder struct {
 	// base is the first number of the current field. A reference to an earlier one is errShared.
 	base int
 
+	state     bool // it writes fields, in which a view of a dict stays a view
 	unordered bool // the outermost value, if it is a dict, may be sorted
 	looped    bool // a part of the current field refers to the whole field
 }
@@ -47,7 +48,7 @@ type encoder struct {
 // field replaces e.b with a field's value. If the program never sees the order of the field's keys, they are sorted, so that a search
 // takes all orders for one state.
 func (e *encoder) field(v starlark.Value, base int, unordered bool) error {
-	e.b, e.base, e.unordered, e.looped = e.b[:0], base, unordered, false
+	e.b, e.base, e.state, e.unordered, e.looped = e.b[:0], base, true, unordered, false
 	err := e.value(v, 0)
 	if err == nil && unordered && e.looped { // the program can reach the dict by another way
 		for part, n := range e.seen {
@@ -87,6 +88,9 @@ func (e *encoder) value(v starlark.Value, depth int) (err error) {
 		}
 		e.b = value.AppendObject(e.b, value.Header{Kind: selfKind, Name: "self"}, 0)
 	default:
+		if view, ok := v.(interp.View); ok && !e.state {
+			return e.value(view.Snapshot(), depth)
+		}
 		err = e.object(v, depth)
 	}
 	if err == nil && len(e.b) > e.limit {

@@ -23,6 +23,12 @@ func init() {
 		}
 		return i.newRange(a[0], a[1], or(a[2], starlark.MakeInt(1)))
 	})
+	functions.define("slice start stop? step?", func(i *Interpreter, a arguments) value {
+		if a[1] == nil {
+			a[0], a[1] = starlark.None, a[0]
+		}
+		return &slice{start: a[0], stop: a[1], step: or(a[2], starlark.None)}
+	})
 	functions.define("str object?", func(i *Interpreter, a arguments) value {
 		return starlark.String(i.str(or(a[0], starlark.String(""))))
 	})
@@ -146,6 +152,9 @@ func init() {
 		return starlark.NewList(i.sorted(a[0], a[1], truth(a[2])))
 	})
 	functions.define("next iterator default?", func(i *Interpreter, a arguments) value {
+		if is[*endless](a[0]) {
+			a[0] = i.iterate(a[0])
+		}
 		it, ok := a[0].(*iterator)
 		if !ok {
 			i.typeError("'%s' object is not an iterator", TypeName(a[0]))
@@ -160,7 +169,19 @@ func init() {
 
 // The built-in functions that return iterators.
 func init() {
-	functions.define("iter iterable", func(i *Interpreter, a arguments) value { return i.iterate(a[0]) })
+	functions.define("iter iterable sentinel?", func(i *Interpreter, a arguments) value {
+		if a[1] != nil {
+			return i.lazy("callable_iterator", func() value {
+				if v := i.call(a[0]); !i.equal(v, a[1], 1) {
+					return v
+				}
+				return nil
+			})
+		} else if is[*endless](a[0]) {
+			return a[0]
+		}
+		return i.iterate(a[0])
+	})
 	functions.define("enumerate iterable start?", func(i *Interpreter, a arguments) value {
 		it, one := i.iterate(a[0]), starlark.MakeInt(1)
 		index := i.integer(or(a[1], starlark.False)).Sub(one)
@@ -207,8 +228,15 @@ func init() {
 		})
 	})
 	functions.define("reversed sequence", func(i *Interpreter, a arguments) value {
-		if is[starlark.String](a[0]) || is[*starlark.Dict](a[0]) {
-			a[0] = starlark.Tuple(i.elements(a[0]))
+		switch x := a[0].(type) {
+		case starlark.String:
+			a[0] = starlark.Tuple(i.elements(x))
+		case *starlark.Dict, *mapping:
+			return i.iterateView(&view{kind: keysClass, of: x}, true)
+		case *view:
+			return i.iterateView(x, true)
+		case *deque:
+			return i.iterateDeque(x, true)
 		}
 		sequence, ok := a[0].(starlark.Indexable)
 		if !ok {

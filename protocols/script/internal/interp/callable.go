@@ -42,7 +42,7 @@ var (
 // types has the methods of each built-in function that is also a type.
 var types = map[string]definitions{
 	"str": stringMethods, "list": listMethods, "tuple": tupleMethods, "dict": dictMethods, "set": setMethods,
-	"int": intMethods, "bool": intMethods, "float": floatMethods, "range": tupleMethods, "type": nil,
+	"int": intMethods, "bool": intMethods, "float": floatMethods, "range": tupleMethods, "type": nil, "slice": nil,
 }
 
 // define adds a built-in. Its signature is its name and its parameters, separated
@@ -202,7 +202,7 @@ func nameOfType(v value) (name string, ok bool) {
 }
 
 func isInstance(v value, typeName string) bool {
-	return TypeName(v) == typeName || typeName == "int" && is[starlark.Bool](v)
+	return TypeName(v) == typeName || typeName == "int" && is[starlark.Bool](v) || typeName == "dict" && isDict(v)
 }
 
 // methodsOf returns the methods of a value of a built-in type.
@@ -227,6 +227,9 @@ func (i *Interpreter) lookUp(x value, name string) value {
 	if methods := methodsOf(x); methods != nil {
 		if d := methods[name]; d != nil {
 			return &builtin{definition: d, i: i, receiver: x}
+		}
+		if m, ok := x.(*mapping); ok && dictMethods[name] != nil {
+			return &builtin{definition: dictMethods[name], i: i, receiver: m}
 		}
 		return nil
 	}
@@ -265,7 +268,7 @@ func (i *Interpreter) attribute(x value, name string) value {
 	}
 	quoted := Repr(starlark.String(name), quotedMax)
 	hint := python.Suggestion(name, names)
-	if d, ok := x.(*starlark.Dict); ok && i.get(d, starlark.String(name)) != nil {
+	if d, ok := asDict(x); ok && i.get(d, starlark.String(name)) != nil {
 		hint = "; did you mean [" + quoted + "]?"
 	}
 	i.fail("AttributeError: '%s' object has no attribute %s%s", TypeName(x), quoted, hint)

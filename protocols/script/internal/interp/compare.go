@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"math/big"
+	"slices"
 	"strings"
 
 	"go.starlark.net/starlark"
@@ -49,6 +50,13 @@ func (i *Interpreter) compareMixed(n starlark.Int, f float64) int {
 	return new(big.Float).SetInt(n.BigInt()).Cmp(big.NewFloat(f))
 }
 
+func isNaN(v value) bool {
+	f, ok := v.(starlark.Float)
+	return ok && f != f
+}
+
+// equal evaluates x == y. At a depth above 0 they are elements of containers, and
+// a value then equals itself even if it is NaN.
 func (i *Interpreter) equal(x, y value, depth int) bool {
 	i.charge(1)
 	i.checkDepth(depth)
@@ -62,7 +70,7 @@ func (i *Interpreter) equal(x, y value, depth int) bool {
 		return x == y
 	case starlark.Int, starlark.Bool, starlark.Float:
 		c, ok := i.compareNumbers(x, y)
-		return ok && c == 0
+		return ok && (c == 0 || c == unordered && depth > 0 && isNaN(x) && isNaN(y))
 	case starlark.Tuple:
 		return is[starlark.Tuple](y) && i.equalSequences(x, y.(starlark.Indexable), depth)
 	case *starlark.List:
@@ -72,14 +80,19 @@ func (i *Interpreter) equal(x, y value, depth int) bool {
 		y, ok := y.(*integerRange)
 		return ok && i.equalSequences(x, y, depth)
 	case *starlark.Set:
-		y, ok := y.(*starlark.Set)
-		return ok && x.Len() == y.Len() && i.isSubset(x, y)
+		if y, ok := y.(*starlark.Set); ok {
+			return x.Len() == y.Len() && i.isSubset(x, y)
+		}
 	case *starlark.Dict:
-		y, ok := y.(*starlark.Dict)
-		return ok && (x == y || i.equalDicts(x, y, depth))
+		if y, ok := y.(*starlark.Dict); ok {
+			return x == y || i.equalDicts(x, y, depth)
+		}
 	case *boundMethod:
 		y, ok := y.(*boundMethod)
 		return ok && i.equal(x.fn, y.fn, depth+1) && i.equal(x.self, y.self, depth+1)
+	}
+	if equal, ok := i.compareNatives(syntax.EQL, x, y, depth); ok {
+		return equal
 	}
 	equal, err := starlark.Equal(x, y)
 	i.check(err)
@@ -139,6 +152,9 @@ func (i *Interpreter) ordered(op syntax.Token, x, y value, depth int) bool {
 			return fits && i.isSubset(a, b)
 		}
 	}
+	if result, ok := i.compareNatives(op, x, y, depth); ok {
+		return result
+	}
 	i.typeError("'%s' not supported between instances of '%s' and '%s'", op, TypeName(x), TypeName(y))
 	return false
 }
@@ -156,11 +172,24 @@ func holds(op syntax.Token, c int) bool {
 }
 
 // identical evaluates x is y. Immutable values have no identity that would
-// survive the encoding of a node's state, so they are compared by value.
+// survive the encoding of a node's state, so equal ones count as one object, which
+// Python permits.
 func (i *Interpreter) identical(x, y value) bool {
-	switch x.(type) {
-	case *starlark.List, *starlark.Dict, *starlark.Set:
+	return i.identicalAt(x, y, 0)
+}
+
+func (i *Interpreter) identicalAt(x, y value, depth int) bool {
+	switch a := x.(type) {
+	case *starlark.List, *starlark.Dict, *starlark.Set, Mutable:
 		return x == y
+	case starlark.Float:
+		b, ok := y.(starlark.Float)
+		return ok && (a == b && math.Signbit(float64(a)) == math.Signbit(float64(b)) || isNaN(a) && isNaN(b))
+	case starlark.Tuple:
+		i.charge(len(a))
+		i.checkDepth(depth)
+		b, ok := y.(starlark.Tuple)
+		return ok && slices.EqualFunc(a, b, func(x, y value) bool { return i.identicalAt(x, y, depth+1) })
 	}
 	return x.Type() == y.Type() && i.equal(x, y, 0)
 }
@@ -171,6 +200,12 @@ func (i *Interpreter) contains(container, x value) bool {
 		return i.get(c, x) != nil
 	case *starlark.Set:
 		return i.has(c, x)
+	case *mapping:
+		return i.get(c.dict, x) != nil
+	case *frozenSet:
+		return i.has(c.set, x)
+	case *view:
+		return i.viewContains(c, x)
 	case starlark.String:
 		s, ok := x.(starlark.String)
 		if !ok {
@@ -190,7 +225,7 @@ func (i *Interpreter) contains(container, x value) bool {
 	}
 	it := i.iterate(container)
 	for v := it.next(); v != nil; v = it.next() {
-		if i.equal(v, x, 0) {
+		if i.equal(v, x, 1) {
 			return true
 		}
 	}
@@ -199,8 +234,8 @@ func (i *Interpreter) contains(container, x value) bool {
 
 // find returns the first index of x in sequence[start:stop], or -1.
 func (i *Interpreter) find(sequence starlark.Indexable, x value, start, stop int) int {
-	for n := start; n < stop; n++ {
-		if i.equal(sequence.Index(n), x, 0) {
+	for n := start; n < min(stop, sequence.Len()); n++ {
+		if i.equal(sequence.Index(n), x, 1) {
 			return n
 		}
 	}

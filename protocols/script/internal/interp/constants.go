@@ -20,9 +20,9 @@ func newConstantTable() constantTable {
 	return constantTable{map[value]starlark.String{}, map[starlark.String]value{}, map[string]int{}}
 }
 
-// add records a value that can be reached from the named global.
+// add records a value that can be reached from the named global. Without a name, it does nothing.
 func (t constantTable) add(global string, v value) {
-	if !is[Mutable](v) && !is[*starlark.Function](v) || t.names[v] != "" {
+	if global == "" || !is[Mutable](v) && !is[*starlark.Function](v) || t.names[v] != "" {
 		return
 	}
 	t.counts[global]++

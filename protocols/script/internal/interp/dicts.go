@@ -19,6 +19,7 @@ func (i *Interpreter) get(d *starlark.Dict, k value) value {
 func (i *Interpreter) put(d *starlark.Dict, k, v value) {
 	k, before := i.key(d, k), d.Len()
 	i.changed(d.SetKey(k, v))
+	i.writes++
 	i.resized(d, k, before)
 }
 
@@ -29,6 +30,7 @@ func (i *Interpreter) remove(d *starlark.Dict, k value) value {
 	if i.changed(err); !found {
 		return nil
 	}
+	i.removals++
 	i.resized(d, k, before)
 	return v
 }
@@ -42,6 +44,8 @@ func (i *Interpreter) items(d *starlark.Dict) []starlark.Tuple {
 func (i *Interpreter) update(d *starlark.Dict, source value) *starlark.Dict {
 	switch source := source.(type) {
 	case nil:
+	case *mapping:
+		i.update(d, source.dict)
 	case *starlark.Dict:
 		for _, item := range i.items(source) {
 			i.put(d, item[0], item[1])
@@ -61,10 +65,13 @@ func (i *Interpreter) update(d *starlark.Dict, source value) *starlark.Dict {
 	return d
 }
 
-// The methods of dicts. keys, values and items return lists rather than views.
+// The methods of dicts, other than those that return views.
 func init() {
 	method := func(signature string, run func(i *Interpreter, d *starlark.Dict, a arguments) value) {
-		dictMethods.define(signature, func(i *Interpreter, a arguments) value { return run(i, a[0].(*starlark.Dict), a) })
+		dictMethods.define(signature, func(i *Interpreter, a arguments) value {
+			d, _ := asDict(a[0])
+			return run(i, d, a)
+		})
 	}
 	method("get self key default?", func(i *Interpreter, d *starlark.Dict, a arguments) value {
 		return or(i.get(d, a[1]), or(a[2], starlark.None))
@@ -92,28 +99,15 @@ func init() {
 		last := keys[len(keys)-1]
 		return starlark.Tuple{last, i.remove(d, last)}
 	})
-	method("keys self", func(i *Interpreter, d *starlark.Dict, a arguments) value { return starlark.NewList(i.elements(d)) })
-	method("values self", func(i *Interpreter, d *starlark.Dict, a arguments) value {
-		i.charge(d.Len())
-		values := make([]value, 0, d.Len())
-		for _, v := range d.Entries() {
-			values = append(values, v)
-		}
-		return starlark.NewList(values)
-	})
-	method("items self", func(i *Interpreter, d *starlark.Dict, a arguments) value {
-		items := i.items(d)
-		pairs := make([]value, len(items))
-		for n, item := range items {
-			pairs[n] = item
-		}
-		return starlark.NewList(pairs)
-	})
 	method("update self other? **items", func(i *Interpreter, d *starlark.Dict, a arguments) value {
 		i.update(i.update(d, a[1]), a[2])
 		return starlark.None
 	})
-	method("copy self", func(i *Interpreter, d *starlark.Dict, a arguments) value { return i.update(i.newDict(), d) })
+	method("copy self", func(i *Interpreter, d *starlark.Dict, a arguments) value {
+		out, entries := i.emptyLike(a[0])
+		i.update(entries, d)
+		return out
+	})
 	method("clear self", func(i *Interpreter, d *starlark.Dict, a arguments) value {
 		// Starlark's Clear would take time in proportion to the largest size d ever had.
 		for _, k := range i.elements(d) {

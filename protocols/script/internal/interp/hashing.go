@@ -14,8 +14,7 @@ const (
 	keyDepthMax = 8
 )
 
-// key charges for looking up k in t, and returns the key to use: Python takes
-// True for 1 and False for 0, and Starlark does not.
+// key charges for looking up k in t, and returns the key to use: k or its twin.
 func (i *Interpreter) key(t starlark.Sequence, k value) value {
 	units := i.chargeKey(k, 0)
 	if t.Len() >= crowded {
@@ -23,29 +22,7 @@ func (i *Interpreter) key(t starlark.Sequence, k value) value {
 			i.charge(product(n, units))
 		}
 	}
-	var twin value
-	switch k := k.(type) {
-	case starlark.Bool:
-		twin, _ = asInt(k)
-	case starlark.Int:
-		if n, ok := k.Int64(); ok && (n == 0 || n == 1) {
-			twin = k.Truth()
-		}
-	}
-	if twin == nil {
-		return k
-	}
-	found := false
-	switch t := t.(type) {
-	case *starlark.Dict:
-		_, found, _ = t.Get(twin)
-	case *starlark.Set:
-		found, _ = t.Has(twin)
-	}
-	if found {
-		return twin
-	}
-	return k
+	return i.twin(t, k)
 }
 
 // chargeKey checks that k is hashable, and charges for hashing it once.
@@ -68,6 +45,9 @@ func (i *Interpreter) chargeKey(k value, depth int) (units int) {
 			units += i.chargeKey(element, depth+1)
 		}
 		return units
+	case *frozenSet:
+		i.charge(k.units)
+		return k.units + i.chargeKey(starlark.Tuple(i.elements(k)), depth)
 	case *starlark.List, *starlark.Dict, *starlark.Set:
 		i.typeError("unhashable type: '%s'; use a tuple as a dict key or set element", k.Type())
 	default:
@@ -84,7 +64,10 @@ const crowded = 32
 
 // A tally counts the keys in each bucket of a large dict or set. Keys that
 // collide, such as the multiples of 2**32, make each lookup take linear time.
-type tally struct{ buckets []int }
+type tally struct {
+	buckets []int
+	twins   *starlark.Dict // the tuples with bools among its keys, by their twins without; may be nil
+}
 
 // keysPerBucket is about the highest load of Starlark's hash table.
 const keysPerBucket = 6
@@ -97,9 +80,10 @@ func (i *Interpreter) tallyOf(t starlark.Sequence) *tally {
 	for keysPerBucket*size < t.Len() {
 		size *= 2
 	}
-	c := &tally{make([]int, size)}
+	c := &tally{buckets: make([]int, size)}
 	for k := range starlark.Elements(t) {
 		*c.bucket(k)++
+		i.noteTwin(c, k)
 	}
 	if i.tallies == nil {
 		i.tallies = map[value]*tally{}
@@ -139,7 +123,9 @@ func unseeded(k value) value {
 func (i *Interpreter) resized(t starlark.Sequence, k value, before int) {
 	change := t.Len() - before
 	if c := i.tallies[t]; c != nil {
-		*c.bucket(k) += change
+		if *c.bucket(k) += change; change > 0 {
+			i.noteTwin(c, k)
+		}
 	}
 	if change > 0 {
 		i.charge(entryUnits)
@@ -173,6 +159,8 @@ func (i *Interpreter) hash(k value) int64 {
 			h = mix(uint64(h)*31 + uint64(i.hash(element)))
 		}
 		return h
+	case *frozenSet:
+		return int64(k.hash)
 	case starlark.Float:
 		if f := float64(k); isFinite(f) && f == math.Trunc(f) {
 			return i.hash(i.truncate(k))

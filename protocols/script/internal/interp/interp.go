@@ -67,6 +67,8 @@ type Interpreter struct {
 	calls       []int   // for each stack depth with a function, how many calls are nested there
 	tallies     map[value]*tally
 
+	writes, removals int // in any dict or set, so that a loop notices changes
+
 	members map[memberKey]value // those of the library that the program has used
 	draw    func(n uint64) (uint64, error)
 	random  randomStream // of the functions of the module random

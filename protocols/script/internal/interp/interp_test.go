@@ -58,7 +58,7 @@ func load(source string, o Options) (p *program, err error) {
 	p = &program{}
 	show := func(_ *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, _ []starlark.Tuple) (value, error) {
 		var words []string
-		for _, arg := range args[:min(len(args), 10)] {
+		for _, arg := range args[:min(len(args), 20)] {
 			word, ok := starlark.AsString(arg)
 			if !ok {
 				word = Repr(arg, 1000)

@@ -13,6 +13,22 @@ type slice struct {
 	start, stop, step value
 }
 
+func (s *slice) Type() string          { return "slice" }
+func (s *slice) Hash() (uint32, error) { return 0, errUnhashable }
+func (s *slice) parts() starlark.Tuple { return starlark.Tuple{s.start, s.stop, s.step} }
+
+func (s *slice) print(p *printer, depth int) { p.container(s.parts(), "slice(", ")", depth) }
+
+func (s *slice) attribute(_ *Interpreter, name string) value { return rangeAttribute(name, s.parts()) }
+
+// rangeAttribute returns the start, the stop or the step of a slice or a range.
+func rangeAttribute(name string, parts starlark.Tuple) value {
+	if n := slices.Index([]string{"start", "stop", "step"}, name); n >= 0 {
+		return parts[n]
+	}
+	return nil
+}
+
 // bounds returns the first index, the step and the number of elements that s
 // selects from a sequence of the given length.
 func (i *Interpreter) bounds(s *slice, length int) (first, step, n int) {
@@ -71,6 +87,10 @@ func (i *Interpreter) item(x, key value) value {
 		return v
 	case starlark.String:
 		return i.substring(c, key)
+	case *mapping:
+		return i.mappingItem(c, key)
+	case *deque:
+		return c.Index(i.dequePosition(c, key))
 	case starlark.Indexable:
 		s, ok := key.(*slice)
 		if !ok {
@@ -88,6 +108,12 @@ func (i *Interpreter) item(x, key value) value {
 			out[k] = c.Index(first + k*step)
 		}
 		return like(x, out)
+	}
+	if generic := i.subscriptType(x, key); generic != nil {
+		return generic
+	}
+	if is[*view](x) {
+		i.typeError("'%s' object is not subscriptable; make it a list with list() first", TypeName(x))
 	}
 	i.typeError("'%s' object is not subscriptable", TypeName(x))
 	return nil
@@ -119,6 +145,10 @@ func (i *Interpreter) setItem(x, key, v value) {
 	switch c := x.(type) {
 	case *starlark.Dict:
 		i.put(c, key, v)
+	case *mapping:
+		i.put(c.dict, key, v)
+	case *deque:
+		*i.writable(c).at(i.dequePosition(c, key)) = v
 	case *starlark.List:
 		if s, ok := key.(*slice); ok {
 			i.setSlice(c, s, i.elements(v))
@@ -151,6 +181,12 @@ func (i *Interpreter) deleteItem(x, key value) {
 		if i.remove(c, key) == nil {
 			i.keyError(key)
 		}
+	case *mapping:
+		if i.remove(c.dict, key) == nil && c.kind != counterClass {
+			i.keyError(key)
+		}
+	case *deque:
+		i.deleteFromDeque(c, i.dequePosition(c, key))
 	case *starlark.List:
 		s, ok := key.(*slice)
 		if !ok {

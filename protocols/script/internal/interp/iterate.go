@@ -17,8 +17,9 @@ type iterator struct {
 	kind     string
 	sequence starlark.Indexable
 	index    int
-	table    starlark.Sequence // the dict or set of whose keys sequence is a copy
-	advance  func() value      // returns nil at the end
+	table    *starlark.Set // the set of which sequence is a copy
+	removals int           // the interpreter's, when the copy was made
+	advance  func() value  // returns nil at the end
 	frozen   bool
 }
 
@@ -56,11 +57,12 @@ func (it *iterator) next() (v value) {
 		i.nesting--
 	case it.sequence == nil:
 	case it.table != nil && it.table.Len() != it.sequence.Len():
-		i.fail("RuntimeError: %s changed size during iteration; loop over a copy made with list()",
-			strings.Replace(it.table.Type(), "dict", "dictionary", 1))
+		i.fail("RuntimeError: Set changed size during iteration; loop over a copy made with list()")
 	case it.index < it.sequence.Len():
 		v = it.sequence.Index(it.index)
-		it.index++
+		if it.index++; it.table != nil && it.removals != i.removals && !i.has(it.table, v) {
+			i.fail("RuntimeError: Set changed during iteration; loop over a copy made with list()")
+		}
 	}
 	if v == nil {
 		it.sequence, it.advance = nil, nil
@@ -79,6 +81,16 @@ func (i *Interpreter) iterate(x value) *iterator {
 	if it, ok := x.(*iterator); ok {
 		return it
 	}
+	switch c := x.(type) {
+	case *starlark.Dict, *mapping:
+		return i.iterateView(&view{kind: keysClass, of: x}, false)
+	case *view:
+		return i.iterateView(c, false)
+	case *deque:
+		return i.iterateDeque(c, false)
+	case *endless:
+		return i.lazy(c.Type(), func() value { return c.step(i) })
+	}
 	it := i.lazy("iterator", nil)
 	switch x := x.(type) {
 	case starlark.String:
@@ -90,8 +102,8 @@ func (i *Interpreter) iterate(x value) *iterator {
 		}
 	case starlark.Indexable:
 		it.sequence = x
-	case *starlark.Dict, *starlark.Set:
-		it.sequence, it.table = starlark.Tuple(i.elements(x)), x.(starlark.Sequence)
+	case *starlark.Set:
+		it.sequence, it.table, it.removals = starlark.Tuple(i.elements(x)), x, i.removals
 	case starlark.Sequence:
 		it.sequence = starlark.Tuple(i.elements(x))
 	default:
@@ -104,6 +116,11 @@ func (i *Interpreter) iterate(x value) *iterator {
 func (i *Interpreter) elements(x value) []value {
 	switch x := x.(type) {
 	case starlark.String:
+	case *view:
+		if i.charge(x.Len()); x.kind == itemsClass {
+			i.charge(3 * x.Len())
+		}
+		return x.snapshot()
 	case starlark.Indexable:
 		i.charge(x.Len())
 		out := make([]value, x.Len())
@@ -131,7 +148,7 @@ func (i *Interpreter) elements(x value) []value {
 }
 
 func isIterable(x value) bool {
-	return is[starlark.Indexable](x) || is[starlark.Sequence](x) || is[*iterator](x)
+	return is[starlark.Indexable](x) || is[starlark.Sequence](x) || is[*iterator](x) || is[*endless](x)
 }
 
 // unpack returns v as nested tuples of the given shape, which package python describes.
@@ -206,6 +223,22 @@ func (r *integerRange) String() string {
 		return fmt.Sprintf("range(%d, %d)", r.start, r.stop)
 	}
 	return fmt.Sprintf("range(%d, %d, %d)", r.start, r.stop, r.step)
+}
+
+func (r *integerRange) parts() starlark.Tuple {
+	return starlark.Tuple{starlark.MakeInt64(r.start), starlark.MakeInt64(r.stop), starlark.MakeInt64(r.step)}
+}
+
+func (r *integerRange) attribute(_ *Interpreter, name string) value {
+	return rangeAttribute(name, r.parts())
+}
+
+func (r *integerRange) Reduce() Reduction {
+	return Reduction{Kind: "range", Name: "range", Shape: shapeCall, Parts: r.parts()}
+}
+
+func init() {
+	rebuilders["range"] = func(i *Interpreter, r Reduction) value { return i.newRange(r.Parts[0], r.Parts[1], r.Parts[2]) }
 }
 
 // count returns the number of steps from start up to, but not including, stop.

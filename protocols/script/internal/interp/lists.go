@@ -60,7 +60,7 @@ func init() {
 		methods.define("count self value", func(i *Interpreter, a arguments) value {
 			sequence, found := a[0].(starlark.Indexable), 0
 			for n := range sequence.Len() {
-				if i.equal(sequence.Index(n), a[1], 0) {
+				if i.equal(sequence.Index(n), a[1], 1) {
 					found++
 				}
 			}

@@ -163,7 +163,7 @@ func init() {
 	functions.define(python.HelperMerge+" dicts", func(i *Interpreter, a arguments) value {
 		merged := i.newDict()
 		for _, d := range i.elements(a[0]) {
-			if !is[*starlark.Dict](d) {
+			if !isDict(d) {
 				i.typeError("'%s' object is not a mapping", TypeName(d))
 			}
 			i.update(merged, d)

@@ -35,6 +35,9 @@ func (i *Interpreter) binary(op syntax.Token, x, y value) value {
 			return i.update(i.update(i.newDict(), x), y)
 		}
 	}
+	if result := i.combineNatives(op, x, y); result != nil {
+		return result
+	}
 	switch {
 	case op == syntax.STAR && isSequence(x):
 		return i.repeat(x, y)
@@ -64,13 +67,29 @@ func (i *Interpreter) inPlace(op syntax.Token, x, y value) value {
 			return x
 		}
 	case *starlark.Set:
-		if isSetOperator(op) && is[*starlark.Set](y) {
+		if isSetOperator(op) && (is[*starlark.Set](y) || is[*frozenSet](y)) {
 			i.combineInto(op, a, y)
 			return x
 		}
 	case *starlark.Dict:
 		if op == syntax.PIPE {
 			return i.update(a, y)
+		}
+	case *mapping:
+		if a.kind == counterClass && isCounterOperator(op) {
+			return i.combineCounters(op, a, y)
+		} else if op == syntax.PIPE {
+			i.update(a.dict, y)
+			return x
+		}
+	case *deque:
+		switch op {
+		case syntax.PLUS:
+			return i.pushAll(a, y, false)
+		case syntax.STAR:
+			repeated := i.elements(i.binary(op, x, y))
+			i.rearrange(a, func([]value) []value { return repeated })
+			return x
 		}
 	}
 	return i.binary(op, x, y)
@@ -85,6 +104,9 @@ func (i *Interpreter) unary(op syntax.Token, x value) value {
 			return i.integerArithmetic(syntax.MINUS, starlark.MakeInt(-1), n)
 		}
 		return n
+	}
+	if isA(x, counterClass) && op != syntax.TILDE {
+		return i.combineCounters(op, &mapping{kind: counterClass, dict: i.newDict()}, x)
 	}
 	f, ok := x.(starlark.Float)
 	if !ok || op == syntax.TILDE {

@@ -24,7 +24,7 @@ func (r *randomStream) String() string { return "<random.Random object>" }
 // Freeze drops the seed of a global: nodes share no memory, so it cannot advance.
 func (r *randomStream) Freeze() { r.frozen = true }
 
-func (r *randomStream) class() *nativeClass { return randomClass }
+func (r *randomStream) class() *libraryClass { return randomClass }
 
 func (r *randomStream) Reduce() Reduction {
 	reduction := Reduction{Kind: "Random", Name: "Random", Shape: shapeCall}
@@ -231,7 +231,7 @@ func (i *Interpreter) choices(r *randomStream, population, weights, cumulative v
 	return starlark.NewList(out)
 }
 
-var randomClass = &nativeClass{module: "random", name: "Random", methods: definitions{}}
+var randomClass = &libraryClass{module: "random", name: "Random", methods: definitions{}}
 
 // The module random. Each method of a stream is also a function, for the stream
 // that lasts until the end of the step.

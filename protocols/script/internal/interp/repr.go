@@ -110,6 +110,8 @@ func (p *printer) print(v value, depth int) {
 		} else {
 			p.container(x, "{", "}", depth)
 		}
+	case printable:
+		x.print(p, depth)
 	default:
 		s := v.String()
 		p.charge(len(s) / 2)

@@ -20,6 +20,8 @@ func (i *Interpreter) newSet(iterable value) *starlark.Set {
 func (i *Interpreter) asSet(iterable value) *starlark.Set {
 	if s, ok := iterable.(*starlark.Set); ok {
 		return s
+	} else if f, ok := iterable.(*frozenSet); ok {
+		return f.set
 	}
 	return i.newSet(iterable)
 }
@@ -39,6 +41,7 @@ func (i *Interpreter) add(s *starlark.Set, k value) {
 func (i *Interpreter) discard(s *starlark.Set, k value) (found bool) {
 	k, before := i.key(s, k), s.Len()
 	found, err := s.Delete(k)
+	i.removals++
 	i.changed(err)
 	i.resized(s, k, before)
 	return found

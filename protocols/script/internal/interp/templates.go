@@ -33,7 +33,7 @@ func (i *Interpreter) interpolate(template string, operand value) string {
 			out.WriteByte('%')
 		} else {
 			if c.take("(") != 0 {
-				if !is[*starlark.Dict](operand) {
+				if !isDict(operand) {
 					i.typeError("format requires a mapping")
 				}
 				key, rest, _ := strings.Cut(string(c), ")")
@@ -44,7 +44,7 @@ func (i *Interpreter) interpolate(template string, operand value) string {
 		}
 		template = string(c)
 	}
-	if len(args) > 0 && !is[*starlark.Dict](operand) {
+	if len(args) > 0 && !isDict(operand) {
 		i.typeError("not all arguments converted during string formatting")
 	}
 	return out.String()

@@ -10,8 +10,39 @@ import (
 var library = map[string]string{
 	"__future__": `absolute_import annotations division generator_stop print_function unicode_literals with_statement`,
 
+	"bisect": `bisect bisect_left bisect_right insort insort_left insort_right`,
+
+	"collections": `Counter OrderedDict abc defaultdict deque`,
+
+	"collections.abc": abstractClasses + ` Set`,
+
+	"copy": `copy deepcopy`,
+
+	"functools": `cmp_to_key partial reduce`,
+
+	"heapq": `heapify heappop heappush heappushpop heapreplace merge nlargest nsmallest`,
+
+	"itertools": `accumulate chain combinations combinations_with_replacement compress count cycle dropwhile filterfalse groupby
+		islice pairwise permutations product repeat starmap takewhile zip_longest`,
+
+	"math": `ceil comb copysign e exp fabs factorial floor fmod fsum gcd inf isclose isfinite isinf isnan isqrt lcm log log10 log2
+		nan perm pi pow prod sqrt tau trunc`,
+
+	"operator": `add and_ attrgetter contains eq floordiv ge getitem gt itemgetter le lt methodcaller mod mul ne neg not_ or_ pow
+		sub truediv truth xor`,
+
+	"statistics": `fmean mean median median_high median_low mode`,
+
+	"typing": abstractClasses + ` AbstractSet Annotated Any AnyStr ClassVar Concatenate Counter DefaultDict Deque Dict Final
+		FrozenSet List Literal LiteralString Never NewType NoReturn NotRequired Optional OrderedDict ParamSpec Required Self Set
+		TYPE_CHECKING Text Tuple Type TypeAlias TypeGuard TypeVar Union Unpack assert_never assert_type cast final no_type_check
+		overload override`,
+
 	"random": `Random SystemRandom choice choices expovariate getrandbits randint random randrange sample seed shuffle uniform`,
 }
+
+const abstractClasses = `Callable Collection Container Generator Hashable ItemsView Iterable Iterator KeysView Mapping
+	MutableMapping MutableSequence MutableSet Reversible Sequence Sized ValuesView`
 
 var members = func() map[string]map[string]bool {
 	sets := map[string]map[string]bool{}

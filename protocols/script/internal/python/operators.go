@@ -112,44 +112,24 @@ func chain(x syntax.Expr, links []link) syntax.Expr {
 }
 
 func (l link) compare(x, y syntax.Expr) syntax.Expr {
-	switch {
-	case l.identity && !isName(y, "None"):
+	if l.identity && !isName(y, "None") {
 		if l.op == syntax.NEQ {
 			return unary(l.pos, syntax.NOT, call(l.pos, HelperIs, x, y))
 		}
 		return call(l.pos, HelperIs, x, y)
-	case l.op != syntax.IN && l.op != syntax.NOT_IN:
-		if isView(x) {
-			x = call(l.pos, HelperSet, x)
-		}
-		if isView(y) {
-			y = call(l.pos, HelperSet, y)
-		}
 	}
 	return binary(l.pos, x, l.op, y)
-}
-
-// isView recognizes d.keys() and d.items(). They evaluate to lists, so as
-// operands of set operators and comparisons they are converted to sets.
-func isView(e syntax.Expr) bool {
-	c, ok := e.(*syntax.CallExpr)
-	if !ok || len(c.Args) > 0 {
-		return false
-	}
-	dot, ok := c.Fn.(*syntax.DotExpr)
-	return ok && !isName(dot.X, "self") && (dot.Name.Name == "keys" || dot.Name.Name == "items")
 }
 
 var binaryOperators = map[string]struct {
 	op         syntax.Token
 	precedence int
-	onSets     bool
 }{
-	"|": {syntax.PIPE, 1, true}, "^": {syntax.CIRCUMFLEX, 2, true}, "&": {syntax.AMP, 3, true},
-	"<<": {syntax.LTLT, 4, false}, ">>": {syntax.GTGT, 4, false},
-	"+": {syntax.PLUS, 5, false}, "-": {syntax.MINUS, 5, true},
-	"*": {syntax.STAR, 6, false}, "/": {syntax.SLASH, 6, false},
-	"//": {syntax.SLASHSLASH, 6, false}, "%": {syntax.PERCENT, 6, false},
+	"|": {syntax.PIPE, 1}, "^": {syntax.CIRCUMFLEX, 2}, "&": {syntax.AMP, 3},
+	"<<": {syntax.LTLT, 4}, ">>": {syntax.GTGT, 4},
+	"+": {syntax.PLUS, 5}, "-": {syntax.MINUS, 5},
+	"*": {syntax.STAR, 6}, "/": {syntax.SLASH, 6},
+	"//": {syntax.SLASHSLASH, 6}, "%": {syntax.PERCENT, 6},
 }
 
 // binary parses the operators whose precedence is above the given one.
@@ -165,9 +145,6 @@ func (p *parser) binary(above int) syntax.Expr {
 			fail(t.pos, "there is no ++; write += 1")
 		}
 		y := p.binary(o.precedence)
-		if o.onSets && (isView(x) || isView(y)) {
-			x, y = call(t.pos, HelperSet, x), call(t.pos, HelperSet, y)
-		}
 		x = binary(t.pos, x, o.op, y)
 	}
 	return x

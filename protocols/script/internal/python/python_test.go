@@ -128,7 +128,6 @@ var rejected = map[string]string{
 	"set_timr()":                      "did you mean 'set_timer'?",
 	"class A:\n def f(self):\n  f()":  "did you mean 'self.f'?",
 	"open('f')":                       "durable",
-	"frozenset()":                     "tuple(sorted(s))",
 	"x = true":                        "write True",
 	"x = y; y = 1":                    "not defined yet",
 	"def send(): pass":                "cannot be redefined",

@@ -10,9 +10,9 @@ import (
 	"go.starlark.net/syntax"
 )
 
-var builtins = wordSet(`abs all any ascii bin bool callable chr dict divmod enumerate filter float format getattr
+var builtins = wordSet(`abs all any ascii bin bool callable chr dict divmod enumerate filter float format frozenset getattr
 	hasattr hash hex int isinstance iter len list map max min next oct ord pow range repr reversed round set setattr
-	sorted str sum tuple type zip`)
+	slice sorted str sum tuple type zip`)
 
 // Builtins returns the names of the language's built-in functions and types, sorted.
 func Builtins() []string { return slices.Sorted(maps.Keys(builtins)) }
