@@ -3,18 +3,19 @@ package program
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"errors"
 	"flag"
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 
+	"quorumlab/protocols/compose/exercise"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/say"
 	"quorumlab/server/cli"
 	"quorumlab/server/internal/child"
 	"quorumlab/server/internal/grading"
@@ -28,9 +29,14 @@ type gradeOptions struct {
 	secret string // "" for a random one
 	jobs   int
 	limits child.Limits
+
+	perStudent bool
+	file       string // the one to grade among a student's files
+	gradescope string // the path of results.json
+	visibility string
 }
 
-// grade defines the command that grades a folder of submissions.
+// grade defines the command that grades submissions.
 func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 	o := gradeOptions{jobs: runtime.GOMAXPROCS(0)}
 	flags := flag.NewFlagSet("grade", flag.ContinueOnError)
@@ -43,6 +49,10 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 		return nil
 	})
 	limitFlags(flags, &o.limits)
+	flags.BoolVar(&o.perStudent, "per-student", false, "")
+	flags.StringVar(&o.file, "file", "", "")
+	flags.StringVar(&o.gradescope, "gradescope", "", "FILE")
+	flags.StringVar(&o.visibility, "visibility", "", strings.Join(grading.Visibilities, "|"))
 	return flags, func(ctx context.Context, args []string) int {
 		if child.Is() {
 			return grading.Serve(m.Stdin, m.Stdout)
@@ -50,16 +60,34 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 		if len(args) != 2 {
 			return m.Usage("grade", "expected a lab and a folder of submissions, as in `grade at-most-once-rpc submissions`")
 		}
-		if err := checkLimits(o.limits); err != nil {
+		name, design := strings.CutPrefix(args[0], designPrefix)
+		design = design && !exists(args[0])
+		if err := o.check(design); err != nil {
 			return m.Usage("grade", "%v", err)
 		}
-		if name, ok := strings.CutPrefix(args[0], designPrefix); ok && !exists(args[0]) {
-			return m.gradeDesign(name, args[1], o)
+		g := &grading.Grader{Secret: o.secret, Limits: o.limits}
+		w := grading.Wanted{File: o.file, Design: design}
+		if design {
+			e := exercise.Find(name)
+			if e == nil {
+				return m.Usage("grade", "unknown exercise %q; the design exercises are %s", name, designNames())
+			} else if o.gradescope == "" && !o.perStudent && o.file == "" && !isFolder(args[1]) && !grading.IsZip(args[1]) {
+				return m.gradeDesign(e, args[1], o)
+			}
+			g.Exercise, w.ID, w.Starter = e.Name, e.Name, e.Start()
+		} else {
+			l, err := findLab(args[0])
+			if err != nil {
+				return m.Fail("grade", err)
+			}
+			g.Checks, g.ChecksText, w.ID, w.Starter = l.Checks, l.ChecksText, l.ID, l.Starter
 		}
-		l, err := findLab(args[0])
-		if err == nil {
-			err = m.gradeFolder(ctx, l, args[1], o)
+		grade := m.gradeClass
+		if o.gradescope != "" {
+			grade = m.gradeForGradescope
+			o.visibility = cmp.Or(o.visibility, "after_due_date")
 		}
+		err := grade(ctx, g, w, args[1], o)
 		if err != nil && ctx.Err() != nil {
 			err = errors.New("interrupted; no grades were written")
 		}
@@ -68,6 +96,23 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 		}
 		return cli.ExitOK
 	}
+}
+
+func (o *gradeOptions) check(design bool) error {
+	_, badPattern := path.Match(o.file, "")
+	switch {
+	case badPattern != nil:
+		return fmt.Errorf("--file %s: expected a name such as echo.py, src/echo.py or 'lab1*.py'", o.file)
+	case o.visibility != "" && o.gradescope == "":
+		return errors.New("--visibility needs --gradescope")
+	case o.visibility != "" && !slices.Contains(grading.Visibilities, o.visibility):
+		return fmt.Errorf("--visibility %s: expected one of %s", o.visibility, strings.Join(grading.Visibilities, ", "))
+	case o.gradescope != "" && (o.out != "" || o.perStudent):
+		return errors.New("--gradescope grades one student and writes one file; leave out --out and --per-student")
+	case o.gradescope != "" && o.secret == "" && !design:
+		return errors.New("--gradescope needs --secret, so that all students and all attempts get the same seeds")
+	}
+	return checkLimits(o.limits)
 }
 
 // limitFlags defines the flags that bound a child process.
@@ -132,53 +177,6 @@ func readChecks(file string) (*labs.Lab, error) {
 	if err != nil {
 		return nil, lesson.In(file, err)
 	}
+	l.Starter, _ = labs.ReadText(os.DirFS(dir), labs.StarterFile) // it only helps to choose among a student's files
 	return l, nil
-}
-
-func (m *Main) gradeFolder(ctx context.Context, l *labs.Lab, dir string, o gradeOptions) error {
-	skipped := 0
-	submissions, err := grading.Find(dir, func(name, why string) {
-		skipped++
-		fmt.Fprintf(m.Stderr, "Skipped %s: %s.\n", name, why)
-	})
-	if err != nil {
-		return err
-	} else if len(submissions) == 0 {
-		return fmt.Errorf("no submissions in %s: expected files whose names end in .py or .star", dir)
-	}
-	o.out = cmp.Or(o.out, "grades-"+l.ID)
-	out, err := grading.OpenOutput(o.out)
-	if err == nil {
-		err = out.Create()
-	}
-	if err != nil {
-		return err
-	}
-	g := grading.Grader{Checks: l.Checks, ChecksText: l.ChecksText, Secret: cmp.Or(o.secret, rand.Text()), Limits: o.limits}
-	count := say.Count(len(submissions), "submission", "submissions")
-	fmt.Fprintf(m.Stderr, "Grading %s, %d at a time.\n", count, min(o.jobs, len(submissions)))
-	if o.secret == "" {
-		fmt.Fprintf(m.Stdout, "To repeat this grading with the same seeds, add --secret %s\n", g.Secret)
-	}
-	grades, err := g.All(ctx, submissions, o.jobs, func(done int, grade *grading.Grade) {
-		fmt.Fprintln(m.Stderr, strings.TrimSpace(fmt.Sprintf("[%d/%d] %s: %d of %d points. %s", done, len(submissions), grade.Name, grade.Total(), l.Checks.Points(), engine.Plain(grade.Stopped))))
-	})
-	if err != nil {
-		return err
-	}
-	if out, err = grading.OpenOutput(o.out); err != nil { // its files may have been edited in the meantime
-		return err
-	}
-	files := g.Report(grades, out.Free)
-	if err := out.Write(files); err != nil {
-		return err
-	}
-	fmt.Fprintf(m.Stdout, "Graded %s: %s\n", count, filepath.Join(o.out, grading.TableFile))
-	if skipped > 0 {
-		fmt.Fprintf(m.Stdout, "Skipped %s, listed above.\n", say.Count(skipped, "file or folder", "files or folders"))
-	}
-	if len(files) > 1 {
-		fmt.Fprintf(m.Stdout, "Each failure has a file that replays it, such as:\n  %s run %s\n", m.Name, filepath.Join(o.out, files[0].Name))
-	}
-	return nil
 }

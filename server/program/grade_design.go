@@ -2,7 +2,6 @@ package program
 
 import (
 	"fmt"
-	"hash/fnv"
 	"os"
 	"path/filepath"
 	"strings"
@@ -15,21 +14,21 @@ import (
 // designPrefix starts the name of a design exercise on the command line.
 const designPrefix = "design/"
 
-// gradeDesign grades one file against a design exercise.
-func (m *Main) gradeDesign(name, file string, o gradeOptions) int {
-	e := exercise.Find(name)
-	if e == nil {
-		var names []string
-		for _, e := range exercise.All() {
-			names = append(names, designPrefix+e.Name)
-		}
-		return m.Usage("grade", "unknown exercise %q; the design exercises are %s", name, strings.Join(names, ", "))
+func designNames() string {
+	var names []string
+	for _, e := range exercise.All() {
+		names = append(names, designPrefix+e.Name)
 	}
+	return strings.Join(names, ", ")
+}
+
+// gradeDesign grades one file against a design exercise.
+func (m *Main) gradeDesign(e *exercise.Exercise, file string, o gradeOptions) int {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return m.Fail("grade", err)
 	}
-	s, err := e.Submit(string(text), designSeed(o.secret))
+	s, err := e.Submit(string(text), grading.DesignSeed(o.secret))
 	if err != nil {
 		return m.Fail("grade", fmt.Errorf("%s: %s", file, strings.TrimPrefix(err.Error(), "scenario: ")))
 	}
@@ -56,15 +55,6 @@ func (m *Main) gradeDesign(name, file string, o gradeOptions) int {
 		return cli.ExitError
 	}
 	return cli.ExitOK
-}
-
-func designSeed(secret string) uint64 {
-	if secret == "" {
-		return exercise.DefaultSeed
-	}
-	h := fnv.New32a()
-	h.Write([]byte(secret))
-	return uint64(h.Sum32())
 }
 
 func (m *Main) printRun(number int, r *exercise.Result) {

@@ -238,15 +238,19 @@ func TestAnInterruptedGradingWritesNoGrades(t *testing.T) {
 func TestGradeSaysWhatIsWrongWithItsArguments(t *testing.T) {
 	t.Chdir(writeFiles(t, map[string]string{"bad.lab": "====\ntest a 1 sample\n", "in/notes.txt": ""}))
 	for line, want := range map[string]string{
-		"at-most-once-rpc":                   "expected a lab and a folder",
-		"at-most-once in":                    "at-most-once-rpc",
-		"in at-most-once-rpc":                "name the lab first",
-		"bad.lab in":                         "bad.lab:2: expected test NAME",
-		"at-most-once-rpc out":               "out: no such folder",
-		"at-most-once-rpc in":                "no submissions in in",
-		"at-most-once-rpc in --jobs 0":       "at least 1",
-		"at-most-once-rpc in --max-time 0s":  "expected a duration above 0",
-		"at-most-once-rpc in --max-memory 1": "expected 32 to",
+		"at-most-once-rpc":                        "expected a lab and a folder",
+		"at-most-once in":                         "at-most-once-rpc",
+		"in at-most-once-rpc":                     "name the lab first",
+		"bad.lab in":                              "bad.lab:2: expected test NAME",
+		"at-most-once-rpc out":                    "out: no such folder",
+		"at-most-once-rpc in":                     "no submissions in in",
+		"at-most-once-rpc in --jobs 0":            "at least 1",
+		"at-most-once-rpc in --max-time 0s":       "expected a duration above 0",
+		"at-most-once-rpc in --max-memory 1":      "expected 32 to",
+		"at-most-once-rpc in.zip":                 "no such zip or folder",
+		"at-most-once-rpc in --file [":            "expected a name such as",
+		"at-most-once-rpc in --gradescope r":      "needs --secret",
+		"at-most-once-rpc in --visibility hidden": "needs --gradescope",
 	} {
 		if code, _, stderr := run(t, strings.Fields("grade "+line)...); code == 0 || !strings.Contains(stderr, want) {
 			t.Errorf("%s: got %d, %s", line, code, stderr)

@@ -1,4 +1,5 @@
-// Package grading grades folders of submissions to a lab, each in a child process, and writes the results.
+// Package grading finds the submissions in a folder or in a learning platform's download, grades each in a child process, and writes
+// the results.
 package grading
 
 import (
@@ -7,6 +8,7 @@ import (
 	"io"
 	"sync"
 
+	"quorumlab/protocols/compose/exercise"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/script/lab"
 	"quorumlab/server/internal/child"
@@ -15,12 +17,33 @@ import (
 // Command is the command that calls [Serve] in a child process.
 const Command = "grade"
 
-// A Grader grades submissions to one lab.
+// A Grader grades submissions to one lab, or to one design exercise.
 type Grader struct {
 	Checks     *lab.Lab
 	ChecksText string
+	Exercise   string // the name of a design exercise, instead of the checks
 	Secret     string
 	Limits     child.Limits
+}
+
+// Points is the highest total.
+func (g *Grader) Points() int {
+	if g.Exercise != "" {
+		return designCheck.Points
+	}
+	return g.Checks.Points()
+}
+
+// unfinished returns the checks that have no result.
+func (g *Grader) unfinished(grade *Grade) []lab.Check {
+	n := len(grade.Results)
+	switch {
+	case g.Exercise == "":
+		return g.Checks.Checks[n:]
+	case n > 0 && grade.Results[n-1].Check.Name == designCheck.Name:
+		return nil
+	}
+	return []lab.Check{designCheck}
 }
 
 // A Grade is the outcome of one submission.
@@ -56,7 +79,7 @@ func (g *Grade) Failures() (failures []lab.Result) {
 	return failures
 }
 
-type job struct{ Checks, Code, Secret string }
+type job struct{ Checks, Exercise, Code, Secret string }
 
 // One grades a submission. An error means that it could not be graded, through no fault of its own.
 func (g *Grader) One(ctx context.Context, s Submission) (Grade, error) {
@@ -65,16 +88,18 @@ func (g *Grader) One(ctx context.Context, s Submission) (Grade, error) {
 		grade.Stopped = "Not graded: " + s.Problem + "."
 		return grade, nil
 	}
-	err := child.Run(ctx, Command, g.Limits, job{g.ChecksText, s.Code, g.Secret}, func(r lab.Result) {
-		r.Check = &g.Checks.Checks[len(grade.Results)]
+	err := child.Run(ctx, Command, g.Limits, job{g.ChecksText, g.Exercise, s.Code, g.Secret}, func(r lab.Result) {
+		if r.Check == nil {
+			r.Check = &g.Checks.Checks[len(grade.Results)]
+		}
 		grade.Results = append(grade.Results, r)
 	})
 	why, stopped := errors.AsType[child.Stopped](err)
 	if !stopped {
 		return grade, err
 	}
-	if n := len(grade.Results); n < len(g.Checks.Checks) {
-		grade.Stopped = "Stopped during the check " + g.Checks.Checks[n].Name + ": " + why.Error() + "."
+	if left := g.unfinished(&grade); len(left) > 0 {
+		grade.Stopped = "Stopped during the check " + left[0].Name + ": " + why.Error() + "."
 	}
 	return grade, nil
 }
@@ -114,6 +139,10 @@ func (g *Grader) All(ctx context.Context, submissions []Submission, jobs int, pr
 // Serve grades one submission in a child process, and returns the exit code.
 func Serve(in io.Reader, out io.Writer) int {
 	return child.Serve(in, out, func(j job, send func(lab.Result)) error {
+		if e := exercise.Find(j.Exercise); e != nil {
+			gradeDesign(e, j.Code, j.Secret, send)
+			return nil
+		}
 		checks, err := lab.Parse(j.Checks)
 		if err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -24,29 +25,40 @@ const textMax = 900
 // A File is one file of the output.
 type File struct{ Name, Text string }
 
-// Report returns the table of grades, and a file that replays each failure. free reports whether a file name is available.
+// Report returns a file that replays each failure, and then the table of grades. free reports whether a file name is available.
 func (g *Grader) Report(grades []Grade, free func(name string) bool) []File {
+	var checks []lab.Check // a design has no column for each run
+	if g.Exercise == "" {
+		checks = g.Checks.Checks
+	}
 	header := []string{"submission"}
-	for _, c := range g.Checks.Checks {
+	for _, c := range checks {
 		header = append(header, fmt.Sprintf("%s (max %d)", c.Name, c.Points)) // a bare name such as 007 would become a number
 	}
-	rows := [][]string{append(header, fmt.Sprintf("total (max %d)", g.Checks.Points()), "failures")}
+	header = append(header, fmt.Sprintf("total (max %d)", g.Points()), "failures")
+	if len(grades) > 0 && grades[0].Student != nil {
+		header = slices.Concat([]string{"student", "id", "late", "attempts", "submitted"}, header, []string{"notes"})
+	}
+	rows := [][]string{header}
 	var files []File
 	taken := map[string]bool{} // in lower case, as some file systems compare names
 	for _, grade := range grades {
 		row := []string{grade.Name} // with its extension, so that it can't be read as a number or a date
-		for i := range g.Checks.Checks {
+		for i := range checks {
 			row = append(row, strconv.Itoa(grade.Points(i)))
 		}
 		var failures []string
 		for _, r := range grade.Failures() {
-			stem := fileStem(grade.Name) + "." + r.Check.Name
-			name := stem + ".py"
-			for n := 2; taken[strings.ToLower(name)] || !free(name); n++ {
-				name = fmt.Sprintf("%s.%d.py", stem, n)
+			ext, text := ".txt", r.Replay
+			if g.Exercise == "" {
+				ext, text = ".py", g.replay(grade.Code, r)
+			} else if text == "" {
+				failures = append(failures, Describe(r))
+				continue
 			}
+			name := FreeName(fileStem(&grade.Submission)+"."+r.Check.Name, ext, func(name string) bool { return !taken[strings.ToLower(name)] && free(name) })
 			taken[strings.ToLower(name)] = true
-			files = append(files, File{name, g.replay(grade.Code, r)})
+			files = append(files, File{name, text})
 			failures = append(failures, fmt.Sprintf("%s [%s]", Describe(r), name))
 		}
 		if n := len(grade.Results); n > 0 && grade.Results[n-1].Status == lab.Skipped {
@@ -55,9 +67,22 @@ func (g *Grader) Report(grades []Grade, free func(name string) bool) []File {
 		if grade.Stopped != "" {
 			failures = append(failures, engine.Plain(grade.Stopped))
 		}
-		rows = append(rows, append(row, strconv.Itoa(grade.Total()), strings.Join(failures, " | ")))
+		row = append(row, strconv.Itoa(grade.Total()), strings.Join(failures, " | "))
+		if s := grade.Student; s != nil {
+			row = slices.Concat([]string{s.Name, s.ID, s.Late, strconv.Itoa(s.Attempts), s.Submitted}, row, []string{strings.Join(s.Notes, " ")})
+		}
+		rows = append(rows, row)
 	}
 	return append(files, File{TableFile, table(rows)})
+}
+
+// FreeName returns stem+ext or, if that is not free, the first free name with a number between them.
+func FreeName(stem, ext string, free func(name string) bool) string {
+	name := stem + ext
+	for n := 2; !free(name); n++ {
+		name = fmt.Sprintf("%s.%d%s", stem, n, ext)
+	}
+	return name
 }
 
 // Describe returns a failure in one line.
@@ -96,9 +121,13 @@ func (g *Grader) replay(code string, r lab.Result) string {
 // reservedOnWindows matches the names of devices, which no file name can start with.
 var reservedOnWindows = regexp.MustCompile(`(?i)^(con|prn|aux|nul|com\d|lpt\d)$`)
 
-// fileStem turns a submission's path into the start of a file name that needs no quotes in a shell, on any operating system.
-func fileStem(name string) string {
-	words := strings.FieldsFunc(strings.TrimSuffix(name, path.Ext(name)), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
+// fileStem turns a submission's student or path into the start of a file name that needs no quotes in a shell, on any operating system.
+func fileStem(s *Submission) string {
+	name := s.Who()
+	if s.Student == nil || textfile.IsProgram(name) || IsZip(name) {
+		name = strings.TrimSuffix(name, path.Ext(name))
+	}
+	words := strings.FieldsFunc(name, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
 	stem := strings.Join(words, "_")
 	if stem = strings.ToValidUTF8(stem[:min(len(stem), 120)], ""); stem == "" || reservedOnWindows.MatchString(stem) {
 		return stem + "_"
@@ -110,11 +139,14 @@ func fileStem(name string) string {
 // many locales.
 var formulaStart = regexp.MustCompile(`(^|;)([\s"]*[-=+@＝＋－＠])`)
 
+// asText keeps a spreadsheet from reading a cell as a formula.
+func asText(cell string) string { return formulaStart.ReplaceAllString(cell, "$1'$2") }
+
 // table writes CSV for spreadsheets. Excel needs the byte order mark to recognize UTF-8.
 func table(rows [][]string) string {
 	for _, row := range rows {
 		for i, cell := range row {
-			row[i] = formulaStart.ReplaceAllString(cell, "$1'$2")
+			row[i] = asText(cell)
 		}
 	}
 	b := bytes.NewBufferString("\ufeff")

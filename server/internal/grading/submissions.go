@@ -23,7 +23,16 @@ const fileMax = 2*scenario.TextMax + 2
 type Submission struct {
 	Name    string // its path within the folder, with forward slashes; printable
 	Code    string
-	Problem string // why it can't be graded
+	Problem string   // why it can't be graded
+	Student *Student // nil if the table has a row per file
+}
+
+// Who names the student or, if that is unknown, the file.
+func (s *Submission) Who() string {
+	if s.Student != nil {
+		return s.Student.String()
+	}
+	return s.Name
 }
 
 // Find reads the submissions in a folder and its subfolders, sorted by name. dir can also be a single submission. Find calls skip for
@@ -81,8 +90,8 @@ func whySkip(file string, e fs.DirEntry, given bool) string {
 		return "it is a lab"
 	case e.IsDir():
 		return ""
-	case !e.Type().IsRegular(): // a link in an archive could point at the reference solution
-		return "it is a link or a special file"
+	case !e.Type().IsRegular():
+		return isLink
 	case textfile.IsProgram(name):
 		return ""
 	case strings.Contains(" .zip .tar .gz .tgz .7z .rar ", " "+filepath.Ext(name)+" "):
@@ -93,18 +102,12 @@ func whySkip(file string, e fs.DirEntry, given bool) string {
 
 func read(file, name string) Submission {
 	if info, err := os.Stat(file); err == nil && info.Size() > fileMax {
-		return Submission{Name: name, Problem: fmt.Sprintf("the file is too large (%d bytes)", info.Size())}
+		return Submission{Name: name, Problem: tooLarge(uint64(info.Size()))}
 	}
 	data, err := os.ReadFile(file)
-	if e, ok := errors.AsType[*fs.PathError](err); ok {
-		return Submission{Name: name, Problem: "the file can't be read: " + e.Err.Error()}
+	if err != nil {
+		return Submission{Name: name, Problem: unreadable(err)}
 	}
-	switch code := textfile.Decode(data); {
-	case strings.TrimSpace(code) == "":
-		return Submission{Name: name, Problem: "the file is empty"}
-	case strings.Contains(code, "\x00") || strings.HasPrefix(code, `{\rtf`) || strings.HasPrefix(code, "%PDF"):
-		return Submission{Name: name, Problem: "the file is not plain text"}
-	default:
-		return Submission{Name: name, Code: code}
-	}
+	code, problem := source.code(data)
+	return Submission{Name: name, Code: code, Problem: problem}
 }

@@ -1,0 +1,52 @@
+package grading
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// groupName matches the usual names of Moodle's groups. Older versions write "GROUP-STUDENT" with the student's ID, for each member.
+var groupName = regexp.MustCompile(`(?i)^(group|groupe|grupo|gruppe|groep|team|équipe|equipo)\b[^-]*$`)
+
+// Gradebook returns the totals in the form that a platform imports, or "" if there is none. column names the assignment. Students
+// without an ID are left out.
+func (g *Grader) Gradebook(p Platform, column string, grades []Grade) string {
+	var rows [][]string
+	var row func(s *Student, total string) []string
+	switch p {
+	case Canvas: // lib/gradebook_importer.rb
+		rows = [][]string{{"Student", "ID", "Section", column}, {"Points Possible", "", "", strconv.Itoa(g.Points())}}
+		row = func(s *Student, total string) []string { return []string{s.Name, s.ID, "", total} }
+	case Moodle: // mod/assign/feedback/offline/importgradeslib.php
+		for _, grade := range grades {
+			if groupName.MatchString(grade.Student.Name) {
+				return "" // Moodle would take a group's ID for that of some participant
+			}
+		}
+		rows = [][]string{{"Identifier", "Full name", "Grade", "Last modified (grade)"}}
+		row = func(s *Student, total string) []string { return []string{"Participant " + s.ID, s.Name, total, ""} }
+	case Blackboard:
+		rows = [][]string{{"Username", column}}
+		row = func(s *Student, total string) []string { return []string{s.ID, total} }
+	default:
+		return ""
+	}
+	headers := len(rows)
+	for _, grade := range grades {
+		if grade.Student.ID != "" {
+			rows = append(rows, row(grade.Student, strconv.Itoa(grade.Total())))
+		}
+	}
+	if len(rows) == headers {
+		return ""
+	}
+	var b strings.Builder
+	for _, cells := range rows {
+		for i, cell := range cells { // Blackboard requires quotes around every cell
+			cells[i] = `"` + strings.ReplaceAll(asText(cell), `"`, `""`) + `"`
+		}
+		b.WriteString(strings.Join(cells, ",") + "\r\n")
+	}
+	return b.String()
+}
