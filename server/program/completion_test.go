@@ -66,7 +66,7 @@ func TestCompletionOffersWhatFitsAtTheCursor(t *testing.T) {
 		"lesson check ":                        ":dirs",
 		"grade at-m":                           "at-most-once-rpc",
 		"grade ./":                             ":files",
-		"grade at-most-once-rpc ":              ":dirs",
+		"grade at-most-once-rpc ":              ":files",
 		"check ./":                             ":files",
 		"export ":                              ":dirs",
 		"unpack ":                              ":dirs",

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/csv"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -153,6 +152,16 @@ func TestGradeWritesARowForEachSubmissionAndAReplayForEachFailure(t *testing.T) 
 	}
 }
 
+func TestAGeneratedCheckWithoutAFailingRunReplaysTheFirstCheck(t *testing.T) {
+	const generated = "\ntest sizes 1 seeds 1\ndef scenario():\n    do('cluster script nodes=1 client=1')\n    do('command c1 shout')\n\ntest unseen 1 secret\n"
+	t.Chdir(writeFiles(t, map[string]string{"echo.lab": echoChecks + generated, "ana.py": echo}))
+	run(t, "grade", "echo.lab", "ana.py", "--secret", "s")
+	expectRows(t, "grades-echo", "ana.py|1|2|4|0|0|7|sizes failed* | The check unseen was skipped, because it runs only if all others pass.")
+	if code, _, stderr := run(t, "run", "grades-echo/ana.sizes.py"); code != 0 {
+		t.Errorf("got %d, %s", code, stderr)
+	}
+}
+
 func TestASecondGradingReplacesOnlyItsOwnFiles(t *testing.T) {
 	t.Chdir(writeFiles(t, map[string]string{"echo/checks.lab": echoChecks, "ana.py": echoWithoutRetries, "ben.py": echoWithoutRetries}))
 	grade := func(want int, args ...string) string {
@@ -260,17 +269,13 @@ func TestGradeSaysWhatIsWrongWithItsArguments(t *testing.T) {
 
 // The target is 5 minutes.
 func BenchmarkGrade100Submissions(b *testing.B) {
-	solutions, err := fs.Glob(lessons.Files, "labs/at-most-once-rpc/solutions/*.py")
+	solutions, err := lessons.Solutions("at-most-once-rpc")
 	if err != nil || len(solutions) == 0 {
 		b.Fatalf("got %v, %v", solutions, err)
 	}
 	files := map[string]string{}
 	for i := range 100 {
-		code, err := fs.ReadFile(lessons.Files, solutions[i%len(solutions)])
-		if err != nil {
-			b.Fatal(err)
-		}
-		files[fmt.Sprintf("student-%d.py", i)] = string(code)
+		files[fmt.Sprintf("student-%d.py", i)] = solutions[i%len(solutions)].Code
 	}
 	args := []string{"grade", "at-most-once-rpc", writeFiles(b, files), "--secret", "s", "--out", b.TempDir()}
 	for b.Loop() {

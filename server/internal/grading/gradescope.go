@@ -69,7 +69,7 @@ func message(r lab.Result) string {
 	lines := []string{oneLine(r.Text)}
 	switch {
 	case r.Status == lab.Skipped:
-		return "Skipped, because the first check failed."
+		return "Skipped, because an earlier check failed."
 	case r.Status == lab.Passed:
 		lines[0] = "Passed. " + lines[0]
 	case r.Line > 0:

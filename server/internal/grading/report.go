@@ -62,7 +62,11 @@ func (g *Grader) Report(grades []Grade, free func(name string) bool) []File {
 			failures = append(failures, fmt.Sprintf("%s [%s]", Describe(r), name))
 		}
 		if n := len(grade.Results); n > 0 && grade.Results[n-1].Status == lab.Skipped {
-			failures = append(failures, "The other checks were skipped.")
+			if grade.Results[0].Status == lab.Passed {
+				failures = append(failures, "The check "+grade.Results[n-1].Check.Name+" was skipped, because it runs only if all others pass.")
+			} else {
+				failures = append(failures, "The other checks were skipped.")
+			}
 		}
 		if grade.Stopped != "" {
 			failures = append(failures, engine.Plain(grade.Stopped))
@@ -109,7 +113,11 @@ func (g *Grader) replay(code string, r lab.Result) string {
 		comments = append(comments, r.Advice)
 	}
 	if lines == "" {
-		comments, lines = append(comments, "There is no failing run to replay, so this is the scenario that the check starts with."), r.Check.Scenario
+		whose := "the check"
+		if lines = r.Check.Scenario; lines == "" { // its scenarios are generated or included, which the first check's never is
+			whose, lines = "the first check", g.Checks.Checks[0].Scenario
+		}
+		comments = append(comments, "There is no failing run to replay, so this is the scenario that "+whose+" starts with.")
 	}
 	var b strings.Builder
 	for _, c := range comments {
