@@ -159,9 +159,12 @@ func init() {
 		if !ok {
 			i.typeError("'%s' object is not an iterator", TypeName(a[0]))
 		}
+		if it.generator != nil && a[1] == nil {
+			return i.send(it, starlark.None, nil)
+		}
 		v := or(it.next(), a[1])
 		if v == nil {
-			i.fail("StopIteration: there is no next element; give next() a default")
+			i.stopIteration(starlark.None)
 		}
 		return v
 	})

@@ -207,6 +207,9 @@ func isInstance(v value, typeName string) bool {
 
 // methodsOf returns the methods of a value of a built-in type.
 func methodsOf(x value) definitions {
+	if it, ok := x.(*iterator); ok && it.generator != nil {
+		return generatorMethods
+	}
 	switch x := x.(type) {
 	case native:
 		return x.class().methods

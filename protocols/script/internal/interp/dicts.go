@@ -51,7 +51,7 @@ func (i *Interpreter) update(d *starlark.Dict, source value) *starlark.Dict {
 			i.put(d, item[0], item[1])
 		}
 	default:
-		for n, element := range i.elements(source) {
+		for n, element := range i.each(source) {
 			pair, ok := element.(starlark.Tuple)
 			if !ok {
 				pair = i.elements(element)
@@ -94,7 +94,7 @@ func init() {
 	method("popitem self", func(i *Interpreter, d *starlark.Dict, a arguments) value {
 		keys := i.elements(d)
 		if len(keys) == 0 {
-			i.fail("KeyError: 'popitem(): dictionary is empty'")
+			i.keyError(starlark.String("popitem(): dictionary is empty"))
 		}
 		last := keys[len(keys)-1]
 		return starlark.Tuple{last, i.remove(d, last)}

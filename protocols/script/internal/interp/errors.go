@@ -13,7 +13,8 @@ import (
 const (
 	topLevelName = "<toplevel>" // Starlark's name for the frame of the top level
 	callsShown   = 10
-	quotedMax    = 80 // bytes of a value that an error shows
+	messageMax   = 1000 // bytes of the message of an assertion or an exception
+	quotedMax    = 80   // bytes of a value that an error shows
 
 	frozenText = "this value cannot be changed: globals are constants, and an invariant may only read nodes; " +
 		"keep state in self, and copy a constant before changing it"
@@ -30,17 +31,41 @@ func (i *Interpreter) catch(err *error, m mark) {
 	if r == nil {
 		return
 	}
-	clear(i.operands[m.operands:])
-	i.operands, i.nesting, i.stopping = i.operands[:m.operands], m.nesting, false
+	i.unwind(m)
 	e, ok := r.(*python.Error)
 	if !ok {
 		panic(r)
 	}
+	if i.thread.CallStackDepth() == 0 {
+		e.Exception = nil
+	}
 	*err = e
 }
 
-// fail ends the program with an error on the current line.
+func (i *Interpreter) unwind(m mark) {
+	clear(i.operands[m.operands:])
+	i.operands, i.nesting, i.stopping = i.operands[:m.operands], m.nesting, false
+}
+
+// fail raises an error on the current line. If the format starts with the name of
+// a built-in exception and ": ", the program can catch it; advice after "; " is
+// then not part of its message. Any other error ends the whole call.
 func (i *Interpreter) fail(format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	kind, _, ok := splitKind(format)
+	if !ok || kind == "RecursionError" { // Python's stack is deeper than ours
+		i.abort("%s", text)
+	}
+	message := text[len(kind)+len(": "):]
+	if n := strings.LastIndex(message, "; "); n >= 0 && (strings.Contains(format, "; ") || strings.HasPrefix(message[n:], "; did you mean")) {
+		message = message[:n]
+	}
+	panic(i.newThrown(kind, starlark.Tuple{starlark.String(message)}, text).err)
+}
+
+// abort ends the whole call, whatever the text says. It is for limits, and for
+// what Python would run, so that no except clause hides the difference.
+func (i *Interpreter) abort(format string, args ...any) {
 	panic(locate(&python.Error{Text: fmt.Sprintf(format, args...)}, i.thread.CallStack()))
 }
 
@@ -48,7 +73,9 @@ func (i *Interpreter) typeError(format string, args ...any) { i.fail("TypeError:
 
 func (i *Interpreter) valueError(format string, args ...any) { i.fail("ValueError: "+format, args...) }
 
-func (i *Interpreter) keyError(key value) { i.fail("KeyError: %s", Repr(key, quotedMax)) }
+func (i *Interpreter) keyError(key value) {
+	panic(i.newThrown("KeyError", starlark.Tuple{key}, "KeyError: "+Repr(key, quotedMax)).err)
+}
 
 // checkDepth limits an operation that recurses into a value.
 func (i *Interpreter) checkDepth(depth int) {
@@ -64,7 +91,7 @@ func (i *Interpreter) changed(err error) {
 	case strings.Contains(err.Error(), "frozen"):
 		i.fail(frozenText)
 	default:
-		i.fail("RuntimeError: this value cannot be changed while it is in use")
+		i.abort("RuntimeError: this value cannot be changed while it is in use")
 	}
 }
 
@@ -93,6 +120,10 @@ func (i *Interpreter) check(err error) {
 		} else {
 			e.Text = reword(e.Text)
 		}
+		if kind, message, ok := splitKind(e.Text); ok {
+			message, _, _ = strings.Cut(message, "; ")
+			i.catchable(e, kind, starlark.Tuple{starlark.String(message)})
+		}
 	}
 	panic(locate(e, stack))
 }
@@ -102,6 +133,12 @@ func locate(e *python.Error, stack starlark.CallStack) *python.Error {
 	var calls []string
 	for n := 0; n < len(stack) && len(calls) < callsShown; n++ {
 		frame := stack.At(n)
+		for frame.Name == python.BlockName { // it is part of the function below the $try that called it
+			n += 2
+			if frame.Name = stack.At(n).Name; frame.Pos.Line == 0 {
+				frame.Pos = stack.At(n).Pos
+			}
+		}
 		if frame.Pos.Line == 0 {
 			continue
 		}
@@ -111,7 +148,7 @@ func locate(e *python.Error, stack starlark.CallStack) *python.Error {
 		if frame.Name == topLevelName {
 			frame.Name = "top level"
 		}
-		calls = append(calls, fmt.Sprintf("%s, line %d", frame.Name, frame.Pos.Line))
+		calls = append(calls, fmt.Sprintf("%s, line %d", strings.TrimSuffix(frame.Name, "$"), frame.Pos.Line))
 	}
 	e.Calls = strings.Join(calls, "\n")
 	return e
@@ -130,7 +167,7 @@ func between(s, prefix, end string) (middle, rest string, ok bool) {
 // virtual machine, apart from those about arguments.
 func reword(text string) string {
 	if name, _, ok := between(text, "local variable ", " referenced"); ok {
-		return unboundLocal(name)
+		return fmt.Sprintf("UnboundLocalError: "+unboundLocal, name)
 	}
 	if name, _, ok := between(text, "global variable ", " referenced"); ok {
 		return "NameError: name '" + name + "' is not defined yet"
@@ -147,10 +184,7 @@ func reword(text string) string {
 	return text
 }
 
-func unboundLocal(name string) string {
-	return "UnboundLocalError: local variable '" + name + "' is read before it is assigned; " +
-		"to keep a value between calls, store it in self"
-}
+const unboundLocal = "local variable '%s' is read before it is assigned; to keep a value between calls, store it in self"
 
 // rewordArguments translates Starlark's complaints about the arguments of a function.
 func rewordArguments(text, function string) (string, bool) {
@@ -166,7 +200,8 @@ func rewordArguments(text, function string) (string, bool) {
 	} else {
 		text = strings.ReplaceAll(strings.Replace(text, "for parameter", "for argument", 1), `"`, "'")
 	}
-	return "TypeError: " + function + "() " + text, true
+	text = strings.NewReplacer(python.PositionalOnly+"'", "'", python.PositionalOnly+"?", " by position?").Replace(text)
+	return "TypeError: " + strings.TrimSuffix(function, "$") + "() " + text, true
 }
 
 func tooMany(takes, given string) string {

@@ -34,7 +34,7 @@ func (i *Interpreter) measure(global string, v value, seen map[value]bool) (err 
 		i.charge(1)
 		i.checkDepth(depth)
 		switch v.(type) {
-		case *starlark.List, *starlark.Dict, *starlark.Set, Mutable:
+		case *starlark.List, *starlark.Dict, *starlark.Set, *variable, Mutable:
 			if seen[v] {
 				return
 			}

@@ -38,7 +38,7 @@ func (i *Interpreter) chargeKey(k value, depth int) (units int) {
 		units += len(k) / bytesPerUnit
 	case starlark.Tuple:
 		if depth == keyDepthMax {
-			i.valueError("a dict key or set element may be nested at most %d deep", keyDepthMax)
+			i.abort("ValueError: a dict key or set element may be nested at most %d deep", keyDepthMax)
 		}
 		i.charge(1)
 		for _, element := range k {

@@ -6,15 +6,14 @@
 // charges the budget before it does its work. Results, errors and charges are
 // the same on every platform.
 //
-// The language has no exceptions, so an error always ends the whole call. Inside
-// the package an error is therefore a panic with a *python.Error, which every
-// exported method recovers.
+// Inside the package an error is a panic with a *python.Error, which every
+// exported method recovers. A try statement recovers only those that are Python's
+// exceptions; see [Interpreter.fail].
 package interp
 
 import (
 	"fmt"
 	"maps"
-	"strings"
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
@@ -91,6 +90,7 @@ func Load(source string, o Options) (*Interpreter, error) {
 		i.predeclared[name] = &builtin{i: i, definition: d}
 	}
 	i.predeclared["None"], i.predeclared["True"], i.predeclared["False"] = starlark.None, starlark.True, starlark.False
+	i.predeclared["__name__"] = starlark.String(python.ModuleName)
 	i.declareOperations()
 	maps.Copy(i.predeclared, o.Host)
 	if err := i.load(source, o.Overrides); err != nil {
@@ -117,7 +117,7 @@ func (i *Interpreter) Extend(draw func(n uint64) (uint64, error), host starlark.
 
 func (i *Interpreter) load(source string, overrides starlark.StringDict) error {
 	m, err := python.Parse(source)
-	if err != nil {
+	if m == nil { // otherwise Resolve reports its errors too
 		return err
 	}
 	if err := m.Resolve(i.host.Has); err != nil {
@@ -156,7 +156,7 @@ func (i *Interpreter) run(m *python.Module, u *unit) (err error) {
 	u.variables, err = program.Init(&i.thread, i.predeclared)
 	i.check(err)
 	u.globals = maps.Clone(u.variables)
-	maps.DeleteFunc(u.globals, func(name string, _ value) bool { return strings.HasPrefix(name, "$") })
+	unbox(u.globals)
 	return i.freezeGlobals(m, u.globals)
 }
 
@@ -273,7 +273,9 @@ func (i *Interpreter) enterFunction() {
 	for len(i.calls) <= top {
 		i.calls = append(i.calls, 0)
 	}
-	i.calls[top] = 1
+	if i.calls[top] = 1; i.thread.DebugFrame(0).Callable().Name() == python.BlockName {
+		i.calls[top] = 0
+	}
 	for up := 1; up < top; up++ {
 		if fn, ok := i.thread.DebugFrame(up).Callable().(*starlark.Function); ok {
 			if fn.Name() != topLevelName {

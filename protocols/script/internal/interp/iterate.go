@@ -2,6 +2,8 @@ package interp
 
 import (
 	"fmt"
+	"iter"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -21,6 +23,8 @@ type iterator struct {
 	removals int           // the interpreter's, when the copy was made
 	advance  func() value  // returns nil at the end
 	frozen   bool
+
+	generator *generator // if it is one
 }
 
 func (it *iterator) Type() string               { return it.kind }
@@ -47,12 +51,8 @@ func (it *iterator) next() (v value) {
 	i := it.i
 	i.charge(1)
 	switch {
-	case it.frozen:
-		i.fail("a global %s cannot be consumed, because globals are constants; make it a list with list()", it.kind)
-	case it.advance != nil:
-		if i.nesting++; i.nesting > 2*callsMax {
-			i.fail("RecursionError: more than %d nested iterators; make one a list with list()", 2*callsMax)
-		}
+	case it.frozen, it.advance != nil:
+		it.enter()
 		v = it.advance()
 		i.nesting--
 	case it.sequence == nil:
@@ -68,6 +68,17 @@ func (it *iterator) next() (v value) {
 		it.sequence, it.advance = nil, nil
 	}
 	return v
+}
+
+// enter starts to compute an element. The caller decrements nesting afterward.
+func (it *iterator) enter() {
+	i := it.i
+	if it.frozen {
+		i.fail("a global %s cannot be consumed, because globals are constants; make it a list with list()", it.kind)
+	}
+	if i.nesting++; i.nesting > 2*callsMax {
+		i.fail("RecursionError: more than %d nested iterators; make one a list with list()", 2*callsMax)
+	}
 }
 
 const iteratorUnits = 4
@@ -147,6 +158,22 @@ func (i *Interpreter) elements(x value) []value {
 	return out
 }
 
+// each is like elements, but computes those of an iterator one by one, so that
+// each sees what the caller did with the earlier ones.
+func (i *Interpreter) each(x value) iter.Seq2[int, value] {
+	it, ok := x.(*iterator)
+	if !ok {
+		return slices.All(i.elements(x))
+	}
+	return func(yield func(int, value) bool) {
+		for n := 0; ; n++ {
+			if v := it.next(); v == nil || !yield(n, v) {
+				return
+			}
+		}
+	}
+}
+
 func isIterable(x value) bool {
 	return is[starlark.Indexable](x) || is[starlark.Sequence](x) || is[*iterator](x) || is[*endless](x)
 }
@@ -165,7 +192,16 @@ func (i *Interpreter) unpack(v value, shape string) value {
 		i.typeError("cannot unpack non-iterable %s object", TypeName(v))
 	}
 	shapes, star := splitShape(inner)
-	values := i.elements(v)
+	var values []value
+	if is[*iterator](v) && star < 0 { // it may be endless
+		for _, element := range i.each(v) {
+			if values = append(values, element); len(values) > len(shapes) {
+				break
+			}
+		}
+	} else {
+		values = i.elements(v)
+	}
 	switch extra := len(values) - len(shapes); {
 	case star >= 0 && extra < -1:
 		i.valueError("not enough values to unpack (expected at least %d, got %d)", len(shapes)-1, len(values))
@@ -258,7 +294,7 @@ func (i *Interpreter) newRange(start, stop, step value) *integerRange {
 	bound := func(v value) int64 {
 		n, ok := i.integer(v).Int64()
 		if !ok || n > rangeMax || n < -rangeMax {
-			i.fail("OverflowError: the arguments of range() must be between -2**61 and 2**61")
+			i.abort("OverflowError: the arguments of range() must be between -2**61 and 2**61")
 		}
 		return n
 	}

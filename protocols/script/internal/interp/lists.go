@@ -16,7 +16,7 @@ func init() {
 		})
 	}
 	method("append self object", func(i *Interpreter, l *starlark.List, a arguments) { i.changed(l.Append(a[1])) })
-	method("extend self iterable", func(i *Interpreter, l *starlark.List, a arguments) { i.extend(l, i.elements(a[1])) })
+	method("extend self iterable", func(i *Interpreter, l *starlark.List, a arguments) { i.extendFrom(l, a[1]) })
 	method("clear self", func(i *Interpreter, l *starlark.List, a arguments) { i.replace(l, nil) })
 	method("insert self index object", func(i *Interpreter, l *starlark.List, a arguments) {
 		at, _, after := i.bounds(&slice{start: i.integer(a[1])}, l.Len())
@@ -75,6 +75,17 @@ func init() {
 			}
 			return starlark.MakeInt(found)
 		})
+	}
+}
+
+func (i *Interpreter) extendFrom(l *starlark.List, iterable value) {
+	if !is[*iterator](iterable) {
+		i.extend(l, i.elements(iterable))
+		return
+	}
+	for _, v := range i.each(iterable) {
+		i.charge(3)
+		i.extend(l, []value{v})
 	}
 }
 

@@ -75,7 +75,7 @@ func (i *Interpreter) bounded(n starlark.Int) starlark.Int {
 
 func (i *Interpreter) checkBits(bits int) {
 	if bits > python.IntBitsMax {
-		i.fail("OverflowError: an integer may have at most %d bits; reduce it with %%", python.IntBitsMax)
+		i.abort("OverflowError: an integer may have at most %d bits; reduce it with %%", python.IntBitsMax)
 	}
 }
 
@@ -96,10 +96,17 @@ func (i *Interpreter) arithmetic(op syntax.Token, x, y value) value {
 	return nil
 }
 
+// byZero has the errors of the operators that divide, for integers and for floats.
+var byZero = [syntax.STARSTAR + 1][2]string{
+	syntax.SLASH:      {"division by zero", "float division by zero"},
+	syntax.SLASHSLASH: {"integer division or modulo by zero", "float floor division by zero"},
+	syntax.PERCENT:    {"integer modulo by zero", "float modulo"},
+}
+
 func (i *Interpreter) integerArithmetic(op syntax.Token, x, y starlark.Int) value {
 	x, y = i.bounded(x), i.bounded(y)
-	if y.Sign() == 0 && (op == syntax.SLASH || op == syntax.SLASHSLASH || op == syntax.PERCENT) {
-		i.fail("ZeroDivisionError: division by zero")
+	if y.Sign() == 0 && byZero[op][0] != "" {
+		i.fail("ZeroDivisionError: %s", byZero[op][0])
 	}
 	var z starlark.Int
 	switch op {
@@ -179,8 +186,8 @@ func (i *Interpreter) modularPower(x, y, modulus starlark.Int) value {
 }
 
 func (i *Interpreter) floatArithmetic(op syntax.Token, x, y float64) value {
-	if y == 0 && (op == syntax.SLASH || op == syntax.SLASHSLASH || op == syntax.PERCENT) {
-		i.fail("ZeroDivisionError: division by zero")
+	if y == 0 && byZero[op][1] != "" {
+		i.fail("ZeroDivisionError: %s", byZero[op][1])
 	}
 	switch op {
 	case syntax.PLUS:
@@ -231,7 +238,7 @@ func (i *Interpreter) floatPower(x, y float64) value {
 	case x == 0, !isFinite(x), !isFinite(y):
 		return starlark.Float(math.Pow(x, y)) // only special cases, which are exact
 	case x < 0 && fraction != 0:
-		i.valueError("a negative number cannot be raised to a fractional power; there are no complex numbers")
+		i.abort("ValueError: a negative number cannot be raised to a fractional power; there are no complex numbers")
 	}
 	// Each bit of the exponent contributes a repeated square or square root. The
 	// extra precision leaves the result correctly rounded in all but rare cases.

@@ -86,58 +86,25 @@ func (i *Interpreter) declareOperations() {
 	unary(meter.OpStep, i.step)
 	unary(meter.OpIterate, func(x value) value { return i.iterate(x) })
 	unary(meter.OpDict, func(pairs value) value { return i.update(i.newDict(), pairs) })
+	unary(meter.OpLazy, i.generatorExpression)
 	unary(meter.OpStop, func(x value) value { i.stopping = true; return x })
 	unary(meter.OpResume, func(x value) value { i.stopping = false; return x })
 	access := i.curry(&subject{i: i})
 	i.predeclared[meter.OpItem], i.predeclared[meter.OpAttribute] = access, access
 }
 
-// A variable is the box of a local variable that := assigns.
-type variable struct {
-	opaque
-	i     *Interpreter
-	name  string
-	value value
-}
-
-func (v *variable) Attr(string) (value, error) {
-	if v.value == nil {
-		v.i.fail("%s", unboundLocal(v.name))
-	}
-	return v.value, nil
-}
-
-func (v *variable) AttrNames() []string { return nil }
-
-func (v *variable) SetField(_ string, x value) error {
-	v.value = x
-	return nil
-}
-
-func (v *variable) Freeze() {
-	if v.value != nil {
-		v.value.Freeze()
-	}
-}
-
 // The helpers of package python.
 func init() {
-	functions.define(python.HelperAssert+" message", func(i *Interpreter, a arguments) value {
-		const messageMax = 1000
-		message := cut(i.str(a[0]), messageMax)
-		panic(locate(&python.Error{Text: message, Assertion: true}, i.thread.CallStack()))
-	})
-	functions.define(python.HelperVariable+" name value?", func(i *Interpreter, a arguments) value {
-		return &variable{i: i, name: i.text(a[0]), value: a[1]}
-	})
-	functions.define(python.HelperAssign+" variable value", func(i *Interpreter, a arguments) value {
-		v, ok := a[0].(*variable)
-		if !ok {
-			i.fail(":= cannot assign the loop variable of a comprehension; choose another name")
+	functions.define(python.HelperAssert+" source message?", func(i *Interpreter, a arguments) value {
+		var args starlark.Tuple
+		if a[1] != nil {
+			args = starlark.Tuple{a[1]}
 		}
-		v.value = a[1]
-		return a[1]
+		e := i.newThrown("AssertionError", args, cut(i.str(or(a[1], a[0])), messageMax)).err
+		e.Assertion = true
+		panic(e)
 	})
+	functions.define(python.HelperAlias+" name", func(i *Interpreter, a arguments) value { return namedType{name: i.text(a[0])} })
 	functions.define(python.HelperConcat+" parts", func(i *Interpreter, a arguments) value {
 		var all []value
 		for _, part := range i.elements(a[0]) {
@@ -153,9 +120,6 @@ func init() {
 	functions.define(python.HelperFormat+" value conversion spec", func(i *Interpreter, a arguments) value {
 		return starlark.String(i.format(i.convert(a[0], i.text(a[1])), i.text(a[2])))
 	})
-	functions.define(python.HelperGenerator+" list", func(i *Interpreter, a arguments) value {
-		return i.iterate(a[0]).named("generator")
-	})
 	functions.define(python.HelperIs+" x y", func(i *Interpreter, a arguments) value {
 		return starlark.Bool(i.identical(a[0], a[1]))
 	})
@@ -165,6 +129,23 @@ func init() {
 		for _, d := range i.elements(a[0]) {
 			if !isDict(d) {
 				i.typeError("'%s' object is not a mapping", TypeName(d))
+			}
+			i.update(merged, d)
+		}
+		return merged
+	})
+	functions.define(python.HelperKeywords+" dicts", func(i *Interpreter, a arguments) value {
+		merged := i.newDict()
+		for _, d := range i.elements(a[0]) {
+			if !isDict(d) {
+				i.typeError("argument after ** must be a mapping, not %s", TypeName(d))
+			}
+			if merged.Len() > 0 {
+				for _, key := range i.elements(d) {
+					if i.get(merged, key) != nil {
+						i.typeError("got multiple values for keyword argument %s", Repr(key, quotedMax))
+					}
+				}
 			}
 			i.update(merged, d)
 		}

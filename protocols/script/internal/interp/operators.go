@@ -60,7 +60,7 @@ func (i *Interpreter) inPlace(op syntax.Token, x, y value) value {
 	case *starlark.List:
 		switch op {
 		case syntax.PLUS:
-			i.extend(a, i.elements(y))
+			i.extendFrom(a, y)
 			return x
 		case syntax.STAR:
 			i.replace(a, i.elements(i.repeat(x, y)))

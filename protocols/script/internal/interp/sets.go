@@ -75,11 +75,11 @@ func (i *Interpreter) combine(op syntax.Token, a, b *starlark.Set) *starlark.Set
 func (i *Interpreter) combineInto(op syntax.Token, s *starlark.Set, other value) {
 	switch op {
 	case syntax.PIPE:
-		for _, k := range i.elements(other) {
+		for _, k := range i.each(other) {
 			i.add(s, k)
 		}
 	case syntax.MINUS:
-		for _, k := range i.elements(other) {
+		for _, k := range i.each(other) {
 			i.discard(s, k)
 		}
 	case syntax.AMP:
@@ -113,7 +113,7 @@ func init() {
 			break
 		}
 		if first == nil {
-			i.fail("KeyError: 'pop from an empty set'")
+			i.keyError(starlark.String("pop from an empty set"))
 		}
 		i.discard(s, first)
 		return first

@@ -52,9 +52,9 @@ func (m *meter) expr(e syntax.Expr) syntax.Expr {
 		return operation(e.Lbrace, OpDict, &syntax.ListExpr{Lbrack: e.Lbrace, List: m.exprs(e.List), Rbrack: e.Rbrace})
 	case *syntax.Comprehension:
 		if e.Curly {
-			return operation(e.Lbrack, OpDict, m.comprehension(e))
+			return operation(e.Lbrack, OpDict, m.scoped(e))
 		}
-		return m.comprehension(e)
+		return m.scoped(e)
 	case *syntax.LambdaExpr:
 		lambda := &syntax.LambdaExpr{Lambda: e.Lambda, Params: m.exprs(e.Params)}
 		entry := m.function(e.Lambda, len(e.Params), func() { lambda.Body = m.expr(e.Body) })
@@ -84,6 +84,24 @@ func (m *meter) binary(e *syntax.BinaryExpr) syntax.Expr {
 		return &syntax.BinaryExpr{X: m.expr(e.X), OpPos: e.OpPos, Op: e.Op, Y: m.expr(e.Y)}
 	}
 	return operation(e.OpPos, Binary(e.Op), m.expr(e.X), m.expr(e.Y))
+}
+
+// scoped is comprehension, in a function of its own if a closure captures a loop
+// variable. Starlark would share that variable among all evaluations in one call.
+func (m *meter) scoped(e *syntax.Comprehension) syntax.Expr {
+	captured := func(id *syntax.Ident) bool {
+		b, _ := id.Binding.(*resolve.Binding)
+		return b != nil && b.Scope == resolve.Cell
+	}
+	for _, clause := range e.Clauses {
+		if loop, ok := clause.(*syntax.ForClause); ok && slices.ContainsFunc(python.TargetNames(loop.Vars), captured) {
+			lambda := &syntax.LambdaExpr{Lambda: loop.For}
+			entry := m.function(e.Lbrack, 0, func() { lambda.Body = m.comprehension(e) })
+			lambda.Body = and(e.Lbrack, entry, lambda.Body)
+			return &syntax.CallExpr{Fn: lambda, Lparen: e.Lbrack, Rparen: e.Lbrack}
+		}
+	}
+	return m.comprehension(e)
 }
 
 // comprehension returns a list comprehension with a step after each for clause,
@@ -118,47 +136,16 @@ func (m *meter) comprehension(e *syntax.Comprehension) syntax.Expr {
 
 func (m *meter) call(e *syntax.CallExpr) syntax.Expr {
 	m.units += callUnits
+	if args, ok := python.HelperArgs(e, python.HelperGenerator); ok {
+		return m.lazy(args[0].(*syntax.Comprehension))
+	}
 	out := &syntax.CallExpr{Fn: m.expr(e.Fn), Lparen: e.Lparen, Rparen: e.Rparen}
-	if args, ok := python.HelperArgs(e, python.HelperAssign); ok {
-		out.Args = []syntax.Expr{name(e.Lparen, args[0].(*syntax.Ident).Name), m.expr(args[1])}
-	} else if generator := m.shortCircuit(e); generator != nil {
+	if fn, ok := e.Fn.(*syntax.Ident); ok && (fn.Name == python.HelperAssign || fn.Name == python.HelperUnbind) {
+		out.Args = append([]syntax.Expr{name(e.Lparen, e.Args[0].(*syntax.Ident).Name)}, m.exprs(e.Args[1:])...)
+	} else if generator := m.eager(e); generator != nil {
 		out.Args = append([]syntax.Expr{generator}, m.exprs(e.Args[1:])...)
 	} else {
 		out.Args = m.exprs(e.Args)
 	}
 	return out
-}
-
-// shortCircuit rewrites the generator expression in a call of the built-in any,
-// all or next, so that it stops at the element that decides the result. For any
-// other call it returns nil.
-func (m *meter) shortCircuit(e *syntax.CallExpr) syntax.Expr {
-	fn, ok := e.Fn.(*syntax.Ident)
-	if !ok || len(e.Args) == 0 {
-		return nil
-	}
-	args, ok := python.HelperArgs(e.Args[0], python.HelperGenerator)
-	if b, _ := fn.Binding.(*resolve.Binding); !ok || b == nil || b.Scope != resolve.Predeclared {
-		return nil
-	}
-	c, pos := *args[0].(*syntax.Comprehension), e.Lparen
-	decide := func(cond syntax.Expr, result string) {
-		c.Clauses = append(slices.Clip(c.Clauses), &syntax.IfClause{If: pos, Cond: cond})
-		c.Body = name(pos, result)
-	}
-	switch fn.Name {
-	case "any":
-		decide(c.Body, "True")
-	case "all":
-		decide(&syntax.UnaryExpr{OpPos: pos, Op: syntax.NOT, X: c.Body}, "False")
-	case "next":
-	default:
-		return nil
-	}
-	first := m.comprehension(&c).(*syntax.Comprehension)
-	first.Body = operation(pos, OpStop, first.Body)
-	return &syntax.CallExpr{
-		Fn: name(pos, python.HelperGenerator), Lparen: pos, Rparen: pos,
-		Args: []syntax.Expr{operation(pos, OpResume, first)},
-	}
 }

@@ -29,6 +29,7 @@ const (
 	OpItem      = "$item"      // [x][key]: reads or assigns x[key]
 	OpIterate   = "$iterate"   // [x]: what a for loop over x iterates
 	OpDict      = "$dict"      // [list of pairs]: a dict
+	OpLazy      = "$lazy"      // [(iterator, functions...)]: a generator expression; see meter.lazy
 	OpStop      = "$stop"      // [x]: is x, and ends all loops until OpResume
 	OpResume    = "$resume"    // [x]: is x, and lets loops run again
 )
@@ -69,9 +70,8 @@ type meter struct {
 	units int      // counted since the current step began
 	total int      // nodes so far
 	loop  *forLoop // the innermost loop, if it is a for loop
-	// boxed holds the first identifier of each variable that := assigns. Starlark
-	// cannot assign in an expression, so such a variable holds a box with the
-	// attribute "value".
+	// boxed holds the first identifier of each variable that holds a box with the
+	// attribute "value"; see [python.HelperVariable].
 	boxed map[*syntax.Ident]bool
 }
 
@@ -111,6 +111,12 @@ func (m *meter) block(stmts []syntax.Stmt, line int32) (out []syntax.Stmt) {
 	for _, stmt := range stmts {
 		if e, ok := stmt.(*syntax.ExprStmt); ok {
 			if _, docstring := e.X.(*syntax.Literal); docstring {
+				continue
+			}
+			if args, ok := python.HelperArgs(e.X, python.HelperNonlocal); ok {
+				for _, id := range args[0].(*syntax.ListExpr).List {
+					m.box(id.(*syntax.Ident))
+				}
 				continue
 			}
 		}
@@ -205,7 +211,7 @@ func (m *meter) assignment(s *syntax.AssignStmt) (out []syntax.Stmt) {
 	if _, ok := python.HelperArgs(s.RHS, python.HelperVariable); ok {
 		id := s.LHS.(*syntax.Ident)
 		value := m.expr(s.RHS)
-		m.boxed[id.Binding.(*resolve.Binding).First] = true
+		m.box(id)
 		return []syntax.Stmt{assign(pos, name(pos, id.Name), value)}
 	}
 	if s.Op == syntax.EQ {
@@ -232,6 +238,8 @@ func (m *meter) assignment(s *syntax.AssignStmt) (out []syntax.Stmt) {
 	}
 	return append(out, assign(pos, m.expr(target), operation(pos, InPlace(op), m.expr(target), m.expr(s.RHS))))
 }
+
+func (m *meter) box(id *syntax.Ident) { m.boxed[id.Binding.(*resolve.Binding).First] = true }
 
 func (m *meter) isBoxed(id *syntax.Ident) bool {
 	b, ok := id.Binding.(*resolve.Binding)

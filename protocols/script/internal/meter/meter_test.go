@@ -52,7 +52,7 @@ def f(a, b=x + 1, *c):
 			name, _ := root(n.Y)
 			ok = n.Op == syntax.AND || n.Op == syntax.OR || n.Op == syntax.EQ || name == "None"
 		case *syntax.UnaryExpr:
-			ok = n.Op == syntax.NOT || n.Op == syntax.STAR
+			ok = n.Op == syntax.NOT || n.Op == syntax.STAR || n.Op == syntax.STARSTAR
 		case *syntax.AssignStmt:
 			ok = n.Op == syntax.EQ
 		case *syntax.IndexExpr:

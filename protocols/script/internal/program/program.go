@@ -111,7 +111,14 @@ func (p *Program) replaced(module int) bool { return module == 0 && len(p.Module
 func (p *Program) parse() error {
 	for _, source := range p.Modules {
 		tree, err := python.Parse(source)
-		if err != nil {
+		if err != nil && tree != nil { // add the undefined names
+			return tree.Resolve(func(name string) bool {
+				declares := func(m *python.Module) bool {
+					return slices.ContainsFunc(m.Classes, func(c *python.Class) bool { return c.Name == name })
+				}
+				return slices.Contains(HostFunctions(), name) || declares(tree) || slices.ContainsFunc(p.trees, declares)
+			})
+		} else if err != nil {
 			return err
 		}
 		p.trees = append(p.trees, tree)

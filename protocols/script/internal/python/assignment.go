@@ -116,9 +116,8 @@ func (p *parser) namedExpression() syntax.Expr {
 		return p.expression()
 	}
 	id := p.name()
-	if p.next(); !p.scope.function || p.scope.lambda {
-		fail(id.NamePos, ":= works only in a def; assign on a line of its own")
+	if p.next(); p.scope.lambda {
+		fail(id.NamePos, ":= is not supported in a lambda or a class body; assign on a line of its own")
 	}
-	p.scope.assigned = append(p.scope.assigned, id)
-	return call(id.NamePos, HelperAssign, id, p.expression())
+	return p.assignInExpression(id, p.expression())
 }

@@ -1,7 +1,6 @@
 package python
 
 import (
-	"slices"
 	"strings"
 
 	"go.starlark.net/syntax"
@@ -13,17 +12,20 @@ const argumentsMax = 255
 func (p *parser) topLevel() {
 	m := p.module
 	for p.tok.kind != endOfFile {
-		switch {
-		case p.tok.is("class"):
-			p.class()
-		case p.tok.is("def"):
-			f := p.function()
-			p.bind(f.Def.Name)
-			m.Functions = append(m.Functions, f)
-			m.File.Stmts = append(m.File.Stmts, f.Def)
-		default:
-			m.File.Stmts = append(m.File.Stmts, p.statement()...)
-		}
+		stmts := p.recovering(func() []syntax.Stmt {
+			switch {
+			case p.tok.is("class"):
+				p.class()
+				return nil
+			case p.tok.is("def"):
+				f := p.function()
+				p.bind(f.Def.Name)
+				m.Functions = append(m.Functions, f)
+				return []syntax.Stmt{f.Def}
+			}
+			return p.statement()
+		})
+		m.File.Stmts = append(m.File.Stmts, stmts...)
 	}
 	m.Doc = docstring(m.File.Stmts)
 	for _, stmt := range m.File.Stmts {
@@ -33,7 +35,7 @@ func (p *parser) topLevel() {
 	}
 	for _, c := range m.Classes {
 		if p.bound[c.Name] > 1 {
-			fail(syntax.MakePosition(&filename, int32(c.Line), 1), "'%s' is defined more than once; rename one of them", c.Name)
+			p.refuse(syntax.MakePosition(&filename, int32(c.Line), 1), "'%s' is defined more than once; rename one of them", c.Name)
 		}
 	}
 }
@@ -128,24 +130,21 @@ func (p *parser) method(c *Class) *Function {
 }
 
 func (p *parser) function() *Function {
-	def := &syntax.DefStmt{Def: p.next().pos, Name: p.name(), Lparen: p.expect("(")}
+	def := &syntax.DefStmt{Def: p.next().pos, Name: p.name()}
+	p.typeParameters()
+	def.Lparen = p.expect("(")
 	def.Params = p.parameters(")")
 	def.Rparen = p.expect(")")
 	if p.accept("->") {
 		p.expression()
 	}
-	outer := p.scope
-	p.scope = &scope{function: true}
-	body := p.block()
-	def.Body = append(declareAssigned(def, p.scope.assigned), body...)
-	p.scope = outer
-
-	f := &Function{Name: def.Name.Name, Doc: docstring(body), Line: int(def.Def.Line), Def: def}
+	f := &Function{Name: def.Name.Name, Line: int(def.Def.Line), Def: def}
+	f.Doc, f.Generator = p.functionBody(def)
 	for _, e := range def.Params {
 		if _, f.Variadic = e.(*syntax.UnaryExpr); f.Variadic {
 			break
 		}
-		param := Param{Name: parameterName(e)}
+		param := Param{Name: strings.TrimSuffix(parameterIdent(e).Name, PositionalOnly)}
 		if b, ok := e.(*syntax.BinaryExpr); ok {
 			param.HasDefault = true
 			param.Default, param.Literal = Literal(b.Y)
@@ -155,40 +154,25 @@ func (p *parser) function() *Function {
 	return f
 }
 
-// declareAssigned declares the variables that := assigns in a function.
-func declareAssigned(def *syntax.DefStmt, assigned []*syntax.Ident) (stmts []syntax.Stmt) {
-	declared := map[string]bool{}
-	for _, id := range assigned {
-		if declared[id.Name] {
-			continue
-		}
-		declared[id.Name] = true
-		args := []syntax.Expr{stringLiteral(def.Def, id.Name)}
-		if slices.ContainsFunc(def.Params, func(e syntax.Expr) bool { return parameterName(e) == id.Name }) {
-			args = append(args, ident(def.Def, id.Name))
-		}
-		stmts = append(stmts, assignment(def.Def, ident(def.Def, id.Name), call(def.Def, HelperVariable, args...)))
+// typeParameters skips the [T, U] after the name of a def, a class or a type.
+func (p *parser) typeParameters() {
+	if !p.accept("[") {
+		return
 	}
-	return stmts
-}
-
-func parameterName(e syntax.Expr) string {
-	switch e := e.(type) {
-	case *syntax.Ident:
-		return e.Name
-	case *syntax.BinaryExpr:
-		return parameterName(e.X)
-	case *syntax.UnaryExpr:
-		return parameterName(e.X)
+	for more := true; more; more = p.accept(",") && !p.tok.is("]") {
+		_ = p.accept("*") || p.accept("**")
+		if p.name(); p.accept(":") {
+			p.expression()
+		}
 	}
-	return ""
+	p.close("]")
 }
 
 // parameters parses the parameters of a def, which end at ")", or of a lambda,
 // which end at ":".
 func (p *parser) parameters(end string) (params []syntax.Expr) {
 	seen := map[string]bool{}
-	var optional, star, keywords bool
+	var optional, slash, star, keywords bool
 	parameter := func() *syntax.Ident {
 		id := p.name()
 		if seen[id.Name] {
@@ -207,7 +191,11 @@ func (p *parser) parameters(end string) (params []syntax.Expr) {
 			fail(pos, "more than %d parameters; pass a list or a dict", argumentsMax)
 		case keywords:
 			fail(pos, "no parameter may follow the one with **")
-		case p.accept("/"):
+		case !star && !slash && params != nil && p.accept("/"):
+			slash = true
+			for _, e := range params {
+				parameterIdent(e).Name += PositionalOnly
+			}
 		case p.accept("**"):
 			params, keywords = append(params, unary(pos, syntax.STARSTAR, parameter())), true
 		case !star && p.accept("*"):

@@ -42,7 +42,8 @@ func (p *parser) importStatement() []syntax.Stmt {
 	}
 	if p.next().text == "import" {
 		for more := true; more; more = p.accept(",") {
-			pos, module := p.tok.pos, p.modulePath()
+			pos := p.tok.pos
+			module := p.modulePath()
 			root, _, _ := strings.Cut(module, ".")
 			if !p.tok.is("as") && lacking(module, "") == "" {
 				module = root

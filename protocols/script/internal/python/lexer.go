@@ -27,6 +27,7 @@ const (
 	conversion // its !r, !s or !a
 	specStart  // its colon
 	fieldEnd   // its }
+	refused    // a literal that the language lacks; its text says so
 )
 
 type token struct {
@@ -229,7 +230,9 @@ func (l *lexer) word() {
 			l.string(prefix)
 			return
 		case "b", "br", "rb":
-			fail(l.pos(), "bytes are not supported; use a string")
+			l.emit(refused, 0).text = noBytes
+			l.string(strings.Repeat("r", len(prefix)))
+			return
 		}
 	}
 	if keywords[word] {
@@ -280,6 +283,10 @@ func (l *lexer) number() {
 	if n > 2*IntBitsMax {
 		fail(t.pos, "this number is too long; integers have at most %d bits", IntBitsMax)
 	}
+	if strings.HasSuffix(t.text, "j") {
+		t.kind, t.text = refused, noComplex
+		return
+	}
 	if float {
 		f, err := strconv.ParseFloat(t.text, 64)
 		if err != nil && f == 0 {
@@ -290,8 +297,6 @@ func (l *lexer) number() {
 	}
 	z, ok := new(big.Int).SetString(t.text, 0)
 	switch {
-	case !ok && strings.HasSuffix(t.text, "j"):
-		fail(t.pos, "complex numbers are not supported; use a pair of floats")
 	case !ok:
 		fail(t.pos, "invalid number %s", t.text)
 	case !prefixed && t.text[0] == '0' && z.Sign() != 0:

@@ -30,7 +30,7 @@ const (
 // A shape describes an assignment target: "." is a single target, "*" a starred
 // one, and parentheses enclose a sequence. The shape of a, (b, *c) is "(.(.*))".
 const (
-	HelperAssert     = "$assert"     // (message): fails an assertion
+	HelperAssert     = "$assert"     // (source[, message]): fails an assertion
 	HelperAssign     = "$assign"     // (variable, value): the := operator
 	HelperConcat     = "$concat"     // ([iterables]): a list of all their elements
 	HelperDelete     = "$delete"     // (container, key): del container[key]
@@ -45,15 +45,50 @@ const (
 	HelperTuple      = "$tuple"      // (iterable): a tuple
 	HelperUnpack     = "$unpack"     // (value, shape): the value as nested tuples of that shape
 	HelperUnpackEach = "$unpackEach" // (iterable, shape): the same for each element
-	HelperVariable   = "$variable"   // (name[, value]): declares a local variable that := assigns
+	HelperVariable   = "$variable"   // (name[, value]): a box for a variable
+	HelperNonlocal   = "$nonlocal"   // ([variables]): marks the boxes of an enclosing scope; it is never called
+	HelperUnbind     = "$unbind"     // (variable): empties its box
+	HelperKeywords   = "$keywords"   // ([dicts]): like HelperMerge, but no key may occur twice
+	HelperAlias      = "$alias"      // (name): the result of a type statement
+)
+
+// The helpers of try, raise and with. See [BlockName] for what an outcome is.
+const (
+	HelperTry     = "$try"     // (block[, outcome being handled]): runs the block, and returns its outcome
+	HelperFailed  = "$failed"  // (outcome): whether it is an exception
+	HelperCatches = "$catches" // (outcome, types): whether its exception has one of the types
+	HelperCaught  = "$caught"  // (outcome): its exception
+	HelperProceed = "$proceed" // (outcome): raises its exception, or gives the value to return
+	HelperRaise   = "$raise"   // ([exception[, cause]])
+	HelperEnter   = "$enter"   // (manager): calls __enter__
+	HelperExit    = "$exit"    // (manager, outcome): calls __exit__, and returns the outcome that remains
+)
+
+// The helpers of a generator function. All but the first take the generator first.
+const (
+	HelperResumable = "$resumable" // (closure): a generator
+	HelperSuspended = "$suspended" // (): the number of the yield at which it is suspended, or 0
+	HelperYield     = "$yield"     // (number, value): suspends it
+	HelperYieldFrom = "$yieldFrom" // (number, iterable): suspends it until the iterable ends
+	HelperReceive   = "$receive"   // (): ends the suspension; the value of the yield, or the loop's next element
+	HelperLoop      = "$loop"      // (number, iterable): starts a for loop
+	HelperAdvance   = "$advance"   // (number): whether that loop has another element
+)
+
+// The helpers of match. Each returns a tuple of the subject's parts, or None.
+const (
+	HelperMatchSequence = "$matchSequence" // (subject, length, index of the star or -1)
+	HelperMatchMapping  = "$matchMapping"  // (subject, keys, whether there is a **rest)
+	HelperMatchClass    = "$matchClass"    // (subject, class, number of positional patterns, attribute names)
 )
 
 // Error is an error in a program, found while parsing or running it.
 type Error struct {
-	Line, Column int // from 1; 0 if unknown
-	Text         string
+	Line, Column int    // from 1; 0 if unknown
+	Text         string // if a program has several errors, each further one is a line "line N: text"
 	Calls        string // the call stack, innermost first: at most 10 lines of "name, line N"
 	Assertion    bool   // an assert statement failed, and Text is its message
+	Exception    any    // the evaluator's, while the error is an exception that the program may still catch
 }
 
 func (e *Error) Error() string {
@@ -74,6 +109,8 @@ type Module struct {
 	Constants []Constant  // top-level names that are bound exactly once, to a literal
 
 	imports     map[string][]imported
+	errors      []*Error          // those that parsing found
+	excused     map[string]bool   // the names on lines that could not be parsed
 	unavailable map[string]*Error // the names whose imports failed
 }
 
@@ -91,6 +128,7 @@ type Function struct {
 	Line      int
 	Params    []Param // the positional parameters, including self
 	Variadic  bool    // it also has *args, **kwargs or keyword-only parameters
+	Generator bool    // it has a yield
 	Def       *syntax.DefStmt
 }
 
@@ -169,7 +207,7 @@ func errorAt(pos syntax.Position, format string, args ...any) *Error {
 	return &Error{Line: int(pos.Line), Column: int(pos.Col), Text: fmt.Sprintf(format, args...)}
 }
 
-// fail abandons parsing. Parse recovers the error.
+// fail abandons the current statement, or the whole program if it is in none.
 func fail(pos syntax.Position, format string, args ...any) {
 	panic(errorAt(pos, format, args...))
 }

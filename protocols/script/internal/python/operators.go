@@ -16,7 +16,7 @@ func (p *parser) expression() syntax.Expr {
 		p.expect(":")
 		outer := p.scope
 		p.scope = &scope{function: true, lambda: true}
-		lambda.Body = p.expression()
+		lambda.Body = withPositional(lambda, p.expression())
 		p.scope = outer
 		return lambda
 	}
@@ -107,8 +107,7 @@ func chain(x syntax.Expr, links []link) syntax.Expr {
 		In: pos, X: list(pos, tuple(pos, x, l.operand)),
 	}
 	once := &syntax.Comprehension{Lbrack: pos, Body: body, Clauses: []syntax.Node{clause}, Rbrack: pos}
-	zero := &syntax.Literal{Token: syntax.INT, TokenPos: pos, Value: int64(0)}
-	return &syntax.IndexExpr{X: once, Lbrack: pos, Y: zero, Rbrack: pos}
+	return &syntax.IndexExpr{X: once, Lbrack: pos, Y: intLiteral(pos, 0), Rbrack: pos}
 }
 
 func (l link) compare(x, y syntax.Expr) syntax.Expr {

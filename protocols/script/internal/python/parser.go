@@ -20,11 +20,15 @@ type parser struct {
 	tok     token
 	module  *Module
 	nesting int
+	chained int // the elif, except and case clauses that enclose or precede the current one
 	scope   *scope
 	// starred holds the elements of each list or tuple display with a *, in case
 	// it turns out to be an assignment target.
 	starred map[syntax.Expr][]syntax.Expr
 	bound   map[string]int // how often each top-level name is bound
+
+	boxedGlobals []*syntax.Ident
+	temporaries  int
 
 	all   []token
 	words map[string]bool // the names among all, once import * needs them
@@ -35,10 +39,16 @@ type scope struct {
 	function bool
 	lambda   bool
 	loops    int
-	assigned []*syntax.Ident // the targets of :=
+	boxed    []*syntax.Ident // its variables that need a box
+	yields   []*syntax.CallExpr
+
+	// The names that it declares, and those that its nested functions declare and do not find.
+	globals, innerGlobals, nonlocals, innerNonlocals []*syntax.Ident
 }
 
-// Parse parses a program and lowers it. An error is an [*Error].
+// Parse parses a program and lowers it. An error is an [*Error] that lists all
+// the statements that failed. There may then still be a module, whose only use is
+// that [Module.Resolve] adds the undefined names to that list.
 func Parse(source string) (m *Module, err error) {
 	if len(source) > SourceMax {
 		return nil, &Error{Line: 1, Column: 1, Text: "the program is longer than the limit of 64 kB"}
@@ -56,6 +66,7 @@ func Parse(source string) (m *Module, err error) {
 	options := &syntax.FileOptions{Set: true, While: true, TopLevelControl: true, GlobalReassign: true, Recursion: true}
 	m = &Module{File: &syntax.File{Path: filename, Options: options}}
 	m.imports, m.unavailable = map[string][]imported{}, map[string]*Error{}
+	m.excused = map[string]bool{}
 	p := &parser{
 		source: source, tokens: tokenize(source), module: m, scope: &scope{},
 		starred: map[syntax.Expr][]syntax.Expr{}, bound: map[string]int{},
@@ -63,8 +74,9 @@ func Parse(source string) (m *Module, err error) {
 	p.all = p.tokens
 	p.next()
 	p.topLevel()
+	p.declareGlobals()
 	checkSize(m.File)
-	return m, nil
+	return m, joinErrors(m.errors)
 }
 
 // normalize removes a byte order mark, converts line endings and checks the encoding.
@@ -92,6 +104,7 @@ func checkSize(file *syntax.File) {
 		}
 		depth, pos := 0, syntax.MakePosition(&filename, 1, 1)
 		syntax.Walk(stmt, func(n syntax.Node) bool {
+			last := pos
 			switch n := n.(type) {
 			case nil:
 				depth--
@@ -112,6 +125,9 @@ func checkSize(file *syntax.File) {
 				}
 			case *syntax.IfStmt, *syntax.ForStmt, *syntax.WhileStmt, *syntax.CondExpr, *syntax.ForClause, *syntax.IfClause:
 				*branches++
+			}
+			if pos.Line == 0 {
+				pos = last
 			}
 			if depth++; depth > treeDepthMax {
 				fail(pos, tooDeep)
@@ -176,6 +192,8 @@ func (p *parser) unexpected(want string) {
 		if t.text == "=" && want == "':'" {
 			fail(t.pos, "expected ':', got '='; use == to compare")
 		}
+	case refused:
+		fail(t.pos, "%s", t.text)
 	case indent:
 		fail(t.pos, "unexpected indentation")
 	case newline, dedent, endOfFile:
@@ -195,6 +213,13 @@ func (p *parser) enter() {
 
 func (p *parser) leave() { p.nesting-- }
 
+// chain counts a clause that the tree nests in the previous one. The statement restores the count.
+func (p *parser) chain() {
+	if p.chained++; p.chained > treeDepthMax {
+		fail(p.tok.pos, tooDeep)
+	}
+}
+
 func ident(pos syntax.Position, name string) *syntax.Ident {
 	return &syntax.Ident{NamePos: pos, Name: name}
 }
@@ -205,6 +230,15 @@ func stringLiteral(pos syntax.Position, s string) *syntax.Literal {
 
 func call(pos syntax.Position, helper string, args ...syntax.Expr) syntax.Expr {
 	return &syntax.CallExpr{Fn: ident(pos, helper), Lparen: pos, Args: args, Rparen: pos}
+}
+
+func intLiteral(pos syntax.Position, n int) syntax.Expr {
+	return &syntax.Literal{Token: syntax.INT, TokenPos: pos, Value: int64(n)}
+}
+
+// effect returns a statement that calls a helper.
+func effect(pos syntax.Position, helper string, args ...syntax.Expr) syntax.Stmt {
+	return &syntax.ExprStmt{X: call(pos, helper, args...)}
 }
 
 func list(pos syntax.Position, elements ...syntax.Expr) syntax.Expr {

@@ -2,11 +2,11 @@ package python
 
 import "go.starlark.net/syntax"
 
-var expressionStarters = wordSet(`( [ { - + ~ * ... not lambda None True False`)
+var expressionStarters = wordSet(`( [ { - + ~ * ... not lambda yield await None True False`)
 
 func (p *parser) startsExpression() bool {
 	switch p.tok.kind {
-	case name, number, text, fstringStart:
+	case name, number, text, fstringStart, refused:
 		return true
 	}
 	return p.tok.kind == symbol && expressionStarters[p.tok.text]
@@ -128,15 +128,18 @@ func (p *parser) subscript() syntax.Expr {
 }
 
 // arguments parses the arguments of a call, and puts them in the order that
-// Starlark requires: positional, named, one *, one **.
+// Starlark requires: positional, named, one *, one **. Python evaluates named
+// arguments after those with *, so they join the ** where the order can matter.
 func (p *parser) arguments(open syntax.Position) []syntax.Expr {
 	var args, spread, named, dicts []syntax.Expr
-	seen := map[string]bool{}
+	var ordered []syntax.Expr // named and dicts, as dicts in the order of the source
+	seen, plain := map[string]bool{}, true
 	for !p.tok.is(")") {
 		pos := p.tok.pos
 		switch {
 		case p.accept("**"):
-			dicts = append(dicts, p.expression())
+			x := p.expression()
+			dicts, ordered = append(dicts, x), append(ordered, x)
 		case p.accept("*"):
 			spread = append(spread, unary(pos, syntax.STAR, p.expression()))
 		case p.before("=") && (p.tok.kind == name || keywords[p.tok.text]):
@@ -145,7 +148,12 @@ func (p *parser) arguments(open syntax.Position) []syntax.Expr {
 				fail(pos, "the argument '%s' is repeated", id.Name)
 			}
 			seen[id.Name] = true
-			named = append(named, binary(pos, id, syntax.EQ, p.expression()))
+			x := p.expression()
+			named = append(named, binary(pos, id, syntax.EQ, x))
+			entry := &syntax.DictEntry{Key: stringLiteral(pos, id.Name), Colon: pos, Value: x}
+			ordered = append(ordered, &syntax.DictExpr{Lbrace: pos, List: []syntax.Expr{entry}, Rbrace: pos})
+			_, literal := Literal(x)
+			plain = plain && literal
 		default:
 			x := p.namedExpression()
 			if named != nil || dicts != nil {
@@ -164,6 +172,9 @@ func (p *parser) arguments(open syntax.Position) []syntax.Expr {
 			break
 		}
 	}
+	if dicts != nil || spread != nil && !plain {
+		named, dicts = nil, ordered
+	}
 	if args = append(args, named...); len(args) > argumentsMax {
 		fail(open, "more than %d arguments; pass a list or a dict", argumentsMax)
 	}
@@ -171,7 +182,7 @@ func (p *parser) arguments(open syntax.Position) []syntax.Expr {
 		args = append(args, unary(open, syntax.STAR, p.display(open, spread, false)))
 	}
 	if dicts != nil {
-		args = append(args, unary(open, syntax.STARSTAR, call(open, HelperMerge, list(open, dicts...))))
+		args = append(args, unary(open, syntax.STARSTAR, call(open, HelperKeywords, list(open, dicts...))))
 	}
 	return args
 }
@@ -189,6 +200,8 @@ func (p *parser) atom() syntax.Expr {
 		return l
 	case t.kind == text, t.kind == fstringStart:
 		return p.strings()
+	case t.is("yield"):
+		return p.yield()
 	case p.accept("..."):
 		return ident(t.pos, "None")
 	case p.accept("("):

@@ -13,7 +13,7 @@ import (
 
 func check(source string) (*Module, error) {
 	m, err := Parse(source)
-	if err != nil {
+	if m == nil {
 		return nil, err
 	}
 	return m, m.Resolve(func(name string) bool { return name == "send" || name == "set_timer" || name == "A" })
@@ -76,75 +76,79 @@ func TestDeclarations(t *testing.T) {
 
 // rejected maps a program to a part of the error on its last line.
 var rejected = map[string]string{
-	"x = 1\ndef f(): from a import *": "only allowed at the top level",
-	"from a import":                   "expected a name",
-	"try:":                            "test first",
-	"def f():\n raise 1":              "no exceptions",
-	"with a as b:":                    "needs no lock",
-	"def f():\n x = await g()":        "never waits",
-	"def f():\n yield 1":              "return a list",
-	"def f():\n global x":             "keep the value in self",
-	"def f():\n nonlocal x":           "return the new value",
-	"class A(B):":                     "a function that takes self",
-	"class A:\n @property":            "decorators",
-	"class A:\n x = {}":               "set state in __init__",
-	"class A:\n def __eq__(s): pass":  "only special method",
-	"class A:\n x = 1\n x = 2":        "A.x is defined more than once",
-	"class list: pass":                "cannot name a class",
-	"if 1:\n class A: pass":           "top level",
-	"match x:":                        "use if and elif",
-	"x = “a”":                         "straight quote",
-	"x = b'a'":                        "use a string",
-	"x = 1j":                          "complex",
-	"x = 012":                         "0o",
-	"x = 'a":                          "no closing '",
-	"x = '\xff'":                      "UTF-8",
-	`x = f"{x"`:                       "never closed",
-	`x = f"}"`:                        "single '}'",
-	"x = (1":                          "'(' was never closed",
-	"x = (1\n]":                       "'(' on line 1",
-	"x = [1 2]":                       "expected ',' or ']', got '2'",
-	"if x = 1: pass":                  "use ==",
-	"if x":                            "expected ':'",
-	"if x:":                           "indented block",
-	"x = 1\n y = 2":                   "unexpected indentation",
-	"if 1:\n  x = 1\n y = 2":          "does not match",
-	"if 1:\n\tx = 1\n        y = 2":   "tabs and spaces",
-	"x = 1 && 2":                      "'and'",
-	"x++":                             "+= 1",
-	"print 'a'":                       "parentheses",
-	"assert (1, 'a')":                 "always true",
-	"None = 1":                        "cannot assign to None",
-	"f() = 1":                         "cannot assign",
-	"*a, *b = x":                      "one starred",
-	"del a.b":                         "set it to None",
-	"(x := 1)":                        "only in a def",
-	"break":                           "not inside a loop",
-	"return":                          "not inside a function",
-	"def f(a, a): pass":               "duplicate parameter",
-	"f(a=1, 2)":                       "positional argument",
-	"send(from=1)":                    "'from' is a keyword",
-	"def f(votes):\n return vots":     "name 'vots' is not defined; did you mean 'votes'?",
-	"set_timr()":                      "did you mean 'set_timer'?",
-	"class A:\n def f(self):\n  f()":  "did you mean 'self.f'?",
-	"open('f')":                       "durable",
-	"x = true":                        "write True",
-	"x = y; y = 1":                    "not defined yet",
-	"def send(): pass":                "cannot be redefined",
-	"for send in []: pass":            "cannot be redefined",
-	strings.Repeat("(", 60000):        tooDeep,
-	strings.Repeat("-", 60000) + "1":  tooDeep,
-	strings.Repeat("not ", 9000):      tooDeep,
-	strings.Repeat("1+", 30000) + "1": tooDeep,
-	strings.Repeat("2**", 9000) + "1": tooDeep,
-	strings.Repeat("a.", 30000) + "a": tooDeep,
-	strings.Repeat("1<", 30000) + "1": tooDeep,
-	strings.Repeat("lambda:", 9000):   tooDeep,
-	strings.Repeat("if 1:", 9000):     tooDeep,
-	strings.Repeat("f'{", 9000):       tooDeep,
-	strings.Repeat("1 or 1;", 2000):   "conditions and loops",
-	strings.Repeat("9", 400):          "1024 bits",
-	strings.Repeat(" ", SourceMax+1):  "64 kB",
+	"x = 1\ndef f(): from a import *":      "only allowed at the top level",
+	"from a import":                        "expected a name",
+	"def f():\n x = await g()":             "never waits",
+	"class A(B):":                          "a function that takes self",
+	"class A:\n @property":                 "decorators",
+	"class A:\n x = {}":                    "set state in __init__",
+	"class A:\n def __eq__(s): pass":       "only special method",
+	"class A:\n x = 1\n x = 2":             "A.x is defined more than once",
+	"class list: pass":                     "cannot name a class",
+	"if 1:\n class A: pass":                "top level",
+	"x = “a”":                              "straight quote",
+	"x = b'a'":                             "use a string",
+	"def f():\n print((yield))":            "a line of its own",
+	"yield 1":                              "not inside a def",
+	"def f():\n x = 1; global x":           "keep the value in self",
+	"def f():\n x = 1\n def g(): global x": "enclosing function",
+	"x = 1\ndef f():\n nonlocal x":         "no binding",
+	"def f(x):\n nonlocal x":               "parameter and nonlocal",
+	"lambda: (x := 1)":                     "a line of its own",
+	"match 1:\n case [a, a]: pass":         "only once",
+	"match 1:\n case [a] | 1: pass":        "different names",
+	"match 1:\n case PING | 1: pass":       "dotted name",
+	"match 1:\n case 1 + 1: pass":          "expected ':'",
+	"def f(/): pass":                       "expected a name",
+	"x = 1j":                               "complex",
+	"x = 012":                              "0o",
+	"x = 'a":                               "no closing '",
+	"x = '\xff'":                           "UTF-8",
+	`x = f"{x"`:                            "never closed",
+	`x = f"}"`:                             "single '}'",
+	"x = (1":                               "'(' was never closed",
+	"x = (1\n]":                            "'(' on line 1",
+	"x = [1 2]":                            "expected ',' or ']', got '2'",
+	"if x = 1: pass":                       "use ==",
+	"if x":                                 "expected ':'",
+	"if x:":                                "indented block",
+	"x = 1\n y = 2":                        "unexpected indentation",
+	"if 1:\n  x = 1\n y = 2":               "does not match",
+	"if 1:\n\tx = 1\n        y = 2":        "tabs and spaces",
+	"x = 1 && 2":                           "'and'",
+	"x++":                                  "+= 1",
+	"print 'a'":                            "parentheses",
+	"assert (1, 'a')":                      "always true",
+	"None = 1":                             "cannot assign to None",
+	"f() = 1":                              "cannot assign",
+	"*a, *b = x":                           "one starred",
+	"del a.b":                              "set it to None",
+	"break":                                "not inside a loop",
+	"return":                               "not inside a function",
+	"def f(a, a): pass":                    "duplicate parameter",
+	"f(a=1, 2)":                            "positional argument",
+	"send(from=1)":                         "'from' is a keyword",
+	"def f(votes):\n return vots":          "name 'vots' is not defined; did you mean 'votes'?",
+	"set_timr()":                           "did you mean 'set_timer'?",
+	"class A:\n def f(self):\n  f()":       "did you mean 'self.f'?",
+	"open('f')":                            "durable",
+	"x = true":                             "write True",
+	"x = y; y = 1":                         "not defined yet",
+	"def send(): pass":                     "cannot be redefined",
+	"for send in []: pass":                 "cannot be redefined",
+	strings.Repeat("(", 60000):             tooDeep,
+	strings.Repeat("-", 60000) + "1":       tooDeep,
+	strings.Repeat("not ", 9000):           tooDeep,
+	strings.Repeat("1+", 30000) + "1":      tooDeep,
+	strings.Repeat("2**", 9000) + "1":      tooDeep,
+	strings.Repeat("a.", 30000) + "a":      tooDeep,
+	strings.Repeat("1<", 30000) + "1":      tooDeep,
+	strings.Repeat("lambda:", 9000):        tooDeep,
+	strings.Repeat("if 1:", 9000):          tooDeep,
+	strings.Repeat("f'{", 9000):            tooDeep,
+	strings.Repeat("1 or 1;", 2000):        "conditions and loops",
+	strings.Repeat("9", 400):               "1024 bits",
+	strings.Repeat(" ", SourceMax+1):       "64 kB",
 }
 
 func TestErrorsNameTheirLineAndTheAlternative(t *testing.T) {
@@ -156,9 +160,45 @@ func TestErrorsNameTheirLineAndTheAlternative(t *testing.T) {
 	}
 }
 
+func TestAllErrorsAreReportedAtOnce(t *testing.T) {
+	_, err := check(`import time
+data = b"x"
+async def wait(n):
+    await n
+    return n + missing
+class A:
+    def on_m(self, sender):
+        global count
+        count = time.time() + 2j
+        if data = 1:
+            open("f")
+        else:
+            count = missing
+        match sender:
+            case PING:
+                pass
+            case _:
+                pass
+    def on_n(self, sender):
+        return time.time(), sendr
+`)
+	want := []string{
+		"line 1: the module 'time'", "line 2: bytes", "line 3: async", "line 4: await", "line 5: name 'missing'", "line 8: the global 'count'",
+		"line 9: complex", "line 10: expected ':'", "line 11: name 'open'", "line 15: this pattern matches everything", "line 20: name 'sendr'",
+	}
+	if !slices.EqualFunc(strings.Split(fmt.Sprint(err), "\n"), want, strings.HasPrefix) || err.(*Error).Column != 8 {
+		t.Errorf("got\n%v", err)
+	}
+	_, err = check(strings.Repeat("1j\n", 100))
+	if !strings.HasSuffix(err.Error(), "line 20: "+noComplex+"\nand 80 more") {
+		t.Errorf("got\n%v", err)
+	}
+}
+
 func TestAcceptedPrograms(t *testing.T) {
 	for _, source := range []string{
 		"", "# only a comment", "class A(object): pass", "def f(send): return send", "max = 3",
+		"type Pair[T] = tuple[T, Later]\ndef first[T: int, *U](p: Pair[T]) -> T: return p[0]",
 		`d = {}; f"{d["key"]}"`, strings.Repeat("len([]) + ", 110) + "1",
 		strings.Repeat("(", 40) + "1" + strings.Repeat(")", 40),
 	} {

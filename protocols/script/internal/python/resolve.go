@@ -20,44 +20,53 @@ func Builtins() []string { return slices.Sorted(maps.Keys(builtins)) }
 // Resolve checks that every name in the program is defined, and that the top
 // level redefines none of the host's names. predeclared reports whether the host
 // defines a name; that includes the program's classes. Resolve also sets the
-// Binding of each identifier in File. An error is an [*Error].
+// Binding of each identifier in File. An error is an [*Error] that lists all
+// that is wrong, including what [Parse] found.
 func (m *Module) Resolve(predeclared func(name string) bool) error {
 	// Undefined names are found below. Starlark's resolver would look for a
 	// suggestion for each of them, which takes quadratic time.
 	everything := func(string) bool { return true }
-	if err := resolve.File(m.File, everything, everything); err != nil {
+	// After a parse error, the tree has statements that are out of place.
+	errs, parsed := slices.Clone(m.errors), m.errors == nil
+	if err := resolve.File(m.File, everything, everything); err != nil && parsed {
 		var list resolve.ErrorList
 		errors.As(err, &list)
 		return errorAt(list[0].Pos, "%s", list[0].Msg)
 	}
 	for _, global := range m.File.Module.(*resolve.Module).Globals {
-		if id := global.First; predeclared(id.Name) {
-			return errorAt(id.NamePos, "'%s' is built in and cannot be redefined; choose another name", id.Name)
+		if id := global.First; parsed && predeclared(id.Name) {
+			errs = append(errs, errorAt(id.NamePos, "'%s' is built in and cannot be redefined; choose another name", id.Name))
 		}
 	}
-	if errs := m.checkImports(predeclared); errs != nil {
-		return errs[0]
-	}
-	var undefined *syntax.Ident
-	var where syntax.Stmt
+	return joinErrors(slices.Concat(errs, m.checkImports(predeclared), m.checkNames(predeclared)))
+}
+
+// checkNames returns an error for the first use of each undefined name.
+func (m *Module) checkNames(predeclared func(name string) bool) (errs []*Error) {
+	var undefined []*syntax.Ident
+	where := map[string]syntax.Stmt{}
 	known := maps.Clone(builtins) // candidates for a suggestion
 	for _, stmt := range m.File.Stmts {
 		eachVariable(stmt, func(id *syntax.Ident, scope resolve.Scope) {
 			switch {
 			case scope == resolve.Global:
 				known[id.Name] = true
-			case scope != resolve.Predeclared, builtins[id.Name], id.Name[0] == '$':
+			case scope != resolve.Predeclared, builtins[id.Name], id.Name[0] == '$', id.Name == "__name__":
 			case keywords[id.Name], predeclared(id.Name):
 				known[id.Name] = true
-			case undefined == nil:
-				undefined, where = id, stmt
+			case where[id.Name] == nil && !m.excused[id.Name] && m.unavailable[id.Name] == nil:
+				undefined, where[id.Name] = append(undefined, id), stmt
 			}
 		})
 	}
-	if undefined == nil {
-		return nil
+	for n, id := range undefined {
+		text := "name '" + id.Name + "' is not defined"
+		if n < errorsShown { // an explanation takes linear time
+			text = m.explain(id.Name, where[id.Name], maps.Clone(known), predeclared)
+		}
+		errs = append(errs, errorAt(id.NamePos, "%s", text))
 	}
-	return errorAt(undefined.NamePos, "%s", m.explain(undefined.Name, where, known, predeclared))
+	return errs
 }
 
 func eachVariable(n syntax.Node, f func(*syntax.Ident, resolve.Scope)) {

@@ -26,7 +26,7 @@ func (p *parser) statement() []syntax.Stmt {
 	case t.is("class"):
 		fail(t.pos, "a class must be defined at the top level")
 	case t.kind == name && t.text == "match" && p.lineEndsWithColon():
-		fail(t.pos, "match is not supported; use if and elif")
+		return p.matchStatement()
 	}
 	var stmts []syntax.Stmt
 	for {
@@ -56,18 +56,25 @@ func (p *parser) lineEndsWithColon() bool {
 func (p *parser) block() []syntax.Stmt { return p.suite(p.statement) }
 
 // suite parses a colon and the statements that belong to it.
-func (p *parser) suite(statement func() []syntax.Stmt) (stmts []syntax.Stmt) {
-	p.enter()
-	defer p.leave()
+func (p *parser) suite(statement func() []syntax.Stmt) []syntax.Stmt {
 	colon := p.expect(":")
 	if p.tok.kind != newline {
+		p.enter()
+		defer p.leave()
 		return statement()
 	}
 	if p.next(); p.tok.kind != indent {
 		fail(colon, "expected an indented block after this line; write pass for an empty one")
 	}
+	return p.indented(statement)
+}
+
+// indented parses the statements from the current token, an indent, to its dedent.
+func (p *parser) indented(statement func() []syntax.Stmt) (stmts []syntax.Stmt) {
+	p.enter()
+	defer p.leave()
 	for p.next(); p.tok.kind != dedent; {
-		stmts = append(stmts, statement()...)
+		stmts = append(stmts, p.recovering(statement)...)
 	}
 	p.next()
 	return stmts
@@ -76,8 +83,13 @@ func (p *parser) suite(statement func() []syntax.Stmt) (stmts []syntax.Stmt) {
 func (p *parser) ifStatement() []syntax.Stmt {
 	var first []syntax.Stmt
 	rest := &first
+	defer func(depth int) { p.chained = depth }(p.chained)
 	for more := true; more; more = p.tok.is("elif") {
-		stmt := &syntax.IfStmt{If: p.next().pos, Cond: p.namedExpression(), True: p.block()}
+		p.chain()
+		stmt := p.skipMainGuard()
+		if stmt == nil {
+			stmt = &syntax.IfStmt{If: p.next().pos, Cond: p.namedExpression(), True: p.block()}
+		}
 		*rest = []syntax.Stmt{stmt}
 		rest = &stmt.False
 	}
@@ -100,7 +112,7 @@ func (p *parser) loop(pos syntax.Position, loop syntax.Stmt, body *[]syntax.Stmt
 		return []syntax.Stmt{loop}
 	}
 	flag := "$finished" + strconv.Itoa(p.nesting)
-	*body = clearOnBreak(*body, flag, 0)
+	*body = clearOnBreak(*body, flag)
 	return []syntax.Stmt{
 		assignment(pos, ident(pos, flag), ident(pos, "True")),
 		loop,
@@ -108,14 +120,11 @@ func (p *parser) loop(pos syntax.Position, loop syntax.Stmt, body *[]syntax.Stmt
 	}
 }
 
-func clearOnBreak(body []syntax.Stmt, flag string, depth int) (out []syntax.Stmt) {
+func clearOnBreak(body []syntax.Stmt, flag string) (out []syntax.Stmt) {
 	for _, stmt := range body {
 		switch s := stmt.(type) {
 		case *syntax.IfStmt:
-			if depth > treeDepthMax {
-				fail(s.If, tooDeep)
-			}
-			s.True, s.False = clearOnBreak(s.True, flag, depth+1), clearOnBreak(s.False, flag, depth+1)
+			s.True, s.False = clearOnBreak(s.True, flag), clearOnBreak(s.False, flag)
 		case *syntax.BranchStmt:
 			if s.Token == syntax.BREAK {
 				out = append(out, assignment(s.TokenPos, ident(s.TokenPos, flag), ident(s.TokenPos, "False")))
@@ -154,6 +163,20 @@ func (p *parser) simpleStatement() []syntax.Stmt {
 		stmt = p.assert(t)
 	case t.is("import"), t.is("from"):
 		return p.importStatement()
+	case p.accept("global"):
+		p.scope.globals, stmt = append(p.scope.globals, p.names()...), pass(t.pos)
+	case p.accept("nonlocal"):
+		if !p.scope.function || p.scope.lambda {
+			fail(t.pos, "'nonlocal' is not inside a function")
+		}
+		p.scope.nonlocals, stmt = append(p.scope.nonlocals, p.names()...), pass(t.pos)
+	case t.kind == name && t.text == "type" && p.tokens[0].kind == name:
+		p.next()
+		id := p.name()
+		p.typeParameters()
+		p.expect("=")
+		p.expression() // Python evaluates it only on demand
+		stmt = p.assign(t.pos, id, call(t.pos, HelperAlias, stringLiteral(t.pos, id.Name)))
 	case p.accept("del"):
 		return p.delete(t.pos, p.expressions())
 	case t.kind == name && t.text == "print" && (p.tokens[0].kind == text || p.tokens[0].kind == name):
@@ -172,11 +195,11 @@ func (p *parser) assert(keyword token) syntax.Stmt {
 	}
 	source := strings.Join(strings.Fields(p.source[keyword.offset:p.tok.offset]), " ")
 	source = strings.TrimSpace(source[:commentStart(source)])
-	var message syntax.Expr = stringLiteral(pos, source+" failed")
+	args := []syntax.Expr{stringLiteral(pos, source+" failed")}
 	if p.accept(",") {
-		message = p.expression()
+		args = append(args, p.expression())
 	}
-	failure := &syntax.ExprStmt{X: call(pos, HelperAssert, message)}
+	failure := effect(pos, HelperAssert, args...)
 	return &syntax.IfStmt{If: pos, Cond: unary(pos, syntax.NOT, condition), True: []syntax.Stmt{failure}}
 }
 
@@ -202,9 +225,12 @@ func (p *parser) delete(pos syntax.Position, target syntax.Expr) (stmts []syntax
 		return []syntax.Stmt{&syntax.ExprStmt{X: call(pos, HelperDelete, t.X, t.Y)}}
 	case *syntax.Ident:
 		p.bind(t)
-		return []syntax.Stmt{assignment(pos, t, ident(pos, "None"))}
+		p.box(t)
+		return []syntax.Stmt{&syntax.ExprStmt{X: t}, effect(pos, HelperUnbind, ident(pos, t.Name))} // reading it fails if it is unbound
 	case *syntax.DotExpr:
 		fail(pos, "an attribute cannot be deleted; set it to None")
+	case *syntax.ListExpr:
+		return p.delete(pos, tuple(pos, t.List...))
 	case *syntax.TupleExpr:
 		for _, e := range t.List {
 			stmts = append(stmts, p.delete(pos, e)...)

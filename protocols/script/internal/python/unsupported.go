@@ -3,24 +3,23 @@ package python
 import "fmt"
 
 const (
-	noExceptions = "there are no exceptions: test first (if k in d, d.get(k)), and use assert for what must not happen"
 	noWaiting    = "a handler never waits: send, return, and continue in the handler of the response"
 	noFiles      = "there are no files: list the fields that must survive a crash in durable"
 	noEval       = "a program cannot evaluate text: call a function, or look one up in a dict"
 	noReflection = "a program cannot inspect its variables: use getattr(), or keep the values in a dict"
 	noDecorators = "decorators are not supported: write a plain method or a top-level function"
-	noBytes      = "bytes are not supported: use a string"
+	noBytes      = "bytes are not supported: use a string; send() takes values as they are, with no encoding"
+	noComplex    = "complex numbers are not supported: use a pair of floats"
 )
+
+// Advice must be safe to follow in a lab. So it never suggests now(), which labs
+// forbid, or choose() for a delay, because a search would try every value.
 
 // unsupportedSyntax explains the keywords and operators that the subset lacks.
 var unsupportedSyntax = map[string]string{
-	"try": noExceptions, "except": noExceptions, "finally": noExceptions, "raise": noExceptions,
-	"async": noWaiting, "await": noWaiting,
-	"yield":    "yield is not supported: return a list; " + noWaiting,
-	"with":     "with is not supported: a handler runs alone and needs no lock, and " + noFiles,
-	"global":   "global is not supported, because nodes share no memory: keep the value in self, or send it in a message",
-	"nonlocal": "nonlocal is not supported: return the new value, or keep it in self or in a list",
-	"@":        noDecorators,
+	"async": "async is not supported, because " + noWaiting,
+	"await": "await is not supported, because " + noWaiting,
+	"@":     noDecorators,
 }
 
 // unsupportedNames explains the built-in names that the subset lacks, and some
@@ -30,19 +29,19 @@ var unsupportedNames = map[string]string{
 	"globals": noReflection, "locals": noReflection, "vars": noReflection, "dir": noReflection,
 	"property": noDecorators, "staticmethod": noDecorators, "classmethod": noDecorators,
 	"bytes": noBytes, "bytearray": noBytes, "memoryview": noBytes,
-	"Exception": noExceptions, "ValueError": noExceptions, "KeyError": noExceptions,
-	"__import__": "write an import statement", "time": noClock,
+	"ExceptionGroup": "raise one exception, with a list as its argument",
+	"__import__":     "write an import statement", "time": noClock,
 	"input":      "there is no keyboard: take input as the parameters of a do_ method",
 	"super":      "there is no inheritance: put shared code in a function that takes self",
 	"issubclass": "there is no inheritance: use isinstance()",
 	"object":     "use None or a string as a placeholder, and a dict or a tuple as a record",
 	"id":         "values have no addresses: use self.id for a node's ID, and 'is' to compare identity",
-	"complex":    "use a pair of floats",
+	"complex":    noComplex,
 	"delattr":    "set the attribute to None",
 	"exit":       "use return to leave a handler", "quit": "use return to leave a handler",
-	"sleep":      "use set_timer(); " + noWaiting,
+	"sleep":      `call set_timer("kind", 100) and continue in timer_kind; for a random delay, set_timer("kind", (150, 300))`,
 	"breakpoint": "use print(), or step through the run",
-	"__name__":   "a program has no main block: its nodes start in __init__ and start",
+	"__file__":   noFiles,
 	"true":       "write True", "false": "write False", "null": "write None", "nil": "write None",
 }
 
