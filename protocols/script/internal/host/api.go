@@ -270,10 +270,20 @@ func (m *machine) now(call) (starlark.Value, error) {
 	return starlark.MakeInt64(int64(m.step.in.Now) / int64(engine.Millisecond)), nil
 }
 
-// print adds a line to the narration. Outside a handler it does nothing.
+// print adds a line to the narration. Outside a handler it does nothing. It ignores file and flush.
 func (m *machine) print(c call) (starlark.Value, error) {
 	if m.step == nil {
 		return starlark.None, nil
+	}
+	separator, end := " ", ""
+	for _, pair := range c.keywords {
+		text, ok := starlark.AsString(pair[1])
+		switch name := pair[0].(starlark.String); {
+		case name == "sep" && ok:
+			separator = value.Shorten(text, printMax)
+		case name == "end":
+			end = strings.TrimRight(value.Shorten(text, printMax), " \n")
+		}
 	}
 	words := make([]string, len(c.args))
 	for i, arg := range c.args {
@@ -284,7 +294,7 @@ func (m *machine) print(c call) (starlark.Value, error) {
 		words[i] = value.Shorten(word, printMax)
 	}
 	m.step.printed = true
-	m.step.out.Note("%: %", m.step.self.node.id, value.Shorten(strings.Join(words, " "), printMax))
+	m.step.out.Note("%: %", m.step.self.node.id, value.Shorten(strings.Join(words[:min(len(words), printMax)], separator)+end, printMax))
 	return starlark.None, m.interp.Charge(effectCost)
 }
 

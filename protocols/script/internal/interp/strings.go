@@ -3,7 +3,6 @@ package interp
 import (
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"go.starlark.net/starlark"
@@ -142,8 +141,9 @@ func init() {
 		for s != "" {
 			i.charge(pieceUnits)
 			end, next := len(s), len(s)
-			if n := strings.IndexAny(s, "\r\n"); n >= 0 {
-				if end, next = n, n+1; strings.HasPrefix(s[n:], "\r\n") {
+			if n := strings.IndexAny(s, "\n\v\f\r\x1c\x1d\x1e\u0085\u2028\u2029"); n >= 0 {
+				_, size := utf8.DecodeRuneInString(s[n:])
+				if end, next = n, n+size; strings.HasPrefix(s[n:], "\r\n") {
 					next++
 				}
 			}
@@ -187,9 +187,9 @@ func (i *Interpreter) split(s string, sep value, limit int, fromRight bool) valu
 		if i.charge(len(s) / 2); fromRight {
 			index, trimFunc = strings.LastIndexFunc, strings.TrimRightFunc
 		}
-		trim = func() { s = trimFunc(s, unicode.IsSpace) }
+		trim = func() { s = trimFunc(s, isSpace) }
 		find = func() (int, int) {
-			n := index(s, unicode.IsSpace)
+			n := index(s, isSpace)
 			_, size := utf8.DecodeRuneInString(s[max(n, 0):])
 			return n, n + size
 		}
@@ -226,7 +226,7 @@ func init() {
 				if i.charge(1); given(a[1]) {
 					return strings.ContainsRune(i.scanned(a[1]), r)
 				}
-				return unicode.IsSpace(r)
+				return isSpace(r)
 			}))
 		})
 	}
@@ -252,46 +252,4 @@ func init() {
 		digits.take("+-")
 		return starlark.String(i.pad(s[:len(s)-len(digits)], string(digits), spec{width: i.size(a[1]), zero: true}, '='))
 	})
-}
-
-// The methods of strings that look at each character.
-func init() {
-	isCased := func(r rune) bool { return unicode.IsUpper(r) || unicode.IsLower(r) }
-	lower := func(r, _ rune) bool { return false }
-	// Each function says whether a character becomes upper case. The first one follows -1.
-	for name, isUpper := range map[string]func(r, previous rune) bool{
-		"lower": lower, "casefold": lower,
-		"upper":      func(r, _ rune) bool { return true },
-		"swapcase":   func(r, _ rune) bool { return unicode.IsLower(r) },
-		"capitalize": func(_, previous rune) bool { return previous < 0 },
-		"title":      func(_, previous rune) bool { return previous < 0 || !isCased(previous) },
-	} {
-		stringMethod(name+" self", func(i *Interpreter, s string, a arguments) value {
-			i.charge(len(s) / 2)
-			previous := rune(-1)
-			return starlark.String(strings.Map(func(r rune) rune {
-				upper := isUpper(r, previous)
-				if previous = r; upper {
-					return unicode.ToUpper(r)
-				}
-				return unicode.ToLower(r)
-			}, s))
-		})
-	}
-	for name, test := range map[string]func(rune) bool{
-		"isalpha": unicode.IsLetter, "isdigit": unicode.IsDigit, "isdecimal": unicode.IsDigit,
-		"isnumeric": unicode.IsNumber, "isspace": unicode.IsSpace,
-		"isalnum": func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) },
-	} {
-		stringMethod(name+" self", func(i *Interpreter, s string, a arguments) value {
-			i.charge(len(s) / 2)
-			return starlark.Bool(s != "" && !strings.ContainsFunc(s, func(r rune) bool { return !test(r) }))
-		})
-	}
-	for name, isOther := range map[string]func(rune) bool{"islower": unicode.IsUpper, "isupper": unicode.IsLower} {
-		stringMethod(name+" self", func(i *Interpreter, s string, a arguments) value {
-			i.charge(len(s) / 2)
-			return starlark.Bool(strings.ContainsFunc(s, isCased) && !strings.ContainsFunc(s, isOther))
-		})
-	}
 }

@@ -25,6 +25,11 @@ var library = map[string]string{
 	"itertools": `accumulate chain combinations combinations_with_replacement compress count cycle dropwhile filterfalse groupby
 		islice pairwise permutations product repeat starmap takewhile zip_longest`,
 
+	"json": `dumps loads`,
+
+	"logging": `CRITICAL DEBUG ERROR Formatter INFO Logger NOTSET NullHandler StreamHandler WARN WARNING basicConfig critical debug
+		disable error exception getLogger info log warn warning`,
+
 	"math": `ceil comb copysign e exp fabs factorial floor fmod fsum gcd inf isclose isfinite isinf isnan isqrt lcm log log10 log2
 		nan perm pi pow prod sqrt tau trunc`,
 
@@ -32,6 +37,10 @@ var library = map[string]string{
 		sub truediv truth xor`,
 
 	"statistics": `fmean mean median median_high median_low mode`,
+
+	"string": `ascii_letters ascii_lowercase ascii_uppercase digits hexdigits octdigits printable punctuation whitespace`,
+
+	"sys": `maxsize stderr stdout`,
 
 	"typing": abstractClasses + ` AbstractSet Annotated Any AnyStr ClassVar Concatenate Counter DefaultDict Deque Dict Final
 		FrozenSet List Literal LiteralString Never NewType NoReturn NotRequired Optional OrderedDict ParamSpec Required Self Set
