@@ -63,23 +63,25 @@ var runaways = map[string]string{
 
 func TestRunawaysEndOnTheirLineInLittleMemory(t *testing.T) {
 	for body, want := range runaways {
-		t.Run(body, func(t *testing.T) {
-			source := "def ok(): return any(x for x in [0, 1]) and [x for x in 'a']\n" + handler(body)
-			var before, after runtime.MemStats
-			runtime.ReadMemStats(&before)
-			p, err := run(source, Options{})
-			runtime.ReadMemStats(&after)
-			if e, ok := err.(*python.Error); !ok || !strings.HasPrefix(e.Text, want) || e.Line != 1+strings.Count(source, "\n") {
-				t.Fatalf("got %v, want %s on the last line", err, want)
-			}
-			if mb := (after.TotalAlloc - before.TotalAlloc) >> 20; mb > 30 {
-				t.Errorf("allocated %d MB", mb)
-			}
-			p.Reset()
-			if v, err := p.Call(p.Globals()["ok"]); err != nil || !v.Truth() || len(p.operands) > 0 {
-				t.Errorf("afterwards got %v, %v", v, err)
-			}
-		})
+		t.Run(body, func(t *testing.T) { checkRunaway(t, "", body, want) })
+	}
+}
+
+func checkRunaway(t *testing.T, imports, body, want string) {
+	source := imports + "def ok(): return any(x for x in [0, 1]) and [x for x in 'a']\n" + handler(body)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	p, err := run(source, Options{})
+	runtime.ReadMemStats(&after)
+	if e, ok := err.(*python.Error); !ok || !strings.HasPrefix(e.Text, want) || e.Line != 1+strings.Count(source, "\n") {
+		t.Fatalf("got %v, want %s on the last line", err, want)
+	}
+	if mb := (after.TotalAlloc - before.TotalAlloc) >> 20; mb > 30 {
+		t.Errorf("allocated %d MB", mb)
+	}
+	p.Reset()
+	if v, err := p.Call(p.Globals()["ok"]); err != nil || !v.Truth() || len(p.operands) > 0 {
+		t.Errorf("afterwards got %v, %v", v, err)
 	}
 }
 

@@ -55,3 +55,64 @@ print(random.random())`), Options{Draw: draw})
 		t.Errorf("drew below %v, want %v", draws, want)
 	}
 }
+
+func TestTheLibrarysRunawaysEndOnTheirLineInLittleMemory(t *testing.T) {
+	const imports = `import bisect, copy, functools, heapq, json, logging, math, operator, random, statistics
+from collections import *
+from itertools import *
+`
+	for body, want := range map[string]string{
+		"deque(range(10 ** 9))":                                                      overBudget,
+		"deque([1]) * 10 ** 9":                                                       overBudget,
+		"q = deque()\nwhile True: q.appendleft(1)":                                   overBudget,
+		"q = deque([1])\nwhile True: q += q":                                         overBudget,
+		"q = deque(range(9999))\nwhile 1: q.rotate(4999)":                            overBudget,
+		"q = deque(range(9999))\nwhile 1: q.reverse()":                               overBudget,
+		"d = defaultdict(dict)\nfor n in count(): d[n]":                              overBudget,
+		"list(Counter(a=10 ** 9).elements())":                                        overBudget,
+		"c = Counter(range(5000))\nwhile True: str(c)":                               overBudget,
+		"c = Counter(range(5000))\nwhile True: c == +c":                              overBudget,
+		"d = dict.fromkeys(range(9999))\nwhile True: iter(d.items())":                overBudget,
+		"d = OrderedDict.fromkeys(range(9999))\nwhile True: d.move_to_end(1, False)": overBudget,
+		"f = frozenset(n << 32 for n in range(500))\nd = {f: 1}\nwhile True: d[f]":   overBudget,
+		"{(n << 32, True) for n in range(20000)}":                                    overBudget,
+		"f = frozenset()\nwhile True: f = frozenset([f, (f,)])":                      "ValueError: a dict key",
+		"t = (1,)\nfor n in range(50): t = (t, t)\nt is t":                           overBudget,
+		"t = (1,)\nfor n in range(50): t = (t, t)\ncopy.deepcopy(t)":                 overBudget,
+		"t = int\nwhile True: t |= t":                                                overBudget,
+		"t = int\nfor n in range(50): t = dict[t, t]\nstr(t)":                        overBudget,
+		"f = len\nfor n in range(9999): f = functools.partial(f)\nf('')":             "RecursionError",
+		"d = defaultdict(lambda: d[0]); d[0]":                                        "RecursionError",
+		"x = []\nfor n in range(9999): x = [x]\ncopy.deepcopy(x)":                    "RecursionError",
+		"x = []\nfor n in range(9999): x = chain(x)\nlist(x)":                        "RecursionError",
+		"json.dumps({1}, default=lambda x: x)":                                       "RecursionError",
+		"json.loads('[' * 9999)":                                                     "RecursionError",
+		sharedList + "json.dumps(x)":                                                 overBudget,
+		"json.dumps([[1]], indent=10 ** 9)":                                          overBudget,
+		"list(count())":                                                              overBudget,
+		"list(cycle([1]))":                                                           overBudget,
+		"list(chain.from_iterable(repeat([])))":                                      overBudget,
+		"next(islice(count(), 10 ** 9, None))":                                       overBudget,
+		"list(groupby(repeat(1)))":                                                   overBudget,
+		"product([1], repeat=10 ** 9)":                                               overBudget,
+		"list(product(*[range(9)] * 30, []))":                                        overBudget,
+		"list(permutations(range(9999)))":                                            overBudget,
+		"list(combinations(range(99), 50))":                                          overBudget,
+		"list(heapq.merge(*[count()] * 9999))":                                       overBudget,
+		"h = []\nwhile True: heapq.heappush(h, -len(h))":                             overBudget,
+		"h = []\nwhile True: bisect.insort_left(h, 0)":                               overBudget,
+		"math.factorial(10 ** 9)":                                                    "OverflowError",
+		"math.comb(10 ** 9, 10 ** 8)":                                                "OverflowError",
+		"while True: math.log(1.4, 3.1)":                                             overBudget,
+		"while True: math.exp(0.3)":                                                  overBudget,
+		"while True: statistics.mean([1e300, 1e-300])":                               overBudget,
+		"while True: math.fsum([1e300, 1e-300] * 99)":                                overBudget,
+		"while True: math.isqrt(2 ** 1000)":                                          overBudget,
+		"while True: random.Random('a').random()":                                    overBudget,
+		"random.Random(1).getrandbits(10 ** 9)":                                      "OverflowError",
+		"random.Random(1).choices([1], k=10 ** 9)":                                   overBudget,
+		"random.Random(1).sample(range(10 ** 9), 10 ** 8)":                           overBudget,
+	} {
+		t.Run(body, func(t *testing.T) { checkRunaway(t, imports, body, want) })
+	}
+}

@@ -2,7 +2,6 @@ package python
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -191,9 +190,9 @@ func missingImport(name string) string {
 	if _, ok := library[name]; ok {
 		return "import " + name
 	}
-	// typing repeats names of collections, so it comes later in this order.
-	for _, module := range slices.Sorted(maps.Keys(library)) {
-		if members[module][name] && len(name) > 3 && module != "operator" {
+	// The names in other modules, such as count and error, are more likely to be the program's own.
+	for _, module := range []string{"abc", "collections", "copy", "dataclasses", "enum", "functools", "heapq", "typing"} {
+		if members[module][name] {
 			return "from " + module + " import " + name
 		}
 	}
