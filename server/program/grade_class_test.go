@@ -180,6 +180,14 @@ func TestOneFileOfEachRepositoryIsGraded(t *testing.T) {
 	expectRows(t, "grades-echo", "ana-p|*/src/mine.py|1|2|4|7||", "ben|*|Not graded: no file is named SRC/m*.py; the submission has demo.py, *", "cy|*|Not graded: *")
 }
 
+func TestTheNamedFileMatchesItsCopiesButNotItsSiblings(t *testing.T) {
+	gradeEcho(t, tree{"in.zip": zipOf(t, tree{
+		"ana_1_11_lab-1.py": echoWithoutRetries, "ana_1_12_lab-1 (1)-1.py": echo, "ana_1_13_lab-2.py": echoOfAnyReply,
+		"ben_2_14_a.zip": zipOf(t, tree{"Lab-1.py.txt": echo, "lab" + strings.Repeat("-1", 30_000) + ".py": echoOfAnyReply}),
+	})}, "in.zip", "--file", "lab-1.py")
+	expectRows(t, "grades-echo", "ana|1|no|2||ana_1_12_*|7||The latest of 2 attempts counts.", "ben|*/Lab-1.py.txt|1|2|4|7||")
+}
+
 func TestAFolderKeepsItsRowPerFileUnlessItHasNoPrograms(t *testing.T) {
 	files := tree{"in/ana_11_99_echo.py": echo, "in/ben_12_101_lab.zip": zipOf(t, tree{"echo.py": echo})}
 	if said := gradeEcho(t, files, "in"); !strings.Contains(said, "from Canvas") || !strings.Contains(said, "add --per-student") {

@@ -250,8 +250,10 @@ var copySuffix = regexp.MustCompile(`(?:-\d+| ?\(\d+\))((?:\.[[:alpha:]]+)*)$`)
 // original returns a file name in lower case, without the suffixes of copies, except one that the wanted name has too.
 func (w Wanted) original(name string) string {
 	name = strings.ToLower(name)
-	for name != strings.ToLower(path.Base(w.File)) && copySuffix.MatchString(name) {
-		name = copySuffix.ReplaceAllString(name, "$1")
+	for range 4 { // bounded, because a name in a zip can be 64 kB of suffixes
+		if name != strings.ToLower(path.Base(w.File)) {
+			name = copySuffix.ReplaceAllString(name, "$1")
+		}
 	}
 	return name
 }
