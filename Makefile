@@ -213,6 +213,7 @@ screenshots: build chromium ## capture every page and state at 1440, 768 and 360
 test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout shift, challenges, class plans, embeds and label overlap (alias: looks)
 	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits|TestTwoPeopleCause|TestARoomOfEachFamily|TestScenariosRunAlike' ./web/browsertest -args -every
 	$(GO) test -timeout 0 -run ShareATable ./web/crosstest -args -every
+	$(GO) test -timeout 0 ./lessons/labs -args -every 1 -effort 100 -secrets 20
 	$(GO) test -timeout 0 -run TestNoWordCovers ./web/drawtest -args -every
 
 size: $(ASSETS) ## report download sizes; fails 3% above a baseline, or above a ceiling (store new baselines: RECORD=1)

@@ -5,7 +5,9 @@ import (
 	"os"
 	"path/filepath"
 
+	"quorumlab/lessons"
 	"quorumlab/server/assets"
+	"quorumlab/server/internal/labs"
 	"quorumlab/wasm/modules"
 )
 
@@ -71,22 +73,17 @@ func headlineWorkloads() ([]workload, error) {
 // labsWorkload grades the reference solution of each lab.
 func labsWorkload() (workload, error) {
 	w := workload{name: "labs", module: modules.ScriptFind, gogc: "400", input: map[string]string{}}
-	files, err := filepath.Glob("lessons/labs/*/checks.lab")
+	all, err := labs.BuiltIn()
 	if err != nil {
 		return w, err
 	}
-	for _, file := range files {
-		checks, err := os.ReadFile(file)
+	for _, l := range all {
+		reference, err := lessons.FindSolution(l.ID, "reference")
 		if err != nil {
 			return w, err
 		}
-		program, err := os.ReadFile(filepath.Join(filepath.Dir(file), "solutions", "reference.py"))
-		if err != nil {
-			return w, err
-		}
-		lab := filepath.Base(filepath.Dir(file))
-		w.input[lab] = string(program) + "\n==== lab\n" + string(checks)
-		w.phases = append(w.phases, phase{script: "grade " + lab, name: lab})
+		w.input[l.ID] = reference.Code + "\n==== lab\n" + l.ChecksText
+		w.phases = append(w.phases, phase{script: "grade " + l.ID, name: l.ID})
 	}
 	return w, nil
 }

@@ -4,7 +4,7 @@
 //
 //	lab.md       YAML front matter (title, summary, order, minutes, lesson), then the task; each "## Hint" section is a hint
 //	starter.py   the code that the editor starts with
-//	checks.lab   the checks: see package protocols/script/lab
+//	checks.lab   the checks: see protocols/script/lab/README.md
 //	solutions/   reference.py and wrong solutions; never served
 package labs
 
