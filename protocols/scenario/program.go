@@ -70,7 +70,11 @@ func (p *parser) program(text string) (scenario string, above int, err error) {
 // programError gives an error in a program its line and column.
 func programError(err error) *Error {
 	if e, ok := err.(*engine.ProgramError); ok {
-		return &Error{e.Line, e.Column, engine.Plain(e.Text)}
+		lines := strings.Split(e.Text, "\n") // one for each error
+		for i := range lines {
+			lines[i] = engine.Plain(lines[i])
+		}
+		return &Error{e.Line, e.Column, strings.Join(lines, "\n")}
 	}
 	return placed(1, err)
 }

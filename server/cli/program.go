@@ -156,8 +156,20 @@ func (m *Main) reportFailures(name string, r *scenario.Result) {
 
 // invalidProgram reports an error in the file that check was given.
 func (m *Main) invalidProgram(name string, err error, calls string) int {
-	fmt.Fprintf(m.Stderr, "%s\n%s", engine.Plain(fmt.Sprintf("%s check: %s: %v", m.Name, name, err)), indented("    ", calls))
+	m.printErrors("check", name, err.Error(), err)
+	fmt.Fprint(m.Stderr, indented("    ", calls))
 	return ExitUsage
+}
+
+// printErrors prints the text of an error in a file. A program that does not parse gets a line for each of its errors.
+func (m *Main) printErrors(command, name, text string, err error) {
+	lines := []string{text}
+	if _, ok := errors.AsType[*scenario.Error](err); ok {
+		lines = strings.Split(text, "\n")
+	}
+	for _, line := range lines {
+		fmt.Fprintln(m.Stderr, engine.Plain(fmt.Sprintf("%s %s: %s: %s", m.Name, command, name, line)))
+	}
 }
 
 // subject is what check's report calls the protocol.

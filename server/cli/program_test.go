@@ -73,7 +73,7 @@ func TestAProgramRunsHoweverItWasSaved(t *testing.T) {
 func TestAProgramsErrorHasItsLineAndCallStack(t *testing.T) {
 	file := saved(t, "divider.py", failingDivider)
 	code, stdout, stderr := run(t, "run", file)
-	want := "quorumlab run: " + file + ": line 9: ZeroDivisionError: division by zero\n    Server.quotient, line 9\n    Server.do_divide, line 6\n"
+	want := "quorumlab run: " + file + ": line 9: ZeroDivisionError: integer division or modulo by zero\n    Server.quotient, line 9\n    Server.do_divide, line 6\n"
 	if code != 1 || stderr != want || strings.Contains(stdout, "engine") {
 		t.Errorf("got %d, %s%s", code, stdout, stderr)
 	}
@@ -89,8 +89,8 @@ func TestACounterexampleKeepsTheLineNumbersOfItsProgram(t *testing.T) {
 		text, headline string
 		args           []string
 	}{
-		{failingDivider, "# The program failed at line 9: ZeroDivisionError: division by zero\n#     Server.quotient, line 9\n", nil},
-		{failingDivider, "# The program failed at line 9: ZeroDivisionError: division by zero\n#     Server.quotient, line 9\n", []string{"--random", "20"}},
+		{failingDivider, "# The program failed at line 9: ZeroDivisionError: integer division or modulo by zero\n#     Server.quotient, line 9\n", nil},
+		{failingDivider, "# The program failed at line 9: ZeroDivisionError: integer division or modulo by zero\n#     Server.quotient, line 9\n", []string{"--random", "20"}},
 		{divider, "# The program failed at line 9: ", []string{"--command", "n1 divide by=0"}},
 		{divider, "# valid-state is violated: line 12: ", []string{"--variant", "bug-forgets"}},
 		{divider + "====\ncluster script\n", "# The program failed at line 9: ", []string{"--from", "-", "--command", "n1 divide by=0"}},
@@ -159,5 +159,16 @@ func TestAProgramCanBeComparedAndLinked(t *testing.T) {
 	}
 	if code, stdout, stderr := run(t, "run", "https://quorumlab.example/labs/new"+fragment); code != 0 || !strings.Contains(stdout, "the replay matches the link") {
 		t.Errorf("got %d, %s%s", code, stdout, stderr)
+	}
+}
+
+func TestEachErrorOfAProgramGetsALine(t *testing.T) {
+	const program = "class Server:\n    def start(self):\n        send(peer, 'm')\n        x = b'm'\n"
+	for _, command := range []string{"run", "check"} {
+		_, _, stderr := runWith(t, program, command, "-")
+		lines := strings.Split(strings.TrimSpace(stderr), "\n")
+		if len(lines) != 2 || !strings.Contains(lines[0], ": line 3, column 14: name 'peer'") || !strings.Contains(lines[1], "-: line 4: bytes") {
+			t.Errorf("%s: got %s", command, stderr)
+		}
 	}
 }

@@ -163,7 +163,7 @@ func (m *Main) invalidScenario(name string, err error) int {
 // reportError prints an error about a scenario. It escapes control characters, since the name and text are untrusted.
 func (m *Main) reportError(name string, err error) {
 	said := strings.ReplaceAll(err.Error(), "`"+quorumlab+" ", "`"+m.Name+" ") // suggested commands must name this program
-	fmt.Fprintln(m.Stderr, engine.Plain(fmt.Sprintf("%s run: %s: %s", m.Name, name, said)))
+	m.printErrors("run", name, said, err)
 }
 
 // Read parses the named scenario: standard input for "-", otherwise a built-in scenario, otherwise a file.

@@ -66,12 +66,17 @@ func (g *Grader) Gradescope(grade Grade, visibility string) []byte {
 
 // message explains a result to its student.
 func message(r lab.Result) string {
-	lines := []string{oneLine(r.Text)}
+	lines := errorLines(r)
+	for i := range lines {
+		lines[i] = oneLine(lines[i])
+	}
 	switch {
 	case r.Status == lab.Skipped:
 		return "Skipped, because an earlier check failed."
 	case r.Status == lab.Passed:
 		lines[0] = "Passed. " + lines[0]
+	case r.Line > 0 && len(lines) > 1:
+		lines[0] = fmt.Sprintf("line %d: %s", r.Line, lines[0])
 	case r.Line > 0:
 		lines = append(lines, fmt.Sprintf("See line %d.", r.Line))
 	}

@@ -95,18 +95,28 @@ func Describe(r lab.Result) string {
 	if r.Line > 0 {
 		at = fmt.Sprintf(" (line %d)", r.Line)
 	}
-	return fmt.Sprintf("%s %s%s: %s", r.Check.Name, r.Status, at, oneLine(r.Text))
+	return fmt.Sprintf("%s %s%s: %s", r.Check.Name, r.Status, at, oneLine(strings.Join(errorLines(r), " / ")))
+}
+
+// errorLines returns the text of a result, in several lines if it lists the errors of a program that could not start.
+func errorLines(r lab.Result) []string {
+	if r.Replay != "" {
+		return []string{r.Text}
+	}
+	return strings.Split(r.Text, "\n")
 }
 
 func oneLine(text string) string { return textfile.Clip(engine.Plain(text), textMax) }
 
 // replay returns a text that reproduces a failure. The explanation is below the program, which keeps its line numbers.
 func (g *Grader) replay(code string, r lab.Result) string {
-	comments, lines := []string{fmt.Sprintf("Check %s %s: %s", r.Check.Name, r.Status, r.Check.Title), r.Text}, r.Replay
+	comments, lines := append([]string{fmt.Sprintf("Check %s %s: %s", r.Check.Name, r.Status, r.Check.Title)}, errorLines(r)...), r.Replay
 	if r.Step != "" {
 		comments = append(comments, fmt.Sprintf("Start with event %d: %s", r.Event, r.Step))
 	}
-	if r.Line > 0 {
+	if r.Line > 0 && len(errorLines(r)) > 1 {
+		comments[1] = fmt.Sprintf("line %d: %s", r.Line, comments[1])
+	} else if r.Line > 0 {
 		comments = append(comments, fmt.Sprintf("See line %d.", r.Line))
 	}
 	if r.Advice != "" {

@@ -1,9 +1,9 @@
-// Draws notes in the editor: executed lines with their effects, and an error below its line.
+// Draws notes in the editor: executed lines with their effects, and each error below its line.
 
 import { StateEffect, StateField, type Range, type Text } from "@codemirror/state";
 import { Decoration, EditorView, WidgetType, type DecorationSet } from "@codemirror/view";
 import { h } from "../dom/dom";
-import type { Notes } from "./notes";
+import { eachError, type Notes } from "./notes";
 
 /** A line in a loop can have many effects. This many of the last ones are shown. */
 const maxEffects = 3;
@@ -32,9 +32,9 @@ function decorate({ executed, suspect, problem }: Notes, doc: Text): DecorationS
     if (text) ranges.push(Decoration.widget({ widget: new Label("effect", text), side: 1 }).range(to));
   }
   if (exists(suspect)) ranges.push(Decoration.line({ class: "suspect" }).range(doc.line(suspect).from));
-  if (problem) {
-    const { from, to } = doc.line(Math.min(Math.max(problem.line, 1), doc.lines));
-    ranges.push(Decoration.line({ class: "wrong" }).range(from), Decoration.widget({ widget: new Label("problem", problem.text), side: 2, block: true }).range(to));
+  for (const { line, text } of problem ? eachError(problem) : []) {
+    const { from, to } = doc.line(Math.min(Math.max(line, 1), doc.lines));
+    ranges.push(Decoration.line({ class: "wrong" }).range(from), Decoration.widget({ widget: new Label("problem", text), side: 2, block: true }).range(to));
   }
   return Decoration.set(ranges, true);
 }

@@ -6,7 +6,7 @@ import type { CheckResult } from "../engine/grader";
 import { SharedText } from "../room/shared-text";
 import * as Say from "../words/lab";
 import { Words } from "../words/lab";
-import type { ExecutedLine, Problem } from "./notes";
+import { eachError, type ExecutedLine, type Problem } from "./notes";
 import { part } from "./page";
 import { Runner, type Moment, type Outcome } from "./runner";
 import type { Source } from "./source";
@@ -189,7 +189,8 @@ export class Preview {
     const shown = this.#counterexample;
     if (outcome.kind === "passed") return ["good", shown ? Words.nowPasses : Words.passes];
     if (outcome.kind === "failed" && this.lab && !shown && this.source.untouched) return ["dim", Words.starterFails];
-    const { problem } = outcome, said = own ? Say.errorOnLine(own.line, own.text) : problem.text;
+    const { problem } = outcome, [first, ...others] = own ? eachError(own) : [];
+    const said = first ? Say.errorOnLine(first.line, first.text, others.length) : problem.text;
     if (outcome.kind !== "refused") {
       if (shown?.code === this.source.code) return ["fault", Say.failsCheck(shown.result.title)];
       return ["fault", shown && outcome.kind === "failed" ? `${Words.stillFails} ${said}` : said];

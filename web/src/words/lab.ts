@@ -62,7 +62,8 @@ export const goToLine = (line: number): string => `Go to line ${line}`;
 export const startAtLine = (line: number): string => `Start looking at line ${line}`;
 export const checksFailed = (why: string): string => `The checks couldn’t finish: ${why}`;
 
-export const errorOnLine = (line: number, text: string): string => `Line ${line}: ${text}`;
+export const errorOnLine = (line: number, text: string, others = 0): string =>
+  `${others ? `Several errors are marked in the code. ` : ""}Line ${line}: ${text}`;
 export const cannotRun = (line: string, why: string): string => `The checks can’t run their line “${line}” with your code: ${why}`;
 export const cannotHappen = (line: string): string => `This run can’t happen any more: “${line}” no longer applies. Run the checks to look for others.`;
 export const failsCheck = (title: string): string => `Fails the check “${title}”.`;
