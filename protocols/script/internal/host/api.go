@@ -300,19 +300,19 @@ func (m *machine) print(c call) (starlark.Value, error) {
 
 // nodes returns IDs to a handler, and the running nodes themselves to an invariant or a goal.
 func (m *machine) nodes(c call) (starlark.Value, error) {
-	class, ok := c.args[0].(classValue)
+	index := slices.IndexFunc(m.classes, func(class *interp.Class) bool { return c.args[0] == starlark.Value(class) })
 	switch {
-	case !ok:
+	case index < 0:
 		return nil, say.Errorf("TypeError: nodes takes a class, as in nodes(%s), not %s", m.Roles[0].Name, interp.Repr(c.args[0], 60))
 	case m.step != nil:
 		members := m.step.self.node.members
-		return members.list(class.Class, 0), m.interp.Charge(len(members[class.Index]))
+		return members.list(m.Roles[index], 0), m.interp.Charge(len(members[index]))
 	case m.global == nil:
 		return nil, errors.New("nodes can only be called in a handler, an invariant or a goal")
 	}
 	var running []starlark.Value
 	for _, n := range engine.Each[*node](m.global) {
-		if n.class == class.Class {
+		if n.class == m.Roles[index] {
 			running = append(running, &object{m: m, class: n.class, node: n, state: n.state, readOnly: true})
 		}
 	}

@@ -46,13 +46,15 @@ type machine struct {
 	*runtime
 	params  record.Params
 	interp  *interp.Interpreter
-	methods map[*program.Method]starlark.Value
 	encoder encoder                // for fields
 	sent    map[starlark.Value]int // encoder.seen for a message
 	heads   map[value.Head]interp.Reduction
 	tracer  *tracer // nil unless the machine was loaded to trace one step
 	cache   invariantCache
 	lists   listCache
+
+	classes   []*interp.Class // parallel to Roles
+	specClass *interp.Class
 
 	// What is running now.
 	module   int            // of the function that was called
@@ -86,12 +88,17 @@ func (m *machine) release() {
 }
 
 func (r *runtime) load(params record.Params, t *tracer) *machine {
-	m := &machine{runtime: r, params: params, tracer: t, lists: listCache{}, methods: map[*program.Method]starlark.Value{},
+	m := &machine{runtime: r, params: params, tracer: t, lists: listCache{},
 		sent: map[starlark.Value]int{}, heads: map[value.Head]interp.Reduction{}}
 	m.encoder = encoder{m: m, limit: stateMax, seen: map[starlark.Value]int{}}
 	options := interp.Options{Host: m.functions(), Overrides: starlark.StringDict{}, Draw: m.draw}
 	for _, c := range r.Roles {
-		options.Host[c.Name] = classValue{c}
+		constants := starlark.StringDict{}
+		for name, v := range c.Constants {
+			constants[name] = literal(v)
+		}
+		m.classes = append(m.classes, interp.NodeClass(c.Name, c.Line, constants))
+		options.Host[c.Name] = m.classes[c.Index]
 	}
 	values := params.Values.Items()
 	for i, name := range params.Names() {
@@ -107,19 +114,13 @@ func (r *runtime) load(params record.Params, t *tracer) *machine {
 	if err != nil {
 		panic(program.Located(err))
 	}
-	for _, c := range r.Roles {
-		m.bind(c)
-	}
 	if r.Spec != nil {
-		m.bind(r.Spec)
+		var ok bool
+		if m.specClass, ok = m.interp.GlobalsOf(r.Spec.Module)[r.Spec.Name].(*interp.Class); !ok {
+			panic(program.ErrorAt(r.Spec.Line, "the decorator of Spec must return the class"))
+		}
 	}
 	return m
-}
-
-func (m *machine) bind(c *program.Class) {
-	for _, method := range c.Order {
-		m.methods[method] = m.interp.GlobalsOf(c.Module)[c.Name+"."+method.Name]
-	}
 }
 
 // call calls a function of a module with a fresh step budget, less the units that are reserved.

@@ -147,7 +147,7 @@ func (m *machine) callMethod(name string, args ...starlark.Value) {
 	}
 	s.name, s.line = name, method.Line
 	m.tracer.enter(s)
-	if _, err := m.call(s.self.class.Module, 0, m.methods[method], append([]starlark.Value{s.self}, args...)...); err != nil {
+	if _, err := m.call(s.self.class.Module, 0, s.self.Class().Member(method.Name), append([]starlark.Value{s.self}, args...)...); err != nil {
 		s.out.Budget().Steps += m.units // a search goes on to the step's other outcomes
 		panic(program.Located(err))
 	}

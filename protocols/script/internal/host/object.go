@@ -2,12 +2,12 @@ package host
 
 import (
 	"errors"
-	"maps"
 	"slices"
 
 	"go.starlark.net/starlark"
 
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/script/internal/interp"
 	"quorumlab/protocols/script/internal/program"
 )
 
@@ -37,28 +37,53 @@ func (o *object) Truth() starlark.Bool  { return true }
 func (o *object) Freeze()               {}
 func (o *object) Hash() (uint32, error) { return 0, errors.New("a node can't be a key; use its id") }
 
-func (o *object) AttrNames() []string {
-	names := slices.AppendSeq([]string{"id", "peers"}, maps.Keys(o.class.Methods))
+func (o *object) AttrNames() []string { return append(o.FieldNames(), "id", "peers") }
+
+// Class implements [interp.Object].
+func (o *object) Class() *interp.Class {
+	if o.class == o.m.Spec {
+		return o.m.specClass
+	}
+	return o.m.classes[o.class.Index]
+}
+
+// ReadOnly implements [interp.Object].
+func (o *object) ReadOnly() bool { return o.readOnly }
+
+// FieldNames implements [interp.Object].
+func (o *object) FieldNames() (names []string) {
 	for _, f := range o.state.fields {
 		names = append(names, f.name)
 	}
-	slices.Sort(names)
 	return names
 }
 
-func (o *object) Attr(name string) (starlark.Value, error) {
+// Field implements [interp.Object].
+func (o *object) Field(name string) (starlark.Value, error) {
 	if o.readOnly {
 		o.m.noteRead(name)
 	}
-	if i, ok := o.state.index(name); ok && !o.hides(name) {
+	if o.hides(name) {
+		return o.Attr(name)
+	}
+	if i, ok := o.state.index(name); ok {
 		return o.field(i)
 	}
-	if fn := o.m.methods[o.class.Methods[name]]; fn != nil && o.m.module == o.class.Module {
-		return o.m.interp.Bind(fn, o), nil
+	return nil, nil
+}
+
+// DeleteField implements [interp.Object].
+func (o *object) DeleteField(name string) error {
+	if o.readOnly {
+		return errReadOnly
 	}
-	if v, ok := o.class.Constants[name]; ok {
-		return literal(v), nil
-	}
+	o.remove(name)
+	o.m.tracer.observe(o.m.interp.Line())
+	return nil
+}
+
+// Attr returns what the simulator provides, if neither a field nor the class has that name.
+func (o *object) Attr(name string) (starlark.Value, error) {
 	switch {
 	case o.node == nil:
 	case name == "id":
@@ -78,8 +103,7 @@ func (o *object) hides(name string) bool {
 
 // inherits reports whether an attribute has a value before it is assigned.
 func (o *object) inherits(name string) bool {
-	_, ok := o.class.Constants[name]
-	return ok || name == "id" || name == "peers"
+	return o.Class().Member(name) != nil || name == "id" || name == "peers"
 }
 
 // givenPeers returns the list that self.peers starts as. It becomes a field only if the step changes it or stores it.
@@ -172,28 +196,3 @@ func (o *object) own() {
 		o.state.fields, o.copied = slices.Clone(o.state.fields), true
 	}
 }
-
-// A classValue is a class as the program sees it: the argument of nodes, and the holder of its constants.
-type classValue struct{ *program.Class }
-
-func (c classValue) String() string        { return c.Class.Name }
-func (c classValue) Type() string          { return "class" }
-func (c classValue) Truth() starlark.Bool  { return true }
-func (c classValue) Freeze()               {}
-func (c classValue) Hash() (uint32, error) { return 0, errors.New("a class can't be a key") }
-func (c classValue) AttrNames() []string   { return slices.Sorted(maps.Keys(c.Constants)) }
-
-func (c classValue) Attr(name string) (starlark.Value, error) {
-	if v, ok := c.Constants[name]; ok {
-		return literal(v), nil
-	}
-	return nil, nil
-}
-
-// CallInternal explains that a program can't create instances.
-func (c classValue) CallInternal(*starlark.Thread, starlark.Tuple, []starlark.Tuple) (starlark.Value, error) {
-	return nil, say.Errorf("each class is a kind of node, and only the simulator creates nodes. For their IDs use nodes(%s); for data, a tuple or a dict", c.Class.Name)
-}
-
-// Name implements [starlark.Callable].
-func (c classValue) Name() string { return c.Class.Name }

@@ -136,7 +136,7 @@ func (r *runtime) evaluateSpec(c specCall) (result specResult) {
 	if method == nil {
 		return result
 	}
-	v, err := m.call(r.Spec.Module, interp.StepBudget-specBudget, m.methods[method], args...)
+	v, err := m.call(r.Spec.Module, interp.StepBudget-specBudget, m.specClass.Member(method.Name), args...)
 	if err != nil {
 		result.err = err
 		return result

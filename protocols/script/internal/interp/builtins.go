@@ -43,18 +43,21 @@ func init() {
 		}
 		n := starlark.Len(a[0])
 		if n < 0 {
+			n = i.objectLength(a[0])
+		}
+		if n < 0 {
 			i.typeError("object of type '%s' has no len()", TypeName(a[0]))
 		}
 		return starlark.MakeInt(n)
 	})
-	functions.define("hash object", func(i *Interpreter, a arguments) value {
-		i.chargeKey(a[0], 0)
-		return i.bounded(starlark.MakeInt64(i.hash(a[0])))
-	})
+	functions.define("hash object", func(i *Interpreter, a arguments) value { return i.hashOf(a[0]) })
 	functions.define("callable object", func(i *Interpreter, a arguments) value {
-		return starlark.Bool(is[starlark.Callable](a[0]))
+		return starlark.Bool(isCallable(a[0]))
 	})
 	functions.define("type object", func(i *Interpreter, a arguments) value {
+		if c := classOf(a[0]); c != nil {
+			return c
+		}
 		if x, ok := a[0].(native); ok {
 			return i.classValue(x.class())
 		}
@@ -70,13 +73,13 @@ func init() {
 		return starlark.Bool(i.isInstance(a[0], a[1], 0))
 	})
 	functions.define("hasattr object name", func(i *Interpreter, a arguments) value {
-		return starlark.Bool(i.lookUp(a[0], i.scanned(a[1])) != nil)
+		return starlark.Bool(i.optionalAttribute(a[0], i.scanned(a[1])) != nil)
 	})
 	functions.define("getattr object name default?", func(i *Interpreter, a arguments) value {
 		if a[2] == nil {
 			return i.attribute(a[0], i.scanned(a[1]))
 		}
-		return or(i.lookUp(a[0], i.scanned(a[1])), a[2])
+		return or(i.optionalAttribute(a[0], i.scanned(a[1])), a[2])
 	})
 	functions.define("setattr object name value", func(i *Interpreter, a arguments) value {
 		i.setAttribute(a[0], i.scanned(a[1]), a[2])
@@ -155,8 +158,8 @@ func init() {
 		if is[*endless](a[0]) {
 			a[0] = i.iterate(a[0])
 		}
-		it, ok := a[0].(*iterator)
-		if !ok {
+		it := i.asIterator(a[0])
+		if it == nil {
 			i.typeError("'%s' object is not an iterator", TypeName(a[0]))
 		}
 		if it.generator != nil && a[1] == nil {
@@ -182,6 +185,8 @@ func init() {
 			})
 		} else if is[*endless](a[0]) {
 			return a[0]
+		} else if it := i.callSpecial(a[0], "__iter__"); it != nil {
+			return it
 		}
 		return i.iterate(a[0])
 	})
@@ -231,6 +236,9 @@ func init() {
 		})
 	})
 	functions.define("reversed sequence", func(i *Interpreter, a arguments) value {
+		if result := i.objectReversed(a[0]); result != nil {
+			return result
+		}
 		switch x := a[0].(type) {
 		case starlark.String:
 			a[0] = starlark.Tuple(i.elements(x))

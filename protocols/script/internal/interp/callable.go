@@ -144,8 +144,10 @@ func (b *builtin) CallInternal(_ *starlark.Thread, args starlark.Tuple, kwargs [
 			b.i.typeError("%s() %s", b.name, missing(b.params[n:n+1]))
 		}
 	}
-	if b.owner != "" && !isInstance(a[0], b.owner) {
-		b.i.typeError("%s.%s() does not apply to a '%s' object", b.owner, b.name, TypeName(a[0]))
+	if b.owner != "" {
+		if a[0] = Plain(a[0]); !isInstance(a[0], b.owner) {
+			b.i.typeError("%s.%s() does not apply to a '%s' object", b.owner, b.name, TypeName(a[0]))
+		}
 	}
 	return b.run(b.i, a), nil
 }
@@ -187,7 +189,7 @@ type namedType struct {
 func (t namedType) Type() string   { return "type" }
 func (t namedType) String() string { return "<class '" + t.name + "'>" }
 
-// nameOfType returns the name of the type or host class that v stands for.
+// nameOfType returns the name of the built-in type that v stands for.
 func nameOfType(v value) (name string, ok bool) {
 	switch v := v.(type) {
 	case *builtin:
@@ -195,13 +197,13 @@ func nameOfType(v value) (name string, ok bool) {
 	case namedType:
 		return v.name, true
 	}
-	if v.Type() == "class" {
-		return v.String(), true
-	}
 	return "", false
 }
 
 func isInstance(v value, typeName string) bool {
+	if x, ok := v.(*Instance); ok {
+		return x.plain != nil && isInstance(x.plain, typeName)
+	}
 	return TypeName(v) == typeName || typeName == "int" && is[starlark.Bool](v) || typeName == "dict" && isDict(v)
 }
 
@@ -222,6 +224,9 @@ func methodsOf(x value) definitions {
 
 // lookUp returns x.name, or nil if there is no such attribute.
 func (i *Interpreter) lookUp(x value, name string) value {
+	if c := classOf(x); c != nil {
+		return i.objectAttribute(x, c, name)
+	}
 	if x, ok := x.(attributed); ok {
 		if v := x.attribute(i, name); v != nil {
 			return v
@@ -248,6 +253,7 @@ func (i *Interpreter) lookUp(x value, name string) value {
 	typeName, ok := nameOfType(x)
 	switch {
 	case !ok:
+		return functionAttribute(x, name)
 	case name == "__name__":
 		return starlark.String(typeName)
 	case typeName == "dict" && name == "fromkeys":
@@ -263,6 +269,7 @@ func (i *Interpreter) attribute(x value, name string) value {
 	if v != nil {
 		return v
 	}
+	i.missingAttribute(x, name)
 	var names []string
 	if methods := methodsOf(x); methods != nil {
 		names = slices.Collect(maps.Keys(methods))
@@ -279,11 +286,9 @@ func (i *Interpreter) attribute(x value, name string) value {
 }
 
 func (i *Interpreter) setAttribute(x value, name string, v value) {
-	host, ok := x.(starlark.HasSetField)
-	if !ok {
+	if !i.setObjectAttribute(x, name, v) {
 		i.fail("AttributeError: cannot set attribute %s of a '%s' object", Repr(starlark.String(name), quotedMax), TypeName(x))
 	}
-	i.check(host.SetField(name, v))
 }
 
 // given reports whether an optional argument was given and is not None.
@@ -301,7 +306,7 @@ func truth(v value) bool { return v != nil && bool(v.Truth()) }
 
 // text returns an argument that must be a string.
 func (i *Interpreter) text(v value) string {
-	s, ok := v.(starlark.String)
+	s, ok := Plain(v).(starlark.String)
 	if !ok {
 		i.typeError("expected a str, not '%s'", TypeName(v))
 	}

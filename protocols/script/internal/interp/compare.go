@@ -60,6 +60,9 @@ func isNaN(v value) bool {
 func (i *Interpreter) equal(x, y value, depth int) bool {
 	i.charge(1)
 	i.checkDepth(depth)
+	if result := i.objectCompare(syntax.EQL, x, y, depth); result != nil {
+		return truth(result)
+	}
 	switch x := x.(type) {
 	case starlark.String:
 		y, ok := y.(starlark.String)
@@ -87,6 +90,8 @@ func (i *Interpreter) equal(x, y value, depth int) bool {
 		if y, ok := y.(*starlark.Dict); ok {
 			return x == y || i.equalDicts(x, y, depth)
 		}
+	case *Instance:
+		return x == y
 	case *boundMethod:
 		y, ok := y.(*boundMethod)
 		return ok && i.equal(x.fn, y.fn, depth+1) && i.equal(x.self, y.self, depth+1)
@@ -126,6 +131,9 @@ func (i *Interpreter) equalDicts(x, y *starlark.Dict, depth int) bool {
 func (i *Interpreter) ordered(op syntax.Token, x, y value, depth int) bool {
 	i.charge(1)
 	i.checkDepth(depth)
+	if result := i.objectCompare(op, x, y, depth); result != nil {
+		return truth(result)
+	}
 	if c, ok := i.compareNumbers(x, y); ok {
 		return c != unordered && holds(op, c)
 	}
@@ -180,7 +188,7 @@ func (i *Interpreter) identical(x, y value) bool {
 
 func (i *Interpreter) identicalAt(x, y value, depth int) bool {
 	switch a := x.(type) {
-	case *starlark.List, *starlark.Dict, *starlark.Set, Mutable:
+	case *starlark.List, *starlark.Dict, *starlark.Set, Mutable, Object:
 		return x == y
 	case starlark.Float:
 		b, ok := y.(starlark.Float)
@@ -189,7 +197,7 @@ func (i *Interpreter) identicalAt(x, y value, depth int) bool {
 		i.charge(len(a))
 		i.checkDepth(depth)
 		b, ok := y.(starlark.Tuple)
-		return ok && slices.EqualFunc(a, b, func(x, y value) bool { return i.identicalAt(x, y, depth+1) })
+		return ok && classOf(a) == classOf(b) && slices.EqualFunc(a, b, func(x, y value) bool { return i.identicalAt(x, y, depth+1) })
 	}
 	return x.Type() == y.Type() && i.equal(x, y, 0)
 }
@@ -207,7 +215,7 @@ func (i *Interpreter) contains(container, x value) bool {
 	case *view:
 		return i.viewContains(c, x)
 	case starlark.String:
-		s, ok := x.(starlark.String)
+		s, ok := Plain(x).(starlark.String)
 		if !ok {
 			i.typeError("'in <string>' requires string as left operand, not %s", TypeName(x))
 		}
@@ -219,6 +227,9 @@ func (i *Interpreter) contains(container, x value) bool {
 			return fits && r.has(n)
 		}
 		return i.find(c, x, 0, c.Len()) >= 0
+	}
+	if result := i.objectContains(container, x); result != nil {
+		return truth(result)
 	}
 	if !isIterable(container) {
 		i.typeError("argument of type '%s' is not iterable", TypeName(container))

@@ -17,6 +17,9 @@ import (
 // The built-in functions and methods that compute or convert numbers.
 func init() {
 	functions.define("abs x", func(i *Interpreter, a arguments) value {
+		if result := i.callSpecial(a[0], "__abs__"); result != nil {
+			return result
+		}
 		if f, ok := a[0].(starlark.Float); ok {
 			return starlark.Float(math.Abs(float64(f)))
 		}
@@ -40,7 +43,7 @@ func init() {
 	functions.define("round number ndigits?", func(i *Interpreter, a arguments) value { return i.round(a[0], a[1]) })
 	functions.define("bool x?", func(i *Interpreter, a arguments) value { return starlark.Bool(truth(a[0])) })
 	functions.define("int x? base?", func(i *Interpreter, a arguments) value {
-		x := or(a[0], starlark.False)
+		x := or(i.callSpecial(a[0], "__int__"), or(Plain(a[0]), starlark.False))
 		if a[1] != nil || is[starlark.String](x) {
 			return i.parseInt(i.text(x), i.size(or(a[1], starlark.MakeInt(10))))
 		}
@@ -50,7 +53,7 @@ func init() {
 		return i.truncate(x)
 	})
 	functions.define("float x?", func(i *Interpreter, a arguments) value {
-		x := or(a[0], starlark.False)
+		x := or(i.callSpecial(a[0], "__float__"), or(Plain(a[0]), starlark.False))
 		if s, ok := x.(starlark.String); ok {
 			return i.parseFloat(string(s))
 		}

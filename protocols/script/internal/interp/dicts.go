@@ -44,6 +44,11 @@ func (i *Interpreter) items(d *starlark.Dict) []starlark.Tuple {
 func (i *Interpreter) update(d *starlark.Dict, source value) *starlark.Dict {
 	switch source := source.(type) {
 	case nil:
+	case *Instance:
+		if isDict(source.plain) {
+			return i.update(d, source.plain)
+		}
+		i.update(d, i.pairsOf(source))
 	case *mapping:
 		i.update(d, source.dict)
 	case *starlark.Dict:

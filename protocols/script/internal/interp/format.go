@@ -40,6 +40,11 @@ func (c *cursor) number() (n int) {
 
 // format evaluates format(v, text).
 func (i *Interpreter) format(v value, text string) string {
+	if classOf(v) != nil {
+		if s, ok := i.objectText(v, "__format__", starlark.String(text)); ok {
+			return s
+		}
+	}
 	if text == "" {
 		return i.str(v)
 	}

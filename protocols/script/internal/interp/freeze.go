@@ -23,6 +23,13 @@ func (i *Interpreter) freezeGlobals(m *python.Module, globals starlark.StringDic
 		}
 		v.Freeze()
 	}
+	for _, c := range i.newClasses { // no global may lead to one
+		if err := i.measure(c.key, c, seen); err != nil {
+			err.(*python.Error).Line = c.line
+			return err
+		}
+		c.Freeze()
+	}
 	return nil
 }
 
@@ -34,7 +41,7 @@ func (i *Interpreter) measure(global string, v value, seen map[value]bool) (err 
 		i.charge(1)
 		i.checkDepth(depth)
 		switch v.(type) {
-		case *starlark.List, *starlark.Dict, *starlark.Set, *variable, Mutable:
+		case *starlark.List, *starlark.Dict, *starlark.Set, *variable, *Class, Mutable:
 			if seen[v] {
 				return
 			}
@@ -78,6 +85,8 @@ func parts(v value) (out []value) {
 		return []value{v.fn, v.self}
 	case *variable:
 		return []value{v.value}
+	case interface{ parts() []value }:
+		return v.parts()
 	case Reducible:
 		r := v.Reduce()
 		return append(append(out, r.Parts...), r.Extra)

@@ -22,6 +22,9 @@ func (i *Interpreter) key(t starlark.Sequence, k value) value {
 			i.charge(product(n, units))
 		}
 	}
+	if i.mixedKeys {
+		k = i.storedKey(t, k)
+	}
 	return i.twin(t, k)
 }
 
@@ -45,6 +48,8 @@ func (i *Interpreter) chargeKey(k value, depth int) (units int) {
 			units += i.chargeKey(element, depth+1)
 		}
 		return units
+	case *Instance:
+		i.rehash(k)
 	case *frozenSet:
 		i.charge(k.units)
 		return k.units + i.chargeKey(starlark.Tuple(i.elements(k)), depth)
@@ -106,6 +111,10 @@ func unseeded(k value) value {
 		if len(x) >= seededFrom {
 			return starlark.MakeInt64(fnv(string(x)) >> 32)
 		}
+	case *Instance:
+		if x.hashesAsPlain() {
+			return unseeded(x.plain)
+		}
 	case *starlark.Function:
 		return unseeded(starlark.String(x.Name()))
 	case starlark.Tuple:
@@ -159,6 +168,10 @@ func (i *Interpreter) hash(k value) int64 {
 			h = mix(uint64(h)*31 + uint64(i.hash(element)))
 		}
 		return h
+	case *Instance:
+		return k.hash
+	case *Class:
+		return fnv(k.name)
 	case *frozenSet:
 		return int64(k.hash)
 	case starlark.Float:

@@ -68,6 +68,13 @@ type Interpreter struct {
 
 	writes, removals int // in any dict or set, so that a loop notices changes
 
+	loading    bool              // a module's top level is running
+	classes    map[string]*Class // those that a top level created, by key
+	newClasses []*Class          // those of the module that is being loaded
+	wrappers   map[string]*Class // by the name of the built-in type
+	mixedKeys  bool              // an instance may equal a key of a built-in type
+	printing   []*Instance       // those whose fields are being printed
+
 	members map[memberKey]value // those of the library that the program has used
 	draw    func(n uint64) (uint64, error)
 	random  randomStream // of the functions of the module random
@@ -91,6 +98,9 @@ func Load(source string, o Options) (*Interpreter, error) {
 	}
 	i.predeclared["None"], i.predeclared["True"], i.predeclared["False"] = starlark.None, starlark.True, starlark.False
 	i.predeclared["__name__"] = starlark.String(python.ModuleName)
+	i.predeclared["object"], i.predeclared["NotImplemented"] = objectClass, notImplemented
+	i.classes, i.wrappers = map[string]*Class{}, map[string]*Class{}
+	i.thread.SetLocal(interpreterKey, i)
 	i.declareOperations()
 	maps.Copy(i.predeclared, o.Host)
 	if err := i.load(source, o.Overrides); err != nil {
@@ -148,6 +158,8 @@ func (i *Interpreter) override(m *python.Module, overrides starlark.StringDict) 
 
 func (i *Interpreter) run(m *python.Module, u *unit) (err error) {
 	defer i.catch(&err, i.mark())
+	i.loading, i.newClasses = true, nil
+	defer func() { i.loading = false }()
 	u.file, i.steps = meter.Apply(m.File, i.steps...)
 	// Resolve has checked the names. One may still be read before its first
 	// assignment, as in x += 1 at the top level, which is an error when it runs.
@@ -218,6 +230,9 @@ func (i *Interpreter) Str(v starlark.Value) (s string, err error) {
 func TypeName(v starlark.Value) string {
 	if _, ok := v.(starlark.String); ok {
 		return "str"
+	}
+	if x, ok := v.(*Instance); ok {
+		return x.class.name
 	}
 	return v.Type()
 }

@@ -25,14 +25,16 @@ type object struct {
 func (o *object) Type() string        { return "Server" }
 func (o *object) AttrNames() []string { return o.fields.Keys() }
 
-func (o *object) Attr(name string) (value, error) {
-	if v := o.fields[name]; v != nil {
-		return v, nil
-	}
-	if fn := o.i.Globals()["Server."+name]; fn != nil {
-		return o.i.Bind(fn, o), nil
-	}
-	return nil, nil
+func (o *object) Class() *Class        { return o.i.Globals()["Server"].(*Class) }
+func (o *object) FieldNames() []string { return o.fields.Keys() }
+func (o *object) ReadOnly() bool       { return false }
+
+func (o *object) Attr(string) (value, error)       { return nil, nil }
+func (o *object) Field(name string) (value, error) { return o.fields[name], nil }
+
+func (o *object) DeleteField(name string) error {
+	delete(o.fields, name)
+	return nil
 }
 
 func (o *object) SetField(name string, v value) error {
@@ -43,11 +45,6 @@ func (o *object) SetField(name string, v value) error {
 	return nil
 }
 
-type class struct{ opaque }
-
-func (class) Type() string   { return "class" }
-func (class) String() string { return "Server" }
-
 // program is a loaded test program and what it has printed.
 type program struct {
 	*Interpreter
@@ -56,12 +53,12 @@ type program struct {
 
 func load(source string, o Options) (p *program, err error) {
 	p = &program{}
-	show := func(_ *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, _ []starlark.Tuple) (value, error) {
+	show := func(thread *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, _ []starlark.Tuple) (value, error) {
 		var words []string
 		for _, arg := range args[:min(len(args), 20)] {
 			word, ok := starlark.AsString(arg)
 			if !ok {
-				word = Repr(arg, 1000)
+				word = interpreterOf(thread).str(arg)
 			}
 			words = append(words, cut(word, 1000))
 		}
@@ -70,7 +67,7 @@ func load(source string, o Options) (p *program, err error) {
 		}
 		return starlark.None, nil
 	}
-	host := starlark.StringDict{"print": starlark.NewBuiltin("print", show), "Server": class{}}
+	host := starlark.StringDict{"print": starlark.NewBuiltin("print", show)}
 	maps.Copy(host, o.Host)
 	o.Host = host
 	p.Interpreter, err = Load(source, o)
@@ -260,6 +257,7 @@ func TestHostCallsAreCharged(t *testing.T) {
 
 func TestEveryBuiltinThatResolveKnowsExists(t *testing.T) {
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(functions)), func(name string) bool { return name[0] == '$' })
+	names = slices.Sorted(slices.Values(append(names, "object", "NotImplemented")))
 	if !slices.Equal(names, python.Builtins()) {
 		t.Errorf("interp has %v, python has %v", names, python.Builtins())
 	}

@@ -109,6 +109,9 @@ func (i *Interpreter) item(x, key value) value {
 		}
 		return like(x, out)
 	}
+	if v := i.objectItem(x, key); v != nil {
+		return v
+	}
 	if generic := i.subscriptType(x, key); generic != nil {
 		return generic
 	}
@@ -156,7 +159,9 @@ func (i *Interpreter) setItem(x, key, v value) {
 			i.changed(c.SetIndex(i.position(x, key, c.Len(), " assignment"), v))
 		}
 	default:
-		i.typeError("'%s' object does not support item assignment", TypeName(x))
+		if i.callSpecial(x, "__setitem__", key, v) == nil {
+			i.typeError("'%s' object does not support item assignment", TypeName(x))
+		}
 	}
 }
 
@@ -200,6 +205,8 @@ func (i *Interpreter) deleteItem(x, key value) {
 		}
 		i.replace(c, slices.DeleteFunc(elements, func(v value) bool { return v == nil }))
 	default:
-		i.typeError("'%s' object doesn't support item deletion", TypeName(x))
+		if i.callSpecial(x, "__delitem__", key) == nil {
+			i.typeError("'%s' object doesn't support item deletion", TypeName(x))
+		}
 	}
 }

@@ -118,7 +118,9 @@ func (i *Interpreter) iterate(x value) *iterator {
 	case starlark.Sequence:
 		it.sequence = starlark.Tuple(i.elements(x))
 	default:
-		i.typeError("'%s' object is not iterable", TypeName(x))
+		if it = i.objectIterator(x); it == nil {
+			i.typeError("'%s' object is not iterable", TypeName(x))
+		}
 	}
 	return it
 }
@@ -175,7 +177,7 @@ func (i *Interpreter) each(x value) iter.Seq2[int, value] {
 }
 
 func isIterable(x value) bool {
-	return is[starlark.Indexable](x) || is[starlark.Sequence](x) || is[*iterator](x) || is[*endless](x)
+	return is[starlark.Indexable](x) || is[starlark.Sequence](x) || is[*iterator](x) || is[*endless](x) || isIterableObject(x)
 }
 
 // unpack returns v as nested tuples of the given shape, which package python describes.

@@ -23,6 +23,8 @@ func asInt(v value) (starlark.Int, bool) {
 	switch v := v.(type) {
 	case starlark.Int:
 		return v, true
+	case *Instance:
+		return asInt(v.plain)
 	case starlark.Bool:
 		if v {
 			return starlark.MakeInt(1), true

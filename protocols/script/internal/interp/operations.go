@@ -77,7 +77,7 @@ func (i *Interpreter) declareOperations() {
 		binary(meter.Binary(op), func(y value) value { return starlark.Bool(i.ordered(op, i.pop(), y, 0)) })
 	}
 	binary(meter.Binary(syntax.EQL), func(y value) value { return starlark.Bool(i.equal(i.pop(), y, 0)) })
-	binary(meter.Binary(syntax.NEQ), func(y value) value { return starlark.Bool(!i.equal(i.pop(), y, 0)) })
+	binary(meter.Binary(syntax.NEQ), func(y value) value { return starlark.Bool(i.unequal(i.pop(), y)) })
 	binary(meter.Binary(syntax.IN), func(y value) value { return starlark.Bool(i.contains(y, i.pop())) })
 	binary(meter.Binary(syntax.NOT_IN), func(y value) value { return starlark.Bool(!i.contains(y, i.pop())) })
 	for _, op := range []syntax.Token{syntax.PLUS, syntax.MINUS, syntax.TILDE} {
@@ -127,7 +127,7 @@ func init() {
 	functions.define(python.HelperMerge+" dicts", func(i *Interpreter, a arguments) value {
 		merged := i.newDict()
 		for _, d := range i.elements(a[0]) {
-			if !isDict(d) {
+			if !isDict(Plain(d)) {
 				i.typeError("'%s' object is not a mapping", TypeName(d))
 			}
 			i.update(merged, d)

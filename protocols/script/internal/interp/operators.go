@@ -9,6 +9,9 @@ import (
 
 // binary evaluates the arithmetic and bitwise operators.
 func (i *Interpreter) binary(op syntax.Token, x, y value) value {
+	if result := i.objectBinary(op, x, y); result != nil {
+		return result
+	}
 	if result := i.arithmetic(op, x, y); result != nil {
 		return result
 	}
@@ -56,6 +59,9 @@ func (i *Interpreter) binary(op syntax.Token, x, y value) value {
 
 // inPlace evaluates x op= y, which changes a list, a set or a dict.
 func (i *Interpreter) inPlace(op syntax.Token, x, y value) value {
+	if result := i.objectInPlace(op, x, y); result != nil {
+		return result
+	}
 	switch a := x.(type) {
 	case *starlark.List:
 		switch op {
@@ -96,6 +102,11 @@ func (i *Interpreter) inPlace(op syntax.Token, x, y value) value {
 }
 
 func (i *Interpreter) unary(op syntax.Token, x value) value {
+	if classOf(x) != nil {
+		if result := i.callSpecial(x, unaryNames[op]); result != nil {
+			return result
+		}
+	}
 	if n, ok := asInt(x); ok {
 		switch op {
 		case syntax.MINUS:

@@ -57,7 +57,14 @@ func (i *Interpreter) Reduce(v starlark.Value) (Reduction, bool) {
 			return i.constants.refer(v, Reduction{Name: x.Name()}), true
 		}
 		return reduceFunction(x), true
+	case starlark.Tuple:
+		if c := classOfTuple(x); c != nil {
+			return reduceNamedTuple(x, c), true
+		}
 	case Mutable:
+		if member, ok := x.(*Instance); ok && member.member != nil {
+			return x.Reduce(), true
+		}
 		return i.constants.refer(v, x.Reduce()), true
 	case Reducible:
 		return x.Reduce(), true
@@ -66,7 +73,9 @@ func (i *Interpreter) Reduce(v starlark.Value) (Reduction, bool) {
 }
 
 // Mutable reports whether v, which r is the reduction of, is rebuilt empty and then filled.
-func (r *Reduction) Mutable(v starlark.Value) bool { return is[Mutable](v) && r.Kind != constantKind }
+func (r *Reduction) Mutable(v starlark.Value) bool {
+	return is[Mutable](v) && r.Kind != constantKind && r.Kind != memberKind
+}
 
 // Rebuild returns a new value from a reduction. If the original was a [Mutable], the new value is empty until [Interpreter.Fill].
 func (i *Interpreter) Rebuild(r Reduction) (v starlark.Value, err error) {

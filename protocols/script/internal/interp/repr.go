@@ -40,6 +40,9 @@ func (i *Interpreter) str(v value) string {
 		i.chargeBytes(len(s))
 		return string(s)
 	}
+	if s, ok := i.objectText(v, "__str__"); ok {
+		return s
+	}
 	return i.repr(v)
 }
 
@@ -86,6 +89,10 @@ func (p *printer) print(v value, depth int) {
 		p.i.checkDepth(depth)
 	} else if depth > depthMax {
 		p.write("…")
+		return
+	}
+	if c := classOf(v); c != nil {
+		p.object(v, c, depth)
 		return
 	}
 	switch x := v.(type) {

@@ -43,7 +43,7 @@ func (i *Interpreter) join(separator string, iterable value) value {
 	elements := i.elements(iterable)
 	total := product(len(separator), len(elements))
 	for n, v := range elements {
-		s, ok := v.(starlark.String)
+		s, ok := Plain(v).(starlark.String)
 		if !ok {
 			i.typeError("sequence item %d: expected str instance, %s found", n, TypeName(v))
 		}
@@ -56,7 +56,7 @@ func (i *Interpreter) join(separator string, iterable value) value {
 		if n > 0 {
 			out.WriteString(separator)
 		}
-		out.WriteString(string(v.(starlark.String)))
+		out.WriteString(string(Plain(v).(starlark.String)))
 	}
 	return starlark.String(out.String())
 }

@@ -96,7 +96,7 @@ func (i *Interpreter) subscriptType(x, key value) value {
 	return &hint{i: i, name: className(x), origin: x, args: args}
 }
 
-func isTypeLike(v value) bool { return is[*hint](v) || v.Type() == "type" || v.Type() == "class" }
+func isTypeLike(v value) bool { return is[*hint](v) || v.Type() == "type" }
 
 // unite evaluates x | y for types. It returns nil for other values.
 func (i *Interpreter) unite(x, y value) value {

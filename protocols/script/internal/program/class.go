@@ -72,11 +72,15 @@ func (m *Method) body() record.Body {
 }
 
 func (p *Program) readClasses() error {
+	python.DecideNodes(p.trees...)
 	lines := map[string]int{}
 	for module, tree := range p.trees {
 		for _, t := range tree.Classes {
-			if p.replaced(module) && (t.Name == "Spec" || t.Name == "Check") {
+			if !t.Node && (p.replaced(module) || t.Name != "Spec" && t.Name != "Check") {
 				continue
+			}
+			if slices.Contains(python.Builtins(), t.Name) {
+				return ErrorAt(t.Line, "'%s' is built in and cannot name a kind of node; choose another name", t.Name)
 			}
 			if first, ok := lines[t.Name]; ok && module > 0 {
 				return ErrorAt(first, "the checks already define class %s; remove or rename this one", t.Name)

@@ -14,6 +14,7 @@ var augmented = map[string]syntax.Token{
 
 func (p *parser) assignmentOrExpression() []syntax.Stmt {
 	pos := p.tok.pos
+	p.annotate()
 	value := p.expressions()
 	if op, ok := augmented[p.tok.text]; ok && p.tok.kind == symbol {
 		operator := p.next().text

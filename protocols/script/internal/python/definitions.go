@@ -1,6 +1,8 @@
 package python
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 
 	"go.starlark.net/syntax"
@@ -13,17 +15,14 @@ func (p *parser) topLevel() {
 	m := p.module
 	for p.tok.kind != endOfFile {
 		stmts := p.recovering(func() []syntax.Stmt {
-			switch {
-			case p.tok.is("class"):
-				p.class()
-				return nil
-			case p.tok.is("def"):
-				f := p.function()
-				p.bind(f.Def.Name)
-				m.Functions = append(m.Functions, f)
-				return []syntax.Stmt{f.Def}
+			if !p.tok.is("def") && !p.tok.is("@") {
+				return p.statement()
 			}
-			return p.statement()
+			f, stmts := p.definition()
+			if f != nil {
+				m.Functions = append(m.Functions, f)
+			}
+			return stmts
 		})
 		m.File.Stmts = append(m.File.Stmts, stmts...)
 	}
@@ -53,7 +52,7 @@ func (p *parser) bind(id *syntax.Ident) {
 // constant recognizes the statement name = literal.
 func constant(stmt syntax.Stmt) (Constant, bool) {
 	if a, ok := stmt.(*syntax.AssignStmt); ok && a.Op == syntax.EQ {
-		if id, ok := a.LHS.(*syntax.Ident); ok && id.Name[0] != '$' {
+		if id, ok := a.LHS.(*syntax.Ident); ok && targets(id) != nil {
 			value, ok := Literal(a.RHS)
 			return Constant{Name: id.Name, Line: int(id.NamePos.Line), Value: value}, ok
 		}
@@ -61,72 +60,44 @@ func constant(stmt syntax.Stmt) (Constant, bool) {
 	return Constant{}, false
 }
 
-func (p *parser) class() {
-	pos := p.next().pos
-	id := p.name()
-	if p.bind(id); builtins[id.Name] {
-		fail(pos, "'%s' is built in and cannot name a class; choose another name", id.Name)
-	}
-	c := &Class{Name: id.Name, Line: int(pos.Line)}
-	if p.accept("(") {
-		if p.tok.kind == name && p.tok.text == "object" {
-			p.next()
+// definition parses a def or a class with its decorators. It also returns the
+// function, if it is one.
+func (p *parser) definition() (f *Function, stmts []syntax.Stmt) {
+	var decorators []*syntax.Ident
+	var names []string
+	for p.tok.is("@") {
+		pos := p.next().pos
+		e := p.namedExpression()
+		if p.tok.kind != newline {
+			p.unexpected("the end of the line")
 		}
-		if !p.accept(")") {
-			fail(pos, "inheritance is not supported; put shared code in a function that takes self")
-		}
+		p.next()
+		// A decorator is evaluated first, because it may use the name that is being defined.
+		variable := fmt.Sprintf("$decorator%d.%d", p.nesting, len(decorators))
+		stmts = append(stmts, assignment(pos, ident(pos, variable), e))
+		decorators, names = append(decorators, ident(pos, variable)), append(names, lastName(e))
 	}
-	p.scope = &scope{function: true, lambda: true} // binds no globals and allows no :=
-	members := map[string]bool{}
-	add := func(pos syntax.Position, name string) {
-		if members[name] {
-			fail(pos, "%s.%s is defined more than once; remove or rename one of them", c.Name, name)
+	var id *syntax.Ident
+	switch {
+	case p.tok.is("def"):
+		f = p.function()
+		id, f.Decorators, stmts = f.Def.Name, names, append(stmts, f.Def)
+		if p.scope.class != nil {
+			p.scope.class.addMethod(f)
 		}
-		members[name] = true
+	case p.tok.is("class"):
+		var class []syntax.Stmt
+		id, class = p.class(names)
+		stmts = append(stmts, class...)
+	default:
+		p.unexpected("def or class after a decorator")
 	}
-	body := p.suite(func() []syntax.Stmt {
-		pos := p.tok.pos
-		if p.tok.is("def") {
-			f := p.method(c)
-			add(pos, f.Name)
-			return []syntax.Stmt{f.Def}
-		}
-		stmts := p.statement()
-		for _, stmt := range stmts {
-			if a, ok := constant(stmt); ok {
-				add(pos, a.Name)
-				c.Attributes = append(c.Attributes, a)
-			} else if !doesNothing(stmt) {
-				fail(pos, "a class body may hold only methods and literal attributes such as count = 3; set state in __init__")
-			}
-		}
-		return stmts
-	})
-	p.scope = &scope{}
-	c.Doc = docstring(body)
-	p.module.Classes = append(p.module.Classes, c)
-}
-
-func doesNothing(stmt syntax.Stmt) bool {
-	switch stmt := stmt.(type) {
-	case *syntax.BranchStmt:
-		return true
-	case *syntax.ExprStmt:
-		_, ok := Literal(stmt.X)
-		return ok
+	p.bind(id)
+	for _, d := range slices.Backward(decorators) {
+		pos := d.NamePos
+		stmts = append(stmts, assignment(pos, ident(pos, id.Name), call(pos, d.Name, ident(pos, id.Name))))
 	}
-	return false
-}
-
-func (p *parser) method(c *Class) *Function {
-	f := p.function()
-	if f.Name != "__init__" && strings.HasPrefix(f.Name, "__") && strings.HasSuffix(f.Name, "__") {
-		fail(f.Def.Def, "the only special method is __init__; give %s an ordinary name and call it", f.Name)
-	}
-	f.Def.Name.Name = c.Name + "." + f.Name
-	c.Methods = append(c.Methods, f)
-	p.module.File.Stmts = append(p.module.File.Stmts, f.Def)
-	return f
+	return f, stmts
 }
 
 func (p *parser) function() *Function {
@@ -139,6 +110,8 @@ func (p *parser) function() *Function {
 		p.expression()
 	}
 	f := &Function{Name: def.Name.Name, Line: int(def.Def.Line), Def: def}
+	defer func(qualifier string) { p.qualifier = qualifier }(p.qualifier)
+	p.qualifier += f.Name + ".<locals>."
 	f.Doc, f.Generator = p.functionBody(def)
 	for _, e := range def.Params {
 		if _, f.Variadic = e.(*syntax.UnaryExpr); f.Variadic {

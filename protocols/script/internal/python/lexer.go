@@ -36,6 +36,8 @@ type token struct {
 	value  any // of a number
 	pos    syntax.Position
 	offset int
+
+	private string // the name as written, if it has been mangled
 }
 
 const (

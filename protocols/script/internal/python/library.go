@@ -10,15 +10,21 @@ import (
 var library = map[string]string{
 	"__future__": `absolute_import annotations division generator_stop print_function unicode_literals with_statement`,
 
+	"abc": `ABC ABCMeta abstractmethod`,
+
 	"bisect": `bisect bisect_left bisect_right insort insort_left insort_right`,
 
-	"collections": `Counter OrderedDict abc defaultdict deque`,
+	"collections": `Counter OrderedDict abc defaultdict deque namedtuple`,
 
 	"collections.abc": abstractClasses + ` Set`,
 
 	"copy": `copy deepcopy`,
 
-	"functools": `cmp_to_key partial reduce`,
+	"dataclasses": `InitVar KW_ONLY MISSING asdict astuple dataclass field fields is_dataclass replace`,
+
+	"enum": `Enum IntEnum StrEnum auto unique`,
+
+	"functools": `cached_property total_ordering wraps cmp_to_key partial reduce`,
 
 	"heapq": `heapify heappop heappush heappushpop heapreplace merge nlargest nsmallest`,
 
@@ -42,10 +48,12 @@ var library = map[string]string{
 
 	"sys": `maxsize stderr stdout`,
 
+	"types": `SimpleNamespace`,
+
 	"typing": abstractClasses + ` AbstractSet Annotated Any AnyStr ClassVar Concatenate Counter DefaultDict Deque Dict Final
 		FrozenSet List Literal LiteralString Never NewType NoReturn NotRequired Optional OrderedDict ParamSpec Required Self Set
 		TYPE_CHECKING Text Tuple Type TypeAlias TypeGuard TypeVar Union Unpack assert_never assert_type cast final no_type_check
-		overload override`,
+		overload override Generic NamedTuple Protocol TypedDict runtime_checkable`,
 
 	"random": `Random SystemRandom choice choices expovariate getrandbits randint random randrange sample seed shuffle uniform`,
 }

@@ -102,7 +102,7 @@ func (e *Error) Error() string {
 type Module struct {
 	Doc string
 	// File is the lowered top level. A method is a top-level function named
-	// "Class.method". File does not bind class names: the host predeclares them.
+	// "Class.method".
 	File      *syntax.File
 	Classes   []*Class
 	Functions []*Function // top-level functions
@@ -114,12 +114,22 @@ type Module struct {
 	unavailable map[string]*Error // the names whose imports failed
 }
 
-// Class is a class definition.
+// Class is a class at the top level. Its attributes and methods include those
+// that it inherits, after its own.
 type Class struct {
 	Name, Doc  string
 	Line       int
-	Attributes []Constant
-	Methods    []*Function
+	Node       bool        // it is a kind of node; see [DecideNodes]
+	Ancestors  []*Class    // those in the module, in the order in which they are searched
+	Attributes []Constant  // those with a literal value
+	Computed   []Constant  // the other attributes, without a Value
+	Methods    []*Function // without static methods, class methods and the setters of properties
+
+	bases     []syntax.Expr
+	functions []*Function // every def in its body
+	data      bool        // it is a dataclass, or has a base such as Enum or Exception
+	inherited bool        // it is the base of another class
+	annotated bool        // its body has annotations
 }
 
 // Function is a top-level function or a method.
@@ -130,6 +140,8 @@ type Function struct {
 	Variadic  bool    // it also has *args, **kwargs or keyword-only parameters
 	Generator bool    // it has a yield
 	Def       *syntax.DefStmt
+
+	Decorators []string // the last name in each, such as "property" or "setter"
 }
 
 // Param is a positional parameter.
@@ -145,6 +157,7 @@ type Constant struct {
 	Name  string
 	Line  int
 	Value any
+	Expr  syntax.Expr // instead of Value, in [Class.Computed]; nil unless the statement is name = expression
 }
 
 // Literal returns the value of a literal in a lowered tree: nil, a bool, an

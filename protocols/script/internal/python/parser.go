@@ -29,6 +29,9 @@ type parser struct {
 
 	boxedGlobals []*syntax.Ident
 	temporaries  int
+	qualifier    string                 // what precedes a name that is defined here, as in "Server.start.<locals>."
+	classes      int                    // how many have been parsed
+	settled      map[*syntax.Ident]bool // identifiers that no enclosing class body may rename
 
 	all   []token
 	words map[string]bool // the names among all, once import * needs them
@@ -39,6 +42,7 @@ type scope struct {
 	function bool
 	lambda   bool
 	loops    int
+	class    *classBody      // if the scope is its body
 	boxed    []*syntax.Ident // its variables that need a box
 	yields   []*syntax.CallExpr
 
@@ -69,13 +73,14 @@ func Parse(source string) (m *Module, err error) {
 	m.excused = map[string]bool{}
 	p := &parser{
 		source: source, tokens: tokenize(source), module: m, scope: &scope{},
-		starred: map[syntax.Expr][]syntax.Expr{}, bound: map[string]int{},
+		starred: map[syntax.Expr][]syntax.Expr{}, bound: map[string]int{}, settled: map[*syntax.Ident]bool{},
 	}
 	p.all = p.tokens
 	p.next()
 	p.topLevel()
 	p.declareGlobals()
 	checkSize(m.File)
+	m.inherit()
 	return m, joinErrors(m.errors)
 }
 

@@ -10,7 +10,8 @@ import (
 	"go.starlark.net/syntax"
 )
 
-var builtins = wordSet(`abs all any ascii bin bool callable chr dict divmod enumerate filter float format frozenset getattr
+var builtins = wordSet(`NotImplemented classmethod delattr issubclass object property staticmethod super vars
+	abs all any ascii bin bool callable chr dict divmod enumerate filter float format frozenset getattr
 	hasattr hash hex int isinstance iter len list map max min next oct ord pow range repr reversed round set setattr
 	slice sorted str sum tuple type zip`)
 
@@ -34,7 +35,8 @@ func (m *Module) Resolve(predeclared func(name string) bool) error {
 		return errorAt(list[0].Pos, "%s", list[0].Msg)
 	}
 	for _, global := range m.File.Module.(*resolve.Module).Globals {
-		if id := global.First; parsed && predeclared(id.Name) {
+		isClass := func(c *Class) bool { return c.Name == global.First.Name }
+		if id := global.First; parsed && predeclared(id.Name) && !slices.ContainsFunc(m.Classes, isClass) {
 			errs = append(errs, errorAt(id.NamePos, "'%s' is built in and cannot be redefined; choose another name", id.Name))
 		}
 	}

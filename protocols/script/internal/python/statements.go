@@ -19,12 +19,9 @@ func (p *parser) statement() []syntax.Stmt {
 		clause := p.forClause(true)
 		loop := &syntax.ForStmt{For: t.pos, Vars: clause.Vars, X: clause.X}
 		return p.loop(t.pos, loop, &loop.Body)
-	case t.is("def"):
-		def := p.function().Def
-		p.bind(def.Name)
-		return []syntax.Stmt{def}
-	case t.is("class"):
-		fail(t.pos, "a class must be defined at the top level")
+	case t.is("def"), t.is("class"), t.is("@"):
+		_, stmts := p.definition()
+		return stmts
 	case t.kind == name && t.text == "match" && p.lineEndsWithColon():
 		return p.matchStatement()
 	}
@@ -228,7 +225,7 @@ func (p *parser) delete(pos syntax.Position, target syntax.Expr) (stmts []syntax
 		p.box(t)
 		return []syntax.Stmt{&syntax.ExprStmt{X: t}, effect(pos, HelperUnbind, ident(pos, t.Name))} // reading it fails if it is unbound
 	case *syntax.DotExpr:
-		fail(pos, "an attribute cannot be deleted; set it to None")
+		return []syntax.Stmt{effect(pos, HelperDelattr, t.X, stringLiteral(pos, t.Name.Name))}
 	case *syntax.ListExpr:
 		return p.delete(pos, tuple(pos, t.List...))
 	case *syntax.TupleExpr:

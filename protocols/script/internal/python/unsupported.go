@@ -7,7 +7,6 @@ const (
 	noFiles      = "there are no files: list the fields that must survive a crash in durable"
 	noEval       = "a program cannot evaluate text: call a function, or look one up in a dict"
 	noReflection = "a program cannot inspect its variables: use getattr(), or keep the values in a dict"
-	noDecorators = "decorators are not supported: write a plain method or a top-level function"
 	noBytes      = "bytes are not supported: use a string; send() takes values as they are, with no encoding"
 	noComplex    = "complex numbers are not supported: use a pair of floats"
 )
@@ -19,26 +18,21 @@ const (
 var unsupportedSyntax = map[string]string{
 	"async": "async is not supported, because " + noWaiting,
 	"await": "await is not supported, because " + noWaiting,
-	"@":     noDecorators,
+	"@":     "the operator @ is not supported; a decorator goes on a line of its own",
 }
 
 // unsupportedNames explains the built-in names that the subset lacks, and some
 // that come from other languages.
 var unsupportedNames = map[string]string{
 	"open": noFiles, "eval": noEval, "exec": noEval, "compile": noEval,
-	"globals": noReflection, "locals": noReflection, "vars": noReflection, "dir": noReflection,
-	"property": noDecorators, "staticmethod": noDecorators, "classmethod": noDecorators,
+	"globals": noReflection, "locals": noReflection, "dir": noReflection,
 	"bytes": noBytes, "bytearray": noBytes, "memoryview": noBytes,
 	"ExceptionGroup": "raise one exception, with a list as its argument",
 	"__import__":     "write an import statement", "time": noClock,
-	"input":      "there is no keyboard: take input as the parameters of a do_ method",
-	"super":      "there is no inheritance: put shared code in a function that takes self",
-	"issubclass": "there is no inheritance: use isinstance()",
-	"object":     "use None or a string as a placeholder, and a dict or a tuple as a record",
-	"id":         "values have no addresses: use self.id for a node's ID, and 'is' to compare identity",
-	"complex":    noComplex,
-	"delattr":    "set the attribute to None",
-	"exit":       "use return to leave a handler", "quit": "use return to leave a handler",
+	"input":   "there is no keyboard: take input as the parameters of a do_ method",
+	"id":      "values have no addresses: use self.id for a node's ID, and 'is' to compare identity",
+	"complex": noComplex,
+	"exit":    "use return to leave a handler", "quit": "use return to leave a handler",
 	"sleep":      `call set_timer("kind", 100) and continue in timer_kind; for a random delay, set_timer("kind", (150, 300))`,
 	"breakpoint": "use print(), or step through the run",
 	"__file__":   noFiles,

@@ -1,0 +1,193 @@
+package interp
+
+import (
+	"maps"
+	"slices"
+
+	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
+)
+
+// A class can extend a built-in type, as in class Log(list) and class Role(str, Enum).
+// Its instances then hold a plain value of that type. Among its ancestors, a
+// wrapper stands for the type, with methods that pass each operation on to that value.
+
+var immutableBases = []string{"str", "int", "float", "tuple", "frozenset"}
+
+var mutableBases = []string{"list", "dict", "set", "deque", "defaultdict", "Counter", "OrderedDict"}
+
+func (c *Class) isWrapper() bool {
+	return c.wraps != nil && c.bases[0] == objectClass && c.module == "builtins"
+}
+
+func (c *Class) wrapsImmutable() bool {
+	return slices.Contains(immutableBases, c.wraps.(starlark.Callable).Name())
+}
+
+// wrapper returns the class that stands for a built-in type. It charges nothing,
+// so that a step costs the same whichever steps ran before it.
+func (i *Interpreter) wrapper(base value) *Class {
+	t, ok := base.(starlark.Callable)
+	if !ok || t.Type() != "type" || !slices.Contains(immutableBases, t.Name()) && !slices.Contains(mutableBases, t.Name()) {
+		i.typeError("a class cannot inherit from %s; keep such a value in a field instead", Repr(base, quotedMax))
+	}
+	name := t.Name()
+	if !i.loading {
+		i.fail("a class that inherits from %s must be defined at the top level", name)
+	}
+	if c := i.wrappers[name]; c != nil {
+		return c
+	}
+	c := newFixedClass("builtins", name, objectClass)
+	c.wraps, i.wrappers[name] = base, c
+	i.mixedKeys = i.mixedKeys || c.wrapsImmutable()
+	empty := i.call(base)
+	for _, method := range slices.Sorted(maps.Keys(methodsOf(empty))) {
+		c.define(method+" self *args **kwargs", func(i *Interpreter, a arguments) value {
+			return i.callWith(i.attribute(Plain(a[0]), method), a[1].(starlark.Tuple), keywords(a[2]))
+		})
+	}
+	c.define("__init__ self *args **kwargs", func(i *Interpreter, a arguments) value {
+		if x := a[0].(*Instance); x.frozen {
+			i.fail(frozenText)
+		} else if !c.wrapsImmutable() {
+			x.plain = i.callWith(base, a[1].(starlark.Tuple), keywords(a[2]))
+		}
+		return starlark.None
+	})
+	c.forwardOperators()
+	if !isNumber(empty) {
+		c.forwardContainer()
+	}
+	if c.set("__hash__", starlark.None); c.wrapsImmutable() {
+		c.forward("__hash__ self", func(i *Interpreter, a arguments) value { return i.hashOf(a[0]) })
+	}
+	return c
+}
+
+// keywords converts the argument of a **parameter to the keywords of a call.
+func keywords(pairs value) (kwargs []starlark.Tuple) {
+	for _, pair := range pairs.(starlark.Tuple) {
+		kwargs = append(kwargs, pair.(starlark.Tuple))
+	}
+	return kwargs
+}
+
+// newPlain returns the plain value of a new instance. __init__ fills a mutable one.
+func (i *Interpreter) newPlain(c *Class, args starlark.Tuple, kwargs []starlark.Tuple) value {
+	if c.wrapsImmutable() {
+		return i.callWith(c.wraps, args, kwargs)
+	}
+	return i.call(c.wraps)
+}
+
+// forward defines a method that gets the plain value as self.
+func (c *Class) forward(signature string, run func(i *Interpreter, a arguments) value) {
+	c.define(signature, func(i *Interpreter, a arguments) value {
+		a[0] = Plain(a[0])
+		return or(run(i, a), starlark.None)
+	})
+}
+
+func (c *Class) forwardOperators() {
+	c.forward("__repr__ self", func(i *Interpreter, a arguments) value { return starlark.String(i.repr(a[0])) })
+	if c.wrapsImmutable() {
+		c.forward("__str__ self", func(i *Interpreter, a arguments) value { return starlark.String(i.str(a[0])) })
+		c.define("__format__ self spec", func(i *Interpreter, a arguments) value {
+			if !truth(a[1]) {
+				return starlark.String(i.str(a[0]))
+			}
+			return starlark.String(i.format(Plain(a[0]), i.text(a[1])))
+		})
+	}
+	c.forward("__eq__ self other", func(i *Interpreter, a arguments) value { return starlark.Bool(i.equal(a[0], Plain(a[1]), 0)) })
+	for _, op := range []syntax.Token{syntax.LT, syntax.LE, syntax.GT, syntax.GE} {
+		c.forward(comparisonNames[op][0]+" self other", func(i *Interpreter, a arguments) value {
+			return starlark.Bool(i.ordered(op, a[0], Plain(a[1]), 0))
+		})
+	}
+	for _, op := range slices.Sorted(maps.Keys(operatorNames)) {
+		name := operatorNames[op] + "__ self other"
+		c.forward("__"+name, func(i *Interpreter, a arguments) value { return i.binary(op, a[0], Plain(a[1])) })
+		c.forward("__r"+name, func(i *Interpreter, a arguments) value { return i.binary(op, Plain(a[1]), a[0]) })
+		if !c.wrapsImmutable() {
+			c.define("__i"+name, func(i *Interpreter, a arguments) value {
+				if result := i.inPlace(op, Plain(a[0]), Plain(a[1])); !i.identical(result, Plain(a[0])) {
+					return result
+				}
+				return a[0]
+			})
+		}
+	}
+	if c.name != "int" && c.name != "float" {
+		return
+	}
+	for _, op := range slices.Sorted(maps.Keys(unaryNames)) {
+		c.forward(unaryNames[op]+" self", func(i *Interpreter, a arguments) value { return i.unary(op, a[0]) })
+	}
+	for _, name := range []string{"bool", "int", "float", "abs"} {
+		c.forward("__"+name+"__ self", func(i *Interpreter, a arguments) value { return i.call(i.predeclared[name], a[0]) })
+	}
+}
+
+func (c *Class) forwardContainer() {
+	for _, name := range []string{"len", "iter", "reversed"} {
+		c.forward("__"+name+"__ self", func(i *Interpreter, a arguments) value { return i.call(i.predeclared[name], a[0]) })
+	}
+	c.forward("__contains__ self key", func(i *Interpreter, a arguments) value { return starlark.Bool(i.contains(a[0], a[1])) })
+	c.forward("__setitem__ self key value", func(i *Interpreter, a arguments) value { i.setItem(a[0], a[1], a[2]); return nil })
+	c.forward("__delitem__ self key", func(i *Interpreter, a arguments) value { i.deleteItem(a[0], a[1]); return nil })
+	c.define("__getitem__ self key", func(i *Interpreter, a arguments) value {
+		if missing := i.special(a[0], "__missing__"); missing != nil && c.name != "list" && !i.contains(Plain(a[0]), a[1]) {
+			return i.callWith(missing, starlark.Tuple{a[1]}, nil)
+		}
+		return i.item(Plain(a[0]), a[1])
+	})
+}
+
+// hashesAsPlain reports whether x must be found under its plain value in a dict or a set.
+func (x *Instance) hashesAsPlain() bool {
+	if x.plain == nil {
+		return false
+	}
+	_, owner := findMember(x.class.mro, "__hash__")
+	return owner.isWrapper()
+}
+
+// storedKey returns the key of t that equals k, or else k. To Starlark, values of
+// different types are never equal, but a member of a (str, Enum) equals its string.
+func (i *Interpreter) storedKey(t starlark.Sequence, k value) value {
+	for _, kind := range []string{Plain(k).Type(), instanceType} {
+		p := &probe{i: i, key: k, kind: kind}
+		switch t := t.(type) {
+		case *starlark.Dict:
+			_, _, _ = t.Get(p) // the lookup that follows reports any error
+		case *starlark.Set:
+			_, _ = t.Has(p)
+		}
+		if p.found != nil {
+			return p.found
+		}
+	}
+	return k
+}
+
+// A probe poses as a key of one Starlark type, and compares itself as Python would.
+type probe struct {
+	opaque
+	i          *Interpreter
+	key, found value
+	kind       string
+}
+
+func (p *probe) Type() string          { return p.kind }
+func (p *probe) Hash() (uint32, error) { return p.key.Hash() }
+
+func (p *probe) CompareSameType(_ syntax.Token, stored value, _ int) (bool, error) {
+	spent := p.i.spent // which keys collide differs between processes
+	if p.i.equal(p.key, stored, 1) {
+		p.found = stored
+	}
+	p.i.spent = spent
+	return p.found != nil, nil
+}
