@@ -298,7 +298,8 @@ func (m *machine) print(c call) (starlark.Value, error) {
 	return starlark.None, m.interp.Charge(effectCost)
 }
 
-// nodes returns IDs to a handler, and the running nodes themselves to an invariant or a goal.
+// nodes returns IDs to a handler, and the running nodes themselves to an invariant or a goal. A submission's property that a lab's
+// checks read gets IDs, as it does in a handler.
 func (m *machine) nodes(c call) (starlark.Value, error) {
 	index := slices.IndexFunc(m.classes, func(class *interp.Class) bool { return c.args[0] == starlark.Value(class) })
 	switch {
@@ -311,7 +312,11 @@ func (m *machine) nodes(c call) (starlark.Value, error) {
 		return nil, errors.New("nodes can only be called in a handler, an invariant or a goal")
 	}
 	var running []starlark.Value
+	inSubmission := len(m.Modules) > 1 && !m.InChecks(m.interp.Line())
 	for _, n := range engine.Each[*node](m.global) {
+		if inSubmission {
+			return n.members.list(m.Roles[index], 0), m.interp.Charge(len(n.members[index]))
+		}
 		if n.class == m.Roles[index] {
 			running = append(running, &object{m: m, class: n.class, node: n, state: n.state, readOnly: true})
 		}
