@@ -76,6 +76,8 @@ func TestErrorsNameTheirLineAndCause(t *testing.T) {
 		{"class A:\n    count = 0\n", 2, "count is the number of A nodes"},
 		{"class A:\n    def on_x(self):\n        pass\n", 2, "def on_x(self, sender)"},
 		{"class A:\n    def f():\n        pass\n", 2, "first parameter is self"},
+		{"class A:\n    def on_m(self, sender):\n        yield\n", 2, "never waits"},
+		{"class A:\n    count = 1\ndef always_x():\n    yield False\n", 3, "would never run"},
 		{"class A:\n    pass\nclass Check:\n    commands = ['n1 put']\n", 4, "commands: "},
 		{"class A:\n    pass\nclass Check:\n    faults = ['crashes=1']\n", 4, "faults: expected crash="},
 		{"def agree(k, v):\n    pass\nclass A:\n    pass\n", 1, "agree"},

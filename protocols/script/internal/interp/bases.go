@@ -90,7 +90,7 @@ func init() {
 	fields := func(i *Interpreter, self value) *starlark.Dict {
 		x, ok := self.(*Instance)
 		if !ok {
-			i.typeError("a node cannot be a SimpleNamespace")
+			i.abort("TypeError: a node cannot be a SimpleNamespace")
 		}
 		return x.fields
 	}

@@ -133,7 +133,7 @@ func (b *builtin) CallInternal(_ *starlark.Thread, args starlark.Tuple, kwargs [
 		name := b.i.text(pair[0])
 		n := slices.Index(b.params, name)
 		if n < 0 {
-			b.i.typeError("%s() got an unexpected keyword argument %s", b.name, Repr(pair[0], quotedMax))
+			b.i.abort("TypeError: %s() got an unexpected keyword argument %s", b.name, Repr(pair[0], quotedMax))
 		} else if a[n] != nil {
 			b.i.typeError("%s() got multiple values for argument '%s'", b.name, name)
 		}
@@ -281,13 +281,22 @@ func (i *Interpreter) attribute(x value, name string) value {
 	if d, ok := asDict(x); ok && i.get(d, starlark.String(name)) != nil {
 		hint = "; did you mean [" + quoted + "]?"
 	}
+	if basic, has := pythonHas(x, name); has {
+		i.abort("AttributeError: the attribute %s of a '%s' object is not supported", quoted, TypeName(x))
+	} else if !basic { // Python may have it
+		i.abort("AttributeError: '%s' object has no attribute %s%s", TypeName(x), quoted, hint)
+	}
 	i.fail("AttributeError: '%s' object has no attribute %s%s", TypeName(x), quoted, hint)
 	return nil
 }
 
 func (i *Interpreter) setAttribute(x value, name string, v value) {
 	if !i.setObjectAttribute(x, name, v) {
-		i.fail("AttributeError: cannot set attribute %s of a '%s' object", Repr(starlark.String(name), quotedMax), TypeName(x))
+		const text = "AttributeError: cannot set attribute %s of a '%s' object"
+		if basic, _ := pythonHas(x, name); !basic { // Python lets a function or a module have attributes
+			i.abort(text, Repr(starlark.String(name), quotedMax), TypeName(x))
+		}
+		i.fail(text, Repr(starlark.String(name), quotedMax), TypeName(x))
 	}
 }
 

@@ -129,7 +129,7 @@ func init() {
 			v = i.predeclared[r.Name]
 		}
 		if v == nil {
-			i.typeError("the built-in %s can't be stored or sent; wrap it in a lambda", r.Name)
+			i.abort("TypeError: the built-in %s can't be stored or sent; wrap it in a lambda", r.Name)
 		}
 		return v
 	}

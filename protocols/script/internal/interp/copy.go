@@ -71,7 +71,7 @@ func (c *copier) copy(v value, depth int) value {
 	case Reducible:
 		return c.object(x, x.Reduce(), depth)
 	}
-	i.typeError("cannot pickle '%s' object; only data can be copied", TypeName(v))
+	i.abort("TypeError: cannot pickle '%s' object; only data can be copied", TypeName(v))
 	return nil
 }
 

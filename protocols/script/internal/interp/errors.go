@@ -36,8 +36,8 @@ func (i *Interpreter) catch(err *error, m mark) {
 	if !ok {
 		panic(r)
 	}
-	if i.thread.CallStackDepth() == 0 {
-		e.Exception = nil
+	if t, ok := e.Exception.(*thrown); ok && i.thread.CallStackDepth() == 0 {
+		i.report(t)
 	}
 	*err = e
 }
@@ -122,7 +122,7 @@ func (i *Interpreter) check(err error) {
 		}
 		if kind, message, ok := splitKind(e.Text); ok {
 			message, _, _ = strings.Cut(message, "; ")
-			i.catchable(e, kind, starlark.Tuple{starlark.String(message)})
+			i.catchable(e, exceptionClasses[kind], starlark.Tuple{starlark.String(message)})
 		}
 	}
 	panic(locate(e, stack))

@@ -146,7 +146,12 @@ func (i *Interpreter) Attribute(x starlark.Value, name string) (v starlark.Value
 // optionalAttribute is like lookUp, but also returns nil if a property or __getattr__ raises AttributeError.
 func (i *Interpreter) optionalAttribute(x value, name string) (v value) {
 	if classOf(x) == nil {
-		return i.lookUp(x, name)
+		if v = i.lookUp(x, name); v != nil {
+			return v
+		} else if _, has := pythonHas(x, name); has {
+			i.abort("a '%s' object cannot be tested for %s; use isinstance()", TypeName(x), cut(name, quotedMax))
+		}
+		return nil
 	}
 	i.rescue("AttributeError", func() { v = i.lookUp(x, name) })
 	return v
@@ -222,6 +227,9 @@ func (i *Interpreter) objectAttribute(x value, c *Class, name string) value {
 func (i *Interpreter) fieldsOf(x value) value {
 	switch x := x.(type) {
 	case *Instance:
+		if isException(x.class) {
+			i.abort("the __dict__ of an exception is not supported; read its attributes by name")
+		}
 		if x.class.slots == nil && x.class != objectClass {
 			return x.fields
 		}

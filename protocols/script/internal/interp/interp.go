@@ -66,6 +66,9 @@ type Interpreter struct {
 	calls       []int   // for each stack depth with a function, how many calls are nested there
 	tallies     map[value]*tally
 
+	handling  *thrown // the exception whose except or finally block is running
+	reporting bool    // __str__ of an uncaught exception is running
+
 	writes, removals int // in any dict or set, so that a loop notices changes
 
 	loading    bool              // a module's top level is running
@@ -102,6 +105,7 @@ func Load(source string, o Options) (*Interpreter, error) {
 	i.classes, i.wrappers = map[string]*Class{}, map[string]*Class{}
 	i.thread.SetLocal(interpreterKey, i)
 	i.declareOperations()
+	i.declareExceptions()
 	maps.Copy(i.predeclared, o.Host)
 	if err := i.load(source, o.Overrides); err != nil {
 		return nil, err

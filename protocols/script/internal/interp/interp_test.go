@@ -257,7 +257,7 @@ func TestHostCallsAreCharged(t *testing.T) {
 
 func TestEveryBuiltinThatResolveKnowsExists(t *testing.T) {
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(functions)), func(name string) bool { return name[0] == '$' })
-	names = slices.Sorted(slices.Values(append(names, "object", "NotImplemented")))
+	names = slices.Sorted(slices.Values(slices.AppendSeq(append(names, "object", "NotImplemented"), maps.Keys(python.ExceptionBases))))
 	if !slices.Equal(names, python.Builtins()) {
 		t.Errorf("interp has %v, python has %v", names, python.Builtins())
 	}

@@ -147,7 +147,7 @@ type jsonReader struct {
 func (r *jsonReader) fail(problem string) {
 	before := r.text[:len(r.text)-len(r.rest)]
 	column := utf8.RuneCountInString(before[strings.LastIndex(before, "\n")+1:]) + 1
-	r.i.valueError("%s: line %d column %d (char %d)", problem, strings.Count(before, "\n")+1, column, utf8.RuneCountInString(before))
+	r.i.fail("JSONDecodeError: %s: line %d column %d (char %d)", problem, strings.Count(before, "\n")+1, column, utf8.RuneCountInString(before))
 }
 
 // accept skips white space, and then s if it is there.

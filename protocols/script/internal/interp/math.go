@@ -202,13 +202,13 @@ func init() {
 	})
 }
 
-// The module statistics. Its StatisticsError is a ValueError.
+// The module statistics.
 func init() {
 	define := func(name string, run func(i *Interpreter, data []value) value) {
 		library("statistics").define(name+" data", func(i *Interpreter, a arguments) value {
 			data := i.elements(a[0])
 			if len(data) == 0 {
-				i.valueError("%s requires at least one data point", name)
+				i.fail("StatisticsError: %s requires at least one data point", name)
 			}
 			return run(i, data)
 		})

@@ -88,7 +88,7 @@ func (i *Interpreter) matchClass(subject, class value, positional int, names sta
 		if slices.Contains(names[:n], name) {
 			i.typeError("%s() got multiple sub-patterns for attribute '%s'", TypeName(subject), attribute)
 		}
-		v := i.lookUp(subject, attribute)
+		v := i.optionalAttribute(subject, attribute)
 		if v == nil {
 			return starlark.None
 		}

@@ -48,11 +48,11 @@ func (i *Interpreter) reseed(r *randomStream, seed value) {
 	}
 	*r = randomStream{}
 	if f, ok := seed.(starlark.Float); ok && !isFinite(float64(f)) {
-		i.valueError("the seed must be finite")
+		i.abort("ValueError: the seed must be finite")
 	}
 	if given(seed) {
 		if r.seed = seed; !isNumber(seed) && !is[starlark.String](seed) {
-			i.typeError("the seed must be None, an int, a float or a str, not '%s'", TypeName(seed))
+			i.abort("TypeError: the seed must be None, an int, a float or a str, not '%s'", TypeName(seed))
 		}
 	}
 }

@@ -29,7 +29,7 @@ func (c *Class) wrapsImmutable() bool {
 func (i *Interpreter) wrapper(base value) *Class {
 	t, ok := base.(starlark.Callable)
 	if !ok || t.Type() != "type" || !slices.Contains(immutableBases, t.Name()) && !slices.Contains(mutableBases, t.Name()) {
-		i.typeError("a class cannot inherit from %s; keep such a value in a field instead", Repr(base, quotedMax))
+		i.abort("TypeError: a class cannot inherit from %s; keep such a value in a field instead", Repr(base, quotedMax))
 	}
 	name := t.Name()
 	if !i.loading {

@@ -179,6 +179,8 @@ func readMethod(f *python.Function) (*Method, error) {
 	}
 	params := f.Params[1:]
 	switch {
+	case f.Generator && (m.Prefix != "" || f.Name == "__init__" || f.Name == "start"):
+		return nil, ErrorAt(f.Line, "%s has a yield, so it would never run. A handler never waits: send, return, and continue in the handler of the response", f.Name)
 	case (f.Name == "__init__" || f.Name == "start") && len(params) > 0 && !params[0].HasDefault:
 		return nil, ErrorAt(f.Line, "%s takes only self; a node has self.id and self.peers", f.Name)
 	case m.Prefix == "":

@@ -151,6 +151,8 @@ func (p *Program) declareFunction(t *python.Function, module int, r Runtime) err
 	switch {
 	case p.replaced(module) && (prefix != "goal" || !p.keepsGoal(t, word)):
 		return nil
+	case t.Generator && (t.Name == "after_step" || (prefix == "always" || prefix == "goal") && name != ""):
+		return ErrorAt(t.Line, "%s has a yield, so it would never run; use assert or return", t.Name)
 	case t.Name == "after_step":
 		if len(t.Params) != 1 {
 			return ErrorAt(t.Line, "after_step takes the node that stepped: def after_step(node)")

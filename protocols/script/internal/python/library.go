@@ -20,7 +20,7 @@ var library = map[string]string{
 
 	"copy": `copy deepcopy`,
 
-	"dataclasses": `InitVar KW_ONLY MISSING asdict astuple dataclass field fields is_dataclass replace`,
+	"dataclasses": `FrozenInstanceError InitVar KW_ONLY MISSING asdict astuple dataclass field fields is_dataclass replace`,
 
 	"enum": `Enum IntEnum StrEnum auto unique`,
 
@@ -31,7 +31,7 @@ var library = map[string]string{
 	"itertools": `accumulate chain combinations combinations_with_replacement compress count cycle dropwhile filterfalse groupby
 		islice pairwise permutations product repeat starmap takewhile zip_longest`,
 
-	"json": `dumps loads`,
+	"json": `JSONDecodeError dumps loads`,
 
 	"logging": `CRITICAL DEBUG ERROR Formatter INFO Logger NOTSET NullHandler StreamHandler WARN WARNING basicConfig critical debug
 		disable error exception getLogger info log warn warning`,
@@ -42,7 +42,7 @@ var library = map[string]string{
 	"operator": `add and_ attrgetter contains eq floordiv ge getitem gt itemgetter le lt methodcaller mod mul ne neg not_ or_ pow
 		sub truediv truth xor`,
 
-	"statistics": `fmean mean median median_high median_low mode`,
+	"statistics": `StatisticsError fmean mean median median_high median_low mode`,
 
 	"string": `ascii_letters ascii_lowercase ascii_uppercase digits hexdigits octdigits printable punctuation whitespace`,
 

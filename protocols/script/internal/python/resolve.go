@@ -15,6 +15,12 @@ var builtins = wordSet(`NotImplemented classmethod delattr issubclass object pro
 	hasattr hash hex int isinstance iter len list map max min next oct ord pow range repr reversed round set setattr
 	slice sorted str sum tuple type zip`)
 
+func init() {
+	for name := range ExceptionBases {
+		builtins[name] = true
+	}
+}
+
 // Builtins returns the names of the language's built-in functions and types, sorted.
 func Builtins() []string { return slices.Sorted(maps.Keys(builtins)) }
 

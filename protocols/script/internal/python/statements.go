@@ -24,6 +24,10 @@ func (p *parser) statement() []syntax.Stmt {
 		return stmts
 	case t.kind == name && t.text == "match" && p.lineEndsWithColon():
 		return p.matchStatement()
+	case t.is("try"):
+		return p.tryStatement()
+	case t.is("with"):
+		return p.withStatement()
 	}
 	var stmts []syntax.Stmt
 	for {
@@ -160,6 +164,8 @@ func (p *parser) simpleStatement() []syntax.Stmt {
 		stmt = p.assert(t)
 	case t.is("import"), t.is("from"):
 		return p.importStatement()
+	case p.accept("raise"):
+		stmt = p.raise(t.pos)
 	case p.accept("global"):
 		p.scope.globals, stmt = append(p.scope.globals, p.names()...), pass(t.pos)
 	case p.accept("nonlocal"):
