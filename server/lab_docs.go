@@ -61,11 +61,11 @@ var renderedLabDocs = sync.OnceValue(func() map[string]pages.LabDocument {
 	return docs
 })
 
-// labExamples returns the programs that the free editor offers. The first is the counter at the top of the language reference.
+// labExamples returns the programs that the free editor offers. The first is the one at the top of the language reference.
 var labExamples = sync.OnceValue(func() []pages.LabExample {
-	_, counter, _ := strings.Cut(scriptDoc(languageReference), "```python\n")
-	counter, _, _ = strings.Cut(counter, "```")
-	examples := []pages.LabExample{{File: "counter.py", Text: counter}}
+	_, first, _ := strings.Cut(scriptDoc(languageReference), "```python\n")
+	first, _, _ = strings.Cut(first, "```")
+	examples := []pages.LabExample{{File: "registry.py", Text: first}}
 	files, _ := fs.Glob(protocols.ScriptDocs(), "script/examples/*.py") // the pattern is valid
 	for _, file := range files {
 		examples = append(examples, pages.LabExample{File: pathpkg.Base(file), Text: scriptDoc(file)})
@@ -75,12 +75,20 @@ var labExamples = sync.OnceValue(func() []pages.LabExample {
 
 // lessonExamples maps a built-in lesson to the example that implements its protocol.
 var lessonExamples = map[string]string{
-	"commit-is-a-promise": "raft.py",
-	"elections":           "raft.py",
-	"gossip":              "gossip.py",
-	"leader-follower":     "backup.py",
-	"quorums":             "abd.py",
-	"replicated-log":      "raft.py",
-	"time-and-order":      "mutex.py",
-	"two-phase-commit":    "twophase.py",
+	"commit-or-saga":    "saga.py",
+	"fencing":           "lease.py",
+	"gossip":            "average.py",
+	"paxos":             "paxos.py",
+	"saga-orchestrated": "saga.py",
+	"time-and-order":    "mutex.py",
+}
+
+// formerExamples maps the examples that were withdrawn because they solve labs to those that their links open now.
+var formerExamples = map[string]string{
+	"abd.py":      "paxos.py",
+	"backup.py":   "lease.py",
+	"counter.py":  "registry.py",
+	"gossip.py":   "average.py",
+	"raft.py":     "paxos.py",
+	"twophase.py": "saga.py",
 }

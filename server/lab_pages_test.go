@@ -104,13 +104,17 @@ func TestALessonLinksToAnEditableProgram(t *testing.T) {
 		links := s.Server.labsAfter(id, false)
 		has(t, s, links[len(links)-1].Path, `data-lab="new/`+file+`"`)
 	}
+	for _, file := range []string{"abd.py", "backup.py", "gossip.py", "raft.py", "twophase.py"} { // withdrawn, but their drafts are kept
+		has(t, s, "/labs/new?example="+file, `data-lab="new/`+file+`"`)
+	}
+	has(t, s, "/labs/new?example=counter.py", `data-lab="new"`)
 	if r := s.ask(t, "GET", "/labs/new?example=none.py"); r.StatusCode != http.StatusNotFound {
 		t.Errorf("an unknown example gives %d", r.StatusCode)
 	}
 }
 
-func TestTheFreeEditorOffersTheCounterAndEveryExample(t *testing.T) {
-	has(t, start(t, nil), "/labs/new", "counter.py", "abd.py", "backup.py", "gossip.py", "mutex.py", "raft.py", "twophase.py", `id="lab-editor"`, "class Server:", "====", "cluster script")
+func TestTheFreeEditorOffersEveryExample(t *testing.T) {
+	has(t, start(t, nil), "/labs/new", "registry.py", "average.py", "lease.py", "mutex.py", "paxos.py", "saga.py", "snapshot.py", `id="lab-editor"`, "class Registry:", "====", "cluster script")
 	for _, e := range labExamples() {
 		if _, err := scenario.Parse(e.Text, declare.Lookup(nil)); err != nil {
 			t.Errorf("%s: %v", e.File, err)

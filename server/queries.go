@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"net/url"
 	"slices"
 
@@ -39,6 +40,7 @@ func (s *Server) StaticParameters() []StaticParameter {
 	for _, example := range labExamples() {
 		examples = append(examples, example.File)
 	}
+	examples = append(examples, slices.Sorted(maps.Keys(formerExamples))...)
 	return []StaticParameter{
 		{Path: "/lessons", Name: "way", Values: ways},
 		{Path: "/lessons", Name: "topic", Values: parts},

@@ -21,9 +21,10 @@ func inStart(body string) string {
 
 func TestProgramsRunTheSameNativelyAndAsWebAssembly(t *testing.T) {
 	wasm, native := start(t, modules.Script), bridge.New([]*engine.Protocol{script.Language()})
-	files, err := filepath.Glob("../protocols/script/examples/*.py")
-	if err != nil || len(files) < 6 {
-		t.Fatalf("expected six examples, found %v: %v", files, err)
+	examples, _ := filepath.Glob("../protocols/script/examples/*.py") // the patterns are valid
+	files, _ := filepath.Glob("../protocols/script/testdata/programs/*.py")
+	if files = append(files, examples...); len(files) < 11 {
+		t.Fatalf("expected 11 programs, found %v", files)
 	}
 	for _, file := range append(files, "../protocols/script/testdata/values.py") {
 		text, err := os.ReadFile(file)

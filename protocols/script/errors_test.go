@@ -134,7 +134,7 @@ func TestASearchEndsOnARunawayProgram(t *testing.T) {
 // FuzzProgram checks that no text makes the declaration or a short run panic in Go, and that an accepted text prints back.
 func FuzzProgram(f *testing.F) {
 	for _, name := range []string{"twophase", "gossip", "backup"} {
-		f.Add(read(f, "examples/"+name+".py"))
+		f.Add(read(f, "testdata/programs/"+name+".py"))
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		s, err := scenario.Parse(text, script.Lookup(nil))

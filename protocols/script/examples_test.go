@@ -53,9 +53,14 @@ func passes(t testing.TB, text string) *scenario.Result {
 	return r
 }
 
+// example returns one of the examples, or of the test programs, which are not offered because they solve labs.
 func example(t testing.TB, name string) *engine.Protocol {
 	t.Helper()
-	return parse(t, read(t, "examples/"+name+".py")).Cluster.Protocol
+	path := "examples/" + name + ".py"
+	if _, err := os.Stat(path); err != nil {
+		path = "testdata/programs/" + name + ".py"
+	}
+	return parse(t, read(t, path)).Cluster.Protocol
 }
 
 func explore(t testing.TB, p *engine.Protocol, o search.Options) *search.Search {
@@ -70,7 +75,8 @@ func explore(t testing.TB, p *engine.Protocol, o search.Options) *search.Search 
 
 func TestExamplesRunAndPrintBack(t *testing.T) {
 	paths, _ := filepath.Glob("examples/*.py")
-	for _, path := range append(paths, "testdata/values.py") {
+	programs, _ := filepath.Glob("testdata/programs/*.py")
+	for _, path := range append(append(paths, programs...), "testdata/values.py") {
 		t.Run(path, func(t *testing.T) {
 			r := passes(t, read(t, path))
 			printed := r.Script.String()
@@ -99,6 +105,14 @@ func TestTheProgramInTheReferenceIsCorrect(t *testing.T) {
 	}
 }
 
+func TestTheExamplesAreCorrect(t *testing.T) {
+	for _, name := range []string{"average", "lease", "paxos", "saga", "snapshot"} {
+		if r := explore(t, example(t, name), search.Options{}).Result(); !r.Exhausted || r.Violation != nil {
+			t.Errorf("%s: %+v", name, r)
+		}
+	}
+}
+
 func TestTheMutexHasAsManyStatesAsTheGoEngine(t *testing.T) {
 	want, got := explore(t, &mutex.Protocol, search.Options{}).Result(), explore(t, example(t, "mutex"), search.Options{}).Result()
 	if !got.Exhausted || got.Distinct != want.Distinct || got.Generated != want.Generated {
@@ -113,6 +127,7 @@ func TestASearchFindsEachInjectableBug(t *testing.T) {
 	}{
 		{"mutex", "bug-no-replies", 2}, {"backup", "bug-acks-early", 7}, {"twophase", "bug-forgets", 11},
 		{"abd", "bug-no-write-back", 16}, {"raft", "bug-forgets-vote", 8}, {"raft", "bug-no-log-check", 10},
+		{"paxos", "bug-ignores-accepted", 18}, {"saga", "bug-forgets-cancellation", 5}, {"snapshot", "bug-ignores-channels", 9}, {"lease", "bug-no-fencing", 9},
 	} {
 		t.Run(c.example+"/"+c.bug, func(t *testing.T) {
 			p := example(t, c.example)
@@ -179,10 +194,10 @@ func BenchmarkMutexSearch(b *testing.B) {
 	}
 }
 
-// BenchmarkRaftRun runs the Raft example as a page does: with a trace, narration and invariants. The first run is not timed,
+// BenchmarkRaftRun runs a Raft program as a page does: with a trace, narration and invariants. The first run is not timed,
 // because WebAssembly is compiled during it.
 func BenchmarkRaftRun(b *testing.B) {
-	s, events := parse(b, read(b, "examples/raft.py")), 0
+	s, events := parse(b, read(b, "testdata/programs/raft.py")), 0
 	play := func() int {
 		r, err := scenario.Run(s)
 		if err != nil {

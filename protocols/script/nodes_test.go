@@ -248,7 +248,7 @@ run 1s
 }
 
 func TestAFileWorksHoweverItIsSaved(t *testing.T) {
-	text := read(t, "examples/twophase.py")
+	text := read(t, "testdata/programs/twophase.py")
 	wide := []byte{0xff, 0xfe}
 	for _, unit := range utf16.Encode([]rune(text)) {
 		wide = binary.LittleEndian.AppendUint16(wide, unit)

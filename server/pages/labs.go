@@ -60,8 +60,9 @@ type Lab struct {
 type FreeLab struct {
 	Frame
 	Examples []LabExample
-	First    int  // the example that it starts with
-	InRoom   bool // the URL names a room, which supplies the text
+	First    int    // the example that it starts with
+	Asked    string // the name by which the URL asked for it, if that is a former one
+	InRoom   bool   // the URL names a room, which supplies the text
 }
 
 // draft names the reader's draft. Each starting example has one, so that following a lesson's link never hides other work.
@@ -69,7 +70,7 @@ func (m FreeLab) draft() string {
 	if m.First == 0 {
 		return "new"
 	}
-	return "new/" + m.Examples[m.First].File
+	return "new/" + cmp.Or(m.Asked, m.Examples[m.First].File)
 }
 
 // A LabExample is a program, with or without a scenario.

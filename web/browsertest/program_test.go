@@ -11,10 +11,10 @@ import (
 	programs "quorumlab/protocols/script"
 )
 
-// exampleProgram returns one of the example programs, below some lines that look like those of a scenario.
+// exampleProgram returns one of the test programs, below some lines that look like those of a scenario.
 func exampleProgram(t *testing.T, name string) string {
 	t.Helper()
-	source, err := os.ReadFile("../../protocols/script/examples/" + name + ".py")
+	source, err := os.ReadFile("../../protocols/script/testdata/programs/" + name + ".py")
 	if err != nil {
 		t.Fatal(err)
 	}

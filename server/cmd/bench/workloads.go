@@ -49,7 +49,7 @@ func headlineWorkloads() ([]workload, error) {
 	if err != nil {
 		return nil, err
 	}
-	raft, err := os.ReadFile("protocols/script/examples/raft.py")
+	raft, err := os.ReadFile("protocols/script/testdata/programs/raft.py")
 	if err != nil {
 		return nil, err
 	}
