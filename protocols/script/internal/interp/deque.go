@@ -113,7 +113,7 @@ func (i *Interpreter) push(q *deque, v value, left bool) {
 }
 
 func (i *Interpreter) pushAll(q *deque, iterable value, left bool) *deque {
-	for _, v := range i.elements(iterable) {
+	for _, v := range i.each(iterable) {
 		i.charge(2) // a growing ring is copied several times
 		i.push(q, v, left)
 	}

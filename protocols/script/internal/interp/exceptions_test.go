@@ -107,6 +107,7 @@ func TestAGlobalKeepsNoStateInAVariableOrAGenerator(t *testing.T) {
 		"def make():\n n = 0\n def f():\n  nonlocal n\n  n += 1\n return f\nf = make()\n",
 		"def g(): yield 1\nit = g()\nf = lambda: next(it)\n",
 		"def g(): yield 1\nf = g().close\n",
+		"from contextlib import contextmanager\n@contextmanager\ndef g(x=[]): yield x.append(1)\nf = lambda: g().__enter__()\n",
 	} {
 		if _, err := run(definition+handler("f()"), Options{}); err == nil || !strings.Contains(err.Error(), "globals are constants") {
 			t.Errorf("%s\n got %v", definition, err)

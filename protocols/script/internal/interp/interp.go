@@ -279,7 +279,7 @@ func (i *Interpreter) step(index value) value {
 		i.onLine(s.Line)
 	}
 	if s.Entry {
-		i.enterFunction()
+		i.enterFunction(s.Block)
 	}
 	i.charge(s.Units)
 	return starlark.True
@@ -287,12 +287,12 @@ func (i *Interpreter) step(index value) value {
 
 // enterFunction limits nested calls. Starlark's stack also has frames for
 // built-in functions and bound methods, which don't count.
-func (i *Interpreter) enterFunction() {
+func (i *Interpreter) enterFunction(block bool) {
 	top := i.thread.CallStackDepth()
 	for len(i.calls) <= top {
 		i.calls = append(i.calls, 0)
 	}
-	if i.calls[top] = 1; i.thread.DebugFrame(0).Callable().Name() == python.BlockName {
+	if i.calls[top] = 1; block {
 		i.calls[top] = 0
 	}
 	for up := 1; up < top; up++ {

@@ -72,7 +72,7 @@ func (m *meter) eager(e *syntax.CallExpr) syntax.Expr {
 		return nil
 	}
 	args, ok := python.HelperArgs(e.Args[0], python.HelperGenerator)
-	if !ok {
+	if !ok || callsNext(args[0]) {
 		return nil
 	}
 	c, pos := *args[0].(*syntax.Comprehension), e.Lparen
@@ -105,6 +105,16 @@ func (m *meter) eager(e *syntax.CallExpr) syntax.Expr {
 	first := m.comprehension(&c).(*syntax.Comprehension)
 	first.Body = operation(pos, OpStop, first.Body)
 	return operation(pos, OpIterate, operation(pos, OpResume, first))
+}
+
+// callsNext reports whether e may raise StopIteration itself, which only a real generator turns into RuntimeError.
+func callsNext(e syntax.Expr) (found bool) {
+	syntax.Walk(e, func(n syntax.Node) bool {
+		call, ok := n.(*syntax.CallExpr)
+		found = found || ok && builtin(call.Fn) == "next" && len(call.Args) == 1
+		return !found
+	})
+	return found
 }
 
 // builtin returns the name of the built-in function or string method that fn is, or "".

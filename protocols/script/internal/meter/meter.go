@@ -48,6 +48,7 @@ type Step struct {
 	Units int
 	Line  int  // the line to report to a hook, or 0 for none
 	Entry bool // a function starts here
+	Block bool // it is a block of the function that calls it; see [python.BlockName]
 }
 
 // Extra units for the nodes that allocate.
@@ -177,7 +178,9 @@ func (m *meter) statement(stmt syntax.Stmt) []syntax.Stmt {
 		stmt = loop
 	case *syntax.DefStmt:
 		def := &syntax.DefStmt{Def: s.Def, Name: name(s.Name.NamePos, s.Name.Name), Params: m.exprs(s.Params)}
+		n := len(m.steps)
 		entry := m.function(s.Def, len(s.Params), func() { def.Body = m.block(s.Body, s.Def.Line) })
+		m.steps[n].Block = s.Name.Name == python.BlockName
 		def.Body = append([]syntax.Stmt{&syntax.ExprStmt{X: entry}}, def.Body...)
 		if m.isBoxed(s.Name) {
 			def.Name.Name += "$" // a name of its own, so that the box stays

@@ -18,6 +18,8 @@ var library = map[string]string{
 
 	"collections.abc": abstractClasses + ` Set`,
 
+	"contextlib": `contextmanager suppress`,
+
 	"copy": `copy deepcopy`,
 
 	"dataclasses": `FrozenInstanceError InitVar KW_ONLY MISSING asdict astuple dataclass field fields is_dataclass replace`,
