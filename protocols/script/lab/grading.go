@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/script/internal/program"
 )
 
 // A Status says how far a check has come.
@@ -155,7 +156,7 @@ func (g *Grading) owns(line int) bool { return line >= 1 && line <= strings.Coun
 func (g *Grading) explainError(c *Check, err error) (text string, line int) {
 	text = err.Error()
 	if e, ok := errors.AsType[*lineError](err); ok {
-		return "The check can't run its line `" + e.line + "` with your program: " + e.text, 0
+		return g.explainLine(e.line, e.text)
 	}
 	if e, ok := errors.AsType[*scenario.Error](err); ok {
 		text, line = e.Text, e.Line
@@ -167,7 +168,20 @@ func (g *Grading) explainError(c *Check, err error) (text string, line int) {
 	case g.owns(line):
 		return text, line
 	case line >= 1 && line <= len(lines):
-		return "The check can't run its line `" + strings.TrimSpace(lines[line-1]) + "` with your program: " + text, 0
+		return g.explainLine(strings.TrimSpace(lines[line-1]), text)
 	}
 	return "The check can't run with your program: " + text, 0
+}
+
+// explainLine describes a line of the checks that does not fit the submission. If it sets up or names nodes, their classes are listed.
+func (g *Grading) explainLine(check, problem string) (text string, line int) {
+	text = "The check can't run its line `" + check + "` with your program: " + problem
+	if !strings.HasPrefix(check, "cluster ") && !strings.HasPrefix(check, "command ") {
+		return text, 0
+	}
+	roles, line := program.DescribeRoles(g.own + g.lab.Module())
+	if roles != "" && !strings.HasSuffix(text, "?") {
+		text += "."
+	}
+	return strings.TrimSpace(text + " " + roles), line
 }

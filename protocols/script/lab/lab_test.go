@@ -47,7 +47,7 @@ func TestGrading(t *testing.T) {
 		{"ignores duplicates", `        send(sender, "total", *`, `            send(sender, "total", *`, 8, 1, "had not called done", "n1 receives add", 9},
 		{"typo", "self.total += n", "self.totl += n", 0, 0, "no attribute 'totl'", "n1 receives add(seq=1, n=1) from c1.", 11},
 		{"syntax", "def on_add(self, sender, seq, n):", "def on_add(self, sender, seq, n)", 0, 0, "':'", "", 9},
-		{"no client", "class Client", "class Caller", 0, 0, "can't run its line `cluster script nodes=1 client=1`", "", 0},
+		{"no client", "class Client", "class Caller", 0, 0, "Caller (line 15). Only a class whose name ends in Client", "", 15},
 		{"reads the clock", "self.seq + 1", "self.seq + 1 + 0 * now()", 3, 2, "now()", "", 20},
 		{name: "prints the time", old: "done(total)", new: "done(total); print(f'{now() / 1000:.2f} s', 'at %d' % now())", points: 10},
 		{name: "random timeout", old: `"retry", 100`, new: `"retry", choose(range(100, 300)) + choose(range(100))`, points: 10},

@@ -61,66 +61,9 @@ func (m *machine) functions() starlark.StringDict {
 	return all
 }
 
-// body matches the arguments of send or set_timer to the parameters of the handler, so that a mismatch fails on the calling line.
-func (m *machine) body(c *program.Class, prefix string, kind starlark.Value, fields call) (record.Body, error) {
-	name, ok := kind.(starlark.String)
-	if !ok {
-		return record.Body{}, say.Errorf("TypeError: the kind must be a string, not %s", interp.TypeName(kind))
-	}
-	h := c.Methods[prefix+string(name)]
-	if h == nil || h.Prefix != prefix {
-		short := value.Shorten(string(name), printMax)
-		return record.Body{}, say.Errorf("class %s has no method %s%s%s", c.Name, prefix, short, engine.DidYouMean(short, c.Kinds(prefix)))
-	}
-	values, problem := match(h, fields)
-	if problem != "" {
-		after := "self"
-		if prefix == program.OnMessage {
-			after = "self and the sender"
-		}
-		return record.Body{}, say.Errorf("TypeError: %s. After %s, %s.%s on line %d takes (%s)", problem, after, c.Name, h.Name, h.Line, strings.Join(h.Fields, ", "))
-	}
-	var self *object
-	if prefix == program.OnTimer {
-		self = m.step.self
-	}
-	data, err := m.encodeFields(values, self)
-	if err != nil {
-		return record.Body{}, say.Errorf("%s %v", h.Kind, err)
-	}
-	return record.Body{Schema: h.Schema, Values: data}, m.interp.Charge(effectCost + len(data)/keptBytesPerUnit)
-}
-
-func match(h *program.Method, c call) (values starlark.Tuple, problem string) {
-	if len(c.args) > len(h.Fields) {
-		return nil, "too many fields for " + h.Kind
-	}
-	values = make(starlark.Tuple, len(h.Fields))
-	copy(values, c.args)
-	for _, pair := range c.keywords {
-		name := string(pair[0].(starlark.String))
-		switch i := slices.Index(h.Fields, name); {
-		case i < 0:
-			return nil, h.Kind + " has no field " + value.Shorten(name, printMax)
-		case values[i] != nil:
-			return nil, "the field " + name + " is given twice"
-		default:
-			values[i] = pair[1]
-		}
-	}
-	for i := range values {
-		if values[i] == nil && h.Defaults[i] == "" {
-			return nil, "the field " + h.Fields[i] + " is missing"
-		} else if values[i] == nil {
-			values[i] = literal(h.Defaults[i])
-		}
-	}
-	return values, ""
-}
-
 func (m *machine) send(c call) (_ starlark.Value, err error) {
 	targets := []starlark.Value{c.args[0]}
-	if _, ok := c.args[0].(starlark.Iterable); ok {
+	if isCollection(c.args[0]) {
 		if targets, err = m.interp.Elements(c.args[0]); err != nil {
 			return nil, err
 		}
@@ -142,8 +85,19 @@ func (m *machine) send(c call) (_ starlark.Value, err error) {
 	return starlark.None, nil
 }
 
+// isCollection reports whether the first argument of send stands for several recipients.
+func isCollection(v starlark.Value) bool {
+	switch v := interp.Plain(v).(type) {
+	case *interp.Instance:
+		return v.Class().Member("__iter__") != nil
+	case starlark.Iterable:
+		return true
+	}
+	return false
+}
+
 func (m *machine) recipient(v starlark.Value) (engine.NodeID, *program.Class, error) {
-	name, _ := v.(starlark.String)
+	name, _ := interp.Plain(v).(starlark.String)
 	id, err := engine.ParseID(string(name))
 	members := m.step.self.node.members
 	for i := 0; err == nil && i < len(members); i++ {
@@ -158,7 +112,7 @@ func (m *machine) recipient(v starlark.Value) (engine.NodeID, *program.Class, er
 const delayMax = 365 * 24 * 3600 * 1000
 
 func delay(v starlark.Value) (engine.Duration, bool) {
-	ms, ok := starlark.AsFloat(v)
+	ms, ok := starlark.AsFloat(interp.Plain(v))
 	if !ok || !(ms >= 0 && ms <= delayMax) {
 		return 0, false
 	}
@@ -305,23 +259,30 @@ func (m *machine) nodes(c call) (starlark.Value, error) {
 	switch {
 	case index < 0:
 		return nil, say.Errorf("TypeError: nodes takes a class, as in nodes(%s), not %s", m.Roles[0].Name, interp.Repr(c.args[0], 60))
-	case m.step != nil:
-		members := m.step.self.node.members
+	case m.step != nil || m.global != nil && m.ListsIDs(m.module, m.interp.Line()):
+		members := m.membership()
 		return members.list(m.Roles[index], 0), m.interp.Charge(len(members[index]))
 	case m.global == nil:
 		return nil, errors.New("nodes can only be called in a handler, an invariant or a goal")
 	}
 	var running []starlark.Value
-	inSubmission := len(m.Modules) > 1 && !m.InChecks(m.interp.Line())
 	for _, n := range engine.Each[*node](m.global) {
-		if inSubmission {
-			return n.members.list(m.Roles[index], 0), m.interp.Charge(len(n.members[index]))
-		}
 		if n.class == m.Roles[index] {
 			running = append(running, &object{m: m, class: n.class, node: n, state: n.state, readOnly: true})
 		}
 	}
 	return starlark.NewList(running), m.interp.Charge(callCost * len(running))
+}
+
+// membership returns that of the stepping node, or else of any running one.
+func (m *machine) membership() membership {
+	if m.step != nil {
+		return m.step.self.node.members
+	}
+	for _, n := range engine.Each[*node](m.global) {
+		return n.members
+	}
+	return make(membership, len(m.Roles))
 }
 
 func (m *machine) agree(c call) (starlark.Value, error) {

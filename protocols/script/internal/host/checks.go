@@ -21,18 +21,30 @@ const (
 )
 
 // An invariantCache remembers verdicts by the values of the fields that checks have read. A search meets the same values in many
-// states, because most states differ only in other fields or in the messages in flight.
+// states, because most states differ only in other fields or in the messages in flight, and so does a run.
 type invariantCache struct {
 	reads    []string // the names of those fields
-	verdicts map[string]error
+	verdicts map[string]verdict
 	bytes    int
 	key      []byte
+}
+
+type verdict struct {
+	err   error
+	units int64 // what it cost
 }
 
 // noteRead records that a check has read a field. Earlier keys lack that field, so their verdicts are dropped.
 func (m *machine) noteRead(name string) {
 	if c := &m.cache; m.global != nil && len(c.reads) <= readsMax && !slices.Contains(c.reads, name) {
 		c.reads, c.verdicts, c.bytes = append(c.reads, name), nil, 0
+	}
+}
+
+// noteReadAll records that a check has listed a node's fields, which ends the caching.
+func (m *machine) noteReadAll() {
+	if m.global != nil {
+		m.cache.reads, m.cache.verdicts = make([]string, readsMax+1), nil
 	}
 }
 
@@ -47,6 +59,10 @@ func (c *invariantCache) setKey(f program.Function, g *engine.Global) bool {
 		if n.state.shared() {
 			return false
 		}
+		c.key = append(c.key, byte(n.class.Index))
+		for _, ids := range n.members {
+			c.key = append(c.key, byte(len(ids)))
+		}
 		for _, name := range c.reads {
 			data := n.state.get(name)
 			c.key = append(value.AppendBool(c.key, data != ""), data...)
@@ -55,11 +71,11 @@ func (c *invariantCache) setKey(f program.Function, g *engine.Global) bool {
 	return len(c.reads) <= readsMax
 }
 
-func (c *invariantCache) put(verdict error) {
+func (c *invariantCache) put(v verdict) {
 	if c.bytes += len(c.key) + 64; c.verdicts == nil || c.bytes > cachedBytesMax {
-		c.verdicts, c.bytes = map[string]error{}, 0
+		c.verdicts, c.bytes = map[string]verdict{}, 0
 	}
-	c.verdicts[string(c.key)] = verdict
+	c.verdicts[string(c.key)] = v
 }
 
 // inspect returns a machine that reads the nodes of g. It returns nil while some have yet to start, or if all are down.
@@ -93,19 +109,21 @@ func (r *runtime) Invariant(f program.Function) func(*engine.Global) error {
 			return nil
 		}
 		defer m.release()
-		cached := g.Budget != nil && g.Budget.Search && m.cache.setKey(f, g)
-		if verdict, ok := m.cache.verdicts[string(m.cache.key)]; cached && ok {
-			return verdict
+		cacheable := m.cache.setKey(f, g)
+		v, ok := m.cache.verdicts[string(m.cache.key)]
+		if !ok || !cacheable {
+			reads := len(m.cache.reads)
+			v.err = m.checkInvariant(f)
+			if v.units = m.units + int64(m.overhead); cacheable && reads == len(m.cache.reads) {
+				m.cache.put(v)
+			}
+		} else if g.Budget != nil && g.Budget.Search {
+			return v.err
 		}
-		reads := len(m.cache.reads)
-		verdict := m.checkInvariant(f)
-		if cached && reads == len(m.cache.reads) {
-			m.cache.put(verdict)
-		}
-		if g.Budget != nil {
+		if m.units, m.overhead = v.units, 0; g.Budget != nil { // a run must end at the same event, whatever is cached
 			m.spend(g.Budget, &g.Budget.Invariants, f.Name, f.Line)
 		}
-		return verdict
+		return v.err
 	}
 }
 

@@ -130,34 +130,44 @@ func (n *node) stepOn(m *machine, in engine.Input, out *engine.Out) {
 // handle calls the handler for a message, timer or command.
 func (m *machine) handle(prefix string, b record.Body, sender ...starlark.Value) {
 	m.overhead += len(b.Values) / bytesPerUnit
-	m.interp.Reset()
-	fields, err := m.step.self.decode(b.Values)
+	self := m.step.self
+	h := self.class.Handler(prefix + b.Kind())
+	if h == nil {
+		return
+	}
+	fields, err := m.fieldsOf(self, self.class, h, b)
 	if err != nil {
 		panic(program.Located(err))
 	}
-	m.callMethod(prefix+b.Kind(), append(sender, fields.(starlark.Tuple)...)...)
+	m.callMethod(h.Name, arguments(h, append(append(make(starlark.Tuple, 0, 2+len(fields)), self), sender...), fields))
 }
 
 // callMethod calls a method of the stepping node, if it has one of that name.
-func (m *machine) callMethod(name string, args ...starlark.Value) {
+func (m *machine) callMethod(name string, c call) {
 	s := m.step
 	method := s.self.class.Methods[name]
-	if method == nil {
+	if method != nil {
+		s.name, s.line = name, method.Line
+	} else if name != "__init__" || !s.self.class.GeneratedInit {
 		return
 	}
-	s.name, s.line = name, method.Line
 	m.tracer.enter(s)
-	if _, err := m.call(s.self.class.Module, 0, s.self.Class().Member(method.Name), append([]starlark.Value{s.self}, args...)...); err != nil {
+	if _, err := s.self.call(name, 0, c); err != nil {
 		s.out.Budget().Steps += m.units // a search goes on to the step's other outcomes
-		panic(program.Located(err))
+		e := program.Located(err)
+		if e.Line == 1 && e.Calls == "" { // no line of the program was running
+			e.Line = s.line
+		}
+		panic(e)
 	}
 }
 
 // boot runs __init__, restores the durable fields and runs start. It returns what was on the disk.
 func (m *machine) boot(disk *engine.Disk) saved {
-	m.callMethod("__init__")
+	self := call{args: starlark.Tuple{m.step.self}}
+	m.callMethod("__init__", self)
 	onDisk := m.restore(disk)
-	m.callMethod("start")
+	m.callMethod("start", self)
 	return onDisk
 }
 

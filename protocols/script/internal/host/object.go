@@ -52,6 +52,7 @@ func (o *object) ReadOnly() bool { return o.readOnly }
 
 // FieldNames implements [interp.Object].
 func (o *object) FieldNames() (names []string) {
+	o.m.noteReadAll()
 	for _, f := range o.state.fields {
 		names = append(names, f.name)
 	}

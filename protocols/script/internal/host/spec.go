@@ -70,7 +70,7 @@ func (r *runtime) Model() *engine.Model {
 
 // specMethod returns the method of Spec for a command, or nil, and whether it checks the result instead of computing it.
 func (r *runtime) specMethod(c record.Command) (method *program.Method, checks bool) {
-	method = r.Spec.Methods[program.OnCommand+c.Kind()]
+	method = r.Spec.Handler(program.OnCommand + c.Kind())
 	return method, method != nil && slices.Contains(method.Fields, program.ResultField) && !slices.Contains(c.Names(), program.ResultField)
 }
 
@@ -119,24 +119,20 @@ func (r *runtime) evaluateSpec(c specCall) (result specResult) {
 	m := r.acquire(r.Params)
 	defer m.release()
 	self, method := &object{m: m, class: r.Spec}, r.Spec.Methods["__init__"]
-	args := []starlark.Value{self}
+	args := call{args: starlark.Tuple{self}}
 	if c.state != "" {
 		result.state, self.state = c.state, parseState(c.state)
 		method, _ = r.specMethod(c.command)
-		names, values := c.command.Names(), c.command.Values.Items()
-		for _, name := range method.Fields {
-			m.interp.Reset()
-			arg, err := self.decode(append(values, c.result)[slices.Index(append(names, program.ResultField), name)])
-			if result.err = err; err != nil {
-				return result
-			}
-			args = append(args, arg)
+		if args, result.err = m.specArguments(self, method, c); result.err != nil {
+			return result
 		}
+	} else if method == nil && r.Spec.GeneratedInit {
+		method = &program.Method{Name: "__init__", Line: r.Spec.Line}
 	}
 	if method == nil {
 		return result
 	}
-	v, err := m.call(r.Spec.Module, interp.StepBudget-specBudget, m.specClass.Member(method.Name), args...)
+	v, err := self.call(method.Name, interp.StepBudget-specBudget, args)
 	if err != nil {
 		result.err = err
 		return result
@@ -150,4 +146,24 @@ func (r *runtime) evaluateSpec(c specCall) (result specResult) {
 		result.state = string(next.appendTo(nil))
 	}
 	return result
+}
+
+// specArguments picks the fields that a method of Spec asks for from the command and its result.
+func (m *machine) specArguments(self *object, method *program.Method, c specCall) (call, error) {
+	var given starlark.Tuple
+	var err error
+	for _, role := range m.Roles {
+		if h := role.Handler(method.Name); h != nil && given == nil && err == nil {
+			given, err = m.fieldsOf(self, role, h, c.command.Body)
+		}
+	}
+	names, fields := c.command.Names(), make(starlark.Tuple, len(method.Fields))
+	for i := 0; err == nil && i < len(fields); i++ {
+		if at := slices.Index(names, method.Fields[i]); at >= 0 {
+			fields[i] = given[at]
+		} else {
+			fields[i], err = self.decode(c.result)
+		}
+	}
+	return arguments(method, starlark.Tuple{self}, fields), err
 }

@@ -57,7 +57,7 @@ func declares(p *engine.Protocol, status string) bool {
 // Stage implements [program.Runtime]. It draws a column of cards for each class, clients first.
 func (r *runtime) Stage(s *engine.Scene) {
 	roles := slices.Clone(r.Roles)
-	slices.SortStableFunc(roles, func(a, b *program.Class) int { return side(a) - side(b) })
+	slices.SortStableFunc(roles, func(a, b *program.Class) int { return a.Side() - b.Side() })
 	var previous engine.End
 	for tier, c := range roles {
 		ids := s.OfRole(c.RoleName())
@@ -73,7 +73,7 @@ func (r *runtime) Stage(s *engine.Scene) {
 			group.Columns = max(1, min(len(ids), 4-len(roles)))
 		}
 		for _, id := range ids {
-			card := s.Card(id, c.Name, []engine.Icon{engine.ClientIcon, engine.ServerIcon}[side(c)], tier)
+			card := s.Card(id, c.Name, []engine.Icon{engine.ClientIcon, engine.ServerIcon}[c.Side()], tier)
 			if card.Title = c.Name; group != nil { // the ID is drawn beside it
 				card.In(group)
 			}
@@ -103,13 +103,6 @@ func shownState(s *engine.Scene, id engine.NodeID) (shown state) {
 		}
 	}
 	return shown
-}
-
-func side(c *program.Class) int {
-	if c.Client() {
-		return 0
-	}
-	return 1
 }
 
 // drawFields fills a card. Which widgets it has depends only on the class, so that it keeps its size during a run.

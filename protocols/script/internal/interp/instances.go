@@ -66,6 +66,9 @@ func Plain(v starlark.Value) starlark.Value {
 	return v
 }
 
+// Class returns the class of the instance.
+func (x *Instance) Class() *Class { return x.class }
+
 func (x *Instance) Name() string   { return x.class.name }
 func (x *Instance) Type() string   { return instanceType }
 func (x *Instance) String() string { return Repr(x, quotedMax) }
@@ -141,6 +144,11 @@ func isCallable(v value) bool {
 func (i *Interpreter) Attribute(x starlark.Value, name string) (v starlark.Value, err error) {
 	defer i.catch(&err, i.mark())
 	return i.optionalAttribute(x, name), nil
+}
+
+// Method returns a member of x's class, bound to x. Call it only while the program is running.
+func (i *Interpreter) Method(x Object, name string) starlark.Value {
+	return or(i.bind(x.Class().Member(name), x, x.Class()), starlark.None)
 }
 
 // optionalAttribute is like lookUp, but also returns nil if a property or __getattr__ raises AttributeError.

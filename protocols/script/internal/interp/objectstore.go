@@ -29,7 +29,7 @@ func (x *Instance) Reduce() Reduction {
 			r.Shape = shapeMixedMember
 		}
 	case x.plain != nil:
-		r.Shape, r.Parts, r.Extra = shapeCall, []value{x.plain}, x.fields
+		r.Shape, r.Parts, r.Extra = shapeWrapper, []value{x.plain}, x.fields
 	default:
 		r.Fields, r.Parts = make([]string, 0, x.fields.Len()), make([]value, 0, x.fields.Len())
 		for key, v := range x.fields.Entries() {

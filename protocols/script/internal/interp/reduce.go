@@ -40,6 +40,7 @@ const (
 	shapeMember      = stored.Member
 	shapeMixedMember = stored.MixedMember
 	shapeCall        = stored.Call
+	shapeWrapper     = stored.Wrapper
 	shapeSequence    = stored.Sequence
 	shapeMapping     = stored.Mapping
 	shapeFrozenSet   = stored.FrozenSet

@@ -23,7 +23,7 @@ func (p *Program) readCheck() error {
 	if len(p.check.Methods) > 0 {
 		return ErrorAt(p.check.Methods[0].Line, "class Check has only commands, faults and assume; an invariant is a top-level function always_NAME")
 	}
-	for _, a := range p.check.Attributes {
+	for _, a := range slices.Concat(p.check.Attributes, p.check.Computed) {
 		var read func(string) error
 		example := ""
 		switch a.Name {
@@ -36,7 +36,7 @@ func (p *Program) readCheck() error {
 		default:
 			return ErrorAt(a.Line, "class Check: %v", engine.Unknown("setting", a.Name, []string{"commands", "faults", "assume"}))
 		}
-		if err := readEach(a, example, read); err != nil {
+		if err := p.readEach(a, example, read); err != nil {
 			return err
 		}
 	}
@@ -46,8 +46,8 @@ func (p *Program) readCheck() error {
 	return nil
 }
 
-func readEach(a python.Constant, example string, read func(string) error) error {
-	all, err := texts(a, example)
+func (p *Program) readEach(a python.Constant, example string, read func(string) error) error {
+	all, err := p.texts(len(p.trees)-1, a, example)
 	if err != nil {
 		return err
 	}

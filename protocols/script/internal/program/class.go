@@ -1,54 +1,52 @@
 package program
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"go.starlark.net/syntax"
+
 	"quorumlab/protocols/script/internal/python"
-	"quorumlab/protocols/script/internal/record"
 	"quorumlab/protocols/script/internal/value"
 )
 
-// The prefixes of handlers.
-const (
-	OnMessage = "on_"
-	OnTimer   = "timer_"
-	OnCommand = "do_"
-)
-
-// ResultField is the parameter by which a method of Spec asks for the response, in order to check it.
-const ResultField = "result"
-
 // A Class is a role, or Spec.
 type Class struct {
-	Name         string
-	Index        int // in Program.Roles
-	Module, Line int
-	Methods      map[string]*Method
-	Order        []*Method              // as in the source
-	Constants    map[string]value.Value // class attributes, which are scalars
-	Count        int                    // of its nodes; 0 if the scenario decides
-	Durable      []string
-	DurableLine  int
-	Fields       []string // those that its methods assign, in order of appearance
+	Name          string
+	Index         int // in Program.Roles
+	Module, Line  int
+	Methods       map[string]*Method
+	Order         []*Method              // as in the source, and then those that it inherits
+	Constants     map[string]value.Value // the class attributes that are scalar literals
+	Count         int                    // of its nodes; 0 if the scenario decides
+	Durable       []string
+	DurableLine   int
+	GeneratedInit bool     // it is a dataclass
+	Fields        []string // those that its methods assign, in order of appearance
 
 	tree *python.Class
-}
-
-// A Method is a method of a class. For a handler, Prefix and Kind make up its name, and the fields are its parameters after self and
-// sender.
-type Method struct {
-	Name, Prefix, Kind string
-	Line               int
-	Fields             []string
-	Defaults           []value.Value // "" where a field has none
-	Schema             string        // see record.Body
-
-	doc string
+	uses map[string]bool // the attributes of self that its methods mention, and whether they assign them
 }
 
 // Client reports whether the class is outside the cluster. Its nodes are named c1, c2, ….
 func (c *Class) Client() bool { return strings.HasSuffix(c.Name, "Client") }
+
+// Side is 0 for a client and 1 for a server.
+func (c *Class) Side() int {
+	if c.Client() {
+		return 0
+	}
+	return 1
+}
+
+// Handler returns the handler of that name, or nil.
+func (c *Class) Handler(name string) *Method {
+	if m := c.Methods[name]; m != nil && m.Prefix != "" {
+		return m
+	}
+	return nil
+}
 
 // Kinds lists the kinds that the class handles with a prefix.
 func (c *Class) Kinds(prefix string) (kinds []string) {
@@ -58,17 +56,6 @@ func (c *Class) Kinds(prefix string) (kinds []string) {
 		}
 	}
 	return kinds
-}
-
-// body returns the handler's record, with the defaults as values.
-func (m *Method) body() record.Body {
-	values := slices.Clone(m.Defaults)
-	for i := range values {
-		if values[i] == "" {
-			values[i] = value.Of(nil)
-		}
-	}
-	return record.Body{Schema: m.Schema, Values: value.Container(value.Tuple, values)}
 }
 
 func (p *Program) readClasses() error {
@@ -91,14 +78,14 @@ func (p *Program) readClasses() error {
 				p.check = t
 				continue
 			}
-			c, err := readClass(t, module)
+			c, err := p.readClass(t, module)
 			switch {
 			case err != nil:
 				return err
 			case c.Name == "Spec":
 				p.Spec = c
 			case len(p.Roles) == classesMax:
-				return ErrorAt(t.Line, "too many classes (limit %d)", classesMax)
+				return ErrorAt(t.Line, "too many kinds of node (limit %d)", classesMax)
 			default:
 				c.Index = len(p.Roles)
 				p.Roles = append(p.Roles, c)
@@ -106,127 +93,88 @@ func (p *Program) readClasses() error {
 		}
 	}
 	if len(p.Roles) == 0 {
-		return ErrorAt(1, "the program needs a class for each kind of node, such as `class Server:`")
+		hint, line := p.almostNode()
+		return ErrorAt(max(line, 1), "the program needs a class for each kind of node, such as `class Server:`.%s", hint)
 	}
 	return nil
 }
 
-func readClass(t *python.Class, module int) (*Class, error) {
+func (p *Program) readClass(t *python.Class, module int) (*Class, error) {
 	c := &Class{Name: t.Name, Module: module, Line: t.Line, Methods: map[string]*Method{}, Constants: map[string]value.Value{}, tree: t}
-	for _, a := range t.Attributes {
-		if err := c.readAttribute(a); err != nil {
-			return nil, err
-		}
-	}
+	c.GeneratedInit = slices.ContainsFunc(append([]*python.Class{t}, t.Ancestors...), func(t *python.Class) bool { return t.DataFields != nil })
 	if len(t.Methods) > methodsMax {
 		return nil, ErrorAt(t.Line, "class %s has too many methods (limit %d)", t.Name, methodsMax)
 	}
 	for _, f := range t.Methods {
-		if first := c.Methods[f.Name]; first != nil {
-			return nil, ErrorAt(f.Line, "%s is already defined on line %d", f.Name, first.Line)
-		}
-		m, err := readMethod(f)
-		if err != nil {
+		if err := c.addMethod(f.Name, f); err != nil {
 			return nil, err
 		}
-		c.Methods[f.Name], c.Order = m, append(c.Order, m)
+	}
+	p.scanFields(c)
+	for _, a := range slices.Concat(t.Attributes, t.Computed) {
+		if err := p.readAttribute(c, a); err != nil {
+			return nil, err
+		}
 	}
 	return c, nil
 }
 
-func (c *Class) readAttribute(a python.Constant) (err error) {
-	_, isList := a.Value.([]any)
+func (c *Class) addMethod(name string, f *python.Function) error {
+	m, err := readMethod(name, f)
+	if err == nil {
+		c.Methods[name], c.Order = m, append(c.Order, m)
+	}
+	return err
+}
+
+func (p *Program) readAttribute(c *Class, a python.Constant) (err error) {
+	list, isList := a.Value.([]any)
+	alias := slices.IndexFunc(c.tree.Methods, func(f *python.Function) bool { return f.Def.Name.Name == qualifiedName(a.Expr) })
 	switch {
-	case a.Name == "durable":
-		c.Durable, err = texts(a, `durable = ["term", "log"]`)
+	case alias >= 0 && len(c.Order) < methodsMax: // on_b = on_a
+		return c.addMethod(a.Name, c.tree.Methods[alias])
+	case a.Name == "durable" && c.Name != "Spec":
+		c.Durable, err = p.texts(c.Module, a, `durable = ["term", "log"]`)
 		c.DurableLine = a.Line
 		return err
-	case a.Name == "count":
-		n, _ := a.Value.(int64)
-		if n < 1 || n > nodesMax {
+	case a.Name == "count" && c.Name != "Spec":
+		v, _ := p.attribute(c.Module, a)
+		n, known := v.(int64)
+		if !known && a.Expr != nil {
+			return ErrorAt(a.Line, "count, the number of %s nodes, must be known before the program runs; write a number, as in count = 3", c.Name)
+		} else if n < 1 || n > nodesMax {
 			return ErrorAt(a.Line, "count is the number of %s nodes, from 1 to %d; for a counter, set self.count in __init__", c.Name, nodesMax)
 		}
-		c.Count = int(n)
-	case isList:
-		return ErrorAt(a.Line, "nodes share no memory: set self.%s in __init__. The only list in a class body is durable", a.Name)
+		c.Count, c.Constants[a.Name] = int(n), value.Of(n)
+	case isList && len(list) == 0 && a.Name == strings.ToLower(a.Name) && !python.IsSpecial(a.Name) && !c.uses[a.Name]:
+		return ErrorAt(a.Line, "nodes share no memory: set self.%s in __init__", a.Name)
+	case !isList && slices.ContainsFunc(c.tree.Attributes, func(b python.Constant) bool { return b.Name == a.Name }):
+		c.Constants[a.Name] = value.Of(a.Value)
 	}
-	c.Constants[a.Name] = value.Of(a.Value)
 	return nil
 }
 
-// texts returns the value of an attribute that must be a list of strings.
-func texts(a python.Constant, example string) ([]string, error) {
-	list, ok := a.Value.([]any)
-	all := make([]string, len(list))
-	for i := 0; ok && i < len(list); i++ {
-		all[i], ok = list[i].(string)
+// qualifiedName returns "A.f" for the expression A.f, and for f in the body of class A.
+func qualifiedName(e syntax.Expr) string {
+	if dot, ok := e.(*syntax.DotExpr); ok {
+		return cmp.Or(nameOf(dot.X), "?") + "." + dot.Name.Name
 	}
-	if !ok || len(all) > methodsMax {
+	return nameOf(e)
+}
+
+// texts returns the value of an attribute that must be a list, tuple or set of strings.
+func (p *Program) texts(module int, a python.Constant, example string) (all []string, err error) {
+	v, ok := p.attribute(module, a)
+	list, isList := v.([]any)
+	ok = ok && isList && len(list) <= methodsMax
+	for i := 0; ok && i < len(list); i++ {
+		var text string
+		if text, ok = list[i].(string); a.Name != "durable" || !slices.Contains(all, text) {
+			all = append(all, text)
+		}
+	}
+	if !ok {
 		return nil, ErrorAt(a.Line, "%s must be a list of up to %d strings: %s", a.Name, methodsMax, example)
 	}
 	return all, nil
-}
-
-func readMethod(f *python.Function) (*Method, error) {
-	m := &Method{Name: f.Name, Line: f.Line, doc: f.Doc}
-	if len(f.Params) == 0 {
-		return nil, ErrorAt(f.Line, "a method's first parameter is self: def %s(self)", f.Name)
-	}
-	for _, prefix := range []string{OnMessage, OnTimer, OnCommand} {
-		if kind, ok := strings.CutPrefix(f.Name, prefix); ok && kind != "" {
-			m.Prefix, m.Kind, m.Schema = prefix, kind, kind
-		}
-	}
-	params := f.Params[1:]
-	switch {
-	case f.Generator && (m.Prefix != "" || f.Name == "__init__" || f.Name == "start"):
-		return nil, ErrorAt(f.Line, "%s has a yield, so it would never run. A handler never waits: send, return, and continue in the handler of the response", f.Name)
-	case (f.Name == "__init__" || f.Name == "start") && len(params) > 0 && !params[0].HasDefault:
-		return nil, ErrorAt(f.Line, "%s takes only self; a node has self.id and self.peers", f.Name)
-	case m.Prefix == "":
-		return m, nil
-	case f.Variadic:
-		return nil, ErrorAt(f.Line, "a handler must name each of its fields, without * or **")
-	case len(params) > fieldsMax:
-		return nil, ErrorAt(f.Line, "%s has too many parameters (limit %d)", f.Name, fieldsMax)
-	case m.Prefix == OnMessage && len(params) == 0:
-		return nil, ErrorAt(f.Line, "a message handler receives the sender first: def %s(self, sender)", f.Name)
-	case m.Prefix == OnMessage:
-		params = params[1:]
-	}
-	for _, param := range params {
-		if param.HasDefault && !param.Literal {
-			return nil, ErrorAt(f.Line, "the default of %s must be a literal, such as 1 or None", param.Name)
-		}
-		t, def := record.Required, value.Value("")
-		if param.HasDefault {
-			t, def = record.TypeOf(param.Default), value.Of(param.Default)
-		}
-		m.Fields, m.Defaults = append(m.Fields, param.Name), append(m.Defaults, def)
-		if m.Schema += " " + param.Name; m.Prefix == OnCommand {
-			m.Schema += ":" + string(t)
-		}
-	}
-	return m, nil
-}
-
-// checkSpec verifies that the commands have the fields that the methods of Spec ask for.
-func (p *Program) checkSpec() error {
-	if p.Spec == nil {
-		return nil
-	}
-	for _, spec := range p.Spec.Order {
-		for _, c := range p.Roles {
-			m := c.Methods[spec.Name]
-			if m == nil || spec.Prefix != OnCommand {
-				continue
-			}
-			for _, field := range spec.Fields {
-				if field != ResultField && !slices.Contains(m.Fields, field) {
-					return ErrorAt(m.Line, "%s needs a parameter named %s, as in class Spec", m.Name, field)
-				}
-			}
-		}
-	}
-	return nil
 }

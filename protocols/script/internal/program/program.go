@@ -39,8 +39,10 @@ type Program struct {
 
 	Protocol *engine.Protocol
 
-	ownLines  int             // of the first module
-	unordered map[string]bool // see Unordered
+	ownLines     int             // of the first module
+	inProperties []int           // the lines on which a property of a node calls nodes
+	fixed        []string        // the constants that the declaration depends on
+	unordered    map[string]bool // see Unordered
 
 	trees []*python.Module
 	check *python.Class
@@ -77,7 +79,7 @@ func Declare(source string, newRuntime func(*Program) Runtime) (*engine.Protocol
 	source = strings.TrimSuffix(source, "\n") + "\n"
 	p := &Program{Modules: modules(source), Protocol: Language(newRuntime)}
 	p.Protocol.Program.Source, p.ownLines = source, strings.Count(p.Modules[0], "\n")
-	for _, step := range []func() error{p.parse, p.readClasses, p.readParams, p.resolve, p.checkSpec, p.scan, p.scanOrder,
+	for _, step := range []func() error{p.parse, p.readClasses, p.checkListed, p.readParams, p.resolve, p.settleHandlers, p.scan, p.scanOrder,
 		func() error { return p.attach(newRuntime(p)) }, p.readCheck, p.Protocol.Validate} {
 		if err := step(); err != nil {
 			return nil, Located(err)

@@ -29,13 +29,14 @@ func (c *Class) RoleName() string {
 	return word
 }
 
-// readParams makes parameters of the first module's upper-case constants. One whose name is taken on a cluster line stays a constant.
+// readParams makes parameters of the first module's upper-case constants. One whose name is taken on a cluster line stays a constant,
+// and so does one that the declaration depends on.
 func (p *Program) readParams() error {
 	var values []value.Value
 	schema := "params"
 	for _, c := range p.trees[0].Constants {
 		t, word := record.TypeOf(c.Value), record.Word(c.Name)
-		if t == record.Any || c.Name != strings.ToUpper(c.Name) || c.Name[0] == '_' || reserved(word) ||
+		if t == record.Any || c.Name != strings.ToUpper(c.Name) || c.Name[0] == '_' || reserved(word) || slices.Contains(p.fixed, c.Name) ||
 			slices.ContainsFunc(p.Roles, func(r *Class) bool { return r.RoleName() == word }) {
 			continue
 		}
@@ -95,16 +96,12 @@ func (p *Program) declareRole(c *Class, r Runtime) error {
 	d := p.Protocol
 	for _, m := range c.Order {
 		first := p.firstHandler(m.Name)
-		if m.Prefix != OnMessage && m.Prefix != "" && first.body() != m.body() {
-			return ErrorAt(m.Line, "%s has other parameters on line %d; use the same ones, or another name", m.Name, first.Line)
-		}
 		switch {
 		case m.Prefix == OnCommand:
 			role.Commands = append(role.Commands, record.Command{Body: m.body()})
-		case m != first:
-		case m.Prefix == OnTimer:
+		case m.Prefix == OnTimer && (m == first || m.Schema != first.Schema):
 			d.Timers = append(d.Timers, record.Timer{Body: m.body()})
-		case m.Prefix == OnMessage:
+		case m.Prefix == OnMessage && m == first:
 			d.Kinds = append(d.Kinds, engine.Kind{Name: m.Kind, Intent: intentOf(m.Kind), Means: phrase(m.doc)})
 		}
 	}
@@ -112,10 +109,10 @@ func (p *Program) declareRole(c *Class, r Runtime) error {
 	return nil
 }
 
-// firstHandler returns the first method of that name in any role, or nil.
+// firstHandler returns the first handler of that name in any role, or nil.
 func (p *Program) firstHandler(name string) *Method {
 	for _, c := range p.Roles {
-		if m := c.Methods[name]; m != nil {
+		if m := c.Handler(name); m != nil {
 			return m
 		}
 	}

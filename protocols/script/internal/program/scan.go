@@ -12,30 +12,27 @@ import (
 	"quorumlab/protocols/script/internal/record"
 )
 
-// shownFieldsMax is how many fields of a class are collected for its card.
-const shownFieldsMax = 32
-
-// scan walks the code for what no signature declares: fields, statuses, the use of agree and now, and messages or timers that nothing
+// scan walks the code for what no signature declares: statuses, the use of agree and now, and messages or timers that nothing
 // handles.
 func (p *Program) scan() (err error) {
 	for _, c := range p.Roles {
 		p.addStatus(c.RoleName())
-		for _, m := range c.tree.Methods {
-			syntax.Walk(m.Def, func(n syntax.Node) bool {
-				if a, ok := n.(*syntax.AssignStmt); ok {
-					p.scanAssignment(c, m.Params[0].Name, a)
-				}
-				return true
-			})
-		}
+		p.scanStatuses(c)
 	}
 	for _, tree := range p.trees {
+		for _, t := range tree.Classes {
+			for _, a := range slices.Concat(t.Attributes, t.Computed) {
+				if !t.Node && shapeOf(a.Name) != "" { // a member of an enum
+					p.addMember(tree, t.Name, a.Name)
+				}
+			}
+		}
 		shown := map[*syntax.Ident]bool{}
 		syntax.Walk(tree.File, func(n syntax.Node) bool {
 			switch x := n.(type) {
 			case *syntax.Ident:
 				if !shown[x] {
-					p.scanName(x.Name)
+					p.scanName(predeclared(x))
 				}
 			case *syntax.Literal:
 				if s, _ := x.Value.(string); shapeOf(s) != "" { // it may reach self.status through a variable
@@ -51,27 +48,6 @@ func (p *Program) scan() (err error) {
 		})
 	}
 	return err
-}
-
-func (p *Program) scanAssignment(c *Class, self string, a *syntax.AssignStmt) {
-	syntax.Walk(a.LHS, func(n syntax.Node) bool {
-		dot, ok := n.(*syntax.DotExpr)
-		if !ok || nameOf(dot.X) != self {
-			return true
-		}
-		if len(c.Fields) < shownFieldsMax && !slices.Contains(c.Fields, dot.Name.Name) {
-			c.Fields = append(c.Fields, dot.Name.Name)
-		}
-		if dot.Name.Name == "status" && a.LHS == syntax.Expr(dot) {
-			syntax.Walk(a.RHS, func(n syntax.Node) bool {
-				if l, ok := n.(*syntax.Literal); ok && l.Token == syntax.STRING {
-					p.addStatus(l.Value.(string))
-				}
-				return true
-			})
-		}
-		return false
-	})
 }
 
 func nameOf(e syntax.Expr) string {
@@ -118,7 +94,7 @@ func (p *Program) scanName(name string) {
 // scanCall rejects a literal kind that no class handles.
 func (p *Program) scanCall(call *syntax.CallExpr) error {
 	prefix, arg, what := OnTimer, 0, "timer"
-	switch nameOf(call.Fn) {
+	switch predeclared(call.Fn) {
 	case "send":
 		prefix, arg, what = OnMessage, 1, "message"
 	case "set_timer", "cancel_timer":
@@ -138,7 +114,15 @@ func (p *Program) scanCall(call *syntax.CallExpr) error {
 		known = append(known, c.Kinds(prefix)...)
 	}
 	start, _ := call.Span()
-	return ErrorAt(int(start.Line), "no class has a method %s%s to handle this %s%s", prefix, engine.Plain(kind), what, engine.DidYouMean(kind, known))
+	hint := engine.DidYouMean(kind, known)
+	for _, t := range p.trees[0].Classes {
+		if i := slices.IndexFunc(t.Methods, func(f *python.Function) bool { return f.Name == prefix+kind }); i >= 0 && t.Node {
+			return ErrorAt(t.Methods[i].Line, "a message handler receives the sender first: def %s(self, sender)", prefix+kind)
+		} else if almost, line := p.almostNode(); i >= 0 && line == t.Line {
+			hint = "." + almost
+		}
+	}
+	return ErrorAt(int(start.Line), "no class has a method %s%s to handle this %s%s", prefix, engine.Plain(kind), what, hint)
 }
 
 // addStatus declares a status, if a scenario line can name it. A node shows any other value of self.status as plain text.

@@ -73,7 +73,7 @@ func (p *parser) class(decorators []string) (*syntax.Ident, []syntax.Stmt) {
 		fail(pos, "too many classes (limit %d)", classesMax)
 	}
 	c := &classBody{
-		Class:     &Class{Name: id.Name, Line: int(pos.Line), data: slices.Contains(decorators, "dataclass")},
+		Class:     &Class{Name: id.Name, Line: int(pos.Line), dataclass: slices.Contains(decorators, "dataclass")},
 		qualified: p.qualifier + id.Name, variable: HelperClass + strconv.Itoa(p.classes),
 		names: map[string]bool{}, inLoop: p.scope.loops > 0,
 	}
@@ -168,7 +168,9 @@ func (p *parser) annotate() {
 		text.WriteString(t.text)
 	}
 	c.annotations = append(c.annotations, stringLiteral(p.tok.pos, p.tok.text), stringLiteral(p.tok.pos, text.String()))
-	c.annotated = true
+	if c.annotated = true; c.dataclass && !strings.Contains(text.String(), "ClassVar") {
+		c.DataFields = append(c.DataFields, p.tok.text)
+	}
 }
 
 // addMethod records a def in the body of the class.

@@ -119,6 +119,7 @@ type Module struct {
 type Class struct {
 	Name, Doc  string
 	Line       int
+	DataFields []string    // the fields that it declares as a dataclass
 	Node       bool        // it is a kind of node; see [DecideNodes]
 	Ancestors  []*Class    // those in the module, in the order in which they are searched
 	Attributes []Constant  // those with a literal value
@@ -127,7 +128,8 @@ type Class struct {
 
 	bases     []syntax.Expr
 	functions []*Function // every def in its body
-	data      bool        // it is a dataclass, or has a base such as Enum or Exception
+	dataclass bool        // it or a base is one
+	data      bool        // it has a base such as Enum or Exception
 	inherited bool        // it is the base of another class
 	annotated bool        // its body has annotations
 }

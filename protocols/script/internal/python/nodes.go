@@ -54,7 +54,7 @@ func (m *Module) inherit() {
 			if id, ok := e.(*syntax.Ident); ok && byName[id.Name] != nil {
 				base := byName[id.Name]
 				orders, c.data = append(orders, append([]*Class{base}, base.Ancestors...)), c.data || base.data
-				base.inherited = true
+				base.inherited, c.dataclass = true, c.dataclass || base.dataclass
 			} else if name := lastName(e); name != "object" && name != "ABC" && name != "Generic" {
 				c.data = true
 			}
@@ -115,7 +115,7 @@ func DecideNodes(modules ...*Module) {
 	var candidates []*Class
 	for n, m := range modules {
 		for _, c := range m.Classes {
-			if c.data || c.Name == "Spec" || c.Name == "Check" {
+			if c.data || c.dataclass && !c.hasHandler() || c.Name == "Spec" || c.Name == "Check" {
 				continue
 			}
 			use := uses[n][c.Name]

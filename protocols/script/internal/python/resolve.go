@@ -21,6 +21,9 @@ func init() {
 	}
 }
 
+// replaceable are the host's functions that a program may redefine. Without any of the others, its nodes could do nothing.
+var replaceable = wordSet("agree choose nodes now print refuse")
+
 // Builtins returns the names of the language's built-in functions and types, sorted.
 func Builtins() []string { return slices.Sorted(maps.Keys(builtins)) }
 
@@ -42,7 +45,7 @@ func (m *Module) Resolve(predeclared func(name string) bool) error {
 	}
 	for _, global := range m.File.Module.(*resolve.Module).Globals {
 		isClass := func(c *Class) bool { return c.Name == global.First.Name }
-		if id := global.First; parsed && predeclared(id.Name) && !slices.ContainsFunc(m.Classes, isClass) {
+		if id := global.First; parsed && predeclared(id.Name) && !replaceable[id.Name] && !slices.ContainsFunc(m.Classes, isClass) {
 			errs = append(errs, errorAt(id.NamePos, "'%s' is built in and cannot be redefined; choose another name", id.Name))
 		}
 	}

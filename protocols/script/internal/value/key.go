@@ -35,8 +35,13 @@ func (r *Reader) appendKey(b []byte) []byte {
 	case t.Tag != Object:
 		return r.appendKeys(AppendHead(b, t.Tag, t.Items()), t.Tag, t.Items())
 	default:
-		if b = r.appendObjectKey(b, Head(t.Text), t.parts()); Head(t.Text).HasExtra() {
-			r.Value()
+		h := Head(t.Text)
+		if b = r.appendObjectKey(b, h, t.parts()); !h.HasExtra() {
+			return b
+		}
+		extra := r.Value()
+		if _, name, _ := h.Names(); name == "object" { // nothing else tells two sentinels apart
+			b = append(b, extra...)
 		}
 		return b
 	}
@@ -63,7 +68,7 @@ func (r *Reader) appendKeys(b []byte, t Tag, n int) []byte {
 
 func (r *Reader) appendObjectKey(b []byte, h Head, n int) []byte {
 	switch shape := h.Shape(); shape {
-	case MixedMember:
+	case MixedMember, Wrapper:
 		return r.appendKey(b)
 	case NamedTuple, Mapping, FrozenSet:
 		return r.appendKeys(AppendHead(b, shape.container(), n), shape.container(), n)

@@ -16,6 +16,7 @@ const (
 	Member                   // Phase.IDLE: the one field is the member's name, and the one part its value
 	MixedMember              // a Member that equals its value, as in (str, Enum) and IntEnum
 	Call                     // ValueError('x')
+	Wrapper                  // an instance of a subclass of a built-in type: it is printed as its one part, and equals it
 	Sequence                 // deque([1, 2])
 	Mapping                  // Counter({'a': 1}): keys and values alternate; it equals the dict
 	FrozenSet                // frozenset({1, 2}); it equals the set

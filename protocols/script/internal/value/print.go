@@ -97,8 +97,13 @@ func (p *printer) container(t Token) {
 func (p *printer) object(t Token) {
 	h, n := Head(t.Text), t.parts()
 	_, name, fields := h.Names()
-	p.write(name)
+	if h.Shape() != Wrapper {
+		p.write(name)
+	}
 	switch shape := h.Shape(); {
+	case shape == Wrapper:
+		p.value()
+		n = 0
 	case shape == Named:
 	case shape == Member || shape == MixedMember:
 		p.write("." + fields[0])
