@@ -1,4 +1,5 @@
-# The client numbers its calls, backs off exponentially, and lets old timers expire.
+"""The client numbers its calls, backs off exponentially, and lets old timers expire."""
+
 class Server:
     count = 1
 
