@@ -1,4 +1,5 @@
-# The server keeps every result by request ID. The client backs off exponentially, and lets old timers expire.
+"""The server keeps every result by request ID. The client backs off exponentially, and lets old timers expire."""
+
 class Server:
     count = 1
     durable = ["total", "results"]
