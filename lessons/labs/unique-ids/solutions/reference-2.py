@@ -1,4 +1,5 @@
-# Each node reserves blocks of numbers on disk. The nodes interleave their numbers to make integer IDs.
+"""Each node reserves blocks of numbers on disk. The nodes interleave their numbers to make integer IDs."""
+
 BLOCK = 10
 
 class Node:
