@@ -1,4 +1,5 @@
-# Gossip: in each round, a node exchanges all of its values with one random peer that may lack some.
+"""Gossip: in each round, a node exchanges all of its values with one random peer that may lack some."""
+
 class Node:
     def __init__(self):
         self.delivered = []
