@@ -1,4 +1,5 @@
-# Each replica sends only its own subtotal, with a version number, until its peers acknowledge that version.
+"""Each replica sends only its own subtotal, with a version number, until its peers acknowledge that version."""
+
 class Replica:
     durable = ["value", "parts"]
 
