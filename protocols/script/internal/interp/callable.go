@@ -19,6 +19,7 @@ type arguments [5]value
 type definition struct {
 	name     string
 	module   string // of a function of the library
+	method   bool   // of a [Class], whose first parameter is self
 	params   []string
 	required int
 	rest     int // the index of the *parameter, or -1
@@ -42,7 +43,7 @@ var (
 // types has the methods of each built-in function that is also a type.
 var types = map[string]definitions{
 	"str": stringMethods, "list": listMethods, "tuple": tupleMethods, "dict": dictMethods, "set": setMethods,
-	"int": intMethods, "bool": intMethods, "float": floatMethods, "range": tupleMethods, "type": nil, "slice": nil,
+	"int": intMethods, "bool": intMethods, "float": floatMethods, "range": tupleMethods, "type": nil, "property": nil, "slice": nil,
 }
 
 // define adds a built-in. Its signature is its name and its parameters, separated
@@ -249,6 +250,9 @@ func (i *Interpreter) lookUp(x value, name string) value {
 		if v != nil {
 			return v
 		}
+	}
+	if m := i.wrapperMethod(x, name); m != nil {
+		return m
 	}
 	typeName, ok := nameOfType(x)
 	switch {

@@ -21,6 +21,7 @@ type Class struct {
 	order                   []string // the names of the members, as defined
 	annotations             []annotation
 	node                    bool // only the simulator creates its instances
+	open                    bool // its body is running
 	frozen                  bool
 	properties              bool // one of its own members is a property
 
@@ -40,16 +41,13 @@ type Class struct {
 // An annotation is a line name: text in a class body.
 type annotation struct{ name, text string }
 
-const (
-	classUnits    = 100
-	programModule = "__main__"
-)
+const classUnits = 100
 
 // NodeClass returns a class whose instances are the host's objects. The host
 // predeclares it, and the class statement on the given line fills it in. Until
 // then it has the given attributes, which another module may need earlier.
 func NodeClass(name string, line int, attributes starlark.StringDict) *Class {
-	c := &Class{name: name, qualified: name, key: name, module: programModule, line: line, node: true}
+	c := &Class{name: name, qualified: name, key: name, module: python.ModuleName, line: line, node: true}
 	c.mro = []*Class{c, objectClass}
 	for _, name := range attributes.Keys() {
 		c.set(name, attributes[name])
@@ -163,6 +161,10 @@ func findMember(mro []*Class, name string) (member value, owner *Class) {
 	return nil, nil
 }
 
+func (i *Interpreter) chargeLookup(c *Class, name string) {
+	i.charge(len(c.mro) * (1 + len(name)/64) / 4)
+}
+
 // overrides reports whether the class has a member other than that of object.
 func (c *Class) overrides(name string) bool {
 	m, _ := findMember(c.mro[:len(c.mro)-1], name)
@@ -196,6 +198,7 @@ func (c *Class) define(signature string, run func(i *Interpreter, a arguments) v
 		}
 		return run(i, a)
 	})
+	table[name].method = true
 	c.set(name, &libraryMethod{definition: table[name]})
 }
 
@@ -212,6 +215,8 @@ func (c *Class) CallInternal(thread *starlark.Thread, args starlark.Tuple, kwarg
 	switch {
 	case c.node:
 		i.fail("%[1]s is a kind of node, and only the simulator creates nodes; for their IDs use nodes(%[1]s)", c.name)
+	case c.open:
+		i.fail("class %s cannot be used before its body has ended", c.name)
 	case c.abstract != nil:
 		i.refuseAbstract(c)
 	case c.create != nil:
@@ -254,7 +259,7 @@ func (i *Interpreter) newClass(qualified string, line int, bases []value) *Class
 		c = &Class{}
 	}
 	name := qualified[strings.LastIndexByte(qualified, '.')+1:]
-	*c = Class{name: name, qualified: qualified, module: programModule, line: line, node: c.node}
+	*c = Class{name: name, qualified: qualified, module: python.ModuleName, line: line, node: c.node, open: true}
 	var classes []*Class
 	for _, base := range bases {
 		b := i.baseClass(base)
@@ -275,8 +280,8 @@ func (i *Interpreter) newClass(qualified string, line int, bases []value) *Class
 	if len(classes) > python.BasesMax || len(c.mro) > python.BasesMax {
 		i.fail("class %s inherits from too many classes (limit %d)", name, python.BasesMax)
 	}
-	if slices.ContainsFunc(classes, func(b *Class) bool { return b.wraps != nil && b.wraps != c.wraps }) {
-		i.typeError("multiple bases have instance lay-out conflict")
+	if c.basesConflict() {
+		i.fail("the bases of %s cannot be combined; keep one of them, and put the other in a field", name)
 	}
 	if c.key = name + localSuffix; i.loading {
 		if c.key = name; i.classByKey(name) != nil {
@@ -285,6 +290,23 @@ func (i *Interpreter) newClass(qualified string, line int, bases []value) *Class
 		i.classes[c.key], i.newClasses = c, append(i.newClasses, c)
 	}
 	return c
+}
+
+// basesConflict reports whether the ancestors disagree on what an instance is.
+func (c *Class) basesConflict() bool {
+	kinds := 0
+	if c.wraps != nil && !c.inherits(enumClass) {
+		kinds++
+	}
+	for _, a := range c.mro[1:] {
+		if a.create != nil && !slices.ContainsFunc(a.bases, func(b *Class) bool { return b.create != nil }) {
+			kinds++
+		}
+		if a.wraps != nil && a.wraps != c.wraps || a.record != nil && c.inherits(namedTupleClass) && (a.record != c.record || !a.record.tuple) {
+			return true
+		}
+	}
+	return kinds > 1 || c.node && (kinds > 0 || c.inherits(namespaceClass))
 }
 
 func (i *Interpreter) classByKey(key string) *Class {
@@ -302,6 +324,8 @@ func (i *Interpreter) baseClass(base value) *Class {
 	switch {
 	case !ok:
 		return i.wrapper(base)
+	case c.open:
+		i.fail("class %s cannot be used before its body has ended", c.name)
 	case c.enum != nil && len(c.enum.members) > 0:
 		i.typeError("<enum '%s'> has members, so it cannot be extended", c.name)
 	}
@@ -330,7 +354,7 @@ func (i *Interpreter) endClass(c *Class) *Class {
 	if c.complete != nil {
 		c.complete(i, c)
 	}
-	if c.node {
+	if c.open = false; c.node {
 		i.checkNode(c)
 	}
 	if hook, _ := findMember(c.mro[1:], "__init_subclass__"); hook != nil {
@@ -361,7 +385,7 @@ func (i *Interpreter) setSlots(c *Class, names []value) {
 		slots[i.scanned(name)] = true
 	}
 	for _, base := range c.bases {
-		if base.slots == nil && base.module == programModule {
+		if base.slots == nil && base.module == python.ModuleName {
 			return
 		}
 		i.charge(entryUnits * len(base.slots))
@@ -398,6 +422,14 @@ func (c *Class) attribute(i *Interpreter, name string) value {
 		return starlark.String(c.name)
 	case "__qualname__":
 		return starlark.String(c.qualified)
+	case "__module__":
+		return starlark.String(c.module)
+	case "__annotations__", "__dataclass_fields__", "__subclasses__":
+		i.fail("%s is not supported; use dataclasses.fields(), or keep a list of your own", name)
+	case "mro":
+		if c.Member(name) == nil {
+			return i.function(name, func(i *Interpreter, _ arguments) value { return starlark.NewList(i.classTuple(c.mro)) })
+		}
 	case "__doc__":
 		return or(c.members[name], starlark.None)
 	case "__bases__":
@@ -411,7 +443,7 @@ func (c *Class) attribute(i *Interpreter, name string) value {
 		}
 		return locked(d)
 	}
-	i.charge(len(c.mro) / 4)
+	i.chargeLookup(c, name)
 	return i.bind(c.Member(name), nil, c)
 }
 

@@ -84,7 +84,7 @@ func (c *copier) object(v value, r Reduction, depth int) value {
 	if c.deep {
 		hook, args = "__deepcopy__", []value{c.memo}
 	}
-	method, mutable := i.lookUp(v, hook), is[Mutable](v)
+	method, mutable := i.special(v, hook), is[Mutable](v)
 	if method != nil {
 		out := i.call(method, args...)
 		if mutable {

@@ -124,19 +124,19 @@ func (i *Interpreter) storedFields(c *Class) []*recordField {
 }
 
 // withoutDataclasses returns a deep copy of v, in which each dataclass is a dict or a tuple.
-func (i *Interpreter) withoutDataclasses(v value, asDict bool, depth int) value {
+func (i *Interpreter) withoutDataclasses(v value, named bool, depth int) value {
 	i.charge(2)
 	i.checkDepth(depth)
 	each := func(values []value) []value {
 		for n, v := range values {
-			values[n] = i.withoutDataclasses(v, asDict, depth+1)
+			values[n] = i.withoutDataclasses(v, named, depth+1)
 		}
 		return values
 	}
 	if c := dataclassOf(v); c != nil && !is[*Class](v) {
 		fields := i.storedFields(c)
 		values := each(i.fieldValues(v, fields))
-		if !asDict {
+		if !named {
 			return starlark.Tuple(values)
 		}
 		d := i.newDict()
@@ -151,17 +151,23 @@ func (i *Interpreter) withoutDataclasses(v value, asDict bool, depth int) value 
 			return newNamedTuple(c, each(i.elements(x)))
 		}
 		return like(x, each(i.elements(x)))
-	case *starlark.Dict:
-		d := i.newDict()
-		for _, item := range i.items(x) {
+	case *starlark.Dict, *mapping:
+		out, d := i.emptyLike(x)
+		source, _ := asDict(x)
+		for _, item := range i.items(source) {
 			pair := each(i.elements(item))
 			i.put(d, pair[0], pair[1])
 		}
-		return d
-	case *starlark.Set:
-		return i.newSet(x)
+		return out
+	case *Instance:
+		if x.class.wraps != nil && !x.class.wrapsImmutable() {
+			i.fail("asdict() and astuple() cannot convert a %s; build the result yourself", x.class.name)
+		}
 	}
-	return v
+	if _, ok := v.(starlark.String); ok || isNumber(v) {
+		return v
+	}
+	return i.call(i.member("copy", "deepcopy"), v)
 }
 
 func (i *Interpreter) fieldValues(x value, fields []*recordField) starlark.Tuple {
@@ -186,7 +192,7 @@ func (i *Interpreter) dataclass(class value, o options) *Class {
 		}
 		i.typeError("cannot inherit non-frozen dataclass from a frozen one")
 	}
-	c.record = r
+	c.record, r.names = r, fieldNames(r.fields)
 	stored := i.storedFields(c)
 	positional := where(r.fields, func(f *recordField) bool { return f.init && !truth(f.keywordOnly) })
 	if o.enabled("init") && c.members["__init__"] == nil {
@@ -359,7 +365,7 @@ func (i *Interpreter) forbidChanges(c *Class) {
 		}
 		c.define(change[0], func(i *Interpreter, a arguments) value {
 			name := i.scanned(a[1])
-			if i.charge(len(c.record.fields)); classOf(a[0]) == c || slices.Contains(c.record.names(), name) {
+			if i.charge(len(c.record.fields)); classOf(a[0]) == c || slices.Contains(c.record.names, name) {
 				i.fail("FrozenInstanceError: cannot %s field %s; make a changed copy with dataclasses.replace()", change[1], Repr(a[1], quotedMax))
 			}
 			i.changeField(a[0], classOf(a[0]), name, a[2])

@@ -28,8 +28,11 @@ var (
 )
 
 func (e *enumeration) attribute(i *Interpreter, name string) value {
-	if name == "__members__" {
-		return i.update(i.newDict(), e.byName)
+	switch name {
+	case "__members__":
+		return locked(i.update(i.newDict(), e.byName))
+	case "_member_names_", "_member_map_", "_value2member_map_":
+		i.fail("%s is not supported; use __members__, or loop over the enum", name)
 	}
 	return i.get(e.byName, starlark.String(name))
 }

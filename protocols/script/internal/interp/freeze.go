@@ -30,6 +30,11 @@ func (i *Interpreter) freezeGlobals(m *python.Module, globals starlark.StringDic
 		}
 		c.Freeze()
 	}
+	for _, x := range i.newInstances {
+		if !isUnhashable(x) {
+			_, _ = x.Hash() // now, so that no step pays for a later one; an error recurs where it matters
+		}
+	}
 	return nil
 }
 

@@ -16,13 +16,14 @@ const (
 
 // key charges for looking up k in t, and returns the key to use: k or its twin.
 func (i *Interpreter) key(t starlark.Sequence, k value) value {
+	equatable := i.equatable
 	units := i.chargeKey(k, 0)
 	if t.Len() >= crowded {
 		if n := *i.tallyOf(t).bucket(k); n > crowded {
 			i.charge(product(n, units))
 		}
 	}
-	if i.mixedKeys {
+	if i.mixedKeys || i.equatable != equatable {
 		k = i.storedKey(t, k)
 	}
 	return i.twin(t, k)

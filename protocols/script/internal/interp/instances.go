@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"go.starlark.net/starlark"
-	"go.starlark.net/syntax"
 
 	"quorumlab/protocols/script/internal/python"
 )
@@ -77,7 +76,9 @@ func (x *Instance) Freeze() {
 	if x.frozen {
 		return
 	}
-	x.frozen = true
+	if x.frozen = true; x.i.loading {
+		x.i.newInstances = append(x.i.newInstances, x)
+	}
 	for _, part := range x.parts() {
 		part.Freeze()
 	}
@@ -107,7 +108,9 @@ func (x *Instance) Truth() (result starlark.Bool) {
 	return i.objectLength(x) != 0
 }
 
-// Hash returns the hash that [Interpreter.chargeKey] has just computed, if it has.
+// Hash returns the hash that was last computed, because Starlark also asks while it
+// rebuilds a table, when the program must not run. Starlark compares instances by
+// identity; see [Interpreter.storedKey].
 func (x *Instance) Hash() (h uint32, err error) {
 	if !x.hashed {
 		defer x.i.catch(&err, x.i.mark())
@@ -117,12 +120,6 @@ func (x *Instance) Hash() (h uint32, err error) {
 		return x.plain.Hash()
 	}
 	return uint32(x.hash ^ x.hash>>32), nil
-}
-
-// CompareSameType serves Starlark's dicts and sets, which only test for equality.
-func (x *Instance) CompareSameType(op syntax.Token, y starlark.Value, _ int) (result bool, err error) {
-	defer x.i.catch(&err, x.i.mark())
-	return (x == y || x.i.equal(x, y, 0)) == (op == syntax.EQL), nil
 }
 
 func (x *Instance) CallInternal(_ *starlark.Thread, args starlark.Tuple, kwargs []starlark.Tuple) (value, error) {
@@ -179,7 +176,12 @@ func (c *Class) property(name string) *property {
 func (i *Interpreter) field(x value, name string) value {
 	switch x := x.(type) {
 	case *Instance:
-		return i.get(x.fields, starlark.String(name))
+		if x.fields.Len() >= crowded || len(name) >= crowded {
+			return i.get(x.fields, starlark.String(name))
+		}
+		if v, found, _ := x.fields.Get(starlark.String(name)); found {
+			return v
+		}
 	case Object:
 		v, err := x.Field(name)
 		i.check(err)
@@ -190,7 +192,7 @@ func (i *Interpreter) field(x value, name string) value {
 
 // objectAttribute returns x.name for an x of class c, or nil.
 func (i *Interpreter) objectAttribute(x value, c *Class, name string) value {
-	i.charge(len(c.mro) / 4)
+	i.chargeLookup(c, name)
 	if p := c.property(name); p != nil {
 		return i.bind(p, x, c)
 	}
@@ -203,6 +205,8 @@ func (i *Interpreter) objectAttribute(x value, c *Class, name string) value {
 	switch {
 	case name == "__class__":
 		return c
+	case name == "__doc__", name == "__module__":
+		return c.attribute(i, name)
 	case name == "__dict__":
 		return i.fieldsOf(x)
 	case c.enum != nil:
@@ -264,13 +268,13 @@ func (i *Interpreter) attributeNames(x value, c *Class) []string {
 	case Object:
 		names = append(names, x.AttrNames()...)
 	}
-	i.charge(len(names))
+	i.charge(16 * len(names))
 	return names
 }
 
 // changeAttribute runs x.name = v for an x of class c, or del x.name if v is nil.
 func (i *Interpreter) changeAttribute(x value, c *Class, name string, v value) {
-	i.charge(len(c.mro) / 4)
+	i.chargeLookup(c, name)
 	switch {
 	case v != nil && c.overrides("__setattr__"):
 		i.callSpecial(x, "__setattr__", starlark.String(name), v)
@@ -287,8 +291,10 @@ func (i *Interpreter) changeField(x value, c *Class, name string, v value) {
 		i.changeProperty(p, x, c, v)
 		return
 	}
-	if name == "__class__" || name == "__dict__" {
-		i.fail("%s cannot be assigned or deleted; create a new object", name)
+	if name == "__dict__" {
+		i.fail("__dict__ cannot be assigned or deleted; set each field with setattr()")
+	} else if name == "__class__" {
+		i.fail("__class__ cannot be assigned or deleted; keep the role in a field")
 	}
 	if is[starlark.Tuple](x) || c == objectClass || c.slots != nil && !c.slots[name] || v == nil && i.field(x, name) == nil {
 		i.fail("AttributeError: '%s' object has no attribute %s", c.name, Repr(starlark.String(name), quotedMax))

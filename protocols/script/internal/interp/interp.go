@@ -71,12 +71,14 @@ type Interpreter struct {
 
 	writes, removals int // in any dict or set, so that a loop notices changes
 
-	loading    bool              // a module's top level is running
-	classes    map[string]*Class // those that a top level created, by key
-	newClasses []*Class          // those of the module that is being loaded
-	wrappers   map[string]*Class // by the name of the built-in type
-	mixedKeys  bool              // an instance may equal a key of a built-in type
-	printing   []*Instance       // those whose fields are being printed
+	loading      bool              // a module's top level is running
+	classes      map[string]*Class // those that a top level created, by key
+	newClasses   []*Class          // those of the module that is being loaded
+	newInstances []*Instance       // its constants
+	wrappers     map[string]*Class // by the name of the built-in type
+	mixedKeys    bool              // an instance may equal a key of a built-in type
+	equatable    int               // how many instances with an __eq__ have been hashed
+	printing     []*Instance       // those whose fields are being printed
 
 	members map[memberKey]value // those of the library that the program has used
 	draw    func(n uint64) (uint64, error)
@@ -162,7 +164,7 @@ func (i *Interpreter) override(m *python.Module, overrides starlark.StringDict) 
 
 func (i *Interpreter) run(m *python.Module, u *unit) (err error) {
 	defer i.catch(&err, i.mark())
-	i.loading, i.newClasses = true, nil
+	i.loading, i.newClasses, i.newInstances = true, nil, nil
 	defer func() { i.loading = false }()
 	u.file, i.steps = meter.Apply(m.File, i.steps...)
 	// Resolve has checked the names. One may still be read before its first

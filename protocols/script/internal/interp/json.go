@@ -61,6 +61,7 @@ var jsonWords = map[string]string{"None": "null", "True": "true", "False": "fals
 func (w *jsonWriter) value(v value, depth int) {
 	i := w.i
 	i.checkDepth(depth)
+	v = Plain(v)
 	d, isDict := asDict(v)
 	if s, ok := v.(starlark.String); ok {
 		w.quote(string(s))
@@ -72,9 +73,9 @@ func (w *jsonWriter) value(v value, depth int) {
 			keys = i.sorted(d, nil, false)
 		}
 		w.sequence("{", "}", keys, depth, func(key value) {
-			text, ok := starlark.AsString(key)
+			text, ok := starlark.AsString(Plain(key))
 			if !ok {
-				if text = w.scalar(key); text == "" {
+				if text = w.scalar(Plain(key)); text == "" {
 					i.typeError("keys must be str, int, float, bool or None, not %s", TypeName(key))
 				}
 			}

@@ -17,6 +17,10 @@ func (i *Interpreter) bind(member, self value, c *Class) value {
 		}
 	case *libraryMethod:
 		return &builtin{definition: m.definition, i: i, receiver: self}
+	case *builtin: // as in __str__ = str.__str__
+		if self != nil && m.receiver == nil && (m.method || m.owner != "") {
+			return &boundMethod{fn: m, self: self}
+		}
 	case *staticMethod:
 		return m.fn
 	case *classMethod:
@@ -34,7 +38,7 @@ func (i *Interpreter) bind(member, self value, c *Class) value {
 func (i *Interpreter) callWith(fn value, args starlark.Tuple, kwargs []starlark.Tuple) value {
 	i.charge(3 + len(args) + len(kwargs))
 	if i.nesting++; i.nesting > 2*callsMax {
-		i.fail("RecursionError: this value is nested too deeply, or contains itself")
+		i.abort("RecursionError: this value is nested too deeply, or contains itself")
 	}
 	result, err := starlark.Call(&i.thread, fn, args, kwargs)
 	i.nesting--
@@ -149,11 +153,13 @@ func (p *property) attribute(i *Interpreter, name string) value {
 	if n < 0 || p.cached {
 		return nil
 	}
-	return i.function(name+" function", func(i *Interpreter, a arguments) value {
+	method := i.function(name+" self function", func(i *Interpreter, a arguments) value {
 		changed := *p
-		changed.accessors[n] = a[0]
+		changed.accessors[n] = a[1]
 		return &changed
 	})
+	method.receiver = p
+	return method
 }
 
 // function returns a function that is written in Go, with a signature as for [definitions.define].
@@ -256,8 +262,8 @@ func init() {
 		return &staticMethod{wrapped{fn: a[0], abstract: isAbstract(a[0])}}
 	})
 	functions.define("classmethod function", func(i *Interpreter, a arguments) value {
-		if is[*property](a[0]) {
-			i.fail("a class method cannot also be a property; remove @property and call the method")
+		if functionName(a[0]) == "" || is[*boundMethod](a[0]) {
+			i.fail("@classmethod applies only to a function; remove the decorator below it")
 		}
 		return &classMethod{wrapped{fn: a[0], abstract: isAbstract(a[0])}}
 	})

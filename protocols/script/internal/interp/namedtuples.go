@@ -79,7 +79,7 @@ func init() {
 		c, values := classOf(a[0]), i.elements(a[0])
 		for _, pair := range keywords(a[1]) {
 			i.charge(len(values))
-			n := slices.Index(c.record.names(), i.text(pair[0]))
+			n := slices.Index(c.record.names, i.text(pair[0]))
 			if n < 0 {
 				i.valueError("Got unexpected field names: [%s]", Repr(pair[0], quotedMax))
 			}
@@ -124,19 +124,19 @@ func (i *Interpreter) defineNamedTuple(c *Class) {
 		switch {
 		case strings.HasPrefix(f.name, "_"):
 			i.valueError("Field names cannot start with an underscore: '%s'", f.name)
-		case slices.Contains(r.names(), f.name):
+		case slices.Contains(r.names, f.name):
 			i.valueError("Encountered duplicate field name: '%s'", f.name)
 		case f.optional():
 			i.put(defaults, starlark.String(f.name), f.fallback)
 		case defaults.Len() > 0:
 			i.typeError("Non-default namedtuple field %s cannot follow default field %s", f.name, r.fields[n-1].name)
 		}
-		r.fields = append(r.fields, f)
+		r.fields, r.names = append(r.fields, f), append(r.names, f.name)
 		c.defineProperty(f.name, "can't set attribute; make a changed copy with _replace("+f.name+"=...)",
 			func(self value) value { return self.(starlark.Tuple)[n] })
 	}
 	c.record = r
-	c.set("_fields", stringTuple(r.names()))
+	c.set("_fields", stringTuple(r.names))
 	c.set("__match_args__", c.members["_fields"])
 	c.set("_field_defaults", defaults)
 	c.set("_make", &classMethod{wrapped{fn: i.function("_make cls iterable", func(i *Interpreter, a arguments) value {

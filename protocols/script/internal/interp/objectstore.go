@@ -7,7 +7,7 @@ import (
 )
 
 func reduceNamedTuple(t starlark.Tuple, c *Class) Reduction {
-	return Reduction{Kind: "namedtuple", Name: c.key, Shape: shapeNamedTuple, Fields: c.record.names(), Parts: t}
+	return Reduction{Kind: "namedtuple", Name: c.key, Shape: shapeNamedTuple, Fields: c.record.names, Parts: t}
 }
 
 const (

@@ -13,8 +13,8 @@ var matchesItself = []string{"bool", "dict", "float", "frozenset", "int", "list"
 
 func init() {
 	functions.define(python.HelperMatchSequence+" subject length star", func(i *Interpreter, a arguments) value {
-		sequence, ok := a[0].(starlark.Indexable)
-		if !ok || is[starlark.String](a[0]) {
+		sequence, ok := Plain(a[0]).(starlark.Indexable)
+		if !ok || is[starlark.String](sequence) {
 			return starlark.None
 		}
 		star, extra := i.size(a[2]), sequence.Len()-i.size(a[1])
@@ -28,7 +28,7 @@ func init() {
 		return starlark.Tuple(parts)
 	})
 	functions.define(python.HelperMatchMapping+" subject keys rest", func(i *Interpreter, a arguments) value {
-		d, ok := asDict(a[0])
+		d, ok := asDict(Plain(a[0]))
 		if !ok {
 			return starlark.None
 		}

@@ -12,6 +12,7 @@ import (
 // A record lists the fields of a dataclass or a named tuple.
 type record struct {
 	fields        []*recordField
+	names         []string // of the fields
 	tuple, frozen bool
 }
 
@@ -60,8 +61,6 @@ func (f *recordField) attribute(i *Interpreter, name string) value {
 }
 
 func (r *record) isTuple() bool { return r != nil && r.tuple }
-
-func (r *record) names() []string { return fieldNames(r.fields) }
 
 func fieldNames(fields []*recordField) []string {
 	names := make([]string, len(fields))

@@ -2,7 +2,6 @@ package interp
 
 import (
 	"slices"
-	"strings"
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
@@ -24,7 +23,7 @@ func (i *Interpreter) special(x value, name string) value {
 	if c == nil {
 		return nil
 	}
-	i.charge(len(c.mro) / 4)
+	i.chargeLookup(c, name)
 	m, _ := findMember(c.mro[:len(c.mro)-1], name)
 	return i.bind(m, x, c)
 }
@@ -103,11 +102,16 @@ func (i *Interpreter) objectCompare(op syntax.Token, x, y value, depth int) (res
 		x, y, names[0], names[1] = y, x, names[1], names[0]
 	}
 	i.nesting += depth
-	if result = i.tryOperator(x, names[0], y); result == nil {
+	if result = i.tryOperator(x, names[0], y); result == nil && !inheritsComparison(x, y) {
 		result = i.tryOperator(y, names[1], x)
 	}
 	i.nesting -= depth
 	return result
+}
+
+// inheritsComparison reports whether x is a named tuple, which can compare itself with y as any tuple does.
+func inheritsComparison(x, y value) bool {
+	return is[starlark.Tuple](x) && is[starlark.Tuple](y) && classOf(x) != nil
 }
 
 // unequal evaluates x != y.
@@ -237,134 +241,13 @@ func (i *Interpreter) objectReversed(x value) value {
 	})
 }
 
-// objectText calls __repr__, __str__ or __format__.
-func (i *Interpreter) objectText(x value, name string, args ...value) (text string, ok bool) {
-	result := i.callSpecial(x, name, args...)
-	if result == nil {
-		return "", false
-	}
-	s, ok := Plain(result).(starlark.String)
-	if !ok {
-		i.typeError("%s returned non-string (type %s)", name, TypeName(result))
-	}
-	i.chargeBytes(len(s))
-	return string(s), true
-}
-
-// object prints a value that has a class. Without an interpreter, it calls no methods.
-func (p *printer) object(x value, c *Class, depth int) {
-	if i := p.i; i != nil {
-		i.nesting += depth
-		text, ok := i.objectText(x, "__repr__")
-		if i.nesting -= depth; ok {
-			p.text(text)
-			return
-		}
-	}
-	instance, _ := x.(*Instance)
-	switch {
-	case is[Object](x):
-		p.write(x.String())
-	case c.record.isTuple():
-		p.fields(c.name, c.record.names(), x.(starlark.Tuple), depth)
-	case instance.member != nil:
-		p.write("<" + c.name + "." + instance.member.name + ": ")
-		p.print(instance.member.value, depth+1)
-		p.write(">")
-	case instance.plain != nil:
-		p.print(instance.plain, depth+1)
-	case c.record != nil && p.i == nil && instance.fields.Len() <= p.limit:
-		r := instance.Reduce()
-		p.fields(c.qualified, r.Fields, r.Parts, depth)
-	default:
-		p.write("<" + c.fullName() + " object>")
-	}
-}
-
-// text writes the result of a __repr__.
-func (p *printer) text(s string) {
-	p.charge(len(s) / 2)
-	if !p.ascii {
-		p.write(s)
-		return
-	}
-	for _, r := range s {
-		if r < 0x80 {
-			p.write(string(r))
-		} else {
-			escaped := printer{limit: p.limit, ascii: true}
-			escaped.quote(string(r))
-			p.write(strings.Trim(string(escaped.out), "'"))
-		}
-	}
-}
-
-// fields prints Name(a=1, b=2).
-func (p *printer) fields(class string, names []string, values []value, depth int) {
-	p.charge(len(class) / 2)
-	p.write(class + "(")
-	for n := 0; n < len(names) && !p.full(); n++ {
-		if n > 0 {
-			p.write(", ")
-		}
-		p.charge(len(names[n]) / 2)
-		p.write(names[n] + "=")
-		p.print(values[n], depth+1)
-	}
-	p.write(")")
-}
-
-// fieldsRepr returns Name(a=1, b=2), or "..." if x is being printed already.
-func (i *Interpreter) fieldsRepr(x value, class string, names []string, values []value) value {
-	if instance, ok := x.(*Instance); ok {
-		if slices.Contains(i.printing, instance) {
-			return starlark.String("...")
-		}
-		i.printing = append(i.printing, instance)
-		defer func() { i.printing = i.printing[:len(i.printing)-1] }()
-	}
-	p := printer{i: i, limit: StepBudget * bytesPerUnit}
-	p.fields(class, names, values, 0)
-	return starlark.String(p.out)
-}
-
-// rehash computes the hash of an instance that is about to be used as a key.
-// Instances that equal only themselves have no address to go by, so they share one.
-func (i *Interpreter) rehash(x *Instance) {
-	if x.member != nil && x.hashed {
-		return
-	}
-	h := fnv(x.class.name)
-	if m := i.special(x, "__hash__"); m == starlark.None {
-		advice := "define __hash__ as well as __eq__"
-		if x.class.record != nil {
-			advice = "declare it with @dataclass(frozen=True)"
-		} else if x.plain != nil {
-			advice = "use a tuple as a dict key or set element"
-		}
-		i.typeError("unhashable type: '%s'; %s", x.class.name, advice)
-	} else if m != nil {
-		n, ok := asInt(i.callWith(m, nil, nil))
-		if !ok {
-			i.typeError("__hash__ method should return an integer")
-		}
-		if h, ok = n.Int64(); !ok || h == -1 {
-			h = i.hash(n)
-		}
-	}
-	x.hash, x.hashed = h, true
-}
-
-// hashOf computes hash(x) for any value.
-func (i *Interpreter) hashOf(x value) value {
-	i.chargeKey(x, 0)
-	return i.bounded(starlark.MakeInt64(i.hash(x)))
-}
-
 // total_ordering derives the missing comparisons from one that a class has, and ==.
 func init() {
 	library("functools").define("total_ordering cls", func(i *Interpreter, a arguments) value {
 		c := i.changeableClass(a[0], "total_ordering")
+		if c.record.isTuple() { // it inherits them all
+			return c
+		}
 		all := []string{"__lt__", "__le__", "__gt__", "__ge__"}
 		n := slices.IndexFunc(all, c.overrides)
 		if n < 0 {

@@ -6,6 +6,8 @@ import (
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
+
+	"quorumlab/protocols/script/internal/python"
 )
 
 // A class can extend a built-in type, as in class Log(list) and class Role(str, Enum).
@@ -63,6 +65,17 @@ func (i *Interpreter) wrapper(base value) *Class {
 		c.forward("__hash__ self", func(i *Interpreter, a arguments) value { return i.hashOf(a[0]) })
 	}
 	return c
+}
+
+// wrapperMethod returns a special method of a built-in type that the program
+// extends, as in list.__init__(self), or nil.
+func (i *Interpreter) wrapperMethod(class value, name string) value {
+	if t, ok := class.(starlark.Callable); ok && python.IsSpecial(name) {
+		if c := i.wrappers[t.Name()]; c != nil && c.wraps == class {
+			return i.bind(c.Member(name), nil, c)
+		}
+	}
+	return nil
 }
 
 // keywords converts the argument of a **parameter to the keywords of a call.
@@ -143,51 +156,4 @@ func (c *Class) forwardContainer() {
 		}
 		return i.item(Plain(a[0]), a[1])
 	})
-}
-
-// hashesAsPlain reports whether x must be found under its plain value in a dict or a set.
-func (x *Instance) hashesAsPlain() bool {
-	if x.plain == nil {
-		return false
-	}
-	_, owner := findMember(x.class.mro, "__hash__")
-	return owner.isWrapper()
-}
-
-// storedKey returns the key of t that equals k, or else k. To Starlark, values of
-// different types are never equal, but a member of a (str, Enum) equals its string.
-func (i *Interpreter) storedKey(t starlark.Sequence, k value) value {
-	for _, kind := range []string{Plain(k).Type(), instanceType} {
-		p := &probe{i: i, key: k, kind: kind}
-		switch t := t.(type) {
-		case *starlark.Dict:
-			_, _, _ = t.Get(p) // the lookup that follows reports any error
-		case *starlark.Set:
-			_, _ = t.Has(p)
-		}
-		if p.found != nil {
-			return p.found
-		}
-	}
-	return k
-}
-
-// A probe poses as a key of one Starlark type, and compares itself as Python would.
-type probe struct {
-	opaque
-	i          *Interpreter
-	key, found value
-	kind       string
-}
-
-func (p *probe) Type() string          { return p.kind }
-func (p *probe) Hash() (uint32, error) { return p.key.Hash() }
-
-func (p *probe) CompareSameType(_ syntax.Token, stored value, _ int) (bool, error) {
-	spent := p.i.spent // which keys collide differs between processes
-	if p.i.equal(p.key, stored, 1) {
-		p.found = stored
-	}
-	p.i.spent = spent
-	return p.found != nil, nil
 }

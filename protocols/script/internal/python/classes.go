@@ -143,12 +143,25 @@ func (p *parser) mangle(class string) {
 				return
 			}
 		case name:
-			if t.private == "" && strings.HasPrefix(t.text, "__") && !strings.HasSuffix(t.text, "__") {
+			if t.private == "" && isPrivate(t.text) {
 				t.private = t.text
 			}
 			if t.private != "" {
 				t.text = prefix + t.private
 			}
+		}
+	}
+}
+
+func isPrivate(name string) bool {
+	return strings.HasPrefix(name, "__") && !strings.HasSuffix(name, "__")
+}
+
+// mangleFields lets a list of fields name a private one as the methods do.
+func (c *classBody) mangleFields(names []any) {
+	for n, name := range names {
+		if name, ok := name.(string); ok && isPrivate(name) {
+			names[n] = "_" + strings.TrimLeft(c.Name, "_") + name
 		}
 	}
 }
@@ -228,11 +241,20 @@ func (c *classBody) describe(body []syntax.Stmt) {
 			same := func(b Constant) bool { return b.Name == id.Name }
 			c.Attributes, c.Computed = slices.DeleteFunc(c.Attributes, same), slices.DeleteFunc(c.Computed, same)
 			if literal, ok := constant(a); ok {
+				if names, ok := literal.Value.([]any); ok && id.Name == "durable" {
+					c.mangleFields(names)
+				}
 				c.Attributes = append(c.Attributes, literal)
 				continue
 			}
 			if a.Op == syntax.EQ && a.LHS == syntax.Expr(id) {
 				attribute.Expr = a.RHS
+			}
+			if n := slices.IndexFunc(c.functions, func(f *Function) bool { return isName(attribute.Expr, f.Name) }); n >= 0 {
+				alias := *c.functions[n] // as in on_nack = on_ack
+				alias.Name = id.Name
+				c.functions = append(c.functions, &alias)
+				continue
 			}
 			c.Computed = append(c.Computed, attribute)
 		}

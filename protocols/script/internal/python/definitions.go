@@ -60,6 +60,9 @@ func constant(stmt syntax.Stmt) (Constant, bool) {
 	return Constant{}, false
 }
 
+// decoratorPrefix starts the names of the variables that hold decorators.
+const decoratorPrefix = "$decorator"
+
 // definition parses a def or a class with its decorators. It also returns the
 // function, if it is one.
 func (p *parser) definition() (f *Function, stmts []syntax.Stmt) {
@@ -73,7 +76,7 @@ func (p *parser) definition() (f *Function, stmts []syntax.Stmt) {
 		}
 		p.next()
 		// A decorator is evaluated first, because it may use the name that is being defined.
-		variable := fmt.Sprintf("$decorator%d.%d", p.nesting, len(decorators))
+		variable := fmt.Sprintf("%s%d.%d", decoratorPrefix, p.nesting, len(decorators))
 		stmts = append(stmts, assignment(pos, ident(pos, variable), e))
 		decorators, names = append(decorators, ident(pos, variable)), append(names, lastName(e))
 	}

@@ -55,7 +55,9 @@ func (m *Module) inherit() {
 				base := byName[id.Name]
 				orders, c.data = append(orders, append([]*Class{base}, base.Ancestors...)), c.data || base.data
 				base.inherited, c.dataclass = true, c.dataclass || base.dataclass
-			} else if name := lastName(e); name != "object" && name != "ABC" && name != "Generic" {
+			} else if name := lastName(e); name == "Protocol" {
+				c.inherited = true // it serves only as a base
+			} else if name != "object" && name != "ABC" && name != "Generic" {
 				c.data = true
 			}
 		}
@@ -105,8 +107,8 @@ func lastName(e syntax.Expr) string {
 // DecideNodes sets [Class.Node] in the modules of one program, which see each other's classes.
 //
 // A class is a kind of node if it is an argument of nodes(). Otherwise it must
-// look like one, and be neither instantiated, nor a base of another class, nor a
-// dataclass, an enum, a named tuple or an exception. Spec and Check never are.
+// look like one, and be neither instantiated nor a base of another class. Spec,
+// Check, enums, named tuples and exceptions never are.
 func DecideNodes(modules ...*Module) {
 	uses := make([]classUses, len(modules))
 	for n, m := range modules {
@@ -124,8 +126,11 @@ func DecideNodes(modules ...*Module) {
 					use |= uses[k][c.Name] &^ instantiated
 				}
 			}
+			if c.instantiatesItself() {
+				use |= instantiated
+			}
 			c.Node = use&listed != 0 || !c.inherited && use&instantiated == 0 && c.looksLikeNode(use&mentioned != 0)
-			if !c.inherited && (c.hasHandler() || use&instantiated == 0 && c.hasPlainConstructor()) {
+			if !c.inherited && (c.hasHandler() || use&instantiated == 0 && !c.dataclass && c.hasPlainConstructor()) {
 				candidates = append(candidates, c)
 			}
 		}
@@ -152,17 +157,38 @@ func (c *Class) hasPlainConstructor() bool {
 	})
 }
 
+// countsFromZero reports whether the class has count = 0, which is no number of nodes.
+func (c *Class) countsFromZero() bool {
+	return slices.ContainsFunc(c.Attributes, func(a Constant) bool { return a.Name == "count" && a.Value == int64(0) })
+}
+
+// instantiatesItself reports whether a class method calls its class, as in cls().
+func (c *Class) instantiatesItself() (found bool) {
+	for _, f := range c.functions {
+		if slices.Contains(f.Decorators, "classmethod") && len(f.Params) > 0 {
+			syntax.Walk(f.Def, func(n syntax.Node) bool {
+				call, ok := n.(*syntax.CallExpr)
+				found = found || ok && isName(call.Fn, f.Params[0].Name)
+				return !found
+			})
+		}
+	}
+	return found
+}
+
 func (c *Class) looksLikeNode(mentioned bool) bool {
 	has := func(name string) bool {
 		same := func(a Constant) bool { return a.Name == name }
 		return slices.ContainsFunc(c.Attributes, same) || slices.ContainsFunc(c.Computed, same)
 	}
 	switch {
+	case c.dataclass:
+		return c.hasHandler() && !mentioned
+	case !c.hasPlainConstructor(): // a mistake, unless the class is passed on to be instantiated
+		return (c.hasHandler() || has("durable")) && !mentioned
 	case c.hasHandler(), has("durable"):
 		return true
-	case !c.hasPlainConstructor():
-		return false
-	case has("count"), slices.ContainsFunc(c.Methods, func(f *Function) bool { return f.Name == "start" }):
+	case has("count") && !c.countsFromZero(), slices.ContainsFunc(c.Methods, func(f *Function) bool { return f.Name == "start" }):
 		return true
 	case strings.HasSuffix(c.Name, "Client"), strings.HasSuffix(c.Name, "Server"):
 		return len(c.Methods) > 0 || len(c.Attributes)+len(c.Computed) == 0
@@ -206,8 +232,8 @@ func (m *Module) classUses() classUses {
 			}
 		}
 		if a, ok := stmt.(*syntax.AssignStmt); ok {
-			if _, defines := HelperArgs(a.RHS, HelperEndClass); defines {
-				return
+			if name := lastName(a.RHS); name == HelperEndClass || strings.HasPrefix(name, decoratorPrefix) {
+				return // it only defines a name
 			}
 		}
 		syntax.Walk(stmt, func(n syntax.Node) bool {
