@@ -240,7 +240,10 @@ func (i *Interpreter) lookUp(x value, name string) value {
 		if m, ok := x.(*mapping); ok && dictMethods[name] != nil {
 			return &builtin{definition: dictMethods[name], i: i, receiver: m}
 		}
-		return nil
+		return i.operatorMethod(x, name)
+	}
+	if v := i.operatorMethod(x, name); v != nil {
+		return v
 	}
 	if host, ok := x.(starlark.HasAttrs); ok {
 		v, err := host.Attr(name)
@@ -268,6 +271,13 @@ func (i *Interpreter) lookUp(x value, name string) value {
 	return nil
 }
 
+// missingMethods has advice for the methods of Python's types that the subset lacks.
+var missingMethods = map[string]string{
+	"encode":     "; there are no bytes, and send() and hash() take a string as it is",
+	"to_bytes":   "; there are no bytes, so use the number as it is",
+	"format_map": "; write format(**mapping)", "translate": "; use replace()", "expandtabs": "; use replace()",
+}
+
 func (i *Interpreter) attribute(x value, name string) value {
 	v := i.lookUp(x, name)
 	if v != nil {
@@ -286,7 +296,7 @@ func (i *Interpreter) attribute(x value, name string) value {
 		hint = "; did you mean [" + quoted + "]?"
 	}
 	if basic, has := pythonHas(x, name); has {
-		i.abort("AttributeError: the attribute %s of a '%s' object is not supported", quoted, TypeName(x))
+		i.abort("AttributeError: the attribute %s of a '%s' object is not supported%s", quoted, TypeName(x), missingMethods[name])
 	} else if !basic { // Python may have it
 		i.abort("AttributeError: '%s' object has no attribute %s%s", TypeName(x), quoted, hint)
 	}
@@ -295,7 +305,7 @@ func (i *Interpreter) attribute(x value, name string) value {
 }
 
 func (i *Interpreter) setAttribute(x value, name string, v value) {
-	if !i.setObjectAttribute(x, name, v) {
+	if !i.setObjectAttribute(x, name, v) && !is[logger](x) { // a logger ignores its configuration
 		const text = "AttributeError: cannot set attribute %s of a '%s' object"
 		if basic, _ := pythonHas(x, name); !basic { // Python lets a function or a module have attributes
 			i.abort(text, Repr(starlark.String(name), quotedMax), TypeName(x))

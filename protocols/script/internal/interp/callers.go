@@ -54,10 +54,7 @@ func (i *Interpreter) callOverriding(fn value, args starlark.Tuple, pairs value,
 		}
 		more = i.items(d)
 	}
-	i.charge(3 + len(args))
-	result, err := starlark.Call(&i.thread, fn, args, more)
-	i.check(err)
-	return result
+	return i.callWith(fn, args, more)
 }
 
 func (i *Interpreter) onlyArgument(args starlark.Tuple, kwargs []starlark.Tuple) value {
@@ -139,8 +136,10 @@ func init() {
 	for name, op := range map[string]syntax.Token{"lt": syntax.LT, "le": syntax.LE, "gt": syntax.GT, "ge": syntax.GE} {
 		m.define(name+" a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.ordered(op, a[0], a[1], 0)) })
 	}
-	for name, want := range map[string]bool{"eq": true, "ne": false} {
-		m.define(name+" a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.equal(a[0], a[1], 0) == want) })
+	m.define("eq a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.equal(a[0], a[1], 0)) })
+	m.define("ne a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.unequal(a[0], a[1])) })
+	for name, want := range map[string]bool{"is_": true, "is_not": false} {
+		m.define(name+" a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.identical(a[0], a[1]) == want) })
 	}
 	m.define("contains a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.contains(a[0], a[1])) })
 	m.define("getitem a b", func(i *Interpreter, a arguments) value { return i.item(a[0], a[1]) })

@@ -519,6 +519,8 @@ func (i *Interpreter) isSubclass(class, parent value, depth int) bool {
 	}
 	if h, ok := parent.(*hint); ok && h.union {
 		return i.isSubclass(class, h.args, depth+1)
+	} else if ok {
+		i.fail("issubclass() cannot test for %s; use isinstance() on a value", h)
 	}
 	c, isClass := class.(*Class)
 	p, parentIsClass := parent.(*Class)
@@ -533,6 +535,9 @@ func (i *Interpreter) isSubclass(class, parent value, depth int) bool {
 		class = i.predeclared["tuple"]
 	case isClass:
 		class = c.wraps
+	}
+	if t, ok := class.(*libraryType); ok && parent == i.predeclared["dict"] {
+		return t.libraryClass == defaultDictClass || t.libraryClass == counterClass || t.libraryClass == orderedDictClass
 	}
 	return class == parent || class == i.predeclared["bool"] && parent == i.predeclared["int"]
 }

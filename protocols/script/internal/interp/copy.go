@@ -38,7 +38,7 @@ func (c *copier) copy(v value, depth int) value {
 	}
 	switch x := v.(type) {
 	case starlark.NoneType, starlark.Bool, starlark.Int, starlark.Float, starlark.String, *integerRange, *slice,
-		*starlark.Function, *builtin, *boundMethod, namedType, *hint:
+		*starlark.Function, *builtin, *boundMethod, namedType, *hint, marker:
 		return v
 	case starlark.Tuple:
 		if r, named := i.Reduce(x); named {

@@ -11,7 +11,7 @@ import (
 // addCounts adds or subtracts the counts in a dict, or the elements of any other iterable.
 func (i *Interpreter) addCounts(op syntax.Token, m *mapping, source value) {
 	add := func(key, n value) { i.put(m.dict, key, i.binary(op, i.mappingItem(m, key), n)) }
-	if d, ok := asDict(source); ok {
+	if d, ok := asDict(Plain(source)); ok {
 		if m.Len() == 0 && op == syntax.PLUS {
 			i.update(m.dict, d)
 			return
@@ -63,7 +63,7 @@ func isCounterOperator(op syntax.Token) bool {
 
 // combineCounters runs m op= other, which keeps only positive counts.
 func (i *Interpreter) combineCounters(op syntax.Token, m *mapping, other value) value {
-	d, ok := asDict(other)
+	d, ok := asDict(Plain(other))
 	switch {
 	case !ok:
 		i.typeError("unsupported operand type(s) for %s=: 'Counter' and '%s'", op, TypeName(other))

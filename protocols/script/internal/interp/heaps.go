@@ -13,7 +13,7 @@ type heap struct {
 }
 
 func (i *Interpreter) heap(v value) heap {
-	l, ok := v.(*starlark.List)
+	l, ok := Plain(v).(*starlark.List)
 	if !ok {
 		i.typeError("a heap must be a list, not '%s'", TypeName(v))
 	}

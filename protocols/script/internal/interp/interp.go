@@ -106,6 +106,7 @@ func Load(source string, o Options) (*Interpreter, error) {
 	i.predeclared["object"], i.predeclared["NotImplemented"] = objectClass, notImplemented
 	i.classes, i.wrappers = map[string]*Class{}, map[string]*Class{}
 	i.thread.SetLocal(interpreterKey, i)
+	i.predeclared[python.Ellipsis] = ellipsis{}
 	i.declareOperations()
 	i.declareExceptions()
 	maps.Copy(i.predeclared, o.Host)

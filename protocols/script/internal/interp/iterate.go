@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
 )
 
 // An iterator is both what a for loop runs on and the result of iter, zip, map
@@ -261,6 +262,21 @@ func (r *integerRange) String() string {
 		return fmt.Sprintf("range(%d, %d)", r.start, r.stop)
 	}
 	return fmt.Sprintf("range(%d, %d, %d)", r.start, r.stop, r.step)
+}
+
+// key returns what two ranges share if they have the same elements.
+func (r *integerRange) key() (k [3]int64) {
+	k = [3]int64{count(r.start, r.stop, r.step), r.start, r.step}
+	clear(k[1+min(k[0], 2):])
+	return k
+}
+
+func (r *integerRange) Hash() (uint32, error) { return uint32(fnv(fmt.Sprint(r.key()))), nil }
+
+// CompareSameType is how Starlark's tables compare keys, so op is == or !=.
+func (r *integerRange) CompareSameType(op syntax.Token, y value, _ int) (bool, error) {
+	other, ok := y.(*integerRange)
+	return (ok && r.key() == other.key()) == (op == syntax.EQL), nil
 }
 
 func (r *integerRange) parts() starlark.Tuple {

@@ -34,17 +34,19 @@ func (l logger) attribute(_ *Interpreter, name string) value {
 	return nil
 }
 
-// SetField accepts configuration such as propagate = False.
-func (l logger) SetField(string, value) error { return nil }
-func (l logger) Attr(string) (value, error)   { return nil, nil }
-func (l logger) AttrNames() []string          { return nil }
-
+// logMessage prints a message. As in Python, one that cannot be formatted is
+// reported, and the program goes on.
 func (i *Interpreter) logMessage(message, args value) value {
-	text := i.str(message)
-	if n := starlark.Len(args); n == 1 && isDict(args.(starlark.Tuple)[0]) {
-		text = i.interpolate(text, args.(starlark.Tuple)[0])
-	} else if n > 0 {
-		text = i.interpolate(text, args)
+	var text string
+	failure := i.attempt(func() {
+		if text = i.str(message); starlark.Len(args) == 1 && isDict(args.(starlark.Tuple)[0]) {
+			text = i.interpolate(text, args.(starlark.Tuple)[0])
+		} else if truth(args) {
+			text = i.interpolate(text, args)
+		}
+	})
+	if failure != nil {
+		text = "cannot format the log message " + Repr(message, quotedMax) + ": " + failure.err.Text
 	}
 	return i.call(i.predeclared["print"], starlark.String(text))
 }

@@ -179,7 +179,7 @@ func init() {
 	defaultDictClass.construct("factory? iterable? **items", func(i *Interpreter, a arguments) value {
 		m := &mapping{kind: defaultDictClass, dict: i.update(i.update(i.newDict(), a[1]), a[2])}
 		if given(a[0]) {
-			if m.factory = a[0]; !is[starlark.Callable](a[0]) {
+			if m.factory = a[0]; !isCallable(a[0]) {
 				i.typeError("first argument must be callable or None")
 			}
 		}
@@ -200,7 +200,7 @@ func init() {
 			break
 		}
 		if first == nil {
-			i.fail("KeyError: 'dictionary is empty'")
+			i.keyError(starlark.String("dictionary is empty"))
 		} else if truth(or(a[1], starlark.True)) {
 			return dictMethods["popitem"].run(i, a)
 		}

@@ -69,10 +69,15 @@ func (i *Interpreter) member(module, name string) value {
 
 func init() {
 	functions.define(python.HelperImport+" module member", func(i *Interpreter, a arguments) value {
-		if name := i.text(a[1]); name != "" {
-			return i.member(i.text(a[0]), name)
+		m, name := modules[i.text(a[0])], i.text(a[1])
+		if m == nil {
+			i.fail("ModuleNotFoundError: No module named %s", Repr(a[0], quotedMax))
+		} else if name == "" {
+			return m
+		} else if m.members[name] == nil {
+			i.fail("ImportError: cannot import name %s from %s", Repr(a[1], quotedMax), Repr(a[0], quotedMax))
 		}
-		return modules[i.text(a[0])]
+		return i.member(m.name, name)
 	})
 	for _, feature := range python.Members("__future__") {
 		library("__future__").constant(feature, starlark.None)

@@ -116,3 +116,16 @@ from itertools import *
 		t.Run(body, func(t *testing.T) { checkRunaway(t, imports, body, want) })
 	}
 }
+
+func TestLoggingPrintsAndSurvivesABadFormat(t *testing.T) {
+	p, err := load(`import logging
+log = logging.getLogger("n1")
+log.debug("term %d of %s", 1, "n1")
+logging.warning("100%")
+log.info("term", 1)
+print("after")`, Options{})
+	got := strings.Join(p.printed, " | ")
+	if want := "term 1 of n1 | 100% | cannot format the log message 'term': TypeError"; err != nil || !strings.HasPrefix(got, want) || len(p.printed) != 4 {
+		t.Errorf("got %s, %v", got, err)
+	}
+}

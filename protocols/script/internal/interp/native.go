@@ -74,7 +74,7 @@ func (t *libraryType) CallInternal(thread *starlark.Thread, args starlark.Tuple,
 }
 
 func (t *libraryType) hasInstance(_ *Interpreter, x value, _ int) bool {
-	instance, ok := x.(native)
+	instance, ok := Plain(x).(native)
 	return ok && instance.class() == t.libraryClass
 }
 
@@ -116,6 +116,8 @@ func (i *Interpreter) compareNatives(op syntax.Token, x, y value, depth int) (re
 		x, y = starlark.Tuple(i.elements(x)), starlark.Tuple(i.elements(y))
 	case is[*slice](x) && is[*slice](y):
 		x, y = x.(*slice).parts(), y.(*slice).parts()
+	case op == syntax.EQL && is[*hint](x) && is[*hint](y):
+		return i.equalHints(x.(*hint), y.(*hint), depth), true
 	case is[*sortKey](x) && is[*sortKey](y):
 		x, y = i.call(x.(*sortKey).compare, x.(*sortKey).value, y.(*sortKey).value), starlark.MakeInt(0)
 	default:
@@ -132,6 +134,8 @@ func (i *Interpreter) compareNatives(op syntax.Token, x, y value, depth int) (re
 func (i *Interpreter) combineNatives(op syntax.Token, x, y value) value {
 	if q, ok := x.(*deque); ok {
 		return i.combineDeque(op, q, y)
+	} else if q, ok := y.(*deque); ok && op == syntax.STAR {
+		return i.combineDeque(op, q, x)
 	}
 	if isDict(x) && isDict(y) {
 		return i.combineMappings(op, x, y)

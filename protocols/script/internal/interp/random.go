@@ -51,6 +51,7 @@ func (i *Interpreter) reseed(r *randomStream, seed value) {
 		i.abort("ValueError: the seed must be finite")
 	}
 	if given(seed) {
+		seed = Plain(seed)
 		if r.seed = seed; !isNumber(seed) && !is[starlark.String](seed) {
 			i.abort("TypeError: the seed must be None, an int, a float or a str, not '%s'", TypeName(seed))
 		}
@@ -138,6 +139,21 @@ func (i *Interpreter) randomInRange(r *randomStream, start, stop, step starlark.
 		i.valueError("empty range for randrange() (%s, %s, %s)", start, stop, width)
 	}
 	return i.bounded(start.Add(step.Mul(i.randomBelow(r, i.bounded(n)))))
+}
+
+// randomNormal returns a standard normal variate, by Kinderman and Monahan's method.
+func (i *Interpreter) randomNormal(r *randomStream) float64 {
+	if !r.seeded() { // one draw, because a search would try each outcome of each retry
+		r = &randomStream{seed: starlark.MakeUint64(i.drawFromHost(1 << drawBits))}
+	}
+	const scale = 1.7155277699214135 // 4 exp(-1/2) / sqrt(2)
+	for {
+		u := i.randomFloat(r)
+		v := 1 - i.randomFloat(r)
+		if z := scale * (u - 0.5) / v; z*z/4 <= -i.logarithm(big.NewFloat(v), 0) {
+			return z
+		}
+	}
 }
 
 // population returns the length of a sequence to draw from.
@@ -264,6 +280,11 @@ func init() {
 	method("expovariate", "lambd", func(i *Interpreter, r *randomStream, a arguments) value {
 		return i.binary(syntax.SLASH, starlark.Float(-i.logarithm(big.NewFloat(1-i.randomFloat(r)), 0)), a[0])
 	})
+	for _, name := range []string{"normalvariate", "gauss"} { // CPython's gauss has another method, with the same distribution
+		method(name, "mu? sigma?", func(i *Interpreter, r *randomStream, a arguments) value {
+			return i.binary(syntax.PLUS, or(a[0], zero), i.binary(syntax.STAR, starlark.Float(i.randomNormal(r)), or(a[1], one)))
+		})
+	}
 	method("getrandbits", "k", func(i *Interpreter, r *randomStream, a arguments) value {
 		bits := i.size(a[0])
 		if i.checkBits(bits); bits < 0 {

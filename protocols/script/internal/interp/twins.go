@@ -62,8 +62,14 @@ func (i *Interpreter) twin(t starlark.Sequence, k value) value {
 		return k
 	}
 	normal := withoutBools(k)
-	if holdsBool(k) && inTable(t, normal) {
-		return normal
+	if holdsBool(k) {
+		stored := normal
+		if i.mixedKeys {
+			stored = i.storedKey(t, normal)
+		}
+		if inTable(t, stored) {
+			return stored
+		}
 	}
 	if !is[starlark.Tuple](k) {
 		if !is[starlark.Bool](k) && inTable(t, k.Truth()) {
@@ -82,7 +88,7 @@ func (i *Interpreter) twin(t starlark.Sequence, k value) value {
 	if inTable(t, k) {
 		return k
 	}
-	// A small table has no tally. Its keys may be long, so it is looked through only for a k that is new to it.
+	// A small table has no tally.
 	for other := range starlark.Elements(t) {
 		if pair, ok := other.(starlark.Tuple); ok && len(pair) == starlark.Len(k) && differOnlyInBools(pair, k) && i.equal(pair, k, 1) {
 			return other

@@ -36,6 +36,8 @@ func (h *hint) print(p *printer, depth int) {
 		}
 		if open = separator; arg.Type() == "type" {
 			p.write(className(arg))
+		} else if is[ellipsis](arg) {
+			p.write("...")
 		} else {
 			p.print(arg, depth+1)
 		}
@@ -96,6 +98,18 @@ func (i *Interpreter) subscriptType(x, key value) value {
 	return &hint{i: i, name: className(x), origin: x, args: args}
 }
 
+func (i *Interpreter) equalHints(x, y *hint, depth int) bool {
+	if x.union && y.union {
+		within := func(x, y *hint) bool {
+			return !slices.ContainsFunc(x.args, func(member value) bool {
+				return !slices.ContainsFunc(y.args, func(other value) bool { return i.equal(member, other, depth+1) })
+			})
+		}
+		return within(x, y) && within(y, x)
+	}
+	return x == y || x.args != nil && x.name == y.name && i.equal(x.args, y.args, depth+1)
+}
+
 func isTypeLike(v value) bool { return is[*hint](v) || v.Type() == "type" }
 
 // unite evaluates x | y for types. It returns nil for other values.
@@ -114,6 +128,15 @@ func (i *Interpreter) unite(x, y value) value {
 	return union
 }
 
+// An ellipsis is the value of ..., as in tuple[int, ...].
+type ellipsis struct{ opaque }
+
+func (ellipsis) Type() string   { return "ellipsis" }
+func (ellipsis) String() string { return "Ellipsis" }
+func (ellipsis) Reduce() Reduction {
+	return Reduction{Kind: "ellipsis", Name: "Ellipsis", Shape: shapeNamed}
+}
+
 // predeclaredType returns a built-in type such as tuple.
 func (i *Interpreter) predeclaredType(name string) value { return i.predeclared[name] }
 
@@ -124,11 +147,11 @@ func abstractClasses() map[string]func(i *Interpreter, x value) bool {
 	like := func(classes string, methods ...string) func(*Interpreter, value) bool {
 		return func(i *Interpreter, x value) bool {
 			for name := range strings.FieldsSeq(classes) {
-				if class := i.predeclaredType(name); class != nil && i.isInstance(x, class, 0) || class == nil && x.Type() == name {
+				if class := or(i.predeclaredType(name), i.member("collections", name)); class != nil && i.isInstance(x, class, 0) || class == nil && x.Type() == name {
 					return true
 				}
 			}
-			return methods != nil && !slices.ContainsFunc(methods, func(name string) bool { return i.lookUp(x, name) == nil })
+			return methods != nil && !slices.ContainsFunc(methods, func(name string) bool { return i.special(x, name) == nil })
 		}
 	}
 	const sequences, sets = "str tuple list range deque", "set frozenset dict_keys dict_items"
@@ -146,9 +169,11 @@ func abstractClasses() map[string]func(i *Interpreter, x value) bool {
 		"Reversible": like(sequences+" dict dict_keys dict_values dict_items", "__reversed__"),
 		"Generator":  like("generator"), "Iterator": isIterator,
 		"Iterable": func(i *Interpreter, x value) bool { return isIterator(i, x) || like(collections, "__iter__")(i, x) },
-		"Callable": func(i *Interpreter, x value) bool { return truth(functions["callable"].run(i, arguments{x})) },
+		"Callable": func(_ *Interpreter, x value) bool { return isCallable(x) },
 		"Hashable": func(_ *Interpreter, x value) bool {
-			if is[starlark.Tuple](x) {
+			if c := classOf(x); c != nil {
+				return c.Member("__hash__") != starlark.None
+			} else if is[starlark.Tuple](x) {
 				return true
 			}
 			_, err := x.Hash()
@@ -160,6 +185,7 @@ func abstractClasses() map[string]func(i *Interpreter, x value) bool {
 // The modules typing and collections.abc.
 func init() {
 	typing, abc := library("typing"), library("collections.abc")
+	rebuilders["ellipsis"] = func(*Interpreter, Reduction) value { return ellipsis{} }
 	library("collections").constant("abc", abc)
 	add := func(m *module, name string, matches func(*Interpreter, value) bool) {
 		m.provide(name, func(i *Interpreter) value { return &hint{i: i, name: m.name + "." + name, matches: matches} })

@@ -23,7 +23,11 @@ func (p *parser) importStatement() []syntax.Stmt {
 	stmts := []syntax.Stmt{pass(pos)}
 	add := func(id *syntax.Ident, module, member string) {
 		path := strings.TrimSuffix(module+"."+member, ".")
+		load := call(pos, HelperImport, stringLiteral(pos, module), stringLiteral(pos, member))
 		if why := lacking(module, member); why != "" {
+			if p.expectsImportError() {
+				stmts = append(stmts, &syntax.ExprStmt{X: load})
+			}
 			if p.module.unavailable[id.Name] == nil {
 				p.module.unavailable[id.Name] = errorAt(id.NamePos, "%s", why)
 			}
@@ -31,7 +35,7 @@ func (p *parser) importStatement() []syntax.Stmt {
 		}
 		p.bind(id)
 		p.module.imports[id.Name] = append(p.module.imports[id.Name], imported{id, path})
-		stmts = append(stmts, assignment(pos, id, call(pos, HelperImport, stringLiteral(pos, module), stringLiteral(pos, member))))
+		stmts = append(stmts, assignment(pos, id, load))
 	}
 	alias := func(id *syntax.Ident) *syntax.Ident {
 		if p.accept("as") {
@@ -76,6 +80,28 @@ func (p *parser) importStatement() []syntax.Stmt {
 		p.close(")")
 	}
 	return stmts
+}
+
+// expectsImportError reports whether the current block soon ends in except
+// ImportError, so that the program has a fallback for a failed import.
+func (p *parser) expectsImportError() bool {
+	const lookahead = 100
+	ahead := p.tokens[:min(len(p.tokens), lookahead)]
+	n := slices.IndexFunc(ahead, func(t token) bool { return t.kind == indent || t.kind == dedent || t.is("except") })
+	if n >= 0 && ahead[n].kind == dedent {
+		n++
+	}
+	if n < 0 || n == len(ahead) || !ahead[n].is("except") {
+		return false
+	}
+	for _, t := range ahead[n:] {
+		if t.is(":") {
+			break
+		} else if t.kind == name && (t.text == "ImportError" || t.text == "ModuleNotFoundError") {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *parser) modulePath() string {
@@ -158,6 +184,9 @@ func (m *Module) checkImports(predeclared func(name string) bool) (errs []*Error
 	return errs
 }
 
+// listedMax is the most members that an error lists.
+const listedMax = 25
+
 // lacking explains why a module, or a member if one is given, cannot be imported.
 // It returns "" if it can.
 func lacking(module, member string) string {
@@ -181,6 +210,9 @@ func lacking(module, member string) string {
 	}
 	if hint := Suggestion(member, Members(module)); hint != "" {
 		return text + hint
+	}
+	if len(members[module]) > listedMax {
+		return text + "; the language reference lists what the module has"
 	}
 	return text + "; the module has " + strings.Join(Members(module), ", ")
 }

@@ -41,7 +41,7 @@ var library = map[string]string{
 	"math": `ceil comb copysign e exp fabs factorial floor fmod fsum gcd inf isclose isfinite isinf isnan isqrt lcm log log10 log2
 		nan perm pi pow prod sqrt tau trunc`,
 
-	"operator": `add and_ attrgetter contains eq floordiv ge getitem gt itemgetter le lt methodcaller mod mul ne neg not_ or_ pow
+	"operator": `add and_ attrgetter contains eq floordiv ge getitem gt is_ is_not itemgetter le lt methodcaller mod mul ne neg not_ or_ pow
 		sub truediv truth xor`,
 
 	"statistics": `StatisticsError fmean mean median median_high median_low mode`,
@@ -57,7 +57,7 @@ var library = map[string]string{
 		TYPE_CHECKING Text Tuple Type TypeAlias TypeGuard TypeVar Union Unpack assert_never assert_type cast final no_type_check
 		overload override Generic NamedTuple Protocol TypedDict runtime_checkable`,
 
-	"random": `Random SystemRandom choice choices expovariate getrandbits randint random randrange sample seed shuffle uniform`,
+	"random": `Random SystemRandom choice choices expovariate gauss getrandbits normalvariate randint random randrange sample seed shuffle uniform`,
 }
 
 const abstractClasses = `Callable Collection Container Generator Hashable ItemsView Iterable Iterator KeysView Mapping
@@ -82,6 +82,7 @@ const (
 	noThreads = "a handler runs alone, so it needs no lock or thread; for background work, call set_timer()"
 	noNetwork = "use send() for messages, and an on_ method to receive them"
 	noIDs     = "for a unique ID, combine self.id with a counter that is listed in durable"
+	noCache   = "remove the decorator; to remember results, keep a dict in self"
 	noHashes  = "use hash(), which is the same on every node and in every run"
 )
 
@@ -94,9 +95,13 @@ var unsupportedModules = map[string]string{
 	"os": noFiles, "pathlib": noFiles, "io": noFiles, "shelve": noFiles, "sqlite3": noFiles, "tempfile": noFiles,
 	"uuid": noIDs, "secrets": noIDs,
 	"hashlib": noHashes, "zlib": noHashes,
-	"asyncio":  noWaiting + "; for a delay, call set_timer()",
-	"queue":    "use collections.deque, or heapq for a priority queue; a handler runs alone and needs no lock",
-	"pickle":   "send() copies values, and the fields listed in durable survive a crash, so nothing needs to be serialized",
-	"re":       "use the methods of strings, such as split(), partition() and startswith()",
+	"asyncio": noWaiting + "; for a delay, call set_timer()",
+	"queue":   "use collections.deque, or heapq for a priority queue; a handler runs alone and needs no lock",
+	"pickle":  "send() copies values, and the fields listed in durable survive a crash, so nothing needs to be serialized",
+	"re":      "use the methods of strings, such as split(), partition() and startswith()",
+	"pprint":  "use print()", "traceback": "print() the exception", "warnings": "use print()",
+	"functools.cache": noCache, "functools.lru_cache": noCache,
+	"itertools.tee": "make a list of the elements with list()",
+	"json.dump":     noFiles, "json.load": noFiles, "logging.FileHandler": "remove it; messages go to the narration",
 	"sys.exit": "use return to leave a handler",
 }

@@ -82,6 +82,9 @@ const (
 	HelperMatchClass    = "$matchClass"    // (subject, class, number of positional patterns, attribute names)
 )
 
+// Ellipsis is the name that ... is lowered to. The evaluator provides its value.
+const Ellipsis = "$ellipsis"
+
 // Error is an error in a program, found while parsing or running it.
 type Error struct {
 	Line, Column int    // from 1; 0 if unknown

@@ -203,7 +203,7 @@ func (p *parser) atom() syntax.Expr {
 	case t.is("yield"):
 		return p.yield()
 	case p.accept("..."):
-		return ident(t.pos, "None")
+		return ident(t.pos, Ellipsis)
 	case p.accept("("):
 		return p.closed(p.parenthesized(t.pos), ")")
 	case p.accept("["):
