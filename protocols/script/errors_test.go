@@ -58,6 +58,9 @@ func TestErrorsNameTheirLineAndCause(t *testing.T) {
 		{inStart("self.x = list(range(200000))"), 4, "self.x is too large (limit 256 kB)"},
 		{inStart("self.x = 'x' * 200000\nself.y = 'y' * 100000"), 4, "self.x makes the node's state too large"},
 		{inStart("x = (1,)\nfor i in range(50):\n    x = (x, x)\nself.x = x"), 7, "too large"},
+		{"class O:\n    pass\n" + inStart("x = O()\nfor i in range(70):\n    y = O()\n    y.x, x = x, y\nself.x = x"), 10, "nested more than 64 levels"},
+		{"class O:\n    pass\n" + inStart("self.x = [O() for i in range(19000)]"), 6, "too large"},
+		{inStart("def f(n):\n    return f(n)\nself.f = f"), 6, "contains itself"},
 		{inStart("while True: send(self.id, 'vote', 1)"), 4, "budget"},
 		{inStart("while True: print(1)"), 4, "budget"},
 		{"class A:\n    def start(self):\n        set_timer('t', 0)\n    def timer_t(self):\n        x = 'x' * 7000000\n        set_timer('t', 0)\n", 4, "the run has used its budget"},
@@ -145,6 +148,8 @@ func FuzzProgram(f *testing.F) {
 	for _, name := range []string{"twophase", "gossip", "backup"} {
 		f.Add(read(f, "testdata/programs/"+name+".py"))
 	}
+	f.Add(zoo + "command n1 fill\nrun 1s\ncrash n1\nrestart n1\n")
+	f.Add(inspected)
 	f.Fuzz(func(t *testing.T, text string) {
 		s, err := scenario.Parse(text, script.Lookup(nil))
 		if err != nil {

@@ -42,17 +42,17 @@ def make():
             "keys": {Stamp(2): 0, Stamp(1): 1, Entry(1, 2): 2, Phase.IDLE: 3, Kind.ZOO: 4, frozenset({2, 1}): 5},
             "stamps": {Stamp(2), Stamp(1)}, "deque": deque([1, 2], maxlen=2), "nested": defaultdict(lambda: defaultdict(list)),
             "counter": Counter("aab"), "ordered": OrderedDict(b=1, a=2), "link": Link(), "stack": Stack([1]), "class": Stamp,
-            "missing": MISSING, "random": random.Random(7), "range": range(1, 9, 2)}
+            "missing": MISSING, "random": random.Random(7), "range": range(1, 9, 2), "error": KeyError("k"), "send": send}
 
 def verify(z):
     fresh = make()
     assert list(z) == list(fresh)
     for name in z:
-        assert name in ("link", "random") or z[name] == fresh[name] and type(z[name]) is type(fresh[name]), name
+        assert name in ("link", "random", "error") or z[name] == fresh[name] and type(z[name]) is type(fresh[name]), name
     assert z["entry"].value == "a" and z["phase"] is Phase.IDLE and z["missing"] is MISSING and z["class"] is Stamp
     assert z["requests"][0] is z["requests"][1] and z["link"].next is z["link"] and z["stack"].top() == 1
     assert [z["keys"][k] for k in fresh["keys"]] == list(z["keys"].values()) and z["keys"]["zoo"] == 4 and Stamp(1) in z["stamps"]
-    assert z["deque"].maxlen == 2 and z["nested"].default_factory()["x"] == []
+    assert z["error"].args == ("k",) and z["deque"].maxlen == 2 and z["nested"].default_factory()["x"] == []
 
 class Server:
     count = 2
@@ -81,7 +81,7 @@ cluster script
 func TestEveryKindOfObjectSurvivesHandlersMessagesAndCrashes(t *testing.T) {
 	r := passes(t, zoo+"command n1 fill\nrun 1s\ncrash n1\nrestart n1\nrun 1s\nexpect acknowledged = 1\n")
 	for _, want := range []string{"Entry(term=1, value='a')", "Phase.IDLE", "[Request(acks=set()), Request(acks=set())]", "frozenset({1, 2})",
-		"{Stamp(n=1, by=''), Stamp(n=2, by='')}", "deque([1, 2])", "Counter({'a': 2, 'b': 1})", "Link(next=...)", "'stack': [1]"} {
+		"{Stamp(n=1, by=''), Stamp(n=2, by='')}", "deque([1, 2])", "Counter({'a': 2, 'b': 1})", "Link(next=...)", "'stack': [1]", "KeyError('k')"} {
 		if got := fields(r, 0); !strings.Contains(got, want) {
 			t.Errorf("%s\nlacks %s", got, want)
 		}
@@ -269,6 +269,9 @@ class A:
     @property
     def slow(self):
         while True: pass
+class Unused:
+    def __init__(self):
+        self.n = 0
 ==== checks
 class Helper:
     n = 2
@@ -276,11 +279,13 @@ Entry = 5
 def always_read():
     for a in nodes(A):
         assert a.log == [(1, "a")] and a.log[0].term == 1 and a.ids == ["n1", "n2", "n3"] and not a.votes[9]
-        assert a.helper.n == 1 and Helper.n == 2
+        assert a.helper.n == 1 and Helper.n == 2 and a in nodes(A)
 `
 
 func TestALabsChecksReadPropertiesAndObjectsButCannotChangeThem(t *testing.T) {
-	passes(t, inspected)
+	if roles := passes(t, inspected).Main().Recording().Head().Protocol().Roles; len(roles) != 1 {
+		t.Errorf("%d kinds of node", len(roles))
+	}
 	for use, want := range map[string]string{"a.greedy": "line 19: this value cannot be changed", "a.slow": "line 22: this step exceeded its budget",
 		"a.log.clear()": "cannot be changed", "a.peers.clear()": "cannot be changed"} {
 		if e := firstError(inspected + "        " + use + "\n"); e == nil || !strings.Contains(e.Error(), want) {

@@ -268,7 +268,7 @@ func (m *machine) nodes(c call) (starlark.Value, error) {
 	var running []starlark.Value
 	for _, n := range engine.Each[*node](m.global) {
 		if n.class == m.Roles[index] {
-			running = append(running, &object{m: m, class: n.class, node: n, state: n.state, readOnly: true})
+			running = append(running, m.view(n))
 		}
 	}
 	return starlark.NewList(running), m.interp.Charge(callCost * len(running))

@@ -92,8 +92,20 @@ func (r *runtime) inspect(g *engine.Global) *machine {
 		return nil
 	}
 	m := r.acquire(last.params)
-	m.global = g
+	m.global, m.inspecting = g, true
 	return m
+}
+
+// view returns a node as a check sees it. An invariant or a goal gets the same object each time, so it decodes each field only once.
+func (m *machine) view(n *node) *object {
+	if i := slices.IndexFunc(m.views, func(o *object) bool { return o.node == n }); i >= 0 {
+		return m.views[i]
+	}
+	o := &object{m: m, class: n.class, node: n, state: n.state, readOnly: true}
+	if m.inspecting {
+		m.views = append(m.views, o)
+	}
+	return o
 }
 
 // booting reports whether the simulator is still starting the cluster, one node after another.

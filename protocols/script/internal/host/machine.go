@@ -57,11 +57,13 @@ type machine struct {
 	specClass *interp.Class
 
 	// What is running now.
-	module   int            // of the function that was called
-	step     *step          // in a handler
-	global   *engine.Global // in an invariant or a goal
-	units    int64          // spent by finished calls
-	overhead int            // units for encoding and decoding, which count against the run but not against the step
+	module     int            // of the function that was called
+	step       *step          // in a handler
+	global     *engine.Global // in an invariant or a goal
+	inspecting bool           // global does not change until release
+	views      []*object      // of its nodes, while inspecting
+	units      int64          // spent by finished calls
+	overhead   int            // units for encoding and decoding, which count against the run but not against the step
 }
 
 // acquire returns a machine for the caller's exclusive use. It panics if the program's top level fails.
@@ -78,6 +80,8 @@ func (r *runtime) acquire(params record.Params) *machine {
 }
 
 func (m *machine) release() {
+	clear(m.views)
+	m.views, m.inspecting = m.views[:0], false
 	m.step, m.global, m.units, m.overhead = nil, nil, 0, 0
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -30,6 +30,10 @@ func (x *Instance) Reduce() Reduction {
 		}
 	case x.plain != nil:
 		r.Shape, r.Parts, r.Extra = shapeWrapper, []value{x.plain}, x.fields
+	case isException(x.class):
+		args, _, _ := x.fields.Get(starlark.String("args"))
+		r.Shape, r.Extra = shapeCall, x.fields
+		r.Parts, _ = args.(starlark.Tuple)
 	default:
 		r.Fields, r.Parts = make([]string, 0, x.fields.Len()), make([]value, 0, x.fields.Len())
 		for key, v := range x.fields.Entries() {
@@ -47,6 +51,8 @@ func (x *Instance) fill(i *Interpreter, r Reduction) {
 	switch {
 	case x.class.wraps != nil:
 		x.plain = (&copier{i: i, done: map[value]value{}}).copy(r.Parts[0], 0) // copy.copy passes the original's
+		fallthrough
+	case r.Extra != nil:
 		i.update(x.fields, r.Extra)
 	default:
 		for n, name := range r.Fields {

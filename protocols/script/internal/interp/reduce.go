@@ -58,6 +58,8 @@ func (i *Interpreter) Reduce(v starlark.Value) (Reduction, bool) {
 			return i.constants.refer(v, Reduction{Name: x.Name()}), true
 		}
 		return reduceFunction(x), true
+	case *starlark.Builtin: // of the host
+		return Reduction{Kind: "builtin", Name: x.Name(), Parts: []value{starlark.String("")}}, i.predeclared[x.Name()] == v
 	case starlark.Tuple:
 		if c := classOfTuple(x); c != nil {
 			return reduceNamedTuple(x, c), true

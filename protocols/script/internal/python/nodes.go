@@ -129,7 +129,8 @@ func DecideNodes(modules ...*Module) {
 			if c.instantiatesItself() {
 				use |= instantiated
 			}
-			c.Node = use&listed != 0 || !c.inherited && use&instantiated == 0 && c.looksLikeNode(use&mentioned != 0)
+			submitted := n == 0 && len(modules) > 1 // a lab has no use for a node without handlers
+			c.Node = use&listed != 0 || !c.inherited && use&instantiated == 0 && c.looksLikeNode(use&mentioned != 0 || submitted)
 			if !c.inherited && (c.hasHandler() || use&instantiated == 0 && !c.dataclass && c.hasPlainConstructor()) {
 				candidates = append(candidates, c)
 			}
