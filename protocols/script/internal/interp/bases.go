@@ -35,11 +35,6 @@ func init() {
 	})
 
 	protocolClass.checked = true
-	protocolClass.complete = func(_ *Interpreter, c *Class) {
-		if slices.Contains(c.bases, protocolClass) {
-			c.protocol = staticProtocol
-		}
-	}
 	typedDictClass.create = func(i *Interpreter, c *Class, args starlark.Tuple, kwargs []starlark.Tuple) value {
 		if c == typedDictClass && len(args) > 0 {
 			return i.endClass(i.newClass(i.identifier(args[0]), i.Line(), []value{c}))

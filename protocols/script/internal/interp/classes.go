@@ -348,6 +348,9 @@ func (i *Interpreter) endClass(c *Class) *Class {
 			named.name, c.members[name] = name, &named
 		}
 	}
+	if slices.Contains(c.bases, protocolClass) {
+		c.protocol = staticProtocol
+	}
 	if c.checked {
 		i.findAbstract(c)
 	}

@@ -99,3 +99,10 @@ func TestAStepCostsTheSameWhicheverRanBefore(t *testing.T) {
 		t.Errorf("spent %v", spent)
 	}
 }
+
+func TestAProtocolDoesNotHideAnotherBase(t *testing.T) {
+	p, err := load("import typing\nclass A(typing.Protocol, typing.NamedTuple): x: int\nprint(A(1))", Options{})
+	if err != nil || p.printed[0] != "A(x=1)" {
+		t.Errorf("got %v, %v", p.printed, err)
+	}
+}
