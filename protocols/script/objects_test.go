@@ -302,7 +302,8 @@ def always_empty():
     return not vars(nodes(A)[0])
 ====
 cluster script
-run 1s
+command n2 add
+command n3 add
 command n1 add
 expect violated empty
 `)
