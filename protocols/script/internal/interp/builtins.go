@@ -243,9 +243,9 @@ func init() {
 		case starlark.String:
 			a[0] = starlark.Tuple(i.elements(x))
 		case *starlark.Dict, *mapping:
-			return i.iterateView(&view{kind: keysClass, of: x}, true)
+			return i.iterateView(view{kind: keysClass, of: x}, true)
 		case *view:
-			return i.iterateView(x, true)
+			return i.iterateView(*x, true)
 		case *deque:
 			return i.iterateDeque(x, true)
 		}

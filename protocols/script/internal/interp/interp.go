@@ -69,7 +69,8 @@ type Interpreter struct {
 	handling  *thrown // the exception whose except or finally block is running
 	reporting bool    // __str__ of an uncaught exception is running
 
-	writes, removals int // in any dict or set, so that a loop notices changes
+	withoutBoolKeys  starlark.Sequence // a table in which no twin need be sought; only saves time
+	writes, removals int               // in any dict or set, so that a loop notices changes
 
 	loading      bool              // a module's top level is running
 	classes      map[string]*Class // those that a top level created, by key

@@ -95,9 +95,9 @@ func (i *Interpreter) iterate(x value) *iterator {
 	}
 	switch c := x.(type) {
 	case *starlark.Dict, *mapping:
-		return i.iterateView(&view{kind: keysClass, of: x}, false)
+		return i.iterateView(view{kind: keysClass, of: x}, false)
 	case *view:
-		return i.iterateView(c, false)
+		return i.iterateView(*c, false)
 	case *deque:
 		return i.iterateDeque(c, false)
 	case *endless:

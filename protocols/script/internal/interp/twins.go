@@ -58,11 +58,12 @@ func inTable(t starlark.Sequence, k value) (found bool) {
 
 // twin returns the twin of k that is in t, or else k.
 func (i *Interpreter) twin(t starlark.Sequence, k value) value {
-	if t.Len() == 0 || !mayHaveTwin(k) {
+	if !mayHaveTwin(k) {
 		return k
 	}
-	normal := withoutBools(k)
+	normal := k
 	if holdsBool(k) {
+		normal, i.withoutBoolKeys = withoutBools(k), nil // k may be about to be added
 		stored := normal
 		if i.mixedKeys {
 			stored = i.storedKey(t, normal)
@@ -85,16 +86,26 @@ func (i *Interpreter) twin(t starlark.Sequence, k value) value {
 		}
 		return k
 	}
-	if inTable(t, k) {
+	return i.twinInSmallTable(t, k)
+}
+
+// twinInSmallTable looks through a table that has no tally.
+func (i *Interpreter) twinInSmallTable(t starlark.Sequence, k value) value {
+	if t == i.withoutBoolKeys || inTable(t, k) {
 		return k
 	}
-	// A small table has no tally.
+	found, anyBool := k, false
 	for other := range starlark.Elements(t) {
-		if pair, ok := other.(starlark.Tuple); ok && len(pair) == starlark.Len(k) && differOnlyInBools(pair, k) && i.equal(pair, k, 1) {
-			return other
+		if holdsBool(other) {
+			if anyBool = true; differOnlyInBools(other, k) && i.equal(other, k, 1) {
+				found = other
+			}
 		}
 	}
-	return k
+	if !anyBool && !holdsBool(k) {
+		i.withoutBoolKeys = t
+	}
+	return found
 }
 
 // differOnlyInBools is a quick test that twins pass, in time that depends only on k.

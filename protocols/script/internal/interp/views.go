@@ -67,40 +67,50 @@ type View interface {
 
 func (v *view) Snapshot() *starlark.List { return starlark.NewList(v.snapshot()) }
 
-// iterateView iterates over a copy of the entries, and looks one up again only if
-// some dict has changed in a way that could affect it.
-func (i *Interpreter) iterateView(v *view, reverse bool) *iterator {
+// A viewCursor iterates over a copy of a dict's entries, and looks one up again
+// only if some dict has changed in a way that could affect it.
+type viewCursor struct {
+	iterator
+	view                    view
+	entries                 [][2]value
+	removals, writes, moves int // when the copy was made
+}
+
+func (i *Interpreter) iterateView(v view, reverse bool) *iterator {
 	d := v.dict()
-	i.charge(d.Len())
-	entries := make([][2]value, 0, d.Len())
-	for key, x := range d.Entries() {
-		entries = append(entries, [2]value{key, x})
-	}
-	if reverse {
-		slices.Reverse(entries)
-	}
-	n, removals, writes := 0, i.removals, i.writes
+	i.charge(iteratorUnits + d.Len())
 	ordered, _ := v.of.(*mapping)
-	moves := ordered.moved()
-	return i.lazy("iterator", func() value {
-		if ordered.moved() != moves && n < len(entries) {
-			i.fail("RuntimeError: OrderedDict mutated during iteration; loop over a copy made with list()")
-		} else if d.Len() != len(entries) {
-			i.fail("RuntimeError: dictionary changed size during iteration; loop over a copy made with list()")
-		} else if n == len(entries) {
-			return nil
-		}
-		key, x := entries[n][0], entries[n][1]
-		if n++; i.removals != removals || i.writes != writes && v.kind != keysClass {
-			if x = i.get(d, key); x == nil {
-				i.fail("RuntimeError: dictionary keys changed during iteration; loop over a copy made with list()")
-			}
-		}
-		if v.kind == itemsClass {
-			i.charge(2)
-		}
-		return v.element(key, x)
+	c := &viewCursor{view: v, entries: make([][2]value, 0, d.Len()), removals: i.removals, writes: i.writes, moves: ordered.moved()}
+	d.Entries()(func(key, x value) bool {
+		c.entries = append(c.entries, [2]value{key, x})
+		return true
 	})
+	if reverse {
+		slices.Reverse(c.entries)
+	}
+	c.iterator = iterator{i: i, kind: "iterator", advance: c.step}
+	return &c.iterator
+}
+
+func (c *viewCursor) step() value {
+	i, v, d := c.i, &c.view, c.view.dict()
+	if ordered, _ := v.of.(*mapping); ordered.moved() != c.moves && c.index < len(c.entries) {
+		i.fail("RuntimeError: OrderedDict mutated during iteration; loop over a copy made with list()")
+	} else if d.Len() != len(c.entries) {
+		i.fail("RuntimeError: dictionary changed size during iteration; loop over a copy made with list()")
+	} else if c.index == len(c.entries) {
+		return nil
+	}
+	key, x := c.entries[c.index][0], c.entries[c.index][1]
+	if c.index++; i.removals != c.removals || i.writes != c.writes && v.kind != keysClass {
+		if x = i.get(d, key); x == nil {
+			i.fail("RuntimeError: dictionary keys changed during iteration; loop over a copy made with list()")
+		}
+	}
+	if v.kind == itemsClass {
+		i.charge(2)
+	}
+	return v.element(key, x)
 }
 
 func (i *Interpreter) viewContains(v *view, x value) bool {
