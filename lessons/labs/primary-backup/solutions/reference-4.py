@@ -1,4 +1,4 @@
-"""Primary-backup in everyday Python. The primary executes at once, sends every unacknowledged request in one batch, and holds its responses."""
+"""Primary-backup in everyday Python. The primary executes at once, holds its responses, and forwards in batches."""
 from __future__ import annotations
 
 import random

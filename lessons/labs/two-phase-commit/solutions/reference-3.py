@@ -1,4 +1,4 @@
-"""Two-phase commit with a log on disk, a timer for each participant, and backoff. A restarted coordinator aborts an undecided transaction."""
+"""Two-phase commit with a log on disk, a timer for each participant, and backoff. A restart aborts an undecided transaction."""
 
 class Coordinator:
     count = 1
