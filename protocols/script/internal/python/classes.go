@@ -307,6 +307,9 @@ func (p *parser) qualify(c *classBody, body []syntax.Stmt, depth int) (out []syn
 			p.qualifyUses(c, s.RHS)
 			out = append(out, bind(s.LHS)...)
 		case *syntax.DefStmt:
+			if s.Name.Name == BlockName {
+				fail(firstPosition(s, c.Line), "try and with are not supported in a class body; move this into a def")
+			}
 			p.qualifyDefaults(c, s.Params)
 			out = append(out, bind(s.Name)...)
 		case *syntax.ExprStmt:
@@ -328,6 +331,19 @@ func (p *parser) qualify(c *classBody, body []syntax.Stmt, depth int) (out []syn
 		}
 	}
 	return out
+}
+
+// firstPosition returns that of the first name in a statement that the lowering
+// has made up, or else the start of the given line.
+func firstPosition(stmt syntax.Stmt, line int) syntax.Position {
+	pos, found := syntax.MakePosition(&filename, int32(line), 1), false
+	syntax.Walk(stmt, func(n syntax.Node) bool {
+		if id, ok := n.(*syntax.Ident); ok && !found && id.NamePos.Line > 0 {
+			pos, found = id.NamePos, true
+		}
+		return !found
+	})
+	return pos
 }
 
 func (p *parser) qualifyDefaults(c *classBody, params []syntax.Expr) {

@@ -82,6 +82,7 @@ var rejected = map[string]string{
 	"@f\nx = 1":                                      "def or class after a decorator",
 	"class A(B, slots=True): pass":                   "no keyword arguments",
 	"class A:\n def __del__(s): pass":                "would never be used",
+	"class A:\n with f(): g()":                       "move this into a def",
 	"class A:\n __new__ = None":                      "would never be used",
 	"class A:\n def f(s): pass\n def f(s): pass":     "A.f is defined more than once",
 	"def f():\n class A:\n  return":                  "not inside a function",
