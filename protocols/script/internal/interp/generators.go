@@ -202,10 +202,13 @@ func init() {
 	})
 	define(python.HelperReceive+" g", func(g *generator, _ arguments) value {
 		t := g.thrown
-		if g.at, g.thrown = 0, nil; t != nil {
-			panic(t.err)
+		if g.at, g.thrown = 0, nil; t == nil {
+			return g.received
 		}
-		return g.received
+		if i := g.i; i.handling != nil && i.handling != t {
+			i.link(i.exceptionOf(t), "__context__", i.exceptionOf(i.handling))
+		}
+		panic(t.err)
 	})
 	define(python.HelperLoop+" g number iterable", func(g *generator, a arguments) value {
 		n := g.i.size(a[1])

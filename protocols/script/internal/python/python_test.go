@@ -194,6 +194,10 @@ class A:
 	if !slices.EqualFunc(strings.Split(fmt.Sprint(err), "\n"), want, strings.HasPrefix) || err.(*Error).Column != 8 {
 		t.Errorf("got\n%v", err)
 	}
+	_, err = check("class A:\n def f(self)\n  try: return self\n  finally: return 1")
+	if want := "line 2: expected ':', got the end of the line"; fmt.Sprint(err) != want {
+		t.Errorf("a skipped line caused further errors:\n%v", err)
+	}
 	_, err = check(strings.Repeat("1j\n", 100))
 	if !strings.HasSuffix(err.Error(), "line 20: "+noComplex+"\nand 80 more") {
 		t.Errorf("got\n%v", err)

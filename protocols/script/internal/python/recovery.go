@@ -58,7 +58,9 @@ func (p *parser) recovering(statement func() []syntax.Stmt) (stmts []syntax.Stmt
 			stmts = append(stmts, p.indented(p.skippedStatement)...)
 		}
 	}
-	p.scope = outer
+	if p.scope = outer; outer.class != nil { // they are no members of the class
+		return []syntax.Stmt{&syntax.DefStmt{Def: first.pos, Name: ident(first.pos, "$skipped"), Body: append(stmts, pass(first.pos))}}
+	}
 	return stmts
 }
 
