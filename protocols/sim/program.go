@@ -34,35 +34,45 @@ func (r *Recording) slowSince(last *World) bool {
 // Lines returns the lines of a program that event k executed, or nil if the event is not a step of a program. A run records none of
 // this: the step is repeated on a copy of the node.
 func (r *Recording) Lines(k EventID) (lines []engine.SourceLine, err error) {
-	if r.protocol.Program == nil || k == 0 || k > r.head.count {
+	if r.protocol.Program == nil {
 		return nil, nil
 	}
-	p, err := r.quietFrom(k - 1)
-	if err != nil {
-		return nil, err
-	}
-	w := p.world
-	repeat := func(n engine.Node, in engine.Input, rand engine.Rand, picks []int) {
+	err = r.Repeat(k, k, func(_ EventID, n engine.Node, in engine.Input, out *engine.Out) {
 		if t, ok := n.(engine.Tracer); ok {
-			out := engine.NewOut(w.table, false)
-			out.Begin(rand, nil)
-			out.Dictate(picks)
 			lines = t.TraceStep(in, out)
 		}
+	})
+	return lines, err
+}
+
+// Repeat calls step for each step from event first to event last, with a copy of the node as it was before, and with what the node
+// needs to take the step again.
+func (r *Recording) Repeat(first, last EventID, step func(k EventID, n engine.Node, in engine.Input, out *engine.Out)) error {
+	if first, last = max(first, 1), min(last, r.head.count); first > last {
+		return nil
 	}
-	if k <= r.firstEvents() { // no checkpoint precedes the first starts
+	p, err := r.quietFrom(first - 1)
+	if err != nil {
+		return err
+	}
+	w := p.world
+	repeat := func(k EventID, n engine.Node, in engine.Input, rand engine.Rand, picks []int) {
+		out := engine.NewOut(w.table, false)
+		out.Begin(rand, nil)
+		out.Dictate(picks)
+		step(k, n, in, out)
+	}
+	for k := first; k <= min(last, r.firstEvents()); k++ { // no checkpoint precedes the first starts
 		n := &w.nodes[r.Trace().Event(k).Node]
-		repeat(n.role.New(w.birthOf(n)), engine.Input{Event: engine.Start{Disk: engine.NewDisk(w.table)}}, w.streamOf(n.id), nil)
-		return lines, nil
+		repeat(k, n.role.New(w.birthOf(n)), engine.Input{Event: engine.Start{Disk: engine.NewDisk(w.table)}}, w.streamOf(n.id), nil)
 	}
 	w.Hook(&Hooks{
 		Before: func(slot int, in engine.Input, n engine.Node, rand engine.Rand, _ []byte) {
-			if w.count == k {
-				repeat(engine.Clone(w.nodes[slot].codec, n), in, rand, w.nodes[slot].picks)
+			if first <= w.count && w.count <= last {
+				repeat(w.count, engine.Clone(w.nodes[slot].codec, n), in, rand, w.nodes[slot].picks)
 			}
 		},
 		After: func(int, engine.Input, engine.Node, *engine.Out) {},
 	})
-	err = r.replay(&p, k)
-	return lines, err
+	return r.replay(&p, last)
 }

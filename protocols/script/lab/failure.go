@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -14,6 +15,17 @@ import (
 // historyMax is how many other operations the description of a wrong response lists.
 const historyMax = 5
 
+// A failureKind says how a run fails.
+type failureKind int
+
+const (
+	missedGoal failureKind = iota
+	brokenInvariant
+	wrongResponse
+	noResponse
+	tooManyMessages
+)
+
 // A failure is a run that fails a check.
 type failure struct {
 	rec    *sim.Recording
@@ -22,6 +34,9 @@ type failure struct {
 	text   string
 	line   int    // of the whole text, if the program failed there
 	ended  string // the name of the violation that ended the run, if any
+	kind   failureKind
+	// shortest says that a search found the run, so that the failure needs each of its faults.
+	shortest bool
 
 	// focus finds the event to look at first, and may add to text. It may replay the run, so it is only called for the failure that is reported.
 	focus func() sim.EventID
@@ -29,23 +44,26 @@ type failure struct {
 	effect string
 }
 
-// costly reports whether looking for a shorter failure would take long.
-func (f *failure) costly() bool { return f.rec.Head().Work() > engine.RunBudget/100 }
+// costly reports whether repeating a run would take long.
+func costly(rec *sim.Recording) bool { return rec.Head().Work() > engine.RunBudget/100 }
 
 // violation describes a run that has ended or is not linearizable, whichever happened first. It returns nil for another run.
 // shortest says that a search found it.
 func violation(s *scenario.Script, rec *sim.Recording, shortest bool) *failure {
 	w := rec.Head()
-	f, expect := &failure{rec: rec}, ""
+	f, expect := &failure{rec: rec, kind: brokenInvariant, shortest: shortest}, ""
 	if e := w.Ending(); e != nil {
 		f.end, f.line, f.ended, f.text = e.Event, e.Line, e.Name, describeEnding(e)
 		f.focus = func() sim.EventID { return stepOf(rec, e.Event) }
+		if e.Reason != sim.Violation {
+			f.kind = tooManyMessages
+		}
 	}
 	if w.Protocol().Model != nil {
 		if found, ops := w.Judged(); found.Verdict == history.Not && (f.end == 0 || ops[found.Answer].Return < f.end) {
 			op := ops[found.Answer]
 			f.end, f.line, f.ended, f.text, expect = op.Return, 0, "", describeResponse(w.Protocol().Model, found), "expect "+sim.Linearizable+"\n"
-			f.focus = func() sim.EventID { return suspect(rec, op, shortest) }
+			f.kind, f.focus = wrongResponse, func() sim.EventID { return suspect(rec, op, shortest) }
 		}
 	}
 	if f.end == 0 {
@@ -119,20 +137,31 @@ func (g *Grading) report(r *Result, f *failure) {
 	if f.ended != "engine" && (f.ended == "" || g.part.Seeds == 0) {
 		r.Advice = g.part.Advice
 	}
+	if g.owns(f.line) {
+		r.Line = f.line
+	} else if copy(r.Suggested[:], g.suggest(f, k)) > 0 {
+		r.Line, k = r.Suggested[0].Line, cmp.Or(sim.EventID(r.Suggested[0].Event), k)
+	}
 	if r.Event = int(k); k > 0 {
 		r.Step = describeEvent(f.rec, k)
 	}
-	if g.owns(f.line) {
-		r.Line = f.line
-		return
-	}
-	lines, _ := f.rec.Lines(k) // without them, the result names no line
+}
+
+// focusLine returns the line of step k that is likeliest to matter, or 0.
+func (g *Grading) focusLine(f *failure, k sim.EventID) (line int) {
+	lines, _ := f.rec.Lines(k) // without them, there is no such line
 	best := -1
 	for i, l := range lines {
 		if rank := g.rank(f, i, l); g.owns(l.Line) && (rank > best || rank == checkedField || rank == handler) {
-			r.Line, best = l.Line, rank
+			line, best = l.Line, rank
 		}
 	}
+	return line
+}
+
+// checks reports whether the teacher's code mentions a field.
+func (l *Lab) checks(field string) bool {
+	return strings.Contains(l.Code, "."+field) || strings.Contains(l.Code, `"`+field+`"`)
 }
 
 // startOnly is an effect that no line has, so the report names the handler itself: for a restart, start if there is one.
@@ -161,7 +190,7 @@ func (g *Grading) rank(f *failure, i int, l engine.SourceLine) int {
 		return handler
 	case l.Effect == "" || !strings.Contains(l.Effect, f.effect):
 		return noEffect
-	case field != "" && f.ended != "" && (strings.Contains(g.lab.Code, "."+field) || strings.Contains(g.lab.Code, `"`+field+`"`)):
+	case field != "" && f.ended != "" && g.lab.checks(field):
 		return checkedField
 	}
 	return someEffect

@@ -38,13 +38,21 @@ type Result struct {
 	// invariant in a test with seeds.
 	Advice string
 
-	Line int // of the submission, that is at fault or worth reading first; 0 if there is none
+	Line int // of the submission: that of an error, or else the first suggestion's; 0 if there is none
+
+	Suggested [suggestionsMax]Suggestion // see Suggestions; an array keeps Result comparable
 
 	// Replay is the scenario of the shortest failing run that was found, without the program: see [Lab.Text]. It fails with the
 	// submission. It is "" if no single run shows the failure.
 	Replay string
 	Event  int    // of that run, to look at first
 	Step   string // describes that event
+}
+
+// Suggestions returns up to three guesses at where the bug is, each in another method, the likeliest first. An error has none, because
+// its line is known.
+func (r Result) Suggestions() []Suggestion {
+	return slices.DeleteFunc(r.Suggested[:], func(s Suggestion) bool { return s.Line == 0 })
 }
 
 // A Grading runs a lab's checks on one submission, a little at a time.
@@ -61,6 +69,8 @@ type Grading struct {
 	job    job
 
 	protocol *engine.Protocol // the compiled submission
+	outline  *outline         // of the submission; nil until a check fails
+	passing  []*passingRun
 }
 
 // A job runs one part of a check. advance works for about the given time, and sets the result's status when it is done.

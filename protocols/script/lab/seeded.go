@@ -11,6 +11,7 @@ type seeded struct {
 	runs    *runs
 	run     *run // of the current seed
 	tried   int
+	kept    int // passing runs
 
 	shortest *failure
 	extra    int
@@ -32,13 +33,15 @@ func (s *seeded) advance(r *Result, _ time.Duration) (err error) {
 		if f := s.run.failure(); s.shortest == nil || f.end < s.shortest.end {
 			s.shortest = f
 		}
+	} else if s.kept < passingPerPart && s.grading.keep(s.run.runner.Recording()) {
+		s.kept++
 	}
 	s.run = nil
 	if s.shortest != nil {
 		s.extra++
 	}
 	switch last := s.tried == s.grading.part.Seeds; {
-	case s.shortest != nil && (s.extra > extraSeeds || last || s.shortest.costly()):
+	case s.shortest != nil && (s.extra > extraSeeds || last || costly(s.shortest.rec)):
 		s.grading.report(r, s.shortest)
 	case last:
 		r.Status = Passed

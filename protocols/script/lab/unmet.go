@@ -36,6 +36,7 @@ func unmet(s *scenario.Script, rec *sim.Recording, o scenario.Outcome) *failure 
 		f.text += describeStatuses(rec, o.Event)
 		f.focus = func() sim.EventID { return f.blameGoal(goal) }
 	case name == "messages":
+		f.kind = tooManyMessages
 		f.countMessages()
 	default:
 		f.blameOperation(goal)
@@ -91,11 +92,11 @@ func (f *failure) blameOperation(goal *sim.Goal) {
 		}
 		f.text += say.Sprintf(" %v started %s at %s, and had not called done by then.", op.Client, op.In.(record.Command).Call(), engine.Duration(op.CallAt).Readable())
 		f.focus = func() sim.EventID { return cmp.Or(deadEnd(f.rec, op, f.end), lastStep(f.rec, f.end, op.Client)) }
-		f.effect = ") to " // a send
+		f.kind, f.effect = noResponse, ") to " // a send
 		return
 	}
 	if answered > 0 {
-		f.focus, f.effect = func() sim.EventID { return stepOf(f.rec, answered) }, "returns "
+		f.kind, f.focus, f.effect = wrongResponse, func() sim.EventID { return stepOf(f.rec, answered) }, "returns "
 	}
 }
 

@@ -189,6 +189,9 @@ func (i *Interpreter) GlobalsOf(module int) starlark.StringDict { return i.units
 // Reset starts a fresh [StepBudget].
 func (i *Interpreter) Reset() { i.spent, i.tallies, i.random = 0, nil, randomStream{} }
 
+// Observe replaces [Options.OnLine].
+func (i *Interpreter) Observe(onLine func(line int)) { i.onLine = onLine }
+
 // Spent returns the units spent since the last Reset.
 func (i *Interpreter) Spent() int64 { return i.spent }
 
