@@ -5,7 +5,7 @@ func englishLabs() LabsWords {
 		Title:       "Labs",
 		Description: "Write a distributed protocol in Python, in your browser, and test it against lost messages and crashes.",
 		Lede: "Write a protocol in Python, with nothing to install. The checks lose messages, crash nodes and search every order of events. " +
-			"If one fails, you step through the run and see the line at fault.",
+			"If one fails, you step through the run, with up to three guesses at where the bug is.",
 		Asked:   "labs, programming assignments, homework, coding exercises",
 		Named:   "Lab: {title}",
 		BuiltIn: "The course",

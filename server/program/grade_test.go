@@ -147,7 +147,8 @@ func TestGradeWritesARowForEachSubmissionAndAReplayForEachFailure(t *testing.T) 
 		}
 	}
 	replay := readFile(t, "grades-echo/ben.007.py")
-	if !strings.HasPrefix(replay, echoWithoutRetries) || !strings.Contains(replay, "\n====\n# Check 007 failed") || !strings.Contains(replay, "\n# Retry.\n") {
+	if !strings.HasPrefix(replay, echoWithoutRetries) || !strings.Contains(replay, "\n====\n# Check 007 failed") || !strings.Contains(replay, "\n# Retry.\n") ||
+		!strings.Contains(replay, "\n# Guesses at where the bug is, which may be wrong:\n# Line ") {
 		t.Errorf("got %s", replay)
 	}
 }

@@ -63,7 +63,7 @@ func TestALabFromAnErrorToAFullScore(t *testing.T) {
 
 	p.failCheck()
 	p.must("the error is gone", `!inEditor('.problem')`)
-	p.must("the failed check is explained", `/Not linearizable.*Look at this step/.test(document.querySelector('#lab-checks [aria-current]').textContent)`)
+	p.must("the failed check is explained", `/Not linearizable.*Guesses.*Line \d+.*opens at this step/.test(document.querySelector('#lab-checks [aria-current]').textContent)`)
 	p.must("the line has its effect", `labText('run-heading') === 'Counterexample' && /self.total \+= n.*3 → 4/.test(inEditor('.suspect').textContent)`)
 	p.must("the shortest failure opens, not the first", `document.querySelector('#lab-checks [data-status=failed] ~ [aria-current]')`)
 	p.must("the search is explained, and its set-up is not narrated", `document.getElementById('lab-search-note').checkVisibility() && lab.figure.player.session.run.lines(Infinity, 99).every(l => !/^manual/.test(lab.figure.player.session.run.event(l.event).x))`)

@@ -78,7 +78,7 @@ func message(r lab.Result) string {
 	case r.Line > 0 && len(lines) > 1:
 		lines[0] = fmt.Sprintf("line %d: %s", r.Line, lines[0])
 	case r.Line > 0:
-		lines = append(lines, fmt.Sprintf("See line %d.", r.Line))
+		lines = append(lines, whereToLook(r)...)
 	}
 	return strings.TrimSpace(strings.Join(append(lines, oneLine(r.Advice)), "\n"))
 }

@@ -72,7 +72,7 @@ func (g *Grade) Total() (total int) {
 // Failures returns the results of the checks that ran and did not pass.
 func (g *Grade) Failures() (failures []lab.Result) {
 	for _, r := range g.Results {
-		if r.Status == lab.Failed || r.Status == lab.Undecided {
+		if r.Status == lab.Failed {
 			failures = append(failures, r)
 		}
 	}

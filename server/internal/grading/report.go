@@ -106,6 +106,18 @@ func errorLines(r lab.Result) []string {
 	return strings.Split(r.Text, "\n")
 }
 
+// whereToLook names the line of an error, or lists the guesses at where the bug is.
+func whereToLook(r lab.Result) []string {
+	if len(r.Suggestions()) == 0 {
+		return []string{fmt.Sprintf("See line %d.", r.Line)}
+	}
+	lines := []string{"Guesses at where the bug is, which may be wrong:"}
+	for _, s := range r.Suggestions() {
+		lines = append(lines, oneLine(fmt.Sprintf("Line %d: %s", s.Line, s.Reason)))
+	}
+	return lines
+}
+
 func oneLine(text string) string { return textfile.Clip(engine.Plain(text), textMax) }
 
 // replay returns a text that reproduces a failure. The explanation is below the program, which keeps its line numbers.
@@ -117,7 +129,7 @@ func (g *Grader) replay(code string, r lab.Result) string {
 	if r.Line > 0 && len(errorLines(r)) > 1 {
 		comments[1] = fmt.Sprintf("line %d: %s", r.Line, comments[1])
 	} else if r.Line > 0 {
-		comments = append(comments, fmt.Sprintf("See line %d.", r.Line))
+		comments = append(comments, whereToLook(r)...)
 	}
 	if r.Advice != "" {
 		comments = append(comments, r.Advice)

@@ -7,10 +7,10 @@
 //	grade H ms=50         continues for about that long: Grades
 //	stop H                discards a grading: {}
 //
-// Grades has one result for each check; lab.Result explains its members. "advice" is empty unless the check has failed or is undecided.
+// Grades has one result for each check; lab.Result explains its members. "advice" is empty unless the check has failed.
 //
 //	{"done":false,"points":3,"results":[{"name":"lossy","title":"…","worth":2,"status":"failed","seeds":5,"states":0,"depth":0,
-//	  "text":"…","advice":"…","line":11,"replay":"cluster script …","event":17,"step":"…"}]}
+//	  "text":"…","advice":"…","line":11,"suggestions":[{"line":11,"reason":"…"}],"replay":"cluster script …","event":17,"step":"…"}]}
 package grading
 
 import (
@@ -106,11 +106,16 @@ func (g *grader) start(id, secret, body string) error {
 func (g *grading) encode() bridge.Object {
 	var results bridge.List
 	for _, r := range g.Results {
+		suggestions := bridge.List{}
+		for _, s := range r.Suggestions() {
+			suggestions = append(suggestions, bridge.Object{{Name: "line", Value: int64(s.Line)}, {Name: "reason", Value: s.Reason}})
+		}
 		results = append(results, bridge.Object{
 			{Name: "name", Value: r.Check.Name}, {Name: "title", Value: r.Check.Title}, {Name: "worth", Value: int64(r.Check.Points)},
 			{Name: "status", Value: string(r.Status)},
 			{Name: "seeds", Value: int64(r.Seeds)}, {Name: "states", Value: int64(r.States)}, {Name: "depth", Value: int64(r.Depth)},
 			{Name: "text", Value: r.Text}, {Name: "advice", Value: r.Advice}, {Name: "line", Value: int64(r.Line)},
+			{Name: "suggestions", Value: suggestions},
 			{Name: "replay", Value: r.Replay}, {Name: "event", Value: int64(r.Event)}, {Name: "step", Value: r.Step},
 		})
 	}

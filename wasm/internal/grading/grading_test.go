@@ -18,6 +18,7 @@ type response struct {
 	Results []struct {
 		Status, Text, Advice, Replay string
 		Line                         int
+		Suggestions                  []struct{ Reason string }
 	}
 
 	Limit    string
@@ -68,11 +69,12 @@ func TestASubmissionIsGradedStepByStep(t *testing.T) {
 		t.Errorf("the solution gets %+v", r)
 	}
 	r := grade(strings.Replace(solution, "self.total += n", "self.total += m", 1) + "m = None\n")
-	if first := r.Results[0]; r.Points != 0 || first.Line != 11 || first.Advice != "" || !strings.HasPrefix(first.Replay, "cluster script") ||
+	if first := r.Results[0]; r.Points != 0 || first.Line != 11 || first.Suggestions == nil || len(first.Suggestions) > 0 || first.Advice != "" || !strings.HasPrefix(first.Replay, "cluster script") ||
 		r.Results[1].Status != "skipped" {
 		t.Errorf("a program with an error gets %+v", r)
 	}
-	if r := grade(strings.Replace(solution, "done(total)", "pass", 1)); r.Results[0].Advice != "Complete each command with done." {
+	if r := grade(strings.Replace(solution, "done(total)", "pass", 1)); r.Results[0].Advice != "Complete each command with done." ||
+		len(r.Results[0].Suggestions) != 3 || r.Results[0].Suggestions[2].Reason == "" {
 		t.Errorf("a program that never responds gets %+v", r)
 	}
 	for _, c := range []struct{ request, want string }{

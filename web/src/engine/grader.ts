@@ -5,16 +5,18 @@ export interface CheckResult {
   readonly title: string;
   /** The points that passing earns. */
   readonly worth: number;
-  readonly status: "pending" | "running" | "passed" | "failed" | "undecided" | "skipped";
+  readonly status: "pending" | "running" | "passed" | "failed" | "skipped";
   /** The seeds tried, or the states and steps that the search has explored. */
   readonly seeds: number;
   readonly states: number;
   readonly depth: number;
-  /** What went wrong, and the teacher's advice. Both are empty unless the check has failed or is undecided. */
+  /** What went wrong, and the teacher's advice. If the check has passed, text may say that a search stopped early. */
   readonly text: string;
   readonly advice: string;
-  /** The submission's line at fault, or 0. */
+  /** The submission's line with an error, or else the first suggestion's, or 0. */
   readonly line: number;
+  /** Guesses at where the bug is, the likeliest first. An error has none. */
+  readonly suggestions: readonly { readonly line: number; readonly reason: string }[];
   /** The scenario of the shortest failing run, without the program. It is empty if no single run shows the failure. */
   readonly replay: string;
   /** The event of that run to look at first, and its description. */

@@ -19,9 +19,11 @@ const withCode = (text: string): (Node | string)[] => text.split("`").map((piece
 const shortestFailure = (results: readonly CheckResult[]): CheckResult | undefined =>
   results.filter((r) => r.status === "failed" && r.replay).sort((a, b) => a.event - b.event)[0];
 
-function progressOf({ status, seeds, states, depth }: CheckResult): string {
+/** gateFailed: the first check has failed. Otherwise only the last one, with secret seeds, can be skipped. */
+function progressOf({ status, seeds, states, depth }: CheckResult, gateFailed: boolean): string {
   if (status === "pending") return Words.waiting;
-  if (status === "skipped") return Words.skipped;
+  if (status === "skipped") return gateFailed ? Words.skipped : Words.skippedLast;
+  if (seeds && states) return Say.both(Say.seeds(seeds), Say.searched(states, depth));
   return states ? Say.searched(states, depth) : seeds ? Say.seeds(seeds) : "";
 }
 
@@ -30,7 +32,7 @@ class Row {
   readonly #sign: Element;
   readonly #progress: Element;
   readonly #details: Element;
-  /** How the check works: its number of seeds, or a search. */
+  /** How the check works: its number of seeds, a search, or both. */
   readonly #method: string;
   name = "";
 
@@ -50,16 +52,18 @@ class Row {
     fill(this.#details);
   }
 
-  /** details is called when the check has failed or is undecided. */
-  update(result: CheckResult, details: () => (Node | false)[]): void {
+  /** details is called when the check has failed. */
+  update(result: CheckResult, gateFailed: boolean, details: () => (Node | false)[]): void {
     const { status } = result;
     this.name = result.name;
-    setText(this.#progress, progressOf(result) || this.#method);
+    setText(this.#progress, progressOf(result, gateFailed) || this.#method);
     if (status === this.status) return;
     this.element.dataset["status"] = status;
-    if (status === "passed") fill(this.#sign, icon("ok"), h("span", { class: "ql-vh" }, Words.passed));
-    if (status === "failed" || status === "undecided") {
-      fill(this.#sign, status === "failed" ? icon("no") : "?");
+    if (status === "passed") {
+      fill(this.#sign, icon("ok"), h("span", { class: "ql-vh" }, Words.passed));
+      fill(this.#details, Boolean(result.text) && h("p", { class: "advice" }, result.text));
+    } else if (status === "failed") {
+      fill(this.#sign, icon("no"));
       fill(this.#details, ...details());
     }
   }
@@ -133,7 +137,7 @@ export class Checks {
   }
 
   #update({ results }: Grades, code: string): void {
-    for (const [i, result] of results.entries()) this.#rows[i]?.update(result, () => this.#details(result, code));
+    for (const [i, result] of results.entries()) this.#rows[i]?.update(result, results[0]?.status === "failed", () => this.#details(result, code));
   }
 
   #open(result: CheckResult, code: string): void {
@@ -142,21 +146,22 @@ export class Checks {
   }
 
   #details(result: CheckResult, code: string): (Node | false)[] {
-    const { status, text, step, line, advice, replay } = result;
-    // The line of a Python error is exact. Any other is a guess.
-    const exact = !replay || /^\w+Error\b/.test(text);
+    const { text, step, line, suggestions, advice, replay } = result;
+    const goTo = (line: number, label: string): Node => h("button", { type: "button", class: "ql-b", click: () => void this.source.focus(line) }, label);
     const show = (): void => {
       this.#chosen = true;
       this.#open(result, code);
       part("run").scrollIntoView({ block: "nearest" });
     };
     return [
-      h("p", {}, h("b", {}, status === "failed" ? Words.failed : Words.undecided), " ", ...withCode(text)),
-      Boolean(step) && h("p", {}, Say.lookAt(step)),
+      h("p", {}, h("b", {}, Words.failed), " ", ...withCode(text)),
       Boolean(advice) && h("p", { class: "advice" }, Words.aboutCheck, " ", ...withCode(advice)),
+      suggestions.length > 0 && h("p", {}, Words.guesses),
+      ...suggestions.map((s) => h("p", { class: "guess" }, goTo(s.line, Say.line(s.line)), h("span", {}, ...withCode(s.reason)))),
+      Boolean(step) && h("p", { class: "advice" }, Say.opensAt(step)),
       Boolean(replay || line) && h("p", { class: "actions" },
         Boolean(replay) && h("button", { type: "button", class: "ql-b", click: show }, Words.showCounterexample),
-        line > 0 && h("button", { type: "button", class: "ql-b", click: () => void this.source.focus(line) }, exact ? Say.goToLine(line) : Say.startAtLine(line)),
+        line > 0 && suggestions.length === 0 && goTo(line, Say.goToLine(line)),
         h("span", { class: "shown" }, Words.shown),
       ),
     ];

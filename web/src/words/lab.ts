@@ -34,8 +34,9 @@ export const Words = {
   waiting: "waiting",
   passed: "Passed.",
   failed: "Failed.",
-  undecided: "Undecided.",
   skipped: "skipped until the first check passes",
+  skippedLast: "skipped until all other checks pass",
+  guesses: "Guesses at where the bug is, which may be wrong:",
   showCounterexample: "Show the counterexample",
   shown: "Shown in the figure",
   aboutCheck: "About this check:",
@@ -57,9 +58,10 @@ export const score = (points: number, of: number): string => `${number(points)} 
 export const summary = (passed: number, checks: number, points: string): string => `${passed} of ${checks} pass · ${points}`;
 export const seeds = (n: number): string => count(n, "seed", "seeds");
 export const searched = (states: number, depth: number): string => `${count(states, "state", "states")}, depth ${depth}`;
-export const lookAt = (step: string): string => `Look at this step: ${step}`;
+export const both = (first: string, second: string): string => `${first} · ${second}`;
+export const opensAt = (step: string): string => `The counterexample opens at this step: ${step}`;
 export const goToLine = (line: number): string => `Go to line ${line}`;
-export const startAtLine = (line: number): string => `Start looking at line ${line}`;
+export const line = (n: number): string => `Line ${n}`;
 export const checksFailed = (why: string): string => `The checks couldn’t finish: ${why}`;
 
 export const errorOnLine = (line: number, text: string, others = 0): string =>
