@@ -24,7 +24,7 @@ const (
 
 var handler = regexp.MustCompile(`(?m)^( +)def (?:start|on_\w+|timer_\w+|do_\w+)\(.*\):.*\n`)
 
-var secrets = flag.Int("secrets", 0, "grade each solution with this many secrets, and compare its grades")
+var secrets = flag.Int("secrets", 0, "grade each correct solution with this many more secrets")
 
 func TestLabs(t *testing.T) {
 	for _, dir := range folders(t) {
@@ -44,11 +44,9 @@ func TestLabs(t *testing.T) {
 				t.Run(s.Name, func(t *testing.T) {
 					if s.Of == "" {
 						testReference(t, l, s.Code)
+						testOtherSecrets(t, l, s.Code)
 					} else {
 						testWrong(t, l, s)
-					}
-					if *secrets > 0 {
-						testSameGrade(t, l, s.Code)
 					}
 				})
 			}
@@ -93,15 +91,18 @@ func testWrong(t *testing.T, l *lab.Lab, s lessons.Solution) {
 	}
 }
 
-func testSameGrade(t *testing.T, l *lab.Lab, program string) {
-	grades := map[int][]int{}
-	for i := range *secrets {
-		g := l.Grade(program, fmt.Sprint("secret ", i), script.Lookup(nil))
-		g.Finish()
-		grades[g.Points()] = append(grades[g.Points()], i)
+// testOtherSecrets repeats the only check that uses the secret. A wrong solution never gets that far: see testWrong.
+func testOtherSecrets(t *testing.T, l *lab.Lab, program string) {
+	last := *l
+	last.Checks = []lab.Check{l.Checks[0], l.Checks[len(l.Checks)-1]}
+	if !last.Checks[1].Secret {
+		t.Fatal("the last check must be the one with secret seeds")
 	}
-	if len(grades) > 1 {
-		t.Errorf("the secrets for each grade: %v", grades)
+	for i := range *secrets {
+		g := last.Grade(program, fmt.Sprint("secret ", i), script.Lookup(nil))
+		if g.Finish(); g.Results[1].Status != lab.Passed {
+			t.Errorf("with secret %d: %s\n%s", i, describe(g.Results[1]), g.Results[1].Replay)
+		}
 	}
 }
 

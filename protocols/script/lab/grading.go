@@ -68,9 +68,10 @@ type Grading struct {
 	part   *Check // under way
 	job    job
 
-	protocol *engine.Protocol // the compiled submission
-	outline  *outline         // of the submission; nil until a check fails
-	passing  []*passingRun
+	protocol   *engine.Protocol                        // the compiled submission
+	generators map[string]func(engine.Generated) error // compiled, by their source
+	outline    *outline                                // of the submission; nil until a check fails
+	passing    []*passingRun
 }
 
 // A job runs one part of a check. advance works for about the given time, and sets the result's status when it is done.
@@ -81,6 +82,7 @@ type job interface {
 // Grade starts grading a submission. The results depend only on the arguments. lookup must know the language: see script.Lookup.
 func (l *Lab) Grade(submission, secret string, lookup func(string) *engine.Protocol) *Grading {
 	g := &Grading{lab: l, own: Own(submission), secret: secret, lookup: lookup, Results: make([]Result, len(l.Checks))}
+	g.generators = map[string]func(engine.Generated) error{}
 	for i := range g.Results {
 		g.Results[i] = Result{Check: &l.Checks[i], Status: Pending}
 	}
