@@ -137,7 +137,7 @@ func (q *inquiry) methodClues() {
 	}
 	for line, c := range slices.Backward(q.failing.lines) {
 		if c.runs > 0 && c.first == newest && unreached != nil && q.failing.complete {
-			q.point(frontier, line, newest, "The run reached no new code after this step, and `%s` never ran.", unreached.name)
+			q.point(frontier, line, newest, "This line ran %s, in the last step that reached new code. `%s` never ran.", q.when(newest), unreached.name)
 		}
 	}
 }
