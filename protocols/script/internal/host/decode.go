@@ -21,6 +21,7 @@ type decoder struct {
 	seen    []starlark.Value // the mutable values so far
 	refers  bool             // it has read a reference to one of them, or to self
 	objects bool             // it has rebuilt an object
+	open    []openInstance   // those whose fields are being decoded, innermost last
 	err     error            // the first from rebuilding an object
 }
 
@@ -52,6 +53,7 @@ func (d *decoder) value() starlark.Value {
 		return starlark.String(t.Text)
 	case value.Ref:
 		d.refers = true
+		d.fillSoFar(d.seen[t.Int])
 		return d.seen[t.Int]
 	case value.None:
 		return starlark.None
@@ -114,7 +116,9 @@ func (d *decoder) object(h value.Head, n int) starlark.Value {
 		v = d.rebuild(r)
 		d.seen = append(d.seen, v)
 	}
-	if r.Parts = d.tuple(n); h.HasExtra() {
+	if x, ok := v.(*interp.Instance); ok && len(r.Fields) == n {
+		r.Parts = d.fields(x, r)
+	} else if r.Parts = d.tuple(n); h.HasExtra() {
 		r.Parts, r.Extra = r.Parts[:n-1:n-1], r.Parts[n-1]
 	}
 	if !h.Mutable() {
@@ -124,6 +128,36 @@ func (d *decoder) object(h value.Head, n int) starlark.Value {
 		d.err = m.interp.Fill(v.(interp.Mutable), r)
 	}
 	return v
+}
+
+// An openInstance has the fields that have been decoded, but that it has not been given yet.
+type openInstance struct {
+	x    *interp.Instance
+	rest interp.Reduction
+}
+
+func (d *decoder) fields(x *interp.Instance, r interp.Reduction) []starlark.Value {
+	parts, top := make([]starlark.Value, len(r.Fields)), len(d.open)
+	r.Parts = parts[:0]
+	d.open = append(d.open, openInstance{x, r})
+	for range parts {
+		v := d.value()
+		d.open[top].rest.Parts = append(d.open[top].rest.Parts, v) // within parts
+	}
+	d.open = d.open[:top]
+	return parts
+}
+
+// fillSoFar gives an instance its earlier fields when a later one leads back to
+// it. It may be a key there, and its __hash__ may need them.
+func (d *decoder) fillSoFar(v starlark.Value) {
+	for n := range d.open {
+		if o := &d.open[n]; v == starlark.Value(o.x) && len(o.rest.Parts) > 0 && d.err == nil {
+			ready, count := o.rest, len(o.rest.Parts)
+			ready.Fields, o.rest.Fields, o.rest.Parts = o.rest.Fields[:count], o.rest.Fields[count:], o.rest.Parts[count:]
+			d.err = d.self.m.interp.Fill(o.x, ready)
+		}
+	}
 }
 
 func (d *decoder) rebuild(r interp.Reduction) (v starlark.Value) {

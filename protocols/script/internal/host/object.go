@@ -53,7 +53,9 @@ func (o *object) ReadOnly() bool { return o.readOnly }
 // FieldNames implements [interp.Object].
 func (o *object) FieldNames() (names []string) {
 	o.m.noteReadAll()
-	for _, f := range o.state.fields {
+	fields := slices.Clone(o.state.fields)
+	slices.SortStableFunc(fields, func(a, b field) int { return a.rank - b.rank })
+	for _, f := range fields {
 		names = append(names, f.name)
 	}
 	return names
@@ -178,6 +180,9 @@ func (o *object) set(name string, v starlark.Value, line int) {
 	if !ok {
 		o.own()
 		o.state.fields, o.live = slices.Insert(o.state.fields, i, field{name: name}), slices.Insert(o.live, i, live{})
+		if o.m.ListsFields() {
+			o.state.fields[i].rank = len(o.state.fields)
+		}
 	}
 	o.live[i] = live{v, max(line, 1)}
 }
@@ -187,6 +192,12 @@ func (o *object) remove(name string) bool {
 	i, ok := o.state.index(name)
 	if ok {
 		o.own()
+		rank := o.state.fields[i].rank
+		for n := range o.state.fields {
+			if f := &o.state.fields[n]; f.rank > rank {
+				f.rank--
+			}
+		}
 		o.state.fields, o.live = slices.Delete(o.state.fields, i, i+1), slices.Delete(o.live, i, i+1)
 	}
 	return ok

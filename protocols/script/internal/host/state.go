@@ -19,6 +19,7 @@ type state struct {
 type field struct {
 	name string
 	data value.Value
+	rank int // its place, from 1, in the order of first assignment; 0 if the program can't see that order
 }
 
 func (s state) index(name string) (int, bool) {
@@ -62,6 +63,11 @@ func (s state) appendTo(b []byte) []byte {
 	for _, f := range s.fields {
 		b = append(value.AppendText(b, value.String, f.name), f.data...)
 	}
+	for _, f := range s.fields {
+		if f.rank > 0 {
+			b = value.AppendInt(b, int64(f.rank))
+		}
+	}
 	return b
 }
 
@@ -71,7 +77,10 @@ func parseState(encoded string) state {
 	s, shared := state{}, r.Next().Tag == value.True
 	for range r.Next().Int {
 		name := r.Next().Text
-		s.fields = append(s.fields, field{name, r.Value()})
+		s.fields = append(s.fields, field{name: name, data: r.Value()})
+	}
+	for i := 0; r.Rest != ""; i++ {
+		s.fields[i].rank = int(r.Next().Int)
 	}
 	if shared {
 		s.share()

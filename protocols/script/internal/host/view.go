@@ -98,7 +98,7 @@ func shownState(s *engine.Scene, id engine.NodeID) (shown state) {
 	if n, ok := engine.Find[*node](&s.Global, id); ok {
 		for _, f := range n.state.fields {
 			if slices.Contains(n.class.Durable, f.name) {
-				shown.fields = append(shown.fields, field{f.name, n.state.get(f.name)})
+				shown.fields = append(shown.fields, field{name: f.name, data: n.state.get(f.name)})
 			}
 		}
 	}

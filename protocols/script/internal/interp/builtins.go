@@ -54,7 +54,10 @@ func init() {
 	functions.define("callable object", func(i *Interpreter, a arguments) value {
 		return starlark.Bool(isCallable(a[0]))
 	})
-	functions.define("type object", func(i *Interpreter, a arguments) value {
+	functions.define("type object bases? members?", func(i *Interpreter, a arguments) value {
+		if a[1] != nil || a[2] != nil {
+			i.fail("type() cannot create a class; write a class statement")
+		}
 		if c := classOf(a[0]); c != nil {
 			return c
 		}

@@ -283,6 +283,9 @@ func (i *Interpreter) attribute(x value, name string) value {
 	if v != nil {
 		return v
 	}
+	if _, has := pythonHas(Plain(x), name); has {
+		x = Plain(x)
+	}
 	i.missingAttribute(x, name)
 	var names []string
 	if methods := methodsOf(x); methods != nil {

@@ -133,11 +133,9 @@ func init() {
 	} {
 		m.define(name+" a b", func(i *Interpreter, a arguments) value { return i.binary(op, a[0], a[1]) })
 	}
-	for name, op := range map[string]syntax.Token{"lt": syntax.LT, "le": syntax.LE, "gt": syntax.GT, "ge": syntax.GE} {
-		m.define(name+" a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.ordered(op, a[0], a[1], 0)) })
+	for name, op := range map[string]syntax.Token{"lt": syntax.LT, "le": syntax.LE, "gt": syntax.GT, "ge": syntax.GE, "eq": syntax.EQL, "ne": syntax.NEQ} {
+		m.define(name+" a b", func(i *Interpreter, a arguments) value { return i.compare(op, a[0], a[1]) })
 	}
-	m.define("eq a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.equal(a[0], a[1], 0)) })
-	m.define("ne a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.unequal(a[0], a[1])) })
 	for name, want := range map[string]bool{"is_": true, "is_not": false} {
 		m.define(name+" a b", func(i *Interpreter, a arguments) value { return starlark.Bool(i.identical(a[0], a[1]) == want) })
 	}

@@ -55,7 +55,25 @@ func isNaN(v value) bool {
 	return ok && f != f
 }
 
-// equal evaluates x == y. At a depth above 0 they are elements of containers, and
+// compare evaluates x op y for any of the six comparisons. A special method may return any value.
+func (i *Interpreter) compare(op syntax.Token, x, y value) value {
+	switch op {
+	case syntax.EQL:
+		i.charge(1)
+		if result := i.objectCompare(op, x, y, 0); result != nil {
+			return result
+		}
+		return starlark.Bool(i.equalByDefault(x, y, 0))
+	case syntax.NEQ:
+		if result := i.objectCompare(op, x, y, 0); result != nil {
+			return result
+		}
+		return starlark.Bool(!i.equal(x, y, 0))
+	}
+	return i.order(op, x, y, 0)
+}
+
+// equal reports whether x == y. At a depth above 0 they are elements of containers, and
 // a value then equals itself even if it is NaN.
 func (i *Interpreter) equal(x, y value, depth int) bool {
 	i.charge(1)
@@ -63,6 +81,11 @@ func (i *Interpreter) equal(x, y value, depth int) bool {
 	if result := i.objectCompare(syntax.EQL, x, y, depth); result != nil {
 		return truth(result)
 	}
+	return i.equalByDefault(x, y, depth)
+}
+
+// equalByDefault is equal where no special method applies.
+func (i *Interpreter) equalByDefault(x, y value, depth int) bool {
 	switch x := x.(type) {
 	case starlark.String:
 		y, ok := y.(starlark.String)
@@ -127,29 +150,34 @@ func (i *Interpreter) equalDicts(x, y *starlark.Dict, depth int) bool {
 	return true
 }
 
-// ordered evaluates x op y for <, <=, > and >=.
+// ordered reports whether x op y holds, for <, <=, > and >=.
 func (i *Interpreter) ordered(op syntax.Token, x, y value, depth int) bool {
+	return truth(i.order(op, x, y, depth))
+}
+
+// order evaluates x op y for <, <=, > and >=.
+func (i *Interpreter) order(op syntax.Token, x, y value, depth int) value {
 	i.charge(1)
 	i.checkDepth(depth)
 	if result := i.objectCompare(op, x, y, depth); result != nil {
-		return truth(result)
+		return result
 	}
 	if c, ok := i.compareNumbers(x, y); ok {
-		return c != unordered && holds(op, c)
+		return starlark.Bool(c != unordered && holds(op, c))
 	}
 	switch a := x.(type) {
 	case starlark.String:
 		if b, ok := y.(starlark.String); ok {
 			i.chargeScan(min(len(a), len(b)))
-			return holds(op, strings.Compare(string(a), string(b)))
+			return starlark.Bool(holds(op, strings.Compare(string(a), string(b))))
 		}
 	case starlark.Tuple, *starlark.List:
 		if b, ok := y.(starlark.Indexable); ok && x.Type() == y.Type() {
 			a := x.(starlark.Indexable)
 			if n := i.commonPrefix(a, b, depth); n < a.Len() && n < b.Len() {
-				return i.ordered(op, a.Index(n), b.Index(n), depth+1)
+				return i.order(op, a.Index(n), b.Index(n), depth+1)
 			}
-			return holds(op, cmp.Compare(a.Len(), b.Len()))
+			return starlark.Bool(holds(op, cmp.Compare(a.Len(), b.Len())))
 		}
 	case *starlark.Set:
 		if b, ok := y.(*starlark.Set); ok {
@@ -157,14 +185,14 @@ func (i *Interpreter) ordered(op syntax.Token, x, y value, depth int) bool {
 			if op == syntax.GT || op == syntax.GE {
 				a, b = b, a
 			}
-			return fits && i.isSubset(a, b)
+			return starlark.Bool(fits && i.isSubset(a, b))
 		}
 	}
 	if result, ok := i.compareNatives(op, x, y, depth); ok {
-		return result
+		return starlark.Bool(result)
 	}
 	i.typeError("'%s' not supported between instances of '%s' and '%s'", op, TypeName(x), TypeName(y))
-	return false
+	return nil
 }
 
 func holds(op syntax.Token, c int) bool {

@@ -6,6 +6,8 @@ import (
 	"math/bits"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"go.starlark.net/starlark"
@@ -94,7 +96,9 @@ func init() {
 
 func (i *Interpreter) character(code value) string {
 	r := rune(i.size(code))
-	if !utf8.ValidRune(r) {
+	if utf16.IsSurrogate(r) {
+		i.fail("%s is the code of a surrogate, which strings cannot hold", Repr(code, quotedMax))
+	} else if !utf8.ValidRune(r) {
 		i.valueError("%s is not the code of a character", Repr(code, quotedMax))
 	}
 	return string(r)
@@ -141,9 +145,17 @@ func (i *Interpreter) parseInt(s string, base int) value {
 	}
 	z, ok := new(big.Int).SetString(digits, radix)
 	if !ok {
+		i.refuseOtherDigits(s)
 		i.valueError("invalid literal for int() with base %d: %s", base, Repr(starlark.String(s), quotedMax))
 	}
 	return i.bounded(starlark.MakeBigInt(z))
+}
+
+// refuseOtherDigits is for a string that did not parse as a number, but might in Python.
+func (i *Interpreter) refuseOtherDigits(s string) {
+	if strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsDigit(r) }) {
+		i.fail("digits other than 0 to 9 are not supported in a number")
+	}
 }
 
 // slowFloatUnits is the cost of a decimal conversion for which strconv may need
@@ -154,6 +166,7 @@ func (i *Interpreter) parseFloat(s string) value {
 	i.charge(slowFloatUnits + len(s))
 	f, err := strconv.ParseFloat(withoutUnderscores(strings.TrimSpace(s)), 64)
 	if err != nil && f == 0 || strings.ContainsAny(s, "xX") {
+		i.refuseOtherDigits(s)
 		i.valueError("could not convert string to float: %s", Repr(starlark.String(s), quotedMax))
 	}
 	i.chargeMagnitude(f)

@@ -327,11 +327,7 @@ func (i *Interpreter) defineComparisons(c *Class, fields []*recordField, o optio
 			if classOf(a[0]) != classOf(a[1]) {
 				return notImplemented
 			}
-			x, y := i.fieldValues(a[0], compared), i.fieldValues(a[1], compared)
-			if op == syntax.EQL {
-				return starlark.Bool(i.equal(x, y, 0))
-			}
-			return starlark.Bool(i.ordered(op, x, y, 0))
+			return i.compare(op, i.fieldValues(a[0], compared), i.fieldValues(a[1], compared))
 		})
 	}
 	if o.enabled("eq") && c.members["__eq__"] == nil {

@@ -69,8 +69,12 @@ func init() {
 		exceptionClasses[e.name] = sharedClass(e.module, e.name, exceptionClasses[e.base])
 		library(e.module).constant(e.name, exceptionClasses[e.name])
 	}
+	for _, name := range []string{"errno", "strerror", "filename", "filename2"} { // an OSError has only a message
+		exceptionClasses["OSError"].set(name, starlark.None)
+	}
 	base := exceptionClasses["BaseException"]
 	base.set("__cause__", starlark.None)
+	base.set("__suppress_context__", starlark.False)
 	base.set("__context__", starlark.None)
 	base.set("__traceback__", traceback{})
 	base.define("__init__ self *args", func(i *Interpreter, a arguments) value {
@@ -235,6 +239,7 @@ func init() {
 		}
 		if a[1] != nil {
 			i.link(t.value, "__cause__", a[1])
+			i.link(t.value, "__suppress_context__", starlark.True)
 		}
 		panic(t.err)
 	})

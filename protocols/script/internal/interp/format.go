@@ -64,7 +64,9 @@ func (i *Interpreter) format(v value, text string) string {
 	if c.take(".") != 0 {
 		s.precision = c.number()
 	}
-	if s.kind = c.take("sbcdoxXneEfFgG%"); c != "" {
+	if s.kind = c.take("sbcdoxXneEfFgG%"); strings.HasPrefix(string(c), "z") {
+		i.fail("the format option z is not supported; add 0.0 to the rounded number instead")
+	} else if c != "" {
 		i.valueError("invalid format specifier %s", Repr(starlark.String(text), quotedMax))
 	}
 	return i.formatSpec(v, s)

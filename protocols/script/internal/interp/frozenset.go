@@ -14,6 +14,7 @@ type frozenSet struct {
 	set    *starlark.Set
 	normal *starlark.Set // its elements with 1 for True and 0 for False, to compare without an interpreter
 	hash   uint32        // the same in every process
+	loose  bool          // one of its elements is a loose key
 	units  int           // the cost of looking up all its elements
 }
 
@@ -62,10 +63,12 @@ func (i *Interpreter) freezeSet(s *starlark.Set) *frozenSet {
 	}
 	before := i.spent
 	for _, k := range elements {
-		h, _ := unseeded(i.key(f.normal, k)).Hash()
-		f.hash += uint32(mix(uint64(h)))
+		i.key(f.normal, k)
 	}
 	f.units = int(i.spent - before)
+	for _, k := range elements {
+		f.hash, f.loose = f.hash+uint32(mix(uint64(i.hash(k)))), f.loose || isLoose(k)
+	}
 	return f
 }
 

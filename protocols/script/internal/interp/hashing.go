@@ -26,7 +26,10 @@ func (i *Interpreter) key(t starlark.Sequence, k value) value {
 	if i.mixedKeys || i.equatable != equatable {
 		k = i.storedKey(t, k)
 	}
-	return i.twin(t, k)
+	if k = i.twin(t, k); i.looseKeys && t.Len() > 0 {
+		return i.looseMatch(t, k)
+	}
+	return k
 }
 
 // chargeKey checks that k is hashable, and charges for hashing it once.
@@ -139,6 +142,9 @@ func (i *Interpreter) resized(t starlark.Sequence, k value, before int) {
 	}
 	if change > 0 {
 		i.charge(entryUnits)
+		if index := i.keyIndexes[t]; index != nil {
+			i.indexKey(index, k)
+		}
 	}
 }
 
@@ -175,6 +181,9 @@ func (i *Interpreter) hash(k value) int64 {
 		return fnv(k.name)
 	case *frozenSet:
 		return int64(k.hash)
+	case *integerRange: // equal ranges may print differently
+		h, _ := k.Hash()
+		return int64(h)
 	case starlark.Float:
 		if f := float64(k); isFinite(f) && f == math.Trunc(f) {
 			return i.hash(i.truncate(k))

@@ -159,6 +159,9 @@ func (i *Interpreter) optionalAttribute(x value, name string) (v value) {
 		return nil
 	}
 	i.rescue("AttributeError", func() { v = i.lookUp(x, name) })
+	if _, has := pythonHas(Plain(x), name); v == nil && has && !python.IsSpecial(name) {
+		return i.optionalAttribute(Plain(x), name)
+	}
 	return v
 }
 
@@ -349,9 +352,14 @@ func init() {
 			return starlark.None
 		})
 	}
-	functions.define("vars object", func(i *Interpreter, a arguments) value {
+	functions.define("vars object?", func(i *Interpreter, a arguments) value {
+		if a[0] == nil {
+			i.fail("vars() without an argument is not supported; name the variables that you need")
+		}
 		fields := i.lookUp(a[0], "__dict__")
-		if fields == nil {
+		if basic, _ := pythonHas(a[0], "__dict__"); fields == nil && !basic && classOf(a[0]) == nil {
+			i.fail("vars() of a '%s' object is not supported; read its attributes by name", TypeName(a[0]))
+		} else if fields == nil {
 			i.typeError("vars() argument must have __dict__ attribute")
 		}
 		return fields

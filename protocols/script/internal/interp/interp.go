@@ -65,6 +65,7 @@ type Interpreter struct {
 	nesting     int     // iterators that are waiting for other iterators
 	calls       []int   // for each stack depth with a function, how many calls are nested there
 	tallies     map[value]*tally
+	keyIndexes  map[value]*keyIndex
 
 	handling  *thrown // the exception whose except or finally block is running
 	reporting bool    // __str__ of an uncaught exception is running
@@ -78,6 +79,7 @@ type Interpreter struct {
 	newInstances []*Instance       // its constants
 	wrappers     map[string]*Class // by the name of the built-in type
 	mixedKeys    bool              // an instance may equal a key of a built-in type
+	looseKeys    bool              // a loose key has been hashed; only saves time
 	equatable    int               // how many instances with an __eq__ have been hashed
 	printing     []*Instance       // those whose fields are being printed
 
@@ -91,6 +93,7 @@ type unit struct {
 	file      *syntax.File        // metered
 	variables starlark.StringDict // the globals, including those that the program can't name
 	globals   starlark.StringDict
+	seeding   seeding
 }
 
 // Load parses a program, runs its top level within one [StepBudget] and freezes
@@ -141,7 +144,7 @@ func (i *Interpreter) load(source string, overrides starlark.StringDict) error {
 	if err := m.Resolve(i.host.Has); err != nil {
 		return err
 	}
-	u := &unit{}
+	u := &unit{seeding: findSeeding(m)}
 	i.override(m, overrides)
 	i.units = append(i.units, u)
 	return i.run(m, u)
@@ -187,7 +190,9 @@ func (i *Interpreter) Globals() starlark.StringDict { return i.GlobalsOf(0) }
 func (i *Interpreter) GlobalsOf(module int) starlark.StringDict { return i.units[module].globals }
 
 // Reset starts a fresh [StepBudget].
-func (i *Interpreter) Reset() { i.spent, i.tallies, i.random = 0, nil, randomStream{} }
+func (i *Interpreter) Reset() {
+	i.spent, i.tallies, i.keyIndexes, i.random = 0, nil, nil, randomStream{}
+}
 
 // Observe replaces [Options.OnLine].
 func (i *Interpreter) Observe(onLine func(line int)) { i.onLine = onLine }

@@ -205,7 +205,10 @@ func init() {
 // The module statistics.
 func init() {
 	define := func(name string, run func(i *Interpreter, data []value) value) {
-		library("statistics").define(name+" data", func(i *Interpreter, a arguments) value {
+		library("statistics").define(name+" data weights?", func(i *Interpreter, a arguments) value {
+			if given(a[1]) {
+				i.fail("%s() takes only the data here; for a weighted mean, use sum()", name)
+			}
 			data := i.elements(a[0])
 			if len(data) == 0 {
 				i.fail("StatisticsError: %s requires at least one data point", name)

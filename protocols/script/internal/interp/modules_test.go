@@ -41,13 +41,26 @@ func TestOnlyImportsThatAreUsedMustExist(t *testing.T) {
 	}
 }
 
-func TestRandomDrawsFromTheHostUnlessSeededInTheSameStep(t *testing.T) {
+func TestASeedThatCannotReachAHandlerIsAnErrorThere(t *testing.T) {
+	for _, c := range []struct{ top, body, want string }{
+		{"random.seed(1)", "random.random()", "line 6: random.seed() on line 2 has no effect here"},
+		{"from random import seed; seed(1)", "random.choice('ab')", "line 6: random.seed() on line 2"},
+		{"R = random.Random(1)", "R.random()", "line 6: a global Random with a seed cannot advance"},
+		{"random.seed(2)", "random.seed(1); assert random.random() == 0.13436424411240122", "<nil>"},
+	} {
+		_, err := run("import random\n"+c.top+"\n"+handler("try:\n "+c.body+"\nexcept AssertionError: raise\nexcept: pass"), Options{})
+		if got := fmt.Sprint(err); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%s: got %s, want %s", c.top, got, c.want)
+		}
+	}
+}
+
+func TestRandomDrawsFromTheHostUnlessSeeded(t *testing.T) {
 	var draws []uint64
 	draw := func(n uint64) (uint64, error) { draws = append(draws, n); return n / 2, nil }
-	p, err := run("import random\nrandom.seed(1)\nR = random.Random(1)\n"+handler(`print(random.randint(150, 300), random.random())
+	p, err := run("import random\nrandom.seed()\nR = random.Random()\n"+handler(`print(random.randint(150, 300), random.random())
 print(R.choice("abc"), random.sample(range(10 ** 9), 2), random.choice([7]))
-random.seed(1)
-print(random.random())`), Options{Draw: draw})
+print(random.Random(1).random())`), Options{Draw: draw})
 	if got, want := strings.Join(p.printed, " | "), "225 0.5 | b [500000000, 499999999] 7 | 0.13436424411240122"; err != nil || got != want {
 		t.Errorf("got %s, %v; want %s", got, err, want)
 	}

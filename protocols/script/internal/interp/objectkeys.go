@@ -14,6 +14,7 @@ func (i *Interpreter) rehash(x *Instance) {
 	if x.member != nil && x.hashed {
 		return
 	}
+	i.looseKeys = i.looseKeys || isLoose(x)
 	h := fnv(x.class.name)
 	if m := i.special(x, "__hash__"); m == starlark.None {
 		advice := "define __hash__ as well as __eq__"

@@ -73,11 +73,9 @@ func (i *Interpreter) declareOperations() {
 		binary(meter.Binary(op), func(y value) value { return i.binary(op, i.pop(), y) })
 		binary(meter.InPlace(op), func(y value) value { return i.inPlace(op, i.pop(), y) })
 	}
-	for _, op := range []syntax.Token{syntax.LT, syntax.LE, syntax.GT, syntax.GE} {
-		binary(meter.Binary(op), func(y value) value { return starlark.Bool(i.ordered(op, i.pop(), y, 0)) })
+	for _, op := range []syntax.Token{syntax.LT, syntax.LE, syntax.GT, syntax.GE, syntax.EQL, syntax.NEQ} {
+		binary(meter.Binary(op), func(y value) value { return i.compare(op, i.pop(), y) })
 	}
-	binary(meter.Binary(syntax.EQL), func(y value) value { return starlark.Bool(i.equal(i.pop(), y, 0)) })
-	binary(meter.Binary(syntax.NEQ), func(y value) value { return starlark.Bool(i.unequal(i.pop(), y)) })
 	binary(meter.Binary(syntax.IN), func(y value) value { return starlark.Bool(i.contains(y, i.pop())) })
 	binary(meter.Binary(syntax.NOT_IN), func(y value) value { return starlark.Bool(!i.contains(y, i.pop())) })
 	for _, op := range []syntax.Token{syntax.PLUS, syntax.MINUS, syntax.TILDE} {

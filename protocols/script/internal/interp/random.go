@@ -16,12 +16,12 @@ type randomStream struct {
 	used    int      // outputs of the twister
 	twister *twister // nil until the first draw
 	frozen  bool
+	reset   bool // the program has called seed, perhaps without one
 }
 
 func (r *randomStream) Type() string   { return "Random" }
 func (r *randomStream) String() string { return "<random.Random object>" }
 
-// Freeze drops the seed of a global: nodes share no memory, so it cannot advance.
 func (r *randomStream) Freeze() { r.frozen = true }
 
 func (r *randomStream) class() *libraryClass { return randomClass }
@@ -40,13 +40,13 @@ func (r *randomStream) fill(i *Interpreter, from Reduction) {
 	}
 }
 
-func (r *randomStream) seeded() bool { return r.seed != nil && !r.frozen }
+func (r *randomStream) seeded() bool { return r.seed != nil }
 
 func (i *Interpreter) reseed(r *randomStream, seed value) {
 	if r.frozen {
 		i.fail(frozenText)
 	}
-	*r = randomStream{}
+	*r = randomStream{reset: true}
 	if f, ok := seed.(starlark.Float); ok && !isFinite(float64(f)) {
 		i.abort("ValueError: the seed must be finite")
 	}
@@ -75,6 +75,9 @@ func (i *Interpreter) drawFromHost(n uint64) uint64 {
 }
 
 func (i *Interpreter) randomWord(r *randomStream) uint32 {
+	if r.frozen {
+		i.fail("a global Random with a seed cannot advance, because globals are constants; %s", seedAdvice)
+	}
 	if i.charge(1); r.twister == nil {
 		r.twister = i.newTwister(r.seed, r.used)
 	}
@@ -254,7 +257,12 @@ var randomClass = &libraryClass{module: "random", name: "Random", methods: defin
 func init() {
 	m, zero, one := library("random"), starlark.MakeInt(0), starlark.MakeInt(1)
 	method := func(name, params string, run func(i *Interpreter, r *randomStream, a arguments) value) {
-		m.define(name+" "+params, func(i *Interpreter, a arguments) value { return run(i, &i.random, a) })
+		m.define(name+" "+params, func(i *Interpreter, a arguments) value {
+			if name != "seed" {
+				i.checkSeeding()
+			}
+			return run(i, &i.random, a)
+		})
 		randomClass.methods.define(name+" self "+params, func(i *Interpreter, a arguments) value {
 			var rest arguments
 			copy(rest[:], a[1:])

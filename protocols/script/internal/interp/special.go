@@ -114,14 +114,6 @@ func inheritsComparison(x, y value) bool {
 	return is[starlark.Tuple](x) && is[starlark.Tuple](y) && classOf(x) != nil
 }
 
-// unequal evaluates x != y.
-func (i *Interpreter) unequal(x, y value) bool {
-	if result := i.objectCompare(syntax.NEQ, x, y, 0); result != nil {
-		return truth(result)
-	}
-	return !i.equal(x, y, 0)
-}
-
 // objectLength returns len(x), or -1 if x has no __len__.
 func (i *Interpreter) objectLength(x value) int {
 	if c, ok := x.(*Class); ok && c.enum != nil {
@@ -262,17 +254,17 @@ func init() {
 					return notImplemented
 				}
 				// The opposite of < is >=, so the other direction also flips strictness.
-				holds, strict := truth(result), root[3] == 't'
+				strict := root[3] == 't'
 				if name[2] != root[2] {
-					holds, strict = !holds, !strict
+					result, strict = starlark.Bool(!truth(result)), !strict
 				}
 				switch {
-				case strict == (name[3] == 't'):
-					return starlark.Bool(holds)
+				case strict == (name[3] == 't'), strict == truth(result):
+					return result
 				case strict:
-					return starlark.Bool(holds || i.equal(a[0], a[1], 0))
+					return i.compare(syntax.EQL, a[0], a[1])
 				}
-				return starlark.Bool(holds && i.unequal(a[0], a[1]))
+				return i.compare(syntax.NEQ, a[0], a[1])
 			})
 		}
 		return c

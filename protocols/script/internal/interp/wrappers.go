@@ -113,10 +113,10 @@ func (c *Class) forwardOperators() {
 			return starlark.String(i.format(Plain(a[0]), i.text(a[1])))
 		})
 	}
-	c.forward("__eq__ self other", func(i *Interpreter, a arguments) value { return starlark.Bool(i.equal(a[0], Plain(a[1]), 0)) })
+	c.forward("__eq__ self other", func(i *Interpreter, a arguments) value { return i.compare(syntax.EQL, a[0], Plain(a[1])) })
 	for _, op := range []syntax.Token{syntax.LT, syntax.LE, syntax.GT, syntax.GE} {
 		c.forward(comparisonNames[op][0]+" self other", func(i *Interpreter, a arguments) value {
-			return starlark.Bool(i.ordered(op, a[0], Plain(a[1]), 0))
+			return i.order(op, a[0], Plain(a[1]), 0)
 		})
 	}
 	for _, op := range slices.Sorted(maps.Keys(operatorNames)) {

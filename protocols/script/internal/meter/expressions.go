@@ -15,6 +15,9 @@ func (m *meter) expr(e syntax.Expr) syntax.Expr {
 	if e == nil {
 		return nil
 	}
+	if p, ok := e.(*syntax.ParenExpr); ok {
+		e = p.X
+	}
 	m.units++
 	m.total++
 	switch e := e.(type) {
@@ -76,11 +79,11 @@ func (m *meter) exprs(list []syntax.Expr) []syntax.Expr {
 
 func (m *meter) binary(e *syntax.BinaryExpr) syntax.Expr {
 	id, ok := e.Y.(*syntax.Ident)
-	withNone := ok && id.Name == "None" && (e.Op == syntax.EQL || e.Op == syntax.NEQ)
+	isNone := ok && id.Name == "None" && (e.Op == syntax.EQL || e.Op == syntax.NEQ) // "is None"; "== None" has parentheses
 	switch {
 	case e.Op == syntax.EQ: // a keyword argument or a default
 		return &syntax.BinaryExpr{X: name(e.OpPos, e.X.(*syntax.Ident).Name), OpPos: e.OpPos, Op: e.Op, Y: m.expr(e.Y)}
-	case e.Op == syntax.AND, e.Op == syntax.OR, withNone:
+	case e.Op == syntax.AND, e.Op == syntax.OR, isNone:
 		return &syntax.BinaryExpr{X: m.expr(e.X), OpPos: e.OpPos, Op: e.Op, Y: m.expr(e.Y)}
 	}
 	return operation(e.OpPos, Binary(e.Op), m.expr(e.X), m.expr(e.Y))

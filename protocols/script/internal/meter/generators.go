@@ -2,6 +2,7 @@ package meter
 
 import (
 	"slices"
+	"strings"
 
 	"go.starlark.net/resolve"
 	"go.starlark.net/syntax"
@@ -72,7 +73,7 @@ func (m *meter) eager(e *syntax.CallExpr) syntax.Expr {
 		return nil
 	}
 	args, ok := python.HelperArgs(e.Args[0], python.HelperGenerator)
-	if !ok || callsNext(args[0]) {
+	if !ok || m.catchesStop || raisesStop(args[0]) {
 		return nil
 	}
 	c, pos := *args[0].(*syntax.Comprehension), e.Lparen
@@ -107,14 +108,35 @@ func (m *meter) eager(e *syntax.CallExpr) syntax.Expr {
 	return operation(pos, OpIterate, operation(pos, OpResume, first))
 }
 
-// callsNext reports whether e may raise StopIteration itself, which only a real generator turns into RuntimeError.
-func callsNext(e syntax.Expr) (found bool) {
-	syntax.Walk(e, func(n syntax.Node) bool {
-		call, ok := n.(*syntax.CallExpr)
-		found = found || ok && builtin(call.Fn) == "next" && len(call.Args) == 1
+// raisesStop reports whether code may raise StopIteration, which only a real generator turns into RuntimeError.
+func raisesStop(code syntax.Node) (found bool) {
+	withDefault := map[syntax.Expr]bool{}
+	syntax.Walk(code, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case *syntax.CallExpr:
+			if len(n.Args) == 2 {
+				withDefault[n.Fn] = true
+			}
+		case *syntax.DotExpr:
+			found = found || n.Name.Name == "__next__" || n.Name.Name == "send"
+		case *syntax.Ident:
+			found = found || builtin(n) == "StopIteration" || builtin(n) == "next" && !withDefault[n]
+		}
 		return !found
 	})
 	return found
+}
+
+// catchesStop reports whether a program may both raise and catch StopIteration. It could then
+// tell a list comprehension from a generator expression, through any function that this calls.
+func catchesStop(file *syntax.File) bool {
+	catches := false
+	syntax.Walk(file, func(n syntax.Node) bool {
+		def, ok := n.(*syntax.DefStmt)
+		catches = catches || ok && (def.Name.Name == python.BlockName || strings.HasSuffix(def.Name.Name, "__next__"))
+		return !catches
+	})
+	return catches && raisesStop(file)
 }
 
 // builtin returns the name of the built-in function or string method that fn is, or "".

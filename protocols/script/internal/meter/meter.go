@@ -74,12 +74,14 @@ type meter struct {
 	// boxed holds the first identifier of each variable that holds a box with the
 	// attribute "value"; see [python.HelperVariable].
 	boxed map[*syntax.Ident]bool
+
+	catchesStop bool // see the function of that name
 }
 
 // Apply returns a metered copy of a file that [python.Module.Resolve] has
 // accepted, and its steps after the earlier ones.
 func Apply(file *syntax.File, earlier ...Step) (*syntax.File, []Step) {
-	m := &meter{steps: earlier, boxed: map[*syntax.Ident]bool{}}
+	m := &meter{steps: earlier, boxed: map[*syntax.Ident]bool{}, catchesStop: catchesStop(file)}
 	stmts := m.block(file.Stmts, 0)
 	return &syntax.File{Path: file.Path, Options: file.Options, Stmts: stmts}, m.steps
 }

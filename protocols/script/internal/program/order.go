@@ -14,12 +14,16 @@ import (
 // another reference to the dict. Such a dict is stored sorted, which makes searches smaller.
 func (p *Program) Unordered(field string) bool { return p.unordered[field] }
 
+// ListsFields reports whether the program can see the order of a node's fields, which is otherwise not stored.
+func (p *Program) ListsFields() bool { return p.listsFields }
+
 // An orderScan finds the attributes that are only used by key: as in x.a[k], k in x.a, x.a.get(k), len(x.a) and x.a = {}.
 type orderScan struct {
 	byKey      map[syntax.Node]bool // expressions that are used so
 	attributes map[string]bool      // for each name, whether all uses are
 	texts      []string             // strings, which may name attributes
 	reflects   bool                 // the program computes the name of an attribute
+	lists      bool                 // it uses vars or __dict__
 }
 
 func (p *Program) scanOrder() error {
@@ -27,7 +31,7 @@ func (p *Program) scanOrder() error {
 	for _, tree := range p.trees {
 		syntax.Walk(tree.File, s.visit)
 	}
-	if s.reflects {
+	if p.listsFields = s.lists; s.reflects {
 		return nil
 	}
 	for _, text := range s.texts {
@@ -46,12 +50,14 @@ func (s *orderScan) visit(n syntax.Node) bool {
 	switch x := n.(type) {
 	case *syntax.Literal:
 		if text, ok := x.Value.(string); ok {
-			s.texts = append(s.texts, text)
+			s.texts, s.lists = append(s.texts, text), s.lists || strings.Contains(text, "__dict__")
 		}
 	case *syntax.Ident:
 		s.reflects = s.reflects || reflective(x.Name) && !s.byKey[x]
+		s.lists = s.lists || predeclared(x) == "vars"
 	case *syntax.DotExpr:
 		s.reflects = s.reflects || reflective(x.Name.Name)
+		s.lists = s.lists || x.Name.Name == "__dict__"
 		s.use(x.Name.Name, s.byKey[x])
 	case *syntax.AssignStmt:
 		if x.Op == syntax.EQ {

@@ -43,6 +43,7 @@ type Program struct {
 	inProperties []int           // the lines on which a property of a node calls nodes
 	fixed        []string        // the constants that the declaration depends on
 	unordered    map[string]bool // see Unordered
+	listsFields  bool            // see ListsFields
 
 	trees []*python.Module
 	check *python.Class

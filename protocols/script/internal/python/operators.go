@@ -117,6 +117,9 @@ func (l link) compare(x, y syntax.Expr) syntax.Expr {
 		}
 		return call(l.pos, HelperIs, x, y)
 	}
+	if !l.identity && isName(y, "None") { // a bare None would mean identity, and skip __eq__
+		y = &syntax.ParenExpr{Lparen: l.pos, X: y, Rparen: l.pos}
+	}
 	return binary(l.pos, x, l.op, y)
 }
 
