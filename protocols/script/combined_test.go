@@ -75,3 +75,10 @@ expect acknowledged = 2
 expect linearizable
 `)
 }
+
+func TestANodeCannotKeepBothAnObjectAndItsVars(t *testing.T) {
+	e := firstError("class Plain: pass\n" + inStart("self.a = Plain()\nself.b = vars(self.a)"))
+	if e == nil || !strings.Contains(e.Error(), "line 6: self.b holds an object or its vars()") {
+		t.Errorf("got %v", e)
+	}
+}

@@ -96,6 +96,7 @@ def chained():
         try: {}["k"]
         except KeyError as e: raise Stale(1, "a") from e
     except Stale as e: return e
+def first(xs): return next(iter(xs))
 def twice(x): return [x, x]
 def after(x, change):
     change(x)
@@ -191,8 +192,33 @@ CASES = [
     (lambda: [Put("k"), deque(), {1}], lambda x: [caught(f, v) for v in x for f in (hash, json.dumps)]),
     (deque, lambda x: caught(lambda: list(first(x) for _ in "a"))),
     (lambda: Job(1), lambda x: caught(lambda: x == None)),
+    (lambda: defaultdict(set, {1: {2}}), lambda d: (d | {3: 4}, dict(d), sorted(d.items()), d.setdefault(5, 6), d.pop(1))),
+    (lambda: Counter(a=2, b=-1), lambda c: (+c, c.subtract("ab"), c, c == Counter(a=1, b=-2, z=0))),
+    (lambda: deque([Entry(1, "a")] * 2, 3), lambda q: (q.extendleft([1, 2]), q.rotate(), q, q.count((1, "a")), caught(q.insert, 0, 0))),
+    (lambda: twice(deque([1])), lambda x: (x[0].append(2), x[1], caught(lambda: [x[0].append(v) for v in x[1]]))),
+    (lambda: after(Put("k"), lambda p: p.values.append(p)), lambda p: (p, p.values[0] is p, copy.deepcopy(p).values[0].key)),
+    (lambda: after(Put("k"), lambda p: setattr(p, "extra", 1)), lambda p: (p, p.extra, p == Put("k"), vars(p))),
+    (lambda: after(Put("k"), lambda p: delattr(p, "key")), lambda p: (hasattr(p, "key"), caught(shape, p))),
+    (lambda: after(Clock(a=1), lambda c: setattr(c, "owner", c)), lambda c: (c.owner is c, c.owner["a"])),
+    (lambda: [(c, c) for c in [Clock()]][0], lambda x: (x[0].update(a=1), x[1])),
+    (lambda: [(v, Clock(a=v)) for v in [[]]][0], lambda x: (x[0].append(1), x[1])),
+    (lambda: [(v, Stale(v, v)) for v in [[]]][0], lambda x: (x[0].append(1), x[1].by, x[1].term is x[0])),
+    (lambda: [(v, functools.partial(bisect.insort, v)) for v in [[2]]][0], lambda x: (x[1](1), x[0])),
+    (lambda: [(p, dict(vars(p))) for p in [Put("k")]][0], lambda x: (x[1]["values"].append(1), x[0])),
+    (lambda: [lambda n=n: Ballot(n) for n in range(2)], lambda fs: [f() for f in fs]),
+    (lambda: [Role.LEADER, Role], lambda x: (x[1](2) is x[0], x[1]["LEADER"].value, caught(x[1], 9), caught(sorted, Role))),
+    (lambda: {Role.LEADER, Role.FOLLOWER, Kind.GET, Level.ON}, lambda s: (s >= set(Role), "get" in s, True in s, len(s - {1}))),
+    (lambda: {frozenset({1, 2}), frozenset({3})}, lambda s: ({2, 1} in s, s.discard({3}), s)),
+    (lambda: {Stamp(n): n for n in range(50, 0, -1)}, lambda d: (next(iter(d)), min(d), d.pop(Stamp(7, "x")), len(d))),
+    (lambda: {(Stamp(1), Role.LEADER): Put("k")}, lambda d: shape(d[Stamp(1), Role.LEADER])),
+    (lambda: [Ballot(2), Entry(1, "z"), (1, "a")], lambda x: (sorted(x), json.dumps(x), "%s %s" % x[0], dict(x))),
+    (lambda: [Job(2), Job(1)], lambda x: (sorted(x, key=functools.cmp_to_key(lambda a, b: b.n - a.n)), caught(sorted, x + [1]))),
+    (lambda: after(Stale(1, 2), lambda e: e.add_note("n")), lambda e: (e.__notes__, caught(throw, e), caught(throw, e))),
+    (lambda: [KeyError("k"), StopIteration(3)], lambda x: (str(x[0]), x[1].value, x[0] == KeyError("k"), len({x[0], x[0]}))),
+    (lambda: Log(3, 1), lambda x: (sorted(x), 1 in x, [*zip(x, x)], dict.fromkeys(x), caught(reversed, x))),
+    (lambda: OrderedDict(a=1), lambda d: [(d.update(b=2), list(items)) for items in [d.items()]]),
+    (lambda: Name("a"), lambda x: (shape(x), Counter([x, "a"]), defaultdict(int, a=1)[x], x in OrderedDict(a=1).keys())),
 ]
-def first(xs): return next(iter(xs))
 
 if __name__ == "__main__":
     for make, use in CASES:

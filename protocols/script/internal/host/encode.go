@@ -25,6 +25,7 @@ var (
 	// errShared says that two fields refer to the same mutable value, so they can't be encoded separately.
 	errShared = errors.New("is shared with another field")
 	errDeep   = say.Errorf("is nested more than %d levels deep, or contains itself", value.DepthMax)
+	errVars   = errors.New("holds an object or its vars(), and a node can't keep both; keep a copy made with dict(vars(…))")
 	errNode   = errors.New("holds a node, which can't be sent; use its id")
 )
 
@@ -58,7 +59,22 @@ func (e *encoder) field(v starlark.Value, base int, unordered bool) error {
 		}
 		return e.field(v, base, false)
 	}
+	if err == nil && e.m.ListsFields() && e.splitsVars() {
+		return errVars
+	}
 	return err
+}
+
+// splitsVars reports whether it has written both an object and its __dict__, which would be decoded as two values.
+func (e *encoder) splitsVars() bool {
+	for v := range e.seen {
+		if x, ok := v.(*interp.Instance); ok {
+			if _, both := e.seen[x.Vars()]; both {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func (e *encoder) value(v starlark.Value, depth int) (err error) {

@@ -38,6 +38,7 @@ func TestRunawaysWithClassesEndOnTheirLineInLittleMemory(t *testing.T) {
 		local + "A.__getattr__ = lambda self, name: self.other; A().x":                                   "RecursionError",
 		local + "A.__getitem__ = lambda self, n: n; list(A())":                                           overBudget,
 		local + "A.__hash__ = lambda self: 1; A.__eq__ = lambda a, b: False; {A() for n in range(5000)}": overBudget,
+		local + "A.__hash__ = lambda self: 1; A.__eq__ = lambda a, b: True; s = {0}\nwhile True: x = A(); s.add(x); s.remove(x)": overBudget,
 		shared + "x == y":         overBudget,
 		shared + "x < y":          overBudget,
 		shared + "str(x)":         overBudget,

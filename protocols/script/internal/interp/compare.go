@@ -235,11 +235,11 @@ func (i *Interpreter) contains(container, x value) bool {
 	case *starlark.Dict:
 		return i.get(c, x) != nil
 	case *starlark.Set:
-		return i.has(c, x)
+		return i.has(c, i.sought(x))
 	case *mapping:
 		return i.get(c.dict, x) != nil
 	case *frozenSet:
-		return i.has(c.set, x)
+		return i.has(c.set, i.sought(x))
 	case *view:
 		return i.viewContains(c, x)
 	case starlark.String:

@@ -47,6 +47,14 @@ func (x *Instance) Reduce() Reduction {
 	return r
 }
 
+// Vars returns the dict that vars(x) gives the program, if Reduce lists its entries instead, or else nil.
+func (x *Instance) Vars() starlark.Value {
+	if x.member != nil || x.plain != nil || isException(x.class) {
+		return nil
+	}
+	return x.fields
+}
+
 func (x *Instance) fill(i *Interpreter, r Reduction) {
 	switch {
 	case x.class.wraps != nil:

@@ -26,6 +26,14 @@ func (i *Interpreter) asSet(iterable value) *starlark.Set {
 	return i.newSet(iterable)
 }
 
+// sought returns the key for in, remove and discard, which take a set for a frozenset.
+func (i *Interpreter) sought(k value) value {
+	if is[*starlark.Set](k) {
+		return i.freezeSet(i.newSet(k))
+	}
+	return k
+}
+
 func (i *Interpreter) has(s *starlark.Set, k value) bool {
 	found, err := s.Has(i.key(s, k))
 	i.check(err)
@@ -101,9 +109,9 @@ func init() {
 		})
 	}
 	method("add self element", func(i *Interpreter, s *starlark.Set, k value) value { i.add(s, k); return nil })
-	method("discard self element", func(i *Interpreter, s *starlark.Set, k value) value { i.discard(s, k); return nil })
+	method("discard self element", func(i *Interpreter, s *starlark.Set, k value) value { i.discard(s, i.sought(k)); return nil })
 	method("remove self element", func(i *Interpreter, s *starlark.Set, k value) value {
-		if !i.discard(s, k) {
+		if !i.discard(s, i.sought(k)) {
 			i.keyError(k)
 		}
 		return nil
