@@ -32,7 +32,7 @@ type Generated interface {
 
 // A ProgramError is an error in a user's program. A node or an invariant panics with one to end the run.
 type ProgramError struct {
-	Line, Column int // from 1; Column is 0 if the whole line is at fault
+	Line, Column int    // from 1; Column is 0 if the whole line is at fault
 	Text         string // Compile puts each further error on a line of its own: "line N: text"
 	Calls        string // the program's call stack, one call per line
 }

@@ -88,12 +88,10 @@ func (m *machine) match(class *program.Class, h *program.Method, c call) (values
 
 // defaultOf returns the default of a handler's field, or nil if it has none.
 func (m *machine) defaultOf(c *program.Class, h *program.Method, field int) starlark.Value {
-	switch data := h.Defaults[field]; data {
-	case "":
+	if data := h.Defaults[field]; data == "" {
 		return nil
-	default:
+	} else if data != program.Computed {
 		return literal(data)
-	case program.Computed:
 	}
 	if fn, ok := m.interp.GlobalsOf(c.Module)[h.Global].(*starlark.Function); ok {
 		for n := range fn.NumParams() {

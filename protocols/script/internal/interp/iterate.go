@@ -42,11 +42,6 @@ func (it *iterator) Next(p *value) bool {
 	return *p != nil
 }
 
-func (it *iterator) named(kind string) *iterator {
-	it.kind = kind
-	return it
-}
-
 // next returns the next element, or nil at the end.
 func (it *iterator) next() (v value) {
 	i := it.i

@@ -19,7 +19,7 @@ type record struct {
 // A recordField is also the result of dataclasses.field and an element of dataclasses.fields.
 type recordField struct {
 	opaque
-	name, annotation        string
+	name                    string
 	fallback, factory, meta value // nil if absent
 	init, repr, compare     bool
 	hash                    value // nil to follow compare

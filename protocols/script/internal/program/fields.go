@@ -46,8 +46,8 @@ func (p *Program) scanFields(c *Class) {
 			case *syntax.AssignStmt:
 				eachField(x.LHS, self, assign)
 			case *syntax.DotExpr:
-				if nameOf(x.X) == self {
-					c.uses[x.Name.Name] = c.uses[x.Name.Name]
+				if nameOf(x.X) == self && !c.uses[x.Name.Name] {
+					c.uses[x.Name.Name] = false
 				}
 			case *syntax.Ident:
 				if x.Name == "nodes" && isProperty(m) {
