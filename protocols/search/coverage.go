@@ -203,7 +203,9 @@ func (s *Search) unexploredEvents() (all []string) {
 			}
 			names = append(names, name)
 		}
-		if len(names) > 0 {
+		if len(names) > 0 && kind == inMessage && s.protocol.Program != nil { // a program declares one type for all its messages
+			all = append(all, "any message")
+		} else if len(names) > 0 {
 			all = append(all, named(noun, names))
 		}
 	}
