@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/script/lab"
 	"quorumlab/server/internal/grading"
 )
 
@@ -114,6 +115,7 @@ func (m *Main) gradeClass(ctx context.Context, g *grading.Grader, w grading.Want
 	if c.perStudent {
 		m.printReview(grades)
 	}
+	m.warnOfBrokenChecks(grades)
 	if gradebook.Text != "" {
 		fmt.Fprintf(m.Stdout, "To import the totals into %s, upload %s\n", c.platform, filepath.Join(o.out, gradebook.Name))
 		if c.platform == grading.Moodle {
@@ -129,6 +131,25 @@ func (m *Main) gradeClass(ctx context.Context, g *grading.Grader, w grading.Want
 		fmt.Fprintf(m.Stdout, "Each failure has a file that replays it, such as:\n  %s run %s\n", m.Name, filepath.Join(o.out, files[0].Name))
 	}
 	return nil
+}
+
+// warnOfBrokenChecks names each check that nobody passed and that could not run for someone, because the mistake may be the teacher's.
+func (m *Main) warnOfBrokenChecks(grades []grading.Grade) {
+	settled := map[string]bool{} // someone passed it, or it has been named
+	for _, grade := range grades {
+		for _, r := range grade.Results {
+			settled[r.Check.Name] = settled[r.Check.Name] || r.Status == lab.Passed
+		}
+	}
+	for _, grade := range grades {
+		for _, r := range grade.Failures() {
+			if r.CouldNotRun() && !settled[r.Check.Name] {
+				settled[r.Check.Name] = true
+				fmt.Fprintf(m.Stderr, "Warning: no submission passed the check %s, so look for a mistake in it before you use these grades. For %s: %s\n",
+					r.Check.Name, grade.Who(), engine.Plain(r.Text))
+			}
+		}
+	}
 }
 
 // printReview counts the rows that the teacher should read before trusting the totals.

@@ -156,7 +156,10 @@ func TestGradeWritesARowForEachSubmissionAndAReplayForEachFailure(t *testing.T) 
 func TestAGeneratedCheckWithoutAFailingRunReplaysTheFirstCheck(t *testing.T) {
 	const generated = "\ntest sizes 1 seeds 1\ndef scenario():\n    do('cluster script nodes=1 client=1')\n    do('command c1 shout')\n\ntest unseen 1 secret\n"
 	t.Chdir(writeFiles(t, map[string]string{"echo.lab": echoChecks + generated, "ana.py": echo}))
-	run(t, "grade", "echo.lab", "ana.py", "--secret", "s")
+	_, _, warned := run(t, "grade", "echo.lab", "ana.py", "--secret", "s")
+	if strings.Count(warned, "Warning: ") != 1 || !strings.Contains(warned, "no submission passed the check sizes") {
+		t.Errorf("expected one warning about the check that can't run, got %s", warned)
+	}
 	expectRows(t, "grades-echo", "ana.py|1|2|4|0|0|7|sizes failed* | The check unseen was skipped, because it runs only if all others pass.")
 	if code, _, stderr := run(t, "run", "grades-echo/ana.sizes.py"); code != 0 {
 		t.Errorf("got %d, %s", code, stderr)

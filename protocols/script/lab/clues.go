@@ -137,7 +137,7 @@ func (q *inquiry) methodClues() {
 	}
 	for line, c := range slices.Backward(q.failing.lines) {
 		if c.runs > 0 && c.first == newest && unreached != nil && q.failing.complete {
-			q.point(frontier, line, newest, "This line ran %s, in the last step that reached new code. `%s` never ran.", q.when(newest), unreached.name)
+			q.point(frontier, line, newest, "This line ran %s. After that step, the run only repeated lines that had run before, and `%s` never ran.", q.when(newest), unreached.name)
 		}
 	}
 }

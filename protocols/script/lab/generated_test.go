@@ -54,7 +54,8 @@ func TestTheExampleCatchesWhatOnlyGeneratedRunsShow(t *testing.T) {
 }
 
 func TestOnlyTheLastTestUsesTheSecret(t *testing.T) {
-	const checks = gate + "test rare 1 seeds 4\ndef scenario():\n    do('cluster script')\n    do(f'expect acknowledged = {choose(range(8)) == 0:d}')\n" +
+	const checks = gate + "test rare 1 seeds 4\nfrom random import randrange\n" +
+		"def scenario():\n    do('cluster script')\n    do(f'expect acknowledged = {randrange(8) == 0:d}')\n" +
 		"test again 1 secret\n"
 	grades := map[int]int{}
 	for i := range 40 {

@@ -55,6 +55,11 @@ func (r Result) Suggestions() []Suggestion {
 	return slices.DeleteFunc(r.Suggested[:], func(s Suggestion) bool { return s.Line == 0 })
 }
 
+const cannotRun = "The check can't run"
+
+// CouldNotRun reports whether the check failed on one of its own lines. If it does so for every submission, it probably has a mistake.
+func (r *Result) CouldNotRun() bool { return strings.HasPrefix(r.Text, cannotRun) }
+
 // A Grading runs a lab's checks on one submission, a little at a time.
 type Grading struct {
 	Results []Result
@@ -182,12 +187,12 @@ func (g *Grading) explainError(c *Check, err error) (text string, line int) {
 	case line >= 1 && line <= len(lines):
 		return g.explainLine(strings.TrimSpace(lines[line-1]), text)
 	}
-	return "The check can't run with your program: " + text, 0
+	return cannotRun + " with your program: " + text, 0
 }
 
 // explainLine describes a line of the checks that does not fit the submission. If it sets up or names nodes, their classes are listed.
 func (g *Grading) explainLine(check, problem string) (text string, line int) {
-	text = "The check can't run its line `" + check + "` with your program: " + problem
+	text = cannotRun + " its line `" + check + "` with your program: " + problem
 	if !strings.HasPrefix(check, "cluster ") && !strings.HasPrefix(check, "command ") {
 		return text, 0
 	}

@@ -93,7 +93,7 @@ func (p *parser) line(n int, line string) error {
 	}
 	comment, isComment := strings.CutPrefix(line, "#")
 	if len(p.Checks) == 0 {
-		p.python = p.python || strings.HasPrefix(line, "def ") || strings.HasPrefix(line, "import ")
+		p.python = p.python || startsPython(line)
 		if p.python {
 			p.shared = onLine(p.shared, n, line)
 		} else if line != "" && !isComment {
@@ -113,12 +113,16 @@ func (p *parser) line(n int, line string) error {
 		c.Stages = append(c.Stages, "")
 	case len(c.Stages) > 0:
 		c.Stages[len(c.Stages)-1] += line + "\n"
-	case c.Generator != "" || c.Scenario == "" && strings.HasPrefix(line, generatorStart):
+	case c.Generator != "" || c.Scenario == "" && startsPython(line):
 		c.Generator = onLine(c.Generator, n, line)
 	default:
 		c.Scenario += line + "\n"
 	}
 	return nil
+}
+
+func startsPython(line string) bool {
+	return strings.HasPrefix(line, "def ") || strings.HasPrefix(line, "import ") || strings.HasPrefix(line, "from ")
 }
 
 // last returns the part that is being read.
@@ -225,7 +229,7 @@ func (p *parser) incomplete(c *Check, first bool) string {
 		return "it runs other tests, and can't have a scenario"
 	case borrowed:
 		return ""
-	case c.Generator == "" && !strings.HasPrefix(c.Scenario, "cluster "+scenario.Scripted):
+	case !strings.Contains(c.Generator, "\n"+generatorStart) && !strings.HasPrefix(c.Scenario, "cluster "+scenario.Scripted):
 		return "its scenario must start with `cluster " + scenario.Scripted + "`, or with `" + generatorStart + "):` to generate it"
 	case c.Seeds > 0 && len(c.Stages) > 0:
 		return "only a search has bounds below a " + stageBreak + " line"
