@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -74,8 +75,13 @@ func testReference(t *testing.T, l *lab.Lab, program string) {
 	}
 }
 
+// testWrong runs the first check and the one that a solution should fail. With -every 1, it runs those between them too.
 func testWrong(t *testing.T, l *lab.Lab, s lessons.Solution) {
-	r := firstNotPassed(l, s.Code)
+	chosen := *l
+	chosen.Checks = slices.DeleteFunc(slices.Clone(l.Checks), func(c lab.Check) bool {
+		return *every > 1 && c.Name != l.Checks[0].Name && c.Name != s.Fails && !c.Secret // without that one, the seeds would differ
+	})
+	r := firstNotPassed(&chosen, s.Code)
 	if r == nil {
 		t.Fatalf("passes every check, but should fail %s", s.Fails)
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 var (
-	every   = flag.Int("every", 12, "grade one in this many mutants")
+	every   = flag.Int("every", 20, "grade one in this many mutants")
 	effort  = flag.Int("effort", 0, "check the harmless mutants again, with this many times the effort")
 	rewrite = flag.Bool("rewrite", false, "grade all mutants, and list those with full marks in solutions/harmless.txt")
 )

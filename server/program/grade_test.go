@@ -209,7 +209,7 @@ func TestASecondGradingReplacesOnlyItsOwnFiles(t *testing.T) {
 }
 
 // hoarder passes the checks with seeds, but has so many large states that a search needs gigabytes.
-var hoarder = strings.Replace(echo, `send(sender, "pong", n)`, `send(sender, "pong", n); self.junk = str(choose(range(60000))) * 20000`, 1)
+var hoarder = strings.Replace(echo, `send(sender, "pong", n)`, `send(sender, "pong", n); self.junk = ''.join(choose('abcdefghij') for _ in range(4)) * 20000`, 1)
 
 func TestASubmissionThatExceedsALimitKeepsThePointsThatItHad(t *testing.T) {
 	t.Chdir(writeFiles(t, map[string]string{"echo.lab": echoChecks, "in/ana.py": hoarder}))

@@ -49,7 +49,7 @@ var weights = [...]int{
 	handlerHasNoEffect: 13, fieldNeverChanges: 12, appliedTwice: 8, changesCheckedField: 8,
 	timerNeverSet: 13, timerSendsNothing: 8, lastTimer: 11, lostWithoutTimer: 6,
 	lostField: 12, lostCheckedField: 12, lostFieldInSearch: 10,
-	idleAfterRestart: 35, // set by hand, because those mutants have too few restarts
+	idleAfterRestart: 35, // not fitted, because those mutants have too few restarts
 }
 
 // telling orders the clues about one method by how much their line and reason help a reader.
