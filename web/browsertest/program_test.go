@@ -15,6 +15,9 @@ import (
 func exampleProgram(t *testing.T, name string) string {
 	t.Helper()
 	source, err := os.ReadFile("../../protocols/script/testdata/programs/" + name + ".py")
+	if os.IsNotExist(err) {
+		source, err = os.ReadFile("../../protocols/script/examples/" + name + ".py")
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,7 +80,7 @@ func TestARunawayProgramInALinkEndsWithAnErrorOnItsLine(t *testing.T) {
 
 func TestAnEmbeddedProgramMayBeIndented(t *testing.T) {
 	t.Parallel()
-	source := exampleProgram(t, "backup")
+	source := exampleProgram(t, "saga")
 	_, hash := linkToEnd(t, strings.Replace(source, "seed=1", "seed=7", 1))
 	p := figure(t, "/play/mutex/contention", desktop)
 	p.run(`const embedded = document.createElement('quorum-lab'), pre = document.createElement('pre');
@@ -92,7 +95,7 @@ func TestAnEmbeddedProgramMayBeIndented(t *testing.T) {
 
 func TestARoomRunsAProgram(t *testing.T) {
 	t.Parallel()
-	room := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": exampleProgram(t, "twophase"), "can": 1})
+	room := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": exampleProgram(t, "saga"), "can": 1})
 	teacher, ana := teach(t, room, desktop), joinRoom(t, room.Code, "Ana", phone)
 	before := same(t, teacher, ana)
 	teacher.asks(`act('crash n2')`)
