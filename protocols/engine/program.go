@@ -11,8 +11,8 @@ type Program struct {
 	Scenario string
 	// Compile returns the protocol that another program in the same language declares. Its errors are of type *ProgramError.
 	Compile func(source string) (*Protocol, error)
-	// Generator compiles code that writes scenarios for this program, line by line, and returns a function that writes one. Its errors,
-	// and those of that function, are of type *ProgramError, with a line of source. It is nil if this process can't run programs.
+	// Generator compiles code that writes scenarios for this program, line by line, and returns a function that writes one. Errors from
+	// either function are of type *ProgramError, with a line of source. It is nil if this process can't run programs.
 	Generator func(source string) (func(Generated) error, error)
 }
 
@@ -33,7 +33,7 @@ type Generated interface {
 // A ProgramError is an error in a user's program. A node or an invariant panics with one to end the run.
 type ProgramError struct {
 	Line, Column int    // from 1; Column is 0 if the whole line is at fault
-	Text         string // Compile puts each further error on a line of its own: "line N: text"
+	Text         string // Compile puts each further error on a separate line: "line N: text"
 	Calls        string // the program's call stack, one call per line
 }
 

@@ -38,7 +38,7 @@ type Result struct {
 	// invariant in a test with seeds.
 	Advice string
 
-	Line int // of the submission: that of an error, or else the first suggestion's; 0 if there is none
+	Line int // in the submission: the error's line, or else the first suggestion's; 0 if there is none
 
 	Suggested [suggestionsMax]Suggestion // see Suggestions; an array keeps Result comparable
 

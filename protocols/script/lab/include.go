@@ -38,7 +38,7 @@ func (p *parser) includeOn(line int) *include {
 	return nil
 }
 
-// Expand returns a lab's checks with those of the labs that they include written out. read returns the checks of a lab by its name.
+// Expand returns a lab's checks with the included labs written out. read returns the checks of a lab by its name.
 // Errors are of type *scenario.Error.
 func Expand(text string, read func(lab string) (string, error)) (string, error) {
 	return expand(text, read, 1)

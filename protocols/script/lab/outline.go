@@ -47,7 +47,7 @@ func outlineOf(source string) *outline {
 	}
 	syntax.Walk(tree.File, func(n syntax.Node) bool {
 		def, ok := n.(*syntax.DefStmt)
-		if !ok || int(def.Def.Line) >= len(o.lines) || !methodStart.MatchString(o.lines[def.Def.Line]) { // the parser makes some of its own
+		if !ok || int(def.Def.Line) >= len(o.lines) || !methodStart.MatchString(o.lines[def.Def.Line]) { // the parser also generates some
 			return true
 		}
 		o.addMethod(def)
@@ -99,7 +99,7 @@ func (o *outline) addMethod(def *syntax.DefStmt) {
 
 func (o *outline) addCondition(s *syntax.IfStmt) {
 	line := int(s.If.Line)
-	if len(s.True) == 0 || lineOf(s.True[0]) <= line || !conditionStart.MatchString(o.lines[line]) { // the parser makes some of its own
+	if len(s.True) == 0 || lineOf(s.True[0]) <= line || !conditionStart.MatchString(o.lines[line]) { // the parser also generates some
 		return
 	}
 	leaves := false

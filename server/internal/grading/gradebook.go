@@ -21,7 +21,7 @@ func (g *Grader) Gradebook(p Platform, column string, grades []Grade) string {
 	case Moodle: // mod/assign/feedback/offline/importgradeslib.php
 		for _, grade := range grades {
 			if groupName.MatchString(grade.Student.Name) {
-				return "" // Moodle would take a group's ID for that of some participant
+				return "" // Moodle would take a group's ID for a participant's
 			}
 		}
 		rows = [][]string{{"Identifier", "Full name", "Grade", "Last modified (grade)"}}

@@ -274,7 +274,7 @@ func (m *machine) nodes(c call) (starlark.Value, error) {
 	return starlark.NewList(running), m.interp.Charge(callCost * len(running))
 }
 
-// membership returns that of the stepping node, or else of any running one.
+// membership returns the IDs that the stepping node knows, or else any running node's.
 func (m *machine) membership() membership {
 	if m.step != nil {
 		return m.step.self.node.members

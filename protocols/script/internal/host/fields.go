@@ -47,7 +47,7 @@ func (m *machine) body(c *program.Class, prefix string, kind starlark.Value, fie
 	return record.Body{Schema: h.Schema, Values: data}, m.interp.Charge(effectCost + len(data)/keptBytesPerUnit)
 }
 
-// match returns a value for each field of a handler. That of *args is a tuple, and that of **kwargs a dict.
+// match returns a value for each field of a handler. *args gets a tuple, and **kwargs a dict.
 func (m *machine) match(class *program.Class, h *program.Method, c call) (values starlark.Tuple, problem string) {
 	values = make(starlark.Tuple, len(h.Fields))
 	n := copy(values[:h.Positional], c.args)

@@ -164,7 +164,7 @@ func (i *Interpreter) chargeLookup(c *Class, name string) {
 	i.charge(len(c.mro) * (1 + len(name)/64) / 4)
 }
 
-// overrides reports whether the class has a member other than that of object.
+// overrides reports whether the class has a member that replaces the one in object.
 func (c *Class) overrides(name string) bool {
 	m, _ := findMember(c.mro[:len(c.mro)-1], name)
 	return m != nil

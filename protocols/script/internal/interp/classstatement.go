@@ -139,7 +139,7 @@ func (i *Interpreter) checkNode(c *Class) {
 	}
 }
 
-// setSlots limits the fields of instances, unless those of a base may have any.
+// setSlots limits the fields of instances, unless a base class allows any field.
 func (i *Interpreter) setSlots(c *Class, names []value) {
 	slots := map[string]bool{}
 	for _, name := range names {

@@ -75,7 +75,7 @@ type Interpreter struct {
 
 	loading      bool              // a module's top level is running
 	classes      map[string]*Class // those that a top level created, by key
-	newClasses   []*Class          // those of the module that is being loaded
+	newClasses   []*Class          // defined by the module that is being loaded
 	newInstances []*Instance       // its constants
 	wrappers     map[string]*Class // by the name of the built-in type
 	mixedKeys    bool              // an instance may equal a key of a built-in type
@@ -83,7 +83,7 @@ type Interpreter struct {
 	equatable    int               // how many instances with an __eq__ have been hashed
 	printing     []*Instance       // those whose fields are being printed
 
-	members map[memberKey]value // those of the library that the program has used
+	members map[memberKey]value // the library members that the program has used
 	draw    func(n uint64) (uint64, error)
 	random  randomStream // of the functions of the module random
 }
@@ -122,7 +122,7 @@ func Load(source string, o Options) (*Interpreter, error) {
 
 // Add loads another module as [Load] does. It has its own globals, but the
 // modules can use each other's objects and functions, and share one budget. Its
-// line numbers must follow those of the earlier modules.
+// line numbers must start after the earlier modules' last line.
 func (i *Interpreter) Add(source string) error {
 	i.Reset()
 	return i.load(source, nil)

@@ -156,7 +156,7 @@ func (i *Interpreter) elements(x value) []value {
 	return out
 }
 
-// each is like elements, but computes those of an iterator one by one, so that
+// each is like elements, but computes an iterator's elements one by one, so that
 // each sees what the caller did with the earlier ones.
 func (i *Interpreter) each(x value) iter.Seq2[int, value] {
 	it, ok := x.(*iterator)

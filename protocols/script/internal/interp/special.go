@@ -17,7 +17,7 @@ func (notImplementedType) String() string { return "NotImplemented" }
 
 var notImplemented value = notImplementedType{}
 
-// special returns a special method of x, bound to it. Those of object don't count.
+// special returns a special method of x, bound to it. Methods of object don't count.
 func (i *Interpreter) special(x value, name string) value {
 	c := classOf(x)
 	if c == nil {
@@ -60,7 +60,7 @@ var comparisonNames = map[syntax.Token][2]string{
 
 func hasClass(x, y value) bool { return classOf(x) != nil || classOf(y) != nil }
 
-// isMoreSpecific reports whether the class of y is a proper subclass of that of x.
+// isMoreSpecific reports whether y's class is a proper subclass of x's.
 func isMoreSpecific(y, x value) bool {
 	c, d := classOf(x), classOf(y)
 	return c != nil && d != nil && c != d && d.inherits(c)

@@ -22,7 +22,7 @@ type thrown struct {
 	context value // the exception that was being handled, or nil
 }
 
-// throwUnits is the cost of catching an exception, besides that of the stack's frames.
+// throwUnits is the cost of catching an exception, not counting the stack's frames.
 const throwUnits = 100
 
 // newThrown returns a built-in exception on the current line. text is its report if nothing catches it.

@@ -89,7 +89,7 @@ func (m *meter) binary(e *syntax.BinaryExpr) syntax.Expr {
 	return operation(e.OpPos, Binary(e.Op), m.expr(e.X), m.expr(e.Y))
 }
 
-// scoped is comprehension, in a function of its own if a closure captures a loop
+// scoped is comprehension, in a separate function if a closure captures a loop
 // variable. Starlark would share that variable among all evaluations in one call.
 func (m *meter) scoped(e *syntax.Comprehension) syntax.Expr {
 	captured := func(id *syntax.Ident) bool {

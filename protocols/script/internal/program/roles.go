@@ -59,7 +59,7 @@ func (p *Program) role(name string) *Class {
 	return nil
 }
 
-// DescribeRoles says which classes of a program are kinds of node, to explain why a scenario does not fit it. line is that of the class
+// DescribeRoles says which classes of a program are kinds of node, to explain why a scenario does not fit it. line is the line of the class
 // that is most likely at fault. The text is "" if the program has an error.
 func DescribeRoles(source string) (text string, line int) {
 	p := &Program{Modules: modules(source)}

@@ -12,7 +12,7 @@ import (
 const staticSteps = 2000
 
 // A folder evaluates the expressions that a declaration depends on, such as count = 2 * F + 1 and durable = Base.durable + ["log"].
-// Values are those of [python.Literal].
+// Values have the types that [python.Literal] returns.
 type folder struct {
 	tree  *python.Module
 	steps int

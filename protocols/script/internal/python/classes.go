@@ -271,7 +271,7 @@ func (f *Function) takesSelf() bool {
 }
 
 // targets returns the program's own variables that an assignment target binds.
-// Those of a nested class have been qualified already, and are left out.
+// A nested class's names have been qualified already, and are left out.
 func targets(e syntax.Expr) (ids []*syntax.Ident) {
 	switch e := e.(type) {
 	case *syntax.Ident:
@@ -333,7 +333,7 @@ func (p *parser) qualify(c *classBody, body []syntax.Stmt, depth int) (out []syn
 	return out
 }
 
-// firstPosition returns that of the first name in a statement that the lowering
+// firstPosition returns the position of the first name in a statement that the lowering
 // has made up, or else the start of the given line.
 func firstPosition(stmt syntax.Stmt, line int) syntax.Position {
 	pos, found := syntax.MakePosition(&filename, int32(line), 1), false

@@ -14,6 +14,6 @@ type FieldValue struct{ Name, Value string }
 
 // A Coverer is a node that can report the lines of a step, much faster than an [engine.Tracer], because it leaves out their effects.
 type Coverer interface {
-	// CoverStep is Step, and calls onLine before each line. If the step fails, the footprint is that of the step before.
+	// CoverStep is Step, and calls onLine before each line. If the step fails, it returns the previous step's footprint.
 	CoverStep(in engine.Input, out *engine.Out, onLine func(line int)) Footprint
 }
