@@ -1,0 +1,34 @@
+// Package assignments stores assignments and the work that students hand in. It grades nothing: the teacher's browser does that.
+//
+// An assignment is a set of documents in the journal, under an ID like a room's. It has no log, so nothing in it is broadcast.
+//
+//	assignment               what is assigned, the dates, the grading secret and the hash of the teacher's key
+//	student.S.record         a name, the hash of a key, and the receipts; S is derived from the name, which makes names unique
+//	student.S.text.T         one version of the work, named by a receipt
+//
+// A text is stored before the record that names it, and a record is replaced only if it hasn't changed since it was read. So
+// every receipt has its text, whenever a server stops and however many servers there are.
+//
+// # Requests
+//
+// Each is a POST of JSON to /rooms/assignments/VERB, and is refused as package wire describes. Keys appear only in bodies. Times are
+// milliseconds since 1970, by the server's clock. A teacher sends {"id","key"}, and a student {"id","student","key"}.
+//
+//	VERB     from       also sends           gets
+//	create   anyone     work due class       [Created]. Like a room, it needs the site's access key, as "access", if there is one
+//	about    anyone     id                   [About]
+//	join     anyone     id name key          [Own]. The student's browser chooses the key, so the request can be repeated
+//	own      a student                       [Own], with the newest text: a draft or a submission
+//	draft    a student  text                 [Own]. Teachers can't read drafts
+//	hand-in  a student  text                 [Own], once the text is on disk. Repeating it returns the same receipt
+//	roster   a teacher                       [Roster]
+//	read     a teacher  student late         [Submission]
+//	archive  a teacher                       a zip for quorumlab grade
+//	change   a teacher  due locked           [Roster]. While it is locked, no new student can join
+//	relink   a teacher  student              [Link], with a new key. The old one stops working
+//	remove   a teacher  student              [Roster], without anything of that student
+//	delete   a teacher                       {}
+//
+// Refusals have the codes gone (no such assignment), pass (the key is wrong, replaced or removed), taken (the name), locked, limit, rate,
+// malformed, key (the access key), full and down. After down or no answer, a request may have taken effect, and can be repeated.
+package assignments

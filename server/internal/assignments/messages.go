@@ -1,0 +1,92 @@
+package assignments
+
+// Material is something that can be assigned, as the site has it now.
+type Material struct {
+	Work  string `json:"work"`  // lab/ID, lesson/ID or design/NAME
+	Title string `json:"title"` // plain text
+	Page  string `json:"page"`  // the path on which students work, with its query
+	Spec  string `json:"spec"`  // all that its grader needs besides a submission and the secret
+}
+
+// A Request has the members of every request. The package comment lists those that each verb uses.
+type Request struct {
+	ID      string `json:"id,omitempty"`
+	Student string `json:"student,omitempty"`
+	Key     string `json:"key,omitempty"`
+
+	Work   string `json:"work,omitempty"`
+	Due    int64  `json:"due,omitempty"`
+	Class  string `json:"class,omitempty"`
+	Access string `json:"access,omitempty"`
+	Locked *bool  `json:"locked,omitempty"`
+	Name   string `json:"name,omitempty"`
+	Text   string `json:"text,omitempty"`
+	Late   bool   `json:"late,omitempty"`
+}
+
+// About is what anyone with the link can read.
+type About struct {
+	ID      string `json:"id"`
+	Work    string `json:"work"`
+	Title   string `json:"title"`
+	Page    string `json:"page"`
+	Created int64  `json:"created"`
+	Due     int64  `json:"due"`
+	Deletes int64  `json:"deletes"` // when everything is deleted
+	Locked  bool   `json:"locked"`
+	Now     int64  `json:"now"`
+}
+
+// Created is a new assignment with its teacher's key.
+type Created struct {
+	About
+	Key string `json:"key"`
+}
+
+// A Receipt identifies one stored version of a student's work.
+type Receipt struct {
+	At      int64  `json:"at"`
+	Attempt int    `json:"attempt"` // from 1; 0 for a draft
+	Late    bool   `json:"late"`
+	SHA256  string `json:"sha256"` // of the text, in hexadecimal
+	Bytes   int    `json:"bytes"`
+}
+
+// A Student is a row of the roster.
+type Student struct {
+	Student string   `json:"student"`
+	Name    string   `json:"name"`
+	Joined  int64    `json:"joined"`
+	OnTime  *Receipt `json:"onTime,omitempty"`
+	Late    *Receipt `json:"late,omitempty"`
+}
+
+// Own is what a student can read.
+type Own struct {
+	Student
+	About   About    `json:"about"`
+	Draft   *Receipt `json:"draft,omitempty"`   // only if it is newer than the submissions
+	Receipt *Receipt `json:"receipt,omitempty"` // for hand-in
+	Text    string   `json:"text,omitempty"`    // for own
+}
+
+// A Roster is what the teacher can read.
+type Roster struct {
+	About
+	Class    string    `json:"class,omitempty"` // the ID of the room whose results include this assignment
+	Secret   string    `json:"secret"`          // the source of the grading seeds
+	Students []Student `json:"students"`        // in the order in which they joined
+}
+
+// A Submission is a text with its receipt.
+type Submission struct {
+	Receipt
+	Text string `json:"text"`
+}
+
+// A Link is what a student's private link contains.
+type Link struct {
+	ID      string `json:"id"`
+	Student string `json:"student"`
+	Key     string `json:"key"`
+}

@@ -1,0 +1,89 @@
+// The server's requests for assignments, which server/internal/assignments documents. Each rejects with a Refusal.
+
+import { ask } from "../room/passes";
+
+/** Times are milliseconds since 1970, by the server's clock. */
+export interface About {
+  readonly id: string;
+  /** lab/ID, lesson/ID or design/NAME. */
+  readonly work: string;
+  readonly title: string;
+  readonly page: string;
+  readonly created: number;
+  readonly due: number;
+  /** When everything is deleted. */
+  readonly deletes: number;
+  /** No new student can join. */
+  readonly locked: boolean;
+  readonly now: number;
+}
+
+export interface Receipt {
+  readonly at: number;
+  /** From 1, or 0 for a draft. */
+  readonly attempt: number;
+  readonly late: boolean;
+  readonly sha256: string;
+  readonly bytes: number;
+}
+
+export interface Student {
+  readonly student: string;
+  readonly name: string;
+  readonly joined: number;
+  readonly onTime?: Receipt;
+  readonly late?: Receipt;
+}
+
+export interface Own extends Student {
+  readonly about: About;
+  /** Present only if it is newer than the submissions. */
+  readonly draft?: Receipt;
+}
+
+export interface Roster extends About {
+  /** The ID of the room whose results include this assignment. */
+  readonly class?: string;
+  /** The source of the grading seeds. */
+  readonly secret: string;
+  readonly students: readonly Student[];
+}
+
+export interface TeacherKey {
+  readonly id: string;
+  readonly key: string;
+}
+
+export interface StudentKey extends TeacherKey {
+  readonly student: string;
+}
+
+export interface NewAssignment {
+  readonly work: string;
+  readonly due: number;
+  readonly class?: string;
+  /** The site's access key, if it has one. */
+  readonly access?: string;
+}
+
+/** The size limit of a submission or draft, in bytes of UTF-8. */
+export const textMax = 64 * 1024;
+
+const path = "/rooms/assignments/";
+
+export const create = (a: NewAssignment): Promise<About & TeacherKey> => ask(`${path}create`, a);
+export const about = (id: string): Promise<About> => ask(`${path}about`, { id });
+
+/** The caller chooses key, 26 to 64 random letters and digits, and stores it first, so that the request can be repeated. */
+export const join = (id: string, name: string, key: string): Promise<Own> => ask(`${path}join`, { id, name, key });
+/** text is the newest draft or submission. */
+export const own = (me: StudentKey): Promise<Own & { readonly text?: string }> => ask(`${path}own`, me);
+export const saveDraft = (me: StudentKey, text: string): Promise<Own> => ask(`${path}draft`, { ...me, text });
+export const handIn = (me: StudentKey, text: string): Promise<Own & { readonly receipt: Receipt }> => ask(`${path}hand-in`, { ...me, text });
+
+export const roster = (me: TeacherKey): Promise<Roster> => ask(`${path}roster`, me);
+export const read = (me: TeacherKey, student: string, late: boolean): Promise<Receipt & { readonly text: string }> => ask(`${path}read`, { ...me, student, late });
+export const change = (me: TeacherKey, to: { readonly due?: number; readonly locked?: boolean }): Promise<Roster> => ask(`${path}change`, { ...me, ...to });
+export const relink = (me: TeacherKey, student: string): Promise<StudentKey> => ask(`${path}relink`, { ...me, student });
+export const remove = (me: TeacherKey, student: string): Promise<Roster> => ask(`${path}remove`, { ...me, student });
+export const deleteAssignment = (me: TeacherKey): Promise<unknown> => ask(`${path}delete`, me);

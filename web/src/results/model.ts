@@ -1,0 +1,45 @@
+// What the results grid shows. A room and an assignment are each a source of students and columns.
+
+export interface Cell {
+  /** "none" is for work that has no right answer, and "unknown" for work that isn't checked yet or can't be. */
+  readonly verdict: "right" | "wrong" | "none" | "unknown";
+  readonly text: string;
+  /** A short remark, such as "3 tries" or "late". */
+  readonly aside?: string;
+  /** Shown with a bar, in place of text. */
+  readonly score?: { readonly points: number; readonly of: number };
+  /** One value for each of the column's headings. Strings stay text in a spreadsheet, and undefined is blank. */
+  readonly values: readonly (string | number | undefined)[];
+  /** The side panel's contents. shownName is an alias while names are hidden, and the real name must not appear then. */
+  detail(shownName: string): HTMLElement;
+}
+
+export interface Column {
+  /** Unique, and the same after an update. */
+  readonly id: string;
+  /** "Poll 2", or "Lab · due Friday 17:00". */
+  readonly kind: string;
+  readonly title: string;
+  /** "5 of 14 correct", and the share for its bar. */
+  readonly summary: string;
+  readonly share: number;
+  /** The column's headings in the CSV file. */
+  readonly headings: readonly string[];
+  /** The student's work, or what to show in its place: "no answer", "not handed in". That is blank in the CSV file. */
+  cell(name: string): Cell | string;
+}
+
+export interface Source {
+  /** The grid gives equal names from several sources one row. */
+  readonly names: readonly string[];
+  readonly columns: readonly Column[];
+  /** The most notable result, as a sentence. */
+  readonly headline?: string;
+  /** Controls and status above the grid, such as a progress bar. It is the same element after an update. */
+  readonly controls?: HTMLElement;
+  /** Why a CSV file would be incomplete now, as a sentence. */
+  readonly incomplete?: string;
+  /** Controls for one student, such as deleting their data. */
+  studentControls(name: string, shownName: string): HTMLElement | undefined;
+  close(): void;
+}
