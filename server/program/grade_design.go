@@ -28,7 +28,7 @@ func (m *Main) gradeDesign(e *exercise.Exercise, file string, o gradeOptions) in
 	if err != nil {
 		return m.Fail("grade", err)
 	}
-	s, err := e.Submit(string(text), grading.DesignSeed(o.secret))
+	s, err := e.Submit(string(text), exercise.Seed(o.secret))
 	if err != nil {
 		return m.Fail("grade", fmt.Errorf("%s: %s", file, strings.TrimPrefix(err.Error(), "scenario: ")))
 	}

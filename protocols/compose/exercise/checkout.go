@@ -8,14 +8,14 @@ import (
 
 func checkout() *Exercise {
 	var (
-		lost      = target("Confirmed orders that are lost, incomplete or unpaid", "= 0", "lost")
-		twice     = target("Orders charged twice, if you take payments", "= 0", "charged-twice")
+		lost      = target("lost", "Confirmed orders that are lost, incomplete or unpaid", "= 0", "lost")
+		twice     = target("charged-twice", "Orders charged twice, if you take payments", "= 0", "charged-twice")
 		waiting   = waitingTarget("Confirmed orders")
 		counters  = counterTarget()
-		available = target("Orders confirmed while an instance or the database fails", ">= 90%", "success op=visit")
-		steady    = inEvery(2, "Orders confirmed in the worst 2 s of those runs", ">= 50%", "success op=visit")
-		recovered = target("Orders confirmed 15 s after a leader crashes", ">= 95%", "success op=visit")
-		latency   = target("p99 latency without faults", "<= 250ms", "p99 op=visit")
+		available = target("availability", "Orders confirmed while an instance or the database fails", ">= 90%", "success op=visit")
+		steady    = inEvery(2, "worst-window", "Orders confirmed in the worst 2 s of those runs", ">= 50%", "success op=visit")
+		recovered = target("recovery", "Orders confirmed 15 s after a leader crashes", ">= 95%", "success op=visit")
+		latency   = target("p99", "p99 latency without faults", "<= 250ms", "p99 op=visit")
 		cost      = budgetTarget(700)
 	)
 	e := &Exercise{Name: "checkout", Title: "Design a checkout", Targets: []*Target{lost, waiting, twice, counters, available, steady, recovered, latency, cost},

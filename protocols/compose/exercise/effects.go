@@ -151,11 +151,11 @@ func miscounted(d *driver) (f finding) {
 func (c *call) counter() string { return c.Part.Name + ".value " + c.table + "/" + c.key }
 
 func waitingTarget(what string) *Target {
-	return target(what+" that are still waiting a minute after the faults end", "= 0", "still-waiting")
+	return target("still-waiting", what+" that are still waiting a minute after the faults end", "= 0", "still-waiting")
 }
 
 func counterTarget() *Target {
-	return target("Counters that are wrong, if you keep any in a database", "= 0", "miscounted")
+	return target("counters", "Counters that are wrong, if you keep any in a database", "= 0", "miscounted")
 }
 
 // harmChecks returns the checks of the harm targets that apply to a design.

@@ -33,6 +33,9 @@ type Exercise struct {
 	fixed    map[string][]string // by engine: settings that the learner can't choose
 	record   *record             // nil if nothing is audited
 	trials   func(*flow, inventory) []trial
+
+	loadPercent int    // 0 unless a spec has scaled the load
+	unscaled    string // a kind of visit whose rate is part of the problem
 }
 
 // A route is a kind of request that the design has to handle.
@@ -43,11 +46,13 @@ type route struct {
 
 // A Target is a bound on a goal of the scenario language.
 type Target struct {
+	Name  string // in a spec
 	Title string
 	Bound string // as on an expect line: ">= 95%"
 
 	goal   string          // or the name of a finding
 	window engine.Duration // unless 0, it has to be met in every window of this length
+	safety bool            // any other bound would accept a wrong result, or reject a correct one
 }
 
 // All lists the exercises in the order in which they are offered.
@@ -72,17 +77,17 @@ func slowDatabases(serves string) map[string][]string {
 	return map[string][]string{"cassandra": setting, "replication": setting, "transactions": setting}
 }
 
-func target(title, bound, goal string) *Target {
-	return &Target{Title: title, Bound: bound, goal: goal}
+func target(name, title, bound, goal string) *Target {
+	return &Target{Name: name, Title: title, Bound: bound, goal: goal, safety: bound == "= 0"}
 }
 
-func inEvery(seconds engine.Duration, title, bound, goal string) *Target {
-	return &Target{title, bound, goal, seconds * engine.Second}
+func inEvery(seconds engine.Duration, name, title, bound, goal string) *Target {
+	return &Target{Name: name, Title: title, Bound: bound, goal: goal, window: seconds * engine.Second}
 }
 
 func budgetTarget(budget int) *Target {
 	title := say.Sprintf("Budget, at %d a server and %d a service instance", plan.DefaultPartOptions().Price, design.DefaultOptions().Price)
-	return &Target{Title: title, Bound: say.Sprintf("<= %d", budget), goal: "cost"}
+	return &Target{Name: "budget", Title: title, Bound: say.Sprintf("<= %d", budget), goal: "cost"}
 }
 
 // Start returns the text that a learner starts from: the visitors, their load, and a service that does no more than the minimum work.

@@ -4,12 +4,12 @@ import "quorumlab/protocols/engine"
 
 func rateLimiter() *Exercise {
 	var (
-		limited = target("At most 12 of the abuser’s requests a second are accepted, on average", "<= 12", "rate value=flood")
-		allowed = target("At least 8 of the abuser’s requests a second are accepted, on average", ">= 8", "rate value=flood")
-		burst   = inEvery(2, "The abuser’s accepted requests in the busiest 2 s", "<= 40", "acknowledged value=flood")
-		lockout = inEvery(3, "The abuser’s accepted requests in the quietest 3 s", ">= 5", "acknowledged value=flood")
-		served  = inEvery(2, "Other users’ requests that are accepted in the worst 2 s", ">= 99%", "success value=get")
-		latency = target("Other users’ p99 latency", "<= 75ms", "p99 value=get")
+		limited = target("max-rate", "At most 12 of the abuser’s requests a second are accepted, on average", "<= 12", "rate value=flood")
+		allowed = target("min-rate", "At least 8 of the abuser’s requests a second are accepted, on average", ">= 8", "rate value=flood")
+		burst   = inEvery(2, "max-burst", "The abuser’s accepted requests in the busiest 2 s", "<= 40", "acknowledged value=flood")
+		lockout = inEvery(3, "min-accepted", "The abuser’s accepted requests in the quietest 3 s", ">= 5", "acknowledged value=flood")
+		served  = inEvery(2, "availability", "Other users’ requests that are accepted in the worst 2 s", ">= 99%", "success value=get")
+		latency = target("p99", "Other users’ p99 latency", "<= 75ms", "p99 value=get")
 		cost    = budgetTarget(200)
 	)
 	const users = "get keys=1000000 every=exp(50ms) until=9s"
@@ -38,6 +38,7 @@ func rateLimiter() *Exercise {
 			"A real server can also fall back on a counter in its own memory, with its share of the limit. Services here keep no state.",
 		},
 		routes:   []route{{"get", "2ms"}},
+		unscaled: "flood",
 		visitors: "\n  on get\n    retry 2\n      timeout 1s\n        ask {get}\n  on flood\n    timeout 1s\n      ask {get}",
 		load:     []string{"at 1s load people.1 visit " + users, "at 1s load people.1 visit flood every=exp(25ms) until=9s", "run 10s"},
 	}

@@ -170,7 +170,7 @@ func clip(title string) string {
 }
 
 // visit starts a load, given the words after `visit`.
-func (d *driver) visit(load string) { d.do("load %s.1 visit %s", d.visitors, load) }
+func (d *driver) visit(load string) { d.do("load %s.1 visit %s", d.visitors, d.Exercise.scaled(load)) }
 
 // How long a run goes on after its load.
 const (

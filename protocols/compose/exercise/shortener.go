@@ -8,15 +8,15 @@ import (
 
 func urlShortener() *Exercise {
 	var (
-		lost      = target("Confirmed links that are lost or incomplete", "= 0", "lost")
-		wrong     = target("Redirects that miss a confirmed link", "= 0", "stale-reads")
+		lost      = target("lost", "Confirmed links that are lost or incomplete", "= 0", "lost")
+		wrong     = target("stale-reads", "Redirects that miss a confirmed link", "= 0", "stale-reads")
 		waiting   = waitingTarget("Confirmed links")
 		counters  = counterTarget()
-		available = inEvery(2, "Requests that succeed in the worst 2 s, except during a failover", ">= 99%", "success op=visit")
-		recovered = target("Requests that succeed 15 s after a leader crashes", ">= 95%", "success op=visit")
-		typical   = target("Median latency of redirects without faults", "<= 15ms", "p50 value=follow")
-		latency   = target("p99 latency of redirects without faults", "<= 250ms", "p99 value=follow")
-		degraded  = target("p99 latency of redirects while a cache is down", "<= 1s", "p99 value=follow")
+		available = inEvery(2, "availability", "Requests that succeed in the worst 2 s, except during a failover", ">= 99%", "success op=visit")
+		recovered = target("recovery", "Requests that succeed 15 s after a leader crashes", ">= 95%", "success op=visit")
+		typical   = target("p50", "Median latency of redirects without faults", "<= 15ms", "p50 value=follow")
+		latency   = target("p99", "p99 latency of redirects without faults", "<= 250ms", "p99 value=follow")
+		degraded  = target("p99-without-cache", "p99 latency of redirects while a cache is down", "<= 1s", "p99 value=follow")
 		cost      = budgetTarget(400)
 	)
 	const (

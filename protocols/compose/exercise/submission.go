@@ -10,8 +10,20 @@ import (
 	"quorumlab/protocols/scenario"
 )
 
-// DefaultSeed is the seed of every grade in a browser, so that a design's figures change only if the design does.
+// DefaultSeed is the seed of every grade on an exercise's page, so that a design's figures change only if the design does.
 const DefaultSeed = 1
+
+// Seed returns the seed that a secret stands for: its 32-bit FNV-1a hash, or DefaultSeed for "".
+func Seed(secret string) uint64 {
+	if secret == "" {
+		return DefaultSeed
+	}
+	hash := uint32(2166136261)
+	for _, b := range []byte(secret) {
+		hash = (hash ^ uint32(b)) * 16777619
+	}
+	return uint64(hash)
+}
 
 // eventLimit bounds a run, and so the time that a grade takes. The reference designs need less than a quarter of it.
 const eventLimit = 150_000
@@ -59,7 +71,7 @@ func (e *Exercise) Submit(text string, seed uint64) (*Submission, error) {
 	if s.script, err = scenario.Parse(s.head, compose.Lookup(nil)); err != nil {
 		return nil, errorAt(0, "the design can't be run with the exercise's visitors: %s", scenario.OnLine(0, err).Text)
 	}
-	s.trials = e.trials(s.flow, s.inventory)
+	s.trials = e.withoutDroppedTargets(e.trials(s.flow, s.inventory))
 	return s, nil
 }
 

@@ -8,14 +8,14 @@ import (
 
 func ticketSale() *Exercise {
 	var (
-		oversold = target("At most 100 tickets are sold", "<= 100", "acknowledged op=visit")
-		seatless = target("Tickets whose seat is not theirs, or that are incomplete or unpaid", "= 0", "lost")
-		twice    = target("Fans charged twice, if you take payments", "= 0", "charged-twice")
-		inVain   = target("Fans charged without a seat, if you take payments", "= 0", "charged-in-vain")
+		oversold = target("oversold", "At most 100 tickets are sold", "<= 100", "acknowledged op=visit")
+		seatless = target("lost", "Tickets whose seat is not theirs, or that are incomplete or unpaid", "= 0", "lost")
+		twice    = target("charged-twice", "Fans charged twice, if you take payments", "= 0", "charged-twice")
+		inVain   = target("charged-without-seat", "Fans charged without a seat, if you take payments", "= 0", "charged-in-vain")
 		waiting  = waitingTarget("Tickets")
 		counters = counterTarget()
-		sold     = target("At least 70 tickets are sold", ">= 70", "acknowledged op=visit")
-		latency  = target("p99 latency without faults", "<= 1500ms", "p99 op=visit")
+		sold     = target("sold", "At least 70 tickets are sold", ">= 70", "acknowledged op=visit")
+		latency  = target("p99", "p99 latency without faults", "<= 1500ms", "p99 op=visit")
 		cost     = budgetTarget(300)
 	)
 	const rush, rest = "buy keys=100 every=exp(500us) count=200", "buy keys=100 every=exp(20ms) until=11s"
@@ -57,6 +57,7 @@ func ticketSale() *Exercise {
 		record: &record{route: "buy", byKey: true, paid: true, missing: "no sale reaches a database. Store the purchase’s `$id` under the seat’s `$key`, " +
 			"as in `call db insert key=$key value=$id`. A cache is not a database"},
 	}
+	oversold.safety = true
 	e.fixed["payments"] = []string{providerTime}
 	e.trials = func(f *flow, inv inventory) (trials []trial) {
 		harm := inv.harmChecks([]*Target{oversold, seatless, waiting}, counters, twice, inVain)

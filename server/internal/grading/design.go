@@ -2,7 +2,6 @@ package grading
 
 import (
 	"fmt"
-	"hash/fnv"
 	"strings"
 
 	"quorumlab/protocols/compose/exercise"
@@ -12,19 +11,9 @@ import (
 // designCheck has the only point of a design exercise. The runs have none, because their number depends on the design.
 var designCheck = lab.Check{Name: "design", Title: "The design passes every run", Points: 1}
 
-// DesignSeed returns the seed of a design's runs. Without a secret, it is the page's.
-func DesignSeed(secret string) uint64 {
-	if secret == "" {
-		return exercise.DefaultSeed
-	}
-	h := fnv.New32a()
-	h.Write([]byte(secret))
-	return uint64(h.Sum32())
-}
-
 // gradeDesign sends a result for each run, and then one for designCheck.
 func gradeDesign(e *exercise.Exercise, text, secret string, send func(lab.Result)) {
-	s, err := e.Submit(text, DesignSeed(secret))
+	s, err := e.Submit(text, exercise.Seed(secret))
 	if err != nil {
 		send(lab.Result{Check: &designCheck, Status: lab.Failed, Text: strings.TrimPrefix(err.Error(), "scenario: ")})
 		return

@@ -19,11 +19,12 @@ const Command = "grade"
 
 // A Grader grades submissions to one lab, or to one design exercise.
 type Grader struct {
-	Checks     *lab.Lab
-	ChecksText string
-	Exercise   string // the name of a design exercise, instead of the checks
-	Secret     string
-	Limits     child.Limits
+	Checks       *lab.Lab
+	ChecksText   string
+	Exercise     string // the name of a design exercise, instead of the checks
+	ExerciseSpec string // "" for a built-in exercise
+	Secret       string
+	Limits       child.Limits
 }
 
 // Points is the highest total.
@@ -79,7 +80,7 @@ func (g *Grade) Failures() (failures []lab.Result) {
 	return failures
 }
 
-type job struct{ Checks, Exercise, Code, Secret string }
+type job struct{ Checks, Exercise, ExerciseSpec, Code, Secret string }
 
 // One grades a submission. An error means that it could not be graded, through no fault of its own.
 func (g *Grader) One(ctx context.Context, s Submission) (Grade, error) {
@@ -88,7 +89,7 @@ func (g *Grader) One(ctx context.Context, s Submission) (Grade, error) {
 		grade.Stopped = "Not graded: " + s.Problem + "."
 		return grade, nil
 	}
-	err := child.Run(ctx, Command, g.Limits, job{g.ChecksText, g.Exercise, s.Code, g.Secret}, func(r lab.Result) {
+	err := child.Run(ctx, Command, g.Limits, job{g.ChecksText, g.Exercise, g.ExerciseSpec, s.Code, g.Secret}, func(r lab.Result) {
 		if r.Check == nil {
 			r.Check = &g.Checks.Checks[len(grade.Results)]
 		}
@@ -139,9 +140,12 @@ func (g *Grader) All(ctx context.Context, submissions []Submission, jobs int, pr
 // Serve grades one submission in a child process, and returns the exit code.
 func Serve(in io.Reader, out io.Writer) int {
 	return child.Serve(in, out, func(j job, send func(lab.Result)) error {
-		if e := exercise.Find(j.Exercise); e != nil {
-			gradeDesign(e, j.Code, j.Secret, send)
-			return nil
+		if j.Exercise != "" {
+			e, err := exercise.Open(j.Exercise, j.ExerciseSpec)
+			if err == nil {
+				gradeDesign(e, j.Code, j.Secret, send)
+			}
+			return err
 		}
 		checks, err := lab.Parse(j.Checks)
 		if err != nil {

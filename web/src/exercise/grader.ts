@@ -43,20 +43,30 @@ export interface Grade {
   readonly notes: readonly string[];
 }
 
-async function ask<T>(name: string, rest: string, signal?: AbortSignal): Promise<T> {
-  const { systemPool } = (await import(__POOL_URL__)) as typeof import("../pool");
-  return systemPool.ask<T>(`exercise ${encodeURIComponent(name)} ${rest}`, signal);
+export interface Options {
+  /** A teacher's exercise, as in Material.spec. A built-in one has none. */
+  readonly spec?: string;
+  /** Gives the seed of `quorumlab grade --secret`. Without one, the seed is 1. */
+  readonly secret?: string;
 }
 
-export const describe = (name: string): Promise<Exercise> => ask(name, "");
+const bytes = (text: string): number => new TextEncoder().encode(text).length;
+
+async function ask<T>(name: string, question: string, design: string, { spec = "", secret = "" }: Options, signal?: AbortSignal): Promise<T> {
+  const { systemPool } = (await import(__POOL_URL__)) as typeof import("../pool");
+  return systemPool.ask<T>(`exercise ${encodeURIComponent(name)} ${question} secret-bytes=${bytes(secret)} spec-bytes=${bytes(spec)}\n${secret}${spec}${design}`, signal);
+}
+
+/** With a spec, only the targets are the teacher's. The rest comes from the built-in exercise that the spec names. */
+export const describe = (name: string, spec = ""): Promise<Exercise> => ask(name, "", "", { spec });
 
 /** Grades a design, and reports before the first run and after each. Rejects if the design can't be graded, or after an abort. */
-export async function grade(name: string, design: string, progress: (g: Grade) => void, signal: AbortSignal): Promise<Grade> {
-  const { runs, notes } = await ask<{ runs: string[]; notes: string[] }>(name, `runs\n${design}`, signal);
+export async function grade(name: string, design: string, progress: (g: Grade) => void, signal: AbortSignal, options: Options = {}): Promise<Grade> {
+  const { runs, notes } = await ask<{ runs: string[]; notes: string[] }>(name, "runs", design, options, signal);
   const g: Grade = { runs: runs.map((title) => ({ title })), notes };
   progress(g);
   await Promise.all(g.runs.map(async (run, i) => {
-    run.result = await ask<Result>(name, `run ${i}\n${design}`, signal);
+    run.result = await ask<Result>(name, `run ${i}`, design, options, signal);
     progress(g);
   }));
   return g;
