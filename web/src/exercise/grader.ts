@@ -52,21 +52,25 @@ export interface Options {
 
 const bytes = (text: string): number => new TextEncoder().encode(text).length;
 
-async function ask<T>(name: string, question: string, design: string, { spec = "", secret = "" }: Options, signal?: AbortSignal): Promise<T> {
+/** The request for the module `system`. The question "" asks for the `Exercise`, "runs" for titles and notes, and "run I" for a `Result`. */
+export const request = (name: string, question: "" | "runs" | `run ${number}`, design: string, { spec = "", secret = "" }: Options): string =>
+  `exercise ${encodeURIComponent(name)} ${question} secret-bytes=${bytes(secret)} spec-bytes=${bytes(spec)}\n${secret}${spec}${design}`;
+
+async function ask<T>(text: string, signal?: AbortSignal): Promise<T> {
   const { systemPool } = (await import(__POOL_URL__)) as typeof import("../pool");
-  return systemPool.ask<T>(`exercise ${encodeURIComponent(name)} ${question} secret-bytes=${bytes(secret)} spec-bytes=${bytes(spec)}\n${secret}${spec}${design}`, signal);
+  return systemPool.ask<T>(text, signal);
 }
 
 /** With a spec, only the targets are the teacher's. The rest comes from the built-in exercise that the spec names. */
-export const describe = (name: string, spec = ""): Promise<Exercise> => ask(name, "", "", { spec });
+export const describe = (name: string, spec = ""): Promise<Exercise> => ask(request(name, "", "", { spec }));
 
 /** Grades a design, and reports before the first run and after each. Rejects if the design can't be graded, or after an abort. */
 export async function grade(name: string, design: string, progress: (g: Grade) => void, signal: AbortSignal, options: Options = {}): Promise<Grade> {
-  const { runs, notes } = await ask<{ runs: string[]; notes: string[] }>(name, "runs", design, options, signal);
+  const { runs, notes } = await ask<{ runs: string[]; notes: string[] }>(request(name, "runs", design, options), signal);
   const g: Grade = { runs: runs.map((title) => ({ title })), notes };
   progress(g);
   await Promise.all(g.runs.map(async (run, i) => {
-    run.result = await ask<Result>(name, `run ${i}`, design, options, signal);
+    run.result = await ask<Result>(request(name, `run ${i}`, design, options), signal);
     progress(g);
   }));
   return g;
