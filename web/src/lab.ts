@@ -50,7 +50,7 @@ async function startFreeEditor(id: string, figure: QuorumLab): Promise<void> {
   addEventListener("hashchange", () => /^#\d+\./.test(location.hash) && location.reload());
   if (found) source.say(found instanceof Error ? found.message : Words.fromLink, !link);
   void source.load();
-  await preview.run(link ? { event: link.event, time: link.time } : { event: 0 });
+  await preview.run(link ? { event: link.event, ...(link.time > 0 && { time: link.time }) } : { event: 0 });
 }
 
 const figure = document.querySelector<QuorumLab>("quorum-lab"), { lab = "", module, scenario } = document.querySelector<HTMLElement>("[data-lab]")?.dataset ?? {};

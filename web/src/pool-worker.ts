@@ -4,6 +4,7 @@
 import "wasm_exec";
 import { compileModule } from "./engine/compile";
 import { Download, type Coming } from "./engine/download";
+import { Words } from "./words/watchdog";
 
 const files = {
   find: [__FIND_URL__, __FIND_SIZE__],
@@ -27,7 +28,8 @@ interface GoRuntime {
 }
 
 interface PooledScope {
-  quorumlab?: (request: Uint8Array) => Uint8Array;
+  /** Returns undefined if Go exits during the request, as it does when memory runs out. */
+  quorumlab?: (request: Uint8Array) => Uint8Array | undefined;
   readonly Go: new () => GoRuntime;
   postMessage(message: FromPooled): void;
   addEventListener(type: "message", listener: (e: MessageEvent<ToPooled>) => void): void;
@@ -59,6 +61,7 @@ let queue = Promise.resolve();
 scope.addEventListener("message", ({ data }) => {
   queue = queue.then(async () => {
     if (!("request" in data)) return start(data.module ?? (await compile(data.kind)));
-    scope.postMessage({ answer: decoder.decode(scope.quorumlab?.(encoder.encode(data.request))) });
+    const answer = scope.quorumlab?.(encoder.encode(data.request));
+    scope.postMessage(answer ? { answer: decoder.decode(answer) } : { failed: Words.exited });
   }).catch((e: unknown) => scope.postMessage({ failed: e instanceof Error ? e.message : String(e) }));
 });

@@ -2,20 +2,20 @@
 // page, and terminates idle workers because WebAssembly memory never shrinks.
 
 import type { Coming } from "./engine/download";
-import { Refused } from "./engine/failures";
+import { Hung, Refused } from "./engine/failures";
 import { scripted } from "./engine/program";
+import { poolSize } from "./pool-size";
 import type { FromPooled, PoolKind, ToPooled } from "./pool-worker";
 import { Words } from "./words/watchdog";
 
-const workersMax = 4;
-/** A touch device gets a second worker if it has this many cores. More workers would only heat it up. */
-const touchCoresForTwo = 6;
 const idleMs = 60_000;
 /** Seconds that a request about a user's program may go unanswered. The workers limit their requests to a few seconds. */
 const watchdogSeconds = 30;
 
 interface Job {
   readonly request: string;
+  /** Replaces the pool's own limit on the time to respond. */
+  readonly seconds?: number | undefined;
   resolve(answer: unknown): void;
   reject(why: unknown): void;
   worker?: Worker;
@@ -30,12 +30,6 @@ export interface ReservedWorker {
 
 /** A worker was terminated before it responded. */
 export class Ended extends Error {}
-
-function poolSize(): number {
-  const cores = navigator.hardwareConcurrency;
-  if (matchMedia("(pointer: coarse)").matches) return cores >= touchCoresForTwo ? 2 : 1;
-  return Math.min(Math.max(cores - 1, 1), workersMax);
-}
 
 class Pool {
   /** The number of workers, which is how many requests callers should keep in flight. */
@@ -62,15 +56,15 @@ class Pool {
     });
   }
 
-  /** Starts a worker reserved for the caller. */
-  keep(): ReservedWorker {
+  /** Starts a worker reserved for the caller. A request that takes more than that many seconds is rejected with Hung. */
+  keep(seconds?: number): ReservedWorker {
     const worker = this.#spawn();
     this.#reserved.add(worker);
     let last: Promise<unknown> = Promise.resolve();
     return {
       ask: <T>(request: string) => {
         const answer = last.catch(() => undefined).then(() => new Promise<T>((resolve, reject) => {
-          if (this.#workers.has(worker)) this.#assign(worker, { request, resolve: resolve as (answer: unknown) => void, reject });
+          if (this.#workers.has(worker)) this.#assign(worker, { request, seconds, resolve: resolve as (answer: unknown) => void, reject });
           else reject(new Ended());
         }));
         return (last = answer) as Promise<T>;
@@ -98,7 +92,7 @@ class Pool {
     job.worker = worker;
     this.#workers.set(worker, job);
     worker.postMessage({ request: job.request } satisfies ToPooled);
-    if (this.kind === scripted) this.#watch(worker, job);
+    if (job.seconds || this.kind === scripted) this.#watch(worker, job);
   }
 
   /** Fails a job that takes too long. A timer counts the seconds, so sleep adds nothing, and neither does the module's download. */
@@ -106,7 +100,7 @@ class Pool {
     let seconds = 0;
     const timer = setInterval(() => {
       if (this.#workers.get(worker) !== job) clearInterval(timer);
-      else if (this.#module && ++seconds >= watchdogSeconds) this.#onMessage(worker, { failed: Words.hung });
+      else if (this.#module && ++seconds >= (job.seconds ?? watchdogSeconds)) this.#cancel(job, new Hung(Words.hung));
     }, 1000);
   }
 
@@ -116,7 +110,7 @@ class Pool {
     worker.addEventListener("message", ({ data }: MessageEvent<FromPooled>) => this.#onMessage(worker, data));
     worker.addEventListener("error", (e) => {
       e.preventDefault();
-      this.#onMessage(worker, { failed: e.message });
+      this.#onMessage(worker, { failed: e.message || Words.noWorker });
     });
     worker.postMessage({ module: this.#module, kind: this.kind } satisfies ToPooled);
     return worker;

@@ -3,7 +3,7 @@
 // It adds requests to package wasm/bridge, in the same format. H is an ID that the page picks.
 //
 //	grade H secret=WORD   body: the submission, a line `==== lab`, and the lab's checks (package protocols/script/lab). Starts
-//	                      grading, with seeds that are derived from WORD: Grades
+//	                      grading, with seeds that are derived from WORD: Grades, and in "program" the text that goes before a replay
 //	grade H ms=50         continues for about that long: Grades
 //	stop H                discards a grading: {}
 //
@@ -41,7 +41,8 @@ type grader struct {
 
 type grading struct {
 	*lab.Grading
-	done bool
+	done    bool
+	program string
 }
 
 // Extend adds this package's requests to those of package findings, and returns them. The two share the request stop.
@@ -69,6 +70,7 @@ func (g *grader) grade(args []string, body string) ([]byte, error) {
 		if err := g.start(id, value, body); err != nil {
 			return nil, err
 		}
+		return append(g.gradings[id].encode(), bridge.Member{Name: "program", Value: g.gradings[id].program}).Members(), nil
 	case "ms":
 		ms, err := strconv.Atoi(value)
 		if err != nil || ms < 1 || ms > msMax {
@@ -99,7 +101,7 @@ func (g *grader) start(id, secret, body string) error {
 	if runtime.GOOS == "js" { // otherwise the heap grows to five times the live data, and WebAssembly memory is never released
 		debug.SetMemoryLimit(heapLimit)
 	}
-	g.gradings[id] = &grading{Grading: checks.Grade(body[:at], secret, g.lookup)}
+	g.gradings[id] = &grading{Grading: checks.Grade(body[:at], secret, g.lookup), program: checks.Text(body[:at], "")}
 	return nil
 }
 

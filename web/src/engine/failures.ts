@@ -21,3 +21,9 @@ export class Barred extends Error {}
 
 /** The engine has exited. It needs a new worker. */
 export class Dead extends Error {}
+
+/** A worker was terminated because it didn't respond in time. */
+export class Hung extends Error {
+  /** Identifies this error across separately bundled scripts. */
+  readonly hung = true;
+}

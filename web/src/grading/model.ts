@@ -30,6 +30,8 @@ export interface Grade {
   readonly parts: readonly GradedPart[];
   /** Why grading stopped early or the work couldn't be read, or "". */
   readonly note: string;
+  /** Its worker crashed or hung, which can also be the device's fault. The queue then grades it once more, alone. */
+  readonly cutOff?: boolean;
 }
 
 /**

@@ -1,0 +1,52 @@
+// Grades a design. As in quorumlab grade, its one point is for passing every run: the number of runs depends on the design.
+
+import type { Refused } from "../engine/failures";
+import { request, type Exercise, type Result, type Target } from "../exercise/grader";
+import * as Say from "../words/grading";
+import { Words } from "../words/grading";
+import type { Grade, GradedPart, Grader } from "./model";
+import { cutOff, hangSeconds, isBinary } from "./runaway";
+
+function partOf(title: string, { passed, stopped, figures, causes, text }: Result, targets: readonly Target[]): GradedPart {
+  if (passed) return { title, passed, points: 0, of: 0, text: "" };
+  const missed = figures.filter((f) => !f.met).map((f) => Say.missed(targets[f.target]?.title ?? "", f.got, targets[f.target]?.bound ?? ""));
+  return { title, passed, points: 0, of: 0, text: [...(stopped ? [stopped] : missed), ...causes].join(" "), replay: `/design#${new URLSearchParams({ text })}` };
+}
+
+function gradeOf(runs: readonly GradedPart[], passed: boolean, text: string, note = ""): Grade {
+  const points = Number(passed);
+  return { points, of: 1, parts: [...runs, { title: Words.design, passed, points, of: 1, text }], note };
+}
+
+export const gradeDesign: Grader = async ({ work, spec }, text, secret, progress, signal) => {
+  if (isBinary(text)) return gradeOf([], false, Words.unfinished, Words.notPlainText);
+  const { systemPool } = (await import(__POOL_URL__)) as typeof import("../pool");
+  signal.throwIfAborted();
+  const worker = systemPool.keep(hangSeconds), abort = (): void => worker.end();
+  const ask = <T>(what: Parameters<typeof request>[1], design: string): Promise<T> => worker.ask(request(work.slice(work.indexOf("/") + 1), what, design, { spec, secret }));
+  const parts: GradedPart[] = [], soFar = (): Grade => gradeOf(parts, false, Words.unfinished);
+  /** The part being graded. Before there is one, the submission can't be at fault. */
+  let during: string | undefined;
+  signal.addEventListener("abort", abort);
+  try {
+    const { targets } = await ask<Exercise>("", "");
+    during = Words.design;
+    progress(soFar());
+    const { runs, notes } = await ask<{ runs: string[]; notes: string[] }>("runs", text);
+    for (const [i, title] of runs.entries()) {
+      during = title;
+      parts.push(partOf(title, await ask<Result>(`run ${i}`, text), targets));
+      progress(soFar());
+    }
+    const passed = parts.filter((part) => part.passed).length;
+    return gradeOf(parts, passed === runs.length, [Say.runsPassed(passed, runs.length), ...notes].join(" "));
+  } catch (e) {
+    signal.throwIfAborted();
+    if (during === undefined) throw e;
+    const { refused, line = 0, message = "" } = e as Partial<Refused>, why = Say.onLine(line, message.split("\n")[0] ?? "");
+    return refused && during === Words.design ? gradeOf([], false, why, Say.badDesign(why)) : cutOff(soFar(), during, e);
+  } finally {
+    signal.removeEventListener("abort", abort);
+    worker.end();
+  }
+};
