@@ -57,6 +57,8 @@ func (s *Server) routes() *http.ServeMux {
 		mux.Handle("/room", s.reading(s.door))
 		mux.Handle("/room/{code}", s.reading(s.room))
 		mux.Handle("/room/{code}/screen", s.reading(s.screen))
+		mux.Handle("/room/{code}/results", s.reading(s.roomResults))
+		mux.Handle("/assignments/{id}/results", s.reading(s.assignmentResults))
 		mux.Handle("/room/{code}/qr.svg", s.reading(s.picture))
 	}
 	for _, list := range []string{"/lessons", "/labs", "/design", "/roles", "/interview", "/play", "/map", "/find", "/glossary", "/protocols", "/evidence", "/embed", "/about", "/syllabus", "/teach", "/room"} {

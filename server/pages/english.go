@@ -29,6 +29,7 @@ func English() *Words {
 		Roles:     englishRoles(),
 		Header:    englishHeader(),
 		Related:   englishRelated(),
+		Results:   englishResults(),
 	})
 }
 

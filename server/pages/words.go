@@ -38,6 +38,7 @@ type Words struct {
 	Static    StaticWords
 	Header    HeaderWords
 	Related   RelatedWords
+	Results   ResultsWords
 }
 
 // SiteWords stand on every page.

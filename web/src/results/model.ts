@@ -10,7 +10,9 @@ export interface Cell {
   readonly score?: { readonly points: number; readonly of: number };
   /** One value for each of the column's headings. Strings stay text in a spreadsheet, and undefined is blank. */
   readonly values: readonly (string | number | undefined)[];
-  /** The side panel's contents. shownName is an alias while names are hidden, and the real name must not appear then. */
+  /** An open panel is rebuilt when this or one of the members above changes. */
+  readonly revision?: string;
+  /** The side panel's contents (see detail.ts). shownName is an alias while names are hidden, and the real name must not appear then. */
   detail(shownName: string): HTMLElement;
 }
 
@@ -25,7 +27,10 @@ export interface Column {
   readonly share: number;
   /** The column's headings in the CSV file. */
   readonly headings: readonly string[];
-  /** The student's work, or what to show in its place: "no answer", "not handed in". That is blank in the CSV file. */
+  /**
+   * The student's work, or what to show in its place: "no answer", "not handed in". That is blank in the CSV file. name is one of the
+   * source's names, or "" for a student whom only another source has.
+   */
   cell(name: string): Cell | string;
 }
 
@@ -33,12 +38,16 @@ export interface Source {
   /** The grid gives equal names from several sources one row. */
   readonly names: readonly string[];
   readonly columns: readonly Column[];
-  /** The most notable result, as a sentence. */
-  readonly headline?: string;
-  /** Controls and status above the grid, such as a progress bar. It is the same element after an update. */
+  /** The name of the room or assignment, for the title row. */
+  readonly title?: string | undefined;
+  /** The most notable result, as a sentence that names no student. */
+  readonly headline?: string | undefined;
+  /** The URL that replays the headline's run. */
+  readonly replay?: string | undefined;
+  /** Controls and status above the grid, such as a progress bar, without names. It is the same element after an update. */
   readonly controls?: HTMLElement;
   /** Why a CSV file would be incomplete now, as a sentence. */
-  readonly incomplete?: string;
+  readonly incomplete?: string | undefined;
   /** Controls for one student, such as deleting their data. */
   studentControls(name: string, shownName: string): HTMLElement | undefined;
   close(): void;

@@ -1,0 +1,44 @@
+// Writes the grid as a CSV file for spreadsheets. Like `quorumlab grade` (server/internal/grading/report.go), it puts an apostrophe before
+// text that would be read as a formula. It does the same for text that would become a number or a date.
+
+import { Words } from "../words/results";
+import { cellOf, type Table } from "./rows";
+
+/** Where a formula could start: at the start of a cell, or of what is a cell or a row in locales that don't separate cells by commas. */
+const formulaStart = /(^|[;\t\r\n])([\s"]*[-=+@＝＋－＠])/g;
+/** Booleans and error values. */
+const constant = /^\s*(true|false|#[a-z/\d]+[!?]?)\s*$/i;
+
+const wordsIn = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{M}]+/gu) ?? [];
+
+/** The words that can be part of a number, date or time, in English and in the browser's language. */
+function dateWords(): Set<string> {
+  const words = new Set(wordsIn("e t z a p am pm sept 年 月 日 時 分 秒 년 월 일"));
+  for (const locale of ["en", undefined]) {
+    for (const length of ["long", "short"] as const) {
+      const format = new Intl.DateTimeFormat(locale, { weekday: length, day: "numeric", month: length });
+      for (let month = 0; month < 12; month++) for (const word of wordsIn(format.format(new Date(2001, month, 1)))) words.add(word);
+    }
+  }
+  return words;
+}
+
+function field(value: string | number | undefined, dates: ReadonlySet<string>): string {
+  if (typeof value !== "string") return String(value ?? "");
+  let text = value.replace(formulaStart, "$1'$2");
+  const converted = constant.test(value) || (/\p{Nd}/u.test(value) && wordsIn(value).every((word) => dates.has(word)));
+  if (converted && !text.startsWith("'")) text = `'${text}`;
+  return /[",;\t\r\n]|^\s|\s$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}
+
+/** Missing work is blank. Excel needs the byte order mark to recognize UTF-8. */
+export function csvOf({ rows, columns }: Table): string {
+  const dates = dateWords(), lines = [
+    [Words.name, ...columns.flatMap(({ column }) => column.headings)],
+    ...rows.map((row) => [row.shown, ...columns.flatMap((column) => {
+      const cell = cellOf(row, column);
+      return column.column.headings.map((_, i) => (typeof cell === "string" ? undefined : cell.values[i]));
+    })]),
+  ];
+  return `\ufeff${lines.map((line) => `${line.map((value) => field(value, dates)).join(",")}\r\n`).join("")}`;
+}
