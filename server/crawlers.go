@@ -9,11 +9,11 @@ import (
 	"quorumlab/server/lesson"
 )
 
-// robots serves robots.txt. It keeps crawlers out of rooms, whose URLs contain the join code, and out of search results.
+// robots serves robots.txt. It keeps crawlers out of rooms and assignments, whose URLs let people join, and out of search results.
 // Rules match by prefix from the root of the host, so they include the base path.
 func (s *Server) robots(w http.ResponseWriter, r *http.Request) {
 	body := []byte("User-agent: *\n")
-	for _, prefix := range []string{"/room", "/builds/", "/find?"} {
+	for _, prefix := range []string{"/room", "/assignments/", "/builds/", "/find?"} {
 		body = fmt.Appendf(body, "Disallow: %s%s\n", s.base, prefix)
 	}
 	body = fmt.Appendf(body, "\nSitemap: %s/sitemap.xml\n", s.origin(r))

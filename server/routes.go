@@ -76,6 +76,9 @@ func (s *Server) routes() *http.ServeMux {
 	mux.Handle("/readyz", s.reading(s.readyz))
 	if s.Rooms != nil {
 		s.Rooms.Route(mux)
+		s.Rooms.RouteAssignments(mux, s.material)
+		mux.Handle("/assignments/{id}", s.reading(s.assignmentLink))
+		mux.Handle("/assignments/material/{kind}/{name}", s.reading(s.materialFile))
 	} else if s.Assets.Provisional() {
 		mux.HandleFunc("POST /rooms", refuseRooms)
 		mux.HandleFunc("POST /rooms/", refuseRooms)

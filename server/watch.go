@@ -133,6 +133,8 @@ func logged(path string) string {
 		inRoom := i > 1 && strings.HasPrefix(parts[1], "room")
 		if _, ok := journal.ReadCode(part); ok && (inRoom || i == 1) {
 			parts[i] = "{code}"
+		} else if i > 1 && parts[1] == "assignments" && uuid.Validate(part) == nil { // the students' link
+			parts[i] = "{id}"
 		}
 	}
 	return strings.Join(parts, "/")

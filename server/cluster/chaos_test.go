@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"flag"
@@ -16,6 +17,7 @@ import (
 	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/sim"
 	"quorumlab/server/guest"
+	"quorumlab/server/internal/classload"
 	"quorumlab/server/internal/roomload"
 	"quorumlab/server/wire"
 )
@@ -271,10 +273,35 @@ func TestARoomOutlivesWhateverHappensToOneOfItsServers(t *testing.T) {
 	for range max(*rounds, 1) {
 		classes := []*class{l.class(roomlog.LatestVersion), l.class(roomlog.PlayingVersion)}
 		for _, h := range happenings {
-			suffers(classes, h.what, h.do)
+			check := func() {}
+			suffers(classes, h.what, func() (undo func()) {
+				undo, check = l.duringHandIn(h.do)
+				return undo
+			})
+			check()
 		}
 		for _, c := range classes {
 			c.ends()
+		}
+	}
+}
+
+// duringHandIn causes a fault while a class hands in at all sites. check waits for the class, and then looks up every receipt.
+func (l *lab) duringHandIn(fault func() (undo func())) (undo, check func()) {
+	var sites []string
+	for _, s := range l.sites {
+		sites = append(sites, "http://"+s.Addr)
+	}
+	students, err := classload.Assign(l.t.Context(), sites, 30)
+	if err != nil {
+		l.t.Fatal(err)
+	}
+	done := make(chan error, 1)
+	go func() { done <- students.HandIn(l.t.Context()) }()
+	students.Await(1)
+	return fault(), func() {
+		if err := cmp.Or(<-done, students.Check(l.t.Context())); err != nil {
+			l.t.Error(err)
 		}
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"quorumlab/protocols/all"
+	"quorumlab/server/internal/assignments"
 	"quorumlab/server/journal"
 	"quorumlab/server/rooms"
 )
@@ -64,6 +65,7 @@ func (s site) serve() {
 	}
 	mux := http.NewServeMux()
 	h.Route(mux)
+	h.RouteAssignments(mux, func(work string) (assignments.Material, bool) { return assignments.Material{Work: work}, true })
 	go func() { panic(http.Serve(l, mux)) }()
 	for h.Ready() != nil {
 		time.Sleep(time.Millisecond)

@@ -115,8 +115,7 @@ func (j *Journal) take(ctx context.Context, key string, revision uint64) error {
 	_, err := insist(ctx, j, answerTime, func(ctx context.Context) (*jetstream.PubAck, error) {
 		return j.stream.PublishMsg(ctx, m, jetstream.WithExpectLastSequencePerSubject(revision))
 	})
-	var answer *jetstream.APIError
-	if !errors.As(err, &answer) || answer.ErrorCode != jetstream.JSErrCodeStreamWrongLastSequence && answer.ErrorCode != jetstream.JSErrCodeStreamWrongLastSequenceConstant {
+	if !wrongRevision(err) {
 		return err
 	}
 	last, err := j.last(ctx, key)

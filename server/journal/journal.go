@@ -27,6 +27,7 @@
 //	insist.go   asking again while nobody answers, and what is an answer
 //	health.go   whether the store takes what is appended
 //	kept.go     documents of a room, of which the last state counts
+//	revisions.go replacing a document that hasn't changed, and listing and deleting documents
 //	builds.go   the engines with which logs are computed
 //	code.go     the codes by which people find a room
 //	talk.go     what processes tell each other, and nobody keeps

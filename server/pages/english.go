@@ -30,6 +30,8 @@ func English() *Words {
 		Header:    englishHeader(),
 		Related:   englishRelated(),
 		Results:   englishResults(),
+
+		AssignmentLink: englishAssignmentLink(),
 	})
 }
 

@@ -39,6 +39,8 @@ type Words struct {
 	Header    HeaderWords
 	Related   RelatedWords
 	Results   ResultsWords
+
+	AssignmentLink AssignmentLinkWords
 }
 
 // SiteWords stand on every page.

@@ -36,6 +36,9 @@ func (h *Rooms) sweepAll() {
 		if err := h.sweep(time.Now()); err != nil && h.ctx.Err() == nil {
 			h.Log.Warn("rooms: failed to remove expired rooms", slog.Any("error", err))
 		}
+		if err := h.sweepAssignments(time.Now()); err != nil && h.ctx.Err() == nil {
+			h.Log.Warn("rooms: failed to remove expired assignments", slog.Any("error", err))
+		}
 		if !h.pause(sweepTime) {
 			return
 		}

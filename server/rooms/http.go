@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/roomlog"
+	"quorumlab/server/internal/assignments"
 	"quorumlab/server/wire"
 )
 
@@ -78,12 +79,17 @@ func (h *Rooms) read(w http.ResponseWriter, r *http.Request, body any) error {
 	}
 	limit := int64(bodyMax)
 	opening, opens := body.(*wire.Opening)
-	if opens {
+	_, assigned := body.(*assignments.Request)
+	if opens || assigned {
 		limit = readMax
 	}
 	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, limit)).Decode(body)
-	if _, over := errors.AsType[*http.MaxBytesError](err); opens && (over || scenarioFits(opening.Scenario).Reason != "") {
+	_, over := errors.AsType[*http.MaxBytesError](err)
+	if opens && (over || scenarioFits(opening.Scenario).Reason != "") {
 		return errTooLarge
+	}
+	if assigned && over {
+		return assignments.ErrTooLarge
 	}
 	if err != nil {
 		return refused(http.StatusBadRequest, string(roomlog.Malformed), "Invalid request: %v.", err)
@@ -116,14 +122,23 @@ func (h *Rooms) ours(r *http.Request) bool {
 func (h *Rooms) answer(w http.ResponseWriter, r *http.Request, said any, err error) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
+	if zip, ok := said.(zipFile); ok && err == nil {
+		w.Header().Set("Content-Type", "application/zip")
+		w.Header().Set("Content-Disposition", `attachment; filename="submissions.zip"`)
+		_, _ = w.Write(zip) // an error means that the client has disconnected
+		return
+	}
 	if err == nil {
 		_ = json.NewEncoder(w).Encode(said) // an error is the client gone
 		return
 	}
 	var no refusal
 	var bye farewell
+	var assigned assignments.Refusal
 	switch {
 	case errors.As(err, &no):
+	case errors.As(err, &assigned):
+		no = refusal{assigned.Status, wire.Refusal{Code: assigned.Code, Say: assigned.Say}}
 	case errors.As(err, &bye):
 		no = bye.refusal()
 	default:

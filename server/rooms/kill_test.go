@@ -54,6 +54,7 @@ func suffer(dir, addr string) {
 	}
 	mux := http.NewServeMux()
 	h.Route(mux)
+	h.RouteAssignments(mux, echoLab)
 	mux.HandleFunc("POST /victim/{room}/gone/{p}", h.backdate)
 	fmt.Println("listening")
 	panic(http.Serve(l, mux))

@@ -18,6 +18,9 @@ import (
 type limits struct {
 	openings, joins, keys, sockets *meter
 	guesses                        *guessLimiter
+
+	enrollments             *meter
+	handIns, drafts, others *meter // by an assignment's key, so that one student can't use up a class's share
 }
 
 func newLimits() limits {
@@ -27,6 +30,11 @@ func newLimits() limits {
 		keys:     newMeter(rate.Every(3*time.Second), 20),
 		sockets:  newMeter(50, 1000),
 		guesses:  &guessLimiter{each: map[string]*guessState{}},
+
+		enrollments: newMeter(10, 1000),
+		handIns:     newMeter(rate.Every(2*time.Second), 20),
+		drafts:      newMeter(rate.Every(2*time.Second), 10),
+		others:      newMeter(50, 1200),
 	}
 }
 

@@ -32,6 +32,7 @@
 //	others.go    what servers of the same rooms tell each other
 //	expiry.go    rooms that nobody comes back to
 //	builds.go    the engines with which rooms were opened
+//	assignments.go  requests for assignments, which share the rooms' journal and limits
 //	metrics.go   what operators see
 package rooms
 
@@ -86,7 +87,8 @@ type Rooms struct {
 	working sync.WaitGroup
 	tried   chan struct{} // closed once it is known whether the log store opens
 
-	recoding sync.Mutex // one code after the other
+	recoding  sync.Mutex // one code after the other
+	enrolling sync.Mutex // students join assignments in turn, so that they can be counted
 
 	mu      sync.Mutex
 	journal *journal.Journal // nil until it is open

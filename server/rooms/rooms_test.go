@@ -61,6 +61,7 @@ func open(t testing.TB, change func(*Config)) *site {
 	h := New(c)
 	mux := http.NewServeMux()
 	h.Route(mux)
+	h.RouteAssignments(mux, echoLab)
 	web := httptest.NewServer(mux)
 	t.Cleanup(func() { h.Close(); web.Close() })
 	s := &site{t, h, web.URL, logged}

@@ -18,9 +18,9 @@
 //	create   anyone     work due class       [Created]. Like a room, it needs the site's access key, as "access", if there is one
 //	about    anyone     id                   [About]
 //	join     anyone     id name key          [Own]. The student's browser chooses the key, so the request can be repeated
-//	own      a student                       [Own], with the newest text: a draft or a submission
-//	draft    a student  text                 [Own]. Teachers can't read drafts
-//	hand-in  a student  text                 [Own], once the text is on disk. Repeating it returns the same receipt
+//	own      a student  attempt              [Own], with that submission's text or, by default, the newest draft or submission
+//	draft    a student  text base            [Own]. Teachers can't read drafts
+//	hand-in  a student  text base            [Own], once the text is on disk. Repeating it returns the same receipt
 //	roster   a teacher                       [Roster]
 //	read     a teacher  student late         [Submission]
 //	archive  a teacher                       a zip for quorumlab grade
@@ -29,6 +29,9 @@
 //	remove   a teacher  student              [Roster], without anything of that student
 //	delete   a teacher                       {}
 //
-// Refusals have the codes gone (no such assignment), pass (the key is wrong, replaced or removed), taken (the name), locked, limit, rate,
-// malformed, key (the access key), full and down. After down or no answer, a request may have taken effect, and can be repeated.
+// base is optional: the SHA-256 of the newest text that the device has seen, or "" for none. If another device has stored a different
+// text since, the request is refused as stale.
+//
+// Refusals have the codes gone (no such assignment), pass (the key is wrong, replaced or removed), taken (the name), locked, stale, limit,
+// rate, malformed, key (the access key), full and down. After down or no answer, a request may have taken effect, and can be repeated.
 package assignments

@@ -22,6 +22,9 @@ type Request struct {
 	Name   string `json:"name,omitempty"`
 	Text   string `json:"text,omitempty"`
 	Late   bool   `json:"late,omitempty"`
+
+	Attempt int     `json:"attempt,omitempty"`
+	Base    *string `json:"base,omitempty"`
 }
 
 // About is what anyone with the link can read.

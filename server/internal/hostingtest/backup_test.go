@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"quorumlab/server/guest"
+	"quorumlab/server/internal/classload"
 	"quorumlab/server/wire"
 )
 
@@ -102,6 +103,13 @@ func (m machine) checkRoom(room savedRoom) {
 func TestARestoredBackupReopensItsRoomsWithTheSameRunHashes(t *testing.T) {
 	source := newMachine(t)
 	rooms := []savedRoom{source.useRoom(raftScenario, "crash n1"), source.useRoom("cluster raft nodes=5 seed=4\n", "crash n2")}
+	homework, err := classload.Assign(bounded(t), []string{source.url()}, 4)
+	if err == nil {
+		err = homework.HandIn(bounded(t))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 	if err := source.follow("Backup"); err != nil {
 		t.Fatalf("backup: %v", err)
 	}
@@ -126,6 +134,10 @@ func TestARestoredBackupReopensItsRoomsWithTheSameRunHashes(t *testing.T) {
 	}
 	for _, room := range rooms {
 		target.checkRoom(room)
+	}
+	homework.Move(target.url())
+	if err := homework.Check(bounded(t)); err != nil {
+		t.Errorf("the restored assignment: %v", err)
 	}
 	var refusal guest.Refusal
 	if _, err := guest.Join(bounded(t), target.url(), own.teacher.Code, "Student"); !errors.As(err, &refusal) || refusal.Code != "no room" {

@@ -69,21 +69,19 @@ export interface NewAssignment {
 /** The size limit of a submission or draft, in bytes of UTF-8. */
 export const textMax = 64 * 1024;
 
-const path = "/rooms/assignments/";
-
-export const create = (a: NewAssignment): Promise<About & TeacherKey> => ask(`${path}create`, a);
-export const about = (id: string): Promise<About> => ask(`${path}about`, { id });
+export const create = (a: NewAssignment): Promise<About & TeacherKey> => ask("/rooms/assignments/create", a);
+export const about = (id: string): Promise<About> => ask("/rooms/assignments/about", { id });
 
 /** The caller chooses key, 26 to 64 random letters and digits, and stores it first, so that the request can be repeated. */
-export const join = (id: string, name: string, key: string): Promise<Own> => ask(`${path}join`, { id, name, key });
+export const join = (id: string, name: string, key: string): Promise<Own> => ask("/rooms/assignments/join", { id, name, key });
 /** text is the newest draft or submission. */
-export const own = (me: StudentKey): Promise<Own & { readonly text?: string }> => ask(`${path}own`, me);
-export const saveDraft = (me: StudentKey, text: string): Promise<Own> => ask(`${path}draft`, { ...me, text });
-export const handIn = (me: StudentKey, text: string): Promise<Own & { readonly receipt: Receipt }> => ask(`${path}hand-in`, { ...me, text });
+export const own = (me: StudentKey): Promise<Own & { readonly text?: string }> => ask("/rooms/assignments/own", me);
+export const saveDraft = (me: StudentKey, text: string): Promise<Own> => ask("/rooms/assignments/draft", { ...me, text });
+export const handIn = (me: StudentKey, text: string): Promise<Own & { readonly receipt: Receipt }> => ask("/rooms/assignments/hand-in", { ...me, text });
 
-export const roster = (me: TeacherKey): Promise<Roster> => ask(`${path}roster`, me);
-export const read = (me: TeacherKey, student: string, late: boolean): Promise<Receipt & { readonly text: string }> => ask(`${path}read`, { ...me, student, late });
-export const change = (me: TeacherKey, to: { readonly due?: number; readonly locked?: boolean }): Promise<Roster> => ask(`${path}change`, { ...me, ...to });
-export const relink = (me: TeacherKey, student: string): Promise<StudentKey> => ask(`${path}relink`, { ...me, student });
-export const remove = (me: TeacherKey, student: string): Promise<Roster> => ask(`${path}remove`, { ...me, student });
-export const deleteAssignment = (me: TeacherKey): Promise<unknown> => ask(`${path}delete`, me);
+export const roster = (me: TeacherKey): Promise<Roster> => ask("/rooms/assignments/roster", me);
+export const read = (me: TeacherKey, student: string, late: boolean): Promise<Receipt & { readonly text: string }> => ask("/rooms/assignments/read", { ...me, student, late });
+export const change = (me: TeacherKey, to: { readonly due?: number; readonly locked?: boolean }): Promise<Roster> => ask("/rooms/assignments/change", { ...me, ...to });
+export const relink = (me: TeacherKey, student: string): Promise<StudentKey> => ask("/rooms/assignments/relink", { ...me, student });
+export const remove = (me: TeacherKey, student: string): Promise<Roster> => ask("/rooms/assignments/remove", { ...me, student });
+export const deleteAssignment = (me: TeacherKey): Promise<unknown> => ask("/rooms/assignments/delete", me);

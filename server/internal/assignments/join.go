@@ -1,0 +1,82 @@
+package assignments
+
+import (
+	"context"
+	"errors"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+
+	"quorumlab/protocols/roomlog"
+	"quorumlab/server/journal"
+)
+
+var newKey = regexp.MustCompile(`^[A-Za-z0-9]{26,64}$`)
+
+// Join adds a student. With the same name and key, it returns the existing one.
+func (s Store) Join(ctx context.Context, r Request) (Own, error) {
+	name, err := cleanName(r.Name)
+	if err != nil {
+		return Own{}, err
+	}
+	if !newKey.MatchString(r.Key) {
+		return Own{}, errNewKey
+	}
+	for added := ""; ; {
+		a, err := s.assignment(ctx, r.ID)
+		if errors.Is(err, ErrGone) && added != "" { // it was deleted during this request
+			err = errors.Join(err, s.Journal.Forget(ctx, r.ID, allNames(added)))
+		}
+		if err != nil {
+			return Own{}, err
+		}
+		rec, err := s.record(ctx, a, s.studentFor(a.id, name))
+		switch {
+		case err == nil && opens(r.Key, rec.KeyHash):
+			return s.own(a, rec), nil
+		case err == nil:
+			return Own{}, errTaken
+		case !errors.Is(err, errNoStudent):
+			return Own{}, err
+		}
+		added = rec.student
+		err = s.add(ctx, a, record{student: added, Name: name, Joined: s.Now().UnixMilli(), KeyHash: hash(r.Key)})
+		if err != nil && !errors.Is(err, journal.ErrChanged) {
+			return Own{}, err
+		}
+	}
+}
+
+// add stores a new student's record. Students who join at the same moment can exceed StudentsMax, unless the caller takes them in turn.
+func (s Store) add(ctx context.Context, a assignment, rec record) error {
+	if a.Locked {
+		return errLocked
+	}
+	if err := s.Journal.Space(); err != nil {
+		return err
+	}
+	others, err := s.Journal.Names(ctx, a.id, recordName("*"))
+	if err != nil {
+		return err
+	}
+	if len(others) >= StudentsMax {
+		return errCrowded
+	}
+	return s.replace(ctx, a.id, recordName(rec.student), rec, 0)
+}
+
+// cleanName normalizes a name's spaces and accents.
+func cleanName(typed string) (string, error) {
+	name := norm.NFC.String(strings.Join(strings.Fields(typed), " "))
+	switch {
+	case name == "":
+		return "", errNoName
+	case utf8.RuneCountInString(name) > NameMax:
+		return "", errLongName
+	case !roomlog.Legible(name):
+		return "", errInvisible
+	}
+	return name, nil
+}

@@ -1,0 +1,95 @@
+package journal
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nats-io/nats.go/jetstream"
+)
+
+// ErrChanged is returned by [Journal.Replace] if the document doesn't have the expected revision.
+var ErrChanged = errors.New("journal: the document has changed")
+
+// Revision is like [Journal.Latest], and also returns the revision to pass to [Journal.Replace].
+func (j *Journal) Revision(ctx context.Context, room, name string) (text []byte, revision uint64, err error) {
+	text, err = j.find(ctx, room, name, func(ctx context.Context, key string) (value, error) {
+		v, err := j.latest(ctx, key)
+		revision = v.revision
+		return v, err
+	})
+	return text, revision, err
+}
+
+// Replace stores a document if it still has that revision, where 0 means that it doesn't exist. It returns once the document is on disk.
+// A write whose acknowledgement is lost is repeated, so ErrChanged can be the result of the caller's own write: read the document again.
+func (j *Journal) Replace(ctx context.Context, room, name string, text []byte, revision uint64) error {
+	key, err := documentKey(room, name)
+	if err != nil {
+		return err
+	}
+	_, err = insist(ctx, j, answerTime, func(ctx context.Context) (uint64, error) { return j.beside.Update(ctx, key, text, revision) })
+	if wrongRevision(err) {
+		return ErrChanged
+	}
+	if err != nil {
+		return fmt.Errorf("journal: storing %s of room %s: %w", name, room, err)
+	}
+	return nil
+}
+
+func wrongRevision(err error) bool {
+	answer, ok := errors.AsType[*jetstream.APIError](err)
+	return ok && (answer.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequence || answer.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequenceConstant)
+}
+
+// Forget deletes a room's documents in one step, even if the store is full. In names, "*" stands for any word, and a final ">" for any
+// words: "try.*.3", "student.7.>".
+func (j *Journal) Forget(ctx context.Context, room, names string) error {
+	subject, err := namesSubject(room, names)
+	if err == nil {
+		err = j.purge(ctx, bucketStream, subject)
+	}
+	if err != nil {
+		return fmt.Errorf("journal: deleting %s of room %s: %w", names, room, err)
+	}
+	return nil
+}
+
+// Names lists a room's documents that match names, as for [Journal.Forget], in order. Unlike [Journal.AllKept], it asks the leader, so it
+// includes every acknowledged write.
+func (j *Journal) Names(ctx context.Context, room, names string) ([]string, error) {
+	subject, err := namesSubject(room, names)
+	if err != nil {
+		return nil, err
+	}
+	info, err := insist(ctx, j, purgeTime, func(ctx context.Context) (*jetstream.StreamInfo, error) {
+		s, err := j.stream.Stream(ctx, bucketStream)
+		if err != nil {
+			return nil, err
+		}
+		info, err := s.Info(ctx, jetstream.WithSubjectFilter(subject))
+		if err == nil && info.Cluster != nil && len(info.Cluster.Replicas) > 0 && info.Cluster.Leader == "" {
+			err = jetstream.ErrNoStreamResponse // a replica has answered during an election
+		}
+		return info, err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("journal: listing %s of room %s: %w", names, room, err)
+	}
+	found := slices.Sorted(maps.Keys(info.State.Subjects))
+	for i := range found {
+		found[i] = strings.TrimPrefix(found[i], besideSubject("room."+room+"."))
+	}
+	return found, nil
+}
+
+func namesSubject(room, names string) (string, error) {
+	if _, err := documentKey(room, strings.NewReplacer("*", "_", ">", "_").Replace(names)); err != nil {
+		return "", err
+	}
+	return besideSubject("room." + room + "." + names), nil
+}

@@ -1,0 +1,23 @@
+package pages
+
+import "cmp"
+
+// AssignmentLinkWords say why an assignment's link doesn't open.
+type AssignmentLinkWords struct {
+	Gone, GoneText string
+	Down, DownText string
+}
+
+// AssignmentLinkOrEnglish returns the words for an assignment's link, in English for a translation that lacks them.
+func (w *Words) AssignmentLinkOrEnglish() AssignmentLinkWords {
+	return cmp.Or(w.AssignmentLink, englishAssignmentLink())
+}
+
+func englishAssignmentLink() AssignmentLinkWords {
+	return AssignmentLinkWords{
+		Gone:     "Assignment not found",
+		GoneText: "Check that you have the whole link. An assignment is deleted 14 days after its deadline, or earlier by its teacher.",
+		Down:     "The assignment can't be opened right now",
+		DownText: "The server can't reach its storage. Reload this page in a minute.",
+	}
+}
