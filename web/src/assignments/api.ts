@@ -84,4 +84,5 @@ export const read = (me: TeacherKey, student: string, late: boolean): Promise<Re
 export const change = (me: TeacherKey, to: { readonly due?: number; readonly locked?: boolean }): Promise<Roster> => ask("/rooms/assignments/change", { ...me, ...to });
 export const relink = (me: TeacherKey, student: string): Promise<StudentKey> => ask("/rooms/assignments/relink", { ...me, student });
 export const remove = (me: TeacherKey, student: string): Promise<Roster> => ask("/rooms/assignments/remove", { ...me, student });
+export const archive = (me: TeacherKey): Promise<Blob> => ask("/rooms/assignments/archive", me, (answer) => answer.blob());
 export const deleteAssignment = (me: TeacherKey): Promise<unknown> => ask("/rooms/assignments/delete", me);

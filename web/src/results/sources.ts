@@ -12,7 +12,9 @@ export interface Loaders {
   readonly all: readonly Loader[];
 }
 
+const assignmentLoader = (id: string): Loader => async (changed) => (await import("../assignments/teacher/source")).assignmentSource(id, changed);
+
 /** code is a room's join code, or "" on the page of an assignment. */
 export function loaders(code: string, assignment: string): Loaders {
-  return { id: code || assignment, all: [] };
+  return { id: code || assignment, all: code ? [] : [assignmentLoader(assignment)] };
 }

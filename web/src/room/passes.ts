@@ -67,12 +67,13 @@ export function renamed(pass: Pass, code: string): Pass {
   return now;
 }
 
-/** Asks the server. It rejects with a Refusal. */
-export async function ask<T>(path: string, body: unknown): Promise<T> {
+/** Asks the server. It rejects with a Refusal. read is for a successful response that isn't JSON. */
+export async function ask<T>(path: string, body: unknown, read?: (answer: Response) => Promise<T>): Promise<T> {
   const silent: Refusal = { code: "down", say: Words.noAnswer };
   let answer: Response;
   try {
     answer = await fetch(path, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
+    if (read && answer.ok) return await read(answer);
   } catch {
     throw silent;
   }

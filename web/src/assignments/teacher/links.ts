@@ -1,0 +1,57 @@
+// An assignment's links, at an address that other devices can reach, each with a Copy button.
+
+import { h, newId, setText } from "../../dom/dom";
+import * as Say from "../../words/assign";
+import { Words } from "../../words/assign";
+import type { StudentKey, TeacherKey } from "../api";
+import { resultsPath } from "./keys";
+
+/** What GET /assignments/address returns. */
+export interface SiteAddress {
+  /** "" if only the server's own computer can reach it. */
+  readonly address: string;
+  /** The address is in a private network. */
+  readonly near: boolean;
+}
+
+/** Falls back to this page's address if the server doesn't answer. */
+export async function siteAddress(): Promise<SiteAddress> {
+  try {
+    return (await (await fetch("/assignments/address")).json()) as SiteAddress;
+  } catch {
+    return { address: location.origin, near: false };
+  }
+}
+
+const url = (site: SiteAddress, path: string): string => new URL(path, site.address || location.origin).href;
+
+function linkField(label: string, link: string, main: boolean, ...notes: (HTMLElement | false)[]): HTMLElement {
+  const id = newId(), status = h("span", { role: "status" }, Words.copy);
+  const field = h("input", { id, class: "ql-in", readonly: true, value: link, focus: () => field.select() });
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(link);
+    } catch {
+      // The Clipboard API is unavailable over plain HTTP, as on a local network.
+      field.focus();
+      if (!document.execCommand("copy")) return;
+    }
+    setText(status, Words.copied);
+  };
+  const button = h("button", { type: "button", class: main ? "ql-b main" : "ql-b", title: Say.copyOf(label), click: () => void copy(), blur: () => setText(status, Words.copy) }, status);
+  return h("div", { class: "ql-link-field" }, h("label", { for: id }, label), h("div", {}, field, button), ...notes);
+}
+
+const note = (text: string): HTMLElement => h("p", { class: "dim" }, text);
+
+export const warning = (text: string): HTMLElement => h("p", { class: "ql-caution" }, text);
+
+export const studentsLink = (site: SiteAddress, id: string): HTMLElement =>
+  linkField(Words.studentsLink, url(site, `/assignments/${id}`), true, note(Words.studentsLinkHelp),
+    !site.address && warning(`${Words.unreachable} ${Words.unreachableHelp}`), site.near && warning(Words.nearby));
+
+export const teacherLink = (site: SiteAddress, { id, key }: TeacherKey): HTMLElement =>
+  linkField(Words.teacherLink, url(site, resultsPath(id, key)), false, warning(Words.teacherLinkWarning));
+
+export const privateLink = (site: SiteAddress, { id, student, key }: StudentKey): HTMLElement =>
+  linkField(Words.privateLink, url(site, `/assignments/${id}#student=${student}.${key}`), true, note(Words.privateLinkHelp));

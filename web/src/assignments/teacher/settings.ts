@@ -1,0 +1,88 @@
+// The dialogs that manage an assignment, and the controls for one student.
+
+import { fill, h, newId, setText } from "../../dom/dom";
+import { forgetGrades } from "../../grading/cache";
+import { confirmed, part, reasonOf } from "../../results/detail";
+import { showDialog } from "../../room/title-row";
+import { download, fileName } from "../../share/download";
+import * as Say from "../../words/assign";
+import { Words } from "../../words/assign";
+import { archive, change, deleteAssignment, relink, remove, type Student } from "../api";
+import { deadlineOf, inputValue, latestValue, zoneNote } from "./deadline";
+import { forget, resultsPath } from "./keys";
+import { privateLink, studentsLink, teacherLink, type SiteAddress } from "./links";
+import type { LiveRoster } from "./roster";
+
+const help = (text: string): HTMLElement => h("p", { class: "small dim" }, text);
+
+/** Runs a request, and shows its result or refusal in status. */
+async function report(status: HTMLElement, request: () => Promise<string>): Promise<void> {
+  setText(status, "");
+  const [text, tone] = await request().then((done) => [done, "good"] as const, (e: unknown) => [reasonOf(e, Words.noCount), "fault"] as const);
+  status.className = tone;
+  setText(status, text);
+}
+
+/** The teacher link is folded away, because the page may be on a projector. */
+export function showLinks(site: SiteAddress, { key }: LiveRoster): void {
+  showDialog(Words.links, h("div", { class: "ql-assign-settings" }, studentsLink(site, key.id), h("details", {}, h("summary", {}, Words.showTeacherLink), teacherLink(site, key))));
+}
+
+function deadlineForm(live: LiveRoster): HTMLElement {
+  const id = newId(), status = h("p", { role: "status" });
+  const input = h("input", { id, class: "ql-in", type: "datetime-local", required: true, value: inputValue(live.now.due), max: latestValue(live.now.created) });
+  const submit = (e: Event): void => {
+    e.preventDefault();
+    void report(status, async () => {
+      live.set(await change(live.key, { due: deadlineOf(input.value) }));
+      return `${Say.due(live.now.due)} ${Say.deletes(live.now.deletes)}`;
+    });
+  };
+  return h("form", { submit }, h("label", { for: id }, Words.deadline), h("div", {}, input, h("button", { class: "ql-b" }, Words.changeDeadline)), status, help(`${zoneNote()} ${Words.deadlineHelp}`));
+}
+
+function lockSwitch(live: LiveRoster): HTMLElement {
+  const status = h("p", { role: "status" });
+  const toggle = async (): Promise<void> => {
+    await report(status, async () => {
+      live.set(await change(live.key, { locked: input.checked }));
+      return "";
+    });
+    input.checked = live.now.locked;
+  };
+  const input: HTMLInputElement = h("input", { type: "checkbox", role: "switch", checked: live.now.locked, change: () => void toggle() });
+  return h("div", {}, h("label", { class: "ql-switch" }, input, Words.lock), status, help(Words.lockHelp));
+}
+
+function archiveButton(live: LiveRoster): HTMLElement {
+  const name = fileName([live.now.title, "submissions"], "zip"), status = h("p", { role: "status" });
+  const save = async (): Promise<string> => {
+    download(name, await archive(live.key));
+    return "";
+  };
+  return h("div", {}, h("button", { type: "button", class: "ql-b", click: () => void report(status, save) }, Words.download), status,
+    help(Words.downloadHelp), h("code", {}, Say.gradeCommand(name)));
+}
+
+export function showSettings(live: LiveRoster): void {
+  const { id } = live.key;
+  const deleteAll = async (): Promise<void> => {
+    await deleteAssignment(live.key);
+    live.deleted();
+    forget(id);
+    await forgetGrades(id);
+    dialog.close();
+    if (location.pathname === resultsPath(id)) location.replace("/assignments");
+  };
+  const dialog = showDialog(Words.manage, h("div", { class: "ql-assign-settings" },
+    deadlineForm(live), lockSwitch(live), archiveButton(live), confirmed(Words.deleteAssignment, Words.deleteAssignmentQuestion, deleteAll)));
+}
+
+/** The grading queue drops a removed student's cached grades when it gets the new roster. */
+export function studentControls(site: SiteAddress, live: LiveRoster, { student }: Student): HTMLElement {
+  const link = h("div");
+  const renew = async (): Promise<void> => fill(link, privateLink(site, await relink(live.key, student)));
+  return part(live.now.title, "", h("div", { class: "ql-assign-student" },
+    help(Words.newLinkHelp), confirmed(Words.newLink, Words.newLinkQuestion, renew), link,
+    confirmed(Words.deleteStudent, Words.deleteStudentQuestion, async () => live.set(await remove(live.key, student)))));
+}

@@ -1,0 +1,63 @@
+// A student's graded work in the side panel, and the dialog that shows what they handed in.
+
+import { fill, h } from "../../dom/dom";
+import type { GradedPart } from "../../grading/model";
+import { buttons, checks, detail, part, reasonOf, replayLink } from "../../results/detail";
+import { showDialog } from "../../room/title-row";
+import * as Say from "../../words/assign";
+import { Words } from "../../words/assign";
+import { read, type Receipt, type Roster, type TeacherKey } from "../api";
+import { noteOf, outcome, type HandedIn, type Version } from "./column";
+import { kindOf, type WorkKind } from "./kinds";
+
+/** Students see the same code on their receipt. */
+const receiptLine = ({ at, attempt, sha256 }: Receipt, late: boolean): string => Say.receipt(at, attempt, sha256.slice(0, 8), late);
+
+/** A lesson's answers are JSON on one line. */
+function readable(kind: WorkKind, text: string): string {
+  try {
+    return kind.answers ? JSON.stringify(JSON.parse(text), null, 2) : text;
+  } catch {
+    return text;
+  }
+}
+
+async function showText(title: string, kind: WorkKind, late: boolean, fetched: Promise<Receipt & { readonly text: string }>): Promise<void> {
+  const body = h("div", {}, h("p", { role: "status" }, Words.loading));
+  showDialog(title, body).classList.add("ql-submission");
+  try {
+    const work = await fetched, lines = readable(kind, work.text).replace(/\n$/, "").split("\n");
+    fill(body, h("p", { class: "small dim" }, receiptLine(work, late)),
+      h("pre", { class: "ql-code", tabindex: 0 }, ...lines.map((line) => h("span", {}, `${line}\n`))));
+  } catch (e) {
+    fill(body, h("p", { class: "fault", role: "alert" }, reasonOf(e, Words.noCount)));
+  }
+}
+
+const partText = (p: GradedPart): HTMLElement | false => p.text !== "" && h("p", { class: "ql-part-text", dir: "auto" }, p.text);
+
+const replayOf = (p: GradedPart | undefined): HTMLElement | undefined => (p?.replay ? replayLink(Words.replay, p.replay) : undefined);
+
+/** The parts, then the first failure with the buttons, then whatever else has something to read or replay. */
+function sections(kind: WorkKind, { grade }: Version, open: HTMLElement): (HTMLElement | false)[] {
+  const parts = grade?.parts ?? [], failed = parts.filter((p) => !p.passed), judged = kind.answers ? parts.filter((p) => p.of > 0) : parts;
+  const first = kind.answers ? undefined : failed.find((p) => p.replay) ?? failed[0];
+  const others = kind.answers ? parts.filter((p) => p.text || p.replay) : failed.filter((p) => p !== first && p.replay);
+  return [
+    judged.length > 0 && part(kind.parts, Say.passing(judged.filter((p) => p.passed).length, judged.length),
+      checks(judged.map((p) => ({ verdict: p.passed ? "right" : "wrong", text: p.title, aside: p.of ? `${p.points}/${p.of}` : undefined })))),
+    part(first ? Say.failure(first.title) : "", "", first && partText(first), buttons(replayOf(first), open)),
+    ...others.map((p) => part(kind.answers ? p.title : Say.failure(p.title), "", partText(p), p.replay && buttons(replayOf(p)))),
+  ];
+}
+
+export function submissionDetail(key: TeacherKey, roster: Roster, { student, onTime, late }: HandedIn, shownName: string): HTMLElement {
+  const kind = kindOf(roster.work), context = Say.context(kind.name, roster.title);
+  const notesOf = (v: Version): (string | false)[] => [receiptLine(v.receipt, v === late), v.grade !== undefined && Words.regraded, noteOf(v)];
+  const sectionsOf = (v: Version): (HTMLElement | false)[] => sections(kind, v,
+    h("button", { type: "button", class: "ql-b", click: () => void showText(shownName, kind, v === late, read(key, student.student, v === late)) }, kind.open));
+  if (!onTime) return detail(context, Say.studentResult(shownName, late ? Say.lateOnly(outcome(late)) : ""), [Words.lateOnlyNote, ...(late ? notesOf(late) : [])], ...(late ? sectionsOf(late) : []));
+  return detail(context, Say.studentResult(shownName, outcome(onTime)), notesOf(onTime),
+    late && h("details", { class: "ql-late" }, h("summary", {}, Say.lateVersion(outcome(late))), ...notesOf(late).map((note) => note && h("p", {}, note)), ...sectionsOf(late)),
+    ...sectionsOf(onTime));
+}

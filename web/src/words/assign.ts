@@ -1,0 +1,116 @@
+// The teacher's side of assignments: the form, the links, the controls and the graded work.
+
+import { plural, type Put } from "./put";
+
+export enum Words {
+  creating = "Creating…",
+  create = "Create assignment",
+  studentsLink = "Students’ link",
+  studentsLinkHelp = "Send this link to your students. They type their name, do the work and press “Hand in”.",
+  teacherLink = "Your private teacher link",
+  teacherLinkWarning = "Save this link, and don’t share it. There is no account and no recovery: if this browser’s data is cleared, the link is the only way back to the grades.",
+  notStored = "This browser can’t store the link, so copy it before you leave this page.",
+  copy = "Copy",
+  copied = "Copied",
+  unreachable = "Other devices can’t reach this server, so this link works only on this computer.",
+  unreachableHelp = "Restart the server with “--addr :8080” for students on the same network, or set its public address with “--url”.",
+  nearby = "This address works only on your local network. Students can’t open it from home.",
+  openResults = "Open the results",
+  another = "Assign something else",
+  untitled = "Assignment",
+  gone = "No longer on this server.",
+  wrongKey = "The server doesn’t accept this browser’s key. Open the full teacher link.",
+  removeFromList = "Remove from this list",
+  noCount = "Can’t reach the server.",
+
+  noKey = "Only the teacher can see these results. If you are the teacher, open the private teacher link that you got when you created the assignment.",
+  notHandedIn = "not handed in",
+  waiting = "not graded yet",
+  waitingNote = "Not graded yet.",
+  ungraded = "can’t be graded",
+  lateWaiting = "also late",
+  offline = "Can’t reach the server. These results may be out of date. Retrying…",
+  deleted = "This assignment has been deleted.",
+  grading = "Grading progress",
+  pause = "Pause",
+  resume = "Resume grading",
+
+  links = "Links",
+  showTeacherLink = "Show the teacher link",
+  manage = "Manage assignment",
+  deadline = "Deadline",
+  changeDeadline = "Change deadline",
+  deadlineHelp = "Work that was on time stays on time. If you extend the deadline, late work from before the new one becomes on time.",
+  lock = "Lock joining",
+  lockHelp = "No new names can join. Students who have joined can still hand in.",
+  locked = "Joining is locked.",
+  download = "Download submissions",
+  downloadHelp = "A zip with everyone’s work. Optionally, this command gives the same grades in a terminal:",
+  deleteAssignment = "Delete assignment",
+  deleteAssignmentQuestion = "Delete this assignment and all of its students’ work? This can’t be undone.",
+
+  newLink = "New private link",
+  newLinkHelp = "A student who has lost their device or their private link needs a new link to continue.",
+  newLinkQuestion = "Create a new private link for this student? Their old link and devices will stop working. Their submissions are not affected.",
+  privateLink = "The student’s private link",
+  privateLinkHelp = "Send it to this student only. It is shown once.",
+  deleteStudent = "Delete their data",
+  deleteStudentQuestion = "Delete this student’s name, work and grades from this assignment? This can’t be undone.",
+
+  regraded = "Graded in this browser with secret seeds.",
+  lateOnlyNote = "Nothing was handed in before the deadline.",
+  tests = "Tests",
+  answers = "Answers",
+  runs = "Runs",
+  replay = "Replay the run",
+  openCode = "Open the code",
+  openAnswers = "Open the answers",
+  openDesign = "Open the design",
+  loading = "Loading…",
+  lab = "Lab",
+  lesson = "Lesson",
+  design = "Design",
+
+  points = "points",
+  outOf = "out of",
+  handedInAt = "handed in",
+  latePoints = "late points",
+  lateAt = "handed in late",
+  notes = "notes",
+}
+
+const format = (ms: number, options: Intl.DateTimeFormatOptions): string => new Intl.DateTimeFormat(document.documentElement.lang, options).format(ms);
+const dayAndTime = { weekday: "short", month: "short", day: "numeric", hour: "numeric", minute: "2-digit" } as const;
+const time = (ms: number): string => format(ms, dayAndTime);
+const timeInZone = (ms: number): string => format(ms, { ...dayAndTime, timeZoneName: "short" });
+
+export const zone = (name: Put): string => `In your time zone, ${name}. Students see it in theirs.`;
+export const assigned = (title: Put): string => `“${title}” is assigned`;
+export const due = (ms: number): string => `Due ${timeInZone(ms)}.`;
+export const deletes = (ms: number): string => `All work is deleted on ${format(ms, { dateStyle: "medium" })}.`;
+export const downloadBefore = (ms: number): string => `${deletes(ms)} Download the grades before then.`;
+export const copyOf = (what: Put): string => `Copy: ${what}`;
+export const handedInCount = (n: number, joined: number): string => (joined ? `${n} of ${joined} handed in` : "No one has joined yet");
+
+export const kindDue = (kind: Put, ms: number): string => `${kind} · due ${time(ms)}`;
+export const context = (kind: Put, title: Put): string => `${kind}: ${title}`;
+export const heading = (title: Put, column: Put): string => `${title}: ${column}`;
+export const score = (points: number, of: number): string => `${points} of ${of}`;
+export const latePoints = (points: number): string => `late: ${points}`;
+export const studentResult = (name: Put, result: Put): string => `${name}: ${result}`;
+export const receipt = (ms: number, attempt: number, code: Put, late: boolean): string => `Handed in ${late ? "late, " : ""}${time(ms)}, attempt ${attempt}. Receipt ${code}.`;
+export const passing = (n: number, of: number): string => `${n} of ${of} pass`;
+export const progress = (done: number, of: number): string => `Graded ${done} of ${of} ${plural(of, "submission", "submissions")}.`;
+export const incomplete = (n: number, title: Put): string =>
+  plural(n, `1 submission for “${title}” isn’t graded, so its grade is blank.`, `${n} submissions for “${title}” aren’t graded, so their grades are blank.`);
+export const stale = (title: Put): string => `The server can’t be reached, so recent submissions for “${title}” may be missing.`;
+export const notGraded = (why: Put): string => `${why} You can still read the submissions, and download them under “${Words.manage}”.`;
+export const average = (points: number, of: number, full: number, students: number): string => `The average is ${points} of ${of}, and ${full} of ${students} got every point.`;
+export const lateOnly = (result: Put): string => `late only, ${result}`;
+export const lateVersion = (result: Put): string => `Late version: ${result}`;
+export const failure = (title: Put): string => `Failed: ${title}`;
+export const repeated = (title: Put, n: number): string => `${title} (${n})`;
+export const quoted = (title: Put): string => `“${title}”:`;
+/** For a spreadsheet: the local date and time, and then the zone at that moment. */
+export const timestamp = (local: Put, ms: number): string => `${local} ${format(ms, { year: "numeric", timeZoneName: "short" }).split(" ").at(-1)}`;
+export const gradeCommand = (file: Put): string => `quorumlab grade ${file}`;
