@@ -69,12 +69,14 @@
 //	away back  p                                    server   he has gone; he is there again
 //	grant      to can net lock                      teach    what they may do from here on, instead of what they could do
 //	own        node p                               below    gives somebody a node to play; 0 takes it away
+//	forget     p name like                          server   records that a student's data is deleted
 //
-//	ask        text options free                    teach    asks the room
+//	ask        text options free named review       teach    asks the room
 //	close      q right text options at              teach    later answers don't count; with right, it is also an answer
 //	answer     q right text options at              teach    names the correct option of a closed question
 //	refer      text lesson anchor                   teach    points the class to a part of its plan outside the run
 //	reveal     q options counts who                 server   how the room has answered
+//	publish    q options counts                     teach    adds written answers to a poll's results
 //	challenge  from at upto goal allow limit        teach    everyone tries; the rules are those of package challenge
 //
 //	tables     do limit free of                     drive    splits the room into tables of limit seats, to play protocol do
@@ -95,6 +97,20 @@
 // A lesson has several scenarios, and a room goes on from one to the next: those who are in it stay in it, with their names and
 // rights, and can turn back to a branch of an earlier one. Nobody has a node of a cluster that the room turns to, and questions
 // that are open when it goes on are closed. build is the room's own: its engines run all that it has.
+//
+// # Named polls and written answers
+//
+// Answers to polls are stored beside the log. From version 5, an ask with named lets teachers read who gave which answer. No later entry
+// changes that, and both the server and the student's notice read it from the fold. Before version 5, named and review are ignored.
+//
+// A poll with free takes written answers. Without review, its reveal lists the most frequent ones. With review, the reveal counts only
+// the poll's own options, and the rest of who wrote an answer. A publish then adds the written answers that a teacher chose to show.
+//
+// # Deleted students
+//
+// A forget removes a student for good and replaces their name. It counts in every version, and also when the room has ended or its log is
+// full. In a live room the server writes a grant of 0 and a name first, so engines from before forget reach the same state. Earlier
+// entries don't change: they still have the student's nicknames, actions and choices at tables.
 //
 // # Scenarios that play
 //

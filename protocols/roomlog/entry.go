@@ -80,6 +80,8 @@ type Entry struct {
 	Text    string // what it asks
 	Options []string
 	Free    bool   // other answers than the options count too; of tables: the author plays, even as a teacher
+	Named   bool   // teachers see who gave which answer
+	Review  bool   // written answers stay out of the log until a teacher publishes them
 	Counts  []int  // how many chose each option
 	Who     []int  // the participants who answered; of a revise, the author of each action line
 	Right   string // the option that the run has shown to be right

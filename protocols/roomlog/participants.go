@@ -10,6 +10,8 @@ type Participant struct {
 	Away bool  // none of his devices is connected
 	Rights
 
+	Deleted bool // their data was deleted, and they can't be readmitted
+
 	looks [2]string // of his name
 	like  []string  // of his name, as its entry has it
 	given bool      // a teacher chose the name
@@ -70,6 +72,20 @@ func (r *Room) rename(e *Entry) Void {
 		p.given = e.P != e.By
 	}
 	return v
+}
+
+// forget records that a student's data is deleted. Unlike any other entry, it counts after the room has ended.
+func (r *Room) forget(e *Entry) Void {
+	p := r.participant(e.P)
+	switch {
+	case p == nil:
+		return void(Malformed, "There is no participant %d in this room.", e.P)
+	case p.Can&CanTeach != 0:
+		return void(NoRight, "A teacher's data can't be deleted.")
+	}
+	p.Rights, p.Deleted = Rights{}, true
+	p.call(e.Name, e.Like)
+	return Void{}
 }
 
 func (r *Room) away(e *Entry) Void { return r.attend(e.P, true) }

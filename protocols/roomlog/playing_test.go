@@ -219,6 +219,11 @@ func TestAFoldWithoutTheProtocolAgreesWithOneThatHasIt(t *testing.T) {
 			switch e.Is {
 			case "script":
 				e.Do = SkipGoal
+			case "publish":
+				e.Q, e.Options, e.Counts = len(server.Questions())+1, []string{"because"}, []int{1}
+				write(Entry{Is: "ask", By: 1, Text: "Why?", Free: true, Review: true})
+				write(Entry{Is: "close", By: 1, Q: e.Q})
+				write(Entry{Is: "reveal", Q: e.Q, Who: []int{2}})
 			case "tables", "deal", "choice":
 				if server.Tables().N == 0 {
 					write(Entry{Is: "tables", By: 1, Do: "saga", Limit: 3, Free: true})

@@ -14,6 +14,10 @@ type Question struct {
 	Who     []int // the participants who answered
 
 	Answered int // the close or answer entry that names the correct option; 0 if none has
+
+	Fixed  int  // how many of Options the ask entry has
+	Named  bool // teachers see who gave which answer; never before PlayingVersion
+	Review bool // written answers join Options only when a teacher publishes them; never before PlayingVersion
 }
 
 // Questions are all that have been asked; question q is at q−1.
@@ -29,7 +33,10 @@ func (r *Room) ask(e *Entry) Void {
 	if len(r.questions) == QuestionsMax {
 		return void(Limit, "This room has reached its limit of %d polls.", QuestionsMax)
 	}
-	r.questions = append(r.questions, Question{N: r.n, Text: e.Text, Options: e.Options, Free: e.Free})
+	r.questions = append(r.questions, Question{
+		N: r.n, Text: e.Text, Options: e.Options, Free: e.Free,
+		Fixed: len(e.Options), Named: e.Named && r.playing(), Review: e.Review && e.Free && r.playing(),
+	})
 	r.referred = 0
 	return Void{}
 }
@@ -73,7 +80,7 @@ func (r *Room) reveal(e *Entry) Void {
 		return v
 	}
 	all := q.Options
-	if q.Free {
+	if q.Free && !q.Review {
 		if v := r.options(e); v.Reason != "" {
 			return v
 		}
@@ -88,6 +95,36 @@ func (r *Room) reveal(e *Entry) Void {
 		return void(Malformed, "Field \"counts\" must have one count per option.")
 	}
 	q.Options, q.Counts, q.Who = all, append([]int{}, e.Counts...), e.Who // not nil when nobody has answered
+	return Void{}
+}
+
+// publish adds written answers to a counted poll's results. It skips those that are already there.
+func (r *Room) publish(e *Entry) Void {
+	q, v := r.question(e.Q)
+	switch {
+	case v.Reason != "":
+		return v
+	case !q.Review:
+		return void(Malformed, "Poll %d has no written answers to review.", e.Q)
+	case q.Counts == nil:
+		return void(Stale, "Poll %d is still open.", e.Q)
+	case len(e.Counts) != len(e.Options):
+		return void(Malformed, "Field \"counts\" must have one count per option.")
+	}
+	options, counts, left := slices.Clip(q.Options), slices.Clip(q.Counts), len(q.Who)
+	for _, n := range counts {
+		left -= n
+	}
+	for i, text := range e.Options {
+		switch n := e.Counts[i]; {
+		case slices.Contains(options, text):
+		case !r.Legible(text) || n < 1 || n > left:
+			return void(Malformed, "Option %d is not a written answer to this poll.", i+1)
+		default:
+			options, counts, left = append(options, text), append(counts, n), left-n
+		}
+	}
+	q.Options, q.Counts = options, counts
 	return Void{}
 }
 

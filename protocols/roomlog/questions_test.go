@@ -1,6 +1,7 @@
 package roomlog
 
 import (
+	"slices"
 	"testing"
 )
 
@@ -61,5 +62,39 @@ func TestOnlyATeacherAnswersAPollAndOnlyAfterItCloses(t *testing.T) {
 	l.must(1, ask)
 	if n := l.must(1, Entry{Is: "close", Q: 2, Right: "n1"}).N; l.Questions()[1].Answered != n {
 		t.Errorf("got %+v, want it answered by its close entry, %d", l.Questions()[1], n)
+	}
+}
+
+func TestOnlyItsAskMakesAPollNamed(t *testing.T) {
+	for version, want := range map[int]bool{LatestVersion: false, PlayingVersion: true} {
+		l := begin(t, 1, Entry{V: version})
+		l.must(1, Entry{Is: "ask", Text: "Why?", Free: true, Named: true, Review: true})
+		l.must(1, Entry{Is: "ask", Text: "Why?", Free: true})
+		l.must(1, Entry{Is: "close", Q: 2, Named: true})
+		l.must(0, Entry{Is: "reveal", Q: 2, Named: true})
+		l.must(1, Entry{Is: "answer", Q: 2, Right: "?", Named: true})
+		if all := l.Questions(); all[0].Named != want || all[0].Review != want || all[1].Named {
+			t.Errorf("version %d: got %+v", version, all)
+		}
+	}
+}
+
+func TestATeacherPublishesEachWrittenAnswerOnce(t *testing.T) {
+	l := begin(t, 4, Entry{V: PlayingVersion})
+	publish := func(n int, texts ...string) Entry {
+		return Entry{Is: "publish", Q: 1, Options: texts, Counts: slices.Repeat([]int{n}, len(texts))}
+	}
+	l.must(1, Entry{Is: "ask", Text: "Why?", Options: []string{"n1"}, Free: true, Review: true})
+	l.refused(Stale, 1, publish(1, "a"))
+	l.must(1, Entry{Is: "close", Q: 1})
+	l.must(0, Entry{Is: "reveal", Q: 1, Counts: []int{1}, Who: []int{2, 3, 4, 5}})
+	l.refused(NoRight, 2, publish(1, "a"))
+	for _, e := range []Entry{publish(0, "a"), publish(2, "a", "b"), publish(1, "\u202ea"), {Is: "publish", Q: 1, Options: []string{"a"}}} {
+		l.refused(Malformed, 1, e)
+	}
+	l.must(1, publish(1, "a"))
+	l.must(1, publish(1, "a", "b"))
+	if q := l.Questions()[0]; !slices.Equal(q.Options, []string{"n1", "a", "b"}) || !slices.Equal(q.Counts, []int{1, 1, 1}) || q.Fixed != 1 {
+		t.Errorf("got %+v", q)
 	}
 }

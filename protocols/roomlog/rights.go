@@ -167,6 +167,9 @@ func (r *Room) grant(e *Entry) Void {
 		if n != Everyone && r.participant(n) == nil {
 			return void(Malformed, "There is no participant %d in this room.", n)
 		}
+		if n != Everyone && r.participant(n).Deleted {
+			return void(Stale, "This student's data was deleted. They can join again with the join code.")
+		}
 	}
 	if e.Net > 0 {
 		r.budgets = append(r.budgets, e.Net)

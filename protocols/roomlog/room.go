@@ -86,10 +86,12 @@ var kinds = [...]kind{
 	{"back", server, (*Room).back},
 	{"grant", CanTeach, (*Room).grant},
 	{"own", CanWatch, (*Room).own},
+	{"forget", server, (*Room).forget},
 
 	{"ask", CanTeach, (*Room).ask},
 	{"close", CanTeach, (*Room).close},
 	{"reveal", server, (*Room).reveal},
+	{"publish", CanTeach, (*Room).publish},
 	{"answer", CanTeach, (*Room).answer},
 	{"refer", CanTeach, (*Room).refer},
 	{"challenge", CanTeach, (*Room).challenge},
@@ -100,7 +102,7 @@ var kinds = [...]kind{
 }
 
 // playingKinds are unknown before PlayingVersion.
-var playingKinds = []string{"incident", "revise", "script", "pace", "tables", "deal", "choice"}
+var playingKinds = []string{"incident", "revise", "script", "pace", "tables", "deal", "choice", "publish"}
 
 // Apply takes the log's next entry in. Room time goes on whatever becomes of it.
 func (r *Room) Apply(e Entry) Outcome {
@@ -139,9 +141,9 @@ func (r *Room) judge(e *Entry) Void {
 		return void(Malformed, "This version does not support log entries of type %s.", engine.Quote(e.Is))
 	case r.version == 0 && e.Is != "open":
 		return void(Stale, "The room is not open yet.")
-	case r.ended:
+	case r.ended && e.Is != "forget":
 		return void(Stale, "The room has ended.")
-	case (r.n > EntriesMax || r.bytes+e.size() > BytesMax) && e.Is != "end":
+	case (r.n > EntriesMax || r.bytes+e.size() > BytesMax) && e.Is != "end" && e.Is != "forget":
 		return void(Limit, "This room's log is full. Create a new room from here.")
 	case r.rights(e.By)&kinds[i].needs == 0:
 		return lacking(kinds[i].needs)

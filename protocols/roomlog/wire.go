@@ -16,7 +16,7 @@ type member struct {
 }
 
 // members are all that an entry may have, in the order in which they are written.
-func (e *Entry) members() [51]member {
+func (e *Entry) members() [53]member {
 	return [...]member{
 		{"t", &e.T}, {"by", &e.By}, {"k", &e.K}, {"is", &e.Is},
 		{"b", &e.B}, {"from", &e.From}, {"at", &e.At}, {"upto", &e.Upto}, {"do", &e.Do}, {"hold", &e.Hold}, {"acts", &e.Acts},
@@ -26,6 +26,7 @@ func (e *Entry) members() [51]member {
 		{"q", &e.Q}, {"text", &e.Text}, {"options", &e.Options}, {"free", &e.Free}, {"counts", &e.Counts}, {"who", &e.Who}, {"right", &e.Right},
 		{"goal", &e.Goal}, {"allow", &e.Allow}, {"anchor", &e.Anchor}, {"page", &e.Page}, {"auto", &e.Auto}, {"spans", &e.Spans},
 		{"table", &e.Table}, {"round", &e.Round}, {"shift", &e.Shift}, {"keep", &e.Keep}, {"seed", &e.Seed}, {"seat", &e.Seat},
+		{"named", &e.Named}, {"review", &e.Review},
 	}
 }
 

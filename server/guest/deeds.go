@@ -99,9 +99,10 @@ func (g *Guest) unsent(c *connection) *deed {
 	return nil
 }
 
-// Vote answers a question of the room; the last answer before it is closed counts.
+// Vote answers a question of the room; the last answer before it is closed counts. If the poll is named ([roomlog.Question]), teachers
+// see the guest's name with the answer: a caller that votes for a person must tell them first.
 func (g *Guest) Vote(question int, answer string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.send(wire.Vote{M: "vote", Q: question, X: answer})
+	g.send(wire.Vote{M: "vote", Q: question, X: answer, Named: true})
 }

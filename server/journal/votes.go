@@ -64,6 +64,17 @@ func (j *Journal) Votes(ctx context.Context, room string, question int, upto uin
 	}
 }
 
+// ForgetVotes removes all of a voter's answers in a room for good, including those that a later answer replaced.
+func (j *Journal) ForgetVotes(ctx context.Context, room string, voter int) error {
+	if err := checkRoom(room); err != nil {
+		return err
+	}
+	if err := j.purge(ctx, streamName, "ql.v."+room+".*."+strconv.Itoa(voter)); err != nil {
+		return fmt.Errorf("journal: removing votes of room %s: %w", room, err)
+	}
+	return nil
+}
+
 // votes asks any server. With the votes it asks for the room's last entry up to upto, which is the one of upto: a server
 // that does not know that one may not know all votes before it either.
 func (j *Journal) votes(ctx context.Context, room string, question int, upto uint64) (map[int]string, error) {

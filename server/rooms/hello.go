@@ -249,5 +249,8 @@ func (r *room) part(s *socket) {
 	defer r.mu.Unlock()
 	delete(r.sockets, s)
 	r.left(s)
+	if r.deleted(s.p) { // a vote or an attempt may have been in flight
+		r.eraseLater(s.p)
+	}
 	r.rouse()
 }

@@ -199,11 +199,16 @@ func (r *room) apply(from journal.Entry) {
 	case "close", "scenario":
 		for i, q := range r.fold.Questions() {
 			if q.Closed == r.fold.Len() {
-				r.closed[i+1] = from.Seq
+				r.closed[i+1], r.closedAt[i+1] = true, from.Seq
 			}
 		}
 	case "grant", "end":
 		r.sorting = r.fold.Len()
+	case "forget":
+		if v.Reason == "" {
+			r.sorting = r.fold.Len()
+			r.eraseLater(e.P)
+		}
 	}
 }
 

@@ -27,7 +27,10 @@
 //	pulse.go     what a room does by the clock
 //	presence.go  who is here, and who has been away for long
 //	votes.go     answers to questions, counted once these are closed
+//	written.go   written answers that a teacher reviews
 //	tries.go     attempts at challenges
+//	results.go   what a teacher reads about students
+//	forget.go    deleting one student's data
 //	hashes.go    who computes something else than most
 //	others.go    what servers of the same rooms tell each other
 //	expiry.go    rooms that nobody comes back to

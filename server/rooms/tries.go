@@ -2,6 +2,7 @@ package rooms
 
 import (
 	"context"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -28,13 +29,18 @@ func newTries() tries {
 func tryName(c, p int) string     { return fmt.Sprintf("try.%d.%d", c, p) }
 func attemptName(c, p int) string { return fmt.Sprintf("attempt.%d.%d", c, p) }
 
+// attemptsOf matches the documents of all of a participant's attempts.
+func attemptsOf(p int) []string {
+	return []string{fmt.Sprintf("try.*.%d", p), fmt.Sprintf("attempt.*.%d", p)}
+}
+
 // try keeps an attempt so far.
 func (s *socket) try(t wire.Try) {
 	if !s.mayKeep(wire.No{C: t.C}) {
 		return
 	}
 	a := wire.Attempt{P: s.p, Acts: t.Acts, Goal: t.Goal}
-	if !s.kept(wire.No{C: t.C}, s.room.mayTry(t), func(ctx context.Context) error { return s.room.keepTry(ctx, s, t, a) }) {
+	if !s.kept(wire.No{C: t.C}, s.room.mayTry(s.p, t), func(ctx context.Context) error { return s.room.keepTry(ctx, s, t, a) }) {
 		return
 	}
 	s.room.mu.Lock()
@@ -43,10 +49,12 @@ func (s *socket) try(t wire.Try) {
 	s.room.tellOthers(word{C: t.C, Attempt: &a})
 }
 
-func (r *room) mayTry(t wire.Try) roomlog.Void {
+func (r *room) mayTry(p int, t wire.Try) roomlog.Void {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	switch {
+	case r.sentOut(p):
+		return removed
 	case t.C < 1 || t.C > len(r.fold.Challenges()):
 		return roomlog.Void{Reason: roomlog.Malformed, Say: "This challenge does not exist."}
 	case t.Acts < 0 || t.Acts > roomlog.ActsMax:
@@ -57,19 +65,54 @@ func (r *room) mayTry(t wire.Try) roomlog.Void {
 	return roomlog.Void{}
 }
 
-// keepTry keeps what was done before it keeps what is said of it.
+// keepTry stores an attempt's text, and then its summary.
 func (r *room) keepTry(ctx context.Context, s *socket, t wire.Try, a wire.Attempt) error {
+	var was summary
+	text, err := r.journal.Latest(ctx, r.id, attemptName(t.C, s.p))
+	if err == nil {
+		err = json.Unmarshal(text, &was)
+	}
+	if err == nil {
+		text, err = r.journal.Latest(ctx, r.id, tryName(t.C, s.p))
+	}
+	if err != nil && !errors.Is(err, journal.ErrNothing) {
+		return err
+	}
+	if text, err = json.Marshal(was.next(a, string(text), t.Text)); err != nil {
+		return err
+	}
 	if err := r.journal.Keep(ctx, r.id, tryName(t.C, s.p), []byte(t.Text)); err != nil {
 		return err
 	}
-	claim, err := json.Marshal(a)
-	if err != nil {
-		return err
+	return r.journal.Keep(ctx, r.id, attemptName(t.C, s.p), text)
+}
+
+// A summary is the document that describes an attempt. Earlier releases stored only the Attempt.
+type summary struct {
+	wire.Attempt
+	Tries  int    `json:"tries,omitempty"`
+	Undone bool   `json:"undone,omitempty"` // actions were taken back, so the next one begins a new try
+	Digest string `json:"digest,omitempty"`
+}
+
+// next returns the summary once the attempt's text has changed from before to after.
+func (s summary) next(a wire.Attempt, before, after string) summary {
+	s.Attempt, s.Tries, s.Digest = a, max(s.Tries, 1), hex.EncodeToString(hashed(after)[:8])
+	extends := func(long, short string) bool { return short == "" || strings.HasPrefix(long, short+"\n") }
+	switch {
+	case after == before:
+	case extends(before, after):
+		s.Undone = true
+	case s.Undone || !extends(after, before):
+		s.Tries, s.Undone = s.Tries+1, false
 	}
-	return r.journal.Keep(ctx, r.id, attemptName(t.C, s.p), claim)
+	return s
 }
 
 func (r *room) hasTried(c int, a wire.Attempt) {
+	if r.deleted(a.P) {
+		return
+	}
 	if r.tries.said[c] == nil {
 		r.tries.said[c] = map[int]wire.Attempt{}
 	}
@@ -113,15 +156,30 @@ func (s *socket) open(o wire.Open) {
 	}
 	ctx, cancel := s.patient()
 	defer cancel()
-	text, err := s.hub.journal.Kept(ctx, s.room.id, tryName(max(o.C, 0), max(o.P, 0)))
+	tried, err := s.room.readAttempt(ctx, o.C, o.P)
 	switch {
-	case errors.Is(err, journal.ErrNothing):
-		s.refuse(wire.No{C: o.C, Code: string(roomlog.Malformed), Say: "This attempt does not exist."})
+	case err == errNoAttempt:
+		s.refuse(wire.No{C: o.C, Code: string(roomlog.Malformed), Say: noAttempt})
 	case err != nil:
 		s.refuse(wire.No{C: o.C, Code: wire.Down, Say: "The server could not load this attempt. Try again in a moment."})
 	default:
-		s.say(wire.Tried{M: "tried", C: o.C, P: o.P, Text: string(text)})
+		s.say(tried)
 	}
+}
+
+const noAttempt = "This attempt does not exist."
+
+var errNoAttempt = errors.New("attempt not found")
+
+// readAttempt returns participant p's attempt at challenge c, or errNoAttempt.
+func (r *room) readAttempt(ctx context.Context, c, p int) (wire.Tried, error) {
+	text, err := r.journal.Latest(ctx, r.id, tryName(max(c, 0), max(p, 0)))
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if errors.Is(err, journal.ErrNothing) || r.deleted(p) {
+		return wire.Tried{}, errNoAttempt
+	}
+	return wire.Tried{M: "tried", C: c, P: p, Text: string(text)}, err
 }
 
 // recall reads what is kept of attempts, and who has answered open questions.
@@ -147,21 +205,32 @@ func (r *room) recall() {
 	if challenges == 0 {
 		return
 	}
-	for d, err := range r.journal.AllKept(r.ctx, r.id, "attempt.*.*") {
+	all, err := r.storedAttempts(r.ctx)
+	if err != nil {
+		r.Log.Warn("rooms: failed to read attempts", slog.String("room", r.id), slog.String("error", engine.Plain(err.Error())))
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, a := range all {
+		r.hasTried(a.C, a.Attempt)
+	}
+}
+
+// storedAttempts reads the summary of every attempt. After an error, it returns those read so far.
+func (r *room) storedAttempts(ctx context.Context) (all []wire.AttemptResult, _ error) {
+	for d, err := range r.journal.AllKept(ctx, r.id, "attempt.*.*") {
 		var c int
-		var a wire.Attempt
+		var s summary
 		if err == nil {
 			_, err = fmt.Sscanf(strings.TrimPrefix(d.Name, "attempt."), "%d", &c)
 		}
 		if err == nil {
-			err = json.Unmarshal(d.Text, &a)
+			err = json.Unmarshal(d.Text, &s)
 		}
 		if err != nil {
-			r.Log.Warn("rooms: failed to read attempts", slog.String("room", r.id), slog.String("error", engine.Plain(err.Error())))
-			return
+			return all, err
 		}
-		r.mu.Lock()
-		r.hasTried(c, a)
-		r.mu.Unlock()
+		all = append(all, wire.AttemptResult{C: c, Attempt: s.Attempt, Tries: max(s.Tries, 1), Digest: s.Digest})
 	}
+	return all, nil
 }

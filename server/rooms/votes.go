@@ -15,15 +15,25 @@ import (
 
 const votesEach = 20 // of one participant on one question
 
-// votes are the answers to questions, of which nobody but the log store knows what they say before the question is closed.
+var removed = roomlog.Void{Reason: roomlog.NoRight, Say: "The teacher removed you from the room."}
+
+// votes tracks who has answered each poll. The answers themselves are in the journal.
 type votes struct {
 	answered map[int]map[int]int // by question and participant: how often
-	closed   map[int]uint64      // questions to count, with where they were closed
+	closed   map[int]bool        // questions to count
+	closedAt map[int]uint64      // the journal's sequence number of the entry that closed each question
 	due      map[int]bool        // questions with new answers
+
+	// Cached results of counted polls.
+	named   map[int]map[int]string
+	written map[int][]wire.WrittenAnswer
 }
 
 func newVotes() votes {
-	return votes{answered: map[int]map[int]int{}, closed: map[int]uint64{}, due: map[int]bool{}}
+	return votes{
+		answered: map[int]map[int]int{}, closed: map[int]bool{}, closedAt: map[int]uint64{}, due: map[int]bool{},
+		named: map[int]map[int]string{}, written: map[int][]wire.WrittenAnswer{},
+	}
 }
 
 // vote saves an answer.
@@ -65,8 +75,12 @@ func (r *room) mayVote(p int, v wire.Vote) roomlog.Void {
 		return roomlog.Void{Reason: roomlog.Malformed, Say: "This poll does not exist."}
 	}
 	switch q := all[v.Q-1]; {
+	case r.sentOut(p):
+		return removed
 	case q.Closed != 0:
 		return roomlog.Void{Reason: roomlog.Stale, Say: "This poll is closed."}
+	case q.Named && !v.Named:
+		return roomlog.Void{Reason: roomlog.Malformed, Say: "This poll is not anonymous: your teacher will see your name with your answer. Reload the page to answer it."}
 	case !r.fold.Legible(v.X), !q.Free && !slices.Contains(q.Options, v.X):
 		return roomlog.Void{Reason: roomlog.Malformed, Say: "Choose one of the options."}
 	case r.answered[v.Q][p] >= votesEach:
@@ -101,9 +115,9 @@ func (r *room) votesOf(q int) *frame {
 // count begins to count the answers to questions that are closed and not revealed yet. Every server of the room does so,
 // since one may fail; what the first has written the log counts.
 func (r *room) count() {
-	for q, at := range r.closed {
+	for q := range r.closed {
 		delete(r.closed, q)
-		if r.fold.Questions()[q-1].Counts == nil {
+		if at := r.closedAt[q]; r.fold.Questions()[q-1].Counts == nil {
 			r.working.Go(func() { r.reveal(q, at) })
 		}
 	}
@@ -125,8 +139,20 @@ func (r *room) reveal(q int, closed uint64) {
 	}
 }
 
+// countedVotes returns the votes that a poll's reveal counted. Before the reveal, it returns all votes so far.
+func (r *room) countedVotes(ctx context.Context, q int, question roomlog.Question) (map[int]string, error) {
+	r.mu.Lock()
+	closed := r.closedAt[q]
+	r.mu.Unlock()
+	votes, err := r.journal.Votes(ctx, r.id, q, closed)
+	if question.Counts != nil {
+		maps.DeleteFunc(votes, func(p int, _ string) bool { return !slices.Contains(question.Who, p) })
+	}
+	return votes, err
+}
+
 // tally is the entry that reveals how a question was answered by those who have not been sent out. Free answers that differ in case alone are one; the most
-// frequent get what room the options leave.
+// frequent get what room the options leave, unless the teacher reviews them.
 func (r *room) tally(q int, votes map[int]string) roomlog.Entry {
 	r.mu.Lock()
 	question := r.fold.Questions()[q-1]
@@ -135,9 +161,9 @@ func (r *room) tally(q int, votes map[int]string) roomlog.Entry {
 	all := slices.Clone(question.Options)
 	counts := make([]int, len(all))
 	for _, p := range e.Who {
-		i := slices.Index(all, votes[p])
-		if i < 0 {
-			i = slices.IndexFunc(all, func(x string) bool { return strings.EqualFold(x, votes[p]) })
+		i := optionIndex(all, votes[p])
+		if i < 0 && question.Review {
+			continue
 		}
 		if i < 0 {
 			i, all, counts = len(all), append(all, votes[p]), append(counts, 0)

@@ -62,6 +62,38 @@
 // name is that of who asks; people have joined and here are there, besides them; used and until are seconds since 1970: when somebody
 // was last there, and when the room is gone if nobody comes any more. out: who asks was sent out.
 //
+// # Results
+//
+// Poll answers and attempts are stored beside the log. These requests need a teacher's Pass, and also work after the room has ended:
+//
+//	POST /rooms/results  Pass                  {"n":93,"ended":true,"people":[{"p":2,"name":"Ben","removed":true}],
+//	                                           "polls":[{"q":1,"named":true,"answers":[{"p":2,"x":"n3"}]},
+//	                                           {"q":2,"written":[{"text":"It waits","count":2}]}],
+//	                                           "attempts":[{"c":1,"p":2,"acts":3,"goal":true,"tries":2,"digest":"…"}]}
+//	POST /rooms/attempt  Pass with c and p     the attempt's text, as the frame tried has it
+//	POST /rooms/forget   Pass with p           {}, once student p's data is deleted
+//
+// Only a named poll has answers: those that were counted or, while it is open, the latest of each student who is not removed. A poll is
+// named if its ask says so and the log has version 5. A client must tell the student before they answer, and confirm that in its vote.
+// So a client from before named polls, which calls every poll anonymous, can't answer one.
+//
+// A poll with review has written once it is counted: the answers that are none of its options, in alphabetical order. They reach the log
+// only when a teacher publishes them. Nothing about an anonymous poll is returned while it is open, and nothing changes afterwards. Its
+// reveal lists who answered, so a poll with one respondent, or a unanimous one, still shows what each chose.
+//
+// acts and goal are the student's own claims. tries starts at 1, and rises when the student takes actions back and then acts again.
+//
+// /rooms/forget removes the student for good, replaces their name with "Deleted student 7", and purges their votes and attempts. It is safe
+// to repeat, and refuses a teacher. They can join again as a new participant. The log is never rewritten, so until the room expires every
+// participant can still download:
+//
+//   - the student's nicknames, in join and name entries, and when they were present;
+//   - their actions in the shared run, their choices at tables, and any attempt that was shown to the class;
+//   - which polls they answered, the counts that include their answers, and any written answer that is in a reveal or publish entry.
+//
+// Their written answers to counted anonymous polls also stay readable by teachers, stored without an author. Removing one would show
+// who wrote it.
+//
 // # Engines
 //
 // A room's first entry has the build of the engines with which it was opened: only these compute exactly what others see.
@@ -83,8 +115,9 @@
 //	hello    v code n                    a screen: it may only watch, and counts as nobody. With room, who and secret it is a
 //	                                     screen of theirs, which outlives the code, and ends when they are sent out
 //	do       k is …                      an entry for the log, without t and by; k is the author's own counter, strictly rising
-//	vote     q x                         an answer to question q: an option's text, or another where those count; the last one
-//	                                     before the question is closed counts. Repeating that one afterwards gets ok
+//	vote     q x named                   an answer to question q: an option's text, or another where those count; the last one
+//	                                     before the question is closed counts. Repeating that one afterwards gets ok. named: the
+//	                                     voter was told that the poll is named; a named poll refuses a vote without it
 //	try      c text acts goal            an attempt at challenge c so far: the scenario, how many actions, whether the goal is reached
 //	open     c p                         the attempt of participant p, for who teaches
 //	plan     text                        stores the class plan, for teachers only. The server doesn't interpret the text. Without

@@ -14,9 +14,10 @@ type (
 		N      int    `json:"n,omitempty"`
 	}
 	Vote struct {
-		M string `json:"m"`
-		Q int    `json:"q"`
-		X string `json:"x"`
+		M     string `json:"m"`
+		Q     int    `json:"q"`
+		X     string `json:"x"`
+		Named bool   `json:"named,omitempty"` // the voter was told that the poll is named
 	}
 	Try struct {
 		M    string `json:"m"`

@@ -188,10 +188,10 @@
 //	 "b":0,"at":[12345678],                       the branch that it shows, and where its clock stands
 //	 "referred":4690,                             the refer entry that is in force; 0 for none
 //	 "until":{"n":4700,"cond":"leader","again":false,"from":[…],"limit":[…],"found":false},   null for none
-//	 "participants":[{"name":"Ana","can":15,"lock":["network"],"away":true,"left":3}],   participant p is at p−1; lock, away, and left (of a budget on the network) where it has them
+//	 "participants":[{"name":"Ana","can":15,"lock":["network"],"away":true,"left":3}],   participant p is at p−1; lock, away, deleted, and left (of a budget on the network) where it has them
 //	 "owners":[{"node":"n2","p":3}],
 //	 "branches":[{"of":-1,"title":"Raft (etcd)","at":[0],"stands":[…]}],  of: its parent; −1 and title: it begins a scenario of that protocol; at: where it left it; stands: of one that is not shown
-//	 "questions":[{"n":9,"text":"…","options":["…"],"free":false,"closed":12,"counts":[3,5],"who":[2,4]}],   question q is at q−1; closed, answered: by that entry; counts once it is revealed
+//	 "questions":[{"n":9,"text":"…","options":["…"],"free":false,"closed":12,"counts":[3,5],"who":[2,4]}],   question q is at q−1; closed, answered: by that entry; counts once it is revealed; "named":true, and "review":true with "fixed" (how many options are the teacher's), where they apply
 //	 "challenges":[{"n":93,"b":0,"at":[…],"rules":"goal …"}],   challenge c is at c−1
 //	 "classes":[{"name":"clients","verbs":["command","load"]}]}     what a grant can lock
 //

@@ -222,6 +222,7 @@ func (r *room) participants(d *doc) {
 			if p.Away {
 				d.kbool("away", true)
 			}
+			d.ktrue("deleted", p.Deleted)
 			if left := r.Left(i + 1); left >= 0 {
 				d.kint("left", int64(left))
 			}
@@ -264,6 +265,11 @@ func (r *room) questions(d *doc) {
 			d.kstr("text", q.Text)
 			d.kstrings("options", q.Options)
 			d.kbool("free", q.Free)
+			d.ktrue("named", q.Named)
+			if q.Review {
+				d.kbool("review", true)
+				d.kint("fixed", int64(q.Fixed))
+			}
 			if q.Closed > 0 {
 				d.kint("closed", int64(q.Closed))
 			}

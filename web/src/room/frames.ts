@@ -28,7 +28,7 @@ export interface Presence {
 export type FromClient =
   | ({ readonly m: "hello"; readonly v: number; readonly n: number } & (Omit<Pass, "code"> | ({ readonly code: string } & Partial<Pass>)))
   | ({ readonly m: "do" } & Entry)
-  | { readonly m: "vote"; readonly q: number; readonly x: string }
+  | { readonly m: "vote"; readonly q: number; readonly x: string; readonly named?: boolean }
   | { readonly m: "try"; readonly c: number; readonly text: string; readonly acts: number; readonly goal: boolean }
   | { readonly m: "open"; readonly c: number; readonly p: number }
   | ({ readonly m: "here" } & Presence)

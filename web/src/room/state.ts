@@ -48,7 +48,7 @@ export interface RoomState {
   readonly last?: number;
   /** The refer entry that is in force; 0 or absent for none. */
   readonly referred?: number;
-  readonly participants: readonly { readonly name: string; readonly can: number; readonly lock?: readonly Lock[]; readonly away?: boolean; readonly left?: number }[];
+  readonly participants: readonly { readonly name: string; readonly can: number; readonly lock?: readonly Lock[]; readonly away?: boolean; readonly deleted?: boolean; readonly left?: number }[];
   readonly owners: readonly { readonly node: string; readonly p: number }[];
   readonly branches: readonly {
     readonly of: number; readonly title?: string; readonly at: At; readonly stands?: At;
@@ -59,6 +59,8 @@ export interface RoomState {
     readonly text: string; readonly options: readonly string[] | null; readonly free: boolean; readonly closed?: number; readonly counts?: readonly number[]; readonly who?: readonly number[];
     /** The entry that revealed the answer. Older engines omit it: there, only the close entry can. */
     readonly answered?: number;
+    /** With review, fixed is how many of the options are the teacher's. */
+    readonly named?: boolean; readonly review?: boolean; readonly fixed?: number;
   }[];
   readonly challenges: readonly { readonly b: number; readonly at: At; readonly rules: string }[];
   readonly classes: Classes;
