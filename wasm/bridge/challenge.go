@@ -10,6 +10,8 @@ import (
 	"quorumlab/protocols/sim"
 )
 
+var errNoChallenge = errors.New("judge: this session has no challenge")
+
 // setChallenge begins the session anew: at the moment at which a challenge begins, under its rules.
 func (s *session) setChallenge(d *doc, body string) error {
 	rules, err := challenge.Parse(s.script.Cluster.Protocol, body)
@@ -167,7 +169,7 @@ func (s *session) judgeChallenge(d *doc, k int64, own bool, budget int) error {
 	if k >= 0 {
 		c := s.challenge
 		if c == nil {
-			return errors.New("judge: this session has no challenge")
+			return errNoChallenge
 		}
 		w, err := s.rec.Seek(sim.EventID(k))
 		if err != nil {
@@ -206,6 +208,18 @@ func (s *session) judgeTried(d *doc, text string, budget int) error {
 	return s.goOnJudging(d, budget)
 }
 
+// judgeAttempt checks an attempt, given as text, at the session's challenge.
+func (s *session) judgeAttempt(d *doc, text string, budget int) (err error) {
+	if s.challenge == nil {
+		return errNoChallenge
+	}
+	if s.trial, err = s.challenge.JudgeAttempt(text); err != nil {
+		return err
+	}
+	s.tried = ""
+	return s.goOnJudging(d, budget)
+}
+
 // goOnJudging goes on with the trial at hand.
 func (s *session) goOnJudging(d *doc, budget int) error {
 	if s.trial == nil {
@@ -216,6 +230,8 @@ func (s *session) goOnJudging(d *doc, budget int) error {
 	d.kbool("more", !over)
 	d.kint("passed", int64(v.Passed))
 	if over {
+		d.kstr("actions", s.trial.Actions())
+		d.kstr("scenario", s.trial.Run())
 		s.trial = nil
 		d.key("verdict")
 		d.verdict(&v)

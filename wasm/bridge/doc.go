@@ -64,6 +64,8 @@
 //	                             it is to be, and "tried", what package wasm/trials takes to judge it there
 //	judge S tried [events=N]     body: rules, lines `at T ACTION` and a start of the same protocol, with lines of ---- between them. Judges
 //	                             these, and leaves the session as it is: Judgement
+//	judge S attempt [events=N]   body: lines `at T ACTION` and `cluster ROLE=N…`. Checks them against the session's challenge, on all of
+//	                             its seeds: Judgement
 //	judge S [events=N]           goes on with that:                          Judgement
 //	close S                      forgets a session:                          {}
 //
@@ -253,7 +255,8 @@
 // Once all goals have been true together, those that are not limits stay "ok" (see challenge.Challenge.Achieved).
 //
 // A Judgement is {"more":true,"passed":12} while there is more to do (of the rules' seeds 12 are passed): ask again. Else it
-// is {"more":false,"passed":1,"verdict":Verdict}.
+// is {"more":false,"passed":1,"actions":"at 120ms crash n1","scenario":"…","verdict":Verdict}, with the attempt's actions and the
+// scenario of the run that the verdict is about.
 //
 //	{"reached":false,
 //	 "event":190,"t":318465,         the K at which it was reached, or came nearest; 0: no moment was nearer than the first

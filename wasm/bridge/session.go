@@ -205,6 +205,9 @@ func (s *session) answer(d *doc, verb string, args []string, body string) error 
 		if len(args) > 0 && args[0] == "tried" {
 			return s.judgeTried(d, body, budget)
 		}
+		if len(args) > 0 && args[0] == "attempt" {
+			return s.judgeAttempt(d, body, budget)
+		}
 		if len(args) > 0 && !strings.HasPrefix(args[0], "events=") {
 			if k, err = numberOf(args, 0); err != nil {
 				return err

@@ -89,15 +89,7 @@ func (c *checker) chance(q *lesson.Challenge, known func(challenge, by string) b
 
 // judge judges a script; an error is of one that can't be read.
 func judge(ch *challenge.Challenge, text string) (challenge.Verdict, error) {
-	ch, text, err := ch.Chosen(text)
-	if err != nil {
-		return challenge.Verdict{}, err
-	}
-	acts, err := ch.Actions(text)
-	if err != nil {
-		return challenge.Verdict{}, err
-	}
-	t, err := ch.Judge(acts)
+	t, err := ch.JudgeAttempt(text)
 	if err != nil {
 		return challenge.Verdict{}, err
 	}

@@ -296,6 +296,9 @@ export interface Judgement {
   more: boolean;
   passed: number;
   verdict?: Verdict;
+  /** With a verdict: the attempt as `at T ACTION` lines, and the scenario of the run that the verdict is about. */
+  actions?: string;
+  scenario?: string;
   /** If only the scenario's own seed was checked: how many more seeds to try, and the request body for trying them. */
   seeds?: number;
   tried?: string;

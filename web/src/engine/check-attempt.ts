@@ -9,9 +9,10 @@ import type { OnSeeds, Watching } from "./hidden-seeds";
 export async function judge(session: Session, k: number, watching: Watching = {}): Promise<OnSeeds> {
   // The workers that share out hidden seeds have only built-in engines, so a site's own module tries all seeds itself.
   for (let request = `judge ${session.id} ${k}${session.module === own ? "" : " own"}`; ; request = `judge ${session.id}`) {
-    const { verdict, seeds, tried } = await session.ask<Judgement>(`${request} events=${session.slice}`);
+    const { verdict, actions, seeds, tried } = await session.ask<Judgement>(`${request} events=${session.slice}`);
     if (!verdict) continue;
-    if (!seeds || tried === undefined) return verdict;
-    return (await import("./hidden-seeds")).checkHiddenSeeds(verdict, seeds, tried, watching);
+    const onOwnSeed = { ...verdict, actions };
+    if (!seeds || tried === undefined) return onOwnSeed;
+    return (await import("./hidden-seeds")).checkHiddenSeeds(onOwnSeed, seeds, tried, watching);
   }
 }

@@ -10,6 +10,8 @@ export interface Watching {
 
 /** The verdict across all seeds. On failure it includes the failing run as a scenario. */
 export interface OnSeeds extends Verdict {
+  /** The attempt, as `at T ACTION` lines. */
+  readonly actions?: string | undefined;
   readonly passed?: number;
   readonly of?: number;
   readonly scenario?: string | undefined;

@@ -6,6 +6,7 @@ import { fill, h } from "../dom/dom";
 import { icon } from "../draw/icon";
 import type { Refused } from "../engine/failures";
 import type { Challenge as Standing, Verdict } from "../engine/answers";
+import type { OnSeeds } from "../engine/hidden-seeds";
 import { Budgets } from "./budgets";
 import { Deadline } from "./deadline";
 import { alive, attend, keepInView, labFor, reveal, revealFigure, type Lab, type Shown } from "./figures";
@@ -186,8 +187,8 @@ export class Challenge {
     if (!lab || this.#busy) return;
     this.#busy = true;
     this.#tell("", say("judging"));
-    const attempt = { text: lab.conductor?.text ?? "", did: this.#standing?.did ?? 0 };
-    let conductor: Conductor, verdict: Verdict | undefined;
+    const attempt = { text: lab.conductor?.text ?? "", did: this.#standing?.did ?? 0 }, cluster = this.#settings?.cluster ?? "";
+    let conductor: Conductor, verdict: OnSeeds | undefined;
     try {
       conductor = await alive(lab);
       verdict = await (this.#many ? (await import("./hidden-seeds")).judged(conductor, this.#verdict, lab.closest("figure") ?? lab) : conductor.judge());
@@ -196,6 +197,7 @@ export class Challenge {
     }
     if (!verdict) return;
     if (!verdict.reached) return this.#miss(verdict, conductor);
+    this.notes.set(`${this.#name}.attempt`, cluster + (verdict.actions ?? ""));
     // What was judged without being watched is shown, too.
     this.#judged = `${conductor.text} ${verdict.event}`;
     if (conductor.event < verdict.event && this.#same(verdict, conductor)) await conductor.showEvent(verdict.event);

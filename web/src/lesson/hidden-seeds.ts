@@ -1,7 +1,7 @@
 // The UI for checking a challenge on hidden seeds: progress, a Stop button, and a link to the first failing run.
 
 import type { Conductor } from "../element/conductor";
-import type { Verdict } from "../engine/answers";
+import type { OnSeeds } from "../engine/hidden-seeds";
 import { fill, h } from "../dom/dom";
 import { attend } from "./figures";
 import { runFigure } from "./run-figure";
@@ -9,7 +9,7 @@ import { Words } from "../words/hidden-seeds";
 import * as Say from "../words/hidden-seeds";
 
 /** Checks the attempt, showing progress and any hidden-seed failure in place. Returns the verdict if the caller still has to report it. */
-export async function judged(conductor: Conductor, place: HTMLElement, below: Element): Promise<Verdict | undefined> {
+export async function judged(conductor: Conductor, place: HTMLElement, below: Element): Promise<OnSeeds | undefined> {
   // The counter is visual only. Screen readers announce just the result.
   const controller = new AbortController(), count = h("span", { "aria-hidden": "true" });
   const showFailure = (...content: (Node | string)[]): undefined => {

@@ -60,6 +60,8 @@ export class Notes {
   readonly #unkept: Kept = {};
   /** The page is on its way out, and nothing that still happens in it is kept. */
   #forgotten = false;
+  /** Called after each change on this page. */
+  changed: (() => void) | undefined;
 
   constructor(private readonly lesson: string) {
     this.#key = under(lesson);
@@ -74,6 +76,7 @@ export class Notes {
   set(name: string, value: string | undefined): void {
     if (this.#forgotten) return;
     if (!write(this.#key, { ...this.#all(), [name]: value })) this.#unkept[name] = value;
+    this.changed?.();
   }
 
   #all(): Kept {

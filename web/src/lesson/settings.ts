@@ -31,6 +31,11 @@ export class Settings {
     return this.#changed(true).map((are) => `when ${are}`).map((line) => `\n${line}`).join("");
   }
 
+  /** The changed node counts, as lines of an attempt. */
+  get cluster(): string {
+    return this.#changed(true).map((count) => `cluster ${count}\n`).join("");
+  }
+
   /** Sets the sliders from an attempt's lines such as `cluster app=2 store=1`. */
   take(attempt: string): void {
     for (const [line] of attempt.matchAll(/^cluster .*$/gm)) {
