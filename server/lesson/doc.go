@@ -43,7 +43,7 @@
 //
 // A lesson in a teacher's folder (serve --lessons) needs only a title: title in the front matter, or else its first heading. It may
 // also use images, links to files in its folder, any heading level, rules and footnotes, and has no limit on minutes.
-// lessons/README.md lists the defaults and limits.
+// lessons/README.md lists the defaults and limits, and says how an assigned lesson is scored.
 //
 // # Blocks
 //
@@ -379,5 +379,6 @@
 //
 // The browser stores the reader's answers under ql-lesson-ID. Under ql-progress it stores the dates on which each lesson was first
 // {"seen": …} and {"done": …}. A lesson is done when all challenges are won, or all predictions and questions are answered. [data-anew]
-// clears both.
+// clears both. A won challenge saves its number of actions as challenge-NAME, and the actions as challenge-NAME.attempt. If the lesson is
+// assigned, these notes become the submission: see package server/internal/answerkey.
 package lesson

@@ -25,6 +25,7 @@ type (
 	judged struct {
 		More    bool
 		Passed  int
+		Actions string
 		Verdict *struct {
 			Reached                  bool
 			Event, Line              int
@@ -228,6 +229,24 @@ func TestAnAttemptOfNobodyIsJudgedBesideTheRunWhichStaysAsItIs(t *testing.T) {
 		if e := tried("at 111ms crash n1", start).Error; e == nil || !strings.Contains(e.Text, want) {
 			t.Errorf("%s: got %+v", start, e)
 		}
+	}
+}
+
+func TestTheActionsOfAVerdictWinAgainAsAnAttempt(t *testing.T) {
+	p := newPage(t)
+	p.run("open a\n%s", threeServers)
+	if got := p.refused("judge a attempt\ncrash n1"); !strings.Contains(got, "this session has no challenge") {
+		t.Errorf("got %q", got)
+	}
+	crash := p.run("act a %d\ncrash n1", p.run("challenge a\n%s", anotherLeads).At)
+	won := p.judge("a", p.run("act a %d\nrestart n1", crash.At).At)
+	var again judged
+	p.ask(&again, "judge a attempt\n%s", won.Actions)
+	if strings.Count(won.Actions, "at ") != 2 || again.Verdict == nil || !again.Verdict.Reached || *again.Verdict != *won.Verdict {
+		t.Errorf("the actions %q: got %+v, want %+v", won.Actions, again.Verdict, won.Verdict)
+	}
+	if got := p.refused("judge a attempt\ncluster nodes=5"); !strings.Contains(got, "the rules do not allow choosing") {
+		t.Errorf("got %q", got)
 	}
 }
 

@@ -4,6 +4,7 @@ import type { Grader } from "./model";
 
 const loaders: Readonly<Record<string, () => Promise<Grader>>> = {
   lab: async () => (await import("./lab")).gradeLab,
+  lesson: async () => (await import("./lesson")).gradeLesson,
   design: async () => (await import("./design")).gradeDesign,
 };
 

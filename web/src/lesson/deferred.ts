@@ -1,6 +1,7 @@
-// Lesson features that can load after the first render: the reading position, starting over, definitions, exercises, printing, the class code, replaying finished
-// runs, and searches.
+// Lesson features that can load after the first render: the reading position, starting over, definitions, exercises, printing, the class code, Hand in,
+// replaying finished runs, and searches.
 
+import { assignmentId } from "../assignments/student/work";
 import type { QuorumLab } from "../element/quorum-lab";
 import { serveAnew } from "./anew";
 import { showClassCode } from "../page/class-code";
@@ -18,6 +19,7 @@ export function serveLater(article: HTMLElement, notes: Notes): void {
   serveTerms(article);
   serveExercises(article, notes);
   showClassCode();
+  if (assignmentId()) void import("./work").then(({ offerLesson }) => offerLesson(article, notes));
   serveSearches(article);
   for (const lab of article.querySelectorAll<Lab>("quorum-lab:not([stop])")) void onceAlive(lab).then(() => replay(lab as Lab & QuorumLab));
 }

@@ -1,0 +1,80 @@
+package answerkey
+
+import (
+	"encoding/json"
+	"slices"
+)
+
+// An answer is what a student did about one item. It is empty if they did nothing.
+type answer struct {
+	id, asked     string
+	choice, chose string
+	text          string
+	actions       *string // an attempt may have no actions
+}
+
+type submission struct {
+	language string
+	answers  []answer
+}
+
+// parseSubmission decodes into maps, because struct fields match names in any case, and the browser's grader doesn't.
+func parseSubmission(text string) (s submission, ok bool) {
+	var all map[string]any
+	err := json.Unmarshal([]byte(text), &all)
+	list, ok := all["answers"].([]any)
+	if err != nil || !ok || all["version"] != float64(version) {
+		return s, false
+	}
+	s.language, _ = all["language"].(string)
+	for _, entry := range list {
+		members, _ := entry.(map[string]any)
+		member := func(name string) string {
+			value, _ := members[name].(string)
+			return value
+		}
+		a := answer{id: member("id"), asked: member("asked"), choice: member("choice"), chose: member("chose"), text: member("text")}
+		if actions, ok := members["actions"].(string); ok {
+			a.actions = &actions
+		}
+		s.answers = append(s.answers, a)
+	}
+	return s, true
+}
+
+// match returns each item's answer. An answer is used once, and an item gets one, so listing every option gains nothing.
+func (s submission) match(items []Item) []answer {
+	matched, found, left := make([]answer, len(items)), make([]bool, len(items)), slices.Clone(s.answers)
+	for _, by := range []struct{ id, text bool }{{true, true}, {false, true}, {true, false}} {
+		for i, it := range items {
+			if found[i] {
+				continue
+			}
+			j := slices.IndexFunc(left, func(a answer) bool {
+				return (!by.id || a.id == it.ID) && (!by.text || slices.ContainsFunc(it.Wordings, func(w Wording) bool { return w.Hash == a.asked }))
+			})
+			if j >= 0 {
+				matched[i], found[i] = left[j], true
+				left = slices.Delete(left, j, j+1)
+			}
+		}
+	}
+	return matched
+}
+
+// options returns the item's options in a language, or else in English.
+func (it *Item) options(language string) []Option {
+	return it.Wordings[max(0, slices.IndexFunc(it.Wordings, func(w Wording) bool { return w.Language == language }))].Options
+}
+
+// among returns the chosen option, or nil if it is gone or revised.
+func (a answer) among(options []Option) *Option {
+	i := slices.IndexFunc(options, func(o Option) bool { return o.Hash == a.chose })
+	if i < 0 {
+		i = slices.IndexFunc(options, func(o Option) bool { return o.Value == a.choice })
+	}
+	if i < 0 {
+		return nil
+	}
+	return &options[i]
+}
