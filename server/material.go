@@ -27,6 +27,7 @@ func (a assignable) kind() string {
 func (s *Server) assignable() []assignable {
 	return slices.Concat(
 		s.assignableLabs(),
+		s.assignableLessons(),
 	)
 }
 
