@@ -1,5 +1,6 @@
 // The script of a lab's page, and of the editor without a task.
 
+import { offerHandIn } from "./assignments/student/work";
 import type { QuorumLab } from "./element/quorum-lab";
 import { Checks } from "./lab/checks";
 import { offerScrolling } from "./lab/overflow";
@@ -7,6 +8,7 @@ import { part } from "./lab/page";
 import { Preview, type LabParts } from "./lab/preview";
 import { share } from "./lab/share";
 import { Source } from "./lab/source";
+import { saveDraft } from "./lab/storage";
 import { Tabs } from "./lab/tabs";
 import { decode, type Link } from "./share/link";
 import * as Say from "./words/lab";
@@ -18,14 +20,26 @@ function startLab(id: string, lab: LabParts, figure: QuorumLab): void {
   const source = new Source({ draft: id, fileName: `${id}.py`, show: showCode });
   const tabs: Tabs = new Tabs(codeTab.parentElement ?? codeTab, (tab) => void (tab === codeTab && source.load()));
   const preview = new Preview(figure, source, lab), checks = new Checks(id, source, preview, showCode);
-  source.edited = () => {
+  source.listeners.add(() => {
     preview.edited();
     checks.edited();
-  };
+  });
   source.submitted = () => void checks.run();
   part("start").addEventListener("click", () => void source.focus());
   tabs.select(source.untouched ? part("task-tab") : codeTab);
   void preview.run({ event: 0 });
+  offerHandIn({
+    name: `lab/${id}`,
+    text: () => source.code,
+    untouched: () => source.untouched,
+    borrowed: () => source.borrowed,
+    load(code) {
+      source.replace(code, Words.fromAssignment);
+      showCode();
+    },
+    clear: () => void saveDraft(id, undefined),
+    onChange: (listener) => void source.listeners.add(listener),
+  });
 }
 
 /** The run in the page's URL, if it has one. A damaged link gives an error. */
@@ -36,11 +50,11 @@ async function startFreeEditor(id: string, figure: QuorumLab): Promise<void> {
   // Each link has its own draft, so that opening one never overwrites the reader's work.
   const source = new Source({ draft: link ? id + location.hash : id, fileName: "protocol.py", starter: link?.text, show: () => undefined });
   const preview = new Preview(figure, source), examples = part("examples") as HTMLSelectElement;
-  source.edited = () => {
+  source.listeners.add(() => {
     preview.edited();
     // Let the reader choose the same example again.
     if (examples.selectedOptions[0]?.dataset["text"] !== source.code) examples.value = "";
-  };
+  });
   examples.addEventListener("change", () => {
     const text = examples.selectedOptions[0]?.dataset["text"];
     if (text === undefined) return;

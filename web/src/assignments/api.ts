@@ -70,19 +70,21 @@ export interface NewAssignment {
 export const textMax = 64 * 1024;
 
 export const create = (a: NewAssignment): Promise<About & TeacherKey> => ask("/rooms/assignments/create", a);
-export const about = (id: string): Promise<About> => ask("/rooms/assignments/about", { id });
+export const about = (id: string, init?: RequestInit): Promise<About> => ask("/rooms/assignments/about", { id }, init);
 
 /** The caller chooses key, 26 to 64 random letters and digits, and stores it first, so that the request can be repeated. */
-export const join = (id: string, name: string, key: string): Promise<Own> => ask("/rooms/assignments/join", { id, name, key });
-/** text is the newest draft or submission. */
-export const own = (me: StudentKey): Promise<Own & { readonly text?: string }> => ask("/rooms/assignments/own", me);
-export const saveDraft = (me: StudentKey, text: string): Promise<Own> => ask("/rooms/assignments/draft", { ...me, text });
-export const handIn = (me: StudentKey, text: string): Promise<Own & { readonly receipt: Receipt }> => ask("/rooms/assignments/hand-in", { ...me, text });
+export const join = (id: string, name: string, key: string, init?: RequestInit): Promise<Own> => ask("/rooms/assignments/join", { id, name, key }, init);
+/** text is the submission with that attempt number, or else the newest draft or submission. */
+export const own = (me: StudentKey, attempt?: number, init?: RequestInit): Promise<Own & { readonly text?: string }> => ask("/rooms/assignments/own", { ...me, attempt }, init);
+/** base is the hash of the newest text that this device has seen, or "". If the server has a newer one, it refuses with the code stale. */
+export const saveDraft = (me: StudentKey, text: string, base: string, init?: RequestInit): Promise<Own> => ask("/rooms/assignments/draft", { ...me, text, base }, init);
+export const handIn = (me: StudentKey, text: string, base: string, init?: RequestInit): Promise<Own & { readonly receipt: Receipt }> =>
+  ask("/rooms/assignments/hand-in", { ...me, text, base }, init);
 
 export const roster = (me: TeacherKey): Promise<Roster> => ask("/rooms/assignments/roster", me);
 export const read = (me: TeacherKey, student: string, late: boolean): Promise<Receipt & { readonly text: string }> => ask("/rooms/assignments/read", { ...me, student, late });
 export const change = (me: TeacherKey, to: { readonly due?: number; readonly locked?: boolean }): Promise<Roster> => ask("/rooms/assignments/change", { ...me, ...to });
 export const relink = (me: TeacherKey, student: string): Promise<StudentKey> => ask("/rooms/assignments/relink", { ...me, student });
 export const remove = (me: TeacherKey, student: string): Promise<Roster> => ask("/rooms/assignments/remove", { ...me, student });
-export const archive = (me: TeacherKey): Promise<Blob> => ask("/rooms/assignments/archive", me, (answer) => answer.blob());
+export const archive = (me: TeacherKey): Promise<Blob> => ask("/rooms/assignments/archive", me, { read: (answer) => answer.blob() });
 export const deleteAssignment = (me: TeacherKey): Promise<unknown> => ask("/rooms/assignments/delete", me);

@@ -82,6 +82,7 @@ export class Canvas {
       borrowed: () => this.#borrowed,
       text: () => design.text,
       replace: (text) => void design.replace(text),
+      settled: () => design.settled(),
       onChange: (listener) => {
         design.listeners.add(listener);
         return () => void design.listeners.delete(listener);

@@ -12,6 +12,9 @@ export interface DesignHost {
   /** Replaces the design and runs it from 0 s. The reader can undo this. */
   replace(text: string): void;
 
+  /** Resolves when the changes asked for so far are in the text. */
+  settled(): Promise<void>;
+
   /** Calls `listener` after each change to the text, including `replace` and undo. Returns a function that unsubscribes. */
   onChange(listener: (text: string) => void): () => void;
 

@@ -1,6 +1,7 @@
 // The panel of a design exercise, which the canvas loads for /design?exercise=NAME.
 
 import css from "../../styles/exercise.css";
+import { offerHandIn } from "../assignments/student/work";
 import type { DesignHost } from "../design/host";
 import { fill, h, setText } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
@@ -9,6 +10,7 @@ import * as Say from "../words/exercise";
 import { Words } from "../words/exercise";
 import { describe, grade, type Exercise, type Grade } from "./grader";
 import { prose, runItem, targetRows } from "./results";
+import { designWork } from "./work";
 
 const styles = new LazyStyles(css);
 
@@ -47,6 +49,7 @@ class Panel {
       if (text !== exercise.reference && !host.borrowed()) this.#notes.set(draft, text);
       this.#showVerdict();
     });
+    void host.settled().then(() => offerHandIn(designWork(this.name, exercise.start, host, { get: () => this.#notes.get(draft), set: (text) => this.#notes.set(draft, text) })));
   }
 
   #draw(): void {

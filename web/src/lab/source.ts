@@ -23,7 +23,7 @@ export interface SourceOptions {
 export class Source {
   code: string;
   /** Called after each change of the code. */
-  edited: () => void = () => undefined;
+  readonly listeners = new Set<() => void>();
   /** Called when the reader presses Ctrl+Enter in the editor. */
   submitted: () => void = () => undefined;
 
@@ -57,6 +57,10 @@ export class Source {
 
   get untouched(): boolean {
     return this.code === this.#starter;
+  }
+
+  get borrowed(): boolean {
+    return this.#borrowed;
   }
 
   get focused(): boolean {
@@ -114,7 +118,7 @@ export class Source {
     this.#replaced = undefined;
     if (!this.#borrowed) this.#save(this.#keys);
     else if (this.#message.lastChild !== this.#keep) this.say(Words.fromRoom, false, this.#keep);
-    this.edited();
+    for (const listener of this.listeners) listener();
   }
 
   #save(message: string): void {

@@ -68,11 +68,11 @@ export function renamed(pass: Pass, code: string): Pass {
 }
 
 /** Asks the server. It rejects with a Refusal. read is for a successful response that isn't JSON. */
-export async function ask<T>(path: string, body: unknown, read?: (answer: Response) => Promise<T>): Promise<T> {
+export async function ask<T>(path: string, body: unknown, { read, ...init }: RequestInit & { readonly read?: (answer: Response) => Promise<T> } = {}): Promise<T> {
   const silent: Refusal = { code: "down", say: Words.noAnswer };
   let answer: Response;
   try {
-    answer = await fetch(path, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
+    answer = await fetch(path, { ...init, method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
     if (read && answer.ok) return await read(answer);
   } catch {
     throw silent;

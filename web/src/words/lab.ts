@@ -10,6 +10,7 @@ export const Words = {
   restored: "Restored the starter code.",
   undo: "Undo",
   fromLink: "This code came from a link. Your own draft is unchanged.",
+  fromAssignment: "Loaded your saved work.",
   fromRoom: "This is the room’s code. Your own draft is unchanged.",
   saveAsDraft: "Save as my draft",
   savedAsDraft: "Saved as your draft.",

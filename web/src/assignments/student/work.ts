@@ -1,22 +1,10 @@
 // Connects a page's work to the Hand in bar. Pages import only this file, and the bar loads only if the page has an assignment.
 
-/** What a student writes on a lab, design exercise or lesson page. */
-export interface Work {
-  /** As the assignment names it: lab/ID, lesson/ID or design/NAME. */
-  readonly name: string;
-  /** The submission. The same work must always give the same text, also after load. */
-  text(): string;
-  /** Whether the student has done nothing yet. */
-  untouched(): boolean;
-  /** Whether the page shows a room's text instead of the student's own. It is then not saved as a draft. */
-  borrowed?(): boolean;
-  /** Replaces the work, in the page and in the browser's storage. It may reload the page. */
-  load(text: string): void | Promise<void>;
-  /** Removes the work from the browser's storage, for the next student. The bar then reloads the page. */
-  clear(): void | Promise<void>;
-  /** Calls listener whenever the text may have changed. */
-  onChange(listener: () => void): void;
-}
+import { h } from "../../dom/dom";
+import { Words } from "../../words/hand-in";
+import type { Work } from "./model";
+
+export type { Work };
 
 /** The ID of this page's assignment, if it has one. arrival.ts finds it before the first paint. */
 export const assignmentId = (): string | undefined => document.documentElement.dataset["assignment"];
@@ -24,5 +12,6 @@ export const assignmentId = (): string | undefined => document.documentElement.d
 /** Shows the bar if the page has an assignment. Call it once, when the work has been restored from storage. */
 export function offerHandIn(work: Work): void {
   const id = assignmentId();
-  if (id) void import("./mount").then((m) => m.mount(id, work));
+  const missing = (): void => document.querySelector("main")?.before(h("p", { class: "ql-hand-in fault", role: "alert" }, Words.barMissing));
+  if (id) void import("./mount").then((m) => m.mount(id, work), missing);
 }

@@ -1,0 +1,113 @@
+package browsertest
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"quorumlab/protocols/compose/exercise"
+)
+
+const (
+	handInStatus = `document.querySelector('.ql-hand-in [role=status]')?.textContent`
+	handInDialog = `document.querySelector('.ql-hand-in-dialog[open]')`
+)
+
+// studentLink assigns work, due in an hour, and returns the path that students get.
+func studentLink(t testing.TB, work string) string {
+	t.Helper()
+	suite.Require(t)
+	body := fmt.Sprintf(`{"work":%q,"due":%d}`, work, time.Now().Add(time.Hour).UnixMilli())
+	request, err := http.NewRequest("POST", site+"/rooms/assignments/create", strings.NewReader(body))
+	if err != nil {
+		t.Fatal(err)
+	}
+	request.Header.Set("X-Forwarded-For", newClientAddress())
+	r, err := http.DefaultClient.Do(request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer r.Body.Close()
+	var created struct{ ID string }
+	if err := json.NewDecoder(r.Body).Decode(&created); err != nil || created.ID == "" {
+		t.Fatalf("assigning %s: %s (%v)", work, r.Status, err)
+	}
+	return "/assignments/" + created.ID
+}
+
+func (p *tab) handInSays(words string) {
+	p.Helper()
+	p.until("the dialog says "+words, handInDialog+`?.textContent.includes(`+text(words)+`)`)
+}
+
+func (p *tab) handInPress(label string) {
+	p.Helper()
+	button := `[...(` + handInDialog + ` ?? document.querySelector('.ql-hand-in'))?.querySelectorAll('button') ?? []].find(b => b.textContent === ` + text(label) + `)`
+	p.until("there is "+label, button)
+	p.click(button)
+}
+
+func (p *tab) handInAs(name string) {
+	p.Helper()
+	p.handInSays("Your teacher sees your name")
+	p.run(`const field = ` + handInDialog + `.querySelector('input'); field.value = ` + text(name) + `; field.dispatchEvent(new Event('input'))`)
+	p.handInPress("Hand in")
+}
+
+func receiptCode(work string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(work)))[:8] }
+
+func TestALabIsHandedInOnAPhoneAndContinuedOnALaptop(t *testing.T) {
+	t.Parallel()
+	const draft = `localStorage.getItem('ql-lab-draft:at-most-once-rpc')`
+	link := studentLink(t, "lab/at-most-once-rpc")
+	right, wrong := rpcSolutions(t)
+
+	p := open(t, link, phone)
+	p.pasteCode(right)
+	p.handInPress("Hand in")
+	p.handInAs("Ada")
+	p.handInSays(receiptCode(right))
+	p.handInPress("Get my private link")
+	private := get[string](p, `document.getElementById('hand-in-link').textContent`)
+
+	sight := desktop
+	sight.allow = "409"
+	laptop := open(t, link, sight)
+	laptop.pasteCode(wrong)
+	laptop.handInPress("Hand in")
+	laptop.handInAs("ada")
+	laptop.handInSays("open your private link")
+	laptop.must("the refusal leaves the draft", draft+` === `+text(wrong))
+
+	laptop.do(chromedp.Navigate(private))
+	laptop.handInPress("Use the other version")
+	laptop.until("the phone's work is here", handInStatus+`.startsWith('Handed in') && `+draft+` === `+text(right))
+	laptop.must("the key has left the address", `!location.hash && !history.state`)
+	laptop.handInPress("Details")
+	laptop.handInSays("Replaced versions")
+}
+
+func TestADesignIsHandedInFromThePlainPageAndClearedForTheNextStudent(t *testing.T) {
+	t.Parallel()
+	e := exercise.Find("checkout")
+	changed := e.Start() + "# mine\n"
+	p := open(t, studentLink(t, "design/checkout"), desktop)
+	p.until("the assignment has loaded", handInStatus+` === 'Not handed in'`)
+	p.do(chromedp.Navigate(site + "/design?exercise=checkout"))
+	p.handInPress("Hand in")
+	p.handInSays("You haven’t started")
+	p.run(`const source = document.getElementById('design-text'); source.value = ` + text(changed) + `; source.dispatchEvent(new Event('input'))`)
+	p.until("the warning has gone", `!`+handInDialog+`.querySelector('.caution')`)
+	p.handInAs("Ada")
+	p.handInSays(receiptCode(changed))
+	p.handInPress("Close")
+	p.handInPress("Not you?")
+	p.handInPress("Sign out and remove the work")
+	p.until("the next student starts from the beginning", handInStatus+` === 'Not handed in' && `+designText+` === `+text(e.Start()))
+}

@@ -1,0 +1,19 @@
+// What the Hand in bar needs from a page.
+
+/** What a student writes on a lab, design exercise or lesson page. */
+export interface Work {
+  /** As the assignment names it: lab/ID, lesson/ID or design/NAME. */
+  readonly name: string;
+  /** The submission. The same work must always give the same text, also after load. */
+  text(): string;
+  /** Whether the student has done nothing yet. */
+  untouched(): boolean;
+  /** Whether the page shows a room's text instead of the student's own. It is then not saved as a draft. */
+  borrowed?(): boolean;
+  /** Replaces the work, in the page and in the browser's storage. It may reload the page. */
+  load(text: string): void | Promise<void>;
+  /** Removes the work from the browser's storage, for the next student. The bar then reloads the page. */
+  clear(): void | Promise<void>;
+  /** Calls listener whenever the text may have changed. */
+  onChange(listener: () => void): void;
+}

@@ -1,0 +1,68 @@
+// What this browser stores about an assignment for its student. The work itself is stored by the page.
+
+import type { About, Student } from "../api";
+
+/** A version of the work that another one replaced. */
+export interface EarlierVersion {
+  readonly at: number;
+  readonly text: string;
+}
+
+export interface Saved {
+  readonly about?: About;
+  /** The server's clock minus this device's, in ms. */
+  readonly skew?: number;
+  /** A request to join that may have taken effect. */
+  readonly joining?: { readonly name: string; readonly key: string } | undefined;
+  /** The student, as the server last described them. */
+  readonly me?: (Student & { readonly key: string }) | undefined;
+  /** The teacher has replaced the student's key or removed the student. */
+  readonly revoked?: boolean;
+  /** The hash of the server's newest text, when this device last agreed with it. */
+  readonly base?: string;
+  /** The hashes of the texts sent since then. The server may have any of them. */
+  readonly sent?: readonly string[];
+  /** Newest first. */
+  readonly earlier?: readonly EarlierVersion[];
+}
+
+export interface Store {
+  read(): Saved;
+  /** Returns false if storage is full or blocked. */
+  write(saved: Saved): boolean;
+}
+
+const prefix = "ql-student:";
+/** No assignment lasts longer than this, in ms. */
+const maxAge = 90 * 86_400_000;
+
+export const storageKey = (id: string): string => prefix + id;
+
+function read(key: string): Saved {
+  try {
+    return Object(JSON.parse(localStorage.getItem(key) ?? "")) as Saved;
+  } catch {
+    return {};
+  }
+}
+
+export const browserStore = (id: string): Store => ({
+  read: () => read(storageKey(id)),
+  write(saved) {
+    try {
+      localStorage.setItem(storageKey(id), JSON.stringify(saved));
+      return true;
+    } catch {
+      return false;
+    }
+  },
+});
+
+/** Removes the records of assignments that have expired by now, the server's time. */
+export function sweep(now: number): void {
+  try {
+    for (const key of Object.keys(localStorage)) if (key.startsWith(prefix) && now - (read(key).about?.created ?? now) > maxAge) localStorage.removeItem(key);
+  } catch {
+    // Without storage there is nothing to remove.
+  }
+}

@@ -1,0 +1,157 @@
+// The contents of the Hand in dialog.
+
+import { h } from "../../dom/dom";
+import * as Say from "../../words/hand-in";
+import { Words } from "../../words/hand-in";
+import type { Receipt, StudentKey } from "../api";
+import { downloadWork } from "./download";
+import { lastSubmission, type Conflict, type Session } from "./session";
+import { explain, status } from "./status";
+
+export type View = "handIn" | "link" | "conflict" | "details" | "signOut" | "linkFailed";
+
+export interface Context {
+  readonly session: Session;
+  /** The text in the name field. */
+  name: string;
+  /** Why the last action failed, or "". */
+  failure: string;
+  readonly busy: boolean;
+  /** The name on a private link that waits for the current student to sign out. */
+  readonly linkOwner: string | undefined;
+  open(view: View, failure?: string): void;
+  close(): void;
+  /** Runs one action at a time, and shows its refusal. */
+  run(action: () => Promise<unknown>): void;
+  signOut(work: "clear" | "keep"): Promise<void>;
+}
+
+type Child = HTMLElement | false | undefined | "";
+
+const button = (label: string, click: () => void, look = ""): HTMLElement => h("button", { type: "button", class: `ql-b ${look}`, click }, label);
+const buttons = (...all: Child[]): HTMLElement => h("div", { class: "buttons" }, ...all);
+const note = (text: string): HTMLElement => h("p", { class: "dim" }, text);
+const caution = (text: string): HTMLElement => h("p", { class: "caution" }, text);
+const alert = (text: string): Child => text && h("p", { class: "fault", role: "alert" }, text);
+const heading = (text: string): HTMLElement => h("h2", { id: "hand-in-heading", tabindex: -1 }, text);
+const page = (title: string, ...children: Child[]): HTMLElement => h("div", {}, heading(title), ...children);
+const closeButton = (c: Context, label: string = Words.close): HTMLElement => button(label, () => c.close());
+const code = (receipt: Receipt): string => receipt.sha256.slice(0, 8);
+
+/** A form that asks for the student's name if it isn't known yet. */
+function form(c: Context, view: View, title: string, label: string, submit: (name: string) => void, ...children: Child[]): HTMLElement {
+  const { me, about, revoked } = c.session;
+  const field = h("input", { class: "ql-in", autocomplete: "name", required: true, autofocus: true, input: () => (c.name = field.value) });
+  field.value = c.name;
+  const submitted = (e: Event): void => {
+    e.preventDefault();
+    if (c.session.me || c.name.trim()) submit(c.session.me ? "" : c.name.trim());
+    else c.open(view, Words.nameMissing);
+  };
+  return h("form", { submit: submitted },
+    heading(title),
+    revoked && caution(Words.revoked),
+    me ? who(c) : h("label", { class: "ql-field" }, h("span", {}, Words.name), field),
+    !me && note(Say.privacy(about?.deletes)),
+    ...children,
+    buttons(h("button", { class: "ql-b main", autofocus: me !== undefined, "aria-disabled": c.busy && "true" }, label), closeButton(c, Words.cancel)));
+}
+
+function who(c: Context): Child {
+  const { me } = c.session;
+  return me && h("p", { class: "row" }, h("span", {}, Say.signedIn(me.name)), button(Words.notYou, () => c.open("signOut")));
+}
+
+function handIn(c: Context): HTMLElement {
+  const { session } = c, { attempt, about, me, work, pastDue } = session;
+  if (attempt?.is === "received") return receipt(c, attempt.receipt);
+  if (attempt?.is === "sending") return page(Words.sending, buttons(closeButton(c)));
+  if (attempt?.is === "waiting") {
+    return page(Words.notYet, alert(explain(attempt.why)), h("p", {}, Words.keepOpen), pastDue && caution(Words.markedLate),
+      buttons(button(Words.tryNow, () => session.retryNow(), "main"), button(Words.stopTrying, () => session.stopTrying()), downloadButton(c), closeButton(c)));
+  }
+  if (session.closed) return page(Words.notHandedIn, alert(Words.goneRefusal), note(Words.draftIntact), buttons(downloadButton(c), closeButton(c)));
+  if (session.conflict) return conflict(c, session.conflict, attempt && Words.stale);
+  const refusal = attempt?.is === "refused" && attempt.why, unchanged = lastSubmission(me)?.sha256 === session.hash;
+  return form(c, "handIn", refusal ? Words.refused : Say.handInTitle(about?.title ?? Words.assignment), pastDue && !unchanged ? Words.handInLate : Words.handIn, (name) => {
+    c.failure = "";
+    void session.handIn(name);
+  },
+  alert(c.failure || (refusal && !session.revoked ? explain(refusal) : "")),
+  refusal && note(Words.draftIntact),
+  work.untouched() ? caution(Words.untouched) : work.borrowed?.() && caution(Words.borrowed),
+  unchanged ? note(Words.unchanged) : pastDue ? caution(me?.onTime ? `${Words.markedLate} ${Words.onTimeKept}` : Words.markedLate) : !refusal && note(Words.again));
+}
+
+function receipt(c: Context, r: Receipt): HTMLElement {
+  const row = (term: string, value: string): HTMLElement[] => [h("dt", {}, term), h("dd", {}, value)];
+  return page(Words.handedIn,
+    h("p", {}, c.session.about?.title),
+    h("dl", {}, ...row(Words.receiptName, c.session.me?.name ?? ""), ...row(Words.receiptTime, Say.exactly(r.at)),
+      ...row(Words.receiptAttempt, Say.attempt(r.attempt, r.late)), ...row(Words.receiptCode, code(r))),
+    c.session.remembered ? note(Words.saveLink) : caution(Words.notRemembered),
+    buttons(button(Words.getLink, () => c.open("link"), "main"), closeButton(c)));
+}
+
+const privateLink = ({ id, student, key }: StudentKey): string => new URL(`/assignments/${id}#student=${student}.${key}`, location.href).href;
+
+function link(c: Context): HTMLElement {
+  const { session } = c, { key, problem, unsaved } = session;
+  if (session.conflict) return conflict(c, session.conflict);
+  if (!key) return form(c, "link", Words.otherDevice, Words.getLink, (name) => c.run(() => session.join(name).then(() => session.saveDraft())), alert(c.failure));
+  // share/copy-button.ts handles the button, also where there is no Clipboard API.
+  const copy = h("button", { type: "button", class: "ql-b main", "data-copy": "hand-in-link" }, Words.copy);
+  copy.dataset["copied"] = Words.copied;
+  const draft = unsaved ? Words.savingDraft : session.work.untouched() || session.work.borrowed?.() ? Words.noDraft : Words.draftSaved;
+  return page(Words.privateLink, h("p", {}, Words.linkNote), h("code", { id: "hand-in-link" }, privateLink(key)),
+    unsaved && problem ? alert(Say.draftFailed(explain(problem))) : h("p", { class: "dim", role: "status" }, draft),
+    buttons(copy, closeButton(c)));
+}
+
+function conflict(c: Context, { text, receipt: r }: Conflict, refusal = "", resolved?: () => void): HTMLElement {
+  const { session } = c;
+  const version = (title: string, content: string, label: string, keep: "here" | "server"): HTMLElement =>
+    h("section", {}, h("h3", {}, title), h("pre", { tabindex: 0 }, content), button(label, () => c.run(() => session.resolve(keep).then(resolved))));
+  return page(refusal ? Words.refused : Words.twoVersions, alert(refusal), h("p", {}, Words.conflictNote),
+    version(Say.otherVersion(Say.when(r.at, session.now), r.attempt > 0), text, Words.useServer, "server"),
+    version(Words.thisDevice, session.work.text(), Words.keepHere, "here"),
+    buttons(closeButton(c, Words.cancel)));
+}
+
+const downloadButton = ({ session: { work } }: Context): HTMLElement => button(Words.downloadWork, () => downloadWork(work.name, work.text()));
+
+function details(c: Context): HTMLElement {
+  const { session } = c, { about, me, earlier, closed } = session, receipts = closed ? [] : [me?.onTime, me?.late].flatMap((r) => r ?? []);
+  const version = (label: string, text: () => Promise<string>): HTMLElement => h("li", { class: "row" }, h("span", {}, label),
+    button(Words.download, () => c.run(async () => downloadWork(session.work.name, await text()))),
+    button(Words.restore, () => c.run(async () => session.restore(await text()).then(() => c.close()))));
+  const list = (title: string, items: HTMLElement[]): Child => items.length > 0 && h("section", {}, h("h3", {}, title), h("ul", {}, ...items));
+  return page(about?.title ?? Words.assignment,
+    h("p", {}, h("b", {}, status(session).text)),
+    about && !closed && h("p", {}, Say.due(Say.exactly(about.due), session.pastDue)),
+    who(c),
+    list(Words.submissions, receipts.map((r) => version(Say.submission(r.attempt, r.late, Say.exactly(r.at), code(r)), () => session.submission(r)))),
+    list(Words.earlier, earlier.map((v) => version(Say.replaced(Say.exactly(v.at)), () => Promise.resolve(v.text)))),
+    receipts.length + earlier.length > 0 && note(Words.restoreNote),
+    alert(c.failure || (session.problem && !closed ? explain(session.problem) : "")),
+    !closed && note(Say.privacy(about?.deletes)),
+    buttons(!closed && button(Words.otherDevice, () => c.open("link")), closeButton(c)));
+}
+
+function signOut(c: Context): HTMLElement {
+  const { session, linkOwner } = c, { me, unsaved } = session;
+  if (!me) return details(c);
+  return page(Say.signOutTitle(me.name),
+    linkOwner !== undefined && caution(Say.switchTo(linkOwner)),
+    h("p", {}, Say.signOutNote(me.name)),
+    unsaved && caution(Words.signOutUnsaved),
+    buttons(linkOwner === undefined && !session.closed && button(Words.getLink, () => c.open("link")), downloadButton(c)),
+    note(Words.keepWorkNote),
+    buttons(button(Words.signOutClear, () => c.run(() => c.signOut("clear")), "main"), button(Words.signOutKeep, () => c.run(() => c.signOut("keep"))), closeButton(c, Words.cancel)));
+}
+
+export const views: Readonly<Record<View, (c: Context) => HTMLElement>> = {
+  handIn, link, details, signOut,
+  conflict: (c) => (c.session.conflict ? conflict(c, c.session.conflict, "", () => c.close()) : details(c)),
+  linkFailed: (c) => page(Words.linkFailed, alert(c.failure), note(Words.draftIntact), buttons(closeButton(c))),
+};
