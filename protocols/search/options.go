@@ -64,6 +64,7 @@ type Result struct {
 
 	Seconds    float64
 	Bytes      int64 // memory held now, about
+	Work       int64 // of the transitions and a user's program, in the units of [engine.RunBudget]; it never decreases
 	EngineRuns int   // steps that engines were asked for: the rest was remembered
 	Locals     int   // local states of all nodes
 	Inputs     int   // different messages, timers and commands

@@ -15,6 +15,18 @@ const outcomesMax = 4096
 // unitsPerState is about how much of a program's work takes as long as exploring one state.
 const unitsPerState = 100
 
+// unitsPerTransition is the same for taking one transition.
+const unitsPerTransition = 20
+
+// cost is [Result.Work], without any search that has taken over.
+func (s *Search) cost() int64 {
+	units := s.work.Load()
+	for _, w := range s.workers {
+		units += unitsPerTransition * int64(w.generated)
+	}
+	return units
+}
+
 // account converts a program's work into effort, so that a slow program doesn't delay the next look at the clock, and ends the
 // search when the budget is used up. It is called after each state.
 func (w *worker) account() {

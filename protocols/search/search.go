@@ -279,10 +279,11 @@ func (s *Search) Result() Result {
 	if s.again != nil {
 		r := s.again.Result()
 		r.Seconds += s.took.Seconds()
+		r.Work += s.cost()
 		return r
 	}
 	r := Result{Depth: s.depth, Limit: s.limit, Clock: s.protocol.Assumes.ReadsClock, Violation: s.result, Error: s.failed.Load(),
-		Seconds: s.took.Seconds(), Bytes: s.bytes(), EngineRuns: s.memo.runs, Inputs: len(s.memo.v.inputs)}
+		Seconds: s.took.Seconds(), Bytes: s.bytes(), Work: s.cost(), EngineRuns: s.memo.runs, Inputs: len(s.memo.v.inputs)}
 	for _, w := range s.workers {
 		r.Distinct += w.distinct
 		r.Generated += w.generated

@@ -42,5 +42,6 @@ func (s *Search) restartUnsynced() {
 
 // takenOver delegates the rest of the search to another one.
 func (s *Search) takenOver(by *Search) {
+	s.work.Store(s.cost()) // the workers have a part of it
 	s.again, s.workers, s.visited, s.level, s.next = by, nil, nil, nil, nil
 }

@@ -63,6 +63,7 @@ func (r *Result) CouldNotRun() bool { return strings.HasPrefix(r.Text, cannotRun
 // A Grading runs a lab's checks on one submission, a little at a time.
 type Grading struct {
 	Results []Result
+	WorkMax int64 // if it is not 0, the grading stops once its [Grading.Work] is greater
 
 	lab    *Lab
 	own    string
@@ -72,6 +73,7 @@ type Grading struct {
 	parts  int    // of that check, that have passed
 	part   *Check // under way
 	job    job
+	work   int64
 
 	protocol   *engine.Protocol                        // the compiled submission
 	generators map[string]func(engine.Generated) error // compiled, by their source
@@ -94,13 +96,17 @@ func (l *Lab) Grade(submission, secret string, lookup func(string) *engine.Proto
 	return g
 }
 
-// Step works for about d, and reports whether all checks are done.
+// Step works for about d, and reports whether all checks are done or the grading is [Grading.Exhausted].
 func (g *Grading) Step(d time.Duration) (done bool) {
-	for end := time.Now().Add(d); g.at < len(g.Results); {
+	for end := time.Now().Add(d); g.at < len(g.Results) && !g.Exhausted(); {
 		r := &g.Results[g.at]
 		if err := g.advance(r, time.Until(end)); err != nil {
 			r.Status = Failed
 			r.Text, r.Line = g.explainError(g.part, err)
+		}
+		if g.Exhausted() { // even if the check has just ended, so that the size of the steps doesn't matter
+			*r = Result{Check: r.Check, Status: Pending}
+			break
 		}
 		if r.Status == Passed && g.parts < len(r.Check.Also) {
 			r.Status, g.parts, g.job = Running, g.parts+1, nil
@@ -115,7 +121,7 @@ func (g *Grading) Step(d time.Duration) (done bool) {
 			break
 		}
 	}
-	return g.at == len(g.Results)
+	return g.at == len(g.Results) || g.Exhausted()
 }
 
 // skips reports whether an earlier failure keeps the next check from running.

@@ -33,6 +33,7 @@ type searched struct {
 	stage  int
 	bounds *bounds.Bounds
 	search *search.Search
+	work   int64 // of that search
 }
 
 func (s *searched) advance(r *Result, d time.Duration) error {
@@ -45,6 +46,8 @@ func (s *searched) advance(r *Result, d time.Duration) error {
 	over := s.search.For(max(d, time.Millisecond))
 	found := s.search.Result()
 	r.States, r.Depth = found.Distinct, found.Depth-1
+	s.grading.work += found.Work - s.work
+	s.work = found.Work
 	switch v := found.Violation; {
 	case !over:
 	case found.Error != nil:
@@ -91,6 +94,7 @@ func (s *searched) runScenario(r *Result) (err error) {
 		return err
 	case over:
 		s.from = s.runner.Recording()
+		s.grading.work += s.run.work()
 	}
 	return nil
 }
@@ -109,6 +113,7 @@ func (s *searched) begin(text string) (err error) {
 	if o.MaxBytes == 0 {
 		o.MaxBytes = bytesDefault
 	}
+	s.work = 0
 	s.search, err = search.New(p, o)
 	return err
 }

@@ -28,6 +28,7 @@ func (s *seeded) advance(r *Result, _ time.Duration) (err error) {
 		return err
 	}
 	s.tried++
+	s.grading.work += s.run.work()
 	r.Seeds++
 	if !s.run.runner.OK() {
 		if f := s.run.failure(); s.shortest == nil || f.end < s.shortest.end {

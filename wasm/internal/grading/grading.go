@@ -4,7 +4,8 @@
 //
 //	grade H secret=WORD   body: the submission, a line `==== lab`, and the lab's checks (package protocols/script/lab). Starts
 //	                      grading, with seeds that are derived from WORD: Grades, and in "program" the text that goes before a replay
-//	grade H ms=50         continues for about that long: Grades
+//	grade H assigned=WORD the same, but it stops at lab.AssignedWork. Grades is then done, and says why in "stopped"
+//	grade H ms=50         continues for about that long, or until a check ends, so that a crash loses no result: Grades
 //	stop H                discards a grading: {}
 //
 // Grades has one result for each check; lab.Result explains its members. "advice" is empty unless the check has failed.
@@ -16,6 +17,7 @@ package grading
 import (
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -66,9 +68,12 @@ func (g *grader) grade(args []string, body string) ([]byte, error) {
 	}
 	id := args[0]
 	switch key, value, _ := strings.Cut(args[1], "="); key {
-	case "secret":
+	case "secret", "assigned":
 		if err := g.start(id, value, body); err != nil {
 			return nil, err
+		}
+		if key == "assigned" {
+			g.gradings[id].WorkMax = lab.AssignedWork
 		}
 		return append(g.gradings[id].encode(), bridge.Member{Name: "program", Value: g.gradings[id].program}).Members(), nil
 	case "ms":
@@ -79,7 +84,7 @@ func (g *grader) grade(args []string, body string) ([]byte, error) {
 		if g.gradings[id] == nil {
 			return nil, say.Errorf("grade: there is no grading %s; start one with secret=WORD", engine.Quote(id))
 		}
-		g.gradings[id].done = g.gradings[id].Step(time.Duration(ms) * time.Millisecond)
+		g.gradings[id].step(time.Duration(ms) * time.Millisecond)
 	default:
 		return nil, say.Errorf("grade: expected secret=WORD or ms=N, not %s", engine.Quote(args[1]))
 	}
@@ -105,7 +110,21 @@ func (g *grader) start(id, secret, body string) error {
 	return nil
 }
 
+// step works for about d, or until a check ends.
+func (g *grading) step(d time.Duration) {
+	unfinished := func(r lab.Result) bool { return r.Status == lab.Pending || r.Status == lab.Running }
+	for end, at := time.Now().Add(d), slices.IndexFunc(g.Results, unfinished); ; {
+		if g.done = g.Step(0); g.done || !unfinished(g.Results[at]) || !time.Now().Before(end) {
+			return
+		}
+	}
+}
+
 func (g *grading) encode() bridge.Object {
+	stopped := ""
+	if g.Exhausted() {
+		stopped = lab.TooMuchWork
+	}
 	var results bridge.List
 	for _, r := range g.Results {
 		suggestions := bridge.List{}
@@ -121,5 +140,6 @@ func (g *grading) encode() bridge.Object {
 			{Name: "replay", Value: r.Replay}, {Name: "event", Value: int64(r.Event)}, {Name: "step", Value: r.Step},
 		})
 	}
-	return bridge.Object{{Name: "done", Value: g.done}, {Name: "points", Value: int64(g.Points())}, {Name: "results", Value: results}}
+	return bridge.Object{{Name: "done", Value: g.done}, {Name: "points", Value: int64(g.Points())}, {Name: "results", Value: results},
+		{Name: "stopped", Value: stopped}}
 }

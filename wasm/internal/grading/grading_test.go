@@ -92,6 +92,16 @@ func TestASubmissionIsGradedStepByStep(t *testing.T) {
 	}
 }
 
+func TestEachCheckIsReportedBeforeTheNextOneStarts(t *testing.T) {
+	ask := worker(t)
+	ask("grade 1 assigned=s\n" + read(t, "counter.py") + "\n==== lab\n" + read(t, "counter.lab"))
+	for _, want := range []int{1, 3, 6, 10} {
+		if r := ask("grade 1 ms=60000"); r.Points != want || r.Done != (want == 10) {
+			t.Fatalf("got %+v, want %d points", r, want)
+		}
+	}
+}
+
 func TestASearchOfAProgramReportsErrorsAndLimits(t *testing.T) {
 	const program = "class A:\n    count = 1\n    def do_x(self):\n        self.x = 0\n        done()\n    def do_y(self):\n        1 // self.x\n" +
 		"def goal_g():\n    return 0 // getattr(nodes(A)[0], 'x', 1)\n====\n"

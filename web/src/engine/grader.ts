@@ -28,6 +28,8 @@ export interface Grades {
   readonly done: boolean;
   readonly points: number;
   readonly results: CheckResult[];
+  /** Why it is done although checks are pending, or "". */
+  readonly stopped: string;
   /** Only in the first report: the text that goes before a replay, with the submission and the teacher's code. */
   readonly program?: string;
 }
@@ -41,16 +43,16 @@ const id = 1;
 
 /**
  * Runs the checks, and reports progress several times a second. The seeds are derived from secret. The promise rejects with the signal's
- * reason after an abort, and otherwise with an error whose message is meant for the reader.
+ * reason after an abort, and otherwise with an error whose message is meant for the reader. A submission to an assignment has a limit on its work.
  */
 export async function grade(submission: string, checks: string, secret: string, progress: (g: Grades) => void, signal: AbortSignal,
-  { hangSeconds }: { hangSeconds?: number } = {}): Promise<Grades> {
+  assigned?: { readonly hangSeconds: number }): Promise<Grades> {
   const { poolOf } = (await import(__POOL_URL__)) as typeof import("../pool");
   signal.throwIfAborted();
-  const worker = poolOf("script").keep(hangSeconds), abort = (): void => worker.end();
+  const worker = poolOf("script").keep(assigned?.hangSeconds), abort = (): void => worker.end();
   signal.addEventListener("abort", abort);
   try {
-    let grades = await worker.ask<Grades>(`grade ${id} secret=${encodeURIComponent(secret)}\n${submission}\n${checksBreak}\n${checks}`);
+    let grades = await worker.ask<Grades>(`grade ${id} ${assigned ? "assigned" : "secret"}=${encodeURIComponent(secret)}\n${submission}\n${checksBreak}\n${checks}`);
     while (!grades.done) {
       progress(grades);
       grades = await worker.ask<Grades>(`grade ${id} ms=${sliceMs}`);

@@ -16,12 +16,12 @@ function textOf(r: CheckResult, first: CheckResult | undefined): string {
   return Say.onLine(r.suggestions.length > 0 ? 0 : r.line, r.text);
 }
 
-function gradeOf({ points, results }: Grades, replays: readonly (string | undefined)[] = []): Grade {
+function gradeOf({ points, results, stopped }: Grades, replays: readonly (string | undefined)[] = []): Grade {
   const parts = results.map((r, i): GradedPart => {
     const passed = r.status === "passed", replay = replays[i];
     return { title: r.title, passed, points: passed ? r.worth : 0, of: r.worth, text: textOf(r, results[0]), ...(replay && { replay }) };
   });
-  return { points, of: parts.reduce((sum, part) => sum + part.of, 0), parts, note: "" };
+  return { points, of: parts.reduce((sum, part) => sum + part.of, 0), parts, note: stopped && Say.stopped(results.find(unfinished)?.title ?? "", stopped) };
 }
 
 /** A link that opens a failing run in the editor, or undefined if it is too long for one. The editor doesn't compare the hash. */
@@ -41,7 +41,7 @@ export const gradeLab: Grader = async ({ spec }, text, secret, progress, signal)
   try {
     if (!isBinary(text)) return await finish(await grade(text, spec, secret, report, signal, { hangSeconds }));
     const { results } = await grade("", spec, secret, () => undefined, signal);
-    return { ...gradeOf({ done: true, points: 0, results: results.map((r) => ({ ...r, status: "pending", replay: "" })) }), note: Words.notPlainText };
+    return { ...gradeOf({ done: true, points: 0, stopped: "", results: results.map((r) => ({ ...r, status: "pending", replay: "" })) }), note: Words.notPlainText };
   } catch (e) {
     signal.throwIfAborted();
     // The first response comes before any of the submission is compiled.

@@ -90,12 +90,23 @@ async function prepare({ id, work, secret }: Assigned): Promise<Prepared> {
   return { material, grader, version, stored: await storedGrades(id, version) };
 }
 
+/** Waits when the server limits the rate, which quick gradings can exceed. */
+async function readPatiently(copy: Submitted, tries = 5): ReturnType<Submitted["read"]> {
+  try {
+    return await copy.read();
+  } catch (e) {
+    if ((e as Partial<Refusal>).code !== "rate" || tries === 1) throw e;
+    await new Promise((resume) => setTimeout(resume, 1000));
+    return readPatiently(copy, tries - 1);
+  }
+}
+
 /** Fetches the text from the first copy that still has it. */
 async function readText(sha256: string, copies: readonly Submitted[]): Promise<string> {
   let reason: string = Words.replaced;
   for (const copy of copies) {
     try {
-      const read = await copy.read();
+      const read = await readPatiently(copy);
       if (read.sha256 === sha256) return read.text;
     } catch (e) {
       reason = Say.unreadable(messageOf(e));
