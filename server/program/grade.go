@@ -30,6 +30,8 @@ type gradeOptions struct {
 	jobs   int
 	limits child.Limits
 
+	timeGiven bool // --max-time
+
 	perStudent bool
 	file       string // the one to grade among a student's files
 	gradescope string // the path of results.json
@@ -57,8 +59,24 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 		if child.Is() {
 			return grading.Serve(m.Stdin, m.Stdout)
 		}
-		if len(args) != 2 {
-			return m.Usage("grade", "expected a lab and a folder of submissions, as in `grade at-most-once-rpc submissions`")
+		flags.Visit(func(f *flag.Flag) { o.timeGiven = o.timeGiven || f.Name == "max-time" })
+		var archive *grading.Assignment
+		if n := len(args); (n == 1 || n == 2) && o.gradescope == "" { // there, a student could upload a manifest
+			var err error
+			if archive, err = readAssignment(args[n-1]); err != nil {
+				return m.Fail("grade", err)
+			}
+		}
+		switch {
+		case archive != nil && o.file != "":
+			return m.Usage("grade", "an assignment has one file for each submission; leave out --file")
+		case archive != nil && len(args) == 1:
+			if err := o.check(false); err != nil {
+				return m.Usage("grade", "%v", err)
+			}
+			return m.graded(ctx, m.gradeAssignment(ctx, &grading.Grader{Secret: o.secret, Limits: o.limits}, archive, args[0], o))
+		case len(args) != 2:
+			return m.Usage("grade", "expected a lab and a folder of submissions, as in `grade at-most-once-rpc submissions`, or an assignment's archive")
 		}
 		name, design := strings.CutPrefix(args[0], designPrefix)
 		design = design && !exists(args[0])
@@ -82,20 +100,27 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 			}
 			g.Checks, g.ChecksText, w.ID, w.Starter = l.Checks, l.ChecksText, l.ID, l.Starter
 		}
+		if archive != nil {
+			return m.graded(ctx, m.gradeAssignment(ctx, g, archive, args[1], o))
+		}
 		grade := m.gradeClass
 		if o.gradescope != "" {
 			grade = m.gradeForGradescope
 			o.visibility = cmp.Or(o.visibility, "after_due_date")
 		}
-		err := grade(ctx, g, w, args[1], o)
-		if err != nil && ctx.Err() != nil {
-			err = errors.New("interrupted; no grades were written")
-		}
-		if err != nil {
-			return m.Fail("grade", err)
-		}
-		return cli.ExitOK
+		return m.graded(ctx, grade(ctx, g, w, args[1], o))
 	}
+}
+
+// graded returns the exit code of a grading that ended with err.
+func (m *Main) graded(ctx context.Context, err error) int {
+	if err != nil && ctx.Err() != nil {
+		err = errors.New("interrupted; no grades were written")
+	}
+	if err != nil {
+		return m.Fail("grade", err)
+	}
+	return cli.ExitOK
 }
 
 func (o *gradeOptions) check(design bool) error {

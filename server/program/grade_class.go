@@ -79,11 +79,7 @@ func (m *Main) gradeClass(ctx context.Context, g *grading.Grader, w grading.Want
 		fmt.Fprintf(m.Stderr, "Reading %s as a download from %s, with a row for each student.\n", dir, c.platform)
 	}
 	o.out = cmp.Or(o.out, "grades-"+w.ID)
-	out, err := grading.OpenOutput(o.out)
-	if err == nil {
-		err = out.Create()
-	}
-	if err != nil {
+	if err := createOutput(o.out); err != nil {
 		return err
 	}
 	fmt.Fprintf(m.Stderr, "Grading %s, %d at a time.\n", count, min(o.jobs, len(c.submissions)))
@@ -91,17 +87,16 @@ func (m *Main) gradeClass(ctx context.Context, g *grading.Grader, w grading.Want
 		g.Secret = rand.Text()
 		fmt.Fprintf(m.Stdout, "To repeat this grading with the same seeds, add --secret %s\n", g.Secret)
 	}
-	grades, err := g.All(ctx, c.submissions, o.jobs, func(done int, grade *grading.Grade) {
-		fmt.Fprintln(m.Stderr, strings.TrimSpace(fmt.Sprintf("[%d/%d] %s: %d of %d points. %s", done, len(c.submissions), grade.Who(), grade.Total(), g.Points(), engine.Plain(grade.Stopped))))
-	})
+	grades, err := g.All(ctx, c.submissions, o.jobs, m.gradeProgress(g, len(c.submissions)))
 	if err != nil {
 		return err
 	}
-	if out, err = grading.OpenOutput(o.out); err != nil { // its files may have been edited in the meantime
+	out, err := grading.OpenOutput(o.out) // its files may have been edited in the meantime
+	if err != nil {
 		return err
 	}
 	files := g.Report(grades, out.Free)
-	hasReplays, gradebook := len(files) > 1, grading.File{}
+	report, gradebook := files, grading.File{}
 	if c.perStudent {
 		gradebook = grading.File{Name: grading.FreeName("gradebook", ".csv", out.Free), Text: g.Gradebook(c.platform, w.ID, grades)}
 	}
@@ -127,10 +122,30 @@ func (m *Main) gradeClass(ctx context.Context, g *grading.Grader, w grading.Want
 	if n := len(c.skipped); n > 0 {
 		fmt.Fprintf(m.Stdout, "Skipped %s, listed above.\n", say.Count(n, "file or folder", "files or folders"))
 	}
-	if hasReplays {
-		fmt.Fprintf(m.Stdout, "Each failure has a file that replays it, such as:\n  %s run %s\n", m.Name, filepath.Join(o.out, files[0].Name))
-	}
+	m.suggestReplay(o.out, report)
 	return nil
+}
+
+func createOutput(dir string) error {
+	out, err := grading.OpenOutput(dir)
+	if err != nil {
+		return err
+	}
+	return out.Create()
+}
+
+// gradeProgress returns a function that prints a line for each finished grade.
+func (m *Main) gradeProgress(g *grading.Grader, total int) func(done int, grade *grading.Grade) {
+	return func(done int, grade *grading.Grade) {
+		fmt.Fprintln(m.Stderr, strings.TrimSpace(fmt.Sprintf("[%d/%d] %s: %d of %d points. %s", done, total, grade.Who(), grade.Total(), g.Points(), engine.Plain(grade.Stopped))))
+	}
+}
+
+// suggestReplay shows how to run the first of a report's files, unless that is the table.
+func (m *Main) suggestReplay(dir string, report []grading.File) {
+	if len(report) > 1 {
+		fmt.Fprintf(m.Stdout, "Each failure has a file that replays it, such as:\n  %s run %s\n", m.Name, filepath.Join(dir, report[0].Name))
+	}
 }
 
 // warnOfBrokenChecks names each check that nobody passed and that could not run for someone, because the mistake may be the teacher's.

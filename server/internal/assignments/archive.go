@@ -163,3 +163,18 @@ func isDevice(name string) bool {
 	}
 	return len(name) == 4 && (name[:3] == "com" || name[:3] == "lpt") && '0' <= name[3] && name[3] <= '9'
 }
+
+// ReadManifest parses an archive's manifest.
+func ReadManifest(data []byte) (m Manifest, err error) {
+	var head struct{ Version int }
+	if json.Unmarshal(data, &head) == nil && head.Version > archiveVersion {
+		return m, fmt.Errorf("the archive has version %d, and this program reads up to version %d; upgrade quorumlab", head.Version, archiveVersion)
+	}
+	if err := json.Unmarshal(data, &m); err != nil {
+		return m, fmt.Errorf("%s is damaged: %w", ManifestFile, err)
+	}
+	if _, id, _ := strings.Cut(m.Work, "/"); m.Version < 1 || id == "" || m.Secret == "" {
+		return m, fmt.Errorf("%s is damaged: it needs a version, the work and a secret", ManifestFile)
+	}
+	return m, nil
+}

@@ -23,6 +23,8 @@ const (
 	source
 )
 
+const notPlainText = "the file is not plain text"
+
 // documentMax is the size limit of notebooks and online text, which hold much besides the code.
 const documentMax = 10 << 20
 
@@ -66,7 +68,7 @@ func (f format) code(data []byte) (code, problem string) {
 	case strings.TrimSpace(code) == "":
 		return "", "the file is empty"
 	case strings.Contains(code, "\x00") || strings.HasPrefix(code, `{\rtf`) || strings.HasPrefix(code, "%PDF"):
-		return "", "the file is not plain text"
+		return "", notPlainText
 	}
 	return code, ""
 }

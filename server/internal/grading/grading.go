@@ -1,5 +1,5 @@
-// Package grading finds the submissions in a folder or in a learning platform's download, grades each in a child process, and writes
-// the results.
+// Package grading finds the submissions in a folder, a learning platform's download or an assignment's archive, grades each in a child
+// process, and writes the results.
 package grading
 
 import (
@@ -25,6 +25,7 @@ type Grader struct {
 	ExerciseSpec string // "" for a built-in exercise
 	Secret       string
 	Limits       child.Limits
+	LimitWork    bool // stop a lab's submission at [lab.AssignedWork], as the teacher's browser does
 }
 
 // Points is the highest total.
@@ -80,7 +81,10 @@ func (g *Grade) Failures() (failures []lab.Result) {
 	return failures
 }
 
-type job struct{ Checks, Exercise, ExerciseSpec, Code, Secret string }
+type job struct {
+	Checks, Exercise, ExerciseSpec, Code, Secret string
+	LimitWork                                    bool
+}
 
 // One grades a submission. An error means that it could not be graded, through no fault of its own.
 func (g *Grader) One(ctx context.Context, s Submission) (Grade, error) {
@@ -89,12 +93,15 @@ func (g *Grader) One(ctx context.Context, s Submission) (Grade, error) {
 		grade.Stopped = "Not graded: " + s.Problem + "."
 		return grade, nil
 	}
-	err := child.Run(ctx, Command, g.Limits, job{g.ChecksText, g.Exercise, g.ExerciseSpec, s.Code, g.Secret}, func(r lab.Result) {
+	err := child.Run(ctx, Command, g.Limits, job{g.ChecksText, g.Exercise, g.ExerciseSpec, s.Code, g.Secret, g.LimitWork}, func(r lab.Result) {
 		if r.Check == nil {
 			r.Check = &g.Checks.Checks[len(grade.Results)]
 		}
 		grade.Results = append(grade.Results, r)
 	})
+	if err == nil && g.LimitWork { // only that limit leaves checks unfinished without an error
+		err = child.Stopped(lab.TooMuchWork)
+	}
 	why, stopped := errors.AsType[child.Stopped](err)
 	if !stopped {
 		return grade, err
@@ -152,7 +159,10 @@ func Serve(in io.Reader, out io.Writer) int {
 			return err
 		}
 		g := checks.Grade(j.Code, j.Secret, script.Lookup(nil))
-		for sent := 0; sent < len(g.Results); {
+		if j.LimitWork {
+			g.WorkMax = lab.AssignedWork
+		}
+		for sent := 0; sent < len(g.Results) && !g.Exhausted(); {
 			g.Step(0) // the smallest step, so that a result has left before the next check can get the process killed
 			for ; sent < len(g.Results) && g.Results[sent].Status != lab.Pending && g.Results[sent].Status != lab.Running; sent++ {
 				r := g.Results[sent]

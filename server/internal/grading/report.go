@@ -27,57 +27,77 @@ type File struct{ Name, Text string }
 
 // Report returns a file that replays each failure, and then the table of grades. free reports whether a file name is available.
 func (g *Grader) Report(grades []Grade, free func(name string) bool) []File {
-	var checks []lab.Check // a design has no column for each run
-	if g.Exercise == "" {
-		checks = g.Checks.Checks
-	}
-	header := []string{"submission"}
-	for _, c := range checks {
-		header = append(header, fmt.Sprintf("%s (max %d)", c.Name, c.Points)) // a bare name such as 007 would become a number
-	}
-	header = append(header, fmt.Sprintf("total (max %d)", g.Points()), "failures")
+	r := g.newReport(free)
+	header := append([]string{"submission"}, r.header()...)
 	if len(grades) > 0 && grades[0].Student != nil {
 		header = slices.Concat([]string{"student", "id", "late", "attempts", "submitted"}, header, []string{"notes"})
 	}
 	rows := [][]string{header}
-	var files []File
-	taken := map[string]bool{} // in lower case, as some file systems compare names
 	for _, grade := range grades {
-		row := []string{grade.Name} // with its extension, so that it can't be read as a number or a date
-		for i := range checks {
-			row = append(row, strconv.Itoa(grade.Points(i)))
-		}
-		var failures []string
-		for _, r := range grade.Failures() {
-			ext, text := ".txt", r.Replay
-			if g.Exercise == "" {
-				ext, text = ".py", g.replay(grade.Code, r)
-			} else if text == "" {
-				failures = append(failures, Describe(r))
-				continue
-			}
-			name := FreeName(fileStem(&grade.Submission)+"."+r.Check.Name, ext, func(name string) bool { return !taken[strings.ToLower(name)] && free(name) })
-			taken[strings.ToLower(name)] = true
-			files = append(files, File{name, text})
-			failures = append(failures, fmt.Sprintf("%s [%s]", Describe(r), name))
-		}
-		if n := len(grade.Results); n > 0 && grade.Results[n-1].Status == lab.Skipped {
-			if grade.Results[0].Status == lab.Passed {
-				failures = append(failures, "The check "+grade.Results[n-1].Check.Name+" was skipped, because it runs only if all others pass.")
-			} else {
-				failures = append(failures, "The other checks were skipped.")
-			}
-		}
-		if grade.Stopped != "" {
-			failures = append(failures, engine.Plain(grade.Stopped))
-		}
-		row = append(row, strconv.Itoa(grade.Total()), strings.Join(failures, " | "))
+		row := append([]string{grade.Name}, r.cells(&grade)...) // with its extension, so that it can't be read as a number or a date
 		if s := grade.Student; s != nil {
 			row = slices.Concat([]string{s.Name, s.ID, s.Late, strconv.Itoa(s.Attempts), s.Submitted}, row, []string{strings.Join(s.Notes, " ")})
 		}
 		rows = append(rows, row)
 	}
-	return append(files, File{TableFile, table(rows)})
+	return append(r.files, File{TableFile, table(rows)})
+}
+
+// A report turns grades into cells, and collects the files that replay their failures.
+type report struct {
+	*Grader
+	columns []lab.Check // a design has no column for each run
+	files   []File
+	free    func(name string) bool
+	taken   map[string]bool // in lower case, as some file systems compare names
+}
+
+func (g *Grader) newReport(free func(name string) bool) *report {
+	r := &report{Grader: g, free: free, taken: map[string]bool{}}
+	if g.Exercise == "" {
+		r.columns = g.Checks.Checks
+	}
+	return r
+}
+
+// header returns the headings of a grade's cells.
+func (g *report) header() (header []string) {
+	for _, c := range g.columns {
+		header = append(header, fmt.Sprintf("%s (max %d)", c.Name, c.Points)) // a bare name such as 007 would become a number
+	}
+	return append(header, fmt.Sprintf("total (max %d)", g.Points()), "failures")
+}
+
+// cells returns the points of each check, the total and the failures.
+func (g *report) cells(grade *Grade) (row []string) {
+	for i := range g.columns {
+		row = append(row, strconv.Itoa(grade.Points(i)))
+	}
+	var failures []string
+	for _, r := range grade.Failures() {
+		ext, text := ".txt", r.Replay
+		if g.Exercise == "" {
+			ext, text = ".py", g.replay(grade.Code, r)
+		} else if text == "" {
+			failures = append(failures, Describe(r))
+			continue
+		}
+		name := FreeName(fileStem(&grade.Submission)+"."+r.Check.Name, ext, func(name string) bool { return !g.taken[strings.ToLower(name)] && g.free(name) })
+		g.taken[strings.ToLower(name)] = true
+		g.files = append(g.files, File{name, text})
+		failures = append(failures, fmt.Sprintf("%s [%s]", Describe(r), name))
+	}
+	if n := len(grade.Results); n > 0 && grade.Results[n-1].Status == lab.Skipped {
+		if grade.Results[0].Status == lab.Passed {
+			failures = append(failures, "The check "+grade.Results[n-1].Check.Name+" was skipped, because it runs only if all others pass.")
+		} else {
+			failures = append(failures, "The other checks were skipped.")
+		}
+	}
+	if grade.Stopped != "" {
+		failures = append(failures, engine.Plain(grade.Stopped))
+	}
+	return append(row, strconv.Itoa(grade.Total()), strings.Join(failures, " | "))
 }
 
 // FreeName returns stem+ext or, if that is not free, the first free name with a number between them.
