@@ -390,3 +390,31 @@ func TestEveryReceiptHasItsTextWhereverARequestIsInterrupted(t *testing.T) {
 		}
 	}
 }
+
+// outdated answers one read of a student's record with an earlier revision, as a leader does that has been cut off.
+type outdated struct {
+	*memory
+	text     []byte
+	revision uint64
+	now      bool
+}
+
+func (o *outdated) Revision(ctx context.Context, room, name string) ([]byte, uint64, error) {
+	if o.now && strings.HasSuffix(name, ".record") {
+		o.now = false
+		return o.text, o.revision, nil
+	}
+	return o.memory.Revision(ctx, room, name)
+}
+
+func TestAnOutdatedReadAfterALostAcknowledgementDeletesNothing(t *testing.T) {
+	c := newCourse(t)
+	ana, old := c.join("Ana"), &outdated{memory: c.memory}
+	c.handIn(ana, "first")
+	old.text, old.revision, _ = c.memory.Revision(t.Context(), ana.ID, recordName(ana.Student))
+	ana.Base = new(c.handIn(ana, "second").SHA256)
+	c.Journal, c.memory.echo = old, func() bool { old.now = true; return true }
+	if got := c.handIn(ana, "third"); got.Attempt != 3 || c.versions(ana)[0] != "third" {
+		t.Errorf("the receipt is %+v, and the teacher reads %q", got, c.versions(ana))
+	}
+}
