@@ -94,6 +94,8 @@
 // Their written answers to counted anonymous polls also stay readable by teachers, stored without an author. Removing one would show
 // who wrote it.
 //
+// The requests under /rooms/assignments are described in package server/internal/assignments.
+//
 // # Engines
 //
 // A room's first entry has the build of the engines with which it was opened: only these compute exactly what others see.
