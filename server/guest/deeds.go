@@ -3,6 +3,7 @@ package guest
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"quorumlab/protocols/roomlog"
 	"quorumlab/server/wire"
@@ -105,4 +106,12 @@ func (g *Guest) Vote(question int, answer string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.send(wire.Vote{M: "vote", Q: question, X: answer, Named: true})
+}
+
+// Try sends an attempt at a challenge: its actions, as lines such as "at 1s crash n1", and whether they reach the goal. Like
+// [Guest.Vote], it doesn't wait for the server.
+func (g *Guest) Try(challenge int, actions []string, goal bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.send(wire.Try{M: "try", C: challenge, Text: strings.Join(actions, "\n"), Acts: len(actions), Goal: goal})
 }

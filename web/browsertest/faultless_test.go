@@ -204,7 +204,7 @@ func TestAxeFindsNothingAndNothingScrollsSidewaysOnAnyPageOrState(t *testing.T) 
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, s := range slices.Concat(pagesToRead(), figures(), faces(), taught(), lessonStates(t), questionStates()) {
+	for i, s := range slices.Concat(pagesToRead(), figures(), faces(), taught(), lessonStates(t), questionStates(), resultsStates()) {
 		for k, size := range s.sizes {
 			if !*every && len(s.sizes) > 1 && (i+k)%2 == 1 {
 				continue

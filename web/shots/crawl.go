@@ -27,7 +27,7 @@ func all(site string) ([]state, error) {
 		}
 		scenarios = append(scenarios, found...)
 	}
-	return slices.Concat(pages(lessons, protocols), rooms(), lesson(), figures(scenarios)), nil
+	return slices.Concat(pages(lessons, protocols), rooms(), results(), lesson(), figures(scenarios)), nil
 }
 
 // linked is what the links of a page lead to, each once: the first group of a pattern.

@@ -9,11 +9,14 @@ const formulaStart = /(^|[;\t\r\n])([\s"]*[-=+@＝＋－＠])/g;
 /** Booleans and error values. */
 const constant = /^\s*(true|false|#[a-z/\d]+[!?]?)\s*$/i;
 
+/** The letter in 1e5, 3 p or 2026-01-02T10:00Z. */
+const unitLetter = /(\d)\s*[aeptz](?!\p{L})/giu;
+
 const wordsIn = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{M}]+/gu) ?? [];
 
 /** The words that can be part of a number, date or time, in English and in the browser's language. */
 function dateWords(): Set<string> {
-  const words = new Set(wordsIn("e t z a p am pm sept 年 月 日 時 分 秒 년 월 일"));
+  const words = new Set(wordsIn("am pm sept 年 月 日 時 分 秒 년 월 일"));
   for (const locale of ["en", undefined]) {
     for (const length of ["long", "short"] as const) {
       const format = new Intl.DateTimeFormat(locale, { weekday: length, day: "numeric", month: length });
@@ -26,7 +29,7 @@ function dateWords(): Set<string> {
 function field(value: string | number | undefined, dates: ReadonlySet<string>): string {
   if (typeof value !== "string") return String(value ?? "");
   let text = value.replace(formulaStart, "$1'$2");
-  const converted = constant.test(value) || (/\p{Nd}/u.test(value) && wordsIn(value).every((word) => dates.has(word)));
+  const converted = constant.test(value) || (/\p{Nd}/u.test(value) && wordsIn(value.replace(unitLetter, "$1")).every((word) => dates.has(word)));
   if (converted && !text.startsWith("'")) text = `'${text}`;
   return /[",;\t\r\n]|^\s|\s$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -38,6 +38,13 @@ export const buttons = (...children: Child[]): HTMLElement => h("div", { class: 
 export const replayLink = (label: string, href: string): HTMLElement =>
   h("a", { class: "ql-b", href, target: "_blank", rel: "noopener" }, icon("play"), label, h("span", { class: "ql-vh" }, ` ${Words.newTab}`));
 
+/** Shows that something is loading until it arrives, or why it didn't. */
+export function later(contents: Promise<Child>): HTMLElement {
+  const element = h("div", {}, h("p", { class: "small dim" }, Words.loading));
+  contents.then((child) => fill(element, child), (e: unknown) => fill(element, h("p", { class: "small dim" }, reasonOf(e, Words.unavailable))));
+  return element;
+}
+
 /** A button that asks a question before it acts, and shows why if the action is refused. */
 export function confirmed(label: string, question: string, act: () => Promise<unknown>): HTMLElement {
   const id = newId(), refusal = h("p", { class: "fault", role: "alert" });

@@ -28,7 +28,7 @@ const pageRows = 10;
 
 function meter(share: number): HTMLElement {
   const element = h("i", { class: "ql-share-bar" });
-  element.style.setProperty("--share", `${Math.round(100 * (share || 0))}%`);
+  element.style.setProperty("--share", `${Math.round(100 * Math.min(share || 0, 1))}%`);
   return element;
 }
 

@@ -1,5 +1,9 @@
 // Chooses the sources that a results page shows.
 
+import { assignmentsOfClass } from "../assignments/teacher/keys";
+import type { Pass, Refusal } from "../room/model";
+import { kept } from "../room/passes";
+import { Words } from "../words/room-results";
 import type { Source } from "./model";
 
 /** Opens a source, which calls changed after each update. It rejects with a Refusal. */
@@ -12,9 +16,14 @@ export interface Loaders {
   readonly all: readonly Loader[];
 }
 
+const roomLoader = (pass: Pass): Loader => async (changed) => (await import("./room/source")).roomSource(pass, changed);
 const assignmentLoader = (id: string): Loader => async (changed) => (await import("../assignments/teacher/source")).assignmentSource(id, changed);
 
-/** code is a room's join code, or "" on the page of an assignment. */
+/** code is a room's join code, or "" on the page of an assignment. A room's page also gets its link for assigning work. */
 export function loaders(code: string, assignment: string): Loaders {
-  return { id: code || assignment, all: code ? [] : [assignmentLoader(assignment)] };
+  if (!code) return { id: assignment, all: [assignmentLoader(assignment)] };
+  const pass = kept(code);
+  if (!pass) return { id: code, all: [() => Promise.reject({ code: "pass", say: Words.teachersOnly } satisfies Refusal)] };
+  document.getElementById("results-assign")?.setAttribute("href", `/assignments?class=${encodeURIComponent(pass.room)}`);
+  return { id: pass.room, all: [roomLoader(pass), ...assignmentsOfClass(pass.room).map(assignmentLoader)] };
 }

@@ -17,6 +17,20 @@ interface Tried {
   readonly may: May;
 }
 
+/** Replays an attempt at challenge c, and reports whether it reaches the goal. Returns undefined if the engine could not tell. */
+export async function reaches(engine: Asks, room: Omit<Tried, "may">, c: number, text: string): Promise<boolean | undefined> {
+  const session = new Attempt(engine, room.module, () => undefined, () => undefined, c, 0);
+  try {
+    await session.start(room.id, text);
+    return (await judge(session, session.run.count)).reached;
+  } catch (e) {
+    // An engine that has restarted does not know the room yet.
+    return e instanceof Refused && room.state.n > 0 ? false : undefined;
+  } finally {
+    session.close();
+  }
+}
+
 export class Checking {
   /** Everybody's attempts, by challenge. What is checked takes the place of what was said. */
   readonly tries = new Map<number, readonly Try[]>();
@@ -63,25 +77,11 @@ export class Checking {
   async check(c: number, p: number, text: string): Promise<void> {
     const now = this.#now;
     if (now?.c !== c || now.t.p !== p) return;
-    const goal = await this.#reaches(c, p, text);
+    const goal = await reaches(this.engine, this.room, c, text);
     if (goal === undefined) this.#unknown.add(now.t);
     else this.tries.set(c, (this.tries.get(c) ?? []).map((t) => (t === now.t ? { ...t, goal, checked: true } : t)));
     if (this.#now === now) this.#now = undefined;
     this.changed();
     this.next();
-  }
-
-  /** Whether a fresh world comes to the goal with it; undefined when the engine could not tell. */
-  async #reaches(c: number, p: number, text: string): Promise<boolean | undefined> {
-    const session = new Attempt(this.engine, this.room.module, () => undefined, () => undefined, c, p);
-    try {
-      await session.start(this.room.id, text);
-      return (await judge(session, session.run.count)).reached;
-    } catch (e) {
-      // An engine that has begun anew does not know the room yet.
-      return e instanceof Refused && this.room.state.n > 0 ? false : undefined;
-    } finally {
-      session.close();
-    }
   }
 }

@@ -20,6 +20,8 @@ export enum Words {
   noColumns = "Nothing to show yet. Polls, challenges, played rounds and assignments each get a column.",
   noControls = "There is nothing to manage for this student.",
   failed = "The results could not be loaded. Reload the page to try again.",
+  loading = "Loading…",
+  unavailable = "This could not be loaded. Open the cell again to retry.",
   actionFailed = "That didn't work. Try again.",
 }
 

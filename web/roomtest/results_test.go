@@ -1,0 +1,95 @@
+package roomtest
+
+import (
+	"encoding/csv"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"quorumlab/web/internal/testkit"
+)
+
+func parseCSV(t *testing.T, file string) [][]string {
+	t.Helper()
+	text, marked := strings.CutPrefix(file, "\ufeff")
+	rows, err := csv.NewReader(strings.NewReader(text)).ReadAll()
+	if err != nil || !marked || !strings.HasSuffix(file, "\r\n") {
+		t.Fatalf("%q is not CSV with a byte order mark and CRLF: %v", file, err)
+	}
+	return rows
+}
+
+func TestResults(t *testing.T) {
+	cells := map[string]string{"a;=1+1": "a;'=1+1", "one\n=two": "one\n'=two"}
+	for _, text := range []string{"Ann", `Lee, "Al"`, "one\ntwo", "李雷", "محمد", "Zoë", "Jean-Luc", "O'Neil", "May", "n2", "p1", "2 of 3 votes", "Guest 2"} {
+		cells[text] = text
+	}
+	for _, text := range []string{
+		"=1+1", "+1", "-x", "@SUM(A1)", " =1", "\t=1", "＝1", `"=1"`,
+		"007", "1-2", "1/2", "1e5", "3:15 pm", "50%", "$5", "(5)", "1,000", "Mar 3", "SEPT2", "1月2日", "٠٠٧", "TRUE", "#N/A",
+	} {
+		cells[text] = "'" + text
+	}
+	texts := slices.Sorted(maps.Keys(cells))
+	argument, _ := json.Marshal(texts)
+	var got struct {
+		Files, AliasesAtFirst, AliasesAfterReload, Room []string
+		Merged, Stored                                  string
+	}
+	if err := json.Unmarshal(testkit.Node(t, "results.ts", string(argument)), &got); err != nil {
+		t.Fatal(err)
+	}
+
+	t.Run("text stays text in a spreadsheet", func(t *testing.T) {
+		for i, text := range texts {
+			if row := parseCSV(t, got.Files[i])[1]; !slices.Equal(row, []string{cells[text], cells[text]}) {
+				t.Errorf("%q is written as %q, want %q", text, row, cells[text])
+			}
+		}
+	})
+
+	t.Run("rows merge by name and missing work is blank", func(t *testing.T) {
+		const want = `[["Name" "Poll" "Lab"] ["Ann Lee" "yes" "0"] ["Bo" "" "-1"] ["Éva" "no" "7.5"] ["Jo Ann" "a" ""] ["JoAnn" "b" ""] ["Zed" "" ""]]`
+		if rows := fmt.Sprintf("%q", parseCSV(t, got.Merged)); rows != want {
+			t.Errorf("got  %s\nwant %s", rows, want)
+		}
+	})
+
+	t.Run("aliases are shuffled and stable", func(t *testing.T) {
+		var names []string
+		for i, row := range got.AliasesAtFirst {
+			name, ok := strings.CutPrefix(row, fmt.Sprintf("Student %d=", i+1))
+			if names = append(names, name); !ok {
+				t.Errorf("row %d is %s", i+1, row)
+			}
+		}
+		if slices.IsSorted(names) {
+			t.Errorf("the aliases follow the names: %q", names)
+		}
+		if want := append(got.AliasesAtFirst, "Student 41=Aaron"); !slices.Equal(got.AliasesAfterReload, want) {
+			t.Errorf("after a reload with one more student, the rows are\n%q, want\n%q", got.AliasesAfterReload, want)
+		}
+		if strings.Contains(strings.ToLower(got.Stored), "aaron") {
+			t.Errorf("a name is stored: %s", got.Stored)
+		}
+	})
+
+	t.Run("a room's columns", func(t *testing.T) {
+		want := []string{
+			`1 of 3 correct | right A ["A",1] | none ask Ana ["ask Ana",null] | absent`,
+			`0 of 3 correct | none Answered ["Answered",null] | no answer | absent`,
+			`Poll 2 was the hardest: 1 student chose “B”. | `,
+			`0 of 3 solved | unknown Unchecked [null,2] | wrong Not solved [0,2] | absent`,
+			`0 of 3 students solved challenge 1. | 1 solution is not checked yet.`,
+			`0 of 2 played safely | wrong n1: bad ["n1","bad","Caused harm"] | none n2: no choice ["n2",null,null] | didn't play`,
+			`1 of 2 played safely | none n2: no choice ["n2",null,null] | right n1: good ["n1","good","Safe"] | didn't play`,
+			`In “First”, 1 student's choices caused harm. | `,
+		}
+		if !slices.Equal(got.Room, want) {
+			t.Errorf("got\n%s\nwant\n%s", strings.Join(got.Room, "\n"), strings.Join(want, "\n"))
+		}
+	})
+}

@@ -1,0 +1,76 @@
+// Follows a room for the results page. It connects as a screen of the teacher's, which leaves their seat to the tab that they teach in.
+
+import { Connection, type Hears } from "../../room/connection";
+import type { Entry, FromServer } from "../../room/frames";
+import type { Line, Pass, Refusal } from "../../room/model";
+import { roomResults, type RoomResults } from "../../room/records";
+import { Words } from "../../words/room-results";
+
+/** Answers and attempts are not in the log, so they are fetched this often, in ms. */
+const fetchEvery = 2500;
+
+export class Feed implements Hears {
+  /** It is replaced if the server starts the log over, and otherwise only grows. */
+  log: Entry[] = [];
+  readonly #connection: Connection;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #lineTrouble: string | undefined;
+  #fetchTrouble: string | undefined;
+  #closed = false;
+
+  constructor(private readonly pass: Pass, public results: RoomResults, private readonly changed: () => void) {
+    this.#connection = new Connection({ code: pass.code, of: pass }, this);
+    this.#connection.open();
+    this.#fetchLater();
+  }
+
+  get length(): number {
+    return this.log.length;
+  }
+
+  /** Why the results may be out of date. */
+  get trouble(): string | undefined {
+    return this.#fetchTrouble ?? this.#lineTrouble;
+  }
+
+  hear(frame: FromServer): void {
+    if (frame.m !== "log") return;
+    if (frame.n === 1) this.log = [];
+    const known = this.log.length - (frame.n - 1);
+    // Some entries are missing, and a new connection brings them.
+    if (known < 0) return this.#connection.open();
+    for (const entry of frame.e.slice(known)) this.log.push(entry);
+    this.changed();
+  }
+
+  turn(line: Line | undefined): void {
+    this.#lineTrouble = !line || line.is === "ended" ? undefined : line.is === "lost" ? Words.reconnecting : (line.say ?? Words.reconnecting);
+    this.changed();
+  }
+
+  async fetch(): Promise<void> {
+    const before = JSON.stringify([this.results, this.#fetchTrouble]);
+    try {
+      const results = await roomResults(this.pass);
+      // A slow response must not bring back a student who was deleted since.
+      if (results.n >= this.results.n) this.results = results;
+      this.#fetchTrouble = undefined;
+    } catch (e) {
+      const { code, say } = e as Refusal, temporary = code === "down" || code === "rate";
+      this.#fetchTrouble = temporary ? Words.reconnecting : say;
+      if (!temporary) this.results = { n: 0, people: [], polls: [], attempts: [] };
+    }
+    if (JSON.stringify([this.results, this.#fetchTrouble]) !== before) this.changed();
+  }
+
+  close(): void {
+    this.#closed = true;
+    clearTimeout(this.#timer);
+    this.#connection.close();
+  }
+
+  #fetchLater(): void {
+    if (this.#closed) return;
+    this.#timer = setTimeout(() => void (document.hidden ? Promise.resolve() : this.fetch()).then(() => this.#fetchLater()), fetchEvery);
+  }
+}

@@ -1,0 +1,190 @@
+// A room as a source of the results grid. It joins the log, which the room's engine folds, with what the server stores beside it.
+
+import { h, setText } from "../../dom/dom";
+import { Engine } from "../../engine/engine";
+import type { Roleplay } from "../../roles/model";
+import { roleplayOf } from "../../roles/requests";
+import { Views } from "../../roles/room/views";
+import { runBuild } from "../../room/engines";
+import type { Entry } from "../../room/frames";
+import type { Pass } from "../../room/model";
+import { attemptText, deleteStudent, roomResults, type AttemptResult, type RoomResults } from "../../room/records";
+import { partsOf, questionsOf } from "../../room/state";
+import * as Say from "../../words/room-results";
+import { Words } from "../../words/room-results";
+import { confirmed, part } from "../detail";
+import type { Column, Source } from "../model";
+import { challengeSection } from "./challenges";
+import { Claims } from "./claims";
+import type { Section, Students } from "./columns";
+import { Feed } from "./feed";
+import { History, type Occasion } from "./history";
+import { pollSection } from "./polls";
+import { Replays } from "./replays";
+import { roundSection } from "./rounds";
+
+/** Changes are batched for this long, in ms. */
+const buildDelay = 30;
+
+/** Everything that is derived from one log. */
+interface Reading {
+  readonly log: readonly Entry[];
+  readonly history: History;
+  readonly replays: Replays;
+  /** Whether the room's own engines are running. Others could give an attempt or a round another result. */
+  readonly exact: boolean;
+  /** The links to polls: a string once it is ready. */
+  readonly links: Map<Occasion, string | undefined>;
+}
+
+class RoomSource implements Source {
+  names: readonly string[] = [];
+  columns: readonly Column[] = [];
+  title: string | undefined;
+  headline: string | undefined;
+  replay: string | undefined;
+  incomplete: string | undefined;
+  readonly controls = h("p", { class: "doubt", role: "status" });
+
+  readonly #engine = new Engine();
+  readonly #feed: Feed;
+  readonly #views = new Views(this.#engine, () => this.#buildSoon(), () => this.#fail());
+  readonly #claims = new Claims((attempt) => this.#check(attempt), () => this.#checkNext());
+  readonly #games = new Map<string, Roleplay | undefined>();
+  #reading: Reading | undefined;
+  #students: Students = new Map();
+  #steps = Promise.resolve();
+  #building = false;
+  #failed = false;
+
+  /** changed says whether the source has caught up with the room, or can't. */
+  constructor(private readonly pass: Pass, results: RoomResults, private readonly changed: (settled: boolean) => void) {
+    this.#feed = new Feed(pass, results, () => {
+      this.#steps = this.#steps.then(() => this.#read()).then(() => this.#checkNext(), () => this.#fail());
+    });
+  }
+
+  studentControls(name: string, shownName: string): HTMLElement | undefined {
+    const p = this.#students.get(name);
+    if (p === undefined) return undefined;
+    const remove = (): Promise<void> => deleteStudent(this.pass, p).then(() => this.#feed.fetch());
+    return part(Words.thisRoom, "", h("p", { class: "dim" }, Words.deleteAbout), confirmed(Words.deleteData, Say.deleteQuestion(shownName), remove));
+  }
+
+  close(): void {
+    this.#feed.close();
+    this.#reading?.replays.close();
+    this.#engine.restart();
+  }
+
+  async #read(): Promise<void> {
+    const { log } = this.#feed;
+    if (log.length === 0) return;
+    if (this.#reading?.log !== log || this.#failed) {
+      const exact = await runBuild(this.#engine, String(log[0]?.["build"])), history = new History(this.#engine);
+      await history.read(log);
+      this.#reading?.replays.close();
+      this.#reading = { log, exact, history, replays: new Replays(log), links: new Map() };
+      this.#failed = false;
+    }
+    await this.#reading.history.read(log);
+  }
+
+  #fail(): void {
+    this.#failed = true;
+    this.#buildSoon();
+  }
+
+  #checkNext(): void {
+    const known = this.#reading?.exact ? this.#reading.history.challenges.length : 0;
+    this.#claims.next(this.#feed.results.attempts.filter(({ c }) => c <= known));
+    this.#buildSoon();
+  }
+
+  async #check({ c, p }: AttemptResult): Promise<boolean | undefined> {
+    const text = await attemptText(this.pass, c, p), challenge = this.#reading?.history.challenges[c - 1];
+    return challenge && this.#reading?.replays.check(challenge, c, text);
+  }
+
+  #roleplay(protocol: string): Roleplay | undefined {
+    if (!this.#games.has(protocol)) {
+      this.#games.set(protocol, undefined);
+      roleplayOf(this.#engine, protocol).then((game) => {
+        this.#games.set(protocol, game);
+        this.#buildSoon();
+      }, () => this.#fail());
+    }
+    return this.#games.get(protocol);
+  }
+
+  /** Returns undefined until the link is ready. The headline does without one that fails. */
+  #headlineLink({ links, replays }: Reading, poll: Occasion): string | undefined {
+    if (!links.has(poll)) {
+      links.set(poll, undefined);
+      replays.pollLink(poll).then((href) => {
+        links.set(poll, href);
+        this.#buildSoon();
+      }, () => undefined);
+    }
+    return links.get(poll);
+  }
+
+  #sections({ log, history, replays, exact }: Reading): Section[] {
+    const { results } = this.#feed, { state } = history, students = this.#students;
+    const polls = questionsOf(state, new Map(), log).flatMap((question, i) => {
+      const occasion = history.polls[i], stored = results.polls[i];
+      return occasion && stored ? [{ question, occasion, results: stored, offered: (log[occasion.n - 1]?.["options"] ?? []) as string[] }] : [];
+    });
+    const challenges = history.challenges.map((occasion, i) => ({ c: i + 1, occasion, goal: String(log[occasion.n - 1]?.["goal"]) }));
+    return [
+      pollSection(polls, students, state.ended, (poll) => replays.pollLink(poll)),
+      challengeSection(challenges, students, {
+        all: results.attempts,
+        holds: (attempt) => this.#claims.holds(attempt),
+        text: ({ c, p }) => attemptText(this.pass, c, p),
+        link: ({ c }, text) => replays.attemptLink(history.challenges[c - 1] as Occasion, c, text),
+      }),
+      roundSection(history.plays, students, {
+        roleplay: (protocol) => this.#roleplay(protocol),
+        view: (deal, seat) => (exact ? this.#views.of(deal, seat) : undefined),
+        link: (scenario) => replays.scenarioLink(scenario),
+      }),
+    ];
+  }
+
+  #buildSoon(): void {
+    if (this.#building) return;
+    this.#building = true;
+    setTimeout(() => {
+      this.#building = false;
+      this.#build();
+    }, buildDelay);
+  }
+
+  #build(): void {
+    const reading = this.#reading, { results } = this.#feed;
+    this.#students = new Map(results.people.filter(({ teaches, removed }) => !teaches && !removed).map(({ name, p }) => [name, p]));
+    const sections = reading ? this.#sections(reading) : [], notable = sections.find((s) => s.about) ?? sections.findLast((s) => s.headline);
+    const trouble = this.#feed.trouble ?? (this.#failed ? Words.engineFailed : reading?.exact === false ? Words.otherBuild : undefined);
+    this.#views.sweep();
+    this.names = [...this.#students.keys()];
+    this.columns = sections.flatMap((s) => s.columns).sort((a, b) => a.n - b.n);
+    this.title = reading && partsOf(reading.history.state, reading.log).find((p) => p.shown)?.title;
+    this.headline = notable?.headline;
+    this.replay = reading && notable?.about && this.#headlineLink(reading, notable.about);
+    this.incomplete = [trouble, ...sections.map((s) => s.incomplete)].filter(Boolean).join(" ") || undefined;
+    setText(this.controls, trouble ?? "");
+    this.changed(trouble !== undefined || (reading?.history.state.n ?? 0) >= results.n);
+  }
+}
+
+/** Rejects with a Refusal unless the pass is a teacher's. */
+export async function roomSource(pass: Pass, changed: () => void): Promise<Source> {
+  const results = await roomResults(pass);
+  return new Promise((resolve) => {
+    const source: Source = new RoomSource(pass, results, (settled) => {
+      if (settled) resolve(source);
+      changed();
+    });
+  });
+}
