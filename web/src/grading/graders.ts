@@ -3,9 +3,9 @@
 import type { Grader } from "./model";
 
 const loaders: Readonly<Record<string, () => Promise<Grader>>> = {
-  lab: async () => (await import("./lab")).gradeLab,
-  lesson: async () => (await import("./lesson")).gradeLesson,
-  design: async () => (await import("./design")).gradeDesign,
+  lab: async () => (await import("./lab-grader")).gradeLab,
+  lesson: async () => (await import("./lesson-grader")).gradeLesson,
+  design: async () => (await import("./design-grader")).gradeDesign,
 };
 
 /** work is lab/ID, lesson/ID or design/NAME. Returns undefined for another kind. */
