@@ -39,12 +39,21 @@ func (s *Server) questions(r *http.Request, title string) pages.Interview {
 	return page
 }
 
-// designExercises returns the design exercises, if the site has an interview section and can run systems.
+// designExercises returns the built-in design exercises and then the teacher's, if the site has an interview section and can run systems.
 func (s *Server) designExercises() []*exercise.Exercise {
-	if _, ok := s.Catalog.Protocol(scenario.System); !ok || s.Interview == nil {
+	if !s.runsSystems() || s.Interview == nil {
 		return nil
 	}
-	return exercise.All()
+	all := exercise.All()
+	for _, e := range s.now().Exercises {
+		all = append(all, e.Variant)
+	}
+	return all
+}
+
+func (s *Server) runsSystems() bool {
+	_, ok := s.Catalog.Protocol(scenario.System)
+	return ok
 }
 
 // relatedLessons returns the lessons that cover a question in depth.

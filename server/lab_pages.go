@@ -45,7 +45,12 @@ func (s *Server) missingLab(w http.ResponseWriter, r *http.Request, id string) {
 		s.missing(w, r, words.NotFound, pages.Put(words.NotFoundCalled, "name", id))
 		return
 	}
-	page := pages.Failure{Frame: s.reader(r, words.HasErrors, words.HasErrors), Heading: words.HasErrors, Text: words.HasErrorsText}
+	s.hasErrors(w, r, words.HasErrors, words.HasErrorsText, problems)
+}
+
+// hasErrors lists the errors that keep a teacher's lab or design exercise from being served.
+func (s *Server) hasErrors(w http.ResponseWriter, r *http.Request, heading, text string, problems lesson.Problems) {
+	page := pages.Failure{Frame: s.reader(r, heading, heading), Heading: heading, Text: text}
 	page.Canonical = ""
 	for _, p := range problems {
 		page.Lines = append(page.Lines, p.Error())

@@ -28,6 +28,7 @@ func (s *Server) assignable() []assignable {
 	return slices.Concat(
 		s.assignableLabs(),
 		s.assignableLessons(),
+		s.assignableDesigns(),
 	)
 }
 

@@ -2,6 +2,7 @@ package server
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/server/catalog"
 	"quorumlab/server/internal/related"
@@ -44,7 +45,7 @@ func (s *Server) newFinder(path []catalog.Lesson, c *catalog.Catalog) *catalog.F
 		questions = append(questions, page)
 	}
 	for _, e := range s.designExercises() {
-		questions = append(questions, catalog.Page{Path: pages.DesignExercisePath(e), Name: e.Title, Says: s.words.Interview.Title + " · " + e.Summary,
+		questions = append(questions, catalog.Page{Path: pages.DesignExercisePath(e), Name: e.Title, Says: strings.TrimSuffix(s.words.Interview.Title+" · "+e.Summary, " · "),
 			Asked: append(e.Keywords, "system design exercise")})
 	}
 	return catalog.NewFinder(path, c, slices.Concat(s.words.Find.Pages, s.labSearchPages(), []catalog.Page{s.gameSearchPage(c)})).WithQuestions(questions)

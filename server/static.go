@@ -43,6 +43,9 @@ func (s *Server) StaticPaths() []string {
 	for _, l := range now.Labs {
 		attach(l.ID, l.Attachments)
 	}
+	for _, e := range now.Exercises {
+		attach(e.ID, e.Attachments)
+	}
 	slices.SortFunc(paths, strings.Compare)
 	return slices.Compact(paths)
 }

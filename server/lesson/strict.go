@@ -83,8 +83,27 @@ func (p *parser) fill(n *yaml.Node, to reflect.Value, depth int) {
 		p.list(n, to, depth)
 	case to.Kind() == reflect.Struct:
 		p.keys(n, to, depth)
+	case to.Kind() == reflect.Map:
+		p.entries(n, to, depth)
 	default:
 		p.scalar(n, to)
+	}
+}
+
+// entries fills a map whose keys are strings. A key without any entries below it leaves the map empty.
+func (p *parser) entries(n *yaml.Node, to reflect.Value, depth int) {
+	if n.Kind != yaml.MappingNode && n.Tag != "!!null" {
+		p.problem(n.Line, "expected keys and values, not %s", shown(n))
+		return
+	}
+	to.Set(reflect.MakeMap(to.Type()))
+	for i := 0; i+1 < len(n.Content); i += 2 {
+		key, value := reflect.ValueOf(n.Content[i].Value), reflect.New(to.Type().Elem()).Elem()
+		if to.MapIndex(key).IsValid() {
+			p.problem(n.Content[i].Line, "duplicate key %q", key)
+		}
+		p.fill(n.Content[i+1], value, depth+1)
+		to.SetMapIndex(key, value)
 	}
 }
 

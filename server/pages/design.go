@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/compose/edit"
 	"quorumlab/server/catalog"
+	"quorumlab/server/internal/exercises"
 )
 
 // Design is the canvas, on which a reader builds a system.
@@ -14,6 +15,8 @@ type Design struct {
 	Palette []edit.Kind
 	Starts  []catalog.Scenario // the built-in systems
 	InRoom  bool               // the URL names a room, which supplies the text
+
+	Exercises []*exercises.Exercise // the teacher's exercises that the URL can name
 }
 
 // DesignWords are the texts of the canvas. Those that its script shows are in web/src/words/design.ts.
@@ -29,6 +32,8 @@ type DesignWords struct {
 	Targets, WholeRun         string
 	Incidents                 string
 	Text, TextNote, Reference string
+
+	HasErrors, HasErrorsText string // about a teacher's exercise
 }
 
 // DesignOrEnglish returns the canvas's texts, or the English ones if these Words have none.
@@ -58,5 +63,8 @@ func englishDesign() DesignWords {
 		Text:        "Text",
 		TextNote:    "The canvas edits these lines, and so can you. Each change runs again from 0 s.",
 		Reference:   "Syntax",
+
+		HasErrors:     "This exercise has errors",
+		HasErrorsText: "Fix these errors and reload the page.",
 	}
 }

@@ -79,7 +79,8 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 			return m.Usage("grade", "expected a lab and a folder of submissions, as in `grade at-most-once-rpc submissions`, or an assignment's archive")
 		}
 		name, design := strings.CutPrefix(args[0], designPrefix)
-		design = design && !exists(args[0])
+		custom := isExercise(args[0])
+		design = design && !exists(args[0]) || custom
 		if err := o.check(design); err != nil {
 			return m.Usage("grade", "%v", err)
 		}
@@ -87,12 +88,19 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 		w := grading.Wanted{File: o.file, Design: design}
 		if design {
 			e := exercise.Find(name)
-			if e == nil {
-				return m.Usage("grade", "unknown exercise %q; the design exercises are %s", name, designNames())
-			} else if o.gradescope == "" && !o.perStudent && o.file == "" && !isFolder(args[1]) && !grading.IsZip(args[1]) {
+			if custom {
+				own, err := readExercise(args[0])
+				if err != nil {
+					return m.Fail("grade", err)
+				}
+				e, g.ExerciseSpec, w.Starter = own.Variant, own.Spec, own.Start
+			} else if e == nil {
+				return m.Usage("grade", "unknown exercise %q; the design exercises are %s, and for your own, name its folder", name, designNames())
+			}
+			if o.gradescope == "" && !o.perStudent && o.file == "" && !isFolder(args[1]) && !grading.IsZip(args[1]) {
 				return m.gradeDesign(e, args[1], o)
 			}
-			g.Exercise, w.ID, w.Starter = e.Name, e.Name, e.Start()
+			g.Exercise, w.ID, w.Starter = e.Name, e.Name, cmp.Or(w.Starter, e.Start())
 		} else {
 			l, err := findLab(args[0])
 			if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/protocols/compose/exercise"
 	"quorumlab/server/cli"
+	"quorumlab/server/internal/exercises"
 	"quorumlab/server/internal/grading"
 )
 
@@ -20,6 +21,16 @@ func designNames() string {
 		names = append(names, designPrefix+e.Name)
 	}
 	return strings.Join(names, ", ")
+}
+
+// readExercise reads the teacher's design exercise in a folder, after which it is named.
+func readExercise(dir string) (*exercises.Exercise, error) {
+	whole, err := filepath.Abs(dir)
+	if err != nil {
+		return nil, err
+	}
+	e, problems := exercises.Read(os.DirFS(filepath.Dir(whole)), filepath.Base(whole))
+	return e, problems.Err()
 }
 
 // gradeDesign grades one file against a design exercise.

@@ -8,13 +8,16 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"quorumlab/lessons"
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/compose/exercise"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/script/declare"
 	"quorumlab/server/cli"
 	"quorumlab/server/internal/child"
+	"quorumlab/server/internal/exercises"
 	"quorumlab/server/internal/labs"
 	"quorumlab/server/lesson"
 	"quorumlab/server/shelf"
@@ -23,15 +26,17 @@ import (
 // lessonOptions holds the flags of lesson.
 type lessonOptions struct {
 	write, lab bool
+	exercise   string // the built-in exercise to copy
 	limits     child.Limits
 }
 
-// lesson defines the command that creates or checks a teacher's lessons and labs.
+// lesson defines the command that creates or checks a teacher's lessons, labs and design exercises.
 func (m *Main) lesson() (*flag.FlagSet, cli.Action) {
 	flags := flag.NewFlagSet("lesson", flag.ContinueOnError)
 	var o lessonOptions
 	flags.BoolVar(&o.write, "write", false, "")
 	flags.BoolVar(&o.lab, "lab", false, "")
+	flags.StringVar(&o.exercise, "exercise", "", strings.Join(exercises.Bases(), "|"))
 	limitFlags(flags, &o.limits)
 	return flags, func(ctx context.Context, args []string) int {
 		switch err := checkLimits(o.limits); {
@@ -39,14 +44,18 @@ func (m *Main) lesson() (*flag.FlagSet, cli.Action) {
 			return child.Serve(m.Stdin, m.Stdout, m.reviewInChild)
 		case err != nil:
 			return m.Usage("lesson", "%v", err)
+		case o.lab && o.exercise != "":
+			return m.Usage("lesson", "use either --lab or --exercise")
+		case len(args) == 2 && args[0] == "new" && !o.write && o.exercise != "":
+			return m.newExercise(args[1], o.exercise)
 		case len(args) == 2 && args[0] == "new" && !o.write && o.lab:
 			return m.newLab(args[1])
 		case len(args) == 2 && args[0] == "new" && !o.write:
 			return m.newLesson(args[1])
-		case len(args) == 2 && args[0] == "check" && !o.lab:
+		case len(args) == 2 && args[0] == "check" && !o.lab && o.exercise == "":
 			return m.checkLessons(ctx, args[1], o)
 		}
-		return m.Usage("lesson", "expected `new NAME [--lab]` or `check DIR [--write]`")
+		return m.Usage("lesson", "expected `new NAME [--lab | --exercise BASE]` or `check DIR [--write]`")
 	}
 }
 
@@ -54,8 +63,24 @@ func (m *Main) newLab(name string) int {
 	if err := labs.Create(name); err != nil {
 		return m.Fail("lesson", err)
 	}
-	fmt.Fprintf(m.Stdout, "Created a copy of a built-in lab. Edit %s and the files beside it, then:\n  view it:   %s serve --lessons %s\n  check it:  %[2]s lesson check %[4]s\n  grade it:  %[2]s grade %[4]s SUBMISSIONS\n",
-		filepath.Join(name, labs.TaskFile), m.Name, filepath.Dir(name), name)
+	return m.createdCopy("lab", name, labs.TaskFile)
+}
+
+func (m *Main) newExercise(name, base string) int {
+	e := exercise.Find(base)
+	if e == nil {
+		return m.Usage("lesson", "--exercise: %v", engine.Unknown("exercise", base, exercises.Bases()))
+	}
+	if err := exercises.Create(name, e); err != nil {
+		return m.Fail("lesson", err)
+	}
+	return m.createdCopy("design exercise", name, exercises.BriefFile)
+}
+
+// createdCopy prints the next steps after a lab or an exercise has been copied to the folder name.
+func (m *Main) createdCopy(kind, name, file string) int {
+	fmt.Fprintf(m.Stdout, "Created a copy of a built-in "+kind+". Edit %s and the files beside it, then:\n  view it:   %s serve --lessons %s\n  check it:  %[2]s lesson check %[4]s\n  grade it:  %[2]s grade %[4]s SUBMISSIONS\n",
+		filepath.Join(name, file), m.Name, filepath.Dir(name), name)
 	return cli.ExitOK
 }
 
@@ -63,6 +88,9 @@ func (m *Main) newLab(name string) int {
 func isLab(dir string) bool {
 	return exists(filepath.Join(dir, labs.TaskFile)) && (exists(filepath.Join(dir, labs.ChecksFile)) || exists(filepath.Join(dir, labs.StarterFile)))
 }
+
+// isExercise reports whether dir is the folder of a design exercise.
+func isExercise(dir string) bool { return exercises.Is(os.DirFS(dir), ".") }
 
 func (m *Main) newLesson(name string) int {
 	id := filepath.Base(name)
@@ -89,10 +117,10 @@ func replacesBuiltin(id string) string {
 	return "this lesson replaces the built-in lesson " + id + " on your site; to serve both, rename its directory"
 }
 
-// checkLessons checks one lesson or lab, or a directory of them. Outdated recorded output is only a notice.
+// checkLessons checks one lesson, lab or exercise, or a directory of them. Outdated recorded output is only a notice.
 func (m *Main) checkLessons(ctx context.Context, dir string, o lessonOptions) int {
 	given, only := dir, ""
-	if _, err := os.Stat(filepath.Join(dir, "lesson.md")); err == nil || isLab(dir) {
+	if _, err := os.Stat(filepath.Join(dir, "lesson.md")); err == nil || isLab(dir) || isExercise(dir) {
 		whole, err := filepath.Abs(dir)
 		if err != nil {
 			return m.Fail("lesson", err)
@@ -103,11 +131,11 @@ func (m *Main) checkLessons(ctx context.Context, dir string, o lessonOptions) in
 	if err != nil {
 		return m.Fail("lesson", err)
 	}
-	checked, found, err := review(ctx, own, dir, only, o)
+	checked, found, notices, err := review(ctx, own, dir, only, o)
 	if err != nil {
 		return m.Fail("lesson", err)
 	}
-	notices := found.Stale
+	notices = append(notices, found.Stale...)
 	if only == "" {
 		notices = append(notices, own.Texts().Skipped...)
 	}
@@ -154,6 +182,8 @@ func (m *Main) openShelfWith(dir string, lookup func(string) *engine.Protocol, l
 		return nil, fmt.Errorf("%s is a single lesson; use its parent directory", dir)
 	} else if isLab(dir) {
 		return nil, fmt.Errorf("%s is a single lab; use its parent directory", dir)
+	} else if isExercise(dir) {
+		return nil, fmt.Errorf("%s is a single design exercise; use its parent directory", dir)
 	}
 	playable, err := m.catalog()
 	if err != nil {

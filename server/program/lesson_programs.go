@@ -32,8 +32,8 @@ func (j lessonJob) writer() lessontest.Write {
 	}
 }
 
-// review checks the lessons and labs in dir, or only the one with that ID. Programs run in child processes.
-func review(ctx context.Context, own *shelf.Shelf, dir, only string, o lessonOptions) (checked []string, found lessontest.Findings, err error) {
+// review checks the lessons, labs and exercises in dir, or only the one with that ID. Programs run in child processes.
+func review(ctx context.Context, own *shelf.Shelf, dir, only string, o lessonOptions) (checked []string, found lessontest.Findings, notices lesson.Problems, err error) {
 	checked, found = own.ReviewBy(only, func(l *lesson.Lesson) (found lessontest.Findings) {
 		job := lessonJob{dir, l.File, o.write}
 		if !own.HasProgram(l) {
@@ -54,8 +54,15 @@ func review(ctx context.Context, own *shelf.Shelf, dir, only string, o lessonOpt
 			checked, found.Problems = append(checked, l.ID), append(found.Problems, problems...)
 		}
 	}
+	for _, e := range own.Texts().Exercises {
+		if err == nil && (only == "" || only == e.ID) {
+			var problems, remarks lesson.Problems
+			problems, remarks, err = grading.ReviewExercise(ctx, shelf.Dir(dir), e, o.limits)
+			checked, found.Problems, notices = append(checked, e.ID), append(found.Problems, problems...), append(notices, remarks...)
+		}
+	}
 	slices.Sort(checked)
-	return slices.Compact(checked), found, err
+	return slices.Compact(checked), found, notices, err
 }
 
 // reviewInChild checks a lesson whose figures have programs. Only a child process may call it.

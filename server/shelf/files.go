@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/server/internal/exercises"
 	"quorumlab/server/internal/labs"
 	"quorumlab/server/lesson"
 )
@@ -36,12 +37,13 @@ func (d Dir) Open(name string) (fs.File, error) {
 	return root.Open(rest)
 }
 
-// Attachment opens an image or attachment of a lesson or lab. Files that it does not refer to stay private, and so do a lab's solutions.
+// Attachment opens an image or attachment of a lesson, lab or exercise. Files that it does not refer to stay private, and so do solutions.
 func (s *Shelf) Attachment(id, name string) (fs.File, error) {
 	texts := s.Texts()
 	attached := slices.ContainsFunc(texts.Lessons.All(), func(l *lesson.Lesson) bool { return l.ID == id && l.Attaches(name) }) ||
 		slices.ContainsFunc(texts.Labs, func(l *labs.Lab) bool { return l.ID == id && slices.Contains(l.Attachments, name) })
-	if attached && !labs.IsSolution(s.files, id, name) {
+	inExercise := slices.ContainsFunc(texts.Exercises, func(e *exercises.Exercise) bool { return e.ID == id && slices.Contains(e.Attachments, name) })
+	if attached && !labs.IsSolution(s.files, id, name) || inExercise && !labs.InSolutions(s.files, id, name) {
 		return s.files.Open(id + "/" + name)
 	}
 	return nil, fs.ErrNotExist
@@ -91,6 +93,9 @@ func skipped(files fs.FS) (found lesson.Problems) {
 		id, _, _ := strings.Cut(text, "/")
 		served[id] = true
 	}
+	for _, id := range exercises.Folders(files) {
+		served[id] = true
+	}
 	entries, _ := fs.ReadDir(files, ".") // Join reports no lessons if this fails
 	for _, e := range entries {
 		name := e.Name()
@@ -108,6 +113,9 @@ func skipped(files fs.FS) (found lesson.Problems) {
 
 func whyNoLesson(files fs.FS, folder string, inside []fs.DirEntry) string {
 	for _, e := range inside {
+		if e.Name() == exercises.BriefFile {
+			return "no lesson.md; if " + e.Name() + " is the lesson, rename it to lesson.md, and if it is a design exercise, add base to its front matter"
+		}
 		if name := strings.ToLower(e.Name()); name[0] != '.' && strings.Contains(name, ".md") {
 			return "no lesson.md; if " + e.Name() + " is the lesson, rename it to lesson.md"
 		}

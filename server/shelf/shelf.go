@@ -14,6 +14,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
+	"quorumlab/server/internal/exercises"
 	"quorumlab/server/internal/labs"
 	"quorumlab/server/lesson"
 )
@@ -25,7 +26,8 @@ type Texts struct {
 	Problems lesson.Problems // why custom lessons were skipped
 	Skipped  lesson.Problems // folders and Markdown files that are not lessons
 
-	Labs []*labs.Lab // the custom labs, in order
+	Labs      []*labs.Lab           // the custom labs, in order
+	Exercises []*exercises.Exercise // the custom design exercises, in order
 }
 
 // A Shelf combines a directory of custom lessons with the built-in ones.
@@ -77,7 +79,8 @@ func (s *Shelf) read() *Texts {
 		all, course, problems = s.builtin.Catalog, s.builtin.Lessons, append(problems, lesson.Problem{Text: err.Error()})
 	}
 	custom, wrong := readLabs(s.seen, course)
-	return &Texts{all, course, append(problems, wrong...), skipped(s.seen), custom}
+	designs, invalid := exercises.ReadAll(s.seen)
+	return &Texts{all, course, slices.Concat(problems, wrong, invalid), skipped(s.seen), custom, designs}
 }
 
 // playable returns the catalog with the custom lessons' figures added, and without those of the lessons that they replace.

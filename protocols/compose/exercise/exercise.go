@@ -110,7 +110,7 @@ func (e *Exercise) scenario(title, declarations string) string {
 	for _, r := range e.routes {
 		asks = append(asks, "api "+r.name)
 	}
-	return "# Title: " + title + "\n" + systemLine(DefaultSeed) + "\n" + declarations + "\n" + e.declareVisitors("people", asks) + "\n" + strings.Join(e.load, "\n") + "\n"
+	return "# Title: " + clip(title) + "\n" + systemLine(DefaultSeed) + "\n" + declarations + "\n" + e.declareVisitors("people", asks) + "\n" + strings.Join(e.load, "\n") + "\n"
 }
 
 func systemLine(seed uint64) string { return say.Sprintf("system seed=%d latency=300us..700us", seed) }

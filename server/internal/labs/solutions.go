@@ -8,12 +8,14 @@ import (
 
 const solutions = "solutions"
 
-// IsSolution reports whether the folder dir is a lab, and name is one of its solutions. It compares files as well as names, because
-// links and case-insensitive file systems give a file several names.
+// IsSolution reports whether the folder dir is a lab, and name is one of its solutions.
 func IsSolution(files fs.FS, dir, name string) bool {
-	if !Is(files, dir) {
-		return false
-	}
+	return Is(files, dir) && InSolutions(files, dir, name)
+}
+
+// InSolutions reports whether name, in the folder dir, is a file below dir/solutions. It compares files as well as names, because links and
+// case-insensitive file systems give a file several names.
+func InSolutions(files fs.FS, dir, name string) bool {
 	if top, _, nested := strings.Cut(name, "/"); nested && strings.EqualFold(top, solutions) {
 		return true
 	}

@@ -3,6 +3,7 @@ package labs
 import (
 	"cmp"
 	"io/fs"
+	"path"
 	"regexp"
 	"strings"
 
@@ -18,7 +19,8 @@ type frontMatter struct {
 	Lesson  lesson.Text `yaml:"lesson"`
 }
 
-var hintHeading = regexp.MustCompile(`^(?i:hint)(?: +\d+)? *(?::(.*))?$`)
+// HintHeading matches the heading of a hint.
+var HintHeading = regexp.MustCompile(`^(?i:hint)(?: +\d+)? *(?::(.*))?$`)
 
 // readTask reads lab.md from the lab's folder in files.
 func (l *Lab) readTask(files fs.FS) lesson.Problems {
@@ -34,33 +36,40 @@ func (l *Lab) readTask(files fs.FS) lesson.Problems {
 		problems = append(problems, lesson.Problem{File: file, Line: 2, Text: "order and minutes can't be negative"})
 	}
 	l.Attachments = doc.Attachments
-	for _, name := range l.Attachments {
-		if IsSolution(files, l.ID, name) {
-			problems = append(problems, lesson.Problem{File: file, Line: lineWith(files, file, name), Text: name + ": solutions are never served; remove the link, or copy the file out of " + solutions + "/"})
-		}
-	}
-	l.split(doc.Blocks)
-	l.Task += doc.Footnotes
-	return problems
+	task, hints := CutSections(doc.Blocks, HintHeading)
+	l.Task, l.Hints = lesson.HTML(task)+doc.Footnotes, hints
+	return append(problems, LinksToSolutions(files, file, l.Attachments)...)
 }
 
-// split divides the blocks between the task and the hints. A hint ends at the next heading of its own level or above.
-func (l *Lab) split(blocks []lesson.Block) {
-	hintLevel := 0
+// CutSections takes out the sections whose headings match. A section ends at the next heading of its own level or above, and its title is
+// the pattern's first group.
+func CutSections(blocks []lesson.Block, heading *regexp.Regexp) (rest []lesson.Block, sections []Hint) {
+	level := 0
 	for i, b := range blocks {
-		if h, ok := b.(*lesson.Heading); ok && (hintLevel == 0 || h.Level <= hintLevel) {
-			hintLevel = 0
-			if m := hintHeading.FindStringSubmatch(h.Text.Source); m != nil {
-				hintLevel, l.Hints = h.Level, append(l.Hints, Hint{Title: lesson.Plain(m[1])})
+		if h, ok := b.(*lesson.Heading); ok && (level == 0 || h.Level <= level) {
+			level = 0
+			if m := heading.FindStringSubmatch(h.Text.Source); m != nil {
+				level, sections = h.Level, append(sections, Hint{Title: lesson.Plain(m[1])})
 				continue
 			}
 		}
-		if html := lesson.HTML(blocks[i : i+1]); hintLevel > 0 {
-			l.Hints[len(l.Hints)-1].HTML += html
+		if level > 0 {
+			sections[len(sections)-1].HTML += lesson.HTML(blocks[i : i+1])
 		} else {
-			l.Task += html
+			rest = append(rest, b)
 		}
 	}
+	return rest, sections
+}
+
+// LinksToSolutions reports each attachment of a Markdown file that is one of the solutions beside it.
+func LinksToSolutions(files fs.FS, file string, attachments []string) (problems lesson.Problems) {
+	for _, name := range attachments {
+		if InSolutions(files, path.Dir(file), name) {
+			problems = append(problems, lesson.Problem{File: file, Line: lineWith(files, file, name), Text: name + ": solutions are never served; remove the link, or copy the file out of " + solutions + "/"})
+		}
+	}
+	return problems
 }
 
 // lineWith returns the first line of a file that contains a text, or 0.

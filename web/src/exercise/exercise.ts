@@ -1,14 +1,15 @@
 // The panel of a design exercise, which the canvas loads for /design?exercise=NAME.
 
 import css from "../../styles/exercise.css";
-import { offerHandIn } from "../assignments/student/work";
+import { assignmentId, offerHandIn } from "../assignments/student/work";
 import type { DesignHost } from "../design/host";
 import { fill, h, setText } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import { Notes, progress } from "../lesson/kept";
 import * as Say from "../words/exercise";
 import { Words } from "../words/exercise";
-import { describe, grade, type Exercise, type Grade } from "./grader";
+import { content, type Content } from "./content";
+import { grade, type Grade } from "./grader";
 import { prose, runItem, targetRows } from "./results";
 import { designWork } from "./work";
 
@@ -37,7 +38,7 @@ class Panel {
   /** The design that the results are about, and the status that goes with them. */
   #graded: { text: string; verdict: string; tone: string; grade?: "passed" | "failed" } | undefined;
 
-  constructor(private readonly element: HTMLElement, private readonly name: string, private readonly exercise: Exercise, private readonly host: DesignHost) {
+  constructor(private readonly element: HTMLElement, private readonly name: string, private readonly exercise: Content, private readonly host: DesignHost) {
     this.#notes = new Notes(storageKey(name));
   }
 
@@ -54,8 +55,11 @@ class Panel {
 
   #draw(): void {
     const { title, brief, targets, discussion, start, reference } = this.exercise;
-    fill(this.#brief, h("summary", {}, Words.brief), ...brief.map((p) => prose("p", p)));
-    fill(this.#reference, h("summary", {}, Words.reference), ...discussion.map((p) => prose("p", p)), button(Words.loadReference, () => this.host.replace(reference)));
+    fill(this.#brief, h("summary", {}, Words.brief), ...brief);
+    // The discussion gives the answer away too.
+    const assigned = assignmentId() !== undefined, offersAnswer = !assigned && discussion.length > 0;
+    fill(this.#reference, h("summary", {}, reference ? Words.reference : Words.discussion), ...discussion,
+      reference !== undefined && button(Words.loadReference, () => this.host.replace(reference)));
     fill(this.#targets, ...targetRows(targets, undefined));
     setText(this.#status, progress(storageKey(this.name)).done ? Words.passedBefore : Words.ready);
     fill(this.element, h("section", { class: "ql-exercise-panel", "aria-label": title },
@@ -66,22 +70,22 @@ class Panel {
       this.#runs,
       this.#adjustments,
       this.#hints(),
-      this.#reference,
-      h("details", {}, h("summary", {}, Words.method), prose("p", Words.methodFixed), prose("p", Words.methodFaults), prose("p", Words.methodKept),
+      offersAnswer && this.#reference,
+      h("details", {}, h("summary", {}, Words.method), prose("p", Words.methodFixed), prose("p", Words.methodFaults), !assigned && prose("p", Words.methodKept),
         button(Words.startOver, () => this.host.replace(start))),
     ));
   }
 
   /** Reveals one hint at a time. */
-  #hints(): HTMLElement {
-    const [first = "", ...rest] = this.exercise.hints, list = h("ol", { class: "hints" }, prose("li", first));
+  #hints(): HTMLElement | false {
+    const [first, ...rest] = this.exercise.hints, list = h("ol", { class: "hints" }, h("li", {}, first));
     const more = button(Words.nextHint, () => {
-      const hint = list.appendChild(prose("li", rest.shift() ?? ""));
+      const hint = list.appendChild(h("li", {}, rest.shift()));
       more.hidden = rest.length === 0;
       hint.tabIndex = -1;
       hint.focus();
     });
-    return h("details", {}, h("summary", {}, Words.hints), list, rest.length > 0 && more);
+    return first !== undefined && h("details", {}, h("summary", {}, Words.hints), list, rest.length > 0 && more);
   }
 
   async #grade(): Promise<void> {
@@ -92,7 +96,7 @@ class Panel {
     setText(this.#button, Words.cancel);
     this.#say(Words.starting);
     try {
-      const { runs } = await grade(this.name, text, (g) => this.#grading === grading && this.#show(g), grading.signal);
+      const { runs } = await grade(this.name, text, (g) => this.#grading === grading && this.#show(g), grading.signal, { spec: this.exercise.spec });
       const failed = runs.filter((r) => !r.result?.passed).length, own = text !== this.exercise.reference;
       this.#graded = { text, verdict: failed ? Say.failed(failed, runs.length) : own ? Say.passed(runs.length) : Words.referencePassed, tone: failed ? "missed" : "met",
         grade: failed ? "failed" : "passed" };
@@ -141,10 +145,10 @@ class Panel {
 /** Shows an exercise in an element. Unless the page's URL has a design, the learner's last one or the starting text replaces the host's. */
 export async function mount(element: HTMLElement, name: string, host: DesignHost): Promise<void> {
   styles.on(element);
-  const notice = (...content: (Node | string | false)[]): void => fill(element, h("section", { class: "ql-exercise-panel" }, ...content));
+  const notice = (...nodes: (Node | string | false)[]): void => fill(element, h("section", { class: "ql-exercise-panel" }, ...nodes));
   notice(h("p", { role: "status" }, Words.loading));
   try {
-    new Panel(element, name, await describe(name), host).start();
+    new Panel(element, name, await content(name), host).start();
   } catch (e) {
     const { message, refused } = e as Error & { refused?: boolean };
     notice(h("p", { class: "fault", role: "alert" }, Say.unavailable(message)), refused ? allExercises() : button(Words.tryAgain, () => void mount(element, name, host)));

@@ -1,4 +1,4 @@
-// Text for the design exercises. Each exercise's own text comes from protocols/compose/exercise.
+// Text for the design exercises. Each exercise's own text comes from protocols/compose/exercise, or from a teacher's exercise.md.
 
 export enum Words {
   loading = "Loading the exercise…",
@@ -25,6 +25,7 @@ export enum Words {
   hints = "Hints",
   nextHint = "Next hint",
   reference = "A design that passes",
+  discussion = "Discussion",
   loadReference = "Load this design",
   method = "How grading works",
   methodFixed = "Only your parts and services are graded. The exercise supplies the visitors, the load, the faults and the audit.",
