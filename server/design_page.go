@@ -25,6 +25,9 @@ func (s *Server) design(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	page.Preloads = s.files.WholeNeeds
+	if name := r.URL.Query().Get("exercise"); name != "" {
+		page.Assignable = s.offerAssign(r, "design/"+name)
+	}
 	for name, list := range map[string]*[]string{"design.css": &page.Styles, "design.js": &page.Scripts} {
 		if url, err := s.Assets.URL(name); err == nil {
 			*list = append(*list, url)

@@ -28,6 +28,7 @@ func (s *Server) lab(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	page := pages.Lab{Frame: s.labFrame(r, all[at].Title, all[at].Summary), Lab: all[at], InRoom: namesRoom(r)}
+	page.Assignable = s.offerAssign(r, "lab/"+id)
 	if at+1 < len(all) {
 		page.Next = all[at+1]
 	}

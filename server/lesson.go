@@ -36,6 +36,7 @@ func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 		frame.Styles = append(frame.Styles, sheet)
 	}
 	frame.Scripts = append(frame.Scripts, s.files.LessonScript)
+	frame.Assignable = s.offerAssign(r, "lesson/"+id)
 	page := pages.Lesson{
 		Frame:  frame,
 		Lesson: l,

@@ -59,6 +59,9 @@ func (s *Server) routes() *http.ServeMux {
 		mux.Handle("/room/{code}/screen", s.reading(s.screen))
 		mux.Handle("/room/{code}/results", s.reading(s.roomResults))
 		mux.Handle("/assignments/{id}/results", s.reading(s.assignmentResults))
+		mux.Handle("/assignments", s.reading(s.assignForm))
+		mux.Handle("/assignments/{$}", s.reading(http.RedirectHandler("/assignments", http.StatusMovedPermanently).ServeHTTP))
+		mux.Handle("/assignments/address", s.reading(s.publicAddress))
 		mux.Handle("/room/{code}/qr.svg", s.reading(s.picture))
 	}
 	for _, list := range []string{"/lessons", "/labs", "/design", "/roles", "/interview", "/play", "/map", "/find", "/glossary", "/protocols", "/evidence", "/embed", "/about", "/syllabus", "/teach", "/room"} {

@@ -35,6 +35,8 @@ var sitePaths = map[string]int{
 	"/map":                              http.StatusOK,
 	"/play":                             http.StatusOK,
 	"/play/":                            http.StatusMovedPermanently,
+	"/assignments":                      http.StatusOK,
+	"/assignments/":                     http.StatusMovedPermanently,
 	"/syllabus":                         http.StatusOK,
 	"/glossary":                         http.StatusOK,
 	"/evidence":                         http.StatusOK,

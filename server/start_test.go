@@ -125,6 +125,8 @@ func sampleAssets(t *testing.T) *assets.Assets {
 		{"map.css", "map-WWWWWWWW.css", "text/css; charset=utf-8"},
 		{"evidence.css", "evidence-ZZZZZZZZ.css", "text/css; charset=utf-8"},
 		{"glossary.css", "glossary-ZZZZZZZZ.css", "text/css; charset=utf-8"},
+		{"assign.css", "assign-ZZZZZZZZ.css", "text/css; charset=utf-8"},
+		{"assign.js", "assign-YYYYYYYY.js", "text/javascript; charset=utf-8"},
 		{"labs.css", "labs-ZZZZZZZZ.css", "text/css; charset=utf-8"},
 		{"labs.js", "labs-YYYYYYYY.js", "text/javascript; charset=utf-8"},
 		{"lab.js", "lab-YYYYYYYY.js", "text/javascript; charset=utf-8"},

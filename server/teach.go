@@ -51,6 +51,7 @@ func (s *Server) teachLesson(w http.ResponseWriter, r *http.Request) {
 		Plan:  s.planOf(l),
 		Parts: catalog.Parts(path),
 	}
+	page.Assignable = s.offerAssign(r, "lesson/"+l.ID)
 	page.Styles = append(page.Styles, s.files.RoomStyles)
 	s.page(w, r, http.StatusOK, page.Page())
 }

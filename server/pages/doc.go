@@ -31,6 +31,7 @@ type Frame struct {
 	Scripts     []string // addresses of the modules that it runs
 	Preloads    []string // addresses of what these import as they are loaded
 	Static      bool     // the page is for an exported site, which has no rooms
+	Assignable  string   // the work that the page offers to assign, such as "lab/echo"; "" for none
 	Engine      Engine   // the WebAssembly module to preload; zero for none
 }
 

@@ -27,6 +27,7 @@ func English() *Words {
 		Labs:      englishLabs(),
 		Design:    englishDesign(),
 		Roles:     englishRoles(),
+		Assign:    englishAssign(),
 		Header:    englishHeader(),
 		Related:   englishRelated(),
 		Results:   englishResults(),

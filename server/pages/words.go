@@ -35,6 +35,7 @@ type Words struct {
 	Labs      LabsWords
 	Design    DesignWords
 	Roles     RolesWords
+	Assign    *AssignWords
 	Static    StaticWords
 	Header    HeaderWords
 	Related   RelatedWords

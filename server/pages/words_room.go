@@ -53,6 +53,7 @@ type TeachWords struct {
 	RolesText                                 []string
 	RolesLink, RolesTry                       string
 	Votes, VotesAbout                         string
+	VotesText                                 []string
 	VoteRules                                 []Case
 	InTheRoom, InTheRoomAbout                 string
 	Doings                                    []Case

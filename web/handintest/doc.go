@@ -1,2 +1,2 @@
-// Package handintest tests a student's side of an assignment in Node, against a server that loses answers and refuses requests.
+// Package handintest tests the student's and the teacher's side of an assignment in Node, against a server that loses answers and refuses requests.
 package handintest

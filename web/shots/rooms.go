@@ -34,6 +34,7 @@ func rooms() []state {
 	whole := func(s state) state { s.whole = true; return s }
 	return []state{
 		{name: "syllabus", path: "/syllabus", whole: true},
+		{name: "assign", path: "/assignments?work=lab/two-phase-commit"},
 		{name: "teach", path: "/teach", whole: true},
 		{name: "teach-rooms", path: "/teach", first: teaches, steps: []string{`await until(() => document.querySelector('.ql-rooms li'))`}},
 		{name: "teach-rooms-end", path: "/teach", first: teaches, steps: []string{`await until(() => document.querySelector('.ql-rooms li')); document.querySelector('.ql-rooms .danger').click(); await rest(300)`}},

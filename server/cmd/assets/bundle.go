@@ -67,7 +67,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 		return nil, err
 	}
 	styles, err := esbuild(web, api.BuildOptions{
-		EntryPoints: []string{"styles/quorumlab.css", "styles/site.css", "styles/lesson.css", "styles/markdown.css", "styles/interview.css", "styles/lists.css", "styles/map.css", "styles/glossary.css", "styles/evidence.css", "styles/labs.css", "styles/design.css", "styles/roles.css", "styles/room.css", "styles/results.css", "styles/console.css"},
+		EntryPoints: []string{"styles/quorumlab.css", "styles/site.css", "styles/lesson.css", "styles/markdown.css", "styles/interview.css", "styles/lists.css", "styles/map.css", "styles/glossary.css", "styles/evidence.css", "styles/labs.css", "styles/design.css", "styles/roles.css", "styles/room.css", "styles/results.css", "styles/assign.css", "styles/console.css"},
 		Loader:      map[string]api.Loader{".woff2": api.LoaderFile, ".svg": api.LoaderFile},
 	})
 	if err != nil {
@@ -137,6 +137,10 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	if err != nil {
 		return nil, err
 	}
+	assign, err := esbuild(web, splitting("src/assign.ts", nil))
+	if err != nil {
+		return nil, err
+	}
 	finder, err := esbuild(web, splitting("src/find.ts", nil))
 	if err != nil {
 		return nil, err
@@ -157,7 +161,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	if err != nil {
 		return nil, err
 	}
-	return slices.Concat(scripts, styles, offline, []output{oneFile}, frame, pool, page, lesson, interview, labs, design, roles, results, finder, ofMap, begin, forOlder), nil
+	return slices.Concat(scripts, styles, offline, []output{oneFile}, frame, pool, page, lesson, interview, labs, design, roles, results, assign, finder, ofMap, begin, forOlder), nil
 }
 
 // lessonPage bundles what a lesson's page loads besides. It shares no file with the element, which other pages would then

@@ -58,9 +58,13 @@ function look({ onTime, late }: HandedIn): Pick<Cell, "verdict" | "text" | "asid
 
 const when = (v: Version | undefined): string | undefined => v && Say.timestamp(localTime(v.receipt.at).replace("T", " "), v.receipt.at);
 
-function notes({ onTime, late }: HandedIn): string | undefined {
+/** A row of zeros needs a reason, such as a syntax error. */
+const whyNoPoints = (kind: WorkKind, grade: Grade | undefined): string | undefined =>
+  grade?.points === 0 && !kind.answers ? grade.parts.find((p) => !p.passed)?.text : undefined;
+
+function notes(kind: WorkKind, { onTime, late }: HandedIn): string | undefined {
   const lateNote = late && noteOf(late);
-  return [onTime ? noteOf(onTime) : Words.lateOnlyNote, lateNote && Say.lateVersion(lateNote)].filter(Boolean).join(" ") || undefined;
+  return [onTime ? noteOf(onTime) || whyNoPoints(kind, onTime.grade) : Words.lateOnlyNote, lateNote && Say.lateVersion(lateNote)].filter(Boolean).join(" ") || undefined;
 }
 
 export function columnOf(roster: Roster, all: readonly HandedIn[], detail: (work: HandedIn, shownName: string) => HTMLElement): Column {
@@ -80,7 +84,7 @@ export function columnOf(roster: Roster, all: readonly HandedIn[], detail: (work
       const { work, parts } = row, { onTime, late } = work;
       return {
         ...look(work),
-        values: [onTime?.grade?.points, (onTime?.grade ?? late?.grade)?.of, when(onTime), late?.grade?.points, when(late), ...titles.map((t) => parts.get(t)), notes(work)],
+        values: [onTime?.grade?.points, (onTime?.grade ?? late?.grade)?.of, when(onTime), late?.grade?.points, when(late), ...titles.map((t) => parts.get(t)), notes(kind, work)],
         revision: [onTime?.receipt.sha256, late?.receipt.sha256].join(),
         detail: (shownName) => detail(work, shownName),
       };

@@ -38,16 +38,16 @@ const partText = (p: GradedPart): HTMLElement | false => p.text !== "" && h("p",
 
 const replayOf = (p: GradedPart | undefined): HTMLElement | undefined => (p?.replay ? replayLink(Words.replay, p.replay) : undefined);
 
-/** The parts, then the first failure with the buttons, then whatever else has something to read or replay. */
+/** The buttons, the list of parts, and then each part that has something to read. */
 function sections(kind: WorkKind, { grade }: Version, open: HTMLElement): (HTMLElement | false)[] {
   const parts = grade?.parts ?? [], failed = parts.filter((p) => !p.passed), judged = kind.answers ? parts.filter((p) => p.of > 0) : parts;
   const first = kind.answers ? undefined : failed.find((p) => p.replay) ?? failed[0];
-  const others = kind.answers ? parts.filter((p) => p.text || p.replay) : failed.filter((p) => p !== first && p.replay);
+  const explained = kind.answers ? parts.filter((p) => p.text || p.replay) : failed.filter((p) => p === first || p.replay);
   return [
+    part("", "", buttons(replayOf(first), open)),
     judged.length > 0 && part(kind.parts, Say.passing(judged.filter((p) => p.passed).length, judged.length),
       checks(judged.map((p) => ({ verdict: p.passed ? "right" : "wrong", text: p.title, aside: p.of ? `${p.points}/${p.of}` : undefined })))),
-    part(first ? Say.failure(first.title) : "", "", first && partText(first), buttons(replayOf(first), open)),
-    ...others.map((p) => part(kind.answers ? p.title : Say.failure(p.title), "", partText(p), p.replay && buttons(replayOf(p)))),
+    ...explained.map((p) => part(kind.answers ? p.title : Say.failure(p.title), "", partText(p), p.replay && buttons(replayOf(p)))),
   ];
 }
 
