@@ -26,6 +26,7 @@ var exempt = map[string]string{
 	"server/internal/child":              "the tests start only their own binary, which reads no files",
 	"protocols/realtest/internal/netns":  "make test-real does not use the cache",
 	"protocols/realtest/internal/runner": "make test-real does not use the cache",
+	"web/gradingtest":                    "node reads only a bundle that esbuild built in process",
 	"web/practicetest":                   "node reads only a bundle that esbuild built in process",
 	"web/roomtest":                       "node reads only a bundle that esbuild built in process",
 	"web/internal/storytest":             "node reads only a bundle that esbuild built in process",
