@@ -57,7 +57,7 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 	flags.StringVar(&o.visibility, "visibility", "", strings.Join(grading.Visibilities, "|"))
 	return flags, func(ctx context.Context, args []string) int {
 		if child.Is() {
-			return grading.Serve(m.Stdin, m.Stdout)
+			return grading.Serve(m.Stdin, m.Stdout, m.protocol)
 		}
 		flags.Visit(func(f *flag.Flag) { o.timeGiven = o.timeGiven || f.Name == "max-time" })
 		var archive *grading.Assignment

@@ -51,6 +51,11 @@ func (m *Main) gradeAssignment(ctx context.Context, g *grading.Grader, a *gradin
 	} else if kind != a.Kind() {
 		return fmt.Errorf("%s has submissions to %q, which is not a %s; try `grade %[1]s`", name, a.Work, kind)
 	}
+	if g.Lesson != nil {
+		if err := g.Lesson.Check(m.protocol); err != nil {
+			return fmt.Errorf("%s: %w; use the program that served the lesson", name, err)
+		}
+	}
 	g.Secret, g.LimitWork = cmp.Or(g.Secret, a.Secret), true
 	if !o.timeGiven {
 		g.Limits.Time = assignmentTime

@@ -112,6 +112,25 @@ func TestGradeGradesAnArchiveOfDesigns(t *testing.T) {
 	gradeArchive(t, "work.zip", "student|submitted|attempt|total (max 1)|failures|late …", "Ana|AT|0|design failed: …|AT|1||")
 }
 
+func TestGradeGradesAnArchiveOfLessons(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const key = `{"version":1,"items":[{"id":"exercise-1","kind":"written","wordings":[{}]},
+		{"id":"challenge-stop","kind":"challenge","wordings":[{}],"scenario":"cluster mutex\n","rules":"goal crashed n1\nbudget crash=1\nwithin 1s"}]}`
+	attempt := func(actions string) string {
+		return `{"version":1,"answers":[{"id":"challenge-stop","actions":"` + actions + `"}]}`
+	}
+	writeArchive(t, "lesson/stop", key, handedIn{"Ana", attempt("crash n2"), attempt("crash n1")}, handedIn{"Bo", "{"})
+	gradeArchive(t, "work.zip", "student|submitted|attempt|challenge-stop (max 1)|total (max 1)|failures|late …",
+		"Ana|AT|0|0|challenge-stop failed: The replay misses the goal…[Ana.challenge-stop.txt]|AT|1|1||", "Bo|AT|0|0|The submission is not in the format…")
+	if code, stdout, stderr := run(t, "run", "out/Ana.challenge-stop.txt"); code != 0 {
+		t.Errorf("the replay: got %d, %s%s", code, stdout, stderr)
+	}
+	writeArchive(t, "lesson/stop", strings.Replace(key, "mutex", "theirs", 1), handedIn{"Ana", attempt("crash n1")})
+	if code, _, stderr := run(t, "grade", "work.zip"); code == 0 || !strings.Contains(stderr, "use the program that served the lesson") {
+		t.Errorf("without the engine: got %d, %s", code, stderr)
+	}
+}
+
 func TestGradeSaysWhatAnArchiveLacks(t *testing.T) {
 	t.Chdir(writeFiles(t, map[string]string{"echo.lab": echoChecks, "cut.zip": "PK"}))
 	writeArchive(t, "lab/echo", "", handedIn{"Ana", echo})

@@ -28,7 +28,7 @@ func TestAnswersSurviveEditsAndJunkEarnsNothing(t *testing.T) {
 	}
 	for _, c := range file.Cases {
 		total, sent := 0, 0
-		note, err := file.Key.Grade(c.Submission, nil, func(it *answerkey.Item, r answerkey.Result) {
+		err := file.Key.Grade(c.Submission, nil, func(it *answerkey.Item, r answerkey.Result) {
 			if sent++; r.Passed {
 				total += it.Points()
 			}
@@ -36,8 +36,8 @@ func TestAnswersSurviveEditsAndJunkEarnsNothing(t *testing.T) {
 				t.Errorf("%s: %s: got %q, want %q", c.Name, it.ID, r.Text, want)
 			}
 		})
-		if err != nil || total != c.Points || (note != "") != c.Malformed || sent != len(file.Key.Items) {
-			t.Errorf("%s %q: got %d points for %d items, %q, %v", c.Name, c.Submission, total, sent, note, err)
+		if err != nil || total != c.Points || answerkey.IsSubmission(c.Submission) == c.Malformed || sent != len(file.Key.Items) {
+			t.Errorf("%s %q: got %d points for %d items, %v", c.Name, c.Submission, total, sent, err)
 		}
 	}
 }
@@ -64,7 +64,7 @@ func TestAnAttemptCannotChangeItsChallenge(t *testing.T) {
 		}
 	}
 	k.Items[0].Scenario = "cluster unknown\n"
-	if _, err := k.Grade(submission(answers{{"id": "challenge-a", "actions": ""}}), all.Protocol, func(*answerkey.Item, answerkey.Result) {}); err == nil {
+	if err := k.Grade(submission(answers{{"id": "challenge-a", "actions": ""}}), all.Protocol, func(*answerkey.Item, answerkey.Result) {}); err == nil || k.Check(all.Protocol) == nil {
 		t.Error("a missing engine gave a grade")
 	}
 }

@@ -33,27 +33,35 @@ type Result struct {
 	Replay string // the scenario of a challenge's run
 }
 
-// Grade sends the result of each item, in order. note says why the submission could not be read, if so; its items then count as
-// unanswered. An error is never the submission's fault. lookup must know the language if a figure is a program, and then only a
-// child process may call Grade.
-func (k *Key) Grade(text string, lookup func(name string) *engine.Protocol, send func(*Item, Result)) (note string, err error) {
-	s, ok := parseSubmission(text)
-	if !ok {
-		note = "The submission is not in the format that a lesson’s page hands in."
+// Check reports a challenge that can't be started, as when its engine is missing. It skips programs, so any process may call it.
+func (k *Key) Check(lookup func(name string) *engine.Protocol) error {
+	for _, it := range k.Items {
+		if program, _ := scenario.CutProgram(it.Scenario); it.Kind == Challenge && program == "" {
+			if _, err := it.begin(lookup); err != nil {
+				return fmt.Errorf("%s can't be started: %w", it.ID, err)
+			}
+		}
 	}
+	return nil
+}
+
+// Grade sends the result of each item, in order. A text that is not a submission answers nothing. An error is never the text's fault.
+// If a figure is a program, lookup must know the language, and only a child process may call Grade.
+func (k *Key) Grade(text string, lookup func(name string) *engine.Protocol, send func(*Item, Result)) error {
+	s, _ := parseSubmission(text)
 	for i, a := range s.match(k.Items) {
 		it := &k.Items[i]
 		r := it.score(a, s.language)
 		if it.Kind == Challenge && a.choice != impossible && a.actions != nil {
 			c, err := it.begin(lookup)
 			if err != nil {
-				return note, fmt.Errorf("%s can't be started: %w", it.Label, err)
+				return fmt.Errorf("%s can't be started: %w", it.ID, err)
 			}
 			r = replay(c, *a.actions)
 		}
 		send(it, r)
 	}
-	return note, nil
+	return nil
 }
 
 // score grades everything but an attempt at a challenge.

@@ -30,13 +30,13 @@ func keyOf(t *testing.T, l *lesson.Lesson) *answerkey.Key {
 
 func points(t *testing.T, k *answerkey.Key, as answers) (total int, texts []string) {
 	t.Helper()
-	note, err := k.Grade(submission(as), all.Protocol, func(it *answerkey.Item, r answerkey.Result) {
+	err := k.Grade(submission(as), all.Protocol, func(it *answerkey.Item, r answerkey.Result) {
 		if texts = append(texts, it.ID+": "+r.Text); r.Passed {
 			total += it.Points()
 		}
 	})
-	if note != "" || err != nil {
-		t.Fatal(note, err)
+	if err != nil {
+		t.Fatal(err)
 	}
 	return total, texts
 }

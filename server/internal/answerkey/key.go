@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -144,6 +145,9 @@ func (k *Key) String() string {
 	return string(text)
 }
 
+// itemID matches the IDs of items, which become part of file names.
+var itemID = regexp.MustCompile(`^[\pL\pM\pN_-]+$`)
+
 // Parse reads the output of [Key.String].
 func Parse(spec string) (*Key, error) {
 	var k Key
@@ -154,7 +158,7 @@ func Parse(spec string) (*Key, error) {
 		return nil, fmt.Errorf("the lesson's key has version %d, but this quorumlab reads version %d", k.Version, version)
 	}
 	for _, it := range k.Items {
-		if len(it.Wordings) == 0 || !slices.Contains([]Kind{Prediction, Question, Challenge, Written}, it.Kind) {
+		if !itemID.MatchString(it.ID) || len(it.Wordings) == 0 || !slices.Contains([]Kind{Prediction, Question, Challenge, Written}, it.Kind) {
 			return nil, fmt.Errorf("the lesson's key is damaged at the item %q", it.ID)
 		}
 	}

@@ -18,6 +18,15 @@ type submission struct {
 	answers  []answer
 }
 
+// Malformed explains the grade of a text that is not a submission.
+const Malformed = "The submission is not in the format that a lesson’s page hands in."
+
+// IsSubmission reports whether a text has the format of a submission.
+func IsSubmission(text string) bool {
+	_, ok := parseSubmission(text)
+	return ok
+}
+
 // parseSubmission decodes into maps, because struct fields match names in any case, and the browser's grader doesn't.
 func parseSubmission(text string) (s submission, ok bool) {
 	var all map[string]any

@@ -127,6 +127,8 @@ func (g *Grader) Assign(work, spec string) (err error) {
 		_, err = exercise.Open(id, spec)
 	case spec == "":
 		err = ErrNoSpec
+	case kind == "lesson":
+		err = g.assignLesson(spec)
 	case kind == "lab":
 		g.ChecksText = spec
 		if g.Checks, err = lab.Parse(spec); err != nil {

@@ -9,20 +9,23 @@ import (
 	"sync"
 
 	"quorumlab/protocols/compose/exercise"
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/script/lab"
+	"quorumlab/server/internal/answerkey"
 	"quorumlab/server/internal/child"
 )
 
 // Command is the command that calls [Serve] in a child process.
 const Command = "grade"
 
-// A Grader grades submissions to one lab, or to one design exercise.
+// A Grader grades submissions to one lab, design exercise or lesson.
 type Grader struct {
 	Checks       *lab.Lab
 	ChecksText   string
-	Exercise     string // the name of a design exercise, instead of the checks
-	ExerciseSpec string // "" for a built-in exercise
+	Exercise     string         // the name of a design exercise, instead of the checks
+	ExerciseSpec string         // "" for a built-in exercise
+	Lesson       *answerkey.Key // a lesson's key, whose items are then the checks
 	Secret       string
 	Limits       child.Limits
 	LimitWork    bool // stop a lab's submission at [lab.AssignedWork], as the teacher's browser does
@@ -84,6 +87,7 @@ func (g *Grade) Failures() (failures []lab.Result) {
 type job struct {
 	Checks, Exercise, ExerciseSpec, Code, Secret string
 	LimitWork                                    bool
+	Lesson                                       *answerkey.Key
 }
 
 // One grades a submission. An error means that it could not be graded, through no fault of its own.
@@ -93,7 +97,11 @@ func (g *Grader) One(ctx context.Context, s Submission) (Grade, error) {
 		grade.Stopped = "Not graded: " + s.Problem + "."
 		return grade, nil
 	}
-	err := child.Run(ctx, Command, g.Limits, job{g.ChecksText, g.Exercise, g.ExerciseSpec, s.Code, g.Secret, g.LimitWork}, func(r lab.Result) {
+	if g.Lesson != nil && !answerkey.IsSubmission(s.Code) {
+		grade.Stopped = answerkey.Malformed
+		return grade, nil
+	}
+	err := child.Run(ctx, Command, g.Limits, job{g.ChecksText, g.Exercise, g.ExerciseSpec, s.Code, g.Secret, g.LimitWork, g.Lesson}, func(r lab.Result) {
 		if r.Check == nil {
 			r.Check = &g.Checks.Checks[len(grade.Results)]
 		}
@@ -144,9 +152,12 @@ func (g *Grader) All(ctx context.Context, submissions []Submission, jobs int, pr
 	return grades, context.Cause(ctx)
 }
 
-// Serve grades one submission in a child process, and returns the exit code.
-func Serve(in io.Reader, out io.Writer) int {
+// Serve grades one submission in a child process, and returns the exit code. protocol finds the engines of a lesson's challenges.
+func Serve(in io.Reader, out io.Writer, protocol func(name string) *engine.Protocol) int {
 	return child.Serve(in, out, func(j job, send func(lab.Result)) error {
+		if j.Lesson != nil {
+			return gradeLesson(j.Lesson, j.Code, script.Lookup(protocol), send)
+		}
 		if j.Exercise != "" {
 			e, err := exercise.Open(j.Exercise, j.ExerciseSpec)
 			if err == nil {

@@ -76,7 +76,7 @@ func (g *report) cells(grade *Grade) (row []string) {
 	var failures []string
 	for _, r := range grade.Failures() {
 		ext, text := ".txt", r.Replay
-		if g.Exercise == "" {
+		if g.Exercise == "" && g.Lesson == nil {
 			ext, text = ".py", g.replay(grade.Code, r)
 		} else if text == "" {
 			failures = append(failures, Describe(r))

@@ -10,6 +10,8 @@ export interface Work {
   untouched(): boolean;
   /** Whether the page shows a room's text instead of the student's own. It is then not saved as a draft. */
   borrowed?(): boolean;
+  /** What counts and what is still missing, for the student to see before handing in. Its links lead to places on the page. */
+  review?(): HTMLElement;
   /** Replaces the work, in the page and in the browser's storage. It may reload the page. */
   load(text: string): void | Promise<void>;
   /** Removes the work from the browser's storage, for the next student. The bar then reloads the page. */

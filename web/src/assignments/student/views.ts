@@ -62,6 +62,12 @@ function who(c: Context): Child {
   return me && h("p", { class: "row" }, h("span", {}, Say.signedIn(me.name)), button(Words.notYou, () => c.open("signOut")));
 }
 
+function review(c: Context): Child {
+  const element = c.session.work.review?.();
+  for (const link of element?.querySelectorAll("a") ?? []) link.addEventListener("click", () => c.close());
+  return element;
+}
+
 function handIn(c: Context): HTMLElement {
   const { session } = c, { attempt, about, me, work, pastDue } = session;
   if (attempt?.is === "received") return receipt(c, attempt.receipt);
@@ -80,6 +86,7 @@ function handIn(c: Context): HTMLElement {
   alert(c.failure || (refusal && !session.revoked ? explain(refusal) : "")),
   refusal && note(Words.draftIntact),
   work.untouched() ? caution(Words.untouched) : work.borrowed?.() && caution(Words.borrowed),
+  !refusal && review(c),
   unchanged ? note(Words.unchanged) : pastDue ? caution(me?.onTime ? `${Words.markedLate} ${Words.onTimeKept}` : Words.markedLate) : !refusal && note(Words.again));
 }
 
@@ -130,6 +137,7 @@ function details(c: Context): HTMLElement {
     h("p", {}, h("b", {}, status(session).text)),
     about && !closed && h("p", {}, Say.due(Say.exactly(about.due), session.pastDue)),
     who(c),
+    !closed && review(c),
     list(Words.submissions, receipts.map((r) => version(Say.submission(r.attempt, r.late, Say.exactly(r.at), code(r)), () => session.submission(r)))),
     list(Words.earlier, earlier.map((v) => version(Say.replaced(Say.exactly(v.at)), () => Promise.resolve(v.text)))),
     receipts.length + earlier.length > 0 && note(Words.restoreNote),
