@@ -88,7 +88,8 @@ func TestALessonThatIsHandedInGetsTheSameGradeInTheBrowserAndNatively(t *testing
 	request := map[string]any{"work": "lesson/echo", "due": time.Now().Add(24 * time.Hour).UnixMilli()}
 	post := func(verb string) []byte {
 		t.Helper()
-		r, err := http.Post(address+"/rooms/assignments/"+verb, "application/json", bytes.NewReader(marshal(t, request)))
+		sent, _ := json.Marshal(request)
+		r, err := http.Post(address+"/rooms/assignments/"+verb, "application/json", bytes.NewReader(sent))
 		if err != nil {
 			t.Fatal(err)
 		}

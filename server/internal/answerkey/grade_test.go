@@ -3,11 +3,13 @@ package answerkey_test
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
 	"quorumlab/lessons"
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/challenge"
 	"quorumlab/server/internal/answerkey"
 	"quorumlab/server/lesson"
 )
@@ -41,9 +43,24 @@ func points(t *testing.T, k *answerkey.Key, as answers) (total int, texts []stri
 	return total, texts
 }
 
+// asSaved returns a challenge's solution as the page saves it, which has the actions as the judge prints them.
+func asSaved(t *testing.T, l *lesson.Lesson, b *lesson.Challenge) string {
+	t.Helper()
+	f, _ := l.Figure(b.Figure.Source)
+	c, _, err := challenge.ParseTried(b.Rules.Source+"\n----\n\n----\n"+f.Text, all.Protocol)
+	if err != nil {
+		t.Fatal(err)
+	}
+	trial, err := c.JudgeAttempt(b.Solve.Source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(append(regexp.MustCompile(`(?m)^cluster .*`).FindAllString(b.Solve.Source, -1), trial.Actions()), "\n")
+}
+
 // answered makes submissions from a lesson's blocks, without its key. right has an answer for each point; wrong has one for each
 // question and challenge.
-func answered(l *lesson.Lesson) (right, wrong answers) {
+func answered(t *testing.T, l *lesson.Lesson) (right, wrong answers) {
 	choose := func(id string, options []lesson.Answer, scored bool) {
 		for i, o := range options {
 			if a := (map[string]any{"id": id, "choice": o.Value(i)}); o.Right {
@@ -75,7 +92,7 @@ func answered(l *lesson.Lesson) (right, wrong answers) {
 			if b.Impossible {
 				right, wrong = append(right, map[string]any{"id": id, "choice": "impossible"}), append(wrong, map[string]any{"id": id, "actions": ""})
 			} else {
-				right, wrong = append(right, map[string]any{"id": id, "actions": b.Solve.Source}), append(wrong, map[string]any{"id": id, "choice": "impossible"})
+				right, wrong = append(right, map[string]any{"id": id, "actions": asSaved(t, l, b)}), append(wrong, map[string]any{"id": id, "choice": "impossible"})
 			}
 		}
 	}
@@ -106,7 +123,7 @@ func TestEveryLessonGivesFullMarksOnlyForItsOwnSolutions(t *testing.T) {
 					tricks = append(tricks, map[string]any{"id": "challenge-" + c.Name.Source, "actions": c.Tricks[0].Do.String()})
 				}
 			}
-			right, wrong := answered(l)
+			right, wrong := answered(t, l)
 			if got, texts := points(t, k, right); got != len(right) || of != len(right) || of == 0 {
 				t.Errorf("its solutions get %d of %d, want %d: %q", got, of, len(right), texts)
 			}
