@@ -71,6 +71,14 @@ func (r *room) deleted(p int) bool {
 	return p > 0 && p <= len(all) && all[p-1].Deleted
 }
 
+// whyOut is the farewell for a removed participant.
+func (r *room) whyOut(p int) farewell {
+	if r.deleted(p) {
+		return farewell{wire.SentOut, "The teacher removed you from the room and deleted your answers and attempts.", -1}
+	}
+	return errOut
+}
+
 // await waits until a condition on the fold holds. It calls holds with r.mu locked.
 func (r *room) await(ctx context.Context, holds func() bool) error {
 	for {

@@ -198,7 +198,7 @@ func (r *room) enter(s *socket, hello wire.Hello, code string) error {
 	case hello.Who != "" && who == 0: // the pass is right, so they will be
 		return errCutOff
 	case r.sentOut(who):
-		return errOut
+		return r.whyOut(who)
 	case hello.Code == "":
 		s.p, w.P, w.K = who, who, r.fold.Participants()[who-1].K
 	default:

@@ -284,7 +284,9 @@ func TestDeletingAStudentPurgesOnlyTheirData(t *testing.T) {
 			if tc.ended {
 				return
 			}
-			c.ben.ends(wire.SentOut)
+			if bye := c.ben.ends(wire.SentOut); !strings.Contains(bye.Say, "deleted") {
+				t.Errorf("Ben was told %q", bye.Say)
+			}
 			again.do(`"is":"grant","to":[2],"can":1`)
 			if no := again.hear("no"); !strings.Contains(no.Say, "deleted") {
 				t.Errorf("readmitting: %s", no.text)

@@ -135,7 +135,8 @@ func (r *room) sort() {
 		case r.fold.Ended():
 			s.bye(errEnded.code, errEnded.say, errEnded.after)
 		case r.sentOut(s.p), r.sentOut(s.of):
-			s.bye(errOut.code, errOut.say, errOut.after)
+			why := r.whyOut(max(s.p, s.of))
+			s.bye(why.code, why.say, why.after)
 		}
 	}
 }

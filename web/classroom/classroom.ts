@@ -222,7 +222,9 @@ class Fake implements Room {
   copy = (): Done => this.#done("copy");
   command = (): void => void this.#done("command", () => this.figure?.sheet("command", undefined));
   report = (): Promise<string> => Promise.resolve("");
-  ask = ({ text, options, free }: Ask): Done => this.#done(`ask ${text}`, () => (this.questions = [...this.questions, { q: this.questions.length + 1, text, options, free: free ?? false, is: "open", who: [] }]));
+  namesPolls = true;
+  publish = (q: number): Done => this.#done(`publish ${q}`);
+  ask = ({ text, options, free, named = false }: Ask): Done => this.#done(`ask ${text}`, () => (this.questions = [...this.questions, { q: this.questions.length + 1, text, options, free: free ?? false, named, is: "open", who: [] }]));
   vote = (q: number, x: string): Done => this.#done(`vote ${q} ${x}`, () => (this.questions = this.questions.map((o) => (o.q === q ? { ...o, mine: x } : o))));
   close = (q: number, run?: boolean): Done => this.#done(`close ${q} ${run ?? false}`, () => (this.questions = this.questions.map((o) => (o.q === q ? { ...o, is: "shown", counts: o.options.map((_, i) => (i * 7 + 3) % 11) } : o))));
   lift = (q: number): Done => this.close(q);

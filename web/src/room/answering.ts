@@ -12,9 +12,13 @@ import { Words } from "../words/seat";
 import { explanation } from "./explanation";
 import type { Challenge, Question, Room } from "./model";
 import { named, tag } from "./person";
+import { roomSign } from "./signs";
 import { bars, barsKey, sign } from "./votes";
 
 const missed = (q: Question): HTMLElement[] => (q.missed === undefined ? [] : [h("p", { class: "small doubt" }, Say.missed(q.missed))]);
+
+/** Says who will see a student's answer or attempt, before they give it. */
+const privacy = (isNamed: boolean, text: string): HTMLElement => h("p", { class: "small ql-privacy" }, roomSign(isNamed ? "eye" : "hidden"), text);
 
 export class Answering {
   readonly element = h("div", { class: "ql-answering" });
@@ -60,9 +64,9 @@ export class Answering {
     const by = h("p", { class: "small dim ql-who" }, ...(teacher ? [tag(teacher), named(Say.asks(teacher.name))] : []));
     if (q.is === "closed") return [by, heading, h("p", { class: "dim", role: "status" }, Faces.Words.counting), ...missed(q)];
     return [
-      by, heading,
+      by, heading, privacy(q.named === true, q.named ? Words.namedPoll : Words.anonymousPoll),
       h("div", { role: "radiogroup", "aria-label": q.text }, ...q.options.map((option) => this.#option(q, option))),
-      ...(q.free ? [this.#free(q)] : []),
+      ...(q.free ? [this.#free(q), h("p", { class: "small dim" }, q.review ? Words.writtenReviewed : Words.writtenPublic)] : []),
       this.#delivered,
       h("p", { class: "dim" }, Words.changeIt),
     ];
@@ -113,6 +117,7 @@ export class Answering {
       h("h2", { class: "ql-h" }, icon("branch"), Faces.Words.everyoneTries),
       h("p", { class: "ql-goal" }, prose(wanted, view?.nodes ?? new Set())),
       h("p", { class: "small dim" }, [c.allow, c.limit ? Faces.atMost(c.limit) : ""].filter(Boolean).join(" · ")),
+      privacy(true, Words.namedChallenge),
       h("button", { type: "button", class: "ql-b main", click: () => void go() }, icon("play"), this.room.trying?.c === c.c || mine ? Words.goOn : Words.tryIt),
     );
   }

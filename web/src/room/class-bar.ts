@@ -17,6 +17,8 @@ export interface Panel {
   readonly controls: ReadonlyMap<string, () => Done | void>;
   /** Starts the plan's poll. */
   ask(): Done;
+  /** Whether that poll will be named. */
+  readonly naming: { readonly on: boolean };
 }
 
 interface Action {
@@ -50,7 +52,8 @@ export class ClassBar {
       setText(button, this.#actions[i]?.label ?? "");
     });
     setText(this.#place, current ? Say.partNamed(part + 1, plan.length, current.name) : (open?.text ?? ""));
-    setText(this.#count, open ? Say.voted(open.who.length, people.filter((p) => p.here && !p.may.teach).length) : "");
+    const nextPoll = primary && opensPoll(primary.label) ? (this.panel.naming.on ? Words.namedPoll : Words.anonymousPoll) : "";
+    setText(this.#count, open ? Say.voted(open.who.length, people.filter((p) => p.here && !p.may.teach).length) : nextPoll);
     this.lab.toggleAttribute("data-guided", primary !== undefined && !this.element.closest("[hidden]"));
   }
 

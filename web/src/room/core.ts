@@ -28,7 +28,7 @@ import { forget, opened, renamed } from "./passes";
 import { PresenceMarks } from "./presence";
 import { ScriptPlayback } from "./script-playback";
 import { sessionsOf } from "./sessions";
-import { challengesOf, clockOf, mayOf, nothing, nowhere, partsOf, peopleOf, questionsOf, referralOf, rights, rootOf } from "./state";
+import { challengesOf, clockOf, mayOf, nothing, nowhere, partsOf, peopleOf, playingVersion, questionsOf, referralOf, rights, rootOf } from "./state";
 
 /** Presence is told so often at most, in ms. */
 const hereEach = 500;
@@ -573,14 +573,23 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
     return opened({ name: "", scenario, num, den, page: this.part?.page ?? "", auto: this.mirror?.ahead ?? this.state.auto ?? false, rules: [], lesson: this.lesson, key: openKey.kept }, this.pass).then(() => undefined, (e: unknown) => (e as Refusal).say);
   }
 
-  ask({ text, options, free }: Ask): Done {
-    return this.do("ask", { text, options, ...(free ? { free } : {}) });
+  get namesPolls(): boolean {
+    return (this.state.v ?? 1) >= playingVersion;
+  }
+
+  ask({ text, options, free, named }: Ask): Done {
+    return this.do("ask", { text, options, ...(free ? { free, review: this.namesPolls } : {}), ...(named ? { named } : {}) });
+  }
+
+  publish(q: number, answers: Parameters<Room["publish"]>[1]): Done {
+    return this.do("publish", { q, options: answers.map((a) => a.text), counts: answers.map((a) => a.count) });
   }
 
   vote(q: number, x: string): Done {
     if (!this.me) return Promise.resolve(Words.screenWatches);
     if (this.state.ended) return Promise.resolve(Words.over);
-    this.#delivery.submitter.put({ m: "vote", q, x });
+    // The student's notice comes from the same field, so the server gets a named vote only from someone who was told.
+    this.#delivery.submitter.put({ m: "vote", q, x, ...(this.questions[q - 1]?.named ? { named: true } : {}) });
     this.#delivery.submitter.flush();
     this.#lists();
     this.changed();

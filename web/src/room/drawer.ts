@@ -23,6 +23,11 @@ export class Drawer {
     this.#place();
   }
 
+  /** Puts a link into the header, after the title. */
+  addLink(link: HTMLAnchorElement): void {
+    this.#title.after(link);
+  }
+
   /** Whether it is in the side column rather than a sheet. */
   get docked(): boolean {
     return this.#wide.matches;

@@ -104,6 +104,8 @@ export interface Person {
   readonly nodes: readonly string[];
   /** Sent out: he stays in the list only because what he did does. */
   readonly out: boolean;
+  /** Their data was deleted. They are out, and can't be readmitted. */
+  readonly deleted?: boolean;
   /** By the log: away for so long that his nodes run by themselves. */
   readonly away: boolean;
   /** Live: none of his devices is connected now. */
@@ -126,6 +128,13 @@ export interface Question {
   readonly options: readonly string[];
   /** Other answers than the options count, too. */
   readonly free: boolean;
+  /** Teachers see who gave which answer. */
+  readonly named?: boolean;
+  /**
+   * Set if written answers join the options only when a teacher shows them. fixed: how many options are the teacher's. Once the poll is
+   * counted, written is the number of written answers, and held the number that are not shown.
+   */
+  readonly review?: { readonly fixed: number; readonly written: number; readonly held: number };
   /** open: one may answer, and answer again. closed: the answers are being counted. shown: counts and who are there. */
   readonly is: "open" | "closed" | "shown";
   /** As many as options; free answers have been put under them. Only when shown. */
@@ -277,6 +286,7 @@ export interface Ask {
   readonly text: string;
   readonly options: readonly string[];
   readonly free?: boolean;
+  readonly named?: boolean;
 }
 
 export interface Grant {
@@ -379,7 +389,11 @@ export interface Room {
   /** Opens another room, with this page's engines, from the moment that I see, and goes there. */
   copy(): void;
 
+  /** Whether polls can be named, and their written answers reviewed. In a room from an earlier release they can't. */
+  readonly namesPolls: boolean;
   ask(question: Ask): Done;
+  /** Shows written answers to everyone, without their authors. */
+  publish(q: number, answers: readonly { readonly text: string; readonly count: number }[]): Done;
   /** An option, or free text. May be changed until the question is closed. Settles at once: see Question.pending. */
   vote(q: number, x: string): Done;
   /** Ends the answers and shows them. run: and lets time go on. */

@@ -22,5 +22,7 @@ class Remembered {
 
 /** What he called himself last. */
 export const nickname = new Remembered("ql-nickname");
+/** Whether a teacher's polls are named: "true", "false", or "" before they choose. */
+export const namedPolls = new Remembered("ql-named-polls");
 /** What opens rooms where not everybody may. */
 export const openKey = new Remembered("ql-open-key");

@@ -206,6 +206,7 @@ class Hands {
     if (p.name !== this.#named) this.#name.value = this.#named = p.name;
     setText(this.#teach, p.may.teach ? Words.takeBack : Words.handOver);
     setText(this.#out, p.out ? Words.letIn : Words.sendOut);
+    this.#out.hidden = p.deleted === true;
     this.#teach.hidden = p.out;
     this.#node.disabled = p.out;
     this.#lost.hidden = p.out || p.may.teach;

@@ -19,6 +19,6 @@ export class PollSummary {
     this.#renderedKey = key;
     if (!shown) return;
     const { mine, counts = [], options, who } = q, sameAnswer = mine === undefined ? 0 : (counts[options.indexOf(mine)] ?? 0);
-    fill(this.element, h("summary", {}, ...(mine === undefined ? [h("bdi", {}, q.text)] : [Say.Words.youSaid, " ", h("b", {}, h("bdi", {}, mine)), " ", h("small", {}, Say.asDid(sameAnswer, who.length))])), bars(q));
+    fill(this.element, h("summary", {}, ...(mine === undefined ? [h("bdi", {}, q.text)] : [Say.Words.youSaid, " ", h("b", {}, h("bdi", {}, mine)), " ", sameAnswer ? h("small", {}, Say.asDid(sameAnswer, who.length)) : null])), bars(q));
   }
 }

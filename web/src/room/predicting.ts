@@ -10,11 +10,13 @@ import * as Say from "../words/class";
 import { Words } from "../words/class";
 import { answerForm } from "./answer-form";
 import { explanation } from "./explanation";
-import type { Done, Question, Room } from "./model";
+import type { Done, Pass, Question, Room } from "./model";
+import type { NamedSwitch } from "./named-switch";
 import { isCurrent, plannedAnswer } from "./planned-answer";
 import { readyFor, type Ready } from "./ready";
 import { roomSign } from "./signs";
 import { bars, barsKey } from "./votes";
+import { WrittenAnswers } from "./written-answers";
 
 /** How many of the questions before are there at a press. */
 const earlierMost = 12;
@@ -24,11 +26,13 @@ export class Predicting {
   readonly #now = h("div");
   readonly #before = h("div", { class: "ql-before" });
   readonly #form: AskForm;
+  /** By poll. They outlive a redraw, so an open list stays open. */
+  readonly #written = new Map<number, WrittenAnswers>();
   #shown = "";
 
-  constructor(private readonly room: Room) {
-    this.#form = new AskForm(room);
-    this.element.append(this.#now, this.#form.element, this.#before);
+  constructor(private readonly room: Room, private readonly pass: Pass | undefined, private readonly naming: NamedSwitch) {
+    this.#form = new AskForm(room, naming);
+    this.element.append(this.#now, naming.element, this.#form.element, this.#before);
   }
 
   /** Takes what the plan asks. */
@@ -38,35 +42,48 @@ export class Predicting {
 
   update(): void {
     const { questions, people, view } = this.room, open = questions.findLast((q) => q.is !== "shown");
-    this.#form.element.hidden = open !== undefined;
+    this.#form.element.hidden = this.naming.element.hidden = open !== undefined;
+    for (const written of this.#written.values()) written.update();
     const all = people.filter((p) => p.here && !p.may.teach).length;
     const key = JSON.stringify([open?.who.length, all, view?.frame.event !== undefined && open?.is, questions.at(-1)?.past, ...questions.map(barsKey)]);
     if (key === this.#shown) return;
     this.#shown = key;
     fill(this.#now, ...(open ? this.#open(open, all) : []));
-    const shown = questions.filter((q) => q.is === "shown").slice(-earlierMost).reverse();
+    // Written answers are read here, so their polls stay in the list.
+    const shown = questions.filter((q) => q.is === "shown").reverse().filter((q, i) => i < earlierMost || q.review?.held), focused = document.activeElement;
     fill(this.#before, ...shown.map((q, i) => this.#told(q, i === 0)));
+    if (focused instanceof HTMLElement && this.#before.contains(focused)) focused.focus({ preventScroll: true });
   }
 
   /** Starts the plan's poll. Without options of its own, it offers the nodes. */
   askPlanned(): Done {
     const { room } = this, { text = "", options = room.view ? nodes(room.view) : [] } = readyFor(room.code);
     this.#form.element.open = false;
-    return room.ask({ text, options });
+    return room.ask({ text, options, named: this.naming.on });
   }
 
   #open(q: Question, all: number): HTMLElement[] {
     return [
       h("h2", { class: "ql-h" }, roomSign("hidden"), h("bdi", {}, q.text), h("small", {}, Say.voted(q.who.length, all))),
       h("div", { role: "group", "aria-label": Words.votesHidden }, bars(q, this.room.view)),
-      ...(q.is === "closed" ? [h("p", { class: "small dim" }, Faces.counting)] : []),
+      h("p", { class: "small dim" }, q.is === "closed" ? Faces.counting : q.named ? Words.namedPoll : Words.anonymousPoll),
     ];
   }
 
   #told(q: Question, first: boolean): HTMLElement {
-    const { room } = this, again = button(Words.askAgain, "ql-b quiet", icon("restart"), () => room.ask({ text: q.text, options: q.options, free: q.free }));
+    const { room } = this, again = button(Words.askAgain, "ql-b quiet", icon("restart"), () => room.ask({ text: q.text, options: q.options.slice(0, q.review?.fixed), free: q.free, named: this.naming.on }));
     const markable = q === room.questions.at(-1) && q.right === undefined && q.options.length > 0 && isCurrent(room, q) && !plannedAnswer(room, q);
-    return h("details", { open: first }, h("summary", {}, h("span", { class: "dim" }, `${Words.earlier}: `), h("bdi", {}, q.text)), bars(q), ...(q.past ? explanation(q, room.view?.nodes) : []), again, markable ? answerForm(room, q) : null);
+    // Above the bars, which grow with each Show and would move the buttons under the pointer.
+    const written = this.#writtenAnswers(q);
+    return h("details", { open: first || written?.open }, h("summary", {}, h("span", { class: "dim" }, `${Words.earlier}: `), h("bdi", {}, q.text)), written, bars(q), ...(q.past ? explanation(q, room.view?.nodes) : []), again, markable ? answerForm(room, q) : null);
+  }
+
+  #writtenAnswers({ q, review }: Question): HTMLDetailsElement | undefined {
+    if (!review?.written) return undefined;
+    const written = this.#written.get(q) ?? new WrittenAnswers(this.room, this.pass, q);
+    this.#written.set(q, written);
+    written.update();
+    return written.element;
   }
 }
 
@@ -85,7 +102,7 @@ class AskForm {
   /** What the plan asks, until it was asked. */
   #ready: Ready = {};
 
-  constructor(private readonly room: Room) {
+  constructor(private readonly room: Room, private readonly naming: NamedSwitch) {
     const from = (label: string, options: (view: View) => readonly string[]): HTMLElement =>
       h("button", { type: "button", class: "ql-b", click: () => {
         const { view } = room;
@@ -131,7 +148,7 @@ class AskForm {
   async #ask(e: Event): Promise<void> {
     e.preventDefault();
     const options = [...new Set(this.#options.value.split("\n").map((o) => o.trim()).filter(Boolean))];
-    const why = await this.room.ask({ text: this.#text.value.trim(), options, free: this.#free.checked });
+    const why = await this.room.ask({ text: this.#text.value.trim(), options, free: this.#free.checked, named: this.naming.on });
     setText(this.#wrong, why ?? "");
     if (why !== undefined) return;
     this.#text.value = this.#options.value = "";

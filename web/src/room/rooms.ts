@@ -11,6 +11,7 @@ import { ending, saveTexts } from "./leaving";
 import type { Pass, Refusal } from "./model";
 import { taught, type Own } from "./own";
 import { ask } from "./passes";
+import { resultsLink } from "./results-link";
 
 /** Fills a page's place for them, and shows it if there are any. */
 export async function rooms(place: HTMLElement): Promise<void> {
@@ -30,6 +31,7 @@ function row({ pass, protocol = "", about = "", people = 0, here = 0, ended, unt
     h("div", {}, h("b", {}, protocol), about ? h("p", {}, h("bdi", {}, about)) : null, h("small", { class: "dim" }, `${ended ? Faces.ended : Say.howManyHere(here, people)} · ${Say.keptUntil(time)}`), wrong),
     h("div", { class: "ql-ctl" },
       h("a", { class: ended ? "ql-b" : "ql-b main", href: `/room/${code}` }, Words.goIn),
+      resultsLink(code),
       h("button", { type: "button", class: "ql-b", click: save }, icon("text"), Faces.saveSession),
       ended ? null : ending({ code, end, save })));
 }

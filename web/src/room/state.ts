@@ -165,13 +165,13 @@ export function tagsOf(names: readonly string[]): string[] {
 
 export function peopleOf(state: RoomState, here: ReadonlyMap<number, Presence>): Person[] {
   const tags = tagsOf(state.participants.map((p) => p.name));
-  return state.participants.map(({ name, can, lock, away, left }, i): Person => {
+  return state.participants.map(({ name, can, lock, away, deleted, left }, i): Person => {
     const p = i + 1, is = here.get(p);
     return {
       p, name, tag: tags[i] ?? "",
       may: mayOf(state.v, can, lock, left),
       nodes: state.owners.filter((o) => o.p === p).map((o) => o.node),
-      out: can === 0, away: away ?? false,
+      out: can === 0, away: away ?? false, ...(deleted ? { deleted } : {}),
       here: is !== undefined, hand: is?.hand ?? false, roam: is?.roam ?? false, apart: is?.apart ?? false, finds: is?.finds ?? false, ...(is?.on ? { on: is.on } : {}),
     };
   });
@@ -194,10 +194,14 @@ function wentOn(log: readonly Entry[], closed: number): boolean {
 }
 
 export function questionsOf(state: RoomState, voted: ReadonlyMap<number, readonly number[]>, log: readonly Entry[]): Question[] {
-  return state.questions.map(({ text, options, free, closed, counts, who, answered = closed ?? 0 }, i): Question => {
-    const q = i + 1, past = counts !== undefined && (q < state.questions.length || (state.referred ?? 0) > answered || wentOn(log, answered));
+  return state.questions.map(({ text, options, free, named, review, fixed = 0, closed, counts, who, answered = closed ?? 0 }, i): Question => {
+    // Showing a written answer brings the latest poll back to the projector.
+    const q = i + 1, since = Math.max(answered, review ? log.findLastIndex((e) => e.is === "publish" && e["q"] === q) + 1 : 0);
+    const past = counts !== undefined && (q < state.questions.length || (state.referred ?? 0) > since || wentOn(log, since));
+    const uncounted = (among?: number): number => (counts ? counts.slice(0, among).reduce((left, n) => left - n, who?.length ?? 0) : 0);
     return {
       q, text, options: options ?? [], free, is: counts ? "shown" : closed ? "closed" : "open",
+      ...(named ? { named } : {}), ...(review ? { review: { fixed, written: uncounted(fixed), held: uncounted() } } : {}),
       ...(counts ? { counts } : {}), who: who ?? voted.get(q) ?? [], ...(past ? { past } : {}),
       ...(closed ? { closed, ran: log.slice(closed).some(setsOut), ...answerTo(log, answered) } : {}),
     };

@@ -1,6 +1,6 @@
 // The Teach button and its drawer: the join code, rights, polls, challenges, the class plan, participants and the room itself.
 
-import { h } from "../dom/dom";
+import { h, setAttr } from "../dom/dom";
 import { icon } from "../draw/index";
 import { Words } from "../words/class";
 import { ClassBar } from "./class-bar";
@@ -9,11 +9,13 @@ import { Game } from "./game";
 import { JoinControls, Invitation } from "./join-code";
 import { ending, Leaving, saveSession } from "./leaving";
 import type { Done, Pass, Room } from "./model";
+import { NamedSwitch } from "./named-switch";
 import { People } from "./people";
 import type { Face, PagePlaces } from "./places";
 import { Plan } from "./plan";
 import { Predicting } from "./predicting";
 import { readyFor } from "./ready";
+import { resultsLink, resultsPath } from "./results-link";
 import { Rights } from "./rights";
 import { roomSign } from "./signs";
 import { Tries } from "./tries";
@@ -27,12 +29,14 @@ export class TeachDrawer implements Face {
   /** Whether the drawer has been open. After that, only the teacher opens it. */
   #used = false;
   readonly #polls: HTMLElement;
+  readonly #results: HTMLAnchorElement;
   /** The latest poll and its state, at the last update. */
   #poll: string | undefined;
 
   /** rendered: the join code and its QR code, if the page came with them. Otherwise they are fetched. */
   constructor(private readonly room: Room, places: PagePlaces, pass: Pass | undefined, rendered = document.createDocumentFragment()) {
-    const predicting = new Predicting(room), game = new Game(room), people = new People(room), tries = new Tries(room), leaving = new Leaving(room, pass);
+    const naming = new NamedSwitch(room, () => this.update());
+    const predicting = new Predicting(room, pass, naming), game = new Game(room), people = new People(room), tries = new Tries(room), leaving = new Leaving(room, pass);
     const invitation = new Invitation(room, rendered), door = new JoinControls(room), rights = new Rights(room, () => people.choose());
     const plan = new Plan(room, pass, () => {
       predicting.prepare();
@@ -45,7 +49,7 @@ export class TeachDrawer implements Face {
       [Words.handOut, () => people.handOut()], [Words.waitForPeople, () => people.patient()], [Words.start, () => tries.start()],
       [Words.itsLesson, () => void plan.openLesson()], [Words.saveSession, () => saveSession(room)],
     ]);
-    this.#bar = new ClassBar(room, places.lab, { plan, controls, ask: () => predicting.askPlanned() });
+    this.#bar = new ClassBar(room, places.lab, { plan, controls, naming, ask: () => predicting.askPlanned() });
     const join = h("section", { class: "ql-p", "aria-label": Words.join }, invitation.element, door.element);
     const challenge = h("div", { class: "ql-p" }, h("button", { type: "button", class: "ql-b", click: () => tries.begin() }, icon("branch"), Words.everyoneTries));
     const end = h("div", { class: "ql-p" }, ending({ get code() { return room.code; }, keeps: room.keeps, end: () => void room.end(), save: () => saveSession(room) }));
@@ -55,9 +59,10 @@ export class TeachDrawer implements Face {
     });
     this.#drawer.element.append(this.#bar.element, h("div", { class: "ql-class" },
       join, rights.element, predicting.element, tries.element, challenge, plan.element, people.element, game.element, leaving.element, end));
-    this.#parts = [rights, invitation, door, plan, tries, predicting, people, game, leaving, this.#bar];
+    this.#parts = [rights, invitation, door, plan, tries, naming, predicting, people, game, leaving, this.#bar];
     this.#whileLive = [join, rights.element, challenge, end];
     this.#polls = predicting.element;
+    this.#drawer.addLink((this.#results = resultsLink(room.code)));
     places.hands.append(this.#drawer.button);
   }
 
@@ -67,6 +72,7 @@ export class TeachDrawer implements Face {
     if (!this.#used && (readyFor(code).plan || !usual?.drive)) drawer.open = true;
     drawer.label(Words.teach, people.filter((p) => p.hand).length);
     if (!this.#used) return;
+    setAttr(this.#results, "href", resultsPath(code));
     for (const section of this.#whileLive) section.hidden = line.is === "ended";
     for (const part of this.#parts) part.update();
     this.#followPoll();

@@ -21,14 +21,19 @@ export function sign(option: string, view: View | undefined, r: number): SVGSVGE
 const wide = 16;
 
 /** Bars of what was answered; of what is open, where they will be. */
-export function bars({ is, options, counts = [], mine, right }: Question, view?: View): HTMLElement {
-  const all = counts.reduce((sum, n) => sum + n, 0), most = Math.max(...counts, 0);
-  return h("ul", { class: options.some((option) => option.length > wide) ? "ql-votes long" : "ql-votes" }, ...options.map((option, i) => {
-    const n = counts[i] ?? 0, bar = h("span", { class: is === "shown" ? "bar" : "bar hid" });
+export function bars({ is, options, counts = [], mine, right, review }: Question, view?: View): HTMLElement {
+  const held = review?.held ?? 0, all = counts.reduce((sum, n) => sum + n, held), most = Math.max(...counts, 0);
+  const row = (label: HTMLElement, text: string, n: number, look?: string): HTMLElement => {
+    const bar = h("span", { class: is === "shown" ? "bar" : "bar hid" });
     if (all) bar.style.setProperty("--v", `${Math.round((100 * n) / all)}%`);
+    return h("li", { class: look }, label, bar, is === "shown" ? h("span", { class: "num" }, h("span", { class: "ql-vh" }, Say.votes(text, n)), h("span", { "aria-hidden": "true" }, String(n))) : h("span", { class: "faint" }, "?"));
+  };
+  const heldLabel = options.length ? Words.otherAnswers : Words.writtenAnswers;
+  return h("ul", { class: options.some((option) => option.length > wide) ? "ql-votes long" : "ql-votes" }, ...options.map((option, i) => {
+    const n = counts[i] ?? 0;
     const label = h("span", { class: (right === undefined ? most > 0 && n === most : right === option) ? "most" : undefined }, is === "shown" ? null : sign(option, view, 6), named(option), mine === option ? h("small", {}, Words.youAre) : null, right === option ? h("b", { class: "good" }, icon("ok"), Words.right) : null);
-    return h("li", { class: right === option ? "right" : undefined }, label, bar, is === "shown" ? h("span", { class: "num" }, h("span", { class: "ql-vh" }, Say.votes(option, n)), h("span", { "aria-hidden": "true" }, String(n))) : h("span", { class: "faint" }, "?"));
-  }));
+    return row(label, option, n, right === option ? "right" : undefined);
+  }), held ? row(h("span", { class: "dim" }, heldLabel), heldLabel, held) : null);
 }
 
 /** Another text when they look different. */

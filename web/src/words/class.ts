@@ -50,6 +50,16 @@ export enum Words {
   askAgain = "Ask again",
   earlier = "Results",
   votesHidden = "Answers, hidden until you close the poll",
+  namedPolls = "Record names with answers",
+  namedHelp = "Results will show who gave which answer. Students are told before they answer.",
+  anonymousHelp = "New polls are anonymous. You see who answered, and the totals.",
+  olderPolls = "This room is from an earlier release. Its polls are anonymous, and written answers are shown to everyone when a poll closes.",
+  namedPoll = "Named poll",
+  anonymousPoll = "Anonymous poll",
+  writtenHelp = "Only teachers see these. Show adds an answer to the results that everyone sees, without a name. It can’t be undone.",
+  showWritten = "Show",
+  shownWritten = "Shown",
+  showAllWritten = "Show all",
   // the network's team
   game = "Network vs. clients",
   gameHelp = "break an invariant to win",
@@ -158,6 +168,9 @@ export const looksAt = (node: Put): string => `viewing ${node}`;
 export const team = (name: Put, n: Put): string => `${name} (${n})`;
 export const holdOf = (n: Put, all: Put): string => `Invariants holding: ${n} of ${all}`;
 export const reachedBy = (n: Put, all: Put): string => `${n} of ${all} solved`;
+export const readWritten = (n: number): string => plural(n, "Read 1 written answer", `Read ${n} written answers`);
+export const showWritten = (text: Put): string => `Show “${text}”`;
+export const sameAnswers = (n: number): string => plural(n, "1 student", `${n} students`);
 export const openTryOf = (name: Put): string => `View ${name}’s attempt`;
 export const codeIsNow = (code: Put): string => `The new join code is ${code}. The old one no longer works.`;
 export const typeThere = (time: Put): string => `Enter this code on the other device’s join page. It works once and expires at ${time}.`;

@@ -6,6 +6,9 @@ import { plural, type Put } from "./put";
 export enum Words {
   close = "Close",
   youAre = "you",
+  results = "Results",
+  otherAnswers = "Other answers",
+  writtenAnswers = "Written answers",
   teaches = "teacher",
   yourVote = "your answer",
   nobody = "Nobody",

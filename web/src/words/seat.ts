@@ -38,7 +38,12 @@ export enum Words {
   // predictions
   nothingAsked = "No open poll",
   nothingAskedText = "When your teacher starts a poll, it appears here.",
-  changeIt = "You can change your answer until the poll closes. Answers stay hidden until then.",
+  changeIt = "You can change your answer until the poll closes. The class sees the totals only then.",
+  namedPoll = "Your teacher will see your name with this answer.",
+  anonymousPoll = "This poll is anonymous. Your teacher sees that you answered, but not which answer is yours.",
+  writtenReviewed = "Your teacher reads written answers, and may show them to the class without names.",
+  writtenPublic = "When the poll closes, everyone sees the written answers, without names.",
+  namedChallenge = "Your teacher will see your name with your attempt.",
   notSentYet = "not sent yet",
   sending = "Sending your answer…",
   willSend = "Your answer isn’t sent yet. It will be sent when you reconnect, if the poll is still open.",

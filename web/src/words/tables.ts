@@ -16,6 +16,8 @@ export enum Words {
   friendsHelp = "Each player uses their own device and sees only their own node. The protocol plays any empty seats.",
   youAreIn = "You’re in",
   teacherStarts = "When your teacher starts the game, you get a table and a node. This phone shows only what that node knows. The protocol plays any empty seats.",
+  namedInClass = "Your teacher will see your name with your choices.",
+  namedWithFriends = "Your name is shared with your choices in this room.",
   joinOnPhone = "Join on your phone",
   nobodyYet = "No one has joined yet.",
   start = "Start",

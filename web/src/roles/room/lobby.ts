@@ -7,7 +7,7 @@ import { Words } from "../../words/tables";
 import { Frame } from "../frame";
 import { formTables, type Face, type Game } from "./game";
 import { menuButton } from "./menu";
-import { Notice, trouble } from "./notice";
+import { namedNotice, Notice, trouble } from "./notice";
 import { nameForm, Roster, Ways } from "./people";
 
 /** The button that forms the tables. */
@@ -35,6 +35,7 @@ export class Lobby implements Face {
     const content = h("div", { class: "rp-lobby" },
       h("h1", { tabindex: -1 }, friends ? Words.inviteFriends : Words.youAreIn),
       h("p", {}, friends ? `${Say.seats(roleplay.seats.length)} ${Words.friendsHelp}` : Words.teacherStarts),
+      h("p", {}, namedNotice(room.isClass)),
       friends && ways.element, nameForm(room),
       !friends && h("div", { class: "rp-guarantee" }, h("h2", {}, Roles.guarantee), h("p", {}, roleplay.guarantee)),
       roster.element,

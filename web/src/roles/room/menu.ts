@@ -4,6 +4,7 @@ import { fill, h } from "../../dom/dom";
 import type { Refusal } from "../../room/model";
 import { openKey } from "../../room/nickname";
 import { opened } from "../../room/passes";
+import { resultsLink } from "../../room/results-link";
 import { tablesOpening } from "../../room/tables-opening";
 import { action, showDialog } from "../../room/title-row";
 import * as Say from "../../words/tables";
@@ -38,8 +39,9 @@ export function otherGames(game: Game, heading: "h2" | "h3", close: () => void =
 }
 
 function hostTools(game: Game, close: () => void): (HTMLElement | false)[] {
-  const { room } = game, button = hostButton(game, close), others = room.people.filter((p) => !p.may.teach);
+  const { room } = game, button = hostButton(game, close), others = room.people.filter((p) => !p.may.teach && !p.deleted);
   return [
+    resultsLink(room.code),
     otherGames(game, "h3", close),
     others.length > 0 && h("details", {}, h("summary", {}, Words.removePlayer),
       h("div", { class: "ql-choices" }, ...others.map(({ p, name, out }) =>

@@ -5,7 +5,7 @@ import type { Line } from "../../room/model";
 import { Words } from "../../words/tables";
 
 export interface Message {
-  readonly kind: "offline" | "sending" | "refused" | "behind" | "countdown" | "waiting";
+  readonly kind: "offline" | "sending" | "refused" | "behind" | "countdown" | "waiting" | "named";
   readonly text: string;
   /** Changes every second, so screen readers don't announce it. */
   readonly timer?: string | undefined;
@@ -16,6 +16,9 @@ export function trouble({ is, say }: Line): Message | undefined {
   if (is === "lost") return { kind: "offline", text: Words.offline };
   return (is === "saving" || is === "down") && say ? { kind: "offline", text: say } : undefined;
 }
+
+/** Says who will see a player's choices. They are in the room's log, under the player's name. */
+export const namedNotice = (isClass: boolean): string => (isClass ? Words.namedInClass : Words.namedWithFriends);
 
 export class Notice {
   readonly #text = h("span", { role: "status" });

@@ -11,7 +11,7 @@ import { nextSeed } from "../solo-game";
 import { SeatScreen } from "../seat-screen";
 import type { Face, Game } from "./game";
 import { menuButton } from "./menu";
-import { Notice, trouble, type Message } from "./notice";
+import { namedNotice, Notice, trouble, type Message } from "./notice";
 import { countdown, mateAction, type Wait } from "./patience";
 import { Reading, type Shown } from "./reading";
 import { summaryScreen } from "./summary";
@@ -108,7 +108,10 @@ export class Player implements Face {
     if (sending) return elapsed() - sending.at > sendingAfter ? { kind: "sending", text: Say.sending(sending.label) } : undefined;
     if (timer) return { kind: "countdown", text: Words.yourTurn, timer };
     if (refusal && elapsed() - refusal.at < refusalFor) return { kind: "refused", text: refusal.text };
-    return seat < 0 ? { kind: "waiting", text: Words.seatNextRound } : undefined;
+    if (seat < 0) return { kind: "waiting", text: Words.seatNextRound };
+    // A late arrival never saw the lobby, which says this too.
+    const { log, me, isClass } = this.game.room;
+    return log.some((e) => e.is === "choice" && e.by === me && e["do"]) ? undefined : { kind: "named", text: namedNotice(isClass) };
   }
 
   async #answer(q: number, option: string): Promise<void> {

@@ -1,6 +1,7 @@
 // The teacher's page in a class, which is meant for the projector: how to join, then a card for each table.
 
 import { fill, h, setText } from "../../dom/dom";
+import { resultsLink } from "../../room/results-link";
 import { action, showDialog } from "../../room/title-row";
 import { Words as Roles } from "../../words/roles";
 import * as Say from "../../words/tables";
@@ -40,7 +41,7 @@ export class Projector implements Face {
   constructor(private readonly game: Game) {
     const { room, page, roleplay } = game, { teach } = room.may, roster = new Roster(room), ways = new Ways(room), corner = new Ways(room), start = new StartButton(game);
     this.#parts = [roster, ways, corner, start];
-    this.#frame = new Frame(page.title, undefined, { button: h("div", { class: "rp-tools" }, this.#next, teach && menuButton(game)), notice: this.#notice.element });
+    this.#frame = new Frame(page.title, undefined, { button: h("div", { class: "rp-tools" }, this.#next, teach && resultsLink(room.code), teach && menuButton(game)), notice: this.#notice.element });
     this.#frame.element.classList.add("rp-projector");
     this.#lobby = h("div", { class: "rp-hall" },
       h("section", {}, h("h1", {}, Words.joinOnPhone), ways.element, h("div", { class: "rp-guarantee" }, h("h2", {}, Roles.guarantee), h("p", {}, roleplay.guarantee))),

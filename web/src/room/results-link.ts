@@ -1,0 +1,8 @@
+// The link to a room's results. It opens a new tab, so that the teacher stays in the room.
+
+import { h } from "../dom/dom";
+import { Words } from "../words/faces";
+
+export const resultsPath = (code: string): string => `/room/${code}/results`;
+
+export const resultsLink = (code: string): HTMLAnchorElement => h("a", { class: "ql-b", href: resultsPath(code), target: "_blank", "data-do": "results" }, Words.results);
