@@ -38,7 +38,7 @@ func rules() []rule {
 
 		// Python programs and labs
 		{paths: []string{"protocols/script", "protocols/script_docs.go", "lessons/labs", "wasm/script*", "wasm/internal/grading"}, suites: []string{"programs", "browser-labs"}},
-		{paths: []string{"server/internal/labs", "server/pages/labs*", "web/src/lab*", "web/styles/labs.css", "web/styles/lab-*"}, suites: []string{"browser-labs"}},
+		{paths: []string{"server/internal/labs", "server/pages/labs*", "web/src/grading", "web/src/lab*", "web/styles/labs.css", "web/styles/lab-*"}, suites: []string{"browser-labs"}},
 
 		// Systems
 		{paths: []string{"protocols/compose", "wasm/composed", "wasm/system"}, suites: []string{"lessons", "wasm", "browser-systems"}},
