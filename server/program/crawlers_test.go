@@ -41,7 +41,7 @@ func TestCrawlersFindEveryPageUnderABasePathAndNoRoom(t *testing.T) {
 	}
 	site := served(t, "--url", public, "--lessons", own) + "/depts/lab"
 
-	const want = "User-agent: *\nDisallow: /depts/lab/room\nDisallow: /depts/lab/builds/\nDisallow: /depts/lab/find?\n\nSitemap: " + public + "/sitemap.xml\n"
+	const want = "User-agent: *\nDisallow: /depts/lab/room\nDisallow: /depts/lab/assignments/\nDisallow: /depts/lab/builds/\nDisallow: /depts/lab/find?\n\nSitemap: " + public + "/sitemap.xml\n"
 	if _, robots := get(t, site+"/robots.txt"); string(robots) != want {
 		t.Errorf("robots.txt is\n%s\nwant\n%s", robots, want)
 	}
