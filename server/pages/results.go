@@ -10,6 +10,12 @@ type Results struct {
 	Assignment string
 }
 
+// headerFrame makes the site's header mark Teach as the current section. By its path, a room's page would mark Join.
+func (m Results) headerFrame() Frame {
+	m.Path = "/teach/results"
+	return m.Frame
+}
+
 // ResultsWords is the text of the results page. The text that its script shows is in web/src/words/results.ts.
 type ResultsWords struct {
 	Title, Description string

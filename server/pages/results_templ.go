@@ -130,7 +130,7 @@ func (m Results) bar(w ResultsWords) templ.Component {
 			templ_7745c5c3_Var7 = templ.NopComponent
 		}
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = siteBar(m.Frame).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = siteBar(m.headerFrame()).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -16,7 +16,7 @@ const wordsIn = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{M
 
 /** The words that can be part of a number, date or time, in English and in the browser's language. */
 function dateWords(): Set<string> {
-  const words = new Set(wordsIn("am pm sept 年 月 日 時 分 秒 년 월 일"));
+  const words = new Set(["am", "pm", "sept", "年", "月", "日", "時", "分", "秒", "년", "월", "일"]);
   for (const locale of ["en", undefined]) {
     for (const length of ["long", "short"] as const) {
       const format = new Intl.DateTimeFormat(locale, { weekday: length, day: "numeric", month: length });

@@ -55,8 +55,9 @@ function arrange(parent: Element, children: readonly Element[]): void {
   }
 }
 
-function prune(drawn: Map<string, unknown>, wanted: ReadonlySet<string>): void {
-  for (const key of drawn.keys()) if (!wanted.has(key)) drawn.delete(key);
+/** Removes the entries that aren't wanted, and returns them. */
+function prune<T>(drawn: Map<string, T>, wanted: ReadonlySet<string>): T[] {
+  return [...drawn].filter(([key]) => !wanted.has(key) && drawn.delete(key)).map(([, value]) => value);
 }
 
 export class Grid {
@@ -67,6 +68,10 @@ export class Grid {
     h("table", { role: "grid", "aria-label": Words.results, "aria-readonly": "true" }, h("thead", { role: "rowgroup" }, this.#head.element), this.#body));
   readonly #rows = new Map<string, DrawnRow>();
   readonly #places = new WeakMap<Element, Place>();
+  /** Only the names in view are sticky. Each sticky element is a compositor layer, and a frame's cost grows with the square of their number. */
+  readonly #inView = new IntersectionObserver((entries) => {
+    for (const { target, isIntersecting } of entries) target.classList.toggle("far", !isIntersecting);
+  }, { root: this.element, rootMargin: "100px 0px" });
   /** The one cell that Tab stops at. */
   #current: HTMLElement | undefined;
   #selected: HTMLElement | undefined;
@@ -90,11 +95,9 @@ export class Grid {
     }
     this.#arrangeCells(this.#head, ids);
 
-    prune(this.#rows, new Set(rows.map(({ key }) => key)));
+    for (const { element } of prune(this.#rows, new Set(rows.map(({ key }) => key)))) this.#inView.unobserve(element);
     arrange(this.#body, rows.map((row) => {
-      const line = this.#rows.get(row.key) ?? { element: h("tr", { role: "row" }), cells: new Map<string, DrawnCell>() };
-      this.#rows.set(row.key, line);
-      const name = this.#cell(line, row.key, "");
+      const line = this.#row(row.key), name = this.#cell(line, row.key, "");
       if (name.look !== row.shown) fill(name.element, h("span", { dir: "auto" }, row.shown));
       name.look = row.shown;
       for (const column of columns) {
@@ -127,6 +130,15 @@ export class Grid {
 
   focus(): void {
     this.#current?.focus();
+  }
+
+  #row(key: string): DrawnRow {
+    let drawn = this.#rows.get(key);
+    if (drawn) return drawn;
+    drawn = { element: h("tr", { role: "row" }), cells: new Map() };
+    this.#rows.set(key, drawn);
+    this.#inView.observe(drawn.element);
+    return drawn;
   }
 
   /** Finds or creates a cell. row is undefined for the headings. */

@@ -27,7 +27,6 @@ export interface Table {
 export type Numbering = (keys: readonly string[]) => readonly number[];
 
 const nameKey = (name: string): string => name.normalize("NFKC").toUpperCase().toLowerCase().replace(/\s/gu, "");
-const collator = new Intl.Collator(undefined, { numeric: true });
 
 function mergeNames(sources: readonly Source[]): Row[] {
   const rows = new Map<string, Row & { readonly names: Map<Source, string> }>();
@@ -48,6 +47,7 @@ function mergeNames(sources: readonly Source[]): Row[] {
 export function tableOf(sources: readonly Source[], numbering?: Numbering): Table {
   const merged = mergeNames(sources), numbers = numbering?.(merged.map((row) => row.key));
   const rows = numbers ? merged.map((row, i) => ({ ...row, shown: Say.alias(numbers[i] ?? 0) })) : merged;
+  const collator = new Intl.Collator(undefined, { numeric: true });
   return {
     rows: rows.sort((a, b) => collator.compare(a.shown, b.shown)),
     columns: sources.flatMap((source, i) => source.columns.map((column) => ({ id: `${i} ${column.id}`, column, source }))),

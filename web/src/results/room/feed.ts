@@ -8,6 +8,8 @@ import { Words } from "../../words/room-results";
 
 /** Answers and attempts are not in the log, so they are fetched this often, in ms. */
 const fetchEvery = 2500;
+/** They are fetched at once after one of these entries, so that a poll isn't graded on old answers. */
+const urgent: ReadonlySet<string> = new Set(["ask", "reveal", "end"]);
 
 export class Feed implements Hears {
   /** It is replaced if the server starts the log over, and otherwise only grows. */
@@ -39,7 +41,9 @@ export class Feed implements Hears {
     const known = this.log.length - (frame.n - 1);
     // Some entries are missing, and a new connection brings them.
     if (known < 0) return this.#connection.open();
-    for (const entry of frame.e.slice(known)) this.log.push(entry);
+    const fresh = frame.e.slice(known);
+    for (const entry of fresh) this.log.push(entry);
+    if (this.log.length > this.results.n && fresh.some(({ is }) => urgent.has(is))) void this.fetch();
     this.changed();
   }
 

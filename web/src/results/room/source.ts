@@ -7,7 +7,7 @@ import { roleplayOf } from "../../roles/requests";
 import { Views } from "../../roles/room/views";
 import { runBuild } from "../../room/engines";
 import type { Entry } from "../../room/frames";
-import type { Pass } from "../../room/model";
+import type { Pass, Refusal } from "../../room/model";
 import { attemptText, deleteStudent, roomResults, type AttemptResult, type RoomResults } from "../../room/records";
 import { partsOf, questionsOf } from "../../room/state";
 import * as Say from "../../words/room-results";
@@ -25,6 +25,7 @@ import { roundSection } from "./rounds";
 
 /** Changes are batched for this long, in ms. */
 const buildDelay = 30;
+const notTeacher = "no right";
 
 /** Everything that is derived from one log. */
 interface Reading {
@@ -180,7 +181,9 @@ class RoomSource implements Source {
 
 /** Rejects with a Refusal unless the pass is a teacher's. */
 export async function roomSource(pass: Pass, changed: () => void): Promise<Source> {
-  const results = await roomResults(pass);
+  const results = await roomResults(pass).catch((why: Refusal) => {
+    throw why.code === notTeacher ? { ...why, say: Words.teachersOnly } : why;
+  });
   return new Promise((resolve) => {
     const source: Source = new RoomSource(pass, results, (settled) => {
       if (settled) resolve(source);
