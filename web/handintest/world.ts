@@ -24,7 +24,7 @@ export class World {
   /** What happens to the next requests. "" is a normal one. */
   faults: Fault[] = [];
   readonly requests: string[] = [];
-  /** Changes a text on its way to the server. */
+  /** Changes a text in transit. */
   damage = (text: string): string => text;
   readonly timers = new Set<{ at: number; run(): void }>();
 

@@ -1,6 +1,7 @@
 // Puts a room on the page that is already open. The page's figure shows the shared run, and its title row gains avatars and the state
 // of the connection. Import it lazily.
 
+import { assignmentQuery } from "../assignments/student/pages";
 import { h, setAttr } from "../dom/dom";
 import { Words } from "../words/player";
 import { avatarStyles } from "./avatar";
@@ -34,7 +35,7 @@ export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core
     outside.update();
     avatars.update();
     // The code can change, and a reload must rejoin.
-    const now = addressOf(location.pathname, room.code), hosted = room.me && room.line.is !== "ended" && room.line.is !== "out" ? room.code : undefined;
+    const query = assignmentQuery(), now = addressOf(location.pathname, room.code) + (query && `&${query}`), hosted = room.me && room.line.is !== "ended" && room.line.is !== "out" ? room.code : undefined;
     if (now !== address) history.replaceState(history.state, "", (address = now));
     if (hosted !== hosts) hosting.set((hosts = hosted));
   };
@@ -52,5 +53,6 @@ async function leave(room: Room, lab: Lab): Promise<void> {
   // A link would reveal an incident that the teacher has hidden.
   const run = room.part?.hidden ? "" : await lab.runFragment()?.catch(() => "");
   hosting.set(undefined);
-  location.replace(location.pathname + (run ?? ""));
+  const query = assignmentQuery();
+  location.replace(location.pathname + (query && `?${query}`) + (run ?? ""));
 }

@@ -33,6 +33,7 @@ export enum Words {
   borrowed = "This isn’t your saved draft: it comes from a room, a link or the reference solution. You will hand in what the page shows now.",
   unchanged = "You have already handed in this version. Handing it in again shows the same receipt.",
   markedLate = "The deadline has passed, so this will be marked late.",
+  lateUnlessArrived = "The deadline has passed. Unless an earlier try reached the server, this will be marked late.",
   onTimeKept = "The version that you handed in on time is kept too.",
   again = "You can hand in again. Your teacher gets your last version before the deadline, and your last one after it.",
   taken = "That name is already in use in this assignment. If it’s you, open your private link, or ask your teacher for a new one. If it’s a classmate, add an initial to your name.",
@@ -117,4 +118,4 @@ export const otherVersion = (time: string, handed: boolean): string => `Other ve
 export const signOutTitle = (name: string): string => `Not ${name}?`;
 export const switchTo = (name: string): string => `You opened ${name}’s private link, but another student is signed in here.`;
 export const signOutNote = (name: string): string =>
-  `Signing out removes ${name}’s key and replaced versions from this browser. Work that was handed in stays handed in. To come back, ${name} needs their private link, or a new one from the teacher.`;
+  `Signing out removes ${name}’s key and replaced versions from this browser. Work that was handed in stays handed in. To come back, ${name} needs their private link, or a new one from the teacher. If the link was opened here, also delete it from the browser’s history.`;

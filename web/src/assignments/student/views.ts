@@ -73,7 +73,7 @@ function handIn(c: Context): HTMLElement {
   if (attempt?.is === "received") return receipt(c, attempt.receipt);
   if (attempt?.is === "sending") return page(Words.sending, buttons(closeButton(c)));
   if (attempt?.is === "waiting") {
-    return page(Words.notYet, alert(explain(attempt.why)), h("p", {}, Words.keepOpen), pastDue && caution(Words.markedLate),
+    return page(Words.notYet, alert(explain(attempt.why)), h("p", {}, Words.keepOpen), pastDue && caution(Words.lateUnlessArrived),
       buttons(button(Words.tryNow, () => session.retryNow(), "main"), button(Words.stopTrying, () => session.stopTrying()), downloadButton(c), closeButton(c)));
   }
   if (session.closed) return page(Words.notHandedIn, alert(Words.goneRefusal), note(Words.draftIntact), buttons(downloadButton(c), closeButton(c)));
@@ -116,12 +116,15 @@ function link(c: Context): HTMLElement {
 }
 
 function conflict(c: Context, { text, receipt: r }: Conflict, refusal = "", resolved?: () => void): HTMLElement {
-  const { session } = c;
+  const { session } = c, own = session.work.text(), ownLines = own.split("\n"), otherLines = text.split("\n");
+  // Two versions usually start alike, so the previews start just above the first difference.
+  const skipped = Math.max([...otherLines, undefined].findIndex((line, i) => line !== ownLines[i]) - 1, 0);
+  const preview = (content: string): string => (skipped ? "…\n" : "") + content.split("\n").slice(skipped).join("\n");
   const version = (title: string, content: string, label: string, keep: "here" | "server"): HTMLElement =>
-    h("section", {}, h("h3", {}, title), h("pre", { tabindex: 0 }, content), button(label, () => c.run(() => session.resolve(keep).then(resolved))));
+    h("section", {}, h("h3", {}, title), h("pre", { tabindex: 0 }, preview(content)), button(label, () => c.run(() => session.resolve(keep).then(resolved))));
   return page(refusal ? Words.refused : Words.twoVersions, alert(refusal), h("p", {}, Words.conflictNote),
     version(Say.otherVersion(Say.when(r.at, session.now), r.attempt > 0), text, Words.useServer, "server"),
-    version(Words.thisDevice, session.work.text(), Words.keepHere, "here"),
+    version(Words.thisDevice, own, Words.keepHere, "here"),
     buttons(closeButton(c, Words.cancel)));
 }
 
