@@ -79,7 +79,8 @@
 //
 // A poll with review has written once it is counted: the answers that are none of its options, in alphabetical order. They reach the log
 // only when a teacher publishes them. Nothing about an anonymous poll is returned while it is open, and nothing changes afterwards. Its
-// reveal lists who answered, so a poll with one respondent, or a unanimous one, still shows what each chose.
+// reveal lists who answered, so a poll with one respondent, or a unanimous one, still shows what each chose. Anonymity doesn't withstand
+// a teacher who removes the other respondents before closing, or who takes a student's place with a transfer code and guesses their vote.
 //
 // acts and goal are the student's own claims. tries starts at 1, and rises when the student takes actions back and then acts again.
 //
