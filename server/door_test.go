@@ -94,7 +94,7 @@ func TestThePageForTeachersHasThePlanWithItsLessons(t *testing.T) {
 		"Teach a class", "Before class", "quorumlab serve", "https://quorumlab.example",
 		"A 90-minute class", "0–8 min", `href="/play/lesson/what-breaks/how-many?at=418.413ms&amp;plan=class"`, "<li>Invite</li>",
 		"20–45 min", `href="/lessons/elections">Elections</a>`, "Close and play",
-		"Connection and server problems", "Guarantees", "The server stores nicknames and room activity.")
+		"Connection and server problems", "Guarantees", "The server stores names, room activity and homework.")
 }
 
 func TestARunOfThePlanBeginsAtItsMomentAndBringsThePlanAlong(t *testing.T) {

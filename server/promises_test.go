@@ -36,6 +36,11 @@ var promises = map[string]string{
 	"A room is deleted":               "TestARoomIsKeptForAWeekAfterItsLastVisitorAndThenGone",
 	"After a room ends":               "TestABrowserKeepsTheRunsOfTheLastFiveRoomsThatHaveEnded",
 	"There are no accounts, cookies":  "TestNoRoomResponseSetsACookie TestAPassOpensItsOwnRoomAlone TestNoPageNamesAnotherSite",
+	"Only teachers can read":          "TestAnAnonymousPollsResultsDontDependOnWhoAnsweredWhat",
+	"An assignment stores":            "TestOnlyItsTeacherAndItsAuthorReachASubmission TestAnAssignmentOutlivesIdleRoomsAndIsDeletedOnItsDate",
+	"To delete a student’s data":      "TestDeletingAStudentPurgesOnlyTheirData TestOnlyItsTeacherAndItsAuthorReachASubmission",
+	"“Record names with answers”":     "TestANamedPollRefusesAClientThatShowedNoNotice TestAnAnonymousPollsResultsDontDependOnWhoAnsweredWhat",
+	"Written answers go only":         "TestWrittenAnswersReachTheLogOnlyWhenPublished",
 	"Nicknames don’t have to be real": "TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack",
 }
 
@@ -62,6 +67,7 @@ func TestEachClaimOnTheTeachersPageHasATest(t *testing.T) {
 	teach := &rich(t).words.Teach
 	says := append([]string{teach.VotesAbout}, teach.CertainText...)
 	says = append(says, teach.PrivacyText...)
+	says = append(says, teach.VotesText...)
 	for _, cases := range [][]pages.Case{teach.Doings, teach.Failures} {
 		for _, c := range cases {
 			says = append(says, c.When)

@@ -24,7 +24,7 @@ func englishAbout() AboutWords {
 		},
 		Privacy: "Privacy",
 		PrivacyText: []string{
-			"There are no accounts, cookies or tracking. Your theme and lesson progress are stored in your browser and never uploaded. Search queries go to this site’s server, which doesn’t store them. No page makes requests to third-party sites.",
+			"There are no accounts, cookies or tracking. Your theme and lesson progress are stored in your browser. If you join a teacher’s assignment, the server stores your name and your work on it until the assignment is deleted. Search queries go to this site’s server, which doesn’t store them. No page makes requests to third-party sites.",
 		},
 		Licenses:     "Third-party licenses",
 		LicensesText: "Third-party components in this build: {count}. Expand one to read its original license text.",

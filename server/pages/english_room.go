@@ -43,7 +43,7 @@ func englishTeach() TeachWords {
 	return TeachWords{
 		Title:       "Teach a class",
 		Description: "Run one live cluster with a class of 60 students on their phones: setup, a 90-minute class plan, and what happens when the network fails.",
-		Lede:        "Create a room and your whole class shares one live cluster. Every phone simulates the same run, and the server only puts everyone’s actions in order.",
+		Lede:        "Create a room and your whole class shares one live cluster on their phones. Then assign homework with one link, and download the results.",
 		OpenWith:    "Choose a run to start with",
 
 		Rooms:      "Your rooms",
@@ -85,10 +85,9 @@ func englishTeach() TeachWords {
 				Presses: []string{"Next", "Open lesson", "The class’s prediction", "Run it", "What the class saw", "Room", "Start poll", "Show results", "Open lesson", "The poll’s top answer", "Try a new seed"},
 			},
 			{
-				From: 20, To: 45, Heading: "Be the node", Lesson: "elections", Opens: "lesson/elections/split-vote",
-				Class:   "runs a leader election by hand. Each server gets one student, who delivers, delays or drops its messages and fires its timers. The others predict the leader. Then let the servers run automatically, with randomized election timeouts, and crash the leader. Count the terms it takes to elect a new one.",
-				Ask:     Question{Text: "Which node will become leader?"},
-				Presses: []string{"Room", "Next", "Only me", "Assign nodes", "Start poll", "Wait for owners", "Show results", "Only me", "Play", "Crash"},
+				From: 20, To: 45, Heading: "Play a node", Lesson: "elections", Roles: "raft-small",
+				Class:   "splits into tables. Each student plays one Raft server and makes its decisions, seeing only what that server knows. The projector shows each table’s progress. When the tables have finished, open the debrief of a round that broke the guarantee and discuss it.",
+				Presses: []string{"Room", "Next", "Start"},
 			},
 			{
 				From: 45, To: 62, Heading: "Writes during a network partition", Lesson: "replicated-log", Opens: "lesson/replicated-log/red-and-blue", At: "496.425ms",
@@ -104,7 +103,7 @@ func englishTeach() TeachWords {
 					},
 				},
 				Why:     "Blue reached a majority in a later term, so it is committed. Red reached only two servers and was never acknowledged, so the new leader overwrites it.",
-				Presses: []string{"Next", "Start poll", "Show results", "Ask again", "Close and play"},
+				Presses: []string{"Back to the class plan", "Next", "Start poll", "Show results", "Ask again", "Close and play"},
 			},
 			{
 				From: 62, To: 80, Heading: "The coordinator crashes", Lesson: "two-phase-commit", Part: "fig-two-pasts", Opens: "lesson/two-phase-commit/coordinator-gone", At: "25.379ms",
@@ -167,11 +166,15 @@ func englishTeach() TeachWords {
 		RolesTry:  "Try the rounds yourself",
 
 		Votes:      "After a poll",
-		VotesAbout: "Answers are hidden until you close the poll. “Show results” keeps the correct answer hidden, so you can ask again. “Close and play” and “Reveal the answer” show it on every screen, with its explanation. There is no timer, and there are no points for speed.",
+		VotesAbout: "Answers are hidden from the class until you close the poll. “Show results” keeps the correct answer hidden, so you can ask again. “Close and play” and “Reveal the answer” show it on every screen, with its explanation. There is no timer, and there are no points for speed.",
 		VoteRules: []Case{
 			{"Under 35% correct", "Play the first half of the run, then ask again."},
 			{"35% to 70% correct", "Have students discuss with a neighbor who disagrees. Ask again, then play the run."},
 			{"Over 70% correct", "Play the run and move on."},
+		},
+		VotesText: []string{
+			"“Record names with answers” decides whether a new poll is named or anonymous. It starts on in a class’s room. Students are told which kind a poll is before they answer, and that never changes afterward.",
+			"Written answers go only to teachers. Read them after the poll closes, and press “Show” to put one on every screen, without a name.",
 		},
 
 		InTheRoom:      "Teacher controls",
@@ -209,9 +212,12 @@ func englishTeach() TeachWords {
 		},
 
 		Privacy:      "Privacy",
-		PrivacyAbout: "The server stores nicknames and room activity.",
+		PrivacyAbout: "The server stores names, room activity and homework.",
 		PrivacyText: []string{
-			"There are no accounts, cookies or tracking. The server stores nicknames, poll answers, attempts and actions with the room, and sends them only to people in that room. No page makes requests to third-party sites.",
+			"There are no accounts, cookies or tracking. Nicknames, actions and choices at tables are in the room’s log, which everyone in the room can download, so don’t use played rounds for exams. No page makes requests to third-party sites.",
+			"Only teachers can read poll answers and challenge attempts, unless they show them to the class. For an anonymous poll, they see who answered and the totals, so a lone or unanimous answer isn’t secret.",
+			"An assignment stores each student’s name, draft and submissions until its deletion date. Only you and that student can read a submission, and only the student can read their draft. Grades stay in your browser.",
+			"To delete a student’s data, press their name in the results. In an assignment, that deletes everything. A room’s log is never rewritten, so their old nickname, their actions and anything shown to the class remain until the room is deleted.",
 			"After a room ends, each participant’s browser keeps a copy of its run, including nicknames. A browser keeps the last 5 rooms.",
 			"Nicknames don’t have to be real names, and you can change them.",
 		},

@@ -42,11 +42,13 @@ func TestAClassIsTaughtByThePlanOfThePageForTeachers(t *testing.T) {
 	asks("What happened to n1?", "It is partitioned from c1")
 	press(teacher, "Show results")
 
-	opens("Be the node")
-	asks("Which node will become leader?", "n5")
-	press(teacher, "Show results")
-
-	opens("Writes during a network partition")
+	press(teacher, "All parts")
+	press(teacher, "Play a node")
+	ana.until("the phone is in the lobby", `location.pathname === '/roles/raft-small' && document.querySelector('.rp-roster li')`)
+	press(teacher, "Back to the class plan")
+	teacher.inRoom()
+	press(teacher, "Next: Writes during a network partition")
+	teacher.until("the room has the next run", `!document.querySelector('.ql-class[inert]') && lab.room.parts.length === 3 && lab.room.parts.at(-1).shown && still()`)
 	asks("The partition has healed. What will the five logs contain for x?", "Only blue: red was never committed")
 	press(teacher, "Show results")
 	press(teacher, "Ask again")
