@@ -57,7 +57,8 @@ export enum Words {
   deleteStudent = "Delete their data",
   deleteStudentQuestion = "Delete this student’s name, work and grades from this assignment? This can’t be undone.",
 
-  regraded = "Graded in this browser with secret seeds.",
+  graded = "Graded in this browser.",
+  gradedSecretly = "Graded in this browser with secret seeds.",
   lateOnlyNote = "Nothing was handed in before the deadline.",
   tests = "Tests",
   answers = "Answers",
@@ -98,7 +99,7 @@ export const heading = (title: Put, column: Put): string => `${title}: ${column}
 export const score = (points: number, of: number): string => `${points} of ${of}`;
 export const latePoints = (points: number): string => `late: ${points}`;
 export const studentResult = (name: Put, result: Put): string => `${name}: ${result}`;
-export const receipt = (ms: number, attempt: number, code: Put, late: boolean): string => `Handed in ${late ? "late, " : ""}${time(ms)}, attempt ${attempt}. Receipt ${code}.`;
+export const receipt = (ms: number, attempt: number, code: Put, late: boolean): string => `Handed in ${late ? "late, " : ""}${time(ms)}, attempt ${attempt}. Receipt\u00a0${code}.`;
 export const passing = (n: number, of: number): string => `${n} of ${of} pass`;
 export const progress = (done: number, of: number): string => `Graded ${done} of ${of} ${plural(of, "submission", "submissions")}.`;
 export const incomplete = (n: number, title: Put): string =>

@@ -53,7 +53,7 @@ function sections(kind: WorkKind, { grade }: Version, open: HTMLElement): (HTMLE
 
 export function submissionDetail(key: TeacherKey, roster: Roster, { student, onTime, late }: HandedIn, shownName: string): HTMLElement {
   const kind = kindOf(roster.work), context = Say.context(kind.name, roster.title);
-  const notesOf = (v: Version): (string | false)[] => [receiptLine(v.receipt, v === late), v.grade !== undefined && Words.regraded, noteOf(v)];
+  const notesOf = (v: Version): (string | false)[] => [receiptLine(v.receipt, v === late), v.grade !== undefined && (kind.answers ? Words.graded : Words.gradedSecretly), noteOf(v)];
   const sectionsOf = (v: Version): (HTMLElement | false)[] => sections(kind, v,
     h("button", { type: "button", class: "ql-b", click: () => void showText(shownName, kind, v === late, read(key, student.student, v === late)) }, kind.open));
   if (!onTime) return detail(context, Say.studentResult(shownName, late ? Say.lateOnly(outcome(late)) : ""), [Words.lateOnlyNote, ...(late ? notesOf(late) : [])], ...(late ? sectionsOf(late) : []));
