@@ -7,7 +7,7 @@ func englishLesson() LessonWords {
 		LeftOff:         "You left off at “{section}”",
 		Anew:            "Start over",
 		Kept:            "Saved progress",
-		KeptText:        "Your answers, completed challenges and last-read section are saved in this browser’s local storage, under {key} and {progress}. They are never uploaded.",
+		KeptText:        "Your answers, completed challenges and last-read section are saved in this browser’s local storage, under {key} and {progress}. They are uploaded only if you join an assignment of this lesson.",
 		Forget:          "Clear them and restart this lesson",
 		Contents:        "In this lesson",
 		Known:           "Skip to the challenge",

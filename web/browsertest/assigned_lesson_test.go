@@ -129,7 +129,9 @@ func TestALessonThatIsHandedInGetsTheSameGradeInTheBrowserAndNatively(t *testing
 	teacher := p.besideAt(address+"/assignments/"+id+"/results#teacher="+teacherKey, desktop)
 	teacher.until("both are graded", `[...document.querySelectorAll('.ql-grid tbody tr')].map(r => r.firstChild.textContent + ' ' + r.querySelector('b')?.textContent).join() === 'Ada 2,Bob 1'`)
 	teacher.click(`document.querySelector('.ql-grid tbody b')`)
-	teacher.until("her attempt can be replayed", `document.querySelector('.ql-detail a[href*="/play/"]')`)
+	teacher.until("her attempt has a link", `document.querySelector('.ql-detail a[href*="/play/"]')`)
+	replay := p.besideAt(get[string](teacher, `document.querySelector('.ql-detail a[href*="/play/"]').href`), desktop)
+	replay.until("the link replays it", `document.querySelector('quorum-lab')?.figure?.player?.session.text.includes('crash n1')`)
 
 	request = map[string]any{"id": id, "key": teacherKey}
 	write("echo.zip", post("archive"))

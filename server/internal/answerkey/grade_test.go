@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -137,5 +138,35 @@ func TestEveryLessonGivesFullMarksOnlyForItsOwnSolutions(t *testing.T) {
 				t.Errorf("a submission can have %d bytes", size)
 			}
 		})
+	}
+}
+
+func TestAnswersFollowQuestionsAndOptionsThatAreMoved(t *testing.T) {
+	course, err := lesson.Load(lessons.Files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, _ := course.Lesson("elections", lesson.English)
+	var as answers
+	for _, it := range keyOf(t, l).Items {
+		for _, o := range it.Wordings[0].Options {
+			if o.Right && it.Kind == answerkey.Question {
+				as = append(as, map[string]any{"id": it.ID, "asked": it.Wordings[0].Hash, "choice": o.Value, "chose": o.Hash})
+			}
+		}
+	}
+	for _, q := range l.Questions() {
+		q.Number++
+		q.Options = slices.Concat(q.Options[1:], q.Options[:1])
+	}
+	if got, texts := points(t, keyOf(t, l), as); got != len(as) || got < 3 {
+		t.Errorf("got %d of %d: %q", got, len(as), texts)
+	}
+	german := *l
+	german.Language = "de"
+	for _, it := range answerkey.Of(l, []*lesson.Lesson{&german}, func(*lesson.Figure) string { return "" }).Items {
+		if len(it.Wordings) != 2 || it.Wordings[1].Language != "de" {
+			t.Errorf("%s lacks its translation", it.ID)
+		}
 	}
 }

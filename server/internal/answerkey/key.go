@@ -39,6 +39,7 @@ type Item struct {
 	Wordings []Wording `json:"wordings"` // English first
 
 	// Only a challenge has these.
+	Figure     string `json:"figure,omitempty"` // the scenario's name on the site
 	Scenario   string `json:"scenario,omitempty"`
 	Rules      string `json:"rules,omitempty"`
 	Module     string `json:"module,omitempty"`
@@ -117,6 +118,7 @@ func itemsOf(l *lesson.Lesson, module func(*lesson.Figure) string) []Item {
 		case *lesson.Challenge:
 			if f, ok := l.Figure(b.Figure.Source); ok {
 				it := add(Challenge, "challenge-"+b.Name.Source, fmt.Sprint("Challenge ", b.Number), b.Ask.Source, "", nil)
+				it.Figure = f.Attributes(l.ID)["scenario"]
 				it.Scenario, it.Rules, it.Module, it.Impossible = withoutOutput(f.Text), b.Rules.Source, module(f), b.Impossible
 			}
 		}

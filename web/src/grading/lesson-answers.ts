@@ -20,6 +20,8 @@ export interface Item {
   readonly label: string;
   /** English first. */
   readonly wordings: readonly [Wording, ...Wording[]];
+  /** The scenario's name on the site. */
+  readonly figure?: string;
   readonly scenario?: string;
   readonly rules?: string;
   readonly module?: string;

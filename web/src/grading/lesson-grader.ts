@@ -19,25 +19,25 @@ const id = 1;
 
 type Ask = <T>(request: string) => Promise<T>;
 
-/** A link that opens a run in the player at event k. */
-async function linkTo(ask: Ask, text: string, k: number): Promise<string> {
+/** A link that opens a run at event k, on a figure's page. */
+async function linkTo(ask: Ask, figure: string, text: string, k: number): Promise<string> {
   let run = await ask<Run>(`open ${id} events=${sliceEvents}\n${text}`);
   while (run.more && run.count < k) run = await ask<Run>(`more ${id} events=${sliceEvents}`);
   const { event, t, hash } = (await ask<{ frame: Frame }>(`frame ${id} ${Math.min(k, run.count)}`)).frame;
-  return __PLAY_URL__ + (await encode({ build: __BUILD__.slice(0, buildDigits), scenario: "", branch: "main", event, time: t, hash, text }));
+  return `/play/${encodeURI(figure)}` + (await encode({ build: __BUILD__.slice(0, buildDigits), scenario: "", branch: "main", event, time: t, hash, text }));
 }
 
-async function judge(ask: Ask, actions: string): Promise<Outcome> {
+async function judge(ask: Ask, figure: string, actions: string): Promise<Outcome> {
   let judgement = await ask<Judgement>(`judge ${id} attempt events=${sliceEvents}\n${actions}`);
   for (let n = 1; judgement.more && n < slicesMax; n++) judgement = await ask<Judgement>(`judge ${id} events=${sliceEvents}`);
   const { verdict, passed: seeds, scenario = "" } = judgement;
   if (!verdict) return { passed: false, text: Words.eventLimit };
   // A run that is too long for a link still has its grade.
-  const replay = await linkTo(ask, scenario, verdict.event).catch(() => undefined);
+  const replay = await linkTo(ask, figure, scenario, verdict.event).catch(() => undefined);
   return { passed: verdict.reached, text: verdict.reached ? Words.reached : Say.missed(seeds, verdict.says ?? verdict.text), ...(replay && { replay }) };
 }
 
-async function replay({ module = "", scenario = "", rules = "" }: Item, actions: string, signal: AbortSignal): Promise<Outcome> {
+async function replay({ figure = "", module = "", scenario = "", rules = "" }: Item, actions: string, signal: AbortSignal): Promise<Outcome> {
   const engine = new Engine(({ silent }) => silent >= hangSeconds && engine.restart()), end = (): void => engine.restart();
   const ask: Ask = (request) => {
     signal.throwIfAborted();
@@ -48,7 +48,7 @@ async function replay({ module = "", scenario = "", rules = "" }: Item, actions:
     // A failure of these two is not the submission's fault.
     await ask(`open ${id} events=1\n${scenario}`);
     await ask(`challenge ${id}\n${rules}`);
-    return await judge(ask, actions).catch((e: unknown) => (e instanceof Refused ? { passed: false, text: Say.unreadable(e.message) } : { passed: false, text: Words.cutOff, cutOff: true }));
+    return await judge(ask, figure, actions).catch((e: unknown) => (e instanceof Refused ? { passed: false, text: Say.unreadable(e.message) } : { passed: false, text: Words.cutOff, cutOff: true }));
   } finally {
     signal.removeEventListener("abort", end);
     end();
@@ -60,7 +60,7 @@ async function replay({ module = "", scenario = "", rules = "" }: Item, actions:
 const outcomes = new Map<string, Outcome>(), outcomesMax = 200;
 
 export const gradeLesson: Grader = ({ spec }, text, _secret, progress, signal) => scoreLesson(itemsOf(spec), text, async (item, actions) => {
-  const key = JSON.stringify([item.module, item.scenario, item.rules, actions]), outcome = outcomes.get(key) ?? (await replay(item, actions, signal));
+  const key = JSON.stringify([item.figure, item.module, item.scenario, item.rules, actions]), outcome = outcomes.get(key) ?? (await replay(item, actions, signal));
   if (outcomes.size >= outcomesMax) outcomes.clear();
   if (!outcome.cutOff) outcomes.set(key, outcome);
   return outcome;

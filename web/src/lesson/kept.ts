@@ -1,4 +1,4 @@
-// What the browser keeps of a lesson: what was chosen, and how far one has come. Nothing is sent anywhere.
+// What the browser keeps of a lesson: what was chosen, and how far one has come. Only an assignment sends any of it: see work.ts.
 
 /** What is kept of one lesson, by the names of its questions and challenges. */
 type Kept = Record<string, string | undefined>;
