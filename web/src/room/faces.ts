@@ -27,7 +27,7 @@ export interface Page {
 
 /** The page bears the room's code, which may be another by now: in its bar, and in its address. */
 function name({ code }: Room, { is }: Page, heading: Element): void {
-  const says = Say.room(codeInGroups(code)), [was, ...more] = location.pathname.slice("/room/".length).split("/");
+  const says = Say.room(codeInGroups(code)), [was, ...more] = location.pathname.replace("/room/", "").split("/");
   if (heading.textContent === says) return;
   heading.textContent = says;
   const shown = is.querySelector(".ql-code7");
