@@ -1,12 +1,16 @@
 package browsertest
 
 import (
+	"errors"
 	"net/url"
+	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
 
 	"quorumlab/protocols/compose/exercise"
+	"quorumlab/web/internal/testkit"
 )
 
 func TestANaiveDesignFailsItsRunOpensAndOneSettingPasses(t *testing.T) {
@@ -61,4 +65,34 @@ func TestAnExerciseLeavesTheWayToConnectToTheLearner(t *testing.T) {
 	p.click(`document.querySelector('#design-action button')`)
 	p.until("the choices are open", `document.activeElement.closest('#design-sheet .offers')?.children.length > 1`)
 	p.must("nothing is chosen", designText+` === `+text(start))
+}
+
+func TestATeachersExerciseIsGradedByItsOwnTargets(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	const brief = "---\ntitle: Quotas <i>now</i>\nbase: rate-limiter\nbudget: 179\ntargets:\n  max-rate: 16\n  max-burst: off\n---\nAllow *15*.\n\n## Discussion\n\nCount.\n"
+	if err := errors.Join(os.Mkdir(filepath.Join(dir, "quota"), 0o755), os.WriteFile(filepath.Join(dir, "quota", "exercise.md"), []byte(brief), 0o644)); err != nil {
+		t.Fatal(err)
+	}
+	address, stop, err := testkit.Serve(program, "--data", t.TempDir(), "--lessons", dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(stop)
+	generous := strings.Replace(exercise.Find("rate-limiter").Reference(), "above 10", "above 15", 1) // it costs 180
+	const panel = `document.querySelector('.ql-exercise-panel')`
+
+	p := openAt(t, address+"/design?exercise=quota#"+url.Values{"text": {generous}}.Encode(), desktop)
+	p.until("the title is text", panel+`?.querySelector('h2')?.textContent === 'Quotas <i>now</i>'`)
+	p.must("the brief and the discussion are the teacher's", panel+`.querySelector('em').textContent === '15' && `+panel+`.textContent.includes('Count.')`)
+	p.must("no reference design is offered", `!`+panel+`.textContent.includes('Load this design')`)
+	p.click(panel + `.querySelector('.act button')`)
+	p.until("only the run with the budget fails", panel+`.querySelector('.status').textContent === '1 of 7 runs failed.'`)
+	p.must("the budget is missed", `[...`+panel+`.querySelectorAll('tr.missed > td')].map((td) => td.textContent).join() === '≤\u00a0179,180'`)
+	p.click(`document.querySelector('[data-opens=room]')`)
+	p.until("a room's address has the exercise", `location.search.startsWith('?exercise=quota&room=')`)
+
+	p = open(t, "/design?exercise=rate-limiter&assignment=any", desktop)
+	p.until("an assigned exercise has hints", panel+`?.querySelector('.hints')`)
+	p.must("but no answer", `!/Load this design|fixed-window limiter/.test(`+panel+`.textContent)`)
 }

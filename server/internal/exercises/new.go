@@ -38,7 +38,7 @@ func markdown(e *exercise.Exercise) string {
 		}
 	}
 	text := fmt.Sprintf("---\ntitle: %s\nsummary: %s\nbase: %s\nbudget: %s\nload: 100%%\n", e.Title, e.Summary, e.Name, budget) +
-		"# To drop a target, set it to off. After a change, update the figures in the brief.\ntargets:\n" + targets + "---\n\n" +
+		"# To drop a target, set it to off. After a change, update the brief and start.txt to match.\ntargets:\n" + targets + "---\n\n" +
 		strings.Join(e.Brief, "\n\n")
 	for _, hint := range e.Hints {
 		text += "\n\n## Hint\n\n" + hint

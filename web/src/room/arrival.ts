@@ -7,7 +7,7 @@ import { attach } from "./attach";
 import type { Lab } from "./door";
 import { InviteDialog } from "./invite-dialog";
 import type { Refusal } from "./model";
-import { goToPage } from "./page-path";
+import { addressAlone, goToPage } from "./page-path";
 import { inviting } from "./tab-marks";
 import { action, pageActions, showBanner } from "./title-row";
 
@@ -24,7 +24,7 @@ function goOnAlone(code: string, lab: Lab, { code: reason, say }: Refusal): unde
   const invitation = location.href, retry = reason === "down" || reason === "rate";
   const actions = retry ? [action(Words.tryAgain, () => location.replace(invitation))]
     : reason === "ended" ? [h("a", { class: "ql-b", href: `/room/${encodeURIComponent(code)}` }, Words.seeEnded)] : [];
-  history.replaceState(history.state, "", location.pathname);
+  history.replaceState(history.state, "", addressAlone());
   showBanner(`${reason === "no room" ? Words.noRoom : say} ${Words.onYourOwn}`, actions);
   lab.removeAttribute("room");
   lab.renew();

@@ -1,7 +1,6 @@
 // Puts a room on the page that is already open. The page's figure shows the shared run, and its title row gains avatars and the state
 // of the connection. Import it lazily.
 
-import { assignmentQuery } from "../assignments/student/pages";
 import { h, setAttr } from "../dom/dom";
 import { Words } from "../words/player";
 import { avatarStyles } from "./avatar";
@@ -11,7 +10,7 @@ import { enter, type Lab } from "./door";
 import { saveSession } from "./leaving";
 import type { Pass, Room } from "./model";
 import { holdSeat } from "./other-tabs";
-import { addressOf, followPage } from "./page-path";
+import { addressAlone, addressOf, followPage } from "./page-path";
 import { Outside, Status } from "./status";
 import { hosting } from "./tab-marks";
 import { hideBanner, rowStyles } from "./title-row";
@@ -35,7 +34,7 @@ export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core
     outside.update();
     avatars.update();
     // The code can change, and a reload must rejoin.
-    const query = assignmentQuery(), now = addressOf(location.pathname, room.code) + (query && `&${query}`), hosted = room.me && room.line.is !== "ended" && room.line.is !== "out" ? room.code : undefined;
+    const now = addressOf(location.pathname, room.code), hosted = room.me && room.line.is !== "ended" && room.line.is !== "out" ? room.code : undefined;
     if (now !== address) history.replaceState(history.state, "", (address = now));
     if (hosted !== hosts) hosting.set((hosts = hosted));
   };
@@ -53,6 +52,5 @@ async function leave(room: Room, lab: Lab): Promise<void> {
   // A link would reveal an incident that the teacher has hidden.
   const run = room.part?.hidden ? "" : await lab.runFragment()?.catch(() => "");
   hosting.set(undefined);
-  const query = assignmentQuery();
-  location.replace(location.pathname + (query && `?${query}`) + (run ?? ""));
+  location.replace(addressAlone() + (run ?? ""));
 }

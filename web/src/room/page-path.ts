@@ -7,7 +7,19 @@ const pagePath = /^\/(design|(play|labs|roles)(\/(\w|%[89A-F][0-9A-F])([\w.~-]|%
 
 export const isPage = (path: string | undefined): path is string => path !== undefined && pagePath.test(path);
 
-export const addressOf = (page: string, code: string): string => `${page}?room=${encodeURIComponent(code)}`;
+/** The part of this page's query that stays when a room opens or closes: its design exercise. */
+function ownQuery(): string {
+  const exercise = new URLSearchParams(location.search).get("exercise");
+  return exercise === null ? "" : `?exercise=${encodeURIComponent(exercise)}`;
+}
+
+/** This page's address without a room. */
+export const addressAlone = (): string => location.pathname + ownQuery();
+
+export function addressOf(page: string, code: string): string {
+  const query = page === globalThis.location?.pathname ? ownQuery() : "";
+  return `${page}${query}${query ? "&" : "?"}room=${encodeURIComponent(code)}`;
+}
 
 /** Goes to a room's page, unless that is this one or is invalid. Returns whether it does. */
 export function goToPage(page: string | undefined, code: string): boolean {

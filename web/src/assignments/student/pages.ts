@@ -19,9 +19,3 @@ export function rememberAssignment(id: string | undefined): void {
     // The student needs the link again.
   }
 }
-
-/** What a page must keep of its query when it rewrites its address, so that a reload finds the assignment again. It may be "". */
-export function assignmentQuery(): string {
-  const exercise = document.documentElement.dataset["assignment"] && new URLSearchParams(location.search).get("exercise");
-  return exercise ? new URLSearchParams({ exercise }).toString() : "";
-}
