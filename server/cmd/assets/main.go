@@ -171,6 +171,7 @@ func manifestOf(files []output, id string) *manifest.Manifest {
 		m.Files = append(m.Files, f.File)
 	}
 	slices.SortFunc(m.Files, byPath)
+	m.Files = slices.CompactFunc(m.Files, func(a, b manifest.File) bool { return a.Path == b.Path }) // two bundles can have the same chunk
 	return m
 }
 

@@ -238,3 +238,10 @@ func TestAPictureIsDrawnAgainWhenItsModuleOrItsTextHasChangedAndOnlyThen(t *test
 		}
 	}
 }
+
+func TestAChunkOfTwoBundlesIsListedOnce(t *testing.T) {
+	chunk, other := output{File: manifest.File{Path: "chunk-AAAAAAAA.js"}}, output{File: manifest.File{Path: "chunk-BBBBBBBB.js"}}
+	if m := manifestOf([]output{chunk, other, chunk}, "build"); len(m.Files) != 2 {
+		t.Errorf("got %+v", m.Files)
+	}
+}
