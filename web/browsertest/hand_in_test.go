@@ -111,5 +111,5 @@ func TestADesignIsHandedInFromThePlainPageAndClearedForTheNextStudent(t *testing
 	p.handInPress("Sign out and remove the work")
 	p.until("the next student starts from the beginning", handInStatus+` === 'Not handed in' && `+designText+` === `+text(e.Start()))
 	p.click(`document.querySelector('[data-opens=room]')`)
-	p.until("a room's address keeps the assigned exercise", `/room=.*exercise=checkout/.test(location.search)`)
+	p.until("a room's address keeps the assigned exercise", `/exercise=checkout&room=/.test(location.search)`)
 }
