@@ -2,6 +2,7 @@ package server
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 )
@@ -16,8 +17,8 @@ func TestResultsPagesAreNotIndexedOrExported(t *testing.T) {
 		if r.Header.Get("X-Robots-Tag") != "noindex" || strings.Contains(r.body, `rel="canonical"`) {
 			t.Errorf("%s is offered to search engines", path)
 		}
-		if r := exported.ask(t, "GET", path); r.StatusCode != http.StatusNotFound {
-			t.Errorf("%s in an exported site: got %d", path, r.StatusCode)
+		if _, pattern := exported.routes().Handler(httptest.NewRequest("GET", path, nil)); pattern != "/" {
+			t.Errorf("an exported site has the route %s", pattern)
 		}
 	}
 	if r := served.ask(t, "GET", "/room/hello/results"); r.StatusCode != http.StatusNotFound {
