@@ -13,7 +13,7 @@ const grades = (...statuses: ("passed" | "pending")[]): Grades => ({
   })),
 });
 
-/** The text "crash" crashes in the second check, and "crowded" does so if another worker is running. "slow" never ends. */
+/** The text "crash" crashes in the second check, and "crowded" does so if another worker is running. "heavy" reaches the limit on work, and "slow" never ends. */
 function keep(): { ask(request: string): Promise<Grades>; end(): void } {
   let text = "", asked = 0, ended = (): void => undefined;
   const worker = {
@@ -24,7 +24,7 @@ function keep(): { ask(request: string): Promise<Grades>; end(): void } {
       if (asked < 3) return grades(asked === 1 ? "pending" : "passed", "pending");
       if (text === "slow" && running.has(worker)) await new Promise<void>((end) => (ended = end));
       if (text === "slow" || text === "crash" || (text === "crowded" && running.size > 1)) throw new Error("out of memory");
-      return grades("passed", "passed");
+      return text === "heavy" ? { ...grades("passed", "pending"), done: true, stopped: "too much work" } : grades("passed", "passed");
     },
     end(): void {
       running.delete(worker);
@@ -67,6 +67,9 @@ async function main(): Promise<void> {
 
   queue.set([handed("a"), handed("crowded"), handed("crash"), handed("b", "newer"), handed("c", "newer"), handed("c")]);
   await print(["crowded", "crash", "b", "c"]);
+
+  queue.set([handed("a"), handed("heavy")]);
+  await print(["heavy"]);
 
   queue.set([handed("a"), handed("slow")]);
   await print(["slow"], () => log.length > 0);

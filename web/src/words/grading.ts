@@ -14,8 +14,8 @@ export enum Words {
 }
 
 export const unreadable = (why: string): string => `The submission could not be loaded. ${why}`;
-export const graderFailed = (why: string): string => `The grader could not run (${why}). If this keeps happening, reload the page.`;
-export const crashed = (why: string): string => `its worker ended unexpectedly (${why})`;
+export const graderFailed = (why: string): string => `The grader could not run (${why.replace(/\.$/, "")}). If this keeps happening, reload the page.`;
+export const crashed = (why: string): string => `its worker ended unexpectedly (${why.replace(/\.$/, "")})`;
 export const stopped = (check: string, why: string): string => `Stopped during “${check}”: ${why}.`;
 export const onLine = (line: number, text: string): string => (line ? `Line ${line}: ${text}` : text);
 export const runsPassed = (passed: number, runs: number): string => `${passed} of ${runs} runs passed.`;
