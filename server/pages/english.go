@@ -63,7 +63,7 @@ func englishSite() SiteWords {
 		Keys:        "Legend and shortcuts",
 		Room:        "Room",
 		OpenRoom:    "Open a room from here",
-		Footer:      "No account, no tracking. Your progress stays in this browser.",
+		Footer:      "No account, no tracking. Your work stays in this browser until you share it or hand it in.",
 		Licenses:    "Licenses",
 		Minutes:     Plural{"{n} min", "{n} min"},
 		And:         "and",
