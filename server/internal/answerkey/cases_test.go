@@ -11,7 +11,7 @@ import (
 	"quorumlab/server/internal/answerkey"
 )
 
-// web/gradingtest runs the browser's grader on the same cases. An item that a case doesn't list has no answer.
+// web/internal/gradingtest runs the browser's grader on the same cases. An item that a case doesn't list has no answer.
 func TestAnswersSurviveEditsAndJunkEarnsNothing(t *testing.T) {
 	var file struct {
 		Key   answerkey.Key

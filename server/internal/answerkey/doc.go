@@ -1,5 +1,5 @@
 // Package answerkey grades lessons. A [Key] has all that this needs, and is an assigned lesson's spec. The browser's grader,
-// web/src/grading/lesson-grader.ts, reads the same key and must give the same grades; web/gradingtest compares the two.
+// web/src/grading/lesson-grader.ts, reads the same key and must give the same grades; web/internal/gradingtest compares the two.
 // lessons/README.md has the scoring rules.
 //
 // # Submissions

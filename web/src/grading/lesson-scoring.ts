@@ -1,4 +1,4 @@
-// Scores a lesson's answers. It mirrors server/internal/answerkey, and web/gradingtest compares the two.
+// Scores a lesson's answers. It mirrors server/internal/answerkey, and web/internal/gradingtest compares the two.
 
 import * as Say from "../words/lesson-grading";
 import { Words } from "../words/lesson-grading";

@@ -10,7 +10,7 @@ import (
 
 // Package answerkey tests the native grader on the same cases.
 func TestALessonsAnswersScoreAsTheyDoNatively(t *testing.T) {
-	cases, err := os.ReadFile("../../server/internal/answerkey/testdata/grades.json")
+	cases, err := os.ReadFile("../../../server/internal/answerkey/testdata/grades.json")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,8 +1,8 @@
 // Scores the cases in its argument, and prints each difference from what the case expects.
 
 declare const process: { argv: readonly string[] };
-import type { Item } from "../src/grading/lesson-answers";
-import { scoreLesson } from "../src/grading/lesson-scoring";
+import type { Item } from "../../src/grading/lesson-answers";
+import { scoreLesson } from "../../src/grading/lesson-scoring";
 
 interface Case {
   name: string;

@@ -1,11 +1,11 @@
 // Checks the teacher's side: stored keys, deadlines, the roster's polling and the grid's column. Prints a line for each mismatch.
 
-import type { Receipt, Roster, Student } from "../src/assignments/api";
-import { columnOf, handedIn } from "../src/assignments/teacher/column";
-import { deadlineOf, defaultDeadline, inputValue } from "../src/assignments/teacher/deadline";
-import { assignmentsOfClass, remember, teacherKey } from "../src/assignments/teacher/keys";
-import { LiveRoster } from "../src/assignments/teacher/roster";
-import type { Status } from "../src/grading/queue";
+import type { Receipt, Roster, Student } from "../../src/assignments/api";
+import { columnOf, handedIn } from "../../src/assignments/teacher/column";
+import { deadlineOf, defaultDeadline, inputValue } from "../../src/assignments/teacher/deadline";
+import { assignmentsOfClass, remember, teacherKey } from "../../src/assignments/teacher/keys";
+import { LiveRoster } from "../../src/assignments/teacher/roster";
+import type { Status } from "../../src/grading/queue";
 
 let checked = 0;
 function check(what: string, got: unknown, want: unknown): void {

@@ -1,8 +1,8 @@
 // Runs each case in a new world, and prints JSON: its failure, or "", by its name.
 
-import { textMax } from "../src/assignments/api";
-import { warning } from "../src/assignments/student/status";
-import { Words } from "../src/words/hand-in";
+import { textMax } from "../../src/assignments/api";
+import { warning } from "../../src/assignments/student/status";
+import { Words } from "../../src/words/hand-in";
 import { Device, due, starter, World } from "./world";
 
 function same(got: unknown, want: unknown): void {
