@@ -2,6 +2,7 @@ package browsertest
 
 import (
 	"bytes"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/csv"
 	"encoding/json"
@@ -67,7 +68,7 @@ func assignHomework(t testing.TB, work string, texts map[string]string) *homewor
 	h.post("create", map[string]any{"work": work, "due": time.Now().Add(time.Hour).UnixMilli()}, h)
 	for name, text := range texts {
 		var joined struct{ Student string }
-		key := strings.Repeat("k", 26)
+		key := rand.Text()
 		h.post("join", map[string]any{"name": name, "key": key}, &joined)
 		h.post("hand-in", map[string]any{"student": joined.Student, "key": key, "text": text}, nil)
 		h.students[name] = joined.Student
