@@ -176,16 +176,6 @@ export class GradingQueue {
     this.changed();
   }
 
-  /** Forgets one text's grade, and grades it again. */
-  regrade(sha256: string): void {
-    const entry = this.#entries.get(sha256);
-    if (!entry || entry.attempt) return;
-    entry.status = { state: "waiting" };
-    void forgetGrades(this.assigned.id, (other) => other === sha256);
-    this.#start("waiting");
-    this.changed();
-  }
-
   #start(...states: Status["state"][]): void {
     if (this.#canceled) return;
     for (const [sha256, entry] of this.#entries) if (!entry.attempt && states.includes(entry.status.state)) void this.#attempt(sha256, entry);
@@ -232,7 +222,8 @@ export class GradingQueue {
       report({ state: "waiting" });
       grade = await turns.take(true, run);
     }
-    void storeGrade(id, sha256, version, deletes, grade, () => !signal.aborted && this.#entries.get(sha256) === entry);
+    // The device may have been the cause, so the next visit tries again.
+    if (!grade.cutOff) void storeGrade(id, sha256, version, deletes, grade, () => !signal.aborted && this.#entries.get(sha256) === entry);
     return grade;
   }
 
