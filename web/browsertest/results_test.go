@@ -147,6 +147,9 @@ func TestResultsShowPollsCheckedChallengesAndRoundsLive(t *testing.T) {
 	c.playRound(players, nil)
 	joinAsGuest(t, c.Code, "007")
 	c.log(c.teacher, roomlog.Entry{Is: "tables", Do: "twophase", Limit: 4, Of: place.Of})
+	joinAsGuest(t, c.Code, "Troll")
+	c.waitFor(c.teacher, func(r *roomlog.Room) bool { return len(r.Participants()) == 5 })
+	c.log(c.teacher, roomlog.Entry{Is: "grant", To: roomlog.Participants{5}})
 	c.log(c.teacher, roomlog.Entry{Is: "end"}) // which also shows that the page has left the teacher's seat alone
 
 	p.run(`localStorage.setItem('ql-hide-names', '1')`)
@@ -176,6 +179,11 @@ func TestResultsShowPollsCheckedChallengesAndRoundsLive(t *testing.T) {
 	p.click(`panel().querySelector('.ql-confirm button')`)
 	p.click(`panel().querySelector('.danger')`)
 	p.until("Ben is deleted, and the grid has the focus", `!rowOf('Ben') && panel().hidden && document.activeElement === cellOf('Ana', 0)`)
+
+	p.must("a removed student has no row", `!rowOf('Troll') && document.querySelector('.ql-removed').innerText.startsWith('1 removed student')`)
+	p.click(`document.querySelector('.ql-removed button')`)
+	p.click(`document.querySelector('.ql-removed .danger')`)
+	p.until("their data can be deleted too", `document.querySelector('.ql-removed').hidden`)
 
 	p.do(chromedp.Navigate(replay))
 	p.alive()

@@ -43,9 +43,9 @@ const aliasesAtFirst = aliases(names), aliasesAfterReload = aliases(["Aaron", ..
 // Cy was never in the room.
 const students = new Map([["Ana", 2], ["Ben", 3], ["Cy", 4]]), occasion: Occasion = { n: 1, branch: 0, at: [0], present: new Set([2, 3]) };
 
-const print = ({ columns, headline, incomplete }: Section): string[] => [
+const print = ({ columns, headline, incomplete }: Section, projected = false): string[] => [
   ...columns.map((column) => [column.summary, ...[...students.keys()].map((name) => {
-    const cell = column.cell(name);
+    const cell = column.cell(name, projected);
     return typeof cell === "string" ? cell : `${cell.verdict} ${cell.text} ${JSON.stringify(cell.values)}`;
   })].join(" | ")),
   [headline, incomplete].join(" | "),
@@ -79,4 +79,4 @@ const rounds = roundSection([play([2, 3], "wait", "bad", "good"), play([3, 2], "
   roleplay: (protocol) => ({ protocol, title: "Toy", guarantee: "", seats, rounds: [{ title: "First", intro: "" }] }), view, link: unused,
 });
 
-console.log(JSON.stringify({ files, merged, aliasesAtFirst, aliasesAfterReload, stored: [...stored.values()].join(), room: [polls, challenges, rounds].flatMap(print) }));
+console.log(JSON.stringify({ files, merged, aliasesAtFirst, aliasesAfterReload, stored: [...stored.values()].join(), room: [polls, challenges, rounds].flatMap((s) => print(s)), projected: print(polls, true) }));

@@ -36,8 +36,8 @@ func TestResults(t *testing.T) {
 	texts := slices.Sorted(maps.Keys(cells))
 	argument, _ := json.Marshal(texts)
 	var got struct {
-		Files, AliasesAtFirst, AliasesAfterReload, Room []string
-		Merged, Stored                                  string
+		Files, AliasesAtFirst, AliasesAfterReload, Room, Projected []string
+		Merged, Stored                                             string
 	}
 	if err := json.Unmarshal(testkit.Node(t, "results.ts", string(argument)), &got); err != nil {
 		t.Fatal(err)
@@ -74,6 +74,12 @@ func TestResults(t *testing.T) {
 		}
 		if strings.Contains(strings.ToLower(got.Stored), "aaron") {
 			t.Errorf("a name is stored: %s", got.Stored)
+		}
+	})
+
+	t.Run("a written answer that wasn't shown is hidden with the names, except in the file", func(t *testing.T) {
+		if want := `1 of 3 correct | right A ["A",1] | none Written, not shown ["ask Ana",null] | absent`; got.Projected[0] != want {
+			t.Errorf("got  %s\nwant %s", got.Projected[0], want)
 		}
 	})
 

@@ -29,9 +29,9 @@ export interface Column {
   readonly headings: readonly string[];
   /**
    * The student's work, or what to show in its place: "no answer", "not handed in". That is blank in the CSV file. name is one of the
-   * source's names, or "" for a student whom only another source has.
+   * source's names, or "" for a student whom only another source has. projected: names are hidden, so the class may be looking.
    */
-  cell(name: string): Cell | string;
+  cell(name: string, projected?: boolean): Cell | string;
 }
 
 export interface Source {

@@ -8,6 +8,7 @@ export interface Row {
   readonly key: string;
   /** The name or, while names are hidden, the alias. */
   readonly shown: string;
+  readonly aliased?: boolean;
   /** The name as each source spells it. */
   readonly names: ReadonlyMap<Source, string>;
 }
@@ -46,7 +47,7 @@ function mergeNames(sources: readonly Source[]): Row[] {
 /** Rows are sorted by name or, given a numbering, by the aliases that replace the names. */
 export function tableOf(sources: readonly Source[], numbering?: Numbering): Table {
   const merged = mergeNames(sources), numbers = numbering?.(merged.map((row) => row.key));
-  const rows = numbers ? merged.map((row, i) => ({ ...row, shown: Say.alias(numbers[i] ?? 0) })) : merged;
+  const rows = numbers ? merged.map((row, i) => ({ ...row, shown: Say.alias(numbers[i] ?? 0), aliased: true })) : merged;
   const collator = new Intl.Collator(undefined, { numeric: true });
   return {
     rows: rows.sort((a, b) => collator.compare(a.shown, b.shown)),
@@ -56,7 +57,7 @@ export function tableOf(sources: readonly Source[], numbering?: Numbering): Tabl
 
 /** A source is also asked about students whom it doesn't know, since it has the words for missing work. */
 export function cellOf(row: Row, { column, source }: GridColumn): Cell | string {
-  return column.cell(row.names.get(source) ?? "");
+  return column.cell(row.names.get(source) ?? "", row.aliased);
 }
 
 /** Changes whenever the cell looks different. */

@@ -10,12 +10,15 @@ export enum Words {
   absent = "absent",
   deleteData = "Delete from this room",
   thisRoom = "This room",
+  deleteRemoved = "Delete their data",
+  deleteRemovedQuestion = "Delete the named answers and attempts of everyone you have removed from this room? This can't be undone.",
   deleteAbout = "Removes the student from the room, and deletes their named answers and attempts.",
 
   noAnswer = "no answer",
   stillOpen = "poll is open",
   notCounted = "never counted",
   answered = "Answered",
+  withheld = "Written, not shown",
   anonymous = "This poll is anonymous, so only its totals are known.",
   canChange = "The poll is open, so this answer can still change.",
   answer = "Answer",
@@ -54,6 +57,7 @@ export const blameAsides = { blamed: "harm", lucky: "unsafe", safe: "" } as cons
 export const blames = { blamed: "Caused harm", lucky: "Unsafe, but caused no harm", safe: "Safe" } as const;
 
 export const heading = (name: string, result: string): string => `${name}: ${result}`;
+export const removedStudents = (n: number): string => `${n === 1 ? "1 removed student has" : `${n} removed students have`} no row, but their answers are still stored.`;
 export const deleteQuestion = (name: string): string => `Delete ${name} from this room? This can't be undone.`;
 
 export const poll = (q: number, named: boolean): string => (named ? `Poll ${q}` : `Poll ${q} · anonymous`);

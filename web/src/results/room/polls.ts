@@ -32,6 +32,9 @@ function totalsOf({ question: { options, counts }, offered, results }: Poll, stu
 /** The correct answer, if the teacher has revealed one. */
 const rightOf = ({ question: { right, options }, offered }: Poll): string | undefined => [...offered, ...options].find((option) => option === right);
 
+/** Whether the class can see an answer: it is an option, or a written answer that the teacher has shown. */
+const isPublic = ({ question, offered }: Poll, answer: string): boolean => [...offered, ...question.options].some((option) => option.toLowerCase() === answer.toLowerCase());
+
 function verdictOf(poll: Poll, answer: string): Cell["verdict"] {
   const right = rightOf(poll);
   // Only the teacher can tell whether a written answer is correct.
@@ -47,25 +50,25 @@ function pollColumn(poll: Poll, students: Students, ended: boolean, link: (poll:
   const count = right === undefined ? answered : (totals.get(right) ?? 0);
   // An anonymous poll's totals still have the votes of students who were removed since.
   const of = Math.max(students.size, named || right === undefined ? 0 : who.length);
-  const revision = JSON.stringify([is, right, ...totals]);
+  const revision = JSON.stringify([is, right, poll.question.options, ...totals]);
 
-  const panel = (name: string, answer: string, verdict: Cell["verdict"]): HTMLElement =>
+  const panel = (name: string, answer: string, verdict: Cell["verdict"], projected: boolean): HTMLElement =>
     detail(kind, name, [text, !named && Words.anonymous, is === "open" && !ended && Words.canChange],
       named && part(Words.answer, "", checks([{ verdict, text: answer }]),
         verdict !== "right" && right !== undefined && h("p", {}, Say.correctAnswer(right)), why && h("p", { class: "dim" }, why)),
       part(Words.totals, "",
-        checks([...totals].map(([option, n]) => ({ verdict: option === right ? "right" : "none", text: option, aside: String(n) }))),
+        checks([...totals].filter(([option]) => !projected || isPublic(poll, option)).map(([option, n]) => ({ verdict: option === right ? "right" : "none", text: option, aside: String(n) }))),
         later(link(occasion).then((href) => buttons(replayLink(Words.openRun, href))))));
 
   return {
     id: `poll ${q}`, n: occasion.n, kind, title: text, share: count / of,
     summary: unknown ? uncounted : (right === undefined ? Say.answeredBy : Say.correct)(count, of),
     headings: [Say.pollHeading(q, text), ...(named && right !== undefined ? [Say.pollCorrectHeading(q)] : [])],
-    cell(name) {
+    cell(name, projected = false) {
       const p = students.get(name), answer = byStudent.get(p ?? 0);
       if (answer === undefined) return missing(occasion, p, unknown ? uncounted : Words.noAnswer);
-      const verdict = named ? verdictOf(poll, answer) : "none";
-      return { verdict, text: answer, revision, values: [answer, verdict === "none" ? undefined : Number(verdict === "right")], detail: (shown) => panel(shown, answer, verdict) };
+      const verdict = named ? verdictOf(poll, answer) : "none", visible = named && projected && !isPublic(poll, answer) ? Words.withheld : answer;
+      return { verdict, text: visible, revision, values: [answer, verdict === "none" ? undefined : Number(verdict === "right")], detail: (shown) => panel(shown, visible, verdict, projected) };
     },
   };
 }

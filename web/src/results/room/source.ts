@@ -45,7 +45,10 @@ class RoomSource implements Source {
   headline: string | undefined;
   replay: string | undefined;
   incomplete: string | undefined;
-  readonly controls = h("p", { class: "doubt", role: "status" });
+  readonly #trouble = h("p", { class: "doubt", role: "status" });
+  readonly #removedNote = h("p", { class: "dim" });
+  readonly #removed = h("div", { class: "ql-removed" }, this.#removedNote, confirmed(Words.deleteRemoved, Words.deleteRemovedQuestion, () => this.#deleteRemoved()));
+  readonly controls = h("div", { class: "ql-room-notes" }, this.#trouble, this.#removed);
 
   readonly #engine = new Engine();
   readonly #feed: Feed;
@@ -70,6 +73,11 @@ class RoomSource implements Source {
     if (p === undefined) return undefined;
     const remove = (): Promise<void> => deleteStudent(this.pass, p).then(() => this.#feed.fetch());
     return part(Words.thisRoom, "", h("p", { class: "dim" }, Words.deleteAbout), confirmed(Words.deleteData, Say.deleteQuestion(shownName), remove));
+  }
+
+  async #deleteRemoved(): Promise<void> {
+    for (const { p, removed } of this.#feed.results.people) if (removed) await deleteStudent(this.pass, p);
+    await this.#feed.fetch();
   }
 
   close(): void {
@@ -174,7 +182,10 @@ class RoomSource implements Source {
     this.headline = notable?.headline;
     this.replay = reading && notable?.about && this.#headlineLink(reading, notable.about);
     this.incomplete = [trouble, ...sections.map((s) => s.incomplete)].filter(Boolean).join(" ") || undefined;
-    setText(this.controls, trouble ?? "");
+    const removed = results.people.filter((person) => person.removed).length;
+    setText(this.#trouble, trouble ?? "");
+    setText(this.#removedNote, Say.removedStudents(removed));
+    this.#removed.hidden = removed === 0;
     this.changed(trouble !== undefined || (reading?.history.state.n ?? 0) >= results.n);
   }
 }
