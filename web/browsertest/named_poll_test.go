@@ -5,7 +5,7 @@ import "testing"
 func TestStudentsAreToldIfAPollIsNamedAndWrittenAnswersWaitForShow(t *testing.T) {
 	t.Parallel()
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1, "v": 5})
-	teacher, ana := teach(t, p, desktop), joinRoom(t, p.Code, "Ana", phone)
+	teacher, ana := teach(t, p, desktop), joinRoom(t, p.Code, "Guest 2", phone)
 	const notice, toggle = `document.querySelector('.ql-privacy')?.innerText`, `document.querySelector('.ql-naming input')`
 	teacher.must("Results opens in a new tab", `document.querySelector('.ql-drawer a[href="/room/`+p.Code+`/results"][target=_blank]')`)
 	teacher.until("polls are named by default", toggle+`.checked`)
@@ -14,6 +14,8 @@ func TestStudentsAreToldIfAPollIsNamedAndWrittenAnswersWaitForShow(t *testing.T)
 		form.querySelector('.ql-check').checked = true;
 		form.requestSubmit()`)
 	ana.until("Ana is told before she answers", notice+`?.includes('Your teacher will see your name')`)
+	ana.run(`document.querySelector('.ql-name-prompt input').value = 'Ana'; document.querySelector('.ql-name-prompt form').requestSubmit()`)
+	ana.until("she has given her name", `!document.querySelector('.ql-name-prompt') && lab.room.people[1].name === 'Ana'`)
 	ana.asks(`vote(1, '<b id=hit>timeouts</b>')`)
 	teacher.until("the answer has arrived", `lab.room.questions[0]?.who.length === 1`)
 	teacher.asks(`close(1)`)

@@ -11,6 +11,7 @@ import * as Say from "../words/seat";
 import { Words } from "../words/seat";
 import { explanation } from "./explanation";
 import type { Challenge, Question, Room } from "./model";
+import { namePrompt } from "./name-prompt";
 import { named, tag } from "./person";
 import { roomSign } from "./signs";
 import { bars, barsKey, sign } from "./votes";
@@ -65,6 +66,7 @@ export class Answering {
     if (q.is === "closed") return [by, heading, h("p", { class: "dim", role: "status" }, Faces.Words.counting), ...missed(q)];
     return [
       by, heading, privacy(q.named === true, q.named ? Words.namedPoll : Words.anonymousPoll),
+      ...(q.named ? namePrompt(this.room) : []),
       h("div", { role: "radiogroup", "aria-label": q.text }, ...q.options.map((option) => this.#option(q, option))),
       ...(q.free ? [this.#free(q), h("p", { class: "small dim" }, q.review ? Words.writtenReviewed : Words.writtenPublic)] : []),
       this.#delivered,
@@ -85,7 +87,7 @@ export class Answering {
       for (const input of this.#now.querySelectorAll<HTMLInputElement>("input[type=radio]")) input.checked = false;
       if (text.value.trim()) void this.#vote(q, text.value.trim());
     };
-    return h("form", { class: "ql-beside", submit: send }, h("label", { class: "ql-field" }, h("span", {}, Words.otherAnswer), text), h("button", { class: "ql-b" }, Words.answer));
+    return h("form", { class: "ql-beside", submit: send }, h("label", { class: "ql-field" }, h("span", {}, options.length > 0 ? Words.otherAnswer : Words.writtenAnswer), text), h("button", { class: "ql-b" }, Words.answer));
   }
 
   /** Shows the answer, and whether the server has it. */
@@ -118,6 +120,7 @@ export class Answering {
       h("p", { class: "ql-goal" }, prose(wanted, view?.nodes ?? new Set())),
       h("p", { class: "small dim" }, [c.allow, c.limit ? Faces.atMost(c.limit) : ""].filter(Boolean).join(" · ")),
       privacy(true, Words.namedChallenge),
+      ...namePrompt(this.room),
       h("button", { type: "button", class: "ql-b main", click: () => void go() }, icon("play"), this.room.trying?.c === c.c || mine ? Words.goOn : Words.tryIt),
     );
   }

@@ -52,7 +52,7 @@ export enum Words {
   votesHidden = "Answers, hidden until you close the poll",
   namedPolls = "Record names with answers",
   namedHelp = "Results will show who gave which answer. Students are told before they answer.",
-  anonymousHelp = "New polls are anonymous. You see who answered, and the totals.",
+  anonymousHelp = "New polls are anonymous. You see the totals and who has answered, but not who chose what.",
   olderPolls = "This room is from an earlier release. Its polls are anonymous, and written answers are shown to everyone when a poll closes.",
   namedPoll = "Named poll",
   anonymousPoll = "Anonymous poll",
