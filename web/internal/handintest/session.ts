@@ -170,10 +170,17 @@ const cases: Record<string, (world: World) => Promise<void>> = {
     same([second.text, earlier(second), second.session.conflict], ["one", ["other"], undefined]);
   },
 
-  async "the first device asks when the student returns"(world) {
+  async "the first device catches up when the student returns"(world) {
     const [first] = await twoDevices(world);
     await first.reload();
-    same([first.text, first.status], ["one", Words.twoVersions]);
+    same([first.text, earlier(first), first.session.conflict], ["newer", ["one"], undefined]);
+  },
+
+  async "the first device asks if its work has changed too"(world) {
+    const [first] = await twoDevices(world);
+    first.type("edited");
+    await first.reload();
+    same([first.text, first.status], ["edited", Words.twoVersions]);
   },
 
   async "a stale device overwrites the newer draft only when asked to"(world) {
@@ -203,10 +210,11 @@ const cases: Record<string, (world: World) => Promise<void>> = {
 
   async "a version that can't be stored is downloaded"(world) {
     const [first] = await twoDevices(world);
+    first.type("edited");
     await first.reload();
     first.storage.full = true;
     await first.session.resolve("server");
-    same(first.rescued, ["one"]);
+    same(first.rescued, ["edited"]);
   },
 
   async "a replaced link is reported until the new one is opened"(world) {

@@ -58,6 +58,7 @@ export enum Words {
   receiptCode = "Receipt code",
   onTime = "on time",
   late = "late",
+  gradedLater = "Your teacher grades it later. The grade doesn’t appear on this page.",
   saveLink = "Save your private link. You need it on any other device, or if this browser’s data is cleared.",
   notRemembered = "This browser can’t remember you. Save your private link now, or you will need a new one from your teacher.",
 
@@ -98,12 +99,13 @@ export function when(at: number, now: number): string {
 }
 
 export const exactly = (at: number): string => new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "long" }).format(at);
+export const deadline = (at: number): string => new Intl.DateTimeFormat(undefined, { dateStyle: "full", timeStyle: "short" }).format(at);
 const date = (at: number): string => new Intl.DateTimeFormat(undefined, { dateStyle: "long" }).format(at);
 
 export const due = (time: string, past: boolean): string => `${past ? "Was due" : "Due"} ${time}`;
 export const handedIn = (time: string, attempt: number, late: boolean): string => `Handed in ${late ? "late " : ""}${time}, attempt ${attempt}`;
 export const handInTitle = (title: string): string => `Hand in: ${title}`;
-export const signedIn = (name: string): string => `You are signed in as ${name}.`;
+export const signedIn = (name: string): string => `You are working as ${name}.`;
 
 export const privacy = (deletes: number | undefined): string =>
   `Your teacher sees your name and the work that you hand in, but not your drafts. The server deletes all of it ${deletes ? `on ${date(deletes)}` : "14 days after the deadline"}.`;
@@ -116,6 +118,6 @@ export const replaced = (time: string): string => `Replaced ${time}`;
 export const otherVersion = (time: string, handed: boolean): string => `Other version, ${handed ? "handed in" : "saved"} ${time}`;
 
 export const signOutTitle = (name: string): string => `Not ${name}?`;
-export const switchTo = (name: string): string => `You opened ${name}’s private link, but another student is signed in here.`;
+export const switchTo = (name: string): string => `You opened ${name}’s private link, but another student is working in this browser.`;
 export const signOutNote = (name: string): string =>
   `Signing out removes ${name}’s key and replaced versions from this browser. Work that was handed in stays handed in. To come back, ${name} needs their private link, or a new one from the teacher. If the link was opened here, also delete it from the browser’s history.`;

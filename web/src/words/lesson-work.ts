@@ -6,12 +6,12 @@ export enum Words {
 
 export function answered(n: number, of: number): string {
   if (of === 0) return "This lesson has nothing to answer. Hand it in to tell your teacher that you have read it.";
-  return n === of ? "You have answered everything." : `You have answered ${n} of ${of}. Still to do:`;
+  return n === of ? "You have answered everything." : `You have answered ${n} of ${of}. An option counts once you press the button below it. Still to do:`;
 }
 
 const rules = {
   prediction: "A prediction earns a point for any answer.",
-  question: "A question earns a point if your latest answer is correct.",
+  question: "A question earns a point if the last answer that you checked is correct.",
   challenge: "A challenge earns a point if your saved solution reaches the goal, or if you correctly say that it can’t be done.",
   written: "Your teacher can read written answers, but they earn no points.",
 };

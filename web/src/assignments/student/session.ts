@@ -295,7 +295,7 @@ export class Session {
     if (key && this.unsaved) this.#syncLater();
   }
 
-  /** Compares the server's newest text with the page's. It replaces only work that the student hasn't touched. */
+  /** Compares the server's newest text with the page's. It replaces only work that the student hasn't touched since it was saved. */
   async #reconcile(own: Own & { readonly text?: string }, byLink: boolean, writing = false): Promise<void> {
     const receipt = newest(own), { base, sent = [] } = this.#saved, text = own.text ?? "";
     this.conflict = undefined;
@@ -308,7 +308,10 @@ export class Session {
       this.#agree(receipt.sha256);
     } else if (receipt.sha256 === base) return; // A request in sent may still arrive.
     else if (known) this.#agree(receipt.sha256);
-    else if (writing || !borrowed) this.conflict = { text, receipt };
+    else if (this.hash === base && !writing && !borrowed) {
+      await this.#replaceWork(text);
+      this.#agree(receipt.sha256);
+    } else if (writing || !borrowed) this.conflict = { text, receipt };
   }
 
   /** A request with the stored key. If the key no longer works, the student has to join again or open a new link. */

@@ -96,6 +96,7 @@ function receipt(c: Context, r: Receipt): HTMLElement {
     h("p", {}, c.session.about?.title),
     h("dl", {}, ...row(Words.receiptName, c.session.me?.name ?? ""), ...row(Words.receiptTime, Say.exactly(r.at)),
       ...row(Words.receiptAttempt, Say.attempt(r.attempt, r.late)), ...row(Words.receiptCode, code(r))),
+    note(Words.gradedLater),
     c.session.remembered ? note(Words.saveLink) : caution(Words.notRemembered),
     buttons(button(Words.getLink, () => c.open("link"), "main"), closeButton(c)));
 }
@@ -138,7 +139,7 @@ function details(c: Context): HTMLElement {
   const list = (title: string, items: HTMLElement[]): Child => items.length > 0 && h("section", {}, h("h3", {}, title), h("ul", {}, ...items));
   return page(about?.title ?? Words.assignment,
     h("p", {}, h("b", {}, status(session).text)),
-    about && !closed && h("p", {}, Say.due(Say.exactly(about.due), session.pastDue)),
+    about && !closed && h("p", {}, Say.due(Say.deadline(about.due), session.pastDue)),
     who(c),
     !closed && review(c),
     list(Words.submissions, receipts.map((r) => version(Say.submission(r.attempt, r.late, Say.exactly(r.at), code(r)), () => session.submission(r)))),
