@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	"quorumlab/server/catalog"
@@ -39,7 +40,10 @@ func workGroups(words *pages.AssignWords, all []assignable) []pages.WorkGroup {
 		if a.Custom {
 			group, title = &groups[0], pages.Put(words.OwnTitles[kind], "title", title)
 		}
-		group.Work = append(group.Work, pages.WorkChoice{Work: a.Work, Title: title, Page: a.Page})
+		if a.Minutes > 0 {
+			title = pages.Put(words.Timed, "title", title, "minutes", strconv.Itoa(a.Minutes))
+		}
+		group.Work = append(group.Work, pages.WorkChoice{Work: a.Work, Title: title, Page: a.Page, Grading: words.Grading[kind]})
 	}
 	return slices.DeleteFunc(groups, func(g pages.WorkGroup) bool { return len(g.Work) == 0 })
 }

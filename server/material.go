@@ -13,6 +13,7 @@ import (
 type assignable struct {
 	assignments.Material      // without Spec
 	Custom               bool // it is from a teacher's folder
+	Minutes              int  // how long it takes, or 0 if that is unknown
 
 	spec func() string
 }

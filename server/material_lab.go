@@ -11,6 +11,7 @@ func (s *Server) assignableLabs() (all []assignable) {
 		all = append(all, assignable{
 			Material: assignments.Material{Work: "lab/" + l.ID, Title: l.Title, Page: pages.LabPath(l.ID)},
 			Custom:   l.Custom,
+			Minutes:  l.Minutes,
 			spec:     func() string { return l.ChecksText },
 		})
 	}

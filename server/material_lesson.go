@@ -18,6 +18,7 @@ func (s *Server) assignableLessons() (all []assignable) {
 		all = append(all, assignable{
 			Material: assignments.Material{Work: "lesson/" + l.ID, Title: lesson.Plain(l.Head.Title.Source), Page: "/lessons/" + url.PathEscape(l.ID)},
 			Custom:   l.Custom,
+			Minutes:  l.Head.Minutes,
 			spec:     func() string { return now.answerKey(l).String() },
 		})
 	}

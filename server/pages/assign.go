@@ -21,7 +21,10 @@ type WorkGroup struct {
 }
 
 // A WorkChoice is a lab, lesson or design exercise.
-type WorkChoice struct{ Work, Title, Page string }
+type WorkChoice struct {
+	Work, Title, Page string
+	Grading           string // how it is graded
+}
 
 // AssignWords is the text of the teacher's form. The text that its script shows is in web/src/words/assign.ts.
 type AssignWords struct {
@@ -32,6 +35,9 @@ type AssignWords struct {
 	Work, Choose, Preview       string
 	Own, Labs, Lessons, Designs string
 	OwnTitles                   [3]string // {title} of a teacher's lab, lesson and design exercise
+	OwnHelp                     string
+	Timed                       string    // {title}, {minutes}
+	Grading                     [3]string // of a lab, a lesson and a design exercise
 	Unknown                     string    // {work}
 	Due, Access, AccessHelp     string
 	Retention, ForClass         string
@@ -63,30 +69,37 @@ func englishAssign() *AssignWords {
 		Preview:     "Preview it in a new tab",
 		Own:         "Your own",
 		OwnTitles:   [3]string{"Lab: {title}", "Lesson: {title}", "Design exercise: {title}"},
-		Labs:        "Labs: write a protocol in Python",
-		Lessons:     "Lessons: questions and challenges",
-		Designs:     "Design exercises: build a system",
-		Unknown:     "This site has no “{work}” to assign. Choose something else.",
-		Due:         "Deadline",
-		Access:      "Access key",
-		AccessHelp:  "The same key that opens rooms on this site. Its administrator has it.",
-		Retention:   "Late work is accepted and marked as late. Everything is deleted 14 days after the deadline.",
-		ForClass:    "The grades will also appear in your room’s results, in this browser.",
-		Create:      "Create assignment",
-		NoScript:    "Turn on JavaScript to create an assignment.",
-		Yours:       "Your assignments",
-		YoursAbout:  "Only this browser has this list. On another device, open an assignment’s teacher link to add it there.",
+		OwnHelp:     "To assign your own labs, lessons or design exercises, ask the site’s administrator to add their folder with “--lessons”.",
+		Timed:       "{title} ({minutes} min)",
+		Grading: [3]string{
+			"Graded by the checks that students can run on the page, and on seeds that they never see.",
+			"A lesson shows its answers after a try, so its grade measures completion more than knowledge.",
+			"Earns 1 point if the design passes every run, on a seed that students never see.",
+		},
+		Labs:       "Labs: write a protocol in Python",
+		Lessons:    "Lessons: questions and challenges",
+		Designs:    "Design exercises: build a system",
+		Unknown:    "This site has no “{work}” to assign. Choose something else.",
+		Due:        "Deadline",
+		Access:     "Access key",
+		AccessHelp: "The same key that opens rooms on this site. Its administrator has it.",
+		Retention:  "Late work is accepted and marked as late. Everything is deleted 14 days after the deadline.",
+		ForClass:   "The grades will also appear in your room’s results, in this browser.",
+		Create:     "Create assignment",
+		NoScript:   "Turn on JavaScript to create an assignment.",
+		Yours:      "Your assignments",
+		YoursAbout: "Only this browser has this list. On another device, open an assignment’s teacher link to add it there.",
 
 		Homework:      "Homework",
 		HomeworkAbout: "Assign a lab, lesson or design exercise, built in or your own, with a deadline and one link.",
 		HomeworkText: []string{
-			"Students open the link, type their name, work on the usual page and press “Hand in”. They get a receipt, and a private link to continue on another device. They can hand in again: the last on-time version counts, and you see the last late one beside it.",
+			"Students open the link, work on the usual page, press “Hand in” and type their name. They get a receipt, and a private link to continue on another device. They can hand in again: the last on-time version counts, and you see the last late one beside it.",
 			"There are no accounts, so save the private teacher link that you get. It is the only way to reach the results from another browser. An assignment is deleted 14 days after its deadline.",
 		},
 		Results:      "Results",
 		ResultsAbout: "One grid shows every student’s polls, challenges, played rounds and homework.",
 		ResultsText: []string{
-			"Press “Results” in your room, or choose one of your assignments. A cell opens the answer, the code or a replay of the failing run. Hide the names before you project the grid. “Download CSV” saves it for your gradebook, with missing work left blank.",
+			"Press “Results” in your room, or choose one of your assignments. A cell opens the answer, the code or a replay of the failing run. Hide the names before you project the grid, which also hides written poll answers that you haven’t shown. “Download CSV” saves it for your gradebook, with missing work left blank.",
 			"Your browser grades homework while the results are open, using random seeds that students never see. It ignores any score that a student’s browser reports, and a program that never ends affects only its own grade.",
 		},
 	}

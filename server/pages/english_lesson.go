@@ -14,7 +14,7 @@ func englishLesson() LessonWords {
 		Figure:          "Figure {number}.",
 		Legend:          "Legend",
 		Prediction:      "Make a prediction",
-		PredictionAside: "only you see your answer",
+		PredictionAside: "a wrong guess costs nothing",
 		DontKnow:        "I don’t know",
 		Answers:         "Each answer explained",
 		Explanation:     "Explanation",

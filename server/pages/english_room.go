@@ -223,7 +223,7 @@ func englishTeach() TeachWords {
 		},
 
 		HomeHeading: "Teach a class",
-		HomeAbout:   "Your whole class shares one live cluster from their phones. Create a room from any run and show the join code.",
+		HomeAbout:   "Your whole class shares one live cluster from their phones. Create a room from any run and show the join code. Then assign homework with one link.",
 		HomeJoin:    "Join a room",
 		HomeHow:     "Setup guide and 90-minute class plan",
 	}

@@ -73,7 +73,7 @@ func TestATeacherAssignsALabAndDownloadsThirtyGrades(t *testing.T) {
 	}
 
 	p.until("the progress bar is full", `document.querySelector('.ql-grading progress[value="30"][max="30"]')`)
-	if got := csvColumn(t, p.download("Download CSV"), "Echo with retries: points"); !maps.Equal(got, want) {
+	if got := csvColumn(t, p.download("Download CSV"), "points (Echo with retries)"); !maps.Equal(got, want) {
 		t.Errorf("the CSV file has %v, want %v", got, want)
 	}
 

@@ -59,7 +59,7 @@ const row = (name: string): string => {
   const cell = column.cell(name);
   return typeof cell === "string" ? cell : `${cell.text} (${cell.aside ?? ""}) ${cell.values.join("|").replaceAll("1969-12-31 19:00:00 EST", "AT")}`;
 };
-check("the headings", column.headings.join("|").replaceAll("Echo: ", ""), "points|out of|handed in|late points|handed in late|Works|notes");
+check("the headings", column.headings.join("|").replaceAll(" (Echo)", ""), "points|out of|handed in|late points|handed in late|Works|notes");
 check("the on-time version is the grade", row("both"), "0 of 2 (late: 2) 0|2|AT|2|AT|0|Line 1");
 check("a late version alone is no grade", row("late"), "late only, 2 of 2 () |2||2|AT||Nothing was handed in before the deadline.");
 check("work that waits has no points", row("waits"), "not graded yet () ||AT||||Not graded yet.");

@@ -6,7 +6,7 @@ export enum Words {
   creating = "Creating…",
   create = "Create assignment",
   studentsLink = "Students’ link",
-  studentsLinkHelp = "Send this link to your students. They type their name, do the work and press “Hand in”.",
+  studentsLinkHelp = "Send this link to your students. They do the work, press “Hand in” and type their name.",
   teacherLink = "Your private teacher link",
   teacherLinkWarning = "Save this link, and don’t share it. There is no account and no recovery: if this browser’s data is cleared, the link is the only way back to the grades.",
   notStored = "This browser can’t store the link, so copy it before you leave this page.",
@@ -95,7 +95,7 @@ export const handedInCount = (n: number, joined: number): string => (joined ? `$
 
 export const kindDue = (kind: Put, ms: number): string => `${kind} · due ${time(ms)}`;
 export const context = (kind: Put, title: Put): string => `${kind}: ${title}`;
-export const heading = (title: Put, column: Put): string => `${title}: ${column}`;
+export const heading = (title: Put, column: Put): string => `${column} (${title})`;
 export const score = (points: number, of: number): string => `${points} of ${of}`;
 export const latePoints = (points: number): string => `late: ${points}`;
 export const studentResult = (name: Put, result: Put): string => `${name}: ${result}`;
@@ -106,7 +106,8 @@ export const incomplete = (n: number, title: Put): string =>
   plural(n, `1 submission for “${title}” isn’t graded, so its grade is blank.`, `${n} submissions for “${title}” aren’t graded, so their grades are blank.`);
 export const stale = (title: Put): string => `The server can’t be reached, so recent submissions for “${title}” may be missing.`;
 export const notGraded = (why: Put): string => `${why} You can still read the submissions, and download them under “${Words.manage}”.`;
-export const average = (points: number, of: number, full: number, students: number): string => `The average is ${points} of ${of}, and ${full} of ${students} got every point.`;
+export const average = (points: number, of: number, full: number, students: number): string =>
+  `The average is ${points} of ${of} points.${full > 0 ? ` ${full} of ${students} got full marks.` : ""}`;
 export const lateOnly = (result: Put): string => `late only, ${result}`;
 export const lateVersion = (result: Put): string => `Late version: ${result}`;
 export const failure = (title: Put): string => `Failed: ${title}`;

@@ -32,6 +32,7 @@ export function startForm(added: () => void): void {
 
   const showPreview = (): void => {
     const page = work.selectedOptions[0]?.dataset["page"];
+    setText(part("grading"), work.selectedOptions[0]?.dataset["grading"] ?? "");
     setAttr(part("preview"), "href", page && onSite(page));
   };
 
