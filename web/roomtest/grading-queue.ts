@@ -49,7 +49,12 @@ const queue = new GradingQueue({ id: "a", work: "lab/x", secret: "s", deletes: 0
 
 /** Prints the texts that workers were given, and then some texts' statuses, once the queue has stopped or a condition holds. */
 async function print(texts: string[], reached = (): boolean => !queue.progress.running): Promise<void> {
-  await new Promise<void>((resolve) => (changed = () => void (reached() && resolve()))());
+  await new Promise<void>((resolve) => {
+    changed = () => {
+      if (reached()) resolve();
+    };
+    changed();
+  });
   const statuses = texts.map((text) => queue.status(text)).map((s) => (s.state === "graded" ? `${s.grade.points} ${s.grade.note}`.trim() : s.state));
   console.log(`${log.splice(0).sort().join(",")}: ${statuses.join(", ")}`);
 }

@@ -77,7 +77,7 @@ export enum Words {
   useServer = "Use the other version",
   keepHere = "Keep this device’s version",
 
-  submissions = "Handed in",
+  submissions = "Your submissions",
   earlier = "Replaced versions",
   download = "Download",
   restore = "Restore",

@@ -241,6 +241,7 @@ export class Session {
   /** Stops sending and storing. */
   end(): void {
     this.#ended = true;
+    this.#cancelSync?.();
     this.stopTrying();
   }
 
