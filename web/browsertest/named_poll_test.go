@@ -14,9 +14,10 @@ func TestStudentsAreToldIfAPollIsNamedAndWrittenAnswersWaitForShow(t *testing.T)
 		form.querySelector('.ql-check').checked = true;
 		form.requestSubmit()`)
 	ana.until("Ana is told before she answers", notice+`?.includes('Your teacher will see your name')`)
-	ana.run(`document.querySelector('.ql-name-prompt input').value = 'Ana'; document.querySelector('.ql-name-prompt form').requestSubmit()`)
-	ana.until("she has given her name", `!document.querySelector('.ql-name-prompt') && lab.room.people[1].name === 'Ana'`)
-	ana.asks(`vote(1, '<b id=hit>timeouts</b>')`)
+	ana.run(`const [name, answer] = document.querySelectorAll('.ql-answering form input');
+		[name.value, answer.value] = ['Ana', '<b id=hit>timeouts</b>'];
+		answer.form.requestSubmit()`)
+	ana.until("answering also saves the name that she typed", `!document.querySelector('.ql-name-prompt') && lab.room.people[1].name === 'Ana'`)
 	teacher.until("the answer has arrived", `lab.room.questions[0]?.who.length === 1`)
 	teacher.asks(`close(1)`)
 	for _, tab := range []*tab{teacher, ana} {

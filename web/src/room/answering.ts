@@ -11,7 +11,7 @@ import * as Say from "../words/seat";
 import { Words } from "../words/seat";
 import { explanation } from "./explanation";
 import type { Challenge, Question, Room } from "./model";
-import { namePrompt } from "./name-prompt";
+import { namePrompt, saveTypedName } from "./name-prompt";
 import { named, tag } from "./person";
 import { roomSign } from "./signs";
 import { bars, barsKey, sign } from "./votes";
@@ -99,6 +99,7 @@ export class Answering {
   }
 
   async #vote(q: number, x: string): Promise<void> {
+    saveTypedName(this.#now);
     setText(this.#wrong, (await this.room.vote(q, x)) ?? "");
   }
 
@@ -110,6 +111,7 @@ export class Answering {
     this.#tries.hidden = !c;
     if (!c) return;
     const go = async (): Promise<void> => {
+      saveTypedName(this.#tries);
       const why = await this.room.try(c.c);
       setText(this.#wrong, why ?? "");
       if (why === undefined) this.tries();

@@ -24,3 +24,9 @@ export function namePrompt(room: Room): HTMLElement[] {
     refused);
   return [prompt];
 }
+
+/** Saves a name that was typed into a prompt in container, for a student who answers without pressing its button. */
+export function saveTypedName(container: Element): void {
+  const field = container.querySelector<HTMLInputElement>(".ql-name-prompt input");
+  if (field?.value.trim()) field.form?.requestSubmit();
+}
