@@ -24,7 +24,7 @@ export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core
   const presence = h("div", { class: "ql-presence" }, status.element, avatars.element);
   actions.insertBefore(presence, actions.querySelector(":scope > [data-opens=room]"));
   outside.element.classList.add("on-page");
-  document.querySelector("main")?.before(outside.element);
+  document.querySelector(".ql-hand-in, main")?.before(outside.element);
   for (const styles of [avatarStyles, rowStyles]) styles.on(presence);
   let address = "", hosts: string | undefined;
   const update = (): void => {

@@ -34,7 +34,7 @@ export function showDialog(title: string, ...content: Element[]): HTMLDialogElem
 export function showBanner(text: string, actions: readonly Element[], dismissed?: () => void): void {
   hideBanner();
   const banner = h("section", { class: "ql-room-banner", role: "status" });
-  document.querySelector("main")?.before(banner);
+  document.querySelector(".ql-hand-in, main")?.before(banner);
   rowStyles.on(banner);
   const dismiss = (): void => {
     hideBanner();
