@@ -69,7 +69,7 @@ func englishAssign() *AssignWords {
 		Preview:     "Preview it in a new tab",
 		Own:         "Your own",
 		OwnTitles:   [3]string{"Lab: {title}", "Lesson: {title}", "Design exercise: {title}"},
-		OwnHelp:     "To assign your own labs, lessons or design exercises, ask the site’s administrator to add their folder with “--lessons”.",
+		OwnHelp:     "The server’s “--lessons” option adds your own labs, lessons and design exercises to this list.",
 		Timed:       "{title} ({minutes} min)",
 		Grading: [3]string{
 			"Graded by the checks that students can run on the page, and on seeds that they never see.",
