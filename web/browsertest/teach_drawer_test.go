@@ -52,7 +52,7 @@ func TestTheTeachDrawerReachesGuestsOnAnOrdinaryPage(t *testing.T) {
 	guest.until("the guest has their node", `document.querySelector('.ql-me h2').checkVisibility() && document.querySelector('.ql-me h2').innerText === 'You are n2'`)
 	host.asks(`challenge('leader n3', 'crash=2', 4)`)
 	guest.until("the challenge is offered", `document.querySelector('.ql-tried').checkVisibility()`)
-	guest.click(`document.querySelector('.ql-tried button')`)
+	guest.click(`document.querySelector('.ql-tried .main')`)
 	guest.until("the attempt has the page", `document.querySelector('.ql-apart').checkVisibility() && !`+drawer+`.checkVisibility()`)
 
 	host.run(drawer + `.focus()`)
