@@ -1,5 +1,6 @@
 // Grades the submissions of one assignment, each distinct text once. A failure of the grader or the network never becomes a grade.
 
+import { sha256 as fingerprint } from "../assignments/sha256";
 import { poolSize } from "../pool-size";
 import type { Refusal } from "../room/model";
 import * as Say from "../words/grading";
@@ -67,13 +68,6 @@ let warm = false;
 const turns = new Turns(() => (warm ? poolSize() : 1));
 
 const messageOf = (e: unknown): string => (e instanceof Error ? e.message : (e as Partial<Refusal> | undefined)?.say ?? String(e));
-
-/** FNV-1a with 64 bits. crypto.subtle is missing on a site without HTTPS, and no student chooses the input. */
-function fingerprint(text: string): string {
-  let hash = 0xcbf29ce484222325n;
-  for (const byte of new TextEncoder().encode(text)) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
-  return hash.toString(16);
-}
 
 async function fetchMaterial(work: string): Promise<Material> {
   const response = await fetch(`/assignments/material/${work.split("/").map(encodeURIComponent).join("/")}`, { cache: "no-cache" }).catch(() => undefined);

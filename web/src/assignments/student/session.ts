@@ -8,9 +8,9 @@ import * as Say from "../../words/hand-in";
 import { Words } from "../../words/hand-in";
 import { textMax, type About, type Own, type Receipt, type Student, type StudentKey } from "../api";
 import type * as Api from "../api";
+import { sha256 } from "../sha256";
 import type { Work } from "./model";
 import type { EarlierVersion, Saved, Store } from "./saved";
-import { sha256 } from "./sha256";
 
 export interface Environment {
   readonly api: Pick<typeof Api, "about" | "join" | "own" | "saveDraft" | "handIn">;
