@@ -17,6 +17,7 @@ var (
 	errAssignings  = refused(http.StatusTooManyRequests, "rate", "Too many new rooms and assignments from your IP address: the limit is 30 per hour. Try again later.")
 	errHandIns     = refused(http.StatusTooManyRequests, "rate", "You are handing in too often: the limit is once every 2 seconds. Wait a moment and try again.")
 	errDrafts      = refused(http.StatusTooManyRequests, "rate", "Your draft is being saved too often: the limit is once every 2 seconds. Wait a moment and try again.")
+	errArchives    = refused(http.StatusTooManyRequests, "rate", "You are downloading the submissions too often: the limit is once every 2 seconds. Wait a moment and try again.")
 	errRequests    = refused(http.StatusTooManyRequests, "rate", "Too many requests for this assignment: the limit is 50 per second. Wait a moment and try again.")
 	errWorkFull    = refused(http.StatusInsufficientStorage, wire.NoRoom, "The server is out of storage, so this was not saved. Earlier submissions are safe. Contact the site administrator.")
 	errWorkUnsaved = refused(http.StatusServiceUnavailable, wire.Down, "The server can't reach its storage. Try again in a minute.")
@@ -40,7 +41,7 @@ func (h *Rooms) assignmentHandlers(m assignments.Materials) map[string]http.Hand
 		"hand-in": assigning(h, m, byKey(h.limits.handIns, errHandIns), assignments.Store.HandIn),
 		"roster":  assigning(h, m, others, assignments.Store.Roster),
 		"read":    assigning(h, m, others, assignments.Store.Read),
-		"archive": assigning(h, m, byKey(h.limits.drafts, errRequests), archive),
+		"archive": assigning(h, m, byKey(h.limits.drafts, errArchives), archive),
 		"change":  assigning(h, m, others, assignments.Store.Change),
 		"relink":  assigning(h, m, others, assignments.Store.Relink),
 		"remove":  assigning(h, m, others, assignments.Store.Remove),

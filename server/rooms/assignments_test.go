@@ -170,6 +170,13 @@ func TestAnAssignmentsLimitsAffectOnlyTheStudentWhoExceedsThem(t *testing.T) {
 	if no.Code != "rate" || verb[assignments.Own](s, "own", ana).Text != ana.Text {
 		t.Errorf("handing in without a pause: %+v", no)
 	}
+	var answer string
+	for n, status := 0, http.StatusOK; status == http.StatusOK && n < 1000; n++ {
+		status, answer = s.rawPost("/rooms/assignments/archive", teacher)
+	}
+	if !strings.Contains(answer, "once every 2 seconds") {
+		t.Errorf("downloading without a pause: %.200q", answer)
+	}
 	ben.Text = "from the same address"
 	verb[assignments.Own](s, "hand-in", ben)
 	if _, no, _ := post[assignments.Own](s, "/rooms/assignments/join", assignments.Request{ID: teacher.ID, Name: "\u0410NA", Key: rand.Text()}); no.Code != "taken" {
