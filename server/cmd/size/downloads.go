@@ -20,6 +20,8 @@ var (
 	ofFigure = []string{"quorumlab.css", "first.js", "lacking.js", "quorum-lab.js", "worker.js", "spacetime-later.js", "screen-reader.js", "stage-view.js", "diagram.js"}
 	ofPlay   = []string{"whole-player.js", "sandbox.js"}
 	ofLesson = []string{"site.css", "lesson.css", "lesson.js", "conductor.js", "lesson-figure.js", "toolbar.js", "panels.js"}
+
+	ofExperiment = []string{"experiment.js", "pool.js", "pool-worker.js"}
 )
 
 // A download is a file, or a group of files that a browser loads together.
@@ -44,7 +46,8 @@ func downloads(m *manifest.Manifest) []download {
 			fonts += transfer(f)
 		}
 	}
-	experiment := transfer(named(m, "experiment.js")) + transfer(named(m, "pool.js")) + transfer(named(m, "pool-worker.js"))
+	// What an experiment adds to its lesson, including the chunks that it shares with other features.
+	experiment := together(m, ofFigure, ofLesson, ofExperiment) - together(m, ofFigure, ofLesson)
 	return append(modules,
 		download{name: "experiment scripts", size: experiment},
 		download{name: "player page scripts and styles", size: together(m, ofFigure, ofPlay), ceiling: pageCeiling},
