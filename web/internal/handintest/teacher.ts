@@ -6,6 +6,8 @@ import { deadlineOf, defaultDeadline, inputValue } from "../../src/assignments/t
 import { assignmentsOfClass, remember, teacherKey } from "../../src/assignments/teacher/keys";
 import { LiveRoster } from "../../src/assignments/teacher/roster";
 import type { Status } from "../../src/grading/queue";
+import type { Source } from "../../src/results/model";
+import { tableOf } from "../../src/results/rows";
 
 let checked = 0;
 function check(what: string, got: unknown, want: unknown): void {
@@ -59,6 +61,8 @@ const row = (name: string): string => {
   const cell = column.cell(name);
   return typeof cell === "string" ? cell : `${cell.text} (${cell.aside ?? ""}) ${cell.values.join("|").replaceAll("1969-12-31 19:00:00 EST", "AT")}`;
 };
+const inRoom = tableOf([{ names: ["both", "absent"], columns: [] }, { names: roster.students.map((s) => s.name), columns: [column] }] as unknown as Source[]);
+check("a room's students count too", `${column.summary}; ${inRoom.columns[0]?.column.summary}`, "4 of 5 handed in; 4 of 6 handed in");
 check("the headings", column.headings.join("|").replaceAll(" (Echo)", ""), "points|out of|handed in|late points|handed in late|Works|notes");
 check("the on-time version is the grade", row("both"), "0 of 2 (late: 2) 0|2|AT|2|AT|0|Line 1");
 check("a late version alone is no grade", row("late"), "late only, 2 of 2 () |2||2|AT||Nothing was handed in before the deadline.");

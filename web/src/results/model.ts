@@ -25,6 +25,8 @@ export interface Column {
   /** "5 of 14 correct", and the share for its bar. */
   readonly summary: string;
   readonly share: number;
+  /** Replaces those two in a grid with that many rows, which may include other sources' students. */
+  forRows?(rows: number): Pick<Column, "summary" | "share">;
   /** The column's headings in the CSV file. */
   readonly headings: readonly string[];
   /**

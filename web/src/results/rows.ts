@@ -51,7 +51,7 @@ export function tableOf(sources: readonly Source[], numbering?: Numbering): Tabl
   const collator = new Intl.Collator(undefined, { numeric: true });
   return {
     rows: rows.sort((a, b) => collator.compare(a.shown, b.shown)),
-    columns: sources.flatMap((source, i) => source.columns.map((column) => ({ id: `${i} ${column.id}`, column, source }))),
+    columns: sources.flatMap((source, i) => source.columns.map((column) => ({ id: `${i} ${column.id}`, column: { ...column, ...column.forRows?.(rows.length) }, source }))),
   };
 }
 

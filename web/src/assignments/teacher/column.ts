@@ -68,15 +68,16 @@ function notes(kind: WorkKind, { onTime, late }: HandedIn): string | undefined {
 }
 
 export function columnOf(roster: Roster, all: readonly HandedIn[], detail: (work: HandedIn, shownName: string) => HTMLElement): Column {
-  const kind = kindOf(roster.work), joined = roster.students.length;
+  const kind = kindOf(roster.work);
+  const forRows = (students: number): Pick<Column, "summary" | "share"> => ({ summary: Say.handedInCount(all.length, students), share: students && all.length / students });
   const rows = new Map(all.map((work) => [work.student.name, { work, parts: partValues(kind, work.onTime?.grade) }]));
   const titles = [...new Set([...rows.values()].flatMap(({ parts }) => [...parts.keys()]))];
   return {
     id: `assignment-${roster.id}`,
     kind: Say.kindDue(kind.name, roster.due),
     title: roster.title,
-    summary: Say.handedInCount(all.length, joined),
-    share: joined && all.length / joined,
+    ...forRows(roster.students.length),
+    forRows,
     headings: [Words.points, Words.outOf, Words.handedInAt, Words.latePoints, Words.lateAt, ...titles, Words.notes].map((h) => Say.heading(roster.title, h)),
     cell(name) {
       const row = rows.get(name);
