@@ -1,11 +1,11 @@
 // The avatars of the people who are here, yourself first. Yours opens a dialog to rename yourself or leave.
 
-import { fill, h, setAttr, setText } from "../dom/dom";
+import { fill, h, setAttr } from "../dom/dom";
 import * as Say from "../words/invite";
 import { Words } from "../words/invite";
 import { avatar, moreAvatars } from "./avatar";
 import type { Room } from "./model";
-import { nickname } from "./nickname";
+import { nameForm } from "./name-prompt";
 import { named, whoKey } from "./person";
 import { action, showDialog } from "./title-row";
 
@@ -42,21 +42,12 @@ export class Avatars {
   }
 
   #open(): void {
-    const { room } = this, refused = h("p", { class: "fault small", role: "alert" });
-    const field = h("input", { class: "ql-in", required: true, maxlength: 32, dir: "auto", autocomplete: "nickname", spellcheck: "false", autofocus: !phone.matches });
+    const { room } = this, { field, parts } = nameForm(room, "ql-field-row", Words.yourName, Words.rename, () => dialog.close());
+    field.autofocus = !phone.matches;
     field.value = room.people[room.me - 1]?.name ?? "";
-    const rename = async (e: Event): Promise<void> => {
-      e.preventDefault();
-      const name = field.value.trim(), why = await room.name(room.me, name);
-      setText(refused, why ?? "");
-      if (why) return;
-      nickname.keep(name);
-      dialog.close();
-    };
-    const dialog = showDialog(Words.people,
+    const dialog: HTMLDialogElement = showDialog(Words.people,
       this.#list,
-      h("form", { class: "ql-field-row", submit: (e) => void rename(e) }, h("label", { class: "ql-field" }, h("span", {}, Words.yourName), field), h("button", { class: "ql-b" }, Words.rename)),
-      refused,
+      ...parts,
       h("footer", {}, action(Words.leave, this.leave), h("span", { class: "small dim" }, Words.leaveHelp)));
     if (!phone.matches) field.select();
   }

@@ -1,4 +1,5 @@
-// Asks for a student's name where the teacher will see it, if they still have the one that the server gave them.
+// The form in which someone changes their own name. A student who still has the name that the server gave them is asked for it wherever
+// the teacher will see it.
 
 import { h, setText } from "../dom/dom";
 import { Words } from "../words/seat";
@@ -7,21 +8,31 @@ import { nickname } from "./nickname";
 
 const serverGiven = /^Guest \d+$/;
 
-export function namePrompt(room: Room): HTMLElement[] {
-  if (!serverGiven.test(room.people[room.me - 1]?.name ?? "")) return [];
+interface NameForm {
+  readonly field: HTMLInputElement;
+  /** The form, and the place for a refusal. */
+  readonly parts: readonly HTMLElement[];
+}
+
+/** row is the class that lays the form out on this page. */
+export function nameForm(room: Room, row: string, label: string, button: string, saved: () => void): NameForm {
   const refused = h("p", { class: "fault small", role: "alert" });
-  const field = h("input", { class: "ql-in", required: true, maxlength: 32, dir: "auto", autocomplete: "name", spellcheck: "false" });
+  const field = h("input", { class: "ql-in", required: true, maxlength: 32, dir: "auto", autocomplete: "nickname", spellcheck: "false" });
   const save = async (e: Event): Promise<void> => {
     e.preventDefault();
     const name = field.value.trim(), why = await room.name(room.me, name);
     setText(refused, why ?? "");
     if (why) return;
     nickname.keep(name);
-    prompt.remove();
+    saved();
   };
-  const prompt = h("div", { class: "ql-name-prompt" },
-    h("form", { class: "ql-beside", submit: (e) => void save(e) }, h("label", { class: "ql-field" }, h("span", {}, Words.nameForTeacher), field), h("button", { class: "ql-b" }, Words.saveName)),
-    refused);
+  const form = h("form", { class: row, submit: (e) => void save(e) }, h("label", { class: "ql-field" }, h("span", {}, label), field), h("button", { class: "ql-b" }, button));
+  return { field, parts: [form, refused] };
+}
+
+export function namePrompt(room: Room): HTMLElement[] {
+  if (!serverGiven.test(room.people[room.me - 1]?.name ?? "")) return [];
+  const prompt: HTMLElement = h("div", { class: "ql-name-prompt" }, ...nameForm(room, "ql-beside", Words.nameForTeacher, Words.saveName, () => prompt.remove()).parts);
   return [prompt];
 }
 

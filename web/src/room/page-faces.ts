@@ -5,6 +5,7 @@ import classroom from "../../styles/room-class.css";
 import drawer from "../../styles/room-drawer.css";
 import ended from "../../styles/room-over.css";
 import seat from "../../styles/room-seat.css";
+import toggle from "../../styles/switch.css";
 import { h } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import { Annex } from "./annex";
@@ -16,7 +17,7 @@ import { Notices } from "./notices";
 import type { Face, PagePlaces } from "./places";
 import { TeachDrawer } from "./teach-drawer";
 
-const styles = new LazyStyles(options + classroom + drawer + seat + ended);
+const styles = new LazyStyles(options + toggle + classroom + drawer + seat + ended);
 
 /** actions: the title row's buttons. */
 export function showOnPage(room: Room, pass: Pass, lab: HTMLElement, actions: HTMLElement): void {
