@@ -125,6 +125,7 @@ func TestScriptsAndStylesLoadOnlyFilesThatExist(t *testing.T) {
 		for _, rest := range strings.Split(string(read(t, f, accept.Identity)), manifest.URLPrefix)[1:] {
 			name, _, _ := strings.Cut(rest, `"`)
 			name, _, _ = strings.Cut(name, ")")
+			name, _, _ = strings.Cut(name, " */") // the link to a library's license notice
 			if _, ok := a.files[name]; !ok {
 				t.Errorf("%s loads %s%s, which was not built", path, manifest.URLPrefix, name)
 			}
