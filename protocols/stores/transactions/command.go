@@ -80,11 +80,11 @@ func (p *Params) expand(command shorthand) string {
 
 func (b Begin) statement(t sql.Table) string {
 	level, _ := sql.LevelNamed(b.Isolation)
-	return sql.Statement{Kind: sql.Begin, Level: level, ReadOnly: b.ReadOnly}.SQL(t)
+	return sql.Statement{Kind: sql.Begin, Control: sql.Control{Level: level, ReadOnly: b.ReadOnly}}.SQL(t)
 }
 
 func (s Select) statement(t sql.Table) string {
-	return sql.Statement{Kind: sql.Select, Where: where(t, s.Key, s.Min), ForUpdate: s.ForUpdate}.SQL(t)
+	return sql.Statement{Kind: sql.Select, Where: where(t, s.Key, s.Min), Locking: sql.Locking{ForUpdate: s.ForUpdate}}.SQL(t)
 }
 
 func (u Update) statement(t sql.Table) string {

@@ -66,7 +66,7 @@ func (s *server) load(t *testing.T, r *rand.Rand, txns int, level func() sql.Lev
 		p, next := &open[session], randomStatement(r)
 		switch n := len(p.statements); {
 		case n == 0:
-			next, txns = sql.Statement{Kind: sql.Begin, Level: level()}, txns-1
+			next, txns = sql.Statement{Kind: sql.Begin, Control: sql.Control{Level: level()}}, txns-1
 		case r.Intn(30) == 0:
 			next = sql.Statement{Kind: sql.Rollback}
 		case n > 1 && r.Intn(3) == 0 || n > 3:

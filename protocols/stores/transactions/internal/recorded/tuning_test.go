@@ -51,7 +51,8 @@ var tuningKinds = map[string]sql.Kind{
 
 func tuningStatement(words []string, level sql.Level) sql.Statement {
 	kind, key := words[0], words[1]
-	s := sql.Statement{Kind: tuningKinds[kind], ReadOnly: kind == "begin-ro", ForUpdate: kind == "lock"}
+	s := sql.Statement{Kind: tuningKinds[kind]}
+	s.ReadOnly, s.ForUpdate = kind == "begin-ro", kind == "lock"
 	s.Value, _ = strconv.Atoi(words[2]) // a wrong number shows as a disagreement
 	switch {
 	case s.Kind < sql.Select:

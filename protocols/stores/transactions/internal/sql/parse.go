@@ -49,23 +49,7 @@ func (p *parser) findTable() int {
 
 func (p *parser) statement() (s Statement) {
 	switch {
-	case p.accept("begin"), p.accept("start", "transaction"):
-		s.Kind = Begin
-		p.noise()
-		p.modes(&s)
-	case p.accept("commit"), p.accept("end"):
-		s.Kind = Commit
-		p.noise()
-	case p.accept("rollback"), p.accept("abort"):
-		s.Kind = Rollback
-		p.noise()
-	case p.accept("set"):
-		p.set(&s)
-	case p.accept("show"):
-		s.Kind = Show
-		if !p.accept("transaction", "isolation", "level") {
-			p.expect("transaction_isolation")
-		}
+	case p.control(&s):
 	case p.accept("select"):
 		p.query(&s)
 	case p.accept("table"):
@@ -103,76 +87,6 @@ func (p *parser) assignment(in scope) Assignment {
 	return p.expression(in)
 }
 
-func (p *parser) noise() {
-	if !p.accept("transaction") {
-		p.accept("work")
-	}
-}
-
-func (p *parser) modes(s *Statement) {
-	for {
-		switch {
-		case p.accept("isolation"):
-			p.expect("level")
-			s.Level = p.level()
-		case p.accept("read", "only"):
-			s.ReadOnly, s.ReadWrite = true, false
-		case p.accept("read", "write"):
-			s.ReadOnly, s.ReadWrite = false, true
-		default:
-			if p.tokens[0].class == word {
-				p.expected("ISOLATION LEVEL, READ ONLY or READ WRITE")
-			}
-			return
-		}
-		p.accept(",")
-	}
-}
-
-func (p *parser) level() Level {
-	switch {
-	case p.accept("read", "uncommitted"):
-		return ReadUncommitted
-	case p.accept("read", "committed"):
-		return ReadCommitted
-	case p.accept("repeatable", "read"):
-		return RepeatableRead
-	case !p.accept("serializable"):
-		p.expected("READ UNCOMMITTED, READ COMMITTED, REPEATABLE READ or SERIALIZABLE")
-	}
-	return Serializable
-}
-
-func (p *parser) set(s *Statement) {
-	switch {
-	case p.accept("transaction"):
-		s.Kind = SetTransaction
-		if p.tokens[0].class != word {
-			p.expected("ISOLATION LEVEL, READ ONLY or READ WRITE")
-		}
-		p.modes(s)
-		return
-	case p.accept("session", "characteristics", "as", "transaction", "isolation", "level"):
-		s.Kind, s.Level = SetDefault, p.level()
-		return
-	case p.accept("default_transaction_isolation"):
-		s.Kind = SetDefault
-	case p.accept("transaction_isolation"):
-		s.Kind = SetTransaction
-	default:
-		p.expected("TRANSACTION or default_transaction_isolation")
-	}
-	if !p.accept("to") {
-		p.expect("=")
-	}
-	if level, ok := LevelNamed(p.tokens[0].text); ok && p.tokens[0].class == literal {
-		s.Level = level
-		p.next()
-	} else {
-		s.Level = p.level()
-	}
-}
-
 func (p *parser) query(s *Statement) {
 	s.Kind = Select
 	switch at := p.tokens[0]; {
@@ -198,12 +112,10 @@ func (p *parser) query(s *Statement) {
 		p.expect(p.table.Key)
 	}
 	p.limit(s)
-	if at := p.tokens[0]; p.accept("for") {
-		s.ForUpdate = true
-		if p.expect("update"); s.Output >= Count {
-			p.fail(at, "0A000", "FOR UPDATE is not allowed with aggregate functions", "")
+	if at := p.tokens[0]; p.locking(s) {
+		if s.Output >= Count {
+			p.fail(at, "0A000", s.Clause()+" is not allowed with aggregate functions", "")
 		}
-		s.SkipLocked = p.accept("skip", "locked")
 		p.limit(s)
 	}
 }
@@ -323,4 +235,9 @@ func (p *parser) fail(at token, code, message, hint string) {
 	if !p.err.Failed() {
 		p.err = Error{Code: code, Message: message, Hint: hint, Position: position(p.source, at)}
 	}
+}
+
+// unsupported refuses SQL that may be valid but is outside the model.
+func (p *parser) unsupported(at token, what string) {
+	p.fail(at, "0A000", what+" is not supported by this model", "")
 }

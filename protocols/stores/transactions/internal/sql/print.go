@@ -8,14 +8,6 @@ import (
 // SQL prints the statement without a semicolon. Parse and PostgreSQL both accept the text.
 func (s Statement) SQL(t Table) string {
 	switch s.Kind {
-	case Begin:
-		return "BEGIN" + s.modes()
-	case SetTransaction:
-		return "SET TRANSACTION" + s.modes()
-	case SetDefault:
-		return "SET default_transaction_isolation = '" + s.Level.String() + "'"
-	case Show:
-		return "SHOW transaction_isolation"
 	case Select:
 		text := "SELECT " + s.list(t) + " FROM " + t.Name + s.where(t)
 		if s.Ordered {
@@ -24,8 +16,8 @@ func (s Statement) SQL(t Table) string {
 		if s.Limit != 0 {
 			text += " LIMIT " + strconv.Itoa(s.Limit)
 		}
-		if s.ForUpdate {
-			text += " FOR UPDATE"
+		if s.Locks() {
+			text += " " + s.Clause()
 		}
 		if s.SkipLocked {
 			text += " SKIP LOCKED"
@@ -38,7 +30,7 @@ func (s Statement) SQL(t Table) string {
 	case Delete:
 		return "DELETE FROM " + t.Name + s.where(t) + s.returning(t)
 	}
-	return s.Kind.String()
+	return s.controlSQL()
 }
 
 func (s Statement) list(t Table) string {
@@ -60,19 +52,6 @@ func (s Statement) onConflict(t Table) string {
 		return " ON CONFLICT (" + t.Key + ") DO UPDATE SET " + t.Value + " = " + s.Upsert.expression(t, t.Name+"."+t.Value)
 	}
 	return ""
-}
-
-func (s Statement) modes() (text string) {
-	if s.Level != DefaultLevel {
-		text = " ISOLATION LEVEL " + upper(s.Level.String())
-	}
-	if s.ReadOnly {
-		text += " READ ONLY"
-	}
-	if s.ReadWrite {
-		text += " READ WRITE"
-	}
-	return text
 }
 
 func (s Statement) where(t Table) string {

@@ -19,46 +19,12 @@ type Table struct {
 	Prefix string
 }
 
-// A Level is an isolation level.
-type Level int
-
-// The isolation levels, weakest first.
-const (
-	DefaultLevel Level = iota // the statement names none
-	ReadUncommitted
-	ReadCommitted
-	RepeatableRead
-	Serializable
-)
-
-// String is the level as SHOW transaction_isolation prints it.
-func (l Level) String() string {
-	return [...]string{"default", "read uncommitted", "read committed", "repeatable read", "serializable"}[l]
-}
-
-// LevelNamed finds a level by name, in any case, with a space, hyphen or underscore between its words.
-func LevelNamed(name string) (Level, bool) {
-	name = strings.ReplaceAll(strings.ReplaceAll(lower(name), "-", " "), "_", " ")
-	for l := ReadUncommitted; l <= Serializable; l++ {
-		if l.String() == name {
-			return l, true
-		}
-	}
-	return DefaultLevel, false
-}
-
 // A Kind is a statement's command.
 type Kind int
 
-// The commands. Those from Select on access the table.
+// The commands that access tables. They come after the control statements.
 const (
-	Begin Kind = iota + 1
-	SetTransaction
-	SetDefault // SET default_transaction_isolation
-	Show       // SHOW transaction_isolation
-	Commit
-	Rollback
-	Select
+	Select Kind = iota + 32
 	Insert
 	Update
 	Delete
@@ -66,7 +32,10 @@ const (
 
 // String is the command's keyword.
 func (k Kind) String() string {
-	return [...]string{"", "BEGIN", "SET", "SET", "SHOW", "COMMIT", "ROLLBACK", "SELECT", "INSERT", "UPDATE", "DELETE"}[k]
+	if k < Select {
+		return k.controlName()
+	}
+	return [...]string{"SELECT", "INSERT", "UPDATE", "DELETE"}[k-Select]
 }
 
 // An Output is a select list.
@@ -102,15 +71,13 @@ type Statement struct {
 	Kind  Kind
 	Table int // among those given to Parse
 
-	Level               Level // Begin, SetTransaction, SetDefault
-	ReadOnly, ReadWrite bool  // Begin, SetTransaction
+	Control
+	Locking // Select
 
-	Output     Output // Select, and the list after RETURNING
-	Ordered    bool   // Select: ORDER BY the key
-	Limit      int    // Select; 0 for none
-	ForUpdate  bool   // Select
-	SkipLocked bool   // Select
-	Returning  bool   // Insert, Update, Delete
+	Output    Output // Select, and the list after RETURNING
+	Ordered   bool   // Select: ORDER BY the key
+	Limit     int    // Select; 0 for none
+	Returning bool   // Insert, Update, Delete
 
 	Where Where // Select, Update, Delete
 
@@ -159,7 +126,7 @@ func (w Where) Equal(v Where) bool {
 }
 
 // Writes reports whether the statement changes or locks rows.
-func (s Statement) Writes() bool { return s.Kind > Select || s.ForUpdate }
+func (s Statement) Writes() bool { return s.Kind > Select || s.Locks() }
 
 // KeyBefore is the order of the primary key index. Text is in the C collation.
 func (t Table) KeyBefore(a, b string) bool {
