@@ -82,6 +82,8 @@ func answer(a *engine.Answer) {
 		a.Because(sends.LastFailure, "", "% gives up on a record when its delivery timeout expires", sends.LastFailure.Node)
 	case lagging.ID != 0:
 		explainLag(a, fault, lagging)
+	case explainCoordinator(a):
+		a.Conclude(engine.Degraded, "No commits", "No record is lost, but the consumers can't commit their offsets")
 	case sends.Acknowledged > 0:
 		explainProgress(a, fault, &sends)
 	}
@@ -200,6 +202,9 @@ func explainLag(a *engine.Answer, fault engine.Moment, oldest engine.Op) {
 			a.Because(now, engine.At(id), "The group has not rebalanced, so % still owns %", id, name)
 			return
 		}
+	}
+	if explainCoordinator(a) {
+		return
 	}
 	ofGroup := actions.Last(func(m engine.Moment) bool { return engine.IsFault(m) && a.Member(m.Node).Role == "consumer" })
 	a.BecauseOf(cmp.Or(faultBehind(a, actions, written, at.Partition, a.OfRole("consumer")...), ofGroup, fault))

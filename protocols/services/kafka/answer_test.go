@@ -41,6 +41,21 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 	})
 }
 
+func TestCardsAboutTheOffsetsTopic(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "offsets.topic.replication.factor=1", Incidents: "crash n1", Verdict: engine.Degraded,
+			Says: "__consumer_offsets has 1 replica, and is offline", Blames: "crash n1"},
+		{Settings: "offsets.topic.replication.factor=1", Incidents: "crash n2", Verdict: engine.Good, Says: "took over"},
+		{Settings: "offsets.topic.replication.factor=1", Incidents: "crash n1; Restart brokers", Verdict: engine.Good, Says: "lost"},
+		{Settings: "offsets.topic.replication.factor=2", Incidents: "crash n2", Verdict: engine.Degraded,
+			Says: "1 of the 2 in-sync replicas that a commit needs", Blames: "crash n2"},
+		{Settings: "offsets.topic.replication.factor=3", Incidents: "crash n1", Verdict: engine.Good, Says: "took over"},
+		{Settings: "offsets.topic.replication.factor=4", Incidents: "crash n3", Verdict: engine.Degraded,
+			Says: "needs 4 brokers to be created, and the cluster has 2"},
+		{Settings: "offsets.topic.replication.factor=4", Incidents: "add broker", Verdict: engine.Good, Says: "lost"},
+	})
+}
+
 func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
 		sends := stagetest.Ops[Send](r)

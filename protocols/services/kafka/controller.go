@@ -36,12 +36,7 @@ func (n *controller) Step(in engine.Input, out *engine.Out) {
 	case AlterPartition:
 		n.alterPartition(in.From, e, out)
 	case CreateTopics:
-		if n.metadata.Commits.PartitionEpoch == 0 && len(n.metadata.Live) > 0 {
-			n.metadata.Commits = n.Params.newPartition(0, n.metadata.Live)
-			n.publishMetadata(out)
-		} else if n.metadata.Offset == 1 { // the first consumer was added while the controller was down
-			n.publishMetadata(out)
-		}
+		n.createOffsetsTopic(out)
 	case Partitions:
 		n.addPartitions(in.Op, e.Count, out)
 	case WantShutDown:
@@ -50,6 +45,21 @@ func (n *controller) Step(in engine.Input, out *engine.Out) {
 		n.electPreferredLeaders(out)
 	}
 	n.scheduleBalance(in.Now, out)
+}
+
+// createOffsetsTopic creates __consumer_offsets, unless it exists or there are too few brokers.
+func (n *controller) createOffsetsTopic(out *engine.Out) {
+	m := &n.metadata
+	switch {
+	case m.Commits.PartitionEpoch == 0 && len(m.Live) < n.Params.OffsetsReplication:
+		out.Aside("% can't create __consumer_offsets: its replication factor is %, and the number of running brokers is %.",
+			n.ID, n.Params.OffsetsReplication, len(m.Live))
+	case m.Commits.PartitionEpoch == 0 && len(m.Live) > 0:
+		m.Commits = n.Params.offsetsTopic(m.Live)
+		n.publishMetadata(out)
+	case m.Offset == 1: // the first consumer was added while the controller was down
+		n.publishMetadata(out)
+	}
 }
 
 // register handles a broker's registration. It is rejected while a session with the same ID is active, because that process may still be
@@ -166,7 +176,7 @@ func (n *controller) addPartitions(op engine.OpID, count int, out *engine.Out) {
 	}
 	n.metadata.Partitions = slices.Clone(n.metadata.Partitions)
 	for i := have; i < count; i++ {
-		n.metadata.Partitions = append(n.metadata.Partitions, n.Params.newPartition(i, n.metadata.Live))
+		n.metadata.Partitions = append(n.metadata.Partitions, newPartition(i, n.Params.Replication, n.metadata.Live))
 	}
 	out.Note("% expands the topic to % partitions. Existing keys may now map to different partitions.", n.ID, count)
 	n.publishMetadata(out)

@@ -33,6 +33,7 @@
 //   - After a leader change, a consumer validates its position and rewinds if the log was truncated (KIP-320).
 //   - A lagging follower is removed from the ISR after 1 to 1.5 times replica-lag-max.
 //   - The shutdown command performs a controlled shutdown: leadership moves first, and the broker can register again immediately.
+//   - While __consumer_offsets is offline, the group has no coordinator. Members keep fetching, but can't commit offsets or rebalance.
 //   - At every leader-imbalance-check, leadership returns to the preferred replicas.
 //   - An added broker gets only partitions that are created later. A removed broker behaves like one that never restarts.
 //
@@ -48,7 +49,8 @@
 //
 // # Configuration
 //
-// Parameters accept Kafka's configuration keys as aliases. They have the defaults of Kafka 4.0, except that replication is 3 instead of 1.
+// Parameters accept Kafka's configuration keys as aliases. They have the defaults of Kafka 4.0, except that replication is 3 instead of 1,
+// and that __consumer_offsets has the topic's replication factor unless offsets.topic.replication.factor is set.
 // Eligible leader replicas are disabled in 4.0 and enabled in new clusters since 4.1; set elr=true to match.
 //
 // # Simplifications
@@ -61,8 +63,8 @@
 //     heartbeat intervals, and a member retries an unanswered JoinGroup after one session timeout.
 //   - A consumer validates its position within a fetch, not with OffsetForLeaderEpoch. Committed offsets carry no leader epoch, so a
 //     consumer that resumes from one misses an earlier truncation.
-//   - __consumer_offsets has one partition, with the topic's replication settings. If it has only one replica, the assignment is not
-//     stored, and members rejoin after that broker restarts.
+//   - __consumer_offsets has one partition instead of 50, so n1 is always the first coordinator. If it has only one replica and
+//     offsets.topic.replication.factor is not set, the assignment is not stored, and members rejoin after that broker restarts.
 //   - Transactions, compaction, retention, tiered storage, partition reassignment and the newer group protocols are not modeled.
 //
 // # Injectable bugs

@@ -16,7 +16,7 @@ const groupKey = "group"
 // Members get their assignments once the record is replicated.
 func (n *broker) storeGroup(out *engine.Out) {
 	g, r := &n.group, &n.commits
-	if len(r.Replicas) < 2 {
+	if len(r.Replicas) < 2 && n.Params.OffsetsReplication == 0 {
 		return // no other broker can take over
 	}
 	value := strconv.Itoa(g.Generation) + " " + strconv.Itoa(g.Leader)

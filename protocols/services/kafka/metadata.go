@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -41,9 +42,17 @@ func (p *Params) initialMetadata(b *engine.Birth) PartitionChangeRecord {
 	brokers := initialBrokers(b)
 	m := PartitionChangeRecord{Offset: 1, Partitions: p.topic(brokers), Live: brokers}
 	if len(b.Of('g')) > 0 {
-		m.Commits = p.newPartition(0, m.Live)
+		m.Commits = p.offsetsTopic(m.Live)
 	}
 	return m
+}
+
+// offsetsTopic returns the initial state of __consumer_offsets, or the zero value if there are too few brokers to create it.
+func (p *Params) offsetsTopic(brokers []engine.NodeID) Partition {
+	if len(brokers) < max(p.OffsetsReplication, 1) {
+		return Partition{}
+	}
+	return newPartition(0, cmp.Or(p.OffsetsReplication, p.Replication), brokers)
 }
 
 // initialBrokers returns the brokers that the run began with. Members lists those before the first producer, and added ones after it.
@@ -73,9 +82,9 @@ func nameOf(i int) string {
 }
 
 // newPartition returns the initial state of partition i. Its replicas are consecutive brokers, starting at index i.
-func (p *Params) newPartition(i int, brokers []engine.NodeID) Partition {
+func newPartition(i, replication int, brokers []engine.NodeID) Partition {
 	var replicas, isr []engine.NodeID
-	for k := range min(p.Replication, len(brokers)) {
+	for k := range min(replication, len(brokers)) {
 		b := brokers[(i+k)%len(brokers)]
 		replicas, isr = append(replicas, b), with(isr, b)
 	}
@@ -85,7 +94,7 @@ func (p *Params) newPartition(i int, brokers []engine.NodeID) Partition {
 // topic returns the initial state of all partitions.
 func (p *Params) topic(brokers []engine.NodeID) (all []Partition) {
 	for i := range p.Partitions {
-		all = append(all, p.newPartition(i, brokers))
+		all = append(all, newPartition(i, p.Replication, brokers))
 	}
 	return all
 }

@@ -33,7 +33,8 @@ func sandbox() *engine.Sandbox {
 		},
 		Warmup: 6 * engine.Second,
 		Settle: 14 * engine.Second,
-		Fixes:  []string{"acks=all", "acks=all min-insync-replicas=2", "unclean=false", "enable-idempotence=true", "commit=after", "elr=true"},
+		Fixes:  []string{"acks=all", "acks=all min-insync-replicas=2", "unclean=false", "enable-idempotence=true", "commit=after", "elr=true",
+			"offsets-replication=3"},
 	}
 }
 
