@@ -39,14 +39,14 @@ func (s *Store) BecauseServing() {
 		s.BecauseServed(s.Last(s.Writes))
 		return
 	}
-	s.BecauseServed(s.writeBefore(read))
+	s.BecauseServed(s.WriteBefore(read))
 	s.BecauseServed(read)
 }
 
 func (s *Store) found(read engine.Op) string { return cmp.Or(prose.List(s.Values(read)), "no value") }
 
-// writeBefore returns the latest write of a read's key that was acknowledged before the read began.
-func (s *Store) writeBefore(read engine.Op) engine.Op {
+// WriteBefore returns the latest write of a read's key that was acknowledged before the read began.
+func (s *Store) WriteBefore(read engine.Op) engine.Op {
 	key := s.Key(read)
 	return s.Last(func(op engine.Op) bool { return op.Return < read.Call && s.Writes(op) && s.Key(op) == key })
 }
@@ -71,7 +71,7 @@ func (s *Store) LatestStaleRead() { s.staleRead("", true) }
 func (s *Store) staleRead(prefix string, mostRecent bool) {
 	sinceFault := slices.IndexFunc(s.Stale, func(h engine.Harm) bool { return s.Past.Called(h.Op).Event > s.Fault.Event })
 	read := s.History.Op(s.Stale[max(0, sinceFault)].Op)
-	write, lastStale := s.writeBefore(read), s.Stale[len(s.Stale)-1].Op
+	write, lastStale := s.WriteBefore(read), s.Stale[len(s.Stale)-1].Op
 	if write.ID == 0 {
 		return
 	}
@@ -83,8 +83,8 @@ func (s *Store) staleRead(prefix string, mostRecent bool) {
 	for _, c := range s.Counters {
 		c.When(c.Harm == "stale-reads", verdict)
 	}
-	if last := s.History.Op(lastStale); mostRecent && last.Client == read.Client && s.writeBefore(last).ID != 0 {
-		read, write = last, s.writeBefore(last)
+	if last := s.History.Op(lastStale); mostRecent && last.Client == read.Client && s.WriteBefore(last).ID != 0 {
+		read, write = last, s.WriteBefore(last)
 	}
 	written := "a delete"
 	if values := s.Values(write); len(values) > 0 {

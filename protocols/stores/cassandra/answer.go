@@ -2,6 +2,7 @@ package cassandra
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -48,6 +49,7 @@ func answer(a *engine.Answer) {
 		s.LostWrite()
 	case len(a.Stale) > 0:
 		s.StaleRead("")
+		explainAlteredKeyspace(s)
 	case s.Failing() && s.Stuck.Failed():
 		s.Unavailable("%'s % can't reach its consistency level", s.Stuck.Client, s.Name(s.Stuck))
 	case s.Failing():
@@ -64,6 +66,19 @@ func answer(a *engine.Answer) {
 		s.BecauseServing()
 	default:
 		ringanswer.Available(s, "node", hints)
+	}
+}
+
+// explainAlteredKeyspace adds a change of the replication factor, if it came between the latest stale read and the write that it missed.
+func explainAlteredKeyspace(s *storeanswer.Store) {
+	read := s.History.Op(s.Stale[len(s.Stale)-1].Op)
+	written := s.Past.Called(s.WriteBefore(read).ID)
+	altered := s.Past.Actions().From(written).Before(s.Past.Returned(read.ID)).Last(func(m engine.Moment) bool {
+		return m.Name == "set" && strings.Contains(m.Text, "replication-factor=")
+	})
+	if written.Happened() && altered.Happened() {
+		s.Explain("Changing the replication factor moves no data: a row's new replicas get it from a repair.")
+		s.Because(altered, "", "The keyspace's replication factor changes, and no data is streamed")
 	}
 }
 

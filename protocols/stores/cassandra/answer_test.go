@@ -18,6 +18,13 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 	})
 }
 
+func TestAStaleReadAfterTheReplicationFactorIsRaisedNamesTheChange(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "replication-factor=1 client=4", Incidents: "set replication_factor=6 + command c3 select key=user + command c4 select key=user",
+			Verdict: engine.Degraded, Says: "Changing the replication factor moves no data", Blames: "set replication-factor"},
+	})
+}
+
 func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 8, func(r *stagetest.Run) {
 		requests := slices.DeleteFunc(stagetest.Ops[any](r), func(op sim.Op) bool { return op.Client.Letter() != 'c' })

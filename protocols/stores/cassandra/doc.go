@@ -4,7 +4,7 @@
 // # Guarantees
 //
 //   - Every write eventually reaches every replica, provided that each replica is repaired within gc_grace_seconds.
-//   - A QUORUM read sees every earlier QUORUM write.
+//   - A QUORUM read sees every earlier QUORUM write, unless the replication factor has changed in between.
 //   - With blocking read repair, QUORUM reads are monotonic: a read never returns older data than an earlier one.
 //
 // Conflicting writes are ordered by their coordinators' clocks, and a write that times out may still take effect.
@@ -28,6 +28,9 @@
 // Repair. Anti-entropy repair compares Merkle trees (package merkle) and streams the ranges that differ.
 //
 // Decommissioning. A leaving node streams its rows to their new replicas. Meanwhile, coordinators also write to those pending replicas.
+//
+// Changing the replication factor. set replication_factor=3 is ALTER KEYSPACE. It moves no data, so the new replicas serve empty reads, even
+// at QUORUM, until a repair has run. After it is lowered, former replicas keep their rows, which do not count as lost.
 //
 // Node replacement. A node that has lost its disk fetches the ring from its peers in a shadow round, and refuses to start if its address
 // already owns tokens. With replace-address it takes over those tokens and streams their data before it joins.
@@ -54,6 +57,7 @@
 //     had been running for a long time.
 //   - The coordinator returns a write's timestamp to the client. Real clients know it when they supply it themselves.
 //   - Each region in which a node has tokens is a datacenter, and all datacenters have the same replication factor.
+//   - A new replication factor reaches all nodes at once. In Cassandra, a schema change takes time to propagate.
 //   - Writes are acknowledged from the page cache, as with commitlog_sync: periodic. They survive a process crash but not a machine
 //     failure.
 //   - Lightweight transactions, counters, batches, materialized views, TTLs, bootstrapping with new tokens, speculative retry, incremental

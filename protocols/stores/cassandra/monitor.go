@@ -63,7 +63,7 @@ func monitors() []engine.Monitor {
 			})},
 		{Name: "quorum writes are read", Title: "A QUORUM read sees every earlier QUORUM write",
 			Counterpart: engine.Counterpart{Counter: "stale-reads",
-				OnlyCounter: "This covers only reads and writes at QUORUM or above, in timestamp order. " +
+				OnlyCounter: "This covers only reads and writes at QUORUM or above with the same replication factor, in timestamp order. " +
 					"A delayed retry or a fast clock can give an older write the newer timestamp."},
 			New: func() engine.Observer { return newQuorumMonitor(checkWrites) }},
 		{Name: "deleted stays deleted", Title: "A row that every replica has deleted never reappears", New: func() engine.Observer {

@@ -4,7 +4,7 @@ import "quorumlab/protocols/engine"
 
 // Params are the settings of a cluster line. The defaults are those of Cassandra 4.1, unless the help says otherwise.
 type Params struct {
-	ReplicationFactor int `help:"number of replicas of each row, per datacenter (region)" min:"1" max:"9" fixed:"new replicas would serve reads before a repair had streamed their data"`
+	ReplicationFactor int `help:"number of replicas of each row, per datacenter (region); if it is raised during a run, the new replicas are empty until a repair" min:"1" max:"9"`
 	NumTokens         int `help:"tokens (vnodes) per node, assigned at its first start; cassandra.yaml has 16, but 1 is easier to see" min:"1" max:"64"`
 
 	WriteConsistency string `help:"consistency level of an insert or delete that names none (a driver setting; our default)" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM"`
