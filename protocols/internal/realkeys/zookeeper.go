@@ -1,0 +1,43 @@
+package realkeys
+
+// ZooKeeper lists the keys of zoo.cfg, and the Java system properties without their prefix "zookeeper.", as zoo.cfg can set them. The
+// sources are the Administrator's Guide, QuorumPeerConfig.java and QuorumAuth.java in ZooKeeper 3.9.5.
+const ZooKeeper List = `
+4lw.commands.whitelist DigestAuthenticationProvider.digestAlg DigestAuthenticationProvider.enabled
+DigestAuthenticationProvider.superDigest IPAuthenticationProvider.usexforwardedfor X509AuthenticationProvider.superUser
+admin.commandURL admin.enableServer admin.forceHttps admin.idleTimeout admin.needClientAuth admin.portUnification
+admin.rateLimiterIntervalInMS admin.restore.enabled admin.serverAddress admin.serverPort admin.snapshot.enabled
+advancedFlowControlEnabled audit.enable audit.impl.class authProvider authProvider.* autopurge.purgeInterval autopurge.snapRetainCount
+bitHashCacheSize client.certReload client.portUnification clientPort clientPortAddress clientPortListenBacklog clientTcpKeepAlive
+cnxTimeout commitLogCount commitProcessor.maxCommitBatchSize commitProcessor.maxReadBatchSize commitProcessor.numWorkerThreads
+connectToLearnerMasterLimit connectionDecreaseRatio connectionDropDecrease connectionDropIncrease connectionFreezeTime
+connectionMaxTokens connectionTokenFillCount connectionTokenFillTime connection_throttle_global_session_weight
+connection_throttle_local_session_weight connection_throttle_renew_session_weight connection_throttle_weight_enabled dataDir dataLogDir
+digest.enabled dynamicConfigFile electionAlg electionPortBindRetry emulate353TTLNodes enableEagerACLCheck enforce.auth.enabled
+enforce.auth.schemes enforceQuota ensembleAuthName extendedTypesEnabled fastleader.maxNotificationInterval
+fastleader.minNotificationInterval fips-mode flushDelay follower.skipLearnerRequestToNextProcessor forceSync
+forward_learner_requests_to_commit_processor_disabled fsync.warningthresholdms globalOutstandingLimit group.* initLimit jute.maxbuffer
+jute.maxbuffer.extrasize kerberos.canonicalizeHostNames kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal
+largeRequestMaxBytes largeRequestThreshold leader.closeSocketAsync leaderServes learner.asyncSending learner.closeSocketAsync
+localSessionsEnabled localSessionsUpgradingEnabled maxBatchSize maxClientCnxns maxCnxns maxConcurrentDiffSyncs maxConcurrentSnapSyncs
+maxGetChildrenResponseCacheSize maxInProcessingDeadWatchers maxResponseCacheSize maxSessionTimeout maxTimeToWaitForEpoch
+maxWriteQueuePollTime messageTracker.BufferSize messageTracker.Enabled metricsProvider.* minSessionTimeout multiAddress.enabled
+multiAddress.reachabilityCheckEnabled multiAddress.reachabilityCheckTimeoutMs netty.server.earlyDropSecureConnectionHandshakes
+nio.numSelectorThreads nio.numWorkerThreads observer.election.DelayMs observer.reconnectDelayMs observerMasterPort oraclePath
+outstandingHandshake.limit peerType portUnification preAllocSize quorum.auth.enableSasl quorum.auth.kerberos.servicePrincipal
+quorum.auth.learner.saslLoginContext quorum.auth.learnerRequireSasl quorum.auth.server.saslLoginContext quorum.auth.serverRequireSasl
+quorum.cnxn.threads.size quorumCnxnTimeoutMs quorumListenOnAllIPs readonlymode.enabled reconfigEnabled requestStaleConnectionCheck
+requestStaleLatencyCheck requestThrottleDropStale requestThrottleLimit requestThrottleStallTime request_throttler.shutdownTimeout
+secureClientPort secureClientPortAddress serializeLastProcessedZxid.enabled server.* serverCnxnFactory sessionRequireClientSASLAuth
+skipACL snapCount snapSizeLimitInKb snapshot.compression.method snapshot.trust.empty ssl.allowReverseDnsLookup ssl.authProvider
+ssl.ciphersuites ssl.clientAuth ssl.clientHostnameVerification ssl.context.supplier.class ssl.crl ssl.enabledProtocols
+ssl.handshakeDetectionTimeoutMillis ssl.hostnameVerification ssl.keyStore.location ssl.keyStore.password ssl.keyStore.passwordPath
+ssl.keyStore.type ssl.ocsp ssl.protocol ssl.quorum.allowReverseDnsLookup ssl.quorum.ciphersuites ssl.quorum.clientAuth
+ssl.quorum.clientHostnameVerification ssl.quorum.context.supplier.class ssl.quorum.crl ssl.quorum.enabledProtocols
+ssl.quorum.handshakeDetectionTimeoutMillis ssl.quorum.hostnameVerification ssl.quorum.keyStore.location ssl.quorum.keyStore.password
+ssl.quorum.keyStore.passwordPath ssl.quorum.keyStore.type ssl.quorum.ocsp ssl.quorum.protocol ssl.quorum.trustStore.location
+ssl.quorum.trustStore.password ssl.quorum.trustStore.passwordPath ssl.quorum.trustStore.type ssl.sslProvider ssl.trustStore.location
+ssl.trustStore.password ssl.trustStore.passwordPath ssl.trustStore.type sslQuorum sslQuorumReloadCertFiles standaloneEnabled superUser
+syncEnabled syncLimit tcpKeepAlive throttledOpWaitTime tickTime txnLogSizeLimitInKb version watchManagerName
+watcherCleanIntervalInSeconds watcherCleanThreadsNum watcherCleanThreshold weight.* znode.container.checkIntervalMs
+znode.container.maxNeverUsedIntervalMs znode.container.maxPerMinute`
