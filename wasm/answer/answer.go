@@ -36,16 +36,10 @@ type Step struct {
 // Of returns the card for a branch of a script that has been run. It returns nil if the protocol declares no answer, or if the run was
 // cut short by a limit.
 func Of(script *scenario.Script, branch *scenario.Runner) *Card {
-	rec := branch.Recording()
-	head := rec.Head()
-	if head.Protocol().Answer == nil {
+	if script.Cluster.Protocol.Answer == nil {
 		return nil
 	}
-	src := story.Source{Script: script, Recording: rec, Marks: branch.Marks(), Milestones: branch.Milestones(), Last: head.Count(),
-		Until: head.Now(), Complete: true}
-	for _, m := range src.Marks {
-		src.Sandbox = src.Sandbox || m.Incident != "" && m.Count > 0 && head.Protocol().Sandbox != nil
-	}
+	src := story.Finished(script, branch)
 	var teller story.Teller
 	told, done := story.Story{}, false
 	for !done {
@@ -56,15 +50,16 @@ func Of(script *scenario.Script, branch *scenario.Runner) *Card {
 		return nil
 	}
 	card := &Card{Verdict: o.Verdict.String(), Label: o.Label, Title: o.Title, Text: o.Text, Why: []Step{}}
-	for _, c := range o.Counters {
-		value := c.Value
-		if c.Start.Happened() {
-			value = engine.Sprint("%", engine.Duration(src.Until-c.Start.At).Rounded())
-		}
-		card.Counters = append(card.Counters, Counter{c.Name, value, c.Note})
-	}
+	card.Counters = countersOf(o.CountersAt(src.Until))
 	for _, s := range o.Steps {
 		card.Why = append(card.Why, Step{int(s.Event), s.At, s.Text})
 	}
 	return card
+}
+
+func countersOf(all []engine.Counter) (counters []Counter) {
+	for _, c := range all {
+		counters = append(counters, Counter{c.Name, c.Value, c.Note})
+	}
+	return counters
 }

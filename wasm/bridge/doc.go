@@ -83,6 +83,18 @@
 //	fix S [events=N]             the first change that improves the same faults' verdict: {"fix":{"settings":"acks=all","label":"acks=all"}},
 //	                             no "fix" if there is none or nothing is wrong, or {"more":true}: ask again. If anything was rerun,
 //	                             "says" has sentences about what that showed, including what the fix leaves wrong
+//	survey S [events=N]          runs all of the sandbox's incidents on the cluster that S starts with, apart from S's own run: Survey
+//
+// A Survey has all rows so far. It starts over when the session's cluster changes.
+//
+//	{"more":true,"done":3,"total":9,   incomplete: ask again. The counts are of incidents, with the run that has none
+//	 "summary":"Of 9 cases, …",        once it is complete
+//	 "rows":[{"title":"Kill the leader, then Restart brokers","incidents":["kill-the-leader","restart-brokers"],   the first row has none
+//	   "verdict":"broken",             none if the incident does not apply, or the run reached a limit first
+//	   "label":"…","answer":"…","detail":"…","counters":[…],   the label, title and text of the run's outcome, and its last counters
+//	   "runs":5,"worst":2,"notes":["In 2 of 5 runs."],         the row is the worst of several moments
+//	   "fix":{…},"says":"…",           as from the request fix
+//	   "text":"cluster kafka …"}]}     the run, as a scenario; absent if the incident does not apply
 //
 // A Story is
 //
@@ -94,8 +106,9 @@
 //	 "outcome":{"kind":"harm","title":"1 acknowledged record was lost.","text":"…","why":8}}   kinds: ok harm violated limit
 //
 // The end is that of the script, or of the challenge, or a violation or limit before it. After a reader's action it is at least the
-// protocol's settling time later. A sandbox run ends that long after its last action; before the first it has no end, and neither has a
-// room before version 5. A run is a sandbox run if it has an incident, if its script is the sandbox's apart from settings and warm-up, or once story has
+// protocol's settling time later. A sandbox run ends that long after its last action, or with its script if that has a chapter and runs
+// longer. Otherwise it has no end before the first action, and neither has a room before version 5.
+// A run is a sandbox run if it has an incident, if its script is the sandbox's apart from settings and warm-up, or once story has
 // been asked with the word sandbox. The requests story and fix compute the run up to its end; extend tells the page of those events.
 //
 // An outcome also has a "verdict" (good, degraded or broken), a "label", and "steps":[{"event":40,"t":2030000,"text":"…","pins":["n1"]}].

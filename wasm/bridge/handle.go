@@ -24,7 +24,8 @@ type Bridge struct {
 	protocols []*engine.Protocol
 	sessions  map[string]*session
 	rooms     map[string]*room
-	verbs     map[string]Verb // that only this module has
+	surveys   map[string]surveyOf // by session; one outlives the reopening of its session
+	verbs     map[string]Verb     // that only this module has
 	bulkOf    func(*session) summarizer
 
 	sessionVerb func(d *doc, s *session, verb string, args []string, body string) (handled bool, err error) // nil if it has none
@@ -32,7 +33,7 @@ type Bridge struct {
 
 // New is a bridge to those protocols.
 func New(protocols []*engine.Protocol) *Bridge {
-	return &Bridge{protocols: protocols, sessions: map[string]*session{}, rooms: map[string]*room{}}
+	return &Bridge{protocols: protocols, sessions: map[string]*session{}, rooms: map[string]*room{}, surveys: map[string]surveyOf{}}
 }
 
 // With has the bridge answer some verbs besides.
@@ -162,9 +163,13 @@ func (b *Bridge) answer(d *doc, verb string, args []string, body string) error {
 	}
 	if verb == "close" {
 		delete(b.sessions, args[0])
+		b.dropSurvey(args[0])
 		return nil
 	}
 	d.system = s.script.Cluster.Protocol.System
+	if verb == "survey" {
+		return b.survey(d, args[0], args[1:])
+	}
 	if b.sessionVerb != nil {
 		if handled, err := b.sessionVerb(d, s, verb, args[1:], body); handled {
 			return err

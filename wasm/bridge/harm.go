@@ -24,13 +24,15 @@ func (d *doc) counters(a *engine.Answer) {
 	if a == nil {
 		return
 	}
-	each(d, "counters", a.Counters, func(d *doc, c *engine.Counter) {
-		d.kstr("name", c.Name)
-		d.kstr("value", c.Value)
-		d.kopt("note", c.Note)
-		d.kverdict(c.Verdict)
-		d.ksince(c.Start)
-	})
+	each(d, "counters", a.Counters, (*doc).counter)
+}
+
+func (d *doc) counter(c *engine.Counter) {
+	d.kstr("name", c.Name)
+	d.kstr("value", c.Value)
+	d.kopt("note", c.Note)
+	d.kverdict(c.Verdict)
+	d.ksince(c.Start)
 }
 
 // ksince writes the start of a running clock, if there is one.

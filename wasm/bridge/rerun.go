@@ -70,8 +70,13 @@ func (s *session) fix(d *doc, budget int) {
 		d.kbool("more", true)
 		return
 	}
-	d.kopt("says", b.fix.Says())
-	if found := b.fix.Found; found != nil {
+	d.foundFix(b.fix.Found, b.fix.Says())
+}
+
+// foundFix writes the result of a search for a fix.
+func (d *doc) foundFix(found *rerun.Fix, says string) {
+	d.kopt("says", says)
+	if found != nil {
 		d.key("fix")
 		d.open('{')
 		d.kstr("settings", found.Settings)

@@ -82,14 +82,7 @@ func begin(o *Original, settings string, bounds scenario.Bounds, check bool) (*v
 	if err := bounds.Check(script); err != nil {
 		return nil, err
 	}
-	r, err := script.Start(scenario.Main, nil)
-	if err != nil {
-		return nil, err
-	}
-	options := r.Recording().Options()
-	answers := check && script.Cluster.Protocol.Answer != nil // an answer reads the run's past
-	options.Check, options.Explain, options.Watch, options.NoTrace = check, answers, answers, !answers
-	w, err := sim.New(script.Cluster.Protocol, options)
+	w, err := NewWorld(script, check)
 	if err != nil {
 		return nil, err
 	}
@@ -99,6 +92,18 @@ func begin(o *Original, settings string, bounds scenario.Bounds, check bool) (*v
 		v.take.Until += engine.Time(sandbox.Settle(w.Protocol()))
 	}
 	return v, nil
+}
+
+// NewWorld returns a script's starting state, without a recording. With check, the world can be examined for a verdict.
+func NewWorld(script *scenario.Script, check bool) (*sim.World, error) {
+	r, err := script.Start(scenario.Main, nil)
+	if err != nil {
+		return nil, err
+	}
+	options := r.Recording().Options()
+	answers := check && script.Cluster.Protocol.Answer != nil // an answer reads the run's past
+	options.Check, options.Explain, options.Watch, options.NoTrace = check, answers, answers, !answers
+	return sim.New(script.Cluster.Protocol, options)
 }
 
 // act applies the original's actions, and reports whether it has got through them within the budget of events.

@@ -9,8 +9,8 @@ import (
 	"quorumlab/wasm/internal/sandbox"
 )
 
-// repairs returns the indexes of the sandbox's incidents that end a fault and apply in a world.
-func repairs(w *sim.World) (applying []int) {
+// Repairs returns the indexes of the sandbox's incidents that end a fault and apply in a world.
+func Repairs(w *sim.World) (applying []int) {
 	incidents := sandbox.Of(w.Protocol()).Incidents
 	if w.Ending() != nil || len(incidents) == 0 {
 		return nil
@@ -30,7 +30,7 @@ func (t *Teller) suggest(o *Outcome) {
 		return
 	}
 	p := t.head.Protocol()
-	if applying := repairs(t.seek(t.Last)); len(applying) > 0 && t.final.Ending == nil {
+	if applying := Repairs(t.seek(t.Last)); len(applying) > 0 && t.final.Ending == nil {
 		i := applying[max(0, slices.IndexFunc(applying, func(i int) bool { return t.addresses(&p.Sandbox.Incidents[i]) }))]
 		o.Recover = &Recovery{Incident: i, Title: p.Sandbox.Incidents[i].Title}
 	}

@@ -26,6 +26,18 @@ type Outcome struct {
 	Compare  []engine.Comparison
 }
 
+// CountersAt returns the outcome's counters, with their running clocks stopped at a time.
+func (o *Outcome) CountersAt(t engine.Time) (counters []engine.Counter) {
+	for _, running := range o.Counters {
+		c := *running
+		if c.Start.Happened() {
+			c.Value, c.Start = engine.Sprint("%", engine.Duration(t-c.Start.At).Rounded()), engine.Moment{}
+		}
+		counters = append(counters, c)
+	}
+	return counters
+}
+
 // outcome tells the end of a run in the engine's words. It uses general ones if there are none, or if they miss what the checks found.
 func (t *Teller) outcome(onsets []onset, chapters []Chapter) *Outcome {
 	f := t.final
@@ -289,21 +301,26 @@ func (t *Teller) settingCaveat(named bool) string {
 	if len(f.Lapses) == 0 || f.Violated() || len(f.overruled) > 0 && !strings.Contains(f.Lapses[0].Because, "=") {
 		return ""
 	}
-	words := strings.Fields(f.Lapses[0].Because)
+	invariant := "This invariant"
+	if named {
+		invariant = "The invariant “" + InvariantTitle(t.head.Protocol(), f.Lapses[0].Name) + "”"
+	}
+	return invariant + " is not guaranteed with " + Waiver(t.head.Protocol(), f.Lapses[0].Because) + "."
+}
+
+// Waiver rewrites the reason why an invariant is not guaranteed with the real names of its settings, as code.
+func Waiver(p *engine.Protocol, because string) string {
+	words := strings.Fields(because)
 	for i, w := range words {
 		if setting, comma := strings.CutSuffix(w, ","); strings.Contains(w, "=") {
-			if words[i] = "`" + sandbox.RealNames(t.head.Protocol(), setting) + "`"; comma {
+			if words[i] = "`" + sandbox.RealNames(p, setting) + "`"; comma {
 				words[i] += ","
 			} else if i+1 < len(words) && strings.Contains(words[i+1], "=") {
 				words[i] += " and"
 			}
 		}
 	}
-	invariant := "This invariant"
-	if named {
-		invariant = "The invariant “" + InvariantTitle(t.head.Protocol(), f.Lapses[0].Name) + "”"
-	}
-	return invariant + " is not guaranteed with " + strings.Join(words, " ") + "."
+	return strings.Join(words, " ")
 }
 
 func readable(t engine.Time) string { return engine.Duration(t).Rounded().Readable() }

@@ -30,6 +30,17 @@ type Source struct {
 	Hidden bool
 }
 
+// Finished returns the source for a branch of a script that has been run to its end.
+func Finished(script *scenario.Script, branch *scenario.Runner) Source {
+	head := branch.Recording().Head()
+	src := Source{Script: script, Recording: branch.Recording(), Marks: branch.Marks(), Milestones: branch.Milestones(), Last: head.Count(),
+		Until: head.Now(), Complete: true}
+	for _, m := range src.Marks {
+		src.Sandbox = src.Sandbox || m.Incident != "" && m.Count > 0 && head.Protocol().Sandbox != nil
+	}
+	return src
+}
+
 // A Story is a run as the player presents it.
 type Story struct {
 	Chapters []Chapter

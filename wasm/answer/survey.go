@@ -1,0 +1,69 @@
+package answer
+
+import (
+	"context"
+
+	"quorumlab/protocols/scenario"
+	"quorumlab/wasm/internal/survey"
+)
+
+// A Table is what all of a sandbox's incidents do to one configuration.
+type Table struct {
+	Summary string `json:"summary"`
+	Rows    []Row  `json:"rows"` // the first has no incident
+}
+
+// A Row is the worst run of an incident, or of one incident after another.
+type Row struct {
+	Title     string   `json:"title"`
+	Incidents []string `json:"incidents"` // their names in chapter lines
+
+	// Verdict is good, degraded or broken. It is none if the incident does not apply, or if the run reached a limit first.
+	Verdict  string    `json:"verdict"`
+	Label    string    `json:"label"`
+	Answer   string    `json:"answer"`
+	Detail   string    `json:"detail"`
+	Counters []Counter `json:"counters"`
+
+	Runs  int      `json:"runs"`  // the moments at which the incident was tried
+	Worst int      `json:"worst"` // how many of them had this verdict
+	Notes []string `json:"notes"`
+
+	Fix      *Fix   `json:"fix,omitempty"`
+	Says     string `json:"says,omitempty"`     // what the reruns with other settings showed
+	Scenario string `json:"scenario,omitempty"` // the run
+}
+
+// A Fix is a change of settings with which a row's run gets a better verdict.
+type Fix struct {
+	Settings string `json:"settings"` // for the cluster line
+	Label    string `json:"label"`    // with the real system's names
+}
+
+// surveyStep is how many events Incidents computes between checks of its context.
+const surveyStep = 20_000
+
+// Incidents runs all incidents of a protocol's sandbox, with the sandbox's workload, on the cluster that a script starts with.
+func Incidents(ctx context.Context, script *scenario.Script) (*Table, error) {
+	s, err := survey.New(script, scenario.Bounds{})
+	if err != nil {
+		return nil, err
+	}
+	defer s.Stop()
+	for !s.Step(surveyStep) {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+	}
+	t := &Table{Summary: s.Summary()}
+	for _, r := range s.Rows {
+		row := Row{Title: r.Title, Incidents: append([]string{}, r.Incidents...), Verdict: r.Verdict, Label: r.Label, Answer: r.Answer,
+			Detail: r.Detail, Counters: append([]Counter{}, countersOf(r.Counters)...), Runs: r.Runs, Worst: r.Worst,
+			Notes: append([]string{}, r.Notes...), Says: r.Says, Scenario: r.Text}
+		if r.Fix != nil {
+			row.Fix = &Fix{r.Fix.Settings, r.Fix.Label}
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	return t, nil
+}

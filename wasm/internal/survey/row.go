@@ -1,0 +1,175 @@
+package survey
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/phrase"
+	"quorumlab/wasm/internal/rerun"
+	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/story"
+)
+
+const noIncident = "No incident"
+
+// NoVerdict is the verdict of a row whose incident does not apply, or whose run reached a limit before it had an outcome.
+const NoVerdict = "none"
+
+// A Row is the worst run of some incidents.
+type Row struct {
+	Title     string
+	Incidents []string // their names, in order
+
+	// These are the end card's. A running clock is read at the end of the run.
+	Verdict, Label, Answer, Detail string
+	Counters                       []engine.Counter
+
+	Runs, Worst int      // how many moments were tried, and how many had this verdict
+	Notes       []string // what the card does not say, as sentences
+
+	Fix  *rerun.Fix
+	Says string // what the reruns with other settings showed
+	Text string // the run as a scenario
+
+	lost bool // acknowledged writes
+}
+
+func inapplicable(in *engine.Incident) *Row {
+	row := &Row{Title: in.Title, Incidents: []string{scenario.IncidentName(in)}, Verdict: NoVerdict, Label: "Does not apply",
+		Answer: "With these settings, the cluster is never in a state in which this can happen."}
+	if in.Repairs {
+		row.Answer = "With these settings, no incident leaves anything for it to repair."
+	}
+	return row
+}
+
+func titleOf(steps []step) string {
+	var titles []string
+	for _, st := range steps {
+		titles = append(titles, st.incident.Title)
+	}
+	if len(titles) == 0 {
+		return noIncident
+	}
+	return strings.Join(titles, ", then ")
+}
+
+// add appends a result's row. It runs the row's scenario as the page would.
+func (s *Survey) add(r *result) *Row {
+	t := r.worst
+	row := &Row{Title: titleOf(r.steps), Runs: r.runs, Worst: r.alike, Text: s.script.Recorded([]scenario.Take{t.take}).String()}
+	for _, st := range r.steps {
+		row.Incidents = append(row.Incidents, scenario.IncidentName(st.incident))
+	}
+	src := s.replay(row.Text)
+	var teller story.Teller
+	told, done := teller.Tell(src, slice)
+	for ; !done; told, done = teller.Tell(src, 4*slice) {
+		s.spend(4 * slice)
+	}
+	o := told.Outcome
+	row.Verdict, row.Label, row.Answer, row.Detail = NoVerdict, "Cut short", phrase.Sentence(o.Title), o.Text
+	if o.Kind != "limit" {
+		f := teller.Findings(src, slice)
+		row.Verdict, row.Label, row.Counters = o.Verdict.String(), o.Label, o.CountersAt(src.Until)
+		row.lost = f.Worst() != nil && f.Worst().Kind == sim.LostWrites
+		s.annotate(row, r, f)
+		s.fix(row, r, src, f)
+	}
+	r.shown, s.Rows = true, append(s.Rows, row)
+	return row
+}
+
+// replay runs a scenario that the survey has recorded.
+func (s *Survey) replay(text string) story.Source {
+	script, err := scenario.Parse(text, func(string) *engine.Protocol { return s.script.Cluster.Protocol })
+	var r *scenario.Runner
+	if err == nil {
+		r, err = script.Start(scenario.Main, nil)
+	}
+	for err == nil && !r.Done() {
+		_, err = r.Step(slice)
+		s.spend(slice)
+	}
+	if err != nil {
+		panic(err) // a recorded run always replays
+	}
+	return story.Finished(script, r)
+}
+
+// annotate says what the other moments, and the time after the run's end, have shown.
+func (s *Survey) annotate(row *Row, r *result, f *story.Findings) {
+	t := r.worst
+	since := "after the incident"
+	if len(r.steps) == 0 {
+		since = "after the warm-up"
+	}
+	if r.alike < r.runs {
+		row.note("In %d of %d runs.", r.alike, r.runs)
+	}
+	switch {
+	case t.before.at > 0:
+		row.note("It was still degraded %s %s: %s", readable(engine.Duration(t.before.at-t.struck)), since, phrase.Sentence(t.before.title))
+	case t.verdict == engine.Degraded && !t.harmed && t.watched > s.pace.settle:
+		row.note("It has not recovered %s %s.", readable(t.watched), since)
+	}
+	if t.cut && t.verdict != engine.Broken {
+		row.note("The run reached its limit %s %s, so the outcome could still change.", readable(t.watched), since)
+	}
+	if t.verdict == engine.Broken {
+		return
+	}
+	p := s.script.Cluster.Protocol
+	var told []string
+	for i, because := range f.Waivers {
+		if strings.Contains(because, "=") && !slices.Contains(told, because) {
+			told = append(told, because)
+			row.note("The invariant “%s” is not guaranteed with %s.", story.InvariantTitle(p, f.Waived[i]), story.Waiver(p, because))
+		}
+	}
+}
+
+// fix searches for the row's fix, and tries it at every moment.
+func (s *Survey) fix(row *Row, r *result, src story.Source, f *story.Findings) {
+	original := &rerun.Original{Script: src.Script, Actions: src.Recording.Actions(), Marks: src.Marks, End: r.worst.at, Sandbox: true}
+	search := rerun.NewSearch(original, f, s.bounds)
+	for !search.Step(slice) {
+		s.spend(slice)
+	}
+	if row.Fix, row.Says = search.Found, search.Says(); row.Fix == nil || r.runs == 1 {
+		return
+	}
+	words, err := sandbox.ParseSettings(&s.script.Cluster, row.Fix.Settings)
+	if err != nil {
+		return
+	}
+	fixed, err := s.script.With(words)
+	if err != nil {
+		return
+	}
+	again := &result{steps: r.steps}
+	if s.repeat(again, fixed, s.moments, r.worst.verdict-1); again.runs > 0 && again.worst.verdict >= r.worst.verdict {
+		row.note("The fix is not enough: with it, %d of %d runs are %s.", again.alike, again.runs, again.worst.verdict.String())
+	}
+}
+
+// noteRecoveries names the other faults from which the row's repair recovers.
+func (row *Row) noteRecoveries(others []*result) {
+	var titles []string
+	for _, r := range others {
+		titles = append(titles, "“"+titleOf(r.steps[:len(r.steps)-1])+"”")
+	}
+	if len(titles) > 0 {
+		row.Notes = slices.Insert(row.Notes, 0, "The cluster also recovers this way from "+phrase.List(titles, "and")+".")
+	}
+}
+
+func (row *Row) note(format string, args ...any) {
+	row.Notes = append(row.Notes, say.Sprintf(format, args...))
+}
+
+func readable(d engine.Duration) string { return d.Rounded().Readable() }

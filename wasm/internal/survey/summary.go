@@ -1,0 +1,42 @@
+package survey
+
+import (
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/wasm/internal/phrase"
+)
+
+// Summary counts the verdicts of a finished survey: "Of 8 cases, 2 lose data, 3 are degraded and 3 are good."
+func (s *Survey) Summary() string {
+	kinds := [...]struct {
+		verdict, one, more string
+		lost               bool
+	}{
+		{engine.Broken.String(), "loses data", "lose data", true},
+		{engine.Broken.String(), "is broken", "are broken", false},
+		{engine.Degraded.String(), "is degraded", "are degraded", false},
+		{engine.Good.String(), "ends healthy", "end healthy", false},
+		{NoVerdict, "has no answer", "have no answer", false},
+	}
+	var parts []string
+	for _, kind := range kinds {
+		n := 0
+		for _, row := range s.Rows {
+			if row.Verdict == kind.verdict && row.lost == kind.lost {
+				n++
+			}
+		}
+		if n == len(s.Rows) {
+			parts = append(parts, "all "+kind.more)
+		} else if n > 0 {
+			parts = append(parts, say.Count(n, kind.one, kind.more))
+		}
+	}
+	sentences := []string{say.Sprintf("Of %d cases, %s.", len(s.Rows), phrase.List(parts, "and"))}
+	if v := s.Rows[0].Verdict; v != engine.Good.String() && v != NoVerdict {
+		sentences = append(sentences, "The cluster is "+v+" even without an incident.")
+	}
+	return strings.Join(sentences, " ")
+}
