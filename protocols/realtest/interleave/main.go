@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"time"
 
@@ -29,12 +30,29 @@ func main() {
 func run() error {
 	seed := flag.Uint64("seed", uint64(time.Now().Unix())*100_000, "seed of the first run; the default comes from the clock")
 	runs := flag.Int("runs", 5000, "interleavings to record")
-	outbox := flag.Bool("outbox", false, "add LIMIT, SKIP LOCKED, ON CONFLICT and RETURNING to the workload")
+	name := flag.String("workload", "basic", "the SQL to use: "+strings.Join(sortedKeys(workloads), ", "))
+	script := flag.String("script", "", "record the statements in this file instead, with PostgreSQL's default planner settings")
+	servers := flag.Int("servers", 1, "servers that record at the same time")
 	output := flag.String("o", "", "file to write, compressed with gzip")
 	toolsDir := flag.String("tools", filepath.Join("..", "..", "build", "real", "tools"), "directory in which to install PostgreSQL")
 	flag.Parse()
-	if *output == "" || *runs < 1 || flag.NArg() > 0 {
-		return errors.New("usage: interleave -o FILE.txt.gz [-seed N] [-runs N] [-outbox], with at least one run")
+	f, known := workloads[*name]
+	if *output == "" || *runs < 1 || *servers < 1 || !known || flag.NArg() > 0 {
+		return fmt.Errorf("usage: interleave -o FILE.txt.gz [-seed N] [-runs N] [-servers N] [-script FILE | -workload %s], with at least one run and server",
+			strings.Join(sortedKeys(workloads), "|"))
+	}
+	j := job{runs: *runs, settings: planSettings,
+		prepare: func(ctx context.Context, r *recorder) error { return r.prepareFor(ctx, f) },
+		record:  func(ctx context.Context, r *recorder, i int) error { return r.recordRandom(ctx, *seed+uint64(i), f) },
+	}
+	source := fmt.Sprintf("the %s workload, from seed %d", *name, *seed)
+	if *script != "" {
+		text, err := os.ReadFile(*script)
+		if err != nil {
+			return err
+		}
+		scripts := splitScript(string(text))
+		j, source = job{runs: len(scripts), record: func(ctx context.Context, r *recorder, i int) error { return r.recordScript(ctx, scripts[i]) }}, *script
 	}
 	dir, err := filepath.Abs(*toolsDir)
 	if err != nil {
@@ -46,23 +64,12 @@ func run() error {
 	}
 	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer cancel()
-	server, err := startServer(ctx, installation.Path)
+	texts, err := j.run(ctx, installation.Path, *servers)
 	if err != nil {
 		return err
 	}
-	defer server.stop()
-	r, err := newRecorder(ctx, server, *outbox)
-	if err != nil {
-		return err
-	}
-	fmt.Fprintf(&r.text, "# %s\n", installation.Program)
-	for i := range uint64(*runs) {
-		if err := r.record(ctx, *seed+i); err != nil {
-			return fmt.Errorf("seed %d: %w", *seed+i, err)
-		}
-	}
-	fmt.Printf("Recorded %d runs on %s, from seed %d.\n", *runs, installation.Program, *seed)
-	return writeCompressed(*output, r.text.Bytes())
+	fmt.Printf("Recorded %d runs of %s, on %s.\n", j.runs, source, installation.Program)
+	return writeCompressed(*output, []byte("# "+installation.Program+"\n"+strings.Join(texts, "")))
 }
 
 func writeCompressed(name string, text []byte) error {

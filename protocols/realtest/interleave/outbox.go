@@ -1,9 +1,6 @@
 package main
 
-import (
-	"fmt"
-	"strings"
-)
+import "fmt"
 
 // outboxAccess returns a statement with one of the clauses that an outbox needs: LIMIT, SKIP LOCKED, ON CONFLICT or RETURNING.
 func (w *workload) outboxAccess() string {
@@ -38,11 +35,3 @@ func (w *workload) upsert() string {
 }
 
 func (w *workload) returning() string { return " RETURNING " + w.pick("*", "*", "k", "v") }
-
-// pinPlan keeps ORDER BY with a LIMIT from using the index when there is no condition on the key. No planner setting does only that.
-func pinPlan(sql string) string {
-	if strings.Contains(sql, "WHERE k") {
-		return sql
-	}
-	return strings.Replace(sql, "ORDER BY k LIMIT", "ORDER BY k + 0 LIMIT", 1)
-}

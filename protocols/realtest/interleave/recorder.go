@@ -15,33 +15,38 @@ import (
 const pollInterval = 5 * time.Millisecond
 
 // waitsSQL lists the locks that backends wait for, in the words of log_lock_waits.
-const waitsSQL = `SELECT pid || coalesce(' transaction ' || transactionid, ' tuple (' || page || ',' || tuple || ')') FROM pg_locks WHERE NOT granted`
+const waitsSQL = `SELECT pid || coalesce(' transaction ' || transactionid, ' tuple (' || page || ',' || tuple || ') of relation ' || relation,
+	' relation ' || relation) FROM pg_locks WHERE NOT granted`
 
 // A recorder sends one statement at a time, and waits until the server has nothing left to do.
 type recorder struct {
-	outbox    bool // the workload
+	server    *server
 	observer  *pgconn.PgConn
-	sessions  []*session
+	sessions  []*session // the last is the coordinator, which only finishes prepared transactions
 	responses chan response
-	text      bytes.Buffer
+
+	// Of the current run.
+	text     bytes.Buffer
+	ids      transactionIDs
+	watching bool // its sessions may set lock_timeout
+	late     bool // a long lock_timeout has expired although the recorder was not sleeping
 }
 
-func newRecorder(ctx context.Context, server *server, outbox bool) (r *recorder, err error) {
-	r = &recorder{outbox: outbox, responses: make(chan response, maxSessions)}
-	if r.observer, err = server.connect(ctx, nil); err != nil {
-		return nil, err
+// connect opens all connections.
+func (r *recorder) connect(ctx context.Context) (err error) {
+	if r.observer, err = r.server.connect(ctx, nil); err != nil {
+		return err
 	}
-	for i := range maxSessions {
-		s := &session{number: i + 1}
-		if s.conn, err = server.connect(ctx, s.onNotice); err != nil {
-			return nil, err
+	for len(r.sessions) <= maxSessions {
+		r.sessions = append(r.sessions, &session{number: len(r.sessions) + 1})
+	}
+	r.responses = make(chan response, len(r.sessions))
+	for _, s := range r.sessions {
+		if s.conn, err = r.server.connect(ctx, s.onNotice); err != nil {
+			return err
 		}
-		r.sessions = append(r.sessions, s)
 	}
-	if _, err := r.ask(ctx, createTable+"; "+resetTable); err != nil {
-		return nil, err
-	}
-	return r, r.checkPlans(ctx)
+	return nil
 }
 
 // ask returns the first column of the last statement's rows.
@@ -56,70 +61,44 @@ func (r *recorder) ask(ctx context.Context, sql string) (column []string, err er
 	return column, nil
 }
 
-// checkPlans confirms, on a sample of statements, that the settings pin the query plans.
-func (r *recorder) checkPlans(ctx context.Context) error {
-	for seed := range uint64(1000) {
-		sql, want := newWorkload(seed, r.outbox).access(), "Seq Scan"
-		if strings.Contains(sql, "WHERE k") {
-			want = "Index Scan"
-		}
-		lines, err := r.ask(ctx, "EXPLAIN "+pinPlan(sql))
-		if err != nil {
-			return err
-		}
-		if plan := strings.Join(lines, "\n"); !strings.HasPrefix(sql, "INSERT") && !strings.Contains(plan, want) {
-			return fmt.Errorf("the plan of %s has no %s:\n%s", sql, want, plan)
-		}
-	}
-	return nil
-}
-
-// record adds one run to the text.
-func (r *recorder) record(ctx context.Context, seed uint64) error {
-	if _, err := r.ask(ctx, resetTable); err != nil {
-		return err
-	}
-	fmt.Fprintf(&r.text, "\nseed %d\n", seed)
-	w := newWorkload(seed, r.outbox)
-	for _, s := range r.sessions[:2+w.IntN(maxSessions-1)] {
-		s.todo = w.program()
-		if err := r.step(ctx, s, "SET default_transaction_isolation = '"+strings.ToLower(w.level)+"'"); err != nil {
-			return err
-		}
-	}
-	for s := r.next(w, nil); s != nil; s = r.next(w, s) {
-		if s.conn.TxStatus() == 'E' && !w.oneIn(4) { // usually give up on a failed transaction
-			s.todo = s.todo[slices.IndexFunc(s.todo, func(sql string) bool { return sql == "COMMIT" || sql == "ROLLBACK" }):]
-		}
-		sql := s.todo[0]
-		s.todo = s.todo[1:]
-		if err := r.step(ctx, s, sql); err != nil {
-			return err
-		}
-	}
-	return r.step(ctx, r.sessions[0], "SELECT * FROM kv")
-}
-
-// next picks a session that can send a statement, or nil. It favors the last one, so that some transactions end before others begin.
-func (r *recorder) next(w *workload, last *session) *session {
-	ready := slices.DeleteFunc(slices.Clone(r.sessions), func(s *session) bool { return s.busy || len(s.todo) == 0 })
-	switch {
-	case len(ready) == 0:
-		return nil
-	case slices.Contains(ready, last) && w.oneIn(3):
-		return last
-	}
-	return ready[w.IntN(len(ready))]
+// begin starts the text of a run.
+func (r *recorder) begin(heading string, timeouts bool) {
+	r.text.Reset()
+	r.ids, r.watching, r.late = nil, timeouts, false
+	fmt.Fprintf(&r.text, "\n%s\n", heading)
 }
 
 // step sends a statement, and records the responses that arrive until every session is idle or blocked.
 func (r *recorder) step(ctx context.Context, s *session, sql string) error {
-	s.busy = true
+	return r.send(ctx, s, unpinned(sql), pinPlan(sql))
+}
+
+func (r *recorder) send(ctx context.Context, s *session, recorded, sent string) error {
+	if s.lockTimeout = ""; r.watching && s.conn.TxStatus() != 'E' { // SHOW takes no snapshot, so it changes nothing
+		results, err := s.conn.Exec(ctx, "SHOW lock_timeout").ReadAll()
+		if err != nil {
+			return err
+		}
+		s.lockTimeout = string(results[0].Rows[0][0])
+	}
+	s.busy, s.sent, s.inBlock = true, recorded, s.conn.TxStatus() != 'I'
 	s.checked.Store("")
-	go func() { r.responses <- s.execute(ctx, pinPlan(sql)) }()
+	go func() { r.responses <- s.execute(ctx, sent) }()
+	fmt.Fprintf(&r.text, "%d> %s\n", s.number, recorded)
+	return r.collect(ctx, false)
+}
+
+// sleep waits until no session is blocked with a long lock_timeout.
+func (r *recorder) sleep(ctx context.Context) error {
+	r.text.WriteString("sleep\n")
+	return r.collect(ctx, true)
+}
+
+// collect records responses until the server has settled.
+func (r *recorder) collect(ctx context.Context, sleeping bool) error {
 	var done []response
 	for {
-		if settled, err := r.settled(ctx); err != nil {
+		if settled, err := r.settled(ctx, sleeping); err != nil {
 			return err
 		} else if settled {
 			break
@@ -133,28 +112,53 @@ func (r *recorder) step(ctx context.Context, s *session, sql string) error {
 		case <-time.After(pollInterval):
 		}
 	}
-	fmt.Fprintf(&r.text, "%d> %s\n", s.number, sql)
 	slices.SortFunc(done, func(a, b response) int { return a.session.number - b.session.number })
 	for _, response := range done {
-		fmt.Fprintf(&r.text, "%d%c %s\n", response.session.number, response.status, response.text)
+		s := response.session
+		r.late = r.late || !sleeping && s.lockTimeout == longTimeout && strings.HasSuffix(response.text, "due to lock timeout")
+		fmt.Fprintf(&r.text, "%d%c %s\n", s.number, response.status, response.describe(&r.ids))
 	}
 	return nil
 }
 
 // settled reports whether each busy session has passed the deadlock check for a lock that, according to pg_locks, it still waits for.
-// Nothing can then change before the next statement, however slowly the backends are scheduled.
-func (r *recorder) settled(ctx context.Context) (bool, error) {
+// Only a long lock_timeout can then change anything before the next statement, however slowly the backends are scheduled.
+func (r *recorder) settled(ctx context.Context, sleeping bool) (bool, error) {
 	var checked []string
 	for _, s := range r.sessions {
-		if lock := s.checked.Load(); s.busy && lock == "" {
-			return false, nil
-		} else if s.busy {
-			checked = append(checked, fmt.Sprint(s.conn.PID(), " ", lock))
+		if !s.busy {
+			continue
 		}
+		lock := s.checked.Load()
+		if lock == "" || s.lockTimeout == shortTimeout || s.lockTimeout == longTimeout && sleeping {
+			return false, nil
+		}
+		checked = append(checked, fmt.Sprint(s.conn.PID(), " ", lock))
 	}
 	if checked == nil {
 		return true, nil
 	}
 	waits, err := r.ask(ctx, waitsSQL)
 	return !slices.ContainsFunc(checked, func(wait string) bool { return !slices.Contains(waits, wait) }), err
+}
+
+// crash ends all sessions by an immediate shutdown, and reconnects after recovery. Blocked statements get no response.
+func (r *recorder) crash(ctx context.Context) error {
+	r.text.WriteString("crash\n")
+	r.server.crash()
+	for _, s := range r.sessions {
+		if s.busy {
+			lost := <-r.responses
+			r.late = r.late || lost.err == nil
+		}
+	}
+	for _, s := range r.sessions {
+		s.busy = false
+		_ = s.conn.Close(ctx) // the server has closed it
+	}
+	_ = r.observer.Close(ctx)
+	if err := r.server.start(ctx); err != nil {
+		return err
+	}
+	return r.connect(ctx)
 }

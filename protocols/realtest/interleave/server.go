@@ -13,20 +13,14 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// settings pin the query plans, on which SSI's false positives depend: the costs make a condition on the key use the index, and any other
-// statement scan the table. log_lock_waits makes a backend tell its client when its deadlock check has found no cycle.
+// settings keep the server small and idle. log_lock_waits makes a backend tell its client when its deadlock check has found no cycle.
 const settings = `listen_addresses = ''
 shared_buffers = 4MB
 dynamic_shared_memory_type = mmap
 fsync = off
 autovacuum = off
 jit = off
-enable_bitmapscan = off
-enable_indexonlyscan = off
-random_page_cost = 1.1
-cpu_tuple_cost = 0
-cpu_index_tuple_cost = 0
-cpu_operator_cost = 0
+max_prepared_transactions = 10
 deadlock_timeout = 25ms
 log_lock_waits = on
 client_min_messages = log
@@ -35,6 +29,7 @@ log_min_messages = fatal
 
 // A server is a PostgreSQL cluster in a temporary directory. It listens only on a Unix socket in that directory.
 type server struct {
+	bin     string
 	dir     string
 	process *exec.Cmd
 	exited  chan struct{}
@@ -52,28 +47,32 @@ func command(program string, args ...string) *exec.Cmd {
 	return c
 }
 
-func startServer(ctx context.Context, bin string) (*server, error) {
+func startServer(ctx context.Context, bin, extraSettings string) (*server, error) {
 	dir, err := os.MkdirTemp("", "interleave")
 	if err != nil {
 		return nil, err
 	}
-	s := &server{dir: dir}
-	if err := s.start(ctx, bin); err != nil {
+	s := &server{bin: bin, dir: dir}
+	if err := s.create(ctx, extraSettings); err != nil {
 		s.stop()
 		return nil, fmt.Errorf("starting PostgreSQL: %w", err)
 	}
 	return s, nil
 }
 
-func (s *server) start(ctx context.Context, bin string) error {
+func (s *server) create(ctx context.Context, extraSettings string) error {
 	data := filepath.Join(s.dir, "data")
-	if err := command(filepath.Join(bin, "initdb"), "--no-sync", "--auth=trust", "--username=quorumlab", "--locale=C", data).Run(); err != nil {
+	if err := command(filepath.Join(s.bin, "initdb"), "--no-sync", "--auth=trust", "--username=quorumlab", "--locale=C", data).Run(); err != nil {
 		return err
 	}
-	if err := os.WriteFile(filepath.Join(data, "postgresql.conf"), []byte(settings), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(data, "postgresql.conf"), []byte(settings+extraSettings), 0o600); err != nil {
 		return err
 	}
-	process := command(filepath.Join(bin, "postgres"), "-D", data, "-k", s.dir, "-p", "5432")
+	return s.start(ctx)
+}
+
+func (s *server) start(ctx context.Context) error {
+	process := command(filepath.Join(s.bin, "postgres"), "-D", filepath.Join(s.dir, "data"), "-k", s.dir, "-p", "5432")
 	process.Stderr = nil // it would repeat each lock wait
 	if err := process.Start(); err != nil {
 		return err
@@ -89,7 +88,7 @@ func (s *server) start(ctx context.Context, bin string) error {
 			return conn.Close(ctx)
 		}
 		select {
-		case <-time.After(100 * time.Millisecond):
+		case <-time.After(50 * time.Millisecond):
 		case <-s.exited:
 			return errors.New(process.ProcessState.String())
 		case <-ctx.Done():
@@ -107,10 +106,15 @@ func (s *server) connect(ctx context.Context, onNotice pgconn.NoticeHandler) (*p
 	return pgconn.ConnectConfig(ctx, config)
 }
 
-func (s *server) stop() {
+// crash is an immediate shutdown: every process exits without aborting its transaction, and the next start recovers from the WAL.
+func (s *server) crash() {
 	if s.process != nil {
 		_ = s.process.Process.Signal(syscall.SIGQUIT) // it may have exited already
 		<-s.exited
 	}
+}
+
+func (s *server) stop() {
+	s.crash()
 	_ = os.RemoveAll(s.dir) // it is temporary anyway
 }
