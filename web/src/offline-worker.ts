@@ -5,7 +5,7 @@ import { respondWithFile } from "./offline/files";
 import { manifestOf } from "./offline/manifest";
 import type { Hello, Outcome } from "./offline/messages";
 import { respondWithPage } from "./offline/navigation";
-import { deleteUnused, save, updateAll } from "./offline/saved-pages";
+import { deleteUnused, isEditedByHost, save, updateAll } from "./offline/saved-pages";
 import { mainPage, pageFile, pathOf, scope } from "./offline/scope";
 import { pin } from "./offline/tabs";
 
@@ -20,7 +20,8 @@ async function welcome(client: string, hello: Hello): Promise<Outcome> {
   if (!hello.save || path === undefined) return "unsaved";
   const page = mainPage(pageFile(path)), manifest = await manifestOf(hello.export), saved = await save(manifest, page, hello.title);
   maintenance = maintenance.then(() => updateAll(manifest, page)).then(deleteUnused).catch(() => undefined);
-  return saved ? "saved" : "unsaved";
+  if (saved) return "saved";
+  return (await isEditedByHost(manifest, page)) ? "edited" : "unsaved";
 }
 
 scope.addEventListener("install", (e) => e.waitUntil(scope.skipWaiting()));

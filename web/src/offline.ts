@@ -2,7 +2,7 @@
 // to save the page, <html> has data-offline="saved" or "unsaved".
 
 import type { Gone, Hello, Outcome } from "./offline/messages";
-import { showUpdateNotice } from "./offline/update-notice";
+import { showEditedNotice, showUpdateNotice } from "./offline/notices";
 
 const { export: id = "", root = "/" } = document.currentScript?.dataset ?? {};
 /** An embedded figure stores nothing. */
@@ -13,7 +13,8 @@ let saved = false;
 function report(outcome: Outcome): void {
   if (saved) return;
   saved = outcome === "saved";
-  document.documentElement.dataset["offline"] = outcome;
+  document.documentElement.dataset["offline"] = saved ? "saved" : "unsaved";
+  if (outcome === "edited") showEditedNotice(root);
 }
 
 /** Registers the worker, and waits until it is active. serviceWorker.ready could resolve to that of a site higher up on this origin. */

@@ -136,6 +136,22 @@ func TestAHalfFinishedUploadIsNotUsed(t *testing.T) {
 	p.mustGet(script, second)
 }
 
+func TestAPageThatTheHostEditsSaysThatItIsNotSaved(t *testing.T) {
+	first, _ := original(t)
+	edited := bytes.Replace(first.file(aboutPage), []byte(`href="`+base+`/"`), []byte(`href='`+base+`/'`), 1)
+	files := &uploads{file: edition{changed: map[string][]byte{aboutPage: edited}}.file, cacheControl: githubPages}
+	const notice, unsaved = `document.querySelector('.ql-updated')`, `document.documentElement.dataset.offline === 'unsaved'`
+	p := open(t, serveWith(t, files).site+"/about/", "offline use is disabled")
+	p.until("the page says why it is not saved", unsaved+` && `+notice+`?.textContent.includes('host changes its HTML')`)
+	p.click(notice + `.querySelector('button')`)
+	p.reload()
+	p.until("the page is still not saved", unsaved)
+	p.must("the notice stays dismissed", `!`+notice)
+	files.publish(first.file)
+	p.reload()
+	p.until("the unedited page is saved", pageIsSaved)
+}
+
 func TestATruncatedModuleIsNeverDeliveredOrStored(t *testing.T) {
 	first, _ := original(t)
 	module := asset(t, "copies-????????.wasm")

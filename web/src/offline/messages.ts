@@ -9,8 +9,8 @@ export interface Hello {
   readonly save: boolean;
 }
 
-/** Whether the page, and everything that it may load, is stored. */
-export type Outcome = "saved" | "unsaved";
+/** Whether the page, and everything that it may load, is stored. "edited" means that it can't be, because the host changes its HTML. */
+export type Outcome = "saved" | "unsaved" | "edited";
 
 /** Tells all pages that the host no longer has a file of this export. */
 export interface Gone {

@@ -56,9 +56,19 @@ export async function updateAll(manifest: Manifest, visited: string): Promise<vo
   }
 }
 
+/** The page as the host serves it now, unless that fails. */
+const fromHost = (page: string): Promise<Blob | undefined> =>
+  fetch(urlOf(page), { cache: "no-cache" }).then((response) => (response.ok ? response.blob() : undefined)).catch(() => undefined);
+
 async function isOnHost(manifest: Manifest, page: string): Promise<boolean> {
-  const body = await fetch(urlOf(page), { cache: "no-cache" }).then((response) => response.blob()).catch(() => undefined);
+  const body = await fromHost(page);
   return body !== undefined && (await digest(body)) === hashOf(manifest, page);
+}
+
+/** Whether the host serves a page that names this export, but is not the exported file. A page of a newer export names that one. */
+export async function isEditedByHost(manifest: Manifest, page: string): Promise<boolean> {
+  const body = Object.hasOwn(manifest.pages, page) ? await fromHost(page) : undefined;
+  return body !== undefined && (await body.text()).includes(manifest.id) && (await digest(body)) !== hashOf(manifest, page);
 }
 
 /** The host's status code for a file, or 0 if it can't be reached. */

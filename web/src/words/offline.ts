@@ -3,6 +3,8 @@
 export enum Words {
   language = "en",
   updated = "This site has been updated. Reload the page to get the new version.",
+  edited = "This page works only online. The site’s host changes its HTML, so it can’t be saved for offline use.",
+  editedAdvice = "Quorumlab: offline use is disabled, because this page differs from the exported file. Turn off the host’s HTML processing, such as link rewriting, minification or script injection.",
   reload = "Reload",
   dismiss = "Dismiss",
   unavailable = "This page is not available offline",
