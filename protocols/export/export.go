@@ -40,6 +40,11 @@ type Options struct {
 
 	// MaxMB stops the export at the event that takes it past this many megabytes, since it is built in memory. The default is 256.
 	MaxMB int
+
+	// NoHeartbeats leaves heartbeats and polling out of a Mermaid diagram, except where they have an effect.
+	NoHeartbeats bool
+	// Start is the Unix time, in microseconds, at which the range begins in OTLP. With 0, the run begins at 2000-01-01T00:00:00Z.
+	Start int64
 }
 
 // A Summary says what was exported.
@@ -82,8 +87,8 @@ func Write(w io.Writer, recording *sim.Recording, format Format, o Options) (Sum
 // A run is the range of a recording that is being exported, and the output so far.
 type run struct {
 	Summary
-	out   []byte
-	maxMB int
+	out     []byte
+	options Options
 
 	world       *sim.World
 	trace       *sim.Trace
@@ -97,7 +102,11 @@ type run struct {
 
 func newRun(recording *sim.Recording, o Options) (*run, error) {
 	w := recording.Head()
-	r := &run{world: w, trace: recording.Trace(), maxMB: cmp.Or(o.MaxMB, 256),
+	if o.Start < 0 || o.Start > otlpLatestStart {
+		return nil, say.Errorf("the start time must be between the years 1970 and 2200")
+	}
+	o.MaxMB = cmp.Or(o.MaxMB, 256)
+	r := &run{world: w, trace: recording.Trace(), options: o,
 		sent: map[sim.MsgID]*sim.Effect{}, returned: map[sim.EventID][]*sim.Op{}, invoked: map[sim.EventID][]*sim.Op{}}
 	r.From, r.To = max(o.From, 0), w.Now()
 	if o.Last > 0 && o.Last < w.Count() {
@@ -146,8 +155,8 @@ func (r *run) stopBefore(k sim.EventID, limit string) {
 
 // fits reports whether event k is to be exported after size bytes of output. If they are too many, it ends the range.
 func (r *run) fits(k sim.EventID, size int) bool {
-	if k <= r.last && size>>20 >= r.maxMB {
-		r.stopBefore(k, say.Sprintf("An export is limited to %d MB.", r.maxMB))
+	if k <= r.last && size>>20 >= r.options.MaxMB {
+		r.stopBefore(k, say.Sprintf("An export is limited to %d MB.", r.options.MaxMB))
 	}
 	return k <= r.last
 }

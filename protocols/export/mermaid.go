@@ -25,11 +25,16 @@ type diagram struct {
 	used  []engine.NodeID // the participants, in order of appearance
 	isIn  map[engine.NodeID]bool
 	chars int // in the statements and the participants' declarations
+
+	omitted map[sim.MsgID]bool // heartbeats and polling, if they are left out
 }
 
 // writeMermaid writes a sequence diagram. Its arrows are horizontal, so each is drawn where the message arrives or is lost.
 func writeMermaid(r *run) {
 	d := &diagram{run: r, isIn: map[engine.NodeID]bool{}, chars: mermaidReserve}
+	if r.options.NoHeartbeats {
+		d.omitHeartbeats()
+	}
 	var sent []sim.MsgID
 	settled := map[sim.MsgID]bool{}
 	for k := r.first; k <= r.last; k++ {
@@ -49,7 +54,7 @@ func writeMermaid(r *run) {
 		}
 	}
 	for _, id := range sent {
-		if settled[id] {
+		if settled[id] || d.omitted[id] {
 			continue
 		}
 		m, size, used := r.message(id, ""), len(r.out), len(d.used)
@@ -59,6 +64,14 @@ func writeMermaid(r *run) {
 		}
 	}
 	d.finish()
+}
+
+// omitHeartbeats leaves heartbeats and polling out, and says so in the diagram.
+func (d *diagram) omitHeartbeats() {
+	if d.omitted = d.heartbeatsAndPolling(); len(d.omitted) > 0 {
+		d.note(allParticipants, "Heartbeats and polling are left out.")
+		d.chars += jsLength(string(d.out))
+	}
 }
 
 // undoIfFull reports whether the diagram is too large, and if so shortens the statements and participants to the given lengths.
@@ -115,6 +128,9 @@ func (d *diagram) event(e *event) {
 }
 
 func (d *diagram) message(m *message) {
+	if d.omitted[m.id] {
+		return
+	}
 	line, head := "-", ">>"
 	if m.reply {
 		line = "--"

@@ -6,8 +6,11 @@ import (
 )
 
 const (
-	// otlpEpoch is the Unix time, in microseconds, of the start of a run: 2000-01-01T00:00:00Z. OTLP treats a time of 0 as missing.
+	// otlpEpoch is the Unix time, in microseconds, at which a run starts by default: 2000-01-01T00:00:00Z. OTLP treats a time of 0 as missing.
 	otlpEpoch = 946_684_800_000_000
+
+	// otlpLatestStart is 2200-01-01T00:00:00Z. Many tools keep nanoseconds in a signed 64-bit integer, which overflows in 2262.
+	otlpLatestStart = 7_258_118_400_000_000
 
 	// otlpDepth is how many spans deep a trace may be. Heartbeats and polling form chains of causes as long as the run.
 	otlpDepth = 100
@@ -123,7 +126,7 @@ func (r *run) putSpan(s *span, e *event, k sim.EventID) {
 	} else if s.cause.id != 0 {
 		r.put(`,"links":[{`, r.otlpIDs(s.cause), "}]")
 	}
-	r.put(`,"name":`, quoted(s.name), `,"kind":`, s.kind, `,"startTimeUnixNano":"`, otlpTime(s.start), `","endTimeUnixNano":"`, otlpTime(s.end),
+	r.put(`,"name":`, quoted(s.name), `,"kind":`, s.kind, `,"startTimeUnixNano":"`, r.otlpTime(s.start), `","endTimeUnixNano":"`, r.otlpTime(s.end),
 		`","attributes":[{"key":"quorumlab.event","value":{"intValue":"`, decimal(int64(k)), `"}}`)
 	if e.Cause != 0 {
 		r.put(`,{"key":"quorumlab.cause","value":{"intValue":"`, decimal(int64(e.Cause)), `"}}`)
@@ -140,12 +143,19 @@ func (r *run) putSpan(s *span, e *event, k sim.EventID) {
 	r.put("}")
 }
 
-// otlpIDs returns a span's traceId and spanId members. A trace ID starts with the run's hash, so that two runs don't mix in a backend.
+// otlpIDs returns a span's traceId and spanId members. A trace ID starts with the run's hash, combined with the start time, so that
+// two exports don't mix in a backend.
 func (r *run) otlpIDs(c spanContext) string {
-	return `"traceId":"` + hex64(r.hash) + hex64(uint64(c.root)) + `","spanId":"` + hex64(c.id) + `"`
+	return `"traceId":"` + hex64(r.hash^uint64(r.options.Start)) + hex64(uint64(c.root)) + `","spanId":"` + hex64(c.id) + `"`
 }
 
-func otlpTime(t engine.Time) string { return decimal(otlpEpoch+int64(t)) + "000" }
+// otlpTime returns a simulated time in Unix nanoseconds.
+func (r *run) otlpTime(t engine.Time) string {
+	if r.options.Start == 0 {
+		return decimal(otlpEpoch+int64(t)) + "000"
+	}
+	return decimal(max(r.options.Start+int64(t-r.From), 1)) + "000" // a message can be sent before the range
+}
 
 func otlpString(key, value string) string {
 	return `{"key":"` + key + `","value":{"stringValue":` + quoted(value) + "}}"

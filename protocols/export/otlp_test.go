@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"go.opentelemetry.io/collector/pdata/pcommon"
 	"go.opentelemetry.io/collector/pdata/ptrace"
@@ -41,6 +42,28 @@ func spansOf(t *testing.T, s sample) map[pcommon.SpanID]ptrace.Span {
 func eventOf(span ptrace.Span) sim.EventID {
 	k, _ := span.Attributes().Get("quorumlab.event")
 	return sim.EventID(k.Int())
+}
+
+func TestAStartTimeShiftsEverySpanAndChangesTheTraceIDs(t *testing.T) {
+	s := sampleOf(t, "cluster mutex latency=10ms\nat 1s command n1 acquire\nrun 2s\n", 100)
+	s.options.From = engine.Time(engine.Second)
+	undated := spansOf(t, s)
+	start := time.Date(2026, 3, 1, 9, 30, 0, 0, time.UTC)
+	s.options.Start = start.UnixMicro()
+	shift := start.Sub(time.Date(2000, 1, 1, 0, 0, 1, 0, time.UTC))
+	dated := spansOf(t, s)
+	if len(dated) == 0 || len(dated) != len(undated) {
+		t.Fatalf("%d spans with a start time, and %d without", len(dated), len(undated))
+	}
+	for id, span := range dated {
+		old := undated[id]
+		if span.StartTimestamp()-old.StartTimestamp() != pcommon.Timestamp(shift) || span.EndTimestamp()-old.EndTimestamp() != pcommon.Timestamp(shift) {
+			t.Errorf("event %d moved from %v to %v", eventOf(span), old.StartTimestamp(), span.StartTimestamp())
+		}
+		if span.TraceID() == old.TraceID() {
+			t.Errorf("event %d has the same trace ID in both exports", eventOf(span))
+		}
+	}
 }
 
 func TestTheCollectorParsesOTLPAndEachParentIsACause(t *testing.T) {

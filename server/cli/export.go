@@ -6,6 +6,8 @@ import (
 	"flag"
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/export"
@@ -25,6 +27,40 @@ func (m *Main) runFormats() []string {
 
 // exports reports whether the run is printed in another tool's format.
 func (o *runOptions) exports() bool { return slices.Contains(export.Formats(), o.format) }
+
+// exportOptions are the flags of run that only the export formats take.
+type exportOptions struct {
+	from, to     *engine.Time // the range to export; nil for no bound
+	start        time.Time    // zero if it isn't given
+	noHeartbeats bool
+}
+
+func (o *exportOptions) define(flags *flag.FlagSet) {
+	timeFlag(flags, "from", &o.from)
+	timeFlag(flags, "to", &o.to)
+	flags.Func("start-time", "", func(s string) (err error) {
+		o.start, err = parseStartTime(s)
+		return err
+	})
+	flags.BoolVar(&o.noHeartbeats, "no-heartbeats", false, "")
+}
+
+// parseStartTime parses --start-time. A time without a zone is local.
+func parseStartTime(s string) (time.Time, error) {
+	s = strings.Replace(strings.ToUpper(strings.TrimSpace(s)), " ", "T", 1)
+	if s == "NOW" {
+		return time.Now(), nil
+	}
+	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04Z07:00", "2006-01-02T15:04:05", "2006-01-02T15:04", time.DateOnly} {
+		t, err := time.ParseInLocation(layout, s, time.Local)
+		if err == nil && (t.UnixMicro() <= 0 || t.Year() >= 2200) {
+			return t, errors.New("expected a time after the start of 1970 and before 2200")
+		} else if err == nil {
+			return t, nil
+		}
+	}
+	return time.Time{}, errors.New("expected now, or a date and time such as 2026-03-01T09:30:00Z")
+}
 
 // timeFlag defines a flag that takes a simulated time. *t stays nil if it isn't given.
 func timeFlag(flags *flag.FlagSet, name string, t **engine.Time) {
@@ -47,6 +83,10 @@ func (o *runOptions) checkExport() error {
 	switch {
 	case !o.exports() && (o.from != nil || o.to != nil):
 		return errors.New("--from and --to require --format " + engine.OneOf(export.Formats()))
+	case !o.start.IsZero() && o.format != string(export.OTLP):
+		return errors.New("--start-time requires --format otlp")
+	case o.noHeartbeats && o.format != string(export.Mermaid):
+		return errors.New("--no-heartbeats requires --format mermaid")
 	case (o.exports() || o.format == htmlFormat) && other != "":
 		return fmt.Errorf("--format %s cannot be combined with %s", o.format, other)
 	case o.from != nil && o.to != nil && *o.to < *o.from:
@@ -74,7 +114,10 @@ func (m *Main) exportLink(rec *sim.Recording, l *link.Link, o runOptions) error 
 
 // export prints a recording up to event last, or all of it for 0. Warnings go to standard error.
 func (m *Main) export(rec *sim.Recording, last sim.EventID, o runOptions) error {
-	options := export.Options{To: o.to, Last: last}
+	options := export.Options{To: o.to, Last: last, NoHeartbeats: o.noHeartbeats}
+	if !o.start.IsZero() {
+		options.Start = o.start.UnixMicro()
+	}
 	if o.from != nil {
 		options.From = *o.from
 	}
@@ -83,7 +126,11 @@ func (m *Main) export(rec *sim.Recording, last sim.EventID, o runOptions) error 
 		return err
 	}
 	if s.Limit != "" {
-		m.warn("%s Exported %v to %v, %d of %d events. Choose another part with --from and --to.", s.Limit, s.From, s.To, s.Events, s.Of)
+		advice := "Choose another part with --from and --to."
+		if o.format == string(export.Mermaid) && !o.noHeartbeats {
+			advice += " More may fit with --no-heartbeats."
+		}
+		m.warn("%s Exported %v to %v, %d of %d events. %s", s.Limit, s.From, s.To, s.Events, s.Of, advice)
 	}
 	if s.Warning != "" {
 		m.warn("%s", s.Warning)

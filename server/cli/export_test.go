@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"quorumlab/protocols/link"
 )
@@ -29,6 +31,41 @@ func TestFromAndToSelectTheEventsToExport(t *testing.T) {
 	_, stdout, _ := runText(t, "cluster mutex nodes=2 latency=10ms\ncommand n1 acquire\nrun 1s\n", "--format", "csv", "--from", "10ms", "--to", "20ms")
 	if rows := strings.Split(stdout, "\r\n"); len(rows) != 4 || !strings.HasPrefix(rows[1], "4,10.000,n2,recv,3,") || !strings.HasPrefix(rows[2], "5,20.000,n1,recv,4,") {
 		t.Errorf("expected a request and its reply:\n%s", stdout)
+	}
+}
+
+func TestStartTimeDatesAnOTLPExport(t *testing.T) {
+	firstSpan := func(start string) time.Time {
+		_, stdout, stderr := runText(t, contention, "--format", "otlp", "--start-time", start)
+		var nanoseconds int64
+		_, rest, _ := strings.Cut(stdout, `"startTimeUnixNano":"`)
+		if _, err := fmt.Sscanf(rest, "%d", &nanoseconds); err != nil {
+			t.Fatalf("%s: %v: %s", start, err, stderr)
+		}
+		return time.Unix(0, nanoseconds)
+	}
+	for start, want := range map[string]time.Time{
+		"2026-03-01T09:30:00.5Z": time.Date(2026, 3, 1, 9, 30, 0, 5e8, time.UTC),
+		"2026-03-01 11:30+02:00": time.Date(2026, 3, 1, 9, 30, 0, 0, time.UTC),
+		"2026-03-01":             time.Date(2026, 3, 1, 0, 0, 0, 0, time.Local),
+	} {
+		if got := firstSpan(start); !got.Equal(want) {
+			t.Errorf("%s: the first span begins at %v", start, got)
+		}
+	}
+	before := time.Now().Truncate(time.Microsecond)
+	if got := firstSpan("now"); got.Before(before) || got.After(time.Now()) {
+		t.Errorf("at %v, the first span begins at %v", before, got)
+	}
+}
+
+func TestNoHeartbeatsFitsAFaultIntoMermaid(t *testing.T) {
+	const text = "cluster kafka consumer=1 latency=10ms\nrun 3m\ncrash n1\nrun 10s\n"
+	if _, stdout, stderr := runText(t, text, "--format", "mermaid"); strings.Contains(stdout, "crash n1") || !strings.Contains(stderr, "--no-heartbeats") {
+		t.Errorf("expected a diagram that ends early, and advice: %s", stderr)
+	}
+	if _, stdout, stderr := runText(t, text, "--format", "mermaid", "--no-heartbeats"); !strings.Contains(stdout, "crash n1") || stderr != "" {
+		t.Errorf("the crash is missing: %s", stderr)
 	}
 }
 
@@ -65,15 +102,19 @@ func TestALinkIsExportedUpToItsEventUnlessToIsGiven(t *testing.T) {
 
 func TestBadExportOptionsAreRejected(t *testing.T) {
 	for args, want := range map[string]string{
-		"--format pdf":                       `--format "pdf": expected one of text, json, mermaid, shiviz, otlp, perfetto or csv`,
-		"--from 1s":                          "--from and --to require --format",
-		"--format json --to 1s":              "--from and --to require --format",
-		"--format csv --from soon":           "expected a time such as 50ms or 3s",
-		"--format csv --from 2s --to 1s":     "--to 1000ms is before --from 2000ms",
-		"--format csv --from 1h":             "there are no events in the range",
-		"--format otlp --spans":              "--format otlp cannot be combined with --spans",
-		"--format csv --hash":                "--format csv cannot be combined with --hash",
-		"--format mermaid --against nodes=4": "--format mermaid cannot be combined with --against",
+		"--format pdf":                          `--format "pdf": expected one of text, json, mermaid, shiviz, otlp, perfetto or csv`,
+		"--from 1s":                             "--from and --to require --format",
+		"--format json --to 1s":                 "--from and --to require --format",
+		"--format csv --from soon":              "expected a time such as 50ms or 3s",
+		"--format csv --from 2s --to 1s":        "--to 1000ms is before --from 2000ms",
+		"--format csv --from 1h":                "there are no events in the range",
+		"--format csv --start-time now":         "--start-time requires --format otlp",
+		"--format otlp --start-time noon":       "expected now, or a date and time",
+		"--format otlp --start-time 1960-01-01": "after the start of 1970",
+		"--format otlp --no-heartbeats":         "--no-heartbeats requires --format mermaid",
+		"--format otlp --spans":                 "--format otlp cannot be combined with --spans",
+		"--format csv --hash":                   "--format csv cannot be combined with --hash",
+		"--format mermaid --against nodes=4":    "--format mermaid cannot be combined with --against",
 	} {
 		if code, stdout, stderr := runText(t, contention, strings.Fields(args)...); code == 0 || stdout != "" || !strings.Contains(stderr, want) {
 			t.Errorf("%s: exit %d, %q", args, code, stderr)

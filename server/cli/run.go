@@ -34,7 +34,7 @@ type runOptions struct {
 	format  string
 	hash    bool
 
-	from, to *engine.Time // the range to export; nil for no bound
+	exportOptions
 
 	consistency bool // print the consistency models that the run meets
 }
@@ -75,8 +75,7 @@ func (m *Main) run() (*flag.FlagSet, Action) {
 		return nil
 	})
 	flags.StringVar(&o.format, "format", "text", strings.Join(m.runFormats(), "|"))
-	timeFlag(flags, "from", &o.from)
-	timeFlag(flags, "to", &o.to)
+	o.exportOptions.define(flags)
 	flags.BoolVar(&o.hash, "hash", false, "")
 	flags.StringVar(&o.against, "against", "", "SCENARIO|PROTOCOL")
 	flags.StringVar(&o.clocks, "clocks", "", "lamport|vector")

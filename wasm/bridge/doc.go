@@ -56,7 +56,8 @@
 //	export S FORMAT [from=T] [to=T]  the branch shown, as far as it is computed, as mermaid, shiviz, otlp, perfetto or csv (package
 //	                             protocols/export). It has no budget:        {"text":"…","from":T,"to":T,"events":N,"of":N}
 //	                             of counts the events in the range, and events those that text covers. If they are fewer, "limit" names the
-//	                             tool's limit in a sentence. "warning" says what else the tool can't show. An empty range is an error
+//	                             tool's limit in a sentence. "warning" says what else the tool can't show. An empty range is an error.
+//	                             start=N is the Unix time in µs at which otlp begins; no-heartbeats leaves those and polling out of mermaid
 //	sights S T BRANCH BRANCH [NODE]  whether nodes can tell two branches apart at T: {"nodes":[Sight,…],"more":false}
 //	challenge S                  body: a challenge's rules. Begins S anew, where the challenge begins: Run, with "at"
 //	judge S K [events=N]         judges what was done up to K, on a fresh world: Judgement

@@ -2,6 +2,7 @@ package bridge
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -24,9 +25,14 @@ func (s *session) exportRun(d *doc, args []string) error {
 	if err != nil {
 		return err
 	}
+	start, err := option(args, "start=", 0, 1<<53, 0)
+	if err != nil {
+		return err
+	}
 	var text strings.Builder
 	to := engine.Time(until)
-	sum, err := export.Write(&text, s.rec, export.Format(args[0]), export.Options{From: engine.Time(from), To: &to, MaxMB: exportMaxMB})
+	sum, err := export.Write(&text, s.rec, export.Format(args[0]), export.Options{From: engine.Time(from), To: &to, MaxMB: exportMaxMB,
+		Start: int64(start), NoHeartbeats: slices.Contains(args, "no-heartbeats")})
 	if err != nil {
 		return err
 	}

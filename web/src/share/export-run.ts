@@ -4,7 +4,7 @@ import { moment, stretch } from "../engine/time";
 import type { View } from "../figure/view";
 import type { Teller } from "../story/teller";
 import * as Say from "../words/share";
-import type { TimeRange } from "./range-fields";
+import type { ExportFields, TimeRange } from "./export-fields";
 
 export type Format = "mermaid" | "shiviz" | "otlp" | "perfetto" | "csv";
 
@@ -53,13 +53,19 @@ export async function windowed(view: View, teller: Teller | undefined, range: Ti
   return { ...view, from, to, t: to };
 }
 
+/** The words that a request has after its range. */
+function requestOptions(format: Format, omitHeartbeats: boolean): string {
+  if (format === "otlp") return ` start=${Date.now()}000`;
+  return format === "mermaid" && omitHeartbeats ? " no-heartbeats" : "";
+}
+
 /**
  * Exports a range or the whole run. If the whole run is too large for the target tool, it exports the visible part. warning says what is
  * missing, if anything.
  */
-export async function exportRun(view: View, teller: Teller | undefined, format: Format, range: TimeRange | undefined): Promise<{ text: string; warning: string | undefined }> {
-  const { session } = view, end = await endOf(view, teller);
-  const ask = (from: number, to: number): Promise<Exported> => session.ask(`export ${session.id} ${format} from=${from} to=${to}`);
+export async function exportRun(view: View, teller: Teller | undefined, format: Format, fields: ExportFields): Promise<{ text: string; warning: string | undefined }> {
+  const range = fields.range(), options = requestOptions(format, fields.omitHeartbeats), { session } = view, end = await endOf(view, teller);
+  const ask = (from: number, to: number): Promise<Exported> => session.ask(`export ${session.id} ${format} from=${from} to=${to}${options}`);
   const [start, stop] = range ? within(range, end) : [0, end], { text, from, to, limit, warning } = await ask(start, stop);
   if (!limit) return { text, warning };
   if (range) return { text, warning: `${Say.startOfRange(limit, stretch(from, to, end))} ${warning ?? ""}`.trim() };

@@ -13,7 +13,7 @@ import { download, fileName } from "./download";
 import { exportRun, windowed, type Format } from "./export-run";
 import { MenuDialog } from "./menu-dialog";
 import { copy } from "./moment-link";
-import { RangeFields } from "./range-fields";
+import { ExportFields } from "./export-fields";
 
 /** What the menu needs from the figure. */
 export interface Shared {
@@ -35,7 +35,7 @@ interface FileEntry {
   /** What follows the scenario in the file's name, where the extension alone doesn't identify the format. */
   suffix: string;
   extension: string;
-  make(view: View, figure: Shared, range: RangeFields): Promise<{ blob: Blob; warning?: string | undefined }>;
+  make(view: View, figure: Shared, fields: ExportFields): Promise<{ blob: Blob; warning?: string | undefined }>;
 }
 
 interface Outcome {
@@ -44,8 +44,8 @@ interface Outcome {
 }
 
 function textFile(format: Format, label: string, help: string, extension: string, type: string): FileEntry {
-  const make: FileEntry["make"] = async (view, { player }, range) => {
-    const { text, warning } = await exportRun(view, player?.teller, format, range.read());
+  const make: FileEntry["make"] = async (view, { player }, fields) => {
+    const { text, warning } = await exportRun(view, player?.teller, format, fields);
     return { blob: new Blob([text], { type }), warning };
   };
   return { label, help, icon: "text", suffix: format === "mermaid" || format === "csv" ? "" : format, extension, make };
@@ -71,7 +71,7 @@ async function pictureFiles(shown: View, of: keyof typeof pictureWords): Promise
   return !pictures(shown).includes(of) ? [] : (["png", "svg"] as const).map((as): FileEntry => {
     const [label, help] = pictureWords[of][as];
     const make: FileEntry["make"] = async (view, { player }, fields) => {
-      const range = of === "spacetime" && fields.read();
+      const range = of === "spacetime" && fields.range();
       return { blob: await picture(range ? await windowed(view, player?.teller, range) : view, of, as) };
     };
     return { label, help, icon: "full", suffix: of, extension: as, make };
@@ -88,15 +88,15 @@ const htmlFile: FileEntry = {
 
 const done = (text: string, warning: string | undefined): Outcome => (warning ? { text: `${text} ${warning}`, tone: "alarm" } : { text, tone: "ok" });
 
-async function save(figure: Shared, view: View, file: FileEntry, range: RangeFields): Promise<Outcome> {
+async function save(figure: Shared, view: View, file: FileEntry, fields: ExportFields): Promise<Outcome> {
   const { branch } = view.session, name = fileName([figure.origin || view.decl.name, branch === "main" ? "" : branch, file.suffix], file.extension);
-  const { blob, warning } = await file.make(view, figure, range);
+  const { blob, warning } = await file.make(view, figure, fields);
   download(name, blob);
   return done(Say.saved(name), warning);
 }
 
-async function copyMermaid({ player }: Shared, view: View, range: RangeFields): Promise<Outcome> {
-  const exported = exportRun(view, player?.teller, "mermaid", range.read());
+async function copyMermaid({ player }: Shared, view: View, fields: ExportFields): Promise<Outcome> {
+  const exported = exportRun(view, player?.teller, "mermaid", fields);
   const copied = await copy(exported.then(({ text }) => `\`\`\`mermaid\n${text.trimEnd()}\n\`\`\`\n`));
   const { warning } = await exported;
   return copied ? done(Words.copied, warning) : { text: Words.copyRefused, tone: "alarm" };
@@ -110,7 +110,7 @@ function shareable(figure: Shared): View | string {
 
 class ShareMenu {
   readonly #status = h("div", { class: "status", role: "status" });
-  readonly #range = new RangeFields();
+  readonly #fields = new ExportFields();
   #busy = false;
 
   constructor(private readonly dialog: MenuDialog) {}
@@ -124,21 +124,22 @@ class ShareMenu {
       figure.player?.settle();
     }
     const saving = (file: FileEntry): Choice =>
-      ({ label: file.label, help: file.help, icon: file.icon, stays: true, pick: () => void this.#run(figure, file.label, (now) => save(figure, now, file, this.#range)) });
+      ({ label: file.label, help: file.help, icon: file.icon, stays: true, pick: () => void this.#run(figure, file.label, (now) => save(figure, now, file, this.#fields)) });
     const embed = document.getElementById("embedding"), stage = await pictureFiles(view, "stage"), spacetime = await pictureFiles(view, "spacetime");
     const links: Choice[] = [];
     // A lab has its own link, which opens the editor.
     if (!figure.options.view) links.push({ label: Words.link, help: Words.linkHelp, icon: "link", pick: () => void figure.link() });
     if (embed) links.push({ label: Words.embed, help: Words.embedHelp, icon: "paste", pick: () => showEmbed(embed) });
     if (!this.#busy) fill(this.#status);
-    this.#range.update(view.t);
+    this.#fields.update(view.t);
     this.dialog.showBelow(button, [
       ...links,
       ...[htmlFile, ...stage].map(saving),
       "rule",
-      { element: this.#range.element },
+      { element: this.#fields.rangeElement },
       ...[...spacetime, mermaid].map(saving),
-      { label: Words.copyMermaid, help: Words.copyMermaidHelp, icon: "copy", stays: true, pick: () => void this.#run(figure, Words.mermaid, (now) => copyMermaid(figure, now, this.#range)) },
+      { label: Words.copyMermaid, help: Words.copyMermaidHelp, icon: "copy", stays: true, pick: () => void this.#run(figure, Words.mermaid, (now) => copyMermaid(figure, now, this.#fields)) },
+      { element: this.#fields.mermaidElement },
       ...otherTexts.map(saving),
       { element: this.#status },
     ]);

@@ -1,4 +1,4 @@
-// The Share menu's fields for the part of a run to export.
+// The Share menu's fields for what to export.
 
 import { h, setText } from "../dom/dom";
 import { moment, parseMoment } from "../engine/time";
@@ -20,12 +20,18 @@ function timeIn(field: HTMLInputElement, label: string): number | undefined {
   return t;
 }
 
-export class RangeFields {
+export class ExportFields {
   readonly #from = h("input", { class: "ql-in", placeholder: Words.start, autocapitalize: "off", autocomplete: "off" });
   readonly #to = h("input", { class: "ql-in", placeholder: Words.end, autocapitalize: "off", autocomplete: "off" });
   readonly #help = h("p", { class: "small dim" });
-  readonly element = h("div", { class: "range", role: "group", "aria-label": Words.range },
+  readonly rangeElement = h("div", { class: "range", role: "group", "aria-label": Words.range },
     h("label", {}, Words.from, this.#from), h("label", {}, Words.to, this.#to), this.#help);
+  readonly #omit = h("input", { type: "checkbox", class: "ql-check" });
+  readonly mermaidElement = h("label", { class: "option" }, this.#omit, Words.omitHeartbeats);
+
+  get omitHeartbeats(): boolean {
+    return this.#omit.checked;
+  }
 
   /** t: the playhead's time. */
   update(t: number): void {
@@ -33,7 +39,7 @@ export class RangeFields {
   }
 
   /** The range that was typed, or undefined if both fields are empty. Throws an Error with a message for the reader. */
-  read(): TimeRange | undefined {
+  range(): TimeRange | undefined {
     const from = timeIn(this.#from, Words.from), to = timeIn(this.#to, Words.to);
     if (to !== undefined && to <= (from ?? 0)) throw new Error(Words.emptyRange);
     return from === undefined && to === undefined ? undefined : { from, to };
