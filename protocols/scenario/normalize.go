@@ -15,7 +15,7 @@ import (
 // Ctrl-Z. UTF-16, as written by PowerShell and Notepad, is detected by its byte-order mark or its first character.
 func Text(s string) string {
 	if runtime.GOOS != "js" { // the browser has already decoded it
-		s = decoded(s)
+		s = FromUTF16(s)
 	}
 	s = strings.TrimRight(strings.TrimPrefix(s, "\ufeff"), "\x00\x1a")
 	if !strings.ContainsAny(s, lineEnds) {
@@ -38,7 +38,8 @@ func Text(s string) string {
 // lineEnds are the other line terminators: CR, and the manual line breaks of word processors and web pages.
 const lineEnds = "\r\v\f\u2028\u2029"
 
-func decoded(s string) string {
+// FromUTF16 converts UTF-16, with or without a byte order mark, to UTF-8. It returns any other text unchanged.
+func FromUTF16(s string) string {
 	var order binary.ByteOrder = binary.LittleEndian
 	switch {
 	case len(s) < 2:

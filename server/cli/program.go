@@ -11,6 +11,7 @@ import (
 	"quorumlab/protocols/compose"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/scenario/charset"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/sim"
 	"quorumlab/server/internal/textfile"
@@ -36,7 +37,7 @@ func programText(name, text string) string {
 	if len(text) > 2*scenario.TextMax {
 		return text
 	}
-	decoded := textfile.Decode([]byte(text))
+	decoded := charset.Decode([]byte(text))
 	if program, _ := scenario.CutProgram(decoded); program != "" {
 		return decoded
 	}

@@ -21,8 +21,8 @@ import (
 	"quorumlab/protocols/compose"
 	"quorumlab/protocols/compose/exercise"
 	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/scenario/charset"
 	"quorumlab/server/internal/labs"
-	"quorumlab/server/internal/textfile"
 	"quorumlab/server/lesson"
 )
 
@@ -62,7 +62,7 @@ func Is(files fs.FS, dir string) bool {
 		return false
 	}
 	text, _ := fs.ReadFile(files, path.Join(dir, BriefFile)) // Read reports the error
-	return has(StartFile) || has(ReferenceFile) || baseKey.MatchString(textfile.Decode(text))
+	return has(StartFile) || has(ReferenceFile) || baseKey.MatchString(charset.Decode(text))
 }
 
 // CheckID returns an error if a teacher's exercise can't have that ID.

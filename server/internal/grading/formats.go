@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"quorumlab/protocols/scenario/charset"
 	"quorumlab/server/internal/textfile"
 )
 
@@ -52,7 +53,7 @@ func (f format) sizeMax() uint64 {
 
 // code returns the code in a file, or why it can't be graded.
 func (f format) code(data []byte) (code, problem string) {
-	code = textfile.Decode(data)
+	code = charset.Decode(data)
 	switch f {
 	case onlineText:
 		code = htmlText(code)

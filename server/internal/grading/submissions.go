@@ -12,6 +12,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/scenario/charset"
 	"quorumlab/server/internal/labs"
 	"quorumlab/server/internal/textfile"
 )
@@ -70,7 +71,7 @@ func Find(dir string, skip func(name, why string)) (found []Submission, err erro
 
 // printable returns a path as UTF-8 without control characters. macOS decomposes accents, and old archives use legacy encodings.
 func printable(name string) string {
-	return engine.Plain(norm.NFC.String(textfile.Decode([]byte(filepath.ToSlash(name)))))
+	return engine.Plain(norm.NFC.String(charset.Decode([]byte(filepath.ToSlash(name)))))
 }
 
 // whySkip returns "" for a submission, or for a folder that may contain some.

@@ -20,8 +20,8 @@ import (
 
 	"quorumlab/lessons"
 	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/scenario/charset"
 	"quorumlab/protocols/script/lab"
-	"quorumlab/server/internal/textfile"
 	"quorumlab/server/lesson"
 )
 
@@ -168,7 +168,7 @@ func ReadText(files fs.FS, name string) (string, error) {
 		return "", fmt.Errorf("file is too large: %d bytes, limit %d", info.Size(), fileMax)
 	}
 	data, err := fs.ReadFile(files, name)
-	return textfile.Decode(data), err
+	return charset.Decode(data), err
 }
 
 // Markdown returns a text as safe HTML, with highlighted code, tables, and heading IDs such as "s-limits". A level-1 heading on the

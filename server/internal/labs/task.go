@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"strings"
 
-	"quorumlab/server/internal/textfile"
+	"quorumlab/protocols/scenario/charset"
 	"quorumlab/server/lesson"
 )
 
@@ -75,7 +75,7 @@ func LinksToSolutions(files fs.FS, file string, attachments []string) (problems 
 // lineWith returns the first line of a file that contains a text, or 0.
 func lineWith(files fs.FS, file, text string) int {
 	data, _ := fs.ReadFile(files, file)
-	if before, _, found := strings.Cut(textfile.Decode(data), text); found {
+	if before, _, found := strings.Cut(charset.Decode(data), text); found {
 		return strings.Count(before, "\n") + 1
 	}
 	return 0
