@@ -1,10 +1,15 @@
 package configfile
 
+import "quorumlab/protocols/scenario/charset"
+
 // A File is a configuration file, or a part of one.
 type File struct {
 	Name string // optional: pasted text has none
 	Data []byte
 }
+
+// Text returns the decoded text, whose lines a [Place] counts.
+func (f File) Text() string { return charset.Decode(f.Data) }
 
 // A Status says what became of an entry.
 type Status string
@@ -12,7 +17,7 @@ type Status string
 // The statuses of an entry.
 const (
 	Applied    Status = "applied"
-	NotModeled Status = "not-modeled" // the run ignores it
+	NotModeled Status = "not-modeled" // the run ignores it, or uses the nearest value that the model allows
 	Invalid    Status = "invalid"     // the real system would reject it, or it is not in the file's syntax
 )
 
@@ -26,10 +31,14 @@ type Place struct {
 type Entry struct {
 	Place
 	Status   Status `json:"status"`
-	Key      string `json:"key"`                // as written; empty if the line has none
+	Key      string `json:"key"`                // as written; empty if the line has none, or if it could be a secret
 	Value    string `json:"value,omitempty"`    // as written, and only for a key that the engine models
 	Settings string `json:"settings,omitempty"` // what it adds to the cluster line
-	Reason   string `json:"reason,omitempty"`   // why it was not applied, or how the model differs
+	Reason   string `json:"reason,omitempty"`   // why it was not applied, or how the model differs, in full sentences
+
+	// Important marks an entry that can make the run's verdict differ from the real system's: an invalid line, a likely typo, or a key that
+	// affects durability or availability but is not applied.
+	Important bool `json:"important,omitempty"`
 }
 
 // An Assumption is the value that the run uses for a modeled key that no file sets.
@@ -46,12 +55,19 @@ type Report struct {
 	Settings string       `json:"settings"` // key=value words for the cluster line
 	Entries  []Entry      `json:"entries"`  // in the order of the files and their lines
 	Assumed  []Assumption `json:"assumed"`
+
+	reading *reading // for Changes
 }
 
-// A Change is an edit to the files. If the key is not set, Line is 0 and Old is empty; if no file suits the key, File is -1 too.
+// A Change is an edit to the files. If the key is not set, Line is 0 and Old is empty; if no file suits the key, File is -1 too. An ellipsis
+// (…) in Old or New stands for a part of the line that the report leaves out, such as host names.
 type Change struct {
 	Place
 	Old string `json:"old,omitempty"` // the key and its value, in the file's syntax
-	New string `json:"new"`
-	In  string `json:"in"` // the kind of file that the key belongs in, such as "the producer's properties"
+	New string `json:"new"`           // empty if the key is to be removed
+	In  string `json:"in"`            // the kind of file that the key belongs in, such as "the producer's properties"
+
+	// External means that the setting is not in any configuration file, like a keyspace's replication factor. In says where it is set.
+	External bool   `json:"external,omitempty"`
+	Note     string `json:"note,omitempty"` // what else to know before making the change, in full sentences
 }

@@ -1,0 +1,171 @@
+package configfile
+
+import (
+	"cmp"
+	"errors"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"quorumlab/protocols/engine"
+)
+
+var (
+	// quantity matches the invalid values that are safe to show.
+	quantity = regexp.MustCompile(`^[-+]?[0-9]{1,10}(?:\.[0-9]{1,3})? ?(?i:|us|ms|s|sec|m|min|h|d)$`)
+	// placeholder matches the variables of shells, Kubernetes, systemd and template languages.
+	placeholder = regexp.MustCompile(`\$[{(A-Za-z]|\{\{|<%`)
+)
+
+const isPlaceholder = "The value is a placeholder. Replace it with the real value."
+
+// field returns the parameter that a key sets, or nil if the engine has none.
+func (r *reading) field(k *key) *engine.Field {
+	if i := engine.FieldIndex(r.fields, cmp.Or(k.param, k.name)); i >= 0 {
+		return &r.fields[i]
+	}
+	return nil
+}
+
+// apply sets a key's parameter from its last line, or else from its default.
+func (r *reading) apply(k *key) {
+	f := r.field(k)
+	if f == nil {
+		return
+	}
+	l, former := r.last(k.name, k.part), r.last(k.former, k.part)
+	if l == nil {
+		l = former
+	} else if former != nil {
+		former.ignore("Overridden by " + r.where(l, former) + ".")
+	}
+	r.applyDefault(k, l == nil)
+	if l != nil {
+		r.decide(l, k)
+	}
+}
+
+// decide sets a key's parameter from a line, or says why not.
+func (r *reading) decide(l *line, k *key) {
+	f := r.field(k)
+	l.key = k
+	v, err := k.value.read(f, l.Name, cmp.Or(l.Value, l.implied))
+	if err == nil && !v.private || quantity.MatchString(l.Value) {
+		l.entry.Value = l.Value
+	}
+	var outside unmodeled
+	switch {
+	case l.Problem != "":
+		l.reject(l.Problem)
+	case err == nil:
+		setting, limit := v.setting(f)
+		r.setBy(l, f.Name, setting)
+		if l.remark(k.note); limit != "" {
+			l.warn("The value is valid, but beyond the model's " + limit + ".")
+		} else if v.rounded {
+			l.ignore("The value is valid, but the model takes only whole numbers.")
+		}
+	case errors.As(err, &outside):
+		l.warn(string(outside))
+	case placeholder.MatchString(l.Value):
+		l.warn(isPlaceholder)
+	case strings.Contains(l.Value, "#"):
+		l.reject("Expected " + err.Error() + ". The # is part of the value, so put the comment on a separate line.")
+	default:
+		l.reject("Expected " + err.Error() + ".")
+	}
+}
+
+// applyDefault gives a key's parameter the value that it has without a line.
+func (r *reading) applyDefault(k *key, report bool) {
+	f := r.field(k)
+	reason := "the sandbox's current value"
+	delete(r.settings, f.Name)
+	shown := r.written(k, k.name)
+	if r.whole&cmp.Or(k.part, anyPart) != 0 && k.unset != "" {
+		v, _ := k.value.read(f, k.name, k.unset)
+		setting, _ := v.setting(f)
+		r.set(f.Name, setting)
+		shown, reason = k.unset, r.system.name+"'s default"
+	}
+	if report && k.matters && shown != "" {
+		r.assume(f.Name, Assumption{k.name, shown, reason})
+	}
+}
+
+// withdraw rejects a line that is invalid in combination with others.
+func (r *reading) withdraw(l *line, reason string) {
+	l.reject(reason)
+	r.applyDefault(l.key, false)
+}
+
+// conflict withdraws the lines of keys that are invalid together.
+func (r *reading) conflict(reason string, names ...string) {
+	for _, name := range names {
+		if l := r.find(name); l != nil && l.entry.Settings != "" {
+			r.withdraw(l, reason)
+		}
+	}
+}
+
+func (r *reading) key(name string) *key {
+	return &r.model.keys[slices.IndexFunc(r.model.keys, func(k key) bool { return k.name == name })]
+}
+
+// written returns the current value of a key in the real system's syntax, or "" if that has no such value.
+func (r *reading) written(k *key, name string) string {
+	f := r.field(k)
+	return k.value.write(f, name, r.current(f.Name))
+}
+
+// spell returns a key with its current value, for a reason.
+func (r *reading) spell(k *key, name string) string {
+	if value := r.written(k, name); value != "" {
+		return name + "=" + value
+	}
+	f := r.field(k)
+	return f.Name + "=" + r.current(f.Name)
+}
+
+func (r *reading) assumeExternals() {
+	for _, x := range r.model.externals {
+		switch {
+		case x.reset != "" && r.whole != 0:
+			if r.set(x.param, x.reset); x.why != "" {
+				r.assume(x.param, Assumption{x.name, x.reset, x.why})
+			}
+		case x.shown:
+			r.assume(x.param, Assumption{x.name, r.current(x.param), "the sandbox's current value; it is set in " + x.in})
+		}
+	}
+}
+
+// resize sets the number of nodes in a role from a line, within the role's limits.
+func (r *reading) resize(l *line, role string, n int) {
+	limited := r.limited(role, n)
+	if r.setBy(l, role, strconv.Itoa(limited)); limited != n {
+		l.warn("The cluster has " + strconv.Itoa(n) + " nodes, which is outside the model's range. The run uses " + strconv.Itoa(limited) + ".")
+	}
+}
+
+func (r *reading) limited(role string, n int) int {
+	roles := r.base.Cluster.Protocol.Roles
+	declared := roles[slices.IndexFunc(roles, func(declared engine.Role) bool { return declared.Name == role })]
+	return min(max(n, declared.Min), declared.Max)
+}
+
+// usualSize is the number of nodes of a whole file's cluster, if the file doesn't give it.
+const usualSize = 3
+
+// assumeSize sets the number of nodes in a role, where no line does.
+func (r *reading) assumeSize(role, name string, n int, why string) {
+	value := strconv.Itoa(r.limited(role, n))
+	r.set(role, value)
+	r.assume(role, Assumption{name, value, why})
+}
+
+// keepSize reports that the number of nodes in a role is the sandbox's.
+func (r *reading) keepSize(role, name string) {
+	r.assume(role, Assumption{name, r.current(role), "the sandbox's current value"})
+}

@@ -1,0 +1,114 @@
+package configfile
+
+import (
+	"errors"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"quorumlab/protocols/configfile/internal/syntax"
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
+)
+
+var cassandra = system{
+	name:       "Cassandra",
+	files:      []string{"cassandra.yaml"},
+	in:         "cassandra.yaml",
+	style:      syntax.Mapping,
+	separators: ":",
+	parse:      syntax.YAML,
+	real:       vocabularyOf(realkeys.Cassandra),
+	markers:    []string{"cluster_name", "seed_provider", "partitioner", "endpoint_snitch", "data_file_directories"},
+	rejects:    func(*syntax.Item) bool { return true },
+	arrange:    arrangeCassandra,
+	models:     []*model{&cassandraModel},
+}
+
+const driverDefault = "the default of cqlsh, and of the drivers (LOCAL_ONE) in one datacenter"
+
+// The defaults are those in Cassandra 4.1's Config.java.
+var cassandraModel = model{
+	protocol: "cassandra",
+	keys: []key{
+		{name: "num_tokens", value: integer(1, 1536), unset: "1", editing: "A node that has data can't change its number of tokens."},
+		{name: "hinted_handoff_enabled", value: yamlBoolean, unset: "true", matters: true},
+		{name: "max_hint_window", former: "max_hint_window_in_ms", value: durationSpec, unset: "3h", matters: true},
+		{name: "write_request_timeout", former: "write_request_timeout_in_ms", value: durationSpec, unset: "2000ms"},
+		{name: "read_request_timeout", former: "read_request_timeout_in_ms", value: durationSpec, unset: "5000ms"},
+		{name: "phi_convict_threshold", value: phi, unset: "8"},
+	},
+	caveats: []caveat{
+		{"commitlog_sync", "periodic",
+			"The model acknowledges writes from the page cache, as with periodic. With batch or group, a power outage loses less than the run shows."},
+		{"hinted_handoff_disabled_datacenters", "-", "The model stores hints for every datacenter."},
+		{"auto_bootstrap", "true", "Bootstrapping is not modeled. With false, a new node serves reads for data that it doesn't have."},
+		{"default_keyspace_rf", "1", "The run uses the sandbox's replication factor, because each keyspace can set its own."},
+		{"disk_failure_policy commit_failure_policy", "stop die stop_paranoid",
+			"The model has no disk errors: a node works or is down. With this policy, a node with a failed disk stays up, and may return stale data."},
+	},
+	externals: []external{
+		{param: "node", name: "nodes", in: "the cluster, by adding or removing nodes", line: "% nodes", shown: true},
+		{param: "replication-factor", name: "replication_factor", in: "the keyspace, with ALTER KEYSPACE", line: "'replication_factor': %", shown: true},
+		{param: "write-consistency", name: "write consistency", in: "the driver or the statement", line: "consistency level % for writes",
+			reset: "ONE", why: driverDefault, shown: true},
+		{param: "read-consistency", name: "read consistency", in: "the driver or the statement", line: "consistency level % for reads",
+			reset: "ONE", why: driverDefault, shown: true},
+		{param: "gc-grace", in: "the table, with ALTER TABLE", line: "gc_grace_seconds for %"},
+		{param: "read-repair", in: "the table, with ALTER TABLE", line: "read_repair = '%'"},
+	},
+}
+
+// yamlBoolean has the spellings of YAML 1.1, which Cassandra's and etcd's parsers follow.
+var yamlBoolean = words("true or false", "true=true,false=false,yes=true,no=false,on=true,off=false")
+
+var durationPattern = regexp.MustCompile(`^([0-9]{1,18})(d|h|m|s|ms)$`)
+
+// durationSpec is a number with a unit, or bare milliseconds under a key's name from before Cassandra 4.1.
+var durationSpec = codec{
+	read: func(f *engine.Field, name, text string) (value, error) {
+		if strings.HasSuffix(name, "_in_ms") {
+			return longTime.read(f, name, text)
+		}
+		m := durationPattern.FindStringSubmatch(text)
+		if m == nil {
+			return value{}, errors.New("a whole number followed by d, h, m, s or ms, such as 2000ms")
+		}
+		unit := numberOf("1" + m[2])
+		if m[2] == "d" {
+			unit = int64(24 * engine.Hour)
+		}
+		return value{number: times(numberOf(m[1]), unit)}, nil
+	},
+	write: func(f *engine.Field, name, setting string) string {
+		if strings.HasSuffix(name, "_in_ms") {
+			return longTime.write(f, name, setting)
+		}
+		return setting
+	},
+}
+
+var phi = codec{
+	read: func(_ *engine.Field, _, text string) (value, error) {
+		x, err := strconv.ParseFloat(text, 64)
+		if err != nil || !(x >= 5 && x <= 16) {
+			return value{}, errors.New("a number from 5 to 16")
+		}
+		return value{number: int64(math.Round(x)), rounded: x != math.Round(x)}, nil
+	},
+	write: count.write,
+}
+
+func arrangeCassandra(r *reading) {
+	for _, l := range r.lines {
+		if l.Name == "num_tokens" && l.Value == "" && !l.Nested && l.Problem == "" {
+			l.ignore("An empty value means the default.")
+		}
+	}
+	for _, k := range r.model.keys {
+		if l, former := r.last(k.name, 0), r.last(k.former, 0); l != nil && former != nil {
+			former.reject("Cassandra refuses to start with both this key and its new name, which is on " + r.where(l, former) + ".")
+		}
+	}
+}

@@ -1,0 +1,156 @@
+package syntax
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// MaxNodes limits the size of a YAML document with its aliases expanded.
+const MaxNodes = 100_000
+
+// An ExpansionError reports the line at which a YAML document exceeds MaxNodes.
+type ExpansionError struct{ Line int }
+
+func (e *ExpansionError) Error() string { return "the YAML is too large once its aliases are expanded" }
+
+// YAML reads the top-level keys of a YAML file. After a syntax error it reads each key separately, so that only the broken ones have a
+// Problem. The library's messages are dropped, because they can quote the text.
+func YAML(lines []string) ([]Item, error) {
+	lines = Dedent(lines)
+	for _, tab := range []int{8, 4, 2} { // YAML forbids tabs in indentation, but editors put them there
+		if roots, err := documents(expandTabs(lines, tab)); err == nil {
+			return topLevel(roots, 0)
+		}
+		if !slices.ContainsFunc(lines, func(line string) bool { return strings.Contains(line[:indentOf(line)], "\t") }) {
+			break
+		}
+	}
+	var items []Item
+	lines = expandTabs(lines, 8)
+	for start, end := 0, 1; start < len(lines); start, end = end, end+1 {
+		for end < len(lines) && (!isCode(lines[end]) || strings.ContainsRune(" -]}", rune(lines[end][0]))) {
+			end++
+		}
+		block, err := yamlBlock(lines[start:end], start)
+		if err != nil {
+			return nil, err
+		}
+		items = append(items, block...)
+	}
+	return items, nil
+}
+
+// yamlBlock reads one top-level key of a file that has a syntax error. It follows offset lines.
+func yamlBlock(lines []string, offset int) ([]Item, error) {
+	roots, err := documents(lines)
+	if err == nil {
+		return topLevel(roots, offset)
+	}
+	first := max(0, slices.IndexFunc(lines, isCode))
+	it := Item{Line: offset + first + 1, Style: Mapping, Bare: true, Problem: "YAML syntax error in this setting. Check its indentation, quotes and brackets."}
+	if key, _, found := strings.Cut(lines[first], ":"); found {
+		it.Key, it.Name, it.Lead = key, key, key+": "
+	}
+	if strings.Contains(err.Error(), "unknown anchor") {
+		it.Problem = "This YAML alias can't be resolved: its anchor is missing, or the file has a syntax error elsewhere."
+	}
+	return []Item{it}, nil
+}
+
+func expandTabs(lines []string, width int) []string {
+	out := make([]string, len(lines))
+	for i, line := range lines {
+		column, indent := 0, indentOf(line)
+		for _, c := range line[:indent] {
+			if column++; c == '\t' {
+				column += (width - column%width) % width
+			}
+		}
+		if out[i] = strings.Repeat(" ", column) + strings.TrimRight(line[indent:], " \t"); !isCode(line) {
+			out[i] = "" // a comment may contain characters that YAML rejects
+		}
+	}
+	return out
+}
+
+func documents(lines []string) (roots []*yaml.Node, err error) {
+	decoder := yaml.NewDecoder(strings.NewReader(strings.Join(lines, "\n")))
+	for {
+		var document yaml.Node
+		if err := decoder.Decode(&document); errors.Is(err, io.EOF) {
+			return roots, nil
+		} else if err != nil {
+			return nil, err
+		}
+		roots = append(roots, document.Content...)
+	}
+}
+
+func topLevel(roots []*yaml.Node, offset int) (items []Item, err error) {
+	budget := MaxNodes
+	for _, root := range roots {
+		for _, n := range root.Content {
+			if !fits(n, &budget, 0) {
+				return nil, &ExpansionError{offset + n.Line}
+			}
+		}
+		if root.Kind == yaml.MappingNode {
+			items = appendPairs(items, root, offset)
+		} else if root.Tag != "!!null" {
+			items = append(items, Item{Line: offset + root.Line, Style: Mapping, Problem: "YAML syntax error: expected key: value, with a space after the colon."})
+		}
+	}
+	return items, nil
+}
+
+// fits counts a node's expansion against a budget. The limit on depth stops an alias that contains itself.
+func fits(n *yaml.Node, budget *int, depth int) bool {
+	if *budget--; *budget < 0 || depth > 200 {
+		return false
+	}
+	if n.Alias != nil {
+		return fits(n.Alias, budget, depth+1)
+	}
+	return !slices.ContainsFunc(n.Content, func(child *yaml.Node) bool { return !fits(child, budget, depth+1) })
+}
+
+// appendPairs lists the keys of a map in rising precedence: merged keys first, the last merged map before the others.
+func appendPairs(items []Item, m *yaml.Node, offset int) []Item {
+	var own []Item
+	for i := 0; i+1 < len(m.Content); i += 2 {
+		key, value := m.Content[i], resolved(m.Content[i+1])
+		if key.Tag == "!!merge" {
+			sources := []*yaml.Node{value}
+			if value.Kind == yaml.SequenceNode {
+				sources = value.Content
+			}
+			for _, source := range slices.Backward(sources) {
+				items = appendPairs(items, resolved(source), offset)
+			}
+			continue
+		}
+		it := Item{Line: offset + key.Line, Style: Mapping, Key: key.Value, Name: key.Value, Lead: key.Value + ": ", Nested: value.Kind != yaml.ScalarNode}
+		if value.Tag != "!!null" {
+			it.Value = value.Value
+		}
+		switch value.Style {
+		case yaml.SingleQuotedStyle:
+			it.Quote = "'"
+		case yaml.DoubleQuotedStyle:
+			it.Quote = `"`
+		}
+		own = append(own, it)
+	}
+	return append(items, own...)
+}
+
+func resolved(n *yaml.Node) *yaml.Node {
+	if n.Alias != nil {
+		return n.Alias
+	}
+	return n
+}

@@ -1,0 +1,242 @@
+package configfile
+
+import (
+	"errors"
+	"math"
+	"strconv"
+	"strings"
+
+	"quorumlab/protocols/configfile/internal/syntax"
+	"quorumlab/protocols/engine"
+)
+
+var kafka = system{
+	name:       "Kafka",
+	files:      []string{"server.properties", "producer.properties", "consumer.properties"},
+	style:      syntax.Property,
+	separators: "=:",
+	parse:      infallible(syntax.Properties),
+	real:       vocabularyOf(brokerKeys, producerKeys, consumerKeys, prefixedKeys),
+	markers:    []string{"node.id", "broker.id", "process.roles", "log.dirs", "log.dir", "listeners", "zookeeper.connect", "bootstrap.servers"},
+	arrange:    arrangeKafka,
+	models:     []*model{&kafkaModel},
+}
+
+var (
+	count        = integer(1, math.MaxInt32)
+	milliseconds = integer(0, math.MaxInt32)
+	longTime     = integer(0, math.MaxInt64)
+)
+
+const (
+	zeroTime  unmodeled = "The model needs a time above 0 for this key."
+	newTopics           = "This affects only topics that are created later."
+)
+
+// The defaults are Kafka 4.0's.
+var kafkaModel = model{
+	protocol: "kafka",
+	keys: []key{
+		{name: "num.partitions", part: broker, value: count, unset: "1", matters: true, editing: newTopics},
+		{name: "default.replication.factor", part: broker, value: integer(1, math.MaxInt16), unset: "1", matters: true, editing: newTopics,
+			note: "The model's topic is created with the broker's defaults."},
+		{name: "offsets.topic.replication.factor", part: broker, value: nonzero(integer(1, math.MaxInt16), ""), unset: "3", matters: true,
+			editing: "If __consumer_offsets already exists, add replicas with kafka-reassign-partitions.sh."},
+		{name: "min.insync.replicas", part: broker, value: count, unset: "1", matters: true},
+		{name: "unclean.leader.election.enable", part: broker, value: boolean, unset: "false", matters: true},
+		{name: "replica.lag.time.max.ms", part: broker, value: longTime, unset: "30000"},
+		{name: "replica.fetch.wait.max.ms", part: broker, value: milliseconds, unset: "500"},
+		{name: "replica.fetch.backoff.ms", part: broker, value: milliseconds, unset: "1000"},
+		{name: "broker.session.timeout.ms", part: broker, value: milliseconds, unset: "9000"},
+		{name: "broker.heartbeat.interval.ms", part: broker, value: nonzero(milliseconds, zeroTime), unset: "2000"},
+		{name: "auto.leader.rebalance.enable", part: broker, value: boolean, unset: "true"},
+		{name: "leader.imbalance.check.interval.seconds", part: broker, value: integer(1, math.MaxInt64), unset: "300"},
+		{name: "group.initial.rebalance.delay.ms", part: broker, value: milliseconds, unset: "3000"},
+
+		{name: "acks", part: producer, value: words("0, 1, all or -1", "0=0,1=1,all=all,-1=all"), unset: "all", matters: true},
+		{name: "enable.idempotence", part: producer, value: boolean, unset: "true", matters: true},
+		{name: "linger.ms", part: producer, value: longTime, unset: "5"},
+		{name: "request.timeout.ms", part: producer, value: nonzero(milliseconds, zeroTime), unset: "30000"},
+		{name: "delivery.timeout.ms", part: producer, value: nonzero(milliseconds, zeroTime), unset: "120000"},
+		{name: "metadata.max.age.ms", part: producer, value: nonzero(longTime, zeroTime), unset: "300000"},
+
+		{name: "enable.auto.commit", param: "commit", part: consumer, value: words("true or false", "true=auto,false=after"), unset: "true", matters: true},
+		{name: "auto.commit.interval.ms", part: consumer, value: milliseconds, unset: "5000"},
+		{name: "auto.offset.reset", part: consumer, value: offsetReset, unset: "latest", matters: true},
+		{name: "partition.assignment.strategy", part: consumer, value: assignors, unset: consumerPackage + "RangeAssignor"},
+		{name: "max.poll.records", part: consumer, value: count, unset: "500"},
+		{name: "max.poll.interval.ms", part: consumer, value: count, unset: "300000"},
+		{name: "session.timeout.ms", part: consumer, value: count, unset: "45000"},
+		{name: "heartbeat.interval.ms", part: consumer, value: count, unset: "3000"},
+	},
+	combined: []string{"replication.factor"},
+	caveats: []caveat{
+		{"log.flush.interval.messages log.flush.interval.ms flush.messages flush.ms", "9223372036854775807",
+			"The model never forces a flush: brokers acknowledge from the page cache. A power outage may lose less than the run shows."},
+		{"retries", "2147483647", "The model retries until delivery.timeout.ms expires. With fewer retries, sends fail that succeed in the run."},
+		{"transactional.id isolation.level", "- read_uncommitted", "Transactions are not modeled. The run's records are visible as soon as they are replicated."},
+		{"controlled.shutdown.enable", "true", "The model's shutdown command always moves leadership first."},
+		{"broker.rack", "-", "The model places replicas without regard to racks."},
+		{"group.instance.id", "-", "Static membership is not modeled. In the run, a consumer that restarts or stalls causes a rebalance."},
+		{"group.protocol", "classic", "The model has only the classic group protocol, in which every member rejoins at a rebalance."},
+		{"eligible.leader.replicas.enable", "false", "The run ignores this key. To track eligible leader replicas, set the model's parameter elr."},
+	},
+	externals: []external{
+		{param: "broker", name: "brokers", in: "the cluster, by adding or removing brokers", line: "% brokers"},
+		{param: "commit", in: "the consumer's code, with enable.auto.commit=false", line: "call commitSync() % processing each batch"},
+	},
+	combine: combineKafka,
+	edit:    editKafka,
+}
+
+var offsetReset = codec{
+	read: func(_ *engine.Field, _, text string) (value, error) {
+		switch {
+		case text == "earliest" || text == "latest":
+			return value{word: text}, nil
+		case text == "none" || strings.HasPrefix(text, "by_duration:"):
+			return value{}, unmodeled("The model can reset only to the earliest or the latest offset.")
+		}
+		return value{}, errors.New("earliest, latest, none or by_duration")
+	},
+	write: func(_ *engine.Field, _, setting string) string { return setting },
+}
+
+const consumerPackage = "org.apache.kafka.clients.consumer."
+
+var assignor = words("", consumerPackage+"RangeAssignor=range,"+consumerPackage+"RoundRobinAssignor=roundrobin,"+consumerPackage+"StickyAssignor=sticky,"+
+	"range=range,roundrobin=roundrobin") // librdkafka's names
+
+// assignors is a list in order of preference. A group whose members agree uses the first.
+var assignors = codec{
+	read: func(f *engine.Field, name, text string) (value, error) {
+		first, rest, _ := strings.Cut(text, ",")
+		v, err := assignor.read(f, name, strings.TrimSpace(first))
+		if err != nil {
+			return v, unmodeled("The model has only RangeAssignor, RoundRobinAssignor and StickyAssignor, which revoke all partitions at a rebalance.")
+		}
+		v.private = rest != ""
+		return v, nil
+	},
+	write: assignor.write,
+}
+
+func combineKafka(r *reading) {
+	if l := r.last("replication.factor", broker); l != nil {
+		overridden := r.find("default.replication.factor")
+		if overridden != nil {
+			overridden.key, overridden.entry.Settings = nil, ""
+			overridden.ignore("Overridden by the topic's replication factor on " + r.where(l, overridden) + ".")
+		}
+		r.decide(l, r.key("default.replication.factor"))
+		l.entry.Reason = strings.Replace(l.entry.Reason, l.key.note, "This is not a broker's key. The run uses it as the topic's replication factor.", 1)
+	}
+	if l := r.find("enable.auto.commit"); l.applied() && r.current("commit") != "auto" {
+		l.remark("The run assumes that the application commits after it processes each batch.")
+	}
+	checkIdempotence(r)
+	checkKafkaTimeouts(r)
+	if l := r.find("min.insync.replicas"); l.applied() && r.number("min-insync-replicas") > r.number("replication") {
+		l.remark("It is greater than the replication factor, " + r.current("replication") + ".")
+		l.entry.Important = true
+	}
+
+	needed := int(max(r.number("replication"), r.number("offsets-replication")))
+	switch {
+	case r.whole&broker != 0 && needed <= usualSize:
+		r.assumeSize("broker", "brokers", usualSize, "a broker's file does not give the size of the cluster")
+	case r.whole&broker != 0 || needed > int(r.number("broker")) && r.find("default.replication.factor") != nil:
+		r.assumeSize("broker", "brokers", needed, "the fewest that the replication factors need")
+	default:
+		r.keepSize("broker", "brokers")
+	}
+	if r.whole&broker != 0 {
+		r.set("elr", "false")
+		r.assume("elr", Assumption{"eligible.leader.replicas.version", "0", "Kafka 4.0's default; new clusters have 1 since 4.1"})
+	}
+	for _, l := range r.lines {
+		if l.applied() && l.key.part != broker && partOfName(r.source(l.entry.File).name) == broker {
+			l.remark("A broker ignores this key, so it belongs in " + kafkaFile(l.key.part) + ".")
+		}
+	}
+}
+
+// checkIdempotence follows ProducerConfig. Like Kafka, the engine uses idempotence only with acks=all, so the parameter stays true, and a
+// fix that sets acks=all brings idempotence back.
+func checkIdempotence(r *reading) {
+	explicit, acks := r.find("enable.idempotence"), r.find("acks")
+	if explicit != nil && (!explicit.applied() || r.current("enable-idempotence") == "false") {
+		return
+	}
+	refuse := func(other *line, needs string) {
+		explicit.reject("The producer fails with a ConfigException: idempotence needs " + needs + " (see " + r.where(other, explicit) + ").")
+	}
+	if acks.applied() && r.current("acks") != "all" {
+		if explicit != nil {
+			refuse(acks, "acks=all")
+			acks.remark("It conflicts with enable.idempotence=true on " + r.where(explicit, acks) + ".")
+			r.set("enable-idempotence", "false")
+			return
+		}
+		acks.remark("It also disables idempotence.")
+		r.assume("enable-idempotence", Assumption{"enable.idempotence", "false", "Kafka disables it unless acks=all"})
+	}
+	if l := r.find("retries"); l != nil && l.Value == "0" && explicit != nil {
+		refuse(l, "retries above 0")
+	}
+	if l := r.last("max.in.flight.requests.per.connection", producer); l != nil {
+		if n, _ := strconv.Atoi(l.Value); n > 5 && explicit != nil {
+			refuse(l, "max.in.flight.requests.per.connection of at most 5")
+		} else if n > 5 && r.current("acks") == "all" {
+			l.warn("Above 5, Kafka 3 disables idempotence and Kafka 4 refuses to start the producer. The run has one batch per partition in flight, " +
+				"and is idempotent unless you set enable.idempotence=false.")
+		}
+	}
+}
+
+func checkKafkaTimeouts(r *reading) {
+	if least := r.number("linger") + r.number("request-timeout"); r.number("delivery-timeout") < least && r.number("delivery-timeout") > 0 {
+		if l := r.find("delivery.timeout.ms"); l.applied() {
+			r.withdraw(l, "The producer fails with a ConfigException: delivery.timeout.ms must be at least linger.ms plus request.timeout.ms.")
+		}
+		if r.number("delivery-timeout") < least { // KafkaProducer raises its default
+			raised, _ := value{number: least}.setting(r.field(r.key("delivery.timeout.ms")))
+			r.set("delivery-timeout", raised)
+		}
+	}
+	if r.number("heartbeat") >= r.number("session") {
+		r.conflict("The consumer fails to start: heartbeat.interval.ms must be less than session.timeout.ms.", "heartbeat.interval.ms", "session.timeout.ms")
+	}
+	if r.number("fetch-wait-max") > r.number("replica-lag-max") {
+		r.conflict("The broker refuses to start: replica.fetch.wait.max.ms must not exceed replica.lag.time.max.ms.", "replica.fetch.wait.max.ms", "replica.lag.time.max.ms")
+	}
+	if l := r.find("session.timeout.ms"); l.applied() && r.number("session") < int64(6*engine.Second) && r.find("group.min.session.timeout.ms") == nil {
+		l.remark("A broker accepts less than 6000 only if its group.min.session.timeout.ms is lowered.")
+	}
+}
+
+func editKafka(e *editor, param, value string) bool {
+	switch param {
+	case "acks":
+		if l := e.find("enable.idempotence"); l != nil && value != "all" && strings.EqualFold(l.Value, "true") {
+			e.replace(l, "false", "Idempotence needs acks=all.")
+		}
+	case "enable-idempotence":
+		if value == "true" && e.fixed("acks") != "all" {
+			e.change("acks", "all")
+		}
+	case "commit":
+		if value != "auto" && e.current(param) != value {
+			e.change(param, "after") // turns automatic commits off
+			e.external(param, value)
+			return true
+		}
+	case "elr":
+		if e.current(param) != value {
+			command := map[string]string{"true": "upgrade --feature eligible.leader.replicas.version=1", "false": "downgrade --feature eligible.leader.replicas.version=0"}
+			e.add(Change{Place: Place{File: -1}, New: "kafka-features.sh " + command[value], In: "the cluster's features", External: true})
+		}
+		return true
+	}
+	return false
+}
