@@ -84,7 +84,11 @@ func (b Begin) statement(t sql.Table) string {
 }
 
 func (s Select) statement(t sql.Table) string {
-	return sql.Statement{Kind: sql.Select, Where: where(t, s.Key, s.Min), Locking: sql.Locking{ForUpdate: s.ForUpdate}}.SQL(t)
+	text := "SELECT * FROM " + t.Name + where(t, s.Key, s.Min)
+	if s.ForUpdate {
+		text += " FOR UPDATE"
+	}
+	return text
 }
 
 func (u Update) statement(t sql.Table) string {
@@ -98,10 +102,7 @@ func (u Update) statement(t sql.Table) string {
 	} else if u.Add < 0 {
 		text += " - " + strings.TrimPrefix(amount, "-")
 	}
-	if condition := where(t, u.Key, u.Min).SQL(t); condition != "" {
-		text += " WHERE " + condition
-	}
-	return text
+	return text + where(t, u.Key, u.Min)
 }
 
 func (i Insert) statement(t sql.Table) string {
@@ -109,20 +110,24 @@ func (i Insert) statement(t sql.Table) string {
 }
 
 func (d Delete) statement(t sql.Table) string {
-	return sql.Statement{Kind: sql.Delete, Where: where(t, d.Key, d.Min)}.SQL(t)
+	return "DELETE FROM " + t.Name + where(t, d.Key, d.Min)
 }
 
 func (Commit) statement(sql.Table) string   { return "COMMIT" }
 func (Rollback) statement(sql.Table) string { return "ROLLBACK" }
 
-func where(t sql.Table, key string, least int) (w sql.Where) {
+func where(t sql.Table, key string, least int) string {
+	var terms []string
 	if key != "" {
-		w.Keys = []string{t.Prefix + key}
+		terms = append(terms, t.Key+" = "+t.KeyLiteral(t.Prefix+key))
 	}
 	if least != 0 {
-		w.Op, w.Operand, w.Text = ">=", least, strconv.Itoa(least)
+		terms = append(terms, t.Value+" >= "+t.Literal(least, strconv.Itoa(least)))
 	}
-	return w
+	if terms == nil {
+		return ""
+	}
+	return " WHERE " + strings.Join(terms, " AND ")
 }
 
 // expression lets a shorthand write a boolean as 0 or 1, and text without quotes.

@@ -1,6 +1,7 @@
 package transactions
 
 import (
+	"cmp"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -120,5 +121,5 @@ func (c *client) evaluate(condition string) (bool, sql.Error) {
 		return false, sql.Error{Code: "42601", Message: `unrecognized value "` + strings.Trim(condition, " ") + `" for "\if expression": Boolean expected`,
 			Hint: `Write a comparison, and end it with a semicolon or a line break: \if :count >= 2;`}
 	}
-	return sql.Where{Op: op, Operand: b}.Matches("", a, ""), sql.Error{}
+	return strings.IndexByte(op, "<=>"[1+cmp.Compare(a, b)]) >= 0, sql.Error{}
 }

@@ -13,7 +13,7 @@ func TestTheStageShowsVersionsAndLocks(t *testing.T) {
 	stagetest.Shows(t, s, "n1", "alice t T0 T1 T2", "↳ f[committed] T1", "bob t[committed] T0 T2[doubt]", "↳ f T2[doubt] T2")
 	stagetest.Shows(t, s, "@locks", "T1 SIREAD whole table", "T2 row lock bob")
 	stagetest.Shows(t, stagetest.File(t, &Protocol, "scenarios/write-skew-2pl.txt", 690*ms), "@locks", "T1 waiting[doubt] alice, for T2", "T2 shared alice")
-	stagetest.Shows(t, stagetest.File(t, &Protocol, "scenarios/write-skew-occ.txt", 790*ms), "@locks", "T1 wrote alice", "T2 read on_call = true", "T2 write bob = f")
+	stagetest.Shows(t, stagetest.File(t, &Protocol, "scenarios/write-skew-occ.txt", 790*ms), "@locks", "T1 wrote alice", "T2 read on_call", "T2 write bob = f")
 }
 
 func TestTheGraphNamesItsCycle(t *testing.T) {

@@ -24,11 +24,11 @@ func (p *Params) UsageOf(command any) Usage {
 	if s.Kind < sql.Select {
 		return Usage{}
 	}
-	returnsRows, plusOne := s.Kind == sql.Select || s.Returning, sql.Assignment{Factor: 1, Value: 1}
-	return Usage{Table: p.schemas()[s.Table].Name, Counts: !returnsRows || s.Output == sql.Count,
-		Increments: s.Kind == sql.Update && s.Assignment == plusOne || s.OnConflict == sql.DoUpdate && s.Upsert == plusOne,
-		Scans:      returnsRows && s.Kind != sql.Insert && s.Output < sql.Count && len(s.Where.Keys) == 0,
-		Filters:    s.Where.Op != "", Updates: s.Kind == sql.Update, Deletes: s.Kind == sql.Delete}
+	returnsRows := s.Kind == sql.Select || s.Returning
+	return Usage{Table: p.schemas()[s.Table].Name, Counts: !returnsRows || s.Counts(),
+		Increments: s.Increments(),
+		Scans:      returnsRows && s.Kind != sql.Insert && !s.Grouped && len(s.Where.Keys) == 0,
+		Filters:    s.Where.Filters(), Updates: s.Kind == sql.Update, Deletes: s.Kind == sql.Delete}
 }
 
 // statementOf parses a command of one statement. Any other gives the zero Statement.

@@ -44,11 +44,11 @@ func (c *client) set(name string, value int) {
 func (c *client) remember(r *Rows, statement *sql.Statement, table *sql.Table) {
 	c.set(rowCount, len(r.Cells))
 	switch {
-	case statement.Kind != sql.Select || statement.Output == sql.KeyColumn:
-	case statement.Output >= sql.Count:
+	case statement.Kind != sql.Select:
+	case statement.Grouped && len(r.Cells) == 1:
 		n, _ := strconv.Atoi(r.Cells[0][0]) // NULL counts as 0
 		c.set(r.Columns[0], n)
-	case table.Text: // variables are integers
+	case table.Text || !statement.Shows(1): // variables are integers
 	default:
 		for _, key := range statement.Where.Keys {
 			c.unset(table.KeyText(key))

@@ -97,26 +97,24 @@ func (d *DB) replace(t *Txn, v *Version, after anomaly.Value) {
 
 // inserted is the value of an INSERT's new row.
 func inserted(s *sql.Statement) anomaly.Value {
-	return anomaly.Value{Exists: true, N: s.Value, Text: s.Text}
+	r, _ := s.NewRow(0, nil) // start has checked it
+	return anomaly.Value{Exists: true, N: r.Value, Text: r.Text}
 }
 
 // changes reports whether a statement updates or deletes the rows that it matches.
 func changes(s *sql.Statement) bool { return s.Kind > sql.Insert || s.OnConflict == sql.DoUpdate }
 
 // outcome is what a statement that changes rows makes of one.
-func outcome(s *sql.Statement, old int) (anomaly.Value, sql.Error) {
+func outcome(s *sql.Statement, old Row) (anomaly.Value, sql.Error) {
 	if s.Kind == sql.Delete {
 		return anomaly.Value{}, sql.Error{}
 	}
-	a := &s.Assignment
+	var excluded sql.Row
 	if s.OnConflict == sql.DoUpdate {
-		a = &s.Upsert
+		excluded, _ = s.NewRow(0, nil)
 	}
-	n := a.Factor*old + a.Value
-	if !sql.InRange(n) {
-		return anomaly.Value{}, sql.Error{Code: "22003", Message: "integer out of range"}
-	}
-	return anomaly.Value{Exists: true, N: n, Text: a.Text}, sql.Error{}
+	r, err := s.Updated(sql.Row{Key: old.Key, Value: old.Value, Text: old.Text}, excluded, nil)
+	return anomaly.Value{Exists: !err.Failed(), N: r.Value, Text: r.Text}, err
 }
 
 // undo makes an aborted transaction's writes invisible and releases its row locks.

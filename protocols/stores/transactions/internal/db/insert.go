@@ -5,15 +5,15 @@ import "quorumlab/protocols/stores/transactions/internal/sql"
 // insertTuple starts an insert under MVCC. The heap tuple comes first, and the index entry after the uniqueness check.
 func (d *DB) insertTuple(t *Txn, env Env) progress {
 	s := &t.Cursor.Statement
-	v := d.create(t, s.Key, inserted(s))
+	v := d.create(t, s.Where.Keys[0], inserted(s))
 	v.Unindexed, t.Cursor.Inserted = true, v.ID
-	return failed(d.conflictIn(t, s.Key, env, t.target(Relation, 0)))
+	return failed(d.conflictIn(t, s.Where.Keys[0], env, t.target(Relation, 0)))
 }
 
 // holder finds the version that has the key of t's insert, if any. It checks the latest state, not the snapshot, and waits for a
 // transaction that may yet take or free the key.
 func (d *DB) holder(t *Txn) (*Version, progress) {
-	key := t.Cursor.Statement.Key
+	key := t.Cursor.Statement.Where.Keys[0]
 	for _, i := range d.chain(key) {
 		switch v := &d.Heap[i]; {
 		case v.Aborted || v.Unindexed:
@@ -30,7 +30,7 @@ func (d *DB) holder(t *Txn) (*Version, progress) {
 
 // checkUnique finishes an insert.
 func (d *DB) checkUnique(t *Txn, env Env) progress {
-	key := t.Cursor.Statement.Key
+	key := t.Cursor.Statement.Where.Keys[0]
 	v, p := d.holder(t)
 	if p.stopped() {
 		return p

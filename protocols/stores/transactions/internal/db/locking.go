@@ -34,10 +34,10 @@ func (d *DB) runLocking(t *Txn) progress {
 	}
 	if s.Kind == sql.Insert && (rows == nil || s.OnConflict == sql.RaiseError) {
 		if rows != nil {
-			return failed(d.duplicate(s.Key))
+			return failed(d.duplicate(s.Where.Keys[0]))
 		}
-		t.Exclusive = with(t.Exclusive, s.Key)
-		d.create(t, s.Key, inserted(s))
+		t.Exclusive = with(t.Exclusive, s.Where.Keys[0])
+		d.create(t, s.Where.Keys[0], inserted(s))
 	}
 	for _, r := range rows {
 		c.match(r)
@@ -47,7 +47,7 @@ func (d *DB) runLocking(t *Txn) progress {
 			t.Shared = with(t.Shared, r.Key)
 		}
 		if changes(s) {
-			after, err := outcome(s, r.Value)
+			after, err := outcome(s, r)
 			if err.Failed() {
 				return failed(err)
 			}
@@ -61,7 +61,7 @@ func (d *DB) runLocking(t *Txn) progress {
 func (d *DB) lockConflicts(t *Txn, rows []Row) (p progress) {
 	s := &t.Cursor.Statement
 	if s.Kind == sql.Insert && rows == nil {
-		rows = []Row{{Key: s.Key, Value: s.Value, Text: s.Text}}
+		rows = []Row{{Key: s.Where.Keys[0], Value: inserted(s).N, Text: inserted(s).Text}}
 	}
 	for i := range d.Txns {
 		other := &d.Txns[i]
@@ -80,7 +80,7 @@ func (d *DB) lockConflicts(t *Txn, rows []Row) (p progress) {
 			}
 		}
 		for _, r := range rows {
-			after, _ := outcome(s, r.Value)
+			after, _ := outcome(s, r)
 			inRange := func(w sql.Where) bool {
 				return w.Matches(r.Key, r.Value, r.Text) || changes(s) && after.Exists && w.Matches(r.Key, after.N, after.Text)
 			}

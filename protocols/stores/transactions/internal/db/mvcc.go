@@ -33,7 +33,7 @@ func (d *DB) openScan(t *Txn, env Env) progress {
 				return failed(err)
 			}
 		}
-		if ids := c.Targets; s.Ordered {
+		if ids := c.Targets; s.Sorts() {
 			d.sortByKey(len(ids), func(i int) string { return d.Version(ids[i]).Key }, func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
 		}
 	}
@@ -62,7 +62,7 @@ func (d *DB) runMVCC(t *Txn, env Env) progress {
 			if p := d.process(t, env); p.stopped() {
 				return p
 			}
-			if c.Statement.Limit != 0 && len(c.Rows) == c.Statement.Limit {
+			if c.Statement.Enough(len(c.Rows)) {
 				return progress{}
 			}
 		}

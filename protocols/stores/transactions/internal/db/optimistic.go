@@ -38,13 +38,13 @@ func (d *DB) runOptimistic(t *Txn) progress {
 	}
 	switch {
 	case s.Kind == sql.Insert && c.Rows != nil && s.OnConflict == sql.RaiseError:
-		return failed(d.duplicate(s.Key))
+		return failed(d.duplicate(s.Where.Keys[0]))
 	case s.Kind == sql.Insert && c.Rows == nil:
-		t.Buffer = append(t.Buffer, Change{Key: s.Key, After: inserted(s)})
-		t.Exclusive = with(t.Exclusive, s.Key)
+		t.Buffer = append(t.Buffer, Change{Key: s.Where.Keys[0], After: inserted(s)})
+		t.Exclusive = with(t.Exclusive, s.Where.Keys[0])
 	case changes(s):
 		for _, r := range c.Rows {
-			after, err := outcome(s, r.Value)
+			after, err := outcome(s, r)
 			if err.Failed() {
 				return failed(err)
 			}

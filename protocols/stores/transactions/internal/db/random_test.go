@@ -12,23 +12,32 @@ import (
 
 func randomStatement(r *rand.Rand) sql.Statement {
 	key := func() string { return fmt.Sprint(1 + r.Intn(3)) }
-	s := sql.Statement{Kind: []sql.Kind{sql.Select, sql.Select, sql.Select, sql.Update, sql.Update, sql.Insert, sql.Delete}[r.Intn(7)]}
-	s.Value = r.Intn(30)
-	if s.Kind == sql.Insert {
-		s.Key, s.OnConflict, s.Upsert = key(), sql.Conflict(r.Intn(3)), sql.Assignment{Factor: r.Intn(2), Value: r.Intn(30)}
-		return s
+	kind, value := r.Intn(7), r.Intn(30)
+	if kind == 5 {
+		key, action := key(), r.Intn(3)
+		upsert := fmt.Sprintf(" on conflict (id) do update set value = test.value * %d + %d", r.Intn(2), r.Intn(30))
+		return parse(fmt.Sprintf("insert into test values (%s, %d)", key, value) + []string{"", " on conflict do nothing", upsert}[action])
 	}
+	where := " where true"
 	if r.Intn(3) > 0 {
-		s.Where.Keys = []string{key()}
+		where += " and id = " + key()
 	}
 	if r.Intn(3) == 0 {
-		s.Where.Op, s.Where.Modulus, s.Where.Operand = "=", 2, r.Intn(2)
+		where += fmt.Sprint(" and value % 2 = ", r.Intn(2))
 	}
-	s.Ordered, s.ForUpdate, s.Factor = s.Kind == sql.Select, s.Kind == sql.Select && r.Intn(6) == 0, r.Intn(2)
-	if s.Kind == sql.Select && r.Intn(6) == 0 {
-		s.Limit = 1
+	switch kind {
+	case 3, 4:
+		return parse(fmt.Sprintf("update test set value = value * %d + %d", r.Intn(2), value) + where)
+	case 6:
+		return parse("delete from test" + where)
 	}
-	return s
+	text := "select * from test" + where + " order by id"
+	for _, clause := range []string{" limit 1", " for update"} {
+		if r.Intn(6) == 0 {
+			text += clause
+		}
+	}
+	return parse(text)
 }
 
 // A program is the statements of a transaction, with the results that they had.
@@ -79,7 +88,7 @@ func (s *server) load(t *testing.T, r *rand.Rand, txns int, level func() sql.Lev
 }
 
 func (s *server) contents() string {
-	s.exec(7, sql.Statement{Kind: sql.Select, Ordered: true})
+	s.exec(7, parse("select * from test order by id"))
 	return describe(s.results[7][len(s.results[7])-1])
 }
 

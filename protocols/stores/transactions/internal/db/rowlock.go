@@ -52,7 +52,7 @@ func (d *DB) process(t *Txn, env Env) progress {
 	if c.match(v.row()); s.ForUpdate {
 		return progress{}
 	}
-	after, err := outcome(s, v.Value)
+	after, err := outcome(s, v.row())
 	if err.Failed() {
 		return failed(err)
 	}

@@ -32,6 +32,8 @@ func (d *DB) start(t *Txn, s sql.Statement, env Env) {
 			command += " FOR UPDATE"
 		}
 		p.err = sql.Error{Code: "25006", Message: "cannot execute " + command + " in a read-only transaction"}
+	case !s.Simple():
+		p.err = sql.Error{Code: "0A000", Message: "this statement is not supported by this model"}
 	case t.Command == MaxStatements:
 		p.err = limitExceeded("a transaction can run at most %d statements", MaxStatements)
 	case s.SkipLocked && d.Options.Control == Locking:
@@ -45,7 +47,11 @@ func (d *DB) start(t *Txn, s sql.Statement, env Env) {
 			t.Snapshot = d.Clock
 		}
 		if s.Kind == sql.Insert {
-			s.Where.Keys = []string{s.Key}
+			row, err := s.NewRow(0, nil)
+			if s.Where.Keys = []string{row.Key}; err.Failed() {
+				d.fail(t, err, env)
+				return
+			}
 		}
 		t.Command++
 		t.Cursor = Cursor{Statement: s}
@@ -96,7 +102,11 @@ func (d *DB) complete(t *Txn, env Env) {
 	}
 	read.Unlocked = d.Options.Control == MVCC && t.Level == sql.Serializable && c.Statement.OnConflict == sql.DoNothing
 	r := d.result(&c.Statement, c.Rows)
-	if keys, n := read.Where.Keys, c.Statement.Limit; keys != nil && n != 0 && len(r.Rows) == n { // the scan stopped at its last row
+	if r.Err.Failed() {
+		d.fail(t, r.Err, env)
+		return
+	}
+	if keys, n := read.Where.Keys, c.Statement.Limit; keys != nil && n != 0 && !c.Statement.Grouped && len(r.Rows) == n { // the scan stopped at its last row
 		read.Where.Keys = keys[:slices.Index(keys, r.Rows[n-1].Key)+1]
 	}
 	t.Reads = append(t.Reads, read)
@@ -123,7 +133,7 @@ func (d *DB) sortByKey(n int, key func(int) string, swap func(i, j int)) {
 
 // ordered puts rows in the order in which a SELECT returns them.
 func (d *DB) ordered(s *sql.Statement, rows []Row) []Row {
-	if s.Ordered || s.Where.Keys != nil {
+	if s.Sorts() || s.Where.Keys != nil {
 		d.sortByKey(len(rows), func(i int) string { return rows[i].Key }, func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
 	}
 	return rows
@@ -131,7 +141,7 @@ func (d *DB) ordered(s *sql.Statement, rows []Row) []Row {
 
 // limited returns the matching rows that are within a statement's LIMIT.
 func (d *DB) limited(s *sql.Statement, rows []Row) []Row {
-	if s.Limit == 0 || len(rows) <= s.Limit {
+	if s.Limit == 0 || s.Grouped || len(rows) <= s.Limit {
 		return rows
 	}
 	return d.ordered(s, rows)[:s.Limit]
@@ -140,10 +150,10 @@ func (d *DB) limited(s *sql.Statement, rows []Row) []Row {
 // affected returns the rows that a write has inserted, updated or deleted, as RETURNING shows them.
 func affected(s *sql.Statement, matched []Row) (rows []Row) {
 	if s.Kind == sql.Insert && matched == nil {
-		return []Row{{Key: s.Key, Value: s.Value, Text: s.Text}}
+		return []Row{{Key: s.Where.Keys[0], Value: inserted(s).N, Text: inserted(s).Text}}
 	}
 	for _, r := range matched {
-		if after, _ := outcome(s, r.Value); after.Exists {
+		if after, _ := outcome(s, r); after.Exists {
 			r.Value, r.Text = after.N, after.Text
 		}
 		if changes(s) {
@@ -154,7 +164,7 @@ func affected(s *sql.Statement, matched []Row) (rows []Row) {
 }
 
 func (d *DB) result(s *sql.Statement, rows []Row) Result {
-	table, r := d.Options.TableOf(s.Where.Prefix), Result{Tag: s.Kind.String() + " ", Rows: rows}
+	r := Result{Tag: s.Kind.String() + " ", Rows: rows}
 	if s.Kind == sql.Insert {
 		r.Tag += "0 "
 	}
@@ -164,22 +174,12 @@ func (d *DB) result(s *sql.Statement, rows []Row) Result {
 		r.Tag += strconv.Itoa(len(rows))
 		return r
 	}
-	switch s.Output {
-	case sql.Count:
-		r.Columns, r.Cells = []string{"count"}, [][]string{{strconv.Itoa(len(rows))}}
-	case sql.Sum:
-		sum, text := 0, "" // the sum of no rows is NULL
-		for _, row := range rows {
-			sum += row.Value
-			text = strconv.Itoa(sum)
-		}
-		r.Columns, r.Cells = []string{"sum"}, [][]string{{text}}
-	default:
-		project := func(key, value string) []string { return [...][]string{{key, value}, {key}, {value}}[s.Output] }
-		r.Columns = project(table.Key, table.Value)
-		for _, row := range rows {
-			r.Cells = append(r.Cells, project(table.KeyText(row.Key), table.ValueText(row.Value, row.Text)))
-		}
+	stored := make([]sql.Row, len(rows))
+	for i, row := range rows {
+		stored[i] = sql.Row{Key: row.Key, Value: row.Value, Text: row.Text}
+	}
+	if r.Columns, r.Cells, r.Err = s.Result(stored, nil); r.Err.Failed() {
+		return r
 	}
 	r.Tag += strconv.Itoa(len(r.Cells))
 	return r

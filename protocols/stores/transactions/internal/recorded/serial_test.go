@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -41,67 +40,64 @@ func (r run) committed() (txns [][]access) {
 // contents is a table with no concurrency control. It is the oracle for the anomaly checker, so it uses nothing of package db.
 type contents map[string]int
 
-// project prints a row as a statement returns it.
-func project(s sql.Statement, key string, value int) string {
-	if s.Output >= sql.Count || s.Kind != sql.Select && !s.Returning {
-		return ""
+// respond prints the response of a statement that has returned or changed the rows.
+func respond(s sql.Statement, tag string, rows []sql.Row) string {
+	count, text := len(rows), ""
+	if s.Outputs != nil {
+		_, cells, _ := s.Result(rows, nil)
+		for _, row := range cells {
+			text += " (" + strings.Join(row, ",") + ")"
+		}
+		count = len(cells)
 	}
-	return " (" + [...]string{key + "," + strconv.Itoa(value), key, strconv.Itoa(value)}[s.Output] + ")"
+	return tag + " " + strconv.Itoa(count) + sortRows(text)
 }
 
 func (c contents) insert(s sql.Statement) string {
-	switch old, taken := c[s.Key]; {
+	row, _ := s.NewRow(0, nil)
+	switch old, taken := c[row.Key]; {
 	case !taken:
-		c[s.Key] = s.Value
 	case s.OnConflict == sql.DoUpdate:
-		c[s.Key] = s.Upsert.Factor*old + s.Upsert.Value
+		row, _ = s.Updated(sql.Row{Key: row.Key, Value: old}, row, nil)
 	case s.OnConflict == sql.DoNothing:
 		return "INSERT 0 0"
 	default:
 		return "ERROR"
 	}
-	return "INSERT 0 1" + project(s, s.Key, c[s.Key])
+	c[row.Key] = row.Value
+	return respond(s, "INSERT 0", []sql.Row{row})
 }
 
 func (c contents) execute(s sql.Statement) string {
 	if s.Kind == sql.Insert {
 		return c.insert(s)
 	}
-	count, sum, rows := 0, 0, ""
+	var rows []sql.Row
 	for _, key := range slices.Sorted(maps.Keys(c)) {
-		value := c[key]
-		if !s.Where.Matches(key, value, "") || s.Limit != 0 && count == s.Limit {
+		row := sql.Row{Key: key, Value: c[key]}
+		if !s.Where.Matches(key, row.Value, "") {
 			continue
 		}
-		count, sum = count+1, sum+value
 		switch s.Kind {
 		case sql.Update:
-			value = s.Factor*value + s.Value
-			c[key] = value
+			row, _ = s.Updated(row, sql.Row{}, nil)
+			c[key] = row.Value
 		case sql.Delete:
 			delete(c, key)
 		}
-		rows += project(s, key, value)
+		rows = append(rows, row)
 	}
-	switch {
-	case s.Output == sql.Count:
-		return fmt.Sprintf("SELECT 1 (%d)", count)
-	case s.Output == sql.Sum && count == 0:
-		return "SELECT 1 ()"
-	case s.Output == sql.Sum:
-		return fmt.Sprintf("SELECT 1 (%d)", sum)
-	}
-	return s.Kind.String() + " " + strconv.Itoa(count) + sortRows(rows)
+	return respond(s, s.Kind.String(), rows)
 }
 
 // allows runs a statement, and reports whether it may give the response. A LIMIT without ORDER BY may return any of the matching rows,
 // and SKIP LOCKED may leave out any.
 func (c contents) allows(a access) bool {
 	s := a.statement
-	if !s.SkipLocked && (s.Limit == 0 || s.Ordered) {
+	if !s.SkipLocked && (!s.Limited || s.Sorts()) {
 		return c.execute(s) == a.response
 	}
-	s.Limit = 0
+	s.Limited = false
 	matching, returned := strings.Split(c.execute(s), " (")[1:], strings.Split(a.response, " (")[1:]
 	return (s.SkipLocked || len(returned) == min(len(matching), a.statement.Limit)) &&
 		!slices.ContainsFunc(returned, func(row string) bool { return !slices.Contains(matching, row) })
@@ -140,10 +136,11 @@ func (r run) reinserts() bool {
 		if a.statement.Kind != sql.Insert || a.statement.OnConflict != sql.RaiseError {
 			continue
 		}
-		if slices.Contains(keys, a.statement.Key) {
+		row, _ := a.statement.NewRow(0, nil)
+		if slices.Contains(keys, row.Key) {
 			return true
 		}
-		keys = append(keys, a.statement.Key)
+		keys = append(keys, row.Key)
 	}
 	return false
 }

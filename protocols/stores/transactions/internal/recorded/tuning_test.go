@@ -40,7 +40,11 @@ func readTuning(t *testing.T, name string) (runs []run) {
 }
 
 func tuningStep(session int, kind sql.Kind, result string) step {
-	return step{session, sql.Statement{Kind: kind}, []response{tuningResponse(session, kind, result)}}
+	s := sql.Statement{Kind: kind}
+	if kind == sql.Select {
+		s, _ = sql.Parse("SELECT * FROM kv", table)
+	}
+	return step{session, s, []response{tuningResponse(session, kind, result)}}
 }
 
 var tuningKinds = map[string]sql.Kind{
@@ -50,24 +54,25 @@ var tuningKinds = map[string]sql.Kind{
 }
 
 func tuningStatement(words []string, level sql.Level) sql.Statement {
-	kind, key := words[0], words[1]
+	kind, key, value := words[0], words[1], words[2]
 	s := sql.Statement{Kind: tuningKinds[kind]}
-	s.ReadOnly, s.ForUpdate = kind == "begin-ro", kind == "lock"
-	s.Value, _ = strconv.Atoi(words[2]) // a wrong number shows as a disagreement
-	switch {
-	case s.Kind < sql.Select:
-		s.Level = level
-	case s.Kind == sql.Insert:
-		s.Key = key
-	case key == "0":
-		s.Where.Op = ">="
-		s.Where.Operand, _ = strconv.Atoi(words[3])
-	default:
-		s.Where.Keys = []string{key}
+	if s.Kind < sql.Select {
+		s.Level, s.ReadOnly = level, kind == "begin-ro"
+		return s
+	}
+	where := " WHERE k = " + key
+	if key == "0" {
+		where = " WHERE v >= " + words[3]
 	}
 	if strings.HasPrefix(kind, "add") {
-		s.Factor = 1
+		value = "v + " + value
 	}
+	text := map[sql.Kind]string{sql.Select: "SELECT * FROM kv" + where, sql.Insert: "INSERT INTO kv VALUES (" + key + ", " + value + ")",
+		sql.Update: "UPDATE kv SET v = " + value + where, sql.Delete: "DELETE FROM kv" + where}[s.Kind]
+	if kind == "lock" {
+		text += " FOR UPDATE"
+	}
+	s, _ = sql.Parse(text, table) // an error shows as a disagreement
 	return s
 }
 

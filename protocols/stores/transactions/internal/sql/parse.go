@@ -1,201 +1,110 @@
 package sql
 
-import (
-	"slices"
-	"strings"
-)
+import "strings"
 
-// MaxLength is the longest statement, in bytes.
-const MaxLength = 500
-
+// A parser reads a statement in two passes, as PostgreSQL does, so that a syntax error comes before any other. The grammar leaves names
+// unresolved. Binding then resolves them, and gives each expression its type.
+//
+// Wherever PostgreSQL's grammar allows more than the model's, the parser must call outside or unsupported before it calls expected.
 type parser struct {
-	tables []Table
-	table  Table // the statement's
 	source string
 	tokens []token
+	last   int   // where the last consumed token ends
+	depth  int   // of the expression being read or bound
 	err    Error // the first; after it, nothing more is consumed
 }
 
-// Parse reads one statement, with or without its semicolon. Errors are worded as PostgreSQL's are, but a syntax error may also be valid
-// SQL outside the subset, so its hint says what the subset allows at that place.
+// Parse reads one statement, with or without its semicolon, and resolves its names among the tables. It doesn't look up the names in
+// CREATE TABLE, DROP TABLE and TRUNCATE. After an error in binding, the result has only its Kind, Source, Locking and Names.
 func Parse(text string, tables ...Table) (Statement, Error) {
-	if len(text) > MaxLength {
-		return Statement{}, Error{Code: "54000", Message: "statement is too long", Hint: "The limit is 500 bytes."}
+	var b binder
+	var s Statement
+	var c clauses
+	if b.read(text, &s, &c); b.err.Failed() {
+		return Statement{}, b.err
 	}
-	p := parser{tables: tables, source: text, tokens: scan(text)}
-	table := p.findTable()
-	p.table = tables[table]
-	s := p.statement()
-	s.Table, s.Where.Prefix = table, p.table.Prefix
-	p.accept(";")
-	if p.tokens[0].class != end {
-		p.expected("the end of the statement")
-	}
-	if p.err.Failed() {
-		return Statement{}, p.err
+	b.tables = tables
+	if b.bind(&s, &c); b.err.Failed() {
+		return Statement{Kind: s.Kind, Source: text, Locking: s.Locking, Names: s.Names}, b.err
 	}
 	return s, Error{}
 }
 
-// findTable looks ahead for the statement's table, since a select list comes before it. The default is the first.
-func (p *parser) findTable() int {
-	for i, t := range p.tokens {
-		if t.class == word && (t.text == "from" || t.text == "into" || t.text == "update" || t.text == "table") {
-			return max(0, slices.IndexFunc(p.tables, func(table Table) bool { return table.Name == p.tokens[i+1].text }))
-		}
+// Check finds the errors that don't depend on the tables. The result has only its Kind, Source, Control, Locking, Returning and Names.
+func Check(text string) (Statement, Error) {
+	var p parser
+	var s Statement
+	if p.read(text, &s, new(clauses)); p.err.Failed() {
+		return Statement{}, p.err
 	}
-	return 0
+	return Statement{Kind: s.Kind, Source: text, Control: s.Control, Locking: s.Locking, Returning: s.Returning, Names: s.Names}, Error{}
 }
 
-func (p *parser) statement() (s Statement) {
-	switch {
-	case p.control(&s):
-	case p.accept("select"):
-		p.query(&s)
-	case p.accept("table"):
-		s.Kind = Select
-		p.relation()
-	case p.accept("insert"):
-		p.insert(&s)
-	case p.accept("update"):
-		s.Kind = Update
-		p.relation()
-		s.Assignment = p.assignment(scope{column: true})
-		s.Where = p.where()
-	case p.accept("delete"):
-		s.Kind = Delete
-		p.expect("from")
-		p.relation()
-		s.Where = p.where()
-	default:
-		p.expected("BEGIN, SELECT, INSERT, UPDATE, DELETE, COMMIT, ROLLBACK, SET or SHOW")
-	}
-	if s.Returning = s.Kind > Select && p.accept("returning"); s.Returning && !p.allColumns() {
-		s.Output = p.column()
-	}
-	return s
-}
-
-func (p *parser) allColumns() bool { return p.accept("*") || p.accept(p.table.Key, ",", p.table.Value) }
-
-func (p *parser) assignment(in scope) Assignment {
-	p.expect("set")
-	if at := p.tokens[0]; p.column() == KeyColumn {
-		p.fail(at, "0A000", "changing the primary key is not supported", "Delete the row and insert another.")
-	}
-	p.expect("=")
-	return p.expression(in)
-}
-
-func (p *parser) query(s *Statement) {
-	s.Kind = Select
-	switch at := p.tokens[0]; {
-	case p.allColumns():
-	case p.accept("count", "("):
-		if s.Output = Count; !p.accept("*") {
-			p.column()
-		}
-		p.expect(")")
-	case p.accept("sum", "("):
-		if s.Output = Sum; p.column() != ValueColumn || p.table.Boolean || p.table.Text {
-			p.fail(at, "42883", "sum needs an integer column other than the key", "Use count(*) to count rows.")
-		}
-		p.expect(")")
-	default:
-		s.Output = p.column()
-	}
-	p.expect("from")
-	p.relation()
-	s.Where = p.where()
-	if s.Output < Count && p.accept("order", "by") {
-		s.Ordered = true
-		p.expect(p.table.Key)
-	}
-	p.limit(s)
-	if at := p.tokens[0]; p.locking(s) {
-		if s.Output >= Count {
-			p.fail(at, "0A000", s.Clause()+" is not allowed with aggregate functions", "")
-		}
-		p.limit(s)
-	}
-}
-
-func (p *parser) limit(s *Statement) {
-	if at := p.tokens[0]; s.Output < Count && s.Limit == 0 && p.accept("limit") {
-		if s.Limit = p.integer(); s.Limit < 1 {
-			p.fail(at, "0A000", "a LIMIT below 1 is not supported", "")
-		}
-	}
-}
-
-func (p *parser) insert(s *Statement) {
-	s.Kind = Insert
-	p.expect("into")
-	p.relation()
-	if p.accept("(") {
-		p.expect(p.table.Key, ",", p.table.Value, ")")
-	}
-	p.expect("values", "(")
-	s.Key = p.key()
-	p.expect(",")
-	s.Assignment = p.expression(scope{})
-	p.expect(")")
-	at := p.tokens[0]
-	if !p.accept("on", "conflict") {
+func (p *parser) read(text string, s *Statement, c *clauses) {
+	if len(text) > MaxLength {
+		p.err = overLimit("a statement", MaxLength, "bytes")
 		return
 	}
-	named := p.accept("(")
-	if named {
-		p.expect(p.table.Key, ")")
+	p.source, p.tokens, s.Source = text, scan(text), text
+	p.statement(s, c)
+	for ; c != nil; c = c.query {
+		if c.table.class != end {
+			s.Names = append(s.Names, c.table.text)
+		}
 	}
-	switch p.expect("do"); {
-	case p.accept("nothing"):
-		s.OnConflict = DoNothing
-	case !p.accept("update"):
-		p.expected("NOTHING or UPDATE")
-	case !named:
-		p.fail(at, "42601", "ON CONFLICT DO UPDATE requires inference specification or constraint name", "Write ON CONFLICT ("+p.table.Key+").")
-	default:
-		s.OnConflict, s.Upsert = DoUpdate, p.assignment(scope{column: true, excluded: &s.Assignment})
+	if p.accept(";") && p.tokens[0].class != end {
+		p.unsupported(p.tokens[0], "more than one statement in a query")
+	}
+	if p.tokens[0].class != end {
+		p.expected("the end of the statement")
 	}
 }
 
-func (p *parser) relation() {
-	if t := p.tokens[0]; t.class != word {
-		p.expected(p.table.Name)
-	} else if !p.accept(p.table.Name) {
-		hint := "The only table is "
-		if len(p.tables) > 1 {
-			hint = "The tables are "
+func (p *parser) statement(s *Statement, c *clauses) {
+	switch at := p.tokens[0]; {
+	case at.in("select table"):
+		p.query(s, c)
+	case p.accept("insert"):
+		p.insert(s, c)
+	case p.accept("update"):
+		p.update(s, c)
+	case p.accept("delete"):
+		p.delete(s, c)
+	case p.control(s):
+	case p.accept("create", "table"):
+		p.createTable(s, c)
+	case p.accept("drop", "table"):
+		s.Kind, s.IfExists = DropTable, p.accept("if", "exists")
+		p.tableNames(s)
+	case p.accept("truncate"):
+		s.Kind = Truncate
+		p.accept("table")
+		p.tableNames(s)
+	case p.accept("create") || p.accept("drop"):
+		if p.tokens[0].in(objects) {
+			p.unsupported(at, upper(at.text+" "+p.tokens[0].text))
 		}
-		for _, table := range p.tables {
-			hint += table.Name + ", "
-		}
-		p.fail(t, "42P01", `relation "`+t.text+`" does not exist`, strings.TrimSuffix(hint, ", ")+".")
+		p.expected("TABLE")
+	case at.class == end || at.in(";"):
+		p.unsupported(at, "an empty statement")
+	default:
+		p.outside("(", "a query in parentheses")
+		p.outside(commands, "")
+		p.expected("a command, such as BEGIN, SELECT, INSERT, UPDATE, DELETE or COMMIT")
 	}
 }
 
-func (p *parser) column() Output {
-	switch t := p.tokens[0]; {
-	case p.accept(p.table.Key):
-		return KeyColumn
-	case p.accept(p.table.Value):
-	case t.class == word && t.text != "from":
-		p.fail(t, "42703", `column "`+t.text+`" does not exist`, "The columns are "+p.table.Key+" and "+p.table.Value+".")
-	default:
-		p.expected(p.table.Key + " or " + p.table.Value)
-	}
-	return ValueColumn
-}
+// peek returns the token that is n ahead, or the end.
+func (p *parser) peek(n int) token { return p.tokens[min(n, len(p.tokens)-1)] }
 
 // accept consumes the given keywords and symbols if they all come next.
 func (p *parser) accept(words ...string) bool {
 	for i, w := range words {
-		if t := p.tokens[i]; p.err.Failed() || t.text != w || t.class != word && t.class != symbol {
+		if t := &p.tokens[i]; t.text != w || t.class != word && t.class != symbol || p.err.Failed() {
 			return false
 		}
 	}
-	p.tokens = p.tokens[len(words):]
+	p.last, p.tokens = p.tokens[len(words)-1].to, p.tokens[len(words):]
 	return true
 }
 
@@ -203,41 +112,107 @@ func (p *parser) expect(words ...string) {
 	for _, w := range words {
 		switch {
 		case p.accept(w):
-		case w == p.table.Key || w == p.table.Value || w == "transaction_isolation":
-			p.expected(w)
 		case inWord(w[0]):
 			p.expected(upper(w))
 		default:
-			p.expected(`"` + w + `"`)
+			p.expected(named(w))
 		}
 	}
 }
 
 func (p *parser) next() {
-	if !p.err.Failed() {
-		p.tokens = p.tokens[1:]
+	if !p.err.Failed() && len(p.tokens) > 1 {
+		p.last, p.tokens = p.tokens[0].to, p.tokens[1:]
 	}
 }
 
+// name reads an identifier, with or without quotes.
+func (p *parser) name() string { return p.nameToken().text }
+
+func (p *parser) nameToken() token {
+	t := p.tokens[0]
+	if !t.isName() {
+		p.expected("a name")
+	}
+	p.next()
+	return t
+}
+
+// label reads a name where even a reserved word is allowed: after AS or a dot.
+func (p *parser) label() token {
+	t := p.tokens[0]
+	if t.class != word && t.class != identifier {
+		p.expected("a name")
+	}
+	p.next()
+	return t
+}
+
+// tableName reads a name that may be qualified by the schema public.
+func (p *parser) tableName() token {
+	t := p.nameToken()
+	if p.accept(".") {
+		if t.text != "public" || p.peek(1).in(". [") {
+			p.unsupported(t, "a schema other than public")
+		}
+		t.text = p.label().text
+	}
+	switch {
+	case strings.HasPrefix(t.text, "pg_"):
+		p.unsupported(t, "the system catalog "+t.text)
+	case strings.HasSuffix(t.text, "_pkey") || strings.HasSuffix(t.text, "_seq"):
+		p.unsupported(t, "access to an index or a sequence")
+	case strings.Contains(t.text, "/"):
+		p.unsupported(t, "a table name with a slash")
+	}
+	p.outside("[", "a subscript")
+	return t
+}
+
+// expected reports a syntax error at the next token.
 func (p *parser) expected(what string) {
 	t := p.tokens[0]
-	near := `at or near "` + p.source[t.from:t.to] + `"`
+	near := " at or near " + named(p.source[t.from:t.to])
 	switch t.class {
 	case end:
-		near = "at end of input"
-	case unterminated:
-		p.fail(t, "42601", "unterminated quoted string "+near, "")
+		near = " at end of input"
+	case malformed:
+		p.fail(t, "42601", t.text+near, "")
+	case foreign:
+		p.unsupported(t, t.text)
+	case variable:
+		if p.source[t.from] == '$' {
+			p.unsupported(t, "a parameter")
+		}
 	}
-	p.fail(t, "42601", "syntax error "+near, "This model runs a subset of SQL. Here it expects "+what+".")
+	p.fail(t, "42601", "syntax error"+near, "Expected "+what+".")
 }
 
-func (p *parser) fail(at token, code, message, hint string) {
-	if !p.err.Failed() {
-		p.err = Error{Code: code, Message: message, Hint: hint, Position: position(p.source, at)}
+// outside refuses the next token if it is listed. By default, the message names the token.
+func (p *parser) outside(list, what string) {
+	if t := p.tokens[0]; t.in(list) {
+		if what == "" {
+			what = upper(t.text)
+		}
+		p.unsupported(t, what)
 	}
 }
 
 // unsupported refuses SQL that may be valid but is outside the model.
-func (p *parser) unsupported(at token, what string) {
-	p.fail(at, "0A000", what+" is not supported by this model", "")
+func (p *parser) unsupported(at token, what string) { p.raise(at.from, notSupported(what)) }
+
+func (p *parser) fail(at token, code, message, hint string) {
+	p.raise(at.from, Error{Code: code, Message: message, Hint: hint})
+}
+
+// nowhere is the offset of an error that has no position.
+const nowhere = -1
+
+// raise records an error at an offset of the source, unless there is one already.
+func (p *parser) raise(offset int, err Error) {
+	if !p.err.Failed() && err.Failed() {
+		if p.err = err; offset != nowhere {
+			p.err.Position = position(p.source, token{from: offset})
+		}
+	}
 }

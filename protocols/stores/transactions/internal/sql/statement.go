@@ -1,23 +1,11 @@
-// Package sql parses and prints the subset of PostgreSQL's SQL that the transactions engine runs. A table has a primary key and one
-// other column.
+// Package sql is the part of PostgreSQL 15's SQL that the transactions engine runs: statements on one table, with expressions,
+// aggregates and constraints. It parses a statement, resolves its names and types, and computes rows and results. Finding, locking and
+// storing rows is the job of package db.
+//
+// An error has the SQLSTATE that PostgreSQL would give. Valid SQL outside the model gets 0A000, and so does anything that might be valid.
 package sql
 
-import (
-	"slices"
-	"strconv"
-	"strings"
-)
-
-// A Table is the schema. By default the key column is text and the value column is an integer.
-type Table struct {
-	Name, Key, Value string
-	IntKey           bool // keys are integers, held in decimal
-	Boolean          bool // values are booleans, held as 0 and 1
-	Text             bool // values are text
-
-	// Prefix is "orders/" in a database of several tables. Outside SQL text, each key starts with it.
-	Prefix string
-}
+import "slices"
 
 // A Kind is a statement's command.
 type Kind int
@@ -28,27 +16,18 @@ const (
 	Insert
 	Update
 	Delete
+	CreateTable
+	DropTable
+	Truncate
 )
 
-// String is the command's keyword.
+// String is the command's name, as in its command tag.
 func (k Kind) String() string {
 	if k < Select {
 		return k.controlName()
 	}
-	return [...]string{"SELECT", "INSERT", "UPDATE", "DELETE"}[k-Select]
+	return [...]string{"SELECT", "INSERT", "UPDATE", "DELETE", "CREATE TABLE", "DROP TABLE", "TRUNCATE TABLE"}[k-Select]
 }
-
-// An Output is a select list.
-type Output int
-
-// The select lists.
-const (
-	AllColumns Output = iota
-	KeyColumn
-	ValueColumn
-	Count
-	Sum
-)
 
 // A Conflict is what an INSERT does if its key is taken.
 type Conflict int
@@ -60,92 +39,145 @@ const (
 	DoUpdate
 )
 
-// An Assignment stores Factor × the old value + Value, or Text in a text column.
-type Assignment struct {
-	Factor, Value int
-	Text          string
-}
-
-// A Statement is one parsed statement.
+// A Statement is one parsed statement. It is plain data.
 type Statement struct {
-	Kind  Kind
-	Table int // among those given to Parse
-
+	Kind   Kind
+	Source string // the text that was parsed
 	Control
-	Locking // Select
 
-	Output    Output // Select, and the list after RETURNING
-	Ordered   bool   // Select: ORDER BY the key
-	Limit     int    // Select; 0 for none
-	Returning bool   // Insert, Update, Delete
+	Names  []string // the tables that it mentions
+	Table  int      // among those given to Parse
+	Schema Table    // that table, or the one that CreateTable defines; it has no name in a SELECT without FROM
+	Alias  string   // what the statement calls the table
+	Where  Where    // Select, Update, Delete
 
-	Where Where // Select, Update, Delete
+	Outputs   []Output // the select list, or the list after RETURNING
+	Returning bool
 
-	Key        string // Insert
-	Assignment        // Insert, Update
+	// Select.
+	Locking
+	Grouped       bool // it has aggregates, GROUP BY, HAVING or DISTINCT
+	Order         []SortKey
+	Limited       bool
+	Limit, Offset int
+	aggregated    bool // Grouped, and not just by DISTINCT
+	distinct      bool
+	groups        []SortKey
+	having        *Expr
 
-	OnConflict Conflict   // Insert
-	Upsert     Assignment // DoUpdate
+	// Insert.
+	Values     [][]*Expr  // an expression for each column of each row; nil for the default
+	Query      *Statement // of INSERT ... SELECT
+	targets    []int      // the columns that Query fills
+	OnConflict Conflict
+	onlyIf     *Expr // DO UPDATE's WHERE
+
+	Set []Assignment // Update, DoUpdate
+
+	IfExists        bool // DropTable; in CreateTable, IF NOT EXISTS
+	RestartIdentity bool // Truncate
 }
 
-// A Where is a search condition. The zero value matches every row.
-type Where struct {
-	Prefix string // of the table
-
-	// Keys are in index order. If there are any, the statement uses the primary key index; otherwise it scans the table.
-	Keys []string
-
-	// Op is =, <>, <, <=, > or >=, or empty if there is no condition on the value. The condition is value [% Modulus] Op Operand.
-	Op               string
-	Modulus, Operand int
-	Text             string // the operand for a text column
+// An Output is a column of a result.
+type Output struct {
+	Name string
+	Expr *Expr
 }
 
-// Covers reports whether the statement's scan visits rows with the key.
-func (w Where) Covers(key string) bool {
-	return len(w.Keys) == 0 && strings.HasPrefix(key, w.Prefix) || slices.Contains(w.Keys, key)
+// A SortKey is an item of ORDER BY.
+type SortKey struct {
+	Expr                   *Expr
+	Descending, NullsFirst bool
 }
 
-// Matches reports whether a row satisfies the condition. Depending on the column's type, either value or text is zero.
-func (w Where) Matches(key string, value int, text string) bool {
-	if w.Modulus != 0 {
-		value %= w.Modulus
+// An Assignment is an item of SET.
+type Assignment struct {
+	Column int
+	Expr   *Expr
+}
+
+// A Session provides the values that don't come from a row.
+type Session interface {
+	// Setting is current_setting.
+	Setting(name string) (string, Error)
+	// TransactionID is txid_current and pg_current_xact_id.
+	TransactionID() int
+	// NextValue advances the sequence of a serial column of the statement's table.
+	NextValue(column int) int
+}
+
+// SQL is the statement's text. A control statement is printed from its fields.
+func (s Statement) SQL(Table) string {
+	if s.Kind < Select {
+		return s.controlSQL()
 	}
-	sign := "="
-	if value < w.Operand || text < w.Text {
-		sign = "<"
-	} else if value > w.Operand || text > w.Text {
-		sign = ">"
-	}
-	return w.Covers(key) && (w.Op == "" || strings.Contains(w.Op, sign))
-}
-
-// Equal reports whether two conditions are written the same.
-func (w Where) Equal(v Where) bool {
-	return slices.Equal(w.Keys, v.Keys) && w.Op == v.Op && w.Modulus == v.Modulus && w.Operand == v.Operand && w.Text == v.Text && w.Prefix == v.Prefix
+	return s.Source
 }
 
 // Writes reports whether the statement changes or locks rows.
 func (s Statement) Writes() bool { return s.Kind > Select || s.Locks() }
 
-// KeyBefore is the order of the primary key index. Text is in the C collation.
-func (t Table) KeyBefore(a, b string) bool {
-	if !t.IntKey {
-		return a < b
+// Counts reports whether the result is one count.
+func (s *Statement) Counts() bool {
+	return len(s.Outputs) == 1 && s.Outputs[0].Expr.op == opAggregate && s.Outputs[0].Expr.name == "count" && s.groups == nil
+}
+
+// Shows reports whether the result has a column of the table, unchanged.
+func (s *Statement) Shows(column int) bool {
+	for _, o := range s.Outputs {
+		if o.Expr.is(column) {
+			return true
+		}
 	}
-	x, _ := strconv.Atoi(a)
-	y, _ := strconv.Atoi(b)
-	return x < y
+	return false
 }
 
-// An Error is an ErrorResponse. The zero value is no error.
-type Error struct {
-	Code                  string // SQLSTATE
-	Message, Detail, Hint string
-	Position              int // the character of the statement that the error refers to, from 1; 0 if none
+// Reads returns a bit for each column of the table that the statement uses in an expression.
+func (s *Statement) Reads() (columns uint64) {
+	add := func(e *Expr) bool {
+		if e.op == opColumn && e.column >= 0 && !e.excluded {
+			columns |= 1 << e.column
+		}
+		return true
+	}
+	for _, o := range s.Outputs {
+		o.Expr.walk(add)
+	}
+	for _, k := range slices.Concat(s.Order, s.groups) {
+		k.Expr.walk(add)
+	}
+	for _, a := range s.Set {
+		a.Expr.walk(add)
+	}
+	for _, e := range [...]*Expr{s.Where.Condition, s.having, s.onlyIf} {
+		e.walk(add)
+	}
+	return columns
 }
 
-func (e Error) Error() string { return e.Message }
+// Assigns returns a bit for each column in SET.
+func (s *Statement) Assigns() (columns uint64) {
+	for _, a := range s.Set {
+		columns |= 1 << a.Column
+	}
+	return columns
+}
 
-// Failed reports whether there is an error.
-func (e Error) Failed() bool { return e.Code != "" }
+// Increments reports whether the statement adds 1 to a column.
+func (s *Statement) Increments() bool {
+	for _, a := range s.Set {
+		for i, arg := range a.Expr.args {
+			if a.Expr.name != "+" || len(a.Expr.args) != 2 || !arg.is(a.Column) {
+				continue
+			}
+			other := a.Expr.args[1-i]
+			if other.op == opColumn && other.excluded && len(s.Values) == 1 {
+				other = s.Values[0][other.column]
+			}
+			if other != nil && other.op == opConstant && other.value.N == 1 {
+				return true
+			}
+		}
+	}
+	return false
+}
