@@ -75,6 +75,9 @@ var Protocol = engine.Protocol{
 	Title: "Message board with Lamport clocks",
 	About: "A replicated message board that orders posts by Lamport timestamps or by physical clocks. With physical clocks, a reply can " +
 		"appear before the post it answers. Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978.",
+	RealKeys: []engine.RealKeys{
+		{System: "CockroachDB", Names: "max-offset"},
+	},
 	Roles: []engine.Role{
 		{Name: "server", Letter: 'n', Min: 1, Default: 2, Max: 5, Help: "timestamps posts and displays them in timestamp order",
 			NoAdd: "servers copy posts to a fixed list of peers",

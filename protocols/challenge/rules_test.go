@@ -60,7 +60,7 @@ func TestRulesThatMakeNoSenseSayTheirLineAndWhatWasExpected(t *testing.T) {
 		"goal leader\nwith put x":             "line 2, column 10: with: expected field=value, not x",
 		"goal leader\nwith set":               "line 2: with: expected a command and its required values",
 		"goal leader\nwith set loss":          "line 2, column 10: with: expected field=value, not loss",
-		"goal leader\nwith set fly=1":         "line 2, column 10: with: raft has no parameter fly",
+		"goal leader\nwith set fly=1":         "line 2, column 10: with: unknown parameter \"fly\"",
 		"goal leader\nwith set loss=5%..1%":   "line 2, column 10: with: expected at least 5%, not 1%",
 		"goal leader\nwith set loss=1..5":     "column 10: with: expected a percentage such as 10%",
 		"goal leader\nwith set loss=x":        "column 10: with: expected a percentage such as 10%",

@@ -87,6 +87,10 @@ func compile(lines []string) (*engine.Protocol, error) {
 	declareTypes(c, p)
 	for _, part := range p.Parts {
 		lift(c, part)
+		for _, keys := range part.Protocol.RealKeys {
+			keys.Part = part.Name
+			c.RealKeys = append(c.RealKeys, keys)
+		}
 	}
 	return c, c.Validate()
 }

@@ -25,10 +25,12 @@ import (
 //	fixed:"…"    a parameter that `set` refuses to change, with the reason: "keys are already placed"
 //	optional:"true"   may be left out of a line even where the zero value means something else than the default
 //	required:"true"   a key=value field that a line must give
-//	alias:"a.b c:ms"  the real system's keys; after a colon, the unit of a bare number under that key (us ms s m h %)
+//	alias:"a.b c:ms"  the real system's keys; after a colon, the unit of a bare number under that key (us ms s m h % fraction)
+//	alias:"a.b:true=auto,false=after"   a real key that takes other values than the field, and what each of them means
 //	values:"-1=all"   the real system's spellings of values
+//	unmodeled:"a b<c" the real system's values that are not modeled; with cumulative, a list may have b if it also covers c
 //
-// A line may write keys, one-of values, true and false in any spelling that folds alike (see Fold).
+// A line may write keys, one-of values, true and false in any spelling that folds alike (see Fold), and a key as a flag: --pre-vote.
 type Field struct {
 	Name, Type, Value, Help, Min, Max, Mistake string
 	OneOf                                      []string
@@ -39,6 +41,7 @@ type Field struct {
 
 	index      int
 	cumulative bool
+	unmodeled  string
 }
 
 var (
@@ -94,7 +97,7 @@ func parseFields(form any) ([]Field, error) {
 			Help: t.Tag.Get("help"), Min: t.Tag.Get("min"), Max: t.Tag.Get("max"), Mistake: t.Tag.Get("mistake"),
 			Arg: t.Tag.Get("arg") != "", Optional: t.Tag.Get("optional") != "", Fixed: t.Tag.Get("fixed"),
 			Required: t.Tag.Get("required") != "", Alias: t.Tag.Get("alias"), ValueAlias: t.Tag.Get("values"),
-			cumulative: t.Tag.Get("cumulative") != ""}
+			cumulative: t.Tag.Get("cumulative") != "", unmodeled: t.Tag.Get("unmodeled")}
 		if of := t.Tag.Get("oneof"); of != "" {
 			f.OneOf = strings.Fields(of)
 		}
@@ -341,6 +344,13 @@ func (f *Field) Within(form any, bounds, value string) error {
 }
 
 func (f *Field) parse(v reflect.Value, s string) error {
+	if _, listed := f.unmodeledValue(s); listed {
+		expected := article(f.Type)
+		if len(f.OneOf) > 0 {
+			expected = OneOf(f.OneOf)
+		}
+		return say.Errorf("%s is not modeled; expected %s", Quote(s), expected)
+	}
 	if len(f.OneOf) > 0 {
 		for _, o := range f.OneOf {
 			if o == s || o == typed.ASCII(s) {
@@ -348,7 +358,7 @@ func (f *Field) parse(v reflect.Value, s string) error {
 				return nil
 			}
 		}
-		return Unknown("value", s, f.OneOf)
+		return unknown("value", s, f.OneOf, suggest(misspelled(s, f.OneOf)))
 	}
 	if err := parseInto(v, s); err != nil {
 		return err

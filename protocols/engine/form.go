@@ -153,23 +153,23 @@ func nodeArgs(fs []Field) (n int) {
 
 // unexpected explains why a word matches no field.
 func unexpected(fs []Field, seen []bool, w Word) string {
-	var keys, names, aliases []string
-	for i := range fs {
-		if f := &fs[i]; !f.Arg {
-			keys, names, aliases = append(keys, f.Name+"="), append(names, f.Name), append(aliases, f.Aliases()...)
-		}
+	var keys []string
+	names, spellings := keysOf(fs)
+	for _, name := range names {
+		keys = append(keys, name+"=")
 	}
 	got, hint := Quote(w.Value), ""
 	if w.Key != "" {
+		hint = suggest(misspelled(w.Key, spellings))
 		switch i := FieldIndex(fs, w.Key); {
 		case i >= 0 && seen[i]:
 			return say.Sprintf("%s is given twice", fs[i].Name)
 		case i >= 0:
 			return say.Sprintf("write just %s, without %s=", got, Plain(w.Key))
 		case len(names) > listMax:
-			return Unknown("field", w.Key, names, aliases...).Error()
+			return unknown("field", w.Key, names, hint).Error()
 		}
-		got, hint = Plain(w.Key)+"=", DidYouMean(w.Key, append(names, aliases...))
+		got = Plain(w.Key) + "="
 	} else if _, err := ParseID(w.Value); err == nil {
 		switch n := nodeArgs(fs); n {
 		case 0:

@@ -19,6 +19,9 @@ type Protocol struct {
 	// pointed here.
 	Models []string
 
+	// RealKeys lists the configuration keys of the systems that this engine models. The first entry that has a key explains it.
+	RealKeys []RealKeys
+
 	Roles                            []Role
 	Params                           any // a struct whose values are the defaults; see Field for the tags
 	Messages, Timers, Results, Facts []any

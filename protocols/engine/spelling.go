@@ -33,7 +33,8 @@ func Match(word string, names []string) int {
 	return slices.IndexFunc(names, func(name string) bool { return Fold(name) == word })
 }
 
-// Nearest returns the name that word most likely misspells or abbreviates, or "" if none is close.
+// Nearest returns the name that word most likely misspells or abbreviates, or "" if none is close. It is too generous for settings
+// and their values: see [Protocol.UnknownSetting].
 func Nearest(word string, names []string) (nearest string) {
 	word = Fold(word)
 	typos := min(len(word)/3, 3)
@@ -54,6 +55,28 @@ func Nearest(word string, names []string) (nearest string) {
 		}
 	}
 	return nearest
+}
+
+// misspelled returns the name that differs from word by a single typo, or "". Anything more distant may be a real system's key or value
+// with another meaning: lock_timeout is not deadlock_timeout. For the same reason, a digit is never a typo: 4xx is not 5xx.
+func misspelled(word string, names []string) string {
+	word = Fold(flagName(word))
+	for _, name := range names {
+		folded := Fold(name)
+		if gap := len(word) - len(folded); len(word) >= 3 && gap >= -1 && gap <= 1 && onlyDigits(word) == onlyDigits(folded) && editDistance(word, folded) <= 1 {
+			return name
+		}
+	}
+	return ""
+}
+
+func onlyDigits(s string) string {
+	return strings.Map(func(r rune) rune {
+		if r < '0' || r > '9' {
+			return -1
+		}
+		return r
+	}, s)
 }
 
 // editDistance counts the insertions, deletions, substitutions and swaps of adjacent bytes that turn a into b.
@@ -80,11 +103,13 @@ func editDistance(a, b string) int {
 }
 
 // DidYouMean returns the end of an error message that suggests the nearest name, or "" if none is close.
-func DidYouMean(word string, names []string) string {
-	if nearest := Nearest(word, names); nearest != "" {
-		return `; did you mean "` + nearest + `"?`
+func DidYouMean(word string, names []string) string { return suggest(Nearest(word, names)) }
+
+func suggest(name string) string {
+	if name == "" {
+		return ""
 	}
-	return ""
+	return `; did you mean "` + name + `"?`
 }
 
 // listMax is the maximum number of names that an error message lists.
@@ -93,7 +118,10 @@ const listMax = 12
 // Unknown returns the error for a word that is none of names; what says what they are, such as "goal". It suggests the nearest
 // name or alias, and lists the names only if they are few.
 func Unknown(what, word string, names []string, aliases ...string) error {
-	hint := DidYouMean(word, append(slices.Clip(names), aliases...))
+	return unknown(what, word, names, DidYouMean(word, append(slices.Clip(names), aliases...)))
+}
+
+func unknown(what, word string, names []string, hint string) error {
 	if len(names) <= listMax {
 		return say.Errorf("expected %s, not %s%s", OneOf(names), Quote(word), hint)
 	}

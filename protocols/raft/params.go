@@ -15,7 +15,7 @@ type Params struct {
 	PreVote     bool `help:"run a pre-vote before each election, so a server that cannot win does not increase its term"`
 	CheckQuorum bool `help:"a leader steps down after an election timeout without hearing from a quorum, and servers with an active leader ignore vote requests"`
 
-	LeaseReads bool              `help:"the leader serves read-index reads under a lease, without a quorum check, which can return stale data; enables check-quorum"`
+	LeaseReads bool              `help:"the leader serves read-index reads under a lease, without a quorum check, which can return stale data; enables check-quorum" alias:"ReadOnlyOption:ReadOnlySafe=false,ReadOnlyLeaseBased=true"`
 	Lease      string            `oneof:"library thesis" help:"when the lease ends; library: when CheckQuorum finds that no quorum responded for an election timeout; thesis: an election timeout, less the clock drift, after the leader's last successful quorum check began"`
 	Drift      engine.PerMillion `help:"with lease=thesis, how much faster one server's clock may run than another's" max:"100%"`
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
 	"quorumlab/protocols/lease"
 )
 
@@ -14,6 +15,9 @@ var Protocol = engine.Protocol{
 	About: "The real etcd/raft consensus library, used by etcd and Kubernetes, running a replicated key-value store. " +
 		"Servers elect a leader and apply the same log of commands in the same order, as long as a majority can communicate. " +
 		"The store and its retrying clients are our own, built on go.etcd.io/etcd/raft/v3 (Ongaro and Ousterhout, 2014).",
+	RealKeys: []engine.RealKeys{
+		realkeys.Etcd.Of("etcd"),
+	},
 	Roles: []engine.Role{
 		{
 			Name: "server", Letter: 'n', Min: 1, Default: 5, Max: 9,

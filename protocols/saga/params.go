@@ -12,7 +12,7 @@ type Params struct {
 	Places int64 `help:"number of parcels that fit on the truck; Shipping rejects an order when it is full" alias:"truck-capacity" min:"0" max:"1000000"`
 
 	Again engine.Duration `help:"how long a service waits for a response before it resends a request or an event" alias:"resend" min:"1ms" max:"1m"`
-	Tries int             `help:"attempts at a step before the order service gives up and compensates; 0 means no limit" alias:"attempts" min:"0" max:"100"`
+	Tries int             `help:"attempts at a step before the order service gives up and compensates; 0 means no limit" alias:"attempts MaximumAttempts" min:"0" max:"100"`
 	Relay engine.Duration `help:"delay before the relay publishes a new event from the outbox (choreographed only)" min:"0ms" max:"1m"`
 	Retry engine.Duration `help:"how long a customer waits for a response before retrying" min:"1ms" max:"1m"`
 

@@ -8,6 +8,10 @@ var Protocol = engine.Protocol{
 	Title: "Saga",
 	About: "An order runs as a sequence of local transactions in several services, and compensating transactions undo the earlier steps if one is rejected. " +
 		"No locks are held between steps, so intermediate states are visible. Garcia-Molina and Salem, Sagas, 1987.",
+	RealKeys: []engine.RealKeys{
+		{System: "Temporal", Names: "InitialInterval BackoffCoefficient NonRetryableErrorTypes", Advice: "resend sets a fixed interval between attempts, and a rejection is never retried"},
+		{System: "Debezium", Names: "route.by.field table.field.event.key"},
+	},
 	Roles: []engine.Role{
 		{Name: "orders", Letter: 'n', Min: 1, Default: 1, Max: 1, Help: "accepts orders, and acts as the orchestrator in an orchestrated saga", NoAdd: fixedServices,
 			New: engine.New(func(c engine.Config[Params]) engine.Node { return &orders{Config: c} })},

@@ -40,6 +40,9 @@ func parseCluster(line int, words []engine.Word, lookup func(string) *engine.Pro
 		return c, err
 	}
 	for _, w := range words[1:] {
+		if w.Key == "" && !w.Quoted && isFlag(w.Value) {
+			w.Key, w.Value = w.Value, "true"
+		}
 		if w.Key == "" {
 			return c, wrong(w, "expected key=value, not %s", w)
 		}
@@ -135,6 +138,9 @@ func (p *clusterParser) set(w engine.Word) (string, error) {
 	if field(p.settings, w.Key) != nil {
 		form, value, err := p.parse(o.Settings, p.settings, w)
 		if err != nil {
+			if real := p.cluster.Protocol.NotModeled(w.Key); real != nil {
+				err = say.Errorf("%w. This is the simulator's %s; %w", err, w.Key, real)
+			}
 			return "", err
 		}
 		o.Settings = form.(sim.Settings)
@@ -245,12 +251,7 @@ func (p *clusterParser) resolve(w engine.Word) engine.Word {
 }
 
 func (p *clusterParser) unknown(w engine.Word) error {
-	var names, aliases []string
-	keys := p.keys()
-	for i := range keys {
-		names, aliases = append(names, keys[i].Name), append(aliases, keys[i].Aliases()...)
-	}
-	return wrong(w, "%w", engine.Unknown("parameter", w.Key, names, aliases...))
+	return wrong(w, "%w", p.cluster.Protocol.UnknownSetting("parameter", w.Key, p.keys()))
 }
 
 func field(fs []engine.Field, name string) *engine.Field {

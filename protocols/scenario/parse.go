@@ -47,10 +47,14 @@ func parse(text string, lookup func(name string) *engine.Protocol, regions []sim
 		}
 		p.below, p.declared = lines[i+1:], 0
 		if err := p.line(n, line); err != nil {
-			if e, ok := err.(*Error); ok {
-				return nil, e
+			e, ok := err.(*Error)
+			if !ok {
+				e = p.script.display(placed(n, err))
 			}
-			return nil, p.script.display(placed(n, err))
+			if at := e.Line - above - 1; at >= 0 && at < len(lines) { // it may be one of a system's declarations
+				e = explainPasted(e, lines[at])
+			}
+			return nil, e
 		}
 		i += p.declared
 	}
@@ -228,7 +232,7 @@ func (p *parser) add(it Item) {
 func (s *Script) ParseLine(n int, line string) (Item, error) {
 	p := parser{script: &Script{Cluster: s.Cluster, Branches: []Branch{{Name: Main}}}, begun: true, later: true}
 	if err := p.line(n, line); err != nil {
-		return Item{}, s.display(placed(n, err))
+		return Item{}, explainPasted(s.display(placed(n, err)), line)
 	}
 	return p.script.Branches[0].Items[0], nil
 }

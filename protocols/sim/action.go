@@ -351,6 +351,9 @@ func parseOfNodes(p *engine.Protocol, words []engine.Word) (Action, error) {
 		}
 		return spellAction(p, "drop held", form.(DropHeld))
 	}
+	if verb == "crash" && slices.ContainsFunc(rest, func(w engine.Word) bool { return w.Key == "disk" && w.Value == "gone" }) {
+		return nil, say.Errorf("crash: disk: expected one of lost, kept or torn, not gone; to crash a node and erase its disk, use the action lose")
+	}
 	for _, s := range simple {
 		if s.verb == verb {
 			form, err := engine.ParseForm(s.action, verb, rest)

@@ -127,7 +127,7 @@ func TestAParameterIsSetForWhatHappensFromNowOn(t *testing.T) {
 	}
 	refused(t, w, "set loss=101%", "expected at most 100%")
 	refused(t, w, "set step=soon", "expected a duration")
-	refused(t, w, "set wind=3", "toy has no parameter wind")
+	refused(t, w, "set wind=3", "wind")
 	do(t, w, "crash n1", "restart n1")
 	if n := w.Global().Nodes[0].(*toyNode); n.Params.Step != 20*msec {
 		t.Error("a node that is born again has the parameters of the beginning")

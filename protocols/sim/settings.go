@@ -54,6 +54,8 @@ func (w *World) set(a Set) error {
 		form, err := engine.ParseForm(w.settings, "set", word)
 		if err == nil {
 			w.settings = form.(Settings)
+		} else if real := w.protocol.NotModeled(a.Name); real != nil {
+			err = say.Errorf("%w. This is the simulator's %s; %w", err, a.Name, real)
 		}
 		return err
 	}

@@ -127,12 +127,7 @@ func parameters(p *engine.Protocol) []engine.Field {
 }
 
 func unknownParameter(p *engine.Protocol, name string) error {
-	var names []string
-	fs := parameters(p)
-	for i := range fs {
-		names = append(append(names, fs[i].Name), fs[i].Aliases()...)
-	}
-	return say.Errorf("%s has no parameter %s%s", p.Name, engine.Quote(name), engine.DidYouMean(name, names))
+	return p.UnknownSetting("parameter", name, parameters(p))
 }
 
 // checkNamed refuses a command or a hold rule whose fields name a node that the run has never had. A command may name the node that

@@ -13,6 +13,10 @@ var Protocol = engine.Protocol{
 	About: "An atomic commit protocol: a transaction commits at every participant or at none, despite crashes and lost messages. " +
 		"A participant that has voted yes blocks until it learns the decision. Includes presumed abort (Mohan, Lindsay and " +
 		"Obermarck, 1986) and cooperative termination (Bernstein, Hadzilacos and Goodman, 1987).",
+	RealKeys: []engine.RealKeys{
+		{System: "Vitess", Names: "transaction_mode", Advice: "every transaction uses two-phase commit"},
+		{System: "PostgreSQL", Names: "max_prepared_transactions", Advice: "the transactions engine has PREPARE TRANSACTION"},
+	},
 	Roles: []engine.Role{
 		{
 			Name: "coordinator", Letter: 'n', Min: 1, Default: 1, Max: 1,

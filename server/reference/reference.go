@@ -72,6 +72,7 @@ type Field struct {
 	Mistake                   string   // what the engine then does wrong
 	Aliases                   []string // the real system's keys
 	Units                     []string // of a bare number under each alias; "" for none
+	Meanings                  []string // of each alias's values, if they differ from the field's: "true → auto, false → after"
 }
 
 // A Rule must always hold.
@@ -241,6 +242,14 @@ func line(name string, fs []engine.Field) string {
 	return name
 }
 
+// meaningOf shows how the values of an alias translate, if a unit can't say it.
+func meaningOf(f *engine.Field, key string) string {
+	if f.UnitOf(key) == "fraction" {
+		return "1 → 100%"
+	}
+	return strings.ReplaceAll(strings.Join(f.ValuesOf(key), ", "), "=", " → ")
+}
+
 func fields(form any) ([]Field, error) {
 	described, err := engine.Describe(form)
 	if err != nil {
@@ -248,13 +257,14 @@ func fields(form any) ([]Field, error) {
 	}
 	var fs []Field
 	for _, f := range described {
-		var aliases, units []string
+		var aliases, units, meanings []string
 		for _, key := range f.Aliases() {
 			aliases, units = append(aliases, key), append(units, f.UnitOf(key))
+			meanings = append(meanings, meaningOf(&f, key))
 		}
 		fs = append(fs, Field{
 			Name: f.Name, Type: f.Type, Default: f.Value, Help: f.Help, Min: f.Min, Max: f.Max, OneOf: f.OneOf, Mistake: f.Mistake,
-			Aliases: aliases, Units: units,
+			Aliases: aliases, Units: units, Meanings: meanings,
 		})
 	}
 	return fs, nil

@@ -9,6 +9,9 @@ var Protocol = engine.Protocol{
 	About: "A model of multi-leader replication, in which every node accepts writes and replicates them asynchronously. Conflicts are " +
 		"resolved by last-write-wins, by keeping siblings, or by merging CRDTs, so leaders that have seen the same writes converge. " +
 		"Based on Shapiro et al., Conflict-free Replicated Data Types, 2011.",
+	RealKeys: []engine.RealKeys{
+		{System: "Riak", Names: "object.siblings.* datatype"},
+	},
 	Roles: []engine.Role{
 		{Name: "leader", Letter: 'n', Min: 2, Default: 2, Max: 5, Help: "accepts writes and replicates them asynchronously",
 			NoAdd: "leaders replicate only to the leaders that they started with",

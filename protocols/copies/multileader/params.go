@@ -4,7 +4,7 @@ import "quorumlab/protocols/engine"
 
 // Params are the settings of a cluster line.
 type Params struct {
-	Registers string          `help:"how concurrent writes to a register are resolved: last write wins (lww), or both are kept as siblings" oneof:"lww siblings"`
+	Registers string          `help:"how concurrent writes to a register are resolved: last write wins (lww), or both are kept as siblings" oneof:"lww siblings" alias:"allow_mult:true=siblings,false=lww last_write_wins:true=lww"`
 	Stamps    string          `help:"source of last-write-wins timestamps: the leader’s clock, a hybrid logical clock, or arbitrary values for the model checker (chosen)" oneof:"clock hybrid chosen" alias:"timestamps"`
 	Sets      string          `help:"how sets merge: a remove cancels only the adds it has seen (observed), the latest add or remove wins (lww), or concurrent versions are combined (union)" oneof:"observed lww union"`
 	Merge     engine.Duration `help:"delay before a change is sent to the other leaders, and between retransmissions (our default)" min:"1ms" max:"1h"`

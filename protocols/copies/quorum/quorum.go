@@ -12,6 +12,9 @@ var Protocol = engine.Protocol{
 	About: "A model of leaderless replication: one register on N replicas, where a write waits for W of them and a read for R. If R+W > " +
 		"N, a read sees the last acknowledged write; linearizability also requires a write-back. Based on Gifford, Weighted Voting for" +
 		" Replicated Data, 1979, and Attiya, Bar-Noy and Dolev, 1995.",
+	RealKeys: []engine.RealKeys{
+		{System: "Riak", Names: "pr pw", Advice: "only the usual replicas count, unless you set sloppy=true"},
+	},
 	Roles: []engine.Role{
 		{Name: "replica", Letter: 'n', Min: 1, Default: 3, Max: 9, Help: "stores a copy of the register",
 			New: engine.New(func(c engine.Config[Params]) engine.Node { return &replica{Config: c} })},

@@ -26,7 +26,7 @@ const (
 
 // Params are the settings of a cluster line.
 type Params struct {
-	Mode     string          `help:"when the leader acknowledges a write: after logging it (async), after some followers receive it (semi-sync), or after all do (sync)" oneof:"async semi-sync sync"`
+	Mode     string          `help:"when the leader acknowledges a write: after logging it (async), after some followers receive it (semi-sync), or after all do (sync)" oneof:"async semi-sync sync" alias:"rpl_semi_sync_source_enabled:ON=semi-sync,1=semi-sync,OFF=async,0=async"`
 	Acks     int             `help:"how many followers must acknowledge a write; default: one with mode=semi-sync, all with mode=sync (rpl_semi_sync_source_wait_for_replica_count)" optional:"true" min:"1" max:"6" alias:"rpl_semi_sync_source_wait_for_replica_count rpl_semi_sync_master_wait_for_slave_count"`
 	Fallback engine.Duration `help:"how long a semi-sync leader waits for followers before it falls back to async; 0ms waits forever (in MySQL, rpl_semi_sync_source_timeout=0 does not wait at all)" min:"0ms" max:"24h" alias:"rpl_semi_sync_source_timeout:ms rpl_semi_sync_master_timeout:ms"`
 	Apply    engine.Dist     `help:"how long a follower takes to apply a record and make it visible to reads" max:"1h"`

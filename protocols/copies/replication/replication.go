@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
 )
 
 // Protocol describes the engine to the simulator, the model checker and the UI.
@@ -14,6 +15,11 @@ var Protocol = engine.Protocol{
 		"log. Replication can be asynchronous, semi-synchronous or synchronous. Reads from a follower may be stale, and a failover may" +
 		" lose the most recent writes.",
 	Models: []string{"postgres", "postgresql", "mysql"},
+	RealKeys: []engine.RealKeys{
+		{System: "PostgreSQL", Names: "synchronous_commit synchronous_standby_names", Advice: "use mode and acks to choose which followers a write waits for"},
+		{System: "MySQL", Names: "rpl_semi_sync_replica_enabled", Advice: "with mode=semi-sync, any follower can acknowledge a write"},
+		realkeys.PostgreSQL.Of("PostgreSQL"),
+	},
 	Roles: []engine.Role{
 		{Name: "server", Letter: 'n', Min: 2, Default: 3, Max: 7, Help: "stores a replica of the data, as leader or follower", Commands: []any{Promote{}},
 			New: engine.New(func(c engine.Config[Params]) engine.Node { return &server{Config: c} })},

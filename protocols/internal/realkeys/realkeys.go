@@ -18,30 +18,13 @@ type List string
 func (l List) Names() []string { return strings.Fields(string(l)) }
 
 // Has reports whether the list has key, spelled exactly as the real system spells it.
-func (l List) Has(key string) bool {
-	for name := range strings.FieldsSeq(string(l)) {
-		if name == key || covers(name, key) {
-			return true
-		}
-	}
-	return false
-}
+func (l List) Has(key string) bool { return key != "" && l.Find(key) == key }
 
 // Find returns the real system's spelling of a key that may differ in case and separators (see [engine.Fold]), or "" if the list
 // doesn't have it.
-func (l List) Find(key string) string {
-	if l.Has(key) {
-		return key
-	}
-	names := l.Names()
-	if i := engine.Match(key, names); i >= 0 {
-		return names[i]
-	}
-	return ""
-}
+func (l List) Find(key string) string { return l.Of("").Find(key) }
 
-// covers reports whether name ends in * and key continues its prefix.
-func covers(name, key string) bool {
-	prefix, open := strings.CutSuffix(name, "*")
-	return open && len(key) > len(prefix) && strings.HasPrefix(key, prefix)
+// Of returns the list as an entry of [engine.Protocol.RealKeys].
+func (l List) Of(system string) engine.RealKeys {
+	return engine.RealKeys{System: system, Names: string(l)}
 }

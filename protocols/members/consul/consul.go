@@ -15,6 +15,10 @@ var Protocol = engine.Protocol{
 	Title: "Consul: service discovery with health checks",
 	About: "Consul is a service registry in which an agent on each node runs health checks and gossip detects failed nodes. " +
 		"The servers replicate the catalog with Raft. On the minority side of a network partition, a read is stale or fails, depending on its consistency mode.",
+	RealKeys: []engine.RealKeys{
+		{System: "Consul", Names: "checks", Advice: "each instance has one check"},
+		{System: "Consul", Names: "limits"},
+	},
 	Roles: []engine.Role{
 		{Name: "server", Letter: fleet.Server, Min: 1, Default: 3, Max: 7, Help: "stores and replicates the catalog",
 			NoAdd: "the Raft peer set is fixed: autopilot is not modeled",

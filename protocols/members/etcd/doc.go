@@ -20,6 +20,8 @@
 // resumes the watch on another server. A server that has had no leader for 3 election timeouts closes its clients' streams, as clients
 // request with WithRequireLeader.
 //
+// Elections. With pre-vote=false, a server that is cut off keeps increasing its term, and deposes the leader when it returns.
+//
 // Connections. gRPC raises a keepalive time below 10 s to 10 s, so with the defaults a client leaves a silent server 16 s after it last
 // received data. It retries pending lookups on the next server.
 //

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
 	"quorumlab/protocols/members/fleet"
 	"quorumlab/protocols/raft"
 )
@@ -14,6 +15,10 @@ var Protocol = engine.Protocol{
 	Title: "etcd: service discovery with leases and watches",
 	About: "etcd is a strongly consistent key-value store: here, instances register keys with leases and callers watch those keys. " +
 		"The real etcd/raft library orders all changes. By default, a server without a quorum fails a lookup instead of returning stale data.",
+	RealKeys: []engine.RealKeys{
+		{System: "etcd", Names: "snapshot-count", Advice: "the raft engine has snapshots"},
+		realkeys.Etcd.Of("etcd"),
+	},
 	Roles: []engine.Role{
 		{Name: "server", Letter: fleet.Server, Min: 1, Default: 3, Max: 9, Help: "a member of the etcd cluster", Commands: []any{Compaction{}}, New: engine.New(newServer),
 			NoAdd: "membership changes are not modeled here; the raft engine has them"},

@@ -158,3 +158,11 @@ run 1s`)
 		}
 	}
 }
+
+func TestWithoutPreVoteAReturningServerDeposesTheLeader(t *testing.T) {
+	const cutOff = "; run 10s; expect leader term=1; expect not leader n1; isolate n1; run 10s; heal; run 10s; expect leader; "
+	runtest.Each(t, &Protocol, "cluster etcd instance=1 seed=1 ", map[string]string{
+		"by default":   cutOff + "expect leader term=1",
+		"switched off": "--pre-vote=false" + cutOff + "expect not leader term=1",
+	})
+}

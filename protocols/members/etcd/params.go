@@ -21,6 +21,8 @@ type Params struct {
 
 	RevokesAlone    bool `mistake:"the leader deletes an expired lease's keys locally, without going through the Raft log" alias:"revokes-locally"`
 	ForgetsRevision bool `mistake:"a watch starts at the server's current revision instead of the last one that the caller saw"`
+
+	PreVote bool `help:"run a pre-vote before each election, so a server that cannot win does not increase its term; read when a server starts"`
 }
 
 const serializable = "serializable"
@@ -29,7 +31,7 @@ func defaults() Params {
 	return Params{
 		HeartbeatInterval: 100 * engine.Millisecond, ElectionTimeout: engine.Second, TTL: engine.Minute, Consistency: "linearizable",
 		DialTimeout: 2 * engine.Second, CommandTimeout: 5 * engine.Second, KeepaliveTime: 2 * engine.Second, KeepaliveTimeout: 6 * engine.Second,
-		Timers: "ticks",
+		Timers: "ticks", PreVote: true,
 	}
 }
 
@@ -38,7 +40,7 @@ func (p *Params) raft() raft.Params {
 	r := raft.Defaults()
 	r.Tick, r.Heartbeat, r.Timers = p.HeartbeatInterval, 1, p.Timers
 	r.Election = max(2, int(p.ElectionTimeout/p.HeartbeatInterval))
-	r.PreVote, r.CheckQuorum, r.Inflight = true, true, 512
+	r.PreVote, r.CheckQuorum, r.Inflight = p.PreVote, true, 512
 	return r
 }
 

@@ -9,7 +9,7 @@ type Params struct {
 	RegistryFetch   engine.Duration `help:"time between a caller's registry fetches" min:"1s" max:"1h" alias:"registryFetchIntervalSeconds:s eureka.client.registryFetchIntervalSeconds:s"`
 
 	SelfPreservation        bool              `help:"stop evicting instances while renewals are at or below the threshold" alias:"enableSelfPreservation eureka.server.enableSelfPreservation"`
-	RenewalPercentThreshold engine.PerMillion `help:"the renewal threshold, as a percentage of expected renewals; also the percentage of the registry that an eviction run must keep" max:"100%"`
+	RenewalPercentThreshold engine.PerMillion `help:"the renewal threshold, as a percentage of expected renewals; also the percentage of the registry that an eviction run must keep" max:"100%" alias:"renewalPercentThreshold:fraction eureka.server.renewalPercentThreshold:fraction"`
 	ExpectedRenewalInterval engine.Duration   `help:"the renewal interval that servers assume when they compute the threshold, regardless of the instances' setting" min:"1s" max:"1h" alias:"expectedClientRenewalIntervalSeconds:s eureka.server.expectedClientRenewalIntervalSeconds:s"`
 	EvictionInterval        engine.Duration   `help:"time between eviction runs" min:"1s" max:"1h" alias:"evictionIntervalTimerInMs:ms eureka.server.evictionIntervalTimerInMs:ms"`
 	ResponseCacheUpdate     engine.Duration   `help:"how often a server refreshes its response cache for callers" min:"1s" max:"1h" alias:"responseCacheUpdateIntervalMs:ms eureka.server.responseCacheUpdateIntervalMs:ms"`

@@ -1,6 +1,9 @@
 package swim
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
+)
 
 // Protocol declares the SWIM engine.
 var Protocol = engine.Protocol{
@@ -10,6 +13,9 @@ var Protocol = engine.Protocol{
 		"It detects every failure at a constant cost per member, but can declare a live member dead. " +
 		"This model follows HashiCorp's memberlist, which Consul and Nomad use (Das, Gupta and Motivala, 2002).",
 	Models: []string{"memberlist", "serf"},
+	RealKeys: []engine.RealKeys{
+		realkeys.Memberlist.Of("memberlist"),
+	},
 	Roles: []engine.Role{{Name: "member", Letter: 'n', Min: 2, Default: 10, Max: 200, Crowd: 24, Help: "probes other members and gossips membership updates", Commands: []any{Join{}},
 		New: engine.New(func(c engine.Config[Params]) engine.Node {
 			return &Member{Config: c, setup: setup{group: c.Of(c.ID.Letter())}}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
 	"quorumlab/protocols/members/fleet"
 )
 
@@ -15,6 +16,9 @@ var Protocol = engine.Protocol{
 		"Zab commits every change in one order on a quorum, and servers without a quorum stop serving clients. " +
 		"This model follows ZooKeeper 3.9 and Junqueira, Reed and Serafini (DSN 2011).",
 	Models: []string{"zab"},
+	RealKeys: []engine.RealKeys{
+		realkeys.ZooKeeper.Of("ZooKeeper"),
+	},
 	Roles: []engine.Role{
 		{Name: "server", Letter: fleet.Server, Min: 1, Default: 3, Max: 9, Help: "a member of the ensemble, which stores the znode tree", Commands: []any{Create{Path: "/a"}},
 			NoAdd: "the ensemble is fixed: dynamic reconfiguration is not modeled",

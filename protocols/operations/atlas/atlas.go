@@ -13,6 +13,9 @@ var Protocol = engine.Protocol{
 	Title: "Atlas: metrics and alerting",
 	About: "Atlas is Netflix’s in-memory time series database for metrics and alerting. Service instances publish tagged metrics, and queries in a stack language " +
 		"aggregate them, estimate percentiles and trigger alerts. This model follows the Atlas documentation.",
+	RealKeys: []engine.RealKeys{
+		{System: "Prometheus", Names: "scrape_interval evaluation_interval", Advice: "step sets the interval between data points"},
+	},
 	Roles: []engine.Role{
 		{Name: "instance", Letter: 'i', Min: 1, Default: 4, Max: 12, NoAdd: fixedAddresses, Help: "serves requests and reports its metrics", Commands: []any{Fail{}, Recover{}},
 			New: engine.New(func(c engine.Config[Params]) engine.Node { return &instance{Config: c} })},

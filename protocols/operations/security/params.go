@@ -9,7 +9,7 @@ type Params struct {
 	Signed  bool            `help:"users sign their requests, so an attacker cannot alter or forge them"`
 	Expires engine.Duration `help:"the lifetime of a token or signature; 0s means no expiration (our default is 5m)" min:"0s" max:"24h"`
 	Nonce   bool            `help:"each transfer carries a unique nonce, which the payments service uses as an idempotency key"`
-	Early   bool            `help:"users send requests as 0-RTT early data in their first packet, under a key from an earlier session (RFC 8446, section 2.3; requires tls or mtls)" alias:"early-data"`
+	Early   bool            `help:"users send requests as 0-RTT early data in their first packet, under a key from an earlier session (RFC 8446, section 2.3; requires tls or mtls)" alias:"early-data ssl_early_data:on=true,off=false"`
 	Deputy  string          `help:"whose permissions apply when the gateway writes a file that the user chose: only the user’s (callers-rights) or also the gateway’s (own-rights)" oneof:"callers-rights own-rights"`
 	Retry   engine.Duration `help:"how long a user waits for a response before retrying (our default)" min:"1ms" max:"1h"`
 

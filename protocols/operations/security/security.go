@@ -15,6 +15,9 @@ var Protocol = engine.Protocol{
 	Title: "Authentication: TLS, tokens and signatures",
 	About: "TLS, mutual TLS, access tokens and signatures each stop some attacks on a hostile network, but not others. In this model, users make payments and compile programs " +
 		"through a gateway while an attacker reads, replays and forges packets. It follows Dolev and Yao, 1983; RFCs 8446, 7519 and 8705; and Hardy, The Confused Deputy, 1988.",
+	RealKeys: []engine.RealKeys{
+		{System: "nginx", Names: "ssl_verify_client proxy_ssl_verify", Advice: "channel=mtls verifies client certificates"},
+	},
 	Roles: []engine.Role{
 		{Name: "network", Letter: 'x', Min: 1, Default: 1, Max: 1, NoAdd: fixedAddresses, Help: "the attacker, who carries every packet and can read, drop, replay or forge it",
 			Commands: []any{Replay{}, Forge{Amount: 100}, Drop{Packet: 1}},

@@ -23,6 +23,12 @@ var Protocol = engine.Protocol{
 	Title: "A multi-tier web shop",
 	About: "A web shop grows from one machine to load balancers, app servers, caches, a queue and replicated databases. Each tier solves one problem and adds a failure mode. " +
 		"This model measures lost orders, stale reads, latency, availability and cost.",
+	RealKeys: []engine.RealKeys{
+		{System: "nginx", Names: "max_fails fail_timeout", Advice: "a load balancer always uses nginx's defaults"},
+		{System: "nginx", Names: "proxy_connect_timeout proxy_read_timeout", Advice: "proxy-timeout covers both connecting and waiting for the response"},
+		{System: "nginx", Names: "proxy_next_upstream"},
+		{System: "Kubernetes", Names: "horizontal-pod-autoscaler-sync-period"},
+	},
 	Roles: []engine.Role{
 		{Name: "balancer", Letter: balancers, Min: 0, Default: 0, Max: 2, NoAdd: unconfigured, Help: "a load balancer that spreads requests across healthy app servers",
 			New: engine.New(func(c engine.Config[Params]) engine.Node { return &balancer{Config: c} })},

@@ -25,6 +25,14 @@ const (
 type Rules struct {
 	Jitter     string // one of the strategies above
 	First, Cap engine.Duration
+	Multiplier engine.PerMillion // of the nominal delay, with each retry; 0 doubles it
+}
+
+func (r Rules) grow(d engine.Duration) engine.Duration {
+	if r.Multiplier == 0 {
+		return 2 * d
+	}
+	return d * engine.Duration(r.Multiplier) / 1_000_000
 }
 
 // Pauses is the backoff state of one call. The zero value is a call that has not been retried.
@@ -37,7 +45,7 @@ type Pauses struct {
 func (p *Pauses) Next(r Rules, out *engine.Out) engine.Dist {
 	d := min(r.First, r.Cap)
 	for i := 0; i < p.Made && d > 0 && d < r.Cap; i++ {
-		d = min(2*d, r.Cap)
+		d = min(r.grow(d), r.Cap)
 	}
 	p.Made++
 	switch r.Jitter {

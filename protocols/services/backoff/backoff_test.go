@@ -26,7 +26,7 @@ func TestBackoffGrowsUpToTheCap(t *testing.T) {
 		var p Pauses
 		var got []engine.Dist
 		for range 5 {
-			got = append(got, p.Next(Rules{jitter, 10 * ms, 50 * ms}, nil))
+			got = append(got, p.Next(Rules{Jitter: jitter, First: 10 * ms, Cap: 50 * ms}, nil))
 		}
 		if fmt.Sprint(got) != want {
 			t.Errorf("%s: got %v, expected %s", jitter, got, want)
@@ -36,7 +36,7 @@ func TestBackoffGrowsUpToTheCap(t *testing.T) {
 
 func TestADecorrelatedBackoffIsAtMostThreeTimesThePreviousOne(t *testing.T) {
 	out := seededOut(1)
-	r := Rules{Decorrelated, 5 * ms, 2 * engine.Second}
+	r := Rules{Jitter: Decorrelated, First: 5 * ms, Cap: 2 * engine.Second}
 	capped := 0
 	for range 1000 {
 		var p Pauses

@@ -83,7 +83,7 @@ func TestContendingWritersMatchThePublishedCallsAndTimes(t *testing.T) {
 		const seeds = 100
 		out, calls, took := seededOut(1), 0, engine.Duration(0)
 		for range seeds {
-			c, d := contend(Rules{x.jitter, x.first, 2 * engine.Second}, out)
+			c, d := contend(Rules{Jitter: x.jitter, First: x.first, Cap: 2 * engine.Second}, out)
 			calls, took = calls+c, took+d
 		}
 		relativeError := func(got, want float64) float64 { return max(got/want, want/got) - 1 }

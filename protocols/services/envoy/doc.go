@@ -40,6 +40,9 @@
 //   - gateway-error also retries a 502, 503 or 504 from the host.
 //   - 5xx retries any 5xx response.
 //
+// Envoy's other conditions, such as retriable-4xx, are not modeled, and a list that has one is an error. The exceptions are
+// refused-stream, reset-before-request and http3-post-connect-failure in a list that covers reset, which includes them.
+//
 // A request is retried up to num-retries times. Retry N waits a random time of up to 2^(N−1) times base-interval: 25 ms, 50 ms, 100 ms,
 // 200 ms, and then max-interval. That follows backoff_strategy.cc; Envoy's manual gives 25 ms, 75 ms and 175 ms. The route timeout covers
 // all attempts and is never retried. Each failed attempt counts for outlier detection.

@@ -2,6 +2,7 @@ package envoy
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
 	"quorumlab/protocols/services/station"
 )
 
@@ -13,6 +14,14 @@ var Protocol = engine.Protocol{
 	Title: "Envoy: load balancing and health checks",
 	About: "Envoy is a proxy that balances requests across the healthy hosts of an upstream cluster. " +
 		"This model covers active health checking, outlier detection, the panic threshold, least-request load balancing and retries.",
+	RealKeys: []engine.RealKeys{
+		{System: "Envoy", Names: "retry_policy retry_back_off retry_host_predicate circuit_breakers", Advice: "give its fields separately, such as retry_on, base_interval, previous_hosts or max_retries"},
+		{System: "Envoy", Names: "failure_mode_deny max_tokens tokens_per_fill fill_interval", Advice: "this engine has no rate limit filters"},
+		{System: "Envoy", Names: "send receive", Advice: "a health check has no payload"},
+		realkeys.Envoy.Of("Envoy"),
+		{System: "nginx", Names: "least_conn", Advice: "use lb=least-request selection-method=full-scan"},
+		{System: "nginx", Names: "limit_req limit_req_status", Advice: "this engine has no rate limit filters"},
+	},
 	Roles: []engine.Role{
 		{Name: "proxy", Letter: 'p', Min: 1, Default: 1, Max: 20, Help: "load balances requests across the hosts",
 			NoAdd: "clients only know the proxies that existed at startup; set proxy= on the cluster line",

@@ -4,20 +4,20 @@ import "quorumlab/protocols/engine"
 
 // Params are the settings of a cluster line. Where Envoy has no default, we chose one.
 type Params struct {
-	LB              string          `help:"the load balancing policy; Envoy's own default is round-robin" oneof:"round-robin random least-request" alias:"lb_policy"`
+	LB              string          `help:"the load balancing policy; Envoy's own default is round-robin" oneof:"round-robin random least-request" alias:"lb_policy" unmodeled:"ring-hash maglev cluster-provided load-balancing-policy-config"`
 	Weights         Weights         `help:"host weights for round-robin, such as 5,1,1; unlisted hosts have weight 1"`
 	ChoiceCount     int             `help:"how many random hosts least-request compares; it picks the one with the fewest active requests" min:"1" max:"100"`
 	SelectionMethod string          `help:"whether least-request samples choice-count hosts or scans all of them" oneof:"n-choices full-scan"`
 	News            engine.Duration `help:"how often least-request refreshes its active request counts; 0ms uses live counts (not an Envoy setting)" min:"0ms" max:"1m" alias:"load-refresh"`
 	RouteTimeout    engine.Duration `help:"how long a proxy waits for a response before it returns 504" min:"1ms" max:"1h"`
 
-	Check     string          `help:"the active health check: none, shallow (tests the host) or deep (also tests its database)" oneof:"none shallow deep"`
-	Interval  engine.Duration `help:"time from the end of one health check to the start of the next (our default)" min:"10ms" max:"1h"`
-	Timeout   engine.Duration `help:"health check timeout (our default)" min:"1ms" max:"1h"`
-	Unhealthy int             `help:"consecutive failed health checks that mark a host unhealthy (our default)" min:"1" max:"100" alias:"unhealthy_threshold"`
-	Healthy   int             `help:"consecutive passing health checks that mark a host healthy again (our default)" min:"1" max:"100" alias:"healthy_threshold"`
+	Check     string          `help:"the active health check: none, shallow (tests the host) or deep (also tests its database)" oneof:"none shallow deep" alias:"health_checks"`
+	Interval  engine.Duration `help:"time from the end of one health check to the start of the next (our default)" min:"10ms" max:"1h" alias:"health_checks.interval periodSeconds:s"`
+	Timeout   engine.Duration `help:"health check timeout; a route's timeout is route-timeout (our default)" min:"1ms" max:"1h" alias:"health_checks.timeout timeoutSeconds:s"`
+	Unhealthy int             `help:"consecutive failed health checks that mark a host unhealthy (our default)" min:"1" max:"100" alias:"unhealthy_threshold health_checks.unhealthy_threshold failureThreshold"`
+	Healthy   int             `help:"consecutive passing health checks that mark a host healthy again (our default)" min:"1" max:"100" alias:"healthy_threshold health_checks.healthy_threshold"`
 
-	Outliers       bool              `help:"enables outlier detection, which temporarily ejects hosts that return errors"`
+	Outliers       bool              `help:"enables outlier detection, which temporarily ejects hosts that return errors" alias:"outlier_detection"`
 	Consecutive5xx int               `help:"consecutive 5xx errors that eject a host" min:"1" max:"1000" alias:"outlier_detection.consecutive_5xx"`
 	Sweep          engine.Duration   `help:"the outlier detection interval: how often hosts whose ejection time has expired are returned to service" min:"10ms" max:"1h" alias:"outlier_detection.interval outlier_detection.interval_ms:ms"`
 	BaseEjection   engine.Duration   `help:"base ejection time; it is multiplied by the number of consecutive ejections" min:"1ms" max:"1h" alias:"base_ejection_time outlier_detection.base_ejection_time outlier_detection.base_ejection_time_ms:ms"`
@@ -35,7 +35,7 @@ type Params struct {
 	WaitsForAll bool `mistake:"a new host must reach the healthy threshold instead of passing just one health check" alias:"waits-for-healthy-threshold"`
 	CapOffByOne bool `mistake:"max-ejection is checked without counting the host to be ejected, as Envoy did until 2023"`
 
-	RetryOn       string          `help:"which failures are retried; each policy includes those before it, so a list means the last of them" oneof:"none connect-failure reset gateway-error 5xx" cumulative:"true" alias:"retry_policy.retry_on"`
+	RetryOn       string          `help:"which failures are retried; each policy includes those before it, so a list means the last of them" oneof:"none connect-failure reset gateway-error 5xx" cumulative:"true" alias:"retry_policy.retry_on" unmodeled:"refused-stream<reset reset-before-request<reset http3-post-connect-failure<reset retriable-4xx retriable-status-codes retriable-headers envoy-ratelimited cancelled deadline-exceeded internal resource-exhausted unavailable"`
 	NumRetries    int             `help:"how often a request may be retried" min:"0" max:"10" alias:"retry_policy.num_retries"`
 	PerTryTimeout engine.Duration `help:"how long a proxy waits for each attempt; 0ms leaves only route-timeout" min:"0ms" max:"1h" alias:"retry_policy.per_try_timeout"`
 	BaseInterval  engine.Duration `help:"the base interval of the jittered exponential back-off between attempts" min:"0ms" max:"1m" alias:"retry_back_off.base_interval"`

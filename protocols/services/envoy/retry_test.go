@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/runtest"
+	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/search"
 )
 
@@ -78,6 +79,31 @@ func TestAListOfPoliciesMeansTheBroadest(t *testing.T) {
 		"broadest first": "retry_on=gateway-error,connect-failure " + a503 + "expect retries = 1",
 		"too narrow":     "retry_on=reset,connect-failure " + a503 + "expect retries = 0",
 	})
+}
+
+func TestAListOfPoliciesIsNeitherWeakenedNorStrengthened(t *testing.T) {
+	for list, want := range map[string]string{
+		"5xx,reset":                                  "5xx",
+		`" reset , connect-failure,"`:                "reset",
+		"refused-stream,gateway-error":               "gateway-error",
+		"reset,reset-before-request,CONNECT_FAILURE": "reset",
+	} {
+		s, err := scenario.Parse("cluster envoy retry_on="+list, func(string) *engine.Protocol { return &Protocol })
+		if err != nil || s.Cluster.Setting("retry-on") != want {
+			t.Errorf("%s: got %v, %v; want %s", list, s, err, want)
+		}
+	}
+	for list, want := range map[string]string{
+		"refused-stream":                 "refused-stream is not modeled",
+		"connect-failure,refused-stream": "refused-stream is not modeled",
+		"5xx,retriable-4xx":              "retriable-4xx is not modeled",
+		"unavailable,5xx":                "unavailable is not modeled",
+		"5xx,rest":                       `not rest; did you mean "reset"?`,
+		"reset, 5xx":                     "expected key=value, not 5xx",
+		",":                              "not ,",
+	} {
+		runtest.Refuses(t, &Protocol, "cluster envoy retry_on="+list, want)
+	}
 }
 
 func TestTheBackOffRangesAreThoseOfEnvoysSource(t *testing.T) {

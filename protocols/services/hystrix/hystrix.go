@@ -2,6 +2,7 @@ package hystrix
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
 	"quorumlab/protocols/services/station"
 )
 
@@ -12,6 +13,9 @@ var Protocol = engine.Protocol{
 	About: "Hystrix is a circuit breaker library that stops calling a failing dependency and serves a fallback until a trial request succeeds. " +
 		"This model of Netflix’s Hystrix 1.5.13 covers circuit breakers, thread pool bulkheads, timeouts and fallbacks.",
 	Models: []string{"gobreaker"},
+	RealKeys: []engine.RealKeys{
+		realkeys.Hystrix.Of("Hystrix"),
+	},
 	Roles: []engine.Role{
 		{Name: "caller", Letter: 'n', Min: 1, Default: 1, Max: 3, Help: "a service that wraps each call to a shard in a Hystrix command",
 			NoAdd: "clients only know the callers that existed at startup; set caller= on the cluster line",

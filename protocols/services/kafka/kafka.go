@@ -1,6 +1,9 @@
 package kafka
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
+)
 
 // Protocol is the Kafka engine.
 var Protocol = engine.Protocol{
@@ -8,6 +11,13 @@ var Protocol = engine.Protocol{
 	Title: "Kafka",
 	About: "Kafka is a distributed log that splits a topic into partitions and replicates each one across brokers. A record acknowledged with acks=all " +
 		"survives a leader change unless the election is unclean or a disk is lost. This model of Kafka 4.0 covers in-sync replicas, high watermarks, leader epochs and consumer groups.",
+	RealKeys: []engine.RealKeys{
+		{System: "Kafka", Names: "group.protocol", Advice: "consumers always use the classic protocol"},
+		realkeys.KafkaBroker.Of("Kafka"),
+		realkeys.KafkaTopic.Of("Kafka"),
+		realkeys.KafkaProducer.Of("Kafka"),
+		realkeys.KafkaConsumer.Of("Kafka"),
+	},
 	Roles: []engine.Role{
 		{Name: "controller", Letter: 'k', Min: 1, Default: 1, Max: 1, Help: "elects partition leaders and tracks broker liveness", Commands: []any{Partitions{Count: 6}},
 			NoRemove: "it represents the whole controller quorum; crash it to simulate an outage",

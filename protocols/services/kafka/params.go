@@ -38,10 +38,10 @@ type Params struct {
 	AutoLeaderRebalance  bool            `help:"move leadership back to each partition’s preferred replica once it is in sync" alias:"auto.leader.rebalance.enable"`
 	LeaderImbalanceCheck engine.Duration `help:"how often the controller checks for leader imbalance" min:"1ms" max:"24h" alias:"leader.imbalance.check.interval.seconds:s"`
 
-	Assignor              string          `help:"partition assignment strategy: contiguous ranges, round robin, or sticky, which moves as few partitions as possible" oneof:"range roundrobin sticky" alias:"partition.assignment.strategy" values:"RangeAssignor=range RoundRobinAssignor=roundrobin StickyAssignor=sticky org.apache.kafka.clients.consumer.RangeAssignor=range org.apache.kafka.clients.consumer.RoundRobinAssignor=roundrobin org.apache.kafka.clients.consumer.StickyAssignor=sticky"`
-	Commit                string          `help:"when a consumer commits offsets: periodically (auto), before it processes a batch, or after" oneof:"auto before after"`
+	Assignor              string          `help:"partition assignment strategy: contiguous ranges, round robin, or sticky, which moves as few partitions as possible" oneof:"range roundrobin sticky" alias:"partition.assignment.strategy" values:"RangeAssignor=range RoundRobinAssignor=roundrobin StickyAssignor=sticky org.apache.kafka.clients.consumer.RangeAssignor=range org.apache.kafka.clients.consumer.RoundRobinAssignor=roundrobin org.apache.kafka.clients.consumer.StickyAssignor=sticky" unmodeled:"CooperativeStickyAssignor org.apache.kafka.clients.consumer.CooperativeStickyAssignor"`
+	Commit                string          `help:"when a consumer commits offsets: periodically (auto), before it processes a batch, or after" oneof:"auto before after" alias:"enable.auto.commit:true=auto,false=after"`
 	AutoCommitInterval    engine.Duration `help:"interval between offset commits with commit=auto" min:"1ms" max:"1h" alias:"auto.commit.interval.ms:ms"`
-	AutoOffsetReset       string          `help:"where the group starts reading a partition that has no committed offset" oneof:"latest earliest"`
+	AutoOffsetReset       string          `help:"where the group starts reading a partition that has no committed offset" oneof:"latest earliest" unmodeled:"none"`
 	Work                  engine.Dist     `help:"time to process one record (not a Kafka setting)" alias:"processing-time" max:"1h"`
 	MaxPollRecords        int             `help:"maximum number of records returned by one poll" min:"1" max:"100000"`
 	MaxPollInterval       engine.Duration `help:"maximum time between polls before a consumer leaves the group" min:"1ms" max:"24h" alias:"max.poll.interval.ms:ms"`

@@ -8,6 +8,9 @@ var Protocol = engine.Protocol{
 	Title: "Memcached",
 	About: "A model of memcached, an in-memory cache with TTLs, LRU eviction, compare-and-swap, counters and leases. Clients hash each key to " +
 		"one server. Nothing is replicated or persisted, so a server that crashes comes back empty.",
+	RealKeys: []engine.RealKeys{
+		{System: "Redis", Names: "maxmemory maxmemory-policy", Advice: "capacity limits the number of items"},
+	},
 	Roles: []engine.Role{
 		{Name: "server", Letter: 'n', Min: 1, Default: 1, Max: 6, Help: "keeps items in memory, and knows nothing of other servers",
 			NoAdd: fixedServers, NoRemove: fixedServers,

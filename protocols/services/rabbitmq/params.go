@@ -4,19 +4,19 @@ import "quorumlab/protocols/engine"
 
 // Params are the settings of a cluster line. Policy keys and server and client settings have RabbitMQ's names and defaults.
 type Params struct {
-	QueueType string `help:"classic queues are hosted on the first broker; quorum queues are replicated to all brokers with Raft" oneof:"classic quorum" alias:"x-queue-type" fixed:"a declared queue can’t change its type"`
+	QueueType string `help:"classic queues are hosted on the first broker; quorum queues are replicated to all brokers with Raft" oneof:"classic quorum" alias:"x-queue-type" fixed:"a declared queue can’t change its type" unmodeled:"stream"`
 
-	Exchange string `help:"exchange type: route by exact routing key (direct), to every queue (fanout), or by pattern (topic)" oneof:"direct fanout topic"`
+	Exchange string `help:"exchange type: route by exact routing key (direct), to every queue (fanout), or by pattern (topic)" oneof:"direct fanout topic" unmodeled:"headers"`
 	Queues   string `help:"whether all consumers share the queue named jobs, or each has its own queue, named after it" oneof:"shared own" fixed:"the queues are already declared"`
 
-	Persistent     bool            `help:"publish persistent messages, which the broker writes to disk"`
+	Persistent     bool            `help:"publish persistent messages, which the broker writes to disk" alias:"delivery_mode:1=false,2=true"`
 	Confirms       bool            `help:"enable publisher confirms; in AMQP they are off until a client requests them"`
 	Mandatory      bool            `help:"set the mandatory flag, so that unroutable messages are returned to the publisher"`
 	ConfirmTimeout engine.Duration `help:"how long a publisher waits for a confirm before it republishes (not a RabbitMQ setting)" min:"1ms" max:"1h"`
 
 	PublisherBackoff engine.Duration `help:"how long a publisher holds its unconfirmed messages after every broker has refused them; with 0ms, each timeout or new message tries them all again (not a RabbitMQ setting)" min:"0ms" max:"1h"`
 
-	Ack              string          `help:"when a delivery is acknowledged: as the broker sends it (auto), on receipt (early), or after processing (late)" oneof:"auto early late"`
+	Ack              string          `help:"when a delivery is acknowledged: as the broker sends it (auto), on receipt (early), or after processing (late)" oneof:"auto early late" alias:"autoAck:true=auto,false=late"`
 	Prefetch         int             `help:"maximum unacknowledged deliveries per consumer; 0 means no limit, or 2,000 on a quorum queue" min:"0" max:"65535" alias:"prefetch_count"`
 	Work             engine.Dist     `help:"time to process one message (not a RabbitMQ setting)" alias:"processing-time" max:"1h"`
 	Finish           engine.Duration `help:"delay between a job’s side effect and its ack (not a RabbitMQ setting)" alias:"ack-delay" min:"0ms" max:"1h"`
@@ -27,7 +27,7 @@ type Params struct {
 
 	MessageTTL         engine.Duration `help:"how long a message may stay in a queue; 0ms means no limit (in RabbitMQ, 0 expires any message that can’t be delivered immediately)" min:"0ms" max:"24h" alias:"message-ttl:ms x-message-ttl:ms"`
 	MaxLength          int             `help:"maximum number of ready messages in a queue; 0 means no limit (in RabbitMQ, 0 allows none)" min:"0" max:"1000000" alias:"x-max-length"`
-	Overflow           string          `help:"what a full queue does: drop its oldest message, or reject the new one" oneof:"drop-head reject-publish" alias:"x-overflow"`
+	Overflow           string          `help:"what a full queue does: drop its oldest message, or reject the new one" oneof:"drop-head reject-publish" alias:"x-overflow" unmodeled:"reject-publish-dlx"`
 	DeliveryLimit      int             `help:"how many times a quorum queue redelivers a message before it drops or dead-letters it; 0 means no limit (-1 in RabbitMQ, where 0 allows no redelivery). Classic queues have no limit" min:"0" max:"1000000" alias:"x-delivery-limit" values:"-1=0"`
 	DeadLetterExchange string          `help:"where rejected, expired and dropped messages go: nowhere, or through the exchange dlx to the queue named dead" oneof:"none dlx" alias:"x-dead-letter-exchange"`
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
 	raftsmall "quorumlab/protocols/raft-small"
 )
 
@@ -13,6 +14,9 @@ var Protocol = engine.Protocol{
 	Title: "RabbitMQ message queues",
 	About: "RabbitMQ is a message broker that routes messages from publishers through queues to consumers. Publisher confirms and consumer acks " +
 		"give at-least-once delivery, so a message may be processed twice. This is a model of RabbitMQ 4 and AMQP 0-9-1, with classic and quorum queues.",
+	RealKeys: []engine.RealKeys{
+		realkeys.RabbitMQ.Of("RabbitMQ"),
+	},
 	Roles: []engine.Role{
 		{Name: "broker", Letter: 'n', Min: 1, Default: 1, Max: 5, Help: "routes messages and hosts the queues", Commands: []any{Bind{}, newPolicy()},
 			NoAdd: "queue replicas and the clients’ broker list are fixed at startup",

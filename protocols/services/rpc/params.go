@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"cmp"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -34,11 +35,11 @@ type Params struct {
 	Deadline  engine.Duration `help:"how long a caller waits for a response; 0ms means no deadline, which is gRPC's default" min:"0ms" max:"1h" alias:"timeout"`
 	Propagate bool            `help:"propagates deadlines and cancellations, so a service stops when its caller gives up (gRPC only)"`
 
-	Tries      int               `help:"maximum attempts per call, including the first" min:"1" max:"5" alias:"maxAttempts retryPolicy.maxAttempts"`
-	Backoff    Range             `help:"initial and maximum backoff; it doubles with each retry"`
+	Tries      int               `help:"maximum attempts per call, including the first; a hedged call uses hedges instead" min:"1" max:"5" alias:"maxAttempts retryPolicy.maxAttempts"`
+	Backoff    Range             `help:"initial and maximum backoff; by default it doubles with each retry"`
 	Jitter     string            `help:"the backoff strategy and its jitter; none retries immediately, and exponential has no jitter" oneof:"none exponential equal full decorrelated grpc"`
 	MaxTokens  int               `help:"the retry budget: each failure costs one token, and retries stop when half or fewer remain; 0 disables retry throttling" min:"0" max:"1000" alias:"retryThrottling.maxTokens"`
-	TokenRatio engine.PerMillion `help:"fraction of a token that each success restores" min:"0.1%" max:"1000%"`
+	TokenRatio engine.PerMillion `help:"fraction of a token that each success restores" min:"0.1%" max:"1000%" alias:"tokenRatio:fraction retryThrottling.tokenRatio:fraction"`
 	Hedge      engine.Duration   `help:"hedging delay: how long to wait for a response before sending another attempt; replaces retries; 0ms disables hedging (in gRPC, 0 sends all hedges at once)" min:"0ms" max:"1h" alias:"hedgingDelay hedgingPolicy.hedgingDelay"`
 	Hedges     int               `help:"maximum attempts per hedged call, including the first" min:"2" max:"5" alias:"hedgingPolicy.maxAttempts"`
 	Throttle   engine.PerMillion `help:"client-side throttling: a client sends about this multiple of its accepted calls and rejects the rest locally; 0% disables it" max:"1000%"`
@@ -56,13 +57,17 @@ type Params struct {
 	KeysInMemory  bool `mistake:"a service persists its charges but keeps their idempotency keys only in memory"`
 	FreshDeadline bool `mistake:"a service gives each downstream call a fresh deadline instead of the caller's remaining time"`
 	KeyATry       bool `mistake:"a caller uses a new idempotency key for each attempt" alias:"key-per-attempt"`
+
+	InitialBackoff    engine.Duration   `help:"replaces the first value of backoff; 0ms leaves it unchanged" min:"0ms" max:"1h" alias:"retryPolicy.initialBackoff"`
+	MaxBackoff        engine.Duration   `help:"replaces the second value of backoff; 0ms leaves it unchanged" min:"0ms" max:"1h" alias:"retryPolicy.maxBackoff"`
+	BackoffMultiplier engine.PerMillion `help:"each backoff as a percentage of the previous one" min:"100%" max:"1000%" alias:"backoffMultiplier:fraction retryPolicy.backoffMultiplier:fraction"`
 }
 
 // defaults come from gRPC and the examples in A6 where those give a value. We chose the server settings.
 func defaults() Params {
 	const ms = engine.Millisecond
 	return Params{Transport: grpc, Propagate: true, Tries: 1, Backoff: Range{100 * ms, engine.Second}, Jitter: backoff.GRPC,
-		TokenRatio: 100_000, Hedges: 4, Idle: engine.Second,
+		BackoffMultiplier: 2_000_000, TokenRatio: 100_000, Hedges: 4, Idle: engine.Second,
 		Shape: chain, Workers: 4, Queue: 100, Discipline: station.FIFO, Takes: engine.Exponential(10 * ms), Stall: engine.Second, Keys: noKeys}
 }
 
@@ -75,7 +80,8 @@ func (p *Params) station() station.Rules {
 
 // backoff returns the backoff between attempts.
 func (p *Params) backoff() backoff.Rules {
-	return backoff.Rules{Jitter: p.Jitter, First: p.Backoff.First, Cap: p.Backoff.Most}
+	return backoff.Rules{Jitter: p.Jitter, First: cmp.Or(p.InitialBackoff, p.Backoff.First), Cap: cmp.Or(p.MaxBackoff, p.Backoff.Most),
+		Multiplier: p.BackoffMultiplier}
 }
 
 // A Range is an initial and a maximum duration, written as 100ms..1s.

@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
 	"quorumlab/protocols/services/station"
 )
 
@@ -12,6 +13,10 @@ var Protocol = engine.Protocol{
 	About: "Services call each other over gRPC or HTTP, with deadlines, retries, hedging and bounded queues. " +
 		"A timeout means that the caller stopped waiting, not that the work was not done. Retries, hedging and retry throttling in this model follow gRPC’s proposal A6.",
 	Models: []string{"grpc", "http"},
+	RealKeys: []engine.RealKeys{
+		{System: "gRPC", Names: "retryPolicy hedgingPolicy retryThrottling", Advice: "give its fields separately, such as retryPolicy.maxAttempts, hedgingPolicy.hedgingDelay or retryThrottling.maxTokens"},
+		realkeys.GRPC.Of("gRPC"),
+	},
 	Roles: []engine.Role{
 		{Name: "service", Letter: 'n', Min: 1, Default: 2, Max: 100, Crowd: 24, Help: "handles calls; the last service in the chain stores the data",
 			Commands: []any{Fail{}},

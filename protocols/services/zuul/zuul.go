@@ -11,6 +11,10 @@ var Protocol = engine.Protocol{
 	Title: "Zuul: API gateway and load shedding",
 	About: "Zuul is an API gateway that runs every request through a chain of filters and proxies it to a backend service, called an origin. " +
 		"Under overload it sheds the lowest-priority requests first. This model covers the filters, connection pools and prioritized load shedding of Netflix’s Zuul 2.",
+	RealKeys: []engine.RealKeys{
+		{System: "Zuul", Names: "zuul.origin.*", Advice: "concurrency.max.requests sets the limit for every route"},
+		{System: "Ribbon", Names: "MaxAutoRetries ribbon.MaxAutoRetries", Advice: "a retry always goes to the next origin"},
+	},
 	Roles: []engine.Role{
 		{Name: "gateway", Letter: 'n', Min: 1, Default: 1, Max: 3, Help: "filters requests and proxies them to origins",
 			NoAdd: "clients only know the gateways that existed at startup; set gateway= on the cluster line",

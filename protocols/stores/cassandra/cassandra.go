@@ -1,6 +1,9 @@
 package cassandra
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
+)
 
 // Protocol is the Cassandra engine.
 var Protocol = engine.Protocol{
@@ -9,6 +12,9 @@ var Protocol = engine.Protocol{
 	About: "Cassandra is a leaderless wide-column store in which each request sets its own consistency level. Conflicts are resolved by timestamp: the last write wins. " +
 		"A delete writes a tombstone that expires after 10 days, so a replica that is down for longer can resurrect deleted data. This is a model of Apache Cassandra 4.1.",
 	Models: []string{"scylladb", "scylla"},
+	RealKeys: []engine.RealKeys{
+		realkeys.Cassandra.Of("Cassandra"),
+	},
 	Roles: []engine.Role{
 		{Name: "node", Letter: 'n', Min: 3, Default: 4, Max: 9, Help: "stores replicas of rows and coordinates client requests", Commands: nodetool(),
 			New: engine.New(func(c engine.Config[Params]) engine.Node { return &node{Config: c} })},

@@ -15,18 +15,18 @@ type (
 		Key         string `required:"true" min:"1" max:"16" help:"the row's partition key"`
 		Column      string `optional:"true" max:"16" help:"the column to write; default: v"`
 		Value       string `required:"true" min:"1" max:"16" help:"the value to write"`
-		Consistency string `optional:"true" help:"consistency level: how many replicas must acknowledge the write; default: write-consistency" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM"`
+		Consistency string `optional:"true" help:"consistency level: how many replicas must acknowledge the write; default: write-consistency" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM" unmodeled:"ANY EACH_QUORUM SERIAL LOCAL_SERIAL"`
 	}
 	// Select reads a row.
 	Select struct {
 		Key         string `required:"true" min:"1" max:"16" help:"the row's partition key"`
-		Consistency string `optional:"true" help:"consistency level: how many replicas must respond; default: read-consistency" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM"`
+		Consistency string `optional:"true" help:"consistency level: how many replicas must respond; default: read-consistency" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM" unmodeled:"ANY EACH_QUORUM SERIAL LOCAL_SERIAL"`
 	}
 	// Delete deletes a row or one of its columns.
 	Delete struct {
 		Key         string `required:"true" min:"1" max:"16" help:"the row's partition key"`
 		Column      string `optional:"true" max:"16" help:"the column to delete; default: the whole row"`
-		Consistency string `optional:"true" help:"consistency level: how many replicas must acknowledge the delete; default: write-consistency" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM"`
+		Consistency string `optional:"true" help:"consistency level: how many replicas must acknowledge the delete; default: write-consistency" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM" unmodeled:"ANY EACH_QUORUM SERIAL LOCAL_SERIAL"`
 	}
 )
 

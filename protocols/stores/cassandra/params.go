@@ -7,8 +7,8 @@ type Params struct {
 	ReplicationFactor int `help:"number of replicas of each row, per datacenter (region); if it is raised during a run, the new replicas are empty until a repair" min:"1" max:"9"`
 	NumTokens         int `help:"tokens (vnodes) per node, assigned at its first start; cassandra.yaml has 16, but 1 is easier to see" min:"1" max:"64"`
 
-	WriteConsistency string `help:"consistency level of an insert or delete that names none (a driver setting; our default)" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM"`
-	ReadConsistency  string `help:"consistency level of a select that names none (a driver setting; our default)" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM"`
+	WriteConsistency string `help:"consistency level of an insert or delete that names none (a driver setting; our default)" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM" unmodeled:"ANY EACH_QUORUM SERIAL LOCAL_SERIAL"`
+	ReadConsistency  string `help:"consistency level of a select that names none (a driver setting; our default)" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM" unmodeled:"ANY EACH_QUORUM SERIAL LOCAL_SERIAL"`
 
 	GcGrace    engine.Duration `help:"minimum time that a tombstone is kept before it can be purged (gc_grace_seconds)" alias:"gc_grace_seconds:s" min:"0ms" max:"1000h"`
 	HintWindow engine.Duration `help:"how long a node can be down before coordinators stop storing hints for it (max_hint_window)" alias:"max_hint_window max_hint_window_in_ms:ms" min:"0ms" max:"1000h"`

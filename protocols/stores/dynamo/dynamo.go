@@ -9,6 +9,11 @@ var Protocol = engine.Protocol{
 	About: "Dynamo is the highly available, eventually consistent key-value store that Amazon built for services such as its shopping cart. A sloppy quorum keeps it writable during failures, " +
 		"and concurrent writes become siblings that the next reader reconciles. This model follows DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store (2007).",
 	Models: []string{"riak"},
+	RealKeys: []engine.RealKeys{
+		{System: "Riak", Names: "pr pw", Advice: "strict=true counts only the usual replicas of a key, for reads and writes alike"},
+		{System: "Riak", Names: "allow_mult last_write_wins", Advice: "a get always returns siblings; the multileader engine can resolve them by timestamp"},
+		{System: "DynamoDB", Names: "ConsistentRead", Advice: "this engine models Amazon's 2007 paper, which has r and w instead"},
+	},
 	Roles: []engine.Role{
 		{Name: "node", Letter: 'n', Min: nodesMin, Default: 5, Max: 12, Help: "stores replicas and coordinates requests", Commands: []any{Join{}, Leave{}},
 			New: engine.New(func(c engine.Config[Params]) engine.Node { return &node{coordinator: coordinator{Config: c}} })},

@@ -11,8 +11,8 @@ const (
 // Params are the settings of a cluster line.
 type Params struct {
 	N        int `help:"N: number of replicas of each key" min:"1" max:"9" alias:"n_val" fixed:"the model does not move keys when N changes"`
-	R        int `help:"R: number of replicas that must respond to a get, capped at N" min:"1" max:"9"`
-	W        int `help:"W: number of replicas that must store a put before it is acknowledged, capped at N" min:"1" max:"9"`
+	R        int `help:"R: number of replicas that must respond to a get, capped at N" min:"1" max:"9" unmodeled:"quorum"`
+	W        int `help:"W: number of replicas that must store a put before it is acknowledged, capped at N" min:"1" max:"9" unmodeled:"quorum"`
 	ClockMax int `help:"maximum number of nodes in a vector clock; beyond that, the oldest entry is dropped" min:"1" max:"100"`
 
 	Strategy   int             `help:"partitioning strategy: 1 is random tokens with ranges by token, 2 is random tokens with equal-sized partitions, 3 is equal-sized partitions shared evenly" min:"1" max:"3" fixed:"it determines the ring"`

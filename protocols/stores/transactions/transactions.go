@@ -1,6 +1,9 @@
 package transactions
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/realkeys"
+)
 
 // Protocol is the transactions engine.
 var Protocol = engine.Protocol{
@@ -8,6 +11,10 @@ var Protocol = engine.Protocol{
 	Title: "Transactions and isolation levels",
 	About: "One database runs the SQL of up to four sessions, under PostgreSQL's multiversion concurrency control, two-phase locking or optimistic " +
 		"concurrency control. You interleave the statements, and a checker draws the dependency cycle of each anomaly that the isolation level lets through.",
+	RealKeys: []engine.RealKeys{
+		{System: "PostgreSQL", Names: "transaction_isolation", Advice: "use default_transaction_isolation, or BEGIN ISOLATION LEVEL"},
+		realkeys.PostgreSQL.Of("PostgreSQL"),
+	},
 	Roles: []engine.Role{
 		{Name: "database", Letter: 'n', Min: 1, Default: 1, Max: 1, Help: "stores the data and runs the transactions",
 			NoAdd: "there is only one database server", NoRemove: "there is only one database server",

@@ -13,14 +13,14 @@ type Params struct {
 	Partitions        int `help:"partitions per server; a real server has many, but 1 is easier to see" min:"1" max:"32" fixed:"a cluster's partition count never changes"`
 
 	Resolver      string `help:"how a client resolves concurrent versions: by the latest timestamp (time), or not at all, returning every version (none)" oneof:"time none"`
-	HintedHandoff bool   `help:"store a write for an unavailable replica on another server, as a slop"`
+	HintedHandoff bool   `help:"store a write for an unavailable replica on another server, as a slop" alias:"enable_hinted_handoff"`
 	ReadRepair    bool   `help:"let a read update the stale replicas that it finds"`
 
 	SlopFrequency     engine.Duration `help:"interval at which servers push slops to their intended replicas" alias:"slop.frequency.ms:ms" min:"10ms" max:"24h"`
 	ConnectionTimeout engine.Duration `help:"how long a client waits for a connection to a server" alias:"connection_timeout_ms:ms" min:"1ms" max:"1h"`
 	RoutingTimeout    engine.Duration `help:"how long a client waits for a response from a connected server" alias:"routing_timeout_ms:ms" min:"1ms" max:"1h"`
 	Failures          int             `help:"number of timeouts after which a server is marked unavailable, provided that over 5% of its requests failed" alias:"failuredetector_threshold_countminimum" min:"1" max:"1000"`
-	ThresholdInterval engine.Duration `help:"window over which a client counts a server's successful and failed requests" min:"10ms" max:"24h"`
+	ThresholdInterval engine.Duration `help:"window over which a client counts a server's successful and failed requests" min:"10ms" max:"24h" alias:"failuredetector_threshold_interval:ms"`
 	RecoveryInterval  engine.Duration `help:"interval at which a client probes unavailable servers" alias:"failuredetector_asyncscan_interval:ms" min:"10ms" max:"24h"`
 
 	TakesEqual  bool `mistake:"a server accepts a put with the same vector clock as a stored version" alias:"accepts-equal-clock"`

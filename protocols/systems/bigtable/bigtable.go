@@ -12,6 +12,10 @@ var Protocol = engine.Protocol{
 	About: "Bigtable is Google's distributed store for sorted rows, which it splits into tablets and assigns to tablet servers. Writes go to a commit log " +
 		"and a memtable, then to immutable SSTables. In this model of Chang et al. (2006), each tablet has one server at a time, and acknowledged writes survive that server's failure.",
 	Models: []string{"hbase"},
+	RealKeys: []engine.RealKeys{
+		{System: "HBase", Names: "hbase.hregion.memstore.flush.size", Advice: "memtable sets the limit in cells"},
+		{System: "HBase", Names: "hbase.hstore.compaction.min hbase.hregion.majorcompaction", Advice: "max-sstables decides when a tablet is compacted"},
+	},
 	Roles: []engine.Role{
 		{Name: "chubby", Letter: 'k', Min: 1, Default: 1, Max: 1, Help: "holds each tablet server's lock and the location of the root tablet",
 			NoAdd: "the other nodes are configured to use only the first one",

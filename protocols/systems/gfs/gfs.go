@@ -12,6 +12,9 @@ var Protocol = engine.Protocol{
 	About: "A distributed file system that splits large files into replicated chunks, each with a primary that orders its mutations. Record appends are " +
 		"atomic and at least once, but concurrent writes to a region can leave a mix of both. Ghemawat, Gobioff and Leung, 2003.",
 	Models: []string{"hdfs"},
+	RealKeys: []engine.RealKeys{
+		{System: "HDFS", Names: "dfs.blocksize"},
+	},
 	Roles: []engine.Role{
 		{Name: "master", Letter: 'm', Min: 1, Default: 1, Max: 1, Help: "stores chunk metadata and grants leases", Commands: []any{ReReplicate{}}, Sequential: true,
 			NoAdd: "chunkservers and clients only use the first master",

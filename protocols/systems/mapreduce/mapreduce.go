@@ -9,6 +9,9 @@ var Protocol = engine.Protocol{
 	About: "A batch processing framework in which a master splits a job into map and reduce tasks and assigns them to workers. It re-executes the " +
 		"tasks of failed workers and runs backup tasks so that stragglers don't delay the job. Dean and Ghemawat, 2004.",
 	Models: []string{"hadoop"},
+	RealKeys: []engine.RealKeys{
+		{System: "Spark", Names: "spark.speculation.multiplier", Advice: "every task that is still running near the end of a phase gets a backup"},
+	},
 	Roles: []engine.Role{
 		{Name: "master", Letter: 'm', Min: 1, Default: 1, Max: 1, Help: "splits the job into tasks and assigns them to workers", Commands: []any{Run{}}, Sequential: true,
 			NoAdd: "workers only use the first master",

@@ -8,8 +8,8 @@ type Params struct {
 	Reduces int               `help:"number of reduce tasks (R), one per output file" min:"1" max:"5000" alias:"mapreduce.job.reduces mapred.reduce.tasks"`
 	Map     engine.Dist       `help:"duration of a map task"`
 	Reduce  engine.Dist       `help:"duration of a reduce task"`
-	Backups bool              `help:"run backups of the tasks still in progress near the end of each phase (speculative execution)" alias:"mapreduce.map.speculative"`
-	Near    engine.PerMillion `help:"percentage of a phase's tasks that must complete before backups start (our default)" max:"100%"`
+	Backups bool              `help:"run backups of the tasks still in progress near the end of each phase (speculative execution)" alias:"mapreduce.map.speculative mapreduce.reduce.speculative spark.speculation"`
+	Near    engine.PerMillion `help:"percentage of a phase's tasks that must complete before backups start (our default)" max:"100%" alias:"spark.speculation.quantile:fraction"`
 	Ping    engine.Duration   `help:"interval between the master's pings; a worker that misses one is marked as failed; 0ms disables pings (our default)" min:"0ms" max:"1h"`
 	Startup engine.Duration   `help:"time to distribute the program to all workers" min:"0ms" max:"1h"`
 

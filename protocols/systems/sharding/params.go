@@ -30,7 +30,7 @@ type Params struct {
 	By      string   `help:"partitioning scheme: key ranges, hash modulo the shard count, hash slots, a consistent hash ring, or jump hash" oneof:"range mod slots ring jump" fixed:"it defines the initial shard map; use move, split or rebalance to change the map" alias:"partitioning"`
 	Borders []string `help:"with by=range, the split points: the first key of each range after the first; the last range is unbounded" min:"0" max:"50" fixed:"it defines the initial shard map; use move, split or rebalance to change the map" alias:"split-points"`
 	Slots   int      `help:"with by=slots, the number of hash slots" min:"1" max:"16384" fixed:"it defines the initial shard map; use move, split or rebalance to change the map"`
-	Points  int      `help:"with by=ring, the number of virtual nodes per shard" min:"1" max:"1000" fixed:"it defines the initial shard map; use move, split or rebalance to change the map" alias:"vnodes"`
+	Points  int      `help:"with by=ring, the number of virtual nodes per shard" min:"1" max:"1000" fixed:"it defines the initial shard map; use move, split or rebalance to change the map" alias:"vnodes num_tokens"`
 
 	Bound engine.PerMillion `help:"with by=ring, how far a shard's key count may exceed the average before new keys overflow to the next shard; 0% means no bound. Bounded keys never migrate" max:"1000%" fixed:"it defines the initial shard map; use move, split or rebalance to change the map"`
 

@@ -12,6 +12,9 @@ var Protocol = engine.Protocol{
 	About: "Sharding partitions a key-value store across servers by key range or by hash. The scheme determines how evenly load is spread and which " +
 		"queries need every shard. This model covers Redis Cluster's live resharding, consistent hashing and cross-shard transactions.",
 	Models: []string{"redis"},
+	RealKeys: []engine.RealKeys{
+		{System: "MongoDB", Names: "minSnapshotHistoryWindowInSeconds"},
+	},
 	Roles: []engine.Role{
 		{Name: "router", Letter: 'r', Min: 1, Default: 1, Max: 1, Help: "maintains the shard map and routes each request to the shard that owns its key",
 			NoAdd:    "shards and clients are configured to use only the first router",

@@ -39,7 +39,11 @@ func realName(p *engine.Protocol, key string) string {
 	}
 	fields, _ := engine.Describe(p.Params)
 	if i := engine.FieldIndex(fields, key); i >= 0 {
-		return append(fields[i].Aliases(), key)[0]
+		for _, alias := range fields[i].Aliases() {
+			if fields[i].ValuesOf(alias) == nil { // otherwise the value would need translating too
+				return alias
+			}
+		}
 	}
 	return key
 }

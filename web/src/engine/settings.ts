@@ -30,8 +30,9 @@ const settingNamed = (all: readonly Setting[], name: string): Setting | undefine
 export function settingsOf(decl: Decl, text: string): Setting[] {
   const setting = (group: SettingGroup, field: Field): Setting => {
     const aliases = field.alias?.split(" ") ?? [];
-    // An alias in the style of a scenario's own names is a synonym rather than the real system's key.
-    const label = aliases.map(withoutUnit).find((key) => /[._A-Z]/.test(key)) ?? field.name;
+    // An alias in the style of a scenario's own names is a synonym rather than the real system's key. A key with other values than
+    // the setting's, such as enable.auto.commit:true=auto,false=after, can't be its label either.
+    const label = aliases.filter((key) => !key.includes("=")).map(withoutUnit).find((key) => /[._A-Z]/.test(key)) ?? field.name;
     return { ...field, group, label, keys: [...aliases, field.name], shown: field.value ?? "" };
   };
   // Only the last role with a letter can vary in number.
@@ -60,11 +61,13 @@ export function settingsOf(decl: Decl, text: string): Setting[] {
 /** resolve returns a value that was given under a key in the engine's spelling. A bare duration has the key's unit, or else ms. */
 export function resolve(setting: Setting, key: string, value: string): string {
   const same = (other: string): boolean => other.toLowerCase() === value.toLowerCase();
-  const alias = setting.values?.split(" ").map((pair) => pair.split("=")).find(([theirs = ""]) => same(theirs))?.[1];
+  const rule = keyOf(setting, key)?.split(":")[1], translates = rule?.includes("=");
+  const alias = (translates ? rule?.split(",") : setting.values?.split(" "))?.map((pair) => pair.split("=")).find(([theirs = ""]) => same(theirs))?.[1];
   const choice = alias ?? (setting.type === "bool" ? ["true", "false"] : setting.oneof)?.find((c) => same(c) || (/[a-z]/i.test(c) && fold(c) === fold(value)));
   if (choice !== undefined) return choice;
-  const unit = keyOf(setting, key)?.split(":")[1] ?? (/duration|time|distribution/.test(setting.type) ? "ms" : "");
-  return /^-?\d+(\.\d+)?$/.test(value) ? value + unit : value;
+  if (translates || !/^-?\d+(\.\d+)?$/.test(value)) return value;
+  if (rule === "fraction") return `${Number(`${value}e2`)}%`;
+  return value + (rule ?? (/duration|time|distribution/.test(setting.type) ? "ms" : ""));
 }
 
 export interface Properties {

@@ -112,11 +112,7 @@ func (p *Part) unknownKey(keys []engine.Field, w engine.Word) error {
 	if p.Role(w.Key) != nil {
 		return design.ErrorAt(p.line, w, "part: %s can't be set here: the services that use %s take that role", w.Key, p.Name)
 	}
-	var names, aliases []string
-	for i := range keys {
-		names, aliases = append(names, keys[i].Name), append(aliases, keys[i].Aliases()...)
-	}
-	return design.ErrorAt(p.line, w, "part: %s", engine.Unknown("setting", w.Key, names, aliases...).Error())
+	return design.ErrorAt(p.line, w, "part: %s", p.Kind.Protocol.UnknownSetting("setting", w.Key, keys).Error())
 }
 
 // partFor finds the part that a word names, which must be of a kind that fits. what describes such a part.

@@ -1,0 +1,10 @@
+package realkeys
+
+// Memberlist lists the fields of Config, except the event delegates. The source is config.go in hashicorp/memberlist 0.6.
+const Memberlist List = `
+AdvertiseAddr AdvertisePort AwarenessMaxMultiplier BindAddr BindPort CIDRsAllowed DNSConfigPath DeadNodeReclaimTime Delegate
+DelegateProtocolMax DelegateProtocolMin DelegateProtocolVersion DisableTcpPings DisableTcpPingsForNode EnableCompression GossipInterval
+GossipNodes GossipToTheDeadTime GossipVerifyIncoming GossipVerifyOutgoing HandoffQueueDepth IndirectChecks Keyring Label LogOutput
+Logger MetricLabels MsgpackUseNewTimeFormat Name ProbeInterval ProbeTimeout ProtocolVersion PushPullInterval QueueCheckInterval
+RequireNodeNames RetransmitMult SecretKey SkipInboundLabelCheck SuspicionMaxTimeoutMult SuspicionMult TCPTimeout Transport
+UDPBufferSize`
