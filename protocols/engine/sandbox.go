@@ -50,6 +50,10 @@ type Incident struct {
 	// rewinds the run to one Warmup after its last action, provided that the incident applies there and is not missed there too.
 	Missed func(s *Snapshot) bool
 
+	// Requires is a setting of the simulator, such as "fsync=5s", without which the incident is milder than in the real system. A run of
+	// all incidents applies it, unless the cluster line has that key, and shows Caveat, a sentence or two that justify it.
+	Requires, Caveat string
+
 	// Question replaces the sandbox's as the page's headline, from this incident on. It has at most 52 characters, and is optional.
 	Question string
 	// Repairs says that it ends a fault. The end card offers the first such incident that applies.

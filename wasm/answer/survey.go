@@ -2,6 +2,7 @@ package answer
 
 import (
 	"context"
+	"math"
 
 	"quorumlab/protocols/scenario"
 	"quorumlab/wasm/internal/survey"
@@ -41,29 +42,51 @@ type Fix struct {
 }
 
 // surveyStep is how many events Incidents computes between checks of its context.
-const surveyStep = 20_000
+const surveyStep = 2_000
 
 // Incidents runs all incidents of a protocol's sandbox, with the sandbox's workload, on the cluster that a script starts with.
 func Incidents(ctx context.Context, script *scenario.Script) (*Table, error) {
+	s, err := surveyOf(ctx, script, math.MaxInt)
+	if err != nil {
+		return nil, err
+	}
+	t := &Table{Summary: s.Summary()}
+	for _, r := range s.Rows {
+		t.Rows = append(t.Rows, rowOf(r))
+	}
+	return t, nil
+}
+
+// Healthy returns only the first row of [Incidents], which has no incident.
+func Healthy(ctx context.Context, script *scenario.Script) (Row, error) {
+	s, err := surveyOf(ctx, script, 1)
+	if err != nil {
+		return Row{}, err
+	}
+	return rowOf(s.Rows[0]), nil
+}
+
+// surveyOf runs a survey until it has finished, or has enough rows.
+func surveyOf(ctx context.Context, script *scenario.Script, enough int) (*survey.Survey, error) {
 	s, err := survey.New(script, scenario.Bounds{})
 	if err != nil {
 		return nil, err
 	}
 	defer s.Stop()
-	for !s.Step(surveyStep) {
+	for !s.Step(surveyStep) && s.Done < enough {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
 	}
-	t := &Table{Summary: s.Summary()}
-	for _, r := range s.Rows {
-		row := Row{Title: r.Title, Incidents: append([]string{}, r.Incidents...), Verdict: r.Verdict, Label: r.Label, Answer: r.Answer,
-			Detail: r.Detail, Counters: append([]Counter{}, countersOf(r.Counters)...), Runs: r.Runs, Worst: r.Worst,
-			Notes: append([]string{}, r.Notes...), Says: r.Says, Scenario: r.Text}
-		if r.Fix != nil {
-			row.Fix = &Fix{r.Fix.Settings, r.Fix.Label}
-		}
-		t.Rows = append(t.Rows, row)
+	return s, nil
+}
+
+func rowOf(r *survey.Row) Row {
+	row := Row{Title: r.Title, Incidents: append([]string{}, r.Incidents...), Verdict: r.Verdict, Label: r.Label, Answer: r.Answer,
+		Detail: r.Detail, Counters: append([]Counter{}, countersOf(r.Counters)...), Runs: r.Runs, Worst: r.Worst,
+		Notes: append([]string{}, r.Notes...), Says: r.Says, Scenario: r.Text}
+	if r.Fix != nil {
+		row.Fix = &Fix{r.Fix.Settings, r.Fix.Label}
 	}
-	return t, nil
+	return row
 }

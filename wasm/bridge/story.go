@@ -212,7 +212,7 @@ func (s *session) end() engine.Time {
 		return noEnd
 	case s.challenge != nil:
 		return s.challenge.Until()
-	case s.isSandbox() && b.runner != nil && len(b.marks) > 0 && b.until > settled: // slow settings need more time to play out
+	case s.isSandbox() && b.runner != nil && len(b.marks) > 0 && b.until >= settled: // slow settings need more time to play out
 		return b.until
 	case s.isSandbox() && last <= 0 && !s.hasIncident():
 		return noEnd

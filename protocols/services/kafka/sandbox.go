@@ -21,7 +21,8 @@ func sandbox() *engine.Sandbox {
 			incident.IsolateFrom("Isolate the leader", activeLeader, servers),
 			incident.Crash("Kill the leader", activeLeader),
 			{Title: "Power outage", Chapter: "The brokers lose power", Icon: "disk", Lines: incident.All(incident.Role("broker"), "crash % disk=lost silent=true"),
-				Question: "Does a record survive a power outage?"},
+				Question: "Does a record survive a power outage?", Requires: "fsync=5s",
+				Caveat: "Brokers acknowledge from the page cache. This run assumes that a write reaches the disk after 5 s, and that all brokers share a power supply."},
 			{Title: "Stall a consumer", Chapter: "% stalls", Icon: "pause", Lines: incident.First(incident.Status("consuming"), "command % stall for=15s"),
 				Question: "What happens to a stalled consumer's partitions?"},
 			incident.Restart("Restart brokers"),
@@ -34,7 +35,7 @@ func sandbox() *engine.Sandbox {
 		Warmup: 6 * engine.Second,
 		Settle: 14 * engine.Second,
 		Fixes:  []string{"acks=all", "acks=all min-insync-replicas=2", "unclean=false", "enable-idempotence=true", "commit=after", "elr=true",
-			"offsets-replication=3"},
+			"offsets-replication=3", "acks=all replication=3 min-insync-replicas=2 offsets-replication=3"},
 	}
 }
 

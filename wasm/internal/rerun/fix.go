@@ -23,6 +23,9 @@ type Fix struct {
 	says   string // what its trial showed
 }
 
+// Guessed reports whether nothing but its rerun suggests the fix.
+func (f *Fix) Guessed() bool { return f.origin == fromChoices }
+
 // An origin says what suggests a fix.
 type origin uint8
 
@@ -112,9 +115,8 @@ func (s *Search) propose() {
 		}
 	}
 	for _, setting := range box.Settings {
-		// A script's faults name fixed nodes, so another node count would only make them miss.
-		counts := setting.Param == "nodes" || slices.ContainsFunc(cluster.Protocol.Roles, func(r engine.Role) bool { return r.Name == setting.Param })
-		if counts && !s.original.Sandbox {
+		// Another node count would only make the faults miss. A sandbox declares those that add fault tolerance.
+		if setting.Param == "nodes" || slices.ContainsFunc(cluster.Protocol.Roles, func(r engine.Role) bool { return r.Name == setting.Param }) {
 			continue
 		}
 		for _, choice := range setting.Choices {

@@ -68,13 +68,14 @@ func longest(value string) engine.Duration {
 
 // stretch returns how long something that usually takes d can take when a setting grows from was to now.
 func stretch(d, was, now engine.Duration) engine.Duration {
-	switch {
-	case now <= was || d == 0:
+	if now <= was || d < engine.Millisecond {
 		return d
-	case was == 0:
-		return d + 2*(now-was)
 	}
-	const precision = 100
-	percent := min(now*precision/was, 1<<20)
-	return min(d*percent/precision, d+timeoutsMax*(now-was)) / engine.Millisecond * engine.Millisecond
+	long := d + 2*now
+	if was > 0 {
+		percent := min(now*100/was, 1<<20)
+		long = min(d*percent/100, d+timeoutsMax*(now-was))
+	}
+	half := d / 2 // a round number of these is easier to read
+	return max(d, (long+half/2)/half*half)
 }

@@ -5,15 +5,15 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/sim"
 )
 
 // A result is what some steps did at each of the survey's moments.
 type result struct {
 	steps       []step
-	worst       *trial // the first with the worst verdict
-	runs, alike int    // how many trials there were, and how many had that verdict
-	shown       bool   // it has a row
+	worst       *trial
+	runs, alike int     // how many trials there were, and how many were as severe as the worst
+	before      *result // of the steps before a repair
+	shown       bool    // it has a row
 }
 
 // then returns the result's steps, followed by another incident.
@@ -21,38 +21,28 @@ func (r *result) then(in *engine.Incident) []step {
 	return append(slices.Clone(r.steps), step{incident: in})
 }
 
+// pendingRepairs returns the repairs that apply after the result's steps, and that are not among them.
+func (r *result) pendingRepairs() []*engine.Incident {
+	return slices.DeleteFunc(slices.Clone(r.worst.repairs), func(in *engine.Incident) bool {
+		return slices.ContainsFunc(r.steps, func(st step) bool { return st.incident == in })
+	})
+}
+
 // healthy runs the cluster without an incident, and chooses the moments for the incidents from that run.
 func (s *Survey) healthy() *result {
 	t := s.start(s.script, s.pace.ready)
 	t.take.Marks = []scenario.Mark{{Chapter: scenario.Chapter{Title: noIncident}, At: t.world.Position(), First: len(t.take.Actions)}}
 	t.observe(s.pace.horizon, engine.Good)
-	s.moments = []engine.Time{s.pace.ready}
-	if !slices.ContainsFunc(s.box.Incidents, func(in engine.Incident) bool { return in.Missed != nil }) {
-		s.moments = append(s.moments, aim(t.world.Ops(), &s.pace)...)
-	}
+	s.aim(t.world)
 	t.world = nil
 	return &result{worst: t, runs: 1, alike: 1}
-}
-
-// aim returns moments at which a fault is most likely to do harm, each in another operation: when it has just been acknowledged, and at
-// several points while it is in flight.
-func aim(ops []sim.Op, p *pace) (moments []engine.Time) {
-	eighths := []engine.Time{8, 5, 3, 7} // of the operation's latency
-	from := p.ready
-	for i := range ops {
-		o := &ops[i]
-		if len(moments) < len(eighths) && o.CallAt > from && o.CallAt < p.ready+engine.Time(p.horizon) && !o.Open() {
-			moments = append(moments, o.CallAt+(o.ReturnAt-o.CallAt)*eighths[len(moments)]/8)
-			from = o.CallAt
-		}
-	}
-	return moments
 }
 
 // examine tries some steps at every moment, or returns nil if they do not apply. Only the first trial always runs up to the horizon. It
 // shows how long the others need.
 func (s *Survey) examine(steps []step) *result {
-	first := s.play(s.script, steps, s.moments[0])
+	moments := s.moments[steps[0].incident]
+	first := s.play(s.script, steps, moments[0])
 	if first == nil {
 		return nil
 	}
@@ -60,7 +50,7 @@ func (s *Survey) examine(steps []step) *result {
 	steps[len(steps)-1].lasts = max(s.pace.settled, engine.Duration(first.at-first.struck))
 	r := &result{steps: steps}
 	r.count(first)
-	s.repeat(r, s.script, s.moments[1:], first.verdict)
+	s.repeat(r, s.script, moments[1:], first.verdict)
 	return r
 }
 
@@ -79,12 +69,21 @@ func (s *Survey) repeat(r *result, script *scenario.Script, moments []engine.Tim
 	}
 }
 
+// count adds a trial. Of equally severe ones, the worst is the first, unless another took longer to recover.
 func (r *result) count(t *trial) {
 	t.world = nil
 	switch r.runs++; {
-	case r.worst == nil || t.verdict > r.worst.verdict:
+	case r.worst == nil || t.severity() > r.worst.severity():
 		r.worst, r.alike = t, 1
-	case t.verdict == r.worst.verdict:
-		r.alike++
+	case t.severity() == r.worst.severity():
+		if r.alike++; t.outage > r.worst.outage {
+			r.worst = t
+		}
 	}
+}
+
+// worseThan reports whether a result is more severe than another, or broken more often.
+func (r *result) worseThan(other *result) bool {
+	a, b := r.worst.severity(), other.worst.severity()
+	return a > b || a == b && r.worst.verdict == engine.Broken && r.alike > other.alike
 }

@@ -7,7 +7,6 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/phrase"
 	"quorumlab/wasm/internal/rerun"
 	"quorumlab/wasm/internal/sandbox"
@@ -76,7 +75,7 @@ func (s *Survey) add(r *result) *Row {
 	if o.Kind != "limit" {
 		f := teller.Findings(src, slice)
 		row.Verdict, row.Label, row.Counters = o.Verdict.String(), o.Label, o.CountersAt(src.Until)
-		row.lost = f.Worst() != nil && f.Worst().Kind == sim.LostWrites
+		row.lost = t.lost
 		s.annotate(row, r, f)
 		s.fix(row, r, src, f)
 	}
@@ -112,13 +111,22 @@ func (s *Survey) annotate(row *Row, r *result, f *story.Findings) {
 		row.note("In %d of %d runs.", r.alike, r.runs)
 	}
 	switch {
-	case t.before.at > 0:
-		row.note("It was still degraded %s %s: %s", readable(engine.Duration(t.before.at-t.struck)), since, phrase.Sentence(t.before.title))
+	case t.outage > 0 && phrase.Sentence(t.symptom) == row.Answer:
+		row.note("It was still degraded %s %s.", readable(t.outage), since)
+	case t.outage > 0:
+		row.note("It was still degraded %s %s: %s", readable(t.outage), since, phrase.Sentence(t.symptom))
+	case t.relapses:
+		row.note("It recovers at times, and then relapses.")
 	case t.verdict == engine.Degraded && !t.harmed && t.watched > s.pace.settle:
-		row.note("It has not recovered %s %s.", readable(t.watched), since)
+		row.note("It is still degraded %s %s.", readable(t.watched), since)
 	}
 	if t.cut && t.verdict != engine.Broken {
 		row.note("The run reached its limit %s %s, so the outcome could still change.", readable(t.watched), since)
+	}
+	for _, st := range r.steps {
+		if _, applied := s.required(st.incident); applied {
+			row.Notes = append(row.Notes, st.incident.Caveat)
+		}
 	}
 	if t.verdict == engine.Broken {
 		return
@@ -152,8 +160,13 @@ func (s *Survey) fix(row *Row, r *result, src story.Source, f *story.Findings) {
 		return
 	}
 	again := &result{steps: r.steps}
-	if s.repeat(again, fixed, s.moments, r.worst.verdict-1); again.runs > 0 && again.worst.verdict >= r.worst.verdict {
-		row.note("The fix is not enough: with it, %d of %d runs are %s.", again.alike, again.runs, again.worst.verdict.String())
+	s.repeat(again, fixed, s.moments[r.steps[0].incident], r.worst.verdict-1)
+	switch {
+	case again.runs == 0 || again.worst.verdict < r.worst.verdict:
+	case row.Fix.Guessed():
+		row.Fix, row.Says = nil, "Reruns with other settings found no fix: `"+row.Fix.Label+"` helps in this run, but not in all."
+	default:
+		row.note("Even with the fix, in %d of %d runs: %s", again.alike, again.runs, phrase.Sentence(again.worst.title))
 	}
 }
 
@@ -164,7 +177,7 @@ func (row *Row) noteRecoveries(others []*result) {
 		titles = append(titles, "“"+titleOf(r.steps[:len(r.steps)-1])+"”")
 	}
 	if len(titles) > 0 {
-		row.Notes = slices.Insert(row.Notes, 0, "The cluster also recovers this way from "+phrase.List(titles, "and")+".")
+		row.Notes = slices.Insert(row.Notes, 0, "It also ends healthy when this repair follows "+phrase.List(titles, "or")+".")
 	}
 }
 

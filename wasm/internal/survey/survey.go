@@ -19,12 +19,13 @@ type Survey struct {
 	Rows        []*Row // the first has no incident
 	Done, Total int    // incidents, counting the run without one
 
-	script  *scenario.Script // the sandbox's scenario on the configuration
-	opening []sim.Placed     // its actions
-	box     *engine.Sandbox
-	bounds  scenario.Bounds
-	pace    pace
-	moments []engine.Time // at which incidents are tried
+	script   *scenario.Script // the sandbox's scenario on the configuration
+	opening  []sim.Placed     // its actions
+	box      *engine.Sandbox
+	bounds   scenario.Bounds
+	pace     pace
+	baseline *result                            // without an incident
+	moments  map[*engine.Incident][]engine.Time // at which each is tried
 
 	budget int
 	yield  func(struct{}) bool
@@ -120,8 +121,8 @@ func (s *Survey) spend(events int) {
 
 // tabulate computes all rows: the healthy cluster, the faults, and then the repairs that have no row yet.
 func (s *Survey) tabulate() {
-	healthy := s.healthy()
-	s.add(healthy)
+	s.baseline = s.healthy()
+	s.add(s.baseline)
 	s.Done++
 	var faults []*result
 	repaired := map[*engine.Incident][]*result{}
@@ -172,19 +173,25 @@ func (s *Survey) fault(i int, alone map[*engine.Incident]*result) *result {
 	return nil
 }
 
-// repair tries the repairs after a fault that has broken nothing yet. One gets a row if it shows more harm, or if the cluster does not
-// recover.
+// repair tries the repairs after a fault, and after each other if one is not enough. A repair gets a row if it shows more harm than
+// the fault has, or if the cluster does not recover.
 func (s *Survey) repair(fault *result, repaired map[*engine.Incident][]*result) {
-	if fault.worst.verdict == engine.Broken {
+	if fault.worst.lost && fault.alike == fault.runs { // it cannot get worse
 		return
 	}
-	for _, in := range fault.worst.repairs {
+	for _, in := range fault.pendingRepairs() {
 		r := s.examine(fault.then(in))
 		if r == nil {
 			continue
 		}
-		repaired[in] = append(repaired[in], r)
-		if r.worst.verdict > fault.worst.verdict || r.worst.verdict != engine.Good && !fault.worst.harmed {
+		r.before, repaired[in] = fault, append(repaired[in], r)
+		switch {
+		case r.worseThan(fault):
+			s.add(r)
+		case r.worst.verdict == engine.Good:
+		case len(r.pendingRepairs()) > 0:
+			s.repair(r, repaired)
+		case !fault.worst.harmed && fault.worst.verdict != engine.Broken && r.worseThan(s.baseline):
 			s.add(r)
 		}
 	}
@@ -195,7 +202,8 @@ func (s *Survey) summarizeRepair(in *engine.Incident, faults, tried []*result) {
 	good := slices.DeleteFunc(slices.Clone(tried), func(r *result) bool { return r.worst.verdict != engine.Good })
 	switch {
 	case len(good) > 0:
-		s.add(good[0]).noteRecoveries(good[1:])
+		i := max(0, slices.IndexFunc(good, func(r *result) bool { return r.before.worst.verdict != engine.Good }))
+		s.add(good[i]).noteRecoveries(slices.Concat(good[:i], good[i+1:]))
 		return
 	case slices.ContainsFunc(tried, func(r *result) bool { return r.shown }):
 		return

@@ -2,6 +2,7 @@ package survey
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
@@ -35,10 +36,12 @@ type trial struct {
 	take   scenario.Take // Until is where the outcome has played out
 	struck engine.Time   // the time of the last incident
 
-	look                    // at that end
-	before  look            // the last look before it at which the cluster was degraded, if it has recovered
-	watched engine.Duration // how long after the last incident the trial went on
-	cut     bool            // a limit has ended it early
+	look                     // at that end
+	outage   engine.Duration // if the cluster has recovered: how long after the last incident it was last seen degraded
+	symptom  string          // its answer then
+	relapses bool            // it has recovered, but not for good
+	watched  engine.Duration // how long after the last incident the trial went on
+	cut      bool            // a limit has ended it early
 }
 
 // A look is a run's state at one time.
@@ -46,8 +49,16 @@ type look struct {
 	at           engine.Time
 	verdict      engine.Verdict
 	label, title string
-	harmed       bool
+	harmed, lost bool               // the checks have found harm; it includes lost writes
 	repairs      []*engine.Incident // that apply
+}
+
+// severity orders looks by their verdicts. Of broken ones, those with lost writes are worse.
+func (l *look) severity() int {
+	if l.lost {
+		return int(engine.Broken) + 1
+	}
+	return int(l.verdict)
 }
 
 // start begins a trial of a script, and runs it up to a time. It returns nil if the script's workload does not apply.
@@ -119,10 +130,25 @@ func (t *trial) strike(in *engine.Incident) bool {
 	return true
 }
 
+// required returns the action for the setting that an incident requires, unless there is none or the cluster line has its key.
+func (s *Survey) required(in *engine.Incident) (set sim.Set, ok bool) {
+	set.Name, set.Value, ok = strings.Cut(in.Requires, "=")
+	return set, ok && !slices.ContainsFunc(s.script.Cluster.Given, func(g scenario.Given) bool { return g.Name == set.Name })
+}
+
 // play runs some steps from a moment on, up to the last incident. It returns nil if one of them does not apply.
 func (s *Survey) play(script *scenario.Script, steps []step, moment engine.Time) *trial {
-	t := s.start(script, moment)
-	for i := 0; t != nil && i < len(steps); i++ {
+	t := s.start(script, 0)
+	if t == nil {
+		return nil
+	}
+	for _, st := range steps {
+		if set, ok := s.required(st.incident); ok && t.apply(set) != nil {
+			return nil
+		}
+	}
+	t.run(moment)
+	for i := range steps {
 		if !t.strike(steps[i].incident) {
 			return nil
 		}
@@ -162,9 +188,8 @@ func (t *trial) observe(least engine.Duration, expected engine.Verdict) {
 func (t *trial) choose(looks []look) {
 	end := len(looks) - 1
 	for i := end - 1; i > 0 && i >= len(looks)/2; i-- {
-		relapsed := slices.ContainsFunc(looks[:i], func(l look) bool { return l.verdict < looks[i].verdict })
-		if relapsed && looks[i].verdict > looks[end].verdict {
-			end = i
+		if looks[i].verdict > looks[end].verdict && recovered(looks[:i]) {
+			end, t.relapses = i, true
 		}
 	}
 	for i := end - 1; i >= 0 && looks[i].verdict == looks[end].verdict; i-- {
@@ -174,13 +199,23 @@ func (t *trial) choose(looks []look) {
 	}
 	for _, l := range looks[:end] {
 		if l.verdict > looks[end].verdict {
-			t.before = l
+			t.outage, t.symptom = engine.Duration(l.at-t.struck), l.title
 		}
 	}
 	t.look, t.take.Until = looks[end], looks[end].at
 	if e := t.world.Ending(); e != nil && !t.cut && end == len(looks)-1 {
 		t.take.Ending = e
 	}
+}
+
+// recovered reports whether the verdict has ever improved.
+func recovered(looks []look) bool {
+	for i := 1; i < len(looks); i++ {
+		if looks[i].verdict < looks[i-1].verdict {
+			return true
+		}
+	}
+	return false
 }
 
 // examine looks at the run as if it ended now.
@@ -191,6 +226,13 @@ func (t *trial) examine() look {
 		t.survey.spend(slice)
 	}
 	l := look{at: t.struck + engine.Time(t.watched), verdict: f.Verdict(), label: f.Answer.Label, title: f.Trouble(), harmed: f.Harmed()}
+	l.lost = f.Worst() != nil && f.Worst().Kind == sim.LostWrites
+	if l.harmed && (l.title == "" || f.Answer.Verdict != l.verdict) { // the engine has no words for it
+		l.title = "an invariant is violated"
+		if worst := f.Worst(); worst != nil {
+			l.title = story.HarmTitle(worst)
+		}
+	}
 	for _, i := range story.Repairs(w) {
 		l.repairs = append(l.repairs, &t.survey.box.Incidents[i])
 	}
