@@ -25,7 +25,7 @@ func (m *Main) recordedCase(name string) (*evidence.Case, error) {
 // realRuns returns the record of the named scenario's runs on real servers. It returns nil if there is none, or if --seed changes the run.
 func (m *Main) realRuns(name string, o runOptions) (*evidence.Case, error) {
 	c, err := m.recordedCase(name)
-	if c == nil || o.seed != nil {
+	if c == nil || o.seed != nil || o.config != nil {
 		return nil, err
 	}
 	if text, err := m.text(name); err != nil || !c.Covers(text) {

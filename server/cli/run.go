@@ -35,6 +35,8 @@ type runOptions struct {
 	hash    bool
 
 	exportOptions
+	configOptions
+	config *configuration // once the files have been read
 
 	consistency bool // print the consistency models that the run meets
 }
@@ -76,6 +78,7 @@ func (m *Main) run() (*flag.FlagSet, Action) {
 	})
 	flags.StringVar(&o.format, "format", "text", strings.Join(m.runFormats(), "|"))
 	o.exportOptions.define(flags)
+	o.configOptions.define(flags)
 	flags.BoolVar(&o.hash, "hash", false, "")
 	flags.StringVar(&o.against, "against", "", "SCENARIO|PROTOCOL")
 	flags.StringVar(&o.clocks, "clocks", "", "lamport|vector")
@@ -86,7 +89,12 @@ func (m *Main) run() (*flag.FlagSet, Action) {
 	flags.StringVar(&o.follow, "follow", "", "ID|COUNT")
 	flags.BoolVar(&o.real, "real", false, "")
 	return flags, func(ctx context.Context, args []string) int {
-		if len(args) != 1 {
+		switch {
+		case len(args) == 0 && len(o.files) > 0:
+			args = []string{""} // the files decide the protocol
+		case len(args) == 0 && o.incidents:
+			return m.wrongArguments("run", "protocol", args)
+		case len(args) != 1:
 			return m.wrongArguments("run", "scenario", args)
 		}
 		if !slices.Contains(m.runFormats(), o.format) {
@@ -117,6 +125,11 @@ func (m *Main) run() (*flag.FlagSet, Action) {
 		code := make(chan int, 1)
 		play := m.play
 		switch {
+		case o.incidents || len(o.files) > 0:
+			if err := m.checkConfig(args[0], &o); err != nil {
+				return m.Usage("run", "%v", err)
+			}
+			play = func(name string, o runOptions) int { return m.playConfigured(ctx, name, o) }
 		case o.against != "" && (o.hash || link.Is(args[0])):
 			return m.Usage("run", "--against cannot be combined with --hash or a share link")
 		case o.against != "":
@@ -140,6 +153,10 @@ func (m *Main) play(name string, o runOptions) int {
 	if err != nil {
 		return m.invalidScenario(name, err)
 	}
+	return m.playScript(name, script, o)
+}
+
+func (m *Main) playScript(name string, script *scenario.Script, o runOptions) int {
 	result, err := scenario.Run(script)
 	if err != nil {
 		return m.invalidScenario(name, err)
@@ -238,14 +255,15 @@ func (m *Main) withSettings(s *scenario.Script, values []scenario.Given) (*scena
 
 // A jsonRun is the --format json form of a run.
 type jsonRun struct {
-	Scenario string       `json:"scenario"`
-	OK       bool         `json:"ok"`
-	Hash     string       `json:"hash"`
-	Seed     uint64       `json:"seed"`
-	Branches []jsonBranch `json:"branches"`
-	Failures []jsonLine   `json:"failures"`
-	Output   string       `json:"output"`
-	Real     *jsonReal    `json:"real,omitempty"`
+	Scenario string         `json:"scenario"`
+	OK       bool           `json:"ok"`
+	Hash     string         `json:"hash"`
+	Seed     uint64         `json:"seed"`
+	Branches []jsonBranch   `json:"branches"`
+	Failures []jsonLine     `json:"failures"`
+	Output   string         `json:"output"`
+	Real     *jsonReal      `json:"real,omitempty"`
+	Config   *configuration `json:"config,omitempty"`
 }
 
 type jsonBranch struct {
@@ -306,12 +324,9 @@ func (m *Main) printRun(name string, r *scenario.Result, o runOptions) error {
 	case o.logs:
 		err = m.printLogs(r)
 	case o.format == "json":
-		out := json.NewEncoder(m.Stdout)
-		out.SetIndent("", "  ")
-		out.SetEscapeHTML(false)
 		run := runToJSON(name, r)
-		run.Real = realToJSON(recorded)
-		err = out.Encode(run)
+		run.Real, run.Config = realToJSON(recorded), o.config
+		err = m.printJSON(run)
 	default:
 		_, err = io.WriteString(m.Stdout, r.Output()+vacuousReport(r)+harmReport(r)+answerReport(r))
 		if err == nil && recorded != nil { // on standard error, because programs parse standard output
@@ -319,6 +334,13 @@ func (m *Main) printRun(name string, r *scenario.Result, o runOptions) error {
 		}
 	}
 	return err
+}
+
+func (m *Main) printJSON(v any) error {
+	out := json.NewEncoder(m.Stdout)
+	out.SetIndent("", "  ")
+	out.SetEscapeHTML(false)
+	return out.Encode(v)
 }
 
 func runToJSON(name string, r *scenario.Result) jsonRun {

@@ -69,6 +69,9 @@ func TestCompletionOffersWhatFitsAtTheCursor(t *testing.T) {
 		"grade at-most-once-rpc ":              ":files",
 		"check ./":                             ":files",
 		"export ":                              ":dirs",
+		"run --incidents kafk":                 "kafka kafka/",
+		"run --config x kafk":                  "kafka kafka/",
+		"run --config ":                        ":files",
 		"unpack ":                              ":dirs",
 	} {
 		if got := strings.Join(candidates(t, line), " "); got != want {

@@ -66,7 +66,13 @@ func (c *Completer) completeCommand(command cli.Command, before []string, curren
 	if name, value, ok := strings.Cut(current, "="); ok && isFlag(name) {
 		return c.completeInline(flags, name, args, value)
 	}
-	if pattern := nextArgument(command, args); pattern != "" && !strings.HasPrefix(current, "-") {
+	var given []*flag.Flag
+	flags.VisitAll(func(f *flag.Flag) {
+		if slices.ContainsFunc(before, func(w string) bool { name, _, _ := strings.Cut(w, "="); return name == "--"+f.Name }) {
+			given = append(given, f)
+		}
+	})
+	if pattern := nextArgument(command, args, given); pattern != "" && !strings.HasPrefix(current, "-") {
 		return c.expand(pattern, args, current)
 	}
 	names := []string{"--help"}

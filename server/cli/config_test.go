@@ -1,0 +1,89 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"strings"
+	"testing"
+	"unicode/utf8"
+)
+
+const producerProperties = "bootstrap.servers=kafka:9092\nssl.key.password=hunter2\nacks=1\n"
+
+func writeConfig(t *testing.T, name, text string) {
+	t.Helper()
+	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestIncidentsShowWhatLosesDataAndWhichLineToChange(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeConfig(t, "producer.properties", producerProperties)
+	code, stdout, stderr := run(t, "run", "--config", "producer.properties", "--incidents")
+	for _, want := range []string{"ssl.key.password (2)", "Kill the leader           broken    1 acknowledged record was lost. In 1 of 5 runs.",
+		"Kill the followers, then", "producer.properties:3: change acks=1 to acks=all\n", "lose data"} {
+		if code != ExitOK || !strings.Contains(stdout, want) || strings.Contains(stdout, "hunter2") {
+			t.Fatalf("exit %d, without %q:\n%s%s", code, want, stdout, stderr)
+		}
+	}
+	for line := range strings.SplitSeq(stdout, "\n") {
+		if utf8.RuneCountInString(line) > reportWidth {
+			t.Errorf("too wide: %s", line)
+		}
+	}
+
+	_, stdout, _ = runWith(t, strings.Replace(producerProperties, "acks=1", "acks=all", 1), "run", "--config", "-", "--incidents", "--format", "json")
+	var fixed jsonIncidents
+	if err := json.Unmarshal([]byte(stdout), &fixed); err != nil || len(fixed.Rows) < 9 {
+		t.Fatalf("%v: %s", err, stdout)
+	}
+	for _, row := range fixed.Rows { // brokers acknowledge from the page cache, whatever acks is
+		if lost := row.Counters[2]; lost.Name != "Lost" || (lost.Value != "0") != (row.Title == "Power outage") {
+			t.Errorf("with acks=all, %s has %+v", row.Title, lost)
+		}
+	}
+}
+
+func TestConfigAppliesToAScenario(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const text = "cluster kafka %s seed=1\ncommand c1 send m1\nrun 1s\n"
+	writeConfig(t, "acks.properties", "acks=0\n")
+	writeConfig(t, "run.txt", strings.Replace(text, "%s", "acks=all", 1))
+	_, want, _ := runText(t, strings.Replace(text, "%s", "acks=0 enable-idempotence=false", 1), "--format", "csv")
+	if code, stdout, stderr := run(t, "run", "run.txt", "--config", "acks.properties", "--format", "csv"); code != ExitOK || stdout != want ||
+		!strings.Contains(stderr, "acks.properties:1: acks=0") {
+		t.Errorf("exit %d:\n%s%s\nwant\n%s", code, stdout, stderr, want)
+	}
+	_, stdout, _ := run(t, "run", "run.txt", "--config", "acks.properties", "--format", "json")
+	var got jsonRun
+	if err := json.Unmarshal([]byte(stdout), &got); err != nil || got.Config == nil || got.Config.Entries[0].Key != "acks" {
+		t.Errorf("%v: %s", err, stdout)
+	}
+}
+
+func TestAnInvalidLineIsReportedAndFailsTheCommand(t *testing.T) {
+	code, stdout, stderr := runWith(t, "tickTime=2000\nsyncLimit=soon\n", "run", "--config", "-")
+	if code != ExitError || !strings.Contains(stdout, "Invalid\n  stdin:2: syncLimit") || !strings.Contains(stdout, "No incident") ||
+		!strings.Contains(stderr, "stdin:2: invalid setting syncLimit") {
+		t.Errorf("exit %d:\n%s%s", code, stdout, stderr)
+	}
+}
+
+func TestBadConfigOptionsAreRejected(t *testing.T) {
+	for args, want := range map[string]string{
+		"--incidents":                    "no protocol given",
+		"--incidents kafak":              `did you mean "kafka"`,
+		"--incidents kafka --hash":       "--incidents cannot be combined with --hash",
+		"--incidents kafka --format csv": "--incidents cannot be combined with --format csv",
+		"--config - --format csv":        "--format csv needs a scenario",
+		"--config - kafka --against 1":   "--config cannot be combined with --against",
+		"--config - -":                   "can be read only once",
+		"--config missing.cfg":           "missing.cfg",
+		"--config - zookeeper":           "for the kafka sandbox",
+	} {
+		if code, stdout, stderr := runWith(t, producerProperties, strings.Fields("run "+args)...); code != ExitUsage || stdout != "" || !strings.Contains(stderr, want) {
+			t.Errorf("%s: exit %d, %q", args, code, stderr)
+		}
+	}
+}
