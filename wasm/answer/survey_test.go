@@ -92,7 +92,7 @@ func TestRowsWaitForTheOutcome(t *testing.T) {
 		{"replication", "limit=100", "Kill a follower", "none", "reached its limit"},
 		{"replication", "limit=400", "Kill a follower", "good", "the outcome could still change"},
 		{"replication", "", "Kill a follower", "good", "is not guaranteed with `replication mode = async`"},
-		{"chain", "server=1", "Kill a middle server", "none", "never in a state"},
+		{"raft", "server=1", "Kill a follower", "none", "never in a state"},
 	} {
 		row := rowOf(t, tableOf(t, c.protocol, c.settings), c.title)
 		if text := row.Answer + strings.Join(row.Notes, " "); row.Verdict != c.verdict || !strings.Contains(text, c.says) {
