@@ -1,9 +1,6 @@
 package sql
 
-import (
-	"slices"
-	"strings"
-)
+import "strings"
 
 // noOperator reports that no operator takes the arguments.
 func (b *binder) noOperator(at int, name string, args []*Expr) {
@@ -31,35 +28,46 @@ func (b *binder) comparison(e *Expr, operator string, pair []*Expr) {
 	pair[0], pair[1] = b.coerce(pair[0], common), b.coerce(pair[1], common)
 }
 
-// inList binds IN. PostgreSQL converts several items that use no column to a common type, and compares the others one by one.
+// inList binds IN or NOT IN as PostgreSQL does. Several items that use no column are converted to a common type and stay a list. Each of
+// the others becomes a comparison.
 func (b *binder) inList(e *Expr) {
-	left, items := e.args[0], e.args[1:]
-	common, constants, alike := left.Type, 0, true
-	for _, item := range items {
-		if item.find(opColumn) == nil {
-			alike = alike && (item.Type == Unknown || common == Unknown || common.like(item.Type))
-			common, constants = widest(common, item.Type), constants+1
+	left, common, alike := e.args[0], e.args[0].Type, true
+	var list, single, terms []*Expr
+	for _, item := range e.args[1:] {
+		if item.find(opColumn) != nil {
+			single = append(single, item)
+			continue
+		}
+		alike = alike && (item.Type == Unknown || common == Unknown || common.like(item.Type))
+		common, list = widest(common, item.Type), append(list, item)
+	}
+	if common == Unknown {
+		common = Text
+	}
+	if len(list) > 1 && alike && common < XID {
+		in := &Expr{op: opIn, Type: Boolean, at: e.at, args: append([]*Expr{left}, list...)}
+		for i, arg := range in.args {
+			in.args[i] = b.coerce(arg, common)
+		}
+		terms = append(terms, negated(in, e.name == "<>"))
+		terms[0].Type = Boolean
+	} else {
+		single = e.args[1:]
+	}
+	for _, item := range single {
+		term := &Expr{op: opCompare, name: e.name, at: e.at, args: []*Expr{left, item}}
+		b.comparison(term, e.name, term.args)
+		if terms = append(terms, term); len(terms) > 1 {
+			left.walk(func(*Expr) bool { return b.spend(e.at) })
 		}
 	}
-	if left.Type == Unknown && slices.ContainsFunc(items, func(item *Expr) bool { return item.Type != Unknown && item.Type != items[0].Type }) {
-		b.raise(e.at, notSupported("comparing a string constant with a list of several types"))
-	}
-	widened := Unknown
-	for _, together := range [...]bool{true, false} {
-		for i, item := range items {
-			if together != (constants > 1 && alike && item.find(opColumn) == nil) {
-				continue
-			}
-			pair := []*Expr{left, item}
-			if together && common != Unknown {
-				pair[1] = b.coerce(item, common)
-			}
-			b.comparison(e, e.name, pair)
-			items[i], widened = pair[1], widest(widened, pair[0].Type)
-		}
-	}
-	for i, arg := range e.args {
-		e.args[i] = b.coerce(arg, widened)
+	switch {
+	case len(terms) == 1:
+		*e = *terms[0]
+	case e.name == "=":
+		*e = Expr{op: opOr, Type: Boolean, at: e.at, args: terms}
+	default:
+		*e = Expr{op: opAnd, Type: Boolean, at: e.at, args: terms}
 	}
 }
 

@@ -7,9 +7,7 @@ import (
 
 // expr returns a bound copy of an expression. After an error, the result is only good for its Type.
 func (b *binder) expr(raw *Expr) *Expr {
-	if b.terms++; b.terms > maxTerms {
-		b.raise(raw.at, overLimit("a statement", maxTerms, "terms"))
-	}
+	b.spend(raw.at)
 	e := *raw
 	if e.args = nil; b.nest(raw.at) {
 		b.resolve(&e, raw.args)
@@ -18,6 +16,14 @@ func (b *binder) expr(raw *Expr) *Expr {
 		e = Expr{value: null()}
 	}
 	return &e
+}
+
+// spend counts a term. BETWEEN, IN and CASE repeat an operand, so nesting them could make a short statement huge.
+func (b *binder) spend(offset int) bool {
+	if b.terms++; b.terms > maxTerms {
+		b.raise(offset, overLimit("a statement", maxTerms, "terms"))
+	}
+	return !b.err.Failed()
 }
 
 func (b *binder) resolve(e *Expr, args []*Expr) {

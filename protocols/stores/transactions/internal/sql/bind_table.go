@@ -42,7 +42,9 @@ func (b *binder) define(s *Statement, c *clauses) {
 		if column := &d.Columns[i]; column.Serial {
 			column.fallback = column.stored(&Expr{op: opSession, Type: BigInt, name: "nextval", column: i})
 		} else if column.fallback != nil {
-			column.fallback = b.assign(b.in(inDefault, column.fallback), column, "default expression")
+			if column.fallback = b.assign(b.in(inDefault, column.fallback), column, "default expression"); b.err.Code == "42804" {
+				b.err.Position = 0
+			}
 		}
 	}
 	for _, check := range c.checks {

@@ -33,7 +33,8 @@ func (t Type) input(text string) (Datum, Error) {
 		if err == nil && t.holds(n) {
 			return Datum{N: n}, Error{}
 		}
-		if err == nil || errors.Is(err, strconv.ErrRange) {
+		sign := min(1, span(s, func(c byte) bool { return c == '-' || c == '+' }))
+		if n, err = strconv.Atoi(s[:sign+span(s[sign:], isDigit)]); errors.Is(err, strconv.ErrRange) || !t.holds(n) { // found before any junk
 			return Datum{}, Error{Code: "22003", Message: "value " + named(text) + " is out of range for type " + t.String()}
 		}
 	}

@@ -12,7 +12,7 @@ const (
 	MaxTextLength = 100  // of a stored text value, in bytes
 	maxColumns    = 16
 	maxDepth      = 100  // of an expression
-	maxTerms      = 4000 // in a statement's expressions, after BETWEEN and CASE are expanded
+	maxTerms      = 4000 // in a statement's expressions, after BETWEEN, IN and CASE are expanded
 	maxDigits     = 200  // of a numeric value
 )
 

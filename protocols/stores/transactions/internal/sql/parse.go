@@ -184,6 +184,7 @@ func (p *parser) expected(what string) {
 		if p.source[t.from] == '$' {
 			p.unsupported(t, "a parameter")
 		}
+		near = ` at or near ":"`
 	}
 	p.fail(t, "42601", "syntax error"+near, "Expected "+what+".")
 }

@@ -207,7 +207,7 @@ func (p *parser) membership(left *Expr, at token) *Expr {
 		p.expect("(")
 		e := node(opIn, pick("=", "<>"), at, append([]*Expr{left}, p.expressions()...)...)
 		p.expect(")")
-		return negated(e, not)
+		return e
 	case "between":
 		p.outside("symmetric asymmetric", "")
 		low := node(opOperator, pick(">=", "<"), at, left, p.restricted())
