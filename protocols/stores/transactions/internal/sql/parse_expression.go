@@ -92,7 +92,7 @@ func isOperator(t token) bool {
 	return t.class == symbol && t.text != "=>" && strings.IndexByte(operatorChars, t.text[0]) >= 0
 }
 
-// nest counts a level of nesting. The caller restores the depth.
+// nest counts a level of nesting. Unless it fails, the caller restores the depth.
 func (p *parser) nest(offset int) bool {
 	if p.depth++; p.depth > maxDepth {
 		p.raise(offset, overLimit("an expression", maxDepth, "levels"))
@@ -102,17 +102,17 @@ func (p *parser) nest(offset int) bool {
 
 // operation reads an expression whose operators have at least the given precedence.
 func (p *parser) operation(least int) *Expr {
-	e, depth := &Expr{}, p.depth
-	if p.nest(p.tokens[0].from) {
-		e = p.operand()
+	if !p.nest(p.tokens[0].from) {
+		return &Expr{}
 	}
+	e := p.operand()
 	for level := p.precedence(); level >= max(least, precOr); level = p.precedence() {
 		if t := p.tokens[0]; t.class == word && !t.in(needAS) && p.endsList(1) && (least == labeled || level == precCast) {
 			break
 		}
 		e = p.operator(e, level)
 	}
-	p.depth = depth
+	p.depth--
 	return e
 }
 
