@@ -16,6 +16,7 @@ var Protocol = engine.Protocol{
 		"Servers elect a leader and apply the same log of commands in the same order, as long as a majority can communicate. " +
 		"The store and its retrying clients are our own, built on go.etcd.io/etcd/raft/v3 (Ongaro and Ousterhout, 2014).",
 	RealKeys: []engine.RealKeys{
+		{System: "etcd", Names: "initial-cluster", Advice: "use nodes=N, or let `quorumlab run --config FILE` count the members"},
 		realkeys.Etcd.Of("etcd"),
 	},
 	Roles: []engine.Role{

@@ -243,6 +243,11 @@ func set(p *engine.Protocol, s *search.Options, c setting) error {
 			return nil
 		}
 	}
+	if fields, _ := engine.Describe(s.Params); engine.FieldIndex(fields, c.name) < 0 {
+		if err := p.NotModeled(c.name); err != nil {
+			return fmt.Errorf("--param: %w", err)
+		}
+	}
 	form, err := engine.ParseForm(s.Params, "--param", []engine.Word{{Key: c.name, Value: c.value}})
 	if err != nil {
 		return errors.New(strings.TrimPrefix(err.Error(), "column 0: ")) // a flag has no column

@@ -48,6 +48,7 @@ func TestCheckExitCodeDistinguishesPassViolationAndIncomplete(t *testing.T) {
 		"an unknown variant":             {"mutex --variant worse", "", 2, "", "--variant: expected no-replies, not worse"},
 		"a protocol without variants":    {"single-copy --variant worse", "", 2, "", "no"},
 		"a parameter as a variant":       {"mutex --variant hold", "", 2, "", "--variant: expected no-replies, not hold"},
+		"a real key":                     {"kafka --param retention.ms=1", "", 2, "", "--param: the Kafka setting retention.ms is not modeled"},
 		"an unknown parameter":           {"mutex --param depth=3", "", 2, "", "--param: expected one of hold=, way= or no-replies="},
 		"a parameter without a value":    {"mutex --param hold", "", 2, "", "expected NAME=VALUE"},
 		"too many nodes":                 {"mutex --nodes 10", "", 2, "", "mutex needs 2 to 9 nodes with role process, not 10"},

@@ -26,6 +26,10 @@ const pasted = (text: string): string => {
   const { values, unknown } = readProperties(all, text);
   return [...[...values].map(([s, value]) => `${s.name}=${value}`), ...unknown.map((key) => `${key}?`)].join(" ");
 };
+const translated = settingsOf({ ...decl, roles: [], params: [
+  { name: "commit", type: "string", value: "auto", oneof: ["auto", "after"], alias: "enable.auto.commit:true=auto,false=after" },
+  { name: "token-ratio", type: "share", value: "10%", alias: "tokenRatio:fraction" },
+] }, "cluster log enable.auto.commit=false tokenRatio=0.07\n");
 const found = (query: string): string => all.filter((s) => matches(s, query)).map((s) => s.name).join(" ");
 const typed = (value: string): string => all.map((s) => resolve(s, s.label, value)).join(" ");
 
@@ -52,6 +56,7 @@ const cases: readonly (readonly [got: string, want: string])[] = [
   [pasted('brokers=5 check.seconds=2 unclean=TRUE lag="1s"'), "broker=5 check=2s unclean=true lag=1s"],
   [pasted("check: 2\nacks: ALL"), "check=2ms acks=all"],
   [pasted("acks"), ""],
+  [translated.map((s) => `${s.label}=${s.shown}`).join(" "), "commit=after tokenRatio=7% seed=1"],
   [found("lag.time"), "lag"],
   [found("MIN_INSYNC"), "min-insync-replicas"],
   [found("follower behind"), "lag"],

@@ -16,7 +16,7 @@ var Protocol = engine.Protocol{
 		" lose the most recent writes.",
 	Models: []string{"postgres", "postgresql", "mysql"},
 	RealKeys: []engine.RealKeys{
-		{System: "PostgreSQL", Names: "synchronous_commit synchronous_standby_names", Advice: "use mode and acks to choose which followers a write waits for"},
+		{System: "PostgreSQL", Names: "synchronous_commit synchronous_standby_names", Advice: "use mode and acks to choose which followers a write waits for, or let `quorumlab run --config FILE` derive them"},
 		{System: "MySQL", Names: "rpl_semi_sync_replica_enabled", Advice: "with mode=semi-sync, any follower can acknowledge a write"},
 		realkeys.PostgreSQL.Of("PostgreSQL"),
 	},

@@ -16,6 +16,7 @@ var Protocol = engine.Protocol{
 	About: "etcd is a strongly consistent key-value store: here, instances register keys with leases and callers watch those keys. " +
 		"The real etcd/raft library orders all changes. By default, a server without a quorum fails a lookup instead of returning stale data.",
 	RealKeys: []engine.RealKeys{
+		{System: "etcd", Names: "initial-cluster", Advice: "use nodes=N, or let `quorumlab run --config FILE` count the members"},
 		{System: "etcd", Names: "snapshot-count", Advice: "the raft engine has snapshots"},
 		realkeys.Etcd.Of("etcd"),
 	},

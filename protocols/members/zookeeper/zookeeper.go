@@ -17,6 +17,7 @@ var Protocol = engine.Protocol{
 		"This model follows ZooKeeper 3.9 and Junqueira, Reed and Serafini (DSN 2011).",
 	Models: []string{"zab"},
 	RealKeys: []engine.RealKeys{
+		{System: "ZooKeeper", Names: "server.*", Advice: "use nodes=N, or let `quorumlab run --config FILE` count the servers"},
 		realkeys.ZooKeeper.Of("ZooKeeper"),
 	},
 	Roles: []engine.Role{

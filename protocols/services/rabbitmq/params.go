@@ -4,7 +4,7 @@ import "quorumlab/protocols/engine"
 
 // Params are the settings of a cluster line. Policy keys and server and client settings have RabbitMQ's names and defaults.
 type Params struct {
-	QueueType string `help:"classic queues are hosted on the first broker; quorum queues are replicated to all brokers with Raft" oneof:"classic quorum" alias:"x-queue-type" fixed:"a declared queue can’t change its type" unmodeled:"stream"`
+	QueueType string `help:"classic queues are hosted on the first broker; quorum queues are replicated to all brokers with Raft" oneof:"classic quorum" alias:"x-queue-type default_queue_type" fixed:"a declared queue can’t change its type" unmodeled:"stream"`
 
 	Exchange string `help:"exchange type: route by exact routing key (direct), to every queue (fanout), or by pattern (topic)" oneof:"direct fanout topic" unmodeled:"headers"`
 	Queues   string `help:"whether all consumers share the queue named jobs, or each has its own queue, named after it" oneof:"shared own" fixed:"the queues are already declared"`

@@ -15,6 +15,7 @@ var Protocol = engine.Protocol{
 	About: "RabbitMQ is a message broker that routes messages from publishers through queues to consumers. Publisher confirms and consumer acks " +
 		"give at-least-once delivery, so a message may be processed twice. This is a model of RabbitMQ 4 and AMQP 0-9-1, with classic and quorum queues.",
 	RealKeys: []engine.RealKeys{
+		{System: "RabbitMQ", Names: "cluster_formation.classic_config.nodes.* cluster_formation.target_cluster_size_hint", Advice: "use nodes=N, or let `quorumlab run --config FILE` count the brokers"},
 		realkeys.RabbitMQ.Of("RabbitMQ"),
 	},
 	Roles: []engine.Role{
