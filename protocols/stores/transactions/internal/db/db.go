@@ -56,6 +56,8 @@ type Options struct {
 	MaxPredLocksPerPage int       // max_pred_locks_per_page; PostgreSQL's default is 2
 	WoundWait           bool      // prevent deadlocks instead of detecting them
 	Bug                 Bug
+	MaxPrepared         int // max_prepared_transactions
+	Timeouts            Timeouts
 }
 
 // TableOf returns the table that a key belongs to.
@@ -75,7 +77,7 @@ type Env interface {
 	// Done delivers the result of a session's statement, which may have been blocked since an earlier call.
 	Done(session int, r Result)
 	// Blocked says that a session's statement has begun to wait, or now waits for other transactions. Unless Done comes first, the caller
-	// calls CheckDeadlock after deadlock_timeout.
+	// calls CheckDeadlock after deadlock_timeout, and Expire after lock_timeout.
 	Blocked(session int)
 	// Ended reports a commit or an abort, before its result. The DB doesn't use t's slices again.
 	Ended(t anomaly.Txn)
@@ -90,12 +92,16 @@ type DB struct {
 	Index    []int32   // positions in Heap, by key and then by age; pruned versions are left out
 	Txns     []Txn     // the running transactions, and ended ones that overlap one of those, by ID
 	Sessions []Session
-	Waiters  []XID    // blocked transactions, longest wait first
-	SIREADs  []SIREAD // in the order taken
+	Waiters  []XID       // blocked transactions, longest wait first
+	SIREADs  []SIREAD    // in the order taken
+	Queue    []TupleLock // in the order requested
+	Prepared []XID
 
-	Clock       int // transactions ended so far
+	Clock       int // transactions ended or prepared so far
 	LastXID     XID
 	LastVersion int
+
+	LastOrder, LastMultiXact int
 }
 
 // A Txn is a transaction's state. The embedded record loses its reads and writes when the transaction ends.
@@ -111,6 +117,17 @@ type Txn struct {
 
 	WaitsFor []XID
 	WaitKey  string
+	Request  Request
+
+	// Order is its place among the transactions and subtransactions that have written or locked, like PostgreSQL's transaction ID.
+	Order            int
+	Savepoints       []Savepoint // outermost first
+	Released, Undone []span      // the subtransactions that have committed and aborted
+
+	// Two-phase commit. A prepared transaction is still running, but belongs to no session.
+	GID        string
+	PreparedAt int  // 0 if it has not prepared
+	Recovered  bool // it has survived a crash
 
 	// Serializable snapshot isolation.
 	In, Out       []XID // rw-conflicts: concurrent readers of what it wrote, and writers of what it read, in the order found
@@ -161,12 +178,12 @@ const (
 
 // A Session is a connection. Its ID is the caller's choice, and it exists from its first statement on.
 type Session struct {
-	ID           int
-	Status       Status // Idle while a statement runs in a transaction of its own
-	Txn          XID    // the running transaction, or 0
-	DefaultLevel sql.Level
-	Pending      sql.Error // why its transaction was aborted between statements
-	Priority     XID       // of its last transaction, if that was wounded; the next one inherits it
+	ID       int
+	Status   Status // Idle while a statement runs in a transaction of its own
+	Txn      XID    // the running transaction, or 0
+	Settings Scoped
+	Pending  sql.Error // why its transaction was aborted between statements
+	Priority XID       // of its last transaction, if that was wounded; the next one inherits it
 }
 
 // A Result is the response to a statement.

@@ -11,7 +11,11 @@ const (
 	DeadlockDetected     = "40P01"
 	UniqueViolation      = "23505"
 	InFailedSQL          = "25P02"
+	LockNotAvailable     = "55P03"
+	QueryCanceled        = "57014"
 )
+
+const activeTransaction, invalidParameterValue = "25001", "22023"
 
 const retryHint = "The transaction might succeed if retried."
 
@@ -35,6 +39,20 @@ func (d *DB) duplicate(key string) sql.Error {
 	t := d.Options.TableOf(key)
 	return sql.Error{Code: UniqueViolation, Message: `duplicate key value violates unique constraint "` + t.Name + `_pkey"`,
 		Detail: "Key (" + t.Key + ")=(" + t.KeyText(key) + ") already exists."}
+}
+
+func needsBlock(command string) sql.Error {
+	return sql.Error{Code: "25P01", Message: command + " can only be used in transaction blocks"}
+}
+
+func notModeled(what string) sql.Error {
+	return sql.Error{Code: "0A000", Message: what + " is not supported by this model"}
+}
+
+func needsMVCC(what string) sql.Error {
+	err := notModeled(what + " under 2pl or occ")
+	err.Hint = "Use control=mvcc."
+	return err
 }
 
 func limitExceeded(format string, limit int) sql.Error {

@@ -29,6 +29,8 @@ type Version struct {
 	Next       int  // the ID of the write that replaced or deleted it; a deletion has an ID but no Version
 	Aborted    bool // Xmin aborted
 	Unindexed  bool // an insert that has not passed the uniqueness check
+
+	RowLocks
 }
 
 func (v *Version) row() Row {
@@ -72,6 +74,7 @@ func (d *DB) visibleAt(t *Txn, v *Version, command int) bool {
 
 // create adds a new row, and returns its version.
 func (d *DB) create(t *Txn, key string, value anomaly.Value) *Version {
+	d.assign(t)
 	d.LastVersion++
 	id := d.LastVersion
 	t.Record(anomaly.Write{Row: id, Key: key, Version: id, After: value})
@@ -117,17 +120,6 @@ func outcome(s *sql.Statement, old Row) (anomaly.Value, sql.Error) {
 	return anomaly.Value{Exists: !err.Failed(), N: r.Value, Text: r.Text}, err
 }
 
-// undo makes an aborted transaction's writes invisible and releases its row locks.
-func (d *DB) undo(t *Txn) {
-	for _, id := range t.Touched {
-		v := d.Version(id)
-		v.Aborted = v.Aborted || v.Xmin == t.ID
-		if v.Xmax == t.ID {
-			v.Xmax, v.Cmax, v.LockOnly, v.Next = 0, 0, false, 0
-		}
-	}
-}
-
 // room fails if t may not insert another row.
 func (d *DB) room(t *Txn) (err sql.Error) {
 	if d.Options.Tables != nil {
@@ -165,7 +157,7 @@ func (d *DB) horizon() int {
 
 // vacuum forgets the transactions that overlap no running one, with their SIREAD locks, and the versions that no snapshot can see.
 func (d *DB) vacuum() {
-	horizon, before := d.horizon(), len(d.Txns)
+	horizon, before := d.ssiHorizon(), len(d.Txns)
 	var touched []int
 	d.Txns = slices.DeleteFunc(d.Txns, func(t Txn) bool {
 		forget := t.State != anomaly.Running && t.Ended <= horizon

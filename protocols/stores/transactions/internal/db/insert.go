@@ -18,9 +18,9 @@ func (d *DB) holder(t *Txn) (*Version, progress) {
 		switch v := &d.Heap[i]; {
 		case v.Aborted || v.Unindexed:
 		case v.Xmin != t.ID && d.IsRunning(v.Xmin):
-			return nil, progress{blockers: []XID{v.Xmin}, key: key}
+			return nil, d.waitFor(t, v.Xmin, v.Cmin, key)
 		case v.Superseded() && v.Xmax != t.ID && d.IsRunning(v.Xmax):
-			return nil, progress{blockers: []XID{v.Xmax}, key: key}
+			return nil, d.waitFor(t, v.Xmax, v.Cmax, key)
 		case !v.Superseded():
 			return v, progress{}
 		}
@@ -50,16 +50,7 @@ func (d *DB) checkUnique(t *Txn, env Env) progress {
 func (d *DB) upsert(t *Txn, env Env) progress {
 	c := &t.Cursor
 	if c.Targets != nil { // it has waited for the row's lock
-		v := d.Version(c.Targets[0])
-		switch {
-		case !v.Superseded() || d.IsRunning(v.Xmax):
-			return d.updateConflicting(t, v, env)
-		case t.Level >= sql.RepeatableRead && d.Version(v.Next) == nil:
-			return failed(concurrent("delete"))
-		case t.Level >= sql.RepeatableRead:
-			return failed(concurrent("update"))
-		}
-		c.Targets = nil
+		return d.updateConflicting(t, d.Version(c.Targets[0]), env)
 	}
 	switch v, p := d.holder(t); {
 	case p.stopped():
@@ -82,8 +73,16 @@ func (d *DB) upsert(t *Txn, env Env) progress {
 // updateConflicting runs DO UPDATE. It waits for the row's lock before it asks whether the snapshot can see the row.
 func (d *DB) updateConflicting(t *Txn, v *Version, env Env) progress {
 	t.Cursor.Targets = []int{v.ID}
-	if locked := v.Xmax != t.ID && d.IsRunning(v.Xmax); !locked && t.Level >= sql.RepeatableRead && !d.Visible(t, v) {
-		return failed(concurrent("update"))
+	switch held, p := d.lockRow(t, v, sql.ForNoKeyUpdate); {
+	case p.stopped():
+		return p
+	case held && (t.Level < sql.RepeatableRead || d.Visible(t, v)):
+		return d.change(t, v, sql.ForNoKeyUpdate, env)
+	case t.Level < sql.RepeatableRead:
+		t.Cursor.Targets = nil
+		return d.upsert(t, env)
+	case !held && d.Version(v.Next) == nil:
+		return failed(concurrent("delete"))
 	}
-	return d.process(t, env)
+	return failed(concurrent("update"))
 }

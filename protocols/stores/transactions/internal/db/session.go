@@ -15,19 +15,26 @@ func (d *DB) Exec(session int, statement sql.Statement, env Env) {
 		d.Sessions = append(d.Sessions, Session{ID: session})
 		s = &d.Sessions[len(d.Sessions)-1]
 	}
-	ends := statement.Kind == sql.Commit || statement.Kind == sql.Rollback
+	kind := statement.Kind
+	ends := kind == sql.Commit || kind == sql.Rollback || kind == sql.Prepare
 	switch pending := s.Pending; {
-	case pending.Failed() && statement.Kind != sql.Rollback:
+	case pending.Failed() && kind != sql.Rollback:
 		if s.Pending, s.Status = (sql.Error{}), InFailedTransaction; ends {
 			s.Status = Idle
 		}
 		d.reply(s, nil, Result{Err: pending}, env)
+	case kind == sql.Prepare && d.Options.Control != MVCC:
+		d.reject(session, needsMVCC(kind.String()), env)
 	case ends:
-		d.endBlock(s, statement.Kind, env)
-	case s.Status == InFailedTransaction:
+		d.endBlock(s, kind, &statement.Control, env)
+	case s.Status == InFailedTransaction && kind != sql.RollbackTo:
 		d.reply(s, nil, Result{Err: sql.Error{Code: InFailedSQL, Message: "current transaction is aborted, commands ignored until end of transaction block"}}, env)
-	case statement.Kind < sql.Select:
-		d.configure(s, statement, env)
+	case kind == sql.Savepoint || kind == sql.Release || kind == sql.RollbackTo:
+		d.savepoint(s, kind, statement.Control.Name, env)
+	case kind == sql.CommitPrepared || kind == sql.RollbackPrepared:
+		d.resolve(s, kind, statement.Control.Name, env)
+	case kind < sql.Select:
+		d.configure(s, kind, &statement.Control, env)
 	default:
 		if s.Txn == 0 {
 			d.begin(s)
@@ -53,19 +60,9 @@ func (d *DB) reply(s *Session, t *Txn, r Result, env Env) {
 	env.Done(s.ID, r)
 }
 
-func (d *DB) defaultLevel(s *Session) sql.Level {
-	switch {
-	case s.DefaultLevel != sql.DefaultLevel:
-		return s.DefaultLevel
-	case d.Options.DefaultLevel != sql.DefaultLevel:
-		return d.Options.DefaultLevel
-	}
-	return sql.ReadCommitted
-}
-
 func (d *DB) begin(s *Session) {
 	d.LastXID++
-	t := Txn{Txn: anomaly.Txn{ID: d.LastXID, Session: s.ID, Began: d.Clock}, Priority: d.LastXID}
+	t := Txn{Txn: anomaly.Txn{ID: d.LastXID, Session: s.ID, Began: d.Clock}, Priority: d.LastXID, ReadOnly: s.Settings.Current.ReadOnly}
 	if s.Priority != 0 {
 		t.Priority = s.Priority
 	}
@@ -81,55 +78,68 @@ func (d *DB) setLevel(t *Txn, level sql.Level) {
 	t.Level, t.Forbids = level, Forbids(d.Options.Control, level)
 }
 
-// configure runs BEGIN, SET and SHOW.
-func (d *DB) configure(s *Session, statement sql.Statement, env Env) {
-	r := Result{Tag: statement.Kind.String()}
-	if statement.Kind == sql.Begin && s.Txn == 0 {
+// configure runs BEGIN, SET, RESET and SHOW.
+func (d *DB) configure(s *Session, kind sql.Kind, c *sql.Control, env Env) {
+	r := Result{Tag: kind.String()}
+	if c.Start {
+		r.Tag = "START TRANSACTION"
+	}
+	if kind == sql.Begin && s.Txn == 0 {
 		d.begin(s)
 		s.Status = InTransaction
-	} else if statement.Kind == sql.Begin {
+	} else if kind == sql.Begin {
 		r.Warning = "there is already a transaction in progress"
 	}
-	t := d.Txn(s.Txn)
-	switch {
-	case statement.Kind == sql.Show:
-		level := d.defaultLevel(s)
-		if t != nil {
-			level = t.Level
-		}
-		r.Columns, r.Cells = []string{"transaction_isolation"}, [][]string{{level.String()}}
-	case statement.Kind == sql.SetDefault:
-		s.DefaultLevel = statement.Level
+	switch t := d.Txn(s.Txn); {
+	case kind == sql.Show:
+		r.Columns, r.Cells = []string{c.Parameter.String()}, [][]string{{d.show(s, c.Parameter)}}
+	case kind == sql.Set || kind == sql.Reset:
+		r.Warning, r.Err = d.set(s, c)
+	case kind == sql.SetDefault:
+		s.change(c.Local, func(to *Settings) {
+			if to.ReadOnly = c.ReadOnly || to.ReadOnly && !c.ReadWrite; c.Level != sql.DefaultLevel {
+				to.Level = c.Level
+			}
+		})
 	case t == nil:
 		r.Warning = "SET TRANSACTION can only be used in transaction blocks"
-	case statement.Level != sql.DefaultLevel && statement.Level != t.Level && t.Command > 0:
-		d.fail(t, sql.Error{Code: "25001", Message: "SET TRANSACTION ISOLATION LEVEL must be called before any query"}, env)
-		return
-	case statement.ReadWrite && t.ReadOnly && t.Command > 0:
-		d.fail(t, sql.Error{Code: "25001", Message: "transaction read-write mode must be set before any query"}, env)
-		return
 	default:
-		if statement.Level != sql.DefaultLevel {
-			d.setLevel(t, statement.Level)
-		}
-		t.ReadOnly = statement.ReadOnly || t.ReadOnly && !statement.ReadWrite
+		r.Err = d.setModes(t, c)
 	}
-	d.reply(s, t, r, env)
+	if r.Err.Failed() {
+		d.reject(s.ID, r.Err, env)
+		return
+	}
+	d.reply(s, d.Txn(s.Txn), r, env)
 }
 
-// endBlock runs COMMIT and ROLLBACK.
-func (d *DB) endBlock(s *Session, kind sql.Kind, env Env) {
+// endBlock runs COMMIT, ROLLBACK and PREPARE TRANSACTION.
+func (d *DB) endBlock(s *Session, kind sql.Kind, c *sql.Control, env Env) {
 	t, r := d.Txn(s.Txn), Result{Tag: "ROLLBACK"}
 	switch {
+	case s.Status == Idle && c.Chain:
+		r = Result{Err: needsBlock(kind.String() + " AND CHAIN")}
 	case s.Status == Idle:
-		r = Result{Tag: kind.String(), Warning: "there is no transaction in progress"}
+		if r.Warning = "there is no transaction in progress"; kind == sql.Commit {
+			r.Tag = "COMMIT"
+		}
 	case t == nil: // it has already aborted
-	case kind == sql.Rollback:
+	case kind == sql.Rollback || s.Status == InFailedTransaction:
 		d.end(t, anomaly.Aborted, env)
+	case kind == sql.Prepare:
+		r = d.prepare(s, t, c.Name, env)
 	default:
 		r = d.commit(t, Result{Tag: "COMMIT"}, env)
 	}
 	s.Status, s.Pending = Idle, sql.Error{}
+	if c.Chain && !r.Err.Failed() {
+		d.begin(s)
+		if s.Status = InTransaction; t != nil {
+			next := d.Txn(s.Txn)
+			d.setLevel(next, t.Level)
+			next.ReadOnly = t.ReadOnly
+		}
+	}
 	d.reply(s, t, r, env)
 }
 
@@ -150,19 +160,33 @@ func (d *DB) commit(t *Txn, r Result, env Env) Result {
 	return r
 }
 
-// fail aborts t and gives its session the error. As in PostgreSQL, the locks go at once, not at ROLLBACK.
+// reject gives a session an error for a statement that has not started.
+func (d *DB) reject(session int, err sql.Error, env Env) {
+	if s := d.Session(session); s.Txn != 0 && s.Status != InFailedTransaction {
+		d.fail(d.Txn(s.Txn), err, env)
+	} else {
+		d.reply(s, nil, Result{Err: err}, env)
+	}
+}
+
+// fail aborts t, or only its innermost subtransaction, and gives its session the error. As in PostgreSQL, the locks go at once, not at
+// ROLLBACK.
 func (d *DB) fail(t *Txn, err sql.Error, env Env) {
 	s := d.Session(t.Session)
-	d.end(t, anomaly.Aborted, env)
+	if n := len(t.Savepoints); n > 0 {
+		d.rollBackTo(t, n-1)
+	} else {
+		d.end(t, anomaly.Aborted, env)
+	}
 	if s.Status == InTransaction {
 		s.Status = InFailedTransaction
 	}
 	d.reply(s, t, Result{Err: err}, env)
 }
 
-// cancel aborts a transaction on behalf of another. If it is between statements, the next one gets the error.
+// cancel aborts a whole transaction on behalf of another. If it is between statements, the next one gets the error.
 func (d *DB) cancel(t *Txn, err sql.Error, env Env) {
-	if t.WaitsFor != nil {
+	if t.Savepoints = nil; t.WaitsFor != nil {
 		d.fail(t, err, env)
 		return
 	}
@@ -174,16 +198,22 @@ func (d *DB) end(t *Txn, state anomaly.State, env Env) {
 	d.Clock++
 	t.State, t.Ended = state, d.Clock
 	t.Horizon = d.horizon()
-	d.Session(t.Session).Txn = 0
-	d.stopWaiting(t)
+	if t.PreparedAt == 0 {
+		s := d.Session(t.Session)
+		s.Txn = 0
+		s.Settings.finish(state == anomaly.Committed)
+	}
+	d.abandon(t)
 	d.releaseSSI(t)
 	if state == anomaly.Aborted {
-		d.undo(t)
+		d.undo(t, 0)
 	}
+	d.unlock(t)
 	if state == anomaly.Aborted || d.Options.Control != Optimistic {
 		t.Exclusive = nil // later validations need a committed write set
 	}
 	record := t.Txn
-	t.Reads, t.Writes, t.Cursor, t.Shared, t.Predicates, t.Buffer = nil, nil, Cursor{}, nil, nil, nil
+	t.Reads, t.Writes, t.Shared, t.Predicates, t.Buffer = nil, nil, nil, nil, nil
+	t.Savepoints, t.Released, t.Undone, t.Order = nil, nil, nil, 0
 	env.Ended(record)
 }

@@ -71,10 +71,15 @@ func (d *DB) conflictOut(t *Txn, v *Version, visible bool, env Env) sql.Error {
 	if visible {
 		writer = v.Xmax
 	}
-	if w := d.Txn(writer); t.Level == sql.Serializable && (!visible || v.Superseded()) && d.overlaps(t, w) {
+	switch w := d.Txn(writer); {
+	case t.Level != sql.Serializable || v.Aborted || visible && !v.Superseded() || !d.overlaps(t, w):
+		return sql.Error{}
+	case w.Recovered:
+		env.Note("%s misses %s's write to %s. The crash erased %s's rw-conflicts, so SSI assumes that it is a pivot.", t.ID.String(), w.ID.String(), v.Key, w.ID.String())
+		return dependencyFailure("conflict out to old pivot")
+	default:
 		return d.flagConflict(t, t, w, v.Key, env)
 	}
-	return sql.Error{}
 }
 
 // conflictIn runs for every write. It visits the targets in the order given, and their locks in the order taken.
@@ -91,7 +96,7 @@ func (d *DB) conflictIn(t *Txn, key string, env Env, targets ...Target) sql.Erro
 			if l.Target != target {
 				continue
 			}
-			if r := d.Txn(l.Txn); d.overlaps(t, r) {
+			if r := d.Txn(l.Txn); d.overlaps(t, r) || d.followsPrepared(t, r) {
 				if err := d.flagConflict(t, r, t, key, env); err.Failed() {
 					return err
 				}
@@ -101,7 +106,41 @@ func (d *DB) conflictIn(t *Txn, key string, env Env, targets ...Target) sql.Erro
 	return sql.Error{}
 }
 
-// dangerous reports whether in -rw→ pivot -rw→ out forces an abort: out must have committed first, and before the snapshot of a
+// followsPrepared reports whether r committed after a transaction had prepared that t's snapshot doesn't include. That one counts as the
+// first to commit, so r can begin a dangerous structure through t even if r ended before t began.
+func (d *DB) followsPrepared(t, r *Txn) bool {
+	if r.State != anomaly.Committed {
+		return false
+	}
+	for i := range d.Txns {
+		if p := &d.Txns[i]; p.PreparedAt != 0 && p.PreparedAt < r.Ended && d.overlaps(t, p) {
+			return true
+		}
+	}
+	return false
+}
+
+// ssiHorizon is the horizon, moved back to keep the transactions that followsPrepared may ask about.
+func (d *DB) ssiHorizon() int {
+	running := d.horizon()
+	horizon := running
+	for i := range d.Txns {
+		if p := &d.Txns[i]; p.PreparedAt != 0 && p.Ended > running {
+			horizon = min(horizon, p.PreparedAt)
+		}
+	}
+	return horizon
+}
+
+// decided returns when t passed the checks for its commit, or 0 if it has not.
+func (t *Txn) decided() int {
+	if t.PreparedAt == 0 && t.State == anomaly.Committed {
+		return t.Ended
+	}
+	return t.PreparedAt
+}
+
+// dangerous reports whether in -rw→ pivot -rw→ out forces an abort: out must have committed or prepared first, and before the snapshot of a
 // read-only in. A nil transaction committed before all running ones began.
 func dangerous(in, pivot, out *Txn) bool {
 	if in == nil || in.Doomed {
@@ -110,12 +149,16 @@ func dangerous(in, pivot, out *Txn) bool {
 	if out == nil {
 		return true
 	}
-	before := func(t *Txn) bool { return t.State == anomaly.Running || out.Ended <= t.Ended }
-	return out.State == anomaly.Committed && before(in) && before(pivot) && (!in.NeverWrites || out.Ended <= in.Snapshot)
+	at := out.decided()
+	if pivot.State == anomaly.Committed && (out.Ended > pivot.Ended || out.State == anomaly.Running && in.NeverWrites) {
+		return false // the pivot overtook a prepared out
+	}
+	before := func(t *Txn) bool { return t.State == anomaly.Running || at <= t.Ended }
+	return at != 0 && before(in) && before(pivot) && (!in.NeverWrites || at <= in.Snapshot)
 }
 
 // flagConflict records r -rw→ w, where t is one of the two. If that completes a dangerous structure, the victim is w, unless w has
-// committed.
+// committed or prepared.
 func (d *DB) flagConflict(t, r, w *Txn, key string, env Env) sql.Error {
 	if slices.Contains(r.Out, w.ID) {
 		return sql.Error{}
@@ -132,7 +175,7 @@ func (d *DB) flagConflict(t, r, w *Txn, key string, env Env) sql.Error {
 	case t == w:
 		noteStructure(env, structure, t.ID, "aborts")
 		return pivotFailure("write")
-	case w.State == anomaly.Committed:
+	case w.decided() != 0:
 		noteStructure(env, structure, t.ID, "aborts")
 		return dependencyFailure("conflict out to pivot " + w.ID.String() + ", during read")
 	default:
@@ -147,7 +190,7 @@ func noteStructure(env Env, s []XID, victim XID, fate string) {
 	env.Note("%s → %s → %s is a dangerous structure, and %s commits first. %s %s.", s[0].String(), s[1].String(), s[2].String(), s[2].String(), victim.String(), fate)
 }
 
-// precommit dooms each running pivot for which t is the first of the three to commit.
+// precommit dooms each running pivot for which t is the first of the three to commit. If the pivot has prepared, t fails instead.
 func (d *DB) precommit(t *Txn, env Env) sql.Error {
 	if t.Doomed {
 		return pivotFailure("commit attempt")
@@ -159,6 +202,10 @@ func (d *DB) precommit(t *Txn, env Env) sql.Error {
 		}
 		for _, y := range pivot.In {
 			if in := d.Txn(y); in == t || d.IsRunning(y) && !in.Doomed && !in.NeverWrites {
+				if pivot.PreparedAt != 0 {
+					env.Note("%s → %s → %s is a dangerous structure. The pivot %s has prepared, so %s aborts instead.", y.String(), x.String(), t.ID.String(), x.String(), t.ID.String())
+					return dependencyFailure("commit attempt with conflict in from prepared pivot")
+				}
 				noteStructure(env, []XID{y, x, t.ID}, x, "is doomed")
 				pivot.Doomed = true
 				break
@@ -171,7 +218,9 @@ func (d *DB) precommit(t *Txn, env Env) sql.Error {
 // releaseSSI runs when t ends. An abort takes its locks and conflicts with it; after a commit they stay until t overlaps no running
 // transaction.
 func (d *DB) releaseSSI(t *Txn) {
-	t.NeverWrites = !t.Wrote
+	if t.PreparedAt == 0 { // PostgreSQL assumes that a prepared transaction wrote
+		t.NeverWrites = !t.Wrote
+	}
 	if t.State == anomaly.Aborted || d.Options.Bug == DropsSIREADAtCommit {
 		d.SIREADs = slices.DeleteFunc(d.SIREADs, func(l SIREAD) bool { return l.Txn == t.ID })
 	}

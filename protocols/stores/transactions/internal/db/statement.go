@@ -28,8 +28,8 @@ func (d *DB) start(t *Txn, s sql.Statement, env Env) {
 	switch {
 	case s.Writes() && t.ReadOnly:
 		command := s.Kind.String()
-		if s.ForUpdate {
-			command += " FOR UPDATE"
+		if s.Locks() {
+			command += " " + s.Clause()
 		}
 		p.err = sql.Error{Code: "25006", Message: "cannot execute " + command + " in a read-only transaction"}
 	case !s.Simple():
@@ -38,6 +38,8 @@ func (d *DB) start(t *Txn, s sql.Statement, env Env) {
 		p.err = limitExceeded("a transaction can run at most %d statements", MaxStatements)
 	case s.SkipLocked && d.Options.Control == Locking:
 		p.err = sql.Error{Code: "0A000", Message: "SKIP LOCKED is not supported under two-phase locking"}
+	case d.Options.Control == Locking && (s.NoWait || s.Locks() && s.Mode != sql.ForUpdate):
+		p.err = needsMVCC("a locking clause other than FOR UPDATE")
 	case p.stopped():
 	default:
 		if t.Command == 0 {

@@ -19,7 +19,7 @@ func Names(txns []XID) string {
 }
 
 func (d *DB) wait(t *Txn, p progress, env Env) {
-	if slices.Equal(t.WaitsFor, p.blockers) {
+	if d.Options.Control != MVCC && slices.Equal(t.WaitsFor, p.blockers) {
 		t.WaitKey = p.key
 		return
 	}
@@ -30,7 +30,14 @@ func (d *DB) wait(t *Txn, p progress, env Env) {
 		d.Waiters = append(d.Waiters, t.ID)
 	}
 	t.WaitsFor, t.WaitKey = p.blockers, p.key
-	env.Note("%s blocks: its lock on %s conflicts with %s.", t.ID.String(), p.key, Names(p.blockers))
+	switch b := d.Txn(p.blockers[0]); {
+	case t.Request.Queued:
+		env.Note("%s blocks: it queues for %s behind %s.", t.ID.String(), p.key, Names(p.blockers))
+	case b.PreparedAt != 0:
+		env.Note("%s blocks: its lock on %s conflicts with %s, which is prepared as %s.", t.ID.String(), p.key, b.ID.String(), sql.QuoteLiteral(b.GID))
+	default:
+		env.Note("%s blocks: its lock on %s conflicts with %s.", t.ID.String(), p.key, Names(p.blockers))
+	}
 	env.Blocked(t.Session)
 }
 
@@ -39,15 +46,26 @@ func (d *DB) stopWaiting(t *Txn) {
 	d.Waiters = slices.DeleteFunc(d.Waiters, func(x XID) bool { return x == t.ID })
 }
 
-// wound aborts the blockers that are younger than t, under wound-wait. It reports whether there were any.
+// abandon gives up t's statement.
+func (d *DB) abandon(t *Txn) {
+	d.stopWaiting(t)
+	d.dequeue(t)
+	t.Cursor, t.Request = Cursor{}, Request{}
+}
+
+// wound aborts the blockers that are younger than t, under wound-wait. It reports whether there were any. A prepared transaction
+// can't be aborted, but it waits for nothing either.
 func (d *DB) wound(t *Txn, p progress, env Env) (wounded bool) {
 	for _, x := range p.blockers {
-		if holder := d.Txn(x); d.Options.WoundWait && t.Priority < holder.Priority {
+		if holder := d.Txn(x); d.Options.WoundWait && t.Priority < holder.Priority && holder.PreparedAt == 0 {
 			env.Note("%s wounds %s: it is older, and needs the lock on %s.", t.ID.String(), x.String(), p.key)
 			d.Session(holder.Session).Priority, wounded = holder.Priority, true
 			d.cancel(holder, sql.Error{Code: SerializationFailure, Message: "transaction was wounded by an older transaction",
 				Detail: say.Sprintf("%s needed its lock on %s.", t.ID.String(), p.key), Hint: retryHint}, env)
 		}
+	}
+	if wounded {
+		t.Request.endWait()
 	}
 	return wounded
 }
@@ -74,7 +92,7 @@ func (d *DB) wake(env Env) bool {
 	// In PostgreSQL, the backends that wait for a transaction all wake when it ends, and race.
 	var released []XID
 	for _, x := range d.Waiters {
-		if !d.IsRunning(d.Txn(x).WaitsFor[0]) {
+		if t := d.Txn(x); t.Request.Woken || !d.IsRunning(t.WaitsFor[0]) {
 			released = append(released, x)
 		}
 	}
@@ -85,7 +103,9 @@ func (d *DB) wake(env Env) bool {
 	if len(released) > 1 {
 		first = env.Choose(len(released))
 	}
-	d.resume(d.Txn(released[first]), env)
+	t := d.Txn(released[first])
+	t.Request.endWait()
+	d.resume(t, env)
 	return true
 }
 
@@ -94,7 +114,11 @@ func (d *DB) expire(env Env) bool {
 	if d.Clock-d.horizon() < MaxOverlap {
 		return false
 	}
-	t := &d.Txns[slices.IndexFunc(d.Txns, func(t Txn) bool { return t.State == anomaly.Running })]
+	i := slices.IndexFunc(d.Txns, func(t Txn) bool { return t.State == anomaly.Running && t.PreparedAt == 0 })
+	if i < 0 || d.Clock-d.Txns[i].Began < MaxOverlap {
+		return false
+	}
+	t := &d.Txns[i]
 	env.Note("%s is aborted: %d transactions have ended since it began.", t.ID.String(), MaxOverlap)
 	d.cancel(t, limitExceeded("a transaction can stay open while at most %d others end", MaxOverlap), env)
 	return true
@@ -105,7 +129,11 @@ func (d *DB) WaitCycle(x XID) []XID {
 	var seen []XID
 	var extend func(path []XID) []XID
 	extend = func(path []XID) []XID {
-		for _, y := range d.Txn(path[len(path)-1]).WaitsFor {
+		last := d.Txn(path[len(path)-1])
+		if last.Request.Woken {
+			return nil
+		}
+		for _, y := range last.WaitsFor {
 			if y == x {
 				return path
 			}
@@ -128,6 +156,12 @@ func (d *DB) CheckDeadlock(session int, env Env) {
 		return
 	}
 	cycle := d.WaitCycle(s.Txn)
+	for tries := len(d.Queue); tries > 0 && d.reorder(cycle, env); tries-- {
+		if cycle = d.WaitCycle(s.Txn); cycle == nil {
+			d.settle(env)
+			return
+		}
+	}
 	if cycle == nil {
 		env.Note("%s has waited for deadlock_timeout. It finds no cycle, and keeps waiting.", s.Txn.String())
 		return
@@ -138,5 +172,20 @@ func (d *DB) CheckDeadlock(session int, env Env) {
 	}
 	env.Note("%s has waited for deadlock_timeout. It finds a cycle with %s, and aborts.", s.Txn.String(), Names(cycle[1:]))
 	d.fail(d.Txn(s.Txn), sql.Error{Code: DeadlockDetected, Message: "deadlock detected", Detail: strings.Join(waits, "\n")}, env)
+	d.settle(env)
+}
+
+// Expire cancels a session's statement, which has waited for LockTimeout or has run for StatementTimeout.
+func (d *DB) Expire(session int, timeout sql.Parameter, env Env) {
+	s := d.Session(session)
+	if s == nil || s.Txn == 0 || d.Txn(s.Txn).WaitsFor == nil {
+		return
+	}
+	t, err := d.Txn(s.Txn), sql.Error{Code: LockNotAvailable, Message: "canceling statement due to lock timeout"}
+	if timeout == StatementTimeout {
+		err = sql.Error{Code: QueryCanceled, Message: "canceling statement due to statement timeout"}
+	}
+	env.Note("%s's %s expires while it waits for %s to release %s.", t.ID.String(), timeout.String(), Names(t.WaitsFor), t.WaitKey)
+	d.fail(t, err, env)
 	d.settle(env)
 }

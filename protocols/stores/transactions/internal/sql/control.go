@@ -6,32 +6,39 @@ import "strings"
 const (
 	Begin Kind = iota + 1
 	SetTransaction
-	SetDefault // SET default_transaction_isolation
-	Show       // SHOW transaction_isolation
+	SetDefault // SET SESSION CHARACTERISTICS
+	Show
 	Commit
 	Rollback
+	Set
+	Reset
+	Savepoint
+	Release
+	RollbackTo
+	Prepare // PREPARE TRANSACTION
+	CommitPrepared
+	RollbackPrepared
 )
 
 func (k Kind) controlName() string {
-	return [...]string{"", "BEGIN", "SET", "SET", "SHOW", "COMMIT", "ROLLBACK"}[k]
+	return [...]string{"", "BEGIN", "SET", "SET", "SHOW", "COMMIT", "ROLLBACK", "SET", "RESET", "SAVEPOINT", "RELEASE SAVEPOINT",
+		"ROLLBACK TO SAVEPOINT", "PREPARE TRANSACTION", "COMMIT PREPARED", "ROLLBACK PREPARED"}[k]
 }
 
 // Control holds the arguments of a control statement.
 type Control struct {
 	Level               Level // Begin, SetTransaction, SetDefault
-	ReadOnly, ReadWrite bool  // Begin, SetTransaction
+	ReadOnly, ReadWrite bool  // Begin, SetTransaction, SetDefault
+	Start               bool  // Begin is spelled START TRANSACTION
+	Chain               bool  // Commit, Rollback
+
+	Name string // a savepoint, or a prepared transaction's global identifier
+
+	Parameter Parameter // Set, Reset, Show
+	Setting   string    // Set: the value as written, which is checked when the statement runs
+	ToDefault bool      // Set, Reset
+	Local     bool      // Set, SetDefault
 }
-
-// Locking is the locking clause of a SELECT.
-type Locking struct {
-	ForUpdate, SkipLocked bool
-}
-
-// Locks reports whether there is a locking clause.
-func (l Locking) Locks() bool { return l.ForUpdate }
-
-// Clause is the lock's strength, as error messages name it.
-func (l Locking) Clause() string { return "FOR UPDATE" }
 
 // A Level is an isolation level.
 type Level int
@@ -64,36 +71,47 @@ func LevelNamed(name string) (Level, bool) {
 // control reads a control statement, if one comes next.
 func (p *parser) control(s *Statement) bool {
 	switch {
-	case p.accept("begin"), p.accept("start", "transaction"):
+	case p.accept("begin"):
 		s.Kind = Begin
 		p.noise()
 		p.modes(s)
+	case p.accept("start"):
+		s.Kind, s.Start = Begin, true
+		p.expect("transaction")
+		p.modes(s)
+	case p.accept("commit", "prepared"):
+		s.Kind, s.Name = CommitPrepared, p.gid()
+	case p.accept("rollback", "prepared"):
+		s.Kind, s.Name = RollbackPrepared, p.gid()
+	case p.accept("prepare", "transaction"):
+		s.Kind, s.Name = Prepare, p.gid()
 	case p.accept("commit"), p.accept("end"):
-		s.Kind = Commit
 		p.noise()
-	case p.accept("rollback"), p.accept("abort"):
-		s.Kind = Rollback
+		s.Kind, s.Chain = Commit, p.chain()
+	case p.accept("abort"):
 		p.noise()
+		s.Kind, s.Chain = Rollback, p.chain()
+	case p.accept("rollback"):
+		if p.noise(); p.accept("to") {
+			s.Kind, s.Name = RollbackTo, p.savepoint()
+		} else {
+			s.Kind, s.Chain = Rollback, p.chain()
+		}
+	case p.accept("savepoint"):
+		s.Kind, s.Name = Savepoint, p.name()
+	case p.accept("release"):
+		s.Kind, s.Name = Release, p.savepoint()
 	case p.accept("set"):
 		p.set(s)
-	case p.accept("show"):
-		s.Kind = Show
-		if !p.accept("transaction", "isolation", "level") {
-			p.expect("transaction_isolation")
+	case p.accept("reset"):
+		if s.Kind, s.ToDefault = Reset, true; !p.accept("all") {
+			s.Parameter = p.shownParameter("RESET")
 		}
+	case p.accept("show"):
+		s.Kind, s.Parameter = Show, p.shownParameter("SHOW")
 	default:
 		return false
 	}
-	return true
-}
-
-// locking reads a locking clause, if one comes next.
-func (p *parser) locking(s *Statement) bool {
-	if !p.accept("for") {
-		return false
-	}
-	p.expect("update")
-	s.ForUpdate, s.SkipLocked = true, p.accept("skip", "locked")
 	return true
 }
 
@@ -103,23 +121,54 @@ func (p *parser) noise() {
 	}
 }
 
+func (p *parser) chain() bool {
+	if !p.accept("and") {
+		return false
+	}
+	no := p.accept("no")
+	p.expect("chain")
+	return !no
+}
+
+// savepoint reads a name after the optional word SAVEPOINT, which is itself a valid name.
+func (p *parser) savepoint() string {
+	if p.accept("savepoint") && p.statementEnds() {
+		return "savepoint"
+	}
+	return p.name()
+}
+
+func (p *parser) statementEnds() bool {
+	t := p.tokens[0]
+	return t.class == end || t.class == symbol && t.text == ";"
+}
+
+func (p *parser) gid() string {
+	t := p.tokens[0]
+	if t.class != literal {
+		p.expected("an identifier in single quotes")
+	}
+	p.next()
+	return t.text
+}
+
 func (p *parser) modes(s *Statement) {
-	for {
-		switch {
+	for more := !p.statementEnds(); more && !p.err.Failed(); more = p.accept(",") || !p.statementEnds() {
+		switch at := p.tokens[0]; {
 		case p.accept("isolation"):
 			p.expect("level")
 			s.Level = p.level()
 		case p.accept("read", "only"):
 			s.ReadOnly, s.ReadWrite = true, false
-		case p.accept("read", "write"):
+		case p.accept("read"):
+			p.expect("write")
 			s.ReadOnly, s.ReadWrite = false, true
+		case p.accept("not", "deferrable") && s.Kind != SetTransaction: // the default
+		case at.class == word && (at.text == "deferrable" || at.text == "not"):
+			p.unsupported(at, "DEFERRABLE")
 		default:
-			if p.tokens[0].class == word {
-				p.expected("ISOLATION LEVEL, READ ONLY or READ WRITE")
-			}
-			return
+			p.expected("ISOLATION LEVEL, READ ONLY or READ WRITE")
 		}
-		p.accept(",")
 	}
 }
 
@@ -137,49 +186,38 @@ func (p *parser) level() Level {
 	return Serializable
 }
 
-func (p *parser) set(s *Statement) {
+func (s Statement) controlSQL() string {
+	text := s.Kind.String()
+	if s.Local {
+		text += " LOCAL"
+	}
 	switch {
-	case p.accept("transaction"):
-		s.Kind = SetTransaction
-		if p.tokens[0].class != word {
-			p.expected("ISOLATION LEVEL, READ ONLY or READ WRITE")
-		}
-		p.modes(s)
-		return
-	case p.accept("session", "characteristics", "as", "transaction", "isolation", "level"):
-		s.Kind, s.Level = SetDefault, p.level()
-		return
-	case p.accept("default_transaction_isolation"):
-		s.Kind = SetDefault
-	case p.accept("transaction_isolation"):
-		s.Kind = SetTransaction
-	default:
-		p.expected("TRANSACTION or default_transaction_isolation")
+	case s.Start:
+		return "START TRANSACTION" + s.modes()
+	case s.Kind == Begin:
+		return text + s.modes()
+	case s.Kind == SetTransaction:
+		return text + " TRANSACTION" + s.modes()
+	case s.Kind == SetDefault:
+		return text + " SESSION CHARACTERISTICS AS TRANSACTION" + s.modes()
+	case s.Kind == Show || s.Kind == Reset:
+		return text + " " + s.Parameter.String()
+	case s.Kind == Set && s.ToDefault:
+		return text + " " + s.Parameter.String() + " = DEFAULT"
+	case s.Kind == Set:
+		return text + " " + s.Parameter.String() + " = " + QuoteLiteral(s.Setting)
+	case s.Kind >= Prepare:
+		return text + " " + QuoteLiteral(s.Name)
+	case s.Kind >= Savepoint:
+		return text + " " + s.Name
+	case s.Chain:
+		return text + " AND CHAIN"
 	}
-	if !p.accept("to") {
-		p.expect("=")
-	}
-	if level, ok := LevelNamed(p.tokens[0].text); ok && p.tokens[0].class == literal {
-		s.Level = level
-		p.next()
-	} else {
-		s.Level = p.level()
-	}
+	return text
 }
 
-func (s Statement) controlSQL() string {
-	switch s.Kind {
-	case Begin:
-		return "BEGIN" + s.modes()
-	case SetTransaction:
-		return "SET TRANSACTION" + s.modes()
-	case SetDefault:
-		return "SET default_transaction_isolation = '" + s.Level.String() + "'"
-	case Show:
-		return "SHOW transaction_isolation"
-	}
-	return s.Kind.String()
-}
+// QuoteLiteral writes text as a string constant.
+func QuoteLiteral(text string) string { return "'" + strings.ReplaceAll(text, "'", "''") + "'" }
 
 func (s Statement) modes() (text string) {
 	if s.Level != DefaultLevel {

@@ -18,11 +18,11 @@ var valid = []struct {
 	text, want string
 }{
 	{accounts, "begin;", "BEGIN"},
-	{accounts, "Start Transaction read only, isolation level repeatable read", "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"},
+	{accounts, "Start Transaction read only, isolation level repeatable read", "START TRANSACTION ISOLATION LEVEL REPEATABLE READ READ ONLY"},
 	{accounts, "set transaction isolation level serializable; -- T1", "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE"},
 	{accounts, "set transaction read write", "SET TRANSACTION READ WRITE"},
-	{accounts, "set default_transaction_isolation to 'Repeatable Read'", "SET default_transaction_isolation = 'repeatable read'"},
-	{accounts, "set session characteristics as transaction isolation level serializable", "SET default_transaction_isolation = 'serializable'"},
+	{accounts, "set default_transaction_isolation to 'Repeatable Read'", "SET default_transaction_isolation = 'Repeatable Read'"},
+	{accounts, "set session characteristics as transaction isolation level serializable", "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SERIALIZABLE"},
 	{accounts, "show transaction isolation level", "SHOW transaction_isolation"},
 	{accounts, "abort", "ROLLBACK"},
 	{accounts, "end work", "COMMIT"},
