@@ -152,6 +152,9 @@ func declareTypes(c *engine.Protocol, p *plan.Plan) {
 	add(&c.Results, Confirmed{}, Failed{}, Refused{}, Audited{})
 	for _, part := range p.Parts {
 		e := part.Protocol
+		if e.Name == "transactions" && !slices.Contains(seen, reflect.TypeOf(e.Later[0])) {
+			c.Later = append(c.Later, e.Later...) // recorded runs already number the other engines' later types in place
+		}
 		add(&c.Messages, e.Messages...)
 		add(&c.Timers, e.Timers...)
 		add(&c.Results, e.Results...)

@@ -20,6 +20,8 @@ const (
 	errorTopic   = "error"   // a serialization failure or a deadlock, with its code and message
 	anomalyTopic = "anomaly" // the transaction's end has revealed one
 	orphanTopic  = "orphan"  // its client, whose connection has closed
+	idleTopic    = "idle"    // its client, whose session has timed out
+	prepareTopic = "prepare" // its global identifier
 )
 
 // maxQuoted is the most characters of SQL that a step quotes.

@@ -1,6 +1,8 @@
 package transactions
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/stores/transactions/internal/db"
@@ -22,6 +24,15 @@ type sentCommand struct {
 type commitLog struct {
 	Fresh    bool // the process started with an empty disk
 	ByClient map[engine.NodeID][]statementID
+	Prepared []preparation
+	Resolved []db.XID // prepared transactions that it has committed or rolled back
+}
+
+// A preparation is the statement that prepared a transaction with writes.
+type preparation struct {
+	Txn    db.XID
+	Client engine.NodeID
+	At     statementID
 }
 
 func (c *client) noteSent() {
@@ -39,6 +50,18 @@ func (s *server) noteCommit(client engine.NodeID) {
 	}
 	b := s.backend(client)
 	s.written.ByClient[client] = append(s.written.ByClient[client], statementID{b.Conn, b.Seq})
+}
+
+func (s *server) notePrepared(b *backend, t *db.Txn) {
+	if !s.Params.Pooled && len(t.Writes) > 0 {
+		s.written.Prepared = append(s.written.Prepared, preparation{t.ID, b.Client, statementID{b.Conn, b.Seq}})
+	}
+}
+
+func (s *server) noteResolved(x db.XID) {
+	if !s.Params.Pooled {
+		s.written.Resolved = append(s.written.Resolved, x)
+	}
 }
 
 func auditor() engine.Audit {
@@ -67,7 +90,8 @@ func unlessPooled(g *engine.Global) string {
 }
 
 // commitsOf returns the commands that have committed writes: those that the database still has, and those that went with a disk.
-func commitsOf(g *engine.Global) (kept, gone map[engine.OpID]bool) {
+// A prepared transaction counts for the command that commits it. If a disk is lost before that, it counts for the one that prepared it.
+func commitsOf(g *engine.Global) (kept map[engine.OpID]bool, gone map[engine.OpID]string) {
 	var logs []commitLog
 	commands := map[engine.NodeID][]sentCommand{}
 	add := func(id engine.NodeID, records any) {
@@ -87,21 +111,34 @@ func commitsOf(g *engine.Global) (kept, gone map[engine.OpID]bool) {
 		}
 		add(id, keepRecords(g.Nodes[i]))
 	}
-	kept, gone = map[engine.OpID]bool{}, map[engine.OpID]bool{}
-	for i, into := len(logs)-1, kept; i >= 0; i-- {
-		for client, statements := range logs[i].ByClient { // order: sets
-			sent := commands[client]
-			for _, s := range statements {
-				after := db.Search(len(sent), func(i int) bool {
-					return sent[i].First.Conn > s.Conn || sent[i].First.Conn == s.Conn && sent[i].First.Seq > s.Seq
-				})
-				if after > 0 {
-					into[sent[after-1].Op] = true
-				}
+	kept, gone = map[engine.OpID]bool{}, map[engine.OpID]string{}
+	var resolved []db.XID
+	diskLost := false
+	count := func(client engine.NodeID, s statementID, what string) {
+		sent := commands[client]
+		after := db.Search(len(sent), func(i int) bool {
+			return sent[i].First.Conn > s.Conn || sent[i].First.Conn == s.Conn && sent[i].First.Seq > s.Seq
+		})
+		if after > 0 && diskLost {
+			gone[sent[after-1].Op] = what
+		} else if after > 0 {
+			kept[sent[after-1].Op] = true
+		}
+	}
+	for _, log := range slices.Backward(logs) {
+		resolved = append(resolved, log.Resolved...)
+		for _, p := range log.Prepared {
+			if diskLost && !slices.Contains(resolved, p.Txn) {
+				count(p.Client, p.At, "prepared transaction")
 			}
 		}
-		if logs[i].Fresh {
-			into = gone
+		for client, statements := range log.ByClient { // order: sets
+			for _, s := range statements {
+				count(client, s, "commit")
+			}
+		}
+		if log.Fresh {
+			diskLost, resolved = true, nil
 		}
 	}
 	return kept, gone
@@ -111,8 +148,8 @@ func commitsOf(g *engine.Global) (kept, gone map[engine.OpID]bool) {
 func lostCommits(g *engine.Global, ops []engine.Op) (lost []engine.Harm) {
 	_, gone := commitsOf(g)
 	for i := range ops {
-		if o := &ops[i]; o.Acknowledged() && gone[o.ID] {
-			lost = append(lost, commitHarm(o, "was acknowledged, but its commit was lost with the disk"))
+		if o := &ops[i]; o.Acknowledged() && gone[o.ID] != "" {
+			lost = append(lost, commitHarm(o, "was acknowledged, but its "+gone[o.ID]+" was lost with the disk"))
 		}
 	}
 	return lost

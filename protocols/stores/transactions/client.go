@@ -30,7 +30,8 @@ type client struct {
 	branches  []branch // the open \if blocks, outermost first
 	attempt   attempt
 
-	lastError  string // SQLSTATE
+	fatal      sql.Error // why the server has ended the session; psql shows it at the next statement
+	lastError  string    // SQLSTATE
 	transcript transcript
 
 	commands []sentCommand // for the audit
@@ -107,6 +108,10 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		if c.awaits(e.Conn, e.Seq) {
 			c.waiting, c.sent = e, 0
 			out.SetTimer(retransmit{}, c.Params.TCPKeepalivesIdle)
+		}
+	case Fatal:
+		if e.Conn == c.conn {
+			c.fatal = e.Error
 		}
 	case Keepalive:
 		if e.Conn == c.conn {
@@ -268,12 +273,24 @@ func (c *client) failed(e ErrorResponse, out *engine.Out) {
 // run outside their transaction.
 func (c *client) disconnect(reason string, out *engine.Out) {
 	statement, _ := sql.Parse(c.query, c.Params.schemas()...)
+	code, ended := connectionFailure, c.fatal
+	if c.fatal = (sql.Error{}); ended.Failed() {
+		code = ended.Code
+		c.transcript.fault("FATAL:  " + ended.Message)
+	}
 	c.transcript.fault(reason)
 	if reason == closedUnexpectedly {
 		c.transcript.fault("        This probably means the server terminated abnormally\n        before or while processing the request.")
 	}
 	c.transcript.fault("The connection to the server was lost.")
 	switch {
+	case ended.Failed():
+		out.Note("% finds that the server has ended its session. Its next statement will open a new one.", c.ID)
+		c.record(Failed{Code: code, Message: ended.Message})
+	case c.status == db.InTransaction && statement.Kind == sql.Prepare || c.status == db.Idle && (statement.Kind == sql.CommitPrepared || statement.Kind == sql.RollbackPrepared):
+		out.Note("% loses its connection during %. It cannot tell whether the statement took effect.", c.ID, plainLine(c.query))
+		c.transcript.print("-- pg_prepared_xacts shows whether the transaction is prepared")
+		c.result = Indeterminate{}
 	case c.status == db.InTransaction && statement.Kind == sql.Commit || c.status == db.Idle && statement.Kind > sql.Select:
 		out.Note("% loses its connection during %. It cannot tell whether the transaction committed.", c.ID, plainLine(c.query))
 		c.transcript.print("-- the transaction may or may not have committed")
@@ -284,7 +301,7 @@ func (c *client) disconnect(reason string, out *engine.Out) {
 	}
 	out.Send(databaseID, Reset{Conn: c.conn})
 	c.received(db.Idle, out)
-	c.conn, c.seq, c.lastError = c.conn+1, 0, connectionFailure
+	c.conn, c.seq, c.lastError = c.conn+1, 0, code
 	c.input, c.script, c.branches, c.attempt = nil, nil, nil, attempt{}
 	c.advance(out)
 }

@@ -15,7 +15,14 @@ type (
 		Txn      anomaly.Txn
 		Weakened bool // it chose a level below default_transaction_isolation
 	}
-	opened struct{ From db.Checkpoint }
+	opened struct {
+		From     db.Checkpoint
+		Prepared []anomaly.Txn
+	}
+	prepared struct {
+		Txn   db.XID
+		Clock int
+	}
 )
 
 func invariants() []engine.Invariant {
@@ -82,8 +89,10 @@ type isolation struct {
 
 func (m *isolation) Observe(_ engine.NodeID, fact any) error {
 	switch f := fact.(type) {
-	case opened: // no transaction spans a crash, so no cycle does
-		m.Graph = anomaly.Graph{}
+	case opened:
+		if len(f.Prepared) == 0 { // no other transaction spans a crash, so no cycle does
+			m.Graph = anomaly.Graph{}
+		}
 	case ended:
 		if m.Strict && !f.Weakened {
 			f.Txn.Forbids = anomaly.Any
@@ -98,8 +107,9 @@ func (m *isolation) Observe(_ engine.NodeID, fact any) error {
 
 // durability replays the committed writes, and compares the result with what the server recovers.
 type durability struct {
-	Rows  []db.Row // by ID
-	Clock int
+	Rows     []db.Row // by ID
+	Prepared []db.XID
+	Clock    int
 }
 
 // findRow returns the place of a row among rows that are sorted by ID.
@@ -110,7 +120,10 @@ func findRow(rows []db.Row, id int) (int, bool) {
 
 func (m *durability) Observe(_ engine.NodeID, fact any) error {
 	switch f := fact.(type) {
+	case prepared:
+		m.Prepared, m.Clock = append(m.Prepared, f.Txn), f.Clock
 	case ended:
+		m.Prepared = slices.DeleteFunc(m.Prepared, func(x db.XID) bool { return x == f.Txn.ID })
 		if m.Clock = f.Txn.Ended; f.Txn.State != anomaly.Committed {
 			break
 		}
@@ -130,7 +143,16 @@ func (m *durability) Observe(_ engine.NodeID, fact any) error {
 		if err := m.compare(rows, f.From.Clock); err != nil {
 			return err
 		}
-		m.Rows, m.Clock = rows, f.From.Clock
+		var recovered []db.XID
+		for _, t := range f.Prepared {
+			recovered = append(recovered, t.ID)
+		}
+		for _, x := range m.Prepared {
+			if !slices.Contains(recovered, x) && f.From.Clock <= m.Clock {
+				return engine.Violated("%v was prepared, and is gone after recovery", x)
+			}
+		}
+		m.Rows, m.Prepared, m.Clock = rows, recovered, f.From.Clock
 	}
 	return nil
 }

@@ -53,6 +53,11 @@ type (
 	Keepalive struct {
 		Conn int `id:"true"`
 	}
+	// Fatal is the error with which the server ends a session that has no statement in flight.
+	Fatal struct {
+		Conn  int `id:"true"`
+		Error sql.Error
+	}
 	// Reset says that the sender has closed the connection, or doesn't know it.
 	Reset struct {
 		Conn int `id:"true"`
@@ -61,9 +66,12 @@ type (
 
 // The timers.
 type (
-	deadlockTimeout struct{ Client engine.NodeID }
-	probe           struct{ Client engine.NodeID }
-	retransmit      struct{}
+	deadlockTimeout  struct{ Client engine.NodeID }
+	lockTimeout      struct{ Client engine.NodeID }
+	statementTimeout struct{ Client engine.NodeID }
+	idleTimeout      struct{ Client engine.NodeID }
+	probe            struct{ Client engine.NodeID }
+	retransmit       struct{}
 )
 
 // Label implements engine.Labeler.
@@ -80,6 +88,9 @@ func (c CommandComplete) Label() string { return c.Tag }
 
 // Label implements engine.Labeler.
 func (e ErrorResponse) Label() string { return e.Error.Code }
+
+// Label implements engine.Labeler.
+func (f Fatal) Label() string { return f.Error.Code }
 
 // Label implements engine.Labeler.
 func (w Waiting) Label() string { return "for " + db.Names(w.For) }

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/stores/transactions/internal/db"
+	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
 func (s *step) Note(format string, args ...any) {
@@ -25,12 +26,26 @@ func (s *step) noteResult(b *backend, r *db.Result) {
 	switch {
 	case r.Err.Failed():
 		s.out.Note("% fails at % with error %: %.", who, text, r.Err.Code, r.Err.Message)
+		if s.db.IsRunning(r.Txn) {
+			points := s.db.Txn(r.Txn).Savepoints
+			s.out.Note("The error undoes only what % did after savepoint %.", r.Txn.String(), plainLine(points[len(points)-1].Name))
+		}
 		if db.Retryable(r.Err) {
 			s.out.Chapter("% gets error %", b.Client, r.Err.Code)
 		}
 	case r.Warning != "":
 		s.out.Note("% runs % and gets a warning: %.", who, text, r.Warning)
-	case r.Tag == "BEGIN":
+	case r.Tag == sql.Prepare.String():
+		s.out.Note("% is prepared as %. It is on disk and keeps its locks, and any session can now commit it or roll it back.", who, gidOf(s.db.Txn(r.Txn)))
+		s.out.Chapter("% is prepared", r.Txn.String())
+	case r.Tag == sql.CommitPrepared.String():
+		s.out.Note("% commits the prepared transaction %, which releases its locks.", b.Client, preparedName(s.db.Txn(r.Txn)))
+		s.out.Chapter("% commits", r.Txn.String())
+	case r.Tag == sql.RollbackPrepared.String():
+		s.out.Note("% rolls back the prepared transaction %, which releases its locks.", b.Client, preparedName(s.db.Txn(r.Txn)))
+	case r.Tag == "ROLLBACK" && s.db.IsRunning(r.Txn):
+		s.out.Note("% runs %. It undoes its writes and releases its row locks since that savepoint.", who, text)
+	case r.Tag == "BEGIN" || r.Tag == "START TRANSACTION":
 		s.out.Note("% begins % at %.", b.Client, r.Txn.String(), r.Level.String())
 	case r.Tag == "COMMIT":
 		s.out.Note("% commits.", who)

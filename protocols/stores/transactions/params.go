@@ -8,7 +8,8 @@ import (
 	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
-// Params are the settings of a cluster line. The server's defaults are PostgreSQL's, except for the TCP timeouts.
+// Params are the settings of a cluster line. The server's defaults are PostgreSQL's, except for the TCP timeouts and
+// MaxPreparedTransactions.
 type Params struct {
 	Control string `help:"concurrency control: PostgreSQL's multiversion scheme (mvcc), two-phase locking (2pl), or validation at commit (occ)" oneof:"mvcc 2pl occ" fixed:"open transactions depend on it"`
 
@@ -22,6 +23,11 @@ type Params struct {
 	DeadlockTimeout     engine.Duration `help:"how long a statement waits for a lock before it checks for a deadlock" min:"1ms" max:"1h"`
 	MaxPredLocksPerPage int             `help:"number of SIREAD locks on rows above which a transaction locks their page instead" min:"0" max:"32"`
 	Retries             int             `help:"number of times that a client reruns a transaction after error 40001 or 40P01" min:"0" max:"10"`
+
+	LockTimeout                     engine.Duration `help:"how long a statement waits for one lock before it fails with 55P03; 0 means forever" min:"0s" max:"1000h"`
+	StatementTimeout                engine.Duration `help:"how long a statement may take before it fails with 57014; 0 means forever" min:"0s" max:"1000h"`
+	IdleInTransactionSessionTimeout engine.Duration `help:"how long a session may be idle in a transaction before the server ends it; 0 means forever" min:"0s" max:"1000h"`
+	MaxPreparedTransactions         int             `help:"number of transactions that can be prepared at once; 0, PostgreSQL's default, disables PREPARE TRANSACTION" min:"0" max:"262143"`
 
 	Pooled bool `help:"clients are an application's pooled connections, not psql: an idle one reconnects by itself, and retries applies only outside BEGIN and COMMIT"`
 
@@ -40,7 +46,8 @@ const transmissions = 5
 
 func defaults() Params {
 	return Params{Control: "mvcc", DefaultTransactionIsolation: "read-committed", Table: "doctors", Deadlock: "detect",
-		DeadlockTimeout: engine.Second, MaxPredLocksPerPage: 2, TCPKeepalivesIdle: 30 * engine.Second, TCPUserTimeout: 5 * engine.Second}
+		DeadlockTimeout: engine.Second, MaxPredLocksPerPage: 2, MaxPreparedTransactions: 10,
+		TCPKeepalivesIdle: 30 * engine.Second, TCPUserTimeout: 5 * engine.Second}
 }
 
 func (p *Params) control() db.Control {
@@ -52,5 +59,7 @@ func (p *Params) options() db.Options {
 	tables, _ := p.Tables.parse()
 	bugs := []bool{p.NoFirstUpdaterWins, p.NoGapLock, p.DropsSireadAtCommit, p.EarlyUnlock, p.ValidatesWritesOnly}
 	return db.Options{Table: p.Schema(), Tables: tables, Control: p.control(), DefaultLevel: level, MaxPredLocksPerPage: p.MaxPredLocksPerPage,
-		WoundWait: p.Deadlock == "wound-wait", Bug: db.NoFirstUpdaterWins + db.Bug(slices.Index(bugs, true))}
+		WoundWait: p.Deadlock == "wound-wait", Bug: db.NoFirstUpdaterWins + db.Bug(slices.Index(bugs, true)), MaxPrepared: p.MaxPreparedTransactions,
+		Timeouts: db.Timeouts{db.LockTimeout: p.LockTimeout, db.StatementTimeout: p.StatementTimeout,
+			db.IdleTimeout: p.IdleInTransactionSessionTimeout, db.DeadlockTimeout: p.DeadlockTimeout}}
 }

@@ -21,10 +21,13 @@ type server struct {
 	commits, aborts    int
 	lsn, checkpointLSN int // of the last WAL record, and of the last that a checkpoint includes
 
+	timeouts []timeout     // those that are running
+	twoPhase twoPhaseState // as last stored
+
 	written commitLog // for the audit
 }
 
-// A backend is the server's end of a client's latest connection.
+// A backend is the server's end of a client's latest connection. Checkpoints include it, so a new field would change released runs.
 type backend struct {
 	Client engine.NodeID
 	Conn   int
@@ -65,6 +68,12 @@ func (s *server) Step(in engine.Input, out *engine.Out) {
 	case deadlockTimeout:
 		s.backend(e.Client).CheckDue = false
 		s.db.CheckDeadlock(e.Client.Index(), env)
+	case lockTimeout:
+		env.expire(s.backend(e.Client), db.LockTimeout)
+	case statementTimeout:
+		env.expire(s.backend(e.Client), db.StatementTimeout)
+	case idleTimeout:
+		env.endIdle(s.backend(e.Client))
 	}
 	env.noteAnomalies()
 	if env.record.Opened != nil || s.db.Clock != clock || s.db.LastXID != lastXID {
@@ -87,7 +96,8 @@ func (s *server) start(e engine.Start, out *engine.Out) {
 	s.db = db.Open(s.Params.options(), c.Checkpoint)
 	s.backends, s.graph, s.commits, s.aborts = c.Backends, c.History, c.Commits, c.Aborts
 	s.lsn, s.written.Fresh = c.LSN, !found
-	out.Observe(opened{c.Checkpoint})
+	s.recoverPrepared(e.Disk, out)
+	out.Observe(opened{c.Checkpoint, s.db.Running()})
 }
 
 func (s *server) backend(client engine.NodeID) *backend { return backendOf(&s.backends, client) }
@@ -115,6 +125,7 @@ type step struct {
 	*server
 	out       *engine.Out
 	record    walRecord
+	caller    engine.NodeID     // whose statement has arrived
 	anomalies []anomaly.Anomaly // not yet narrated
 }
 
@@ -138,7 +149,8 @@ func (s *step) query(b *backend, q Query) {
 		s.out.Aside("% confirms that the statement from % is still blocked.", s.ID, b.Client)
 		s.sendWaiting(b)
 	default:
-		b.Seq, b.SQL, b.Response = q.Seq, q.SQL, nil
+		b.Seq, b.SQL, b.Response, s.caller = q.Seq, q.SQL, nil, b.Client
+		s.stopTimers(b)
 		statement, _ := sql.Parse(q.SQL, s.Params.schemas()...) // the client sends only what it has parsed
 		s.db.Exec(b.Client.Index(), statement, s)
 	}
@@ -172,6 +184,7 @@ func (s *step) close(b *backend, why string) {
 		s.out.Remember(orphanTopic, b.Client.String(), int64(t.ID))
 		s.out.Note("%'s connection %. % aborts % and releases its locks.", b.Client, why, s.ID, t.ID.String())
 	}
+	s.stopTimers(b)
 	*b = backend{Client: b.Client, Conn: b.Conn}
 	s.out.CancelTimer(probe{b.Client})
 	s.out.CancelTimer(deadlockTimeout{b.Client})
@@ -191,14 +204,18 @@ func (s *step) Blocked(session int) {
 	s.sendWaiting(b)
 	if !s.db.Options.WoundWait {
 		b.CheckDue = true
-		s.out.SetTimer(deadlockTimeout{b.Client}, s.Params.DeadlockTimeout)
+		s.out.SetTimer(deadlockTimeout{b.Client}, s.db.Timeout(session, db.DeadlockTimeout))
 	}
+	s.timeWait(b)
 }
 
 func (s *step) Done(session int, r db.Result) {
 	b := s.backend(engine.ID('c', session))
 	s.noteResult(b, &r)
 	s.rememberResult(b, &r)
+	if r.Tag == sql.Prepare.String() {
+		s.prepared(b, s.db.Txn(r.Txn))
+	}
 	switch {
 	case r.Err.Failed():
 		b.Response = ErrorResponse{Conn: b.Conn, Seq: b.Seq, Error: r.Err, Status: r.Status}
@@ -212,15 +229,23 @@ func (s *step) Done(session int, r db.Result) {
 		s.out.CancelTimer(deadlockTimeout{b.Client})
 	}
 	b.SQL, b.CheckDue = "", false
+	if s.stopTimers(b); r.Status != db.Idle {
+		s.startTimer(b, db.IdleTimeout)
+	}
 	s.watch(b)
 }
 
 func (s *step) Ended(t anomaly.Txn) {
+	client := engine.ID('c', t.Session)
+	if s.db.Txn(t.ID).PreparedAt != 0 {
+		client = s.caller
+		s.noteResolved(t.ID)
+	}
 	if t.State == anomaly.Committed {
 		s.commits++
 		s.record.add(&t)
 		if len(t.Writes) > 0 {
-			s.noteCommit(engine.ID('c', t.Session))
+			s.noteCommit(client)
 		}
 	} else {
 		s.aborts++

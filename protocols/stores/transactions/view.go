@@ -29,9 +29,10 @@ func kinds() []engine.Kind {
 		{Name: "Query", Intent: engine.Ask, Means: "one SQL statement", Bulk: true},
 		{Name: "Rows", Intent: engine.Tell, Means: "a query's result, with the write that produced each row", Bulk: true},
 		{Name: "CommandComplete", Intent: engine.Yes, Means: "the statement succeeded", Bulk: true},
-		{Name: "ErrorResponse", Intent: engine.No, Means: "the statement failed, and its transaction has aborted", Bulk: true},
+		{Name: "ErrorResponse", Intent: engine.No, Means: "the statement failed, and its transaction or innermost savepoint has aborted", Bulk: true},
 		{Name: "Waiting", Intent: engine.Ack, Means: "the statement has arrived and waits for a lock; it stands for a TCP acknowledgment"},
 		{Name: "Keepalive", Intent: engine.Beat, Means: "a TCP keepalive probe of a silent client, or its answer"},
+		{Name: "Fatal", Intent: engine.No, Means: "the server ends the session, which was idle in a transaction for too long"},
 		{Name: "Reset", Intent: engine.No, Means: "the sender has closed the connection, or does not know it"},
 		{Name: "Closed", Intent: engine.Tell, Means: "the connection was reset or refused, or has timed out"},
 	}

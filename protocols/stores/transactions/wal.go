@@ -60,6 +60,7 @@ func (s *server) checkpoint() checkpoint {
 
 // flush makes a step durable. The single small table is written whole, which keeps the order of commits out of a search's states.
 func (s *server) flush(r *walRecord, out *engine.Out) {
+	s.storePrepared(out)
 	if s.Params.Tables == "" {
 		out.Persist(diskKey, s.checkpoint())
 		return

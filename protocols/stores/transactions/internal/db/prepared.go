@@ -74,12 +74,13 @@ type TwoPhase struct {
 	LastMultiXact int
 }
 
-// TwoPhase returns the state of the prepared transactions. It shares their slices with the DB.
+// TwoPhase returns the state of the prepared transactions. It shares with the DB only slices that no longer change.
 func (d *DB) TwoPhase() (p TwoPhase) {
 	var touched []int
 	for _, x := range d.Prepared {
 		t := *d.Txn(x)
 		t.In, t.Out = nil, nil
+		t.Touched = slices.Clone(t.Touched)
 		p.Txns, p.LastOrder, p.LastMultiXact = append(p.Txns, t), d.LastOrder, d.LastMultiXact
 		touched = append(touched, t.Touched...)
 	}
@@ -107,7 +108,7 @@ func (d *DB) TwoPhase() (p TwoPhase) {
 // Recover restores the prepared transactions in a DB that has just been opened. Their rw-conflicts were only in memory, so SSI assumes
 // from now on that each has one in both directions.
 func (d *DB) Recover(p TwoPhase) {
-	if p.Txns == nil {
+	if len(p.Txns) == 0 {
 		return
 	}
 	for _, t := range p.Txns {

@@ -36,7 +36,7 @@ func ParameterNamed(name string) (Parameter, bool) {
 // parameter reads a parameter's name. Any other name may be one of PostgreSQL's, so it is refused as unsupported.
 func (p *parser) parameter(command string) Parameter {
 	at := p.tokens[0]
-	if at.class == end || at.class == symbol || at.class == literal || at.class == number {
+	if at.class != word && at.class != identifier {
 		p.expected("a parameter")
 	}
 	p.next()
@@ -95,7 +95,7 @@ func (p *parser) setting(s *Statement) {
 	switch at := p.tokens[0]; {
 	case at.class == word && (at.text == "read" || at.text == "repeatable") && p.tokens[1].class == word: // PostgreSQL needs quotes here
 		s.Setting = p.level().String()
-	case at.class == end || at.class == symbol || at.class == unterminated || signed && at.class != number:
+	case at.class == end || at.class >= variable || signed && at.class != number:
 		p.expected("a value")
 	case at.class == number && p.tokens[1].class == word && p.tokens[1].from == at.to:
 		p.fail(at, "42601", `trailing junk after numeric literal at or near "`+p.source[at.from:p.tokens[1].to]+`"`, "")
