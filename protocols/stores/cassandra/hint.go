@@ -28,8 +28,12 @@ const (
 	hintBatchSize = 64                 // hints per batch (our choice)
 )
 
-// hint stores a hint for a replica, unless it has been down for longer than the hint window.
+// hint stores a hint for a replica, unless hinted handoff is disabled or it has been down for longer than the hint window.
 func (n *node) hint(id engine.NodeID, req Request, cells []sstable.Cell, now engine.Time, out *engine.Out) {
+	if !n.Params.HintedHandoff {
+		out.Note("% stores no hint for %: hinted handoff is disabled.", n.ID, id)
+		return
+	}
 	if e := n.endpoint(id); !e.Up && engine.Duration(now-e.Down) > n.Params.HintWindow {
 		out.Note("% stores no hint for %, which has been down for longer than the hint window.", n.ID, id)
 		return

@@ -10,9 +10,10 @@ type Params struct {
 	WriteConsistency string `help:"consistency level of an insert or delete that names none (a driver setting; our default)" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM" unmodeled:"ANY EACH_QUORUM SERIAL LOCAL_SERIAL"`
 	ReadConsistency  string `help:"consistency level of a select that names none (a driver setting; our default)" oneof:"ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM" unmodeled:"ANY EACH_QUORUM SERIAL LOCAL_SERIAL"`
 
-	GcGrace    engine.Duration `help:"minimum time that a tombstone is kept before it can be purged (gc_grace_seconds)" alias:"gc_grace_seconds:s" min:"0ms" max:"1000h"`
-	HintWindow engine.Duration `help:"how long a node can be down before coordinators stop storing hints for it (max_hint_window)" alias:"max_hint_window max_hint_window_in_ms:ms" min:"0ms" max:"1000h"`
-	ReadRepair string          `help:"whether a read that finds a digest mismatch repairs the stale replicas before it returns" oneof:"blocking none"`
+	GcGrace       engine.Duration `help:"minimum time that a tombstone is kept before it can be purged (gc_grace_seconds)" alias:"gc_grace_seconds:s" min:"0ms" max:"1000h"`
+	HintWindow    engine.Duration `help:"how long a node can be down before coordinators stop storing hints for it (max_hint_window)" alias:"max_hint_window max_hint_window_in_ms:ms" min:"0ms" max:"1000h"`
+	HintedHandoff bool            `help:"store hints for replicas that miss a write (hinted_handoff_enabled)" alias:"hinted_handoff_enabled"`
+	ReadRepair    string          `help:"whether a read that finds a digest mismatch repairs the stale replicas before it returns" oneof:"blocking none"`
 
 	WriteTimeout engine.Duration `help:"how long a coordinator waits for replicas to acknowledge a write" alias:"write_request_timeout write_request_timeout_in_ms:ms" min:"10ms" max:"1h"`
 	ReadTimeout  engine.Duration `help:"how long a coordinator waits for replicas to respond to a read" alias:"read_request_timeout read_request_timeout_in_ms:ms" min:"10ms" max:"1h"`
@@ -43,7 +44,7 @@ const (
 )
 
 func defaults() Params {
-	return Params{ReplicationFactor: 3, NumTokens: 1, GcGrace: 240 * engine.Hour, HintWindow: 3 * engine.Hour, ReadRepair: blocking,
+	return Params{ReplicationFactor: 3, NumTokens: 1, GcGrace: 240 * engine.Hour, HintWindow: 3 * engine.Hour, HintedHandoff: true, ReadRepair: blocking,
 		WriteConsistency: quorum, ReadConsistency: quorum,
 		WriteTimeout: 2 * engine.Second, ReadTimeout: 5 * engine.Second, Gossip: engine.Second, Phi: 8, Memtable: 100, CompactAt: 4, Stamps: clock}
 }

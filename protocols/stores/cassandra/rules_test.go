@@ -100,6 +100,14 @@ func TestNoHintsAreStoredAfterTheHintWindow(t *testing.T) {
 	}
 }
 
+func TestNoHintsAreStoredWithHintedHandoffDisabled(t *testing.T) {
+	p := newTestCluster(t, params(func(p *Params) { p.HintedHandoff = false }), "crash n3", "command c1 insert key=x value=a")
+	p.after(5 * engine.Second) // the write times out before n3 is marked down
+	if hints := p.node(1).hints; len(hints) != 0 || len(p.node(1).row("x")) == 0 {
+		t.Errorf("n1 has the hints %v and the row %v", hints, p.node(1).row("x"))
+	}
+}
+
 func TestAHintOlderThanGCGraceIsNotReplayed(t *testing.T) {
 	p := newTestCluster(t, params(func(p *Params) { p.GcGrace = 30 * engine.Second }), "crash n3")
 	p.after(25*engine.Second, "command c1 insert key=x value=a")
