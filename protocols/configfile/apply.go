@@ -62,9 +62,10 @@ func (r *reading) decide(l *line, k *key) {
 		setting, limit := v.setting(f)
 		r.setBy(l, f.Name, setting)
 		if l.remark(k.note); limit != "" {
+			r.actual[f.Name] = v.number
 			l.warn("The value is valid, but beyond the model's " + limit + ".")
-		} else if v.rounded {
-			l.ignore("The value is valid, but the model takes only whole numbers.")
+		} else if v.nearest != "" {
+			l.ignore(v.nearest)
 		}
 	case errors.As(err, &outside):
 		l.warn(string(outside))
@@ -82,12 +83,13 @@ func (r *reading) applyDefault(k *key, report bool) {
 	f := r.field(k)
 	reason := "the sandbox's current value"
 	delete(r.settings, f.Name)
+	delete(r.actual, f.Name)
 	shown := r.written(k, k.name)
 	if r.whole&cmp.Or(k.part, anyPart) != 0 && k.unset != "" {
 		v, _ := k.value.read(f, k.name, k.unset)
 		setting, _ := v.setting(f)
 		r.set(f.Name, setting)
-		shown, reason = k.unset, r.system.name+"'s default"
+		shown, reason = k.unset, r.system.name+"'s default"+k.means
 	}
 	if report && k.matters && shown != "" {
 		r.assume(f.Name, Assumption{k.name, shown, reason})
@@ -103,7 +105,7 @@ func (r *reading) withdraw(l *line, reason string) {
 // conflict withdraws the lines of keys that are invalid together.
 func (r *reading) conflict(reason string, names ...string) {
 	for _, name := range names {
-		if l := r.find(name); l != nil && l.entry.Settings != "" {
+		if l := r.find(name); l.hasSettings() {
 			r.withdraw(l, reason)
 		}
 	}

@@ -13,17 +13,17 @@ import (
 )
 
 var cassandra = system{
-	name:       "Cassandra",
-	files:      []string{"cassandra.yaml"},
-	in:         "cassandra.yaml",
-	style:      syntax.Mapping,
-	separators: ":",
-	parse:      syntax.YAML,
-	real:       vocabularyOf(realkeys.Cassandra),
-	markers:    []string{"cluster_name", "seed_provider", "partitioner", "endpoint_snitch", "data_file_directories"},
-	rejects:    func(*syntax.Item) bool { return true },
-	arrange:    arrangeCassandra,
-	models:     []*model{&cassandraModel},
+	name:    "Cassandra",
+	files:   []string{"cassandra.yaml"},
+	in:      "cassandra.yaml",
+	style:   syntax.Mapping,
+	heads:   yamlHeads,
+	parse:   syntax.YAML,
+	real:    vocabularyOf(realkeys.Cassandra),
+	markers: []string{"cluster_name", "seed_provider", "partitioner", "endpoint_snitch", "data_file_directories"},
+	rejects: func(*syntax.Item) bool { return true },
+	arrange: arrangeCassandra,
+	models:  []*model{&cassandraModel},
 }
 
 const driverDefault = "the default of cqlsh, and of the drivers (LOCAL_ONE) in one datacenter"
@@ -95,7 +95,11 @@ var phi = codec{
 		if err != nil || !(x >= 5 && x <= 16) {
 			return value{}, errors.New("a number from 5 to 16")
 		}
-		return value{number: int64(math.Round(x)), rounded: x != math.Round(x)}, nil
+		v := value{number: int64(math.Round(x))}
+		if x != math.Round(x) {
+			v.nearest = "The value is valid, but the model takes only whole numbers."
+		}
+		return v, nil
 	},
 	write: count.write,
 }

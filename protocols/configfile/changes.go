@@ -44,7 +44,7 @@ type editor struct {
 }
 
 func (e *editor) add(c Change) {
-	if !slices.Contains(e.changes, c) {
+	if c.New != c.Old && !slices.Contains(e.changes, c) {
 		e.changes = append(e.changes, c)
 	}
 }
@@ -105,17 +105,15 @@ func (e *editor) removal(l *line, note string) Change {
 	return c
 }
 
-// insert adds a key to the last file that suits it.
+// insert adds a key to the last file that suits it, in the style of that file's lines.
 func (e *editor) insert(name, value string, p part, note string) {
-	c, style := Change{Place: Place{File: -1}, In: e.in(p), Note: note}, e.system.style
+	c, style := Change{Place: Place{File: -1}, In: e.in(p), Note: note}, e.style
 	if p == 0 {
 		c.File = e.sources[len(e.sources)-1].index
 	}
 	for _, l := range e.lines {
-		if p == 0 || l.part&p != 0 {
-			if c.File = l.entry.File; e.system.style == syntax.Flag && (style != syntax.Mapping || l == e.lines[0]) {
-				style = l.Style
-			}
+		if (p == 0 || l.part&p != 0) && l.Style == style {
+			c.File = l.entry.File
 		}
 	}
 	c.New = style.Spell(name, e.quoted(value))

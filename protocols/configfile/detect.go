@@ -3,6 +3,7 @@ package configfile
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -69,41 +70,44 @@ func decode(files []File) (sources []*source, err error) {
 type evidence struct {
 	system     *system
 	lines      map[int]bool // the lines with a real key; true if a model translates it
+	known      int          // the real keys; a command line can have many on one line
 	candidates int          // the lines or flags that could have one
+	misspelled int          // the likely typos of translated keys, which known includes
 	commented  int
 	banner     bool
 }
 
+// separatedBy returns the heads function of a format in which one of some characters follows each key.
+func separatedBy(separators string) func(*source) []syntax.Head {
+	return func(f *source) []syntax.Head {
+		heads := slices.Clone(f.heads)
+		for i, h := range heads {
+			if strings.IndexByte(separators, h.Separator) < 0 {
+				heads[i].Key = ""
+			}
+		}
+		return heads
+	}
+}
+
+func yamlHeads(f *source) []syntax.Head {
+	return slices.DeleteFunc(separatedBy(":")(f), func(h syntax.Head) bool { return h.Indented && !h.Commented })
+}
+
 func (s *system) evidence(f *source) evidence {
 	e := evidence{system: s, lines: map[int]bool{}}
-	count := func(line int, name string) {
-		if e.candidates++; s.real.has(name) {
-			e.lines[line] = e.lines[line] || s.translates(name)
-		} else if len(f.heads) <= fewLines && len(name) >= 8 && e.candidates <= fewLines && s.translates(s.real.nearest(name)) {
-			e.lines[line] = true
-		}
-	}
-	if s.style == syntax.Flag && isCommand(f.lines) {
-		for _, it := range syntax.Command(f.lines, s.real.has) {
-			count(it.Line, it.Name)
-		}
-		return e
-	}
-	for _, h := range f.heads {
-		name := h.Key
-		if strings.Contains(s.separators, " ") { // only PostgreSQL, which also ignores case
-			name = strings.ToLower(name)
-		}
-		switch fits := strings.IndexByte(s.separators, h.Separator) >= 0; {
-		case h.Commented:
-			if fits && s.real.has(name) {
+	for _, h := range s.heads(f) {
+		known := s.real.has(h.Key)
+		if h.Commented {
+			if known {
 				e.commented++
 			}
-		case h.Indented && s.separators == ":": // nested YAML
-		case fits:
-			count(h.Line, name)
-		default:
-			e.candidates++
+			continue
+		}
+		if e.candidates++; known {
+			e.lines[h.Line], e.known = e.lines[h.Line] || s.translates(h.Key), e.known+1
+		} else if len(f.heads) <= fewLines && e.candidates <= fewLines && len(h.Key) >= 8 && s.translates(s.real.nearest(h.Key)) {
+			e.misspelled, e.known = e.misspelled+1, e.known+1
 		}
 	}
 	e.banner = s.banner != "" && slices.ContainsFunc(f.lines, func(line string) bool { return strings.Contains(line, s.banner) })
@@ -121,12 +125,11 @@ func (e *evidence) translated() (n int) {
 
 // score is 0 if the file is not the system's.
 func (e *evidence) score() int {
-	known := len(e.lines)
 	switch {
-	case e.candidates == 0 && (e.commented >= 2 || e.banner):
+	case e.candidates == 0 && (e.commented >= manyKeys || e.banner):
 		return 1 + e.commented
-	case e.commented >= manyCommented, known >= manyKeys, 2*known > e.candidates, e.translated() > 0:
-		return 4*(known+e.translated()) + e.commented
+	case e.commented >= manyCommented, e.known >= manyKeys, 2*e.known > e.candidates, e.translated()+e.misspelled > 0:
+		return 4*(e.known+e.translated()) + e.commented
 	}
 	return 0
 }
@@ -145,7 +148,7 @@ func identify(f *source, preferred *system) (*system, error) {
 	switch {
 	case best.system == nil && first < 0:
 		return nil, nil
-	case best.system == nil || isForeign(f):
+	case best.system == nil || slices.ContainsFunc(f.lines, mysqlSection.MatchString):
 		return nil, f.fail(f.heads[max(first, 0)].Line, "%s", unrecognized(f))
 	}
 	for _, e := range all {
@@ -163,30 +166,24 @@ func identify(f *source, preferred *system) (*system, error) {
 	return best.system, nil
 }
 
-// lookalikes are formats that people may expect to work, with the start of a line that gives each away.
-var lookalikes = []struct{ sign, message string }{
-	{"[mysqld]", "this is MySQL's configuration, which is not supported"},
-	{"{rabbit,", "this is RabbitMQ's Erlang term format (advanced.config), which is not supported; use rabbitmq.conf"},
-	{"KAFKA_", "Kafka's settings as environment variables are not supported; write them as properties, such as min.insync.replicas=2"},
+// lookalikes are formats that people may expect to work, each with a line that gives it away.
+var lookalikes = []struct {
+	sign    *regexp.Regexp
+	message string
+}{
+	{mysqlSection, "this is MySQL's configuration, which is not supported"},
+	{regexp.MustCompile(`^[\s\[]*\{rabbit,`), "this is RabbitMQ's Erlang term format (advanced.config), which is not supported; use rabbitmq.conf"},
+	{regexp.MustCompile(`^[-\s]*(?:export |name: |-e )?KAFKA_`), "Kafka's environment variables are not supported; write them as properties, such as min.insync.replicas=2"},
 }
 
-func lookalike(f *source) string {
-	for _, line := range f.lines {
-		for _, l := range lookalikes {
-			if strings.HasPrefix(strings.TrimLeft(strings.TrimPrefix(strings.TrimSpace(line), "["), " -"), strings.TrimPrefix(l.sign, "[")) {
-				return l.message
-			}
-		}
-	}
-	return ""
-}
-
-// isForeign recognizes my.cnf, which shares keys such as port and max_connections with postgresql.conf.
-func isForeign(f *source) bool { return lookalike(f) == lookalikes[0].message }
+// mysqlSection gives away my.cnf, which shares keys such as port and max_connections with postgresql.conf.
+var mysqlSection = regexp.MustCompile(`^\s*\[(?:mysqld|mariadb)\]`)
 
 func unrecognized(f *source) string {
-	if message := lookalike(f); message != "" {
-		return message
+	for _, l := range lookalikes {
+		if slices.ContainsFunc(f.lines, l.sign.MatchString) {
+			return l.message
+		}
 	}
 	return "no known settings found; expected Kafka's properties, cassandra.yaml, postgresql.conf, zoo.cfg, rabbitmq.conf, or etcd's flags or YAML"
 }
@@ -236,11 +233,4 @@ func (s *system) bestModel(sources []*source) *model {
 		}
 	}
 	return s.models[0]
-}
-
-// isCommand distinguishes etcd's flags and variables from its YAML file.
-func isCommand(lines []string) bool {
-	return slices.ContainsFunc(syntax.Command(lines, etcdKeys.has), func(it syntax.Item) bool {
-		return etcdKeys.has(it.Name) || it.Style == syntax.Variable || strings.Count(it.Name, "-") == 1 && len(lines) <= fewLines && etcdKeys.nearest(it.Name) != ""
-	})
 }

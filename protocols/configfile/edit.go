@@ -8,32 +8,47 @@ import (
 	"quorumlab/protocols/configfile/internal/syntax"
 )
 
-// Edit returns copies of files, in UTF-8, with the changes made. Existing lines keep their numbers: a new key goes at the end of its file,
-// or in a new last file if none suits it. External changes are skipped.
+// Edit returns copies of files, in UTF-8, with the changes made. A new key goes at the end of its file, or in a new last file if none suits
+// it; a new flag or variable goes beside the last one. External changes are skipped.
 func Edit(files []File, changes []Change) []File {
 	edited := slices.Clone(files)
-	for _, c := range changes {
-		if c.External || c.File >= len(files) {
-			continue
-		}
-		if c.File < 0 {
-			if c.File = len(files); len(edited) == len(files) {
-				edited = append(edited, File{})
+	for _, insertions := range []bool{false, true} { // insertions can move lines
+		for _, c := range changes {
+			if c.External || c.File >= len(files) || insertions != (c.Line <= 0) {
+				continue
 			}
+			if c.File < 0 {
+				if c.File = len(files); len(edited) == len(files) {
+					edited = append(edited, File{})
+				}
+			}
+			lines := strings.Split(edited[c.File].Text(), "\n")
+			if insertions {
+				lines = insertLine(lines, c.New)
+			} else if c.Line <= len(lines) {
+				editLine(lines[c.Line-1:], c)
+			}
+			edited[c.File].Data = []byte(strings.Join(lines, "\n"))
 		}
-		lines := strings.Split(edited[c.File].Text(), "\n")
-		if c.Line == 0 {
-			lines = appendLine(lines, c.New)
-		} else if c.Line <= len(lines) {
-			editLine(lines[c.Line-1:], c)
-		}
-		edited[c.File].Data = []byte(strings.Join(lines, "\n"))
 	}
 	return edited
 }
 
-// appendLine adds a line after the last one that has a setting or a comment, inside a Markdown fence if there is one.
-func appendLine(lines []string, text string) []string {
+func isShell(setting string) bool {
+	return strings.HasPrefix(setting, "-") || strings.HasPrefix(setting, "ETCD_")
+}
+
+func insertLine(lines []string, setting string) []string {
+	plain := syntax.Lines(strings.Join(lines, "\n"))
+	if isShell(setting) {
+		for _, it := range slices.Backward(syntax.Command(plain, etcdKeys.has)) {
+			for at := it.Line - 1; at >= 0 && (it.Style == syntax.Flag) == (setting[0] == '-'); at-- {
+				if before, after, found := strings.Cut(plain[at], it.Key); found {
+					return slices.Replace(lines, at, at+1, beside(before, it.Key, after, setting)...)
+				}
+			}
+		}
+	}
 	at, indent := len(lines), ""
 	for at > 0 && strings.TrimSpace(lines[at-1]) == "" {
 		at--
@@ -41,30 +56,47 @@ func appendLine(lines []string, text string) []string {
 	if fence := syntax.ClosingFence(lines); fence >= 0 {
 		at = fence
 	}
-	plain := syntax.Lines(strings.Join(lines, "\n"))
-	dedented := syntax.Dedent(plain)
-	for i := range at {
-		if code := strings.TrimSpace(plain[i]); code != "" && code[0] != '#' {
-			indent = plain[i][:len(plain[i])-len(dedented[i])]
+	for i, line := range syntax.Dedent(plain)[:at] {
+		if code := strings.TrimSpace(line); code != "" && code[0] != '#' {
+			indent = plain[i][:len(plain[i])-len(line)]
 		}
 	}
-	if at > 0 && strings.HasPrefix(text, "--") {
-		last := plain[at-1]
-		if item := listItem.FindString(last); item != "" {
-			indent = item
-		} else if code := strings.TrimSpace(last); strings.Contains(code, "--") && code[0] != '#' {
-			lines[at-1], indent = strings.TrimSuffix(strings.TrimRight(lines[at-1], " \t"), ` \`)+` \`, indent+"  "
-		}
-	} else if at > 0 && strings.HasSuffix(lines[at-1], `\`) {
+	if at > 0 && strings.HasSuffix(lines[at-1], `\`) {
 		indent = "\n" + indent // ends a dangling continuation
 	}
-	if lines = slices.Insert(lines, at, indent+text); at == len(lines)-1 {
+	if lines = slices.Insert(lines, at, indent+setting); at == len(lines)-1 {
 		lines = append(lines, "")
 	}
 	return lines
 }
 
-var listItem = regexp.MustCompile(`^\s*- +`)
+// linePrefix matches what can precede a flag or a variable that is alone on its line.
+var linePrefix = regexp.MustCompile(`^(\s*(?:- +(name: +)?|export |Environment=|-e |--env[ =])?)(["']?)$`)
+
+// beside writes a flag or a variable in front of another, in the same form. The other's line consists of before, key and after.
+func beside(before, key, after, setting string) []string {
+	line := before + key + after
+	name, value, _ := strings.Cut(setting, "=")
+	m := linePrefix.FindStringSubmatch(before)
+	quote := before[len(strings.TrimRight(before, `"'`)):]
+	switch {
+	case m == nil && (strings.HasSuffix(before, "-e "+quote) || strings.HasSuffix(before, "--env "+quote)):
+		return []string{before + setting + quote + " -e " + quote + key + after}
+	case m == nil && quote != "" && strings.ContainsAny(before, "[,"): // a list on one line
+		return []string{before + setting + quote + ", " + quote + key + after}
+	case m == nil:
+		return []string{before + setting + " " + key + after}
+	case m[2] != "": // Kubernetes
+		return []string{m[1] + name, strings.Repeat(" ", len(m[1])-len(m[2])) + `value: "` + value + `"`, line}
+	case strings.HasPrefix(after, ":"): // Compose
+		return []string{before + name + `: "` + value + `"`, line}
+	case strings.TrimSpace(m[1]) == "" && quote != "": // a list on several lines
+		return []string{before + setting + quote + ",", line}
+	case strings.HasSuffix(strings.TrimSpace(after), `\`) || setting[0] == '-' && strings.TrimSpace(m[1]) == "" || strings.Contains(m[1], "-e"):
+		return []string{before + setting + quote + ` \`, line}
+	}
+	return []string{before + setting + quote, line}
+}
 
 // editLine changes lines[0], and keeps its indentation and comment where it can.
 func editLine(lines []string, c Change) {
@@ -75,7 +107,7 @@ func editLine(lines []string, c Change) {
 	case !elided:
 	case after != "": // the closing quote
 		hidden = `(.*?)`
-	case strings.HasPrefix(before, "-") || strings.HasPrefix(before, "ETCD_"):
+	case isShell(before):
 		hidden = `([^\s"']*)`
 	case before == "": // a flag's value on its own line
 		hidden = `([^\s"'-][^\s"']*)`
@@ -84,8 +116,10 @@ func editLine(lines []string, c Change) {
 	}
 	loose := func(s string) string { return strings.ReplaceAll(regexp.QuoteMeta(s), " ", `\s*`) }
 	m := regexp.MustCompile(loose(before) + hidden + loose(after)).FindStringSubmatchIndex(line)
-	shell := strings.HasPrefix(c.Old, "-") || strings.HasPrefix(c.Old, "ETCD_") || before == ""
-	if m == nil || !shell && strings.HasSuffix(line, `\`) { // escapes, an alias or continuation lines: rewrite all of it
+	shell := isShell(c.Old) || before == ""
+	if m == nil && shell {
+		return // its value continues on the next line
+	} else if m == nil || !shell && strings.HasSuffix(line, `\`) { // escapes, an alias or continuation lines: rewrite all of it
 		last := 0
 		for last+1 < len(lines) && strings.HasSuffix(lines[last], `\`) {
 			last++

@@ -14,11 +14,11 @@ import (
 var etcdKeys = vocabularyOf(realkeys.Etcd)
 
 var etcd = system{
-	name:       "etcd",
-	files:      []string{"etcd's flags", "ETCD_* variables", "etcd.conf.yml"},
-	in:         "etcd's configuration",
-	style:      syntax.Flag,
-	separators: ":",
+	name:  "etcd",
+	files: []string{"etcd's flags", "ETCD_* variables", "etcd.conf.yml"},
+	in:    "etcd's configuration",
+	style: syntax.Flag,
+	heads: etcdHeads,
 	parse: func(lines []string) ([]syntax.Item, error) {
 		if isCommand(lines) {
 			return syntax.Command(lines, etcdKeys.has), nil
@@ -30,6 +30,30 @@ var etcd = system{
 	rejects: func(it *syntax.Item) bool { return it.Style == syntax.Flag },
 	arrange: arrangeEtcd,
 	models:  []*model{etcdModel("etcd", registryExternals), etcdModel("raft", raftExternals)},
+}
+
+// isCommand distinguishes etcd's flags and variables from its YAML file.
+func isCommand(lines []string) bool {
+	items := syntax.Command(lines, etcdKeys.has)
+	return slices.ContainsFunc(items, func(it syntax.Item) bool {
+		return etcdKeys.has(it.Name) || it.Style == syntax.Variable || len(items) <= fewLines && etcdKeys.nearest(it.Name) != ""
+	})
+}
+
+func etcdHeads(f *source) (heads []syntax.Head) {
+	for _, h := range f.heads {
+		if name, ok := syntax.FlagOf(h.Key); ok && h.Commented { // distributions ship an environment file that is all comments
+			h.Key = name
+			heads = append(heads, h)
+		}
+	}
+	if !isCommand(f.lines) {
+		return append(heads, yamlHeads(f)...)
+	}
+	for _, it := range syntax.Command(f.lines, etcdKeys.has) {
+		heads = append(heads, syntax.Head{Line: it.Line, Key: it.Name})
+	}
+	return heads
 }
 
 // etcdModel suits both engines, which differ in the keys that they have parameters for. The defaults are etcd 3.6's.
@@ -75,6 +99,7 @@ var goBoolean = words("true or false", "true=true,false=false,1=true,0=false,t=t
 func arrangeEtcd(r *reading) {
 	file := slices.ContainsFunc(r.lines, func(l *line) bool { return l.Style == syntax.Mapping })
 	named := slices.ContainsFunc(r.lines, func(l *line) bool { return l.Name == "config-file" && l.Value != "" && l.Style != syntax.Mapping })
+	r.style = etcdStyle(r, file)
 	for _, l := range r.lines {
 		switch {
 		case l.Name == "config-file" && file:
@@ -96,15 +121,28 @@ func arrangeEtcd(r *reading) {
 	}
 }
 
+// etcdStyle returns the style in which a new setting would take effect.
+func etcdStyle(r *reading, file bool) syntax.Style {
+	switch {
+	case file:
+		return syntax.Mapping
+	case len(r.lines) > 0:
+		return r.lines[len(r.lines)-1].Style
+	case slices.ContainsFunc(r.sources[0].heads, func(h syntax.Head) bool { return strings.HasPrefix(h.Key, "ETCD_") }):
+		return syntax.Variable
+	}
+	return syntax.Mapping
+}
+
 func combineEtcd(r *reading) {
 	heartbeat, election := r.find("heartbeat-interval"), r.find("election-timeout")
-	both := r.whole != 0 || heartbeat.applied() && election.applied()
+	both := r.whole != 0 || heartbeat.hasSettings() && election.hasSettings()
 	switch h, e := r.number("heartbeat-interval"), r.number("election-timeout"); {
 	case both && 5*h > e:
 		r.conflict("etcd refuses to start unless the election timeout is at least 5 heartbeat intervals.", "heartbeat-interval", "election-timeout")
 	case 2*h > e && e > 0:
 		for _, l := range []*line{heartbeat, election} {
-			if l != nil && l.entry.Settings != "" {
+			if l.hasSettings() {
 				r.withdraw(l, "")
 				l.warn("The election timeout must be several heartbeat intervals, and the sandbox's other value doesn't fit. Give both.")
 			}

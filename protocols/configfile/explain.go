@@ -21,7 +21,7 @@ func (r *reading) explainRest() {
 	for _, l := range r.lines {
 		known := s.real.has(l.Name) && (s.real.exact[l.Name] || plainKey.MatchString(l.Key) && l.Value != "")
 		nearest := ""
-		if !known && len(l.Name) >= 4 && searches < maxTypos {
+		if !known && len(l.Name) >= 3 && searches < maxTypos {
 			nearest, searches = s.real.nearest(l.Name), searches+1
 		}
 		hasValue := !l.Bare && l.Problem == "" && (l.Nested || strings.Trim(l.Value, "=") != "")

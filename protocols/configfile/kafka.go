@@ -11,15 +11,15 @@ import (
 )
 
 var kafka = system{
-	name:       "Kafka",
-	files:      []string{"server.properties", "producer.properties", "consumer.properties"},
-	style:      syntax.Property,
-	separators: "=:",
-	parse:      infallible(syntax.Properties),
-	real:       vocabularyOf(brokerKeys, producerKeys, consumerKeys, prefixedKeys),
-	markers:    []string{"node.id", "broker.id", "process.roles", "log.dirs", "log.dir", "listeners", "zookeeper.connect", "bootstrap.servers"},
-	arrange:    arrangeKafka,
-	models:     []*model{&kafkaModel},
+	name:    "Kafka",
+	files:   []string{"server.properties", "producer.properties", "consumer.properties"},
+	style:   syntax.Property,
+	heads:   separatedBy("=:"),
+	parse:   infallible(syntax.Properties),
+	real:    vocabularyOf(brokerKeys, producerKeys, consumerKeys, prefixedKeys),
+	markers: []string{"node.id", "broker.id", "process.roles", "log.dirs", "log.dir", "listeners", "zookeeper.connect", "bootstrap.servers"},
+	arrange: arrangeKafka,
+	models:  []*model{&kafkaModel},
 }
 
 var (
@@ -112,8 +112,10 @@ var assignors = codec{
 	read: func(f *engine.Field, name, text string) (value, error) {
 		first, rest, _ := strings.Cut(text, ",")
 		v, err := assignor.read(f, name, strings.TrimSpace(first))
-		if err != nil {
-			return v, unmodeled("The model has only RangeAssignor, RoundRobinAssignor and StickyAssignor, which revoke all partitions at a rebalance.")
+		if first = strings.TrimSpace(first); first == consumerPackage+"CooperativeStickyAssignor" || first == "cooperative-sticky" {
+			v = value{word: "sticky", nearest: "Cooperative rebalancing is not modeled, so every consumer stops during a rebalance."}
+		} else if err != nil {
+			return v, unmodeled("The model has only RangeAssignor, RoundRobinAssignor and StickyAssignor.")
 		}
 		v.private = rest != ""
 		return v, nil
@@ -137,15 +139,16 @@ func combineKafka(r *reading) {
 	checkIdempotence(r)
 	checkKafkaTimeouts(r)
 	if l := r.find("min.insync.replicas"); l.applied() && r.number("min-insync-replicas") > r.number("replication") {
-		l.remark("It is greater than the replication factor, " + r.current("replication") + ".")
+		l.remark("It is greater than the replication factor, " + r.current("replication") + ", so it can't guarantee that many copies.")
 		l.entry.Important = true
 	}
 
 	needed := int(max(r.number("replication"), r.number("offsets-replication")))
+	replicated := r.find("default.replication.factor") != nil || r.find("offsets.topic.replication.factor") != nil
 	switch {
 	case r.whole&broker != 0 && needed <= usualSize:
 		r.assumeSize("broker", "brokers", usualSize, "a broker's file does not give the size of the cluster")
-	case r.whole&broker != 0 || needed > int(r.number("broker")) && r.find("default.replication.factor") != nil:
+	case r.whole&broker != 0 || needed > int(r.number("broker")) && replicated:
 		r.assumeSize("broker", "brokers", needed, "the fewest that the replication factors need")
 	default:
 		r.keepSize("broker", "brokers")
@@ -175,7 +178,8 @@ func checkIdempotence(r *reading) {
 		if explicit != nil {
 			refuse(acks, "acks=all")
 			acks.remark("It conflicts with enable.idempotence=true on " + r.where(explicit, acks) + ".")
-			r.set("enable-idempotence", "false")
+			explicit.remark("The run is not idempotent.")
+			explicit.complete, acks.entry.Important = true, true
 			return
 		}
 		acks.remark("It also disables idempotence.")
@@ -218,9 +222,11 @@ func checkKafkaTimeouts(r *reading) {
 func editKafka(e *editor, param, value string) bool {
 	switch param {
 	case "acks":
+		e.change(param, value)
 		if l := e.find("enable.idempotence"); l != nil && value != "all" && strings.EqualFold(l.Value, "true") {
-			e.replace(l, "false", "Idempotence needs acks=all.")
+			e.add(e.removal(l, "Idempotence needs acks=all."))
 		}
+		return true
 	case "enable-idempotence":
 		if value == "true" && e.fixed("acks") != "all" {
 			e.change("acks", "all")

@@ -20,18 +20,18 @@ const (
 )
 
 var postgres = system{
-	name:       "PostgreSQL",
-	files:      []string{"postgresql.conf", "postgresql.auto.conf"},
-	in:         "postgresql.conf",
-	style:      syntax.Spaced,
-	separators: "= ",
-	parse:      infallible(syntax.Postgres),
-	real:       vocabularyOf(realkeys.PostgreSQL, includes),
-	markers:    []string{"data_directory", "listen_addresses", "hba_file", "dynamic_shared_memory_type", "default_text_search_config", "port"},
-	banner:     autoBanner,
-	rejects:    func(it *syntax.Item) bool { return !strings.Contains(it.Name, ".") }, // a name with a dot is an extension's
-	arrange:    arrangePostgres,
-	models:     []*model{&transactionsModel, &replicationModel},
+	name:    "PostgreSQL",
+	files:   []string{"postgresql.conf", "postgresql.auto.conf"},
+	in:      "postgresql.conf",
+	style:   syntax.Spaced,
+	heads:   postgresHeads,
+	parse:   infallible(syntax.Postgres),
+	real:    vocabularyOf(realkeys.PostgreSQL, includes),
+	markers: []string{"data_directory", "listen_addresses", "hba_file", "dynamic_shared_memory_type", "default_text_search_config", "port"},
+	banner:  autoBanner,
+	rejects: func(it *syntax.Item) bool { return !strings.Contains(it.Name, ".") }, // a name with a dot is an extension's
+	arrange: arrangePostgres,
+	models:  []*model{&transactionsModel, &replicationModel},
 }
 
 var postgresCaveats = []caveat{
@@ -51,9 +51,9 @@ var transactionsModel = model{
 		{name: "lock_timeout", value: pgInteger("ms", 0), unset: "0", matters: true},
 		{name: "statement_timeout", value: pgInteger("ms", 0), unset: "0"},
 		{name: "idle_in_transaction_session_timeout", value: pgInteger("ms", 0), unset: "0", matters: true},
-		{name: "max_prepared_transactions", value: pgInteger("", 0), unset: "0", matters: true},
+		{name: "max_prepared_transactions", value: pgInteger("", 0), unset: "0", means: ", which disables PREPARE TRANSACTION", matters: true},
 		{name: "max_pred_locks_per_page", value: pgInteger("", 0), unset: "2"},
-		{name: "tcp_keepalives_idle", value: keepalivesIdle, unset: "0", matters: true},
+		{name: "tcp_keepalives_idle", value: keepalivesIdle, unset: "0", means: ", which on Linux means 2 hours", matters: true},
 		{name: "tcp_user_timeout", value: nonzero(pgInteger("ms", 0), "0 leaves it to the operating system, which on Linux waits about 15 minutes."),
 			note: "The model's clients use the same timeout."},
 	},
@@ -69,12 +69,20 @@ var transactionsModel = model{
 		{param: "retries", name: "retries", in: "the application", line: "up to % retries after a serialization failure or a deadlock"},
 	},
 	combine: func(r *reading) {
-		if l := r.find("tcp_user_timeout"); r.whole != 0 && (l == nil || l.entry.Settings == "") {
+		if l := r.find("tcp_user_timeout"); r.whole != 0 && !l.hasSettings() {
 			own := r.field(r.key("tcp_user_timeout"))
 			r.set(own.Name, own.Value)
 			r.assume(own.Name, Assumption{"tcp_user_timeout", own.Value, "the model's value; by default, Linux retransmits for about 15 minutes"})
 		}
 	},
+}
+
+func postgresHeads(f *source) []syntax.Head {
+	heads := separatedBy("= ")(f)
+	for i := range heads {
+		heads[i].Key = strings.ToLower(heads[i].Key)
+	}
+	return heads
 }
 
 // arrangePostgres puts postgresql.auto.conf last, because PostgreSQL reads it last.

@@ -24,7 +24,7 @@ var replicationModel = model{
 	}, postgresCaveats...),
 	externals: []external{
 		{param: "server", in: "the cluster, by adding or removing standbys", line: "% servers, including the primary"},
-		{param: "fallback", in: failoverManager, line: "fall back to asynchronous replication after %", reset: "0ms"},
+		{param: "fallback", in: failoverManager, line: "fall back to asynchronous replication after %"},
 		{param: "lease", name: "leader lease", in: failoverManager, line: "a leader lease of %", shown: true},
 		{param: "misses", name: "missed checks before failover", in: failoverManager, line: "fail over after % missed checks", shown: true},
 	},
@@ -89,6 +89,7 @@ func combineStandbys(r *reading) {
 			s, names = standbys{}, nil
 		}
 	}
+	r.set("fallback", "0ms") // unlike MySQL, PostgreSQL waits for its standbys forever
 	local := level == "off" || level == "local"
 	switch {
 	case local:
@@ -158,7 +159,6 @@ func waitForStandbys(r *reading, l *line, s standbys) {
 		mode, implied = "sync", followers
 	}
 	r.setBy(l, "mode", mode)
-	r.setBy(l, "fallback", "0ms")
 	if required != implied || r.number("acks") != 0 { // without acks, a later change of mode has its full effect
 		r.setBy(l, "acks", strconv.Itoa(required))
 	}
@@ -198,7 +198,7 @@ func editStandbys(e *editor, param, _ string) bool {
 			}
 		}
 		value, note = fmt.Sprintf("ANY %d (%s)", required, list), "Commits block while too few standbys are connected."
-		if commit.applied() && commit.entry.Settings != "" {
+		if commit.hasSettings() {
 			e.replace(commit, "on", "")
 		}
 	}

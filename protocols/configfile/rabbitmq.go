@@ -11,13 +11,13 @@ import (
 )
 
 var rabbitmq = system{
-	name:       "RabbitMQ",
-	files:      []string{"rabbitmq.conf"},
-	in:         "rabbitmq.conf",
-	style:      syntax.Spaced,
-	separators: "=",
-	parse:      infallible(syntax.Sysctl),
-	real:       vocabularyOf(realkeys.RabbitMQ, "include"),
+	name:  "RabbitMQ",
+	files: []string{"rabbitmq.conf"},
+	in:    "rabbitmq.conf",
+	style: syntax.Spaced,
+	heads: separatedBy("="),
+	parse: infallible(syntax.Sysctl),
+	real:  vocabularyOf(realkeys.RabbitMQ, "include"),
 	markers: []string{"listeners.tcp.default", "listeners.ssl.default", "listeners.tcp", "listeners.tcp.1", "listeners.tcp.local", "loopback_users.guest",
 		"loopback_users", "default_user", "log.console", "cluster_name", "cluster_formation.peer_discovery_backend"},
 	rejects: func(*syntax.Item) bool { return true },

@@ -32,7 +32,7 @@ func Read(base *scenario.Script, files []File) (*Report, error) {
 		e.Protocol = other
 		return nil, e
 	}
-	r := &reading{system: s, model: m, base: base, sources: sources, settings: map[string]string{}}
+	r := &reading{system: s, model: m, base: base, style: s.style, sources: sources, settings: map[string]string{}, actual: map[string]int64{}}
 	if r.fields, err = engine.Describe(base.Cluster.Protocol.Params); err != nil {
 		return nil, &Error{Place: Place{File: -1}, Message: err.Error()}
 	}
@@ -61,7 +61,8 @@ type line struct {
 	part  part // the kinds of file that it can be in
 	key   *key // set if the line is the one that decides a parameter, or would if it were valid
 
-	implied string // the value of a Boolean flag that has none
+	implied  string // the value of a Boolean flag that has none
+	complete bool   // the reason already says what the run uses instead
 }
 
 // A reading is the state of Read.
@@ -71,12 +72,14 @@ type reading struct {
 	base   *scenario.Script
 	fields []engine.Field
 
+	style   syntax.Style // of a line that Changes adds
 	sources []*source
 	lines   []*line // in rising precedence
 	whole   part    // the kinds of file whose unset keys get the real system's defaults
 
 	params   []string // the keys of settings, in order
 	settings map[string]string
+	actual   map[string]int64 // the files' numbers for the settings that were limited to the model's range
 	assumed  []assumption
 	result   *scenario.Script // base with the settings
 }
@@ -109,7 +112,7 @@ func (r *reading) findWhole() {
 		}
 	}
 	for _, f := range r.sources {
-		if e := r.system.evidence(f); e.commented >= manyCommented && r.whole == 0 || e.commented >= 2 && len(r.lines) == 0 {
+		if e := r.system.evidence(f); e.commented >= manyCommented && r.whole == 0 || e.commented >= manyKeys && len(r.lines) == 0 {
 			r.whole = anyPart
 		}
 	}
@@ -165,6 +168,9 @@ func (r *reading) find(name string) *line {
 
 func (l *line) applied() bool { return l != nil && l.entry.Status == Applied }
 
+// hasSettings is also true for a line whose value was limited to the model's range.
+func (l *line) hasSettings() bool { return l != nil && l.entry.Settings != "" }
+
 func (l *line) ignore(reason string) { l.entry.Status, l.entry.Reason = NotModeled, reason }
 
 func (l *line) warn(reason string) {
@@ -209,7 +215,13 @@ func (r *reading) current(param string) string {
 	return r.base.Cluster.Setting(param)
 }
 
-func (r *reading) number(param string) int64 { return numberOf(r.current(param)) }
+// number returns the value that the real system would use for a count or a duration.
+func (r *reading) number(param string) int64 {
+	if n, ok := r.actual[param]; ok {
+		return n
+	}
+	return numberOf(r.current(param))
+}
 
 func (r *reading) report() (*Report, error) {
 	report := &Report{System: r.system.name, Protocol: r.model.protocol, Entries: []Entry{}, Assumed: []Assumption{}, reading: r}
@@ -226,7 +238,7 @@ func (r *reading) report() (*Report, error) {
 		return nil, &Error{Place: Place{File: -1}, Message: "the settings don't suit this scenario: " + err.Error()}
 	}
 	for _, l := range r.lines {
-		if l.key != nil && !l.applied() {
+		if l.key != nil && !l.applied() && !l.complete {
 			l.remark("The run uses " + r.spell(l.key, l.Name) + ".")
 		}
 		report.Entries = append(report.Entries, l.entry)
@@ -252,7 +264,7 @@ func (l *line) forget() {
 	if l.entry.Key == "" {
 		l.Item = syntax.Item{Line: l.Line, Style: l.Style}
 	}
-	if l.Value != l.entry.Value {
+	if l.Value != l.entry.Value || l.Nested || l.Problem != "" {
 		l.Value = ellipsis
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"quorumlab/protocols/configfile/internal/syntax"
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/realkeys"
 )
 
@@ -15,9 +16,10 @@ type system struct {
 	files []string // their usual names
 	in    string   // where a key belongs, for Change.In
 
-	style      syntax.Style // of a line that Changes adds
-	separators string       // what may follow a key
-	parse      func(lines []string) ([]syntax.Item, error)
+	style syntax.Style // the usual one
+	parse func(lines []string) ([]syntax.Item, error)
+	// heads, for detection, returns the heads that could be settings, with their keys as real has them. Others get an empty key.
+	heads func(f *source) []syntax.Head
 
 	real    *vocabulary
 	markers []string // keys that only a whole file has
@@ -58,6 +60,7 @@ type key struct {
 	part    part   // 0 if the system has one kind of file
 	value   codec
 	unset   string // the real system's default, in its syntax
+	means   string // continues "Kafka's default", if the value needs explaining
 	matters bool   // Report.Assumed lists it if it is unset
 	note    string // how the model differs
 	editing string // for Change.Note
@@ -135,6 +138,7 @@ type vocabulary struct {
 
 	once     sync.Once
 	names    []string // without the prefixes
+	folded   []string // names, after engine.Fold
 	exact    map[string]bool
 	prefixes []string
 }
@@ -149,7 +153,7 @@ func (v *vocabulary) index() {
 				if prefix, open := strings.CutSuffix(name, "*"); open {
 					v.prefixes = append(v.prefixes, prefix)
 				} else if !v.exact[name] {
-					v.names, v.exact[name] = append(v.names, name), true
+					v.names, v.folded, v.exact[name] = append(v.names, name), append(v.folded, engine.Fold(name)), true
 				}
 			}
 		}

@@ -8,26 +8,22 @@ import (
 )
 
 // nearest returns the real key that name misspells, or "". It is stricter than [engine.Nearest], because a key that merely resembles a
-// real one may come from a plugin or a later release: at most two letters may differ, and no digit.
+// real one may come from a plugin or a later release: one letter may be wrong, or two missing or extra, but no digit.
 func (v *vocabulary) nearest(name string) string {
 	v.index()
 	folded := engine.Fold(name)
 	own := letters(folded)
 	var near []string
-	for _, real := range v.names {
-		if len(real) > 2*len(folded) {
-			continue
-		}
-		other := engine.Fold(real)
+	for n, other := range v.folded {
 		if gap := len(other) - len(folded); gap < -2 || gap > 2 {
 			continue
 		}
 		differences := 0
-		for i, n := range letters(other) {
-			differences += max(n-own[i], own[i]-n)
+		for i, count := range letters(other) {
+			differences += max(count-own[i], own[i]-count)
 		}
 		if differences <= 2 && digitsOf(other) == digitsOf(folded) {
-			near = append(near, real)
+			near = append(near, v.names[n])
 		}
 	}
 	return engine.Nearest(name, near)

@@ -23,8 +23,8 @@ type value struct {
 	word   string
 	number int64
 
-	rounded bool // the parameter takes only whole numbers
-	private bool // the text has more than the model reads, so the report leaves it out
+	nearest string // if the value is only the nearest that the model has, why
+	private bool   // the text has more than the model reads, so the report leaves it out
 }
 
 // An unmodeled error explains, in a full sentence, why a valid value is not applied.

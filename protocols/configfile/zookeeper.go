@@ -11,15 +11,15 @@ import (
 )
 
 var zookeeper = system{
-	name:       "ZooKeeper",
-	files:      []string{"zoo.cfg"},
-	in:         "zoo.cfg",
-	style:      syntax.Property,
-	separators: "=:",
-	parse:      infallible(syntax.Properties),
-	real:       vocabularyOf(realkeys.ZooKeeper),
-	markers:    []string{"dataDir", "clientPort", "secureClientPort"},
-	models:     []*model{&zookeeperModel},
+	name:    "ZooKeeper",
+	files:   []string{"zoo.cfg"},
+	in:      "zoo.cfg",
+	style:   syntax.Property,
+	heads:   separatedBy("=:"),
+	parse:   infallible(syntax.Properties),
+	real:    vocabularyOf(realkeys.ZooKeeper),
+	markers: []string{"dataDir", "clientPort", "secureClientPort"},
+	models:  []*model{&zookeeperModel},
 }
 
 var zookeeperModel = model{
@@ -84,7 +84,7 @@ func combineZooKeeper(r *reading) {
 		r.assumeSize("server", "ensemble size", 1, "without server lines, ZooKeeper runs standalone")
 	}
 	for _, limit := range []struct{ name, param, sample string }{{"initLimit", "init-limit", "10"}, {"syncLimit", "sync-limit", "5"}} {
-		if l := r.find(limit.name); r.whole != 0 && (l == nil || l.entry.Settings == "") {
+		if l := r.find(limit.name); r.whole != 0 && !l.hasSettings() {
 			r.set(limit.param, limit.sample)
 			if l == nil && len(voters) > 1 {
 				r.assume(limit.param, Assumption{limit.name, limit.sample, "the value in zoo_sample.cfg; an ensemble refuses to start without this key"})
@@ -107,7 +107,7 @@ func editZooKeeper(e *editor, param, value string) bool {
 	for _, l := range e.lines {
 		if serverKey.MatchString(l.Name) {
 			highest = max(highest, numberOf(strings.TrimPrefix(l.Name, "server.")))
-			if l.entry.Settings == "" {
+			if !l.hasSettings() {
 				continue
 			}
 			if missing--; missing < 0 {

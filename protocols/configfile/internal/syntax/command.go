@@ -11,21 +11,34 @@ const variablePrefix = "ETCD_"
 
 var (
 	flagWord     = regexp.MustCompile(`^(--?)([A-Za-z][-\w]*)(=|$)`)
+	anyFlag      = regexp.MustCompile(`(?:^|[-\s"'])-[A-Za-z]`)
 	variableWord = regexp.MustCompile(`^(?:Environment=|--env=)?(` + variablePrefix + `[A-Z0-9_]+)(=|:$|$)`)
 	etcdImage    = regexp.MustCompile(`^[-\w.:/${}]*/etcd(?:[:@].*)?$|^etcd(?:\.exe)?$`)
 )
 
+// FlagOf returns the name of the flag that an ETCD_* variable stands for.
+func FlagOf(variable string) (name string, ok bool) {
+	name, ok = strings.CutPrefix(variable, variablePrefix)
+	return strings.ToLower(strings.ReplaceAll(name, "_", "-")), ok
+}
+
 // A word is a shell word, without its quotes.
 type word struct {
-	text  string
-	line  int
-	quote string // the quotation mark that follows its first "=", or else the one that opens it
-	first bool   // it begins a line that does not continue another
+	text   string
+	line   int
+	quote  string // its last opening quotation mark
+	quoted int    // the offset in text at which that quotation begins
+	first  bool   // it begins a line that does not continue another
 }
 
 // Command finds etcd's flags and ETCD_* variables in a shell command, an environment file, a systemd unit, a Kubernetes manifest or a
 // Compose file. It ignores all other text, including the flags of other programs. A flag with a single dash counts only if isFlag accepts it.
 func Command(lines []string, isFlag func(name string) bool) (items []Item) {
+	if !slices.ContainsFunc(lines, func(line string) bool {
+		return isCode(line) && (strings.Contains(line, variablePrefix) || anyFlag.MatchString(line))
+	}) {
+		return nil
+	}
 	words := split(lines)
 	// value returns the word at index i if it can be the value of the word before it.
 	value := func(i int) (w word, at int, ok bool) {
@@ -44,11 +57,12 @@ func Command(lines []string, isFlag func(name string) bool) (items []Item) {
 		}
 		program := strings.TrimPrefix(w.text, "ExecStart=")
 		if m := variableWord.FindStringSubmatch(w.text); m != nil {
-			it := Item{Line: w.line, Style: Variable, Key: m[1], Name: strings.ToLower(strings.ReplaceAll(m[1][len(variablePrefix):], "_", "-"))}
+			it := Item{Line: w.line, Style: Variable, Key: m[1]}
+			it.Name, _ = FlagOf(it.Key)
 			switch {
 			case m[2] == "=":
 				it.Lead, it.Value = m[1]+"=", w.text[len(m[0]):]
-				if strings.Contains(lines[w.line-1], it.Lead+w.quote) {
+				if w.quoted == len(m[0]) {
 					it.Quote = w.quote
 				}
 			case m[2] == ":" && i+1 < len(words) && !words[i+1].first:
@@ -68,7 +82,7 @@ func Command(lines []string, isFlag func(name string) bool) (items []Item) {
 			if foreign || wrapper || m[1] == "-" && !isFlag(m[2]) {
 				continue
 			}
-			if !it.Bare && strings.Contains(lines[w.line-1], it.Lead+w.quote) {
+			if !it.Bare && w.quoted == len(m[0]) {
 				it.Quote = w.quote
 			}
 			if next, at, ok := value(i + 1); it.Bare && ok {
@@ -138,7 +152,7 @@ func split(lines []string) (words []word) {
 			case c == open:
 				open = 0
 			case open == 0 && (c == '"' || c == '\''):
-				open, current.quote = c, string(c)
+				open, current.quote, current.quoted = c, string(c), len(text)
 			case c == '\\' && open != '\'' && i+1 < len(line):
 				i++
 				text = append(text, line[i])

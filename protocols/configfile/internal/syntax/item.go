@@ -41,7 +41,7 @@ type Item struct {
 	Lead    string // the text from the key up to the value
 	Quote   string // the quotation mark around the value, if any
 	Bare    bool   // nothing but white space follows the key or separates it from the value
-	Nested  bool   // the value is a list or a map, and Value is empty
+	Nested  bool   // the value is a list, a map or unreadable, and Value is empty
 	Problem string // the syntax error, as a sentence that quotes nothing
 }
 

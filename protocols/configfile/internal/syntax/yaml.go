@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"sort"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -21,44 +22,55 @@ func (e *ExpansionError) Error() string { return "the YAML is too large once its
 // Problem. The library's messages are dropped, because they can quote the text.
 func YAML(lines []string) ([]Item, error) {
 	lines = Dedent(lines)
+	r := yamlReader{budget: MaxNodes}
 	for _, tab := range []int{8, 4, 2} { // YAML forbids tabs in indentation, but editors put them there
 		if roots, err := documents(expandTabs(lines, tab)); err == nil {
-			return topLevel(roots, 0)
+			err = r.add(roots, 0)
+			return r.items, err
 		}
 		if !slices.ContainsFunc(lines, func(line string) bool { return strings.Contains(line[:indentOf(line)], "\t") }) {
 			break
 		}
 	}
-	var items []Item
 	lines = expandTabs(lines, 8)
 	for start, end := 0, 1; start < len(lines); start, end = end, end+1 {
-		for end < len(lines) && (!isCode(lines[end]) || strings.ContainsRune(" -]}", rune(lines[end][0]))) {
+		for end < len(lines) && (lines[end] == "" || strings.ContainsRune(" -]}", rune(lines[end][0]))) {
 			end++
 		}
-		block, err := yamlBlock(lines[start:end], start)
-		if err != nil {
+		if err := r.addBlock(lines[start:end], start); err != nil {
 			return nil, err
 		}
-		items = append(items, block...)
 	}
-	return items, nil
+	return r.items, nil
 }
 
-// yamlBlock reads one top-level key of a file that has a syntax error. It follows offset lines.
-func yamlBlock(lines []string, offset int) ([]Item, error) {
+type yamlReader struct {
+	items  []Item
+	budget int // of nodes
+}
+
+// addBlock reads one top-level key of a file that has a syntax error. It follows offset lines.
+func (r *yamlReader) addBlock(lines []string, offset int) error {
 	roots, err := documents(lines)
 	if err == nil {
-		return topLevel(roots, offset)
+		return r.add(roots, offset)
 	}
-	first := max(0, slices.IndexFunc(lines, isCode))
-	it := Item{Line: offset + first + 1, Style: Mapping, Bare: true, Problem: "YAML syntax error in this setting. Check its indentation, quotes and brackets."}
-	if key, _, found := strings.Cut(lines[first], ":"); found {
-		it.Key, it.Name, it.Lead = key, key, key+": "
-	}
+	problem := "YAML syntax error. Check the indentation, quotes and brackets, and the space after the colon."
 	if strings.Contains(err.Error(), "unknown anchor") {
-		it.Problem = "This YAML alias can't be resolved: its anchor is missing, or the file has a syntax error elsewhere."
+		problem = "This YAML alias can't be resolved: its anchor is missing, or the file has a syntax error elsewhere."
 	}
-	return []Item{it}, nil
+	broken := sort.Search(len(lines), func(i int) bool {
+		_, err := documents(lines[:i+1])
+		return err != nil
+	})
+	roots, _ = documents(lines[:broken])
+	err = r.add(roots, offset)
+	it := Item{Line: offset + broken + 1, Style: Mapping, Bare: true, Problem: problem}
+	if key, _, found := strings.Cut(strings.TrimSpace(lines[broken]), ":"); found {
+		it.Key, it.Name, it.Lead, it.Nested = key, key, key+": ", true
+	}
+	r.items = append(r.items, it)
+	return err
 }
 
 func expandTabs(lines []string, width int) []string {
@@ -77,6 +89,7 @@ func expandTabs(lines []string, width int) []string {
 	return out
 }
 
+// documents returns the top-level maps.
 func documents(lines []string) (roots []*yaml.Node, err error) {
 	decoder := yaml.NewDecoder(strings.NewReader(strings.Join(lines, "\n")))
 	for {
@@ -86,25 +99,26 @@ func documents(lines []string) (roots []*yaml.Node, err error) {
 		} else if err != nil {
 			return nil, err
 		}
-		roots = append(roots, document.Content...)
+		for _, root := range document.Content {
+			if root.Kind == yaml.MappingNode {
+				roots = append(roots, root)
+			} else if root.Tag != "!!null" {
+				return nil, errors.New("not a map")
+			}
+		}
 	}
 }
 
-func topLevel(roots []*yaml.Node, offset int) (items []Item, err error) {
-	budget := MaxNodes
+func (r *yamlReader) add(roots []*yaml.Node, offset int) error {
 	for _, root := range roots {
 		for _, n := range root.Content {
-			if !fits(n, &budget, 0) {
-				return nil, &ExpansionError{offset + n.Line}
+			if !fits(n, &r.budget, 0) {
+				return &ExpansionError{offset + n.Line}
 			}
 		}
-		if root.Kind == yaml.MappingNode {
-			items = appendPairs(items, root, offset)
-		} else if root.Tag != "!!null" {
-			items = append(items, Item{Line: offset + root.Line, Style: Mapping, Problem: "YAML syntax error: expected key: value, with a space after the colon."})
-		}
+		r.items = appendPairs(r.items, root, offset)
 	}
-	return items, nil
+	return nil
 }
 
 // fits counts a node's expansion against a budget. The limit on depth stops an alias that contains itself.
@@ -129,7 +143,9 @@ func appendPairs(items []Item, m *yaml.Node, offset int) []Item {
 				sources = value.Content
 			}
 			for _, source := range slices.Backward(sources) {
-				items = appendPairs(items, resolved(source), offset)
+				if source = resolved(source); source.Kind == yaml.MappingNode {
+					items = appendPairs(items, source, offset)
+				}
 			}
 			continue
 		}
