@@ -12,6 +12,7 @@ import (
 // it; a new flag or variable goes beside the last one. External changes are skipped.
 func Edit(files []File, changes []Change) []File {
 	edited := slices.Clone(files)
+	texts := map[int][]string{}
 	for _, insertions := range []bool{false, true} { // insertions can move lines
 		for _, c := range changes {
 			if c.External || c.File >= len(files) || insertions != (c.Line <= 0) {
@@ -22,14 +23,18 @@ func Edit(files []File, changes []Change) []File {
 					edited = append(edited, File{})
 				}
 			}
-			lines := strings.Split(edited[c.File].Text(), "\n")
-			if insertions {
-				lines = insertLine(lines, c.New)
+			if texts[c.File] == nil {
+				texts[c.File] = strings.Split(edited[c.File].Text(), "\n")
+			}
+			if lines := texts[c.File]; insertions {
+				texts[c.File] = insertLine(lines, c.New)
 			} else if c.Line <= len(lines) {
 				editLine(lines[c.Line-1:], c)
 			}
-			edited[c.File].Data = []byte(strings.Join(lines, "\n"))
 		}
+	}
+	for i, lines := range texts {
+		edited[i].Data = []byte(strings.Join(lines, "\n"))
 	}
 	return edited
 }

@@ -70,7 +70,6 @@ func etcdModel(protocol string, externals []external) *model {
 		caveats: []caveat{
 			{"unsafe-no-fsync", "false", "The model syncs its log before it responds. Without fsync, a power outage can lose acknowledged writes."},
 			{"force-new-cluster", "false", "The model never discards its membership. With this flag, each restart forms a new one-member cluster."},
-			{"pre-vote", "true", "This model always runs a pre-vote. The raft sandbox models this key."},
 			{"strict-reconfig-check", "true", "The run does not change the membership. Without this check, a change can cost the cluster its quorum."},
 			{"config-file", "-", "The file is not followed, and etcd ignores all other flags and variables when it has one. Give that file instead."},
 		},
@@ -99,6 +98,12 @@ var goBoolean = words("true or false", "true=true,false=false,1=true,0=false,t=t
 func arrangeEtcd(r *reading) {
 	file := slices.ContainsFunc(r.lines, func(l *line) bool { return l.Style == syntax.Mapping })
 	named := slices.ContainsFunc(r.lines, func(l *line) bool { return l.Name == "config-file" && l.Value != "" && l.Style != syntax.Mapping })
+	flags := map[string]*line{}
+	for _, l := range r.lines {
+		if l.Style == syntax.Flag {
+			flags[l.Name] = l
+		}
+	}
 	r.style = etcdStyle(r, file)
 	for _, l := range r.lines {
 		switch {
@@ -111,12 +116,12 @@ func arrangeEtcd(r *reading) {
 			l.warn("etcd ignores its flags and variables when it has a configuration file.")
 		case l.Name == "pre-vote" && l.Style == syntax.Flag && l.Bare:
 			l.implied = "true"
+		case l.Style == syntax.Variable && flags[l.Name] != nil:
+			l.reject("etcd refuses to start with both this variable and its flag, which is on " + r.where(flags[l.Name], l) + ".")
 		case l.Value == "" && !l.Nested && l.Style != syntax.Flag && l.Name != "initial-cluster":
 			l.ignore("An empty value means the default.")
-		case l.Style == syntax.Variable && l.Value != "":
-			if i := slices.IndexFunc(r.lines, func(flag *line) bool { return flag.Name == l.Name && flag.Style == syntax.Flag }); i >= 0 {
-				l.reject("etcd refuses to start with both this variable and its flag, which is on " + r.where(r.lines[i], l) + ".")
-			}
+		case l.Name == "pre-vote" && l.Style != syntax.Mapping && slices.Contains([]string{"yes", "no", "on", "off"}, strings.ToLower(l.Value)):
+			l.reject("Expected true or false.")
 		}
 	}
 }
@@ -150,17 +155,15 @@ func combineEtcd(r *reading) {
 	}
 
 	l := r.last("initial-cluster", 0)
-	var names []string
+	names := map[string]bool{}
 	if l != nil && l.Value != "" {
 		for member := range strings.SplitSeq(l.Value, ",") {
 			name, url, _ := strings.Cut(strings.TrimSpace(member), "=")
 			if !strings.Contains(url, "://") && !placeholder.MatchString(url) {
-				names = nil
+				clear(names)
 				break
 			}
-			if !slices.Contains(names, name) && len(names) < MaxLines {
-				names = append(names, name) // a member may have several URLs
-			}
+			names[name] = true // a member may have several URLs
 		}
 	}
 	discovered := slices.ContainsFunc(r.lines, func(l *line) bool {

@@ -60,7 +60,7 @@ var kafkaModel = model{
 		{name: "delivery.timeout.ms", part: producer, value: nonzero(milliseconds, zeroTime), unset: "120000"},
 		{name: "metadata.max.age.ms", part: producer, value: nonzero(longTime, zeroTime), unset: "300000"},
 
-		{name: "enable.auto.commit", param: "commit", part: consumer, value: words("true or false", "true=auto,false=after"), unset: "true", matters: true},
+		{name: "enable.auto.commit", part: consumer, value: words("true or false", "true=auto,false=after"), unset: "true", matters: true},
 		{name: "auto.commit.interval.ms", part: consumer, value: milliseconds, unset: "5000"},
 		{name: "auto.offset.reset", part: consumer, value: offsetReset, unset: "latest", matters: true},
 		{name: "partition.assignment.strategy", part: consumer, value: assignors, unset: consumerPackage + "RangeAssignor"},

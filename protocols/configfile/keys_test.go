@@ -31,7 +31,7 @@ func TestTheTablesNameRealKeysAndParameters(t *testing.T) {
 			names += " " + k.name + " " + k.former
 			f := r.field(&k)
 			if f == nil {
-				if m.protocol != "etcd" { // it shares raft's keys
+				if m.protocol != "etcd" || k.name != "snapshot-count" { // only raft has it
 					t.Errorf("%s has no parameter for %s", m.protocol, k.name)
 				}
 				continue

@@ -168,6 +168,7 @@ var translations = []struct{ protocol, text, settings, report string }{
 	{"cassandra", "num_tokens:\nmemtable: 5\ngossip: 0ms\nreplication_factor: 1", "", "1 not-modeled num_tokens=: An empty value"},
 
 	{"transactions", "deadlock_timeout '1.5 min'\ntcp_keepalives_idle = 0x10\nmax_pred_locks_per_page = 010", "deadlock-timeout=90s max-pred-locks-per-page=8 tcp-keepalives-idle=16s", ""},
+	{"transactions", `default_transaction_isolation = 'S\145ri\alizable'`, "default-transaction-isolation=serializable", ""},
 	{"transactions", "deadlock_timeout = 1.5s\ndefault_transaction_isolation = read committed\ntcp_user_timeout = 1m", "",
 		"1 invalid! deadlock_timeout=: Syntax error\n2 invalid!\n3 invalid! tcp_user_timeout=1m: Expected a time"},
 	{"transactions", "fsync = off\nfull_page_writes = TRUE\ninclude 'a.conf'\nsynchronous_standby_names = 'a'", "",
@@ -199,6 +200,7 @@ var translations = []struct{ protocol, text, settings, report string }{
 	{"etcd", "election-timeout: 2000\nttl: 3\ntimers: timeouts", "election-timeout=2s", ""},
 	{"etcd", `ETCD_OPTS="--election-timeout 2000"`, "election-timeout=2s", ""},
 	{"raft", "--pre-vote --snapshot-count=500000", "pre-vote=true compact=100000", ""},
+	{"raft", "--pre-vote=yes", "", "1 invalid! --pre-vote=: Expected true or false."},
 	{"raft", "--pre-vote false", "", "1 invalid! --pre-vote=: A Boolean flag"},
 	{"raft", "--heartbeat-interval=500", "", "1 not-modeled! --heartbeat-interval=500: The election timeout must"},
 }

@@ -2,6 +2,7 @@ package syntax
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 )
 
@@ -17,7 +18,7 @@ var (
 	pgString    = regexp.MustCompile(`^'((?:[^'\\]|\\.|'')*)'[ \t]*(?:#.*)?$`)
 	pgUnquoted  = regexp.MustCompile(`^([` + pgLetter + `][-._:/0-9` + pgLetter + `]*|[-+]?[0-9]+[A-Za-z]*|[-+]?0x[0-9A-Fa-f]+[A-Za-z]*|` +
 		`[-+]?[0-9]*\.[0-9]*(?:[Ee][-+]?[0-9]+)?)[ \t]*(?:#.*)?$`)
-	pgEscapes = strings.NewReplacer(`''`, `'`, `\'`, `'`, `\\`, `\`, `\t`, "\t", `\n`, "\n")
+	pgEscape = regexp.MustCompile(`''|\\(?:[0-7]{1,3}|.)`)
 )
 
 // Postgres reads postgresql.conf. Include directives are returned as ordinary items.
@@ -40,7 +41,7 @@ func pgSetting(number int, line string) Item {
 	it.Lead, it.Key, it.Name, it.Bare = lead[0], lead[1], strings.ToLower(lead[1]), lead[2] == ""
 	rest := line[len(it.Lead):]
 	if m := pgString.FindStringSubmatch(rest); m != nil {
-		it.Value, it.Quote = pgEscapes.Replace(m[1]), "'"
+		it.Value, it.Quote = pgEscape.ReplaceAllStringFunc(m[1], pgUnescape), "'"
 		return it
 	}
 	if m := pgUnquoted.FindStringSubmatch(rest); m != nil && !pgQualified.MatchString(m[1]) {
@@ -57,4 +58,15 @@ func pgSetting(number int, line string) Item {
 		it.Problem = "Syntax error: a value that is not a single word or number needs single quotes."
 	}
 	return it
+}
+
+func pgUnescape(escape string) string {
+	rest := escape[1:]
+	if code, err := strconv.ParseUint(rest, 8, 16); err == nil {
+		return string([]byte{byte(code)})
+	}
+	if control := strings.Index("bfnrt", rest); control >= 0 {
+		return "\b\f\n\r\t"[control : control+1]
+	}
+	return rest
 }
