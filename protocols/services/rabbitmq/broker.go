@@ -28,9 +28,10 @@ type broker struct {
 
 	redelivered int // deliveries with the redelivered flag
 
-	raft            *raftsmall.Server // nil with classic queues
-	applied         int               // Raft entries applied
-	pendingConsumes []pendingConsume  // subscriptions that arrived before the first leader was known
+	raft               *raftsmall.Server // nil with classic queues
+	applied            int               // Raft entries applied
+	pendingConsumes    []pendingConsume  // subscriptions that arrived before the first leader was known
+	pendingDefinitions []pendingDefinition
 
 	detector  detector
 	confirms  []int          // the full sequence numbers of proposed enqueues, in order: the log has only their counts
@@ -90,7 +91,11 @@ func (n *broker) handle(in engine.Input, out *engine.Out) {
 	case netTick:
 		n.hostSilent(out)
 	case Bind, Policy:
-		n.configure(in.Op, e, out)
+		if n.raft != nil && !n.serves && in.Now == 0 {
+			n.holdDefinition(in.Op, e, out)
+		} else {
+			n.configure(in.Op, e, out)
+		}
 	}
 }
 

@@ -38,6 +38,7 @@
 //   - A message is confirmed when its enqueue is committed.
 //   - A message that is requeued more than delivery-limit times is dropped or dead-lettered. Without a limit, it is requeued at the back.
 //   - After a failover, only messages that were checked out are marked as redelivered.
+//   - A bind or policy command goes to the leader. A broker that gets one at time 0 starts the first election, and applies it once elected.
 //   - A prefetch of 0 means 2,000.
 //   - With overflow=reject-publish, the queue exceeds max-length by at least one message, and then rejects publishes until it has drained to
 //     80% of the limit (rabbit_fifo.erl).

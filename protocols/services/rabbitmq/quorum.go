@@ -35,6 +35,7 @@ func (n *broker) applyCommitted(now engine.Time, out *engine.Out) {
 		}
 	}
 	if n.applied > 0 {
+		n.definePending(out)
 		n.openPending(out)
 	}
 }
@@ -72,6 +73,30 @@ func (n *broker) stepDown(out *engine.Out) {
 	n.channels, n.confirms, n.serves = nil, nil, false
 	n.queues, n.defined, n.last, n.stored, n.applied = nil, definitions{}, 0, 0, 0
 	n.declareDefaultQueues()
+}
+
+// A pendingDefinition is a Bind or Policy command from the start of the run, which is waiting for the first election.
+type pendingDefinition struct {
+	Op   engine.OpID
+	Text string // as in the log
+}
+
+// holdDefinition starts the first election, so that this broker leads and can apply the definition before it accepts a publish.
+func (n *broker) holdDefinition(op engine.OpID, what any, out *engine.Out) {
+	if n.pendingDefinitions = append(n.pendingDefinitions, pendingDefinition{op, engine.Print(what)}); len(n.pendingDefinitions) == 1 {
+		out.In(scope, n.raft, engine.Input{Event: raftsmall.Campaign{}, From: n.ID})
+	}
+}
+
+func (n *broker) definePending(out *engine.Out) {
+	for _, d := range n.pendingDefinitions {
+		what := parseEntry(d.Text)
+		if n.serves {
+			n.define(what, out) // a publish must not find it missing while it is replicated
+		}
+		n.configure(d.Op, what, out)
+	}
+	n.pendingDefinitions = nil
 }
 
 // A pendingConsume is a subscription that is waiting for the first leader to be known.

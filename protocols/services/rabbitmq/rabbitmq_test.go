@@ -195,6 +195,22 @@ func TestAPolicyAppliesOnlyToItsQueueAndSurvivesARestart(t *testing.T) {
 	}
 }
 
+func TestBindingsFromTheStartOfARunApplyToQuorumQueues(t *testing.T) {
+	for _, brokers := range []int{1, 3, 5} {
+		p := defaults()
+		p.QueueType = quorum
+		w, err := sim.New(&Protocol, sim.Options{Seed: 1, Counts: map[byte]int{'n': brokers, 'w': 0}, Params: p, Check: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		scenariotest.Do(t, w, "command n1 bind orders key=new", "load c1 publish key=new every=5ms count=20")
+		advance(w, 5*engine.Second)
+		if q := brokerOf(t, w).queue("orders"); q == nil || len(slices.Compact(slices.Sorted(slices.Values(queuedJobs(q))))) != 20 {
+			t.Errorf("with %d brokers, the queue is %v, expected 20 jobs", brokers, q)
+		}
+	}
+}
+
 func TestAQuorumQueueWithoutADeliveryLimitRequeuesAtTheTail(t *testing.T) {
 	for limit, want := range map[int]string{0: "j2", 20: "j1"} {
 		w := world(t, 1, func(p *Params) {

@@ -46,9 +46,10 @@ func (n *broker) define(what any, out *engine.Out) {
 	d := &n.defined
 	switch x := what.(type) {
 	case Bind:
-		if !slices.Contains(d.Bindings, x) {
-			d.Bindings = append(d.Bindings, x)
+		if slices.Contains(d.Bindings, x) {
+			return
 		}
+		d.Bindings = append(d.Bindings, x)
 		n.declare(x.Queue)
 		if x.Key == "" {
 			out.Note("% binds queue “%” with an empty binding key.", n.ID, x.Queue)
