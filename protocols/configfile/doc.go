@@ -1,5 +1,13 @@
 // Package configfile reads the configuration files of real systems, and translates the keys that an engine models into settings of a
-// cluster line.
+// cluster line. docs/configuration.md lists the formats and the keys.
 //
-// Configuration files contain passwords. A [Report] therefore has the value of a key only if an engine models that key.
+// [Detect] picks a protocol for some files, and [Read] reports on each of their lines. [Report.Changes] goes the other way, from a
+// sandbox's fix to the lines to edit, and [Edit] makes those edits.
+//
+// Configuration files contain passwords. A [Report] therefore has the value of a key only if an engine models that key, and an [Error]
+// never quotes the text.
+//
+// Each system has a file with a table of the keys that are applied, so that nothing else can be set from a file. A key finds its
+// parameter and unit through the engine's aliases, and the table adds the real system's range and default. Keys that are more than a
+// rename are translated in the system's combine function.
 package configfile

@@ -70,7 +70,6 @@ func etcdModel(protocol string, externals []external) *model {
 		caveats: []caveat{
 			{"unsafe-no-fsync", "false", "The model syncs its log before it responds. Without fsync, a power outage can lose acknowledged writes."},
 			{"force-new-cluster", "false", "The model never discards its membership. With this flag, each restart forms a new one-member cluster."},
-			{"strict-reconfig-check", "true", "The run does not change the membership. Without this check, a change can cost the cluster its quorum."},
 			{"config-file", "-", "The file is not followed, and etcd ignores all other flags and variables when it has one. Give that file instead."},
 		},
 		externals: externals,

@@ -19,7 +19,6 @@ var replicationModel = model{
 	combined: []string{standbyNames},
 	caveats: append([]caveat{
 		{"recovery_min_apply_delay", "0", "The model's standbys apply records without this delay, so the run's reads are less stale."},
-		{"max_wal_senders", "", "The model has no limit on standbys. PostgreSQL refuses those beyond this number."},
 		{"wal_level", "replica logical hot_standby archive", "The model always replicates. With wal_level minimal, PostgreSQL can't have standbys."},
 	}, postgresCaveats...),
 	externals: []external{
