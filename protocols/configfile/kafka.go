@@ -28,10 +28,9 @@ var (
 	longTime     = integer(0, math.MaxInt64)
 )
 
-const (
-	zeroTime  unmodeled = "The model needs a time above 0 for this key."
-	newTopics           = "This affects only topics that are created later."
-)
+const zeroTime unmodeled = "The model needs a time above 0 for this key."
+
+const newTopics = "This affects only topics that are created later."
 
 // The defaults are Kafka 4.0's.
 var kafkaModel = model{

@@ -60,7 +60,7 @@ var transactionsModel = model{
 	caveats: append([]caveat{
 		{"synchronous_commit", pgTrue + " local remote_write remote_apply",
 			"The model flushes the WAL before it acknowledges a commit. With synchronous_commit off, a crash loses the latest commits."},
-		{"lock_timeout statement_timeout idle_in_transaction_session_timeout transaction_timeout", "0", "This timeout is not modeled, so the run waits without it."},
+		{"transaction_timeout", "0", "This timeout is not modeled, so the run waits without it."},
 		{"default_transaction_read_only default_transaction_deferrable", "off false no 0 f n", "The run's transactions are read-write unless they say otherwise."},
 	}, postgresCaveats...),
 	externals: []external{

@@ -169,6 +169,9 @@ var translations = []struct{ protocol, text, settings, report string }{
 
 	{"transactions", "deadlock_timeout '1.5 min'\ntcp_keepalives_idle = 0x10\nmax_pred_locks_per_page = 010", "deadlock-timeout=90s max-pred-locks-per-page=8 tcp-keepalives-idle=16s", ""},
 	{"transactions", `default_transaction_isolation = 'S\145ri\alizable'`, "default-transaction-isolation=serializable", ""},
+	{"transactions", "lock_timeout = 2000\nstatement_timeout = 0\nidle_in_transaction_session_timeout = 5min\nmax_prepared_transactions = 2",
+		"lock-timeout=2s statement-timeout=0ms idle-in-transaction-session-timeout=5m max-prepared-transactions=2", ""},
+	{"transactions", "port = 5432", "+ max-prepared-transactions=0", "assumed max_prepared_transactions=0: PostgreSQL's default"},
 	{"transactions", "deadlock_timeout = 1.5s\ndefault_transaction_isolation = read committed\ntcp_user_timeout = 1m", "",
 		"1 invalid! deadlock_timeout=: Syntax error\n2 invalid!\n3 invalid! tcp_user_timeout=1m: Expected a time"},
 	{"transactions", "fsync = off\nfull_page_writes = TRUE\ninclude 'a.conf'\nsynchronous_standby_names = 'a'", "",
