@@ -46,8 +46,11 @@ const RaftFind = "raft-find"
 // ScriptFind is the same for users' programs. It also grades labs.
 const ScriptFind = "script-find"
 
-// Finders returns the modules that are not part of a build.
-func Finders() []string { return []string{Find, RaftFind, ScriptFind} }
+// Config is the module that reads a real system's configuration files. Its results are settings, which the others run.
+const Config = "config"
+
+// Finders returns the modules that are not part of a build. Pages fetch them on demand.
+func Finders() []string { return []string{Find, RaftFind, ScriptFind, Config} }
 
 // hot are the packages in which engines spend their time. The kernel is among them where runs are long, and the module large anyway.
 func hot(name string) []string {
@@ -161,7 +164,7 @@ func build(ctx context.Context, dir string, names []string, out string) error {
 		}
 		return nil
 	}
-	if !slices.Contains(names, all.Module) && !slices.Contains(names, RaftFind) {
+	if !slices.Contains(names, all.Module) && !slices.Contains(names, RaftFind) && !slices.Contains(names, Config) {
 		return compile(args...)
 	}
 	return withoutProtobuf(dir, func(flag string) error { return compile(append([]string{flag}, args...)...) })

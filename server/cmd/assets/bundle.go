@@ -14,6 +14,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/configfile"
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/catalog"
 	"quorumlab/wasm/bridge"
@@ -32,7 +33,8 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 		return nil, err
 	}
 	urls, sizes := make(map[string]string), make(map[string]int)
-	for _, m := range built {
+	config, _ := find(apart, modules.Config+".wasm") // it runs in the same script as the engines
+	for _, m := range append(slices.Clone(built), config) {
 		name := strings.TrimSuffix(m.Name, ".wasm")
 		urls[name], sizes[name] = m.Path, m.Size // beside the worker, wherever that is served
 	}
@@ -49,6 +51,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 		return nil, err
 	}
 	defines := map[string]string{"__MODULE_OF__": string(moduleOf), "__BUILD__": strconv.Quote(id), "__WASM_URLS__": string(moduleURLs), "__WASM_SIZES__": string(moduleSizes),
+		"__CONFIGURABLE__": configurable(),
 		"__PART_SIZE__": strconv.Itoa(manifest.PartSize), "__BRIDGE__": strconv.Itoa(bridge.Version),
 		"__FIND_URL__": strconv.Quote(apart[0].Path), "__FIND_SIZE__": strconv.Itoa(apart[0].Size),
 		"__RAFT_FIND_URL__": strconv.Quote(apart[1].Path), "__RAFT_FIND_SIZE__": strconv.Itoa(apart[1].Size),
@@ -163,6 +166,9 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	}
 	return slices.Concat(scripts, styles, offline, []output{oneFile}, frame, pool, page, lesson, interview, labs, design, roles, results, assign, finder, ofMap, begin, forOlder), nil
 }
+
+// configurable is the definition of __CONFIGURABLE__ for the site's own scripts.
+func configurable() string { return strconv.Quote(strings.Join(configfile.Protocols(), " ")) }
 
 // lessonPage bundles what a lesson's page loads besides. It shares no file with the element, which other pages would then
 // have to fetch in two steps, and speaks to it only through the DOM.

@@ -122,7 +122,7 @@ func nodeProgram(web, name string) ([]byte, error) {
 		Format:      api.FormatESModule,
 		Platform:    api.PlatformNode,
 		External:    []string{"canvas"},
-		Define:      map[string]string{"__WASM_URLS__": string(moduleURLs), "__MODULE_OF__": string(moduleOf), "__BUILD__": `""`, "__BRIDGE__": "0", "__WORKER_URL__": `""`, "self.origin": `"null"`},
+		Define:      map[string]string{"__WASM_URLS__": string(moduleURLs), "__MODULE_OF__": string(moduleOf), "__CONFIGURABLE__": configurable(), "__BUILD__": `""`, "__BRIDGE__": "0", "__WORKER_URL__": `""`, "self.origin": `"null"`},
 	})
 	if err != nil {
 		return nil, err

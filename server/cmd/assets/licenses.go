@@ -48,14 +48,14 @@ func licenseList(web string, bundles []output) (output, error) {
 	if err != nil {
 		return output{}, err
 	}
-	inSearch, err := goModules(modules.Go("list", "", slices.Concat(listFlags, []string{searchPackage})...).Output())
+	inOthers, err := goModules(modules.Go("list", "", slices.Concat(listFlags, []string{searchPackage, "./protocols/configfile"})...).Output())
 	if err != nil {
 		return output{}, err
 	}
 	var all []licenses.Component
 	for _, path := range slices.Sorted(maps.Keys(inServer)) {
 		used := licenses.InServer
-		if inSearch[path] != nil {
+		if inOthers[path] != nil {
 			used = licenses.InEngines
 		}
 		if m, ok := inEngines[path]; ok {

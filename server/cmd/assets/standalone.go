@@ -33,6 +33,7 @@ func standalone(web string, engines []output, id string, site map[string]string)
 		return output{}, err
 	}
 	defines := map[string]string{"__WORKER_TEXT__": jsString(worker), "__RECIPES__": strconv.Quote("{}"), "__PLAY_URL__": "location.href"}
+	defines["__CONFIGURABLE__"] = `""` // the file holds only its run's module
 	for _, name := range []string{"__MODULE_OF__", "__BUILD__", "__BRIDGE__"} {
 		defines[name] = site[name]
 	}
