@@ -31,6 +31,8 @@ declare const __WASM_FILES__: string;
 declare const __STANDALONE_URL__: string;
 /** The module of each protocol that is not in the first one. */
 declare const __MODULE_OF__: Readonly<Record<string, string>>;
+/** The protocols whose configuration files config.wasm reads, separated by spaces. It is empty where there is no such module. */
+declare const __CONFIGURABLE__: string;
 /** The script that helps with popovers. */
 declare const __POPOVER_URL__: string;
 /** The element's script, and what it imports as it is loaded. */

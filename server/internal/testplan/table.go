@@ -184,7 +184,7 @@ func suites() []suite {
 		{name: "browser-pages", pkg: browser, tests: []string{"evidence_test.go", "find_test.go", "first_test.go", "gallery_test.go", "home_test.go", "map_test.go", "old_browser_test.go", "pages_test.go", "partial_page_test.go"}},
 		{name: "browser-roleplay", pkg: browser, tests: []string{"roleplay_solo_test.go"}},
 		{name: "browser-player", pkg: browser, tests: []string{
-			"against_test.go", "aids_test.go", "branches_test.go", "calls_test.go", "clients_test.go", "clocks_test.go", "compare_test.go",
+			"against_test.go", "aids_test.go", "branches_test.go", "calls_test.go", "clients_test.go", "clocks_test.go", "compare_test.go", "configuration_test.go",
 			"consistency_test.go", "engine_test.go", "hands_test.go", "looks_test.go", "bulk_traffic_test.go", "modules_test.go", "outcomes_test.go", "planned_actions_test.go", "player_test.go",
 			"lost_writes_test.go", "regions_test.go", "run_again_test.go", "runs_test.go", "safari_test.go", "scenario_test.go", "search_test.go", "slow_test.go", "smooth_test.go",
 			"player_layout_test.go", "protocol_sandbox_test.go", "spacetime_test.go", "stage_test.go", "story_test.go", "traces_test.go", "transactions_test.go",

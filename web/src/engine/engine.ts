@@ -29,6 +29,9 @@ export class Engine {
   /** The URL of the worker's script. */
   #workerUrl = __WORKER_URL__;
   #worker: WorkerHandle | undefined;
+  /** A worker answers in order, so configuration files are read in a second one. Its download then doesn't hold up any run. */
+  #aside: Engine | undefined;
+  #isAside = false;
   #lastId = 0;
   readonly #pending = new Map<number, Pending>();
   #waitTimer: ReturnType<typeof setInterval> | undefined;
@@ -47,6 +50,10 @@ export class Engine {
 
   /** Sends a request and returns the parsed response. T is the type that wasm/bridge defines for the request's verb. */
   ask<T>(module: ModuleName, request: string): Promise<T> {
+    if (module === "config" && !this.#isAside) {
+      (this.#aside ??= new Engine()).#isAside = true;
+      return this.#aside.ask(module, request);
+    }
     const id = ++this.#lastId;
     const bytes = encoder.encode(request);
     return new Promise<T>((resolve, reject) => {
@@ -114,6 +121,7 @@ export class Engine {
   #terminate(why: Error): void {
     this.#worker?.terminate();
     this.#worker = undefined;
+    if (this.#aside) this.#aside.#terminate(why);
     const pending = [...this.#pending.values()];
     this.#pending.clear();
     this.#updateWaitTimer();

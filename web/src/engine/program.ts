@@ -19,6 +19,11 @@ export function cutProgram(text: string): [program: string, scenario: string] {
 /** A text without its program. */
 export const scenarioOf = (text: string): string => cutProgram(text)[1];
 
+export const clusterLine = /^[ \t]*(?:cluster|system)\b.*$/m;
+
+/** A text's cluster line, without any trailing comment. */
+export const clusterLineOf = (text: string): string => (clusterLine.exec(scenarioOf(text))?.[0] ?? "").replace(/\s#.*$/, "");
+
 /** Applies a change to a text's scenario, and leaves its program as it is. */
 export function editScenario(text: string, edit: (scenario: string) => string): string {
   const [program, scenario] = cutProgram(text);

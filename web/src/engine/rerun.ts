@@ -1,15 +1,10 @@
 // Reads and edits a scenario's cluster line.
 
 import { quoted } from "../actions/fields";
-import { editScenario, scenarioOf } from "./program";
+import { clusterLine, clusterLineOf, editScenario } from "./program";
 import { words } from "./scenario-lines";
 
-const clusterLine = /^[ \t]*(?:cluster|system)\b.*$/m;
-
-/** The words of a scenario's cluster line, without any trailing comment. */
-function clusterWords(text: string): string[] {
-  return words((clusterLine.exec(scenarioOf(text))?.[0] ?? "").replace(/\s#.*$/, ""));
-}
+const clusterWords = (text: string): string[] => words(clusterLineOf(text));
 
 /** Splits a word such as acks=all into its name and its unquoted value. A word without "=" has no value. */
 function parseSetting(word: string): [name: string, value: string | undefined] {

@@ -1,7 +1,7 @@
 // A protocol's settings as the "Run again" form offers them, under their scenario names and the real system's.
 
 import type { Decl, Field } from "./answers";
-import { scenarioOf } from "./program";
+import { clusterLineOf } from "./program";
 import { words } from "./scenario-lines";
 import * as Say from "../words/hands";
 import { Words } from "../words/hands";
@@ -48,7 +48,7 @@ export function settingsOf(decl: Decl, text: string): Setting[] {
     ...(decl.world ?? []).filter((f) => editableWorld.has(f.name)).map((f) => setting("world", f)),
     setting("seed", { name: "seed", type: "int", value: "1", help: Words.seedHelp }),
   ];
-  const cluster = words(/^[ \t]*(?:cluster|system)\b.*$/m.exec(scenarioOf(text))?.[0].replace(/\s#.*$/, "") ?? "");
+  const cluster = words(clusterLineOf(text));
   const given = cluster.map((w) => w.replace(/^nodes=(\d+)$/, (_, n: string) => `${numbered?.name ?? ""}=${Number(n) - fixed}`));
   for (const [s, value] of readProperties(all, given.join("\n")).values) s.shown = value;
   const main = (decl.sandbox?.settings ?? []).flatMap(({ param, name }) => {
@@ -56,6 +56,12 @@ export function settingsOf(decl: Decl, text: string): Setting[] {
     return s ? [Object.assign(s, { group: "main", label: name, keys: [...s.keys, name] })] : [];
   });
   return [...new Set([...main, ...all])];
+}
+
+/** otherSettingsOf lists the settings that differ from those of a sandbox's own scenario, original, and that it has no control for. */
+export function otherSettingsOf(decl: Decl, original: string, text: string): Setting[] {
+  const before = settingsOf(decl, original);
+  return settingsOf(decl, text).filter((s, i) => s.group !== "main" && s.shown !== before[i]?.shown);
 }
 
 /** resolve returns a value that was given under a key in the engine's spelling. A bare duration has the key's unit, or else ms. */

@@ -110,6 +110,35 @@ export interface FixSearch {
   says?: string;
 }
 
+/** The result of one incident, or of several that only do harm together. */
+export interface SurveyRow {
+  title: string;
+  /** none: the incident doesn't apply, or a limit cut its run short. */
+  verdict: Verdict | "none";
+  /** The end card's label, title and text. */
+  label: string;
+  answer: string;
+  detail?: string;
+  notes?: string[];
+  fix?: FixSearch["fix"];
+  says?: string;
+  /** The scenario of its run. */
+  text?: string;
+}
+
+/** The response to `survey S`, which runs all of a sandbox's incidents on a session's settings. */
+export interface SurveyProgress {
+  /** Ask again. */
+  more?: boolean;
+  /** In incidents. */
+  done: number;
+  total: number;
+  /** All rows so far. */
+  rows: SurveyRow[];
+  /** At the end: what the rows add up to, in a sentence. */
+  summary?: string;
+}
+
 export interface SandboxDecl {
   question: string;
   settings: { param: string; name: string; choices: string[] }[];

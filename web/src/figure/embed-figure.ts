@@ -4,7 +4,8 @@
 import css from "../../styles/embed-figure.css";
 import { h } from "../dom/dom";
 import { Width } from "../dom/width";
-import { Sandbox, type SandboxHost } from "../sandbox/sandbox";
+import type { SandboxHost } from "../sandbox/host";
+import { Sandbox } from "../sandbox/sandbox";
 import { Caption } from "../story/caption";
 import { Chapters } from "../story/chapters";
 import { EndCard } from "../story/end-card";
@@ -31,7 +32,7 @@ export function embed(host: SandboxHost, { hands, stage, consoles, narration, ex
   const caption = new Caption(hands, narration, sandbox ? undefined : explanation, true), chapters = new Chapters(hands);
   const scene = h("div", { class: "scene" }, stage.element), charts = new StageCharts(scene, () => host.redraw(), isSandbox);
   const viewport = h("div", { class: "viewport" }, consoles.element, scene, charts.element, h("div", { class: "results-room" }));
-  const side = h("div", { class: "side" }, sandbox?.element), card = sandbox && new EndCard(host, hands, explanation, { side, scene, viewport }, true);
+  const side = h("div", { class: "side" }, sandbox?.element), card = sandbox && new EndCard(host, hands, explanation, { side, scene, viewport, advice: sandbox.advice }, true);
   const controls = h("div", { class: "controls" }, playing.element, chapters.element, ...(staged && sandbox ? sandbox.footer : []), more);
   more?.setAttribute("title", more.textContent);
   const pictured = staged ? [charts, consoles, stage, new Reveal(stage, consoles.element, element, viewport)] : [];

@@ -651,6 +651,11 @@ export class Figure implements Host, ExecutorHost {
     await this.#rerunWith((m, player) => m.startOver(this, player));
   }
 
+  /** Plays another run of the same sandbox. */
+  async watch(text: string): Promise<void> {
+    await this.#rerunWith((m) => m.watch(this, text));
+  }
+
   /** Replaces the run with a variation of it. Requests take turns, so that each builds on the one before. */
   #rerunWith(change: (m: typeof import("../story/variation"), player: Player) => Promise<void>): Promise<Refused | undefined> {
     return (this.#varying = this.#varying.then(async () => {

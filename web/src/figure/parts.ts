@@ -9,7 +9,7 @@ import type { Ref } from "../draw/scene";
 import type { Frame } from "../engine/answers";
 import type { Session } from "../engine/session";
 import type { HeroHost } from "../sandbox/hero";
-import type { SandboxHost } from "../sandbox/sandbox";
+import type { SandboxHost } from "../sandbox/host";
 import { playerLink } from "../share/open-in-player";
 import { Explanation } from "../story/explanation";
 import type { SystemHost } from "../system/system";

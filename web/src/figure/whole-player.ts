@@ -9,7 +9,7 @@ import { Until } from "../actions/run-until";
 import { Branches } from "../compare/branches";
 import { h } from "../dom/dom";
 import { icon } from "../draw/index";
-import type { SandboxHost } from "../sandbox/sandbox";
+import type { SandboxHost } from "../sandbox/host";
 import { Caption } from "../story/caption";
 import { Chapters } from "../story/chapters";
 import { EndCard } from "../story/end-card";
@@ -52,7 +52,7 @@ export async function whole({ hands, stage, consoles, narration, explanation, no
     h("div", { class: "related" }, h("slot", { name: "note" })),
     operations.element,
   );
-  const tabs = new Tabs(() => hands.scenario(), side), card = new EndCard(host, hands, explanation, { side, scene }, isSandbox);
+  const tabs = new Tabs(() => hands.scenario(), side), card = new EndCard(host, hands, explanation, { side, scene, advice: sandbox?.advice }, isSandbox);
 
   const wideButton = (name: "again" | "search", label: string, sign: Element): HTMLElement =>
     h("button", { type: "button", class: `ql-b quiet ${name} wide`, "aria-label": label, click: () => hands[name]() }, sign, h("span", {}, label));

@@ -1,41 +1,51 @@
 // A sandbox's controls: its settings and its incidents. Only sandbox pages and embedded sandboxes load this.
 
 import { fill, h, setAttr } from "../dom/dom";
+import { Lazy } from "../dom/lazy";
+import { abroad } from "../dom/site";
 import type { Frame } from "../engine/answers";
+import { clusterLineOf, own } from "../engine/program";
 import type { Session } from "../engine/session";
 import type { SandboxDecl, SandboxState } from "../engine/story";
-import type { Hands, Part, View } from "../figure/view";
+import type { Part, View } from "../figure/view";
+import { Words as Player } from "../words/player";
 import { Words } from "../words/sandbox";
-import { incidentIcon, startIncident, type IncidentHost } from "./incident";
+import type { Dialogs } from "./dialogs";
+import type { Controls, SandboxHost } from "./host";
+import { incidentIcon, startIncident } from "./incident";
 import { renewAtLimit } from "./renewal";
 import { Setting } from "./setting";
 import { Sheet } from "./sheet";
 
-/** What the sandbox needs from the figure. */
-export interface SandboxHost extends IncidentHost, Pick<Hands, "vary" | "startOver"> {
-  readonly element: HTMLElement;
-  /** Why this user can't change the run; undefined if they can. */
-  readonly refuses: string | undefined;
-  /** False if another user's page restarts a shared run at its limit. */
-  readonly leads: boolean;
-  redraw(): void;
-}
-
 /** The minimum time between requests for the sandbox's state during playback, in ms. */
 const refreshIntervalMs = 400;
 
-const section = (name: string, title: string, note: Element, ...content: Element[]): HTMLElement =>
-  h("section", { class: `ql-p ${name}`, role: "group", "aria-label": title }, h("h2", { class: "ql-h" }, h("span", {}, title), note), ...content);
+const section = (name: string, title: string, notes: Element[], ...content: Element[]): HTMLElement =>
+  h("section", { class: `ql-p ${name}`, role: "group", "aria-label": title }, h("h2", { class: "ql-h" }, h("span", {}, title), ...notes), ...content);
+
+/** Whether config.wasm reads configuration files for a session's protocol. A site's own protocol may have a built-in one's name. */
+const readsFiles = ({ decl, module }: Session): boolean => module !== own && __CONFIGURABLE__.split(" ").includes(decl.name);
 
 export class Sandbox implements Part {
   readonly element = h("div", { class: "sandbox" });
   /** The elements that belong in the footer. */
   readonly footer: readonly HTMLElement[];
+  /** What the dialogs add to the end card. */
+  readonly advice = h("div", { class: "advice" });
   readonly #sheet = new Sheet();
+  readonly #dialogs = new Lazy(async () => new (await import("./dialogs")).Dialogs(this.host, this.#controls, this.advice));
+  readonly #runAll = this.#dialogButton("survey", Words.runAll);
+  readonly #paste = this.#dialogButton("paste", Words.paste);
+  readonly #settingsNote = h("small", {}, Words.settingsNote);
+  readonly #otherSettings = h("details", { class: "other-settings", hidden: true });
   readonly #settingList = h("div");
   readonly #incidentList = h("div", { class: "buttons" });
   #settings: Setting[] = [];
   #declKey = "";
+  /** The run's cluster line, once the settings have changed. */
+  #clusterLine = "";
+  /** Whether the page's URL asks for the "Paste configuration" dialog, which has not opened yet. */
+  #pasteWanted: boolean;
   #decl: SandboxDecl | undefined;
   /** The latest state, and the session that it is from. */
   #state: (SandboxState & { session: Session }) | undefined;
@@ -48,11 +58,12 @@ export class Sandbox implements Part {
   /** shown: the sections to offer. */
   constructor(private readonly host: SandboxHost, shown: readonly ("incidents" | "settings")[] = ["incidents", "settings"]) {
     const startOver = h("button", { type: "button", class: "as-link", click: () => this.#act(() => host.startOver()) }, Words.startOver);
-    const settings = section("settings", Words.settings, h("small", {}, Words.settingsNote), this.#settingList);
-    const incidents = section("incidents", Words.incidents, startOver, this.#incidentList);
+    const settings = section("settings", Words.settings, [this.#settingsNote, this.#paste], this.#settingList, this.#otherSettings);
+    const incidents = section("incidents", Words.incidents, [this.#runAll, startOver], this.#incidentList);
     const sections = { incidents, settings };
     this.element.append(...shown.map((name) => sections[name]));
     this.footer = [...shown.map((name) => this.#sheet.opener(sections[name], name, Words[name])), this.#sheet.element];
+    this.#pasteWanted = host.options.whole && !abroad && new URLSearchParams(location.search).has("paste");
   }
 
   bring(frame: Frame, session: Session): Promise<void> {
@@ -64,13 +75,50 @@ export class Sandbox implements Part {
     if (this.host.leads) renewAtLimit(view, this.host);
     if (sandbox !== this.#decl) this.#build(sandbox);
     if (!narrow && !this.host.element.classList.contains("mid")) this.#sheet.close();
+    this.#dialogs.now?.update(view);
     if (!sandbox) return;
+    this.#updateDialogButtons(session);
+    this.#updateOtherSettings(session);
     const state = this.#state?.session === session ? this.#state : undefined;
     if (!state || !playing || performance.now() > this.#requestedAt + refreshIntervalMs) void this.#fetch(session, k);
     if (!state) return;
     this.#settings.forEach((s, i) => s.show(state.values[i] ?? ""));
     [...this.#incidentList.children].forEach((b, i) => setAttr(b, "aria-disabled", state.available[i] && !this.host.refuses ? undefined : "true"));
   }
+
+  #dialogButton(name: keyof Pick<Dialogs, "paste" | "survey">, label: string): HTMLElement {
+    const click = (): void => {
+      if (!button.hasAttribute("aria-disabled")) this.#dialogs.get().then((d) => d[name].show(), () => this.host.notice.show(Player.partMissing, true));
+    };
+    const button = h("button", { type: "button", class: "as-link opens-dialog", "aria-haspopup": "dialog", click }, label);
+    return button;
+  }
+
+  #updateDialogButtons(session: Session): void {
+    this.#paste.hidden = !readsFiles(session);
+    this.#settingsNote.hidden = !this.#paste.hidden;
+    // A class hides what is to come, and the table would give it away.
+    for (const b of [this.#runAll, this.#paste]) setAttr(b, "aria-disabled", session.ahead ? undefined : "true");
+    if (!this.#pasteWanted) return;
+    this.#pasteWanted = false;
+    // Links are made from the page's URL.
+    const url = new URL(location.href);
+    url.searchParams.delete("paste");
+    history.replaceState(history.state, "", url);
+    if (!this.#paste.hidden) this.#paste.click();
+  }
+
+  #updateOtherSettings({ decl, text }: Session): void {
+    const line = clusterLineOf(text), original = this.host.options.text;
+    if (line === (this.#clusterLine || clusterLineOf(original))) return;
+    this.#clusterLine = line;
+    import("./other-settings").then((m) => line === this.#clusterLine && m.showOtherSettings(this.#otherSettings, decl, original, text), () => undefined);
+  }
+
+  readonly #controls: Controls = {
+    change: (settings) => this.#change(settings),
+    watch: (text) => this.#act(() => this.host.watch(text)),
+  };
 
   /** Creates the controls. A rerun has an equal declaration and keeps them, so that the focus stays where it is. */
   #build(decl: SandboxDecl | undefined): void {

@@ -60,7 +60,14 @@ export class Setting {
   }
 
   #buttons(): HTMLElement[] {
-    return this.decl.choices.map((choice) => this.#button(choice, () => choice, (b) => setAttr(b, "aria-pressed", String(choice === this.#value))));
+    const { choices } = this.decl, buttons = choices.map((choice) => this.#button(choice, () => choice, (b) => setAttr(b, "aria-pressed", String(choice === this.#value))));
+    // A pasted file or the expert tools can set a value that is not one of the choices. It has a button until another value is chosen.
+    this.#button("", () => undefined, (b) => {
+      setText(b, this.#value);
+      if (!this.#value || choices.includes(this.#value)) b.remove();
+      else buttons.at(-1)?.after(b);
+    }, { "aria-pressed": "true" });
+    return buttons;
   }
 
   #stepper(): HTMLElement[] {

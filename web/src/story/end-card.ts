@@ -29,6 +29,8 @@ interface Places {
   readonly scene: HTMLElement;
   /** In an embedded figure, the element that the scene scrolls in. The card then stays in side, and never scrolls the page. */
   readonly viewport?: HTMLElement;
+  /** What a sandbox has to add to the fix. */
+  readonly advice?: HTMLElement | undefined;
 }
 
 /** The card counts as out of view in this much of the window's foot, in px. The playback bar covers most of it. */
@@ -132,6 +134,7 @@ export class EndCard implements Part {
       !harm && repair,
       kind === "limit" && button("main", () => this.#startOver(), Story.startOver),
       this.#reruns,
+      this.places.advice,
       harm && repair,
       !steps.length && why !== undefined && button("", () => this.#go(0), Story.showWhy),
       others.length > 0 && h("div", { class: "others", role: "group", "aria-label": compare?.title }, h("span", {}, compare?.title),

@@ -1,9 +1,11 @@
 // Replaces a figure's run with a variation of it. This module loads on demand.
 
 import type { Basis, Revision } from "../actions/executor";
+import { quoted } from "../actions/fields";
 import { restTime } from "../console/rest";
 import { Refused } from "../engine/failures";
 import { Session } from "../engine/session";
+import { otherSettingsOf } from "../engine/settings";
 import type { SandboxState, Variation } from "../engine/story";
 import type { Notice } from "../figure/notice";
 import type { OpenedRun } from "../figure/open-run";
@@ -57,6 +59,19 @@ export async function vary(host: Host, old: Player, settings: string): Promise<v
   if (dropped?.length) host.notice.show(Say.dropped(dropped, text), false);
 }
 
+/** watch plays a run of the sandbox from its first fault, or else from the end of its warm-up. */
+export async function watch(host: Host, text: string): Promise<void> {
+  const opened = await host.revise(text, { own: host.origin === "", basis: host.basis }, async (session) => {
+    await session.reachScriptEnd();
+    const player = host.playerOf(session), fault = session.run.actions.find((k) => isFault(session, k)), warmup = session.decl.sandbox?.warmup ?? 0;
+    await session.reach(warmup);
+    if (fault === undefined) player.seek(warmup);
+    else player.show(fault);
+    return player;
+  });
+  if (opened) host.play();
+}
+
 /** startOver plays the page's scenario from its start. A sandbox keeps its settings, and skips its warm-up. */
 export async function startOver(host: Host, { session: before, k }: Player): Promise<void> {
   const { sandbox } = host.options, { basis } = host, text = sandbox ? await withSettingsOf(before, k, host.options.text) : host.options.text;
@@ -79,6 +94,8 @@ async function withSettingsOf(run: Session, k: number, text: string): Promise<st
     if (fresh.decl.name !== run.decl.name) return text;
     const values = await valuesOf(run, k), defaults = await valuesOf(fresh, 0);
     const changed = settings.flatMap((s, i) => (values[i] === defaults[i] ? [] : [`${s.param}=${values[i]}`]));
+    // Settings without a control, such as those from a pasted file, stay too. Injected bugs and the seed don't.
+    for (const s of otherSettingsOf(run.decl, text, run.text)) if (s.shown && s.group !== "bugs" && s.group !== "seed") changed.push(`${s.name}=${quoted(s.shown)}`);
     if (!changed.length) return text;
     await fresh.reachScriptEnd();
     return (await fresh.ask<Variation>(`vary ${fresh.id}`, changed.join(" "))).text;

@@ -1,0 +1,66 @@
+package browsertest
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+const (
+	password         = "correct-horse-battery"
+	pastedProperties = "# producer\nssl.key.password=" + password + "\nacks=1\nlinger.ms=7\nmin.insync.replicas=2\nretries=many\n"
+)
+
+// configurationHelpers records in sent all that the page sends. leaked reports whether a text is there, or in the page's storage, URL,
+// scenario or room log.
+const configurationHelpers = `
+	window.sent = [];
+	for (const [owner, name] of [[window, 'fetch'], [WebSocket.prototype, 'send'], [XMLHttpRequest.prototype, 'send'], [navigator, 'sendBeacon']]) {
+		const original = owner[name];
+		owner[name] = function (...args) { sent.push(JSON.stringify(args)); return original.apply(this, args) };
+	}
+	window.leaked = async secret => (await indexedDB.databases()).length > 0 || JSON.stringify([
+		sent, {...localStorage}, {...sessionStorage}, document.cookie, location.href, history.state,
+		performance.getEntries().map(e => e.name), lab.figure.player.session.text, lab.room?.log,
+	]).includes(secret);
+	window.paste = text => { const area = $('dialog textarea'); area.value = text; area.dispatchEvent(new Event('input')) };
+	window.row = title => $$('dialog[open] tbody tr').find(r => r.querySelector('th > span').textContent === title);
+	window.summary = () => $('dialog[open] .modal-summary')?.textContent ?? ''`
+
+func TestAPastedConfigurationShowsWhatLosesDataAndWhichLineToChange(t *testing.T) {
+	t.Parallel()
+	calm := sight{width: 1366, height: 768, theme: "light", calm: true}
+	p := figure(t, "/play/kafka?paste", calm)
+	p.run(sandboxHelpers + ";" + configurationHelpers)
+	p.until("the link opens the dialog, and is not passed on", `$('dialog[open] textarea') && !location.search`)
+	p.run(`paste(` + text(pastedProperties) + `)`)
+	p.until("the report follows the text", `/^Kafka: 3 applied, \d not modeled, 1 invalid$/.test(summary())`)
+	p.click(`usable('Apply and run all incidents')`)
+	p.until("the table counts the incidents that lose data", `/[1-9] loses? data/.test(summary())`)
+	p.until("a row names the line", `/Data lost[^]*Line 3: change acks=1 to acks=all/.test(row('Isolate the leader').innerText)`)
+	p.must("the run has had no incident, and the password is nowhere", `(async () => !/^(at|chapter) /m.test(lab.figure.player.session.text) && !(await leaked('`+password+`')))()`)
+
+	p.click(`row('Isolate the leader').querySelector('td:last-child > button')`)
+	p.until("the fix is listed, and prevents the loss", `/Line 3: changed/.test($('.survey-made').innerText) && row('Isolate the leader')?.matches(':not(.broken)')`)
+	p.click(`$('.survey-made .line-link')`)
+	p.until("the text has the fix, and the cursor is on its line", `(a => a?.value.slice(a.selectionStart).startsWith('acks=all\nlinger.ms=7'))($('dialog[open] textarea'))`)
+	p.press(kb.Escape)
+	p.run(`window.before = lab.figure.player`)
+	p.click(`button('Start over')`)
+	p.until("a setting without a control is listed, and survives Start over",
+		`lab.figure.player !== before && /linger\S*=7ms/.test(lab.figure.player.session.text) && $('.other-settings').textContent.includes('linger.ms7ms')`)
+
+	p.invites()
+	guest := open(t, get[string](p, `location.pathname + location.search`), calm)
+	guest.inRoom()
+	guest.run(sandboxHelpers + ";" + configurationHelpers + `; window.notices = '';
+		new MutationObserver(() => notices += $('.notice').textContent).observe($('.notice'), {childList: true})`)
+	p.click(`button('Paste configuration')`)
+	p.run(`paste($('dialog textarea').value.replace('acks=all', 'acks=0'))`)
+	p.click(`usable('Apply')`)
+	guest.until("the guest gets the settings, and sees who changed them", `/Host set .*acks=0/.test(notices) && setting('acks').querySelector('[aria-pressed=true]').textContent === '0'`)
+	p.must("the page's frames and the room's log are being watched", `sent.join().includes('acks=0') && JSON.stringify(lab.room.log).includes('acks=0')`)
+	for _, page := range []*tab{p, guest} {
+		page.must("the password is nowhere", `leaked('`+password+`').then(is => !is)`)
+	}
+}

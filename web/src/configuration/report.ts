@@ -1,0 +1,41 @@
+// Draws the report of a configuration. What can make a verdict differ from the real system's comes first.
+
+import { h } from "../dom/dom";
+import { icon, type IconName } from "../draw/index";
+import type { Entry, Place, Report } from "../engine/configuration";
+import * as Say from "../words/configuration";
+import { Words } from "../words/configuration";
+import { placeButton, withCode } from "./changes";
+import type { Pasted } from "./pasted";
+
+/** The most entries in one list. Text that is not a configuration file can have an invalid entry on every line. */
+const maxListed = 500;
+
+const withStatus = ({ entries }: Report, status: Entry["status"]): Entry[] => entries.filter((e) => e.status === status);
+
+export const countsOf = (report: Report): string =>
+  Say.counts(report.system, withStatus(report, "applied").length, withStatus(report, "not-modeled").length, withStatus(report, "invalid").length);
+
+const setting = (key: string, value: string | undefined, reason: string | undefined): HTMLElement =>
+  h("div", {}, key && h("code", {}, key, value !== undefined && h("b", {}, ` = ${value}`)), reason && h("p", {}, withCode(reason)));
+
+function section(name: string, sign: IconName, title: string, count: number, ...content: (Node | false)[]): HTMLElement[] {
+  return count ? [h("section", { class: `report-${name}` }, h("h3", {}, icon(sign), Say.counted(title, count)), ...content)] : [];
+}
+
+/** unfolded: the other unmodeled keys are listed from the start. */
+export function drawReport(report: Report, pasted: Pasted, reveal: (place: Place) => void, unfolded: boolean): HTMLElement[] {
+  const list = (entries: readonly Entry[]): HTMLElement => h("ul", { class: "report-entries" },
+    ...entries.slice(0, maxListed).map((e) => h("li", {}, placeButton(e, pasted, reveal), setting(e.key, e.value, e.reason))),
+    entries.length > maxListed && h("li", {}, Say.more(entries.length - maxListed)));
+  const invalid = withStatus(report, "invalid"), applied = withStatus(report, "applied"), ignored = withStatus(report, "not-modeled");
+  const important = ignored.filter((e) => e.important), rest = ignored.filter((e) => !e.important), { assumed } = report;
+  return [
+    ...section("invalid", "close", Words.invalid, invalid.length, h("p", {}, Words.invalidNote), list(invalid)),
+    ...section("ignored", "warn", Words.important, important.length, list(important)),
+    ...section("applied", "ok", Words.applied, applied.length, list(applied)),
+    ...section("assumed", "help", Words.assumed, assumed.length, h("p", {}, Words.assumedNote),
+      h("ul", { class: "report-entries" }, ...assumed.map((a) => h("li", {}, setting(a.key, a.value, a.reason))))),
+    ...(rest.length ? [h("details", { open: unfolded }, h("summary", {}, Say.counted(important.length ? Words.otherNotModeled : Words.notModeled, rest.length)), list(rest))] : []),
+  ];
+}
