@@ -57,6 +57,11 @@ func TestTheShareMenuExportsWhatTheCommandLineDoes(t *testing.T) {
 	scenario := get[string](p, `(async ({session, story}) => (await session.ask(['text', session.id, story.last, story.end].join(' '))).text)(lab.figure.shown())`)
 	fromCommandLine := func(format string) string {
 		run := exec.Command(program, "run", "-", "--format", format)
+		if format == "otlp" { // the menu dates the run now
+			start := `new Date(Number(/"startTimeUnixNano":"(\d+)0{6}"/.exec(files['mutex-contention-otlp.json'])[1]))`
+			p.must("the spans start after the page was opened", `(t => t >= Math.floor(performance.timeOrigin) && t <= Date.now())(+`+start+`)`)
+			run.Args = append(run.Args, "--start-time", get[string](p, start+`.toISOString()`))
+		}
 		run.Stdin = strings.NewReader(scenario)
 		out, err := run.Output()
 		if err != nil {
@@ -105,6 +110,12 @@ func TestTheShareMenuExportsTheVisiblePartOfARunThatIsTooLarge(t *testing.T) {
 	p.must("the notice names the limit and the range", `/Mermaid.* only the visible part: 19\.\d+–20 s\.$/.test(shareStatus())`)
 	p.must("the notice is on screen", `(r => r.top >= 0 && r.bottom <= innerHeight)(inShare('.ql-toast').getBoundingClientRect())`)
 	p.must("the file has messages, but not the early crash", `(d => d.length < 50000 && d.includes('>>') && !d.includes('crash n1'))(files['raft-leader-crash.mmd'])`)
+
+	p.click(`inShare('.option input')`)
+	p.pickShare("Mermaid")
+	p.until("without heartbeats, the whole run fits", `shareStatus() === 'Saved raft-leader-crash.mmd.' &&
+		(d => d.includes('crash n1') && d.includes('Heartbeats and polling are left out'))(files['raft-leader-crash.mmd'])`)
+	p.click(`inShare('.option input')`)
 
 	typeRange := func(from, to string) {
 		p.run(`[inShare('.range label:first-child input').value, inShare('.range label + label input').value] = [` + text(from) + `, ` + text(to) + `]`)
