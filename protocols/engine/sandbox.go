@@ -54,6 +54,9 @@ type Incident struct {
 	// all incidents applies it, unless the cluster line has that key, and shows Caveat, a sentence or two that justify it.
 	Requires, Caveat string
 
+	// Interactive says that it only prepares a run that the reader then steps through, so it has no verdict by itself.
+	Interactive bool
+
 	// Question replaces the sandbox's as the page's headline, from this incident on. It has at most 52 characters, and is optional.
 	Question string
 	// Repairs says that it ends a fault. The end card offers the first such incident that applies.

@@ -147,9 +147,12 @@ func (t *incidentTable) writeFixes(b *strings.Builder, config *configuration) {
 			}
 			continue
 		}
-		for _, change := range config.Changes(fix.Settings) {
+		changes := config.Changes(fix.Settings)
+		for k, change := range changes {
 			hang(b, "  ", "      ", config.instruction(change))
-			hang(b, "      ", "      ", strings.Fields(change.Note))
+			if k+1 == len(changes) || changes[k+1].Note != change.Note {
+				hang(b, "      ", "      ", strings.Fields(change.Note))
+			}
 		}
 	}
 }

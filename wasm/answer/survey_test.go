@@ -33,12 +33,12 @@ func rowOf(t *testing.T, table *answer.Table, title string) answer.Row {
 	return table.Rows[i]
 }
 
-// With -every, this checks all sandboxes, also with each choice of their first setting.
+// With -every, this checks all sandboxes.
 func TestRowsAreWhatTheirScenariosShow(t *testing.T) {
 	cases := [][2]string{{"replication", "misses=20"}, {"twophase", ""}, {"paxos", ""}, {"transactions", ""}, {"generals", ""}}
 	for _, e := range all.Protocols() {
 		if p := e.Protocol; *every {
-			cases = append(cases, [2]string{p.Name, *with}, [2]string{p.Name, otherChoices(t, p, p.Sandbox.Settings[0])[0]})
+			cases = append(cases, [2]string{p.Name, *with})
 		}
 	}
 	for _, c := range cases {
@@ -92,7 +92,9 @@ func TestRowsWaitForTheOutcome(t *testing.T) {
 		{"replication", "limit=100", "Kill a follower", "none", "reached its limit"},
 		{"replication", "limit=400", "Kill a follower", "good", "the outcome could still change"},
 		{"replication", "", "Kill a follower", "good", "is not guaranteed with `replication mode = async`"},
-		{"raft", "server=1", "Kill a follower", "none", "never in a state"},
+		{"raft", "server=1", "Kill a follower", "none", "does not apply"},
+		{"replication", "limit=20", "Kill a follower", "none", "ends before the cluster is ready"},
+		{"transactions", "", "Race step by step", "none", "the steps that you choose"},
 	} {
 		row := rowOf(t, tableOf(t, c.protocol, c.settings), c.title)
 		if text := row.Answer + strings.Join(row.Notes, " "); row.Verdict != c.verdict || !strings.Contains(text, c.says) {

@@ -26,7 +26,8 @@ func sandbox() *engine.Sandbox {
 		},
 		Incidents: []engine.Incident{
 			{Title: "Run a race", Chapter: "The transactions race", Icon: "command", Lines: inSessions(maxSessions, "sql", (*Params).race)},
-			{Title: "Race step by step", Chapter: "Two scripts are queued", Icon: "command", Lines: inSessions(2, "script", (*Params).race)},
+			{Title: "Race step by step", Chapter: "Two scripts are queued", Icon: "command", Lines: inSessions(2, "script", (*Params).race),
+				Interactive: true},
 			{Title: "Cross two updates", Question: "What if two transactions wait for each other?",
 				Chapter: "Two updates cross", Icon: "command", Lines: inSessions(2, "sql", (*Params).crossedUpdates)},
 			incident.Asking("What happens to a dead session's locks?", incident.Crash("Kill a session", incident.Status("in-transaction", "blocked", "idle"))),

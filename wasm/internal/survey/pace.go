@@ -10,7 +10,7 @@ import (
 
 const (
 	// timeoutsMax is how many times in a row a timeout may have to expire before the cluster reacts.
-	timeoutsMax = 10
+	timeoutsMax = 4
 	// horizonSettles is how many of the sandbox's settling times a cluster gets to recover by itself, at least.
 	horizonSettles = 10
 	// factorMax bounds the effect of a count on the horizon.

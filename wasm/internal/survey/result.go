@@ -31,6 +31,7 @@ func (r *result) pendingRepairs() []*engine.Incident {
 // healthy runs the cluster without an incident, and chooses the moments for the incidents from that run.
 func (s *Survey) healthy() *result {
 	t := s.start(s.script, s.pace.ready)
+	s.endsEarly = t.world.Ending() != nil
 	t.take.Marks = []scenario.Mark{{Chapter: scenario.Chapter{Title: noIncident}, At: t.world.Position(), First: len(t.take.Actions)}}
 	t.observe(s.pace.horizon, engine.Good)
 	s.aim(t.world)

@@ -13,7 +13,10 @@ import (
 	"quorumlab/wasm/internal/story"
 )
 
-const noIncident = "No incident"
+const (
+	noIncident = "No incident"
+	cutShort   = "Cut short"
+)
 
 // NoVerdict is the verdict of a row whose incident does not apply, or whose run reached a limit before it had an outcome.
 const NoVerdict = "none"
@@ -37,13 +40,20 @@ type Row struct {
 	lost bool // acknowledged writes
 }
 
-func inapplicable(in *engine.Incident) *Row {
-	row := &Row{Title: in.Title, Incidents: []string{scenario.IncidentName(in)}, Verdict: NoVerdict, Label: "Does not apply",
-		Answer: "With these settings, the cluster is never in a state in which this can happen."}
-	if in.Repairs {
+// skip adds the row of an incident that has no run.
+func (s *Survey) skip(in *engine.Incident) {
+	row := &Row{Title: in.Title, Incidents: []string{scenario.IncidentName(in)}, Verdict: NoVerdict, Label: "Does not apply"}
+	switch {
+	case in.Interactive:
+		row.Label, row.Answer = "Interactive", "The outcome depends on the steps that you choose in the sandbox."
+	case s.endsEarly:
+		row.Label, row.Answer = cutShort, "The run ends before the cluster is ready for an incident."
+	case in.Repairs:
 		row.Answer = "With these settings, no incident leaves anything for it to repair."
+	default:
+		row.Answer = "It does not apply: with these settings, the cluster has nothing for it to hit."
 	}
-	return row
+	s.Rows = append(s.Rows, row)
 }
 
 func titleOf(steps []step) string {
@@ -71,7 +81,7 @@ func (s *Survey) add(r *result) *Row {
 		s.spend(4 * slice)
 	}
 	o := told.Outcome
-	row.Verdict, row.Label, row.Answer, row.Detail = NoVerdict, "Cut short", phrase.Sentence(o.Title), o.Text
+	row.Verdict, row.Label, row.Answer, row.Detail = NoVerdict, cutShort, phrase.Sentence(o.Title), o.Text
 	if o.Kind != "limit" {
 		f := teller.Findings(src, slice)
 		row.Verdict, row.Label, row.Counters = o.Verdict.String(), o.Label, o.CountersAt(src.Until)
@@ -134,11 +144,21 @@ func (s *Survey) annotate(row *Row, r *result, f *story.Findings) {
 	p := s.script.Cluster.Protocol
 	var told []string
 	for i, because := range f.Waivers {
-		if strings.Contains(because, "=") && !slices.Contains(told, because) {
+		if s.concerns(because) && !slices.Contains(told, because) {
 			told = append(told, because)
 			row.note("The invariant “%s” is not guaranteed with %s.", story.InvariantTitle(p, f.Waived[i]), story.Waiver(p, because))
 		}
 	}
+}
+
+// concerns reports whether the reason for a waiver names a setting that matters here: one that the sandbox offers or fixes, or that
+// the configuration has changed. Others, such as Cassandra's gc_grace_seconds, are about operations that the workload lacks.
+func (s *Survey) concerns(because string) bool {
+	return slices.ContainsFunc(strings.Fields(because), func(word string) bool {
+		key, _, ok := strings.Cut(word, "=")
+		return ok && (sandbox.SettingName(s.script.Cluster.Protocol, key) != "" || strings.Contains(" "+strings.Join(s.box.Fixes, " "), " "+key+"=") ||
+			s.script.Cluster.Setting(key) != s.usual.Setting(key))
+	})
 }
 
 // fix searches for the row's fix, and tries it at every moment.

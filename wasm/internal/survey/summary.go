@@ -18,7 +18,7 @@ func (s *Survey) Summary() string {
 		{engine.Broken.String(), "is broken", "are broken", false},
 		{engine.Degraded.String(), "is degraded", "are degraded", false},
 		{engine.Good.String(), "ends healthy", "end healthy", false},
-		{NoVerdict, "has no answer", "have no answer", false},
+		{NoVerdict, "has no verdict", "have no verdict", false},
 	}
 	var parts []string
 	for _, kind := range kinds {

@@ -19,13 +19,16 @@ type Survey struct {
 	Rows        []*Row // the first has no incident
 	Done, Total int    // incidents, counting the run without one
 
-	script   *scenario.Script // the sandbox's scenario on the configuration
-	opening  []sim.Placed     // its actions
-	box      *engine.Sandbox
-	bounds   scenario.Bounds
-	pace     pace
-	baseline *result                            // without an incident
-	moments  map[*engine.Incident][]engine.Time // at which each is tried
+	script  *scenario.Script  // the sandbox's scenario on the configuration
+	opening []sim.Placed      // its actions
+	usual   *scenario.Cluster // the sandbox's own
+	box     *engine.Sandbox
+	bounds  scenario.Bounds
+	pace    pace
+
+	baseline  *result                            // without an incident
+	endsEarly bool                               // a limit or a violation ends that run during the warm-up
+	moments   map[*engine.Incident][]engine.Time // at which each is tried
 
 	budget int
 	yield  func(struct{}) bool
@@ -53,7 +56,7 @@ func New(of *scenario.Script, bounds scenario.Bounds) (*Survey, error) {
 			start.Branches[0].Items = append(start.Branches[0].Items, it)
 		}
 	}
-	s := &Survey{Total: 1 + len(p.Sandbox.Incidents), box: p.Sandbox, bounds: bounds, pace: paceOf(&start.Cluster, &usual.Cluster)}
+	s := &Survey{Total: 1 + len(p.Sandbox.Incidents), usual: &usual.Cluster, box: p.Sandbox, bounds: bounds, pace: paceOf(&start.Cluster, &usual.Cluster)}
 	if s.script, err = scenario.Parse(start.String(), lookup); err == nil {
 		s.opening, err = openingOf(s.script, bounds)
 	}
@@ -134,7 +137,7 @@ func (s *Survey) tabulate() {
 		}
 		r := s.fault(i, alone)
 		if r == nil {
-			s.Rows = append(s.Rows, inapplicable(in))
+			s.skip(in)
 		} else {
 			faults = append(faults, r)
 			s.add(r)
@@ -160,11 +163,14 @@ func (s *Survey) fault(i int, alone map[*engine.Incident]*result) *result {
 		return alone[in]
 	}
 	all := s.box.Incidents
+	if all[i].Interactive {
+		return nil
+	}
 	if r := onHealthy(&all[i]); r != nil {
 		return r
 	}
 	for back := 1; back < len(all); back++ {
-		if first := &all[(i-back+len(all))%len(all)]; !first.Repairs && onHealthy(first) != nil {
+		if first := &all[(i-back+len(all))%len(all)]; !first.Repairs && !first.Interactive && onHealthy(first) != nil {
 			if r := s.examine(onHealthy(first).then(&all[i])); r != nil {
 				return r
 			}
@@ -217,5 +223,5 @@ func (s *Survey) summarizeRepair(in *engine.Incident, faults, tried []*result) {
 			return
 		}
 	}
-	s.Rows = append(s.Rows, inapplicable(in))
+	s.skip(in)
 }
