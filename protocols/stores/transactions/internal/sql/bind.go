@@ -9,8 +9,7 @@ import (
 // A binder resolves a statement's names and types. It takes the clauses in PostgreSQL's order, so that the first error is the same.
 type binder struct {
 	parser
-	tables []Table
-	terms  int // expressions bound so far
+	terms int // expressions bound so far
 
 	// The scope.
 	table    *Table

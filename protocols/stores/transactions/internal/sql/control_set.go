@@ -95,7 +95,7 @@ func (p *parser) setting(s *Statement) {
 	switch at := p.tokens[0]; {
 	case at.class == word && (at.text == "read" || at.text == "repeatable") && p.tokens[1].class == word: // PostgreSQL needs quotes here
 		s.Setting = p.level().String()
-	case at.class == end || at.class >= variable || signed && at.class != number:
+	case at.class == end || at.class >= variable || signed && at.class != number || at.in(reserved) && !at.in("true false on "+functionNames):
 		p.expected("a value")
 	case at.class == number && p.tokens[1].class == word && p.tokens[1].from == at.to:
 		p.fail(at, "42601", `trailing junk after numeric literal at or near "`+p.source[at.from:p.tokens[1].to]+`"`, "")

@@ -90,6 +90,14 @@ func TestNamesSurviveAnErrorInBinding(t *testing.T) {
 	}
 }
 
+func TestAPresetTableCanHaveAnyName(t *testing.T) {
+	for _, name := range []string{"order", "user", "pg_jobs", "id_seq"} {
+		table := Table{Name: name, Key: "id", Value: "value"}
+		mustParse(t, "select * from "+name+" order by id", table)
+		mustParse(t, "insert into "+name+" values ('a', 1) on conflict (id) do update set value = "+name+".value + 1", table)
+	}
+}
+
 func BenchmarkParse(b *testing.B) {
 	for b.Loop() {
 		mustParse(b, "SELECT value FROM orders WHERE id = 'k17'", orders)

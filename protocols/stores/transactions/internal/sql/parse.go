@@ -7,6 +7,7 @@ import "strings"
 //
 // Wherever PostgreSQL's grammar allows more than the model's, the parser must call outside or unsupported before it calls expected.
 type parser struct {
+	tables []Table
 	source string
 	tokens []token
 	last   int   // where the last consumed token ends
@@ -17,13 +18,12 @@ type parser struct {
 // Parse reads one statement, with or without its semicolon, and resolves its names among the tables. It doesn't look up the names in
 // CREATE TABLE, DROP TABLE and TRUNCATE. After an error in binding, the result has only its Kind, Source, Locking and Names.
 func Parse(text string, tables ...Table) (Statement, Error) {
-	var b binder
+	b := binder{parser: parser{tables: tables}}
 	var s Statement
 	var c clauses
 	if b.read(text, &s, &c); b.err.Failed() {
 		return Statement{}, b.err
 	}
-	b.tables = tables
 	if b.bind(&s, &c); b.err.Failed() {
 		return Statement{Kind: s.Kind, Source: text, Locking: s.Locking, Names: s.Names}, b.err
 	}
@@ -46,6 +46,7 @@ func (p *parser) read(text string, s *Statement, c *clauses) {
 		return
 	}
 	p.source, p.tokens, s.Source = text, scan(text), text
+	p.quotePresets()
 	p.statement(s, c)
 	for ; c != nil; c = c.query {
 		if c.table.class != end {
@@ -58,6 +59,24 @@ func (p *parser) read(text string, s *Statement, c *clauses) {
 	if p.tokens[0].class != end {
 		p.expected("the end of the statement")
 	}
+}
+
+// quotePresets lets a scenario give a table a reserved name, such as order or user, and write it without quotes.
+func (p *parser) quotePresets() {
+	for i := 1; i < len(p.tokens); i++ {
+		if t := &p.tokens[i]; t.class == word && p.isPreset(t.text) && (p.tokens[i-1].in("from into update table") || p.peek(i+1).in(".")) {
+			t.class = identifier
+		}
+	}
+}
+
+func (p *parser) isPreset(name string) bool {
+	for i := range p.tables {
+		if p.tables[i].Name == name && p.tables[i].Definition == nil {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *parser) statement(s *Statement, c *clauses) {
@@ -158,6 +177,7 @@ func (p *parser) tableName() token {
 		t.text = p.label().text
 	}
 	switch {
+	case p.isPreset(t.text):
 	case strings.HasPrefix(t.text, "pg_"):
 		p.unsupported(t, "the system catalog "+t.text)
 	case strings.HasSuffix(t.text, "_pkey") || strings.HasSuffix(t.text, "_seq"):
