@@ -11,6 +11,7 @@ import (
 	"quorumlab/protocols/internal/storecard"
 	"quorumlab/protocols/stores/transactions/internal/anomaly"
 	"quorumlab/protocols/stores/transactions/internal/db"
+	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
 // What the server remembers for the answer. The number is a transaction's ID.
@@ -19,6 +20,7 @@ const (
 	commitTopic  = "commit"  // a sentence about a commit
 	errorTopic   = "error"   // a serialization failure or a deadlock, with its code and message
 	anomalyTopic = "anomaly" // the transaction's end has revealed one
+	refusedTopic = "refused" // an error of the model, with its code and message; the number is how many lines were dropped after it
 	orphanTopic  = "orphan"  // its client, whose connection has closed
 	idleTopic    = "idle"    // its client, whose session has timed out
 	prepareTopic = "prepare" // its global identifier
@@ -45,11 +47,10 @@ func (s *step) rememberEnd(t *anomaly.Txn) {
 		return
 	}
 	var changes []string
-	for _, w := range t.Writes[:min(len(t.Writes), 3)] {
-		if w.After.Exists {
-			changes = append(changes, w.Key+" = "+s.db.Options.TableOf(w.Key).ValueText(w.After.N, w.After.Text))
-		} else {
-			changes = append(changes, "the deletion of "+w.Key)
+	tables := s.db.AllTables()
+	for i := 0; i < len(t.Writes) && len(changes) < 3; i++ {
+		if text := tables.WriteText(&t.Writes[i]); text != "" {
+			changes = append(changes, text)
 		}
 	}
 	s.out.Remember(commitTopic, strings.TrimSpace(t.ID.String()+" commits "+prose.List(changes)), int64(t.ID))
@@ -71,6 +72,8 @@ func answer(a *engine.Answer) {
 
 	fault, failure := a.Past.Actions().Last(engine.IsFault), a.Past.Remembered(errorTopic).Last(nil)
 	lastStep, scripts := a.Past.Remembered(stepTopic).Last(nil), a.Past.Handled(Script{})
+	refusals := a.Past.Remembered(refusedTopic)
+	defer mentionRefusals(a, refusals)
 	absence, absent := cause.Absence(a.Past.Actions(), databaseID)
 	switch {
 	case !started || len(a.Lost) > 0:
@@ -88,6 +91,8 @@ func answer(a *engine.Answer) {
 		explainBlocked(a, blocked[0])
 	case a.Service(engine.Second, func(op engine.Op) bool { return !op.Refused() && !a.Member(op.Client).Down }).Failing:
 		// A statement has lost its connection or is overdue, which the page's general words describe.
+	case refusals.Last(nil).Event > max(lastStep.Event, fault.Event, failure.Event, scripts.Last(nil).Event, a.Past.Remembered(commitTopic).Last(nil).Event):
+		explainRefusal(a, refusals.Last(nil))
 	case len(scripts) > 0 && scripts.Last(nil).Event > max(lastStep.Event, fault.Event):
 		a.Conclude(engine.Good, "Your turn", "The scripts are queued, and you choose the order of their statements")
 		for _, m := range scripts[max(0, len(scripts)-2):] {
@@ -113,6 +118,31 @@ func answer(a *engine.Answer) {
 		a.BecauseOf(fault)
 		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
 		a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
+	}
+}
+
+const notRun = "Not run"
+
+func explainRefusal(a *engine.Answer, refusal engine.Moment) {
+	a.Conclude(engine.Degraded, notRun, "The model could not run %'s statement", refusal.Node)
+	a.Explain("It got error %.", refusal.Text)
+	if refusal.N > 0 {
+		a.Explain("The rest of its input was not run either.")
+	}
+	becauseSteps(a, a.Past.Remembered(stepTopic).Before(refusal), 1)
+	a.Because(a.Past.Sent(Query{}).Before(refusal).Last(func(m engine.Moment) bool { return m.Node == refusal.Node }), "", "% sends its last statement", refusal.Node)
+	a.Because(refusal, "", "% stops at the error", refusal.Node)
+	a.Because(a.Past.Present(), engine.At(databaseID), "The run shows only the statements that were run")
+}
+
+// mentionRefusals qualifies a verdict on a run that lacks some of its statements.
+func mentionRefusals(a *engine.Answer, refusals engine.Moments) {
+	skipped := len(refusals)
+	for _, m := range refusals {
+		skipped += int(m.N)
+	}
+	if skipped > 0 && a.Title != "" && a.Label != notRun {
+		a.Explain("This leaves out % that the model did not run (error %).", say.Count(skipped, "statement", "statements"), refusals.Last(nil).Text)
 	}
 }
 
@@ -150,7 +180,8 @@ func explainAnomaly(a *engine.Answer, s *server) {
 		names = append(names, x.String())
 	}
 	onCall := func(r db.Row) bool { return r.Value != 0 }
-	if p := s.Params; found.Kind&anomaly.WriteSkew != 0 && p.Table == "doctors" && p.Tables == "" && !slices.ContainsFunc(s.db.Checkpoint().Rows, onCall) {
+	if p := s.Params; found.Kind&anomaly.WriteSkew != 0 && p.Table == "doctors" && p.Tables == "" && !strings.Contains(found.Cycle[0].Key, "/") &&
+		!slices.ContainsFunc(s.db.Committed(sql.Where{}), onCall) {
 		a.Conclude(engine.Broken, "Write skew", "% committed, and now no doctor is on call", prose.List(names))
 		a.Explain("The rule is that one must stay on call. Each transaction alone keeps it, and they wrote different rows, so nothing conflicted.")
 	} else {
@@ -225,7 +256,7 @@ func explainRecovery(a *engine.Answer, s *server, crash engine.Moment) {
 	a.BecauseOf(crash)
 	switch open := s.txnOf(crash.Node); {
 	case crash.Node == databaseID:
-		a.Conclude(engine.Good, "Recovered", "The server has restarted with %", say.Count(len(s.db.Checkpoint().Rows), "committed row", "committed rows"))
+		a.Conclude(engine.Good, "Recovered", "The server has restarted with %", say.Count(tableRows(s.db.Checkpoint()), "committed row", "committed rows"))
 		a.BecauseOf(restart)
 	case orphan.Happened():
 		a.Conclude(engine.Good, "Rolled back", "The server aborted %'s transaction, and released its locks", orphan.Text)

@@ -66,6 +66,9 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 	case engine.Start:
 		c.conn = lives.Begin(e, out) + 1
 	case SQL:
+		if strings.Contains(e.Text, "-- T1") && strings.Contains(e.Text, "-- T2") {
+			c.transcript.print("-- All of this runs in one session. To interleave\n-- T1 and T2, enter each one's lines in its own.")
+		}
 		c.run(in.Op, splitInput(e.Text), out)
 	case shorthand:
 		c.run(in.Op, []string{c.Params.expand(e)}, out)
@@ -83,18 +86,24 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		c.run(in.Op, lines, out)
 	case Rows:
 		if c.awaits(e.Conn, e.Seq) {
-			tables := c.Params.schemas()
-			statement, _ := sql.Parse(c.query, tables...)
-			if c.transcript.table(e.Columns, e.Cells, tables[statement.Table]); statement.Returning {
-				c.transcript.print(e.Tag)
-			}
-			c.remember(&e, &statement, &tables[statement.Table])
-			c.finish(Done{Tag: e.Tag, Cells: e.Cells, Returning: statement.Returning}, e.Status, out)
+			statement, _ := sql.Parse(c.query, c.Params.schemas()...)
+			typed := TypedRows{e, make([]bool, len(e.Columns))}
+			copy(typed.Numeric, statement.Numeric()) // SHOW has no select list
+			c.rows(&typed, &statement, out)
+		}
+	case TypedRows:
+		if c.awaits(e.Conn, e.Seq) {
+			c.rows(&e, nil, out)
+		}
+	case Description:
+		if c.awaits(e.Conn, e.Seq) {
+			c.transcript.print(e.Output)
+			c.finish(Done{}, e.Status, out)
 		}
 	case CommandComplete:
 		if c.awaits(e.Conn, e.Seq) {
-			if e.Warning != "" {
-				c.transcript.print("WARNING:  " + e.Warning)
+			for text := range strings.Lines(e.Warning) {
+				c.transcript.print(severity(e.Tag) + ":  " + strings.TrimSuffix(text, "\n"))
 			}
 			c.transcript.print(e.Tag)
 			c.set(rowCount, e.Count)
@@ -144,6 +153,31 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 
 func (c *client) awaits(conn, seq int) bool { return c.query != "" && conn == c.conn && seq == c.seq }
 
+// severity is that of a message that comes with a command tag.
+func severity(tag string) string {
+	if strings.HasSuffix(tag, " TABLE") {
+		return "NOTICE"
+	}
+	return "WARNING"
+}
+
+// rows handles a result. preset is the statement, if it is on a table in the settings.
+func (c *client) rows(r *TypedRows, preset *sql.Statement, out *engine.Out) {
+	selects := strings.HasPrefix(r.Tag, "SELECT")
+	returning := !selects && r.Tag != "SHOW"
+	if c.transcript.table(r); returning {
+		c.transcript.print(r.Tag)
+	}
+	if c.set(rowCount, len(r.Cells)); selects {
+		if c.rememberColumns(r); preset != nil {
+			c.rememberKeys(&r.Rows, preset)
+		} else {
+			c.rememberPairs(r)
+		}
+	}
+	c.finish(Done{Tag: r.Tag, Cells: r.Cells, Returning: returning}, r.Status, out)
+}
+
 func (c *client) run(op engine.OpID, lines []string, out *engine.Out) {
 	c.op, c.input, c.result = op, lines, Done{}
 	c.advance(out)
@@ -173,6 +207,9 @@ func (c *client) advance(out *engine.Out) {
 // interpret runs a backslash command, or sends a statement. An error refers to the text returned.
 func (c *client) interpret(line string, out *engine.Out) (text string, err sql.Error) {
 	switch {
+	case describes(line) && !c.skipping():
+		c.send(line, out)
+		return line, err
 	case isMeta(line):
 		return line, c.meta(line, out)
 	case c.skipping():
@@ -181,18 +218,21 @@ func (c *client) interpret(line string, out *engine.Out) (text string, err sql.E
 		return line, err
 	}
 	if text, err = sql.Interpolate(line, c.lookup); !err.Failed() {
-		_, err = sql.Parse(text, c.Params.schemas()...)
-	}
-	if !err.Failed() {
 		c.send(text, out)
 	}
 	return text, err
 }
 
-// refuse reports a line that can't be sent. The transaction stays open, so the rest of the input must not commit it without that line.
+// refuse reports a line that the model can't run. The transaction may still be open, so the rest of the input must not commit it without
+// that line.
 func (c *client) refuse(text string, err sql.Error, out *engine.Out) {
 	c.transcript.error(err, text)
-	out.Note("% does not run %: %.", c.ID, shorten(plainLine(text), 80), shorten(err.Message, 120))
+	rest := ""
+	if len(c.input) > 0 {
+		rest = " The rest of its input is not run."
+	}
+	out.Note("% does not run %: error %, %.%", c.ID, shorten(plainLine(text), 80), err.Code, shorten(plainLine(err.Message), 160), rest)
+	out.Remember(refusedTopic, err.Code+": "+shorten(plainLine(err.Message), 160), int64(len(c.input)))
 	c.lastError = err.Code
 	c.record(Failed{Code: err.Code, Message: err.Message})
 	if len(c.input) > 0 {
@@ -246,6 +286,13 @@ func (c *client) finish(result any, status db.Status, out *engine.Out) {
 
 // failed handles an error. If a retry may help, the transaction's lines so far run again, and so read their variables again.
 func (c *client) failed(e ErrorResponse, out *engine.Out) {
+	if e.Error.Unmodeled() {
+		c.refuse(c.query, e.Error, out)
+		c.attempt.Lines = c.attempt.Lines[:max(0, len(c.attempt.Lines)-1)] // a retry leaves it out
+		c.received(e.Status, out)
+		c.advance(out)
+		return
+	}
 	c.transcript.error(e.Error, c.query)
 	if e.Error.Code != db.InFailedSQL || c.lastError == "" {
 		c.lastError = e.Error.Code
@@ -272,7 +319,7 @@ func (c *client) failed(e ErrorResponse, out *engine.Out) {
 // disconnect gives up on the connection and the statement in flight. The remaining input and the script are dropped, because they would
 // run outside their transaction.
 func (c *client) disconnect(reason string, out *engine.Out) {
-	statement, _ := sql.Parse(c.query, c.Params.schemas()...)
+	statement, _ := sql.Check(c.query)
 	code, ended := connectionFailure, c.fatal
 	if c.fatal = (sql.Error{}); ended.Failed() {
 		code = ended.Code

@@ -40,7 +40,8 @@ func play(t *testing.T, settings, lines string) (transcript string) {
 
 func TestTheConsolePrintsAsPsqlDoes(t *testing.T) {
 	got := play(t, "table=accounts rows=alice:100,bob:5", typed("c1", "begin; table accounts")+
-		typed("c1", "select *\nfrom acounts; commit")+typed("c1", "insert into accounts values ('bob', 1); table accounts; commit; commit"))
+		typed("c1", "select *\nfrom accounts join b; commit")+typed("c1", "insert into accounts values ('bob', 1); table accounts; commit; commit")+
+		typed("c1", "begin; table acounts; commit"))
 	const want = `postgres=# begin;
 BEGIN
 postgres=*# table accounts;
@@ -50,11 +51,10 @@ postgres=*# table accounts;
  bob   |       5
 (2 rows)
 postgres=*# select *
-postgres-*# from acounts;
-ERROR:  42P01: relation "acounts" does not exist
-LINE 2: from acounts
-             ^
-HINT:  The only table is accounts.
+postgres-*# from accounts join b;
+ERROR:  0A000: a join is not supported by this model
+LINE 2: from accounts join b
+                      ^
 The rest of the input was not run.
 postgres=*# insert into accounts values ('bob', 1);
 ERROR:  23505: duplicate key value violates unique constraint "accounts_pkey"
@@ -66,6 +66,15 @@ ROLLBACK
 postgres=# commit;
 WARNING:  there is no transaction in progress
 COMMIT
+postgres=# begin;
+BEGIN
+postgres=*# table acounts;
+ERROR:  42P01: relation "acounts" does not exist
+LINE 1: table acounts
+              ^
+HINT:  The only table is accounts.
+postgres=!# commit;
+ROLLBACK
 `
 	if got != want {
 		t.Errorf("got\n%s", got)

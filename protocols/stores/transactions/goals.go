@@ -26,14 +26,17 @@ type (
 		Name string        `arg:"true" help:"a key, count, sum or ROW_COUNT"`
 	}
 	keyForm struct {
-		Key string `arg:"true" help:"with tables, TABLE/KEY"`
+		Key    string `arg:"true" help:"with several tables, TABLE/KEY; in a table without a primary key, the row's number"`
+		Column string `help:"of a created table; by default, the last"`
 	}
 	countForm struct {
-		Value Value  `help:"only rows with this value"`
-		Table string `help:"with tables, only this one"`
+		Value  Value  `help:"only rows with this value"`
+		Table  string `help:"with several tables, only this one"`
+		Column string `help:"the column of a created table that value applies to; by default, the last"`
 	}
 	sumForm struct {
-		Table string `help:"with tables, only this one"`
+		Table  string `help:"with several tables, only this one"`
+		Column string `help:"of a created table; by default, the last"`
 	}
 )
 
@@ -52,17 +55,29 @@ func goals() []engine.Goal {
 		engine.Measure("aborts", "how many transactions have failed or rolled back, not counting those open at a server crash", func(g *engine.Global, _ noForm) int64 {
 			return int64(totals(g).Aborts)
 		}).Labeled("aborted transactions").Said("aborted transactions"),
-		engine.Measure("value", "a row's committed value: 1 for true, and 0 for false or if there is no such row", func(g *engine.Global, f keyForm) int64 {
+		engine.Measure("value", "a row's committed value: 1 for true, and 0 for false, for NULL or if there is no such row; a fraction is dropped", func(g *engine.Global, f keyForm) int64 {
 			if rows := committed(g, sql.Where{Keys: []string{f.Key}}); len(rows) > 0 {
 				return int64(rows[0].Value)
 			}
+			for _, c := range createdColumns(g, "", f.Column) {
+				if i := slices.IndexFunc(c.Rows, func(r sql.Row) bool { return sql.RowName(r.Key) == f.Key || c.Table.KeyText(r.Key) == f.Key }); i >= 0 {
+					return wholeNumber(c.cell(i))
+				}
+			}
 			return 0
-		}).Labeled("committed value of a row").Said("the committed value of {key}"),
+		}).Labeled("committed value of a row").Said("the committed value of {key}[ in the column {column}]"),
 		engine.Measure("count", "how many committed rows the table has", func(g *engine.Global, f countForm) (n int64) {
 			value, filtered := f.Value.number()
 			for _, r := range committed(g, wholeTable(f.Table)) {
 				if !filtered || r.Text == "" && r.Value == value || r.Text == string(f.Value) {
 					n++
+				}
+			}
+			for _, c := range createdColumns(g, f.Table, f.Column) {
+				for i := range c.Rows {
+					if !filtered || c.equals(i, value) {
+						n++
+					}
 				}
 			}
 			return n
@@ -71,12 +86,15 @@ func goals() []engine.Goal {
 			for _, r := range committed(g, wholeTable(f.Table)) {
 				sum += int64(r.Value)
 			}
+			for _, c := range createdColumns(g, f.Table, f.Column) {
+				sum += c.sum()
+			}
 			return sum
 		}).Labeled("sum of the committed values").Said("the sum of the committed values[ in {table}]"),
 		engine.Measure("read", "the value that a client last read for a key, count or sum; 0 if it has read none", func(g *engine.Global, f readForm) int64 {
 			if c, ok := engine.Find[*client](g, f.Node); ok {
-				n, _ := c.lookup(f.Name)
-				return int64(n)
+				text, _ := c.lookup(f.Name)
+				return wholeNumber(text)
 			}
 			return 0
 		}).Now().Labeled("value that a client last read").Said("{node}'s last read of {name}"),

@@ -1,6 +1,8 @@
 package transactions
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -25,6 +27,18 @@ type (
 		Cells   [][]string
 		Rows    []db.Row // the versions read, each with the ID of its write
 		Status  db.Status
+	}
+	// TypedRows replaces Rows if the statement is not on one of the tables in the settings, whose types the client knows.
+	TypedRows struct {
+		Rows
+		Numeric []bool // for each column
+	}
+	// Description is the response to \d and \dt. It stands for psql's queries of the catalog.
+	Description struct {
+		Conn   int `id:"true"`
+		Seq    int
+		Output string
+		Status db.Status
 	}
 	// CommandComplete is the response to any other statement that succeeds.
 	CommandComplete struct {
@@ -102,7 +116,7 @@ func (q Query) Text() string { return "Query " + plainLine(q.SQL) }
 func (r Rows) Text() string {
 	text := "Rows " + cellsText(r.Cells)
 	for _, row := range r.Rows {
-		text += engine.Sprint("; % is version %, written by %", row.Key, row.Version, row.Writer.String())
+		text += engine.Sprint("; % is version %, written by %", sql.RowName(row.Key), row.Version, row.Writer.String())
 	}
 	return text
 }
@@ -115,15 +129,19 @@ func (e ErrorResponse) Text() string {
 	return engine.Sprint("ErrorResponse %: %", e.Error.Code, e.Error.Message)
 }
 
-// cellsText prints a result on one line: "alice = t, bob = f".
+// cellsText prints a result on one line: "alice = t, bob = f", or "(1, 10, t), (2, NULL, f)" for more than two columns.
 func cellsText(cells [][]string) string {
 	if len(cells) == 0 {
 		return "no rows"
 	}
 	rows := make([]string, len(cells))
 	for i, row := range cells {
-		if rows[i] = strings.Join(row, " = "); rows[i] == "" {
-			rows[i] = "NULL"
+		row = slices.Clone(row)
+		for j := range row {
+			row[j] = cmp.Or(row[j], "NULL")
+		}
+		if rows[i] = strings.Join(row, " = "); len(row) > 2 {
+			rows[i] = "(" + strings.Join(row, ", ") + ")"
 		}
 	}
 	return engine.Plain(strings.Join(rows, ", "))

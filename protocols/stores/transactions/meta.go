@@ -88,14 +88,11 @@ func (c *client) meta(line string, out *engine.Out) (err sql.Error) {
 	case name == `\endif`:
 		c.branches = c.branches[:last]
 	case c.skipping():
-	case name == `\d` || name == `\dt`:
-		for _, table := range c.Params.schemas() {
-			c.transcript.describe(table)
-		}
 	case name == `\?` || name == `\h` || name == "help":
 		c.transcript.print(help)
 	default:
-		return sql.Error{Code: "42601", Message: "invalid command " + name, Hint: `Try \? for help.`}
+		err = sql.Unsupported("the psql command " + name)
+		err.Hint = `Try \? for help.`
 	}
 	return err
 }
@@ -117,7 +114,9 @@ func (c *client) evaluate(condition string) (bool, sql.Error) {
 	}
 	a, leftOK := Value(left).number()
 	b, rightOK := Value(right).number()
-	if !leftOK || !rightOK {
+	if s, err := sql.Parse("SELECT 1 WHERE " + text); (!leftOK || !rightOK) && !err.Failed() && s.Where.Condition == nil { // decimals
+		return !s.Where.Never, err
+	} else if !leftOK || !rightOK {
 		return false, sql.Error{Code: "42601", Message: `unrecognized value "` + strings.Trim(condition, " ") + `" for "\if expression": Boolean expected`,
 			Hint: `Write a comparison, and end it with a semicolon or a line break: \if :count >= 2;`}
 	}

@@ -10,6 +10,11 @@ import (
 
 func (s *step) Note(format string, args ...any) {
 	if s.out.Explains() {
+		for i, arg := range args {
+			if text, ok := arg.(string); ok {
+				args[i] = sql.RowName(text)
+			}
+		}
 		s.out.Note("%", say.Sprintf(format, args...))
 	}
 }
@@ -24,8 +29,13 @@ func (s *step) noteResult(b *backend, r *db.Result) {
 		who = r.Txn.String() + " (" + who + ")"
 	}
 	switch {
+	case r.Err.Unmodeled(): // the client says so, and what it drops
 	case r.Err.Failed():
-		s.out.Note("% fails at % with error %: %.", who, text, r.Err.Code, r.Err.Message)
+		hint := ""
+		if r.Err.Hint != "" && !db.Retryable(r.Err) {
+			hint = " Hint: " + r.Err.Hint
+		}
+		s.out.Note("% fails at % with error %: %.%", who, text, r.Err.Code, plainLine(r.Err.Message), plainLine(hint))
 		if s.db.IsRunning(r.Txn) {
 			points := s.db.Txn(r.Txn).Savepoints
 			s.out.Note("The error undoes only what % did after savepoint %.", r.Txn.String(), plainLine(points[len(points)-1].Name))
@@ -34,7 +44,7 @@ func (s *step) noteResult(b *backend, r *db.Result) {
 			s.out.Chapter("% gets error %", b.Client, r.Err.Code)
 		}
 	case r.Warning != "":
-		s.out.Note("% runs % and gets a warning: %.", who, text, r.Warning)
+		s.out.Note("% runs % and gets a %: %.", who, text, strings.ToLower(severity(r.Tag)), plainLine(r.Warning))
 	case r.Tag == sql.Prepare.String():
 		s.out.Note("% is prepared as %. It is on disk and keeps its locks, and any session can now commit it or roll it back.", who, gidOf(s.db.Txn(r.Txn)))
 		s.out.Chapter("% is prepared", r.Txn.String())

@@ -27,6 +27,8 @@ func (p *Params) CheckPooled(command any) error {
 	switch statement, err := sql.Parse(lines[0], p.schemas()...); {
 	case err.Failed():
 		return say.Errorf("%s", plainLine(strings.TrimSpace(err.Message+". "+err.Hint)))
+	case statement.Kind > sql.Delete:
+		return say.Errorf("%s can't be called on a pooled connection; list the tables in the setting tables=", statement.Kind.String())
 	case statement.Kind == sql.SetDefault || statement.Kind == sql.Reset || statement.Kind == sql.Set && !statement.Local && statement.Parameter < sql.TransactionIsolation:
 		return say.Errorf("this would change a pooled connection for later requests; use SET LOCAL, SET TRANSACTION, or a setting such as isolation=")
 	case statement.Kind == sql.Begin || statement.Kind == sql.Commit || statement.Kind == sql.Rollback || sql.Prepare <= statement.Kind && statement.Kind < sql.Select:

@@ -18,6 +18,7 @@ type server struct {
 	db                 db.DB
 	backends           []backend     // by client
 	graph              anomaly.Graph // for the stage and the goals; the invariant has its own
+	sequences          []db.Sequence // as they are on disk
 	commits, aborts    int
 	lsn, checkpointLSN int // of the last WAL record, and of the last that a checkpoint includes
 
@@ -84,7 +85,7 @@ func (s *server) Step(in engine.Input, out *engine.Out) {
 func (s *server) start(e engine.Start, out *engine.Out) {
 	c, found := recoverFrom(e.Disk)
 	if found {
-		out.Note("% recovers % from its disk. Transactions that were open at the crash have aborted.", s.ID, say.Count(len(c.Rows), "committed row", "committed rows"))
+		out.Note("% recovers % from its disk. Transactions that were open at the crash have aborted.", s.ID, say.Count(tableRows(c.Checkpoint), "committed row", "committed rows"))
 	} else {
 		rows, rejected := s.Params.FirstRows()
 		if rejected != nil {
@@ -96,6 +97,8 @@ func (s *server) start(e engine.Start, out *engine.Out) {
 	s.db = db.Open(s.Params.options(), c.Checkpoint)
 	s.backends, s.graph, s.commits, s.aborts = c.Backends, c.History, c.Commits, c.Aborts
 	s.lsn, s.written.Fresh = c.LSN, !found
+	e.Disk.Get(diskSequences, &s.sequences)
+	s.db.Sequences = slices.Clone(s.sequences)
 	s.recoverPrepared(e.Disk, out)
 	out.Observe(opened{c.Checkpoint, s.db.Running()})
 }
@@ -151,9 +154,22 @@ func (s *step) query(b *backend, q Query) {
 	default:
 		b.Seq, b.SQL, b.Response, s.caller = q.Seq, q.SQL, nil, b.Client
 		s.stopTimers(b)
-		statement, _ := sql.Parse(q.SQL, s.Params.schemas()...) // the client sends only what it has parsed
-		s.db.Exec(b.Client.Index(), statement, s)
+		s.execute(b)
 	}
+}
+
+func (s *step) execute(b *backend) {
+	if !describes(b.SQL) {
+		s.db.Query(b.Client.Index(), b.SQL, s)
+		return
+	}
+	d := Description{Conn: b.Conn, Seq: b.Seq, Output: describe(b.SQL, s.db.Catalog(s.txnOf(b.Client)))}
+	if session := s.db.Session(b.Client.Index()); session != nil {
+		d.Status = session.Status
+	}
+	b.SQL, b.Response = "", d
+	s.out.Send(b.Client, d)
+	s.watch(b)
 }
 
 // watch restarts a connection's keepalive timer. Only an open transaction needs one, since only it can hold up others.
@@ -220,7 +236,10 @@ func (s *step) Done(session int, r db.Result) {
 	case r.Err.Failed():
 		b.Response = ErrorResponse{Conn: b.Conn, Seq: b.Seq, Error: r.Err, Status: r.Status}
 	case r.Columns != nil:
-		b.Response = Rows{Conn: b.Conn, Seq: b.Seq, Tag: r.Tag, Columns: r.Columns, Cells: r.Cells, Rows: r.Rows, Status: r.Status}
+		rows := Rows{Conn: b.Conn, Seq: b.Seq, Tag: r.Tag, Columns: r.Columns, Cells: r.Cells, Rows: r.Rows, Status: r.Status}
+		if b.Response = rows; r.Numeric != nil {
+			b.Response = TypedRows{rows, r.Numeric}
+		}
 	default:
 		b.Response = CommandComplete{Conn: b.Conn, Seq: b.Seq, Tag: r.Tag, Count: rowsIn(r.Tag), Warning: r.Warning, Status: r.Status}
 	}

@@ -26,11 +26,7 @@ func stage(s *engine.Scene) {
 		s.Link(engine.At(id), engine.At(databaseID), engine.DataLink, "")
 		drawConsole(s, card, id, database)
 	}
-	title := "Table " + p.Table
-	if p.Tables != "" {
-		title = "Newest rows"
-	}
-	database.drawVersions(s.Card(databaseID, title, engine.DatabaseIcon, 1))
+	database.drawTables(s.Card(databaseID, "Tables", engine.DatabaseIcon, 1))
 	locks := "Locks"
 	if p.control() == db.Optimistic {
 		locks = "Read and write sets"

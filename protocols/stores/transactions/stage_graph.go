@@ -2,6 +2,7 @@ package transactions
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/stores/transactions/internal/anomaly"
@@ -38,7 +39,7 @@ func (s *server) drawGraph(card *engine.Card) {
 		if cycle := s.db.WaitCycle(x); cycle != nil {
 			card.Title, w.Text = "Waits-for graph", "deadlock"
 			for i, waiter := range cycle {
-				connect(waiter, cycle[(i+1)%len(cycle)], "wants "+s.db.Txn(waiter).WaitKey, true)
+				connect(waiter, cycle[(i+1)%len(cycle)], edgeLabel("wants", s.db.Txn(waiter).WaitKey), true)
 			}
 			return
 		}
@@ -51,7 +52,7 @@ func (s *server) drawGraph(card *engine.Card) {
 			removed = max(removed, view.Txns[aborted].ID)
 			continue
 		}
-		connect(e.From, e.To, e.Dependency.String()+" "+e.Key, i < len(witness) && len(witness) > 1)
+		connect(e.From, e.To, edgeLabel(e.Dependency.String(), e.Key), i < len(witness) && len(witness) > 1)
 	}
 	switch {
 	case view.Anomaly.Kind != 0:
@@ -65,6 +66,14 @@ func (s *server) drawGraph(card *engine.Card) {
 	default:
 		w.Text = "no anomaly has committed"
 	}
+}
+
+// edgeLabel leaves out the row's table if there is no room for it.
+func edgeLabel(verb, row string) string {
+	if _, key, found := strings.Cut(row, "/"); found && len(verb)+1+len(row) > maxEdgeLabel {
+		row = key
+	}
+	return verb + " " + row
 }
 
 // vertexName fits a transaction's name into four characters.

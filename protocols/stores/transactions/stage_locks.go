@@ -17,6 +17,7 @@ func (s *server) drawLocks(card *engine.Card) {
 	}
 	w := card.Table(tableLines, engine.Column{Name: "txn", Chars: 3}, engine.Column{Name: kind, Chars: 8}, engine.Column{Name: "on", Chars: 14})
 	w.Text = empty
+	tables := d.AllTables()
 	for _, x := range d.Waiters {
 		t := d.Txn(x)
 		w.Row(x.String(), "waiting", t.WaitKey+", for "+db.Names(t.WaitsFor)).Cells[1].Mark = engine.Doubtful
@@ -25,22 +26,23 @@ func (s *server) drawLocks(card *engine.Card) {
 		t := &d.Txns[i]
 		add := func(mode string, targets ...string) {
 			for _, target := range targets {
-				w.Row(t.ID.String(), mode, target)
+				w.Row(t.ID.String(), mode, plainLine(sql.RowName(target)))
 			}
 		}
+		add("table", s.tableLocks(t)...)
 		switch d.Options.Control {
 		case db.MVCC:
 			add("row lock", s.rowLocks(t)...)
-			add("SIREAD", s.sireadTargets(t)...)
+			add("SIREAD", s.sireadTargets(t, tables)...)
 		case db.Locking:
 			add("exclusive", t.Exclusive...)
 			add("shared", t.Shared...)
-			add("predicate", s.conditions(t.Predicates)...)
+			add("predicate", conditions(t.Predicates, tables)...)
 		case db.Optimistic:
-			add("read", s.conditions(t.Predicates)...)
+			add("read", conditions(t.Predicates, tables)...)
 			for _, change := range t.Buffer {
-				if change.After.Exists {
-					add("write", change.Key+" = "+d.Options.TableOf(change.Key).ValueText(change.After.N, change.After.Text))
+				if table := tables.Of(change.Key); table != nil && change.After.Exists {
+					add("write", change.Key+" = "+table.ValueText(change.After.N, change.After.Text))
 				} else {
 					add("delete", change.Key)
 				}
@@ -52,6 +54,23 @@ func (s *server) drawLocks(card *engine.Card) {
 	}
 }
 
+// tableLocks lists the locks of DDL, and the weaker table locks that a statement waits for.
+func (s *server) tableLocks(t *db.Txn) (texts []string) {
+	for _, l := range t.Tables {
+		awaited := slices.ContainsFunc(s.db.Waiters, func(x db.XID) bool {
+			return x != t.ID && s.db.Txn(x).Cursor.Wants.Table == l.Table && s.db.Txn(x).Cursor.Wants.Exclusive
+		})
+		switch {
+		case t.State != anomaly.Running:
+		case l.Exclusive:
+			texts = append(texts, l.Name+", exclusive")
+		case awaited:
+			texts = append(texts, l.Name+", in use")
+		}
+	}
+	return texts
+}
+
 // rowLocks lists the keys that a transaction has written or locked. PostgreSQL keeps these locks in the rows themselves.
 func (s *server) rowLocks(t *db.Txn) (keys []string) {
 	if t.State != anomaly.Running {
@@ -59,19 +78,24 @@ func (s *server) rowLocks(t *db.Txn) (keys []string) {
 	}
 	for i := range s.db.Heap {
 		v := &s.db.Heap[i]
-		if (v.Xmax == t.ID || v.Xmin == t.ID && !v.Unindexed) && !slices.Contains(keys, v.Key) {
+		if (v.Xmax == t.ID || v.Xmin == t.ID && !v.Unindexed) && !db.InCatalog(v.Key) && !slices.Contains(keys, v.Key) {
 			keys = append(keys, v.Key)
 		}
 	}
 	return keys
 }
 
-func (s *server) sireadTargets(t *db.Txn) (targets []string) {
+func (s *server) sireadTargets(t *db.Txn, tables db.Catalog) (targets []string) {
 	for _, l := range s.db.SIREADs {
 		if l.Txn != t.ID {
 			continue
 		}
 		target := [...]string{db.Tuple: "a dead row", db.HeapPage: "table page", db.Relation: "whole table", db.IndexPage: "index page"}[l.Target.Granularity]
+		if table := tables.Of(l.Target.Table); table == nil {
+			target = "a dropped table"
+		} else if table.Definition != nil && l.Target.Granularity != db.Tuple {
+			target = [...]string{db.HeapPage: "page of ", db.Relation: "all of ", db.IndexPage: "index of "}[l.Target.Granularity] + table.Name
+		}
 		if v := s.db.Version(l.Target.Version); v != nil {
 			target = v.Key
 		}
@@ -80,10 +104,18 @@ func (s *server) sireadTargets(t *db.Txn) (targets []string) {
 	return targets
 }
 
-func (s *server) conditions(predicates []sql.Where) (texts []string) {
+func conditions(predicates []sql.Where, tables db.Catalog) (texts []string) {
 	for _, w := range predicates {
-		text := w.SQL(*s.db.Options.TableOf(w.Prefix))
-		if text == "" {
+		table := tables.Of(w.Prefix)
+		if table == nil {
+			continue
+		}
+		text := w.SQL(*table)
+		switch {
+		case text != "":
+		case table.Definition != nil:
+			text = "all of " + table.Name
+		default:
 			text = "whole table"
 		}
 		texts = append(texts, text)

@@ -32,6 +32,11 @@ func (p *Params) schemaNamed(name string) sql.Table {
 	return tables[0]
 }
 
+// tableRows counts the rows of a checkpoint that are not the catalog's.
+func tableRows(c db.Checkpoint) int {
+	return len(slices.DeleteFunc(slices.Clone(c.Rows), func(r db.Row) bool { return db.InCatalog(r.Key) }))
+}
+
 // A TableList is a list of tables as a scenario writes it: "orders,stock:integer".
 type TableList string
 
@@ -99,7 +104,7 @@ func (p *Params) FirstRows() (rows []db.Row, rejected []string) {
 		schema := options.TableOf(r.Key)
 		n, _ := strconv.Atoi(r.Key)
 		value, isNumber := Value(r.Text).number()
-		if !strings.HasPrefix(r.Key, schema.Prefix) || !schema.Text && !isNumber || schema.IntKey && (strconv.Itoa(n) != r.Key || !sql.InRange(n)) {
+		if !schema.Has(r.Key) || !schema.Text && !isNumber || schema.IntKey && (strconv.Itoa(n) != r.Key || !sql.InRange(n)) {
 			rejected = append(rejected, r.Key)
 			continue
 		}

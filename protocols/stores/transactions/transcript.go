@@ -67,27 +67,18 @@ func (t *transcript) error(e sql.Error, statement string) {
 	}
 }
 
-// table prints a result. Numbers are aligned to the right.
-func (t *transcript) table(columns []string, cells [][]string, schema sql.Table) {
-	t.grid(columns, cells, func(column string) bool {
-		return column == "count" || column == "sum" || column == schema.Key && schema.IntKey || column == schema.Value && !schema.Boolean && !schema.Text
-	})
-	t.print("(" + say.Count(len(cells), "row", "rows") + ")")
+// table prints a result.
+func (t *transcript) table(r *TypedRows) {
+	t.print(strings.Join(append(grid(r.Columns, r.Cells, r.Numeric), rowsFooter(len(r.Cells))), "\n"))
 }
 
-// describe prints the table's definition, as \d does.
-func (t *transcript) describe(schema sql.Table) {
-	key, value := schema.Types()
-	t.print(`    Table "public.` + schema.Name + `"`)
-	t.grid([]string{"Column", "Type", "Nullable"}, [][]string{{schema.Key, key, "not null"}, {schema.Value, value, "not null"}}, func(string) bool { return false })
-	t.print("Indexes:\n" + `    "` + schema.Name + `_pkey" PRIMARY KEY, btree (` + schema.Key + ")")
-}
+func rowsFooter(n int) string { return "(" + say.Count(n, "row", "rows") + ")" }
 
-// grid prints rows in psql's aligned format.
-func (t *transcript) grid(columns []string, cells [][]string, numeric func(column string) bool) {
+// grid lays out rows in psql's aligned format. Numbers are aligned to the right, and NULL is blank.
+func grid(columns []string, cells [][]string, numeric []bool) []string {
 	lines, rule := make([]string, 1+len(cells)), ""
 	for i, name := range columns {
-		width := len(name)
+		width := utf8.RuneCountInString(plainLine(name))
 		for _, row := range cells {
 			width = max(width, utf8.RuneCountInString(plainLine(row[i])))
 		}
@@ -95,9 +86,9 @@ func (t *transcript) grid(columns []string, cells [][]string, numeric func(colum
 			room := width - utf8.RuneCountInString(text)
 			lines[line] += "| " + strings.Repeat(" ", room*halves/2) + text + strings.Repeat(" ", room-room*halves/2+1)
 		}
-		pad(0, name, 1)
+		pad(0, plainLine(name), 1)
 		for j, row := range cells {
-			if numeric(name) {
+			if numeric[i] {
 				pad(j+1, plainLine(row[i]), 2)
 			} else {
 				pad(j+1, plainLine(row[i]), 0)
@@ -106,8 +97,7 @@ func (t *transcript) grid(columns []string, cells [][]string, numeric func(colum
 		rule += "+" + strings.Repeat("-", width+2)
 	}
 	for i, line := range lines {
-		if t.print(strings.TrimRight(line[1:], " ")); i == 0 {
-			t.print(rule[1:])
-		}
+		lines[i] = strings.TrimRight(strings.TrimPrefix(line, "|"), " ")
 	}
+	return slices.Insert(lines, 1, strings.TrimPrefix(rule, "+"))
 }

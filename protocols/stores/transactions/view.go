@@ -3,6 +3,7 @@ package transactions
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/stores/transactions/internal/db"
+	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
 const panelVersions = "versions"
@@ -28,6 +29,8 @@ func kinds() []engine.Kind {
 	return []engine.Kind{
 		{Name: "Query", Intent: engine.Ask, Means: "one SQL statement", Bulk: true},
 		{Name: "Rows", Intent: engine.Tell, Means: "a query's result, with the write that produced each row", Bulk: true},
+		{Name: "TypedRows", Intent: engine.Tell, Means: "a query's result, with the types of its columns", Bulk: true},
+		{Name: "Description", Intent: engine.Tell, Means: `the tables' definitions, for \d and \dt`},
 		{Name: "CommandComplete", Intent: engine.Yes, Means: "the statement succeeded", Bulk: true},
 		{Name: "ErrorResponse", Intent: engine.No, Means: "the statement failed, and its transaction or innermost savepoint has aborted", Bulk: true},
 		{Name: "Waiting", Intent: engine.Ack, Means: "the statement has arrived and waits for a lock; it stands for a TCP acknowledgment"},
@@ -50,13 +53,14 @@ func (s *server) View(v *engine.View) {
 		v.Fieldf("last anomaly", "%: %", a.Title(), a.Witness())
 	}
 	var row *engine.Row
-	versions := s.versionsShown(db.MaxRows)
+	tables := s.db.AllTables()
+	versions := s.versionsShown(tables, db.MaxRows)
 	for i, version := range versions {
 		if i == 0 || version.Row != versions[i-1].Row {
 			row = v.Row(panelVersions)
-			row.Name = engine.Plain(version.Key)
+			row.Name = engine.Plain(sql.RowName(version.Key))
 		}
-		row.Cell(engine.Plain(s.db.Options.TableOf(version.Key).ValueText(version.Value, version.Text))+" by "+version.Xmin.String(), 0, s.markOf(version.Xmin, version.Aborted))
+		row.Cell(engine.Plain(tables.Of(version.Key).ValueText(version.Value, version.Text))+" by "+version.Xmin.String(), 0, s.markOf(version.Xmin, version.Aborted))
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 	"quorumlab/protocols/stores/transactions/internal/db"
 )
 
-const diskKey, diskLog = "checkpoint", "wal"
+const diskKey, diskLog, diskSequences = "checkpoint", "wal", "sequences"
 
 // minWAL is the least number of records between two checkpoints. A larger database waits longer, so the cost per commit stays the same.
 const minWAL = 500
@@ -60,6 +60,10 @@ func (s *server) checkpoint() checkpoint {
 
 // flush makes a step durable. The single small table is written whole, which keeps the order of commits out of a search's states.
 func (s *server) flush(r *walRecord, out *engine.Out) {
+	if !slices.Equal(s.sequences, s.db.Sequences) {
+		s.sequences = slices.Clone(s.db.Sequences)
+		out.Persist(diskSequences, s.sequences)
+	}
 	s.storePrepared(out)
 	if s.Params.Tables == "" {
 		out.Persist(diskKey, s.checkpoint())

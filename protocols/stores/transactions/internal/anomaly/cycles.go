@@ -93,6 +93,9 @@ func (g *Graph) forbidden(t *Txn) Anomaly {
 			continue
 		}
 		cycle := shortest(g.Edges, t.ID, s, func(e Edge) bool {
+			if e.Indirect { // it may pass over a transaction at a weaker level
+				return false
+			}
 			if e.Dependency == RW && !e.Predicate && g.txn(e.From).Reads[e.Read].Unlocked {
 				return false
 			}

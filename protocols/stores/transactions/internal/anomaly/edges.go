@@ -1,6 +1,10 @@
 package anomaly
 
-import "slices"
+import (
+	"slices"
+
+	"quorumlab/protocols/stores/transactions/internal/sql"
+)
 
 // A Dependency is the reason why one transaction must precede another in a serial order.
 type Dependency int
@@ -18,10 +22,11 @@ func (d Dependency) String() string { return [...]string{"ww", "wr", "rw"}[d] }
 type Edge struct {
 	From, To   XID
 	Dependency Dependency
-	Key        string
-	Predicate  bool // the write changed which rows match the reader's search condition
-	Unique     bool // the read was a uniqueness check
-	Read       int  // its index in the reader's Reads: the first for wr, the last for rw
+	Key        string // as sql.RowName gives it
+	Predicate  bool   // the write changed which rows match the reader's search condition
+	Unique     bool   // the read was a uniqueness check
+	Indirect   bool   // other writes of the row came between the read and the write
+	Read       int    // its index in the reader's Reads: the first for wr, the last for rw
 }
 
 // dependencies appends the edges that arise from t reading or overwriting w's writes. It also returns a dirty read by t from w, if any.
@@ -36,7 +41,7 @@ func dependencies(edges []Edge, t, w *Txn) (_ []Edge, dirty Anomaly) {
 			if old.Dependency == WW && e.Dependency == WR {
 				return // an update reads the version that it overwrites
 			}
-			if old.Dependency == e.Dependency && old.Predicate == e.Predicate && old.Unique == e.Unique {
+			if old.Dependency == e.Dependency && old.Predicate == e.Predicate && old.Unique == e.Unique && old.Indirect == e.Indirect {
 				if e.Dependency == RW {
 					old.Read = e.Read
 				}
@@ -46,23 +51,28 @@ func dependencies(edges []Edge, t, w *Txn) (_ []Edge, dirty Anomaly) {
 		edges = append(edges, e)
 	}
 	for _, write := range w.Writes {
-		if slices.ContainsFunc(t.Writes, func(own Write) bool { return own.Replaces == write.Version }) {
-			add(Edge{From: w.ID, To: t.ID, Dependency: WW, Key: write.Key})
+		if write.DDL {
+			continue
 		}
-		for n, read := range t.Reads {
+		key := sql.RowName(write.Key)
+		if slices.ContainsFunc(t.Writes, func(own Write) bool { return own.Replaces == write.Version && !own.DDL }) {
+			add(Edge{From: w.ID, To: t.ID, Dependency: WW, Key: key})
+		}
+		for n := range t.Reads {
+			read := &t.Reads[n]
 			if !read.Where.Covers(write.Key) {
 				continue
 			}
-			wr := Edge{From: w.ID, To: t.ID, Dependency: WR, Key: write.Key, Unique: read.Unique, Read: n}
-			rw := Edge{From: t.ID, To: w.ID, Dependency: RW, Key: write.Key, Unique: read.Unique, Read: n}
+			wr := Edge{From: w.ID, To: t.ID, Dependency: WR, Key: key, Unique: read.Unique, Read: n}
+			rw := Edge{From: t.ID, To: w.ID, Dependency: RW, Key: key, Unique: read.Unique, Read: n}
 			item, seen := Item{}, w.State == Committed && w.Ended <= read.Snapshot
 			if i := slices.IndexFunc(read.Items, func(it Item) bool { return it.Row == write.Row }); i >= 0 {
 				item = read.Items[i]
 				seen = item.Version >= write.Version
 			}
-			before := write.Before.Exists && read.Where.Matches(write.Key, write.Before.N, write.Before.Text)
-			after := write.After.Exists && read.Where.Matches(write.Key, write.After.N, write.After.Text)
+			before, after := read.selects(write.Key, write.Before), read.selects(write.Key, write.After)
 			switch {
+			case !read.Columns.overlaps(write.Columns):
 			case w.State == Aborted && write.made(item.Version):
 				dirty = Anomaly{Kind: G1a | DirtyRead, Cycle: []Edge{wr}}
 				add(wr)
@@ -76,6 +86,13 @@ func dependencies(edges []Edge, t, w *Txn) (_ []Edge, dirty Anomaly) {
 				add(wr)
 			case item.Matched && item.Version == write.Replaces:
 				add(rw)
+			case item.Matched && read.Columns.Partial && !slices.ContainsFunc(t.Writes, func(own Write) bool { return own.Replaces == item.Version }):
+				// The writes in between may have left the read's columns alone, and then they have no edge with t.
+				if wr.Indirect, rw.Indirect = true, true; seen {
+					add(wr)
+				} else {
+					add(rw)
+				}
 			case item.Matched:
 				// The ww edges lead to and from the other versions.
 			case seen && before && !after:

@@ -1,13 +1,14 @@
 package db
 
 import (
+	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/stores/transactions/internal/anomaly"
 	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
 // A Checkpoint is what survives a crash: the committed rows, and the counters that keep IDs unique.
 type Checkpoint struct {
-	Rows        []Row // in physical order
+	Rows        []Row // in physical order, including the catalog's
 	Clock       int
 	LastXID     XID
 	LastVersion int
@@ -33,7 +34,9 @@ func Open(o Options, c Checkpoint) DB {
 
 // Checkpoint returns the committed state.
 func (d *DB) Checkpoint() Checkpoint {
-	return Checkpoint{Rows: d.Committed(sql.Where{}), Clock: d.Clock, LastXID: d.LastXID, LastVersion: d.LastVersion}
+	rows := append(d.Committed(sql.Where{}), d.Committed(sql.Where{Prefix: sql.Created})...)
+	order.Sort(len(rows), func(i, j int) bool { return rows[i].Version < rows[j].Version }, func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
+	return Checkpoint{Rows: rows, Clock: d.Clock, LastXID: d.LastXID, LastVersion: d.LastVersion}
 }
 
 // Committed returns the committed rows that a condition covers, in physical order.

@@ -14,11 +14,13 @@ import (
 
 // The model's limits. A statement that would pass one fails, and its transaction aborts.
 const (
-	MaxRows       = 32    // in Options.Table
-	MaxVersions   = 20000 // in all of Options.Tables
-	MaxMatches    = 1000  // rows that a statement returns, aggregates or changes
-	MaxStatements = 100   // per transaction
-	MaxOverlap    = 250   // transactions that may end while another stays open
+	MaxRows        = 32  // in Options.Table
+	MaxCreatedRows = 100 // in a table from CREATE TABLE
+	MaxTables      = 12
+	MaxVersions    = 20000 // in all of Options.Tables
+	MaxMatches     = 1000  // rows that a statement returns, aggregates or changes
+	MaxStatements  = 100   // per transaction
+	MaxOverlap     = 250   // transactions that may end while another stays open
 )
 
 // An XID identifies a transaction. They count from 1 in the order of BEGIN.
@@ -87,15 +89,16 @@ type Env interface {
 
 // A DB is the server's state.
 type DB struct {
-	Options  Options
-	Heap     []Version // in physical order, which is the order of IDs
-	Index    []int32   // positions in Heap, by key and then by age; pruned versions are left out
-	Txns     []Txn     // the running transactions, and ended ones that overlap one of those, by ID
-	Sessions []Session
-	Waiters  []XID       // blocked transactions, longest wait first
-	SIREADs  []SIREAD    // in the order taken
-	Queue    []TupleLock // in the order requested
-	Prepared []XID
+	Options   Options
+	Heap      []Version // in physical order, which is the order of IDs
+	Index     []int32   // positions in Heap, by key and then by age; pruned versions are left out
+	Txns      []Txn     // the running transactions, and ended ones that overlap one of those, by ID
+	Sessions  []Session
+	Waiters   []XID       // blocked transactions, longest wait first
+	SIREADs   []SIREAD    // in the order taken
+	Queue     []TupleLock // in the order requested
+	Prepared  []XID
+	Sequences []Sequence
 
 	Clock       int // transactions ended or prepared so far
 	LastXID     XID
@@ -113,7 +116,8 @@ type Txn struct {
 	Command  int // statements that have accessed the table
 	Snapshot int // sees transactions that committed at or before this time; valid once Command > 0
 	Cursor   Cursor
-	Touched  []int // the versions that it has created, replaced or locked
+	Tables   []TableLock // they stay listed after it has ended
+	Touched  []int       // the versions that it has created, replaced or locked
 
 	WaitsFor []XID
 	WaitKey  string
@@ -139,22 +143,6 @@ type Txn struct {
 	Predicates        []sql.Where
 
 	Buffer []Change // optimistic concurrency control: writes that wait for the commit
-}
-
-// A Cursor is a statement's progress. It can be resumed, because a write may block in the middle of a scan.
-type Cursor struct {
-	Statement sql.Statement
-	Index     []entry // rows found in the index and not yet visited
-	Targets   []int   // matching versions not yet processed
-	Items     []anomaly.Item
-	Rows      []Row
-	Inserted  int // the new version, while its key is checked for uniqueness
-}
-
-// An entry is a row in the index.
-type entry struct {
-	Key string
-	Row int
 }
 
 // A Row is a version of a row as a statement or a checkpoint sees it.
@@ -191,8 +179,9 @@ type Result struct {
 	Tag     string     // as in CommandComplete: "UPDATE 1"; empty after an error
 	Columns []string   // of SELECT and SHOW
 	Cells   [][]string // as psql prints them
+	Numeric []bool     // for each column, unless the statement uses only a table of Options
 	Rows    []Row      // the rows that the statement returned, aggregated or changed; changed ones as they were before
-	Warning string
+	Warning string     // or the notices of DDL, one on each line
 	Err     sql.Error
 	Status  Status
 	Txn     XID       // the transaction that the statement ran in, if any

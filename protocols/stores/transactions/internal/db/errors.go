@@ -35,22 +35,12 @@ func pivotFailure(during string) sql.Error {
 	return dependencyFailure("identification as a pivot, during " + during)
 }
 
-func (d *DB) duplicate(key string) sql.Error {
-	t := d.Options.TableOf(key)
-	return sql.Error{Code: UniqueViolation, Message: `duplicate key value violates unique constraint "` + t.Name + `_pkey"`,
-		Detail: "Key (" + t.Key + ")=(" + t.KeyText(key) + ") already exists."}
-}
-
 func needsBlock(command string) sql.Error {
 	return sql.Error{Code: "25P01", Message: command + " can only be used in transaction blocks"}
 }
 
-func notModeled(what string) sql.Error {
-	return sql.Error{Code: "0A000", Message: what + " is not supported by this model"}
-}
-
 func needsMVCC(what string) sql.Error {
-	err := notModeled(what + " under 2pl or occ")
+	err := sql.Unsupported(what + " under 2pl or occ")
 	err.Hint = "Use control=mvcc."
 	return err
 }

@@ -51,6 +51,16 @@ func (s *server) Ended(t anomaly.Txn) {
 func (s *server) exec(session int, statement sql.Statement) {
 	s.busy[session] = true
 	s.Exec(session, statement, s)
+	s.checkDeadlocks()
+}
+
+func (s *server) query(session int, text string) {
+	s.busy[session] = true
+	s.Query(session, text, s)
+	s.checkDeadlocks()
+}
+
+func (s *server) checkDeadlocks() {
 	for len(s.blocked) > 0 {
 		waiter := s.blocked[0]
 		s.blocked = s.blocked[1:]
@@ -88,7 +98,7 @@ func (s *server) play(t *testing.T, script string) {
 		session, got := int(line[0]-'0'), ""
 		for _, statement := range sql.Split(text) {
 			s.results = [8][]Result{}
-			s.exec(session, parse(statement))
+			s.query(session, statement)
 			if got = "blocks"; !s.busy[session] {
 				got = describe(s.results[session][0])
 			}

@@ -83,64 +83,47 @@ func (d *DB) create(t *Txn, key string, value anomaly.Value) *Version {
 }
 
 // record adds a change of v to t's history, and returns the write's ID.
-func (d *DB) record(t *Txn, v *Version, after anomaly.Value) int {
+func (d *DB) record(t *Txn, v *Version, e effect) int {
 	d.LastVersion++
-	t.Record(anomaly.Write{Row: v.Row, Key: v.Key, Version: d.LastVersion, Replaces: v.ID, Before: anomaly.Value{Exists: true, N: v.Value, Text: v.Text}, After: after})
+	t.Record(anomaly.Write{Row: v.Row, Key: v.Key, Version: d.LastVersion, Replaces: v.ID, Before: anomaly.Value{Exists: true, N: v.Value, Text: v.Text},
+		After: e.After, Columns: e.Columns})
 	return d.LastVersion
 }
 
 // replace updates or deletes v.
-func (d *DB) replace(t *Txn, v *Version, after anomaly.Value) {
-	v.Xmax, v.Cmax, v.LockOnly, v.Next = t.ID, t.Command, false, d.record(t, v, after)
+func (d *DB) replace(t *Txn, v *Version, e effect) {
+	after := e.After
+	v.Xmax, v.Cmax, v.LockOnly, v.Next = t.ID, t.Command, false, d.record(t, v, e)
 	if t.Touched = with(t.Touched, v.ID); after.Exists {
 		t.Touched = append(t.Touched, v.Next)
 		d.store(Version{ID: v.Next, Row: v.Row, Key: v.Key, Value: after.N, Text: after.Text, Xmin: t.ID, Cmin: t.Command})
 	}
 }
 
-// inserted is the value of an INSERT's new row.
-func inserted(s *sql.Statement) anomaly.Value {
-	r, _ := s.NewRow(0, nil) // start has checked it
-	return anomaly.Value{Exists: true, N: r.Value, Text: r.Text}
-}
-
-// changes reports whether a statement updates or deletes the rows that it matches.
-func changes(s *sql.Statement) bool { return s.Kind > sql.Insert || s.OnConflict == sql.DoUpdate }
-
-// outcome is what a statement that changes rows makes of one.
-func outcome(s *sql.Statement, old Row) (anomaly.Value, sql.Error) {
-	if s.Kind == sql.Delete {
-		return anomaly.Value{}, sql.Error{}
-	}
-	var excluded sql.Row
-	if s.OnConflict == sql.DoUpdate {
-		excluded, _ = s.NewRow(0, nil)
-	}
-	r, err := s.Updated(sql.Row{Key: old.Key, Value: old.Value, Text: old.Text}, excluded, nil)
-	return anomaly.Value{Exists: !err.Failed(), N: r.Value, Text: r.Text}, err
-}
-
-// room fails if t may not insert another row.
+// room fails if t may not insert another row into its statement's table.
 func (d *DB) room(t *Txn) (err sql.Error) {
-	if d.Options.Tables != nil {
-		if len(d.Index) >= MaxVersions {
-			err = limitExceeded("the database can hold at most %d row versions", MaxVersions)
-		}
+	table, most, rows := &t.Cursor.Statement.Schema, MaxRows, 0
+	switch {
+	case table.Definition != nil:
+		most = MaxCreatedRows
+	case d.Options.Tables == nil:
+	case len(d.Index) >= MaxVersions:
+		return limitExceeded("the database can hold at most %d row versions", MaxVersions)
+	default:
 		return err
 	}
-	rows := 0
-	for i := range d.Heap {
+	for _, i := range d.covered(&sql.Where{Prefix: table.Prefix}) {
 		if d.Heap[i].Latest() {
 			rows++
 		}
 	}
 	for _, c := range t.Buffer {
-		if c.Replaces == 0 {
+		if c.Replaces == 0 && table.Has(c.Key) {
 			rows++
 		}
 	}
-	if rows >= MaxRows {
-		err = limitExceeded("the table can hold at most %d rows", MaxRows)
+	if rows >= most {
+		err = limitExceeded("the table can hold at most %d rows", most)
 	}
 	return err
 }

@@ -48,9 +48,12 @@ func (d *DB) covered(w *sql.Where) (positions []int) {
 	for _, key := range w.Keys {
 		add(d.chain(key))
 	}
-	if len(w.Keys) == 0 {
+	if len(w.Keys) == 0 && !w.Never {
 		rest := d.Index[d.seek(w.Prefix, 0):]
 		add(rest[:Search(len(rest), func(i int) bool { return !strings.HasPrefix(d.Heap[rest[i]].Key, w.Prefix) })])
+	}
+	if w.Prefix == "" {
+		positions = slices.DeleteFunc(positions, func(i int) bool { return !w.Covers(d.Heap[i].Key) })
 	}
 	order.Numbers(positions)
 	return positions

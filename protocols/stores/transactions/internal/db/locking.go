@@ -7,61 +7,68 @@ import (
 	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
-// runLocking runs a statement under two-phase locking. Exclusive locks last until the transaction ends. Read uncommitted takes no read
-// locks, read committed holds them for the statement, repeatable read holds them on the rows that it returned, and serializable locks the
-// search condition too.
+// runLocking runs a scan, or inserts one row, under two-phase locking. Exclusive locks last until the transaction ends. Read uncommitted
+// takes no read locks, read committed holds them for the statement, repeatable read holds them on the rows that it returned, and
+// serializable locks the search condition too.
 //
-// A statement takes all its locks at once or waits; a real lock manager takes them row by row.
+// It takes all its locks at once or waits; a real lock manager takes them row by row.
 func (d *DB) runLocking(t *Txn) progress {
 	c := &t.Cursor
 	s := &c.Statement
-	var rows []Row
+	var candidates []Row
 	for _, i := range d.covered(&s.Where) {
-		if v := &d.Heap[i]; v.Latest() && s.Where.Matches(v.Key, v.Value, v.Text) {
-			rows = append(rows, v.row())
+		if v := &d.Heap[i]; v.Latest() {
+			candidates = append(candidates, v.row())
 		}
 	}
-	rows = d.limited(s, rows)
-	if p := d.lockConflicts(t, rows); p.stopped() {
+	rows, effects, err := d.planAll(t, candidates)
+	if p := d.lockConflicts(t, rows, effects); p.stopped() { // an error may come from a row that is not committed
 		return p
 	}
 	if t.Level == sql.ReadUncommitted {
 		c.Items = d.dirtyMisses(&s.Where)
 	}
+	if err.Failed() {
+		return failed(err)
+	}
 	keepsReadLocks := d.Options.Bug != EarlyUnlock
 	if t.Level == sql.Serializable && keepsReadLocks && d.Options.Bug != NoGapLock && s.Kind != sql.Insert {
 		t.addPredicate(s.Where)
 	}
-	if s.Kind == sql.Insert && (rows == nil || s.OnConflict == sql.RaiseError) {
-		if rows != nil {
-			return failed(d.duplicate(s.Where.Keys[0]))
-		}
-		t.Exclusive = with(t.Exclusive, s.Where.Keys[0])
-		d.create(t, s.Where.Keys[0], inserted(s))
+	if s.Kind == sql.Insert && rows == nil {
+		t.Exclusive = with(t.Exclusive, c.New.Key)
+		c.Affected = append(c.Affected, d.create(t, c.New.Key, effects[0].After).row())
 	}
-	for _, r := range rows {
-		c.match(r)
+	for i, r := range rows {
 		if s.Writes() {
 			t.Exclusive, t.Shared = with(t.Exclusive, r.Key), slices.DeleteFunc(t.Shared, func(k string) bool { return k == r.Key })
 		} else if t.Level >= sql.RepeatableRead && keepsReadLocks && !slices.Contains(t.Exclusive, r.Key) {
 			t.Shared = with(t.Shared, r.Key)
 		}
-		if changes(s) {
-			after, err := outcome(s, r)
-			if err.Failed() {
-				return failed(err)
-			}
-			d.replace(t, d.Version(r.Version), after)
+		if d.collect(t, r); effects == nil {
+			continue
 		}
+		if key := effects[i].Key; key != r.Key {
+			if slices.ContainsFunc(d.chain(key), func(at int32) bool { return d.Heap[at].Latest() }) {
+				return failed(s.Schema.Duplicate(key))
+			}
+			t.Exclusive = with(t.Exclusive, key)
+			d.recordUnique(t, key, nil)
+		}
+		d.apply(t, d.Version(r.Version), effects[i])
 	}
 	return progress{}
 }
 
 // lockConflicts finds the transactions whose locks keep t's statement from running on the matching rows.
-func (d *DB) lockConflicts(t *Txn, rows []Row) (p progress) {
+func (d *DB) lockConflicts(t *Txn, rows []Row, effects []effect) (p progress) {
 	s := &t.Cursor.Statement
-	if s.Kind == sql.Insert && rows == nil {
-		rows = []Row{{Key: s.Where.Keys[0], Value: inserted(s).N, Text: inserted(s).Text}}
+	var written []effect // the rows before and after
+	if s.Writes() {
+		for _, r := range rows {
+			written = append(written, storing(r.stored()))
+		}
+		written = append(written, effects...)
 	}
 	for i := range d.Txns {
 		other := &d.Txns[i]
@@ -79,13 +86,10 @@ func (d *DB) lockConflicts(t *Txn, rows []Row) (p progress) {
 				block(key)
 			}
 		}
-		for _, r := range rows {
-			after, _ := outcome(s, r)
-			inRange := func(w sql.Where) bool {
-				return w.Matches(r.Key, r.Value, r.Text) || changes(s) && after.Exists && w.Matches(r.Key, after.N, after.Text)
-			}
-			if s.Writes() && (slices.Contains(other.Shared, r.Key) || slices.ContainsFunc(other.Predicates, inRange)) {
-				block(r.Key)
+		for _, e := range written {
+			inRange := func(w sql.Where) bool { return e.After.Exists && w.Matches(e.Key, e.After.N, e.After.Text) }
+			if slices.Contains(other.Shared, e.Key) || slices.Contains(other.Exclusive, e.Key) || slices.ContainsFunc(other.Predicates, inRange) {
+				block(e.Key)
 			}
 		}
 	}
@@ -98,8 +102,11 @@ func (d *DB) dirtyMisses(w *sql.Where) (items []anomaly.Item) {
 		switch v := &d.Heap[i]; {
 		case v.Latest() && d.IsRunning(v.Xmin) && !w.Matches(v.Key, v.Value, v.Text):
 			items = append(items, anomaly.Item{Row: v.Row, Version: v.ID})
-		case v.Superseded() && d.IsRunning(v.Xmax) && d.Version(v.Next) == nil:
+		case !v.Superseded() || !d.IsRunning(v.Xmax):
+		case d.Version(v.Next) == nil:
 			items = append(items, anomaly.Item{Row: v.Row, Version: v.Next})
+		case d.Version(v.Next).Row != v.Row: // the row's deletion came just before its new key
+			items = append(items, anomaly.Item{Row: v.Row, Version: v.Next - 1})
 		}
 	}
 	return items

@@ -247,7 +247,7 @@ func (d *DB) lock(t *Txn, v *Version, mode sql.LockMode) {
 func (d *DB) process(t *Txn, env Env) progress {
 	c := &t.Cursor
 	if !c.Statement.Writes() {
-		c.match(d.Version(c.Targets[0]).row())
+		d.collect(t, d.Version(c.Targets[0]).row())
 		return progress{}
 	}
 	p := d.lockNewest(t, env)
@@ -330,5 +330,5 @@ func (d *DB) change(t *Txn, v *Version, mode sql.LockMode, env Env) progress {
 
 func (d *DB) notAvailable(t *Txn, p progress, env Env) sql.Error {
 	env.Note("%s does not wait: its lock on %s conflicts with %s, and it asked for NOWAIT.", t.ID.String(), p.key, Names(p.blockers))
-	return sql.Error{Code: LockNotAvailable, Message: `could not obtain lock on row in relation "` + d.Options.TableOf(p.key).Name + `"`}
+	return sql.Error{Code: LockNotAvailable, Message: `could not obtain lock on row in relation "` + t.Cursor.Statement.Schema.Name + `"`}
 }

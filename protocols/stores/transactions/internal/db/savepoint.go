@@ -100,6 +100,7 @@ func (d *DB) rollBackTo(t *Txn, i int) {
 	t.Undone = t.since(t.Undone, p.Command)
 	d.undo(t, p.Command)
 	d.unlock(t)
+	t.Tables = slices.DeleteFunc(t.Tables, func(l TableLock) bool { return l.Command > p.Command })
 	for _, w := range d.waitersAfter(t, p.Command) {
 		w.Request.Woken = true
 	}

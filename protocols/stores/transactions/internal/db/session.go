@@ -10,11 +10,7 @@ import (
 // Exec runs a session's next statement, and then the statements that this unblocks. The session must have had the result of its last one.
 // Outside a transaction block, a statement is a transaction of its own.
 func (d *DB) Exec(session int, statement sql.Statement, env Env) {
-	s := d.Session(session)
-	if s == nil {
-		d.Sessions = append(d.Sessions, Session{ID: session})
-		s = &d.Sessions[len(d.Sessions)-1]
-	}
+	s := d.connect(session)
 	kind := statement.Kind
 	ends := kind == sql.Commit || kind == sql.Rollback || kind == sql.Prepare
 	switch pending := s.Pending; {
@@ -42,6 +38,13 @@ func (d *DB) Exec(session int, statement sql.Statement, env Env) {
 		d.start(d.Txn(s.Txn), statement, env)
 	}
 	d.settle(env)
+}
+
+func (d *DB) connect(session int) *Session {
+	if d.Session(session) == nil {
+		d.Sessions = append(d.Sessions, Session{ID: session})
+	}
+	return d.Session(session)
 }
 
 // Disconnect ends a session and aborts its transaction. A blocked statement gets no result.

@@ -75,7 +75,7 @@ func (d *DB) defaultLevel(s *Session) sql.Level {
 func (d *DB) Setting(session int, name string) (string, sql.Error) {
 	p, ok := sql.ParameterNamed(name)
 	if !ok {
-		return "", notModeled("the parameter " + name)
+		return "", sql.Unsupported("the parameter " + name)
 	}
 	return d.show(d.Session(session), p), sql.Error{}
 }
@@ -115,7 +115,7 @@ func (d *DB) set(s *Session, c *sql.Control) (warning string, err sql.Error) {
 	case p == sql.MaxPredLocksPerPage:
 		err = sql.Error{Code: "55P02", Message: `parameter "` + p.String() + `" cannot be changed now`}
 	case c.ToDefault && p >= sql.TransactionIsolation:
-		err = notModeled("resetting " + p.String())
+		err = sql.Unsupported("resetting " + p.String())
 	case c.ToDefault:
 	case p == sql.DefaultIsolation || p == sql.TransactionIsolation:
 		if level, valid = sql.LevelNamed(c.Setting); !valid {
@@ -217,7 +217,7 @@ func parseTimeout(c *sql.Control) (engine.Duration, sql.Error) {
 	case whole+fraction == "":
 		return 0, invalidSetting(c, "")
 	case err != nil || len(whole) > 12 || len(fraction) > 4 || len(whole) > 1 && whole[0] == '0' || strings.IndexAny(unit, "eExX") == 0:
-		return 0, notModeled("this form of number") // such as octal, hexadecimal or an exponent
+		return 0, sql.Unsupported("this form of number") // such as octal, hexadecimal or an exponent
 	case u < 0 && unit != "":
 		return 0, invalidSetting(c, `Valid units for this parameter are "us", "ms", "s", "min", "h", and "d".`)
 	}

@@ -21,13 +21,13 @@ const (
 // A Target is what an SIREAD lock covers.
 type Target struct {
 	Granularity Granularity
-	Version     int // of a Tuple
-	Table       int
+	Version     int    // of a Tuple
+	Table       string // its prefix
 }
 
 // target is a target in the table of t's statement.
 func (t *Txn) target(g Granularity, version int) Target {
-	return Target{g, version, t.Cursor.Statement.Table}
+	return Target{g, version, t.Cursor.Statement.Schema.Prefix}
 }
 
 // An SIREAD lock records a serializable transaction's read. It blocks nothing, and it outlives the commit.

@@ -19,6 +19,7 @@ func Names(txns []XID) string {
 }
 
 func (d *DB) wait(t *Txn, p progress, env Env) {
+	p.key = sql.RowName(p.key)
 	if d.Options.Control != MVCC && slices.Equal(t.WaitsFor, p.blockers) {
 		t.WaitKey = p.key
 		return
@@ -61,7 +62,7 @@ func (d *DB) wound(t *Txn, p progress, env Env) (wounded bool) {
 			env.Note("%s wounds %s: it is older, and needs the lock on %s.", t.ID.String(), x.String(), p.key)
 			d.Session(holder.Session).Priority, wounded = holder.Priority, true
 			d.cancel(holder, sql.Error{Code: SerializationFailure, Message: "transaction was wounded by an older transaction",
-				Detail: say.Sprintf("%s needed its lock on %s.", t.ID.String(), p.key), Hint: retryHint}, env)
+				Detail: say.Sprintf("%s needed its lock on %s.", t.ID.String(), sql.RowName(p.key)), Hint: retryHint}, env)
 		}
 	}
 	if wounded {
@@ -90,6 +91,7 @@ func (d *DB) wake(env Env) bool {
 		return false
 	}
 	// In PostgreSQL, the backends that wait for a transaction all wake when it ends, and race.
+	d.updateTableWaits()
 	var released []XID
 	for _, x := range d.Waiters {
 		if t := d.Txn(x); t.Request.Woken || !d.IsRunning(t.WaitsFor[0]) {
@@ -155,12 +157,19 @@ func (d *DB) CheckDeadlock(session int, env Env) {
 	if s == nil || s.Txn == 0 || d.Txn(s.Txn).WaitsFor == nil {
 		return
 	}
-	cycle := d.WaitCycle(s.Txn)
+	x := s.Txn
+	cycle := d.WaitCycle(x)
 	for tries := len(d.Queue); tries > 0 && d.reorder(cycle, env); tries-- {
 		if cycle = d.WaitCycle(s.Txn); cycle == nil {
 			d.settle(env)
 			return
 		}
+	}
+	for d.overtake(cycle, env) {
+		if d.settle(env); !d.IsRunning(x) || d.Txn(x).WaitsFor == nil {
+			return
+		}
+		cycle = d.WaitCycle(x)
 	}
 	if cycle == nil {
 		env.Note("%s has waited for deadlock_timeout. It finds no cycle, and keeps waiting.", s.Txn.String())

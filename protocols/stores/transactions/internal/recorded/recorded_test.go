@@ -84,7 +84,7 @@ func TestFreshSet(t *testing.T) {
 func TestOutboxSet(t *testing.T) {
 	t.Parallel()
 	want := tally{Runs: 2000, Agree: 2000, OutOfOrder: 22, Blocking: 897, Deadlock: 70, WriteConflict: 553, SSIFailure: 200,
-		Unserializable: 86, WithReinsert: 1, Flagged: 137}
+		Unserializable: 86, WithReinsert: 1, Flagged: 123}
 	if got := check(t, read(t, "testdata/outbox.txt.gz")); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}

@@ -93,7 +93,7 @@ func (b *binder) condition(e *Expr, clause string) *Expr {
 func (b *binder) selfContained(e *Expr, clause string) {
 	e.walk(func(x *Expr) bool {
 		if x.op == opSession || x.op == opColumn && x.column < 0 {
-			b.raise(x.at, notSupported(x.name+" in "+clause))
+			b.raise(x.at, Unsupported(x.name+" in "+clause))
 		}
 		return true
 	})
@@ -228,7 +228,7 @@ func (b *binder) item(s *Statement, e *Expr, clause string) *Expr {
 
 func (b *binder) sortable(e *Expr) *Expr {
 	if e.Type == XID {
-		b.raise(e.start(), notSupported("sorting or grouping by a value of type xid"))
+		b.raise(e.start(), Unsupported("sorting or grouping by a value of type xid"))
 	}
 	if e.Type == Unknown {
 		return b.coerce(e, Text)
@@ -242,7 +242,7 @@ func (b *binder) checkGrouped(s *Statement, e *Expr) {
 		return slices.ContainsFunc(s.groups, func(k SortKey) bool { return match(k.Expr) })
 	}
 	byKey := s.Schema.HasKey()
-	for _, column := range s.Schema.keyColumns() {
+	for _, column := range s.Schema.KeyColumns() {
 		byKey = byKey && grouped(func(g *Expr) bool { return g.is(column) })
 	}
 	e.walk(func(x *Expr) bool {

@@ -19,7 +19,7 @@ func (b *binder) comparison(e *Expr, operator string, pair []*Expr) {
 	switch e.Type = Boolean; {
 	case left == XID && (operator == "=" || operator == "<>") && (right == XID || right == SmallInt || right == Integer || right == Unknown):
 	case left >= XID || right >= XID:
-		b.raise(e.at, notSupported("this comparison of a transaction ID"))
+		b.raise(e.at, Unsupported("this comparison of a transaction ID"))
 	case common == Unknown:
 		common = Text
 	case left != Unknown && right != Unknown && !left.like(right):
@@ -93,7 +93,7 @@ func (b *binder) operatorCall(e *Expr) {
 		return
 	case !listed("+ - * / %", e.name):
 	case left == Unknown && (right == Unknown || e.name == "-" && right.isText()):
-		b.raise(e.at, notSupported("the operator "+e.name+" on a constant of unknown type"))
+		b.raise(e.at, Unsupported("the operator "+e.name+" on a constant of unknown type"))
 	case numeric(left) && numeric(right):
 		if e.Type = widest(left, right); len(e.args) == 2 {
 			e.op, e.args[0], e.args[1] = opArithmetic, b.coerce(e.args[0], e.Type), b.coerce(e.args[1], e.Type)
@@ -136,7 +136,7 @@ func (b *binder) functionCall(e *Expr) {
 		e.op, e.Type = opSession, XID8
 	}
 	if e.op == opCall {
-		b.raise(e.at, notSupported("the function "+signature))
+		b.raise(e.at, Unsupported("the function "+signature))
 	}
 }
 
@@ -146,7 +146,7 @@ func (b *binder) aggregateCall(e *Expr, arg Type, signature string) {
 	case e.name == "count" && e.args == nil && e.qualifier == "":
 		b.failAt(e.at, "42809", "count(*) must be used to call a parameterless aggregate function")
 	case one && (arg == Unknown && e.name != "count" || arg >= XID && (e.name != "count" || e.distinct)):
-		b.raise(e.at, notSupported("the function "+signature))
+		b.raise(e.at, Unsupported("the function "+signature))
 	case e.name == "count" && len(e.args) <= 1 || one && e.name == "sum" && (arg == SmallInt || arg == Integer):
 		e.Type = BigInt
 	case one && (e.name == "sum" || e.name == "avg") && arg.isArithmetic():

@@ -47,7 +47,7 @@ func (b *binder) resolve(e *Expr, args []*Expr) {
 	case opName:
 		b.columnReference(e)
 	case opStar:
-		b.raise(e.at, notSupported("a whole row as a value"))
+		b.raise(e.at, Unsupported("a whole row as a value"))
 	case opDefault:
 		b.failAt(e.at, "42601", "DEFAULT is not allowed in this context")
 	case opCast:
@@ -133,9 +133,9 @@ func (b *binder) columnReference(e *Expr) {
 	case visible && !excluded && name == "xmax":
 		e.op, e.Type, e.place, e.column = opColumn, XID, inXmax, -1
 	case visible && !excluded && listed(systemColumns, name):
-		b.raise(at, notSupported("the system column "+name))
+		b.raise(at, Unsupported("the system column "+name))
 	case visible && qualifier == "" && (name == b.alias || b.excluded && name == "excluded") || qualifier != "" && takesRow(name):
-		b.raise(at, notSupported("a whole row as a value"))
+		b.raise(at, Unsupported("a whole row as a value"))
 	case qualifier != "":
 		b.raise(at, Error{Code: "42703", Message: "column " + qualifier + "." + name + " does not exist", Hint: b.columnsHint()})
 	default:
@@ -219,7 +219,7 @@ func (b *binder) unify(e *Expr, which []int) {
 	for _, i := range which {
 		switch arg := e.args[i]; {
 		case arg.Type >= XID:
-			b.raise(arg.start(), notSupported("a transaction ID in "+upper(e.name)))
+			b.raise(arg.start(), Unsupported("a transaction ID in "+upper(e.name)))
 		case arg.Type != Unknown && e.Type != Unknown && !e.Type.like(arg.Type):
 			b.failAt(arg.start(), "42804", upper(e.name)+" types "+e.Type.String()+" and "+arg.Type.String()+" cannot be matched")
 		default:

@@ -18,7 +18,7 @@ func (b *binder) define(s *Statement, c *clauses) {
 		for _, name := range names {
 			switch i := columnNamed(d.Columns, name.name); {
 			case listed(systemColumns, name.name):
-				b.raise(name.at, notSupported("a system column in a key"))
+				b.raise(name.at, Unsupported("a system column in a key"))
 			case i < 0:
 				b.failAt(name.at, "42703", "column "+named(name.name)+" named in key does not exist")
 			case slices.Contains(d.Key, i):
@@ -51,7 +51,7 @@ func (b *binder) define(s *Statement, c *clauses) {
 		check.condition = b.argument(b.in("check constraints", check.condition), Boolean, "CHECK")
 		b.selfContained(check.condition, "CHECK")
 		taken := func(name string) bool {
-			return name == s.Schema.keyName() || slices.ContainsFunc(d.Checks, func(other Constraint) bool { return other.Name == name })
+			return name == s.Schema.KeyName() || slices.ContainsFunc(d.Checks, func(other Constraint) bool { return other.Name == name })
 		}
 		if check.Name == "" {
 			check.Name = checkName(s.Alias, check.condition, taken)

@@ -92,12 +92,12 @@ func (b *binder) row(c *clauses, targets []int, values []*Expr) []*Expr {
 
 // conflict binds ON CONFLICT. It reports whether the conflict target, if there is one, is the primary key.
 func (b *binder) conflict(s *Statement, c *clauses) (matches bool) {
-	key, hasName := s.Schema.keyColumns(), c.constraint.class != end
+	key, hasName := s.Schema.KeyColumns(), c.constraint.class != end
 	if s.OnConflict == DoUpdate && c.arbiter == nil && !hasName {
 		b.raise(c.conflictAt, Error{Code: "42601", Message: "ON CONFLICT DO UPDATE requires inference specification or constraint name",
 			Hint: "For example, ON CONFLICT (column_name)."})
 	}
-	if hasName && (key == nil || c.constraint.text != s.Schema.keyName()) {
+	if hasName && (key == nil || c.constraint.text != s.Schema.KeyName()) {
 		b.unsupported(c.constraint, "ON CONSTRAINT with anything but the primary key")
 	}
 	var columns []int
@@ -125,7 +125,7 @@ func (b *binder) targetColumn(name *Expr) int {
 		b.raise(name.at, Error{Code: "42703", Message: "column " + named(name.name) + " of relation " + named(b.table.Name) + " does not exist",
 			Hint: b.columnsHint()})
 	} else if i < 0 || name.qualifier != "" {
-		b.raise(name.at, notSupported("assigning to a system column or a field"))
+		b.raise(name.at, Unsupported("assigning to a system column or a field"))
 	}
 	return i
 }
@@ -149,8 +149,8 @@ func (b *binder) setClause(s *Statement, c *clauses) {
 			b.failAt(nowhere, "42601", "multiple assignments to same column "+named(column.Name))
 		case column.Always && a.Expr != column.fallback:
 			b.alwaysGenerated(a.Column, "column "+named(column.Name)+" can only be updated to DEFAULT")
-		case s.Kind == Insert && slices.Contains(s.Schema.keyColumns(), a.Column):
-			b.raise(c.assigned[n].at, notSupported("assigning to the primary key in DO UPDATE"))
+		case s.Kind == Insert && slices.Contains(s.Schema.KeyColumns(), a.Column):
+			b.raise(c.assigned[n].at, Unsupported("assigning to the primary key in DO UPDATE"))
 		}
 	}
 }

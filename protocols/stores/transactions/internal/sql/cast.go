@@ -20,7 +20,7 @@ func (t Type) input(text string) (Datum, Error) {
 		}
 	case t == Numeric:
 		if listed("nan inf infinity", strings.TrimLeft(s, "+-")) {
-			return Datum{}, notSupported("the numeric value " + text)
+			return Datum{}, Unsupported("the numeric value " + text)
 		}
 		if d, ok := parseDecimal(s); ok {
 			return d.datum()
@@ -28,7 +28,7 @@ func (t Type) input(text string) (Datum, Error) {
 	default:
 		n, err := strconv.Atoi(s)
 		if t >= XID && (err != nil || n < 0 || !InRange(n) || s[0] == '0') {
-			return Datum{}, notSupported("the transaction ID " + named(text))
+			return Datum{}, Unsupported("the transaction ID " + named(text))
 		}
 		if err == nil && t.holds(n) {
 			return Datum{N: n}, Error{}

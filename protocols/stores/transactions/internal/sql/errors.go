@@ -33,10 +33,11 @@ const unmodeled = " is not supported by this model"
 // Unmodeled reports whether the error is a refusal of the model. PostgreSQL has errors with the code 0A000 too.
 func (e Error) Unmodeled() bool { return e.Code == "0A000" && strings.HasSuffix(e.Message, unmodeled) }
 
-func notSupported(what string) Error { return Error{Code: "0A000", Message: what + unmodeled} }
+// Unsupported is the error for SQL that may be valid but is outside the model.
+func Unsupported(what string) Error { return Error{Code: "0A000", Message: what + unmodeled} }
 
 func overLimit(what string, limit int, unit string) Error {
-	return notSupported(what + " of more than " + strconv.Itoa(limit) + " " + unit)
+	return Unsupported(what + " of more than " + strconv.Itoa(limit) + " " + unit)
 }
 
 func outOfRange(t Type) Error { return Error{Code: "22003", Message: t.String() + " out of range"} }

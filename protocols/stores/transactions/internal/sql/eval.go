@@ -98,7 +98,7 @@ func (v *evaluator) apply(e *Expr, a, b Datum) (Datum, Error) {
 			a.Text, b.Text = lower(a.Text), lower(b.Text)
 		}
 		if (len(b.Text)-len(strings.TrimRight(b.Text, `\`)))%2 == 1 {
-			return a, notSupported("a LIKE pattern that ends with a backslash")
+			return a, Unsupported("a LIKE pattern that ends with a backslash")
 		}
 		a = truth(like([]rune(a.Text), []rune(b.Text)) != (e.name[0] == '!'))
 	case "-", "abs":

@@ -220,7 +220,7 @@ func (p *parser) outside(list, what string) {
 }
 
 // unsupported refuses SQL that may be valid but is outside the model.
-func (p *parser) unsupported(at token, what string) { p.raise(at.from, notSupported(what)) }
+func (p *parser) unsupported(at token, what string) { p.raise(at.from, Unsupported(what)) }
 
 func (p *parser) fail(at token, code, message, hint string) {
 	p.raise(at.from, Error{Code: code, Message: message, Hint: hint})

@@ -118,7 +118,7 @@ func (b *binder) lookups(t *Table, terms []*Expr) (keys []string, rest []*Expr) 
 		return nil, nil
 	}
 	rows, rest := [][]Datum{make([]Datum, len(b.columns))}, slices.Clone(terms)
-	for _, column := range t.keyColumns() {
+	for _, column := range t.KeyColumns() {
 		var values []Datum
 		i := slices.IndexFunc(rest, func(e *Expr) bool {
 			values = equated(e, column)

@@ -11,7 +11,7 @@ func (s *Statement) Sorts() bool { return s.Order != nil && !s.Grouped }
 
 // InKeyOrder reports whether ORDER BY asks for the order of the primary key index.
 func (s *Statement) InKeyOrder() bool {
-	return s.Sorts() && slices.EqualFunc(s.Order, s.Schema.keyColumns(), func(k SortKey, column int) bool { return k.Expr.is(column) && !k.Descending })
+	return s.Sorts() && slices.EqualFunc(s.Order, s.Schema.KeyColumns(), func(k SortKey, column int) bool { return k.Expr.is(column) && !k.Descending })
 }
 
 // Enough reports whether n matching rows satisfy OFFSET and LIMIT.

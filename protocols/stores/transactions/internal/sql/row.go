@@ -94,7 +94,7 @@ func (t *Table) encode(columns []Column, values []Datum) Row {
 // key encodes a row's primary key. Equal values give the same key. The columns of a composite key are fields.
 func (t *Table) key(columns []Column, values []Datum) string {
 	var fields []byte
-	key := t.keyColumns()
+	key := t.KeyColumns()
 	for _, i := range key {
 		d := values[i]
 		if columns[i].Type == Numeric && strings.Contains(d.Text, ".") {
@@ -110,7 +110,7 @@ func (t *Table) key(columns []Column, values []Datum) string {
 
 // keyPart decodes the nth column of a key.
 func (t *Table) keyPart(key string, n int, of Type) Datum {
-	if len(t.keyColumns()) > 1 {
+	if len(t.KeyColumns()) > 1 {
 		return field(t.KeyText(key), n, of)
 	}
 	return of.load(t.KeyText(key))
@@ -148,7 +148,7 @@ func (t Table) Cells(r Row) (cells []string) {
 func (t Table) Duplicate(key string) Error {
 	var names, values []string
 	columns := t.Columns()
-	for n, i := range t.keyColumns() {
+	for n, i := range t.KeyColumns() {
 		c := &columns[i]
 		d := t.keyPart(key, n, c.Type)
 		if c.scale > 0 {
@@ -156,7 +156,7 @@ func (t Table) Duplicate(key string) Error {
 		}
 		names, values = append(names, quoteName(c.Name)), append(values, c.Type.print(d))
 	}
-	return Error{Code: "23505", Message: "duplicate key value violates unique constraint " + named(t.keyName()),
+	return Error{Code: "23505", Message: "duplicate key value violates unique constraint " + named(t.KeyName()),
 		Detail: "Key (" + strings.Join(names, ", ") + ")=(" + strings.Join(values, ", ") + ") already exists."}
 }
 

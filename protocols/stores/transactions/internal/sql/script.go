@@ -1,9 +1,6 @@
 package sql
 
-import (
-	"strconv"
-	"strings"
-)
+import "strings"
 
 // Split cuts text into statements at its semicolons, and drops comments around them and empty statements.
 func Split(text string) (statements []string) {
@@ -21,7 +18,7 @@ func Split(text string) (statements []string) {
 }
 
 // Interpolate replaces each variable outside quotes, written :name as in psql or $name, with its value.
-func Interpolate(text string, value func(name string) (int, bool)) (string, Error) {
+func Interpolate(text string, value func(name string) (string, bool)) (string, Error) {
 	result, from := "", 0
 	for _, t := range scan(text) {
 		if t.class != variable {
@@ -33,10 +30,10 @@ func Interpolate(text string, value func(name string) (int, bool)) (string, Erro
 				Hint: "A variable holds what this session last read. Select the row first."}
 		}
 		result += text[from:t.from]
-		if n < 0 && strings.HasSuffix(result, "-") {
+		if strings.HasPrefix(n, "-") && strings.HasSuffix(result, "-") {
 			result += " " // two hyphens would start a comment
 		}
-		result, from = result+strconv.Itoa(n), t.to
+		result, from = result+n, t.to
 	}
 	return result + text[from:], Error{}
 }

@@ -48,7 +48,7 @@ func TestSplit(t *testing.T) {
 }
 
 func TestInterpolate(t *testing.T) {
-	value := func(name string) (int, bool) { return -5, name == "x" }
+	value := func(name string) (string, bool) { return "-5", name == "x" }
 	if got, err := Interpolate("set v = $x-:x where k = ':x'", value); err.Failed() || got != "set v = -5- -5 where k = ':x'" {
 		t.Errorf("got %q, %v", got, err)
 	}

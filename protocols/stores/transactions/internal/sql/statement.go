@@ -122,6 +122,15 @@ func (s *Statement) Counts() bool {
 	return len(s.Outputs) == 1 && s.Outputs[0].Expr.op == opAggregate && s.Outputs[0].Expr.name == "count" && s.groups == nil
 }
 
+// Numeric reports for each column of the result whether it holds numbers.
+func (s *Statement) Numeric() []bool {
+	numeric := make([]bool, len(s.Outputs))
+	for i, o := range s.Outputs {
+		numeric[i] = o.Expr.Type.IsNumber()
+	}
+	return numeric
+}
+
 // Shows reports whether the result has a column of the table, unchanged.
 func (s *Statement) Shows(column int) bool {
 	for _, o := range s.Outputs {

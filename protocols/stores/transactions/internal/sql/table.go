@@ -20,6 +20,29 @@ type Table struct {
 	Definition *Definition
 }
 
+// Created starts the prefix of every table from CREATE TABLE. No key of a preset table starts with it.
+const Created = "§"
+
+// CreatedPrefix is the prefix of a created table. Its OID tells it from a dropped table of the same name.
+func CreatedPrefix(oid int, name string) string {
+	return Created + strconv.Itoa(oid) + "/" + name + "/"
+}
+
+// RowName is a key as it is shown: TABLE/KEY for a created table.
+func RowName(key string) string {
+	if strings.HasPrefix(key, Created) {
+		_, key, _ = strings.Cut(key, "/")
+	}
+	return key
+}
+
+// Has reports whether a key is in the table.
+func (t Table) Has(key string) bool { return hasPrefix(key, t.Prefix) }
+
+func hasPrefix(key, prefix string) bool {
+	return strings.HasPrefix(key, prefix) && (prefix != "" || !strings.HasPrefix(key, Created))
+}
+
 // A Definition is what CREATE TABLE declares.
 type Definition struct {
 	Columns []Column
@@ -84,15 +107,16 @@ func columnNamed(columns []Column, name string) int {
 	return slices.IndexFunc(columns, func(c Column) bool { return c.Name == name })
 }
 
-// keyColumns returns the columns of the primary key.
-func (t Table) keyColumns() []int {
+// KeyColumns returns the columns of the primary key.
+func (t Table) KeyColumns() []int {
 	if t.Definition != nil {
 		return t.Definition.Key
 	}
 	return []int{0}
 }
 
-func (t Table) keyName() string {
+// KeyName is the name of the primary key constraint.
+func (t Table) KeyName() string {
 	if t.Definition != nil && t.Definition.KeyName != "" {
 		return t.Definition.KeyName
 	}

@@ -20,7 +20,7 @@ type Where struct {
 
 // Covers reports whether the statement's scan visits rows with the key.
 func (w Where) Covers(key string) bool {
-	return len(w.Keys) == 0 && !w.Never && strings.HasPrefix(key, w.Prefix) || slices.Contains(w.Keys, key)
+	return hasPrefix(key, w.Prefix) && (len(w.Keys) == 0 && !w.Never || slices.Contains(w.Keys, key))
 }
 
 // Test reports whether a row satisfies the condition.
@@ -65,7 +65,7 @@ func (w Where) SQL(t Table) string {
 	columns := t.Columns()
 	for _, key := range w.Keys {
 		var parts []string
-		for n, i := range t.keyColumns() {
+		for n, i := range t.KeyColumns() {
 			c := &columns[i]
 			value := c.Type.print(t.keyPart(key, n, c.Type))
 			if !c.Type.isArithmetic() {

@@ -101,6 +101,8 @@ func (t *Table) checkLength(columns []Column, i int, d Datum) Error {
 	switch {
 	case t.Definition == nil && i == 0 && len(d.Text) > MaxKeyLength:
 		return overLimit("a key", MaxKeyLength, "bytes")
+	case t.Prefix == "" && i == 0 && strings.HasPrefix(d.Text, Created):
+		return Unsupported("a key that starts with " + Created)
 	case columns[i].Type.isText() && len(d.Text) > MaxTextLength:
 		return overLimit("a stored value", MaxTextLength, "bytes")
 	}
