@@ -94,7 +94,7 @@ func (p *parser) constraint(d *Definition, c *clauses, column *Column) bool {
 		p.expect(")")
 	case p.accept("primary"):
 		p.expect("key")
-		d.KeyName, c.keys = name, append(c.keys, p.KeyColumns(column, at))
+		d.KeyName, c.keys = name, append(c.keys, p.keyNames(column, at))
 	case column != nil && p.columnOption(column):
 	case name != "":
 		p.expected("a constraint")
@@ -108,7 +108,7 @@ func (p *parser) constraint(d *Definition, c *clauses, column *Column) bool {
 	return !p.err.Failed()
 }
 
-func (p *parser) KeyColumns(column *Column, at token) (names []*Expr) {
+func (p *parser) keyNames(column *Column, at token) (names []*Expr) {
 	if column != nil {
 		return []*Expr{node(opName, column.Name, at)}
 	}
