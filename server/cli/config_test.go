@@ -20,7 +20,8 @@ func writeConfig(t *testing.T, name, text string) {
 func TestIncidentsShowWhatLosesDataAndWhichLineToChange(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeConfig(t, "producer.properties", producerProperties)
-	code, stdout, stderr := run(t, "run", "--config", "producer.properties", "--incidents")
+	writeConfig(t, "server.properties", "node.id=1\nnum.partitions=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n")
+	code, stdout, stderr := run(t, "run", "--config", "server.properties", "--config", "producer.properties", "--incidents")
 	for _, want := range []string{"ssl.key.password (2)", "Kill the leader           broken    1 acknowledged record was lost. In 1 of 5 runs.",
 		"Kill the followers, then", "producer.properties:3: change acks=1 to acks=all\n", "lose data"} {
 		if code != ExitOK || !strings.Contains(stdout, want) || strings.Contains(stdout, "hunter2") {
@@ -33,7 +34,8 @@ func TestIncidentsShowWhatLosesDataAndWhichLineToChange(t *testing.T) {
 		}
 	}
 
-	_, stdout, _ = runWith(t, strings.Replace(producerProperties, "acks=1", "acks=all", 1), "run", "--config", "-", "--incidents", "--format", "json")
+	_, stdout, _ = runWith(t, strings.Replace(producerProperties, "acks=1", "acks=all", 1),
+		"run", "--config", "server.properties", "--config", "-", "--incidents", "--format", "json")
 	var fixed jsonIncidents
 	if err := json.Unmarshal([]byte(stdout), &fixed); err != nil || len(fixed.Rows) < 9 {
 		t.Fatalf("%v: %s", err, stdout)

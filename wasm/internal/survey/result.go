@@ -30,11 +30,12 @@ func (r *result) pendingRepairs() []*engine.Incident {
 
 // healthy runs the cluster without an incident, and chooses the moments for the incidents from that run.
 func (s *Survey) healthy() *result {
-	t := s.start(s.script, s.pace.ready)
+	t := s.start(s.script, nil)
+	t.run(s.pace.ready)
 	s.endsEarly = t.world.Ending() != nil
 	t.take.Marks = []scenario.Mark{{Chapter: scenario.Chapter{Title: noIncident}, At: t.world.Position(), First: len(t.take.Actions)}}
 	t.observe(s.pace.horizon, engine.Good)
-	s.aim(t.world)
+	s.aim(t)
 	t.world = nil
 	return &result{worst: t, runs: 1, alike: 1}
 }
@@ -56,13 +57,13 @@ func (s *Survey) examine(steps []step) *result {
 }
 
 // repeat adds trials of a result's steps at more moments.
-func (s *Survey) repeat(r *result, script *scenario.Script, moments []engine.Time, expected engine.Verdict) {
+func (s *Survey) repeat(r *result, script *scenario.Script, moments []moment, expected engine.Verdict) {
 	var struck []engine.Time
 	if r.worst != nil {
 		struck = append(struck, r.worst.struck)
 	}
-	for _, moment := range moments {
-		if t := s.play(script, r.steps, moment); t != nil && !slices.Contains(struck, t.struck) { // a phase can make two moments one
+	for _, m := range moments {
+		if t := s.play(script, r.steps, m); t != nil && !slices.Contains(struck, t.struck) { // a phase can make two moments one
 			struck = append(struck, t.struck)
 			t.observe(r.steps[len(r.steps)-1].lasts, expected)
 			r.count(t)

@@ -120,6 +120,9 @@ func (s *Survey) annotate(row *Row, r *result, f *story.Findings) {
 	if r.alike < r.runs {
 		row.note("In %d of %d runs.", r.alike, r.runs)
 	}
+	if t.extra {
+		row.note("This run has extra requests at random times.")
+	}
 	switch {
 	case t.outage > 0 && phrase.Sentence(t.symptom) == row.Answer:
 		row.note("It was still degraded %s %s.", readable(t.outage), since)

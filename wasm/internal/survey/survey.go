@@ -26,9 +26,9 @@ type Survey struct {
 	bounds  scenario.Bounds
 	pace    pace
 
-	baseline  *result                            // without an incident
-	endsEarly bool                               // a limit or a violation ends that run during the warm-up
-	moments   map[*engine.Incident][]engine.Time // at which each is tried
+	baseline  *result                       // without an incident
+	endsEarly bool                          // a limit or a violation ends that run during the warm-up
+	moments   map[*engine.Incident][]moment // at which each is tried
 
 	budget int
 	yield  func(struct{}) bool

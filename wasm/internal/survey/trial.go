@@ -34,7 +34,8 @@ type trial struct {
 	world  *sim.World
 	meter  effort.Meter
 	take   scenario.Take // Until is where the outcome has played out
-	struck engine.Time   // the time of the last incident
+	struck engine.Time   // the time of the last incident, or else the end of the warm-up
+	extra  bool          // it has an extra load
 
 	look                     // at that end
 	outage   engine.Duration // if the cluster has recovered: how long after the last incident it was last seen degraded
@@ -50,6 +51,7 @@ type look struct {
 	verdict      engine.Verdict
 	label, title string
 	harmed, lost bool               // the checks have found harm; it includes lost writes
+	waives       bool               // the settings give up a guarantee
 	repairs      []*engine.Incident // that apply
 }
 
@@ -61,20 +63,22 @@ func (l *look) severity() int {
 	return int(l.verdict)
 }
 
-// start begins a trial of a script, and runs it up to a time. It returns nil if the script's workload does not apply.
-func (s *Survey) start(script *scenario.Script, until engine.Time) *trial {
+// start begins a trial of a script, with the sandbox's workload and any extra load. It returns nil if those do not apply.
+func (s *Survey) start(script *scenario.Script, extra sim.Action) *trial {
 	w, err := rerun.NewWorld(script, true)
 	if err != nil {
 		return nil
 	}
 	s.spend(lookCost)
-	t := &trial{survey: s, script: script, world: w, take: scenario.Take{Name: scenario.Main}, struck: until}
+	t := &trial{survey: s, script: script, world: w, take: scenario.Take{Name: scenario.Main}, struck: s.pace.ready, extra: extra != nil}
 	for _, a := range s.opening {
 		if w.RunTo(a.At); t.apply(a.Action) != nil && w.Ending() == nil {
 			return nil
 		}
 	}
-	t.run(until)
+	if extra != nil && t.apply(extra) != nil {
+		return nil
+	}
 	return t
 }
 
@@ -137,8 +141,8 @@ func (s *Survey) required(in *engine.Incident) (set sim.Set, ok bool) {
 }
 
 // play runs some steps from a moment on, up to the last incident. It returns nil if one of them does not apply.
-func (s *Survey) play(script *scenario.Script, steps []step, moment engine.Time) *trial {
-	t := s.start(script, 0)
+func (s *Survey) play(script *scenario.Script, steps []step, m moment) *trial {
+	t := s.start(script, m.extra)
 	if t == nil {
 		return nil
 	}
@@ -147,7 +151,7 @@ func (s *Survey) play(script *scenario.Script, steps []step, moment engine.Time)
 			return nil
 		}
 	}
-	t.run(moment)
+	t.run(m.at)
 	for i := range steps {
 		if !t.strike(steps[i].incident) {
 			return nil
@@ -226,6 +230,7 @@ func (t *trial) examine() look {
 		t.survey.spend(slice)
 	}
 	l := look{at: t.struck + engine.Time(t.watched), verdict: f.Verdict(), label: f.Answer.Label, title: f.Trouble(), harmed: f.Harmed()}
+	l.waives = slices.ContainsFunc(f.Waivers, t.survey.concerns)
 	l.lost = f.Worst() != nil && f.Worst().Kind == sim.LostWrites
 	if l.harmed && (l.title == "" || f.Answer.Verdict != l.verdict) { // the engine has no words for it
 		l.title = "an invariant is violated"
