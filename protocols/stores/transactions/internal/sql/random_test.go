@@ -78,7 +78,7 @@ func mistype(r *rand.Rand, text string, vocabulary []string) string {
 	return strings.Join(w, " ")
 }
 
-// agreement classifies the model's answer. When a statement has several errors at run time, the plan decides which comes first.
+// agreement classifies the model's answer.
 func agreement(got, want answer) (verdict string, ok bool) {
 	sorted := func(a answer) string {
 		slices.SortFunc(a.cells, slices.Compare)
@@ -99,7 +99,8 @@ func agreement(got, want answer) (verdict string, ok bool) {
 	return "different", false
 }
 
-// Random and mistyped statements never panic. With -postgres, they are compared with the server.
+// Random and mistyped statements never panic. With -postgres, they are compared with the server. About one generated statement in
+// 3000 differs: PostgreSQL's plan decides whether a term that overflows or divides by zero is evaluated for a row.
 func TestRandomStatements(t *testing.T) {
 	var live *server
 	if *address != "" {
