@@ -19,10 +19,12 @@ const (
 	stepTopic    = "step"    // a sentence about a read or a write
 	commitTopic  = "commit"  // a sentence about a commit
 	errorTopic   = "error"   // a serialization failure or a deadlock, with its code and message
+	cancelTopic  = "cancel"  // the same for a wait that was given up, and for an error that a savepoint contained
 	anomalyTopic = "anomaly" // the transaction's end has revealed one
 	refusedTopic = "refused" // an error of the model, with its code and message; the number is how many lines were dropped after it
 	orphanTopic  = "orphan"  // its client, whose connection has closed
 	idleTopic    = "idle"    // its client, whose session has timed out
+	resolveTopic = "resolve" // the global identifier of a prepared transaction that has ended
 	prepareTopic = "prepare" // its global identifier
 )
 
@@ -32,9 +34,12 @@ const maxQuoted = 64
 func (s *step) rememberResult(b *backend, r *db.Result) {
 	switch {
 	case !s.out.Explains() || s.Params.Pooled || r.Txn == 0:
+	case r.Err.Code == db.LockNotAvailable || r.Err.Code == db.QueryCanceled || db.Retryable(r.Err) && s.db.IsRunning(r.Txn):
+		s.out.Remember(cancelTopic, r.Err.Code+": "+r.Err.Message, int64(r.Txn))
 	case db.Retryable(r.Err):
 		s.out.Remember(errorTopic, r.Err.Code+": "+r.Err.Message, int64(r.Txn))
-	case r.Err.Failed() || r.Tag == "BEGIN" || r.Tag == "COMMIT" || r.Tag == "ROLLBACK":
+	case r.Err.Failed() || r.Tag == "BEGIN" || r.Tag == "START TRANSACTION" || strings.Contains(r.Tag, "PREPARE"):
+	case (r.Tag == "COMMIT" || r.Tag == "ROLLBACK") && !s.db.IsRunning(r.Txn):
 	case r.Columns != nil:
 		s.out.Remember(stepTopic, say.Sprintf("%v runs %s and gets %s", r.Txn, shorten(plainLine(b.SQL), maxQuoted), shorten(cellsText(r.Cells), 24)), int64(r.Txn))
 	default:
@@ -74,21 +79,27 @@ func answer(a *engine.Answer) {
 	lastStep, scripts := a.Past.Remembered(stepTopic).Last(nil), a.Past.Handled(Script{})
 	refusals := a.Past.Remembered(refusedTopic)
 	defer mentionRefusals(a, refusals)
+	canceled, idle := a.Past.Remembered(cancelTopic).Last(nil), a.Past.Remembered(idleTopic).Last(nil)
+	waiter, inDoubt := s.behindPrepared(blocked)
 	absence, absent := cause.Absence(a.Past.Actions(), databaseID)
 	switch {
 	case !started || len(a.Lost) > 0:
 	case s.graph.Total > 0:
 		explainAnomaly(a, s)
 	case down:
-		explainCrash(a, absence)
+		explainCrash(a, absence, preparedOnDisk(a.Running).Txns)
 	case absent == "is isolated":
 		a.Conclude(engine.Degraded, "Unreachable", "The server is isolated, so no statement can reach it")
 		a.Explain("Its committed rows are safe.")
 		a.BecauseOf(absence)
 		a.Because(absence, engine.AtName("locks"), "An open transaction keeps its locks until the server gives up on its session")
 		a.Because(a.Past.Present(), engine.At(databaseID), "There is no replica to take over")
+	case inDoubt != nil:
+		explainPrepared(a, s, inDoubt, waiter)
 	case len(blocked) > 0:
 		explainBlocked(a, blocked[0])
+	case len(s.db.Prepared) > 0:
+		explainPrepared(a, s, s.db.Txn(s.db.Prepared[0]), 0)
 	case a.Service(engine.Second, func(op engine.Op) bool { return !op.Refused() && !a.Member(op.Client).Down }).Failing:
 		// A statement has lost its connection or is overdue, which the page's general words describe.
 	case refusals.Last(nil).Event > max(lastStep.Event, fault.Event, failure.Event, scripts.Last(nil).Event, a.Past.Remembered(commitTopic).Last(nil).Event):
@@ -99,8 +110,12 @@ func answer(a *engine.Answer) {
 			a.Because(m, "", "% queues its transaction", m.Node)
 		}
 		a.Because(a.Past.Present(), engine.At(databaseID), "Let both sessions read before either commits, and see what the database allows")
-	case fault.Event > max(lastStep.Event, failure.Event) && engine.Is("crash", "lose")(fault):
+	case idle.Event > max(fault.Event, failure.Event, canceled.Event):
+		explainIdle(a, idle)
+	case fault.Event > max(lastStep.Event, failure.Event, canceled.Event, a.Past.Remembered(resolveTopic).Last(nil).Event) && engine.Is("crash", "lose")(fault):
 		explainRecovery(a, s, fault)
+	case canceled.Event > failure.Event:
+		explainCanceled(a, s, canceled)
 	case failure.Happened():
 		explainAbort(a, failure)
 	case s.commits > 0:
@@ -113,6 +128,12 @@ func answer(a *engine.Answer) {
 		}
 		becauseSteps(a, a.Past.Remembered(stepTopic), 2)
 		becauseSteps(a, a.Past.Remembered(commitTopic), 2)
+	case a.Past.Remembered(resolveTopic).Last(nil).Happened():
+		resolved := a.Past.Remembered(resolveTopic).Last(nil)
+		a.Conclude(engine.Good, "Rolled back", "The prepared transaction % was rolled back, and its locks are released", resolved.Text)
+		a.Because(a.Past.Remembered(prepareTopic).Last(of(db.XID(resolved.N))), engine.AtName("locks"), "% prepares", db.XID(resolved.N).String())
+		a.Because(resolved, engine.AtName("locks"), "ROLLBACK PREPARED undoes its writes")
+		a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
 	case cause.Repair(a.Past.Actions(), fault).Happened():
 		a.Conclude(engine.Good, "Recovered", "The fault is over, and no transaction has committed yet")
 		a.BecauseOf(fault)
@@ -238,7 +259,7 @@ func explainBlocked(a *engine.Answer, id engine.NodeID) {
 	a.Because(a.Past.Present(), engine.AtName("locks"), "The statement still waits for its lock")
 }
 
-func explainCrash(a *engine.Answer, fault engine.Moment) {
+func explainCrash(a *engine.Answer, fault engine.Moment, prepared []db.Txn) {
 	if storecard.Wiped(&a.Snapshot, databaseID) {
 		a.Conclude(engine.Degraded, "Unavailable", "The only server is down, and its disk is empty")
 	} else {
@@ -246,7 +267,12 @@ func explainCrash(a *engine.Answer, fault engine.Moment) {
 	}
 	a.Explain("No statement can run until it restarts.")
 	a.BecauseOf(fault)
-	a.Because(fault, engine.AtName("locks"), "Locks and uncommitted changes were only in memory, so any open transaction aborts")
+	if len(prepared) > 0 {
+		a.Explain("The prepared transaction % is on disk too, and will hold its locks again after the restart.", shorten(gidOf(&prepared[0]), maxQuoted))
+		a.Because(fault, engine.AtName("locks"), "Open transactions abort, but a prepared one survives")
+	} else {
+		a.Because(fault, engine.AtName("locks"), "Locks and uncommitted changes were only in memory, so any open transaction aborts")
+	}
 	a.Because(a.Past.Present(), engine.At(databaseID), "There is no replica to take over")
 }
 

@@ -25,7 +25,7 @@ func TestRandomIncidents(t *testing.T) {
 		}
 		commits := map[statement]bool{} // a response can be sent again
 		for _, m := range r.Past.Sent(CommandComplete{}) {
-			if c := m.Value.(CommandComplete); c.Tag == "COMMIT" {
+			if c := m.Value.(CommandComplete); c.Tag == "COMMIT" || c.Tag == "COMMIT PREPARED" {
 				commits[statement{m.Peer, c.Conn, c.Seq}] = true
 			}
 		}

@@ -33,7 +33,8 @@
 // about a cycle that includes a transaction at a weaker level.
 //
 // As in PostgreSQL 15.18, ON CONFLICT DO NOTHING takes no SIREAD lock on the row that it finds, so mvcc allows write skew through that
-// read even at serializable. The goal anomaly counts such a cycle, but it violates neither invariant.
+// read even at serializable. So does an INSERT, or its error 23505, that a savepoint has undone.
+// The goal anomaly counts such a cycle, but it violates neither invariant.
 //
 // # SQL
 //
@@ -72,9 +73,52 @@
 //
 // As a part of a system, the engine runs with tables and with pooled=true. Its clients are then the connections of each service's pool.
 //
+// # Row locks
+//
+// Under mvcc, SELECT takes FOR UPDATE, FOR NO KEY UPDATE, FOR SHARE or FOR KEY SHARE, each with OF, NOWAIT (error 55P03) or SKIP LOCKED.
+// DELETE and a change of the key take the first mode, and any other UPDATE takes the second. An x marks a conflict:
+//
+//	               KEY SHARE  SHARE  NO KEY UPDATE  UPDATE
+//	KEY SHARE                                         x
+//	SHARE                                  x          x
+//	NO KEY UPDATE               x          x          x
+//	UPDATE             x        x          x          x
+//
+// Several locks on a row make a multixact, whose number xmax then shows. A statement waits for the conflicting holders one at a time, and
+// later waiters queue behind it. A request that conflicts with no holder doesn't queue, so a stream of sharers can starve a writer.
+//
+// # Savepoints
+//
+// SAVEPOINT, RELEASE and ROLLBACK TO work under mvcc. An error undoes only the work since the innermost savepoint, and releases those row
+// locks at once. ROLLBACK TO also undoes SET. SIREAD locks and rw-conflicts stay, and the checker keeps the reads, because the client has
+// seen their results. A client's retry reruns the whole transaction.
+//
+// # Settings and timeouts
+//
+// SET [LOCAL], RESET and SHOW take default_transaction_isolation, default_transaction_read_only, their two forms without default_, and
+// these timeouts, which are also parameters of the cluster. Any other setting gets 0A000, as do DEFERRABLE, LOCK TABLE and advisory locks.
+//
+//   - lock_timeout limits each wait for a lock, with error 55P03. Below deadlock_timeout, it breaks a deadlock before the check finds it.
+//   - statement_timeout limits a statement's waits together, with error 57014. Only waiting takes time in this model.
+//   - idle_in_transaction_session_timeout ends the session. The client finds out at its next statement, with error 25P03.
+//   - deadlock_timeout is how long a statement waits before it looks for a cycle.
+//
+// # Two-phase commit
+//
+// Under mvcc, PREPARE TRANSACTION 'gid' makes the checks of a commit, writes the transaction to disk, and detaches it from its session. It
+// keeps its locks, through the end of that session and through a server crash, until any session runs COMMIT PREPARED or ROLLBACK PREPARED.
+// The view pg_prepared_xacts lists such transactions, and the goal prepared counts them. The view's column prepared is text, and shows the
+// simulated clock as a time in 1970.
+//
+// SSI can't abort a prepared transaction, so it aborts another in the dangerous structure. A crash erases the rw-conflicts. After it, a
+// serializable transaction fails if it reads a row that a recovered serializable one has written.
+//
+// max-prepared-transactions is 10 by default, so that you can try these statements. PostgreSQL's default is 0, which refuses PREPARE
+// TRANSACTION. A whole postgresql.conf that sets it to 0, or leaves it unset, has that effect here too.
+//
 // # Failures
 //
-// A commit is on disk before it is acknowledged. A server crash aborts all open transactions.
+// A commit is on disk before it is acknowledged. A server crash aborts all open transactions that have not prepared.
 //
 // A client repeats an unanswered statement as a probe, and it never runs twice. After tcp_user_timeout, or if the
 // connection closes, the client reports a lost connection and drops its remaining statements. If it was committing, it cannot know the
@@ -85,6 +129,9 @@
 // The metric lost-writes counts the successful commands that committed writes to a disk that has since been lost. failed-but-applied counts
 // the commands that committed writes although they failed: the connection was lost during the commit, or another of their statements
 // failed. Neither is measured with pooled=true.
+//
+// A prepared transaction's writes count for the command that commits it. If the disk is lost before that, the command that prepared it
+// counts in lost-writes.
 //
 // Duplicate writes are not counted, because a statement never runs twice. Stale reads are not counted either: with one server, a snapshot
 // has every commit from before its transaction began, and missing a later one is by design. The goal anomaly counts what that allows.
@@ -104,7 +151,9 @@
 //     more false positives here than in PostgreSQL, where it would have many pages.
 //   - The checker treats a table scan with a LIMIT as a read of its whole search condition. It can report a phantom for a row that the
 //     LIMIT would have left out.
-//   - Statements that are unblocked together run one at a time. In PostgreSQL they can overlap.
+//   - Statements that are unblocked together run one at a time. In PostgreSQL they can overlap. If a row has no shared locks and its waiters
+//     have no lock_timeout, any of them can go first, whereas PostgreSQL's queue favors the earliest.
+//   - A subtransaction has no ID of its own in xmin and xmax. Savepoints nest at most 32 deep.
 //   - The single table holds at most 32 rows, and several hold 20,000 row versions in all. A statement matches at most 1,000 rows. A
 //     transaction runs at most 100 statements, and is aborted once 250 others have ended during it. These errors have the code 54000.
 //   - Dead versions are vacuumed as soon as no snapshot can see them, once there are more than 64 versions.
@@ -125,6 +174,7 @@
 // # Sources
 //
 //   - PostgreSQL's README-SSI and predicate.c, for the conflict checks and the choice of victim.
+//   - Its heapam.c, deadlock.c, xact.c and twophase.c, for row locks, their queue, savepoints and prepared transactions.
 //   - Kleppmann's Hermitage (github.com/ept/hermitage), for the anomalies that each level allows, and for the table test.
 //   - The names of the phenomena are those of Adya, Liskov and O'Neil, "Generalized Isolation Level Definitions" (2000), as Hermitage
 //     uses them.

@@ -107,6 +107,12 @@ func goals() []engine.Goal {
 		engine.When("deadlocked", "whether the waits-for graph has a cycle", func(g *engine.Global, _ noForm) bool {
 			return anyWaiter(g, func(s *server, x db.XID) bool { return s.db.WaitCycle(x) != nil })
 		}).Now().Labeled("transactions deadlock").Said("transactions are deadlocked / there is no deadlock"),
+		engine.Measure("prepared", "how many transactions are prepared and unresolved, as in pg_prepared_xacts", func(g *engine.Global, _ noForm) int64 {
+			if s, ok := engine.Find[*server](g, databaseID); ok {
+				return int64(len(s.db.Prepared))
+			}
+			return int64(len(preparedOnDisk(g).Txns))
+		}).Now().Labeled("prepared transactions").Said("prepared transactions"),
 		engine.When("finished", "whether a client, or by default every client, has run all its statements and has no open transaction", func(g *engine.Global, f clientForm) bool {
 			return !anyClient(g, f.Node, func(c *client) bool { return c.seq == 0 || c.query != "" || len(c.script) > 0 || c.status != db.Idle })
 		}).Now().Labeled("the clients have finished").Said("{node|every client} has finished"),

@@ -48,6 +48,14 @@ func preparedOn(disk *engine.Disk, clock int) (state twoPhaseState, torn bool) {
 	return f.After, false
 }
 
+// preparedOnDisk returns the prepared transactions of a server that is down.
+func preparedOnDisk(g *engine.Global) (state twoPhaseState) {
+	if i := slices.Index(g.IDs, databaseID); i >= 0 && g.Disk(i) != nil {
+		state, _ = preparedOn(g.Disk(i), onDisk(g).Clock)
+	}
+	return state
+}
+
 func (s *server) recoverPrepared(disk *engine.Disk, out *engine.Out) {
 	state, torn := preparedOn(disk, s.db.Clock)
 	if torn {
@@ -66,6 +74,7 @@ func (s *server) recoverPrepared(disk *engine.Disk, out *engine.Out) {
 
 // prepared records a successful PREPARE TRANSACTION.
 func (s *step) prepared(b *backend, t *db.Txn) {
+	t.PreparedTime = s.now
 	s.notePrepared(b, t)
 	s.out.Observe(prepared{t.ID, t.PreparedAt})
 	s.out.Remember(prepareTopic, gidOf(t), int64(t.ID))

@@ -1,9 +1,12 @@
 package transactions
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/incident"
 	"quorumlab/protocols/stores/transactions/internal/db"
+	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
 // opening is what the first two sessions run when the sandbox opens. It starts no transaction, so an incident can queue behind it.
@@ -30,9 +33,12 @@ func sandbox() *engine.Sandbox {
 				Interactive: true},
 			{Title: "Cross two updates", Question: "What if two transactions wait for each other?",
 				Chapter: "Two updates cross", Icon: "command", Lines: inSessions(2, "sql", (*Params).crossedUpdates)},
+			{Title: "Prepare and abandon", Question: "What if a prepared transaction is never resolved?",
+				Chapter: "% prepares a transaction", Icon: "command", Lines: abandonPrepared},
 			incident.Asking("What happens to a dead session's locks?", incident.Crash("Kill a session", incident.Status("in-transaction", "blocked", "idle"))),
 			incident.Asking("What survives a crash of the server?", incident.Crash("Crash the server", incident.Role("database"))),
 			incident.Restart("Restart"),
+			{Title: "Commit prepared", Chapter: "% commits the prepared transaction", Icon: "command", Repairs: true, Lines: commitPrepared},
 		},
 		Settle: 2 * engine.Second,
 		Fixes:  []string{"default-transaction-isolation=serializable"},
@@ -43,10 +49,7 @@ func sandbox() *engine.Sandbox {
 func inSessions(most int, command string, transaction func(*Params, engine.NodeID) string) func(*engine.Snapshot) []string {
 	return func(s *engine.Snapshot) (lines []string) {
 		p := s.Params.(Params)
-		for _, id := range s.OfRole("client") {
-			if c, started := engine.Find[*client](&s.Global, id); s.Member(id).Down || started && (c.status != db.Idle || c.query != "" && c.query != opening) {
-				continue
-			}
+		for _, id := range idleSessions(s) {
 			if lines = append(lines, "command "+id.String()+" "+command+" "+engine.Quote(transaction(&p, id))); len(lines) == most {
 				break
 			}
@@ -56,4 +59,45 @@ func inSessions(most int, command string, transaction func(*Params, engine.NodeI
 		}
 		return lines
 	}
+}
+
+func idleSessions(s *engine.Snapshot) []engine.NodeID {
+	return slices.DeleteFunc(slices.Clone(s.OfRole("client")), func(id engine.NodeID) bool {
+		c, started := engine.Find[*client](&s.Global, id)
+		return s.Member(id).Down || started && (c.status != db.Idle || c.query != "" && c.query != opening)
+	})
+}
+
+func runSQL(id engine.NodeID, text string) string {
+	return "command " + id.String() + " sql " + engine.Quote(text)
+}
+
+// abandonPrepared plays a coordinator that stops after the first phase. A second session then asks for the same row.
+func abandonPrepared(s *engine.Snapshot) []string {
+	p, idle := s.Params.(Params), idleSessions(s)
+	database, started := engine.Find[*server](&s.Global, databaseID)
+	if p.control() != db.MVCC || p.MaxPreparedTransactions == 0 || len(idle) < 2 || started && len(database.db.Prepared) > 0 {
+		return nil
+	}
+	t, key := p.Schema(), p.ownKey(engine.ID('c', 1), 0)
+	update := Update{Key: key, Add: 1}
+	if t.Boolean {
+		update = Update{Key: key, Set: "true"}
+	}
+	return []string{runSQL(idle[0], "BEGIN; "+update.statement(t)+"; PREPARE TRANSACTION 'tx1'"),
+		runSQL(idle[1], "BEGIN; "+Select{Key: key}.statement(t)+"; "+update.statement(t)+"; COMMIT")}
+}
+
+// commitPrepared commits a prepared transaction. It avoids a session whose connection has broken, if it can.
+func commitPrepared(s *engine.Snapshot) []string {
+	database, started := engine.Find[*server](&s.Global, databaseID)
+	idle := idleSessions(s)
+	if !started || s.Member(databaseID).Down || len(database.db.Prepared) == 0 || len(idle) == 0 {
+		return nil
+	}
+	usable := slices.IndexFunc(idle, func(id engine.NodeID) bool {
+		c, ok := engine.Find[*client](&s.Global, id)
+		return !ok || c.seq == 0 || database.db.Session(id.Index()) != nil
+	})
+	return []string{runSQL(idle[max(usable, 0)], "COMMIT PREPARED "+sql.QuoteLiteral(database.db.Txn(database.db.Prepared[0]).GID))}
 }

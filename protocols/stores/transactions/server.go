@@ -48,7 +48,7 @@ func (s *server) Step(in engine.Input, out *engine.Out) {
 		return
 	}
 	s.db.Options = s.Params.options()
-	env := &step{server: s, out: out}
+	env := &step{server: s, out: out, now: in.Now}
 	clock, lastXID := s.db.Clock, s.db.LastXID
 	switch e := in.Event.(type) {
 	case Query:
@@ -127,6 +127,7 @@ func (s *server) txnOf(client engine.NodeID) *db.Txn {
 type step struct {
 	*server
 	out       *engine.Out
+	now       engine.Time
 	record    walRecord
 	caller    engine.NodeID     // whose statement has arrived
 	anomalies []anomaly.Anomaly // not yet narrated
@@ -168,7 +169,9 @@ func (s *step) execute(b *backend) {
 		d.Status = session.Status
 	}
 	b.SQL, b.Response = "", d
-	s.out.Send(b.Client, d)
+	if s.out.Send(b.Client, d); d.Status != db.Idle {
+		s.startTimer(b, db.IdleTimeout)
+	}
 	s.watch(b)
 }
 
@@ -259,6 +262,7 @@ func (s *step) Ended(t anomaly.Txn) {
 	if s.db.Txn(t.ID).PreparedAt != 0 {
 		client = s.caller
 		s.noteResolved(t.ID)
+		s.out.Remember(resolveTopic, shorten(gidOf(s.db.Txn(t.ID)), maxQuoted), int64(t.ID))
 	}
 	if t.State == anomaly.Committed {
 		s.commits++

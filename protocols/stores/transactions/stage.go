@@ -17,8 +17,9 @@ func stage(s *engine.Scene) {
 	switch {
 	case !started:
 		database = &server{db: db.Open(p.options(), db.Checkpoint{})}
-	case s.Member(databaseID).Down: // its locks and open transactions are gone
+	case s.Member(databaseID).Down: // only the prepared transactions and their locks remain
 		database = &server{db: db.Open(p.options(), database.db.Checkpoint())}
+		database.db.Recover(preparedOnDisk(s.Running).TwoPhase)
 	}
 	for _, id := range sessionsShown(s) {
 		card := s.Card(id, "Session", engine.ClientIcon, 0).NodeStatus()

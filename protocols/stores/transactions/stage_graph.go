@@ -22,6 +22,9 @@ func (s *server) drawGraph(card *engine.Card) {
 		vertex.Epoch = inkOf(t.Session)
 		vertex.Mark = [...]engine.Mark{anomaly.Running: engine.Unmarked, anomaly.Committed: engine.Committed, anomaly.Aborted: engine.Undone}[t.State]
 		vertex.Note = [...]string{anomaly.Running: "running", anomaly.Committed: "committed", anomaly.Aborted: "aborted"}[t.State]
+		if s.db.IsPrepared(t.ID) {
+			vertex.Note = "prepared"
+		}
 	}
 	// The first edge between two transactions stands for all, so those of the cycle come first.
 	connect := func(from, to db.XID, label string, inCycle bool) {

@@ -29,10 +29,16 @@ func (s *server) drawLocks(card *engine.Card) {
 				w.Row(t.ID.String(), mode, plainLine(sql.RowName(target)))
 			}
 		}
+		if d.IsPrepared(t.ID) {
+			w.Row(t.ID.String(), "prepared", gidOf(t)).Cells[1].Mark = engine.Doubtful
+		}
 		add("table", s.tableLocks(t)...)
 		switch d.Options.Control {
 		case db.MVCC:
-			add("row lock", s.rowLocks(t)...)
+			keys, modes := s.rowLocks(t)
+			for i, key := range keys {
+				add([...]string{sql.ForKeyShare: "key share", sql.ForShare: "share", sql.ForNoKeyUpdate: "row lock", sql.ForUpdate: "row lock"}[modes[i]], key)
+			}
 			add("SIREAD", s.sireadTargets(t, tables)...)
 		case db.Locking:
 			add("exclusive", t.Exclusive...)
@@ -71,18 +77,41 @@ func (s *server) tableLocks(t *db.Txn) (texts []string) {
 	return texts
 }
 
-// rowLocks lists the keys that a transaction has written or locked. PostgreSQL keeps these locks in the rows themselves.
-func (s *server) rowLocks(t *db.Txn) (keys []string) {
+// rowLocks lists the keys that a transaction has written or locked, each with its strongest mode. PostgreSQL keeps these locks in the rows
+// themselves.
+func (s *server) rowLocks(t *db.Txn) (keys []string, modes []sql.LockMode) {
 	if t.State != anomaly.Running {
-		return nil
+		return nil, nil
 	}
 	for i := range s.db.Heap {
 		v := &s.db.Heap[i]
-		if (v.Xmax == t.ID || v.Xmin == t.ID && !v.Unindexed) && !db.InCatalog(v.Key) && !slices.Contains(keys, v.Key) {
-			keys = append(keys, v.Key)
+		mode := s.db.HeldMode(t.ID, v)
+		if v.Xmin == t.ID && !v.Unindexed || v.Xmax == t.ID && v.Superseded() {
+			mode = max(mode, sql.ForNoKeyUpdate)
+		}
+		switch at := slices.Index(keys, v.Key); {
+		case mode == 0 || v.Aborted || db.InCatalog(v.Key):
+		case at < 0:
+			keys, modes = append(keys, v.Key), append(modes, mode)
+		default:
+			modes[at] = max(modes[at], mode)
 		}
 	}
-	return keys
+	return keys, modes
+}
+
+// lockers names the transactions that have locked a version, in the room of the column xmax.
+func (s *server) lockers(v *db.Version) string {
+	var names []string
+	for _, l := range v.Lockers {
+		if s.db.Holds(l) && !slices.Contains(names, l.Txn.String()) {
+			names = append(names, l.Txn.String())
+		}
+	}
+	if len(names) > 1 {
+		return engine.Sprint("% locks", len(names))
+	}
+	return v.Xmax.String() + " lock"
 }
 
 func (s *server) sireadTargets(t *db.Txn, tables db.Catalog) (targets []string) {

@@ -16,6 +16,13 @@ func TestTheStageShowsVersionsAndLocks(t *testing.T) {
 	stagetest.Shows(t, stagetest.File(t, &Protocol, "scenarios/write-skew-occ.txt", 790*ms), "@locks", "T1 wrote alice", "T2 read on_call", "T2 write bob = f")
 }
 
+func TestTheStageShowsSharedLocksAndSavepoints(t *testing.T) {
+	s := stagetest.File(t, &Protocol, "scenarios/share-lock-deadlock.txt", engine.Second)
+	stagetest.Shows(t, s, "@locks", "T1 waiting[doubt] alice, for T2", "T1 share alice", "T2 share alice")
+	stagetest.Shows(t, s, "n1", "alice 100[committed] T0 2 locks[doubt] T1 T2")
+	stagetest.Shows(t, stagetest.File(t, &Protocol, "scenarios/savepoint.txt", 690*engine.Millisecond), "n1", "↳ 110 T1[undone]")
+}
+
 func TestTheGraphNamesItsCycle(t *testing.T) {
 	for _, c := range []struct {
 		scenario     string

@@ -161,7 +161,7 @@ func (s *server) drawVersions(card *engine.Card, tables db.Catalog, key engine.C
 		}
 		if s.db.IsRunning(v.Xmax) {
 			if xmax.Mark = engine.Doubtful; v.LockOnly {
-				xmax.Text = v.Xmax.String() + " lock"
+				xmax.Text = s.lockers(v)
 			}
 		}
 		if s.db.Options.Control != db.Locking {

@@ -35,6 +35,8 @@ func (d *driver) Observe(g runner.Goal) (int64, error) {
 	case "blocked":
 		n, err := d.ask(fmt.Sprintf(blockedSQL, g.Arg(0)))
 		return min(n, 1), err
+	case "prepared":
+		return d.ask("SELECT count(*) FROM pg_prepared_xacts")
 	case "deadlocked":
 		n, err := d.ask(deadlockedSQL)
 		return min(n, 1), err

@@ -23,6 +23,9 @@ autovacuum = off
 default_transaction_isolation = '%s'
 deadlock_timeout = %dms
 max_pred_locks_per_page = %d
+lock_timeout = %dms
+statement_timeout = %dms
+max_prepared_transactions = %d
 `
 
 func (d *driver) program(name string) string { return filepath.Join(d.run.Installation.Path, name) }
@@ -57,7 +60,7 @@ func (d *driver) createData(n *runner.Node, data string) error {
 	}
 	p := d.params()
 	settings := fmt.Sprintf(configuration, strings.ReplaceAll(p.DefaultTransactionIsolation, "-", " "), d.run.Wall(p.DeadlockTimeout).Milliseconds(),
-		p.MaxPredLocksPerPage)
+		p.MaxPredLocksPerPage, d.run.Wall(p.LockTimeout).Milliseconds(), d.run.Wall(p.StatementTimeout).Milliseconds(), p.MaxPreparedTransactions)
 	return errors.Join(
 		os.WriteFile(filepath.Join(data, "postgresql.conf"), []byte(settings), 0o600),
 		os.WriteFile(filepath.Join(data, "pg_hba.conf"), []byte("host all all samenet trust\n"), 0o600))

@@ -99,6 +99,9 @@ func (g *Graph) forbidden(t *Txn) Anomaly {
 			if e.Dependency == RW && !e.Predicate && g.txn(e.From).Reads[e.Read].Unlocked {
 				return false
 			}
+			if e.Dependency == WR && g.txn(e.To).Reads[e.Read].Unlocked {
+				return false
+			}
 			// PostgreSQL checks uniqueness outside the snapshot, so that even snapshot isolation has G-single cycles through such a check.
 			return g.txn(e.To).Forbids&s.class != 0 && !(e.Unique && s.single)
 		})

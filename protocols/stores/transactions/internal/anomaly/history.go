@@ -53,7 +53,8 @@ type Read struct {
 	Top      *Top    // set if ORDER BY and LIMIT left out matching rows
 	// Unique marks a uniqueness check, which sees the latest state at every isolation level.
 	Unique bool
-	// Unlocked marks a read that SSI doesn't track, so that serializable allows a cycle through it: ON CONFLICT DO NOTHING in PostgreSQL.
+	// Unlocked marks a read that SSI doesn't track, so that serializable allows a cycle through it: in PostgreSQL, ON CONFLICT DO NOTHING and
+	// the uniqueness check of a write that a savepoint has undone.
 	Unlocked bool
 }
 

@@ -8,6 +8,7 @@ package db
 import (
 	"strings"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/stores/transactions/internal/anomaly"
 	"quorumlab/protocols/stores/transactions/internal/sql"
 )
@@ -129,9 +130,10 @@ type Txn struct {
 	Released, Undone []span      // the subtransactions that have committed and aborted
 
 	// Two-phase commit. A prepared transaction is still running, but belongs to no session.
-	GID        string
-	PreparedAt int  // 0 if it has not prepared
-	Recovered  bool // it has survived a crash
+	GID          string
+	PreparedAt   int         // 0 if it has not prepared
+	PreparedTime engine.Time // for pg_prepared_xacts; the caller sets it
+	Recovered    bool        // it has survived a crash
 
 	// Serializable snapshot isolation.
 	In, Out       []XID // rw-conflicts: concurrent readers of what it wrote, and writers of what it read, in the order found

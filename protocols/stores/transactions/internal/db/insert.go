@@ -120,6 +120,9 @@ func (d *DB) checkUnique(t *Txn, env Env) progress {
 		return failed(err)
 	}
 	if v != nil {
+		if len(t.Savepoints) > 0 { // the transaction may yet commit, having learned that the key is taken
+			d.recordUnique(t, c.New.Key, []anomaly.Item{{Row: v.Row, Version: v.ID, Matched: true}})
+		}
 		return failed(c.Statement.Schema.Duplicate(c.New.Key))
 	}
 	d.Version(c.Inserted).Unindexed, c.Inserted = false, 0

@@ -12,8 +12,7 @@ import (
 func (d *DB) Query(session int, text string, env Env) {
 	s := d.connect(session)
 	t := d.Txn(s.Txn)
-	catalog := d.Catalog(t)
-	statement, err := sql.Parse(text, catalog...)
+	statement, err := d.parse(t, text)
 	switch {
 	case !err.Failed():
 		d.Exec(session, statement, env)

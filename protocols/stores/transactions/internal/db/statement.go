@@ -163,6 +163,8 @@ func (d *DB) scan(t *Txn, env Env) (p progress) {
 			c.Output = []sql.Row{{}}
 		}
 		return failed(err)
+	case s.Schema.Name == preparedXacts && s.Schema.Definition != nil:
+		return d.scanPrepared(t)
 	case d.Options.Control == Locking:
 		p = d.runLocking(t)
 	case d.Options.Control == Optimistic:

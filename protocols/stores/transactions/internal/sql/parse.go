@@ -72,7 +72,7 @@ func (p *parser) quotePresets() {
 
 func (p *parser) isPreset(name string) bool {
 	for i := range p.tables {
-		if p.tables[i].Name == name && p.tables[i].Definition == nil {
+		if p.tables[i].Name == name && (p.tables[i].Definition == nil || strings.HasPrefix(name, "pg_")) { // or a system view
 			return true
 		}
 	}
