@@ -145,3 +145,49 @@ func TestBadSettingsAreExplained(t *testing.T) {
 		}
 	}
 }
+
+func TestCreatedTablesInTheConsole(t *testing.T) {
+	got := play(t, "table=accounts", typed("c1", "create table accounts (n int)")+typed("c1", `-- Set up.
+drop table if exists accounts, gone; /* a; comment */
+create table accounts (
+  id serial primary key, -- the key
+  owner text,
+  balance numeric(7,2) check (balance >= 0));
+insert into accounts (owner, balance) values ('7', 100), (null, 2.5); -- T1`)+typed("c1", `table accounts; select balance from accounts where id = 2;
+\if :balance > 2.25; update accounts set balance = :balance * 3 where id = 2; \endif`)+typed("c1", `\dt; \d accounts`)+
+		"crash n1\nexpect count table=accounts = 2\nexpect sum = 107\nexpect value accounts/2 = 7\nexpect value 2 column=id = 2\nexpect count value=100 = 1\n"+
+		"restart n1\nrun 100ms\n"+typed("c2", "insert into accounts (balance) values (9)")+"expect value accounts/3 = 9\n")
+	for _, want := range []string{
+		"HINT:  The model starts with this table. Run DROP TABLE accounts; first.",
+		`NOTICE:  table "gone" does not exist, skipping`,
+		" id | owner | balance\n----+-------+---------\n  1 | 7     |  100.00\n  2 |       |    2.50\n(2 rows)",
+		" public | accounts | table | postgres",
+		" balance | numeric(7,2) |",
+		`"accounts_pkey" PRIMARY KEY, btree (id)`,
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the transcript lacks %q:\n%s", want, got)
+		}
+	}
+}
+
+func TestAnswersSayWhatWasNotRun(t *testing.T) {
+	refused := typed("c1", "SELECT 1; SELECT * FROM doctors a, doctors b; DELETE FROM doctors") + "expect count = 2\n"
+	for lines, want := range map[string]string{
+		refused:                           "Not run: It got error 0A000: a join is not supported by this model. The rest of its input was not run either.",
+		refused + typed("c1", "SELECT 1"): "This leaves out 2 statements that the model did not run (error 0A000: a join is not supported by this model).",
+	} {
+		script, err := scenario.Parse("cluster transactions latency=10ms\n"+lines, find)
+		if err != nil {
+			t.Fatal(err)
+		}
+		res, err := scenario.Run(script)
+		if err != nil || !res.OK() {
+			t.Fatal(err, res)
+		}
+		a := stagetest.Answer(res.Branches[0].Recording())
+		if got := a.Label + ": " + a.Detail; !strings.Contains(got, want) {
+			t.Errorf("got %q", got)
+		}
+	}
+}

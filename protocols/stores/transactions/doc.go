@@ -1,5 +1,5 @@
-// Package transactions models concurrency control in one database server. Up to four psql sessions run SQL on one table, and you choose
-// how their statements interleave. By default it is a model of PostgreSQL 15.
+// Package transactions models concurrency control in one database server. Up to four psql sessions run SQL, and you choose how
+// their statements interleave. By default it is a model of PostgreSQL 15.
 //
 // # Concurrency control
 //
@@ -12,7 +12,7 @@
 // statement, repeatable read holds them to the end, and serializable also locks the search condition.
 //
 // With control=occ, a transaction reads a snapshot and buffers its writes. Its commit fails with 40001 if a transaction that committed in
-// the meantime wrote something in its read set. It never blocks, and it is serializable at every level.
+// the meantime wrote something in its read set. It waits for no row, and it is serializable at every level.
 //
 // A statement that has waited for deadlock_timeout looks for a cycle of waits, and fails with 40P01 if it is part of one. With
 // deadlock=wound-wait, an older transaction instead aborts a younger one that holds the lock.
@@ -32,28 +32,38 @@
 // default level allows violates only serializability, which that level does not guarantee, so the run goes on. A level guarantees nothing
 // about a cycle that includes a transaction at a weaker level.
 //
-// As in PostgreSQL 15.18, ON CONFLICT DO NOTHING takes no SIREAD lock on the row that it finds, so mvcc allows write skew through that
-// read even at serializable. So does an INSERT, or its error 23505, that a savepoint has undone.
-// The goal anomaly counts such a cycle, but it violates neither invariant.
+// A row is the unit of a conflict, except that in a created table a read does not depend on an update of columns that it doesn't use. The
+// checker compares accesses and not values, and it ignores DDL.
+//
+// The model reproduces a bug of PostgreSQL 15.18: ON CONFLICT DO NOTHING takes no SIREAD lock on the row that it finds, so mvcc allows write
+// skew through that read even at serializable. The same holds for a DO UPDATE whose WHERE rejects the row. Later sources of PostgreSQL have an
+// isolation test, insert-conflict-serializable, that forbids both. An INSERT, or its error 23505, that a savepoint has undone also leaves
+// no lock. The goal anomaly counts such a cycle, but it violates neither invariant.
 //
 // # SQL
 //
 // The command sql runs statements. The command script queues them, and next runs one. Outside BEGIN and COMMIT, each statement is a
 // transaction of its own.
 //
-//	BEGIN [ISOLATION LEVEL level] [READ ONLY]; COMMIT; ROLLBACK
-//	SET TRANSACTION …; SET default_transaction_isolation = 'level'; SHOW transaction_isolation
-//	SELECT * | column | count(*) | sum(column) FROM table [WHERE …] [ORDER BY key] [LIMIT n] [FOR UPDATE [SKIP LOCKED]]
-//	INSERT INTO table VALUES (key, value) [ON CONFLICT DO NOTHING | ON CONFLICT (key) DO UPDATE SET column = expression] [RETURNING …]
-//	UPDATE table SET column = expression [WHERE …] [RETURNING …]
+//	BEGIN [ISOLATION LEVEL level] [READ ONLY]; COMMIT; ROLLBACK; SET TRANSACTION …
+//	CREATE TABLE [IF NOT EXISTS] table (column type [constraint], …); DROP TABLE [IF EXISTS] table; TRUNCATE table
+//	SELECT [DISTINCT] … [FROM table] [WHERE …] [GROUP BY …] [HAVING …] [ORDER BY …] [LIMIT n] [OFFSET n] [FOR UPDATE …]
+//	INSERT INTO table [(column, …)] VALUES (…), … | SELECT … [ON CONFLICT … DO NOTHING | DO UPDATE SET … [WHERE …]] [RETURNING …]
+//	UPDATE table SET column = expression, … [WHERE …] [RETURNING …]
 //	DELETE FROM table [WHERE …] [RETURNING …]
 //
-// WHERE takes = or IN on the key, one comparison on the value, or both joined by AND. The client refuses other text and drops the rest of
-// that input. Unlike in PostgreSQL, the open transaction stays intact, because the text may be valid SQL outside this subset.
+// The types are smallint, integer, bigint, numeric, boolean, text, varchar and serial. The constraints are PRIMARY KEY, NOT NULL, CHECK and
+// DEFAULT. Expressions have arithmetic, comparisons, AND, OR, NOT, IN, BETWEEN, LIKE, CASE, casts, NULL, and the aggregates count, sum,
+// avg, min and max. The system columns xmin and xmax, and txid_current(), show the numbers on the stage: 3 is T3.
 //
-// A SELECT sets variables, as if it ended in psql's \gset. :alice (or $alice) is the value last read for that key; :count, :sum and
-// :balance hold a single result under its column's name; and :ROW_COUNT is the number of rows. \if, \else and \endif guard statements.
-// Unlike psql's, this \if takes a comparison and can end at a semicolon. \d describes the table, and \? prints help.
+// An error aborts the transaction, and psql goes on with the next statement. Other SQL, such as a join, a subquery or an index, gets error
+// 0A000, "not supported by this model". PostgreSQL might have run it, so the client drops the rest of that input, and the end card says
+// what was not run. If the text alone shows that, the transaction stays intact.
+//
+// A SELECT sets variables, as if it ended in psql's \gset. :count, :sum and :balance hold the numbers of a single row under their columns'
+// names; :alice (or $alice) is the value last read for that key; and :ROW_COUNT is the number of rows. \if, \else and \endif guard
+// statements. Unlike psql's, this \if takes a comparison and can end at a semicolon. \dt lists the tables, \d describes them, and \? prints
+// help.
 //
 //	BEGIN; SELECT count(*) FROM doctors WHERE on_call;
 //	\if :count >= 2; UPDATE doctors SET on_call = false WHERE name = 'alice'; \endif;
@@ -65,11 +75,27 @@
 // The model checker tries every interleaving of the statements that it is given with sql. To search scripts that are already queued, ask
 // each client for next all=true.
 //
+// # Creating tables
+//
+// The database starts with the table in the setting table. To reuse its name, drop it first. Outside SQL, a created table's row is named
+// TABLE/KEY, and a table without a primary key numbers its rows. The goals value, count and sum take table= or TABLE/KEY, and column=. The
+// stage shows the two tables that were used last.
+//
+// DDL is transactional, and committed tables survive a crash. Every statement locks its tables until its transaction ends, under all three
+// kinds of concurrency control. DROP TABLE and TRUNCATE wait for those locks, and later statements queue behind them. As in PostgreSQL, an
+// older snapshot sees a new or truncated table as empty.
+//
+// The serializable example in PostgreSQL's manual needs a table like this one. Let each of two sessions sum one class and insert the result
+// into the other, and then commit both: repeatable read allows it, and serializable fails the second with 40001.
+//
+//	CREATE TABLE mytab (class integer, value integer);
+//	INSERT INTO mytab VALUES (1, 10), (2, 100);
+//
 // # Several tables
 //
 // tables=orders,outbox,stock:integer replaces the single small table with up to 8 that can hold thousands of rows. Each has a text key
 // named id, and a column named value, which is text by default. Outside SQL, a row is named TABLE/KEY, as in rows=stock/seats:100 and the
-// goal value stock/seats. Only integers become variables. Commits go to a write-ahead log, which recovery replays from the last checkpoint.
+// goal value stock/seats. Only numbers become variables. Commits go to a write-ahead log, which recovery replays from the last checkpoint.
 //
 // As a part of a system, the engine runs with tables and with pooled=true. Its clients are then the connections of each service's pool.
 //
@@ -145,19 +171,22 @@
 //
 // # Simplifications
 //
-//   - A table has a primary key and one other column. There are no joins, NULLs, savepoints or other indexes.
-//   - A table and its index have one page each. A condition on the key always uses the index, and any other scans the table. SSI's false
-//     positives depend on this: PostgreSQL's planner would scan so small a table once it has been analyzed. A large table has
-//     more false positives here than in PostgreSQL, where it would have many pages.
-//   - The checker treats a table scan with a LIMIT as a read of its whole search condition. It can report a phantom for a row that the
-//     LIMIT would have left out.
+//   - A statement reads one table. There are no joins, subqueries, foreign keys, dates, or indexes other than the primary key.
+//   - A table and its index have one page each. An = or IN on the whole key always uses the index, and any other condition scans the
+//     table. SSI's false positives depend on this: PostgreSQL's planner would scan so small a table once it has been analyzed. A large table
+//     has more false positives here than in PostgreSQL, where it would have many pages.
+//   - The checker treats a table scan with a LIMIT and no ORDER BY as a read of its whole search condition. It can report a phantom for
+//     a row that the LIMIT would have left out. It does not report the rows that ORDER BY with FOR UPDATE returns out of order.
 //   - Statements that are unblocked together run one at a time. In PostgreSQL they can overlap. If a row has no shared locks and its waiters
 //     have no lock_timeout, any of them can go first, whereas PostgreSQL's queue favors the earliest.
 //   - A subtransaction has no ID of its own in xmin and xmax. Savepoints nest at most 32 deep.
-//   - The single table holds at most 32 rows, and several hold 20,000 row versions in all. A statement matches at most 1,000 rows. A
-//     transaction runs at most 100 statements, and is aborted once 250 others have ended during it. These errors have the code 54000.
+//   - The single table holds at most 32 rows, a created one 100, and those in the setting tables 20,000 row versions in all. There are at
+//     most 12 tables. A statement matches at most 1,000 rows. A transaction runs at most 100 statements, and is aborted once 250 others have
+//     ended during it. These errors have the code 54000.
+//   - A statement has at most 2,000 bytes, and one input 4,000. A table has at most 16 columns, and a text value 100 bytes.
+//   - A serial column continues exactly after a crash. PostgreSQL may skip some values.
 //   - Dead versions are vacuumed as soon as no snapshot can see them, once there are more than 64 versions.
-//   - Under 2pl, a statement takes all of its locks at once, or waits without taking any. It can't skip locked rows.
+//   - Under 2pl, a scan takes all of its locks at once, or waits without taking any. An INSERT locks one row at a time.
 //   - Transactions are numbered at BEGIN. PostgreSQL assigns an ID at the first write.
 //   - The TCP timeouts are far shorter than Linux's defaults, and a paused node does not answer probes.
 //

@@ -72,5 +72,5 @@ func (p *Params) examples(id engine.NodeID) (inputs []string) {
 			inputs = append(inputs, line+";")
 		}
 	}
-	return append(inputs, `\d`, `\?`)
+	return append(inputs, "SELECT xmin, xmax, * FROM "+p.Table+";", "CREATE TABLE items (id int PRIMARY KEY, stock int);", `\d`, `\?`)
 }

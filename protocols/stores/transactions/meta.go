@@ -53,16 +53,22 @@ const maxBranches = 8
 func (c *client) skipping() bool { return len(c.branches) > 0 && !c.branches[len(c.branches)-1].Active }
 
 const help = `BEGIN [ISOLATION LEVEL level] [READ ONLY]
-COMMIT, ROLLBACK
-SELECT * | column | count(*) | sum(column)
-  FROM table [WHERE ...] [FOR UPDATE]
-INSERT INTO table VALUES (key, value)
+COMMIT, ROLLBACK, SAVEPOINT, ROLLBACK TO
+CREATE TABLE, DROP TABLE, TRUNCATE
+SELECT ... FROM table [WHERE ...]
+  [GROUP BY ...] [ORDER BY ...] [LIMIT n]
+  [FOR UPDATE | FOR SHARE] [NOWAIT]
+INSERT INTO table VALUES (...), (...)
+  [ON CONFLICT ...] [RETURNING ...]
 UPDATE table SET column = ... [WHERE ...]
 DELETE FROM table [WHERE ...]
-SHOW transaction_isolation
+PREPARE TRANSACTION, COMMIT PREPARED
+SET lock_timeout, SHOW
+No joins or subqueries: those get 0A000.
 :alice, :count, :sum   what this session last read
 \if :count >= 2, \else, \endif
-\d   describe the table`
+\dt   list the tables
+\d [table]   describe them`
 
 // meta runs a backslash command.
 func (c *client) meta(line string, out *engine.Out) (err sql.Error) {

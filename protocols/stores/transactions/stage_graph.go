@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/stores/transactions/internal/anomaly"
 	"quorumlab/protocols/stores/transactions/internal/db"
+	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
 const (
@@ -16,7 +17,7 @@ const (
 
 // drawGraph shows the dependencies between the latest transactions. During a deadlock it shows the waits-for graph instead.
 func (s *server) drawGraph(card *engine.Card) {
-	view, w := s.graph.View(s.db.Running(), graphVertices), card.Graph("", graphVertices)
+	view, w := withoutSetup(s.graph.View(s.db.Running(), graphVertices)), card.Graph("", graphVertices)
 	for _, t := range view.Txns {
 		vertex := w.Line(vertexName(t.ID))
 		vertex.Epoch = inkOf(t.Session)
@@ -69,6 +70,21 @@ func (s *server) drawGraph(card *engine.Card) {
 	default:
 		w.Text = "no anomaly has committed"
 	}
+}
+
+// withoutSetup leaves out the first transactions if they only created and filled tables, and had committed when the others began. Like T0,
+// they precede everything.
+func withoutSetup(v anomaly.View) anomaly.View {
+	for len(v.Txns) > 1 {
+		t := &v.Txns[0]
+		preset := func(w anomaly.Write) bool { return !w.DDL && !strings.HasPrefix(w.Key, sql.Created) }
+		if t.State != anomaly.Committed || t.Ended > v.Txns[1].Began || t.Writes == nil || slices.ContainsFunc(t.Writes, preset) ||
+			slices.ContainsFunc(t.Reads, func(r anomaly.Read) bool { return !r.Unique }) {
+			break
+		}
+		v.Edges, v.Txns = slices.DeleteFunc(v.Edges, func(e anomaly.Edge) bool { return e.From == t.ID || e.To == t.ID }), v.Txns[1:]
+	}
+	return v
 }
 
 // edgeLabel leaves out the row's table if there is no room for it.

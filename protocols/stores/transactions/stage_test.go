@@ -44,3 +44,13 @@ func TestTheGraphNamesItsCycle(t *testing.T) {
 		}
 	}
 }
+
+func TestTheStageShowsCreatedTables(t *testing.T) {
+	s := stagetest.Text(t, &Protocol, "cluster transactions latency=10ms isolation=serializable\n"+
+		typed("c1", "CREATE TABLE t (a int, b text); INSERT INTO t VALUES (1, 'x'); BEGIN; UPDATE t SET b = 'y'")+typed("c2", "DROP TABLE t"))
+	stagetest.Shows(t, s, "n1", "1 1[committed] x[committed] T2 T3[doubt] T4", "↳ 1 y T3[doubt] T3")
+	if vertices := stagetest.Card(t, s, "@graph").Widgets[0].Lines; len(vertices) != 2 {
+		t.Errorf("the graph has %d transactions, so it includes the setup", len(vertices))
+	}
+	stagetest.Shows(t, s, "@locks", "T4 waiting[doubt] table t, for T3", "T3 table t, in use", "T3 row lock t/1", "T3 SIREAD all of t")
+}

@@ -7,7 +7,6 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
-	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/stores/transactions/internal/anomaly"
 	"quorumlab/protocols/stores/transactions/internal/db"
 	"quorumlab/protocols/stores/transactions/internal/sql"
@@ -15,9 +14,10 @@ import (
 
 // The room that the stage has for tables from CREATE TABLE.
 const (
-	maxTablesShown  = 2
-	maxColumnsShown = 3 // besides the key
-	sharedLines     = 5 // for each of several tables
+	maxTablesShown = 2
+	maxValueChars  = 16 // for the columns outside the key
+	sharedLines    = 7  // for two tables together
+	leastLines     = 2
 )
 
 // drawTables shows the tables in the settings, until a session creates one. From then on it shows the tables that were used last.
@@ -37,19 +37,29 @@ func (s *server) drawTables(card *engine.Card) {
 	default:
 		shown = tables
 	}
+	var names []string
+	lines := sharedLines
+	if len(shown) == 2 { // the first gets what the second doesn't need, and at least half if it needs that
+		first, second := len(s.versionsShown(shown[:1], 0)), len(s.versionsShown(shown[1:], 0))
+		lines -= min(max(second, leastLines), sharedLines-min(max(first, leastLines), (sharedLines+1)/2))
+	}
 	for _, table := range shown {
-		key, title, lines := engine.Column{Name: cmp.Or(keyHeader(table), "#"), Chars: 8}, engine.Plain(table.Name), sharedLines
+		key, name := engine.Column{Name: cmp.Or(keyHeader(table), "#"), Chars: 8}, engine.Plain(table.Name)
 		if d := table.Definition; d != nil && (d.Key == nil || len(d.Key) == 1 && d.Columns[d.Key[0]].Type.IsNumber()) {
 			key.Chars = 5
 		}
-		if hidden := len(table.Columns()) - len(table.KeyColumns()) - maxColumnsShown; hidden > 0 {
-			title += " (" + say.Count(hidden, "column", "columns") + " hidden)"
-		}
 		if len(shown) == 1 {
-			card.Title, title, lines = "Table "+title, "", tableLines
+			card.Title, lines = "Table", tableLines
+		} else {
+			key.Name = shorten(name, 12)
 		}
-		s.drawVersions(card, db.Catalog{table}, key, lines).Name = title
+		w := s.drawVersions(card, db.Catalog{table}, key, lines)
+		if values := slices.IndexFunc(w.Columns, func(c engine.Column) bool { return c.Name == "xmin" }) - 1; values < len(table.Columns())-len(table.KeyColumns()) {
+			name += " (some columns)"
+		}
+		names, lines = append(names, name), sharedLines-lines
 	}
+	card.Title += " " + strings.Join(names, ", ")
 }
 
 // tablesInUse picks the tables to show, or nil if none was created. One from the settings counts only if it has been used since the first
@@ -88,15 +98,22 @@ func (s *server) tablesInUse(tables db.Catalog) db.Catalog {
 	return shown
 }
 
-// columnsShown picks a table's columns outside the key. If there are too many, it prefers those that differ between a row's versions.
+// columnsShown picks a table's columns outside the key. If they are too wide, it prefers those that differ between a row's versions.
 func columnsShown(table *sql.Table, versions []*db.Version) (shown []int) {
 	for i := range table.Columns() {
 		if !slices.Contains(table.KeyColumns(), i) {
 			shown = append(shown, i)
 		}
 	}
+	tooWide := func() bool {
+		width := 0
+		for _, i := range shown {
+			width += charsOf(&table.Definition.Columns[i])
+		}
+		return width > maxValueChars
+	}
 	for _, keepChanged := range [...]bool{true, false} {
-		for at := len(shown) - 1; at >= 0 && len(shown) > maxColumnsShown; at-- {
+		for at := len(shown) - 1; at >= 0 && tooWide(); at-- {
 			changed := false
 			for i := 1; i < len(versions) && keepChanged; i++ {
 				a, b := versions[i-1], versions[i]
@@ -110,6 +127,13 @@ func columnsShown(table *sql.Table, versions []*db.Version) (shown []int) {
 	return shown
 }
 
+func charsOf(c *sql.Column) int {
+	if c.Type == sql.Integer || c.Type == sql.Boolean {
+		return 5
+	}
+	return 8
+}
+
 func cellsOf(table *sql.Table, v *db.Version) []string {
 	return table.Cells(sql.Row{Key: v.Key, Value: v.Value, Text: v.Text})
 }
@@ -121,10 +145,7 @@ func (s *server) drawVersions(card *engine.Card, tables db.Catalog, key engine.C
 		shown = columnsShown(&tables[0], versions)
 		for _, i := range shown {
 			c := &tables[0].Definition.Columns[i]
-			columns = append(columns, engine.Column{Name: shorten(engine.Plain(c.Name), 10), Chars: 5})
-			if c.Type != sql.Integer && c.Type != sql.Boolean {
-				columns[len(columns)-1].Chars = 8
-			}
+			columns = append(columns, engine.Column{Name: shorten(engine.Plain(c.Name), 10), Chars: charsOf(c)})
 		}
 	} else if len(tables) == 1 {
 		columns = append(columns, engine.Column{Name: tables[0].Value, Chars: 5})

@@ -53,12 +53,13 @@ type Read struct {
 	Top      *Top    // set if ORDER BY and LIMIT left out matching rows
 	// Unique marks a uniqueness check, which sees the latest state at every isolation level.
 	Unique bool
-	// Unlocked marks a read that SSI doesn't track, so that serializable allows a cycle through it: in PostgreSQL, ON CONFLICT DO NOTHING and
-	// the uniqueness check of a write that a savepoint has undone.
+	// Unlocked marks a read that SSI doesn't track, so that serializable allows a cycle through it: an ON CONFLICT that leaves the row alone,
+	// and the uniqueness check of a write that a savepoint has undone.
 	Unlocked bool
 }
 
-// A Top narrows a search condition to the rows that sort no later than the last one that the query returned.
+// A Top narrows a search condition to the rows that sort before the last one that the query returned. A row that ties with it need
+// not displace it.
 type Top struct {
 	Query sql.Statement
 	Last  sql.Row
@@ -72,8 +73,8 @@ func (r *Read) selects(key string, v Value) bool {
 	if r.Top == nil {
 		return true
 	}
-	order, err := r.Top.Query.Sort([]sql.Row{{Key: key, Value: v.N, Text: v.Text}, r.Top.Last}, noSession{})
-	return err.Failed() || order[0] == 0
+	order, err := r.Top.Query.Sort([]sql.Row{r.Top.Last, {Key: key, Value: v.N, Text: v.Text}}, noSession{})
+	return err.Failed() || order[0] == 1
 }
 
 // noSession gives every row the same value for a function in ORDER BY.

@@ -112,6 +112,8 @@ func (c Catalog) WriteText(w *anomaly.Write) string {
 		return ""
 	case !w.After.Exists:
 		return "the deletion of " + sql.RowName(w.Key)
+	case len(table.Columns())-len(table.KeyColumns()) != 1:
+		return sql.RowName(w.Key) + " = (" + table.ValueText(w.After.N, w.After.Text) + ")"
 	}
 	return sql.RowName(w.Key) + " = " + table.ValueText(w.After.N, w.After.Text)
 }

@@ -117,6 +117,16 @@ func TestHistories(t *testing.T) {
 			1 begin; insert into test values (1, 11) on conflict do nothing -> INSERT 0 0
 			2 begin; select * from test where id = 2; delete from test where id = 1; commit
 			1 update test set value = 21 where id = 2; commit -> COMMIT`, "write skew (G2-item): T1 -rw(1)→ T2 -rw(2)→ T1", false},
+		{"nor does a DO UPDATE that its WHERE rejects", Options{DefaultLevel: serializable}, `
+			1 begin; insert into test values (1, 11) on conflict (id) do update set value = 0 where test.value > 10 -> INSERT 0 0
+			2 begin; select * from test where id = 2; delete from test where id = 1 -> blocks
+			1 update test set value = 21 where id = 2; commit -> COMMIT 2:DELETE 1
+			2 commit -> COMMIT`, "write skew (G2-item): T2 -rw(2)→ T1 -rw(1)→ T2", false},
+		{"a row that ties with the last one of a LIMIT", Options{}, `
+			1 begin; update test set value = 0 where id = 2; select value from test where id = 1 -> [[10]]
+			2 update test set value = 20 where id = 1
+			3 select * from test order by value limit 1 -> [[2 20]]
+			1 commit`, "read-only anomaly (G2-item): T1 -rw(1)→ T2 -wr(1)→ T3 -rw(2)→ T1", false},
 		{"LIMIT doesn't read the keys after its last row", Options{DefaultLevel: rr}, `
 			1 begin; select id from test where id in (1, 3) limit 1 -> [[1]]
 			2 begin; select * from test where id = 2; insert into test values (3, 30); commit

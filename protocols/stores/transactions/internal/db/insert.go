@@ -58,7 +58,8 @@ func (d *DB) recordUnique(t *Txn, key string, found []anomaly.Item) {
 	if d.Options.Control == Optimistic {
 		read.Snapshot = t.Snapshot
 	}
-	read.Unlocked = d.Options.Control == MVCC && t.Level == sql.Serializable && s.OnConflict == sql.DoNothing
+	written := slices.ContainsFunc(t.Cursor.Affected, func(r Row) bool { return r.Key == key })
+	read.Unlocked = d.Options.Control == MVCC && t.Level == sql.Serializable && (s.OnConflict == sql.DoNothing || !written)
 	t.Reads = append(t.Reads, read)
 }
 
