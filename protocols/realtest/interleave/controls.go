@@ -26,7 +26,7 @@ func (w *workload) lockingClause() string {
 	if !w.rowLocks {
 		return mode
 	}
-	return mode + w.pick("", "", "", "", " NOWAIT", " SKIP LOCKED")
+	return mode + w.pick("", "", "", " NOWAIT", " SKIP LOCKED")
 }
 
 func (w *workload) lockTimeout() string {

@@ -10,6 +10,7 @@ import (
 type job struct {
 	runs     int
 	settings string                                 // for postgresql.conf
+	overlap  bool                                   // the backends may use all CPUs
 	prepare  func(context.Context, *recorder) error // runs once on each server, unless it is nil
 	record   func(ctx context.Context, r *recorder, run int) error
 }
@@ -32,7 +33,7 @@ func (j job) run(ctx context.Context, bin string, servers int) ([]string, error)
 }
 
 func (j job) runShare(ctx context.Context, bin string, first, stride int, texts []string) error {
-	server, err := startServer(ctx, bin, j.settings)
+	server, err := startServer(ctx, bin, j.settings, !j.overlap)
 	if err != nil {
 		return err
 	}

@@ -33,12 +33,13 @@ func run() error {
 	name := flag.String("workload", "basic", "the SQL to use: "+strings.Join(sortedKeys(workloads), ", "))
 	script := flag.String("script", "", "record the statements in this file instead, with PostgreSQL's default planner settings")
 	servers := flag.Int("servers", 1, "servers that record at the same time")
+	overlap := flag.Bool("overlap", false, "let a server's backends run on all CPUs, instead of taking turns on one")
 	output := flag.String("o", "", "file to write, compressed with gzip")
 	toolsDir := flag.String("tools", filepath.Join("..", "..", "build", "real", "tools"), "directory in which to install PostgreSQL")
 	flag.Parse()
 	f, known := workloads[*name]
 	if *output == "" || *runs < 1 || *servers < 1 || !known || flag.NArg() > 0 {
-		return fmt.Errorf("usage: interleave -o FILE.txt.gz [-seed N] [-runs N] [-servers N] [-script FILE | -workload %s], with at least one run and server",
+		return fmt.Errorf("usage: interleave -o FILE.txt.gz [-seed N] [-runs N] [-servers N] [-overlap] [-script FILE | -workload %s], with at least one run and server",
 			strings.Join(sortedKeys(workloads), "|"))
 	}
 	j := job{runs: *runs, settings: planSettings,
@@ -54,6 +55,7 @@ func run() error {
 		scripts := splitScript(string(text))
 		j, source = job{runs: len(scripts), record: func(ctx context.Context, r *recorder, i int) error { return r.recordScript(ctx, scripts[i]) }}, *script
 	}
+	j.overlap = *overlap
 	dir, err := filepath.Abs(*toolsDir)
 	if err != nil {
 		return err

@@ -35,7 +35,7 @@ func (r *recorder) recordRandom(ctx context.Context, seed uint64, f features) er
 			return err
 		}
 		r.begin(fmt.Sprint("seed ", seed), f.timeouts)
-		if err := (&randomRun{r, newWorkload(seed, f), nil}).run(ctx); err != nil || !r.late {
+		if err := (&randomRun{recorder: r, workload: newWorkload(seed, f)}).run(ctx); err != nil || !r.late {
 			return err
 		}
 	}
@@ -46,7 +46,8 @@ func (r *recorder) recordRandom(ctx context.Context, seed uint64, f features) er
 type randomRun struct {
 	*recorder
 	*workload
-	clients []*session
+	clients     []*session
+	crashesLeft int
 }
 
 func (r *randomRun) coordinator() *session { return r.sessions[maxSessions] }
@@ -63,6 +64,9 @@ func (r *randomRun) run(ctx context.Context) error {
 	r.clients = r.sessions[:2+r.IntN(maxSessions-1)]
 	for _, s := range r.clients {
 		s.todo = r.program()
+	}
+	if r.crashes {
+		r.crashesLeft = 1 + r.IntN(5)/4
 	}
 	if err := r.setLevels(ctx); err != nil {
 		return err
@@ -136,10 +140,10 @@ func (r *randomRun) advance(ctx context.Context, s *session) error {
 
 // disturb sometimes lets lock timeouts expire, or crashes the server while a transaction is prepared.
 func (r *randomRun) disturb(ctx context.Context) error {
-	if slices.ContainsFunc(r.clients, func(s *session) bool { return s.busy && s.lockTimeout == longTimeout }) && r.oneIn(4) {
+	if slices.ContainsFunc(r.clients, func(s *session) bool { return s.busy && s.lockTimeout == longTimeout }) && r.oneIn(3) {
 		return r.sleep(ctx)
 	}
-	if !r.crashes || len(r.coordinator().todo) == 0 || !r.oneIn(2) {
+	if r.crashesLeft == 0 || len(r.coordinator().todo) == 0 || !r.oneIn(2) {
 		return nil
 	}
 	for _, s := range r.clients {
@@ -150,7 +154,7 @@ func (r *randomRun) disturb(ctx context.Context) error {
 			s.todo = r.block()
 		}
 	}
-	r.crashes = r.oneIn(5)
+	r.crashesLeft--
 	if err := r.crash(ctx); err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
+	"golang.org/x/sys/unix"
 )
 
 // settings keep the server small and idle. log_lock_waits makes a backend tell its client when its deadlock check has found no cycle.
@@ -31,6 +33,7 @@ log_min_messages = fatal
 type server struct {
 	bin     string
 	dir     string
+	turns   bool // see takeTurns
 	process *exec.Cmd
 	exited  chan struct{}
 }
@@ -47,12 +50,34 @@ func command(program string, args ...string) *exec.Cmd {
 	return c
 }
 
-func startServer(ctx context.Context, bin, extraSettings string) (*server, error) {
+// takeTurns puts the postmaster, and so its future backends, on one CPU, where a process that wakes does not preempt the running one.
+// Backends that are released together then rarely overlap, however busy the machine is.
+func takeTurns(pid int) error {
+	var allowed, one unix.CPUSet
+	if err := unix.SchedGetaffinity(pid, &allowed); err != nil {
+		return err
+	}
+	for cpu, skip := 0, rand.IntN(allowed.Count()); one.Count() == 0; cpu++ {
+		if allowed.IsSet(cpu) {
+			if skip--; skip < 0 {
+				one.Set(cpu)
+			}
+		}
+	}
+	policy, err := unix.SchedGetAttr(pid, 0)
+	if err != nil {
+		return err
+	}
+	policy.Policy = unix.SCHED_BATCH
+	return errors.Join(unix.SchedSetaffinity(pid, &one), unix.SchedSetAttr(pid, policy, 0))
+}
+
+func startServer(ctx context.Context, bin, extraSettings string, turns bool) (*server, error) {
 	dir, err := os.MkdirTemp("", "interleave")
 	if err != nil {
 		return nil, err
 	}
-	s := &server{bin: bin, dir: dir}
+	s := &server{bin: bin, dir: dir, turns: turns}
 	if err := s.create(ctx, extraSettings); err != nil {
 		s.stop()
 		return nil, fmt.Errorf("starting PostgreSQL: %w", err)
@@ -82,6 +107,11 @@ func (s *server) start(ctx context.Context) error {
 		_ = process.Wait() // it ends by a signal
 		close(s.exited)
 	}()
+	if s.turns {
+		if err := takeTurns(process.Process.Pid); err != nil {
+			return err
+		}
+	}
 	for {
 		conn, err := s.connect(ctx, nil)
 		if err == nil {

@@ -115,7 +115,7 @@ func (w *workload) systemColumns() string {
 	switch {
 	case w.xmax:
 		return "xmin, xmax, "
-	case w.xmin && !w.crashes: // recovery can reuse the ID of a transaction that left nothing in the WAL
+	case w.xmin && !w.crashes: // recovery can reuse an ID that is not in the WAL, and the model forgets subtransactions' IDs
 		return "xmin, "
 	}
 	return ""

@@ -51,7 +51,7 @@ func (w *workload) pick(choices ...string) string { return choices[w.IntN(len(ch
 // program returns a session's statements: a transaction block, and sometimes another or an autocommit statement before or after it.
 func (w *workload) program() []string {
 	statements := w.block()
-	if w.timeouts && w.oneIn(w.rarity()) {
+	if w.timeouts && (!w.tables || w.oneIn(4)) {
 		statements = append([]string{"SET " + w.lockTimeout()}, statements...)
 	}
 	switch w.IntN(8) {
