@@ -73,7 +73,7 @@ func (d *DB) catalog(counts func(*Version) bool) Catalog {
 			tables = slices.DeleteFunc(slices.Clone(tables), func(t sql.Table) bool { return t.Name == name && t.Definition == nil })
 			continue
 		}
-		tables = append(slices.Clip(tables), CreatedIn([]Row{v.row()})...)
+		tables = append(slices.Clip(tables), v.Defines...)
 	}
 	return tables
 }

@@ -24,11 +24,14 @@ type Version struct {
 	Text  string
 
 	Xmin, Xmax XID // who created it, and who replaced, deleted or locked it; an abort clears Xmax
+	ShownXmin  XID // the system column, which names the subtransaction; after a crash it is 0, and Xmin is shown
 	Cmin, Cmax int // at which of their commands
 	LockOnly   bool
 	Next       int  // the ID of the write that replaced or deleted it; a deletion has an ID but no Version
 	Aborted    bool // Xmin aborted
 	Unindexed  bool // an insert that has not passed the uniqueness check
+
+	Defines Catalog // the table of a catalog row, so that its Text is parsed only once
 
 	RowLocks
 }
@@ -79,7 +82,7 @@ func (d *DB) create(t *Txn, key string, value anomaly.Value) *Version {
 	id := d.LastVersion
 	t.Record(anomaly.Write{Row: id, Key: key, Version: id, After: value})
 	t.Touched = append(t.Touched, id)
-	return d.store(Version{ID: id, Row: id, Key: key, Value: value.N, Text: value.Text, Xmin: t.ID, Cmin: t.Command})
+	return d.store(Version{ID: id, Row: id, Key: key, Value: value.N, Text: value.Text, Xmin: t.ID, ShownXmin: d.currentID(t), Cmin: t.Command})
 }
 
 // record adds a change of v to t's history, and returns the write's ID.
@@ -96,7 +99,7 @@ func (d *DB) replace(t *Txn, v *Version, e effect) {
 	v.Xmax, v.Cmax, v.LockOnly, v.Next = t.ID, t.Command, false, d.record(t, v, e)
 	if t.Touched = with(t.Touched, v.ID); after.Exists {
 		t.Touched = append(t.Touched, v.Next)
-		d.store(Version{ID: v.Next, Row: v.Row, Key: v.Key, Value: after.N, Text: after.Text, Xmin: t.ID, Cmin: t.Command})
+		d.store(Version{ID: v.Next, Row: v.Row, Key: v.Key, Value: after.N, Text: after.Text, Xmin: t.ID, ShownXmin: d.currentID(t), Cmin: t.Command})
 	}
 }
 

@@ -30,6 +30,7 @@ func (d *DB) seek(key string, id int) int {
 
 // store adds a version to the heap and the index.
 func (d *DB) store(v Version) *Version {
+	v.Defines = CreatedIn([]Row{v.row()})
 	d.Index = order.Insert(d.Index, d.seek(v.Key, v.ID), int32(len(d.Heap)))
 	d.Heap = append(d.Heap, v)
 	return &d.Heap[len(d.Heap)-1]

@@ -91,6 +91,7 @@ func (d *DB) TwoPhase() (p TwoPhase) {
 			continue
 		}
 		v := *stored
+		v.Defines = nil
 		v.Lockers = slices.DeleteFunc(d.holders(stored), func(l Locker) bool { return !d.IsPrepared(l.Txn) })
 		if !d.IsPrepared(v.Xmax) {
 			v.Xmax, v.Cmax, v.Next = 0, 0, 0

@@ -28,6 +28,7 @@ type Request struct {
 	Sleeping bool     // it has begun to wait for the row's lockers
 	Awaited  []Locker // those that conflicted then, for which it waits one at a time
 	Followed bool     // the row is a newer version than the snapshot's
+	Chaining bool     // it is a SELECT that has waited for the row's writer
 	Fetching bool     // it has yet to find the newest version
 
 	// The current wait.
@@ -105,7 +106,7 @@ func (d *DB) stamp(t *Txn, v *Version, mode sql.LockMode) {
 		own.Mode, held = max(mode, held[0].Mode), nil
 	}
 	at := Search(len(held), func(i int) bool { return held[i].Order > own.Order })
-	v.Lockers, v.Stamp, t.Touched = order.Insert(held, at, own), int(t.ID), with(t.Touched, v.ID)
+	v.Lockers, v.Stamp, t.Touched = order.Insert(held, at, own), int(d.currentID(t)), with(t.Touched, v.ID)
 	v.KeysUpdated = slices.ContainsFunc(v.Lockers, func(l Locker) bool { return l.Mode == sql.ForUpdate })
 	if len(v.Lockers) > 1 || v.Superseded() {
 		d.LastMultiXact++
@@ -198,6 +199,21 @@ func (d *DB) shareKeys(t *Txn, v *Version) (intact bool, p progress) {
 	return true, progress{}
 }
 
+// lockSuccessor locks the next version of a row that t has waited for, like heap_lock_updated_tuple. PostgreSQL does so even though the
+// statement is about to fail. Where the waiters for FOR UPDATE race, t does not wait again: it fails as if it had run first.
+func (d *DB) lockSuccessor(t *Txn, v *Version, mode sql.LockMode) progress {
+	next := d.Version(v.Next)
+	if next == nil || d.replaced(next) {
+		return progress{}
+	}
+	if c := d.conflicts(t, next, mode); c == nil {
+		d.lock(t, next, mode)
+	} else if mode != sql.ForUpdate || !d.races(v) {
+		return d.waitFor(t, c[0].Txn, c[0].Command, v.Key)
+	}
+	return progress{}
+}
+
 // A grant is the outcome of a request for a row lock.
 type grant int
 
@@ -210,10 +226,19 @@ const (
 
 // request gets t to the point where it may lock a version.
 func (d *DB) request(t *Txn, v *Version, mode sql.LockMode) (grant, progress) {
+	r := &t.Request
+	if !r.Sleeping && !d.replaced(v) {
+		r.Chaining = v.Superseded() && t.Cursor.Statement.Locks()
+	}
 	if p := d.await(t, v, mode); p.stopped() {
 		return busy, p
 	}
 	current := !d.replaced(v)
+	if !current && r.Chaining && mode > sql.ForKeyShare && t.Level >= sql.RepeatableRead {
+		if p := d.lockSuccessor(t, v, mode); p.stopped() {
+			return blocked, p
+		}
+	}
 	if mode == sql.ForKeyShare {
 		var p progress
 		if current = d.HeldMode(t.ID, v) != 0; !current {
@@ -317,7 +342,10 @@ func (d *DB) change(t *Txn, v *Version, mode sql.LockMode, env Env) progress {
 	}
 	d.stamp(t, v, mode)
 	p := d.modify(t, v, env)
-	if next := d.Version(d.Version(id).Next); next != nil && inherited.Lockers != nil {
+	if v = d.Version(id); p.err.Failed() && !v.Superseded() { // PostgreSQL fails before it stores xmax
+		v.Stamp = inherited.Stamp
+	}
+	if next := d.Version(v.Next); next != nil && inherited.Lockers != nil {
 		next.RowLocks = inherited
 		for _, l := range inherited.Lockers {
 			holder := d.Txn(l.Txn)

@@ -16,6 +16,7 @@ type Savepoint struct {
 	Name    string
 	Command int // the last one before it
 	Order   int // see Txn.Order
+	ID      XID // for the columns xmin and xmax; 0 until it writes or locks
 
 	Reads    int
 	Writes   []anomaly.Write
@@ -36,6 +37,21 @@ func (t *Txn) since(spans []span, after int) []span {
 		return spans
 	}
 	return append(spans, span{after, t.Command})
+}
+
+// currentID returns the ID that t stores in a version's header: its innermost subtransaction's, or its own. As in PostgreSQL, a
+// subtransaction gets its ID when it first needs one.
+func (d *DB) currentID(t *Txn) XID {
+	id := t.ID
+	for i := range t.Savepoints {
+		p := &t.Savepoints[i]
+		if p.ID == 0 {
+			d.LastXID++
+			p.ID = d.LastXID
+		}
+		id = p.ID
+	}
+	return id
 }
 
 func cloneWrites(writes []anomaly.Write) []anomaly.Write {
@@ -108,7 +124,7 @@ func (d *DB) rollBackTo(t *Txn, i int) {
 		t.Reads[n].Unlocked = t.Reads[n].Unlocked || t.Reads[n].Unique && t.Level == sql.Serializable
 	}
 	t.Writes, t.ReadOnly, d.Session(t.Session).Settings = cloneWrites(p.Writes), p.ReadOnly, p.Settings
-	p.Command, p.Order, t.Savepoints = t.Command, 0, t.Savepoints[:i+1]
+	p.Command, p.Order, p.ID, t.Savepoints = t.Command, 0, 0, t.Savepoints[:i+1]
 }
 
 // waitersAfter returns the transactions that wait for a subtransaction of t that ran a later command.

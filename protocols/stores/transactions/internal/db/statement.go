@@ -293,10 +293,10 @@ func (r Row) stored() sql.Row { return sql.Row{Key: r.Key, Value: r.Value, Text:
 // shown adds a row's system columns.
 func (d *DB) shown(r Row) sql.Row {
 	shown := r.stored()
-	if v := d.Version(r.Version); v != nil {
-		shown.Xmax = v.ShownXmax()
-	}
 	shown.Xmin = int(r.Writer)
+	if v := d.Version(r.Version); v != nil {
+		shown.Xmin, shown.Xmax = int(max(v.Xmin, v.ShownXmin)), v.ShownXmax()
+	}
 	return shown
 }
 
