@@ -7,7 +7,10 @@ import (
 	"testing"
 )
 
-var recording = flag.String("recording", "", "replay this file from the recorder too")
+var (
+	recording   = flag.String("recording", "", "replay this file from the recorder too")
+	differences = flag.Int("differences", 20, "runs that differ to log, per set")
+)
 
 // A tally counts runs.
 type tally struct {
@@ -16,6 +19,7 @@ type tally struct {
 
 	// What happened on the server.
 	Blocking, Deadlock, WriteConflict, SSIFailure int
+	LockNotAvailable, Crash                       int
 
 	// Of the runs that agree.
 	Unserializable, WithReinsert int // no serial order explains them; and they insert a deleted key again
@@ -34,17 +38,23 @@ func (r run) has(text string) bool {
 	})
 }
 
-// check replays runs on the model, and holds the anomaly checker to the serial oracle. It logs the first 20 runs that differ.
+func (r run) crashes() bool {
+	return slices.ContainsFunc(r.steps, func(s step) bool { return s.event == crash })
+}
+
+// check replays runs on the model, and holds the anomaly checker to the serial oracle. It logs the first runs that differ.
 func check(t *testing.T, runs []run) (n tally) {
 	for _, r := range runs {
 		n.Runs++
-		count(&n.Blocking, slices.ContainsFunc(r.steps, func(s step) bool { return s.responses == nil }))
+		count(&n.Blocking, slices.ContainsFunc(r.steps, func(s step) bool { return s.event == "" && s.responses == nil }))
+		count(&n.LockNotAvailable, r.has("55P03"))
+		count(&n.Crash, r.crashes())
 		count(&n.Deadlock, r.has("40P01"))
 		count(&n.WriteConflict, r.has("due to concurrent"))
 		count(&n.SSIFailure, r.has("due to read/write"))
 		p, err := reproduce(r)
 		if err != nil {
-			if n.Runs-n.Agree <= 20 {
+			if n.Runs-n.Agree <= *differences {
 				t.Log(err)
 			}
 			continue
@@ -55,7 +65,7 @@ func check(t *testing.T, runs []run) (n tally) {
 		if v := p.graph.Violation; v.Kind != 0 {
 			t.Errorf("%vPostgreSQL allowed this, but the checker says that the levels forbid %s: %s", r, v.Title(), v.Witness())
 		}
-		if !r.serializable() {
+		if !r.scripted && !r.crashes() && !r.serializable() {
 			n.Unserializable++
 			count(&n.WithReinsert, r.reinserts())
 			if p.graph.Total == 0 {

@@ -6,8 +6,16 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/stores/transactions/internal/anomaly"
 	"quorumlab/protocols/stores/transactions/internal/db"
+	"quorumlab/protocols/stores/transactions/internal/sql"
+)
+
+// The recorder's settings.
+const (
+	maxSessions     = 5
+	deadlockTimeout = 25 * engine.Millisecond
 )
 
 var (
@@ -23,8 +31,19 @@ type replay struct {
 	graph     anomaly.Graph
 	choices   []choice // those given, and then those made by default
 	chosen    int
+	sent      [maxSessions + 1]*sql.Statement
+	ids       []string // the transaction IDs shown so far
+	blocked   []int    // sessions, longest wait first
+	unchecked []int    // those whose deadlock_timeout has yet to expire
+
+	// Of the current step.
+	results   []result
 	responses []response
-	unchecked []int // blocked sessions whose deadlock_timeout has yet to expire
+}
+
+type result struct {
+	session int
+	db.Result
 }
 
 func (p *replay) Choose(n int) int {
@@ -36,36 +55,57 @@ func (p *replay) Choose(n int) int {
 }
 
 func (p *replay) Done(session int, r db.Result) {
-	p.stopTimer(session)
-	p.responses = append(p.responses, response{session, "ITE"[r.Status], describe(r)})
+	p.blocked, p.unchecked = without(p.blocked, session), without(p.unchecked, session)
+	p.results = append(p.results, result{session, r})
 }
 
 func (p *replay) Blocked(session int) {
-	p.stopTimer(session)
-	p.unchecked = append(p.unchecked, session)
+	p.blocked, p.unchecked = append(without(p.blocked, session), session), append(without(p.unchecked, session), session)
 }
 
 func (p *replay) Ended(t anomaly.Txn) { p.graph.Add(t) }
 func (p *replay) Note(string, ...any) {}
 
-func (p *replay) stopTimer(session int) {
-	p.unchecked = slices.DeleteFunc(p.unchecked, func(s int) bool { return s == session })
+func without(sessions []int, session int) []int {
+	return slices.DeleteFunc(sessions, func(s int) bool { return s == session })
 }
 
 // describe prints a result as the recorder does.
-func describe(r db.Result) string {
+func (p *replay) describe(r *result) response {
+	described := response{r.session, "ITE"[r.Status], r.Tag}
 	if e := r.Err; e.Failed() {
-		text := "ERROR " + e.Code + " " + e.Message
+		described.text = "ERROR " + e.Code + " " + e.Message
 		if e.Detail != "" && e.Code != db.DeadlockDetected {
-			text += " DETAIL " + pivotName.ReplaceAllString(e.Detail, "pivot N")
+			described.text += " DETAIL " + pivotName.ReplaceAllString(e.Detail, "pivot N")
 		}
-		return text
+		return described
 	}
-	text := r.Tag
+	if len(r.Cells) > 0 && strings.Contains(p.sent[r.session].Source, " AS ") {
+		described.text += " [" + strings.Join(r.Columns, ",") + "]"
+	}
 	for _, row := range r.Cells {
-		text += " (" + strings.Join(row, ",") + ")"
+		for i, column := range r.Columns {
+			if column == "xmin" || column == "xmax" || column == "txid_current" {
+				row[i] = p.nameID(row[i])
+			}
+		}
+		described.text += " (" + strings.Join(row, ",") + ")"
 	}
-	return text
+	if r.Warning != "" && !strings.HasSuffix(r.Warning, ", skipping") { // that is only a NOTICE, and is not recorded
+		described.text += " WARNING " + r.Warning
+	}
+	return described
+}
+
+// nameID numbers the transaction IDs in the order in which they appear.
+func (p *replay) nameID(id string) string {
+	if id == "0" {
+		return id
+	}
+	if !slices.Contains(p.ids, id) {
+		p.ids = append(p.ids, id)
+	}
+	return fmt.Sprint("x", 1+slices.Index(p.ids, id))
 }
 
 // sortRows puts the rows of a response in order.
@@ -87,24 +127,63 @@ func (r run) matches(got, want response) bool {
 
 // play returns the number of steps that the model reproduces.
 func (p *replay) play(r run) int {
-	d := db.Open(db.Options{Table: table, MaxPredLocksPerPage: 2}, db.Load(initialRows))
+	options := db.Options{Table: table, MaxPredLocksPerPage: 2, MaxPrepared: 10}
+	d := db.Open(options, db.Load(initialRows))
 	for i, s := range r.steps {
-		p.responses = nil
-		d.Exec(s.session, s.statement, p)
-		for len(p.unchecked) > 0 {
-			session := p.unchecked[0]
-			if len(p.unchecked) > 1 { // they blocked at the same moment, so their timers race too
-				session = p.unchecked[p.Choose(len(p.unchecked))]
-			}
-			p.stopTimer(session)
-			d.CheckDeadlock(session, p)
+		switch p.results = p.results[:0]; {
+		case s.event == crash:
+			recovered := db.Open(options, d.Checkpoint())
+			recovered.Recover(d.TwoPhase())
+			d, p.blocked = recovered, nil
+			p.graph = anomaly.Graph{Total: p.graph.Total, Violation: p.graph.Violation} // like the server, it loses the history
+		case s.event == sleep:
+		case r.created != nil || r.scripted:
+			p.sent[s.session] = s.statement
+			d.Query(s.session, s.statement.Source, p)
+		default: // the reader has parsed it already
+			p.sent[s.session] = s.statement
+			d.Exec(s.session, *s.statement, p)
 		}
-		slices.SortFunc(p.responses, func(a, b response) int { return a.session - b.session })
+		p.runTimers(&d, s.event == sleep)
+		slices.SortFunc(p.results, func(a, b result) int { return a.session - b.session })
+		p.responses = p.responses[:0]
+		for i := range p.results {
+			p.responses = append(p.responses, p.describe(&p.results[i]))
+		}
 		if !slices.EqualFunc(p.responses, s.responses, r.matches) {
 			return i
 		}
 	}
 	return len(r.steps)
+}
+
+// runTimers runs the deadlock checks, unless a lock_timeout comes first. During a sleep, the lock timeouts below a minute expire too.
+func (p *replay) runTimers(d *db.DB, sleeping bool) {
+	expiresWithin := func(session int, limit engine.Duration) bool {
+		timeout := d.Timeout(session, db.LockTimeout)
+		return timeout != 0 && timeout < limit
+	}
+	for {
+		due := slices.Clone(p.unchecked)
+		for _, session := range p.blocked {
+			if sleeping && expiresWithin(session, engine.Minute) && !slices.Contains(due, session) {
+				due = append(due, session)
+			}
+		}
+		if len(due) == 0 {
+			return
+		}
+		session := due[0]
+		if len(due) > 1 { // they blocked at about the same moment, so their timers race too
+			session = due[p.Choose(len(due))]
+		}
+		if slices.Contains(p.unchecked, session) && !expiresWithin(session, deadlockTimeout) {
+			p.unchecked = without(p.unchecked, session)
+			d.CheckDeadlock(session, p)
+		} else {
+			d.Expire(session, db.LockTimeout, p)
+		}
+	}
 }
 
 // reproduce tries every outcome of the run's races, first come first served first. It returns the replay that matches, or else an error

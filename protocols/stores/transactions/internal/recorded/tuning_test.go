@@ -19,7 +19,7 @@ func readTuning(t *testing.T, name string) (runs []run) {
 		var sent [5]sql.Kind
 		for _, field := range fields[1 : len(fields)-1] {
 			request, results, _ := strings.Cut(field, ">")
-			s := step{session: int(request[0] - '0'), statement: tuningStatement(strings.Fields(request)[1:], level)}
+			s := step{session: int(request[0] - '0'), statement: new(tuningStatement(strings.Fields(request)[1:], level))}
 			sent[s.session] = s.statement.Kind
 			var rollbacks []step
 			for result := range strings.FieldsSeq(results) {
@@ -44,7 +44,7 @@ func tuningStep(session int, kind sql.Kind, result string) step {
 	if kind == sql.Select {
 		s, _ = sql.Parse("SELECT * FROM kv", table)
 	}
-	return step{session, s, []response{tuningResponse(session, kind, result)}}
+	return step{session: session, statement: &s, responses: []response{tuningResponse(session, kind, result)}}
 }
 
 var tuningKinds = map[string]sql.Kind{
