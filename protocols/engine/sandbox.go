@@ -50,9 +50,8 @@ type Incident struct {
 	// rewinds the run to one Warmup after its last action, provided that the incident applies there and is not missed there too.
 	Missed func(s *Snapshot) bool
 
-	// Requires is a setting of the simulator, such as "fsync=5s", without which the incident is milder than in the real system. A run of
-	// all incidents applies it, unless the cluster line has that key, and shows Caveat, a sentence or two that justify it.
-	Requires, Caveat string
+	// Caveat states an assumption on which its outcome depends, in a sentence or two. The table of all incidents shows it.
+	Caveat string
 
 	// Interactive says that it only prepares a run that the reader then steps through, so it has no verdict by itself.
 	Interactive bool

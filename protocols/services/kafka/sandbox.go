@@ -8,7 +8,7 @@ import (
 func sandbox() *engine.Sandbox {
 	return &engine.Sandbox{
 		Question: "Can an acknowledged record be lost?",
-		Scenario: "cluster kafka broker=3 consumer=2 partitions=3 min-insync-replicas=2 acks=1 auto-offset-reset=earliest initial-rebalance-delay=0ms latency=10ms seed=4\n" +
+		Scenario: "cluster kafka broker=3 consumer=2 partitions=3 min-insync-replicas=2 acks=1 auto-offset-reset=earliest initial-rebalance-delay=0ms latency=10ms fsync=5s seed=4\n" +
 			"load c1 send m% every=800ms\n",
 		Settings: []engine.Setting{
 			{Param: "broker", Name: "brokers", Choices: []string{"1", "2", "3", "4", "5", "6", "7"}},
@@ -21,8 +21,8 @@ func sandbox() *engine.Sandbox {
 			incident.IsolateFrom("Isolate the leader", activeLeader, servers),
 			incident.Crash("Kill the leader", activeLeader),
 			{Title: "Power outage", Chapter: "The brokers lose power", Icon: "disk", Lines: incident.All(incident.Role("broker"), "crash % disk=lost silent=true"),
-				Question: "Does a record survive a power outage?", Requires: "fsync=5s",
-				Caveat: "Brokers acknowledge from the page cache. This run assumes that a write reaches the disk after 5 s, and that all brokers share a power supply."},
+				Question: "Does a record survive a power outage?",
+				Caveat:   "Brokers acknowledge from the page cache. The sandbox assumes that a flush takes 5 s (`fsync`), and that all brokers share a power supply."},
 			{Title: "Stall a consumer", Chapter: "% stalls", Icon: "pause", Lines: incident.First(incident.Status("consuming"), "command % stall for=15s"),
 				Question: "What happens to a stalled consumer's partitions?"},
 			incident.Restart("Restart brokers"),
@@ -34,7 +34,7 @@ func sandbox() *engine.Sandbox {
 		},
 		Warmup: 6 * engine.Second,
 		Settle: 14 * engine.Second,
-		Fixes:  []string{"acks=all", "acks=all min-insync-replicas=2", "unclean=false", "enable-idempotence=true", "commit=after", "elr=true",
+		Fixes: []string{"acks=all", "acks=all min-insync-replicas=2", "unclean=false", "enable-idempotence=true", "commit=after", "elr=true",
 			"offsets-replication=3", "acks=all replication=3 min-insync-replicas=2 offsets-replication=3"},
 	}
 }

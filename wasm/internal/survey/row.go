@@ -137,7 +137,7 @@ func (s *Survey) annotate(row *Row, r *result, f *story.Findings) {
 		row.note("The run reached its limit %s %s, so the outcome could still change.", readable(t.watched), since)
 	}
 	for _, st := range r.steps {
-		if _, applied := s.required(st.incident); applied {
+		if st.incident.Caveat != "" {
 			row.Notes = append(row.Notes, st.incident.Caveat)
 		}
 	}

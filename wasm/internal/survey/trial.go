@@ -2,7 +2,6 @@ package survey
 
 import (
 	"slices"
-	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
@@ -134,22 +133,11 @@ func (t *trial) strike(in *engine.Incident) bool {
 	return true
 }
 
-// required returns the action for the setting that an incident requires, unless there is none or the cluster line has its key.
-func (s *Survey) required(in *engine.Incident) (set sim.Set, ok bool) {
-	set.Name, set.Value, ok = strings.Cut(in.Requires, "=")
-	return set, ok && !slices.ContainsFunc(s.script.Cluster.Given, func(g scenario.Given) bool { return g.Name == set.Name })
-}
-
 // play runs some steps from a moment on, up to the last incident. It returns nil if one of them does not apply.
 func (s *Survey) play(script *scenario.Script, steps []step, m moment) *trial {
 	t := s.start(script, m.extra)
 	if t == nil {
 		return nil
-	}
-	for _, st := range steps {
-		if set, ok := s.required(st.incident); ok && t.apply(set) != nil {
-			return nil
-		}
 	}
 	t.run(m.at)
 	for i := range steps {
