@@ -42,6 +42,7 @@ type attempt struct {
 	Lines       []string
 	Branches    []branch // before the first line
 	Retries     int
+	Chained     bool // it was begun by AND CHAIN, so its first lines have already committed or rolled back
 	RollingBack bool // the statement in flight is the ROLLBACK before a retry
 }
 
@@ -275,6 +276,10 @@ func (c *client) received(status db.Status, out *engine.Out) {
 }
 
 func (c *client) finish(result any, status db.Status, out *engine.Out) {
+	if done, ok := result.(Done); ok && status != db.Idle && (done.Tag == "COMMIT" || done.Tag == "ROLLBACK") {
+		statement, _ := sql.Check(c.query)
+		c.attempt.Chained = c.attempt.Chained || statement.Chain
+	}
 	c.received(status, out)
 	c.record(result)
 	if status == db.Idle && !c.attempt.RollingBack {
@@ -300,7 +305,7 @@ func (c *client) failed(e ErrorResponse, out *engine.Out) {
 	c.set(rowCount, 0)
 	a := &c.attempt
 	// An application has put what it read into its later statements, so only it can rerun a block.
-	if !db.Retryable(e.Error) || c.Params.Pooled && c.status != db.Idle || a.Retries >= c.Params.Retries || len(a.Lines) == maxAttemptLines {
+	if !db.Retryable(e.Error) || a.Chained || c.Params.Pooled && c.status != db.Idle || a.Retries >= c.Params.Retries || len(a.Lines) == maxAttemptLines {
 		c.finish(Failed{Code: e.Error.Code, Message: e.Error.Message}, e.Status, out)
 		return
 	}

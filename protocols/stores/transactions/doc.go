@@ -117,7 +117,7 @@
 //
 // SAVEPOINT, RELEASE and ROLLBACK TO work under mvcc. An error undoes only the work since the innermost savepoint, and releases those row
 // locks at once. ROLLBACK TO also undoes SET. SIREAD locks and rw-conflicts stay, and the checker keeps the reads, because the client has
-// seen their results. A client's retry reruns the whole transaction.
+// seen their results. A client's retry reruns the whole transaction. One that COMMIT AND CHAIN began is not retried.
 //
 // # Settings and timeouts
 //
@@ -179,12 +179,13 @@
 //     a row that the LIMIT would have left out. It does not report the rows that ORDER BY with FOR UPDATE returns out of order.
 //   - Statements that are unblocked together run one at a time. In PostgreSQL they can overlap. If a row has no shared locks and its waiters
 //     have no lock_timeout, any of them can go first, whereas PostgreSQL's queue favors the earliest.
-//   - A subtransaction has no ID of its own in xmin and xmax. Savepoints nest at most 32 deep.
+//   - Savepoints nest at most 32 deep.
 //   - The single table holds at most 32 rows, a created one 100, and those in the setting tables 20,000 row versions in all. There are at
 //     most 12 tables. A statement matches at most 1,000 rows. A transaction runs at most 100 statements, and is aborted once 250 others have
 //     ended during it. These errors have the code 54000.
 //   - A statement has at most 2,000 bytes, and one input 4,000. A table has at most 16 columns, and a text value 100 bytes.
 //   - A serial column continues exactly after a crash. PostgreSQL may skip some values.
+//   - Once 500 transactions have ended during a prepared one, no more can begin until it is resolved. This error has the code 54000 too.
 //   - Dead versions are vacuumed as soon as no snapshot can see them, once there are more than 64 versions.
 //   - Under 2pl, a scan takes all of its locks at once, or waits without taking any. An INSERT locks one row at a time.
 //   - Transactions are numbered at BEGIN. PostgreSQL assigns an ID at the first write.

@@ -26,6 +26,10 @@ func TestTimeoutsAndPreparedTransactions(t *testing.T) {
 		{"statement_timeout", "", holdX + typed("c2", "SET statement_timeout = '200ms'; "+bumpX) + "expect error c2 code=57014\n", ""},
 		{"an idle transaction", "idle-in-transaction-session-timeout=1s", holdX + typed("c2", bumpX) + "run 1s\nexpect value x = 1\n" +
 			typed("c1", "COMMIT") + "expect error c1 code=25P03\n", "FATAL:  terminating connection due to idle-in-transaction timeout"},
+		{"a retry doesn't repeat the commit before AND CHAIN", "isolation=repeatable-read retries=1", typed("c1", "BEGIN; "+bumpX+"; COMMIT AND CHAIN; TABLE counters") +
+			typed("c2", bumpX) + typed("c1", bumpX+"; COMMIT") + "expect value x = 2\nexpect error c1 code=40001\n", ""},
+		{"a retry reruns the savepoints", "isolation=repeatable-read retries=1", typed("c1", "BEGIN; TABLE counters; SAVEPOINT a") +
+			typed("c2", bumpX) + typed("c1", bumpX+"; RELEASE a; COMMIT") + "expect value x = 2\n", "-- retry 1 of 1"},
 		{"PostgreSQL's default", "max_prepared_transactions=0", typed("c1", prepareX) + "expect prepared = 0\n", "Set max_prepared_transactions"},
 		{"the view", "", typed("c1", prepareX+"; SELECT transaction, gid FROM pg_prepared_xacts WHERE gid = 'a'"), " 1 | a"},
 		{"recovery from the WAL", "tables=t:integer rows=t/x:1", typed("c1", "BEGIN; UPDATE t SET value = 2; PREPARE TRANSACTION 'a'") + reboot + reboot +

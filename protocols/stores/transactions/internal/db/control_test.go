@@ -90,6 +90,15 @@ func TestAnErrorCaughtByASavepointIsARead(t *testing.T) {
 	}
 }
 
+func TestAPreparedTransactionIsNeverAborted(t *testing.T) {
+	s := start(Options{MaxPrepared: 1})
+	s.play(t, "1 begin; delete from test where id = 1; prepare transaction 'a'")
+	for range maxWhilePrepared {
+		s.play(t, "2 begin; commit")
+	}
+	s.play(t, "2 begin -> 54000\n2 commit prepared 'a'; table test -> [[2 20]]")
+}
+
 func (s *server) crash() {
 	recovered := Open(s.Options, s.Checkpoint())
 	recovered.Recover(s.TwoPhase())

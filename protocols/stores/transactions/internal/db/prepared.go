@@ -12,6 +12,19 @@ import (
 // maxGID is the longest global identifier, in bytes.
 const maxGID = 199
 
+// maxWhilePrepared bounds the history that is kept for a prepared transaction. An ordinary one is aborted instead.
+const maxWhilePrepared = 2 * MaxOverlap
+
+// forgotten returns a transaction that has been prepared for so long that no other may begin, or nil.
+func (d *DB) forgotten() *Txn {
+	for _, x := range d.Prepared {
+		if t := d.Txn(x); d.Clock-t.Began > maxWhilePrepared {
+			return t
+		}
+	}
+	return nil
+}
+
 // IsPrepared reports whether a transaction has prepared, and has not been committed or rolled back.
 func (d *DB) IsPrepared(x XID) bool { return slices.Contains(d.Prepared, x) }
 

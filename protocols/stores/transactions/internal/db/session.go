@@ -29,6 +29,10 @@ func (d *DB) Exec(session int, statement sql.Statement, env Env) {
 		d.savepoint(s, kind, statement.Control.Name, env)
 	case kind == sql.CommitPrepared || kind == sql.RollbackPrepared:
 		d.resolve(s, kind, statement.Control.Name, env)
+	case s.Txn == 0 && (kind == sql.Begin || kind >= sql.Select) && d.forgotten() != nil:
+		err := limitExceeded("at most %d transactions can end while one is prepared", maxWhilePrepared)
+		err.Detail = "Commit or roll back the prepared transaction " + sql.QuoteLiteral(d.forgotten().GID) + "."
+		d.reject(session, err, env)
 	case kind < sql.Select:
 		d.configure(s, kind, &statement.Control, env)
 	default:
