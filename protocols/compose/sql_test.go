@@ -182,13 +182,15 @@ expect db.aborts = 0
 
 func TestBadSQLIsRejectedWithItsLine(t *testing.T) {
 	for _, c := range []struct{ settings, call, want string }{
-		{"", `sql "SELECT * FROM order"`, `relation "order" does not exist. The tables are orders, outbox, counters.`},
+		{"", `sql "SELECT * FROM sales"`, `relation "sales" does not exist. The tables are orders, outbox, counters.`},
 		{"", "insert table=tickets key=$id value=1", `relation "tickets" does not exist`},
-		{"", `sql "DELETE FROM orders WHERE id = $id"`, "Put text in single quotes"},
-		{"", "insert table=counters key=$id value=paid", "it expects an integer"},
+		{"", `sql "DELETE FROM orders WHERE id = $id"`, "operator does not exist: text = integer"},
+		{"", "insert table=counters key=$id value=paid", "Text goes in single quotes"},
 		{"", "begin", "use a transaction block"},
 		{"", `sql "TABLE orders; TABLE outbox"`, "expected one SQL statement"},
-		{"", `sql "SET default_transaction_isolation = 'serializable'"`, "use SET TRANSACTION"},
+		{"", `sql "SET default_transaction_isolation = 'serializable'"`, "use SET LOCAL, SET TRANSACTION"},
+		{"", `sql "SET lock_timeout = 100"`, "would change a pooled connection"},
+		{"", `sql "PREPARE TRANSACTION 'a'"`, "can't be called on a pooled connection"},
 		{"rows=seats:100", "select", "write TABLE/KEY:VALUE"},
 	} {
 		_, err := scenario.Parse(shop(c.settings, "", "call db "+c.call), compose.Lookup(nil))

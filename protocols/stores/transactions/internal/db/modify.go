@@ -7,9 +7,6 @@ import (
 	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
-// changes reports whether a statement updates or deletes the rows that it matches.
-func changes(s *sql.Statement) bool { return s.Kind > sql.Insert || s.OnConflict == sql.DoUpdate }
-
 // An effect is what a statement makes of a row.
 type effect struct {
 	Key     string
