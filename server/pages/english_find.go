@@ -1,6 +1,11 @@
 package pages
 
-import "quorumlab/server/catalog"
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/server/catalog"
+)
 
 func englishFind() FindWords {
 	return FindWords{
@@ -29,14 +34,14 @@ func englishFind() FindWords {
 			{Path: "/lessons?way=new", Name: "Beginner", Says: "Introductory lessons.", Asked: []string{"where do I start", "beginner, first steps, introduction", "which lesson first"}},
 			{Path: "/lessons?way=interview", Name: "Interview prep", Says: "Lessons on the most common interview topics.", Asked: []string{"interview questions, system design interview", "prepare for a job"}},
 			{Path: "/design", Name: "Design", Says: "Build a system from the real engines, and see what an incident does to it.", Asked: []string{"canvas, build my own system, architecture diagram"}},
-			pastePage("kafka", "Kafka", "server.properties, producer.properties or consumer.properties"),
+			pastePage("kafka", "Kafka", "server.properties, producer.properties, consumer.properties", "paste configuration"),
 			pastePage("cassandra", "Cassandra", "cassandra.yaml"),
 			pastePage("transactions", "PostgreSQL transactions", "postgresql.conf"),
 			pastePage("replication", "PostgreSQL replication", "postgresql.conf"),
 			pastePage("zookeeper", "ZooKeeper", "zoo.cfg"),
 			pastePage("rabbitmq", "RabbitMQ", "rabbitmq.conf"),
-			pastePage("etcd", "etcd", "etcd’s flags, ETCD_* variables or etcd.conf.yml"),
-			pastePage("raft", "Raft", "etcd’s flags, ETCD_* variables or etcd.conf.yml"),
+			pastePage("etcd", "etcd", "etcd’s flags or etcd.conf.yml"),
+			pastePage("raft", "Raft", "etcd’s flags or etcd.conf.yml"),
 			{Path: "/map", Name: "Map", Says: "Every lesson and system, with its prerequisites.", Asked: []string{"map, overview, outline, table of contents", "prerequisites, what builds on what"}},
 			{Path: "/interview", Name: "Interview", Says: "Interview questions that you answer on a live cluster.", Asked: []string{"interview questions with answers", "practice for a system design interview", "mock interview"}},
 			{Path: "/teach", Name: "Teach", Says: "Students control one shared cluster from their phones. Includes setup and a 90-minute plan.", Asked: []string{"teacher, class, classroom, students, course, school, university", "quiz, vote with a class"}},
@@ -50,9 +55,10 @@ func englishFind() FindWords {
 }
 
 // pastePage leads to a sandbox with its "Paste configuration" dialog open.
-func pastePage(protocol, system, files string) catalog.Page {
-	return catalog.Page{Path: "/play/" + protocol + "?paste", Name: "Paste configuration: " + system,
-		Says: "Paste " + files + ", and run all incidents on those settings.", Asked: []string{files, "paste or check my config file"}}
+func pastePage(protocol, system, files string, asked ...string) catalog.Page {
+	return catalog.Page{Path: "/play/" + protocol + "?paste", Name: "Paste configuration: " + files,
+		Says:  "Run all incidents of the " + system + " sandbox on your own settings.",
+		Asked: slices.Concat(strings.Split(files, ", "), asked, []string{system + " configuration", "paste or check my config file"})}
 }
 
 func englishLessons() LessonsWords {

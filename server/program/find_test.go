@@ -19,6 +19,9 @@ const questions = `
 	saved my changes and now they are gone         /lessons/lost-updates
 	is my data safe if a disk dies                 /lessons/commit-is-a-promise
 	commited but lost                              /lessons/commit-is-a-promise
+	server.properties                              /play/kafka?paste
+	paste configuration                            /play/kafka?paste
+	zoo.cfg                                        /play/zookeeper?paste
 	figure 8                                       /lessons/commit-is-a-promise
 	is the server dead or just slow                /lessons/what-breaks
 	website hangs                                  /lessons/what-breaks

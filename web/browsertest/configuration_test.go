@@ -8,7 +8,7 @@ import (
 
 const (
 	password         = "correct-horse-battery"
-	pastedProperties = "# producer\nssl.key.password=" + password + "\nacks=1\nlinger.ms=7\nmin.insync.replicas=2\nretries=many\n"
+	pastedProperties = "# producer\nssl.key.password=" + password + "\nacks=1\nlinger.ms=7\nmin.insync.replicas=2\nunclean.leader.election.enable=maybe\n"
 )
 
 // configurationHelpers records in sent all that the page sends. leaked reports whether a text is there, or in the page's storage, URL,
@@ -27,21 +27,31 @@ const configurationHelpers = `
 	window.row = title => $$('dialog[open] tbody tr').find(r => r.querySelector('th > span').textContent === title);
 	window.summary = () => $('dialog[open] .modal-summary')?.textContent ?? ''`
 
+// pasteProperties fills in the dialog that /play/kafka?paste opens.
+func pasteProperties(p *tab) {
+	p.Helper()
+	p.run(sandboxHelpers + ";" + configurationHelpers)
+	p.until("the link opens the dialog, and is not passed on", `$('dialog[open] textarea') && !location.search`)
+	p.run(`paste(` + text(pastedProperties) + `)`)
+	p.until("the report follows the text", `summary() === 'Kafka: 3 applied, 1 not modeled, 1 invalid'`)
+}
+
 func TestAPastedConfigurationShowsWhatLosesDataAndWhichLineToChange(t *testing.T) {
 	t.Parallel()
 	calm := sight{width: 1366, height: 768, theme: "light", calm: true}
 	p := figure(t, "/play/kafka?paste", calm)
-	p.run(sandboxHelpers + ";" + configurationHelpers)
-	p.until("the link opens the dialog, and is not passed on", `$('dialog[open] textarea') && !location.search`)
-	p.run(`paste(` + text(pastedProperties) + `)`)
-	p.until("the report follows the text", `/^Kafka: 3 applied, \d not modeled, 1 invalid$/.test(summary())`)
+	pasteProperties(p)
 	p.click(`usable('Apply and run all incidents')`)
+	for _, title := range []string{"Isolate the leader", "Power outage", "Kill the followers", "Kill the leader, then Restart brokers"} {
+		p.until("the table fills row by row", `row(`+text(title)+`)`)
+	}
 	p.until("the table counts the incidents that lose data", `/[1-9] loses? data/.test(summary())`)
 	p.until("a row names the line", `/Data lost[^]*Line 3: change acks=1 to acks=all/.test(row('Isolate the leader').innerText)`)
-	p.must("the run has had no incident, and the password is nowhere", `(async () => !/^(at|chapter) /m.test(lab.figure.player.session.text) && !(await leaked('`+password+`')))()`)
+	p.must("the run has had no incident", `(run => run.actions.every(k => run.event(k).x.startsWith('load')))(lab.figure.player.session.run)`)
+	p.must("the password is nowhere", `leaked('`+password+`').then(is => !is)`)
 
 	p.click(`row('Isolate the leader').querySelector('td:last-child > button')`)
-	p.until("the fix is listed, and prevents the loss", `/Line 3: changed/.test($('.survey-made').innerText) && row('Isolate the leader')?.matches(':not(.broken)')`)
+	p.until("the fix is listed, and prevents the loss", `/Line 3: changed/.test($('.survey-made').innerText) && !row('Isolate the leader').innerText.includes('Data lost')`)
 	p.click(`$('.survey-made .line-link')`)
 	p.until("the text has the fix, and the cursor is on its line", `(a => a?.value.slice(a.selectionStart).startsWith('acks=all\nlinger.ms=7'))($('dialog[open] textarea'))`)
 	p.press(kb.Escape)

@@ -92,6 +92,13 @@ func figures() []state {
 		{name: "a sandbox", path: "/play/kafka?at=7s", sizes: both, reach: func(p *tab) {
 			p.until("its settings are known", `$('.setting [aria-pressed=true]')`)
 		}},
+		{name: "a pasted configuration", path: "/play/kafka?paste", sizes: both, over: true, reach: pasteProperties},
+		{name: "the table of incidents", path: "/play/kafka?paste", sizes: both, over: true, reach: func(p *tab) {
+			pasteProperties(p)
+			p.run(`button('Apply and run all incidents').click()`)
+			p.until("a row names its line", `$('tr.broken .line-link')`)
+			p.run(`$$('dialog[open] .modal-foot button').find(b => b.textContent === 'Stop')?.click()`)
+		}},
 		{name: "an end card", path: "/play/raft?incident=isolate-the-leader", sizes: both, reach: func(p *tab) {
 			p.until("the story has its end", `lab.figure.shown()?.story?.end`)
 			p.run(`lab.figure.seek(lab.figure.shown().story.end)`)

@@ -10,8 +10,10 @@ import (
 	"strings"
 
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/configfile"
 	"quorumlab/server/assets"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/catalog"
 )
 
 // These patterns cannot match user text, because pages escape its quotation marks and angle brackets.
@@ -99,6 +101,9 @@ func (n needsFinder) ofFigure(tag []byte) []string {
 			folder = path.Dir(a["scenario"])
 		}
 		needs = append(needs, n.pool(module), "scenarios/all.json", "scenarios/"+folder+"/")
+		if a["scenario"] == catalog.SandboxName(folder) && configfile.Accepts(folder) != nil {
+			needs = append(needs, n.modules["config"])
+		}
 	}
 	return needs
 }

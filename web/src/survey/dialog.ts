@@ -121,7 +121,7 @@ export class SurveyDialog {
     this.#toFiles.hidden = !files.length;
     const reading: Reading | undefined = files.length ? await pasted.read().catch(() => undefined) : undefined, report = reading?.report;
     if (key !== this.#basisKey) return;
-    const ignored = report?.entries.filter((e) => e.status === "invalid" || e.important).length ?? 0;
+    const ignored = report?.entries.filter((e) => e.important && e.status !== "applied").length ?? 0;
     setText(this.#basis, !report ? Words.onSandbox : reading.pending ? Words.onChanged : Say.onFiles(ignored));
     this.#made.hidden = !made.length;
     fill(this.#made, h("h3", {}, Words.made), changeList(made, pasted, this.#actions.reveal, true));
