@@ -54,7 +54,8 @@
 //
 // The types are smallint, integer, bigint, numeric, boolean, text, varchar and serial. The constraints are PRIMARY KEY, NOT NULL, CHECK and
 // DEFAULT. Expressions have arithmetic, comparisons, AND, OR, NOT, IN, BETWEEN, LIKE, CASE, casts, NULL, and the aggregates count, sum,
-// avg, min and max. The system columns xmin and xmax, and txid_current(), show the numbers on the stage: 3 is T3.
+// avg, min and max. The system columns xmin and xmax, and txid_current(), show the numbers on the stage: 3 is T3. A subtransaction
+// that writes or locks takes a number too. After a crash, its rows show the parent's.
 //
 // An error aborts the transaction, and psql goes on with the next statement. Other SQL, such as a join, a subquery or an index, gets error
 // 0A000, "not supported by this model". PostgreSQL might have run it, so the client drops the rest of that input, and the end card says
@@ -166,8 +167,8 @@
 //
 // The scenarios that use control=mvcc without an injected bug were also run on PostgreSQL 15, comparing each statement's result, wait and
 // error. A test also replays thousands of random interleavings that were recorded there, and requires at least 99.8% to match in every
-// response. protocols/realtest/README.md has the method and the figures. The recorded runs include LIMIT, SKIP LOCKED, ON CONFLICT and
-// RETURNING, but not several tables or text values.
+// response. protocols/realtest/README.md has the method and the figures. The recorded runs cover created tables, xmin and xmax, row locks,
+// savepoints, lock_timeout, and prepared transactions with crashes.
 //
 // # Simplifications
 //
@@ -179,6 +180,8 @@
 //     a row that the LIMIT would have left out. It does not report the rows that ORDER BY with FOR UPDATE returns out of order.
 //   - Statements that are unblocked together run one at a time. In PostgreSQL they can overlap. If a row has no shared locks and its waiters
 //     have no lock_timeout, any of them can go first, whereas PostgreSQL's queue favors the earliest.
+//   - An index scan visits dead versions that PostgreSQL would have marked to be skipped, and a read-only transaction's snapshot never
+//     becomes safe. Each can cause an extra 40001, the first in a doomed transaction and the second after a crash.
 //   - Savepoints nest at most 32 deep.
 //   - The single table holds at most 32 rows, a created one 100, and those in the setting tables 20,000 row versions in all. There are at
 //     most 12 tables. A statement matches at most 1,000 rows. A transaction runs at most 100 statements, and is aborted once 250 others have

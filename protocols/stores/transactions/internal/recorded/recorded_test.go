@@ -110,6 +110,26 @@ func TestTuningSet(t *testing.T) {
 	}
 }
 
+// These are the first 500 runs of each workload's fresh batch. As with the fresh set, no rule was fitted to them.
+func TestWorkloads(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"tables", "key-updates", "xmin-xmax", "row-locks", "savepoints", "lock-timeout", "prepared", "mixed"} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			if got := check(t, read(t, "testdata/"+name+".txt.bz2")); got.Runs != 500 {
+				t.Errorf("got %d runs, want 500", got.Runs)
+			}
+		})
+	}
+}
+
+// These runs have what the workloads seldom or never do, such as concurrent DDL. To add one, append its statements to the
+// decompressed file, and record that with -script.
+func TestScriptedSet(t *testing.T) {
+	t.Parallel()
+	check(t, read(t, "testdata/scripted.txt.gz"))
+}
+
 func TestNewRecording(t *testing.T) {
 	if *recording == "" {
 		t.Skip("needs -recording; make interleavings records one and runs this test")
