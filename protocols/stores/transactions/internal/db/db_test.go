@@ -80,6 +80,10 @@ func TestHistories(t *testing.T) {
 			1 begin; update test set value = 101 where id = 1
 			2 select value from test where id = 1 -> [[101]]
 			1 rollback`, "dirty read (G1a): T2 read 1 from T1, which aborted", false},
+		{"a dirty write keeps a row out of a LIMIT", Options{Control: Locking, DefaultLevel: sql.ReadUncommitted}, `
+			1 begin; update test set value = 101 where id = 1
+			2 select id from test order by value limit 1 -> [[2]]
+			1 rollback`, "dirty read (G1a): T2 read 1 from T1, which aborted", false},
 		{"MVCC has no dirty reads", Options{DefaultLevel: sql.ReadUncommitted}, `
 			1 begin; update test set value = 101 where id = 1
 			2 select value from test where id = 1 -> [[10]]`, "", false},

@@ -26,7 +26,7 @@ func (d *DB) runLocking(t *Txn) progress {
 		return p
 	}
 	if t.Level == sql.ReadUncommitted {
-		c.Items = d.dirtyMisses(&s.Where)
+		c.Items = d.dirtyMisses(s, rows)
 	}
 	if err.Failed() {
 		return failed(err)
@@ -97,10 +97,13 @@ func (d *DB) lockConflicts(t *Txn, rows []Row, effects []effect) (p progress) {
 }
 
 // dirtyMisses lists the uncommitted writes that keep rows out of a result.
-func (d *DB) dirtyMisses(w *sql.Where) (items []anomaly.Item) {
-	for _, i := range d.covered(w) {
+func (d *DB) dirtyMisses(s *sql.Statement, result []Row) (items []anomaly.Item) {
+	missed := func(v *Version) bool {
+		return !s.Where.Matches(v.Key, v.Value, v.Text) || sorts(s) && !s.InKeyOrder() && !slices.Contains(result, v.row())
+	}
+	for _, i := range d.covered(&s.Where) {
 		switch v := &d.Heap[i]; {
-		case v.Latest() && d.IsRunning(v.Xmin) && !w.Matches(v.Key, v.Value, v.Text):
+		case v.Latest() && d.IsRunning(v.Xmin) && missed(v):
 			items = append(items, anomaly.Item{Row: v.Row, Version: v.ID})
 		case !v.Superseded() || !d.IsRunning(v.Xmax):
 		case d.Version(v.Next) == nil:
