@@ -114,7 +114,7 @@ func (c *client) execute(sql string) any {
 		}
 		done.Cells = append(done.Cells, cells)
 	}
-	autocommit := before == 'I' && (tag.Select() || tag.Insert() || tag.Update() || tag.Delete())
+	autocommit := before == 'I' && (tag.Select() || tag.Insert() || tag.Update() || tag.Delete() || strings.HasSuffix(done.Tag, " TABLE"))
 	c.driver.commits.Add(runner.Bool(autocommit || before == 'T' && done.Tag == "COMMIT" || done.Tag == "COMMIT PREPARED"))
 	c.driver.aborts.Add(runner.Bool(before == 'T' && done.Tag == "ROLLBACK" && c.idle() || done.Tag == "ROLLBACK PREPARED"))
 	c.remember(sql, results[0])
