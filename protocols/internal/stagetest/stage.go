@@ -84,7 +84,8 @@ func addTalking(talking rolePairs, w *sim.World, where string) {
 	}
 }
 
-// reshaped reports whether the run has had an action that may change the cluster: its members, its settings, or a command to a server.
+// reshaped reports whether the run has had an action that may change the cluster: its members, its settings, its tables, or a command to a
+// server.
 func reshaped(rec *sim.Recording) bool {
 	return slices.ContainsFunc(rec.Actions(), func(a sim.Placed) bool {
 		words := strings.Fields(sim.Line(a.Action))
@@ -93,7 +94,7 @@ func reshaped(rec *sim.Recording) bool {
 		}
 		id, _ := engine.ParseID(words[1])
 		n, ok := rec.Head().Node(id)
-		return ok && !n.Role.Outside
+		return ok && !n.Role.Outside || strings.Contains(sim.Line(a.Action), "CREATE TABLE")
 	})
 }
 
