@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/protocols/all/configurable"
 	"quorumlab/protocols/configfile"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
@@ -175,6 +176,7 @@ func texts(files []configfile.File) []string {
 }
 
 func lookup(name string) *engine.Protocol {
+	protocols := configurable.Protocols()
 	if i := slices.IndexFunc(protocols, func(p *engine.Protocol) bool { return p.Name == name }); i >= 0 {
 		return protocols[i]
 	}

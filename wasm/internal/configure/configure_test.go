@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/all/configurable"
 	"quorumlab/protocols/configfile"
 	"quorumlab/protocols/scenario"
 )
@@ -73,11 +74,11 @@ func (p *page) applyFix(fix string) Edit {
 
 func TestItLinksExactlyTheProtocolsThatHaveFiles(t *testing.T) {
 	var names []string
-	for _, p := range protocols {
+	for _, p := range configurable.Protocols() {
 		names = append(names, p.Name)
 	}
 	if want := configfile.Protocols(); !slices.Equal(names, want) {
-		t.Errorf("protocols.go lists %v, want %v", names, want)
+		t.Errorf("the registry lists %v, want %v", names, want)
 	}
 }
 
