@@ -30,6 +30,10 @@ type Setting struct {
 	Param   string   // its name in a cluster line: a parameter, a role for its node count, or a setting of the simulator
 	Name    string   // its name in the real system: "min.insync.replicas"
 	Choices []string // in scenario syntax and in order; they include the value that the Scenario starts with
+
+	// Size says that it divides the data or the work, as a number of partitions does. Another value could avoid a fault only by chance, so
+	// it is never offered as a fix. That also holds for a node count, which needs no mark.
+	Size bool
 }
 
 // An Incident is a fault, or a repair, that takes one press.

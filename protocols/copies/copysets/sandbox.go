@@ -15,7 +15,7 @@ func sandbox() *engine.Sandbox {
 			{Param: "copies", Name: "replication factor", Choices: []string{"2", "3"}},
 			{Param: "scatter", Name: "scatter width", Choices: []string{"2", "4", "8"}},
 			{Param: "machine", Name: "machines", Choices: []string{"9", "12", "18"}},
-			{Param: "chunks", Name: "chunks", Choices: []string{"20", "100", "500"}},
+			{Param: "chunks", Name: "chunks", Choices: []string{"20", "100", "500"}, Size: true},
 		},
 		Incidents: []engine.Incident{
 			{Title: "Destroy 3 machines", Chapter: "Three machines fail", Icon: "disk", Lines: incident.All(threeApart, "lose %")},

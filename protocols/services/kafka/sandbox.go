@@ -12,7 +12,7 @@ func sandbox() *engine.Sandbox {
 			"load c1 send m% every=800ms\n",
 		Settings: []engine.Setting{
 			{Param: "broker", Name: "brokers", Choices: []string{"1", "2", "3", "4", "5", "6", "7"}},
-			{Param: "partitions", Name: "num.partitions", Choices: []string{"1", "2", "3", "4", "5", "6"}},
+			{Param: "partitions", Name: "num.partitions", Choices: []string{"1", "2", "3", "4", "5", "6"}, Size: true},
 			{Param: "acks", Name: "acks", Choices: []string{acksNone, acksLeader, acksAll}},
 			{Param: "min-insync-replicas", Name: "min.insync.replicas", Choices: []string{"1", "2", "3"}},
 			{Param: "unclean", Name: "unclean.leader.election.enable", Choices: []string{"false", "true"}},

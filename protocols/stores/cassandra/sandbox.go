@@ -22,7 +22,7 @@ func sandbox() *engine.Sandbox {
 			{Param: "replication-factor", Name: "replication_factor", Choices: []string{"1", "2", "3"}},
 			{Param: "write-consistency", Name: "write consistency", Choices: levels},
 			{Param: "read-consistency", Name: "read consistency", Choices: levels},
-			{Param: "num-tokens", Name: "num_tokens", Choices: []string{"1", "4", "16"}},
+			{Param: "num-tokens", Name: "num_tokens", Choices: []string{"1", "4", "16"}, Size: true},
 			{Param: "hint-window", Name: "max_hint_window", Choices: []string{"0ms", "3h"}},
 		},
 		Incidents: []engine.Incident{

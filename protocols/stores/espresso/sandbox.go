@@ -14,7 +14,7 @@ func sandbox() *engine.Sandbox {
 			"load c1 put key=k% value=a think=500ms\n",
 		Settings: []engine.Setting{
 			{Param: "storage", Name: "storage nodes", Choices: []string{"2", "3", "4"}},
-			{Param: "partitions", Name: "partitions", Choices: []string{"1", "2", "3"}},
+			{Param: "partitions", Name: "partitions", Choices: []string{"1", "2", "3"}, Size: true},
 			{Param: "replicas", Name: "replicas", Choices: []string{"1", "2", "3"}},
 			{Param: "commit", Name: "commit", Choices: []string{atLocal, atRelay}},
 			{Param: "session", Name: "session timeout", Choices: []string{"1s", "2s", "5s"}},

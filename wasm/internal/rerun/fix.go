@@ -116,7 +116,7 @@ func (s *Search) propose() {
 	}
 	for _, setting := range box.Settings {
 		// Another node count would only make the faults miss. A sandbox declares those that add fault tolerance.
-		if setting.Param == "nodes" || slices.ContainsFunc(cluster.Protocol.Roles, func(r engine.Role) bool { return r.Name == setting.Param }) {
+		if setting.Size || setting.Param == "nodes" || slices.ContainsFunc(cluster.Protocol.Roles, func(r engine.Role) bool { return r.Name == setting.Param }) {
 			continue
 		}
 		for _, choice := range setting.Choices {

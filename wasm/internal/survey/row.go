@@ -126,6 +126,8 @@ func (s *Survey) annotate(row *Row, r *result, f *story.Findings) {
 	switch {
 	case t.outage > 0 && phrase.Sentence(t.symptom) == row.Answer:
 		row.note("It was still degraded %s %s.", readable(t.outage), since)
+	case t.outage > 0 && t.verdict == engine.Good:
+		row.note("It had not yet recovered %s %s: “%s”", readable(t.outage), since, phrase.Sentence(t.symptom))
 	case t.outage > 0:
 		row.note("It was still degraded %s %s: %s", readable(t.outage), since, phrase.Sentence(t.symptom))
 	case t.relapses:

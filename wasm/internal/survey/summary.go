@@ -15,7 +15,7 @@ func (s *Survey) Summary() string {
 		lost               bool
 	}{
 		{engine.Broken.String(), "loses data", "lose data", true},
-		{engine.Broken.String(), "is broken", "are broken", false},
+		{engine.Broken.String(), "gives wrong results", "give wrong results", false},
 		{engine.Degraded.String(), "is degraded", "are degraded", false},
 		{engine.Good.String(), "ends healthy", "end healthy", false},
 		{NoVerdict, "has no verdict", "have no verdict", false},
