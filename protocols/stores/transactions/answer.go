@@ -208,7 +208,7 @@ func explainAnomaly(a *engine.Answer, s *server) {
 	} else {
 		a.Conclude(engine.Broken, "Anomaly", "% caused an anomaly: %", prose.List(names), found.Title())
 	}
-	a.Explain("No serial order gives this result: %.", inWords(found))
+	a.Explain("Their dependencies form a cycle, so they are not conflict-serializable: %.", inWords(found))
 	for _, x := range txns[:min(len(txns), 2)] {
 		if first := a.Past.Remembered(stepTopic).First(of(x)); len(txns) == 2 {
 			a.Because(first, "", "%", first.Text)

@@ -335,6 +335,7 @@ func (c *client) disconnect(reason string, out *engine.Out) {
 		c.transcript.fault("        This probably means the server terminated abnormally\n        before or while processing the request.")
 	}
 	c.transcript.fault("The connection to the server was lost.")
+	c.transcript.print("-- the next statement opens a new connection")
 	switch {
 	case ended.Failed():
 		out.Note("% finds that the server has ended its session. Its next statement will open a new one.", c.ID)

@@ -57,14 +57,15 @@ COMMIT, ROLLBACK, SAVEPOINT, ROLLBACK TO
 CREATE TABLE, DROP TABLE, TRUNCATE
 SELECT ... FROM table [WHERE ...]
   [GROUP BY ...] [ORDER BY ...] [LIMIT n]
-  [FOR UPDATE | FOR SHARE] [NOWAIT]
+  [FOR UPDATE | FOR SHARE]
+  [NOWAIT | SKIP LOCKED]
 INSERT INTO table VALUES (...), (...)
   [ON CONFLICT ...] [RETURNING ...]
 UPDATE table SET column = ... [WHERE ...]
 DELETE FROM table [WHERE ...]
 PREPARE TRANSACTION, COMMIT PREPARED
 SET lock_timeout, SHOW
-No joins or subqueries: those get 0A000.
+No joins, subqueries or foreign keys.
 :alice, :count, :sum   what this session last read
 \if :count >= 2, \else, \endif
 \dt   list the tables

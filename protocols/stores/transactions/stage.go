@@ -36,7 +36,7 @@ func stage(s *engine.Scene) {
 	database.drawGraph(s.Inset("graph", "Dependencies", engine.EyeIcon, 2)) // next to the table, so that a phone shows both
 	s.Legend(engine.Sample(engine.Committed), "latest committed value")
 	s.Legend(engine.Sample(engine.Doubtful), "running transaction")
-	s.Legend(engine.Sample(engine.Undone), "aborted transaction")
+	s.Legend(engine.Sample(engine.Undone), "rolled back")
 	s.Thumbnail = []engine.End{engine.At(databaseID), engine.AtName("graph")}
 }
 

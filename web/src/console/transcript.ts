@@ -5,11 +5,11 @@ import type { ConsoleLine } from "../engine/stage";
 
 const keyOf = ({ prompt, text, error }: ConsoleLine): string => JSON.stringify([prompt, text, error]);
 
-/** Matches the lines of a result's table, which scroll sideways instead of wrapping. */
-const tabular = / \|( |$)|-\+-/;
+/** Matches the lines of a result's table, and an error's position, which scroll sideways instead of wrapping. */
+const aligned = / \|( |$)|-\+-|^LINE \d+: |^ +\^$/;
 
 const lineElement = ({ prompt, text, error }: ConsoleLine): HTMLElement =>
-  h("div", { class: error ? "fault" : prompt ? "typed" : tabular.test(text ?? "") ? "tabular" : undefined }, prompt && h("span", {}, `${prompt} `), text || "\u00a0");
+  h("div", { class: error ? "fault" : prompt ? "typed" : undefined, "data-aligned": !prompt && aligned.test(text ?? "") ? "" : undefined }, prompt && h("span", {}, `${prompt} `), text || "\u00a0");
 
 export class Transcript {
   readonly #lines = h("div");

@@ -178,6 +178,8 @@ func (p *parser) tableName() token {
 	}
 	switch {
 	case p.isPreset(t.text):
+	case t.text == "pg_locks":
+		p.fail(t, "0A000", "the system catalog pg_locks"+unmodeled, "The Locks panel shows who holds and who waits for each lock.")
 	case strings.HasPrefix(t.text, "pg_"):
 		p.unsupported(t, "the system catalog "+t.text)
 	case strings.HasSuffix(t.text, "_pkey") || strings.HasSuffix(t.text, "_seq"):
