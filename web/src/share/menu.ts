@@ -137,9 +137,10 @@ class ShareMenu {
       ...[htmlFile, ...stage].map(saving),
       "rule",
       { element: this.#fields.rangeElement },
-      ...[...spacetime, mermaid].map(saving),
-      { label: Words.copyMermaid, help: Words.copyMermaidHelp, icon: "copy", stays: true, pick: () => void this.#run(figure, Words.mermaid, (now) => copyMermaid(figure, now, this.#fields)) },
+      ...spacetime.map(saving),
       { element: this.#fields.mermaidElement },
+      saving(mermaid),
+      { label: Words.copyMermaid, help: Words.copyMermaidHelp, icon: "copy", stays: true, pick: () => void this.#run(figure, Words.mermaid, (now) => copyMermaid(figure, now, this.#fields)) },
       ...otherTexts.map(saving),
       { element: this.#status },
     ]);
