@@ -42,6 +42,8 @@ func (w *World) writeBatch(n *node, o *engine.Out) {
 			n.flush(w.now)
 			if !isZero(&w.settings.Fsync) {
 				n.durable = max(n.durable, w.now) + engine.Time(n.speed.stretch(w.settings.Fsync.Draw(&n.rand)))
+			} else if w.delaysWriteback(n) && n.durable <= w.now { // later writes reach the disk together with this one
+				n.durable = w.now + engine.Time(w.settings.PageCacheDelay)
 			}
 		}
 		durable := n.durable <= w.now

@@ -28,9 +28,11 @@ func (w *World) snapshotState(n *node) {
 	}
 	if n.durable <= w.now {
 		n.earlier = n.earlier[:0]
-		if isZero(&w.settings.Fsync) {
+		if isZero(&w.settings.Fsync) && !w.delaysWriteback(n) {
 			return
 		}
+	} else if w.delaysWriteback(n) {
+		return // the step's writes join those that are pending
 	}
 	if _, ok := n.impl.(engine.Stateful); !ok && n.codec == nil {
 		return // the state can't be copied
@@ -65,6 +67,11 @@ func (w *World) pruneSnapshots(n *node) {
 
 // pageCache reports whether a node goes on without waiting for its disk.
 func (w *World) pageCache(n *node) bool { return w.protocol.Assumes.PageCache || n.role.PageCache }
+
+// delaysWriteback reports whether Settings.PageCacheDelay applies to a node.
+func (w *World) delaysWriteback(n *node) bool {
+	return w.settings.PageCacheDelay > 0 && isZero(&w.settings.Fsync) && w.pageCache(n)
+}
 
 // durableState returns the node's state as goals see it.
 func (w *World) durableState(n *node) engine.Node {

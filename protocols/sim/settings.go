@@ -19,6 +19,8 @@ type Settings struct {
 	Bytes    int               `help:"memory limit of a run, in bytes" min:"100000" max:"4000000000"`
 	NodesMax int               `help:"maximum number of nodes of all roles; nodes=N counts only n1, n2, …" min:"1" max:"10000"`
 	Time     engine.Time       `help:"maximum simulated time of a run" min:"1ms" max:"3600000000ms"`
+
+	PageCacheDelay engine.Duration `help:"how long writes stay only in the page cache, on nodes that don't wait for their disk; ignored if fsync is set" min:"0ms" max:"1h"`
 }
 
 // DefaultSettings are what a cluster line leaves out. Order is the protocol's: fifo where it assumes so.

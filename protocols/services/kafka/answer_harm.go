@@ -57,9 +57,12 @@ func explainLoss(a *engine.Answer) {
 		a.Because(stored, "", "% appends % to %, and goes on to acknowledge it", stored.Node, value, name)
 	}
 
-	powerLoss := faults.From(stored).First(func(m engine.Moment) bool {
-		return m.Name == "crash" && m.Node == stored.Node && strings.Contains(m.Text, "disk=lost")
-	})
+	powerLossAt := func(broker engine.NodeID) engine.Moment {
+		return faults.From(stored).First(func(m engine.Moment) bool {
+			return m.Name == "crash" && m.Node == broker && strings.Contains(m.Text, "disk=lost")
+		})
+	}
+	powerLoss := powerLossAt(stored.Node)
 	elected := a.Past.Remembered(leaderElected).Last(func(m engine.Moment) bool { return m.Text == name && m.N > 0 })
 	old, _ := engine.Find[*broker](&a.Global, stored.Node)
 	kept := false
@@ -73,6 +76,9 @@ func explainLoss(a *engine.Answer) {
 		a.Because(a.Past.Present(), engine.At(stored.Node), "% was only in the page cache, and no replica that can lead has it on disk", value)
 	case elected.Happened() && leader != stored.Node:
 		a.Explain("The new leader of %, %, does not have it.", name, leader)
+		if powerLossAt(leader).Happened() {
+			a.Explain("It lost power, and with it the records that it had not flushed to disk.")
+		}
 		cut := cause.Cut(faults.Before(stored), engine.ID('k', 1), stored.Node)
 		becauseFault(a, cmp.Or(cut, faultOf(a, stored.Node, elected)), faults.Before(elected))
 		a.Because(elected, engine.At(leader), "% elects % leader of %, although it lacks %", elected.Node, leader, name, value)

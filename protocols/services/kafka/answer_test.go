@@ -33,12 +33,24 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 			Says: "in-sync replicas that a write needs", Blames: "crash n"},
 		{Incidents: "isolate g1", Verdict: engine.Degraded, Says: "g1 has stopped processing", Blames: "isolate g1"},
 		{Settings: "acks=all", Incidents: "Power outage", Verdict: engine.Broken, Says: "before the record had been flushed", Blames: "crash n"},
-		{Settings: "unclean=true acks=all fsync=1ms", Incidents: "Power outage", Verdict: engine.Degraded,
+		{Settings: "unclean=true acks=all page-cache-delay=0ms", Incidents: "Power outage", Verdict: engine.Degraded,
 			Says: "offline until one of its replicas returns"},
 		{Settings: "min-insync-replicas=3", Incidents: "crash n2", Verdict: engine.Degraded,
 			Says: "in-sync replicas that it needs to commit", Blames: "crash n2"},
 		{Settings: "broker=5 partitions=2", Incidents: "crash n2 + crash n5", Verdict: engine.Good,
 			Says: "took over after 9.01 s", Blames: "crash n2"},
+	})
+}
+
+func TestAPowerOutageLosesOnlyTheLatestRecords(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "acks=all", Idle: 30 * engine.Second, Incidents: "Power outage", Verdict: engine.Broken, Says: "flushed"},
+	}, func(r *stagetest.Run) {
+		for _, h := range r.Lost {
+			if sent := r.Past.Called(h.Op).At; sent < engine.Time(31*engine.Second) {
+				t.Errorf("a record from %v is lost, more than 5 s before the outage", sent)
+			}
+		}
 	})
 }
 
