@@ -78,6 +78,7 @@ Object.assign(globalThis, {
   Worker: Idle,
   self: globalThis,
   top: globalThis,
+  location: { search: "" },
   ShadowRoot: Idle,
   Document: Idle,
   matchMedia: () => ({ matches: false, addEventListener: () => undefined }),
