@@ -11,7 +11,7 @@ import (
 const (
 	standbyNames      = "synchronous_standby_names"
 	synchronousCommit = "synchronous_commit"
-	failoverManager   = "a failover manager such as Patroni; PostgreSQL has none"
+	failoverManager   = "your failover manager, such as Patroni"
 )
 
 var replicationModel = model{
@@ -24,7 +24,7 @@ var replicationModel = model{
 	externals: []external{
 		{param: "server", in: "the cluster, by adding or removing standbys", line: "% servers, including the primary"},
 		{param: "fallback", in: failoverManager, line: "fall back to asynchronous replication after %"},
-		{param: "lease", name: "leader lease", in: failoverManager, line: "a leader lease of %", shown: true},
+		{param: "lease", name: "leader lease", in: failoverManager, line: "stop a primary that has not renewed its lease for %", shown: true},
 		{param: "misses", name: "missed checks before failover", in: failoverManager, line: "fail over after % missed checks", shown: true},
 	},
 	combine: combineStandbys,

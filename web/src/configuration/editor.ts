@@ -15,7 +15,8 @@ export class Editor {
   // Spell checkers and writing assistants may send the text to a server, and autofill stores it.
   readonly area = h("textarea", {
     class: "ql-in", wrap: "off", spellcheck: "false", autocomplete: "off", autocapitalize: "off", autocorrect: "off", writingsuggestions: "false", translate: "no",
-    "data-gramm": "false", input: () => this.#typed(), scroll: () => this.#drawLines(),
+    "data-gramm": "false", input: () => this.#typed(), paste: () => requestAnimationFrame(() => (this.area.scrollLeft = 0)),
+    scroll: () => this.#drawLines(),
   });
   readonly #numbers = h("pre", { "aria-hidden": "true" });
   readonly #mark = h("div", { class: "line-mark", hidden: true });

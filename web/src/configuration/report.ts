@@ -23,11 +23,19 @@ function section(name: string, sign: IconName, title: string, count: number, ...
   return count ? [h("section", { class: `report-${name}` }, h("h3", {}, icon(sign), Say.counted(title, count)), ...content)] : [];
 }
 
+const entryList = (entries: readonly Entry[], pasted: Pasted, reveal: (place: Place) => void): HTMLElement => h("ul", { class: "report-entries" },
+  ...entries.slice(0, maxListed).map((e) => h("li", {}, placeButton(e, pasted, reveal), setting(e.key, e.value, e.reason))),
+  entries.length > maxListed && h("li", {}, Say.more(entries.length - maxListed)));
+
+/** The lines that a run ignores although they could change its verdict. */
+export const ignoredOf = ({ entries }: Report): Entry[] => entries.filter((e) => e.status === "invalid" || (e.important && e.status !== "applied"));
+
+export const drawIgnored = (ignored: readonly Entry[], pasted: Pasted, reveal: (place: Place) => void): HTMLElement[] =>
+  section("ignored", "warn", Words.ignoredByRuns, ignored.length, entryList(ignored, pasted, reveal));
+
 /** unfolded: the other unmodeled keys are listed from the start. */
 export function drawReport(report: Report, pasted: Pasted, reveal: (place: Place) => void, unfolded: boolean): HTMLElement[] {
-  const list = (entries: readonly Entry[]): HTMLElement => h("ul", { class: "report-entries" },
-    ...entries.slice(0, maxListed).map((e) => h("li", {}, placeButton(e, pasted, reveal), setting(e.key, e.value, e.reason))),
-    entries.length > maxListed && h("li", {}, Say.more(entries.length - maxListed)));
+  const list = (entries: readonly Entry[]): HTMLElement => entryList(entries, pasted, reveal);
   const invalid = withStatus(report, "invalid"), applied = withStatus(report, "applied"), ignored = withStatus(report, "not-modeled");
   const important = ignored.filter((e) => e.important), rest = ignored.filter((e) => !e.important), { assumed } = report;
   return [

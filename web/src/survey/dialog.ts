@@ -2,6 +2,7 @@
 
 import { changeList } from "../configuration/changes";
 import type { Pasted } from "../configuration/pasted";
+import { drawIgnored, ignoredOf } from "../configuration/report";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import type { Place, Reading } from "../engine/configuration";
 import { clusterLineOf } from "../engine/program";
@@ -18,6 +19,7 @@ export class SurveyDialog {
   readonly #summary = h("p", { class: "modal-summary", role: "status", tabindex: -1 });
   readonly #harmed = h("p", { class: "survey-harmed broken" });
   readonly #basis = h("p", { class: "dim" });
+  readonly #ignored = h("div", { class: "survey-ignored" });
   readonly #made = h("div", { class: "survey-made" });
   readonly #body = h("tbody", { role: "rowgroup" });
   readonly #note = h("p", { class: "modal-note", role: "status" });
@@ -36,6 +38,7 @@ export class SurveyDialog {
     const head = h("tr", { role: "row" }, ...[Words.incident, Words.verdict, Words.fix].map((name) => h("th", { role: "columnheader", scope: "col" }, name)));
     this.#modal = new Modal(host.element, "survey", Words.title, [
       this.#summary, this.#harmed, this.#basis, this.#made, h("table", { role: "table", "aria-label": Words.table }, h("thead", { role: "rowgroup" }, head), this.#body),
+      this.#ignored,
     ], [this.#bar, this.#note, this.#toFiles, this.#toggle, button("", () => this.#modal.close(), Words.done)]);
     // The event comes late, when the dialog may have opened again.
     this.#modal.element.addEventListener("close", () => this.#modal.open || this.#survey?.stop());
@@ -60,6 +63,8 @@ export class SurveyDialog {
 
   #start(): void {
     this.#survey?.stop();
+    // Playback behind the dialog would slow the table down. A room's clock is not ours to stop.
+    if (!this.host.player?.session.shared) this.host.player?.pause();
     if (this.#body.matches(":focus-within")) this.#summary.focus();
     this.#rows = [];
     fill(this.#body);
@@ -86,7 +91,7 @@ export class SurveyDialog {
     if (this.#survey?.settings !== clusterLineOf(session.text)) this.#start();
     if (!this.#survey) return;
     const { state, error, progress: { done, total, rows, summary = "" } } = this.#survey, { refuses } = this.host;
-    setText(this.#summary, { running: Words.running, done: summary, stopped: Say.stopped(done, total), failed: Say.failed(error) }[state]);
+    setText(this.#summary, { running: Say.running(done, total), done: summary, stopped: Say.stopped(done, total), failed: Say.failed(error) }[state]);
     setText(this.#toggle, state === "running" ? Words.stop : Words.runAgain);
     if (state === "done" && this.#toggle.matches(":focus")) this.#summary.focus();
     this.#toggle.hidden = state === "done";
@@ -121,8 +126,11 @@ export class SurveyDialog {
     this.#toFiles.hidden = !files.length;
     const reading: Reading | undefined = files.length ? await pasted.read().catch(() => undefined) : undefined, report = reading?.report;
     if (key !== this.#basisKey) return;
-    const ignored = report?.entries.filter((e) => e.important && e.status !== "applied").length ?? 0;
-    setText(this.#basis, !report ? Words.onSandbox : reading.pending ? Words.onChanged : Say.onFiles(ignored));
+    const ignored = report && !reading.pending ? ignoredOf(report) : [];
+    const basis = !report ? Words.onSandbox : reading.pending ? Words.onChanged : Say.onFiles(ignored.map((e) => e.key || Say.line(e.line)));
+    fill(this.#basis, ignored.length > 0 && verdictIcon("degraded"), basis);
+    this.#basis.className = ignored.length ? "survey-basis degraded" : "dim";
+    fill(this.#ignored, ...drawIgnored(ignored, pasted, this.#actions.reveal));
     this.#made.hidden = !made.length;
     fill(this.#made, h("h3", {}, Words.made), changeList(made, pasted, this.#actions.reveal, true));
   }

@@ -18,6 +18,7 @@ export enum Words {
   invalid = "Invalid",
   invalidNote = "The run ignores these lines.",
   important = "Not modeled, and may change the result",
+  ignoredByRuns = "Lines that these runs ignore, and that may change the result",
   applied = "Applied",
   assumed = "Assumed",
   assumedNote = "Your text doesn’t set these.",
@@ -26,7 +27,7 @@ export enum Words {
   apply = "Apply",
   applyAndRun = "Apply and run all incidents",
   applying = "Applying…",
-  notApplied = "The sandbox doesn’t have these settings yet.",
+  notApplied = "These settings have not been applied yet.",
   inEffect = "The sandbox has these settings.",
 }
 

@@ -8,7 +8,6 @@ export enum Words {
   incident = "Incident",
   verdict = "Verdict",
   fix = "Fix",
-  running = "Running the incidents…",
   progress = "Progress",
   stop = "Stop",
   runAgain = "Run again",
@@ -21,8 +20,10 @@ export enum Words {
   made = "Fixes applied so far. Make the same changes in your own system:",
 }
 
-export const onFiles = (ignored: number): string =>
-  `These results are for your configuration.${!ignored ? "" : ignored === 1 ? " 1 line that may matter was ignored." : ` ${ignored} lines that may matter were ignored.`}`;
+export const onFiles = (ignored: readonly string[]): string =>
+  `These results are for your configuration${ignored.length ? `, but they ignore ${ignored.slice(0, 4).join(", ")}${ignored.length > 4 ? " and more" : ""}. See the notes below the table` : ""}.`;
+export const line = (n: number): string => `line ${n}`;
+export const running = (done: number, total: number): string => `Running the incidents…${total ? ` ${done} of ${total} done.` : ""}`;
 export const stopped = (done: number, total: number): string => (total ? `Stopped after ${done} of ${total} incidents.` : "Stopped.");
 export const failed = (why: string): string => `Can’t run the incidents: ${why}`;
 export const set = (settings: string): string => `Set \`${settings}\``;
