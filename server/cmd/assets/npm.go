@@ -113,8 +113,8 @@ func packageScripts(web string, dist fs.FS, m *manifest.Manifest, library *proto
 	}
 	defines := map[string]string{
 		"__MODULE_OF__": string(moduleOf), "__BUILD__": strconv.Quote(m.Build), "__BRIDGE__": strconv.Itoa(bridge.Version),
-		"__CONFIGURABLE__": `""`, // the package has no config.wasm
-		"__PLAY_URL__": "location.href", // share links point to the embedding page
+		"__CONFIGURABLE__": `""`,            // the package has no config.wasm
+		"__PLAY_URL__":     "location.href", // share links point to the embedding page
 	}
 	for name, text := range map[string]string{"__WORKER_TEXT__": worker, "__STYLES_TEXT__": string(styles[0].Contents)} {
 		quoted, err := json.Marshal(text)

@@ -23,9 +23,9 @@ func System() *runner.System {
 		Name: "postgresql", Protocol: "transactions", Scale: 3,
 		Settings: []string{"control", "default-transaction-isolation", "table", "rows", "deadlock", "deadlock-timeout", "max-pred-locks-per-page", "retries",
 			"lock-timeout", "statement-timeout", "max-prepared-transactions"},
-		Refuse:   refuse,
-		Install:  postgresql.Install15,
-		New:      func(r *runner.Run) runner.Driver { return &driver{run: r, clients: map[*runner.Node]*client{}} },
+		Refuse:  refuse,
+		Install: postgresql.Install15,
+		New:     func(r *runner.Run) runner.Driver { return &driver{run: r, clients: map[*runner.Node]*client{}} },
 	}
 }
 
