@@ -13,9 +13,9 @@ import { Words } from "../words/survey";
 
 /** What a row's buttons do. */
 export interface RowActions {
-  watch(text: string): void;
-  applyFix(settings: string): void;
-  reveal(place: Place): void;
+  readonly watch: (text: string) => void;
+  readonly applyFix: (settings: string) => void;
+  readonly reveal: (place: Place) => void;
 }
 
 export class Row {
