@@ -51,7 +51,7 @@ var rabbitmqModel = model{
 			"Memory and disk alarms are not modeled. In the run, a broker never blocks its publishers."},
 	},
 	externals: []external{
-		{param: "persistent", name: "persistent messages", in: "the publisher, with delivery_mode", line: "persistent=% (delivery_mode 2 is persistent)",
+		{param: "persistent", name: "persistent messages", in: "the publisher's message properties (delivery_mode 2 is persistent)", line: "persistent=%",
 			reset: "false", why: "AMQP's default; the publisher sets delivery_mode", shown: true},
 		{param: "confirms", name: "publisher confirms", in: "the publisher, with confirm.select", line: "confirms=%", shown: true},
 		{param: "ack", name: "consumer ack", in: "the consumer's code", line: "ack=% (auto: on delivery; early: on receipt; late: after processing)", shown: true},

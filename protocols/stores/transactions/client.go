@@ -154,7 +154,7 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 
 func (c *client) awaits(conn, seq int) bool { return c.query != "" && conn == c.conn && seq == c.seq }
 
-// severity is that of a message that comes with a command tag.
+// severity returns the level of a message that comes with a command tag.
 func severity(tag string) string {
 	if strings.HasSuffix(tag, " TABLE") {
 		return "NOTICE"

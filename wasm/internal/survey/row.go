@@ -49,9 +49,9 @@ func (s *Survey) skip(in *engine.Incident) {
 	case s.endsEarly:
 		row.Label, row.Answer = cutShort, "The run ends before the cluster is ready for an incident."
 	case in.Repairs:
-		row.Answer = "With these settings, no incident leaves anything for it to repair."
+		row.Answer = "It does not apply: with these settings, there is nothing to repair."
 	default:
-		row.Answer = "It does not apply: with these settings, the cluster has nothing for it to hit."
+		row.Answer = "It does not apply to a cluster with these settings."
 	}
 	s.Rows = append(s.Rows, row)
 }

@@ -20,7 +20,7 @@ var (
 // InCatalog reports whether a key is a catalog row's.
 func InCatalog(key string) bool { return strings.HasPrefix(key, catalogPrefix) }
 
-// A Catalog lists tables: those of Options first, and then the created ones, oldest first.
+// A Catalog lists tables: the preset ones first, and then the created ones, oldest first.
 type Catalog []sql.Table
 
 // Named finds a table, or returns nil.

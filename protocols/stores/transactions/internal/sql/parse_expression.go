@@ -54,7 +54,7 @@ func (p *parser) negatesOperator() bool {
 	return p.tokens[0].in("not") && p.peek(1).in("between in like ilike similar")
 }
 
-// precedence is that of the next token as an operator after an operand, or 0.
+// precedence returns the next token's precedence as an operator after an operand, or 0.
 func (p *parser) precedence() int {
 	t := &p.tokens[0]
 	if t.class != word && t.class != symbol || p.err.Failed() {

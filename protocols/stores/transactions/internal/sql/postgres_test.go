@@ -14,7 +14,7 @@ type recording struct {
 
 // recordings reads a file in which an indented answer follows each line of statements. With -postgres, it first records the answers again:
 //
-//	initdb -D /tmp/scratch -U postgres -A trust -E UTF8 --locale=C && pg_ctl -D /tmp/scratch -o '-p 5499' start
+//	initdb -D DIR -U postgres -A trust -E UTF8 --locale=C && pg_ctl -D DIR -o '-p 5499' start
 //	go test ./protocols/stores/transactions/internal/sql -run Recorded -postgres 127.0.0.1:5499
 func recordings(t *testing.T, name string, live *server, brief bool) (all []recording) {
 	content, err := os.ReadFile(name)
