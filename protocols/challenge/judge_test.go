@@ -240,7 +240,7 @@ func TestAChallengeBeginsAmongTheStartsOwnActionsWithOtherParameters(t *testing.
 		t.Errorf("the start's crash was not done: %+v", v)
 	}
 	s, _ := scenario.Parse(leading, lookup)
-	for rules, want := range map[string]string{"goal leader\nlock n7": "lock: the starting scenario has no node n7", "goal leader\nwhen fast=true": "expected", "goal leader\nwhen nodes=0": "expected 1 to 9, not 0"} {
+	for rules, want := range map[string]string{"goal leader\nlock n7": "lock: the starting scenario has no node n7", "goal leader\nwhen fast=true": `unknown parameter "fast"`, "goal leader\nwhen nodes=0": "expected 1 to 9, not 0"} {
 		r, err := Parse(s.Cluster.Protocol, rules)
 		if err != nil {
 			t.Fatal(err)
