@@ -152,8 +152,8 @@ func declareTypes(c *engine.Protocol, p *plan.Plan) {
 	add(&c.Results, Confirmed{}, Failed{}, Refused{}, Audited{})
 	for _, part := range p.Parts {
 		e := part.Protocol
-		if e.Name == "transactions" && !slices.Contains(seen, reflect.TypeOf(e.Later[0])) {
-			c.Later = append(c.Later, e.Later...) // recorded runs already number the other engines' later types in place
+		if part.Kind.KeepsLater && !slices.Contains(seen, reflect.TypeOf(e.Later[0])) {
+			c.Later = append(c.Later, e.Later...)
 		}
 		add(&c.Messages, e.Messages...)
 		add(&c.Timers, e.Timers...)

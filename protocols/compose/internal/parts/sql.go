@@ -8,6 +8,7 @@ import (
 func transactionsKind() *Kind {
 	return &Kind{Protocol: &transactions.Protocol, Title: "PostgreSQL", Icon: engine.DatabaseIcon, Client: "client", Headline: "count", Caption: "rows: %",
 		Defaults:    "tables=orders,outbox,counters:integer pooled=true",
+		KeepsLater:  true,
 		Transaction: &Transaction{Begin: transactions.Begin{}, Commit: transactions.Commit{}, Rollback: transactions.Rollback{}},
 		Routine:     func(input any) bool { _, ok := input.(transactions.Query); return ok },
 		Trail: Trail{Stored: func(w Write) string {
