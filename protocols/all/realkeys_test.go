@@ -21,7 +21,7 @@ func refusal(text string) string {
 	return err.Error()
 }
 
-// Some engines have no list of their own, so this tries a sample of every system's keys on every engine.
+// Some engines have no key list, so this tries a sample of every system's keys on every engine.
 func TestNoRealKeyLeadsToADifferentSetting(t *testing.T) {
 	var keys []string
 	for _, list := range []realkeys.List{realkeys.KafkaBroker, realkeys.KafkaProducer, realkeys.Cassandra, realkeys.PostgreSQL, realkeys.Envoy} {

@@ -12,7 +12,7 @@ import (
 type RowLocks struct {
 	Lockers     []Locker // by Order, including the writer; one that has ended may stay while another runs
 	KeysUpdated bool     // one of them took ForUpdate, so a write conflicts with ForKeyShare
-	Stamp       int      // the last value stored in xmax: a transaction's ID or a multixact's
+	RawXmax     int      // the last value stored in xmax: a transaction's ID or a multixact's
 }
 
 // A Locker is a transaction or subtransaction that has locked a version.
@@ -41,10 +41,10 @@ func (r *Request) endWait() { r.Command, r.Queued, r.Woken = 0, false, false }
 
 // ShownXmax is the system column xmax. As in PostgreSQL, it stays after its transaction has ended.
 func (v *Version) ShownXmax() int {
-	if v.Stamp == 0 {
+	if v.RawXmax == 0 {
 		return int(v.Xmax)
 	}
-	return v.Stamp
+	return v.RawXmax
 }
 
 // Holds reports whether a lock is still in force.
@@ -99,18 +99,18 @@ func (d *DB) assign(t *Txn) (innermost int) {
 	return innermost
 }
 
-// stamp adds t's lock to a version, like compute_new_xmax_infomask.
-func (d *DB) stamp(t *Txn, v *Version, mode sql.LockMode) {
+// addLocker adds t's lock to a version, like compute_new_xmax_infomask.
+func (d *DB) addLocker(t *Txn, v *Version, mode sql.LockMode) {
 	own, held := Locker{t.ID, t.Command, d.assign(t), mode}, d.holders(v)
 	if len(held) == 1 && held[0].Order == own.Order {
 		own.Mode, held = max(mode, held[0].Mode), nil
 	}
 	at := Search(len(held), func(i int) bool { return held[i].Order > own.Order })
-	v.Lockers, v.Stamp, t.Touched = order.Insert(held, at, own), int(d.currentID(t)), with(t.Touched, v.ID)
+	v.Lockers, v.RawXmax, t.Touched = order.Insert(held, at, own), int(d.currentID(t)), with(t.Touched, v.ID)
 	v.KeysUpdated = slices.ContainsFunc(v.Lockers, func(l Locker) bool { return l.Mode == sql.ForUpdate })
 	if len(v.Lockers) > 1 || v.Superseded() {
 		d.LastMultiXact++
-		v.Stamp = d.LastMultiXact
+		v.RawXmax = d.LastMultiXact
 	}
 	if !v.Superseded() {
 		v.Xmax, v.LockOnly = t.ID, true
@@ -193,7 +193,7 @@ func (d *DB) shareKeys(t *Txn, v *Version) (intact bool, p progress) {
 			return false, d.waitFor(t, c[0].Txn, c[0].Command, v.Key)
 		}
 		if d.HeldMode(t.ID, v) == 0 && !(v.Superseded() && v.KeysUpdated) {
-			d.stamp(t, v, sql.ForKeyShare)
+			d.addLocker(t, v, sql.ForKeyShare)
 		}
 	}
 	return true, progress{}
@@ -264,7 +264,7 @@ func (d *DB) lockRow(t *Txn, v *Version, mode sql.LockMode) (held bool, p progre
 
 func (d *DB) lock(t *Txn, v *Version, mode sql.LockMode) {
 	if d.HeldMode(t.ID, v) < mode {
-		d.stamp(t, v, mode)
+		d.addLocker(t, v, mode)
 	}
 }
 
@@ -336,14 +336,14 @@ func (d *DB) lockNewest(t *Txn, env Env) progress {
 
 // change updates or deletes a version that t may lock. The new version inherits the locks that were on it.
 func (d *DB) change(t *Txn, v *Version, mode sql.LockMode, env Env) progress {
-	id, inherited := v.ID, RowLocks{Lockers: d.holders(v), Stamp: v.Stamp}
+	id, inherited := v.ID, RowLocks{Lockers: d.holders(v), RawXmax: v.RawXmax}
 	if len(inherited.Lockers) == 1 {
 		inherited.Lockers[0].Mode = sql.ForKeyShare
 	}
-	d.stamp(t, v, mode)
+	d.addLocker(t, v, mode)
 	p := d.modify(t, v, env)
 	if v = d.Version(id); p.err.Failed() && !v.Superseded() { // PostgreSQL fails before it stores xmax
-		v.Stamp = inherited.Stamp
+		v.RawXmax = inherited.RawXmax
 	}
 	if next := d.Version(v.Next); next != nil && inherited.Lockers != nil {
 		next.RowLocks = inherited
