@@ -23,7 +23,7 @@ const memberRole = "QUORUMLAB_JOURNAL_SERVER"
 
 // A trio are three servers, each a process, and a journal at each that knows no other.
 type trio struct {
-	t        *testing.T
+	t        testing.TB
 	members  []cluster.Member
 	gates    cluster.Gates
 	process  [3]*cluster.Process
@@ -35,6 +35,11 @@ func newTrio(t *testing.T) *trio {
 	if !*chaos {
 		t.Skip("it takes a minute: make chaos runs it")
 	}
+	return startTrio(t)
+}
+
+func startTrio(t testing.TB) *trio {
+	t.Helper()
 	members, err := cluster.Members(3, t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -64,11 +69,11 @@ func newTrio(t *testing.T) *trio {
 	return c
 }
 
-// leader is the server that leads the logs.
-func (c *trio) leader() int {
+// leader is the server that leads a stream.
+func (c *trio) leader(stream string) int {
 	c.t.Helper()
 	for {
-		if s, err := c.journals[0].stream.Stream(c.t.Context(), streamName); err == nil && s.CachedInfo().Cluster.Leader != "" {
+		if s, err := c.journals[0].stream.Stream(c.t.Context(), stream); err == nil && s.CachedInfo().Cluster.Leader != "" {
 			return slices.IndexFunc(c.members, func(m cluster.Member) bool { return m.Name == s.CachedInfo().Cluster.Leader })
 		}
 		if err := pause(c.t.Context(), 100*time.Millisecond); err != nil {
@@ -145,7 +150,7 @@ func TestWhileTheLeadingServerIsFrozenNothingIsLostAndNothingComesTwice(t *testi
 	c.through(func(saved func(int) int) {
 		for _, span := range []time.Duration{3 * time.Second, 12 * time.Second} {
 			_ = pause(t.Context(), time.Second)
-			frozen := c.leader()
+			frozen := c.leader(streamName)
 			if err := c.process[frozen].Process.Signal(syscall.SIGSTOP); err != nil {
 				t.Fatal(err)
 			}
@@ -164,7 +169,7 @@ func TestAServerThatIsCutOffWithItsPeopleHoldsUpNobodyAndIsOneWithTheOthersAgain
 	c := newTrio(t)
 	c.through(func(saved func(int) int) {
 		_ = pause(t.Context(), time.Second)
-		alone := c.leader()
+		alone := c.leader(streamName)
 		c.gates.Part(alone, true)
 		_ = pause(t.Context(), 12*time.Second) // by then the others have a leader
 		there, others := saved(alone), saved((alone+1)%3)

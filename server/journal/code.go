@@ -118,8 +118,8 @@ func (j *Journal) take(ctx context.Context, key string, revision uint64) error {
 	if !wrongRevision(err) {
 		return err
 	}
-	last, err := j.last(ctx, key)
-	if err == nil && last.Header.Get(signature) != m.Header.Get(signature) {
+	values, err := j.current(ctx, key)
+	if err == nil && values[key].header.Get(signature) != m.Header.Get(signature) {
 		err = jetstream.ErrKeyNotFound
 	}
 	return err

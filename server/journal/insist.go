@@ -32,6 +32,7 @@ func insist[T any](ctx context.Context, j *Journal, once time.Duration, ask func
 		case pause(ctx, 50*time.Millisecond) != nil:
 			return answer, fmt.Errorf("%w: %w", ErrAway, err)
 		}
+		j.requestProbe() // if that isn't acknowledged either, the journal moves to another server
 	}
 }
 

@@ -7,6 +7,7 @@
 //     several, and in the log once.
 //   - An entry whose Append has failed is not in the log, unless the error is ErrUnknown.
 //   - A follower gets every entry, each once, from the first.
+//   - Latest, Revision and AllLatest reflect every write that was acknowledged before the call, unless the store is full.
 //
 // "Once" has one hole: the stream knows a repeated message by its id and its own clock. When the clock steps back by
 // minutes just while an acknowledgement is lost, the entries may come twice. So authors number their entries.
@@ -28,6 +29,7 @@
 //	health.go   whether the store takes what is appended
 //	kept.go     documents of a room, of which the last state counts
 //	revisions.go replacing a document that hasn't changed, and listing and deleting documents
+//	barrier.go  linearizable reads of documents
 //	builds.go   the engines with which logs are computed
 //	code.go     the codes by which people find a room
 //	talk.go     what processes tell each other, and nobody keeps
@@ -82,6 +84,8 @@ type Journal struct {
 	end     context.CancelCauseFunc
 	working sync.WaitGroup // the goroutines that publish
 
+	barriers barriers
+
 	full    atomic.Bool   // there is no space for anything, as the servers say
 	doubted chan struct{} // holds one when that is to be tried
 
@@ -100,6 +104,7 @@ type Journal struct {
 // cluster that has just started takes some seconds.
 func Open(ctx context.Context, c Config) (*Journal, error) {
 	j := &Journal{Config: c, nonce: rand.Text(), rooms: map[string]*room{}, doubted: make(chan struct{}, 1)}
+	j.barriers.turn = make(chan struct{}, 1)
 	j.ctx, j.end = context.WithCancelCause(context.Background())
 	if err := j.open(ctx); err != nil {
 		j.Close()

@@ -52,16 +52,20 @@ type value struct {
 	text     []byte
 	revision uint64
 	at       time.Time
+	header   nats.Header
 }
 
-// get returns what the nearest server has under a key. That may be behind the others: before there is nothing, their leader is asked.
+// deleted reports whether the value is the marker that a deletion leaves.
+func (v value) deleted() bool { return v.header.Get("KV-Operation") != "" }
+
+// get returns what the nearest server has under a key. That may be behind the others, so a miss is confirmed with latest.
 func (j *Journal) get(ctx context.Context, key string) (value, error) {
 	v, err := insist(ctx, j, answerTime, func(ctx context.Context) (value, error) {
 		found, err := j.beside.Get(ctx, key)
 		if err != nil {
 			return value{}, err
 		}
-		return value{found.Value(), found.Revision(), found.Created()}, nil
+		return value{text: found.Value(), revision: found.Revision(), at: found.Created()}, nil
 	})
 	if errors.Is(err, jetstream.ErrKeyNotFound) && j.server == nil {
 		return j.latest(ctx, key)
@@ -69,31 +73,16 @@ func (j *Journal) get(ctx context.Context, key string) (value, error) {
 	return v, err
 }
 
-// latest returns what the leader has under a key.
+// latest returns a key's value with a linearizable read.
 func (j *Journal) latest(ctx context.Context, key string) (value, error) {
-	m, err := j.last(ctx, key)
+	values, err := j.current(ctx, key)
 	if err != nil {
 		return value{}, err
 	}
-	if m.Header.Get("KV-Operation") != "" {
-		return value{}, jetstream.ErrKeyNotFound
+	if v, ok := values[key]; ok && !v.deleted() {
+		return v, nil
 	}
-	return value{m.Data, m.Sequence, m.Time}, nil
-}
-
-// last is the last message of a key as the leader has it, which may say that there is nothing any more.
-func (j *Journal) last(ctx context.Context, key string) (*nats.RawStreamMsg, error) {
-	leader, err := j.conn.JetStream() // the newer API asks any server
-	if err != nil {
-		return nil, err
-	}
-	return insist(ctx, j, answerTime, func(ctx context.Context) (*nats.RawStreamMsg, error) {
-		m, err := leader.GetLastMsg(bucketStream, besideSubject(key), nats.Context(ctx))
-		if errors.Is(err, nats.ErrMsgNotFound) {
-			err = jetstream.ErrKeyNotFound
-		}
-		return m, err
-	})
+	return value{}, jetstream.ErrKeyNotFound
 }
 
 // Kept returns a document of a room, or ErrNothing. It may be one that another server has just replaced.
@@ -101,7 +90,7 @@ func (j *Journal) Kept(ctx context.Context, room, name string) ([]byte, error) {
 	return j.find(ctx, room, name, j.get)
 }
 
-// Latest is Kept for who has to know the last state, and can wait for it.
+// Latest is like [Journal.Kept], but reflects every write that was acknowledged before the call. In a cluster it needs a majority.
 func (j *Journal) Latest(ctx context.Context, room, name string) ([]byte, error) {
 	return j.find(ctx, room, name, j.latest)
 }

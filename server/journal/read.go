@@ -53,7 +53,7 @@ func (j *Journal) read(ctx context.Context, room string, seq uint64, first time.
 	request := fmt.Appendf(nil, `{"next_by_subj":%q,"seq":%d,"batch":%d,"max_bytes":%d}`,
 		logSubject(room), seq, pageMessages, pageBytes)
 	last := uint64(0)
-	for m, err := range j.ask(ctx, request, first) {
+	for m, err := range j.ask(ctx, streamName, request, first) {
 		if err != nil {
 			return nil, false, err
 		}
@@ -90,9 +90,9 @@ var errSilent = errors.New("the NATS server did not respond to a read")
 // ends reports whether a message of an answer says that this was all.
 func ends(m *nats.Msg) bool { return m.Header.Get("Status") != "" }
 
-// ask gives what any of the stream's servers answers to a request for messages: those, and then one that ends them, unless
+// ask gives what any of a stream's servers answers to a request for messages: those, and then one that ends them, unless
 // there are none.
-func (j *Journal) ask(ctx context.Context, request []byte, first time.Duration) iter.Seq2[*nats.Msg, error] {
+func (j *Journal) ask(ctx context.Context, stream string, request []byte, first time.Duration) iter.Seq2[*nats.Msg, error] {
 	return func(yield func(*nats.Msg, error) bool) {
 		ctx, cancel := context.WithCancelCause(ctx)
 		defer cancel(nil)
@@ -104,19 +104,19 @@ func (j *Journal) ask(ctx context.Context, request []byte, first time.Duration) 
 			return
 		}
 		defer answers.Unsubscribe()
-		if err := j.reads.PublishRequest("$JS.API.DIRECT.GET."+streamName, answers.Subject, request); err != nil {
+		if err := j.reads.PublishRequest("$JS.API.DIRECT.GET."+stream, answers.Subject, request); err != nil {
 			yield(nil, err)
 			return
 		}
-		for {
+		for started := false; ; started = true {
 			m, err := answers.NextMsgWithContext(ctx)
 			if err != nil && ctx.Err() != nil {
 				err = context.Cause(ctx)
 			} else if err == nil {
 				late.Reset(pageTime)
-				switch status := m.Header.Get("Status"); status {
-				case "", "204":
-				case "404": // there is nothing
+				switch status := m.Header.Get("Status"); {
+				case status == "", status == "204":
+				case status == "404" && !started: // there is nothing; after a message, it means that the server failed to load the next
 					return
 				default:
 					err = fmt.Errorf("status %s %s", status, m.Header.Get("Description"))

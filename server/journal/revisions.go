@@ -49,9 +49,9 @@ func wrongRevision(err error) bool {
 // Forget deletes a room's documents in one step, even if the store is full. In names, "*" stands for any word, and a final ">" for any
 // words: "try.*.3", "student.7.>".
 func (j *Journal) Forget(ctx context.Context, room, names string) error {
-	subject, err := namesSubject(room, names)
+	keys, err := documentKeys(room, names)
 	if err == nil {
-		err = j.purge(ctx, bucketStream, subject)
+		err = j.purge(ctx, bucketStream, besideSubject(keys))
 	}
 	if err != nil {
 		return fmt.Errorf("journal: deleting %s of room %s: %w", names, room, err)
@@ -59,37 +59,26 @@ func (j *Journal) Forget(ctx context.Context, room, names string) error {
 	return nil
 }
 
-// Names lists a room's documents that match names, as for [Journal.Forget], in order. Unlike [Journal.AllKept], it asks the leader, so it
-// includes every acknowledged write.
-func (j *Journal) Names(ctx context.Context, room, names string) ([]string, error) {
-	subject, err := namesSubject(room, names)
+// AllLatest is like [Journal.Latest] for all of a room's documents that match names, as for [Journal.Forget]. It reads them at one moment,
+// and sorts them by name. NATS allows at most 1,023 to match.
+func (j *Journal) AllLatest(ctx context.Context, room, names string) (all []Document, err error) {
+	keys, err := documentKeys(room, names)
 	if err != nil {
 		return nil, err
 	}
-	info, err := insist(ctx, j, purgeTime, func(ctx context.Context) (*jetstream.StreamInfo, error) {
-		s, err := j.stream.Stream(ctx, bucketStream)
-		if err != nil {
-			return nil, err
-		}
-		info, err := s.Info(ctx, jetstream.WithSubjectFilter(subject))
-		if err == nil && info.Cluster != nil && len(info.Cluster.Replicas) > 0 && info.Cluster.Leader == "" {
-			err = jetstream.ErrNoStreamResponse // a replica has answered during an election
-		}
-		return info, err
-	})
+	values, err := j.current(ctx, keys)
 	if err != nil {
-		return nil, fmt.Errorf("journal: listing %s of room %s: %w", names, room, err)
+		return nil, fmt.Errorf("journal: reading %s of room %s: %w", names, room, err)
 	}
-	found := slices.Sorted(maps.Keys(info.State.Subjects))
-	for i := range found {
-		found[i] = strings.TrimPrefix(found[i], besideSubject("room."+room+"."))
+	for _, key := range slices.Sorted(maps.Keys(values)) {
+		all = append(all, Document{room, strings.TrimPrefix(key, "room."+room+"."), values[key].text})
 	}
-	return found, nil
+	return all, nil
 }
 
-func namesSubject(room, names string) (string, error) {
+func documentKeys(room, names string) (string, error) {
 	if _, err := documentKey(room, strings.NewReplacer("*", "_", ">", "_").Replace(names)); err != nil {
 		return "", err
 	}
-	return besideSubject("room." + room + "." + names), nil
+	return "room." + room + "." + names, nil
 }

@@ -81,7 +81,7 @@ func (j *Journal) votes(ctx context.Context, room string, question int, upto uin
 	request := fmt.Appendf(nil, `{"multi_last":[%q,%q],"up_to_seq":%d,"batch":1024}`,
 		logSubject(room), voteSubject(room, question, "*"), upto)
 	votes, reached := map[int]string{}, upto == 0
-	for m, err := range j.ask(ctx, request, answerTime) {
+	for m, err := range j.ask(ctx, streamName, request, answerTime) {
 		if err != nil {
 			return nil, err
 		}

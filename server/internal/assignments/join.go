@@ -57,7 +57,7 @@ func (s Store) add(ctx context.Context, a assignment, rec record) error {
 	if err := s.Journal.Space(); err != nil {
 		return err
 	}
-	others, err := s.Journal.Names(ctx, a.id, recordName("*"))
+	others, err := s.Journal.AllLatest(ctx, a.id, recordName("*"))
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
+	"encoding/json"
 	"errors"
 	"regexp"
 
@@ -41,15 +42,27 @@ func recordName(student string) string     { return "student." + student + ".rec
 func textName(student, text string) string { return "student." + student + ".text." + text }
 func allNames(student string) string       { return "student." + student + ".>" }
 
-// record reads a student's record, or returns errNoStudent. Late work that an extended deadline covers counts as on time.
-func (s Store) record(ctx context.Context, a assignment, student string) (rec record, err error) {
+// record reads a student's record, or returns errNoStudent.
+func (s Store) record(ctx context.Context, a assignment, student string) (record, error) {
 	if !studentID.MatchString(student) {
-		return rec, errNoStudent
+		return record{}, errNoStudent
 	}
-	rec.student = student
-	if rec.revision, err = s.read(ctx, a.id, recordName(student), &rec); errors.Is(err, journal.ErrNothing) {
-		return rec, errNoStudent
+	text, revision, err := s.Journal.Revision(ctx, a.id, recordName(student))
+	if errors.Is(err, journal.ErrNothing) {
+		err = errNoStudent
 	}
+	if err != nil {
+		return record{student: student}, err
+	}
+	rec, err := parseRecord(a, student, text)
+	rec.revision = revision
+	return rec, err
+}
+
+// parseRecord decodes a student's document. Late work that an extended deadline covers counts as on time.
+func parseRecord(a assignment, student string, text []byte) (record, error) {
+	rec := record{student: student}
+	err := json.Unmarshal(text, &rec)
 	rec.texts = rec.named()
 	if rec.Late != nil && rec.Late.At <= a.Due {
 		rec.Late.Late = false

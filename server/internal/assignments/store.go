@@ -27,12 +27,12 @@ const (
 	DeadlineMax = 75 * 24 * time.Hour
 )
 
-// A Journal is the part of [journal.Journal] that a Store uses.
+// A Journal is the part of [journal.Journal] that a Store uses. Its reads must be linearizable.
 type Journal interface {
 	Keep(ctx context.Context, room, name string, text []byte) error
 	Revision(ctx context.Context, room, name string) ([]byte, uint64, error)
 	Replace(ctx context.Context, room, name string, text []byte, revision uint64) error
-	Names(ctx context.Context, room, names string) ([]string, error)
+	AllLatest(ctx context.Context, room, names string) ([]journal.Document, error)
 	Forget(ctx context.Context, room, names string) error
 	Space() error
 }

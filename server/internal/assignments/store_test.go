@@ -68,24 +68,24 @@ func (m *memory) Replace(_ context.Context, room, name string, text []byte, revi
 	return nil
 }
 
-func (m *memory) Names(_ context.Context, room, names string) (found []string, err error) {
+func (m *memory) AllLatest(_ context.Context, room, names string) (found []journal.Document, err error) {
 	if err := m.step(); err != nil {
 		return nil, err
 	}
 	pattern := regexp.MustCompile("^" + strings.NewReplacer(".", `\.`, "*", `[^.]+`, ">", ".+").Replace(names) + "$")
 	for _, key := range slices.Sorted(maps.Keys(m.texts)) {
 		if name, ok := strings.CutPrefix(key, room+"/"); ok && pattern.MatchString(name) {
-			found = append(found, name)
+			found = append(found, journal.Document{Room: room, Name: name, Text: []byte(m.texts[key])})
 		}
 	}
 	return found, nil
 }
 
 func (m *memory) Forget(ctx context.Context, room, names string) error {
-	found, err := m.Names(ctx, room, names)
-	for _, name := range found {
-		delete(m.texts, room+"/"+name)
-		delete(m.revisions, room+"/"+name)
+	found, err := m.AllLatest(ctx, room, names)
+	for _, d := range found {
+		delete(m.texts, room+"/"+d.Name)
+		delete(m.revisions, room+"/"+d.Name)
 	}
 	return err
 }
@@ -384,37 +384,9 @@ func TestEveryReceiptHasItsTextWhereverARequestIsInterrupted(t *testing.T) {
 			t.Fatalf("seed %d: the teacher reads %+v, %v; the last receipt is %+v", seed, got, err, last)
 		}
 		own, err := c.Own(t.Context(), ana)
-		texts, _ := c.memory.Names(t.Context(), ana.ID, "student.*.text.*")
+		texts, _ := c.memory.AllLatest(t.Context(), ana.ID, "student.*.text.*")
 		if err != nil || !crashed && len(texts) != len(slices.DeleteFunc([]*Receipt{own.OnTime, own.Draft}, func(r *Receipt) bool { return r == nil })) {
 			t.Fatalf("seed %d: %v; the journal has %q", seed, err, c.memory.texts)
 		}
-	}
-}
-
-// outdated answers one read of a student's record with an earlier revision, as a leader does that has been cut off.
-type outdated struct {
-	*memory
-	text     []byte
-	revision uint64
-	now      bool
-}
-
-func (o *outdated) Revision(ctx context.Context, room, name string) ([]byte, uint64, error) {
-	if o.now && strings.HasSuffix(name, ".record") {
-		o.now = false
-		return o.text, o.revision, nil
-	}
-	return o.memory.Revision(ctx, room, name)
-}
-
-func TestAnOutdatedReadAfterALostAcknowledgementDeletesNothing(t *testing.T) {
-	c := newCourse(t)
-	ana, old := c.join("Ana"), &outdated{memory: c.memory}
-	c.handIn(ana, "first")
-	old.text, old.revision, _ = c.memory.Revision(t.Context(), ana.ID, recordName(ana.Student))
-	ana.Base = new(c.handIn(ana, "second").SHA256)
-	c.Journal, c.memory.echo = old, func() bool { old.now = true; return true }
-	if got := c.handIn(ana, "third"); got.Attempt != 3 || c.versions(ana)[0] != "third" {
-		t.Errorf("the receipt is %+v, and the teacher reads %q", got, c.versions(ana))
 	}
 }

@@ -103,7 +103,6 @@ func (s Store) save(ctx context.Context, r Request, place func(assignment, *reco
 	}
 	v := version{Receipt: Receipt{At: s.Now().UnixMilli(), SHA256: digest(r.Text), Bytes: len(r.Text)}}
 	var obsolete []string // texts to delete, unless the final record names them
-	var replaced uint64   // a revision of the record that is known to have been replaced
 	for {
 		a, rec, err := s.student(ctx, r)
 		if errors.Is(err, ErrGone) || errors.Is(err, errStudentKey) {
@@ -111,9 +110,6 @@ func (s Store) save(ctx context.Context, r Request, place func(assignment, *reco
 		}
 		if err != nil {
 			return a, rec, err
-		}
-		if rec.revision <= replaced { // from a leader that has been cut off
-			continue
 		}
 		before := rec.named()
 		if !slices.Contains(before, v.Text) { // otherwise the write that seemed to conflict has succeeded
@@ -136,7 +132,6 @@ func (s Store) save(ctx context.Context, r Request, place func(assignment, *reco
 			}
 			obsolete = append(obsolete, rec.texts...)
 			if err := s.replace(ctx, a.id, recordName(rec.student), rec, rec.revision); errors.Is(err, journal.ErrChanged) {
-				replaced = rec.revision
 				continue
 			} else if err != nil {
 				return a, rec, err

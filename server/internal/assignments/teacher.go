@@ -31,18 +31,17 @@ func (s Store) Roster(ctx context.Context, r Request) (Roster, error) {
 }
 
 func (s Store) roster(ctx context.Context, a assignment) (Roster, error) {
-	names, err := s.Journal.Names(ctx, a.id, recordName("*"))
+	records, err := s.Journal.AllLatest(ctx, a.id, recordName("*"))
 	if err != nil {
 		return Roster{}, err
 	}
 	all := Roster{About: s.about(a), Class: a.Class, Secret: a.Secret, Students: []Student{}}
-	for _, name := range names {
-		switch rec, err := s.record(ctx, a, strings.Split(name, ".")[1]); {
-		case err == nil:
-			all.Students = append(all.Students, rec.row())
-		case !errors.Is(err, errNoStudent):
+	for _, d := range records {
+		rec, err := parseRecord(a, strings.Split(d.Name, ".")[1], d.Text)
+		if err != nil {
 			return Roster{}, err
 		}
+		all.Students = append(all.Students, rec.row())
 	}
 	slices.SortStableFunc(all.Students, func(a, b Student) int { return cmp.Compare(a.Joined, b.Joined) })
 	return all, nil
