@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"quorumlab/server/accept"
+	"quorumlab/server/internal/sitelink"
 )
 
 // withBasePath serves a site whose public URL has a path, such as https://university.example/lab, by prefixing that path to every
@@ -54,9 +55,7 @@ var (
 	validBasePath = regexp.MustCompile(`^(/[A-Za-z0-9._~-]+)+$`)
 	rewrittenFile = regexp.MustCompile(`\.(html|json|js|css)$`)
 
-	// In HTML, a site URL is the value of one of these attributes. In scripts and style sheets it starts a string or follows the site's
-	// origin. User text cannot match, because pages escape its quotation marks.
-	pathInHTML   = regexp.MustCompile(`( (?:href|src|action|more)=\\?")(/(?:[^/"\\][^"]*)?")`)
+	// In scripts and style sheets, a site URL starts a string or follows the site's origin.
 	pathInScript = regexp.MustCompile(`(["'(}` + "`" + `])(/(?:` + strings.ReplaceAll(strings.Join(places, "|"), ".", `\.`) + `)["'` + "`" + `/?#$)])`)
 )
 
@@ -109,7 +108,7 @@ func (m *basePathHandler) rewrite(h http.Header, body []byte, encoding string) [
 	}
 	switch kind, _, _ := strings.Cut(h.Get("Content-Type"), ";"); kind {
 	case "text/html", "application/json": // JSON contains HTML fragments
-		body = pathInHTML.ReplaceAll(body, []byte("${1}"+m.path+"${2}"))
+		body = sitelink.Prefix(body, m.path)
 	case "text/javascript", "text/css":
 		body = pathInScript.ReplaceAll(body, []byte("${1}"+m.path+"${2}"))
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"quorumlab/server/catalog"
+	"quorumlab/server/internal/sitelink"
 	"quorumlab/server/lesson"
 	"quorumlab/server/pages"
 )
@@ -95,7 +96,7 @@ func (s *Server) StaticSearch(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	based := func(html string) string { return pathInHTML.ReplaceAllString(html, "${1}"+s.base+"${2}") }
+	based := func(html string) string { return string(sitelink.Prefix([]byte(html), s.base)) }
 	for i, result := range bundle.Results {
 		bundle.Results[i] = based(result)
 	}

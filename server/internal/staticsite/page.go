@@ -12,11 +12,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"quorumlab/server/internal/sitelink"
 )
 
 // These patterns cannot match user text, because pages escape its quotation marks and angle brackets.
 var (
-	siteLink    = regexp.MustCompile(` (?:href|src|action|more)="(/[^"?#]*)`)
 	pageURL     = regexp.MustCompile(`(<(?:link rel="canonical" href|meta property="og:url" content)="[^"]*[^"/])"`)
 	absoluteTag = regexp.MustCompile(`<link rel="canonical"[^>]*>|<meta (?:property="og:(?:url|image)|name="twitter:card)[^>]*>`)
 )
@@ -69,8 +70,8 @@ func policyTag(h http.Header, more ...string) string {
 
 // links returns the paths on this site that a page refers to, other than assets.
 func (e *export) links(page []byte) (paths []string) {
-	for _, m := range siteLink.FindAllSubmatch(page, -1) {
-		path, err := url.PathUnescape(html.UnescapeString(string(m[1])))
+	for _, link := range sitelink.Paths(page) {
+		path, err := url.PathUnescape(html.UnescapeString(link))
 		path, ok := strings.CutPrefix(path, e.Address.Base+"/")
 		if err == nil && ok && !strings.HasPrefix(path, "assets/") && !strings.HasPrefix(path, "/") {
 			paths = append(paths, "/"+strings.TrimSuffix(path, "/"))
