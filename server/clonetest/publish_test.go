@@ -66,7 +66,8 @@ func publish(t *testing.T) []string {
 	prereq.Require(t, prereq.Program("git", "git"))
 	dir := t.TempDir()
 	bare, config := filepath.Join(dir, "quorumlab.git"), filepath.Join(dir, "gitconfig")
-	lines := "[user]\n\tname = Somebody\n\temail = somebody@quorumlab.invalid\n[url \"file://" + dir + "/\"]\n\tinsteadOf = https://quorumlab.invalid/lab/\n"
+	lines := "[user]\n\tname = Somebody\n\temail = somebody@quorumlab.invalid\n[url \"file://" + dir + "/\"]\n\tinsteadOf = https://quorumlab.invalid/lab/\n" +
+		"[core]\n\tcompression = 0\n[pack]\n\twindow = 0\n" // a copy on the same disk is not worth compressing
 	if err := os.WriteFile(config, []byte(lines), 0o644); err != nil {
 		t.Fatal(err)
 	}

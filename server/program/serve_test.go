@@ -100,9 +100,12 @@ func startServing(args []string) (address string, stop func() error, err error) 
 	}
 }
 
+// uncompressed doesn't ask for gzip, which each new server would take seconds to make of the modules. Packages server and assets test it.
+var uncompressed = http.Client{Transport: &http.Transport{DisableCompression: true}}
+
 func get(t *testing.T, url string) (*http.Response, []byte) {
 	t.Helper()
-	r, err := http.Get(url)
+	r, err := uncompressed.Get(url)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,6 +20,7 @@ func TestAVisitorOnAPhoneLosesARecordFixesItAndSharesTheRun(t *testing.T) {
 	p := open(t, "/play/kafka", small)
 	p.run(sandboxHelpers + `; navigator.clipboard.write = async ([item]) => { window.copied = await (await item.getType('text/plain')).text() }`)
 	p.until("the cluster is running by itself", `fig()?.matches('.alive:not(.waiting)') && lab.figure.player.playing && counter('Acknowledged') > 0`)
+	p.run(`lab.figure.keepSpeed(4)`) // TestPlayStopsAtTheEndCardWhoseRerunPreventsTheLoss waits for the automatic pace
 
 	p.click(`button('Settings')`)
 	p.click(`usable('Increase brokers')`)
