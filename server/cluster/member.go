@@ -49,19 +49,6 @@ func Members(n int, dir string) (all []Member, err error) {
 	return all, nil
 }
 
-// Free are so many addresses of this machine at which nobody listens.
-func Free(n int) (addrs []string, err error) {
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return nil, err
-		}
-		defer l.Close() // once all are known, so that they differ
-		addrs = append(addrs, l.Addr().String())
-	}
-	return addrs, nil
-}
-
 // Serve runs the member in this process until ctx ends. ready is called once it listens.
 func (m Member) Serve(ctx context.Context, ready func()) error {
 	if err := os.MkdirAll(m.Dir, 0o700); err != nil {

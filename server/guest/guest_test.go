@@ -20,6 +20,7 @@ import (
 	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/sim"
 	"quorumlab/server/journal"
+	"quorumlab/server/program/programtest"
 	"quorumlab/server/rooms"
 	"quorumlab/server/wire"
 )
@@ -110,7 +111,7 @@ func TestWhoeverIsShownAMomentHasTheSameHashThere(t *testing.T) {
 func TestWhatIsDoneWhileTheServerIsAwayIsDoneOnceWhenItIsBack(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	url, end := serve(t, dir, "127.0.0.1:0")
+	url, end := serve(t, dir, programtest.FreeAddress(t))
 	g := enter(t, Config{Servers: []string{url}, Pass: opened(t, url)})
 	must(t, g, "crash n1")
 	end()

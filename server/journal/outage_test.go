@@ -3,7 +3,6 @@ package journal
 import (
 	"context"
 	"errors"
-	"net"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -16,7 +15,6 @@ func TestRequestsDuringAnOutageAreRetriedWhenTheServerIsBack(t *testing.T) {
 	t.Parallel()
 	o := outer(t)
 	s := serve(t, o)
-	o.Port = s.Addr().(*net.TCPAddr).Port
 	j := open(t, Config{URL: s.ClientURL()})
 	must := func(err error) {
 		t.Helper()
@@ -118,7 +116,6 @@ func TestHealthDetectsAnOutageWhileIdle(t *testing.T) {
 	}
 	o := outer(t)
 	s := serve(t, o)
-	o.Port = s.Addr().(*net.TCPAddr).Port
 	j := open(t, Config{URL: s.ClientURL()})
 	s.Shutdown()
 	s.WaitForShutdown()
@@ -131,7 +128,6 @@ func TestAfterLosingItsDiskAServerAcceptsWritesAndFollowersSeeTheLoss(t *testing
 	t.Parallel()
 	o := outer(t)
 	s := serve(t, o)
-	o.Port = s.Addr().(*net.TCPAddr).Port
 	journals := []*Journal{open(t, Config{URL: s.ClientURL()}), open(t, Config{URL: s.ClientURL()})}
 	for i := range 3 {
 		mustAppend(t, journals[0], "a", entry("%d", i))

@@ -8,8 +8,8 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net"
 	"net/http/httptest"
+	"net/netip"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -17,6 +17,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"quorumlab/server/program/programtest"
 
 	"github.com/nats-io/jwt/v2"
 	"github.com/nats-io/nats-server/v2/server"
@@ -28,7 +30,6 @@ func TestJournalsOfOneOuterServerShareTheirLogsAndOutliveItsRestart(t *testing.T
 	t.Parallel()
 	o := outer(t)
 	s := serve(t, o)
-	o.Port = s.Addr().(*net.TCPAddr).Port
 	journals := [2]*Journal{open(t, Config{URL: s.ClientURL()}), open(t, Config{URL: s.ClientURL()})}
 	appendThrough(t, journals, func() {
 		s.Shutdown()
@@ -202,8 +203,12 @@ func appendThrough(t *testing.T, journals [2]*Journal, breakIt func()) {
 // outer is a server that is no part of a journal.
 func outer(t testing.TB) *server.Options {
 	return &server.Options{
-		Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: t.TempDir(), SyncAlways: true, NoSigs: true, NoLog: true,
+		Host: "127.0.0.1", Port: freePort(t), JetStream: true, StoreDir: t.TempDir(), SyncAlways: true, NoSigs: true, NoLog: true,
 	}
+}
+
+func freePort(t testing.TB) int {
+	return int(netip.MustParseAddrPort(programtest.FreeAddress(t)).Port())
 }
 
 func serve(t testing.TB, o *server.Options) *server.Server {
@@ -226,13 +231,8 @@ func together(t *testing.T) (servers map[string]*server.Server, urls string) {
 	var routes []*url.URL
 	var ports [3]int
 	for i := range ports {
-		l, err := net.Listen("tcp", "127.0.0.1:0") // each must know the others' ports before they listen
-		if err != nil {
-			t.Fatal(err)
-		}
-		ports[i] = l.Addr().(*net.TCPAddr).Port
-		routes = append(routes, &url.URL{Scheme: "nats", Host: l.Addr().String()})
-		l.Close()
+		ports[i] = freePort(t) // each must know the others' ports before they listen
+		routes = append(routes, &url.URL{Scheme: "nats", Host: fmt.Sprint("127.0.0.1:", ports[i])})
 	}
 	servers = map[string]*server.Server{}
 	var listen []string

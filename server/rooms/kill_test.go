@@ -24,6 +24,7 @@ import (
 	"quorumlab/protocols/sim"
 	"quorumlab/server/internal/roomload"
 	"quorumlab/server/journal"
+	"quorumlab/server/program/programtest"
 	"quorumlab/server/wire"
 )
 
@@ -60,17 +61,6 @@ func suffer(dir, addr string) {
 	panic(http.Serve(l, mux))
 }
 
-// freeAddress returns a local address at which nothing listens.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
-}
-
 // start runs a victim until the function that it returns kills it.
 func start(t *testing.T, dir, addr string) (kill func()) {
 	t.Helper()
@@ -92,7 +82,7 @@ func start(t *testing.T, dir, addr string) (kill func()) {
 
 func TestKilledAtAnyMomentNoActThatSomebodySawIsLostAndNoneCountsTwice(t *testing.T) {
 	t.Parallel()
-	dir, addr := t.TempDir(), freeAddress(t)
+	dir, addr := t.TempDir(), programtest.FreeAddress(t)
 	kill := start(t, dir, addr)
 	s := &site{t: t, url: "http://" + addr}
 	stop, work := make(chan bool), sync.WaitGroup{}

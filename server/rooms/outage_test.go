@@ -3,6 +3,7 @@ package rooms
 import (
 	"net"
 	"net/http"
+	"net/netip"
 	"strconv"
 	"sync"
 	"testing"
@@ -12,11 +13,13 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
+	"quorumlab/server/program/programtest"
 	"quorumlab/server/wire"
 )
 
 func natsOptions(t *testing.T) *server.Options {
-	return &server.Options{Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: t.TempDir(), SyncAlways: true, NoSigs: true, NoLog: true}
+	port := int(netip.MustParseAddrPort(programtest.FreeAddress(t)).Port())
+	return &server.Options{Host: "127.0.0.1", Port: port, JetStream: true, StoreDir: t.TempDir(), SyncAlways: true, NoSigs: true, NoLog: true}
 }
 
 func natsURL(o *server.Options) string {
@@ -36,7 +39,6 @@ func outer(t *testing.T, o *server.Options) (end func()) {
 	if !n.ReadyForConnections(5 * time.Second) {
 		t.Fatal("the NATS server did not start")
 	}
-	o.Port = n.Addr().(*net.TCPAddr).Port
 	return end
 }
 

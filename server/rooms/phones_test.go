@@ -18,6 +18,7 @@ import (
 	"quorumlab/protocols/roleplay"
 	"quorumlab/protocols/roomlog"
 	"quorumlab/server/guest"
+	"quorumlab/server/program/programtest"
 	"quorumlab/server/wire"
 )
 
@@ -41,7 +42,7 @@ func TestThirtyPhonesFinishARoundThroughAServerRestart(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	dir, addr := t.TempDir(), freeAddress(t)
+	dir, addr := t.TempDir(), programtest.FreeAddress(t)
 	kill := start(t, dir, addr)
 	defer func() { kill() }()
 	s := &site{t: t, url: "http://" + addr}

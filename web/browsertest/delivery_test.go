@@ -7,6 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"quorumlab/server/program/programtest"
 	"quorumlab/web/internal/testkit"
 )
 
@@ -19,7 +20,7 @@ type killableSite struct {
 
 func newKillableSite(t *testing.T) *killableSite {
 	suite.Require(t)
-	s := &killableSite{t: t, address: "http://127.0.0.1:0", dir: t.TempDir()}
+	s := &killableSite{t: t, address: "http://" + programtest.FreeAddress(t), dir: t.TempDir()}
 	s.start()
 	t.Cleanup(func() { s.kill() })
 	return s

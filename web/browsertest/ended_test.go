@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"quorumlab/server/assets"
+	"quorumlab/server/program/programtest"
 )
 
 func TestEndingARoomClosesItsPopovers(t *testing.T) {
@@ -103,7 +104,7 @@ func TestAStudentKeepsTheRunAfterTheServerLosesTheRoom(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	address, stop := host(t, "127.0.0.1:0", t.TempDir(), now)
+	address, stop := host(t, programtest.FreeAddress(t), t.TempDir(), now)
 	_, _, ana := endedRoom(t, "http://"+address, "")
 	ana.checkRunIsKept()
 	stop()

@@ -1,7 +1,6 @@
 package browsertest
 
 import (
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -13,18 +12,14 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"quorumlab/server/program/programtest"
 	"quorumlab/web/internal/testkit"
 )
 
 // serveUnderPath serves the site under a path of another site, behind a proxy that strips the prefix. astray lists the requests outside that path.
 func serveUnderPath(t *testing.T, path string) (address string, astray func() []string) {
 	t.Helper()
-	free, err := net.Listen("tcp", "127.0.0.1:0") // a private port behind the proxy
-	if err != nil {
-		t.Fatal(err)
-	}
-	behind := free.Addr().String()
-	_ = free.Close()
+	behind := programtest.FreeAddress(t) // a private port behind the proxy
 
 	var mu sync.Mutex
 	var lost []string

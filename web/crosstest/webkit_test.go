@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/enginetest/prereq"
+	"quorumlab/server/program/programtest"
 )
 
 // A webkit drives WebKitGTK through its WebDriver server (https://www.w3.org/TR/webdriver2/). It has no headless mode, so its
@@ -28,7 +29,7 @@ func startWebKit(t *testing.T, without ...string) driver {
 	t.Helper()
 	suite.Require(t)
 	prereq.Require(t, prereq.Program("WebKitWebDriver", "webkit2gtk-driver xvfb"), prereq.Program("Xvfb", "xvfb"))
-	home, address := t.TempDir(), freeAddress(t)
+	home, address := t.TempDir(), programtest.FreeAddress(t)
 	styles := filepath.Join(home, ".config", "gtk-3.0")
 	if err := os.MkdirAll(styles, 0o755); err != nil {
 		t.Fatal(err)
@@ -68,17 +69,6 @@ func startWebKit(t *testing.T, without ...string) driver {
 	w.session += "/session/" + s.SessionID
 	t.Cleanup(func() { _ = w.call("DELETE", "", nil, nil) })
 	return w
-}
-
-// freeAddress returns a local address with an unused port.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
 }
 
 // call sends a command and waits for its response.

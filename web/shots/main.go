@@ -11,7 +11,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -23,6 +22,7 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
+	"quorumlab/server/cluster"
 	"quorumlab/web/chromium"
 	"quorumlab/web/classroom"
 	"quorumlab/web/internal/testkit"
@@ -203,14 +203,11 @@ func capture(ctx context.Context, s state, width int64) ([]byte, error) {
 // serve starts the program on a free port; what it returns stops it. It is told a public address, so that pictures don't bear
 // those of the machine that has made them.
 func serve(program, data string) (stop func(), address string, err error) {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+	free, err := cluster.Free(1)
 	if err != nil {
 		return nil, "", err
 	}
-	at := free.Addr().String()
-	if err := free.Close(); err != nil {
-		return nil, "", err
-	}
+	at := free[0]
 	if _, stop, err = testkit.Serve(program, "--addr", at, "--url", "https://quorumlab.example", "--data", data); err != nil {
 		return nil, "", fmt.Errorf("starting the program that `make build` builds: %w", err)
 	}

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/enginetest/prereq"
+	"quorumlab/server/cluster"
 )
 
 // certificate is a self-signed certificate for 127.0.0.1 with its key, in one PEM text. With the go:debug line above it is
@@ -86,7 +87,10 @@ func deploy(t *testing.T, base string) deployment {
 	if err != nil {
 		t.Fatal(err)
 	}
-	addrs, release := reservePorts(t, 4)
+	addrs, err := cluster.Free(4)
+	if err != nil {
+		t.Fatal(err)
+	}
 	d := deployment{origin: "https://" + addrs[0], url: "https://" + addrs[0] + base, plain: addrs[1], prefix: t.TempDir()}
 	s := startService(t, t.TempDir(), d.url)
 
@@ -103,29 +107,8 @@ func deploy(t *testing.T, base string) deployment {
 		"http://127.0.0.1:8080", s.url(),
 		"location / ", fmt.Sprintf("location %s/ ", base),
 	))
-	release()
 	runNginx(t, nginx, d.prefix)
 	return d
-}
-
-// reservePorts holds n free loopback addresses until release is called.
-func reservePorts(t *testing.T, n int) (addrs []string, release func()) {
-	t.Helper()
-	var listeners []net.Listener
-	release = func() {
-		for _, l := range listeners {
-			l.Close()
-		}
-	}
-	t.Cleanup(release)
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		listeners, addrs = append(listeners, l), append(addrs, l.Addr().String())
-	}
-	return addrs, release
 }
 
 // runNginx runs nginx until the test ends, and returns once it listens.
