@@ -9,12 +9,19 @@ import (
 	"quorumlab/protocols/configfile"
 )
 
+// With localCommit, the list of standbys that follows it has no effect until the fix commitOn.
+const (
+	localCommit = "synchronous_commit=local\nsynchronous_standby_names="
+	commitOn    = "0:1 synchronous_commit=local -> synchronous_commit=on in postgresql.conf"
+)
+
 func TestEveryFixAndChoiceCanBeEditedIn(t *testing.T) {
 	type input struct{ protocol, text string }
 	inputs := []input{
 		{"kafka", "acks=1"}, {"kafka", "acks=all\nenable.idempotence=true"}, {"kafka", "acks=\\\n  1\nmin.insync.replicas=oops # why"},
 		{"cassandra", "```yaml\n  cluster_name: a\n  num_tokens: 256\n```"}, {"transactions", "port = 1"}, {"replication", "port = 1\nsynchronous_commit = off"},
 		{"replication", "synchronous_standby_names = ''"}, {"zookeeper", "dataDir=/a"}, {"etcd", "name: a\ninitial-cluster:"}, {"raft", "etcd --name a --pre-vote"},
+		{"replication", localCommit + "'ANY 1 (a, b)'"}, {"replication", localCommit + "'ANY 2 (*)'"}, {"replication", localCommit + "a"}, {"replication", localCommit + "'a, b, c'"},
 		{"raft", "ETCD_NAME=a"}, {"raft", "- etcd\n- --name=a"}, {"raft", `args: ["--name=a"]`}, {"raft", "env:\n- name: ETCD_NAME\n  value: a"},
 	}
 	for _, sample := range samples {
@@ -61,6 +68,9 @@ func TestChangesUseTheFilesOwnSyntax(t *testing.T) {
 		{"transactions", "deadlock_timeout 1s", "deadlock-timeout=2m isolation=repeatable-read",
 			"0:1 deadlock_timeout 1s -> deadlock_timeout 2min in postgresql.conf\n0:0  -> default_transaction_isolation = 'repeatable read' in postgresql.conf"},
 		{"replication", "synchronous_standby_names='a,b'", "mode=sync", "0:1 synchronous_standby_names='…' -> synchronous_standby_names='ANY 2 (…)' in postgresql.conf"},
+		{"replication", localCommit + "'ANY 1 (a, b)'", "mode=semi-sync", commitOn},
+		{"replication", localCommit + "'*'", "mode=semi-sync", commitOn},
+		{"replication", localCommit + "'a, b'", "mode=sync", commitOn + "\n0:2 synchronous_standby_names='…' -> synchronous_standby_names='ANY 2 (…)' in postgresql.conf"},
 		{"rabbitmq", "heartbeat = 60", "heartbeat=2m", "0:1 heartbeat = 60 -> heartbeat = 120 in rabbitmq.conf"},
 		{"etcd", `ETCD_ELECTION_TIMEOUT="1000"`, "election-timeout=2s", `0:1 ETCD_ELECTION_TIMEOUT="1000" -> ETCD_ELECTION_TIMEOUT="2000" in etcd's configuration`},
 		{"etcd", "etcd --election-timeout 1000", "election-timeout=2s", "0:1 --election-timeout 1000 -> --election-timeout 2000 in etcd's configuration"},
@@ -80,6 +90,7 @@ func TestEditKeepsTheRestOfTheFile(t *testing.T) {
 	for _, c := range []struct{ protocol, text, fix, want string }{
 		{"transactions", "  deadlock_timeout = 1s\t# why\n", "deadlock-timeout=2s", "  deadlock_timeout = 2s\t# why\n"},
 		{"replication", "synchronous_standby_names = 'FIRST 1 (a, b)' # why", "mode=sync", "synchronous_standby_names = 'ANY 2 (a, b)' # why"},
+		{"replication", localCommit + "'a, b'", "mode=sync", "synchronous_commit=on\nsynchronous_standby_names='ANY 2 (a, b)'"},
 		{"zookeeper", "server.1=a:1:2\nserver.7=b:1:2\n", "server=3", "server.1=a:1:2\nserver.7=b:1:2\nserver.8=HOST8:2888:3888\n"},
 		{"raft", "etcd --initial-cluster a=http://a:1 --cors '*'", "server=2", "etcd --initial-cluster a=http://a:1,NAME2=https://HOST2:2380 --cors '*'"},
 		{"raft", "etcd \\\n  --cors '*' > log", "pre-vote=true", "etcd \\\n  --pre-vote=true \\\n  --cors '*' > log"},

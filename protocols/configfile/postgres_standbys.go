@@ -88,6 +88,7 @@ func combineStandbys(r *reading) {
 			s, names = standbys{}, nil
 		}
 	}
+	r.standbys = s
 	r.set("fallback", "0ms") // unlike MySQL, PostgreSQL waits for its standbys forever
 	local := level == "off" || level == "local"
 	switch {
@@ -187,8 +188,8 @@ func editStandbys(e *editor, param, _ string) bool {
 		required = followers
 	}
 	if mode != "async" {
-		list := "*"
-		if names.applied() && strings.Contains(names.entry.Settings, "server="+e.fixed("server")) {
+		list, has := "*", e.standbys
+		if has.listed > 0 && int64(has.listed) == followers || names.applied() && strings.Contains(names.entry.Settings, "server="+e.fixed("server")) {
 			list = ellipsis
 		} else if followers != usualSize-1 {
 			list = "STANDBY1"
@@ -198,6 +199,10 @@ func editStandbys(e *editor, param, _ string) bool {
 		}
 		value, note = fmt.Sprintf("ANY %d (%s)", required, list), "Commits block while too few standbys are connected."
 		if commit.hasSettings() {
+			if int64(has.required) == required && (list == ellipsis || list == "*" && has.listed == 0) {
+				e.replace(commit, "on", note)
+				return true
+			}
 			e.replace(commit, "on", "")
 		}
 	}

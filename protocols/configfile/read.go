@@ -81,6 +81,7 @@ type reading struct {
 	settings map[string]string
 	actual   map[string]int64 // the files' numbers for the settings that were limited to the model's range
 	assumed  []assumption
+	standbys standbys         // what synchronous_standby_names says, even if synchronous_commit makes it ineffective
 	result   *scenario.Script // base with the settings
 }
 
