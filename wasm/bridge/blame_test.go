@@ -148,7 +148,7 @@ func TestCardsNameTheRightCause(t *testing.T) {
 		{"security", "token=bound", 0, "not guaranteed with `nonce=false`.", "In a rerun with `nonce=true`, this does not happen."},
 		{"generals", "", 0, " is not guaranteed with any number of messages.", noFix},
 		{"generals", "messages=6", 0, " is not guaranteed with any number of messages.", noFix},
-		{"security", "", 1, "`access token = bearer`.", "is made once” is still not guaranteed."},
+		{"security", "", 1, "`access token = bearer`.", "is made once” is still not guaranteed with `nonce=false`."},
 		{"rpc", "keys=none", 0, "`idempotency keys = none`.", "In a rerun with `idempotency keys = disk`, this does not happen"},
 		{"broadcast", "", 1, "`algorithm=best-effort`.", "`algorithm=uniform`, this does not happen."},
 		{"broadcast", "", 2, "`algorithm=best-effort`.", "`algorithm=fifo`, this does not happen."},

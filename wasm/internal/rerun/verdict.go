@@ -30,8 +30,10 @@ func (s *Search) describe(fix *Fix) string {
 	case s.remains != "":
 		text += ". That run is still degraded: " + s.remains
 	}
-	if lapses := s.before.Lapses; len(lapses) > 0 && fix.origin != fromBug && slices.Contains(s.after.Waived, lapses[0].Name) {
-		text += ". The invariant “" + story.InvariantTitle(s.original.Script.Cluster.Protocol, lapses[0].Name) + "” is still not guaranteed"
+	if lapses := s.before.Lapses; len(lapses) > 0 && fix.origin != fromBug {
+		if i, p := slices.Index(s.after.Waived, lapses[0].Name), s.original.Script.Cluster.Protocol; i >= 0 {
+			text += ". The invariant “" + story.InvariantTitle(p, lapses[0].Name) + "” is still not guaranteed with " + story.Waiver(p, s.after.Waivers[i])
+		}
 	}
 	return text + "."
 }

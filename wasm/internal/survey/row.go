@@ -127,7 +127,7 @@ func (s *Survey) annotate(row *Row, r *result, f *story.Findings) {
 	case t.outage > 0 && phrase.Sentence(t.symptom) == row.Answer:
 		row.note("It was still degraded %s %s.", readable(t.outage), since)
 	case t.outage > 0 && t.verdict == engine.Good:
-		row.note("It had not yet recovered %s %s: “%s”", readable(t.outage), since, phrase.Sentence(t.symptom))
+		row.note("It has recovered, but was still degraded %s %s: “%s”", readable(t.outage), since, phrase.Sentence(t.symptom))
 	case t.outage > 0:
 		row.note("It was still degraded %s %s: %s", readable(t.outage), since, phrase.Sentence(t.symptom))
 	case t.relapses:

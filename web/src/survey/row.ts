@@ -24,9 +24,10 @@ export class Row {
   readonly #buttons: HTMLElement[];
   #fixKey: string | undefined;
 
-  /** said: the notes of the first row. They are about the settings, so the other rows don't repeat them. */
+  /** said: the notes of the first row. They are about the settings, so the other rows only refer to them. */
   constructor(readonly row: SurveyRow, said: readonly string[], private readonly pasted: Pasted, private readonly actions: RowActions) {
     const { title, verdict, label, answer, detail, notes = [], fix, says, text } = row, judged = verdict === "none" ? undefined : verdict;
+    const own = notes.filter((n) => !said.includes(n));
     const watch = text ? button("quiet", () => actions.watch(text), icon("play"), Words.watch) : undefined;
     const apply = fix && button("", () => actions.applyFix(fix.settings), Words.applyFix);
     watch?.setAttribute("aria-label", Say.watch(title));
@@ -37,7 +38,7 @@ export class Row {
     this.element = h("tr", { role: "row", class: judged, tabindex: -1 },
       h("th", { role: "rowheader", scope: "row" }, h("span", {}, title), watch),
       h("td", { role: "cell" },
-        h("p", {}, h("b", { class: "survey-verdict" }, verdictIcon(judged), label), " ", withCode(answer)), small([verdict !== "good" && detail, ...notes.filter((n) => !said.includes(n))].filter(Boolean).join(" "))),
+        h("p", {}, h("b", { class: "survey-verdict" }, verdictIcon(judged), label), " ", withCode(answer)), small([verdict !== "good" && detail, ...own, own.length < notes.length && Words.sameCaveat].filter(Boolean).join(" "))),
       h("td", { role: "cell" }, fix && this.#fix, small(says), apply));
   }
 

@@ -11,6 +11,7 @@ export enum Words {
   progress = "Progress",
   stop = "Stop",
   runAgain = "Run again",
+  sameCaveat = "The first row’s caveat applies here too.",
   watch = "Watch",
   applyFix = "Apply and run again",
   showFiles = "Show configuration",
