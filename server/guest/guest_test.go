@@ -19,8 +19,8 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/sim"
+	"quorumlab/server/cluster/clustertest"
 	"quorumlab/server/journal"
-	"quorumlab/server/program/programtest"
 	"quorumlab/server/rooms"
 	"quorumlab/server/wire"
 )
@@ -111,7 +111,7 @@ func TestWhoeverIsShownAMomentHasTheSameHashThere(t *testing.T) {
 func TestWhatIsDoneWhileTheServerIsAwayIsDoneOnceWhenItIsBack(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	url, end := serve(t, dir, programtest.FreeAddress(t))
+	url, end := serve(t, dir, clustertest.FreeAddress(t))
 	g := enter(t, Config{Servers: []string{url}, Pass: opened(t, url)})
 	must(t, g, "crash n1")
 	end()

@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/program/programtest"
+	"quorumlab/server/cluster/clustertest"
 
 	"github.com/nats-io/jwt/v2"
 	"github.com/nats-io/nats-server/v2/server"
@@ -208,7 +208,7 @@ func outer(t testing.TB) *server.Options {
 }
 
 func freePort(t testing.TB) int {
-	return int(netip.MustParseAddrPort(programtest.FreeAddress(t)).Port())
+	return int(netip.MustParseAddrPort(clustertest.FreeAddress(t)).Port())
 }
 
 func serve(t testing.TB, o *server.Options) *server.Server {

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/server/cluster/clustertest"
 	"quorumlab/server/internal/assignments"
 	"quorumlab/server/internal/classload"
-	"quorumlab/server/program/programtest"
 	"quorumlab/server/wire"
 )
 
@@ -218,7 +218,7 @@ func TestAnAssignmentOutlivesIdleRoomsAndIsDeletedOnItsDate(t *testing.T) {
 
 func TestEveryReceiptOf300StudentsSurvivesThreeKills(t *testing.T) {
 	t.Parallel()
-	dir, addr := t.TempDir(), programtest.FreeAddress(t)
+	dir, addr := t.TempDir(), clustertest.FreeAddress(t)
 	kill := start(t, dir, addr)
 	defer func() { kill() }()
 	class, err := classload.Assign(t.Context(), []string{"http://" + addr}, 300)

@@ -22,9 +22,9 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/sim"
+	"quorumlab/server/cluster/clustertest"
 	"quorumlab/server/internal/roomload"
 	"quorumlab/server/journal"
-	"quorumlab/server/program/programtest"
 	"quorumlab/server/wire"
 )
 
@@ -82,7 +82,7 @@ func start(t *testing.T, dir, addr string) (kill func()) {
 
 func TestKilledAtAnyMomentNoActThatSomebodySawIsLostAndNoneCountsTwice(t *testing.T) {
 	t.Parallel()
-	dir, addr := t.TempDir(), programtest.FreeAddress(t)
+	dir, addr := t.TempDir(), clustertest.FreeAddress(t)
 	kill := start(t, dir, addr)
 	s := &site{t: t, url: "http://" + addr}
 	stop, work := make(chan bool), sync.WaitGroup{}

@@ -13,12 +13,12 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"quorumlab/server/program/programtest"
+	"quorumlab/server/cluster/clustertest"
 	"quorumlab/server/wire"
 )
 
 func natsOptions(t *testing.T) *server.Options {
-	port := int(netip.MustParseAddrPort(programtest.FreeAddress(t)).Port())
+	port := int(netip.MustParseAddrPort(clustertest.FreeAddress(t)).Port())
 	return &server.Options{Host: "127.0.0.1", Port: port, JetStream: true, StoreDir: t.TempDir(), SyncAlways: true, NoSigs: true, NoLog: true}
 }
 

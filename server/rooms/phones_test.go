@@ -17,8 +17,8 @@ import (
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/roleplay"
 	"quorumlab/protocols/roomlog"
+	"quorumlab/server/cluster/clustertest"
 	"quorumlab/server/guest"
-	"quorumlab/server/program/programtest"
 	"quorumlab/server/wire"
 )
 
@@ -42,7 +42,7 @@ func TestThirtyPhonesFinishARoundThroughAServerRestart(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	dir, addr := t.TempDir(), programtest.FreeAddress(t)
+	dir, addr := t.TempDir(), clustertest.FreeAddress(t)
 	kill := start(t, dir, addr)
 	defer func() { kill() }()
 	s := &site{t: t, url: "http://" + addr}

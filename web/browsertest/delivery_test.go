@@ -7,7 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"quorumlab/server/program/programtest"
+	"quorumlab/server/cluster/clustertest"
 	"quorumlab/web/internal/testkit"
 )
 
@@ -20,7 +20,7 @@ type killableSite struct {
 
 func newKillableSite(t *testing.T) *killableSite {
 	suite.Require(t)
-	s := &killableSite{t: t, address: "http://" + programtest.FreeAddress(t), dir: t.TempDir()}
+	s := &killableSite{t: t, address: "http://" + clustertest.FreeAddress(t), dir: t.TempDir()}
 	s.start()
 	t.Cleanup(func() { s.kill() })
 	return s

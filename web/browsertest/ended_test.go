@@ -9,7 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"quorumlab/server/assets"
-	"quorumlab/server/program/programtest"
+	"quorumlab/server/cluster/clustertest"
 )
 
 func TestEndingARoomClosesItsPopovers(t *testing.T) {
@@ -104,7 +104,7 @@ func TestAStudentKeepsTheRunAfterTheServerLosesTheRoom(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	address, stop := host(t, programtest.FreeAddress(t), t.TempDir(), now)
+	address, stop := host(t, clustertest.FreeAddress(t), t.TempDir(), now)
 	_, _, ana := endedRoom(t, "http://"+address, "")
 	ana.checkRunIsKept()
 	stop()

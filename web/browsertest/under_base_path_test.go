@@ -12,14 +12,14 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"quorumlab/server/program/programtest"
+	"quorumlab/server/cluster/clustertest"
 	"quorumlab/web/internal/testkit"
 )
 
 // serveUnderPath serves the site under a path of another site, behind a proxy that strips the prefix. astray lists the requests outside that path.
 func serveUnderPath(t *testing.T, path string) (address string, astray func() []string) {
 	t.Helper()
-	behind := programtest.FreeAddress(t) // a private port behind the proxy
+	behind := clustertest.FreeAddress(t) // a private port behind the proxy
 
 	var mu sync.Mutex
 	var lost []string

@@ -24,8 +24,8 @@ import (
 	"quorumlab/server/assets"
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/catalog"
+	"quorumlab/server/cluster/clustertest"
 	"quorumlab/server/journal"
-	"quorumlab/server/program/programtest"
 	"quorumlab/server/rooms"
 	"quorumlab/wasm/bridge"
 )
@@ -120,7 +120,7 @@ func host(t testing.TB, address, dir string, files *assets.Assets) (at string, s
 
 func TestARoomGoesOnWithItsOwnEnginesWhenTheServerIsUpgraded(t *testing.T) {
 	dir, old := t.TempDir(), before(t, bridge.Version)
-	address, stop := host(t, programtest.FreeAddress(t), dir, old)
+	address, stop := host(t, clustertest.FreeAddress(t), dir, old)
 	p := openRoomAt(t, "http://"+address, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})
 	there := desktop
 	there.allow = "WebSocket"
@@ -152,7 +152,7 @@ func TestARoomGoesOnWithItsOwnEnginesWhenTheServerIsUpgraded(t *testing.T) {
 
 func TestARoomWhoseEnginesSpeakAnotherLanguageIsCopied(t *testing.T) {
 	dir, old := t.TempDir(), before(t, bridge.Version+1)
-	address, stop := host(t, programtest.FreeAddress(t), dir, old)
+	address, stop := host(t, clustertest.FreeAddress(t), dir, old)
 	p := openRoomAt(t, "http://"+address, map[string]any{"name": "Ms Okafor", "scenario": election, "at": []int{100_000}, "can": 1})
 	stop()
 	now, err := assets.Embedded()
@@ -188,7 +188,7 @@ var families = map[string]struct{ scenario, act string }{
 // Without -every (make test-ui), it takes an ordinary module and the one that runs systems. Other tests upgrade a Raft room.
 func TestARoomOfEachFamilyGoesOnWhenTheServerIsUpgraded(t *testing.T) {
 	dir, old := t.TempDir(), before(t, bridge.Version)
-	address, stop := host(t, programtest.FreeAddress(t), dir, old)
+	address, stop := host(t, clustertest.FreeAddress(t), dir, old)
 	there := desktop
 	there.allow = "WebSocket"
 	teachers, codes := map[string]*tab{}, map[string]string{}

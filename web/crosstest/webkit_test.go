@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/enginetest/prereq"
-	"quorumlab/server/program/programtest"
+	"quorumlab/server/cluster/clustertest"
 )
 
 // A webkit drives WebKitGTK through its WebDriver server (https://www.w3.org/TR/webdriver2/). It has no headless mode, so its
@@ -29,7 +29,7 @@ func startWebKit(t *testing.T, without ...string) driver {
 	t.Helper()
 	suite.Require(t)
 	prereq.Require(t, prereq.Program("WebKitWebDriver", "webkit2gtk-driver xvfb"), prereq.Program("Xvfb", "xvfb"))
-	home, address := t.TempDir(), programtest.FreeAddress(t)
+	home, address := t.TempDir(), clustertest.FreeAddress(t)
 	styles := filepath.Join(home, ".config", "gtk-3.0")
 	if err := os.MkdirAll(styles, 0o755); err != nil {
 		t.Fatal(err)

@@ -1,4 +1,5 @@
-package programtest
+// Package clustertest gives tests addresses for their servers.
+package clustertest
 
 import (
 	"testing"
