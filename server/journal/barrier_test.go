@@ -102,3 +102,30 @@ func TestAServerThatIsCutOffNeverAnswersFromItsOldState(t *testing.T) {
 	}
 	writers.Wait()
 }
+
+func TestAFullClusterCanStillBeRead(t *testing.T) {
+	t.Parallel()
+	if testing.Short() {
+		t.Skip("a cluster takes several seconds to elect a leader")
+	}
+	_, urls := together(t, 2<<20)
+	j := open(t, Config{URL: urls, Replicas: 3})
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	err := j.Keep(ctx, "a", "work", []byte("safe"))
+	for k := 0; err == nil; k++ {
+		err = j.Keep(ctx, "b", fmt.Sprint("filler", k), make([]byte, 60_000))
+	}
+	if !errors.Is(err, ErrStoreFull) {
+		t.Fatal(err)
+	}
+	untilWithin(t, time.Minute, "the store is known to be full", func() bool { return j.Space() != nil })
+	for range 3 {
+		if text, err := j.Latest(ctx, "a", "work"); string(text) != "safe" || err != nil {
+			t.Fatalf("got %q, %v", text, err)
+		}
+	}
+	if n := j.barriers.started.Load(); n != 0 {
+		t.Errorf("the reads wrote %d barriers, each of which makes a full leader step down", n)
+	}
+}

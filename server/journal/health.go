@@ -96,7 +96,7 @@ func (j *Journal) probe() {
 	j.setProbeStart(time.Now())
 	defer j.setProbeStart(time.Time{})
 	err := error(ErrUnknown)
-	for errors.Is(err, ErrUnknown) && j.ctx.Err() == nil {
+	for errors.Is(err, ErrUnknown) && !errors.Is(err, ErrStoreFull) && j.ctx.Err() == nil { // a rejected retry also shows that it is full
 		err = j.Vote(j.ctx, j.nonce, 0, 0, strings.Repeat(" ", probeSize))
 	}
 	switch full := errors.Is(err, ErrStoreFull); {

@@ -43,7 +43,7 @@ func TestALogOutlivesTheServerThatLeadsItsCluster(t *testing.T) {
 	if testing.Short() {
 		t.Skip("the servers take 5 s to agree that they are a cluster")
 	}
-	servers, urls := together(t)
+	servers, urls := together(t, 0)
 	journals := [2]*Journal{open(t, Config{URL: urls, Replicas: 3}), open(t, Config{URL: urls, Replicas: 3})}
 	appendThrough(t, journals, func() {
 		s, err := journals[0].stream.Stream(t.Context(), streamName)
@@ -225,8 +225,8 @@ func serve(t testing.TB, o *server.Options) *server.Server {
 	return s
 }
 
-// together starts three servers that know each other, and returns them by name, and where they listen.
-func together(t *testing.T) (servers map[string]*server.Server, urls string) {
+// together starts three servers that know each other, and returns them by name, and where they listen. maxStore limits each, unless it is 0.
+func together(t *testing.T, maxStore int64) (servers map[string]*server.Server, urls string) {
 	t.Helper()
 	var routes []*url.URL
 	var ports [3]int
@@ -238,7 +238,7 @@ func together(t *testing.T) (servers map[string]*server.Server, urls string) {
 	var listen []string
 	for i, port := range ports {
 		o := outer(t)
-		o.ServerName, o.Routes = fmt.Sprint("s", i), routes
+		o.ServerName, o.Routes, o.JetStreamMaxStore = fmt.Sprint("s", i), routes, maxStore
 		o.Cluster = server.ClusterOpts{Name: "c", Host: "127.0.0.1", Port: port}
 		s := serve(t, o)
 		servers[s.Name()] = s
