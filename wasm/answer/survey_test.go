@@ -92,6 +92,7 @@ func TestRowsWaitForTheOutcome(t *testing.T) {
 		{"replication", "limit=100", "Kill a follower", "none", "reached its limit"},
 		{"replication", "limit=400", "Kill a follower", "good", "the outcome could still change"},
 		{"replication", "", "Kill a follower", "good", "is not guaranteed with `replication mode = async`"},
+		{"hystrix", "", "Hang the dependency", "good", "It has recovered, but was still degraded"},
 		{"raft", "server=1", "Kill a follower", "none", "does not apply"},
 		{"replication", "limit=20", "Kill a follower", "none", "ends before the cluster is ready"},
 		{"transactions", "", "Race step by step", "none", "the steps that you choose"},

@@ -24,10 +24,11 @@ export class Row {
   readonly #buttons: HTMLElement[];
   #fixKey: string | undefined;
 
-  /** said: the notes of the first row. They are about the settings, so the other rows only refer to them. */
-  constructor(readonly row: SurveyRow, said: readonly string[], private readonly pasted: Pasted, private readonly actions: RowActions) {
-    const { title, verdict, label, answer, detail, notes = [], fix, says, text } = row, judged = verdict === "none" ? undefined : verdict;
-    const own = notes.filter((n) => !said.includes(n));
+  /** firstNotes: the notes of the first row. They are about the settings, so the other rows only refer to them. */
+  constructor(readonly row: SurveyRow, firstNotes: readonly string[], private readonly pasted: Pasted, private readonly actions: RowActions) {
+    const { title, verdict, label, answer, detail, notes = [], fix, says, text } = row, rating = verdict === "none" ? undefined : verdict;
+    const newNotes = notes.filter((n) => !firstNotes.includes(n));
+    const remarks = [verdict !== "good" && detail, ...newNotes, newNotes.length < notes.length && Words.sameCaveat].filter(Boolean).join(" ");
     const watch = text ? button("quiet", () => actions.watch(text), icon("play"), Words.watch) : undefined;
     const apply = fix && button("", () => actions.applyFix(fix.settings), Words.applyFix);
     watch?.setAttribute("aria-label", Say.watch(title));
@@ -35,10 +36,10 @@ export class Row {
     this.#buttons = [watch, apply].filter((b) => b !== undefined);
     const small = (words: string | undefined): HTMLElement | undefined => (words ? h("p", { class: "dim small" }, withCode(words)) : undefined);
     // The roles are explicit because browsers drop them from a table that is laid out as cards.
-    this.element = h("tr", { role: "row", class: judged, tabindex: -1 },
+    this.element = h("tr", { role: "row", class: rating, tabindex: -1 },
       h("th", { role: "rowheader", scope: "row" }, h("span", {}, title), watch),
       h("td", { role: "cell" },
-        h("p", {}, h("b", { class: "survey-verdict" }, verdictIcon(judged), label), " ", withCode(answer)), small([verdict !== "good" && detail, ...own, own.length < notes.length && Words.sameCaveat].filter(Boolean).join(" "))),
+        h("p", {}, h("b", { class: "survey-verdict" }, verdictIcon(rating), label), " ", withCode(answer)), small(remarks)),
       h("td", { role: "cell" }, fix && this.#fix, small(says), apply));
   }
 
