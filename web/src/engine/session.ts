@@ -308,11 +308,15 @@ export class Session {
     return this.engine.ask<T>(this.module, `${request}\n${body}`);
   }
 
+  /** Records that the run has changed after its first keep events, and drops the cached frames of later ones. */
+  protected edited(keep: number): void {
+    for (const k of this.#frames.keys()) if (k > keep) this.#frames.delete(k);
+    [this.edits, this.kept] = [this.edits + 1, keep];
+  }
+
   protected fold(run: Run): void {
-    if (run.keep < this.run.count || run.branch !== this.branch) {
-      for (const k of this.#frames.keys()) if (k > run.keep || run.branch !== this.branch) this.#frames.delete(k);
-    }
-    if (run.keep < this.run.count || run.branch !== this.branch || (run.text ?? this.text) !== this.text) [this.edits, this.kept] = [this.edits + 1, run.keep];
+    if (run.branch !== this.branch) this.#frames.clear();
+    if (run.keep < this.run.count || run.branch !== this.branch || (run.text ?? this.text) !== this.text) this.edited(run.keep);
     this.run.fold(run.keep, run.events);
     this.branch = run.branch;
     if (run.branches) this.branches = run.branches;

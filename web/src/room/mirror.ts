@@ -143,7 +143,7 @@ export class Mirror extends Session {
     if (run.branch !== this.branch || run.decl) [this.acts, this.run, this.begins, this.#past] = [[], new RunModel(), 0, undefined];
     if (run.acts?.length) this.acts = [...this.acts, ...run.acts];
     // An act changes the story even if it withdraws no event.
-    if (run.acts?.length && this.ahead && run.keep >= this.run.count) [this.edits, this.kept] = [this.edits + 1, run.keep];
+    if (run.acts?.length && this.ahead && run.keep >= this.run.count) this.edited(run.keep);
     if (String(run.authors) !== String(this.authors)) this.authors = run.authors;
     this.incidents = run.incidents ?? [];
     this.notes = run.notes ?? [];
@@ -153,7 +153,9 @@ export class Mirror extends Session {
       return;
     }
     const recalls = this.#past !== undefined;
-    if (run.since) {
+    // An action can rewind the run into the part that has not arrived yet.
+    if (run.since || run.keep < this.begins) {
+      if (run.keep < this.run.count) this.edited(run.keep);
       this.#past ??= this.run;
       this.#past.fold(Math.min(this.#past.count, run.keep), []);
       [this.run, this.begins] = [runSince(run.since, run.keep), run.keep];
@@ -173,7 +175,7 @@ export class Mirror extends Session {
       }
       // The present goes first: what it asks for must not wait.
       await new Promise(requestAnimationFrame);
-      if (past !== this.#past) continue;
+      if (past !== this.#past || k >= this.begins) continue;
       const { events } = await this.ask<{ events: RunEvent[] }>(`past ${this.id} ${k} events=${pastMost}`);
       // What was asked for may be void by now.
       if (past === this.#past && past.count === k) past.fold(k, events);

@@ -4,9 +4,10 @@ import { RunModel } from "../engine/run";
 import type { Frame, RunEvent, WireMessage } from "../engine/answers";
 import { Words } from "../words/room";
 
-/** A run of which only is known how things stood after an event. */
-export function runSince(frame: Frame, event: number): RunModel {
-  const run = new RunModel(), events = stood(frame);
+/** A run whose events up to the given one are unknown. frame: the state after that event, if the engine sent it. */
+export function runSince(frame: Frame | undefined, event: number): RunModel {
+  // Early in a run there are fewer events than nodes. The remaining nodes start in the events that follow.
+  const run = new RunModel(), events = frame ? stood(frame).slice(0, event) : [];
   run.fold(event - events.length, events);
   return run;
 }
