@@ -75,7 +75,7 @@ func (e *editor) external(param, value string) {
 	c := Change{Place: Place{File: -1}, New: param + "=" + value, In: "the model only; " + e.system.name + " has no such setting", External: true}
 	if i := slices.IndexFunc(e.model.externals, func(x external) bool { return x.param == param && x.in != "" }); i >= 0 {
 		x := e.model.externals[i]
-		c.New, c.In = strings.ReplaceAll(cmp.Or(x.line, x.name+"=%"), "%", value), x.in
+		c.New, c.In, c.Note = strings.ReplaceAll(cmp.Or(x.line, x.name+"=%"), "%", value), x.in, x.note
 	}
 	e.add(c)
 }

@@ -86,6 +86,20 @@ func TestChangesUseTheFilesOwnSyntax(t *testing.T) {
 	}
 }
 
+func TestAChangeStatesWhatItCosts(t *testing.T) {
+	for _, c := range []struct{ protocol, text, fix, want string }{
+		{"replication", localCommit + "'FIRST 2 (a, b)'", "mode=semi-sync", "lowers the number of standbys that must confirm a commit from 2 to 1"},
+		{"replication", localCommit + "'a, b'", "mode=sync", "Commits block while too few"},
+		{"transactions", "default_transaction_isolation = 'read committed'", "isolation=serializable", "must retry"},
+		{"kafka", "enable.auto.commit=true", "commit=after", "repeats the batch"},
+	} {
+		changes := read(t, sandbox(t, c.protocol), pasted(c.text)).Changes(c.fix)
+		if len(changes) == 0 || !strings.Contains(changes[len(changes)-1].Note, c.want) {
+			t.Errorf("%s with %s: got %+v, want a note with %q", c.text, c.fix, changes, c.want)
+		}
+	}
+}
+
 func TestEditKeepsTheRestOfTheFile(t *testing.T) {
 	for _, c := range []struct{ protocol, text, fix, want string }{
 		{"transactions", "  deadlock_timeout = 1s\t# why\n", "deadlock-timeout=2s", "  deadlock_timeout = 2s\t# why\n"},

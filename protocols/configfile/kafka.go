@@ -82,7 +82,8 @@ var kafkaModel = model{
 	},
 	externals: []external{
 		{param: "broker", name: "brokers", in: "the cluster, by adding or removing brokers", line: "% brokers"},
-		{param: "commit", in: "the consumer's code, with enable.auto.commit=false", line: "call commitSync() % processing each batch"},
+		{param: "commit", in: "the consumer's code, with enable.auto.commit=false", line: "call commitSync() % processing each batch",
+			note: "A consumer that crashes between the two steps repeats the batch if it processes first, and skips it if it commits first."},
 	},
 	combine: combineKafka,
 	edit:    editKafka,

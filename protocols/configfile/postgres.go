@@ -46,7 +46,8 @@ var transactionsModel = model{
 	protocol: "transactions",
 	keys: []key{
 		{name: "default_transaction_isolation", unset: "read committed", matters: true, value: words("serializable, repeatable read, read committed or read uncommitted",
-			"serializable=serializable,repeatable read=repeatable-read,read committed=read-committed,read uncommitted=read-uncommitted")},
+			"serializable=serializable,repeatable read=repeatable-read,read committed=read-committed,read uncommitted=read-uncommitted"),
+			editing: "At repeatable read and serializable, the application must retry transactions that fail with SQLSTATE 40001."},
 		{name: "deadlock_timeout", value: pgInteger("ms", 1), unset: "1s"},
 		{name: "lock_timeout", value: pgInteger("ms", 0), unset: "0", matters: true},
 		{name: "statement_timeout", value: pgInteger("ms", 0), unset: "0"},

@@ -198,6 +198,10 @@ func editStandbys(e *editor, param, _ string) bool {
 			}
 		}
 		value, note = fmt.Sprintf("ANY %d (%s)", required, list), "Commits block while too few standbys are connected."
+		if int64(has.required) > required {
+			note = fmt.Sprintf("This lowers the number of standbys that must confirm a commit from %d to %d. Keeping %[1]d stores more copies, "+
+				"but commits block unless %[1]d are connected.", has.required, required)
+		}
 		if commit.hasSettings() {
 			if int64(has.required) == required && (list == ellipsis || list == "*" && has.listed == 0) {
 				e.replace(commit, "on", note)

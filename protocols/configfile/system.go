@@ -79,6 +79,7 @@ type external struct {
 	name  string // in the real system
 	in    string // where it is set
 	line  string // how it is set, with % for the value; by default, name=%
+	note  string // for Change.Note
 	reset string // the value that a whole file implies
 	why   string // for reset; without it, Report.Assumed leaves the parameter out
 	shown bool   // Report.Assumed lists the sandbox's value
