@@ -56,7 +56,7 @@ func englishFind() FindWords {
 
 // pastePage leads to a sandbox with its "Paste configuration" dialog open.
 func pastePage(protocol, system, files string, asked ...string) catalog.Page {
-	return catalog.Page{Path: "/play/" + protocol + "?paste", Name: "Paste configuration: " + files,
+	return catalog.Page{Path: "/play/" + protocol + "?paste", Name: "Paste configuration for " + system + ": " + files,
 		Says:  "Run all incidents of the " + system + " sandbox on your own settings.",
 		Asked: slices.Concat(strings.Split(files, ", "), asked, []string{system + " configuration", "paste or check my config file"})}
 }

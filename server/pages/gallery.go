@@ -22,6 +22,7 @@ type GalleryWords struct {
 	LessonsAbout     string
 	Topics, All      string // the accessible name of the filters, and the first of them
 	Done, Begun      string // on a lesson's card
+	Paste            string // the home page's link to Kafka's "Paste configuration"; if empty, there is none
 }
 
 func englishGallery() GalleryWords {
@@ -41,6 +42,7 @@ func englishGallery() GalleryWords {
 		All:            "All",
 		Done:           "Done",
 		Begun:          "In progress",
+		Paste:          "Test your own Kafka configuration",
 	}
 }
 
@@ -62,6 +64,11 @@ func (m Home) picks() []catalog.Protocol {
 	return slices.DeleteFunc(catalog.ShowcaseProtocols(m.Protocols), func(p catalog.Protocol) bool {
 		return !slices.Contains(picked, p.Name) || p.Name == m.Hero.Name
 	})
+}
+
+// offersPaste reports whether the home page links to Kafka's "Paste configuration".
+func (m Home) offersPaste() bool {
+	return m.galleryWords().Paste != "" && slices.ContainsFunc(m.Protocols, func(p catalog.Protocol) bool { return p.Name == "kafka" && p.Sandbox != nil })
 }
 
 // pitch splits the home page's first sentence around the protocols that it names.
