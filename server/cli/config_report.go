@@ -93,11 +93,22 @@ func (c *configuration) writeIgnored(b *strings.Builder, ignored []configfile.En
 	}
 }
 
+// writeWarnings repeats the entries that can make the real system's result differ, since the report is far above the verdicts.
+func (c *configuration) writeWarnings(b *strings.Builder) {
+	warnings := slices.DeleteFunc(slices.Clone(c.Entries), func(e configfile.Entry) bool { return !e.Important || e.Status == configfile.Invalid })
+	if len(warnings) > 0 {
+		b.WriteString("Check these lines before you trust the results:\n")
+	}
+	for _, e := range warnings {
+		c.writeEntry(b, e)
+	}
+}
+
 // instruction says how to make a change, in parts that each stay on one line: "producer.properties:3: change acks=1", "to acks=all".
 func (c *configuration) instruction(change configfile.Change) []string {
 	switch {
 	case change.External:
-		return append([]string{"set " + change.New}, strings.Fields("in "+change.In)...)
+		return strings.Fields("in " + change.In + ": " + change.New)
 	case change.File < 0:
 		return append([]string{"add " + change.New}, strings.Fields("to "+change.In)...)
 	case change.Old == "":

@@ -47,6 +47,14 @@ func TestIncidentsShowWhatLosesDataAndWhichLineToChange(t *testing.T) {
 	}
 }
 
+func TestAnUnsafeLineThatIsNotModeledIsRepeatedAfterTheVerdicts(t *testing.T) {
+	_, stdout, _ := runWith(t, "fsync = off\nwork_mem = 4MB\nsynchronous_standby_names = 'a, b'\n", "run", "--config", "-", "--incidents")
+	_, end, _ := strings.Cut(stdout, "end healthy.\n")
+	if !strings.Contains(end, "stdin:1: fsync: The model always flushes") || strings.Contains(end, "work_mem") {
+		t.Errorf("the verdicts should be followed by fsync alone:\n%s", stdout)
+	}
+}
+
 func TestConfigAppliesToAScenario(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const text = "cluster kafka %s seed=1\ncommand c1 send m1\nrun 1s\n"

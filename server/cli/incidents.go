@@ -58,6 +58,9 @@ func (m *Main) printIncidents(script *scenario.Script, table *answer.Table, o ru
 	b.WriteString("\n")
 	if o.incidents {
 		hang(&b, "", "", strings.Fields(table.Summary))
+		if o.config != nil {
+			o.config.writeWarnings(&b)
+		}
 	} else {
 		b.WriteString("Add --incidents to run every incident on these settings.\n")
 	}

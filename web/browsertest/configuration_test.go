@@ -49,7 +49,8 @@ func TestAPastedConfigurationShowsWhatLosesDataAndWhichLineToChange(t *testing.T
 	p.until("a row names the line", `/Data lost[^]*Line 3: change acks=1 to acks=all/.test(row('Isolate the leader').innerText)`)
 	p.must("a healthy row refers to the caveat of acks=1",
 		`/not guaranteed with acks=1/.test(row('No incident').innerText) && /first row’s caveat applies/.test(row('Stall a consumer').innerText)`)
-	p.must("the table names the line that it ignores", `/ignore unclean/.test($('.survey-basis').textContent) && $('.survey-ignored li')`)
+	p.must("the line that the runs ignore comes before the table", `/Line 6[^]*unclean/.test($('.survey-warnings:has(~ table) li').textContent)`)
+	p.must("the table names the values that it assumes", `/assume .*default\.replication\.factor=3/.test($('.survey-basis').textContent)`)
 	p.must("the run has had no incident", `(run => run.actions.every(k => run.event(k).x.startsWith('load')))(lab.figure.player.session.run)`)
 	p.must("the password is nowhere", `leaked('`+password+`').then(is => !is)`)
 

@@ -10,6 +10,8 @@ import type { Pasted } from "./pasted";
 
 /** The most entries in one list. Text that is not a configuration file can have an invalid entry on every line. */
 const maxListed = 500;
+/** The most warnings above the table of incidents. */
+const maxWarnings = 4;
 
 const withStatus = ({ entries }: Report, status: Entry["status"]): Entry[] => entries.filter((e) => e.status === status);
 
@@ -23,15 +25,15 @@ function section(name: string, sign: IconName, title: string, count: number, ...
   return count ? [h("section", { class: `report-${name}` }, h("h3", {}, icon(sign), Say.counted(title, count)), ...content)] : [];
 }
 
-const entryList = (entries: readonly Entry[], pasted: Pasted, reveal: (place: Place) => void): HTMLElement => h("ul", { class: "report-entries" },
-  ...entries.slice(0, maxListed).map((e) => h("li", {}, placeButton(e, pasted, reveal), setting(e.key, e.value, e.reason))),
-  entries.length > maxListed && h("li", {}, Say.more(entries.length - maxListed)));
+const entryList = (entries: readonly Entry[], pasted: Pasted, reveal: (place: Place) => void, max = maxListed): HTMLElement => h("ul", { class: "report-entries" },
+  ...entries.slice(0, max).map((e) => h("li", {}, placeButton(e, pasted, reveal), setting(e.key, e.value, e.reason))),
+  entries.length > max && h("li", {}, Say.more(entries.length - max)));
 
-/** The lines that a run ignores although they could change its verdict. */
-export const ignoredOf = ({ entries }: Report): Entry[] => entries.filter((e) => e.status === "invalid" || (e.important && e.status !== "applied"));
-
-export const drawIgnored = (ignored: readonly Entry[], pasted: Pasted, reveal: (place: Place) => void): HTMLElement[] =>
-  section("ignored", "warn", Words.ignoredByRuns, ignored.length, entryList(ignored, pasted, reveal));
+/** The lines that can make the real system's result differ from a run's. Invalid ones come last, since there can be many. */
+export function drawWarnings(report: Report, pasted: Pasted, reveal: (place: Place) => void): HTMLElement[] {
+  const warnings = [...report.entries.filter((e) => e.important && e.status !== "invalid"), ...withStatus(report, "invalid")];
+  return section("ignored", "warn", Words.warnings, warnings.length, entryList(warnings, pasted, reveal, maxWarnings));
+}
 
 /** unfolded: the other unmodeled keys are listed from the start. */
 export function drawReport(report: Report, pasted: Pasted, reveal: (place: Place) => void, unfolded: boolean): HTMLElement[] {

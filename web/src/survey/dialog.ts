@@ -1,8 +1,8 @@
 // The "Run all incidents" dialog. While it is open, its table follows the sandbox's settings.
 
-import { changeList } from "../configuration/changes";
+import { changeList, withCode } from "../configuration/changes";
 import type { Pasted } from "../configuration/pasted";
-import { drawIgnored, ignoredOf } from "../configuration/report";
+import { drawWarnings } from "../configuration/report";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import type { Place, Reading } from "../engine/configuration";
 import { clusterLineOf } from "../engine/program";
@@ -18,8 +18,8 @@ export class SurveyDialog {
   readonly #modal: Modal;
   readonly #summary = h("p", { class: "modal-summary", role: "status", tabindex: -1 });
   readonly #harmed = h("p", { class: "survey-harmed broken" });
-  readonly #basis = h("p", { class: "dim" });
-  readonly #ignored = h("div", { class: "survey-ignored" });
+  readonly #warnings = h("div", { class: "survey-warnings" });
+  readonly #basis = h("p", { class: "survey-basis dim" });
   readonly #made = h("div", { class: "survey-made" });
   readonly #body = h("tbody", { role: "rowgroup" });
   readonly #note = h("p", { class: "modal-note", role: "status" });
@@ -37,8 +37,7 @@ export class SurveyDialog {
   constructor(private readonly host: SandboxHost, private readonly controls: Controls, private readonly pasted: Pasted, private readonly showFiles: (place?: Place) => void) {
     const head = h("tr", { role: "row" }, ...[Words.incident, Words.verdict, Words.fix].map((name) => h("th", { role: "columnheader", scope: "col" }, name)));
     this.#modal = new Modal(host.element, "survey", Words.title, [
-      this.#summary, this.#harmed, this.#basis, this.#made, h("table", { role: "table", "aria-label": Words.table }, h("thead", { role: "rowgroup" }, head), this.#body),
-      this.#ignored,
+      this.#summary, this.#harmed, this.#warnings, this.#basis, this.#made, h("table", { role: "table", "aria-label": Words.table }, h("thead", { role: "rowgroup" }, head), this.#body),
     ], [this.#bar, this.#note, this.#toFiles, this.#toggle, button("", () => this.#modal.close(), Words.done)]);
     // The event comes late, when the dialog may have opened again.
     this.#modal.element.addEventListener("close", () => this.#modal.open || this.#survey?.stop());
@@ -126,11 +125,8 @@ export class SurveyDialog {
     this.#toFiles.hidden = !files.length;
     const reading: Reading | undefined = files.length ? await pasted.read().catch(() => undefined) : undefined, report = reading?.report;
     if (key !== this.#basisKey) return;
-    const ignored = report && !reading.pending ? ignoredOf(report) : [];
-    const basis = !report ? Words.onSandbox : reading.pending ? Words.onChanged : Say.onFiles(ignored.map((e) => e.key || Say.line(e.line)));
-    fill(this.#basis, ignored.length > 0 && verdictIcon("degraded"), basis);
-    this.#basis.className = ignored.length ? "survey-basis degraded" : "dim";
-    fill(this.#ignored, ...drawIgnored(ignored, pasted, this.#actions.reveal));
+    fill(this.#warnings, ...(report && !reading.pending ? drawWarnings(report, pasted, this.#actions.reveal) : []));
+    fill(this.#basis, withCode(!report ? Words.onSandbox : reading.pending ? Words.onChanged : Say.onFiles(report.assumed)));
     this.#made.hidden = !made.length;
     fill(this.#made, h("h3", {}, Words.made), changeList(made, pasted, this.#actions.reveal, true));
   }

@@ -18,7 +18,7 @@ export enum Words {
   invalid = "Invalid",
   invalidNote = "The run ignores these lines.",
   important = "Not modeled, and may change the result",
-  ignoredByRuns = "Lines that these runs ignore, and that may change the result",
+  warnings = "Check these lines before you trust the results",
   applied = "Applied",
   assumed = "Assumed",
   assumedNote = "Your text doesn’t set these.",

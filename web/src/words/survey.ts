@@ -21,9 +21,8 @@ export enum Words {
   made = "Fixes applied so far. Make the same changes in your own system:",
 }
 
-export const onFiles = (ignored: readonly string[]): string =>
-  `These results are for your configuration${ignored.length ? `, but they ignore ${ignored.slice(0, 4).join(", ")}${ignored.length > 4 ? " and more" : ""}. See the notes below the table` : ""}.`;
-export const line = (n: number): string => `line ${n}`;
+export const onFiles = (assumed: readonly { key: string; value: string }[]): string =>
+  `These results are for your configuration.${assumed.length ? ` For what it doesn’t set, they assume ${assumed.map((a) => `\`${a.key}=${a.value}\``).join(", ")}.` : ""}`;
 export const running = (done: number, total: number): string => `Running the incidents…${total ? ` ${done} of ${total} done.` : ""}`;
 export const stopped = (done: number, total: number): string => (total ? `Stopped after ${done} of ${total} incidents.` : "Stopped.");
 export const failed = (why: string): string => `Can’t run the incidents: ${why}`;
