@@ -27,8 +27,8 @@ type barriers struct {
 }
 
 // barrier returns a revision that is later than every write acknowledged before the call. It returns 0, which any server has reached,
-// if there is only one replica. It also returns 0 if the store is full, so that what is stored can still be read and deleted: a leader
-// that has reached its max_file_store steps down at every write.
+// if there is only one replica. It also returns 0 if the store is full, so that reads don't depend on a write. At max_file_store, a
+// barrier would also make the leader step down.
 func (j *Journal) barrier(ctx context.Context) (uint64, error) {
 	if j.server != nil || j.Replicas <= 1 || j.full.Load() {
 		return 0, nil
