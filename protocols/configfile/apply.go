@@ -90,6 +90,8 @@ func (r *reading) applyDefault(k *key, report bool) {
 		setting, _ := v.setting(f)
 		r.set(f.Name, setting)
 		shown, reason = k.unset, r.system.name+"'s default"+k.means
+	} else if k.unset != "" && k.unset != shown {
+		reason += "; " + r.system.name + "'s default is " + k.unset
 	}
 	if report && k.matters && shown != "" {
 		r.assume(f.Name, Assumption{k.name, shown, reason})

@@ -89,12 +89,12 @@ func TestChangesUseTheFilesOwnSyntax(t *testing.T) {
 func TestAChangeStatesWhatItCosts(t *testing.T) {
 	for _, c := range []struct{ protocol, text, fix, want string }{
 		{"replication", localCommit + "'FIRST 2 (a, b)'", "mode=semi-sync", "lowers the number of standbys that must confirm a commit from 2 to 1"},
-		{"replication", localCommit + "'a, b'", "mode=sync", "Commits block while too few"},
+		{"replication", localCommit + "'a, b'", "mode=sync", "waits for a round trip"},
 		{"transactions", "default_transaction_isolation = 'read committed'", "isolation=serializable", "must retry"},
 		{"kafka", "enable.auto.commit=true", "commit=after", "repeats the batch"},
 	} {
 		changes := read(t, sandbox(t, c.protocol), pasted(c.text)).Changes(c.fix)
-		if len(changes) == 0 || !strings.Contains(changes[len(changes)-1].Note, c.want) {
+		if !slices.ContainsFunc(changes, func(change configfile.Change) bool { return strings.Contains(change.Note, c.want) }) {
 			t.Errorf("%s with %s: got %+v, want a note with %q", c.text, c.fix, changes, c.want)
 		}
 	}

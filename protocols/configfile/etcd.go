@@ -68,7 +68,7 @@ func etcdModel(protocol string, externals []external) *model {
 		},
 		combined: []string{"initial-cluster"},
 		caveats: []caveat{
-			{"unsafe-no-fsync", "false", "The model syncs its log before it responds. Without fsync, a power outage can lose acknowledged writes."},
+			{"unsafe-no-fsync", "false", "The model syncs its log before it responds. Without fsync, a power outage can lose acknowledged writes. Set it to false."},
 			{"force-new-cluster", "false", "The model never discards its membership. With this flag, each restart forms a new one-member cluster."},
 			{"config-file", "-", "The file is not followed, and etcd ignores all other flags and variables when it has one. Give that file instead."},
 		},

@@ -36,7 +36,7 @@ var postgres = system{
 
 var postgresCaveats = []caveat{
 	{includes, "", notFollowed},
-	{"fsync", pgTrue, "The model always flushes the WAL. With fsync off, a power outage can lose commits and corrupt the database."},
+	{"fsync", pgTrue, "The model always flushes the WAL. With fsync off, a power outage can lose commits and corrupt the database. Set it to on."},
 	{"full_page_writes", pgTrue, "The model has no torn pages. With full_page_writes off, a power outage can corrupt the database."},
 }
 

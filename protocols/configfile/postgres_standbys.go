@@ -174,6 +174,8 @@ func waitForStandbys(r *reading, l *line, s standbys) {
 	}
 }
 
+const standbyCost = "Each commit waits for a round trip to the standbys. Commits block while too few are connected."
+
 func editStandbys(e *editor, param, _ string) bool {
 	if param != "mode" && param != "acks" {
 		return false
@@ -197,17 +199,20 @@ func editStandbys(e *editor, param, _ string) bool {
 				list += fmt.Sprintf(", STANDBY%d", i)
 			}
 		}
-		value, note = fmt.Sprintf("ANY %d (%s)", required, list), "Commits block while too few standbys are connected."
+		value, note = fmt.Sprintf("ANY %d (%s)", required, list), standbyCost
 		if int64(has.required) > required {
-			note = fmt.Sprintf("This lowers the number of standbys that must confirm a commit from %d to %d. Keeping %[1]d stores more copies, "+
-				"but commits block unless %[1]d are connected.", has.required, required)
+			note = fmt.Sprintf("This lowers the number of standbys that must confirm a commit from %d to %d. It is only for availability: "+
+				"%[1]d is at least as durable, but commits then block unless %[1]d are connected.", has.required, required)
 		}
 		if commit.hasSettings() {
 			if int64(has.required) == required && (list == ellipsis || list == "*" && has.listed == 0) {
 				e.replace(commit, "on", note)
 				return true
 			}
-			e.replace(commit, "on", "")
+			e.replace(commit, "on", standbyCost)
+			if note == standbyCost {
+				note = ""
+			}
 		}
 	}
 	if names == nil {

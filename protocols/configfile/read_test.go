@@ -152,7 +152,7 @@ var translations = []struct{ protocol, text, settings, report string }{
 	{"kafka", "producer.acks=0\nconsumer.request.timeout.ms=1", "acks=0", "2 not-modeled consumer.request.timeout.ms=: The model's consumers"},
 	{"kafka", "replication.factor=5\ndefault.replication.factor=2", "replication=5 broker=5", "2 not-modeled default.replication.factor=2: Overridden by the topic's"},
 	{"kafka", "log.dirs=/a", "+ replication=1 min-insync-replicas=1 acks=all commit=auto", "assumed acks=all: Kafka's default"},
-	{"kafka", "bootstrap.servers=a:1", "+ acks=all min-insync-replicas=2", "assumed min.insync.replicas=2: the sandbox's"},
+	{"kafka", "bootstrap.servers=a:1", "+ acks=all min-insync-replicas=2", "assumed min.insync.replicas=2: the sandbox's current value; Kafka's default is 1"},
 	{"kafka", "partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor\nauto.offset.reset=none", "assignor=sticky", "1 not-modeled\n2 not-modeled!"},
 	{"kafka", "acks=0\nssl.keystore.location=C:\\users\\a", "acks=0", "2 invalid! ssl.keystore.location=: In a properties file"},
 

@@ -32,7 +32,7 @@ var zookeeperModel = model{
 	},
 	combined: []string{"server.*"},
 	caveats: []caveat{
-		{"forceSync", "yes", "The model syncs each transaction before it acknowledges it. With forceSync=no, a power outage can lose acknowledged writes."},
+		{"forceSync", "yes", "The model syncs each transaction before it acknowledges it. With forceSync=no, a power outage can lose acknowledged writes. Set it to yes."},
 		{"minSessionTimeout maxSessionTimeout", "-1", "The model limits the session timeout to between 2 and 20 ticks, as ZooKeeper does by default."},
 		{"dynamicConfigFile", "", "The dynamic configuration file is not followed. Add its server lines to set the size of the ensemble."},
 		{"group.* weight.* oraclePath", "", "The model has only majority quorums, in which every server has one vote."},
