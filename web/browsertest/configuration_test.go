@@ -8,7 +8,8 @@ import (
 
 const (
 	password         = "correct-horse-battery"
-	pastedProperties = "# producer\nssl.key.password=" + password + "\nacks=1\nlinger.ms=7\nmin.insync.replicas=2\nunclean.leader.election.enable=maybe\n"
+	pastedProperties = "# producer\nssl.key.password=" + password + "\nacks=1\nlinger.ms=7\nmin.insync.replicas=2\nunclean.leader.election.enable=maybe\n" +
+		"flush.messages=1\nflush.ms=1\nbroker.rack=a\ntransactional.id=t\nretries=3\n"
 )
 
 // configurationHelpers records in sent all that the page sends. leaked reports whether a text is there, or in the page's storage, URL,
@@ -33,7 +34,7 @@ func pasteProperties(p *tab) {
 	p.run(sandboxHelpers + ";" + configurationHelpers)
 	p.until("the link opens the dialog, and is not passed on", `$('dialog[open] textarea') && !location.search`)
 	p.run(`paste(` + text(pastedProperties) + `)`)
-	p.until("the report follows the text", `summary() === 'Kafka: 3 applied, 1 not modeled, 1 invalid'`)
+	p.until("the report follows the text", `summary() === 'Kafka: 3 applied, 6 not modeled, 1 invalid'`)
 }
 
 func TestAPastedConfigurationShowsWhatLosesDataAndWhichLineToChange(t *testing.T) {
@@ -49,7 +50,8 @@ func TestAPastedConfigurationShowsWhatLosesDataAndWhichLineToChange(t *testing.T
 	p.until("a row names the line", `/Data lost[^]*Line 3: change acks=1 to acks=all/.test(row('Isolate the leader').innerText)`)
 	p.must("a healthy row refers to the caveat of acks=1",
 		`/not guaranteed with acks=1/.test(row('No incident').innerText) && /first row’s caveat applies/.test(row('Stall a consumer').innerText)`)
-	p.must("the line that the runs ignore comes before the table", `/Line 6[^]*unclean/.test($('.survey-warnings:has(~ table) li').textContent)`)
+	p.must("every warning comes before the table, and then the invalid line",
+		`$$('.survey-warnings:has(~ table) .line-link').map(b => b.textContent.slice(5)).join() === '7,8,9,10,11,6'`)
 	p.must("the table names the values that it assumes", `/assume .*default\.replication\.factor=3/.test($('.survey-basis').textContent)`)
 	p.must("the run has had no incident", `(run => run.actions.every(k => run.event(k).x.startsWith('load')))(lab.figure.player.session.run)`)
 	p.must("the password is nowhere", `leaked('`+password+`').then(is => !is)`)

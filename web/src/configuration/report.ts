@@ -10,8 +10,8 @@ import type { Pasted } from "./pasted";
 
 /** The most entries in one list. Text that is not a configuration file can have an invalid entry on every line. */
 const maxListed = 500;
-/** The most warnings above the table of incidents. */
-const maxWarnings = 4;
+/** The most invalid lines above the table of incidents. */
+const maxInvalid = 4;
 
 const withStatus = ({ entries }: Report, status: Entry["status"]): Entry[] => entries.filter((e) => e.status === status);
 
@@ -29,10 +29,10 @@ const entryList = (entries: readonly Entry[], pasted: Pasted, reveal: (place: Pl
   ...entries.slice(0, max).map((e) => h("li", {}, placeButton(e, pasted, reveal), setting(e.key, e.value, e.reason))),
   entries.length > max && h("li", {}, Say.more(entries.length - max)));
 
-/** The lines that can make the real system's result differ from a run's. Invalid ones come last, since there can be many. */
+/** The lines that can make the real system's result differ from a run's. Only the invalid ones are cut short. */
 export function drawWarnings(report: Report, pasted: Pasted, reveal: (place: Place) => void): HTMLElement[] {
-  const warnings = [...report.entries.filter((e) => e.important && e.status !== "invalid"), ...withStatus(report, "invalid")];
-  return section("ignored", "warn", Words.warnings, warnings.length, entryList(warnings, pasted, reveal, maxWarnings));
+  const valid = report.entries.filter((e) => e.important && e.status !== "invalid"), all = [...valid, ...withStatus(report, "invalid")];
+  return section("ignored", "warn", Words.warnings, all.length, entryList(all, pasted, reveal, Math.min(maxListed, valid.length + maxInvalid)));
 }
 
 /** unfolded: the other unmodeled keys are listed from the start. */

@@ -22,7 +22,7 @@ export enum Words {
 }
 
 export const onFiles = (assumed: readonly { key: string; value: string }[]): string =>
-  `These results are for your configuration.${assumed.length ? ` For what it doesn’t set, they assume ${assumed.map((a) => `\`${a.key}=${a.value}\``).join(", ")}.` : ""}`;
+  `These results are for your configuration.${assumed.length ? ` They also assume ${assumed.map((a) => `\`${a.key}=${a.value}\``).join(", ")}.` : ""}`;
 export const running = (done: number, total: number): string => `Running the incidents…${total ? ` ${done} of ${total} done.` : ""}`;
 export const stopped = (done: number, total: number): string => (total ? `Stopped after ${done} of ${total} incidents.` : "Stopped.");
 export const failed = (why: string): string => `Can’t run the incidents: ${why}`;
