@@ -2,6 +2,12 @@
 // does not count them as lost.
 package backlog
 
+import (
+	"strings"
+
+	"quorumlab/protocols/engine"
+)
+
 // A Holder is a node that can hold jobs: a queue's server or consumer, or a server that finishes commands in the background.
 type Holder interface{ Backlog() []Share }
 
@@ -28,4 +34,31 @@ type Rejecter interface{ Reject(timer any) }
 type Table interface {
 	// Matching returns the committed rows that satisfy the condition of a client's command, whatever its limit.
 	Matching(command any) Share
+}
+
+// A Group is a set of consumers that gets every job, and keeps its own offsets.
+type Group struct {
+	Name    string
+	Members []engine.NodeID
+}
+
+// A Grouped is a node of a log that several groups can consume. Unless SetGroups is called before its first step, there is one group.
+type Grouped interface{ SetGroups([]Group) }
+
+const groupMark = "'s backlog in "
+
+// NameFor returns the name of a group's share of a partition. The group's name is empty if there is only one.
+func NameFor(group, partition string) string {
+	if group == "" {
+		return partition
+	}
+	return group + groupMark + partition
+}
+
+// Group returns the name that was given to [NameFor].
+func (s *Share) Group() string {
+	if group, _, named := strings.Cut(s.Name, groupMark); named {
+		return group
+	}
+	return ""
 }

@@ -188,9 +188,9 @@ func eligibleBrokers(g *engine.Global, p *Partition, partition int) []engine.Nod
 const skippedRecord = "the group has committed an offset past"
 
 // lostRecords finds acknowledged records that the topic has lost, or that the group has skipped.
-func lostRecords(g *engine.Global, ops []engine.Op) (lost []engine.Harm) {
+func lostRecords(g *engine.Global, id groupID, ops []engine.Op) (lost []engine.Harm) {
 	c := takeCensus(g, ops)
-	flying, group := producedInFlight(g, &c.metadata), groupOutlook(g, c)
+	flying, group := producedInFlight(g, &c.metadata), groupOutlook(g, id, c)
 	missing, skipped := map[string]int{}, map[string]int{} // by name
 	for name, sends := range c.sends {                     // order: each name by itself
 		missing[name], skipped[name] = sends-c.stored[name]-flying[name], group.skipped(c, name)
@@ -213,6 +213,9 @@ func lostRecords(g *engine.Global, ops []engine.Op) (lost []engine.Harm) {
 		case skipped[name] > 0:
 			skipped[name]--
 			text = say.Sprintf("%s %s, but no consumer has processed it", skippedRecord, value)
+			if id != "" {
+				text = say.Sprintf("the group %s has committed an offset past %s without processing it", string(id), value)
+			}
 		default:
 			continue
 		}
@@ -222,21 +225,21 @@ func lostRecords(g *engine.Global, ops []engine.Op) (lost []engine.Harm) {
 }
 
 // waitingRecords finds acknowledged records that the group has yet to process. Without consumers there are none.
-func waitingRecords(g *engine.Global, ops []engine.Op) []engine.Harm {
+func waitingRecords(g *engine.Global, id groupID, ops []engine.Op) []engine.Harm {
 	c := takeCensus(g, ops)
-	group := groupOutlook(g, c)
+	group := groupOutlook(g, id, c)
 	return audit.WaitingMessages(ops, sendName, func(name string) int {
 		return min(group.ahead[name], min(c.sends[name], c.stored[name])-c.processed[name])
 	})
 }
 
 // duplicatedRecords finds records that are stored, or were processed, more often than they were sent.
-func duplicatedRecords(g *engine.Global, ops []engine.Op) []engine.Harm {
+func duplicatedRecords(g *engine.Global, _ groupID, ops []engine.Op) []engine.Harm {
 	return audit.Duplicates(ops, sendName, takeCensus(g, ops).effects)
 }
 
 // failedRecords finds records that are stored or were processed, although their producer has given up on them.
-func failedRecords(g *engine.Global, ops []engine.Op) []engine.Harm {
+func failedRecords(g *engine.Global, _ groupID, ops []engine.Op) []engine.Harm {
 	if !slices.ContainsFunc(ops, func(o engine.Op) bool { return o.Failed() }) {
 		return nil
 	}

@@ -19,7 +19,7 @@ func (b *outlook) skipped(c *census, name string) int {
 
 // groupOutlook compares the logs with the group's offsets. With auto-offset-reset=latest the group starts in mid-log on purpose, so it can
 // only pass records after the first that it has processed in a partition.
-func groupOutlook(g *engine.Global, c *census) (b outlook) {
+func groupOutlook(g *engine.Global, id groupID, c *census) (b outlook) {
 	b = outlook{map[string]int{}, map[string]int{}}
 	if !slices.ContainsFunc(g.IDs, func(id engine.NodeID) bool { return id.Letter() == 'g' }) {
 		return b
@@ -29,12 +29,12 @@ func groupOutlook(g *engine.Global, c *census) (b outlook) {
 		d.At = 0
 		done[d] = true
 	}
-	for i, id := range g.IDs {
+	for i, node := range g.IDs {
 		if n, up := g.Nodes[i].(*consumer); up {
 			for _, x := range slices.Concat(n.batch, n.buffer) {
 				polled[deedOf(x.Record)] = true
 			}
-		} else if id.Letter() == 'g' && g.Disk(i) == nil {
+		} else if node.Letter() == 'g' && g.Disk(i) == nil {
 			removed = true // it took its database with it
 		}
 	}
@@ -44,9 +44,9 @@ func groupOutlook(g *engine.Global, c *census) (b outlook) {
 			continue
 		}
 		log := slices.MaxFunc(logs, func(a, b logCopy) int { return len(a.records) - len(b.records) })
-		committed := offsets.committed(p)
+		committed := offsets.committed(id, p)
 		if committed < 0 && !earliest { // a first commit that is still being replicated saves the records after it
-			committed = (&replica{log: offsets.log, hw: len(offsets.log)}).committed(p)
+			committed = (&replica{log: offsets.log, hw: len(offsets.log)}).committed(id, p)
 		}
 		end, started := consumedUpTo(g, p, log, committed, earliest), earliest
 		for offset, r := range log.records {

@@ -9,13 +9,14 @@ import (
 // A broker hosts replicas, leading some partitions and following others. It never waits for an fsync.
 type broker struct {
 	engine.Config[Params]
+	roster
 	registered     bool            // this incarnation has registered with the controller
 	refused        bool            // the controller has rejected a registration attempt
 	offset         int             // the metadata log offset that it has applied
 	live           []engine.NodeID // brokers that are not fenced
 	replicas       []replica       // by partition, including those that it does not host
 	commits        replica         // __consumer_offsets
-	group          group           // valid while it leads __consumer_offsets
+	groups         []group         // valid while it leads __consumer_offsets
 	delayedFetches []delayedFetch  // long-polling fetches that are waiting for records
 	heard          []engine.NodeID // leaders that have responded since the last heartbeat
 	down           []engine.NodeID // leaders that have closed or refused a connection since their last response
@@ -84,6 +85,9 @@ func (n *broker) Step(in engine.Input, out *engine.Out) {
 // start initializes the broker. At the start of the run, the topic already exists and each follower has a fetch pending. A restarted or
 // added broker loads its disk and registers.
 func (n *broker) start(e engine.Start, out *engine.Out) {
+	for _, id := range n.groupIDs() {
+		n.groups = append(n.groups, group{id: id})
+	}
 	if !e.Restart && !n.Joining {
 		m := n.Params.initialMetadata(&n.Birth)
 		n.registered, n.offset, n.live, n.replicas = true, m.Offset, m.Live, make([]replica, len(m.Partitions))
@@ -201,7 +205,9 @@ func (n *broker) applyPartition(i int, p Partition, out *engine.Out) bool {
 		n.becomeLeader(i, out)
 		out.Note("% becomes the leader of % in epoch %, starting at offset %.", n.ID, nameOf(i), p.Leader.LeaderEpoch, len(r.log))
 		if i == offsetsPartition {
-			n.loadGroup(out)
+			for i := range n.groups {
+				n.loadGroup(&n.groups[i], out)
+			}
 		}
 		n.advanceHW(i, out)
 	case p.Leader.ID != 0 && slices.Contains(p.Replicas, n.ID):

@@ -8,6 +8,7 @@ import (
 // A client is the state shared by producers and consumers, which can get metadata from any broker.
 type client struct {
 	engine.Config[Params]
+	roster
 	asks int // requests sent, used to rotate through the brokers
 }
 

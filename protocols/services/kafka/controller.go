@@ -11,6 +11,7 @@ const diskMetadata = "metadata"
 // A controller elects partition leaders. It represents the whole KRaft quorum, so what it persists is never lost.
 type controller struct {
 	engine.Config[Params]
+	roster
 	metadata  PartitionChangeRecord // persisted
 	sessions  []engine.NodeID       // brokers with an unexpired session
 	stopped   []engine.NodeID       // brokers whose last exit was a controlled shutdown

@@ -1,5 +1,5 @@
 // Package kafka models Apache Kafka, a partitioned, replicated log used for event streaming and messaging. It follows Kafka 4.0 in KRaft
-// mode, with one topic, its brokers, the Java clients and one consumer group. It does not run Kafka's code.
+// mode, with one topic, its brokers, the Java clients and their consumer groups. It does not run Kafka's code.
 //
 // # Guarantees
 //
@@ -24,6 +24,8 @@
 //
 // Consumer groups. The group uses the classic protocol: all members rejoin at each rebalance, and the group leader assigns the partitions.
 // Committed offsets and the assignment are stored in __consumer_offsets, whose leader is the group coordinator.
+// A cluster's consumers form one group. In a composed system, each service that consumes the topic is a group: it gets every record, and
+// rebalances and commits independently. The goal lag is then the slowest group's, and a record is lost if any group skips it.
 //
 // # Failures
 //
@@ -65,6 +67,7 @@
 //     consumer that resumes from one misses an earlier truncation.
 //   - __consumer_offsets has one partition instead of 50, so n1 is always the first coordinator. If it has only one replica and
 //     offsets.topic.replication.factor is not set, the assignment is not stored, and members rejoin after that broker restarts.
+//   - All groups have the same coordinator and consumer settings. Requests carry no group.id: the coordinator knows each consumer's.
 //   - Transactions, compaction, retention, tiered storage, partition reassignment and the newer group protocols are not modeled.
 //
 // # Injectable bugs

@@ -14,8 +14,8 @@ const groupKey = "group"
 
 // storeGroup appends the group's generation and assignment to __consumer_offsets, so that the next coordinator needs no rebalance.
 // Members get their assignments once the record is replicated.
-func (n *broker) storeGroup(out *engine.Out) {
-	g, r := &n.group, &n.commits
+func (n *broker) storeGroup(g *group, out *engine.Out) {
+	r := &n.commits
 	if len(r.Replicas) < 2 && n.Params.OffsetsReplication == 0 {
 		return // no other broker can take over
 	}
@@ -26,16 +26,16 @@ func (n *broker) storeGroup(out *engine.Out) {
 			value += " " + strconv.Itoa(p)
 		}
 	}
-	n.append(offsetsPartition, []Record{{LeaderEpoch: r.Leader.LeaderEpoch, Key: groupKey, Value: value}}, out)
+	n.append(offsetsPartition, []Record{{LeaderEpoch: r.Leader.LeaderEpoch, Key: g.id.scope() + groupKey, Value: value}}, out)
 	g.Stored = len(r.log)
 	n.appended(offsetsPartition, out)
 }
 
 // loadGroup restores the group from its last record, and gives each member a full session to find this coordinator.
-func (n *broker) loadGroup(out *engine.Out) {
+func (n *broker) loadGroup(g *group, out *engine.Out) {
 	log := n.commits.log
 	end := len(log)
-	for end > 0 && log[end-1].Key != groupKey {
+	for end > 0 && log[end-1].Key != g.id.scope()+groupKey {
 		end--
 	}
 	if end == 0 {
@@ -43,8 +43,7 @@ func (n *broker) loadGroup(out *engine.Out) {
 	}
 	parts := strings.Split(log[end-1].Value, ",")
 	head := integers(parts[0])
-	g := &n.group
-	*g = group{Generation: head[0], Leader: head[1], Stored: end, Owners: make([]engine.NodeID, len(n.replicas))}
+	*g = group{id: g.id, Generation: head[0], Leader: head[1], Stored: end, Owners: make([]engine.NodeID, len(n.replicas))}
 	for _, part := range parts[1:] {
 		fields := integers(part)
 		m := member{ID: fields[0], Node: engine.ID('g', fields[1]), Share: fields[2:]}
@@ -56,8 +55,14 @@ func (n *broker) loadGroup(out *engine.Out) {
 		}
 		out.SetTimer(memberSession{m.ID}, n.Params.Session)
 	}
-	out.Chapter("% becomes coordinator", n.ID)
-	out.Note("% takes over as group coordinator and loads generation %.", n.ID, g.Generation)
+	if !slices.ContainsFunc(n.groups, func(other group) bool { return other.id != g.id && other.Stored > 0 }) {
+		out.Chapter("% becomes coordinator", n.ID)
+	}
+	generation := strconv.Itoa(g.Generation)
+	if g.id != "" {
+		generation += " of " + g.name()
+	}
+	out.Note("% takes over as group coordinator and loads generation %.", n.ID, generation)
 }
 
 // integers parses what storeGroup wrote.
@@ -69,9 +74,9 @@ func integers(text string) (all []int) {
 	return slices.Clip(all)
 }
 
-// unloadGroup forgets the group when the broker's epoch as coordinator ends. Members that wait for a response must look elsewhere.
-func (n *broker) unloadGroup(out *engine.Out) {
-	for _, m := range n.group.Members {
+// unload forgets the group when the broker's epoch as coordinator ends. Members that wait for a response must look elsewhere.
+func (g *group) unload(out *engine.Out) {
+	for _, m := range g.Members {
 		out.CancelTimer(memberSession{m.ID})
 		switch {
 		case m.Joined:
@@ -80,8 +85,8 @@ func (n *broker) unloadGroup(out *engine.Out) {
 			out.Send(m.Node, SyncGroupResponse{Error: notCoordinator})
 		}
 	}
-	if n.group.State != groupEmpty {
-		out.CancelTimer(rebalance{})
+	if g.State != groupEmpty {
+		g.cancelTimer(out)
 	}
-	n.group = group{}
+	*g = group{id: g.id}
 }

@@ -104,25 +104,28 @@ func goals() []engine.Goal {
 			return count
 		}).Said("consumers with an assigned partition").
 			Labeled("consumers with partitions").Now(),
-		engine.Measure("moved", "how many partitions changed owner in the last rebalance", func(g *engine.Global, _ struct{}) int64 {
+		engine.Measure("moved", "how many partitions changed owner in the last rebalance", func(g *engine.Global, _ struct{}) (moved int64) {
 			for _, b := range engine.Each[*broker](g) {
 				if b.coordinates() {
-					return int64(b.group.Moved)
+					for i := range b.groups {
+						moved += int64(b.groups[i].Moved)
+					}
+					return moved
 				}
 			}
 			return 0
 		}).Said("partitions reassigned in the last rebalance").
 			Labeled("reassigned partitions").Aliased("reassigned").Now(),
-		engine.Measure("lag", "consumer lag: how many records are past the committed offsets, for the group or for one consumer's partitions", func(g *engine.Global, f lagForm) (sum int64) {
-			c, _ := engine.Find[*consumer](g, f.Consumer)
-			for _, b := range engine.Each[*broker](g) {
-				for i := range b.replicas {
-					if l := leaderOf(g, i); b.coordinates() && l != nil && (f.Consumer == 0 || c != nil && c.claim(i) != nil) {
-						sum += int64(l.replicas[i].hw - max(0, b.commits.committed(i)))
-					}
-				}
+		engine.Measure("lag", "consumer lag: how many records are past the committed offsets, for the slowest group or for one consumer's partitions", func(g *engine.Global, f lagForm) (most int64) {
+			if c, up := engine.Find[*consumer](g, f.Consumer); up {
+				return lagOf(g, c.groupIDOf(c.ID), func(i int) bool { return c.claim(i) != nil })
+			} else if f.Consumer != 0 {
+				return 0
 			}
-			return sum
+			for _, id := range rosterOf(g).groupIDs() {
+				most = max(most, Lag(g, string(id)))
+			}
+			return most
 		}).Said("records of consumer lag[ in {consumer}'s partitions]").
 			Labeled("consumer lag").Now(),
 		engine.Measure("worked", "how many times consumers have processed the given record, or any record", func(g *engine.Global, f anyValueForm) (count int64) {
@@ -138,16 +141,8 @@ func goals() []engine.Goal {
 		}).Said("times that {value|a record} was processed").
 			Labeled("records processed").Aliased("processed").Now(),
 		engine.Measure("overtaken", "how many records with a key were processed after a record that was sent later", func(g *engine.Global, f keyForm) (count int64) {
-			last, all := 0, processedRecords(g)
-			order.Sort(len(all), func(i, j int) bool { return all[i].At < all[j].At }, func(i, j int) { all[i], all[j] = all[j], all[i] })
-			for _, d := range all {
-				if d.Key != f.Key {
-					continue
-				}
-				if d.Number < last {
-					count++
-				}
-				last = max(last, d.Number)
+			for _, id := range rosterOf(g).groupIDs() {
+				count += countOvertaken(withOnly(g, id), f.Key)
 			}
 			return count
 		}).Said("records with key {key} processed out of order").
@@ -208,6 +203,21 @@ func countProcessed(g *engine.Global) (count int) {
 		} else if d := g.Disk(i); id.Letter() == 'g' && d != nil {
 			count += d.Len(diskDone)
 		}
+	}
+	return count
+}
+
+func countOvertaken(g *engine.Global, key string) (count int64) {
+	last, all := 0, processedRecords(g)
+	order.Sort(len(all), func(i, j int) bool { return all[i].At < all[j].At }, func(i, j int) { all[i], all[j] = all[j], all[i] })
+	for _, d := range all {
+		if d.Key != key {
+			continue
+		}
+		if d.Number < last {
+			count++
+		}
+		last = max(last, d.Number)
 	}
 	return count
 }

@@ -2,15 +2,15 @@ package kafka
 
 import (
 	"slices"
-	"strconv"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 )
 
-// A group is the coordinator's state for the consumer group. The coordinator is the leader of __consumer_offsets; its successor loads the
+// A group is the coordinator's state for one consumer group. The coordinator is the leader of __consumer_offsets; its successor loads the
 // last stable generation from that partition.
 type group struct {
+	id         groupID
 	State      groupState
 	Generation int
 	Members    []member
@@ -42,16 +42,28 @@ type member struct {
 	Share  []int
 }
 
+func (g *group) name() string { return g.id.named("the group") }
+
+func (g *group) member(id int) *member {
+	if i := slices.IndexFunc(g.Members, func(m member) bool { return m.ID == id }); i >= 0 {
+		return &g.Members[i]
+	}
+	return nil
+}
+
 // coordinate handles the group coordinator's requests and timers.
 func (n *broker) coordinate(in engine.Input, out *engine.Out) {
-	g := &n.group
+	g := n.groupFor(&in)
+	if g == nil {
+		return
+	}
 	switch e := in.Event.(type) {
 	case FindCoordinator:
 		n.findCoordinator(in.From, out)
 	case JoinGroup:
-		n.join(in.From, e, out)
+		n.join(g, in.From, e, out)
 	case SyncGroup:
-		m, refused := n.validateMember(e.Member, e.Generation)
+		m, refused := n.validateMember(g, e.Member, e.Generation)
 		if refused == "" && g.State < groupCompletingRebalance {
 			refused = rebalancing
 		}
@@ -61,11 +73,11 @@ func (n *broker) coordinate(in engine.Input, out *engine.Out) {
 		}
 		m.Synced = true
 		if e.Member == g.Leader && g.State == groupCompletingRebalance {
-			n.applyAssignment(e.Shares, out)
+			n.applyAssignment(g, e.Shares, out)
 		}
-		n.sendAssignments(out)
+		n.sendAssignments(g, out)
 	case Heartbeat:
-		m, refused := n.validateMember(e.Member, e.Generation)
+		m, refused := n.validateMember(g, e.Member, e.Generation)
 		if m != nil {
 			out.SetTimer(memberSession{m.ID}, n.Params.Session)
 		}
@@ -75,29 +87,29 @@ func (n *broker) coordinate(in engine.Input, out *engine.Out) {
 		out.Send(in.From, HeartbeatResponse{refused})
 	case LeaveGroup:
 		g.Expected = slices.DeleteFunc(g.Expected, func(id int) bool { return id == e.Member })
-		if m, _ := n.validateMember(e.Member, g.Generation); m != nil {
-			out.Note("% removes % from the group at its request.", n.ID, in.From)
-			n.removeMember(e.Member, out)
+		if m, _ := n.validateMember(g, e.Member, g.Generation); m != nil {
+			out.Note("% removes % from % at its request.", n.ID, in.From, g.name())
+			n.removeMember(g, e.Member, out)
 		}
 	case memberSession:
-		if m, _ := n.validateMember(e.Member, g.Generation); m != nil && !m.Joined {
-			out.Note("% removes % from the group: no heartbeat for %.", n.ID, m.Node, n.Params.Session)
-			n.removeMember(e.Member, out)
+		if m, _ := n.validateMember(g, e.Member, g.Generation); m != nil && !m.Joined {
+			out.Note("% removes % from %: no heartbeat for %.", n.ID, m.Node, g.name(), n.Params.Session)
+			n.removeMember(g, e.Member, out)
 		} else if m != nil {
 			out.SetTimer(e, n.Params.Session)
 		}
 	case rebalance:
 		if g.State == groupInitialDelay && g.Added {
 			g.Added = false
-			out.SetTimer(rebalance{}, n.Params.InitialRebalanceDelay)
+			g.setTimer(n.Params.InitialRebalanceDelay, out)
 			return
 		}
 		g.Members = slices.DeleteFunc(g.Members, func(m member) bool { return !m.Joined })
-		n.tryCompleteJoin(out)
+		n.tryCompleteJoin(g, out)
 	case OffsetCommit:
-		n.commit(in.From, e, out)
+		n.commit(g, in.From, e, out)
 	case OffsetFetch:
-		n.committed(in.From, out)
+		n.committed(g, in.From, out)
 	}
 }
 
@@ -111,29 +123,31 @@ func (n *broker) findCoordinator(from engine.NodeID, out *engine.Out) {
 }
 
 // validateMember looks up a member and checks its generation. It returns the member even with ILLEGAL_GENERATION.
-func (n *broker) validateMember(id, generation int) (*member, errorName) {
+func (n *broker) validateMember(g *group, id, generation int) (*member, errorName) {
 	if !n.coordinates() {
 		return nil, notCoordinator
 	}
-	i := slices.IndexFunc(n.group.Members, func(m member) bool { return m.ID == id })
+	m := g.member(id)
 	switch {
-	case i < 0:
+	case m == nil:
 		return nil, unknownMember
-	case generation != n.group.Generation:
-		return &n.group.Members[i], illegalGeneration
+	case generation != g.Generation:
+		return m, illegalGeneration
 	}
-	return &n.group.Members[i], ""
+	return m, ""
 }
 
 // join handles JoinGroup. In a stable group it starts a rebalance, in which every member gives up its partitions and rejoins.
-func (n *broker) join(from engine.NodeID, e JoinGroup, out *engine.Out) {
-	g := &n.group
-	m, refused := n.validateMember(e.Member, g.Generation)
+func (n *broker) join(g *group, from engine.NodeID, e JoinGroup, out *engine.Out) {
+	m, refused := n.validateMember(g, e.Member, g.Generation)
 	expected := slices.Index(g.Expected, e.Member)
 	switch {
 	case refused == unknownMember && e.Member == 0:
 		g.Next++
-		id := n.commits.Leader.LeaderEpoch*1000 + g.Next
+		id := n.commits.Leader.LeaderEpoch * 1000
+		for i := range n.groups { // no two groups share an ID, since it names the member's session timer
+			id += n.groups[i].Next
+		}
 		g.Expected = append(g.Expected, id)
 		out.Send(from, JoinGroupResponse{Error: memberRequired, Member: id})
 		return
@@ -146,45 +160,44 @@ func (n *broker) join(from engine.NodeID, e JoinGroup, out *engine.Out) {
 		g.Members = append(g.Members, member{ID: e.Member, Node: from})
 		m = &g.Members[len(g.Members)-1]
 		out.SetTimer(memberSession{m.ID}, n.Params.Session)
-		out.Note("% joins the group.", from)
+		out.Note("% joins %.", from, g.name())
 	}
 	m.Joined, m.Owned = true, e.Owned
 	switch g.State {
 	case groupEmpty:
 		g.State, g.Added = groupInitialDelay, false
-		out.SetTimer(rebalance{}, n.Params.InitialRebalanceDelay)
+		g.setTimer(n.Params.InitialRebalanceDelay, out)
 		return
 	case groupInitialDelay:
 		g.Added = true
 		return
 	case groupCompletingRebalance, groupStable:
-		n.prepareRebalance(out)
+		n.prepareRebalance(g, out)
 	}
-	n.tryCompleteJoin(out)
+	n.tryCompleteJoin(g, out)
 }
 
 // prepareRebalance starts a rebalance. Members learn of it from their next heartbeat.
-func (n *broker) prepareRebalance(out *engine.Out) {
-	n.group.State = groupPreparingRebalance
-	for i := range n.group.Members {
-		if m := &n.group.Members[i]; m.Synced {
+func (n *broker) prepareRebalance(g *group, out *engine.Out) {
+	g.State = groupPreparingRebalance
+	for i := range g.Members {
+		if m := &g.Members[i]; m.Synced {
 			m.Synced = false
 			out.Send(m.Node, SyncGroupResponse{Error: rebalancing})
 		}
 	}
-	out.SetTimer(rebalance{}, n.Params.MaxPollInterval)
+	g.setTimer(n.Params.MaxPollInterval, out)
 }
 
 // tryCompleteJoin starts the next generation if all members have joined.
-func (n *broker) tryCompleteJoin(out *engine.Out) {
-	g := &n.group
+func (n *broker) tryCompleteJoin(g *group, out *engine.Out) {
 	if slices.ContainsFunc(g.Members, func(m member) bool { return !m.Joined }) {
 		return
 	}
-	out.CancelTimer(rebalance{})
+	g.cancelTimer(out)
 	if len(g.Members) == 0 {
 		g.State = groupEmpty
-		n.storeGroup(out)
+		n.storeGroup(g, out)
 		return
 	}
 	g.Generation++
@@ -197,9 +210,9 @@ func (n *broker) tryCompleteJoin(out *engine.Out) {
 		all = append(all, JoinedMember{m.ID, m.Node, m.Owned})
 	}
 	if g.Generation > 1 {
-		out.Chapter("The group rebalances")
+		out.Chapter("% rebalances", g.id.named("The group"))
 	}
-	out.Note("% starts generation % of the group with %.", n.ID, g.Generation, say.Count(len(all), "member", "members"))
+	out.Note("% starts generation % of % with %.", n.ID, g.Generation, g.name(), say.Count(len(all), "member", "members"))
 	for i := range g.Members {
 		m := &g.Members[i]
 		m.Joined, m.Share = false, nil
@@ -213,8 +226,7 @@ func (n *broker) tryCompleteJoin(out *engine.Out) {
 }
 
 // applyAssignment records the group leader's assignment.
-func (n *broker) applyAssignment(shares []Share, out *engine.Out) {
-	g := &n.group
+func (n *broker) applyAssignment(g *group, shares []Share, out *engine.Out) {
 	g.State = groupStable
 	owners := make([]engine.NodeID, len(n.replicas))
 	for i := range g.Members {
@@ -240,16 +252,16 @@ func (n *broker) applyAssignment(shares []Share, out *engine.Out) {
 		out.Note("The rebalance reassigns %.", say.Count(g.Moved, "partition", "partitions"))
 	}
 	g.Owners = owners
-	n.storeGroup(out)
+	n.storeGroup(g, out)
 }
 
 // sendAssignments responds to pending SyncGroup requests once the assignment is replicated.
-func (n *broker) sendAssignments(out *engine.Out) {
-	if n.group.State != groupStable || n.commits.hw < n.group.Stored {
+func (n *broker) sendAssignments(g *group, out *engine.Out) {
+	if g.State != groupStable || n.commits.hw < g.Stored {
 		return
 	}
-	for i := range n.group.Members {
-		if m := &n.group.Members[i]; m.Synced {
+	for i := range g.Members {
+		if m := &g.Members[i]; m.Synced {
 			m.Synced = false
 			out.Send(m.Node, SyncGroupResponse{Partitions: m.Share})
 		}
@@ -257,57 +269,13 @@ func (n *broker) sendAssignments(out *engine.Out) {
 }
 
 // removeMember removes a member and starts a rebalance.
-func (n *broker) removeMember(id int, out *engine.Out) {
-	g := &n.group
+func (n *broker) removeMember(g *group, id int, out *engine.Out) {
 	out.CancelTimer(memberSession{id})
 	g.Members = slices.DeleteFunc(g.Members, func(m member) bool { return m.ID == id })
 	if g.State > groupPreparingRebalance {
-		n.prepareRebalance(out)
+		n.prepareRebalance(g, out)
 	}
 	if g.State == groupPreparingRebalance || len(g.Members) == 0 {
-		n.tryCompleteJoin(out)
+		n.tryCompleteJoin(g, out)
 	}
-}
-
-// commit appends offsets to __consumer_offsets. The response waits until the ISR has them.
-func (n *broker) commit(from engine.NodeID, e OffsetCommit, out *engine.Out) {
-	if _, refused := n.validateMember(e.Member, e.Generation); refused != "" {
-		out.Note("% rejects %'s offset commit with %.", n.ID, from, string(refused))
-		out.Send(from, OffsetCommitResponse{refused})
-		return
-	}
-	r := &n.commits
-	records := make([]Record, len(e.Offsets))
-	for i, o := range e.Offsets {
-		records[i] = Record{LeaderEpoch: r.Leader.LeaderEpoch, Key: strconv.Itoa(o.Partition), Value: strconv.Itoa(o.Offset)}
-	}
-	n.append(offsetsPartition, records, out)
-	r.pendingAcks = append(slices.Clip(r.pendingAcks), pendingAck{from, OffsetCommitResponse{}, len(r.log)})
-	n.appended(offsetsPartition, out)
-}
-
-// committed responds to OffsetFetch with each partition's committed offset, or −1.
-func (n *broker) committed(from engine.NodeID, out *engine.Out) {
-	if !n.coordinates() {
-		out.Send(from, OffsetFetchResponse{Error: notCoordinator})
-		return
-	}
-	offsets := make([]int, len(n.replicas))
-	for p := range offsets {
-		offsets[p] = n.commits.committed(p)
-	}
-	out.Send(from, OffsetFetchResponse{Offsets: offsets})
-}
-
-// committed returns a partition's last committed offset, or −1. A new coordinator reads the whole log that it inherited, because its high
-// watermark may trail its predecessor's.
-func (r *replica) committed(partition int) int {
-	key := strconv.Itoa(partition)
-	for _, x := range slices.Backward(r.log[:max(r.hw, r.epochStart)]) {
-		if x.Key == key {
-			offset, _ := strconv.Atoi(x.Value)
-			return offset
-		}
-	}
-	return -1
 }

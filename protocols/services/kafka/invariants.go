@@ -108,7 +108,8 @@ func checkLogsMatch(g *engine.Global) error {
 func checkSingleOwner(g *engine.Global) error {
 	for a, one := range engine.Changed[*consumer](g) {
 		for b, other := range engine.Each[*consumer](g) {
-			if a == b || one.phase < fetchingOffsets || other.phase < fetchingOffsets || one.generation != other.generation {
+			if a == b || one.phase < fetchingOffsets || other.phase < fetchingOffsets || one.generation != other.generation ||
+				one.groupIDOf(a) != one.groupIDOf(b) {
 				continue
 			}
 			if one.member/1000 != other.member/1000 && !storesGroup(g) {

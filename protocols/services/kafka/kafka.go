@@ -44,8 +44,9 @@ var Protocol = engine.Protocol{
 	Invariants: invariants(),
 	Monitors:   monitors(),
 	Goals:      goals(),
-	Audit:      engine.Audit{Lost: lostRecords, Duplicated: duplicatedRecords, Waiting: waitingRecords, FailedButApplied: failedRecords},
-	Explore:    exploration(),
+	Audit: engine.Audit{Lost: inAnyGroup(lostRecords), Duplicated: inAnyGroup(duplicatedRecords), Waiting: inAnyGroup(waitingRecords),
+		FailedButApplied: inAnyGroup(failedRecords)},
+	Explore: exploration(),
 
 	Layout:   engine.Tiers,
 	Seconds:  true,

@@ -69,7 +69,9 @@ func (n *broker) resign(i int, out *engine.Out) {
 	}
 	r.leaderState = leaderState{}
 	if i == offsetsPartition {
-		n.unloadGroup(out)
+		for k := range n.groups {
+			n.groups[k].unload(out)
+		}
 	}
 	n.completeFetches(i, out)
 }
@@ -270,7 +272,9 @@ func (n *broker) advanceHW(i int, out *engine.Out) {
 	if n.raiseHW(i, to, out) {
 		n.completeFetches(i, out) // consumers can read the newly committed records
 		if i == offsetsPartition {
-			n.sendAssignments(out)
+			for k := range n.groups {
+				n.sendAssignments(&n.groups[k], out)
+			}
 		}
 	}
 	left := 0

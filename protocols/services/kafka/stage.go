@@ -43,7 +43,7 @@ func stage(scene *engine.Scene) {
 		s.broker(n).In(topic)
 	}
 	for _, n := range engine.Each[*consumer](&s.Global) {
-		s.consumer(n).In(s.Group("Consumer group"))
+		s.consumer(n).In(s.groupBox(n.groupIDOf(n.ID)))
 	}
 	s.replication()
 	s.Legend(engine.Sample(engine.Committed), "committed").Ink = 1
@@ -55,6 +55,16 @@ func stage(scene *engine.Scene) {
 		s.Legend(engine.CursorSample, "fetch position")
 	}
 	s.Thumbnail = []engine.End{engine.At(s.OfRole("broker")[0])}
+}
+
+// groupBox returns the box around a group's consumers. A named group has a shorter title, to leave room for its lag.
+func (s *topicScene) groupBox(id groupID) *engine.Group {
+	if id == "" {
+		return s.Group("Consumer group")
+	}
+	box := s.Group(id.named("Group"))
+	box.Note = engine.Sprint("lag %", Lag(s.Running, string(id)))
+	return box
 }
 
 func stripName(partition int) string { return "P" + strconv.Itoa(partition) }
@@ -102,7 +112,13 @@ func (s *topicScene) broker(n *broker) *engine.Card {
 		}
 	}
 	if len(s.OfRole("broker")) == 1 && len(s.OfRole("consumer")) > 0 { // a lone broker is the group coordinator
-		c.Fact("committed offsets", "%", s.committedOffsets(n, hosted))
+		for _, id := range n.groupIDs() {
+			label := "committed offsets"
+			if id != "" {
+				label = "offsets of " + string(id)
+			}
+			c.Fact(label, "%", s.committedOffsets(n, id, hosted))
+		}
 	}
 	switch {
 	case !slices.Contains(s.metadata.Live, n.ID) && len(leads) > 0 && !s.Member(n.ID).Down:
@@ -121,11 +137,11 @@ func (s *topicScene) broker(n *broker) *engine.Card {
 	return c.Status("", "")
 }
 
-// committedOffsets lists the group's committed offsets for the partitions that a broker's card shows: "P0 2, P3 1".
-func (s *topicScene) committedOffsets(n *broker, hosted []int) string {
+// committedOffsets lists a group's committed offsets for the partitions that a broker's card shows: "P0 2, P3 1".
+func (s *topicScene) committedOffsets(n *broker, id groupID, hosted []int) string {
 	var offsets []string
 	for _, i := range hosted[:min(len(hosted), maxStripsPerBroker)] {
-		if offset := n.commits.committed(i); offset >= 0 {
+		if offset := n.commits.committed(id, i); offset >= 0 {
 			offsets = append(offsets, stripName(i)+" "+strconv.Itoa(offset))
 		}
 	}
@@ -231,7 +247,13 @@ func (s *topicScene) replica(log *engine.Widget, n *broker, i int, r *replica) *
 
 func (s *topicScene) consumer(n *consumer) *engine.Card {
 	c := s.Card(n.ID, "Consumer", engine.WorkerIcon, 2).NodeStatus()
-	share := (len(s.metadata.Partitions)-1)/len(s.OfRole("consumer")) + 2 // one spare line, for when a member leaves
+	members := 0
+	for _, id := range s.OfRole("consumer") {
+		if n.groupIDOf(id) == n.groupIDOf(n.ID) {
+			members++
+		}
+	}
+	share := (len(s.metadata.Partitions)-1)/members + 2 // one spare line, for when a member leaves
 	table := c.Table(min(share, len(s.metadata.Partitions), 6), engine.Column{Chars: 3}, engine.Column{Name: "position", Chars: 5}, engine.Column{Name: "lag", Chars: 4})
 	for _, claim := range n.claims {
 		if claim.Partition >= len(s.metadata.Partitions) {
