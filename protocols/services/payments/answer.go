@@ -92,6 +92,9 @@ func explainDoubleCharge(a *engine.Answer, l *ledger) {
 	var first, second engine.Moment
 	seen := map[string]engine.Moment{}
 	for _, m := range a.Past.Remembered(charged) {
+		if l.refunded[int(m.N)] {
+			continue
+		}
 		if first = seen[m.Text]; first.Happened() {
 			second = m
 			break

@@ -38,6 +38,17 @@ func monitors() []engine.Monitor {
 		New: func() engine.Observer { return &keyMonitor{} }}}
 }
 
+func invariants() []engine.Invariant {
+	return []engine.Invariant{{Name: "refund-once", Title: "A charge is refunded at most once", Check: func(g *engine.Global) error {
+		for _, p := range engine.Each[*provider](g) {
+			if p.refunds != len(p.refunded) {
+				return engine.Violated("%d refunds were paid for %s", p.refunds, say.Count(len(p.refunded), "charge", "charges"))
+			}
+		}
+		return nil
+	}}}
+}
+
 // paymentFor returns the successful payment that an operation's result names, or nil if the ledger doesn't have it.
 func (l *ledger) paymentFor(op *engine.Op, result Charged) *payment {
 	number, _ := strconv.Atoi(strings.TrimPrefix(result.ID, "ch_"))

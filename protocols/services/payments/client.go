@@ -27,8 +27,9 @@ type client struct {
 
 type call struct {
 	Op         engine.OpID
-	Charge     Charge // of a list, only the order
+	Charge     Charge // of a list, only the order; of a refund, also the key
 	IsList     bool
+	IsRefund   bool
 	Retries    int
 	BackingOff bool
 }
@@ -41,6 +42,12 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		c.send(call{Op: in.Op, Charge: c.complete(e)}, out)
 	case List:
 		c.send(call{Op: in.Op, Charge: Charge{Order: e.Order}, IsList: true}, out)
+	case Refund:
+		c.send(call{Op: in.Op, Charge: c.complete(Charge{Order: e.Order, IdempotencyKey: e.IdempotencyKey}), IsRefund: true}, out)
+	case RefundResponse:
+		if c.awaits(e.Call, e.Order, out) {
+			c.end(e.Call, e.result(), out)
+		}
 	case Response:
 		c.receive(e, out)
 	case timeout:
@@ -61,7 +68,9 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		delete(c.calls, e.Call)
 		k.BackingOff = false
 		c.retries++
-		out.Remember(retried, k.Charge.Order, 0)
+		if !k.IsRefund {
+			out.Remember(retried, k.Charge.Order, 0)
+		}
 		c.send(k, out)
 	}
 }
@@ -88,15 +97,25 @@ func (c *client) send(k call, out *engine.Out) {
 	out.SetTimer(timeout{c.lastID}, c.Params.Timeout)
 	if to := engine.ID('n', 1); k.IsList {
 		out.Send(to, ListCharges{c.lastID, k.Charge.Order})
+	} else if k.IsRefund {
+		out.Send(to, CreateRefund{c.lastID, Refund{k.Charge.Order, k.Charge.IdempotencyKey}})
 	} else {
 		out.Send(to, CreateCharge{c.lastID, k.Charge})
 	}
 }
 
+// awaits reports whether the client still waits for a response that has arrived.
+func (c *client) awaits(id int, order string, out *engine.Out) bool {
+	if k, open := c.calls[id]; open && !k.BackingOff {
+		return true
+	}
+	out.Aside("The response for order % arrives too late, and % discards it.", order, c.ID)
+	return false
+}
+
 func (c *client) receive(r Response, out *engine.Out) {
-	switch k, open := c.calls[r.Call]; {
-	case !open || k.BackingOff:
-		out.Aside("The response for order % arrives too late, and % discards it.", r.Order, c.ID)
+	switch k := c.calls[r.Call]; {
+	case !c.awaits(r.Call, r.Order, out):
 	case r.Status == statusConflict:
 		c.fail(r.Call, Unknown{r.Status}, "gets a 409", out)
 	case r.Status != statusOK:
@@ -119,7 +138,7 @@ func (c *client) fail(id int, result Unknown, how string, out *engine.Out) {
 	k := c.calls[id]
 	if k.Retries >= c.Params.MaxNetworkRetries {
 		out.Note("%'s request for order % %. The outcome is unknown.", c.ID, k.Charge.Order, how)
-		if !k.IsList {
+		if !k.IsList && !k.IsRefund {
 			c.gaveUp[k.Op] = k.Charge.Order
 		}
 		c.end(id, result, out)

@@ -6,7 +6,10 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-const diskJournal = "journal"
+const (
+	diskJournal = "journal"
+	diskRefunds = "refunds"
+)
 
 // A payment is a charge that the provider has accepted.
 type payment struct {
@@ -21,11 +24,23 @@ type record struct {
 	Decided int
 }
 
+// A refundRecord is the result of a request for a refund: the payments that it refunded, or an error to replay.
+type refundRecord struct {
+	Refund   Refund
+	Expires  engine.Time // for its key
+	Payments []int
+	Error    string
+}
+
 // A ledger is the provider's durable state. Payments are numbered from 1.
 type ledger struct {
 	payments []payment
 	keys     map[string]int // the last payment with each key
-	orders   map[string]int // successful charges of each order
+	orders   map[string]int // successful charges of each order, less its refunds
+
+	refunded   map[int]bool // by payment
+	refundKeys map[string]refundRecord
+	refunds    int
 
 	pending, charged, doubled int // doubled counts the orders with more than one charge
 }
@@ -33,11 +48,27 @@ type ledger struct {
 func chargeID(number int) string { return "ch_" + strconv.Itoa(number) }
 
 func readLedger(disk *engine.Disk) ledger {
-	l := ledger{keys: map[string]int{}, orders: map[string]int{}}
+	l := ledger{keys: map[string]int{}, orders: map[string]int{}, refunded: map[int]bool{}, refundKeys: map[string]refundRecord{}}
 	for _, r := range engine.Records[record](disk, diskJournal) {
 		l.apply(&r)
 	}
+	for _, r := range engine.Records[refundRecord](disk, diskRefunds) {
+		l.applyRefund(&r)
+	}
 	return l
+}
+
+func (l *ledger) applyRefund(r *refundRecord) {
+	if key := r.Refund.IdempotencyKey; key != "" {
+		l.refundKeys[key] = *r
+	}
+	for _, number := range r.Payments {
+		l.refunded[number] = true
+		l.refunds++
+		if l.orders[r.Refund.Order]--; l.orders[r.Refund.Order] == 1 {
+			l.doubled--
+		}
+	}
 }
 
 func (l *ledger) apply(r *record) {

@@ -16,7 +16,7 @@ type (
 		IdempotencyKey string `max:"255" help:"requests with the same key create at most one charge"`
 		Card           string `oneof:"valid declined" help:"whether the card network approves the card"`
 	}
-	// List counts an order's successful charges.
+	// List counts an order's successful charges that have not been refunded.
 	List struct {
 		Order string `required:"true" min:"1" max:"40" help:"the order"`
 	}
@@ -33,6 +33,7 @@ const (
 	statusOK       = 200
 	statusMismatch = 400
 	statusDeclined = 402
+	statusNotFound = 404
 	statusConflict = 409
 )
 
@@ -43,7 +44,7 @@ type (
 		ID       string
 		Replayed bool
 	}
-	// Listed is the number of an order's successful charges.
+	// Listed is the number of an order's successful charges that have not been refunded.
 	Listed struct{ Count int }
 	// Rejected means that the card was declined (402), or that the key was first used with other parameters (400).
 	Rejected struct{ Status int }

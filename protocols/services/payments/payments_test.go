@@ -44,25 +44,33 @@ func TestNoOrderOfEventsChargesAKeyTwice(t *testing.T) {
 func TestResults(t *testing.T) {
 	const keyed, plain = "command c1 charge order=o1 idempotency-key=k", "command c1 charge order=o1"
 	const wait, list = "run 1s", "command c1 list order=o1"
+	const refund, keyedRefund = "command c1 refund order=o1", "command c1 refund order=o1 idempotency-key=k"
 	first, replayed, second := Charged{ID: "ch_1"}, Charged{ID: "ch_1", Replayed: true}, Charged{ID: "ch_2"}
 	for name, c := range map[string]struct {
 		params string
 		lines  []string
 		want   []any // nil for an unknown outcome
 	}{
-		"a replay":             {"", []string{keyed, wait, keyed, wait, list}, []any{first, replayed, Listed{1}}},
-		"no key":               {"", []string{plain, wait, plain, wait, list}, []any{first, second, Listed{2}}},
-		"another amount":       {"", []string{keyed, wait, keyed + " amount=5", wait, keyed}, []any{first, Rejected{400}, replayed}},
-		"a 409 is not saved":   {"", []string{keyed, keyed, wait, keyed}, []any{first, nil, replayed}},
-		"a pending charge":     {"", []string{keyed, list}, []any{first, Listed{0}}},
-		"a decline is saved":   {"", []string{keyed + " card=declined", wait, keyed + " card=declined", wait, "expect replays = 1", list}, []any{Rejected{402}, Rejected{402}, Listed{0}}},
-		"a timeout":            {"timeout=50ms", []string{plain, wait, list}, []any{nil, Listed{1}}},
-		"expiry":               {"key-ttl=1500ms", []string{keyed, wait, keyed, wait, keyed}, []any{first, replayed, second}},
-		"no expiry in flight":  {"key-ttl=1ms", []string{keyed, "run 50ms", keyed}, []any{first, nil}},
-		"a restart":            {"", []string{keyed, wait, "crash n1", "expect charges = 1", "expect lost-writes = 0", "restart n1", wait, keyed}, []any{first, replayed}},
-		"a crash in flight":    {"", []string{keyed, "run 50ms", "crash n1", wait, "restart n1", wait, keyed}, []any{nil, replayed}},
-		"a key for each call":  {"max-network-retries=1", []string{plain, wait, plain}, []any{first, second}},
-		"a lost disk is found": {"", []string{keyed, wait, "lose n1", "restart n1", wait, "expect lost-writes = 1"}, []any{first}},
+		"a replay":              {"", []string{keyed, wait, keyed, wait, list}, []any{first, replayed, Listed{1}}},
+		"no key":                {"", []string{plain, wait, plain, wait, list}, []any{first, second, Listed{2}}},
+		"another amount":        {"", []string{keyed, wait, keyed + " amount=5", wait, keyed}, []any{first, Rejected{400}, replayed}},
+		"a 409 is not saved":    {"", []string{keyed, keyed, wait, keyed}, []any{first, nil, replayed}},
+		"a pending charge":      {"", []string{keyed, list}, []any{first, Listed{0}}},
+		"a decline is saved":    {"", []string{keyed + " card=declined", wait, keyed + " card=declined", wait, "expect replays = 1", list}, []any{Rejected{402}, Rejected{402}, Listed{0}}},
+		"a timeout":             {"timeout=50ms", []string{plain, wait, list}, []any{nil, Listed{1}}},
+		"expiry":                {"key-ttl=1500ms", []string{keyed, wait, keyed, wait, keyed}, []any{first, replayed, second}},
+		"no expiry in flight":   {"key-ttl=1ms", []string{keyed, "run 50ms", keyed}, []any{first, nil}},
+		"a restart":             {"", []string{keyed, wait, "crash n1", "expect charges = 1", "expect lost-writes = 0", "restart n1", wait, keyed}, []any{first, replayed}},
+		"a crash in flight":     {"", []string{keyed, "run 50ms", "crash n1", wait, "restart n1", wait, keyed}, []any{nil, replayed}},
+		"a key for each call":   {"max-network-retries=1", []string{plain, wait, plain}, []any{first, second}},
+		"a refund":              {"", []string{plain, plain + " card=declined", wait, refund, wait, refund, list, "expect refunds = 1"}, []any{first, Rejected{402}, Refunded{Count: 1}, NothingToRefund{400}, Listed{0}}},
+		"two charges refunded":  {"", []string{plain, plain, wait, refund, wait, "crash n1", "expect charges = 0", "expect duplicate-writes = 0"}, []any{first, second, Refunded{Count: 2}}},
+		"a refund too early":    {"", []string{refund, plain, refund, wait, list}, []any{NothingToRefund{404}, first, ChargePending{}, Listed{1}}},
+		"a refund's key":        {"", []string{plain, wait, keyedRefund, wait, "crash n1", "restart n1", wait, plain, wait, keyedRefund, list}, []any{first, Refunded{1, false}, second, Refunded{1, true}, Listed{1}}},
+		"an error is saved":     {"", []string{plain, keyedRefund, wait, keyedRefund, refund}, []any{first, ChargePending{}, ChargePending{}, Refunded{Count: 1}}},
+		"a charge's key":        {"", []string{keyed, wait, keyedRefund, refund, keyed, list}, []any{first, Rejected{400}, Refunded{Count: 1}, replayed, Listed{0}}},
+		"a refund's key reused": {"", []string{keyedRefund, keyed}, []any{NothingToRefund{404}, Rejected{400}}},
+		"a lost disk is found":  {"", []string{keyed, wait, "lose n1", "restart n1", wait, "expect lost-writes = 1"}, []any{first}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := "cluster payments network-time=100ms latency=1ms " + c.params

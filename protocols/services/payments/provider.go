@@ -22,6 +22,8 @@ func (p *provider) Step(in engine.Input, out *engine.Out) {
 		p.start(e, out)
 	case CreateCharge:
 		p.create(caller{in.From, e.Call}, e.Charge, in.Now, out)
+	case CreateRefund:
+		out.Send(in.From, p.refund(e, in.Now, out))
 	case cardNetwork:
 		p.decide(e.Charge, out)
 	case ListCharges:
@@ -36,6 +38,7 @@ func (p *provider) start(e engine.Start, out *engine.Out) {
 	p.ledger, p.waiting = readLedger(e.Disk), map[int]caller{}
 	if p.Params.KeysInMemory {
 		clear(p.keys)
+		clear(p.refundKeys)
 	}
 	for i := range p.payments {
 		if p.payments[i].Status == 0 {
@@ -51,6 +54,11 @@ func (p *provider) write(r record, out *engine.Out) {
 }
 
 func (p *provider) create(from caller, c Charge, now engine.Time, out *engine.Out) {
+	if now < p.refundKeys[c.IdempotencyKey].Expires {
+		out.Note("% returns 400: the key % was first used for a refund.", p.ID, c.IdempotencyKey)
+		out.Send(from.From, Response{Call: from.Call, Order: c.Order, Status: statusMismatch})
+		return
+	}
 	if number := p.keys[c.IdempotencyKey]; number != 0 {
 		switch first := &p.payments[number-1]; {
 		case first.Status != 0 && now >= first.Expires:
@@ -122,6 +130,9 @@ func (p *provider) View(v *engine.View) {
 	}
 	v.Field("at the card network", p.pending)
 	v.Field("orders charged more than once", p.doubled)
+	if p.refunds > 0 {
+		v.Field("refunds", p.refunds)
+	}
 	v.Field("replayed results", p.replays)
 	v.Field("conflicts", p.conflicts)
 }

@@ -27,6 +27,9 @@ func stage(s *engine.Scene) {
 		network := s.Inset("network", "Card network", engine.DatabaseIcon, 2)
 		network.Fact("in progress", "%", p.pending)
 		network.Fact("charges", "%", p.charged)
+		if p.refunds > 0 {
+			network.Fact("refunds", "%", p.refunds)
+		}
 		serving.Failures(network, "double charges", p.doubled)
 		s.Link(card.End, network.End, engine.DataLink, "")
 		s.Thumbnail = []engine.End{card.End}
@@ -49,6 +52,8 @@ func (p *provider) drawPayments(card *engine.Card, now engine.Time) {
 			result, mark = "pending", engine.Doubtful
 		case paid.Status == statusDeclined:
 			result, mark = "declined", engine.Unmarked
+		case p.refunded[i+1]:
+			result, mark = "refunded", engine.Unmarked
 		case p.orders[paid.Charge.Order] > 1:
 			mark = engine.Undone
 		}
