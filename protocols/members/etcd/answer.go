@@ -12,7 +12,7 @@ func (n *server) remember(topic string, lease int, out *engine.Out) {
 		return
 	}
 	for _, k := range order.Keys(n.keys) {
-		if n.keys[k].Lease == lease {
+		if n.keys[k].Lease == lease && isInstanceKey(k) {
 			out.Remember(topic, instanceOf(k).String(), int64(n.leases[lease]))
 		}
 	}

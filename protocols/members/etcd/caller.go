@@ -95,6 +95,8 @@ func (c *caller) read(r *RangeResponse, out *engine.Out) {
 	c.resume(out)
 }
 
+func isInstanceKey(key string) bool { return strings.HasPrefix(key, fleet.Path) }
+
 func instanceOf(key string) engine.NodeID {
 	id, err := engine.ParseID(strings.TrimPrefix(key, fleet.Path+"/"))
 	if err != nil {

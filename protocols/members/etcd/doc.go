@@ -1,4 +1,4 @@
-// Package etcd models etcd 3.6, a strongly consistent key-value store, used as a service registry. Consensus runs on the real etcd/raft
+// Package etcd models etcd 3.6, a strongly consistent key-value store, used as a service registry and for locks. Consensus runs on the real etcd/raft
 // library, through package raft. The rest of the server and the clients are a model with etcd's names, defaults and rules.
 //
 // # Guarantees
@@ -20,7 +20,15 @@
 // resumes the watch on another server. A server that has had no leader for 3 election timeouts closes its clients' streams, as clients
 // request with WithRequireLeader.
 //
-// Elections. With pre-vote=false, a server that is cut off keeps increasing its term, and deposes the leader when it returns.
+// Locks. A node of the role application, of which there are none by default, runs clientv3's concurrency package. The commands lock, try-lock and
+// campaign start a session: a lease with keepalives. Each puts the key NAME/LEASE in a transaction, and the key with the lowest create
+// revision holds the lock. Every other session watches the key just before its own. A lock then checks that its key still exists, but a
+// campaign does not. The result is the key's create revision, which is a fencing token. A put with token= succeeds only while that key exists.
+//
+// A session ends when its lease is gone, or when no keepalive has been acknowledged for a TTL. A waiting command then fails. Nothing
+// interrupts a holder, so after a pause two clients can believe that they hold one lock: see the goal holders.
+//
+// Raft elections. With pre-vote=false, a server that is cut off keeps increasing its term, and deposes the leader when it returns.
 //
 // Connections. gRPC raises a keepalive time below 10 s to 10 s, so with the defaults a client leaves a silent server 16 s after it last
 // received data. It retries pending lookups on the next server.
@@ -37,8 +45,10 @@
 //   - A lease's ID is the index of its log entry; etcd generates one.
 //   - A client uses one server at a time; clientv3 balances requests across all reachable servers.
 //   - A leader that was paused does not confirm its leadership before it renews a lease.
-//   - Not modeled: transactions, reads at past revisions, membership changes, snapshots, lease checkpoints, progress notifications,
-//     automatic compaction and authentication.
+//   - Each lock has its own session, and unlock and resign revoke its lease instead of first deleting the key. A command for a lock that
+//     the client already holds returns without asking a server.
+//   - Not modeled: other transactions, Proclaim and Observe, reads at past revisions, membership changes, snapshots, lease checkpoints,
+//     progress notifications, automatic compaction and authentication.
 //
 // # Injectable bugs
 //
@@ -48,7 +58,7 @@
 // # Sources
 //
 //   - The server: lessor.go, v3_server.go, watchable_store.go and interceptor.go.
-//   - clientv3: lease.go, watch.go and concurrency/session.go.
+//   - clientv3: lease.go and watch.go, and session.go, mutex.go, election.go and key.go in concurrency.
 //   - etcdctl: ctl.go.
 //   - The documentation: "etcd API guarantees".
 package etcd

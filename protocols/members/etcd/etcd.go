@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/clientv3"
 	"quorumlab/protocols/internal/realkeys"
 	"quorumlab/protocols/members/fleet"
 	"quorumlab/protocols/raft"
@@ -25,20 +26,21 @@ var Protocol = engine.Protocol{
 			NoAdd: "membership changes are not modeled here; the raft engine has them"},
 		fleet.Instances(3, engine.New(func(c engine.Config[Params]) engine.Node { return &instance{Config: c} })),
 		fleet.Callers(engine.New(func(c engine.Config[Params]) engine.Node { return &caller{Config: c} })),
+		applications(),
 	},
 	Params: defaults(),
 	Messages: slices.Concat([]any{LeaseGrant{}, Put{}, LeaseRevoke{}, LeaseKeepAlive{}, Range{}, Watch{}, Ping{}, LeaseGrantResponse{}, PutResponse{},
 		LeaseRevokeResponse{}, LeaseKeepAliveResponse{}, RangeResponse{}, WatchCreated{}, WatchResponse{}, Compacted{}, NoLeader{}, Pong{}, LeaseRenew{}, LeaseRenewed{},
-		engine.Closed{}}, fleet.Messages(), raft.Parts().Messages),
-	Timers: slices.Concat([]any{readAgain{}, noLeader{}, expire{}, ping{}, lost{}, reconnect{}, timeout{}, keepAlive{}, deadline{}}, fleet.Timers(), raft.Parts().Timers),
-	Later:  raft.Parts().Later,
+		engine.Closed{}}, fleet.Messages(), raft.Parts().Messages, lockMessages()),
+	Timers: slices.Concat([]any{readAgain{}, noLeader{}, expire{}, ping{}, lost{}, reconnect{}, timeout{}, keepAlive{}, deadline{}}, fleet.Timers(), raft.Parts().Timers, lockTimers()),
+	Later:  slices.Concat(raft.Parts().Later, lockMessages(), lockTimers(), clientv3.Commands(), clientv3.Results()),
 
-	Results:    append([]any{Done{}, Refused{}}, fleet.Results()...),
+	Results:    slices.Concat([]any{Done{}, Refused{}}, fleet.Results(), clientv3.Results()),
 	Facts:      append([]any{Changed{}, Knows{}}, raft.Parts().Facts...),
 	Assumes:    engine.Assumptions{FIFO: true, Connections: true, WholeBatches: true},
 	Invariants: append(invariants(), raft.Parts().Invariants...),
 	Monitors:   append(monitors(), raft.Parts().Monitors...),
-	Goals:      append(raft.Parts().Goals, goals()...),
+	Goals:      slices.Concat(raft.Parts().Goals, fleet.Goals(), storeGoals(), lockGoals()),
 	Audit:      engine.Audit{Lost: lostRegistrations, Stale: fleet.StaleLookups, Keep: fleet.KeepStop},
 	Explore:    exploration(),
 
@@ -48,13 +50,13 @@ var Protocol = engine.Protocol{
 	Sandbox:  sandbox(),
 	Minutes:  true,
 	Epoch:    raft.Parts().Epoch,
-	Statuses: append(raft.Parts().Statuses, fleet.Statuses()...),
+	Statuses: slices.Concat(raft.Parts().Statuses, fleet.Statuses(), applicationStatuses()),
 	Kinds:    kinds(),
 	Panels:   append(fleet.Panels(), raft.Parts().Panels...),
 	Spans:    spans(),
 }
 
-// The results of Compaction.
+// The results of Compaction, and of a client's commands.
 type (
 	Done    struct{}
 	Refused struct{ Why string }

@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,7 +18,23 @@ func TestConformance(t *testing.T) {
 	quick := defaults()
 	quick.Timers, quick.TTL, quick.ElectionTimeout = "timeouts", 2*engine.Second, 500*engine.Millisecond
 	quick.Consistency, quick.KeepaliveTime = serializable, 10*engine.Second
-	enginetest.Run(t, &Protocol, enginetest.Goals("leader"), enginetest.Params(defaults(), quick), enginetest.Reconfigures(), recovery(1), recovery(2))
+	enginetest.Run(t, &Protocol, enginetest.Goals("leader"), enginetest.Params(defaults(), quick), enginetest.Reconfigures(), recovery(1), recovery(2),
+		enginetest.Unless(waitsForAHolder))
+}
+
+// waitsForAHolder reports whether clients wait, and only for locks that live sessions hold.
+func waitsForAHolder(g *engine.Global) (waits bool) {
+	for _, a := range engine.Each[*application](g) {
+		for _, s := range a.sessions {
+			if s.Acquired != 0 {
+				continue
+			}
+			if waits = slices.ContainsFunc(holders(g), func(h holder) bool { return h.Name == s.Name && !h.Expired }); !waits {
+				return false
+			}
+		}
+	}
+	return waits
 }
 
 func TestScenariosRunAsTheySay(t *testing.T) {

@@ -66,8 +66,7 @@ func (n *server) expire(e expire, in engine.Input, out *engine.Out) {
 		return
 	}
 	if !n.expired[e.Lease] {
-		out.Note("Lease % expires without a keepalive. % proposes revoking it.", e.Lease, n.ID)
-		out.Chapter("Lease % expires", e.Lease)
+		n.explainExpiry(e.Lease, out)
 		n.remember(discovery.Noticed, e.Lease, out)
 		n.expired[e.Lease] = true
 	}

@@ -24,23 +24,28 @@ type readBatch struct {
 type lookup struct {
 	For   engine.NodeID
 	Range Range
-	Since int // the first ReadIndex request that can serve it
+	Key   RangeKey // in place of Range, if its Key is set
+	Since int      // the first ReadIndex request that can serve it
 }
 
 // lookup serves a serializable Range immediately, and a linearizable one after ReadIndex.
-func (n *server) lookup(in engine.Input, r Range, out *engine.Out) {
-	if r.Serializable {
-		n.found(lookup{For: in.From, Range: r}, out)
+func (n *server) lookup(in engine.Input, l lookup, out *engine.Out) {
+	if l.For = in.From; l.Range.Serializable || l.Key.Serializable {
+		n.found(l, out)
 		return
 	}
-	since := n.asked + 1
-	n.lookups = append(n.lookups, lookup{in.From, r, since})
+	l.Since = n.asked + 1
+	n.lookups = append(n.lookups, l)
 	if !n.asking {
 		n.startReadIndex(in, out)
 	}
 }
 
 func (n *server) found(l lookup, out *engine.Out) {
+	if l.Key.Key != "" {
+		out.Send(l.For, n.rangeKey(l.Key))
+		return
+	}
 	out.Send(l.For, RangeResponse{l.Range.Lookup, n.revision, n.withPrefix(l.Range.Prefix)})
 }
 

@@ -9,7 +9,7 @@ import (
 type Params struct {
 	HeartbeatInterval engine.Duration `help:"how often the leader sends heartbeats" min:"10ms" max:"1s" alias:"heartbeat-interval:ms"`
 	ElectionTimeout   engine.Duration `help:"how long a follower waits for a heartbeat before it starts an election, randomized up to twice this value; etcd requires at least 5 heartbeat intervals, which is not enforced here" min:"50ms" max:"50s" alias:"election-timeout:ms"`
-	TTL               engine.Duration `help:"the TTL of an instance's lease, which it renews every third of the TTL; servers grant at least 1.5 election timeouts" min:"2s" max:"1h" alias:"ttl:s"`
+	TTL               engine.Duration `help:"the TTL of an instance's or a session's lease, which is renewed every third of the TTL; servers grant at least 1.5 election timeouts" min:"2s" max:"1h" alias:"ttl:s"`
 	Consistency       string          `oneof:"linearizable serializable" help:"the consistency of lookups: linearizable confirms the commit index with a quorum; serializable reads the server's local state" values:"l=linearizable s=serializable"`
 
 	DialTimeout      engine.Duration `help:"how long a client waits to establish a connection" min:"10ms" max:"1m"`

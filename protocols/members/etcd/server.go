@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/members/fleet"
 	"quorumlab/protocols/members/internal/discovery"
 	"quorumlab/protocols/raft"
 )
@@ -20,12 +21,13 @@ type server struct {
 	store
 	applied uint64 // index of the last applied log entry
 
-	started    engine.Time // start time on its own clock, which keeps request tags unique across restarts
-	number     int         // ID of its last request
-	waits      []wait      // requests not yet applied
-	readBatch              // pending linearizable lookups
-	streams    []stream
-	leaderless bool // it has no known leader
+	started       engine.Time // start time on its own clock, which keeps request tags unique across restarts
+	number        int         // ID of its last request
+	waits         []wait      // requests not yet applied
+	readBatch                 // pending linearizable lookups
+	streams       []stream
+	deleteWatches []deleteWatch
+	leaderless    bool // it has no known leader
 
 	primary uint64       // the term in which it is the primary lessor, or 0
 	expired map[int]bool // leases whose revocation it has proposed
@@ -65,10 +67,18 @@ func (n *server) Step(in engine.Input, out *engine.Out) {
 		n.request(in, e.Request, Put{Key: e.Key, Value: e.Value, Lease: e.Lease})
 	case LeaseRevoke:
 		n.request(in, e.Request, LeaseRevoke{Lease: e.Lease})
+	case Txn:
+		entry := e
+		entry.Request = 0
+		n.request(in, e.Request, entry)
 	case Compaction:
 		n.request(in, 0, e)
 	case Range:
-		n.lookup(in, e, out)
+		n.lookup(in, lookup{Range: e}, out)
+	case RangeKey:
+		n.lookup(in, lookup{Key: e}, out)
+	case WatchDelete:
+		n.watchDelete(deleteWatch{in.From, e}, out)
 	case readAgain:
 		n.readAgain(in, out)
 	case Watch:
@@ -120,9 +130,9 @@ func (n *server) advance(in engine.Input, out *engine.Out) {
 	n.monitorLeader(out)
 }
 
-// request queues a write. It replaces any earlier write from the same client.
+// request queues a write. It replaces any earlier write from the same instance.
 func (n *server) request(in engine.Input, request int, entry any) {
-	if in.From != 0 {
+	if in.From.Letter() == fleet.Instance {
 		n.waits = slices.DeleteFunc(n.waits, func(w wait) bool { return w.For == in.From })
 	}
 	n.number++
@@ -135,7 +145,7 @@ func (n *server) propose(in engine.Input, out *engine.Out) {
 		return
 	}
 	n.waits = slices.DeleteFunc(n.waits, func(w wait) bool {
-		late := w.Text != "" && in.Now-w.Since > engine.Time(n.Params.requestTimeout())
+		late := (w.Text != "" || w.For.Letter() == applicationLetter) && in.Now-w.Since > engine.Time(n.Params.requestTimeout())
 		if late && w.Op != 0 {
 			out.Return(w.Op, Refused{"request timed out"})
 		}
@@ -189,6 +199,10 @@ func (n *server) execute(text string, w *wait, out *engine.Out) (answer any) {
 		return LeaseGrantResponse{w.Request, id, e.TTL}
 	case Put:
 		return PutResponse{w.Request, n.revision + 1, n.put(e)}
+	case Txn:
+		r := n.txn(e)
+		r.Request = w.Request
+		return r
 	case LeaseRevoke:
 		n.remember(discovery.Removed, e.Lease, out)
 		err := n.revoke(e.Lease)
@@ -213,7 +227,7 @@ func parse(text string) any {
 	words, err := engine.Words(text)
 	if err == nil {
 		var e any
-		if e, err = engine.Parse([]any{LeaseGrant{}, Put{}, LeaseRevoke{}, Compaction{}}, words); err == nil {
+		if e, err = engine.Parse([]any{LeaseGrant{}, Put{}, LeaseRevoke{}, Compaction{}, Txn{}}, words); err == nil {
 			return e
 		}
 	}
@@ -225,4 +239,5 @@ func (n *server) forget(client engine.NodeID) {
 	n.waits = slices.DeleteFunc(n.waits, func(w wait) bool { return w.For == client })
 	n.lookups = slices.DeleteFunc(n.lookups, func(l lookup) bool { return l.For == client })
 	n.streams = slices.DeleteFunc(n.streams, func(s stream) bool { return s.For == client })
+	n.deleteWatches = slices.DeleteFunc(n.deleteWatches, func(w deleteWatch) bool { return w.For == client })
 }

@@ -14,31 +14,21 @@ import (
 // maxKeyLines is the most keys that the store's card has room for.
 const maxKeyLines = 6
 
+const clusterGroup = "etcd cluster"
+
 // stage draws the store with its revisions and the Raft members above the data path, which leads from the watching callers to the
 // instances with their leases.
 func stage(s *engine.Scene) {
-	newest := &server{store: newStore()}
-	for _, n := range engine.Each[*server](&s.Global) {
-		if n.applied > newest.applied || n.applied == newest.applied && n.primary > newest.primary {
-			newest = n
-		}
-	}
-	instances, cluster := s.Group(discovery.Instances), s.Group("etcd cluster")
+	newest := newestServer(s)
+	instances, cluster := s.Group(discovery.Instances), s.Group(clusterGroup)
 	for _, i := range engine.Each[*instance](&s.Global) {
 		instanceCard(s, i).In(instances)
 	}
 	instances.Columns, s.Group(discovery.Callers).Columns = 3, 2
 	store := storeCard(s, newest)
 	store.Control = true
-	members := len(s.OfRole("server"))
-	cluster.Note, cluster.Columns = engine.Sprint("Raft, quorum % of %", members/2+1, members), min(members, 3)
-	for _, n := range engine.Each[*server](&s.Global) {
-		c := s.Card(n.ID, "Member", engine.DatabaseIcon, 1).In(cluster).NodeStatus()
-		c.Control = true
-		if cell := c.Fact("revision", "%", n.revision); n.revision < newest.revision {
-			cell.Mark = engine.Doubtful
-		}
-	}
+	memberCards(s, newest, true)
+	applicationCards(s, cluster)
 	for _, n := range engine.Each[*caller](&s.Global) {
 		c := discovery.Caller(s, n.ID, engine.EyeIcon, 0, n.List())
 		if n.watching {
@@ -55,6 +45,31 @@ func stage(s *engine.Scene) {
 	s.Legend(engine.CursorSample, "a watcher's next revision")
 	s.Legend(engine.Sample(engine.Doubtful), "stale")
 	s.Thumbnail = []engine.End{store.End}
+}
+
+// newestServer returns the server that has applied the most.
+func newestServer(s *engine.Scene) *server {
+	newest := &server{store: newStore()}
+	for _, n := range engine.Each[*server](&s.Global) {
+		if n.applied > newest.applied || n.applied == newest.applied && n.primary > newest.primary {
+			newest = n
+		}
+	}
+	return newest
+}
+
+func memberCards(s *engine.Scene, newest *server, control bool) *engine.Group {
+	cluster := s.Group(clusterGroup)
+	members := len(s.OfRole("server"))
+	cluster.Note, cluster.Columns = engine.Sprint("Raft, quorum % of %", members/2+1, members), min(members, 3)
+	for _, n := range engine.Each[*server](&s.Global) {
+		c := s.Card(n.ID, "Member", engine.DatabaseIcon, 1).In(cluster).NodeStatus()
+		c.Control = control
+		if cell := c.Fact("revision", "%", n.revision); n.revision < newest.revision {
+			cell.Mark = engine.Doubtful
+		}
+	}
+	return cluster
 }
 
 // instanceCard shows how much of an instance's lease is left, on the instance's own clock.
@@ -82,7 +97,7 @@ func storeCard(s *engine.Scene, n *server) *engine.Card {
 	keys.Text = "no keys"
 	for _, k := range order.Keys(n.keys) {
 		e := n.keys[k]
-		if row := keys.Row(k, e.Value, strconv.Itoa(e.Lease)); n.expired[e.Lease] || discovery.Gone(s, instanceOf(k)) {
+		if row := keys.Row(engine.Plain(k), engine.Plain(e.Value), strconv.Itoa(e.Lease)); n.expired[e.Lease] || isInstanceKey(k) && discovery.Gone(s, instanceOf(k)) {
 			row.Cells[2].Mark = engine.Doubtful
 		}
 	}
@@ -97,7 +112,7 @@ func storeCard(s *engine.Scene, n *server) *engine.Card {
 		if e.Deleted {
 			sign = "−"
 		}
-		return engine.Cell{Text: sign + strings.TrimPrefix(e.Key, fleet.Path+"/"), Mark: engine.Committed}
+		return engine.Cell{Text: sign + engine.Plain(strings.TrimPrefix(e.Key, fleet.Path+"/")), Mark: engine.Committed}
 	})
 	if n.compacted > 0 {
 		events.Note = engine.Sprint("compacted at %", n.compacted)

@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -26,8 +27,9 @@ type store struct {
 
 // keyEntry is a key's value and lease.
 type keyEntry struct {
-	Value string
-	Lease int // 0 for none
+	Value   string
+	Lease   int // 0 for none
+	Created int // the revision that created it
 }
 
 // newStore returns an empty store at revision 1.
@@ -40,7 +42,7 @@ func (s *store) put(m Put) string {
 		return errNoLease
 	}
 	s.revision++
-	s.keys[m.Key] = keyEntry{m.Value, m.Lease}
+	s.keys[m.Key] = keyEntry{m.Value, m.Lease, cmp.Or(s.keys[m.Key].Created, s.revision)}
 	s.history = append(s.history, Event{Revision: s.revision, Key: m.Key, Value: m.Value})
 	return ""
 }
@@ -81,8 +83,8 @@ func (s *store) compact(revision int) string {
 
 // since returns the events from a revision onward. The result must not be modified.
 func (s *store) since(revision int) []Event {
-	at := slices.IndexFunc(s.history, func(e Event) bool { return e.Revision >= revision })
-	if at < 0 {
+	at, _ := slices.BinarySearchFunc(s.history, revision, func(e Event, revision int) int { return e.Revision - revision })
+	if at == len(s.history) {
 		return nil
 	}
 	return s.history[at:]

@@ -1,6 +1,8 @@
 package etcd
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/members/fleet"
 	"quorumlab/protocols/raft"
@@ -11,16 +13,16 @@ func kinds() []engine.Kind {
 	for i := range library { // runs last minutes, so heartbeats are bulk traffic
 		library[i].Bulk = library[i].Name == "MsgHeartbeat" || library[i].Name == "MsgHeartbeatResp"
 	}
-	return append(append([]engine.Kind{
-		{Name: "LeaseGrant", Intent: engine.Ask, Means: "an instance requests a lease"},
+	return slices.Concat([]engine.Kind{
+		{Name: "LeaseGrant", Intent: engine.Ask, Means: "a client requests a lease"},
 		{Name: "LeaseGrantResponse", Intent: engine.Ack, Means: "returns the lease's ID and TTL"},
 		{Name: "Put", Intent: engine.Data, Means: "writes an instance's key and attaches it to a lease"},
 		{Name: "PutResponse", Intent: engine.Ack, Means: "the result of the put"},
-		{Name: "LeaseKeepAlive", Intent: engine.Beat, Means: "an instance renews its lease", Bulk: true},
+		{Name: "LeaseKeepAlive", Intent: engine.Beat, Means: "a client renews its lease", Bulk: true},
 		{Name: "LeaseKeepAliveResponse", Intent: engine.Ack, Means: "returns the renewed TTL, or 0 if the lease is gone", Bulk: true},
 		{Name: "LeaseRenew", Intent: engine.Beat, Means: "a follower forwards a keepalive to the leader", Bulk: true},
 		{Name: "LeaseRenewed", Intent: engine.Ack, Means: "the leader's response to a forwarded keepalive", Bulk: true},
-		{Name: "LeaseRevoke", Intent: engine.Ask, Means: "an instance revokes its lease, which deletes its key"},
+		{Name: "LeaseRevoke", Intent: engine.Ask, Means: "a client revokes its lease, which deletes its key"},
 		{Name: "LeaseRevokeResponse", Intent: engine.Ack, Means: "the result of the revocation"},
 		{Name: "Range", Intent: engine.Ask, Means: "a caller lists the keys of all instances"},
 		{Name: "RangeResponse", Intent: engine.Data, Means: "the instances' keys at one revision"},
@@ -32,7 +34,7 @@ func kinds() []engine.Kind {
 		{Name: "Closed", Intent: engine.Tell, Means: "the connection was reset or refused, or has timed out"},
 		{Name: "Ping", Intent: engine.Beat, Means: "checks that a connection is still alive", Bulk: true},
 		{Name: "Pong", Intent: engine.Ack, Means: "acknowledges a ping", Bulk: true},
-	}, fleet.Kinds()...), library...)
+	}, fleet.Kinds(), library, lockKinds())
 }
 
 func spans() []engine.Span {
@@ -56,6 +58,9 @@ func (n *server) View(v *engine.View) {
 		v.Field("compacted revision", n.compacted)
 	}
 	v.Field("leases", len(n.leases))
+	if len(n.Of(fleet.Instance)) == 0 {
+		return
+	}
 	fleet.Show(v, fleet.Registry, n.Of(fleet.Instance), func(id engine.NodeID) (engine.Mark, bool) {
 		had, is := n.keys[key(id)]
 		if n.expired[had.Lease] {

@@ -52,6 +52,7 @@ func (n *server) notify(events []Event, out *engine.Out) {
 	for _, e := range events {
 		out.Observe(Changed{e})
 	}
+	n.notifyDeletes(events, out)
 	for i := range n.streams {
 		if s := &n.streams[i]; s.Watch != "" {
 			n.notifyOne(s, events, out)
