@@ -189,6 +189,7 @@
 //   - A statement has at most 2,000 bytes, and one input 4,000. A table has at most 16 columns, and a text value 100 bytes.
 //   - A serial column continues exactly after a crash. PostgreSQL may skip some values.
 //   - Once 500 transactions have ended during a prepared one, no more can begin until it is resolved. This error has the code 54000 too.
+//     A query of pg_prepared_xacts still runs, so that a coordinator can recover.
 //   - Dead versions are vacuumed as soon as no snapshot can see them, once there are more than 64 versions.
 //   - Under 2pl, a scan takes all of its locks at once, or waits without taking any. An INSERT locks one row at a time.
 //   - Transactions are numbered at BEGIN. PostgreSQL assigns an ID at the first write.

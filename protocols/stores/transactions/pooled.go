@@ -31,6 +31,8 @@ func (p *Params) CheckPooled(command any) error {
 		return say.Errorf("%s can't be called on a pooled connection; list the tables in the setting tables=", statement.Kind.String())
 	case statement.Kind == sql.SetDefault || statement.Kind == sql.Reset || statement.Kind == sql.Set && !statement.Local && statement.Parameter < sql.TransactionIsolation:
 		return say.Errorf("this would change a pooled connection for later requests; use SET LOCAL, SET TRANSACTION, or a setting such as isolation=")
+	case sql.Prepare <= statement.Kind && statement.Kind <= sql.RollbackPrepared:
+		return say.Errorf("%s can't be called on a pooled connection; for two-phase commit, use a block such as `transaction orders stock`", statement.Kind.String())
 	case statement.Kind == sql.Begin || statement.Kind == sql.Commit || statement.Kind == sql.Rollback || sql.Prepare <= statement.Kind && statement.Kind < sql.Select:
 		return say.Errorf("%s can't be called on a pooled connection; use a transaction block, and fail to roll it back", statement.Kind.String())
 	}

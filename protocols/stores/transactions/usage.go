@@ -53,6 +53,9 @@ func (p *Params) linesOf(command any) []string {
 
 // Matching makes the server a [backlog.Table].
 func (s *server) Matching(command any) backlog.Share {
+	if command == ListPrepared() {
+		return s.preparedShare()
+	}
 	statement := s.Params.statementOf(command)
 	table := s.Params.schemas()[statement.Table]
 	share := backlog.Share{Name: "the table " + table.Name, Serves: true}

@@ -29,7 +29,7 @@ func (d *DB) Exec(session int, statement sql.Statement, env Env) {
 		d.savepoint(s, kind, statement.Control.Name, env)
 	case kind == sql.CommitPrepared || kind == sql.RollbackPrepared:
 		d.resolve(s, kind, statement.Control.Name, env)
-	case s.Txn == 0 && (kind == sql.Begin || kind >= sql.Select) && d.forgotten() != nil:
+	case s.Txn == 0 && (kind == sql.Begin || kind >= sql.Select) && statement.Schema.Name != preparedXacts && d.forgotten() != nil:
 		err := limitExceeded("at most %d transactions can end while one is prepared", maxWhilePrepared)
 		err.Detail = "Commit or roll back the prepared transaction " + sql.QuoteLiteral(d.forgotten().GID) + "."
 		d.reject(session, err, env)
