@@ -79,6 +79,23 @@ func shortPosition(p sim.Position) string {
 // Start begins a branch. parent is the Runner of the branch that it forks from, which has come to its end; nil for main.
 // Errors are of type *Error.
 func (s *Script) Start(name string, parent *Runner) (*Runner, error) {
+	return s.start(name, parent, sim.Record)
+}
+
+// StartUnrecorded begins the main branch for its outcomes alone, which is faster: see [sim.Unrecorded]. No branch can fork from it. The
+// run is recorded after all if one of its lines needs the trace.
+func (s *Script) StartUnrecorded() (*Runner, error) {
+	for _, it := range s.Branch(Main).Items {
+		if e, ok := it.Do.(Expect); ok && (e.Reads() || e.Same != nil) {
+			return s.Start(Main, nil)
+		}
+	}
+	return s.start(Main, nil, sim.Unrecorded)
+}
+
+type recorder func(*engine.Protocol, sim.Options) (*sim.Recording, error)
+
+func (s *Script) start(name string, parent *Runner, how recorder) (*Runner, error) {
 	b := s.Branch(name)
 	if b == nil {
 		return nil, errorAt(0, 0, "unknown branch %s", engine.Quote(name))
@@ -86,7 +103,7 @@ func (s *Script) Start(name string, parent *Runner) (*Runner, error) {
 	if (b.Of == "") != (parent == nil) || parent != nil && (parent.branch.Name != b.Of || !parent.over) {
 		return nil, errorAt(b.Line, 0, "branch %s: its parent %s must run first", b.Name, engine.Quote(b.Of))
 	}
-	rec, err := s.record()
+	rec, err := s.record(how)
 	if err != nil {
 		return nil, err
 	}
@@ -115,19 +132,19 @@ func (s *Script) Start(name string, parent *Runner) (*Runner, error) {
 }
 
 // record makes the world of the lines that say how things are at the start.
-func (s *Script) record() (rec *sim.Recording, err error) {
+func (s *Script) record(how recorder) (rec *sim.Recording, err error) {
 	o := s.Cluster.Options
 	o.Check, o.Explain, o.Watch = true, true, true
 	presets, lines := s.presets()
-	if rec, err = begin(s.Cluster.Protocol, o, presets); err == nil {
+	if rec, err = how.begin(s.Cluster.Protocol, o, presets); err == nil {
 		return rec, nil
 	}
 	for i := range presets {
-		if _, err := begin(s.Cluster.Protocol, o, presets[:i+1]); err != nil {
+		if _, err := how.begin(s.Cluster.Protocol, o, presets[:i+1]); err != nil {
 			return nil, placed(lines[i], err)
 		}
 		if i == 0 {
-			if _, bare := begin(s.Cluster.Protocol, o, nil); bare != nil {
+			if _, bare := how.begin(s.Cluster.Protocol, o, nil); bare != nil {
 				break
 			}
 		}
@@ -135,14 +152,14 @@ func (s *Script) record() (rec *sim.Recording, err error) {
 	return nil, placed(s.Cluster.Line, err)
 }
 
-func begin(p *engine.Protocol, o sim.Options, presets []sim.Preset) (rec *sim.Recording, err error) {
+func (how recorder) begin(p *engine.Protocol, o sim.Options, presets []sim.Preset) (rec *sim.Recording, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			err = say.Errorf("the engine panicked on startup: %s", engine.Plain(say.Sprint(r)))
 		}
 	}()
 	o.Presets = presets
-	return sim.Record(p, o)
+	return how(p, o)
 }
 
 // Recording is the run so far.

@@ -67,6 +67,16 @@ func Record(p *engine.Protocol, o Options) (*Recording, error) {
 	return r, nil
 }
 
+// Unrecorded begins a run that keeps its actions, but no trace and no checkpoints. Only its head can be looked at.
+func Unrecorded(p *engine.Protocol, o Options) (*Recording, error) {
+	o.NoTrace, o.Explain, o.Watch = true, false, false
+	w, err := New(p, o)
+	if err != nil {
+		return nil, err
+	}
+	return &Recording{protocol: p, options: o, head: w, points: []point{{world: w}}, every: math.MaxUint32}, nil
+}
+
 // Head is the furthest moment that has been computed. It is to be read: the recording's own methods drive it.
 func (r *Recording) Head() *World { return r.head }
 
