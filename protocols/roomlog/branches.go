@@ -8,8 +8,9 @@ import (
 
 // A branch is one run. Its number is the count of those before it; the first is 0.
 type branch struct {
-	source   *source // nil before the room is open
-	replaced bool    // of one that begins a scenario: a revision has taken its place
+	source    *source // nil before the room is open
+	annotated int     // the last annotate entry of a branch that begins a scenario
+	replaced  bool    // of one that begins a scenario: a revision has taken its place
 
 	parent int // −1 for one that begins a scenario
 	shared int // how many of its parent's acts it begins with

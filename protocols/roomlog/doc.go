@@ -61,6 +61,7 @@
 //
 //	incident   b do at upto                         drive    causes the sandbox's incident do, and plays on
 //	revise     b upto scenario at hold who name     drive    replaces the scenario shown, and plays unless it says hold
+//	annotate   b of scenario                        drive    changes only its comments; of is the entry with the text that was edited
 //	script     b do at upto                         drive    skips the goal that the scenario waits for, or stops it
 //	pace       b upto at spans hold                 drive    says how fast the run plays from at on; with hold it stops at the end
 //
@@ -116,7 +117,7 @@
 //
 // From version 5 a scenario's lines play as the room runs, and people act between them (see [scenario.Live]). An untouched room has the
 // hash of the scenario run alone. A room may open at any moment; page is the path of the site's page that shows it. The entries incident,
-// revise, script and pace are new, and all but pace need permission for every action as well as the right to drive.
+// revise, annotate, script and pace are new, and all but pace need permission for every action as well as the right to drive.
 //
 // The fold reads no scenario, action or challenge, so it gives the same result whichever protocols a reader has, and one room can go from
 // any protocol to any other. It judges an act by its first word and its node. The log's writer passes each entry through

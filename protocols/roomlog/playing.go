@@ -31,7 +31,7 @@ type source struct {
 // An Origin says where the scenario of a branch comes from.
 type Origin struct {
 	N     int    // the open or scenario entry
-	Text  int    // the entry that has the text: the same, or a later revise
+	Text  int    // the entry that has the text: the same, or a later revise or annotate
 	Title string // of its protocol
 }
 
@@ -77,7 +77,9 @@ func (r *Room) Origin(branch int) (o Origin, replaced bool) {
 	if b.source == nil {
 		return o, false
 	}
-	return b.source.Origin, b.replaced
+	o = b.source.Origin
+	o.Text = max(o.Text, b.annotated)
+	return o, b.replaced
 }
 
 // LastAct returns the entry of the last act that a branch does not share with its parent, or 0.

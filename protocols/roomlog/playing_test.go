@@ -219,6 +219,9 @@ func TestAFoldWithoutTheProtocolAgreesWithOneThatHasIt(t *testing.T) {
 			switch e.Is {
 			case "script":
 				e.Do = SkipGoal
+			case "annotate":
+				o, _ := server.Origin(server.Branch())
+				e.Of, e.Scenario = o.Text, server.shown().source.text+"\n# moved"
 			case "publish":
 				e.Q, e.Options, e.Counts = len(server.Questions())+1, []string{"because"}, []int{1}
 				write(Entry{Is: "ask", By: 1, Text: "Why?", Free: true, Review: true})

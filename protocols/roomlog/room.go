@@ -77,6 +77,7 @@ var kinds = [...]kind{
 
 	{"incident", CanDrive, (*Room).incident},
 	{"revise", CanDrive, (*Room).revise},
+	{"annotate", CanDrive, (*Room).annotate},
 	{"script", CanDrive, (*Room).command},
 	{"pace", CanDrive, (*Room).setPace},
 
@@ -102,7 +103,7 @@ var kinds = [...]kind{
 }
 
 // playingKinds are unknown before PlayingVersion.
-var playingKinds = []string{"incident", "revise", "script", "pace", "tables", "deal", "choice", "publish"}
+var playingKinds = []string{"incident", "revise", "annotate", "script", "pace", "tables", "deal", "choice", "publish"}
 
 // Apply takes the log's next entry in. Room time goes on whatever becomes of it.
 func (r *Room) Apply(e Entry) Outcome {

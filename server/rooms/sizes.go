@@ -18,7 +18,7 @@ var tooLarge = roomlog.Void{Reason: roomlog.Limit, Say: "This run is too large f
 // frameFits returns why an entry may not arrive in a frame of this size. A scenario is measured by encode instead.
 func frameFits(e *roomlog.Entry, size int) roomlog.Void {
 	switch {
-	case e.Is == "scenario", e.Is == "revise":
+	case e.Is == "scenario", e.Is == "revise", e.Is == "annotate":
 	case len(e.Acts) > 0 && size > wire.BranchMax:
 		return roomlog.Void{Reason: roomlog.Limit, Say: "This message is too large: the limit is 64 KiB."}
 	case len(e.Acts) == 0 && size > wire.FrameMax:
