@@ -173,8 +173,13 @@ func TestEachScenarioIsTheSameRunNativelyAndAsWebAssembly(t *testing.T) {
 			owner := t // of the module's process, which outlives each subtest
 			native := bridge.New(core.Engines(m.Protocols)).WithMasses()
 			// The module of etcd/raft has the protocols of core as well; once is enough.
-			texts := scenarios(t, slices.DeleteFunc(slices.Clone(m.Protocols), func(e core.Entry) bool { return e.Module != m.Name }))
-			if len(texts) < 4 {
+			family, least := m.Name, 4
+			if m.Name == all.SystemRaftModule {
+				family, least = all.SystemModule, 2
+			}
+			texts := scenarios(t, slices.DeleteFunc(slices.Clone(m.Protocols), func(e core.Entry) bool { return e.Module != family }))
+			maps.DeleteFunc(texts, func(_, text string) bool { return all.ModuleFor(family, text) != m.Name })
+			if len(texts) < least {
 				t.Fatalf("expected more than %d scenarios", len(texts))
 			}
 			names := slices.Sorted(maps.Keys(texts))

@@ -68,6 +68,7 @@ func Modules() []Holding {
 		{services.Module, services.Protocols()},
 		{stores.Module, stores.Protocols()},
 		{SystemModule, []Entry{system}},
+		{SystemRaftModule, []Entry{system}},
 		{systems.Module, systems.Protocols()},
 	}
 }

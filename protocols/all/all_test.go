@@ -21,7 +21,7 @@ func TestEachProtocolOfEachModuleIsListedWithItsDeclarationAndItsScenarios(t *te
 				t.Errorf("%s of the module %s is not in the registry", e.Protocol.Name, m.Name)
 			}
 		}
-		if own == 0 {
+		if own == 0 && m.Name != SystemRaftModule {
 			t.Errorf("the module %s has no protocol of its own", m.Name)
 		}
 	}

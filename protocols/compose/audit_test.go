@@ -190,9 +190,9 @@ func recordingOf(t *testing.T, text string) *sim.Recording {
 func TestFollowSaysWhatTheAuditFound(t *testing.T) {
 	for _, c := range []struct{ text, count, outcome, lastStep string }{
 		{queued + shoppers + twentyOrders + "at 3050ms crash worker.1\nrun 3s\n" + briefAudit, "waiting",
-			"o11 was confirmed, and is still waiting in partition 0 of log.", "still waiting in partition 0 of log"},
+			"o11 was confirmed, and the audit found it still waiting in partition 0 of log.", "still waiting in partition 0 of log"},
 		{chargeFirst, "duplicated", "o11 failed, but took effect 3 times.", "took effect 3 times"},
-		{with(chargeFirst, "retry 3", "retry 1"), "applied", "o11 failed, but all or part of it took effect.", "took effect, although it failed"},
+		{with(chargeFirst, "retry 3", "retry 1"), "applied", "o11 failed, but it is still charged at pay, and missing from db.", "audits it, and finds that it"},
 	} {
 		rec := recordingOf(t, c.text)
 		results, _ := inspect.ResultsOf(rec.Head())

@@ -7,6 +7,7 @@ import (
 
 	"quorumlab/protocols/compose/internal/design"
 	"quorumlab/protocols/compose/internal/machine"
+	"quorumlab/protocols/compose/internal/parts"
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -150,11 +151,13 @@ func declareTypes(c *engine.Protocol, p *plan.Plan) {
 	add(&c.Messages, machine.Flush{}, machine.Flushed{})
 	add(&c.Timers, machine.Timers()...)
 	add(&c.Results, Confirmed{}, Failed{}, Refused{}, Audited{})
+	for _, k := range parts.All() { // not in the order of the text, or one engine's new types would renumber another's
+		if k.KeepsLater && slices.ContainsFunc(p.Parts, func(part *plan.Part) bool { return part.Protocol.Name == k.Protocol.Name }) {
+			c.Later = append(c.Later, k.Protocol.Later...)
+		}
+	}
 	for _, part := range p.Parts {
 		e := part.Protocol
-		if part.Kind.KeepsLater && !slices.Contains(seen, reflect.TypeOf(e.Later[0])) {
-			c.Later = append(c.Later, e.Later...)
-		}
 		add(&c.Messages, e.Messages...)
 		add(&c.Timers, e.Timers...)
 		add(&c.Results, e.Results...)

@@ -30,7 +30,7 @@ func TestCountersAgreeWithAReadBackOfGeneratedSystems(t *testing.T) {
 	harmed, harmless, failures := map[sim.HarmKind]int{}, 0, 0
 	for seed := *firstSystem; seed < *firstSystem+*systemCount && failures < 10; seed++ {
 		if !t.Run(strconv.Itoa(seed), func(t *testing.T) {
-			kinds := newTrial(t, seed).run()
+			kinds := newTrial(t, generate(seed)).run()
 			for _, k := range kinds {
 				harmed[k]++
 			}
@@ -60,8 +60,8 @@ type trial struct {
 	seen   []sim.HarmKind
 }
 
-func newTrial(t *testing.T, seed int) *trial {
-	r := &trial{T: t, system: generate(seed)}
+func newTrial(t *testing.T, g *generated) *trial {
+	r := &trial{T: t, system: g}
 	t.Cleanup(func() {
 		if t.Failed() {
 			t.Logf("the scenario:\n%s%s", &r.system.text, strings.Join(r.lines, "\n"))
@@ -114,15 +114,20 @@ func (r *trial) measure(goal string) int {
 	return int(r.parse("expect " + goal + " = 0").(scenario.Expect).Goal.Value(r.world))
 }
 
-// run returns the kinds of harm that the read-back has found.
-func (r *trial) run() []sim.HarmKind {
-	g, machines := r.system, r.script.Cluster.Protocol.System.Machines
-	for _, e := range g.timeline(machines) {
+// suffer runs the requests and the faults.
+func (r *trial) suffer() {
+	for _, e := range r.system.timeline(r.script.Cluster.Protocol.System.Machines) {
 		if d := engine.Duration(e.at)*engine.Millisecond - engine.Duration(r.world.Now()); d > 0 {
 			r.wait(d)
 		}
 		r.do(e.line)
 	}
+}
+
+// run returns the kinds of harm that the read-back has found.
+func (r *trial) run() []sim.HarmKind {
+	g, machines := r.system, r.script.Cluster.Protocol.System.Machines
+	r.suffer()
 	// Either the audit has to wait for the system, or the workers are down and the wait times out.
 	var stopped []string
 	if g.background != "" && g.oneIn(2) {
@@ -154,7 +159,7 @@ type requests map[sim.HarmKind][]engine.OpID
 func (r *trial) counters() requests {
 	counted := requests{}
 	for _, c := range r.world.AllHarms() {
-		if c.Unmeasured != "" || r.measure("unchecked") > 0 {
+		if c.Unmeasured != "" && c.Kind.Measured(r.script.Cluster.Protocol) || r.measure("unchecked") > 0 {
 			r.Fatalf("%v: %s; %d unchecked", c.Kind, c.Unmeasured, r.measure("unchecked"))
 		}
 		for _, h := range c.Found {
@@ -168,26 +173,28 @@ func (r *trial) counters() requests {
 // effects has how often each order was stored and, if orders are charged, how often it was charged.
 type effects map[engine.OpID][]int
 
-func (r *trial) readBack() effects {
-	read := func(route string) (n int) {
-		for range 30 {
-			if c, ok := r.command("reader.1 visit " + route).Out.(compose.Confirmed); ok {
-				n, _ = strconv.Atoi(c.Value)
-				return n
-			}
-			r.wait(engine.Second)
+// read returns the number that one of the reader's routes finds.
+func (r *trial) read(route string) (n int) {
+	for range 30 {
+		if c, ok := r.command("reader.1 visit " + route).Out.(compose.Confirmed); ok {
+			n, _ = strconv.Atoi(c.Value)
+			return n
 		}
-		r.Fatalf("%s can't be read", route)
-		return 0
+		r.wait(engine.Second)
 	}
+	r.Fatalf("%s can't be read", route)
+	return 0
+}
+
+func (r *trial) readBack() effects {
 	found := effects{}
 	for i, route := range r.system.routes {
 		if op := engine.OpID(i + 1); route == "order" {
-			if found[op] = []int{read("row-" + compose.RequestID(op))}; !r.system.counts {
+			if found[op] = []int{r.read("row-" + compose.RequestID(op))}; !r.system.counts {
 				found[op][0] /= 100
 			}
 			if r.system.charges {
-				found[op] = append(found[op], read("pay-"+compose.RequestID(op)))
+				found[op] = append(found[op], r.read("pay-"+compose.RequestID(op)))
 			}
 		}
 	}

@@ -33,7 +33,7 @@ func lift(c *engine.Protocol, part *plan.Part) {
 			New: func() engine.Observer { return &observer{subject: subject{part: part, monitor: i}} }, Counterpart: liftCounterpart(m.Counterpart),
 			Applies: liftGuarantee(part, m.Applies)})
 	}
-	for _, goal := range e.Goals {
+	for _, goal := range slices.Concat(e.Goals, groupGoals(part)) {
 		c.Goals = append(c.Goals, liftGoal(part, goal))
 	}
 	for _, s := range e.Statuses {
@@ -134,7 +134,8 @@ type subject struct {
 	monitor int
 }
 
-// An observer runs one monitor of one part. As in the simulator, each scope within a guest has an instance of its own.
+// An observer runs one monitor of one part. As in the simulator, each scope within a guest has its own instance.
+// So does each consumer group.
 type observer struct {
 	subject
 	scopes    []string
@@ -146,9 +147,10 @@ func (o *observer) Observe(_ engine.NodeID, fact any) error {
 	if f.Seat == nil || f.Seat.Part != o.part {
 		return nil
 	}
-	i := slices.Index(o.scopes, f.Scope)
+	scope := f.Seat.Group + f.Scope
+	i := slices.Index(o.scopes, scope)
 	if i < 0 {
-		i, o.scopes, o.instances = len(o.scopes), append(o.scopes, f.Scope), append(o.instances, o.part.Protocol.Monitors[o.monitor].New())
+		i, o.scopes, o.instances = len(o.scopes), append(o.scopes, scope), append(o.instances, o.part.Protocol.Monitors[o.monitor].New())
 	}
 	return renamed(o.part, o.instances[i].(engine.Observer).Observe(f.Seat.ID, f.Body))
 }

@@ -29,7 +29,9 @@ func goals(p *plan.Plan) []engine.Goal {
 	unchecked := count("unchecked", "requests whose fate the audit could not tell", machine.IsUnchecked)
 	lost.Unmeasured = inconclusive(machine.IsLost, func(v *machine.Verdict) bool { return machine.IsUnchecked(v) && v.Outcome == machine.WasConfirmed })
 	duplicated.Unmeasured, unchecked.Unmeasured = inconclusive(machine.IsDuplicated, machine.IsUnchecked), unaudited
-	return []engine.Goal{lost, duplicated, unchecked,
+	partial := count("partly-applied", "failed or lost requests that have some of their effects, but not all", machine.IsPartial)
+	partial.Unmeasured = inconclusive(machine.IsPartial, machine.IsUnchecked)
+	return []engine.Goal{lost, duplicated, partial, unchecked,
 		engine.When("audited", "whether an audit has finished", func(g *engine.Global, _ struct{}) bool { return unaudited(g) == "" }).
 			Labeled("the audit has finished").Said("the audit has finished / the audit has not finished").Now(),
 		sum("retries", "retries", "attempts after the first, by retry statements of running instances", func(m *machine.Process) int { return m.Counts.Retries }),
@@ -87,22 +89,31 @@ func harms(is func(*machine.Verdict) bool, says func(*machine.Verdict) string) f
 	}
 }
 
+// outcome says what a request's visitor saw.
+func outcome(v *machine.Verdict, confirmed string) string {
+	return [...]string{machine.WasConfirmed: confirmed, machine.HadFailed: "failed", machine.WasOpen: "has had no response"}[v.Outcome]
+}
+
 func audit(p *plan.Plan) engine.Audit {
 	a := engine.Audit{
 		Keep:       keepHandled,
 		Unmeasured: inconclusive(func(v *machine.Verdict) bool { return machine.IsLost(v) || machine.IsDuplicated(v) }, machine.IsUnchecked),
 		Lost: harms(machine.IsLost, func(v *machine.Verdict) string {
+			if v.Partial {
+				return "was confirmed, but it is " + v.Remains
+			}
 			if v.Instead != "" {
 				return "was confirmed, but the audit found " + engine.Plain(v.Instead) + " in its place"
 			}
 			return "was confirmed, but the audit did not find it"
 		}),
 		Duplicated: harms(machine.IsDuplicated, func(v *machine.Verdict) string {
-			seen := [...]string{machine.WasConfirmed: "was confirmed once", machine.HadFailed: "failed", machine.WasOpen: "has had no response"}
-			return say.Sprintf("%s, but took effect %d times", seen[v.Outcome], v.Times)
+			return say.Sprintf("%s, but took effect %d times", outcome(v, "was confirmed once"), v.Times)
 		}),
-		Waiting:          harms(machine.IsWaiting, func(v *machine.Verdict) string { return "was confirmed, and is still waiting in " + v.Waiting }),
-		FailedButApplied: harms(machine.IsApplied, func(*machine.Verdict) string { return "failed, but all or part of it took effect" }),
+		Waiting: harms(machine.IsWaiting, func(v *machine.Verdict) string {
+			return outcome(v, "was confirmed") + ", and the audit found it still waiting in " + v.Waiting
+		}),
+		FailedButApplied: harms(machine.IsApplied, func(v *machine.Verdict) string { return "failed, but it is " + v.Remains }),
 	}
 	writes := map[string]string{} // by the route that reads them
 	for _, s := range p.Services {

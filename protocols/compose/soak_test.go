@@ -88,6 +88,7 @@ var soaks = map[string]struct{ settings, option, use, consume string }{
 	"replication":  {use: "call x put key=$id value=v"},
 	"memcached":    {use: "call x set key=$id value=v"},
 	"payments":     {use: "call x charge order=$id amount=5 idempotency-key=$id"},
+	"etcd":         {settings: "ttl=5s", use: "call x lock name=job"},
 	"transactions": {use: "call x insert key=$id value=v"},
 }
 

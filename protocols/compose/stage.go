@@ -2,6 +2,7 @@ package compose
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/compose/internal/design"
 	"quorumlab/protocols/compose/internal/machine"
@@ -9,18 +10,21 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-// An Arrow is a statement that connects two components. It points the way the request or the record goes.
+// An Arrow stands for the statements that connect two components. It points the way the request or the record goes.
 type Arrow struct {
 	From, To string
-	Label    string
-	Line     int // of the statement, counted from the system line
+	Label    string // its routes or commands
+	Line     int    // of the first statement, counted from the system line
 }
 
 // arrows lists the call graph's edges, each once.
 func arrows(p *plan.Plan) (all []Arrow) {
 	add := func(from, to, label string, line int) {
-		if !slices.ContainsFunc(all, func(a Arrow) bool { return a.From == from && a.To == to }) {
+		i := slices.IndexFunc(all, func(a Arrow) bool { return a.From == from && a.To == to })
+		if i < 0 {
 			all = append(all, Arrow{from, to, label, line})
+		} else if a := &all[i]; label != "" && !slices.Contains(strings.Split(a.Label, ", "), label) {
+			a.Label = strings.TrimPrefix(a.Label+", "+label, ", ")
 		}
 	}
 	for _, s := range p.Services {
@@ -216,5 +220,9 @@ func caption(part *plan.Part, g *engine.Global) string {
 	if goal.Unmeasured != nil && goal.Unmeasured(own) != "" {
 		return engine.Sprint(part.Kind.Caption, "–")
 	}
-	return engine.Sprint(part.Kind.Caption, goal.Amount(own, goal.Form))
+	text := engine.Sprint(part.Kind.Caption, goal.Amount(own, goal.Form))
+	if group := slowestGroup(part, own); group != "" {
+		text += " (" + group + ")"
+	}
+	return text
 }

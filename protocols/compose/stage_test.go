@@ -132,3 +132,27 @@ run 1s
 		t.Errorf("no box says that 6 requests were handled: %+v", groups)
 	}
 }
+
+func TestAnArrowListsAllItsCalls(t *testing.T) {
+	w := head(t, `system
+part cache memcached
+service api
+  on read
+    call cache get key=$key
+    call cache set key=$key value=1
+  on write
+    call cache set key=$key value=1
+visitors people
+  on read
+    ask api read
+  on write
+    ask api write
+run 1s
+`)
+	links := engine.DrawScene(w.Protocol(), w.Snapshot(nil)).Links
+	for _, want := range []string{"get, set", "read, write"} {
+		if !slices.ContainsFunc(links, func(l *engine.Link) bool { return l.Label == want }) {
+			t.Errorf("no arrow is labeled %q", want)
+		}
+	}
+}

@@ -52,7 +52,7 @@ func (m *Main) writeOneFile(w io.Writer, p *engine.Protocol, l link.Link) error 
 	if err != nil {
 		return err
 	}
-	module := m.moduleOf(p)
+	module := all.ModuleFor(m.moduleOf(p), l.Text)
 	wasm, err := files.Data(module + ".wasm")
 	if err != nil {
 		return err

@@ -344,6 +344,7 @@
 //	 "counters":[{"name":"In doubt","value":"3","note":"of 3","verdict":"degraded"}],   if the protocol declares an answer
 //	                               a counter or a widget with "since" shows the time from then to the playhead
 //	 "stage":{"cards":[…],"groups":[…],"links":[…],"legend":[…],"consoles":[…],"thumbnail":[…]},   the protocol's engine.Scene; absent if it has no Stage, or the run has regions
+//	 "boxes":[…],   the groups of a system whose stage is absent because it has regions
 //	 "names":{"c1":"a shopper"},   what sentences call the nodes whose cards are named; absent if there are none
 //	 "ops":[{"op":5,"client":"c1","text":"put key=x value=9","since":400000}]}  open operations
 //

@@ -9,8 +9,11 @@ import (
 
 // stage writes the protocol's scene, if it has one.
 func (d *doc) stage(w *sim.World, harms []sim.HarmCount) {
-	s := staged.Scene(w, harms)
-	if s == nil {
+	s, mapped := staged.Draw(w, harms)
+	if mapped && w.Protocol().System != nil {
+		each(d, "boxes", s.Groups, (*doc).group)
+	}
+	if s == nil || mapped {
 		return
 	}
 	d.key("stage")

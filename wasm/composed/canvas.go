@@ -16,23 +16,33 @@ func describe(_ []string, text string) ([]byte, error) {
 	return pairs(
 		"components", listOf(v.Components, func(c edit.Component) any {
 			return pairs("name", c.Name, "role", c.Role, "title", c.Title, "engine", c.Engine, "help", c.Help, "line", int64(c.Line),
-				"machines", listOf(c.Machines, asString), "settings", listOf(c.Settings, settingOf), "remove", c.Remove)
+				"machines", listOf(c.Machines, asString), "settings", listOf(c.Settings, settingOf), "remove", c.Remove,
+				"summary", c.Summary, "position", orNull(c.Position, pointOf), "handlers", listOf(c.Handlers, handlerOf),
+				"placement", listOf(c.Placement, settingOf), "faults", listOf(c.Faults, faultOf), "rename", c.Rename, "addRoute", c.AddRoute)
 		}),
 		"connections", listOf(v.Connections, func(c edit.Connection) any {
 			return pairs("from", c.From, "to", c.To, "title", c.Title, "line", int64(c.Line), "settings", listOf(c.Settings, settingOf), "remove", c.Remove,
-				"also", listOf(c.Also, asString))
+				"also", listOf(c.Also, asString), "id", c.ID, "via", c.Via, "handler", c.Handler, "label", c.Label, "detail", c.Detail, "order", int64(c.Order))
 		}),
 		"offers", listOf(v.Offers, func(o edit.Offer) any {
-			return pairs("from", o.From, "to", o.To, "title", o.Title, "help", o.Help, "gesture", o.Gesture)
+			return pairs("from", o.From, "to", o.To, "title", o.Title, "help", o.Help, "gesture", o.Gesture, "handler", o.Handler)
 		}),
 		"loads", listOf(v.Loads, func(l edit.Load) any {
-			return pairs("visitors", l.Visitors, "route", l.Route, "title", l.Title, "settings", listOf(l.Settings, settingOf))
+			return pairs("visitors", l.Visitors, "route", l.Route, "title", l.Title, "settings", listOf(l.Settings, settingOf),
+				"start", int64(l.Start), "end", int64(l.End), "rate", int64(l.Rate))
 		}),
 		"incidents", listOf(v.Incidents, func(in edit.Incident) any {
-			return pairs("title", in.Title, "machine", in.Machine, "remove", in.Remove)
+			return pairs("title", in.Title, "machine", in.Machine, "remove", in.Remove, "line", int64(in.Lines[0]), "label", in.Label, "box", in.Box,
+				"start", int64(in.Start), "end", int64(in.End), "move", in.Move)
 		}),
-		"incidentKinds", listOf(v.IncidentKinds, func(k edit.IncidentKind) any { return pairs("name", k.Name, "title", k.Title, "help", k.Help) }),
-		"targets", listOf(v.Targets, func(t edit.Target) any { return pairs("line", int64(t.Line), "goal", t.Goal, "title", t.Title) }),
+		"targets", listOf(v.Targets, func(t edit.Target) any {
+			return pairs("line", int64(t.Line), "goal", t.Goal, "title", t.Title, "bound", orNull(t.Bound, settingOf))
+		}),
+		"regions", listOf(v.Regions, func(r edit.Region) any { return pairs("name", r.Name, "machines", listOf(r.Machines, asString)) }),
+		"notes", listOf(v.Notes, func(n edit.Note) any {
+			return pairs("name", n.Name, "text", n.Text, "position", orNull(n.Position, pointOf), "rewrite", n.Rewrite, "remove", n.Remove)
+		}),
+		"title", v.Title, "run", v.Run, "end", int64(v.End), "audited", v.Audited,
 		"next", pairs("text", v.Next.Text, "label", v.Next.Label, "gesture", v.Next.Gesture, "box", v.Next.Box, "optional", v.Next.Optional),
 	).Members(), nil
 }
@@ -50,6 +60,26 @@ func applyGesture(_ []string, body string) ([]byte, error) {
 func settingOf(s edit.Setting) any {
 	return pairs("name", s.Name, "help", s.Help, "value", s.Value, "default", s.Default, "type", s.Type, "min", s.Min, "max", s.Max,
 		"choices", listOf(s.Choices, asString), "main", s.Main, "bug", s.Bug, "initial", s.Initial, "gesture", s.Gesture)
+}
+
+func pointOf(p edit.Point) any { return pairs("x", int64(p.X), "y", int64(p.Y)) }
+
+func faultOf(f edit.Fault) any {
+	return pairs("kind", f.Kind, "title", f.Title, "help", f.Help, "whole", f.Whole, "gesture", f.Gesture)
+}
+
+func handlerOf(h edit.Handler) any {
+	return pairs("name", h.Name, "title", h.Title, "settings", listOf(h.Settings, settingOf), "remove", h.Remove,
+		"statements", listOf(h.Statements, func(s edit.Statement) any {
+			return pairs("line", int64(s.Line), "depth", int64(s.Depth), "text", s.Text, "up", s.Up, "down", s.Down, "remove", s.Remove)
+		}))
+}
+
+func orNull[T any](one *T, encode func(T) any) any {
+	if one == nil {
+		return []byte("null")
+	}
+	return encode(*one)
 }
 
 // pairs makes an object of alternating names and values.

@@ -18,11 +18,12 @@ func Bridge() *bridge.Bridge {
 
 // verbs are the requests that need no session: VERB ARGS…, and a body.
 func verbs() map[string]bridge.Verb {
-	return map[string]bridge.Verb{"describe": describe, "edit": applyGesture, "exercise": answerExercise}
+	v := new(verdicts)
+	return map[string]bridge.Verb{"verdict": v.answer, "breaks": breaks, "describe": describe, "edit": applyGesture, "exercise": answerExercise}
 }
 
 // sessionVerbs are the requests about a figure's run: VERB S ARGS…, and a body. inspect.go describes them.
 func sessionVerbs() map[string]bridge.SessionVerb {
 	i := new(inspector)
-	return map[string]bridge.SessionVerb{"results": results, "follow": i.follow, "part": i.part}
+	return map[string]bridge.SessionVerb{"results": results, "follow": i.follow, "blame": i.blame, "part": i.part}
 }

@@ -66,16 +66,28 @@ func results(_ *scenario.Script, rec *sim.Recording, args []string, _ string) (b
 	if err != nil {
 		return nil, err
 	}
-	counts, parts := bridge.List{}, bridge.List{}
-	for _, c := range r.Counts {
-		counts = append(counts, bridge.Object{{Name: "name", Value: c.Name}, {Name: "harm", Value: c.Harm}, {Name: "unmeasured", Value: c.Unmeasured},
-			{Name: "route", Value: c.Route}, {Name: "ids", Value: strings.Join(c.IDs, " ")}})
-	}
+	parts := bridge.List{}
 	for _, p := range inspect.Parts(w.Protocol()) {
 		parts = append(parts, bridge.Object{{Name: "name", Value: p.Name}, {Name: "kind", Value: p.Kind}})
 	}
-	return bridge.Object{{Name: "confirmed", Value: int64(r.Confirmed)}, {Name: "open", Value: int64(r.Open)}, {Name: "p50", Value: int64(r.P50)},
-		{Name: "p99", Value: int64(r.P99)}, {Name: "cost", Value: int64(r.Cost)}, {Name: "counts", Value: counts}, {Name: "parts", Value: parts}}, nil
+	return append(totalsOf(r), bridge.Member{Name: "parts", Value: parts}), nil
+}
+
+func totalsOf(r *inspect.Results) bridge.Object {
+	return pairs("confirmed", int64(r.Confirmed), "open", int64(r.Open), "p50", int64(r.P50), "p99", int64(r.P99), "cost", int64(r.Cost),
+		"counts", listOf(r.Counts, func(c inspect.Count) any {
+			return pairs("name", c.Name, "harm", c.Harm, "unmeasured", c.Unmeasured, "route", c.Route, "ids", strings.Join(c.IDs, " "))
+		}))
+}
+
+// blame answers "blame S K" with the boxes in which requests were harmed, as of event K.
+func (i *inspector) blame(_ *scenario.Script, rec *sim.Recording, args []string, _ string) (bridge.Object, error) {
+	j, k, err := i.journal(rec, args)
+	if j == nil {
+		return more(), err
+	}
+	all, err := j.Blame(k)
+	return pairs("blame", listOf(all, func(b inspect.Blame) any { return pairs("box", b.Box, "kind", b.Kind, "count", int64(b.Count)) })), err
 }
 
 // follow answers "follow S K" with the path, as far as event K, of the request whose ID is the body.
@@ -91,7 +103,8 @@ func (i *inspector) follow(_ *scenario.Script, rec *sim.Recording, args []string
 	steps := bridge.List{}
 	for _, s := range path.Steps {
 		steps = append(steps, bridge.Object{{Name: "event", Value: int64(s.Event)}, {Name: "t", Value: int64(s.At)}, {Name: "machine", Value: s.Machine.String()},
-			{Name: "text", Value: s.Text}, {Name: "tone", Value: string(s.Tone)}})
+			{Name: "text", Value: s.Text}, {Name: "tone", Value: string(s.Tone)}, {Name: "box", Value: s.Box}, {Name: "to", Value: s.To},
+			{Name: "key", Value: s.Key}})
 	}
 	return bridge.Object{{Name: "id", Value: path.ID}, {Name: "outcome", Value: engine.Plain(path.Outcome)}, {Name: "harmed", Value: path.Harmed},
 		{Name: "omitted", Value: int64(path.Omitted)}, {Name: "steps", Value: steps}}, nil

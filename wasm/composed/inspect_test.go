@@ -43,3 +43,24 @@ run 7s
 		}
 	}
 }
+
+func TestASystemWithRegionsHasItsBoxesInEachFrame(t *testing.T) {
+	b := Bridge()
+	b.Handle([]byte(`open 1
+system latency=1ms
+service api
+  on order
+    work 1ms
+visitors people
+  on order
+    ask api order
+region eu people.1
+region us api.1
+at 1s command people.1 visit order
+run 2s
+`))
+	frame := string(b.Handle([]byte("frame 1 1000\n")))
+	if _, boxes, _ := strings.Cut(frame, `"boxes":`); !strings.Contains(boxes, "1 confirmed") || strings.Contains(frame, `"stage":`) {
+		t.Errorf("got %s; want a map, and boxes with one confirmed order", frame)
+	}
+}

@@ -21,7 +21,8 @@ func Names() (names []string) {
 		names = append(names, m.Name)
 	}
 	names = append(names, Script)
-	slices.Sort(names)
+	// The build ID hashes the modules in the order of their file names, in which system-raft.wasm precedes system.wasm.
+	slices.SortFunc(names, func(a, b string) int { return strings.Compare(a+".wasm", b+".wasm") })
 	return names
 }
 
@@ -58,7 +59,7 @@ func hot(name string) []string {
 	switch name {
 	case Find, RaftFind, ScriptFind:
 		return append(common, "quorumlab/...", "go.etcd.io/...", "slices", "sort", "math/...")
-	case all.SystemModule: // each edit on the canvas runs the whole design again
+	case all.SystemModule, all.SystemRaftModule: // each edit on the canvas runs the whole design again
 		return []string{"all"}
 	case all.Module:
 	default:
@@ -75,6 +76,9 @@ func flags(name string) []string {
 	fs = append(fs, "-gcflags=all=-l")
 	for _, p := range hot(name) {
 		fs = append(fs, "-gcflags="+p+"=")
+	}
+	if name == all.SystemModule {
+		fs = append(fs, "-tags=noetcd")
 	}
 	return fs
 }
@@ -112,7 +116,7 @@ func BuildAll(ctx context.Context, dir, out string, names ...string) error {
 		return err
 	}
 	for len(names) > 0 {
-		alike := func(name string) bool { return slices.Equal(hot(name), hot(names[0])) }
+		alike := func(name string) bool { return slices.Equal(flags(name), flags(names[0])) }
 		group := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !alike(name) })
 		if err := build(ctx, dir, group, out+string(filepath.Separator)); err != nil {
 			return err
@@ -164,7 +168,10 @@ func build(ctx context.Context, dir string, names []string, out string) error {
 		}
 		return nil
 	}
-	if !slices.Contains(names, all.Module) && !slices.Contains(names, RaftFind) && !slices.Contains(names, Config) {
+	linksRaft := func(name string) bool {
+		return slices.Contains([]string{all.Module, all.SystemRaftModule, RaftFind, Config}, name)
+	}
+	if !slices.ContainsFunc(names, linksRaft) {
 		return compile(args...)
 	}
 	return withoutProtobuf(dir, func(flag string) error { return compile(append([]string{flag}, args...)...) })

@@ -12,13 +12,16 @@ import (
 // A Result is what a gesture made of a text.
 type Result struct {
 	Text  string
-	Added string // the name of the component that it added, if any
+	Added string // the name of the component that it added or renamed, if any
 }
 
-// usages has the arguments of each gesture other than connect. After FROM and TO, `on=HANDLER` limits a gesture to one handler.
+// usages has the arguments of each gesture other than connect and place. After FROM and TO, `on=HANDLER` limits a gesture to one handler.
 func usages() []string {
-	return []string{"add KIND", "remove NAME", "disconnect FROM TO", "timeout FROM TO DURATION", "retry FROM TO ATTEMPTS", "set NAME SETTING VALUE",
-		"rate LINE REQUESTS", "keys LINE N", "incident KIND MACHINE AT FOR", "remove-incident LINE", "targets"}
+	return []string{"add KIND", "remove NAME", "disconnect FROM TO", "timeout FROM TO DURATION", "retry FROM TO ATTEMPTS",
+		"idempotency-key FROM TO KEY", "set NAME SETTING VALUE",
+		"rate LINE REQUESTS", "keys LINE N", "incident KIND MACHINE AT FOR", "remove-incident LINE", "targets",
+		"tidy", "title TEXT", "note NAME TEXT", "rename NAME NEW", "route NAME ROUTE", "region MACHINE NAME", "break KIND TARGET AT",
+		"move-incident LINE AT FOR", "move-up LINE", "remove-statement LINE", "interval LINE DURATION", "bound LINE VALUE"}
 }
 
 // Apply applies a gesture to a text. An error in the text itself is a *scenario.Error; any other error says why the gesture is refused.
@@ -58,15 +61,45 @@ func (d *document) apply(gesture string) (text, added string, err error) {
 		}
 	}
 	on := ""
-	if len(a) > 3 && words[3].Key == "on" && (a[0] == "disconnect" || a[0] == "timeout" || a[0] == "retry") {
+	if len(a) > 3 && words[3].Key == "on" && (a[0] == "disconnect" || a[0] == "timeout" || a[0] == "retry" || a[0] == idempotencyKey) {
 		on, a = words[3].Value, append(a[:3], a[4:]...)
+	}
+	var at []engine.Word
+	if len(a) == 3 && a[0] == "add" && words[2].Key == "at" {
+		at, a = words[2:], a[:2]
 	}
 	if err := checkUsage(a); err != nil {
 		return "", "", err
 	}
 	switch a[0] {
 	case "add":
-		added, err = d.add(a[1])
+		if added, err = d.add(a[1]); err == nil && at != nil {
+			if d, err = parse(d.text()); err == nil {
+				err = d.place([]engine.Word{{Key: added, Value: at[0].Value}})
+			}
+		}
+	case "place":
+		err = d.place(words[1:])
+	case "tidy":
+		d.setLayout(nil)
+	case "title":
+		err = d.setTitle(a[1])
+	case "note":
+		err = d.rewriteNote(a[1], a[2])
+	case "rename":
+		added, err = d.rename(a[1], a[2])
+	case "route":
+		err = d.addRoute(a[1], a[2])
+	case "region":
+		err = d.setRegion(a[1], a[2])
+	case "break":
+		d, err = d.breakNear(a[1], a[2], a[3])
+	case "move-incident":
+		d, err = d.moveIncident(a[1], a[2], a[3])
+	case "move-up", "remove-statement", "interval":
+		err = d.changeStatement(a[0], a[1], a[len(a)-1])
+	case "bound":
+		err = d.setBound(a[1], a[2])
 	case "remove":
 		err = d.remove(a[1])
 	case "connect":
@@ -75,6 +108,8 @@ func (d *document) apply(gesture string) (text, added string, err error) {
 		err = d.disconnect(a[1], a[2], on)
 	case "timeout", "retry":
 		err = d.setWrapper(design.Verb(a[0]), a[1], a[2], on, a[3])
+	case idempotencyKey:
+		err = d.setIdempotencyKey(a[1], a[2], on, a[3])
 	case "set":
 		err = d.set(a[1], a[2], a[3])
 	case "rate", "keys":
@@ -93,7 +128,7 @@ func (d *document) apply(gesture string) (text, added string, err error) {
 }
 
 func checkUsage(words []string) error {
-	verbs := []string{"connect"}
+	verbs := []string{"connect", "place"}
 	for _, usage := range usages() {
 		wanted := strings.Fields(usage)
 		if verbs = append(verbs, wanted[0]); len(words) > 0 && words[0] == wanted[0] {
@@ -103,7 +138,7 @@ func checkUsage(words []string) error {
 			return nil
 		}
 	}
-	if len(words) > 0 && words[0] == verbs[0] {
+	if len(words) > 0 && (words[0] == "connect" || words[0] == "place") {
 		return nil
 	}
 	return say.Errorf("expected a gesture: %s", engine.OneOf(verbs))

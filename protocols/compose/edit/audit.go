@@ -2,7 +2,6 @@ package edit
 
 import (
 	"slices"
-	"strings"
 
 	"quorumlab/protocols/compose"
 	"quorumlab/protocols/compose/internal/design"
@@ -17,6 +16,18 @@ func visitOf(m moment) (compose.Visit, bool) {
 	return visit, ok
 }
 
+func auditTargets() []string { return []string{"expect lost = 0", "expect duplicated = 0"} }
+
+const atomicityTarget = "expect partly-applied = 0"
+
+// effectTargets returns the target for a route with several effects, if the audited one has them.
+func (d *document) effectTargets() []string {
+	if _, effects := d.audited(); len(effects) > 1 {
+		return []string{atomicityTarget}
+	}
+	return nil
+}
+
 func (m moment) runsAudit() bool { return m.startsAudit() || m.is("run until=audited") }
 
 func (d *document) auditHandler() *plan.Step {
@@ -26,54 +37,93 @@ func (d *document) auditHandler() *plan.Step {
 	return nil
 }
 
-// wantedAudit returns the first of the visitors' routes that leads to a write or a charge, and the statements that read it back. With
-// both, a request is lost if either is missing, and duplicated if it was charged twice.
-func (d *document) wantedAudit() (route string, body []string) {
-	if d.visitors() == nil {
-		return "", nil
-	}
-	for _, h := range d.visitors().Routes {
-		var stored, charged string
-		d.reach(h, func(s *plan.Step) {
-			if s.Verb != design.Call {
-				return
+// effectsOf lists the writes and charges that a handler leads to, each once. It leaves out fallbacks, which a request need not have.
+func (d *document) effectsOf(h *plan.Step) (all []*plan.Step) {
+	fallback := map[*plan.Step]bool{}
+	d.reach(h, func(s *plan.Step) {
+		if s.Verb == design.Try {
+			walk(s.Else, func(inner *plan.Step) { fallback[inner] = true })
+		}
+		if read := d.effectOf(s).read; read != "" && !fallback[s] && !slices.ContainsFunc(all, func(other *plan.Step) bool { return d.effectOf(other).read == read }) {
+			all = append(all, s)
+		}
+	})
+	return all
+}
+
+// audited returns the first of the visitors' routes that leads to a write or a charge, and its effects.
+func (d *document) audited() (route string, effects []*plan.Step) {
+	if v := d.visitors(); v != nil {
+		for _, h := range v.Routes {
+			if effects = d.effectsOf(h); effects != nil && h != d.auditHandler() {
+				return h.Target.Value, effects
 			}
-			switch t, key := templateOf(s.Part.Kind), keyOf(s); {
-			case t.role == storeRole && (d.gives(s.Part, t.write)(s) || d.gives(s.Part, t.claim)(s)) && option(s.Command, "table") == "" && (key == "$id" || key == "$key"):
-				stored = d.call(s.Part, t.audit, key)
-			case t.role == providerRole && d.gives(s.Part, "charge")(s) && option(s.Command, "order") == "$id":
-				charged = d.call(s.Part, t.audit, "")
-			}
-		})
-		switch route = h.Target.Value; {
-		case route == plan.AuditRoute:
-		case stored != "" && charged != "":
-			return route, []string{stored, "missing", "else", step + charged}
-		case stored+charged != "":
-			return route, []string{stored + charged}
 		}
 	}
 	return "", nil
 }
 
-// ownsAudit reports whether the audit is the one that the canvas would write. Any other is the reader's, and stays as it is.
-func (d *document) ownsAudit() bool {
-	h := d.auditHandler()
-	if h == nil {
-		return false
-	}
-	var has []string
-	for n := d.declared(h.Line) + 1; n <= d.declared(h.LastLine); n++ {
-		if verb := d.verb(n); verb != "" && verb != "end" {
-			has = append(has, d.code(n))
+// wantedAudit returns the audited route, and the statements that read back its writes and then its charges.
+func (d *document) wantedAudit() (route string, body []string) {
+	route, effects := d.audited()
+	var writes, charges []string
+	for _, s := range effects {
+		if e := d.effectOf(s); e.charges {
+			charges = append(charges, e.read)
+		} else {
+			writes = append(writes, e.read)
 		}
 	}
-	_, wanted := d.wantedAudit()
-	return wanted != nil && slices.EqualFunc(has, wanted, func(a, b string) bool { return a == strings.TrimSpace(b) })
+	return route, allOf(append(writes, charges...))
 }
 
-// followAudit adds, changes or removes the audit, if a gesture has changed what there is to read back.
+// allOf chains reads, so that a request is missing if any of them finds nothing.
+func allOf(reads []string) (body []string) {
+	for _, read := range reads {
+		if body == nil {
+			body = []string{read}
+		} else {
+			body = append(body, "missing", "else", step+read)
+		}
+	}
+	return body
+}
+
+// earlierAudit returns the audit that earlier releases wrote, which saved designs still have: it reads the last store and the last charge.
+func (d *document) earlierAudit() []string {
+	for _, h := range d.visitors().Routes {
+		last := make([]string, 2)
+		d.reach(h, func(s *plan.Step) {
+			if e := d.effectOf(s); e.charges {
+				last[1] = e.read
+			} else if e.read != "" && option(s.Command, "table") == "" {
+				last[0] = e.read
+			}
+		})
+		if last = slices.DeleteFunc(last, func(read string) bool { return read == "" }); len(last) > 0 && h != d.auditHandler() {
+			return allOf(last)
+		}
+	}
+	return nil
+}
+
+// auditIs reports whether the audit's handler has exactly these statements.
+func (d *document) auditIs(body []string) bool {
+	h := d.auditHandler()
+	return h != nil && body != nil && sameCode(d.statements(h.Line+1, h.LastLine), body)
+}
+
+// ownsAudit reports whether the canvas has written the audit. Any other is the reader's, and stays as it is.
+func (d *document) ownsAudit() bool {
+	_, wanted := d.wantedAudit()
+	return d.auditHandler() != nil && (d.auditIs(wanted) || d.auditIs(d.earlierAudit()))
+}
+
+// followAudit updates the sagas. It then adds, changes or removes the audit, if a gesture has changed what there is to read back.
 func (d *document) followAudit(before *document) {
+	if !d.followSagas(before) {
+		return
+	}
 	oldRoute, old := before.wantedAudit()
 	route, body := d.wantedAudit()
 	h := d.auditHandler()
@@ -83,8 +133,13 @@ func (d *document) followAudit(before *document) {
 	if h != nil {
 		d.drop(d.declared(h.Line), d.declared(h.LastLine))
 	}
+	isAtomicity := func(m moment) bool { return m.is(atomicityTarget) }
+	if d.effectTargets() == nil {
+		d.unschedule(func(m moment) bool { return isAtomicity(m) || body == nil && m.runsAudit() })
+	} else if before.effectTargets() == nil && !slices.ContainsFunc(d.timeline(), isAtomicity) {
+		defer d.insert(d.lastLine(), atomicityTarget)
+	}
 	if body == nil {
-		d.unschedule(moment.runsAudit)
 		return
 	}
 	d.addHandler(d.visitors(), "on "+plan.AuditRoute, body...)

@@ -129,6 +129,8 @@ func (d *document) prune(steps []*plan.Step, doomed func(*plan.Step) bool) (left
 		switch {
 		case !s.Verb.HasBody():
 			stays = !doomed(s)
+		case s.Others != nil:
+			stays = d.pruneTwoPhase(s, doomed)
 		case gone && s.Verb == design.Each:
 		case gone && s.Verb == design.Above:
 			stays = d.prune(s.Else, doomed)
@@ -150,7 +152,7 @@ func (d *document) prune(steps []*plan.Step, doomed func(*plan.Step) bool) (left
 
 // pruneHandler is prune for a handler. Visitors with nothing left to do fail, so that they confirm nothing.
 func (d *document) pruneHandler(s *plan.Service, h *plan.Step, doomed func(*plan.Step) bool) {
-	if find(h, doomed) == nil || d.prune(h.Body, doomed) {
+	if find(h, doomed) == nil || d.prune(h.Body, withFences(h, doomed)) {
 		return
 	}
 	if line := d.declared(h.Line); s.Visitors {

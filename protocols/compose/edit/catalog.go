@@ -14,6 +14,9 @@ const (
 	storeRole    = "store"
 	cacheRole    = "cache"
 	providerRole = "provider"
+
+	coordinatorRole = "coordinator"
+	jobRole         = "job" // a service that only runs periodically
 )
 
 // A template is what the canvas writes for a kind of component. In a command, KEY stands for the request's key, and TABLE for the
@@ -29,6 +32,8 @@ type template struct {
 	claim       string // a write that fails if the key exists
 	audit       string // the read that sees every acknowledged write
 }
+
+const jobHelp = "Your own code, which runs at an interval"
 
 func serviceTemplate() template {
 	return template{role: serviceRole, help: "Your own code: it handles requests or consumes a queue", name: "api", settings: "instances=2",
@@ -63,6 +68,8 @@ func templateOf(k *parts.Kind) template {
 			write: `sql "INSERT INTO TABLE VALUES ('KEY', '$id') ON CONFLICT DO NOTHING"`, claim: "insert key=KEY value=$id", read: "select key=KEY", audit: "select key=KEY"}
 	case "memcached":
 		return template{role: cacheRole, help: "A cache, which also serves for rate limits and locks", name: "cache", main: "server capacity timeout", idle: "recompute leases"}
+	case "etcd":
+		return etcdTemplate()
 	case "payments":
 		return template{role: providerRole, help: "A payment provider with idempotency keys", name: "pay", main: "timeout max-network-retries network-time", audit: "list order=$id"}
 	}
@@ -78,16 +85,4 @@ func helpInSystem(setting string) string {
 		return "the names of the tables, separated by commas; the canvas uses the first; each has a key and a text value, or a number if its name ends in :integer"
 	}
 	return ""
-}
-
-// A Kind is an entry of the palette.
-type Kind struct{ Name, Title, Help, Gesture string }
-
-// Palette lists what can be added to a system.
-func Palette() []Kind {
-	all := []Kind{{serviceRole, "Service", serviceTemplate().help, "add " + serviceRole}}
-	for _, k := range parts.All() {
-		all = append(all, Kind{k.Protocol.Name, k.Title, templateOf(k).help, "add " + k.Protocol.Name})
-	}
-	return all
 }

@@ -19,7 +19,7 @@ func unknown(name string) error {
 // freeName returns the first of some names that no component or route has, or else the last one with a number.
 func (d *document) freeName(names ...string) string {
 	taken := func(name string) bool {
-		return d.plan.Part(name) != nil || slices.ContainsFunc(d.plan.Services, func(s *plan.Service) bool { return s.Name == name || s.Route(name) != nil })
+		return d.has(name) || slices.ContainsFunc(d.plan.Services, func(s *plan.Service) bool { return s.Route(name) != nil })
 	}
 	for last := names[len(names)-1]; ; names = append(names, last+strconv.Itoa(len(names)+1)) {
 		if i := slices.IndexFunc(names, func(name string) bool { return !taken(name) }); i >= 0 {
@@ -30,11 +30,23 @@ func (d *document) freeName(names ...string) string {
 
 // add declares a component, and returns its name.
 func (d *document) add(kind string) (string, error) {
-	if kind == serviceRole {
-		t := serviceTemplate()
+	switch t, last := serviceTemplate(), d.declared(d.plan.Design.Lines); kind {
+	case serviceRole:
 		name := d.freeName(t.name, "worker", "service")
-		d.insert(d.declared(d.plan.Design.Lines), "service "+name+" "+t.settings)
+		d.insert(last, "service "+name+" "+t.settings)
 		return name, nil
+	case jobRole:
+		name := d.freeName("cron")
+		d.insert(last, block("service "+name+" "+t.settings, block("every 1s", someWork)...)...)
+		return name, nil
+	case "clients":
+		name, route := d.freeName("clients"), d.freeName("read", "request")
+		d.insert(last, block("visitors "+name, block("on "+route, string(design.Fail))...)...)
+		return name, d.addLoad(name, route)
+	case "note":
+		return d.addNote(), nil
+	case "postgres", "postgresql":
+		kind = "transactions"
 	}
 	names := []string{serviceRole}
 	for _, k := range parts.All() {
@@ -54,6 +66,11 @@ func (d *document) add(kind string) (string, error) {
 
 func (d *document) remove(name string) error {
 	part, service := d.plan.Part(name), d.plan.Service(name)
+	if note := d.note(name); note != nil {
+		d.dropped[note.line] = true
+		d.forget(name)
+		return nil
+	}
 	switch {
 	case part != nil:
 		d.drop(d.partLine(part), d.partLine(part))
@@ -77,6 +94,7 @@ func (d *document) remove(name string) error {
 	if words := d.words(system); slices.ContainsFunc(words, qualified(name)) {
 		d.rewrite(system, slices.DeleteFunc(words, qualified(name)))
 	}
+	d.leaveRegions(func(machine string) bool { return strings.HasPrefix(machine, name+".") })
 	var lines []int
 	for _, in := range d.incidents() {
 		if strings.HasPrefix(in.Machine, name+".") {
@@ -91,6 +109,7 @@ func (d *document) remove(name string) error {
 	if d.ownsAudit() { // the caller writes it again, for what is left
 		d.pruneHandler(d.visitors(), audit, targets(name))
 	}
+	d.forget(name)
 	return nil
 }
 

@@ -19,6 +19,13 @@ type Connection struct {
 	Settings []Setting
 	Remove   string   // the gesture
 	Also     []string // the other statements that the gesture removes, because they depend on these
+
+	ID      string // unique, and unchanged by edits of other connections
+	Via     string // the proxy that a request passes through, if any
+	Handler string // the name of the handler that sends it, if any
+	Label   string // "charge, refund"
+	Detail  string // "timeout 1s · 3 attempts"
+	Order   int    // its place among the handler's connections, from 1; 0 if it is the only one
 }
 
 const none = "none"
@@ -29,22 +36,26 @@ func (d *document) connections() (all []Connection) {
 			all = append(all, c)
 		}
 	}
-	feeds := func(from, to, title string, line int) {
-		add(Connection{From: from, To: to, Title: title, Line: d.declared(line), Remove: "disconnect " + from + " " + to})
+	feeds := func(from, to, label, title string, line int) {
+		add(Connection{ID: from + " " + to, Label: label, From: from, To: to, Title: title, Line: d.declared(line), Remove: "disconnect " + from + " " + to})
 	}
 	for _, s := range d.plan.Services {
 		if s.Proxy != nil {
-			feeds(s.Proxy.Name, s.Name, s.Name+" is behind "+s.Proxy.Name, s.Line)
+			feeds(s.Proxy.Name, s.Name, "", s.Name+" is behind "+s.Proxy.Name, s.Line)
 		}
 		for _, h := range handlers(s) {
 			if h.Part != nil {
-				feeds(h.Part.Name, s.Name, s.Name+" consumes "+h.Part.Name, h.Line)
+				feeds(h.Part.Name, s.Name, "consume", s.Name+" consumes "+h.Part.Name, h.Line)
 			}
+			first := len(all)
 			walk(h.Body, func(step *plan.Step) {
 				if step.Verb == design.Guard || step.Verb == design.Ask || step.Verb == design.Call {
 					add(d.connection(s, h, step))
 				}
 			})
+			for i := first; i < len(all) && len(all) > first+1; i++ {
+				all[i].Order = i - first + 1
+			}
 		}
 	}
 	return all
@@ -79,14 +90,52 @@ func (d *document) connection(s *plan.Service, h, step *plan.Step) Connection {
 		c.Title += " (" + d.code(d.declared(h.Line)) + ")"
 	}
 	if c.Remove = "disconnect " + ends; own != nil {
-		c.Settings = wrappers(own[0], ends)
+		c.Settings, c.Detail = append(wrappers(own[0], ends), d.keySetting(own, ends)...), detail(own[0])
+	}
+	c.ID, c.Handler, c.Label = s.Name+" "+to+" "+handlerName(h), handlerName(h), d.label(step, own)
+	if step.Service != nil && step.Service.Proxy != nil {
+		c.Via = step.Service.Proxy.Name
 	}
 	return c
 }
 
+// label lists a connection's routes or commands, and SQL by its first word.
+func (d *document) label(first *plan.Step, own [][]*plan.Step) string {
+	if first.Verb == design.Guard {
+		return string(design.Guard)
+	}
+	if slices.ContainsFunc(own, func(call []*plan.Step) bool { return d.reserving(call[0]) != nil }) {
+		return reservationLabel(own)
+	}
+	var words []string
+	for _, call := range own {
+		word := call[0].Route.Value
+		if command := call[0].Command; len(command) > 1 && command[0].Value == "sql" {
+			word, _, _ = strings.Cut(strings.ToLower(strings.TrimSpace(command[1].Value)), " ")
+		} else if command != nil {
+			word = command[0].Value
+		}
+		if !slices.Contains(words, word) {
+			words = append(words, word)
+		}
+	}
+	return strings.Join(words, ", ")
+}
+
+func detail(call []*plan.Step) string {
+	var facts []string
+	if w := wrapper(call, design.Timeout); w != nil {
+		facts = append(facts, "timeout "+w.Time.String())
+	}
+	if w := wrapper(call, design.Retry); w != nil {
+		facts = append(facts, say.Count(w.N, "attempt", "attempts"))
+	}
+	return strings.Join(facts, " · ")
+}
+
 // dependents names the statements that a handler loses along with those that use a component.
 func (d *document) dependents(h *plan.Step, to string) (names []string) {
-	trial := document{lines: slices.Clone(d.lines), script: d.script, dropped: map[int]bool{}}
+	trial := document{lines: slices.Clone(d.lines), script: d.script, plan: d.plan, dropped: map[int]bool{}}
 	trial.prune(h.Body, targets(to))
 	walk(h.Body, func(s *plan.Step) {
 		switch {
@@ -126,7 +175,8 @@ func (d *document) disconnect(from, to, on string) error {
 	return nil
 }
 
-// calls lists each call or request from a service to a component, followed by the blocks that hold nothing else, innermost first.
+// calls lists each call or request from a service to a component, followed by the blocks that hold nothing else, innermost first. A
+// transaction on that component comes before those, since an error aborts it and only the whole can be retried.
 func calls(s *plan.Service, to, on string) (all [][]*plan.Step) {
 	for _, h := range handlersNamed(s, on) {
 		walk(h.Body, func(step *plan.Step) {
@@ -134,7 +184,13 @@ func calls(s *plan.Service, to, on string) (all [][]*plan.Step) {
 				return
 			}
 			path, n := around(h.Body, step), 1
-			for n < len(path) && len(path[n].Body) == 1 && slices.Contains([]design.Verb{design.Timeout, design.Retry, design.Guard}, path[n].Verb) {
+			wraps := func(i int) bool {
+				return i < len(path) && len(path[i].Body) == 1 && slices.Contains([]design.Verb{design.Timeout, design.Retry, design.Guard}, path[i].Verb)
+			}
+			if i := slices.IndexFunc(path, isLocalTransaction); i > 0 && path[i].Part == step.Part && !wraps(1) {
+				path, n = append(path[:1], path[i:]...), 2
+			}
+			for wraps(n) {
 				n++
 			}
 			all = append(all, path[:n])
@@ -142,6 +198,8 @@ func calls(s *plan.Service, to, on string) (all [][]*plan.Step) {
 	}
 	return all
 }
+
+func isLocalTransaction(s *plan.Step) bool { return s.Verb == design.Transaction && s.Others == nil }
 
 func wrapper(call []*plan.Step, verb design.Verb) *plan.Step {
 	if i := slices.IndexFunc(call, func(s *plan.Step) bool { return s.Verb == verb }); i >= 0 {
@@ -180,7 +238,15 @@ func (d *document) setWrapper(verb design.Verb, from, to, on, value string) erro
 	if value = engine.Quote(value); strings.HasPrefix(value, `"`) {
 		return say.Errorf("%s: expected one word, not %s", verb, value)
 	}
+	var done []*plan.Step
 	for _, call := range calls(s, to, on) {
+		if len(call) > 1 && isLocalTransaction(call[1]) {
+			call = call[1:]
+		}
+		if slices.Contains(done, call[0]) {
+			continue
+		}
+		done = append(done, call[0])
 		switch w, outermost := wrapper(call, verb), call[len(call)-1]; {
 		case w != nil && value == none:
 			d.unwrap(w, w.Body)

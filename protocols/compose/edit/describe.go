@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"quorumlab/protocols/compose/internal/plan"
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
 )
 
 // A Description is a text as the canvas shows it. Its line numbers count from 1.
@@ -16,12 +18,19 @@ type Description struct {
 	IncidentKinds []IncidentKind
 	Targets       []Target
 	Next          Step
+
+	Title   string
+	Run     string // the text without its title, notes and positions: while this is unchanged, so is the run
+	Regions []Region
+	Notes   []Note
+	End     engine.Time // when the audit starts, or else the run ends; a lower bound after a wait for a goal
+	Audited bool
 }
 
 // A Component is a part, a service or a population of visitors.
 type Component struct {
 	Name     string
-	Role     string // visitors, service, proxy, breaker, queue, store, cache or provider
+	Role     string // visitors, service, job, proxy, breaker, queue, store, cache, coordinator or provider
 	Title    string // "Kafka"
 	Engine   string // "" unless it is a part
 	Help     string
@@ -29,7 +38,18 @@ type Component struct {
 	Machines []string
 	Settings []Setting
 	Remove   string // the gesture; "" if it must stay
+
+	Summary   string // the setting that matters most, if it is short: "acks=1"
+	Position  *Point // nil until someone has placed it
+	Handlers  []Handler
+	Placement []Setting // the region of each machine
+	Faults    []Fault
+	Rename    string // the gesture, without the new name
+	AddRoute  string // the gesture, without the route; "" for a part
 }
+
+// maxSummary is the room on a box for a setting, in characters.
+const maxSummary = 16
 
 // Describe reads a system's text. Its errors are of type *scenario.Error.
 func Describe(text string) (*Description, error) {
@@ -41,6 +61,9 @@ func Describe(text string) (*Description, error) {
 	for _, in := range d.incidents() {
 		v.Incidents = append(v.Incidents, in.Incident)
 	}
+	v.Title, _ = scenario.CutTitle(d.lines[0])
+	v.Run, v.Regions, v.Notes = d.run(), d.regions(), d.notes()
+	v.End, v.Audited = d.end()
 	v.Next = d.next(v)
 	return v, nil
 }
@@ -74,6 +97,7 @@ func (d *document) reached() (names []string) {
 
 func (d *document) components() (ordered []Component) {
 	var all []Component
+	layout, regions := d.layout(), d.regions()
 	add := func(name, title, engine string, t template, line int, machines []*plan.Machine) {
 		c := Component{Name: name, Role: t.role, Title: title, Engine: engine, Help: t.help, Line: line, Settings: d.offeredSettings(name, t), Remove: "remove " + name}
 		for _, m := range machines {
@@ -82,11 +106,21 @@ func (d *document) components() (ordered []Component) {
 		if v := d.visitors(); v != nil && v.Name == name {
 			c.Remove = ""
 		}
+		c.Position, c.Placement, c.Faults, c.Rename = positionOf(layout, name), placement(regions, machines), d.faults(machines), "rename "+name
+		if s := d.plan.Service(name); s != nil {
+			c.Handlers, c.AddRoute = d.describeHandlers(s), "route "+name
+		} else if first := c.Settings; len(first) > 0 && (t.role == queueRole || t.role == storeRole) && len(first[0].Name+first[0].Value) < maxSummary {
+			c.Summary = first[0].Name + "=" + first[0].Value
+		}
 		all = append(all, c)
 	}
 	for _, s := range d.plan.Services {
 		if s.Visitors {
 			add(s.Name, "Visitors", "", template{role: visitorsRole, help: "Where requests start"}, d.declared(s.Line), s.Machines)
+		} else if s.Periodic != nil && len(s.Periodic) == len(handlers(s)) {
+			t := serviceTemplate()
+			t.role, t.help = jobRole, jobHelp
+			add(s.Name, "Scheduled job", "", t, d.declared(s.Line), s.Machines)
 		} else {
 			add(s.Name, "Service", "", serviceTemplate(), d.declared(s.Line), s.Machines)
 		}

@@ -3,19 +3,33 @@
 //
 // A gesture is one line of words:
 //
-//	add KIND                                   a service, or a part with that engine
+//	add KIND [at=X,Y]                          a service, job, clients or note, or a part with that engine
+//	rename NAME NEW
+//	route NAME ROUTE                           a new handler, and for visitors its load
+//	move-up LINE                               exchanges an outermost statement with the one before it
+//	remove-statement LINE                      also a handler that nothing needs
+//	interval LINE DURATION                     of an every handler
+//	region MACHINE NAME|none
 //	remove NAME                                also its connections, load and incidents
 //	connect FROM TO HOW [on=HANDLER] [with=…]  inserts working lines; Describe lists the possible ones
-//	disconnect FROM TO [on=HANDLER]            without on=, from all handlers; timeout and retry take it too
+//	disconnect FROM TO [on=HANDLER]            without on=, from all handlers; the next three take it too
 //	timeout FROM TO DURATION|none              around FROM's calls to TO
 //	retry FROM TO ATTEMPTS|none
+//	idempotency-key FROM TO KEY|none           of FROM's charges at TO
 //	set NAME SETTING VALUE
 //	rate LINE REQUESTS                         per second, of the load on that line
 //	keys LINE N
 //	incident KIND MACHINE AT FOR
+//	break KIND BOX|MACHINE AT                  an incident at the nearest free time
+//	move-incident LINE AT FOR
 //	remove-incident LINE
-//	targets                                    replaces the expect lines with the default targets
+//	bound LINE VALUE                           of a target
+//	targets                                    replaces the expect lines with the text's "# Target:" lines, or the defaults
+//	place NAME=X,Y …                           this and the following change only comments, and so no run
+//	tidy                                       forgets all positions
+//	title TEXT
+//	note NAME TEXT
 //
-// A gesture changes only the lines that it is about. Lines with only a comment always stay. The result always parses; otherwise the
+// A gesture changes only the lines that it is about. Other comments always stay. The result always parses; otherwise the
 // gesture is refused.
 package edit

@@ -36,6 +36,11 @@ type Incident struct {
 	Machine string // "" if it is not about one machine
 	Lines   []int
 	Remove  string // the gesture
+
+	Label      string // the title without its times
+	Box        string
+	Start, End engine.Time // End is -1 if nothing repairs it
+	Move       string      // the gesture, without the start and the duration; "" if its times depend on the run
 }
 
 // peers lists the other machines with the same role in the same component.
@@ -77,15 +82,14 @@ func (d *document) addIncident(kind, machine, at, lasts string) (*document, erro
 	if d.machine(machine) == nil {
 		return nil, say.Errorf("there is no machine %s", engine.Quote(machine))
 	}
-	offset, err := engine.ParseDuration(at)
-	if err != nil || offset < 0 {
-		return nil, say.Errorf("expected a start time such as 10s, not %s", engine.Quote(at))
+	start, err := parseStart(at)
+	if err != nil {
+		return nil, err
 	}
-	length, err := engine.ParseDuration(lasts)
-	if err != nil || length <= 0 {
-		return nil, say.Errorf("expected a duration such as 5s, not %s", engine.Quote(lasts))
+	length, err := parseLength(lasts)
+	if err != nil {
+		return nil, err
 	}
-	start := engine.Time(offset)
 	end := start + engine.Time(length)
 	var actions []timedAction
 	switch kind {
@@ -109,13 +113,41 @@ func (d *document) addIncident(kind, machine, at, lasts string) (*document, erro
 	default:
 		return nil, say.Errorf("unknown incident %s; expected %s, crash, isolate, pause or slow", engine.Quote(kind), cutThenCrash)
 	}
-	for _, other := range d.incidents() {
-		// A heal line ends every partition, and a machine that is down can't crash.
-		cuts := other.cuts && (kind == cutThenCrash || kind == "isolate")
-		if (other.Machine == machine || cuts) && start <= other.end && other.start <= end {
-			return nil, say.Errorf("this would overlap with another incident (%s); choose another time, or remove that one", other.Title)
+	if err := overlap(d.incidents(), machine, cuts(kind), start, end); err != nil {
+		return nil, err
+	}
+	return d.scheduleAll(actions)
+}
+
+func parseStart(at string) (engine.Time, error) {
+	offset, err := engine.ParseDuration(withUnit(at, "s"))
+	if err != nil || offset < 0 {
+		return 0, say.Errorf("expected a start time such as 10s, not %s", engine.Quote(at))
+	}
+	return engine.Time(offset), nil
+}
+
+func parseLength(lasts string) (engine.Duration, error) {
+	length, err := engine.ParseDuration(withUnit(lasts, "s"))
+	if err != nil || length <= 0 {
+		return 0, say.Errorf("expected a duration such as 5s, not %s", engine.Quote(lasts))
+	}
+	return length, nil
+}
+
+func cuts(kind string) bool { return kind == cutThenCrash || kind == "isolate" }
+
+// overlap refuses a time that another incident needs. A heal line ends every partition, and a machine that is down can't crash.
+func overlap(others []incident, machine string, cuts bool, start, end engine.Time) error {
+	for _, other := range others {
+		if (machine != "" && other.Machine == machine || cuts && other.cuts) && start <= other.end && other.start <= end {
+			return say.Errorf("this would overlap with another incident (%s); choose another time, or remove that one", other.Title)
 		}
 	}
+	return nil
+}
+
+func (d *document) scheduleAll(actions []timedAction) (_ *document, err error) {
 	for _, a := range actions {
 		if err = d.schedule(a.at, a.action); err == nil {
 			d, err = parse(d.text())
@@ -127,6 +159,8 @@ func (d *document) addIncident(kind, machine, at, lasts string) (*document, erro
 	return d, nil
 }
 
+const forever = engine.Time(1<<63 - 1)
+
 type incident struct {
 	Incident
 	start, end engine.Time
@@ -137,12 +171,13 @@ type incident struct {
 func (d *document) incidents() (all []incident) {
 	lines, taken := d.timeline(), map[int]bool{}
 	for i, m := range lines {
-		if taken[m.Line] || m.action() == nil || m.is("load") || m.is("command") || m.is("region") || sim.AtStart(m.action()) {
+		if taken[m.Line] || m.action() == nil || m.is("load") || m.is("command") || m.is("region") || sim.AtStart(m.action()) || m.is("link") && m.end == 0 {
 			continue
 		}
 		in, words := incident{start: m.end, end: m.end}, d.arguments(m)
 		if in.Lines = []int{m.Line}; len(words) > 1 && d.machine(words[1].Value) != nil {
 			in.Machine = words[1].Value
+			in.Box, _, _ = strings.Cut(in.Machine, ".")
 		}
 		// take adds the next line that starts with some words, unless it comes after a time.
 		take := func(start string, by engine.Time) bool {
@@ -154,36 +189,49 @@ func (d *document) incidents() (all []incident) {
 			}
 			return false
 		}
-		const forever = engine.Time(1<<63 - 1)
 		what := in.Machine
-		switch a := m.action().(type) {
+		action := m.action()
+		if regional, ok := action.(sim.Regional); ok {
+			action, what = regional.Like(), regional.Names()[0]
+		}
+		subject := what
+		switch a := action.(type) {
 		case sim.Crash:
-			if what += " crashes"; !take("restart "+in.Machine, forever) {
+			if what += " crashes"; !take("restart "+subject, forever) {
 				in.end = forever
 			}
 		case sim.Partition, sim.Isolate, sim.Cut:
 			what, in.cuts = what+" is cut off", true
-			if take("heal", forever) && take("crash "+in.Machine, in.end) {
-				what += ", then crashes"
-				take("restart "+in.Machine, forever)
+			if !take("heal", forever) {
+				in.end = forever
+			} else if subject != "" && take("crash "+subject, in.end) {
+				if what += ", then crashes"; !take("restart "+subject, forever) {
+					in.end = forever
+				}
 			}
 		case sim.Pause:
 			what, in.end = what+" pauses", in.end+engine.Time(a.For)
-			take("resume "+in.Machine, forever)
+			take("resume "+subject, forever)
 		case sim.Slow:
 			what += " slows down"
-			take("slow "+in.Machine+" speed=100%", forever)
+			take("slow "+subject+" speed=100%", forever)
 		}
-		if what == in.Machine || in.Machine == "" {
+		if what == subject || subject == "" {
 			what = d.plain(m)
 		}
 		if in.Title = what; m.exact {
-			if in.Title = formatTime(in.start); in.start < in.end && in.end < forever {
-				in.Title += " to " + formatTime(in.end)
+			if in.Title = inSeconds(in.start); in.start < in.end && in.end < forever {
+				in.Title += " to " + inSeconds(in.end)
 			}
 			in.Title += ": " + what
 		}
 		slices.Sort(in.Lines)
+		if in.Label, in.Start, in.End = what, in.start, in.end; in.end == forever {
+			in.End = -1
+		}
+		if !slices.ContainsFunc(lines, func(other moment) bool { return !other.exact && slices.Contains(in.Lines, other.Line) }) {
+			in.Move = "move-incident " + strconv.Itoa(m.Line)
+		}
 		in.Remove = "remove-incident " + strconv.Itoa(m.Line)
 		all = append(all, in)
 	}
@@ -198,7 +246,7 @@ func (d *document) plain(m moment) string {
 func (d *document) removeIncident(line string) error {
 	for _, in := range d.incidents() {
 		if strconv.Itoa(in.Lines[0]) == line {
-			d.unschedule(func(m moment) bool { return slices.Contains(in.Lines, m.Line) })
+			d.dropIncident(in)
 			return nil
 		}
 	}

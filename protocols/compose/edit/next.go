@@ -81,7 +81,7 @@ func (d *document) next(v *Description) Step {
 	if len(v.Incidents) == 0 {
 		return d.firstIncident(v)
 	}
-	return Step{}
+	return d.sagaHint(v)
 }
 
 // periodic reports whether a component takes part in something that an `every` handler starts.
@@ -98,7 +98,7 @@ func (d *document) periodic(name string) (is bool) {
 }
 
 func (d *document) firstIncident(v *Description) Step {
-	step := Step{Text: "Everything is connected, and nothing has gone wrong yet. See what an incident does.", Optional: true}
+	step := Step{Text: "Everything is connected. See what an incident does.", Optional: true}
 	for _, c := range v.Components {
 		i := slices.IndexFunc(c.Machines, func(m string) bool { return strings.HasSuffix(m, ".n1") && d.cutOff(m) != "" })
 		if i < 0 || c.Role != queueRole && c.Role != storeRole {
@@ -108,6 +108,12 @@ func (d *document) firstIncident(v *Description) Step {
 			step.Label, step.Gesture = "Cut off "+c.Machines[i]+", then crash it", "incident "+cutThenCrash+" "+c.Machines[i]+" 10s 12s"
 		}
 		break
+	}
+	if _, effects := d.audited(); step.Gesture == "" && len(effects) > 1 { // the last step fails, and the earlier ones remain
+		machine := effects[len(effects)-1].Part.Servers[0].Name
+		if _, err := d.addIncident("crash", machine, "10s", "4s"); err == nil {
+			step.Label, step.Gesture = "Crash "+machine, "incident crash "+machine+" 10s 4s"
+		}
 	}
 	return step
 }

@@ -15,6 +15,7 @@ type Offer struct {
 	From, To    string
 	Title, Help string
 	Gesture     string
+	Handler     string // "on order", if the service has several; the title ends with it
 
 	rank  int // lower is more likely what the reader wants
 	apply func()
@@ -45,8 +46,12 @@ func (d *document) offers() (all []Offer) {
 			hs = []*plan.Step{nil}
 		}
 		for _, h := range hs {
+			if d.servesSaga(s, h) {
+				continue
+			}
 			at := site{d, s, h, &all}
 			for _, other := range d.plan.Services {
+				at.offerSaga(other.Name)
 				at.offerRequest(other)
 			}
 			for _, p := range d.plan.Parts {
@@ -101,8 +106,14 @@ func (d *document) offersTo(s *plan.Service, p *plan.Part) []Offer {
 			o.rank = usual
 		}
 		o.apply = func() { d.setOption(d.declared(s.Line), engine.Field{Name: "behind"}, p.Name) }
-	case role == queueRole && consumer == nil:
+	case role == queueRole && (consumer == nil || p.Kind.HasGroups() && p.SubscriptionOf(s.Name) == nil):
 		o.Title, o.Help, o.Gesture = s.Name+" consumes "+p.Name, "Its handler runs for each record, and again if it fails.", o.Gesture+" consume"
+		if consumer != nil {
+			o.Help = "It is a separate consumer group, so it gets every record and keeps its own offsets."
+			if len(handlers(s)) > 0 && d.idleHandler(s) == nil {
+				o.rank = usual
+			}
+		}
 		if calls(s, p.Name, "") != nil || d.asked(s) {
 			o.rank = unusual
 		}
@@ -140,7 +151,8 @@ func (at site) offer(to, how, title, help string, rank int, apply func()) {
 	o := Offer{From: at.s.Name, To: to, Title: strings.Replace(title, "%", at.s.Name, 1), Help: help, Gesture: "connect " + at.s.Name + " " + to + " " + how,
 		rank: at.ranked(how, rank), apply: apply}
 	if len(handlers(at.s)) > 1 {
-		o.Title, o.Gesture = o.Title+" ("+at.d.code(at.d.declared(at.h.Line))+")", o.Gesture+" on="+handlerName(at.h)
+		o.Handler = at.d.code(at.d.declared(at.h.Line))
+		o.Title, o.Gesture = o.Title+" ("+o.Handler+")", o.Gesture+" on="+handlerName(at.h)
 	}
 	*at.offers = append(*at.offers, o)
 }
@@ -195,7 +207,7 @@ func (at site) ranked(how string, rank int) int {
 		} else if writes {
 			return misplaced
 		}
-	case "write", "claim", "send", "outbox":
+	case "write", "claim", "send", "outbox", "reserve":
 		if reads {
 			return misplaced
 		}

@@ -64,6 +64,13 @@ func (at site) offerCalls(p *plan.Part) {
 		rank = needed
 	}
 	lacks := func(command string) bool { return find(at.h, at.d.gives(p, command)) == nil }
+	if at.d.isSagaLog(p) {
+		return
+	}
+	at.offerSaga(name)
+	if at.h == nil || !at.d.ownsSaga(at.h) {
+		defer at.offerTwoPhase(p)
+	}
 	switch {
 	case t.role == breakerRole:
 		at.offerGuards(p)
@@ -78,12 +85,15 @@ func (at site) offerCalls(p *plan.Part) {
 			at.offer(name, "claim", "% claims each request's key in "+name, "Only the first request for a key succeeds: the others violate the primary key.", usual,
 				at.write(false, at.d.call(p, t.claim, at.key())))
 		}
+		at.offerReservation(p)
 		at.offerOutbox(p)
 		if lacks(t.read) {
 			at.offer(name, "read", "% reads from "+name, "It looks up the request's key.", unusual, at.write(false, at.d.call(p, t.read, "$key")))
 		} else {
 			at.offerSingleFlight(p, find(at.h, at.d.gives(p, t.read)))
 		}
+	case t.role == coordinatorRole:
+		at.offerCoordination(p)
 	case t.role == cacheRole:
 		at.offerCache(p)
 	case t.role == providerRole && lacks("charge"):
@@ -104,7 +114,7 @@ func (at site) offerSingleFlight(store *plan.Part, read *plan.Step) {
 // offerFallbackCounter offers a cache as the else of a rate limit that fails open.
 func (at site) offerFallbackCounter(cache *plan.Part) {
 	try := find(at.h, func(s *plan.Step) bool {
-		return s.Verb == design.Try && s.Else == nil && len(s.Body) == 1 && at.d.gives(s.Body[0].Part, "incr")(s.Body[0])
+		return s.Verb == design.Try && s.Else == nil && len(s.Body) == 1 && s.Body[0].Verb == design.Call && at.d.gives(s.Body[0].Part, "incr")(s.Body[0])
 	})
 	if try == nil {
 		return
@@ -126,7 +136,7 @@ func (at site) offerGuards(breaker *plan.Part) {
 	}
 	walk(at.h.Body, func(s *plan.Step) {
 		path := around(at.h.Body, s)
-		if s.Verb != design.Call && s.Verb != design.Ask || wrapper(path, design.Guard) != nil || wrapper(path, design.Transaction) != nil {
+		if s.Verb != design.Call && s.Verb != design.Ask || at.d.isSagaLog(s.Part) || compensates(s) || wrapper(path, design.Guard) != nil || wrapper(path, design.Transaction) != nil {
 			return
 		}
 		at.offer(breaker.Name, "guard with="+s.Target.Value, "Guard %'s call to "+s.Target.Value+" with "+breaker.Name, "While the circuit is open, the call fails at once.",
@@ -138,7 +148,7 @@ func (at site) offerCache(cache *plan.Part) {
 	lacks := func(command string) bool { return find(at.h, at.d.gives(cache, command)) == nil }
 	for _, store := range at.d.plan.Parts {
 		t := templateOf(store.Kind)
-		if t.role != storeRole || !lacks("get") {
+		if t.role != storeRole || !lacks("get") || at.d.isSagaLog(store) {
 			continue
 		}
 		lookUp := append(block("try", at.d.call(cache, "get key=$key", "")), "missing")
@@ -146,6 +156,12 @@ func (at site) offerCache(cache *plan.Part) {
 		apply := at.write(false, slices.Concat(lookUp, indented(at.d.call(store, t.read, "$key")), indented(fill...))...)
 		if read := find(at.h, at.d.gives(store, t.read)); read != nil {
 			path := around(at.h.Body, read)
+			if i := slices.Index(path, at.d.sagaTry(at.h)); i > 0 { // a cache hit must not skip the saga's other steps
+				if at.d.retriesJob(path[i]) {
+					i--
+				}
+				path = path[:max(1, i)]
+			}
 			apply = func() { at.d.wrap(at.s, path[len(path)-1], path[len(path)-1], lookUp, fill...) }
 		}
 		at.offer(cache.Name, "cache-aside with="+store.Name, "% caches reads of "+store.Name+" in "+cache.Name,

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// gesturesOf lists, by kind, gestures that the canvas offers for a description. Each of them must be accepted.
+// gesturesOf lists, by kind, gestures that the canvas offers for a description. Each must be accepted, unless mayBeRefused says otherwise.
 func gesturesOf(v *Description, r *rand.Rand) map[string][]string {
 	all := map[string][]string{}
 	add := func(gesture string) {
@@ -37,20 +37,47 @@ func gesturesOf(v *Description, r *rand.Rand) map[string][]string {
 		for _, s := range c.Settings {
 			add(s.Gesture + " " + strconv.Quote(s.Value))
 		}
+		add(c.Rename + ` "Box ` + strconv.Itoa(r.IntN(1e6)) + `"`)
+		add("place " + c.Name + "=" + strconv.Itoa(r.IntN(2000)-1000) + "," + strconv.Itoa(r.IntN(500)))
+		if c.AddRoute != "" {
+			add(c.AddRoute + " r" + strconv.Itoa(r.IntN(1e6)))
+		}
+		for _, s := range c.Placement {
+			add(s.Gesture + " " + s.Choices[r.IntN(len(s.Choices))])
+		}
+		for _, f := range c.Faults {
+			add(f.Gesture + " " + c.Name + " " + strconv.Itoa(r.IntN(30)) + "s")
+		}
+		for _, h := range c.Handlers {
+			add(h.Remove)
+			for _, s := range h.Statements {
+				add(s.Up)
+				add(s.Remove)
+			}
+		}
 	}
 	for _, l := range v.Loads {
 		add(l.Settings[0].Gesture + " " + strconv.Itoa(1+r.IntN(MaxRate)))
 	}
 	for _, in := range v.Incidents {
 		add(in.Remove)
+		if in.Move != "" {
+			add(in.Move + " " + strconv.Itoa(r.IntN(12)) + "s " + strconv.Itoa(1+r.IntN(5)) + "s")
+		}
 	}
+	for _, n := range v.Notes {
+		add(n.Remove)
+		add(n.Rewrite + ` "two\nlines # \"quoted\""`)
+	}
+	add("tidy")
+	add(`title "A \"design\"\nrun 1s"`)
 	add(v.Next.Gesture)
 	return all
 }
 
 func comments(text string) (all []string) {
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); strings.HasPrefix(line, "#") {
+		if line = strings.TrimSpace(line); strings.HasPrefix(line, "# before ") {
 			all = append(all, line)
 		}
 	}
@@ -92,11 +119,12 @@ func TestGesturesKeepEverythingElse(t *testing.T) {
 		}
 		texts = append(texts, applyAll(t, string(text), "targets"))
 	}
-	verbs := strings.Fields("add add connect connect connect connect disconnect remove timeout retry set rate incident remove-incident")
+	verbs := strings.Fields("add add connect connect connect connect disconnect remove timeout retry set rate incident remove-incident " +
+		"rename place tidy title note route region break break move-incident move-up remove-statement")
 	for seed, text := range texts {
 		r := rand.New(rand.NewPCG(uint64(seed), 44))
 		text = annotated(text)
-		for range max(12, 60-10*seed) { // a design that starts empty needs the most
+		for range max(8, 80-12*seed) { // a design that starts empty needs the most
 			v, verb := describe(t, text), verbs[r.IntN(len(verbs))]
 			offered := gesturesOf(v, r)[verb]
 			if offered == nil {
@@ -104,10 +132,15 @@ func TestGesturesKeepEverythingElse(t *testing.T) {
 			}
 			gesture := offered[r.IntN(len(offered))]
 			result, err := Apply(text, gesture)
-			if err != nil {
+			if err != nil && mayBeRefused(verb, err) {
+				continue
+			} else if err != nil {
 				t.Fatalf("seed %d: %s: %v\n%s", seed, gesture, err, text)
 			}
 			if problem := damage(text, result.Text, verb); problem != "" {
+				t.Fatalf("seed %d: %s %s\n%s\nbecame\n%s", seed, gesture, problem, text, result.Text)
+			}
+			if problem := lostSetup(v, describe(t, result.Text), verb); problem != "" {
 				t.Fatalf("seed %d: %s %s\n%s\nbecame\n%s", seed, gesture, problem, text, result.Text)
 			}
 			if before, after := auditTime(t, text), auditTime(t, result.Text); before != "" && after != "" && before != after {
@@ -118,18 +151,56 @@ func TestGesturesKeepEverythingElse(t *testing.T) {
 	}
 }
 
+// mayBeRefused reports whether a refusal has a reason that the description can't foresee.
+func mayBeRefused(verb string, err error) bool {
+	reasons := map[string][]string{"break": {"no time left"}, "move-incident": {"overlap", "must be over", "must last longer"},
+		"move-up": {"variable"}, "remove-statement": {"variable"}}
+	return slices.ContainsFunc(reasons[verb], func(reason string) bool { return strings.Contains(err.Error(), reason) })
+}
+
+// lostSetup says what a gesture has done to the loads, the targets or the run, but should not have.
+func lostSetup(before, after *Description, verb string) string {
+	if verb == "place" || verb == "tidy" || verb == "note" {
+		if before.Run != after.Run {
+			return "changes the run"
+		}
+	}
+	removes := verb == "remove" || verb == "remove-statement"
+	for i, l := range before.Loads {
+		same := func(o Load) bool {
+			return o.Route == l.Route && o.Start == l.Start && o.End == l.End && (o.Rate == l.Rate || verb == "rate")
+		}
+		if !slices.ContainsFunc(after.Loads, same) && (!removes || i == 0) {
+			return "loses the load " + l.Title
+		}
+	}
+	for _, target := range before.Targets {
+		// A target about a box goes with the box, and that about partial effects with the second effect.
+		if !strings.Contains(target.Goal, ".") && target.Goal != "partly-applied" &&
+			!slices.ContainsFunc(after.Targets, func(o Target) bool { return o.Title == target.Title }) {
+			return "loses the target " + target.Title
+		}
+	}
+	return ""
+}
+
 // damage says what a gesture has changed, but should not have.
 func damage(before, after, verb string) string {
-	if !slices.Equal(comments(before), comments(after)) {
+	had, has := comments(before), comments(after)
+	if verb == "move-up" { // the comments inside a block move with it
+		slices.Sort(had)
+		slices.Sort(has)
+	}
+	if !slices.Equal(had, has) {
 		return "changes the comments"
 	}
 	var gone []string
 	for line := range strings.Lines(before) {
-		if !strings.Contains(after, strings.TrimSpace(line)+"\n") {
+		if !strings.Contains(after, strings.TrimSpace(line)+"\n") && !strings.HasPrefix(line, layoutComment) {
 			gone = append(gone, line)
 		}
 	}
-	most, limited := map[string]int{"add": 0, "rate": 1, "set": 2, "incident": 1}[verb]
+	most, limited := map[string]int{"add": 0, "place": 0, "rate": 1, "set": 2, "incident": 1}[verb]
 	if limited && len(gone) > most {
 		return "changes the lines " + strings.Join(gone, "")
 	}

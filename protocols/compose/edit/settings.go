@@ -132,6 +132,7 @@ func (d *document) set(name, key, value string) error {
 	if err != nil {
 		return err
 	}
+	d.leaveRegions(func(machine string) bool { return changed.machine(machine) == nil })
 	return d.followPeers(changed)
 }
 
@@ -142,6 +143,9 @@ type Load struct {
 	Route    string
 	Title    string
 	Settings []Setting
+
+	Start, End engine.Time // End is 0 if it lasts for the whole run
+	Rate       int         // requests a second
 }
 
 // loads lists the open-loop loads of visitors.
@@ -152,21 +156,22 @@ func (d *document) loads() (all []Load) {
 		if !ok || load.Every.IsZero() {
 			continue
 		}
-		title, line := visit.Route+" requests from "+formatTime(m.end), strconv.Itoa(m.Line)
+		title, line := visit.Route+" requests from "+inSeconds(m.end), strconv.Itoa(m.Line)
 		if load.Until != 0 {
-			title += " to " + formatTime(load.Until)
+			title += " to " + inSeconds(load.Until)
 		}
 		mean, err := engine.ParseDuration(strings.TrimSuffix(strings.TrimPrefix(load.Every.String(), "exp("), ")"))
 		if err != nil {
 			mean = load.Every.Median()
 		}
 		mean = max(mean, 1)
+		rate := int((engine.Second + mean/2) / mean)
 		all = append(all, Load{m.Line, d.plan.Machine(load.To[0]).Service.Name, visit.Route, title, []Setting{
 			{Name: "requests a second", Help: "on average; they arrive at random, whether or not earlier ones have finished", Type: "int", Main: true,
-				Value: strconv.Itoa(int((engine.Second + mean/2) / mean)), Min: "1", Max: strconv.Itoa(MaxRate), Gesture: "rate " + line},
+				Value: strconv.Itoa(rate), Min: "1", Max: strconv.Itoa(MaxRate), Gesture: "rate " + line},
 			{Name: "keys", Help: "each request draws its $key from this many; 0 gives each request its own", Type: "int",
 				Value: strconv.Itoa(visit.Keys), Default: "1", Min: "0", Gesture: "keys " + line},
-		}})
+		}, m.end, load.Until, rate})
 	}
 	return all
 }

@@ -1,8 +1,11 @@
 package edit
 
 import (
+	"strconv"
 	"strings"
 
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
 )
 
@@ -19,10 +22,9 @@ run 35s
 ` + strings.Join(append(auditTargets(), otherTargets()...), "\n") + "\n"
 }
 
-func auditTargets() []string { return []string{"expect lost = 0", "expect duplicated = 0"} }
-
+// otherTargets allows for an outage of a few seconds, which a design with a single database can't avoid.
 func otherTargets() []string {
-	return []string{"expect success op=visit >= 99%", "expect p99 op=visit <= 5s", "expect cost <= 700"}
+	return []string{"expect success op=visit >= 70%", "expect p99 op=visit <= 5s", "expect cost <= 700"}
 }
 
 // A Target is an expect line.
@@ -30,6 +32,7 @@ type Target struct {
 	Line  int
 	Goal  string // "lost"; "" if the line is about a violation
 	Title string
+	Bound *Setting // nil unless it is an upper or a lower bound
 }
 
 func (d *document) targets() (all []Target) {
@@ -42,10 +45,11 @@ func (d *document) targets() (all []Target) {
 		if e.Goal != nil && !e.Not && !e.Lasting {
 			t.Goal, _, _ = strings.Cut(e.Goal.Text, " ")
 			switch amount := e.Goal.Amount(e.Amount); strings.TrimSuffix(e.Goal.Text, " op=visit") + " " + e.Op {
-			case "lost =", "duplicated =", "still-waiting =", "failed-but-applied =":
+			case "lost =", "duplicated =", "still-waiting =", "failed-but-applied =", "partly-applied =", "stale-reads =":
 				if e.Amount == 0 {
 					t.Title = map[string]string{"lost": "No confirmed request is lost", "duplicated": "No request is duplicated",
-						"still-waiting": "No confirmed request is still waiting", "failed-but-applied": "No failed request takes effect"}[t.Goal]
+						"still-waiting": "No confirmed request is still waiting", "failed-but-applied": "No failed request takes effect",
+						"partly-applied": "No request is partly applied", "stale-reads": "No read is stale"}[t.Goal]
 				}
 			case "success >=":
 				t.Title = "Availability is at least " + amount
@@ -54,21 +58,53 @@ func (d *document) targets() (all []Target) {
 			case "cost <=":
 				t.Title = "Cost is at most " + amount
 			}
+			if words := d.words(m.Line); e.Op == ">=" || e.Op == "<=" {
+				t.Bound = &Setting{Name: t.Goal, Help: "the target", Value: words[len(words)-1].Value, Gesture: "bound " + strconv.Itoa(m.Line)}
+			}
 		}
 		all = append(all, t)
 	}
 	return all
 }
 
+func (d *document) setBound(line, value string) error {
+	for _, t := range d.targets() {
+		if t.Bound != nil && strconv.Itoa(t.Line) == line {
+			last, unit := len(d.words(t.Line))-1, strings.TrimLeft(t.Bound.Value, "0123456789.")
+			d.changeWords(t.Line, func(i int, w engine.Word) engine.Word {
+				if i == last {
+					w.Value = withUnit(value, unit)
+				}
+				return w
+			})
+			return nil
+		}
+	}
+	return say.Errorf("there is no target with a bound on line %s", engine.Quote(line))
+}
+
+// targetComment starts a line in which a built-in system states a target for the canvas.
+const targetComment = "# Target: "
+
 // resetTargets replaces the expect lines, and removes the recorded output. A built-in scenario expects the outage that it shows.
 func (d *document) resetTargets() {
 	for _, t := range d.targets() {
 		d.drop(t.Line, t.Line)
 	}
-	if d.auditHandler() != nil {
-		d.insert(d.lastLine(), auditTargets()...)
+	var targets []string
+	for i, line := range d.lines {
+		if target, ok := strings.CutPrefix(line, targetComment); ok {
+			targets, d.dropped[i+1] = append(targets, "expect "+target), true
+		}
 	}
-	d.insert(d.lastLine(), otherTargets()...)
+	if targets == nil {
+		if d.auditHandler() != nil {
+			targets = append(auditTargets(), d.effectTargets()...)
+		}
+		targets = append(targets, otherTargets()...)
+	}
+	d.insert(d.lastLine(), targets...)
+	d.dropWaits()
 	for n, output := d.lastLine(), false; d.script.HasGolden && n < len(d.lines); n++ {
 		if output = output || d.code(n) == "----"; output {
 			d.dropped[n] = true

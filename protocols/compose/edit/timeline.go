@@ -2,6 +2,7 @@ package edit
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"quorumlab/protocols/compose"
@@ -64,12 +65,19 @@ func formatTime(t engine.Time) string {
 	return engine.Duration(t).String()
 }
 
+// inSeconds formats a time for a sentence, in which 7500ms would be hard to compare with 3s.
+func inSeconds(t engine.Time) string {
+	const second = engine.Time(engine.Second)
+	fraction := strings.TrimRight(strconv.FormatInt(int64(second+t%second), 10)[1:], "0")
+	return strings.TrimSuffix(strconv.FormatInt(int64(t/second), 10)+"."+fraction, ".") + "s"
+}
+
 // schedule adds an action at a time. Everything else happens when it did before.
 func (d *document) schedule(t engine.Time, action string) error {
 	line, all, end := "at "+formatTime(t)+" "+action, d.timeline(), engine.Time(0)
 	for i, m := range all {
 		if m.startsAudit() && m.end <= t {
-			return say.Errorf("the incident must be over before the audit starts at %s; start it earlier or make it shorter", formatTime(m.end))
+			return say.Errorf("the incident must be over before the audit starts at %s; start it earlier or make it shorter", inSeconds(m.end))
 		}
 		_, passes := m.Do.(scenario.Pass)
 		_, waits := m.Do.(scenario.Until)
@@ -90,7 +98,7 @@ func (d *document) schedule(t engine.Time, action string) error {
 		}
 		end = m.end
 	}
-	return say.Errorf("the incident must be over before the run ends at %s; start it earlier or make it shorter", formatTime(end))
+	return say.Errorf("the incident must be over before the run ends at %s; start it earlier or make it shorter", inSeconds(end))
 }
 
 // unschedule removes lines of the scenario. Everything else happens when it did before.
@@ -134,6 +142,6 @@ func (d *document) arguments(m moment) []engine.Word {
 // mentions reports whether a scenario line names one of a component's machines, settings or goals.
 func (d *document) mentions(m moment, name string) bool {
 	return slices.ContainsFunc(d.words(m.Line), func(w engine.Word) bool {
-		return !w.Quoted && (strings.HasPrefix(w.Key, name+".") || strings.Contains(","+w.Value, ","+name+"."))
+		return !w.Quoted && (strings.HasPrefix(w.Key, name+".") || strings.Contains(","+w.Value, ","+name+".") || strings.Contains(w.Value, "."+name+"."))
 	})
 }

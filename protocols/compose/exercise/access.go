@@ -14,6 +14,7 @@ type access struct {
 	verb       string // one of the constants below, or the command's own name
 	table      string // in SQL
 	key, value string // for a charge, the key is the order; for a SELECT, the value is the one that it looks for
+	lock       string // the name of a lock that is taken or given up
 	column     string // what a SQL statement returns: "id", "value", "count" or ""
 	delta      int    // what a SQL statement adds to the row's value
 	guarded    bool   // a SQL statement has a condition besides its key
@@ -25,6 +26,7 @@ const (
 	updates = "update"
 	deletes = "delete"
 	charges = "charge"
+	refunds = "refund"
 )
 
 // accessOf describes a command, which may be nil.
@@ -34,7 +36,7 @@ func accessOf(p *plan.Plan, part *plan.Part, command any) (a access) {
 	}
 	field := func(name string) string { return fieldOf(command, name) }
 	a = access{verb: engine.Hyphens(engine.KindOf(command)), table: field("table"), key: field("key") + field("order"),
-		value: field("value") + field("set") + field("job")}
+		value: field("value") + field("set") + field("job"), lock: field("name")}
 	switch a.verb {
 	case "sql":
 		return sqlAccess(field("text"))

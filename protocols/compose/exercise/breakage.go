@@ -14,22 +14,35 @@ const outage = 10 * engine.Second
 // breakageBrief tells the learner about those runs.
 const breakageBrief = "We also break every part and service that a request can reach, one after another. We crash a service just after " +
 	"each of its writes, take a part down for 10 s in the middle of a write, cut off leaders and crash replicas. We stall each dependency " +
-	"for 10 s, and then its callers’ machines lose power, without closing their connections. To test a fallback, we first take down the " +
-	"part that it stands in for. Requests may fail in those runs, but the targets of 0 still hold."
+	"for 10 s, and then its callers’ machines lose power, without closing their connections. We pause the holder of an etcd lock " +
+	"until its lease expires. To test a fallback, we first take down the part that it stands in for. " +
+	"Requests may fail in those runs, but the targets of 0 still hold."
 
 // A breakage makes the runs that break each part and service of a design in turn, under about 2 s of load.
 type breakage struct {
 	*flow
 	load   func(*driver)
+	rivals string // a load, without its count, whose requests compete for one key; empty if that can do no harm
 	checks []check
+	name   func(*call) string // in a title
 	trials []trial
+	boxes  []string // for each trial, the part or service that it breaks
+	box    string
 }
 
 // breakEverything returns those runs. failedOver lists the parts whose leader the exercise's own runs crash.
-func (f *flow) breakEverything(load func(*driver), checks []check, failedOver []*plan.Part) []trial {
-	b := &breakage{flow: f, load: load, checks: checks}
+func (f *flow) breakEverything(load func(*driver), rivals string, checks []check, failedOver []*plan.Part) []trial {
+	b := &breakage{flow: f, load: load, rivals: rivals, checks: checks}
+	b.name = func(c *call) string { return say.Sprintf("the call on line %d", f.line(c)) }
+	b.addAll(failedOver)
+	return b.trials
+}
+
+func (b *breakage) addAll(failedOver []*plan.Part) {
+	f := b.flow
 	writes := f.writes()
 	for _, p := range f.parts() {
+		b.box = p.Name
 		own := slices.DeleteFunc(slices.Clone(writes), func(c *call) bool { return c.Part != p })
 		for _, c := range own {
 			b.takeDown(p, c)
@@ -37,11 +50,11 @@ func (f *flow) breakEverything(load func(*driver), checks []check, failedOver []
 		var primary *plan.Part
 		if len(own) == 0 {
 			b.takeDown(p, nil)
-		} else if own[0].primary != p {
+		} else if own[0].primary != p && !own[0].compensates {
 			primary = own[0].primary
 		}
 		b.stall(p.Name, names(p.Servers), primary, f.callers(p))
-		replicated := len(stores(p)) > 1 && slices.Contains(f.parts(engine.QueueIcon, engine.DatabaseIcon), p)
+		replicated := len(stores(p)) > 1 && slices.Contains(f.parts(engine.QueueIcon, engine.DatabaseIcon, engine.LockIcon), p)
 		if replicated {
 			b.loseQuorum(p, primary)
 		}
@@ -50,25 +63,28 @@ func (f *flow) breakEverything(load func(*driver), checks []check, failedOver []
 		}
 	}
 	for _, s := range f.services {
+		b.box = s.Name
 		for _, c := range writes {
 			if c.service == s {
-				b.add(say.Sprintf("%s crashes after the call on line %d", s.Name, f.line(c)), c.primary, func(d *driver) {
+				b.addAt(c, s.Name+" crashes after "+b.name(c), func(d *driver) {
 					d.crashInstance(d.untilCall(c)).wait(engine.Second)
 				})
+			}
+			if c.service == s && c.Acquires() {
+				b.expireLeases(c)
 			}
 		}
 		if callers := f.askers(s); callers != nil {
 			b.stall(s.Name, names(s.Machines), nil, callers)
 		}
 	}
-	return b.trials
 }
 
 // writes lists the calls that can change something, each once. One stands for all that commit together.
 func (f *flow) writes() (writes []*call) {
 	for _, c := range f.calls {
 		same := func(other *call) bool {
-			return other.Step == c.Step || c.commits() && other.commits() && other.transaction == c.transaction
+			return other.Step == c.Step || c.commits() && other.commits() && other.transaction == c.transaction && other.Part == c.Part
 		}
 		if c.verb != reads && !slices.ContainsFunc(writes, same) {
 			writes = append(writes, c)
@@ -108,9 +124,26 @@ func (b *breakage) add(title string, primary *plan.Part, faults func(*driver)) {
 	if primary != nil {
 		title += ", while " + primary.Name + " is down"
 	}
+	b.addRun(title, primary, "fall back", faults)
+}
+
+// addAt adds a run whose fault strikes at a call, unless that is nil.
+func (b *breakage) addAt(c *call, title string, faults func(*driver)) {
+	switch {
+	case c == nil:
+		b.add(title, nil, faults)
+	case c.compensates:
+		b.addRun("A step fails at "+c.primary.Name+", and "+title, c.primary, "are compensated", faults)
+	default:
+		b.add(title, c.primary, faults)
+	}
+}
+
+func (b *breakage) addRun(title string, primary *plan.Part, consequence string, faults func(*driver)) {
+	b.boxes = append(b.boxes, b.box)
 	b.trials = append(b.trials, trial{title, func(d *driver) {
 		if b.load(d); primary != nil {
-			d.chapter(primary.Name + " is down, so requests fall back").crash(stores(primary)...)
+			d.chapter(primary.Name + " is down, so requests " + consequence).crash(stores(primary)...)
 		}
 		faults(d)
 	}, b.checks})
@@ -118,12 +151,11 @@ func (b *breakage) add(title string, primary *plan.Part, faults func(*driver)) {
 
 // takeDown crashes all servers of a part, just after a call has arrived unless that is nil. A queue has a backlog then.
 func (b *breakage) takeDown(p *plan.Part, c *call) {
-	var primary *plan.Part
 	title := p.Name + " is down for " + seconds(outage)
 	if c != nil {
-		title, primary = say.Sprintf("%s goes down during the call on line %d", p.Name, b.line(c)), c.primary
+		title = p.Name + " goes down during " + b.name(c)
 	}
-	b.add(title, primary, func(d *driver) {
+	b.addAt(c, title, func(d *driver) {
 		for _, taker := range b.consumers {
 			if taker.queue == p && !slices.Contains(b.callers(p), taker.service.Machines[0].Name) {
 				d.chapter("The consumers are down, so a backlog builds").crash(names(taker.service.Machines)...)

@@ -16,7 +16,7 @@ func TestAFailedRunSaysWhy(t *testing.T) {
 		{"ticket-sale", "No faults", []string{"'$id')", "'$id') ON CONFLICT DO NOTHING"}, `^\d+ purchases were confirmed for a seat .* another value than the request’s ID in the table seats of db for \d+ confirmed`},
 		{"ticket-sale", "No faults", nil, `^$`},
 		{"checkout", "log’s leader", []string{"acks=all", "acks=1"}, `^The audit found no record in db for [1-9]`},
-		{"rate-limiter", "counters crashes", []string{fallback, "    else\n      fail\n"}, `The commonest reason, for [1-9]\d+ of them: its handler says fail\.`},
+		{"rate-limiter", "counters crashes", []string{fallback, "    else\n      fail\n"}, `The commonest reason, for [1-9]\d+ of them: the handler returned an error\.`},
 		{"rate-limiter", "counters crashes", []string{fallback, ""}, `From [345]\S* s to [567]\S* s: Too few of the abuser’s requests were rejected: 0 of \d\d`},
 		{"rate-limiter", "counters hangs", []string{" timeout=20ms", ""}, `The slowest request began at [3-8] s, and took 1\d+ ms`},
 		{"url-shortener", "leader", []string{quorums, "replication server=3 mode=sync", "db insert", "db put", "db select", "db get"}, `No failover happened, because db has no monitor\. \d+ of`},

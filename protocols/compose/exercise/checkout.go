@@ -90,7 +90,7 @@ func checkout() *Exercise {
 			}
 			trials = append(trials, trial{failoverTitle(p), play, checks})
 		}
-		return append(trials, f.breakEverything(func(d *driver) { orders(d, "6500ms") }, harm, replicated)...)
+		return append(trials, f.breakEverything(func(d *driver) { orders(d, "6500ms") }, "", harm, replicated)...)
 	}
 	return e
 }

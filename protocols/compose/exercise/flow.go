@@ -30,11 +30,15 @@ type call struct {
 	access
 	path
 	fallbacks []*call // in the else blocks of the try statements around it
+	critical  []*call // if it takes a lock, the calls that are made while that is held
+
+	compensates bool // it undoes a step of a saga; only set for a design's own visitors
 }
 
 // A path says how a request reaches a statement.
 type path struct {
 	service     *plan.Service
+	handler     *plan.Step
 	audited     bool       // from the first route, or from an `every` handler
 	background  bool       // through a queue or an `every` handler
 	batch       bool       // in an `every` handler, outside its each: once for many requests
@@ -78,7 +82,6 @@ func (s *scope) store(step *plan.Step, value string) {
 }
 
 type visit struct {
-	handler *plan.Step
 	id, key string
 	path
 }
@@ -89,7 +92,10 @@ const maxVisits = 400
 func trace(d *draft, entries []*plan.Step) *flow {
 	f := &flow{plan: d.plan, above: d.above}
 	request := scope{id: "$id", key: "$key"}
-	f.enter(entries[0], request, path{audited: true, sure: true})
+	if len(entries) > 0 {
+		f.enter(entries[0], request, path{audited: true, sure: true})
+		entries = entries[1:]
+	}
 	for _, s := range f.plan.Services {
 		for _, h := range s.Periodic {
 			if !s.Visitors && slices.ContainsFunc(s.Steps, func(step *plan.Step) bool { return step.Verb == design.Call || step.Verb == design.Ask }) {
@@ -97,7 +103,7 @@ func trace(d *draft, entries []*plan.Step) *flow {
 			}
 		}
 	}
-	for _, h := range entries[1:] {
+	for _, h := range entries {
 		f.enter(h, request, path{})
 	}
 	return f
@@ -113,7 +119,7 @@ func add[T comparable](list *[]T, item T) (added bool) {
 // enter follows a request into a handler, and returns the handler's last $it.
 func (f *flow) enter(handler *plan.Step, s scope, p path) string {
 	p.service = f.plan.Services[slices.IndexFunc(f.plan.Services, func(s *plan.Service) bool { return slices.Contains(s.Steps, handler) })]
-	if p.transaction = nil; len(f.seen) == maxVisits || !add(&f.seen, visit{handler, s.id, s.key, p}) {
+	if p.handler, p.transaction = handler, nil; len(f.seen) == maxVisits || !add(&f.seen, visit{s.id, s.key, p}) {
 		return unknown
 	}
 	if add(&f.services, p.service); !p.background {
@@ -122,7 +128,9 @@ func (f *flow) enter(handler *plan.Step, s scope, p path) string {
 	if handler.Part != nil {
 		add(&f.consumers, consumer{p.service, handler.Part})
 	}
+	first := len(f.calls)
 	f.walk(handler.Body, &s, p)
+	markCriticalSections(handler, f.calls[first:])
 	return s.it
 }
 
@@ -164,9 +172,9 @@ func (f *flow) call(step *plan.Step, s *scope, p path) {
 	c := &call{Step: step, access: accessOf(f.plan, step.Part, command), path: p}
 	s.store(step, f.result(c))
 	f.calls = append(f.calls, c)
-	if i := slices.IndexFunc(f.plan.Steps, func(h *plan.Step) bool { return h.Verb == design.On && h.Part == step.Part }); i >= 0 {
+	for _, next := range step.Part.Subscriptions {
 		p.background = true
-		f.enter(f.plan.Steps[i], scope{id: c.value, key: c.key}, p)
+		f.enter(next.Handler, scope{id: c.value, key: c.key}, p)
 	}
 }
 

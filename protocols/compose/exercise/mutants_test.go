@@ -1,6 +1,7 @@
 package exercise_test
 
 import (
+	"cmp"
 	"flag"
 	"math/rand/v2"
 	"slices"
@@ -95,5 +96,22 @@ func TestTheRandomSweepFindsHarm(t *testing.T) {
 		if !found {
 			t.Errorf("%s: no random run shows any harm after the edit %q", name, edits)
 		}
+	}
+}
+
+func TestTheOracleConfirmsTheGradeOfAPausedLockHolder(t *testing.T) {
+	e, checked := exercise.Find("ticket-sale"), 0
+	for _, s := range samples(t, e) {
+		if !strings.Contains(s.text, " etcd") {
+			continue
+		}
+		checked++
+		r := runTitled(t, submit(t, e.Name, s.text, 1), cmp.Or(s.run, "api pauses after the call on line 8, holding a lock"))
+		if harm, sound := harmIn(t, e.Name, r.Text), s.run == ""; r.Passed() != sound || (harm == "") != sound {
+			t.Errorf("%s: the run misses %q, and the read-back says %q\n%s", s.name, misses(r), harm, r.Text)
+		}
+	}
+	if checked == 0 {
+		t.Error("no design uses etcd")
 	}
 }

@@ -96,6 +96,8 @@ type driver struct {
 	partitioned  bool
 	leaderLost   *plan.Part // the part whose leader has crashed for good
 
+	agenda []appointment // the design's own actions that are still to come
+
 	initial  []int                // the values of the inventory's counters
 	readings map[string][]reading // by request ID
 }
@@ -120,7 +122,16 @@ func (d *driver) at(ms int) *driver {
 	return d.wait(engine.Duration(ms)*engine.Millisecond - engine.Duration(d.now))
 }
 
+// wait lets time pass, and does what the agenda has for that time.
 func (d *driver) wait(t engine.Duration) *driver {
+	end := d.now + engine.Time(t)
+	for ; len(d.agenda) > 0 && d.agenda[0].at <= end; d.agenda = d.agenda[1:] {
+		d.pass(engine.Duration(max(0, d.agenda[0].at-d.now))).do("%s", d.agenda[0].line)
+	}
+	return d.pass(engine.Duration(end - d.now))
+}
+
+func (d *driver) pass(t engine.Duration) *driver {
 	if d.running() {
 		d.now += engine.Time(t)
 		d.world.RunTo(sim.Position{At: d.now})

@@ -124,7 +124,7 @@ func urlShortener() *Exercise {
 			d.at(5000).visit("shorten keys=0 every=exp(150ms) until=7s")
 			d.visit("follow keys=10 every=exp(100ms) until=7s")
 			d.visit("follow after=shorten every=exp(150ms) until=7s")
-		}, harm, databases)...)
+		}, "", harm, databases)...)
 	}
 	return e
 }

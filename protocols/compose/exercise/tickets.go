@@ -89,7 +89,8 @@ func ticketSale() *Exercise {
 		for _, s := range f.serving {
 			sale(instanceTitle(s)+" in the rush", func(d *driver) { d.at(1040).crashInstance(s.Machines[0].Name) })
 		}
-		return append(trials, f.breakEverything(func(d *driver) { d.at(5000).visit("buy keys=100 every=exp(25ms) until=7s") }, harm, nil)...)
+		load := func(d *driver) { d.at(5000).visit("buy keys=100 every=exp(25ms) until=7s") }
+		return append(trials, f.breakEverything(load, "buy keys=1 every=200ms", harm, nil)...)
 	}
 	return e
 }

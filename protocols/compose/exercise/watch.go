@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/compose/internal/machine"
@@ -30,18 +31,29 @@ const (
 )
 
 // untilCall advances until a call has been sent and has not arrived yet, for 10 s at most. For a call in a transaction, that is the
-// commit. It returns the caller, or any instance of the service if none has made the call.
+// commit, or in two-phase commit the prepare. It returns the caller, or any instance of the service if none has made the call.
 func (d *driver) untilCall(c *call) (caller string) {
-	sent := func(command any) bool { return c.matches(engine.Print(command)) }
-	if c.commits() {
-		sent = func(command any) bool { return engine.SameType(command, c.Part.Kind.Transaction.Commit) }
+	patience, begun := 10*engine.Second, map[*plan.Seat]bool{}
+	if c.compensates && c.background {
+		patience *= 3 // a job is retried for 20 s first
+	}
+	sent := func(seat *plan.Seat, command any) bool {
+		printed := engine.Print(command)
+		switch {
+		case c.prepares():
+			return strings.Contains(printed, "PREPARE TRANSACTION")
+		case !c.commits():
+			return c.matches(printed)
+		}
+		begun[seat] = begun[seat] || !c.compensates || c.matches(printed) // the step that it compensates commits too
+		return begun[seat] && engine.SameType(command, c.Part.Kind.Transaction.Commit)
 	}
 	d.watch(c.service.Name, watcher(func(m *plan.Machine, r machine.Report) {
-		if caller == "" && r.Action == machine.Called && r.Seat.Part.Name == c.Part.Name && sent(r.Body) {
+		if caller == "" && r.Action == machine.Called && r.Seat.Part.Name == c.Part.Name && sent(r.Seat, r.Body) {
 			caller = m.Name
 		}
 	}))
-	for limit := (sim.Position{At: d.now + engine.Time(10*engine.Second)}); caller == "" && d.running() && d.world.StepTo(limit); {
+	for limit := (sim.Position{At: d.now + engine.Time(patience)}); caller == "" && d.running() && d.world.StepTo(limit); {
 	}
 	d.watch(c.service.Name, nil)
 	if d.wait(engine.Duration(d.world.Now()-d.now) + inFlight); caller == "" {
@@ -51,7 +63,15 @@ func (d *driver) untilCall(c *call) (caller string) {
 }
 
 // commits reports whether a call takes effect only when its transaction commits.
-func (c *call) commits() bool { return c.transaction != nil && c.transaction.Part == c.Part }
+func (c *call) commits() bool {
+	return c.transaction != nil && c.transaction.Part == c.Part || c.prepares()
+}
+
+// prepares reports whether a call's database takes part in a two-phase commit around it.
+func (c *call) prepares() bool {
+	t := c.transaction
+	return t != nil && t.Others != nil && (t.Target.Value == c.Part.Name || slices.ContainsFunc(t.Others, func(w engine.Word) bool { return w.Value == c.Part.Name }))
+}
 
 // matches reports whether a printed command is the call's, with any values for its variables.
 func (c *call) matches(printed string) bool {

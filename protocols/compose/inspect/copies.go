@@ -62,7 +62,9 @@ func (f *follower) unreplicated() *plan.Machine {
 func (f *follower) stored(e *entry, s *stored) {
 	c, text := diskCopy{e.machine, logOf(e.machine, s.Key), s.Index}, "stores it on its disk"
 	if describe := c.log.part.Kind.Trail.Stored; describe != nil {
-		text = describe(s.Write)
+		if text = describe(s.Write); text == "" {
+			return
+		}
 	}
 	if !s.appended {
 		c.index = -1
@@ -90,17 +92,20 @@ func (f *follower) crashed(e *entry) {
 	only := slices.ContainsFunc(f.copies, func(c diskCopy) bool {
 		return c.machine == e.machine && c.log.name() != "" && len(f.holders(c.log)) == 1
 	})
+	var unreported *entry
 	switch {
 	case f.handling[e.machine] > 0:
 		f.handling[e.machine] = 0
 		f.add(e, Fault, "crashes while handling it")
 	case only:
 		f.add(e, Fault, "crashes. No other replica has it")
-	case e.machine == f.consumer:
-		f.consumerCrash = e
+	default:
+		unreported = e
 	}
-	if e.machine == f.consumer {
-		f.consumer = nil
+	for _, d := range f.deliveries {
+		if d.consumer == e.machine {
+			d.consumer, d.crash = nil, unreported
+		}
 	}
 }
 

@@ -19,15 +19,20 @@ type follower struct {
 	last  sim.EventID
 	steps []Step
 
-	handling map[*plan.Machine]int // handlers that are running for the request
-	// consumer is the last machine that took it from a queue. Its crash is a step only if the record is delivered again.
-	consumer      *plan.Machine
-	consumerCrash *entry
-	delivered     []*plan.Part
+	handling   map[*plan.Machine]int // handlers that are running for the request
+	deliveries []*delivery
 
 	copies  []diskCopy
 	leaders map[logID]*plan.Machine
 	cut     []sim.LinkView
+}
+
+// A delivery is how far the request has got with one handler of a queue. Each consumer group has its own.
+type delivery struct {
+	handler *plan.Step
+	// consumer is the last machine that took it. Its crash is a step only if the record is delivered again.
+	consumer *plan.Machine
+	crash    *entry
 }
 
 // follow goes through the request's entries and the incidents, in the order of their events.
@@ -95,7 +100,9 @@ func (f *follower) addText(e *entry, tone Tone, text string) {
 	for at > 0 && f.steps[at-1].Event > e.event {
 		at--
 	}
-	f.steps = slices.Insert(f.steps, at, Step{e.event, f.rec.Trace().Event(e.event).At, e.machine.ID, engine.Plain(text), tone})
+	s := Step{Event: e.event, At: f.rec.Trace().Event(e.event).At, Machine: e.machine.ID, Text: engine.Plain(machine.Reworded(text)), Tone: tone, Box: boxOf(e.machine)}
+	f.weigh(&s, e)
+	f.steps = slices.Insert(f.steps, at, s)
 }
 
 func (f *follower) process(e *entry, r *machine.Report) {
@@ -106,7 +113,7 @@ func (f *follower) process(e *entry, r *machine.Report) {
 		f.handling[e.machine]++
 		f.add(e, "", "starts its %s handler", r.Step.Target.Value)
 	case machine.Consumed:
-		f.consumed(e, r.Step.Part)
+		f.consumed(e, r.Step)
 	case machine.Queued:
 		f.add(e, Fault, "queues it: all its threads are busy")
 	case machine.Rejected:
@@ -129,18 +136,20 @@ func (f *follower) process(e *entry, r *machine.Report) {
 	}
 }
 
-func (f *follower) consumed(e *entry, queue *plan.Part) {
-	if f.consumerCrash != nil {
-		f.add(f.consumerCrash, Fault, "crashes after processing it")
-	}
+func (f *follower) consumed(e *entry, handler *plan.Step) {
 	f.handling[e.machine]++
-	f.consumer, f.consumerCrash = e.machine, nil
-	if slices.Contains(f.delivered, queue) {
-		f.add(e, Fault, "consumes it from %s again", queue.Name)
+	i := slices.IndexFunc(f.deliveries, func(d *delivery) bool { return d.handler == handler })
+	if i < 0 {
+		f.deliveries = append(f.deliveries, &delivery{handler: handler, consumer: e.machine})
+		f.add(e, "", "consumes it from %s", handler.Part.Name)
 		return
 	}
-	f.delivered = append(f.delivered, queue)
-	f.add(e, "", "consumes it from %s", queue.Name)
+	d := f.deliveries[i]
+	if d.crash != nil {
+		f.add(d.crash, Fault, "crashes after processing it")
+	}
+	d.consumer, d.crash = e.machine, nil
+	f.add(e, Fault, "consumes it from %s again", handler.Part.Name)
 }
 
 func (f *follower) handlerEnded(e *entry, r *machine.Report) {
@@ -181,6 +190,8 @@ func (f *follower) audited(e *entry, r *machine.Report) {
 		f.add(e, Harm, "audits it, and doesn't find it")
 	case v.Times > 1:
 		f.add(e, Harm, "audits it, and finds that it took effect %d times", v.Times)
+	case v.Partial:
+		f.add(e, Harm, "audits it, and finds that it is %s", v.Remains)
 	case v.Applied:
 		f.add(e, Harm, "audits it, and finds that it took effect, although it failed")
 	case v.Waiting != "":

@@ -20,6 +20,7 @@ part jobs rabbitmq
 part wide cassandra node=3
 part kv replication
 part sql transactions
+part locks etcd ttl=3s
 part pay payments
 service api instances=2 behind=edge pool=2
   on order
@@ -30,6 +31,7 @@ service api instances=2 behind=edge pool=2
       call wide insert key=$id value=paid
       call kv put key=$id value=paid
       call sql sql "INSERT INTO orders VALUES ('$id', 'paid')"
+      call locks lock name=$key
       guard fuse
         call pay charge order=$id amount=5
   on log

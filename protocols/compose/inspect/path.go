@@ -29,6 +29,12 @@ type Step struct {
 	Machine engine.NodeID
 	Text    string // a sentence that starts with the machine; settings and commands are in backticks
 	Tone    Tone
+	Box     string // the machine's part or service
+	To      string // the box that a call or a request goes to, or ""
+	Key     bool   // it is one of the few steps that tell the story
+
+	weight weight
+	source string // the part whose result it reports
 }
 
 // A Tone says how a step bears on the outcome.
@@ -53,16 +59,21 @@ func (j *Journal) Path(id string, k sim.EventID) (*Path, error) {
 	if op == 0 || int(op) > len(w.Ops()) || !isVisit(&w.Ops()[op-1]) {
 		return nil, unknownRequest(id, w.Ops())
 	}
-	f := follower{Journal: j, op: op, last: w.Count(), leaders: map[logID]*plan.Machine{}, handling: map[*plan.Machine]int{}}
-	if int(op) <= len(j.requests) {
-		f.follow(j.requests[op-1].entries, j.incidents)
-	}
-	p := &Path{ID: id, Steps: f.steps}
+	p := &Path{ID: id, Steps: j.steps(op, w.Count())}
 	p.judge(w, &w.Ops()[op-1])
 	if p.Omitted = max(0, len(p.Steps)-maxSteps); p.Omitted > 0 {
 		p.Steps = slices.Delete(p.Steps, maxSteps/2, maxSteps/2+p.Omitted)
 	}
+	markKeySteps(p.Steps)
 	return p, nil
+}
+
+func (j *Journal) steps(op engine.OpID, last sim.EventID) []Step {
+	f := follower{Journal: j, op: op, last: last, leaders: map[logID]*plan.Machine{}, handling: map[*plan.Machine]int{}}
+	if int(op) <= len(j.requests) {
+		f.follow(j.requests[op-1].entries, j.incidents)
+	}
+	return f.steps
 }
 
 func isVisit(o *sim.Op) bool {
@@ -106,7 +117,7 @@ func (p *Path) judge(w *sim.World, op *sim.Op) {
 	case op.Open():
 		p.Outcome = p.ID + " has had no response."
 	case ok:
-		p.Outcome = p.ID + " failed after " + took + ": " + failed.Reason + "."
+		p.Outcome = p.ID + " failed after " + took + ": " + machine.Reworded(failed.Reason) + "."
 	default:
 		p.Outcome = p.ID + " was confirmed after " + took + "."
 	}

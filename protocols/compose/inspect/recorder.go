@@ -229,7 +229,7 @@ func (r *recorder) wrote(seat *plan.Seat, in *engine.Input, e *engine.Effect, re
 		}
 		from := seat.Part.Seat(in.From)
 		q.holders |= bit
-		r.file(op, seat.Machine, stored{parts.Write{Key: e.Key, Index: index, Input: in.Event, FromClient: from != nil && from.Use == plan.Client}, e.Kind == engine.Append})
+		r.file(op, seat.Machine, stored{parts.Write{ID: machine.RequestID(op), Key: e.Key, Index: index, Input: in.Event, FromClient: from != nil && from.Use == plan.Client}, e.Kind == engine.Append})
 	}
 }
 

@@ -21,6 +21,7 @@ func engineExcuses() []Excuse {
 		{"compose/compose.go", `import "quorumlab/protocols/scenario"`, "names the protocol that the parser asks for"},
 		{"design/parse.go", `import "quorumlab/protocols/s`, "splits lines as the scenario's parser does, and stops at its first verb"},
 		{"plan/place.go", `import "reflect"`, "translates the node IDs in a copy of a command"},
+		{"parts/etcd_unlinked.go", "assembly, C or a build constraint", "has no engine: it keeps the Raft library out of one module, on no particular platform"},
 		{"parts", "the package-level variable Protocol", "refers to the engines' declarations, as a registry does"},
 	}
 }

@@ -11,14 +11,22 @@ import (
 // Scene returns a world's scene, or nil if its protocol has no stage. A run with regions has a scene only if that frames each of them
 // as a group named "Zone NAME". Otherwise it is drawn as a map of its regions.
 func Scene(w *sim.World, harms []sim.HarmCount) *engine.Scene {
-	if w.Protocol().Stage == nil {
-		return nil
+	if s, mapped := Draw(w, harms); !mapped {
+		return s
 	}
-	s := engine.DrawScene(w.Protocol(), w.Snapshot(harms))
+	return nil
+}
+
+// Draw is like [Scene], but also returns the scene of a run that is drawn as a map.
+func Draw(w *sim.World, harms []sim.HarmCount) (s *engine.Scene, mapped bool) {
+	if w.Protocol().Stage == nil {
+		return nil, false
+	}
+	s = engine.DrawScene(w.Protocol(), w.Snapshot(harms))
 	for _, r := range w.Regions() {
 		if !slices.ContainsFunc(s.Groups, func(g *engine.Group) bool { return g.Name == "Zone "+r.Name }) {
-			return nil
+			return s, true
 		}
 	}
-	return s
+	return s, false
 }

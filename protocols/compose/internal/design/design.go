@@ -103,6 +103,9 @@ type Statement struct {
 	Reason  string        // Fail: why it rejects the request, if given
 	Policy  RetryPolicy
 
+	Others   []engine.Word // Transaction: the parts after Target, which make it a two-phase commit
+	Recovery bool          // Transaction: the coordinator logs its decision, and resolves in-doubt transactions
+
 	Body, Else []*Statement
 }
 

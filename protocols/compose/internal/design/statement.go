@@ -17,7 +17,9 @@ func usage(verb string) string {
 		return "call PART COMMAND … [as=NAME]"
 	case string(Ask):
 		return "ask SERVICE ROUTE [as=NAME]"
-	case string(Guard), string(Transaction):
+	case string(Transaction):
+		return "transaction PART, or transaction PART PART … [recovery=true]"
+	case string(Guard):
 		return verb + " PART"
 	}
 	return verb + " NAME"
@@ -57,7 +59,9 @@ func parseStatement(l *line) (*Statement, error) {
 	case On:
 		s.Route = l.option("reads")
 		return s, l.names(&s.Target)
-	case Guard, Transaction:
+	case Transaction:
+		return s, s.parseTransaction(l)
+	case Guard:
 		return s, l.names(&s.Target)
 	case Ask, Call:
 		return s, s.parseCall(l)
@@ -96,6 +100,27 @@ func parseStatement(l *line) (*Statement, error) {
 		verbs = append(verbs, string(v))
 	}
 	return nil, l.errorf("unknown statement %s%s (statements: %s)", l.words[0], engine.DidYouMean(l.verb, verbs), strings.Join(verbs, ", "))
+}
+
+func (s *Statement) parseTransaction(l *line) error {
+	recovery := l.option("recovery")
+	s.Recovery = recovery.Value == "true"
+	names := []*engine.Word{&s.Target}
+	if len(l.words) > 2 {
+		s.Others = make([]engine.Word, len(l.words)-2)
+	}
+	for i := range s.Others {
+		names = append(names, &s.Others[i])
+	}
+	switch err := l.names(names...); {
+	case err != nil || recovery.Key == "":
+		return err
+	case !s.Recovery && recovery.Value != "false":
+		return ErrorAt(l.number, recovery, "recovery: expected true or false, not %s", engine.Quote(recovery.Value))
+	case s.Others == nil:
+		return ErrorAt(l.number, recovery, "recovery: only two-phase commit has it; name two or more databases")
+	}
+	return nil
 }
 
 func (s *Statement) parseAs(l *line) error {

@@ -21,6 +21,7 @@ type AuditState struct {
 	Command Audit
 	Op      engine.OpID // while it runs
 	Done    bool
+	Drain   Drain
 
 	Verdicts []Verdict // for the requests that an audit has found anything wrong with, in the order in which it first did
 
@@ -60,10 +61,14 @@ type Verdict struct {
 
 	Lost      bool
 	Instead   string // what the audit found in place of a lost request, if anything
-	Waiting   string // where a confirmed request that has yet to take effect is held
+	Waiting   string // where it is held, if it was confirmed and has yet to take effect, or is in doubt
 	Times     int    // how often it took effect, if more than once
 	Applied   bool   // it failed, but took effect
 	Unchecked string // why the audit can't tell
+
+	Partial bool         // it failed or was lost, and has some of its effects but not all
+	Found   plan.PartSet // the parts that have its effects, if it is Applied or Partial
+	Remains string       // the same in words: "still charged at pay, and missing from db"
 }
 
 // Harmed reports whether the request was lost or duplicated, or took effect although it failed.
@@ -187,16 +192,20 @@ func (p *Process) audited(t *task, failure string, out *engine.Out) {
 	if v.Applied = found && v.Outcome == HadFailed; times > 1 {
 		v.Times = max(v.Times, times)
 	}
-	switch it := t.Vars.It; {
+	read := p.upToAbsence(t.Vars)
+	switch it := read.It; {
 	case !first && (v.Outcome == WasConfirmed || failure == saysFail || p.isRejection(failure)): // a service may say "not found" by failing
 	case failure != "":
 		v.Unchecked = failure
 	case first && (isNothing(it) || p.Audit.Command.Match && it != t.Vars.ID):
-		p.explainAbsence(&v, &t.Vars)
+		p.explainAbsence(&v, &read)
 		if p.skippedReads(t) {
 			p.readBack(v, t.Vars.Key, everyBranch, out)
 			return
 		}
+	}
+	if v.Applied || v.Lost {
+		p.describeEffects(&v, &t.Vars)
 	}
 	p.reportAudit(t, v)
 	p.Audit.record(v)
@@ -211,13 +220,21 @@ func (p *Process) evidence(v *vars) (times int, found bool) {
 	a := &p.Audit
 	for i, r := range v.Readings {
 		step, last := p.plan.Steps[r.Step], i == len(v.Readings)-1
-		own := step.ByID || step.ByKey && !a.sharedKeys[v.Key] && !a.Command.Match
-		if n, _ := strconv.Atoi(r.Value); own && step.Counts || last && a.Command.Count {
+		if n, _ := strconv.Atoi(r.Value); a.isOwn(step, v) && step.Counts || last && a.Command.Count {
 			times = max(times, n)
 		}
-		found = found || r.Value == v.ID || own && !isNothing(r.Value)
+		found = found || a.finds(step, r.Value, v)
 	}
 	return times, found
+}
+
+// isOwn reports whether a read's result depends on one request alone.
+func (a *AuditState) isOwn(read *plan.Step, v *vars) bool {
+	return read.ByID || read.ByKey && !a.sharedKeys[v.Key] && !a.Command.Match
+}
+
+func (a *AuditState) finds(read *plan.Step, value string, v *vars) bool {
+	return value == v.ID || a.isOwn(read, v) && !isNothing(value)
 }
 
 // explainAbsence decides whether a confirmed request that the audit did not find is still waiting, or lost.
@@ -253,7 +270,9 @@ func (a *AuditState) record(v Verdict) {
 		if v.Times = max(v.Times, old.Times); old.Lost {
 			v.Lost, v.Instead, v.Waiting, v.Unchecked = true, cmp.Or(old.Instead, v.Instead), "", ""
 		}
-		v.Applied = v.Applied || old.Applied && v.Unchecked != ""
+		if old.Applied && v.Unchecked != "" {
+			v.Applied, v.Partial, v.Found, v.Remains = true, old.Partial, old.Found, old.Remains
+		}
 		*old = v
 	} else if v != (Verdict{Op: v.Op, Outcome: v.Outcome}) {
 		a.Verdicts = append(a.Verdicts, v)
@@ -299,7 +318,7 @@ func (p *Process) endAudit(out *engine.Out) {
 // IsLost reports whether a confirmed request is gone.
 func IsLost(v *Verdict) bool { return v.Lost }
 
-// IsWaiting reports whether a confirmed request is held, and has yet to take effect.
+// IsWaiting reports whether a request is held: it was confirmed and has yet to take effect, or its transaction is in doubt.
 func IsWaiting(v *Verdict) bool { return v.Waiting != "" }
 
 // IsDuplicated reports whether a request took effect more than once.
@@ -307,6 +326,9 @@ func IsDuplicated(v *Verdict) bool { return v.Times > 1 }
 
 // IsApplied reports whether a failed request took effect.
 func IsApplied(v *Verdict) bool { return v.Applied }
+
+// IsPartial reports whether a request has some of its effects, but not all.
+func IsPartial(v *Verdict) bool { return v.Partial }
 
 // IsUnchecked reports whether the audit can't tell what became of a request.
 func IsUnchecked(v *Verdict) bool { return v.Unchecked != "" }

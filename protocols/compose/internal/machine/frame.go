@@ -4,14 +4,20 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"quorumlab/protocols/compose/internal/design"
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 )
 
-// saysFail is the failure of a fail statement without a reason.
+// saysFail is the failure of a fail statement without a reason. It travels in messages, so released runs' hashes depend on its text.
 const saysFail = "its handler says fail"
+
+// Reworded returns a text that may contain a failure, as it is shown to the reader.
+func Reworded(text string) string {
+	return strings.ReplaceAll(text, saysFail, "the handler returned an error")
+}
 
 // A frame is a statement in progress. Functions that take a frame's ID do nothing if it has finished or been canceled.
 type frame struct {
@@ -54,7 +60,11 @@ func (p *Process) begin(step *plan.Step, parent, task int, out *engine.Out) {
 	case design.Wait:
 		out.SetTimerIn(resume{id}, step.Time)
 	case design.Call, design.Transaction:
-		p.enqueue(id, step.Part, out)
+		if step.Others != nil {
+			p.beginGlobal(id, step, v.ID, out)
+		} else {
+			p.enqueue(id, step.Part, out)
+		}
 	case design.Ask:
 		p.ask(id, step, v, out)
 	case design.Guard:
@@ -116,6 +126,8 @@ func (p *Process) blockEnded(id int, failure string, out *engine.Out) {
 		t.InDoubt = true
 	}
 	switch step := p.plan.Steps[f.Step]; {
+	case step.Others != nil && failure == "":
+		p.prepareNext(id, out)
 	case step.Verb == design.Transaction && failure == "":
 		p.commit(id, step.Part, out)
 	case step.Verb == design.Retry && failure != "" && p.retry(id, step, failure, out):
@@ -139,6 +151,11 @@ func (p *Process) isRejection(failure string) bool {
 
 // resume handles a frame's timer.
 func (p *Process) resume(id int, out *engine.Out) {
+	if p.branches[id] != nil {
+		p.resolve(id, out)
+	} else if p.scanners[id] != nil {
+		p.scan(id, out)
+	}
 	f := p.frames[id]
 	if f == nil {
 		return
@@ -200,6 +217,10 @@ func (p *Process) discard(id int, out *engine.Out) {
 	switch step := p.plan.Steps[f.Step]; {
 	case step.Verb == design.Timeout:
 		out.CancelTimer(resume{id})
+	case f.For != "" && step.Verb == design.Call && step.Part.Kind.Locks != nil:
+		p.cancelWait(id, step.Part, out)
+	case step.Others != nil:
+		p.abortGlobal(id, out)
 	case f.Connection != 0:
 		p.release(step.Part, f.Connection-1, f.Count != committed, out)
 	}

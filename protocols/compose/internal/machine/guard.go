@@ -35,6 +35,7 @@ func (p *Process) fromBreaker(seat *plan.Seat, message any, out *engine.Out) {
 	if body := p.tasks[call.Task]; body != nil {
 		delete(p.tasks, call.Task)
 		p.discard(body.Root, out)
+		p.releaseLocks(call.Task, body, out)
 	}
 	if t.IsRequest {
 		call.Task = p.lastID + 1 // the task may end before admit returns

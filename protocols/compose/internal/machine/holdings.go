@@ -3,6 +3,7 @@ package machine
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
@@ -20,6 +21,18 @@ type holdings struct {
 type place struct {
 	Text  string
 	Feeds plan.PartSet
+	// Consumed says that consumers take jobs from here.
+	Consumed bool
+}
+
+// queued counts the requests that wait for a consumer, or that one is handling.
+func (h *holdings) queued() (n int) {
+	for _, places := range h.Places { // order: only counted
+		if slices.ContainsFunc(places, func(p place) bool { return p.Consumed }) {
+			n++
+		}
+	}
+	return n
 }
 
 // A collector turns the answers of a round into holdings.
@@ -42,7 +55,7 @@ func (p *Process) collect(answers []answer, silent []engine.NodeID) holdings {
 	}
 	for _, a := range answers {
 		for _, r := range a.Running {
-			at := place{say.Sprintf("a handler on %v", a.From), p.plan.Affected(p.plan.Steps[r.Step].Calls)}
+			at := place{Text: say.Sprintf("a handler on %v", a.From), Feeds: p.plan.Affected(p.plan.Steps[r.Step].Calls)}
 			c.add(RequestsIn(r.Job), at, true)
 		}
 		for _, f := range a.Flushing {
@@ -88,7 +101,7 @@ func (c *collector) addJobs(jobs []string, at place, moving bool) {
 }
 
 func (c *collector) doubt(why string, feeds plan.PartSet) {
-	c.Doubts, c.Busy = append(c.Doubts, place{why, feeds}), cmp.Or(c.Busy, why)
+	c.Doubts, c.Busy = append(c.Doubts, place{Text: why, Feeds: feeds}), cmp.Or(c.Busy, why)
 }
 
 // addPart adds the jobs in each of a part's queues, and then those that its consumers hold.
@@ -110,28 +123,42 @@ func (c *collector) addPart(part *plan.Part, answers []answer, silent []engine.N
 		c.doubt(part.Name+" is unavailable", part.Feeds)
 	}
 	for _, q := range queues {
-		at := place{q.Name + " of " + part.Name, part.Feeds}
+		at := place{q.Name + " of " + part.Name, c.feeds(part, &q), part.Subscriptions != nil && !q.Parked}
+		if strings.HasSuffix(q.Name, " "+part.Name) { // not "the queue jobs of jobs"
+			at.Text = q.Name
+		}
+		if at.Feeds&c.read == 0 {
+			continue
+		}
 		uncommitted, left := unprocessed(&q, positions)
 		c.addJobs(left, at, !q.Parked)
 		if slices.ContainsFunc(uncommitted, c.namesSubject) {
 			c.Busy = cmp.Or(c.Busy, "the consumers of "+part.Name+" have not committed their offsets")
 		}
 		if !q.Serves {
-			c.doubt(at.Text+" is unavailable", part.Feeds)
+			c.doubt(at.Text+" is unavailable", at.Feeds)
 		}
 		for _, seat := range part.Seats {
-			if q.Early && seat.Use == plan.Consumer && slices.Contains(silent, seat.Machine.ID) {
-				c.doubt(say.Sprintf("%v may hold jobs of %s, and does not respond", seat.Machine.ID, part.Name), part.Feeds)
+			if q.Early && seat.Use == plan.Consumer && seat.Group == q.Group() && slices.Contains(silent, seat.Machine.ID) {
+				c.doubt(say.Sprintf("%v may hold jobs of %s, and does not respond", seat.Machine.ID, part.Name), at.Feeds)
 			}
 		}
 	}
 	for _, a := range answers {
 		for _, s := range a.Shares {
 			if s.Part == part.Index && c.plan.Machine(a.From).Service != nil {
-				c.addJobs(s.Jobs, place{say.Sprintf("the buffer of %v, which consumes %s", a.From, part.Name), part.Feeds}, true)
+				c.addJobs(s.Jobs, place{say.Sprintf("the buffer of %v, which consumes %s", a.From, part.Name), c.feeds(part, &s.Share), true}, true)
 			}
 		}
 	}
+}
+
+// feeds returns the parts that the jobs in a share can change. A consumer group's jobs reach only its own handler.
+func (c *collector) feeds(part *plan.Part, s *backlog.Share) plan.PartSet {
+	if own := part.SubscriptionOf(s.Group()); own != nil {
+		return c.plan.Affected(own.Handler.Calls)
+	}
+	return part.Feeds
 }
 
 func (c *collector) namesSubject(job string) bool {

@@ -9,6 +9,7 @@ import (
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/canon"
+	"quorumlab/protocols/internal/backlog"
 )
 
 // wiring is what a machine knows from birth. It is no part of its state.
@@ -67,7 +68,11 @@ func (w *wiring) newGuest(seat *plan.Seat) engine.Node {
 		}
 		b.Regions = append(b.Regions, region)
 	}
-	return seat.Role.New(b)
+	guest := seat.Role.New(b)
+	if part.Groups != nil {
+		guest.(backlog.Grouped).SetGroups(part.Groups)
+	}
+	return guest
 }
 
 func (w *wiring) configure(seat *plan.Seat, guest any) {

@@ -44,6 +44,9 @@ func (p *Process) enqueue(id int, part *plan.Part, out *engine.Out) {
 		if f.Connection != 0 && p.plan.Steps[f.Step].Part == part {
 			queue = &pool.Connections[f.Connection-1].Waiting
 		}
+		if b := p.branchOn(f.Parent, part); b != nil {
+			queue = &pool.Connections[b.Connection-1].Waiting
+		}
 	}
 	*queue = append(*queue, id)
 	p.dispatch(part, out)
@@ -74,6 +77,11 @@ func (p *Process) dispatch(part *plan.Part, out *engine.Out) {
 }
 
 func (p *Process) startCommand(part *plan.Part, connection, id int, out *engine.Out) {
+	if b := p.branches[id]; b != nil {
+		b.Connection, p.pools[part.Index].Connections[connection].Held = connection+1, true
+		p.issue(part, connection, id, part.Kind.Transaction.Begin, out)
+		return
+	}
 	f := p.frames[id]
 	if f == nil { // it timed out while it waited
 		return
@@ -108,6 +116,9 @@ func (p *Process) issue(part *plan.Part, connection, id int, command any, out *e
 		f.For = p.tasks[f.Task].Vars.ID
 	}
 	p.reportCall(Called, seat, engine.OpID(id), command)
+	if locks := part.Kind.Locks; locks != nil {
+		command = locks.From(p.lockOwner(p.frames[id].Task), command)
+	}
 	p.run(seat, &engine.Input{Event: command, Op: engine.OpID(id)}, out)
 }
 
@@ -147,6 +158,14 @@ func (p *Process) returned(seat *plan.Seat, op engine.OpID, result any, out *eng
 			c.Aborted = "its transaction aborted when " + part.Name + " returned " + engine.TextOf(result)
 		}
 		defer p.dispatch(part, out)
+	}
+	if p.branches[id] != nil {
+		p.branchReturned(id, result, out)
+		return
+	}
+	if p.scanners[id] != nil {
+		p.scannerReturned(id, result, out)
+		return
 	}
 	var output parts.Output
 	if part.Kind.Read != nil {

@@ -10,7 +10,7 @@ import (
 )
 
 // A Process is an instance of a service, or a population of visitors. It keeps nothing over a crash but what its guests write to disk,
-// and the visitors' list of confirmed requests.
+// a coordinator's decisions, and the visitors' list of confirmed requests.
 type Process struct {
 	wiring
 	guests  []any // by seat; nil where the service stands in
@@ -29,6 +29,8 @@ type Process struct {
 	budgets map[int]int
 	flights map[flight][]int
 	guarded map[int]guardedCall
+
+	coordinator
 
 	loose     looseEnds
 	abandoned map[int]running // by frame: commands that are still in flight, although their handlers have given up
@@ -140,6 +142,7 @@ func (p *Process) start(e engine.Start, out *engine.Out) {
 			p.run(seat, &engine.Input{Event: e}, out)
 		}
 	}
+	p.startCoordinator(e.Disk, out)
 	for _, h := range p.machine.Service.Periodic {
 		out.SetTimerIn(periodic{h.Index}, h.Time)
 	}

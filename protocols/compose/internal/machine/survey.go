@@ -32,6 +32,25 @@ type survey struct {
 	Held, HeldBefore holdings
 }
 
+// A Drain is the progress of the consumers while an audit waited.
+type Drain struct {
+	Most, Left       int         // requests in queues
+	Start, Fell, End engine.Time // Fell is when Left last fell
+}
+
+// stallTime is how long a backlog may stay the same before it counts as stuck.
+const stallTime = engine.Time(5 * engine.Second)
+
+// Slow reports whether the wait ended with a backlog that was still shrinking.
+func (d *Drain) Slow() bool { return d.Left > 0 && d.Left < d.Most && d.End-d.Fell <= stallTime }
+
+func (d *Drain) sample(left int, now engine.Time) {
+	if left < d.Left {
+		d.Fell = now
+	}
+	d.Most, d.Left, d.End = max(d.Most, left), left, now
+}
+
 type answer struct {
 	From engine.NodeID
 	Backlog
@@ -39,6 +58,7 @@ type answer struct {
 
 func (p *Process) startSurvey(out *engine.Out) {
 	p.Audit.survey.Deadline = p.now + engine.Time(cmp.Or(p.Audit.Command.Wait, defaultWait))
+	p.Audit.Drain.Start = p.now
 	p.flush(p.doubted, out)
 	p.startRound(true, out)
 }
@@ -101,6 +121,7 @@ func (p *Process) endRound(out *engine.Out) {
 	s := &p.Audit.survey
 	s.HeldBefore, s.Held = s.Held, p.collect(append(s.Answers, answer{p.machine.ID, p.backlog(0)}), s.Asked)
 	s.Round, s.Asked, s.Answers = 0, nil, nil
+	p.Audit.Drain.sample(s.Held.queued(), p.now)
 	switch busy := s.Held.Busy; {
 	case busy != "" && p.now < s.Deadline:
 		if s.Last = false; !s.Told {

@@ -145,13 +145,14 @@ func (p *Process) launch(id int, out *engine.Out) {
 func (p *Process) end(id int, failure string, out *engine.Out) {
 	t := p.tasks[id]
 	p.reportTask(endActions[t.Origin], t, failure)
+	p.releaseLocks(id, t, out)
 	switch {
 	case t.Origin >= fromGuard || t.Origin == fromAudit:
 	case failure == "":
 		p.Counts.Succeeded++
 	default:
 		p.Counts.Failed++
-		out.Aside("% fails to handle %: %.", p.machine.ID, t.Vars.ID, failure)
+		out.Aside("% fails to handle %: %.", p.machine.ID, t.Vars.ID, Reworded(failure))
 	}
 	if failure != "" && t.Timer != nil {
 		out.SetTimer(redeliver{id}, redeliveryPause)
@@ -205,6 +206,7 @@ func (p *Process) reply(t *task, failure string, out *engine.Out) {
 	case fromVisit:
 		p.visited(t, failure, out)
 	case fromAudit:
+		p.markInDoubt(t.Verdict)
 		p.audited(t, failure, out)
 	case fromConsumer:
 		if seat := p.machine.Seats[t.Seat]; t.Timer != nil {

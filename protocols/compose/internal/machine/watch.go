@@ -88,6 +88,8 @@ func (p *Process) reportCall(a Action, seat *plan.Seat, op engine.OpID, body any
 	r := Report{Action: a, Seat: seat, Op: op, Body: body}
 	if f := p.frames[int(op)]; f != nil && a == Called {
 		r.ID = p.tasks[f.Task].Vars.ID
+	} else if a == Called {
+		r.ID = p.coordinatedJob(int(op))
 	}
 	p.watcher.Process(p.machine, r)
 }

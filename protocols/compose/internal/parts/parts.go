@@ -30,14 +30,27 @@ type Kind struct {
 	KeepsLater bool
 	// Transaction is set if the client has transactions.
 	Transaction *Transaction
+	// Locks is set if the client has locks.
+	Locks *Locks
+	// Unlinked says that this build lacks the engine.
+	Unlinked bool
 
 	// Headline is the measure among the engine's goals that the part's box shows, and Caption is a format for it: "lag %".
 	Headline, Caption string
-	// Instead, if set, returns what the box shows while the headline means nothing, or "". It is given the engine's measures by name.
+	// Instead, if set, returns what the box shows while the headline alone would mislead, or "". It is given the engine's measures by name.
 	Instead func(measure func(goal string) int64) string
 	// Routine reports whether an input is about a single request. What a node notes then is left out of the narration.
 	Routine func(input any) bool
 	Trail   Trail
+}
+
+// Locks has the inputs that tell a client what its process's handlers do, since a lock belongs to one of them.
+type Locks struct {
+	Acquire, Release []string // the commands that take a lock, and that give one up
+
+	From   func(handler int, command any) any // wraps each command
+	Cancel func(op engine.OpID) any           // the handler no longer waits for a command
+	Exit   func(handler int) any              // the handler has ended
 }
 
 // An Output is what a call returned.
@@ -58,20 +71,6 @@ func (k *Kind) Fails(result any) bool {
 	_, unsure := result.(engine.Unsure)
 	return refused || o.Failed || unsure && !o.Sent
 }
-
-// A Use is what a call does with a part's data.
-type Use struct {
-	Table      string // "" if the part has no tables
-	Counts     bool   // it returns a number of rows or charges
-	Increments bool   // it adds 1 to a value
-	Scans      bool   // it returns rows without naming their keys
-	Filters    bool   // it has a condition on the value
-	Updates    bool
-	Deletes    bool
-}
-
-// A Transaction has the client's commands for a transaction block.
-type Transaction struct{ Begin, Commit, Rollback any }
 
 // A Gate is an engine that passes requests on: a proxy or a circuit breaker. Services stand in for its built-in clients and servers.
 type Gate struct {
@@ -104,5 +103,6 @@ func All() []*Kind {
 		replicationKind(),
 		transactionsKind(),
 		paymentsKind(),
+		etcdKind(),
 	}
 }

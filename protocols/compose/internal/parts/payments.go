@@ -7,10 +7,10 @@ import (
 	"quorumlab/protocols/services/payments"
 )
 
-// paymentsKind returns a charge's ID from charge, and the number of an order's charges from list.
+// paymentsKind returns a charge's ID from charge, and a number of charges from list and refund.
 func paymentsKind() *Kind {
 	return &Kind{Protocol: &payments.Protocol, Title: "Payment provider", Icon: engine.ServerIcon, Client: "client", Headline: "charges", Caption: "charges: %",
-		Trail: paymentsTrail(), Defers: true,
+		Trail: paymentsTrail(), Defers: true, KeepsLater: true,
 		Use: func(_, command any) Use {
 			_, lists := command.(payments.List)
 			return Use{Counts: lists}
@@ -19,6 +19,10 @@ func paymentsKind() *Kind {
 			switch r := result.(type) {
 			case payments.Charged:
 				o.Values = []string{r.ID}
+			case payments.Refunded:
+				o.Values = []string{strconv.Itoa(r.Count)}
+			case payments.NothingToRefund:
+				o.Values = []string{"0"}
 			case payments.Listed:
 				o.Values = []string{strconv.Itoa(r.Count)}
 			}

@@ -7,11 +7,12 @@ import (
 	"quorumlab/protocols/copies/replication"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/services/kafka"
+	"quorumlab/protocols/services/payments"
 )
 
 // A Trail says what a server's disk writes mean, for following a request. Without one, a write that has the request's ID "stores" it.
 type Trail struct {
-	// Stored describes a write as a verb phrase about "it": "appends it to partition 0 at offset 489".
+	// Stored describes a write as a verb phrase about "it": "appends it to partition 0 at offset 489". It returns "" for one that is no step.
 	Stored func(w Write) string
 	// Log names a replicated log, given its key on the disk: "partition 0". Truncating such a log discards records. Other logs, for
 	// which it returns "", are truncated once their records are safe elsewhere.
@@ -24,6 +25,7 @@ type Trail struct {
 
 // A Write is a record that a server has appended to a log on its disk, or a value that it has written there.
 type Write struct {
+	ID         string // of the request that it contains
 	Key        string
 	Index      int // in the log
 	Input      any // of the step that wrote it
@@ -88,5 +90,10 @@ func replicationTrail() Trail {
 }
 
 func paymentsTrail() Trail {
-	return Trail{Duplicates: " again, as ", Stored: func(Write) string { return "accepts a charge for it, and sends that to the card network" }}
+	return Trail{Duplicates: " again, as ", Stored: func(w Write) string {
+		if _, refunds := w.Input.(payments.CreateRefund); refunds {
+			return "records the result of its refund"
+		}
+		return "accepts a charge for it, and sends that to the card network"
+	}}
 }

@@ -27,20 +27,22 @@ func New(d *design.Design) (*Plan, error) {
 	if err := p.resolve(); err != nil {
 		return nil, err
 	}
+	if err := p.subscribe(); err != nil {
+		return nil, err
+	}
 	p.trace()
 	return p, p.place()
 }
 
 func (p *Plan) addPart(d *design.Part, kinds []*parts.Kind) error {
-	var names []string
-	for _, k := range kinds {
-		names = append(names, k.Protocol.Name)
+	kind, err := kindOf(d, kinds)
+	if err != nil {
+		return err
 	}
-	i := engine.Match(d.Engine.Value, names)
-	if i < 0 {
-		return design.ErrorAt(d.Line, d.Engine, "part: expected %s, not %s%s", engine.OneOf(names), d.Engine, engine.DidYouMean(d.Engine.Value, names))
+	if kind.Unlinked {
+		return design.ErrorAt(d.Line, d.Engine, "part: this module doesn't include %s; the module system-raft does", kind.Title)
 	}
-	part := &Part{Index: len(p.Parts), Name: d.Name, Kind: kinds[i], Protocol: kinds[i].Protocol, Options: DefaultPartOptions(), line: d.Line,
+	part := &Part{Index: len(p.Parts), Name: d.Name, Kind: kind, Protocol: kind.Protocol, Options: DefaultPartOptions(), line: d.Line,
 		counts: map[string]int{}, byID: map[engine.NodeID]*Seat{}}
 	for _, s := range part.Protocol.Statuses {
 		part.statuses = append(part.statuses, part.Name+"."+s.Name)

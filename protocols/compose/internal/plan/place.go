@@ -45,6 +45,7 @@ func (p *Plan) place() error {
 				}
 			}
 		}
+		part.formGroups()
 		if g := part.Kind.Gate; g != nil && g.Inline { // each breaker has a client and a dependency of its own, in its process
 			part.Members = append(part.Members, engine.ID(part.Role(g.Back).Letter, 1), engine.ID(part.Role(g.Front).Letter, 1))
 		}

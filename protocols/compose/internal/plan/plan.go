@@ -8,6 +8,7 @@ import (
 	"quorumlab/protocols/compose/internal/design"
 	"quorumlab/protocols/compose/internal/parts"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/backlog"
 )
 
 // MaxMachines limits a system.
@@ -40,6 +41,9 @@ type Part struct {
 	Seats   []*Seat // in the order of the engine's roles, then by number
 	Members []engine.NodeID
 	Servers []*Machine
+
+	Subscriptions []Subscription
+	Groups        []backlog.Group // one for each subscription, if there are several
 
 	Feeds PartSet // the parts that its jobs can change
 	Polls []any   // the commands with which periodic handlers take jobs from its tables
@@ -130,9 +134,10 @@ type Seat struct {
 	Role    *engine.Role
 	Use     Use
 	Machine *Machine
-	Index   int   // in Machine.Seats
-	Rank    int   // in Part.Seats
-	Handler *Step // of a Consumer
+	Index   int    // in Machine.Seats
+	Rank    int    // in Part.Seats
+	Handler *Step  // of a Consumer
+	Group   string // of a Consumer, if its part has several
 
 	// Guest has the seat's scope. That is empty for a server. For other seats it marks timers, disk keys and messages in both directions.
 	Guest engine.Guest

@@ -36,6 +36,14 @@ func (s *Step) calls() (all []*Step) {
 	return all
 }
 
+// Source returns the part that gives a call or an ask its result, and the table if there is one. It is nil for an ask that makes no call.
+func (s *Step) Source() (part *Part, table string) {
+	for _, c := range s.calls() {
+		part, table = c.Part, c.use.Table
+	}
+	return part, table
+}
+
 // trace works out what an audit has to know: which reads are counts, which tables are outboxes, and where unfinished work can lead.
 func (p *Plan) trace() {
 	for _, s := range p.Steps {

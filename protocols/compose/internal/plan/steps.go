@@ -11,7 +11,7 @@ import (
 
 // resolve makes the steps of all services, and checks what they refer to.
 func (p *Plan) resolve() error {
-	proxied, consumed := map[*Part]string{}, map[*Part]string{}
+	proxied := map[*Part]string{}
 	for _, s := range p.Services {
 		if err := p.resolveProxy(s, proxied); err != nil {
 			return err
@@ -20,7 +20,7 @@ func (p *Plan) resolve() error {
 			r := resolver{plan: p, service: s, variables: design.BuiltIn()}
 			h, err := r.step(declared)
 			if err == nil {
-				err = p.addHandler(s, h, consumed)
+				err = p.addHandler(s, h)
 			}
 			if err != nil {
 				return err
@@ -58,7 +58,7 @@ func (p *Plan) resolveProxy(s *Service, proxied map[*Part]string) (err error) {
 	return nil
 }
 
-func (p *Plan) addHandler(s *Service, h *Step, consumed map[*Part]string) error {
+func (p *Plan) addHandler(s *Service, h *Step) error {
 	switch name := h.Target.Value; {
 	case h.Verb == design.Every:
 		s.Periodic = append(s.Periodic, h)
@@ -66,10 +66,6 @@ func (p *Plan) addHandler(s *Service, h *Step, consumed map[*Part]string) error 
 		return design.ErrorAt(h.Line, h.Target, "on: %s already has a handler for %s", s.Name, name)
 	case h.Part == nil:
 		s.Routes = append(s.Routes, h)
-	case consumed[h.Part] != "":
-		return design.ErrorAt(h.Line, h.Target, "on: %s already consumes %s, which has one group of consumers", consumed[h.Part], name)
-	default:
-		consumed[h.Part] = s.Name
 	}
 	return nil
 }
@@ -141,7 +137,10 @@ func (r *resolver) step(d *design.Statement) (*Step, error) {
 	}
 	for _, outer := range r.inside {
 		// These run their bodies apart from the handler, so they can't share its connection.
-		apart := s.Verb == design.Guard || s.Verb == design.SingleFlight || s.Verb == design.Transaction
+		apart := s.Verb == design.Guard || s.Verb == design.SingleFlight
+		if outer == design.Transaction && s.Verb == design.Transaction {
+			return nil, design.ErrorAt(s.Line, engine.Word{}, "transaction can't be inside transaction; for two-phase commit, name the databases on one line: `transaction orders stock`")
+		}
 		if outer == design.Transaction && apart || outer == design.Each && s.Verb == design.Each {
 			return nil, design.ErrorAt(s.Line, engine.Word{}, "%s can't be inside %s", s.Verb, outer)
 		}
@@ -155,6 +154,9 @@ func (r *resolver) step(d *design.Statement) (*Step, error) {
 		s.Else, err = r.block(d.Else)
 	}
 	r.inside = r.inside[:len(r.inside)-1]
+	if err == nil && s.Others != nil {
+		err = r.enlist(s)
+	}
 	return s, err
 }
 
@@ -181,7 +183,12 @@ func (r *resolver) target(s *Step) (err error) {
 	case design.Guard:
 		part("a circuit breaker", func(k *parts.Kind) bool { return k.Gate != nil && k.Gate.Inline })
 	case design.Transaction:
-		part("a part with transactions", func(k *parts.Kind) bool { return k.Transaction != nil })
+		if s.Others != nil {
+			err = r.checkParticipants(s)
+		}
+		if err == nil {
+			part(transactional, hasTransactions)
+		}
 	case design.Call:
 		if part("a part that takes commands", func(k *parts.Kind) bool { return k.Client != "" }); err == nil {
 			err = r.command(s)

@@ -1,0 +1,35 @@
+package edit
+
+import (
+	"quorumlab/protocols/compose/internal/design"
+	"quorumlab/protocols/compose/internal/plan"
+)
+
+// etcdTemplate has the shortest TTL, so that a lease can expire within a short run.
+func etcdTemplate() template {
+	return template{role: coordinatorRole, help: "Locks and leader election, on a Raft cluster", name: "locks", settings: "server=3 ttl=2s",
+		main: "ttl server election-timeout command-timeout", idle: "forgets-revision"}
+}
+
+// offerCoordination offers a lock or an election, and once the handler has one, a fence for the writes that follow.
+func (at site) offerCoordination(p *plan.Part) {
+	if lock := find(at.h, (*plan.Step).Acquires); lock != nil {
+		if lock.Part == p {
+			at.offerFences(lock)
+		}
+		return
+	}
+	periodic, name := at.h != nil && at.h.Verb == design.Every, at.s.Name
+	help := "One request at a time goes on, and the others wait."
+	if periodic {
+		help = "The instances take turns: one runs, and the others wait."
+	} else if at.key() == "$key" {
+		name, help = "$key", "One request for each key goes on at a time, and the others wait."
+	}
+	const expiry = " If the holder crashes or pauses, its lease expires and another takes over."
+	at.offer(p.Name, "lock", "% takes a lock in "+p.Name, help+expiry, usual, at.write(true, "call "+p.Name+" lock name="+name))
+	if periodic { // a standby instance would leave its requests and jobs waiting
+		at.offer(p.Name, "leader", "% runs only on the leader elected in "+p.Name, "One instance does every run, and the others stand by."+expiry, usual,
+			at.write(true, "call "+p.Name+" campaign name="+name))
+	}
+}

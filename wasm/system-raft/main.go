@@ -1,0 +1,8 @@
+//go:build js && wasm
+
+// Command system-raft is the module system with the etcd part, which a build tag leaves out of that one.
+package main
+
+import "quorumlab/wasm/composed"
+
+func main() { composed.Bridge().Serve() }
