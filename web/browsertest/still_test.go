@@ -122,3 +122,20 @@ func figured(t *testing.T) []string {
 	}
 	return paths
 }
+
+// That state lasts until the next frame, so the test puts the figure back into it.
+func TestAHiddenFigureDoesNotWidenThePageBeforeItIsMeasured(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/interview/rep-2", phone)
+	p.run(`lab.scrollIntoView()`)
+	p.until("the figure is live", `fig()?.matches('.alive.narrow')`)
+	overflow := get[int](p, `(() => {
+		fig().classList.replace('narrow', 'waiting');
+		const {scrollWidth, clientWidth} = document.documentElement;
+		fig().classList.replace('waiting', 'narrow');
+		return scrollWidth - clientWidth;
+	})()`)
+	if overflow > 0 {
+		t.Errorf("the page is %d px wider than the window", overflow)
+	}
+}
