@@ -10,7 +10,7 @@ import (
 	"quorumlab/server/pages"
 )
 
-// design serves the canvas. The reader's design is in the URL's fragment, so the server sees it only in a room.
+// design serves the canvas. The reader's design is in the browser's storage and the URL's fragment, so the server sees it only in a room.
 func (s *Server) design(w http.ResponseWriter, r *http.Request) {
 	words := s.words.DesignOrEnglish()
 	name, now := r.URL.Query().Get("exercise"), s.now()
@@ -24,6 +24,7 @@ func (s *Server) design(w http.ResponseWriter, r *http.Request) {
 			page.Exercises = append(page.Exercises, e)
 		}
 	}
+	page.Designs = s.designExercises()
 	page.Preloads = s.files.WholeNeeds
 	if name := r.URL.Query().Get("exercise"); name != "" {
 		page.Assignable = s.offerAssign(r, "design/"+name)
@@ -36,7 +37,7 @@ func (s *Server) design(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	if systems, _ := s.Catalog.Protocol(scenario.System); systems.IsSystem() {
-		page.Starts = systems.Scenarios
+		page.Groups = systems.Groups
 	}
 	s.page(w, r, http.StatusOK, page.Page())
 }

@@ -299,12 +299,14 @@ func TestEveryPageHasATitleADescriptionAndItsOwnAddress(t *testing.T) {
 func TestTheBarSaysWhereOneIs(t *testing.T) {
 	s := rich(t)
 	has(t, s, "/play", `href="/play" aria-current="page"`)
+	// The canvas has the header's links in a menu.
+	has(t, s, "/design", `href="/lessons"`, `href="/design" aria-current="page"`, `href="/find"`, ">Join</a>", "data-theme-switch")
 	header := regexp.MustCompile(`(?s)<header class="ql-top ql-site">.*?</nav>`)
 	link := regexp.MustCompile(`<a href="[^"]+"( aria-current="\w+")?>(\w+)</a>`)
 	for path, current := range map[string]string{
 		"/lessons": "Learn", "/labs": "Learn", "/labs/new": "Learn", "/interview": "Learn", "/glossary": "Learn", "/map": "Learn",
 		"/play/raft/leader-crash": "Systems", "/protocols/raft": "Systems", "/evidence": "Systems",
-		"/design": "Design", "/teach": "Teach", "/syllabus": "Teach", "/about": "", "/room": "",
+		"/teach": "Teach", "/syllabus": "Teach", "/about": "", "/room": "",
 	} {
 		var all, marked []string
 		for _, m := range link.FindAllStringSubmatch(header.FindString(s.ask(t, "GET", path).body), -1) {

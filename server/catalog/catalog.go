@@ -11,6 +11,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/internal/evidence"
@@ -203,7 +204,7 @@ func New(protocols []Protocol, figures []Scenario) (*Catalog, error) {
 		p := &c.protocols[i]
 		p.Scenarios = slices.SortedFunc(slices.Values(p.Scenarios), byName)
 		for j := range p.Scenarios {
-			p.Scenarios[j].Protocol, p.Scenarios[j].Module = p.Name, p.Module
+			p.Scenarios[j].Protocol, p.Scenarios[j].Module = p.Name, all.ModuleFor(p.Module, p.Scenarios[j].Text)
 			p.Scenarios[j].besideTitle = titles[p.Scenarios[j].Beside]
 		}
 		c.scenarios = append(c.scenarios, p.Scenarios...)
@@ -231,7 +232,7 @@ func (c *Catalog) With(figures []Scenario) (*Catalog, error) {
 		if !ok {
 			return nil, fmt.Errorf("catalog: scenario %s uses unknown protocol %q", f.Name, f.Protocol)
 		}
-		f.Module = p.Module
+		f.Module = all.ModuleFor(p.Module, f.Text)
 		c.scenarios = append(c.scenarios, f)
 	}
 	slices.SortFunc(c.scenarios, byName)

@@ -217,7 +217,7 @@ func TestAThirdPartyProtocolMayBeNamedAfterAKeyword(t *testing.T) {
 			}
 			site := servedInProcess(t, c)
 			for _, path := range append(overviewPages, "/protocols", "/evidence", "/labs", "/labs/new", "/design") {
-				if strings.Contains(pageText(t, site+path), `value="`+name+`/idle"`) && path == "/design" {
+				if strings.Contains(pageText(t, site+path), `data-example="`+name+`/idle"`) && path == "/design" {
 					t.Error("the canvas offers the user's scenario as a design")
 				}
 			}

@@ -29,28 +29,28 @@ func TestANaiveDesignFailsItsRunOpensAndOneSettingPasses(t *testing.T) {
 		p.until(verdict, in(".status")+`.textContent.startsWith(`+text(verdict)+`)`)
 	}
 
-	p := figure(t, "/design?exercise=checkout#"+url.Values{"text": {naive}}.Encode(), desktop)
+	p := figure(t, "/design?exercise=checkout#"+url.Values{"text": {naive}}.Encode(), paused(desktop))
 	grade(p, "1 of "+strconv.Itoa(len(submission.Runs()))+" runs failed")
 	p.must("the missed target has the native figure", in("tr.missed > td:last-child")+`.textContent === `+text(lost.Got))
 	p.must("the run has a cause", in(".cause")+`.textContent.startsWith('The audit found no record')`)
-	p.must("the next step knows of the grade", advice+`.startsWith('This design failed')`)
+	p.must("the phone's line knows of the grade", designLine+`.dataset.tone === 'failed'`)
 	p.click(in(".runs .missed button"))
-	p.until("the incidents are the exercise's", `document.getElementById('design-incidents').textContent.includes('a graded run')`)
-	p.until("the run offers a lost order", `$('.results .main')?.textContent === 'Follow a lost order'`)
-	p.click(`$('.results .main')`)
-	p.until("its path ends in a truncation", `/truncates/.test($('.path .harm')?.textContent)`)
+	const back = `document.querySelector('#design-bars .detour button')`
+	p.until("the page shows the graded run", back)
+	p.until("a lost order's path ends in a truncation", designReady+` && /truncat|discard/.test(document.querySelector('#design-verdict .verdict-path')?.textContent)`)
+	p.click(back)
+	p.until("the design's own run is back", `!`+back+` && lab.figure.player.session.opened === `+designText)
 
-	p.run(`const source = document.getElementById('design-text');
-		source.value = source.value.replace('acks=1', 'acks=all  ');
-		source.dispatchEvent(new Event('input', {bubbles: true}))`)
+	p.selectInDesign("acks=1")
+	p.press("acks=all  ")
 	p.until("the results are out of date", in(".status")+`.textContent.startsWith('The design has changed')`)
 	p.must("nothing is passed yet", `!`+passed)
 	grade(p, "Passed")
-	p.must("the next step knows of the pass", advice+`.startsWith('This design passes')`)
+	p.must("the phone's line knows of the pass", designLine+`.dataset.tone === 'passed'`)
 	p.must("the pass is saved", `!!`+passed)
 
 	p.click(in("> details[open] > button"))
-	p.until("the reference design is loaded", `document.getElementById('design-text').value === `+text(e.Reference()))
+	p.until("the reference design is loaded", designText+` === `+text(e.Reference()))
 	grade(p, "The reference design passes")
 
 	list := p.beside("/interview", desktop)
@@ -61,9 +61,10 @@ func TestAnExerciseLeavesTheWayToConnectToTheLearner(t *testing.T) {
 	t.Parallel()
 	start := strings.Replace(exercise.Find("ticket-sale").Start(), "service api", "part db transactions\nservice api", 1)
 	p := figure(t, "/design?exercise=ticket-sale#"+url.Values{"text": {start}}.Encode(), desktop)
-	p.until("the next step is a choice", designReady+` && document.getElementById('design-action').textContent === 'Choose how to connect db'`)
-	p.click(`document.querySelector('#design-action button')`)
-	p.until("the choices are open", `document.activeElement.closest('#design-sheet .offers')?.children.length > 1`)
+	const choose = `[...document.querySelectorAll('#design-verdict button')].find(b => named(b) === 'Connect db')`
+	p.until("the next step is a choice", designReady+` && `+choose)
+	p.click(choose)
+	p.until("the choices are open", `document.activeElement.closest('#design-diagram [role=menu]')?.querySelectorAll('[data-gesture]').length > 1`)
 	p.must("nothing is chosen", designText+` === `+text(start))
 }
 

@@ -8,60 +8,107 @@ import (
 )
 
 const (
-	designText  = `document.getElementById('design-text').value`
-	designReady = `document.getElementById('design-page').dataset.outcome === 'done'`
-	advice      = `document.getElementById('design-advice').textContent`
-	focused     = `(document.activeElement.shadowRoot?.activeElement ?? document.activeElement)`
+	designText    = `document.getElementById('design-page').dataset.text`
+	designReady   = `document.getElementById('design-page').dataset.outcome === 'done'`
+	designVerdict = `document.getElementById('design-verdict').textContent`
+	designLine    = `document.getElementById('design-headline')`
+	designEditor  = `document.querySelector('#design-editor > div')?.shadowRoot`
+	followButton  = `document.querySelector('#design-verdict [data-follow]')`
+	focused       = `(document.activeElement.shadowRoot?.activeElement ?? document.activeElement)`
 )
 
-// keyTo presses Tab until the control with a name has the focus, and then Enter.
-func (p *tab) keyTo(name string) {
+// paused asks for reduced motion, so that an example doesn't start playing.
+func paused(s sight) sight {
+	s.calm = true
+	return s
+}
+
+// keyToElement presses Tab, or the down arrow in a menu, until an element has the focus, and then Enter.
+func (p *tab) keyToElement(element string) {
 	p.Helper()
-	p.until(name+" is offered", `[...document.querySelectorAll('button, summary')].some(b => named(b) === `+text(name)+`)`)
-	for tabs := 0; get[string](p, `named(`+focused+`)`) != name; tabs++ {
-		if tabs == 150 {
-			p.Fatalf("Tab does not reach %s", name)
+	p.until(element+" is offered", `(`+element+`)?.checkVisibility()`)
+	for keys := 0; !get[bool](p, focused+` === (`+element+`)`); keys++ {
+		if keys == 150 {
+			p.Fatalf("the keyboard does not reach %s", element)
 		}
-		p.press(kb.Tab)
+		p.press(get[string](p, focused+`.matches('#design-diagram [role=menuitem]') ? `+text(kb.ArrowDown)+` : `+text(kb.Tab)))
 	}
 	p.press(kb.Enter)
 }
 
-// openCheckout opens the canvas on the built-in checkout, with the sheet of its Kafka cluster.
+// keyTo goes to the visible control with a name by keyboard, and presses Enter.
+func (p *tab) keyTo(name string) {
+	p.Helper()
+	p.keyToElement(`[...document.querySelectorAll('button, summary')].find(b => b.checkVisibility() && named(b) === ` + text(name) + `)`)
+}
+
+// openCheckout opens the settings of the built-in checkout's Kafka cluster.
 func (p *tab) openCheckout() {
-	p.until("the checkout has run", designReady+` && document.querySelector('[data-select=log]')`)
-	p.click(`document.querySelector('#design-boxes [data-select=log]')`)
-	p.until("the sheet is open", `document.querySelector('#design-sheet[open] .setting')`)
+	p.Helper()
+	p.until("the checkout has run", designReady+` && document.querySelector('[data-box=log]')`)
+	p.run(`document.querySelector('[data-box=log]').focus()`)
+	p.press(kb.Enter)
+	if get[bool](p, `document.getElementById('design-settings').checkVisibility()`) {
+		p.click(`document.getElementById('design-settings')`)
+	}
+	p.until("its settings are open", `document.querySelector('#design-inspector [data-gesture^="set log acks"]')?.checkVisibility()`)
+}
+
+// selectInDesign opens the text view, and selects the first occurrence of a text, or with "" puts the cursor at the end.
+func (p *tab) selectInDesign(part string) {
+	p.Helper()
+	p.run(`document.dispatchEvent(new CustomEvent('design-show-text', {detail: {line: ` +
+		`(t => t.slice(0, ` + text(part) + ` ? t.indexOf(` + text(part) + `) : t.length).split('\n').length)(` + designText + `)}}))`)
+	p.until("the editor has the focus", designEditor+`?.activeElement`)
+	if part == "" {
+		return
+	}
+	p.run(`const root = ` + designEditor + `, part = ` + text(part) + `, line = [...root.querySelectorAll('.cm-line')].find(l => l.textContent.includes(part));
+		const point = at => {
+			for (const nodes = document.createTreeWalker(line, NodeFilter.SHOW_TEXT); nodes.nextNode(); at -= nodes.currentNode.length)
+				if (at <= nodes.currentNode.length) return [nodes.currentNode, at];
+		};
+		const from = line.textContent.indexOf(part);
+		root.getSelection().setBaseAndExtent(...point(from), ...point(from + part.length));
+		document.dispatchEvent(new Event('selectionchange'))`)
 }
 
 func TestAReaderBuildsTheCheckoutByKeyboard(t *testing.T) {
 	t.Parallel()
-	p := figure(t, "/design", phone)
-	p.until("the empty design has run", designReady)
-	p.must("no latency is measured without a success", `document.querySelector('#design-targets .notMeasured[data-goal=p99]')`)
-	p.must("the diagram starts in the upper half", `$('.scene').getBoundingClientRect().top < innerHeight / 2`)
+	p := figure(t, "/design", paused(phone))
+	p.until("the first example is open", `document.querySelector('[data-box=log]')`)
+	p.keyToElement(`document.getElementById('design-name')`)
+	p.keyTo("New design")
+	p.until("the empty design has run", designReady+` && !document.querySelector('[data-box=log]')`)
+	p.must("no latency is measured without a success", `document.querySelector('#design-verdict .unmeasured[data-goal=p99]')`)
+	p.must("nothing is saved yet", `!Object.keys(localStorage).some(key => key.startsWith('ql-design/'))`)
+	p.must("the diagram has most of the screen", `document.getElementById('design-diagram').offsetHeight > innerHeight / 2`)
 	for _, step := range [][2]string{
-		{"Service", "people send order requests to api"}, {"Kafka", "api sends each request to log"},
-		{"Service", "worker consumes log"}, {"Cassandra", "worker writes each request to db"},
+		{"service", "people send order requests to api"}, {"kafka", "api sends each request to log"},
+		{"service", "worker consumes log"}, {"cassandra", "worker writes each request to db"},
 	} {
-		p.keyTo("Add a part")
-		p.keyTo(step[0])
-		p.until("the likeliest connection has the focus", `document.activeElement.closest('dialog') && named(document.activeElement) === `+text(step[1]))
+		p.keyTo("Add")
+		p.keyToElement(`document.querySelector('#design-palette [data-kind=` + step[0] + `]')`)
+		p.until("the likeliest connection has the focus", `document.activeElement.matches('[role=menuitem]') && named(document.activeElement).startsWith(`+text(step[1])+`)`)
+		before := get[string](p, designText)
 		p.press(kb.Enter)
-		p.until("the next step has the focus", `document.activeElement.closest('#design-guide')`)
-		p.must("the connection is confirmed", advice+`.startsWith(`+text("Connected: "+step[1])+`)`)
+		p.until("it is connected", designText+` !== `+text(before))
 	}
-	p.keyTo("Cut off log.n1, then crash it")
-	p.until("orders are lost", designReady+` && /^\d+ confirmed orders were missing/.test(`+advice+`)`)
-	p.must("that is the only missed target", `[...document.querySelectorAll('#design-targets .missed')].map(e => e.dataset.goal).join() === 'lost'`)
-	p.must("the player has not moved", `lab.figure.player.t === 0`)
+	const log = `document.querySelector('[data-box=log]')`
+	p.keyToElement(log)
+	p.keyTo("Break")
+	p.keyToElement(`document.querySelector('[role=menuitem][data-gesture^="break cut-then-crash"]')`)
+	p.until("orders are lost", designReady+` && `+designLine+`.dataset.tone === 'failed' && /lost/.test(`+designLine+`.textContent)`)
+	p.must("that is the only missed target", `[...document.querySelectorAll('#design-verdict .missed')].map(e => e.dataset.goal).join() === 'lost'`)
+	p.must("the playhead has not moved", `lab.figure.player.t === 0`)
 
-	p.keyTo("Follow a lost order")
-	p.until("the path leads to the broker", `$$('.path button').some(b => /log\.n1.*truncat/.test(b.textContent)) && `+focused+`.closest('.results')`)
-	p.keyTo("Open the settings of log")
+	p.keyToElement(designLine)
+	p.keyToElement(followButton)
+	p.until("the path leads to the broker", `/truncat|discard/.test(`+designVerdict+`)`)
+	p.keyToElement(log)
+	p.keyTo("Settings")
 	p.keyTo("all")
-	p.press(kb.Escape)
-	p.until("the design passes", designReady+` && `+advice+`.startsWith('The design passes')`)
+	p.until("the design passes", designReady+` && `+designLine+`.dataset.tone === 'passed'`)
 	p.must("nothing is wider than the phone", `document.documentElement.scrollWidth <= innerWidth`)
 
 	built := get[string](p, designText)
@@ -71,66 +118,29 @@ func TestAReaderBuildsTheCheckoutByKeyboard(t *testing.T) {
 	p.until("and redone", designText+` === `+text(built))
 	p.do(chromedp.Reload())
 	p.until("the design survives a reload", designReady+` && `+designText+` === `+text(built))
+	p.must("it is saved once", `Object.keys(localStorage).filter(key => key.startsWith('ql-design/')).length === 1`)
 }
 
 func TestTheCanvasAndItsTextFollowEachOther(t *testing.T) {
 	t.Parallel()
-	p := figure(t, "/design?from="+checkout, desktop)
+	p := figure(t, "/design?from="+checkout, paused(desktop))
 	p.openCheckout()
 	const partitions = `document.querySelector('[data-sets="set log partitions"]')`
 	p.run(partitions + `.select()`)
 	p.run(partitions + `.focus()`)
 	p.press("0", kb.Enter)
-	p.until("a bad value is refused", `/partitions/.test(document.querySelector('.setting + .refusal')?.textContent) && `+partitions+`.value === '3'`)
+	p.until("a bad value is refused", `[...document.querySelectorAll('#design-toast, #design-inspector [role=alert]')].some(e => /partitions/.test(e.textContent)) && `+partitions+`.value === '3'`)
 
-	p.run(`const area = document.getElementById('design-text'), at = area.value.indexOf('partitions=3') + 'partitions='.length;
-		area.focus(); area.setSelectionRange(at, at + 1)`)
-	p.press("x")
-	p.until("the error is on its line", `/^Line 7: /.test(document.getElementById('design-problem').textContent) && document.querySelector('#design-lines .wrong').textContent === '7'`)
+	p.selectInDesign("partitions=3")
+	p.press("partitions=x")
+	p.until("the error is on its line", `/^Line \d+: /.test(document.getElementById('design-problem').textContent) && `+designEditor+`.querySelector('.wrong')?.textContent.includes('partitions=x')`)
 	p.press(kb.Backspace, "2")
-	p.until("the sheet has the typed value", designReady+` && `+partitions+`.value === '2'`)
+	p.until("the settings have the typed value", designReady+` && `+partitions+`.value === '2'`)
 
-	p.click(`document.querySelector('[data-do=stage]')`)
+	p.click(`[...document.querySelectorAll('#design-diagram button')].find(b => named(b) === 'Look inside')`)
 	p.until("Kafka's own stage is open", `$('[data-name=log][aria-pressed=true]')`)
-	p.run(`void lab.figure.act('crash db.n1')`)
-	p.until("the page says that the run has changed", `document.querySelector('#design-detour [data-do=back]')`)
-	p.click(`document.querySelector('#design-detour [data-do=back]')`)
-	p.until("the design's run is back", designReady+` && !document.getElementById('design-detour').firstChild && !lab.figure.player.session.text.includes('crash db.n1')`)
-}
-
-func TestTwoPeopleEditOneDesign(t *testing.T) {
-	t.Parallel()
-	const conflict = `document.querySelector('.ql-conflict')`
-	typeAtEnd := func(p *tab, more string) {
-		p.run(`const area = document.getElementById('design-text');
-			area.value += ` + text(more) + `; area.dispatchEvent(new Event('input')); area.dispatchEvent(new Event('blur'))`)
-	}
-	host := figure(t, "/design", desktop)
-	host.until("the empty design has run", designReady)
-	host.run(`lab.figure.zoom(0.5); window.zoomed = lab.figure.sight`)
-	host.invites()
-	host.must("Invite keeps the zoom", `lab.figure.sight === zoomed`)
-	guest := open(t, get[string](host, `location.pathname + location.search`), desktop)
-	guest.inRoom()
-	guest.until("the guest has the design's results", designReady)
-	guest.click(`document.querySelector('#design-boxes [data-select=people]')`)
-	guest.run(`lab.figure.zoom(0.5); window.zoomed = lab.figure.sight`)
-
-	typeAtEnd(host, "#   first\n")
-	guest.until("the edit arrives as it was typed", designReady+` && `+designText+`.endsWith('#   first\n')`)
-	guest.must("the selection and the zoom stay", `lab.getAttribute('selected-box') === 'people' && lab.figure.sight === zoomed`)
-
-	typeAtEnd(guest, "unfinished")
-	guest.until("the guest has an error", `document.getElementById('design-problem').textContent`)
-	typeAtEnd(host, "# second\n")
-	guest.until("the guest is told, and keeps the text", conflict+`.textContent.startsWith('Host made a change') && `+designText+`.endsWith('unfinished')`)
-	guest.run(`const area = document.getElementById('design-text'); area.value = area.value.replace('unfinished', '')`)
-	typeAtEnd(guest, "# mine\n")
-	guest.until("the corrected text has run", designReady)
-	guest.must("only the host's edits were sent", `lab.room.log.filter(e => e.is === 'revise').map(e => e.by).join() === '1,1'`)
-
-	guest.click(conflict + `.querySelector('button:last-child')`)
-	host.until("the guest's version wins", designText+`.endsWith('first\n# mine\n')`)
-	guest.click(`document.getElementById('design-undo')`)
-	host.until("Undo restores the other one", designText+`.endsWith('# second\n')`)
+	// The edit's run may be replacing the previous one.
+	p.until("only incidents can break a design", `lab.figure.shown().tools.size === 0 && !button('Crash') && !button('Break')`)
+	p.click(`document.getElementById('design-back')`)
+	p.until("the diagram is back, with the design's run", designReady+` && !document.getElementById('design-diagram').inert && lab.figure.player.session.opened === `+designText)
 }

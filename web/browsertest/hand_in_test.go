@@ -102,7 +102,7 @@ func TestADesignIsHandedInFromThePlainPageAndClearedForTheNextStudent(t *testing
 	p.do(chromedp.Navigate(site + "/design?exercise=checkout"))
 	p.handInPress("Hand in")
 	p.handInSays("You haven’t started")
-	p.run(`const source = document.getElementById('design-text'); source.value = ` + text(changed) + `; source.dispatchEvent(new Event('input'))`)
+	p.run(`location.hash = new URLSearchParams({text: ` + text(changed) + `})`) // the open dialog keeps the keyboard from the editor
 	p.until("the warning has gone", `!`+handInDialog+`.querySelector('.caution')`)
 	p.handInAs("Ada")
 	p.handInSays(receiptCode(changed))

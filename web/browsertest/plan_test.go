@@ -58,8 +58,10 @@ func TestAClassIsTaughtByThePlanOfThePageForTeachers(t *testing.T) {
 	opens("The coordinator crashes")
 	asks("n1 stays down. What will n2 have done after 10 seconds?", "Asked n3, then kept waiting")
 	press(teacher, "Close and play")
+	ana.until("the run plays on from the question", `lab.room.questions.at(-1)?.is === 'shown' && lab.room.parts.length === 4 && lab.room.view?.t > 26_000`)
 
 	opens("Challenge")
+	teacher.until("the challenge's run waits at its start", `!lab.room.clock.playing && lab.room.view?.t === 0`)
 	press(teacher, "Start challenge")
 	ana.until("there is something to try", `lab.room.challenges.length === 1`)
 	ana.asks(`try(1)`)

@@ -19,13 +19,19 @@ func TestAPlayingFigureAsksThePageForNoMeasures(t *testing.T) {
 	s := desktop
 	s.films = true
 	p := figure(t, "/play/raft/leader-crash", s)
+	// The page counts by itself: on a busy machine, the run can end between two of the test's commands.
+	p.run(`lab.addEventListener('ql-moment', () => {
+		if (window.from && shown() > from + 60) window.measures ??= [...asked];
+		if (window.from || Number($('.st .field').getAttribute('aria-valuenow')) <= 250) return;
+		` + counted + `;
+		window.from = shown();
+	})`)
 	p.moved("the run is far enough for logs to be there", func() {
 		p.run(`lab.figure.speed(0.05); await new Promise(requestAnimationFrame); $('.cluster .field').focus()`)
 		p.press("]", "]", " ")
 	})
-	p.until("messages fly and logs grow", `Number($('.st .field').getAttribute('aria-valuenow')) > 250`)
-	p.run(counted + `; window.from = shown()`)
-	p.until("more has happened", `shown() > from + 60`)
+	p.until("messages fly and logs grow", `window.from`)
+	p.until("more has happened", `window.measures`)
 	// A log that grows is kept at its end: once for an entry, not once for a frame.
-	p.must("the page was asked nothing else: "+get[string](p, `JSON.stringify(asked)`), `asked.filter(a => !a.includes('ql-scroll')).length === 0 && asked.length < 20`)
+	p.must("the page was asked nothing else: "+get[string](p, `JSON.stringify(measures)`), `measures.filter(a => !a.includes('ql-scroll')).length === 0 && measures.length < 20`)
 }

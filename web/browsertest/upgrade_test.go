@@ -174,15 +174,16 @@ func TestARoomWhoseEnginesSpeakAnotherLanguageIsCopied(t *testing.T) {
 
 // families has a room for each module: what it runs, and what is done in it.
 var families = map[string]struct{ scenario, act string }{
-	"copies":     {"cluster replication seed=5\n", "command n2 promote"},
-	"core":       {"cluster mutex seed=5\n", "command n1 acquire"},
-	"members":    {"cluster rumor seed=5\n", "command n1 tell"},
-	"operations": {"cluster security seed=5\n", "command c1 transfer Bob 10"},
-	"raft":       {election, "crash n1"},
-	"services":   {"cluster rpc seed=5\n", "command c1 get"},
-	"stores":     {"cluster cassandra seed=5\n", "command c1 insert key=x value=a"},
-	"system":     {"system seed=5\npart db cassandra node=3\n", "crash db.n1"},
-	"systems":    {"cluster sharding seed=5\n", "command c1 get key=Mia"},
+	"copies":      {"cluster replication seed=5\n", "command n2 promote"},
+	"core":        {"cluster mutex seed=5\n", "command n1 acquire"},
+	"members":     {"cluster rumor seed=5\n", "command n1 tell"},
+	"operations":  {"cluster security seed=5\n", "command c1 transfer Bob 10"},
+	"raft":        {election, "crash n1"},
+	"services":    {"cluster rpc seed=5\n", "command c1 get"},
+	"stores":      {"cluster cassandra seed=5\n", "command c1 insert key=x value=a"},
+	"system":      {"system seed=5\npart db cassandra node=3\n", "crash db.n1"},
+	"system-raft": {"system seed=5\npart locks etcd\n", "crash locks.n1"},
+	"systems":     {"cluster sharding seed=5\n", "command c1 get key=Mia"},
 }
 
 // Without -every (make test-ui), it takes an ordinary module and the one that runs systems. Other tests upgrade a Raft room.

@@ -5,26 +5,29 @@ import "testing"
 func TestEveryBrowserEditsADesign(t *testing.T) {
 	t.Parallel()
 	inEachBrowser(t, func(p page) {
+		p.check(p.size(1280, 900))
 		p.figure("/design")
-		p.until("the empty design has run", `document.querySelector('#design-targets .missed')`)
+		p.until("the first example is drawn", `document.querySelector('[data-box=log]') && !document.getElementById('design-loading')`)
+		p.click(`document.getElementById('design-new')`)
+		p.until("the empty design has run", `document.querySelector('#design-page[data-outcome=done]') && !document.querySelector('[data-box=log]')`)
 		p.click(`document.querySelector('#design-palette button')`)
-		p.until("the service is in the text and has a sheet", `document.getElementById('design-text').value.includes('service api') && document.querySelector('#design-sheet[open] .offers')`)
+		p.until("the service is in the text and offers its connections", `document.getElementById('design-page').dataset.text.includes('service api') && document.querySelector('#design-diagram [role=menu]')`)
 	})
 }
 
 func TestEveryBrowserFollowsALostOrderAndFixesTheCheckout(t *testing.T) {
 	t.Parallel()
-	const advice = `document.getElementById('design-advice').textContent`
+	const line = `document.getElementById('design-headline')`
 	button := func(name string) string {
-		return `[...document.querySelectorAll('button')].find(b => seen(b) && (b.getAttribute('aria-label') ?? b.textContent).trim() === '` + name + `')`
+		return `[...document.querySelectorAll('button')].find(b => seen(b) && (b.getAttribute('aria-label') ?? b.textContent).trim().startsWith('` + name + `'))`
 	}
 	inEachBrowser(t, func(p page) {
 		p.figure("/design?from=system/checkout-acks-1")
-		p.until("orders are lost", `/^\d+ confirmed orders were missing/.test(`+advice+`)`)
-		p.click(button("Follow a lost order"))
-		p.until("the path leads to the broker", `$$('.path button').some(b => /log\.n1.*truncat/.test(b.textContent))`)
-		p.click(button("Open the settings of log"))
+		p.until("orders are lost", line+`.dataset.tone === 'failed' && /lost/.test(`+line+`.textContent)`)
+		p.click(`document.querySelector('#design-verdict [data-follow]')`)
+		p.until("the path leads to the broker", `/truncat|discard/.test(document.getElementById('design-verdict').textContent)`)
+		p.click(`document.querySelector('[data-box=log]').firstElementChild`)
 		p.click(button("all"))
-		p.until("the design passes", advice+`.startsWith('The design passes')`)
+		p.until("the design passes", line+`.dataset.tone === 'passed'`)
 	})
 }

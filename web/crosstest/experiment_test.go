@@ -2,8 +2,8 @@ package crosstest
 
 import "testing"
 
+// It is not parallel: WebKit needs seconds of CPU before the first point, which can outlast a wait if more browsers are running.
 func TestEveryBrowserRunsAnExperimentAndShowsAnExample(t *testing.T) {
-	t.Parallel()
 	inEachBrowser(t, func(p page) {
 		p.check(p.size(390, 800))
 		p.visit("/lessons/elections")

@@ -21,7 +21,8 @@ const modules = async (first?: string): Promise<string> => (await Promise.all(te
 async function main(): Promise<void> {
   const plain = await modules(), embedded = await modules("own");
   dataset["own"] = own.join(" ");
-  console.log(JSON.stringify({ plain, embedded, listed: await modules() }));
+  const systems = await Promise.all((JSON.parse(process.argv[2] ?? "") as string[]).map((text) => moduleOf(engine, text, "system")));
+  console.log(JSON.stringify({ systems, plain, embedded, listed: await modules() }));
 }
 
 void main();

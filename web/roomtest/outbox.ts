@@ -32,5 +32,12 @@ add("fifth", 7);
 box.seen({ is: "branch", by: 1 }, 8, 2);
 connected = true;
 box.again(first?.k ?? 0);
+// The host has pressed Play on one page, and given the room another run from the next.
+connected = false;
+box.cut();
+add("sixth", 8);
+box.seen({ is: "scenario" }, 9, 2);
+connected = true;
+box.again(first?.k ?? 0);
 await Promise.resolve();
 console.log(JSON.stringify({ sent, ended, left: box.sent.map((s) => `${s.what} ${s.is}`) }));

@@ -19,7 +19,7 @@ func TestWhatWasAskedForIsSentAgainInItsOrderUnlessTheRoomHasMovedOn(t *testing.
 		t.Errorf("sent %q, expected %q", got.Sent, want)
 	}
 	ended := strings.Join(got.Ended, " ")
-	for _, want := range []string{"first: done", "second: Not sent", "third: Not sent", "fourth: Not sent", "fifth: Not sent"} {
+	for _, want := range []string{"first: done", "second: Not sent", "third: Not sent", "fourth: Not sent", "fifth: Not sent", "sixth: Not sent"} {
 		if !strings.Contains(ended, want) {
 			t.Errorf("expected %q of %q", want, got.Ended)
 		}

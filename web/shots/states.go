@@ -78,7 +78,7 @@ func pages(lessons, protocols []string) []state {
 		on("labs-new", "/labs/new", `await until(() => document.getElementById('lab-editor').shadowRoot)`),
 		on("lab", "/labs/at-most-once-rpc"),
 		on("lab-failed", "/labs/at-most-once-rpc", `document.getElementById('lab-grade').click(); await until(() => document.querySelector('#lab-checks [aria-current]') && still())`),
-		on("design", "/design?from=system/checkout-acks-1", `await until(() => document.querySelector('#design-targets [data-do=follow]'))`),
+		on("design", "/design?from=system/checkout-acks-1", `await until(() => document.querySelector('#design-page[data-outcome=done]'))`),
 		{name: "about", path: "/about", whole: true},
 		{name: "not-found", path: "/nowhere"},
 		{name: "no-such-scenario", path: "/play/raft/nothing"},

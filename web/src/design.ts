@@ -1,16 +1,18 @@
 // The script of the canvas, /design.
 
-import { Canvas } from "./design/canvas";
+import { startCanvas } from "./design/canvas";
 import { part } from "./design/dom";
-import { startPlayer } from "./design/player";
+import { drawPalette } from "./design/page/palette";
+import { startPlayer } from "./design/run/player";
 import type { QuorumLab } from "./element/quorum-lab";
 import { Words } from "./words/design";
 
 async function start(element: QuorumLab): Promise<void> {
-  const figure = await startPlayer(element), exercise = new URLSearchParams(location.search).get("exercise");
-  const host = await new Canvas(element, figure, exercise !== null).start();
+  const exercise = new URLSearchParams(location.search).get("exercise");
+  drawPalette();
+  if (exercise !== null) Object.assign(part("page").dataset, { graded: "", sheet: "results" });
+  const host = await startCanvas(element, await startPlayer(element), exercise !== null);
   if (exercise === null) return;
-  part("results").hidden = true;
   part("exercise").hidden = false;
   const panel = await import("./exercise/exercise").catch(() => undefined);
   if (panel) await panel.mount(part("exercise"), exercise, host);

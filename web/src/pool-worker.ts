@@ -11,6 +11,7 @@ const files = {
   raft: [__RAFT_FIND_URL__, __RAFT_FIND_SIZE__],
   script: [__SCRIPT_FIND_URL__, __SCRIPT_FIND_SIZE__],
   system: [__WASM_URLS__["system"] ?? "", __WASM_SIZES__["system"] ?? 0],
+  "system-raft": [__WASM_URLS__["system-raft"] ?? "", __WASM_SIZES__["system-raft"] ?? 0],
 } as const;
 
 /** Which module a pool uses: the one for the protocols built on etcd's libraries, for users' programs, for systems, or for all others. */

@@ -3,7 +3,7 @@
 
 import type { Coming } from "./engine/download";
 import { Hung, Refused } from "./engine/failures";
-import { scripted } from "./engine/program";
+import { scripted, systemModuleOf, systemRaft } from "./engine/program";
 import { poolSize } from "./pool-size";
 import type { FromPooled, PoolKind, ToPooled } from "./pool-worker";
 import { Words } from "./words/watchdog";
@@ -156,8 +156,10 @@ class Pool {
 export type { Pool };
 export const pool = new Pool("find");
 const raftPool = new Pool("raft"), scriptPool = new Pool(scripted);
-/** Grades designs. */
-export const systemPool = new Pool("system");
+const systemPools = { system: new Pool("system"), [systemRaft]: new Pool(systemRaft) };
+
+/** The pool that grades a design. */
+export const systemPoolOf = (design: string): Pool => systemPools[systemModuleOf(design)];
 
 /** The pool whose module has the protocol. */
 export const poolOf = (protocol: string): Pool => (protocol === scripted ? scriptPool : __MODULE_OF__[protocol] === "raft" ? raftPool : pool);

@@ -4,6 +4,7 @@
 import "wasm_exec";
 import { compileModule } from "./engine/compile";
 import { Download } from "./engine/download";
+import { isSystem } from "./engine/program";
 import type { FromWorker, ToWorker } from "./engine/messages";
 import type { ModuleName } from "./engine/answers";
 import { Words } from "./words/player";
@@ -54,7 +55,7 @@ async function start(name: ModuleName, preload?: MessagePort): Promise<Handle> {
   const go = new scope.Go();
   // An engine's heap is small and replay allocates in bursts, so collecting rarely is a fifth faster. A system's heap is large, and
   // WebAssembly never returns memory, so its peak is what a phone must hold.
-  go.env = { GOGC: name === "system" ? "25" : "400" };
+  go.env = { GOGC: isSystem(name) ? "25" : "400" };
   const instance = await WebAssembly.instantiate(module, go.importObject);
   scope.quorumlab = undefined;
   // Go runs until its main waits for calls: by then it has set its handle, which the next module would overwrite.

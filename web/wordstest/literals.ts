@@ -17,7 +17,7 @@ const building: Readonly<Record<string, number>> = { h: 2, tag: 2, make: 3, fill
 const giving: ReadonlySet<string> = new Set(["set", "setAttr", "setAttribute"]);
 /** Properties and attributes that people see or hear, and those that they don't. */
 const told: ReadonlySet<string> = new Set(["aria-label", "aria-description", "aria-valuetext", "aria-roledescription", "title", "placeholder", "alt", "textContent", "label", "detail", "submit", "says", "open", "help"]);
-const names: ReadonlySet<string> = new Set(["class", "href", "target", "className", "id", "d", "style", "role", "type", "name", "key", "keys", "icon", "viewBox", "cls", "slot", "on", "autocomplete", "dir", "kind", "verbs", "shown", "scope", "view", "fill", "stroke", "data-do"]);
+const names: ReadonlySet<string> = new Set(["class", "href", "target", "className", "id", "d", "style", "role", "type", "name", "key", "keys", "icon", "viewBox", "cls", "slot", "on", "autocomplete", "autocapitalize", "dir", "kind", "verbs", "shown", "scope", "view", "fill", "stroke", "data-do"]);
 const lines: ReadonlySet<string> = new Set(["drop held", "no right", "true", "false", "none", "ms", "us", "px"]);
 /** Classes that drawings put together from pieces. */
 const pieces = /^ ?(gi inv|gi inv b|mk chance|n life|n life down|t-s halo in|t-faint t-halo on-well|moving|msg|op|id smallest) ?$/;
@@ -35,7 +35,7 @@ const nameOf = (n: Node): string => textOf((n as Named).name) || textOf(n);
 const wordy = (text: string): boolean => /\p{L}{2,},? \p{L}{2,}/u.test(text) || /^\s*\p{Lu}\p{Ll}+/u.test(text);
 
 /** A line of a scenario, or a request of the engine, begins with its verb. */
-const verbs = /^(cluster|command|crash|restart|pause|resume|skew|lose|manual|fire|choose|decide|deliver|drop|duplicate|delay|hold|release|partition|cut|heal|link|set|add|remove|load|region|disk|at|run|expect|open|more|extend|act|until|branch|switch|name|prune|sights|costs|clocks|way|frame|close|challenge|judge|declare|check|others|scenario|build|room|fold|try|shown|leave|join|sync|goal|hash|attempt|deeds|opening|text|past|part|one|seeds|slow|fail|panel|context|follow|order|count|offer|find|tell|draw|future|futures|stop|faults|mistake|ask|when|story|vary|fix|sandbox|incident|grade|lines|describe|edit|results|exercise|runs|consistency|outcomes|roleplay|round|player|answer|export|tables|survey|accepts|read)( \d+)?[ \n]$/;
+const verbs = /^(cluster|command|crash|restart|pause|resume|skew|lose|manual|fire|choose|decide|deliver|drop|duplicate|delay|hold|release|partition|cut|heal|link|set|add|remove|load|region|disk|at|run|expect|open|more|extend|act|until|branch|switch|name|prune|sights|costs|clocks|way|frame|close|challenge|judge|declare|check|others|scenario|build|room|fold|try|shown|leave|join|sync|goal|hash|attempt|deeds|opening|blame|breaks|verdict|text|past|part|one|seeds|slow|fail|panel|context|follow|order|count|offer|find|tell|draw|future|futures|stop|faults|mistake|ask|when|story|vary|fix|sandbox|incident|grade|lines|describe|edit|results|exercise|runs|consistency|outcomes|roleplay|round|player|answer|export|tables|survey|accepts|read)( \d+)?[ \n]$/;
 
 /** Whether a piece of a template has a word of its own. */
 function speaks(node: Node, text: string): boolean {

@@ -163,7 +163,7 @@ func figures() ([]wanted, error) {
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		module := moduleOf[script.Cluster.Protocol.Name]
+		module := all.ModuleFor(moduleOf[script.Cluster.Protocol.Name], text)
 		key := catalog.FirstKey(place, name, attributes["at"], attributes["branch"])
 		listed = append(listed, wanted{Key: key, Module: module, Text: text, Attributes: attributes})
 		return nil

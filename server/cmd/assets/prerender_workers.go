@@ -102,7 +102,7 @@ func serveEngineRequests(requests io.Reader, responses io.Writer) error {
 	for _, m := range all.Modules() {
 		bridges[m.Name] = bridge.New(registry.Engines(m.Protocols)).WithMasses()
 	}
-	bridges[all.SystemModule] = composed.Bridge() // it has requests of its own
+	bridges[all.SystemModule], bridges[all.SystemRaftModule] = composed.Bridge(), composed.Bridge() // they have more requests
 	for in := json.NewDecoder(requests); in.More(); {
 		var request struct{ Module, Request string }
 		if err := in.Decode(&request); err != nil {

@@ -72,7 +72,7 @@ func lessonThumbnails() (listed []wanted, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", attributes["scenario"], err)
 		}
-		listed = append(listed, wanted{Key: catalog.LessonThumbnail(l.ID), Module: moduleOfProtocol(script.Cluster.Protocol.Name), Text: text, Attributes: attributes})
+		listed = append(listed, wanted{Key: catalog.LessonThumbnail(l.ID), Module: all.ModuleFor(moduleOfProtocol(script.Cluster.Protocol.Name), text), Text: text, Attributes: attributes})
 	}
 	return listed, nil
 }
@@ -102,7 +102,7 @@ func starterThumbnail() (wanted, error) {
 	if err != nil {
 		return wanted{}, fmt.Errorf("the starter lesson: %w", err)
 	}
-	return wanted{Key: catalog.FigureThumbnail(f.Text, f.From.Source), Module: moduleOfProtocol(script.Cluster.Protocol.Name), Text: f.Text, Attributes: f.Attributes(id)}, nil
+	return wanted{Key: catalog.FigureThumbnail(f.Text, f.From.Source), Module: all.ModuleFor(moduleOfProtocol(script.Cluster.Protocol.Name), f.Text), Text: f.Text, Attributes: f.Attributes(id)}, nil
 }
 
 // moduleOfProtocol returns the name of the WebAssembly module that runs a built-in protocol.

@@ -9,9 +9,10 @@ import (
 
 // Ceilings are in bytes after brotli, and recording cannot raise them. A kB is 1,000 bytes, as in a browser's network panel.
 const (
-	moduleCeiling = 2_200_000 // the module that a sandbox or lab starts with
-	systemCeiling = 3_000_000 // system.wasm, which has the engines of every part of a system
-	pageCeiling   = 150_000   // the scripts and styles that a lesson or sandbox loads until its figure runs
+	moduleCeiling     = 2_200_000 // the module that a sandbox or lab starts with
+	systemCeiling     = 3_000_000 // system.wasm, which has the engines of every part of a system but etcd
+	systemRaftCeiling = 3_500_000 // system-raft.wasm, which adds etcd and its Raft library; only systems with that part load it
+	pageCeiling       = 150_000   // the scripts and styles that a lesson or sandbox loads until its figure runs
 )
 
 // The scripts and styles that a page loads before the reader interacts with its figure. Their imports count too. Where a page loads
@@ -63,6 +64,8 @@ func ceilingOf(module manifest.File) int {
 		return 0
 	case module.Name == "system.wasm":
 		return systemCeiling
+	case module.Name == "system-raft.wasm":
+		return systemRaftCeiling
 	}
 	return moduleCeiling
 }

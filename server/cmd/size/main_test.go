@@ -48,6 +48,7 @@ func sample(core int) *manifest.Manifest {
 		{Name: "screen-reader.js", Path: "screen-reader.js", Type: script, Br: 1_000, Needs: shared},
 		{Name: "lesson-figure.js", Path: "lesson-figure.js", Type: script, Br: 1_000, Needs: shared},
 		{Name: "system.wasm", Path: "system.wasm", Type: "application/wasm", Size: 3_000_000, Br: 800_000},
+		{Name: "system-raft.wasm", Path: "system-raft.wasm", Type: "application/wasm", Size: 3_000_000, Br: 800_000},
 		{Name: "systems.wasm", Path: "systems.wasm", Type: "application/wasm", Size: 3_000_000, Br: 800_000},
 		{Name: "toolbar.js", Path: "toolbar.js", Type: script, Br: 1_000, Needs: shared},
 		{Name: "whole-player.js", Path: "whole-player.js", Type: script, Br: 8_000, Needs: shared},
@@ -115,7 +116,7 @@ func TestADownloadFailsAboveThreePercentOfItsBaseline(t *testing.T) {
 
 func TestRecordingCannotRaiseACeiling(t *testing.T) {
 	for file, most := range map[string]int{
-		"core.wasm": 2_200_000, "new.wasm": 2_200_000, "system.wasm": 3_000_000, "lesson.js": 67_930, "sandbox.js": 68_930,
+		"core.wasm": 2_200_000, "new.wasm": 2_200_000, "system.wasm": 3_000_000, "system-raft.wasm": 3_500_000, "lesson.js": 67_930, "sandbox.js": 68_930,
 	} {
 		o := recorded(t)
 		o.record = true

@@ -101,6 +101,13 @@ func (n needsFinder) ofFigure(tag []byte) []string {
 			folder = path.Dir(a["scenario"])
 		}
 		needs = append(needs, n.pool(module), "scenarios/all.json", "scenarios/"+folder+"/")
+		if folder == all.SystemModule { // some of those have an etcd part, and the canvas can add one
+			for _, other := range []string{all.SystemModule, all.SystemRaftModule} {
+				if other != module {
+					needs = append(needs, n.modules[other])
+				}
+			}
+		}
 		if a["scenario"] == catalog.SandboxName(folder) && configfile.Accepts(folder) != nil {
 			needs = append(needs, n.modules["config"])
 		}

@@ -66,7 +66,7 @@ func TestAPageNeedsWhatItMayLoadLater(t *testing.T) {
 		files[name] = "hash"
 	}
 	var built []manifest.File
-	for _, name := range strings.Fields("core raft script system find raft-find script-find site-search config") {
+	for _, name := range strings.Fields("core raft script system system-raft find raft-find script-find site-search config") {
 		built = append(built, manifest.File{Name: name + ".wasm", Path: name, Type: manifest.ModuleType})
 		files["assets/"+name] = "hash"
 	}
@@ -78,7 +78,7 @@ func TestAPageNeedsWhatItMayLoadLater(t *testing.T) {
 		{`<quorum-lab module="core" view="cluster outcomes">`, "assets/core,assets/find"},
 		{`<quorum-lab scenario="raft/a" module="raft" controls="full">`, "assets/raft,assets/raft-find,scenarios/all.json,scenarios/raft/,scenarios/raft/a.json"},
 		{`<quorum-lab scenario="raft/sandbox" module="raft" controls="full">`, "assets/config,assets/raft,assets/raft-find,scenarios/all.json,scenarios/raft/"},
-		{`<quorum-lab controls="full" module="system">`, "assets/find,assets/system,scenarios/all.json,scenarios/system/"},
+		{`<quorum-lab controls="full" module="system">`, "assets/find,assets/system,assets/system-raft,scenarios/all.json,scenarios/system/"},
 		{"<quorum-lab module=\"core\"><pre>goal lost\nseeds 50</pre>", "assets/core,assets/find"},
 		{"<quorum-lab module=\"core\"><input data-rules=\"judge\nseeds 200\">", "assets/core,assets/find"},
 		{`<quorum-lab module="core"><p>Try other seeds too.</p>`, "assets/core"},

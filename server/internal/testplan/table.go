@@ -41,8 +41,9 @@ func rules() []rule {
 		{paths: []string{"server/internal/labs", "server/pages/labs*", "web/src/grading", "web/src/lab*", "web/styles/labs.css", "web/styles/lab-*"}, suites: []string{"browser-labs"}},
 
 		// Systems
-		{paths: []string{"protocols/compose", "wasm/composed", "wasm/system"}, suites: []string{"lessons", "wasm", "browser-systems"}},
+		{paths: []string{"protocols/compose", "wasm/composed", "wasm/system", "wasm/system-raft"}, suites: []string{"lessons", "wasm", "browser-systems"}},
 		{paths: []string{"web/src/system", "web/src/words/system.ts", "web/styles/system.css", "web/src/exercise", "web/src/words/exercise.ts", "web/styles/exercise.css"}, suites: []string{"browser-systems"}},
+		{paths: []string{"web/src/design*", "web/src/words/design*", "web/styles/design*"}, suites: []string{"browser-systems", "firefox-webkit"}},
 
 		// Lessons
 		{paths: []string{"lessons/*/*"}, scope: lesson, suites: []string{"site"}, narrowed: []string{"lessons", "wasm", "drawing", "browser-lesson-page", "browser-challenges", "browser-class"}},
@@ -179,7 +180,7 @@ func suites() []suite {
 		{name: "browser-embedding", pkg: browser, tests: []string{"abroad_test.go", "embed_test.go", "embedded_sandbox_test.go", "hosts_test.go", "moved_test.go", "sandbox_test.go", "under_base_path_test.go"}},
 		{name: "browser-lessons", pkg: browser, tests: []string{"assigned_lesson_test.go", "challenge_test.go", "experiment_test.go", "interview_test.go", "lesson_test.go", "lesson_outline_test.go", "lessons_test.go", "reading_test.go", "sleep_test.go", "thumb_reach_test.go"}},
 		{name: "browser-labs", pkg: browser, tests: []string{"assign_test.go", "hand_in_test.go", "lab_test.go", "program_test.go"}},
-		{name: "browser-systems", pkg: browser, tests: []string{"design_exercise_test.go", "design_test.go", "follow_test.go", "system_test.go"}},
+		{name: "browser-systems", pkg: browser, tests: []string{"design_diagram_test.go", "design_exercise_test.go", "design_run_test.go", "design_test.go", "follow_test.go", "system_test.go"}},
 		{name: "browser-links", pkg: browser, tests: []string{"links_test.go", "one_file_test.go", "pictures_test.go", "share_test.go"}},
 		{name: "browser-pages", pkg: browser, tests: []string{"evidence_test.go", "find_test.go", "first_test.go", "gallery_test.go", "home_test.go", "map_test.go", "old_browser_test.go", "pages_test.go", "partial_page_test.go"}},
 		{name: "browser-roleplay", pkg: browser, tests: []string{"roleplay_solo_test.go"}},

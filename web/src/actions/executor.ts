@@ -31,6 +31,8 @@ export interface Executor extends Pick<Hands, "step" | "back" | "toggle" | "seek
   readonly basis?: Basis | undefined;
   /** Replaces the shared run with a player's run, paused at its playhead. Throws Refused. */
   revise?(player: Player, revision: Revision): Promise<void>;
+  /** Gives a shared run's scenario other comments, and keeps the run. Resolves to whether the room took them. */
+  annotate?(text: string): Promise<boolean>;
   /** Whether a shared run is still its page's scenario, in which nobody has acted. */
   readonly untouched?: boolean;
   /** False if another user's page does what a shared run needs without being asked. */

@@ -1,17 +1,21 @@
 // The design: its text, what the engine says about it, and the history of changes. Changes take turns, so that each builds on the last.
 
+import { batch, signal } from "@preact/signals-core";
 import type { Asks } from "../engine/session";
 import { Words } from "../words/design";
+import { askSystem } from "./ask";
 import { problemOf, type Description, type Problem } from "./description";
 
 const maxUndo = 200;
 
 export class Design {
-  text = "";
+  readonly text = signal("");
   /** Of the last text that had no error. */
-  description: Description | undefined;
-  problem: Problem | undefined;
-  /** received: the change came from a room. */
+  readonly description = signal<Description | undefined>(undefined);
+  readonly problem = signal<Problem | undefined>(undefined);
+  readonly canUndo = signal(false);
+  readonly canRedo = signal(false);
+  /** Called after the signals have changed. received: the change came from a room. */
   readonly listeners = new Set<(text: string, received: boolean) => void>();
 
   readonly #past: string[] = [];
@@ -22,17 +26,12 @@ export class Design {
 
   constructor(private readonly engine: Asks) {}
 
-  get canUndo(): boolean {
-    return this.#past.length > 0;
-  }
-
-  get canRedo(): boolean {
-    return this.#future.length > 0;
-  }
-
-  /** Sets the first text. */
+  /** Starts on another design, with an empty history. */
   open(text: string): Promise<void> {
-    return this.#inTurn(() => this.#show(text));
+    return this.#inTurn(() => {
+      [this.#past.length, this.#future.length, this.#typing] = [0, 0, false];
+      return this.#show(text);
+    });
   }
 
   /** Replaces the text. Typed changes in a row are undone together. */
@@ -42,13 +41,13 @@ export class Design {
 
   /** Replaces the text with a room's. */
   receive(text: string): Promise<void> {
-    return this.#inTurn(() => (text === this.text ? this.#show(text, true) : this.#change(text, false, true)));
+    return this.#inTurn(() => (text === this.text.peek() ? this.#show(text, true) : this.#change(text, false, true)));
   }
 
   /** Makes another text the one that Undo restores. */
   remember(text: string): void {
     this.#past.push(text);
-    this.#typing = false;
+    [this.#typing, this.canUndo.value] = [false, true];
   }
 
   /** Resolves when no change is waiting for its turn. */
@@ -56,11 +55,15 @@ export class Design {
     while (this.#waiting) await this.#queue;
   }
 
-  /** Applies a gesture, and returns the name of what it added, or "". Rejects with the reason if it is refused. */
-  apply(gesture: string): Promise<string> {
+  /** Applies gestures as one change, and returns the name of what they added, or "". Rejects with the reason if one is refused. */
+  apply(...gestures: string[]): Promise<string> {
     return this.#inTurn(async () => {
-      if (this.problem) throw new Error(Words.fixTextFirst);
-      const { text, added } = await this.edited(this.text, gesture);
+      if (this.problem.peek()) throw new Error(Words.fixTextFirst);
+      let text = this.text.peek(), added = "";
+      for (const gesture of gestures) {
+        const result = await this.edited(text, gesture);
+        [text, added] = [result.text, result.added || added];
+      }
       await this.#change(text, false);
       return added;
     });
@@ -68,7 +71,7 @@ export class Design {
 
   /** What a gesture makes of any text. */
   edited(text: string, gesture: string): Promise<{ text: string; added: string }> {
-    return this.engine.ask("system", `edit\n${gesture}\n${text}`);
+    return askSystem(this.engine, `edit\n${gesture}\n${text}`);
   }
 
   undo(): Promise<void> {
@@ -83,26 +86,30 @@ export class Design {
     return this.#inTurn(async () => {
       const text = from.pop();
       if (text === undefined) return;
-      to.push(this.text);
+      to.push(this.text.peek());
       this.#typing = false;
       await this.#show(text);
     });
   }
 
   async #change(text: string, typed: boolean, received = false): Promise<void> {
-    if (text === this.text) return;
-    if (!(typed && this.#typing) && this.#past.push(this.text) > maxUndo) this.#past.shift();
+    if (text === this.text.peek()) return;
+    if (!(typed && this.#typing) && this.#past.push(this.text.peek()) > maxUndo) this.#past.shift();
     [this.#typing, this.#future.length] = [typed, 0];
     await this.#show(text, received);
   }
 
   async #show(text: string, received = false): Promise<void> {
+    let description = this.description.peek(), problem: Problem | undefined;
     try {
-      [this.description, this.problem] = [await this.engine.ask<Description>("system", `describe\n${text}`), undefined];
+      description = await askSystem<Description>(this.engine, `describe\n${text}`);
     } catch (e) {
-      this.problem = problemOf(e) ?? { line: 0, text: (e as Error).message };
+      problem = problemOf(e) ?? { line: 0, text: (e as Error).message };
     }
-    this.text = text;
+    batch(() => {
+      [this.text.value, this.description.value, this.problem.value] = [text, description, problem];
+      [this.canUndo.value, this.canRedo.value] = [this.#past.length > 0, this.#future.length > 0];
+    });
     for (const listener of this.listeners) listener(text, received);
   }
 

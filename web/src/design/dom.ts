@@ -47,3 +47,13 @@ export function resetField(field: Element): void {
 export const button = (label: Content, props: Record<string, string | boolean | undefined>): HTMLElement => h("button", { type: "button", class: "ql-b", ...props }, label);
 
 export const details = (key: string, summary: string, ...content: Content[]): HTMLElement => h("details", { "data-key": key }, h("summary", {}, summary), ...content);
+
+const drawnFrom = new WeakMap<Element, string>();
+
+/** Like patch, but does nothing while the content's inputs, which must survive JSON, are the same as last time. */
+export function patchOnChange(parent: Element, inputs: unknown, content: () => Content[]): void {
+  const key = JSON.stringify(inputs, (_, v: unknown) => (v instanceof Map ? [...v] : v));
+  if (key === drawnFrom.get(parent)) return;
+  drawnFrom.set(parent, key);
+  patch(parent, ...content());
+}

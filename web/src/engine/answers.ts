@@ -1,7 +1,7 @@
 // The JSON responses of the engines, as defined by wasm/bridge. Times are integer microseconds.
 
 import type { Cell, Shape } from "./marks";
-import type { Stage } from "./stage";
+import type { Group, Stage } from "./stage";
 import type { Counter, SandboxDecl, Score } from "./story";
 
 export type { Cell, CellMark, Shape } from "./marks";
@@ -504,6 +504,8 @@ export interface Frame {
   counters?: Counter[];
   /** If it is absent, the nodes are drawn as circles. */
   stage?: Stage;
+  /** The groups of a system that has regions, and therefore no stage. */
+  boxes?: Group[];
   /** What sentences call the nodes whose cards are named, by ID. */
   names?: Readonly<Record<string, string>>;
   /** A check is still running. Requesting the frame again returns more of the result. */

@@ -6,8 +6,17 @@ export const scripted = "script";
 /** The module with a site's own Go protocols. They can have a built-in one's name, so only the module says what a session runs. */
 export const own = "own";
 
+/** The module `system` with the etcd part. */
+export const systemRaft = "system-raft";
+
+export const isSystem = (module: string): boolean => module === "system" || module === systemRaft;
+
+/** The smaller module that runs a system's text. Names ignore case and separators. It mirrors ModuleFor in protocols/all. */
+export const systemModuleOf = (text: string): "system" | typeof systemRaft =>
+  (/^[^\S\r\n]*part\s+\S+\s+etcd(?![a-z\d])/im.test(text.replace(/["._-]/g, "")) ? systemRaft : "system");
+
 /** Whether "Find a bad run" can search a session. A system has too many states, and the model checker's modules have only built-in engines. */
-export const searchable = ({ module }: { module: string }): boolean => module !== "system" && module !== own;
+export const searchable = ({ module }: { module: string }): boolean => !isSystem(module) && module !== own;
 
 /** Splits a text after its line "====". The first part is "" if there is no program, and the second if there is no scenario. */
 export function cutProgram(text: string): [program: string, scenario: string] {

@@ -1,7 +1,7 @@
 // Checks a scenario before it is loaded into a figure.
 
 import { Refused } from "./failures";
-import { cutProgram, own, scripted } from "./program";
+import { cutProgram, own, scripted, systemModuleOf, systemRaft } from "./program";
 import type { Asks } from "./session";
 import type { ModuleName } from "./answers";
 import * as Say from "../words/player";
@@ -12,11 +12,13 @@ const core: ModuleName = "core";
 /**
  * Finds the module that has a scenario's protocol. Protocols in a family are listed in a table. All others are in core, but the already
  * loaded module, first, may have them too and is tried first. An unknown protocol goes to core, which rejects it.
+ * Likewise, system-raft runs every system.
  */
 export async function moduleOf(engine: Asks, text: string, first: ModuleName | undefined): Promise<ModuleName> {
   const [, system, protocol] = /^\s*(?:(system)(?!\S)|cluster\s+(\S+))/m.exec(text) ?? [];
   if (cutProgram(text)[0]) return scripted;
-  if (!protocol) return system ?? first ?? core;
+  if (system) return first === systemRaft ? first : systemModuleOf(text);
+  if (!protocol) return first ?? core;
   // A site can add protocols from its own Go module, and they replace built-in ones of the same name. Its pages list them. Another site's
   // page that embeds a figure does not, so there the module is asked.
   const listed = document.documentElement.dataset["own"]?.split(" ");

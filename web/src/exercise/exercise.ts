@@ -64,9 +64,9 @@ class Panel {
     setText(this.#status, progress(storageKey(this.name)).done ? Words.passedBefore : Words.ready);
     fill(this.element, h("section", { class: "ql-exercise-panel", "aria-label": title },
       h("header", {}, h("h2", {}, title), allExercises()),
+      h("div", { class: "act" }, this.#button, this.#status),
       this.#brief,
       h("table", {}, h("thead", {}, h("tr", {}, ...[Words.target, Words.limit, Words.worst].map((label) => h("th", { scope: "col" }, label)))), this.#targets),
-      h("div", { class: "act" }, this.#button, this.#status),
       this.#runs,
       this.#adjustments,
       this.#hints(),
@@ -91,6 +91,8 @@ class Panel {
   async #grade(): Promise<void> {
     const text = this.host.text(), grading = (this.#grading = new AbortController());
     this.#graded = undefined;
+    // The results need the brief's room.
+    this.#brief.open = false;
     this.host.setGrade(undefined);
     this.#show(undefined);
     setText(this.#button, Words.cancel);

@@ -56,9 +56,9 @@ const bytes = (text: string): number => new TextEncoder().encode(text).length;
 export const request = (name: string, question: "" | "runs" | `run ${number}`, design: string, { spec = "", secret = "" }: Options): string =>
   `exercise ${encodeURIComponent(name)} ${question} secret-bytes=${bytes(secret)} spec-bytes=${bytes(spec)}\n${secret}${spec}${design}`;
 
-async function ask<T>(text: string, signal?: AbortSignal): Promise<T> {
-  const { systemPool } = (await import(__POOL_URL__)) as typeof import("../pool");
-  return systemPool.ask<T>(text, signal);
+async function ask<T>(text: string, design = "", signal?: AbortSignal): Promise<T> {
+  const { systemPoolOf } = (await import(__POOL_URL__)) as typeof import("../pool");
+  return systemPoolOf(design).ask<T>(text, signal);
 }
 
 /** With a spec, only the targets are the teacher's. The rest comes from the built-in exercise that the spec names. */
@@ -66,11 +66,11 @@ export const describe = (name: string, spec = ""): Promise<Exercise> => ask(requ
 
 /** Grades a design, and reports before the first run and after each. Rejects if the design can't be graded, or after an abort. */
 export async function grade(name: string, design: string, progress: (g: Grade) => void, signal: AbortSignal, options: Options = {}): Promise<Grade> {
-  const { runs, notes } = await ask<{ runs: string[]; notes: string[] }>(request(name, "runs", design, options), signal);
+  const { runs, notes } = await ask<{ runs: string[]; notes: string[] }>(request(name, "runs", design, options), design, signal);
   const g: Grade = { runs: runs.map((title) => ({ title })), notes };
   progress(g);
   await Promise.all(g.runs.map(async (run, i) => {
-    run.result = await ask<Result>(request(name, `run ${i}`, design, options), signal);
+    run.result = await ask<Result>(request(name, `run ${i}`, design, options), design, signal);
     progress(g);
   }));
   return g;

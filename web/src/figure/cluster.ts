@@ -8,6 +8,7 @@ import type { Stream } from "../draw/scene";
 import { staged } from "../draw/renderers";
 import { describeLinks } from "./link-list";
 import { withTrails } from "./trails";
+import { isSystem } from "../engine/program";
 import { span } from "../engine/time";
 import { hasFlag, nodeFrame, sameRef, type Hands, type Part, type View } from "./view";
 import { Width } from "../dom/width";
@@ -170,7 +171,7 @@ export class Cluster implements Part {
     if (!ref) return;
     // With the expert tools, and in a system, the first click on a node only fills the inspector, which offers the actions. A room's
     // drawer may cover the inspector.
-    if (view.narrow || this.menus || this.element.closest(".covered") || (this.element.closest(".plain") && view.session.module !== "system") || ref.kind !== "node" || again) this.hands.menu(ref, { x: e.clientX, y: e.clientY });
+    if (view.narrow || this.menus || this.element.closest(".covered") || (this.element.closest(".plain") && !isSystem(view.session.module)) || ref.kind !== "node" || again) this.hands.menu(ref, { x: e.clientX, y: e.clientY });
   }
 
   #onContextMenu(e: MouseEvent): void {

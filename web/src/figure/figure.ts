@@ -65,6 +65,10 @@ export class Figure implements Host, ExecutorHost {
   returned: (() => void) | undefined;
   /** Lets the page put the run that it wants to share into the figure, before Invite opens a room on it. */
   beforeInvite: (() => Promise<unknown>) | undefined;
+  /** The same, before Share makes a link. */
+  beforeLink: (() => Promise<unknown>) | undefined;
+  /** Whether the page shows the run in its own way, so that the parts needn't be drawn. */
+  unseen = false;
   readonly #resize = new ResizeObserver(() => this.#measure());
   readonly #parts: Parts;
   readonly #visibility: IntersectionObserver;
@@ -515,7 +519,7 @@ export class Figure implements Host, ExecutorHost {
       void this.#parts.first(view).then(() => this.#schedulePaint("seek"));
       return;
     }
-    this.#parts.update(view);
+    if (!this.unseen) this.#parts.update(view);
     this.#overlays.now?.update(view);
     this.notice.moved(k);
     this.#showEndNotice(view);
@@ -566,7 +570,7 @@ export class Figure implements Host, ExecutorHost {
     const { session, k } = view, problem = violationText(view), ended = k >= session.run.count ? session.ended : undefined;
     // The end card says the same. During playback the chapters do, and a notice that comes and goes would move the stage. A room
     // keeps playing after its run has ended.
-    const shows = Boolean(problem ?? ended) && !view.ending && !(view.playing && view.story && session.ahead);
+    const shows = Boolean(problem ?? ended) && !this.unseen && !view.ending && !(view.playing && view.story && session.ahead);
     if (this.#endNotice && !shows) this.notice.hide();
     this.#endNotice = shows;
     this.element.classList.toggle("over", Boolean(problem ?? ended));
@@ -605,6 +609,10 @@ export class Figure implements Host, ExecutorHost {
 
   get basis(): Basis | undefined {
     return this.#executor.basis;
+  }
+
+  async annotate(text: string): Promise<boolean> {
+    return (await this.#executor.annotate?.(text)) ?? false;
   }
 
   get leads(): boolean {
@@ -824,6 +832,7 @@ export class Figure implements Host, ExecutorHost {
   }
 
   async link(): Promise<void> {
+    await this.beforeLink?.();
     if (!this.#blockedByCurtain()) await (await this.#loadOverlays())?.link();
   }
 

@@ -7,6 +7,7 @@ import { Lazy, nextTask } from "../dom/lazy";
 import { icon } from "../draw/index";
 import type { Ref } from "../draw/scene";
 import type { Frame } from "../engine/answers";
+import { isSystem } from "../engine/program";
 import type { Session } from "../engine/session";
 import type { HeroHost } from "../sandbox/hero";
 import type { SandboxHost } from "../sandbox/host";
@@ -117,7 +118,7 @@ export class Parts {
       const all = await this.#parts.get();
       await this.#consoles.bring(frame);
       if (masses) (await import("./bulk-traffic")).join(all, this.host, this.cluster, this.spacetime);
-      if (module === "system") (await import("../system/system")).join(all, this.host, this.cluster);
+      if (isSystem(module)) (await import("../system/system")).join(all, this.host, this.cluster);
     } catch {
       throw new Incomplete();
     }
@@ -178,7 +179,7 @@ export class Parts {
     if (this.host.options.hero) return heroHeight;
     // Consoles take the spare room, and so do a system's charts.
     if (view.frame.stage?.consoles) return 150;
-    if (view.session.module === "system") return view.frame.stage ? 150 : view.narrow ? 330 : 260;
+    if (isSystem(view.session.module)) return view.frame.stage ? 150 : view.narrow ? 330 : 260;
     if (this.host.options.show) return embedStage.least;
     // A crowded figure with four tiers needs extra height for the labels between them.
     if (!view.whole) return !view.narrow ? Math.max(340, 537 - this.spacetime.height(view)) : this.host.options.view && nodes.length < 4 ? 230 : nodes[9] && nodes.some((n) => n.tier === 3) ? 390 : 318;
@@ -195,7 +196,7 @@ export class Parts {
   /** The height into which the full player's stage must fit, where the page doesn't scroll. A system's stage has its own layout. */
   #maxHeight(view: View): number | undefined {
     if (this.host.options.show) return embedStage.most;
-    if (!view.whole || view.narrow || this.host.element.classList.contains("mid") || view.session.module === "system") return undefined;
+    if (!view.whole || view.narrow || this.host.element.classList.contains("mid") || isSystem(view.session.module)) return undefined;
     return this.#room() - (view.frame.stage?.consoles ? consolesHeight() : 0);
   }
 

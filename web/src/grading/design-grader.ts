@@ -20,9 +20,9 @@ function gradeOf(runs: readonly GradedPart[], passed: boolean, text: string, not
 
 export const gradeDesign: Grader = async ({ work, spec }, text, secret, progress, signal) => {
   if (isBinary(text)) return gradeOf([], false, Words.unfinished, Words.notPlainText);
-  const { systemPool } = (await import(__POOL_URL__)) as typeof import("../pool");
+  const { systemPoolOf } = (await import(__POOL_URL__)) as typeof import("../pool");
   signal.throwIfAborted();
-  const worker = systemPool.keep(hangSeconds), abort = (): void => worker.end();
+  const worker = systemPoolOf(text).keep(hangSeconds), abort = (): void => worker.end();
   const ask = <T>(what: Parameters<typeof request>[1], design: string): Promise<T> => worker.ask(request(work.slice(work.indexOf("/") + 1), what, design, { spec, secret }));
   const parts: GradedPart[] = [], soFar = (): Grade => gradeOf(parts, false, Words.unfinished);
   /** The part being graded. Before there is one, the submission can't be at fault. */

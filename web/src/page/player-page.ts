@@ -41,8 +41,8 @@ function facts(m: Moment): string {
 }
 
 /** Opens a dialog that depends on the current moment. */
-function openPart(lab: Lab, button: HTMLElement): void {
-  const what = button.dataset["opens"], { figure } = lab;
+function openPart(lab: Lab, button: HTMLElement, what = button.dataset["opens"]): void {
+  const { figure } = lab;
   if (what === "share" && figure) import("../share/menu").then((m) => m.openShare(figure, button)).catch(() => figure.notice.show(Words.partMissing, true));
   if (what === "keys") lab.openHelp();
   if (what === "room") lab.openRoom();
@@ -114,6 +114,11 @@ export function servePage(): void {
     // The other dialogs must wait for the first render.
     else if (shown) openPart(lab, button);
     else pendingOpen = () => openPart(lab, button);
+  });
+  // The design canvas has its own Share menu, which leads to the player's.
+  document.addEventListener("ql-share", ({ target }) => {
+    const lab = document.querySelector<Lab>("quorum-lab");
+    if (lab && target instanceof HTMLElement) openPart(lab, target, "share");
   });
   if (leftOpen("ql-class") && document.querySelector("html:not([data-static]) [data-opens=room]")) void import("./class-code").then((m) => m.showClassCode());
   const box = document.getElementById("embedding");

@@ -117,7 +117,7 @@ export class Display {
     this.behind = true;
     const make = (changed: () => void, failed: (why: Error) => void): Mirror => {
       mirror = new Mirror(figure.engine, module, changed, failed);
-      mirror.writer = { name: state.participants[(written?.by || 1) - 1]?.name ?? Say.Words.someone, me: (written?.by || 1) === room.me };
+      mirror.writer = this.#writerOf(written);
       if (ahead) Object.assign(mirror, { ahead, text: written?.["scenario"], opened: written?.["scenario"], described: written === begun && !own && !figure.options.sandbox });
       return mirror;
     };
@@ -133,6 +133,19 @@ export class Display {
     if (revised && revised.by !== room.me) this.#announce(revised);
     this.#dress();
     await this.sync(); // what was folded meanwhile went to the mirror before it
+  }
+
+  #writerOf(written: Entry | undefined): Mirror["writer"] {
+    const by = written?.by || 1;
+    return { name: this.room.state.participants[by - 1]?.name ?? Say.Words.someone, me: by === this.room.me };
+  }
+
+  /** Takes in new comments on the scenario, which leave its run as it is. */
+  #annotate(mirror: Mirror): void {
+    const { written } = originOf(this.room.state, this.room.log, mirror.root);
+    if (!mirror.ahead || written?.is !== "annotate" || written["scenario"] === mirror.opened) return;
+    [mirror.opened, mirror.writer] = [String(written["scenario"]), this.#writerOf(written)];
+    this.figure.element.dispatchEvent(new Event("ql-annotated", { composed: true }));
   }
 
   /** Says why the run has been replaced. */
@@ -188,6 +201,7 @@ export class Display {
 
   /** The log has more. */
   async sync(): Promise<void> {
+    if (this.mirror) this.#annotate(this.mirror);
     await this.mirror?.sync();
     this.wake();
   }

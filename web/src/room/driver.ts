@@ -143,6 +143,11 @@ export class Driver extends SharedHands implements Executor {
     if (player) this.tell(this.room.do("script", { ...this.basis, do: command, at: positionOf(player.session.run, player.k, player.t) }));
   }
 
+  async annotate(scenario: string): Promise<boolean> {
+    const { room, basis } = this, of = room.state.branches[room.mirror?.root ?? -1]?.text;
+    return !this.refuses && basis !== undefined && !(await room.do("annotate", { b: basis.b, of, scenario, view: [ownScenario] }));
+  }
+
   async revise({ session, k, t }: Player, { basis = this.basis, own, who, settings, afresh }: Revision): Promise<void> {
     const { room, refuses } = this;
     if (refuses) throw new Refused({ line: 0, text: refuses });

@@ -9,8 +9,8 @@ import type { Stored } from "./stored";
 
 /** What was done longer ago than this, in ms, without a connection, is not done any more. */
 const offlineMax = 10_000;
-/** Entries after which nobody can mean what he did before he saw them. */
-const turns: ReadonlySet<string> = new Set(["branch", "seek", "show", "grant"]);
+/** Entries that outdate whatever was done without knowing of them. A scenario that comes by HTTP has no author, so it counts for the host too. */
+const turns: ReadonlySet<string> = new Set(["branch", "seek", "show", "grant", "scenario"]);
 
 interface Item {
   readonly k: number;

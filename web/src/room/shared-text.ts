@@ -14,6 +14,8 @@ import type { Lab } from "./door";
 export type Seek = (session: Session) => Promise<Player>;
 
 export interface TextEditor {
+  /** Whether a change of comments alone keeps the room's run. A program needs a new one, since its events name its lines. */
+  readonly annotates?: boolean;
   /** What the editor has now, as the scenario that would run. */
   text(): string;
   /** Resolves when no change to the text is in progress. */
@@ -22,11 +24,16 @@ export interface TextEditor {
   take(text: string, displaces: boolean): string;
   /** Runs the editor's text again, and lets Undo restore the room's. */
   overrule(theirs: string): void;
+  /** Combines the editor's changes to base with the room's, if that loses nothing. Resolves to a function that runs the result. */
+  merge?(base: string, theirs: string): Promise<(() => void) | undefined>;
   /** The figure has gone from a private run back to the room's. */
   returned(): void;
 }
 
 class Withheld extends Error {}
+
+/** Must agree with codeLines in protocols/roomlog. */
+const codeOf = (text: string): string => text.split("\n").filter((line) => line && !line.startsWith("#")).join("\n");
 
 const styles = new LazyStyles(css);
 
@@ -54,6 +61,7 @@ export class SharedText {
       }
       void this.#reconcile();
     });
+    this.lab.addEventListener("ql-annotated", () => void this.#reconcile());
     addEventListener("beforeunload", (e) => this.inRoom && this.unsent && e.preventDefault());
     void this.#reconcile();
   }
@@ -83,6 +91,7 @@ export class SharedText {
     }
     await this.#rejoin();
     try {
+      if (await this.#annotate(text)) return;
       await open(async (session) => {
         const player = await seek(session), now = this.#session?.opened;
         // The figure read its basis before this check, so the room refuses the text if it has changed since.
@@ -119,6 +128,18 @@ export class SharedText {
     this.#aside = true;
   }
 
+  /** Sends a text that differs only in its comments. Returns false if it needs a new run. */
+  async #annotate(text: string): Promise<boolean> {
+    const { figure } = this.lab, base = this.#base;
+    if (!this.editor.annotates || base === undefined || figure?.basis?.upto || codeOf(text) !== codeOf(base)) return false;
+    if (this.#session?.opened !== base) return true;
+    this.#sending = true;
+    const taken = text === base || (await figure?.annotate(text));
+    this.#sending = false;
+    if (taken) this.#agree(text, text);
+    return taken === true || this.#session?.opened !== base;
+  }
+
   /** Waits until the figure shows the room's run. */
   async #rejoin(): Promise<void> {
     const { lab } = this;
@@ -136,8 +157,13 @@ export class SharedText {
     await this.editor.settled?.();
     const session = this.#session;
     if (this.#sending || !session?.shared || session.opened === this.#base) return;
-    if (!this.unsent || session.opened === this.editor.text()) this.#take(session.opened, false);
-    else this.#offer(session.writer?.me === false ? Say.editedBy(session.writer.name) : Words.changedMeanwhile);
+    if (!this.unsent || session.opened === this.editor.text()) return this.#take(session.opened, false);
+    const base = this.#base, mine = this.editor.text(), merged = base === undefined ? undefined : await this.editor.merge?.(base, session.opened);
+    if (this.#sending || base !== this.#base || session !== this.#session || mine !== this.editor.text()) return this.#reconcile();
+    if (merged) {
+      this.#agree(session.opened, session.opened);
+      merged();
+    } else this.#offer(session.writer?.me === false ? Say.editedBy(session.writer.name) : Words.changedMeanwhile);
   }
 
   #take(text: string, displaces: boolean): void {

@@ -34,6 +34,18 @@ export interface Step {
   machine: string;
   text: string;
   tone: "" | "fault" | "harm";
+  box: string;
+  /** The box that a call or a request goes to, or "". */
+  to: string;
+  /** Whether it is one of the few steps that tell the story. */
+  key: boolean;
+}
+
+/** The requests that had one bad outcome in one box. See inspect.Blame. */
+export interface Blame {
+  box: string;
+  kind: string;
+  count: number;
 }
 
 export interface Path {
@@ -62,6 +74,10 @@ async function replayed<T>(session: Session, request: string, body: string, want
 }
 
 export const pathOf = (session: Session, k: number, id: string, wanted: () => boolean): Promise<Path | undefined> => replayed(session, `follow ${session.id} ${k}`, id, wanted);
+
+export async function blameOf(session: Session, k: number, wanted: () => boolean): Promise<Blame[] | undefined> {
+  return (await replayed<{ blame: Blame[] }>(session, `blame ${session.id} ${k}`, "", wanted))?.blame;
+}
 
 export async function stageOf(session: Session, k: number, part: string, wanted: () => boolean): Promise<Stage | undefined> {
   return (await replayed<{ stage: Stage }>(session, `part ${session.id} ${k}`, part, wanted))?.stage;

@@ -11,6 +11,7 @@ import type { FigureOptions } from "../figure/options";
 import type { Player } from "../figure/player";
 import type { Hands, Part, View } from "../figure/view";
 import type { Frame } from "../engine/answers";
+import { isSystem } from "../engine/program";
 import type { Session } from "../engine/session";
 import { OpenPart } from "./open-part";
 import { PageHooks } from "./page-hooks";
@@ -65,13 +66,13 @@ class SystemFigure implements Part {
   }
 
   async bring(_: Frame, session: Session): Promise<void> {
-    if (isSystem(session)) await this.#part.list(session);
+    if (isSystem(session.module)) await this.#part.list(session);
   }
 
   update(view: View): void {
     const results = this.#results, checks = this.#checks, { element } = this.cluster;
     // The reader may load another kind of scenario. Behind a curtain, results and parts would give the faults away.
-    if (!isSystem(view.session) || this.host.veil.client !== undefined) {
+    if (!isSystem(view.session.module) || this.host.veil.client !== undefined) {
       for (const e of [this.#part.element, results?.element, results?.action, checks?.element]) e?.remove();
       return;
     }
@@ -113,7 +114,7 @@ class SystemFigure implements Part {
   /** The view with the open part's stage, machines and checks in place of the system's. */
   #seen(view: View): View {
     const { frame } = view, { stage, name } = this.#part;
-    if (!isSystem(view.session) || this.host.veil.client !== undefined) return view;
+    if (!isSystem(view.session.module) || this.host.veil.client !== undefined) return view;
     // A system with regions is drawn as a map.
     if (!stage) return frame.stage ? { ...view, frame: { ...frame, stage: this.#outline(frame.stage) } } : view;
     const nodes = frame.nodes.filter((n) => stage.cards.some((c) => c.id === n.id)), invariants = (frame.invariants ?? []).filter((i) => i.name.startsWith(`${name}.`));
@@ -156,8 +157,6 @@ class SystemFigure implements Part {
     host.choose({ kind: "node", id: machine });
   }
 }
-
-const isSystem = ({ module }: Session): boolean => module === "system";
 
 /** Adds what a system needs to a figure's parts, unless it is there already or the figure is too small for it. */
 export function join(parts: Part[], host: SystemHost, cluster: Cluster): void {

@@ -48,6 +48,7 @@ export const takePlace = (name: Put): string => `Continue as ${name}`;
 const entryNames: Readonly<Record<string, string>> = {
   play: "Play", pause: "Pause", until: "Play", speed: "Speed change", ask: "New poll", close: "Closing the poll", answer: "Revealing the answer", publish: "Showing written answers", grant: "Permission change",
   own: "Node assignment", name: "Name change", challenge: "New challenge", branch: "New branch", end: "Ending the room", incident: "Incident", revise: "Scenario change",
+  annotate: "Comment change",
   tables: "Start", deal: "New round", choice: "Your choice",
 };
 

@@ -1,17 +1,15 @@
 // The control for one setting: buttons for a few choices, a menu for more, and otherwise a field.
 
-import { h } from "../dom/dom";
-import * as Say from "../words/design";
-import type { Setting } from "./description";
-import { button } from "./dom";
+import { h } from "../../dom/dom";
+import * as Say from "../../words/design-inspector";
+import { withValue, type Setting } from "../description";
+import { button } from "../dom";
 
 /** Choices are buttons while their labels have at most this many characters in all. */
 const maxButtonText = 22;
 
 /** A longer value gets a line of its own. */
 const maxFieldText = 12;
-
-export const withValue = (gesture: string, value: string): string => `${gesture} ${JSON.stringify(value)}`;
 
 export function setting(s: Setting): HTMLElement {
   const id = `design-${s.gesture.replaceAll(" ", "_")}`, named = { "aria-labelledby": id, "aria-describedby": `${id}-help` };

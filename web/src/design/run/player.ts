@@ -1,12 +1,10 @@
 // Starts the page's player, and fits it to the canvas.
 
-import css from "../../styles/design-figure.css";
-import { h } from "../dom/dom";
-import { LazyStyles } from "../dom/lazy-styles";
-import type { QuorumLab } from "../element/quorum-lab";
-import type { Figure } from "../figure/figure";
-import * as Say from "../words/design";
-import { Words } from "../words/design";
+import css from "../../../styles/design-figure.css";
+import { LazyStyles } from "../../dom/lazy-styles";
+import type { QuorumLab } from "../../element/quorum-lab";
+import type { Figure } from "../../figure/figure";
+import * as Say from "../../words/design";
 
 /** In px. A stage that needs more takes it. */
 const stageHeight = 220;
@@ -17,6 +15,9 @@ export async function startPlayer(element: QuorumLab): Promise<Figure> {
   element.wake();
   const { figure, shadowRoot } = element, styles = new LazyStyles(css);
   if (!figure || !shadowRoot) throw new Error(Say.missingPart(element.localName));
+  figure.unseen = true;
+  // Incidents are the only way to break a design.
+  figure.options.tools = new Set();
   figure.surface.fit = (_, width) => [width, stageHeight];
   // The element sets its own style sheets just before it inserts the figure.
   if (figure.element.isConnected) styles.on(figure.element);
@@ -24,10 +25,8 @@ export async function startPlayer(element: QuorumLab): Promise<Figure> {
   if (!figure.player) await new Promise((resolve) => element.addEventListener("ql-alive", resolve, { once: true }));
   // If a room can't be joined, the element starts again with a new figure.
   if (element.figure !== figure) return startPlayer(element);
-  // The expert tools start closed, but Break stays at hand.
-  figure.element.classList.toggle("plain", document.querySelector("[data-opens=expert]")?.getAttribute("aria-pressed") !== "true");
-  figure.element.querySelector(".scoreboard")?.setAttribute("data-label", Words.counters);
-  const breaks = h("button", { type: "button", class: "ql-b basic break", click: () => void figure.sheet("break", breaks) }, Words.breaking);
-  figure.element.querySelector(".playback")?.append(breaks);
+  figure.element.classList.add("plain");
+  // Notices must show while the rest of the player is hidden.
+  figure.element.append(figure.notice.element);
   return figure;
 }

@@ -1,0 +1,53 @@
+// What is known about the whole run of the design, as the canvas's views see it. Times are in µs.
+
+import type { ReadonlySignal } from "@preact/signals-core";
+
+/** The requests that began in one interval, by what became of them. */
+export interface Bar {
+  readonly ok: number;
+  readonly slow: number;
+  readonly failed: number;
+  /** Lost, duplicated, stale, or applied although they failed. */
+  readonly harmed: number;
+  /** The ID of the first harmed request, or else of the first failed one, or else of the first; "" if there is none. */
+  readonly first: string;
+}
+
+export interface Chart {
+  /** What a request is called: "order". */
+  readonly noun: string;
+  /** Of each bar. The first starts at 0. */
+  readonly width: number;
+  readonly bars: readonly Bar[];
+  /** When the audit began; 0 if there was none. */
+  readonly auditAt: number;
+  readonly end: number;
+}
+
+/** A numbered step of the request that the reader follows. */
+export interface Pin {
+  /** From 1, as in the panel. */
+  readonly number: number;
+  readonly box: string;
+  readonly machine: string;
+  /** If the step is a call, the box that it goes to; the pin is then on that arrow. Otherwise "". */
+  readonly to: string;
+  readonly tone: "" | "fault" | "harm";
+  readonly text: string;
+  readonly event: number;
+  readonly t: number;
+}
+
+export interface Analysis {
+  /** Whether the verdict is being computed. The other signals keep the previous run's values meanwhile, except for blame and pins. */
+  readonly running: ReadonlySignal<boolean>;
+  /** The verdict in one line, for a phone. */
+  readonly headline: ReadonlySignal<{ readonly text: string; readonly tone: "" | "passed" | "failed" }>;
+  readonly chart: ReadonlySignal<Chart | undefined>;
+  /** What went wrong in a box, by its name: "30 lost here". */
+  readonly blame: ReadonlySignal<ReadonlyMap<string, string>>;
+  readonly pins: ReadonlySignal<readonly Pin[]>;
+  /** Resolves when the current text has its verdict, or can't have one. The run is recorded after that, so as not to delay the verdict. */
+  settled(): Promise<void>;
+  follow(id: string): void;
+}

@@ -1,0 +1,102 @@
+// Text of the canvas's verdict, the followed request, and "Break each box in turn".
+
+import { number } from "./numbers";
+
+export enum Words {
+  running = "Running the design…",
+  textError = "The text has an error",
+  cannotRun = "The design can’t run",
+  showText = "Show the text",
+  stopped = "The run stopped early",
+  noRequests = "No requests were sent",
+  noTargets = "The design has no targets",
+  addTargets = "Add targets",
+  wholeRun = "Whole run",
+  audited = "Whole run, audited after the queues drained",
+  noAudit = "Nothing is stored or charged yet, so there is no audit.",
+  noLatency = "No request was confirmed.",
+  notMeasured = "not measured",
+  met = "Met",
+  missed = "Missed",
+  unmeasured = "Not measured",
+  noted = "Not a target",
+  pending = "Running",
+  showAll = "Show all",
+  showLess = "Show less",
+  ownRun = "Your own run: ",
+  keySteps = "Key steps",
+  followOne = "Follow a request",
+  requestId = "Request ID",
+  example = "o17",
+  follow = "Follow",
+  replaying = "Replaying the run…",
+  breakEach = "Break each box in turn",
+  breaksTitle = "Each box, broken in turn",
+  breaksHelp = "Each fault replaces the design’s own incidents.",
+  nothingToBreak = "No request reaches a box yet.",
+  stop = "Stop",
+  close = "Close",
+  watch = "Watch",
+  use = "Make it the incident",
+  used = "This fault has replaced the design’s incidents. Its time is fixed, so after a change, break each box again.",
+  undo = "Undo",
+  otherIncidents = "with other incidents",
+}
+
+export const many = (n: number, noun: string): string => `${number(n)} ${noun}${n === 1 ? "" : "s"}`;
+const were = (n: number): string => (n === 1 ? "was" : "were");
+const are = (n: number): string => (n === 1 ? "is" : "are");
+
+/** A sentence, and the figure that it starts with. */
+export type Sentence = readonly [figure: string, rest: string];
+
+const share = (n: number, all: number, noun: string, rest: string): Sentence => [`${number(n)} of ${number(all)}`, ` ${noun}${all === 1 ? "" : "s"} ${rest}`];
+
+export const lost = (n: number, all: number, noun: string): Sentence => share(n, all, `confirmed ${noun}`, `${were(n)} lost`);
+export const duplicated = (n: number, all: number, noun: string): Sentence => share(n, all, noun, "took effect more than once");
+export const stale = (n: number, all: number): Sentence => share(n, all, "read", "returned stale data");
+export const applied = (n: number, noun: string): Sentence => [number(n), ` failed ${noun}${n === 1 ? "" : "s"} took effect`];
+export const partial = (n: number, noun: string): Sentence => [many(n, noun), " took effect only in part"];
+export const charged = (n: number, noun: string): Sentence => [many(n, "customer"), ` ${were(n)} charged for ${noun === "order" ? "an" : "a"} ${noun} that failed`];
+export const waiting = (n: number, all: number, noun: string): Sentence => share(n, all, noun, `${are(n)} still waiting`);
+export const unconfirmed = (n: number, all: number, noun: string): Sentence => share(n, all, noun, `${were(n)} not confirmed`);
+export const noneConfirmed = (all: number, noun: string): Sentence => [`0 of ${number(all)}`, ` ${noun}${all === 1 ? "" : "s"} ${were(all)} confirmed`];
+export const missedBound = (label: string, got: string, bound: string): string => `${label} is ${got}, and the target is ${bound}`;
+export const missedTarget = (text: string): string => `The target “${text}” is missed`;
+export const unmeasured = (n: number): string => `${many(n, "target")} could not be measured`;
+export const allMet = (n: number): string => (n === 1 ? "The target is met" : n === 2 ? "Both targets are met" : `All ${n} targets are met`);
+export const but = (first: string): string => `${first}, but `;
+export const refunded = (n: number): string => `${many(n, "charge")} ${were(n)} refunded.`;
+export const faultsHarmed = (n: number): Sentence => [many(n, "other fault"), " did harm"];
+export const score = (met: number, all: number): string => `${met} of ${many(all, "target")} met`;
+
+const labels: Readonly<Record<string, string>> = {
+  lost: "Lost", duplicated: "Took effect twice", stale: "Stale reads", applied: "Failed, but took effect", waiting: "Still waiting", unchecked: "Not audited",
+  partial: "Partly applied", success: "Availability", cost: "Cost",
+};
+export const label = (name: string): string => labels[name] ?? name;
+
+const briefly: Readonly<Record<string, string>> = { partial: "partly applied", applied: "failed but took effect", waiting: "still waiting", unchecked: "not audited" };
+export const counted = (name: string, n: number): string => (name === "stale" ? many(n, "stale read") : `${number(n)} ${briefly[name] ?? name}`);
+
+const places: Readonly<Record<string, string>> = {
+  lost: "lost here", dropped: "lost after a fault here", duplicated: "duplicated here", stale: "stale from here", applied: "failed, but took effect here", waiting: "waiting here",
+  partial: "left behind here",
+};
+export const blamed = (kind: string, n: number, provider: boolean): string => `${number(n)} ${provider && kind === "partial" ? "charged for nothing" : (places[kind] ?? kind)}`;
+
+export const previous = (change: string, figures: string): string => `Previous run${change && `, ${change}`}: ${figures}`;
+export const having = (what: string): string => `with ${what}`;
+export const lacking = (what: string): string => `without ${what}`;
+export const latency = (p99: string): string => `p99 ${p99}`;
+export const availability = (percent: string): string => `${percent}% confirmed`;
+export const boundOf = (name: string): string => `Target for ${name}`;
+export const followId = (id: string): string => `Follow ${id}`;
+export const whereWent = (id: string): string => `Where ${id} went`;
+export const allSteps = (n: number): string => `All ${many(n, "step")}`;
+export const omitted = (n: number): string => `${many(n, "step")} in the middle ${are(n)} left out.`;
+export const chooseConnection = (box: string): string => `Connect ${box}`;
+export const onLine = (line: number, text: string): string => (line ? `Line ${line}: ${text}` : text);
+export const progress = (done: number, all: number, harmful: number): string => `${done} of ${many(all, "fault")} tried; ${harmful} did harm.`;
+export const missedIn = (targets: string): string => `Missed: ${targets}`;
+export const noHarmBut = (targets: string): string => `No data was harmed. Missed: ${targets}`;
