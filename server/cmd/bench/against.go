@@ -82,6 +82,10 @@ func pageComparisons(t *goTests, other string) []benchmark {
 			return append(ungated(homePlaybackResults(m)),
 				ratio("Untouched home page: main thread's time", m.get("HomePlayback main-thread-ratio"), 0.7)), err
 		}},
+		{"canvas", func() ([]result, error) {
+			m, err := t.againstSite(other, "DesignVerdict")
+			return []result{verdictResult(m), verdictRatio(m)}, err
+		}},
 	}
 }
 

@@ -15,6 +15,7 @@ const (
 	notMeasured failure = "not measured"
 	noBaseline  failure = "no baseline"
 	regressed   failure = "regressed"
+	missed      failure = "required"
 )
 
 // A row is a result that has been checked against its baseline.
@@ -33,6 +34,8 @@ func check(r result, recorded map[string]float64) row {
 	switch {
 	case !r.valid():
 		checked.failure = notMeasured
+	case r.required && r.missesGoal():
+		checked.failure = missed
 	case !r.gated():
 	case !checked.hasBaseline:
 		checked.failure = noBaseline
@@ -42,12 +45,17 @@ func check(r result, recorded map[string]float64) row {
 	return checked
 }
 
+// mayBeNoise reports whether a second measurement could pass.
+func (r row) mayBeNoise() bool { return r.failure == regressed || r.failure == missed }
+
 func (r row) err() error {
 	switch r.failure {
 	case notMeasured:
 		return fmt.Errorf("%q was not measured (got %v)", r.name, r.value)
 	case noBaseline:
 		return fmt.Errorf("%q has no baseline; record one with -record, on an idle machine", r.name)
+	case missed:
+		return fmt.Errorf("%q is %s; the limit is %s", r.name, r.format(r.value), r.format(r.goal))
 	case regressed:
 		return fmt.Errorf("%q regressed from %s to %s; the limit is %s",
 			r.name, r.format(r.baseline), r.format(r.value), r.format(r.limit(r.baseline)))
@@ -97,7 +105,7 @@ func (b benchmark) evaluate(recorded baselines, record bool, progress io.Writer)
 	for _, r := range results {
 		rows = append(rows, check(r, recorded[b.name]))
 	}
-	if !slices.ContainsFunc(rows, func(r row) bool { return r.failure == regressed }) {
+	if !slices.ContainsFunc(rows, row.mayBeNoise) {
 		return rows, nil
 	}
 	fmt.Fprintf(progress, "%s may have regressed; measuring again\n", b.name)
@@ -105,7 +113,7 @@ func (b benchmark) evaluate(recorded baselines, record bool, progress io.Writer)
 		return rows, err
 	}
 	for _, r := range results {
-		i := slices.IndexFunc(rows, func(first row) bool { return first.name == r.name && first.failure == regressed })
+		i := slices.IndexFunc(rows, func(first row) bool { return first.name == r.name && first.mayBeNoise() })
 		if i >= 0 && r.valid() && !r.worseThan(rows[i].value) {
 			rows[i] = check(r, recorded[b.name])
 		}

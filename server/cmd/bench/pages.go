@@ -2,7 +2,27 @@ package main
 
 // pageBenchmarks measure what a reader waits for and downloads, and what a playing page costs.
 func pageBenchmarks(t *goTests) []benchmark {
-	return []benchmark{{"cold-loads", t.coldLoads}, {"4g", t.fourG}, {"home-playback", t.homePlayback}, {"long-runs", t.longRuns}}
+	return []benchmark{{"cold-loads", t.coldLoads}, {"4g", t.fourG}, {"home-playback", t.homePlayback}, {"long-runs", t.longRuns},
+		{"canvas", t.canvas}}
+}
+
+func (t *goTests) canvas() ([]result, error) {
+	m, err := t.inBrowser("DesignDrag", "DesignVerdict")
+	return []result{dragResult(m), verdictResult(m)}, err
+}
+
+func dragResult(m metrics) result {
+	r := longestTask("Canvas, dragging one of 20 boxes", m.get("DesignDrag task-ms"))
+	r.goal, r.required = 49, true // a long task takes 50 ms or more
+	return r
+}
+
+func verdictRatio(m metrics) result {
+	return result{name: "Canvas: CPU time to the verdict ÷ the other build's", value: m.get("DesignVerdict cpu-ratio"), goal: 0.4, required: true}
+}
+
+func verdictResult(m metrics) result {
+	return result{name: "Canvas: CPU time from changing `acks` to the verdict", value: m.get("DesignVerdict cpu-s"), unit: "s"}
 }
 
 func (t *goTests) coldLoads() ([]result, error) {

@@ -7,9 +7,10 @@ type result struct {
 	name  string
 	value float64 // NaN if the benchmark did not report it
 	unit  string
-	goal  float64   // 0 for none; a missed goal is marked, and fails nothing
+	goal  float64   // 0 for none; a missed goal is marked, and fails only if it is required
 	gate  tolerance // zero for a result that is only printed
 
+	required       bool // the goal must be met
 	higherIsBetter bool
 	mayBeZero      bool // otherwise, zero means that nothing was measured
 }
