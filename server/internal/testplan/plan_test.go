@@ -12,7 +12,7 @@ func commands(p *plan, rest bool) string {
 	for _, j := range append(setup, jobs...) {
 		lines = append(lines, strings.Join(j.args, " "))
 	}
-	return strings.NewReplacer(" -vet=off -timeout=40m", "", " --no-print-directory", "").Replace(strings.Join(lines, "\n"))
+	return strings.NewReplacer(" -vet=off -timeout=80m", "", " --no-print-directory", "").Replace(strings.Join(lines, "\n"))
 }
 
 func TestChangedPathsSelectTests(t *testing.T) {

@@ -18,8 +18,8 @@ type job struct {
 }
 
 func testJob(goCommand string, seconds float64, filter, packages []string, testArgs ...string) job {
-	// make test runs go vet by itself.
-	args := slices.Concat([]string{goCommand, "test", "-vet=off", "-timeout=40m"}, filter, packages, testArgs)
+	// make test runs go vet by itself. The timeout is for a test that hangs: the browser tests last as long as all of make test-all.
+	args := slices.Concat([]string{goCommand, "test", "-vet=off", "-timeout=80m"}, filter, packages, testArgs)
 	return job{name: shellCommand(args), args: args, seconds: seconds, test: true, testArgs: testArgs}
 }
 
