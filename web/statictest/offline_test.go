@@ -2,17 +2,23 @@ package statictest
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"path"
 	"slices"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/serviceworker"
 	"github.com/chromedp/cdproto/storage"
+
+	"quorumlab/web/internal/testkit"
 )
 
 const (
@@ -36,6 +42,11 @@ func (p *tab) mustGet(name string, of edition) {
 	if got := get[string](p, `fetch(`+quote(base+"/"+name)+`).then(r => r.ok ? r.text() : 'status ' + r.status)`); got != string(of.file(name)) {
 		p.Errorf("%s is not that of export %s: got %d bytes, starting with %.20q", name, of.id, len(got), got)
 	}
+}
+
+// receivedBytes is an expression that requests a file. It resolves to the file's size, or to 0 if the request fails.
+func receivedBytes(name string) string {
+	return `fetch(` + quote(base+"/"+name) + `).then(r => r.arrayBuffer()).then(b => b.byteLength, () => 0)`
 }
 
 func (p *tab) mustBeOf(e edition) {
@@ -159,13 +170,54 @@ func TestATruncatedModuleIsNeverDeliveredOrStored(t *testing.T) {
 	files := &uploads{file: edition{changed: map[string][]byte{module: whole[:len(whole)/2]}}.file, cacheControl: githubPages}
 	p := open(t, serveWith(t, files).site+"/about/", module)
 	p.until("the page is saved", pageIsSaved)
-	size := `fetch(` + quote(base+"/"+module) + `).then(r => r.arrayBuffer()).then(b => b.byteLength, () => 0)`
+	size := receivedBytes(module)
 	if got := get[int](p, size); got != 0 {
 		t.Errorf("the page received %d bytes of a truncated module as if it were whole", got)
 	}
 	files.publish(first.file)
 	if got := get[int](p, size); got != len(whole) {
 		t.Errorf("after the upload, the page received %d bytes, want %d", got, len(whole))
+	}
+}
+
+func TestARequestAfterAnUploadDoesNotFailWithAnEarlierDownload(t *testing.T) {
+	first, _ := original(t)
+	for _, name := range []string{asset(t, "copies-????????.wasm"), otherScenario} {
+		t.Run(path.Ext(name), func(t *testing.T) {
+			whole := first.file(name)
+			half := whole[:len(whole)/2]
+			files := &uploads{file: edition{changed: map[string][]byte{name: half}}.file, cacheControl: githubPages}
+			// The worker's second attempt has a query. The host gives it the truncated file too, and keeps that response open.
+			var retried atomic.Bool
+			retrying := make(chan struct{})
+			held, release := context.WithCancel(t.Context())
+			defer release()
+			host := serveWith(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if r.URL.Path != "/"+name || r.URL.RawQuery == "" || retried.Swap(true) {
+					files.ServeHTTP(w, r)
+					return
+				}
+				w.Write(half)
+				close(retrying)
+				<-held.Done()
+			}))
+			p := open(t, host.site+"/about/", name)
+			p.until("the page is saved", pageIsSaved)
+			p.run(`window.before = ` + receivedBytes(name))
+			select {
+			case <-retrying:
+			case <-time.After(testkit.Patience):
+				t.Fatal("the worker made no second attempt")
+			}
+
+			files.publish(first.file)
+			p.run(`window.after = ` + receivedBytes(name))
+			p.mustGet(embedScenario, first) // by now the worker has the request above
+			release()
+			if got := get[[]int](p, `Promise.all([before, after])`); !slices.Equal(got, []int{0, len(whole)}) {
+				t.Errorf("the requests before and after the upload received %v bytes, want 0 and %d", got, len(whole))
+			}
+		})
 	}
 }
 

@@ -32,9 +32,10 @@ export async function respondWithFile(e: FetchEvent, path: string): Promise<Resp
 async function verified(e: FetchEvent, path: string, hash: string): Promise<Response> {
   const stored = await store.get("file", hash);
   if (stored) return stored;
-  const download = transfer(path, hash);
-  e.waitUntil(download.body.catch(() => undefined));
-  return isImmutable(path) && path.endsWith(".wasm") ? download.stream() : download.response();
+  return transfer(path, hash, (download) => {
+    e.waitUntil(download.body.catch(() => undefined));
+    return isImmutable(path) && path.endsWith(".wasm") ? download.stream() : download.response();
+  });
 }
 
 /** Serves a page that is not part of the site, or a worker that was started before the service worker took control. */

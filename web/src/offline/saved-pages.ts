@@ -30,7 +30,7 @@ export async function storeFiles(manifest: Manifest, paths: readonly string[]): 
     for (let path = queue.shift(); result === "stored" && path !== undefined; path = queue.shift()) {
       const hash = hashOf(manifest, path);
       if (!hash || stored.has(hash) || (await store.has("file", hash))) continue;
-      if (!(await transfer(path, hash).body.catch(() => undefined))) result = "unavailable";
+      if (!(await transfer(path, hash, ({ body }) => body).catch(() => undefined))) result = "unavailable";
       else if (!(await store.has("file", hash))) result = "full";
     }
   };

@@ -113,8 +113,15 @@ class Transfer {
   }
 }
 
-export function transfer(path: string, hash: string): Transfer {
-  const running = inFlight.get(hash) ?? new Transfer(path, hash);
-  inFlight.set(hash, running);
-  return running;
+/** Reads from a file's download. If one that began before this call ends in Missing, it tries a later one: the host may have the file by now. */
+export async function transfer<T>(path: string, hash: string, read: (download: Transfer) => Promise<T>): Promise<T> {
+  const earlier = inFlight.get(hash);
+  try {
+    if (earlier) return await read(earlier);
+  } catch (error) {
+    if (!(error instanceof Missing)) throw error;
+  }
+  const download = inFlight.get(hash) ?? new Transfer(path, hash);
+  inFlight.set(hash, download);
+  return read(download);
 }
