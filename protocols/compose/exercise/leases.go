@@ -8,7 +8,8 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-// longestLease is the longest TTL that a run waits for. It bounds the events that heartbeats and polling use during the pause.
+// longestLease is the longest TTL that a run waits for. It bounds the events that heartbeats and polling use during the pause. The run
+// lowers a longer TTL to this, because a longer lease only takes a longer pause to do the same harm.
 const longestLease = 2 * engine.Minute
 
 // markCriticalSections takes the calls that a handler has reached, and gives each of its locks those that are made while it is held.
@@ -61,12 +62,18 @@ func (b *breakage) expireLeases(lock *call) {
 			who = lock.service.Name + " and " + c.service.Name + " pause"
 		}
 		title := who + " after " + b.name(&c) + ", holding a lock"
+		if ttl > longestLease {
+			title += " (TTL lowered to " + seconds(longestLease) + " for this run)"
+		}
 		if slices.ContainsFunc(b.trials, func(t trial) bool { return t.title == title }) {
 			continue
 		}
 		contended := b.rivals != "" && !c.background
 		b.boxes = append(b.boxes, b.box)
 		b.trials = append(b.trials, trial{title, func(d *driver) {
+			if ttl > longestLease {
+				d.at(1).do("set %s.ttl=%v", lock.Part.Name, longestLease)
+			}
 			if contended {
 				// Only one request: another would wait for the lock, and take the key after its visitor has left.
 				d.at(5000).visit(b.rivals + " count=1")

@@ -29,6 +29,9 @@ func TestBreaksFindAMissingFence(t *testing.T) {
 	}{
 		{"no fence", read("cron-lock"), false},
 		{"a leader without a fence", strings.Replace(read("cron-lock"), "locks lock ", "locks campaign ", 1), false},
+		{"a long lease without a fence", strings.Replace(read("cron-lock"), "ttl=2s", "ttl=1h", 1), false},
+		{"a leader with a long lease", strings.NewReplacer("ttl=2s", "ttl=5m", "locks lock ", "locks campaign ").Replace(read("cron-lock")), false},
+		{"a long lease and a fence", strings.Replace(fixed, "ttl=2s", "ttl=1h", 1), true},
 		{"a fence only before the read", before + transaction + after, false},
 		{"a fence in each transaction", fixed, true},
 	} {
@@ -39,7 +42,7 @@ func TestBreaksFindAMissingFence(t *testing.T) {
 			}
 			var pauses []Break
 			for _, b := range all {
-				if b.Title == "billing pauses after the SELECT call to db, holding a lock" && b.Box == "billing" {
+				if strings.HasPrefix(b.Title, "billing pauses after the SELECT call to db, holding a lock") && b.Box == "billing" {
 					pauses = append(pauses, b)
 				}
 			}
