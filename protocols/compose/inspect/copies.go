@@ -102,6 +102,9 @@ func (f *follower) crashed(e *entry) {
 	default:
 		unreported = e
 	}
+	if e.machine.Service == nil {
+		f.serverCrashed(e, unreported == nil)
+	}
 	for _, d := range f.deliveries {
 		if d.consumer == e.machine {
 			d.consumer, d.crash = nil, unreported
@@ -135,6 +138,7 @@ func (f *follower) shortened(e *entry, s shortened) {
 }
 
 func (f *follower) restarted(e *entry, r restarted) {
+	delete(f.outages, e.machine)
 	if r.lostDisk {
 		f.discard(e, "restarts with an empty disk, and no longer has it", func(diskCopy) bool { return true })
 	} else {

@@ -21,6 +21,8 @@ type follower struct {
 
 	handling   map[*plan.Machine]int // handlers that are running for the request
 	deliveries []*delivery
+	made       []*call
+	outages    map[*plan.Machine]*outage
 
 	copies  []diskCopy
 	leaders map[logID]*plan.Machine
@@ -65,6 +67,9 @@ func (f *follower) take(e *entry) {
 			f.add(e, "", "calls %s: `%s`", what.seat.Part.Name, engine.Print(what.command))
 		} else {
 			f.add(e, "", "passes it to %s while handling %s: `%s`", what.seat.Part.Name, machine.RequestID(what.request), engine.Print(what.command))
+		}
+		if f.made = append(f.made, what); f.isDown(what.seat.Part) {
+			f.showOutages(what)
 		}
 	case returned:
 		f.result(e, what.call)
@@ -209,6 +214,7 @@ func (f *follower) result(e *entry, c *call) {
 	part, tone := c.seat.Part, Tone("")
 	if part.Kind.Fails(c.result) {
 		tone = Fault
+		f.showOutages(c)
 	}
 	f.add(e, tone, "gets the result from %s: `%s`", part.Name, engine.TextOf(c.result))
 }

@@ -39,9 +39,12 @@ func (f *follower) weigh(s *Step, e *entry) {
 	switch what := e.what.(type) {
 	case *call:
 		s.To, s.weight = what.seat.Part.Name, turn
-		if t := what.seat.Part.Kind.Transaction; t != nil && engine.SameType(what.command, t.Begin) {
+		switch t := what.seat.Part.Kind.Transaction; {
+		case t != nil && engine.SameType(what.command, t.Begin):
 			s.weight = routine
-		} else {
+		case t != nil && engine.SameType(what.command, t.Commit):
+			s.weight = hop // the statement before it says what is committed
+		default:
 			f.supersede(s)
 		}
 	case crashed:
@@ -69,11 +72,11 @@ func (f *follower) weigh(s *Step, e *entry) {
 	}
 }
 
-// supersede lets the last of several calls in a row to one part, such as a transaction's statements, stand for all of them.
+// supersede lets the last of a machine's calls in a row to one part, such as a transaction's statements, stand for all of them.
 func (f *follower) supersede(s *Step) {
 	for i := len(f.steps) - 1; i >= 0 && f.steps[i].Tone == ""; i-- {
 		if previous := &f.steps[i]; previous.To != "" {
-			if previous.weight == turn && previous.Box == s.Box && previous.To == s.To {
+			if previous.weight == turn && previous.Machine == s.Machine && previous.To == s.To {
 				previous.weight = echo
 			}
 			return

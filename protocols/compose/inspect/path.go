@@ -69,7 +69,7 @@ func (j *Journal) Path(id string, k sim.EventID) (*Path, error) {
 }
 
 func (j *Journal) steps(op engine.OpID, last sim.EventID) []Step {
-	f := follower{Journal: j, op: op, last: last, leaders: map[logID]*plan.Machine{}, handling: map[*plan.Machine]int{}}
+	f := follower{Journal: j, op: op, last: last, leaders: map[logID]*plan.Machine{}, handling: map[*plan.Machine]int{}, outages: map[*plan.Machine]*outage{}}
 	if int(op) <= len(j.requests) {
 		f.follow(j.requests[op-1].entries, j.incidents)
 	}

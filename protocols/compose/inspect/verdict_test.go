@@ -121,7 +121,10 @@ func TestBlameAndKeySteps(t *testing.T) {
 		{scenarioText(t, "cache-stale-set"), "stale", "cache", "stale read"},
 		{scenarioText(t, "order-saga"), "applied", "pay", "crashes while handling it"},
 		{scenarioText(t, "order-two-phase"), "waiting", "stock", "crashes while handling it"},
+		{scenarioText(t, "order-saga"), "applied", "stock", "UPDATE items"},
+		{scenarioText(t, "cron-lock"), "duplicated", "db", "billing.2 calls db"},
 		{chargeThenStore, "applied", "pay", "calls pay"},
+		{chargeThenStore, "applied", "pay", "db.n1 crashes"},
 	} {
 		r := play(t, c.text)
 		ids := r.count(c.kind).IDs
@@ -136,7 +139,7 @@ func TestBlameAndKeySteps(t *testing.T) {
 		var key []string
 		for _, s := range path.Steps {
 			if s.Key {
-				key = append(key, s.Text)
+				key = append(key, r.system.Display(s.Text))
 			}
 		}
 		story := strings.Join(key, "\n")
