@@ -1,0 +1,84 @@
+package recording
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/history"
+)
+
+// A Verdict is the result of a check. Its texts name hosts as the recording does.
+type Verdict struct {
+	Outcome history.Outcome
+	Title   string // a few words in lower case, such as "stale read"; empty if the check holds
+	Text    string // one line without control characters
+	Detail  string // further lines as they were recorded, such as a stack trace
+	Step    int    // index of the step that shows it, or Pending if it concerns the whole run
+	Ops     []int  // indexes of the operations that show a violation, in call order
+}
+
+// Check returns the run's earliest failure. Without one, it says whether the run checked anything.
+func (r *Recording) Check() Verdict {
+	operations, applies := r.CheckHistory()
+	if operations.Outcome == history.Violated {
+		return operations
+	}
+	if e := r.Failure(); e != nil {
+		v := Verdict{Outcome: history.Violated, Title: "assertion failed", Text: engine.Plain(e.Name), Detail: e.Text, Step: len(r.Steps) - 1}
+		switch e.Kind {
+		case Panic:
+			v.Title = "fatal error"
+		case Abort:
+			v.Outcome, v.Title = history.NotChecked, "run aborted"
+		}
+		return v
+	}
+	if !slices.ContainsFunc(r.Messages, r.carriedData) {
+		return notChecked("no host received any data over the simulated network")
+	}
+	if applies {
+		return operations
+	}
+	return holds()
+}
+
+// Failure returns the Fail, Panic or Abort event that ended the run, or nil.
+func (r *Recording) Failure() *Event {
+	if s := r.lastStep(); s != nil && len(s.Events) > 0 && s.Events[len(s.Events)-1].Kind.Ends() {
+		return &s.Events[len(s.Events)-1]
+	}
+	return nil
+}
+
+func (r *Recording) carriedData(m Message) bool {
+	return m.Role != TCP && m.Role != Reset && m.Role != Control && m.Landed != Pending && r.Steps[m.Landed].Kind == Receive
+}
+
+// CheckHistory checks the operations against the recording's consistency model. The check does not apply to a run without
+// operations, or to one that only wrote: every model allows such a history.
+func (r *Recording) CheckHistory() (v Verdict, applies bool) {
+	var succeeded, reads, readsSucceeded bool
+	var lastError string
+	for _, op := range r.Ops {
+		succeeded, reads = succeeded || op.Result == OK, reads || !op.Write
+		readsSucceeded = readsSucceeded || op.Result == OK && !op.Write
+		if op.Error != "" && !(op.Write && reads) {
+			lastError = "; the last error was: " + engine.Plain(op.Error)
+		}
+	}
+	switch {
+	case len(r.Ops) > 0 && !succeeded:
+		return notChecked("no recorded operation succeeded" + lastError), true
+	case !reads:
+		return notChecked("no reads were recorded"), false
+	case !readsSucceeded:
+		return notChecked("no recorded read succeeded" + lastError), true
+	}
+	return newChecker(r).check(), true
+}
+
+func holds() Verdict { return Verdict{Outcome: history.Holds, Step: Pending} }
+
+func notChecked(why string) Verdict {
+	return Verdict{Outcome: history.NotChecked, Title: "not checked", Text: why, Step: Pending}
+}
