@@ -1,0 +1,61 @@
+package simtest
+
+import (
+	"errors"
+	"flag"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+var (
+	seedFlag  = positiveFlag("simtest.seed", "try only this `seed`: once in exact mode, otherwise up to 100 times in this process")
+	runsFlag  = positiveFlag("simtest.runs", "the `number` of seeds, or of attempts with -simtest.seed")
+	exactFlag = flag.Bool("simtest.exact", false, "use exact mode, in which a seed repeats exactly for an unchanged test binary")
+	keepFlag  = flag.Bool("simtest.keep", false, "save the last run as a recording even if it passes")
+)
+
+// positiveFlag defines a flag whose value is 0 only if it was not given.
+func positiveFlag(name, usage string) *int {
+	n := new(int)
+	flag.Func(name, usage, func(text string) (err error) {
+		if *n, err = strconv.Atoi(text); err != nil || *n < 1 {
+			return errors.New("expected a whole number from 1")
+		}
+		return nil
+	})
+	return n
+}
+
+// userArgs returns the arguments that can change what a test does: -test.short, and all that belong to neither go test nor simtest.
+func userArgs(args []string) (kept []string) {
+	for len(args) > 0 {
+		name, _, hasValue := strings.Cut(strings.TrimLeft(args[0], "-"), "=")
+		f := flag.Lookup(name)
+		if f == nil || !strings.HasPrefix(args[0], "-") {
+			break
+		}
+		size := min(2, len(args))
+		if b, ok := f.Value.(interface{ IsBoolFlag() bool }); hasValue || ok && b.IsBoolFlag() {
+			size = 1
+		}
+		if name == "test.short" || !strings.HasPrefix(name, "test.") && !strings.HasPrefix(name, "simtest.") {
+			kept = append(kept, args[:size]...)
+		}
+		args = args[size:]
+	}
+	return append(kept, args...)
+}
+
+// testFlag returns the value of a flag of go test.
+func testFlag(name string) string {
+	if f := flag.Lookup("test." + name); f != nil {
+		return f.Value.String()
+	}
+	return ""
+}
+
+// runPattern returns the value of -run that selects one test or subtest.
+func runPattern(name string) string {
+	return "^" + strings.ReplaceAll(regexp.QuoteMeta(name), "/", "$/^") + "$"
+}

@@ -1,0 +1,179 @@
+// Package world simulates hosts and their TCP connections for real goroutines, and records what they do.
+//
+// It runs one task at a time, such as the arrival of a message, waits until every goroutine blocks, and then sends what they wrote.
+// Time is whatever package time says, so the caller provides the fake clock.
+package world
+
+import (
+	"cmp"
+	"fmt"
+	"runtime/debug"
+	"slices"
+	"sync"
+	"time"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/stacks"
+)
+
+// heartbeatEvery is the simulated time after which an idle world shows that it is not stuck.
+const heartbeatEvery = 100 * time.Millisecond
+
+// The random streams of a seed. Each use has its own, so that one extra draw doesn't change the others.
+const (
+	streamFaults = iota + 1
+	streamLink
+	streamReads
+	streamProcess
+)
+
+// FailedOutside is the message of the failure that is recorded when [Config.Failed] returns true.
+const FailedOutside = "the test reported an error through testing.T"
+
+// Config is what a run depends on.
+type Config struct {
+	Seed     uint64
+	Recorder *Recorder
+	Settle   func()                                            // returns when all other goroutines are blocked
+	Failed   func() bool                                       // reports a failure that the world can't see
+	Label    func(port int, data []byte) (name, detail string) // may be nil
+}
+
+// A World is one run.
+type World struct {
+	Config
+	start time.Time
+	kick  chan struct{} // wakes the loop
+
+	mu       sync.Mutex // guards the rest, and all hosts, processes and connections
+	names    []recording.Host
+	hosts    []*host
+	tasks    []task // the next one is last
+	network  network
+	faults   engine.Rand
+	ops      int
+	finished bool // the test's function has ended
+	returned bool // by returning
+}
+
+type task struct {
+	at  engine.Time
+	run func()
+}
+
+// New returns a world without hosts, at time 0.
+func New(c Config) *World {
+	return &World{
+		Config: c, start: time.Now(), kick: make(chan struct{}, 1),
+		network: newNetwork(), faults: engine.Stream(c.Seed, streamFaults, 0, 0),
+	}
+}
+
+// Run simulates until test returns or the run fails. It leaves the hosts' goroutines blocked where they are.
+func (w *World) Run(test func()) {
+	go w.runTest(test)
+	timer := time.NewTimer(heartbeatEvery)
+	defer timer.Stop()
+	for !w.Recorder.hasEnded() {
+		w.Settle()
+		wait := w.advance()
+		if wait <= 0 {
+			continue
+		}
+		timer.Reset(wait)
+		select {
+		case <-w.kick:
+		case <-timer.C:
+			if wait == heartbeatEvery {
+				w.Recorder.heartbeat(w.now())
+			}
+		}
+	}
+}
+
+func (w *World) runTest(test func()) {
+	returned := false
+	defer func() {
+		if value := recover(); value != nil {
+			w.Fail(Panicked(fmt.Sprint("panic: ", value), string(debug.Stack())))
+		}
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		w.finished, w.returned = true, returned
+		w.wake()
+	}()
+	test()
+	returned = true
+}
+
+// advance completes the last step, and runs a task if one is due. It returns how long there is nothing to do.
+func (w *World) advance() time.Duration {
+	if w.Failed() {
+		w.Fail(Failure(recording.Fail, FailedOutside))
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.flush()
+	select {
+	case <-w.kick:
+	default:
+	}
+	switch last := len(w.tasks) - 1; {
+	case w.returned || w.Recorder.hasEnded():
+		w.Recorder.finish(w.now())
+	case w.finished:
+		w.Recorder.event(w.now(), "", Abort("the function given to Run exited without returning; call t.Skip before Run"))
+	case last < 0:
+		return heartbeatEvery
+	case w.tasks[last].at > w.now():
+		return min(duration(w.tasks[last].at)-time.Since(w.start), heartbeatEvery)
+	default:
+		next := w.tasks[last]
+		w.tasks = slices.Delete(w.tasks, last, last+1)
+		next.run()
+	}
+	return 0
+}
+
+func (w *World) now() engine.Time { return engine.Time(time.Since(w.start) / time.Microsecond) }
+
+func duration(t engine.Time) time.Duration { return time.Duration(t) * time.Microsecond }
+
+func (w *World) wake() {
+	select {
+	case w.kick <- struct{}{}:
+	default:
+	}
+}
+
+// schedule runs a task under the lock, after those that were scheduled for the same time.
+func (w *World) schedule(at engine.Time, run func()) {
+	i, _ := slices.BinarySearchFunc(w.tasks, at, func(t task, at engine.Time) int { return cmp.Compare(at, t.at) })
+	w.tasks = slices.Insert(w.tasks, i, task{at, run})
+	w.wake()
+}
+
+// Fail ends the run with a failure of the test itself. If a host's step is open, that step led to it.
+func (w *World) Fail(e recording.Event) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.Recorder.event(w.now(), w.Recorder.openHost(), e)
+	w.wake()
+}
+
+// Misuse returns the event for an invalid call, with the line of the user's code that made it.
+func Misuse(err error) recording.Event {
+	if place := stacks.UserLine(string(debug.Stack())); place != "" {
+		return Abort("%s: %v", place, err)
+	}
+	return Abort("%v", err)
+}
+
+// Panicked returns the event for a panic with this message and stack trace.
+func Panicked(message, stack string) recording.Event {
+	if place := stacks.UserLine(stack); place != "" {
+		message = place + ": " + message
+	}
+	return Failure(recording.Panic, message+"\n"+stacks.FromPanic(stack))
+}

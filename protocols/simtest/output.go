@@ -1,0 +1,94 @@
+package simtest
+
+import (
+	"io"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/world"
+)
+
+// readTail returns the end of a child's output, with room for the stacks of a fatal error.
+func readTail(path string) (string, error) {
+	const limit = 8 << 20
+	file, err := os.Open(path)
+	if err != nil {
+		return "", err
+	}
+	defer file.Close()
+	info, err := file.Stat()
+	if err != nil {
+		return "", err
+	}
+	tail, err := io.ReadAll(io.NewSectionReader(file, max(0, info.Size()-limit), limit))
+	return string(tail), err
+}
+
+// cutCrash splits a child's output where the runtime reports a panic or a fatal error.
+func cutCrash(output string) (before, crash string) {
+	if at := regexp.MustCompile(`(?m)^(panic|fatal error): `).FindStringIndex(output); at != nil {
+		return output[:at[0]], output[at[0]:]
+	}
+	return output, ""
+}
+
+// causeOfDeath explains why a child ended in the middle of its run.
+func causeOfDeath(status, output string) recording.Event {
+	before, crash := cutCrash(output)
+	message, rest, _ := strings.Cut(crash, "\n\n")
+	if lines := programLines(before); crash == "" && len(lines) > 0 {
+		message = lines[len(lines)-1]
+	}
+	switch {
+	case strings.Contains(message, world.CrashMark):
+		return world.Abort("a crashed host ended the test process, because its connection failed\n"+
+			"A crashed host's goroutines keep running. They must return, and not panic or exit, once Node.Context is done.\n%s", message)
+	case crash != "":
+		stack, _, _ := strings.Cut(rest[max(0, strings.Index(rest, "goroutine ")):], "\n\n")
+		return world.Panicked(message, stack)
+	case strings.HasPrefix(status, "signal"):
+		return world.Abort("the test process ended (%s); it may have run out of memory", status)
+	}
+	return world.Failure(recording.Panic, "the test process ended ("+status+"); look for a call of os.Exit or log.Fatal")
+}
+
+// quoteTestLog replaces the placeholder for a failure through testing.T with the last entry of the test's log.
+func quoteTestLog(r *recording.Recording, output string) {
+	e := r.Failure()
+	if e == nil || e.Name != world.FailedOutside {
+		return
+	}
+	if _, race, ok := strings.Cut(output, "WARNING: DATA RACE\n"); ok {
+		race, _, _ = strings.Cut(race, "==================")
+		*e = world.Failure(recording.Fail, "the race detector found a data race\n"+race)
+	} else if entries := regexp.MustCompile(`(?m)^ {4}\S+\.go:\d+: .*(\n {8}.*)*`).FindAllString(output, -1); entries != nil {
+		*e = world.Failure(recording.Fail, entries[len(entries)-1])
+	}
+}
+
+// programLines returns what the program printed, without the lines of package testing and the runtime.
+func programLines(output string) []string {
+	output, _ = cutCrash(output)
+	framing := regexp.MustCompile(`^(\s*|=== (RUN|PAUSE|CONT|NAME) .*|\s*--- (PASS|FAIL|SKIP): .*|PASS|FAIL|coverage: .*)$`)
+	return slices.DeleteFunc(strings.Split(output, "\n"), framing.MatchString)
+}
+
+// repeatInputs reads the environment variables and files that a child has read. The go command watches only this process, and would
+// otherwise print a cached result after they change. Only the attempts matter, so errors are ignored.
+func repeatInputs(log string) {
+	if testFlag("testlogfile") == "" {
+		return
+	}
+	text, _ := os.ReadFile(log)
+	for _, line := range slices.Compact(slices.Sorted(strings.SplitSeq(string(text), "\n"))) {
+		switch op, name, _ := strings.Cut(line, " "); op {
+		case "getenv":
+			os.Getenv(name)
+		case "open", "stat":
+			_, _ = os.Stat(name)
+		}
+	}
+}

@@ -1,0 +1,102 @@
+package simtest
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"quorumlab/protocols/history"
+	"quorumlab/protocols/internal/recording"
+)
+
+const defaultRuns = 100
+
+// Options configure [Run]. The zero value is ready to use.
+type Options struct {
+	// Runs is the number of seeds, which count from 1. The default is 100, and -simtest.runs takes precedence.
+	Runs int
+
+	// Exact compiles the test to WebAssembly, where a seed repeats exactly as long as the test binary is unchanged, and a contended
+	// mutex can be held across I/O. It is about 20 times slower. -simtest.exact also turns it on.
+	Exact bool
+
+	// Consistency is the model that the operations of [Node.Read] and [Node.Write] must satisfy. The default is "linearizable".
+	Consistency history.Consistency
+
+	// Label names a message for the recording. data is what one step wrote to a connection, in either direction, and port is that of
+	// the connection's listener. If Label is nil or name is empty, the message gets its built-in label. Label must not use the cluster.
+	Label func(port int, data []byte) (name, detail string)
+}
+
+// A job is one call of Run.
+type job struct {
+	Options
+	t    *testing.T
+	call int // counts the test's calls of Run, from 1
+	test func(*Cluster)
+}
+
+// Run calls test once for each seed, on a simulated clock. A run ends when test returns. At the first run that fails, or that checked
+// nothing, Run saves the recording and ends the test with t.FailNow.
+//
+// Each seed has a process of its own, which runs TestMain and the test function again up to this call. So the code after Run does
+// not see what test did to variables: make every assertion inside test.
+func Run(t *testing.T, options Options, test func(*Cluster)) {
+	t.Helper()
+	j := &job{Options: options, t: t, call: countCall(t), test: test}
+	j.Exact, j.Consistency = j.Exact || *exactFlag, cmp.Or(j.Consistency, history.Linearizability)
+	switch {
+	case test == nil:
+		t.Fatal("simtest: the function given to Run is nil")
+	case j.Runs < 0:
+		t.Fatalf("simtest: Options.Runs is %d; expected a number from 1, or 0 for %d", j.Runs, defaultRuns)
+	case !slices.Contains(recording.Consistencies(), j.Consistency):
+		t.Fatalf("simtest: unknown Options.Consistency %q; expected one of %q", j.Consistency, recording.Consistencies())
+	case os.Getenv(childVariable) != "":
+		j.serveParent()
+	case *seedFlag != 0 && !j.Exact:
+		j.retry(uint64(*seedFlag))
+	default:
+		j.trySeeds()
+	}
+}
+
+var calls sync.Map // from *testing.T to *atomic.Int64
+
+func countCall(t *testing.T) int {
+	count, known := calls.LoadOrStore(t, new(atomic.Int64))
+	if !known {
+		t.Cleanup(func() { calls.Delete(t) })
+	}
+	return int(count.(*atomic.Int64).Add(1))
+}
+
+func (j *job) header(seed uint64) recording.Header {
+	return recording.Header{Test: j.t.Name(), Seed: seed, Exact: j.Exact, Consistency: j.Consistency}
+}
+
+func (j *job) trySeeds() {
+	j.t.Helper()
+	first, runs := 1, cmp.Or(*runsFlag, j.Runs, defaultRuns)
+	if *seedFlag != 0 {
+		first, runs = *seedFlag, 1
+	}
+	s := &supervisor{job: j}
+	defer s.close()
+	var passed totals
+	for i := range runs {
+		r, output, err := s.run(uint64(first + i))
+		if err != nil {
+			j.t.Fatalf("simtest: %v", err)
+		}
+		if v := r.Check(); v.Outcome != history.Holds {
+			j.t.Fatal(j.report(fmt.Sprint("seed ", r.Seed), r, v, output))
+		}
+		passed.add(r)
+	}
+	j.pass(&passed)
+}

@@ -1,0 +1,170 @@
+package simtest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/exact"
+	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/simtest/internal/world"
+)
+
+// A child repeats the test's setup, so it starts as this process did.
+var (
+	startDir, startDirErr = os.Getwd()
+	startEnv              = os.Environ()
+	startArgs             = slices.Clone(os.Args[1:])
+)
+
+// The files in a run's folder.
+const (
+	recordingFile = "recording"
+	outputFile    = "output"
+	inputsFile    = "inputs"
+)
+
+var errStalled = errors.New("the run made no progress for 10 s, probably because of a busy loop")
+
+// A supervisor runs each seed of a job in a child, which contains its panics, hangs, leaks and package-level state.
+type supervisor struct {
+	*job
+	host *exact.Host
+}
+
+func (s *supervisor) close() {
+	if s.host != nil {
+		s.host.Close()
+	}
+}
+
+// run returns the recording of a seed, and the end of what the child printed.
+func (s *supervisor) run(seed uint64) (r *recording.Recording, output string, err error) {
+	if startDirErr != nil {
+		return nil, "", startDirErr
+	}
+	dir, err := os.MkdirTemp("", "simtest")
+	if err != nil {
+		return nil, "", err
+	}
+	defer os.RemoveAll(dir)
+	ctx, cancel := context.WithCancelCause(s.t.Context())
+	defer cancel(nil)
+	start, limit := s.runNative, busyLimit+3*time.Second // a native child's own watchdog comes first, because it can name the line
+	if s.Exact {
+		start, limit = s.runExact, busyLimit
+	}
+	go watchFile(ctx, filepath.Join(dir, recordingFile), limit, cancel)
+	status, err := start(ctx, seed, dir)
+	stalled := context.Cause(ctx) == errStalled
+	if err != nil && !stalled {
+		return nil, "", err
+	}
+	if output, err = readTail(filepath.Join(dir, outputFile)); err != nil {
+		return nil, "", err
+	}
+	stream, err := os.ReadFile(filepath.Join(dir, recordingFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, "", s.notReached(status, output)
+	} else if err != nil {
+		return nil, "", err
+	}
+	repeatInputs(filepath.Join(dir, inputsFile))
+	r, err = world.Recover(string(stream), func() recording.Event {
+		if stalled {
+			return world.Abort("%v\n%s", errStalled, stacks.BusyLoop)
+		}
+		return causeOfDeath(status, output)
+	})
+	if err != nil {
+		return nil, "", fmt.Errorf("cannot read the recording of seed %d: %w\n%s", seed, err, output)
+	}
+	quoteTestLog(r, output)
+	return r, output, nil
+}
+
+func (s *supervisor) notReached(status, output string) error {
+	advice := "The code before Run runs again for each seed, so it must work twice at once, and give subtests the same names."
+	if s.Exact {
+		advice += "\nIn exact mode, it sees only the module's files, and the environment variables that start with " + exactEnvPrefix + "."
+	}
+	return fmt.Errorf("the child process ended (%s) before %s called Run.\n%s\n%s", status, s.t.Name(), advice, output)
+}
+
+// watchFile cancels a run whose recording stops growing. The setup before the recording begins may take any time.
+func watchFile(ctx context.Context, path string, limit time.Duration, cancel context.CancelCauseFunc) {
+	var size int64
+	progress := func() int64 {
+		if info, err := os.Stat(path); err == nil {
+			size = info.Size()
+		}
+		return size
+	}
+	for idle := range idleTimes(ctx.Done(), progress) {
+		if size > 0 && idle >= limit {
+			cancel(errStalled)
+		}
+	}
+}
+
+// command returns the arguments and the extra environment of a child that sees its folder as dir.
+func (s *supervisor) command(seed uint64, dir string) (args, env []string) {
+	args = []string{"-test.run=" + runPattern(s.t.Name()), "-test.v", "-test.testlogfile=" + dir + "/" + inputsFile}
+	if coverage := testFlag("gocoverdir"); coverage != "" && !s.Exact {
+		args = append(args, "-test.gocoverdir="+coverage)
+	}
+	task := fmt.Sprintf(childFormat, s.t.Name(), s.call, seed, dir+"/"+recordingFile)
+	return append(args, userArgs(startArgs)...), []string{childVariable + "=" + task, "TMPDIR=" + dir}
+}
+
+func (s *supervisor) runNative(ctx context.Context, seed uint64, dir string) (status string, err error) {
+	binary, err := os.Executable()
+	if err != nil {
+		return "", err
+	}
+	output, err := os.Create(filepath.Join(dir, outputFile))
+	if err != nil {
+		return "", err
+	}
+	defer output.Close()
+	args, env := s.command(seed, dir)
+	cmd := exec.CommandContext(ctx, binary, args...)
+	cmd.Dir, cmd.Stdout, cmd.Stderr = startDir, output, output
+	// A run is short, so it collects garbage less often. By default, the race detector sleeps for a second at exit.
+	cmd.Env = slices.Concat([]string{"GOGC=400"}, startEnv, env, []string{"GOMAXPROCS=1", "GORACE=atexit_sleep_ms=0 " + os.Getenv("GORACE")})
+	if _, err := cmd.StdinPipe(); err != nil { // it closes when this process ends
+		return "", err
+	}
+	if err := cmd.Run(); cmd.ProcessState == nil {
+		return "", err
+	}
+	return cmd.ProcessState.String(), nil
+}
+
+// exactEnvPrefix selects the environment of a run in exact mode. Any other variable would make a seed depend on the machine.
+const exactEnvPrefix = "SIMTEST_"
+
+func (s *supervisor) runExact(ctx context.Context, seed uint64, dir string) (status string, err error) {
+	if s.host == nil || s.host.Ended() {
+		host, err := exact.Start(s.t.Context(), startDir, s.t.TempDir(), startEnv)
+		if err != nil {
+			return "", err
+		}
+		s.host = host
+	}
+	args, env := s.command(seed, exact.RunDir)
+	for _, variable := range slices.Sorted(slices.Values(startEnv)) {
+		if strings.HasPrefix(variable, exactEnvPrefix) {
+			env = append(env, variable)
+		}
+	}
+	return s.host.Run(ctx, exact.Request{Seed: seed, Args: args, Env: env, RunDir: dir, Output: filepath.Join(dir, outputFile)})
+}
