@@ -69,6 +69,8 @@ type Protocol struct {
 	Program *Program
 	// System is set if the protocol is composed of others, as a scenario's declarations say.
 	System *System
+	// Recorded is set if the protocol plays a recording of real code.
+	Recorded *Recorded
 }
 
 // A Role is what a node is deployed as (broker, coordinator, client), not what it has become (leader): that is a Status.

@@ -66,18 +66,23 @@ func (s *System) Display(text string) string {
 	if s == nil || strings.IndexByte(text, MachineLetter) < 0 {
 		return text
 	}
+	return withNames(text, MachineLetter, s.Machines)
+}
+
+// withNames replaces the node IDs that have a letter with their names.
+func withNames(text string, letter byte, names []string) string {
 	b := make([]byte, 0, len(text)+len(text)/4)
 	for at := 0; at < len(text); at++ {
 		n, end := 0, at+1
-		if text[at] == MachineLetter && (at == 0 || !isDigit(text[at-1])) { // 2^5 is a power
-			for ; end < len(text) && isDigit(text[end]) && n <= len(s.Machines); end++ {
+		if text[at] == letter && (at == 0 || !isDigit(text[at-1])) { // 2^5 is a power
+			for ; end < len(text) && isDigit(text[end]) && n <= len(names); end++ {
 				n = 10*n + int(text[end]-'0')
 			}
 		}
-		if n < 1 || n > len(s.Machines) {
+		if n < 1 || n > len(names) {
 			b = append(b, text[at])
 		} else {
-			b, at = append(b, s.Machines[n-1]...), end-1
+			b, at = append(b, names[n-1]...), end-1
 		}
 	}
 	return string(b)

@@ -22,7 +22,8 @@ func (p *Protocol) Validate() error {
 	}
 	for i := range p.Roles {
 		r := &p.Roles[i]
-		if (r.Letter < 'a' || r.Letter > 'z') && (r.Letter != MachineLetter || p.System == nil) || r.Name == "" || r.New == nil {
+		named := r.Letter == MachineLetter && p.System != nil || r.Letter == HostLetter && p.Recorded != nil
+		if (r.Letter < 'a' || r.Letter > 'z') && !named || r.Name == "" || r.New == nil {
 			fail("role %q: expected a name, a letter a…z and a constructor", r.Name)
 		}
 		if r.Min < 0 || r.Default < r.Min || r.Max < r.Default {

@@ -8,6 +8,7 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/engine/typed"
 	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
 )
 
 // A parser parses an experiment line by line.
@@ -41,6 +42,9 @@ type placed struct {
 // Parse parses an experiment. protocol looks up a protocol by name and returns nil if it is unknown. Errors are of type
 // *scenario.Error.
 func Parse(text string, protocol func(name string) *engine.Protocol) (*Experiment, error) {
+	if scenario.IsRecording(text) {
+		return nil, scenario.OnLine(1, sim.ErrReadOnly)
+	}
 	if len(text) > scenario.TextMax {
 		return nil, &scenario.Error{Text: say.Sprintf("the text is too large: %d bytes (limit %d)", len(text), scenario.TextMax)}
 	}

@@ -41,7 +41,13 @@ const clusterName = "(cluster)"
 func isSend(f *sim.Effect) bool { return f.Kind == engine.Send || f.Kind == engine.SendUnsynced }
 
 // text prepares text for a reader. The result is one line of printable UTF-8, with machine names in place of a system's node IDs.
-func (r *run) text(s string) string { return r.world.Protocol().System.Display(engine.Plain(s)) }
+func (r *run) text(s string) string {
+	p := r.world.Protocol()
+	if p.Recorded != nil { // Plain would escape its IDs
+		s = p.Display(s)
+	}
+	return p.System.Display(engine.Plain(s))
+}
 
 func (r *run) nodeName(id engine.NodeID) string { return r.text(id.String()) }
 
@@ -96,7 +102,11 @@ func (r *run) event(k sim.EventID) *event {
 	}
 	r.describeInput(e)
 	r.describeEffects(e, k)
-	for note := range strings.Lines(string(r.trace.Bytes(e.Notes, uint32(e.NotesLen)))) {
+	notes, recorded := string(r.trace.Bytes(e.Notes, uint32(e.NotesLen))), r.world.Protocol().Recorded
+	if retransmits := e.Kind == sim.KindTimer && e.Cause != 0; recorded != nil && !retransmits {
+		_, notes, _ = strings.Cut(notes, "\n") // the first only repeats the input
+	}
+	for note := range strings.Lines(notes) {
 		if note[0] != engine.AsideMark {
 			e.notes = append(e.notes, r.text(strings.TrimSuffix(note, "\n")))
 		}
@@ -106,7 +116,9 @@ func (r *run) event(k sim.EventID) *event {
 			e.fail(r.text("violated " + sim.InvariantWord(l.Name) + ", not guaranteed with " + l.Because + ": " + l.Text))
 		}
 	}
-	if end := r.world.Ending(); end != nil && end.Reason == sim.Violation && end.Event == k {
+	if recorded != nil && recorded.Result.Event == int64(k) {
+		e.fail(r.text(recorded.Result.Name + ": " + recorded.Result.Text))
+	} else if end := r.world.Ending(); end != nil && end.Reason == sim.Violation && end.Event == k {
 		what := "violated " + sim.InvariantWord(end.Name)
 		if end.Name == "engine" {
 			what = "error"
@@ -132,6 +144,8 @@ func (r *run) describeInput(e *event) {
 		m := r.message(e.Msg, "")
 		if e.Kind == sim.KindRecv {
 			verb = "receive"
+		} else if known, ok := m.value.(interface{ Loss() string }); ok && r.world.Protocol().Recorded != nil {
+			m.loss = "lost: " + known.Loss()
 		} else {
 			m.loss = "lost: unreachable"
 		}

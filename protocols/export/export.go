@@ -120,6 +120,9 @@ func newRun(recording *sim.Recording, o Options) (*run, error) {
 		r.To = min(end, *o.To)
 	}
 	r.first, r.last = recording.CountAt(r.From-1)+1, min(recording.CountAt(r.To), cmp.Or(o.Last, w.Count()))
+	if w.Protocol().Recorded != nil { // its hosts have starts of their own, after time 0
+		r.first = max(r.first, recording.CountAt(0)+1)
+	}
 	if r.first > r.last {
 		return nil, say.Errorf("there are no events in the range that starts at %v; the run ends at %v", r.From, end)
 	}

@@ -106,6 +106,10 @@ func (d *diagram) event(e *event) {
 		d.arrow(user, "-x", node, e.detail+" ("+failure+")")
 		failure, calls = "", nil
 	}
+	returns := e.returns
+	if d.world.Protocol().Recorded != nil { // its notes tell of them
+		calls, returns = nil, nil
+	}
 	for _, op := range calls {
 		d.note(d.participant(node), at+"starts "+d.request(op))
 	}
@@ -115,7 +119,7 @@ func (d *diagram) event(e *event) {
 	for i := range e.lost {
 		d.message(&e.lost[i])
 	}
-	for _, op := range e.returns {
+	for _, op := range returns {
 		if d.trace.Event(min(op.Call, op.Return)).Op == op.ID {
 			d.arrow(node, "-->>", user, d.response(op))
 		} else {
@@ -173,6 +177,9 @@ func (d *diagram) participant(id engine.NodeID) string {
 func mermaidID(id engine.NodeID) string {
 	if id == user {
 		return "user"
+	}
+	if id.Letter() == engine.HostLetter {
+		return "h" + decimal(int64(id.Index()))
 	}
 	return strings.ReplaceAll(id.String(), string(engine.MachineLetter), "m")
 }

@@ -25,6 +25,8 @@ func (r *Room) Check(e Entry) (Entry, Void) {
 			e.Name = s.Cluster.Protocol.Title
 		}
 	case !r.playing():
+	case r.changesRecording(&e):
+		err = sim.ErrReadOnly
 	case e.Is == "own":
 		e.Node = r.System().ResolveText(e.Node)
 	case e.Is == "act" || e.Is == "incident":
@@ -38,6 +40,25 @@ func (r *Room) Check(e Entry) (Entry, Void) {
 		return e, v
 	}
 	return e, Void{}
+}
+
+// changesRecording reports whether an entry would act in a recording, branch from it, or hand out its hosts.
+func (r *Room) changesRecording(e *Entry) bool {
+	branch := r.Branch()
+	switch e.Is {
+	case "act", "incident", "script":
+		branch = e.B
+	case "branch", "challenge":
+		branch = e.From
+	case "own":
+	default:
+		return false
+	}
+	if branch < 0 || branch >= len(r.branches) {
+		branch = r.Branch()
+	}
+	source := r.branches[branch].source
+	return source != nil && scenario.IsRecording(source.text)
 }
 
 // checkIn checks an entry against the scenario of a branch. One that is not in the log yet is taken to fork from the branch shown.

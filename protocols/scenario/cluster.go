@@ -28,7 +28,7 @@ func parseCluster(line int, words []engine.Word, lookup func(string) *engine.Pro
 	if words[0].Key == "" {
 		c.Protocol = lookup(words[0].Value)
 	}
-	if c.Protocol == nil {
+	if c.Protocol == nil || c.Protocol.Recorded != nil {
 		return c, unknownProtocol(words[0])
 	}
 	if err := checkProgram(c.Protocol, words[0]); err != nil {

@@ -97,6 +97,10 @@ func (p *printer) outcome(o *Outcome) {
 
 // ending says why the run can't go on, if so.
 func (p *printer) ending(w *sim.World) {
+	if r := w.Protocol().Recorded; r != nil && r.Result.Happened() {
+		p.line(r.Result.At, r.Result.Name+": "+r.Result.Text)
+		return
+	}
 	e := w.Ending()
 	if e == nil {
 		return

@@ -21,12 +21,18 @@ func Parse(text string, lookup func(name string) *engine.Protocol) (*Script, err
 
 // Below reads lines as they could stand below those of the script that say how things are at the start.
 func (s *Script) Below(lines []string) (*Script, error) {
+	if s.Cluster.Protocol.Recorded != nil {
+		return nil, placed(0, sim.ErrReadOnly)
+	}
 	return parse(s.Cluster.String()+"\n"+strings.Join(lines, "\n"), func(string) *engine.Protocol { return s.Cluster.Protocol }, s.Cluster.Options.Regions)
 }
 
 func parse(text string, lookup func(name string) *engine.Protocol, regions []sim.Region) (*Script, error) {
 	if len(text) <= 2*TextMax+2 { // in UTF-16
 		text = Text(text)
+	}
+	if IsRecording(text) {
+		return parseRecording(text, lookup)
 	}
 	if len(text) > TextMax {
 		return nil, errorAt(0, 0, "the text is too large: %d bytes (limit %d)", len(text), TextMax)
@@ -311,6 +317,9 @@ func (p *parser) region(r sim.Region) error {
 
 // ParseAction reads an action in the script's cluster: its regions may stand where nodes do.
 func (s *Script) ParseAction(words []engine.Word) (sim.Action, error) {
+	if s.Cluster.Protocol.Recorded != nil {
+		return nil, sim.ErrReadOnly
+	}
 	var regions []string
 	for _, r := range s.Cluster.Options.Regions {
 		regions = append(regions, r.Name)

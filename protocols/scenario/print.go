@@ -9,6 +9,9 @@ import (
 
 // String is the script as text: what Parse reads.
 func (s *Script) String() string {
+	if r := s.Cluster.Protocol.Recorded; r != nil {
+		return r.Source
+	}
 	var b strings.Builder
 	b.WriteString(Preamble(s.Cluster.Protocol))
 	s.writeItems(&b, s.Head)

@@ -90,6 +90,9 @@ func (r *Runner) EndLine() int { return r.endLine }
 
 // Failures are what is not as a branch's lines expect, each with its line.
 func (r *Runner) Failures() []*Error {
+	if e := r.script.recordedFailure(); e != nil {
+		return []*Error{e}
+	}
 	var es []*Error
 	for _, o := range r.outcomes {
 		if !o.OK {

@@ -185,7 +185,7 @@ func (r *Runner) OK() bool {
 			return false
 		}
 	}
-	return r.rec.Head().Ending() == nil || r.asked
+	return (r.rec.Head().Ending() == nil || r.asked) && r.script.recordedFailure() == nil
 }
 
 // Append adds a line, from [Script.ParseLine], to a branch that is done, so that Step continues with it. Consecutive lines that only let

@@ -76,6 +76,9 @@ const itself = -1
 // New readies a search. It fails when what is asked for is no cluster of the protocol, when the run to go on from has
 // ended, or when a node can't be copied.
 func New(p *engine.Protocol, o Options) (*Search, error) {
+	if p.Recorded != nil {
+		return nil, sim.ErrReadOnly
+	}
 	if p.System != nil {
 		return nil, say.Errorf("search: a system has too many states for an exhaustive search")
 	}

@@ -11,6 +11,9 @@ import (
 // Apply does what a person, a scenario line or a room's log asks for, now. An action that makes no sense now (a crash of
 // a node that is down) is refused with an error and changes nothing.
 func (w *World) Apply(a Action) error {
+	if w.tape != nil {
+		return ErrReadOnly
+	}
 	if w.ending != nil {
 		return say.Errorf("the run has ended: %s", w.ending.Text)
 	}

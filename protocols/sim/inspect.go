@@ -46,8 +46,12 @@ func (w *World) InFlight() []Message {
 	for _, idx := range w.queue.find(func(it *item) bool { return it.kind == itemDeliver }) {
 		add(&w.queue.items[idx], InFlight)
 	}
+	held := IsHeld
+	if w.tape != nil { // the recording ends before they arrive
+		held = InFlight
+	}
 	for i := range w.net.held {
-		add(&w.net.held[i], IsHeld)
+		add(&w.net.held[i], held)
 	}
 	for i := range w.nodes {
 		for j := range w.nodes[i].inbox {

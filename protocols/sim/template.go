@@ -75,5 +75,9 @@ func (t *Template) Begin(seed uint64) (*World, error) {
 		w.birth(int32(i))
 		w.start(int32(i), 0, false)
 	}
+	if r := w.protocol.Recorded; r != nil {
+		w.tape = r.Tape.(director)
+		w.tape.begin(w)
+	}
 	return w, nil
 }

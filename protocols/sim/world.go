@@ -95,6 +95,7 @@ type World struct {
 	blobs   []byte
 	scratch []byte
 	hooks   *Hooks
+	tape    director // nil unless the run is a recording of real code
 }
 
 // Stats count messages over the whole run.
@@ -323,6 +324,10 @@ func (w *World) Idle() bool {
 
 // dispatch lets one item of the queue happen; false when nothing came of it.
 func (w *World) dispatch(it *item) bool {
+	if w.tape != nil {
+		w.tape.play(w, it)
+		return true
+	}
 	n := &w.nodes[it.slot]
 	switch it.kind {
 	case itemDeliver:

@@ -27,7 +27,7 @@ func (m *Main) printClocks(r *scenario.Result, clocks string) error {
 	out := bufio.NewWriter(m.Stdout) // tabwriter makes one write per cell
 	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	if clocks == vectorClocks {
-		fmt.Fprint(t, sprintNamed(w.Protocol().System, "\t\t%v\n", ids[:order.Nodes()]))
+		fmt.Fprint(t, sprintNamed(w.Protocol(), "\t\t%v\n", ids[:order.Nodes()]))
 	}
 	for k := sim.EventID(1); k <= w.Count(); k++ {
 		if !order.Has(k) {
@@ -37,7 +37,7 @@ func (m *Main) printClocks(r *scenario.Result, clocks string) error {
 		if clocks == lamportClocks {
 			clock = fmt.Sprint(order.Lamport(k))
 		}
-		fmt.Fprint(t, sprintNamed(w.Protocol().System, "%v\t%v\t%s\t%s\n", e.At, ids[e.Node], clock, describeEvent(w, trace, e)))
+		fmt.Fprint(t, sprintNamed(w.Protocol(), "%v\t%v\t%s\t%s\n", e.At, ids[e.Node], clock, describeEvent(w, trace, e)))
 	}
 	return errors.Join(t.Flush(), out.Flush())
 }

@@ -49,7 +49,7 @@ type timedLine struct {
 
 // compare runs two scenarios until the later one ends, and prints them on one timeline.
 func (m *Main) compare(name string, o runOptions) int {
-	first, err := m.readWithSeed(name, o.seed)
+	first, err := changeable(m.readWithSeed(name, o.seed))
 	if err != nil {
 		return m.invalidScenario(name, err)
 	}
@@ -101,7 +101,7 @@ func (m *Main) other(first *scenario.Script, o runOptions) (*scenario.Script, er
 		return first.In(p)
 	}
 	if !isSettings(o.against) {
-		return m.readWithSeed(o.against, o.seed)
+		return changeable(m.readWithSeed(o.against, o.seed))
 	}
 	words, err := engine.Words(o.against)
 	if err != nil {

@@ -147,7 +147,7 @@ func (m *Main) readSandboxOrScenario(name string) (*scenario.Script, error) {
 	case p != nil:
 		return scenario.Parse(p.Sandbox.Scenario, m.lookup)
 	}
-	script, err := m.Read(name)
+	script, err := changeable(m.Read(name))
 	if _, missing := os.Stat(name); err != nil && missing != nil && name != "-" && !strings.Contains(name, "/") {
 		var names []string
 		for _, e := range m.Entries {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -13,6 +14,9 @@ import (
 // printConsistency prints which consistency models the run's first branch meets, with a witness for each violation.
 func (m *Main) printConsistency(r *scenario.Result) error {
 	w := r.Main().Recording().Head()
+	if w.Protocol().Recorded != nil {
+		return errors.New("--consistency: a recording is checked only against the model that its test chose; see simtest.Options")
+	}
 	model := w.Protocol().Model
 	if model == nil || model.Accesses == nil {
 		return fmt.Errorf("--consistency: the clients of %s don't read and write keys; try replication/goes-back", w.Protocol().Name)

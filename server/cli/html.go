@@ -6,6 +6,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/link"
 	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
 )
 
 // An HTMLWriter writes one HTML file that holds the player and a run of a protocol, and opens at a moment of that run.
@@ -14,16 +15,20 @@ type HTMLWriter func(w io.Writer, p *engine.Protocol, moment link.Link) error
 // htmlFormat is the value of run's --format that uses [Main.HTML].
 const htmlFormat = "html"
 
-// printHTML prints a file that opens at the start of a scenario, with all its branches.
+// printHTML prints a file that opens at the start of a scenario, with all its branches, or at a recording's failure.
 func (m *Main) printHTML(r *scenario.Result) error {
-	start, err := r.Main().Recording().Replay(0)
+	var at engine.Moment
+	if recording := r.Script.Cluster.Protocol.Recorded; recording != nil {
+		at = recording.Result
+	}
+	start, err := r.Main().Recording().Replay(sim.EventID(at.Event))
 	if err != nil {
 		return err
 	}
 	script := *r.Script
 	script.Golden, script.HasGolden = "", false
 	return m.HTML(m.Stdout, script.Cluster.Protocol, link.Link{
-		Branch: r.Main().Branch().Name, Event: start.Count(), Hash: start.Hash(), Text: script.String(),
+		Branch: r.Main().Branch().Name, Event: start.Count(), Time: at.At, Hash: start.Hash(), Text: script.String(),
 	})
 }
 

@@ -25,7 +25,7 @@ func (m *Main) printLogs(r *scenario.Result) error {
 		if l.Below.Event > 0 {
 			text += fmt.Sprintf(" [caused by %v at %v, below]", l.Below.Node, l.Below.At)
 		}
-		fmt.Fprint(t, sprintNamed(r.Script.Cluster.Protocol.System, "%v\t%v\t%s\n", l.At, l.Node, text))
+		fmt.Fprint(t, sprintNamed(r.Script.Cluster.Protocol, "%v\t%v\t%s\n", l.At, l.Node, text))
 	}
 	return errors.Join(t.Flush(), out.Flush())
 }

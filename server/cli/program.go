@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/protocols/compose"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/recorded"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/scenario/charset"
 	"quorumlab/protocols/script"
@@ -17,9 +18,10 @@ import (
 	"quorumlab/server/internal/textfile"
 )
 
-// lookup finds protocols for the scenario parser. Unlike m.protocol, it accepts programs, and systems even if no entry has their scenarios.
+// lookup finds protocols for the scenario parser. Unlike m.protocol, it accepts programs and recordings, and systems even if no entry
+// has their scenarios.
 func (m *Main) lookup(name string) *engine.Protocol {
-	return script.Lookup(compose.Lookup(m.protocol))(name)
+	return recorded.Lookup(script.Lookup(compose.Lookup(m.protocol)))(name)
 }
 
 // lookupWith is like lookup, but a text with p's program gets p itself.
@@ -34,7 +36,7 @@ func (m *Main) lookupWith(p *engine.Protocol) func(string) *engine.Protocol {
 
 // programText prepares the contents of a file for the parser if they are a program, and returns any other text unchanged.
 func programText(name, text string) string {
-	if len(text) > 2*scenario.TextMax {
+	if len(text) > 2*scenario.TextMax || scenario.IsRecording(text) {
 		return text
 	}
 	decoded := charset.Decode([]byte(text))
@@ -54,12 +56,20 @@ func namesProgram(name string) bool {
 	return name == "-" || textfile.IsProgram(name) || err == nil && !info.IsDir()
 }
 
+// changeable passes on the result of reading a scenario, but refuses a recording.
+func changeable(s *scenario.Script, err error) (*scenario.Script, error) {
+	if err == nil && s.Cluster.Protocol.Recorded != nil {
+		return nil, sim.ErrReadOnly
+	}
+	return s, err
+}
+
 // readProgram parses the file that check was given.
 func (m *Main) readProgram(name string) (*scenario.Script, error) {
 	if _, err := os.Stat(name); name != "-" && !namesSystem(name) && errors.Is(err, fs.ErrNotExist) {
 		return nil, errors.New("no such file")
 	}
-	s, err := m.Read(name)
+	s, err := changeable(m.Read(name))
 	if err == nil && s.Cluster.Protocol.Program == nil && s.Cluster.Protocol.System == nil {
 		err = fmt.Errorf("it has no program; to search from the end of this scenario, use `%s check %s --from %s`", m.Name, s.Cluster.Protocol.Name, name)
 	}
@@ -74,6 +84,9 @@ func (m *Main) readFrom(p *engine.Protocol, o checkOptions) (*scenario.Script, e
 	text, err := m.text(o.from)
 	if err != nil {
 		return nil, err
+	}
+	if scenario.IsRecording(text) {
+		return nil, sim.ErrReadOnly
 	}
 	preamble := ""
 	if program, _ := scenario.CutProgram(scenario.Text(text)); program == "" && p.Program != nil {
@@ -147,6 +160,11 @@ func withComments(p *engine.Protocol, comments, text string) string {
 // reportFailures prints a run's failures, and the call stack of a program that failed.
 func (m *Main) reportFailures(name string, r *scenario.Result) {
 	for _, f := range r.Failures() {
+		if recording := r.Script.Cluster.Protocol.Recorded; recording != nil {
+			m.printErrors("run", name, f.Text, nil)
+			fmt.Fprint(m.Stderr, indented("    ", recording.Detail))
+			continue
+		}
 		m.reportError(name, f)
 		i := slices.IndexFunc(r.Branches, func(b *scenario.Runner) bool { return b.Ending() != nil && b.Ending().Line == f.Line })
 		if i >= 0 && f.Line > 0 {

@@ -17,6 +17,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/link"
 	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
 	"quorumlab/protocols/tracing"
 	"quorumlab/wasm/answer"
 )
@@ -236,11 +237,18 @@ func (m *Main) file(name, kind string, builtIn []string) (string, error) {
 // readLimited reads slightly more than the largest valid scenario in UTF-16, so that endless input is rejected as too long.
 func readLimited(r io.Reader) (string, error) {
 	b, err := io.ReadAll(io.LimitReader(r, 2*scenario.TextMax+3))
+	if err == nil && len(b) > 2*scenario.TextMax && scenario.IsRecording(string(b)) { // which has a larger limit
+		rest, err := io.ReadAll(io.LimitReader(r, scenario.RecordingMax))
+		return string(b) + string(rest), err
+	}
 	return string(b), err
 }
 
 // withSettings returns the scenario with values overriding those on its cluster line.
 func (m *Main) withSettings(s *scenario.Script, values []scenario.Given) (*scenario.Script, error) {
+	if s.Cluster.Protocol.Recorded != nil {
+		return nil, sim.ErrReadOnly
+	}
 	alone := scenario.Cluster{Protocol: s.Cluster.Protocol, Given: values}
 	if parsed, err := scenario.Parse(alone.String(), m.lookupWith(s.Cluster.Protocol)); err == nil { // an alias replaces the parameter that it names
 		values = parsed.Cluster.Given
@@ -377,7 +385,7 @@ func branchToJSON(b *scenario.Runner) jsonBranch {
 	system := b.Recording().Head().Protocol().System
 	if e := b.Ending(); e != nil {
 		t.Ended = &jsonEnding{Reason: string(e.Reason), Name: e.Name, Text: system.Display(e.Text)}
-		if e.Line > 0 {
+		if e.Line > 0 || b.Recording().Head().Protocol().Recorded != nil {
 			t.Ended.Line, t.Ended.Calls = e.Line, e.Stack
 		}
 	}

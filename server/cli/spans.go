@@ -31,7 +31,7 @@ func (m *Main) printSpans(r *scenario.Result, carry tracing.Carry) error {
 		if i > 0 {
 			fmt.Fprintln(t)
 		}
-		f := waterfall{s.Asked, max(s.Last(), s.Asked+1), r.Script.Cluster.Protocol.System}
+		f := waterfall{s.Asked, max(s.Last(), s.Asked+1), r.Script.Cluster.Protocol}
 		f.print(t, s, 0)
 	}
 	return errors.Join(t.Flush(), out.Flush())
@@ -40,12 +40,12 @@ func (m *Main) printSpans(r *scenario.Result, carry tracing.Carry) error {
 // A waterfall is the time range of one trace's axis.
 type waterfall struct {
 	from, until engine.Time
-	system      *engine.System
+	protocol    *engine.Protocol
 }
 
 // print prints a span and its descendants.
 func (f waterfall) print(w io.Writer, s *tracing.Span, depth int) {
-	fmt.Fprintf(w, "%s\t%s\t%s\n", f.label(s, depth), f.bar(s), f.system.Display(timing(s)))
+	fmt.Fprintf(w, "%s\t%s\t%s\n", f.label(s, depth), f.bar(s), f.protocol.Display(timing(s)))
 	for _, c := range s.Within {
 		f.print(w, c, depth+1)
 	}
@@ -76,7 +76,7 @@ func (f waterfall) label(s *tracing.Span, depth int) string {
 	if !s.Operation() {
 		who += " → " + s.To.String()
 	}
-	text := []rune(strings.Repeat("  ", min(depth, waterfallDepth)) + f.system.Display(who+": "+engine.Plain(s.Name)))
+	text := []rune(strings.Repeat("  ", min(depth, waterfallDepth)) + f.protocol.Display(who+": "+engine.Plain(s.Name)))
 	if len(text) > waterfallLabel {
 		text = append(text[:waterfallLabel-1], '…')
 	}

@@ -13,9 +13,9 @@ import (
 	"quorumlab/protocols/sim"
 )
 
-// sprintNamed is fmt.Sprintf for output about a run. It names a system's machines.
-func sprintNamed(s *engine.System, format string, args ...any) string {
-	return s.Display(fmt.Sprintf(format, args...))
+// sprintNamed is fmt.Sprintf for output about a run. It names a system's machines and a recording's hosts.
+func sprintNamed(p *engine.Protocol, format string, args ...any) string {
+	return p.Display(fmt.Sprintf(format, args...))
 }
 
 // namesSystem reports whether an argument of check is meant as a built-in system.

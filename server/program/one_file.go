@@ -17,6 +17,7 @@ import (
 	"quorumlab/protocols/all/core"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/link"
+	"quorumlab/protocols/recorded"
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/assets"
 )
@@ -69,6 +70,9 @@ func (m *Main) writeOneFile(w io.Writer, p *engine.Protocol, l link.Link) error 
 		Title: oneFileTitle(p, l.Text), Start: l.Text, Module: module,
 		Moment: savedMoment{Build: build, Branch: l.Branch, Event: int64(l.Event), Time: int64(l.Time), Hash: fmt.Sprintf("%016x", l.Hash), Text: l.Text},
 	}
+	if p.Recorded != nil { // it can be large, and nothing changes it
+		run.Start = ""
+	}
 	data, err := json.Marshal(run) // it escapes "<", so users' text can't end its element
 	if err != nil {
 		return err
@@ -82,6 +86,8 @@ func (m *Main) writeOneFile(w io.Writer, p *engine.Protocol, l link.Link) error 
 // moduleOf names the WebAssembly module that runs a protocol.
 func (m *Main) moduleOf(p *engine.Protocol) string {
 	switch {
+	case p.Recorded != nil:
+		return recorded.Module
 	case p.Program != nil:
 		return scenario.Scripted
 	case m.isOwn(p.Name) || all.Protocol(p.Name) == nil:

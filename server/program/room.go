@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/recorded"
 	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/script"
@@ -90,7 +91,7 @@ func (o *guestOptions) setServers(text string) error {
 
 // enterRoom opens or joins a room and stays until it is time to leave. ok is false if a --do command had no effect.
 func (m *Main) enterRoom(ctx context.Context, how, what string, o guestOptions) (ok bool, err error) {
-	c := guest.Config{Servers: o.servers, Protocol: script.Lookup(m.protocol), Build: m.Build, Agree: true, Say: m.printStatus}
+	c := guest.Config{Servers: o.servers, Protocol: recorded.Lookup(script.Lookup(m.protocol)), Build: m.Build, Agree: true, Say: m.printStatus}
 	if !o.hash {
 		c.Entry = func(r *roomlog.Room, e roomlog.Entry, out roomlog.Outcome) {
 			fmt.Fprintln(m.Stdout, guest.Line(r, e, out))

@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"time"
 
+	"quorumlab/protocols/recorded"
 	"quorumlab/protocols/script/declare"
 	"quorumlab/server"
 	"quorumlab/server/assets"
@@ -119,7 +120,7 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 	}()
 	serverOf := func(files *assets.Assets) (_ *server.Server, err error) {
 		if !files.Provisional() {
-			if shared, err = o.rooms.open(files, declare.Lookup(m.protocol), m.shareModule, o.url, log); err != nil {
+			if shared, err = o.rooms.open(files, recorded.Lookup(declare.Lookup(m.protocol)), m.shareModule, o.url, log); err != nil {
 				return nil, err
 			}
 		}

@@ -29,6 +29,9 @@ func frameFits(e *roomlog.Entry, size int) roomlog.Void {
 
 // scenarioFits returns why a room can't take this scenario. Call it before parsing one.
 func scenarioFits(text string) roomlog.Void {
+	if len(text) > wire.ScenarioMax && scenario.IsRecording(text) {
+		return roomlog.Void{Reason: roomlog.Limit, Say: "This run is too large for a room: a recording must fit in 64 kB. Share the file instead."}
+	}
 	if len(text) > wire.ScenarioMax {
 		return tooLarge
 	}

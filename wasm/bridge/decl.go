@@ -155,6 +155,12 @@ func (d *doc) declare(p *engine.Protocol) {
 					d.kstr("title", x.Title)
 				})
 			}
+			for i := 0; p.Recorded != nil && i < len(p.Recorded.Checks); i++ {
+				d.object(func() {
+					d.kstr("name", p.Recorded.Checks[i].Name)
+					d.kstr("title", p.Recorded.Checks[i].Title)
+				})
+			}
 			if p.Model != nil && !p.Model.Measured {
 				d.object(func() {
 					d.kstr("name", linearizable.Name)
@@ -164,6 +170,7 @@ func (d *doc) declare(p *engine.Protocol) {
 		})
 		d.kstr("assumes", p.Assumes.Sentence())
 		d.declareSandbox(p.Sandbox)
+		d.declareRecording(p.Recorded)
 	})
 }
 

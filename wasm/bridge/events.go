@@ -50,7 +50,7 @@ func (s *session) event(d *doc, k sim.EventID, ops turns) {
 	}
 	s.effects(d, e, ops.summarizer)
 	ops.write(d, k)
-	if end := w.Ending(); end != nil && end.Reason == sim.Violation && end.Event == k {
+	if end := violationAt(w, k); end != nil {
 		d.key("bad")
 		d.open('{')
 		d.kstr("name", end.Name)

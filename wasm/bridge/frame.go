@@ -97,6 +97,7 @@ func (s *session) frame(d *doc, w *sim.World, at sim.Position) {
 					}
 				})
 			}
+			d.recordedChecks(p.Recorded, w.Count())
 			if w.Promised() {
 				s.clients(d, w)
 			}

@@ -68,6 +68,8 @@ func (b *Bridge) Handle(request []byte) (answer []byte) {
 	most := requestMax
 	if strings.HasPrefix(string(request[:min(len(request), 5)]), "fold ") {
 		most = foldMax
+	} else if b.lookup(scenario.Recordings) != nil {
+		most += scenario.RecordingMax
 	}
 	if len(request) > most {
 		return d.failure(say.Errorf("the request is too large: %d bytes (limit %d)", len(request), most))
@@ -166,7 +168,9 @@ func (b *Bridge) answer(d *doc, verb string, args []string, body string) error {
 		b.dropSurvey(args[0])
 		return nil
 	}
-	d.system = s.script.Cluster.Protocol.System
+	if d.protocol = s.script.Cluster.Protocol; d.protocol.Recorded != nil && needsCode(verb) {
+		return sim.ErrReadOnly
+	}
 	if verb == "survey" {
 		return b.survey(d, args[0], args[1:])
 	}
@@ -201,7 +205,7 @@ func (b *Bridge) openSession(d *doc, verb string, args []string, body string) er
 	if err != nil {
 		return err
 	}
-	s.bulkOf, d.system = b.bulkOf, s.script.Cluster.Protocol.System
+	s.bulkOf, d.protocol = b.bulkOf, s.script.Cluster.Protocol
 	if err := s.begin(args); err != nil {
 		return err
 	}

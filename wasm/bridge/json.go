@@ -13,7 +13,7 @@ type doc struct {
 	b    []byte
 	more bool // a comma stands before the next value
 
-	system *engine.System // whose machine names replace node IDs in strings; nil for other protocols
+	protocol *engine.Protocol // whose names of machines or hosts replace node IDs in strings; may be nil
 }
 
 func (d *doc) comma() {
@@ -43,7 +43,7 @@ func (d *doc) key(k string) {
 
 func (d *doc) str(s string) {
 	d.comma()
-	d.b = appendString(d.b, d.system.Display(s))
+	d.b = appendString(d.b, d.protocol.Display(s))
 }
 
 func (d *doc) bytes(s []byte) {

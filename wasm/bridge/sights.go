@@ -20,7 +20,7 @@ func (s *session) sights(d *doc, args []string, budget int) error {
 	}
 	var node engine.NodeID
 	if len(args) > 3 {
-		node, _ = engine.ParseID(d.system.ResolveText(args[3])) // an argument such as events=N is none
+		node, _ = engine.ParseID(d.protocol.System.ResolveText(args[3])) // an argument such as events=N is none
 	}
 	var recs [2]*sim.Recording
 	var at [2]sim.EventID

@@ -19,7 +19,7 @@ func (d *doc) stage(w *sim.World, harms []sim.HarmCount) {
 	d.key("stage")
 	d.scene(s)
 	names := phrase.Names{}
-	if names.AddFrom(s); len(names) > 0 && w.Protocol().System == nil { // a system's IDs are sent as their names
+	if names.AddFrom(s); len(names) > 0 && w.Protocol().System == nil && w.Protocol().Recorded == nil { // their IDs are sent as their names
 		d.key("names")
 		d.object(func() {
 			for _, c := range s.Cards {

@@ -208,6 +208,8 @@ func (s *session) end() engine.Time {
 	}
 	settled := last + engine.Time(sandbox.Settle(s.script.Cluster.Protocol))
 	switch {
+	case s.script.Cluster.Protocol.Recorded != nil:
+		return s.script.Cluster.Protocol.Recorded.End
 	case s.mirror != nil && !s.plays():
 		return noEnd
 	case s.challenge != nil:

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/recorded"
 )
 
 // Names are the main packages under wasm/, in the order in which the build's hash runs over them.
@@ -20,7 +21,7 @@ func Names() (names []string) {
 	for _, m := range all.Modules() {
 		names = append(names, m.Name)
 	}
-	names = append(names, Script)
+	names = append(names, Script, recorded.Module)
 	// The build ID hashes the modules in the order of their file names, in which system-raft.wasm precedes system.wasm.
 	slices.SortFunc(names, func(a, b string) int { return strings.Compare(a+".wasm", b+".wasm") })
 	return names

@@ -79,6 +79,9 @@ type Teller struct {
 // Tell returns the story of a source. If the budget runs out, done is false and the story has no harm and no outcome; call again.
 func (t *Teller) Tell(src Source, budget int) (s Story, done bool) {
 	t.begin(src, budget)
+	if r := t.head.Protocol().Recorded; r != nil {
+		return t.recorded(r), true
+	}
 	t.budget -= t.scan.advance(t.Recording, t.Last, t.budget)
 	var onsets []onset
 	var lostAt map[engine.OpID]engine.Time

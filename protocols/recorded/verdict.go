@@ -1,0 +1,154 @@
+package recorded
+
+import (
+	"cmp"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/history"
+	"quorumlab/protocols/internal/recording"
+)
+
+// faultChaptersMax is how many faults begin a chapter: the last ones before the failure.
+const faultChaptersMax = 5
+
+func verdictOf(o history.Outcome) engine.Verdict {
+	switch o {
+	case history.Holds:
+		return engine.Good
+	case history.Violated:
+		return engine.Broken
+	}
+	return engine.Degraded
+}
+
+func (r *replay) summary() *engine.Recorded {
+	v := &r.verdict
+	info := &engine.Recorded{Seed: r.Seed, End: r.End, Verdict: verdictOf(v.Outcome), Result: r.moment(v.Step), Detail: plainLines(v.Detail),
+		Checks: r.checks(), Chapters: r.chapters()}
+	for _, h := range r.hosts {
+		info.Hosts = append(info.Hosts, h.Name)
+	}
+	if info.Result.Name, info.Result.Text = v.Title, v.Text; v.Outcome == history.Holds {
+		var sentences []string
+		for _, c := range info.Checks {
+			sentences = append(sentences, c.Title+".")
+		}
+		info.Result.Name, info.Result.Text = "no failure in this run", strings.Join(sentences, " ")
+	}
+	return info
+}
+
+// plainLines escapes control characters, other than newlines and indentation.
+func plainLines(text string) string {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		rest := strings.TrimLeft(line, "\t")
+		lines[i] = line[:len(line)-len(rest)] + engine.Plain(rest)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// checks lists what was checked. A run without a verdict gets no check mark at all.
+func (r *replay) checks() (checks []engine.RecordedCheck) {
+	v := r.verdict
+	if v.Outcome == history.NotChecked {
+		return []engine.RecordedCheck{{Name: "test", Title: "The test's checks", Says: v.Title + ": " + v.Text, Verdict: engine.Degraded}}
+	}
+	operations, applies := v, true
+	if len(v.Ops) == 0 {
+		operations, applies = r.CheckHistory()
+	}
+	if applies {
+		checks = append(checks, r.historyCheck(operations))
+	}
+	assertions := engine.RecordedCheck{Name: "assertions", Title: "No assertion fails, and no host panics"}
+	if e := r.Failure(); e != nil && e.Kind != recording.Abort {
+		assertions.Verdict, assertions.Says, assertions.Event = engine.Broken, engine.Plain(e.Name), r.moment(len(r.Steps)-1).Event
+	} else if v.Outcome != history.Holds {
+		return checks // the recording may have been cut before an assertion failed
+	}
+	return append(checks, assertions)
+}
+
+func (r *replay) historyCheck(v recording.Verdict) engine.RecordedCheck {
+	c := engine.RecordedCheck{Name: string(r.Consistency), Title: "The history has " + string(r.Consistency) + " consistency",
+		Verdict: verdictOf(v.Outcome), Says: cmp.Or(v.Text, say.Count(len(r.Ops), "operation", "operations")), Event: r.moment(v.Step).Event}
+	switch r.Consistency {
+	case history.Linearizability:
+		c.Title = "The history is linearizable"
+	case history.ReadsConverged:
+		c.Title = "The clients' reads converge"
+	}
+	for _, op := range v.Ops {
+		c.Ops = append(c.Ops, op+1)
+	}
+	return c
+}
+
+func (r *replay) chapters() []engine.Moment {
+	var faults []engine.Moment
+	for i := 0; i < len(r.Steps) && i != r.verdict.Step; i++ {
+		if s := &r.Steps[i]; s.Fault != nil {
+			title, _ := faultText(s.Fault)
+			faults = append(faults, engine.Moment{Event: int64(r.events[i]), At: s.At, Name: s.Fault.Verb, Text: title})
+		}
+	}
+	chapters := append([]engine.Moment{{Event: int64(len(r.hosts)), Text: "Start"}}, faults[max(0, len(faults)-faultChaptersMax):]...)
+	if failure := r.moment(r.verdict.Step); failure.Happened() {
+		failure.Text = capital(r.verdict.Title)
+		chapters = append(chapters, failure)
+	}
+	return chapters
+}
+
+// capital is for a verdict's title, which starts with a lower-case word of ours.
+func capital(title string) string { return string(title[0]-'a'+'A') + title[1:] }
+
+// answer returns the protocol's Answer. Its counters follow the run, and its verdict is on the whole recording.
+func (r *replay) answer(info *engine.Recorded) func(*engine.Answer) {
+	counters, why, title := r.counters(), r.why(), capital(info.Result.Name)
+	if info.Result.Happened() {
+		title += " at " + recording.Seconds(info.Result.At)
+	} else if info.Verdict == engine.Degraded {
+		title = "This run has no verdict"
+	}
+	return func(a *engine.Answer) {
+		for _, c := range counters {
+			a.Count(c.name, "%", c.times.upTo(a.Now))
+		}
+		a.Conclude(info.Verdict, [...]string{"Passed", "Not checked", "Failed"}[info.Verdict], "%.", title)
+		a.Detail, a.Why = info.Result.Text, why
+	}
+}
+
+type counter struct {
+	name  string
+	times times
+}
+
+// counters returns those that count anything in this run, and always the one for messages.
+func (r *replay) counters() []counter {
+	var lost times
+	of := map[recording.EventKind]times{}
+	for i := range r.Steps {
+		s := &r.Steps[i]
+		if loss(s) != "" {
+			lost = append(lost, s.At)
+		}
+		for _, e := range s.Events {
+			of[e.Kind] = append(of[e.Kind], s.At)
+		}
+	}
+	counters := []counter{{"Messages sent", of[recording.Send]}}
+	for _, c := range []counter{
+		{"Messages lost", lost}, {"Operations succeeded", of[recording.OK]}, {"Rejected", of[recording.Reject]},
+		{"Outcome unknown", of[recording.Unknown]},
+	} {
+		if len(c.times) > 0 {
+			counters = append(counters, c)
+		}
+	}
+	return counters
+}
