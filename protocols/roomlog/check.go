@@ -12,7 +12,7 @@ import (
 
 // Check judges what only a reader with the entry's protocol can, and returns the entry as it is to be written. From PlayingVersion on the
 // fold reads no scenario, action or rule, so a log's writer calls this first; a run refuses whatever has got past it. For earlier
-// versions it returns the entry as it is.
+// versions it returns the entry as it is, unless that would change a recording.
 func (r *Room) Check(e Entry) (Entry, Void) {
 	var err error
 	goesOn := r.playing() && (e.Is == "scenario" || e.Is == "revise")
@@ -24,9 +24,9 @@ func (r *Room) Check(e Entry) (Entry, Void) {
 		if s, err = r.parse(e.Scenario); err == nil {
 			e.Name = s.Cluster.Protocol.Title
 		}
-	case !r.playing():
 	case r.changesRecording(&e):
 		err = sim.ErrReadOnly
+	case !r.playing():
 	case e.Is == "own":
 		e.Node = r.System().ResolveText(e.Node)
 	case e.Is == "act" || e.Is == "incident":

@@ -77,7 +77,7 @@ func same(t *testing.T, what string, r io.Reader, want []byte) {
 func TestTheBuildIsTheHashOverAllEnginesInTheOrderOfTheirNames(t *testing.T) {
 	a := built(t)
 	whole := sha256.New()
-	for _, name := range []string{"copies.wasm", "core.wasm", "members.wasm", "operations.wasm", "raft.wasm", "script.wasm", "services.wasm", "stores.wasm", "system-raft.wasm", "system.wasm", "systems.wasm"} {
+	for _, name := range []string{"copies.wasm", "core.wasm", "members.wasm", "operations.wasm", "raft.wasm", "recorded.wasm", "script.wasm", "services.wasm", "stores.wasm", "system-raft.wasm", "system.wasm", "systems.wasm"} {
 		f, ok := a.manifest.File(name)
 		if !ok {
 			t.Fatalf("there is no %s", name)

@@ -142,6 +142,9 @@ func (m *Main) opening(name string, from *engine.Time) (o wire.Opening, err erro
 		return o, err
 	}
 	o.Lesson = catalog.Scenario{Name: name}.Lesson()
+	if r := script.Cluster.Protocol.Recorded; r != nil && from == nil {
+		from = &r.End
+	}
 	if from != nil {
 		if len(script.Branches) > 1 {
 			m.printStatus("This scenario has branches. The room plays only its main branch.")

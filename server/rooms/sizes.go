@@ -13,7 +13,8 @@ import (
 // so that one that is too large for a room is refused without closing its author's connection.
 const readMax = 2 * scenario.TextMax
 
-var tooLarge = roomlog.Void{Reason: roomlog.Limit, Say: "This run is too large for a room: its scenario and any program must fit in 64 kB."}
+var tooLarge = roomlog.Void{Reason: roomlog.Limit,
+	Say: "This run is too large for a room: its scenario and any program must fit in 64 kB. Share it as a file instead."}
 
 // frameFits returns why an entry may not arrive in a frame of this size. A scenario is measured by encode instead.
 func frameFits(e *roomlog.Entry, size int) roomlog.Void {
@@ -29,9 +30,6 @@ func frameFits(e *roomlog.Entry, size int) roomlog.Void {
 
 // scenarioFits returns why a room can't take this scenario. Call it before parsing one.
 func scenarioFits(text string) roomlog.Void {
-	if len(text) > wire.ScenarioMax && scenario.IsRecording(text) {
-		return roomlog.Void{Reason: roomlog.Limit, Say: "This run is too large for a room: a recording must fit in 64 kB. Share the file instead."}
-	}
 	if len(text) > wire.ScenarioMax {
 		return tooLarge
 	}

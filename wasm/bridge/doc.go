@@ -402,4 +402,19 @@
 //	"alias":"linger.ms:ms" and "values":"-1=all" are the real system's keys and values, as in the tags of engine.Field.
 //	"required":true marks a key=value field that a line must give.
 //	types: int bool string duration node, or a named type's name for a string
+//
+// # Recordings
+//
+// In the module recorded, the text of open and check is a recording of real code, of up to 16 MiB. Its Decl also has:
+//
+//	"recording":{"seed":"5","end":805000,"verdict":"broken","title":"stale read","text":"…","detail":"…","event":35,"t":805000}
+//
+// The verdict is good, broken, or degraded for a run that was aborted or checked nothing. event and t locate the failure, if one event
+// shows it, and detail may be a stack. The run is read-only: act, branch, name, incident, vary, fix, challenge, judge and survey fail.
+//
+// Node IDs are the hosts' names, and all texts are to be shown as they are. Each host has a silent start at time 0. Every later event
+// is a step of the recording, and its first note or aside says what began it. Further notes that begin with "HOST logs: " are logs, and
+// those of the form "HOST: name = value" are fields. A loss or refusal is an event of the kind lost. A timer is either "retransmit",
+// caused by the original send, or "wake cause=unknown". The action "end" is the test ending the run. Events may follow the one that
+// "ended" names, and a message that lands after the end never arrives.
 package bridge

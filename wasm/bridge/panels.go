@@ -56,6 +56,9 @@ func traces() (all []runPanel) {
 
 // context writes a message's traceparent header.
 func (s *session) context(d *doc, id string) error {
+	if s.script.Cluster.Protocol.Recorded != nil { // headers are not recorded
+		return nil
+	}
 	var m sim.MsgID
 	if err := m.ParseLiteral(id); err != nil {
 		return err

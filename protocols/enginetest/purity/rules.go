@@ -15,12 +15,13 @@ func forEngines() []string {
 
 // notEngines are the folders below protocols that hold no engine.
 func notEngines() []string {
-	return []string{"engine", "sim", "scenario", "enginetest", "all", "search", "history", "causality", "challenge", "configfile", "conformance", "cost", "experiment", "export", "link", "roleplay", "roomlog", "script", "tracing"}
+	return []string{"engine", "sim", "scenario", "enginetest", "all", "search", "history", "causality", "challenge", "configfile", "conformance", "cost", "experiment", "export", "link", "recorded", "roleplay", "roomlog", "script", "simtest", "tracing"}
 }
 
-// systemTools are the packages below compose that read or drive a run, and take no part in it.
+// systemTools are the packages below compose and internal that read or drive a run, and take no part in it.
 func systemTools() []string {
-	return []string{"quorumlab/protocols/compose/edit", "quorumlab/protocols/compose/exercise", "quorumlab/protocols/compose/inspect"}
+	return []string{"quorumlab/protocols/compose/edit", "quorumlab/protocols/compose/exercise", "quorumlab/protocols/compose/inspect",
+		"quorumlab/protocols/internal/recording"}
 }
 
 // forTests are the packages that only the tests of engines import.
