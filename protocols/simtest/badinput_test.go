@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -73,12 +74,18 @@ func TestBadInputEndsWithAnExplanationAndARecording(t *testing.T) {
 		"exit": {func(*Cluster, *Node) { os.Exit(0) }, `^fatal error: .*exit status 0.*os.Exit`},
 		"exit after a crash": {func(c *Cluster, n *Node) { c.Do("crash shop"); log.Fatal(post(n, "http://bank/")) },
 			`^run aborted: a crashed host ended the test process`},
-		"unknown host":   {do("crash bnak"), `^run aborted: {.*c.Do.*}: .*unknown host bnak; the hosts are bank, shop`},
-		"unknown action": {do("crsh bank"), `{.*c.Do.*}: .*expected one of crash, restart, partition`},
-		"empty action":   {do(""), `{.*c.Do.*}: .*expected one of crash`},
-		"still running":  {do("restart bank"), `{.*c.Do.*}: .*crash it first`},
-		"pause":          {do("pause bank"), `{.*c.Do.*}: .*pause is not supported`},
-		"skew":           {do("skew bank offset=1s"), `{.*c.Do.*}: .*skew is not supported`},
+		"panic in a shutdown hook": {func(c *Cluster, n *Node) {
+			context.AfterFunc(n.Context(), func() { panic("hook") })
+			c.Do("crash shop")
+		},
+			`^run aborted: a crashed host ended the test process\n.*\npanic: hook`},
+		"panic after another's crash": {func(c *Cluster, _ *Node) { c.Do("crash bank"); go panic("mine") }, `^fatal error: .*mine`},
+		"unknown host":                {do("crash bnak"), `^run aborted: {.*c.Do.*}: .*unknown host bnak; the hosts are bank, shop`},
+		"unknown action":              {do("crsh bank"), `{.*c.Do.*}: .*expected one of crash, restart, partition`},
+		"empty action":                {do(""), `{.*c.Do.*}: .*expected one of crash`},
+		"still running":               {do("restart bank"), `{.*c.Do.*}: .*crash it first`},
+		"pause":                       {do("pause bank"), `{.*c.Do.*}: .*pause is not supported`},
+		"skew":                        {do("skew bank offset=1s"), `{.*c.Do.*}: .*skew is not supported`},
 		"unknown URL": {func(_ *Cluster, n *Node) { n.HTTPClient().Get("http://bnak/") },
 			`{.*Get.*}: shop cannot dial "bnak:80": unknown host bnak; the hosts are bank, shop`},
 		"no port": {func(_ *Cluster, n *Node) { n.DialContext(n.Context(), "tcp", "bank") },

@@ -15,6 +15,11 @@ var (
 	keepFlag  = flag.Bool("simtest.keep", false, "save the last run as a recording even if it passes")
 )
 
+func exactFlagGiven() (given bool) {
+	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "simtest.exact" })
+	return given
+}
+
 // positiveFlag defines a flag whose value is 0 only if it was not given.
 func positiveFlag(name, usage string) *int {
 	n := new(int)

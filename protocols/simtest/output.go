@@ -36,18 +36,18 @@ func cutCrash(output string) (before, crash string) {
 }
 
 // causeOfDeath explains why a child ended in the middle of its run.
-func causeOfDeath(status, output string) recording.Event {
+func causeOfDeath(status, output string, inCrash bool) recording.Event {
 	before, crash := cutCrash(output)
 	message, rest, _ := strings.Cut(crash, "\n\n")
 	if lines := programLines(before); crash == "" && len(lines) > 0 {
 		message = lines[len(lines)-1]
 	}
+	stack, _, _ := strings.Cut(rest[max(0, strings.Index(rest, "goroutine ")):], "\n\n")
 	switch {
-	case strings.Contains(message, world.CrashMark):
-		return world.Abort("a crashed host ended the test process, because its connection failed\n"+
-			"A crashed host's goroutines keep running. They must return, and not panic or exit, once Node.Context is done.\n%s", message)
+	case inCrash || strings.Contains(message, world.CrashMark):
+		return world.Abort("a crashed host ended the test process\n"+
+			"A crashed host's goroutines keep running. They must return, and not panic or exit, once Node.Context is done.\n%s\n%s", message, stack)
 	case crash != "":
-		stack, _, _ := strings.Cut(rest[max(0, strings.Index(rest, "goroutine ")):], "\n\n")
 		return world.Panicked(message, stack)
 	case strings.HasPrefix(status, "signal"):
 		return world.Abort("the test process ended (%s); it may have run out of memory", status)

@@ -9,6 +9,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/exact"
 )
 
 // How much of a failed run its report shows.
@@ -42,7 +43,7 @@ func (j *job) report(which string, r *recording.Recording, v recording.Verdict, 
 	}
 	text := title + "\n  " + strings.Join(lines, "\n  ")
 	if printed := programLines(output); len(printed) > 0 {
-		text += "\nlast output:"
+		text += "\nlast output (the retry prints all of it):"
 		for _, line := range printed[max(0, len(printed)-reportOutputLines):] {
 			text += "\n  " + recording.Clip(line, reportLineBytes)
 		}
@@ -90,9 +91,14 @@ func describeReceipt(r *recording.Recording, m *recording.Message) string {
 }
 
 func (j *job) retryCommand(seed uint64) string {
-	words := []string{"go", "test", "-run", runPattern(j.t.Name()), fmt.Sprint("-simtest.seed=", seed)}
-	if *exactFlag {
-		words = append(words, "-simtest.exact")
+	words := []string{"go", "test"}
+	for _, name := range []string{"-race", "-tags"} {
+		if value := exact.BuildSetting(name); value != "" {
+			words = append(words, name+"="+value)
+		}
+	}
+	if words = append(words, "-run", runPattern(j.t.Name()), fmt.Sprint("-simtest.seed=", seed)); exactFlagGiven() {
+		words = append(words, fmt.Sprint("-simtest.exact=", j.Exact))
 	}
 	return shellLine(append(words, userArgs(startArgs)...)...)
 }

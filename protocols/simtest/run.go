@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -21,7 +22,7 @@ type Options struct {
 	Runs int
 
 	// Exact compiles the test to WebAssembly, where a seed repeats exactly as long as the test binary is unchanged, and a contended
-	// mutex can be held across I/O. It is about 20 times slower. -simtest.exact also turns it on.
+	// mutex can be held across I/O. It is about 20 times slower. -simtest.exact takes precedence.
 	Exact bool
 
 	// Consistency is the model that the operations of [Node.Read] and [Node.Write] must satisfy. The default is "linearizable".
@@ -48,7 +49,9 @@ type job struct {
 func Run(t *testing.T, options Options, test func(*Cluster)) {
 	t.Helper()
 	j := &job{Options: options, t: t, call: countCall(t), test: test}
-	j.Exact, j.Consistency = j.Exact || *exactFlag, cmp.Or(j.Consistency, history.Linearizability)
+	if j.Consistency = cmp.Or(j.Consistency, history.Linearizability); exactFlagGiven() {
+		j.Exact = *exactFlag
+	}
 	switch {
 	case test == nil:
 		t.Fatal("simtest: the function given to Run is nil")
@@ -92,6 +95,10 @@ func (j *job) trySeeds() {
 		r, output, err := s.run(uint64(first + i))
 		if err != nil {
 			j.t.Fatalf("simtest: %v", err)
+		}
+		if *seedFlag != 0 { // as in the default mode, the program's output is shown whole
+			fmt.Print(strings.Join(append(programLines(output), ""), "\n"))
+			output = ""
 		}
 		if v := r.Check(); v.Outcome != history.Holds {
 			j.t.Fatal(j.report(fmt.Sprint("seed ", r.Seed), r, v, output))

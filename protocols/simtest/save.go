@@ -33,6 +33,9 @@ func (j *job) save(r *recording.Recording) string {
 	if err != nil {
 		return fmt.Sprint("cannot save the recording: ", err)
 	}
+	if len(r.Hosts) == 0 { // there is nothing to step through
+		return "saved: " + base + ".txt"
+	}
 	saved, command := "saved: "+base+".txt\n", []string{"quorumlab", "run", base + ".txt", "--format", "html"}
 	if err := writePage(base+".html", command); err != nil {
 		return saved + "open:  " + err.Error() + "\n       " + shellLine(command...) + " > " + shellLine(base+".html")

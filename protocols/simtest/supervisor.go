@@ -78,11 +78,11 @@ func (s *supervisor) run(seed uint64) (r *recording.Recording, output string, er
 		return nil, "", err
 	}
 	repeatInputs(filepath.Join(dir, inputsFile))
-	r, err = world.Recover(string(stream), func() recording.Event {
+	r, err = world.Recover(string(stream), func(inCrash bool) recording.Event {
 		if stalled {
 			return world.Abort("%v\n%s", errStalled, stacks.BusyLoop)
 		}
-		return causeOfDeath(status, output)
+		return causeOfDeath(status, output, inCrash)
 	})
 	if err != nil {
 		return nil, "", fmt.Errorf("cannot read the recording of seed %d: %w\n%s", seed, err, output)

@@ -27,6 +27,7 @@ func rules() []rule {
 	return []rule{
 		// Pages whose examples are tested, and what only the core tests read
 		{paths: []string{"server/HOSTING.md", "server/internal/hostingtest"}, suites: []string{"hosting", "backup"}},
+		{paths: []string{"protocols/docs/simtest.md"}, suites: []string{"simtest"}},
 		{paths: []string{"web/README.md"}, suites: []string{"browser-embedding"}},
 		{paths: []string{"README.md", "*/*.md", "protocols/docs", "protocols/internal/layouttest", "server/cmd/bench", "server/cmd/cluster", "server/internal/completion", "server/internal/testplan", "web/pictures", "web/shots"}},
 
@@ -35,6 +36,9 @@ func rules() []rule {
 
 		// The runner of real servers is a module of its own, which make test-all checks. Only the core tests read its records.
 		{paths: []string{"protocols/realtest", "protocols/conformance"}},
+
+		// Tests of users' own code
+		{paths: []string{"protocols/simtest"}, suites: []string{"simtest"}},
 
 		// Python programs and labs
 		{paths: []string{"protocols/script", "protocols/script_docs.go", "lessons/labs", "wasm/script*", "wasm/internal/grading"}, suites: []string{"programs", "browser-labs"}},
@@ -124,6 +128,8 @@ func suites() []suite {
 		{name: "wasm-bridge", pkg: "wasm", tests: []string{"rooms_test.go", "TestARunThatReachesAGoalIsReported", "TestACounterexampleReplaysWithoutManualStepping"}},
 
 		{name: "programs", pkg: "wasm", tests: []string{"program_test.go"}},
+
+		{name: "simtest", pkg: "protocols/simtest", tests: []string{"badinput_test.go", "exact_test.go", "guide_test.go"}},
 
 		{name: "shapes", pkg: "web/drawtest", tests: []string{"TestDrawing"}},
 		{name: "drawing", pkg: "web/drawtest", tests: []string{"TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario"}, subtests: []string{"{protocol}", "^lesson$/{lesson}"}},

@@ -63,7 +63,7 @@ func Start(ctx context.Context, packageDir, tempDir string, env []string) (*Host
 	guest, host := filepath.Join(tempDir, "test.wasm"), filepath.Join(tempDir, "exacthost.exe")
 	common := []string{"-trimpath", "-buildvcs=false", "-race=false", "-cover=false", "-o"}
 	if out, err := goCommand([]string{"GOOS=wasip1", "GOARCH=wasm"},
-		slices.Concat([]string{"test", "-c", "-vet=off", "-tags=" + buildTags()}, common, []string{guest})...); err != nil {
+		slices.Concat([]string{"test", "-c", "-vet=off", "-tags=" + BuildSetting("-tags")}, common, []string{guest})...); err != nil {
 		return nil, compileError(out, err)
 	}
 	if out, err := goCommand(nil, slices.Concat([]string{"build"}, common, []string{host, hostPackage})...); err != nil {
@@ -76,10 +76,11 @@ func Start(ctx context.Context, packageDir, tempDir string, env []string) (*Host
 
 const hostPackage = "quorumlab/protocols/simtest/internal/exacthost"
 
-func buildTags() string {
+// BuildSetting returns the value of a flag, such as "-tags", with which this binary was built, or "".
+func BuildSetting(flag string) string {
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, s := range info.Settings {
-			if s.Key == "-tags" {
+			if s.Key == flag {
 				return s.Value
 			}
 		}

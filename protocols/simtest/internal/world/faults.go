@@ -26,7 +26,10 @@ func (w *World) inject(f *recording.Fault) error {
 	w.mu.Lock()
 	w.schedule(w.now(), func() {
 		err := w.apply(f)
-		w.schedule(w.now(), func() { result <- err })
+		w.schedule(w.now(), func() {
+			w.Recorder.heartbeat(w.now()) // tells Recover that the reaction is over
+			result <- err
+		})
 	})
 	w.mu.Unlock()
 	return <-result

@@ -170,7 +170,8 @@ func Abort(format string, args ...any) recording.Event {
 }
 
 // Recover reads what a Recorder wrote. If its process died before the end, the recording ends with the event that death returns.
-func Recover(stream string, death func() recording.Event) (*recording.Recording, error) {
+// inCrash says that it died while a crashed host's goroutines reacted to their crash.
+func Recover(stream string, death func(inCrash bool) recording.Event) (*recording.Recording, error) {
 	r, ended, err := recording.ParsePartial(stream)
 	if err != nil || ended {
 		return r, err
@@ -179,13 +180,17 @@ func Recover(stream string, death func() recording.Event) (*recording.Recording,
 	var rest strings.Builder
 	resumed := &Recorder{out: &rest, done: make(chan struct{}), last: r.End}
 	lastLine := whole[strings.LastIndexByte(strings.TrimSuffix(whole, "\n"), '\n')+1:]
+	inCrash := false
 	if clock, ok := strings.CutPrefix(lastLine, "#"); ok {
 		if resumed.clock, err = engine.ParseTime(strings.TrimSpace(clock)); err != nil {
 			return nil, err
 		}
-	} else if n := len(r.Steps); n > 0 && lastLine != "\n" && r.Steps[n-1].RunsCode() {
-		resumed.host, resumed.events = r.Steps[n-1].Host, len(r.Steps[n-1].Events)
+	} else if n := len(r.Steps); n > 0 {
+		last := &r.Steps[n-1]
+		if inCrash = last.Fault != nil && last.Fault.Verb == "crash"; lastLine != "\n" && last.RunsCode() {
+			resumed.host, resumed.events = last.Host, len(last.Events)
+		}
 	}
-	resumed.add(resumed.host, death())
+	resumed.add(resumed.host, death(inCrash))
 	return recording.Parse(whole + rest.String())
 }
