@@ -129,7 +129,7 @@ func resultText(op *recording.Op) string {
 	subject, reason := op.Host+"'s "+operation(op), ending(engine.Plain(op.Error))
 	switch {
 	case op.Result == recording.Reject:
-		return subject + " is rejected, and has no effect" + reason
+		return subject + " fails without any effect" + reason
 	case op.Result == recording.Unknown && op.Write:
 		return subject + " fails, but may have taken effect or still do so" + reason
 	case op.Result == recording.Unknown:

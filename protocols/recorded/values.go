@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"cmp"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
@@ -63,7 +64,7 @@ func (unknown) Unsure()           {}
 func resultOf(op *recording.Op) any {
 	switch {
 	case op.Result == recording.Reject:
-		return rejected{engine.Plain(op.Error)}
+		return rejected{engine.Plain(strings.TrimPrefix(op.Error, "rejected: "))}
 	case op.Result == recording.Unknown:
 		return unknown{engine.Plain(op.Error)}
 	case op.Write:

@@ -3,6 +3,7 @@ package recorded
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/history"
@@ -10,8 +11,9 @@ import (
 )
 
 const (
-	reasonsMax = 10
-	chainMax   = 3 // messages that are followed back from a failure
+	reasonsMax  = 10
+	chainMax    = 3 // messages that are followed back from a failure
+	mentionsMax = 3
 )
 
 // An explanation collects the steps that lead to a failure, most important first. Each states only what the recording has.
@@ -61,7 +63,7 @@ func (x explanation) add(step int, text string) {
 }
 
 func (x explanation) addStep(step int) {
-	if step != none {
+	if step != none && x.Steps[step].Kind != recording.Test {
 		x.add(step, x.headline(step, brief))
 	}
 }
@@ -70,7 +72,11 @@ func (x explanation) addStep(step int) {
 func (x explanation) addOperations() {
 	for _, i := range slices.Backward(x.verdict.Ops) {
 		if op := &x.Ops[i]; op.Returned != recording.Pending && op.Returned <= x.verdict.Step {
-			x.add(op.Returned, resultText(op))
+			text := resultText(op)
+			if op.Write && op.Result == recording.OK && op.Called < op.Returned && x.Steps[op.Returned].Kind == recording.Receive {
+				text = strings.TrimSuffix(text, ".") + " by " + x.message(op.Returned).From + "."
+			}
+			x.add(op.Returned, text)
 		} else {
 			x.add(op.Called, callText(op))
 		}
@@ -80,105 +86,88 @@ func (x explanation) addOperations() {
 		response := x.original(step)
 		step = response.Sent
 		x.add(step, x.sendText(response, x.fieldsAt(step)))
+		x.addLatest(recording.Show, response.From, none, step)
 	}
 	x.addStep(x.faultBefore(step, x.Steps[step].Host))
 }
 
 // addFailure explains an assertion or a panic by the messages that led to it.
 func (x explanation) addFailure() {
-	var chain []int
-	root := x.verdict.Step
-	for step := root; step != none && len(chain) < chainMax; step = x.cause(step) {
-		if root = step; x.Steps[step].Kind == recording.Receive && carriesData(x.message(step).Role) {
-			chain = append(chain, step)
+	failure := x.verdict.Step
+	chain, root := x.chain(failure)
+	repeats, likeliest := x.repeatedRequests()
+	at := slices.IndexFunc(chain, func(step int) bool { return repeats[step] > 0 })
+	switch {
+	case at >= 0:
+		if x.addRepeat(repeats[chain[at]], chain[at], ""); chain[at] == failure {
+			return
+		}
+	case likeliest != none && (len(chain) == 0 || x.byName[x.Steps[failure].Host].Client): // totals are often checked at the end
+		x.addRepeat(repeats[likeliest], likeliest, "Possibly related: ")
+	}
+	hosts := []string{x.Steps[failure].Host}
+	x.addStep(failure)
+	for _, step := range chain {
+		x.addStep(step)
+		hosts = append(hosts, x.message(step).From)
+	}
+	x.addStep(x.faultBefore(failure, hosts...))
+	x.addMentions()
+	for _, step := range chain {
+		x.addLoss(x.original(step))
+	}
+	x.addStep(root)
+}
+
+// chain follows a step's causes back. It returns those that receive data, latest first, and the step at which it stopped.
+func (r *replay) chain(step int) (receives []int, root int) {
+	for ; step != none && len(receives) < chainMax; step = r.cause(step) {
+		if root = step; r.Steps[step].Kind == recording.Receive && carriesData(r.message(step).Role) {
+			receives = append(receives, step)
 		}
 	}
-	repeats, latest := x.repeatedRequests()
-	for i, step := range chain {
-		if first, repeated := repeats[step]; repeated {
-			x.addRepeat(first, step, "")
-			for _, later := range chain[:i] {
-				x.addStep(later)
-			}
+	return receives, root
+}
+
+// addMentions adds the latest logs and fields that have an identifier from the failure's message, such as tx29.
+func (x explanation) addMentions() {
+	ids := slices.DeleteFunc(x.identifiers(x.verdict.Text), func(id string) bool { return id[0] <= '9' }) // bare numbers are too common
+	for step, n := x.verdict.Step-1, 0; len(ids) > 0 && step >= 0 && n < mentionsMax; step-- {
+		if x.addRemark(step, func(e recording.Event) bool { return x.mentions(e.Text, ids) }) {
+			n++
+		}
+	}
+}
+
+// addRemark adds a step's last log or field that matches, and reports whether there is one.
+func (x explanation) addRemark(step int, match func(recording.Event) bool) bool {
+	for _, e := range slices.Backward(x.Steps[step].Events) {
+		if (e.Kind == recording.Log || e.Kind == recording.Show) && match(e) {
+			x.add(step, brief(x.eventText(&x.Steps[step], &e)))
+			return true
+		}
+	}
+	return false
+}
+
+// addLatest adds a host's last log or field between two steps.
+func (x explanation) addLatest(kind recording.EventKind, host string, after, before int) {
+	for step := before - 1; step > after; step-- {
+		if x.Steps[step].Host == host && x.addRemark(step, func(e recording.Event) bool { return e.Kind == kind }) {
 			return
 		}
 	}
-	if x.Steps[x.verdict.Step].Kind != recording.Test {
-		x.addStep(x.verdict.Step)
-	}
-	if latest != none && len(chain) == 0 { // a test often checks its totals only at the end
-		x.addRepeat(repeats[latest], latest, "Possibly related: ")
-		return
-	}
-	for _, step := range chain {
-		x.addStep(step)
-		x.addLoss(x.original(step))
-	}
-	if x.Steps[root].Kind != recording.Test {
-		x.addStep(root)
-	}
-	x.addStep(x.faultBefore(x.verdict.Step, x.Steps[x.verdict.Step].Host))
 }
 
-// repeatedRequests maps each step that receives a request again, after trouble with one of the two, to the step that last received
-// it. It also returns the latest such step, or none. Requests without a detail can't be told apart.
-func (r *replay) repeatedRequests() (repeats map[int]int, latest int) {
-	repeats, latest = map[int]int{}, none
-	received := map[[4]string]int{}
-	for step := range r.Steps {
-		if r.Steps[step].Kind != recording.Receive || r.message(step).Role != recording.Request {
-			continue
-		}
-		m := r.message(step)
-		key := [4]string{m.From, m.To, m.Name, m.Detail}
-		first, again := received[key]
-		if received[key] = step; !again {
-			continue
-		}
-		response := r.response(first)
-		answered := response != nil && !r.isLost(response) && response.Landed != recording.Pending && response.Landed <= r.original(step).Sent
-		if troubled := !answered || m.Original > 0; step == r.verdict.Step && (troubled || m.Detail != "") || troubled && m.Detail != "" {
-			repeats[step], latest = first, step
-		}
-	}
-	return repeats, latest
+// identifiers returns the words of a text that have a digit, other than host names.
+func (r *replay) identifiers(text string) []string {
+	words := strings.FieldsFunc(text, func(c rune) bool { return (c < '0' || c > '9') && (c|0x20 < 'a' || c|0x20 > 'z') })
+	return slices.DeleteFunc(words, func(w string) bool { return !strings.ContainsAny(w, "0123456789") || r.byName[w] != nil })
 }
 
-// response returns what a host sent back in the step in which it received a request, or nil.
-func (r *replay) response(step int) *recording.Message {
-	for _, e := range r.Steps[step].Events {
-		if e.To == r.message(step).From && (e.Role == recording.Response || e.Role == recording.Error) {
-			return &r.Messages[e.ID-1]
-		}
-	}
-	return nil
-}
-
-func (r *replay) isLost(m *recording.Message) bool {
-	return m != nil && m.Landed != recording.Pending && r.Steps[m.Landed].Kind != recording.Receive
-}
-
-// addRepeat explains how a host came to receive the same request at two steps.
-func (x explanation) addRepeat(first, second int, caveat string) {
-	early, late := x.original(first), x.original(second)
-	if late.Sent < early.Sent {
-		early, late = late, early
-	}
-	m := x.original(second)
-	x.add(second, caveat+m.To+" receives "+brief(m.Name)+" from "+m.From+" again, in the copy sent at "+x.time(m.Sent)+ending(brief(m.Detail)))
-	x.addStep(first)
-	x.add(early.Sent, x.sendText(early, ""))
-	x.add(late.Sent, x.sendText(late, " again, as a new request"))
-	if x.message(second).Original > 0 {
-		x.addStep(x.message(second).Sent)
-	}
-	if x.isLost(early) {
-		x.addLoss(early)
-	} else if response := x.response(first); x.isLost(response) {
-		x.addLoss(response)
-	} else if fault := x.faultBefore(late.Sent, m.From, m.To); fault > early.Sent {
-		x.addStep(fault)
-	}
+// mentions reports whether a text has one of the first few identifiers.
+func (r *replay) mentions(text string, ids []string) bool {
+	return slices.ContainsFunc(r.identifiers(text), func(w string) bool { return slices.Contains(ids[:min(len(ids), mentionsMax)], w) })
 }
 
 // addLoss adds the loss of a transmission, if it was lost, and the latest fault of a kind that loses messages in that way.

@@ -1,0 +1,72 @@
+package recorded
+
+import "quorumlab/protocols/internal/recording"
+
+// repeatedRequests maps each step that receives a request again, after trouble with one of the two, to the step that last received
+// it. likeliest is the latest such step, or none; one that shares an identifier with the failure's message is preferred.
+func (r *replay) repeatedRequests() (repeats map[int]int, likeliest int) {
+	repeats, likeliest = map[int]int{}, none
+	ids, named := r.identifiers(r.verdict.Text), false
+	received := map[[4]string]int{}
+	for step := range r.Steps {
+		if r.Steps[step].Kind != recording.Receive || r.message(step).Role != recording.Request {
+			continue
+		}
+		m := r.message(step)
+		key := [4]string{m.From, m.To, m.Name, m.Detail}
+		first, again := received[key]
+		if received[key] = step; !again {
+			continue
+		}
+		response := r.response(first)
+		answered := response != nil && !r.isLost(response) && response.Landed != recording.Pending && response.Landed <= r.original(step).Sent
+		troubled, alike := !answered || m.Original > 0, m.Detail != "" // without a detail, different requests look the same
+		if troubled && alike || step == r.verdict.Step && (troubled || alike) {
+			repeats[step] = first
+			if names := r.mentions(m.Detail, ids); names || !named {
+				likeliest, named = step, names
+			}
+		}
+	}
+	return repeats, likeliest
+}
+
+// response returns what a host sent back in the step in which it received a request, or nil.
+func (r *replay) response(step int) *recording.Message {
+	for _, e := range r.Steps[step].Events {
+		if e.To == r.message(step).From && (e.Role == recording.Response || e.Role == recording.Error) {
+			return &r.Messages[e.ID-1]
+		}
+	}
+	return nil
+}
+
+func (r *replay) isLost(m *recording.Message) bool {
+	return m != nil && m.Landed != recording.Pending && r.Steps[m.Landed].Kind != recording.Receive
+}
+
+// addRepeat explains how a host came to receive the same request at two steps.
+func (x explanation) addRepeat(first, second int, caveat string) {
+	early, late := x.original(first), x.original(second)
+	if late.Sent < early.Sent {
+		early, late = late, early
+	}
+	m := x.original(second)
+	x.add(second, caveat+m.To+" receives "+brief(m.Name)+" from "+m.From+" again, in the copy sent at "+x.time(m.Sent)+ending(brief(m.Detail)))
+	x.addStep(first)
+	x.add(early.Sent, x.sendText(early, ""))
+	x.add(late.Sent, x.sendText(late, " again, as a new request"))
+	for _, step := range []int{first, second} {
+		if x.message(step).Original > 0 {
+			x.addStep(x.message(step).Sent)
+		}
+	}
+	if x.isLost(early) {
+		x.addLoss(early)
+	} else if response := x.response(first); x.isLost(response) {
+		x.addLoss(response)
+	} else if fault := x.faultBefore(late.Sent, m.From, m.To); fault > early.Sent {
+		x.addStep(fault)
+	}
+	x.addLatest(recording.Log, m.From, early.Sent, late.Sent)
+}
