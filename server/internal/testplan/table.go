@@ -44,6 +44,9 @@ func rules() []rule {
 		{paths: []string{"protocols/script", "protocols/script_docs.go", "lessons/labs", "wasm/script*", "wasm/internal/grading"}, suites: []string{"programs", "browser-labs"}},
 		{paths: []string{"server/internal/labs", "server/pages/labs*", "web/src/grading", "web/src/lab*", "web/styles/labs.css", "web/styles/lab-*"}, suites: []string{"browser-labs"}},
 
+		// Recordings
+		{paths: []string{"protocols/recorded", "wasm/recorded"}, suites: []string{"wasm-bridge"}},
+
 		// Systems
 		{paths: []string{"protocols/compose", "wasm/composed", "wasm/system", "wasm/system-raft"}, suites: []string{"lessons", "wasm", "browser-systems"}},
 		{paths: []string{"web/src/system", "web/src/words/system.ts", "web/styles/system.css", "web/src/exercise", "web/src/words/exercise.ts", "web/styles/exercise.css"}, suites: []string{"browser-systems"}},
@@ -123,6 +126,7 @@ func suites() []suite {
 		{name: "lessons", pkg: "wasm/internal/story", tests: []string{"TestEveryChallengeCanBeWonWithAThumb"}, subtests: byLesson},
 
 		{name: "wasm", pkg: "wasm", tests: []string{"TestEachScenarioIsTheSameRunNativelyAndAsWebAssembly"}, subtests: []string{"./{protocol}", "./^lesson$/{lesson}"}},
+		{name: "wasm-bridge", pkg: "wasm", tests: []string{"TestARecordingReplaysExactlyNativelyAndAsWebAssembly"}},
 		{name: "wasm-search", pkg: "wasm", tests: []string{"TestTheModuleSearchesEachProtocolAsNatively", "TestEachKnownMistakeIsFoundAndToldAsARunThatBreaksTheSame"}, subtests: byProtocol},
 		{name: "wasm-search", pkg: "wasm", tests: []string{"find_test.go"}},
 		{name: "wasm-bridge", pkg: "wasm", tests: []string{"rooms_test.go", "TestARunThatReachesAGoalIsReported", "TestACounterexampleReplaysWithoutManualStepping"}},
