@@ -35,7 +35,7 @@ BINARY  := bin/quorumlab
 BUILDER := build/assets
 
 # Everything under a folder that a build could read, but for what was built and for tests.
-sources = $(shell find $(1) \( -name node_modules -o -name dist -o -name realtest \) -prune -o -type f ! -name '*_test.go' ! -name '*_templ.go' ! -name '.*' -print 2>/dev/null)
+sources = $(shell find $(1) \( -name node_modules -o -name dist -o -name realtest -o -path protocols/simtest \) -prune -o -type f ! -name '*_test.go' ! -name '*_templ.go' ! -name '.*' -print 2>/dev/null)
 
 PAGES     := $(wildcard server/pages/*.templ)
 GENERATED := $(PAGES:.templ=_templ.go)
@@ -128,7 +128,7 @@ test: site $(GENERATED) ## run the core tests and those affected by changes sinc
 	@$(TESTPLAN) -before "try-chromium vet oxlint"
 
 test-all: build size ## run the tests that make test skips, against the release build and a full browser
-	@QUORUMLAB_TEST_PROGRAM="$(CURDIR)/$(BINARY)" $(TESTPLAN) -rest -before try-full-chromium -after "test-race test-real"
+	@QUORUMLAB_TEST_PROGRAM="$(CURDIR)/$(BINARY)" $(TESTPLAN) -rest -before try-full-chromium -after "test-race test-examples test-real"
 
 test-plan: need-go ## list what make test would run, and the suites that it leaves to make test-all
 	@$(TESTPLAN) -n
@@ -147,6 +147,14 @@ test-race: site $(GENERATED) ## run the tests of rooms, the journal and the mode
 	  $(call skip,the race detector needs a C compiler; on Debian: sudo apt-get install -y gcc libc6-dev); \
 	CGO_ENABLED=1 $(GO) test -race -short -vet=off -timeout 20m -skip '$(RACE_SKIP)' $(RACE_PACKAGES)
 
+# These examples are a module of their own. What needs grpc-go, the race detector, exact mode or many seeds is in test-seeds.
+EXAMPLES = protocols/simtest/examples
+check_examples = staticcheck="$$($(GO) tool -n staticcheck)" && cd $(EXAMPLES) && $(FAST_COMPILE) $(GO) vet $(1) && "$$staticcheck" $(1)
+
+test-examples: | need-go ## check the examples of simtest: each bug must fail, and each fix must pass
+	@$(call check_examples,./saga ./twophase ./raftkv ./internal/suite)
+	$(GO) -C $(EXAMPLES) test -vet=off -count=1 ./internal/suite
+
 # The runner's module is outside ./..., so it has its own checks. They come after the other tests, because real servers need an idle machine.
 test-real: | need-go ## check the runner of make real, and run one short scenario against real etcd
 	@unshare --user --map-root-user --net true 2>/dev/null || \
@@ -161,7 +169,7 @@ check: vet lint ## run the static checks: types, go vet, formatting, stale gener
 
 lint: staticcheck oxlint ## run staticcheck and type-aware oxlint on lines changed since the first release
 
-.PHONY: test-all test-plan test-race test-real vet staticcheck oxlint other-node try-chromium try-full-chromium
+.PHONY: test-all test-plan test-race test-examples test-real vet staticcheck oxlint other-node try-chromium try-full-chromium
 
 vet: $(MODULES) | need-go
 	web/node_modules/.bin/tsc --project web --noEmit
@@ -257,6 +265,8 @@ test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1
 	$(GO) test -timeout 0 -run ByChance ./lessons -args -every
 	$(GO) test -timeout 0 -run 'EachScenario|TheModuleSearches|EachKnownMistake' ./wasm -args -every
 	$(GO) test -timeout 0 -run AnotherPlatform ./server/clonetest -args -every
+	@$(call check_examples,./...)
+	$(GO) -C $(EXAMPLES) test -timeout 0 -count=1 ./internal/suite -args -full
 
 chaos: need-go ## kill, pause and partition room servers under load, and check what clients saw against the log (KILLS=100 ROUNDS=5)
 	$(GO) test -timeout 0 -count 1 -v -run 'IsFrozen|IsCutOff' ./server/journal -args -chaos

@@ -9,7 +9,8 @@ import (
 
 // engineBenchmarks need no browser.
 func engineBenchmarks(t *goTests) []benchmark {
-	return []benchmark{{"kernel", t.kernel}, {"native-search", t.search}, {"native-python", t.python}, {"native-seeds", t.seeds}}
+	return []benchmark{{"kernel", t.kernel}, {"native-search", t.search}, {"native-python", t.python}, {"native-seeds", t.seeds},
+		{"simtest", t.simtest}}
 }
 
 // kernel compares the simulator with a bare loop over etcd/raft.
@@ -66,6 +67,21 @@ func (t *goTests) seeds() ([]result, error) {
 	m, err := t.run(goRun{pkg: "wasm/trials", benchmarks: []string{"TwoHundredSeeds"}, env: env})
 	return []result{
 		{name: "200 seeds of 10 s at 500 requests/s, natively", value: m.get("TwoHundredSeeds 200-seeds-s"), unit: "s"},
+	}, err
+}
+
+// simtest measures real code under faults, with a process for each seed.
+func (t *goTests) simtest() ([]result, error) {
+	m, err := t.run(goRun{pkg: "protocols/simtest/examples/internal/suite", benchmarks: []string{"Raft", "ExactRaft", "HTTP", "ExactHTTP"}})
+	speed := func(name, benchmark string, goal float64) result {
+		return result{name: "`simtest`: " + name, value: m.get(benchmark + " sim-s/cpu-s"), unit: "simulated s/CPU s",
+			goal: goal, higherIsBetter: true}
+	}
+	return []result{
+		speed("a store on hashicorp/raft", "Raft", 100),
+		speed("that store in exact mode", "ExactRaft", 5),
+		speed("an HTTP saga", "HTTP", 0),
+		speed("that saga in exact mode", "ExactHTTP", 0),
 	}, err
 }
 

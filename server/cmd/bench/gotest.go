@@ -98,7 +98,8 @@ func (t *goTests) compile(pkg string) (string, error) {
 	if _, err := os.Stat(binary); err == nil {
 		return binary, nil
 	}
-	if out, err := exec.Command("go", "test", "-c", "-vet=off", "-o", binary, "./"+pkg).CombinedOutput(); err != nil {
+	// The package may be in a nested module.
+	if out, err := exec.Command("go", "-C", pkg, "test", "-c", "-vet=off", "-o", binary).CombinedOutput(); err != nil {
 		return "", fmt.Errorf("compiling the tests of %s: %w\n%s", pkg, err, out)
 	}
 	return binary, nil
