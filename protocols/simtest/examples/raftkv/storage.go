@@ -3,7 +3,6 @@ package raftkv
 import (
 	"cmp"
 	"encoding/binary"
-	"encoding/json"
 	"strconv"
 	"sync"
 
@@ -48,21 +47,21 @@ func (s *storage) GetLog(index uint64, entry *raft.Log) error {
 	if b := s.bounds(); index < max(b.first, 1) || index > b.last {
 		return raft.ErrLogNotFound
 	}
-	return json.Unmarshal(s.disk.Load(logKey(index)), entry)
+	data := s.disk.Load(logKey(index))
+	*entry = raft.Log{Index: index, Type: raft.LogType(data[0]), Term: binary.BigEndian.Uint64(data[1:]), Data: data[9:]}
+	return nil
 }
 
 func (s *storage) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
 
+// StoreLogs saves each entry's type, term and data. This service uses no other field.
 func (s *storage) StoreLogs(entries []*raft.Log) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	b := s.bounds()
 	for _, entry := range entries {
-		data, err := json.Marshal(entry)
-		if err != nil {
-			return err
-		}
-		s.disk.Save(logKey(entry.Index), data)
+		header := binary.BigEndian.AppendUint64([]byte{byte(entry.Type)}, entry.Term)
+		s.disk.Save(logKey(entry.Index), append(header, entry.Data...))
 		b = bounds{cmp.Or(b.first, entry.Index), max(b.last, entry.Index)}
 	}
 	s.setBounds(b)

@@ -66,6 +66,9 @@ func (m *message) label() Label {
 
 // tidy returns one line of printable text.
 func tidy(text string, limit int) string {
+	if !strings.Contains(text, "  ") && !strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' }) {
+		return recording.Clip(strings.TrimSpace(text), limit)
+	}
 	words := strings.FieldsFunc(strings.ToValidUTF8(text, ""), func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })
 	return recording.Clip(strings.Join(words, " "), limit)
 }

@@ -35,6 +35,9 @@ const (
 // next returns the start of what may be shown of the next bytes.
 func (r *redactor) next(data []byte) string {
 	r.out = r.out[:0]
+	if r.stopped && r.recent[7] != '/' && bytes.IndexByte(data, '/') < 0 { // only an HTTP version still matters
+		data = data[max(0, len(data)-len(r.recent)):]
+	}
 	for _, c := range data {
 		if '0' <= c && c <= '9' && r.recent[7] == '/' && bytes.EqualFold(r.recent[3:], []byte("HTTP/")) {
 			r.show([]byte("…")...)
@@ -129,7 +132,7 @@ func isHeaderName(word []byte) bool {
 func isUpper(c byte) bool { return 'A' <= c && c <= 'Z' }
 
 func isToken(c byte) bool {
-	return ' ' < c && c < 0x7f && strings.IndexByte(`"(),/:;<=>?@[\]{}`, c) < 0
+	return 'a' <= c && c <= 'z' || ' ' < c && c < 0x7f && strings.IndexByte(`"(),/:;<=>?@[\]{}`, c) < 0
 }
 
 func isBinary(c byte) bool {
