@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -68,6 +69,7 @@ func TestBadInputEndsWithAnExplanationAndARecording(t *testing.T) {
 		"panic in main": {func(*Cluster, *Node) { panic("now") },
 			`^fatal error: {.*"now".*}: panic: now\n.*TestBadInput`},
 		"panic in a handler": {func(c *Cluster, n *Node) {
+			slog.SetDefault(slog.New(slog.DiscardHandler))
 			serve(c, "web", func(*Node, *http.Request) string { panic("handler") })
 			post(n, "http://web/")
 		}, `^fatal error: {.*serve.*}: panic: handler\n`},
@@ -122,20 +124,25 @@ func TestBadInputEndsWithAnExplanationAndARecording(t *testing.T) {
 }
 
 func TestAnErrorThroughTestingTFailsTheRun(t *testing.T) {
+	cases := []struct {
+		act  func()
+		want string
+	}{
+		{func() { go func() { t.Error("from a goroutine") }() }, "from a goroutine"},
+		{func() { t.Fatal("fatal") }, "fatal"},
+		{func() { t.Error("the error"); t.Log("done") }, "the error"},
+		{func() { t.Cleanup(func() { t.Error("missing call") }) }, "missing call"},
+		{func() { t.Cleanup(func() { panic("in a cleanup") }) }, "panic: in a cleanup"},
+		{func() { stop := make(chan int); t.Cleanup(func() { close(stop) }) }, "use defer inside"},
+		{t.SkipNow, "call t.Skip before Run"},
+	}
 	run := recorder(t, Options{}, func(c *Cluster) {
-		afterRequest(func(c *Cluster, _ *Node) {
-			if c.world.Seed == 1 {
-				t.Error("from a host")
-			}
-		})(c)
-		if c.world.Seed == 2 {
-			t.Fatal("from the test")
-		}
-		t.SkipNow()
+		afterRequest(func(*Cluster, *Node) {})(c)
+		cases[c.world.Seed].act()
 	})
-	for i, want := range []string{"from a host", "from the test", "call t.Skip before Run"} {
-		if v := run(uint64(i + 1)).Check(); !strings.HasSuffix(v.Text, want) {
-			t.Errorf("got %+v, want %s", v, want)
+	for seed, c := range cases {
+		if v := run(uint64(seed)).Check(); !strings.Contains(v.Text+v.Detail, c.want) {
+			t.Errorf("got %+v, want %s", v, c.want)
 		}
 	}
 }

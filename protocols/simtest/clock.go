@@ -56,7 +56,7 @@ func ignoreLeaks() {
 
 func watchBubble(bubble string, recorder *world.Recorder) {
 	for idle := range idleTimes(recorder.Done(), recorder.Progress) {
-		if idle == 0 || idle%blockedLimit != 0 {
+		if idle < blockedLimit {
 			continue
 		}
 		if text, busy := stacks.Stall(bubble); !busy || idle >= busyLimit {

@@ -64,7 +64,7 @@ func TestWhatGoTestPrints(t *testing.T) {
 		{[]string{"-fixture", "bug"}, false, `seed 1: assertion failed at 0.6\d\ds\n *order 2 was charged twice\n.*partition shop \| bank.*` +
 			`bank: charged order 2\n.*bank receives POST /charge from shop \(a TCP retransmission, first sent at 0.0.*` +
 			`quorumlab run \S+TestFixture-1.txt --format html > .*retry: go test .*-run '\^TestFixture\$' -simtest.seed=1 -fixture bug\n`},
-		{[]string{"-fixture=second call"}, false, `TestFixture-call2-1.txt`},
+		{[]string{"-fixture=second call"}, false, `already called Run.*t.Run`},
 		{[]string{"-fixture=third attempt", "-simtest.seed=7"}, false, `seed 7, attempt 3 of 100: assertion failed.*TestFixture-7.txt`},
 		{[]string{"-fixture=channel", "-simtest.seed=1"}, false, `package-level variables.*-simtest.runs=1.*fatal error: .*synctest channel`},
 		{[]string{"-fixture=channel", "-simtest.seed=1", "-simtest.runs=1"}, true, `^PASS`},

@@ -29,8 +29,11 @@ func readTail(path string) (string, error) {
 
 // cutCrash splits a child's output where the runtime reports a panic or a fatal error.
 func cutCrash(output string) (before, crash string) {
-	if at := regexp.MustCompile(`(?m)^(panic|fatal error): `).FindStringIndex(output); at != nil {
-		return output[:at[0]], output[at[0]:]
+	if !strings.Contains(output, "goroutine ") {
+		return output, ""
+	}
+	if at := regexp.MustCompile(`(?m)^\t?(panic|fatal error): `).FindStringIndex(output); at != nil {
+		return output[:at[0]], strings.TrimSpace(output[at[0]:])
 	}
 	return output, ""
 }
@@ -55,7 +58,22 @@ func causeOfDeath(status, output string, inCrash bool) recording.Event {
 	return world.Failure(recording.Panic, "the test process ended ("+status+"); look for a call of os.Exit or log.Fatal")
 }
 
-// quoteTestLog replaces the placeholder for a failure through testing.T with the last entry of the test's log.
+// lateFailure finds what went wrong in a child outside its run, such as a mock's check in a cleanup. The exit status does not count,
+// because a TestMain may set it for leaked goroutines.
+func lateFailure(output string, stalled bool) (e recording.Event, failed bool) {
+	_, crash := cutCrash(output)
+	message, _, _ := strings.Cut(crash, "\n")
+	switch {
+	case stalled || strings.Contains(message, "synctest"):
+		return world.Abort("a cleanup used or waited for something from the run, after its clock had stopped\n"+
+			"Remove the t.Cleanup, since a run needs none, or use defer inside the function given to Run.\n%s", message), true
+	case crash != "" && !strings.Contains(crash, "--- SKIP: "): // not one that was recovered and printed
+		return causeOfDeath("", output, false), true
+	}
+	return world.Failure(recording.Fail, world.FailedOutside), strings.Contains(output, "--- FAIL: ")
+}
+
+// quoteTestLog completes a failure through testing.T with the end of the test's log.
 func quoteTestLog(r *recording.Recording, output string) {
 	e := r.Failure()
 	if e == nil || e.Name != world.FailedOutside {
@@ -64,9 +82,13 @@ func quoteTestLog(r *recording.Recording, output string) {
 	if _, race, ok := strings.Cut(output, "WARNING: DATA RACE\n"); ok {
 		race, _, _ = strings.Cut(race, "==================")
 		*e = world.Failure(recording.Fail, "the race detector found a data race\n"+race)
-	} else if entries := regexp.MustCompile(`(?m)^ {4}\S+\.go:\d+: .*(\n {8}.*)*`).FindAllString(output, -1); entries != nil {
-		*e = world.Failure(recording.Fail, entries[len(entries)-1])
+		return
 	}
+	entries := regexp.MustCompile(`(?m)^ {4}\S+\.go:\d+: .*(\n {8}.*)*`).FindAllString(output, -1)
+	if len(entries) != 1 { // the output doesn't tell t.Error from t.Log
+		entries = append([]string{e.Name}, entries[max(0, len(entries)-reportOutputLines):]...)
+	}
+	*e = world.Failure(recording.Fail, strings.Join(entries, "\n"))
 }
 
 // programLines returns what the program printed, without the lines of package testing and the runtime.

@@ -31,6 +31,8 @@ func (j *job) report(which string, r *recording.Recording, v recording.Verdict, 
 			lines = append(lines,
 				"Hosts must connect with Node.DialContext or Node.HTTPClient. The run ends when the function given to Run returns",
 				"(here at "+recording.Seconds(r.End)+"), so let it call RandomFaults, sleep, or wait for its clients.")
+		} else if r.Seed > 1 {
+			lines = append(lines, "If this seed's faults blocked all requests, keep the clients busy until after the faults are repaired.")
 		}
 		lines = append(lines, lastEvents(r, len(r.Steps)-1)...)
 	} else {

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 
 	"quorumlab/protocols/history"
@@ -37,7 +36,6 @@ type Options struct {
 type job struct {
 	Options
 	t    *testing.T
-	call int // counts the test's calls of Run, from 1
 	test func(*Cluster)
 }
 
@@ -45,14 +43,16 @@ type job struct {
 // nothing, Run saves the recording and ends the test with t.FailNow.
 //
 // Each seed has a process of its own, which runs TestMain and the test function again up to this call. So the code after Run does
-// not see what test did to variables: make every assertion inside test.
+// not see what test did to variables: make every assertion inside test. A test or subtest can call Run only once.
 func Run(t *testing.T, options Options, test func(*Cluster)) {
 	t.Helper()
-	j := &job{Options: options, t: t, call: countCall(t), test: test}
+	j := &job{Options: options, t: t, test: test}
 	if j.Consistency = cmp.Or(j.Consistency, history.Linearizability); exactFlagGiven() {
 		j.Exact = *exactFlag
 	}
 	switch {
+	case !firstCall(t):
+		t.Fatal("simtest: this test has already called Run; give each call a subtest of its own, with t.Run")
 	case test == nil:
 		t.Fatal("simtest: the function given to Run is nil")
 	case j.Runs < 0:
@@ -68,14 +68,13 @@ func Run(t *testing.T, options Options, test func(*Cluster)) {
 	}
 }
 
-var calls sync.Map // from *testing.T to *atomic.Int64
+// callers has the running tests that have called Run. A child finds its call by the test's name, so there can be only one.
+var callers sync.Map
 
-func countCall(t *testing.T) int {
-	count, known := calls.LoadOrStore(t, new(atomic.Int64))
-	if !known {
-		t.Cleanup(func() { calls.Delete(t) })
-	}
-	return int(count.(*atomic.Int64).Add(1))
+func firstCall(t *testing.T) bool {
+	_, called := callers.Swap(t, true)
+	t.Cleanup(func() { callers.Delete(t) })
+	return !called
 }
 
 func (j *job) header(seed uint64) recording.Header {

@@ -21,7 +21,7 @@ func recorder(t *testing.T, options Options, test func(*Cluster)) func(seed uint
 	if os.Getenv(childVariable) != "" {
 		Run(t, options, test)
 	}
-	s := &supervisor{job: &job{Options: options, t: t, call: 1}}
+	s := &supervisor{job: &job{Options: options, t: t}}
 	t.Cleanup(s.close)
 	return func(seed uint64) *recording.Recording {
 		r, _, err := s.run(seed)

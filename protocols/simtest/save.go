@@ -50,9 +50,6 @@ func (j *job) fileName(seed uint64) string {
 	if len(name) > limit || strings.ReplaceAll(name, ".", "/") != j.t.Name() {
 		name = fmt.Sprintf("%.*s_%.3x", limit, name, sha256.Sum256([]byte(j.t.Name())))
 	}
-	if j.call > 1 {
-		name += fmt.Sprint("-call", j.call)
-	}
 	return fmt.Sprint(name, "-", seed)
 }
 

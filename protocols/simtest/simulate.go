@@ -12,10 +12,10 @@ import (
 	"quorumlab/protocols/simtest/internal/world"
 )
 
-// childVariable tells a child process what to run, in childFormat: the test, its call of Run, the seed, and the recording's file.
+// childVariable tells a child process what to run, in childFormat: the test, the seed, and the recording's file.
 const (
 	childVariable = "QUORUMLAB_SIMTEST_CHILD"
-	childFormat   = "%q %d %d %q"
+	childFormat   = "%q %d %q"
 )
 
 // A child exits when its standard input ends, so it can't outlive a parent that was killed. This has to work during the test's
@@ -32,15 +32,11 @@ func init() {
 // serveParent simulates the run that the parent asked for, if it is this job's.
 func (j *job) serveParent() {
 	var name, path string
-	var call int
 	var seed uint64
-	if _, err := fmt.Sscanf(os.Getenv(childVariable), childFormat, &name, &call, &seed, &path); err != nil {
+	if _, err := fmt.Sscanf(os.Getenv(childVariable), childFormat, &name, &seed, &path); err != nil {
 		j.t.Fatalf("simtest: invalid %s: %v", childVariable, err)
 	}
-	if name == j.t.Name() && j.call > call {
-		j.t.Fatal("simtest: Run was called during a run; give each cluster a test or subtest of its own")
-	}
-	if name != j.t.Name() || call != j.call {
+	if name != j.t.Name() {
 		return
 	}
 	j.Exact = runtime.GOOS == "wasip1"
@@ -60,11 +56,14 @@ func (j *job) simulate(seed uint64, out io.Writer) error {
 	recorder, failedBefore, logs := world.NewRecorder(out, j.header(seed)), j.t.Failed(), log.Writer()
 	defer log.SetOutput(logs)
 	onFakeClock(j.t, seed, recorder, func() {
-		w := world.New(world.Config{
-			Seed: seed, Recorder: recorder, Settle: settle, Label: j.Label,
-			Failed: func() bool { return !failedBefore && j.t.Failed() },
-		})
-		log.SetOutput(handlerPanics{w, logs})
+		w := world.New(world.Config{Seed: seed, Recorder: recorder, Label: j.Label})
+		w.Failed = func() bool { return !failedBefore && j.t.Failed() }
+		w.Settle = func() {
+			settle()
+			if _, hooked := log.Writer().(handlerPanics); !hooked { // at first, and after log.SetOutput or slog.SetDefault
+				log.SetOutput(handlerPanics{w, log.Writer()})
+			}
+		}
 		w.Run(func() { j.test(&Cluster{w}) })
 	})
 	return recorder.Err()

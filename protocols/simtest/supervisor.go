@@ -21,6 +21,7 @@ import (
 // A child repeats the test's setup, so it starts as this process did.
 var (
 	startDir, startDirErr = os.Getwd()
+	startTime             = time.Now()
 	startEnv              = os.Environ()
 	startArgs             = slices.Clone(os.Args[1:])
 )
@@ -58,11 +59,16 @@ func (s *supervisor) run(seed uint64) (r *recording.Recording, output string, er
 	defer os.RemoveAll(dir)
 	ctx, cancel := context.WithCancelCause(s.t.Context())
 	defer cancel(nil)
-	start, limit := s.runNative, busyLimit+3*time.Second // a native child's own watchdog comes first, because it can name the line
+	// A native child's own watchdog comes first, because it can name the line.
+	start, limit, slowdown := s.runNative, busyLimit+4*time.Second, time.Duration(3)
 	if s.Exact {
-		start, limit = s.runExact, busyLimit
+		if err := s.startHost(); err != nil {
+			return nil, "", err
+		}
+		start, limit, slowdown = s.runExact, busyLimit, 30
 	}
-	go watchFile(ctx, filepath.Join(dir, recordingFile), limit, cancel)
+	setupLimit := limit + slowdown*time.Since(startTime) // this process has done the same setup
+	go watchFile(ctx, filepath.Join(dir, recordingFile), setupLimit, limit, cancel)
 	status, err := start(ctx, seed, dir)
 	stalled := context.Cause(ctx) == errStalled
 	if err != nil && !stalled {
@@ -73,6 +79,9 @@ func (s *supervisor) run(seed uint64) (r *recording.Recording, output string, er
 	}
 	stream, err := os.ReadFile(filepath.Join(dir, recordingFile))
 	if errors.Is(err, fs.ErrNotExist) {
+		if stalled {
+			status = "it hung"
+		}
 		return nil, "", s.notReached(status, output)
 	} else if err != nil {
 		return nil, "", err
@@ -87,20 +96,24 @@ func (s *supervisor) run(seed uint64) (r *recording.Recording, output string, er
 	if err != nil {
 		return nil, "", fmt.Errorf("cannot read the recording of seed %d: %w\n%s", seed, err, output)
 	}
+	if e, failed := lateFailure(output, stalled); failed && r.Failure() == nil {
+		r.End++
+		r.Steps = append(r.Steps, recording.Step{At: r.End, Kind: recording.Test, Events: []recording.Event{e}})
+	}
 	quoteTestLog(r, output)
 	return r, output, nil
 }
 
 func (s *supervisor) notReached(status, output string) error {
-	advice := "The code before Run runs again for each seed, so it must work twice at once, and give subtests the same names."
+	advice := "The code before Run runs again for each seed, so it must hold no fixed port or file lock, and give subtests the same names."
 	if s.Exact {
 		advice += "\nIn exact mode, it sees only the module's files, and the environment variables that start with " + exactEnvPrefix + "."
 	}
 	return fmt.Errorf("the child process ended (%s) before %s called Run.\n%s\n%s", status, s.t.Name(), advice, output)
 }
 
-// watchFile cancels a run whose recording stops growing. The setup before the recording begins may take any time.
-func watchFile(ctx context.Context, path string, limit time.Duration, cancel context.CancelCauseFunc) {
+// watchFile cancels a run whose recording does not begin, or stops growing.
+func watchFile(ctx context.Context, path string, setupLimit, limit time.Duration, cancel context.CancelCauseFunc) {
 	var size int64
 	progress := func() int64 {
 		if info, err := os.Stat(path); err == nil {
@@ -109,7 +122,7 @@ func watchFile(ctx context.Context, path string, limit time.Duration, cancel con
 		return size
 	}
 	for idle := range idleTimes(ctx.Done(), progress) {
-		if size > 0 && idle >= limit {
+		if size > 0 && idle >= limit || idle >= setupLimit {
 			cancel(errStalled)
 		}
 	}
@@ -121,7 +134,7 @@ func (s *supervisor) command(seed uint64, dir string) (args, env []string) {
 	if coverage := testFlag("gocoverdir"); coverage != "" && !s.Exact {
 		args = append(args, "-test.gocoverdir="+coverage)
 	}
-	task := fmt.Sprintf(childFormat, s.t.Name(), s.call, seed, dir+"/"+recordingFile)
+	task := fmt.Sprintf(childFormat, s.t.Name(), seed, dir+"/"+recordingFile)
 	return append(args, userArgs(startArgs)...), []string{childVariable + "=" + task, "TMPDIR=" + dir}
 }
 
@@ -152,14 +165,18 @@ func (s *supervisor) runNative(ctx context.Context, seed uint64, dir string) (st
 // exactEnvPrefix selects the environment of a run in exact mode. Any other variable would make a seed depend on the machine.
 const exactEnvPrefix = "SIMTEST_"
 
-func (s *supervisor) runExact(ctx context.Context, seed uint64, dir string) (status string, err error) {
-	if s.host == nil || s.host.Ended() {
-		host, err := exact.Start(s.t.Context(), startDir, s.t.TempDir(), startEnv)
-		if err != nil {
-			return "", err
-		}
+func (s *supervisor) startHost() error {
+	if s.host != nil {
+		return nil
+	}
+	host, err := exact.Start(s.t.Context(), startDir, s.t.TempDir(), startEnv)
+	if err == nil {
 		s.host = host
 	}
+	return err
+}
+
+func (s *supervisor) runExact(ctx context.Context, seed uint64, dir string) (status string, err error) {
 	args, env := s.command(seed, exact.RunDir)
 	for _, variable := range slices.Sorted(slices.Values(startEnv)) {
 		if strings.HasPrefix(variable, exactEnvPrefix) {

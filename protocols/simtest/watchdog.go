@@ -12,19 +12,25 @@ const (
 	busyLimit    = 10 * time.Second // otherwise
 )
 
-// idleTimes yields, at every tick until done is closed, for how long progress has returned the same number. It counts ticks instead
-// of reading the clock, so that a debugger's breakpoint or a suspended laptop is not taken for a stall.
+// idleTimes yields, at every tick until done is closed, for how long progress has returned the same number. A long gap between ticks
+// does not count, so that a suspended laptop or a debugger's breakpoint is not taken for a stall.
 func idleTimes(done <-chan struct{}, progress func() int64) iter.Seq[time.Duration] {
+	longGap := 5 * time.Second
+	if *seedFlag != 0 {
+		longGap = 3 * tick
+	}
 	return func(yield func(time.Duration) bool) {
 		ticker := time.NewTicker(tick)
 		defer ticker.Stop()
-		for last, idle := int64(0), time.Duration(0); yield(idle); {
+		for last, idle, before := int64(0), time.Duration(0), time.Now(); yield(idle); before = time.Now() {
 			select {
 			case <-done:
 				return
 			case <-ticker.C:
 			}
-			idle += tick
+			if gap := time.Since(before); gap < longGap {
+				idle += gap
+			}
 			if now := progress(); now != last {
 				last, idle = now, 0
 			}

@@ -36,6 +36,11 @@ func (r *Recording) Check() Verdict {
 	if !slices.ContainsFunc(r.Messages, r.carriedData) {
 		return notChecked("no host received any data over the simulated network")
 	}
+	for _, h := range r.Hosts {
+		if !slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Kind == Start && s.Host == h.Name }) {
+			return notChecked("the run ended before " + h.Name + " started; the test has to wait for it")
+		}
+	}
 	if applies {
 		return operations
 	}
@@ -57,11 +62,12 @@ func (r *Recording) carriedData(m Message) bool {
 // CheckHistory checks the operations against the recording's consistency model. The check does not apply to a run without
 // operations, or to one that only wrote: every model allows such a history.
 func (r *Recording) CheckHistory() (v Verdict, applies bool) {
-	var succeeded, reads, readsSucceeded bool
+	var succeeded, reads, readsSucceeded, writes, stored bool
 	var lastError string
 	for _, op := range r.Ops {
 		succeeded, reads = succeeded || op.Result == OK, reads || !op.Write
 		readsSucceeded = readsSucceeded || op.Result == OK && !op.Write
+		writes, stored = writes || op.Write, stored || op.Result == OK && (op.Write || op.Value != "")
 		if op.Error != "" && !(op.Write && reads) {
 			lastError = "; the last error was: " + engine.Plain(op.Error)
 		}
@@ -73,6 +79,8 @@ func (r *Recording) CheckHistory() (v Verdict, applies bool) {
 		return notChecked("no reads were recorded"), false
 	case !readsSucceeded:
 		return notChecked("no recorded read succeeded" + lastError), true
+	case writes && !stored:
+		return notChecked("no recorded write succeeded, and every read found no value"), true
 	}
 	return newChecker(r).check(), true
 }

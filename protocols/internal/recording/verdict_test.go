@@ -33,6 +33,8 @@ func TestVerdicts(t *testing.T) {
 		{run(linear, "a write op1 x 1", "a unknown op1 timeout"), "not checked|not checked|no recorded operation succeeded; the last error was: timeout"},
 		{run(linear, "a write op1 x 1", "a ok op1", "a read op2 x"), "not checked|not checked|no recorded read succeeded"},
 		{run(linear, `a fail "twice\n"`), `violated|assertion failed|twice\n`},
+		{run(linear, "a write op1 x 1", "a read op2 x", "a ok op2"), "not checked|not checked|no recorded write succeeded"},
+		{run(linear, "a log\nclient auditor"), "not checked|not checked|the run ended before auditor started"},
 		{run(linear, "a abort stuck"), "not checked|run aborted|stuck"},
 		{run(linear, "a write op1 x 1", "a ok op1", "b read op2 x", "b ok op2", "a fail later"),
 			"violated|stale read|b read no value for x, but a's write of 1 was acknowledged at 2.000s"},

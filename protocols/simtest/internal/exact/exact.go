@@ -132,9 +132,6 @@ func (h *Host) Run(ctx context.Context, r Request) (status string, err error) {
 	return h.response()
 }
 
-// Ended reports whether the host can run nothing more.
-func (h *Host) Ended() bool { return h.cmd.ProcessState != nil }
-
 func (h *Host) kill() { _ = h.cmd.Process.Kill() } // it fails only if the host has ended
 
 // Close ends the host and waits for it.

@@ -30,8 +30,7 @@ func header(stack string) string {
 // Stall explains why time does not advance in a bubble: one line, then advice and a stack trace. busy reports that a goroutine is
 // still working, so the stall may yet end.
 func Stall(bubble string) (text string, busy bool) {
-	buf := make([]byte, 32<<20)
-	all := slices.DeleteFunc(strings.Split(string(buf[:runtime.Stack(buf, true)]), "\n\n"), func(g string) bool { return bubbleOf(g) != bubble })
+	all := slices.DeleteFunc(strings.Split(dump(), "\n\n"), func(g string) bool { return bubbleOf(g) != bubble })
 	if g := inState(all, "running", "runnable", "syscall", "GC "); g != "" {
 		return at(g) + "the run made no progress for 10 s, probably because of a busy loop\n" + BusyLoop + "\n" + g, true
 	}
@@ -45,13 +44,22 @@ func Stall(bubble string) (text string, busy bool) {
 	if g := inState(all, "sync.Mutex", "sync.RWMutex"); g != "" {
 		return at(g) + "simulated time stopped, because a goroutine waits for a mutex\n" +
 			"The code may be correct: the default mode can't run a contended mutex that is held across I/O or a sleep.\n" +
-			"Set Options.Exact or pass -simtest.exact, which can. Otherwise, this is a deadlock.\n" + g, false
+			"Set Options.Exact or pass -simtest.exact, which can. But first check that this is no deadlock: exact mode reports none.\n" + g, false
 	}
 	if g := inState(all, ""); g != "" {
 		return at(g) + "simulated time stopped, because a goroutine waits for a channel or WaitGroup from outside the run\n" +
 			"Create it inside the function given to Run, and use Node.Context instead of t.Context. Or set Options.Exact.\n" + g, false
 	}
 	return "the run made no progress for 10 s\n" + BusyLoop, true
+}
+
+func dump() string {
+	for size := 256 << 10; ; size *= 4 {
+		buf := make([]byte, size)
+		if n := runtime.Stack(buf, true); n < size {
+			return string(buf[:n])
+		}
+	}
 }
 
 // inState returns a goroutine that keeps time from advancing in one of these states, if possible one that runs the user's code.

@@ -246,6 +246,9 @@ func (c *conn) CloseWrite() error { return c.change("close", c.shutDown) }
 
 func (c *conn) Close() error {
 	return c.change("close", func() {
+		if len(c.buf) > 0 { // as on Linux, the peer learns that its data was not read
+			c.abort()
+		}
 		c.shutDown()
 		c.closed = true
 		c.consume(len(c.buf))

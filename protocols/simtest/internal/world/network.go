@@ -152,15 +152,19 @@ func (w *World) transmit(s *segment) {
 	r := engine.Stream(w.Seed, streamLink, uint64(c.host.index), uint64(c.peerHost.index)).At(l.sends)
 	l.sends++
 	c.lastArrival = max(c.lastArrival, now+max(engine.Time(cmp.Or(l.latency, &n.latency).Draw(&r)), 1))
+	lost := s.id
 	switch s.id, s.sent, s.doomed = n.messages, now, ""; {
 	case l.cut:
 		s.doomed = recording.Partitioned
 	case r.PerMillion(int(*cmp.Or(l.loss, &n.loss))):
 		s.doomed = recording.RandomLoss
 	}
-	w.Recorder.event(now, c.host.Name, recording.Event{
-		Kind: recording.Send, ID: s.id, To: c.peerHost.Name, Role: s.label.Role, Name: s.label.Name, Text: s.label.Detail,
-	})
+	send := recording.Event{Kind: recording.Send, ID: s.id, To: c.peerHost.Name, Role: s.label.Role, Name: s.label.Name, Text: s.label.Detail}
+	if lost == 0 {
+		w.Recorder.event(now, c.host.Name, send)
+	} else {
+		w.Recorder.retransmission(now, c.host.Name, lost, send)
+	}
 	w.schedule(c.lastArrival, func() { w.cross(s) })
 }
 
@@ -198,9 +202,6 @@ func (w *World) lose(s *segment, why recording.Reason) {
 		case w.now() >= deadline:
 			c.fail(syscall.ETIMEDOUT)
 		default:
-			if w.network.messages < recording.MessagesMax { // otherwise transmit ends the run
-				w.Recorder.step(w.now(), recording.Step{Kind: recording.Retransmit, Host: c.host.Name, Message: s.id})
-			}
 			s.rto = min(2*s.rto, rtoMax)
 			w.transmit(s)
 			w.flush()

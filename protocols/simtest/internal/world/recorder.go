@@ -82,6 +82,14 @@ func (r *Recorder) step(now engine.Time, s recording.Step) {
 	r.update(now, func() { r.begin(s); r.flush() })
 }
 
+// retransmission records a step together with its send, because the format allows no limit to end the run between them.
+func (r *Recorder) retransmission(now engine.Time, host string, lost int, send recording.Event) {
+	r.update(now, func() {
+		r.begin(recording.Step{Kind: recording.Retransmit, Host: host, Message: lost})
+		r.add(host, send)
+	})
+}
+
 // event records what a host did. The host "" is the test itself.
 func (r *Recorder) event(now engine.Time, host string, e recording.Event) {
 	r.update(now, func() {

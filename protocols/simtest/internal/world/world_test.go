@@ -194,6 +194,35 @@ func echo(l net.Listener) {
 	}
 }
 
+func TestClosingWithUnreadDataResetsTheConnection(t *testing.T) {
+	simulate(t, 1, func(w *World) {
+		client, server := connect(start(w, "a"), start(w, "b"))
+		client.Write([]byte("unread"))
+		time.Sleep(time.Second)
+		server.Close()
+		if _, err := io.ReadAll(client); !errors.Is(err, syscall.ECONNRESET) {
+			t.Errorf("got %v", err)
+		}
+	})
+}
+
+func TestARecordingIsValidWhereverItsSizeLimitFalls(t *testing.T) {
+	for room := int64(0); room < 800; room += 10 {
+		r := record(t, 1, func(w *World) {
+			client, _ := connect(start(w, "a"), start(w, "b"))
+			w.Recorder.written.Store(recording.BytesMax - reserve - room)
+			do(w, "cut a b")
+			client.Write([]byte("lost"))
+			time.Sleep(time.Second)
+			do(w, "crash b", "heal")
+			time.Sleep(time.Minute)
+		})
+		if v := r.Check(); !strings.Contains(v.Text, "16 MiB") {
+			t.Errorf("got %+v", v)
+		}
+	}
+}
+
 func TestSomeReadsAreShort(t *testing.T) {
 	simulate(t, 1, func(w *World) {
 		client, server := connect(start(w, "a"), start(w, "b"))
