@@ -76,7 +76,8 @@ func TestARecordingReplaysExactlyNativelyAndAsWebAssembly(t *testing.T) {
 		g := generate(seed, 3+int(seed%11), 4*int(seed))
 		var a recordedAnswer
 		for _, request := range []string{
-			"open 1\n" + g.text.String(), "story 1", "extend 1 99000000", "frame 1 20", "frame 1 300", "frame 1 9999", "export 1 " + export.Formats()[seed%5],
+			"open 1\n" + g.text.String(), "story 1", "extend 1 99000000", "frame 1 20", "frame 1 300", "frame 1 9999",
+			"panel 1 99 0 joined-logs", "panel 1 99 0 trace", "clocks 1 0 99", "export 1 " + export.Formats()[seed%5],
 		} {
 			response := native.Handle([]byte(request))
 			if !bytes.Equal(response, wasm.Handle([]byte(request))) {
@@ -85,7 +86,7 @@ func TestARecordingReplaysExactlyNativelyAndAsWebAssembly(t *testing.T) {
 			if bytes.HasPrefix(response, []byte(`{"error"`)) || bytes.Contains(response, []byte(`\x01`)) || bytes.Count(response, []byte(`\u0001`)) > 2 {
 				t.Fatalf("seed %d: %.12q failed, or has a node ID beside the roles' letters: %.500s", seed, request, response)
 			}
-			if !strings.HasPrefix(request, "ex") {
+			if slices.Contains([]string{"open ", "story", "frame"}, request[:5]) {
 				a.Frame.Invariants = nil
 				if err := json.Unmarshal(response, &a); err != nil {
 					t.Fatal(err)

@@ -42,7 +42,7 @@ func Log(w *sim.World) ([]Line, error) {
 		led := below[e.Cause]
 		has := false
 		for note := range strings.Lines(string(trace.Bytes(e.Notes, uint32(e.NotesLen)))) {
-			if note[0] != engine.AsideMark {
+			if note[0] != engine.AsideMark && e.Node >= 0 { // a recording also narrates faults of the network
 				l := Line{At: times[k], Node: w.Global().IDs[e.Node], Text: strings.TrimSuffix(note, "\n"), Event: k}
 				if led > 0 && times[led] > times[k] {
 					l.Below = Moment{times[led], w.Global().IDs[trace.Event(led).Node], led}

@@ -44,7 +44,7 @@ func TestARecordingsVerdictDecidesTheExitStatus(t *testing.T) {
 
 func TestEveryViewOfARecordingHasItsNamesAndPayloads(t *testing.T) {
 	for _, flag := range strings.Fields("format=text format=json format=mermaid format=shiviz format=otlp format=perfetto format=csv clocks=vector logs spans") {
-		code, stdout, stderr := runWith(t, recordingStart+"5ms end\n", "run", "-", "--"+flag)
+		code, stdout, stderr := runWith(t, recordingStart+"5ms fault heal\n5ms end\n", "run", "-", "--"+flag)
 		if code != ExitOK || !strings.Contains(stdout, "bank") || !strings.Contains(stdout, "c1 ^1 100%") ||
 			strings.Contains(stdout, "\x01") || strings.Contains(stdout, `\x01`) {
 			t.Errorf("--%s: got %d, %s%s", flag, code, stdout, stderr)

@@ -321,7 +321,7 @@ func (d *doc) row(r *engine.Row, node string, epoch int64) {
 		if name == "" {
 			name = node
 		}
-		d.kstr("name", engine.Plain(name))
+		d.kstr("name", engine.Plain(d.protocol.Display(name))) // Plain would escape the ID of a recorded host
 		d.kstr("node", node)
 		d.kint("epoch", epoch)
 		d.kint("bar", int64(r.Bar))
