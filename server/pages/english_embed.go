@@ -8,7 +8,7 @@ func englishEmbed() EmbedWords {
 		Which:       "What to embed",
 		ThisMoment:  "This moment, including your actions",
 		FromStart:   "The scenario from the start",
-		TooLong:     "This run is too long to fit in a link, so the code below embeds the original scenario.",
+		TooLong:     "This run is too long to fit in a link, so the code below embeds the original scenario. Share the file instead.",
 		More:        "Embedding options and Content Security Policy",
 		Heading:     "Embed a figure",
 		Description: "Embed a live cluster in any web page with two lines of HTML. Covers sandboxes, Markdown, VitePress, iframes, colors and Content Security Policy.",

@@ -57,7 +57,8 @@ function why(view: View, hands: Hands): void {
 }
 
 function chooseNode(view: View, hands: Hands, e: KeyboardEvent): boolean {
-  const node = view.frame.nodes.find((n) => n.id.slice(1) === e.key && n.id[0] === view.decl.roles[0]?.letter);
+  const node = view.decl.recording ? view.frame.nodes[Number(e.key) - 1]
+    : view.frame.nodes.find((n) => n.id.slice(1) === e.key && n.id[0] === view.decl.roles[0]?.letter);
   if (!node) return false;
   hands.choose({ kind: "node", id: node.id });
   if (view.focus) hands.point({ kind: "node", id: node.id });
@@ -78,14 +79,14 @@ const faultKeys: readonly Key[] = faultTools.flatMap((tool): Key[] => tool.key &
   },
 }] : []);
 
-const inFullPlayer = (view: View): boolean => view.whole;
+const inLivePlayer = (view: View): boolean => view.whole && !view.decl.recording;
 /** A lesson's scenario text may give away the answer, so only other figures expose it. */
-const outsideLesson = (view: View): boolean => view.whole || !view.tools;
+const outsideLesson = (view: View): boolean => view.whole || !view.tools || view.decl.recording !== undefined;
 
 export const keys: readonly Key[] = [
   { shown: "space", says: Words.play, keys: [" "], press: (_, hands) => hands.toggle() },
   { shown: "← →", says: Words.steps, keys: ["ArrowLeft", "ArrowRight"], press: (_, hands, e) => (e.key === "ArrowLeft" ? hands.back() : e.shiftKey ? hands.untilLast() : hands.step()) },
-  { shown: "⇧→", says: Words.runUntil, keys: [], offered: inFullPlayer },
+  { shown: "⇧→", says: Words.runUntil, keys: [], offered: inLivePlayer },
   { shown: "[ ]", says: Words.speed, keys: ["[", "]"], letter: true, press: (view, hands, e) => hands.speed(view.speed * 10 ** (e.key === "[" ? -0.25 : 0.25)) },
   { shown: "+ -", says: Words.zoom, keys: ["+", "=", "-"], letter: true, press: (_, hands, e) => hands.zoom(e.key === "-" ? 1.6 : 1 / 1.6) },
   {
@@ -101,7 +102,7 @@ export const keys: readonly Key[] = [
   },
   { shown: "1–9", says: Words.choose, keys: ["1", "2", "3", "4", "5", "6", "7", "8", "9"], letter: true, press: chooseNode },
   { shown: "w", says: Words.why, keys: ["w"], letter: true, press: why },
-  { shown: "b", says: Words.branchHere, keys: ["b"], letter: true, offered: inFullPlayer, press: (_, hands) => hands.fork() },
+  { shown: "b", says: Words.branchHere, keys: ["b"], letter: true, offered: inLivePlayer, press: (_, hands) => hands.fork() },
   { shown: "t", says: Words.scenario, keys: ["t"], letter: true, offered: outsideLesson, press: (_, hands) => hands.scenario() },
   { shown: "c", says: Words.link, keys: ["c"], letter: true, offered: outsideLesson, press: (_, hands) => hands.link() },
   { shown: "?", says: Words.map, keys: ["?"], press: (_, hands) => hands.help() },

@@ -119,7 +119,7 @@ export class Signs {
       const bad = m.kind === "bad", sign = m.kind === "status" || m.kind === "timer" ? 6 : 11;
       say(m.label ?? "", bad ? "t-b t-fault" : "t-b", true, sheet.x(m.t) + sign, sheet.y(m.node) - 9);
     }
-    if (!narrow) this.nameArrows(d, sheet, say);
+    if (!narrow && !d.decl.recording) this.nameArrows(d, sheet, say);
     this.texts.sweep();
   }
 

@@ -117,7 +117,7 @@ export class QuorumLab extends HTMLElement {
         this.#conductor?.moved(view);
         this.#openComparison(figure);
         const { k, t, run, session, frame, decl, own } = view;
-        const detail = { protocol: decl.name, own, event: k, events: run.count, t, hash: session.hash, nodes: frame.nodes.length, text: session.text, challenge: frame.challenge, question: questionAt(view.story, k) };
+        const detail = { protocol: decl.name, recording: decl.recording && { ...decl.recording, test: decl.title }, own, event: k, events: run.count, t, hash: session.hash, nodes: frame.nodes.length, text: session.text, challenge: frame.challenge, question: questionAt(view.story, k) };
         this.#emit("ql-moment", detail);
       },
     });

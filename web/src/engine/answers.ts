@@ -117,12 +117,27 @@ export interface InvariantDecl {
   title: string;
 }
 
+/** What a recording says about its run. */
+export interface Recording {
+  seed: string;
+  end: number;
+  /** The verdict in a few words, and in a sentence. */
+  title: string;
+  text: string;
+  /** Further lines of the failure, such as a stack trace. */
+  detail?: string;
+  /** The event that shows the failure, if one does. */
+  event?: number;
+}
+
 /** A protocol's description of itself. */
 export interface Decl {
   name: string;
   title: string;
   about?: string;
   layout: Layout;
+  /** It replays a recording of real code. The run can't be changed, and its texts are shown verbatim. */
+  recording?: Recording;
   /** Its runs play out over seconds rather than single messages. */
   seconds?: boolean;
   /** Its runs play out over minutes. */

@@ -2,10 +2,10 @@
 
 import type { Frame, Panel } from "./answers";
 
-/** The IDs of a frame's nodes, with the names of those that have one. */
-export type Nodes = ReadonlySet<string> & { readonly names?: Frame["names"] };
+/** The IDs of a frame's nodes, with the names of those that have one. verbatim: texts are the user's, and are never rewritten. */
+export type Nodes = ReadonlySet<string> & { readonly names?: Frame["names"]; readonly verbatim?: boolean };
 
-export const nodesOf = ({ nodes, names }: Frame): Nodes => Object.assign(new Set(nodes.map((n) => n.id)), { names });
+export const nodesOf = ({ nodes, names }: Frame, verbatim = false): Nodes => Object.assign(new Set(nodes.map((n) => n.id)), { names, verbatim });
 
 /** A node's name after some text. "a shopper" becomes "A shopper" where it begins a sentence, and "shoppers" after "for" or "on". */
 export function nameOf(id: string, { names }: Nodes, before = ""): string {

@@ -6,6 +6,12 @@ export const scripted = "script";
 /** The module with a site's own Go protocols. They can have a built-in one's name, so only the module says what a session runs. */
 export const own = "own";
 
+/** The module that plays recordings. */
+export const recorded = "recorded";
+
+/** Whether a text is a recording: its first line that is not blank or a comment says so. */
+export const isRecording = (text: string): boolean => /^recording[ \t]+\d/.test(/^[ \t\uFEFF]*([^#\s].*)/m.exec(text)?.[1] ?? "");
+
 /** The module `system` with the etcd part. */
 export const systemRaft = "system-raft";
 

@@ -156,7 +156,8 @@ export class RunModel {
   }
 
   #index(k: number, e: RunEvent): void {
-    if (e.s || e.f !== undefined) {
+    // A node without a status has a line too.
+    if (e.s || e.f !== undefined || (e.k === "start" && !this.#changes.has(e.n))) {
       let changes = this.#changes.get(e.n);
       if (!changes) this.#changes.set(e.n, (changes = []));
       const last = this.nodeAt(e.n, k);

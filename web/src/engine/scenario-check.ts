@@ -1,7 +1,7 @@
 // Checks a scenario before it is loaded into a figure.
 
 import { Refused } from "./failures";
-import { cutProgram, own, scripted, systemModuleOf, systemRaft } from "./program";
+import { cutProgram, isRecording, own, recorded, scripted, systemModuleOf, systemRaft } from "./program";
 import type { Asks } from "./session";
 import type { ModuleName } from "./answers";
 import * as Say from "../words/player";
@@ -15,6 +15,7 @@ const core: ModuleName = "core";
  * Likewise, system-raft runs every system.
  */
 export async function moduleOf(engine: Asks, text: string, first: ModuleName | undefined): Promise<ModuleName> {
+  if (isRecording(text)) return recorded;
   const [, system, protocol] = /^\s*(?:(system)(?!\S)|cluster\s+(\S+))/m.exec(text) ?? [];
   if (cutProgram(text)[0]) return scripted;
   if (system) return first === systemRaft ? first : systemModuleOf(text);

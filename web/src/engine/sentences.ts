@@ -8,8 +8,8 @@ import { hms, time } from "../words/numbers";
 import { deed, plain } from "../words/sentences";
 
 /** An event's narration, as one or more sentences. */
-export function sentence(e: RunEvent, run: RunModel, mine: boolean): string {
-  const notes = readableTimes((e.notes ?? e.asides ?? []).map(ended).join(" "));
+export function sentence(e: RunEvent, run: RunModel, mine: boolean, nodes?: Nodes): string {
+  const said = (e.notes ?? e.asides ?? []).map(ended).join(" "), notes = nodes?.verbatim ? said : readableTimes(said);
   return notes || (e.k === "action" ? deed(e.x ?? "", run, mine) : plain(e, run));
 }
 
@@ -35,6 +35,10 @@ export const ended = (note: string): string => (/[.!?…:]$/.test(note) ? note :
 /** Renders text with its node IDs styled, or replaced with their names. */
 export function prose(text: string, nodes: Nodes): DocumentFragment {
   const out = document.createDocumentFragment();
+  if (nodes.verbatim) {
+    out.append(text);
+    return out;
+  }
   for (const part of named(readableTimes(text), nodes).split(/(?<![\w.])([a-z]\d+|[a-z][\w-]*\.[a-z]?\d+)(?![\w])/)) {
     if (nodes.has(part)) out.append(h("span", { class: "ql-n" }, part));
     else if (part) out.append(part);

@@ -3,6 +3,7 @@
 import { fill, h } from "../dom/dom";
 import { cutProgram } from "../engine/program";
 import { Words } from "../words/embed";
+import { excerptOf, isLong } from "./excerpt";
 import { highlight } from "./highlight";
 import type { Part, View } from "./view";
 
@@ -22,6 +23,6 @@ export class Code implements Part {
     if (text === this.#shown) return;
     this.#shown = text;
     fill(this.#title, cutProgram(text)[0] ? Words.program : Words.scenario);
-    fill(this.#text, ...highlight(text.trim()));
+    fill(this.#text, ...highlight(isLong(text) ? `${excerptOf(text).text}\n…` : text.trim()));
   }
 }

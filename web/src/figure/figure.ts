@@ -44,6 +44,8 @@ const fetchMsPerNode = 2.5, maxFetchIntervalMs = 600;
 /** Most browsers don't retry a failed script import until the page is reloaded. */
 const reloadPage: NoticeAction = { label: Words.loadAgain, go: () => location.reload() };
 
+const noTools: ReadonlySet<string> = new Set();
+
 /** All figures on the page. */
 export const figures = new Set<Figure>();
 
@@ -327,12 +329,12 @@ export class Figure implements Host, ExecutorHost {
 
   /**
    * Waits until the parts can draw the frame. If the page has a prerendered figure, also waits for the end of the script and for the story,
-   * which that figure shows.
+   * which that figure shows. So does a recording, which opens with its verdict.
    */
   async drawable(player: Player, frame: Frame): Promise<boolean> {
     const { session } = player;
     await Promise.all([this.#parts.ready(session, frame), bringPicture(frame), bringPicture(this.veil.frame(frame))]);
-    if (this.options.first?.()) await Promise.all([this.#awaitStory(player), this.#parts.bring(frame, session)]);
+    if (this.options.first?.() || session.decl.recording) await Promise.all([this.#awaitStory(player), this.#parts.bring(frame, session)]);
     return !this.#closed;
   }
 
@@ -343,8 +345,8 @@ export class Figure implements Host, ExecutorHost {
     player.gate = this.gate;
     player.floor = this.floor;
     if (session.ahead) {
-      const { sandbox = false, whole, view, at } = this.options;
-      player.teller = new Teller(session, { sandbox, fixes: !view, opensAt: whole ? 0 : (parseMoment(at)?.t ?? 0) }, () => player === this.#player && this.#schedulePaint("seek", true));
+      const { sandbox = false, whole, view, at } = this.options, live = !session.decl.recording;
+      player.teller = new Teller(session, { sandbox: sandbox && live, fixes: !view && live, opensAt: whole || !live ? 0 : (parseMoment(at)?.t ?? 0) }, () => player === this.#player && this.#schedulePaint("seek", true));
     }
     return player;
   }
@@ -505,12 +507,12 @@ export class Figure implements Host, ExecutorHost {
       gate: player.gate?.t,
       floor: player.floor?.t,
       narrow: this.#narrow,
-      nodes: nodesOf(frame),
+      nodes: nodesOf(frame, session.decl.recording !== undefined),
       mine: executor.mine,
       authors: executor.authors,
       own: this.#customScenario,
       whole: this.options.whole,
-      tools: executor.tools ?? this.options.tools,
+      tools: session.decl.recording ? noTools : (executor.tools ?? this.options.tools),
       goal: this.#goalOf(session),
       how,
     };
@@ -570,7 +572,7 @@ export class Figure implements Host, ExecutorHost {
     const { session, k } = view, problem = violationText(view), ended = k >= session.run.count ? session.ended : undefined;
     // The end card says the same. During playback the chapters do, and a notice that comes and goes would move the stage. A room
     // keeps playing after its run has ended.
-    const shows = Boolean(problem ?? ended) && !this.unseen && !view.ending && !(view.playing && view.story && session.ahead);
+    const shows = Boolean(problem ?? ended) && !this.unseen && !(view.decl.recording && view.story?.outcome) && !view.ending && !(view.playing && view.story && session.ahead);
     if (this.#endNotice && !shows) this.notice.hide();
     this.#endNotice = shows;
     this.element.classList.toggle("over", Boolean(problem ?? ended));
@@ -688,6 +690,11 @@ export class Figure implements Host, ExecutorHost {
     this.#schedulePaint("seek");
   }
 
+  showWindow(from: number, length: number): void {
+    this.#window.set(from, length);
+    this.#schedulePaint("seek");
+  }
+
   pan(by?: number): void {
     if (!this.#player) return;
     this.#window.pan(this.#player, by);
@@ -763,7 +770,7 @@ export class Figure implements Host, ExecutorHost {
   }
 
   untilLast(): void {
-    if (this.#view?.whole) void this.until(this.#view.goal);
+    if (this.#view?.whole && !this.#view.decl.recording) void this.until(this.#view.goal);
   }
 
   fork(): void {
@@ -791,7 +798,10 @@ export class Figure implements Host, ExecutorHost {
   }
 
   async menu(ref: Ref, at: { x: number; y: number } | undefined): Promise<void> {
-    if (!this.options.tools || this.options.tools.size) (await this.#loadOverlays())?.menu(ref, at ?? this.#parts.where(ref));
+    if (this.#session?.decl.recording) {
+      // A recording has no actions to offer, so a message shows its causes instead.
+      if (ref.kind === "message") this.why(this.#session.run.message(ref.id)?.sent);
+    } else if (!this.options.tools || this.options.tools.size) (await this.#loadOverlays())?.menu(ref, at ?? this.#parts.where(ref));
   }
 
   /** The URL suffix for the current moment, relative to the scenario's page; "" at the start. */

@@ -51,7 +51,7 @@ export function small({ hands, stage, consoles, narration, explanation, notice, 
       scene.element,
       notice.element,
       spacetime.element,
-      h("div", { class: "ql-ctl bar" }, playing.element, chapters.element, menuButton(hands, "crash", Words.crashANode, "crash"), menuButton(hands, "cut", Words.cutTheNetwork, "cut"), compareButton(hands, options), more),
+      h("div", { class: "ql-ctl bar" }, playing.element, chapters.element, menuButton(hands, "crash", Words.crashANode, "crash", "acting"), menuButton(hands, "cut", Words.cutTheNetwork, "cut", "acting"), compareButton(hands, options), more),
     ],
     parts: [consoles, scene, stage, caption, spacetime, playing, chapters],
   };

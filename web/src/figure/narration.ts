@@ -1,6 +1,7 @@
 // The narration: a headline about the event that matters most, with other recent events in smaller type.
 
 import { fill, h } from "../dom/dom";
+import type { Nodes } from "../engine/names";
 import { prose } from "../engine/sentences";
 import { moment } from "../engine/time";
 import { narrate } from "../story/headline";
@@ -28,7 +29,7 @@ export class Narration implements Part {
 
   update(view: View): void {
     // At the start of the run, show the scenario's description.
-    const text = view.k <= view.session.first ? description(view.session.text) : "";
+    const text = view.k <= view.session.first && !view.decl.recording ? description(view.session.text) : "";
     const all = narrate(view, text ? 0 : this.past);
     // Without the expert tools there is one line: the headline, or the event that the reader has stepped to.
     const one = this.element.closest(".plain") && ((!view.stepped && view.card?.step === undefined && all.find((s) => s.large)) || all.at(-1));
@@ -59,7 +60,8 @@ export function description(scenario: string): string {
 }
 
 /** richText renders text with its node IDs styled, and with settings in backticks as code. */
-export function richText(text: string, nodes: ReadonlySet<string>): DocumentFragment {
+export function richText(text: string, nodes: Nodes): DocumentFragment {
+  if (nodes.verbatim) return prose(text, nodes);
   const out = document.createDocumentFragment();
   out.append(...text.replace(/(\d) (m?s)\b/g, "$1\u00a0$2").split("`").map((part, i) => (i % 2 ? h("code", {}, part) : prose(part, nodes))));
   return out;

@@ -52,13 +52,16 @@ export function openScenario(host: Host, module: ModuleName, text: string, seek:
   return opening;
 }
 
-/** A player positioned at a moment such as "381ms". Without one, an embedded sandbox opens after its warm-up. */
+/** A player positioned at a moment such as "381ms". Without one, an embedded sandbox opens after its warm-up, and a recording at its failure. */
 export async function playerAt(host: Host & { readonly options: FigureOptions }, session: Session, at: string): Promise<Player> {
   const { show, sandbox } = host.options, warmup = show && sandbox && session.decl.sandbox?.warmup;
   const moment = parseMoment(at || (warmup ? `${warmup}us` : "")), player = host.playerOf(session);
   if (moment) {
     await session.reach(moment.t);
     player.goTo(moment);
+  } else if (session.decl.recording) {
+    await session.reachScriptEnd();
+    player.show(session.decl.recording.event ?? 0);
   }
   return player;
 }

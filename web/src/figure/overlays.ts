@@ -113,14 +113,15 @@ export class Overlays {
 
   /** During a room's challenge, or behind a curtain, a search would give away the answer. */
   get #maySearch(): boolean {
-    return this.host.veil.client === undefined && (this.host.addressed || Boolean(this.host.company));
+    return !this.host.shown()?.decl.recording && this.host.veil.client === undefined && (this.host.addressed || Boolean(this.host.company));
   }
 
   #updateTools(view: View): void {
     this.#calls?.update(view, view.decl.model === true);
     this.#models?.update(view, view.decl.keyed === true);
     this.#outcomes?.update(view, view.decl.outcomes === true && searchable(view.session) && !abroad && this.#maySearch);
-    this.#trace?.update(view);
+    // A recording has no commands to trace, and its event list has the logs.
+    this.#trace?.update(view, !view.decl.recording);
   }
 
   /** Whether a menu is open. Menus display their own errors. */
@@ -316,7 +317,7 @@ export class Overlays {
       notice.put(box.element);
       box.show();
     } catch (e) {
-      notice.brief(Say.sendAsFile((e as Error).message));
+      notice.brief((player.session.decl.recording ? Say.sendRecording : Say.sendAsFile)((e as Error).message));
     }
   }
 

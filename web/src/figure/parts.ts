@@ -9,12 +9,13 @@ import type { Ref } from "../draw/scene";
 import type { Frame } from "../engine/answers";
 import { isSystem } from "../engine/program";
 import type { Session } from "../engine/session";
+import type { RecordingHost } from "../recording/recording";
 import type { HeroHost } from "../sandbox/hero";
 import type { SandboxHost } from "../sandbox/host";
 import { playerLink } from "../share/open-in-player";
 import { Explanation } from "../story/explanation";
 import type { SystemHost } from "../system/system";
-import { Words } from "../words/player";
+import { sendRecording, Words } from "../words/player";
 import { Cluster } from "./cluster";
 import { ConsoleLoader } from "./console-loader";
 import * as layout from "./layout";
@@ -26,7 +27,7 @@ import { SpaceTime } from "./spacetime";
 import type { Part, View } from "./view";
 
 /** What the parts need from the figure, besides its commands. */
-interface Host extends KeyHands, SandboxHost, HeroHost, ConsoleHost, SystemHost {
+interface Host extends KeyHands, SandboxHost, HeroHost, ConsoleHost, SystemHost, RecordingHost {
   readonly options: FigureOptions;
   /** The URL suffix for the current moment, relative to the scenario's page. */
   address(): Promise<string>;
@@ -107,18 +108,26 @@ export class Parts {
   }
 
   #playgroundLink(label: string | Element): HTMLElement | null {
-    const { host } = this, { more, view } = host.options, link = more ? playerLink(more, label, () => host.address()) : null;
+    const { host } = this, { more, view } = host.options, link = more ? playerLink(more, label, () => host.address(), (why) => this.#refuseLink(why)) : null;
     // One press opens a room on any lesson figure.
     return link && view ? h("span", { class: "onward" }, button(Words.invite, { class: "ql-b quiet", title: Words.invite, click: () => host.openRoom() }, icon("room")), link) : link;
   }
 
+  /** Without its recording, the player would show an unrelated run. */
+  #refuseLink(why: Error): boolean {
+    const recorded = this.host.player?.session.decl.recording !== undefined;
+    if (recorded) this.host.notice.brief(sendRecording(why.message));
+    return recorded;
+  }
+
   /** Waits until the parts have loaded. Throws Incomplete if they fail to. */
-  async ready({ decl: { masses }, module }: Session, frame: Frame): Promise<void> {
+  async ready({ decl: { masses, recording }, module }: Session, frame: Frame): Promise<void> {
     try {
       const all = await this.#parts.get();
       await this.#consoles.bring(frame);
       if (masses) (await import("./bulk-traffic")).join(all, this.host, this.cluster, this.spacetime);
       if (isSystem(module)) (await import("../system/system")).join(all, this.host, this.cluster);
+      if (recording) (await import("../recording/recording")).join(all, this.host, this.cluster, this.spacetime);
     } catch {
       throw new Incomplete();
     }
@@ -177,6 +186,7 @@ export class Parts {
     // On a wide page, the height leaves room for five rows of the space-time diagram.
     const { nodes } = view.frame;
     if (this.host.options.hero) return heroHeight;
+    if (view.decl.recording) return 200;
     // Consoles take the spare room, and so do a system's charts.
     if (view.frame.stage?.consoles) return 150;
     if (isSystem(view.session.module)) return view.frame.stage ? 150 : view.narrow ? 330 : 260;

@@ -3,14 +3,19 @@
 import { fill, h, newId, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import { Refused } from "../engine/failures";
+import { isRecording } from "../engine/program";
+import { number } from "../words/numbers";
 import { Words } from "../words/texts";
 import * as Say from "../words/texts";
+import { excerptOf, isLong } from "./excerpt";
 import { highlight } from "./highlight";
 
 /** The text is checked after this long without typing, in ms. */
 const debounceMs = 250;
 /** The longest scenario that an engine accepts, in bytes. */
 const maxFileBytes = 1_000_000;
+/** The same for a recording, in MiB. It mirrors BytesMax in protocols/internal/recording. */
+const maxRecordingMiB = 16;
 
 export interface EditorHost {
   check(text: string): Promise<Refused | undefined>;
@@ -26,6 +31,12 @@ export class ScenarioEditor {
   readonly #status = h("span", { class: "small dim", role: "status" });
   /** Visible only while the text has been edited. */
   readonly #undo = h("button", { type: "button", class: "ql-b quiet", hidden: true, click: () => this.#restore() }, icon("restart"), Words.undoMyEdits);
+  readonly #applyLabel = h("span");
+  readonly #excerptNote = h("p", { class: "small dim", hidden: true });
+  /** A text that is too long for the textarea, which then has a read-only excerpt. */
+  #long: string | undefined;
+  /** How many lines come before the textarea's first. */
+  #skipped = 0;
   #errorLine = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #returnFocus: HTMLElement | undefined;
@@ -35,12 +46,14 @@ export class ScenarioEditor {
   constructor(private readonly host: EditorHost) {
     const close = h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.close, click: () => this.close() }, icon("close"));
     this.#text.addEventListener("input", () => this.#onInput());
+    this.element.addEventListener("paste", (e) => this.#onPaste(e));
     this.#file.addEventListener("change", () => void this.#onFileChosen());
     this.element.addEventListener("dragover", (e) => e.preventDefault());
     this.element.addEventListener("drop", (e) => {
       e.preventDefault();
       void this.#loadFile(e.dataTransfer?.files[0]);
     });
+    this.#text.addEventListener("copy", (e) => this.#onCopy(e));
     this.#text.addEventListener("scroll", () => {
       this.#highlighted.scrollTop = this.#text.scrollTop;
       this.#highlighted.scrollLeft = this.#text.scrollLeft;
@@ -52,11 +65,12 @@ export class ScenarioEditor {
     this.element.append(
       h("h2", { class: "ql-h" }, h("span", {}, Words.scenario), h("small", { class: "wide" }, Words.drawerHelp), close),
       h("div", { class: "editor" }, this.#highlighted, this.#text),
+      this.#excerptNote,
       this.#error,
       h(
         "div",
         { class: "ql-ctl" },
-        h("button", { type: "button", class: "ql-b main", click: () => void this.#apply() }, icon("play"), Words.runFromStart),
+        h("button", { type: "button", class: "ql-b main", click: () => void this.#apply() }, icon("play"), this.#applyLabel),
         h("button", { type: "button", class: "ql-b", click: () => this.#file.click() }, icon("text"), Words.openAFile),
         h("button", { type: "button", class: "ql-b", click: () => void this.#copy() }, icon("copy"), Words.copy),
         // Without the Clipboard API, the user can still paste with the keyboard.
@@ -72,9 +86,18 @@ export class ScenarioEditor {
     return !this.element.hidden;
   }
 
+  get #value(): string {
+    return this.#long ?? this.#text.value;
+  }
+
+  set #value(text: string) {
+    this.#long = isLong(text) ? text : undefined;
+    if (!this.#long) this.#text.value = text;
+  }
+
   show(text: string, returnFocus: HTMLElement | undefined, problem?: Refused): void {
     this.#returnFocus = returnFocus;
-    if (!this.#text.value || this.#text.value === this.#originalText) this.#text.value = text;
+    if (!this.#value || this.#value === this.#originalText) this.#value = text;
     this.#originalText = text;
     this.element.hidden = false;
     this.#showError(problem);
@@ -86,14 +109,14 @@ export class ScenarioEditor {
 
   #reveal(line: number): void {
     const height = parseFloat(getComputedStyle(this.#text).lineHeight);
-    this.#text.scrollTop = line > 3 ? (line - 3) * height : 0;
+    this.#text.scrollTop = Math.max(0, line - this.#skipped - 3) * height;
   }
 
   /** Keeps the text in sync with the run, unless the user has edited it. */
   keep(text: string): void {
     if (!this.open || text === this.#originalText) return;
-    if (this.#text.value === this.#originalText) {
-      this.#text.value = text;
+    if (this.#value === this.#originalText) {
+      this.#value = text;
       this.#highlight();
     }
     this.#originalText = text;
@@ -109,22 +132,24 @@ export class ScenarioEditor {
     this.#highlight();
     clearTimeout(this.#timer);
     this.#timer = setTimeout(async () => {
-      const text = this.#text.value;
+      const text = this.#value;
       const problem = await this.host.check(text);
-      if (text === this.#text.value) this.#showError(problem);
+      if (text !== this.#value) return;
+      this.#showError(problem);
+      if (this.#long && problem) this.#reveal(problem.line);
     }, debounceMs);
   }
 
   async #apply(): Promise<void> {
     setText(this.#status, Words.theEngineReadsIt);
-    const problem = await this.host.apply(this.#text.value);
+    const problem = await this.host.apply(this.#value);
     setText(this.#status, "");
     this.#showError(problem);
     if (problem) {
       if (problem.line) this.#reveal(problem.line);
       return;
     }
-    this.#originalText = this.#text.value;
+    this.#originalText = this.#value;
     this.close();
   }
 
@@ -139,11 +164,20 @@ export class ScenarioEditor {
   async #loadFile(file: File | undefined): Promise<void> {
     if (!file) return;
     this.#text.focus();
-    if (file.size > maxFileBytes) {
-      this.#showError(new Refused({ line: 0, text: Say.tooLarge(maxFileBytes / 1e6) }));
+    const recording = isRecording(await file.slice(0, maxFileBytes).text());
+    if (file.size > (recording ? maxRecordingMiB << 20 : maxFileBytes)) {
+      this.#showError(new Refused({ line: 0, text: recording ? Say.recordingTooLarge(maxRecordingMiB) : Say.tooLarge(maxFileBytes / 1e6) }));
       return;
     }
     this.#setText(await file.text());
+  }
+
+  /** A long text replaces the whole text, and so does anything that is pasted over an excerpt. */
+  #onPaste(e: ClipboardEvent): void {
+    const text = e.clipboardData?.getData("text/plain");
+    if (!text || !(this.#long ?? isLong(text))) return;
+    e.preventDefault();
+    this.#setText(text);
   }
 
   async #paste(): Promise<void> {
@@ -164,15 +198,23 @@ export class ScenarioEditor {
   }
 
   #setText(text: string): void {
-    this.#text.value = text;
+    this.#value = text;
     this.#text.setSelectionRange(0, 0);
     this.#text.scrollTo(0, 0);
     this.#onInput();
   }
 
+  /** Copying all of an excerpt copies the whole text. */
+  #onCopy(e: ClipboardEvent): void {
+    const { selectionStart, selectionEnd, value } = this.#text;
+    if (!this.#long || selectionEnd - selectionStart < value.length) return;
+    e.preventDefault();
+    e.clipboardData?.setData("text/plain", this.#long);
+  }
+
   async #copy(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(this.#text.value);
+      await navigator.clipboard.writeText(this.#value);
       setText(this.#status, Words.copied);
     } catch {
       this.#text.select();
@@ -194,7 +236,19 @@ export class ScenarioEditor {
 
   // A textarea can't do syntax highlighting, so its text is transparent and a highlighted copy lies underneath.
   #highlight(): void {
-    this.#undo.hidden = this.#text.value === this.#originalText;
-    fill(this.#highlighted, ...highlight(this.#text.value, this.#errorLine));
+    this.#undo.hidden = this.#value === this.#originalText;
+    setText(this.#applyLabel, isRecording(this.#value) ? Words.openRecording : Words.runFromStart);
+    this.#showExcerpt();
+    fill(this.#highlighted, ...highlight(this.#text.value, this.#errorLine - this.#skipped));
+  }
+
+  #showExcerpt(): void {
+    const excerpt = this.#long ? excerptOf(this.#long, this.#errorLine) : undefined;
+    this.#text.readOnly = excerpt !== undefined;
+    this.#excerptNote.hidden = !excerpt;
+    this.#skipped = (excerpt?.first ?? 1) - 1;
+    if (!excerpt) return;
+    this.#text.value = excerpt.text;
+    setText(this.#excerptNote, Say.excerpt(number(excerpt.first), number(excerpt.last), number(excerpt.total)));
   }
 }

@@ -49,7 +49,7 @@ export class Spoken implements Part {
     if (last && last !== this.#announced) {
       const e = view.run.event(last);
       if (e) {
-        this.#log.append(h("p", {}, `${moment(e.t)}: ${named(sentence(e, view.run, view.mine.has(last)), view.nodes)}`));
+        this.#log.append(h("p", {}, `${moment(e.t)}: ${named(sentence(e, view.run, view.mine.has(last), view.nodes), view.nodes)}`));
         while (this.#log.children.length > 3) this.#log.firstChild?.remove();
       }
     }
@@ -71,7 +71,7 @@ export class Spoken implements Part {
     for (let k = lastVisibleEvent(view); k > 0 && list.length < maxRows; k = view.run.previous(k, 0) ?? 0) {
       const e = view.run.event(k);
       if (!e || e.t < (view.floor ?? 0)) break;
-      const cells = [String(k), moment(e.t), nameOf(e.n, view.nodes), named(`${sentence(e, view.run, view.mine.has(k))} ${e.bad?.text ?? ""}`, view.nodes), e.c ? String(e.c) : ""];
+      const cells = [String(k), moment(e.t), nameOf(e.n, view.nodes), named(`${sentence(e, view.run, view.mine.has(k), view.nodes)} ${e.bad?.text ?? ""}`, view.nodes), e.c ? String(e.c) : ""];
       list.push(h("tr", {}, ...cells.map((c) => h("td", {}, c))));
     }
     fill(this.#table, ...list);

@@ -4,6 +4,7 @@
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { placeOn } from "../dom/coordinates";
 import { labelOf, SpaceTimeView, type Arrow, type Cut, type Mark, type Operation, type SpaceTimeData, type SpanBar, type Track } from "../draw/index";
+import { shortened } from "../draw/measure";
 import { named, nameOf } from "../engine/names";
 import { spansToDraw } from "../engine/spans";
 import { members } from "../actions/toolbar-actions";
@@ -53,6 +54,8 @@ export class SpaceTime implements Part {
   declare line?: number | undefined;
   /** The width to draw at while the diagram is hidden, for saving it as a picture. By default a hidden diagram is not drawn. */
   declare closedWidth?: number | undefined;
+  /** A layer that names every message. */
+  #labels: Layer | undefined;
   /** Resolves once the lazily loaded layers are ready. */
   readonly ready: Promise<void>;
   #view: View | undefined;
@@ -66,7 +69,7 @@ export class SpaceTime implements Part {
   #clocks: Clocks | undefined;
   #trafficLayer: Layer | undefined;
   #over: Over | undefined;
-  #nameOf: ((e: RunEvent | undefined) => string) | undefined;
+  #nameOf: ((e: RunEvent | undefined, view: View) => string) | undefined;
 
   constructor(
     private readonly hands: Hands,
@@ -116,9 +119,14 @@ export class SpaceTime implements Part {
   bear(clocks: Clocks | undefined, masses = this.#trafficLayer): void {
     [this.#clocks, this.#trafficLayer] = [clocks, masses];
     if (!this.#over) return;
-    this.#over.layers = [masses, clocks?.marks].filter((l) => l !== undefined);
+    this.#over.layers = [masses, clocks?.marks, this.#labels].filter((l) => l !== undefined);
     this.#drawing.equip(this.#over);
     if (this.#view) this.update(this.#view);
+  }
+
+  addLabels(layer: Layer): void {
+    this.#labels = layer;
+    this.bear(this.#clocks);
   }
 
   update(view: View): void {
@@ -158,7 +166,7 @@ export class SpaceTime implements Part {
       line: this.line,
       decl: view.decl,
       nodes,
-      labelOf: (id) => nameOf(id, view.nodes),
+      labelOf: (id) => (view.decl.recording ? shortened(id, view.narrow ? 11 : 26) : nameOf(id, view.nodes)),
       broken: this.#anomalousOps,
       from,
       to,
@@ -169,7 +177,7 @@ export class SpaceTime implements Part {
       consequences: view.consequences,
       ...this.#clocks?.lit,
       clocks: this.#clocks !== undefined,
-      nameOf: (k) => this.#nameOf?.(run.event(k)) ?? "",
+      nameOf: (k) => this.#nameOf?.(run.event(k), view) ?? "",
       timeOf: (k) => {
         const e = run.event(k);
         return e && { t: e.t, node: e.n };
@@ -180,6 +188,7 @@ export class SpaceTime implements Part {
   /** anomaly: the event of the response that makes the history non-linearizable, if any. */
   #drawingData(view: View, nodes: readonly string[], clientIds: ReadonlySet<string>, anomaly: number | undefined): DrawingData {
     const { from, to } = view, run = view.run.itself, half = (to - from) / 2, old = this.#cache;
+    const failure = view.decl.recording;
     const key = `${nodes.join()} ${clientIds.size} ${anomaly ?? ""}`;
     const valid = old && old.run === run && old.version === run.version && old.nodes === key && old.from <= Math.max(0, from - half) && old.to >= to + half;
     if (old && valid) return old;
@@ -193,7 +202,8 @@ export class SpaceTime implements Part {
       nodes: key,
       tracks: run.tracks(nodes, range.from, range.to),
       marks: run.marks(range.from, range.to, quiet, (status) => labelOf(view.decl.statuses, status)).map((m): Mark =>
-        m.event === anomaly && m.kind !== "status" ? { ...m, kind: "bad", label: Words.notLinearizable }
+        m.event === failure?.event && m.kind !== "status" ? { ...m, kind: "bad", label: failure.title }
+        : m.event === anomaly && m.kind !== "status" ? { ...m, kind: "bad", label: Words.notLinearizable }
         : m.kind === "bad" ? { ...m, label: view.decl.invariants?.find((i) => i.name === m.label)?.title ?? m.label }
         // On a client's row, the operation bars already show requests and responses.
         : clientIds.has(m.node) && (m.kind === "command" || m.kind === "commit") ? { ...m, kind: "point" } : m),

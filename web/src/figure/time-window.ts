@@ -25,6 +25,11 @@ export class TimeWindow {
     [this.from, this.#zoomed, this.length] = [0, false, 0];
   }
 
+  /** Sets the window, as if the user had zoomed to it. */
+  set(from: number, length: number): void {
+    [this.from, this.#zoomed, this.length] = [from, true, Math.max(minLength, length)];
+  }
+
   /** Switches between the narrow and wide layouts. A zoom set by the user is kept. */
   turn(narrow: boolean): void {
     this.#narrow = narrow;

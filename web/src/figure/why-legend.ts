@@ -11,10 +11,14 @@ import { Words } from "../words/player";
 
 const NS = "http://www.w3.org/2000/svg";
 
+/** What began a step of a recording. */
+const headlineOf = (e: RunEvent): string => (e.asides ?? e.notes)?.[0] ?? "";
+
 export function legend(view: View, event: number, clearHighlight: () => void): (Node | string)[] {
   const e = view.run.event(event);
   if (!e) return [];
-  const summary = named(sentence(e, view.run, view.mine.has(event)), view.nodes).split(/(?<=\.)\s/, 1)[0]?.replace(/\.$/, "") ?? "";
+  const summary = view.decl.recording ? headlineOf(e)
+    : (named(sentence(e, view.run, view.mine.has(event)), view.nodes).split(/(?<=\.)\s/, 1)[0]?.replace(/\.$/, "") ?? "");
   return [h("span", { class: "what" }, `${Words.whyOf} `, h("b", {}, summary)), line("cause"), Words.causes, line("effect"), Words.consequences,
     h("button", { type: "button", class: "ql-b quiet tiny", "aria-label": Words.putTheLightOut, click: clearHighlight }, icon("close"))];
 }
@@ -30,7 +34,8 @@ function line(cls: string): SVGSVGElement {
 }
 
 /** A two- or three-word label for an event. */
-export function nameOf(e: RunEvent | undefined): string {
+export function nameOf(e: RunEvent | undefined, { decl }: View): string {
+  if (e && decl.recording) return headlineOf(e).replace(/^(.{60}).+/su, "$1…");
   const kind = (e?.x ?? "").split(" ", 1)[0] ?? "";
   switch (e?.k) {
     case "recv":

@@ -19,6 +19,7 @@ interface Lab extends HTMLElement {
 
 interface Moment {
   protocol: string;
+  recording: { test: string; seed: string } | undefined;
   /** Whether the reader has replaced the page's scenario. */
   own: boolean;
   event: number;
@@ -31,7 +32,7 @@ interface Moment {
 }
 
 function facts(m: Moment): string {
-  const seed = /^(?:cluster|system) .*\bseed=(\d+)/m.exec(m.text)?.[1];
+  const seed = m.recording?.seed ?? /^(?:cluster|system) .*\bseed=(\d+)/m.exec(m.text)?.[1];
   return [
     Say.nodes(m.nodes),
     seed ? Say.seed(seed) : "",
@@ -147,9 +148,10 @@ export function servePage(): void {
 }
 
 /** Updates the title row when the reader loads a custom scenario. */
-function updateTitle({ protocol, own }: Moment): void {
+function updateTitle({ protocol, recording, own }: Moment): void {
+  document.querySelector("[data-opens=expert]")?.toggleAttribute("hidden", Boolean(recording));
   const [name, scenario] = document.querySelectorAll<HTMLElement>(".ql-heading > *");
   if (!own || !name || !scenario) return;
-  name.textContent = protocol;
-  scenario.textContent = Words.yourOwnScenario;
+  name.textContent = recording ? Words.recording : protocol;
+  scenario.textContent = recording?.test ?? Words.yourOwnScenario;
 }

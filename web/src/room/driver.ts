@@ -10,6 +10,7 @@ import type { At, Entry } from "./frames";
 import { SharedHands, type Shared } from "./hands";
 import { positionOf } from "./mirror";
 import type { Done } from "./model";
+import { checkRunSize } from "./run-size";
 import { ownScenario } from "./state";
 
 /** A hand on the timeline passes many moments. The room goes to the one at which it rests for this long, in ms. */
@@ -151,6 +152,7 @@ export class Driver extends SharedHands implements Executor {
   async revise({ session, k, t }: Player, { basis = this.basis, own, who, settings, afresh }: Revision): Promise<void> {
     const { room, refuses } = this;
     if (refuses) throw new Refused({ line: 0, text: refuses });
+    checkRunSize(session);
     const opening = await session.opening(k, t, true);
     const why = await room.do("revise", { ...basis, ...opening, hold: true, who: who?.slice(0, authorsMax), do: settings, again: afresh, view: own ? [ownScenario] : [] });
     if (why) throw new Refused({ line: 0, text: why });

@@ -1,6 +1,7 @@
 // The Invite button. It opens a room on the figure's run, in which guests act and drive as equals, and shows how to join it.
 
 import { abroad } from "../dom/site";
+import { Refused } from "../engine/failures";
 import type { Figure } from "../figure/figure";
 import { Words } from "../words/invite";
 import * as Say from "../words/room";
@@ -57,6 +58,7 @@ export async function invite(figure: Figure): Promise<void> {
     } catch (e) {
       const { code, say = (e as Error).message } = e as Partial<Refusal>;
       if (code === "key") dialog.askKey(say, () => void start());
+      else if (e instanceof Refused) dialog.say(say);
       else dialog.say(say, action(Words.tryAgain, () => void start(within), true));
     }
   };

@@ -46,6 +46,6 @@ export class RevealedAnswer {
 
   #actionRow({ session: { run }, nodes }: View, k: number): HTMLElement {
     const e = run.event(k);
-    return h("li", {}, ...(e ? [h("span", { class: "num dim" }, moment(e.t)), h("span", {}, prose(sentence(e, run, false), nodes))] : []));
+    return h("li", {}, ...(e ? [h("span", { class: "num dim" }, moment(e.t)), h("span", {}, prose(sentence(e, run, false, nodes), nodes))] : []));
   }
 }

@@ -6,6 +6,7 @@ import type { Session } from "../engine/session";
 import { fraction } from "./pace";
 import type { Opening } from "./passes";
 import type { Part, Script } from "./ready";
+import { checkRunSize } from "./run-size";
 import { playingVersion } from "./state";
 
 /** Longest real time that a run may take to reach a poll's outcome, in µs. */
@@ -18,6 +19,7 @@ type RunStart = Pick<Opening, "scenario" | "at" | "num" | "den" | "v" | "auto">;
  * name and the time of the outcome, and keeps the future hidden.
  */
 export async function openingFor(session: Session, k: number, t: number, speed: number, part?: Part): Promise<{ opening: RunStart; script?: Script }> {
+  checkRunSize(session);
   const v = playingVersion, end = part?.until ? parseMoment(part.until)?.t : undefined;
   if (part === undefined) return { opening: { ...(await session.opening(k, t, true)), ...fraction(speed), v, auto: true } };
   // Past the outcome, the run is no longer the plan's. In a part without an outcome, the class decides what happens next.

@@ -28,6 +28,8 @@ export class TeachDrawer implements Face {
   readonly #whileLive: readonly HTMLElement[];
   /** Whether the drawer has been open. After that, only the teacher opens it. */
   #used = false;
+  /** The sections that let people change the run. */
+  readonly #acting: readonly HTMLElement[];
   readonly #polls: HTMLElement;
   readonly #results: HTMLAnchorElement;
   /** The latest poll and its state, at the last update. */
@@ -61,6 +63,7 @@ export class TeachDrawer implements Face {
       join, rights.element, predicting.element, tries.element, challenge, plan.element, people.element, game.element, leaving.element, end));
     this.#parts = [rights, invitation, door, plan, tries, naming, predicting, people, game, leaving, this.#bar];
     this.#whileLive = [join, rights.element, challenge, end];
+    this.#acting = [challenge, game.element];
     this.#polls = predicting.element;
     this.#drawer.addLink((this.#results = resultsLink(room.code)));
     places.hands.append(this.#drawer.button);
@@ -75,6 +78,7 @@ export class TeachDrawer implements Face {
     setAttr(this.#results, "href", resultsPath(code));
     for (const section of this.#whileLive) section.hidden = line.is === "ended";
     for (const part of this.#parts) part.update();
+    for (const section of this.#acting) section.style.display = this.room.view?.decl.recording ? "none" : "";
     this.#followPoll();
   }
 

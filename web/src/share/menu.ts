@@ -89,7 +89,8 @@ const htmlFile: FileEntry = {
 const done = (text: string, warning: string | undefined): Outcome => (warning ? { text: `${text} ${warning}`, tone: "alarm" } : { text, tone: "ok" });
 
 async function save(figure: Shared, view: View, file: FileEntry, fields: ExportFields): Promise<Outcome> {
-  const { branch } = view.session, name = fileName([figure.origin || view.decl.name, branch === "main" ? "" : branch, file.suffix], file.extension);
+  const { branch, decl } = view.session, run = decl.recording ? `${decl.title}-${decl.recording.seed}` : figure.origin || decl.name;
+  const name = fileName([run, branch === "main" ? "" : branch, file.suffix], file.extension);
   const { blob, warning } = await file.make(view, figure, fields);
   download(name, blob);
   return done(Say.saved(name), warning);

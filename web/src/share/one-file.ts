@@ -40,7 +40,7 @@ async function savedRun({ session, decl, k, t }: View): Promise<SavedRun> {
   return {
     title: title ? Say.titled(title, decl.title) : decl.title,
     moment: { build: (session.engine.build ?? __BUILD__).slice(0, 16), scenario, branch, event: k, time: Math.floor(t), hash, text },
-    start: figure && scenario ? figure.options.text : text,
+    start: figure && scenario ? figure.options.text : decl.recording ? "" : text,
     sandbox: Boolean(scenario && figure?.options.sandbox),
     module,
     player: playerUrl(scenario),

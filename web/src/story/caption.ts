@@ -75,7 +75,7 @@ export class Caption implements Part {
   update(view: View): void {
     const { session, card } = view;
     this.narration.update(view);
-    if (session.opened !== this.#text) setText(this.#description, description((this.#text = session.opened)));
+    if (session.opened !== this.#text && !view.decl.recording) setText(this.#description, description((this.#text = session.opened)));
     // At the start, the narration shows the description.
     this.#about.toggleAttribute("hidden", !this.#description.textContent || view.k <= session.first);
     this.#card?.update(view);

@@ -84,7 +84,7 @@ export class EndCard implements Part {
 
   update(view: View): void {
     const { element, places: { side, scene, viewport } } = this, { card } = (this.#view = view);
-    const oneColumn = !viewport && (view.narrow || this.host.element.classList.contains("mid")), replaces = this.sandbox && !oneColumn;
+    const oneColumn = !viewport && (view.narrow || this.host.element.classList.contains("mid")), replaces = this.sandbox && !oneColumn && !view.decl.recording;
     if (oneColumn === (element.parentElement === side)) {
       if (oneColumn) scene.after(element);
       else side.prepend(element);
@@ -117,13 +117,13 @@ export class EndCard implements Part {
     setText(this.status, [label, title, text].filter(Boolean).map((s) => s.replaceAll("`", "").replace(/\.$/, "")).join(". "));
     fill(this.#reopen, verdictIcon(verdict), h("span", {}, Say.showAnswer(label)), icon("right"));
     fill(this.#steps, ...steps.map((step, i) => {
-      const now = i === steps.length - 1 && step.event >= (story?.last ?? Infinity);
+      const now = !decl.recording && i === steps.length - 1 && step.event >= (story?.last ?? Infinity);
       return h("li", {}, h("button", { type: "button", click: () => this.#go(i) },
         h("b", { class: "disc" }, String(i + 1)), " ", h("span", {}, richText(step.text, nodes)), " ", h("small", {}, now ? Words.now : moment(step.t))));
     }));
     this.#why.hidden = !steps.length;
     // The next steps change the run.
-    this.#next.hidden = this.host.refuses !== undefined;
+    this.#next.hidden = this.host.refuses !== undefined || decl.recording !== undefined;
     if (this.#next.hidden) return;
     const links = (["lesson", "lab"] as const).flatMap((of) => relatedLinks(this.host.element, of).slice(0, 1));
     const others = abroad ? [] : (compare?.others ?? []);

@@ -27,7 +27,9 @@ export class Explanation {
     // On a shared page, someone else may go to a step.
     const shared = view.session.shared && view.session.ahead;
     if (shared && view.ending && player) this.#held ??= { player, edits: view.session.edits, step: undefined };
-    const held = this.#held, ending = view.ending ?? (held && (player?.teller ? player.teller.ending() : endingOf(view.story)));
+    // A recording's verdict is why it was opened, so it stays wherever it doesn't replace the narration.
+    const held = this.#held, stays = view.decl.recording && (view.whole || view.k === view.decl.recording?.event);
+    const ending = view.ending ?? ((held ?? stays) && (player?.teller ? player.teller.ending() : endingOf(view.story)));
     if (!ending) {
       this.#closed = false;
       return view;
@@ -50,7 +52,7 @@ export class Explanation {
     const { last, end } = player.teller?.story ?? {};
     if (step && step === steps?.at(-1) && step.event === last && end !== undefined) host.seek(end);
     host.why(undefined);
-    if (!step) host.why(why);
+    if (!step || player.session.decl.recording) host.why(step?.event ?? why);
   }
 
   /** Puts the card aside, or brings it back. */

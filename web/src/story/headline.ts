@@ -38,9 +38,9 @@ export function narrate(view: View, past: number): Sentence[] {
 /** A sentence without the differences in spacing that narration and captions may have. */
 const gist = ({ text }: Sentence): string => text.replace(/\s/g, "");
 
-function say({ run, mine }: View, event: number): Sentence {
+function say({ run, mine, nodes }: View, event: number): Sentence {
   const e = run.event(event);
-  return { event, t: run.timeOf(event), text: e ? sentence(e, run, mine.has(event)) : "", large: false };
+  return { event, t: run.timeOf(event), text: e ? sentence(e, run, mine.has(event), nodes) : "", large: false };
 }
 
 /** At the end of an incident, the explanation's step about the present, or else the answer, says more than whichever event happened last. */

@@ -13,6 +13,8 @@ export enum Words {
   expertTools = "Expert tools",
   about = "About this file",
   holds = "This file contains a run and its simulation engine. It works offline and makes no network requests. Reload it to return to the saved moment.",
+  holdsRecording = "This file contains a recording of a test, and a player. It runs none of the test’s code and makes no network requests. "
+    + "It includes logs and excerpts of messages, so check them before you share it.",
   needsSite = "Rooms, Find a bad run and the other scenarios need the Quorumlab site.",
   linksToSite = "Links that you copy here lead to the site that the file was saved from.",
   linksToFile = "Links that you copy here lead to this file.",

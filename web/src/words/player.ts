@@ -142,6 +142,7 @@ export enum Words {
   partMissing = "Part of this page failed to load. Reload the page.",
   loadAgain = "Reload",
   followsTheSystem = "system default",
+  recording = "Recording",
   yourOwnScenario = "your own scenario",
   noHandle = "the WebAssembly module failed to initialize",
   open = "connected",
@@ -175,6 +176,7 @@ export function goal({ goals }: Pick<Decl, "goals">, text: string): string {
   return text === "violated" ? "an invariant is violated" : !label ? `“${text}”` : measure ? `${label} > 0` : label;
 }
 export const runningUntil = (goal: Put): string => `Running until ${goal}.`;
+export const sendRecording = (message: Put): string => `${message} Share the file instead.`;
 export const sendAsFile = (message: Put): string => `${message} Share the scenario as a file instead.`;
 export const theme = (theme: Put): string => `Theme: ${theme}`;
 export const nodes = (n: number): string => plural(n, "1 node", `${n} nodes`);

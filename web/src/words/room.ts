@@ -70,3 +70,5 @@ export const reportBuild = (build: Put): string => `Quorumlab, build ${build}`;
 export const compared = (branch: number, event: number, here: Put, others: Put | undefined): string => `branch ${branch}, event ${event}: ${here} here${others ? `, ${others} on other devices` : ""}`;
 export const judged = (link: Put): string => `To check which hash is correct: quorumlab run '${link}'`;
 export const sentTo = (line: Put): string => `Sending: ${line}`;
+export const recordingTooLarge = (size: number, limit: number): string =>
+  `This recording is too large for a room: it has ${size} KiB, and the limit is ${limit} KiB. Share the file instead.`;

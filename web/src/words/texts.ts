@@ -10,6 +10,7 @@ export enum Words {
   close = "Close",
   drawerHelp = "this run as text: edit it, or paste another",
   runFromStart = "Run from the start",
+  openRecording = "Open the recording",
   openAFile = "Open a file",
   copy = "Copy",
   paste = "Paste",
@@ -40,6 +41,8 @@ export enum Words {
 }
 
 export const tooLarge = (size: Put): string => `That file is too large. The limit for a scenario is ${size} MB.`;
+export const recordingTooLarge = (size: Put): string => `That recording is too large. The limit is ${size} MiB.`;
+export const excerpt = (first: Put, last: Put, total: Put): string => `This text is too long to edit here. Showing lines ${first}–${last} of ${total}.`;
 export const onLine = (line: Put): string => `Line ${line}: `;
 export const otherBuild = (its: Put, ours: Put): string => `This link was created by a different build of Quorumlab (${its}; this is ${ours}).`;
 export const sameRun = (other: Put, event: Put): string => `${other} The run is identical: the trace hash matches at event ${event}.`;

@@ -1,0 +1,111 @@
+package browsertest
+
+import (
+	_ "embed"
+	"html"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+//go:embed testdata/double-charge.txt
+var doubleCharge string
+
+const (
+	doubleChargeFailure = "<b>n1</b> charged `order 5` twice in 1500ms"
+
+	atRecordedFailure = `fig()?.matches('.recorded') && still() && $('.event-list [aria-current] .is-failure')`
+	offersNoActions   = `!['Crash', 'Cut', 'Drop', 'Command', 'Branch', 'Run until', 'Run again', 'Find a bad run', 'Kill'].some(button)`
+	listedTimes       = `$$('.event-list li > button').map(b => parseFloat(b.textContent)).join(' ')`
+)
+
+// dropFile drops a file on the scenario editor.
+func (p *tab) dropFile(content string) {
+	p.Helper()
+	p.run(`await lab.openScenario();
+		const dataTransfer = new DataTransfer();
+		dataTransfer.items.add(new File([` + text(content) + `], 'run.txt'));
+		$('.ql-drawer:has(textarea)').dispatchEvent(new DragEvent('drop', {dataTransfer}))`)
+}
+
+func TestARecordingsFileOpensAtTheFailureAndIsReadOnly(t *testing.T) {
+	t.Parallel()
+	run := exec.Command(program, "run", "-", "--format", "html")
+	run.Stdin = strings.NewReader(doubleCharge)
+	page, err := run.Output()
+	if run.ProcessState.ExitCode() != 1 {
+		t.Fatalf("got %v, want exit status 1 for a failing run", err)
+	}
+	p := openFromDisk(t, string(page), sight{width: 1366, height: 768, theme: "light"})
+	p.alive()
+	p.until("it is at the failure", atRecordedFailure)
+	p.must("the verdict and the diagram are on the first screen", `['.answer', '.st figure'].map(s => $(s).getBoundingClientRect())
+		.every(r => r.height > 0 && r.top >= 0 && r.bottom <= $('.ql-transport').getBoundingClientRect().top)`)
+	p.until("the diagram names all three transmissions",
+		`$$('.message-labels text:not([display])').filter(e => e.textContent.startsWith('POST /charge')).length === 3`)
+	p.must("every host has a line", `$$('.st .life').length === 2`)
+	p.must("nothing offers to change the run", offersNoActions)
+	passesAxe(t, p)
+
+	p.click(`$('.event-filter input')`)
+	p.press("order 5")
+	p.until("the search finds order 5, but not order 51", listedTimes+` === '0.2 0.202 0.4 0.402 0.5 0.502'`)
+	p.click(`button('0.402')`)
+	p.until("the retransmission leads back to a send without a known cause",
+		`lab.figure.shown().t === 402000 && /^0\.2.*no known cause/.test($('.event-list .is-cause').textContent)`)
+	p.must("the verdict stays, verbatim", `$('.answer').innerText.includes(`+text(doubleChargeFailure)+`)`)
+	p.click(`button('Go to the failure')`)
+	p.until("it is at the failure again", atRecordedFailure)
+	p.press("?")
+	p.until("the help lists no actions", `(keys => /step back/.test(keys) && !/crash|branch|actions|run until/.test(keys))($('.ql-keys').innerText)`)
+}
+
+func TestALargeRecordingOpensOnTheSiteButFitsNoLinkOrRoom(t *testing.T) {
+	t.Parallel()
+	large := strings.Replace(doubleCharge, "server shop\n", "server shop\n"+strings.Repeat("# "+strings.Repeat("-", 100)+"\n", 11_000), 1)
+	p := figure(t, "/play/mutex/contention", desktop)
+	p.dropFile(strings.Replace(large, "lose m2", "lose m9", 1))
+	p.until("an excerpt shows the error's line", `$('.paint .err')?.textContent.includes('lose m9') &&
+		$('.ql-drawer .alarm').innerText.includes('Line 11016') && $('textarea').value.length < 50000`)
+	p.dropFile(large)
+	p.until("the error is gone", `$('.ql-drawer .alarm').hidden`)
+	p.click(`button('Open the recording')`)
+	p.until("it is at the failure", atRecordedFailure)
+
+	p.run(`await lab.linkToMoment()`)
+	p.until("a link is refused", `/too long for a link.*Share the file/.test($('.notice').innerText)`)
+	p.click(inviteButton)
+	p.until("a room is refused", `/too large for a room.*Share the file/.test(document.querySelector('dialog[open]').innerText)`)
+	p.press(kb.Escape)
+
+	p.run(`await lab.figure.reopen('cluster mutex')`)
+	p.until("a scenario gets its stage and tools back", `button('Crash') && $('.scene > .cluster').checkVisibility() && !$('.event-list')`)
+}
+
+func TestARecordingOpensFromALinkAndInARoom(t *testing.T) {
+	t.Parallel()
+	host := figure(t, "/play/raft?at=1s", desktop)
+	host.run(`await lab.figure.reopen(` + text(doubleCharge) + `)`)
+	host.until("it replaces the sandbox", atRecordedFailure+` && `+offersNoActions)
+	other := figure(t, "/play/mutex/contention"+get[string](host, `lab.runAddress()`), phone)
+	other.until("the link opens at the failure", atRecordedFailure)
+	other.must("it fits a phone", `document.documentElement.scrollWidth <= innerWidth`)
+
+	host.invites()
+	other = open(t, get[string](host, `location.pathname + location.search`), desktop)
+	other.inRoom()
+	other.until("the guest sees the failure", atRecordedFailure+` && $('.answer').innerText.includes('twice') && `+offersNoActions)
+	other.click(`button('0.402')`)
+	host.until("the guest moves everyone's playhead", `lab.figure.shown().t === 402000`)
+}
+
+func TestAnEmbeddedRecordingShowsAPanicsStack(t *testing.T) {
+	t.Parallel()
+	panicked := strings.Replace(doubleCharge, `fail "`+doubleChargeFailure+`"`, `panic "nil map" "main.charge()\n\tbank.go:41"`, 1)
+	p := openAt(t, guest(t, `<quorum-lab><pre slot="text">`+html.EscapeString(panicked)+`</pre></quorum-lab>`, only(policy(t))), desktop)
+	p.alive()
+	p.until("the stack keeps its lines", `$('.stack').checkVisibility() && $('.stack').innerText === 'main.charge()\n\tbank.go:41'`)
+	p.must("it has the verdict, and no actions", `$('.end-card').innerText.includes('nil map') && `+offersNoActions)
+}
