@@ -107,6 +107,12 @@ func TestNoHeaderOfMalformedTrafficReachesALabel(t *testing.T) {
 	}
 }
 
+func TestAMalformedResponseToHTTPHasNoExcerpt(t *testing.T) {
+	for _, before := range []string{"", "\x00"} {
+		expectNoSecret(t, []write{{true, before + "GET / HTTP/1.1\r\n\r\n"}, {false, "200 OK Set-Cookie " + secret}})
+	}
+}
+
 func TestASplitLosesNoName(t *testing.T) {
 	for _, writes := range append(realHTTP(t), rpcTraffic(t, "gob"), rpcTraffic(t, "http"), rpcTraffic(t, "json")) {
 		whole := withoutFrames(describe(t, writes))
