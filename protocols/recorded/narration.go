@@ -89,6 +89,9 @@ func (r *replay) headline(step int, show func(string) string) string {
 	case recording.Retransmit:
 		return m.From + "'s TCP retransmits " + name + " to " + m.To + first + detail
 	case recording.Refuse:
+		if s.Reason == recording.Closed {
+			return m.To + " never sees " + name + " from " + m.From + ", because it has closed that connection" + detail
+		}
 		return m.To + " is down, and refuses " + name + " from " + m.From + detail
 	case recording.Lose:
 		return m.From + "'s " + name + " to " + m.To + " is lost (" + loss(s) + ")" + detail

@@ -80,6 +80,26 @@ Possibly related: bank receives Charge from shop again, in the copy sent at 1.10
 The test fails: twice`)
 }
 
+func TestWhyFindsARetryThatChangedItsID(t *testing.T) {
+	retry := func(detail string) string {
+		return strings.Replace(doubleCharge, `m2 bank request Charge "order 7"`, `m2 bank request Charge "`+detail+`"`, 1) +
+			"fail \"order 7 twice\"\n2s end\n"
+	}
+	expectWhy(t, retry("order 7 key=b"), `
+shop sends Charge to bank again, with different contents: order 7 key=b
+bank receives Charge from shop: order 7 key=b`)
+	expectWhy(t, retry("order 8"), `
+shop's Charge to bank is lost (network partition): order 7
+bank receives Charge from shop, first sent at 1.100s: order 7`)
+}
+
+func TestAResponseOnAClosedConnectionIsNotReceived(t *testing.T) {
+	output := play(t, header+"1s wake bank\nsend m1 shop response OK\n2s refuse shop m1\nsend m2 bank reset reset\n3s end\n").Output()
+	if !strings.Contains(output, "shop never sees OK from bank, because it has closed that connection") {
+		t.Error(output)
+	}
+}
+
 const forgotten = header + `1s wake bank
   show latest "tx1 committed"
 1.5s wake bank

@@ -1,13 +1,18 @@
 package recorded
 
-import "quorumlab/protocols/internal/recording"
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/internal/recording"
+)
 
 // repeatedRequests maps each step that receives a request again, after trouble with one of the two, to the step that last received
 // it. likeliest is the latest such step, or none; one that shares an identifier with the failure's message is preferred.
 func (r *replay) repeatedRequests() (repeats map[int]int, likeliest int) {
 	repeats, likeliest = map[int]int{}, none
 	ids, named := r.identifiers(r.verdict.Text), false
-	received := map[[4]string]int{}
+	received, bySubject := map[[4]string]int{}, map[[4]string]int{}
 	for step := range r.Steps {
 		if r.Steps[step].Kind != recording.Receive || r.message(step).Role != recording.Request {
 			continue
@@ -15,12 +20,19 @@ func (r *replay) repeatedRequests() (repeats map[int]int, likeliest int) {
 		m := r.message(step)
 		key := [4]string{m.From, m.To, m.Name, m.Detail}
 		first, again := received[key]
-		if received[key] = step; !again {
+		received[key] = step
+		if subject := r.subject(m.Detail, ids); subject != "" { // a retry may change its request's ID or timestamp
+			key[3] = subject
+			if earliest, ok := bySubject[key]; !ok {
+				bySubject[key] = step
+			} else if !again && r.isTroubled(earliest, step) {
+				first, again = earliest, true
+			}
+		}
+		if !again {
 			continue
 		}
-		response := r.response(first)
-		answered := response != nil && !r.isLost(response) && response.Landed != recording.Pending && response.Landed <= r.original(step).Sent
-		troubled, alike := !answered || m.Original > 0, m.Detail != "" // without a detail, different requests look the same
+		troubled, alike := r.isTroubled(first, step), m.Detail != "" // without a detail, different requests look the same
 		if troubled && alike || step == r.verdict.Step && (troubled || alike) {
 			repeats[step] = first
 			if names := r.mentions(m.Detail, ids); names || !named {
@@ -29,6 +41,23 @@ func (r *replay) repeatedRequests() (repeats map[int]int, likeliest int) {
 		}
 	}
 	return repeats, likeliest
+}
+
+// subject returns those of the first few identifiers that a message's detail has.
+func (r *replay) subject(detail string, ids []string) string {
+	if len(ids) == 0 {
+		return ""
+	}
+	own := r.identifiers(detail)
+	absent := func(id string) bool { return !slices.Contains(own, id) }
+	return strings.Join(slices.DeleteFunc(slices.Clone(ids[:min(len(ids), mentionsMax)]), absent), " ")
+}
+
+// isTroubled reports whether the second of two received requests was retransmitted, or sent without a response to the first.
+func (r *replay) isTroubled(first, second int) bool {
+	response := r.response(first)
+	answered := response != nil && !r.isLost(response) && response.Landed != recording.Pending && response.Landed <= r.original(second).Sent
+	return !answered || r.message(second).Original > 0
 }
 
 // response returns what a host sent back in the step in which it received a request, or nil.
@@ -51,11 +80,16 @@ func (x explanation) addRepeat(first, second int, caveat string) {
 	if late.Sent < early.Sent {
 		early, late = late, early
 	}
-	m := x.original(second)
-	x.add(second, caveat+m.To+" receives "+brief(m.Name)+" from "+m.From+" again, in the copy sent at "+x.time(m.Sent)+ending(brief(m.Detail)))
+	m, again := x.original(second), " again, as a new request"
+	if early.Detail == late.Detail {
+		x.add(second, caveat+m.To+" receives "+brief(m.Name)+" from "+m.From+" again, in the copy sent at "+x.time(m.Sent)+ending(brief(m.Detail)))
+	} else {
+		again = " again, with different contents"
+		x.add(second, caveat+x.headline(second, brief))
+	}
 	x.addStep(first)
 	x.add(early.Sent, x.sendText(early, ""))
-	x.add(late.Sent, x.sendText(late, " again, as a new request"))
+	x.add(late.Sent, x.sendText(late, again))
 	for _, step := range []int{first, second} {
 		if x.message(step).Original > 0 {
 			x.addStep(x.message(step).Sent)

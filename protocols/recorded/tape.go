@@ -147,7 +147,7 @@ func (r *replay) send(m *recording.Message) sim.CueEffect {
 // loss says why a step's message is not received, or returns "" if it is.
 func loss(s *recording.Step) string {
 	switch {
-	case s.Kind == recording.Refuse:
+	case s.Kind == recording.Refuse && s.Reason == "":
 		return "process down"
 	case s.Reason == recording.Partitioned:
 		return "network partition"

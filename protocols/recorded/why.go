@@ -116,7 +116,9 @@ func (x explanation) addFailure() {
 	for _, step := range chain {
 		x.addLoss(x.original(step))
 	}
-	x.addStep(root)
+	if root != none && !x.isPlumbing(root) { // the timer that opened a connection may belong to another request
+		x.addStep(root)
+	}
 }
 
 // chain follows a step's causes back. It returns those that receive data, latest first, and the step at which it stopped.

@@ -1,17 +1,14 @@
 package simtest
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net"
 	"net/http"
-	"net/url"
 	"runtime"
 	"strings"
-	"time"
 
 	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/simtest/internal/world"
@@ -30,13 +27,9 @@ type Node struct {
 }
 
 func newNode(p *world.Process) *Node {
-	return &Node{p, &http.Transport{
-		DialContext: p.Dial, ForceAttemptHTTP2: true, IdleConnTimeout: 90 * time.Second,
-		// Unlike the dial, this hook runs in the caller's goroutine, so an unknown host is reported at the caller's line.
-		Proxy: func(r *http.Request) (*url.URL, error) {
-			return nil, p.CheckAddress(net.JoinHostPort(r.URL.Hostname(), cmp.Or(r.URL.Port(), "80")))
-		},
-	}}
+	n := &Node{process: p}
+	n.transport = newTransport(n)
+	return n
 }
 
 // Name returns the host's name.
@@ -65,7 +58,8 @@ func (n *Node) DialContext(ctx context.Context, network, address string) (net.Co
 	return n.process.Dial(ctx, network, address)
 }
 
-// HTTPClient returns a new client without a timeout. All clients of a Node share one [http.Transport], which uses DialContext.
+// HTTPClient returns a new client without a timeout. All clients of a Node share one [http.Transport], which uses DialContext
+// and logs each http:// request that gets no response.
 func (n *Node) HTTPClient() *http.Client { return &http.Client{Transport: n.transport} }
 
 // Save stores a value on the host's disk, atomically and at once, so that it survives a crash. A nil value deletes the key.

@@ -3,6 +3,7 @@ package simtest
 import (
 	"fmt"
 	"regexp"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -77,6 +78,9 @@ func lastEvents(r *recording.Recording, last int) (lines []string) {
 			add(describeReceipt(r, &r.Messages[s.Message-1]))
 		}
 	}
+	if len(lines) > 0 {
+		lines = append(lines, "last events:")
+	}
 	slices.Reverse(lines)
 	return lines
 }
@@ -94,6 +98,9 @@ func describeReceipt(r *recording.Recording, m *recording.Message) string {
 
 func (j *job) retryCommand(seed uint64) string {
 	words := []string{"go", "test"}
+	if info, ok := debug.ReadBuildInfo(); ok && strings.HasSuffix(info.Path, ".test") && info.Main.Path != "" {
+		words = append(words, strings.TrimSuffix(info.Path, ".test"))
+	}
 	for _, name := range []string{"-race", "-tags"} {
 		if value := exact.BuildSetting(name); value != "" {
 			words = append(words, name+"="+value)
@@ -139,9 +146,9 @@ func (t *totals) add(r *recording.Recording) {
 // pass logs what was checked.
 func (j *job) pass(t *totals) {
 	j.t.Helper()
-	checked := "consistency was not checked, because no reads were recorded"
+	checked := "no assertion failed"
 	if t.reads > 0 {
-		checked = say.Count(t.reads, "read", "reads") + " checked (" + string(j.Consistency) + ")"
+		checked += "; " + say.Count(t.reads, "read", "reads") + " checked (" + string(j.Consistency) + ")"
 	}
 	j.t.Logf("%s passed: %s simulated, %s, %s; %s", say.Count(t.runs, "run", "runs"), recording.Seconds(t.time),
 		say.Count(t.messages, "message", "messages"), say.Count(t.faults, "fault", "faults"), checked)

@@ -169,6 +169,8 @@ func (s *supervisor) startHost() error {
 	if s.host != nil {
 		return nil
 	}
+	slow := time.AfterFunc(5*time.Second, func() { fmt.Println("simtest: compiling for exact mode; the first time can take a minute") })
+	defer slow.Stop()
 	host, err := exact.Start(s.t.Context(), startDir, s.t.TempDir(), startEnv)
 	if err == nil {
 		s.host = host

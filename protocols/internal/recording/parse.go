@@ -76,6 +76,8 @@ func parse(text string) (*parser, error) {
 		return nil, errorAt(1, say.Sprintf("the recording is larger than the limit of %d MiB; record a shorter run", BytesMax>>20))
 	}
 	p := &parser{Recording: &Recording{}, processes: map[string]*process{}}
+	sends := min(strings.Count(text, " send "), MessagesMax) // an estimate, to avoid growing the slices
+	p.Messages, p.Steps = make([]Message, 0, sends), make([]Step, 0, sends*3/2)
 	for line := range strings.Lines(strings.TrimPrefix(text, byteOrderMark)) {
 		if p.line++; len(line) > lineMax {
 			return nil, errorAt(p.line, say.Sprintf("the line is longer than the limit of %d bytes", lineMax))

@@ -67,14 +67,18 @@ func (p *parser) followProcess(s *Step) {
 		return
 	}
 	state, starts := p.processes[s.Host], s.Kind == Start || s.is("restart")
-	switch mustBeDown := starts || s.Kind == Refuse; {
+	switch {
 	case s.Kind == Start && state.started != Pending:
 		p.failf("%s has already started", s.Host)
 	case s.Kind != Start && state.started == Pending:
 		p.failf("%s has not started yet", s.Host)
-	case mustBeDown && state.running:
+	case s.Kind == Refuse:
+		if state.running {
+			s.Reason = Closed
+		}
+	case starts && state.running:
 		p.failf("%s is still running", s.Host)
-	case !mustBeDown && !state.running:
+	case !starts && !state.running:
 		p.failf("%s has crashed", s.Host)
 	case starts:
 		*state = process{started: len(p.Steps), running: true}

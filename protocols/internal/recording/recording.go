@@ -58,7 +58,7 @@ const (
 	Receive    StepKind = "receive"    // Host receives Message
 	Wake       StepKind = "wake"       // Host acts without a known cause, usually a timer
 	Retransmit StepKind = "retransmit" // Host sends the lost Message again, as its only event; its process is running
-	Refuse     StepKind = "refuse"     // Message reaches Host while its process is down; the events are sends (a reset)
+	Refuse     StepKind = "refuse"     // Message finds Host's process down, or its connection Closed; the events are sends (a reset)
 	Lose       StepKind = "lose"       // Message is lost on its way to Host, for Reason; no events
 	Inject     StepKind = "fault"      // Fault is applied; crash and restart set Host, and a crash's events are sends (resets)
 	Test       StepKind = "test"       // the test ends the run, on no host; the only event is a Fail, Panic or Abort
@@ -84,7 +84,7 @@ const (
 	Partitioned Reason = "partition" // the link was cut when it was sent, or when it would have arrived
 	RandomLoss  Reason = "loss"
 	MachineDown Reason = "down"   // after a silent crash
-	Closed      Reason = "closed" // its connection ended while it waited for earlier data
+	Closed      Reason = "closed" // its connection had ended at the receiver
 )
 
 // An EventKind says what a host did.

@@ -30,6 +30,7 @@ type conn struct {
 	host, peerHost *host
 	peer           *conn // nil until the connect has arrived
 	local, remote  *net.TCPAddr
+	number         int // in the recording, the same at both ends
 	dialed         bool
 	labels         *label.Conn
 	random         engine.Rand
@@ -53,7 +54,7 @@ type conn struct {
 
 // reverse returns the other end of a connection, which belongs to no process yet.
 func (c *conn) reverse() *conn {
-	r := &conn{w: c.w, host: c.peerHost, peerHost: c.host, peer: c, local: c.remote, remote: c.local, labels: c.labels}
+	r := &conn{w: c.w, host: c.peerHost, peerHost: c.host, peer: c, local: c.remote, remote: c.local, number: c.number, labels: c.labels}
 	if c.peer != nil {
 		r.lastArrival = c.peer.lastArrival // a reset doesn't overtake the data before it
 	}

@@ -29,7 +29,7 @@ func (p *Process) Dial(ctx context.Context, network, address string) (net.Conn, 
 		w: p.w, host: p.host, peerHost: to, local: p.host.addr(p.freePort()), remote: to.addr(port), dialed: true, labels: &label.Conn{},
 	})
 	if ctx.Err() == nil {
-		c.enqueue(&segment{kind: syn, label: label.Label{Detail: to.Name + ":" + strconv.Itoa(port)}})
+		c.enqueue(&segment{kind: syn})
 	}
 	defer context.AfterFunc(ctx, c.notify)()
 	for !c.established && c.err == nil && ctx.Err() == nil {

@@ -3,6 +3,7 @@ package world
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"syscall"
 
 	"quorumlab/protocols/engine"
@@ -26,6 +27,7 @@ type network struct {
 	writers   []*conn             // with segments from the current step
 	resets    []*segment          // waiting for a link to heal
 	acceptors map[string]*Process // by the address of the dialer
+	dials     int
 	messages  int
 }
 
@@ -125,11 +127,8 @@ func (w *World) flush() {
 
 func (w *World) describe(s *segment) label.Label {
 	c := s.from
-	switch {
-	case s.resets():
-		return label.Label{Role: recording.Reset, Name: string(s.kind)}
-	case s.kind != data:
-		return label.Label{Role: recording.TCP, Name: string(s.kind), Detail: s.label.Detail}
+	if s.kind != data {
+		return w.describeControl(s)
 	}
 	l, port := c.labels.Describe(c.dialed, s.data, s.stack), c.local.Port
 	if c.dialed {
@@ -140,6 +139,19 @@ func (w *World) describe(s *segment) label.Label {
 			l.Name, l.Detail = recording.Clip(name, 80), recording.Clip(detail, 1000)
 		}
 	}
+	return l
+}
+
+func (w *World) describeControl(s *segment) label.Label {
+	c, l := s.from, label.Label{Role: recording.TCP, Name: string(s.kind)}
+	switch {
+	case s.kind == syn:
+		w.network.dials++
+		c.number, l.Detail = w.network.dials, ", port "+strconv.Itoa(c.remote.Port)
+	case s.resets():
+		l.Role = recording.Reset
+	}
+	l.Detail = "connection " + strconv.Itoa(c.number) + l.Detail
 	return l
 }
 
@@ -220,7 +232,7 @@ func (w *World) arrive(s *segment) {
 	case alive && !s.resets() && !c.closed && s.seq > c.received:
 		c.early[s.seq] = s // it stays in flight, because the program can't see it until the gap is filled
 		return
-	case h.process == nil:
+	case h.process == nil || s.kind == data && (!alive || c.closed): // the program will never see it
 		w.Recorder.step(w.now(), recording.Step{Kind: recording.Refuse, Host: h.Name, Message: s.id})
 		defer w.flush()
 	default:

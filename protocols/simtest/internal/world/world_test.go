@@ -116,7 +116,12 @@ func TestAnAbandonedRequestStillArrives(t *testing.T) {
 		if got := must(io.ReadAll(server)); string(got) != "charge" {
 			t.Errorf("got %q", got)
 		}
+		server.Write([]byte("too late"))
+		time.Sleep(time.Second)
 	})
+	if response := r.Messages[len(r.Messages)-2]; r.Steps[response.Landed].Reason != recording.Closed {
+		t.Errorf("the client is said to receive the response:\n%s", r)
+	}
 	var times []string
 	for _, m := range r.Messages {
 		if m.Original == 3 {
