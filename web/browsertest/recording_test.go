@@ -86,7 +86,7 @@ func TestALargeRecordingOpensOnTheSiteButFitsNoLinkOrRoom(t *testing.T) {
 
 func TestARecordingOpensFromALinkAndInARoom(t *testing.T) {
 	t.Parallel()
-	host := figure(t, "/play/raft?at=1s", desktop)
+	host := figure(t, "/play/mutex?at=10ms", desktop)
 	host.run(`await lab.figure.reopen(` + text(doubleCharge) + `)`)
 	host.until("it replaces the sandbox", atRecordedFailure+` && `+offersNoActions)
 	other := figure(t, "/play/mutex/contention"+get[string](host, `lab.runAddress()`), phone)

@@ -135,7 +135,7 @@ export class Alone implements Executor {
     const { player, notice } = this.host;
     if (player?.session.ended) return;
     const byHand = this.host.shown()?.frame.nodes.some((n) => hasFlag(n, "manual"));
-    notice.brief(Say.nothingMore(byHand ?? false), false);
+    notice.brief(player?.session.decl.recording ? Words.endOfRecording : Say.nothingMore(byHand ?? false), false);
   }
 
   back(): void {

@@ -502,7 +502,7 @@ export class Figure implements Host, ExecutorHost {
       consequences: this.#causes.consequences,
       from: this.#window.from,
       to: this.#window.from + this.#window.length,
-      end: Math.min(session.now, gate),
+      end: Math.min(session.now, gate, session.decl.recording?.end ?? Infinity),
       wanted: Math.min(session.wanted, gate),
       gate: player.gate?.t,
       floor: player.floor?.t,

@@ -168,7 +168,7 @@ export class Player {
 
   /** Jumps to time t without animation, so that scrubbing follows the pointer. */
   seek(to: number): void {
-    const t = Math.min(to, this.session.deadline ?? Infinity);
+    const t = Math.min(to, this.session.deadline ?? this.session.decl.recording?.end ?? Infinity);
     this.#animation = this.start = undefined;
     this.stepped = false;
     this.#pendingSeek = t > this.session.now ? t : 0;

@@ -1,4 +1,4 @@
-// The tabs below a recording's diagram: its events, a failure's stack trace and, in the full player, the hosts.
+// The tabs below a recording's diagram: its events, a failure's stack trace and the hosts.
 
 import { fill, h, newId, setAttr } from "../dom/dom";
 import type { Part, View } from "../figure/view";
@@ -12,7 +12,7 @@ interface Tab {
 
 export class Details implements Part {
   readonly element = h("section", { class: "run-details", role: "group", "aria-label": Words.details });
-  /** The panel for the stage. Its tab is hidden while it is empty. */
+  /** The panel for the stage. */
   readonly hosts = h("div", { class: "host-cards" });
   readonly #stack = h("pre", { class: "ql-code stack", tabindex: 0 });
   readonly #tabs: readonly Tab[];

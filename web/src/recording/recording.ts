@@ -30,7 +30,8 @@ class RecordingFigure implements Part {
   readonly #toFailure = h("button", { type: "button", class: "ql-b to-failure", click: () => this.#returnToFailure() }, Words.toFailure);
   readonly #details = new Details(new EventList((event, highlight) => this.#go(event, highlight)), this.#toFailure);
   readonly element = this.#details.element;
-  readonly #help = h("p", { class: "ql-p recording-help" }, Words.help);
+  readonly #help = h("div", { class: "ql-p recording-help" }, h("p", {}, Words.help),
+    h("button", { type: "button", class: "ql-b", click: () => this.host.scenario() }, Words.showText));
   #view: View | undefined;
   /** The session for which the window has been set. */
   #framed: Session | undefined;
@@ -45,9 +46,9 @@ class RecordingFigure implements Part {
     if (!view.decl.recording) return this.#leave?.();
     if (view.lit !== this.#view?.lit) requestAnimationFrame(() => this.#revealRow());
     this.#view = view;
-    this.#leave ??= this.#enter();
-    styles.on(this.host.element);
-    this.diagram.line = Math.round(Math.max(minRow, Math.min(maxRow, (rowsShare * innerHeight) / view.nodes.size)));
+    // A room's projector has its own layout, without controls.
+    if (this.host.element.classList.contains("projected")) this.#leave?.();
+    else this.#layOut(view);
     const failure = view.decl.recording?.event;
     this.#toFailure.hidden = !failure;
     if (this.element.isConnected) this.#details.update(view);
@@ -57,20 +58,31 @@ class RecordingFigure implements Part {
     if (view.k === failure) this.#highlight(failure);
   }
 
+  #layOut({ nodes }: View): void {
+    this.#leave ??= this.#enter();
+    styles.on(this.host.element);
+    this.diagram.line = Math.round(Math.max(minRow, Math.min(maxRow, (rowsShare * innerHeight) / nodes.size)));
+  }
+
   #enter(): () => void {
-    const { element: figure, options: { whole } } = this.host, stage = this.cluster.element, scene = stage.parentElement;
+    const { element: figure, options: { whole } } = this.host, stage = this.cluster.element;
     const plain = whole && figure.classList.contains("plain"), { line } = this.diagram;
     figure.classList.add("recorded");
-    this.diagram.element.after(this.element);
+    // A compact figure, or one with listed parts, has no diagram and keeps its stage.
+    const placeholder = document.createComment("");
+    if (figure.contains(this.diagram.element)) {
+      this.diagram.element.after(this.element);
+      stage.replaceWith(placeholder);
+      this.#details.hosts.append(stage);
+    }
     if (whole) {
       figure.classList.remove("plain");
       figure.querySelector(".side")?.append(this.#help);
-      this.#details.hosts.append(stage);
     }
     return () => {
       figure.classList.remove("recorded");
       if (plain) figure.classList.add("plain");
-      if (whole) scene?.prepend(stage);
+      placeholder.replaceWith(stage);
       this.element.remove();
       this.#help.remove();
       [this.diagram.line, this.#leave] = [line, undefined];

@@ -53,7 +53,7 @@ export class People {
 
   /** Nodes that nobody has, each with somebody who is here and has none. */
   get #pairs(): [string, number][] {
-    const { people, view } = this.room, free = view ? members(view).filter(({ id }) => !people.some((p) => p.nodes.includes(id))) : [];
+    const { people, view } = this.room, free = view && !view.decl.recording ? members(view).filter(({ id }) => !people.some((p) => p.nodes.includes(id))) : [];
     const to = students(people).filter((p) => p.here && !p.nodes.length);
     return free.slice(0, Math.min(to.length, handMost)).map(({ id }, i) => [id, to[i]?.p ?? 0]);
   }
@@ -192,7 +192,7 @@ class Hands {
     this.#act.box.checked = p.may.act || p.may.teach;
     this.#drive.box.checked = p.may.drive || p.may.teach;
     for (const { box } of [this.#act, this.#drive]) box.disabled = p.may.teach || p.out;
-    const ids = view ? members(view).map((n) => n.id) : [], owner = (id: string): string => {
+    const ids = view && !view.decl.recording ? members(view).map((n) => n.id) : [], owner = (id: string): string => {
       const o = people.find((x) => x.nodes.includes(id));
       return o && o.p !== p.p ? `${id}, ${o.name}` : id;
     };

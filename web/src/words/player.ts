@@ -143,6 +143,7 @@ export enum Words {
   loadAgain = "Reload",
   followsTheSystem = "system default",
   recording = "Recording",
+  endOfRecording = "The recording ends here.",
   yourOwnScenario = "your own scenario",
   noHandle = "the WebAssembly module failed to initialize",
   open = "connected",

@@ -18,6 +18,7 @@ export enum Words {
   noKnownCause = "no known cause, usually a timer",
   isCause = "A cause of the selected event",
   toFailure = "Go to the failure",
+  showText = "Show the text, or open another",
   starts = "starts",
   receives = "receives",
   sends = "sends",
