@@ -51,7 +51,7 @@ export class EventFilter {
       if ((host && run.event(k)?.n !== host) || (scope === "causes" && !view.causes.has(k))) continue;
       if (linesOf(k, run).some(wanted)) events.push(k);
     }
-    setText(this.#count, Say.count(number(events.length)));
+    setText(this.#count, pattern || host || scope !== "all" ? Say.count(number(events.length)) : "");
     [this.#key, this.#events] = [key, events];
     return events;
   }

@@ -21,6 +21,9 @@ const maxLabels = 120;
 
 const truncated = (text: string): string => (text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text);
 
+/** The detail of a TCP message, including a reset, only identifies its connection. */
+const hasPayload = ({ arg = "", intent }: Arrow): boolean => arg !== "" && intent !== "beat" && !/^connection \d+\b/.test(arg);
+
 const strokeOf = (a: Arrow, sheet: Sheet): Stroke => ({ x0: sheet.x(a.leaves), y0: sheet.y(a.from), x1: sheet.x(a.lands), y1: sheet.y(a.to) });
 
 /** The places for a label: on either side of the arrow, between the rows that it crosses. */
@@ -52,7 +55,7 @@ export class MessageLabels implements Layer {
     const isFree = (box: Box): boolean => !edges.some((x) => box.x0 < x && x < box.x1) && !used.some((other) => overlap(other, box) > 0);
     this.#drawn = [];
     for (const a of arrows) {
-      const cause = isCause(a), names = a.arg && a.intent !== "beat" ? [`${a.kind} ${a.arg}`, a.kind] : [a.kind];
+      const cause = isCause(a), names = hasPayload(a) ? [`${a.kind} ${a.arg}`, a.kind] : [a.kind];
       const options = names.map(truncated).flatMap((name) =>
         placesBeside(strokeOf(a, sheet), textWidth(name, fontSize, cause), sheet.rowHeight).filter(isFree).map((box) => ({ name, box })));
       // A label that lies across another arrow could be taken for that one's. A cause's color tells them apart.

@@ -37,6 +37,6 @@ export enum Words {
 export const from = (host: string): string => `from ${host}`;
 export const to = (host: string): string => `to ${host}`;
 export const firstSent = (peer: string, time: string): string => `${peer}, TCP retransmission, first sent at ${time}`;
-export const count = (events: string): string => `${events} ${events === "1" ? "event" : "events"}`;
+export const count = (events: string): string => `${events} ${events === "1" ? "match" : "matches"}`;
 export const earlier = (events: string): string => `Show earlier events (${events})`;
 export const later = (events: string): string => `Show later events (${events})`;
