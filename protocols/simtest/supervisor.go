@@ -33,6 +33,9 @@ const (
 	inputsFile    = "inputs"
 )
 
+// A run is short, so it can afford a larger heap.
+const collectRarely = "GOGC=400"
+
 var errStalled = errors.New("the run made no progress for 10 s, probably because of a busy loop")
 
 // A supervisor runs each seed of a job in a child, which contains its panics, hangs, leaks and package-level state.
@@ -151,8 +154,8 @@ func (s *supervisor) runNative(ctx context.Context, seed uint64, dir string) (st
 	args, env := s.command(seed, dir)
 	cmd := exec.CommandContext(ctx, binary, args...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = startDir, output, output
-	// A run is short, so it collects garbage less often. By default, the race detector sleeps for a second at exit.
-	cmd.Env = slices.Concat([]string{"GOGC=400"}, startEnv, env, []string{"GOMAXPROCS=1", "GORACE=atexit_sleep_ms=0 " + os.Getenv("GORACE")})
+	// By default, the race detector sleeps for a second at exit.
+	cmd.Env = slices.Concat([]string{collectRarely}, startEnv, env, []string{"GOMAXPROCS=1", "GORACE=atexit_sleep_ms=0 " + os.Getenv("GORACE")})
 	if _, err := cmd.StdinPipe(); err != nil { // it closes when this process ends
 		return "", err
 	}
@@ -180,6 +183,7 @@ func (s *supervisor) startHost() error {
 
 func (s *supervisor) runExact(ctx context.Context, seed uint64, dir string) (status string, err error) {
 	args, env := s.command(seed, exact.RunDir)
+	env = append(env, collectRarely)
 	for _, variable := range slices.Sorted(slices.Values(startEnv)) {
 		if strings.HasPrefix(variable, exactEnvPrefix) {
 			env = append(env, variable)

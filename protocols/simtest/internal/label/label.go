@@ -73,6 +73,16 @@ func (c *Conn) Describe(fromDialer bool, data []byte, stack []uintptr) Label {
 	return m.label()
 }
 
+// NeedsStack reports whether the next message is likely to be named after its writer. Taking a stack trace is expensive.
+func (c *Conn) NeedsStack(fromDialer bool) bool {
+	d := c.listener.decoder
+	if fromDialer {
+		d = c.dialer.decoder
+	}
+	_, encrypted := d.(*tlsRecords)
+	return (d == nil || encrypted) && (fromDialer || c.request == "")
+}
+
 func (c *Conn) decode(d *direction, m *message, data []byte) {
 	if !d.decided {
 		d.start = append(d.start, data...)

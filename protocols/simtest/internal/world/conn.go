@@ -214,8 +214,12 @@ func (c *conn) Write(p []byte) (int, error) {
 			continue
 		}
 		if len(c.unsent) == 0 || c.unsent[len(c.unsent)-1].kind != data {
-			stack := make([]uintptr, 32)
-			c.enqueue(&segment{kind: data, stack: stack[:runtime.Callers(2, stack)]})
+			var stack []uintptr
+			if c.labels.NeedsStack(c.dialed) {
+				stack = make([]uintptr, 32)
+				stack = stack[:runtime.Callers(2, stack)]
+			}
+			c.enqueue(&segment{kind: data, stack: stack})
 		}
 		s := c.unsent[len(c.unsent)-1]
 		s.data, c.unread = append(s.data, p...), c.unread+len(p)
