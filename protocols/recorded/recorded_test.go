@@ -121,7 +121,7 @@ func TestAStaleReadIsToldInTheRecordingsOwnWords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	expectWhy(t, string(text), "\nalice's write of x = c1 is acknowledged by kv1.\nBob_2's write of x = 2 is acknowledged by kv1.")
+	expectWhy(t, string(text), "\nalice's write of x = c1 is acknowledged by kv1.\nBob_2's write of x = 2 is acknowledged by kv1.\nkv1 crashes.")
 	output := play(t, string(text)).Output()
 	for _, want := range []string{
 		"kv1 logs: stored <b>c1</b> for n2 and ^1, 100% done\n", "n1 receives Replicate from kv1: x=c1\n", "alice wakes with no known cause",

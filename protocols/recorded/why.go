@@ -68,13 +68,15 @@ func (x explanation) addStep(step int) {
 	}
 }
 
-// addOperations explains a history: its witnesses, who answered the last of them, and that host's latest fault.
+// addOperations explains a history: its witnesses, who answered the last of them, and the latest fault of a host that answered.
 func (x explanation) addOperations() {
+	var hosts []string
 	for _, i := range slices.Backward(x.verdict.Ops) {
 		if op := &x.Ops[i]; op.Returned != recording.Pending && op.Returned <= x.verdict.Step {
 			text := resultText(op)
 			if op.Write && op.Result == recording.OK && op.Called < op.Returned && x.Steps[op.Returned].Kind == recording.Receive {
 				text = strings.TrimSuffix(text, ".") + " by " + x.message(op.Returned).From + "."
+				hosts = append(hosts, x.message(op.Returned).From)
 			}
 			x.add(op.Returned, text)
 		} else {
@@ -88,7 +90,7 @@ func (x explanation) addOperations() {
 		x.add(step, x.sendText(response, x.fieldsAt(step)))
 		x.addLatest(recording.Show, response.From, none, step)
 	}
-	x.addStep(x.faultBefore(step, x.Steps[step].Host))
+	x.addStep(x.faultBefore(step, append(hosts, x.Steps[step].Host)...))
 }
 
 // addFailure explains an assertion or a panic by the messages that led to it.
