@@ -88,6 +88,7 @@ func TestWhyFindsARetryThatChangedItsID(t *testing.T) {
 	expectWhy(t, retry("order 7 key=b"), `
 shop sends Charge to bank again, with different contents: order 7 key=b
 bank receives Charge from shop: order 7 key=b`)
+	expectWhy(t, retry("ORDER 7"), "shop sends Charge to bank again, but with ORDER instead of order\n")
 	expectWhy(t, retry("order 8"), `
 shop's Charge to bank is lost (network partition): order 7
 bank receives Charge from shop, first sent at 1.100s: order 7`)
@@ -121,7 +122,7 @@ func TestAStaleReadIsToldInTheRecordingsOwnWords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	expectWhy(t, string(text), "\nalice's write of x = c1 is acknowledged by kv1.\nBob_2's write of x = 2 is acknowledged by kv1.\nkv1 crashes.")
+	expectWhy(t, string(text), "\nalice's write of x = c1 is acknowledged by kv1.\nBob_2's write of x = 2 is acknowledged by kv1.\nkv1 crashes.\nn1: state = Leader\nkv1 restarts.")
 	output := play(t, string(text)).Output()
 	for _, want := range []string{
 		"kv1 logs: stored <b>c1</b> for n2 and ^1, 100% done\n", "n1 receives Replicate from kv1: x=c1\n", "alice wakes with no known cause",

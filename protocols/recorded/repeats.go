@@ -80,16 +80,19 @@ func (x explanation) addRepeat(first, second int, caveat string) {
 	if late.Sent < early.Sent {
 		early, late = late, early
 	}
-	m, again := x.original(second), " again, as a new request"
+	m, again := x.original(second), x.sendText(late, " again, as a new request")
 	if early.Detail == late.Detail {
 		x.add(second, caveat+m.To+" receives "+brief(m.Name)+" from "+m.From+" again, in the copy sent at "+x.time(m.Sent)+ending(brief(m.Detail)))
 	} else {
-		again = " again, with different contents"
+		again = x.sendText(late, " again, with different contents")
+		if was, is := wordsOnlyIn(early.Detail, late.Detail), wordsOnlyIn(late.Detail, early.Detail); was != "" && is != "" {
+			again = m.From + " sends " + brief(m.Name) + " to " + m.To + " again, but with " + brief(is) + " instead of " + brief(was)
+		}
 		x.add(second, caveat+x.headline(second, brief))
 	}
 	x.addStep(first)
 	x.add(early.Sent, x.sendText(early, ""))
-	x.add(late.Sent, x.sendText(late, again))
+	x.add(late.Sent, again)
 	for _, step := range []int{first, second} {
 		if x.message(step).Original > 0 {
 			x.addStep(x.message(step).Sent)
@@ -102,5 +105,17 @@ func (x explanation) addRepeat(first, second int, caveat string) {
 	} else if fault := x.faultBefore(late.Sent, m.From, m.To); fault > early.Sent {
 		x.addStep(fault)
 	}
-	x.addLatest(recording.Log, m.From, early.Sent, late.Sent)
+	for step := early.Sent + 1; step < late.Sent; step++ { // the sender's next log usually says why it gave up
+		if x.Steps[step].Host == m.From && x.addRemark(step, func(e recording.Event) bool { return e.Kind == recording.Log }) {
+			return
+		}
+	}
+}
+
+// wordsOnlyIn returns the words, query parameters and JSON fields of one detail that another lacks.
+func wordsOnlyIn(detail, other string) string {
+	separates := func(c rune) bool { return strings.ContainsRune(" &,{}", c) }
+	others := strings.FieldsFunc(other, separates)
+	shared := func(word string) bool { return slices.Contains(others, word) }
+	return strings.Join(slices.DeleteFunc(strings.FieldsFunc(detail, separates), shared), " ")
 }

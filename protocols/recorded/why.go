@@ -14,6 +14,8 @@ const (
 	reasonsMax  = 10
 	chainMax    = 3 // messages that are followed back from a failure
 	mentionsMax = 3
+
+	repeatedDetailMax = 20 // a longer detail is shown only where its message is sent or received
 )
 
 // An explanation collects the steps that lead to a failure, most important first. Each states only what the recording has.
@@ -62,9 +64,21 @@ func (x explanation) add(step int, text string) {
 	}
 }
 
+// addStep adds a step's headline. A crash comes with its restart, so that a crashed host doesn't seem to act.
 func (x explanation) addStep(step int) {
-	if step != none && x.Steps[step].Kind != recording.Test {
-		x.add(step, x.headline(step, brief))
+	if step == none || x.Steps[step].Kind == recording.Test {
+		return
+	}
+	s, text := &x.Steps[step], x.headline(step, brief)
+	if (s.Kind == recording.Lose || s.Kind == recording.Retransmit) && len(x.message(step).Detail) > repeatedDetailMax {
+		text = strings.TrimSuffix(text, ending(brief(x.message(step).Detail))) + "."
+	}
+	x.add(step, text)
+	for next := step + 1; verb(s) == "crash" && next < x.verdict.Step; next++ {
+		if verb(&x.Steps[next]) == "restart" && x.Steps[next].Host == s.Host {
+			x.addStep(next)
+			return
+		}
 	}
 }
 
@@ -88,7 +102,7 @@ func (x explanation) addOperations() {
 		response := x.original(step)
 		step = response.Sent
 		x.add(step, x.sendText(response, x.fieldsAt(step)))
-		x.addLatest(recording.Show, response.From, none, step)
+		x.addLatestField(response.From, step)
 	}
 	x.addStep(x.faultBefore(step, append(hosts, x.Steps[step].Host)...))
 }
@@ -154,10 +168,10 @@ func (x explanation) addRemark(step int, match func(recording.Event) bool) bool 
 	return false
 }
 
-// addLatest adds a host's last log or field between two steps.
-func (x explanation) addLatest(kind recording.EventKind, host string, after, before int) {
-	for step := before - 1; step > after; step-- {
-		if x.Steps[step].Host == host && x.addRemark(step, func(e recording.Event) bool { return e.Kind == kind }) {
+// addLatestField adds a host's last change of a field before a step.
+func (x explanation) addLatestField(host string, before int) {
+	for step := before - 1; step >= 0; step-- {
+		if x.Steps[step].Host == host && x.addRemark(step, func(e recording.Event) bool { return e.Kind == recording.Show }) {
 			return
 		}
 	}
