@@ -42,6 +42,14 @@ func TestARecordingsVerdictDecidesTheExitStatus(t *testing.T) {
 	}
 }
 
+func TestALargeRecordingOpensAsPowerShellSavesIt(t *testing.T) {
+	text := strings.ReplaceAll(recordingStart+strings.Repeat("# longer than a scenario may be\n", 20_000)+"5ms end\n", "\n", "\r\n")
+	utf16 := "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"
+	if code, _, stderr := runWith(t, utf16, "run", "-"); code != ExitOK {
+		t.Errorf("got %d, %s", code, stderr)
+	}
+}
+
 func TestEveryViewOfARecordingHasItsNamesAndPayloads(t *testing.T) {
 	for _, flag := range strings.Fields("format=text format=json format=mermaid format=shiviz format=otlp format=perfetto format=csv clocks=vector logs spans") {
 		code, stdout, stderr := runWith(t, recordingStart+"5ms fault heal\n5ms end\n", "run", "-", "--"+flag)

@@ -237,9 +237,9 @@ func (m *Main) file(name, kind string, builtIn []string) (string, error) {
 // readLimited reads slightly more than the largest valid scenario in UTF-16, so that endless input is rejected as too long.
 func readLimited(r io.Reader) (string, error) {
 	b, err := io.ReadAll(io.LimitReader(r, 2*scenario.TextMax+3))
-	if err == nil && len(b) > 2*scenario.TextMax && scenario.IsRecording(string(b)) { // which has a larger limit
-		rest, err := io.ReadAll(io.LimitReader(r, scenario.RecordingMax))
-		return string(b) + string(rest), err
+	if err == nil && len(b) > 2*scenario.TextMax && scenario.IsRecording(scenario.Text(string(b[:scenario.TextMax]))) { // which has a larger limit
+		rest, err := io.ReadAll(io.LimitReader(r, 2*scenario.RecordingMax))
+		return scenario.Text(string(b) + string(rest)), err
 	}
 	return string(b), err
 }
