@@ -35,6 +35,9 @@ var exempt = map[string]string{
 	"web/browsertest":                    "the program is built in TestMain and recorded for the whole package",
 	"web/statictest":                     "the program is built in TestMain and recorded for the whole package",
 	"web/crosstest":                      "the program is built in TestMain and recorded for the whole package",
+
+	"protocols/simtest/examples":                   "simtest.Run starts the test's own binary, and records what that reads",
+	"protocols/simtest/examples/internal/grpctest": "simtest.Run starts the test's own binary, and records what that reads",
 }
 
 func TestEveryTestThatStartsASubprocessRecordsItsInputs(t *testing.T) {
