@@ -94,6 +94,13 @@ shop's Charge to bank is lost (network partition): order 7
 bank receives Charge from shop, first sent at 1.100s: order 7`)
 }
 
+func TestRequestsWithIncompleteExcerptsAreNotCalledCopies(t *testing.T) {
+	for _, detail := range []string{"", "8 bytes", "1 byte", "Data=(12 bytes)", "a long prefix…", "order …"} {
+		expectWhy(t, strings.ReplaceAll(doubleCharge, "order 7", detail)+"fail twice\n2s end\n",
+			"shop sends another Charge to bank; the recording can't tell whether it is a retry.\n")
+	}
+}
+
 func TestAResponseOnAClosedConnectionIsNotReceived(t *testing.T) {
 	output := play(t, header+"1s wake bank\nsend m1 shop response OK\n2s refuse shop m1\nsend m2 bank reset reset\n3s end\n").Output()
 	if !strings.Contains(output, "shop never sees OK from bank, because it has closed that connection") {

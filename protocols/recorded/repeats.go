@@ -32,8 +32,8 @@ func (r *replay) repeatedRequests() (repeats map[int]int, likeliest int) {
 		if !again {
 			continue
 		}
-		troubled, alike := r.isTroubled(first, step), m.Detail != "" // without a detail, different requests look the same
-		if troubled && alike || step == r.verdict.Step && (troubled || alike) {
+		troubled, alike := r.isTroubled(first, step), isComplete(m.Detail)
+		if troubled && (alike || m.Detail != r.message(first).Detail) || step == r.verdict.Step && (troubled || alike) {
 			repeats[step] = first
 			if names := r.mentions(m.Detail, ids); names || !named {
 				likeliest, named = step, names
@@ -43,7 +43,12 @@ func (r *replay) repeatedRequests() (repeats map[int]int, likeliest int) {
 	return repeats, likeliest
 }
 
-// subject returns those of the first few identifiers that a message's detail has.
+// isComplete reports whether a detail can tell requests apart: it is not empty, clipped, or a size in place of the contents.
+func isComplete(detail string) bool {
+	return detail != "" && !strings.Contains(detail, "…") && !strings.Contains(detail, " byte")
+}
+
+// subject returns the identifiers, among the first few, that appear in a message's detail.
 func (r *replay) subject(detail string, ids []string) string {
 	if len(ids) == 0 {
 		return ""
@@ -81,9 +86,13 @@ func (x explanation) addRepeat(first, second int, caveat string) {
 		early, late = late, early
 	}
 	m, again := x.original(second), x.sendText(late, " again, as a new request")
-	if early.Detail == late.Detail {
+	switch same := early.Detail == late.Detail; {
+	case same && !isComplete(m.Detail):
+		again = m.From + " sends another " + brief(m.Name) + " to " + m.To + "; the recording can't tell whether it is a retry."
+		x.add(second, caveat+x.headline(second, brief))
+	case same:
 		x.add(second, caveat+m.To+" receives "+brief(m.Name)+" from "+m.From+" again, in the copy sent at "+x.time(m.Sent)+ending(brief(m.Detail)))
-	} else {
+	default:
 		again = x.sendText(late, " again, with different contents")
 		if was, is := wordsOnlyIn(early.Detail, late.Detail), wordsOnlyIn(late.Detail, early.Detail); was != "" && is != "" {
 			again = m.From + " sends " + brief(m.Name) + " to " + m.To + " again, but with " + brief(is) + " instead of " + brief(was)
