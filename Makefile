@@ -147,7 +147,7 @@ test-race: site $(GENERATED) ## run the tests of rooms, the journal and the mode
 	  $(call skip,the race detector needs a C compiler; on Debian: sudo apt-get install -y gcc libc6-dev); \
 	CGO_ENABLED=1 $(GO) test -race -short -vet=off -timeout 20m -skip '$(RACE_SKIP)' $(RACE_PACKAGES)
 
-# These examples are a module of their own. What needs grpc-go, the race detector, exact mode or many seeds is in test-seeds.
+# These examples are a separate module. What needs grpc-go, the race detector, exact mode or many seeds is in test-seeds.
 EXAMPLES = protocols/simtest/examples
 check_examples = staticcheck="$$($(GO) tool -n staticcheck)" && cd $(EXAMPLES) && $(FAST_COMPILE) $(GO) vet $(1) && "$$staticcheck" $(1)
 

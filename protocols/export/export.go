@@ -120,7 +120,7 @@ func newRun(recording *sim.Recording, o Options) (*run, error) {
 		r.To = min(end, *o.To)
 	}
 	r.first, r.last = recording.CountAt(r.From-1)+1, min(recording.CountAt(r.To), cmp.Or(o.Last, w.Count()))
-	if w.Protocol().Recorded != nil { // its hosts have starts of their own, after time 0
+	if w.Protocol().Recorded != nil { // its hosts start after time 0
 		r.first = max(r.first, recording.CountAt(0)+1)
 	}
 	if r.first > r.last {

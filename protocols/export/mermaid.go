@@ -107,7 +107,7 @@ func (d *diagram) event(e *event) {
 		failure, calls = "", nil
 	}
 	returns := e.returns
-	if d.world.Protocol().Recorded != nil { // its notes tell of them
+	if d.world.Protocol().Recorded != nil { // its notes describe them
 		calls, returns = nil, nil
 	}
 	for _, op := range calls {

@@ -104,7 +104,7 @@ func ending(detail string) string { return cmp.Or(joined("", ": ", detail), ".")
 
 func (r *replay) time(step int) string { return recording.Seconds(r.Steps[step].At) }
 
-// eventText returns "" for a send, which is told where it lands, and for a failure, which the verdict tells.
+// eventText returns "" for a send, which is narrated on arrival, and for a failure, which the verdict reports.
 func (r *replay) eventText(s *recording.Step, e *recording.Event) string {
 	switch e.Kind {
 	case recording.Log:

@@ -49,7 +49,7 @@ type director interface {
 }
 
 func (t *Tape) begin(w *World) {
-	w.settings.Limit, w.settings.Bytes = math.MaxInt/4, math.MaxInt // the recording has limits of its own
+	w.settings.Limit, w.settings.Bytes = math.MaxInt/4, math.MaxInt // the recording's limits apply instead
 	t.schedule(w)
 }
 

@@ -34,7 +34,7 @@ func useRuntimeRandomness(_ *Cluster, n *Node) {
 	}
 }
 
-// One test has all cases, selected by the seed, because each test would start a host of its own.
+// One test has all cases, selected by the seed, because each test would start another host.
 func TestExactMode(t *testing.T) {
 	t.Parallel()
 	cases := []struct {

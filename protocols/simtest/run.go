@@ -42,7 +42,7 @@ type job struct {
 // Run calls test once for each seed, on a simulated clock. A run ends when test returns. At the first run that fails, or that checked
 // nothing, Run saves the recording and ends the test with t.FailNow.
 //
-// Each seed has a process of its own, which runs TestMain and the test function again up to this call. So the code after Run does
+// Each seed has a separate process, which runs TestMain and the test function again up to this call. So the code after Run does
 // not see what test did to variables: make every assertion inside test. A test or subtest can call Run only once.
 func Run(t *testing.T, options Options, test func(*Cluster)) {
 	t.Helper()
@@ -52,7 +52,7 @@ func Run(t *testing.T, options Options, test func(*Cluster)) {
 	}
 	switch {
 	case !firstCall(t):
-		t.Fatal("simtest: this test has already called Run; give each call a subtest of its own, with t.Run")
+		t.Fatal("simtest: this test has already called Run; put each call in a separate subtest, with t.Run")
 	case test == nil:
 		t.Fatal("simtest: the function given to Run is nil")
 	case j.Runs < 0:

@@ -59,7 +59,7 @@ const (
 	Wake       StepKind = "wake"       // Host acts without a known cause, usually a timer
 	Retransmit StepKind = "retransmit" // Host sends the lost Message again, as its only event; its process is running
 	Refuse     StepKind = "refuse"     // Message finds Host's process down, or its connection Closed; the events are sends (a reset)
-	Lose       StepKind = "lose"       // Message is lost on its way to Host, for Reason; no events
+	Lose       StepKind = "lose"       // Message to Host is lost in flight, for Reason; no events
 	Inject     StepKind = "fault"      // Fault is applied; crash and restart set Host, and a crash's events are sends (resets)
 	Test       StepKind = "test"       // the test ends the run, on no host; the only event is a Fail, Panic or Abort
 )

@@ -13,7 +13,7 @@ type payment struct {
 	Keys []string // the idempotency keys of the requests that were applied
 }
 
-// NewBank returns the bank's API. Each call returns the total paid for an order. onChange is told each new total.
+// NewBank returns the bank's API. Each call returns the total paid for an order. onChange is called with each new total.
 func NewBank(store Store, onChange func(order string, paid int)) http.Handler {
 	var mu sync.Mutex
 	add := func(amount int) http.HandlerFunc {

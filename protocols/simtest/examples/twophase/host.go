@@ -49,7 +49,7 @@ func Serve(listener net.Listener, service any) error {
 	}
 }
 
-// Call makes one call on a connection of its own, because net/rpc has no other way to time out.
+// Call makes one call on a new connection, because net/rpc has no other way to time out.
 func Call(h Host, limit time.Duration, address, method string, args, reply any) error {
 	deadline := time.Now().Add(limit)
 	ctx, cancel := context.WithDeadline(h.Context(), deadline)

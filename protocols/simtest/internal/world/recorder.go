@@ -123,7 +123,7 @@ func (r *Recorder) heartbeat(now engine.Time) {
 
 func (r *Recorder) finish(now engine.Time) { r.update(now, r.end) }
 
-// begin gives each step a microsecond of its own, so that a player can't order two of them differently.
+// begin gives each step a distinct microsecond, so that a player can't order two of them differently.
 func (r *Recorder) begin(s recording.Step) {
 	s.At = max(r.clock, r.last+1)
 	r.buf, r.last, r.host, r.events = s.Append(r.buf), s.At, s.Host, 0
