@@ -103,6 +103,9 @@ func prepared(t testing.TB, ctx context.Context, address string, s sight) *tab {
 	if s.safari {
 		scripts = append(scripts, safari)
 	}
+	if *frameDelay > 0 {
+		scripts = append(scripts, delayedFrames(*frameDelay))
+	}
 	if err := testkit.Prepare(ctx, scripts...); err != nil {
 		t.Fatal(err)
 	}

@@ -370,8 +370,6 @@ export class Figure implements Host, ExecutorHost {
     this.#customScenario = own;
     [this.#session, this.#player, this.#frame, this.#view] = [session, player, frame, undefined];
     this.#executor = executor;
-    // What is on screen is the old run's, until the next render.
-    if (this.element.dataset["frame"]) this.element.dataset["frame"] = "-1";
     this.#originalText = session.opened === this.options.text ? session.text : undefined;
     this.why(undefined);
     this.notice.hide();
@@ -459,7 +457,15 @@ export class Figure implements Host, ExecutorHost {
   #schedulePaint(how: Move, background = how === "play"): void {
     // Another update in the same animation frame must not override a step.
     if (this.#how !== "step") this.#how = how;
+    if (this.element.dataset["frame"] && this.#outdated) this.element.dataset["frame"] = "-1";
     this.#clock.request(this.#paint, !(background && this.#player?.playing));
+  }
+
+  /** Whether the last render shows another run, or another moment than the paused playhead. */
+  get #outdated(): boolean {
+    const view = this.#view, player = this.#player;
+    if (!view || !player) return true;
+    return !player.playing && (view.playing || view.k !== player.k || view.t !== player.t || !player.session.known(player.k));
   }
 
   readonly #paint = (): void => {
