@@ -94,6 +94,19 @@ shop's Charge to bank is lost (network partition): order 7
 bank receives Charge from shop, first sent at 1.100s: order 7`)
 }
 
+func TestWhyCountsTheSendersRepeatedLogUpToItsRetry(t *testing.T) {
+	const timeout = "log \"timed out\"\n"
+	for between, want := range map[string]string{
+		"1.42s wake shop\n" + timeout:                                 " (and again at 1.420s)",
+		"1.42s wake shop\n" + timeout + "1.44s wake shop\n" + timeout: " (and 2 more times by 1.440s)",
+		"1.42s wake bank\n" + timeout:                                 "",
+		"1.42s wake shop\nlog refused\n":                              "",
+	} {
+		text := strings.NewReplacer("1.5s", between+"1.5s", "1.6s", "1.55s wake shop\n"+timeout+"1.6s").Replace(doubleCharge)
+		expectWhy(t, text+"fail twice\n2s end\n", "\nshop logs: timed out"+want+"\n")
+	}
+}
+
 func TestRequestsWithIncompleteExcerptsAreNotCalledCopies(t *testing.T) {
 	for _, detail := range []string{"", "8 bytes", "1 byte", "Data=(12 bytes)", "a long prefix…", "order …"} {
 		expectWhy(t, strings.ReplaceAll(doubleCharge, "order 7", detail)+"fail twice\n2s end\n",

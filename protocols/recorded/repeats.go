@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"quorumlab/protocols/internal/recording"
@@ -114,11 +115,34 @@ func (x explanation) addRepeat(first, second int, caveat string) {
 	} else if fault := x.faultBefore(late.Sent, m.From, m.To); fault > early.Sent {
 		x.addStep(fault)
 	}
-	for step := early.Sent + 1; step < late.Sent; step++ { // the sender's next log usually says why it gave up
-		if x.Steps[step].Host == m.From && x.addRemark(step, func(e recording.Event) bool { return e.Kind == recording.Log }) {
-			return
+	x.addLogBetween(early, late)
+}
+
+// addLogBetween adds the sender's next log after a request, which usually says why it gave up. It counts that log's repetitions up to
+// the later request, since they may be attempts that never got a connection.
+func (x explanation) addLogBetween(early, late *recording.Message) {
+	var log recording.Event
+	var steps []int
+	for step := early.Sent + 1; step <= late.Sent; step++ {
+		if x.Steps[step].Host != early.From {
+			continue
+		}
+		for _, e := range slices.Backward(x.Steps[step].Events) {
+			if e.Kind == recording.Log && (len(steps) == 0 || e.Text == log.Text) {
+				log, steps = e, append(steps, step)
+			}
 		}
 	}
+	if len(steps) == 0 {
+		return
+	}
+	text, last := brief(x.eventText(&x.Steps[steps[0]], &log)), x.time(steps[len(steps)-1])
+	if len(steps) == 2 {
+		text += " (and again at " + last + ")"
+	} else if len(steps) > 2 {
+		text += " (and " + strconv.Itoa(len(steps)-1) + " more times by " + last + ")"
+	}
+	x.add(steps[0], text)
 }
 
 // wordsOnlyIn returns the words, query parameters and JSON fields of one detail that another lacks.
