@@ -43,8 +43,10 @@ export class ClassBar {
   update(): void {
     const { questions, people, line, code, may } = this.room, { plan = [], part = 0 } = readyFor(code), current = plan[part];
     const open = questions.findLast((q) => q.is === "open"), primary = may.teach ? this.#primary(open) : undefined;
-    setAttr(this.element, "aria-busy", String(this.panel.plan.switching));
-    if (this.panel.plan.switching) return;
+    // A step can take several log entries. Presses are ignored until the last, so the next step must not be offered before it.
+    const busy = this.#busy || this.panel.plan.switching;
+    setAttr(this.element, "aria-busy", String(busy));
+    if (busy) return;
     this.#actions = [primary, ...this.#others(open).filter((a) => a.label !== primary?.label)];
     this.element.hidden = line.is === "ended" || (!current && !this.#actions.some(Boolean));
     this.#buttons.forEach((button, i) => {
