@@ -98,12 +98,20 @@ func TestTheKeyboardDoesWhatTheMouseDoes(t *testing.T) {
 func TestLogsMoveWithARunThatPlays(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/raft/leader-crash", desktop)
-	p.run(`lab.figure.speed(0.05); window.events = new Set(); window.frames = new Set()`)
+	// Every frame arrives after the playhead has left its event. It must still be drawn before the next one arrives.
+	p.run(`lab.figure.speed(0.05);
+		const {player} = lab.figure, {session} = player, frame = session.frame.bind(session);
+		let last;
+		window.drawn = [];
+		session.frame = async k => {
+			if (!player.playing) return frame(k);
+			do await new Promise(requestAnimationFrame); while (player.k <= k);
+			if (last) drawn.push(fig().dataset.hash === last.hash);
+			return last = await frame(k);
+		}`)
 	p.click(`button('Play')`)
-	p.run(`while (events.size < 60) { await new Promise(requestAnimationFrame); events.add(shown()); frames.add(fig().dataset.hash) }`)
-	if drawn := get[int](p, `frames.size`); drawn < 40 { // without the nearest frame it is one in three
-		t.Errorf("of 60 events %d were drawn with a frame of their own", drawn)
-	}
+	p.until("ten late frames have arrived", `drawn.length >= 10`)
+	p.must("each of them was drawn", `drawn.slice(0, 10).every(Boolean)`)
 }
 
 func TestCutHealHoldDropAndDelayByHand(t *testing.T) {
