@@ -34,6 +34,21 @@ func TestEveryParticipantIsShownAQuestionAndThenItsRun(t *testing.T) {
 	}
 }
 
+func TestAPollThatStartsWhileAPhoneIsStillJoiningIsShown(t *testing.T) {
+	t.Parallel()
+	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 3})
+	teacher, ana := teach(t, p, desktop), open(t, "/room/"+p.Code, phone)
+	ana.until("the run has loaded behind the name form", `lab?.room?.line.is === 'well' && fig()?.matches('.alive')`)
+	ana.run(`const {engine} = lab.figure, ask = engine.ask.bind(engine), late = new Promise(go => window.go = go);
+		engine.ask = (...request) => late.then(() => ask(...request))`)
+	ana.enters("Ana")
+	teacher.asks(`ask({text: 'Who leads first?', options: ['n1', 'n2']})`)
+	ana.until("the poll arrives before her tabs exist", `lab.room.log.some(e => e.is === 'ask') && !document.querySelector('.ql-seat')`)
+	ana.run(withoutFrames(`go(); while (!lab.room.questions.length) await rest(15)`))
+	ana.until("her tabs exist", `document.querySelector('.ql-seat')`)
+	ana.must("she sees the question", inViewport+`(document.querySelector('.ql-answering h2'))`)
+}
+
 func TestAPageThatWasOfflineWhenAPollClosedIsShownTheRun(t *testing.T) {
 	t.Parallel()
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 3})

@@ -30,6 +30,15 @@ func delayedFrames(delay time.Duration) string {
 	}`, delay.Milliseconds())
 }
 
+// withoutFrames returns statements that run a script, and hold back the animation frames that are requested meanwhile.
+func withoutFrames(script string) string {
+	return `const request = requestAnimationFrame, held = [];
+		window.requestAnimationFrame = callback => held.push(callback);
+		` + script + `;
+		window.requestAnimationFrame = request;
+		for (const callback of held) request(callback);`
+}
+
 // Other tests wait for still() and then read the figure, so it must not hold between a change and the frame that shows it.
 func TestAFigureIsNotStillUntilItHasDrawnAChange(t *testing.T) {
 	t.Parallel()
@@ -43,11 +52,7 @@ func TestAFigureIsNotStillUntilItHasDrawnAChange(t *testing.T) {
 	} {
 		p.until("the figure is still before "+change.name, `still()`)
 		p.must("the figure is not still right after "+change.name, `(async () => {
-			const request = requestAnimationFrame, held = [];
-			window.requestAnimationFrame = callback => held.push(callback);
-			`+change.script+`;
-			window.requestAnimationFrame = request;
-			for (const callback of held) request(callback);
+			`+withoutFrames(change.script)+`
 			return !still();
 		})()`)
 	}

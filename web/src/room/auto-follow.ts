@@ -27,7 +27,8 @@ export class AutoFollow {
   constructor(private readonly room: Room, private readonly to: { question(): void; run(): void; node(): void }) {
     const { signal } = this.#listening, q = room.questions.at(-1);
     this.#nodes = room.people[room.me - 1]?.nodes ?? [];
-    this.#lastPoll = q?.q ?? 0;
+    // On a slow device, a poll can start between joining and the creation of this view.
+    this.#lastPoll = q && !room.polledSinceJoining ? q.q : 0;
     this.#lastRun = q && q.is !== "open" ? q.q : 0;
     this.#lastAnswer = q?.right === undefined ? 0 : q.q;
     document.addEventListener("input", (e) => (this.#lastInput = isText(e.composedPath()[0]) ? performance.now() : this.#lastInput), { capture: true, signal });

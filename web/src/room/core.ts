@@ -75,6 +75,8 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
   /** How the server is, where it is not well. */
   #server: Line | undefined;
   #welcome: Welcome | undefined;
+  /** The log's length when this page was first welcomed as a participant. */
+  #joinedAt: number | undefined;
   /** Whether its engines can't be run here: what is shown is computed by this page's own. */
   #older = false;
   /** Where the room has ended. */
@@ -174,6 +176,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
       case "welcome":
         this.#server = undefined;
         [this.#welcome, this.me, this.keeps] = [frame, frame.p ?? 0, frame.keep ?? 0];
+        if (this.me) this.#joinedAt ??= frame.n ?? 0;
         this.#named(frame.code);
         this.pulse.reset();
         if (frame.h) this.pulse.heard(performance.now() * 1000, frame.h);
@@ -344,6 +347,10 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
 
   get parts(): readonly Part[] {
     return partsOf(this.state, this.#log);
+  }
+
+  get polledSinceJoining(): boolean {
+    return this.#log.slice(this.#joinedAt ?? Infinity, this.state.n).some((e) => e.is === "ask");
   }
 
   get referral(): Referral | undefined {

@@ -337,6 +337,8 @@ export interface Room {
   readonly aside?: boolean;
   readonly mine: readonly Mine[];
   readonly questions: readonly Question[];
+  /** Whether a poll has been started since this page joined the room. */
+  readonly polledSinceJoining?: boolean;
   /** Where the teacher has pointed the class, until the next poll or run. */
   readonly referral?: Referral | undefined;
   /** Those of the scenario shown. */
