@@ -42,7 +42,7 @@ func TestAPollThatStartsWhileAPhoneIsStillJoiningIsShown(t *testing.T) {
 	ana.run(`const {engine} = lab.figure, ask = engine.ask.bind(engine), late = new Promise(go => window.go = go);
 		engine.ask = (...request) => late.then(() => ask(...request))`)
 	ana.enters("Ana")
-	teacher.asks(`ask({text: 'Who leads first?', options: ['n1', 'n2']})`)
+	teacher.asks(`ask({text: 'Which node becomes the leader?', options: ['n1', 'n2']})`)
 	ana.until("the poll arrives before her tabs exist", `lab.room.log.some(e => e.is === 'ask') && !document.querySelector('.ql-seat')`)
 	ana.run(withoutFrames(`go(); while (!lab.room.questions.length) await rest(15)`))
 	ana.until("her tabs exist", `document.querySelector('.ql-seat')`)
