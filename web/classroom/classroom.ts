@@ -1,14 +1,15 @@
 // A room without a server: the run is real, the people and what the log would say are made up. It answers as the room's core does,
 // at once. For pictures and tests: classroom.open({as: "seat"}).
 
+import { features } from "../src/element/features";
 import { Engine } from "../src/engine/engine";
 import { Figure } from "../src/figure/figure";
 import type {
   Ask, Challenge, Clock, Deed, Done, Grant, Letter, Line, Lock, May, Mine, Part, Person, Question, Room, Sent, Trying, Try,
 } from "../src/room/model";
 import { show } from "../src/room/faces";
-import { styles } from "../src/element/styles";
-import { hasFlag, type View } from "../src/figure/view";
+import { styles } from "../src/figure/styles";
+import { hasFlag, type View } from "../src/view/view";
 
 export interface Wish {
   /** Whose face: the teacher's, a student's, the screen's for all. */
@@ -263,7 +264,7 @@ export async function open(wish: Wish): Promise<Fake> {
       room.view = view;
       room.tell();
     },
-  });
+  }, features);
   room.figure = figure;
   Object.assign(lab, { figure });
   shadow.append(figure.element);

@@ -1,5 +1,6 @@
 // Uses the consoles of live figures, on the protocol in terminal_test.go. A check throws if it fails.
 
+import { features } from "../src/element/features";
 import { Refused } from "../src/engine/failures";
 import type { Refusal } from "../src/engine/answers";
 import { Figure } from "../src/figure/figure";
@@ -32,7 +33,7 @@ async function open(options: Partial<FigureOptions>, gate?: number): Promise<Fig
   figure?.close();
   const opened = (figure = new Figure({ ask, restart: () => undefined }, {
     whole: false, name: "", text: cluster, at: "", module: "test", more: undefined, scenario: "", fragment: "", alive: () => undefined, moved: () => undefined, ...options,
-  }));
+  }, features));
   if (gate !== undefined) opened.gate = { t: gate, place: undefined };
   document.body.replaceChildren(opened.element);
   await opened.start();

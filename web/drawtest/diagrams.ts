@@ -1,6 +1,7 @@
 // Four diagrams at any cluster size, which between them use all of the vocabulary: votes, logs, steps and ballots.
 
-import type { Flying, Scene } from "../src/draw/scene";
+import type { Flying } from "../src/engine/run-items";
+import type { Scene } from "../src/view/scene";
 import type { Decl, LinkFrame, NodeFrame } from "../src/engine/answers";
 import type { Card, Chip, Stage, StageLine, StageLink, Widget } from "../src/engine/stage";
 

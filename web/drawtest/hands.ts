@@ -1,7 +1,8 @@
 // What a hand meets: in a figure everything that can be acted on is 44 px wide, whatever its glyph.
 
 import { ClusterView } from "../src/draw/cluster";
-import type { Arrow, Ref, Scene } from "../src/draw/index";
+import type { Arrow } from "../src/engine/run-items";
+import type { Ref, Scene } from "../src/view/scene";
 import { diagramOn, sceneOf } from "./scenes";
 
 const NS = "http://www.w3.org/2000/svg";

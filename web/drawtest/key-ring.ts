@@ -1,7 +1,7 @@
 // Tests hash rings: no label covers a node or another label, everything stays inside the figure, and tokens are drawn at their positions.
 
 import { ClusterView } from "../src/draw/cluster";
-import type { Scene } from "../src/draw/index";
+import type { Scene } from "../src/view/scene";
 import type { NodeFrame } from "../src/engine/answers";
 import { random, sceneOf } from "./scenes";
 import { inspect } from "./words";

@@ -1,6 +1,7 @@
 // A run of ten thousand events in the space-time diagram: what is drawn is what is seen, and sliding costs next to nothing.
 
-import { type Arrow, type Mark, type Operation, type SpaceTimeData, type Track } from "../src/draw/index";
+import type { Arrow, Mark, Operation, Track } from "../src/engine/run-items";
+import type { SpaceTimeData } from "../src/view/scene";
 import type { Decl } from "../src/engine/answers";
 import { diagramOn, random } from "./scenes";
 

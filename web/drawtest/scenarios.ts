@@ -1,11 +1,12 @@
 // Draws the frames of a real run as a page does, on a desk and on a phone, and looks at where their words are.
 
-import { Picture, type Flying } from "../src/draw/index";
-import { bringPicture } from "../src/draw/renderers";
+import type { Flying } from "../src/engine/run-items";
+import { Picture } from "../src/picture/picture";
+import { bringPicture } from "../src/picture/renderers";
 import { isQuiet } from "../src/engine/run";
 import { Crowds } from "../src/figure/crowds";
 import { chartsStandBeside } from "../src/figure/stage-charts";
-import type { View } from "../src/figure/view";
+import type { View } from "../src/view/view";
 import { Session, type Asks } from "../src/engine/session";
 import { inspect } from "./words";
 

@@ -1,7 +1,9 @@
 // Clusters of every layout, size and state, from a seed: what the drawing has to bear.
 
 import type { CellMark, Decl, Frame, Layout, LinkFrame, NodeFrame, Shape } from "../src/engine/answers";
-import { SpaceTimeView, type Flying, type FlyingState, type Scene } from "../src/draw/index";
+import type { Flying, FlyingState } from "../src/engine/run-items";
+import type { Scene } from "../src/view/scene";
+import { SpaceTimeView } from "../src/draw/index";
 import { Over } from "../src/draw/over";
 
 const SHAPES: readonly [string, Shape][] = [

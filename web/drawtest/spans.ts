@@ -1,7 +1,9 @@
 // What nodes believe of themselves, over their lines: where it begins, ends, and goes on past its time.
 
 import { spansToDraw } from "../src/engine/spans";
-import { type SpaceTimeView, type Mark, type SpaceTimeData, type SpanBar, type Track } from "../src/draw/index";
+import type { Mark, SpanBar, Track } from "../src/engine/run-items";
+import type { SpaceTimeData } from "../src/view/scene";
+import type { SpaceTimeView } from "../src/draw/index";
 import { RunModel } from "../src/engine/run";
 import type { Decl, RunEvent } from "../src/engine/answers";
 import { diagramOn, random } from "./scenes";

@@ -2,7 +2,7 @@
 
 import { ClusterView } from "../src/draw/cluster";
 import { textWidth } from "../src/draw/measure";
-import type { Flying } from "../src/draw/scene";
+import type { Flying } from "../src/engine/run-items";
 import type { Layout } from "../src/engine/answers";
 import { sceneOf, type Wanted } from "./scenes";
 

@@ -1,4 +1,5 @@
-// Package importtest checks what the TypeScript modules import: no cycles, and no package that needs a later Node.
+// Package importtest checks what the TypeScript modules import: only lower layers, no cycles, and no package that needs
+// a later Node.
 package importtest
 
 import (
@@ -12,7 +13,7 @@ import (
 )
 
 // imported matches a module's relative imports and re-exports, including type-only and dynamic ones.
-var imported = regexp.MustCompile(`(?m)^(?:import|export)\b[^;"]*"(\.[^"]+)";|\bimport\("(\.[^"]+)"\)`)
+var imported = regexp.MustCompile(`(?m)(?:^import|^(?:import|export)\b[^;"]*?\bfrom|\bimport\()\s*["'\x60](\.[^"'\x60]+)`)
 
 // imports maps each module under src to the modules that it imports.
 func imports(t *testing.T, src fs.FS) map[string][]string {
@@ -25,7 +26,7 @@ func imports(t *testing.T, src fs.FS) map[string][]string {
 		text, err := fs.ReadFile(src, name)
 		all[name] = nil
 		for _, m := range imported.FindAllSubmatch(text, -1) {
-			if to := path.Join(path.Dir(name), string(m[1])+string(m[2])); path.Ext(to) == "" {
+			if to := path.Join(path.Dir(name), strings.TrimSuffix(string(m[1]), ".js")); path.Ext(to) == "" {
 				all[name] = append(all[name], to+".ts")
 			}
 		}

@@ -1,7 +1,7 @@
 // Prints, as one line of JSON, the notices that a page shows when it learns of a missed goal before it has the changed run's story.
 
 import type { Notice } from "../src/figure/notice";
-import type { View } from "../src/figure/view";
+import type { View } from "../src/view/view";
 import type { Mirror } from "../src/room/mirror";
 import { ScenarioNotes } from "../src/room/scenario-notes";
 

@@ -2,7 +2,7 @@
 // the fold of what stands in for figures. Buttons that copy work without the player, so they are here too.
 
 import "./assignments/student/arrival";
-import "./fold";
+import "./element/fold";
 import "./page/theme";
 import "./page/progress";
 import "./share/copy-button";

@@ -4,7 +4,7 @@
 import { Cases } from "./interview/cases";
 import { practice } from "./interview/practice";
 import { onceAlive, type Lab } from "./lesson/figures";
-import { Notes } from "./lesson/kept";
+import { Notes } from "./page/kept";
 
 /** The note that is set once the question has been answered. */
 const answered = "answered";

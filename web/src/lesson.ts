@@ -5,7 +5,7 @@ import { serveActs } from "./lesson/acts";
 import { Challenge } from "./lesson/challenge";
 import type { Curtain } from "./lesson/curtain";
 import { onceAlive, type Lab } from "./lesson/figures";
-import { Notes } from "./lesson/kept";
+import { Notes } from "./page/kept";
 import { serveLinks } from "./lesson/links";
 import { Prediction } from "./lesson/predict";
 import { Question } from "./lesson/question";

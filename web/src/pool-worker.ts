@@ -3,7 +3,8 @@
 
 import "wasm_exec";
 import { compileModule } from "./engine/compile";
-import { Download, type Coming } from "./engine/download";
+import { Download } from "./engine/download";
+import type { FromPooled, PoolKind, ToPooled } from "./engine/pool-messages";
 import { Words } from "./words/watchdog";
 
 const files = {
@@ -13,14 +14,6 @@ const files = {
   system: [__WASM_URLS__["system"] ?? "", __WASM_SIZES__["system"] ?? 0],
   "system-raft": [__WASM_URLS__["system-raft"] ?? "", __WASM_SIZES__["system-raft"] ?? 0],
 } as const;
-
-/** Which module a pool uses: the one for the protocols built on etcd's libraries, for users' programs, for systems, or for all others. */
-export type PoolKind = keyof typeof files;
-
-/** Messages to a worker: first which module to use, with the compiled module if there is one, and then requests. */
-export type ToPooled = { readonly module: WebAssembly.Module | undefined; readonly kind: PoolKind } | { readonly request: string };
-
-export type FromPooled = { readonly module: WebAssembly.Module } | { readonly coming: Coming } | { readonly answer: string } | { readonly failed: string };
 
 interface GoRuntime {
   env: Record<string, string>;

@@ -1,7 +1,23 @@
-// The results page of a room or an assignment.
+// The results page of a room or an assignment, and the sources that it shows.
 
+import { assignmentsOfClass } from "./assignments/teacher/keys";
+import type { Loader, Loaders } from "./results/model";
 import { showResults } from "./results/page";
-import { loaders } from "./results/sources";
+import type { Pass, Refusal } from "./room/model";
+import { kept } from "./room/passes";
+import { Words } from "./words/room-results";
+
+const roomLoader = (pass: Pass): Loader => async (changed) => (await import("./results/room/source")).roomSource(pass, changed);
+const assignmentLoader = (id: string): Loader => async (changed) => (await import("./assignments/teacher/source")).assignmentSource(id, changed);
+
+/** code is a room's join code, or "" on the page of an assignment. A room's page also gets its link for assigning work. */
+function loaders(code: string, assignment: string): Loaders {
+  if (!code) return { id: assignment, all: [assignmentLoader(assignment)] };
+  const pass = kept(code);
+  if (!pass) return { id: code, all: [() => Promise.reject({ code: "pass", say: Words.teachersOnly } satisfies Refusal)] };
+  document.getElementById("results-assign")?.setAttribute("href", `/assignments?class=${encodeURIComponent(pass.room)}`);
+  return { id: pass.room, all: [roomLoader(pass), ...assignmentsOfClass(pass.room).map(assignmentLoader)] };
+}
 
 const root = document.getElementById("results");
 if (root) {

@@ -1,7 +1,7 @@
 // Checks the settings of the "Run again" form, the status of a search and the choice of histogram lanes, and prints a line for each mismatch.
 
 import { isCrowd } from "../src/draw/message-bars";
-import type { Arrow } from "../src/draw/scene";
+import type { Arrow } from "../src/engine/run-items";
 import { Sheet } from "../src/draw/sheet";
 import type { Decl } from "../src/engine/answers";
 import { matches, readProperties, resolve, settingsOf } from "../src/engine/settings";

@@ -60,7 +60,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	// The worker and what runs before the first paint are classic scripts: the one for every browser's worker, the other
 	// since a module would come too late.
 	classic := api.BuildOptions{
-		EntryPoints: []string{"src/worker.ts", "src/pool-worker.ts", "src/first.ts", "src/fold.ts", "src/wrong-path.ts", "src/embed-origin.ts"},
+		EntryPoints: []string{"src/worker.ts", "src/pool-worker.ts", "src/first.ts", "src/element/fold.ts", "src/wrong-path.ts", "src/embed-origin.ts"},
 		Format:      api.FormatIIFE,
 		Alias:       map[string]string{"wasm_exec": wasmExec},
 		Define:      defines,
@@ -106,13 +106,13 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	}
 	f, _ := find(frame, frameName)
 	defines["__FRAME_URL__"] = strconv.Quote(f.URL())
-	pool, err := esbuild(web, splitting("src/pool.ts", defines))
+	pool, err := esbuild(web, splitting("src/engine/pool.ts", defines))
 	if err != nil {
 		return nil, err
 	}
 	f, _ = find(pool, "pool.js")
 	defines["__POOL_URL__"] = strconv.Quote(f.URL())
-	page, err := together(web, "src/figure/figure.ts", splitting("src/quorum-lab.ts", defines))
+	page, err := together(web, "src/element/quorum-lab.ts", splitting("src/quorum-lab.ts", defines))
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +152,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	if err != nil {
 		return nil, err
 	}
-	begin, err := esbuild(web, splitting("src/begin.ts", nil))
+	begin, err := esbuild(web, splitting("src/page/begin.ts", nil))
 	if err != nil {
 		return nil, err
 	}

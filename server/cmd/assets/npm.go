@@ -134,7 +134,7 @@ func packageScripts(web string, dist fs.FS, m *manifest.Manifest, library *proto
 		Splitting:   true,
 		Define:      defines,
 		Loader:      map[string]api.Loader{".css": api.LoaderText},
-		Plugins:     []api.Plugin{overrideSources(web, "dom/site", "element/on-other-sites", "engine/other-site"), inlineEngines(dist, m), inlineScenarios(library)},
+		Plugins:     []api.Plugin{overrideSources(web, "dom/site", "figure/on-other-sites", "engine/other-site"), inlineEngines(dist, m), inlineScenarios(library)},
 	})
 	return scripts, err
 }

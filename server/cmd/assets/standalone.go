@@ -47,7 +47,7 @@ func standalone(web string, engines []output, id string, site map[string]string)
 		Alias:       map[string]string{"quorumlab:engines": "./src/standalone/engines.ts"},
 		Loader:      map[string]api.Loader{".css": api.LoaderText},
 		Plugins: []api.Plugin{
-			overrideFrom(web, "standalone", "dom/site", "element/on-other-sites", "engine/program", "share/link", "share/one-file-parts", "words/package"),
+			overrideFrom(web, "standalone", "dom/site", "figure/on-other-sites", "engine/program", "share/link", "share/one-file-parts", "words/package"),
 			overrideSources(web, "engine/other-site"),
 			inlineScenarios(new(protocols.Library)),
 		},

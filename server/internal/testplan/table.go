@@ -42,6 +42,7 @@ func rules() []rule {
 
 		// Python programs and labs
 		{paths: []string{"protocols/script", "protocols/script_docs.go", "lessons/labs", "wasm/script*", "wasm/internal/grading"}, suites: []string{"programs", "browser-labs"}},
+		{paths: []string{"web/src/grading/exercise.ts"}, suites: []string{"browser-labs", "browser-systems"}},
 		{paths: []string{"server/internal/labs", "server/pages/labs*", "web/src/grading", "web/src/lab*", "web/styles/labs.css", "web/styles/lab-*"}, suites: []string{"browser-labs"}},
 
 		// Recordings
@@ -87,11 +88,12 @@ func rules() []rule {
 		{paths: []string{"web/src/results*", "web/styles/results.css", "web/src/words/results.ts", "web/src/words/room-results.ts"}, suites: []string{"browser-rooms"}},
 		{paths: []string{"web/src/room", "web/styles/room*", "web/classroom"}, suites: []string{"browser-rooms"}},
 		{paths: []string{"web/src/roles*", "web/styles/roles*"}, suites: []string{"browser-roleplay", "static-site"}},
-		{paths: []string{"web/src/lesson*", "web/src/interview*", "web/src/practice.ts"}, suites: []string{"browser-lessons"}},
-		{paths: []string{"web/src/element*", "web/src/package*", "web/src/engine-frame.ts"}, suites: []string{"browser-embedding"}},
-		{paths: []string{"web/src/page", "web/src/map*", "web/src/find.ts", "web/src/fold.ts"}, suites: []string{"browser-pages"}},
+		{paths: []string{"web/src/lesson*", "web/src/interview*", "web/src/practice.ts", "web/src/page/kept.ts"}, suites: []string{"browser-lessons"}},
+		{paths: []string{"web/src/element/fold.ts"}, suites: []string{"browser-embedding", "browser-pages"}},
+		{paths: []string{"web/src/element*", "web/src/package*", "web/src/figure/styles.ts", "web/src/figure/on-other-sites.ts", "web/src/engine-frame.ts"}, suites: []string{"browser-embedding"}},
+		{paths: []string{"web/src/page", "web/src/map*", "web/src/find.ts"}, suites: []string{"browser-pages"}},
 		{paths: []string{"web/src/share", "web/src/standalone*"}, suites: []string{"browser-links"}},
-		{paths: []string{"web/src/draw", "web/styles"}, suites: []string{"shapes", "drawing", "browser-appearance", "firefox-webkit"}},
+		{paths: []string{"web/src/draw", "web/src/picture", "web/styles"}, suites: []string{"shapes", "drawing", "browser-appearance", "firefox-webkit"}},
 		{paths: []string{"web/src"}, suites: []string{"shapes", "browser-player", "browser-links", "browser-engine"}},
 	}
 }

@@ -1,6 +1,6 @@
 // Prints the hashes of its arguments as JSON.
 
-import { sha256 } from "../../src/assignments/sha256";
+import { sha256 } from "../../src/grading/sha256";
 
 declare const process: { argv: readonly string[] };
 

@@ -4,7 +4,7 @@ import type { About, Own, Receipt, StudentKey } from "../../src/assignments/api"
 import type { Work } from "../../src/assignments/student/model";
 import type { Saved } from "../../src/assignments/student/saved";
 import { Session, type Environment } from "../../src/assignments/student/session";
-import { sha256 } from "../../src/assignments/sha256";
+import { sha256 } from "../../src/grading/sha256";
 import { status } from "../../src/assignments/student/status";
 
 export const starter = "starter", due = 3_600_000;

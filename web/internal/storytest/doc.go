@@ -1,2 +1,2 @@
-// Package storytest tests the pacing of playback (web/src/story), also in every sandbox, under Node.
+// Package storytest tests the pacing of playback (web/src/playback), also in every sandbox, under Node.
 package storytest

@@ -1,6 +1,6 @@
 // Paces a few runs and prints one line of JSON: each run's stretches, and the largest error of timeAfter as the inverse of playingTime.
 
-import { plan, playingTime, timeAfter } from "../../src/story/pacing";
+import { plan, playingTime, timeAfter } from "../../src/playback/pacing";
 
 const ms = 1000, s = 1_000_000, flight = 5 * ms;
 const every = (step: number, count: number): number[] => Array.from({ length: count }, (_, i) => (i + 1) * step);

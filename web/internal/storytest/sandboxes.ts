@@ -1,18 +1,18 @@
 // Plays sandboxes with the real player on a simulated clock, and writes what a reader would see to a file. The engines answer on
 // standard input and output. Arguments: the file with the sandboxes, and the file for the results.
 
-import { Alone, type ExecutorHost } from "../../src/actions/executor";
+import { Alone, type ExecutorHost } from "../../src/figure/executor";
 import { readFileSync, writeFileSync } from "node:fs";
 import { Told } from "../../src/build/engines";
 import type { ModuleName } from "../../src/engine/answers";
 import { Session } from "../../src/engine/session";
-import { FrameClock } from "../../src/figure/frame-clock";
-import { Player, speedOf } from "../../src/figure/player";
-import type { View } from "../../src/figure/view";
-import { startIfDormant, type IncidentHost } from "../../src/sandbox/incident";
+import { FrameClock } from "../../src/playback/frame-clock";
+import { Player, speedOf } from "../../src/playback/player";
+import type { View } from "../../src/view/view";
+import { startIfDormant, type IncidentHost } from "../../src/actions/incident";
 import { renewAtLimit } from "../../src/sandbox/renewal";
-import { shows } from "../../src/story/cruise";
-import { Teller } from "../../src/story/teller";
+import { shows } from "../../src/playback/cruise";
+import { Teller } from "../../src/playback/teller";
 
 interface Sandbox {
   name: string;

@@ -2,19 +2,19 @@
 // have no effect now, or that the figure doesn't allow, are left out.
 
 import { labelOf } from "../draw/index";
-import { isCut, isolation, later, may, members, inFlight } from "./toolbar-actions";
+import { isCut, isolation, later, may, inFlight } from "./toolbar-actions";
 import { fill, h } from "../dom/dom";
 import type { IconName } from "../draw/index";
-import type { Ref } from "../draw/scene";
-import { quoted, type FormField } from "./fields";
-import { inboxRows } from "../figure/inbox";
+import type { Ref } from "../view/scene";
+import type { FormField } from "./fields";
+import { inboxRows } from "./inbox";
 import type { Choice } from "./menu";
 import { more, moreOf } from "./more";
 import { scenarioOf } from "../engine/program";
-import { value, words } from "../engine/scenario-lines";
+import { value, words, quoted } from "../syntax/scenario-lines";
 import { toggles } from "./toggles";
 import type { CommandDecl, NodeFrame } from "../engine/answers";
-import { hasFlag, isDown, nodeFrame, type Hands, type SheetName, type View } from "../figure/view";
+import { hasFlag, isDown, nodeFrame, members, type Hands, type SheetName, type View } from "../view/view";
 import { Words } from "../words/hands";
 import * as Say from "../words/hands";
 

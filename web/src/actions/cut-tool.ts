@@ -1,30 +1,15 @@
 // Cutting links by drawing a line across them. With a mouse this works at any time. Touch normally scrolls the page, so it draws only after
 // the user picks the tool. A line that fully separates groups of nodes becomes one partition action; otherwise each link is cut separately.
 
+import type { Surface } from "../figure/surface";
 import { isCut, may } from "./toolbar-actions";
 import { placeOn } from "../dom/coordinates";
-import type { Picture } from "../draw/picture";
-import type { Ref } from "../draw/scene";
-import type { Hands, View } from "../figure/view";
+import type { Hands, View } from "../view/view";
 import { Words } from "../words/hands";
 
 interface Point {
   x: number;
   y: number;
-}
-
-/** The cluster diagram, as a surface to draw on. */
-export interface Surface {
-  readonly svg: SVGSVGElement;
-  readonly drawing: Picture;
-  /** The size at which to draw the cluster, when the page gives it a fixed height. */
-  fit?: (view: View, width: number) => readonly [width: number, height: number] | undefined;
-  hit(at: Point): Ref | undefined;
-  nodeAt(id: string): (Point & { r: number }) | undefined;
-  /** The drawn links, as pairs of node IDs. */
-  links(): readonly (readonly [string, string])[];
-  /** Ignores the next click, which ends a drawn line and must not select anything. */
-  swallow(): void;
 }
 
 interface Host extends Hands {

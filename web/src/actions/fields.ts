@@ -1,15 +1,11 @@
 // Builds a form from declared fields, and turns its values into the words of a scenario line.
 
 import { h, newId } from "../dom/dom";
+import { quoted } from "../syntax/scenario-lines";
 import { pickGroups, pickNodes } from "./node-groups";
 import type { Field } from "../engine/answers";
 import { Words } from "../words/hands";
 import * as Say from "../words/hands";
-
-/** Quotes a value for a scenario line if it would not parse as one word. */
-export function quoted(text: string): string {
-  return /^[^\s"#=|\\]+$/.test(text) ? text : JSON.stringify(text);
-}
 
 /**
  * A form field. Besides the engine's types there are three UI-only ones: "groups" splits nodes into groups, "takers" selects some nodes,

@@ -5,7 +5,7 @@ import { scenarioOf } from "../engine/program";
 import { goal as goalText } from "../words/player";
 import type { Choice } from "./menu";
 import { Speed } from "../figure/speed";
-import type { Hands, View } from "../figure/view";
+import type { Hands, View } from "../view/view";
 import { Words } from "../words/hands";
 
 const violated = "violated";

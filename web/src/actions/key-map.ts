@@ -4,7 +4,7 @@ import { fill, h } from "../dom/dom";
 import { icon } from "../draw/index";
 import { lettersOn, setLettersOn, activeKeys } from "./keys";
 import { Legend } from "../figure/legend";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import { Words as Marks } from "../words/marks";
 import { Words } from "../words/texts";
 

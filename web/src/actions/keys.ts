@@ -3,7 +3,7 @@
 
 import { targetOf, faultTools, isUsable, lineOf, mayMore, offered, offersMore } from "./toolbar-actions";
 import { isQuiet } from "../engine/run";
-import type { Hands, View } from "../figure/view";
+import type { Hands, View } from "../view/view";
 import { Words } from "../words/keys";
 
 export interface KeyHands extends Hands {
@@ -122,19 +122,4 @@ export const activeKeys = (view: View): Key[] => keys.filter((k) => k.offered?.(
 export function handleKey(e: KeyboardEvent, view: View, hands: KeyHands): boolean {
   if (e.altKey || e.ctrlKey || e.metaKey) return false;
   return activeKeys(view).some((k) => k.keys.includes(e.key) && k.press?.(view, hands, e) !== false && k.press !== undefined);
-}
-
-/** Whether the key belongs to the focused control. */
-export function isTyping(e: KeyboardEvent): boolean {
-  const target = e.composedPath()[0];
-  if (target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement) return true;
-  if (target instanceof HTMLInputElement && target.type === "range") return e.key.startsWith("Arrow");
-  if (target instanceof HTMLInputElement) return target.type !== "checkbox" || e.key === " ";
-  // Space and Enter activate a button. Letters and arrows remain shortcuts.
-  return target instanceof HTMLButtonElement && (e.key === " " || e.key === "Enter");
-}
-
-/** Stops a key that the figure has used from reaching the page, where it might, for example, advance a slide deck. */
-export function containKey(e: KeyboardEvent): void {
-  if (e.defaultPrevented || isTyping(e)) e.stopPropagation();
 }

@@ -3,8 +3,10 @@
 import { fill, h } from "../dom/dom";
 import { named, nameOf, type Nodes } from "../engine/names";
 import { icon, type IconName } from "../draw/index";
+import type { Spot } from "../view/view";
 import { Fields, type FormField } from "./fields";
-import { isTyping, lettersOn } from "./keys";
+import { isTyping } from "../dom/keyboard";
+import { lettersOn } from "./keys";
 import { Words } from "../words/hands";
 
 interface Row {
@@ -39,12 +41,6 @@ export type Choice =
   | "rule";
 
 const helpLine = (text?: string): HTMLElement | null => (text ? h("span", { class: "dim below" }, ` ${text}`) : null);
-
-export interface Spot {
-  x: number;
-  y: number;
-  above?: number | undefined;
-}
 
 export interface MenuOptions {
   title: string;

@@ -2,17 +2,18 @@
 
 import { searchable } from "../engine/program";
 import { RerunForm } from "./run-again";
-import { branchChoices } from "../compare/branch-menu";
+import { branchChoices } from "./branch-menu";
 import { choicesFor, choicesOf } from "./choices";
 import { faultTools, isUsable, may, offered, offers, offersMore } from "./toolbar-actions";
 import { h } from "../dom/dom";
 import { placeOn } from "../dom/coordinates";
 import { glyph, icon, labelOf, shapeOf, type IconName } from "../draw/index";
-import type { Ref } from "../draw/scene";
+import type { Ref } from "../view/scene";
 import { goalChoices } from "./goals";
-import { Menu, type Choice, type Spot } from "./menu";
-import { CutTool, type Surface } from "./cut-tool";
-import { hasFlag, isDown, nodeFrame, type Hands, type SheetName, type View } from "../figure/view";
+import { Menu, type Choice } from "./menu";
+import type { Surface } from "../figure/surface";
+import { CutTool } from "./cut-tool";
+import { hasFlag, isDown, nodeFrame, type Hands, type SheetName, type View, type Spot } from "../view/view";
 import { Words as Own } from "../words/hands";
 import { Words } from "../words/player";
 import * as Say from "../words/player";

@@ -1,11 +1,10 @@
 // The less common actions: adding and removing nodes, generating load, and fixing the outcome of decisions and random choices.
 
 import type { FormField } from "./fields";
-import { words } from "../engine/scenario-lines";
+import { words } from "../syntax/scenario-lines";
 import type { Choice } from "./menu";
 import type { CommandDecl, DecisionDecl, NodeFrame } from "../engine/answers";
-import { members } from "./toolbar-actions";
-import { hasFlag, type View } from "../figure/view";
+import { hasFlag, members, type View } from "../view/view";
 import { Words } from "../words/hands";
 import * as Say from "../words/hands";
 

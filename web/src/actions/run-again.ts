@@ -3,10 +3,11 @@
 
 import { fill, h, setText } from "../dom/dom";
 import { icon } from "../draw/index";
-import { Fields, quoted, type FormField } from "./fields";
+import { quoted } from "../syntax/scenario-lines";
+import { Fields, type FormField } from "./fields";
 import { matches, readProperties, resolve, settingsOf, type Setting, type SettingGroup } from "../engine/settings";
 import type { Session } from "../engine/session";
-import type { Hands, View } from "../figure/view";
+import type { Hands, View } from "../view/view";
 import * as Say from "../words/hands";
 import { Words } from "../words/hands";
 

@@ -4,7 +4,7 @@ import { h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import type { KeyHands } from "./keys";
 import { button } from "../figure/play-buttons";
-import type { Part, View } from "../figure/view";
+import type { Part, View } from "../view/view";
 import { Words } from "../words/player";
 import * as Say from "../words/player";
 

@@ -2,7 +2,7 @@
 
 import { may } from "./toolbar-actions";
 import type { IconName } from "../draw/index";
-import { hasFlag, isDown, type View } from "../figure/view";
+import { hasFlag, isDown, type View } from "../view/view";
 import type { NodeFrame } from "../engine/answers";
 import { Words } from "../words/player";
 

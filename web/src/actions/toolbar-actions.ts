@@ -2,9 +2,9 @@
 // nothing suitable is selected.
 
 import type { IconName } from "../draw/index";
-import type { Ref } from "../draw/scene";
+import type { Ref } from "../view/scene";
 import type { NodeFrame } from "../engine/answers";
-import { hasFlag, isDown, nodeFrame, regionFrame, type SheetName, type View } from "../figure/view";
+import { hasFlag, isDown, nodeFrame, regionFrame, type SheetName, type View } from "../view/view";
 import { Words } from "../words/player";
 
 export interface FaultTool {
@@ -66,12 +66,6 @@ export const isCut = (view: View, a: string, b: string): boolean => view.frame.l
 
 /** The delay that one click adds to a message. */
 export const later = "20ms";
-
-/** The cluster's own nodes, without external clients. */
-export function members(view: View): NodeFrame[] {
-  const inside = view.frame.nodes.filter((n) => !n.outside);
-  return inside.length ? inside : view.frame.nodes;
-}
 
 /** The action line that isolates a node or a region. */
 export function isolation(id: string, view: View): string {

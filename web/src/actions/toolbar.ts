@@ -3,7 +3,7 @@
 import { h, setAttr, setText } from "../dom/dom";
 import { faultTools, isUsable, isOffered, lineOf, may, mayMore, offers, offersMore, type FaultTool } from "./toolbar-actions";
 import { icon } from "../draw/index";
-import type { Hands, Part, View } from "../figure/view";
+import type { Hands, Part, View } from "../view/view";
 import { Words } from "../words/player";
 
 /** The icons of the tools that undo a fault, by their label. */

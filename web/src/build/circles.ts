@@ -2,7 +2,7 @@
 
 import { glyph, intentGlyph } from "../draw/glyphs";
 import { epochClass, labelOf, shapeOf } from "../draw/ink";
-import type { Scene } from "../draw/scene";
+import type { Scene } from "../view/scene";
 import { flagsText, isDown } from "../stage/nodes";
 import { clamp, legsOf, onLeg, xy, type Point } from "../stage/geometry";
 import { Pen, statusStyle, widthOf } from "../stage/pen";

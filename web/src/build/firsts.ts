@@ -5,6 +5,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { Conductor } from "../element/conductor";
+import { features } from "../element/features";
 import { Figure } from "../figure/figure";
 import { Legend } from "../figure/legend";
 import { Session, type Asks } from "../engine/session";
@@ -141,7 +142,7 @@ async function figureOf(asks: Asks, { module, text, attributes }: Wanted): Promi
     first: () => true,
     alive: () => undefined,
     moved: () => undefined,
-  });
+  }, features);
   if (ofLesson) figure.gate = parseMoment(at);
   figure.veil.client = attributes["curtain"];
   await figure.start();

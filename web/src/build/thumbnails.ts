@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
-import type { Scene } from "../draw/scene";
+import type { Scene } from "../view/scene";
 import { make, size } from "../draw/svg";
 import type { ModuleName } from "../engine/answers";
 import { Session } from "../engine/session";

@@ -3,7 +3,7 @@
 import { fill, h } from "../dom/dom";
 import { icon } from "../draw/index";
 import { button } from "../figure/play-buttons";
-import type { Hands, Part, View } from "../figure/view";
+import type { Hands, Part, View } from "../view/view";
 import { Words } from "../words/player";
 
 export class Branches implements Part {

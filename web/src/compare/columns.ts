@@ -5,18 +5,18 @@ import { HiddenFuture } from "../figure/hidden-future";
 import { violationText } from "../figure/violation";
 import { h, setText } from "../dom/dom";
 import { icon, type IconName } from "../draw/index";
-import { bringPicture } from "../draw/renderers";
+import { bringPicture } from "../picture/renderers";
 import { Narration } from "../figure/narration";
 import { ended } from "../engine/sentences";
 import { Session, type Asks } from "../engine/session";
 import { SpaceTime } from "../figure/spacetime";
 import { Cluster } from "../figure/cluster";
-import { approximateFrame, type Hands, type View } from "../figure/view";
+import { approximateFrame, type Hands, type View } from "../view/view";
 import type { Frame, ModuleName } from "../engine/answers";
 import { Chapters } from "../story/chapters";
-import { storyUpTo, type PacedStory } from "../story/paced";
+import { storyUpTo, type PacedStory } from "../view/paced";
 import { Scoreboard } from "../story/scoreboard";
-import { Teller } from "../story/teller";
+import { Teller } from "../playback/teller";
 
 /** One column, with its own heading. */
 export class Column {

@@ -2,10 +2,9 @@
 
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
-import { members } from "../actions/toolbar-actions";
 import { OtherRun, Column } from "./columns";
 import { moment } from "../engine/time";
-import type { Hands, View } from "../figure/view";
+import { members, type Hands, type View } from "../view/view";
 import type { Sight, SightInput } from "../engine/answers";
 import { Words } from "../words/compare";
 import * as Say from "../words/compare";

@@ -2,19 +2,19 @@
 // applied to the right one, where they are valid.
 
 import { Curves } from "../figure/curves";
-import { menuButton } from "../figure/layout";
+import { menuButton } from "../actions/menu-button";
 import { fill, h, setText } from "../dom/dom";
 import { abroad } from "../dom/site";
 import { icon } from "../draw/index";
 import { Refused } from "../engine/failures";
 import { OtherRun, Column, type Script } from "./columns";
 import type { KeyHands } from "../actions/keys";
-import { words as split } from "../engine/scenario-lines";
+import { words as split } from "../syntax/scenario-lines";
 import { withSettings } from "../engine/rerun";
 import type { Session } from "../engine/session";
 import { moduleOf } from "../engine/scenario-check";
 import { moment } from "../engine/time";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import type { Costs } from "../engine/answers";
 import { scenarioTitle } from "../figure/narration";
 import { Costs as Words, Words as Beside } from "../words/compare";

@@ -3,8 +3,8 @@
 import { fill, h, newId, setAttr, setText } from "../dom/dom";
 import { abroad, site } from "../dom/site";
 import { acceptedFiles, type Place, type Reading } from "../engine/configuration";
-import type { SandboxHost } from "../sandbox/host";
-import { button, Modal } from "../sandbox/modal";
+import type { DialogHost } from "./host";
+import { button, Modal } from "./modal";
 import * as Say from "../words/configuration";
 import { Words } from "../words/configuration";
 import { withCode } from "./changes";
@@ -29,7 +29,7 @@ export class PasteDialog {
   #applying = false;
   #refusal = "";
 
-  constructor(private readonly host: SandboxHost, private readonly pasted: Pasted, private readonly runAll: () => void) {
+  constructor(private readonly host: DialogHost, private readonly pasted: Pasted, private readonly runAll: () => void) {
     const editor = (this.#editor = new Editor(pasted, () => this.#filesChanged())), id = newId();
     editor.area.setAttribute("aria-describedby", id);
     this.#modal = new Modal(host.element, "paste", Words.title, [

@@ -3,7 +3,7 @@
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import type { Place } from "../engine/configuration";
-import { button } from "../sandbox/modal";
+import { button } from "./modal";
 import * as Say from "../words/configuration";
 import { Words } from "../words/configuration";
 import type { Pasted, Source } from "./pasted";

@@ -3,7 +3,7 @@
 
 import { editFiles, readFiles, type Change, type ConfigFile, type Edit, type Place, type Reading, type Subject } from "../engine/configuration";
 import { clusterLineOf } from "../engine/program";
-import type { Controls, SandboxHost } from "../sandbox/host";
+import type { Controls, DialogHost } from "./host";
 import * as Say from "../words/configuration";
 
 /** A file, and its text once that is known. */
@@ -22,7 +22,7 @@ export class Pasted {
   /** The edit for each fix, for one key. It is undefined while it is being computed. */
   #edits = { key: "", byFix: new Map<string, Edit | undefined>() };
 
-  constructor(private readonly host: SandboxHost, private readonly controls: Controls) {}
+  constructor(private readonly host: DialogHost, private readonly controls: Controls) {}
 
   get files(): readonly Source[] {
     return this.#files;

@@ -3,7 +3,7 @@
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { epochClass } from "../draw/ink";
 import type { StageConsole } from "../engine/stage";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import { Words } from "../words/console";
 import * as Say from "../words/console";
 import { Input } from "./input";

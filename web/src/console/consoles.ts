@@ -3,7 +3,7 @@
 import css from "../../styles/console.css";
 import { fill, setAttr } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import { Console } from "./console";
 import { Runner, type ConsoleHost } from "./runner";
 

@@ -1,10 +1,10 @@
 // Runs statements: applies each one at the playhead, and moves the playhead on until the run has come to rest.
 
 import type { Notice } from "../figure/notice";
-import type { Player } from "../figure/player";
-import type { Hands } from "../figure/view";
+import type { Player } from "../playback/player";
+import type { Hands } from "../view/view";
 import * as Say from "../words/console";
-import { horizonOf, restTime } from "./rest";
+import { horizonOf, restTime } from "../engine/rest";
 
 /** What the consoles need from the figure. */
 export interface ConsoleHost extends Pick<Hands, "act"> {

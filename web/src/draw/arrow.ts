@@ -1,7 +1,7 @@
 // A message in the space-time diagram, as paths. Marks of what became of it never lie on a line that is not its own: a
 // cross and brackets sit between rows.
 
-import type { Arrow } from "./scene";
+import type { Arrow } from "../engine/run-items";
 import { r1 } from "./svg";
 
 export type Lit = "" | "cause" | "effect";

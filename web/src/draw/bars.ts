@@ -4,7 +4,8 @@
 
 import { textWidth } from "./measure";
 import { overlap, type Box } from "./room";
-import type { Operation, SpaceTimeData } from "./scene";
+import type { Operation } from "../engine/run-items";
+import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "./sheet";
 import { Keyed, make, Pool, r1, set, setText, show } from "./svg";
 

@@ -5,7 +5,7 @@ import { zeroSum, interval, type Sum, type Sums } from "../engine/bulk-traffic";
 import { textWidth } from "./measure";
 import type { Layer } from "./over";
 import { covered, outsideBy, overlap, type Box, type Stroke } from "./room";
-import type { SpaceTimeData } from "./scene";
+import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "./sheet";
 import { Keyed, make, r1, set, setText, show } from "./svg";
 

@@ -2,7 +2,7 @@
 
 import { textWidth } from "./measure";
 import { overlap, type Box } from "./room";
-import type { SpaceTimeData } from "./scene";
+import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "./sheet";
 import { make, Pool, set, setText, show } from "./svg";
 

@@ -12,7 +12,8 @@ import { plan, type Place, type Plan } from "./places";
 import { mapped } from "./map-loader";
 import type { MapMarks } from "./map-marks";
 import { around, type Box } from "./room";
-import type { Flying, Ref, Scene } from "./scene";
+import type { Flying } from "../engine/run-items";
+import type { Ref, Scene } from "../view/scene";
 import { Keyed, make, set, show, size } from "./svg";
 import { WordsMark } from "./words";
 

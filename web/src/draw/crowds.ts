@@ -4,7 +4,7 @@ import type { Decl, Shape } from "../engine/answers";
 import type { RunModel } from "../engine/run";
 import { shapeOf } from "./ink";
 import type { Layer } from "./over";
-import type { SpaceTimeData } from "./scene";
+import type { SpaceTimeData } from "../view/scene";
 import { shapePath } from "./shapes";
 import type { Sheet } from "./sheet";
 import { Keyed, make, moveTo, r1, set } from "./svg";

@@ -3,7 +3,8 @@
 import { arrowParts, type Lit } from "./arrow";
 import { epochClass } from "./ink";
 import { isCrowd, messageBars } from "./message-bars";
-import type { Arrow, SpaceTimeData } from "./scene";
+import type { Arrow } from "../engine/run-items";
+import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "./sheet";
 import { Keyed, make, set, show } from "./svg";
 

@@ -1,6 +1,5 @@
-// Everything that is drawn. A renderer takes data and an element, and keeps nothing but the elements it made.
+// The common renderers. A renderer takes data and an element, and keeps nothing but the elements it made.
 //
-//	new Picture(svg).render(scene)                hit(x, y) → Ref, nodeAt(id), messageAt(id)
 //	new SpaceTimeView(svg).render(data)           hit(x, y) → {event, t, node}, height(data), equip(over)
 //	glyph("double" | "ask" | …, options)          a small SVG for legends, rows and sheets
 //	icon("play" | "crash" | …), brand()           the one family of signs for controls
@@ -12,8 +11,6 @@
 //
 // x and y are CSS pixels from the figure's top left corner. Each view sets its svg's width, height and viewBox.
 
-export type * from "./scene";
-export { Picture } from "./picture";
 export { glyph, type GlyphOptions } from "./glyphs";
 export { epochInk, labelOf, shapeOf } from "./ink";
 export { brand, icon, type IconName } from "./icons";

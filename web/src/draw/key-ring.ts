@@ -4,7 +4,7 @@ import { toneClass } from "./ink";
 import { textWidth } from "./measure";
 import { isOutside, place, visitors, type Ground, type Place, type Plan } from "./places";
 import { outsideBy, overlap, type Box } from "./room";
-import type { Scene } from "./scene";
+import type { Scene } from "../view/scene";
 import { Keyed, make, moveTo, r1, set, setText } from "./svg";
 
 const FULL_TURN = 1_000_000;

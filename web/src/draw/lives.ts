@@ -2,7 +2,7 @@
 
 import type { Decl, Shape } from "../engine/answers";
 import { shapeOf, toneClass } from "./ink";
-import type { Segment, Track } from "./scene";
+import type { Segment, Track } from "../engine/run-items";
 import type { Sheet } from "./sheet";
 import { corners, shapePath } from "./shapes";
 import { Keyed, make, moveTo, r1, set, setText, show } from "./svg";

@@ -6,7 +6,7 @@ import type { Ground, Plan } from "./places";
 import { RegionMarks } from "./region-marks";
 import { regionPlan } from "./regions";
 import type { Box } from "./room";
-import type { Scene } from "./scene";
+import type { Scene } from "../view/scene";
 
 /** The layout; undefined if the nodes have no such positions. */
 export const mapPlan = (g: Ground, regions: readonly RegionFrame[] | undefined): Plan | undefined => (regions?.length ? regionPlan(g, regions) : ringPlan(g));

@@ -1,7 +1,7 @@
 // Histogram lanes: what the space-time diagram draws in place of arrows that are too close together to be told apart.
 
 import { isLost } from "./arrow";
-import type { Arrow } from "./scene";
+import type { Arrow } from "../engine/run-items";
 import type { Sheet } from "./sheet";
 import { r1 } from "./svg";
 

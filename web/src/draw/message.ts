@@ -1,6 +1,6 @@
 // A message on its way: a tail behind, dots ahead, its glyph between. Each direction has its own side of the link.
 
-import type { Flying } from "./scene";
+import type { Flying } from "../engine/run-items";
 import { intentGlyph } from "./glyphs";
 import { epochClass } from "./ink";
 import { circle } from "./shapes";

@@ -7,7 +7,7 @@ import * as Say from "../words/drawing";
 import { textWidth } from "./measure";
 import type { Spot } from "./message";
 import { around, outsideBy, overlap, type Box } from "./room";
-import type { Flying } from "./scene";
+import type { Flying } from "../engine/run-items";
 import { Keyed, make, moveTo, set, setText, show } from "./svg";
 
 /** With more than this many in flight each kind is named once. */
@@ -94,7 +94,7 @@ export class Names {
   }
 
   private find(one: Named, mark: NameMark, ground: Ground, crowd: Crowd): Box | undefined {
-    const { flying } = one, tag = flying.state === "flying" ? "" : flying.note ?? Say.states[flying.state] ?? "";
+    const { flying } = one, tag = flying.state === "flying" ? "" : flying.note ?? Say.states[flying.state];
     const name = ground.narrow && !one.pointed ? "" : flying.arg ? `${flying.kind} ${flying.arg}` : flying.kind;
     const must = one.pointed || tag !== "";
     for (const text of name && tag ? [name, ""] : [name]) {

@@ -1,7 +1,8 @@
 // The line under the nodes: when the network was cut, and between whom.
 
 import { textWidth } from "./measure";
-import type { Cut, SpaceTimeData } from "./scene";
+import type { Cut } from "../engine/run-items";
+import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "./sheet";
 import { make, Pool, r1, set, setText, show } from "./svg";
 

@@ -4,7 +4,7 @@
 import { Bars } from "./bars";
 import { Outages } from "./outages";
 import type { Box } from "./room";
-import type { SpaceTimeData } from "./scene";
+import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "./sheet";
 import { Spans } from "./spans";
 

@@ -6,7 +6,7 @@ import { textWidth } from "./measure";
 import type { Place, Plan } from "./places";
 import type { Box } from "./room";
 import { outsideBy, overlap } from "./room";
-import type { Scene } from "./scene";
+import type { Scene } from "../view/scene";
 import { Keyed, make, moveTo, set, setText, show } from "./svg";
 
 const FONT = 11.5;

@@ -1,6 +1,6 @@
 // Where the rows of a space-time diagram are. A row is a node's line, with a lane over it for each of its spans.
 
-import type { SpaceTimeData } from "./scene";
+import type { SpaceTimeData } from "../view/scene";
 
 /** The height of a lane. */
 export const LANE = 15;

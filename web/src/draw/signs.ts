@@ -4,7 +4,8 @@ import { arrowParts } from "./arrow";
 import { litness, onSheet } from "./flights";
 import { textWidth } from "./measure";
 import { overlap, type Box } from "./room";
-import type { Mark, MarkKind, SpaceTimeData } from "./scene";
+import type { Mark, MarkKind } from "../engine/run-items";
+import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "./sheet";
 import { Keyed, make, moveTo, Pool, set, setText, show } from "./svg";
 

@@ -4,7 +4,8 @@
 import { epochClass, labelOf } from "./ink";
 import { textWidth } from "./measure";
 import { LANE, lanesOf } from "./rows";
-import type { SpaceTimeData, SpanBar } from "./scene";
+import type { SpanBar } from "../engine/run-items";
+import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "./sheet";
 import { Keyed, make, Pool, r1, set, setText, show } from "./svg";
 

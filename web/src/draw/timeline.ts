@@ -3,7 +3,8 @@
 
 import { labelOf, shapeOf, toneClass } from "./ink";
 import { textWidth } from "./measure";
-import type { FaultMark, Fork, Reign, TimelineData } from "./scene";
+import type { Reign } from "../engine/run-items";
+import type { FaultMark, Fork, TimelineData } from "../view/scene";
 import { Axis } from "./strip";
 import { make, Pool, r1, set, setText, show, size } from "./svg";
 

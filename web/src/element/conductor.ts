@@ -3,9 +3,9 @@
 import { Refused } from "../engine/failures";
 import type { Figure } from "../figure/figure";
 import { named } from "../engine/names";
-import type { Player } from "../figure/player";
+import type { Player } from "../playback/player";
 import { eventAt, parseMoment, type Moment } from "../engine/time";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import type { Judgement, RunEvent } from "../engine/answers";
 import { judge } from "../engine/check-attempt";
 import type { OnSeeds, Watching } from "../engine/hidden-seeds";

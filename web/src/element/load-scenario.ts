@@ -2,7 +2,7 @@
 // It also reports mistakes in the element's markup.
 
 import { fill, h } from "../dom/dom";
-import "../fold";
+import "./fold";
 import type { Figure } from "../figure/figure";
 import { embedParts } from "../figure/options";
 import { settingsIn, withSettings } from "../engine/rerun";

@@ -10,16 +10,17 @@
 
 import type { Conductor } from "./conductor";
 import { h } from "../dom/dom";
-import { bringRenderer } from "../draw/renderers";
+import { bringRenderer } from "../picture/renderers";
 import { Figure } from "../figure/figure";
 import type { Room } from "../room/model";
 import { nextTask } from "../dom/lazy";
 import { abroad, site } from "../dom/site";
+import { features } from "./features";
 import { ownText, renderedText } from "./own-text";
 import { pageEngine } from "./page-engine";
 import { namesSandbox, scenarioName, shownParts } from "./shown-parts";
-import { styles } from "./styles";
-import { questionAt } from "../story/paced";
+import { styles } from "../figure/styles";
+import { questionAt } from "../view/paced";
 import { parseMoment } from "../engine/time";
 
 /** A figure starts when it comes within this distance of the viewport. */
@@ -120,7 +121,7 @@ export class QuorumLab extends HTMLElement {
         const detail = { protocol: decl.name, recording: decl.recording && { ...decl.recording, test: decl.title }, own, event: k, events: run.count, t, hash: session.hash, nodes: frame.nodes.length, text: session.text, challenge: frame.challenge, question: questionAt(view.story, k) };
         this.#emit("ql-moment", detail);
       },
-    });
+    }, features);
     // In a lesson, hide the future until the lesson's script has set the real gate.
     if (lesson && this.closest("[data-lesson]")) figure.gate = parseMoment(this.getAttribute("at") ?? "");
     figure.veil.client = this.getAttribute("curtain") ?? undefined;
@@ -161,8 +162,8 @@ export class QuorumLab extends HTMLElement {
     const started = this.#start(figure, fallback), first = this.#prerendered;
     if (first) void bringRenderer(first.querySelector(".sg") !== null).catch(() => undefined);
     if (this.getAttribute("controls") === "lesson") void import("./conductor").catch(() => undefined);
-    const own = this.getAttribute("controls") === "lesson" ? import("../figure/lesson-figure") : figure.options.compact ? import("../figure/compact-figure")
-      : figure.options.show && import("../figure/embed-figure");
+    const own = this.getAttribute("controls") === "lesson" ? import("../layouts/lesson-figure") : figure.options.compact ? import("../layouts/compact-figure")
+      : figure.options.show && import("../layouts/embed-figure");
     const sheet = await styles(), more = await own?.then((m) => m.styles()).catch(() => undefined);
     if (abroad) shadow.adoptedStyleSheets = [(await import("./host-page")).follow(this)];
     if (!CSS.supports("color", "light-dark(#000,#fff)")) await import("./dark").then((m) => m.trackDarkMode(this, shadow), () => undefined);

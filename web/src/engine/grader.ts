@@ -47,7 +47,7 @@ const id = 1;
  */
 export async function grade(submission: string, checks: string, secret: string, progress: (g: Grades) => void, signal: AbortSignal,
   assigned?: { readonly hangSeconds: number }): Promise<Grades> {
-  const { poolOf } = (await import(__POOL_URL__)) as typeof import("../pool");
+  const { poolOf } = (await import(__POOL_URL__)) as typeof import("./pool");
   signal.throwIfAborted();
   const worker = poolOf("script").keep(assigned?.hangSeconds), abort = (): void => worker.end();
   signal.addEventListener("abort", abort);

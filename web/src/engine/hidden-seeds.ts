@@ -29,7 +29,7 @@ const batchMs = 200;
 
 /** own: the verdict on the scenario's own seed. of: the number of seeds. tried: the request body that describes the attempt. */
 export async function checkHiddenSeeds(own: Verdict, of: number, tried: string, { progress, signal }: Watching): Promise<OnSeeds> {
-  const { pool } = (await import(__POOL_URL__)) as typeof import("../pool");
+  const { pool } = (await import(__POOL_URL__)) as typeof import("./pool");
   let next = 1, size = 1, passed = 0;
   const failures: Batch[] = [];
   const work = async (): Promise<void> => {

@@ -1,6 +1,6 @@
 // A message's path from sender to receiver: its position at any moment, and its outcome.
 
-import type { Arrow, Fate, FlyingState } from "../draw/scene";
+import type { Arrow, Fate, FlyingState } from "./run-items";
 import type { MessageTurn, Send } from "./answers";
 import { span } from "./time";
 

@@ -1,8 +1,8 @@
 // Derives the periods in which the network was partitioned from a run's actions.
 
-import type { Cut } from "../draw/scene";
+import type { Cut } from "./run-items";
 import type { RunModel } from "./run";
-import { value, words } from "./scenario-lines";
+import { value, words } from "../syntax/scenario-lines";
 import * as Say from "../words/player";
 
 /** The links that one action cut, and its label. "n1 n2" is the link from n1 to n2. */

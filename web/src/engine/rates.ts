@@ -1,6 +1,6 @@
 // The rate of bulk traffic between nodes, from the totals of the last second.
 
-import type { Stream } from "../draw/scene";
+import type { Stream } from "./run-items";
 import { interval, type Sums } from "./bulk-traffic";
 
 const intervalsPerSecond = 1_000_000 / interval;

@@ -1,8 +1,7 @@
 // Reads and edits a scenario's cluster line.
 
-import { quoted } from "../actions/fields";
 import { clusterLine, clusterLineOf, editScenario } from "./program";
-import { words } from "./scenario-lines";
+import { words, quoted } from "../syntax/scenario-lines";
 
 const clusterWords = (text: string): string[] => words(clusterLineOf(text));
 

@@ -3,7 +3,7 @@
 
 import { Spans } from "./spans";
 import { History } from "./client-history";
-import type { Arrow, Flying, Mark, Operation, Reign, Segment, SpanBar, Track } from "../draw/scene";
+import type { Arrow, Flying, Mark, Operation, Reign, Segment, SpanBar, Track } from "./run-items";
 import { Message, type Turn } from "./message-path";
 import type { MessageTurn, NodeState, RunEvent } from "./answers";
 

@@ -1,7 +1,7 @@
 // A figure's session with the engine. It opens a scenario, computes ahead in short slices, applies the user's actions, and keeps the
 // resulting run.
 
-import type { Reign } from "../draw/scene";
+import type { Reign } from "./run-items";
 import { scenarioOf } from "./program";
 import { RunModel } from "./run";
 import type { BranchInfo, Costs, Decl, Expectation, Frame, ModuleName, Run, Sight } from "./answers";

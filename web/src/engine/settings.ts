@@ -2,7 +2,7 @@
 
 import type { Decl, Field } from "./answers";
 import { clusterLineOf } from "./program";
-import { words } from "./scenario-lines";
+import { words } from "../syntax/scenario-lines";
 import * as Say from "../words/hands";
 import { Words } from "../words/hands";
 

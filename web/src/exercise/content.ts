@@ -2,7 +2,7 @@
 // server/pages/design.templ renders, and the module supplies only its targets.
 
 import { h } from "../dom/dom";
-import { describe, type Target } from "./grader";
+import { describe, type Target } from "../grading/exercise";
 import { prose } from "./results";
 
 export interface Content {

@@ -5,11 +5,11 @@ import { assignmentId, offerHandIn } from "../assignments/student/work";
 import type { DesignHost } from "../design/host";
 import { fill, h, setText } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
-import { Notes, progress } from "../lesson/kept";
+import { Notes, progress } from "../page/kept";
 import * as Say from "../words/exercise";
 import { Words } from "../words/exercise";
 import { content, type Content } from "./content";
-import { grade, type Grade } from "./grader";
+import { grade, type Grade } from "../grading/exercise";
 import { prose, runItem, targetRows } from "./results";
 import { designWork } from "./work";
 

@@ -3,7 +3,7 @@
 import { h } from "../dom/dom";
 import * as Say from "../words/exercise";
 import { Words } from "../words/exercise";
-import type { Figure, Grade, Result, Target } from "./grader";
+import type { Figure, Grade, Result, Target } from "../grading/exercise";
 
 type State = "met" | "missed" | "pending";
 

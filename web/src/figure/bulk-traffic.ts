@@ -18,9 +18,10 @@ import type { Cluster } from "./cluster";
 import { Crowds } from "./crowds";
 import { Curves } from "./curves";
 import { CrowdGrid } from "./crowd-grid";
+import type { Opening } from "./features";
 import { LessonCharts } from "./lesson-charts";
 import type { SpaceTime } from "./spacetime";
-import type { Hands, Part, View } from "./view";
+import type { Hands, Part, View } from "../view/view";
 
 /** The upper limit of the initial time window, in µs. */
 const maxInitialWindow = 10_000_000;
@@ -199,6 +200,6 @@ function legendItems(): HTMLElement[] {
 }
 
 /** Adds bulk traffic to a figure's parts, unless it is there already. */
-export function join(parts: Part[], hands: Host, cluster: Cluster, spacetime: SpaceTime): void {
+export function join(hands: Host, { parts, core: { cluster, spacetime } }: Opening): void {
   if (!parts.some((p) => p instanceof BulkTraffic)) new BulkTraffic(hands, cluster, spacetime).among(parts);
 }

@@ -16,7 +16,7 @@ import { Words } from "../words/call-order";
 import * as Say from "../words/call-order";
 import { PinDrag } from "./pin-drag";
 import { Pins, type Pinned } from "./pins";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 import css from "../../styles/calls.css";
 
 const styles = new LazyStyles(css);

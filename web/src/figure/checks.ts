@@ -5,7 +5,7 @@ import { icon } from "../draw/index";
 import { prose } from "../engine/sentences";
 import { moment } from "../engine/time";
 import type { Harm, Invariant } from "../engine/answers";
-import type { Hands, Part, View } from "./view";
+import type { Hands, Part, View } from "../view/view";
 import { Words } from "../words/player";
 import * as Say from "../words/player";
 

@@ -2,7 +2,7 @@
 
 import { h } from "../dom/dom";
 import { Words } from "../words/whole-player";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 
 export class ClickHint implements Part {
   readonly element = h("p", { class: "hint" }, Words.clickHint);

@@ -3,10 +3,10 @@
 import { fill, h } from "../dom/dom";
 import { ClockMarks } from "../draw/clock-marks";
 import { icon } from "../draw/index";
-import type { SpaceTimeData } from "../draw/scene";
+import type { SpaceTimeData } from "../view/scene";
 import type { RunEvent } from "../engine/answers";
 import { moment } from "../engine/time";
-import type { View } from "./view";
+import type { View } from "../view/view";
 import * as Say from "../words/clocks";
 import { Words } from "../words/clocks";
 

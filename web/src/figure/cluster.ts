@@ -3,16 +3,18 @@
 
 import { fill, h, newId, setAttr, setText } from "../dom/dom";
 import { placeInWindow, placeOn } from "../dom/coordinates";
-import { Picture, labelOf, type Flying, type Ref } from "../draw/index";
-import type { Stream } from "../draw/scene";
-import { staged } from "../draw/renderers";
+import type { Ref } from "../view/scene";
+import { Picture } from "../picture/picture";
+import { labelOf } from "../draw/index";
+import type { Stream, Flying } from "../engine/run-items";
+import { staged } from "../picture/renderers";
 import { describeLinks } from "./link-list";
 import { withTrails } from "./trails";
 import { isSystem } from "../engine/program";
 import { span } from "../engine/time";
-import { hasFlag, nodeFrame, sameRef, type Hands, type Part, type View } from "./view";
+import { hasFlag, nodeFrame, sameRef, type Hands, type Part, type View } from "../view/view";
 import { Width } from "../dom/width";
-import type { Surface } from "../actions/cut-tool";
+import type { Surface } from "./surface";
 import type { NodeFrame } from "../engine/answers";
 import { Words } from "../words/player";
 import * as Say from "../words/player";

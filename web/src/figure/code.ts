@@ -5,7 +5,7 @@ import { cutProgram } from "../engine/program";
 import { Words } from "../words/embed";
 import { excerptOf, isLong } from "./excerpt";
 import { highlight } from "./highlight";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 
 export class Code implements Part {
   readonly #title = h("summary", {}, Words.scenario);

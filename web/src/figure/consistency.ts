@@ -9,7 +9,7 @@ import type { Session } from "../engine/session";
 import { moment } from "../engine/time";
 import { callOf } from "../words/call-order";
 import { asOf, models, Words } from "../words/consistency";
-import type { Hands, Part, View } from "./view";
+import type { Hands, Part, View } from "../view/view";
 import css from "../../styles/consistency.css";
 
 const styles = new LazyStyles(css);

@@ -6,7 +6,7 @@ import { Width } from "../dom/width";
 import { CrowdGridView } from "../draw/crowd-grid";
 import type { NodeFrame } from "../engine/answers";
 import { nodeText } from "./cluster";
-import type { Hands, View } from "./view";
+import type { Hands, View } from "../view/view";
 
 export class CrowdGrid {
   readonly #svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");

@@ -3,12 +3,12 @@
 
 import { h, setText } from "../dom/dom";
 import { labelOf } from "../draw/index";
-import type { Flying } from "../draw/scene";
+import type { Flying } from "../engine/run-items";
 import type { NodeFrame, RoleDecl, RunEvent } from "../engine/answers";
 import type { Message } from "../engine/message-path";
 import { RunModel } from "../engine/run";
 import * as Say from "../words/bulk-traffic";
-import type { View } from "./view";
+import type { View } from "../view/view";
 
 /** The members of each collapsed crowd, by the crowd's ID. */
 export type Members = ReadonlyMap<string, readonly string[]>;

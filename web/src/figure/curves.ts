@@ -9,7 +9,7 @@ import type { Panel, PanelRow } from "../engine/answers";
 import type { Session } from "../engine/session";
 import * as Say from "../words/bulk-traffic";
 import { Words } from "../words/bulk-traffic";
-import type { View } from "./view";
+import type { View } from "../view/view";
 import css from "../../styles/masses.css";
 
 const styles = new LazyStyles(css);

@@ -1,38 +1,38 @@
 // A figure: one session, one playhead, and the parts that display them. It renders at most once per animation frame and has at most one
 // frame request in flight.
 
-import { Alone, type Basis, type Company, type ExecutorHost, type Executor, type Revision } from "../actions/executor";
+import { Alone, type Basis, type Company, type ExecutorHost, type Executor, type Revision } from "./executor";
 import { nodesOf } from "../engine/names";
-import type { Surface } from "../actions/cut-tool";
-import { isTyping, containKey, handleKey } from "../actions/keys";
-import type { Overlays, Host } from "./overlays";
+import type { Surface } from "./surface";
+import { isTyping, containKey } from "../dom/keyboard";
+import type { Features, Overlays } from "./features";
 import { h } from "../dom/dom";
 import { Lazy } from "../dom/lazy";
 import { abroad } from "../dom/site";
-import { bringPicture } from "../draw/renderers";
-import type { Ref } from "../draw/scene";
+import { bringPicture } from "../picture/renderers";
+import type { Ref } from "../view/scene";
 import type { Frame, ModuleName } from "../engine/answers";
 import { Engine } from "../engine/engine";
 import { Barred, Dead, Refused, Unreachable } from "../engine/failures";
 import { ended as sentenceOf } from "../engine/sentences";
 import { Session, type Asks } from "../engine/session";
 import { parseMoment, type Moment } from "../engine/time";
-import { endingOf } from "../story/paced";
-import { Teller } from "../story/teller";
+import { endingOf } from "../view/paced";
+import { Teller } from "../playback/teller";
 import * as Say from "../words/player";
 import { Words } from "../words/player";
 import { Causes } from "./causes";
-import { FrameClock } from "./frame-clock";
+import { FrameClock } from "../playback/frame-clock";
 import { HiddenFuture } from "./hidden-future";
 import { openSession, playerAt, openScenario, type OpenedRun, type SessionFactory } from "./open-run";
 import { Notice, type NoticeAction } from "./notice";
 import type { FigureOptions } from "./options";
 import { Incomplete, Parts } from "./parts";
-import { Player, speedOf, type Move } from "./player";
+import { Player, speedOf } from "../playback/player";
 import { scenarioTitle } from "./narration";
 import type { SpaceTime } from "./spacetime";
 import { TimeWindow } from "./time-window";
-import { approximateFrame, markLocked, sameRef, type SheetName, type View } from "./view";
+import { approximateFrame, markLocked, sameRef, type SheetName, type View, type Move, type Hands } from "../view/view";
 import { violationText } from "./violation";
 
 /** Below this width, in px, a figure has one column and its menus open as bottom sheets. */
@@ -52,10 +52,11 @@ export const figures = new Set<Figure>();
 /** Loads the code that checks scenarios other than the page's own. */
 const loadScenarioCheck = (): Promise<typeof import("../engine/scenario-check")> => import("../engine/scenario-check");
 
-export class Figure implements Host, ExecutorHost {
+export class Figure implements Hands, ExecutorHost {
   readonly element: HTMLElement;
   readonly notice = new Notice();
-  readonly #overlays = new Lazy(async () => new (await import("./overlays")).Overlays(this));
+  readonly #features: Features;
+  readonly #overlays = new Lazy(() => this.#features.overlays());
   /** Hides what the reader may not see yet. */
   readonly veil = new HiddenFuture();
   /** The reader can't go past this moment, whichever scenario is loaded. */
@@ -107,6 +108,7 @@ export class Figure implements Host, ExecutorHost {
   constructor(
     readonly engine: Asks & Pick<Engine, "restart">,
     readonly options: FigureOptions,
+    features: (figure: Figure) => Features,
   ) {
     figures.add(this);
     // The tabindex lets the figure receive keys after a click in browsers that don't focus buttons.
@@ -115,7 +117,8 @@ export class Figure implements Host, ExecutorHost {
     this.#clock = new FrameClock(options.hero || matchMedia("(pointer: coarse)").matches);
     // Added first, so that errors can be shown before the parts have loaded.
     this.element.append(this.notice.element);
-    this.#parts = new Parts(this, this.#resize);
+    this.#features = features(this);
+    this.#parts = new Parts(this, this.#features, this.#resize);
     // Prefetch the overlays on hover or focus, so that the first click needn't wait. Readers who never interact don't load them.
     for (const near of ["pointerenter", "focusin"]) this.element.addEventListener(near, () => void this.#overlays.get().catch(() => undefined), { once: true });
     this.element.addEventListener("keydown", (e) => {
@@ -126,7 +129,8 @@ export class Figure implements Host, ExecutorHost {
       // Comparing branches is read-only, so only navigation keys work.
       if (this.#overlays.now?.compares && !/^( |Arrow\w+|[[\]t?])$/.test(e.key)) return;
       // Use the current selection: a fast user can select a node and crash it before the next render.
-      if (handleKey(e, { ...this.#view, chosen: this.#selected, focus: this.#focus }, this)) e.preventDefault();
+      const view = { ...this.#view, chosen: this.#selected, focus: this.#focus };
+      if (this.#features.list.some((feature) => feature.key?.(e, view))) e.preventDefault();
     });
     this.element.addEventListener("keydown", containKey);
     this.#resize.observe(this.element);
@@ -182,7 +186,7 @@ export class Figure implements Host, ExecutorHost {
   close(): void {
     this.#closed = true;
     figures.delete(this);
-    this.#overlays.now?.endSearch();
+    this.#overlays.now?.dispose();
     this.#player?.pause();
     this.#session?.close();
     this.#resize.disconnect();
@@ -673,9 +677,9 @@ export class Figure implements Host, ExecutorHost {
   }
 
   /** Replaces the run with a variation of it. Requests take turns, so that each builds on the one before. */
-  #rerunWith(change: (m: typeof import("../story/variation"), player: Player) => Promise<void>): Promise<Refused | undefined> {
+  #rerunWith(change: (m: typeof import("./variation"), player: Player) => Promise<void>): Promise<Refused | undefined> {
     return (this.#varying = this.#varying.then(async () => {
-      const m = await import("../story/variation").catch(() => this.notice.show(Words.partMissing, true, reloadPage));
+      const m = await import("./variation").catch(() => this.notice.show(Words.partMissing, true, reloadPage));
       try {
         if (this.#executor.refuses) throw new Refused({ line: 0, text: this.#executor.refuses });
         if (m && this.#player) await change(m, this.#player);

@@ -3,7 +3,7 @@
 import { h } from "../dom/dom";
 import { Width } from "../dom/width";
 import { Curves } from "./curves";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 
 /** The width of a chart's scale, and the margin at its right, in px. */
 const scaleWidth = 44, margin = 8;

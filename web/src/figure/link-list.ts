@@ -1,7 +1,7 @@
 // The cluster's links as text, for screen readers and the keyboard. The list is rebuilt on every redraw, so for a large cluster it must
 // not visit every pair of nodes.
 
-import type { Ref } from "../draw/index";
+import type { Ref } from "../view/scene";
 import type { Frame } from "../engine/answers";
 import { Words } from "../words/player";
 import * as Say from "../words/player";

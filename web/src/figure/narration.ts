@@ -4,9 +4,9 @@ import { fill, h } from "../dom/dom";
 import type { Nodes } from "../engine/names";
 import { prose } from "../engine/sentences";
 import { moment } from "../engine/time";
-import { narrate } from "../story/headline";
-import { chapterAt } from "../story/paced";
-import type { Part, View } from "./view";
+import { narrate } from "./headline";
+import { chapterAt } from "../view/paced";
+import type { Part, View } from "../view/view";
 import { Words } from "../words/player";
 import * as Say from "../words/player";
 

@@ -3,7 +3,7 @@
 import { fill, h, setText } from "../dom/dom";
 import { prose } from "../engine/sentences";
 import { span } from "../engine/time";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 import { number } from "../words/numbers";
 import { Words } from "../words/player";
 

@@ -4,7 +4,7 @@ import type { Frame, ModuleName } from "../engine/answers";
 import { Session, type Asks } from "../engine/session";
 import { parseMoment } from "../engine/time";
 import type { FigureOptions } from "./options";
-import type { Player } from "./player";
+import type { Player } from "../playback/player";
 
 /** A run that is ready for its first render. */
 export interface OpenedRun {

@@ -1,7 +1,7 @@
 // A figure's configuration, supplied by its page.
 
 import type { ModuleName } from "../engine/answers";
-import type { View } from "./view";
+import type { View } from "../view/view";
 
 /** The parts that a sandbox shows by default on another page. */
 export const sandboxParts: readonly string[] = ["counters", "stage", "incidents", "settings"];

@@ -5,7 +5,7 @@ import { LazyStyles } from "../dom/lazy-styles";
 import { icon } from "../draw/index";
 import * as Say from "../words/outcomes";
 import { Words, type Outlook } from "../words/outcomes";
-import type { Hands, Part, View } from "./view";
+import type { Hands, Part, View } from "../view/view";
 import css from "../../styles/outcomes.css";
 
 const styles = new LazyStyles(css);
@@ -82,7 +82,7 @@ export class Outcomes implements Part {
     let render: () => void;
     try {
       const { text } = await session.ask<{ text: string }>(`text ${session.id} ${k} ${Math.floor(t)}`);
-      const { poolOf } = (await import(__POOL_URL__)) as typeof import("../pool");
+      const { poolOf } = (await import(__POOL_URL__)) as typeof import("../engine/pool");
       const report = await poolOf(view.decl.name).ask<Report>(`outcomes\n${text.split(/^----$/m)[0]}`);
       render = () => this.#render(report, view);
     } catch (e) {

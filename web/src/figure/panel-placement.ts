@@ -5,7 +5,7 @@ import type { Frame, Panel } from "../engine/answers";
 import { Words } from "../words/whole-player";
 import { Panels } from "./panels";
 import { repeatsStage, withPanels } from "./stage-charts";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 
 /** Places the panels in the side column, or under a cluster that is a single circle. Those that repeat the stage come last, folded. */
 export class PanelPlacement implements Part {

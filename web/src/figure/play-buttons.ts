@@ -2,7 +2,7 @@
 
 import { fill, h, setAttr } from "../dom/dom";
 import { icon } from "../draw/index";
-import type { Hands, Part, View } from "./view";
+import type { Hands, Part, View } from "../view/view";
 import { Words } from "../words/player";
 import { Words as Story } from "../words/story";
 

@@ -5,7 +5,7 @@
 
 import type { Session } from "../engine/session";
 import type { Cluster } from "./cluster";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 
 /** The least height worth scrolling in, in px. */
 const minHeight = 160;

@@ -7,7 +7,7 @@ import type { Frame, Panel } from "../engine/answers";
 import { namedPanel, nodesOf, type Nodes } from "../engine/names";
 import type { Session } from "../engine/session";
 import { LazyStyles } from "../dom/lazy-styles";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 import { titles, Words } from "../words/run-panels";
 import css from "../../styles/run-panels.css";
 

@@ -3,7 +3,7 @@
 import { h } from "../dom/dom";
 import { Lazy } from "../dom/lazy";
 import type { Spoken } from "./screen-reader";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 
 export class ScreenReader implements Part {
   readonly element = h("div");

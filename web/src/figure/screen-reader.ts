@@ -7,7 +7,7 @@ import { fill, h, setText } from "../dom/dom";
 import { isQuiet } from "../engine/run";
 import { sentence } from "../engine/sentences";
 import { moment } from "../engine/time";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 import { Words } from "../words/player";
 
 /** The minimum time between announcements during playback, in ms. */

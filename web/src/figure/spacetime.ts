@@ -3,16 +3,17 @@
 
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { placeOn } from "../dom/coordinates";
-import { labelOf, SpaceTimeView, type Arrow, type Cut, type Mark, type Operation, type SpaceTimeData, type SpanBar, type Track } from "../draw/index";
+import type { Arrow, Cut, Mark, Operation, SpanBar, Track } from "../engine/run-items";
+import type { SpaceTimeData } from "../view/scene";
+import { labelOf, SpaceTimeView } from "../draw/index";
 import { shortened } from "../draw/measure";
 import { named, nameOf } from "../engine/names";
 import { spansToDraw } from "../engine/spans";
-import { members } from "../actions/toolbar-actions";
 import type { RunModel } from "../engine/run";
 import { moment, stretch } from "../engine/time";
 import type { Clocks } from "./clocks";
 import type { Layer, Over } from "./spacetime-later";
-import type { Hands, Part, View } from "./view";
+import { members, type Hands, type Part, type View } from "../view/view";
 import { Width } from "../dom/width";
 import type { RunEvent } from "../engine/answers";
 import { Words } from "../words/player";

@@ -1,8 +1,8 @@
 // The playback speed control.
 
 import { h, setAttr, setText } from "../dom/dom";
-import { speedMax, speedMin } from "./player";
-import type { Hands, Part, View } from "./view";
+import { speedMax, speedMin } from "../playback/player";
+import type { Hands, Part, View } from "../view/view";
 import { Words } from "../words/player";
 import { Words as Story } from "../words/story";
 

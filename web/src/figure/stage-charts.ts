@@ -6,7 +6,7 @@ import { Width } from "../dom/width";
 import type { Decl, Frame, Panel } from "../engine/answers";
 import type { Session } from "../engine/session";
 import { Panels } from "./panels";
-import type { Part, View } from "./view";
+import type { Part, View } from "../view/view";
 
 /** The width of a chart's scale, and the margin at its right, in px. */
 const scaleWidth = 44, margin = 8;

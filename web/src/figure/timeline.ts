@@ -3,13 +3,14 @@
 import { h, setAttr } from "../dom/dom";
 import { placeOn } from "../dom/coordinates";
 import { labelOf } from "../draw/index";
-import type { FaultMark, Fork, Reign } from "../draw/scene";
+import type { Reign } from "../engine/run-items";
+import type { FaultMark, Fork } from "../view/scene";
 import { TimelineView } from "../draw/timeline";
 import { named } from "../engine/names";
 import type { RunModel } from "../engine/run";
 import { moment } from "../engine/time";
-import { Scale } from "../story/scale";
-import type { Hands, Part, View } from "./view";
+import { Scale } from "../playback/scale";
+import type { Hands, Part, View } from "../view/view";
 import { Width } from "../dom/width";
 import { Words } from "../words/player";
 import * as Say from "../words/player";

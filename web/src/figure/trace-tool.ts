@@ -3,7 +3,7 @@
 import { h } from "../dom/dom";
 import { icon } from "../draw/index";
 import { styles, RunPanel } from "./run-panels";
-import type { View } from "./view";
+import type { View } from "../view/view";
 import { Words } from "../words/run-panels";
 
 export class TraceTool {

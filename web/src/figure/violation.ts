@@ -1,6 +1,6 @@
 // Describes a violation at the current event: of an invariant, or of the consistency that clients observe.
 
-import type { View } from "./view";
+import type { View } from "../view/view";
 import * as Say from "../words/player";
 
 /** A sentence with the offending values; undefined if the event violates nothing. */

@@ -6,7 +6,7 @@ import { named } from "../engine/names";
 import { icon } from "../draw/index";
 import { sentence } from "../engine/sentences";
 import type { RunEvent } from "../engine/answers";
-import type { View } from "./view";
+import type { View } from "../view/view";
 import { Words } from "../words/player";
 
 const NS = "http://www.w3.org/2000/svg";

@@ -1,7 +1,7 @@
 // Grades a design. As in quorumlab grade, its one point is for passing every run: the number of runs depends on the design.
 
 import type { Refused } from "../engine/failures";
-import { request, type Exercise, type Result, type Target } from "../exercise/grader";
+import { request, type Exercise, type Result, type Target } from "./exercise";
 import * as Say from "../words/grading";
 import { Words } from "../words/grading";
 import type { Grade, GradedPart, Grader } from "./model";
@@ -20,7 +20,7 @@ function gradeOf(runs: readonly GradedPart[], passed: boolean, text: string, not
 
 export const gradeDesign: Grader = async ({ work, spec }, text, secret, progress, signal) => {
   if (isBinary(text)) return gradeOf([], false, Words.unfinished, Words.notPlainText);
-  const { systemPoolOf } = (await import(__POOL_URL__)) as typeof import("../pool");
+  const { systemPoolOf } = (await import(__POOL_URL__)) as typeof import("../engine/pool");
   signal.throwIfAborted();
   const worker = systemPoolOf(text).keep(hangSeconds), abort = (): void => worker.end();
   const ask = <T>(what: Parameters<typeof request>[1], design: string): Promise<T> => worker.ask(request(work.slice(work.indexOf("/") + 1), what, design, { spec, secret }));

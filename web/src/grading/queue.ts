@@ -1,7 +1,7 @@
 // Grades the submissions of one assignment, each distinct text once. A failure of the grader or the network never becomes a grade.
 
-import { sha256 as fingerprint } from "../assignments/sha256";
-import { poolSize } from "../pool-size";
+import { sha256 as fingerprint } from "./sha256";
+import { poolSize } from "../engine/pool-size";
 import type { Refusal } from "../room/model";
 import * as Say from "../words/grading";
 import { Words } from "../words/grading";

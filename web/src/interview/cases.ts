@@ -7,7 +7,7 @@ import type { Verdict } from "../engine/answers";
 import { fill, h } from "../dom/dom";
 import { icon } from "../draw/icon";
 import { alive, attend, labOf, revealFigure, textOf, type Lab } from "../lesson/figures";
-import type { Notes } from "../lesson/kept";
+import type { Notes } from "../page/kept";
 import { Words } from "../words/interview";
 import * as Say from "../words/interview";
 

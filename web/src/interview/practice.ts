@@ -1,7 +1,7 @@
 // A practice session: six interview questions, one per topic, in 45 minutes. It is stored in the browser under ql-practice and never sent
 // anywhere.
 
-import { begunAnew, kept, progress, read, write } from "../lesson/kept";
+import { begunAnew, kept, progress, read, write } from "../page/kept";
 
 const storageKey = "ql-practice";
 export const minutesMax = 45;

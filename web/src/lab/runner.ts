@@ -5,7 +5,7 @@ import type { QuorumLab } from "../element/quorum-lab";
 import type { Refused } from "../engine/failures";
 import type { Session } from "../engine/session";
 import type { Figure } from "../figure/figure";
-import type { Player } from "../figure/player";
+import type { Player } from "../playback/player";
 import type { Seek, SharedText } from "../room/shared-text";
 import * as Say from "../words/lab";
 import { startFigure } from "./figure";

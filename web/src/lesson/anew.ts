@@ -1,6 +1,6 @@
 // What the browser keeps of the lesson can be forgotten: then the page is as on the first visit.
 
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 
 export function serveAnew(article: HTMLElement, notes: Notes): void {
   article.querySelector("[data-anew]")?.addEventListener("click", () => {

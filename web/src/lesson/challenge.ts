@@ -10,7 +10,7 @@ import type { OnSeeds } from "../engine/hidden-seeds";
 import { Budgets } from "./budgets";
 import { Deadline } from "./deadline";
 import { alive, attend, keepInView, labFor, reveal, revealFigure, type Lab, type Shown } from "./figures";
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 import { Pauses } from "./pauses";
 import type { Settings } from "./settings";
 import { say } from "./words";

@@ -1,6 +1,6 @@
 // The contents beside the text say where one is, and the browser keeps it for the next visit.
 
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 
 /** How much of the window stands above the line that a section has to cross to be the one that is read. */
 const line = 0.35;

@@ -6,7 +6,7 @@ import { icon } from "../draw/icon";
 import type { Conductor } from "../element/conductor";
 import { number } from "../words/numbers";
 import { alive, attend, onceAlive, type Lab } from "./figures";
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 import { say } from "./words";
 
 export class Curtain {

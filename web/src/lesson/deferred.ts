@@ -8,7 +8,7 @@ import { showClassCode } from "../page/class-code";
 import { followContents } from "./contents";
 import { serveExercises } from "./exercises";
 import { onceAlive, type Lab } from "./figures";
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 import { openForPrint } from "./print";
 import { serveTerms } from "./terms";
 

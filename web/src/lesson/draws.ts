@@ -5,7 +5,7 @@
 import { h } from "../dom/dom";
 import { icon } from "../draw/icon";
 import { attend } from "./figures";
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 import { Options } from "./options";
 import { say } from "./words";
 

@@ -1,6 +1,6 @@
 // Saves the reader's written answers.
 
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 
 export function serveExercises(article: HTMLElement, notes: Notes): void {
   for (const field of article.querySelectorAll<HTMLTextAreaElement>("textarea[data-note]")) {

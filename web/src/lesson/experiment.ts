@@ -1,14 +1,14 @@
 // A lesson's experiment: its chart, and the trials that the worker pool runs on request. Clicking a column shows its result and offers an
 // example run.
 
-import type { Pool } from "../pool";
+import type { Pool } from "../engine/pool";
 import { fill, h, setText } from "../dom/dom";
 import { Width } from "../dom/width";
 import { icon } from "../draw/icon";
 import { make } from "../draw/svg";
 import css from "../../styles/experiment.css";
 import { amount, drawCurve, topOf, valueText, type Curve, type Estimate, type Point, type Unit } from "./curve";
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 import { csvOf, svgOf, save } from "./export";
 import { runFigure } from "./run-figure";
 import { Words } from "../words/experiment";
@@ -153,7 +153,7 @@ class Experiment {
     this.#since = { trials: 0, at: 0 };
     this.#show();
     try {
-      const { pool } = (await import(__POOL_URL__)) as typeof import("../pool");
+      const { pool } = (await import(__POOL_URL__)) as typeof import("../engine/pool");
       const progressTimer = setInterval(() => this.#state === "running" && pool.coming && setText(this.#progress, Say.fetching(Math.floor((100 * pool.coming.have) / pool.coming.of))), 200);
       try {
         await Promise.all(Array.from({ length: pool.size }, () => this.#work(pool)));
@@ -257,7 +257,7 @@ class Experiment {
     this.#status.textContent = Words.looking;
     let message: string = Words.noneFound;
     try {
-      const { pool } = (await import(__POOL_URL__)) as typeof import("../pool"), x = this.#points.indexOf(p), part = Math.ceil(batchMs / this.#msPerTrial);
+      const { pool } = (await import(__POOL_URL__)) as typeof import("../engine/pool"), x = this.#points.indexOf(p), part = Math.ceil(batchMs / this.#msPerTrial);
       for (let had = 0; had < sample.trials; had += part) {
         const one = await pool.ask<{ seed?: number; scenario?: string }>(`one ${x} 0 ${this.#round * seedStride + had + 1} ${Math.min(part, sample.trials - had)}\n${this.#body({ ...p, sample })}`);
         if (one.scenario === undefined) continue;

@@ -4,7 +4,7 @@
 import { h } from "../dom/dom";
 import { icon } from "../draw/icon";
 import { alive, attend, revealFigure, type Lab } from "./figures";
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 import { Options } from "./options";
 import * as Say from "../words/incidents";
 import { Words } from "../words/incidents";

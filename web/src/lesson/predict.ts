@@ -6,7 +6,7 @@ import type { Conductor } from "../element/conductor";
 import { h } from "../dom/dom";
 import { icon } from "../draw/icon";
 import { alive, attend, branchOf, inView, labFor, reveal, revealFigure, type Lab } from "./figures";
-import type { Notes } from "./kept";
+import type { Notes } from "../page/kept";
 import { MoveOn } from "./move-on";
 import { Options } from "./options";
 import { say, told } from "./words";

@@ -7,7 +7,7 @@ import type { Material } from "../grading/model";
 import * as Say from "../words/lesson-work";
 import { Words } from "../words/lesson-work";
 import { amount, type Unit } from "./curve";
-import { kept, type Notes } from "./kept";
+import { kept, type Notes } from "../page/kept";
 
 const retryMs = 5000;
 

@@ -1,7 +1,7 @@
-// Replaces element/on-other-sites.ts in the npm package, which bundles the fonts. A font that arrives after the first text is drawn goes
+// Replaces figure/on-other-sites.ts in the npm package, which bundles the fonts. A font that arrives after the first text is drawn goes
 // unused (font-display: optional), so they are loaded first.
 
-import { stylesText as text } from "../element/on-other-sites";
+import { stylesText as text } from "../figure/on-other-sites";
 
 export async function stylesText(): Promise<string> {
   const styles = text(), own = Array.from(document.fonts).filter((face) => face.display === "optional" && face.family.includes("QL "));

@@ -2,7 +2,7 @@
 
 import { cutProgram, scripted } from "../engine/program";
 import { servePrint } from "./print";
-import { startIfDormant, startNamedIncident, type IncidentHost } from "../sandbox/incident";
+import { startIfDormant, startNamedIncident, type IncidentHost } from "../actions/incident";
 import type { Shared } from "../share/menu";
 import { number } from "../words/numbers";
 import { Words } from "../words/player";

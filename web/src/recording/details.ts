@@ -1,7 +1,7 @@
 // The tabs below a recording's diagram: its events, a failure's stack trace and the hosts.
 
 import { fill, h, newId, setAttr } from "../dom/dom";
-import type { Part, View } from "../figure/view";
+import type { Part, View } from "../view/view";
 import { Words } from "../words/recording";
 import type { EventList } from "./event-list";
 

@@ -1,7 +1,7 @@
 // The controls above the event list, and the events that they select.
 
 import { fill, h, setText } from "../dom/dom";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import { number } from "../words/numbers";
 import { Words } from "../words/recording";
 import * as Say from "../words/recording";

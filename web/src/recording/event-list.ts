@@ -1,7 +1,7 @@
 // A recording's events as a list, with every message's detail and the hosts' logs. It follows the playhead, and selecting a row moves it.
 
 import { fill, h, setAttr } from "../dom/dom";
-import type { Part, View } from "../figure/view";
+import type { Part, View } from "../view/view";
 import { number } from "../words/numbers";
 import { Words } from "../words/recording";
 import * as Say from "../words/recording";

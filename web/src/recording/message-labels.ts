@@ -6,7 +6,8 @@ import { textWidth } from "../draw/measure";
 import { isCrowd } from "../draw/message-bars";
 import type { Layer } from "../draw/over";
 import { covered, overlap, type Box, type Stroke } from "../draw/room";
-import type { Arrow, SpaceTimeData } from "../draw/scene";
+import type { Arrow } from "../engine/run-items";
+import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "../draw/sheet";
 import { make, Pool, set, setText, show } from "../draw/svg";
 

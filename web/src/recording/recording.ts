@@ -5,9 +5,10 @@ import { h } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import type { Session } from "../engine/session";
 import type { Cluster } from "../figure/cluster";
+import type { Opening } from "../figure/features";
 import type { FigureOptions } from "../figure/options";
 import type { SpaceTime } from "../figure/spacetime";
-import type { Hands, Part, View } from "../figure/view";
+import type { Hands, Part, View } from "../view/view";
 import { Words } from "../words/recording";
 import { Details } from "./details";
 import { EventList } from "./event-list";
@@ -121,6 +122,6 @@ class RecordingFigure implements Part {
 }
 
 /** Adds what a recording needs to a figure's parts, unless it is there already. It comes first, because the others draw into its layout. */
-export function join(parts: Part[], host: RecordingHost, cluster: Cluster, diagram: SpaceTime): void {
+export function join(host: RecordingHost, { parts, core: { cluster, spacetime: diagram } }: Opening): void {
   if (!parts.some((p) => p instanceof RecordingFigure)) parts.unshift(new RecordingFigure(host, cluster, diagram));
 }

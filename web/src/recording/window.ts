@@ -1,6 +1,6 @@
 // How much of a recording the diagram shows at first.
 
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 
 /** The width that one message needs for its label, in px. Labels in different rows share it. */
 const pxPerMessage = 40;

@@ -54,3 +54,13 @@ export interface Source {
   studentControls(name: string, shownName: string): HTMLElement | undefined;
   close(): void;
 }
+
+/** Opens a source, which calls changed after each update. It rejects with a Refusal. */
+export type Loader = (changed: () => void) => Promise<Source>;
+
+export interface Loaders {
+  /** Identifies the room or assignment, and outlasts a change of join code. */
+  readonly id: string;
+  /** The page is refused if the first one fails. Any other that fails is reported above the grid. */
+  readonly all: readonly Loader[];
+}

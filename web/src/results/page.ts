@@ -9,10 +9,9 @@ import { numbering } from "./aliases";
 import { csvOf } from "./csv";
 import { reasonOf } from "./detail";
 import { Grid, type Place } from "./grid";
-import type { Source } from "./model";
+import type { Source, Loaders } from "./model";
 import { Panel } from "./panel";
 import { tableOf, type Numbering, type Table } from "./rows";
-import type { Loaders } from "./sources";
 
 const hideKey = "ql-hide-names";
 const downloadSign = "M10 3V12M6.5 8.5L10 12L13.5 8.5M4 13V17H16V13";

@@ -1,6 +1,6 @@
 // The state of a game played alone, which the browser keeps across reloads.
 
-import { read, write } from "../lesson/kept";
+import { read, write } from "../page/kept";
 import type { Deal, Debrief } from "./model";
 
 /** How a round ended. */

@@ -3,8 +3,8 @@
 import { fill, h, setAttr } from "../dom/dom";
 import { Width } from "../dom/width";
 import { textWidth } from "../draw/measure";
-import type { Author, View } from "../figure/view";
-import { Scale } from "../story/scale";
+import type { Author, View } from "../view/view";
+import { Scale } from "../playback/scale";
 import * as Say from "../words/presence";
 import { Words } from "../words/presence";
 import { avatar, moreAvatars } from "./avatar";

@@ -4,7 +4,7 @@
 import { fill, h, setText } from "../dom/dom";
 import { icon, labelOf } from "../draw/index";
 import { prose } from "../engine/sentences";
-import { nodeFrame } from "../figure/view";
+import { nodeFrame } from "../view/view";
 import * as Faces from "../words/faces";
 import { goal } from "../words/player";
 import * as Say from "../words/seat";

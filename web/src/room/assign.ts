@@ -1,6 +1,6 @@
 // Assigns nodes to participants. An assigned node is manual: its messages wait for its owner.
 
-import { hasFlag, nodeFrame } from "../figure/view";
+import { hasFlag, nodeFrame } from "../view/view";
 import type { Done, Room } from "./model";
 
 /** How long a message waits for its owner before it is delivered anyway. */

@@ -4,7 +4,7 @@
 import { Refused } from "../engine/failures";
 import { judge } from "../engine/check-attempt";
 import type { Figure } from "../figure/figure";
-import { Alone } from "../actions/executor";
+import { Alone } from "../figure/executor";
 import type { ModuleName } from "../engine/answers";
 import { Words } from "../words/room";
 import { Attempt, type Deeds } from "./mirror";

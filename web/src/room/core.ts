@@ -2,9 +2,9 @@
 // face or a hand wants of the room, it asks the log for.
 
 import type { Figure } from "../figure/figure";
-import { hasFlag, type View } from "../figure/view";
+import { hasFlag, type View } from "../view/view";
 import type { ModuleName } from "../engine/answers";
-import type { PacedStory } from "../story/paced";
+import type { PacedStory } from "../view/paced";
 import * as Say from "../words/room";
 import { Words } from "../words/room";
 import { Agreeing, type Compared } from "./agreeing";
@@ -754,7 +754,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
 
   /** A link to a moment that was compared: the command line runs it, and says whether it has the same hash there. */
   async #linkTo({ ev, x }: Compared, text: string): Promise<string> {
-    const { linking } = await import("../figure/overlays"), time = this.mirror?.run.timeOf(ev) ?? 0;
+    const { linking } = await import("../layouts/overlays"), time = this.mirror?.run.timeOf(ev) ?? 0;
     const fragment = await linking.encode({ build: this.state.build.slice(0, linking.buildDigits), scenario: "", branch: main, event: ev, time, hash: x, text });
     return new URL(__PLAY_URL__ + fragment, location.href).href;
   }

@@ -4,11 +4,11 @@
 import inside from "../../styles/room-run.css";
 import type { Figure } from "../figure/figure";
 import { operator } from "../figure/hidden-future";
-import type { Player } from "../figure/player";
-import type { View } from "../figure/view";
+import type { Player } from "../playback/player";
+import type { View } from "../view/view";
 import type { Moment } from "../engine/time";
 import type { ModuleName } from "../engine/answers";
-import type { PacedStory } from "../story/paced";
+import type { PacedStory } from "../view/paced";
 import * as Say from "../words/playing";
 import type { Clock } from "./clock";
 import type { At, Entry, Presence } from "./frames";

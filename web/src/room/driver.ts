@@ -1,10 +1,10 @@
 // The commands of a page that is shared as it is: one playhead for all who may drive, and incidents, settings and edits through the
 // room's log. Those who may not drive have the ordinary commands of a room.
 
-import type { Basis, Company, Executor, ExecutorHost, Revision } from "../actions/executor";
+import type { Basis, Company, Executor, ExecutorHost, Revision } from "../figure/executor";
 import type { Run } from "../engine/answers";
 import { Refused } from "../engine/failures";
-import type { Player } from "../figure/player";
+import type { Player } from "../playback/player";
 import { Words } from "../words/playing";
 import type { At, Entry } from "./frames";
 import { SharedHands, type Shared } from "./hands";

@@ -2,12 +2,12 @@
 // that comes round. To look elsewhere is everybody's own matter, and changes nothing.
 
 import { Refused } from "../engine/failures";
-import { Alone, type Company, type ExecutorHost, type Executor } from "../actions/executor";
-import type { PacedStory } from "../story/paced";
+import { Alone, type Company, type ExecutorHost, type Executor } from "../figure/executor";
+import type { PacedStory } from "../view/paced";
 import { Words } from "../words/room";
 import * as Say from "../words/room";
 import { positionOf, type Act, type Mirror } from "./mirror";
-import type { Author } from "../figure/view";
+import type { Author } from "../view/view";
 import type { Done, May, Person } from "./model";
 import type { At } from "./frames";
 import type { Classes, RoomState } from "./state";

@@ -12,7 +12,7 @@
 // and challenges from 1, branches from 0.
 
 import type { Moment } from "../engine/time";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import type { InboxItem, Intent, NodeFrame, TimerState } from "../engine/answers";
 
 /** What opens a room again, as the server gives it (package server/wire). */
@@ -52,7 +52,7 @@ export interface Referral {
   readonly anchor: string;
 }
 
-/** How it is with the connection. What it is called stands in words/room.ts: Say.lineOf(line).
+/** How it is with the connection. What it is called stands in status.ts: lineOf(line).
  *   coming     the first connection, or the load of the log
  *   catching   connected; the run is computed up to where the others are
  *   well       in step

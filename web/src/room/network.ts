@@ -3,9 +3,9 @@
 import { targetOf, faultTools, isUsable, inFlight } from "../actions/toolbar-actions";
 import { fill, h } from "../dom/dom";
 import { icon, type IconName } from "../draw/index";
-import type { Ref } from "../draw/scene";
+import type { Ref } from "../view/scene";
 import { prose } from "../engine/sentences";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import * as Say from "../words/seat";
 import { Words } from "../words/seat";
 import type { Lock, Room } from "./model";

@@ -2,7 +2,7 @@
 
 import { h } from "../dom/dom";
 import type { Notice } from "../figure/notice";
-import type { Player } from "../figure/player";
+import type { Player } from "../playback/player";
 import * as Say from "../words/room";
 import { Words } from "../words/room";
 import type { Pass, Refusal } from "./model";

@@ -2,11 +2,11 @@
 
 import { h, setAttr } from "../dom/dom";
 import { Width } from "../dom/width";
-import { Picture } from "../draw/picture";
-import { staged } from "../draw/renderers";
+import { Picture } from "../picture/picture";
+import { staged } from "../picture/renderers";
 import { make } from "../draw/svg";
 import type { Card } from "../engine/stage";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 
 /** The stage leaves this margin at each side of a phone's cards, in px. Must match room-seat.css. */
 const margin = 14;

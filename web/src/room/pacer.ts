@@ -1,9 +1,9 @@
 // Tells the room how fast its run plays. The pace follows from the story, which only a page can compute, so a driver's page writes it
 // to the log and every clock follows it. The author of the last change writes at once; other drivers step in if that page is gone.
 
-import { speedOf, type Player } from "../figure/player";
-import { cruise, cruisingSpeed } from "../story/cruise";
-import type { Stretch } from "../story/pacing";
+import { speedOf, type Player } from "../playback/player";
+import { cruise, cruisingSpeed } from "../playback/cruise";
+import type { Stretch } from "../view/paced";
 import type { Entry } from "./frames";
 import type { Mirror } from "./mirror";
 import type { Done } from "./model";

@@ -1,6 +1,6 @@
 // Who is here: hands that are up first, then who has something to do, then the others. A press on a name opens what can be done.
 
-import { members } from "../actions/toolbar-actions";
+import { members } from "../view/view";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import * as Faces from "../words/faces";

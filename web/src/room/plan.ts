@@ -6,7 +6,7 @@ import { icon } from "../draw/index";
 import { parseMoment } from "../engine/time";
 import { Session } from "../engine/session";
 import { scenario } from "../engine/site-scenario";
-import { speedOf } from "../figure/player";
+import { speedOf } from "../playback/player";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
 import { openingFor } from "./run-opening";

@@ -3,8 +3,7 @@
 
 import { fill, h, newId, setText } from "../dom/dom";
 import { icon, labelOf } from "../draw/index";
-import { members } from "../actions/toolbar-actions";
-import type { View } from "../figure/view";
+import { members, type View } from "../view/view";
 import { Words as Faces } from "../words/faces";
 import * as Say from "../words/class";
 import { Words } from "../words/class";

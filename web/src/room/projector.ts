@@ -2,10 +2,10 @@
 // from the back of the room.
 
 import { planFor } from "../draw/cluster";
-import { staged } from "../draw/renderers";
+import { staged } from "../picture/renderers";
 import type { Stage } from "../engine/stage";
 import type { Figure } from "../figure/figure";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import { Owners } from "./owners";
 
 /** Layout height in px. The smallest text is 11 px, or 1/40 of it. */

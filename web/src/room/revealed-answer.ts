@@ -4,7 +4,7 @@
 import { fill, h } from "../dom/dom";
 import { sentence, prose } from "../engine/sentences";
 import { moment } from "../engine/time";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import * as Say from "../words/revealed-answer";
 import { Words } from "../words/revealed-answer";
 import { explanation } from "./explanation";

@@ -2,7 +2,7 @@
 
 import type { ScenarioNote } from "../engine/answers";
 import type { Notice, NoticeAction } from "../figure/notice";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import * as Say from "../words/playing";
 import { Words } from "../words/playing";
 import type { Mirror } from "./mirror";

@@ -2,7 +2,7 @@
 
 import { fill, h, setAttr } from "../dom/dom";
 import { prose } from "../engine/sentences";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import * as Say from "../words/faces";
 import { Words } from "../words/faces";
 import type { Face, Places } from "./places";

@@ -2,13 +2,13 @@
 // can show it to the room, like a challenge attempt. A result with an injected bug or a different cluster is a new
 // scenario.
 
-import { Alone, type Company, type Leaves, type Place } from "../actions/executor";
+import { Alone, type Company, type Leaves, type Place } from "../figure/executor";
 import { withoutDescription } from "../engine/rerun";
 import type { Session } from "../engine/session";
 import { scenarioOf } from "../engine/program";
 import { parseMoment } from "../engine/time";
 import type { Figure } from "../figure/figure";
-import type { Player } from "../figure/player";
+import type { Player } from "../playback/player";
 import { Words } from "../words/room";
 import type { At, Entry } from "./frames";
 import { main } from "./mirror";

@@ -6,7 +6,7 @@ import css from "../../styles/shared-text.css";
 import { fill, h } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import type { Session } from "../engine/session";
-import type { Player } from "../figure/player";
+import type { Player } from "../playback/player";
 import * as Say from "../words/shared-text";
 import { Words } from "../words/shared-text";
 import type { Lab } from "./door";

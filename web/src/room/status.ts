@@ -43,7 +43,7 @@ export class Status {
   update(): void {
     const { line, agreement, sent } = this.room, differs = line.is === "well" && agreement.is !== "same" && agreement.is !== "healed";
     const tone: Tone = differs ? (agreement.is === "apart" ? "fault" : "busy") : tones[line.is], waiting = sent.filter((s) => s.is === "waits").length;
-    let says = line.is === "well" ? this.well() : Say.lineOf(line);
+    let says = line.is === "well" ? this.well() : lineOf(line);
     if (line.is === "well" && !document.hidden) this.#asleep = undefined;
     else if (this.#asleep && tone === "busy") says = Say.asleepSince(new Intl.DateTimeFormat(document.documentElement.lang, { timeStyle: "short" }).format(this.#asleep));
     if (line.is === "catching" && waiting) says = Say.catchingUp(waiting);
@@ -116,4 +116,23 @@ export function next(): HTMLElement {
     location.assign(`/room#${encodeURIComponent(code.value)}`);
   };
   return h("form", { class: "ql-beside", submit: go }, h("label", { class: "ql-field" }, h("span", {}, Words.nextCode), code), h("button", { class: "ql-b" }, Words.goThere));
+}
+
+/** How it is with the connection, in two or three words. */
+function lineOf({ is }: Line): string {
+  switch (is) {
+    case "well": return Words.inStep;
+    case "coming": return Words.coming;
+    case "catching": return Words.catching;
+    case "waiting": return Words.waiting;
+    case "lost": return Words.lost;
+    case "saving": return Words.saving;
+    case "crowded": return Words.crowded;
+    case "down": return Words.down;
+    case "elsewhere": return Words.elsewhere;
+    case "out": return Words.out;
+    case "ended": return Words.ended;
+    case "older": return Words.older;
+    case "closed": return Words.closedToUs;
+  }
 }

@@ -2,7 +2,7 @@
 
 import type { Story } from "../engine/story";
 import type { Figure } from "../figure/figure";
-import { storyUpTo, type PacedStory } from "../story/paced";
+import { storyUpTo, type PacedStory } from "../view/paced";
 import type { Mirror } from "./mirror";
 
 /** The least time between requests, in ms. Any number of actions within it cost one request. */

@@ -1,7 +1,7 @@
 // Shows on the stage which nodes other people have selected: their avatars and "viewing", beside the node. It measures the labels that
 // are drawn, so it works with every kind of picture.
 
-import type { Surface } from "../actions/cut-tool";
+import type { Surface } from "../figure/surface";
 import { placeOn } from "../dom/coordinates";
 import { fill, h } from "../dom/dom";
 import { textWidth } from "../draw/measure";

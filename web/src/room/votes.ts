@@ -2,7 +2,7 @@
 
 import { h } from "../dom/dom";
 import { glyph, icon, shapeOf } from "../draw/index";
-import { hasFlag, nodeFrame, type View } from "../figure/view";
+import { hasFlag, nodeFrame, type View } from "../view/view";
 import * as Say from "../words/faces";
 import { Words } from "../words/faces";
 import type { Question } from "./model";

@@ -4,11 +4,12 @@ import { changeList } from "../configuration/changes";
 import { PasteDialog } from "../configuration/dialog";
 import { Pasted } from "../configuration/pasted";
 import { fill } from "../dom/dom";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import { SurveyDialog } from "../survey/dialog";
 import { Words } from "../words/survey";
-import type { Controls, SandboxHost } from "./host";
-import { button } from "./modal";
+import type { Controls } from "../configuration/host";
+import type { SandboxHost } from "./host";
+import { button } from "../configuration/modal";
 
 export class Dialogs {
   readonly paste: PasteDialog;

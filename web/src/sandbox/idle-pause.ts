@@ -2,8 +2,8 @@
 
 import { fill, h } from "../dom/dom";
 import { icon } from "../draw/index";
-import type { Player } from "../figure/player";
-import type { Part, View } from "../figure/view";
+import type { Player } from "../playback/player";
+import type { Part, View } from "../view/view";
 import { Words } from "../words/sandbox";
 
 const idleMs = 60_000;

@@ -1,7 +1,7 @@
 // Restarts a sandbox that has had no incident before it reaches a limit, so that it can be left running.
 
 import type { Session } from "../engine/session";
-import type { Hands, View } from "../figure/view";
+import type { Hands, View } from "../view/view";
 
 /** Whether a run has an action that does more than put load on the cluster. */
 export const hasFault = ({ run }: Pick<View, "run">): boolean => run.actions.some((k) => !/^(load|run|seed)\b/.test(run.event(k)?.x ?? ""));

@@ -6,7 +6,7 @@ import { icon } from "../draw/index";
 import type { Decl } from "../engine/answers";
 import { clusterSetting } from "../engine/rerun";
 import { moment } from "../engine/time";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import * as Say from "../words/search";
 import { Words } from "../words/search";
 import type { SearchDefaults, Recipe } from "./search";

@@ -4,7 +4,7 @@ import type { Session } from "../engine/session";
 import { editScenario, scenarioOf } from "../engine/program";
 import { withSettings, withoutDescription } from "../engine/rerun";
 import { parseMoment } from "../engine/time";
-import type { Player } from "../figure/player";
+import type { Player } from "../playback/player";
 import type { Future, Step, Counterexample } from "./search";
 
 /** The starting point of a search. */

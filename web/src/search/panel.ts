@@ -1,15 +1,15 @@
 // The "Find a bad run" panel: the form, the search's progress, and the steps of the run that it finds. The reader can keep playing and
 // changing the run, since a search remembers its starting point. In a room, the search is private until the reader presents the result.
 
-import type { Company, Place } from "../actions/executor";
+import type { Company, Place } from "../figure/executor";
 import { LazyStyles } from "../dom/lazy-styles";
 import { fill, h, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import { cutProgram } from "../engine/program";
 import { moment } from "../engine/time";
 import type { Session } from "../engine/session";
-import type { Player } from "../figure/player";
-import type { Hands, View } from "../figure/view";
+import type { Player } from "../playback/player";
+import type { Hands, View } from "../view/view";
 import { goal, inLine, programError } from "../words/player";
 import * as Say from "../words/search";
 import { Words } from "../words/search";

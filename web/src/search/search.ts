@@ -3,7 +3,7 @@
 
 import type { Refused } from "../engine/failures";
 import { scenarioOf } from "../engine/program";
-import type { ReservedWorker, Pool } from "../pool";
+import type { ReservedWorker, Pool } from "../engine/pool";
 
 /** A result from wasm/findings. Times are in µs. */
 export interface Found {
@@ -96,7 +96,7 @@ const runsPerRequest = 20;
 export const defaultMemory = matchMedia("(pointer: coarse)").matches ? 128 : 256;
 export const maxMemory = 8 * defaultMemory;
 
-const loadPool = async (protocol: string): Promise<Pool> => ((await import(__POOL_URL__)) as typeof import("../pool")).poolOf(protocol);
+const loadPool = async (protocol: string): Promise<Pool> => ((await import(__POOL_URL__)) as typeof import("../engine/pool")).poolOf(protocol);
 
 /** Fetches the default search settings for a scenario. */
 export const defaultsOf = async (protocol: string, text: string): Promise<SearchDefaults> => (await loadPool(protocol)).ask<SearchDefaults>(`offer\n${text}`);

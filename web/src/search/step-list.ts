@@ -8,7 +8,7 @@ import { wellOf } from "../draw/spacetime";
 import type { RunModel } from "../engine/run";
 import { prose, sentence } from "../engine/sentences";
 import { moment } from "../engine/time";
-import type { Hands, View } from "../figure/view";
+import type { Hands, View } from "../view/view";
 import * as Say from "../words/search";
 import { Words } from "../words/search";
 import type { Future, Search, Step } from "./search";

@@ -1,8 +1,8 @@
 // Asks the engine for the branch shown, in a text format.
 
 import { moment, stretch } from "../engine/time";
-import type { View } from "../figure/view";
-import type { Teller } from "../story/teller";
+import type { View } from "../view/view";
+import type { Teller } from "../playback/teller";
 import * as Say from "../words/share";
 import type { ExportFields, TimeRange } from "./export-fields";
 

@@ -6,7 +6,7 @@ import own from "../../styles/share.css";
 import { Menu, type Choice } from "../actions/menu";
 import { h } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
-import { styles } from "../element/styles";
+import { styles } from "../figure/styles";
 import { Words } from "../words/share";
 
 /** Below this width, in px, the menu is a bottom sheet. */

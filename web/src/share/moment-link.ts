@@ -3,7 +3,7 @@
 import { BadLink, buildDigits, decode, encode, type Link } from "./link";
 import { h } from "../dom/dom";
 import { icon } from "../draw/icons";
-import type { Player } from "../figure/player";
+import type { Player } from "../playback/player";
 import type { Session } from "../engine/session";
 import { site } from "../dom/site";
 import type { Frame } from "../engine/answers";

@@ -3,7 +3,7 @@
 import type { Session } from "../engine/session";
 import { scenarioTitle } from "../figure/narration";
 import type { FigureOptions } from "../figure/options";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import { Words } from "../words/player";
 import * as Say from "../words/one-file";
 import { engine, playerUrl, template } from "./one-file-parts";

@@ -3,7 +3,7 @@
 import { moment } from "../engine/time";
 import { figures, type Figure } from "../figure/figure";
 import { scenarioTitle } from "../figure/narration";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import * as Say from "../words/picture";
 import { Words } from "../words/picture";
 import { fontStyles } from "./picture-font";

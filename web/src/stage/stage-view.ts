@@ -2,7 +2,8 @@
 // that has a stage.
 
 import { labelOf, shapeOf } from "../draw/ink";
-import type { Ref, Scene, Stream } from "../draw/scene";
+import type { Stream } from "../engine/run-items";
+import type { Ref, Scene } from "../view/scene";
 import { Keyed, make, moveTo, set } from "../draw/svg";
 import type { Frame } from "../engine/answers";
 import type { Card, Stage } from "../engine/stage";

@@ -1,7 +1,8 @@
 // Draws what moves on the stage: single messages, and the dots that stand for bulk traffic.
 
 import { MessageMark } from "../draw/message";
-import type { Flying, Scene, Stream } from "../draw/scene";
+import type { Flying, Stream } from "../engine/run-items";
+import type { Scene } from "../view/scene";
 import { Keyed, make, set } from "../draw/svg";
 import * as Say from "../words/stage";
 import type { Layout } from "./box";

@@ -1,4 +1,4 @@
-// Replaces element/on-other-sites.ts in a saved file, whose page has the style sheet and the fonts.
+// Replaces figure/on-other-sites.ts in a saved file, whose page has the style sheet and the fonts.
 
 import { textOf } from "./saved";
 

@@ -94,7 +94,7 @@ function inPlayer(lab: HTMLElement, query: URLSearchParams, plan: readonly PlanS
   }
   if (query.has("play")) {
     lab.dataset["begins"] = parameter(query, "play");
-    void import("../begin"); // the bundler inlines it, so it runs before the figure starts
+    void import("../page/begin"); // the bundler inlines it, so it runs before the figure starts
   }
 }
 

@@ -2,12 +2,12 @@
 
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { description, richText, type Narration } from "../figure/narration";
-import type { Hands, Part, View } from "../figure/view";
+import type { Hands, Part, View } from "../view/view";
 import { moment } from "../engine/time";
 import * as Say from "../words/story";
 import { Words } from "../words/story";
 import type { Explanation } from "./explanation";
-import type { Card } from "./paced";
+import type { Card } from "../view/paced";
 import { outcomeClasses, verdictIcon } from "./verdict";
 
 /** The short end card. It has room for one step of the explanation at a time, in place of its text. */

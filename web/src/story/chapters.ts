@@ -8,13 +8,13 @@ import type { Chapter, Verdict } from "../engine/story";
 import { moment } from "../engine/time";
 import { button } from "../figure/play-buttons";
 import { speedText } from "../figure/speed";
-import type { Hands, Part, View } from "../figure/view";
+import type { Hands, Part, View } from "../view/view";
 import { hms } from "../words/numbers";
 import { Words as Player } from "../words/player";
 import * as Say from "../words/story";
 import { Words } from "../words/story";
-import { chapterAt, type PacedStory } from "./paced";
-import { Scale } from "./scale";
+import { chapterAt, type PacedStory } from "../view/paced";
+import { Scale } from "../playback/scale";
 import { verdictIcon } from "./verdict";
 
 const verbIcons: Readonly<Record<string, IconName>> = {

@@ -6,13 +6,13 @@ import { abroad } from "../dom/site";
 import { icon } from "../draw/index";
 import { moment } from "../engine/time";
 import { richText } from "../figure/narration";
-import type { Hands, Part, View } from "../figure/view";
-import { incidentIcon, startIncident, type IncidentHost } from "../sandbox/incident";
+import type { Hands, Part, View } from "../view/view";
+import { incidentIcon, startIncident, type IncidentHost } from "../actions/incident";
 import * as Say from "../words/end-card";
 import { Words } from "../words/end-card";
 import { rerunWith, Words as Story } from "../words/story";
 import type { Explanation } from "./explanation";
-import type { Card } from "./paced";
+import type { Card } from "../view/paced";
 import { relatedLinks } from "./related";
 import { outcomeClasses, verdictIcon } from "./verdict";
 

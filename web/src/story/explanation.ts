@@ -1,10 +1,11 @@
 // Decides when the end card shows, and which of its steps is highlighted. The card appears when the playhead rests at the end of the
 // story. Once the reader goes to one of its steps, it stays until they play on or change the run.
 
-import type { Player } from "../figure/player";
-import type { Hands, View } from "../figure/view";
+import type { Feature } from "../figure/features";
+import type { Player } from "../playback/player";
+import type { Hands, View } from "../view/view";
 import type { Outcome } from "../engine/story";
-import { endingOf } from "./paced";
+import { endingOf } from "../view/paced";
 
 /** What this module needs from the figure. */
 interface Host extends Pick<Hands, "show" | "seek" | "why"> {
@@ -12,7 +13,7 @@ interface Host extends Pick<Hands, "show" | "seek" | "why"> {
   redraw(): void;
 }
 
-export class Explanation {
+export class Explanation implements Feature {
   /** The run whose card is held open, and the step that the reader went to. */
   #held: { player: Player; edits: number; step: number | undefined } | undefined;
   #closed = false;

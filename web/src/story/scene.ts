@@ -1,7 +1,7 @@
 // The upper part of a small or lesson figure: the scoreboard, the cluster and the caption.
 
 import { h, setAttr } from "../dom/dom";
-import type { Part, View } from "../figure/view";
+import type { Part, View } from "../view/view";
 import type { Caption } from "./caption";
 import { Scoreboard } from "./scoreboard";
 

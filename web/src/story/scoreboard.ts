@@ -3,11 +3,11 @@
 import { fill, h } from "../dom/dom";
 import type { Verdict } from "../engine/story";
 import { elapsed, span } from "../engine/time";
-import type { Part, View } from "../figure/view";
+import type { Part, View } from "../view/view";
 import { number } from "../words/numbers";
 import * as Say from "../words/story";
 import { Words } from "../words/story";
-import type { Totals } from "./paced";
+import type { Totals } from "../view/paced";
 import { verdictIcon } from "./verdict";
 
 interface Cell {

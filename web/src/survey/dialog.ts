@@ -6,8 +6,8 @@ import { drawWarnings } from "../configuration/report";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import type { Place, Reading } from "../engine/configuration";
 import { clusterLineOf } from "../engine/program";
-import type { Controls, SandboxHost } from "../sandbox/host";
-import { button, Modal } from "../sandbox/modal";
+import type { Controls, DialogHost } from "../configuration/host";
+import { button, Modal } from "../configuration/modal";
 import { verdictIcon } from "../story/verdict";
 import * as Say from "../words/survey";
 import { Words } from "../words/survey";
@@ -34,7 +34,7 @@ export class SurveyDialog {
   #refusal = "";
 
   /** showFiles: opens the pasted configuration, at a line if one is given. */
-  constructor(private readonly host: SandboxHost, private readonly controls: Controls, private readonly pasted: Pasted, private readonly showFiles: (place?: Place) => void) {
+  constructor(private readonly host: DialogHost, private readonly controls: Controls, private readonly pasted: Pasted, private readonly showFiles: (place?: Place) => void) {
     const head = h("tr", { role: "row" }, ...[Words.incident, Words.verdict, Words.fix].map((name) => h("th", { role: "columnheader", scope: "col" }, name)));
     this.#modal = new Modal(host.element, "survey", Words.title, [
       this.#summary, this.#harmed, this.#warnings, this.#basis, this.#made, h("table", { role: "table", "aria-label": Words.table }, h("thead", { role: "rowgroup" }, head), this.#body),

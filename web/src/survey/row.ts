@@ -6,7 +6,7 @@ import { fill, h, setAttr } from "../dom/dom";
 import { icon } from "../draw/index";
 import type { Place } from "../engine/configuration";
 import type { SurveyRow } from "../engine/story";
-import { button } from "../sandbox/modal";
+import { button } from "../configuration/modal";
 import { verdictIcon } from "../story/verdict";
 import * as Say from "../words/survey";
 import { Words } from "../words/survey";

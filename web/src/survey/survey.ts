@@ -1,8 +1,8 @@
 // Runs all of a sandbox's incidents on a run's settings. It has its own session and works in short requests, so the run plays on.
 
+import type { DialogHost } from "../configuration/host";
 import { clusterLineOf } from "../engine/program";
 import type { SurveyProgress } from "../engine/story";
-import type { SandboxHost } from "../sandbox/host";
 
 /** The target duration of one request, in ms, and the bounds on its number of events. */
 const sliceMs = 40, minEvents = 200, maxEvents = 20_000;
@@ -15,7 +15,7 @@ export class Survey {
   error = "";
 
   /** It starts at once. changed: called when there is progress, and when it ends. */
-  constructor(host: SandboxHost, text: string, private readonly changed: () => void) {
+  constructor(host: DialogHost, text: string, private readonly changed: () => void) {
     this.settings = clusterLineOf(text);
     void this.#run(host, text);
   }
@@ -24,7 +24,7 @@ export class Survey {
     if (this.state === "running") this.state = "stopped";
   }
 
-  async #run(host: SandboxHost, text: string): Promise<void> {
+  async #run(host: DialogHost, text: string): Promise<void> {
     try {
       await host.rehearse(text, async (session) => {
         for (let events = minEvents; this.state === "running"; ) {

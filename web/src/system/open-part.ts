@@ -4,7 +4,7 @@ import { fill, h, setAttr } from "../dom/dom";
 import { Refused } from "../engine/failures";
 import type { Session } from "../engine/session";
 import type { Stage } from "../engine/stage";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import * as Say from "../words/system";
 import { Words } from "../words/system";
 import { resultsAt, stageOf, type PartName } from "./requests";

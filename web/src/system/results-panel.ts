@@ -5,7 +5,7 @@ import { fill, h, newId, setAttr, setText } from "../dom/dom";
 import { Refused } from "../engine/failures";
 import type { Session } from "../engine/session";
 import { moment } from "../engine/time";
-import type { View } from "../figure/view";
+import type { View } from "../view/view";
 import * as Say from "../words/system";
 import { Words } from "../words/system";
 import { countRows } from "./counts";

@@ -1,7 +1,7 @@
 // The traffic on the arrows between a system's boxes.
 
-import type { Stream } from "../draw/scene";
-import type { View } from "../figure/view";
+import type { Stream } from "../engine/run-items";
+import type { View } from "../view/view";
 
 type Source = (view: View) => readonly Stream[] | undefined;
 

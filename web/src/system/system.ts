@@ -7,9 +7,10 @@ import { LazyStyles } from "../dom/lazy-styles";
 import type { Stage } from "../engine/stage";
 import { Checks } from "../figure/checks";
 import type { Cluster } from "../figure/cluster";
+import type { Opening } from "../figure/features";
 import type { FigureOptions } from "../figure/options";
-import type { Player } from "../figure/player";
-import type { Hands, Part, View } from "../figure/view";
+import type { Player } from "../playback/player";
+import type { Hands, Part, View } from "../view/view";
 import type { Frame } from "../engine/answers";
 import { isSystem } from "../engine/program";
 import type { Session } from "../engine/session";
@@ -159,6 +160,6 @@ class SystemFigure implements Part {
 }
 
 /** Adds what a system needs to a figure's parts, unless it is there already or the figure is too small for it. */
-export function join(parts: Part[], host: SystemHost, cluster: Cluster): void {
+export function join(host: SystemHost, { parts, core: { cluster } }: Opening): void {
   if (!host.options.compact && !host.options.hero && !parts.some((p) => p instanceof SystemFigure)) new SystemFigure(host, cluster).among(parts);
 }

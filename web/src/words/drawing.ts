@@ -1,6 +1,5 @@
 // What pictures say in words of their own.
 
-import type { FlyingState } from "../draw/scene";
 import type { Put } from "./put";
 
 export enum Words {
@@ -22,6 +21,6 @@ export const curve = (name: Put, n: Put, first: Put, last: Put): string => `${na
 export const copied = (nodes: Put): string => `, replicas: ${nodes}`;
 export const causeBefore = (at: Put, which: Put): string => `‹ from ${at}${which}`;
 /** What has become of a message, beside it. */
-export const states: Readonly<Partial<Record<FlyingState, string>>> = {
+export const states = {
   held: "held", dropped: "dropped", lost: "lost", delayed: "delayed", waiting: "queued", duplicated: "×2",
 };

@@ -1,6 +1,5 @@
 // What every face of a room says: the class's panel, a seat in it, the screen for all.
 
-import type { Line } from "../room/model";
 import { plural, type Put } from "./put";
 
 export enum Words {
@@ -55,25 +54,6 @@ export enum Words {
   theRoom = "Room",
   everyoneTries = "Challenge",
   yourAttempt = "Your attempt:",
-}
-
-/** How it is with the connection, in two or three words. */
-export function lineOf({ is }: Line): string {
-  switch (is) {
-    case "well": return Words.inStep;
-    case "coming": return Words.coming;
-    case "catching": return Words.catching;
-    case "waiting": return Words.waiting;
-    case "lost": return Words.lost;
-    case "saving": return Words.saving;
-    case "crowded": return Words.crowded;
-    case "down": return Words.down;
-    case "elsewhere": return Words.elsewhere;
-    case "out": return Words.out;
-    case "ended": return Words.ended;
-    case "older": return Words.older;
-    case "closed": return Words.closedToUs;
-  }
 }
 
 export const keptFor = (span: Put): string => `The room is deleted ${span} after the last participant leaves.`;

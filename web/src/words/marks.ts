@@ -1,6 +1,5 @@
 // Default legend text, for symbols that the protocol doesn't describe itself.
 
-import type { CellMark, Intent, LinkFrame } from "../engine/answers";
 import type { Put } from "./put";
 
 export enum Words {
@@ -16,7 +15,7 @@ export const colour = (epoch: Put): string => `Each ${epoch} has its own color.`
 export const thick = (status: Put): string => `A thick line marks the ${status}.`;
 
 /** Messages with the same intent share a symbol. */
-export const intents: Readonly<Record<Intent, string>> = {
+export const intents = {
   ask: "is a request",
   order: "is a command",
   data: "carries data",
@@ -37,7 +36,7 @@ export const flags: Readonly<Record<string, string>> = {
   locked: "is off limits in this challenge",
 };
 
-export const cells: Readonly<Record<CellMark, string>> = {
+export const cells = {
   "": "A pale square is an uncommitted entry. It may still change.",
   committed: "A filled square is a committed entry.",
   doubt: "A dashed square is in doubt: the node doesn’t know the outcome.",
@@ -47,7 +46,7 @@ export const cells: Readonly<Record<CellMark, string>> = {
   lost: "A solid red square was acknowledged and then lost.",
 };
 
-export const links: Readonly<Record<LinkFrame["state"], string>> = {
+export const links = {
   cut: "This link is cut: no messages get through.",
   lossy: "This link drops some messages.",
   slow: "This link has extra latency.",

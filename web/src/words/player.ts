@@ -7,7 +7,6 @@
 // function: a language orders and counts in its own way. Another language is these files once more, with the same names, in
 // the place of these when its scripts are bundled; the types hold it complete.
 
-import type { Decl } from "../engine/answers";
 import { plural, type Put } from "./put";
 
 export enum Words {
@@ -171,8 +170,9 @@ export const noEngineOfProtocol = (message: Put): string => `The engine for that
 export const onLine = (line: Put): string => `Line ${line}: `;
 export const noEngine = (message: Put): string => `The engine could not be loaded: ${message}.`;
 export const engineStopped = (reason: Put): string => `The engine stopped: ${reason}. Start over to replay the run.`;
+interface Goal { name: string; label?: string; measure?: unknown }
 /** goal completes "Run until …" for a goal as a scenario line spells it. A goal with arguments or without a label is quoted. */
-export function goal({ goals }: Pick<Decl, "goals">, text: string): string {
+export function goal({ goals }: { goals?: readonly Goal[] }, text: string): string {
   const { label, measure } = goals?.find((g) => g.name === text) ?? {};
   return text === "violated" ? "an invariant is violated" : !label ? `“${text}”` : measure ? `${label} > 0` : label;
 }

@@ -1,9 +1,8 @@
 // Who did what in a room, and what others have selected.
 
-import type { RunModel } from "../engine/run";
-import { value, words } from "../engine/scenario-lines";
+import { value, words } from "../syntax/scenario-lines";
 import { plural, type Put } from "./put";
-import { deed } from "./sentences";
+import { deed, type Messages } from "./sentences";
 
 export enum Words {
   yourInitial = "Y",
@@ -46,7 +45,7 @@ const notVerbAndObject = /,| and |^\S+( (after|at|before|during|in|mid|on|too)\b
 export const incidentPhrase = (title: string): string => (notVerbAndObject.test(title) ? undefined : inThePast(title)) ?? `triggered “${title}”`;
 
 /** What a person did with an action, to follow their name: "crashed n1". */
-export function actionPhrase(line: string, run: RunModel): string {
+export function actionPhrase(line: string, run: Messages): string {
   const all = words(line), [verb, node, command = ""] = all, key = value(all, "key"), written = value(all, "value");
   switch (verb) {
     case "partition":

@@ -1,13 +1,16 @@
 // What happened, in sentences: what a hand did, and events of which no engine says why. A language has its own order of words,
 // so these are put together here.
 
-import { value, words } from "../engine/scenario-lines";
-import type { RunModel } from "../engine/run";
-import type { RunEvent } from "../engine/answers";
+import { value, words } from "../syntax/scenario-lines";
 import { timed } from "./numbers";
 
+/** What a sentence needs from a run: its messages, by ID. */
+export interface Messages {
+  message(id: string): { from: string; send: { kind: string; to: string } } | undefined;
+}
+
 /** A message's kind, sender and receiver for its id; the id itself where the run does not know it. */
-function messageName(run: RunModel, m: string): string {
+function messageName(run: Messages, m: string): string {
   const message = run.message(m);
   return message ? `${message.send.kind} from ${message.from} to ${message.send.to}` : m;
 }
@@ -42,7 +45,7 @@ const onLink = (all: readonly string[]): string =>
 const atStart = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** What an action does, said of a hand ("You crash n3") or, where nobody did it now, of the thing ("n3 crashes"). */
-export function deed(line: string, run: RunModel, mine: boolean): string {
+export function deed(line: string, run: Messages, mine: boolean): string {
   const all = words(line), [verb = "", a = "", b = ""] = all;
   const rest = all.slice(1).join(" ");
   // How often a load gives it, and until when, the diagram shows.
@@ -130,7 +133,7 @@ export function deed(line: string, run: RunModel, mine: boolean): string {
   }
 }
 
-export function plain(e: RunEvent, run: RunModel): string {
+export function plain(e: { k: string; n: string; x?: string; from?: string; m?: string }, run: Messages): string {
   const kind = (e.x ?? "").split(" ", 1)[0];
   switch (e.k) {
     case "start":

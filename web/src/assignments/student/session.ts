@@ -8,7 +8,7 @@ import * as Say from "../../words/hand-in";
 import { Words } from "../../words/hand-in";
 import { textMax, type About, type Own, type Receipt, type Student, type StudentKey } from "../api";
 import type * as Api from "../api";
-import { sha256 } from "../sha256";
+import { sha256 } from "../../grading/sha256";
 import type { Work } from "./model";
 import type { EarlierVersion, Saved, Store } from "./saved";
 

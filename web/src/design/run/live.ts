@@ -4,7 +4,7 @@ import { signal } from "@preact/signals-core";
 import type { Frame } from "../../engine/answers";
 import { interval } from "../../engine/bulk-traffic";
 import type { Stage, StageLine } from "../../engine/stage";
-import type { View } from "../../figure/view";
+import type { View } from "../../view/view";
 import { stageOf } from "../../system/requests";
 import type { Component } from "../description";
 import type { BoxState, Live, MachineState } from "./playback";

@@ -4,7 +4,7 @@ import { fill, h, setText } from "../../dom/dom";
 import type { QuorumLab } from "../../element/quorum-lab";
 import { prose, sentence } from "../../engine/sentences";
 import type { Figure } from "../../figure/figure";
-import type { View } from "../../figure/view";
+import type { View } from "../../view/view";
 import * as Say from "../../words/design-run";
 import { Words } from "../../words/design-run";
 import { part } from "../dom";

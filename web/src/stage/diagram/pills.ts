@@ -1,7 +1,7 @@
 // Draws messages as labeled pills, where their links have room for them.
 
 import { epochClass } from "../../draw/ink";
-import type { Flying } from "../../draw/scene";
+import type { Flying } from "../../engine/run-items";
 import * as Say from "../../words/stage";
 import { along, clamp, onLeg, overlaps, sum, type Leg, type Point, type Rect } from "../geometry";
 import { widthOf, type Pen } from "../pen";

@@ -2,7 +2,7 @@
 
 import { epochClass, shapeOf } from "../../draw/ink";
 import { nextTimer, NodeMark } from "../../draw/node";
-import type { Scene } from "../../draw/scene";
+import type { Scene } from "../../view/scene";
 import { timerTrack } from "../../draw/shapes";
 import { Keyed, make, moveTo, set } from "../../draw/svg";
 import type { Stage } from "../../engine/stage";

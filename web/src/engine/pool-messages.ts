@@ -1,0 +1,11 @@
+// The messages between a pool and its workers.
+
+import type { Coming } from "./download";
+
+/** Which module a pool uses: the one for the protocols built on etcd's libraries, for users' programs, for systems, or for all others. */
+export type PoolKind = "find" | "raft" | "script" | "system" | "system-raft";
+
+/** Messages to a worker: first which module to use, with the compiled module if there is one, and then requests. */
+export type ToPooled = { readonly module: WebAssembly.Module | undefined; readonly kind: PoolKind } | { readonly request: string };
+
+export type FromPooled = { readonly module: WebAssembly.Module } | { readonly coming: Coming } | { readonly answer: string } | { readonly failed: string };

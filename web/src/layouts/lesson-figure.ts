@@ -1,0 +1,54 @@
+// The layout of a lesson's figure: the parts that its author lists, with the controls pinned to the bottom of the screen. Rarely used parts
+// are loaded on demand.
+
+import { h } from "../dom/dom";
+import { Caption } from "../story/caption";
+import { Chapters } from "../story/chapters";
+import { Scene } from "../story/scene";
+import { Words } from "../words/player";
+import { menuButton } from "../actions/menu-button";
+import type { Layout } from "../figure/features";
+import { compareButton, type CommonParts, type LayoutOptions } from "./layout";
+
+let shared: Promise<CSSStyleSheet> | undefined;
+
+/** Styles added to those that all figures share. They come from the cache, since the page loads them for the prerendered figure. */
+export function styles(): Promise<CSSStyleSheet> {
+  return (shared ??= fetch(__LESSON_STYLES_URL__).then(async (response) => new CSSStyleSheet().replace(response.ok ? await response.text() : "")));
+}
+
+/** Lays out the parts and panels named in view, plus the controls that the page has slotted in. */
+export async function lesson({ hands, stage, consoles, narration, explanation, notice, spacetime, playing }: CommonParts, options: LayoutOptions, view: readonly string[], more: Element | null): Promise<Layout> {
+  const shows = (name: string): boolean => view.length === 0 || view.includes(name), known = ["cluster", "spacetime", "checks", "narration", "timeline", "history", "consistency", "outcomes", "consoles", "results"], runPanels = view.filter((v) => /^(trace|joined|answers)/.test(v));
+  const [tools, panels, readings, calls, models, outcomes, checks, timeline] = await Promise.all([
+    options.tools?.size ? import("../actions/toolbar").then((m) => new m.Tools(hands)) : null,
+    view.some((v) => !known.includes(v) && !runPanels.includes(v)) ? import("../figure/panels").then((m) => new m.Panels(view, shows("cluster"))) : null,
+    runPanels.length ? import("../figure/run-panels").then((m) => new m.RunPanels(runPanels)) : null,
+    view.includes("history") ? import("../figure/call-order").then((m) => new m.CallOrder()) : null,
+    view.includes("consistency") ? import("../figure/consistency").then((m) => new m.ConsistencyModels(hands)) : null,
+    view.includes("outcomes") ? import("../figure/outcomes").then((m) => new m.Outcomes(hands)) : null,
+    view.includes("checks") ? import("../figure/checks").then((m) => new m.Checks(hands)) : null,
+    view.includes("timeline") ? import("../figure/timeline").then((m) => new m.Timeline(hands)) : null,
+  ]);
+  const cluster = shows("cluster") ? stage : null, time = shows("spacetime") ? spacetime : null;
+  const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation, true), scene = new Scene(cluster?.element ?? null, caption);
+  return {
+    content: [
+      tools?.element,
+      shows("consoles") ? consoles.element : null,
+      scene.element,
+      notice.element,
+      // The controls stick to the bottom of the screen. They may cover what is below the cluster, and on a phone a tall stage too.
+      h("div", { class: "under" },
+        // A system's results arrive later, and must not move the page.
+        view.includes("results") && h("div", { class: "results-room" }),
+        outcomes?.element, time?.element, calls?.element, models?.element, panels?.element, readings?.element, checks?.element, timeline?.element,
+        h("div", { class: "ql-ctl bar" },
+          h("div", { class: "thumb" }, h("div", { class: "acts" }, h("slot", { name: "acts" })), playing.element, tools && menuButton(hands, "break", Words.breaking, "cut", "narrow-only")),
+          h("div", { class: "rest" }, chapters.element, compareButton(hands, options), h("slot", { name: "again" }), more),
+        ),
+      ),
+    ],
+    parts: [tools, consoles, scene, cluster, caption, time, calls, models, outcomes, panels, readings, checks, timeline, playing, chapters].filter((p) => p !== null),
+  };
+}
