@@ -12,7 +12,7 @@
 // x and y are CSS pixels from the figure's top left corner. Each view sets its svg's width, height and viewBox.
 
 export { glyph, type GlyphOptions } from "./glyphs";
-export { epochInk, labelOf, shapeOf } from "./ink";
+export { labelOf, shapeOf } from "./ink";
 export { brand, icon, type IconName } from "./icons";
 export { SpaceTimeView } from "./spacetime";
 export { momentText } from "./ticks";

@@ -6,11 +6,6 @@ const INKS = 6;
 
 const inkNumber = (epoch: number): number => (((Math.floor(epoch) - 1) % INKS) + INKS) % INKS + 1;
 
-/** The ink of an epoch, as a value for CSS. */
-export function epochInk(epoch: number): string {
-  return `var(--ql-e${inkNumber(epoch)})`;
-}
-
 /** The class that gives an element its epoch's ink; none for epoch 0. */
 export function epochClass(epoch: number | undefined): string {
   return epoch && epoch > 0 ? ` e${inkNumber(epoch)}` : "";

@@ -47,8 +47,3 @@ export function parseMoment(text: string): Moment | undefined {
   if (!m?.[1] || !unit) return undefined;
   return { t: Math.round(Number(m[1]) * unit), place: m[3] === undefined ? undefined : Number(m[3]) };
 }
-
-/** Formats a duration for an action line: "20ms". */
-export function duration(us: number): string {
-  return us % 1000 === 0 ? `${us / 1000}ms` : `${us}us`;
-}

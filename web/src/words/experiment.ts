@@ -9,7 +9,6 @@ export enum Words {
   again = "Rerun with new seeds",
   csv = "CSV",
   picture = "SVG",
-  tryAgain = "Try again",
   showOne = "Show an example",
   looking = "Looking for an example…",
   noneFound = "No example found.",

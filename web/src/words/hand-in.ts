@@ -49,7 +49,6 @@ export enum Words {
   notYet = "NOT handed in yet",
   tryNow = "Try now",
   stopTrying = "Stop trying",
-  tryAgain = "Try again",
 
   handedIn = "Handed in",
   receiptName = "Name",

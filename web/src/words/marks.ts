@@ -5,7 +5,6 @@ import type { Put } from "./put";
 export enum Words {
   title = "Legend",
   now = "symbols currently shown",
-  crashed = "is down until it is restarted",
   timer = "The ring is a timer counting down. It fires when the ring is empty.",
   line = "Each line is a node, with time running left to right. Each arrow is a message.",
 }

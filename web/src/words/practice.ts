@@ -26,7 +26,6 @@ export enum Words {
   nothingToRead = "Nothing to review: all six went well.",
   yours = "Your answer",
   model = "Model answer",
-  trap = "Common mistake",
   read = "Suggested reading",
 }
 
