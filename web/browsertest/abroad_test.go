@@ -14,10 +14,10 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// policy is what the README of web says that a page's Content-Security-Policy needs for the element, of the site that is tested.
+// policy is what EMBEDDING.md of web says that a page's Content-Security-Policy needs for the element, of the site that is tested.
 func policy(t testing.TB) string {
 	t.Helper()
-	readme, err := os.ReadFile("../README.md")
+	readme, err := os.ReadFile("../EMBEDDING.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +26,7 @@ func policy(t testing.TB) string {
 			return strings.ReplaceAll(strings.TrimSpace(line), "https://quorumlab.example", site)
 		}
 	}
-	t.Fatal("the README says no policy for the element")
+	t.Fatal("EMBEDDING.md says no policy for the element")
 	return ""
 }
 
