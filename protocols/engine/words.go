@@ -128,7 +128,12 @@ func appendQuoted(b []byte, s string) []byte {
 func appendPlain(b []byte, s string) []byte { return appendEscaped(b, s, false) }
 
 // Plain is s as it may stand in a sentence or a message: what is not plain printable text is escaped.
-func Plain(s string) string { return string(appendPlain(nil, s)) }
+func Plain(s string) string {
+	if bareASCII(s, false) {
+		return s
+	}
+	return string(appendPlain(nil, s))
+}
 
 func appendEscaped(b []byte, s string, quotes bool) []byte {
 	if bareASCII(s, quotes) {
