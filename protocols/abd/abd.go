@@ -94,7 +94,8 @@ var Protocol = engine.Protocol{
 		engine.Kind{Name: "AckQuery", Intent: engine.Tell, Means: "a replica’s value and timestamp"},
 		engine.Kind{Name: "Record", Intent: engine.Data, Means: "asks a replica to store a value, unless it has a newer timestamp"},
 		engine.Kind{Name: "AckRecord", Intent: engine.Ack, Means: "acknowledges that this value or a newer one is stored"}),
-	Panels: []engine.Panel{{Name: "copies", Label: "replicas", Kind: engine.TablePanel, OnStage: true, Legend: "each server’s value and timestamp"}},
+	Panels: []engine.Panel{{Name: "copies", Label: "replicas", Kind: engine.TablePanel, Widget: engine.FactsWidget, OnStage: true,
+		Legend: "each server’s value and timestamp"}},
 }
 
 func oneValuePerNumber(g *engine.Global) error {

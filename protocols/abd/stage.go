@@ -55,13 +55,20 @@ func (s *server) draw(c *engine.Card, newest Seq) {
 	default:
 		c.Status(engine.Hexagon, "phase 2: write back")
 	}
-	c.Facts().Chars = registerstage.ValueChars + 1
-	switch value := c.Fact("value", "%", register.Text(s.value)); {
+	switch value := &s.drawCopy(c, 0).Lines[0].Cells[0]; {
 	case s.seq.less(newest):
 		value.Mark = engine.Doubtful
 	case s.seq.Clock > 0:
 		value.Mark, value.Epoch = engine.Committed, int64(s.seq.Clock)
 	}
-	c.Fact("timestamp", "%", s.seq.String())
 	c.Meter("quorum", heard, len(s.Of('n'))/2+1).Slots = true
+}
+
+// drawCopy draws the replica's value and timestamp in a color, for the stage and the panel.
+func (s *server) drawCopy(c *engine.Card, ink int64) *engine.Widget {
+	facts := c.Facts()
+	facts.Chars, facts.Panel = registerstage.ValueChars+1, "copies"
+	c.Fact("value", "%", register.Text(s.value)).Epoch = ink
+	c.Fact("timestamp", "%", s.seq.String()).Epoch = ink
+	return facts
 }

@@ -26,7 +26,7 @@ func (s *server) View(v *engine.View) {
 	for _, o := range s.waiting {
 		v.Field("queued request", o.Req.String())
 	}
-	row := v.Row("copies")
-	row.Cell(register.Text(s.value), int64(s.seq.Clock), engine.Unmarked)
-	row.Cell(s.seq.String(), int64(s.seq.Clock), engine.Unmarked)
+	if !v.Brief() {
+		v.Widget(s.drawCopy(new(engine.Card), int64(s.seq.Clock)))
+	}
 }

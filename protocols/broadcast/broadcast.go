@@ -54,5 +54,6 @@ var Protocol = engine.Protocol{
 		{Name: "Data", Intent: engine.Data, Means: "carries a broadcast message, from its sender or relayed by another process"},
 		{Name: "Order", Intent: engine.Order, Means: "carries a message and its position in the total order, from the sequencer"},
 	},
-	Panels: []engine.Panel{{Name: "delivered", Kind: engine.LogPanel, OnStage: true, Legend: "each process's latest deliveries, in order, colored by sender"}},
+	Panels: []engine.Panel{{Name: "delivered", Kind: engine.LogPanel, Widget: engine.LogWidget, OnStage: true,
+		Legend: "each process's latest deliveries, in order, colored by sender"}},
 }

@@ -23,10 +23,7 @@ func (p *process) View(v *engine.View) {
 	v.Field("broadcast", p.sent)
 	v.Field("delivered", p.count)
 	v.Field("held back", len(p.holdBack))
-	row := v.Row("delivered")
-	for _, m := range p.log {
-		row.Cell(m.Value, m.Epoch(), engine.Committed)
-	}
+	v.Widget(p.drawLog(new(engine.Card)))
 }
 
 // tag is what the algorithm's delivery rule reads in a message.
@@ -73,10 +70,16 @@ func (p *process) draw(c *engine.Card) {
 		h := &p.holdBack[i]
 		queue.Row(h.Value, p.tag(h)).Cells[0].Mark = engine.Doubtful
 	}
+	p.drawLog(c)
+}
+
+// drawLog draws the latest deliveries, for the stage and the panel.
+func (p *process) drawLog(c *engine.Card) *engine.Widget {
 	log, first := c.Log(1, "delivery"), p.count-len(p.log)
-	log.Chars = 5
+	log.Chars, log.Panel, log.PanelTail = 5, "delivered", len(p.log)
 	log.Entries("delivered", first, p.count, func(i int) engine.Cell {
 		m := p.log[i-first]
 		return engine.Cell{Text: engine.Plain(m.Value), Epoch: m.Epoch(), Mark: engine.Committed}
 	})
+	return log
 }

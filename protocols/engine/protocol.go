@@ -345,6 +345,9 @@ type Panel struct {
 
 	// OnStage says that the Stage shows the same data, so a figure that shows the stage leaves the panel out.
 	OnStage bool
+	// Widget says that [View.Widget] derives the rows from the stage's widgets of this kind whose Panel is Name. A log
+	// panel takes a log or a numbered grid, a table panel takes facts, a table or blocks, and a queue panel takes a queue.
+	Widget WidgetKind
 	// ZeroBased numbers the columns of a log from 0, as Kafka numbers offsets. A cell's At still counts from 1.
 	ZeroBased bool
 	// MixedUnits says that the accounts of a ledger count different things, so it shows no total.

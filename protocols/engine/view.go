@@ -147,7 +147,7 @@ func (v *View) In(scope string, sub Viewer) {
 	v.scope = was
 }
 
-// Row adds a row to a declared panel and returns it to be filled.
+// Row adds a row to a declared panel and returns it to be filled. For data that the stage shows too, use [View.Widget].
 func (v *View) Row(panel string) *Row {
 	r := &Row{Panel: panel}
 	if !v.brief {

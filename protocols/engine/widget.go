@@ -34,6 +34,11 @@ type Widget struct {
 	// Chars is the number of characters that a cell, a fact's value or a line of a tree has room for. 0 is a default that suits short text.
 	Chars int
 
+	// Panel names the panel that repeats the widget, if any: see [View.Widget].
+	Panel string
+	// PanelTail is how many of a log's last entries that panel shows; 0 means 24.
+	PanelTail int
+
 	Columns []Column
 	Lines   []*Line
 

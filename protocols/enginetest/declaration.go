@@ -45,6 +45,7 @@ func (s *suite) declaration() []string {
 	}
 	s.commandsCanBeWritten(&f)
 	s.waivedInvariantsExist(&f, w)
+	s.panelsHaveTheirWidgets(&f, w)
 	return f.all
 }
 

@@ -9,7 +9,7 @@ import (
 
 // replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
 func replicatedLog() *replog.Engine {
-	return &replog.Engine{Words: replog.Paxos(), Log: describeLog, Write: describeWrite,
+	return &replog.Engine{Words: replog.Paxos(), Panel: panelSlots, Log: describeLog, Write: describeWrite,
 		Timed: func(params any) bool { return params.(Params).Timers }}
 }
 
@@ -27,7 +27,14 @@ func describeLog(n engine.Node) *replog.Log {
 		}
 		return replog.Tally{Text: engine.Sprint("% of %", some.size(), s.members), Need: strconv.Itoa(s.members/2 + 1), Majority: s.majority(some)}
 	}
-	return &replog.Log{Last: s.last(), Commit: s.known, At: s.describeSlot, Count: count, Votes: count(s.promises.has)}
+	log := s.shownLog()
+	log.Count, log.Votes = count, count(s.promises.has)
+	return log
+}
+
+// shownLog describes the entries, for the stage and the panel.
+func (s *server) shownLog() *replog.Log {
+	return &replog.Log{Last: s.last(), Commit: s.known, At: s.describeSlot}
 }
 
 func (s *server) describeSlot(number int) replog.Entry {

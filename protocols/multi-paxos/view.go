@@ -12,9 +12,6 @@ const (
 	panelSlots = "slots"
 )
 
-// cellsMax is the number of most recent slots that the panel shows per server.
-const cellsMax = 48
-
 func statuses() []engine.Status {
 	return []engine.Status{
 		{Name: statusLeader, Shape: engine.Double, Means: "proposes a value for each slot (phase 2)", AtOnce: true},
@@ -38,7 +35,8 @@ func kinds() []engine.Kind {
 }
 
 func panels() []engine.Panel {
-	return []engine.Panel{{Name: panelSlots, Kind: engine.LogPanel, Legend: "filled slots are known to be chosen; color shows the ballot in which the value was accepted", OnStage: true}}
+	return []engine.Panel{{Name: panelSlots, Kind: engine.LogPanel, Widget: engine.GridWidget, OnStage: true,
+		Legend: "filled slots are known to be chosen; color shows the ballot in which the value was accepted"}}
 }
 
 func spans() []engine.Span {
@@ -71,16 +69,5 @@ func (s *server) View(v *engine.View) {
 	v.Field("promised ballot", s.ballot)
 	v.Field("last slot", s.last())
 	v.Field("chosen up to", s.known)
-	row := v.Row(panelSlots)
-	for i := max(1, s.last()-cellsMax+1); i <= s.last(); i++ {
-		x := s.log[i-1]
-		mark := engine.Unmarked
-		if x.chosen {
-			mark = engine.Committed
-		} else if x.ballot == 0 {
-			continue // a gap
-		}
-		row.Cells = append(row.Cells, engine.Cell{Text: label(x.value), Epoch: int64(x.ballot), Mark: mark, At: i})
-	}
-	row.Bar = s.known
+	s.shownLog().View(v, panelSlots)
 }

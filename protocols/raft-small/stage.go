@@ -9,7 +9,7 @@ import (
 
 // replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
 func replicatedLog() *replog.Engine {
-	return &replog.Engine{Words: replog.Raft(), Log: describeLog, Write: describeWrite,
+	return &replog.Engine{Words: replog.Raft(), Panel: panelLogs, Log: describeLog, Write: describeWrite,
 		Timed: func(params any) bool { return params.(Params).Timers }}
 }
 
@@ -22,7 +22,8 @@ func describeLog(n engine.Node) *replog.Log {
 	tally := func(some set) replog.Tally {
 		return replog.Tally{Text: config.count(some), Need: config.need(), Majority: config.agree(some)}
 	}
-	log := &replog.Log{Last: s.last(), Commit: s.commit, At: s.describeEntry, Votes: tally(s.votes), Deferred: s.deferred}
+	log := s.shownLog()
+	log.Votes, log.Deferred = tally(s.votes), s.deferred
 	log.Count = func(in func(engine.NodeID) bool) replog.Tally {
 		return tally(setOf(slices.DeleteFunc(config.all().ids(), func(id engine.NodeID) bool { return !in(id) })))
 	}
@@ -35,6 +36,11 @@ func describeLog(n engine.Node) *replog.Log {
 		}
 	}
 	return log
+}
+
+// shownLog describes the entries, for the stage and the panel.
+func (s *server) shownLog() *replog.Log {
+	return &replog.Log{Last: s.last(), Commit: s.commit, At: s.describeEntry}
 }
 
 func (s *server) describeEntry(index int) replog.Entry {

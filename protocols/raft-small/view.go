@@ -12,9 +12,6 @@ const (
 	panelLogs = "logs"
 )
 
-// cellsMax is how many entries the panel shows of one server at most: the last ones.
-const cellsMax = 48
-
 func statuses() []engine.Status {
 	return []engine.Status{
 		{Name: statusLeader, Shape: engine.Double, Means: "appends values to the log and replicates them", AtOnce: true},
@@ -25,7 +22,8 @@ func statuses() []engine.Status {
 }
 
 func panels() []engine.Panel {
-	return []engine.Panel{{Name: panelLogs, Kind: engine.LogPanel, Legend: "filled entries are known to be committed; color shows the entry's term", OnStage: true}}
+	return []engine.Panel{{Name: panelLogs, Kind: engine.LogPanel, Widget: engine.GridWidget, OnStage: true,
+		Legend: "filled entries are known to be committed; color shows the entry's term"}}
 }
 
 func spans() []engine.Span {
@@ -74,17 +72,5 @@ func (s *server) View(v *engine.View) {
 	if n := len(s.pending); n > 0 {
 		v.Field("pending operations", n)
 	}
-	s.viewLog(v.Row(panelLogs))
-}
-
-func (s *server) viewLog(row *engine.Row) {
-	for i := max(1, s.last()-cellsMax+1); i <= s.last(); i++ {
-		e := s.log[i-1]
-		mark := engine.Unmarked
-		if i <= s.commit {
-			mark = engine.Committed
-		}
-		row.Cells = append(row.Cells, engine.Cell{Text: e.label(), Epoch: int64(e.Term), Mark: mark, At: i})
-	}
-	row.Bar = s.commit
+	s.shownLog().View(v, panelLogs)
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
 )
 
 func (c *cluster) look(id string) engine.Picture { return engine.Look(c.server(id), false) }
@@ -60,7 +61,7 @@ func TestAPictureOfALongLogIsBounded(t *testing.T) {
 		c.do(fmt.Sprintf("command n1 propose value=v%d", i))
 	}
 	row := c.look("n1").Rows[0]
-	if len(row.Cells) != cellsMax || row.Cells[0].At != 101-cellsMax+1 || row.Cells[cellsMax-1].Text != "v99" {
+	if len(row.Cells) != replog.PanelTail || row.Cells[0].At != 101-replog.PanelTail+1 || row.Cells[replog.PanelTail-1].Text != "v99" {
 		t.Errorf("%d cells, from %d to %s", len(row.Cells), row.Cells[0].At, row.Cells[len(row.Cells)-1].Text)
 	}
 }

@@ -109,8 +109,9 @@ func (s *Server) CopyCanon(dst any) { dst.(*Server).own = s.own.Clone().(*server
 
 // Parts returns the declarations and goals that a host protocol must include.
 func Parts() engine.Protocol {
-	own := goals()
-	return engine.Protocol{Messages: messages(), Timers: slices.Concat(timers(), leases()), Facts: facts(), Kinds: kindsOfServers(), Epoch: epoch, Statuses: statusesOfServers(), Panels: panels()[:1],
+	own, logs := goals(), panels()[:1]
+	logs[0].Widget = "" // the host draws its own stage
+	return engine.Protocol{Messages: messages(), Timers: slices.Concat(timers(), leases()), Facts: facts(), Kinds: kindsOfServers(), Epoch: epoch, Statuses: statusesOfServers(), Panels: logs,
 		Invariants: invariants(), Monitors: monitors(), Spans: spans(),
 		Goals: slices.DeleteFunc(own, func(g engine.Goal) bool { return !slices.Contains(hosted, g.Name) })}
 }

@@ -11,7 +11,7 @@ import (
 
 // replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
 func replicatedLog() *replog.Engine {
-	return &replog.Engine{Words: replog.Raft(), Log: describeLog, Write: describeWrite, Client: describeClient,
+	return &replog.Engine{Words: replog.Raft(), Panel: panelLogs, Log: describeLog, Write: describeWrite, Client: describeClient,
 		Timed: func(params any) bool { return params.(Params).Timers != timersNone }}
 }
 
@@ -20,7 +20,7 @@ func describeLog(n engine.Node) *replog.Log {
 	if s == nil || s.rn == nil {
 		return nil
 	}
-	log := &replog.Log{Snapshot: int(s.log.begin()), Last: int(s.log.last()), Commit: int(s.raft.committed()), At: s.describeEntry}
+	log := s.shownLog()
 	log.Count = func(in func(engine.NodeID) bool) replog.Tally {
 		return s.tally(func(id uint64) bool { return in(serverID(id)) }).describe()
 	}
@@ -37,6 +37,11 @@ func describeLog(n engine.Node) *replog.Log {
 		}
 	}
 	return log
+}
+
+// shownLog describes the entries, for the stage and the panel.
+func (s *server) shownLog() *replog.Log {
+	return &replog.Log{Snapshot: int(s.log.begin()), Last: int(s.log.last()), Commit: int(s.raft.committed()), At: s.describeEntry}
 }
 
 // describe returns no majority for a server that knows no voters.

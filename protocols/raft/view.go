@@ -27,11 +27,8 @@ const (
 	panelStore = "store"
 )
 
-// What a panel shows at most of one server.
-const (
-	cellsMax = 48
-	keysMax  = 24
-)
+// keysMax is the most keys that the store panel shows of one server.
+const keysMax = 24
 
 func statuses() []engine.Status {
 	return append(statusesOfServers(),
@@ -53,7 +50,8 @@ func statusesOfServers() []engine.Status {
 
 func panels() []engine.Panel {
 	return []engine.Panel{
-		{Name: panelLogs, Kind: engine.LogPanel, Legend: "filled entries are committed; color shows the entry's term", OnStage: true},
+		{Name: panelLogs, Kind: engine.LogPanel, Widget: engine.GridWidget, OnStage: true,
+			Legend: "filled entries are committed; color shows the entry's term"},
 		{Name: panelStore, Kind: engine.TablePanel, Legend: "each server's key-value state machine"},
 	}
 }
@@ -97,7 +95,7 @@ func (s *server) View(v *engine.View) {
 	}
 	s.viewFields(v)
 	s.viewClock(v)
-	s.viewLog(v.Row(panelLogs))
+	s.shownLog().View(v, panelLogs)
 	if !s.hosted {
 		s.viewStore(v.Row(panelStore))
 	}
@@ -200,27 +198,6 @@ func (s *server) viewClock(v *engine.View) {
 	case s.promotable():
 		v.Clock("election", tick{}, s.ticks(r.electionElapsed()), s.ticks(r.randomized()))
 	}
-}
-
-func (s *server) viewLog(row *engine.Row) {
-	begin := s.log.begin()
-	first := begin + 1
-	if begin > 0 {
-		row.Cells = append(row.Cells, engine.Cell{Text: "snapshot", Epoch: int64(s.log.at(begin).Term), Mark: engine.Committed, At: int(begin)})
-	}
-	if last := s.log.last(); last-begin > cellsMax {
-		first = last - cellsMax + 1
-	}
-	commit := s.raft.committed()
-	for i := first; i <= s.log.last(); i++ {
-		e := s.log.at(i)
-		mark := engine.Unmarked
-		if i <= commit {
-			mark = engine.Committed
-		}
-		row.Cells = append(row.Cells, engine.Cell{Text: entryLabel(e), Epoch: int64(e.Term), Mark: mark, At: int(i)})
-	}
-	row.Bar = int(commit)
 }
 
 func (s *server) viewStore(row *engine.Row) {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
 	"quorumlab/protocols/sim"
 )
 
@@ -116,7 +117,7 @@ func TestAPictureOfALongLogIsBounded(t *testing.T) {
 	}
 	p := c.look("n1")
 	log, store := rowOf(p, panelLogs), rowOf(p, panelStore)
-	if len(log.Cells) != cellsMax || log.Cells[cellsMax-1].At != 201 || log.Cells[0].At != 201-cellsMax+1 {
+	if len(log.Cells) != replog.PanelTail || log.Cells[replog.PanelTail-1].At != 201 || log.Cells[0].At != 201-replog.PanelTail+1 {
 		t.Errorf("%d cells, from %d", len(log.Cells), log.Cells[0].At)
 	}
 	if len(store.Cells) != keysMax+1 || store.Cells[keysMax].Text != "and 176 more" || store.Cells[0].Text != "k000=0" {

@@ -36,7 +36,8 @@ var Protocol = engine.Protocol{
 	Layout:   engine.Ring,
 	Statuses: append(register.Statuses(), engine.Status{Name: "ready", Shape: engine.Circle, Means: "a server that is ready for requests"}),
 	Kinds:    register.Kinds(),
-	Panels:   []engine.Panel{{Name: "copies", Kind: engine.TablePanel, OnStage: true, Legend: "each server’s value"}},
+	Panels: []engine.Panel{{Name: "copies", Kind: engine.TablePanel, Widget: engine.FactsWidget, OnStage: true,
+		Legend: "each server’s value"}},
 }
 
 // A server keeps one value.
@@ -67,5 +68,7 @@ func (s *server) Stored() string { return s.value }
 func (s *server) View(v *engine.View) {
 	v.Status("ready")
 	v.Field("value", register.Text(s.value))
-	v.Row("copies").Cell(register.Text(s.value), 0, engine.Unmarked)
+	if !v.Brief() {
+		v.Widget(s.drawCopy(new(engine.Card)))
+	}
 }

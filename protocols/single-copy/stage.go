@@ -23,10 +23,17 @@ func stage(s *engine.Scene) {
 		if group != nil {
 			c.In(group)
 		}
-		c.Facts().Chars = registerstage.ValueChars
-		if value := c.Fact("value", "%", register.Text(n.value)); n.value != "" {
-			value.Mark = engine.Committed
+		if facts := n.drawCopy(c); n.value != "" {
+			facts.Lines[0].Cells[0].Mark = engine.Committed
 		}
 	}
 	s.Thumbnail = []engine.End{engine.AtName(registerstage.History)}
+}
+
+// drawCopy draws the server's value, for the stage and the panel.
+func (s *server) drawCopy(c *engine.Card) *engine.Widget {
+	facts := c.Facts()
+	facts.Chars, facts.Panel = registerstage.ValueChars, "copies"
+	c.Fact("value", "%", register.Text(s.value))
+	return facts
 }

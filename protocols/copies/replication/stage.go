@@ -89,21 +89,10 @@ func (n *server) draw(s *engine.Scene, newest *server, lost map[write]bool) *eng
 	if storecard.Wiped(&s.Snapshot, n.ID) {
 		records = nil
 	}
-	log := c.Log(1, "record")
-	log.Label, log.Chars = "next ack", 7
-	line := log.Entries("log", 1, len(records)+1, func(at int) engine.Cell {
-		r := &records[at-1]
-		cell := engine.Cell{Text: r.text(), Epoch: int64(n.history.epochAt(at - 1).Number)}
-		if lost[r.write()] {
-			cell.Mark = engine.Lost
-		} else if at <= n.applied {
-			cell.Mark = engine.Committed
-		}
-		return cell
-	})
+	line := n.drawLog(c, records, lost).Lines[0]
 	line.Note = engine.Sprint("epoch %", n.epoch().Number)
-	if n.isLeader() {
-		line.Bar = min(n.committed, len(records)) + 1
+	if line.Bar = min(line.Bar, line.Length); !n.isLeader() {
+		line.Bar = -1
 	}
 	if n == newest && len(lost) > 0 {
 		line.Gone = n.gone(s)
@@ -121,6 +110,24 @@ func (n *server) draw(s *engine.Scene, newest *server, lost map[write]bool) *eng
 		}
 	}
 	return c.NodeStatus()
+}
+
+// drawLog draws the server's records, for the stage and the panel.
+func (n *server) drawLog(c *engine.Card, records []Record, lost map[write]bool) *engine.Widget {
+	log := c.Log(1, "record")
+	log.Label, log.Chars, log.Panel, log.PanelTail = "next ack", 7, panelLog, maxCells
+	line := log.Entries("log", 1, len(records)+1, func(at int) engine.Cell {
+		r := &records[at-1]
+		cell := engine.Cell{Text: r.text(), Epoch: int64(n.history.epochAt(at - 1).Number)}
+		if lost[r.write()] {
+			cell.Mark = engine.Lost
+		} else if at <= n.applied {
+			cell.Mark = engine.Committed
+		}
+		return cell
+	})
+	line.Bar = n.committed + 1
+	return log
 }
 
 // gone returns the lost writes. Each is placed at the first failover after its client's last surviving write.

@@ -8,7 +8,7 @@ import (
 const panelLog = "log"
 
 func panels() []engine.Panel {
-	return []engine.Panel{{Name: panelLog, Kind: engine.LogPanel, OnStage: true,
+	return []engine.Panel{{Name: panelLog, Kind: engine.LogPanel, Widget: engine.LogWidget, OnStage: true,
 		Legend: "filled: applied and visible to reads; left of the line: acknowledged by the leader"}}
 }
 
@@ -98,16 +98,7 @@ func (n *server) View(v *engine.View) {
 	if len(n.waiting) > 0 {
 		v.Field("waiting reads", len(n.waiting))
 	}
-	row := v.Row(panelLog)
-	row.Bar = n.committed
-	for at := max(0, len(n.log)-maxCells); at < len(n.log); at++ {
-		mark := engine.Unmarked
-		if at < n.applied {
-			mark = engine.Committed
-		}
-		row.Cell(n.log[at].Key+"="+n.log[at].Value, int64(n.history.epochAt(at).Number), mark)
-		row.Cells[len(row.Cells)-1].At = at + 1
-	}
+	v.Widget(n.drawLog(new(engine.Card), n.log, nil))
 }
 
 // View shows the monitor.

@@ -39,6 +39,8 @@ func Paxos() Words {
 // lead, and its shape is a diamond while they campaign.
 type Engine struct {
 	Words
+	// Panel names the panel that repeats the logs: see [Log.View].
+	Panel string
 	// Log describes a server, or returns nil if it has not started.
 	Log func(engine.Node) *Log
 	// Write returns the text of the entry that a command asks for, or "" if the command is not a write.

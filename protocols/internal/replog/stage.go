@@ -98,6 +98,7 @@ func (c *cluster) drawLogs(card *engine.Card, discarded *discard) {
 		chars++
 	}
 	grid := card.NumberedGrid(len(c.servers), c.Index, chars)
+	grid.Panel = c.Panel
 	if grid.Tall, grid.Keep = tall, c.firstConflict(); grid.Keep == 0 && discarded != nil {
 		grid.Keep = discarded.index
 	}
@@ -111,10 +112,7 @@ func (c *cluster) drawLogs(card *engine.Card, discarded *discard) {
 		grid.Totals = append(grid.Totals, engine.Chip{Text: "match", Note: "at " + l.ID.String(), Epoch: l.Epoch})
 	}
 	for _, x := range c.servers {
-		line := grid.Numbered(x.ID.String(), max(1, x.Snapshot), x.Last+1, func(i int) engine.Chip { return c.chip(x, i, tall, bare) })
-		if x.Commit > 0 {
-			line.Bar = x.Commit + 1
-		}
+		line := x.draw(grid, x.ID.String(), func(i int) engine.Chip { return c.chip(x, i, tall, bare) })
 		if x.leads() {
 			line.Epoch = x.Epoch
 		}
@@ -157,15 +155,13 @@ func shortText(e Entry, index int) string {
 
 func (c *cluster) chip(x *server, index int, tall, bare bool) engine.Chip {
 	e := x.At(index)
-	chip := engine.Chip{Text: shortText(e, index), Epoch: int64(e.Epoch)}
-	if e.Committed {
-		chip.Mark = engine.Committed
+	chip := x.fullChip(e, index)
+	if index == x.Snapshot {
+		chip.Note = engine.Sprint("1–%", index)
+		return chip
 	}
-	switch {
-	case index == x.Snapshot:
-		chip.Text, chip.Note, chip.Mark = "snapshot", engine.Sprint("1–%", index), engine.Committed
-	case e.Text == "":
-		chip.Mark = engine.Missing
+	switch chip.Text = shortText(e, index); {
+	case e.Text == "": // a gap
 	case bare && (e.Text == NoOp || isFiller(e, index)):
 		chip.Text = engine.Sprint("%", e.Epoch)
 	case e.Epoch == 0: // learned from another server, and never accepted here

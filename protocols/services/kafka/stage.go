@@ -99,8 +99,7 @@ func (s *topicScene) controller(id engine.NodeID) {
 func (s *topicScene) broker(n *broker) *engine.Card {
 	c := s.Card(n.ID, "Broker", engine.DatabaseIcon, 1)
 	hosted := s.hostedBy(n)
-	log := c.Log(max(1, min(len(hosted), maxStripsPerBroker)), "offset")
-	log.Label = "HW"
+	log := logWidget(c, max(1, min(len(hosted), maxStripsPerBroker)))
 	var leads []string
 	for _, i := range hosted {
 		r := &replica{Partition: s.metadata.Partitions[i]} // until the broker has the metadata
@@ -207,19 +206,7 @@ func (s *topicScene) placeLostRecords() {
 
 // replica adds the log of partition i to a broker's card.
 func (s *topicScene) replica(log *engine.Widget, n *broker, i int, r *replica) *engine.Line {
-	isLost := func(at int) func(engine.Cell) bool {
-		return func(c engine.Cell) bool { return c.At == at && c.Text == r.log[at].Value }
-	}
-	line := log.Entries(stripName(i), 0, len(r.log), func(at int) engine.Cell {
-		c := engine.Cell{Text: r.log[at].Value, Epoch: int64(r.log[at].LeaderEpoch)}
-		if slices.ContainsFunc(s.lost[i], isLost(at)) {
-			c.Mark = engine.Lost
-		} else if at < r.hw {
-			c.Mark = engine.Committed
-		}
-		return c
-	})
-	line.Bar = r.hw
+	line := r.draw(log, stripName(i), s.lost[i])
 	current := &s.metadata.Partitions[i]
 	switch {
 	case r.Leader.ID == n.ID && (current.Leader.ID == n.ID || !s.Member(n.ID).Down):
@@ -233,7 +220,7 @@ func (s *topicScene) replica(log *engine.Widget, n *broker, i int, r *replica) *
 		return line
 	}
 	for _, c := range s.lost[i] {
-		if c.At >= len(r.log) || !isLost(c.At)(c) {
+		if !r.hasRecord(c) {
 			line.Gone = append(line.Gone, c)
 		}
 	}
@@ -293,4 +280,31 @@ func (s *topicScene) replication() {
 		s.Link(engine.At(id), engine.AtName("Topic"), engine.ControlLink, "").State = engine.QuietLink
 	}
 	s.Link(engine.AtName("Topic"), engine.AtName("Topic"), engine.PeerLink, "").State = engine.QuietLink
+}
+
+// logWidget adds room for a broker's replicas.
+func logWidget(c *engine.Card, height int) *engine.Widget {
+	log := c.Log(height, "offset")
+	log.Label, log.Panel = "HW", panelLog
+	return log
+}
+
+// draw adds the replica's records to a log, for the stage and the panel.
+func (r *replica) draw(log *engine.Widget, name string, lost []engine.Cell) *engine.Line {
+	line := log.Entries(name, 0, len(r.log), func(at int) engine.Cell {
+		c := engine.Cell{Text: r.log[at].Value, Epoch: int64(r.log[at].LeaderEpoch)}
+		if slices.ContainsFunc(lost, func(l engine.Cell) bool { return l.At == at && r.hasRecord(l) }) {
+			c.Mark = engine.Lost
+		} else if at < r.hw {
+			c.Mark = engine.Committed
+		}
+		return c
+	})
+	line.Bar = r.hw
+	return line
+}
+
+// hasRecord reports whether the replica has a cell's record, at the cell's offset.
+func (r *replica) hasRecord(c engine.Cell) bool {
+	return c.At < len(r.log) && c.Text == r.log[c.At].Value
 }

@@ -15,7 +15,8 @@ const (
 
 func panels() []engine.Panel {
 	return []engine.Panel{
-		{Name: panelLog, Kind: engine.LogPanel, OnStage: true, ZeroBased: true, Legend: "records in offset order; the line is the high watermark, and records before it are on every in-sync replica"},
+		{Name: panelLog, Kind: engine.LogPanel, Widget: engine.LogWidget, OnStage: true, ZeroBased: true,
+			Legend: "records in offset order; the line is the high watermark, and records before it are on every in-sync replica"},
 		{Name: panelAssignment, Kind: engine.TablePanel, OnStage: true, Legend: "each consumer’s assigned partitions and its position in them"},
 	}
 }
@@ -100,25 +101,21 @@ func (n *broker) View(v *engine.View) {
 		return
 	}
 	v.Fieldf("metadata", "up to offset %", n.offset)
+	log, many := logWidget(new(engine.Card), len(n.replicas)), len(n.replicas) > maxFullPartitions
+	if log.PanelTail = maxCells; many {
+		log.PanelTail /= 2
+	}
 	for i := range n.replicas {
 		r := &n.replicas[i]
 		if !slices.Contains(r.Replicas, n.ID) {
 			continue
 		}
 		v.Fieldf("partition "+strconv.Itoa(i), "log end offset %, high watermark %, leader %, ISR %", len(r.log), r.hw, r.Leader.name(), joinIDs(r.ISR))
-		cells := maxCells
-		if len(n.replicas) > maxFullPartitions {
-			if len(r.log) == 0 || r.Leader.ID != n.ID {
-				continue
-			}
-			cells /= 2
+		if !many || len(r.log) > 0 && r.Leader.ID == n.ID {
+			r.draw(log, n.ID.String()+" p"+strconv.Itoa(i), nil)
 		}
-		row := v.Row(panelLog)
-		if len(n.replicas) > 1 {
-			row.Name = n.ID.String() + " p" + strconv.Itoa(i)
-		}
-		r.view(row, cells)
 	}
+	v.Widget(log)
 }
 
 func (n *broker) status() string {
@@ -143,18 +140,6 @@ const maxFullPartitions = 3
 
 // maxCells is how many of a replica's latest records the log panel shows.
 const maxCells = 12
-
-func (r *replica) view(row *engine.Row, cells int) {
-	row.Bar = r.hw
-	for at := max(0, len(r.log)-cells); at < len(r.log); at++ {
-		mark := engine.Unmarked
-		if at < r.hw {
-			mark = engine.Committed
-		}
-		row.Cell(r.log[at].Value, int64(r.log[at].LeaderEpoch), mark)
-		row.Cells[len(row.Cells)-1].At = at + 1
-	}
-}
 
 // View draws the controller with each partition's leader and ISR.
 func (n *controller) View(v *engine.View) {
