@@ -101,7 +101,8 @@ $(MODULES): web/package.json web/package-lock.json $(OTHER_NODE) | need-go need-
 
 other-node:
 
-generate: ## regenerate the Go code for the page templates (it is committed, so building needs no templ)
+generate: ## regenerate the committed code: the bridge's encoders and TypeScript types, and the page templates
+	$(GO) run ./wasm/internal/schema/gen
 	$(GO) tool templ generate -path server/pages
 	@touch $(GENERATED)
 
@@ -166,6 +167,7 @@ test-real: | need-go ## check the runner of make real, and run one short scenari
 
 check: vet lint ## run the static checks: types, go vet, formatting, stale generated code and linters
 	$(GO) test -vet=off -run TestTheGoCodeOfEachTemplate ./server/pages
+	$(GO) test -vet=off -run TestTheGeneratedCodeIsCurrent ./wasm/internal/schema/gen
 
 lint: staticcheck oxlint ## run staticcheck and type-aware oxlint on lines changed since the first release
 
@@ -221,7 +223,6 @@ screenshots: build chromium ## capture every page and state at 1440, 768 and 360
 test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout shift, challenges, class plans, embeds and label overlap (alias: looks)
 	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits|TestTwoPeopleCause|TestARoomOfEachFamily|TestScenariosRunAlike' ./web/browsertest -args -every
 	$(GO) test -timeout 0 -run ShareATable ./web/crosstest -args -every
-	$(GO) test -timeout 0 ./lessons/labs -args -every 1 -effort 100 -secrets 20
 	$(GO) test -timeout 0 -run TestNoWordCovers ./web/drawtest -args -every
 
 size: $(ASSETS) ## report download sizes; fails 3% above a baseline, or above a ceiling (store new baselines: RECORD=1)
@@ -262,6 +263,7 @@ test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1
 	$(GO) test -timeout 0 -run NoOrderOfEvents ./protocols/members/zookeeper -args -every
 	$(GO) test -timeout 0 -run NoRandomRun ./protocols/stores/dynamo ./protocols/stores/espresso ./protocols/stores/s3 ./protocols/stores/voldemort -args -runs 300
 	$(GO) test -timeout 0 -run 'Mistakes|SoundDesigns|Mutants' ./protocols/compose/exercise -args -seeds 50 -sweep 100
+	$(GO) test -timeout 0 ./lessons/labs -args -every 1 -effort 100 -secrets 20
 	$(GO) test -timeout 0 -run ByChance ./lessons -args -every
 	$(GO) test -timeout 0 -run 'EachScenario|TheModuleSearches|EachKnownMistake' ./wasm -args -every
 	$(GO) test -timeout 0 -run AnotherPlatform ./server/clonetest -args -every

@@ -6,6 +6,8 @@ import (
 	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
 // attempt is a session that tries a challenge of a room. body has deeds of before, which are done again.
@@ -55,19 +57,15 @@ func (b *Bridge) attempt(args []string, body string) (*session, error) {
 	return s, nil
 }
 
-// deeds are the members of a branch entry that shows an attempt to all.
-func (s *session) deeds(d *doc) error {
+// Deeds are the members of a branch entry that shows an attempt to all.
+func (s *session) Deeds(*schema.Request) (*schema.Deeds, error) {
 	e := s.shows
 	if e == nil {
-		return errors.New("deeds: this session is not an attempt at a room's challenge")
+		return nil, errors.New("deeds: this session is not an attempt at a room's challenge")
 	}
-	d.kint("from", int64(e.From))
-	d.kat("at", *e.At)
-	d.kint("upto", int64(e.Upto))
-	d.klist("acts", func() {
-		for _, a := range s.own(s.rec.Head()) {
-			d.str("at " + a.At.String() + " " + sim.Line(a.Action))
-		}
-	})
-	return nil
+	deeds := &schema.Deeds{From: e.From, At: convert.At(*e.At), Upto: e.Upto}
+	for _, a := range s.own(s.rec.Head()) {
+		deeds.Acts = append(deeds.Acts, "at "+a.At.String()+" "+sim.Line(a.Action))
+	}
+	return deeds, nil
 }

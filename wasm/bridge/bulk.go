@@ -8,6 +8,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/schema"
 )
 
 const (
@@ -18,8 +19,8 @@ const (
 
 // A summarizer reports a run with bulk traffic (engine.Kind.Bulk) to the page as per-interval summaries.
 type summarizer interface {
-	// events writes the events in (after, to], individually or summarized.
-	events(d *doc, after, to int)
+	// events returns the events in (after, to], individually or summarized.
+	events(after, to int) []schema.RunEvent
 	// reopen retracts a partly reported interval, so that its totals don't depend on how responses were split.
 	reopen()
 	// whole returns the last event up to k that is not inside a summarized interval's report.
@@ -118,28 +119,27 @@ func (m *bulkSummarizer) reopen() {
 	}
 }
 
-func (m *bulkSummarizer) events(d *doc, after, to int) {
+func (m *bulkSummarizer) events(after, to int) (events []schema.RunEvent) {
 	trace, ops := m.s.rec.Trace(), m.turns(sim.EventID(after), sim.EventID(to))
 	if m.s.statuses == nil {
 		m.s.statuses = map[int32]status{}
 	}
-	d.klist("events", func() {
-		for k := sim.EventID(after) + 1; int(k) <= to; k++ {
-			at := trace.Event(k).At
-			if !m.sums(at) {
-				m.statusChanged(k)
-				m.s.event(d, k, ops.turns)
-				d.close('}')
-				continue
-			}
-			m.s.before = maps.Clone(m.s.statuses)
-			from := k
-			for int(k) < to && trace.Event(k+1).At/interval == at/interval {
-				k++
-			}
-			m.interval(d, from, k, ops)
+	for k := sim.EventID(after) + 1; int(k) <= to; k++ {
+		at := trace.Event(k).At
+		if !m.sums(at) {
+			m.statusChanged(k)
+			events = append(events, schema.RunEvent{})
+			m.s.event(&events[len(events)-1], k, ops.turns)
+			continue
 		}
-	})
+		m.s.before = maps.Clone(m.s.statuses)
+		from := k
+		for int(k) < to && trace.Event(k+1).At/interval == at/interval {
+			k++
+		}
+		events = m.interval(events, from, k, ops)
+	}
+	return events
 }
 
 // statusChanged records an event's status, and reports whether it differs from the one last reported.
@@ -156,9 +156,9 @@ func (m *bulkSummarizer) statusChanged(k sim.EventID) (some bool) {
 	return some
 }
 
-// interval writes the events from..to, which lie in one interval. It reports individually the non-bulk events, each node's last
+// interval appends the events from..to, which lie in one interval. It reports individually the non-bulk events, each node's last
 // status change and the first few narrated events. The last event carries the totals.
-func (m *bulkSummarizer) interval(d *doc, from, to sim.EventID, ops bulkOps) {
+func (m *bulkSummarizer) interval(events []schema.RunEvent, from, to sim.EventID, ops bulkOps) []schema.RunEvent {
 	trace := m.s.rec.Trace()
 	last := map[int32]sim.EventID{} // by node, the last event that showed a status
 	for k := from; k <= to; k++ {
@@ -185,24 +185,23 @@ func (m *bulkSummarizer) interval(d *doc, from, to sim.EventID, ops bulkOps) {
 		if !single && k < to {
 			continue
 		}
+		var out schema.RunEvent
 		if single {
-			m.s.event(d, k, turns{ops.calls, ops.answers, m})
+			m.s.event(&out, k, turns{ops.calls, ops.answers, m})
 		} else {
-			d.open('{')
-			d.kint("t", int64(e.At))
-			d.kstr("k", "many")
-			d.kstr("n", "")
+			out.T, out.Kind = e.At, "many"
 			// An aside does not replace the narration on screen.
-			d.kstrings("asides", []string{say.Count(sumOf(flows), "message", "messages") + " sent in this 100 ms interval."})
+			out.Asides = []string{say.Count(sumOf(flows), "message", "messages") + " sent in this 100 ms interval."}
 		}
 		if k > told+1 {
-			d.kint("e", int64(k))
+			out.Number = k
 		}
 		if told = k; k == to {
-			m.write(d, flows, ops.sums[e.At/interval])
+			out.IntervalTotals = m.totals(flows, ops.sums[e.At/interval])
 		}
-		d.close('}')
+		events = append(events, out)
 	}
+	return events
 }
 
 // single reports whether an event in a summarized interval must be reported individually.
@@ -292,32 +291,17 @@ func (m *bulkSummarizer) intent(x *sim.Effect) engine.Intent {
 	return p.IntentOf(body)
 }
 
-// write writes an interval's totals.
-func (m *bulkSummarizer) write(d *doc, flows []flow, asked []opCounts) {
-	w := m.s.rec.Head()
-	d.klist("flows", func() {
-		for i := range flows {
-			f := &flows[i]
-			d.list(func() {
-				d.str(w.Global().IDs[f.from].String())
-				d.str(f.to.String())
-				d.str(engine.KindOf(m.bulk[f.kind]))
-				d.str(string(f.intent))
-				d.int(int64(f.many))
-				d.int(int64(f.lost))
-			})
-		}
-	})
-	d.klist("asked", func() {
-		for _, a := range asked {
-			d.list(func() {
-				d.str(a.client.String())
-				for _, n := range a.counts {
-					d.int(int64(n))
-				}
-			})
-		}
-	})
+func (m *bulkSummarizer) totals(flows []flow, asked []opCounts) *schema.IntervalTotals {
+	ids, t := m.s.rec.Head().Global().IDs, &schema.IntervalTotals{Flows: make([]schema.Flow, len(flows))}
+	for i, f := range flows {
+		t.Flows[i] = schema.Flow{From: ids[f.from].String(), To: f.to.String(), Kind: engine.KindOf(m.bulk[f.kind]), Intent: f.intent,
+			Many: f.many, Lost: f.lost}
+	}
+	for _, a := range asked {
+		n := a.counts
+		t.Asked = append(t.Asked, schema.CallTotals{Client: a.client.String(), Interval: n[0], Made: n[1], Yes: n[2], No: n[3], Unsure: n[4]})
+	}
+	return t
 }
 
 // bulkOps are the calls and returns of operations, either by event or totaled by interval.

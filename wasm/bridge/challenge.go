@@ -2,31 +2,34 @@ package bridge
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
 var errNoChallenge = errors.New("judge: this session has no challenge")
 
-// setChallenge begins the session anew: at the moment at which a challenge begins, under its rules.
-func (s *session) setChallenge(d *doc, body string) error {
-	rules, err := challenge.Parse(s.script.Cluster.Protocol, body)
+// Challenge begins the session anew: at the moment at which a challenge begins, under its rules.
+func (s *session) Challenge(r *schema.Request) (*schema.Run, error) {
+	rules, err := challenge.Parse(s.script.Cluster.Protocol, r.Body)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	c, err := challenge.New(s.script, rules)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := s.undertake(c); err != nil {
-		return err
+		return nil, err
 	}
-	s.run(d, c.First())
-	return nil
+	return s.run(c.First()), nil
 }
 
 // undertake makes the session one that tries a challenge.
@@ -106,92 +109,79 @@ func (s *session) onward(w *sim.World, to func(sim.Position) bool) {
 }
 
 // standing tells what is left in a world, and how the goals stand there.
-func (s *session) standing(d *doc, w *sim.World) {
+func (s *session) standing(w *sim.World) *schema.Challenge {
 	c := s.challenge
 	if c == nil {
-		return
+		return nil
 	}
 	own := s.own(w)
-	d.key("challenge")
-	d.object(func() {
-		d.kint("from", int64(c.First()))
-		d.kint("until", int64(c.Until()))
-		locked := make([]string, len(c.Rules.Lock))
-		for i, id := range c.Rules.Lock {
-			locked[i] = id.String()
-		}
-		d.kstrings("locked", locked)
-		d.kint("did", int64(len(own)))
-		if n := c.Rules.ActionsLeft(own); n >= 0 {
-			d.kint("actions", int64(n))
-		}
-		d.klist("left", func() {
-			for _, l := range c.Rules.Left(own) {
-				d.object(func() {
-					d.kstr("verb", l.Verb)
-					d.kint("left", int64(l.Left))
-					d.kint("of", int64(l.Of))
-				})
-			}
-		})
-		d.klist("with", func() {
-			for _, with := range c.Rules.With {
-				for _, f := range with.Fields {
-					d.object(func() {
-						d.kstr("command", with.Command)
-						d.kstr("name", f.Name)
-						d.kstr("value", f.Value)
-					})
-				}
-			}
-		})
-		d.klist("goals", func() {
-			for _, g := range s.remaining(w).Stands(w) {
-				d.object(func() {
-					d.kint("line", int64(g.Line))
-					d.kstr("text", g.Text)
-					d.kbool("ok", g.OK)
-					d.kstr("got", g.Got)
-					d.kstr("near", g.Near)
-					d.kstr("met", g.Met)
-				})
-			}
-		})
-		if at := s.shown.reached; at > 0 && at <= w.Count() {
-			d.kint("reached", int64(at))
-		}
-	})
-}
-
-// judgeChallenge lets a fresh world judge what was done up to event k in the branch shown; k < 0 goes on with the trial at hand.
-// Where own is asked for, seeds that the reader has not seen are left to others, and what they need is told.
-func (s *session) judgeChallenge(d *doc, k int64, own bool, budget int) error {
-	if k >= 0 {
-		c := s.challenge
-		if c == nil {
-			return errNoChallenge
-		}
-		w, err := s.rec.Seek(sim.EventID(k))
-		if err != nil {
-			return err
-		}
-		own = own && c.Start.Cluster.Protocol.System == nil // the module that tries seeds in parallel has no systems
-		last := c.Rules.Seeds
-		if own {
-			last = 0
-		}
-		if s.trial, err = c.JudgeSeeds(s.own(w), 0, last); err != nil {
-			return err
-		}
-		if s.tried = ""; own && c.Rules.Seeds > 0 {
-			s.tried = c.Tried(s.own(w))
+	out := &schema.Challenge{From: c.First(), Until: c.Until(), Locked: convert.IDs(c.Rules.Lock), Did: len(own),
+		Actions: convert.UnlessNegative(c.Rules.ActionsLeft(own))}
+	for _, l := range c.Rules.Left(own) {
+		out.Left = append(out.Left, schema.ActionBudget{Verb: l.Verb, Left: l.Left, Of: l.Of})
+	}
+	for _, with := range c.Rules.With {
+		for _, f := range with.Fields {
+			out.With = append(out.With, schema.RequiredValue{Command: with.Command, Name: f.Name, Value: f.Value})
 		}
 	}
-	return s.goOnJudging(d, budget)
+	for _, g := range s.remaining(w).Stands(w) {
+		out.Goals = append(out.Goals, schema.GoalState{Line: g.Line, Text: g.Text, OK: g.OK, Got: g.Got, Near: g.Near, Met: g.Met})
+	}
+	if at := s.shown.reached; at <= w.Count() {
+		out.Reached = at
+	}
+	return out
+}
+
+func (s *session) Judge(r *schema.Request) (*schema.Judgement, error) {
+	var err error
+	switch {
+	case len(r.Args) == 0 || strings.HasPrefix(r.Args[0], "events="):
+	case r.Args[0] == "tried":
+		err = s.judgeTried(r.Body)
+	case r.Args[0] == "attempt":
+		err = s.judgeAttempt(r.Body)
+	default:
+		err = s.judgeChallenge(r.Args, slices.Contains(r.Args, "own"))
+	}
+	if err != nil {
+		return nil, err
+	}
+	return s.goOnJudging(s.budget)
+}
+
+// judgeChallenge lets a fresh world judge what was done up to event k in the branch shown.
+// Where own is asked for, seeds that the reader has not seen are left to others, and what they need is told.
+func (s *session) judgeChallenge(args []string, own bool) error {
+	k, err := eventOf(args, 0)
+	if err != nil {
+		return err
+	}
+	c := s.challenge
+	if c == nil {
+		return errNoChallenge
+	}
+	w, err := s.rec.Seek(k)
+	if err != nil {
+		return err
+	}
+	own = own && c.Start.Cluster.Protocol.System == nil // the module that tries seeds in parallel has no systems
+	last := c.Rules.Seeds
+	if own {
+		last = 0
+	}
+	if s.trial, err = c.JudgeSeeds(s.own(w), 0, last); err != nil {
+		return err
+	}
+	if s.tried = ""; own && c.Rules.Seeds > 0 {
+		s.tried = c.Tried(s.own(w))
+	}
+	return nil
 }
 
 // judgeTried lets a fresh world judge an attempt that was not made in this session, from a start of the same protocol.
-func (s *session) judgeTried(d *doc, text string, budget int) error {
+func (s *session) judgeTried(text string) error {
 	c, acts, err := challenge.ParseTried(text, func(name string) *engine.Protocol {
 		if p := s.script.Cluster.Protocol; p.Name == name {
 			return p
@@ -205,11 +195,11 @@ func (s *session) judgeTried(d *doc, text string, budget int) error {
 		return err
 	}
 	s.tried = ""
-	return s.goOnJudging(d, budget)
+	return nil
 }
 
 // judgeAttempt checks an attempt, given as text, at the session's challenge.
-func (s *session) judgeAttempt(d *doc, text string, budget int) (err error) {
+func (s *session) judgeAttempt(text string) (err error) {
 	if s.challenge == nil {
 		return errNoChallenge
 	}
@@ -217,43 +207,23 @@ func (s *session) judgeAttempt(d *doc, text string, budget int) (err error) {
 		return err
 	}
 	s.tried = ""
-	return s.goOnJudging(d, budget)
-}
-
-// goOnJudging goes on with the trial at hand.
-func (s *session) goOnJudging(d *doc, budget int) error {
-	if s.trial == nil {
-		return errors.New("judge: no check is in progress; give the last event to check")
-	}
-	over := s.trial.Step(budget)
-	v := s.trial.Verdict()
-	d.kbool("more", !over)
-	d.kint("passed", int64(v.Passed))
-	if over {
-		d.kstr("actions", s.trial.Actions())
-		d.kstr("scenario", s.trial.Run())
-		s.trial = nil
-		d.key("verdict")
-		d.verdict(&v)
-		if s.tried != "" && v.Reached {
-			d.kint("seeds", int64(s.challenge.Rules.Seeds))
-			d.kstr("tried", s.tried)
-		}
-	}
 	return nil
 }
 
-func (d *doc) verdict(v *challenge.Verdict) {
-	d.object(func() {
-		d.kbool("reached", v.Reached)
-		d.kint("event", int64(v.Event))
-		d.kint("t", int64(v.At))
-		d.kint("line", int64(v.Line))
-		d.kopt("goal", v.Goal)
-		d.kopt("got", v.Got)
-		d.kopt("refused", v.Refused)
-		d.kint("seed", int64(v.Seed))
-		d.kstr("text", v.Text)
-		d.kopt("says", v.Says)
-	})
+// goOnJudging goes on with the trial at hand.
+func (s *session) goOnJudging(budget int) (*schema.Judgement, error) {
+	if s.trial == nil {
+		return nil, errors.New("judge: no check is in progress; give the last event to check")
+	}
+	over := s.trial.Step(budget)
+	v := s.trial.Verdict()
+	j := &schema.Judgement{More: !over, Passed: v.Passed}
+	if over {
+		j.JudgedAttempt = &schema.JudgedAttempt{Actions: s.trial.Actions(), Scenario: s.trial.Run(), Verdict: convert.Verdict(&v)}
+		s.trial = nil
+		if s.tried != "" && v.Reached {
+			j.Seeds, j.Tried = s.challenge.Rules.Seeds, s.tried
+		}
+	}
+	return j, nil
 }

@@ -4,6 +4,8 @@ import (
 	"quorumlab/protocols/causality"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
 const (
@@ -23,58 +25,43 @@ func (s *session) orderTo(k sim.EventID) (*causality.Order, error) {
 	return s.order, nil
 }
 
-// keepsOrder reports whether a request leaves past events unchanged, so that the cached order stays valid.
-func keepsOrder(verb string) bool {
-	switch verb {
-	case "more", "extend", "frame", "past", "why", "costs", "panel", "context", "clocks", "way", "follow", "order", "consistency", "story", "sandbox", "vary", "fix", "lines", "export":
-		return true
+// twoEvents reads the arguments K L.
+func twoEvents(args []string) (k, l sim.EventID, err error) {
+	if k, err = eventOf(args, 0); err == nil {
+		l, err = eventOf(args, 1)
 	}
-	return false
+	return k, l, err
 }
 
-// clocks writes the logical clocks of the events in (after, k].
-func (s *session) clocks(d *doc, after, k sim.EventID) error {
+// Clocks returns the logical clocks of the events in (after, k].
+func (s *session) Clocks(r *schema.Request) (*schema.ClocksResponse, error) {
+	after, k, err := twoEvents(r.Args)
+	if err != nil {
+		return nil, err
+	}
 	k = min(k, sim.EventID(s.rec.Trace().Len()), after+clocksLen)
 	o, err := s.orderTo(k)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	ids := s.rec.Head().Global().IDs[:o.Nodes()]
-	d.klist("nodes", func() {
-		for _, id := range ids {
-			d.str(id.String())
+	out := &schema.ClocksResponse{Nodes: convert.IDs(s.rec.Head().Global().IDs[:o.Nodes()])}
+	for i := after + 1; i <= k; i++ {
+		if o.Has(i) {
+			out.Clocks = append(out.Clocks, schema.EventClock{K: i, Lamport: int(o.Lamport(i)), Vector: o.Vector(i)})
 		}
-	})
-	d.klist("clocks", func() {
-		for i := after + 1; i <= k; i++ {
-			if !o.Has(i) {
-				continue
-			}
-			d.open('{')
-			d.kint("k", int64(i))
-			d.kint("lamport", int64(o.Lamport(i)))
-			d.key("vector")
-			d.open('[')
-			for _, n := range o.Vector(i) {
-				d.int(int64(n))
-			}
-			d.close(']')
-			d.close('}')
-		}
-	})
-	return nil
+	}
+	return out, nil
 }
 
-// way writes a causal path from event a to event b.
-func (s *session) way(d *doc, a, b sim.EventID) error {
+// Way returns a causal path from event a to event b.
+func (s *session) Way(r *schema.Request) (*schema.WayResponse, error) {
+	a, b, err := twoEvents(r.Args)
+	if err != nil {
+		return nil, err
+	}
 	o, err := s.orderTo(min(b, sim.EventID(s.rec.Trace().Len())))
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d.klist("way", func() {
-		for _, k := range o.Way(a, b) {
-			d.int(int64(k))
-		}
-	})
-	return nil
+	return &schema.WayResponse{Way: o.Way(a, b)}, nil
 }

@@ -4,23 +4,24 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
+	"quorumlab/wasm/internal/schema"
 )
 
-// others lists the other protocols that can run a scenario, each with the adapted text. If a protocol is named, it writes only that
+// Others lists the other protocols that can run a scenario, each with the adapted text. If a protocol is named, it lists only that
 // one, or returns why it can't run the scenario.
-func (b *Bridge) others(d *doc, args []string, body string) error {
-	script, err := scenario.Parse(body, b.lookup)
+func (b module) Others(r *schema.Request) (*schema.OthersResponse, error) {
+	script, err := scenario.Parse(r.Body, b.lookup)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	found := map[*engine.Protocol]*scenario.Script{}
-	if len(args) > 0 {
-		p := b.lookup(args[0])
+	if len(r.Args) > 0 {
+		p := b.lookup(r.Args[0])
 		if p == nil {
-			return say.Errorf("others: this module has no protocol %s", engine.Quote(args[0]))
+			return nil, say.Errorf("others: this module has no protocol %s", engine.Quote(r.Args[0]))
 		}
 		if found[p], err = script.In(p); err != nil {
-			return err
+			return nil, err
 		}
 	} else {
 		for _, p := range b.protocols {
@@ -29,16 +30,11 @@ func (b *Bridge) others(d *doc, args []string, body string) error {
 			}
 		}
 	}
-	d.klist("protocols", func() {
-		for _, p := range b.protocols {
-			if there := found[p]; there != nil {
-				d.object(func() {
-					d.kstr("name", p.Name)
-					d.kstr("title", p.Title)
-					d.kstr("text", there.String())
-				})
-			}
+	out := &schema.OthersResponse{}
+	for _, p := range b.protocols {
+		if there := found[p]; there != nil {
+			out.Protocols = append(out.Protocols, schema.Translation{Name: p.Name, Title: p.Title, Text: there.String()})
 		}
-	})
-	return nil
+	}
+	return out, nil
 }

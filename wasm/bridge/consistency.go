@@ -6,20 +6,20 @@ import (
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/phrase"
+	"quorumlab/wasm/internal/schema"
 )
 
-// consistency writes which consistency models the history up to event k meets.
-func (s *session) consistency(d *doc, k sim.EventID) error {
-	m, ops, seen, err := s.historyAt(k)
+// Consistency returns which consistency models the history meets.
+func (s *session) Consistency(r *schema.Request) (*schema.ConsistencyResponse, error) {
+	m, ops, seen, err := s.historyAt(r.Args)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if m.Accesses == nil {
-		return say.Errorf("consistency: the protocol's operations are not reads and writes of keys")
+		return nil, say.Errorf("consistency: the protocol's operations are not reads and writes of keys")
 	}
 	if s.judge(m, ops, seen); s.verdict.judge != nil {
-		d.kbool("judging", true)
-		return nil
+		return &schema.ConsistencyResponse{Judging: true}, nil
 	}
 	reports := history.Survey(m, seen, &s.verdict.found)
 	if why := scenario.EmptyHistory(ops); why != "" {
@@ -28,33 +28,21 @@ func (s *session) consistency(d *doc, k sim.EventID) error {
 		}
 		reports[0].Text = why
 	}
-	d.klist("models", func() {
-		for _, r := range reports {
-			d.object(func() {
-				d.kstr("name", string(r.Model))
-				d.kstr("outcome", string(r.Outcome))
-				d.kopt("says", r.Text)
-				d.kbool("implied", r.Implied)
-				d.kbool("strongest", r.Strongest)
-				d.klist("witness", func() {
-					for _, i := range r.Witness {
-						d.witness(&ops[i])
-					}
-				})
-			})
+	models := make([]schema.ModelReport, len(reports))
+	for i, x := range reports {
+		models[i] = schema.ModelReport{Name: string(x.Model), Outcome: schema.ModelOutcome(x.Outcome), Says: x.Text,
+			Implied: x.Implied, Strongest: x.Strongest}
+		for _, op := range x.Witness {
+			models[i].Witness = append(models[i].Witness, witnessOf(&ops[op]))
 		}
-	})
-	return nil
+	}
+	return &schema.ConsistencyResponse{Models: models}, nil
 }
 
-// witness writes an operation with its last event.
-func (d *doc) witness(o *sim.Op) {
-	d.object(func() {
-		d.kstr("client", o.Client.String())
-		d.kstr("call", phrase.Call(o.In))
-		d.kint("event", int64(max(o.Call, o.Return)))
-		if !o.Open() {
-			d.kstr("answer", phrase.Result(o.Out))
-		}
-	})
+func witnessOf(o *sim.Op) schema.Witness {
+	w := schema.Witness{Client: o.Client.String(), Call: phrase.Call(o.In), Event: max(o.Call, o.Return)}
+	if !o.Open() {
+		w.Answer = new(phrase.Result(o.Out))
+	}
+	return w
 }

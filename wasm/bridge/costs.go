@@ -2,30 +2,26 @@ package bridge
 
 import (
 	"quorumlab/protocols/cost"
-	"quorumlab/protocols/engine"
-	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/schema"
 )
 
-// costs tells what the branch shown has cost by event k, when it is t.
-func (s *session) costs(d *doc, k sim.EventID, t engine.Time) {
+// Costs tells what the branch shown has cost by event k, when it is t.
+func (s *session) Costs(r *schema.Request) (*schema.CostsResponse, error) {
+	k, t, err := momentOf(r.Args)
+	if err != nil {
+		return nil, err
+	}
 	c := cost.Of(s.rec.Head(), s.rec.Trace(), k, t)
-	d.key("costs")
-	d.object(func() {
-		d.kint("messages", int64(c.Messages))
-		d.kint("bytes", c.Bytes)
-		d.kint("asked", int64(c.Asked))
-		d.kint("answered", int64(c.Answered))
-		d.kint("refused", int64(c.Refused))
-		d.kint("median", int64(c.Median))
-		d.kint("longest", int64(c.Longest))
-		if !c.Locked.None {
-			d.kint("locked", int64(c.Locked.Longest))
-		}
-		if !c.Exposed.None {
-			d.kint("exposed", int64(c.Exposed.Longest))
-		}
-		if !c.Leaderless.None {
-			d.kint("leaderless", int64(c.Leaderless.Longest))
-		}
-	})
+	out := schema.Costs{Messages: c.Messages, Bytes: c.Bytes, Asked: c.Asked, Answered: c.Answered, Refused: c.Refused,
+		Median: c.Median, Longest: c.Longest}
+	if !c.Locked.None {
+		out.Locked = &c.Locked.Longest
+	}
+	if !c.Exposed.None {
+		out.Exposed = &c.Exposed.Longest
+	}
+	if !c.Leaderless.None {
+		out.Leaderless = &c.Leaderless.Longest
+	}
+	return &schema.CostsResponse{Costs: out}, nil
 }

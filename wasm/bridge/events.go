@@ -1,63 +1,44 @@
 package bridge
 
 import (
-	"bytes"
 	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
-// event writes one event of the branch shown; the caller closes it. Runs have many: here and below nothing is written by functions within functions,
-// each of which a module would have to allocate.
-func (s *session) event(d *doc, k sim.EventID, ops turns) {
+// event fills in one event of the branch shown.
+func (s *session) event(out *schema.RunEvent, k sim.EventID, ops turns) {
 	w := s.rec.Head()
 	t := w.Trace()
 	e := t.Event(k)
-	d.open('{')
-	d.kint("t", int64(e.At))
-	d.kstr("k", e.Kind.String())
+	out.T, out.Kind, out.Cause, out.Place = e.At, e.Kind.String(), e.Cause, int(e.Place)
 	if e.Node >= 0 {
-		d.kstr("n", w.Global().IDs[e.Node].String())
-	} else {
-		d.kstr("n", "")
-	}
-	if e.Cause != 0 {
-		d.kint("c", int64(e.Cause))
-	}
-	if e.Place != 0 {
-		d.kint("p", int64(e.Place))
+		out.Node = w.Global().IDs[e.Node].String()
 	}
 	if e.From != 0 && e.Msg != 0 {
-		d.kstr("from", e.From.String())
+		out.From = e.From.String()
 	}
 	if e.Msg != 0 {
-		d.kstr("m", e.Msg.String())
+		out.Message = e.Msg.String()
 	}
 	switch {
 	case e.Kind == sim.KindAction:
-		d.key("x")
-		d.bytes(t.Bytes(e.Off, e.Len))
+		out.Input = string(t.Bytes(e.Off, e.Len))
 	case e.Type >= 0:
 		if v := s.value(e.Off, e.Len); v != nil {
-			d.kstr("x", textOf(e.Kind, v))
+			out.Input = textOf(e.Kind, v)
 		}
 	}
 	if e.NotesLen > 0 {
-		notes := t.Bytes(e.Notes, uint32(e.NotesLen))
-		d.notes("notes", notes, false)
-		d.notes("asides", notes, true)
+		out.Notes, out.Asides = notesOf(string(t.Bytes(e.Notes, uint32(e.NotesLen))))
 	}
-	s.effects(d, e, ops.summarizer)
-	ops.write(d, k)
+	s.effects(out, e, ops.summarizer)
+	ops.write(out, k)
 	if end := violationAt(w, k); end != nil {
-		d.key("bad")
-		d.open('{')
-		d.kstr("name", end.Name)
-		d.kstr("text", end.Text)
-		d.kopt("stack", end.Stack)
-		d.knonzero("line", end.Line)
-		d.close('}')
+		out.Bad = &schema.EventViolation{Name: end.Name, Text: end.Text, Stack: end.Stack, Line: end.Line}
 	}
 }
 
@@ -82,117 +63,61 @@ func (s *session) value(off, n uint32) any {
 }
 
 // effects writes what an event did, but for messages of masses that are told in sums.
-func (s *session) effects(d *doc, e *sim.Event, in summarizer) {
+func (s *session) effects(out *schema.RunEvent, e *sim.Event, in summarizer) {
 	w := s.rec.Head()
 	t := w.Trace()
-	var sends, msgs, spans bool
-	n := int(e.NEffects)
-	sent := func(x *sim.Effect) bool {
-		return (x.Kind == engine.Send || x.Kind == engine.SendUnsynced) && (in == nil || !in.isBulk(x.Type))
-	}
-	for i := range n {
-		x := t.Effect(e, i)
-		sends = sends || sent(x)
-		spans = spans || x.Kind == sim.ShownSpan
-		msgs = msgs || x.Kind >= engine.FateHeld && x.Kind <= engine.FateDelayed
-	}
-	if sends {
-		d.key("sends")
-		d.open('[')
-		for i := range n {
-			if x := t.Effect(e, i); sent(x) {
-				s.sent(d, x)
-			}
-		}
-		d.close(']')
-	}
-	if msgs {
-		d.key("msgs")
-		d.open('[')
-		for i := range n {
-			x := t.Effect(e, i)
-			if what := fateWord(x.Kind); what != "" {
-				d.open('{')
-				d.kstr("m", x.Msg.String())
-				d.kstr("what", what)
-				d.kint("lands", int64(x.Lands))
-				d.close('}')
-			}
-		}
-		d.close(']')
-	}
-	if spans {
-		d.key("spans")
-		d.open('[')
-		for i := range n {
-			if x := t.Effect(e, i); x.Kind == sim.ShownSpan {
-				d.open('{')
-				d.kstr("name", w.Protocol().Spans[x.Type].Name)
-				d.kbool("on", x.Lands != sim.SpanOver)
-				d.kint("until", int64(max(0, x.Lands)))
-				d.close('}')
-			}
-		}
-		d.close(']')
-	}
-	for i := range n {
+	for i := range int(e.NEffects) {
 		switch x := t.Effect(e, i); x.Kind {
+		case engine.Send, engine.SendUnsynced:
+			if in == nil || !in.isBulk(x.Type) {
+				out.Sends = append(out.Sends, s.sent(x))
+			}
+		case sim.ShownSpan:
+			span := schema.SpanChange{Name: w.Protocol().Spans[x.Type].Name, On: x.Lands != sim.SpanOver, Until: max(0, x.Lands)}
+			out.Spans = append(out.Spans, span)
 		case sim.ShownStatus:
-			d.key("s")
-			d.open('{')
+			out.State = &schema.NodeState{Epoch: int64(x.Lands), Tally: string(t.Bytes(x.Off, x.Len)), From: max(0, x.Leaves)}
 			if x.Type >= 0 {
-				d.kstr("status", w.Protocol().Statuses[x.Type].Name)
-			} else {
-				d.kstr("status", "")
+				out.State.Status = w.Protocol().Statuses[x.Type].Name
 			}
-			d.kint("epoch", int64(x.Lands))
-			d.kstr("tally", string(t.Bytes(x.Off, x.Len)))
-			if x.Leaves > 0 {
-				d.kint("from", int64(x.Leaves))
-			}
-			d.close('}')
 		case sim.ShownFlags:
-			d.kstr("f", strings.Join(flagWords(int(x.Type)), " "))
+			out.Flags = new(strings.Join(flagWords(int(x.Type)), " "))
+		default:
+			if what := fateWord(x.Kind); what != "" {
+				out.Changes = append(out.Changes, schema.MessageChange{ID: x.Msg.String(), What: what, Lands: x.Lands})
+			}
 		}
 	}
 }
 
-func (s *session) sent(d *doc, x *sim.Effect) {
-	d.open('{')
-	d.kstr("m", x.Msg.String())
-	d.kstr("to", x.To.String())
+func (s *session) sent(x *sim.Effect) (send schema.Send) {
+	send.ID, send.To, send.Leaves, send.Lands = x.Msg.String(), x.To.String(), x.Leaves, x.Lands
 	if v := s.value(x.Off, x.Len); v != nil {
-		s.kind(d, v)
+		send.MessageLabel = s.kind(v)
 	}
-	d.kint("leaves", int64(x.Leaves))
-	d.kint("lands", int64(x.Lands))
 	switch x.Fate {
 	case sim.Held:
-		d.kstr("fate", "held")
+		send.Fate = "held"
 	case sim.LostByChance:
-		d.kstr("fate", "lost")
+		send.Fate = "lost"
 	case sim.WayCut:
-		d.kstr("fate", "cut")
+		send.Fate = "cut"
 	case sim.NoReceiver:
-		d.kstr("fate", "nobody")
+		send.Fate = "nobody"
 	}
-	d.close('}')
+	return send
 }
 
-// kind writes how a message is shown: kind, argument, intent, epoch.
-func (s *session) kind(d *doc, m any) {
-	d.kstr("kind", engine.KindOf(m))
-	arg := ""
+// kind returns how a message is shown.
+func (s *session) kind(m any) (label schema.MessageLabel) {
+	label.Kind, label.Intent = engine.KindOf(m), s.rec.Head().Protocol().IntentOf(m)
 	if l, ok := m.(engine.Labeler); ok {
-		arg = engine.Plain(l.Label())
+		label.Arg = convert.Plain(l.Label())
 	}
-	d.kstr("arg", arg)
-	d.kstr("intent", string(s.rec.Head().Protocol().IntentOf(m)))
-	epoch := int64(0)
 	if x, ok := m.(engine.Epocher); ok {
-		epoch = x.Epoch()
+		label.Epoch = x.Epoch()
 	}
-	d.kint("epoch", epoch)
+	return label
 }
 
 func fateWord(k engine.EffectKind) string {
@@ -221,27 +146,16 @@ func flagWords(flags int) []string {
 	return words
 }
 
-// notes are those of an event's sentences that are asides, or those that are none. Each ends with a newline.
-func (d *doc) notes(name string, all []byte, asides bool) {
-	some := false
-	for len(all) > 0 {
-		n := bytes.IndexByte(all, '\n') + 1
-		if n == 0 {
-			n = len(all)
+// notesOf splits an event's sentences, one per line, into notes and asides.
+func notesOf(all string) (notes, asides []string) {
+	for line := range strings.Lines(all) {
+		switch _, chapter := engine.ChapterTitle(line); {
+		case chapter:
+		case line[0] == engine.AsideMark:
+			asides = append(asides, strings.Trim(line, "\t\n"))
+		default:
+			notes = append(notes, strings.Trim(line, "\t\n"))
 		}
-		line := all[:n]
-		all = all[n:]
-		if _, chapter := engine.ChapterTitle(string(line)); chapter || (line[0] == engine.AsideMark) != asides {
-			continue
-		}
-		if !some {
-			d.key(name)
-			d.open('[')
-			some = true
-		}
-		d.str(strings.Trim(string(line), "\t\n"))
 	}
-	if some {
-		d.close(']')
-	}
+	return notes, asides
 }

@@ -7,41 +7,36 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/export"
+	"quorumlab/wasm/internal/schema"
 )
 
 // exportMaxMB limits an export, because the request has no budget, and the module holds several copies of the text.
 const exportMaxMB = 16
 
-// exportRun writes the branch shown in another tool's format.
-func (s *session) exportRun(d *doc, args []string) error {
-	if len(args) == 0 {
-		return errors.New("export: expected a format")
+// Export returns the branch shown in another tool's format.
+func (s *session) Export(r *schema.Request) (*schema.Exported, error) {
+	if len(r.Args) == 0 {
+		return nil, errors.New("export: expected a format")
 	}
-	from, err := option(args, "from=", 0, 1<<53, 0)
+	from, err := option(r.Args, "from=", 0, 1<<53, 0)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	until, err := option(args, "to=", 0, 1<<53, 1<<53)
+	until, err := option(r.Args, "to=", 0, 1<<53, 1<<53)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	start, err := option(args, "start=", 0, 1<<53, 0)
+	start, err := option(r.Args, "start=", 0, 1<<53, 0)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var text strings.Builder
 	to := engine.Time(until)
-	sum, err := export.Write(&text, s.rec, export.Format(args[0]), export.Options{From: engine.Time(from), To: &to, MaxMB: exportMaxMB,
-		Start: int64(start), NoHeartbeats: slices.Contains(args, "no-heartbeats")})
+	sum, err := export.Write(&text, s.rec, export.Format(r.Args[0]), export.Options{From: engine.Time(from), To: &to, MaxMB: exportMaxMB,
+		Start: int64(start), NoHeartbeats: slices.Contains(r.Args, "no-heartbeats")})
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d.ksource("text", text.String())
-	d.kint("from", int64(sum.From))
-	d.kint("to", int64(sum.To))
-	d.kint("events", int64(sum.Events))
-	d.kint("of", int64(sum.Of))
-	d.kopt("limit", sum.Limit)
-	d.kopt("warning", sum.Warning)
-	return nil
+	return &schema.Exported{Text: schema.Source(text.String()), From: sum.From, To: sum.To, Events: sum.Events, Of: sum.Of,
+		Limit: sum.Limit, Warning: sum.Warning}, nil
 }

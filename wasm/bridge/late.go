@@ -3,6 +3,7 @@ package bridge
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/schema"
 )
 
 // begin reads from when on an answer is to tell of the run.
@@ -14,7 +15,7 @@ func (s *session) begin(args []string) error {
 
 // skip leaves out what a page that is late can do without: everything, while the run has not come to the moment that is to be shown
 // (waits), then what happened long before it. In the place of that the page is told how things stood.
-func (s *session) skip(d *doc) (waits bool) {
+func (s *session) skip(run *schema.Run) (waits bool) {
 	if s.since == 0 {
 		return false
 	}
@@ -32,18 +33,16 @@ func (s *session) skip(d *doc) (waits bool) {
 	if err != nil {
 		panic(err)
 	}
-	d.key("since")
-	s.frame(d, stood, s.rec.PositionOf(stood.Count()))
+	run.Since = s.frame(stood)
 	return false
 }
 
 // events tells of each event after one, up to another.
-func (s *session) events(d *doc, after, to int) {
+func (s *session) events(after, to int) []schema.RunEvent {
 	ops := s.turnsOf(sim.EventID(after), sim.EventID(to))
-	d.klist("events", func() {
-		for k := after + 1; k <= to; k++ {
-			s.event(d, sim.EventID(k), ops)
-			d.close('}')
-		}
-	})
+	events := make([]schema.RunEvent, max(0, to-after))
+	for i := range events {
+		s.event(&events[i], sim.EventID(after+1+i), ops)
+	}
+	return events
 }

@@ -8,10 +8,15 @@ import (
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/phrase"
+	"quorumlab/wasm/internal/schema"
 )
 
-// historyAt returns the consistency model and the client history up to event k.
-func (s *session) historyAt(k sim.EventID) (*engine.Model, []sim.Op, []history.Op, error) {
+// historyAt returns the consistency model and the client history up to the event in the first argument.
+func (s *session) historyAt(args []string) (*engine.Model, []sim.Op, []history.Op, error) {
+	k, err := eventOf(args, 0)
+	if err != nil {
+		return nil, nil, nil, err
+	}
 	w, err := s.rec.Seek(k)
 	if err != nil {
 		return nil, nil, nil, err
@@ -24,28 +29,23 @@ func (s *session) historyAt(k sim.EventID) (*engine.Model, []sim.Op, []history.O
 	return m, ops, seen, nil
 }
 
-// checkOrder writes whether the given order of operations is a valid linearization.
-func (s *session) checkOrder(d *doc, k sim.EventID, args []string) error {
-	m, ops, seen, err := s.historyAt(k)
+// Follow returns whether the given order of operations is a valid linearization.
+func (s *session) Follow(r *schema.Request) (*schema.FollowResponse, error) {
+	m, ops, seen, err := s.historyAt(r.Args)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	order, err := orderOf(args, ops, seen)
+	order, err := orderOf(r.Args[1:], ops, seen)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	wrong, would := history.Follow(m, seen, order)
-	d.key("follow")
-	d.object(func() {
-		if wrong < 0 {
-			return
+	var check schema.OrderCheck
+	if wrong, would := history.Follow(m, seen, order); wrong >= 0 {
+		if check.Op = int(ops[wrong].ID); would != nil {
+			check.Would = new(phrase.Result(would))
 		}
-		d.kint("op", int64(ops[wrong].ID))
-		if would != nil {
-			d.kstr("would", phrase.Result(would))
-		}
-	})
-	return nil
+	}
+	return &schema.FollowResponse{Follow: check}, nil
 }
 
 // orderOf parses operation IDs. Every completed operation must appear exactly once, and the order must respect real time.
@@ -75,34 +75,28 @@ func orderOf(args []string, ops []sim.Op, seen []history.Op) ([]int, error) {
 	return order, nil
 }
 
-// explain writes a linearization, or a minimal set of operations that has none.
-func (s *session) explain(d *doc, k sim.EventID) error {
-	m, ops, seen, err := s.historyAt(k)
+// Order returns a linearization, or a minimal set of operations that has none.
+func (s *session) Order(r *schema.Request) (*schema.OrderResponse, error) {
+	m, ops, seen, err := s.historyAt(r.Args)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	s.judge(m, ops, seen)
-	d.key("order")
-	d.object(func() {
-		if s.verdict.judge != nil {
-			d.kbool("judging", true)
-			return
-		}
-		f := &s.verdict.found
-		d.kstr("verdict", string(f.Verdict))
-		places := f.Order
-		switch f.Verdict {
-		case history.Unknown:
-			d.kstr("says", f.Unjudged())
-		case history.Not:
-			d.kint("op", int64(ops[f.Answer].ID))
-			places = f.Least(m)
-		}
-		d.klist("ops", func() {
-			for _, i := range places {
-				d.int(int64(ops[i].ID))
-			}
-		})
-	})
-	return nil
+	if s.judge(m, ops, seen); s.verdict.judge != nil {
+		return &schema.OrderResponse{Order: schema.Linearization{Judging: true}}, nil
+	}
+	f := &s.verdict.found
+	order, places := schema.Linearization{Verdict: schema.Linearizability(f.Verdict)}, f.Order
+	switch f.Verdict {
+	case history.Unknown:
+		order.Says = f.Unjudged()
+	case history.Not:
+		order.Op, places = int(ops[f.Answer].ID), f.Least(m)
+	}
+	order.Ops = opIDs(ops, places)
+	return &schema.OrderResponse{Order: order}, nil
+}
+
+// opIDs returns the IDs of the operations at these indexes.
+func opIDs(ops []sim.Op, places []int) []int {
+	return schema.Map(places, func(i int) int { return int(ops[i].ID) })
 }

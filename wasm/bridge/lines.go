@@ -1,23 +1,23 @@
 package bridge
 
 import (
-	"quorumlab/protocols/engine"
-	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
-// lines writes the lines of a program that event k executed.
-func (s *session) lines(d *doc, k sim.EventID) error {
+// Lines returns the lines of a program that event k executed.
+func (s *session) Lines(r *schema.Request) (*schema.LinesResponse, error) {
+	k, err := eventOf(r.Args, 0)
+	if err != nil {
+		return nil, err
+	}
 	lines, err := s.rec.Lines(k)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d.klist("lines", func() {
-		for _, l := range lines {
-			d.open('{')
-			d.kint("line", int64(l.Line))
-			d.kstr("effect", engine.Plain(l.Effect))
-			d.close('}')
-		}
-	})
-	return nil
+	out := &schema.LinesResponse{}
+	for _, l := range lines {
+		out.Lines = append(out.Lines, schema.ExecutedLine{Line: l.Line, Effect: convert.Plain(l.Effect)})
+	}
+	return out, nil
 }

@@ -4,11 +4,12 @@ import (
 	"errors"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
 	"quorumlab/wasm/internal/effort"
 	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/schema"
 	"quorumlab/wasm/internal/story"
 )
 
@@ -85,6 +86,7 @@ func (s *session) follow(b *branch) error {
 			err := b.run.Sync()
 			b.adopt()
 			if b == s.shown { // what the page was told of a future that is void
+				s.order = nil
 				s.retract(int(b.rec.Head().Count()))
 				s.known = min(s.known, b.rec.Head().Now())
 			}
@@ -110,12 +112,12 @@ func (s *session) follow(b *branch) error {
 	return nil
 }
 
-// sync takes in what has been folded since the mirror was last asked.
-func (s *session) sync(d *doc, budget int) error {
+// Sync takes in what has been folded since the mirror was last asked.
+func (s *session) Sync(*schema.Request) (*schema.Run, error) {
 	if err := s.follow(s.shown); err != nil {
-		return err
+		return nil, err
 	}
-	return s.goOn(d, budget)
+	return s.goOn(s.budget)
 }
 
 // catchUp does acts whose turn has come, and what happens before them. The rest of the last one's moment follows: a page asks for
@@ -135,96 +137,53 @@ func (b *branch) catchUp(budget int) {
 }
 
 // deeds tells what has become of the acts up to event k that the page does not know yet.
-func (m *mirror) deeds(d *doc, r *roomlog.Run, k sim.EventID) {
-	d.klist("acts", func() {
-		for ; m.told < len(r.Deeds()) && r.Deeds()[m.told].Event <= k; m.told++ {
-			a := &r.Deeds()[m.told]
-			d.object(func() {
-				d.kint("n", int64(a.N))
-				d.kint("by", int64(a.By))
-				d.kint("event", int64(a.Event))
-				if a.Err != nil {
-					d.kstr("refused", a.Err.Error())
-				}
-			})
+func (m *mirror) deeds(r *roomlog.Run, k sim.EventID) []schema.ActResult {
+	acts := []schema.ActResult{}
+	for ; m.told < len(r.Deeds()) && r.Deeds()[m.told].Event <= k; m.told++ {
+		a := &r.Deeds()[m.told]
+		act := schema.ActResult{N: a.N, By: a.By, Event: a.Event}
+		if a.Err != nil {
+			act.Refused = a.Err.Error()
 		}
-	})
+		acts = append(acts, act)
+	}
+	return acts
 }
 
-// reflected answers what only a mirror is asked, and refuses what would change its run; ok is false for all else.
-func (s *session) reflected(d *doc, verb string, args []string, budget int) (ok bool, err error) {
-	if s.mirror != nil {
-		s.grow()
-	}
-	switch verb {
-	case "sync", "goal", "hash":
-		if s.mirror == nil {
-			return true, say.Errorf("%s: this session does not belong to a room", verb)
-		}
-	case "act", "incident", "until", "branch", "name", "prune", "challenge", "judge":
-		if s.mirror != nil && (verb != "incident" || !s.plays()) {
-			return true, say.Errorf("%s: a room's run can only be changed through the room's log", verb)
-		}
-	}
-	switch verb {
-	case "sync":
-		return true, s.sync(d, budget)
-	case "goal":
-		return true, s.look(d, budget)
-	case "hash":
-		return true, s.hash(d, args)
-	}
-	return false, nil
-}
-
-// look tells how far the goal is that the room runs for.
-func (s *session) look(d *doc, budget int) error {
+// Goal tells how far the goal is that the room runs for.
+func (s *session) Goal(*schema.Request) (*schema.GoalResponse, error) {
 	u, ok := s.mirror.room.Until()
 	var l roomlog.Look
 	if ok {
 		goal, err := s.goal(u.Cond)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if l, ok, err = s.shown.run.Look(goal, budget); err != nil {
-			return err
+		if l, ok, err = s.shown.run.Look(goal, s.budget); err != nil {
+			return nil, err
 		}
 	}
-	d.key("goal")
-	if !ok {
-		d.null()
-		return nil
+	out := &schema.GoalResponse{}
+	if ok && l.Found {
+		out.Goal = &schema.GoalSearch{Reached: &schema.GoalReached{Of: u.N, Upto: l.Upto, At: convert.At(l.At), Event: l.Event}}
+	} else if ok {
+		out.Goal = &schema.GoalSearch{Pending: &schema.GoalPending{Of: u.N, Clear: l.Clear, More: l.More}}
 	}
-	d.object(func() {
-		d.kint("of", int64(u.N))
-		if l.Found {
-			d.kint("upto", int64(l.Upto))
-			d.kat("at", l.At)
-			d.kint("event", int64(l.Event))
-			return
-		}
-		d.kint("clear", int64(l.Clear))
-		d.kbool("more", l.More)
-	})
-	return nil
+	return out, nil
 }
 
-// hash is what simulations of one room compare: equal b, ev and a have equal x.
-func (s *session) hash(d *doc, args []string) error {
-	k, err := eventOf(args, 0)
+// Hash is what simulations of one room compare: equal b, ev and a have equal x.
+func (s *session) Hash(r *schema.Request) (*schema.RunHash, error) {
+	k, err := eventOf(r.Args, 0)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	k = min(k, s.rec.Head().Count())
 	last, x, err := s.shown.run.HashAt(k)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d.kint("b", int64(s.shown.n))
-	d.kint("ev", int64(k))
-	d.kint("a", int64(last))
-	d.kstr("x", hex64(x))
-	return nil
+	return &schema.RunHash{Branch: s.shown.n, Event: k, Act: last, Hash: convert.Hash(x)}, nil
 }
 
 // export is the branch shown as a scenario, up to where it stands in the room; or all branches.

@@ -1,9 +1,13 @@
 package bridge
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
 // taken is the branch shown as a take of its own, up to where a world of it has come.
@@ -12,20 +16,22 @@ func (s *session) taken(w *sim.World) scenario.Take {
 	return scenario.Take{Name: scenario.Main, Actions: s.rec.Actions()[:w.Actions()], Until: -1, Marks: marks}
 }
 
-// opening are the members of a room's first entry: the branch shown up to event k, when it is t. For a room in which the scenario plays,
+// Opening are the members of a room's first entry: the branch shown up to event k, when it is t. For a room in which the scenario plays,
 // it is the whole branch.
-func (s *session) opening(d *doc, k sim.EventID, t engine.Time, plays bool) error {
+func (s *session) Opening(r *schema.Request) (*schema.Opening, error) {
+	k, t, err := momentOf(r.Args)
+	if err != nil {
+		return nil, err
+	}
 	w, err := s.rec.Seek(k)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	script := s.script.Recorded([]scenario.Take{s.taken(w)})
-	if plays {
+	if slices.Contains(r.Args, "plays") {
 		script = s.whole()
 	}
-	d.ksource("scenario", script.String())
-	d.kat("at", s.position(w.Count(), t))
-	return nil
+	return &schema.Opening{Scenario: schema.Source(script.String()), At: convert.At(s.position(w.Count(), t))}, nil
 }
 
 // moment is a scenario that ends at event k, when it is t.
@@ -59,4 +65,9 @@ func (s *session) written(args []string) (string, error) {
 		return s.print(), nil
 	}
 	return s.export(len(args) > 0 && args[0] == "all")
+}
+
+func (s *session) Text(r *schema.Request) (*schema.TextResponse, error) {
+	text, err := s.written(r.Args)
+	return &schema.TextResponse{Text: schema.Source(text)}, err
 }

@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/phrase"
+	"quorumlab/wasm/internal/schema"
 )
 
 const (
@@ -38,23 +39,13 @@ func (s *session) turnsOf(after, to sim.EventID) turns {
 }
 
 // write writes what event k calls and answers.
-func (t *turns) write(d *doc, k sim.EventID) {
-	list := func(name string, ops []*sim.Op, says, sort func(*sim.Op) string) {
-		if len(ops) == 0 {
-			return
-		}
-		d.klist(name, func() {
-			for _, o := range ops {
-				d.object(func() {
-					d.kint("op", int64(o.ID))
-					d.kstr("says", says(o))
-					d.kopt("sort", sort(o))
-				})
-			}
-		})
+func (t *turns) write(out *schema.RunEvent, k sim.EventID) {
+	for _, o := range t.calls[k] {
+		out.Calls = append(out.Calls, schema.OpTurn{Op: int(o.ID), Says: phrase.Call(o.In)})
 	}
-	list("calls", t.calls[k], func(o *sim.Op) string { return phrase.Call(o.In) }, func(*sim.Op) string { return "" })
-	list("answers", t.answers[k], func(o *sim.Op) string { return phrase.Result(o.Out) }, sortOf)
+	for _, o := range t.answers[k] {
+		out.Answers = append(out.Answers, schema.OpTurn{Op: int(o.ID), Says: phrase.Result(o.Out), Sort: sortOf(o)})
+	}
 }
 
 // sortOf says of an answer that it was a no, or leaves open what was done; "" for any other.
@@ -75,48 +66,29 @@ type verdict struct {
 	found history.Finding
 }
 
-// clients writes whether some order of the operations explains every answer: as one more invariant, or, where that is not promised, as
+// clients returns whether some order of the operations explains every answer: as one more invariant, or, where that is not promised, as
 // a measure.
-func (s *session) clients(d *doc, w *sim.World) {
+func (s *session) clients(w *sim.World) *schema.Invariant {
 	m := w.Protocol().Model
-	d.object(func() {
-		d.kstr("name", linearizable.Name)
-		d.kstr("title", linearizable.Title)
-		ops, seen := w.History()
-		s.judge(m, ops, seen)
-		if why := scenario.EmptyHistory(ops); why != "" {
-			d.kbool("ok", true)
-			d.kbool("unjudged", true)
-			d.kstr("says", why)
-			return
+	out := &schema.Invariant{Name: linearizable.Name, Title: linearizable.Title, OK: true}
+	ops, seen := w.History()
+	s.judge(m, ops, seen)
+	switch why, f := scenario.EmptyHistory(ops), &s.verdict.found; {
+	case why != "":
+		out.Unjudged, out.Says = true, why
+	case s.verdict.judge != nil:
+		out.Unjudged, out.Says = true, "checking "+counted(len(ops))
+	case f.Verdict == history.Unknown:
+		out.Unjudged, out.Says = true, f.Unjudged()
+	case f.Verdict == history.Linearizable:
+		out.Says = counted(len(ops))
+	case f.Verdict == history.Not:
+		out.OK, out.Says = false, "no valid ordering exists for these operations: "+lastSeen(f.Ops)
+		if !m.Measured { // otherwise it is expected, and there is nothing to look into
+			out.Event, out.Ops = new(ops[f.Answer].Return), opIDs(ops, f.Places)
 		}
-		if s.verdict.judge != nil {
-			d.kbool("ok", true)
-			d.kbool("unjudged", true)
-			d.kstr("says", "checking "+counted(len(ops)))
-			return
-		}
-		f := &s.verdict.found
-		d.kbool("ok", f.Verdict != history.Not)
-		switch f.Verdict {
-		case history.Unknown:
-			d.kbool("unjudged", true)
-			d.kstr("says", f.Unjudged())
-		case history.Linearizable:
-			d.kstr("says", counted(len(ops)))
-		case history.Not:
-			d.kstr("says", "no valid ordering exists for these operations: "+lastSeen(f.Ops))
-			if m.Measured {
-				return // it is nothing to be looked into: such a protocol is expected to do that
-			}
-			d.kint("event", int64(ops[f.Answer].Return))
-			d.klist("ops", func() {
-				for _, i := range f.Places {
-					d.int(int64(ops[i].ID))
-				}
-			})
-		}
-	})
+	}
+	return out
 }
 
 // linearizable is how a page calls it; a scenario has a goal of that name.

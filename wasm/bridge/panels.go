@@ -1,10 +1,14 @@
 package bridge
 
 import (
+	"errors"
+	"strings"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
 	"quorumlab/protocols/tracing"
+	"quorumlab/wasm/internal/schema"
 )
 
 // A runPanel is a panel that is computed from the run on request, rather than filled by nodes.
@@ -54,25 +58,32 @@ func traces() (all []runPanel) {
 		}})
 }
 
-// context writes a message's traceparent header.
-func (s *session) context(d *doc, id string) error {
+// Context returns a message's traceparent header.
+func (s *session) Context(r *schema.Request) (*schema.ContextResponse, error) {
+	if len(r.Args) == 0 {
+		return nil, errors.New("context: expected a message")
+	}
 	if s.script.Cluster.Protocol.Recorded != nil { // headers are not recorded
-		return nil
+		return &schema.ContextResponse{}, nil
 	}
 	var m sim.MsgID
-	if err := m.ParseLiteral(id); err != nil {
-		return err
+	if err := m.ParseLiteral(r.Args[0]); err != nil {
+		return nil, err
 	}
 	read, err := tracing.Read(s.rec.Head(), tracing.Headers)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d.kopt("traceparent", read.Parent(m))
-	return nil
+	return &schema.ContextResponse{Traceparent: read.Parent(m)}, nil
 }
 
-// panel writes a computed panel. If two have the same name, the protocol's wins.
-func (s *session) panel(d *doc, name string, k sim.EventID, t engine.Time) error {
+// Panel returns a computed panel. If two have the same name, the protocol's wins.
+func (s *session) Panel(r *schema.Request) (*schema.PanelResponse, error) {
+	k, t, err := momentOf(r.Args)
+	if err != nil {
+		return nil, err
+	}
+	name := strings.Join(r.Args[2:], " ")
 	var names []string
 	for _, p := range s.runPanels() {
 		if p.Name != name {
@@ -81,17 +92,15 @@ func (s *session) panel(d *doc, name string, k sim.EventID, t engine.Time) error
 		}
 		rows, err := p.rows(s, &p.Panel, k, t)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		d.key("panel")
-		d.panelOf(&p.Panel, func() {
-			for i := range rows {
-				d.row(&rows[i], "", 0)
-			}
-		})
-		return nil
+		panel := panelOf(&p.Panel, nil)
+		for i := range rows {
+			panel.Rows = append(panel.Rows, s.row(&rows[i], "", 0))
+		}
+		return &schema.PanelResponse{Panel: panel}, nil
 	}
-	return say.Errorf("panel: expected %s, not %s", engine.OneOf(names), engine.Quote(name))
+	return nil, say.Errorf("panel: expected %s, not %s", engine.OneOf(names), engine.Quote(name))
 }
 
 // curves returns the rows of a time-series panel. Each cell is positioned at the end of its interval.

@@ -2,13 +2,13 @@ package bridge
 
 import (
 	"math"
-	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/effort"
+	"quorumlab/wasm/internal/schema"
 )
 
 // plays reports whether the session mirrors a room in which the scenario plays.
@@ -39,30 +39,23 @@ func (b *branch) finish(budget *int) {
 	}
 }
 
-// playback writes what the page shows of a playing scenario besides its events.
-func (s *session) playback(d *doc) {
-	run := s.shown.run
-	each(d, "notes", run.Live().Notes(), func(d *doc, n scenario.Note) {
-		d.kstr("kind", n.Kind)
-		d.kstr("line", n.Line)
-		d.kopt("why", n.Why)
-		d.kint("from", int64(n.From))
-		d.kint("to", int64(n.To))
-	})
-	d.klist("authors", func() {
-		for _, a := range run.Authors() {
-			if a.By > 0 {
-				d.int(int64(a.Event))
-				d.int(int64(a.By))
-			}
+// playback returns what the page shows of a playing scenario besides its events.
+func (s *session) playback() *schema.Playback {
+	run, out := s.shown.run, &schema.Playback{}
+	for _, n := range run.Live().Notes() {
+		out.Notes = append(out.Notes, schema.ScenarioNote{Kind: n.Kind, Line: n.Line, Why: n.Why, From: n.From, To: n.To})
+	}
+	for _, a := range run.Authors() {
+		if a.By > 0 {
+			out.Authors = append(out.Authors, int(a.Event), a.By)
 		}
-	})
-	incidents := slices.DeleteFunc(slices.Clone(s.shown.marks), func(m scenario.Mark) bool { return m.Incident == "" || m.Count == 0 })
-	each(d, "incidents", incidents, func(d *doc, m scenario.Mark) {
-		d.kstr("name", m.Incident)
-		d.kint("event", int64(m.Event))
-		d.kint("actions", int64(m.Count))
-	})
+	}
+	for _, m := range s.shown.marks {
+		if m.Incident != "" && m.Count > 0 {
+			out.Incidents = append(out.Incidents, schema.AppliedIncident{Name: m.Incident, Event: m.Event, Actions: m.Count})
+		}
+	}
+	return out
 }
 
 // whole returns the branch shown as a scenario without other branches. It is the script itself where nobody has acted.

@@ -5,61 +5,41 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/schema"
 )
 
-// needsCode reports whether a request changes a session's run or makes other runs, which a recording does not allow.
-func needsCode(verb string) bool {
-	switch verb {
-	case "act", "branch", "name", "incident", "vary", "fix", "challenge", "judge", "survey":
-		return true
-	}
-	return false
-}
-
-// declareRecording writes what is known of a recording before it plays.
-func (d *doc) declareRecording(r *engine.Recorded) {
+// declareRecording returns what is known of a recording before it plays.
+func declareRecording(r *engine.Recorded) *schema.Recording {
 	if r == nil {
-		return
+		return nil
 	}
-	d.key("recording")
-	d.open('{')
-	d.kstr("seed", strconv.FormatUint(r.Seed, 10))
-	d.kint("end", int64(r.End))
-	d.kstr("verdict", r.Verdict.String())
-	d.kstr("title", r.Result.Name)
-	d.kstr("text", r.Result.Text)
-	d.kopt("detail", r.Detail)
+	out := &schema.Recording{Seed: strconv.FormatUint(r.Seed, 10), End: r.End, Verdict: schema.Verdict(r.Verdict.String()),
+		Title: r.Result.Name, Text: r.Result.Text, Detail: r.Detail}
 	if r.Result.Happened() {
-		d.kint("event", r.Result.Event)
-		d.kint("t", int64(r.Result.At))
+		out.Event, out.T = &r.Result.Event, &r.Result.At
 	}
-	d.close('}')
+	return out
 }
 
-// recordedChecks writes a recording's checks as invariants after event k. One that fails later gets no check mark.
-func (d *doc) recordedChecks(r *engine.Recorded, k sim.EventID) {
+// recordedChecks returns a recording's checks as invariants after event k. One that fails later gets no check mark.
+func recordedChecks(r *engine.Recorded, k sim.EventID) (list []schema.Invariant) {
 	for i := 0; r != nil && i < len(r.Checks); i++ {
 		c := &r.Checks[i]
 		later := c.Event > int64(k)
 		violated := c.Verdict == engine.Broken && !later
-		d.open('{')
-		d.kstr("name", c.Name)
-		d.kstr("title", c.Title)
-		d.kbool("ok", !violated)
-		d.ktrue("unjudged", later || c.Verdict == engine.Degraded)
+		out := schema.Invariant{Name: c.Name, Title: c.Title, OK: !violated, Unjudged: later || c.Verdict == engine.Degraded, Says: c.Says}
 		if later {
-			d.kstr("says", "fails later in this run")
-		} else {
-			d.kstr("says", c.Says)
+			out.Says = "fails later in this run"
 		}
 		if violated {
-			d.kint("event", c.Event)
+			out.Event = new(sim.EventID(c.Event))
 		}
 		if violated && len(c.Ops) > 0 {
-			d.kints("ops", c.Ops)
+			out.Ops = c.Ops
 		}
-		d.close('}')
+		list = append(list, out)
 	}
+	return list
 }
 
 // violationAt returns the violation that event k shows, or nil. A recording can go on after its failure, so it need not have ended.

@@ -5,35 +5,34 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
-func (d *doc) link(from, to, state, says string) {
-	d.object(func() {
-		d.kstr("from", from)
-		d.kstr("to", to)
-		d.kstr("state", state)
-		d.kstr("says", says)
-	})
-}
-
-// regions appends the cut and lossy links between regions to the list of links. Latency is shown as distance instead.
-func (s *session) regions(d *doc, w *sim.World) {
+// linksOf returns the impaired links between nodes, then the cut and lossy ones between regions, whose latency is shown as distance.
+func linksOf(w *sim.World) (links []schema.LinkFrame) {
+	for _, l := range w.Links() {
+		if !w.Usual(l) {
+			links = append(links, schema.LinkFrame{From: l.From.String(), To: l.To.String(), State: string(l.State), Says: l.Says})
+		}
+	}
 	rs := w.Regions()
 	for _, l := range w.LinksOfRegions() {
 		if l.State == sim.LinkCut || l.State == sim.LinkLossy {
-			d.link(rs[l.From].Name, rs[l.To].Name, string(l.State), l.Says)
+			links = append(links, schema.LinkFrame{From: rs[l.From].Name, To: rs[l.To].Name, State: string(l.State), Says: l.Says})
 		}
 	}
+	return links
 }
 
-// places writes each region's nodes and its round-trip times to the others.
-func (s *session) places(d *doc, w *sim.World, pictures []engine.Picture) {
+// places returns each region's nodes and its round-trip times to the others.
+func (s *session) places(w *sim.World, pictures []engine.Picture) []schema.RegionFrame {
 	rs := w.Regions()
 	if len(rs) == 0 {
 		if slices.ContainsFunc(pictures, func(p engine.Picture) bool { return len(p.Places) > 0 }) {
-			d.klist("regions", func() {}) // makes the page load the code that draws positions
+			return []schema.RegionFrame{} // makes the page load the code that draws positions
 		}
-		return
+		return nil
 	}
 	if next := s.rec.Actions(); w.Now() == 0 { // apply the actions at time 0, so the map is complete in the first frame
 		next = next[min(w.Actions(), len(next)):]
@@ -43,28 +42,14 @@ func (s *session) places(d *doc, w *sim.World, pictures []engine.Picture) {
 		}
 		w = w.Mapped(next[:n])
 	}
-	links := w.LinksOfRegions()
-	d.klist("regions", func() {
-		for i, r := range rs {
-			d.object(func() {
-				d.kstr("name", r.Name)
-				var ids []string
-				for _, id := range r.Nodes {
-					ids = append(ids, id.String())
-				}
-				d.kstrings("nodes", ids)
-				d.klist("trips", func() {
-					for j := range rs {
-						trip := int64(0)
-						for _, l := range links {
-							if l.From == i && l.To == j {
-								trip = int64(l.Trip)
-							}
-						}
-						d.int(trip)
-					}
-				})
-			})
+	links, regions := w.LinksOfRegions(), make([]schema.RegionFrame, len(rs))
+	for i, r := range rs {
+		regions[i] = schema.RegionFrame{Name: r.Name, Nodes: convert.IDs(r.Nodes), Trips: make([]engine.Duration, len(rs))}
+		for _, l := range links {
+			if l.From == i && l.To < len(rs) {
+				regions[i].Trips[l.To] = l.Trip
+			}
 		}
-	})
+	}
+	return regions
 }

@@ -4,20 +4,24 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
+	"quorumlab/wasm/internal/schema"
 )
 
-// rename gives the branch shown another name.
-func (s *session) rename(d *doc, name string) error {
-	b := s.shown
+// Name gives the branch shown another name.
+func (s *session) Name(r *schema.Request) (*schema.Run, error) {
+	if len(r.Args) == 0 {
+		return nil, say.Errorf("name: expected a new name for the current branch")
+	}
+	b, name := s.shown, r.Args[0]
 	switch {
 	case b == s.branches[0]:
-		return say.Errorf("name: %s is the root branch and cannot be renamed", b.name)
+		return nil, say.Errorf("name: %s is the root branch and cannot be renamed", b.name)
 	case b.runner != nil:
-		return say.Errorf("name: %s is defined in the scenario text; rename it there", b.name)
+		return nil, say.Errorf("name: %s is defined in the scenario text; rename it there", b.name)
 	case !scenario.IsBranchName(name):
-		return say.Errorf("name: expected up to 40 lowercase letters, digits and hyphens, not %s", engine.Quote(name))
+		return nil, say.Errorf("name: expected up to 40 lowercase letters, digits and hyphens, not %s", engine.Quote(name))
 	case s.find(name) != nil && name != b.name:
-		return say.Errorf("name: branch %s already exists", name)
+		return nil, say.Errorf("name: branch %s already exists", name)
 	}
 	for _, x := range s.branches {
 		if x.of == b.name {
@@ -25,6 +29,5 @@ func (s *session) rename(d *doc, name string) error {
 		}
 	}
 	b.name = name
-	s.run(d, 0)
-	return nil
+	return s.run(0), nil
 }

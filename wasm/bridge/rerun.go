@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/rerun"
+	"quorumlab/wasm/internal/schema"
 )
 
 // A fixSearch is a search, and the run that it is about. A rewind replaces the head, and an action changes the last event.
@@ -26,39 +27,34 @@ func (s *session) original() *rerun.Original {
 	return o
 }
 
-// vary writes the branch shown as a scenario with other settings.
-func (s *session) vary(d *doc, settings string) error {
+// Vary returns the branch shown as a scenario with other settings.
+func (s *session) Vary(r *schema.Request) (*schema.Variation, error) {
 	if budget := math.MaxInt; s.plays() {
 		s.shown.finish(&budget)
 	}
 	if s.scripted() {
-		return errors.New("vary: the scenario is still running; wait for it to finish")
+		return nil, errors.New("vary: the scenario is still running; wait for it to finish")
 	}
-	v, err := rerun.Vary(s.original(), settings, bounds())
+	v, err := rerun.Vary(s.original(), r.Body, bounds())
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d.ksource("text", v.Text)
+	out := &schema.Variation{Text: schema.Source(v.Text)}
 	if s.plays() {
-		d.klist("who", func() {
-			for _, i := range v.From {
-				d.int(int64(s.shown.run.Authors()[i].By))
-			}
-		})
+		out.Who = schema.Map(v.From, func(i int) int { return s.shown.run.Authors()[i].By })
 	}
-	each(d, "dropped", v.Dropped, func(d *doc, x rerun.Dropped) {
-		d.kstr("line", x.Line)
-		d.kstr("why", x.Why)
-	})
-	return nil
+	for _, x := range v.Dropped {
+		out.Dropped = append(out.Dropped, schema.DroppedLine{Line: x.Line, Why: x.Why})
+	}
+	return out, nil
 }
 
-// fix continues the search for a setting with which the branch shown does no harm.
-func (s *session) fix(d *doc, budget int) {
-	b := s.shown
+// Fix continues the search for a setting with which the branch shown does no harm.
+func (s *session) Fix(*schema.Request) (*schema.FixSearch, error) {
+	b, budget := s.shown, s.budget
 	src, ready := s.wholeSource(&budget)
 	if ready && !src.Complete {
-		return
+		return &schema.FixSearch{}, nil
 	}
 	if head := s.rec.Head(); ready && (b.fix.head != head || b.fix.last != src.Last) {
 		findings := b.teller.Findings(src, budget)
@@ -67,20 +63,14 @@ func (s *session) fix(d *doc, budget int) {
 		}
 	}
 	if !ready || !b.fix.Step(budget) {
-		d.kbool("more", true)
-		return
+		return &schema.FixSearch{More: true}, nil
 	}
-	d.foundFix(b.fix.Found, b.fix.Says())
+	return &schema.FixSearch{FixResult: fixResult(b.fix.Found, b.fix.Says())}, nil
 }
 
-// foundFix writes the result of a search for a fix.
-func (d *doc) foundFix(found *rerun.Fix, says string) {
-	d.kopt("says", says)
-	if found != nil {
-		d.key("fix")
-		d.open('{')
-		d.kstr("settings", found.Settings)
-		d.kstr("label", found.Label)
-		d.close('}')
+func fixResult(found *rerun.Fix, says string) schema.FixResult {
+	if found == nil {
+		return schema.FixResult{Says: says}
 	}
+	return schema.FixResult{Says: says, Fix: &schema.Fix{Settings: found.Settings, Label: found.Label}}
 }

@@ -6,99 +6,83 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
 	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/schema"
 )
 
-// declareSandbox writes a protocol's sandbox, if it has one.
-func (d *doc) declareSandbox(box *engine.Sandbox) {
+// declareSandbox returns a protocol's sandbox, if it has one.
+func declareSandbox(box *engine.Sandbox) *schema.SandboxDecl {
 	if box == nil {
-		return
+		return nil
 	}
-	d.key("sandbox")
-	d.open('{')
-	d.kstr("question", box.Question)
-	d.klist("settings", func() {
-		for _, s := range box.Settings {
-			d.open('{')
-			d.kstr("param", s.Param)
-			d.kstr("name", s.Name)
-			d.kstrings("choices", s.Choices)
-			d.close('}')
-		}
-	})
-	d.kopt("rewindReason", box.RewindReason)
-	d.klist("incidents", func() {
-		for _, in := range box.Incidents {
-			d.open('{')
-			d.kstr("name", scenario.IncidentName(&in))
-			d.kstr("title", in.Title)
-			d.kstr("icon", in.Icon)
-			d.close('}')
-		}
-	})
-	d.kint("warmup", int64(box.Warmup))
-	d.kint("settle", int64(box.Settle))
-	d.close('}')
+	out := &schema.SandboxDecl{Question: box.Question, RewindReason: box.RewindReason, Warmup: box.Warmup, Settle: box.Settle}
+	for _, s := range box.Settings {
+		out.Settings = append(out.Settings, schema.SettingDecl{Param: s.Param, Name: s.Name, Choices: s.Choices})
+	}
+	for _, in := range box.Incidents {
+		out.Incidents = append(out.Incidents, schema.IncidentDecl{Name: scenario.IncidentName(&in), Title: in.Title, Icon: in.Icon})
+	}
+	return out
 }
 
-// sandboxState writes the sandbox's settings, and which incidents apply after event k.
-func (s *session) sandboxState(d *doc, k sim.EventID) error {
+// Sandbox returns the sandbox's settings, and which incidents apply after event k.
+func (s *session) Sandbox(r *schema.Request) (*schema.SandboxState, error) {
+	k, err := eventOf(r.Args, 0)
+	if err != nil {
+		return nil, err
+	}
 	box := s.script.Cluster.Protocol.Sandbox
 	if box == nil {
-		return say.Errorf("sandbox: %s has no sandbox", s.script.Cluster.Protocol.Name)
+		return nil, say.Errorf("sandbox: %s has no sandbox", s.script.Cluster.Protocol.Name)
 	}
 	w, err := s.rec.Seek(k)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d.klist("values", func() {
-		for _, setting := range box.Settings {
-			d.str(s.script.Cluster.Setting(setting.Param))
-		}
-	})
+	var values []string
+	for _, setting := range box.Settings {
+		values = append(values, s.script.Cluster.Setting(setting.Param))
+	}
 	open := w.Ending() == nil && (s.mirror == nil || s.plays()) && s.challenge == nil
 	snapshot, applies := w.Snapshot(nil), make([]bool, len(box.Incidents))
 	for i, in := range box.Incidents {
 		applies[i] = open && len(in.Lines(snapshot)) > 0
 	}
-	d.klist("available", func() {
-		for i := range box.Incidents {
-			if open && !applies[i] { // this seeks, which invalidates the snapshot
-				_, _, applies[i] = sandbox.Rewind(s.rec, k, &box.Incidents[i])
-			}
-			d.bool(applies[i])
+	for i := range box.Incidents {
+		if open && !applies[i] { // this seeks, which invalidates the snapshot
+			_, _, applies[i] = sandbox.Rewind(s.rec, k, &box.Incidents[i])
 		}
-	})
-	return nil
+	}
+	return &schema.SandboxState{Values: values, Available: applies}, nil
 }
 
-// incident applies one of the sandbox's incidents after event k, as act does. args are the event, the time and the incident's index.
+// Incident applies one of the sandbox's incidents after event k, as act does.
 // A mirror only says where the incident applies, for the room's log.
-func (s *session) incident(d *doc, k sim.EventID, args []string) error {
-	t, err := numberOf(args, 1)
+func (s *session) Incident(r *schema.Request) (*schema.IncidentResponse, error) {
+	k, t, err := momentOf(r.Args)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	i, err := numberOf(args, 2)
+	i, err := numberOf(r.Args, 2)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	p := s.script.Cluster.Protocol
 	incidents := sandbox.Of(p).Incidents
 	if i >= int64(len(incidents)) {
-		return say.Errorf("incident: %s has no incident %d", p.Name, i)
+		return nil, say.Errorf("incident: %s has no incident %d", p.Name, i)
 	}
 	if s.challenge != nil {
-		return errors.New("incident: incidents are not available in a challenge")
+		return nil, errors.New("incident: incidents are not available in a challenge")
 	}
-	earlier, at, rewound := sandbox.Rewind(s.rec, k, &incidents[i])
-	if rewound {
-		k, t = earlier, int64(at)
+	var rewound *engine.Time
+	if earlier, at, ok := sandbox.Rewind(s.rec, k, &incidents[i]); ok {
+		k, t, rewound = earlier, at, &at
 	}
 	w, err := s.rec.Seek(k)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	pressed := w.Count()
 	if incidents[i].When != nil {
@@ -109,33 +93,29 @@ func (s *session) incident(d *doc, k sim.EventID, args []string) error {
 	}
 	actions, chapter, err := s.script.ResolveIncident(w, &incidents[i])
 	if err != nil {
-		return err
+		return nil, err
 	}
 	waited := w.Count() > pressed
-	if rewound {
-		d.kint("rewound", int64(at))
-	}
 	if s.mirror != nil {
-		where := s.position(pressed, engine.Time(t))
+		where := s.position(pressed, t)
 		if waited {
 			where = w.Position()
 		}
-		d.kat("at", where)
-		return nil
+		return &schema.IncidentResponse{Place: &schema.IncidentPlace{Rewound: rewound, At: convert.At(where)}}, nil
 	}
 	if waited {
 		if err := s.drive(k); err != nil {
-			return err
+			return nil, err
 		}
 		s.shown.truncate(s.shown)
 		s.retract(int(pressed))
 		for s.rec.Head().Count() < w.Count() && s.rec.Next(w.Now()) {
 		}
-		k, t = w.Count(), int64(w.Now())
+		k, t = w.Count(), w.Now()
 	}
-	mark, err := s.perform(k, engine.Time(t), actions)
+	mark, err := s.perform(k, t, actions)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	mark.Chapter = chapter
 	s.shown.marks = append(s.shown.marks, mark)
@@ -143,8 +123,9 @@ func (s *session) incident(d *doc, k sim.EventID, args []string) error {
 	if !waited { // otherwise the reader watches the protocol get to that phase
 		pressed = s.rec.Head().Count()
 	}
-	s.run(d, pressed)
-	return nil
+	run := s.run(pressed)
+	run.Rewound = rewound
+	return &schema.IncidentResponse{Run: run}, nil
 }
 
 // truncate sets a branch's chapter lines and milestones to those of another that its recording still covers.

@@ -2,9 +2,6 @@ package bridge
 
 import (
 	"errors"
-	"math"
-	"slices"
-	"strings"
 
 	"quorumlab/protocols/causality"
 	"quorumlab/protocols/challenge"
@@ -15,6 +12,7 @@ import (
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/effort"
 	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/schema"
 	"quorumlab/wasm/internal/story"
 )
 
@@ -27,7 +25,7 @@ const (
 	scanMax     = 60 * engine.Second // how far `until` looks, in virtual time
 )
 
-// A session is one figure: a script, and its branches as far as they have been computed.
+// A session is one figure: a script, and its branches as far as they have been computed. It implements [schema.SessionRequests].
 type session struct {
 	script   *scenario.Script
 	branches []*branch
@@ -41,6 +39,7 @@ type session struct {
 	bulkOf   func(*session) summarizer // nil: the page is told of each event
 	known    engine.Time               // up to when the page was told what happens
 	since    engine.Time               // from when on this answer is to tell
+	budget   int                       // the events that this request may compute
 	text     string                    // what the page was last told
 	verdict  verdict
 	order    *causality.Order // of the branch shown, as far as somebody has asked; nil after whatever changes the past
@@ -132,212 +131,33 @@ func (s *session) show(b *branch) {
 	}
 }
 
-// answer carries out one request to a session.
-func (s *session) answer(d *doc, verb string, args []string, body string) error {
-	if !keepsOrder(verb) {
-		s.order = nil
-	}
-	budget, err := budgetOf(args)
+func (s *session) More(*schema.Request) (*schema.Run, error) { return s.goOn(s.budget) }
+
+func (s *session) Extend(r *schema.Request) (*schema.Run, error) {
+	t, err := numberOf(r.Args, 0)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if err := s.begin(args); err != nil {
-		return err
-	}
-	if ok, err := s.reflected(d, verb, args, budget); ok {
-		return err
-	}
-	switch verb {
-	case "more":
-		return s.goOn(d, budget)
-	case "extend":
-		t, err := numberOf(args, 0)
-		if err != nil {
-			return err
-		}
-		s.extend(engine.Time(t), budget)
-		s.run(d, 0)
-		return nil
-	case "count":
-		t, err := numberOf(args, 0)
-		if err != nil {
-			return err
-		}
-		at := sim.Position{At: engine.Time(t), Place: math.MaxInt}
-		if len(args) > 1 {
-			place, err := numberOf(args, 1)
-			if err != nil {
-				return err
-			}
-			at.Place = int(place)
-		}
-		d.kint("count", int64(s.rec.CountTo(at)))
-		return nil
-	case "text":
-		text, err := s.written(args)
-		if err != nil {
-			return err
-		}
-		d.ksource("text", text)
-		return nil
-	case "export":
-		return s.exportRun(d, args)
-	case "story":
-		return s.story(d, args, budget)
-	case "vary":
-		return s.vary(d, body)
-	case "fix":
-		s.fix(d, budget)
-		return nil
-	case "deeds":
-		return s.deeds(d)
-	case "name":
-		if len(args) == 0 {
-			return say.Errorf("name: expected a new name for the current branch")
-		}
-		return s.rename(d, args[0])
-	case "sights":
-		return s.sights(d, args, budget)
-	case "challenge":
-		return s.setChallenge(d, body)
-	case "judge":
-		k := int64(-1)
-		if len(args) > 0 && args[0] == "tried" {
-			return s.judgeTried(d, body, budget)
-		}
-		if len(args) > 0 && args[0] == "attempt" {
-			return s.judgeAttempt(d, body, budget)
-		}
-		if len(args) > 0 && !strings.HasPrefix(args[0], "events=") {
-			if k, err = numberOf(args, 0); err != nil {
-				return err
-			}
-		}
-		return s.judgeChallenge(d, k, slices.Contains(args, "own"), budget)
-	case "switch", "prune":
-		if len(args) == 0 || s.find(args[0]) == nil {
-			return say.Errorf("%s: expected the name of a branch", verb)
-		}
-		if verb == "prune" {
-			return s.prune(d, s.find(args[0]))
-		}
-		if err := s.turn(s.find(args[0])); err != nil {
-			return err
-		}
-		s.run(d, 0)
-		return nil
-	}
-	if verb == "context" && len(args) > 0 {
-		return s.context(d, args[0])
-	}
-	k, err := eventOf(args, 0)
-	if err != nil {
-		return err
-	}
-	switch verb {
-	case "act":
-		t := int64(-1)
-		if len(args) > 1 {
-			if t, err = numberOf(args, 1); err != nil {
-				return err
-			}
-		}
-		return s.act(d, k, engine.Time(t), body)
-	case "sandbox":
-		return s.sandboxState(d, k)
-	case "incident":
-		return s.incident(d, k, args)
-	case "until":
-		return s.runUntil(d, k, body, budget)
-	case "branch":
-		if len(args) < 2 {
-			return errors.New("branch: expected an event and a name")
-		}
-		return s.fork(d, k, args[1])
-	case "frame":
-		w, err := s.rec.Seek(k)
-		if err != nil {
-			return err
-		}
-		d.key("frame")
-		s.frame(d, w, s.rec.PositionOf(w.Count()))
-		return nil
-	case "costs":
-		t, err := numberOf(args, 1)
-		if err != nil {
-			return err
-		}
-		s.costs(d, k, engine.Time(t))
-		return nil
-	case "panel":
-		t, err := numberOf(args, 1)
-		if err != nil {
-			return err
-		}
-		return s.panel(d, strings.Join(args[2:], " "), k, engine.Time(t))
-	case "clocks", "way":
-		to, err := eventOf(args, 1)
-		if err != nil {
-			return err
-		}
-		if verb == "way" {
-			return s.way(d, k, to)
-		}
-		return s.clocks(d, k, to)
-	case "follow":
-		return s.checkOrder(d, k, args[1:])
-	case "consistency":
-		return s.consistency(d, k)
-	case "order":
-		return s.explain(d, k)
-	case "opening":
-		t, err := numberOf(args, 1)
-		if err != nil {
-			return err
-		}
-		return s.opening(d, k, engine.Time(t), slices.Contains(args, "plays"))
-	case "past":
-		s.events(d, int(k), min(int(k)+min(budget, toldMax), s.told))
-		return nil
-	case "lines":
-		return s.lines(d, k)
-	case "why":
-		d.klist("why", func() {
-			for k > 0 && int(k) <= s.rec.Trace().Len() {
-				d.int(int64(k))
-				k = s.rec.Trace().Event(k).Cause
-			}
-		})
-		return nil
-	case "replay":
-		w, err := s.rec.Replay(k)
-		if err != nil {
-			return err
-		}
-		d.kint("events", int64(w.Count()))
-		d.kstr("hash", hex64(w.Hash()))
-		return nil
-	}
-	return say.Errorf("unknown request %s", engine.Quote(verb))
+	s.extend(engine.Time(t), s.budget)
+	return s.run(0), nil
 }
 
 // goOn carries out more of the script, all its branches one after the other, and tells what is new.
-func (s *session) goOn(d *doc, budget int) error {
+func (s *session) goOn(budget int) (*schema.Run, error) {
 	if s.mirror != nil {
 		s.shown.catchUp(budget)
-		s.run(d, 0)
-		return nil
+		return s.run(0), nil
 	}
 	for budget > 0 {
 		last := s.branches[len(s.branches)-1]
 		if r := last.runner; r != nil && !r.Done() {
 			was, meter := r.Recording().Head().Count(), effort.From(r.Recording().Head())
 			if _, err := r.Step(budget); err != nil {
-				return err
+				return nil, err
 			}
 			budget -= int(r.Recording().Head().Count()-was) + meter.Extra(r.Recording().Head())
 			if err := r.Within(s.others(last)); err != nil {
-				return err
+				return nil, err
 			}
 			last.outcomes, last.marks, last.milestones = r.Outcomes(), r.Marks(), r.Milestones()
 			if !r.Done() {
@@ -350,11 +170,10 @@ func (s *session) goOn(d *doc, budget int) error {
 			break
 		}
 		if err := s.startNext(); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	s.run(d, 0)
-	return nil
+	return s.run(0), nil
 }
 
 // others is how many events the branches but one have.
@@ -390,25 +209,32 @@ func (s *session) extend(t engine.Time, budget int) {
 	}
 }
 
-// act does what a person does after event k, when it is t: where t is before that event, at once. What came later in this
+// Act does what a person does after event k, when it is t: where t is before that event, at once. What came later in this
 // branch is forgotten.
-func (s *session) act(d *doc, k sim.EventID, t engine.Time, line string) error {
-	words, err := engine.Words(line)
+func (s *session) Act(r *schema.Request) (*schema.Run, error) {
+	k, err := eventOf(r.Args, 0)
+	t := engine.Time(-1)
+	if len(r.Args) > 1 {
+		k, t, err = momentOf(r.Args)
+	}
 	if err != nil {
-		return err
+		return nil, err
+	}
+	words, err := engine.Words(r.Body)
+	if err != nil {
+		return nil, err
 	}
 	a, err := s.script.ParseAction(words)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := bounds().CheckAction(a); err != nil {
-		return err
+		return nil, err
 	}
 	if _, err := s.perform(k, t, []sim.Action{a}); err != nil {
-		return err
+		return nil, err
 	}
-	s.run(d, s.rec.Head().Count())
-	return nil
+	return s.run(s.rec.Head().Count()), nil
 }
 
 // perform applies actions after event k, at t: all of them, or none if one is refused. It returns their place in the run.
@@ -476,6 +302,7 @@ func (s *session) try(k sim.EventID, t engine.Time, actions []sim.Action) error 
 // drive makes event k the end of the branch shown, which from now on is what a person has done.
 func (s *session) drive(k sim.EventID) error {
 	b := s.shown
+	s.order = nil
 	if b.runner != nil {
 		b.until = max(b.until, b.rec.Head().Now())
 		b.runner, b.outcomes = nil, nil
@@ -498,15 +325,19 @@ func (s *session) drive(k sim.EventID) error {
 	return nil
 }
 
-// runUntil looks for the next event after k that reaches a goal anew, in what has been computed, then beyond.
-func (s *session) runUntil(d *doc, k sim.EventID, body string, budget int) error {
-	goal, err := s.goal(body)
+// Until looks for the next event after k that reaches a goal anew, in what has been computed, then beyond.
+func (s *session) Until(r *schema.Request) (*schema.Run, error) {
+	k, err := eventOf(r.Args, 0)
 	if err != nil {
-		return err
+		return nil, err
+	}
+	goal, err := s.goal(r.Body)
+	if err != nil {
+		return nil, err
 	}
 	w, err := s.rec.Seek(k)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	was := goal(w)
 	found := func(w *sim.World) bool {
@@ -517,12 +348,12 @@ func (s *session) runUntil(d *doc, k sim.EventID, body string, budget int) error
 	}
 	at, ok, err := s.rec.Scan(k, found)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if !ok && !s.pending() {
 		limit := s.rec.Head().Now() + engine.Time(scanMax)
 		start, meter := s.rec.Head().Now(), effort.From(s.rec.Head())
-		for n := 0; n < budget && !ok && s.step(limit); n++ {
+		for n := 0; n < s.budget && !ok && s.step(limit); n++ {
 			ok = found(s.rec.Head())
 			if s.rec.Head().Now() > start { // the page gives up if a request does not advance the time
 				n += meter.Extra(s.rec.Head())
@@ -533,9 +364,9 @@ func (s *session) runUntil(d *doc, k sim.EventID, body string, budget int) error
 		}
 		at = s.rec.Head().Count()
 	}
-	d.kbool("found", ok)
-	s.run(d, at)
-	return nil
+	run := s.run(at)
+	run.Found = &ok
+	return run, nil
 }
 
 // goal is a goal as a number: 0 when it is not reached.
@@ -559,20 +390,28 @@ func (s *session) goal(body string) (func(*sim.World) int64, error) {
 	return g.Value, nil
 }
 
-func (s *session) fork(d *doc, k sim.EventID, name string) error {
+func (s *session) Branch(r *schema.Request) (*schema.Run, error) {
+	k, err := eventOf(r.Args, 0)
+	if err != nil {
+		return nil, err
+	}
+	if len(r.Args) < 2 {
+		return nil, errors.New("branch: expected an event and a name")
+	}
+	name := r.Args[1]
 	switch {
 	case !scenario.IsBranchName(name):
-		return say.Errorf("branch: expected a name of up to 40 lowercase letters, digits and hyphens, not %s", engine.Quote(name))
+		return nil, say.Errorf("branch: expected a name of up to 40 lowercase letters, digits and hyphens, not %s", engine.Quote(name))
 	case s.find(name) != nil:
-		return say.Errorf("branch: %s already exists; choose another name", name)
+		return nil, say.Errorf("branch: %s already exists; choose another name", name)
 	case len(s.branches) >= branchesMax:
-		return say.Errorf("branch: too many branches (limit %d)", branchesMax)
+		return nil, say.Errorf("branch: too many branches (limit %d)", branchesMax)
 	case s.pending():
-		return errors.New("branch: the scenario is still running; wait for it to finish")
+		return nil, errors.New("branch: the scenario is still running; wait for it to finish")
 	}
 	rec, err := s.rec.Fork(k)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	s.onward(rec.Head(), rec.StepTo)
 	b := &branch{name: name, of: s.shown.name, fork: rec.Head().Count(), at: rec.Head().Position(), rec: rec, until: rec.Head().Now()}
@@ -586,14 +425,36 @@ func (s *session) fork(d *doc, k sim.EventID, name string) error {
 	s.branches = append(s.branches, b)
 	s.show(b)
 	s.watch()
-	s.run(d, b.fork)
-	return nil
+	return s.run(b.fork), nil
 }
 
-// prune ends a branch and those that fork from it.
-func (s *session) prune(d *doc, b *branch) error {
+// branchOf returns the branch that a request's first argument names.
+func (s *session) branchOf(r *schema.Request) (*branch, error) {
+	if len(r.Args) == 0 || s.find(r.Args[0]) == nil {
+		return nil, say.Errorf("%s: expected the name of a branch", r.Verb)
+	}
+	return s.find(r.Args[0]), nil
+}
+
+func (s *session) Switch(r *schema.Request) (*schema.Run, error) {
+	b, err := s.branchOf(r)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.turn(b); err != nil {
+		return nil, err
+	}
+	return s.run(0), nil
+}
+
+// Prune ends a branch and those that fork from it.
+func (s *session) Prune(r *schema.Request) (*schema.Run, error) {
+	b, err := s.branchOf(r)
+	if err != nil {
+		return nil, err
+	}
 	if b == s.branches[0] {
-		return say.Errorf("prune: %s is the root branch and cannot be deleted", b.name)
+		return nil, say.Errorf("prune: %s is the root branch and cannot be deleted", b.name)
 	}
 	gone := map[string]bool{b.name: true}
 	var kept []*branch
@@ -609,101 +470,7 @@ func (s *session) prune(d *doc, b *branch) error {
 	if gone[s.shown.name] {
 		s.show(s.branches[0])
 	}
-	s.run(d, 0)
-	return nil
-}
-
-// run tells the page what is new of the branch shown. at is the event to show, 0 for none.
-func (s *session) run(d *doc, at sim.EventID) {
-	if s.mirror == nil {
-		if text := s.print(); text != s.text {
-			s.text = text
-			d.ksource("text", text)
-		}
-	}
-	w := s.rec.Head()
-	d.kstr("branch", s.shown.name)
-	d.klist("branches", func() {
-		for _, b := range s.branches {
-			d.object(func() {
-				d.kstr("name", b.name)
-				if b.run != nil {
-					b.fork = b.rec.CountTo(b.at)
-				}
-				if b.of != "" {
-					d.kstr("of", b.of)
-					d.kint("event", int64(b.fork))
-					d.kint("t", int64(b.at.At))
-				}
-			})
-		}
-	})
-	waits := s.skip(d)
-	to := s.told
-	if !waits {
-		to, s.known = min(int(w.Count()), s.told+toldMax), w.Now()
-	}
-	m := s.summarizer()
-	if m != nil && to > s.told {
-		m.reopen()
-	}
-	d.kint("keep", int64(s.told))
-	if m != nil {
-		m.events(d, s.told, to)
-	} else {
-		s.events(d, s.told, to)
-	}
-	s.told = to
-	if s.mirror != nil {
-		s.mirror.deeds(d, s.shown.run, sim.EventID(to))
-	}
-	if s.plays() {
-		s.playback(d)
-	}
-	d.kint("count", int64(w.Count()))
-	d.kint("now", int64(s.known))
-	d.kbool("more", s.pending() || !waits && to < int(w.Count()))
-	if at > 0 {
-		d.kint("at", int64(at))
-	}
-	if e := w.Ending(); e != nil {
-		d.key("ended")
-		d.object(func() {
-			d.kstr("reason", string(e.Reason))
-			d.kopt("name", e.Name)
-			d.kstr("text", e.Text)
-			d.kint("event", int64(e.Event))
-		})
-	}
-	d.klist("expect", func() {
-		for _, o := range s.shown.outcomes {
-			d.object(func() {
-				d.kint("line", int64(o.Line))
-				d.kstr("text", o.Text)
-				d.kbool("ok", o.OK)
-				if o.Vacuous != "" {
-					d.kbool("unjudged", true)
-					d.kstr("got", o.Vacuous)
-				} else {
-					d.kstr("got", o.Got)
-				}
-				d.kint("event", int64(o.Event))
-			})
-		}
-		if r := s.shown.runner; r != nil && r.Judging() != nil {
-			it := r.Judging()
-			d.object(func() {
-				d.kint("line", int64(it.Line))
-				d.kstr("text", it.String())
-				d.kbool("ok", true)
-				d.kbool("unjudged", true)
-				d.kstr("got", "checking")
-				d.kint("event", int64(w.Count()))
-			})
-		}
-	})
-	s.standing(d, w)
-	d.kstr("hash", hex64(w.Hash()))
+	return s.run(0), nil
 }
 
 // print is the session as text: the script itself, or, once a person has acted, what was done in its branches.

@@ -6,30 +6,31 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
 	"quorumlab/wasm/internal/effort"
 	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/schema"
 	"quorumlab/wasm/internal/story"
 )
 
 // noEnd is the end of a run that plays on.
 const noEnd engine.Time = -1
 
-// story answers the request story.
-func (s *session) story(d *doc, args []string, budget int) error {
-	upto, err := option(args, "upto=", 0, 1<<31, -1)
+func (s *session) Story(r *schema.Request) (*schema.Story, error) {
+	upto, err := option(r.Args, "upto=", 0, 1<<31, -1)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	paused, err := option(args, "paused=", 0, 1<<50, -1)
+	paused, err := option(r.Args, "paused=", 0, 1<<50, -1)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	s.sandbox = s.sandbox || slices.Contains(args, "sandbox")
-	src, ready := s.source(), true
+	s.sandbox = s.sandbox || slices.Contains(r.Args, "sandbox")
+	src, ready, budget := s.source(), true, s.budget
 	if upto >= 0 {
 		w, err := s.rec.Seek(sim.EventID(upto))
 		if err != nil {
-			return err
+			return nil, err
 		}
 		src.Last, src.Until, src.Hidden = w.Count(), s.rec.PositionOf(w.Count()).At, true
 		if at := engine.Time(paused); at >= src.Until && s.settledAt(src.Last, at) {
@@ -39,40 +40,23 @@ func (s *session) story(d *doc, args []string, budget int) error {
 		src, ready = s.wholeSource(&budget)
 	}
 	told, done := s.shown.teller.Tell(src, max(1, budget))
-	d.ktrue("more", !ready || !done)
-	d.klist("chapters", func() {
-		for i := range told.Chapters {
-			d.chapter(&told.Chapters[i])
-		}
-	})
-	d.klist("ticks", func() {
-		for _, t := range told.Ticks {
-			d.open('{')
-			d.kint("t", int64(t.Call))
-			d.kint("end", int64(t.Return))
-			d.ktrue("failed", t.Failed)
-			d.knonzero("lost", int(t.Lost))
-			d.close('}')
-		}
-	})
+	out := &schema.Story{More: !ready || !done, Outcome: endCard(told.Outcome)}
+	for i := range told.Chapters {
+		out.Chapters = append(out.Chapters, chapterOf(&told.Chapters[i]))
+	}
+	for _, t := range told.Ticks {
+		out.Ticks = append(out.Ticks, schema.OpTick{T: t.Call, End: t.Return, Failed: t.Failed, Lost: t.Lost})
+	}
 	if s.challenge != nil && upto < 0 && ready && done {
-		d.klist("pauses", func() {
-			for _, p := range story.Pauses(s.challenge, s.rec) {
-				d.open('{')
-				d.kint("t", int64(p.At))
-				d.kstr("reason", p.Reason)
-				d.close('}')
-			}
-		})
+		out.Pauses = []schema.Pause{}
+		for _, p := range story.Pauses(s.challenge, s.rec) {
+			out.Pauses = append(out.Pauses, schema.Pause{T: p.At, Reason: p.Reason})
+		}
 	}
 	if src.Complete {
-		d.kint("end", int64(src.Until))
+		out.End = new(src.Until)
 	}
-	if o := told.Outcome; o != nil {
-		d.key("outcome")
-		d.object(func() { d.endCard(o) })
-	}
-	return nil
+	return out, nil
 }
 
 // settledAt reports whether a sandbox would show its end card by event k and time t: its run has ended, or its last fault has had
@@ -88,69 +72,37 @@ func (s *session) settledAt(k sim.EventID, t engine.Time) bool {
 	return s.isSandbox() && last > 0 && (ending != nil && ending.Event <= k || t >= last+engine.Time(sandbox.Settle(s.script.Cluster.Protocol)))
 }
 
-func (d *doc) endCard(o *story.Outcome) {
-	d.kstr("kind", o.Kind)
-	if o.Kind != "limit" {
-		d.kstr("verdict", o.Verdict.String())
+func endCard(o *story.Outcome) *schema.Outcome {
+	if o == nil {
+		return nil
 	}
-	d.kstr("label", o.Label)
-	d.kstr("title", o.Title)
-	d.kstr("text", o.Text)
-	d.knonzero("why", int(o.Why))
-	each(d, "steps", o.Steps, func(d *doc, s story.Step) {
-		d.kint("event", int64(s.Event))
-		d.kint("t", int64(s.At))
-		d.kstr("text", s.Text)
-		d.klist("pins", func() {
-			for _, pin := range s.Pins {
-				d.str(string(pin))
-			}
-		})
-	})
+	out := &schema.Outcome{Kind: o.Kind, Label: o.Label, Title: o.Title, Text: o.Text, Why: o.Why}
+	if o.Kind != "limit" {
+		out.Verdict = schema.Verdict(o.Verdict.String())
+	}
+	for _, s := range o.Steps {
+		out.Steps = append(out.Steps, schema.OutcomeStep{Event: s.Event, T: s.At, Text: s.Text, Pins: s.Pins})
+	}
 	if r := o.Recover; r != nil {
-		d.key("recover")
-		d.object(func() {
-			d.kint("incident", int64(r.Incident))
-			d.kstr("title", r.Title)
-		})
+		out.Recover = &schema.Recovery{Incident: r.Incident, Title: r.Title}
 	}
 	if len(o.Compare) > 0 {
-		d.key("compare")
-		d.object(func() {
-			d.kstr("title", o.Compared)
-			each(d, "others", o.Compare, func(d *doc, c engine.Comparison) {
-				d.kstr("label", c.Label)
-				d.kstr("protocol", c.Protocol)
-				d.kstr("incident", scenario.IncidentName(&engine.Incident{Title: c.Incident}))
-			})
-		})
+		out.Compare = &schema.Comparison{Title: o.Compared}
 	}
+	for _, c := range o.Compare {
+		incident := scenario.IncidentName(&engine.Incident{Title: c.Incident})
+		out.Compare.Others = append(out.Compare.Others, schema.ComparedIncident{Label: c.Label, Protocol: c.Protocol, Incident: incident})
+	}
+	return out
 }
 
-// kverdict writes a verdict, unless it is good.
-func (d *doc) kverdict(v engine.Verdict) {
-	if v != engine.Good {
-		d.kstr("verdict", v.String())
-	}
-}
-
-func (d *doc) chapter(c *story.Chapter) {
-	d.open('{')
-	d.kint("event", int64(c.Event))
-	d.kint("t", int64(c.At))
-	d.kstr("title", c.Title)
-	d.kopt("icon", c.Icon)
-	d.kopt("caption", c.Caption)
-	d.kopt("question", c.Question)
-	d.kverdict(c.Verdict)
+func chapterOf(c *story.Chapter) schema.Chapter {
+	out := schema.Chapter{Event: c.Event, T: c.At, Title: c.Title, Icon: c.Icon, Caption: c.Caption, Question: c.Question,
+		Verdict: convert.UnlessGood(c.Verdict)}
 	if c.Harm != "" {
-		d.key("harm")
-		d.open('{')
-		d.kstr("text", c.Harm)
-		d.kint("event", int64(c.HarmEvent))
-		d.close('}')
+		out.Harm = &schema.ChapterHarm{Text: c.Harm, Event: c.HarmEvent}
 	}
-	d.close('}')
+	return out
 }
 
 // source returns the branch shown, as far as it has been computed.

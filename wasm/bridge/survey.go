@@ -1,8 +1,8 @@
 package bridge
 
 import (
-	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
+	"quorumlab/wasm/internal/schema"
 	"quorumlab/wasm/internal/survey"
 )
 
@@ -12,38 +12,35 @@ type surveyOf struct {
 	start string
 }
 
-// survey continues the survey of a session's cluster, or starts one if the cluster has changed.
-func (b *Bridge) survey(d *doc, name string, args []string) error {
-	budget, err := budgetOf(args)
+// Survey continues the survey of a session's cluster, or starts one if the cluster has changed.
+func (b module) Survey(r *schema.Request) (*schema.SurveyProgress, error) {
+	s, err := b.sessionOf(r)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	script := b.sessions[name].script
+	budget, err := budgetOf(r.Args[1:])
+	if err != nil {
+		return nil, err
+	}
+	name, script := r.Args[0], s.script
 	start := script.Recorded([]scenario.Take{{Until: -1}})
 	start.Head = nil
 	v, ok := b.surveys[name]
 	if text := start.String(); !ok || v.start != text {
 		b.dropSurvey(name)
 		if v.Survey, err = survey.New(script, bounds()); err != nil {
-			return err
+			return nil, err
 		}
 		v.start = text
 	}
 	delete(b.surveys, name) // one that panics cannot be continued
 	done := v.Step(budget)
 	b.surveys[name] = v
-	d.ktrue("more", !done)
-	d.kint("done", int64(v.Done))
-	d.kint("total", int64(v.Total))
+	out := &schema.SurveyProgress{More: !done, Done: v.Done, Total: v.Total, Rows: schema.Map(v.Rows, surveyRow)}
 	if done {
-		d.kstr("summary", v.Summary())
+		out.Summary = v.Summary()
 	}
-	d.klist("rows", func() {
-		for _, row := range v.Rows {
-			d.object(func() { d.surveyRow(row) })
-		}
-	})
-	return nil
+	return out, nil
 }
 
 func (b *Bridge) dropSurvey(name string) {
@@ -53,21 +50,12 @@ func (b *Bridge) dropSurvey(name string) {
 	}
 }
 
-func (d *doc) surveyRow(row *survey.Row) {
-	d.kstr("title", row.Title)
-	d.kstrings("incidents", row.Incidents)
-	d.kstr("verdict", row.Verdict)
-	d.kstr("label", row.Label)
-	d.kstr("answer", row.Answer)
-	d.kstr("detail", row.Detail)
-	d.kint("runs", int64(row.Runs))
-	d.kint("worst", int64(row.Worst))
-	if len(row.Notes) > 0 {
-		d.kstrings("notes", row.Notes)
+func surveyRow(row *survey.Row) schema.SurveyRow {
+	out := schema.SurveyRow{Title: row.Title, Incidents: row.Incidents, Verdict: row.Verdict, Label: row.Label, Answer: row.Answer,
+		Detail: row.Detail, Runs: row.Runs, Worst: row.Worst, Notes: row.Notes, FixResult: fixResult(row.Fix, row.Says),
+		Text: schema.Source(row.Text)}
+	for i := range row.Counters {
+		out.Counters = append(out.Counters, counterOf(&row.Counters[i]))
 	}
-	each(d, "counters", row.Counters, func(d *doc, c engine.Counter) { d.counter(&c) })
-	d.foundFix(row.Fix, row.Says)
-	if row.Text != "" {
-		d.ksource("text", row.Text)
-	}
+	return out
 }

@@ -2,8 +2,11 @@ package bridge
 
 import (
 	"quorumlab/protocols/challenge"
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
 // A Verb handles a request that only some modules support. It returns the members of a JSON object, as [Object.Members] encodes
@@ -16,14 +19,13 @@ type SessionVerb func(script *scenario.Script, rec *sim.Recording, args []string
 
 // WithSessionVerbs adds requests about a session that only this module answers.
 func (b *Bridge) WithSessionVerbs(verbs map[string]SessionVerb) *Bridge {
-	b.sessionVerb = func(d *doc, s *session, verb string, args []string, body string) (bool, error) {
-		own := verbs[verb]
+	b.sessionVerb = func(s *session, r *schema.Request) (schema.Response, error) {
+		own := verbs[r.Verb]
 		if own == nil {
-			return false, nil
+			return nil, nil
 		}
-		response, err := own(s.script, s.rec, args, body)
-		d.members(response)
-		return true, err
+		response, err := own(s.script, s.rec, r.Args, r.Body)
+		return encoded(response.members(r.Names)), err
 	}
 	return b
 }
@@ -41,47 +43,61 @@ type Member struct {
 type List []any
 
 // Members encodes the object's members, without the braces.
-func (o Object) Members() []byte {
-	d := &doc{}
-	d.members(o)
-	return d.b
-}
+func (o Object) Members() []byte { return o.members(nil) }
 
 // VerdictOf encodes a challenge verdict as JSON.
-func VerdictOf(v *challenge.Verdict) []byte {
-	d := &doc{}
-	d.verdict(v)
-	return d.b
+func VerdictOf(v *challenge.Verdict) []byte { return schema.Marshal(new(convert.Verdict(v)), nil) }
+
+// An Encoder is a value of a response that writes itself.
+type Encoder struct {
+	encode func(w *schema.Writer, key string)
 }
 
-func (d *doc) members(o Object) {
+// StageOf encodes a scene as the stage of a frame.
+func StageOf(s *engine.Scene) Encoder {
+	return Encoder{func(w *schema.Writer, key string) { convert.Stage(s).Encode(w, key) }}
+}
+
+// encoded is a response whose members are already JSON.
+type encoded []byte
+
+func (e encoded) Encode(w *schema.Writer, key string) { w.Raw(key, "{"+string(e)+"}") }
+
+func (o Object) members(names *engine.Protocol) []byte {
+	w := schema.NewWriter(nil, names)
 	for _, m := range o {
-		d.key(m.Name)
-		d.value(m.Value)
+		if whole, ok := m.Value.(schema.Response); ok { // from a SessionVerb of ours, whose response is in the schema
+			return schema.Members(whole, names)
+		}
+		writeValue(w, `"`+m.Name+`":`, m.Value)
 	}
+	return w.Bytes()
 }
 
-func (d *doc) value(v any) {
+func writeValue(w *schema.Writer, key string, v any) {
 	switch v := v.(type) {
 	case string:
-		d.str(v)
+		w.String(key, v)
 	case bool:
-		d.bool(v)
+		w.Bool(key, v)
 	case int64:
-		d.int(v)
+		w.Int(key, v)
 	case []byte:
-		d.comma()
-		d.b = append(d.b, v...)
+		w.Raw(key, string(v))
 	case Encoder:
-		v.encode(d)
+		v.encode(w, key)
 	case Object:
-		d.object(func() { d.members(v) })
+		w.Open(key, '{')
+		for _, m := range v {
+			writeValue(w, `"`+m.Name+`":`, m.Value)
+		}
+		w.Close('}')
 	case List:
-		d.list(func() {
-			for _, one := range v {
-				d.value(one)
-			}
-		})
+		w.Open(key, '[')
+		for _, one := range v {
+			writeValue(w, "", one)
+		}
+		w.Close(']')
 	default:
 		panic("bridge: unsupported value type in a response")
 	}

@@ -78,6 +78,7 @@ func flags(name string) []string {
 	for _, p := range hot(name) {
 		fs = append(fs, "-gcflags="+p+"=")
 	}
+	fs = append(fs, "-gcflags=quorumlab/wasm/internal/schema=-l") // each of a thousand members would get a copy of a method of Writer
 	if name == all.SystemModule {
 		fs = append(fs, "-tags=noetcd")
 	}

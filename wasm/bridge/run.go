@@ -1,0 +1,73 @@
+package bridge
+
+import (
+	"cmp"
+
+	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
+)
+
+// run returns what is new in the current branch, and records that the page has it. at is the event to show, or 0.
+func (s *session) run(at sim.EventID) *schema.Run {
+	run := &schema.Run{Branch: s.shown.name, At: at}
+	if s.mirror == nil {
+		if text := s.print(); text != s.text {
+			s.text, run.Text = text, schema.Source(text)
+		}
+	}
+	w := s.rec.Head()
+	run.Branches = s.branchList()
+	waits := s.skip(run)
+	to := s.told
+	if !waits {
+		to, s.known = min(int(w.Count()), s.told+toldMax), w.Now()
+	}
+	if m := s.summarizer(); m == nil {
+		run.Events = s.events(s.told, to)
+	} else {
+		if to > s.told {
+			m.reopen()
+		}
+		run.Events = m.events(s.told, to)
+	}
+	run.Keep, s.told = s.told, to
+	if s.mirror != nil {
+		run.Acts = s.mirror.deeds(s.shown.run, sim.EventID(to))
+	}
+	if s.plays() {
+		run.Playback = s.playback()
+	}
+	run.Count, run.Now, run.More = w.Count(), s.known, s.pending() || !waits && to < int(w.Count())
+	if e := w.Ending(); e != nil {
+		run.Ended = &schema.Ending{Reason: e.Reason, Name: e.Name, Text: e.Text, Event: e.Event}
+	}
+	run.Expect, run.Challenge, run.Hash = s.expectations(), s.standing(w), convert.Hash(w.Hash())
+	return run
+}
+
+func (s *session) branchList() []schema.BranchInfo {
+	list := make([]schema.BranchInfo, len(s.branches))
+	for i, b := range s.branches {
+		if list[i].Name = b.name; b.run != nil {
+			b.fork = b.rec.CountTo(b.at)
+		}
+		if b.of != "" {
+			list[i].Fork = &schema.Fork{Of: b.of, Event: b.fork, T: b.at.At}
+		}
+	}
+	return list
+}
+
+func (s *session) expectations() (list []schema.Expectation) {
+	for _, o := range s.shown.outcomes {
+		list = append(list, schema.Expectation{Line: o.Line, Text: o.Text, OK: o.OK, Unjudged: o.Vacuous != "",
+			Got: cmp.Or(o.Vacuous, o.Got), Event: o.Event})
+	}
+	if r := s.shown.runner; r != nil && r.Judging() != nil {
+		it := r.Judging()
+		list = append(list, schema.Expectation{Line: it.Line, Text: it.String(), OK: true, Unjudged: true,
+			Got: "checking", Event: s.rec.Head().Count()})
+	}
+	return list
+}

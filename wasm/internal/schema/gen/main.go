@@ -1,0 +1,51 @@
+// Command gen writes the code that is generated from package schema. Run it with make generate.
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+)
+
+const (
+	schemaPackage = "quorumlab/wasm/internal/schema"
+	// configPackage gets only TypeScript types. It has its own table, so that other modules don't link the types of its responses.
+	configPackage = "quorumlab/wasm/internal/configure"
+
+	goFile = "wasm/internal/schema/generated.go"
+	tsFile = "web/src/bridge/schema.ts"
+	header = "// Code generated from wasm/internal/schema by make generate. DO NOT EDIT.\n\n"
+)
+
+func main() {
+	if err := run(); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+func run() error {
+	m, err := load(".")
+	if err != nil {
+		return err
+	}
+	files, err := generate(m)
+	if err != nil {
+		return err
+	}
+	for path, text := range files {
+		if old, err := os.ReadFile(path); err == nil && bytes.Equal(old, text) {
+			continue // a new timestamp would rebuild the site
+		}
+		if err := os.WriteFile(path, text, 0o644); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// generate returns the files' contents, by their paths in the repository.
+func generate(m *model) (map[string][]byte, error) {
+	code, err := goCode(m)
+	return map[string][]byte{goFile: code, tsFile: typeScript(m)}, err
+}
