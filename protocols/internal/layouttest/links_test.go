@@ -12,7 +12,10 @@ import (
 )
 
 // manualPages match the Markdown files of the manual. Lessons are tested in their own package.
-var manualPages = []string{"README.md", "*/*.md", "protocols/docs/*.md", "server/cmd/*/README.md", "server/cmd/assets/npm/README.md"}
+var manualPages = []string{
+	"README.md", "*/*.md", "protocols/docs/*.md", "protocols/*/README.md", "protocols/*/*/README.md",
+	"server/cmd/*/README.md", "server/cmd/assets/npm/README.md",
+}
 
 var (
 	linkPattern = regexp.MustCompile(`\]\(([^):]+)\)`) // a colon would make it an absolute URL
