@@ -28,7 +28,7 @@ func rules() []rule {
 		// Pages whose examples are tested, and what only the core tests read
 		{paths: []string{"server/HOSTING.md", "server/internal/hostingtest"}, suites: []string{"hosting", "backup"}},
 		{paths: []string{"protocols/docs/simtest.md"}, suites: []string{"simtest"}},
-		{paths: []string{"web/EMBEDDING.md", "web/README.md"}, suites: []string{"browser-embedding"}},
+		{paths: []string{"web/EMBEDDING.md"}, suites: []string{"browser-embedding"}},
 		{paths: []string{"README.md", "*/*.md", "protocols/docs", "protocols/internal/layouttest", "server/cmd/bench", "server/cmd/cluster", "server/internal/completion", "server/internal/testplan", "web/pictures", "web/shots"}},
 
 		// Tests that are not in _test.go files. A change in a test package's folder selects that package's tests.
