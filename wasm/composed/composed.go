@@ -1,29 +1,45 @@
 // Package composed is the bridge of the module system, which runs the texts of package protocols/compose.
 //
-// To add a request that only this module answers, write it in a file of this package and add it to verbs or sessionVerbs. Responses of
-// session verbs have machine names (log.n1) in place of the kernel's node IDs (^3), in every string that [bridge.Object] encodes. For
-// names in a request, use ResolveText of the protocol's System.
+// The requests that only this module answers are [schema.DesignRequests], which are methods of designer, and [schema.SystemRequests],
+// which are methods of session. Responses to the latter have machine names (log.n1) in place of the kernel's node IDs (^3). For names
+// in a request, use ResolveText of the protocol's System.
 package composed
 
 import (
 	"quorumlab/protocols/compose"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
 	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
 // Bridge returns a bridge that runs systems.
 func Bridge() *bridge.Bridge {
-	return bridge.New([]*engine.Protocol{compose.Language()}).WithMasses().With(verbs()).WithSessionVerbs(sessionVerbs())
+	verbs := schema.Verbs[bridge.Verb](schema.ServeDesign(new(designer)))
+	return bridge.New([]*engine.Protocol{compose.Language()}).WithMasses().With(verbs).WithSessionVerbs(sessionVerbs())
 }
 
-// verbs are the requests that need no session: VERB ARGS…, and a body.
-func verbs() map[string]bridge.Verb {
-	v := new(verdicts)
-	return map[string]bridge.Verb{"verdict": v.answer, "breaks": breaks, "describe": describe, "edit": applyGesture, "exercise": answerExercise}
+// A designer implements [schema.DesignRequests].
+type designer struct{ verdicts }
+
+// A session implements [schema.SystemRequests] for one run.
+type session struct {
+	*inspector // shared by all sessions
+	rec        *sim.Recording
 }
 
-// sessionVerbs are the requests about a figure's run: VERB S ARGS…, and a body. inspect.go describes them.
 func sessionVerbs() map[string]bridge.SessionVerb {
 	i := new(inspector)
-	return map[string]bridge.SessionVerb{"results": results, "follow": i.follow, "blame": i.blame, "part": i.part}
+	verbs := map[string]bridge.SessionVerb{}
+	for _, verb := range schema.ServeSystem(nil).Verbs {
+		verbs[verb] = func(_ *scenario.Script, rec *sim.Recording, args []string, body string) (bridge.Object, error) {
+			response, err := schema.ServeSystem(session{i, rec}).Handle(&schema.Request{Verb: verb, Args: args, Body: body})
+			if err != nil {
+				return nil, err
+			}
+			return bridge.Object{{Value: response}}, nil
+		}
+	}
+	return verbs
 }

@@ -8,9 +8,9 @@ import (
 
 	"quorumlab/protocols/compose/inspect"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
 const (
@@ -18,7 +18,7 @@ const (
 	journalsKept = 2    // each holds a whole run, and a lesson may have two figures in view
 )
 
-// An inspector answers the requests that need a run's journal. Until that has reached the event, the response is {"more":true}.
+// An inspector keeps the journals of the runs that were last asked about.
 type inspector struct {
 	journals []*inspect.Journal // the most recently used last
 }
@@ -50,75 +50,68 @@ func (i *inspector) journal(rec *sim.Recording, args []string) (j *inspect.Journ
 	return j, k, nil
 }
 
-func more() bridge.Object { return bridge.Object{{Name: "more", Value: true}} }
+func more() *schema.Unfinished { return &schema.Unfinished{More: true} }
 
-// results answers "results S K" with the end-to-end results after event K.
-func results(_ *scenario.Script, rec *sim.Recording, args []string, _ string) (bridge.Object, error) {
-	k, err := eventOf(args)
+func (s session) Results(r *schema.Request) (*schema.SystemResults, error) {
+	k, err := eventOf(r.Args)
 	if err != nil {
 		return nil, err
 	}
-	w, err := rec.Seek(k)
+	w, err := s.rec.Seek(k)
 	if err != nil {
 		return nil, err
 	}
-	r, err := inspect.ResultsOf(w)
+	results, err := inspect.ResultsOf(w)
 	if err != nil {
 		return nil, err
 	}
-	parts := bridge.List{}
-	for _, p := range inspect.Parts(w.Protocol()) {
-		parts = append(parts, bridge.Object{{Name: "name", Value: p.Name}, {Name: "kind", Value: p.Kind}})
-	}
-	return append(totalsOf(r), bridge.Member{Name: "parts", Value: parts}), nil
+	parts := schema.Map(inspect.Parts(w.Protocol()), func(p inspect.PartName) schema.PartName { return schema.PartName(p) })
+	return &schema.SystemResults{SystemTotals: totalsOf(results), Parts: parts}, nil
 }
 
-func totalsOf(r *inspect.Results) bridge.Object {
-	return pairs("confirmed", int64(r.Confirmed), "open", int64(r.Open), "p50", int64(r.P50), "p99", int64(r.P99), "cost", int64(r.Cost),
-		"counts", listOf(r.Counts, func(c inspect.Count) any {
-			return pairs("name", c.Name, "harm", c.Harm, "unmeasured", c.Unmeasured, "route", c.Route, "ids", strings.Join(c.IDs, " "))
-		}))
+func totalsOf(r *inspect.Results) schema.SystemTotals {
+	counts := schema.Map(r.Counts, func(c inspect.Count) schema.OutcomeCount {
+		return schema.OutcomeCount{Name: c.Name, Harm: c.Harm, Unmeasured: c.Unmeasured, Route: c.Route, IDs: strings.Join(c.IDs, " ")}
+	})
+	return schema.SystemTotals{Confirmed: r.Confirmed, Open: r.Open, P50: r.P50, P99: r.P99, Cost: r.Cost, Counts: counts}
 }
 
-// blame answers "blame S K" with the boxes in which requests were harmed, as of event K.
-func (i *inspector) blame(_ *scenario.Script, rec *sim.Recording, args []string, _ string) (bridge.Object, error) {
-	j, k, err := i.journal(rec, args)
+func (s session) Blame(r *schema.Request) (*schema.BlameResponse, error) {
+	j, k, err := s.journal(s.rec, r.Args)
 	if j == nil {
-		return more(), err
+		return &schema.BlameResponse{Unfinished: more()}, err
 	}
 	all, err := j.Blame(k)
-	return pairs("blame", listOf(all, func(b inspect.Blame) any { return pairs("box", b.Box, "kind", b.Kind, "count", int64(b.Count)) })), err
+	boxes := schema.Map(all, func(b inspect.Blame) schema.BoxBlame { return schema.BoxBlame(b) })
+	return &schema.BlameResponse{Blame: &schema.BlameList{Blame: boxes}}, err
 }
 
-// follow answers "follow S K" with the path, as far as event K, of the request whose ID is the body.
-func (i *inspector) follow(_ *scenario.Script, rec *sim.Recording, args []string, body string) (bridge.Object, error) {
-	j, k, err := i.journal(rec, args)
+func (s session) Follow(r *schema.Request) (*schema.PathResponse, error) {
+	j, k, err := s.journal(s.rec, r.Args)
 	if j == nil {
-		return more(), err
+		return &schema.PathResponse{Unfinished: more()}, err
 	}
-	path, err := j.Path(strings.TrimSpace(body), k)
+	path, err := j.Path(strings.TrimSpace(r.Body), k)
 	if err != nil {
 		return nil, err
 	}
-	steps := bridge.List{}
-	for _, s := range path.Steps {
-		steps = append(steps, bridge.Object{{Name: "event", Value: int64(s.Event)}, {Name: "t", Value: int64(s.At)}, {Name: "machine", Value: s.Machine.String()},
-			{Name: "text", Value: s.Text}, {Name: "tone", Value: string(s.Tone)}, {Name: "box", Value: s.Box}, {Name: "to", Value: s.To},
-			{Name: "key", Value: s.Key}})
-	}
-	return bridge.Object{{Name: "id", Value: path.ID}, {Name: "outcome", Value: engine.Plain(path.Outcome)}, {Name: "harmed", Value: path.Harmed},
-		{Name: "omitted", Value: int64(path.Omitted)}, {Name: "steps", Value: steps}}, nil
+	return &schema.PathResponse{Path: &schema.RequestPath{ID: path.ID, Outcome: engine.Plain(path.Outcome), Harmed: path.Harmed,
+		Omitted: path.Omitted, Steps: schema.Map(path.Steps, stepOf)}}, nil
 }
 
-// part answers "part S K" with the stage, after event K, of the part whose name is the body.
-func (i *inspector) part(_ *scenario.Script, rec *sim.Recording, args []string, body string) (bridge.Object, error) {
-	j, k, err := i.journal(rec, args)
+func stepOf(s inspect.Step) schema.PathStep {
+	return schema.PathStep{Event: s.Event, T: s.At, Machine: s.Machine.String(), Text: s.Text, Tone: string(s.Tone),
+		Box: s.Box, To: s.To, Key: s.Key}
+}
+
+func (s session) Part(r *schema.Request) (*schema.PartResponse, error) {
+	j, k, err := s.journal(s.rec, r.Args)
 	if j == nil {
-		return more(), err
+		return &schema.PartResponse{Unfinished: more()}, err
 	}
-	scene, err := j.Part(strings.TrimSpace(body), k)
+	scene, err := j.Part(strings.TrimSpace(r.Body), k)
 	if err != nil {
 		return nil, err
 	}
-	return bridge.Object{{Name: "stage", Value: bridge.StageOf(scene)}}, nil
+	return &schema.PartResponse{Part: &schema.PartStage{Stage: *convert.Stage(scene)}}, nil
 }

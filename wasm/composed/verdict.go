@@ -9,6 +9,7 @@ import (
 	"quorumlab/protocols/compose/inspect"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
+	"quorumlab/wasm/internal/schema"
 )
 
 const (
@@ -24,10 +25,8 @@ type trial struct {
 	*inspect.Trial
 }
 
-// answer answers `verdict`, whose body is a system's text. Until the run has ended, the response is {"more":true}.
-// web/src/design/verdict/verdict.ts has the type of the last response.
-func (all *verdicts) answer(_ []string, text string) ([]byte, error) {
-	t, err := all.take(text)
+func (all *verdicts) Verdict(r *schema.Request) (*schema.VerdictResponse, error) {
+	t, err := all.take(r.Body)
 	if err != nil {
 		return nil, err
 	}
@@ -36,21 +35,19 @@ func (all *verdicts) answer(_ []string, text string) ([]byte, error) {
 		return nil, err
 	}
 	if v == nil {
-		all.trials = append(slices.Delete(all.trials, 0, max(0, len(all.trials)+1-trialsKept)), trial{text, t})
-		return more().Members(), nil
+		all.trials = append(slices.Delete(all.trials, 0, max(0, len(all.trials)+1-trialsKept)), trial{r.Body, t})
+		return &schema.VerdictResponse{Unfinished: more()}, nil
 	}
-	return append(totalsOf(v.Results), pairs(
-		"expectations", listOf(v.Expectations, func(e inspect.Expectation) any {
-			return pairs("line", int64(e.Line), "text", e.Text, "met", e.Met, "got", e.Got, "unmeasured", e.Unmeasured)
-		}),
-		"stopped", v.Stopped, "lapses", listOf(v.Lapses, asString), "charged", int64(v.Charged), "refunded", int64(v.Refunded), "backlog", v.Backlog,
-		"routes", listOf(v.Routes, func(r inspect.Route) any {
-			return pairs("name", r.Name, "sent", int64(r.Sent), "confirmed", int64(r.Confirmed))
-		}),
-		"chart", pairs("width", int64(v.Chart.Width), "auditAt", int64(v.Chart.AuditAt), "end", int64(v.Chart.End), "bars", listOf(v.Chart.Bars, func(b inspect.Bar) any {
-			return pairs("ok", int64(b.OK), "slow", int64(b.Slow), "failed", int64(b.Failed), "harmed", int64(b.Harmed), "first", b.First)
-		})),
-	)...).Members(), nil
+	return &schema.VerdictResponse{Verdict: verdictOf(v)}, nil
+}
+
+func verdictOf(v *inspect.Verdict) *schema.DesignVerdict {
+	expectations := schema.Map(v.Expectations, func(e inspect.Expectation) schema.DesignExpectation { return schema.DesignExpectation(e) })
+	routes := schema.Map(v.Routes, func(r inspect.Route) schema.RouteTotals { return schema.RouteTotals(r) })
+	bars := schema.Map(v.Chart.Bars, func(b inspect.Bar) schema.RequestBar { return schema.RequestBar(b) })
+	return &schema.DesignVerdict{SystemTotals: totalsOf(v.Results), Expectations: expectations, Stopped: v.Stopped,
+		Lapses: v.Lapses, Charged: v.Charged, Refunded: v.Refunded, Backlog: v.Backlog, Routes: routes,
+		Chart: schema.RequestChart{Width: v.Chart.Width, AuditAt: v.Chart.AuditAt, End: v.Chart.End, Bars: bars}}
 }
 
 // take removes a text's run from those that are kept, or else starts one.
@@ -67,19 +64,19 @@ func (all *verdicts) take(text string) (*inspect.Trial, error) {
 	return inspect.NewTrial(script)
 }
 
-// breaks answers `breaks` with the faults that can be applied to the system in the body, and `breaks I` with the text of one.
-func breaks(args []string, text string) ([]byte, error) {
-	all, err := exercise.Breaks(text)
+func (*designer) Breaks(r *schema.Request) (*schema.BreaksResponse, error) {
+	all, err := exercise.Breaks(r.Body)
 	if err != nil {
 		return nil, err
 	}
-	if len(args) == 0 {
-		return pairs("breaks", listOf(all, func(b exercise.Break) any { return pairs("box", b.Box, "title", b.Title) })).Members(), nil
+	if len(r.Args) == 0 {
+		breaks := schema.Map(all, func(b exercise.Break) schema.DesignBreak { return schema.DesignBreak{Box: b.Box, Title: b.Title} })
+		return &schema.BreaksResponse{All: &schema.DesignBreaks{Breaks: breaks}}, nil
 	}
-	i, err := strconv.Atoi(args[0])
+	i, err := strconv.Atoi(r.Args[0])
 	if err != nil || i < 0 || i >= len(all) {
 		return nil, say.Errorf("breaks: expected a number below %d", len(all))
 	}
 	broken, err := all[i].Text()
-	return pairs("text", broken).Members(), err
+	return &schema.BreaksResponse{One: &schema.TextResponse{Text: schema.Source(broken)}}, err
 }

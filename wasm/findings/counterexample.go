@@ -11,7 +11,7 @@ import (
 	"quorumlab/protocols/search/random"
 	"quorumlab/protocols/search/story"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
 // shrinkEvents is the budget for shrinking, in events. It takes a worker a second or two.
@@ -24,12 +24,12 @@ type result struct {
 	fork    sim.Position // where it leaves the starting run
 	natural bool         // no node is controlled manually
 	run     *scenario.Runner
-	steps   bridge.List
+	steps   []schema.CounterexampleStep
 	futures *futures.Run // created on first use
 }
 
-func (f *finder) tell(args []string, _ string) ([]byte, error) {
-	h, err := f.job("tell", args)
+func (f *finder) Tell(r *schema.Request) (*schema.Counterexample, error) {
+	h, err := f.job("tell", r.Args)
 	if err != nil {
 		return nil, err
 	}
@@ -39,8 +39,7 @@ func (f *finder) tell(args []string, _ string) ([]byte, error) {
 		}
 	}
 	t := h.result
-	return bridge.Object{{Name: "scenario", Value: t.text}, {Name: "fork", Value: t.fork.String()}, {Name: "rest", Value: t.rest},
-		{Name: "steps", Value: t.steps}, {Name: "natural", Value: t.natural}}.Members(), nil
+	return &schema.Counterexample{Scenario: t.text, Fork: t.fork.String(), Rest: t.rest, Steps: t.steps, Natural: t.natural}, nil
 }
 
 // result turns a finding into a run, without manual control if possible.
@@ -108,7 +107,7 @@ func (f *finder) played(h *job, acts []sim.Placed, until engine.Time, expects st
 	}
 	t.run = run.Main()
 	for _, x := range story.Steps(t.run.Recording(), before+1) {
-		t.steps = append(t.steps, bridge.Object{{Name: "event", Value: int64(x.Event)}, {Name: "t", Value: int64(x.At)}, {Name: "node", Value: x.Node}, {Name: "says", Value: x.Says}})
+		t.steps = append(t.steps, schema.CounterexampleStep{Event: x.Event, T: x.At, Node: x.Node, Says: x.Says})
 	}
 	return t, nil
 }

@@ -4,15 +4,14 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/search/bounds"
-	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
 // nodesExhaustive is the size up to which any cluster starts with an exhaustive search.
 const nodesExhaustive = 6
 
-// offer returns the protocol's default search bounds for a scenario.
-func (f *finder) offer(_ []string, body string) ([]byte, error) {
-	script, err := scenario.Parse(body, f.protocol)
+func (f *finder) Offer(r *schema.Request) (*schema.SearchDefaults, error) {
+	script, err := scenario.Parse(r.Body, f.protocol)
 	if err != nil {
 		return nil, err
 	}
@@ -27,23 +26,14 @@ func (f *finder) offer(_ []string, body string) ([]byte, error) {
 		return nil, err
 	}
 	suggested := suggestedFaults(p)
-	var most bridge.List
-	for _, x := range []struct {
-		name             string
-		usual, suggested int
-		never            bool
-	}{
-		{"crash", faults.Crashes, suggested.Crashes, a.Crashes == engine.Never},
-		{"loss", faults.Losses, suggested.Losses, a.Reliable},
-		{"dup", faults.Dups, suggested.Dups, a.Reliable},
-		{"cut", faults.Cuts, suggested.Cuts, a.Reliable},
-		{"pause", faults.Pauses, suggested.Pauses, a.Synchronous},
-	} {
-		most = append(most, bridge.Object{{Name: "name", Value: x.name}, {Name: "usual", Value: int64(x.usual)},
-			{Name: "suggested", Value: int64(x.suggested)}, {Name: "never", Value: x.never}})
+	budgets := []schema.FaultBudget{
+		{Name: "crash", Usual: faults.Crashes, Suggested: suggested.Crashes, Never: a.Crashes == engine.Never},
+		{Name: "loss", Usual: faults.Losses, Suggested: suggested.Losses, Never: a.Reliable},
+		{Name: "dup", Usual: faults.Dups, Suggested: suggested.Dups, Never: a.Reliable},
+		{Name: "cut", Usual: faults.Cuts, Suggested: suggested.Cuts, Never: a.Reliable},
+		{Name: "pause", Usual: faults.Pauses, Suggested: suggested.Pauses, Never: a.Synchronous},
 	}
-	return bridge.Object{{Name: "faults", Value: most}, {Name: "timers", Value: int64(faults.Timeouts)}, {Name: "asks", Value: asks},
-		{Name: "small", Value: small}}.Members(), nil
+	return &schema.SearchDefaults{Faults: budgets, Timers: faults.Timeouts, Asks: asks, Small: *small}, nil
 }
 
 // suggestedFaults returns the faults of the protocol's own check or, if that has none, one fault that its fault model allows.
@@ -75,21 +65,17 @@ func (f *finder) isLarge(p *engine.Protocol, nodes int) bool {
 }
 
 // small returns the protocol's small cluster and its default commands.
-func (f *finder) small(p *engine.Protocol) (bridge.Object, error) {
+func (f *finder) small(p *engine.Protocol) (*schema.SmallCluster, error) {
 	text := bounds.Small(p)
 	script, err := scenario.Parse(text, f.protocol)
 	if err != nil {
 		return nil, err
 	}
 	asks, err := usual(script)
-	return bridge.Object{{Name: "scenario", Value: text}, {Name: "asks", Value: asks}}, err
+	return &schema.SmallCluster{Scenario: text, Asks: asks}, err
 }
 
-func usual(script *scenario.Script) (bridge.List, error) {
+func usual(script *scenario.Script) ([]string, error) {
 	commands, err := bounds.Usual(script)
-	asks := bridge.List{}
-	for _, c := range commands {
-		asks = append(asks, bounds.Command(c))
-	}
-	return asks, err
+	return schema.Map(commands, bounds.Command), err
 }

@@ -16,6 +16,7 @@ import (
 	"quorumlab/protocols/search/random"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
 const (
@@ -26,7 +27,7 @@ const (
 	msMax        = 60_000
 )
 
-// A finder holds one worker's searches.
+// A finder holds one worker's searches, and implements [schema.SearchRequests].
 type finder struct {
 	protocol func(string) *engine.Protocol
 	jobs     map[string]*job
@@ -45,29 +46,27 @@ type job struct {
 
 // Verbs returns the model checker's request handlers.
 func Verbs(protocol func(name string) *engine.Protocol) map[string]bridge.Verb {
-	f := &finder{protocol: protocol, jobs: map[string]*job{}}
-	return map[string]bridge.Verb{"offer": f.offer, "find": f.find, "stop": f.stop, "tell": f.tell, "draw": f.draw, "futures": f.futures, "future": f.future,
-		"outcomes": f.outcomes}
+	return schema.Verbs[bridge.Verb](schema.ServeSearch(&finder{protocol: protocol, jobs: map[string]*job{}}))
 }
 
-func (f *finder) find(args []string, body string) ([]byte, error) {
-	if len(args) == 0 {
+func (f *finder) Find(r *schema.Request) (*schema.SearchProgress, error) {
+	if len(r.Args) == 0 {
 		return nil, say.Errorf("find: expected a search ID")
 	}
-	ms, err := number(args[1:], "ms", 1, msMax)
+	ms, err := number(r.Args[1:], "ms", 1, msMax)
 	if err != nil {
 		return nil, err
 	}
-	memory, err := number(args[1:], "memory", 16, 4096)
+	memory, err := number(r.Args[1:], "memory", 16, 4096)
 	if err != nil {
 		return nil, err
 	}
-	if body != "" {
-		if err := f.begin(args[0], body); err != nil {
+	if r.Body != "" {
+		if err := f.begin(r.Args[0], r.Body); err != nil {
 			return nil, err
 		}
 	}
-	h, err := f.job("find", args)
+	h, err := f.job("find", r.Args)
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +81,7 @@ func (f *finder) find(args []string, body string) ([]byte, error) {
 			return nil, err
 		}
 	}
-	return h.progress().Members(), nil
+	return h.progress(), nil
 }
 
 func (f *finder) job(verb string, args []string) (*job, error) {
@@ -92,12 +91,12 @@ func (f *finder) job(verb string, args []string) (*job, error) {
 	return f.jobs[args[0]], nil
 }
 
-func (f *finder) stop(args []string, _ string) ([]byte, error) {
-	if _, err := f.job("stop", args); err != nil {
+func (f *finder) Stop(r *schema.Request) (*schema.Empty, error) {
+	if _, err := f.job("stop", r.Args); err != nil {
 		return nil, err
 	}
-	delete(f.jobs, args[0])
-	return nil, nil
+	delete(f.jobs, r.Args[0])
+	return &schema.Empty{}, nil
 }
 
 // number parses the argument name=N. It returns 0 if the argument is absent.
@@ -153,38 +152,34 @@ func limitHeap(memory int) {
 	}
 }
 
-func (h *job) progress() bridge.Object {
+func (h *job) progress() *schema.SearchProgress {
 	r := search.Result{Depth: 1}
 	if h.search != nil {
 		r = h.search.Result()
 	}
-	progress := bridge.Object{{Name: "states", Value: int64(r.Distinct)}, {Name: "steps", Value: int64(r.Depth - 1)}, {Name: "wait", Value: int64(r.Frontier)},
-		{Name: "rate", Value: int64(r.StatesPerSecond())}, {Name: "bytes", Value: r.Bytes}, {Name: "all", Value: r.Exhausted},
-		{Name: "limit", Value: string(r.Limit)}, {Name: "clock", Value: r.Clock}, {Name: "large", Value: h.large}, {Name: "found", Value: h.found(r.Violation)}}
+	progress := &schema.SearchProgress{States: r.Distinct, Steps: r.Depth - 1, Wait: r.Frontier, Rate: int64(r.StatesPerSecond()),
+		Bytes: r.Bytes, All: r.Exhausted, Limit: string(r.Limit), Clock: r.Clock, Large: h.large, Found: h.found(r.Violation)}
 	if r.Exhausted {
-		progress = append(progress, bridge.Object{{Name: "coverage", Value: h.coverage()}}...)
+		progress.Coverage = h.coverage()
 	}
 	return progress
 }
 
-// coverage encodes what an exhaustive search left out, as Coverage.
-func (h *job) coverage() bridge.Object {
+func (h *job) coverage() *schema.SearchCoverage {
 	c := h.search.Coverage()
 	takesCommands := slices.ContainsFunc(h.script.Cluster.Protocol.Roles, func(r engine.Role) bool { return len(r.Commands) > 0 })
-	return bridge.Object{{Name: "gap", Value: string(c.Gap)}, {Name: "idle", Value: takesCommands && len(h.bounds.Commands) == 0},
-		{Name: "missed", Value: len(c.Bugs) > 0}, {Name: "unchecked", Value: engine.Plain(strings.Join(c.Unchecked, "; "))},
-		{Name: "unexplored", Value: engine.Plain(strings.Join(c.Unexplored, "; "))}}
+	return &schema.SearchCoverage{Gap: string(c.Gap), Idle: takesCommands && len(h.bounds.Commands) == 0, Missed: len(c.Bugs) > 0,
+		Unchecked: engine.Plain(strings.Join(c.Unchecked, "; ")), Unexplored: engine.Plain(strings.Join(c.Unexplored, "; "))}
 }
 
-// found encodes a violation as Found.
-func (h *job) found(v *search.Violation) any {
+// found returns the starting run's violation if there is no search, and otherwise v.
+func (h *job) found(v *search.Violation) *schema.SearchFinding {
 	if h.search == nil {
 		e := h.from.Head().Ending()
-		return bridge.Object{{Name: "name", Value: e.Name}, {Name: "text", Value: engine.Plain(e.Text)}, {Name: "steps", Value: int64(0)},
-			{Name: "before", Value: int64(h.from.Head().Now())}}
+		return &schema.SearchFinding{Name: e.Name, Text: engine.Plain(e.Text), Steps: new(0), Before: new(h.from.Head().Now())}
 	}
 	if v == nil {
-		return []byte("null")
+		return nil
 	}
-	return bridge.Object{{Name: "name", Value: v.Name}, {Name: "text", Value: engine.Plain(v.Text)}, {Name: "steps", Value: int64(len(v.Moves))}}
+	return &schema.SearchFinding{Name: v.Name, Text: engine.Plain(v.Text), Steps: new(len(v.Moves))}
 }

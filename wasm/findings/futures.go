@@ -7,7 +7,7 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/search/futures"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
 const (
@@ -15,17 +15,16 @@ const (
 	futureSeedMax = 1_000_000_000 - futuresMax
 )
 
-// futures estimates the probability of a violation from an event of the counterexample.
-func (f *finder) futures(args []string, _ string) ([]byte, error) {
-	h, k, err := f.resultEvent("futures", args)
+func (f *finder) Futures(r *schema.Request) (*schema.Futures, error) {
+	h, k, err := f.resultEvent("futures", r.Args)
 	if err != nil {
 		return nil, err
 	}
-	n, err := number(args[2:], "n", 1, futuresMax)
+	n, err := number(r.Args[2:], "n", 1, futuresMax)
 	if err != nil {
 		return nil, err
 	}
-	from, err := number(args[2:], "from", 1, futureSeedMax)
+	from, err := number(r.Args[2:], "from", 1, futureSeedMax)
 	if err != nil {
 		return nil, err
 	}
@@ -37,17 +36,15 @@ func (f *finder) futures(args []string, _ string) ([]byte, error) {
 		}
 		s = futures.Share{N: s.N + 1, Bad: s.Bad + one.Bad, Cut: s.Cut + one.Cut, Good: cmp.Or(s.Good, one.Good), Broken: cmp.Or(s.Broken, one.Broken)}
 	}
-	return bridge.Object{{Name: "bad", Value: int64(s.Bad)}, {Name: "cut", Value: int64(s.Cut)}, {Name: "n", Value: int64(s.N)},
-		{Name: "good", Value: int64(s.Good)}, {Name: "broken", Value: int64(s.Broken)}}.Members(), nil
+	return &schema.Futures{Bad: s.Bad, Cut: s.Cut, N: s.N, Good: s.Good, Broken: s.Broken}, nil
 }
 
-// future returns one continuation as scenario lines.
-func (f *finder) future(args []string, _ string) ([]byte, error) {
-	h, k, err := f.resultEvent("future", args)
+func (f *finder) Future(r *schema.Request) (*schema.Future, error) {
+	h, k, err := f.resultEvent("future", r.Args)
 	if err != nil {
 		return nil, err
 	}
-	seed, err := number(args[2:], "seed", 1, futureSeedMax)
+	seed, err := number(r.Args[2:], "seed", 1, futureSeedMax)
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +53,7 @@ func (f *finder) future(args []string, _ string) ([]byte, error) {
 		return nil, err
 	}
 	_, rest := h.written(one.Actions, h.result.fork, one.Until)
-	return bridge.Object{{Name: "rest", Value: rest}, {Name: "from", Value: one.From.String()}}.Members(), nil
+	return &schema.Future{Rest: rest, From: one.From.String()}, nil
 }
 
 // resultEvent parses a request's search ID and event number.

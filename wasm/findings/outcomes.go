@@ -9,12 +9,11 @@ import (
 	"quorumlab/protocols/search/bounds"
 	"quorumlab/protocols/sim"
 	"quorumlab/protocols/tracing"
-	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
-// outcomes reports which values a run can still decide, now and after each pending message or timer.
-func (f *finder) outcomes(_ []string, body string) ([]byte, error) {
-	q, err := bounds.Read(body, f.protocol)
+func (f *finder) Outcomes(r *schema.Request) (*schema.Valency, error) {
+	q, err := bounds.Read(r.Body, f.protocol)
 	if err != nil {
 		return nil, err
 	}
@@ -25,30 +24,19 @@ func (f *finder) outcomes(_ []string, body string) ([]byte, error) {
 	w := q.From.Head()
 	counts := tracing.Deliveries(w)
 	delivered := counts[w.Count()]
-	next := bridge.List{}
+	var next []schema.ValencyStep
 	for _, s := range v.Next {
-		o := append(outlook(s.Outlook), bridge.Object{{Name: "line", Value: sim.Line(s.Action)}, {Name: "node", Value: s.Move.Node.String()}}...)
+		step := schema.ValencyStep{Outlook: schema.Outlook(s.Outlook), Line: sim.Line(s.Action), Node: s.Move.Node.String()}
 		if s.Move.Kind == search.MoveDeliver {
 			label := ""
 			if l, ok := s.Move.Event.(interface{ Label() string }); ok {
 				label = engine.Plain(l.Label())
 			}
-			o = append(o, bridge.Object{{Name: "from", Value: s.Move.From.String()}, {Name: "kind", Value: engine.KindOf(s.Move.Event)}, {Name: "label", Value: label},
-				{Name: "waited", Value: int64(delivered - counts[s.Sent])}, {Name: "inert", Value: s.Inert}}...)
+			step.ValencyMessage = &schema.ValencyMessage{From: s.Move.From.String(), Kind: engine.KindOf(s.Move.Event), Label: label,
+				Waited: delivered - counts[s.Sent], Inert: s.Inert}
 		}
-		next = append(next, o)
+		next = append(next, step)
 	}
-	return append(outlook(v.Outlook), bridge.Object{{Name: "next", Value: next}, {Name: "deliveries", Value: int64(delivered)},
-		{Name: "longest", Value: int64(tracing.LongestWait(w))}, {Name: "states", Value: int64(v.States)}, {Name: "limit", Value: int64(search.ValencyStates)}}...).Members(), nil
-}
-
-func outlook(o search.Outlook) bridge.Object {
-	list := func(values []string) bridge.List {
-		all := bridge.List{}
-		for _, v := range values {
-			all = append(all, v)
-		}
-		return all
-	}
-	return bridge.Object{{Name: "open", Value: list(o.Open)}, {Name: "unknown", Value: list(o.Unknown)}, {Name: "decided", Value: o.Decided}}
+	return &schema.Valency{Outlook: schema.Outlook(v.Outlook), Next: next, Deliveries: delivered, Longest: tracing.LongestWait(w),
+		States: v.States, Limit: search.ValencyStates}, nil
 }

@@ -4,7 +4,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/search/random"
-	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
 const (
@@ -13,17 +13,16 @@ const (
 	seedMax     = 1 << 52
 )
 
-// draw tries random runs from the search's starting point.
-func (f *finder) draw(args []string, _ string) ([]byte, error) {
-	h, err := f.job("draw", args)
+func (f *finder) Draw(req *schema.Request) (*schema.RandomRuns, error) {
+	h, err := f.job("draw", req.Args)
 	if err != nil {
 		return nil, err
 	}
-	first, err := number(args[1:], "from", 1, seedMax)
+	first, err := number(req.Args[1:], "from", 1, seedMax)
 	if err != nil {
 		return nil, err
 	}
-	runs, err := number(args[1:], "runs", 1, drawnMax)
+	runs, err := number(req.Args[1:], "runs", 1, drawnMax)
 	if err != nil {
 		return nil, err
 	}
@@ -38,10 +37,10 @@ func (f *finder) draw(args []string, _ string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	var found any = []byte("null")
+	var found *schema.SearchFinding
 	if r.Finding != nil {
 		h.drawn, h.result = r.Finding, nil
-		found = bridge.Object{{Name: "name", Value: r.Finding.Name}, {Name: "text", Value: engine.Plain(r.Finding.Text)}, {Name: "seed", Value: int64(first + r.Runs - 1)}}
+		found = &schema.SearchFinding{Name: r.Finding.Name, Text: engine.Plain(r.Finding.Text), Seed: first + r.Runs - 1}
 	}
-	return bridge.Object{{Name: "runs", Value: int64(r.Runs)}, {Name: "events", Value: int64(r.Events)}, {Name: "found", Value: found}}.Members(), nil
+	return &schema.RandomRuns{Runs: r.Runs, Events: r.Events, Found: found}, nil
 }

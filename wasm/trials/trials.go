@@ -11,6 +11,8 @@ import (
 	"quorumlab/protocols/experiment"
 	"quorumlab/wasm/bridge"
 	"quorumlab/wasm/findings"
+	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/schema"
 )
 
 // partMax limits the trials per request.
@@ -31,7 +33,7 @@ type poolWorker struct {
 func Verbs(protocol func(name string) *engine.Protocol) map[string]bridge.Verb {
 	p := &poolWorker{protocol: protocol}
 	verbs := findings.Verbs(protocol)
-	maps.Copy(verbs, map[string]bridge.Verb{"part": p.part, "one": p.one, "seeds": p.seeds})
+	maps.Copy(verbs, schema.Verbs[bridge.Verb](schema.ServeTrial(p)))
 	return verbs
 }
 
@@ -76,12 +78,12 @@ func (p *poolWorker) read(body string) (e *experiment.Experiment, sum experiment
 	return p.experiment, sum, nil
 }
 
-func (p *poolWorker) part(args []string, body string) ([]byte, error) {
-	e, sum, err := p.read(body)
+func (p *poolWorker) Part(r *schema.Request) (*schema.ExperimentSample, error) {
+	e, sum, err := p.read(r.Body)
 	if err != nil {
 		return nil, err
 	}
-	ns, err := numbers("part", args, uint64(len(e.Values)-1), seedMax, partMax)
+	ns, err := numbers("part", r.Args, uint64(len(e.Values)-1), seedMax, partMax)
 	if err != nil {
 		return nil, err
 	}
@@ -91,38 +93,36 @@ func (p *poolWorker) part(args []string, body string) ([]byte, error) {
 		return nil, err
 	}
 	sum.Add(&s)
-	var measures bridge.List
+	var measures []schema.Estimate
 	for m := range e.Measures {
 		is := e.Estimate(m, &sum)
-		measures = append(measures, bridge.Object{{Name: "value", Value: is.Value}, {Name: "low", Value: is.Low}, {Name: "high", Value: is.High},
-			{Name: "near", Value: e.Near(x, m, &sum)}})
+		measures = append(measures, schema.Estimate{Value: is.Value, Low: is.Low, High: is.High, Near: e.Near(x, m, &sum)})
 	}
-	return bridge.Object{{Name: "sum", Value: sum.String()}, {Name: "trials", Value: int64(sum.Trials)}, {Name: "cut", Value: int64(sum.Cut)},
-		{Name: "measures", Value: measures}}.Members(), nil
+	return &schema.ExperimentSample{Sum: sum.String(), Trials: sum.Trials, Cut: sum.Cut, Measures: measures}, nil
 }
 
-func (p *poolWorker) one(args []string, body string) ([]byte, error) {
-	e, sum, err := p.read(body)
+func (p *poolWorker) One(r *schema.Request) (*schema.ExampleTrial, error) {
+	e, sum, err := p.read(r.Body)
 	if err != nil {
 		return nil, err
 	}
-	ns, err := numbers("one", args, uint64(len(e.Values)-1), uint64(len(e.Measures)-1), seedMax, partMax)
+	ns, err := numbers("one", r.Args, uint64(len(e.Values)-1), uint64(len(e.Measures)-1), seedMax, partMax)
 	if err != nil {
 		return nil, err
 	}
 	seed, found, err := e.One(int(ns[0]), int(ns[1]), &sum, ns[2], ns[3])
 	if err != nil || !found {
-		return nil, err
+		return &schema.ExampleTrial{}, err
 	}
-	return bridge.Object{{Name: "seed", Value: int64(seed)}, {Name: "scenario", Value: e.Text(int(ns[0]), seed)}}.Members(), nil
+	return &schema.ExampleTrial{Seed: &seed, Scenario: e.Text(int(ns[0]), seed)}, nil
 }
 
-func (p *poolWorker) seeds(args []string, body string) ([]byte, error) {
-	c, acts, err := challenge.ParseTried(body, p.protocol)
+func (p *poolWorker) Seeds(r *schema.Request) (*schema.SeedBatch, error) {
+	c, acts, err := challenge.ParseTried(r.Body, p.protocol)
 	if err != nil {
 		return nil, err
 	}
-	ns, err := numbers("seeds", args, uint64(c.Rules.Seeds), uint64(c.Rules.Seeds))
+	ns, err := numbers("seeds", r.Args, uint64(c.Rules.Seeds), uint64(c.Rules.Seeds))
 	if err != nil {
 		return nil, err
 	}
@@ -137,10 +137,9 @@ func (p *poolWorker) seeds(args []string, body string) ([]byte, error) {
 	for !t.Step(1 << 20) {
 	}
 	v := t.Verdict()
-	o := bridge.Object{{Name: "passed", Value: int64(v.Passed)}}
+	batch := &schema.SeedBatch{Passed: v.Passed}
 	if !v.Reached {
-		o = append(o, bridge.Member{Name: "seed", Value: int64(first + v.Passed)}, bridge.Member{Name: "verdict", Value: bridge.VerdictOf(&v)},
-			bridge.Member{Name: "scenario", Value: t.Run()})
+		batch.FailedSeed = &schema.FailedSeed{Seed: first + v.Passed, Verdict: convert.Verdict(&v), Scenario: t.Run()}
 	}
-	return o.Members(), nil
+	return batch, nil
 }

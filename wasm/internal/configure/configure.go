@@ -1,9 +1,5 @@
 // Package configure handles the requests of config.wasm, which reads a real system's configuration files for a sandbox. Requests and
 // errors have the same form as in package bridge. The module keeps no state, so it holds a file only during a request.
-//
-//	accepts PROTOCOL   the usual names of its files:  {"names":["server.properties",…]}
-//	read               body: a [Request]:             a [Reading]
-//	fix                body: a [Request] with a fix:  an [Edit]
 package configure
 
 import (
@@ -18,6 +14,22 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 )
+
+// ConfigRequests are all that the module config handles. Unlike the tables of package schema, this one is dispatched by hand, and
+// encoding/json encodes its responses.
+type ConfigRequests interface {
+	// accepts PROTOCOL: the usual names of its files.
+	Accepts(protocol string) (*AcceptedFiles, error)
+	// read: what the files mean for the scenario. The body is a [Request] as JSON.
+	Read(body string) (*Reading, error)
+	// fix: turns a fix into changes to the files. The body is a [Request] that has one.
+	Fix(body string) (*Edit, error)
+}
+
+// AcceptedFiles has names such as server.properties.
+type AcceptedFiles struct {
+	Names []string `json:"names"`
+}
 
 // A Request is about some files, and the run that they are to configure.
 type Request struct {
@@ -34,7 +46,7 @@ type Request struct {
 type Reading struct {
 	Texts   []string           `json:"texts"`
 	Report  *configfile.Report `json:"report,omitempty"`
-	Pending string             `json:"pending,omitempty"` // the settings that the scenario doesn't have yet
+	Pending string             `json:"pending,omitempty"` // the settings that the scenario doesn't have yet, as the body for vary
 	Other   *Sandbox           `json:"other,omitempty"`   // the sandbox that the files are for
 	Problem string             `json:"problem,omitempty"`
 }
@@ -50,7 +62,7 @@ type Sandbox struct {
 type Edit struct {
 	Changes  []configfile.Change `json:"changes,omitempty"`
 	Texts    []string            `json:"texts,omitempty"`    // after the changes, which may add a file
-	Settings string              `json:"settings,omitempty"` // the fix, and the defaults that follow from it
+	Settings string              `json:"settings,omitempty"` // the fix, and the defaults that follow from it, as the body for vary
 }
 
 // Handle answers one request with one JSON object.
@@ -61,7 +73,7 @@ func Handle(request []byte) (response []byte) {
 		}
 	}()
 	line, body, _ := strings.Cut(string(request), "\n")
-	result, err := answer(line, body)
+	result, err := dispatch(handler{}, line, body)
 	if err == nil {
 		response, err = json.Marshal(result)
 	}
@@ -76,33 +88,42 @@ func failure(err error) []byte {
 	return response
 }
 
-func answer(line, body string) (any, error) {
-	verb, protocol, _ := strings.Cut(line, " ")
-	switch verb {
+func dispatch(h ConfigRequests, line, body string) (any, error) {
+	switch verb, protocol, _ := strings.Cut(line, " "); verb {
 	case "accepts":
-		names := configfile.Accepts(protocol)
-		if names == nil {
-			return nil, fmt.Errorf("%q has no configuration file", protocol)
-		}
-		return map[string][]string{"names": names}, nil
-	case "read", "fix":
-		var r Request
-		if json.Unmarshal([]byte(body), &r) != nil {
-			return nil, fmt.Errorf("%s: the body is not a valid request", verb)
-		}
-		base, err := scenario.Parse(r.Scenario, lookup)
-		if err != nil {
-			return nil, err
-		}
-		if verb == "fix" {
-			return fix(base, r)
-		}
-		return read(base, r), nil
+		return h.Accepts(protocol)
+	case "read":
+		return h.Read(body)
+	case "fix":
+		return h.Fix(body)
 	}
 	return nil, errors.New("unknown request; expected accepts, read or fix")
 }
 
-func read(base *scenario.Script, r Request) Reading {
+type handler struct{}
+
+func (handler) Accepts(protocol string) (*AcceptedFiles, error) {
+	names := configfile.Accepts(protocol)
+	if names == nil {
+		return nil, fmt.Errorf("%q has no configuration file", protocol)
+	}
+	return &AcceptedFiles{names}, nil
+}
+
+// parse returns the request in a body, and its scenario.
+func parse(verb, body string) (r Request, base *scenario.Script, err error) {
+	if json.Unmarshal([]byte(body), &r) != nil {
+		return r, nil, fmt.Errorf("%s: the body is not a valid request", verb)
+	}
+	base, err = scenario.Parse(r.Scenario, lookup)
+	return r, base, err
+}
+
+func (handler) Read(body string) (*Reading, error) {
+	r, base, err := parse("read", body)
+	if err != nil {
+		return nil, err
+	}
 	report, pending, err := configure(base, r.Files, r.Fixed)
 	reading := Reading{Texts: texts(r.Files), Report: report, Pending: pending}
 	if e, ok := errors.AsType[*configfile.Error](err); ok && lookup(e.Protocol) != nil && len(r.Files) == 1 {
@@ -110,22 +131,26 @@ func read(base *scenario.Script, r Request) Reading {
 	} else if err != nil {
 		reading.Problem = err.Error() // of several files, it names the one at fault
 	}
-	return reading
+	return &reading, nil
 }
 
-func fix(base *scenario.Script, r Request) (Edit, error) {
+func (handler) Fix(body string) (*Edit, error) {
+	r, base, err := parse("fix", body)
+	if err != nil {
+		return nil, err
+	}
 	report, pending, err := configure(base, r.Files, r.Fixed)
 	if err != nil || pending != "" {
-		return Edit{}, nil
+		return &Edit{}, nil
 	}
 	fixed, err := with(base, r.Fix)
 	if err != nil {
-		return Edit{}, err
+		return nil, err
 	}
 	changes := report.Changes(difference(base, fixed))
 	edited := configfile.Edit(r.Files, changes)
 	_, settings, err := configure(base, edited, append(r.Fixed, r.Fix))
-	return Edit{changes, texts(edited), settings}, err
+	return &Edit{changes, texts(edited), settings}, err
 }
 
 // configure reads files, and returns the settings that base needs to match them and the fixes.

@@ -1,20 +1,10 @@
 // Package grading is the API through which a page grades a lab in a worker.
 //
-// It adds requests to package wasm/bridge, in the same format. H is an ID that the page picks.
-//
-//	grade H secret=WORD   body: the submission, a line `==== lab`, and the lab's checks (package protocols/script/lab). Starts
-//	                      grading, with seeds that are derived from WORD: Grades, and in "program" the text that goes before a replay
-//	grade H assigned=WORD the same, but it stops at lab.AssignedWork. Grades is then done, and says why in "stopped"
-//	grade H ms=50         continues for about that long, or until a check ends, so that a crash loses no result: Grades
-//	stop H                discards a grading: {}
-//
-// Grades has one result for each check; lab.Result explains its members. "advice" is empty unless the check has failed.
-//
-//	{"done":false,"points":3,"results":[{"name":"lossy","title":"…","worth":2,"status":"failed","seeds":5,"states":0,"depth":0,
-//	  "text":"…","advice":"…","line":11,"suggestions":[{"line":11,"reason":"…"}],"replay":"cluster script …","event":17,"step":"…"}]}
+// It adds requests to package wasm/bridge. [schema.LabRequests] describes them and their responses.
 package grading
 
 import (
+	"maps"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -26,6 +16,7 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/script/lab"
 	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
 const (
@@ -37,8 +28,9 @@ const (
 
 // A grader holds one worker's gradings.
 type grader struct {
-	lookup   func(string) *engine.Protocol
-	gradings map[string]*grading
+	lookup     func(string) *engine.Protocol
+	gradings   map[string]*grading
+	stopSearch bridge.Verb
 }
 
 type grading struct {
@@ -49,33 +41,36 @@ type grading struct {
 
 // Extend adds this package's requests to those of package findings, and returns them. The two share the request stop.
 func Extend(verbs map[string]bridge.Verb, lookup func(string) *engine.Protocol) map[string]bridge.Verb {
-	g := &grader{lookup, map[string]*grading{}}
-	stopSearch := verbs["stop"]
-	verbs["grade"] = g.grade
-	verbs["stop"] = func(args []string, body string) ([]byte, error) {
-		if len(args) == 0 || g.gradings[args[0]] == nil {
-			return stopSearch(args, body)
-		}
-		delete(g.gradings, args[0])
-		return nil, nil
-	}
+	g := &grader{lookup, map[string]*grading{}, verbs["stop"]}
+	maps.Copy(verbs, schema.Verbs[bridge.Verb](schema.ServeLab(g)))
 	return verbs
 }
 
-func (g *grader) grade(args []string, body string) ([]byte, error) {
-	if len(args) != 2 {
+func (g *grader) Stop(r *schema.Request) (*schema.Empty, error) {
+	if len(r.Args) == 0 || g.gradings[r.Args[0]] == nil {
+		_, err := g.stopSearch(r.Args, r.Body)
+		return &schema.Empty{}, err
+	}
+	delete(g.gradings, r.Args[0])
+	return &schema.Empty{}, nil
+}
+
+func (g *grader) Grade(r *schema.Request) (*schema.LabGrades, error) {
+	if len(r.Args) != 2 {
 		return nil, say.Errorf("grade: expected an ID, followed by secret=WORD or ms=N")
 	}
-	id := args[0]
-	switch key, value, _ := strings.Cut(args[1], "="); key {
+	id := r.Args[0]
+	switch key, value, _ := strings.Cut(r.Args[1], "="); key {
 	case "secret", "assigned":
-		if err := g.start(id, value, body); err != nil {
+		if err := g.start(id, value, r.Body); err != nil {
 			return nil, err
 		}
 		if key == "assigned" {
 			g.gradings[id].WorkMax = lab.AssignedWork
 		}
-		return append(g.gradings[id].encode(), bridge.Member{Name: "program", Value: g.gradings[id].program}).Members(), nil
+		grades := g.gradings[id].grades()
+		grades.Program = &g.gradings[id].program
+		return grades, nil
 	case "ms":
 		ms, err := strconv.Atoi(value)
 		if err != nil || ms < 1 || ms > msMax {
@@ -86,9 +81,9 @@ func (g *grader) grade(args []string, body string) ([]byte, error) {
 		}
 		g.gradings[id].step(time.Duration(ms) * time.Millisecond)
 	default:
-		return nil, say.Errorf("grade: expected secret=WORD or ms=N, not %s", engine.Quote(args[1]))
+		return nil, say.Errorf("grade: expected secret=WORD or ms=N, not %s", engine.Quote(r.Args[1]))
 	}
-	return g.gradings[id].encode().Members(), nil
+	return g.gradings[id].grades(), nil
 }
 
 func (g *grader) start(id, secret, body string) error {
@@ -120,26 +115,19 @@ func (g *grading) step(d time.Duration) {
 	}
 }
 
-func (g *grading) encode() bridge.Object {
-	stopped := ""
+func (g *grading) grades() *schema.LabGrades {
+	grades := &schema.LabGrades{Done: g.done, Points: g.Points(), Results: schema.Map(g.Results, checkOf)}
 	if g.Exhausted() {
-		stopped = lab.TooMuchWork
+		grades.Stopped = lab.TooMuchWork
 	}
-	var results bridge.List
-	for _, r := range g.Results {
-		suggestions := bridge.List{}
-		for _, s := range r.Suggestions() {
-			suggestions = append(suggestions, bridge.Object{{Name: "line", Value: int64(s.Line)}, {Name: "reason", Value: s.Reason}})
-		}
-		results = append(results, bridge.Object{
-			{Name: "name", Value: r.Check.Name}, {Name: "title", Value: r.Check.Title}, {Name: "worth", Value: int64(r.Check.Points)},
-			{Name: "status", Value: string(r.Status)},
-			{Name: "seeds", Value: int64(r.Seeds)}, {Name: "states", Value: int64(r.States)}, {Name: "depth", Value: int64(r.Depth)},
-			{Name: "text", Value: r.Text}, {Name: "advice", Value: r.Advice}, {Name: "line", Value: int64(r.Line)},
-			{Name: "suggestions", Value: suggestions},
-			{Name: "replay", Value: r.Replay}, {Name: "event", Value: int64(r.Event)}, {Name: "step", Value: r.Step},
-		})
-	}
-	return bridge.Object{{Name: "done", Value: g.done}, {Name: "points", Value: int64(g.Points())}, {Name: "results", Value: results},
-		{Name: "stopped", Value: stopped}}
+	return grades
+}
+
+func checkOf(r lab.Result) schema.LabCheck {
+	suggestions := schema.Map(r.Suggestions(), func(s lab.Suggestion) schema.LabSuggestion {
+		return schema.LabSuggestion{Line: s.Line, Reason: s.Reason}
+	})
+	return schema.LabCheck{Name: r.Check.Name, Title: r.Check.Title, Worth: r.Check.Points, Status: string(r.Status),
+		Seeds: r.Seeds, States: r.States, Depth: r.Depth, Text: r.Text, Advice: r.Advice, Line: r.Line,
+		Suggestions: suggestions, Replay: r.Replay, Event: r.Event, Step: r.Step}
 }

@@ -3,78 +3,72 @@ package roles
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/roleplay"
-	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
-// object pairs up names and values.
-func object(pairs ...any) (o bridge.Object) {
-	for i := 0; i < len(pairs); i += 2 {
-		value := pairs[i+1]
-		if n, ok := value.(int); ok {
-			value = int64(n)
-		}
-		o = append(o, bridge.Member{Name: pairs[i].(string), Value: value})
-	}
-	return o
-}
-
-func list[T any](items []T, encode func(T) bridge.Object) (l bridge.List) {
-	for _, item := range items {
-		l = append(l, encode(item))
-	}
-	return l
-}
-
-func declare(p *engine.Protocol, _ []string, _ string) (bridge.Object, error) {
-	return object("protocol", p.Name, "title", p.Title, "guarantee", p.Roleplay.Guarantee,
-		"seats", list(p.Roleplay.Seats, func(s engine.Seat) bridge.Object {
-			return object("node", s.Node.String(), "name", roleplay.Title(s.Name), "role", s.Role, "job", s.Job)
+func declare(p *engine.Protocol) *schema.Roleplay {
+	return &schema.Roleplay{Protocol: p.Name, Title: p.Title, Guarantee: p.Roleplay.Guarantee,
+		Seats: schema.Map(p.Roleplay.Seats, func(s engine.Seat) schema.Seat {
+			return schema.Seat{Node: s.Node.String(), Name: roleplay.Title(s.Name), Role: s.Role, Job: s.Job}
 		}),
-		"rounds", list(p.Roleplay.Rounds, func(r engine.Round) bridge.Object { return object("title", r.Title, "intro", r.Intro) })), nil
+		Rounds: schema.Map(p.Roleplay.Rounds, func(r engine.Round) schema.RoundDecl {
+			return schema.RoundDecl{Title: r.Title, Intro: r.Intro}
+		}),
+	}
 }
 
 // view has only the seat's own node and question until the round is over.
-func view(game *roleplay.Game, seat int) (o bridge.Object) {
+func view(game *roleplay.Game, seat int) *schema.RoundView {
+	v := &schema.RoundView{}
 	if seat >= 0 {
-		o = object("node", node(game.Node(seat)))
+		v.Node = new(node(game.Node(seat)))
 	}
 	t := game.Turn()
 	if t == nil {
-		return append(o, object("debrief", debrief(game.Debrief(seat)))...)
+		v.Debrief = debrief(game.Debrief(seat))
+		return v
 	}
-	turn := object("q", t.Q, "seat", t.Seat)
+	v.Turn = &schema.RoundTurn{Q: t.Q, Seat: t.Seat}
 	if t.Seat == seat {
-		turn = append(turn, object("text", t.Text, "offers", list(t.Offers, func(o *engine.Offer) bridge.Object {
-			return object("option", o.Option, "label", o.Label, "detail", o.Detail)
-		}))...)
+		v.Turn.SeatQuestion = &schema.SeatQuestion{Text: t.Text, Offers: schema.Map(t.Offers, offer)}
 	}
-	return append(o, object("turn", turn)...)
+	return v
 }
 
-func node(n roleplay.Node) bridge.Object {
+func offer(o *engine.Offer) schema.SeatOffer {
+	return schema.SeatOffer{Option: o.Option, Label: o.Label, Detail: o.Detail}
+}
+
+func node(n roleplay.Node) schema.SeatNode {
 	s := &n.Sheet
-	sheet := object("lines", list(s.Lines, line), "footer", s.Footer, "footerNote", s.FooterNote, "footerMark", string(s.FooterMark),
-		"footerIcon", string(s.FooterIcon), "status", s.Status, "brief", s.Brief)
-	return object("seat", n.Seat, "down", n.Down, "sheet", sheet, "messages", list(n.Messages, func(m roleplay.Message) bridge.Object {
-		return object("kind", string(m.Kind), "peers", m.Peers, "head", m.Head, "text", m.Text, "times", m.Times, "current", m.Current)
-	}))
+	sheet := schema.Sheet{Lines: schema.Map(s.Lines, line), Footer: s.Footer, FooterNote: s.FooterNote, FooterMark: s.FooterMark,
+		FooterIcon: string(s.FooterIcon), Status: s.Status, Brief: s.Brief}
+	return schema.SeatNode{Seat: n.Seat, Down: n.Down, Sheet: sheet, Messages: schema.Map(n.Messages, message)}
 }
 
-func line(l *engine.Line) bridge.Object {
-	return object("name", l.Name, "note", l.Note, "mark", string(l.Mark), "chips", list(l.Chips, func(c *engine.Chip) bridge.Object {
-		return object("text", c.Text, "note", c.Note, "style", string(c.Style), "mark", string(c.Mark), "epoch", c.Epoch)
-	}))
+func message(m roleplay.Message) schema.SeatMessage {
+	return schema.SeatMessage{Kind: string(m.Kind), Peers: m.Peers, Head: m.Head, Text: m.Text, Times: m.Times, Current: m.Current}
 }
 
-func debrief(d *roleplay.Debrief) bridge.Object {
-	return object("verdict", string(d.Verdict), "label", d.Label, "title", d.Title, "text", d.Text,
-		"violations", list(d.Violations, func(v roleplay.Violation) bridge.Object { return object("name", v.Name, "text", v.Title) }),
-		"nodes", list(d.Nodes, node),
-		"steps", list(d.Steps, func(s roleplay.Step) bridge.Object {
-			return object("at", int64(s.At), "lead", s.Lead, "text", s.Text, "kind", string(s.Kind), "seat", s.Seat)
+func line(l *engine.Line) schema.SheetLine {
+	return schema.SheetLine{Name: l.Name, Note: l.Note, Mark: l.Mark, Chips: schema.Map(l.Chips, chip)}
+}
+
+func chip(c *engine.Chip) schema.SheetChip {
+	return schema.SheetChip{Text: c.Text, Note: c.Note, Style: string(c.Style), Mark: c.Mark, Epoch: c.Epoch}
+}
+
+func debrief(d *roleplay.Debrief) *schema.Debrief {
+	return &schema.Debrief{Verdict: string(d.Verdict), Label: d.Label, Title: d.Title, Text: d.Text,
+		Violations: schema.Map(d.Violations, func(v roleplay.Violation) schema.DebriefViolation {
+			return schema.DebriefViolation{Name: v.Name, Text: v.Title}
 		}),
-		"lessons", list(d.Lessons, func(l roleplay.Lesson) bridge.Object {
-			return object("kind", string(l.Kind), "seat", l.Seat, "lead", l.Lead, "text", l.Text)
+		Nodes: schema.Map(d.Nodes, node),
+		Steps: schema.Map(d.Steps, func(s roleplay.Step) schema.DebriefStep {
+			return schema.DebriefStep{At: s.At, Lead: s.Lead, Text: s.Text, Kind: string(s.Kind), Seat: s.Seat}
 		}),
-		"rewind", d.Rewind, "scenario", d.Scenario)
+		Lessons: schema.Map(d.Lessons, func(l roleplay.Lesson) schema.DebriefLesson {
+			return schema.DebriefLesson{Kind: string(l.Kind), Seat: l.Seat, Lead: l.Lead, Text: l.Text}
+		}),
+		Rewind: d.Rewind, Scenario: d.Scenario}
 }

@@ -1,13 +1,7 @@
-// Package roles adds the requests of "Play a node" to package wasm/bridge. Each is self-contained. web/src/roles/model.ts has the
-// responses' types.
-//
-//	roleplay PROTOCOL                the protocol's seats and rounds: a Roleplay
-//	round PROTOCOL ROUND SEED SEAT   what a seat sees of a deal, or a spectator if SEAT is -1: a View. Each line of the body is
-//	                                 "player SEAT AFTER" or "answer Q OPTION", without OPTION where the protocol decided
+// Package roles adds the requests of "Play a node" to package wasm/bridge. [schema.RoleRequests] describes them.
 package roles
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -15,30 +9,45 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/roleplay"
 	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/schema"
 )
 
 // Verbs returns the requests, for those of the protocols that have a Roleplay.
 func Verbs(protocols []*engine.Protocol) map[string]bridge.Verb {
-	verb := func(respond func(p *engine.Protocol, args []string, body string) (bridge.Object, error)) bridge.Verb {
-		return func(args []string, body string) ([]byte, error) {
-			i := slices.IndexFunc(protocols, func(p *engine.Protocol) bool { return len(args) > 0 && p.Name == args[0] && p.Roleplay != nil })
-			if i < 0 {
-				return nil, say.Errorf("expected the name of a protocol whose nodes can be played")
-			}
-			response, err := respond(protocols[i], args[1:], body)
-			return response.Members(), err
-		}
-	}
-	return map[string]bridge.Verb{"roleplay": verb(declare), "round": verb(round)}
+	return schema.Verbs[bridge.Verb](schema.ServeRole(handler{protocols}))
 }
 
-func round(p *engine.Protocol, args []string, body string) (bridge.Object, error) {
-	n, ok := numbers(args)
+type handler struct{ protocols []*engine.Protocol }
+
+// protocol returns the protocol that a request's first argument names.
+func (h handler) protocol(r *schema.Request) (*engine.Protocol, error) {
+	for _, p := range h.protocols {
+		if len(r.Args) > 0 && p.Name == r.Args[0] && p.Roleplay != nil {
+			return p, nil
+		}
+	}
+	return nil, say.Errorf("expected the name of a protocol whose nodes can be played")
+}
+
+func (h handler) Roleplay(r *schema.Request) (*schema.Roleplay, error) {
+	p, err := h.protocol(r)
+	if err != nil {
+		return nil, err
+	}
+	return declare(p), nil
+}
+
+func (h handler) Round(r *schema.Request) (*schema.RoundView, error) {
+	p, err := h.protocol(r)
+	if err != nil {
+		return nil, err
+	}
+	n, ok := numbers(r.Args[1:])
 	if !ok || len(n) != 3 || n[1] < 0 || n[2] < -1 || n[2] >= len(p.Roleplay.Seats) {
 		return nil, say.Errorf("round: expected a round, a seed, and a seat from -1 to %d", len(p.Roleplay.Seats)-1)
 	}
 	deal := roleplay.Deal{Round: n[0], Seed: uint64(n[1])}
-	for i, line := range strings.Split(body, "\n") {
+	for i, line := range strings.Split(r.Body, "\n") {
 		if words := strings.Fields(line); len(words) > 0 && !read(&deal, words) {
 			return nil, say.Errorf("round: line %d: expected player SEAT AFTER or answer Q OPTION", i+1)
 		}

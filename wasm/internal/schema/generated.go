@@ -2,6 +2,49 @@
 
 package schema
 
+// ServeDesign returns the service that h implements.
+func ServeDesign(h DesignRequests) Service {
+	verbs := []string{
+		"breaks",
+		"describe",
+		"edit",
+		"exercise",
+		"verdict",
+	}
+	return Service{verbs, func(r *Request) (Response, error) {
+		switch r.Verb {
+		case "breaks":
+			return h.Breaks(r)
+		case "describe":
+			return h.Describe(r)
+		case "edit":
+			return h.Edit(r)
+		case "exercise":
+			return h.Exercise(r)
+		case "verdict":
+			return h.Verdict(r)
+		}
+		return nil, unknown(r)
+	}}
+}
+
+// ServeLab returns the service that h implements.
+func ServeLab(h LabRequests) Service {
+	verbs := []string{
+		"grade",
+		"stop",
+	}
+	return Service{verbs, func(r *Request) (Response, error) {
+		switch r.Verb {
+		case "grade":
+			return h.Grade(r)
+		case "stop":
+			return h.Stop(r)
+		}
+		return nil, unknown(r)
+	}}
+}
+
 // ServeModule returns the service that h implements.
 func ServeModule(h ModuleRequests) Service {
 	verbs := []string{
@@ -40,6 +83,23 @@ func ServeModule(h ModuleRequests) Service {
 	}}
 }
 
+// ServeRole returns the service that h implements.
+func ServeRole(h RoleRequests) Service {
+	verbs := []string{
+		"roleplay",
+		"round",
+	}
+	return Service{verbs, func(r *Request) (Response, error) {
+		switch r.Verb {
+		case "roleplay":
+			return h.Roleplay(r)
+		case "round":
+			return h.Round(r)
+		}
+		return nil, unknown(r)
+	}}
+}
+
 // ServeRoom returns the service that h implements.
 func ServeRoom(h RoomRequests) Service {
 	verbs := []string{
@@ -64,6 +124,41 @@ func ServeRoom(h RoomRequests) Service {
 			return h.Tables(r)
 		case "try":
 			return h.Try(r)
+		}
+		return nil, unknown(r)
+	}}
+}
+
+// ServeSearch returns the service that h implements.
+func ServeSearch(h SearchRequests) Service {
+	verbs := []string{
+		"draw",
+		"find",
+		"future",
+		"futures",
+		"offer",
+		"outcomes",
+		"stop",
+		"tell",
+	}
+	return Service{verbs, func(r *Request) (Response, error) {
+		switch r.Verb {
+		case "draw":
+			return h.Draw(r)
+		case "find":
+			return h.Find(r)
+		case "future":
+			return h.Future(r)
+		case "futures":
+			return h.Futures(r)
+		case "offer":
+			return h.Offer(r)
+		case "outcomes":
+			return h.Outcomes(r)
+		case "stop":
+			return h.Stop(r)
+		case "tell":
+			return h.Tell(r)
 		}
 		return nil, unknown(r)
 	}}
@@ -191,6 +286,49 @@ func ServeSession(h SessionRequests) Service {
 	}}
 }
 
+// ServeSystem returns the service that h implements.
+func ServeSystem(h SystemRequests) Service {
+	verbs := []string{
+		"blame",
+		"follow",
+		"part",
+		"results",
+	}
+	return Service{verbs, func(r *Request) (Response, error) {
+		switch r.Verb {
+		case "blame":
+			return h.Blame(r)
+		case "follow":
+			return h.Follow(r)
+		case "part":
+			return h.Part(r)
+		case "results":
+			return h.Results(r)
+		}
+		return nil, unknown(r)
+	}}
+}
+
+// ServeTrial returns the service that h implements.
+func ServeTrial(h TrialRequests) Service {
+	verbs := []string{
+		"one",
+		"part",
+		"seeds",
+	}
+	return Service{verbs, func(r *Request) (Response, error) {
+		switch r.Verb {
+		case "one":
+			return h.One(r)
+		case "part":
+			return h.Part(r)
+		case "seeds":
+			return h.Seeds(r)
+		}
+		return nil, unknown(r)
+	}}
+}
+
 func (v *ActResult) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.Int(`"n":`, int64(v.N))
@@ -257,6 +395,35 @@ func (v *AttemptVerdict) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *BlameList) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Open(`"blame":`, '[')
+	for i := range v.Blame {
+		v.Blame[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
+func (v *BlameResponse) Encode(w *Writer, key string) {
+	switch {
+	case v.Unfinished != nil:
+		v.Unfinished.Encode(w, key)
+	case v.Blame != nil:
+		v.Blame.Encode(w, key)
+	default:
+		w.Raw(key, "null")
+	}
+}
+
+func (v *BoxBlame) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"box":`, v.Box)
+	w.String(`"kind":`, v.Kind)
+	w.Int(`"count":`, int64(v.Count))
+	w.Close('}')
+}
+
 func (v *BranchInfo) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"name":`, v.Name)
@@ -277,6 +444,17 @@ func (v *BranchOrigin) Encode(w *Writer, key string) {
 		w.Bool(`"replaced":`, v.Replaced)
 	}
 	w.Close('}')
+}
+
+func (v *BreaksResponse) Encode(w *Writer, key string) {
+	switch {
+	case v.All != nil:
+		v.All.Encode(w, key)
+	case v.One != nil:
+		v.One.Encode(w, key)
+	default:
+		w.Raw(key, "null")
+	}
 }
 
 func (v *CallTotals) Encode(w *Writer, key string) {
@@ -595,6 +773,29 @@ func (v *Counter) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *Counterexample) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"scenario":`, v.Scenario)
+	w.String(`"fork":`, v.Fork)
+	w.String(`"rest":`, v.Rest)
+	w.Open(`"steps":`, '[')
+	for i := range v.Steps {
+		v.Steps[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Bool(`"natural":`, v.Natural)
+	w.Close('}')
+}
+
+func (v *CounterexampleStep) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"event":`, int64(v.Event))
+	w.Int(`"t":`, int64(v.T))
+	w.String(`"node":`, v.Node)
+	w.String(`"says":`, v.Says)
+	w.Close('}')
+}
+
 func (v *Deal) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"protocol":`, v.Protocol)
@@ -624,6 +825,63 @@ func (v *DealPlayer) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.Int(`"seat":`, int64(v.Seat))
 	w.Int(`"after":`, int64(v.After))
+	w.Close('}')
+}
+
+func (v *Debrief) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"verdict":`, v.Verdict)
+	w.String(`"label":`, v.Label)
+	w.String(`"title":`, v.Title)
+	w.String(`"text":`, v.Text)
+	w.Open(`"violations":`, '[')
+	for i := range v.Violations {
+		v.Violations[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"nodes":`, '[')
+	for i := range v.Nodes {
+		v.Nodes[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"steps":`, '[')
+	for i := range v.Steps {
+		v.Steps[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"lessons":`, '[')
+	for i := range v.Lessons {
+		v.Lessons[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Int(`"rewind":`, int64(v.Rewind))
+	w.String(`"scenario":`, v.Scenario)
+	w.Close('}')
+}
+
+func (v *DebriefLesson) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"kind":`, v.Kind)
+	w.Int(`"seat":`, int64(v.Seat))
+	w.String(`"lead":`, v.Lead)
+	w.String(`"text":`, v.Text)
+	w.Close('}')
+}
+
+func (v *DebriefStep) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"at":`, int64(v.At))
+	w.String(`"lead":`, v.Lead)
+	w.String(`"text":`, v.Text)
+	w.String(`"kind":`, v.Kind)
+	w.Int(`"seat":`, int64(v.Seat))
+	w.Close('}')
+}
+
+func (v *DebriefViolation) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.String(`"text":`, v.Text)
 	w.Close('}')
 }
 
@@ -747,10 +1005,336 @@ func (v *Deeds) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *DesignBreak) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"box":`, v.Box)
+	w.String(`"title":`, v.Title)
+	w.Close('}')
+}
+
+func (v *DesignBreaks) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Open(`"breaks":`, '[')
+	for i := range v.Breaks {
+		v.Breaks[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
+func (v *DesignComponent) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.String(`"role":`, v.Role)
+	w.String(`"title":`, v.Title)
+	w.String(`"engine":`, v.Engine)
+	w.String(`"help":`, v.Help)
+	w.Int(`"line":`, int64(v.Line))
+	w.strings(`"machines":`, v.Machines)
+	w.Open(`"settings":`, '[')
+	for i := range v.Settings {
+		v.Settings[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"remove":`, v.Remove)
+	w.String(`"summary":`, v.Summary)
+	if v.Position == nil {
+		w.Raw(`"position":`, "null")
+	} else {
+		v.Position.Encode(w, `"position":`)
+	}
+	w.Open(`"handlers":`, '[')
+	for i := range v.Handlers {
+		v.Handlers[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"placement":`, '[')
+	for i := range v.Placement {
+		v.Placement[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"faults":`, '[')
+	for i := range v.Faults {
+		v.Faults[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"rename":`, v.Rename)
+	w.String(`"addRoute":`, v.AddRoute)
+	w.Close('}')
+}
+
+func (v *DesignConnection) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"from":`, v.From)
+	w.String(`"to":`, v.To)
+	w.String(`"title":`, v.Title)
+	w.Int(`"line":`, int64(v.Line))
+	w.Open(`"settings":`, '[')
+	for i := range v.Settings {
+		v.Settings[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"remove":`, v.Remove)
+	w.strings(`"also":`, v.Also)
+	w.String(`"id":`, v.ID)
+	w.String(`"via":`, v.Via)
+	w.String(`"handler":`, v.Handler)
+	w.String(`"label":`, v.Label)
+	w.String(`"detail":`, v.Detail)
+	w.Int(`"order":`, int64(v.Order))
+	w.Close('}')
+}
+
+func (v *DesignDescription) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Open(`"components":`, '[')
+	for i := range v.Components {
+		v.Components[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"connections":`, '[')
+	for i := range v.Connections {
+		v.Connections[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"offers":`, '[')
+	for i := range v.Offers {
+		v.Offers[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"loads":`, '[')
+	for i := range v.Loads {
+		v.Loads[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"incidents":`, '[')
+	for i := range v.Incidents {
+		v.Incidents[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"targets":`, '[')
+	for i := range v.Targets {
+		v.Targets[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"regions":`, '[')
+	for i := range v.Regions {
+		v.Regions[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"notes":`, '[')
+	for i := range v.Notes {
+		v.Notes[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"title":`, v.Title)
+	w.String(`"run":`, v.Run)
+	w.Int(`"end":`, int64(v.End))
+	w.Bool(`"audited":`, v.Audited)
+	v.Next.Encode(w, `"next":`)
+	w.Close('}')
+}
+
+func (v *DesignExpectation) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"line":`, int64(v.Line))
+	w.String(`"text":`, v.Text)
+	w.Bool(`"met":`, v.Met)
+	w.String(`"got":`, v.Got)
+	w.Bool(`"unmeasured":`, v.Unmeasured)
+	w.Close('}')
+}
+
+func (v *DesignFault) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"kind":`, v.Kind)
+	w.String(`"title":`, v.Title)
+	w.String(`"help":`, v.Help)
+	w.Bool(`"whole":`, v.Whole)
+	w.String(`"gesture":`, v.Gesture)
+	w.Close('}')
+}
+
+func (v *DesignHandler) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.String(`"title":`, v.Title)
+	w.Open(`"settings":`, '[')
+	for i := range v.Settings {
+		v.Settings[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"remove":`, v.Remove)
+	w.Open(`"statements":`, '[')
+	for i := range v.Statements {
+		v.Statements[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
+func (v *DesignIncident) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"title":`, v.Title)
+	w.String(`"machine":`, v.Machine)
+	w.String(`"remove":`, v.Remove)
+	w.Int(`"line":`, int64(v.Line))
+	w.String(`"label":`, v.Label)
+	w.String(`"box":`, v.Box)
+	w.Int(`"start":`, int64(v.Start))
+	w.Int(`"end":`, int64(v.End))
+	w.String(`"move":`, v.Move)
+	w.Close('}')
+}
+
+func (v *DesignLoad) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"visitors":`, v.Visitors)
+	w.String(`"route":`, v.Route)
+	w.String(`"title":`, v.Title)
+	w.Open(`"settings":`, '[')
+	for i := range v.Settings {
+		v.Settings[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Int(`"start":`, int64(v.Start))
+	w.Int(`"end":`, int64(v.End))
+	w.Int(`"rate":`, int64(v.Rate))
+	w.Close('}')
+}
+
+func (v *DesignNote) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.String(`"text":`, v.Text)
+	if v.Position == nil {
+		w.Raw(`"position":`, "null")
+	} else {
+		v.Position.Encode(w, `"position":`)
+	}
+	w.String(`"rewrite":`, v.Rewrite)
+	w.String(`"remove":`, v.Remove)
+	w.Close('}')
+}
+
+func (v *DesignOffer) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"from":`, v.From)
+	w.String(`"to":`, v.To)
+	w.String(`"title":`, v.Title)
+	w.String(`"help":`, v.Help)
+	w.String(`"gesture":`, v.Gesture)
+	w.String(`"handler":`, v.Handler)
+	w.Close('}')
+}
+
+func (v *DesignPoint) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"x":`, int64(v.X))
+	w.Int(`"y":`, int64(v.Y))
+	w.Close('}')
+}
+
+func (v *DesignRegion) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.strings(`"machines":`, v.Machines)
+	w.Close('}')
+}
+
+func (v *DesignSetting) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.String(`"help":`, v.Help)
+	w.String(`"value":`, v.Value)
+	w.String(`"default":`, v.Default)
+	w.String(`"type":`, v.Type)
+	w.String(`"min":`, v.Min)
+	w.String(`"max":`, v.Max)
+	w.strings(`"choices":`, v.Choices)
+	w.Bool(`"main":`, v.Main)
+	w.Bool(`"bug":`, v.Bug)
+	w.String(`"initial":`, v.Initial)
+	w.String(`"gesture":`, v.Gesture)
+	w.Close('}')
+}
+
+func (v *DesignStatement) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"line":`, int64(v.Line))
+	w.Int(`"depth":`, int64(v.Depth))
+	w.String(`"text":`, v.Text)
+	w.String(`"up":`, v.Up)
+	w.String(`"down":`, v.Down)
+	w.String(`"remove":`, v.Remove)
+	w.Close('}')
+}
+
+func (v *DesignStep) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"text":`, v.Text)
+	w.String(`"label":`, v.Label)
+	w.String(`"gesture":`, v.Gesture)
+	w.String(`"box":`, v.Box)
+	w.Bool(`"optional":`, v.Optional)
+	w.Close('}')
+}
+
+func (v *DesignTarget) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"line":`, int64(v.Line))
+	w.String(`"goal":`, v.Goal)
+	w.String(`"title":`, v.Title)
+	if v.Bound == nil {
+		w.Raw(`"bound":`, "null")
+	} else {
+		v.Bound.Encode(w, `"bound":`)
+	}
+	w.Close('}')
+}
+
+func (v *DesignVerdict) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"confirmed":`, int64(v.SystemTotals.Confirmed))
+	w.Int(`"open":`, int64(v.SystemTotals.Open))
+	w.Int(`"p50":`, int64(v.SystemTotals.P50))
+	w.Int(`"p99":`, int64(v.SystemTotals.P99))
+	w.Int(`"cost":`, int64(v.SystemTotals.Cost))
+	w.Open(`"counts":`, '[')
+	for i := range v.SystemTotals.Counts {
+		v.SystemTotals.Counts[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"expectations":`, '[')
+	for i := range v.Expectations {
+		v.Expectations[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"stopped":`, v.Stopped)
+	w.strings(`"lapses":`, v.Lapses)
+	w.Int(`"charged":`, int64(v.Charged))
+	w.Int(`"refunded":`, int64(v.Refunded))
+	w.String(`"backlog":`, v.Backlog)
+	w.Open(`"routes":`, '[')
+	for i := range v.Routes {
+		v.Routes[i].Encode(w, "")
+	}
+	w.Close(']')
+	v.Chart.Encode(w, `"chart":`)
+	w.Close('}')
+}
+
 func (v *DroppedLine) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"line":`, v.Line)
 	w.String(`"why":`, v.Why)
+	w.Close('}')
+}
+
+func (v *EditedDesign) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"text":`, v.Text)
+	w.String(`"added":`, v.Added)
 	w.Close('}')
 }
 
@@ -785,6 +1369,15 @@ func (v *EntryOutcome) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *Estimate) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"value":`, v.Value)
+	w.Int(`"low":`, v.Low)
+	w.Int(`"high":`, v.High)
+	w.Bool(`"near":`, v.Near)
+	w.Close('}')
+}
+
 func (v *EventClock) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.Int(`"k":`, int64(v.K))
@@ -810,10 +1403,87 @@ func (v *EventViolation) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *ExampleTrial) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	if v.Seed != nil {
+		w.Int(`"seed":`, int64((*v.Seed)))
+	}
+	if len(v.Scenario) > 0 {
+		w.String(`"scenario":`, v.Scenario)
+	}
+	w.Close('}')
+}
+
 func (v *ExecutedLine) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.Int(`"line":`, int64(v.Line))
 	w.String(`"effect":`, v.Effect)
+	w.Close('}')
+}
+
+func (v *Exercise) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"title":`, v.Title)
+	w.strings(`"brief":`, v.Brief)
+	w.strings(`"hints":`, v.Hints)
+	w.strings(`"discussion":`, v.Discussion)
+	w.Open(`"targets":`, '[')
+	for i := range v.Targets {
+		v.Targets[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"start":`, v.Start)
+	w.String(`"reference":`, v.Reference)
+	w.Close('}')
+}
+
+func (v *ExerciseFigure) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"target":`, int64(v.Target))
+	w.String(`"got":`, v.Got)
+	w.Bool(`"met":`, v.Met)
+	w.Int(`"margin":`, v.Margin)
+	w.Close('}')
+}
+
+func (v *ExerciseResponse) Encode(w *Writer, key string) {
+	switch {
+	case v.Exercise != nil:
+		v.Exercise.Encode(w, key)
+	case v.Runs != nil:
+		v.Runs.Encode(w, key)
+	case v.Result != nil:
+		v.Result.Encode(w, key)
+	default:
+		w.Raw(key, "null")
+	}
+}
+
+func (v *ExerciseResult) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Bool(`"passed":`, v.Passed)
+	w.String(`"stopped":`, v.Stopped)
+	w.strings(`"causes":`, v.Causes)
+	w.String(`"text":`, v.Text)
+	w.Open(`"figures":`, '[')
+	for i := range v.Figures {
+		v.Figures[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
+func (v *ExerciseRuns) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.strings(`"runs":`, v.Runs)
+	w.strings(`"notes":`, v.Notes)
+	w.Close('}')
+}
+
+func (v *ExerciseTarget) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"title":`, v.Title)
+	w.String(`"bound":`, v.Bound)
 	w.Close('}')
 }
 
@@ -827,6 +1497,19 @@ func (v *Expectation) Encode(w *Writer, key string) {
 	}
 	w.String(`"got":`, v.Got)
 	w.Int(`"event":`, int64(v.Event))
+	w.Close('}')
+}
+
+func (v *ExperimentSample) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"sum":`, v.Sum)
+	w.Int(`"trials":`, int64(v.Trials))
+	w.Int(`"cut":`, int64(v.Cut))
+	w.Open(`"measures":`, '[')
+	for i := range v.Measures {
+		v.Measures[i].Encode(w, "")
+	}
+	w.Close(']')
 	w.Close('}')
 }
 
@@ -846,9 +1529,26 @@ func (v *Exported) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *FailedSeed) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"seed":`, int64(v.Seed))
+	v.Verdict.Encode(w, `"verdict":`)
+	w.String(`"scenario":`, v.Scenario)
+	w.Close('}')
+}
+
 func (v *Failure) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	v.Error.Encode(w, `"error":`)
+	w.Close('}')
+}
+
+func (v *FaultBudget) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.Int(`"usual":`, int64(v.Usual))
+	w.Int(`"suggested":`, int64(v.Suggested))
+	w.Bool(`"never":`, v.Never)
 	w.Close('}')
 }
 
@@ -1043,6 +1743,23 @@ func (v *Frame) Encode(w *Writer, key string) {
 func (v *FrameResponse) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	v.Frame.Encode(w, `"frame":`)
+	w.Close('}')
+}
+
+func (v *Future) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"rest":`, v.Rest)
+	w.String(`"from":`, v.From)
+	w.Close('}')
+}
+
+func (v *Futures) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"bad":`, int64(v.Bad))
+	w.Int(`"cut":`, int64(v.Cut))
+	w.Int(`"n":`, int64(v.N))
+	w.Int(`"good":`, int64(v.Good))
+	w.Int(`"broken":`, int64(v.Broken))
 	w.Close('}')
 }
 
@@ -1297,6 +2014,52 @@ func (v *KindDecl) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *LabCheck) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.String(`"title":`, v.Title)
+	w.Int(`"worth":`, int64(v.Worth))
+	w.String(`"status":`, v.Status)
+	w.Int(`"seeds":`, int64(v.Seeds))
+	w.Int(`"states":`, int64(v.States))
+	w.Int(`"depth":`, int64(v.Depth))
+	w.String(`"text":`, v.Text)
+	w.String(`"advice":`, v.Advice)
+	w.Int(`"line":`, int64(v.Line))
+	w.Open(`"suggestions":`, '[')
+	for i := range v.Suggestions {
+		v.Suggestions[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"replay":`, v.Replay)
+	w.Int(`"event":`, int64(v.Event))
+	w.String(`"step":`, v.Step)
+	w.Close('}')
+}
+
+func (v *LabGrades) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Bool(`"done":`, v.Done)
+	w.Int(`"points":`, int64(v.Points))
+	w.Open(`"results":`, '[')
+	for i := range v.Results {
+		v.Results[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"stopped":`, v.Stopped)
+	if v.Program != nil {
+		w.String(`"program":`, (*v.Program))
+	}
+	w.Close('}')
+}
+
+func (v *LabSuggestion) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"line":`, int64(v.Line))
+	w.String(`"reason":`, v.Reason)
+	w.Close('}')
+}
+
 func (v *LineCursor) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"name":`, v.Name)
@@ -1547,6 +2310,16 @@ func (v *Outcome) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *OutcomeCount) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.Bool(`"harm":`, v.Harm)
+	w.String(`"unmeasured":`, v.Unmeasured)
+	w.String(`"route":`, v.Route)
+	w.String(`"ids":`, v.IDs)
+	w.Close('}')
+}
+
 func (v *OutcomeStep) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.Int(`"event":`, int64(v.Event))
@@ -1557,6 +2330,14 @@ func (v *OutcomeStep) Encode(w *Writer, key string) {
 		w.String("", string(v.Pins[i]))
 	}
 	w.Close(']')
+	w.Close('}')
+}
+
+func (v *Outlook) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.strings(`"open":`, v.Open)
+	w.strings(`"unknown":`, v.Unknown)
+	w.Bool(`"decided":`, v.Decided)
 	w.Close('}')
 }
 
@@ -1637,6 +2418,30 @@ func (v *PanelRow) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *PartName) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.String(`"kind":`, v.Kind)
+	w.Close('}')
+}
+
+func (v *PartResponse) Encode(w *Writer, key string) {
+	switch {
+	case v.Unfinished != nil:
+		v.Unfinished.Encode(w, key)
+	case v.Part != nil:
+		v.Part.Encode(w, key)
+	default:
+		w.Raw(key, "null")
+	}
+}
+
+func (v *PartStage) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	v.Stage.Encode(w, `"stage":`)
+	w.Close('}')
+}
+
 func (v *Participant) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"name":`, v.Name)
@@ -1663,6 +2468,30 @@ func (v *PastResponse) Encode(w *Writer, key string) {
 		v.Events[i].Encode(w, "")
 	}
 	w.Close(']')
+	w.Close('}')
+}
+
+func (v *PathResponse) Encode(w *Writer, key string) {
+	switch {
+	case v.Unfinished != nil:
+		v.Unfinished.Encode(w, key)
+	case v.Path != nil:
+		v.Path.Encode(w, key)
+	default:
+		w.Raw(key, "null")
+	}
+}
+
+func (v *PathStep) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"event":`, int64(v.Event))
+	w.Int(`"t":`, int64(v.T))
+	w.String(`"machine":`, v.Machine)
+	w.String(`"text":`, v.Text)
+	w.String(`"tone":`, v.Tone)
+	w.String(`"box":`, v.Box)
+	w.String(`"to":`, v.To)
+	w.Bool(`"key":`, v.Key)
 	w.Close('}')
 }
 
@@ -1701,6 +2530,18 @@ func (v *ProtocolName) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"name":`, v.Name)
 	w.String(`"title":`, v.Title)
+	w.Close('}')
+}
+
+func (v *RandomRuns) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"runs":`, int64(v.Runs))
+	w.Int(`"events":`, int64(v.Events))
+	if v.Found == nil {
+		w.Raw(`"found":`, "null")
+	} else {
+		v.Found.Encode(w, `"found":`)
+	}
 	w.Close('}')
 }
 
@@ -1756,6 +2597,43 @@ func (v *Replay) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *RequestBar) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"ok":`, int64(v.OK))
+	w.Int(`"slow":`, int64(v.Slow))
+	w.Int(`"failed":`, int64(v.Failed))
+	w.Int(`"harmed":`, int64(v.Harmed))
+	w.String(`"first":`, v.First)
+	w.Close('}')
+}
+
+func (v *RequestChart) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"width":`, int64(v.Width))
+	w.Int(`"auditAt":`, int64(v.AuditAt))
+	w.Int(`"end":`, int64(v.End))
+	w.Open(`"bars":`, '[')
+	for i := range v.Bars {
+		v.Bars[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
+func (v *RequestPath) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"id":`, v.ID)
+	w.String(`"outcome":`, v.Outcome)
+	w.Bool(`"harmed":`, v.Harmed)
+	w.Int(`"omitted":`, int64(v.Omitted))
+	w.Open(`"steps":`, '[')
+	for i := range v.Steps {
+		v.Steps[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
 func (v *RequiredValue) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"command":`, v.Command)
@@ -1800,6 +2678,24 @@ func (v *RoleDecl) Encode(w *Writer, key string) {
 		w.Int(`"crowd":`, int64(v.Crowd))
 	}
 	w.String(`"help":`, v.Help)
+	w.Close('}')
+}
+
+func (v *Roleplay) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"protocol":`, v.Protocol)
+	w.String(`"title":`, v.Title)
+	w.String(`"guarantee":`, v.Guarantee)
+	w.Open(`"seats":`, '[')
+	for i := range v.Seats {
+		v.Seats[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"rounds":`, '[')
+	for i := range v.Rounds {
+		v.Rounds[i].Encode(w, "")
+	}
+	w.Close(']')
 	w.Close('}')
 }
 
@@ -1997,6 +2893,50 @@ func (v *RoomUpdate) Encode(w *Writer, key string) {
 		}
 		w.Close(']')
 	}
+	w.Close('}')
+}
+
+func (v *RoundDecl) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"title":`, v.Title)
+	w.String(`"intro":`, v.Intro)
+	w.Close('}')
+}
+
+func (v *RoundTurn) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"q":`, int64(v.Q))
+	w.Int(`"seat":`, int64(v.Seat))
+	if v.SeatQuestion != nil {
+		w.String(`"text":`, v.SeatQuestion.Text)
+		w.Open(`"offers":`, '[')
+		for i := range v.SeatQuestion.Offers {
+			v.SeatQuestion.Offers[i].Encode(w, "")
+		}
+		w.Close(']')
+	}
+	w.Close('}')
+}
+
+func (v *RoundView) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	if v.Node != nil {
+		v.Node.Encode(w, `"node":`)
+	}
+	if v.Turn != nil {
+		v.Turn.Encode(w, `"turn":`)
+	}
+	if v.Debrief != nil {
+		v.Debrief.Encode(w, `"debrief":`)
+	}
+	w.Close('}')
+}
+
+func (v *RouteTotals) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.Int(`"sent":`, int64(v.Sent))
+	w.Int(`"confirmed":`, int64(v.Confirmed))
 	w.Close('}')
 }
 
@@ -2230,6 +3170,130 @@ func (v *Score) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *SearchCoverage) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"gap":`, v.Gap)
+	w.Bool(`"idle":`, v.Idle)
+	w.Bool(`"missed":`, v.Missed)
+	w.String(`"unchecked":`, v.Unchecked)
+	w.String(`"unexplored":`, v.Unexplored)
+	w.Close('}')
+}
+
+func (v *SearchDefaults) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Open(`"faults":`, '[')
+	for i := range v.Faults {
+		v.Faults[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Int(`"timers":`, int64(v.Timers))
+	w.strings(`"asks":`, v.Asks)
+	v.Small.Encode(w, `"small":`)
+	w.Close('}')
+}
+
+func (v *SearchFinding) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.String(`"text":`, v.Text)
+	if v.Steps != nil {
+		w.Int(`"steps":`, int64((*v.Steps)))
+	}
+	if v.Seed != 0 {
+		w.Int(`"seed":`, int64(v.Seed))
+	}
+	if v.Before != nil {
+		w.Int(`"before":`, int64((*v.Before)))
+	}
+	w.Close('}')
+}
+
+func (v *SearchProgress) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"states":`, int64(v.States))
+	w.Int(`"steps":`, int64(v.Steps))
+	w.Int(`"wait":`, int64(v.Wait))
+	w.Int(`"rate":`, v.Rate)
+	w.Int(`"bytes":`, v.Bytes)
+	w.Bool(`"all":`, v.All)
+	w.String(`"limit":`, v.Limit)
+	w.Bool(`"clock":`, v.Clock)
+	w.Bool(`"large":`, v.Large)
+	if v.Found == nil {
+		w.Raw(`"found":`, "null")
+	} else {
+		v.Found.Encode(w, `"found":`)
+	}
+	if v.Coverage != nil {
+		v.Coverage.Encode(w, `"coverage":`)
+	}
+	w.Close('}')
+}
+
+func (v *Seat) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"node":`, v.Node)
+	w.String(`"name":`, v.Name)
+	w.String(`"role":`, v.Role)
+	w.String(`"job":`, v.Job)
+	w.Close('}')
+}
+
+func (v *SeatMessage) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"kind":`, v.Kind)
+	w.String(`"peers":`, v.Peers)
+	w.String(`"head":`, v.Head)
+	w.String(`"text":`, v.Text)
+	w.Int(`"times":`, int64(v.Times))
+	w.Bool(`"current":`, v.Current)
+	w.Close('}')
+}
+
+func (v *SeatNode) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"seat":`, int64(v.Seat))
+	w.Bool(`"down":`, v.Down)
+	v.Sheet.Encode(w, `"sheet":`)
+	w.Open(`"messages":`, '[')
+	for i := range v.Messages {
+		v.Messages[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
+func (v *SeatOffer) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"option":`, v.Option)
+	w.String(`"label":`, v.Label)
+	w.String(`"detail":`, v.Detail)
+	w.Close('}')
+}
+
+func (v *SeatQuestion) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"text":`, v.Text)
+	w.Open(`"offers":`, '[')
+	for i := range v.Offers {
+		v.Offers[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
+func (v *SeedBatch) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"passed":`, int64(v.Passed))
+	if v.FailedSeed != nil {
+		w.Int(`"seed":`, int64(v.FailedSeed.Seed))
+		v.FailedSeed.Verdict.Encode(w, `"verdict":`)
+		w.String(`"scenario":`, v.FailedSeed.Scenario)
+	}
+	w.Close('}')
+}
+
 func (v *Send) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"m":`, v.ID)
@@ -2251,6 +3315,45 @@ func (v *SettingDecl) Encode(w *Writer, key string) {
 	w.String(`"param":`, v.Param)
 	w.String(`"name":`, v.Name)
 	w.strings(`"choices":`, v.Choices)
+	w.Close('}')
+}
+
+func (v *Sheet) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Open(`"lines":`, '[')
+	for i := range v.Lines {
+		v.Lines[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.String(`"footer":`, v.Footer)
+	w.String(`"footerNote":`, v.FooterNote)
+	w.String(`"footerMark":`, string(v.FooterMark))
+	w.String(`"footerIcon":`, v.FooterIcon)
+	w.String(`"status":`, v.Status)
+	w.String(`"brief":`, v.Brief)
+	w.Close('}')
+}
+
+func (v *SheetChip) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"text":`, v.Text)
+	w.String(`"note":`, v.Note)
+	w.String(`"style":`, v.Style)
+	w.String(`"mark":`, string(v.Mark))
+	w.Int(`"epoch":`, v.Epoch)
+	w.Close('}')
+}
+
+func (v *SheetLine) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"name":`, v.Name)
+	w.String(`"note":`, v.Note)
+	w.String(`"mark":`, string(v.Mark))
+	w.Open(`"chips":`, '[')
+	for i := range v.Chips {
+		v.Chips[i].Encode(w, "")
+	}
+	w.Close(']')
 	w.Close('}')
 }
 
@@ -2307,6 +3410,13 @@ func (v *SightsResponse) Encode(w *Writer, key string) {
 		v.Nodes[i].Encode(w, "")
 	}
 	w.Close(']')
+	w.Close('}')
+}
+
+func (v *SmallCluster) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"scenario":`, v.Scenario)
+	w.strings(`"asks":`, v.Asks)
 	w.Close('}')
 }
 
@@ -2608,6 +3718,41 @@ func (v *SurveyRow) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *SystemResults) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"confirmed":`, int64(v.SystemTotals.Confirmed))
+	w.Int(`"open":`, int64(v.SystemTotals.Open))
+	w.Int(`"p50":`, int64(v.SystemTotals.P50))
+	w.Int(`"p99":`, int64(v.SystemTotals.P99))
+	w.Int(`"cost":`, int64(v.SystemTotals.Cost))
+	w.Open(`"counts":`, '[')
+	for i := range v.SystemTotals.Counts {
+		v.SystemTotals.Counts[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Open(`"parts":`, '[')
+	for i := range v.Parts {
+		v.Parts[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
+func (v *SystemTotals) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Int(`"confirmed":`, int64(v.Confirmed))
+	w.Int(`"open":`, int64(v.Open))
+	w.Int(`"p50":`, int64(v.P50))
+	w.Int(`"p99":`, int64(v.P99))
+	w.Int(`"cost":`, int64(v.Cost))
+	w.Open(`"counts":`, '[')
+	for i := range v.Counts {
+		v.Counts[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Close('}')
+}
+
 func (v *Table) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.Int(`"table":`, int64(v.Table))
@@ -2684,6 +3829,12 @@ func (v *TryResponse) Encode(w *Writer, key string) {
 	w.Close('}')
 }
 
+func (v *Unfinished) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.Bool(`"more":`, v.More)
+	w.Close('}')
+}
+
 func (v *Until) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.Int(`"n":`, int64(v.N))
@@ -2692,6 +3843,50 @@ func (v *Until) Encode(w *Writer, key string) {
 	v.From.Encode(w, `"from":`)
 	v.Limit.Encode(w, `"limit":`)
 	w.Bool(`"found":`, v.Found)
+	w.Close('}')
+}
+
+func (v *Valency) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.strings(`"open":`, v.Outlook.Open)
+	w.strings(`"unknown":`, v.Outlook.Unknown)
+	w.Bool(`"decided":`, v.Outlook.Decided)
+	w.Open(`"next":`, '[')
+	for i := range v.Next {
+		v.Next[i].Encode(w, "")
+	}
+	w.Close(']')
+	w.Int(`"deliveries":`, int64(v.Deliveries))
+	w.Int(`"longest":`, int64(v.Longest))
+	w.Int(`"states":`, int64(v.States))
+	w.Int(`"limit":`, int64(v.Limit))
+	w.Close('}')
+}
+
+func (v *ValencyMessage) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"from":`, v.From)
+	w.String(`"kind":`, v.Kind)
+	w.String(`"label":`, v.Label)
+	w.Int(`"waited":`, int64(v.Waited))
+	w.Bool(`"inert":`, v.Inert)
+	w.Close('}')
+}
+
+func (v *ValencyStep) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.strings(`"open":`, v.Outlook.Open)
+	w.strings(`"unknown":`, v.Outlook.Unknown)
+	w.Bool(`"decided":`, v.Outlook.Decided)
+	w.String(`"line":`, v.Line)
+	w.String(`"node":`, v.Node)
+	if v.ValencyMessage != nil {
+		w.String(`"from":`, v.ValencyMessage.From)
+		w.String(`"kind":`, v.ValencyMessage.Kind)
+		w.String(`"label":`, v.ValencyMessage.Label)
+		w.Int(`"waited":`, int64(v.ValencyMessage.Waited))
+		w.Bool(`"inert":`, v.ValencyMessage.Inert)
+	}
 	w.Close('}')
 }
 
@@ -2713,6 +3908,17 @@ func (v *Variation) Encode(w *Writer, key string) {
 		w.Close(']')
 	}
 	w.Close('}')
+}
+
+func (v *VerdictResponse) Encode(w *Writer, key string) {
+	switch {
+	case v.Unfinished != nil:
+		v.Unfinished.Encode(w, key)
+	case v.Verdict != nil:
+		v.Verdict.Encode(w, key)
+	default:
+		w.Raw(key, "null")
+	}
 }
 
 func (v *Voided) Encode(w *Writer, key string) {

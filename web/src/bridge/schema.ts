@@ -1,5 +1,37 @@
 // Code generated from wasm/internal/schema by make generate. DO NOT EDIT.
 
+/** DesignRequests are about a system's text, and need no session. The modules system and system-raft handle them. */
+export interface DesignRequests {
+  /** breaks [I]: the faults that can be applied to the system in the body, or its text with fault I (from 0). */
+  breaks: BreaksResponse;
+  /** describe: what the canvas shows of the system in the body. */
+  describe: DesignDescription;
+  /** edit: applies the gesture on the body's first line to the system on its other lines. */
+  edit: EditedDesign;
+  /**
+   * exercise NAME [runs | run I] [secret-bytes=N] [spec-bytes=N]: an exercise, the runs that grade a design, or the result of one.
+   * The body has the secret, the spec and the design's text, in that order. Only the lengths separate them, so no design can pass for
+   * a spec.
+   */
+  exercise: ExerciseResponse;
+  /** verdict: runs the system in the body, a slice at a time, without recording it. */
+  verdict: VerdictResponse;
+}
+
+/** LabRequests grade a lab, in the module script-find. H is an ID that the page picks. A worker keeps up to 8 gradings. */
+export interface LabRequests {
+  /**
+   * grade H secret=WORD | assigned=WORD | ms=N: starts or continues a grading.
+   *   - secret: starts, with seeds that are derived from WORD. The body has the submission, a line "==== lab", and the lab's checks
+   *     (package protocols/script/lab).
+   *   - assigned: the same, but the grading stops at lab.AssignedWork.
+   *   - ms: continues for about that long, or until a check ends, so that a crash loses no result.
+   */
+  grade: LabGrades;
+  /** stop H: discards the grading with that ID, or else the search. */
+  stop: Empty;
+}
+
 /** ModuleRequests need no session or room, or start a session. All modules but config handle them. */
 export interface ModuleRequests {
   /**
@@ -34,6 +66,20 @@ export interface ModuleRequests {
   survey: SurveyProgress;
 }
 
+/**
+ * RoleRequests are those of "Play a node", which the module core handles. Each is self-contained. Package protocols/roleplay defines
+ * what the responses mean.
+ */
+export interface RoleRequests {
+  /** roleplay PROTOCOL: its seats and rounds. */
+  roleplay: Roleplay;
+  /**
+   * round PROTOCOL ROUND SEED SEAT: what a seat sees of a deal, or a spectator if SEAT is -1. Each line of the body is
+   * "player SEAT AFTER" or "answer Q OPTION", without OPTION where the protocol decided.
+   */
+  round: RoundView;
+}
+
 /** RoomRequests fold a shared room's log. Package protocols/roomlog defines the entries. Any module can fold any room. */
 export interface RoomRequests {
   /** fold R [by=P]: applies the JSON list of entries in the body. With by, it reports only that participant's outcomes. */
@@ -48,6 +94,38 @@ export interface RoomRequests {
   tables: Tables;
   /** try R: what would become of each entry in the body if it were the next. It changes nothing. */
   try: TryResponse;
+}
+
+/**
+ * SearchRequests run the model checker, in the modules find, raft-find and script-find. H is an ID that the page picks for a search.
+ * A worker keeps up to 8 searches.
+ *
+ * If a run can't be searched, the error's text is meant for the user. An error in a program's goal has its line. For a program, draw
+ * and futures also end after a time limit, so they may make fewer runs than requested.
+ */
+export interface SearchRequests {
+  /**
+   * draw H from=SEED runs=N: tries random runs from the same point, with real timing, slow disks and clock drift, until one has a
+   * violation. tell then returns that run, shrunk, unless the exhaustive search has a counterexample.
+   */
+  draw: RandomRuns;
+  /**
+   * find H [ms=N] [memory=MB]: a body starts a search. It has the scenario up to the starting point (from text S K T), a ---- line,
+   * and the bounds (package protocols/search/bounds). ms continues for about that long. memory raises the limit of a search that hit it.
+   */
+  find: SearchProgress;
+  /** future H K seed=SEED: one of those runs. */
+  future: Future;
+  /** futures H K n=N from=SEED: continues the counterexample from event K, with N seeds and no further actions. */
+  futures: Futures;
+  /** offer: the default bounds for the scenario in the body. */
+  offer: SearchDefaults;
+  /** outcomes: the values that the scenario in the body can still decide at its end (search.Valency). */
+  outcomes: Valency;
+  /** stop H: discards a search and frees its memory. */
+  stop: Empty;
+  /** tell H: the counterexample as a run. */
+  tell: Counterexample;
 }
 
 /** SessionRequests are about one figure's run. Unless they say otherwise, they mean its current branch. */
@@ -148,6 +226,52 @@ export interface SessionRequests {
   why: WhyResponse;
 }
 
+/** SystemRequests are about the session of a system. The modules system and system-raft handle them, ahead of [SessionRequests]. */
+export interface SystemRequests {
+  /** blame S K: the boxes in which requests were harmed, as of event K. */
+  blame: BlameResponse;
+  /** follow S K: the path, as far as event K, of the request whose ID is the body. */
+  follow: PathResponse;
+  /** part S K: the stage, after event K, of the part whose name is the body. */
+  part: PartResponse;
+  /** results S K: the end-to-end results after event K. */
+  results: SystemResults;
+}
+
+/**
+ * TrialRequests run experiments, and check attempts on many seeds. The modules that handle [SearchRequests] handle them too. Each is
+ * self-contained, so any worker of a pool can take it.
+ */
+export interface TrialRequests {
+  /** one X MEASURE FIRST N: an example trial among those seeds. The body is as for part. */
+  one: ExampleTrial;
+  /**
+   * part X FIRST N: runs N seeds from FIRST at axis index X, and merges the samples. The body has samples (one per line), a ---- line,
+   * and an experiment.
+   */
+  part: ExperimentSample;
+  /** seeds FIRST LAST: checks an attempt with those seeds, up to the first failure. The body is the member tried from judge S K own. */
+  seeds: SeedBatch;
+}
+
+/**
+ * ConfigRequests are all that the module config handles. Unlike the tables of package schema, this one is dispatched by hand, and
+ * encoding/json encodes its responses.
+ */
+export interface ConfigRequests {
+  /** accepts PROTOCOL: the usual names of its files. */
+  accepts: AcceptedFiles;
+  /** fix: turns a fix into changes to the files. The body is a [Request] that has one. */
+  fix: Edit;
+  /** read: what the files mean for the scenario. The body is a [Request] as JSON. */
+  read: Reading;
+}
+
+/** AcceptedFiles has names such as server.properties. */
+export interface AcceptedFiles {
+  names: string[];
+}
+
 /** An ActResult is what became of a room's action. */
 export interface ActResult {
   /** its entry */
@@ -177,6 +301,14 @@ export interface AppliedIncident {
   actions: number;
 }
 
+/** An Assumption is the value that the run uses for a modeled key that no file sets. */
+export interface Assumption {
+  key: string;
+  value: string;
+  /** such as "Kafka's default" */
+  reason: string;
+}
+
 /** At is a position as a room's entries have it. The events before T have happened, and at T those up to Place, or else all. */
 export type At = readonly [t: number, place?: number];
 
@@ -199,6 +331,19 @@ export interface AttemptVerdict {
   says?: string;
 }
 
+export interface BlameList {
+  blame: BoxBlame[];
+}
+
+export type BlameResponse = Unfinished | BlameList;
+
+/** A BoxBlame counts the requests that had one bad outcome in one box. See inspect.Blame. */
+export interface BoxBlame {
+  box: string;
+  kind: string;
+  count: number;
+}
+
 /** BranchInfo names a branch. A mirror's are main, b1, b2 and so on, by their numbers in the room. */
 export interface BranchInfo extends Partial<Fork> {
   name: string;
@@ -214,6 +359,8 @@ export interface BranchOrigin {
   /** by a revision */
   replaced?: boolean;
 }
+
+export type BreaksResponse = DesignBreaks | TextResponse;
 
 /** CallTotals counts the calls that a client made in one interval, and how many succeeded, failed or had an unknown outcome. */
 export type CallTotals = readonly [client: string, interval: number, made: number, yes: number, no: number, unsure: number];
@@ -276,6 +423,23 @@ export interface Challenge {
   goals: GoalState[];
   /** the first event at which all goals hold; not before a deadline that decides */
   reached?: number;
+}
+
+/**
+ * A Change is an edit to the files. If the key is not set, Line is 0 and Old is empty; if no file suits the key, File is -1 too. An ellipsis
+ * (…) in Old or New stands for a part of the line that the report leaves out, such as host names.
+ */
+export interface Change extends Place {
+  /** the key and its value, in the file's syntax */
+  old?: string;
+  /** empty if the key is to be removed */
+  new: string;
+  /** the kind of file that the key belongs in, such as "the producer's properties" */
+  in: string;
+  /** External means that the setting is not in any configuration file, like a keyspace's replication factor. In says where it is set. */
+  external?: boolean;
+  /** what else to know before making the change, in full sentences */
+  note?: string;
 }
 
 /** A Chapter is a turning point of a run. It lasts until the next one, and the first begins at time 0. */
@@ -395,6 +559,30 @@ export interface Counter {
   since?: number;
 }
 
+/**
+ * A Counterexample is a finding as a run. If the bounds inject a bug, the run differs from the start: Scenario has the bug on its
+ * cluster line, and Rest is only valid after such a line.
+ */
+export interface Counterexample {
+  /** the whole run, verified by replay; its last line expects the violation */
+  scenario: string;
+  /** where it leaves the given run, as in "branch NAME at=118.4ms#3" */
+  fork: string;
+  /** its lines after that point */
+  rest: string;
+  /** the key events (package protocols/search/story) */
+  steps: CounterexampleStep[];
+  /** false if the run needs manually controlled nodes */
+  natural: boolean;
+}
+
+export interface CounterexampleStep {
+  event: number;
+  t: number;
+  node: string;
+  says: string;
+}
+
 /** A Deal is one round at one table so far. It determines the run. */
 export interface Deal {
   protocol: string;
@@ -417,6 +605,52 @@ export interface DealPlayer {
   seat: number;
   /** the answers to be given before they are asked: 0 unless they joined during the round */
   after: number;
+}
+
+/** A Debrief explains a finished round. It was lucky if someone chose an unsafe option, and no invariant was violated. */
+export interface Debrief {
+  verdict: "safe" | "lucky" | "violated";
+  /** "Atomicity violated" */
+  label: string;
+  /** the headline, addressed to the viewer */
+  title: string;
+  /** how the round ended */
+  text: string;
+  violations: DebriefViolation[];
+  /** every seat at the end */
+  nodes: SeatNode[];
+  /** what happened, on every node */
+  steps: DebriefStep[];
+  lessons: DebriefLesson[];
+  /** the number of answers to keep for "Rewind and choose again" */
+  rewind: number;
+  /** the round, with each choice as a decide action */
+  scenario: string;
+}
+
+/** A DebriefLesson says why an unsafe option that was chosen is forbidden, or what a safe one cost or avoided. */
+export interface DebriefLesson {
+  kind: "blamed" | "lucky" | "unsafe" | "cost" | "avoided";
+  seat: number;
+  lead: string;
+  text: string;
+}
+
+/** A DebriefStep is one thing that happened. A player's choice is safe, lucky or blamed. */
+export interface DebriefStep {
+  at: number;
+  /** bold, and possibly empty: "You choose “Abort alone”." */
+  lead: string;
+  text: string;
+  kind: "event" | "fault" | "safe" | "lucky" | "blamed" | "violation";
+  /** of one seat's choice; otherwise -1 */
+  seat: number;
+}
+
+export interface DebriefViolation {
+  name: string;
+  /** what the invariant requires */
+  text: string;
 }
 
 /** A DecisionDecl is a point at which a person can choose for a node, with the action decide. */
@@ -477,10 +711,269 @@ export interface Deeds {
   acts: string[];
 }
 
+/** A DesignBreak is one of the grader's faults. */
+export interface DesignBreak {
+  box: string;
+  title: string;
+}
+
+export interface DesignBreaks {
+  breaks: DesignBreak[];
+}
+
+export interface DesignComponent {
+  name: string;
+  /** visitors, service, job, proxy, breaker, queue, store, cache, coordinator or provider */
+  role: string;
+  /** "Kafka" */
+  title: string;
+  /** "" unless it is a part */
+  engine: string;
+  help: string;
+  line: number;
+  machines: string[];
+  settings: DesignSetting[];
+  /** the gesture; "" if it must stay */
+  remove: string;
+  /** the setting that matters most, such as "acks=1", or "" */
+  summary: string;
+  /** null until someone has placed it */
+  position: DesignPoint | null;
+  handlers: DesignHandler[];
+  /** the region of each machine */
+  placement: DesignSetting[];
+  faults: DesignFault[];
+  /** the gesture, without the new name */
+  rename: string;
+  /** the gesture, without the route's name; "" unless it is a service or visitors */
+  addRoute: string;
+}
+
+/** A DesignConnection is what one handler sends to one box, or what a queue or a proxy passes on to a service. */
+export interface DesignConnection {
+  from: string;
+  to: string;
+  title: string;
+  line: number;
+  settings: DesignSetting[];
+  remove: string;
+  /** the other statements that disconnecting removes */
+  also: string[];
+  /** unique, and unchanged by edits of other connections */
+  id: string;
+  /** Via is the proxy that a request passes through, or "". The arrow ends there, since the proxy has its own connection to the service. */
+  via: string;
+  /** the name of the handler in From that sends it, or "" */
+  handler: string;
+  /** "order", "charge, refund", "consume" */
+  label: string;
+  /** "timeout 500ms · 3 attempts", or "" */
+  detail: string;
+  /** its place among the handler's connections, from 1; 0 if it is the only one */
+  order: number;
+}
+
+/** A DesignDescription is a design as package protocols/compose/edit describes it. A gesture is one line that edits the text. */
+export interface DesignDescription {
+  components: DesignComponent[];
+  connections: DesignConnection[];
+  offers: DesignOffer[];
+  loads: DesignLoad[];
+  incidents: DesignIncident[];
+  targets: DesignTarget[];
+  regions: DesignRegion[];
+  notes: DesignNote[];
+  /** from the line "# Title:", or ""; the gesture title sets it */
+  title: string;
+  /** Run is the text without its title, notes and positions, on the same lines. While it is unchanged, so is the run. */
+  run: string;
+  /** End is when the audit starts, or else the run ends. It is a lower bound if the text waits for a goal before that. */
+  end: number;
+  audited: boolean;
+  next: DesignStep;
+}
+
+export interface DesignExpectation {
+  line: number;
+  /** without the word expect */
+  text: string;
+  met: boolean;
+  /** the value, or why there is none */
+  got: string;
+  unmeasured: boolean;
+}
+
+/** A DesignFault is an incident that a box offers. */
+export interface DesignFault {
+  kind: string;
+  /** "Crash" */
+  title: string;
+  help: string;
+  /** it hits the whole box rather than one machine */
+  whole: boolean;
+  /**
+   * Gesture is to be followed by a box or a machine, and a time such as 12.5s. The engine picks the nearest time that works, and the
+   * duration.
+   */
+  gesture: string;
+}
+
+export interface DesignHandler {
+  /** its route, its queue, or "every" */
+  name: string;
+  /** "on order", "every 1s" */
+  title: string;
+  settings: DesignSetting[];
+  remove: string;
+  statements: DesignStatement[];
+}
+
+export interface DesignIncident {
+  /** "10s to 22s: log.n1 crashes" */
+  title: string;
+  /** "" unless it is about one machine */
+  machine: string;
+  remove: string;
+  /** of its first action */
+  line: number;
+  /** the title without its times */
+  label: string;
+  /** "" unless it is about one box */
+  box: string;
+  start: number;
+  /** equal to Start for a single action, and -1 if nothing repairs it */
+  end: number;
+  /** the gesture, to be followed by a start and a duration; "" if its times depend on the run */
+  move: string;
+}
+
+export interface DesignLoad {
+  visitors: string;
+  route: string;
+  title: string;
+  settings: DesignSetting[];
+  start: number;
+  /** 0 if it lasts for the whole run */
+  end: number;
+  /** requests a second */
+  rate: number;
+}
+
+export interface DesignNote {
+  name: string;
+  text: string;
+  position: DesignPoint | null;
+  /** the gesture, without the new text */
+  rewrite: string;
+  remove: string;
+}
+
+/** A DesignOffer is a connection that can be added. */
+export interface DesignOffer {
+  from: string;
+  to: string;
+  title: string;
+  help: string;
+  gesture: string;
+  /** Handler is where it is written, such as "on order", if the service has several. The title ends with it, in parentheses. */
+  handler: string;
+}
+
+/** A DesignPoint is the center of a box or a note, in the diagram's own pixels. */
+export interface DesignPoint {
+  x: number;
+  y: number;
+}
+
+export interface DesignRegion {
+  name: string;
+  machines: string[];
+}
+
+export interface DesignSetting {
+  name: string;
+  help: string;
+  value: string;
+  default: string;
+  type: string;
+  min: string;
+  max: string;
+  choices: string[];
+  main: boolean;
+  /** it injects a bug */
+  bug: boolean;
+  /** what the canvas adds a component with; "" if that is the default */
+  initial: string;
+  /** without the value */
+  gesture: string;
+}
+
+/** A DesignStatement is a line of a handler. Its gestures are "" where they are impossible. */
+export interface DesignStatement {
+  line: number;
+  depth: number;
+  text: string;
+  up: string;
+  down: string;
+  remove: string;
+}
+
+/** A DesignStep suggests what to do next. */
+export interface DesignStep {
+  text: string;
+  label: string;
+  gesture: string;
+  /** the component to connect, if the gesture is only the likeliest of its offers */
+  box: string;
+  optional: boolean;
+}
+
+export interface DesignTarget {
+  line: number;
+  goal: string;
+  title: string;
+  /** if it is a number that the reader can change */
+  bound: DesignSetting | null;
+}
+
+/** A DesignVerdict is the result of a design's whole run. */
+export interface DesignVerdict extends SystemTotals {
+  expectations: DesignExpectation[];
+  /** why the run did not do all that its text says, or "" */
+  stopped: string;
+  /** the parts' invariants that were violated, but that their settings don't guarantee */
+  lapses: string[];
+  /** the failed requests that were charged, and lack another of their effects */
+  charged: number;
+  refunded: number;
+  /** says that the consumers are too slow, or is "" */
+  backlog: string;
+  routes: RouteTotals[];
+  chart: RequestChart;
+}
+
 /** A DroppedLine no longer applies, or is a partition that is kept although new nodes are on neither side. */
 export interface DroppedLine {
   line: string;
   why: string;
+}
+
+/**
+ * An Edit makes a fix in the files. It is empty if the scenario doesn't have their settings, because their lines then don't explain its
+ * verdicts.
+ */
+export interface Edit {
+  changes?: Change[];
+  /** after the changes, which may add a file */
+  texts?: string[];
+  /** the fix, and the defaults that follow from it, as the body for vary */
+  settings?: string;
+}
+
+export interface EditedDesign {
+  text: string;
+  /** the name of the component that was added or renamed, or "" */
+  added: string;
 }
 
 /** Empty is the response to a request that has nothing to report. */
@@ -493,6 +986,24 @@ export interface Ending {
   event: number;
 }
 
+/** An Entry is one key of a file, or a line that could not be read. */
+export interface Entry extends Place {
+  status: Status;
+  /** as written; empty if the line has none, or if it could be a secret */
+  key: string;
+  /** as written, and only for a key that the engine models */
+  value?: string;
+  /** what it adds to the cluster line */
+  settings?: string;
+  /** why it was not applied, or how the model differs, in full sentences */
+  reason?: string;
+  /**
+   * Important marks an entry that can make the run's verdict differ from the real system's: an invalid line, a likely typo, or a key that
+   * affects durability or availability but is not applied.
+   */
+  important?: boolean;
+}
+
 /** An EntryOutcome is what became of an entry. */
 export interface EntryOutcome extends Partial<Voided> {
   n: number;
@@ -502,6 +1013,15 @@ export interface EntryOutcome extends Partial<Voided> {
   b: number;
   /** where an action applies, or else where the room stands */
   at: At;
+}
+
+/** An Estimate is a proportion in parts per million, or a median in the measure's unit, with its 95% confidence interval. */
+export interface Estimate {
+  value: number;
+  low: number;
+  high: number;
+  /** it is within tolerance of the published result */
+  near: boolean;
 }
 
 export interface EventClock {
@@ -519,10 +1039,62 @@ export interface EventViolation {
   line?: number;
 }
 
+/** An ExampleTrial is empty if none of the seeds gives an example. */
+export interface ExampleTrial {
+  seed?: number;
+  scenario?: string;
+}
+
 export interface ExecutedLine {
   line: number;
   /** "total 3 → 4" */
   effect: string;
+}
+
+/** An Exercise is a system to design (package protocols/compose/exercise). In its prose, backticks mark scenario text. */
+export interface Exercise {
+  title: string;
+  brief: string[];
+  hints: string[];
+  discussion: string[];
+  targets: ExerciseTarget[];
+  start: string;
+  reference: string;
+}
+
+export interface ExerciseFigure {
+  /** an index into the exercise's targets */
+  target: number;
+  got: string;
+  met: boolean;
+  /** a target's worst figure has the lowest */
+  margin: number;
+}
+
+export type ExerciseResponse = Exercise | ExerciseRuns | ExerciseResult;
+
+export interface ExerciseResult {
+  passed: boolean;
+  /** why the run ended early, or "" */
+  stopped: string;
+  /** sentences about why figures are missed */
+  causes: string[];
+  /** a scenario that reproduces the run */
+  text: string;
+  figures: ExerciseFigure[];
+}
+
+export interface ExerciseRuns {
+  /** their titles */
+  runs: string[];
+  /** what the grader changed in the design */
+  notes: string[];
+}
+
+export interface ExerciseTarget {
+  title: string;
+  /** as on an expect line: ">= 95%" */
+  bound: string;
 }
 
 export interface Expectation {
@@ -533,6 +1105,15 @@ export interface Expectation {
   unjudged?: boolean;
   got: string;
   event: number;
+}
+
+export interface ExperimentSample {
+  /** the sample, as a line for a later request */
+  sum: string;
+  trials: number;
+  /** the incomplete trials, which the estimates leave out */
+  cut: number;
+  measures: Estimate[];
 }
 
 export interface Exported {
@@ -549,9 +1130,25 @@ export interface Exported {
   warning?: string;
 }
 
+export interface FailedSeed {
+  seed: number;
+  verdict: AttemptVerdict;
+  scenario: string;
+}
+
 /** A Failure replaces the response to a request that cannot be carried out. */
 export interface Failure {
   error: Refusal;
+}
+
+export interface FaultBudget {
+  name: string;
+  /** in the protocol's own check, on its small cluster */
+  usual: number;
+  /** for other runs */
+  suggested: number;
+  /** it is outside the protocol's fault model */
+  never: boolean;
 }
 
 /**
@@ -659,6 +1256,26 @@ export interface Frame {
 
 export interface FrameResponse {
   frame: Frame;
+}
+
+export interface Future {
+  /** its lines after the counterexample's fork */
+  rest: string;
+  /** the position of event K, such as "131ms#1" */
+  from: string;
+}
+
+/** Futures count how random continuations end (package protocols/search/futures). */
+export interface Futures {
+  /** with a violation */
+  bad: number;
+  /** inconclusive */
+  cut: number;
+  n: number;
+  /** the first seed that passes, or 0 */
+  good: number;
+  /** the first that fails, or 0 */
+  broken: number;
 }
 
 export interface GoalDecl {
@@ -812,6 +1429,51 @@ export interface KindDecl {
   name: string;
   intent: Intent;
   means: string;
+}
+
+/** A LabCheck is the result of one check so far. */
+export interface LabCheck {
+  name: string;
+  title: string;
+  /** the points that passing earns */
+  worth: number;
+  status: "pending" | "running" | "passed" | "failed" | "skipped";
+  /** tried */
+  seeds: number;
+  /** explored by the current search */
+  states: number;
+  /** in steps */
+  depth: number;
+  /** what went wrong; if the check has passed, why a search stopped early */
+  text: string;
+  /** the teacher's; empty unless the check has failed */
+  advice: string;
+  /** the submission's line with an error, or else the first suggestion's, or 0 */
+  line: number;
+  /** the likeliest first; an error has none */
+  suggestions: LabSuggestion[];
+  /** the shortest failing run, without the program; empty if no single run shows the failure */
+  replay: string;
+  /** of that run, to look at first */
+  event: number;
+  /** describes that event */
+  step: string;
+}
+
+export interface LabGrades {
+  done: boolean;
+  points: number;
+  results: LabCheck[];
+  /** why it is done although checks are pending, or "" */
+  stopped: string;
+  /** Program is only in the first response. It goes before a replay, and has the submission and the teacher's code. */
+  program?: string;
+}
+
+/** A LabSuggestion is a guess at where the bug is. */
+export interface LabSuggestion {
+  line: number;
+  reason: string;
 }
 
 export type Layout = "chain" | "keyspace" | "ring" | "star" | "tiers";
@@ -982,6 +1644,19 @@ export interface Outcome {
   compare?: Comparison;
 }
 
+/** An OutcomeCount lists the requests that had one outcome. */
+export interface OutcomeCount {
+  name: string;
+  /** the outcome is harm to data */
+  harm: boolean;
+  /** why there is no count, or "" */
+  unmeasured: string;
+  /** of the first request */
+  route: string;
+  /** separated by spaces */
+  ids: string;
+}
+
 /** An OutcomeStep is one of the causal steps that lead to an outcome. */
 export interface OutcomeStep {
   event: number;
@@ -989,6 +1664,16 @@ export interface OutcomeStep {
   text: string;
   /** places on the stage, such as "n1" or "n1#log" */
   pins: string[];
+}
+
+/** An Outlook is the values that a run can still decide. */
+export interface Outlook {
+  /** those that a run was found for */
+  open: string[];
+  /** those at which the search hit its limit */
+  unknown: string[];
+  /** a node has decided the one open value */
+  decided: boolean;
 }
 
 export interface Owner {
@@ -1045,6 +1730,17 @@ export interface PanelRow {
   cells: Cell[];
 }
 
+export interface PartName {
+  name: string;
+  kind: string;
+}
+
+export type PartResponse = Unfinished | PartStage;
+
+export interface PartStage {
+  stage: Stage;
+}
+
 export interface Participant {
   name: string;
   can: number;
@@ -1059,10 +1755,33 @@ export interface PastResponse {
   events: RunEvent[];
 }
 
+export type PathResponse = Unfinished | RequestPath;
+
+export interface PathStep {
+  event: number;
+  t: number;
+  machine: string;
+  text: string;
+  tone: "" | "fault" | "harm";
+  box: string;
+  /** the box that a call or a request goes to, or "" */
+  to: string;
+  /** it is one of the few steps that tell the story */
+  key: boolean;
+}
+
 /** A Pause is where playback waits for the reader to act. */
 export interface Pause {
   t: number;
   reason: string;
+}
+
+/** A Place is a line of one of the files. */
+export interface Place {
+  /** its index */
+  file: number;
+  /** from 1; 0 stands for the whole file */
+  line: number;
 }
 
 /** Playback is added in a room whose scenario plays (log version 5). */
@@ -1076,6 +1795,23 @@ export interface Playback {
 export interface ProtocolName {
   name: string;
   title: string;
+}
+
+export interface RandomRuns {
+  runs: number;
+  events: number;
+  found: SearchFinding | null;
+}
+
+/** A Reading has the files' text, and one of Report, Other and Problem. */
+export interface Reading {
+  texts: string[];
+  report?: Report;
+  /** the settings that the scenario doesn't have yet, as the body for vary */
+  pending?: string;
+  /** the sandbox that the files are for */
+  other?: Sandbox;
+  problem?: string;
 }
 
 export type Reason = "bytes" | "events" | "time" | "violated";
@@ -1122,6 +1858,47 @@ export interface Replay {
   hash: string;
 }
 
+/** A Report says how some files configure a protocol. */
+export interface Report {
+  /** the real system's name */
+  system: string;
+  /** the engine that Settings are for */
+  protocol: string;
+  /** key=value words for the cluster line */
+  settings: string;
+  /** in the order of the files and their lines */
+  entries: Entry[];
+  assumed: Assumption[];
+}
+
+export interface RequestBar {
+  ok: number;
+  slow: number;
+  failed: number;
+  harmed: number;
+  /** the first harmed request, or else the first failed one, or else the first */
+  first: string;
+}
+
+/** A RequestChart has the outcomes of the visitors' requests over time. */
+export interface RequestChart {
+  /** of each bar; the first starts at 0 */
+  width: number;
+  /** when the last audit began, or 0 */
+  auditAt: number;
+  end: number;
+  bars: RequestBar[];
+}
+
+export interface RequestPath {
+  id: string;
+  outcome: string;
+  harmed: boolean;
+  /** the number of steps left out of the middle */
+  omitted: number;
+  steps: PathStep[];
+}
+
 /** A RequiredValue is a value that the rules demand in a command. */
 export interface RequiredValue {
   command: string;
@@ -1150,6 +1927,15 @@ export interface RoleDecl {
   /** with at least this many nodes, the role is drawn as one */
   crowd?: number;
   help: string;
+}
+
+export interface Roleplay {
+  protocol: string;
+  title: string;
+  guarantee: string;
+  /** in the order in which players fill them */
+  seats: Seat[];
+  rounds: RoundDecl[];
 }
 
 export interface RoomBranch extends Partial<BranchOrigin> {
@@ -1224,6 +2010,31 @@ export interface RoomUpdate extends Partial<RoomPlayback>, RoomLists {
   /** the refer entry that is in force, or 0 */
   referred?: number;
   until: Until | null;
+}
+
+export interface RoundDecl {
+  title: string;
+  intro: string;
+}
+
+/** A RoundTurn is the question that the table waits for. Only the seat that is asked gets its text and offers. */
+export interface RoundTurn extends Partial<SeatQuestion> {
+  q: number;
+  seat: number;
+}
+
+/** A RoundView is what one seat may see of a deal. It has either a turn or a debrief. */
+export interface RoundView {
+  /** absent for a spectator */
+  node?: SeatNode;
+  turn?: RoundTurn;
+  debrief?: Debrief;
+}
+
+export interface RouteTotals {
+  name: string;
+  sent: number;
+  confirmed: number;
 }
 
 /**
@@ -1315,6 +2126,12 @@ export interface RunHash {
   x: string;
 }
 
+/** A Sandbox names another protocol's sandbox. */
+export interface Sandbox {
+  protocol: string;
+  title: string;
+}
+
 export interface SandboxDecl {
   question: string;
   settings: SettingDecl[];
@@ -1350,6 +2167,110 @@ export interface Score {
   p99?: number;
 }
 
+/** SearchCoverage is what an exhaustive search left out. */
+export interface SearchCoverage {
+  /** why finding nothing says little */
+  gap: "" | "events" | "commands" | "properties";
+  /** the protocol takes commands, and the bounds have none */
+  idle: boolean;
+  /** a bug is injected, and was not found */
+  missed: boolean;
+  /** properties that were never evaluated */
+  unchecked: string;
+  /** faults and events that never happened */
+  unexplored: string;
+}
+
+export interface SearchDefaults {
+  faults: FaultBudget[];
+  /** the budget of timeouts: 0 for unlimited, -1 for none */
+  timers: number;
+  /** commands */
+  asks: string[];
+  small: SmallCluster;
+}
+
+export interface SearchFinding {
+  /** the violated invariant, or "goal" if the search was for a goal */
+  name: string;
+  text: string;
+  /** from find */
+  steps?: number;
+  /** from draw */
+  seed?: number;
+  /** with the injected bug, the run fails at this time, before the search would start */
+  before?: number;
+}
+
+export interface SearchProgress {
+  states: number;
+  /** the depth without a violation */
+  steps: number;
+  /** the states in the queue */
+  wait: number;
+  /** states per second */
+  rate: number;
+  /** the memory in use */
+  bytes: number;
+  /** the search was exhaustive */
+  all: boolean;
+  /** Limit says why the search ended incomplete. */
+  limit: "" | "states" | "bytes" | "moves" | "histories" | "depth" | "program" | "sampled";
+  /** the protocol reads its clock, which was not explored */
+  clock: boolean;
+  /** the cluster is so large that a page should begin with random runs */
+  large: boolean;
+  /** ends the search */
+  found: SearchFinding | null;
+  /** only if the search was exhaustive */
+  coverage?: SearchCoverage;
+}
+
+export interface Seat {
+  node: string;
+  /** its short name: "n2", "Payment" */
+  name: string;
+  /** completes "You are" */
+  role: string;
+  job: string;
+}
+
+export interface SeatMessage {
+  kind: "from" | "to" | "timeout" | "client" | "crash" | "restart" | "choice" | "protocol";
+  /** of from and to: "n1", "n2, n3" */
+  peers: string;
+  /** of choice and protocol: the label of the option that was picked */
+  head: string;
+  text: string;
+  /** how often it happened in a row */
+  times: number;
+  /** the question is about it */
+  current: boolean;
+}
+
+export interface SeatNode {
+  seat: number;
+  down: boolean;
+  sheet: Sheet;
+  /** oldest first */
+  messages: SeatMessage[];
+}
+
+export interface SeatOffer {
+  option: string;
+  label: string;
+  detail: string;
+}
+
+export interface SeatQuestion {
+  text: string;
+  offers: SeatOffer[];
+}
+
+export interface SeedBatch extends Partial<FailedSeed> {
+  passed: number;
+}
+
 /** A Send is a message as it is sent. If no recv or lost event names it after it lands, it is waiting at a paused or manual node. */
 export interface Send extends MessageLabel {
   m: string;
@@ -1367,6 +2288,33 @@ export interface SettingDecl {
 }
 
 export type Shape = "circle" | "dashed" | "diamond" | "double" | "hexagon" | "octagon" | "pill" | "square";
+
+/** A Sheet is a node's state, as its player sees it. */
+export interface Sheet {
+  lines: SheetLine[];
+  footer: string;
+  footerNote: string;
+  footerMark: Mark;
+  footerIcon: string;
+  status: string;
+  brief: string;
+}
+
+/** A SheetChip is like a [Chip] on the stage, but no member is ever absent. */
+export interface SheetChip {
+  text: string;
+  note: string;
+  style: string;
+  mark: Mark;
+  epoch: number;
+}
+
+export interface SheetLine {
+  name: string;
+  note: string;
+  mark: Mark;
+  chips: SheetChip[];
+}
 
 export interface ShownResponse {
   b: number;
@@ -1396,6 +2344,12 @@ export interface SightsResponse {
   /** the branches have not been computed that far: ask again */
   more: boolean;
   nodes: Sight[];
+}
+
+/** A SmallCluster is a protocol's cluster for model checking, and the commands to run on it. */
+export interface SmallCluster {
+  scenario: string;
+  asks: string[];
 }
 
 /** A SpanChange begins a span of the node, moves its end, or ends it. A crash ends all of a node's spans. */
@@ -1484,6 +2438,8 @@ export interface StageLink {
   both?: boolean;
 }
 
+export type Status = "applied" | "invalid" | "not-modeled";
+
 export interface StatusDecl {
   name: string;
   shape: Shape;
@@ -1552,6 +2508,20 @@ export interface SurveyRow extends FixResult {
   text?: string;
 }
 
+export interface SystemResults extends SystemTotals {
+  parts: PartName[];
+}
+
+/** SystemTotals say what became of the visitors' requests. */
+export interface SystemTotals {
+  confirmed: number;
+  open: number;
+  p50: number;
+  p99: number;
+  cost: number;
+  counts: OutcomeCount[];
+}
+
 export interface Table {
   /** from 1 */
   table: number;
@@ -1611,6 +2581,12 @@ export interface TryResponse {
   outcomes: EntryOutcome[];
 }
 
+/** Unfinished replaces a response until the module has computed enough of the run. The page repeats the request. */
+export interface Unfinished {
+  /** always true */
+  more: boolean;
+}
+
 /**
  * Until is the goal that a room runs until. With Again it is reached wherever it holds, and otherwise where it becomes true. So a room
  * waits for people with the goal inbox and Again: it stands still while a message waits at a manual node.
@@ -1622,6 +2598,35 @@ export interface Until {
   from: At;
   limit: At;
   found: boolean;
+}
+
+export interface Valency extends Outlook {
+  next: ValencyStep[];
+  /** the goal deliveries */
+  deliveries: number;
+  /** the goal longest-wait */
+  longest: number;
+  /** visited */
+  states: number;
+  /** of states, for one value and step */
+  limit: number;
+}
+
+export interface ValencyMessage {
+  from: string;
+  kind: string;
+  label: string;
+  /** the deliveries since it was sent */
+  waited: number;
+  /** its receiver ignores it */
+  inert: boolean;
+}
+
+/** A ValencyStep is a pending message or timer, and the outlook after it. */
+export interface ValencyStep extends Outlook, Partial<ValencyMessage> {
+  /** the action: "deliver n1.4" */
+  line: string;
+  node: string;
 }
 
 /**
@@ -1637,6 +2642,8 @@ export interface Variation {
 }
 
 export type Verdict = "broken" | "degraded" | "good";
+
+export type VerdictResponse = Unfinished | DesignVerdict;
 
 /** Voided says why an entry had no effect, as a code and as a sentence. */
 export interface Voided {
