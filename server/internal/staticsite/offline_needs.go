@@ -44,7 +44,7 @@ func newNeedsFinder(base string, built []manifest.File, files map[string]string)
 	return n
 }
 
-// pool returns the module that runs an engine module's protocols in bulk, as poolOf does in web/src/pool.ts.
+// pool returns the module that runs an engine module's protocols in bulk, as poolOf does in web/src/engine/pool.ts.
 func (n needsFinder) pool(module string) string {
 	if module == "raft" || module == "script" {
 		return n.modules[module+"-find"]
