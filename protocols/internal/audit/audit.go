@@ -15,18 +15,6 @@ func harm(o *engine.Op, what string) engine.Harm {
 	return engine.Harm{Op: o.ID, Text: say.Sprintf("%v's %s %s", o.Client, engine.Print(o.In), what)}
 }
 
-// LostWrites is [LostAccesses] for operations that write one key each. write describes an operation, with false for one that writes
-// nothing.
-func LostWrites(ops []engine.Op, write func(o *engine.Op) (Write, bool), survives func(Write) bool) []engine.Harm {
-	accesses := make([]Access, 0, len(ops))
-	for i := range ops {
-		if w, ok := write(&ops[i]); ok {
-			accesses = append(accesses, Writing(&ops[i], w.Key, w.Value))
-		}
-	}
-	return LostAccesses(accesses, func(key, value string) bool { return survives(Write{key, value}) })
-}
-
 // LostMessages returns the acknowledged sends for which there are too few copies.
 //
 // message names what an operation sends, with false for one that sends nothing. copies counts the messages of that name that have been

@@ -50,7 +50,11 @@ func TestAWriteIsLostUnlessItOrAReplacementSurvives(t *testing.T) {
 		"never acknowledged":  {history(op("a", nil, 1, math.MaxInt64), op("b", no{}, 3, 4)), "", nil},
 		"replaced by refused": {history(op("a", done{}, 1, 2), op("b", no{}, 3, 4)), "b", []engine.OpID{1}},
 	} {
-		got := ids(LostWrites(c.ops, func(o *engine.Op) (Write, bool) { return Write(o.In.(put)), true }, func(w Write) bool { return w.Value == c.surviving }))
+		var writes []Access
+		for i, o := range c.ops {
+			writes = append(writes, Writing(&c.ops[i], o.In.(put).Key, o.In.(put).Value))
+		}
+		got := ids(LostAccesses(writes, func(_, value string) bool { return value == c.surviving }))
 		if !slices.Equal(got, c.lost) {
 			t.Errorf("%s: lost %v, want %v", name, got, c.lost)
 		}

@@ -118,15 +118,6 @@ type RetryPolicy struct {
 	Budget     engine.PerMillion `max:"100%" help:"retries allowed per first attempt, on each instance; 0% is no budget"`
 }
 
-// Walk calls visit for each statement of a block, and for those inside it, in the order of their lines.
-func Walk(block []*Statement, visit func(*Statement)) {
-	for _, s := range block {
-		visit(s)
-		Walk(s.Body, visit)
-		Walk(s.Else, visit)
-	}
-}
-
 // ErrorAt makes the error for a word of a line. A zero word stands for the whole line.
 func ErrorAt(line int, at engine.Word, format string, args ...any) error {
 	return &engine.ProgramError{Line: line, Column: at.Column, Text: say.Sprintf(format, args...)}

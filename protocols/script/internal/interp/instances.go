@@ -137,12 +137,6 @@ func isCallable(v value) bool {
 	return is[starlark.Callable](v)
 }
 
-// Attribute returns x.name as the program would see it, or nil if there is no such attribute.
-func (i *Interpreter) Attribute(x starlark.Value, name string) (v starlark.Value, err error) {
-	defer i.catch(&err, i.mark())
-	return i.optionalAttribute(x, name), nil
-}
-
 // Method returns a member of x's class, bound to x. Call it only while the program is running.
 func (i *Interpreter) Method(x Object, name string) starlark.Value {
 	return or(i.bind(x.Class().Member(name), x, x.Class()), starlark.None)
