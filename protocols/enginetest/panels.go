@@ -17,9 +17,13 @@ func (s *suite) panelsHaveTheirWidgets(f *findings, w *sim.World) {
 	if scene := engine.DrawScene(s.p, w.Snapshot(nil)); scene != nil {
 		cards = scene.Cards
 	}
+	widgets := map[string][]*engine.Widget{}
+	if addWidgets(widgets, cards); len(widgets) == 0 {
+		return // it reuses another protocol's nodes and panels without its stage, and the nodes still fill the rows
+	}
 	for _, p := range s.p.Panels {
 		if p.Widget != "" {
-			checkPanel(f, p, widgetsOf(p.Name, cards))
+			checkPanel(f, p, widgets[p.Name])
 		}
 	}
 }
@@ -54,15 +58,14 @@ func suitableWidgets(kind engine.PanelKind) []engine.WidgetKind {
 	return nil
 }
 
-// widgetsOf returns a panel's widgets on some cards and their parts.
-func widgetsOf(panel string, cards []*engine.Card) (widgets []*engine.Widget) {
+// addWidgets collects the widgets that name a panel, on some cards and their parts.
+func addWidgets(byPanel map[string][]*engine.Widget, cards []*engine.Card) {
 	for _, c := range cards {
-		widgets = append(widgets, widgetsOf(panel, c.Parts)...)
+		addWidgets(byPanel, c.Parts)
 		for _, w := range c.Widgets {
-			if w.Panel == panel {
-				widgets = append(widgets, w)
+			if w.Panel != "" {
+				byPanel[w.Panel] = append(byPanel[w.Panel], w)
 			}
 		}
 	}
-	return widgets
 }

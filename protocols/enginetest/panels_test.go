@@ -17,7 +17,8 @@ func TestAPanelNeedsASuitableWidgetOnTheStage(t *testing.T) {
 		want   string
 	}{
 		{engine.LogPanel, engine.LogWidget, log, ""},
-		{engine.LogPanel, engine.LogWidget, nil, missing},
+		{engine.LogPanel, engine.LogWidget, nil, ""},
+		{engine.LogPanel, engine.LogWidget, func(c *engine.Card) { c.Log(1, "index") }, ""},
 		{engine.LogPanel, engine.LogWidget, func(c *engine.Card) { c.Log(1, "index").Panel = "date" }, missing},
 		{engine.LogPanel, engine.GridWidget, log, "panel data: it names a grid widget, but the stage draws a log widget"},
 		{engine.LogPanel, engine.GridWidget, func(c *engine.Card) { c.Grid(1).Panel = "data" },
