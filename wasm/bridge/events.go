@@ -5,7 +5,6 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/convert"
 	"quorumlab/wasm/internal/schema"
 )
 
@@ -112,7 +111,7 @@ func (s *session) sent(x *sim.Effect) (send schema.Send) {
 func (s *session) kind(m any) (label schema.MessageLabel) {
 	label.Kind, label.Intent = engine.KindOf(m), s.rec.Head().Protocol().IntentOf(m)
 	if l, ok := m.(engine.Labeler); ok {
-		label.Arg = convert.Plain(l.Label())
+		label.Arg = engine.Plain(l.Label())
 	}
 	if x, ok := m.(engine.Epocher); ok {
 		label.Epoch = x.Epoch()

@@ -144,7 +144,7 @@ func (s *session) node(w *sim.World, st *sim.NodeState, pic *engine.Picture) sch
 		}
 	}
 	for i, f := range pic.Fields {
-		n.Fields[i] = [2]string{f.Name, convert.Plain(f.Value)}
+		n.Fields[i] = [2]string{f.Name, engine.Plain(f.Value)}
 	}
 	if st.Engine != nil {
 		n.Timers = timersOf(w, st.ID, pic)
@@ -225,5 +225,5 @@ func panelOf(p *engine.Panel, rows []schema.PanelRow) schema.Panel {
 // row returns a row of a panel. node is whose it is, "" for nobody's.
 func (s *session) row(r *engine.Row, node string, epoch int64) schema.PanelRow {
 	name := s.script.Cluster.Protocol.Display(cmp.Or(r.Name, node)) // Plain would escape the ID of a recorded host
-	return schema.PanelRow{Name: convert.Plain(name), Node: node, Epoch: epoch, Bar: r.Bar, Unit: r.Unit, Cells: convert.Cells(r.Cells, node == "")}
+	return schema.PanelRow{Name: engine.Plain(name), Node: node, Epoch: epoch, Bar: r.Bar, Unit: r.Unit, Cells: convert.Cells(r.Cells, node == "")}
 }

@@ -1,7 +1,7 @@
 package bridge
 
 import (
-	"quorumlab/wasm/internal/convert"
+	"quorumlab/protocols/engine"
 	"quorumlab/wasm/internal/schema"
 )
 
@@ -17,7 +17,7 @@ func (s *session) Lines(r *schema.Request) (*schema.LinesResponse, error) {
 	}
 	out := &schema.LinesResponse{}
 	for _, l := range lines {
-		out.Lines = append(out.Lines, schema.ExecutedLine{Line: l.Line, Effect: convert.Plain(l.Effect)})
+		out.Lines = append(out.Lines, schema.ExecutedLine{Line: l.Line, Effect: engine.Plain(l.Effect)})
 	}
 	return out, nil
 }

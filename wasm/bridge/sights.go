@@ -4,7 +4,6 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/convert"
 	"quorumlab/wasm/internal/schema"
 )
 
@@ -70,7 +69,7 @@ func sight(out *schema.SightsResponse, id engine.NodeID, recs [2]*sim.Recording,
 func inputs(r *sim.Recording, all []sim.Seen) (list []schema.SightInput) {
 	first := max(0, len(all)-inputsMax)
 	for i, in := range all[first:] {
-		list = append(list, schema.SightInput{I: first + i, Event: in.Event, T: r.Trace().Event(in.Event).At, Text: convert.Plain(r.InputText(in))})
+		list = append(list, schema.SightInput{I: first + i, Event: in.Event, T: r.Trace().Event(in.Event).At, Text: engine.Plain(r.InputText(in))})
 	}
 	return list
 }

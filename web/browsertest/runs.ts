@@ -1,11 +1,11 @@
 // What the page's own model of a run promises, on runs made up from seeds. Each promise gives the faults found: none when
 // it holds.
 
+import type { MessageChange, RunEvent, Send } from "../src/bridge/schema";
 import { cutsOf } from "../src/engine/network-cuts";
 import { Message } from "../src/engine/message-path";
 import { Sums } from "../src/engine/bulk-traffic";
 import { RunModel } from "../src/engine/run";
-import type { MessageTurn, RunEvent, Send } from "../src/engine/answers";
 
 const nodes = ["n1", "n2", "n3", "n4", "n5"];
 
@@ -46,7 +46,7 @@ function madeUp(count: number, seed: number, start: readonly RunEvent[] = []): R
       open.delete(m.send.m);
       Object.assign(e, { k: draw(9) ? "recv" : "lost", n: m.send.to, from: m.from, m: m.send.m, x: m.send.kind });
     } else if (open.size && what === 6) {
-      const m = pick([...open.values()], draw), turn: MessageTurn = pick(m.held ? ["released", "dropped"] as const : ["held", "dropped", "delayed"] as const, draw);
+      const m = pick([...open.values()], draw), turn: MessageChange["what"] = pick(m.held ? ["released", "dropped"] as const : ["held", "dropped", "delayed"] as const, draw);
       if (turn === "dropped") open.delete(m.send.m);
       m.held = turn === "held";
       Object.assign(e, { k: "action", n: "", x: `${turn} ${m.send.m}`, msgs: [{ m: m.send.m, what: turn, lands: t + 5000 }] });

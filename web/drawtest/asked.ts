@@ -1,9 +1,9 @@
 // What clients asked, and what was cut, on the lines of time: where words really are, and that no answer is told early.
 
+import type { Decl } from "../src/bridge/schema";
 import type { Arrow, Mark, Operation, Track } from "../src/engine/run-items";
 import type { SpaceTimeData } from "../src/view/scene";
 import type { SpaceTimeView } from "../src/draw/index";
-import type { Decl } from "../src/engine/answers";
 import { diagramOn, random } from "./scenes";
 
 const NS = "http://www.w3.org/2000/svg";

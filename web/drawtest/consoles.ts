@@ -1,8 +1,8 @@
 // Uses the consoles of live figures, on the protocol in terminal_test.go. A check throws if it fails.
 
+import type { Refusal } from "../src/bridge/schema";
 import { features } from "../src/element/features";
 import { Refused } from "../src/engine/failures";
-import type { Refusal } from "../src/engine/answers";
 import { Figure } from "../src/figure/figure";
 import type { FigureOptions } from "../src/figure/options";
 

@@ -1,6 +1,6 @@
 // Lays out and routes a news feed of 12 boxes as the canvas does, and prints what is wrong with the result. It checks pixel by pixel, without the canvas's geometry.
 
-import type { Description } from "../src/design/description";
+import type { DesignDescription } from "../src/bridge/schema";
 import type { Rect } from "../src/design/diagram/geometry";
 import { placeLabels } from "../src/design/diagram/labels";
 import { around, frames, tidy, type Places } from "../src/design/diagram/layout";
@@ -22,7 +22,7 @@ const feed = {
   })),
   connections: calls.map((id) => id.split(" ")).map(([from, to, label], i) => ({ id: calls[i], from, to, label, via: "", detail: "", order: 0 })),
   loads: [], regions: [], notes: [],
-} as unknown as Description;
+} as unknown as DesignDescription;
 const { boxes: shapes, arrows } = shapesOf(feed);
 
 const depth = (r: Rect, x: number, y: number): number => Math.min(r.w / 2 - Math.abs(x - r.x), r.h / 2 - Math.abs(y - r.y));

@@ -1,9 +1,9 @@
 // Edits the designs in its arguments at random, undoes and redoes, and prints where the canvas differs from a plain list of versions.
 
 declare const process: { argv: readonly string[] };
-import { placing, withValue, type Description } from "../src/design/description";
+import type { DesignDescription, Refusal } from "../src/bridge/schema";
+import { placing, withValue } from "../src/design/description";
 import { Design } from "../src/design/design";
-import type { Refusal } from "../src/engine/answers";
 import { Refused } from "../src/engine/failures";
 
 const [engineURL = "", ...texts] = process.argv.slice(2);
@@ -19,7 +19,7 @@ const below = (n: number): number => (seed = (seed * 48271) % 2147483647) % n;
 const oneOf = <T>(all: readonly T[]): T | undefined => all[below(all.length || 1)];
 
 /** Gestures by kind, so that a kind with few is tried as often as one with many. */
-function gesturesOf({ components, offers, connections, incidents }: Description): string[][] {
+function gesturesOf({ components, offers, connections, incidents }: DesignDescription): string[][] {
   return [
     ["add service", "add kafka", "add postgres", "add note", "tidy"],
     offers.map((o) => o.gesture),

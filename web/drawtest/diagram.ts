@@ -1,10 +1,10 @@
 // Draws diagrams of every size on a laptop, a tablet and a phone, and checks their words, their callouts and what a press meets.
 
+import type { Stage } from "../src/bridge/schema";
 import { Picture } from "../src/picture/picture";
 import { bringCallouts, bringPicture, bringRenderer } from "../src/picture/renderers";
 import type { Scene } from "../src/view/scene";
 import { make } from "../src/draw/svg";
-import type { Stage } from "../src/engine/stage";
 import { cardText } from "../src/stage/describe";
 import { ballots, logs, steps, votes } from "./diagrams";
 import { sceneOf } from "./scenes";

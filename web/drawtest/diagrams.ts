@@ -1,9 +1,8 @@
 // Four diagrams at any cluster size, which between them use all of the vocabulary: votes, logs, steps and ballots.
 
+import type { Card, Chip, Decl, LinkFrame, NodeFrame, Stage, StageLine, StageLink, Widget } from "../src/bridge/schema";
 import type { Flying } from "../src/engine/run-items";
 import type { Scene } from "../src/view/scene";
-import type { Decl, LinkFrame, NodeFrame } from "../src/engine/answers";
-import type { Card, Chip, Stage, StageLine, StageLink, Widget } from "../src/engine/stage";
 
 const decl: Decl = {
   name: "diagram", title: "", layout: "ring", epoch: "term", roles: [{ name: "server", letter: "n", min: 1, max: 9, default: 5 }],

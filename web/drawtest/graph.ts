@@ -1,7 +1,7 @@
 // Draws seeded graphs of every size in the narrowest and the widest card, and looks at where their words are.
 
+import type { Widget } from "../src/bridge/schema";
 import { make, size } from "../src/draw/svg";
-import type { Widget } from "../src/engine/stage";
 import { graph, graphText } from "../src/stage/graph-loader";
 import { logWindows } from "../src/stage/logs";
 import { Pen } from "../src/stage/pen";

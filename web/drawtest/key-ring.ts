@@ -1,8 +1,8 @@
 // Tests hash rings: no label covers a node or another label, everything stays inside the figure, and tokens are drawn at their positions.
 
+import type { NodeFrame } from "../src/bridge/schema";
 import { ClusterView } from "../src/draw/cluster";
 import type { Scene } from "../src/view/scene";
-import type { NodeFrame } from "../src/engine/answers";
 import { random, sceneOf } from "./scenes";
 import { inspect } from "./words";
 

@@ -1,8 +1,8 @@
 // A run of ten thousand events in the space-time diagram: what is drawn is what is seen, and sliding costs next to nothing.
 
+import type { Decl } from "../src/bridge/schema";
 import type { Arrow, Mark, Operation, Track } from "../src/engine/run-items";
 import type { SpaceTimeData } from "../src/view/scene";
-import type { Decl } from "../src/engine/answers";
 import { diagramOn, random } from "./scenes";
 
 const EVENTS = 10_000;

@@ -1,14 +1,14 @@
 // Panels of every kind, with rows as engines declare them: nothing is cut or covered at any width, and what a step has
 // changed is washed, with what it was before it.
 
+import type { Cell, Mark, Panel, PanelKind, PanelRow } from "../src/bridge/schema";
 import { renderPanel } from "../src/draw/panel";
 import { renderRare } from "../src/draw/rare";
-import type { Cell, CellMark, Panel, PanelKind, PanelRow } from "../src/engine/answers";
 import { random } from "./scenes";
 
-const cell = (text: string, at = 0, mark: CellMark = "", epoch = 0): Cell => ({ text, ...(at ? { at } : {}), mark, ...(epoch ? { epoch } : {}) });
+const cell = (text: string, at = 0, mark: Mark = "", epoch = 0): Cell => ({ text, ...(at ? { at } : {}), mark, ...(epoch ? { epoch } : {}) });
 const row = (name: string, cells: Cell[], bar = 0): PanelRow => ({ name, node: name, cells, ...(bar ? { bar } : {}) });
-const panel = (kind: PanelKind, rows: PanelRow[], columns?: string[]): Panel => ({ name: kind, kind, legend: `a ${kind}`, rows, ...(columns ? { columns } : {}) });
+const panel = (kind: PanelKind, rows: PanelRow[]): Panel => ({ name: kind, kind, legend: `a ${kind}`, rows });
 
 /** At the side of a wide page, on a phone, and across a page. */
 const WIDTHS = [388, 328, 720];
@@ -24,14 +24,14 @@ function drawn<T>(root: HTMLElement, width: number, p: Panel, before: Panel | un
 }
 
 function samples(seed: number): Panel[] {
-  const pick = random(seed), marks: CellMark[] = ["", "committed", "doubt", "undone", "locked"], mark = (): CellMark => marks[pick(5)] as CellMark;
+  const pick = random(seed), marks: Mark[] = ["", "committed", "doubt", "undone", "locked"], mark = (): Mark => marks[pick(5)] as Mark;
   let key = 1;
   const range = (): Cell => cell(["A–F", "G", "users/a–users/k", "00–7f"][pick(4)] as string, (key += 1 + pick(pick(2) ? 30 : 3)), pick(3) ? "" : "doubt", 1 + pick(6));
   const owners = ["n1", "shard 2", "n3 → n4"].map((name) => row(name, Array.from({ length: 1 + pick(3) }, range), key + 2));
   return [
     panel("log", ["n1", "n2", "n10"].map((n) => row(n, Array.from({ length: pick(9) }, (_, i) => cell(["noop", "x=12", "compare-and-swap"][pick(3)] as string, i + 1, mark(), 1 + pick(9))), pick(4)))),
-    panel("queue", ["inbox", "a long name of a queue"].map((n) => row(n, Array.from({ length: pick(14) }, (_, i) => cell(`m${i} n${pick(9)}`, 0, mark())))), undefined),
-    panel("table", ["x", "y"].map((n) => row(n, Array.from({ length: 3 }, () => cell(String(pick(2000)), 0, mark())))), ["n1", "n2", "n3"]),
+    panel("queue", ["inbox", "a long name of a queue"].map((n) => row(n, Array.from({ length: pick(14) }, (_, i) => cell(`m${i} n${pick(9)}`, 0, mark()))))),
+    panel("table", ["x", "y"].map((n) => row(n, Array.from({ length: 3 }, () => cell(String(pick(2000)), 0, mark()))))),
     panel("ledger", ["n2", "n3"].map((n) => row(n, Array.from({ length: 1 + pick(3) }, (_, i) => cell(`${["alice", "bob", "a merchant of Venice"][i]} ${pick(9000)}${pick(2) ? ` (−${pick(90)} if transfer-${pick(9)})` : ""}`, i + 1, pick(2) ? "locked" : ""))))),
     panel("keyspace", owners),
     panel("waterfall", ["order 17", " Charge", "  Ask the bank of the customer", " Release"].map((n) => row(n, [cell(`${pick(90)} ms`, 1 + pick(40), mark()), cell("", 60), cell("again", 70 + pick(9), mark())], 80 + pick(9)))),

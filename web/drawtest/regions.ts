@@ -1,7 +1,7 @@
 // Tests regions of many counts, sizes and distances: their boxes don't overlap, and no label covers a node or another label.
 
+import type { RegionFrame } from "../src/bridge/schema";
 import { ClusterView } from "../src/draw/cluster";
-import type { RegionFrame } from "../src/engine/answers";
 import { random, sceneOf } from "./scenes";
 import { inspect } from "./words";
 

@@ -1,9 +1,9 @@
 // The timeline of a whole run: no word covers another or leaves it, and a press on a sign is a press on that sign.
 
+import type { Decl } from "../src/bridge/schema";
 import type { Reign } from "../src/engine/run-items";
 import type { FaultMark, Fork, TimelineData } from "../src/view/scene";
 import { TimelineView } from "../src/draw/timeline";
-import type { Decl } from "../src/engine/answers";
 import { random } from "./scenes";
 
 const NS = "http://www.w3.org/2000/svg";

@@ -1,5 +1,6 @@
 // Draws the frames of a real run as a page does, on a desk and on a phone, and looks at where their words are.
 
+import type { Asks } from "../src/bridge/ask";
 import type { Flying } from "../src/engine/run-items";
 import { Picture } from "../src/picture/picture";
 import { bringPicture } from "../src/picture/renderers";
@@ -7,7 +8,7 @@ import { isQuiet } from "../src/engine/run";
 import { Crowds } from "../src/figure/crowds";
 import { chartsStandBeside } from "../src/figure/stage-charts";
 import type { View } from "../src/view/view";
-import { Session, type Asks } from "../src/engine/session";
+import { Session } from "../src/engine/session";
 import { inspect } from "./words";
 
 /** The widths and heights that a cluster is drawn at, on a desk and on a phone. */

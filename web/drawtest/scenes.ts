@@ -1,6 +1,6 @@
 // Clusters of every layout, size and state, from a seed: what the drawing has to bear.
 
-import type { CellMark, Decl, Frame, Layout, LinkFrame, NodeFrame, Shape } from "../src/engine/answers";
+import type { Decl, Frame, Layout, LinkFrame, Mark, NodeFrame, Shape } from "../src/bridge/schema";
 import type { Flying, FlyingState } from "../src/engine/run-items";
 import type { Scene } from "../src/view/scene";
 import { SpaceTimeView } from "../src/draw/index";
@@ -73,7 +73,7 @@ function node(i: number, layout: Layout, pick: (below: number) => number, epoch:
     id: `n${i + 1}`, role: "server", status: status[0], epoch: epoch ? 1 + pick(12) : 0, tally: pick(3) ? "" : `${1 + pick(5)} of 9 votes`,
     tier: layout === "tiers" ? i % 3 : 0, place: i, flags: pick(3) ? [] : [FLAGS[pick(FLAGS.length)] as string],
     timers: pick(2) ? [{ name: "election", set: 0, due: 20_000 + pick(200) * 1000 }] : [],
-    cells: Array.from({ length: cells }, (_, k) => ({ text: "x", epoch: 1 + pick(6), mark: (k < cells - 2 ? "committed" : "") as CellMark })),
+    cells: Array.from({ length: cells }, (_, k) => ({ text: "x", epoch: 1 + pick(6), mark: (k < cells - 2 ? "committed" : "") as Mark })),
   };
 }
 

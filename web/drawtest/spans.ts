@@ -1,11 +1,11 @@
 // What nodes believe of themselves, over their lines: where it begins, ends, and goes on past its time.
 
+import type { Decl, RunEvent } from "../src/bridge/schema";
 import { spansToDraw } from "../src/engine/spans";
 import type { Mark, SpanBar, Track } from "../src/engine/run-items";
 import type { SpaceTimeData } from "../src/view/scene";
 import type { SpaceTimeView } from "../src/draw/index";
 import { RunModel } from "../src/engine/run";
-import type { Decl, RunEvent } from "../src/engine/answers";
 import { diagramOn, random } from "./scenes";
 
 const NS = "http://www.w3.org/2000/svg";
@@ -107,8 +107,8 @@ export function aRunTellsItsSpans(_root: HTMLElement): string[] {
   const e = (t: number, more: Partial<RunEvent>): RunEvent => ({ t, k: "timer", n: "n1", ...more });
   const on = (until: number): Partial<RunEvent> => ({ spans: [{ name: "lease", on: true, until }] });
   run.fold(0, [
-    e(10, { s: { status: "leader", epoch: 3 }, spans: [{ name: "leads", on: true }, { name: "lease", on: true, until: 50 }] }),
-    e(50, on(90)), e(120, on(150)), e(130, { k: "action", x: "crash n1", f: "crashed" }), e(170, { f: "", ...on(210) }), e(180, { spans: [{ name: "lease" }] }),
+    e(10, { s: { status: "leader", epoch: 3 }, spans: [{ name: "leads", on: true, until: 0 }, { name: "lease", on: true, until: 50 }] }),
+    e(50, on(90)), e(120, on(150)), e(130, { k: "action", x: "crash n1", f: "crashed" }), e(170, { f: "", ...on(210) }), e(180, { spans: [{ name: "lease", on: false, until: 0 }] }),
   ]);
   const told = (): string => run.beliefs().map((b) => `${b.node} ${b.name} ${b.epoch}: ${b.from}–${b.to} until ${b.until}${b.late.map(([x, y]) => ` late ${x}–${y}`).join("")}`).join("; ");
   const want = "n1 leads 3: 10–130 until 0; n1 lease 3: 10–130 until 150 late 90–120; n1 lease 3: 170–180 until 210";

@@ -1,9 +1,9 @@
 // Draws clusters and looks at them as a reader does: where words really are, in a real browser.
 
+import type { Layout } from "../src/bridge/schema";
 import { ClusterView } from "../src/draw/cluster";
 import { textWidth } from "../src/draw/measure";
 import type { Flying } from "../src/engine/run-items";
-import type { Layout } from "../src/engine/answers";
 import { sceneOf, type Wanted } from "./scenes";
 
 const LAYOUTS: readonly Layout[] = ["ring", "star", "chain", "tiers", "keyspace"];

@@ -1,12 +1,12 @@
 // Runs the grading queue and the grader of labs against scripted workers, and prints each outcome.
 
-import type { Grades } from "../src/engine/grader";
+import type { LabGrades } from "../src/bridge/schema";
 import { GradingQueue, type Submitted } from "../src/grading/queue";
 
 const log: string[] = [], running = new Set<object>();
 let online = true, loadable = true;
 
-const grades = (...statuses: ("passed" | "pending")[]): Grades => ({
+const grades = (...statuses: ("passed" | "pending")[]): LabGrades => ({
   done: !statuses.includes("pending"), points: statuses.filter((s) => s === "passed").length, stopped: "",
   results: statuses.map((status, i) => ({
     name: "", title: `check ${i + 1}`, worth: 1, status, seeds: 0, states: 0, depth: 0, text: "", advice: "", line: 0, suggestions: [], replay: "", event: 0, step: "",
@@ -14,10 +14,10 @@ const grades = (...statuses: ("passed" | "pending")[]): Grades => ({
 });
 
 /** The text "crash" crashes in the second check, and "crowded" does so if another worker is running. "heavy" reaches the limit on work, and "slow" never ends. */
-function keep(): { ask(request: string): Promise<Grades>; end(): void } {
+function keep(): { ask(request: string): Promise<LabGrades>; end(): void } {
   let text = "", asked = 0, ended = (): void => undefined;
   const worker = {
-    async ask(request: string): Promise<Grades> {
+    async ask(request: string): Promise<LabGrades> {
       await new Promise((next) => setTimeout(next));
       if (!loadable) throw new Error("no module");
       if (asked++ === 0) log.push((text = request.split("\n")[1] ?? ""));

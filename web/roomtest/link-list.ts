@@ -1,6 +1,6 @@
 // Prints the links that are listed for a small cluster, for one with regions and for a very large one.
 
-import type { Frame } from "../src/engine/answers";
+import type { Frame } from "../src/bridge/schema";
 import { describeLinks } from "../src/figure/link-list";
 
 const cut = (from: string, to: string): object => ({ from, to, state: "cut" });

@@ -1,8 +1,8 @@
 // Prints the module that moduleOf picks for scenarios, on pages with and without a site's own protocols.
 
+import type { Asks } from "../src/bridge/ask";
 import { Refused } from "../src/engine/failures";
 import { moduleOf } from "../src/engine/scenario-check";
-import type { Asks } from "../src/engine/session";
 
 const own = ["system", "script", "broadcast"];
 const dataset: Record<string, string> = {};

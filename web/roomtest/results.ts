@@ -1,5 +1,6 @@
 // Prints what the results page makes of some sources: its rows, aliases and CSV file, and the columns of a room.
 
+import type { Deal, RoundView } from "../src/bridge/schema";
 import { numbering } from "../src/results/aliases";
 import { csvOf } from "../src/results/csv";
 import type { Cell, Source } from "../src/results/model";
@@ -9,7 +10,6 @@ import { pollSection, type Poll } from "../src/results/room/polls";
 import { roundSection } from "../src/results/room/rounds";
 import type { Section } from "../src/results/room/columns";
 import { tableOf } from "../src/results/rows";
-import type { Deal, View } from "../src/roles/model";
 
 declare const process: { argv: readonly string[] };
 
@@ -70,9 +70,9 @@ const play = (seats: readonly number[], ...options: string[]): Play => ({
     deal: { protocol: "toy", round: 0, seed: 0, players: seats.map((_, seat) => ({ seat, after: 0 })), answers: option ? [{ q: 0, option }] : [] },
   })),
 });
-function view({ answers }: Deal, seat: number): View {
+function view({ answers }: Deal, seat: number): RoundView {
   const head = answers[0]?.option, nodes = [{ messages: [{ kind: "choice", head, times: 1 }] }, { messages: [] }];
-  return (head === "wait" ? { node: nodes[seat] } : { debrief: { nodes, steps: [{ seat: 0, kind: head === "bad" ? "blamed" : "safe" }] } }) as unknown as View;
+  return (head === "wait" ? { node: nodes[seat] } : { debrief: { nodes, steps: [{ seat: 0, kind: head === "bad" ? "blamed" : "safe" }] } }) as unknown as RoundView;
 }
 const seats = ["n1", "n2"].map((name) => ({ node: name, name, role: "", job: "" }));
 const rounds = roundSection([play([2, 3], "wait", "bad", "good"), play([3, 2], "good"), play([4], "")], students, {

@@ -1,10 +1,10 @@
 // The rules of a table in "Play a node", on a fake clock. Prints one line of JSON with what happened in each case.
 
-import type { Deal, View } from "../src/roles/model";
+import type { Deal, RoundView, Table, TableMember, Tables } from "../src/bridge/schema";
 import { Absences, countdown, mateAction } from "../src/roles/room/patience";
 import { progressOf } from "../src/roles/room/progress";
 import { Reading, type Bookmark } from "../src/roles/room/reading";
-import { wasTimedOut, type Member, type Table, type Tables } from "../src/roles/room/tables";
+import { wasTimedOut } from "../src/roles/room/tables";
 import type { Entry } from "../src/room/frames";
 import { Outbox } from "../src/room/outbox";
 import { destination } from "../src/room/page-path";
@@ -57,7 +57,7 @@ const tableOf = (of: number, deal: Deal, played: Deal[] = [], shift = 0): Table 
 
 /** Whether the member, who began at seat 1, counts as timed out. Entry 1 formed the tables. */
 function timedOut(shift: number, ...later: Entry[]): string {
-  const tables: Tables = { n: 1, protocol: "twophase", size: 3, tables: [] }, member: Member = { p: chooser, seat: 1 + shift, name: "", away: false };
+  const tables: Tables = { n: 1, protocol: "twophase", size: 3, tables: [] }, member: TableMember = { p: chooser, seat: 1 + shift, name: "", away: false };
   return String(wasTimedOut([{ is: "tables" }, ...later], tables, tableOf(1, dealOf(0), [], shift), member));
 }
 const choice = (by: number, q: number, seat: number, option = "", table = 1): Entry => ({ is: "choice", by, table, of: 1, q, seat, ...(option ? { do: option } : {}) });
@@ -96,7 +96,7 @@ const reading = {
 };
 
 /** In these deals the number of answers stands for the verdict. */
-const viewOf = ({ answers }: Deal): View => (answers.length ? { debrief: { verdict: ["safe", "lucky", "violated"][answers.length - 1] } } : {}) as View;
+const viewOf = ({ answers }: Deal): RoundView => (answers.length ? { debrief: { verdict: ["safe", "lucky", "violated"][answers.length - 1] } } : {}) as RoundView;
 function card(table: Table, seconds: number): string {
   const { state, rounds = [] } = progressOf(table, 2, viewOf, seconds * 1000, true) ?? {};
   return `${state}: ${rounds.map((outcomes) => outcomes.map((o) => o.verdict).join(" ")).join("; ")}`;

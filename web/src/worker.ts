@@ -1,12 +1,12 @@
 // The worker that runs the engines. One worker serves every figure of a page; it keeps one instance of each module that
 // was asked for. Bytes go in, bytes come out; what they say is wasm/bridge's matter, not the worker's.
 
+import type { ModuleName } from "./bridge/ask";
 import "wasm_exec";
 import { compileModule } from "./engine/compile";
 import { Download } from "./engine/download";
 import { isSystem } from "./engine/program";
 import type { FromWorker, ToWorker } from "./engine/messages";
-import type { ModuleName } from "./engine/answers";
 import { Words } from "./words/player";
 
 type Handle = (request: Uint8Array) => Uint8Array;

@@ -1,11 +1,10 @@
 // Checks the settings of the "Run again" form, the status of a search and the choice of histogram lanes, and prints a line for each mismatch.
 
+import type { Decl, SearchCoverage } from "../src/bridge/schema";
 import { isCrowd } from "../src/draw/message-bars";
 import type { Arrow } from "../src/engine/run-items";
 import { Sheet } from "../src/draw/sheet";
-import type { Decl } from "../src/engine/answers";
 import { matches, readProperties, resolve, settingsOf } from "../src/engine/settings";
-import type { Coverage } from "../src/search/search";
 import { statusOf, type SearchState } from "../src/search/status";
 import { dropped } from "../src/words/story";
 
@@ -33,9 +32,9 @@ const translated = settingsOf({ ...decl, roles: [], params: [
 const found = (query: string): string => all.filter((s) => matches(s, query)).map((s) => s.name).join(" ");
 const typed = (value: string): string => all.map((s) => resolve(s, s.label, value)).join(" ");
 
-const progress = { states: 900, steps: 6, wait: 50, rate: 100, all: false, limit: "", clock: false, large: false, found: null } as const;
+const progress = { states: 900, steps: 6, wait: 50, rate: 100, bytes: 0, all: false, limit: "", clock: false, large: false, found: null } as const;
 const status = (state: SearchState["state"], skipped = false, goal = false): string => statusOf({ state, progress, drawn: 40, memory: 256, skipped }, goal).join(" | ");
-const exhausted = (coverage: Partial<Coverage>, goal = false): string => statusOf({
+const exhausted = (coverage: Partial<SearchCoverage>, goal = false): string => statusOf({
   state: "over", drawn: 0, memory: 256, skipped: false,
   progress: { ...progress, all: true, coverage: { gap: "", idle: false, missed: false, unchecked: "", unexplored: "crashes", ...coverage } },
 }, goal).join(" | ");

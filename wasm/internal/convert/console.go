@@ -8,11 +8,11 @@ import (
 )
 
 func console(c *engine.Console) schema.StageConsole {
-	out := schema.StageConsole{Node: c.Node.String(), Title: Plain(c.Title), Note: Plain(c.Note), Ink: c.Ink, Prompt: Plain(c.Prompt),
-		Busy: Plain(c.Busy), Action: c.Action, Next: c.Next,
+	out := schema.StageConsole{Node: c.Node.String(), Title: engine.Plain(c.Title), Note: engine.Plain(c.Note), Ink: c.Ink, Prompt: engine.Plain(c.Prompt),
+		Busy: engine.Plain(c.Busy), Action: c.Action, Next: c.Next,
 		Queued: schema.Map(c.Queued, plainLines), Examples: schema.Map(c.Examples, plainLines)}
 	for _, l := range c.Lines {
-		out.Lines = append(out.Lines, schema.ConsoleLine{Prompt: Plain(l.Prompt), Text: plainLines(l.Text), Error: l.Error})
+		out.Lines = append(out.Lines, schema.ConsoleLine{Prompt: engine.Plain(l.Prompt), Text: plainLines(l.Text), Error: l.Error})
 	}
 	return out
 }

@@ -9,16 +9,6 @@ import (
 	"quorumlab/wasm/internal/schema"
 )
 
-// Plain is [engine.Plain], without a copy of a text that needs no escapes.
-func Plain(s string) string {
-	for i := range len(s) {
-		if s[i] < ' ' || s[i] > '~' {
-			return engine.Plain(s)
-		}
-	}
-	return s
-}
-
 // Hash returns a hash as 16 hexadecimal digits.
 func Hash(h uint64) string {
 	b := make([]byte, 16)

@@ -10,10 +10,10 @@ func Stage(s *engine.Scene) *schema.Stage {
 	out := &schema.Stage{Cards: cards(s.Cards), Groups: Groups(s.Groups), Links: make([]schema.StageLink, len(s.Links)),
 		Rows: s.Rows, Timers: s.Timers, Thumbnail: s.Thumbnail}
 	for i, l := range s.Links {
-		out.Links[i] = schema.StageLink{From: l.From, To: l.To, Kind: l.Kind, State: l.State, Label: Plain(l.Label), Note: Plain(l.Note), Both: l.Both}
+		out.Links[i] = schema.StageLink{From: l.From, To: l.To, Kind: l.Kind, State: l.State, Label: engine.Plain(l.Label), Note: engine.Plain(l.Note), Both: l.Both}
 	}
 	for _, l := range s.Legends {
-		out.Legend = append(out.Legend, schema.StageLegend{Sample: string(l.Sample), Text: Plain(l.Text), Ink: l.Ink})
+		out.Legend = append(out.Legend, schema.StageLegend{Sample: string(l.Sample), Text: engine.Plain(l.Text), Ink: l.Ink})
 	}
 	for _, c := range s.Consoles {
 		out.Consoles = append(out.Consoles, console(c))
@@ -25,8 +25,8 @@ func cards(all []*engine.Card) []schema.Card {
 	list := make([]schema.Card, len(all))
 	for i, c := range all {
 		out := &list[i]
-		*out = schema.Card{ID: c.End, Title: Plain(c.Title), Icon: string(c.Icon), Tier: c.Tier, Control: c.Control, Group: c.Group,
-			Ink: c.Ink, Busy: c.Busy, Queued: c.Queued, Excluded: c.Excluded, Note: Plain(c.Note), Style: c.Style, Named: c.IsNamed,
+		*out = schema.Card{ID: c.End, Title: engine.Plain(c.Title), Icon: string(c.Icon), Tier: c.Tier, Control: c.Control, Group: c.Group,
+			Ink: c.Ink, Busy: c.Busy, Queued: c.Queued, Excluded: c.Excluded, Note: engine.Plain(c.Note), Style: c.Style, Named: c.IsNamed,
 			Span: c.Span, Side: c.Side, Sends: c.Sends, Receives: c.Receives, Tokens: c.Tokens,
 			Widgets: schema.Map(c.Widgets, widget), Parts: cards(c.Parts)}
 		if c.Badge != nil {
@@ -43,7 +43,7 @@ func cards(all []*engine.Card) []schema.Card {
 func Groups(all []*engine.Group) []schema.Group {
 	list := make([]schema.Group, len(all))
 	for i, g := range all {
-		list[i] = schema.Group{Name: g.Name, Note: Plain(g.Note), Columns: g.Columns, Tiles: g.Tiles, Kind: g.Kind, Mark: g.Mark,
+		list[i] = schema.Group{Name: g.Name, Note: engine.Plain(g.Note), Columns: g.Columns, Tiles: g.Tiles, Kind: g.Kind, Mark: g.Mark,
 			Ring: g.Ring, Large: g.Large, Keys: schema.Map(g.Keys, ringKey)}
 		if g.Selected.Name != "" {
 			list[i].Selected, list[i].Replicas = new(ringKey(g.Selected)), IDs(g.Replicas)
@@ -52,10 +52,12 @@ func Groups(all []*engine.Group) []schema.Group {
 	return list
 }
 
-func ringKey(k engine.KeyAt) schema.RingKey { return schema.RingKey{Name: Plain(k.Name), At: k.At} }
+func ringKey(k engine.KeyAt) schema.RingKey {
+	return schema.RingKey{Name: engine.Plain(k.Name), At: k.At}
+}
 
 func widget(w *engine.Widget) schema.Widget {
-	out := schema.Widget{Kind: w.Kind, Name: Plain(w.Name), Text: Plain(w.Text), Since: Since(w.Start), Label: Plain(w.Label),
+	out := schema.Widget{Kind: w.Kind, Name: engine.Plain(w.Name), Text: engine.Plain(w.Text), Since: Since(w.Start), Label: engine.Plain(w.Label),
 		Mark: w.Mark, Height: w.Height, Width: w.Width, Chars: w.Chars, Value: w.Value, Max: w.Max, Limit: w.Limit, Slots: w.Slots,
 		Cycle: w.Cycle, Tall: w.Tall, Keep: w.Keep, Over: w.Over}
 	for _, c := range w.Columns {
@@ -74,7 +76,7 @@ func widget(w *engine.Widget) schema.Widget {
 		out.Arrows = append(out.Arrows, schema.WidgetArrow(a))
 	}
 	for _, s := range w.Steps {
-		out.Steps = append(out.Steps, schema.WidgetStep{Value: s.Value, Text: Plain(s.Text), Label: Plain(s.Label), Expected: s.Expected})
+		out.Steps = append(out.Steps, schema.WidgetStep{Value: s.Value, Text: engine.Plain(s.Text), Label: engine.Plain(s.Label), Expected: s.Expected})
 	}
 	lines := w.Lines
 	if w.Kind != engine.StatesWidget && len(lines) > w.Height {
@@ -85,15 +87,15 @@ func widget(w *engine.Widget) schema.Widget {
 }
 
 func chip(c *engine.Chip) schema.Chip {
-	return schema.Chip{Text: Plain(c.Text), Note: Plain(c.Note), Icon: string(c.Icon), Style: c.Style, Mark: c.Mark, Epoch: c.Epoch, At: c.At}
+	return schema.Chip{Text: engine.Plain(c.Text), Note: engine.Plain(c.Note), Icon: string(c.Icon), Style: c.Style, Mark: c.Mark, Epoch: c.Epoch, At: c.At}
 }
 
 func line(l *engine.Line) schema.StageLine {
-	out := schema.StageLine{Name: l.Name, Role: Plain(l.Role), Shape: l.Shape, Epoch: l.Epoch, Mark: l.Mark, Note: Plain(l.Note),
-		Tag: Plain(l.Tag), Depth: l.Depth, Length: l.Length, Bar: UnlessNegative(l.Bar), Strong: l.Strong,
+	out := schema.StageLine{Name: l.Name, Role: engine.Plain(l.Role), Shape: l.Shape, Epoch: l.Epoch, Mark: l.Mark, Note: engine.Plain(l.Note),
+		Tag: engine.Plain(l.Tag), Depth: l.Depth, Length: l.Length, Bar: UnlessNegative(l.Bar), Strong: l.Strong,
 		Chips: schema.Map(l.Chips, chip), Cells: Cells(l.Cells, true), Gone: Cells(l.Gone, true)}
 	for _, c := range l.Cursors {
-		out.Cursors = append(out.Cursors, schema.LineCursor{Name: Plain(c.Name), At: c.At})
+		out.Cursors = append(out.Cursors, schema.LineCursor{Name: engine.Plain(c.Name), At: c.At})
 	}
 	return out
 }
@@ -103,7 +105,7 @@ func Cells(all []engine.Cell, short bool) []schema.Cell {
 	list := make([]schema.Cell, len(all))
 	for i := range all {
 		c, out := &all[i], &list[i]
-		out.Text, out.At = Plain(c.Text), c.At
+		out.Text, out.At = engine.Plain(c.Text), c.At
 		if !short || c.Epoch != 0 {
 			out.Epoch = &c.Epoch
 		}

@@ -30,28 +30,28 @@ type DeclareResponse struct {
 type Decl struct {
 	Name       string          `json:"name"`
 	Title      string          `json:"title"`
-	About      string          `json:"about"`
+	About      string          `json:"about" ts:"optional"`
 	Layout     engine.Layout   `json:"layout"`
-	Seconds    bool            `json:"seconds,omitempty"`  // its runs play out over seconds rather than single messages
-	Minutes    bool            `json:"minutes,omitempty"`  // or over minutes
-	Epoch      string          `json:"epoch"`              // its name for an epoch, such as "term"; empty if it has none
-	Masses     bool            `json:"masses,omitempty"`   // it has bulk traffic, crowds or charts
-	Outcomes   bool            `json:"outcomes,omitempty"` // it decides one value, and the checker can find those still open
-	Model      bool            `json:"model,omitempty"`    // it says how a single copy of the data would respond
-	Keyed      bool            `json:"keyed,omitempty"`    // its clients read and write keys, so all consistency models apply
+	Seconds    bool            `json:"seconds,omitempty"`   // its runs play out over seconds rather than single messages
+	Minutes    bool            `json:"minutes,omitempty"`   // or over minutes
+	Epoch      string          `json:"epoch" ts:"optional"` // its name for an epoch, such as "term"; empty if it has none
+	Masses     bool            `json:"masses,omitempty"`    // it has bulk traffic, crowds or charts
+	Outcomes   bool            `json:"outcomes,omitempty"`  // it decides one value, and the checker can find those still open
+	Model      bool            `json:"model,omitempty"`     // it says how a single copy of the data would respond
+	Keyed      bool            `json:"keyed,omitempty"`     // its clients read and write keys, so all consistency models apply
 	Roles      []RoleDecl      `json:"roles"`
 	Statuses   []StatusDecl    `json:"statuses"`
 	Kinds      []KindDecl      `json:"kinds"`
-	Params     []Field         `json:"params"`
-	Mistakes   []Field         `json:"mistakes"` // the injectable bugs
-	World      []Field         `json:"world"`    // the simulator's parameters, such as latency and loss
-	Commands   []CommandDecl   `json:"commands"`
+	Params     []Field         `json:"params" ts:"optional"`
+	Mistakes   []Field         `json:"mistakes" ts:"optional"` // the injectable bugs
+	World      []Field         `json:"world" ts:"optional"`    // the simulator's parameters, such as latency and loss
+	Commands   []CommandDecl   `json:"commands" ts:"optional"`
 	Decisions  []DecisionDecl  `json:"decisions,omitempty"`
-	Goals      []GoalDecl      `json:"goals"`
-	Panels     []PanelDecl     `json:"panels"`
-	Spans      []SpanDecl      `json:"spans"`
-	Invariants []InvariantDecl `json:"invariants"`
-	Assumes    string          `json:"assumes"`
+	Goals      []GoalDecl      `json:"goals" ts:"optional"`
+	Panels     []PanelDecl     `json:"panels" ts:"optional"`
+	Spans      []SpanDecl      `json:"spans" ts:"optional"`
+	Invariants []InvariantDecl `json:"invariants" ts:"optional"`
+	Assumes    string          `json:"assumes" ts:"optional"`
 	Sandbox    *SandboxDecl    `json:"sandbox,omitempty"`
 	Recording  *Recording      `json:"recording,omitempty"`
 }
@@ -61,7 +61,7 @@ type Decl struct {
 type Field struct {
 	Name     string   `json:"name"`
 	Type     string   `json:"type"`
-	Value    string   `json:"value"`
+	Value    string   `json:"value" ts:"optional"`
 	Help     string   `json:"help,omitempty"`
 	Min      string   `json:"min,omitempty"`
 	Max      string   `json:"max,omitempty"`
@@ -80,15 +80,15 @@ type RoleDecl struct {
 	Min     int    `json:"min"`
 	Max     int    `json:"max"`
 	Default int    `json:"default"`
-	Outside bool   `json:"outside"`
+	Outside bool   `json:"outside" ts:"optional"`
 	Crowd   int    `json:"crowd,omitempty"` // with at least this many nodes, the role is drawn as one
-	Help    string `json:"help"`
+	Help    string `json:"help" ts:"optional"`
 }
 
 type StatusDecl struct {
 	Name  string       `json:"name"`
 	Shape engine.Shape `json:"shape"`
-	Means string       `json:"means"`
+	Means string       `json:"means" ts:"optional"`
 	Label string       `json:"label,omitempty"` // shown in place of the name
 }
 
@@ -124,7 +124,7 @@ type GoalDecl struct {
 type PanelDecl struct {
 	Name    string           `json:"name"`
 	Kind    engine.PanelKind `json:"kind"`
-	Legend  string           `json:"legend"`
+	Legend  string           `json:"legend" ts:"optional"`
 	Label   string           `json:"label,omitempty"`   // shown in place of the name
 	OnStage bool             `json:"onStage,omitempty"` // the stage shows the same data
 	Every   *engine.Duration `json:"every,omitempty"`   // for a time series, which no frame has: the length of an interval

@@ -24,6 +24,8 @@
 //	an embedded struct                 its members                     extends T
 //	an embedded pointer                its members, unless it is nil   extends Partial<T>
 //
+// The tag ts is for a member that older modules lack, or that the page leaves out when it builds such a value itself.
+//
 // A struct whose first field is "_ tuple" encodes as an array of its other fields. One whose first field is "_ union" encodes as the first
 // of its other fields that is not nil. See also [Source] and [Dictionary].
 //

@@ -46,9 +46,9 @@ type Send struct {
 // A MessageLabel is how a message is drawn.
 type MessageLabel struct {
 	Kind   string        `json:"kind"`
-	Arg    string        `json:"arg"`
+	Arg    string        `json:"arg" ts:"optional"`
 	Intent engine.Intent `json:"intent"`
-	Epoch  int64         `json:"epoch"`
+	Epoch  int64         `json:"epoch" ts:"optional"`
 }
 
 // A MessageChange is an event's effect on a message that was sent earlier.
@@ -67,8 +67,8 @@ type SpanChange struct {
 
 type NodeState struct {
 	Status string      `json:"status"`
-	Epoch  int64       `json:"epoch"`
-	Tally  string      `json:"tally"`
+	Epoch  int64       `json:"epoch" ts:"optional"`
+	Tally  string      `json:"tally" ts:"optional"`
 	From   engine.Time `json:"from,omitempty"` // when this state becomes durable, if that is later than the event
 }
 

@@ -17,13 +17,13 @@ type Frame struct {
 	At         string        `json:"at"` // in scenario notation: "507.2ms#1"
 	Hash       string        `json:"hash"`
 	Nodes      []NodeFrame   `json:"nodes"`
-	Links      []LinkFrame   `json:"links"`            // only the impaired ones
-	Regions    []RegionFrame `json:"regions,omitzero"` // empty if there are none, but nodes are on a hash ring
-	Wire       []WireMessage `json:"wire"`             // the messages that are in flight or held
-	Rules      []string      `json:"rules"`
+	Links      []LinkFrame   `json:"links" ts:"optional"` // only the impaired ones
+	Regions    []RegionFrame `json:"regions,omitzero"`    // empty if there are none, but nodes are on a hash ring
+	Wire       []WireMessage `json:"wire" ts:"optional"`  // the messages that are in flight or held
+	Rules      []string      `json:"rules" ts:"optional"`
 	Challenge  *Challenge    `json:"challenge,omitempty"`
-	Panels     []Panel       `json:"panels"`
-	Invariants []Invariant   `json:"invariants"`
+	Panels     []Panel       `json:"panels" ts:"optional"`
+	Invariants []Invariant   `json:"invariants" ts:"optional"`
 	Measured   *Invariant    `json:"measured,omitempty"` // linearizability, where the protocol doesn't guarantee it
 	Score      Score         `json:"score" ts:"optional"`
 	Counters   []Counter     `json:"counters,omitempty"`
@@ -32,25 +32,25 @@ type Frame struct {
 	Stage      *Stage        `json:"stage,omitempty"`   // without it, nodes are drawn as circles
 	Names      Dictionary    `json:"names,omitempty"`   // what sentences call the nodes whose cards are named, by ID
 	Judging    bool          `json:"judging,omitempty"` // a check is still running: request the frame again
-	Ops        []OpenOp      `json:"ops"`
+	Ops        []OpenOp      `json:"ops" ts:"optional"`
 }
 
 type NodeFrame struct {
 	ID      string `json:"id"`
 	Role    string `json:"role"`
-	Outside bool   `json:"outside"` // it is a client of the cluster, not a member
+	Outside bool   `json:"outside" ts:"optional"` // it is a client of the cluster, not a member
 	Status  string `json:"status"`
-	Epoch   int64  `json:"epoch"`
-	Tally   string `json:"tally"`
-	Tier    int    `json:"tier"`
-	Place   int    `json:"place"`
+	Epoch   int64  `json:"epoch" ts:"optional"`
+	Tally   string `json:"tally" ts:"optional"`
+	Tier    int    `json:"tier" ts:"optional"`
+	Place   int    `json:"place" ts:"optional"`
 	*RingShare
-	Flags    []string      `json:"flags"`  // crashed, paused, skewed, unsynced, manual, locked, ended or slow
-	Fields   [][2]string   `json:"fields"` // names and values
-	Timers   []TimerState  `json:"timers"`
-	Cells    []Cell        `json:"cells"` // its first log
-	Inbox    []WireMessage `json:"inbox"` // what waits at a paused or manual node
-	Commands []string      `json:"commands"`
+	Flags    []string      `json:"flags" ts:"optional"`  // crashed, paused, skewed, unsynced, manual, locked, ended or slow
+	Fields   [][2]string   `json:"fields" ts:"optional"` // names and values
+	Timers   []TimerState  `json:"timers" ts:"optional"`
+	Cells    []Cell        `json:"cells" ts:"optional"` // its first log
+	Inbox    []WireMessage `json:"inbox" ts:"optional"` // what waits at a paused or manual node
+	Commands []string      `json:"commands" ts:"optional"`
 }
 
 // A RingShare is a node's tokens and keys on the hash ring, in millionths of a turn from the top.
@@ -69,8 +69,8 @@ type TimerState struct {
 	Name  string      `json:"name"`
 	Set   engine.Time `json:"set"`
 	Due   engine.Time `json:"due"`
-	Fire  string      `json:"fire"`  // its name in the action fire
-	Waits bool        `json:"waits"` // it is due, and waits for the user to fire it
+	Fire  string      `json:"fire" ts:"optional"`  // its name in the action fire
+	Waits bool        `json:"waits" ts:"optional"` // it is due, and waits for the user to fire it
 }
 
 // A LinkFrame is an impaired link. One that stands for all links between two regions has the regions' names.
@@ -78,7 +78,7 @@ type LinkFrame struct {
 	From  string `json:"from"`
 	To    string `json:"to"`
 	State string `json:"state" oneof:"cut lossy slow"`
-	Says  string `json:"says"` // the loss rate or latency
+	Says  string `json:"says" ts:"optional"` // the loss rate or latency
 }
 
 type RegionFrame struct {
@@ -106,7 +106,7 @@ type PanelResponse struct {
 type Panel struct {
 	Name       string           `json:"name"`
 	Kind       engine.PanelKind `json:"kind"`
-	Legend     string           `json:"legend"`
+	Legend     string           `json:"legend" ts:"optional"`
 	ZeroBased  bool             `json:"zeroBased,omitempty"`  // a log's columns are numbered from 0
 	MixedUnits bool             `json:"mixedUnits,omitempty"` // a ledger's accounts count different things, and have no total
 	Every      engine.Duration  `json:"every,omitempty"`      // in a time series, a cell's interval ends at its At times this
@@ -115,10 +115,10 @@ type Panel struct {
 
 type PanelRow struct {
 	Name  string `json:"name"`
-	Node  string `json:"node"`
-	Epoch int64  `json:"epoch"`
-	Bar   int    `json:"bar"`            // a divider is drawn after the cell whose At has this value
-	Unit  string `json:"unit,omitempty"` // in a chart: ms or %
+	Node  string `json:"node" ts:"optional"`
+	Epoch int64  `json:"epoch" ts:"optional"`
+	Bar   int    `json:"bar" ts:"optional"` // a divider is drawn after the cell whose At has this value
+	Unit  string `json:"unit,omitempty"`    // in a chart: ms or %
 	Cells []Cell `json:"cells"`
 }
 
@@ -127,7 +127,7 @@ type Cell struct {
 	Text  string       `json:"text"`
 	Epoch *int64       `json:"epoch,omitempty"`
 	Mark  *engine.Mark `json:"mark,omitempty"`
-	At    int          `json:"at"`
+	At    int          `json:"at" ts:"optional"`
 }
 
 type Invariant struct {

@@ -3440,13 +3440,11 @@ func (v *SpanDecl) Encode(w *Writer, key string) {
 
 func (v *Stage) Encode(w *Writer, key string) {
 	w.Open(key, '{')
-	if len(v.Cards) > 0 {
-		w.Open(`"cards":`, '[')
-		for i := range v.Cards {
-			v.Cards[i].Encode(w, "")
-		}
-		w.Close(']')
+	w.Open(`"cards":`, '[')
+	for i := range v.Cards {
+		v.Cards[i].Encode(w, "")
 	}
+	w.Close(']')
 	if len(v.Groups) > 0 {
 		w.Open(`"groups":`, '[')
 		for i := range v.Groups {

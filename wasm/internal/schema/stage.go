@@ -4,7 +4,7 @@ import "quorumlab/protocols/engine"
 
 // A Stage is an engine.Scene. The types in this file have the fields of their namesakes in package engine, which documents them.
 type Stage struct {
-	Cards     []Card         `json:"cards,omitempty"`
+	Cards     []Card         `json:"cards"`
 	Groups    []Group        `json:"groups,omitempty"`
 	Links     []StageLink    `json:"links,omitempty"`
 	Legend    []StageLegend  `json:"legend,omitempty"`

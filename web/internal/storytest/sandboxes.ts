@@ -1,10 +1,10 @@
 // Plays sandboxes with the real player on a simulated clock, and writes what a reader would see to a file. The engines answer on
 // standard input and output. Arguments: the file with the sandboxes, and the file for the results.
 
+import type { ModuleName } from "../../src/bridge/ask";
 import { Alone, type ExecutorHost } from "../../src/figure/executor";
 import { readFileSync, writeFileSync } from "node:fs";
 import { Told } from "../../src/build/engines";
-import type { ModuleName } from "../../src/engine/answers";
 import { Session } from "../../src/engine/session";
 import { FrameClock } from "../../src/playback/frame-clock";
 import { Player, speedOf } from "../../src/playback/player";

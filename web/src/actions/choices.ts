@@ -1,6 +1,7 @@
 // The menu items for a node, a message, a link or the whole cluster. Each produces one action line in scenario syntax. Actions that would
 // have no effect now, or that the figure doesn't allow, are left out.
 
+import type { CommandDecl, NodeFrame } from "../bridge/schema";
 import { labelOf } from "../draw/index";
 import { isCut, isolation, later, may, inFlight } from "./toolbar-actions";
 import { fill, h } from "../dom/dom";
@@ -13,7 +14,6 @@ import { more, moreOf } from "./more";
 import { scenarioOf } from "../engine/program";
 import { value, words, quoted } from "../syntax/scenario-lines";
 import { toggles } from "./toggles";
-import type { CommandDecl, NodeFrame } from "../engine/answers";
 import { hasFlag, isDown, nodeFrame, members, type Hands, type SheetName, type View } from "../view/view";
 import { Words } from "../words/hands";
 import * as Say from "../words/hands";
@@ -187,13 +187,13 @@ function commandsOf(view: View, nodes: readonly NodeFrame[], folded: boolean): C
 function commandForm(view: View, command: CommandDecl, targets: readonly string[], folded: boolean): Choice {
   const [first = ""] = targets, chosen = view.chosen?.kind === "node" && targets.includes(view.chosen.id) ? view.chosen.id : first;
   const who: FormField[] = targets.length > 1 ? [{ name: "node", type: "node", oneof: [...targets], arg: true, value: chosen, help: Words.takerHelp }] : [];
-  const does = command.does ?? command.name, title = command.help ? `${does}: ${command.help}` : does;
+  const does = command.does ?? command.name;
   // A command without inputs needs no form.
-  if (!who.length && !command.fields?.length) return row(does, "send", `command ${first} ${command.name}`, { detail: command.help ?? "" });
+  if (!who.length && !command.fields?.length) return row(does, "send", `command ${first} ${command.name}`);
   return {
     form: [...who, ...(command.fields ?? []).map((field) => filledIn(field, command.name, view))],
     submit: targets.length > 1 ? does : `${first} ${does}`,
-    title,
+    title: does,
     icon: "send",
     folded,
     line: (w) => {
@@ -240,7 +240,7 @@ function messageChoices(id: string, view: View, hands: Hands): Choice[] {
 /** Shows a request's traceparent header. Responses don't carry one. */
 function traceContext(id: string, { session }: View): HTMLElement {
   const says = h("p", { class: "small dim none", hidden: true });
-  void session.engine.ask<{ traceparent?: string }>(session.module, `context ${session.id} ${id}\n`).then(({ traceparent }) => {
+  void session.engine.ask(session.module, `context ${session.id} ${id}\n`).then(({ traceparent }) => {
     says.hidden = !traceparent;
     says.style.overflowWrap = "anywhere";
     fill(says, `${Words.traceparent} `, h("code", {}, traceparent));

@@ -1,9 +1,9 @@
 // Builds a form from declared fields, and turns its values into the words of a scenario line.
 
+import type { Field } from "../bridge/schema";
 import { h, newId } from "../dom/dom";
 import { quoted } from "../syntax/scenario-lines";
 import { pickGroups, pickNodes } from "./node-groups";
-import type { Field } from "../engine/answers";
 import { Words } from "../words/hands";
 import * as Say from "../words/hands";
 

@@ -1,9 +1,9 @@
 // The inbox of a paused or manually driven node: queued messages with their actions, and timers that the user can fire.
 
+import type { NodeFrame } from "../bridge/schema";
 import { later, may } from "./toolbar-actions";
 import { h } from "../dom/dom";
 import { hasFlag, type View } from "../view/view";
-import type { NodeFrame } from "../engine/answers";
 import { Words } from "../words/player";
 import * as Say from "../words/player";
 

@@ -1,5 +1,6 @@
 // The node inspector: a node's fields, what the last step changed, and the actions available on it.
 
+import type { Decl, NodeFrame } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
 import { nameOf } from "../engine/names";
 import { glyph, icon, labelOf, shapeOf } from "../draw/index";
@@ -8,7 +9,6 @@ import { toggles } from "./toggles";
 import { prose } from "../engine/sentences";
 import { span } from "../engine/time";
 import { hasFlag, nodeFrame, members, type Hands, type Part, type View } from "../view/view";
-import type { Decl, NodeFrame } from "../engine/answers";
 import { Words } from "../words/player";
 import * as Say from "../words/player";
 

@@ -1,9 +1,9 @@
 // The less common actions: adding and removing nodes, generating load, and fixing the outcome of decisions and random choices.
 
+import type { CommandDecl, DecisionDecl, NodeFrame } from "../bridge/schema";
 import type { FormField } from "./fields";
 import { words } from "../syntax/scenario-lines";
 import type { Choice } from "./menu";
-import type { CommandDecl, DecisionDecl, NodeFrame } from "../engine/answers";
 import { hasFlag, members, type View } from "../view/view";
 import { Words } from "../words/hands";
 import * as Say from "../words/hands";

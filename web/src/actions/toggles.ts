@@ -1,9 +1,9 @@
 // A node's two-state actions: crash or restart, pause or resume, and manual or automatic.
 
+import type { NodeFrame } from "../bridge/schema";
 import { may } from "./toolbar-actions";
 import type { IconName } from "../draw/index";
 import { hasFlag, isDown, type View } from "../view/view";
-import type { NodeFrame } from "../engine/answers";
 import { Words } from "../words/player";
 
 export interface Toggle {

@@ -1,9 +1,9 @@
 // The common faults, shared by the toolbar and the keyboard shortcuts. Each produces an action line for the selection, or opens a menu if
 // nothing suitable is selected.
 
+import type { NodeFrame } from "../bridge/schema";
 import type { IconName } from "../draw/index";
 import type { Ref } from "../view/scene";
-import type { NodeFrame } from "../engine/answers";
 import { hasFlag, isDown, nodeFrame, regionFrame, type SheetName, type View } from "../view/view";
 import { Words } from "../words/player";
 

@@ -404,7 +404,7 @@ export interface Cell {
   text: string;
   epoch?: number;
   mark?: Mark;
-  at: number;
+  at?: number;
 }
 
 /** A Challenge is the reader's progress, as the session sees it. Only the request judge decides whether it is won. */
@@ -664,14 +664,14 @@ export interface DecisionDecl {
 export interface Decl {
   name: string;
   title: string;
-  about: string;
+  about?: string;
   layout: Layout;
   /** its runs play out over seconds rather than single messages */
   seconds?: boolean;
   /** or over minutes */
   minutes?: boolean;
   /** its name for an epoch, such as "term"; empty if it has none */
-  epoch: string;
+  epoch?: string;
   /** it has bulk traffic, crowds or charts */
   masses?: boolean;
   /** it decides one value, and the checker can find those still open */
@@ -683,18 +683,18 @@ export interface Decl {
   roles: RoleDecl[];
   statuses: StatusDecl[];
   kinds: KindDecl[];
-  params: Field[];
+  params?: Field[];
   /** the injectable bugs */
-  mistakes: Field[];
+  mistakes?: Field[];
   /** the simulator's parameters, such as latency and loss */
-  world: Field[];
-  commands: CommandDecl[];
+  world?: Field[];
+  commands?: CommandDecl[];
   decisions?: DecisionDecl[];
-  goals: GoalDecl[];
-  panels: PanelDecl[];
-  spans: SpanDecl[];
-  invariants: InvariantDecl[];
-  assumes: string;
+  goals?: GoalDecl[];
+  panels?: PanelDecl[];
+  spans?: SpanDecl[];
+  invariants?: InvariantDecl[];
+  assumes?: string;
   sandbox?: SandboxDecl;
   recording?: Recording;
 }
@@ -1158,7 +1158,7 @@ export interface FaultBudget {
 export interface Field {
   name: string;
   type: string;
-  value: string;
+  value?: string;
   help?: string;
   min?: string;
   max?: string;
@@ -1229,15 +1229,15 @@ export interface Frame {
   hash: string;
   nodes: NodeFrame[];
   /** only the impaired ones */
-  links: LinkFrame[];
+  links?: LinkFrame[];
   /** empty if there are none, but nodes are on a hash ring */
   regions?: RegionFrame[];
   /** the messages that are in flight or held */
-  wire: WireMessage[];
-  rules: string[];
+  wire?: WireMessage[];
+  rules?: string[];
   challenge?: Challenge;
-  panels: Panel[];
-  invariants: Invariant[];
+  panels?: Panel[];
+  invariants?: Invariant[];
   /** linearizability, where the protocol doesn't guarantee it */
   measured?: Invariant;
   score?: Score;
@@ -1251,7 +1251,7 @@ export interface Frame {
   names?: Record<string, string>;
   /** a check is still running: request the frame again */
   judging?: boolean;
-  ops: OpenOp[];
+  ops?: OpenOp[];
 }
 
 export interface FrameResponse {
@@ -1507,7 +1507,7 @@ export interface LinkFrame {
   to: string;
   state: "cut" | "lossy" | "slow";
   /** the loss rate or latency */
-  says: string;
+  says?: string;
 }
 
 export type LinkKind = "bulk" | "control" | "data" | "peer";
@@ -1530,9 +1530,9 @@ export interface MessageChange {
 /** A MessageLabel is how a message is drawn. */
 export interface MessageLabel {
   kind: string;
-  arg: string;
+  arg?: string;
   intent: Intent;
-  epoch: number;
+  epoch?: number;
 }
 
 export type ModelOutcome = "holds" | "not checked" | "violated";
@@ -1551,28 +1551,28 @@ export interface NodeFrame extends Partial<RingShare> {
   id: string;
   role: string;
   /** it is a client of the cluster, not a member */
-  outside: boolean;
+  outside?: boolean;
   status: string;
-  epoch: number;
-  tally: string;
-  tier: number;
-  place: number;
+  epoch?: number;
+  tally?: string;
+  tier?: number;
+  place?: number;
   /** crashed, paused, skewed, unsynced, manual, locked, ended or slow */
-  flags: string[];
+  flags?: string[];
   /** names and values */
-  fields: [string, string][];
-  timers: TimerState[];
+  fields?: [string, string][];
+  timers?: TimerState[];
   /** its first log */
-  cells: Cell[];
+  cells?: Cell[];
   /** what waits at a paused or manual node */
-  inbox: WireMessage[];
-  commands: string[];
+  inbox?: WireMessage[];
+  commands?: string[];
 }
 
 export interface NodeState {
   status: string;
-  epoch: number;
-  tally: string;
+  epoch?: number;
+  tally?: string;
   /** when this state becomes durable, if that is later than the event */
   from?: number;
 }
@@ -1691,7 +1691,7 @@ export interface Pace {
 export interface Panel {
   name: string;
   kind: PanelKind;
-  legend: string;
+  legend?: string;
   /** a log's columns are numbered from 0 */
   zeroBased?: boolean;
   /** a ledger's accounts count different things, and have no total */
@@ -1704,7 +1704,7 @@ export interface Panel {
 export interface PanelDecl {
   name: string;
   kind: PanelKind;
-  legend: string;
+  legend?: string;
   /** shown in place of the name */
   label?: string;
   /** the stage shows the same data */
@@ -1721,10 +1721,10 @@ export interface PanelResponse {
 
 export interface PanelRow {
   name: string;
-  node: string;
-  epoch: number;
+  node?: string;
+  epoch?: number;
   /** a divider is drawn after the cell whose At has this value */
-  bar: number;
+  bar?: number;
   /** in a chart: ms or % */
   unit?: string;
   cells: Cell[];
@@ -1923,10 +1923,10 @@ export interface RoleDecl {
   min: number;
   max: number;
   default: number;
-  outside: boolean;
+  outside?: boolean;
   /** with at least this many nodes, the role is drawn as one */
   crowd?: number;
-  help: string;
+  help?: string;
 }
 
 export interface Roleplay {
@@ -2371,7 +2371,7 @@ export interface SpanDecl {
 
 /** A Stage is an engine.Scene. The types in this file have the fields of their namesakes in package engine, which documents them. */
 export interface Stage {
-  cards?: Card[];
+  cards: Card[];
   groups?: Group[];
   links?: StageLink[];
   legend?: StageLegend[];
@@ -2443,7 +2443,7 @@ export type Status = "applied" | "invalid" | "not-modeled";
 export interface StatusDecl {
   name: string;
   shape: Shape;
-  means: string;
+  means?: string;
   /** shown in place of the name */
   label?: string;
 }
@@ -2565,9 +2565,9 @@ export interface TimerState {
   set: number;
   due: number;
   /** its name in the action fire */
-  fire: string;
+  fire?: string;
   /** it is due, and waits for the user to fire it */
-  waits: boolean;
+  waits?: boolean;
 }
 
 /** A Translation is a scenario, adapted to another protocol. */

@@ -1,9 +1,9 @@
 // The engine client used during the site build. The parent process runs the engines natively, which gives the same responses as WebAssembly
 // several times faster. Each request and response is one line, on stdout and stdin.
 
+import type { Refusal } from "../bridge/schema";
+import type { Asks, EngineRequest, EngineResponse, ModuleName } from "../bridge/ask";
 import { readSync, writeSync } from "node:fs";
-import type { Asks } from "../engine/session";
-import type { ModuleName, Refusal } from "../engine/answers";
 
 const [input, output, newline] = [0, 1, 10];
 const encoder = new TextEncoder(), decoder = new TextDecoder(), buffer = new Uint8Array(1 << 16);
@@ -46,10 +46,10 @@ export class Told {
       return answer;
     };
     return {
-      ask<T>(module: ModuleName, request: string): Promise<T> {
+      ask<R extends EngineRequest>(module: ModuleName, request: R): Promise<EngineResponse<R>> {
         const answer = JSON.parse(answerTo(module, request)) as { error?: Refusal };
         if (answer.error) throw new Error(`line ${answer.error.line}: ${answer.error.text}`);
-        return Promise.resolve(answer as T);
+        return Promise.resolve(answer as EngineResponse<R>);
       },
     };
   }

@@ -2,15 +2,16 @@
 // has for it. It is the figure itself, brought to its first picture on the engines that the page loads, so that nothing moves
 // when the living one takes its place; what it can't do until then is taken out.
 
+import type { Frame } from "../bridge/schema";
+import type { Asks, ModuleName } from "../bridge/ask";
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { Conductor } from "../element/conductor";
 import { features } from "../element/features";
 import { Figure } from "../figure/figure";
 import { Legend } from "../figure/legend";
-import { Session, type Asks } from "../engine/session";
+import { Session } from "../engine/session";
 import { eventAt, parseMoment } from "../engine/time";
-import type { Frame, ModuleName } from "../engine/answers";
 import { Told } from "./engines";
 
 interface Wanted {

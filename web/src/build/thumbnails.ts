@@ -1,13 +1,12 @@
 // Runs in Node during the site build, and draws the thumbnails of protocols and lessons as static SVG.
 
+import type { Card, Stage, Story } from "../bridge/schema";
+import type { ModuleName } from "../bridge/ask";
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import type { Scene } from "../view/scene";
 import { make, size } from "../draw/svg";
-import type { ModuleName } from "../engine/answers";
 import { Session } from "../engine/session";
-import type { Card, Stage } from "../engine/stage";
-import type { Story } from "../engine/story";
 import { eventAt, parseMoment } from "../engine/time";
 import { bringWidgets } from "../stage/graph-loader";
 import { thumbnail } from "../stage/thumbnail";
@@ -43,7 +42,7 @@ Object.defineProperty(performance, "now", { value: () => 0 });
 
 async function storyOf(session: Session, options: string): Promise<Story> {
   for (;;) {
-    const story = await session.ask<Story>(`story ${session.id}${options}`);
+    const story = await session.ask(`story ${session.id}${options}`);
     if (!story.more) return story;
   }
 }

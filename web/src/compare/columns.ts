@@ -1,6 +1,8 @@
 // The building blocks of a side-by-side view: a column for each run, and the right-hand run, which has its own session and follows the left
 // one's playhead.
 
+import type { Frame } from "../bridge/schema";
+import type { Asks, ModuleName } from "../bridge/ask";
 import { HiddenFuture } from "../figure/hidden-future";
 import { violationText } from "../figure/violation";
 import { h, setText } from "../dom/dom";
@@ -8,11 +10,10 @@ import { icon, type IconName } from "../draw/index";
 import { bringPicture } from "../picture/renderers";
 import { Narration } from "../figure/narration";
 import { ended } from "../engine/sentences";
-import { Session, type Asks } from "../engine/session";
+import { Session } from "../engine/session";
 import { SpaceTime } from "../figure/spacetime";
 import { Cluster } from "../figure/cluster";
 import { approximateFrame, type Hands, type View } from "../view/view";
-import type { Frame, ModuleName } from "../engine/answers";
 import { Chapters } from "../story/chapters";
 import { storyUpTo, type PacedStory } from "../view/paced";
 import { Scoreboard } from "../story/scoreboard";

@@ -1,11 +1,11 @@
 // Shows two branches side by side, and whether each node can distinguish them: whether its inputs since it last started differ.
 
+import type { Sight, SightInput } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import { OtherRun, Column } from "./columns";
 import { moment } from "../engine/time";
 import { members, type Hands, type View } from "../view/view";
-import type { Sight, SightInput } from "../engine/answers";
 import { Words } from "../words/compare";
 import * as Say from "../words/compare";
 

@@ -1,6 +1,7 @@
 // Shows two runs side by side, possibly of different protocols, with a table of their costs. The user's actions on the left run are also
 // applied to the right one, where they are valid.
 
+import type { Costs } from "../bridge/schema";
 import { Curves } from "../figure/curves";
 import { menuButton } from "../actions/menu-button";
 import { fill, h, setText } from "../dom/dom";
@@ -15,7 +16,6 @@ import type { Session } from "../engine/session";
 import { moduleOf } from "../engine/scenario-check";
 import { moment } from "../engine/time";
 import type { View } from "../view/view";
-import type { Costs } from "../engine/answers";
 import { scenarioTitle } from "../figure/narration";
 import { Costs as Words, Words as Beside } from "../words/compare";
 import * as Say from "../words/compare";
@@ -37,13 +37,6 @@ export interface AgainstHost {
 
 /** The site's list of protocols and their scenarios. */
 type ScenarioList = readonly { title: string; scenarios: readonly { name: string; title: string }[] }[];
-
-/** Another protocol that can run the scenario, and the scenario as adapted to it. */
-interface Translation {
-  name: string;
-  title: string;
-  text: string;
-}
 
 /** A row of the cost table: its label, the text of a value, and the size of its bar. */
 interface Row {
@@ -193,7 +186,7 @@ export class Against {
     this.#listed = true;
     const option = (value: string, label: string): HTMLElement => h("option", { value }, label);
     fill(this.#runSelect, h("optgroup", { label: Words.thisRun }, option("", Words.asItIs), ...(decl.mistakes ?? []).map((m) => option(`${m.name}=true`, m.name))));
-    const { protocols } = await session.engine.ask<{ protocols: Translation[] }>(session.module, `others\n${session.text}`);
+    const { protocols } = await session.engine.ask(session.module, `others\n${session.text}`);
     this.#runSelect.append(...protocols.map((p) => option(p.name, Say.sameTextIn(p.title))));
     const response = abroad ? undefined : await fetch("/scenarios/all.json").catch(() => undefined);
     const all = response?.ok ? ((await response.json()) as ScenarioList) : [];
@@ -280,7 +273,7 @@ const isScenario = (choice: string): boolean => choice.includes("/");
 /** The session's scenario adapted to another protocol, which may be in a different module. */
 async function translate({ engine, text, module: own }: Session, protocol: string): Promise<Script | undefined> {
   const module = await moduleOf(engine, `cluster ${protocol}`, own);
-  const { protocols: [translation] } = await engine.ask<{ protocols: Translation[] }>(module, `others ${protocol}\n${text}`);
+  const { protocols: [translation] } = await engine.ask(module, `others ${protocol}\n${text}`);
   return translation && { text: translation.text, module };
 }
 

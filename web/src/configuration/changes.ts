@@ -1,7 +1,7 @@
 // Shows a fix as changes to the reader's files: "Line 3: change acks=1 to acks=all".
 
+import type { Change, Place } from "../bridge/schema";
 import { h } from "../dom/dom";
-import type { Change, Place } from "../engine/configuration";
 import { richText } from "../figure/narration";
 import * as Say from "../words/configuration";
 import type { Pasted } from "./pasted";

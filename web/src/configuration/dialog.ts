@@ -1,8 +1,9 @@
 // The "Paste configuration" dialog: the files beside their report, which follows as the reader types.
 
+import type { Place, Reading } from "../bridge/schema";
 import { fill, h, newId, setAttr, setText } from "../dom/dom";
 import { abroad, site } from "../dom/site";
-import { acceptedFiles, type Place, type Reading } from "../engine/configuration";
+import { acceptedFiles } from "../engine/configuration";
 import type { DialogHost } from "./host";
 import { button, Modal } from "./modal";
 import * as Say from "../words/configuration";

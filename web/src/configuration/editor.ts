@@ -1,8 +1,8 @@
 // The text area with line numbers, and a button for each of the files that it can show.
 
+import type { Place } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
-import type { Place } from "../engine/configuration";
 import { button } from "./modal";
 import * as Say from "../words/configuration";
 import { Words } from "../words/configuration";

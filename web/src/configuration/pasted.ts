@@ -1,7 +1,8 @@
 // The files that the reader has pasted or opened. They exist only in this object and in the worker that reads them: a scenario gets
 // nothing but their settings.
 
-import { editFiles, readFiles, type Change, type ConfigFile, type Edit, type Place, type Reading, type Subject } from "../engine/configuration";
+import type { Change, Edit, Place, Reading } from "../bridge/schema";
+import { editFiles, readFiles, type ConfigFile, type Subject } from "../engine/configuration";
 import { clusterLineOf } from "../engine/program";
 import type { Controls, DialogHost } from "./host";
 import * as Say from "../words/configuration";

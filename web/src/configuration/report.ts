@@ -1,8 +1,8 @@
 // Draws the report of a configuration. What can make a verdict differ from the real system's comes first.
 
+import type { Entry, Place, Report } from "../bridge/schema";
 import { h } from "../dom/dom";
 import { icon, type IconName } from "../draw/index";
-import type { Entry, Place, Report } from "../engine/configuration";
 import * as Say from "../words/configuration";
 import { Words } from "../words/configuration";
 import { placeButton, withCode } from "./changes";

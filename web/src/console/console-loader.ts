@@ -1,11 +1,11 @@
 // The place for a stage's consoles. Their code loads only if the stage has some.
 
+import type { Frame } from "../bridge/schema";
 import type { Feature, Opening } from "../figure/features";
 import type { Consoles } from "./consoles";
 import type { ConsoleHost } from "./runner";
 import { h } from "../dom/dom";
 import { Lazy } from "../dom/lazy";
-import type { Frame } from "../engine/answers";
 import type { Part, View } from "../view/view";
 
 export class ConsoleLoader implements Feature, Part {

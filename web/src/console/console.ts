@@ -1,8 +1,8 @@
 // One console: a title, a transcript, the statements that are queued, and a prompt.
 
+import type { StageConsole } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { epochClass } from "../draw/ink";
-import type { StageConsole } from "../engine/stage";
 import type { View } from "../view/view";
 import { Words } from "../words/console";
 import * as Say from "../words/console";

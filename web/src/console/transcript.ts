@@ -1,7 +1,7 @@
 // A console's transcript.
 
+import type { ConsoleLine } from "../bridge/schema";
 import { h } from "../dom/dom";
-import type { ConsoleLine } from "../engine/stage";
 
 const keyOf = ({ prompt, text, error }: ConsoleLine): string => JSON.stringify([prompt, text, error]);
 

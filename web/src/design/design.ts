@@ -1,17 +1,18 @@
 // The design: its text, what the engine says about it, and the history of changes. Changes take turns, so that each builds on the last.
 
+import type { DesignDescription } from "../bridge/schema";
+import type { Asks } from "../bridge/ask";
 import { batch, signal } from "@preact/signals-core";
-import type { Asks } from "../engine/session";
 import { Words } from "../words/design";
 import { askSystem } from "./ask";
-import { problemOf, type Description, type Problem } from "./description";
+import { problemOf, type Problem } from "./description";
 
 const maxUndo = 200;
 
 export class Design {
   readonly text = signal("");
   /** Of the last text that had no error. */
-  readonly description = signal<Description | undefined>(undefined);
+  readonly description = signal<DesignDescription | undefined>(undefined);
   readonly problem = signal<Problem | undefined>(undefined);
   readonly canUndo = signal(false);
   readonly canRedo = signal(false);
@@ -102,7 +103,7 @@ export class Design {
   async #show(text: string, received = false): Promise<void> {
     let description = this.description.peek(), problem: Problem | undefined;
     try {
-      description = await askSystem<Description>(this.engine, `describe\n${text}`);
+      description = await askSystem(this.engine, `describe\n${text}`);
     } catch (e) {
       problem = problemOf(e) ?? { line: 0, text: (e as Error).message };
     }

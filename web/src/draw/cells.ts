@@ -1,6 +1,6 @@
 // What the panels share: making elements of HTML, and finding the cell that a row had before.
 
-import type { Cell, Panel, PanelRow } from "../engine/answers";
+import type { Cell, Panel, PanelRow } from "../bridge/schema";
 
 export function tag<K extends keyof HTMLElementTagNameMap>(name: K, cls = "", text = ""): HTMLElementTagNameMap[K] {
   const e = document.createElement(name);

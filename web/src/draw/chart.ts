@@ -2,7 +2,7 @@
 // names at their ends. It is drawn by hand and not by a library: a panel has a few dozen points, and a library that draws
 // ten thousand weighs as much as the whole player.
 
-import type { Panel } from "../engine/answers";
+import type { Panel } from "../bridge/schema";
 import { Width } from "../dom/width";
 import { isDrawn, tag } from "./cells";
 import { epochClass } from "./ink";

@@ -1,6 +1,6 @@
 // Draws a crowd's members in a grid, for when there are too many for a ring with links. Each has the shape of its status.
 
-import type { Decl, NodeFrame } from "../engine/answers";
+import type { Decl, NodeFrame } from "../bridge/schema";
 import { shapeOf } from "./ink";
 import { corners, shapePath } from "./shapes";
 import { Keyed, make, moveTo, set, setText, show, size } from "./svg";

@@ -1,6 +1,6 @@
 // Draws crowds: as a stack of three shapes in the cluster diagram, and as member counts per status in the space-time diagram.
 
-import type { Decl, Shape } from "../engine/answers";
+import type { Decl, Shape } from "../bridge/schema";
 import type { RunModel } from "../engine/run";
 import { shapeOf } from "./ink";
 import type { Layer } from "./over";

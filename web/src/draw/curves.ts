@@ -1,6 +1,6 @@
 // Draws a run's metrics on the space-time diagram's time axis, with one chart per unit. A compared run's lines are dashed.
 
-import type { PanelRow } from "../engine/answers";
+import type { PanelRow } from "../bridge/schema";
 import { textWidth } from "./measure";
 import { Keyed, make, r1, set, setText, show, size } from "./svg";
 import { group, stepFor } from "./ticks";

@@ -1,6 +1,6 @@
 // A message's glyph says what it wants: requests have corners, answers are round. Those that point turn with the way.
 
-import type { Intent, Shape } from "../engine/answers";
+import type { Intent, Shape } from "../bridge/schema";
 import { epochClass } from "./ink";
 import { corners, shapePath } from "./shapes";
 import { make, r1 } from "./svg";

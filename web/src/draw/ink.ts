@@ -1,6 +1,6 @@
 // Colour says the epoch, shape says the role. Inks are classes, since figures may not carry inline styles.
 
-import type { Decl, Shape } from "../engine/answers";
+import type { Decl, Shape } from "../bridge/schema";
 
 const INKS = 6;
 

@@ -1,7 +1,7 @@
 // Where a node's words stand. The place is chosen for the longest words that the node can be given, once for a layout:
 // words that jump from side to side while a run plays can't be read.
 
-import type { Decl } from "../engine/answers";
+import type { Decl } from "../bridge/schema";
 import { Words } from "../words/drawing";
 import { textWidth } from "./measure";
 import { spotOf } from "./message";

@@ -1,7 +1,7 @@
 // A ledger: who keeps which account, what is on it, what is still open, and what all of it comes to. A cell reads
 // "alice 100", or "alice 100 (−40 if t1)" where something is undecided.
 
-import type { Cell, Panel } from "../engine/answers";
+import type { Cell, Panel } from "../bridge/schema";
 import { isDrawn, put, scroller, tag } from "./cells";
 import { Words } from "../words/drawing";
 import { number } from "../words/numbers";

@@ -1,6 +1,6 @@
 // A link and the state of its two ways. Lines are told by their form, and red only where something is cut.
 
-import type { LinkFrame } from "../engine/answers";
+import type { LinkFrame } from "../bridge/schema";
 import type { Place } from "./places";
 import { make, r1, set, show } from "./svg";
 

@@ -1,6 +1,6 @@
 // Lifelines. Weight is authority, colour the epoch, hatching doubt, dots down.
 
-import type { Decl, Shape } from "../engine/answers";
+import type { Decl, Shape } from "../bridge/schema";
 import { shapeOf, toneClass } from "./ink";
 import type { Segment, Track } from "../engine/run-items";
 import type { Sheet } from "./sheet";

@@ -1,7 +1,7 @@
 // A log: a row a node, an entry a cell, the epoch in each. Solid is committed; the bar after an entry is how far. Logs grow long
 // and little of them changes at a time: what has not changed stays as it is on the page.
 
-import type { Cell, Panel, PanelRow } from "../engine/answers";
+import type { Cell, Panel, PanelRow } from "../bridge/schema";
 import { columnOf, isDrawn, rowBefore, scroller, tag } from "./cells";
 import { epochClass } from "./ink";
 import { Words } from "../words/drawing";
@@ -29,7 +29,7 @@ const books = new WeakMap<HTMLElement, Book>();
 export function renderLog(host: HTMLElement, p: Panel, before?: Panel): void {
   if (isDrawn(host, p, before)) return;
   const book = books.get(host) ?? bind(host, p.name), { box } = book;
-  const columns = p.columns?.length ? [...p.columns] : numbers(p);
+  const columns = numbers(p);
   if (book.caption.textContent !== p.name) book.caption.textContent = p.name;
   rule(book, p.zeroBased ? columns.map((_, i) => String(i)) : columns);
   book.columns = columns;

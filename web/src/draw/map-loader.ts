@@ -1,6 +1,6 @@
 // Loads the code for regions and hash rings on demand, since few runs have them.
 
-import type { Frame } from "../engine/answers";
+import type { Frame } from "../bridge/schema";
 
 type Mapping = typeof import("./map-marks");
 

@@ -1,6 +1,6 @@
 // Layout and drawing for nodes whose positions carry meaning: in regions, or on a hash ring.
 
-import type { RegionFrame } from "../engine/answers";
+import type { RegionFrame } from "../bridge/schema";
 import { KeyRing, ringPlan } from "./key-ring";
 import type { Ground, Plan } from "./places";
 import { RegionMarks } from "./region-marks";

@@ -1,7 +1,7 @@
 // A node. From inside out: its shape with the id, the outer ring of who is in charge, the timer ring with its hand, the
 // rings of the reader's hand. Corner badges say what holds it up; a crash dots the outline.
 
-import type { NodeFrame, Shape, TimerState } from "../engine/answers";
+import type { NodeFrame, Shape, TimerState } from "../bridge/schema";
 import { BADGE_ART } from "./glyphs";
 import type { Place } from "./places";
 import { circle, corners, shapePath, timerTrack } from "./shapes";

@@ -1,6 +1,6 @@
 // Panels, as HTML. A panel has a fixed kind and rows of cells; values that the last step changed are washed.
 
-import type { Panel } from "../engine/answers";
+import type { Panel } from "../bridge/schema";
 import { renderLog } from "./log";
 import { renderQueue, renderTable } from "./table";
 import { Words } from "../words/drawing";

@@ -1,6 +1,6 @@
 // Where nodes stand. A layout is declared; a node says its tier and place where they matter. Nothing else decides.
 
-import type { Decl, NodeFrame } from "../engine/answers";
+import type { Decl, NodeFrame } from "../bridge/schema";
 import { shapeOf } from "./ink";
 import type { Box } from "./room";
 

@@ -1,8 +1,8 @@
 // The panels that few protocols have. They are loaded when one does.
 
+import type { Panel } from "../bridge/schema";
 import css from "../../styles/rare.css";
 import { LazyStyles } from "../dom/lazy-styles";
-import type { Panel } from "../engine/answers";
 import { renderChart } from "./chart";
 import { renderLedger } from "./ledger";
 import { renderKeyspace, renderWaterfall } from "./stretches";

@@ -1,6 +1,6 @@
 // Lays out regions so that their distances match their round-trip times as far as space allows. Each region's nodes go inside its box.
 
-import type { NodeFrame, RegionFrame } from "../engine/answers";
+import type { NodeFrame, RegionFrame } from "../bridge/schema";
 import { isLost } from "../words/drawing";
 import { textWidth } from "./measure";
 import { isOutside, place, radius, type Ground, type Place, type Plan } from "./places";

@@ -1,6 +1,6 @@
 // The eight shapes, as paths about their middle.
 
-import type { Shape } from "../engine/answers";
+import type { Shape } from "../bridge/schema";
 import { r1 } from "./svg";
 
 function polygon(n: number, r: number, turn: number): string {

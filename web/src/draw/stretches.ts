@@ -1,7 +1,7 @@
 // Panels of stretches: who keeps which keys, and what took how long. A cell reaches from its "at" to that of the next cell
 // of its row, the last one to the row's bar; a cell without a word is a gap.
 
-import type { Cell, Panel, PanelRow } from "../engine/answers";
+import type { Cell, Panel, PanelRow } from "../bridge/schema";
 import { isDrawn, rowBefore, tag } from "./cells";
 import { epochClass } from "./ink";
 import { textWidth } from "./measure";

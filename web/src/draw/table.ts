@@ -1,7 +1,7 @@
 // Tables and queues. Numbers stand at the right; a changed value follows its old one.
 
-import type { Cell, Panel, PanelRow } from "../engine/answers";
-import { columnOf, isDrawn, put, rowBefore, scroller, tag } from "./cells";
+import type { Panel, PanelRow } from "../bridge/schema";
+import { isDrawn, put, rowBefore, scroller, tag } from "./cells";
 import { epochClass } from "./ink";
 import { Words } from "../words/drawing";
 
@@ -10,12 +10,11 @@ const NUMBER = /^[−+-]?[\d,]+(\.\d+)?%?$/;
 export function renderTable(host: HTMLElement, p: Panel, before?: Panel): void {
   if (isDrawn(host, p, before)) return;
   const table = tag("table", "ql-t"), width = Math.max(0, ...p.rows.map((r) => r.cells.length));
-  const columns = p.columns ?? [], right = numeric(p, width);
+  const right = numeric(p, width);
   table.append(tag("caption", "ql-vh", p.name));
   const named = p.rows.some((r) => r.name !== "");
-  if (columns.length) table.append(header(columns, right, named));
   const body = tag("tbody");
-  for (const row of p.rows) body.append(drawRow(row, columns, rowBefore(before, row), before !== undefined, right, named));
+  for (const row of p.rows) body.append(drawRow(row, rowBefore(before, row), before !== undefined, right, named));
   table.append(body);
   const box = host.querySelector<HTMLElement>(":scope > .ql-scroll") ?? scroller(p.name);
   box.replaceChildren(table);
@@ -49,26 +48,13 @@ export function renderQueue(host: HTMLElement, p: Panel, before?: Panel): void {
 
 /** Columns whose every value is a number. */
 function numeric(p: Panel, width: number): boolean[] {
-  const columns = p.columns ?? [];
-  return Array.from({ length: Math.max(width, columns.length) }, (_, i) => {
-    const values = p.rows.flatMap((r) => r.cells.filter((c, k) => columnOf(c, k, columns) === i).map((c) => c.text));
+  return Array.from({ length: width }, (_, i) => {
+    const values = p.rows.flatMap((r) => r.cells[i]?.text ?? []);
     return values.length > 0 && values.every((v) => NUMBER.test(v) || v === "" || v === "–");
   });
 }
 
-function header(columns: readonly string[], right: readonly boolean[], named: boolean): HTMLTableSectionElement {
-  const head = tag("thead"), tr = tag("tr");
-  if (named) tr.append(tag("td"));
-  columns.forEach((c, i) => {
-    const th = tag("th", right[i] ? "r" : "", c);
-    th.scope = "col";
-    tr.append(th);
-  });
-  head.append(tr);
-  return head;
-}
-
-function drawRow(row: PanelRow, columns: readonly string[], was: PanelRow | undefined, compared: boolean, right: readonly boolean[], named: boolean): HTMLTableRowElement {
+function drawRow(row: PanelRow, was: PanelRow | undefined, compared: boolean, right: readonly boolean[], named: boolean): HTMLTableRowElement {
   const tr = tag("tr");
   if (named) {
     const th = tag("th", "", row.name);
@@ -81,12 +67,10 @@ function drawRow(row: PanelRow, columns: readonly string[], was: PanelRow | unde
     tr.append(td);
     return tr;
   }
-  const places: (Cell | undefined)[] = right.map(() => undefined);
-  row.cells.forEach((c, i) => { places[columnOf(c, i, columns)] = c; });
-  const old = new Map(was?.cells.map((c, i) => [columnOf(c, i, columns), c]));
-  places.forEach((cell, i) => {
+  right.forEach((_, i) => {
+    const cell = row.cells[i];
     const td = tag("td", `${cell?.mark ?? ""}${right[i] ? " r" : ""}`.trim());
-    if (cell) put(td, cell.text, was ? old.get(i)?.text ?? "" : compared ? "" : undefined);
+    if (cell) put(td, cell.text, was ? was.cells[i]?.text ?? "" : compared ? "" : undefined);
     tr.append(td);
   });
   return tr;

@@ -1,6 +1,6 @@
 // The words beside a node: its role's word, its epoch with any tally, and its micro log.
 
-import type { Cell, Decl, NodeFrame, Shape } from "../engine/answers";
+import type { Cell, Decl, NodeFrame, Shape } from "../bridge/schema";
 import { epochClass, labelOf } from "./ink";
 import { boxOf, CELL_LINE, ROLE_LINE, type LabelSpot } from "./labels";
 import { textWidth } from "./measure";

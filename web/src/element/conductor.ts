@@ -1,12 +1,12 @@
 // The API through which a lesson's script controls a figure: seek, play up to an event, swap the scenario, and hide parts of the run.
 
+import type { Judgement, RunEvent } from "../bridge/schema";
 import { Refused } from "../engine/failures";
 import type { Figure } from "../figure/figure";
 import { named } from "../engine/names";
 import type { Player } from "../playback/player";
 import { eventAt, parseMoment, type Moment } from "../engine/time";
 import type { View } from "../view/view";
-import type { Judgement, RunEvent } from "../engine/answers";
 import { judge } from "../engine/check-attempt";
 import type { OnSeeds, Watching } from "../engine/hidden-seeds";
 

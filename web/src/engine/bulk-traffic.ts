@@ -1,6 +1,6 @@
 // A run's bulk traffic: totals per interval, and individual events fetched when the reader zooms in.
 
-import type { RunEvent } from "./answers";
+import type { RunEvent } from "../bridge/schema";
 import type { RunModel } from "./run";
 import type { Session } from "./session";
 
@@ -148,7 +148,7 @@ export class IndividualEvents {
     this.#fetching = true;
     const { run } = session, before = run.event(after + 1);
     try {
-      const { events } = await session.engine.ask<{ events: RunEvent[] }>(session.module, `past ${session.id} ${after} events=${last - after}\n`);
+      const { events } = await session.engine.ask(session.module, `past ${session.id} ${after} events=${last - after}\n`);
       // An action may have changed the run in the meantime. If so, the next render asks again.
       if (run === session.run && run.event(after + 1) === before && run.count >= after + events.length) this.#insert(run, after, events);
     } finally {

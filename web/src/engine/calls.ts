@@ -1,6 +1,6 @@
 // The client operations up to an event, each with the interval in which it can have taken effect.
 
-import type { OpTurn } from "./answers";
+import type { OpTurn } from "../bridge/schema";
 import type { RunModel } from "./run";
 
 export interface Call {

@@ -1,6 +1,6 @@
 // The history of client operations, built from a run's events.
 
-import type { RunEvent } from "./answers";
+import type { RunEvent } from "../bridge/schema";
 
 interface Operation {
   readonly op: number;

@@ -1,9 +1,10 @@
 // The page's client for the engine worker. Each request returns a promise. Responses arrive in request order, so a session can apply them
 // as they come.
 
+import type { Refusal } from "../bridge/schema";
+import type { EngineRequest, EngineResponse, ModuleName } from "../bridge/ask";
 import { abroad } from "../dom/site";
 import { Words } from "../words/player";
-import type { ModuleName, Refusal } from "./answers";
 import type { Coming } from "./download";
 import { Barred, Dead, Refused, Unreachable } from "./failures";
 import type { Broken, FromWorker, ToWorker } from "./messages";
@@ -48,15 +49,15 @@ export class Engine {
     return abroad || (typeof WebAssembly === "object" && typeof Worker === "function");
   }
 
-  /** Sends a request and returns the parsed response. T is the type that wasm/bridge defines for the request's verb. */
-  ask<T>(module: ModuleName, request: string): Promise<T> {
+  /** Sends a request and returns the parsed response. */
+  ask<R extends EngineRequest>(module: ModuleName, request: R): Promise<EngineResponse<R>> {
     if (module === "config" && !this.#isAside) {
       (this.#aside ??= new Engine()).#isAside = true;
       return this.#aside.ask(module, request);
     }
     const id = ++this.#lastId;
     const bytes = encoder.encode(request);
-    return new Promise<T>((resolve, reject) => {
+    return new Promise((resolve, reject) => {
       this.#pending.set(id, { module, resolve: resolve as (answer: unknown) => void, reject });
       // The worker of another build needs that build's module.
       const preload = this.#workerUrl === __WORKER_URL__ ? takePreload(module) : undefined;

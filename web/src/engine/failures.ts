@@ -1,6 +1,6 @@
 // The ways in which an engine request can fail.
 
-import type { Refusal } from "./answers";
+import type { Refusal } from "../bridge/schema";
 
 /** The engine rejected the request. The message says what it expected. */
 export class Refused extends Error {

@@ -1,6 +1,6 @@
 // Checks an attempt at a challenge on hidden seeds, spread over the worker pool.
 
-import type { Verdict } from "./answers";
+import type { AttemptVerdict, SeedBatch } from "../bridge/schema";
 
 /** A progress callback and a cancellation signal. */
 export interface Watching {
@@ -9,7 +9,7 @@ export interface Watching {
 }
 
 /** The verdict across all seeds. On failure it includes the failing run as a scenario. */
-export interface OnSeeds extends Verdict {
+export interface OnSeeds extends AttemptVerdict {
   /** The attempt, as `at T ACTION` lines. */
   readonly actions?: string | undefined;
   readonly passed?: number;
@@ -17,26 +17,19 @@ export interface OnSeeds extends Verdict {
   readonly scenario?: string | undefined;
 }
 
-interface Batch {
-  readonly passed: number;
-  readonly seed?: number;
-  readonly verdict?: Verdict;
-  readonly scenario?: string;
-}
-
 /** The target duration of one worker request, in ms. */
 const batchMs = 200;
 
 /** own: the verdict on the scenario's own seed. of: the number of seeds. tried: the request body that describes the attempt. */
-export async function checkHiddenSeeds(own: Verdict, of: number, tried: string, { progress, signal }: Watching): Promise<OnSeeds> {
+export async function checkHiddenSeeds(own: AttemptVerdict, of: number, tried: string, { progress, signal }: Watching): Promise<OnSeeds> {
   const { pool } = (await import(__POOL_URL__)) as typeof import("./pool");
   let next = 1, size = 1, passed = 0;
-  const failures: Batch[] = [];
+  const failures: SeedBatch[] = [];
   const work = async (): Promise<void> => {
     while (next <= of && !failures.length) {
       const first = next, last = Math.min(of, first + size - 1), began = performance.now();
       next = last + 1;
-      const batch = await pool.ask<Batch>(`seeds ${first} ${last}\n${tried}`, signal);
+      const batch = await pool.ask(`seeds ${first} ${last}\n${tried}`, signal);
       passed += batch.passed;
       if (batch.verdict) failures.push(batch);
       size = Math.max(1, Math.min(2 * size, Math.round((batchMs * (last - first + 1)) / (performance.now() - began))));

@@ -1,14 +1,14 @@
 // A message's path from sender to receiver: its position at any moment, and its outcome.
 
+import type { MessageChange, Send } from "../bridge/schema";
 import type { Arrow, Fate, FlyingState } from "./run-items";
-import type { MessageTurn, Send } from "./answers";
 import { span } from "./time";
 
 /** Something that happened to a message after it was sent. */
 export interface Turn {
   event: number;
   t: number;
-  what: MessageTurn | "received" | "lost";
+  what: MessageChange["what"] | "received" | "lost";
   /** Its new arrival time, if it has one. */
   lands: number | undefined;
 }
@@ -145,7 +145,7 @@ export class Message {
   arrow(): Arrow {
     const { m, to, kind, arg, intent, epoch = 0, leaves } = this.send;
     const a: Arrow = { m, from: this.from, to, leaves, lands: leaves + this.flight, fate: "flying", kind, arg, intent, epoch, sent: this.sent };
-    const fates: Record<NonNullable<Send["fate"]>, Fate> = { held: "held", lost: "lost", cut: "cut", nobody: "lost", crashed: "crashed" };
+    const fates: Record<NonNullable<Send["fate"]>, Fate> = { held: "held", lost: "lost", cut: "cut", nobody: "lost" };
     if (this.send.fate) a.fate = fates[this.send.fate];
     if (this.send.fate === "held") a.hold = { from: leaves, to: Infinity };
     let lost = this.doomed;

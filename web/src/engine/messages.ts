@@ -1,6 +1,6 @@
 // The messages exchanged between a page, its worker, and the iframe that hosts the worker on other sites.
 
-import type { ModuleName } from "./answers";
+import type { ModuleName } from "../bridge/ask";
 import type { Coming } from "./download";
 
 export interface ToWorker {

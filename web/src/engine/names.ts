@@ -1,6 +1,6 @@
 // What sentences call a node: its ID, or the name that its card gives it.
 
-import type { Frame, Panel } from "./answers";
+import type { Frame, Panel } from "../bridge/schema";
 
 /** The IDs of a frame's nodes, with the names of those that have one. verbatim: texts are the user's, and are never rewritten. */
 export type Nodes = ReadonlySet<string> & { readonly names?: Frame["names"]; readonly verbatim?: boolean };
@@ -28,5 +28,5 @@ export function namedPanel(panel: Panel, nodes: Nodes): Panel {
   if (!nodes.names) return panel;
   const rename = (text: string): string => named(text, nodes);
   const rows = panel.rows.map((r) => ({ ...r, name: rename(r.name), cells: r.cells.map((c) => ({ ...c, text: c.text && rename(c.text) })) }));
-  return { ...panel, rows, ...(panel.columns && { columns: panel.columns.map(rename) }) };
+  return { ...panel, rows };
 }

@@ -1,6 +1,8 @@
 // The pool of workers that run simulations in bulk. It is loaded on demand, and all scripts on a page share it. It leaves one core for the
 // page, and terminates idle workers because WebAssembly memory never shrinks.
 
+import type { Failure } from "../bridge/schema";
+import type { Ask, PoolRequests, RequestIn, ResponseIn } from "../bridge/ask";
 import type { Coming } from "./download";
 import { Hung, Refused } from "./failures";
 import { scripted, systemModuleOf, systemRaft } from "./program";
@@ -23,7 +25,7 @@ interface Job {
 
 /** A worker reserved for one caller. It keeps its state between requests, and serves them in order. */
 export interface ReservedWorker {
-  ask<T>(request: string): Promise<T>;
+  readonly ask: Ask<PoolRequests>;
   /** Terminates the worker. Pending requests are rejected. */
   end(): void;
 }
@@ -46,8 +48,8 @@ class Pool {
   constructor(private readonly kind: PoolKind) {}
 
   /** Queues a request. Aborting one that is in progress terminates its worker, which is replaced on demand. */
-  ask<T>(request: string, signal?: AbortSignal): Promise<T> {
-    return new Promise<T>((resolve, reject) => {
+  ask<R extends RequestIn<PoolRequests>>(request: R, signal?: AbortSignal): Promise<ResponseIn<PoolRequests, R>> {
+    return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
       const job: Job = { request, resolve: resolve as (answer: unknown) => void, reject };
       signal?.addEventListener("abort", () => this.#cancel(job, signal.reason));
@@ -131,7 +133,7 @@ class Pool {
       job?.reject(new Error(data.failed));
     } else {
       this.#workers.set(worker, undefined);
-      const answer = JSON.parse(data.answer) as { error?: { line: number; text: string } };
+      const answer = JSON.parse(data.answer) as Partial<Failure>;
       if (answer.error) job?.reject(new Refused(answer.error));
       else job?.resolve(answer);
     }

@@ -1,6 +1,6 @@
 // Finds when a run comes to rest after a statement.
 
-import type { Decl } from "./answers";
+import type { Decl } from "../bridge/schema";
 import type { Session } from "./session";
 
 /** A run that never rests is followed for at most this many horizons. */

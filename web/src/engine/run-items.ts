@@ -1,6 +1,6 @@
 // What the model of a run derives from its events: messages, operations, marks and stretches of time.
 
-import type { Intent } from "./answers";
+import type { Intent } from "../bridge/schema";
 
 export type FlyingState = "flying" | "held" | "dropped" | "lost" | "delayed" | "waiting" | "duplicated";
 

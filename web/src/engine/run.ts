@@ -1,11 +1,11 @@
 // The page's model of a run: the events of the current branch, and queries over them that don't need the engine. Events are only appended,
 // or truncated when an action changes the future.
 
+import type { NodeState, RunEvent } from "../bridge/schema";
 import { Spans } from "./spans";
 import { History } from "./client-history";
 import type { Arrow, Flying, Mark, Operation, Reign, Segment, SpanBar, Track } from "./run-items";
 import { Message, type Turn } from "./message-path";
-import type { MessageTurn, NodeState, RunEvent } from "./answers";
 
 /** A node's state from one event on. */
 interface Change {
@@ -193,7 +193,7 @@ export class RunModel {
     return e.k === "action" && whole?.k === "action" && whole.t === e.t;
   }
 
-  #addTurn(m: string, event: number, t: number, what: Turn["what"] | MessageTurn, lands: number | undefined): void {
+  #addTurn(m: string, event: number, t: number, what: Turn["what"], lands: number | undefined): void {
     this.#byId.get(m)?.turns.push({ event, t, what, lands });
   }
 

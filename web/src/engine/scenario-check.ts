@@ -1,9 +1,8 @@
 // Checks a scenario before it is loaded into a figure.
 
+import type { Asks, ModuleName } from "../bridge/ask";
 import { Refused } from "./failures";
 import { cutProgram, isRecording, own, recorded, scripted, systemModuleOf, systemRaft } from "./program";
-import type { Asks } from "./session";
-import type { ModuleName } from "./answers";
 import * as Say from "../words/player";
 
 /** The module with all protocols that belong to no family. */
@@ -43,7 +42,7 @@ async function declares(engine: Asks, module: ModuleName, protocol: string): Pro
 /** Parses a scenario and returns its error, if any. */
 export async function check(engine: Asks, text: string, first: ModuleName | undefined): Promise<Refused | undefined> {
   try {
-    await engine.ask<unknown>(await moduleOf(engine, text, first), `check\n${text}`);
+    await engine.ask(await moduleOf(engine, text, first), `check\n${text}`);
     return undefined;
   } catch (e) {
     if (e instanceof Refused) return e;

@@ -1,9 +1,9 @@
 // Narration for events: the engine's notes, or a generic description if it has none.
 
+import type { RunEvent } from "../bridge/schema";
 import { h } from "../dom/dom";
 import { named, type Nodes } from "./names";
 import type { RunModel } from "./run";
-import type { RunEvent } from "./answers";
 import { hms, time } from "../words/numbers";
 import { deed, plain } from "../words/sentences";
 

@@ -1,10 +1,11 @@
 // A figure's session with the engine. It opens a scenario, computes ahead in short slices, applies the user's actions, and keeps the
 // resulting run.
 
+import type { BranchInfo, Costs, Decl, Expectation, Frame, Opening, Run, SightsResponse } from "../bridge/schema";
+import { withBody, type Asks, type EngineRequest, type EngineResponse, type ModuleName } from "../bridge/ask";
 import type { Reign } from "./run-items";
 import { scenarioOf } from "./program";
 import { RunModel } from "./run";
-import type { BranchInfo, Costs, Decl, Expectation, Frame, ModuleName, Run, Sight } from "./answers";
 import { Words } from "../words/player";
 
 /** A summary of another branch from when it was last shown. */
@@ -13,12 +14,7 @@ export interface Remembered {
   now: number;
 }
 
-/** Sends requests to an engine and returns the parsed responses. */
-export interface Asks {
-  /** The engine's build, if it differs from the page's. */
-  readonly build?: string;
-  ask<T>(module: ModuleName, request: string): Promise<T>;
-}
+type RunRequest = `${"open" | "join" | "attempt" | "more" | "extend" | "until" | "branch" | "switch" | "prune" | "challenge"} ${string}`;
 
 /** The target duration of one slice of computation, which bounds how long other requests wait. */
 const sliceMs = 40;
@@ -93,7 +89,7 @@ export class Session {
   }
 
   /** Starts a run with the given request. Returns the event to show. */
-  protected async begin(request: string, body = ""): Promise<number> {
+  protected async begin(request: RunRequest, body = ""): Promise<number> {
     const run = await this.#timed(request, body);
     if (!run.decl) throw new Error(Words.noDeclaration);
     this.decl = run.decl;
@@ -155,7 +151,7 @@ export class Session {
   }
 
   async #computeSlice(t: number): Promise<void> {
-    const verb = this.more ? `more ${this.id}` : `extend ${this.id} ${Math.ceil(t)}`;
+    const verb: RunRequest = this.more ? `more ${this.id}` : `extend ${this.id} ${Math.ceil(t)}`;
     const run = await this.#timed(verb);
     // With bulk traffic, a response repeats the unfinished interval. Slices shorter than that would spend their time on the repeat.
     if (this.decl.masses) this.slice = Math.min(Math.max(this.slice, this.run.count - run.keep), maxSlice);
@@ -164,9 +160,9 @@ export class Session {
 
   // Sends a request and adapts the slice size to the engine's speed. It uses the engine's own timing where available: counting time spent
   // behind rendering or other requests would shrink the slices until the run crawls.
-  async #timed(request: string, body?: string): Promise<Run> {
+  async #timed(request: RunRequest, body?: string): Promise<Run> {
     const start = performance.now();
-    const run = await this.ask<Run>(`${request} events=${this.slice}${this.late}`, body);
+    const run = await this.ask(`${request} events=${this.slice}${this.late}`, body);
     const took = run.took ?? performance.now() - start;
     if (run.count - this.#count >= this.slice / 2 && took > 0) {
       const fit = this.slice * (sliceMs / took);
@@ -188,7 +184,8 @@ export class Session {
   async act(k: number, t: number, action: string | number): Promise<number> {
     const place = `${this.id} ${k} ${Math.floor(t)}`;
     this.#target = 0;
-    const run = await (typeof action === "number" ? this.ask<Run>(`incident ${place} ${action}`) : this.ask<Run>(`act ${place}`, action));
+    // Only a mirror answers incident with a place, and it does not act.
+    const run = typeof action === "number" ? ((await this.ask(`incident ${place} ${action}`)) as Run) : await this.ask(`act ${place}`, action);
     const at = this.#apply(run);
     this.rewound = run.rewound;
     this.wanted = Math.max(this.run.timeOf(at), this.deadline ?? 0);
@@ -221,7 +218,7 @@ export class Session {
   }
 
   async rename(name: string): Promise<void> {
-    this.fold(await this.ask<Run>(`name ${this.id} ${name}`));
+    this.fold(await this.ask(`name ${this.id} ${name}`));
   }
 
   prune(name: string): Promise<number> {
@@ -230,9 +227,9 @@ export class Session {
   }
 
   /** The scenario and moment for a room that continues from event k, at time t. plays: the scenario includes what is still to come. */
-  async opening(k: number, t: number, plays = false): Promise<{ scenario: string; at: number[] }> {
+  async opening(k: number, t: number, plays = false): Promise<Opening> {
     if (plays) await this.reachScriptEnd();
-    const { scenario, at } = await this.ask<{ scenario: string; at: number[] }>(`opening ${this.id} ${k} ${Math.floor(t)}${plays ? " plays" : ""}`);
+    const { scenario, at } = await this.ask(`opening ${this.id} ${k} ${Math.floor(t)}${plays ? " plays" : ""}`);
     // An unchanged scenario keeps its author's comments and layout, unless it has recorded output, which can be large.
     const asWritten = plays && this.text === this.#printed && this.branches.length === 1 && !/^----\s*$/m.test(scenarioOf(this.opened));
     return { scenario: asWritten ? this.opened : scenario, at };
@@ -249,13 +246,13 @@ export class Session {
   }
 
   /** Which nodes can distinguish the current branch from another at time t, and one node's inputs in both. */
-  sights(t: number, other: string, node: string): Promise<{ nodes: Sight[]; more: boolean }> {
+  sights(t: number, other: string, node: string): Promise<SightsResponse> {
     return this.ask(`sights ${this.id} ${Math.floor(t)} ${this.branch} ${other} ${node}`);
   }
 
   /** The run's costs up to event k, at time t. */
   async costs(k: number, t: number): Promise<Costs> {
-    return (await this.ask<{ costs: Costs }>(`costs ${this.id} ${k} ${Math.floor(t)}`)).costs;
+    return (await this.ask(`costs ${this.id} ${k} ${Math.floor(t)}`)).costs;
   }
 
   /** The frame after event k, if it is cached. */
@@ -266,7 +263,7 @@ export class Session {
   async frame(k: number): Promise<Frame> {
     const known = this.#frames.get(k);
     if (known && !known.judging) return known;
-    const { frame } = await this.ask<{ frame: Frame }>(`frame ${this.id} ${k}`);
+    const { frame } = await this.ask(`frame ${this.id} ${k}`);
     this.#frames.set(frame.event, frame);
     for (const old of this.#frames.keys()) {
       if (this.#frames.size <= maxCachedFrames) break;
@@ -282,9 +279,9 @@ export class Session {
     void this.ask(`close ${this.id}`).catch(() => undefined);
   }
 
-  async #switchRun(request: string, body = ""): Promise<number> {
+  async #switchRun(request: RunRequest, body = ""): Promise<number> {
     this.#target = 0;
-    const run = await this.ask<Run>(request, body);
+    const run = await this.ask(request, body);
     if (run.branch !== this.branch) {
       this.remembered.set(this.branch, { reigns: this.run.reigns(this.charge), now: this.now });
       this.remembered.delete(run.branch);
@@ -304,8 +301,8 @@ export class Session {
     return new Set(this.decl.statuses.filter((s) => s.shape === "double").map((s) => s.name));
   }
 
-  ask<T>(request: string, body = ""): Promise<T> {
-    return this.engine.ask<T>(this.module, `${request}\n${body}`);
+  ask<R extends EngineRequest>(request: R, body = ""): Promise<EngineResponse<R>> {
+    return this.engine.ask(this.module, withBody(request, body));
   }
 
   /** Records that the run has changed after its first keep events, and drops the cached frames of later ones. */

@@ -1,6 +1,6 @@
 // A protocol's settings as the "Run again" form offers them, under their scenario names and the real system's.
 
-import type { Decl, Field } from "./answers";
+import type { Decl, Field } from "../bridge/schema";
 import { clusterLineOf } from "./program";
 import { words } from "../syntax/scenario-lines";
 import * as Say from "../words/hands";

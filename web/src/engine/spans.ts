@@ -1,7 +1,7 @@
 // Builds spans from a run's events. A span is a period during which a node believes something about itself, such as holding a lease.
 
+import type { RunEvent } from "../bridge/schema";
 import type { SpanBar } from "./run-items";
-import type { RunEvent } from "./answers";
 
 interface SpanChange {
   event: number;

@@ -1,15 +1,16 @@
 // What the panel shows of an exercise. A built-in one comes from the module. A teacher's is in the page, in a template that
 // server/pages/design.templ renders, and the module supplies only its targets.
 
+import type { ExerciseTarget } from "../bridge/schema";
 import { h } from "../dom/dom";
-import { describe, type Target } from "../grading/exercise";
+import { describe } from "../grading/exercise";
 import { prose } from "./results";
 
 export interface Content {
   readonly title: string;
   /** "" for a built-in exercise. */
   readonly spec: string;
-  readonly targets: readonly Target[];
+  readonly targets: readonly ExerciseTarget[];
   readonly brief: readonly HTMLElement[];
   readonly hints: readonly HTMLElement[];
   readonly discussion: readonly HTMLElement[];

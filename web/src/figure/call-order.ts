@@ -2,12 +2,12 @@
 // checks whether that order explains every result. It appears under the space-time diagram, on the same time axis, or alone for the whole
 // run.
 
+import type { Frame, Linearization } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import { Width } from "../dom/width";
 import { CallsView } from "../draw/calls";
 import { icon } from "../draw/index";
-import type { Frame } from "../engine/answers";
 import { callsBy, type Call } from "../engine/calls";
 import { ended, prose } from "../engine/sentences";
 import type { Session } from "../engine/session";
@@ -20,21 +20,6 @@ import type { Part, View } from "../view/view";
 import css from "../../styles/calls.css";
 
 const styles = new LazyStyles(css);
-
-/** The model's verdict on an order: the first operation whose result it doesn't explain, and the result it expected. */
-interface OrderCheck {
-  readonly op?: number;
-  readonly would?: string;
-}
-
-/** The linearizability checker's result: a valid order, or the operations that no order explains. */
-interface CheckerResult {
-  readonly judging?: boolean;
-  readonly verdict: "linearizable" | "not linearizable" | "unknown";
-  readonly says?: string;
-  readonly op?: number;
-  readonly ops: readonly number[];
-}
 
 /** The maximum number of operations shown at once. */
 const maxCalls = 24;
@@ -141,7 +126,7 @@ export class CallOrder implements Part {
     this.#busy = true;
     const { version } = session.run;
     try {
-      const { follow } = await session.engine.ask<{ follow: OrderCheck }>(session.module, `follow ${session.id} ${k} ${order.map((p) => p.call.op).join(" ")}\n`);
+      const { follow } = await session.engine.ask(session.module, `follow ${session.id} ${k} ${order.map((p) => p.call.op).join(" ")}\n`);
       const call = calls.find((c) => c.op === follow.op);
       if (call) this.#setStatus(Say.wrong(call.client, call.says, call.answer ?? "", follow.would), [call.op]);
       else this.#setStatus(Say.explained(answers), [], true);
@@ -160,12 +145,12 @@ export class CallOrder implements Part {
     const { session, k } = view, calls = this.#calls, of = (op: number): Call | undefined => calls.find((c) => c.op === op);
     this.#busy = true;
     try {
-      let found: CheckerResult;
+      let found: Linearization;
       do {
-        ({ order: found } = await session.engine.ask<{ order: CheckerResult }>(session.module, `order ${session.id} ${k}\n`));
+        ({ order: found } = await session.engine.ask(session.module, `order ${session.id} ${k}\n`));
         if (found.judging) this.#setStatus(Words.judging);
       } while (found.judging);
-      const ops = found.ops.flatMap((op) => of(op) ?? []), why = ops.length ? ops : [of(found.op ?? 0)].filter((c) => c !== undefined);
+      const ops = (found.ops ?? []).flatMap((op) => of(op) ?? []), why = ops.length ? ops : [of(found.op ?? 0)].filter((c) => c !== undefined);
       if (found.verdict === "linearizable") {
         this.#pins.arrange(ops, view.t);
         this.#checkedKey = "";

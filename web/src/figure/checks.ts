@@ -1,10 +1,10 @@
 // The checks panel: invariants and the scenario's expectations, each with its status and the values behind it.
 
+import type { Harm, Invariant } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import { prose } from "../engine/sentences";
 import { moment } from "../engine/time";
-import type { Harm, Invariant } from "../engine/answers";
 import type { Hands, Part, View } from "../view/view";
 import { Words } from "../words/player";
 import * as Say from "../words/player";

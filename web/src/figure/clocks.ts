@@ -1,20 +1,14 @@
 // Logical clocks on the events of a space-time diagram, and the happened-before relation between two selected events.
 
+import type { RunEvent } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
 import { ClockMarks } from "../draw/clock-marks";
 import { icon } from "../draw/index";
 import type { SpaceTimeData } from "../view/scene";
-import type { RunEvent } from "../engine/answers";
 import { moment } from "../engine/time";
 import type { View } from "../view/view";
 import * as Say from "../words/clocks";
 import { Words } from "../words/clocks";
-
-/** The engine's response to a clocks request. */
-interface ClocksResponse {
-  readonly nodes: readonly string[];
-  readonly clocks: readonly { readonly k: number; readonly lamport: number; readonly vector: readonly number[] }[];
-}
 
 /** Two selected events, the earlier one first, and the causal chain between them. The chain is empty if they are concurrent. */
 interface Pair {
@@ -85,7 +79,7 @@ export class Clocks {
     this.#fetching = true;
     const events = run.events.slice(k - 1, Math.min(last, k - 1 + maxEvents));
     try {
-      const { nodes, clocks } = await session.engine.ask<ClocksResponse>(session.module, `clocks ${session.id} ${k - 1} ${k - 1 + events.length}\n`);
+      const { nodes, clocks } = await session.engine.ask(session.module, `clocks ${session.id} ${k - 1} ${k - 1 + events.length}\n`);
       for (const e of events) if (e) this.#timestamps.set(e, "");
       const rows = this.#rows(nodes), indexes = rows.map((id) => nodes.indexOf(id));
       this.#vectorLegend = Say.numbersOf(rows);
@@ -113,7 +107,7 @@ export class Clocks {
     this.#pair = this.#pairHighlight = undefined;
     if (previous === undefined || current === undefined || !this.#clockAt(previous) || !this.#clockAt(current)) return;
     const a = Math.min(previous, current), b = Math.max(previous, current);
-    const { way } = await session.engine.ask<{ way?: number[] }>(session.module, `way ${session.id} ${a} ${b}\n`).catch(() => ({ way: undefined }));
+    const { way } = await session.engine.ask(session.module, `way ${session.id} ${a} ${b}\n`).catch(() => ({ way: undefined }));
     if (this.#highlighted !== current || !way) return;
     this.#pair = { a, b, way };
     this.#pairHighlight = { chosen: b, causes: new Set([a, ...way]), consequences: new Set() };

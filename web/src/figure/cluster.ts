@@ -1,6 +1,7 @@
 // The cluster diagram, with a single tab stop from which the keyboard moves through nodes, messages and links. Screen readers get the same
 // items as a list; the SVG is hidden from them.
 
+import type { NodeFrame } from "../bridge/schema";
 import { fill, h, newId, setAttr, setText } from "../dom/dom";
 import { placeInWindow, placeOn } from "../dom/coordinates";
 import type { Ref } from "../view/scene";
@@ -15,7 +16,6 @@ import { span } from "../engine/time";
 import { hasFlag, nodeFrame, sameRef, type Hands, type Part, type View } from "../view/view";
 import { Width } from "../dom/width";
 import type { Surface } from "./surface";
-import type { NodeFrame } from "../engine/answers";
 import { Words } from "../words/player";
 import * as Say from "../words/player";
 

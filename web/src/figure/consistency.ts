@@ -1,9 +1,9 @@
 // The consistency models that the run meets so far, from the strongest to the weakest, with a witness for each violation.
 
+import type { Frame, ModelReport } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import { icon } from "../draw/index";
-import type { Frame } from "../engine/answers";
 import { ended, prose } from "../engine/sentences";
 import type { Session } from "../engine/session";
 import { moment } from "../engine/time";
@@ -14,17 +14,6 @@ import css from "../../styles/consistency.css";
 
 const styles = new LazyStyles(css);
 const convergence = "reads-converged";
-
-/** The engine's report on one model. */
-interface Report {
-  readonly name: string;
-  readonly outcome: "holds" | "violated" | "not checked";
-  readonly says?: string;
-  /** The violation follows from that of a weaker model, which has the witness. */
-  readonly implied: boolean;
-  readonly strongest: boolean;
-  readonly witness: readonly { readonly client: string; readonly call: string; readonly answer?: string; readonly event: number }[];
-}
 
 export class ConsistencyModels implements Part {
   readonly element: HTMLElement;
@@ -77,8 +66,8 @@ export class ConsistencyModels implements Part {
     if (this.#busy || (run === this.#run && k === this.#k)) return;
     [this.#busy, this.#run, this.#k] = [true, run, k];
     try {
-      let reports: readonly Report[] | undefined;
-      while (!reports) ({ models: reports } = await session.engine.ask<{ models?: Report[] }>(session.module, `consistency ${session.id} ${k}\n`));
+      let reports: readonly ModelReport[] | undefined;
+      while (!reports) ({ models: reports } = await session.engine.ask(session.module, `consistency ${session.id} ${k}\n`));
       this.#render(reports);
     } catch {
       // If an action changed the run in the meantime, the update below checks again.
@@ -91,7 +80,7 @@ export class ConsistencyModels implements Part {
     if (this.#view) this.update(this.#view);
   }
 
-  #render(reports: readonly Report[]): void {
+  #render(reports: readonly ModelReport[]): void {
     const json = JSON.stringify(reports);
     if (json === this.#shown) return;
     this.#shown = json;
@@ -102,7 +91,7 @@ export class ConsistencyModels implements Part {
   }
 
   /** The reason for a verdict, with the operations that show it. */
-  #finding(report: Report): HTMLElement {
+  #finding(report: ModelReport): HTMLElement {
     const { name, says, witness } = report;
     const finding = h("div", { class: "finding small", "data-finding": name, "data-outcome": verdict(report) === Words.notYet ? "not-yet" : report.outcome },
       h("p", {}, h("b", {}, `${models[name]?.[0] ?? name}: `, h("span", { class: "outcome" }, verdict(report)), ". "),
@@ -123,12 +112,12 @@ export class ConsistencyModels implements Part {
 }
 
 /** No finite history refutes eventual consistency, so reads that differ have only "not yet" converged. */
-function verdict({ name, outcome }: Report): string {
+function verdict({ name, outcome }: ModelReport): string {
   if (outcome === "violated") return name === convergence ? Words.notYet : Words.violated;
   return outcome === "holds" ? Words.holds : Words.notChecked;
 }
 
-function cell(report: Report): HTMLElement {
+function cell(report: ModelReport): HTMLElement {
   const [label, requires] = models[report.name] ?? [report.name, ""];
   const item = h("li", { "data-model": report.name, "data-outcome": report.outcome },
     h("b", {}, label), h("span", { class: "outcome small" }, report.strongest ? h("b", {}, Words.strongest) : verdict(report)),

@@ -1,10 +1,10 @@
 // The grid under the cluster diagram that shows a large expanded crowd. Each member can be selected and acted on.
 
+import type { NodeFrame } from "../bridge/schema";
 import { h, newId, setAttr, setText } from "../dom/dom";
 import { placeInWindow, placeOn } from "../dom/coordinates";
 import { Width } from "../dom/width";
 import { CrowdGridView } from "../draw/crowd-grid";
-import type { NodeFrame } from "../engine/answers";
 import { nodeText } from "./cluster";
 import type { Hands, View } from "../view/view";
 

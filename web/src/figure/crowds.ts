@@ -1,10 +1,10 @@
 // Crowds: roles with many nodes. A crowd is drawn as a single node with a count per status until the reader expands it. If it is too large
 // for the diagram, it stays collapsed there and its members appear in a grid below.
 
+import type { NodeFrame, RoleDecl, RunEvent } from "../bridge/schema";
 import { h, setText } from "../dom/dom";
 import { labelOf } from "../draw/index";
 import type { Flying } from "../engine/run-items";
-import type { NodeFrame, RoleDecl, RunEvent } from "../engine/answers";
 import type { Message } from "../engine/message-path";
 import { RunModel } from "../engine/run";
 import * as Say from "../words/bulk-traffic";

@@ -1,11 +1,11 @@
 // Metrics charts under the space-time diagram, on the same time axis. The engine computes them from client responses, and they are
 // refetched as the run grows.
 
+import type { Panel, PanelRow } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import { CurvesView } from "../draw/curves";
 import { wellOf } from "../draw/spacetime";
-import type { Panel, PanelRow } from "../engine/answers";
 import type { Session } from "../engine/session";
 import * as Say from "../words/bulk-traffic";
 import { Words } from "../words/bulk-traffic";
@@ -29,7 +29,7 @@ class Metrics {
     if (this.#fetching || key === this.#key) return;
     this.#fetching = true;
     const named = (decl.panels ?? []).filter((p) => p.every).map((p) => p.name), names = named.length || !any ? named : ["answers"];
-    const requests = names.map((name) => session.engine.ask<{ panel: Panel }>(session.module, `panel ${id} ${run.count} ${Math.floor(end)} ${name}\n`));
+    const requests = names.map((name) => session.engine.ask(session.module, `panel ${id} ${run.count} ${Math.floor(end)} ${name}\n`));
     Promise.all(requests).then(
       (all) => void (this.panels = all.map((a) => a.panel)),
       () => undefined, // the run changed in the meantime, which triggers another request

@@ -1,7 +1,7 @@
 // How features plug into a figure. The figure calls these interfaces and imports no feature. Whoever creates a figure
 // supplies them: see element/features.ts.
 
-import type { Frame } from "../engine/answers";
+import type { Frame } from "../bridge/schema";
 import type { Refused } from "../engine/failures";
 import type { Session } from "../engine/session";
 import type { Player } from "../playback/player";

@@ -1,6 +1,8 @@
 // A figure: one session, one playhead, and the parts that display them. It renders at most once per animation frame and has at most one
 // frame request in flight.
 
+import type { Frame } from "../bridge/schema";
+import type { Asks, ModuleName } from "../bridge/ask";
 import { Alone, type Basis, type Company, type ExecutorHost, type Executor, type Revision } from "./executor";
 import { nodesOf } from "../engine/names";
 import type { Surface } from "./surface";
@@ -11,11 +13,10 @@ import { Lazy } from "../dom/lazy";
 import { abroad } from "../dom/site";
 import { bringPicture } from "../picture/renderers";
 import type { Ref } from "../view/scene";
-import type { Frame, ModuleName } from "../engine/answers";
 import { Engine } from "../engine/engine";
 import { Barred, Dead, Refused, Unreachable } from "../engine/failures";
 import { ended as sentenceOf } from "../engine/sentences";
-import { Session, type Asks } from "../engine/session";
+import { Session } from "../engine/session";
 import { parseMoment, type Moment } from "../engine/time";
 import { endingOf } from "../view/paced";
 import { Teller } from "../playback/teller";

@@ -1,13 +1,13 @@
 // The legend: each symbol, drawn as in the figure, with its meaning. Entries are collected from one moment or from a whole run. Names and
 // meanings come from the protocol's declaration.
 
+import type { Cell, Decl, Frame, Intent, LinkFrame, Mark, NodeFrame } from "../bridge/schema";
 import { glyph } from "../draw/glyphs";
 import { epochClass, shapeOf, toneClass } from "../draw/ink";
 import { LinkMark } from "../draw/link";
 import { NodeMark } from "../draw/node";
 import type { Place } from "../draw/places";
 import { make } from "../draw/svg";
-import type { Cell, Decl, Frame, Intent, LinkFrame, NodeFrame } from "../engine/answers";
 import { cells, colour, flags, intents, links, thick, Words } from "../words/marks";
 
 export interface LegendEntry {
@@ -81,7 +81,8 @@ export class Legend {
   }
 
   #cell({ mark = "", epoch }: Cell): void {
-    this.#add("cell", mark, "", cells[mark], () => square(mark || "plain", this.decl.epoch ? epochClass(epoch) : ""));
+    const meanings: Partial<Record<Mark, string>> = cells, meaning = meanings[mark]; // the others are for stages, which have a legend
+    if (meaning) this.#add("cell", mark, "", meaning, () => square(mark || "plain", this.decl.epoch ? epochClass(epoch) : ""));
   }
 
   #add(group: Group, which: string, name: string, says: string | undefined, draw: () => SVGSVGElement): void {

@@ -1,8 +1,8 @@
 // The cluster's links as text, for screen readers and the keyboard. The list is rebuilt on every redraw, so for a large cluster it must
 // not visit every pair of nodes.
 
+import type { Frame } from "../bridge/schema";
 import type { Ref } from "../view/scene";
-import type { Frame } from "../engine/answers";
 import { Words } from "../words/player";
 import * as Say from "../words/player";
 

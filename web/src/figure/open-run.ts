@@ -1,7 +1,8 @@
 // Opens a scenario, or joins a shared run, and computes it up to the first frame to show. On failure the session is closed.
 
-import type { Frame, ModuleName } from "../engine/answers";
-import { Session, type Asks } from "../engine/session";
+import type { Frame } from "../bridge/schema";
+import type { Asks, ModuleName } from "../bridge/ask";
+import { Session } from "../engine/session";
 import { parseMoment } from "../engine/time";
 import type { FigureOptions } from "./options";
 import type { Player } from "../playback/player";

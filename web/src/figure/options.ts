@@ -1,6 +1,6 @@
 // A figure's configuration, supplied by its page.
 
-import type { ModuleName } from "../engine/answers";
+import type { ModuleName } from "../bridge/ask";
 import type { View } from "../view/view";
 
 /** The parts that a sandbox shows by default on another page. */

@@ -1,35 +1,17 @@
 // Which values a run can still decide, now and after each pending message or timer. The model checker's worker does the search.
 
+import type { Outlook, Valency, ValencyStep } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import { icon } from "../draw/index";
 import * as Say from "../words/outcomes";
-import { Words, type Outlook } from "../words/outcomes";
+import { Words } from "../words/outcomes";
 import type { Hands, Part, View } from "../view/view";
 import css from "../../styles/outcomes.css";
 
 const styles = new LazyStyles(css);
 /** The palette's colors, in the order in which values get them. */
 const tones = [2, 5, 6, 3, 4, 1];
-
-/** A pending message or timer. A timer has no sender. */
-interface Step extends Outlook {
-  readonly line: string;
-  readonly node: string;
-  readonly from?: string;
-  readonly kind?: string;
-  readonly label?: string;
-  readonly waited?: number;
-  readonly inert?: boolean;
-}
-
-/** The response to outcomes; see wasm/findings. */
-interface Report extends Outlook {
-  readonly next: readonly Step[];
-  readonly deliveries: number;
-  readonly longest: number;
-  readonly limit: number;
-}
 
 export class Outcomes implements Part {
   readonly element: HTMLElement;
@@ -81,9 +63,9 @@ export class Outcomes implements Part {
     this.#searching = true;
     let render: () => void;
     try {
-      const { text } = await session.ask<{ text: string }>(`text ${session.id} ${k} ${Math.floor(t)}`);
+      const { text } = await session.ask(`text ${session.id} ${k} ${Math.floor(t)}`);
       const { poolOf } = (await import(__POOL_URL__)) as typeof import("../engine/pool");
-      const report = await poolOf(view.decl.name).ask<Report>(`outcomes\n${text.split(/^----$/m)[0]}`);
+      const report = await poolOf(view.decl.name).ask(`outcomes\n${text.split(/^----$/m)[0]}`);
       render = () => this.#render(report, view);
     } catch (e) {
       // The pool is bundled separately, so instanceof Refused would fail.
@@ -98,7 +80,7 @@ export class Outcomes implements Part {
     void this.#search();
   }
 
-  #render(report: Report, view: View): void {
+  #render(report: Valency, view: View): void {
     const [name, meaning] = Say.state(report, report.limit), root = this.element.getRootNode() as Document | ShadowRoot;
     const focused = [...this.#steps.children].findIndex((li) => li.contains(root.activeElement));
     if (this.#state.textContent !== `${name}: ${meaning}`) fill(this.#state, h("b", {}, `${name}:`), ` ${meaning}`);
@@ -120,7 +102,7 @@ export class Outcomes implements Part {
     fill(this.#steps);
   }
 
-  #step(step: Step, view: View): HTMLElement {
+  #step(step: ValencyStep, view: View): HTMLElement {
     const { line, node, from, kind = "", label, waited = 0 } = step, [verb = "", id = ""] = line.split(" ");
     const name = from ? `${kind}${label ? ` ${label}` : ""}` : Words.timeout, outcome = Say.leaves(step);
     const content = [

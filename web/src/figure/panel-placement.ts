@@ -1,7 +1,7 @@
 // Decides where the full player shows a protocol's panels.
 
+import type { Frame, Panel } from "../bridge/schema";
 import { h } from "../dom/dom";
-import type { Frame, Panel } from "../engine/answers";
 import { Words } from "../words/whole-player";
 import { Panels } from "./panels";
 import { repeatsStage, withPanels } from "./stage-charts";

@@ -1,11 +1,11 @@
 // The panels that a protocol declares, each with its legend.
 
+import type { Decl, Frame, Panel } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
 import { labelOf } from "../draw/index";
 import { bringRare, renderPanel } from "../draw/panel";
 import { namedPanel } from "../engine/names";
 import type { Part, View } from "../view/view";
-import type { Decl, Frame, Panel } from "../engine/answers";
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 

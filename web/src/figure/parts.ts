@@ -1,8 +1,8 @@
 // Holds a figure's parts, which its features supply, and passes each view to them.
 
+import type { Frame } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
 import { Lazy, nextTask } from "../dom/lazy";
-import type { Frame } from "../engine/answers";
 import type { Session } from "../engine/session";
 import type { Ref } from "../view/scene";
 import type { Hands, Part, View } from "../view/view";

@@ -1,9 +1,9 @@
 // Panels that the engine derives from the run on request, for any protocol, rather than from a node's state. Lessons list them like other
 // panels, and the full player opens them with a button.
 
+import type { Frame } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
 import { bringRare, renderPanel } from "../draw/panel";
-import type { Frame, Panel } from "../engine/answers";
 import { namedPanel, nodesOf, type Nodes } from "../engine/names";
 import type { Session } from "../engine/session";
 import { LazyStyles } from "../dom/lazy-styles";
@@ -72,7 +72,7 @@ export class RunPanel {
     this.#busy = true;
     this.#key = session.run.event(k) ?? session;
     try {
-      const { panel } = await session.engine.ask<{ panel: Panel }>(session.module, `panel ${session.id} ${k} ${Math.floor(t)} ${this.name}\n`);
+      const { panel } = await session.engine.ask(session.module, `panel ${session.id} ${k} ${Math.floor(t)} ${this.name}\n`);
       await bringRare([panel]);
       if (this.#legend.textContent !== (panel.legend ?? "")) this.#legend.textContent = panel.legend ?? "";
       renderPanel(this.#host, { ...namedPanel(panel, nodes), name: titleOf(panel.name) });

@@ -1,7 +1,7 @@
 // Tracks the scenario's scripted actions. A manual action discards all later ones, and a reader who is waiting for a scripted crash needs
 // to be told.
 
-import type { RunEvent } from "../engine/answers";
+import type { RunEvent } from "../bridge/schema";
 import type { RunModel } from "../engine/run";
 
 export class ScriptedActions {

@@ -1,6 +1,7 @@
 // The space-time diagram: one row per node, with time running left to right. A click seeks, or highlights an event's causes and
 // consequences. Dragging pans the window.
 
+import type { RunEvent } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { placeOn } from "../dom/coordinates";
 import type { Arrow, Cut, Mark, Operation, SpanBar, Track } from "../engine/run-items";
@@ -15,7 +16,6 @@ import type { Clocks } from "./clocks";
 import type { Layer, Over } from "./spacetime-later";
 import { members, type Hands, type Part, type View } from "../view/view";
 import { Width } from "../dom/width";
-import type { RunEvent } from "../engine/answers";
 import { Words } from "../words/player";
 import * as Say from "../words/player";
 

@@ -1,9 +1,9 @@
 // A protocol's charts in the full player: beside the stage if that leaves room, and otherwise in the side column.
 
+import type { Decl, Frame, Panel } from "../bridge/schema";
 import { h } from "../dom/dom";
 import { Lazy } from "../dom/lazy";
 import { Width } from "../dom/width";
-import type { Decl, Frame, Panel } from "../engine/answers";
 import type { Session } from "../engine/session";
 import { Panels } from "./panels";
 import type { Part, View } from "../view/view";

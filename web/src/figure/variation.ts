@@ -6,7 +6,6 @@ import { restTime } from "../engine/rest";
 import { Refused } from "../engine/failures";
 import { Session } from "../engine/session";
 import { otherSettingsOf } from "../engine/settings";
-import type { SandboxState, Variation } from "../engine/story";
 import type { Notice } from "./notice";
 import type { OpenedRun } from "./open-run";
 import type { FigureOptions } from "./options";
@@ -36,7 +35,7 @@ const isFault = (session: Session, k: number): boolean => !/^(load|run|seed)\b/.
 export async function vary(host: Host, old: Player, settings: string): Promise<void> {
   const { session: before, t, playing } = old, end = old.teller?.story?.end;
   if (before.deadline !== undefined) throw new Refused({ line: 0, text: Words.cannotVary });
-  const { basis } = host, { text, dropped, who } = await before.ask<Variation>(`vary ${before.id}`, settings);
+  const { basis } = host, { text, dropped, who } = await before.ask(`vary ${before.id}`, settings);
   const was = await old.teller?.totals();
   const typed = host.options.sandbox && (await before.frame(old.k)).stage?.consoles !== undefined, finished = before.run.actions.every((k) => k <= old.k);
   let plays = playing;
@@ -87,7 +86,7 @@ export async function startOver(host: Host, { session: before, k }: Player): Pro
 /** Returns a sandbox's scenario with the settings that a run of the same protocol has after event k. */
 async function withSettingsOf(run: Session, k: number, text: string): Promise<string> {
   const settings = run.decl.sandbox?.settings ?? [], fresh = new Session(run.engine, run.module, () => undefined, () => undefined);
-  const valuesOf = async (session: Session, at: number): Promise<string[]> => (await session.ask<SandboxState>(`sandbox ${session.id} ${at}`)).values;
+  const valuesOf = async (session: Session, at: number): Promise<string[]> => (await session.ask(`sandbox ${session.id} ${at}`)).values;
   if (!settings.length) return text;
   try {
     await fresh.open(text);
@@ -98,7 +97,7 @@ async function withSettingsOf(run: Session, k: number, text: string): Promise<st
     for (const s of otherSettingsOf(run.decl, text, run.text)) if (s.shown && s.group !== "bugs" && s.group !== "seed") changed.push(`${s.name}=${quoted(s.shown)}`);
     if (!changed.length) return text;
     await fresh.reachScriptEnd();
-    return (await fresh.ask<Variation>(`vary ${fresh.id}`, changed.join(" "))).text;
+    return (await fresh.ask(`vary ${fresh.id}`, changed.join(" "))).text;
   } catch (e) {
     // The reader has loaded a protocol from another module.
     if (e instanceof Refused && !fresh.decl) return text;

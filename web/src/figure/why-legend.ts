@@ -1,11 +1,11 @@
 // The legend above the space-time diagram while an event is highlighted: the event, and the line styles of its causes and consequences. It
 // is loaded on first use.
 
+import type { RunEvent } from "../bridge/schema";
 import { h } from "../dom/dom";
 import { named } from "../engine/names";
 import { icon } from "../draw/index";
 import { sentence } from "../engine/sentences";
-import type { RunEvent } from "../engine/answers";
 import type { View } from "../view/view";
 import { Words } from "../words/player";
 

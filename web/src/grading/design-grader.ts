@@ -1,13 +1,14 @@
 // Grades a design. As in quorumlab grade, its one point is for passing every run: the number of runs depends on the design.
 
+import type { ExerciseResult, ExerciseTarget } from "../bridge/schema";
 import type { Refused } from "../engine/failures";
-import { request, type Exercise, type Result, type Target } from "./exercise";
+import { askerOf } from "./exercise";
 import * as Say from "../words/grading";
 import { Words } from "../words/grading";
 import type { Grade, GradedPart, Grader } from "./model";
 import { cutOff, hangSeconds, isBinary } from "./runaway";
 
-function partOf(title: string, { passed, stopped, figures, causes, text }: Result, targets: readonly Target[]): GradedPart {
+function partOf(title: string, { passed, stopped, figures, causes, text }: ExerciseResult, targets: readonly ExerciseTarget[]): GradedPart {
   if (passed) return { title, passed, points: 0, of: 0, text: "" };
   const missed = figures.filter((f) => !f.met).map((f) => Say.missed(targets[f.target]?.title ?? "", f.got, targets[f.target]?.bound ?? ""));
   return { title, passed, points: 0, of: 0, text: [...(stopped ? [stopped] : missed), ...causes].join(" "), replay: `/design#${new URLSearchParams({ text })}` };
@@ -23,19 +24,19 @@ export const gradeDesign: Grader = async ({ work, spec }, text, secret, progress
   const { systemPoolOf } = (await import(__POOL_URL__)) as typeof import("../engine/pool");
   signal.throwIfAborted();
   const worker = systemPoolOf(text).keep(hangSeconds), abort = (): void => worker.end();
-  const ask = <T>(what: Parameters<typeof request>[1], design: string): Promise<T> => worker.ask(request(work.slice(work.indexOf("/") + 1), what, design, { spec, secret }));
+  const ask = askerOf(worker.ask, work.slice(work.indexOf("/") + 1), { spec, secret });
   const parts: GradedPart[] = [], soFar = (): Grade => gradeOf(parts, false, Words.unfinished);
   /** The part being graded. Before there is one, the submission can't be at fault. */
   let during: string | undefined;
   signal.addEventListener("abort", abort);
   try {
-    const { targets } = await ask<Exercise>("", "");
+    const { targets } = await ask("", "");
     during = Words.design;
     progress(soFar());
-    const { runs, notes } = await ask<{ runs: string[]; notes: string[] }>("runs", text);
+    const { runs, notes } = await ask("runs", text);
     for (const [i, title] of runs.entries()) {
       during = title;
-      parts.push(partOf(title, await ask<Result>(`run ${i}`, text), targets));
+      parts.push(partOf(title, await ask(`run ${i}`, text), targets));
       progress(soFar());
     }
     const passed = parts.filter((part) => part.passed).length;

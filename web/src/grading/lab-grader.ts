@@ -1,22 +1,23 @@
 // Grades a lab's submission, with a part for each check.
 
-import { grade, type CheckResult, type Grades } from "../engine/grader";
+import type { LabCheck, LabGrades } from "../bridge/schema";
+import { grade } from "../engine/grader";
 import { buildDigits, encode } from "../share/link";
 import * as Say from "../words/grading";
 import { Words } from "../words/grading";
 import type { Grade, GradedPart, Grader } from "./model";
 import { cutOff, hangSeconds, isBinary } from "./runaway";
 
-const unfinished = (r: CheckResult): boolean => r.status === "pending" || r.status === "running";
+const unfinished = (r: LabCheck): boolean => r.status === "pending" || r.status === "running";
 
-function textOf(r: CheckResult, first: CheckResult | undefined): string {
+function textOf(r: LabCheck, first: LabCheck | undefined): string {
   if (unfinished(r)) return Words.unfinished;
   if (r.status === "skipped") return first?.status === "passed" ? Words.skippedLast : Words.skippedAfterFirst;
   // With suggestions, the line is only a guess.
   return Say.onLine(r.suggestions.length > 0 ? 0 : r.line, r.text);
 }
 
-function gradeOf({ points, results, stopped }: Grades, replays: readonly (string | undefined)[] = []): Grade {
+function gradeOf({ points, results, stopped }: LabGrades, replays: readonly (string | undefined)[] = []): Grade {
   const parts = results.map((r, i): GradedPart => {
     const passed = r.status === "passed", replay = replays[i];
     return { title: r.title, passed, points: passed ? r.worth : 0, of: r.worth, text: textOf(r, results[0]), ...(replay && { replay }) };
@@ -25,16 +26,16 @@ function gradeOf({ points, results, stopped }: Grades, replays: readonly (string
 }
 
 /** A link that opens a failing run in the editor, or undefined if it is too long for one. The editor doesn't compare the hash. */
-async function replayOf(program: string, { replay, event }: CheckResult): Promise<string | undefined> {
+async function replayOf(program: string, { replay, event }: LabCheck): Promise<string | undefined> {
   if (!replay) return undefined;
   const link = { build: __BUILD__.slice(0, buildDigits), scenario: "", branch: "main", event, time: 0, hash: "0".repeat(16), text: program + replay };
   return encode(link).then((fragment) => `/labs/new${fragment}`, () => undefined);
 }
 
 export const gradeLab: Grader = async ({ spec }, text, secret, progress, signal) => {
-  let last: Grades | undefined, program = "";
-  const finish = async (g: Grades): Promise<Grade> => gradeOf(g, await Promise.all(g.results.map((r) => replayOf(program, r))));
-  const report = (g: Grades): void => {
+  let last: LabGrades | undefined, program = "";
+  const finish = async (g: LabGrades): Promise<Grade> => gradeOf(g, await Promise.all(g.results.map((r) => replayOf(program, r))));
+  const report = (g: LabGrades): void => {
     if (g.results.filter(unfinished).length !== last?.results.filter(unfinished).length) progress(gradeOf(g));
     [last, program] = [g, g.program ?? program];
   };

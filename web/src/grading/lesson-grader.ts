@@ -1,6 +1,6 @@
 // Grades a lesson. Each attempt is replayed in a new worker, and only its actions come from the submission.
 
-import type { Frame, Judgement, Run } from "../engine/answers";
+import type { Ask, EngineRequests } from "../bridge/ask";
 import { Engine } from "../engine/engine";
 import { Refused } from "../engine/failures";
 import { buildDigits, encode } from "../share/link";
@@ -17,19 +17,17 @@ const hangSeconds = 180;
 /** The ID of the only session in a worker. */
 const id = 1;
 
-type Ask = <T>(request: string) => Promise<T>;
-
 /** A link that opens a run at event k, on a figure's page. */
-async function linkTo(ask: Ask, figure: string, text: string, k: number): Promise<string> {
-  let run = await ask<Run>(`open ${id} events=${sliceEvents}\n${text}`);
-  while (run.more && run.count < k) run = await ask<Run>(`more ${id} events=${sliceEvents}`);
-  const { event, t, hash } = (await ask<{ frame: Frame }>(`frame ${id} ${Math.min(k, run.count)}`)).frame;
+async function linkTo(ask: Ask<EngineRequests>, figure: string, text: string, k: number): Promise<string> {
+  let run = await ask(`open ${id} events=${sliceEvents}\n${text}`);
+  while (run.more && run.count < k) run = await ask(`more ${id} events=${sliceEvents}`);
+  const { event, t, hash } = (await ask(`frame ${id} ${Math.min(k, run.count)}`)).frame;
   return `/play/${encodeURI(figure)}` + (await encode({ build: __BUILD__.slice(0, buildDigits), scenario: "", branch: "main", event, time: t, hash, text }));
 }
 
-async function judge(ask: Ask, figure: string, actions: string): Promise<Outcome> {
-  let judgement = await ask<Judgement>(`judge ${id} attempt events=${sliceEvents}\n${actions}`);
-  for (let n = 1; judgement.more && n < slicesMax; n++) judgement = await ask<Judgement>(`judge ${id} events=${sliceEvents}`);
+async function judge(ask: Ask<EngineRequests>, figure: string, actions: string): Promise<Outcome> {
+  let judgement = await ask(`judge ${id} attempt events=${sliceEvents}\n${actions}`);
+  for (let n = 1; judgement.more && n < slicesMax; n++) judgement = await ask(`judge ${id} events=${sliceEvents}`);
   const { verdict, passed: seeds, scenario = "" } = judgement;
   if (!verdict) return { passed: false, text: Words.eventLimit };
   // A run that is too long for a link still has its grade.
@@ -39,7 +37,7 @@ async function judge(ask: Ask, figure: string, actions: string): Promise<Outcome
 
 async function replay({ figure = "", module = "", scenario = "", rules = "" }: Item, actions: string, signal: AbortSignal): Promise<Outcome> {
   const engine = new Engine(({ silent }) => silent >= hangSeconds && engine.restart()), end = (): void => engine.restart();
-  const ask: Ask = (request) => {
+  const ask: Ask<EngineRequests> = (request) => {
     signal.throwIfAborted();
     return engine.ask(module, request);
   };

@@ -1,9 +1,9 @@
 // A question in which the reader marks the cases where a claim holds. The answer is checked by simulating each case once for every moment
 // at which it can happen.
 
+import type { AttemptVerdict } from "../bridge/schema";
 import type { Conductor } from "../element/conductor";
 import type { QuorumLab } from "../element/quorum-lab";
-import type { Verdict } from "../engine/answers";
 import { fill, h } from "../dom/dom";
 import { icon } from "../draw/icon";
 import { alive, attend, labOf, revealFigure, textOf, type Lab } from "../lesson/figures";
@@ -42,7 +42,7 @@ interface ExampleRun {
 const eventsPerRequest = 2000;
 
 /** Checks an attempt in a fresh simulation. The attempt contains the rules, the actions and the starting scenario. */
-async function checkAttempt(conductor: Conductor, attempt: string): Promise<Verdict | undefined> {
+async function checkAttempt(conductor: Conductor, attempt: string): Promise<AttemptVerdict | undefined> {
   let response = await conductor.beside(`tried events=${eventsPerRequest}`, attempt);
   while (response && !response.verdict) response = await conductor.beside(`events=${eventsPerRequest}`);
   return response?.verdict;

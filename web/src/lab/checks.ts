@@ -1,8 +1,9 @@
 // The list of a lab's checks: runs them, and shows their progress and results.
 
+import type { LabCheck, LabGrades } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/icon";
-import { grade, type CheckResult, type Grades } from "../engine/grader";
+import { grade } from "../engine/grader";
 import * as Say from "../words/lab";
 import { Words } from "../words/lab";
 import { part } from "./page";
@@ -16,11 +17,11 @@ const randomSecret = (): string => [...crypto.getRandomValues(new Uint32Array(4)
 const withCode = (text: string): (Node | string)[] => text.split("`").map((piece, i) => (i % 2 ? h("code", {}, piece) : piece));
 
 /** The failure that takes the fewest events to show. */
-const shortestFailure = (results: readonly CheckResult[]): CheckResult | undefined =>
+const shortestFailure = (results: readonly LabCheck[]): LabCheck | undefined =>
   results.filter((r) => r.status === "failed" && r.replay).sort((a, b) => a.event - b.event)[0];
 
 /** gateFailed: the first check has failed. Otherwise only the last one, with secret seeds, can be skipped. */
-function progressOf({ status, seeds, states, depth }: CheckResult, gateFailed: boolean): string {
+function progressOf({ status, seeds, states, depth }: LabCheck, gateFailed: boolean): string {
   if (status === "pending") return Words.waiting;
   if (status === "skipped") return gateFailed ? Words.skipped : Words.skippedLast;
   if (seeds && states) return Say.both(Say.seeds(seeds), Say.searched(states, depth));
@@ -53,7 +54,7 @@ class Row {
   }
 
   /** details is called when the check has failed. */
-  update(result: CheckResult, gateFailed: boolean, details: () => (Node | false)[]): void {
+  update(result: LabCheck, gateFailed: boolean, details: () => (Node | false)[]): void {
     const { status } = result;
     this.name = result.name;
     setText(this.#progress, progressOf(result, gateFailed) || this.#method);
@@ -136,16 +137,16 @@ export class Checks {
     this.edited();
   }
 
-  #update({ results }: Grades, code: string): void {
+  #update({ results }: LabGrades, code: string): void {
     for (const [i, result] of results.entries()) this.#rows[i]?.update(result, results[0]?.status === "failed", () => this.#details(result, code));
   }
 
-  #open(result: CheckResult, code: string): void {
+  #open(result: LabCheck, code: string): void {
     this.showCode();
     void this.preview.open(result, code);
   }
 
-  #details(result: CheckResult, code: string): (Node | false)[] {
+  #details(result: LabCheck, code: string): (Node | false)[] {
     const { text, step, line, suggestions, advice, replay } = result;
     const goTo = (line: number, label: string): Node => h("button", { type: "button", class: "ql-b", click: () => void this.source.focus(line) }, label);
     const show = (): void => {
@@ -168,7 +169,7 @@ export class Checks {
   }
 
   /** Highlights the check whose counterexample the figure shows. */
-  #select(result: CheckResult | undefined): void {
+  #select(result: LabCheck | undefined): void {
     for (const { element, name } of this.#rows) {
       setAttr(element, "aria-current", name === result?.name ? "true" : undefined);
       // Scroll the list, but not the page. The list's heading stays at its top.

@@ -1,10 +1,6 @@
 // What the editor shows on and beside lines. Lines are numbered from 1.
 
-/** A line that the selected event executed, as the bridge's lines request returns it. */
-export interface ExecutedLine {
-  readonly line: number;
-  readonly effect?: string;
-}
+import type { ExecutedLine } from "../bridge/schema";
 
 export interface Problem {
   readonly line: number;

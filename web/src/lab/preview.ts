@@ -1,12 +1,12 @@
 // Keeps the figure in step with the code: reruns the scenario after each edit, says how the run ended, and marks lines in the editor.
 
+import type { ExecutedLine, LabCheck } from "../bridge/schema";
 import type { QuorumLab } from "../element/quorum-lab";
 import { fill, h, setText } from "../dom/dom";
-import type { CheckResult } from "../engine/grader";
 import { SharedText } from "../room/shared-text";
 import * as Say from "../words/lab";
 import { Words } from "../words/lab";
-import { eachError, type ExecutedLine, type Problem } from "./notes";
+import { eachError, type Problem } from "./notes";
 import { part } from "./page";
 import { Runner, type Moment, type Outcome } from "./runner";
 import type { Source } from "./source";
@@ -30,7 +30,7 @@ export interface LabParts {
 }
 
 interface Counterexample {
-  readonly result: CheckResult;
+  readonly result: LabCheck;
   /** The code that failed the check. */
   readonly code: string;
 }
@@ -40,7 +40,7 @@ const programOf = (code: string): string => `${(code.split(/^====(?: checks)?[ \
 
 export class Preview {
   /** Called when the figure switches to a check's counterexample, or back. */
-  switched: (result: CheckResult | undefined) => void = () => undefined;
+  switched: (result: LabCheck | undefined) => void = () => undefined;
   /** Called when the reader steps through the run. */
   stepped: () => void = () => undefined;
 
@@ -101,7 +101,7 @@ export class Preview {
   }
 
   /** Shows a failed check's run, at the step to look at. */
-  async open(result: CheckResult, code: string): Promise<void> {
+  async open(result: LabCheck, code: string): Promise<void> {
     this.#switchTo({ result, code });
     await this.run({ event: result.event });
     if (result.line && code === this.source.code) this.source.reveal([result.line]);

@@ -1,6 +1,7 @@
 // Runs one text after another in the page's figure, and keeps the reader's moment from run to run. The figure comes from another bundle,
 // so this module imports only its types.
 
+import type { ExecutedLine } from "../bridge/schema";
 import type { QuorumLab } from "../element/quorum-lab";
 import type { Refused } from "../engine/failures";
 import type { Session } from "../engine/session";
@@ -9,7 +10,7 @@ import type { Player } from "../playback/player";
 import type { Seek, SharedText } from "../room/shared-text";
 import * as Say from "../words/lab";
 import { startFigure } from "./figure";
-import type { ExecutedLine, Problem } from "./notes";
+import type { Problem } from "./notes";
 
 /** An event, and optionally a time. If the event doesn't fit that time in another run, the time wins. */
 export interface Moment {
@@ -180,7 +181,7 @@ export class Runner {
     if (this.#traced?.session === session && this.#traced.k === k) return;
     [this.#traced, this.#tracing, this.#byReader] = [{ session, k }, true, false];
     // The session may be closed in the meantime. Its successor then gets a request of its own.
-    const answer = await session.ask<{ lines?: ExecutedLine[] | null }>(`lines ${session.id} ${k}`).catch(() => undefined);
+    const answer = await session.ask(`lines ${session.id} ${k}`).catch(() => undefined);
     this.#tracing = false;
     if (session === this.element.figure?.player?.session) this.selected(answer?.lines ?? [], k, session.opened, byReader);
     await this.#trace();
@@ -206,6 +207,6 @@ const isRefusal = (e: unknown): e is Refused => e instanceof Error && "refused" 
 function judge({ run, ended, expectations }: Session): Outcome {
   const bad = run.events.find((e) => e.bad)?.bad, unmet = expectations.find((e) => !e.ok && !e.unjudged);
   if (bad) return { kind: bad.name === "engine" ? "error" : "failed", problem: { line: bad.line ?? 0, text: bad.text.replace(/^line \d+(, column \d+)?: /, "") } };
-  if (ended && ended.reason !== "nothing") return { kind: "failed", problem: { line: 0, text: ended.text } };
+  if (ended) return { kind: "failed", problem: { line: 0, text: ended.text } };
   return unmet ? { kind: "failed", problem: { line: unmet.line, text: Say.unmet(unmet.text, unmet.got) } } : { kind: "passed" };
 }

@@ -1,7 +1,7 @@
 // The layout of the home page's figure: the heart of a sandbox's stage, and one button that starts its first incident.
 
+import type { Stage } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
-import type { Stage } from "../engine/stage";
 import type { Layout } from "../figure/features";
 import type { CommonParts } from "./layout";
 import type { FigureOptions } from "../figure/options";

@@ -1,13 +1,14 @@
 // Menus, dialogs and tools that open on top of a figure. The first render needs none of them. They form a single chunk, because separate
 // chunks that each share code with the figure would split it into many small files.
 
+import type { Asks, ModuleName } from "../bridge/ask";
 import type { Company } from "../figure/executor";
 import { LazyStyles } from "../dom/lazy-styles";
 import { Against } from "../compare/two-runs";
 import { Compare } from "../compare/two-branches";
 import type { Overlays } from "../figure/features";
 import { ScenarioEditor } from "../figure/scenario-editor";
-import type { Asks, Session } from "../engine/session";
+import type { Session } from "../engine/session";
 import type { Ref } from "../view/scene";
 import { Refused } from "../engine/failures";
 import { moment } from "../engine/time";
@@ -28,7 +29,6 @@ import { abroad } from "../dom/site";
 import { searchable } from "../engine/program";
 import { check, moduleOf } from "../engine/scenario-check";
 import type { SheetName, View, Spot } from "../view/view";
-import type { ModuleName } from "../engine/answers";
 import { Words } from "../words/player";
 import * as Say from "../words/player";
 import { Words as Calls } from "../words/call-order";

@@ -1,8 +1,8 @@
 // What a challenge still allows. Each budget is a button that opens the menu or form for its action.
 
+import type { Challenge } from "../bridge/schema";
 import { fill, h, setAttr } from "../dom/dom";
 import { icon } from "../draw/icon";
-import type { Challenge } from "../engine/answers";
 import { say } from "./words";
 
 /** The verbs that have no menu: they are used in a node's inbox, or with a slider. */

@@ -1,11 +1,11 @@
 // A challenge: make it happen, or say that it can't be done. It is played in a figure of its own, under its rules, with what is
 // left to do and how near one is beside Play. Whether it is reached a fresh run judges, and a miss says what was missed and when.
 
+import type { AttemptVerdict, Challenge as Standing } from "../bridge/schema";
 import type { Conductor } from "../element/conductor";
 import { fill, h } from "../dom/dom";
 import { icon } from "../draw/icon";
 import type { Refused } from "../engine/failures";
-import type { Challenge as Standing, Verdict } from "../engine/answers";
 import type { OnSeeds } from "../engine/hidden-seeds";
 import { Budgets } from "./budgets";
 import { Deadline } from "./deadline";
@@ -165,7 +165,7 @@ export class Challenge {
     const { goals, did } = standing, conductor = this.#lab?.conductor, winner = this.#winner;
     const won = winner !== undefined && conductor?.text === winner.text && did === winner.did && conductor.event >= winner.event;
     const named = (text: string): string => this.#named(text);
-    fill(this.#goals, ...goals.map((g) => h("li", { class: won ? "ok" : undefined }, icon(won ? "ok" : "until"), named(won ? g.met : g.near))));
+    fill(this.#goals, ...goals.map((g) => h("li", { class: won ? "ok" : undefined }, icon(won ? "ok" : "until"), named((won ? g.met : g.near) ?? g.text))));
     // What is missing first is what one plays for.
     this.#near.textContent = named((won ? goals.at(-1)?.met : (goals.find((g) => !g.ok) ?? goals.at(-1))?.near) ?? "");
     const par = Number(this.form.dataset["par"] ?? 0);
@@ -207,11 +207,11 @@ export class Challenge {
   }
 
   /** Whether a verdict speaks of the run that the figure shows, and not of one with another seed. */
-  #same({ seed }: Verdict, { text }: Conductor): boolean {
+  #same({ seed }: AttemptVerdict, { text }: Conductor): boolean {
     return seed === Number(/\bseed=(\d+)/.exec(text)?.[1] ?? seed);
   }
 
-  #win({ t, says = "" }: Verdict): void {
+  #win({ t, says = "" }: AttemptVerdict): void {
     const did = this.#standing?.did ?? 0, best = Number(this.notes.get(this.#name) ?? Infinity);
     this.notes.set(this.#name, String(Math.min(best || Infinity, did)));
     this.done = true;
@@ -221,7 +221,7 @@ export class Challenge {
     this.finished();
   }
 
-  #miss(v: Verdict, conductor: Conductor): void {
+  #miss(v: AttemptVerdict, conductor: Conductor): void {
     this.#tell("missed", h("b", {}, say("missed")), ` ${this.#named(v.says ?? v.text)}`);
     this.#missed = conductor.text;
     if (!this.#settings && !conductor.over) this.#verdict.append(" ", say("stillHere"));

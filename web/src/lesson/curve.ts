@@ -1,6 +1,7 @@
 // An experiment's chart: published results as a dashed line, and the reader's measurements with 95% confidence intervals. Each x value is a
 // clickable column.
 
+import type { Estimate } from "../bridge/schema";
 import { textWidth } from "../draw/measure";
 import { make, r1, set, size } from "../draw/svg";
 import { stepFor } from "../draw/ticks";
@@ -8,13 +9,6 @@ import * as Say from "../words/experiment";
 import { number } from "../words/numbers";
 
 export type Unit = "share" | "time" | "number";
-
-export interface Estimate {
-  readonly value: number;
-  readonly low: number;
-  readonly high: number;
-  readonly near: boolean;
-}
 
 export interface Point {
   readonly value: string;

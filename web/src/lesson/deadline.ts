@@ -1,7 +1,7 @@
 // The line under a challenge's goal: how much time is left, and a button that lets some of it pass.
 
+import type { Challenge } from "../bridge/schema";
 import { h, setText } from "../dom/dom";
-import type { Challenge } from "../engine/answers";
 import { time } from "../words/numbers";
 import { say } from "./words";
 

@@ -1,13 +1,14 @@
 // A lesson's experiment: its chart, and the trials that the worker pool runs on request. Clicking a column shows its result and offers an
 // example run.
 
+import type { ExperimentSample } from "../bridge/schema";
 import type { Pool } from "../engine/pool";
 import { fill, h, setText } from "../dom/dom";
 import { Width } from "../dom/width";
 import { icon } from "../draw/icon";
 import { make } from "../draw/svg";
 import css from "../../styles/experiment.css";
-import { amount, drawCurve, topOf, valueText, type Curve, type Estimate, type Point, type Unit } from "./curve";
+import { amount, drawCurve, topOf, valueText, type Curve, type Point, type Unit } from "./curve";
 import type { Notes } from "../page/kept";
 import { csvOf, svgOf, save } from "./export";
 import { runFigure } from "./run-figure";
@@ -25,17 +26,10 @@ const tenth = 10;
 /** The offset between the seeds of successive reruns. */
 const seedStride = 10_000_000;
 
-interface Sample {
-  readonly sum: string;
-  readonly trials: number;
-  readonly cut: number;
-  readonly measures: readonly Estimate[];
-}
-
 /** An x value and its results so far. */
 interface Counted extends Point {
   readonly cell: Element | null;
-  sample: Sample | undefined;
+  sample: ExperimentSample | undefined;
   busy: boolean;
 }
 
@@ -187,7 +181,7 @@ class Experiment {
       p.busy = true;
       try {
         const began = performance.now(), first = this.#round * seedStride + had + 1;
-        const sample = await pool.ask<Sample>(`part ${this.#points.indexOf(p)} ${first} ${n}\n${this.#body(p)}`);
+        const sample = await pool.ask(`part ${this.#points.indexOf(p)} ${first} ${n}\n${this.#body(p)}`);
         this.#record(p, sample, n, began);
       } finally {
         p.busy = false;
@@ -195,7 +189,7 @@ class Experiment {
     }
   }
 
-  #record(p: Counted, sample: Sample, n: number, began: number): void {
+  #record(p: Counted, sample: ExperimentSample, n: number, began: number): void {
     const now = performance.now();
     // Ignore the first response's timing, which includes loading the module.
     if (this.#since.at) [this.#msPerTrial, this.#since.trials] = [Math.max(0.001, (now - began) / n), this.#since.trials + n];
@@ -259,7 +253,7 @@ class Experiment {
     try {
       const { pool } = (await import(__POOL_URL__)) as typeof import("../engine/pool"), x = this.#points.indexOf(p), part = Math.ceil(batchMs / this.#msPerTrial);
       for (let had = 0; had < sample.trials; had += part) {
-        const one = await pool.ask<{ seed?: number; scenario?: string }>(`one ${x} 0 ${this.#round * seedStride + had + 1} ${Math.min(part, sample.trials - had)}\n${this.#body({ ...p, sample })}`);
+        const one = await pool.ask(`one ${x} 0 ${this.#round * seedStride + had + 1} ${Math.min(part, sample.trials - had)}\n${this.#body({ ...p, sample })}`);
         if (one.scenario === undefined) continue;
         runFigure(this.figure, one.scenario, Say.runOf(valueText(p.value), one.seed ?? ""));
         message = "";

@@ -1,10 +1,11 @@
 // A lesson's search, which runs in the reader's browser: its progress, and the run that it finds, as a figure with a list of steps.
 
+import type { Counterexample, SearchFinding } from "../bridge/schema";
 import { LazyStyles } from "../dom/lazy-styles";
 import { fill, h } from "../dom/dom";
 import { icon } from "../draw/icons";
 import type { QuorumLab } from "../element/quorum-lab";
-import { Search, maxMemory, type Found, type Counterexample } from "../search/search";
+import { Search, maxMemory } from "../search/search";
 import { SearchProgress, asSentence } from "../search/progress";
 import type { StepList } from "../search/step-list";
 import * as Say from "../words/search";
@@ -73,7 +74,7 @@ export class Find {
     this.figure.querySelector("[data-comes]")?.remove();
   }
 
-  async #reportResult(search: Search, { name, text, steps }: Found): Promise<void> {
+  async #reportResult(search: Search, { name, text, steps }: SearchFinding): Promise<void> {
     this.#report.say(Words.telling);
     const counterexample = await search.tell(), invariant = this.figure.dataset["promise"] ?? name;
     this.#report.say(this.#goal ? Say.reachedGoal(steps ?? 0) : `${asSentence(steps ? Say.found(steps, invariant) : Say.drawnFound(invariant))} ${asSentence(text)}`);

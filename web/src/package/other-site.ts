@@ -1,9 +1,9 @@
 // Replaces engine/other-site.ts in the npm package, and does in the page what our iframe normally does. Everything ships as JavaScript
 // modules, since every bundler and static file server handles those.
 
+import type { ModuleName } from "../bridge/ask";
 import { engines } from "quorumlab:engines";
 import { scenarios } from "quorumlab:scenarios";
-import type { ModuleName } from "../engine/answers";
 import type { Broken, FromWorker, ToWorker } from "../engine/messages";
 import { Words } from "../words/player";
 import * as Say from "../words/package";

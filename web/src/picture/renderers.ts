@@ -1,6 +1,6 @@
 // Loads the renderer that a frame needs: the stage or the circles. Most pages need only one of them.
 
-import type { Frame } from "../engine/answers";
+import type { Frame } from "../bridge/schema";
 import { bringMap } from "../draw/map-loader";
 
 type Staging = typeof import("../stage/stage-view");

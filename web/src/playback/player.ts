@@ -1,6 +1,6 @@
 // The playhead: play, step, step back and seek. All motion in a figure derives from its virtual time.
 
-import type { Decl } from "../engine/answers";
+import type { Decl } from "../bridge/schema";
 import type { Session } from "../engine/session";
 import { eventAt, type Moment } from "../engine/time";
 import type { Move } from "../view/view";

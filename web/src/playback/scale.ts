@@ -1,8 +1,8 @@
 // The time scale of the chapters and of the full player's timeline. Each chapter has the same width. Within a chapter, distance is playing
 // time, so the moments that play slowly are also the easiest to scrub to.
 
+import type { Chapter } from "../bridge/schema";
 import type { Session } from "../engine/session";
-import type { Chapter } from "../engine/story";
 import type { View } from "../view/view";
 import type { Stretch } from "../view/paced";
 import { playingTime, timeAfter } from "./pacing";

@@ -1,7 +1,7 @@
 // Fetches the story of one session's run, and keeps it current as the run changes.
 
+import type { FixSearch, Story } from "../bridge/schema";
 import type { Session } from "../engine/session";
-import type { FixSearch, Story } from "../engine/story";
 import { elapsed } from "../engine/time";
 import type { Ending, PacedStory, Totals } from "../view/paced";
 import { plan } from "./pacing";
@@ -83,7 +83,7 @@ export class Teller {
       if (limit) await session.reach(limit.t);
       do {
         this.#covered = session.now;
-        story = await session.ask<Story>(`story ${session.id}${telling.sandbox ? " sandbox" : ""}${limit && limit.event < Infinity ? ` upto=${limit.event}` : ""}`);
+        story = await session.ask(`story ${session.id}${telling.sandbox ? " sandbox" : ""}${limit && limit.event < Infinity ? ` upto=${limit.event}` : ""}`);
         if (key === this.#key && !limit && story.end !== undefined && story.end > session.now && !session.ended) {
           await session.reach(story.end);
           story.more = session.now > this.#covered;
@@ -121,7 +121,7 @@ export class Teller {
   async #findFix(): Promise<void> {
     const { session } = this, key = this.#key;
     for (this.#fix = { more: true }; key === this.#key && this.#fix.more; ) {
-      const found = await session.ask<FixSearch>(`fix ${session.id}${this.telling.sandbox ? " sandbox" : ""}`).catch((): FixSearch => ({}));
+      const found = await session.ask(`fix ${session.id}${this.telling.sandbox ? " sandbox" : ""}`).catch((): FixSearch => ({}));
       if (key === this.#key) this.#fix = found;
     }
     this.changed();

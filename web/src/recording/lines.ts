@@ -1,6 +1,6 @@
 // Describes an event of a recording as lines: what began it, and then what the host did.
 
-import type { RunEvent, Send } from "../engine/answers";
+import type { RunEvent, Send } from "../bridge/schema";
 import type { RunModel } from "../engine/run";
 import { Words } from "../words/recording";
 import * as Say from "../words/recording";

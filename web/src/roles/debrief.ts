@@ -1,11 +1,11 @@
 // The debrief of a round: the verdict, the lessons, what each node saw, and what happened.
 
+import type { Debrief, DebriefLesson, DebriefStep, Seat, SeatNode } from "../bridge/schema";
 import { fill, h, newId } from "../dom/dom";
 import { drawSign, FEW } from "../draw/icon";
 import { time } from "../words/numbers";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
-import type { Debrief, Lesson, NodeView, Seat, Step } from "./model";
 import { dataCard, listMessages } from "./node-view";
 
 /** The seats as the reader knows them. */
@@ -22,12 +22,12 @@ export const verdictLabel = ({ verdict, label }: Pick<Debrief, "verdict" | "labe
   h("p", { class: "rp-verdict", "data-verdict": verdict }, drawSign(signs[verdict]), label);
 
 /** The lead is left out if the headline above it already names the choice. */
-export function lessonNote({ kind, lead, text }: Lesson, headline: string): HTMLElement {
+export function lessonNote({ kind, lead, text }: DebriefLesson, headline: string): HTMLElement {
   const repeats = text !== "" && headline.startsWith(lead.split(/\.(?: |$)/)[0] ?? "");
   return h("div", { class: "rp-lesson", "data-kind": kind }, h("small", {}, Words[kind]), h("p", {}, !repeats && h("b", {}, lead, " "), text));
 }
 
-function stepRow({ at, lead, text, kind, seat }: Step, { names }: Table): HTMLElement {
+function stepRow({ at, lead, text, kind, seat }: DebriefStep, { names }: Table): HTMLElement {
   const player = names[seat];
   return h("li", { "data-kind": kind },
     h("span", {}, kind === "blamed" && h("span", { class: "ql-vh" }, Words.atFault), lead && h("b", {}, lead), " ", text, player && h("small", {}, ` (${player})`)),
@@ -37,7 +37,7 @@ function stepRow({ at, lead, text, kind, seat }: Step, { names }: Table): HTMLEl
 /** A tile for each node, which opens its data and messages below the tiles. */
 function nodeTiles({ nodes, steps }: Debrief, { seats, seat, names }: Table): HTMLElement {
   const seen = h("div", { class: "rp-seen", id: newId() });
-  const tile = (node: NodeView): HTMLElement => {
+  const tile = (node: SeatNode): HTMLElement => {
     const name = seats[node.seat]?.name ?? "", mine = node.seat === seat, player = !mine && names[node.seat];
     const click = (): void => {
       const opens = button.getAttribute("aria-expanded") === "false";

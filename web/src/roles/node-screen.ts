@@ -1,12 +1,12 @@
 // The screen of a round in progress: the node's data and messages, and its question or the waiting state.
 
+import type { RoundTurn, Seat, SeatMessage, SeatNode } from "../bridge/schema";
 import { fill, h, newId, setText } from "../dom/dom";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
-import type { Message, NodeView, Seat, Turn } from "./model";
 import { dataCard, listMessages } from "./node-view";
 
-const same = (a: Message, b: Message | undefined): boolean => JSON.stringify({ ...a, current: false }) === JSON.stringify({ ...b, current: false });
+const same = (a: SeatMessage, b: SeatMessage | undefined): boolean => JSON.stringify({ ...a, current: false }) === JSON.stringify({ ...b, current: false });
 
 export class NodeScreen {
   readonly element: HTMLElement;
@@ -18,7 +18,7 @@ export class NodeScreen {
   readonly #offers = h("div", { class: "rp-offers" });
   readonly #extra = h("div", { class: "rp-extra" });
   readonly #ask = h("section", { class: "rp-ask", "aria-labelledby": this.heading.id }, this.#above, this.heading, this.#offers, this.#extra);
-  #messages: readonly Message[] = [];
+  #messages: readonly SeatMessage[] = [];
   #shownNode = "";
   #shownTurn = "";
 
@@ -37,7 +37,7 @@ export class NodeScreen {
   }
 
   /** Shows the node's data and messages. Returns the text of the messages that are new. */
-  showNode(node: NodeView): string {
+  showNode(node: SeatNode): string {
     const key = JSON.stringify(node);
     if (key === this.#shownNode) return "";
     this.#shownNode = key;
@@ -54,7 +54,7 @@ export class NodeScreen {
   }
 
   /** Shows the question if the turn has one, and otherwise the waiting state with extra. Returns whether that changed the screen. */
-  showTurn(turn: Turn | undefined, down: boolean, extra: HTMLElement | undefined): boolean {
+  showTurn(turn: RoundTurn | undefined, down: boolean, extra: HTMLElement | undefined): boolean {
     const asked = turn?.offers?.length ? turn : undefined, shownExtra = asked ? undefined : extra;
     if (this.#extra.firstChild !== (shownExtra ?? null)) fill(this.#extra, shownExtra);
     const key = JSON.stringify(asked ?? down);

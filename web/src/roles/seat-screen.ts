@@ -1,12 +1,12 @@
 // One player's screen for a round: its intro, the node with its questions, and the debrief. It shows a View and reports what the player
 // presses. It doesn't know where the Deal is kept, so solo play and rooms share it.
 
+import type { Debrief, Roleplay, RoundView } from "../bridge/schema";
 import { h } from "../dom/dom";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
 import { debriefView } from "./debrief";
 import { Frame, type RoomParts } from "./frame";
-import type { Debrief, Roleplay, View } from "./model";
 import { NodeScreen } from "./node-screen";
 import type { RolesPage } from "./page";
 import { replayLink } from "./replay-link";
@@ -14,7 +14,7 @@ import { replayLink } from "./replay-link";
 export interface SeatState {
   roleplay: Roleplay;
   /** A view without a node is a spectator's. */
-  view: View;
+  view: RoundView;
   /** The deal's round and seed. A new round, seed or seat begins with the intro, unless the player has already chosen in it. */
   round: number;
   seed: number;

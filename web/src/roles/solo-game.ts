@@ -1,7 +1,7 @@
 // The state of a game played alone, which the browser keeps across reloads.
 
+import type { Deal, Debrief } from "../bridge/schema";
 import { read, write } from "../page/kept";
-import type { Deal, Debrief } from "./model";
 
 /** How a round ended. */
 export type Result = Pick<Debrief, "verdict" | "label" | "title" | "lessons">;

@@ -1,9 +1,9 @@
 // Playing alone. The page keeps the deal, and the protocol plays the other seats.
 
+import type { Deal, Roleplay } from "../bridge/schema";
 import { Refused } from "../engine/failures";
 import * as Say from "../words/roles";
 import { Frame } from "./frame";
-import type { Deal, Roleplay } from "./model";
 import type { RolesPage } from "./page";
 import { roleplayOf, viewOf } from "./requests";
 import { SeatScreen } from "./seat-screen";

@@ -1,10 +1,10 @@
 // The summary after the last round of a game.
 
+import type { Roleplay } from "../bridge/schema";
 import { h } from "../dom/dom";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
 import { lessonNote, verdictLabel } from "./debrief";
-import type { Roleplay } from "./model";
 import type { SoloGame } from "./solo-game";
 
 export interface SummaryActions {

@@ -1,13 +1,14 @@
 // Tries at a challenge of the room. Each is a run of its author's own, in the figure's place, and goes on without a connection;
 // what he did is a text, which the server keeps for the teacher and this browser for him.
 
+import type { Deeds } from "../bridge/schema";
+import type { ModuleName } from "../bridge/ask";
 import { Refused } from "../engine/failures";
 import { judge } from "../engine/check-attempt";
 import type { Figure } from "../figure/figure";
 import { Alone } from "../figure/executor";
-import type { ModuleName } from "../engine/answers";
 import { Words } from "../words/room";
-import { Attempt, type Deeds } from "./mirror";
+import { Attempt } from "./mirror";
 import type { Done, Trying } from "./model";
 import type { Submitter } from "./submissions";
 

@@ -1,10 +1,9 @@
 // What people say of their attempts is hollow until it is checked: the teacher's browser runs each that is said to have reached the
 // goal once more, one after the other, while the room goes on.
 
+import type { Asks, ModuleName } from "../bridge/ask";
 import { Refused } from "../engine/failures";
 import { judge } from "../engine/check-attempt";
-import type { Asks } from "../engine/session";
-import type { ModuleName } from "../engine/answers";
 import type { FromClient } from "./frames";
 import { Attempt } from "./mirror";
 import type { May, Try } from "./model";

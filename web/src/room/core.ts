@@ -1,9 +1,10 @@
 // The core of a room in a page. It keeps the log, has the engines fold it, and lets the figure show what the room shows; what a
 // face or a hand wants of the room, it asks the log for.
 
+import type { At } from "../bridge/schema";
+import { withBody, type EngineRequest, type EngineResponse, type ModuleName } from "../bridge/ask";
 import type { Figure } from "../figure/figure";
 import { hasFlag, type View } from "../view/view";
-import type { ModuleName } from "../engine/answers";
 import type { PacedStory } from "../view/paced";
 import * as Say from "../words/room";
 import { Words } from "../words/room";
@@ -17,7 +18,7 @@ import { Display, type Rooms } from "./display";
 import { Driver, type DriverHost } from "./driver";
 import { fold, runBuild } from "./engines";
 import { RoomSearch, type SearchHost } from "./search";
-import type { At, Entry, FromServer, Presence, Welcome } from "./frames";
+import type { Entry, FromServer, Presence, Welcome } from "./frames";
 import { forbidden, type Shared } from "./hands";
 import { keepLog, keptLog } from "./stored-log";
 import { main, positionOf, type Mirror } from "./mirror";
@@ -266,8 +267,8 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
     this.#folding = this.#folding.then(() => this.#fold(log)).catch((e: unknown) => this.failed(e as Error));
   }
 
-  request<T>(request: string, body = ""): Promise<T> {
-    return this.#display.figure.engine.ask(this.module, `${request}\n${body}`);
+  request<R extends EngineRequest>(request: R, body = ""): Promise<EngineResponse<R>> {
+    return this.#display.figure.engine.ask(this.module, withBody(request, body));
   }
 
   /** Has the engines take in what they don't have of the log, and shows what comes of it. */
@@ -765,7 +766,7 @@ export class Core implements Room, Hears, DriverHost, Rooms, SearchHost {
 
   async moment(): Promise<string> {
     const { player } = this.#display;
-    return player ? (await this.request<{ text: string }>(`text ${player.session.id} ${player.k} ${Math.floor(player.t)}`)).text : "";
+    return player ? (await this.request(`text ${player.session.id} ${player.k} ${Math.floor(player.t)}`)).text : "";
   }
 
   sessions(): Promise<string[]> {

@@ -1,19 +1,20 @@
 // What the figure shows of a room: the moment to which the room's clock has come, as far as it is computed. Each frame of the
 // animation asks the fold for it. A reader may look elsewhere meanwhile; others look where the teacher does.
 
+import type { At, GoalSearch } from "../bridge/schema";
+import type { EngineRequest, EngineResponse, ModuleName } from "../bridge/ask";
 import inside from "../../styles/room-run.css";
 import type { Figure } from "../figure/figure";
 import { operator } from "../figure/hidden-future";
 import type { Player } from "../playback/player";
 import type { View } from "../view/view";
 import type { Moment } from "../engine/time";
-import type { ModuleName } from "../engine/answers";
 import type { PacedStory } from "../view/paced";
 import * as Say from "../words/playing";
 import type { Clock } from "./clock";
-import type { At, Entry, Presence } from "./frames";
+import type { Entry, Presence } from "./frames";
 import type { Driver } from "./driver";
-import { eventsAt, Mirror, type Goal } from "./mirror";
+import { eventsAt, Mirror } from "./mirror";
 import { Pacer, type PacerHost } from "./pacer";
 import { ScenarioNotes } from "./scenario-notes";
 import { momentOf, originOf, ownScenario, rootOf } from "./state";
@@ -42,7 +43,7 @@ export interface Rooms extends PacerHost {
   readonly module: ModuleName;
   /** Where the teacher looks while the room stands, for those who follow. */
   readonly lead: Presence | undefined;
-  request<T>(request: string): Promise<T>;
+  request<R extends EngineRequest>(request: R): Promise<EngineResponse<R>>;
   /** The display has come to a moment of the log's clock. */
   reached(t: number): void;
   /** The room's goal is reached there, as this page sees it. */
@@ -264,7 +265,7 @@ export class Display {
     if (!mirror || !player) return false;
     // One playhead goes at once to where someone has put it, instead of lagging.
     const { pulse, state } = room, moved = mirror.ahead ? room.log.slice(Math.max(0, state.n - movesMax), state.n).findLast((e) => moves.includes(e.is))?.t : undefined;
-    const lagging = pulse.at(performance.now() * 1000), t = Math.max(lagging, Math.min(moved ?? 0, lagging + lagMax)), { b, at } = this.#visited ?? (await room.request<{ b: number; at: At }>(`shown ${room.id} ${Math.floor(t)}`));
+    const lagging = pulse.at(performance.now() * 1000), t = Math.max(lagging, Math.min(moved ?? 0, lagging + lagMax)), { b, at } = this.#visited ?? (await room.request(`shown ${room.id} ${Math.floor(t)}`));
     const { running, num, den } = state, pace = num / den, led = this.following && !mirror.ahead ? room.lead : undefined, lead = led && rootOf(state.branches, led.b ?? 0) === mirror.root ? led : undefined, [branch, wanted] = lead?.at ? [lead.b ?? 0, lead.at] : [b, at];
     if (this.mirror !== mirror || (await this.#goesOn(mirror, b))) return true;
     // Who looks at an earlier moment needs all that comes after it.
@@ -336,7 +337,7 @@ export class Display {
     if (this.#looking) return;
     this.#looking = true;
     try {
-      let goal: Goal | null;
+      let goal: GoalSearch | null;
       do goal = await mirror.goal();
       while (goal && "more" in goal && goal.more);
       if (!goal) this.#goal = undefined;

@@ -2,11 +2,10 @@
 // room's log. Those who may not drive have the ordinary commands of a room.
 
 import type { Basis, Company, Executor, ExecutorHost, Revision } from "../figure/executor";
-import type { Run } from "../engine/answers";
 import { Refused } from "../engine/failures";
 import type { Player } from "../playback/player";
 import { Words } from "../words/playing";
-import type { At, Entry } from "./frames";
+import type { Entry } from "./frames";
 import { SharedHands, type Shared } from "./hands";
 import { positionOf } from "./mirror";
 import type { Done } from "./model";
@@ -131,7 +130,7 @@ export class Driver extends SharedHands implements Executor {
     if (refuses) throw new Refused({ line: 0, text: refuses });
     if (!player) return undefined;
     this.#send();
-    const { session, k, t } = player, { at, rewound } = await session.ask<Pick<Run, "rewound"> & { at: At }>(`incident ${session.id} ${k} ${Math.floor(t)} ${index}`);
+    const { session, k, t } = player, { at, rewound } = await session.ask(`incident ${session.id} ${k} ${Math.floor(t)} ${index}`);
     const why = await room.do("incident", { ...basis, do: session.decl.sandbox?.incidents[index]?.name, at });
     if (why) throw new Refused({ line: 0, text: why });
     return rewound;

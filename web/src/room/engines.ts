@@ -1,12 +1,12 @@
 // The engines of a room are those with which it was opened: they alone compute what the others see. After an upgrade of the server
 // they are not this page's, and are loaded from where the server keeps them.
 
+import type { EntryOutcome } from "../bridge/schema";
+import type { Asks, ModuleName } from "../bridge/ask";
 import type { Engine } from "../engine/engine";
-import type { Asks } from "../engine/session";
 import { moduleOf } from "../engine/scenario-check";
-import type { ModuleName } from "../engine/answers";
 import type { Entry } from "./frames";
-import { nowhere, originOf, playingVersion, rootOf, type Outcome, type RoomState } from "./state";
+import { nowhere, originOf, playingVersion, rootOf, type RoomState } from "./state";
 
 /** Between two tries to reach the server, in ms. */
 const pause = 2000;
@@ -32,14 +32,14 @@ export interface Folded {
   readonly module: ModuleName;
   readonly state: RoomState;
   /** Of one participant's entries among those that were new. */
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly EntryOutcome[];
 }
 
 /** Has a module fold what it lacks of a log. was: what it has folded so far, if anything. */
 export async function foldIn(engine: Asks, module: ModuleName, id: number, log: readonly Entry[], by: number, was = nowhere): Promise<Folded> {
   const entries = JSON.stringify(log.slice(was.n));
   if (!was.n) await engine.ask(module, `room ${id}\n`);
-  const { room, outcomes } = await engine.ask<{ room: RoomState; outcomes: readonly Outcome[] }>(module, `fold ${id} by=${by}\n${entries}`);
+  const { room, outcomes } = await engine.ask(module, `fold ${id} by=${by}\n${entries}`);
   return { module, state: { ...was, ...room }, outcomes };
 }
 

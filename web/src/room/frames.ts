@@ -1,9 +1,7 @@
 // What a page and the server of a room say to each other: package server/wire has it whole.
 
+import type { At } from "../bridge/schema";
 import type { Pass } from "./model";
-
-/** A position: µs, and how many events of that moment have happened, where not all have. */
-export type At = readonly [number] | readonly [number, number];
 
 /** An entry of the room's log, as package protocols/roomlog lists them by their kind. */
 export interface Entry {

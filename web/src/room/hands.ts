@@ -1,19 +1,19 @@
 // What hands do to a figure in a room. What changes the run, or lets time go on, is asked of the room's log, and happens when
 // that comes round. To look elsewhere is everybody's own matter, and changes nothing.
 
+import type { ActResult, At } from "../bridge/schema";
 import { Refused } from "../engine/failures";
 import { Alone, type Company, type ExecutorHost, type Executor } from "../figure/executor";
 import type { PacedStory } from "../view/paced";
 import { Words } from "../words/room";
 import * as Say from "../words/room";
-import { positionOf, type Act, type Mirror } from "./mirror";
+import { positionOf, type Mirror } from "./mirror";
 import type { Author } from "../view/view";
 import type { Done, May, Person } from "./model";
-import type { At } from "./frames";
 import type { Classes, RoomState } from "./state";
 import { fraction } from "./pace";
 
-const none: readonly Act[] = [];
+const none: readonly ActResult[] = [];
 /** What the owner of a node may do to it. */
 const owners: readonly string[] = ["deliver", "drop", "delay", "fire", "manual", "decide"];
 
@@ -67,7 +67,7 @@ export interface Shared {
 
 export abstract class SharedHands implements Omit<Executor, "play" | "incident"> {
   protected readonly alone: Alone;
-  #told: { acts: readonly Act[] | readonly number[]; people: readonly Person[]; authors: Map<number, Author>; mine: Set<number> } | undefined;
+  #told: { acts: readonly ActResult[] | readonly number[]; people: readonly Person[]; authors: Map<number, Author>; mine: Set<number> } | undefined;
   #pace: ReturnType<typeof setTimeout> | undefined;
   #tools: { me: Person | undefined; set: ReadonlySet<string> | undefined } | undefined;
 

@@ -1,28 +1,15 @@
 // A room's run as this page computes it: what its log says, and no further than anybody may see.
 
+import type { ActResult, At, Deeds, GoalSearch, Run, RunHash, ScenarioNote } from "../bridge/schema";
+import type { ModuleName } from "../bridge/ask";
 import { RunModel } from "../engine/run";
 import { Session } from "../engine/session";
 import type { Moment } from "../engine/time";
-import type { ModuleName, Run, RunEvent, ScenarioNote } from "../engine/answers";
-import type { At } from "./frames";
 import { runSince } from "./past";
 import { momentOf } from "./state";
 
 /** So many events of the past are told in each frame of the animation. */
 const pastMost = 500;
-
-/** How far the run has been looked through for what the room runs until, as the engine answers. */
-export type Goal = { readonly of: number; readonly clear: number; readonly more: boolean } | { readonly of: number; readonly upto: number; readonly at: At; readonly event: number };
-
-/** What a simulation says of itself, to be held against others. */
-export interface Hash {
-  readonly b: number;
-  readonly ev: number;
-  readonly a: number;
-  readonly x: string;
-}
-
-export type Act = NonNullable<Run["acts"]>[number];
 
 /** The name of a branch that begins a scenario. */
 export const main = "main";
@@ -46,7 +33,7 @@ export class Mirror extends Session {
   /** The moment that is to be shown. Whoever comes late is told of what led there last, µs. */
   since = 0;
   /** What has become of acts of the branch shown, in their order. */
-  acts: Act[] = [];
+  acts: ActResult[] = [];
   /** Where the scenario plays: in pairs, an action's event and the participant behind it. */
   authors: readonly number[] | undefined;
   incidents: NonNullable<Run["incidents"]> = [];
@@ -90,7 +77,7 @@ export class Mirror extends Session {
 
   /** Takes in what has been folded since. */
   async sync(): Promise<void> {
-    this.fold(await this.ask<Run>(`sync ${this.id} events=200${this.late}`));
+    this.fold(await this.ask(`sync ${this.id} events=200${this.late}`));
     this.computeTo(this.limit);
   }
 
@@ -100,21 +87,21 @@ export class Mirror extends Session {
     // A slice can end amid the many events of one moment, and then reports that moment as reached.
     for (let before = -1; this.now === at.t && before !== this.run.count;) {
       before = this.run.count;
-      this.fold(await this.ask<Run>(`extend ${this.id} ${at.t} events=${this.slice}${this.late}`));
+      this.fold(await this.ask(`extend ${this.id} ${at.t} events=${this.slice}${this.late}`));
     }
-    return (await this.ask<{ count: number }>(`count ${this.id} ${Math.floor(at.t)}${at.place === undefined ? "" : ` ${at.place}`}`)).count;
+    return (await this.ask(`count ${this.id} ${Math.floor(at.t)}${at.place === undefined ? "" : ` ${at.place}`}`)).count;
   }
 
-  async goal(): Promise<Goal | null> {
-    return (await this.ask<{ goal: Goal | null }>(`goal ${this.id}`)).goal;
+  async goal(): Promise<GoalSearch | null> {
+    return (await this.ask(`goal ${this.id}`)).goal;
   }
 
-  hashAt(k: number): Promise<Hash> {
+  hashAt(k: number): Promise<RunHash> {
     return this.ask(`hash ${this.id} ${k}`);
   }
 
   override async script(all = false): Promise<string> {
-    return (await this.ask<{ text: string }>(`text ${this.id}${all ? " all" : ""}`)).text;
+    return (await this.ask(`text ${this.id}${all ? " all" : ""}`)).text;
   }
 
   override get scripted(): string {
@@ -176,7 +163,7 @@ export class Mirror extends Session {
       // The present goes first: what it asks for must not wait.
       await new Promise(requestAnimationFrame);
       if (past !== this.#past || k >= this.begins) continue;
-      const { events } = await this.ask<{ events: RunEvent[] }>(`past ${this.id} ${k} events=${pastMost}`);
+      const { events } = await this.ask(`past ${this.id} ${k} events=${pastMost}`);
       // What was asked for may be void by now.
       if (past === this.#past && past.count === k) past.fold(k, events);
     }
@@ -186,14 +173,6 @@ export class Mirror extends Session {
     this.#past = undefined;
     super.close();
   }
-}
-
-/** Members of a branch entry, which show an attempt to all. */
-export interface Deeds {
-  readonly from: number;
-  readonly at: At;
-  readonly upto: number;
-  readonly acts: readonly string[];
 }
 
 /** A try at a challenge of a room: a run of one's own. */

@@ -11,9 +11,9 @@
 // questions, challenges and branches are known by their numbers, as package protocols/roomlog has them: participants, questions
 // and challenges from 1, branches from 0.
 
+import type { Intent, NodeFrame, TimerState, WireMessage } from "../bridge/schema";
 import type { Moment } from "../engine/time";
 import type { View } from "../view/view";
-import type { InboxItem, Intent, NodeFrame, TimerState } from "../engine/answers";
 
 /** What opens a room again, as the server gives it (package server/wire). */
 export interface Pass {
@@ -196,7 +196,7 @@ export interface Trying {
 }
 
 /** A message to a node of mine. */
-export interface Letter extends InboxItem {
+export interface Letter extends Pick<WireMessage, "m" | "kind" | "from" | "until">, Partial<Pick<WireMessage, "text">> {
   readonly intent: Intent;
   readonly epoch: number;
   /** When it was sent, µs. */

@@ -1,11 +1,11 @@
 // The card of a student's own node, as the stage draws it.
 
+import type { Card } from "../bridge/schema";
 import { h, setAttr } from "../dom/dom";
 import { Width } from "../dom/width";
 import { Picture } from "../picture/picture";
 import { staged } from "../picture/renderers";
 import { make } from "../draw/svg";
-import type { Card } from "../engine/stage";
 import type { View } from "../view/view";
 
 /** The stage leaves this margin at each side of a phone's cards, in px. Must match room-seat.css. */

@@ -1,6 +1,7 @@
 // Being a node: what comes to it waits for its owner, who delivers, delays or drops each message and fires the timers. What the node
 // makes of that is the engine's.
 
+import type { NodeFrame, TimerState } from "../bridge/schema";
 import { later } from "../actions/toolbar-actions";
 import { fill, h, setText } from "../dom/dom";
 import { glyph, icon, labelOf, shapeOf } from "../draw/index";
@@ -9,7 +10,6 @@ import { NodeMark } from "../draw/node";
 import { make } from "../draw/svg";
 import { moment, span } from "../engine/time";
 import { isDown, members, type View } from "../view/view";
-import type { NodeFrame, TimerState } from "../engine/answers";
 import * as Say from "../words/seat";
 import { Words } from "../words/seat";
 import { manualOn } from "./assign";

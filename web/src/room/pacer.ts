@@ -1,13 +1,14 @@
 // Tells the room how fast its run plays. The pace follows from the story, which only a page can compute, so a driver's page writes it
 // to the log and every clock follows it. The author of the last change writes at once; other drivers step in if that page is gone.
 
+import type { Pace } from "../bridge/schema";
 import { speedOf, type Player } from "../playback/player";
 import { cruise, cruisingSpeed } from "../playback/cruise";
 import type { Stretch } from "../view/paced";
 import type { Entry } from "./frames";
 import type { Mirror } from "./mirror";
 import type { Done } from "./model";
-import type { Pace, RoomState } from "./state";
+import type { RoomState } from "./state";
 
 /** How long other drivers leave the pace to the author: at least this many ms, and at most twice as many. */
 const graceMs = 500;

@@ -1,5 +1,6 @@
 // What lets one into a room. It stays in this browser, so that the room opens again by itself, and never stands in an address.
 
+import type { At } from "../bridge/schema";
 import { Words } from "../words/room";
 import type { Pass, Refusal } from "./model";
 
@@ -104,7 +105,7 @@ export interface Opening {
   readonly name: string;
   readonly scenario: string;
   /** Without it, after the last action. */
-  readonly at?: readonly number[];
+  readonly at?: At;
   readonly num: number;
   readonly den: number;
   readonly rules: readonly string[];

@@ -1,7 +1,7 @@
 // How things stood at a moment that a page knows nothing before: it begins its run with that, since it has joined late.
 
+import type { Frame, RunEvent, WireMessage } from "../bridge/schema";
 import { RunModel } from "../engine/run";
-import type { Frame, RunEvent, WireMessage } from "../engine/answers";
 import { Words } from "../words/room";
 
 /** A run whose events up to the given one are unknown. frame: the state after that event, if the engine sent it. */

@@ -1,9 +1,9 @@
 // The projector layout. The page is laid out for a fixed height and scaled up to fill the window, so that it can be read
 // from the back of the room.
 
+import type { Stage } from "../bridge/schema";
 import { planFor } from "../draw/cluster";
 import { staged } from "../picture/renderers";
-import type { Stage } from "../engine/stage";
 import type { Figure } from "../figure/figure";
 import type { View } from "../view/view";
 import { Owners } from "./owners";

@@ -1,6 +1,6 @@
 // Says when a playing scenario departs from what its author wrote, because of what people have done, and offers a way on.
 
-import type { ScenarioNote } from "../engine/answers";
+import type { ScenarioNote } from "../bridge/schema";
 import type { Notice, NoticeAction } from "../figure/notice";
 import type { View } from "../view/view";
 import * as Say from "../words/playing";

@@ -1,8 +1,9 @@
 // Plays a part of a class plan up to its outcome. Before version 5 a room's log has only the actions up to its opening, so there the
 // teacher's page also submits each remaining action at its time. After any unscripted action, the run plays on.
 
+import type { EngineRequest, EngineResponse } from "../bridge/ask";
 import type { Clock } from "./clock";
-import type { At, Entry } from "./frames";
+import type { Entry } from "./frames";
 import type { Done } from "./model";
 import { readyFor, type Script } from "./ready";
 import type { RoomState } from "./state";
@@ -18,7 +19,7 @@ interface PlaybackHost {
   readonly code: string;
   readonly state: RoomState;
   readonly pulse: Clock;
-  request<T>(request: string): Promise<T>;
+  request<R extends EngineRequest>(request: R): Promise<EngineResponse<R>>;
   do(is: string, members: Omit<Entry, "is">): Done;
 }
 
@@ -63,7 +64,7 @@ export class ScriptPlayback {
     for (;;) {
       const { state: { until, b: shown } } = room;
       if (shown !== b || until?.cond !== cond || until.found || until.limit[0] !== to) return false;
-      const { at } = await room.request<{ at: At }>(`shown ${room.id} ${Math.floor(room.pulse.horizon)}`);
+      const { at } = await room.request(`shown ${room.id} ${Math.floor(room.pulse.horizon)}`);
       if (at[0] >= to) return true;
       await new Promise((go) => setTimeout(go, pollIntervalMs));
     }

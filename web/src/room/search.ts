@@ -2,6 +2,7 @@
 // can show it to the room, like a challenge attempt. A result with an injected bug or a different cluster is a new
 // scenario.
 
+import type { At } from "../bridge/schema";
 import { Alone, type Company, type Leaves, type Place } from "../figure/executor";
 import { withoutDescription } from "../engine/rerun";
 import type { Session } from "../engine/session";
@@ -10,7 +11,7 @@ import { parseMoment } from "../engine/time";
 import type { Figure } from "../figure/figure";
 import type { Player } from "../playback/player";
 import { Words } from "../words/room";
-import type { At, Entry } from "./frames";
+import type { Entry } from "./frames";
 import { main } from "./mirror";
 import type { Done, May } from "./model";
 import type { RoomState } from "./state";

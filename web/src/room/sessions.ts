@@ -1,8 +1,8 @@
 // All that was done in a room, as texts that the playground plays: one for each scenario that it has had. It is computed here, also of
 // a room that one is not in.
 
+import type { Asks } from "../bridge/ask";
 import { Engine } from "../engine/engine";
-import type { Asks } from "../engine/session";
 import { fold, foldIn, moduleFor, runBuild, type Folded } from "./engines";
 import type { Entry } from "./frames";
 import { Mirror } from "./mirror";

@@ -1,82 +1,21 @@
 // Where a room stands after so many entries, as the engines' fold tells it, in the words of the model.
 
+import type { ActionClass, At, RoomLists, RoomUpdate } from "../bridge/schema";
 import { scenarioOf } from "../engine/program";
 import type { Moment } from "../engine/time";
-import type { At, Entry, Presence } from "./frames";
+import type { Entry, Presence } from "./frames";
 import type { Answer, Challenge, Clock, Lock, May, Part, Person, Question, Referral, Try } from "./model";
 
-/** What a grant can lock: kinds of action, with the first words of their lines. */
-export type Classes = readonly { readonly name: Lock; readonly verbs: readonly string[] }[];
-
-export interface Until {
-  readonly n: number;
-  readonly cond: string;
-  readonly again: boolean;
-  readonly found: boolean;
-  readonly limit: At;
-}
-
-/** The period for which the log says how fast the run plays, µs, and whether playback stops at its end. */
-export interface Pace {
-  readonly from: number;
-  readonly to: number;
-  readonly stops: boolean;
-}
+export type Classes = readonly ActionClass[];
 
 /** The first version of the log in which scenarios play. */
 export const playingVersion = 5;
 
-/** What the request fold answers: package wasm/bridge has it whole. Lists are absent while they are as last told. */
-export interface RoomState {
-  readonly n: number;
-  readonly ended: boolean;
-  /** Of the log, by which it is read; engines of the first version don't tell. */
-  readonly v?: number;
-  readonly build: string;
-  readonly rules: readonly string[] | null;
-  readonly usual?: { readonly can: number; readonly lock: readonly Lock[] | null };
-  readonly running: boolean;
-  readonly num: number;
-  readonly den: number;
-  readonly b: number;
-  readonly at: At;
-  readonly until: Until | null;
-  /** From playingVersion on: whether the pace sets the speed, where the clock will stop, and the entry of the shown branch's last act. */
-  readonly auto?: boolean;
-  readonly pace?: Pace | null;
-  readonly stop?: At;
-  readonly last?: number;
-  /** The refer entry that is in force; 0 or absent for none. */
-  readonly referred?: number;
-  readonly participants: readonly { readonly name: string; readonly can: number; readonly lock?: readonly Lock[]; readonly away?: boolean; readonly deleted?: boolean; readonly left?: number }[];
-  readonly owners: readonly { readonly node: string; readonly p: number }[];
-  readonly branches: readonly {
-    readonly of: number; readonly title?: string; readonly at: At; readonly stands?: At;
-    /** Of one that begins a scenario: its open or scenario entry, the entry with its text, and whether a revision has replaced it. Older engines omit these. */
-    readonly n?: number; readonly text?: number; readonly replaced?: boolean;
-  }[];
-  readonly questions: readonly {
-    readonly text: string; readonly options: readonly string[] | null; readonly free: boolean; readonly closed?: number; readonly counts?: readonly number[]; readonly who?: readonly number[];
-    /** The entry that revealed the answer. Older engines omit it: there, only the close entry can. */
-    readonly answered?: number;
-    /** With review, fixed is how many of the options are the teacher's. */
-    readonly named?: boolean; readonly review?: boolean; readonly fixed?: number;
-  }[];
-  readonly challenges: readonly { readonly b: number; readonly at: At; readonly rules: string }[];
-  readonly classes: Classes;
-}
-
-export interface Outcome {
-  readonly n: number;
-  readonly by: number;
-  readonly k: number;
-  readonly is: string;
-  readonly void?: string;
-  readonly say?: string;
-}
+/** The responses to fold, each laid over the one before. */
+export type RoomState = Readonly<RoomUpdate & Required<RoomLists>>;
 
 export const nowhere: RoomState = {
-  n: 0, ended: false, build: "", rules: null, running: false, num: 1, den: 1, b: 0, at: [0], until: null,
+  n: 0, ended: false, build: "", rules: [], running: false, num: 1, den: 1, b: 0, at: [0], until: null,
   participants: [], owners: [], branches: [], questions: [], challenges: [], classes: [],
 };
 

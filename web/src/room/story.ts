@@ -1,6 +1,6 @@
 // The story of a room's run, up to the moment that the room has reached. It has no pacing, since the room's clock sets the speed.
 
-import type { Story } from "../engine/story";
+import type { Story } from "../bridge/schema";
 import type { Figure } from "../figure/figure";
 import { storyUpTo, type PacedStory } from "../view/paced";
 import type { Mirror } from "./mirror";
@@ -59,7 +59,7 @@ export class RoomStory {
     if (visible) {
       const options = `${isSandboxRun(mirror) ? " sandbox" : ""} upto=${k}${paused === undefined ? "" : ` paused=${paused}`}`;
       // The room goes on without a story. If the engine has died, the next frame request reports it.
-      do story = await mirror.ask<Story>(`story ${mirror.id}${options}`).catch(() => undefined);
+      do story = await mirror.ask(`story ${mirror.id}${options}`).catch(() => undefined);
       while (story?.more && edits === mirror.edits);
     }
     const now = performance.now();

@@ -1,8 +1,8 @@
 // Lists the settings that differ from a sandbox's own but have no control, such as those from a pasted file or a link.
 // This module loads when the settings first change.
 
+import type { Decl } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
-import type { Decl } from "../engine/answers";
 import { otherSettingsOf } from "../engine/settings";
 import { otherSettings } from "../words/sandbox";
 

@@ -1,12 +1,11 @@
 // A sandbox's controls: its settings and its incidents. Only sandbox pages and embedded sandboxes load this.
 
+import type { Frame, SandboxDecl, SandboxState } from "../bridge/schema";
 import { fill, h, setAttr } from "../dom/dom";
 import { Lazy } from "../dom/lazy";
 import { abroad } from "../dom/site";
-import type { Frame } from "../engine/answers";
 import { clusterLineOf, own } from "../engine/program";
 import type { Session } from "../engine/session";
-import type { SandboxDecl, SandboxState } from "../engine/story";
 import type { Part, View } from "../view/view";
 import { Words as Player } from "../words/player";
 import { Words } from "../words/sandbox";
@@ -144,7 +143,7 @@ export class Sandbox implements Part {
     if (this.#fetching || key === this.#requestKey) return;
     [this.#fetching, this.#requestKey, this.#requestedAt] = [true, key, performance.now()];
     try {
-      this.#state = { ...(await session.ask<SandboxState>(`sandbox ${session.id} ${k}`)), session };
+      this.#state = { ...(await session.ask(`sandbox ${session.id} ${k}`)), session };
     } catch {
       // The run changed during the request, which causes another one, or the engine died, which the figure reports.
     }

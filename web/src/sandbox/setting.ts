@@ -1,7 +1,7 @@
 // One setting of a sandbox: a switch, a stepper or a row of buttons, depending on its choices.
 
+import type { SandboxDecl } from "../bridge/schema";
 import { h, setAttr, setText } from "../dom/dom";
-import type { SandboxDecl } from "../engine/story";
 import * as Say from "../words/sandbox";
 
 /** Numeric settings with more choices than this get a stepper. */

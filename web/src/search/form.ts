@@ -1,15 +1,15 @@
 // The search form: the starting point, the faults to allow, the commands to run, and what to look for.
 
+import type { Decl, SearchDefaults } from "../bridge/schema";
 import { Fields, type FormField } from "../actions/fields";
 import { fill, h, newId, setText } from "../dom/dom";
 import { icon } from "../draw/index";
-import type { Decl } from "../engine/answers";
 import { clusterSetting } from "../engine/rerun";
 import { moment } from "../engine/time";
 import type { View } from "../view/view";
 import * as Say from "../words/search";
 import { Words } from "../words/search";
-import type { SearchDefaults, Recipe } from "./search";
+import type { Recipe } from "./search";
 
 /** The maximum number of suggested commands. Each extra command multiplies the state space. */
 const maxSuggestedCommands = 3;

@@ -1,11 +1,11 @@
 // A run that the search found, as a branch of the run it started from, and its variants: without one action, or with another continuation.
 
+import type { Counterexample, CounterexampleStep, Future } from "../bridge/schema";
 import type { Session } from "../engine/session";
 import { editScenario, scenarioOf } from "../engine/program";
 import { withSettings, withoutDescription } from "../engine/rerun";
 import { parseMoment } from "../engine/time";
 import type { Player } from "../playback/player";
-import type { Future, Step, Counterexample } from "./search";
 
 /** The starting point of a search. */
 export interface Start {
@@ -48,7 +48,7 @@ export class FoundRun {
   }
 
   /** The index of the action line behind a step, if any. Client commands don't count. actions: the branch's action events. */
-  deed({ event }: Step, actions: readonly number[]): number | undefined {
+  deed({ event }: CounterexampleStep, actions: readonly number[]): number | undefined {
     const faultLines = [...this.#actionLines.keys()].filter((i) => !/^at \S+ command /.test(this.#actionLines[i] ?? ""));
     return this.alone || !faultLines.length ? undefined : faultLines[actions.slice(-faultLines.length).indexOf(event)];
   }

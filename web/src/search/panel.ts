@@ -1,6 +1,7 @@
 // The "Find a bad run" panel: the form, the search's progress, and the steps of the run that it finds. The reader can keep playing and
 // changing the run, since a search remembers its starting point. In a room, the search is private until the reader presents the result.
 
+import type { SearchFinding } from "../bridge/schema";
 import type { Company, Place } from "../figure/executor";
 import { LazyStyles } from "../dom/lazy-styles";
 import { fill, h, setText } from "../dom/dom";
@@ -14,7 +15,7 @@ import { goal, inLine, programError } from "../words/player";
 import * as Say from "../words/search";
 import { Words } from "../words/search";
 import { FoundRun, runOnly, type Branch, type Start } from "./found";
-import { Search, refusedLine, maxMemory, defaultsOf, type Found } from "./search";
+import { Search, refusedLine, maxMemory, defaultsOf } from "./search";
 import { SearchForm, violationOf } from "./form";
 import { SearchProgress, asSentence } from "./progress";
 import { chartStyles, StepList, type StepListHost } from "./step-list";
@@ -269,7 +270,7 @@ export class SearchPanel {
 
   // ---- the result
 
-  async #onFound(search: Search, found: Found): Promise<void> {
+  async #onFound(search: Search, found: SearchFinding): Promise<void> {
     const begun = this.#start;
     if (!begun || this.#presented === search) return;
     this.#presented = search;
@@ -394,7 +395,7 @@ function clusterOf({ session, decl, nodes }: View): string {
 const nextPaint = (): Promise<unknown> => new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
 
 /** The scenario up to the playhead. */
-const textOf = async ({ session, k, t }: Pick<View, "session" | "k" | "t">): Promise<string> => runOnly((await session.ask<{ text: string }>(`text ${session.id} ${k} ${Math.floor(t)}`)).text);
+const textOf = async ({ session, k, t }: Pick<View, "session" | "k" | "t">): Promise<string> => runOnly((await session.ask(`text ${session.id} ${k} ${Math.floor(t)}`)).text);
 
 /** Finds a search's starting point in the current run; undefined if a later change has removed it. */
 async function startIn(session: Session, begun: SearchStart): Promise<Start | undefined> {
@@ -412,7 +413,7 @@ async function startIn(session: Session, begun: SearchStart): Promise<Start | un
 const viewKey = ({ session, k }: Player): string => `${session.id} ${session.branch} ${k} ${session.text}`;
 
 /** Summarizes the result in a sentence or two. */
-function verdict({ name, text, steps = 0, before }: Found, until: string, { decl }: Session): string {
+function verdict({ name, text, steps = 0, before }: SearchFinding, until: string, { decl }: Session): string {
   if (before !== undefined) return Say.before(moment(before));
   if (name === "engine" && /^line \d/.test(text)) return `${Say.foundError(steps)} ${asSentence(programError(text))}`;
   const wanted = decl.invariants?.find((i) => violationOf(i.name) === until.replace("violations", "violated")), invariant = (wanted ?? decl.invariants?.find((i) => i.name === name))?.title ?? name;

@@ -1,82 +1,14 @@
 // A search for a run with a violation. One worker model-checks every order of events. Meanwhile the others try random runs from the same
 // moment, which include timing, slow disks and clock drift. The first result stops all of them.
 
+import type { PoolRequests, RequestIn, ResponseIn } from "../bridge/ask";
+import type { Counterexample, Future, SearchDefaults, SearchFinding, SearchProgress, SearchRequests } from "../bridge/schema";
 import type { Refused } from "../engine/failures";
 import { scenarioOf } from "../engine/program";
 import type { ReservedWorker, Pool } from "../engine/pool";
 
-/** A result from wasm/findings. Times are in µs. */
-export interface Found {
-  readonly name: string;
-  readonly text: string;
-  readonly steps?: number;
-  /** Set if an injected bug already causes a violation at this time, before the search's starting point. */
-  readonly before?: number;
-}
-
-export interface Progress {
-  readonly states: number;
-  readonly steps: number;
-  readonly wait: number;
-  readonly rate: number;
-  readonly all: boolean;
-  readonly limit: "" | "states" | "bytes" | "moves" | "histories" | "depth" | "program" | "sampled";
-  readonly clock: boolean;
-  /** The cluster is too large for an exhaustive search to get far. */
-  readonly large: boolean;
-  readonly found: Found | null;
-  /** Set once the search is exhaustive. */
-  readonly coverage?: Coverage;
-}
-
-/** What an exhaustive search left out. */
-export interface Coverage {
-  /** Why finding nothing says little about the protocol. */
-  readonly gap: "" | "events" | "commands" | "properties";
-  /** The protocol takes commands, and the search had none. */
-  readonly idle: boolean;
-  /** A bug is injected, and was not found. */
-  readonly missed: boolean;
-  readonly unchecked: string;
-  readonly unexplored: string;
-}
-
-export interface Step {
-  readonly event: number;
-  readonly t: number;
-  readonly node: string;
-  readonly says: string;
-}
-
-export interface Counterexample {
-  readonly scenario: string;
-  readonly fork: string;
-  readonly rest: string;
-  readonly steps: readonly Step[];
-}
-
 /** How many random continuations of a step fail, and the seeds of the first passing and first failing one (0 if there is none). */
-export interface Futures {
-  readonly bad: number;
-  readonly good: number;
-  readonly broken: number;
-}
-
-/** One continuation: its lines from where the found run forks, and the moment at which it diverges from that run. */
-export interface Future {
-  readonly rest: string;
-  readonly from: string;
-}
-
-/** A protocol's default search settings. */
-export interface SearchDefaults {
-  /** usual applies to the small cluster, and suggested to the reader's run. */
-  readonly faults: readonly { readonly name: string; readonly usual: number; readonly suggested: number; readonly never: boolean }[];
-  readonly timers: number;
-  readonly asks: readonly string[];
-  /** The protocol's small cluster for model checking, and the commands to run on it. */
-  readonly small: { readonly scenario: string; readonly asks: readonly string[] };
-}
+export type Futures = Pick<SearchRequests["futures"], "bad" | "good" | "broken">;
 
 /** A preset for the search form. */
 export interface Recipe {
@@ -99,7 +31,7 @@ export const maxMemory = 8 * defaultMemory;
 const loadPool = async (protocol: string): Promise<Pool> => ((await import(__POOL_URL__)) as typeof import("../engine/pool")).poolOf(protocol);
 
 /** Fetches the default search settings for a scenario. */
-export const defaultsOf = async (protocol: string, text: string): Promise<SearchDefaults> => (await loadPool(protocol)).ask<SearchDefaults>(`offer\n${text}`);
+export const defaultsOf = async (protocol: string, text: string): Promise<SearchDefaults> => (await loadPool(protocol)).ask(`offer\n${text}`);
 
 /**
  * The line that a worker rejected (0 if no particular line), or undefined for any other error. The pool is bundled separately, so
@@ -110,13 +42,13 @@ export const refusedLine = (e: unknown): number | undefined => (e instanceof Err
 export class Search {
   /** drawing: model checking has been abandoned, and only random runs are being tried. */
   state: "loading" | "searching" | "drawing" | "stopped" | "over" = "loading";
-  progress: Progress | undefined;
+  progress: SearchProgress | undefined;
   /** The number of random runs tried. */
   drawn = 0;
   /** Whether the search began with random runs and has done no model checking. */
   skipped = false;
   memory = defaultMemory;
-  found: Found | undefined;
+  found: SearchFinding | undefined;
   #pool: Pool | undefined;
   #searcher: ReservedWorker | undefined;
   /** The worker that found the result. */
@@ -150,7 +82,7 @@ export class Search {
     this.#pool = await loadPool(this.protocol);
     if (this.state === "over") return;
     const searcher = (this.#searcher = this.#pool.keep());
-    this.progress = await searcher.ask<Progress>(`find 1\n${this.body}\nmemory ${this.memory}`);
+    this.progress = await searcher.ask(`find 1\n${this.body}\nmemory ${this.memory}`);
     this.skipped = randomIfLarge && this.progress.large && this.draws && !this.progress.found;
     if (this.state === "loading") await (this.skipped ? this.drawOnly() : this.go());
     else this.changed(); // stopped while it was loading
@@ -162,9 +94,9 @@ export class Search {
     if (!searcher) return;
     [this.state, this.skipped] = ["searching", false];
     this.#began = performance.now();
-    if (this.progress?.limit === "bytes") this.progress = await searcher.ask<Progress>(`find 1 memory=${(this.memory *= 2)}`);
+    if (this.progress?.limit === "bytes") this.progress = await searcher.ask(`find 1 memory=${(this.memory *= 2)}`);
     while (this.#hasWork) {
-      this.progress = await searcher.ask<Progress>(`find 1 ms=${sliceMs}`);
+      this.progress = await searcher.ask(`find 1 ms=${sliceMs}`);
       if (this.progress.found && !this.found) this.#finish(this.progress.found, searcher);
       else if (this.#searching && !this.#randomWorkers.length && performance.now() - this.#began > randomRunDelayMs) this.#startRandomWorkers();
       this.changed();
@@ -207,7 +139,7 @@ export class Search {
     let all: Futures = { bad: 0, good: 0, broken: 0 };
     // A slow program needs several requests.
     for (let done = 0; done < n; ) {
-      const part = await this.#askFinder<Futures & { n: number }>(`futures 1 ${event} n=${n - done} from=${first + done}`);
+      const part = await this.#askFinder(`futures 1 ${event} n=${n - done} from=${first + done}`);
       all = { bad: all.bad + part.bad, good: all.good || part.good, broken: all.broken || part.broken };
       done += part.n;
     }
@@ -218,8 +150,8 @@ export class Search {
     return this.#askFinder(`future 1 ${event} seed=${seed}`);
   }
 
-  #askFinder<T>(request: string): Promise<T> {
-    return (this.#finder ?? this.#searcher)?.ask<T>(request) ?? Promise.reject(new Error());
+  #askFinder<R extends RequestIn<PoolRequests>>(request: R): Promise<ResponseIn<PoolRequests, R>> {
+    return (this.#finder ?? this.#searcher)?.ask(request) ?? Promise.reject(new Error());
   }
 
   close(): void {
@@ -229,7 +161,7 @@ export class Search {
     this.#searcher?.end();
   }
 
-  #finish(found?: Found, by?: ReservedWorker): void {
+  #finish(found?: SearchFinding, by?: ReservedWorker): void {
     [this.state, this.found, this.#finder] = ["over", found, by];
     this.#stopRandomWorkers();
   }
@@ -247,7 +179,7 @@ export class Search {
 
   async #runRandom(worker: ReservedWorker): Promise<void> {
     for (let seed = ++this.#seedRanges * 1_000_000 + 1; worker === this.#searcher ? this.state === "drawing" : this.busy; seed += runsPerRequest) {
-      const { runs, found } = await worker.ask<{ runs: number; found: Found | null }>(`draw 1 from=${seed} runs=${runsPerRequest}`);
+      const { runs, found } = await worker.ask(`draw 1 from=${seed} runs=${runsPerRequest}`);
       this.drawn += runs;
       if (found && this.busy) this.#finish(found, worker);
       this.changed();

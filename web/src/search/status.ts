@@ -1,8 +1,9 @@
 // What the search panel says about a search that has no result.
 
+import type { SearchProgress } from "../bridge/schema";
 import * as Say from "../words/search";
 import { Words } from "../words/search";
-import type { Progress, Search } from "./search";
+import type { Search } from "./search";
 
 export type SearchState = Pick<Search, "state" | "progress" | "drawn" | "memory" | "skipped">;
 
@@ -11,7 +12,7 @@ const limitReasons: Readonly<Record<string, string>> = { moves: Words.movesLimit
 const join = (...sentences: readonly string[]): string => sentences.filter(Boolean).join(" ");
 
 /** The result of an exhaustive search that found nothing. */
-function verdictOf({ states, coverage: c }: Progress, goal: boolean): string {
+function verdictOf({ states, coverage: c }: SearchProgress, goal: boolean): string {
   if (c?.gap === "properties") return Words.noProperties;
   if (goal && c?.gap === "commands") return join(Say.allMissed(states), Words.withoutOperations);
   if (c?.gap) return join(c.gap === "events" ? Words.noEvents : Words.noOperations, c.idle ? Words.addCommands : "");
@@ -19,7 +20,7 @@ function verdictOf({ states, coverage: c }: Progress, goal: boolean): string {
 }
 
 /** What that search left out. Every search has bounds, so they are listed only if they defeated its purpose. */
-const omissionsOf = ({ coverage: c }: Progress): string =>
+const omissionsOf = ({ coverage: c }: SearchProgress): string =>
   join(c?.unchecked ? Say.unchecked(c.unchecked) : "", c?.unexplored && (c.gap || c.missed) ? Say.unexplored(c.unexplored) : "");
 
 /**

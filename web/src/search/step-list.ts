@@ -1,5 +1,6 @@
 // The steps of a found run: a clickable list, and a chart under the space-time diagram of the chance of a violation from each step.
 
+import type { CounterexampleStep, Future } from "../bridge/schema";
 import { LazyStyles } from "../dom/lazy-styles";
 import { fill, h, setText } from "../dom/dom";
 import { placeOn } from "../dom/coordinates";
@@ -11,7 +12,7 @@ import { moment } from "../engine/time";
 import type { Hands, View } from "../view/view";
 import * as Say from "../words/search";
 import { Words } from "../words/search";
-import type { Future, Search, Step } from "./search";
+import type { Search } from "./search";
 import css from "../../styles/likely.css";
 
 export const chartStyles = new LazyStyles(css);
@@ -45,7 +46,7 @@ export class StepList {
   #closed = false;
 
   /** go: jumps to an event. beside: returns an extra element to show with a step. */
-  constructor(private readonly steps: readonly Step[], run: RunModel, private readonly host: StepListHost, go: (event: number) => void, beside: (step: Step) => HTMLElement | null = () => null) {
+  constructor(private readonly steps: readonly CounterexampleStep[], run: RunModel, private readonly host: StepListHost, go: (event: number) => void, beside: (step: CounterexampleStep) => HTMLElement | null = () => null) {
     const nodes = new Set(steps.map((s) => s.node));
     fill(this.#list, ...steps.map((s) => {
       const event = run.event(s.event), says = prose(event ? sentence(event, run, false) : s.says, nodes);
@@ -94,10 +95,10 @@ export class StepList {
   }
 
   /** The step closest to x in the chart. Ties go to the later step. */
-  #nearest(x: number): Step | undefined {
+  #nearest(x: number): CounterexampleStep | undefined {
     if (!this.#scale) return undefined;
     const { left, wide, from, to } = this.#scale, t = from + ((x - left) / wide) * (to - from);
-    return this.steps.reduce<Step | undefined>((best, s) => (best && Math.abs(best.t - t) < Math.abs(s.t - t) ? best : s), undefined);
+    return this.steps.reduce<CounterexampleStep | undefined>((best, s) => (best && Math.abs(best.t - t) < Math.abs(s.t - t) ? best : s), undefined);
   }
 
   /** Estimates each step's chance of a violation by sampling, with more samples where it rises most. drawn: called after each update. */

@@ -1,5 +1,6 @@
 // Asks the engine for the branch shown, in a text format.
 
+import type { Exported } from "../bridge/schema";
 import { moment, stretch } from "../engine/time";
 import type { View } from "../view/view";
 import type { Teller } from "../playback/teller";
@@ -7,16 +8,6 @@ import * as Say from "../words/share";
 import type { ExportFields, TimeRange } from "./export-fields";
 
 export type Format = "mermaid" | "shiviz" | "otlp" | "perfetto" | "csv";
-
-/** The engine's response. If limit is present, the range was too large for the target tool, and text has only its beginning. */
-interface Exported {
-  text: string;
-  from: number;
-  to: number;
-  limit?: string;
-  /** Anything else that the target tool may not show in full. */
-  warning?: string;
-}
 
 /** Where playback stops. That is later than the reader's last action, so that its effects show. */
 async function storyEnd(teller: Teller): Promise<number> {

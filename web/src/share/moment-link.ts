@@ -1,12 +1,12 @@
 // Creates and opens links to a moment of a run.
 
+import type { Frame } from "../bridge/schema";
 import { BadLink, buildDigits, decode, encode, type Link } from "./link";
 import { h } from "../dom/dom";
 import { icon } from "../draw/icons";
 import type { Player } from "../playback/player";
 import type { Session } from "../engine/session";
 import { site } from "../dom/site";
-import type { Frame } from "../engine/answers";
 import { Words } from "../words/texts";
 import * as Say from "../words/texts";
 

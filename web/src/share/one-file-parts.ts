@@ -1,6 +1,6 @@
 // Downloads the parts of a saved HTML file that don't depend on the run.
 
-import type { ModuleName } from "../engine/answers";
+import type { ModuleName } from "../bridge/ask";
 import { Words } from "../words/one-file";
 import * as Say from "../words/one-file";
 

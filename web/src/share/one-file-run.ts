@@ -1,6 +1,6 @@
 // The run that a saved HTML file holds as JSON. share/one-file.ts and server/program/one_file.go write it, and standalone.ts reads it.
 
-import type { ModuleName } from "../engine/answers";
+import type { ModuleName } from "../bridge/ask";
 import type { Link } from "./link";
 
 export interface SavedRun {

@@ -1,7 +1,7 @@
 // Makes a link to a scenario that no figure shows.
 
-import type { ModuleName } from "../engine/answers";
-import { Session, type Asks } from "../engine/session";
+import type { Asks, ModuleName } from "../bridge/ask";
+import { Session } from "../engine/session";
 import { buildDigits, encode } from "./link";
 
 /** Returns the link's fragment. A link names its moment by a hash, so this runs the scenario up to time, in µs. */

@@ -1,6 +1,6 @@
 // Draws a group as a box of a system: its name and kind, a disc for each machine, and one live number. Only systems load this.
 
-import type { Card, Group, Stage } from "../engine/stage";
+import type { Card, Group, Stage } from "../bridge/schema";
 import type { Block, Box } from "./box";
 import type { Rect } from "./geometry";
 import { markStyle, widthOf, type Pen } from "./pen";
@@ -36,7 +36,7 @@ export function block(boxes: Map<string, Box>, stage: Stage, group: Group, cards
 }
 
 /** Draws everything of a box but its discs. */
-export function draw(pen: Pen, { name, kind, note, mark, outlined }: Group, box: Rect): void {
+export function draw(pen: Pen, { name, kind, note, mark, outlined }: Group & { outlined?: boolean }, box: Rect): void {
   const low = box.w >= rowWidth;
   const g = pen.group("sg-card", box.x, box.y), room = low ? textWidth - padding : box.w - 2 * padding, style = mark ? `t-s t-b ${markStyle(mark)}` : "t-s t-dim";
   g.root.setAttribute("data-box", name);

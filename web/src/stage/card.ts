@@ -1,7 +1,7 @@
 // Measures and draws cards, and the frames around groups and parts.
 
+import type { Card, Widget } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
-import type { Card, Widget } from "../engine/stage";
 import * as Say from "../words/stage";
 import { bars, meter, states } from "./gauges";
 import { sum, type Rect } from "./geometry";

@@ -1,6 +1,6 @@
 // Texts on cards that advance with the playhead, also between events.
 
-import type { Card } from "../engine/stage";
+import type { Card } from "../bridge/schema";
 import { elapsed } from "../engine/time";
 
 export const hasClock = (card: Card): boolean => card.widgets?.some((w) => w.since !== undefined) ?? false;

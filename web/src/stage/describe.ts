@@ -1,7 +1,6 @@
 // The text form of cards and widgets, for screen readers.
 
-import type { Cell } from "../engine/marks";
-import type { Card, StageLine, Widget } from "../engine/stage";
+import type { Card, Cell, StageLine, Widget } from "../bridge/schema";
 import { Words } from "../words/stage";
 import * as Say from "../words/stage";
 import { sum } from "./geometry";

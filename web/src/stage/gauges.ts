@@ -1,6 +1,6 @@
 // The widgets that show a quantity or a state: meters, histograms and state machines.
 
-import type { Widget } from "../engine/stage";
+import type { Widget } from "../bridge/schema";
 import { Words } from "../words/stage";
 import { clamp } from "./geometry";
 import type { Painter } from "./painter";

@@ -1,7 +1,7 @@
 // The graph widget's size, which the layout needs at once. The code that draws it loads only for a stage that has one, and so does the
 // code for a system's boxes and for diagrams.
 
-import type { Card, Stage, Widget } from "../engine/stage";
+import type { Card, Stage, Widget } from "../bridge/schema";
 import type { Painter } from "./painter";
 import { widthOf } from "./pen";
 

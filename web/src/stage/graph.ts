@@ -2,7 +2,7 @@
 //
 // It imports only types from the rest of the stage. Sharing code would split the stage's chunk in two for every page.
 
-import type { Widget } from "../engine/stage";
+import type { Widget } from "../bridge/schema";
 import { Words } from "../words/graph";
 import * as Say from "../words/graph";
 import type { Point, Rect } from "./geometry";

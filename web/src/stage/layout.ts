@@ -1,7 +1,7 @@
 // Places the cards of a stage. Tiers are columns where they fit, and rows otherwise. The result depends only on the width and on what the
 // cards have room for, so nothing moves while a run plays.
 
-import type { Card, Group, Stage } from "../engine/stage";
+import type { Card, Group, Stage } from "../bridge/schema";
 import type { Block, BoxKind, Layout } from "./box";
 import { cardSize, headerHeight } from "./card";
 import { clamp, sum } from "./geometry";

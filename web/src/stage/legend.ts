@@ -1,8 +1,7 @@
 // The legend under the stage.
 
+import type { Mark, Shape, Stage } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
-import type { Shape } from "../engine/marks";
-import type { Stage, StageMark } from "../engine/stage";
 import { sum } from "./geometry";
 import { allWidgets } from "./logs";
 import { widthOf, type Pen } from "./pen";
@@ -30,13 +29,13 @@ const paths: Readonly<Record<string, { cls: string; d: string }>> = {
 function drawSample(pen: Pen, { sample, ink = 0 }: Entry, dots: boolean): void {
   const path = paths[sample];
   if (path) pen.path(path.cls + epochClass(ink), path.d);
-  else if (cellMarks.test(sample)) pen.cell({ text: "", mark: sample as StageMark, epoch: ink }, { x: 2, y: 0, w: 17, h: 14 });
+  else if (cellMarks.test(sample)) pen.cell({ text: "", mark: sample as Mark, epoch: ink }, { x: 2, y: 0, w: 17, h: 14 });
   else if (linkStyles.test(sample)) pen.path(`sg-link is-${sample}`, "M0 7h19");
   else if (dots) pen.circle(`sg-dot is-${sample}${epochClass(ink)}`, { x: 13, y: 7 }, sample === "dashed" ? 3 : 6);
   else pen.sign(sample as Shape, 13, 7, ink);
 }
 
-const entryWidth = (e: Entry): number => sampleWidth + widthOf(e.text, "t-s") + gap;
+const entryWidth = (e: Entry): number => sampleWidth + widthOf(e.text ?? "", "t-s") + gap;
 
 function rowsOf(entries: readonly Entry[], width: number): Entry[][] {
   const rows: Entry[][] = [];

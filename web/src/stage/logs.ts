@@ -1,6 +1,6 @@
 // The log widget: numbered entries, with a bar, readers' cursors and lost entries under each line.
 
-import type { Card, StageLine, Widget } from "../engine/stage";
+import type { Card, StageLine, Widget } from "../bridge/schema";
 import * as Say from "../words/stage";
 import { clamp } from "./geometry";
 import type { LogWindows, Painter, WidgetContext } from "./painter";

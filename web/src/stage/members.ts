@@ -1,8 +1,7 @@
 // Draws the members of a large group, as tiles or dots.
 
+import type { Card, Shape } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
-import type { Shape } from "../engine/marks";
-import type { Card } from "../engine/stage";
 import { shownId } from "./card";
 import type { Rect } from "./geometry";
 import { flagsText, isDown } from "./nodes";

@@ -1,11 +1,10 @@
 // Drawing primitives. They measure text by table, so the stage can be drawn at build time too.
 
+import type { Chip, Mark, Shape } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
 import { textWidth } from "../draw/measure";
 import { shapePath } from "../draw/shapes";
 import { make, r1 } from "../draw/svg";
-import type { Shape } from "../engine/marks";
-import type { Chip, StageMark } from "../engine/stage";
 import { xy, type Point, type Rect } from "./geometry";
 
 /** Card icons on a grid of 20 units, by engine.Icon. */
@@ -120,6 +119,6 @@ export function statusStyle(sign: Sign | undefined): string {
 }
 
 /** The text style for a value with this mark. */
-export function markStyle(mark: StageMark | undefined): string {
+export function markStyle(mark: Mark | undefined): string {
   return mark === "undone" || mark === "lost" ? "t-fault" : mark === "doubt" || mark === "caution" ? "t-doubt" : "";
 }

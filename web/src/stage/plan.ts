@@ -1,7 +1,7 @@
 // Fits a stage and its legend into a height: first by putting cards side by side, and then by scaling it down.
 
+import type { Stage } from "../bridge/schema";
 import type { Scene } from "../view/scene";
-import type { Stage } from "../engine/stage";
 import type { Layout } from "./box";
 import { layOut, phoneWidth } from "./layout";
 import { legendHeight } from "./legend";

@@ -1,8 +1,8 @@
 // A group drawn as a circle: its nodes as discs, and, if they have tokens, a hash ring with an arc for each owner.
 
+import type { Card, Group } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
 import { corners, shapePath } from "../draw/shapes";
-import type { Card, Group } from "../engine/stage";
 import { ordinal } from "../words/numbers";
 import { around, center, clamp, overlaps, xy, type Point, type Rect } from "./geometry";
 import { flagsText, isDown } from "./nodes";
@@ -79,7 +79,7 @@ export class Ring {
     const outside = this.#radius + (this.#atTokens ? this.disc + 4 : 10) + (this.#labeled ? 6 : 1), { selected } = group;
     if (selected) {
       this.#drawWalk(pen, selected.at, group.replicas ?? [], tokens, outside, taken);
-      label("t-b t-acc", selected.name, [selected.at, outside + 8], [selected.at - turn / 40, outside + 2], [selected.at, -(this.#radius - 10)]);
+      label("t-b t-acc", selected.name ?? "", [selected.at, outside + 8], [selected.at - turn / 40, outside + 2], [selected.at, -(this.#radius - 10)]);
     }
     this.cards.forEach((card, i) => {
       const flags = flagsOf(card.id), text = [flagsText(flags), card.shape !== "circle" && card.status !== "down" && card.status].filter(Boolean).join(", "), inward: [number, number] = [this.#angleOf(i), -(this.#orbit - this.disc * 1.6)];
@@ -88,7 +88,7 @@ export class Ring {
     for (const key of this.#labeled ? (group.keys ?? []).slice(0, 40) : []) {
       if (key.name === selected?.name) continue;
       pen.circle("sg-cursor", this.#point(key.at, this.#radius + 11), 2.2);
-      if ((group.keys?.length ?? 0) <= 12) label("t-xs t-faint", key.name, [key.at, this.#radius + 17]);
+      if ((group.keys?.length ?? 0) <= 12) label("t-xs t-faint", key.name ?? "", [key.at, this.#radius + 17]);
     }
     return taken;
   }

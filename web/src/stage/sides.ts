@@ -1,6 +1,6 @@
 // Finds the sides of a network partition, and shows one on a ring, where its cut links would be a tangle.
 
-import type { Frame } from "../engine/answers";
+import type { Frame } from "../bridge/schema";
 import { Words } from "../words/stage";
 import * as Say from "../words/stage";
 import type { Layout } from "./box";

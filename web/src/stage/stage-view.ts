@@ -1,12 +1,11 @@
 // The stage: cards with widgets, links between them, and messages on the links. It knows no protocol. Picture hands it every frame
 // that has a stage.
 
+import type { Card, Frame, Stage } from "../bridge/schema";
 import { labelOf, shapeOf } from "../draw/ink";
 import type { Stream } from "../engine/run-items";
 import type { Ref, Scene } from "../view/scene";
 import { Keyed, make, moveTo, set } from "../draw/svg";
-import type { Frame } from "../engine/answers";
-import type { Card, Stage } from "../engine/stage";
 import * as Say from "../words/stage";
 import type { Box, Layout } from "./box";
 import { cardSize, drawCard, drawIconCard, headerHeight, lineOf, type LinePlace } from "./card";

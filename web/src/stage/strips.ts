@@ -1,6 +1,6 @@
 // The queue and blocks widgets: rows of cells without indexes.
 
-import type { Widget } from "../engine/stage";
+import type { Widget } from "../bridge/schema";
 import { Words } from "../words/stage";
 import * as Say from "../words/stage";
 import type { Painter } from "./painter";

@@ -1,7 +1,6 @@
 // The widgets that are lines of text: facts, tables and trees.
 
-import type { Cell } from "../engine/marks";
-import type { StageLine, Widget } from "../engine/stage";
+import type { Cell, StageLine, Widget } from "../bridge/schema";
 import * as Say from "../words/stage";
 import { sum } from "./geometry";
 import type { Painter } from "./painter";

@@ -1,7 +1,7 @@
 // Draws a stage's thumbnail: the cards or the group that its protocol names, at their real size, or else the topology as icons.
 
+import type { Card, Stage, Widget } from "../bridge/schema";
 import type { Scene } from "../view/scene";
-import type { Card, Stage, Widget } from "../engine/stage";
 import { cardSize, drawCard, painterOf } from "./card";
 import { sum } from "./geometry";
 import { logWindows } from "./logs";

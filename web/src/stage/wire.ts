@@ -1,7 +1,6 @@
 // A link whose path has been found.
 
-import type { LinkFrame } from "../engine/answers";
-import type { StageLink } from "../engine/stage";
+import type { LinkFrame, StageLink } from "../bridge/schema";
 import type { Leg } from "./geometry";
 
 /** A link as it is drawn. */

@@ -1,7 +1,6 @@
 // Resolves a frame's links to paths on the stage, adds the network's faults to them, and finds the path that a message takes.
 
-import type { Frame, LinkFrame } from "../engine/answers";
-import type { Card, Stage, StageLink } from "../engine/stage";
+import type { Card, Frame, LinkFrame, Stage, StageLink } from "../bridge/schema";
 import { timed } from "../words/numbers";
 import type { Box, Layout } from "./box";
 import { lineOf } from "./card";

@@ -1,10 +1,10 @@
 // The chapters: a time slider on the scale of scale.ts. Positions are SVG percentages, because a prerendered figure can't have inline
 // styles.
 
+import type { Chapter, Verdict } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon, type IconName } from "../draw/index";
 import { make } from "../draw/svg";
-import type { Chapter, Verdict } from "../engine/story";
 import { moment } from "../engine/time";
 import { button } from "../figure/play-buttons";
 import { speedText } from "../figure/speed";

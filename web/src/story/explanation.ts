@@ -1,10 +1,10 @@
 // Decides when the end card shows, and which of its steps is highlighted. The card appears when the playhead rests at the end of the
 // story. Once the reader goes to one of its steps, it stays until they play on or change the run.
 
+import type { Outcome } from "../bridge/schema";
 import type { Feature } from "../figure/features";
 import type { Player } from "../playback/player";
 import type { Hands, View } from "../view/view";
-import type { Outcome } from "../engine/story";
 import { endingOf } from "../view/paced";
 
 /** What this module needs from the figure. */

@@ -1,7 +1,7 @@
 // The scoreboard: the engine's counters at the playhead or, if it declares none, what the clients have seen.
 
+import type { Verdict } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
-import type { Verdict } from "../engine/story";
 import { elapsed, span } from "../engine/time";
 import type { Part, View } from "../view/view";
 import { number } from "../words/numbers";

@@ -1,7 +1,7 @@
 // How a verdict looks. Each has a shape as well as a color.
 
+import type { Outcome, Verdict } from "../bridge/schema";
 import { icon } from "../draw/index";
-import type { Outcome, Verdict } from "../engine/story";
 
 const signs = { good: "ok", degraded: "warn", broken: "broken" } as const;
 

@@ -1,10 +1,10 @@
 // The "Run all incidents" dialog. While it is open, its table follows the sandbox's settings.
 
+import type { Place, Reading } from "../bridge/schema";
 import { changeList, withCode } from "../configuration/changes";
 import type { Pasted } from "../configuration/pasted";
 import { drawWarnings } from "../configuration/report";
 import { fill, h, setAttr, setText } from "../dom/dom";
-import type { Place, Reading } from "../engine/configuration";
 import { clusterLineOf } from "../engine/program";
 import type { Controls, DialogHost } from "../configuration/host";
 import { button, Modal } from "../configuration/modal";

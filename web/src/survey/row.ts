@@ -1,11 +1,10 @@
 // One row of the table of incidents: the incident, its verdict and its fix.
 
+import type { Place, SurveyRow } from "../bridge/schema";
 import { changeList, withCode } from "../configuration/changes";
 import type { Pasted } from "../configuration/pasted";
 import { fill, h, setAttr } from "../dom/dom";
 import { icon } from "../draw/index";
-import type { Place } from "../engine/configuration";
-import type { SurveyRow } from "../engine/story";
 import { button } from "../configuration/modal";
 import { verdictIcon } from "../story/verdict";
 import * as Say from "../words/survey";

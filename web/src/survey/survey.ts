@@ -1,8 +1,8 @@
 // Runs all of a sandbox's incidents on a run's settings. It has its own session and works in short requests, so the run plays on.
 
+import type { SurveyProgress } from "../bridge/schema";
 import type { DialogHost } from "../configuration/host";
 import { clusterLineOf } from "../engine/program";
-import type { SurveyProgress } from "../engine/story";
 
 /** The target duration of one request, in ms, and the bounds on its number of events. */
 const sliceMs = 40, minEvents = 200, maxEvents = 20_000;
@@ -28,7 +28,7 @@ export class Survey {
     try {
       await host.rehearse(text, async (session) => {
         for (let events = minEvents; this.state === "running"; ) {
-          const progress = await session.ask<SurveyProgress & { took?: number }>(`survey ${session.id} events=${events}`);
+          const progress = await session.ask(`survey ${session.id} events=${events}`);
           if (this.state !== "running") return;
           events = Math.round(Math.min(maxEvents, events * 2, Math.max(minEvents, events / 2, (events * sliceMs) / (progress.took ?? sliceMs))));
           const advanced = progress.done !== this.progress.done || progress.total !== this.progress.total || progress.rows.length !== this.progress.rows.length;

@@ -1,11 +1,12 @@
 // A system's results: availability, latency and cost, and the IDs behind each count.
 
+import type { OutcomeCount, SystemResults } from "../bridge/schema";
 import { h } from "../dom/dom";
 import { span } from "../engine/time";
 import { number } from "../words/numbers";
 import * as Say from "../words/system";
 import { Words } from "../words/system";
-import { idsOf, type Count, type Results } from "./requests";
+import { idsOf } from "./requests";
 
 /** The IDs of a count that are listed until the reader asks for all. */
 const firstIds = 24;
@@ -17,7 +18,7 @@ function row(title: string, value: string, note?: string): HTMLElement[] {
   return [h("span", {}, title), h("small", {}, note), h("b", {}, value)];
 }
 
-function countRow(count: Count, open: Set<string>, follow: (id: string) => void): HTMLElement | null {
+function countRow(count: OutcomeCount, open: Set<string>, follow: (id: string) => void): HTMLElement | null {
   const ids = idsOf(count), title = Say.countTitle(count.name);
   if (!ids.length) return count.harm ? h("div", { class: "line", "data-count": count.name }, ...row(title, count.unmeasured ? Words.none : "0", count.unmeasured)) : null;
   const showAll = h("button", { type: "button", class: "ql-b quiet tiny", click: () => {
@@ -32,7 +33,7 @@ function countRow(count: Count, open: Set<string>, follow: (id: string) => void)
 }
 
 /** open: the names of the counts whose IDs are shown. It is kept up to date. */
-export function countRows(results: Results, open: Set<string>, follow: (id: string) => void): (HTMLElement | null)[] {
+export function countRows(results: SystemResults, open: Set<string>, follow: (id: string) => void): (HTMLElement | null)[] {
   const { confirmed, p50, p99, cost, counts } = results, failed = counts.find((c) => c.name === "failed"), ended = confirmed + (failed ? idsOf(failed).length : 0);
   const line = (title: string, value: string, note?: string): HTMLElement => h("div", { class: "line" }, ...row(title, value, note));
   return [

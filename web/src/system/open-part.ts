@@ -1,13 +1,13 @@
 // The buttons that open a part, and the stage of the one that is open.
 
+import type { PartName, Stage } from "../bridge/schema";
 import { fill, h, setAttr } from "../dom/dom";
 import { Refused } from "../engine/failures";
 import type { Session } from "../engine/session";
-import type { Stage } from "../engine/stage";
 import type { View } from "../view/view";
 import * as Say from "../words/system";
 import { Words } from "../words/system";
-import { resultsAt, stageOf, type PartName } from "./requests";
+import { resultsAt, stageOf } from "./requests";
 
 /** During playback, the pause after a request for a part's stage is as long as that took, within these limits in ms. */
 const minPauseMs = 60, maxPauseMs = 500;

@@ -1,5 +1,6 @@
 // One request's path: its outcome, and a list of steps that each go to their moment.
 
+import type { PathStep, RequestPath } from "../bridge/schema";
 import { h, setAttr } from "../dom/dom";
 import { icon } from "../draw/index";
 import { richText } from "../figure/narration";
@@ -7,23 +8,22 @@ import { number } from "../words/numbers";
 import * as Say from "../words/system";
 import { Words } from "../words/system";
 import { idButton } from "./counts";
-import type { Path, Step } from "./requests";
 
 export interface PathHost {
   follow(id: string): void;
-  go(step: Step): void;
+  go(step: PathStep): void;
 }
 
 /** Steps are often less than a millisecond apart. */
 const time = (us: number): string => `${(Math.floor(us / 100) / 10_000).toFixed(4)}\u00a0s`;
 
 /** The outcome, in which each other request's ID is a button. */
-function outcome({ id, outcome: text, harmed }: Path, host: PathHost): HTMLElement {
+function outcome({ id, outcome: text, harmed }: RequestPath, host: PathHost): HTMLElement {
   const pieces = text.split(/\b(o[1-9]\d*)\b/).map((piece, i) => (i % 2 && piece !== id ? idButton(piece, (other) => host.follow(other)) : piece));
   return h("p", { class: harmed ? "outcome harmed" : "outcome" }, harmed && icon("warn"), ...pieces);
 }
 
-export function pathElements(path: Path, machines: ReadonlySet<string>, host: PathHost): HTMLElement[] {
+export function pathElements(path: RequestPath, machines: ReadonlySet<string>, host: PathHost): HTMLElement[] {
   const list = h("ol", { class: "path", "aria-label": Words.steps });
   path.steps.forEach((step, i) => {
     const go = (): void => {

@@ -1,6 +1,7 @@
 // The panel with a system's results, or with the path of the request that the reader follows. It covers as much of the run as the reader
 // may see, wherever the playhead is, since going to a step moves the playhead back before the audit.
 
+import type { PathStep, RequestPath, SystemResults } from "../bridge/schema";
 import { fill, h, newId, setAttr, setText } from "../dom/dom";
 import { Refused } from "../engine/failures";
 import type { Session } from "../engine/session";
@@ -10,7 +11,7 @@ import * as Say from "../words/system";
 import { Words } from "../words/system";
 import { countRows } from "./counts";
 import { pathElements } from "./path";
-import { idsOf, pathOf, resultsAt, worst, type Path, type Results, type Step } from "./requests";
+import { idsOf, pathOf, resultsAt, worst } from "./requests";
 
 /** While a run keeps growing, the least time between two refreshes, in ms. */
 const intervalMs = 1000;
@@ -27,7 +28,7 @@ export interface Extent {
 
 export interface ResultsHost {
   extent(view: View): Extent;
-  go(step: Step): void;
+  go(step: PathStep): void;
   redraw(): void;
   failed(why: Error): void;
 }
@@ -47,8 +48,8 @@ export class ResultsPanel {
 
   readonly #openCounts = new Set<string>();
   #view: View | undefined;
-  #results: Results | undefined;
-  #path: Path | undefined;
+  #results: SystemResults | undefined;
+  #path: RequestPath | undefined;
   #renderedKey = "";
   /** The session, its edits and the last event of the latest refresh. */
   #covered: [Session, number, number] | undefined;
@@ -136,7 +137,7 @@ export class ResultsPanel {
   }
 
   /** Switches between a path and the results, and moves the focus there. */
-  #show(path: Path | undefined): void {
+  #show(path: RequestPath | undefined): void {
     this.#turn++;
     this.#path = path;
     setText(this.#status, "");

@@ -1,22 +1,20 @@
 // What a figure adds for a system: its results, following a request, and opening a part. Only systems load this.
 
+import type { Frame, PathStep, Stage } from "../bridge/schema";
 import css from "../../styles/system.css";
 import { placeOn } from "../dom/coordinates";
 import { h } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
-import type { Stage } from "../engine/stage";
 import { Checks } from "../figure/checks";
 import type { Cluster } from "../figure/cluster";
 import type { Opening } from "../figure/features";
 import type { FigureOptions } from "../figure/options";
 import type { Player } from "../playback/player";
 import type { Hands, Part, View } from "../view/view";
-import type { Frame } from "../engine/answers";
 import { isSystem } from "../engine/program";
 import type { Session } from "../engine/session";
 import { OpenPart } from "./open-part";
 import { PageHooks } from "./page-hooks";
-import type { Step } from "./requests";
 import { ResultsPanel, type Extent } from "./results-panel";
 import { alongArrows } from "./streams";
 
@@ -148,7 +146,7 @@ class SystemFigure implements Part {
   }
 
   /** Goes to a step's moment and selects its machine, on a stage that has it. */
-  #go({ event, t, machine }: Step): void {
+  #go({ event, t, machine }: PathStep): void {
     const { host } = this, { player } = host;
     if (this.#part.stage?.cards.every((c) => c.id !== machine)) this.#open("");
     host.show(event);

@@ -1,7 +1,6 @@
 // A run's story in the form that the player and the parts use.
 
-import type { Frame } from "../engine/answers";
-import type { Chapter, FixSearch, Outcome, Story } from "../engine/story";
+import type { Chapter, FixSearch, Frame, Outcome, Story } from "../bridge/schema";
 
 /** A period of a run that plays at one speed. */
 export interface Stretch {

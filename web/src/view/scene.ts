@@ -1,6 +1,6 @@
 // What the renderers are given. They draw data and know no protocol: everything that a mark depends on is said here.
 
-import type { Decl, Frame } from "../engine/answers";
+import type { Decl, Frame } from "../bridge/schema";
 import type { Arrow, Cut, Flying, Mark, Operation, Reign, SpanBar, Stream, Track } from "../engine/run-items";
 
 /** A thing in the cluster that a hand can point at. */

@@ -1,10 +1,10 @@
 // The View that every part of a figure renders: one moment of one run, plus the reader's selection.
 
+import type { Decl, Frame, NodeFrame, RegionFrame } from "../bridge/schema";
 import type { Nodes } from "../engine/names";
 import type { Callout, Ref } from "./scene";
 import type { RunModel } from "../engine/run";
 import type { Session } from "../engine/session";
-import type { Frame, NodeFrame, Decl, RegionFrame } from "../engine/answers";
 import type { Refused } from "../engine/failures";
 import type { Card, Ending, PacedStory } from "./paced";
 

@@ -1,5 +1,6 @@
 // Text of the panel that shows which values a run can still decide.
 
+import type { Outlook } from "../bridge/schema";
 import { plural } from "./put";
 
 export enum Words {
@@ -13,15 +14,6 @@ export enum Words {
   nothingPending = "No message or timer is pending.",
   timeout = "Timeout",
   ignored = "no effect",
-}
-
-/** The values that can still be decided from a state. */
-export interface Outlook {
-  /** The search found a run that decides each of these. */
-  readonly open: readonly string[];
-  /** The search hit its limit before it found a run for these, or ruled one out. */
-  readonly unknown: readonly string[];
-  readonly decided: boolean;
 }
 
 /** The label of a step. */

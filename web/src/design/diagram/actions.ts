@@ -1,9 +1,9 @@
 // What can be done to the selection, as a floating toolbar and as a menu.
 
+import type { DesignComponent, DesignFault } from "../../bridge/schema";
 import { effect } from "@preact/signals-core";
 import { h } from "../../dom/dom";
 import { Words } from "../../words/design-diagram";
-import type { Component, Fault } from "../description";
 import { patchOnChange } from "../dom";
 import { addIncident, victimOf } from "../faults";
 import { offersBetween, type Connector } from "./connect";
@@ -66,7 +66,7 @@ export class Actions {
     return this.scene.shapes.peek().arrows.find((a) => a.id === selected.id)?.connection.title ?? "";
   }
 
-  #fault(box: Component, fault: Fault): Item {
+  #fault(box: DesignComponent, fault: DesignFault): Item {
     const { workspace } = this.scene, victim = victimOf(workspace, box), selected = workspace.selection.value;
     const leaders = box.machines.filter((m) => workspace.playback.live.value?.machines.get(m)?.leads).length;
     const named = leaders > 1 || (selected?.kind === "box" && selected.machine !== "");

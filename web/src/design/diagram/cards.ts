@@ -1,7 +1,7 @@
 // The content of boxes and notes.
 
+import type { Cell } from "../../bridge/schema";
 import { h } from "../../dom/dom";
-import type { Cell } from "../../engine/marks";
 import { Words } from "../../words/design-diagram";
 import { patchOnChange, type Content } from "../dom";
 import type { BoxState, Live } from "../run/playback";

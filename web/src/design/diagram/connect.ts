@@ -1,9 +1,10 @@
 // Connects two boxes: shows which ones can be connected, and offers the ways to do it.
 
+import type { DesignComponent, DesignDescription, DesignOffer } from "../../bridge/schema";
 import { effect, signal } from "@preact/signals-core";
 import { h, setText } from "../../dom/dom";
 import { Words } from "../../words/design-diagram";
-import type { Component, Description, Offer, Point } from "../description";
+import type { Point } from "../description";
 import { grown, holds } from "./geometry";
 import { svg } from "./icons";
 import type { Item, Menu } from "./menu";
@@ -13,14 +14,14 @@ import type { Scene } from "./scene";
 const mostLikely = 4;
 
 /** The offers between two boxes, those from a to b first. A proxy also stands for the service behind it. */
-export function offersBetween(d: Description, a: string, b: string): Offer[] {
+export function offersBetween(d: DesignDescription, a: string, b: string): DesignOffer[] {
   const behind = d.components.some((c) => c.name === b && c.role === "proxy") ? d.connections.filter((c) => c.from === b).map((c) => c.to) : [];
   return [...d.offers.filter((o) => o.from === a && (o.to === b || behind.includes(o.to))), ...d.offers.filter((o) => a !== b && o.from === b && o.to === a)];
 }
 
-const runsCode = (c: Component): boolean => c.role === "service" || c.role === "job";
+const runsCode = (c: DesignComponent): boolean => c.role === "service" || c.role === "job";
 
-function whyNot(d: Description, a: Component, b: Component): string {
+function whyNot(d: DesignDescription, a: DesignComponent, b: DesignComponent): string {
   const visitors = [a, b].find((c) => c.role === "visitors"), other = visitors === a ? b : a;
   if (d.connections.some((c) => [c.to, c.via].some((to) => (c.from === a.name && to === b.name) || (c.from === b.name && to === a.name)))) return Words.alreadyConnected;
   if (visitors && other.role === "proxy") return Words.emptyProxy(other.name);
@@ -99,7 +100,7 @@ export class Connector {
     show(all.length > mostLikely + 1 ? [...all.slice(0, mostLikely), more] : [...all, this.#byHand(box)]);
   }
 
-  item(offer: Offer, pin = false): Item {
+  item(offer: DesignOffer, pin = false): Item {
     const { scene } = this, suffix = ` (${offer.handler})`;
     const connect = async (): Promise<void> => {
       const before = new Set(scene.shapes.peek().arrows.map((a) => a.id));
@@ -112,7 +113,7 @@ export class Connector {
     return { label, aside: offer.handler, help: offer.help, gesture: offer.gesture, go: () => void connect() };
   }
 
-  #byHand({ line }: Component): Item {
+  #byHand({ line }: DesignComponent): Item {
     return { label: Words.writeIt, go: () => void this.root.dispatchEvent(new CustomEvent("design-show-text", { bubbles: true, detail: { line } })) };
   }
 

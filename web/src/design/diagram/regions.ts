@@ -1,8 +1,9 @@
 // Draws the regions and the partitions between them, and offers to put boxes in regions.
 
+import type { DesignComponent } from "../../bridge/schema";
 import { h } from "../../dom/dom";
 import { Words } from "../../words/design-diagram";
-import { withValue, type Component } from "../description";
+import { withValue } from "../description";
 import type { Live } from "../run/playback";
 import { bounds, cheapest, position, type Rect } from "./geometry";
 
@@ -43,7 +44,7 @@ export function regionElements(frames: readonly Frame[], cuts: Live["cuts"]): HT
 }
 
 /** The ways to place a box's machines, each with its gestures. inUse: the design's regions. */
-export function placements({ placement }: Component, inUse: readonly string[]): { label: string; gestures: string[] }[] {
+export function placements({ placement }: DesignComponent, inUse: readonly string[]): { label: string; gestures: string[] }[] {
   const [none = "", ...names] = placement[0]?.choices ?? [], regions = [...new Set([...inUse, ...names])], pair = regions.slice(0, 2);
   const way = (label: string, among: readonly string[]): { label: string; gestures: string[] } => ({
     label,

@@ -1,6 +1,7 @@
 // What the diagram draws for a description, and how large. Sizes are estimated from the text and never measured, so nothing jumps during playback.
 
-import type { Component, Connection, Description, Note, Point } from "../description";
+import type { DesignComponent, DesignConnection, DesignDescription, DesignNote } from "../../bridge/schema";
+import type { Point } from "../description";
 import { clamp, step, type Size } from "./geometry";
 
 /** A box or a note. */
@@ -12,7 +13,7 @@ export interface Shape extends Size {
 }
 
 export interface Box extends Shape {
-  readonly component: Component;
+  readonly component: DesignComponent;
   readonly subtitle: string;
   /** Whether the subtitle has a line to itself. */
   readonly stacked: boolean;
@@ -33,7 +34,7 @@ export interface Link {
 }
 
 export interface Arrow extends Link {
-  readonly connection: Connection;
+  readonly connection: DesignConnection;
   readonly details: readonly string[];
   /** Whether no other arrow joins the same boxes. Traffic is counted between boxes, so only then is it this arrow's. */
   readonly alone: boolean;
@@ -41,7 +42,7 @@ export interface Arrow extends Link {
 
 export interface Shapes {
   readonly boxes: readonly Box[];
-  readonly notes: readonly (Shape & { readonly note: Note })[];
+  readonly notes: readonly (Shape & { readonly note: DesignNote })[];
   readonly arrows: readonly Arrow[];
 }
 
@@ -50,7 +51,7 @@ const roundUp = (v: number): number => Math.ceil(v / step) * step;
 const longest = (texts: readonly string[]): number => Math.max(0, ...texts.map((t) => t.length));
 export const shortName = (machine: string): string => machine.slice(machine.lastIndexOf(".") + 1);
 
-function boxOf(d: Description, c: Component): Box {
+function boxOf(d: DesignDescription, c: DesignComponent): Box {
   const regionOf = (machine: string): string => d.regions.find((r) => r.machines.includes(machine))?.name ?? "";
   const regions = new Set(c.machines.map(regionOf)), spans = regions.size > 1;
   const shown = c.role === "visitors" && c.machines.length === 1 ? [] : c.machines;
@@ -72,14 +73,14 @@ function boxOf(d: Description, c: Component): Box {
   return { name: c.name, position: c.position, region, w, h: Math.max(84, 64 + (stacked ? line : 0) + body), component: c, subtitle, stacked, rows, machines, lines, connected };
 }
 
-function arrowOf(d: Description, c: Connection): Arrow {
+function arrowOf(d: DesignDescription, c: DesignConnection): Arrow {
   const to = c.via || c.to, details = c.detail ? c.detail.split(" · ") : [];
   const alone = !d.connections.some((other) => other !== c && other.from === c.from && (other.via || other.to) === to);
   const w = clamp(Math.max(6.6 * c.label.length + (c.order ? 17 : 0), 5.8 * longest(details)) + 6, 40, 150);
   return { id: c.id, from: c.from, to, label: { w, h: 16 + 14 * (details.length + Number(alone)) }, connection: c, details, alone };
 }
 
-export function shapesOf(d: Description | undefined): Shapes {
+export function shapesOf(d: DesignDescription | undefined): Shapes {
   if (!d) return { boxes: [], notes: [], arrows: [] };
   const height = (text: string): number => 24 + 19 * Math.max(2, text.split("\n").reduce((n, part) => n + Math.ceil((part.length + 1) / 20), 0));
   return {

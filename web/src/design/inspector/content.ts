@@ -1,14 +1,14 @@
 // What the inspector shows for a box, an arrow, an incident or a note.
 
+import type { DesignComponent, DesignConnection, DesignDescription, DesignHandler, DesignIncident, DesignOffer, DesignSetting, DesignStatement } from "../../bridge/schema";
 import { h } from "../../dom/dom";
 import * as Say from "../../words/design-inspector";
 import { Words } from "../../words/design-inspector";
-import type { Component, Connection, Description, Handler, Incident, Offer, Setting, Statement } from "../description";
 import { button, details, type Content } from "../dom";
 import type { Selection } from "../workspace";
 import { setting } from "./settings";
 
-export function contentOf(selected: Selection, description: Description): Content[] {
+export function contentOf(selected: Selection, description: DesignDescription): Content[] {
   const show = <T>(found: T | undefined, content: (found: T) => Content[]): Content[] => (found ? content(found) : []);
   switch (selected.kind) {
     case "box":
@@ -32,8 +32,8 @@ const field = (label: string, gesture: string, value: string, more: Record<strin
   h("label", { class: "setting", "data-key": label }, h("span", {}, label),
     h("input", { class: "ql-in", value, "data-value": value, "data-sets": gesture, autocomplete: "off", autocapitalize: "off", spellcheck: "false", ...more }));
 
-function box(c: Component, { connections, loads, offers }: Description): Content[] {
-  const touches = ({ from, to }: Offer | Connection): boolean => from === c.name || to === c.name;
+function box(c: DesignComponent, { connections, loads, offers }: DesignDescription): Content[] {
+  const touches = ({ from, to }: DesignOffer | DesignConnection): boolean => from === c.name || to === c.name;
   const own = connections.filter(touches), bugs = c.settings.filter((s) => s.bug), more = c.settings.filter((s) => !s.main && !s.bug);
   return [
     title(c.name, c.title),
@@ -55,22 +55,22 @@ function box(c: Component, { connections, loads, offers }: Description): Content
   ];
 }
 
-const folded = (key: string, summary: string, settings: readonly Setting[], hint = ""): Content =>
+const folded = (key: string, summary: string, settings: readonly DesignSetting[], hint = ""): Content =>
   settings.length > 0 && details(key, summary, hint && h("p", {}, hint), ...settings.map(setting));
 
-const handler = ({ title: text, statements, settings, remove: gesture }: Handler): Content[] => [
+const handler = ({ title: text, statements, settings, remove: gesture }: DesignHandler): Content[] => [
   h("h3", { "data-key": text }, text, gesture && button(Words.remove, { class: "ql-b quiet", "data-gesture": gesture, "aria-label": Say.removeNamed(text) })),
   ...settings.map(setting),
   h("ol", { class: "statements", "data-key": text }, ...statements.map(statement)),
 ];
 
-function statement({ text, depth, up, down, remove: gesture }: Statement): HTMLElement {
+function statement({ text, depth, up, down, remove: gesture }: DesignStatement): HTMLElement {
   const tool = (sign: string, does: string, label: string): Content => does && button(sign, { class: "ql-b quiet", "data-gesture": does, "aria-label": label, title: label });
   return h("li", {}, h("code", { title: text }, "\u00a0\u00a0".repeat(depth) + text),
     tool("↑", up, Say.earlier(text)), tool("↓", down, Say.later(text)), tool("✕", gesture, Say.removeNamed(text)));
 }
 
-function arrow(c: Connection, { offers }: Description): Content[] {
+function arrow(c: DesignConnection, { offers }: DesignDescription): Content[] {
   const others = offers.filter((o) => o.from === c.from && o.to === c.to);
   return [
     title(c.title),
@@ -81,7 +81,7 @@ function arrow(c: Connection, { offers }: Description): Content[] {
   ];
 }
 
-function incident({ label, start, end, move, remove: gesture }: Incident): Content[] {
+function incident({ label, start, end, move, remove: gesture }: DesignIncident): Content[] {
   const seconds = (us: number): string => `${us / 1e6}s`, named = { "data-incident": label };
   return [
     title(label),

@@ -1,8 +1,9 @@
 // The control for one setting: buttons for a few choices, a menu for more, and otherwise a field.
 
+import type { DesignSetting } from "../../bridge/schema";
 import { h } from "../../dom/dom";
 import * as Say from "../../words/design-inspector";
-import { withValue, type Setting } from "../description";
+import { withValue } from "../description";
 import { button } from "../dom";
 
 /** Choices are buttons while their labels have at most this many characters in all. */
@@ -11,7 +12,7 @@ const maxButtonText = 22;
 /** A longer value gets a line of its own. */
 const maxFieldText = 12;
 
-export function setting(s: Setting): HTMLElement {
+export function setting(s: DesignSetting): HTMLElement {
   const id = `design-${s.gesture.replaceAll(" ", "_")}`, named = { "aria-labelledby": id, "aria-describedby": `${id}-help` };
   const facts = [s.choices.length ? "" : Say.range(s.min, s.max), s.default && Say.defaultIs(s.default), s.initial && Say.startsAt(s.initial)].filter(Boolean).join(", ");
   return h("div", { class: [s.value, ...s.choices].some((v) => v.length > maxFieldText) ? "setting long" : "setting", "data-key": s.gesture },
@@ -21,7 +22,7 @@ export function setting(s: Setting): HTMLElement {
   );
 }
 
-function control({ choices, value, gesture, type, min, max }: Setting, named: Record<string, string>): HTMLElement {
+function control({ choices, value, gesture, type, min, max }: DesignSetting, named: Record<string, string>): HTMLElement {
   const field = { class: "ql-in", "data-sets": gesture, "data-value": value, ...named };
   if (choices.length === 0) {
     const kind = type === "int" ? { type: "number", min: min || undefined, max: max || undefined } : { autocapitalize: "off", spellcheck: "false" };

@@ -1,10 +1,10 @@
 // Finds what is selected in the design.
 
-import type { Description } from "../description";
+import type { DesignDescription } from "../../bridge/schema";
 import type { Selection } from "../workspace";
 
 /** The lines of the text that a selection stands for; undefined if the design no longer has it. */
-export function linesOf(selection: Selection, { components, connections, incidents, notes }: Description): number[] | undefined {
+export function linesOf(selection: Selection, { components, connections, incidents, notes }: DesignDescription): number[] | undefined {
   if (selection.kind === "note") return notes.some((n) => n.name === selection.name) ? [] : undefined;
   if (selection.kind === "incident") return incidents.some((i) => i.line === selection.line) ? [selection.line] : undefined;
   if (selection.kind === "arrow") {
@@ -16,7 +16,7 @@ export function linesOf(selection: Selection, { components, connections, inciden
 }
 
 /** The selection, less whatever the design no longer has. */
-export function remaining(selection: Selection, description: Description): Selection | undefined {
+export function remaining(selection: Selection, description: DesignDescription): Selection | undefined {
   if (!linesOf(selection, description)) return undefined;
   if (selection.kind !== "box" || !selection.machine) return selection;
   return description.components.some((c) => c.machines.includes(selection.machine)) ? selection : { ...selection, machine: "" };

@@ -41,7 +41,7 @@ export class TextView implements Typing {
       const lines = (!problem && selected && description && linesOf(selected, description)) || [];
       // The editor needs the text before its lines can be marked.
       if (marked !== design.text.value) this.setText((marked = design.text.value));
-      this.#editor.value?.annotate({ executed: lines.map((line) => ({ line })), suspect: 0, problem: problem?.line ? problem : undefined });
+      this.#editor.value?.annotate({ executed: lines.map((line) => ({ line, effect: "" })), suspect: 0, problem: problem?.line ? problem : undefined });
       if (lines.length && !this.#editor.value?.focused) this.#editor.value?.reveal(lines);
       fill(part("problem"), problem && h("button", { type: "button", click: () => void this.goTo(problem.line) }, Say.onLine(problem.line, problem.text)));
     });

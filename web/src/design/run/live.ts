@@ -1,12 +1,10 @@
 // Derives the state of the diagram's boxes and arrows from the recorded run, a few times a second.
 
+import type { DesignComponent, Frame, Stage, StageLine } from "../../bridge/schema";
 import { signal } from "@preact/signals-core";
-import type { Frame } from "../../engine/answers";
 import { interval } from "../../engine/bulk-traffic";
-import type { Stage, StageLine } from "../../engine/stage";
 import type { View } from "../../view/view";
 import { stageOf } from "../../system/requests";
-import type { Component } from "../description";
 import type { BoxState, Live, MachineState } from "./playback";
 import { trafficOf, trafficWindow } from "./traffic";
 
@@ -76,14 +74,14 @@ function showLog([title, lines]: Log, machines: Map<string, MachineState>): BoxS
 
 export class LiveState {
   readonly live = signal<Live | undefined>(undefined);
-  #next: [View, readonly Component[], string] | undefined;
+  #next: [View, readonly DesignComponent[], string] | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #publishedKey = "";
   #log: { box: string; key: string; log: Log | undefined } | undefined;
   #asking = false;
 
   /** selected: the name of the selected box, or "". */
-  update(view: View, components: readonly Component[], selected: string): void {
+  update(view: View, components: readonly DesignComponent[], selected: string): void {
     // A log needs a replay, so an unselected queue shows one only while playback is paused.
     const queue = view.playing ? undefined : components.find((c) => c.role === "queue" && c.machines.length > 1);
     this.#next = [view, components, components.some((c) => c.name === selected && c.engine) ? selected : (queue?.name ?? "")];
@@ -103,7 +101,7 @@ export class LiveState {
     }, this.#next?.[0].playing ? updateMs : updateMs / 4);
   }
 
-  #publish(view: View, components: readonly Component[], selected: string): void {
+  #publish(view: View, components: readonly DesignComponent[], selected: string): void {
     const machines = machinesOf(view), traffic = this.#traffic(view, components), boxes = new Map<string, BoxState>();
     for (const { name, machines: own } of components) {
       const group = (view.frame.stage?.groups ?? view.frame.boxes)?.find((g) => g.name === name), up = own.filter((m) => machines.get(m)?.health !== "down").length;
@@ -116,13 +114,13 @@ export class LiveState {
     if (part) void this.#fetchLog(view, part);
   }
 
-  #traffic({ session: { run }, t }: View, components: readonly Component[]): Map<string, number> {
+  #traffic({ session: { run }, t }: View, components: readonly DesignComponent[]): Map<string, number> {
     // Whole intervals only, since an interval's totals come with its last event.
     const end = Math.floor(t / interval) * interval - 1;
     return trafficOf(run.events.slice(run.countAt(end - trafficWindow), run.countAt(end)), new Map(components.flatMap((c) => c.machines.map((m) => [m, c.name] as const))));
   }
 
-  async #fetchLog({ session, k, playing }: View, { name, machines }: Component): Promise<void> {
+  async #fetchLog({ session, k, playing }: View, { name, machines }: DesignComponent): Promise<void> {
     const key = `${session.id} ${k} ${name}`;
     if (this.#asking || key === this.#log?.key) return;
     this.#asking = true;

@@ -1,15 +1,16 @@
 // Combines two people's changes to a design, if one of them has only moved boxes and notes.
 
-import type { Asks } from "../../engine/session";
+import type { DesignDescription } from "../../bridge/schema";
+import type { Asks } from "../../bridge/ask";
 import { askSystem } from "../ask";
-import { placing, type Description, type Point } from "../description";
+import { placing, type Point } from "../description";
 import type { Design } from "../design";
 
-const placed = ({ components, notes }: Description): Map<string, Point | null> => new Map([...components, ...notes].map((c) => [c.name, c.position]));
-const content = ({ run, title, notes }: Description): string => JSON.stringify([run.trimEnd(), title, notes.map((n) => [n.name, n.text])]);
+const placed = ({ components, notes }: DesignDescription): Map<string, Point | null> => new Map([...components, ...notes].map((c) => [c.name, c.position]));
+const content = ({ run, title, notes }: DesignDescription): string => JSON.stringify([run.trimEnd(), title, notes.map((n) => [n.name, n.text])]);
 
 /** The new positions, if they are all that has changed. */
-function moves(from: Description, to: Description): [string, Point][] | undefined {
+function moves(from: DesignDescription, to: DesignDescription): [string, Point][] | undefined {
   if (content(from) !== content(to)) return undefined;
   const before = placed(from), changed = [...placed(to)].filter(([name, at]) => JSON.stringify(at) !== JSON.stringify(before.get(name)));
   return changed.every((c): c is [string, Point] => c[1] !== null) ? changed : undefined;
@@ -17,7 +18,7 @@ function moves(from: Description, to: Description): [string, Point][] | undefine
 
 /** Returns undefined if both changed more than positions, or if a text has an error. */
 export async function merged(engine: Asks, design: Design, base: string, mine: string, theirs: string): Promise<string | undefined> {
-  const describe = (text: string): Promise<Description> => askSystem(engine, `describe\n${text}`);
+  const describe = (text: string): Promise<DesignDescription> => askSystem(engine, `describe\n${text}`);
   try {
     const [was, my, their] = await Promise.all([describe(base), describe(mine), describe(theirs)]);
     const own = moves(was, my), moved = own ?? moves(was, their), [text, into] = own ? [theirs, their] : [mine, my];

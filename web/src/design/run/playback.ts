@@ -1,9 +1,8 @@
 // The recorded run and its playhead, as the canvas's views see them. Times are in µs.
 
+import type { Cell, DesignDescription } from "../../bridge/schema";
 import type { ReadonlySignal } from "@preact/signals-core";
-import type { Cell } from "../../engine/marks";
 import type { Session } from "../../engine/session";
-import type { Description } from "../description";
 import type { Chart } from "../verdict/analysis";
 
 export interface MachineState {
@@ -33,7 +32,7 @@ export interface Live {
 
 /** What is known about a previewed run. */
 export interface Trial {
-  readonly description: Description;
+  readonly description: DesignDescription;
   /** Undefined while the verdict is computed. */
   readonly chart?: Chart;
 }

@@ -1,6 +1,6 @@
 // Counts the requests between boxes, for the rates on the diagram's arrows.
 
-import type { RunEvent } from "../../engine/answers";
+import type { RunEvent } from "../../bridge/schema";
 import { interval } from "../../engine/bulk-traffic";
 
 /** Traffic is averaged over this time, in µs. */

@@ -1,10 +1,10 @@
 // The button that adds an incident at the playhead, and its menu.
 
+import type { DesignFault } from "../../bridge/schema";
 import { computed, effect } from "@preact/signals-core";
 import { fill, h, setText } from "../../dom/dom";
 import * as Say from "../../words/design-run";
 import { Words } from "../../words/design-run";
-import type { Fault } from "../description";
 import { addIncident } from "../faults";
 import type { Workspace } from "../workspace";
 
@@ -29,7 +29,7 @@ export function addIncidentOf(workspace: Workspace): HTMLElement {
     function list(): void {
       const name = where.value, box = boxes.find((c) => c.name === name || c.machines.includes(name));
       if (!box) return;
-      const add = (fault: Fault): void => {
+      const add = (fault: DesignFault): void => {
         close();
         button.focus();
         selection.value = { kind: "box", name: box.name, machine: name === box.name ? "" : name };

@@ -1,12 +1,12 @@
 // The incidents as bars that can be selected, moved, resized and removed.
 
+import type { DesignIncident } from "../../bridge/schema";
 import { computed, untracked, type ReadonlySignal } from "@preact/signals-core";
 import { drag, type D3DragEvent } from "d3-drag";
 import { select } from "d3-selection";
 import { fill, h, setAttr, setText } from "../../dom/dom";
 import * as Say from "../../words/design-run";
 import { Words } from "../../words/design-run";
-import type { Incident } from "../description";
 import type { Workspace } from "../workspace";
 import { dragged, lanesOf, shortest, type Axis, type Grip } from "./axis";
 import { shownDescription } from "./shown";
@@ -16,19 +16,19 @@ const narrowest = 0.025;
 const keyStep = 500_000;
 
 const notation = (us: number): string => `${Math.round(us / 1000) / 1000}s`;
-const endOf = ({ start, end }: Incident): number => Math.max(start, end);
+const endOf = ({ start, end }: DesignIncident): number => Math.max(start, end);
 const gripOf = (grip: Grip): HTMLElement => h("i", { "data-grip": grip });
 
 export function incidentsOf(workspace: Workspace, axis: ReadonlySignal<Axis>): HTMLElement {
   const { playback, selection } = workspace, element = h("div", { class: "incidents", role: "group", "aria-label": Words.incidents, tabindex: -1 });
-  const all = (): readonly Incident[] => untracked(() => shownDescription(workspace))?.incidents ?? [];
+  const all = (): readonly DesignIncident[] => untracked(() => shownDescription(workspace))?.incidents ?? [];
   // Moving a box must not replace a bar that someone is dragging.
   const key = computed(() => JSON.stringify([playback.previewed.value, shownDescription(workspace)?.incidents]));
   let bars = new Map<number, HTMLElement>();
   /** The move that the engine is making. Keys and drags that come meanwhile change its period, and are applied after it. */
   let moving: { readonly line: number; to: [start: number, end: number] } | undefined;
 
-  function place(bar: HTMLElement, { end: repaired }: Incident, start: number, end: number): void {
+  function place(bar: HTMLElement, { end: repaired }: DesignIncident, start: number, end: number): void {
     const from = axis.peek().share(start), to = repaired < 0 ? 1 : axis.peek().share(end);
     Object.assign(bar.style, { left: `${from * 100}%`, width: `${Math.max(narrowest, to - from) * 100}%` });
   }
@@ -49,7 +49,7 @@ export function incidentsOf(workspace: Workspace, axis: ReadonlySignal<Axis>): H
     for (const [line, bar] of bars) if (bar.matches("button")) setAttr(bar, "aria-pressed", String(selected?.kind === "incident" && selected.line === line));
   }
 
-  async function move(incident: Incident, start: number, end: number): Promise<void> {
+  async function move(incident: DesignIncident, start: number, end: number): Promise<void> {
     const bar = bars.get(incident.line);
     if (bar) place(bar, incident, start, end);
     if (moving?.line === incident.line) return void (moving.to = [start, end]);
@@ -70,7 +70,7 @@ export function incidentsOf(workspace: Workspace, axis: ReadonlySignal<Axis>): H
     if (to[0] !== start || to[1] !== end) await move(now, ...to);
   }
 
-  function onKey(e: KeyboardEvent, incident: Incident): void {
+  function onKey(e: KeyboardEvent, incident: DesignIncident): void {
     const by = e.key === "ArrowLeft" ? -keyStep : e.key === "ArrowRight" ? keyStep : 0;
     if (!by && e.key !== "Delete" && e.key !== "Backspace") return;
     e.preventDefault();
@@ -82,7 +82,7 @@ export function incidentsOf(workspace: Workspace, axis: ReadonlySignal<Axis>): H
     else if (!e.shiftKey || incident.end > incident.start) void move(incident, ...dragged(start, end, e.shiftKey ? "end" : "whole", by, shortest, axis.peek().end));
   }
 
-  function barOf(incident: Incident, lane: number): HTMLElement {
+  function barOf(incident: DesignIncident, lane: number): HTMLElement {
     const { line, start } = incident, end = endOf(incident), label = h("span", {}, incident.label), resizes = incident.move !== "" && end > start;
     const title = incident.move ? Say.incident(incident.label, start, incident.end) : incident.title;
     // A trial's incidents are not the design's, so they can't be changed.

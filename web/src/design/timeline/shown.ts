@@ -1,10 +1,10 @@
 // The run that the timeline shows: the design's, or during a preview the trial's.
 
-import type { Description } from "../description";
+import type { DesignDescription } from "../../bridge/schema";
 import type { Chart } from "../verdict/analysis";
 import type { Workspace } from "../workspace";
 
-export const shownDescription = ({ design, playback }: Workspace): Description | undefined =>
+export const shownDescription = ({ design, playback }: Workspace): DesignDescription | undefined =>
   playback.previewed.value === undefined ? design.description.value : playback.trial.value?.description;
 
 export const shownChart = ({ analysis, playback }: Workspace): Chart | undefined =>

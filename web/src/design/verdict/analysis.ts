@@ -1,27 +1,11 @@
 // What is known about the whole run of the design, as the canvas's views see it. Times are in µs.
 
+import type { RequestChart } from "../../bridge/schema";
 import type { ReadonlySignal } from "@preact/signals-core";
 
-/** The requests that began in one interval, by what became of them. */
-export interface Bar {
-  readonly ok: number;
-  readonly slow: number;
-  readonly failed: number;
-  /** Lost, duplicated, stale, or applied although they failed. */
-  readonly harmed: number;
-  /** The ID of the first harmed request, or else of the first failed one, or else of the first; "" if there is none. */
-  readonly first: string;
-}
-
-export interface Chart {
+export interface Chart extends RequestChart {
   /** What a request is called: "order". */
   readonly noun: string;
-  /** Of each bar. The first starts at 0. */
-  readonly width: number;
-  readonly bars: readonly Bar[];
-  /** When the audit began; 0 if there was none. */
-  readonly auditAt: number;
-  readonly end: number;
 }
 
 /** A numbered step of the request that the reader follows. */

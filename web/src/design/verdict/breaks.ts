@@ -1,8 +1,9 @@
 // "Break each box in turn": runs the design under each of the grader's faults. See protocols/compose/exercise/breaks.go.
 
+import type { DesignBreak, DesignBreaks, DesignVerdict, TextResponse } from "../../bridge/schema";
+import type { Asks } from "../../bridge/ask";
 import { computed, signal } from "@preact/signals-core";
 import { h } from "../../dom/dom";
-import type { Asks } from "../../engine/session";
 import { idsOf } from "../../system/requests";
 import * as Say from "../../words/design-verdict";
 import { Words } from "../../words/design-verdict";
@@ -11,7 +12,7 @@ import type { Design } from "../design";
 import { button } from "../dom";
 import { harmSentence, harmsOf, headlineOf, mainHarm, rowsOf, type Breakage } from "./summary";
 import { link, sentence } from "./text";
-import { verdictOf, type Verdict } from "./verdict";
+import { verdictOf } from "./verdict";
 
 interface Finding {
   readonly state: "met" | "noted" | "missed" | "unmeasured";
@@ -20,13 +21,11 @@ interface Finding {
   readonly harmed?: boolean;
 }
 
-interface Break {
-  readonly box: string;
-  readonly title: string;
+interface Break extends DesignBreak {
   readonly finding?: Finding;
 }
 
-function findingOf(v: Verdict): Finding {
+function findingOf(v: DesignVerdict): Finding {
   const rows = rowsOf(v), missed = rows.filter((r) => r.state === "missed"), unmeasured = rows.find((r) => r.why), listed = (some: typeof rows): string => some.map((r) => `${r.label} ${r.got}`).join(", ");
   if (v.stopped) return { state: "missed", text: `${Words.stopped}: ${v.stopped}` };
   const harms = harmsOf(v), others = missed.filter((r) => !harms.some((c) => c.name === r.name)), main = mainHarm(v);
@@ -41,7 +40,7 @@ function findingOf(v: Verdict): Finding {
   return { state: "met", text: headlineOf(v).parts.join("") };
 }
 
-const withRefunds = (f: Finding, { refunded }: Verdict): Finding => (refunded ? { ...f, text: `${sentence(f.text)} ${Say.refunded(refunded)}` } : f);
+const withRefunds = (f: Finding, { refunded }: DesignVerdict): Finding => (refunded ? { ...f, text: `${sentence(f.text)} ${Say.refunded(refunded)}` } : f);
 
 export class Breaks {
   /** Undefined while the list is closed. */
@@ -63,7 +62,7 @@ export class Breaks {
     const turn = ++this.#turn, wanted = (): boolean => turn === this.#turn, text = this.design.text.peek();
     [this.#rows.value, this.#busy.value, this.#error.value] = [[], true, ""];
     try {
-      let { breaks } = await askSystem<{ breaks: Break[] }>(this.engine, `breaks\n${text}`);
+      let breaks: Break[] = ((await askSystem(this.engine, `breaks\n${text}`)) as DesignBreaks).breaks;
       for (let i = 0; i < breaks.length && wanted(); i++) {
         this.#rows.value = breaks;
         const finding = await this.text(i, text).then((broken) => verdictOf(this.engine, broken, wanted))
@@ -89,7 +88,7 @@ export class Breaks {
 
   /** The design, with one of the faults in place of its incidents. */
   async text(i: number, design = this.design.text.peek()): Promise<string> {
-    return (await askSystem<{ text: string }>(this.engine, `breaks ${i}\n${design}`)).text;
+    return ((await askSystem(this.engine, `breaks ${i}\n${design}`)) as TextResponse).text;
   }
 
   title(i: number): string {

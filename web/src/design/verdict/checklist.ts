@@ -1,14 +1,14 @@
 // The targets and the counts of harm, with what the run measured.
 
+import type { DesignTarget } from "../../bridge/schema";
 import { h } from "../../dom/dom";
 import * as Say from "../../words/design-verdict";
 import { Words } from "../../words/design-verdict";
-import type { Target } from "../description";
 import type { Row } from "./summary";
 
 const marks = { met: "✓", missed: "✕", unmeasured: "–", noted: "!" };
 
-export function checklist(rows: readonly Row[], targets: readonly Target[]): HTMLElement {
+export function checklist(rows: readonly Row[], targets: readonly DesignTarget[]): HTMLElement {
   return h("ul", { class: "verdict-checks" }, ...rows.map((row, i) => {
     const bound = row.sign ? targets.find((t) => t.line === row.line)?.bound : undefined;
     const field = bound && h("input", {

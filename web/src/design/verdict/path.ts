@@ -1,8 +1,8 @@
 // The steps of the request that the reader follows.
 
+import type { PathStep, RequestPath } from "../../bridge/schema";
 import { h } from "../../dom/dom";
 import { moment } from "../../engine/time";
-import type { Path, Step } from "../../system/requests";
 import * as Say from "../../words/design-verdict";
 import { Words } from "../../words/design-verdict";
 import { button } from "../dom";
@@ -12,9 +12,9 @@ import type { Followed } from "./verdicts";
 /** How much of a path shows: its worst step, its key steps or all. */
 export type Extent = "worst" | "key" | "all";
 
-function steps(path: Path, extent: Extent, chosen: number): HTMLElement {
+function steps(path: RequestPath, extent: Extent, chosen: number): HTMLElement {
   const key = path.steps.filter((s) => s.key), worst = key.find((s) => s.tone === "harm") ?? key.at(-1);
-  const item = (s: Step): HTMLElement => {
+  const item = (s: PathStep): HTMLElement => {
     const index = path.steps.indexOf(s), named = s.text.startsWith(`${s.machine} `);
     return h("li", { "data-key": String(index) }, h("button", { type: "button", "data-step": String(index), "data-tone": s.tone, "aria-current": index === chosen ? "true" : undefined },
       h("span", { class: s.key ? "verdict-pin" : "verdict-dot" }, s.key ? String(key.indexOf(s) + 1) : ""),

@@ -1,11 +1,10 @@
 // Puts a verdict into words: its checklist, its headline, and how it compares with another.
 
-import { idsOf, type Count } from "../../system/requests";
+import type { DesignDescription, DesignExpectation, DesignVerdict, OutcomeCount } from "../../bridge/schema";
+import { idsOf } from "../../system/requests";
 import * as Say from "../../words/design-verdict";
 import { Words, type Sentence } from "../../words/design-verdict";
 import { number, time, timed } from "../../words/numbers";
-import type { Description } from "../description";
-import type { Expectation, Verdict } from "./verdict";
 
 /** A target, or a count of harm that has none. */
 export interface Row {
@@ -38,17 +37,17 @@ const countNames: Readonly<Record<string, string>> = {
 const signs: Readonly<Record<string, string>> = { ">=": "≥", "<=": "≤", "!=": "≠" };
 
 const nounFor = (route: string | undefined): string => (route === "order" || route === "message" || route === "job" || route === "post" ? route : "request");
-export const nounOf = ({ routes }: Verdict): string => nounFor(routes.length === 1 ? routes[0]?.name : undefined);
-const sentOf = ({ routes }: Verdict): number => routes.reduce((sum, r) => sum + r.sent, 0);
-const sizeOf = (count: Count): number => idsOf(count).length;
+export const nounOf = ({ routes }: DesignVerdict): string => nounFor(routes.length === 1 ? routes[0]?.name : undefined);
+const sentOf = ({ routes }: DesignVerdict): number => routes.reduce((sum, r) => sum + r.sent, 0);
+const sizeOf = (count: OutcomeCount): number => idsOf(count).length;
 
 /** The counts of harm, and of waiting requests, that are above zero. The worst is first. */
-export const harmsOf = ({ counts }: Verdict): Count[] => counts.filter((c) => c.ids && (c.harm || c.name === "waiting"));
+export const harmsOf = ({ counts }: DesignVerdict): OutcomeCount[] => counts.filter((c) => c.ids && (c.harm || c.name === "waiting"));
 
 /** "2000us" and "1.5s" as "2 ms" and "1.5 s". */
 const readable = (amount: string): string => (/^\d+us$/.test(amount) ? time(parseInt(amount)) : /^[\d.]+m?s$/.test(amount) ? timed(amount) : amount);
 
-function targetRow(v: Verdict, e: Expectation): Row {
+function targetRow(v: DesignVerdict, e: DesignExpectation): Row {
   const [, goal = e.text, op = "", bound = ""] = /^(.*) (>=|<=|!=|=) (\S+)$/.exec(e.text) ?? [], plain = goal.replace(" op=visit", ""), name = countNames[plain] ?? plain;
   const count = v.counts.find((c) => c.name === (name === "success" ? "failed" : name)), none = name in countNames || plain in countNames ? op === "=" && bound === "0" : false;
   const why = e.unmeasured ? e.got : /^(p\d+|mean)$/.test(name) && v.confirmed === 0 ? Words.noLatency : "";
@@ -60,7 +59,7 @@ function targetRow(v: Verdict, e: Expectation): Row {
   };
 }
 
-export function rowsOf(v: Verdict): Row[] {
+export function rowsOf(v: DesignVerdict): Row[] {
   const targets = v.expectations.map((e) => targetRow(v, e));
   const others = v.counts.filter((c) => c.ids && c.name !== "failed" && !targets.some((t) => t.name === c.name)).map((c): Row => (
     { line: 0, name: c.name, label: Say.label(c.name), sign: "", bound: "", state: "noted", got: number(sizeOf(c)), why: "", id: idsOf(c)[0] ?? "" }
@@ -68,7 +67,7 @@ export function rowsOf(v: Verdict): Row[] {
   return [...others, ...targets];
 }
 
-export function harmSentence(v: Verdict, count: Count): Sentence {
+export function harmSentence(v: DesignVerdict, count: OutcomeCount): Sentence {
   // A count may span routes, in which case only the totals are a true denominator.
   const n = sizeOf(count), own = v.routes.find((r) => r.name === count.route), route = own && n <= (count.name === "lost" || count.name === "stale" ? own.confirmed : own.sent) ? own : undefined;
   const noun = nounFor(count.name === "applied" || count.name === "partial" ? count.route : route?.name), confirmed = route?.confirmed ?? v.confirmed;
@@ -83,7 +82,7 @@ export function harmSentence(v: Verdict, count: Count): Sentence {
 }
 
 /** The harm that the headline is about: the worst that misses a target, or else the worst. */
-export function mainHarm(v: Verdict): Count | undefined {
+export function mainHarm(v: DesignVerdict): OutcomeCount | undefined {
   const harms = harmsOf(v), rows = rowsOf(v);
   return harms.find((c) => rows.some((r) => r.name === c.name && r.state === "missed")) ?? harms[0];
 }
@@ -95,7 +94,7 @@ export interface Breakage {
   readonly serious: boolean;
 }
 
-export function headlineOf(v: Verdict, breakage?: Breakage): Headline {
+export function headlineOf(v: DesignVerdict, breakage?: Breakage): Headline {
   const targets = rowsOf(v).filter((r) => r.line), missed = targets.filter((r) => r.state === "missed"), unmeasured = targets.filter((r) => r.state === "unmeasured");
   const harm = mainHarm(v), sent = sentOf(v), [miss] = missed;
   const failed = (sentence: Sentence): Headline => ({ parts: ["", ...sentence], tone: "failed" }), plain = (text: string, tone: Headline["tone"]): Headline => ({ parts: [text, "", ""], tone });
@@ -114,14 +113,14 @@ export function headlineOf(v: Verdict, breakage?: Breakage): Headline {
 }
 
 /** The figures of an earlier run that are worth comparing with this one's: "0 lost, p99 3.9 s". */
-export function figuresOf(old: Verdict, now: Verdict): string {
+export function figuresOf(old: DesignVerdict, now: DesignVerdict): string {
   if (old.stopped) return Words.stopped.toLowerCase();
   const harmed = new Set([...harmsOf(old), ...harmsOf(now)].map((c) => c.name)), audited = old.chart.auditAt > 0;
   const counts = [...harmed].flatMap((name) => {
     const count = old.counts.find((c) => c.name === name);
     return (count ? count.unmeasured : name === "stale" || !audited || old.counts.some((c) => c.unmeasured)) ? [] : [Say.counted(name, count ? sizeOf(count) : 0)];
   });
-  const percent = (v: Verdict): string => String(Math.floor((1000 * v.confirmed) / Math.max(1, sentOf(v))) / 10);
+  const percent = (v: DesignVerdict): string => String(Math.floor((1000 * v.confirmed) / Math.max(1, sentOf(v))) / 10);
   if (percent(old) !== percent(now) || !old.confirmed) counts.push(Say.availability(percent(old)));
   // A target rounds in its own way, and the reader has seen that figure.
   const p99 = rowsOf(old).find((r) => r.name === "p99" && !r.why)?.got ?? time(old.p99);
@@ -129,15 +128,15 @@ export function figuresOf(old: Verdict, now: Verdict): string {
 }
 
 /** How an earlier design differed from this one: "with `acks=all`", or "" if that can't be said briefly. */
-export function changeOf(old: Description, now: Description): string {
+export function changeOf(old: DesignDescription, now: DesignDescription): string {
   const only = (a: readonly string[], b: readonly string[]): string[] => a.filter((x) => !b.includes(x));
-  const differ = (names: (d: Description) => string[]): string => {
+  const differ = (names: (d: DesignDescription) => string[]): string => {
     const gone = only(names(old), names(now)), added = only(names(now), names(old));
     return gone.length + added.length !== 1 ? "" : gone[0] ? Say.having(gone[0]) : Say.lacking(added[0] ?? "");
   };
-  const settings = (d: Description) => [...d.components, ...d.connections, ...d.loads].flatMap((x) => x.settings), current = new Map(settings(now).map((s) => [s.gesture, s.value]));
+  const settings = (d: DesignDescription) => [...d.components, ...d.connections, ...d.loads].flatMap((x) => x.settings), current = new Map(settings(now).map((s) => [s.gesture, s.value]));
   const changed = new Set(settings(old).filter((s) => (current.get(s.gesture) ?? s.value) !== s.value).map((s) => `\`${s.name}=${s.value}\``));
-  const incidents = (d: Description): string => d.incidents.map((i) => i.title).join();
+  const incidents = (d: DesignDescription): string => d.incidents.map((i) => i.title).join();
   return differ((d) => d.components.map((c) => c.name)) || differ((d) => d.connections.map((c) => `${c.from} → ${c.to}`))
     || (changed.size > 0 && changed.size <= 2 ? Say.having([...changed].join(", ")) : incidents(old) !== incidents(now) ? Words.otherIncidents : "");
 }

@@ -1,29 +1,30 @@
 // Computes the verdict of each version of the design, and then explains it from the recorded run.
 
+import type { DesignDescription, DesignVerdict, OutcomeCount, RequestPath } from "../../bridge/schema";
+import type { Asks } from "../../bridge/ask";
 import { batch, computed, effect, signal, untracked } from "@preact/signals-core";
-import type { Asks } from "../../engine/session";
-import { blameOf, idsOf, pathOf, resultsAt, worst, type Count, type Path } from "../../system/requests";
+import { blameOf, idsOf, pathOf, resultsAt, worst } from "../../system/requests";
 import * as Say from "../../words/design-verdict";
 import { Words } from "../../words/design-verdict";
-import { problemOf, type Description, type Problem } from "../description";
+import { problemOf, type Problem } from "../description";
 import type { Design } from "../design";
 import type { Playback } from "../run/playback";
 import type { Analysis, Pin } from "./analysis";
 import { Breaks } from "./breaks";
 import { headlineOf, mainHarm, nounOf } from "./summary";
-import { verdictOf, type Verdict } from "./verdict";
+import { verdictOf } from "./verdict";
 
 const maxCached = 12;
 
 export interface Checked {
-  readonly description: Description;
-  readonly verdict: Verdict;
+  readonly description: DesignDescription;
+  readonly verdict: DesignVerdict;
 }
 
 /** The request that the reader follows. It has neither a path nor an error while the run is replayed. */
 export interface Followed {
   readonly id: string;
-  readonly path?: Path;
+  readonly path?: RequestPath;
   readonly error?: string;
 }
 
@@ -56,7 +57,7 @@ export class Verdicts implements Analysis {
     { number: i + 1, box: s.box, machine: s.machine, to: s.to, tone: s.tone, text: s.text.replaceAll("`", ""), event: s.event, t: s.t }
   )));
 
-  readonly #cache = new Map<string, Verdict>();
+  readonly #cache = new Map<string, DesignVerdict>();
   #run: string | undefined;
   #computing: Promise<void> = Promise.resolve();
   /** Each counts changes, so that a late response is dropped. */
@@ -92,7 +93,7 @@ export class Verdicts implements Analysis {
     });
   }
 
-  #changed(description: Description | undefined): void {
+  #changed(description: DesignDescription | undefined): void {
     const run = description?.run.trimEnd();
     if (run === this.#run) return;
     const turn = ++this.#turns.verdict;
@@ -101,7 +102,7 @@ export class Verdicts implements Analysis {
     else this.running.value = false;
   }
 
-  async #compute(description: Description, wanted: () => boolean): Promise<void> {
+  async #compute(description: DesignDescription, wanted: () => boolean): Promise<void> {
     const run = description.run.trimEnd();
     [this.running.value, this.refusal.value] = [true, undefined];
     try {
@@ -133,7 +134,7 @@ export class Verdicts implements Analysis {
     const load = async (): Promise<void> => {
       // The player must be notified of the change before it is asked for the run.
       await this.design.settled();
-      const first = (count: Count | undefined): void => {
+      const first = (count: OutcomeCount | undefined): void => {
         const id = count && idsOf(count)[0];
         if (id && follows === this.#turns.follow) this.follow(id);
       };

@@ -1,11 +1,10 @@
 // What a room's log says about its past. The fold has only the present, so this feeds it the log in pieces, and reads its state before
 // each entry that may overwrite something.
 
-import type { Asks } from "../../engine/session";
-import type { Deal } from "../../roles/model";
-import type { Member, Tables } from "../../roles/room/tables";
+import type { At, Deal, TableMember } from "../../bridge/schema";
+import type { Asks } from "../../bridge/ask";
 import { fold, foldIn, type Folded } from "../../room/engines";
-import type { At, Entry } from "../../room/frames";
+import type { Entry } from "../../room/frames";
 import { nowhere, playingVersion, type RoomState } from "../../room/state";
 
 /** The setting of a poll or a challenge. */
@@ -23,7 +22,7 @@ export interface Take {
   /** The entry that began it. */
   readonly of: number;
   readonly shift: number;
-  readonly members: readonly Member[];
+  readonly members: readonly TableMember[];
   readonly deal: Deal;
 }
 
@@ -90,7 +89,7 @@ export class History {
   }
 
   async #notePlays(): Promise<void> {
-    const { n, tables } = await this.engine.ask<Tables>("core", `tables ${id}\n`);
+    const { n, tables } = await this.engine.ask("core", `tables ${id}\n`);
     this.#hasTables = n > 0;
     for (const { table, of, shift, members, deal } of tables) {
       const key = `${n} ${table}`, play = this.#latest.get(key), last = play?.takes.at(-1), take = { of, shift, members, deal };

@@ -52,7 +52,7 @@ export class Replays {
       const mirror = new Mirror(this.#engine, module, ignore, ignore), [time] = poll.at;
       try {
         const event = await mirror.join(id, poll.branch, rootOf(state.branches, poll.branch), poll.at);
-        return await this.#link((await mirror.ask<{ text: string }>(`text ${mirror.id} ${event} ${time}`)).text, time);
+        return await this.#link((await mirror.ask(`text ${mirror.id} ${event} ${time}`)).text, time);
       } finally {
         mirror.close();
       }

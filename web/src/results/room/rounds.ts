@@ -1,8 +1,8 @@
 // A column for each round of "Play a node", and another for each time that a student plays it again. A rewind adds no column: the
 // debrief invites players to try the unsafe option, so the first take that was finished is the one that counts.
 
+import type { Deal, Debrief, Roleplay, RoundView } from "../../bridge/schema";
 import { h } from "../../dom/dom";
-import type { Deal, Debrief, Roleplay, View } from "../../roles/model";
 import * as Say from "../../words/room-results";
 import { Words } from "../../words/room-results";
 import { buttons, checks, detail, later, part, replayLink, steps } from "../detail";
@@ -14,7 +14,7 @@ import type { Play, Take } from "./history";
 export interface Games {
   roleplay(protocol: string): Roleplay | undefined;
   /** A spectator has seat -1. */
-  view(deal: Deal, seat: number): View | undefined;
+  view(deal: Deal, seat: number): RoundView | undefined;
   link(scenario: string): Promise<string>;
 }
 

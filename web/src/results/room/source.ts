@@ -1,8 +1,8 @@
 // A room as a source of the results grid. It joins the log, which the room's engine folds, with what the server stores beside it.
 
+import type { Roleplay } from "../../bridge/schema";
 import { h, setText } from "../../dom/dom";
 import { Engine } from "../../engine/engine";
-import type { Roleplay } from "../../roles/model";
 import { roleplayOf } from "../../roles/requests";
 import { Views } from "../../roles/room/views";
 import { runBuild } from "../../room/engines";

@@ -1,5 +1,6 @@
 // A room on a page of "Play a node". The page has no figure and no clock, so this only keeps the log and has the engine fold it into tables.
 
+import type { Table } from "../../bridge/schema";
 import type { Engine } from "../../engine/engine";
 import { Refused } from "../../engine/failures";
 import { Connection, type Hears } from "../../room/connection";
@@ -12,7 +13,7 @@ import { renamed } from "../../room/passes";
 import { classTables, mayOf, nothing, nowhere, partsOf, peopleOf } from "../../room/state";
 import { Words } from "../../words/room";
 import { Absences } from "./patience";
-import { noTables, type Table, type Tables } from "./tables";
+import { noTables } from "./tables";
 
 /** The room's number in the engine, which has no other. */
 const id = 1;
@@ -210,7 +211,7 @@ export class TableRoom implements Hears {
     const build = log[0]?.["build"];
     if (!was.n && typeof build === "string") this.#older = !(await runBuild(engine, build));
     const { state, outcomes } = await foldIn(engine, "core", id, log, this.me, was);
-    this.tables = await engine.ask<Tables>("core", `tables ${id}\n`).catch((why: unknown) => {
+    this.tables = await engine.ask("core", `tables ${id}\n`).catch((why: unknown) => {
       if (!(why instanceof Refused)) throw why;
       this.#older = true;
       return noTables;

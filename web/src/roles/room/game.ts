@@ -1,7 +1,7 @@
 // What every screen of a room at tables works with.
 
+import type { Roleplay } from "../../bridge/schema";
 import { rights } from "../../room/state";
-import type { Roleplay } from "../model";
 import type { RolesPage } from "../page";
 import type { TableRoom } from "./client";
 import type { Views } from "./views";

@@ -1,12 +1,12 @@
 // A player's phone at a table: the seat screen, and what the others add to it. They time each other out, and one may start the next
 // round while another is still reading.
 
+import type { RoundTurn, RoundView, Table, TableMember } from "../../bridge/schema";
 import { h } from "../../dom/dom";
 import { elapsed } from "../../room/elapsed";
 import { Stored } from "../../room/stored";
 import * as Say from "../../words/tables";
 import { Words } from "../../words/tables";
-import type { Turn, View } from "../model";
 import { nextSeed } from "../solo-game";
 import { SeatScreen } from "../seat-screen";
 import type { Face, Game } from "./game";
@@ -15,7 +15,7 @@ import { namedNotice, Notice, trouble, type Message } from "./notice";
 import { countdown, mateAction, type Wait } from "./patience";
 import { Reading, type Shown } from "./reading";
 import { summaryScreen } from "./summary";
-import { namesAt, placeOf, wasTimedOut, type Member, type Table } from "./tables";
+import { namesAt, placeOf, wasTimedOut } from "./tables";
 
 /** In ms: how long a choice is in flight before the screen says so, how long a refusal stays, and the pause between two timeouts of one question. */
 const sendingAfter = 400, refusalFor = 8000, retryAfter = 2000;
@@ -26,9 +26,9 @@ export class Player implements Face {
   readonly #notice = this.#newNotice();
   readonly #offer = h("button", { type: "button", class: "ql-b", "data-do": "protocol", click: () => this.#letProtocolDecide() }, Words.letProtocol);
   /** The table and its view, as the screen last showed them. A press refers to these. */
-  #seen: { table: Table; view: View } | undefined;
+  #seen: { table: Table; view: RoundView } | undefined;
   /** The table's open question. */
-  #open: { table: Table; turn: Turn } | undefined;
+  #open: { table: Table; turn: RoundTurn } | undefined;
   /** Set while the player reads the summary. */
   #summary: { readonly notice: Notice; element?: HTMLElement | undefined } | undefined;
   #sending: { label: string; at: number } | undefined;
@@ -90,7 +90,7 @@ export class Player implements Face {
     return summary.element;
   }
 
-  #waitFor(table: Table, chooser: Member): Wait {
+  #waitFor(table: Table, chooser: TableMember): Wait {
     const { room } = this.game, { absences } = room;
     return { waited: room.waited(table), connected: absences.connected, absent: absences.of(chooser.p), away: chooser.away, timedOut: wasTimedOut(room.log, room.tables, table, chooser) };
   }

@@ -1,8 +1,7 @@
 // What the projector says about a table. It has outcomes and counts, and nothing about a round's events.
 
-import type { Deal, Debrief, View } from "../model";
+import type { Deal, Debrief, RoundView, Table } from "../../bridge/schema";
 import { isStalled } from "./patience";
-import type { Table } from "./tables";
 
 export interface Outcome {
   readonly deal: Deal;
@@ -22,7 +21,7 @@ function outcomesToShow(all: readonly Outcome[]): Outcome[] {
 }
 
 /** Returns undefined until the current deal's view is ready. here: whether any member is connected. */
-export function progressOf(table: Table, rounds: number, viewOf: (deal: Deal) => View | undefined, waited: number, here: boolean): Progress | undefined {
+export function progressOf(table: Table, rounds: number, viewOf: (deal: Deal) => RoundView | undefined, waited: number, here: boolean): Progress | undefined {
   const live = viewOf(table.deal), outcomes = [...table.played, table.deal].flatMap((deal): Outcome[] => {
     const verdict = viewOf(deal)?.debrief?.verdict;
     return verdict ? [{ deal, verdict }] : [];

@@ -1,5 +1,6 @@
 // The teacher's page in a class, which is meant for the projector: how to join, then a card for each table.
 
+import type { Deal } from "../../bridge/schema";
 import { fill, h, setText } from "../../dom/dom";
 import { resultsLink } from "../../room/results-link";
 import { action, showDialog } from "../../room/title-row";
@@ -8,7 +9,6 @@ import * as Say from "../../words/tables";
 import { Words } from "../../words/tables";
 import { debriefView } from "../debrief";
 import { Frame } from "../frame";
-import type { Deal } from "../model";
 import { hasBegun, type Face, type Game } from "./game";
 import { StartButton } from "./lobby";
 import { menuButton } from "./menu";

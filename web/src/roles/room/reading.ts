@@ -1,8 +1,7 @@
 // Which deal a player's phone shows. When a table-mate starts the next one, a player keeps their debrief until they continue.
 
+import type { Deal, Table } from "../../bridge/schema";
 import type { Stored } from "../../room/stored";
-import type { Deal } from "../model";
-import type { Table } from "./tables";
 
 /** The deal that a player is looking at. It is stored, so a reload or a locked phone doesn't cost them a debrief. */
 export interface Bookmark {

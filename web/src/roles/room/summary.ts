@@ -1,12 +1,12 @@
 // A table's summary after its last round.
 
+import type { Table } from "../../bridge/schema";
 import { Words } from "../../words/tables";
 import { Frame, type RoomParts } from "../frame";
 import { withResult, type SoloGame } from "../solo-game";
 import { summaryView, type SummaryActions } from "../summary";
 import type { Game } from "./game";
 import { otherGames } from "./menu";
-import type { Table } from "./tables";
 
 /** Returns undefined until all debriefs are ready. They are a spectator's, because the players may have swapped roles. */
 export function summaryScreen(game: Game, table: Table, actions: SummaryActions, parts: () => RoomParts): HTMLElement | undefined {

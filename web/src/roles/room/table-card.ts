@@ -1,12 +1,11 @@
 // A table's card on the projector: its players, how far it is, and each round's outcome.
 
+import type { Deal, Table } from "../../bridge/schema";
 import { fill, h, setAttr } from "../../dom/dom";
 import * as Say from "../../words/tables";
 import { Words } from "../../words/tables";
 import { verdictLabel } from "../debrief";
-import type { Deal } from "../model";
 import type { Outcome, Progress } from "./progress";
-import type { Table } from "./tables";
 
 export interface CardActions {
   open(deal: Deal): void;

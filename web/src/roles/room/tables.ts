@@ -1,44 +1,12 @@
 // A room's tables, as the bridge's request tables has them. Package protocols/roomlog defines what they mean.
 
+import type { Table, TableMember, Tables } from "../../bridge/schema";
 import type { Entry } from "../../room/frames";
-import type { Deal } from "../model";
-
-export interface Tables {
-  /** The log entry that formed them, or 0 if there are none. */
-  readonly n: number;
-  readonly protocol: string;
-  /** The number of seats at each. */
-  readonly size: number;
-  readonly tables: readonly Table[];
-}
-
-export interface Table {
-  /** From 1. */
-  readonly table: number;
-  /** The log entry that began the current deal. */
-  readonly of: number;
-  /** How far the members have moved from their first seats. */
-  readonly shift: number;
-  /** The time of its last change on the server's clock, in µs. */
-  readonly since: number;
-  readonly members: readonly Member[];
-  readonly deal: Deal;
-  /** Its earlier deals, oldest first. */
-  readonly played: readonly Deal[];
-}
-
-export interface Member {
-  readonly p: number;
-  readonly seat: number;
-  readonly name: string;
-  /** Whether the log has recorded their absence. */
-  readonly away: boolean;
-}
 
 export const noTables: Tables = { n: 0, protocol: "", size: 0, tables: [] };
 
 /** Returns a participant's table and their place at it. */
-export function placeOf({ tables }: Tables, p: number): { table: Table; member: Member } | undefined {
+export function placeOf({ tables }: Tables, p: number): { table: Table; member: TableMember } | undefined {
   for (const table of tables) {
     const member = table.members.find((m) => m.p === p);
     if (member) return { table, member };
@@ -47,7 +15,7 @@ export function placeOf({ tables }: Tables, p: number): { table: Table; member: 
 }
 
 /** Reports whether the protocol has had to decide for a member since they last chose for themselves. */
-export function wasTimedOut(log: readonly Entry[], { n, size }: Tables, table: Table, { p, seat }: Member): boolean {
+export function wasTimedOut(log: readonly Entry[], { n, size }: Tables, table: Table, { p, seat }: TableMember): boolean {
   const choices = log.slice(n).filter((e) => e.is === "choice" && e["table"] === table.table);
   const last = choices.findLastIndex((e) => e.by === p), own = choices[last], number = (e: Entry | undefined, key: string): number => Number(e?.[key] ?? 0);
   const seatAt = (e: Entry): number => (seat + size - (table.shift % size) + number(log[number(e, "of") - 1], "shift")) % size;

@@ -1,18 +1,18 @@
 // The views of deals, computed once each, for screens that redraw synchronously.
 
+import type { Deal, RoundView } from "../../bridge/schema";
 import type { Engine } from "../../engine/engine";
-import type { Deal, View } from "../model";
 import { viewOf } from "../requests";
 
 export class Views {
-  #views = new Map<string, View | undefined>();
+  #views = new Map<string, RoundView | undefined>();
   #used = new Set<string>();
 
   /** ready is called whenever a view has been computed. */
   constructor(private readonly engine: Engine, private readonly ready: () => void, private readonly failed: (why: unknown, retry: () => void) => void) {}
 
   /** Returns undefined until the view is ready. A spectator has seat -1. */
-  of(deal: Deal, seat: number): View | undefined {
+  of(deal: Deal, seat: number): RoundView | undefined {
     const key = JSON.stringify([deal, seat]);
     this.#used.add(key);
     if (!this.#views.has(key)) {

@@ -1,6 +1,6 @@
 // Lays out a stage whose tiers are rows. The cards of a row share its width by their spans, and are equally tall.
 
-import type { Card } from "../../engine/stage";
+import type { Card } from "../../bridge/schema";
 import type { Block, Layout } from "../box";
 import { clamp, sum } from "../geometry";
 import { widthOf } from "../pen";

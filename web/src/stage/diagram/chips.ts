@@ -1,7 +1,7 @@
 // Measures and draws chips: short texts, boxed or not, with an icon and a note.
 
+import type { Chip, Mark } from "../../bridge/schema";
 import { epochClass } from "../../draw/ink";
-import type { Chip, StageMark } from "../../engine/stage";
 import type { Rect } from "../geometry";
 import { markStyle, widthOf, type Pen } from "../pen";
 
@@ -19,7 +19,7 @@ const linePitch = 15;
 export const drawIcon = (pen: Pen, name: string, x: number, y: number): void => pen.icon(name, x, y, icons[name]);
 
 /** The text style for something that a mark or an epoch colors. */
-export const toneStyle = (mark: StageMark | undefined, epoch = 0): string => markStyle(mark) || (epoch ? `t-tone${epochClass(epoch)}` : "");
+export const toneStyle = (mark: Mark | undefined, epoch = 0): string => markStyle(mark) || (epoch ? `t-tone${epochClass(epoch)}` : "");
 
 /** Breaks a text into at most so many lines. The last one holds the rest. indent is taken from the first line. */
 export function wrap(text: string, style: string, width: number, most: number, indent = 0): string[] {

@@ -1,7 +1,7 @@
 // A circle of large discs, with the clients in the corners around it, and their labels.
 
+import type { Card } from "../../bridge/schema";
 import { epochClass } from "../../draw/ink";
-import type { Card } from "../../engine/stage";
 import type { Block, Box, Layout } from "../box";
 import { around, center, clamp, distance, distanceToLeg, legsOf, overlaps, type Leg, type Point, type Rect } from "../geometry";
 import { flagsText, isDown } from "../nodes";

@@ -1,6 +1,6 @@
 // The text form of a diagram's widgets, for screen readers.
 
-import type { Chip, StageLine, Widget } from "../../engine/stage";
+import type { Chip, StageLine, Widget } from "../../bridge/schema";
 import { Words } from "../../words/stage";
 import * as Say from "../../words/stage";
 import { list } from "../list";

@@ -1,6 +1,6 @@
 // The grid widget: lines of equally wide chips. Its columns are declared, or they are the indexes of logs that scroll together.
 
-import type { StageLine, Widget } from "../../engine/stage";
+import type { StageLine, Widget } from "../../bridge/schema";
 import * as Say from "../../words/stage";
 import { center, clamp, legsOf, roundedPath, type Leg, type Point, type Rect } from "../geometry";
 import type { Painter, WidgetContext } from "../painter";

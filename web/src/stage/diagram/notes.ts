@@ -1,6 +1,6 @@
 // The parts of a diagram that explain it: paragraphs, step charts, footers and the headings of rows.
 
-import type { Card, Widget } from "../../engine/stage";
+import type { Card, Widget } from "../../bridge/schema";
 import { clamp, overlaps, type Rect } from "../geometry";
 import type { Painter } from "../painter";
 import { markStyle, widthOf, type Pen } from "../pen";

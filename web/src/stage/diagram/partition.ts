@@ -1,7 +1,6 @@
 // Draws a network partition as dashed lines between its sides: between cards, across a circle, and between the lines of a grid.
 
-import type { Frame } from "../../engine/answers";
-import type { Card, Stage } from "../../engine/stage";
+import type { Card, Frame, Stage } from "../../bridge/schema";
 import { Words } from "../../words/stage";
 import type { Box, Layout } from "../box";
 import { center, contains, legsOf, onLeg, roundedPath, type Leg, type Point } from "../geometry";

@@ -1,6 +1,6 @@
 // The rows widget: named lines of chips, each with a note at the right. In a slim card, each is set on two lines.
 
-import type { StageLine, Widget } from "../../engine/stage";
+import type { StageLine, Widget } from "../../bridge/schema";
 import * as Say from "../../words/stage";
 import { clamp, sum } from "../geometry";
 import type { Painter } from "../painter";

@@ -1,11 +1,11 @@
 // Draws what changes with time on a diagram's nodes: the large discs with their timers, and the dials on cards.
 
+import type { Stage } from "../../bridge/schema";
 import { epochClass, shapeOf } from "../../draw/ink";
 import { nextTimer, NodeMark } from "../../draw/node";
 import type { Scene } from "../../view/scene";
 import { timerTrack } from "../../draw/shapes";
 import { Keyed, make, moveTo, set } from "../../draw/svg";
-import type { Stage } from "../../engine/stage";
 import type { Layout } from "../box";
 import { center, clamp } from "../geometry";
 import { isDown } from "../nodes";
