@@ -1,6 +1,6 @@
 // The script of the canvas, /design.
 
-import { startCanvas } from "./design/canvas";
+import { startCanvas } from "./design/page/canvas";
 import { part } from "./design/dom";
 import { drawPalette } from "./design/page/palette";
 import { startPlayer } from "./design/run/player";

@@ -2,8 +2,8 @@
 
 import type { ReadonlySignal, Signal } from "@preact/signals-core";
 import type { Design } from "./design";
-import type { Playback } from "./run/playback";
-import type { Analysis } from "./verdict/analysis";
+import type { Playback } from "./playback";
+import type { Analysis } from "./analysis";
 
 export type Selection =
   /** machine: "" for the box itself. */

@@ -7,7 +7,7 @@ import { widthOf } from "./pen";
 
 let loaded: typeof import("./graph") | undefined;
 export let boxes: typeof import("./boxes") | undefined;
-export let diagram: typeof import("./diagram/diagram") | undefined;
+export let diagram: typeof import("./diagram") | undefined;
 
 const heightOf = ({ height = 0 }: Widget): number => (height > 4 ? 208 : height > 2 ? 184 : 112);
 
@@ -33,5 +33,5 @@ const hasBoxes = ({ groups }: Stage): string | undefined => groups?.[0]?.kind;
 export async function bringWidgets(stage: Stage): Promise<void> {
   if (hasBoxes(stage)) boxes = await import("./boxes");
   if (stage.cards.some(hasGraph)) loaded ??= await import("./graph");
-  if (isDiagram(stage)) diagram ??= await import("./diagram/diagram");
+  if (isDiagram(stage)) diagram ??= await import("./diagram");
 }

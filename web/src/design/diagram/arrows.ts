@@ -3,8 +3,8 @@
 import { h, setAttr } from "../../dom/dom";
 import { Words } from "../../words/design-diagram";
 import { patchOnChange } from "../dom";
-import type { Live } from "../run/playback";
-import type { Pin } from "../verdict/analysis";
+import type { Live } from "../playback";
+import type { Pin } from "../analysis";
 import { position } from "./geometry";
 import { svg } from "./icons";
 import type { Label } from "./labels";

@@ -4,8 +4,8 @@ import type { Cell } from "../../bridge/schema";
 import { h } from "../../dom/dom";
 import { Words } from "../../words/design-diagram";
 import { patchOnChange, type Content } from "../dom";
-import type { BoxState, Live } from "../run/playback";
-import type { Pin } from "../verdict/analysis";
+import type { BoxState, Live } from "../playback";
+import type { Pin } from "../analysis";
 import { roleIcon } from "./icons";
 import { shortName, type Box } from "./shapes";
 

@@ -4,7 +4,7 @@ import type { DesignComponent } from "../../bridge/schema";
 import { h } from "../../dom/dom";
 import { Words } from "../../words/design-diagram";
 import { withValue } from "../description";
-import type { Live } from "../run/playback";
+import type { Live } from "../playback";
 import { bounds, cheapest, position, type Rect } from "./geometry";
 
 export interface Frame {

@@ -5,7 +5,7 @@ import { h, setAttr } from "../../dom/dom";
 import { Words } from "../../words/design-diagram";
 import { placing, type Point } from "../description";
 import { patchOnChange } from "../dom";
-import type { Pin } from "../verdict/analysis";
+import type { Pin } from "../analysis";
 import type { Selection, Workspace } from "../workspace";
 import { arrowheads, arrowOfPin, ArrowView } from "./arrows";
 import { Camera } from "./camera";

@@ -5,7 +5,7 @@ import { signal } from "@preact/signals-core";
 import { interval } from "../../engine/bulk-traffic";
 import type { View } from "../../view/view";
 import { stageOf } from "../../system/requests";
-import type { BoxState, Live, MachineState } from "./playback";
+import type { BoxState, Live, MachineState } from "../playback";
 import { trafficOf, trafficWindow } from "./traffic";
 
 const updateMs = 250, logUpdateMs = 700;

@@ -12,7 +12,7 @@ import type { Workspace } from "../workspace";
 import { LiveState } from "./live";
 import { merged } from "./merge";
 import { Overlay } from "./overlay";
-import type { Playback, Trial } from "./playback";
+import type { Playback, Trial } from "../playback";
 import { examine } from "./trial";
 
 /** The text view, which may hold changes that the design doesn't have yet. */

@@ -4,7 +4,7 @@ import type { Asks } from "../../bridge/ask";
 import { askSystem } from "../ask";
 import { nounOf } from "../verdict/summary";
 import { verdictOf } from "../verdict/verdict";
-import type { Trial } from "./playback";
+import type { Trial } from "../playback";
 
 /** Calls found as each becomes known. */
 export async function examine(engine: Asks, text: string, wanted: () => boolean, found: (trial: Trial) => void): Promise<void> {

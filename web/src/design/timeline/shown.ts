@@ -1,7 +1,7 @@
 // The run that the timeline shows: the design's, or during a preview the trial's.
 
 import type { DesignDescription } from "../../bridge/schema";
-import type { Chart } from "../verdict/analysis";
+import type { Chart } from "../analysis";
 import type { Workspace } from "../workspace";
 
 export const shownDescription = ({ design, playback }: Workspace): DesignDescription | undefined =>

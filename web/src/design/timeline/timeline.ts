@@ -7,7 +7,7 @@ import { fill, h, setAttr, setText } from "../../dom/dom";
 import { icon } from "../../draw/icons";
 import * as Say from "../../words/design-run";
 import { Words } from "../../words/design-run";
-import type { Playback } from "../run/playback";
+import type { Playback } from "../playback";
 import type { Workspace } from "../workspace";
 import { addIncidentOf } from "./add-incident";
 import { Axis, labelsOf } from "./axis";

@@ -1,28 +1,28 @@
 // The canvas: it creates what the views share, mounts them, and opens the first design.
 
 import { effect, signal } from "@preact/signals-core";
-import type { QuorumLab } from "../element/quorum-lab";
-import type { Figure } from "../figure/figure";
-import { Design } from "./design";
-import { mountDiagram } from "./diagram/diagram";
-import { part } from "./dom";
-import type { DesignHost } from "./host";
-import { mountInspector } from "./inspector/inspector";
-import { mountDesignsMenu } from "./page/designs-menu";
-import { mountExamples } from "./page/examples";
-import { mountHistory } from "./page/history";
-import { Library } from "./page/library";
-import { mountPalette } from "./page/palette";
-import { remaining } from "./page/selection";
-import { mountShareMenu } from "./page/share-menu";
-import { Sheets } from "./page/sheets";
-import { TextView } from "./page/text-view";
-import { notify, sentence } from "./page/toast";
-import { Runs } from "./run/runs";
-import { mountTimeline } from "./timeline/timeline";
-import { mountVerdict } from "./verdict/panel";
-import { Verdicts } from "./verdict/verdicts";
-import type { Selection, Workspace } from "./workspace";
+import type { QuorumLab } from "../../element/quorum-lab";
+import type { Figure } from "../../figure/figure";
+import { Design } from "../design";
+import { mountDiagram } from "../diagram/diagram";
+import { part } from "../dom";
+import type { DesignHost } from "../host";
+import { mountInspector } from "../inspector/inspector";
+import { mountDesignsMenu } from "./designs-menu";
+import { mountExamples } from "./examples";
+import { mountHistory } from "./history";
+import { Library } from "./library";
+import { mountPalette } from "./palette";
+import { remaining } from "./selection";
+import { mountShareMenu } from "./share-menu";
+import { Sheets } from "./sheets";
+import { TextView } from "./text-view";
+import { notify, sentence } from "./toast";
+import { Runs } from "../run/runs";
+import { mountTimeline } from "../timeline/timeline";
+import { mountVerdict } from "../verdict/panel";
+import { Verdicts } from "../verdict/verdicts";
+import type { Selection, Workspace } from "../workspace";
 
 /** styles/design/page.css has the same width. */
 const narrowWindow = matchMedia("(max-width: 899px)");

@@ -1,9 +1,9 @@
 // Measures and draws chips: short texts, boxed or not, with an icon and a note.
 
-import type { Chip, Mark } from "../../bridge/schema";
-import { epochClass } from "../../draw/ink";
-import type { Rect } from "../geometry";
-import { markStyle, widthOf, type Pen } from "../pen";
+import type { Chip, Mark } from "../bridge/schema";
+import { epochClass } from "../draw/ink";
+import type { Rect } from "./geometry";
+import { markStyle, widthOf, type Pen } from "./pen";
 
 /** More icons on the grid of Pen's. */
 const icons: Readonly<Record<string, string>> = {

@@ -1,10 +1,10 @@
 // The parts of a diagram that explain it: paragraphs, step charts, footers and the headings of rows.
 
-import type { Card, Widget } from "../../bridge/schema";
-import { clamp, overlaps, type Rect } from "../geometry";
-import type { Painter } from "../painter";
-import { markStyle, widthOf, type Pen } from "../pen";
-import { drawIcon, iconWidth, wrap } from "./chips";
+import type { Card, Widget } from "../bridge/schema";
+import { clamp, overlaps, type Rect } from "./geometry";
+import type { Painter } from "./painter";
+import { markStyle, widthOf, type Pen } from "./pen";
+import { drawIcon, iconWidth, wrap } from "./diagram-chips";
 
 /** The styles, line pitch and average character width of ordinary and of large text. */
 const small = { lead: "t-m t-b", rest: "t-m t-dim", pitch: 17, char: 6.1 }, large = { lead: "t-serif", rest: "t-serif", pitch: 25, char: 9.4 };

@@ -1,15 +1,15 @@
 // Draws a network partition as dashed lines between its sides: between cards, across a circle, and between the lines of a grid.
 
-import type { Card, Frame, Stage } from "../../bridge/schema";
-import { Words } from "../../words/stage";
-import type { Box, Layout } from "../box";
-import { center, contains, legsOf, onLeg, roundedPath, type Leg, type Point } from "../geometry";
-import type { Labels } from "../labels";
-import { nodeOf } from "../nodes";
-import type { Pen } from "../pen";
-import { sidesOf, type PartitionPicture } from "../sides";
-import type { Wire } from "../wire";
-import { isClient } from "./circle";
+import type { Card, Frame, Stage } from "../bridge/schema";
+import { Words } from "../words/stage";
+import type { Box, Layout } from "./box";
+import { center, contains, legsOf, onLeg, roundedPath, type Leg, type Point } from "./geometry";
+import type { Labels } from "./labels";
+import { nodeOf } from "./nodes";
+import type { Pen } from "./pen";
+import { sidesOf, type PartitionPicture } from "./sides";
+import type { Wire } from "./wire";
+import { isClient } from "./diagram-circle";
 
 const turn = (p: Point, q: Point, r: Point): number => Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
 const intersect = (a: Leg, b: Leg): boolean => turn(a.from, a.to, b.from) !== turn(a.from, a.to, b.to) && turn(b.from, b.to, a.from) !== turn(b.from, b.to, a.to);

@@ -1,9 +1,9 @@
 // Lays out a stage whose tiers are rows. The cards of a row share its width by their spans, and are equally tall.
 
-import type { Card } from "../../bridge/schema";
-import type { Block, Layout } from "../box";
-import { clamp, sum } from "../geometry";
-import { widthOf } from "../pen";
+import type { Card } from "../bridge/schema";
+import type { Block, Layout } from "./box";
+import { clamp, sum } from "./geometry";
+import { widthOf } from "./pen";
 
 /** A card, or a group with its first card. */
 export type Item = readonly [Card, Block];

@@ -1,6 +1,6 @@
 // What is known about the whole run of the design, as the canvas's views see it. Times are in µs.
 
-import type { RequestChart } from "../../bridge/schema";
+import type { RequestChart } from "../bridge/schema";
 import type { ReadonlySignal } from "@preact/signals-core";
 
 export interface Chart extends RequestChart {

@@ -1,9 +1,9 @@
 // The text form of a diagram's widgets, for screen readers.
 
-import type { Chip, StageLine, Widget } from "../../bridge/schema";
-import { Words } from "../../words/stage";
-import * as Say from "../../words/stage";
-import { list } from "../list";
+import type { Chip, StageLine, Widget } from "../bridge/schema";
+import { Words } from "../words/stage";
+import * as Say from "../words/stage";
+import { list } from "./list";
 
 /** How many entries of a numbered line are read out. */
 const maxEntries = 6;

@@ -1,11 +1,11 @@
 // The grid widget: lines of equally wide chips. Its columns are declared, or they are the indexes of logs that scroll together.
 
-import type { StageLine, Widget } from "../../bridge/schema";
-import * as Say from "../../words/stage";
-import { center, clamp, legsOf, roundedPath, type Leg, type Point, type Rect } from "../geometry";
-import type { Painter, WidgetContext } from "../painter";
-import { widthOf, type Pen } from "../pen";
-import { drawChip, toneStyle, wrap } from "./chips";
+import type { StageLine, Widget } from "../bridge/schema";
+import * as Say from "../words/stage";
+import { center, clamp, legsOf, roundedPath, type Leg, type Point, type Rect } from "./geometry";
+import type { Painter, WidgetContext } from "./painter";
+import { widthOf, type Pen } from "./pen";
+import { drawChip, toneStyle, wrap } from "./diagram-chips";
 
 const gap = 5, namesWidth = 92, totalWidth = 45, nameLine = 18, breakWidth = 14;
 /** The most indexes to show. engine.gridTail holds one more. */

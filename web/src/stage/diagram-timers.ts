@@ -1,15 +1,15 @@
 // Draws what changes with time on a diagram's nodes: the large discs with their timers, and the dials on cards.
 
-import type { Stage } from "../../bridge/schema";
-import { epochClass, shapeOf } from "../../draw/ink";
-import { nextTimer, NodeMark } from "../../draw/node";
-import type { Scene } from "../../view/scene";
-import { timerTrack } from "../../draw/shapes";
-import { Keyed, make, moveTo, set } from "../../draw/svg";
-import type { Layout } from "../box";
-import { center, clamp } from "../geometry";
-import { isDown } from "../nodes";
-import { isClient } from "./circle";
+import type { Stage } from "../bridge/schema";
+import { epochClass, shapeOf } from "../draw/ink";
+import { nextTimer, NodeMark } from "../draw/node";
+import type { Scene } from "../view/scene";
+import { timerTrack } from "../draw/shapes";
+import { Keyed, make, moveTo, set } from "../draw/svg";
+import type { Layout } from "./box";
+import { center, clamp } from "./geometry";
+import { isDown } from "./nodes";
+import { isClient } from "./diagram-circle";
 
 /** A timer's track is 7 px outside its node, so this is a dial with that radius. */
 const dialPath = timerTrack("circle", 0).d;

@@ -1,11 +1,11 @@
 // A circle of large discs, with the clients in the corners around it, and their labels.
 
-import type { Card } from "../../bridge/schema";
-import { epochClass } from "../../draw/ink";
-import type { Block, Box, Layout } from "../box";
-import { around, center, clamp, distance, distanceToLeg, legsOf, overlaps, type Leg, type Point, type Rect } from "../geometry";
-import { flagsText, isDown } from "../nodes";
-import { statusStyle, widthOf, type Pen } from "../pen";
+import type { Card } from "../bridge/schema";
+import { epochClass } from "../draw/ink";
+import type { Block, Box, Layout } from "./box";
+import { around, center, clamp, distance, distanceToLeg, legsOf, overlaps, type Leg, type Point, type Rect } from "./geometry";
+import { flagsText, isDown } from "./nodes";
+import { statusStyle, widthOf, type Pen } from "./pen";
 
 /** Around a disc: the room for its timer, and for a label of two lines above or beside it. */
 const halo = 10, labelHeight = 30, labelWidth = 72;

@@ -1,11 +1,11 @@
 // The rows widget: named lines of chips, each with a note at the right. In a slim card, each is set on two lines.
 
-import type { StageLine, Widget } from "../../bridge/schema";
-import * as Say from "../../words/stage";
-import { clamp, sum } from "../geometry";
-import type { Painter } from "../painter";
-import { markStyle, widthOf, type Pen } from "../pen";
-import { chipWidth, drawChip, slimChip } from "./chips";
+import type { StageLine, Widget } from "../bridge/schema";
+import * as Say from "../words/stage";
+import { clamp, sum } from "./geometry";
+import type { Painter } from "./painter";
+import { markStyle, widthOf, type Pen } from "./pen";
+import { chipWidth, drawChip, slimChip } from "./diagram-chips";
 
 const pitch = 27, chipHeight = 22, gap = 5, captionHeight = 20;
 

@@ -1,10 +1,10 @@
 // Draws messages as labeled pills, where their links have room for them.
 
-import { epochClass } from "../../draw/ink";
-import type { Flying } from "../../engine/run-items";
-import * as Say from "../../words/stage";
-import { along, clamp, onLeg, overlaps, sum, type Leg, type Point, type Rect } from "../geometry";
-import { widthOf, type Pen } from "../pen";
+import { epochClass } from "../draw/ink";
+import type { Flying } from "../engine/run-items";
+import * as Say from "../words/stage";
+import { along, clamp, onLeg, overlaps, sum, type Leg, type Point, type Rect } from "./geometry";
+import { widthOf, type Pen } from "./pen";
 
 const height = 19, style = "t-s t-b t-paper";
 /** How far along its path a pill may move to pass a flag or a label, in px. */

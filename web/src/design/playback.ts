@@ -1,9 +1,9 @@
 // The recorded run and its playhead, as the canvas's views see them. Times are in µs.
 
-import type { Cell, DesignDescription } from "../../bridge/schema";
+import type { Cell, DesignDescription } from "../bridge/schema";
 import type { ReadonlySignal } from "@preact/signals-core";
-import type { Session } from "../../engine/session";
-import type { Chart } from "../verdict/analysis";
+import type { Session } from "../engine/session";
+import type { Chart } from "./analysis";
 
 export interface MachineState {
   readonly health: "up" | "down" | "paused" | "slow" | "cut";
