@@ -28,7 +28,7 @@ func (l *Log) fullChip(e Entry, index int) engine.Chip {
 	switch {
 	case index == l.Snapshot:
 		chip.Text, chip.Mark = "snapshot", engine.Committed
-	case e.Text == "":
+	case e.Text == "" && e.Epoch == 0:
 		chip.Mark = engine.Missing
 	case e.Committed:
 		chip.Mark = engine.Committed
