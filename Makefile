@@ -129,7 +129,7 @@ test: site $(GENERATED) ## run the core tests and those affected by changes sinc
 	@$(TESTPLAN) -before "try-chromium vet oxlint"
 
 test-all: build size ## run the tests that make test skips, against the release build and a full browser
-	@QUORUMLAB_TEST_PROGRAM="$(CURDIR)/$(BINARY)" $(TESTPLAN) -rest -before try-full-chromium -after "test-race test-examples test-real"
+	@QUORUMLAB_TEST_PROGRAM="$(CURDIR)/$(BINARY)" $(TESTPLAN) -rest -before "try-full-chromium vet" -after "test-race test-examples test-real"
 
 test-plan: need-go ## list what make test would run, and the suites that it leaves to make test-all
 	@$(TESTPLAN) -n
@@ -173,9 +173,11 @@ lint: staticcheck oxlint ## run staticcheck and type-aware oxlint on lines chang
 
 .PHONY: test-all test-plan test-race test-examples test-real vet staticcheck oxlint other-node try-chromium try-full-chromium
 
+VET = ./...
+
 vet: $(MODULES) | need-go
 	web/node_modules/.bin/tsc --project web --noEmit
-	$(GO) vet ./...
+	@$(if $(VET),$(GO) vet $(VET))
 	@unformatted="$$("$$($(GO) env GOROOT)/bin/gofmt" -l protocols wasm web server lessons 2>/dev/null | grep -v node_modules)"; \
 	if [ -n "$$unformatted" ]; then echo "These files need gofmt: $$unformatted"; exit 1; fi
 

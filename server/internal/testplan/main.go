@@ -64,7 +64,7 @@ func run(o options, t table, out io.Writer) error {
 	}
 	p := newPlan(t, repo, changed.paths)
 	setup, jobs := p.schedule(o.goCommand, o.rest)
-	setup, after := append(makeJobs(o.before), setup...), makeJobs(o.after)
+	setup, after := append(makeJobs(o.before, p.vetVariable(o.rest)), setup...), makeJobs(o.after)
 
 	fmt.Fprintln(out, changed.summary)
 	if o.rest {

@@ -15,6 +15,7 @@ type plan struct {
 	repo     *repository
 	packages map[string]*selection // by folder, for each package that has test files
 	lint     map[string]bool       // the folders of the packages with changed Go files
+	affected set                   // the folders of the changed packages, and of those that import them
 	reasons  map[string][]string   // the changed paths, by what they select
 }
 
@@ -41,7 +42,7 @@ type subjects struct{ protocols, lessons set }
 // newPlan selects the tests for some changed files. The table must be valid.
 func newPlan(t table, repo *repository, changed []string) *plan {
 	t = t.expand(repo)
-	p := &plan{t, repo, map[string]*selection{}, map[string]bool{}, map[string][]string{}}
+	p := &plan{t, repo, map[string]*selection{}, map[string]bool{}, repo.affectedBy(changed), map[string][]string{}}
 	for dir, pkg := range repo.packages {
 		if len(pkg.testFiles) > 0 {
 			p.packages[dir] = &selection{set{}, map[string]set{}, map[string]set{}}
@@ -49,6 +50,9 @@ func newPlan(t table, repo *repository, changed []string) *plan {
 		}
 	}
 	for _, s := range t.suites {
+		if s.name == ifAffected && p.affected[s.pkg] {
+			continue
+		}
 		for _, test := range s.members(repo) {
 			delete(p.packages[s.pkg].whole, test)
 		}
@@ -87,6 +91,7 @@ func (p *plan) selectFor(file string, narrowed map[string]subjects) {
 	i := slices.IndexFunc(p.table.rules, func(r rule) bool { return r.matches(p.repo, file) })
 	if i < 0 {
 		because("everything, since the table has no rule for the path")
+		p.affected.add(slices.Collect(maps.Keys(p.repo.packages))...)
 		for dir, selected := range p.packages {
 			selected.whole.add(p.repo.packages[dir].tests...)
 		}

@@ -86,3 +86,28 @@ func TestAStaleNameInTheTableIsAnError(t *testing.T) {
 		}
 	}
 }
+
+func TestAChangeAffectsThePackagesThatImportIt(t *testing.T) {
+	repo, table := load(t, newFixture(t)), fixtureTable()
+	table.suites, table.rules = []suite{{name: ifAffected, pkg: "protocols/raft"}}, []rule{{paths: []string{"protocols", "ran"}}}
+	for changed, want := range map[string]string{
+		"":                               "",
+		"protocols/tool/tool.go":         "./protocols/tool",
+		"protocols/log/log_test.go":      "./protocols/log",
+		"protocols/log/log.go":           "./protocols/log ./protocols/raft",
+		"protocols/raft/scenarios/a.txt": "./protocols/raft",
+		"ran/ran.go":                     "./protocols/raft ./protocols/raft-small ./ran ./web/pages",
+		"go.mod":                         "./protocols/log ./protocols/raft ./protocols/raft-small ./protocols/tool ./ran ./web/pages",
+	} {
+		p := newPlan(table, repo, strings.Fields(changed))
+		if got := p.vetVariable(false); got != "VET="+want {
+			t.Errorf("%s: got %s, want %s", changed, got, want)
+		}
+		if got := strings.Count(p.vetVariable(false)+p.vetVariable(true), "./"); got != len(repo.packages) {
+			t.Errorf("%s: the two halves vet %d of %d packages", changed, got, len(repo.packages))
+		}
+		if runs := filters(p, false)["protocols/raft"] != nil; runs != strings.Contains(want, "./protocols/raft") {
+			t.Errorf("%s: raft's tests are in the first half: %v", changed, runs)
+		}
+	}
+}

@@ -67,6 +67,9 @@ func (p *plan) leftOut(name string) string {
 // selectors lists the paths that select a suite or parts of it; its own package if no rule does.
 func (p *plan) selectors(s suite) string {
 	var paths []string
+	if s.name == ifAffected {
+		paths = []string{"their packages and imports"}
+	}
 	for _, r := range p.table.rules {
 		if slices.Contains(r.suites, s.name) || slices.Contains(r.narrowed, s.name) {
 			paths = append(paths, r.paths...)

@@ -26,15 +26,16 @@ type repository struct {
 
 // A goPackage is a package that ./... matches.
 type goPackage struct {
-	dir       string              // relative to the root, with slashes
-	deps      []string            // the folders of this module's packages that it imports, directly or not
-	testFiles map[string][]string // the top-level tests, fuzz tests and examples of each test file
-	tests     []string            // those of all files, sorted
-	protocol  string              // set if the package is an engine, that is, if it has scenarios
+	dir         string              // relative to the root, with slashes
+	deps        []string            // the folders of this module's packages that it imports, directly or not
+	testImports []string            // the folders of those that its tests import directly
+	testFiles   map[string][]string // the top-level tests, fuzz tests and examples of each test file
+	tests       []string            // those of all files, sorted
+	protocol    string              // set if the package is an engine, that is, if it has scenarios
 }
 
 func loadRepository(root, goCommand string) (*repository, error) {
-	listing, err := output(root, goCommand, "list", "-e", "-json=ImportPath,Module,Deps,TestGoFiles,XTestGoFiles", "./...")
+	listing, err := output(root, goCommand, "list", "-e", "-json=ImportPath,Module,Deps,TestImports,XTestImports,TestGoFiles,XTestGoFiles", "./...")
 	if err != nil {
 		return nil, err
 	}
@@ -44,17 +45,14 @@ func loadRepository(root, goCommand string) (*repository, error) {
 			ImportPath                      string
 			Module                          struct{ Path string }
 			Deps, TestGoFiles, XTestGoFiles []string
+			TestImports, XTestImports       []string
 		}
 		if err := decoder.Decode(&listed); err != nil {
 			return nil, fmt.Errorf("go list: %w", err)
 		}
 		r.module = listed.Module.Path
 		p := &goPackage{dir: path.Clean("./" + strings.TrimPrefix(listed.ImportPath, listed.Module.Path))}
-		for _, dep := range listed.Deps {
-			if dir, ok := strings.CutPrefix(dep, listed.Module.Path+"/"); ok {
-				p.deps = append(p.deps, dir)
-			}
-		}
+		p.deps, p.testImports = r.folders(listed.Deps), r.folders(append(listed.TestImports, listed.XTestImports...))
 		if err := p.readTests(root, append(listed.TestGoFiles, listed.XTestGoFiles...)); err != nil {
 			return nil, err
 		}
@@ -67,6 +65,16 @@ func loadRepository(root, goCommand string) (*repository, error) {
 		return nil, errors.New("there is no go.mod here: run this command from the root of the repository")
 	}
 	return r, r.readFigures()
+}
+
+// folders returns the folders of those import paths that are in this module.
+func (r *repository) folders(importPaths []string) (dirs []string) {
+	for _, importPath := range importPaths {
+		if dir, ok := strings.CutPrefix(importPath, r.module+"/"); ok {
+			dirs = append(dirs, dir)
+		}
+	}
+	return dirs
 }
 
 var testFunction = regexp.MustCompile(`^(Test|Fuzz|Example)($|\P{Ll})`)
@@ -123,6 +131,28 @@ func (r *repository) owner(file string) *goPackage {
 			return p
 		}
 	}
+}
+
+// affectedBy returns the folders of the packages that own a changed file, and of those whose code or tests import them.
+func (r *repository) affectedBy(changed []string) set {
+	affected, edited := set{}, set{}
+	for _, file := range changed {
+		if owner := r.owner(file); owner != nil {
+			affected.add(owner.dir)
+			edited[owner.dir] = edited[owner.dir] || !strings.HasSuffix(file, "_test.go")
+		}
+		edited[path.Dir(file)] = edited[path.Dir(file)] || r.packages[path.Dir(file)] == nil // it may be a deleted package
+	}
+	isEdited := func(dir string) bool { return edited[dir] }
+	rebuilt := func(dir string) bool {
+		return edited[dir] || r.packages[dir] != nil && slices.ContainsFunc(r.packages[dir].deps, isEdited)
+	}
+	for dir, p := range r.packages {
+		if rebuilt(dir) || slices.ContainsFunc(p.testImports, rebuilt) {
+			affected.add(dir)
+		}
+	}
+	return affected
 }
 
 // enginesUsing returns the engines that are, or import, the package that owns a file.

@@ -28,11 +28,24 @@ func makeJob(args ...string) job {
 }
 
 // makeJobs returns one job for each of the space-separated targets.
-func makeJobs(targets string) (jobs []job) {
+func makeJobs(targets string, variables ...string) (jobs []job) {
 	for target := range strings.FieldsSeq(targets) {
-		jobs = append(jobs, makeJob(target))
+		j := makeJob(target)
+		j.args = append(j.args, variables...)
+		jobs = append(jobs, j)
 	}
 	return jobs
+}
+
+// vetVariable tells make which packages one half vets: the affected ones, or the rest.
+func (p *plan) vetVariable(rest bool) string {
+	var packages []string
+	for _, dir := range slices.Sorted(maps.Keys(p.repo.packages)) {
+		if p.affected[dir] != rest {
+			packages = append(packages, "./"+dir)
+		}
+	}
+	return "VET=" + strings.Join(packages, " ")
 }
 
 // schedule returns the commands of one half of the plan: those that must succeed first, and the others, longest first.

@@ -43,6 +43,9 @@ type suite struct {
 	protocol string
 }
 
+// ifAffected is the name of a suite that needs no rule: each row is part of the core if a change affects its package.
+const ifAffected = "affected"
+
 // eachEngine, as a suite's package, stands for one row for each engine that has tests.
 const eachEngine = "{protocol}"
 

@@ -82,7 +82,7 @@ func rules() []rule {
 		{paths: []string{"server/cli"}, suites: []string{"browser-links"}},
 
 		// Building and shipping
-		{paths: []string{"Makefile", ".gitignore", "server/assets", "server/cmd", "server/site", "server/program", "server/licenses"}, suites: []string{"release", "site", "hosting", "backup", "browser-pages"}},
+		{paths: []string{"Makefile", ".gitignore", "server/assets", "server/cmd", "server/site", "server/program", "server/licenses"}, suites: []string{ifAffected, "release", "site", "hosting", "backup", "browser-pages"}},
 
 		// The browser's code
 		{paths: []string{"web/src/results*", "web/styles/results.css", "web/src/words/results.ts", "web/src/words/room-results.ts"}, suites: []string{"browser-rooms"}},
@@ -107,6 +107,37 @@ func suites() []suite {
 		byLesson   = []string{"{lesson}"}
 	)
 	return []suite{
+		{name: ifAffected, pkg: "lessons/labs"},
+		{name: ifAffected, pkg: "protocols/compose/edit"},
+		{name: ifAffected, pkg: "protocols/compose/exercise"},
+		{name: ifAffected, pkg: "protocols/compose/inspect"},
+		{name: ifAffected, pkg: "protocols/conformance"},
+		{name: ifAffected, pkg: "protocols/roleplay"},
+		{name: ifAffected, pkg: "protocols/script"},
+		{name: ifAffected, pkg: "protocols/stores/transactions/internal/db"},
+		{name: ifAffected, pkg: "protocols/stores/transactions/internal/recorded"},
+		{name: ifAffected, pkg: "server/cluster"},
+		{name: ifAffected, pkg: "server/program"},
+		{name: ifAffected, pkg: "server/shelf"},
+		{name: ifAffected, pkg: "wasm/answer"},
+		{name: ifAffected, pkg: "wasm/modules"},
+		{name: ifAffected, pkg: "protocols/all", tests: []string{
+			"TestStagesAreStableAndLinkTheRolesThatTalk",
+			"TestSandboxesWorkWithEverySetting",
+		}},
+		{name: ifAffected, pkg: "server/assets", tests: []string{
+			"TestLaterPartsOfAModuleMatchItsTailInEveryEncoding",
+			"TestEachFileIsTheSameInEveryEncoding",
+			"TestEnginesThatWerePutAwayAreServedAsBefore",
+		}},
+		{name: ifAffected, pkg: "server/journal", tests: []string{
+			"TestAServerThatIsCutOffNeverAnswersFromItsOldState",
+			"TestHealthDetectsAnOutageWhileIdle",
+			"TestALogOutlivesTheServerThatLeadsItsCluster",
+			"TestAFullClusterCanStillBeRead",
+		}},
+		{name: ifAffected, pkg: "server/rooms", tests: []string{"TestWhoIsAwayFor20SecondsIsAwayInTheLogAndWhoAnswersNoPingIsDropped"}},
+
 		{name: "kernel", pkg: "protocols/all", tests: []string{"TestWhatIsFoundFromTheEndOfAnyScenarioIsPlayedByItsText"}},
 		{name: "kernel", pkg: "protocols/engine", tests: []string{"TestHalfOfTheDrawsDoNotExceedTheMedian"}},
 		{name: "kernel", pkg: "protocols/scenario", tests: []string{"TestNoTextRunsAway"}},
@@ -169,6 +200,7 @@ func suites() []suite {
 		{name: "static-site", pkg: "web/statictest"},
 
 		{name: "browser", pkg: browser},
+		{name: "smoke", pkg: "server/program", tests: []string{"TestClientsOpenAndJoinARoomFromTheCommandLineAndAgreeOnItsHash"}},
 		{name: "smoke", pkg: browser, tests: []string{
 			"TestAChallengeIsJudgedOnAFreshRun",
 			"TestAFigureLivesInAFrameOnAPageOfAnotherOrigin",
