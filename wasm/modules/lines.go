@@ -56,11 +56,13 @@ func dropLines(data *image) error {
 		return errLayout
 	}
 	drop, keep := make([]bool, list-tables), make([]bool, list-tables)
+	var entries []int
 	for i := range n {
 		f := list + int(data.offset(list+8*i+4))
 		if f+funcSize > len(data.memory) {
 			return errLayout
 		}
+		entries = append(entries, f)
 		data.mark(keep, tables, data.offset(f+funcStack))
 		count := int(data.offset(f + funcData))
 		for t := range count {
@@ -86,6 +88,7 @@ func dropLines(data *image) error {
 		from, to := unsaid(name)
 		copy(name[from:to], bytes.Repeat([]byte{'.'}, to-from))
 	}
+	data.shareNames(names, entries)
 	for i := range drop {
 		if drop[i] && !keep[i] {
 			data.memory[tables+i] = 0
@@ -100,6 +103,9 @@ func unsaid(name []byte) (from, to int) {
 	const own = "runtime."
 	if bytes.HasPrefix(name, []byte(own)) && len(name) > len(own) && (name[len(own)] < 'A' || name[len(own)] > 'Z') && string(name) != "runtime.gopanic" {
 		return len(own), len(name)
+	}
+	if generated := "type:.eq."; bytes.HasPrefix(name, []byte(generated)) {
+		return len(generated), len(name)
 	}
 	if from, to = bytes.IndexByte(name, '['), bytes.LastIndexByte(name, ']'); from < 0 || to < from {
 		return 0, 0

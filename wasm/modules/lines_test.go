@@ -10,7 +10,7 @@ import (
 	"quorumlab/protocols/enginetest/prereq"
 )
 
-// program faults three calls deep, and prints the trace after a collection has walked the same stack.
+// program faults several calls deep, and prints the trace after a collection has walked the same stack.
 const program = `package main
 
 import "runtime"
@@ -25,7 +25,10 @@ func main() {
 }
 
 //go:noinline
-func outer(xs []int) int { return inner(append(xs, 3)) }
+func outer(xs []int) int { return via(1, func() int { return via("a", func() int { return inner(append(xs, 3)) }) }) }
+
+//go:noinline
+func via[T any](_ T, f func() int) int { return f() }
 
 //go:noinline
 func inner(xs []int) int { runtime.GC(); return xs[len(xs)] }
@@ -56,7 +59,7 @@ func TestAModuleWithoutTablesOfLinesRunsAndItsTracesNameFunctions(t *testing.T) 
 		t.Fatalf("%v\n%s", err, out)
 	}
 	said := string(out)
-	if !strings.Contains(said, "main.inner(") || !strings.Contains(said, "main.outer(") {
+	if !strings.Contains(said, "main.inner(") || !strings.Contains(said, "main.outer(") || strings.Count(said, "main.via[...](") != 2 {
 		t.Errorf("expected a trace with the names of functions:\n%s", said)
 	}
 	if strings.Contains(said, "main.go:") {
