@@ -98,3 +98,11 @@ func TestAFieldThatCannotBeEncodedIsReportedWithItsPlace(t *testing.T) {
 		}
 	}
 }
+
+func TestANodeIDIsRefused(t *testing.T) {
+	id := repository(t).decls["Intent"].Pkg().Scope().Lookup("NodeID")
+	m := &model{fset: token.NewFileSet()}
+	if m.addType(types.NewSlice(id.Type()), id); len(m.errs) != 1 {
+		t.Errorf("got the errors %v, want one", m.errs)
+	}
+}

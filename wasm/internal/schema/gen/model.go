@@ -129,6 +129,9 @@ func (m *model) addType(t types.Type, user types.Object) {
 	if is(t, "Dictionary") {
 		return
 	}
+	if name := t.String(); name == "quorumlab/protocols/engine.NodeID" || name == "quorumlab/protocols/sim.MsgID" {
+		m.errorf(user, "%s would encode as a number; use a string, from its String method", name)
+	}
 	named, _ := t.(*types.Named)
 	switch u := t.Underlying().(type) {
 	case *types.Pointer, *types.Slice, *types.Array:
