@@ -184,6 +184,9 @@ func (l *Live) finish(it *Item, at sim.Position) {
 		} else if waits && len(r.outcomes) > was.outcomes && r.rec.Head().Ending() == nil {
 			note.Kind, note.Line, note.From = Waiting, until.Goal.String(), l.from.At
 		}
+		if waits && l.checked { // as in a Runner, a goal that only comes true as the wait runs out is no milestone
+			r.milestones = r.milestones[:was.milestones]
+		}
 	}
 	if r.at == was.item {
 		return

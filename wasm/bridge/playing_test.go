@@ -61,7 +61,7 @@ func TestARoomOpenedFromAPageTellsTheStoryThatThePageDid(t *testing.T) {
 	library := builtIn(t)
 	for i, name := range library.Names() {
 		text, _ := library.Text(name)
-		if i%40 != 0 && !*every && name != "raft/leader-crash" && name != "twophase/blocked" {
+		if i%40 != 0 && !*every && name != "raft/leader-crash" && name != "twophase/blocked" && name != "rpc/throttled" {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
