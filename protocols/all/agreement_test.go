@@ -11,6 +11,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/search/random"
 	"quorumlab/protocols/sim"
 )
@@ -172,5 +173,24 @@ func TestALateAcknowledgmentFromADeposedMasterLosesNothing(t *testing.T) {
 	stagetest.Press(t, rec, engine.Incident{Lines: func(*engine.Snapshot) []string { return []string{"pause n2 for=7s"} }}, 10*engine.Second)
 	if lost, _ := rec.Head().Harm(sim.LostWrites); len(lost) > 0 || len(rec.Head().Lapses()) > 0 {
 		t.Errorf("got %v and %v", lost, rec.Head().Lapses())
+	}
+}
+
+func TestASecondUncleanElectionBringsARecordBack(t *testing.T) {
+	script, err := scenario.Parse("cluster kafka partitions=1 unclean=true\nrun 2s\ncrash n2\ncrash n3\nrun 12s\ncommand c1 send x\nrun 2s\n"+
+		"crash n1\nrestart n2\nrun 15s\ncrash n2\nrestart n1\nrun 15s\n", Protocol)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := script.Start(scenario.Main, nil)
+	for err == nil && !r.Done() {
+		_, err = r.Step(1000)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := r.Recording().Head()
+	if got := w.Differences(w.Judge(), w.Harms()); len(got) != 1 || !strings.Contains(got[0].Why, "can lead again") {
+		t.Errorf("got %+v, want the reason why kept is violated although nothing is lost", got)
 	}
 }

@@ -9,7 +9,8 @@ func invariants() []engine.Invariant {
 	return []engine.Invariant{
 		{Name: "kept", Title: "The leader has every acknowledged record",
 			Counterpart: engine.Counterpart{Counter: "lost-writes",
-				OnlyCounter: "This is checked once a new leader has taken over, and not for records sent with acks=0."},
+				OnlyCounter:   "This is checked once a new leader has taken over, and not for records sent with acks=0.",
+				OnlyInvariant: "A leader lacked the record, but a broker that has it can lead again, or an identical one was sent."},
 			Applies: engine.Unless(sendsUnacknowledged),
 			Check:   checkDurability, Guaranteed: engine.Unless(losesRecords), Says: func(g *engine.Global) string {
 				acked := 0
