@@ -14,7 +14,10 @@ const shareHelpers = `window.inShare = s => document.getElementById('share-menu'
 	window.files = {};
 	const blobs = new Map(), createURL = URL.createObjectURL;
 	URL.createObjectURL = blob => { const url = createURL.call(URL, blob); blobs.set(url, blob); return url };
-	HTMLAnchorElement.prototype.click = async function () { files[this.download] = await blobs.get(this.href).text() };
+	HTMLAnchorElement.prototype.click = async function () {
+		delete files[this.download]; // reading takes time, and an earlier file of that name must not stand in for it
+		files[this.download] = await blobs.get(this.href).text();
+	};
 	navigator.clipboard.write = async ([item]) => { window.copied = await (await item.getType('text/plain')).text() }`
 
 const shareButton = `document.querySelector('[data-opens=share]')`
