@@ -152,8 +152,8 @@ func declareTypes(c *engine.Protocol, p *plan.Plan) {
 	add(&c.Timers, machine.Timers()...)
 	add(&c.Results, Confirmed{}, Failed{}, Refused{}, Audited{})
 	for _, k := range parts.All() { // not in the order of the text, or one engine's new types would renumber another's
-		if k.KeepsLater && slices.ContainsFunc(p.Parts, func(part *plan.Part) bool { return part.Protocol.Name == k.Protocol.Name }) {
-			c.Later = append(c.Later, k.Protocol.Later...)
+		if slices.ContainsFunc(p.Parts, func(part *plan.Part) bool { return part.Protocol.Name == k.Protocol.Name }) {
+			c.Later = append(c.Later, k.Protocol.Later[k.LaterInPlace:]...)
 		}
 	}
 	for _, part := range p.Parts {

@@ -25,9 +25,9 @@ type Kind struct {
 	Use func(params, command any) Use
 	// Defers says that a server goes on with a command in the background, even if its client is gone.
 	Defers bool
-	// KeepsLater says that a system numbers the engine's Later types last, as the engine does, so that they change no released run. It
-	// can't be set for an engine that had such types in a release: systems have numbered those in place.
-	KeepsLater bool
+	// LaterInPlace is how many of the engine's first Later types a system numbers in place, because release 0d2e816 did. It numbers the
+	// others last, as the engine does, so that they change no released run.
+	LaterInPlace int
 	// Transaction is set if the client has transactions.
 	Transaction *Transaction
 	// Locks is set if the client has locks.

@@ -10,7 +10,7 @@ import (
 // paymentsKind returns a charge's ID from charge, and a number of charges from list and refund.
 func paymentsKind() *Kind {
 	return &Kind{Protocol: &payments.Protocol, Title: "Payment provider", Icon: engine.ServerIcon, Client: "client", Headline: "charges", Caption: "charges: %",
-		Trail: paymentsTrail(), Defers: true, KeepsLater: true,
+		Trail: paymentsTrail(), Defers: true,
 		Use: func(_, command any) Use {
 			_, lists := command.(payments.List)
 			return Use{Counts: lists}

@@ -37,8 +37,7 @@ func explainSQL(result any) string {
 
 func transactionsKind() *Kind {
 	return &Kind{Protocol: &transactions.Protocol, Title: "PostgreSQL", Icon: engine.DatabaseIcon, Client: "client", Headline: "count", Caption: "rows: %",
-		Defaults:   "tables=orders,outbox,counters:integer pooled=true",
-		KeepsLater: true,
+		Defaults: "tables=orders,outbox,counters:integer pooled=true",
 		Transaction: &Transaction{Begin: transactions.Begin{}, Commit: transactions.Commit{}, Rollback: transactions.Rollback{},
 			TwoPhase: &TwoPhase{Prepare: transactions.PrepareCommand, Resolve: transactions.ResolveCommand, InDoubt: transactions.ListPrepared(),
 				Resolved: transactions.IsResolved, Explain: explainSQL}},
