@@ -139,6 +139,14 @@ func TestTheAccountHasNotesAndFaults(t *testing.T) {
 	}
 }
 
+func TestTheAccountHasAMessageThatIsDuplicatedByChance(t *testing.T) {
+	g := played(t, toy("set dup=100%\n"+ask+inspect), "none")
+	const want = "“Ask” from n1 to n2, n3 and n4 is " + duplicated + "."
+	if steps := g.account(0, nil); !slices.ContainsFunc(steps, func(s Step) bool { return s.Text == want }) {
+		t.Errorf("got %v, want a step %q", steps, want)
+	}
+}
+
 func TestASafeRoundNamesOnlyATemptationThatDoesHarm(t *testing.T) {
 	p := toy(ask + inspect)
 	if d := played(t, p, "none", "none", "none").Debrief(1); len(d.Lessons) > 0 {

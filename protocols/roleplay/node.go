@@ -122,7 +122,7 @@ type sending struct {
 // sends returns the messages of a step that match and are not routine. Those that read alike count as one.
 func (g *Game) sends(e *sim.Event, match func(*sim.Effect) bool) (all []sending) {
 	for f := range g.run.rec.Trace().EffectsOf(e) {
-		if f.Kind != engine.Send && f.Kind != engine.SendUnsynced || f.Fate == sim.Doubled || !match(f) {
+		if f.Kind != engine.Send && f.Kind != engine.SendUnsynced || !match(f) {
 			continue
 		}
 		says := g.run.says(g.run.idOf(e), f.To, f.Off, f.Len)

@@ -117,7 +117,7 @@ func (p *past) Sent(sample any) engine.Moments {
 	typ := p.w.table.Index(sample)
 	return p.list(listingKey{method: "sent", typ: typ}, func(l *listing, e *Event, m engine.Moment) {
 		for i := range int(e.NEffects) {
-			if x := p.trace.Effect(e, i); int(x.Type) == typ && (x.Kind == engine.Send || x.Kind == engine.SendUnsynced) && x.Fate != Doubled {
+			if x := p.trace.Effect(e, i); int(x.Type) == typ && (x.Kind == engine.Send || x.Kind == engine.SendUnsynced) {
 				m.Peer, m.Value = x.To, p.value(x.Off, x.Len)
 				l.moments = append(l.moments, m)
 			}

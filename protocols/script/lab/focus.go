@@ -114,12 +114,12 @@ func origin(trace *sim.Trace, k, floor sim.EventID) sim.EventID {
 
 func isLost(x *sim.Effect) bool { return x.Fate == sim.LostByChance || x.Fate == sim.WayCut }
 
-// sends ranges over the messages that event k sent, without the copies that the network made.
+// sends ranges over the messages that event k sent.
 func sends(rec *sim.Recording, k sim.EventID) iter.Seq2[record.Message, *sim.Effect] {
 	return func(yield func(record.Message, *sim.Effect) bool) {
 		trace := rec.Trace()
 		for x := range trace.EffectsOf(trace.Event(k)) {
-			if x.Kind != engine.Send || x.Fate == sim.Doubled {
+			if x.Kind != engine.Send {
 				continue
 			}
 			if m, _, err := rec.Head().Table().Load(trace.Bytes(x.Off, x.Len)); err == nil && !yield(m.(record.Message), x) {

@@ -99,7 +99,8 @@ func stepOf(w *sim.World, trace *sim.Trace, e *sim.Event) (s step, at engine.Tim
 			s.status = x.Type
 		case isSend(x):
 			s.sends |= 1 << (x.Type & 63)
-			if halfway := (x.Leaves + x.Lands) / 2; x.Fate == sim.OnItsWay && (at == e.At || halfway < at) {
+			inFlight := x.Fate == sim.OnItsWay || x.Fate == sim.Doubled
+			if halfway := (x.Leaves + x.Lands) / 2; inFlight && (at == e.At || halfway < at) {
 				at = halfway
 			}
 		}
