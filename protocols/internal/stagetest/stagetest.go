@@ -43,7 +43,7 @@ func draw(w *sim.World) *engine.Scene {
 	return engine.DrawScene(w.Protocol(), s)
 }
 
-// Text returns the scene at the end of a scenario.
+// Text returns the scene at the end of a scenario, or nil if the protocol has no stage.
 func Text(t *testing.T, p *engine.Protocol, text string) *engine.Scene {
 	t.Helper()
 	return draw(run(t, p, text).Head())
