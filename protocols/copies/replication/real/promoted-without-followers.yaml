@@ -19,7 +19,7 @@ program: PostgreSQL 18.6
 client: pgconn from pgx 5.13.0
 runs: 5
 scale: 3
-lag: 161ms
+lag: 11ms
 branches:
   - name: main
     cluster: cluster replication mode=semi-sync fallback=0ms latency=5ms seed=1
@@ -35,9 +35,9 @@ branches:
             verdict: agrees
           - kind: latency
             simulator: 0s
-            real: [35ms, 37ms, 52ms, 43ms, 72ms]
+            real: [34ms, 34ms, 34ms, 34ms, 34ms]
             verdict: differs
-            reason: 'PostgreSQL has to end recovery, and pg_promote checks for that only every 100 ms. In the model, the switch itself takes no time.'
+            reason: PostgreSQL has to end recovery, and pg_promote checks for that only every 100 ms. In the model, the switch itself takes no time.
       - line: run 1s
       - line: command c1 put key=x value=new
         compared:
@@ -47,7 +47,7 @@ branches:
             verdict: agrees
           - kind: latency
             simulator: 3.03s
-            real: [3s, 2.87s, 2.94s, 2.93s, 2.84s]
+            real: [2.65s, 2.65s, 2.66s, 2.65s, 2.65s]
             verdict: agrees
       - line: run 2500ms
       - line: expect leader n2
@@ -68,8 +68,9 @@ branches:
           - kind: time
             subject: has n3 x new becomes yes
             simulator: 515ms
-            real: [456ms, 361ms, 443ms, 416ms, 354ms]
-            verdict: agrees
+            real: [169ms, 169ms, 169ms, 137ms, 170ms]
+            verdict: differs
+            reason: In the model, n3 learns of the new leader from a message that is repeated once a second. The real standby gets its new primary_conninfo as soon as it is up.
       - line: expect acknowledged c1 = 1
         compared:
           - kind: expectation

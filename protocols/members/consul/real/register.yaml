@@ -2,7 +2,7 @@ program: Consul 1.7.3
 client: Go's net/http
 runs: 5
 scale: 1
-lag: 102ms
+lag: 34ms
 branches:
   - name: main
     cluster: cluster consul server=3 instance=2 caller=1 seed=1
@@ -17,7 +17,7 @@ branches:
             verdict: agrees
           - kind: latency
             simulator: 41ms
-            real: [90ms, 92ms, 98ms, 95ms, 443ms]
+            real: [61ms, 33ms, 65ms, 33ms, 30ms]
             verdict: agrees
       - line: run 1m
         shortened: 30s

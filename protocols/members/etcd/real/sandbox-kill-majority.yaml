@@ -26,7 +26,7 @@ program: etcd 3.6.17
 client: clientv3 3.6.17
 runs: 5
 scale: 1
-lag: 213ms
+lag: 38ms
 branches:
   - name: main
     cluster: cluster etcd server=3 instance=3 caller=2 ttl=10s latency=10ms seed=1
@@ -46,7 +46,7 @@ branches:
             verdict: agrees
           - kind: latency
             simulator: 5s
-            real: [5.01s, 5.01s, 5s, 5s, 5.01s]
+            real: [5s, 5s, 5s, 5s, 5s]
             verdict: agrees
       - line: run 6s
       - line: expect not leader
@@ -81,9 +81,9 @@ branches:
           - kind: time
             subject: leaders stops changing
             simulator: 1.71s
-            real: [0s, 0s, 0s, 0s, 0s]
+            real: [715ms, 406ms, 406ms, 407ms, 304ms]
             verdict: differs
-            reason: The runner's clock stops while a real server restarts, and the election was over before it started again.
+            reason: The runner's clock stops while a real server restarts, so part of the election timeout passes unmeasured.
       - line: expect leaders = 1
         compared:
           - kind: expectation

@@ -2,7 +2,7 @@ program: ZooKeeper 3.8.0
 client: go-zookeeper/zk 1.0.4
 runs: 5
 scale: 1
-lag: 146ms
+lag: 29ms
 branches:
   - name: main
     cluster: cluster zookeeper server=3 instance=3 caller=2 seed=1
@@ -15,17 +15,17 @@ branches:
           - kind: time
             subject: serves n1 becomes no
             simulator: 9.49s
-            real: [9.36s, 9.94s, 9.92s, 9.54s, 9.66s]
+            real: [9.48s, 9.52s, 9.67s, 9.52s, 9.41s]
             verdict: agrees
           - kind: time
             subject: missed c2 stops changing
             simulator: 10.6s
-            real: [10.1s, 11.2s, 9.69s, 8.4s, 9.66s]
+            real: [10.3s, 10.3s, 10.5s, 10.1s, 10s]
             verdict: agrees
           - kind: time
             subject: missed stops changing
             simulator: 10.6s
-            real: [10.1s, 11.2s, 9.69s, 8.4s, 9.66s]
+            real: [10.3s, 10.3s, 10.5s, 10.1s, 10s]
             verdict: agrees
       - line: command c1 lookup /service-b/instances
         compared:
@@ -35,9 +35,9 @@ branches:
             verdict: agrees
           - kind: latency
             simulator: 6.67s
-            real: [749ms, 1.72s, 1.8s, 1.63s, 1.36s]
+            real: [1.59s, 1.64s, 2.24s, 3.12s, 483ms]
             verdict: differs
-            reason: "Without a connection, the model's lookup waits for its timeout. ZooKeeper's Java client, whose policy the real runs follow, fails it as soon as a connection attempt fails."
+            reason: Without a connection, the model's lookup waits for its timeout. ZooKeeper's Java client, whose policy the real runs follow, fails it as soon as a connection attempt fails.
       - line: command c2 lookup /service-b/instances
         compared:
           - kind: result
@@ -46,7 +46,7 @@ branches:
             verdict: agrees
           - kind: latency
             simulator: 23ms
-            real: [58ms, 33ms, 44ms, 174ms, 84ms]
+            real: [24ms, 22ms, 31ms, 26ms, 32ms]
             verdict: agrees
       - line: run 4m
       - line: command c1 lookup /service-b/instances
@@ -57,9 +57,9 @@ branches:
             verdict: agrees
           - kind: latency
             simulator: 6.67s
-            real: [1.17s, 680ms, 355ms, 1.86s, 3.36s]
+            real: [2.07s, 1.38s, 4.56s, 3.25s, 1.11s]
             verdict: differs
-            reason: "Without a connection, the model's lookup waits for its timeout. ZooKeeper's Java client, whose policy the real runs follow, fails it as soon as a connection attempt fails."
+            reason: Without a connection, the model's lookup waits for its timeout. ZooKeeper's Java client, whose policy the real runs follow, fails it as soon as a connection attempt fails.
       - line: command c2 lookup /service-b/instances
         compared:
           - kind: result
@@ -68,7 +68,7 @@ branches:
             verdict: agrees
           - kind: latency
             simulator: 22ms
-            real: [27ms, 35ms, 43ms, 33ms, 33ms]
+            real: [24ms, 21ms, 28ms, 32ms, 29ms]
             verdict: agrees
       - line: run 1m
       - line: expect not serves n1
@@ -97,14 +97,13 @@ branches:
             verdict: agrees
       - line: heal
       - line: run 2m
-        shortened: 34.5s
+        shortened: 30.8s
         compared:
           - kind: time
             subject: missed stops changing
             simulator: 322ms
-            real: [1.13s, 1.94s, 1.41s, 1.12s, 1.08s]
-            verdict: differs
-            reason: "Clients retry after random delays, so the time depends on where in that cycle the partition heals. The simulator shows one draw."
+            real: [503ms, 603ms, 2.01s, 1.81s, 503ms]
+            verdict: agrees
       - line: expect missed = 0
         compared:
           - kind: expectation
