@@ -186,6 +186,9 @@ func TestEachScenarioIsTheSameRunNativelyAndAsWebAssembly(t *testing.T) {
 			if !*every {
 				names = testinput.Sample(names, 6)
 			}
+			if core.Named(m.Protocols, "etcd") != nil { // its built-in scenarios take minutes to be busy enough for summaries
+				names, texts["etcd/busy"] = append(names, "etcd/busy"), "cluster etcd\nrun 4s\nload c1 call every=5ms\nrun 2s\n"
+			}
 			for _, name := range names {
 				passed := t.Run(name, func(t *testing.T) {
 					if wasm == nil {

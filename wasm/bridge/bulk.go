@@ -161,11 +161,14 @@ func (m *bulkSummarizer) statusChanged(k sim.EventID) (some bool) {
 func (m *bulkSummarizer) interval(events []schema.RunEvent, from, to sim.EventID, ops bulkOps) []schema.RunEvent {
 	trace := m.s.rec.Trace()
 	last := map[int32]sim.EventID{} // by node, the last event that showed a status
+	messages := 0
 	for k := from; k <= to; k++ {
 		e := trace.Event(k)
 		for i := range int(e.NEffects) {
-			if trace.Effect(e, i).Kind == sim.ShownStatus {
+			if kind := trace.Effect(e, i).Kind; kind == sim.ShownStatus {
 				last[e.Node] = k
+			} else if kind == engine.Send || kind == engine.SendUnsynced {
+				messages++
 			}
 		}
 	}
@@ -191,7 +194,7 @@ func (m *bulkSummarizer) interval(events []schema.RunEvent, from, to sim.EventID
 		} else {
 			out.T, out.Kind = e.At, "many"
 			// An aside does not replace the narration on screen.
-			out.Asides = []string{say.Count(sumOf(flows), "message", "messages") + " sent in this 100 ms interval."}
+			out.Asides = []string{say.Count(messages, "message", "messages") + " sent in this 100 ms interval."}
 		}
 		if k > told+1 {
 			out.Number = k
@@ -247,13 +250,6 @@ type flow struct {
 	kind       int16
 	intent     engine.Intent
 	many, lost int
-}
-
-func sumOf(flows []flow) (n int) {
-	for i := range flows {
-		n += flows[i].many
-	}
-	return n
 }
 
 // sent adds an event's bulk messages to flows.

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/members/etcd"
 	"quorumlab/protocols/services/envoy"
 	"quorumlab/protocols/services/rpc"
 	"quorumlab/wasm/bridge"
@@ -178,5 +179,30 @@ func TestAnAggregateDoesNotReplaceImportantNarration(t *testing.T) {
 	}
 	if sums == 0 {
 		t.Error("no events were aggregated")
+	}
+}
+
+// etcd's heartbeats are reported individually, and its calls in totals.
+func TestAnIntervalsNarrationCountsAllOfItsMessages(t *testing.T) {
+	p := newMassPage(t)
+	p.b = bridge.New([]*engine.Protocol{&etcd.Protocol}).WithMasses()
+	p.ask("open 1\ncluster etcd\nrun 4s\nload c1 call every=5ms\nrun 2s\n")
+	sent, checked := map[int64]int{}, 0
+	for k := range p.last + 1 {
+		e := p.told[k]
+		interval := e.T / 100_000
+		sent[interval] += len(e.Sends)
+		for _, flow := range e.Flows {
+			sent[interval] += int(flow[4].(float64))
+		}
+		if e.K == "many" {
+			checked++
+			if want := fmt.Sprint(sent[interval], " message"); !strings.HasPrefix(e.Asides[0], want) {
+				t.Errorf("event %d says %q, want %q", k, e.Asides[0], want)
+			}
+		}
+	}
+	if checked == 0 {
+		t.Error("no interval was summarized")
 	}
 }

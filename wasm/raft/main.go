@@ -9,4 +9,6 @@ import (
 	"quorumlab/wasm/bridge"
 )
 
-func main() { bridge.Serve(core.Engines(append(core.Protocols(), etcd.Protocols()...))) }
+func main() {
+	bridge.New(core.Engines(append(core.Protocols(), etcd.Protocols()...))).WithMasses().Serve()
+}
