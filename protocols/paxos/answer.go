@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
@@ -159,7 +160,7 @@ func (h *history) blocked() engine.NodeID {
 // names lists the nodes of some moments.
 func names(ms engine.Moments) string {
 	var all []string
-	for _, m := range slices.SortedFunc(slices.Values(ms), func(a, b engine.Moment) int { return a.Node.Index() - b.Node.Index() }) {
+	for _, m := range order.Func(slices.Clone(ms), func(a, b engine.Moment) int { return a.Node.Index() - b.Node.Index() }) {
 		all = append(all, m.Node.String())
 	}
 	return prose.List(all)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 )
 
 // This file rebuilds the history of a run's ballots, for the stage and the answer. No server has this view.
@@ -123,7 +124,7 @@ func historyOf(s *engine.Snapshot) *history {
 			h.chosen = append(h.chosen, b)
 		}
 	}
-	slices.SortFunc(h.chosen, func(a, b *ballot) int { return cmp.Compare(h.chosenAt(a).Event, h.chosenAt(b).Event) })
+	order.Func(h.chosen, func(a, b *ballot) int { return cmp.Compare(h.chosenAt(a).Event, h.chosenAt(b).Event) })
 	h.masked = h.params.HideCrashed && len(h.knowing()) == 0 && len(s.Violations) == 0
 	return h
 }
@@ -248,7 +249,7 @@ func (h *history) proposals() (all []proposal) {
 			all[i].first = op.ID
 		}
 	}
-	slices.SortFunc(all, func(a, b proposal) int { return a.by.Index() - b.by.Index() })
+	order.Func(all, func(a, b proposal) int { return a.by.Index() - b.by.Index() })
 	return all
 }
 

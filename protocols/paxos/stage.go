@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 )
 
 // The tiers of the stage.
@@ -117,7 +118,7 @@ func (h *history) drawProposer(s *engine.Scene, p proposal) *engine.Card {
 // listReports lists the promises that the proposer has counted, the highest ballot first.
 func (b *ballot) listReports() string {
 	var texts []string
-	for _, r := range slices.SortedStableFunc(slices.Values(b.reports), func(a, b report) int { return b.voted - a.voted }) {
+	for _, r := range order.Func(slices.Clone(b.reports), func(a, b report) int { return b.voted - a.voted }) {
 		if r.voted == 0 {
 			texts = append(texts, r.from.String()+" no value")
 		} else {

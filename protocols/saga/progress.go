@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 )
 
 // This file gathers what all services know about an order, for the stage and the answer. No node has this view.
@@ -84,7 +85,7 @@ func (v *overview) latest(n int) (all []*progress) {
 			known = append(known, d.Order)
 		}
 	}
-	slices.SortFunc(known, func(a, b Order) int { return int(a.N) - int(b.N) })
+	order.Func(known, func(a, b Order) int { return int(a.N) - int(b.N) })
 	for _, o := range tail(slices.Compact(known), n) {
 		all = append(all, v.progressOf(o))
 	}

@@ -7,6 +7,7 @@ import (
 
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
 )
@@ -225,7 +226,7 @@ func (d *document) incidents() (all []incident) {
 			}
 			in.Title += ": " + what
 		}
-		slices.Sort(in.Lines)
+		order.Numbers(in.Lines)
 		if in.Label, in.Start, in.End = what, in.start, in.end; in.end == forever {
 			in.End = -1
 		}

@@ -65,3 +65,9 @@ func Keys[V any](m map[string]V) []string {
 	Strings(keys)
 	return keys
 }
+
+// Func sorts s as slices.SortFunc does, and returns it. With at most 24 elements, the sort is stable.
+func Func[E any](s []E, compare func(a, b E) int) []E {
+	Sort(len(s), func(i, j int) bool { return compare(s[i], s[j]) < 0 }, func(i, j int) { s[i], s[j] = s[j], s[i] })
+	return s
+}

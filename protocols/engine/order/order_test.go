@@ -27,7 +27,7 @@ func TestAFewEqualThingsKeepTheirOrder(t *testing.T) {
 			xs = append(xs, thing{k, i})
 		}
 		want := slices.SortedStableFunc(slices.Values(xs), func(a, b thing) int { return cmp.Compare(a.key, b.key) })
-		Sort(len(xs), func(i, j int) bool { return xs[i].key < xs[j].key }, func(i, j int) { xs[i], xs[j] = xs[j], xs[i] })
+		xs = Func(xs, func(a, b thing) int { return cmp.Compare(a.key, b.key) })
 		if !slices.Equal(xs, want) {
 			t.Fatalf("got %v, expected %v", xs, want)
 		}

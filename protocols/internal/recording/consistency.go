@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/history"
 )
 
@@ -122,7 +123,7 @@ func (c *checker) indexes(places []int) []int {
 
 // violation returns a verdict at the step by which all of the operations had a definite result, or had been called.
 func (c *checker) violation(title, text string, ops ...int) Verdict {
-	slices.Sort(ops)
+	order.Numbers(ops)
 	v := Verdict{Outcome: history.Violated, Title: title, Text: text, Ops: slices.Compact(ops)}
 	for _, i := range v.Ops {
 		if v.Step = max(v.Step, c.Ops[i].Called); c.Ops[i].Result != Unknown {

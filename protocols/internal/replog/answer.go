@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
 )
@@ -223,7 +224,7 @@ func (s *situation) obstacles(from *server) (faults engine.Moments) {
 			faults = append(faults, m)
 		}
 	}
-	slices.SortFunc(faults, func(a, b engine.Moment) int { return int(a.Event - b.Event) })
+	order.Func(faults, func(a, b engine.Moment) int { return int(a.Event - b.Event) })
 	return slices.CompactFunc(faults, func(a, b engine.Moment) bool { return a.At == b.At && a.Name == b.Name })
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 )
 
 // Facts that nodes report to the monitors.
@@ -38,7 +39,7 @@ func (c *watchChecker) Observe(at engine.NodeID, fact any) error {
 				}
 			}
 		}
-		slices.Sort(there)
+		order.Numbers(there)
 		if !slices.Equal(there, f.Instances) {
 			return engine.Violated("%v's list at revision %d should contain %s, but contains %s", at, f.Revision, describeIDs(there), describeIDs(f.Instances))
 		}

@@ -118,7 +118,7 @@ func (c *Caller) List() []engine.NodeID { return c.list }
 // Learn replaces the instance list. The argument may be in any order.
 func (c *Caller) Learn(id engine.NodeID, list []engine.NodeID, out *engine.Out) {
 	list = slices.Clone(list)
-	slices.Sort(list)
+	order.Numbers(list)
 	if slices.Equal(list, c.list) {
 		return
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
@@ -194,7 +195,7 @@ func explainAnomaly(a *engine.Answer, s *server) {
 	for _, e := range found.Cycle {
 		txns = append(txns, e.From, e.To)
 	}
-	slices.Sort(txns)
+	order.Numbers(txns)
 	txns = slices.Compact(txns)
 	var names []string
 	for _, x := range txns {
