@@ -116,6 +116,17 @@ func (f *flow) askers(s *plan.Service) (machines []string) {
 	return machines
 }
 
+// askedAmong returns the given instances that another service asks, if the design has a consumer. A consumer without a timeout waits
+// forever for such an instance, but only if it fails in the middle of a request.
+func (f *flow) askedAmong(instances []string) (asked []string) {
+	for _, s := range f.services {
+		if len(f.consumers) > 0 && f.askers(s) != nil && slices.Contains(instances, s.Machines[0].Name) {
+			asked = append(asked, names(s.Machines)...)
+		}
+	}
+	return asked
+}
+
 // warmUp lets some requests succeed before a fault.
 const warmUp = 500 * engine.Millisecond
 
@@ -193,7 +204,7 @@ func (b *breakage) stall(name string, machines []string, primary *plan.Part, cal
 			from = slices.Concat(callers, names(s.Proxy.Servers))
 		}
 		d.wait(warmUp).chapter(name+" stops responding").partition(from, machines)
-		d.wait(outage).chapter("Its callers lose power").powerOff(callers...)
+		d.wait(outage).untilBusy(b.askedAmong(callers)).chapter("Its callers lose power").powerOff(callers...)
 		d.wait(engine.Second)
 	})
 }

@@ -62,6 +62,27 @@ func (d *driver) untilCall(c *call) (caller string) {
 	return caller
 }
 
+// busyPatience is longer than a consumer's pause after a failed job.
+const busyPatience = 2 * engine.Second
+
+// untilBusy advances until one of some instances is handling a request, for busyPatience at most.
+func (d *driver) untilBusy(named []string) *driver {
+	instances := slices.DeleteFunc(slices.Clone(planOf(d.script).Machines), func(m *plan.Machine) bool { return !slices.Contains(named, m.Name) })
+	isBusy := func(m *plan.Machine) bool {
+		node, _ := d.world.Node(m.ID)
+		process, up := node.Engine.(*machine.Process)
+		if !up {
+			return false
+		}
+		busy, _ := process.Load()
+		return busy > 0
+	}
+	for end := d.now + engine.Time(busyPatience); len(instances) > 0 && d.running() && d.now < end && !slices.ContainsFunc(instances, isBusy); {
+		d.wait(engine.Millisecond)
+	}
+	return d
+}
+
 // commits reports whether a call takes effect only when its transaction commits.
 func (c *call) commits() bool {
 	return c.transaction != nil && c.transaction.Part == c.Part || c.prepares()
