@@ -1,6 +1,7 @@
 package saga
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -81,5 +82,15 @@ func TestAFullTruckSurvivesACrash(t *testing.T) {
 	stagetest.Shows(t, s, "n4", "o1 shipped[committed]", "o2 rejected[outlined]", "room on the truck 0")
 	if len(s.Violations) > 0 {
 		t.Error(s.Violations[0].Text)
+	}
+}
+
+func TestATornWriteChangesTheTruckWhollyOrNotAtAll(t *testing.T) {
+	for seed := 1; seed <= 20; seed++ {
+		s := stagetest.Text(t, &Protocol, fmt.Sprintf("cluster saga fsync=5ms seed=%d\ncommand c1 buy\nrun 1s\ncommand n4 truck room=0\n"+
+			"crash n4 disk=torn\nrestart n4\nrun 1s\n", seed))
+		if len(s.Violations) > 0 {
+			t.Errorf("seed %d: %s", seed, s.Violations[0].Text)
+		}
 	}
 }

@@ -46,12 +46,15 @@ func (s *service) Step(in engine.Input, out *engine.Out) {
 
 // setRoom changes the truck's capacity. Log records don't hold that, so it takes a checkpoint.
 func (s *service) setRoom(room int64, out *engine.Out) {
-	s.First, s.Left = s.First+room-s.Left, room
 	saved := s.books
 	if s.Params.NoOutbox {
 		saved.Outbox = nil
 	}
-	s.log.Checkpoint(&saved, out)
+	s.log.Checkpoint(&saved, out) // first, because after a torn write, recovery would apply the old records to the new capacity
+	s.First, s.Left = s.First+room-s.Left, room
+	changed := saved
+	changed.First, changed.Left = s.First, s.Left
+	out.Persist(wal.Checkpoint, &changed)
 	if room == 0 {
 		out.Note("%'s truck is full. No other service knows that yet.", s.ID)
 	} else {
