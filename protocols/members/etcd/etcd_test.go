@@ -19,7 +19,9 @@ func TestConformance(t *testing.T) {
 	quick.Timers, quick.TTL, quick.ElectionTimeout = "timeouts", 2*engine.Second, 500*engine.Millisecond
 	quick.Consistency, quick.KeepaliveTime = serializable, 10*engine.Second
 	enginetest.Run(t, &Protocol, enginetest.Goals("leader"), enginetest.Params(defaults(), quick), enginetest.Reconfigures(), recovery(1), recovery(2),
-		enginetest.Unless(waitsForAHolder))
+		enginetest.Unless(waitsForAHolder),
+		// The lock of an abandoned session lasts until its lease expires, and a new leader restarts the TTL of every lease.
+		enginetest.Within(defaults().TTL+20*engine.Second))
 }
 
 // waitsForAHolder reports whether clients wait, and only for locks that live sessions hold.
