@@ -218,7 +218,9 @@ func (k *Keeper) Redo(r Record) {
 		return
 	}
 	for _, h := range r.After {
-		k.Account(h.Name).Amount = h.Amount
+		if account := k.Account(h.Name); account != nil { // after a torn checkpoint, the log may name an account that was closed
+			account.Amount = h.Amount
+		}
 	}
 	k.Known.Add(Outcome{r.ID, r.Tx, r.Kind == Committing})
 }

@@ -1,11 +1,14 @@
 package twophase
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/scenario/scenariotest"
 	"quorumlab/protocols/sim"
 )
 
@@ -246,5 +249,29 @@ func TestAClosedAccountStaysClosedAfterACrash(t *testing.T) {
 	}
 	if n := x.participant(3); n.Sum() != 100 {
 		t.Errorf("%d are left at n3", n.Sum())
+	}
+}
+
+func TestAParticipantRecoversFromACrashThatTearsTheClosingOfAnAccount(t *testing.T) {
+	for seed := 1; seed <= 20; seed++ {
+		script, err := scenario.Parse(fmt.Sprintf(`cluster twophase fsync=5ms seed=%d
+command n1 begin tx=t1 from=n3.bob to=n2.alice amount=100
+run 1s
+command n3 close account=bob
+crash n3 disk=torn
+restart n3
+run 1s
+expect ledger n2.alice = 200
+`, seed), scenariotest.Only(&Protocol))
+		if err != nil {
+			t.Fatal(err)
+		}
+		result, err := scenario.Run(script)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if failures := result.Failures(); len(failures) > 0 {
+			t.Errorf("seed %d: %v", seed, failures)
+		}
 	}
 }
