@@ -229,6 +229,7 @@ func TestAxeFindsNothingAndNothingScrollsSidewaysOnAnyPageOrState(t *testing.T) 
 				}
 				p := openAt(t, address, size)
 				if get[bool](p, `!!lab`) {
+					p.reachFirstFigure()
 					p.until("the figure is alive", `fig()?.dataset.frame`)
 				}
 				if s.reach != nil {

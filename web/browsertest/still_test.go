@@ -39,13 +39,14 @@ func TestNothingMovesWhileTheFigureComesAlive(t *testing.T) {
 				t.Parallel()
 				var p *tab
 				var all [][]any
-				sum := 0.0
+				sum, scrolled := 0.0, 0.0
 				// On a busy machine a typeface may come after the first paint, now and then; a figure that moves does so each time.
 				for range 2 {
 					p = open(t, "/about", firstVisit(size))
 					call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: shifts})
 					p.do(chromedp.Navigate(site + at))
 					p.until("a first frame stands there, or the figure already", `lab && (lab.querySelector('ql-first') || fig()?.classList.contains('alive'))`)
+					scrolled = p.reachFirstFigure()
 					p.until("every figure near what is seen is alive", `[...document.querySelectorAll('quorum-lab')].every(q => q.getBoundingClientRect().top > innerHeight + 600 || q.shadowRoot?.querySelector('.lab.alive:not(.waiting)')) && still()`)
 					p.run(`for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame)`)
 					sum, all = 0, get[[][]any](p, `shifts`)
@@ -59,12 +60,22 @@ func TestNothingMovesWhileTheFigureComesAlive(t *testing.T) {
 				if sum > stillMax {
 					t.Errorf("the layout shifted by %.4f: %v", sum, all)
 				}
-				if y := get[float64](p, `scrollY`); y != 0 {
-					t.Errorf("the page has gone %.0f px down by itself", y)
+				if y := get[float64](p, `scrollY`); y != scrolled {
+					t.Errorf("the page has gone %.0f px down by itself", y-scrolled)
 				}
 			})
 		}
 	}
+}
+
+// reachFirstFigure scrolls to a page's first figure if that is too far down to start by itself, and returns how far it scrolled.
+func (p *tab) reachFirstFigure() float64 {
+	p.Helper()
+	if !get[bool](p, `lab.getBoundingClientRect().top > innerHeight + 600`) {
+		return 0
+	}
+	p.until("the exercise above it has its script", `[...document.querySelectorAll('form[data-draws]')].every(f => f.querySelector('[data-controls] button'))`)
+	return get[float64](p, `(lab.scrollIntoView({behavior: 'instant'}), scrollY)`)
 }
 
 // subtestOf names the subtest for a page with a figure. The first level is a lesson's ID or a protocol's name, for -run to select.
