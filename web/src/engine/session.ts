@@ -264,6 +264,8 @@ export class Session {
     const known = this.#frames.get(k);
     if (known && !known.judging) return known;
     const { frame } = await this.ask(`frame ${this.id} ${k}`);
+    // The engine can't stop between a restart and its start event, so the later frame stands for both.
+    if (frame.event > k && this.run.event(k)?.k === "action") frame.event = k;
     this.#frames.set(frame.event, frame);
     for (const old of this.#frames.keys()) {
       if (this.#frames.size <= maxCachedFrames) break;
