@@ -19,7 +19,7 @@ const embedHelpers = `
 	window.flaws = () => Object.entries({
 		'higher than 700 px': lab.offsetHeight > 700,
 		'wider than its column': fig().scrollWidth > lab.clientWidth + 1,
-		'a counter is hidden': !$('.scoreboard b') || !$$('.scoreboard b').every(inFigure),
+		'a counter is hidden': !$('.scoreboard b') || !$$('.scoreboard :is(b, dt)').every(inFigure),
 		'the stage is too low': $('.viewport').clientHeight < 240,
 		'the stage has text under 11 px': smallestText() < 10.99,
 		'no way to the incidents': ![$('.incidents .ql-b'), button('Incidents'), button('Incidents and settings')].some(inFigure),
@@ -59,7 +59,8 @@ func TestAnEmbeddedSandboxFitsItsColumn(t *testing.T) {
 	t.Parallel()
 	for _, e := range all.Playable() {
 		name := e.Protocol.Name
-		if e.Protocol.Sandbox == nil || !*every && !slices.Contains([]string{"raft", "saga"}, name) {
+		// The last step of the end card is a restart in rabbitmq, and a violation in replication.
+		if e.Protocol.Sandbox == nil || !*every && !slices.Contains([]string{"raft", "saga", "rabbitmq", "replication"}, name) {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {

@@ -589,8 +589,8 @@ export class Figure implements Hands, ExecutorHost {
     this.element.classList.toggle("over", Boolean(problem ?? ended));
     if (!shows) return;
     const back = { label: Words.stepBack, go: () => this.back() };
-    if (problem) this.notice.show(sentenceOf(problem), true, back, { label: Words.why, go: () => this.why(k) });
-    else this.notice.show(ended?.text ?? "", false, back, ...(this.options.view ? [] : [{ label: Words.editTheScenario, go: () => this.scenario() }]));
+    if (problem) this.notice.outcome(sentenceOf(problem), true, back, { label: Words.why, go: () => this.why(k) });
+    else this.notice.outcome(ended?.text ?? "", false, back, ...(this.options.view ? [] : [{ label: Words.editTheScenario, go: () => this.scenario() }]));
   }
 
   // ---- commands (Hands)

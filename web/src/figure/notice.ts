@@ -35,6 +35,12 @@ export class Notice {
     );
   }
 
+  /** Shows a violation or the end of the run, which a layout may hide while an end card says the same. */
+  outcome(text: string, alarm: boolean, ...actions: NoticeAction[]): void {
+    this.show(text, alarm, ...actions);
+    this.element.firstElementChild?.toggleAttribute("data-run-outcome", true);
+  }
+
   /** Shows a notice until the playhead leaves the event. */
   here(event: number | undefined, text: string, alarm: boolean, ...actions: NoticeAction[]): void {
     this.show(text, alarm, ...actions);
