@@ -73,7 +73,7 @@ type Fate uint8
 // AtWork is the fate of a timer that is for work.
 const AtWork Fate = 1
 
-// The fates: on its way, held by a rule, lost by chance, its way cut, receiver unknown or removed, or in flight together with a duplicate.
+// The fates: in flight, held by a rule, lost at random, link down, receiver unknown or removed, or in flight with a duplicate.
 const (
 	OnItsWay Fate = iota
 	Held
