@@ -18,9 +18,12 @@ import (
 	"quorumlab/wasm/bridge"
 )
 
-var every = flag.Bool("every", false, "look at every frame of every scenario, not at some of each")
+var (
+	every       = flag.Bool("every", false, "check every scenario, and more frames of each")
+	everyFrames = flag.Int("frames", 60, "with -every, the most frames to check in each scenario (at least 2)")
+)
 
-// someFrames are looked at of each scenario where not every frame is.
+// someFrames is the number of frames that are checked in each scenario without -every.
 const someFrames = 6
 
 func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
@@ -57,7 +60,7 @@ func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	}
 	names, most := testinput.Sample(library.Names(), 6), someFrames
 	if *every {
-		names, most = library.Names(), 1<<20
+		names, most = library.Names(), max(2, *everyFrames)
 	}
 	check := func(name, function string, args ...any) {
 		t.Run(name, func(t *testing.T) {

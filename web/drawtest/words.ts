@@ -17,14 +17,14 @@ interface Seen {
   y1: number;
 }
 
-function boxOf(e: SVGGraphicsElement, svg: SVGSVGElement, what: string): Seen {
-  const b = e.getBoundingClientRect(), s = svg.getBoundingClientRect();
+function boxOf(e: SVGGraphicsElement, s: DOMRect, what: string): Seen {
+  const b = e.getBoundingClientRect();
   return { what, x0: b.left - s.left, y0: b.top - s.top, x1: b.right - s.left, y1: b.bottom - s.top };
 }
 
 /** The box of a text's letters, without the room that its line leaves above and below. */
-function lettersOf(e: SVGTextElement, svg: SVGSVGElement): Seen {
-  const b = boxOf(e, svg, `“${e.textContent}”`), spare = (b.y1 - b.y0) * 0.2;
+function lettersOf(e: SVGTextElement, origin: DOMRect): Seen {
+  const b = boxOf(e, origin, `“${e.textContent}”`), spare = (b.y1 - b.y0) * 0.2;
   return { ...b, y0: b.y0 + spare, y1: b.y1 - spare };
 }
 
@@ -43,18 +43,18 @@ function touching(a: Seen, b: Seen): number {
 
 /** What of a picture's words is not where it has to be; what: whose picture. */
 export function inspect(svg: SVGSVGElement, what: string): string[] {
-  const faults: string[] = [], name = what;
+  const faults: string[] = [], name = what, origin = svg.getBoundingClientRect();
   const say = (text: string): void => { faults.push(`${name}: ${text}`); };
   const texts = [...svg.querySelectorAll("text")].filter(seen);
-  const words = texts.filter((t) => !t.classList.contains("id")).map((t) => lettersOf(t, svg));
-  const nodes = [...svg.querySelectorAll<SVGPathElement>("g.n > path.s")].map((s) => boxOf(s, svg, s.parentElement?.querySelector(".id")?.textContent ?? "a node"));
+  const words = texts.filter((t) => !t.classList.contains("id")).map((t) => lettersOf(t, origin));
+  const nodes = [...svg.querySelectorAll<SVGPathElement>("g.n > path.s")].map((s) => boxOf(s, origin, s.parentElement?.querySelector(".id")?.textContent ?? "a node"));
   for (const t of texts) if (parseFloat(getComputedStyle(t).fontSize) < 11) say(`${t.textContent} is smaller than 11 px`);
   const w = svg.clientWidth, h = svg.clientHeight;
   nodes.forEach((a, i) => {
     if (a.y0 < -1 || a.y1 > h + 1) say(`${a.what} leaves the figure`);
     for (const b of nodes.slice(i + 1)) if (common(a, b) > 4 && touching(a, b) > 4) say(`${a.what} covers ${b.what}`);
   });
-  const cards = [...svg.querySelectorAll<SVGRectElement>(".sg-card > .sg-box")].map((r) => boxOf(r, svg, r.closest("[data-card]")?.getAttribute("data-card") ?? "a card"));
+  const cards = [...svg.querySelectorAll<SVGRectElement>(".sg-card > .sg-box")].map((r) => boxOf(r, origin, r.closest("[data-card]")?.getAttribute("data-card") ?? "a card"));
   cards.forEach((a, i) => {
     if (a.x0 < -1 || a.x1 > w + 1 || a.y0 < -1 || a.y1 > h + 1) say(`${a.what} leaves the figure`);
     for (const b of cards.slice(i + 1)) if (common(a, b) > 4) say(`${a.what} covers ${b.what}`);
