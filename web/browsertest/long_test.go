@@ -26,7 +26,7 @@ func BenchmarkLongRun(b *testing.B) {
 		p.run(`$('.ql-transport .main').click()`)
 		b.ReportMetric(p.scrub(), "scrub-frame-ms")
 		p.run(`for (let i = 0; i < 14; i++) button('Zoom out').click()`)
-		p.until("all of it is in sight", `still() && / ms$/.test($('.st small').textContent) && !$('.st small').textContent.includes(' of ')`)
+		p.until("all of it is in sight", `still() && /^0[.0]*–[\d.]+\ss$/.test($('.st small').textContent)`)
 		b.ReportMetric(p.scrub(), "wide-frame-ms")
 	}
 }
