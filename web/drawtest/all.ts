@@ -6,7 +6,7 @@ import { anOperationIsTold, faultsShareTheAxisOfWhatWasAsked, wordsOfOperationsC
 import { aCallLooksAsItEnded, wordsOfCallsCoverNothing } from "./calls";
 import {
   aCalloutTouchesItsDiscOrHasALine, aDiagramFitsAndCoversNothing, aDiagramIsDescribed, aPartitionIsALineBetweenItsSides, aPhoneHasLikeCardsSideBySide,
-  calloutsStandAtTheirPlaces, loadDiagrams, pressesOnADiagramMeetTheirTargets,
+  calloutsStandAtTheirPlaces, loadDiagrams, onlyAVisibleFlagRedrawsACard, pressesOnADiagramMeetTheirTargets,
 } from "./diagram";
 import { aGraphIsDescribed, wordsOfAGraphCoverNothing } from "./graph";
 import { aClickInTimeIsAnEventOrAMoment, handsMeetWhatTheyPointAt } from "./hands";
@@ -27,7 +27,7 @@ const LOOKS = {
   nothingInAPanelIsCutOrCovered, whatAStepChangedIsWashed, aChartKeepsItsNumbers, aLogThatWentOnIsAsOneDrawnAnew,
   wordsOfAGraphCoverNothing, aGraphIsDescribed,
   aDiagramFitsAndCoversNothing, aDiagramIsDescribed, aPartitionIsALineBetweenItsSides, calloutsStandAtTheirPlaces, pressesOnADiagramMeetTheirTargets,
-  aCalloutTouchesItsDiscOrHasALine, aPhoneHasLikeCardsSideBySide,
+  aCalloutTouchesItsDiscOrHasALine, aPhoneHasLikeCardsSideBySide, onlyAVisibleFlagRedrawsACard,
   wordsOfATimelineCoverNothing, aPressOnASignOfTheTimelineMeetsIt,
 };
 

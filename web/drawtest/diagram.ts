@@ -34,6 +34,18 @@ const middleOf = (svg: SVGSVGElement, selector: string): [number, number] => {
   return [b.x + b.width / 2, b.y + b.height / 2];
 };
 
+export function onlyAVisibleFlagRedrawsACard(root: HTMLElement): string[] {
+  const scene = { ...votes(3), ...laptop };
+  return drawn(root, scene, (svg, picture) => {
+    const redraws = (flag: "unsynced" | "paused"): boolean => {
+      const card = svg.querySelector('[data-card="n2"] .sg-card');
+      picture.render({ ...scene, frame: { ...scene.frame, nodes: scene.frame.nodes.map((n) => ({ ...n, flags: [...(n.flags ?? []), flag] })) } });
+      return !card?.isConnected;
+    };
+    return [redraws("unsynced") && "an unsynced write redrew the card", !redraws("paused") && "a pause did not redraw the card"];
+  });
+}
+
 export function aDiagramFitsAndCoversNothing(root: HTMLElement): string[] {
   const all = [["steps", steps(), 3] as const, ...[2, 3, 4, 5, 7, 9].flatMap((n) => Object.entries({ votes, logs, ballots }).map(([name, of]) => [name, of(n), n] as const))];
   return all.flatMap(([name, scene, n]) => [laptop, tablet, phone].flatMap((size) => drawn(root, { ...scene, ...size }, (svg) => [

@@ -7,6 +7,9 @@ export const nodeOf = (id: string): string => (id.startsWith("@") ? "" : (id.spl
 
 export const isDown = (flags: readonly string[]): boolean => flags.includes("crashed") || flags.includes("ended");
 
+/** The flags that a card shows. Others, such as "unsynced", change often and must not redraw it. */
+export const shownFlags = (flags: readonly string[] = []): string[] => flags.filter((f) => f in Words.flags);
+
 /** The words for a node's flags, or "". */
 export function flagsText(flags: readonly string[]): string {
   return (isDown(flags) ? flags.filter((f) => f === "crashed" || f === "ended") : flags).map((f) => Words.flags[f]).filter(Boolean).join(", ");

@@ -17,7 +17,7 @@ import { drawLegend } from "./legend";
 import { logWindows } from "./logs";
 import { drawDot, drawTile, loadOf } from "./members";
 import { hasClock, withClocks } from "./clocks";
-import { flagsText, isDown, nodeOf } from "./nodes";
+import { flagsText, isDown, nodeOf, shownFlags } from "./nodes";
 import { Pen, widthOf } from "./pen";
 import { planStage } from "./plan";
 import { drawDisc, Ring } from "./ring";
@@ -97,7 +97,7 @@ export class StageView {
 
   /** Draws a scene, yielding between its parts. */
   *steps(scene: Scene, stage: Stage): Generator {
-    const { frame, detail = "full", streams = noStreams } = scene, flags = new Map(frame.nodes.map((n) => [n.id, n.flags ?? []]));
+    const { frame, detail = "full", streams = noStreams } = scene, flags = new Map(frame.nodes.map((n) => [n.id, shownFlags(n.flags)]));
     // A diagram spells out the locks that a node holds, so there the flag is only for nodes that a challenge locks.
     if (stage.rows) for (const [id, own] of flags) if (own.includes("locked") && !frame.challenge?.locked?.includes(id)) flags.set(id, own.filter((f) => f !== "locked"));
     const inputs = [stage, frame.links, frame.nodes.map((n) => n.flags?.join() ?? "").join(" "), scene.width, scene.height, scene.maxHeight, detail, streams];
