@@ -1,10 +1,12 @@
 package browsertest
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"regexp"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -53,6 +55,30 @@ func TestTheFirstFiguresModuleIsRequestedBeforeTheScriptsRunAndOnlyOnce(t *testi
 			if n := requests.Load(); n != 1 {
 				t.Errorf("%d requests for modules, want 1", n)
 			}
+		})
+	}
+}
+
+func TestAStagesCodeLoadsWhileTheModuleDownloads(t *testing.T) {
+	t.Parallel()
+	requireRelease(t)
+	const loaded = `performance.getEntriesByType('resource').some(e => e.name.includes('/assets/%s-'))`
+	for _, path := range []string{"/lessons/replicated-log", "/play/twophase"} {
+		t.Run(path, func(t *testing.T) {
+			t.Parallel()
+			held := make(chan struct{})
+			release := sync.OnceFunc(func() { close(held) })
+			defer release()
+			front := moduleProxy(t, func(w http.ResponseWriter, _ *http.Request, body []byte) {
+				<-held
+				_, _ = w.Write(body)
+			})
+			p := openAt(t, front+path, firstVisit(desktop))
+			p.run(`lab.scrollIntoView()`)
+			p.until("the diagram's code has loaded", fmt.Sprintf(loaded, "diagram"))
+			release()
+			p.until("the figure is live", figureIsLive)
+			p.must("it loaded no code for panels that it doesn't show", "!"+fmt.Sprintf(loaded, "rare"))
 		})
 	}
 }

@@ -10,7 +10,7 @@
 
 import type { Conductor } from "./conductor";
 import { h } from "../dom/dom";
-import { bringRenderer } from "../picture/renderers";
+import { preloadPicture } from "../picture/renderers";
 import { Figure } from "../figure/figure";
 import type { Room } from "../room/model";
 import { nextTask } from "../dom/lazy";
@@ -160,7 +160,7 @@ export class QuorumLab extends HTMLElement {
     const fallback = h("slot", { name: "text", class: "instead" });
     // Load the engine, the styles and a lesson's conductor in parallel.
     const started = this.#start(figure, fallback), first = this.#prerendered;
-    if (first) void bringRenderer(first.querySelector(".sg") !== null).catch(() => undefined);
+    if (first) void preloadPicture(first).catch(() => undefined);
     if (this.getAttribute("controls") === "lesson") void import("./conductor").catch(() => undefined);
     const own = this.getAttribute("controls") === "lesson" ? import("../layouts/lesson-figure") : figure.options.compact ? import("../layouts/compact-figure")
       : figure.options.show && import("../layouts/embed-figure");

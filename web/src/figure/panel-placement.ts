@@ -2,6 +2,7 @@
 
 import type { Frame, Panel } from "../bridge/schema";
 import { h } from "../dom/dom";
+import type { Session } from "../engine/session";
 import { Words } from "../words/whole-player";
 import { Panels } from "./panels";
 import { repeatsStage, withPanels } from "./stage-charts";
@@ -19,8 +20,9 @@ export class PanelPlacement implements Part {
     this.element.append(this.#fold);
   }
 
-  bring(frame: Frame): Promise<void> {
-    return this.#panels.bring(frame);
+  async bring(frame: Frame, session: Session): Promise<void> {
+    // Beside a stage, the panels are hidden until the expert tools open, so the first frame needn't wait for them.
+    if (!frame.stage || !this.scene.closest(".plain")) await this.#panels.bring(frame, session);
   }
 
   update(view: View): void {

@@ -5,6 +5,7 @@ import { fill, h } from "../dom/dom";
 import { labelOf } from "../draw/index";
 import { bringRare, renderPanel } from "../draw/panel";
 import { namedPanel } from "../engine/names";
+import type { Session } from "../engine/session";
 import type { Part, View } from "../view/view";
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
@@ -20,8 +21,13 @@ export class Panels implements Part {
   /** only: the names or kinds of the panels to show; all by default. besideStage: leave out those whose data the stage shows. */
   constructor(private readonly only?: readonly string[], private readonly besideStage = false) {}
 
-  bring(frame: Frame): Promise<void> {
-    return bringRare(frame.panels ?? []).catch(() => undefined); // retried when the panel is drawn
+  bring(frame: Frame, { decl }: Session): Promise<void> {
+    return bringRare(this.#shown(frame, decl)).catch(() => undefined); // retried when the panel is drawn
+  }
+
+  #shown({ panels = [], stage }: Frame, decl: Decl): Panel[] {
+    const listed = (panel: Panel): boolean => !this.only || this.only.includes(panel.name) || this.only.includes(panel.kind);
+    return panels.filter((panel) => listed(panel) && !(this.besideStage && stage && decl.panels?.some((p) => p.name === panel.name && p.onStage)));
   }
 
   update(view: View): void {
@@ -31,9 +37,7 @@ export class Panels implements Part {
       this.#hosts.clear();
       fill(this.element);
     }
-    for (const panel of view.frame.panels ?? []) {
-      if (this.only && !this.only.includes(panel.name) && !this.only.includes(panel.kind)) continue;
-      if (this.besideStage && view.frame.stage && view.decl.panels?.some((p) => p.name === panel.name && p.onStage)) continue;
+    for (const panel of this.#shown(view.frame, view.decl)) {
       const label = labelOf(view.decl.panels, panel.name);
       let host = this.#hosts.get(panel.name);
       if (!host) {

@@ -13,6 +13,13 @@ export async function bringRenderer(stage: boolean): Promise<void> {
   else circles ??= await import("../draw/cluster");
 }
 
+/** Loads the code that drew a prerendered figure, so that it downloads alongside the engine instead of after it. */
+export async function preloadPicture(prerendered: Element): Promise<void> {
+  const stage = prerendered.querySelector(".sg");
+  await bringRenderer(stage !== null);
+  await staging?.loadModules(stage?.getAttribute("data-modules") ?? "");
+}
+
 /** Loads all that it takes to draw a frame. */
 export async function bringPicture(frame: Frame): Promise<void> {
   await Promise.all([bringRenderer(frame.stage !== undefined), frame.stage ? Promise.resolve() : bringMap(frame)]);

@@ -30,8 +30,14 @@ const isDiagram = (stage: Stage): unknown => stage.rows ?? stage.timers ?? (stag
 /** A stage of boxes has no widgets. */
 const hasBoxes = ({ groups }: Stage): string | undefined => groups?.[0]?.kind;
 
-export async function bringWidgets(stage: Stage): Promise<void> {
-  if (hasBoxes(stage)) boxes = await import("./boxes");
-  if (stage.cards.some(hasGraph)) loaded ??= await import("./graph");
-  if (isDiagram(stage)) diagram ??= await import("./diagram");
+/** The names of the optional modules that a stage needs, separated by spaces. */
+export const modulesOf = (stage: Stage): string =>
+  [hasBoxes(stage) && "boxes", stage.cards.some(hasGraph) && "graph", Boolean(isDiagram(stage)) && "diagram"].filter(Boolean).join(" ");
+
+export async function loadModules(names: string): Promise<void> {
+  if (names.includes("boxes")) boxes ??= await import("./boxes");
+  if (names.includes("graph")) loaded ??= await import("./graph");
+  if (names.includes("diagram")) diagram ??= await import("./diagram");
 }
+
+export const bringWidgets = (stage: Stage): Promise<void> => loadModules(modulesOf(stage));

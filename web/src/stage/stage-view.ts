@@ -10,7 +10,7 @@ import * as Say from "../words/stage";
 import type { Box, Layout } from "./box";
 import { cardSize, drawCard, drawIconCard, headerHeight, lineOf, type LinePlace } from "./card";
 import { around, center, clamp, contains, distance, distanceToLeg, roundedPath, type Point, type Rect } from "./geometry";
-import { boxes, diagram } from "./graph-loader";
+import { boxes, diagram, modulesOf } from "./graph-loader";
 import { Labels } from "./labels";
 import { shapeKey, type Detail } from "./layout";
 import { drawLegend } from "./legend";
@@ -29,7 +29,7 @@ import { drawWires } from "./wires";
 import { Wiring } from "./wiring";
 
 export { cardText } from "./describe";
-export { bringWidgets, canDraw } from "./graph-loader";
+export { bringWidgets, canDraw, loadModules } from "./graph-loader";
 export { planStage, shapeKey };
 
 /** How far from a message or a link, in px, a press still selects it. */
@@ -127,6 +127,7 @@ export class StageView {
     if (!this.#layout || key !== this.#layoutKey) {
       ({ layout: this.#layout, height: this.height, scale: this.#scale, limited: this.#limited } = planStage(scene, stage));
       set(this.root, "transform", this.#scale < 1 ? `scale(${this.#scale})` : undefined);
+      set(this.root, "data-modules", modulesOf(stage) || undefined); // for preloadPicture
       this.#layouts++;
       [this.#layoutKey, this.#router] = [key, new Router(this.#layout)];
     }
