@@ -13,6 +13,7 @@ import (
 const (
 	removedTopic  = "removed"  // the master has removed the server with this ID
 	relinkedTopic = "relinked" // the text is newHead, newTail or a new successor, and the number counts the updates sent to that
+	unlinkedTopic = "unlinked" // in the same step, the ID of the neighbor that the server had until then
 	joinedTopic   = "joined"   // an added server has received this number of updates
 
 	newHead, newTail = "head", "tail"
@@ -96,6 +97,9 @@ func explainRestart(s *storeanswer.Store, restart engine.Moment) {
 }
 
 func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {
+	// One health check can remove several servers. This repair replaces one of them.
+	neighbor := s.Past.Remembered(unlinkedTopic).From(relinked).First(nil).N
+	removed = cmp.Or(s.Past.Remembered(removedTopic).From(removed).First(func(m engine.Moment) bool { return m.N == neighbor }), removed)
 	gone := engine.NodeID(removed.N)
 	fault := cmp.Or(cause.OfEvent(s.Past, engine.Moment{}, removed, gone, removed.Node), s.Fault)
 	took := cause.Between(fault, relinked)

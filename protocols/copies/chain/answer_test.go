@@ -15,6 +15,14 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 	})
 }
 
+func TestARepairIsBlamedOnTheServerThatItReplaces(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "check=2s", Incidents: "crash n1 + crash n3", Verdict: engine.Good, Title: "n2 became the head", Blames: "crash n1"},
+		{Settings: "check=2s", Incidents: "crash n3 + crash n1", Verdict: engine.Good, Title: "n2 became the head", Blames: "crash n1"},
+		{Settings: "check=2s server=5", Incidents: "crash n2 + crash n4", Verdict: engine.Good, Title: "bypassed n2", Blames: "crash n2"},
+	})
+}
+
 func TestARestartBeforeTheRemovalWaivesTheInvariants(t *testing.T) {
 	var outcomes []stagetest.Outcome
 	for _, id := range []string{"n1", "n2", "n3"} {

@@ -149,6 +149,7 @@ func (s *server) becomeHead(out *engine.Out) {
 		out.Chapter("% is the head", s.ID)
 		out.Note("% becomes the head.", s.ID)
 		out.Remember(relinkedTopic, newHead, 0)
+		out.Remember(unlinkedTopic, "", int64(s.prev))
 	}
 	s.prev = 0
 	waiting := s.updates
@@ -164,6 +165,7 @@ func (s *server) becomeTail(out *engine.Out) {
 		out.Chapter("% is the tail", s.ID)
 		out.Note("% becomes the tail, which commits all of its pending updates.", s.ID)
 		out.Remember(relinkedTopic, newTail, 0)
+		out.Remember(unlinkedTopic, "", int64(s.next))
 	}
 	s.next = 0
 	for _, r := range s.hist[s.committed:] {
@@ -179,6 +181,7 @@ func (s *server) becomeTail(out *engine.Out) {
 
 // setSuccessor switches to a new successor and resends the part of the Sent list that it is missing.
 func (s *server) setSuccessor(e Successor, out *engine.Out) {
+	out.Remember(unlinkedTopic, "", int64(s.next))
 	s.next = e.Server
 	missing := s.hist[min(e.No, len(s.hist)):]
 	if s.Params.ForgetsSent {
