@@ -1,7 +1,7 @@
 // The scoreboard: the engine's counters at the playhead or, if it declares none, what the clients have seen.
 
 import type { Verdict } from "../bridge/schema";
-import { fill, h } from "../dom/dom";
+import { fill, h, setAttr, setText } from "../dom/dom";
 import { elapsed, span } from "../engine/time";
 import type { Part, View } from "../view/view";
 import { number } from "../words/numbers";
@@ -51,17 +51,31 @@ const cellsOf = (totals: Totals): readonly Cell[] => totals.counters ?? clientCe
 export class Scoreboard implements Part {
   readonly element = h("dl", { class: "scoreboard", "aria-label": Words.scoreboard });
   #renderedKey = "";
+  #structureKey = "";
 
   update({ frame, ending, t, playing }: Pick<View, "frame" | "ending" | "t" | "playing">): void {
     const now = cellsOf(frame).map((c) => (c.since === undefined ? c : { ...c, value: elapsed(c.since, t, playing) }));
     const before = ending?.was ? cellsOf(ending.was) : [], key = JSON.stringify([now, before]);
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
+    // A running time changes in most frames. It is written in place, because new elements restyle much of the figure.
+    const structure = before.length ? key : JSON.stringify(now.map((c) => (c.since === undefined ? c : { ...c, value: "" })));
+    if (structure !== this.#structureKey) this.#build(now, before);
+    this.#structureKey = structure;
+    for (const [i, { name, value = "–", note }] of now.entries()) {
+      const cell = this.element.children[i], shown = cell?.querySelector("b");
+      if (!cell || !shown) continue;
+      setText(shown, value);
+      setAttr(cell, "title", note && `${name}: ${value} ${note}`);
+    }
+  }
+
+  #build(now: readonly Cell[], before: readonly Cell[]): void {
     fill(this.element, ...now.map(({ name, short = name, value, note, verdict }) => {
       const was = before.find((c) => c.name === name)?.value, bad = verdict === "good" ? undefined : verdict;
-      return h("div", { class: bad ?? (value ? undefined : "unmeasured"), title: note && `${name}: ${value ?? "–"} ${note}` },
+      return h("div", { class: bad ?? (value ? undefined : "unmeasured") },
         h("dt", {}, h("span", {}, name), h("span", { "aria-hidden": "true" }, short), bad && h("i", { class: "ql-vh" }, ` (${Words[bad]})`)),
-        h("dd", {}, bad && verdictIcon(bad), h("b", {}, value ?? "–"), was && was !== value ? h("small", { class: "was" }, Say.was(was)) : note && h("small", {}, note)),
+        h("dd", {}, bad && verdictIcon(bad), h("b"), was && was !== value ? h("small", { class: "was" }, Say.was(was)) : note && h("small", {}, note)),
       );
     }));
   }
