@@ -244,6 +244,7 @@ func TestAScenarioMayHave64kBBeforeEscaping(t *testing.T) {
 	if _, no, status := s.goOn(pass, fits); status != 200 {
 		t.Fatalf("going on: %d %v", status, no)
 	}
+	guest.in(1)
 	guest.must(revise(1, fits))
 	host.in(2)
 	if origin, _ := host.room.Origin(2); !strings.Contains(string(host.log[origin.Text-1]), `"is":"revise"`) {
