@@ -87,6 +87,10 @@ func TestMetricsAreOnTheAdminAddressAlone(t *testing.T) {
 	s.ask(t, "GET", "/play/no/such")
 	s.ask(t, "GET", "/x1")
 	s.ask(t, "GET", "/x2")
+	// A request is counted, and then logged, after its response has been sent.
+	for began := time.Now(); strings.Count(s.logged.String(), "msg=request") < 5 && time.Since(began) < time.Minute; {
+		time.Sleep(time.Millisecond)
+	}
 	body := askAt(t, s.admin, "GET", "/metrics").body
 	for _, want := range []string{
 		`quorumlab_http_requests_total{route="/play/{scenario...}",status="200"} 1`,
