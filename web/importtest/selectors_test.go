@@ -10,7 +10,7 @@ import (
 
 var (
 	cssArguments = regexp.MustCompile(`\([^()]*\)`)
-	// This matches a selector whose arguments have been removed. Those of :is and :where are assumed to name something.
+	// This matches a selector whose arguments have been removed. It assumes that :is() and :where() name an element.
 	hasThenAnyElement = regexp.MustCompile(`:has[^,{]*[ >+~](\*|:[^iw][\w-]*)(:+[\w-]+)* *[,{]`)
 )
 
