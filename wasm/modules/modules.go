@@ -62,7 +62,7 @@ func hot(name string) []string {
 		return append(common, "quorumlab/...", "go.etcd.io/...", "slices", "sort", "math/...")
 	case all.SystemModule, all.SystemRaftModule: // each edit on the canvas runs the whole design again
 		return []string{"all"}
-	case all.Module:
+	case all.Module, raftStarter:
 	default:
 		return common
 	}
@@ -171,7 +171,7 @@ func build(ctx context.Context, dir string, names []string, out string) error {
 		return nil
 	}
 	linksRaft := func(name string) bool {
-		return slices.Contains([]string{all.Module, all.SystemRaftModule, RaftFind, Config}, name)
+		return slices.Contains([]string{all.Module, raftStarter, all.SystemRaftModule, RaftFind, Config}, name)
 	}
 	if !slices.ContainsFunc(names, linksRaft) {
 		return compile(args...)

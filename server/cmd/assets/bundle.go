@@ -33,8 +33,12 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 		return nil, err
 	}
 	urls, sizes := make(map[string]string), make(map[string]int)
-	config, _ := find(apart, modules.Config+".wasm") // it runs in the same script as the engines
-	for _, m := range append(slices.Clone(built), config) {
+	inWorker := slices.Clone(built)
+	for _, name := range append(modules.Starters(), modules.Config) { // they run in the same script as the build's engines
+		m, _ := find(apart, name+".wasm")
+		inWorker = append(inWorker, m)
+	}
+	for _, m := range inWorker {
 		name := strings.TrimSuffix(m.Name, ".wasm")
 		urls[name], sizes[name] = m.Path, m.Size // beside the worker, wherever that is served
 	}

@@ -107,7 +107,7 @@ func build(ctx context.Context, o options, compiled func([]output) error) (*mani
 		return store(pictures, o)
 	})
 	g.Go(func() (err error) {
-		if apart, err = compile(ctx, modules.Finders()...); err != nil {
+		if apart, err = compile(ctx, append(modules.Finders(), modules.Starters()...)...); err != nil {
 			return err
 		}
 		if err := compiled(apart); err != nil {

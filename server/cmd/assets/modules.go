@@ -31,7 +31,7 @@ func compile(ctx context.Context, names ...string) ([]output, error) {
 			return nil, err
 		}
 		m := hashed(name+".wasm", manifest.ModuleType, data)
-		m.Apart = slices.Contains(modules.Finders(), name)
+		m.Apart = !slices.Contains(modules.Names(), name)
 		built = append(built, m)
 	}
 	return built, nil

@@ -24,7 +24,7 @@ type liveFolder struct {
 func (l *liveFolder) begin(web string) error {
 	var pending []output
 	unique := rand.Text()[:8] // browsers cache a module's path indefinitely, and the content hash is not known yet
-	for _, name := range append(modules.Names(), modules.Finders()...) {
+	for _, name := range slices.Concat(modules.Names(), modules.Finders(), modules.Starters()) {
 		pending = append(pending, output{File: manifest.File{Name: name + ".wasm", Path: name + "-" + unique + ".wasm", Type: manifest.ModuleType, Pending: true}})
 	}
 	split := len(modules.Names())
