@@ -36,6 +36,7 @@ var exempt = map[string]string{
 	"web/statictest":                     "the program is built in TestMain and recorded for the whole package",
 	"web/crosstest":                      "the program is built in TestMain and recorded for the whole package",
 
+	"server/rooms/released_record_test.go":         "it starts a binary only with -record, which disables the cache",
 	"protocols/simtest/examples":                   "simtest.Run starts the test's own binary, and records what that reads",
 	"protocols/simtest/examples/internal/grpctest": "simtest.Run starts the test's own binary, and records what that reads",
 }

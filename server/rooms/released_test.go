@@ -1,0 +1,157 @@
+package rooms
+
+import (
+	"archive/zip"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"reflect"
+	"testing"
+	"time"
+
+	"quorumlab/server/wire"
+)
+
+// A release's folder in testdata has these files. testdata/README.md says how to make one.
+const (
+	releasedDataFile     = "data.zip"
+	releasedContentsFile = "contents.json"
+)
+
+// releasedContents is what a release's server said about its data directory, just before it stopped.
+type releasedContents struct {
+	Written   time.Time         `json:"written"` // by the server's clock
+	Student   wire.Pass         `json:"student"`
+	Log       []json.RawMessage `json:"log"`
+	Hash      string            `json:"hash"` // of the branch shown, after its first second
+	Exchanges []exchange        `json:"exchanges"`
+}
+
+// An exchange is a request that only reads, with its response.
+type exchange struct {
+	Path     string          `json:"path"`
+	Request  json.RawMessage `json:"request"`
+	Status   int             `json:"status"`
+	Response json.RawMessage `json:"response"`
+}
+
+func TestEachReleasesDataDirectoryOpensWhole(t *testing.T) {
+	t.Parallel()
+	if *releaseBinary != "" {
+		recordRelease(t, *releaseBinary, "testdata/released-new")
+	}
+	folders, err := filepath.Glob("testdata/released-*")
+	if err != nil || len(folders) == 0 {
+		t.Fatalf("expected releases in testdata, got %v, %v", folders, err)
+	}
+	for _, folder := range folders {
+		t.Run(filepath.Base(folder), func(t *testing.T) {
+			s, want := openReleased(t, folder)
+			s.sweepAt(want.Written.Add(24 * time.Hour))
+			for _, e := range want.Exchanges {
+				s.repeat(e)
+			}
+			s.rejoin(want)
+		})
+	}
+}
+
+// openReleased starts a server on a copy of a release's data directory.
+func openReleased(t *testing.T, folder string) (s *site, contents releasedContents) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(folder, releasedContentsFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	mustRead(t, text, &contents)
+	if contents.Written.Year() < 2100 {
+		t.Fatalf("the data is dated %v, so it will expire: see testdata/README.md", contents.Written)
+	}
+	data, err := zip.OpenReader(filepath.Join(folder, releasedDataFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer data.Close()
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, data); err != nil {
+		t.Fatal(err)
+	}
+	return open(t, func(c *Config) { c.Journal.Dir = dir }), contents
+}
+
+// sweepAt removes the rooms and assignments that have expired by a time.
+func (s *site) sweepAt(now time.Time) {
+	s.t.Helper()
+	if err := s.h.sweep(now); err != nil {
+		s.t.Fatal(err)
+	}
+	if err := s.h.sweepAssignments(now); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+// repeat sends a recorded request, and fails unless the response still has all that it had.
+func (s *site) repeat(e exchange) {
+	s.t.Helper()
+	status, text := s.rawPost(e.Path, e.Request)
+	if status != e.Status {
+		s.t.Errorf("%s %s: got %d %s, want %d", e.Path, jsonOf(e.Request), status, text, e.Status)
+		return
+	}
+	if status != http.StatusOK { // a refusal may be reworded
+		return
+	}
+	var got, want any
+	mustRead(s.t, []byte(text), &got)
+	mustRead(s.t, e.Response, &want)
+	for _, loss := range losses(e.Path, got, want) {
+		s.t.Error(loss)
+	}
+}
+
+// losses lists the parts of a released JSON value that today's lacks or has changed. An object may gain members.
+func losses(path string, got, want any) (found []string) {
+	switch want := want.(type) {
+	case map[string]any:
+		members, _ := got.(map[string]any)
+		for name, value := range want {
+			if name != "now" { // the server's clock
+				found = append(found, losses(path+"."+name, members[name], value)...)
+			}
+		}
+		return found
+	case []any:
+		if items, _ := got.([]any); len(items) == len(want) {
+			for i := range want {
+				found = append(found, losses(fmt.Sprintf("%s[%d]", path, i), items[i], want[i])...)
+			}
+			return found
+		}
+	}
+	if !reflect.DeepEqual(got, want) {
+		found = append(found, fmt.Sprintf("%s: got %s, want %s", path, jsonOf(got), jsonOf(want)))
+	}
+	return found
+}
+
+// rejoin enters the room with a student's pass and with its join code, and replays its log.
+func (s *site) rejoin(want releasedContents) {
+	s.t.Helper()
+	for _, greeting := range []wire.Hello{hello(want.Student), {M: "hello", V: wire.Version, Code: want.Student.Code}} {
+		c := s.enterAs(greeting)
+		if c.welcome.N < len(want.Log) {
+			s.t.Fatalf("the log has %d entries, want %d", c.welcome.N, len(want.Log))
+		}
+		c.has(len(want.Log))
+		for i, entry := range want.Log {
+			if jsonOf(c.log[i]) != jsonOf(entry) {
+				s.t.Errorf("entry %d: got %s, want %s", i+1, c.log[i], jsonOf(entry))
+			}
+		}
+		if _, hash := ran(s.t, c.room); fmt.Sprintf("%016x", hash) != want.Hash {
+			s.t.Errorf("the run has the hash %016x, want %s", hash, want.Hash)
+		}
+	}
+}
