@@ -9,8 +9,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
+
+	"golang.org/x/sync/errgroup"
 
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/recorded"
@@ -54,35 +57,27 @@ const Config = "config"
 // Finders returns the modules that are not part of a build. Pages fetch them on demand.
 func Finders() []string { return []string{Find, RaftFind, ScriptFind, Config} }
 
-// hot are the packages in which engines spend their time. The kernel is among them where runs are long, and the module large anyway.
+// hot are the further packages in which a module spends its time. The kernel is among them where runs are long, and the module large anyway.
 func hot(name string) []string {
-	common := []string{"internal/runtime/...", "math/bits", "quorumlab/protocols/engine/canon"} // the runtime imports the first two, so all modules share one
 	switch name {
 	case Find, RaftFind, ScriptFind:
-		return append(common, "quorumlab/...", "go.etcd.io/...", "slices", "sort", "math/...")
+		return []string{"quorumlab/...", "go.etcd.io/...", "slices", "sort", "math/..."}
 	case all.SystemModule, all.SystemRaftModule: // each edit on the canvas runs the whole design again
 		return []string{"all"}
 	case all.Module, raftStarter:
-	default:
-		return common
+		return []string{"quorumlab/protocols/engine", "quorumlab/protocols/sim", "quorumlab/protocols/raft", "go.etcd.io/..."}
 	}
-	return append(common, "quorumlab/protocols/engine", "quorumlab/protocols/sim", "quorumlab/protocols/raft", "go.etcd.io/...")
+	return nil
 }
 
-// flags keep out of a module where and when it was built, and keep it small: functions are inlined only in hot packages. Of
-// several patterns that match a package the last counts. Find has more
-// of them.
+// flags are those of a shipped module: its draft's, and inlining in its hot packages. Of several patterns that match a package the
+// last counts.
 func flags(name string) []string {
-	fs := []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w"}
-	fs = append(fs, "-gcflags=all=-l")
+	fs := sharedFlags(name)
 	for _, p := range hot(name) {
 		fs = append(fs, "-gcflags="+p+"=")
 	}
-	fs = append(fs, "-gcflags=quorumlab/wasm/internal/schema=-l") // each of a thousand members would get a copy of a method of Writer
-	if name == all.SystemModule {
-		fs = append(fs, "-tags=noetcd")
-	}
-	return fs
+	return append(fs, "-gcflags=quorumlab/wasm/internal/schema=-l") // each of a thousand members would get a copy of a method of Writer
 }
 
 // fastCompile saves the compiler a fifth of its time and does not change its output: it collects garbage only near 1 GiB.
@@ -90,7 +85,11 @@ var fastCompile = []string{"GOGC=off", "GOMEMLIMIT=1GiB"}
 
 // Go is a command of the toolchain, build or test, that compiles as it does for the module called name.
 func Go(command, name string, args ...string) *exec.Cmd {
-	cmd := exec.Command("go", append(append([]string{command}, flags(name)...), args...)...)
+	return goWith(command, flags(name), args...)
+}
+
+func goWith(command string, flags []string, args ...string) *exec.Cmd {
+	cmd := exec.Command("go", slices.Concat([]string{command}, flags, args)...)
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=", "GOWASM=", "GOEXPERIMENT=")
 	if command == "build" {
 		cmd.Env = append(cmd.Env, fastCompile...)
@@ -104,7 +103,7 @@ func Build(dir, name, out string) error {
 	if err != nil {
 		return err
 	}
-	if err := build(context.Background(), dir, []string{name}, out); err != nil {
+	if err := build(context.Background(), dir, []string{name}, flags(name), out); err != nil {
 		return err
 	}
 	return Optimize(out)
@@ -113,21 +112,32 @@ func Build(dir, name, out string) error {
 // BuildAll compiles several modules of the repository at dir into the folder out, as NAME.wasm. It is faster than concurrent calls of
 // Build, which would each compile the packages that the modules share.
 func BuildAll(ctx context.Context, dir, out string, names ...string) error {
+	if err := link(ctx, dir, out, names, flags); err != nil {
+		return err
+	}
+	var optimizers errgroup.Group
+	optimizers.SetLimit(runtime.GOMAXPROCS(0))
+	for _, name := range names {
+		optimizers.Go(func() error { return Optimize(filepath.Join(out, name+".wasm")) })
+	}
+	return optimizers.Wait()
+}
+
+// link compiles modules into the folder out, as NAME.wasm, with one go command for all that have the same flags.
+func link(ctx context.Context, dir, out string, names []string, flagsOf func(name string) []string) error {
 	out, err := filepath.Abs(out)
 	if err != nil {
 		return err
 	}
 	for len(names) > 0 {
-		alike := func(name string) bool { return slices.Equal(flags(name), flags(names[0])) }
+		shared := flagsOf(names[0])
+		alike := func(name string) bool { return slices.Equal(flagsOf(name), shared) }
 		group := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !alike(name) })
-		if err := build(ctx, dir, group, out+string(filepath.Separator)); err != nil {
+		if err := build(ctx, dir, group, shared, out+string(filepath.Separator)); err != nil {
 			return err
 		}
 		for _, name := range group {
 			linked := filepath.Join(out, name)
-			if err := Optimize(linked); err != nil {
-				return err
-			}
 			if err := os.Rename(linked, linked+".wasm"); err != nil {
 				return err
 			}
@@ -159,13 +169,13 @@ func List(dir string, args ...string) (out []byte, err error) {
 }
 
 // build compiles modules that share their compiler flags.
-func build(ctx context.Context, dir string, names []string, out string) error {
+func build(ctx context.Context, dir string, names, flags []string, out string) error {
 	args := []string{"-o", out}
 	for _, name := range names {
 		args = append(args, "./wasm/"+name)
 	}
 	compile := func(args ...string) error {
-		if _, err := run(ctx, dir, Go("build", names[0], args...)); err != nil {
+		if _, err := run(ctx, dir, goWith("build", flags, args...)); err != nil {
 			return fmt.Errorf("building wasm/%s: %w", strings.Join(names, ", wasm/"), err)
 		}
 		return nil

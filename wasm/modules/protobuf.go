@@ -1,6 +1,7 @@
 package modules
 
 import (
+	_ "embed"
 	"errors"
 	"os"
 	"path/filepath"
@@ -10,12 +11,10 @@ import (
 // their use of reflection disables the linker's removal of unused methods: together a third of raft.wasm. The modules are therefore
 // built with two small replacements. Native programs keep the real runtimes, and the tests of package wasm compare the two builds.
 //
-// The paths are relative because the linker records them in the module.
-const protobufReplacements = `
-replace github.com/golang/protobuf => ./wasm/modules/internal/protobuf/golang
-
-replace github.com/gogo/protobuf => ./wasm/modules/internal/protobuf/gogo
-`
+// The paths are relative because the linker records them in the module. web/standin reads the file too.
+//
+//go:embed protobuf.replace
+var protobufReplacements string
 
 // withoutProtobuf calls run with a flag of the go command that replaces the protobuf runtimes in the Go module rooted at dir.
 func withoutProtobuf(dir string, run func(flag string) error) error {
