@@ -8,7 +8,7 @@ import (
 )
 
 // Replace hands all new requests of a running server to next, which must not be run itself. Run then stops next and closes its rooms.
-// It is for a server that began with provisional assets and without rooms; call it at most once.
+// Call it on the server that runs, as often as the assets change. Once a server has rooms, its successors must have the same.
 func (s *Server) Replace(next *Server) {
 	if address := s.listening.Load(); address != nil {
 		next.listening.Store(address)

@@ -154,4 +154,7 @@ func TestAPendingModuleIsUnavailableUntilItIsWrittenAndThenHasItsSize(t *testing
 	if <-served; w.Body.String() != "module" || w.Header().Get("Quorumlab-Size") != "6" {
 		t.Errorf("once it is written: got %d %v %q", w.Code, w.Header(), w.Body)
 	}
+	if w.Header().Get("Cache-Control") != "no-store" || w.Header().Get("ETag") != "" {
+		t.Errorf("a browser would keep the module after it is compiled again: %v", w.Header())
+	}
 }

@@ -38,7 +38,7 @@ func (f file) part(number, encoding string) (content, error) {
 		if part, err = f.plainPart(int64(n)); err != nil {
 			return nil, err
 		}
-		if encoding != accept.Identity {
+		if encoding != accept.Identity { // never for a pending module, whose content can change
 			part = accept.Pack(part, encoding, partBrotli)
 			if f.parts.cache == nil {
 				f.parts.cache = make(map[string][]byte)

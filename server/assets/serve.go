@@ -11,10 +11,12 @@ import (
 	"quorumlab/server/accept"
 )
 
-// Cache-Control values: cacheForever for a path with a content hash, cacheRevalidate for a path whose content can change.
+// Cache-Control values: cacheForever for a path with a content hash, cacheRevalidate for a path whose content can change,
+// and cacheNever for a pending module, which has no hash to validate.
 const (
 	cacheForever    = "public, max-age=31536000, immutable"
 	cacheRevalidate = "no-cache"
+	cacheNever      = "no-store"
 )
 
 // Serve responds to a GET or HEAD with the file at path and reports whether it exists. If not, it writes nothing.
@@ -43,6 +45,9 @@ func (f file) serve(w http.ResponseWriter, r *http.Request, caching string) {
 		http.Error(w, "this engine is still being compiled", http.StatusServiceUnavailable)
 		return
 	}
+	if f.Pending {
+		caching = cacheNever
+	}
 	encoding, part := accept.Encoding(r, f.offers...), r.URL.Query().Get("part")
 	name, open := f.Path, f.open
 	if part != "" {
@@ -67,7 +72,9 @@ func (f file) serve(w http.ResponseWriter, r *http.Request, caching string) {
 	h.Set("Content-Type", f.Type)
 	h.Set("Cache-Control", caching)
 	h.Set("Vary", "Accept-Encoding")
-	h.Set("ETag", `"`+name+"."+encoding+`"`)
+	if !f.Pending {
+		h.Set("ETag", `"`+name+"."+encoding+`"`)
+	}
 	if f.Name == Own+".wasm" {
 		h.Set("Quorumlab-Size", strconv.Itoa(f.Size)) // the worker already knows the other modules' sizes
 	} else if f.Pending && part == "" {

@@ -17,6 +17,7 @@ import (
 	"quorumlab/server/assets"
 	"quorumlab/server/catalog"
 	"quorumlab/server/cli"
+	"quorumlab/server/internal/livesite"
 	"quorumlab/server/rooms"
 	"quorumlab/server/shelf"
 )
@@ -82,6 +83,8 @@ func (o *serveOptions) check() error {
 
 // host opens the listeners, prints their URLs, and serves until ctx is canceled.
 func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error {
+	follower := followSite(o.site, m.Stdout)
+	o.rooms.dropUnusedBuilds = follower.live && o.rooms.logs.URL == "" // each edit of an engine makes another
 	files, err := m.assets(ctx, o.site)
 	if err != nil {
 		return err
@@ -93,6 +96,11 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 	path, questions, pending, err := builtinTexts()
 	if err != nil {
 		return err
+	}
+	if follower.live { // its lessons are being edited, and no test has checked them
+		if err := pending.check(); err != nil {
+			return err
+		}
 	}
 	var own *shelf.Shelf
 	if o.lessons != "" {
@@ -118,8 +126,8 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 			shared.Close()
 		}
 	}()
-	serverOf := func(files *assets.Assets) (_ *server.Server, err error) {
-		if !files.Provisional() {
+	follower.serverOf = func(files *assets.Assets) (_ *server.Server, err error) {
+		if shared == nil && !files.Provisional() { // rooms stay on the first finished build
 			if shared, err = o.rooms.open(files, recorded.Lookup(declare.Lookup(m.protocol)), m.shareModule, o.url, log); err != nil {
 				return nil, err
 			}
@@ -140,15 +148,12 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 			Drain:     o.drain,
 		})
 	}
-	s, err := serverOf(files)
+	s, err := follower.serverOf(files)
 	if err != nil {
 		return err
 	}
 	m.announce(o, site, admin)
-	if files.Provisional() {
-		return m.runProvisional(ctx, s, o.site, site, admin, serverOf)
-	}
-	return s.Run(ctx, site, admin)
+	return follower.run(ctx, s, site, admin)
 }
 
 func (m *Main) announce(o serveOptions, site, admin net.Listener) {
@@ -156,7 +161,7 @@ func (m *Main) announce(o serveOptions, site, admin net.Listener) {
 	if address == "" {
 		address = "http://" + reachable(site.Addr())
 	}
-	fmt.Fprintf(m.Stdout, "Quorumlab is at %s\n", address)
+	fmt.Fprintln(m.Stdout, livesite.Listening+address)
 	var adminAddr net.Addr
 	if admin != nil {
 		adminAddr = admin.Addr()

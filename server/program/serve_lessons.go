@@ -22,6 +22,15 @@ func (p pendingTells) Prepare(l *lesson.Lesson) {
 	}
 }
 
+// check calls Tell for all texts now, and returns their errors.
+func (p pendingTells) check() error {
+	var problems []error
+	for _, once := range p {
+		problems = append(problems, once())
+	}
+	return errors.Join(problems...)
+}
+
 // builtinTexts loads the built-in lessons and interview questions.
 func builtinTexts() (*lesson.Course, *interview.Bank, pendingTells, error) {
 	c, errCourse := lesson.Load(lessons.Files)

@@ -24,6 +24,8 @@ type roomOptions struct {
 	openKey string
 	keep    time.Duration
 	proxies []netip.Prefix
+
+	dropUnusedBuilds bool // not a flag: it is set for a live site
 }
 
 func (o *roomOptions) flags(f *flag.FlagSet) {
@@ -79,7 +81,7 @@ func (o *roomOptions) open(files *assets.Assets, protocol func(string) *engine.P
 	}
 	return rooms.New(rooms.Config{
 		Journal: o.logs, Protocol: protocol, Together: shareModule, Engines: files, Unpack: rooms.Unpacking(assets.Unpack), URL: url, Log: log,
-		Proxies: o.proxies, OpenKey: o.openKey, Keep: o.keep,
+		Proxies: o.proxies, OpenKey: o.openKey, Keep: o.keep, DropUnusedBuilds: o.dropUnusedBuilds,
 	}), nil
 }
 

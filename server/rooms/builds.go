@@ -80,7 +80,8 @@ func (h *Rooms) tendBuilds(now time.Time, needed map[string]bool) error {
 		return err
 	}
 	for build, at := range saved {
-		if build == h.build() || needed[build] || now.Sub(at) < spareTime {
+		spared := !h.DropUnusedBuilds && now.Sub(at) < spareTime
+		if build == h.build() || needed[build] || spared {
 			continue
 		}
 		if err := h.journal.DropBuild(h.ctx, build); err != nil {

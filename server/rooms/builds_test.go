@@ -111,6 +111,30 @@ func TestARoomHasTheEnginesWithWhichItWasOpenedAfterAnUpgrade(t *testing.T) {
 	}
 }
 
+func TestUnusedEnginesAreDroppedAtOnceOnlyOnRequest(t *testing.T) {
+	t.Parallel()
+	for _, drop := range []bool{false, true} {
+		dir, used, unused, own := t.TempDir(), stamped("used"), stamped("unused"), stamped("own")
+		var s *site
+		for _, e := range []stamped{used, unused, own} {
+			if s != nil {
+				s.h.Close()
+			}
+			s = open(t, func(c *Config) { c.Journal.Dir, c.Engines, c.DropUnusedBuilds = dir, e, drop })
+			if e == used {
+				s.opened()
+			}
+		}
+		if err := s.h.sweep(time.Now()); err != nil {
+			t.Fatal(err)
+		}
+		if !s.keeps(used.Build()) || !s.keeps(own.Build()) || s.keeps(unused.Build()) == drop {
+			t.Errorf("DropUnusedBuilds=%v keeps a room's engines: %v, its own: %v, unused ones: %v",
+				drop, s.keeps(used.Build()), s.keeps(own.Build()), s.keeps(unused.Build()))
+		}
+	}
+}
+
 func TestServersOfTwoVersionsServeARoomWithTheEnginesThatItHas(t *testing.T) {
 	t.Parallel()
 	old, new := stamped("old"), stamped("new")

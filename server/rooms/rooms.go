@@ -66,6 +66,10 @@ type Config struct {
 	OpenKey  string         // who opens a room has to know it; "" lets everybody
 	Keep     time.Duration  // how long a room outlives its last visitor; 0: KeepUsual
 	Log      *slog.Logger
+
+	// DropUnusedBuilds removes engines that no room needs at the next sweep, without the usual day of grace. Set it
+	// only if no other server shares the journal.
+	DropUnusedBuilds bool
 }
 
 // KeepUsual is how long a room is kept once nobody is there.

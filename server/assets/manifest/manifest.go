@@ -63,7 +63,7 @@ type File struct {
 	// Apart tells of a module that is no part of the build: it runs nothing that anybody has to agree on.
 	Apart bool `json:"apart,omitempty"`
 	// Pending marks a module of a provisional build. It appears in dist, uncompressed, once it is compiled; its sizes are unknown, and
-	// its Path is unique to that build.
+	// compiling it again changes the content at its Path.
 	Pending bool `json:"pending,omitempty"`
 	// Needs are the paths of the scripts that a script imports as it is loaded, and those of these.
 	Needs []string `json:"needs,omitempty"`
