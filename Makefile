@@ -33,6 +33,8 @@ MODULES := build/node.stamp
 ASSETS  := server/assets/dist/manifest.json
 BINARY  := bin/quorumlab
 BUILDER := build/assets
+# QUORUMLAB_PLAIN_WASM=1 builds modules without direct branches (see wasm/README.md). The stamp's name records the choice.
+BRANCHES := build/branches-$(if $(filter-out 0,$(QUORUMLAB_PLAIN_WASM)),plain,direct).stamp
 
 # Everything under a folder that a build could read, but for what was built and for tests.
 sources = $(shell find $(1) \( -name node_modules -o -name dist -o -name realtest -o -path protocols/simtest \) -prune -o -type f ! -name '*_test.go' ! -name '*_templ.go' ! -name '.*' -print 2>/dev/null)
@@ -45,14 +47,16 @@ FIGURES   := $(call sources,lessons server/lesson server/catalog)
 SEARCH    := $(call sources,server/finder server/internal/glossary server/internal/sitesearch)
 PROGRAM   := $(ENGINES) $(call sources,server lessons)
 
-.PHONY: help run cluster site build builder other-level nginx generate install package npm test check lint bench bench-relay bench-scaling bench-web test-ui looks screenshots shots size real interleavings test-seeds sweep chaos clean need-go need-node chromium firefox-webkit
+.PHONY: help run cluster site build other-level nginx generate install package npm test check lint bench bench-relay bench-scaling bench-web test-ui looks screenshots shots size real interleavings test-seeds sweep chaos clean need-go need-node chromium firefox-webkit
 .DELETE_ON_ERROR:
 
 help: ## list these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-run: builder $(BRANCHES) $(GENERATED) ## serve the site on http://localhost:8080 while it builds (other ports: ADDR=:8090 ADMIN=127.0.0.1:8091)
-	@exec $(BUILDER) -brotli $(BROTLI) -serve $(if $(STALE),,-built) -- --addr $(ADDR) --admin-addr "$(ADMIN)"
+# web/standin serves Raft while it runs these commands, and then starts the builder, which takes over the address.
+run: $(BRANCHES) $(GENERATED) | need-go need-node ## serve the site on http://localhost:8080, and rebuild it after each edit (other ports: ADDR=:8090 ADMIN=127.0.0.1:8091)
+	@exec node web/standin/main.js "$(ADDR)" '$(install_modules)' 'env $(build_builder)' \
+	  $(BUILDER) -brotli $(BROTLI) -serve $(if $(STALE),,-built) -- --admin-addr "$(ADMIN)" --log-level warn
 
 cluster: site $(GENERATED) ## start a local cluster of 3 Quorumlab servers and 3 NATS servers (first port: PORT=8080)
 	@$(GO) build -buildvcs=false -o build/draft/ ./server/cmd/cluster ./server/cmd/quorumlab && exec build/draft/cluster -binary build/draft/quorumlab -port $(PORT)
@@ -67,8 +71,6 @@ $(BINARY): $(PROGRAM) $(ASSETS) $(GENERATED) | need-go
 # Better compression than is asked for will do, except to compare sizes with their baselines.
 WRONG_LEVEL := $$2 + 0 $(if $(filter size test-all,$(MAKECMDGOALS)),!=,<) $(BROTLI)
 OTHER_LEVEL := $(shell awk '/"quality":/ && $(WRONG_LEVEL) { print "other-level" }' $(ASSETS) 2>/dev/null)
-# QUORUMLAB_PLAIN_WASM=1 builds modules without direct branches (see wasm/README.md). The stamp's name records the choice.
-BRANCHES    := build/branches-$(if $(filter-out 0,$(QUORUMLAB_PLAIN_WASM)),plain,direct).stamp
 
 # What a browser loads: the engines as WebAssembly, the scripts and the styles, all compressed.
 $(ASSETS): $(ENGINES) $(SITE) $(FIGURES) $(SEARCH) $(MODULES) $(OTHER_LEVEL) $(BRANCHES) | need-go
@@ -85,10 +87,7 @@ STALE = $(shell $(MAKE) -q $(ASSETS) -o need-go -o need-node BROTLI=$(BROTLI) >/
 
 build_builder = $(FAST_COMPILE) $(GO) build -buildvcs=false -ldflags="-s -w" -o $(BUILDER) ./server/cmd/assets
 
-# npm installs while Go downloads and compiles.
-builder: | need-go need-node
-	@echo "Compiling. With empty caches, this takes 2 to 3 minutes on 2 cores."
-	@$(MAKE) --no-print-directory -s $(MODULES) & $(build_builder); built=$$?; wait $$! && exit $$built
+install_modules = $(MAKE) --no-print-directory -s $(MODULES)
 
 # npm chooses optional packages by Node's version and platform, so the stamp records those, and a change reinstalls.
 NODE_ID    := node -p '[process.version, process.platform, process.arch].join(" ")'
@@ -123,7 +122,8 @@ npm: $(ASSETS) ## build the <quorum-lab> element and its engines as an npm packa
 
 # server/TESTING.md describes the two halves. The runner calls make for whatever else the selected tests need.
 # Runs allocate in bursts, and little of it stays: collected rarely, package lessons takes two thirds of the time.
-TESTPLAN = GOGC=400 $(GO) run ./server/internal/testplan -go "$(GO)" -since "$(SINCE)"
+# The tests of package wasm run the site's own modules: drafts in make test, and the shipped ones in make test-all.
+TESTPLAN = GOGC=400 QUORUMLAB_TEST_SITE="$(CURDIR)/$(dir $(ASSETS))" $(GO) run ./server/internal/testplan -go "$(GO)" -since "$(SINCE)"
 
 test: site $(GENERATED) ## run the core tests and those affected by changes since SINCE= (default: the upstream branch); installs missing tools
 	@$(TESTPLAN) -before "try-chromium vet oxlint"
@@ -177,6 +177,7 @@ VET = ./...
 
 vet: $(MODULES) | need-go
 	web/node_modules/.bin/tsc --project web --noEmit
+	web/node_modules/.bin/tsc --project web/standin
 	@$(if $(VET),$(GO) vet $(VET))
 	@unformatted="$$("$$($(GO) env GOROOT)/bin/gofmt" -l protocols wasm web server lessons 2>/dev/null | grep -v node_modules)"; \
 	if [ -n "$$unformatted" ]; then echo "These files need gofmt: $$unformatted"; exit 1; fi
@@ -268,7 +269,8 @@ test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1
 	$(GO) test -timeout 0 ./lessons/labs -args -every 1 -effort 100 -secrets 20
 	$(GO) test -timeout 0 -run ByChance ./lessons -args -every
 	$(GO) test -timeout 0 -run 'EachScenario|TheModuleSearches|EachKnownMistake' ./wasm -args -every
-	$(GO) test -timeout 0 -run AnotherPlatform ./server/clonetest -args -every
+	$(GO) test -timeout 0 -run EachScenario ./wasm -args -every -drafts
+	$(GO) test -timeout 0 -run 'AnotherPlatform|MakeRun' ./server/clonetest -args -every
 	@$(call check_examples,./...)
 	$(GO) -C $(EXAMPLES) test -timeout 0 -count=1 ./internal/suite -args -full
 

@@ -19,7 +19,7 @@ import (
 	"quorumlab/protocols/enginetest/prereq"
 )
 
-var every = flag.Bool("every", false, "also package the program for another platform")
+var every = flag.Bool("every", false, "also package the program for another platform, and follow make run to its end")
 
 // foreign is the platform that -every cross-compiles for.
 const foreign = "windows/amd64"

@@ -19,6 +19,7 @@ import (
 var exempt = map[string]string{
 	"server/internal/testplan":           "the tests run commands only in repositories that they wrote",
 	"server/clonetest/install_test.go":   "root records the whole checkout",
+	"server/clonetest/run_test.go":       "root records the whole checkout",
 	"server/clonetest/site_test.go":      "root records the whole checkout",
 	"server/cmd/bench":                   "the tests judge given results, and run no benchmark",
 	"server/cmd/assets":                  "the tests give node only files that they or esbuild, in process, wrote",

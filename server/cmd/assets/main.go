@@ -10,6 +10,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -21,6 +22,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/licenses"
 	"quorumlab/wasm/bridge"
 	"quorumlab/wasm/modules"
 )
@@ -31,13 +33,17 @@ func main() {
 	flag.StringVar(&o.web, "web", "web", "the `directory` with the TypeScript sources and node_modules")
 	flag.StringVar(&o.cache, "cache", "build/cache", "the cache `directory` for compressed files and prerendered figures")
 	flag.IntVar(&o.quality, "brotli", manifest.QualityShipped, "the brotli `level`, 0 to 11; below 9 makes a development build, with fast gzip and fewer prerendered figures")
-	serving := flag.Bool("serve", false, "serve the site while building it; arguments are passed to quorumlab serve")
-	built := flag.Bool("built", false, "with -serve: dist is up to date, so build only the server")
+	flag.StringVar(&o.drafts, "drafts", "", "take the modules from the site of -serve in this `directory`, and print each manifest as JSON")
+	var s serveOptions
+	serving := flag.Bool("serve", false, "serve the site while building it, and rebuild it after edits; arguments are passed to quorumlab serve")
+	flag.BoolVar(&s.built, "built", false, "with -serve: dist is up to date, so build only the server")
+	flag.StringVar(&s.addr, "addr", ":8080", "with -serve: the site's `address`")
+	flag.BoolVar(&s.standIn, "stand-in", false, "with -serve: web/standin has the address, and gives it up when a line is written to descriptor 3")
 	pack := flag.String("npm", "", "only write the npm package to this `directory`, from the existing build")
 	version := flag.String("version", "", "the `version` of the npm package (default: derived from the build ID)")
 	flag.Parse()
 	if *serving {
-		if err := serve(o, *built, flag.Args()); err != nil {
+		if err := serve(o, s, flag.Args()); err != nil {
 			fmt.Fprintln(os.Stderr, "assets:", err)
 			os.Exit(1)
 		}
@@ -55,16 +61,21 @@ func main() {
 		fmt.Printf("assets: wrote the npm package to %s\n", *pack)
 		return
 	}
-	m, err := build(context.Background(), o, func([]output) error { return nil })
+	report := func(*manifest.Manifest) error { return nil }
+	if o.drafts != "" {
+		report = func(m *manifest.Manifest) error { return json.NewEncoder(os.Stdout).Encode(m) }
+	}
+	m, err := build(context.Background(), o, report)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "assets:", err)
 		os.Exit(1)
 	}
-	fmt.Printf("assets: %d files in %s, build %s\n", len(m.Files), o.dist, m.Build[:16])
+	o.say(fmt.Sprintf("%d files in %s, build %s", len(m.Files), o.dist, m.Build[:16]))
 }
 
 type options struct {
 	dist, web, cache string
+	drafts           string // a directory of modules that need not be compiled again; "" for none
 	quality          int
 }
 
@@ -77,26 +88,65 @@ type output struct {
 
 // build makes all outputs, and puts them into dist. The manifest comes last, and what it no longer names is removed
 // after that, so a dist that was whole stays whole if anything fails on the way.
-// Modules are passed to compiled as soon as they exist.
-func build(ctx context.Context, o options, compiled func([]output) error) (*manifest.Manifest, error) {
-	say("compiling the engines to WebAssembly")
-	engines, err := compile(ctx, modules.Names()...)
-	if err == nil {
-		err = compiled(engines)
-	}
+// It calls usable with a manifest of the files in dist: once when pages and rooms can run on them, and again at the end.
+func build(ctx context.Context, o options, usable func(*manifest.Manifest) error) (*manifest.Manifest, error) {
+	o.say("compiling the engines to WebAssembly")
+	built, err := loadModules(ctx, o)
 	if err != nil {
 		return nil, err
 	}
+	engines, apart := splitModules(built)
 	id, whyPlain := buildID(engines), modules.WhyPlain(engines[0].data)
 	if whyPlain != "" {
-		say("building plain modules, which run more slowly, because " + whyPlain)
+		fmt.Fprintln(os.Stderr, "assets: building plain modules, which run more slowly, because "+whyPlain)
+	}
+	sources, err := manifest.SourcesOf(os.DirFS("."))
+	if err != nil {
+		return nil, err
+	}
+	manifestWith := func(files ...[]output) *manifest.Manifest {
+		m := manifestOf(slices.Concat(files...), id)
+		m.Quality, m.Plain, m.Sources = o.quality, whyPlain != "", sources
+		return m
 	}
 
-	say("compiling the model checker, prerendering figures, bundling and compressing")
-	var apart, rest []output
+	o.say("bundling and compressing")
+	var pages []output
+	var g errgroup.Group
+	g.Go(func() error { return store(built, o) })
+	g.Go(func() (err error) {
+		if pages, err = pageFiles(o.web, engines, apart, id); err != nil {
+			return err
+		}
+		pages = append(pages, placeholders()...)
+		return store(pages, o)
+	})
+	if err := g.Wait(); err != nil {
+		return nil, err
+	}
+	if err := usable(manifestWith(built, pages)); err != nil {
+		return nil, err
+	}
+
+	o.say("prerendering figures")
+	pages = pages[:len(pages)-len(placeholders())]
+	rest, err := slowFiles(ctx, o, engines, pages)
+	if err != nil {
+		return nil, err
+	}
+	m := manifestWith(built, pages, rest)
+	if err := m.Write(o.dist); err != nil {
+		return nil, err
+	}
+	return m, errors.Join(usable(m), sweep(o.dist, m), prune(o.cache, cacheBytes))
+}
+
+// slowFiles makes and stores what the site can start without: the pictures, the files of exported sites, and the
+// license texts.
+func slowFiles(ctx context.Context, o options, engines, pages []output) ([]output, error) {
 	pictures := make([]output, 2)
+	var others []output
 	g, ctx := errgroup.WithContext(ctx)
-	g.Go(func() error { return store(engines, o) })
 	g.Go(func() (err error) {
 		if pictures[0], err = firsts(ctx, o, engines); err != nil {
 			return err
@@ -106,42 +156,25 @@ func build(ctx context.Context, o options, compiled func([]output) error) (*mani
 		}
 		return store(pictures, o)
 	})
-	g.Go(func() (err error) {
-		if apart, err = compile(ctx, append(modules.Finders(), modules.Starters()...)...); err != nil {
-			return err
-		}
-		if err := compiled(apart); err != nil {
-			return err
-		}
-		g.Go(func() error { return store(apart, o) })
-		if rest, err = pageFiles(o.web, engines, apart, id); err != nil {
-			return err
-		}
+	g.Go(func() error {
 		static, err := staticFiles(ctx, o.web)
 		if err != nil {
 			return err
 		}
-		rest = append(rest, static...)
-		texts, err := licenseList(o.web, rest)
+		texts, err := licenseList(o.web, slices.Concat(pages, static))
 		if err != nil {
 			return err
 		}
-		rest = append(rest, texts)
-		return store(rest, o)
+		others = append(static, texts)
+		return store(others, o)
 	})
-	if err := g.Wait(); err != nil {
-		return nil, err
-	}
+	err := g.Wait()
+	return slices.Concat(pictures, others), err
+}
 
-	m := manifestOf(slices.Concat(engines, apart, pictures, rest), id)
-	m.Quality, m.Plain = o.quality, whyPlain != ""
-	if m.Sources, err = manifest.SourcesOf(os.DirFS(".")); err != nil {
-		return nil, err
-	}
-	if err := m.Write(o.dist); err != nil {
-		return nil, err
-	}
-	return m, errors.Join(sweep(o.dist, m), prune(o.cache, cacheBytes))
+// placeholders stand for those of slowFiles that the server cannot start without.
+func placeholders() []output {
+	return []output{hashed(licenses.FileName, serverOnly, []byte("[]")), hashed("firsts.json", serverOnly, []byte("{}"))}
 }
 
 // pageFiles are the scripts, styles, fonts, icon and marks. The scripts name the modules and the build.
@@ -177,8 +210,12 @@ func manifestOf(files []output, id string) *manifest.Manifest {
 
 func byPath(a, b manifest.File) int { return strings.Compare(a.Path, b.Path) }
 
-// say tells who waits what is done now.
-func say(what string) { fmt.Println("assets: " + what) }
+// say tells who waits what is done now. With -drafts the output is for a program.
+func (o options) say(what string) {
+	if o.drafts == "" {
+		fmt.Println("assets: " + what)
+	}
+}
 
 // sweep removes from dist what the manifest does not name, but for the committed .gitignore.
 func sweep(dist string, m *manifest.Manifest) error {

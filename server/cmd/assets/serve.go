@@ -4,24 +4,36 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
-	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"syscall"
 	"time"
 
-	"golang.org/x/sync/errgroup"
+	"github.com/evanw/esbuild/pkg/api"
 
 	"quorumlab/server/catalog"
+	"quorumlab/server/internal/devserver"
+	"quorumlab/wasm/modules"
 )
 
-// serve implements `make run`. It starts `quorumlab serve` with args as soon as the home page's cluster can run, builds the rest of the site
-// in the background, and returns when the server stops. If built is true, dist is up to date and only the server is compiled.
-func serve(o options, built bool, args []string) error {
+// serveOptions are the flags that go with -serve.
+type serveOptions struct {
+	addr    string
+	built   bool // dist is up to date
+	standIn bool // web/standin has addr
+}
+
+// serve implements `make run`. It passes args to `quorumlab serve`, and returns when it is interrupted or the server stops.
+func serve(o options, s serveOptions, args []string) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	work := filepath.Dir(o.cache)
+	work, err := filepath.Abs(filepath.Dir(o.cache))
+	if err != nil {
+		return err
+	}
 	if err := os.MkdirAll(work, 0o755); err != nil {
 		return err
 	}
@@ -30,78 +42,67 @@ func serve(o options, built bool, args []string) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	live, binary := &liveFolder{dir: dir}, filepath.Join(work, "quorumlab")
-
-	first, firstCtx := errgroup.WithContext(ctx)
-	first.Go(func() error { return compileProgram(firstCtx, binary) })
-	first.Go(func() error {
-		if built {
-			return live.finish(o.dist)
-		}
-		say("compiling the server and the home page's engine")
-		if err := live.begin(o.web); err != nil {
-			return err
-		}
-		home, err := compile(firstCtx, moduleOfProtocol(catalog.Hero))
-		if err != nil {
-			return err
-		}
-		return live.deliver(home)
-	})
-	if err := first.Wait(); err != nil {
-		return unlessInterrupted(ctx, err)
-	}
-
-	running, end := context.WithCancel(ctx)
-	defer end()
-	server := serverCommand(running, binary, append([]string{"serve", "--site", dir}, args...))
-	if err := server.Start(); err != nil {
+	builder, err := newDraftBuilder(o, work, dir)
+	if err != nil {
 		return err
 	}
-	var rest errgroup.Group
-	if !built {
-		rest.Go(func() error {
-			_, err := build(running, o, live.deliver)
-			if err == nil {
-				err = live.finish(o.dist)
-			}
-			if err = unlessInterrupted(running, err); err != nil {
-				end()
-			}
-			return err
-		})
+	script, err := reloadScript(o.web)
+	if err != nil {
+		return err
 	}
-	err = unlessInterrupted(running, server.Wait())
-	end()
-	return unlessInterrupted(ctx, errors.Join(err, rest.Wait()))
+	first, later := moduleOrder()
+	c := devserver.Config{
+		Builder: builder, Root: ".", Dir: dir,
+		FirstModules: first, LaterModules: later, FirstReady: "The home page, Raft, two-phase commit and sagas",
+		Addr: s.addr, Listen: s.listen, ServerArgs: args, Script: script, Out: os.Stdout,
+	}
+	if s.built {
+		c.Built = o.dist
+	}
+	return devserver.Run(ctx, c)
 }
 
-// compileProgram builds the server without the embedded site, which does not exist yet.
-func compileProgram(ctx context.Context, binary string) error {
-	cmd := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-tags=nosite", "-ldflags=-s -w", "-o", binary, program)
-	cmd.Env = append(os.Environ(), "GOGC=off", "GOMEMLIMIT=1GiB") // as FAST_COMPILE in the Makefile; the server must not inherit it
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("building the server: %w\n%s", err, out)
+// moduleOrder returns the modules that the site opens with, and then the others, those of the core protocols first.
+func moduleOrder() (first, later []string) {
+	first = append(modules.Starters(), moduleOfProtocol(catalog.Hero))
+	for _, name := range append([]string{moduleOfProtocol("paxos"), moduleOfProtocol("raft")}, moduleNames()...) {
+		if !slices.Contains(first, name) && !slices.Contains(later, name) {
+			later = append(later, name)
+		}
 	}
-	return nil
+	return first, later
 }
 
-// serverCommand runs the server on this terminal and asks it to stop when ctx ends.
-func serverCommand(ctx context.Context, binary string, args []string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, binary, args...)
-	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
-	cmd.Cancel = func() error {
-		// Ctrl-C has reached the server too, and a second signal would kill it. Give it time to stop by itself first.
-		time.AfterFunc(time.Second, func() { _ = cmd.Process.Signal(syscall.SIGTERM) }) // an error means that it has exited
-		return nil
+func reloadScript(web string) ([]byte, error) {
+	web, err := filepath.Abs(web)
+	if err != nil {
+		return nil, err
 	}
-	return cmd
+	script, _, err := inlined(web, ".js", api.BuildOptions{EntryPoints: []string{"src/reload.ts"}, Format: api.FormatIIFE})
+	return []byte(script), err
 }
 
-// unlessInterrupted returns err, or nil if ctx was canceled, since the error is then only a consequence.
-func unlessInterrupted(ctx context.Context, err error) error {
-	if ctx.Err() != nil {
-		return nil
+// The stand-in closes its listener as soon as it reads a line from this descriptor.
+const (
+	standInDescriptor = 3
+	handoverLimit     = 10 * time.Second
+	handoverPoll      = 2 * time.Millisecond
+)
+
+// listen takes the site's address, from the stand-in if that has it.
+func (s serveOptions) listen() (net.Listener, error) {
+	if !s.standIn {
+		return net.Listen("tcp", s.addr)
 	}
-	return err
+	standIn := os.NewFile(standInDescriptor, "the pipe to the stand-in")
+	defer standIn.Close()
+	if _, err := fmt.Fprintln(standIn, "release"); err != nil {
+		return nil, err
+	}
+	for deadline := time.Now().Add(handoverLimit); ; time.Sleep(handoverPoll) {
+		listener, err := net.Listen("tcp", s.addr)
+		if !errors.Is(err, syscall.EADDRINUSE) || time.Now().After(deadline) {
+			return listener, err
+		}
+	}
 }

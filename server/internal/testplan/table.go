@@ -82,7 +82,7 @@ func rules() []rule {
 		{paths: []string{"server/cli"}, suites: []string{"browser-links"}},
 
 		// Building and shipping
-		{paths: []string{"Makefile", ".gitignore", "server/assets", "server/cmd", "server/site", "server/program", "server/licenses"}, suites: []string{ifAffected, "release", "site", "hosting", "backup", "browser-pages"}},
+		{paths: []string{"Makefile", ".gitignore", "server/assets", "server/cmd", "server/internal/devserver", "server/internal/livesite", "web/standin", "web/src/reload.ts", "server/site", "server/program", "server/licenses"}, suites: []string{ifAffected, "release", "site", "hosting", "backup", "browser-pages"}},
 
 		// The browser's code
 		{paths: []string{"web/src/results*", "web/styles/results.css", "web/src/words/results.ts", "web/src/words/room-results.ts"}, suites: []string{"browser-rooms"}},
@@ -117,6 +117,7 @@ func suites() []suite {
 		{name: ifAffected, pkg: "protocols/stores/transactions/internal/db"},
 		{name: ifAffected, pkg: "protocols/stores/transactions/internal/recorded"},
 		{name: ifAffected, pkg: "server/cluster"},
+		{name: ifAffected, pkg: "server/internal/devserver"},
 		{name: ifAffected, pkg: "server/program"},
 		{name: ifAffected, pkg: "server/shelf"},
 		{name: ifAffected, pkg: "wasm/answer"},
