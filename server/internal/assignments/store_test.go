@@ -358,7 +358,7 @@ func TestEveryReceiptHasItsTextWhereverARequestIsInterrupted(t *testing.T) {
 			switch r.Text = fmt.Sprint("text ", n); random.IntN(20) {
 			case 0:
 				_, err := c.Remove(t.Context(), c.about(ana))
-				removed = removed || err == nil || !c.memory.holds("Ana")
+				removed = removed || err == nil || !c.memory.holds(`"Ana"`)
 			case 1, 2, 3, 4, 5:
 				_, _ = c.Draft(t.Context(), r)
 			default:
@@ -374,7 +374,7 @@ func TestEveryReceiptHasItsTextWhereverARequestIsInterrupted(t *testing.T) {
 			request(0)
 		}
 		if removed {
-			if c.memory.holds("Ana") || !crashed && c.memory.holds("text ") {
+			if c.memory.holds(`"Ana"`) || !crashed && c.memory.holds("text ") {
 				t.Fatalf("seed %d: after the deletion the journal has %q", seed, c.memory.texts)
 			}
 			continue
