@@ -8,11 +8,11 @@ import (
 	"quorumlab/wasm/modules/internal/direct"
 )
 
-// plainSwitch is the environment variable that turns the direct-branch pass off.
+// plainSwitch is the environment variable that turns the direct-branch and delta passes off.
 const plainSwitch = "QUORUMLAB_PLAIN_WASM"
 
-// WhyPlain returns the reason why a module is left without direct branches, and so is larger and runs about half as fast. It returns ""
-// if the module has them, or would get them from [Optimize].
+// WhyPlain returns the reason why a module is left without direct branches and deltas, and so is larger and runs about half as fast.
+// It returns "" if the module has them, or would get them from [Optimize].
 func WhyPlain(module []byte) string {
 	if value := os.Getenv(plainSwitch); value != "" && value != "0" {
 		return plainSwitch + " is set"
@@ -29,13 +29,17 @@ func Optimize(file string) error {
 	if err != nil {
 		return err
 	}
-	if WhyPlain(module) == "" {
+	plain := WhyPlain(module) != ""
+	if !plain {
 		if module, _, err = direct.Rewrite(module); err != nil {
 			return fmt.Errorf("adding direct branches to %s: %w (set %s=1 to build without them)", file, err, plainSwitch)
 		}
 	}
 	if module, err = shorten(module); err != nil {
 		return err
+	}
+	if !plain {
+		module = withDeltas(module)
 	}
 	return os.WriteFile(file, module, 0o755)
 }

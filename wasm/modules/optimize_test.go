@@ -143,7 +143,7 @@ func TestDirectBranches(t *testing.T) {
 			t.Fatalf("got %+v, %v; want the runtime's functions and ours, and none skipped", counts, err)
 		}
 		for _, off := range []string{"", "0"} {
-			if !bytes.Equal(mustRead(t, optimized(t, linked, off)), shortened(t, rewritten)) {
+			if !bytes.Equal(mustRead(t, optimized(t, linked, off)), withDeltas(shortened(t, rewritten))) {
 				t.Errorf("with %s=%q, Optimize does not apply the pass", plainSwitch, off)
 			}
 		}
