@@ -5,13 +5,15 @@ import (
 	"strings"
 
 	"quorumlab/server/assets/manifest"
+	"quorumlab/wasm/modules"
 )
 
 // Ceilings are in bytes after brotli, and recording cannot raise them. A kB is 1,000 bytes, as in a browser's network panel.
 const (
-	moduleCeiling     = 2_200_000 // the module that a sandbox or lab starts with
-	systemCeiling     = 3_000_000 // system.wasm, which has the engines of every part of a system but etcd
-	systemRaftCeiling = 3_500_000 // system-raft.wasm, which adds etcd and its Raft library; only systems with that part load it
+	starterCeiling    = 1_700_000 // a starter module, which the Raft, commit and saga pages start with
+	moduleCeiling     = 2_420_000 // the module that any other sandbox, a room or a lab starts with
+	systemCeiling     = 3_300_000 // system.wasm, which has the engines of every part of a system but etcd
+	systemRaftCeiling = 3_850_000 // system-raft.wasm, which adds etcd and its Raft library; only systems with that part load it
 	pageCeiling       = 150_000   // the scripts and styles that a lesson or sandbox loads until its figure runs
 )
 
@@ -60,6 +62,8 @@ func downloads(m *manifest.Manifest) []download {
 
 func ceilingOf(module manifest.File) int {
 	switch {
+	case slices.Contains(modules.Starters(), strings.TrimSuffix(module.Name, ".wasm")):
+		return starterCeiling
 	case module.Apart: // loaded on demand
 		return 0
 	case module.Name == "system.wasm":

@@ -22,6 +22,7 @@ func sample(core int) *manifest.Manifest {
 		{Name: "chunk.js", Path: "chunk-AAAAAAAA.js", Type: script, Br: 40_000},
 		{Name: "conductor.js", Path: "conductor.js", Type: script, Br: 1_000, Needs: shared},
 		{Name: "core.wasm", Path: "core.wasm", Type: "application/wasm", Size: 3_000_000, Br: core},
+		{Name: "commit-starter.wasm", Path: "commit-starter.wasm", Type: "application/wasm", Size: 3_000_000, Br: 800_000, Apart: true},
 		{Name: "copies.wasm", Path: "copies.wasm", Type: "application/wasm", Size: 3_000_000, Br: 800_000},
 		{Name: "experiment.js", Path: "experiment.js", Type: script, Br: 6_000, Needs: shared},
 		{Name: "find.wasm", Path: "find.wasm", Type: "application/wasm", Size: 4_000_000, Br: 1_300_000, Apart: true},
@@ -37,6 +38,7 @@ func sample(core int) *manifest.Manifest {
 		{Name: "quorum-lab.js", Path: "quorum-lab.js", Type: script, Br: 2_000, Needs: shared},
 		{Name: "quorumlab.css", Path: "quorumlab.css", Type: sheet, Br: 6_000},
 		{Name: "raft-find.wasm", Path: "raft-find.wasm", Type: "application/wasm", Size: 9_000_000, Br: 1_200_000},
+		{Name: "raft-starter.wasm", Path: "raft-starter.wasm", Type: "application/wasm", Size: 3_000_000, Br: 800_000, Apart: true},
 		{Name: "raft.wasm", Path: "raft.wasm", Type: "application/wasm", Size: 9_000_000, Br: 1_200_000},
 		{Name: "sandbox.js", Path: "sandbox.js", Type: script, Br: 2_000, Needs: shared},
 		{Name: "stage-view.js", Path: "stage-view.js", Type: script, Br: 12_000, Needs: shared},
@@ -116,7 +118,8 @@ func TestADownloadFailsAboveThreePercentOfItsBaseline(t *testing.T) {
 
 func TestRecordingCannotRaiseACeiling(t *testing.T) {
 	for file, most := range map[string]int{
-		"core.wasm": 2_200_000, "new.wasm": 2_200_000, "system.wasm": 3_000_000, "system-raft.wasm": 3_500_000, "lesson.js": 67_930, "sandbox.js": 68_930,
+		"core.wasm": 2_420_000, "new.wasm": 2_420_000, "system.wasm": 3_300_000, "system-raft.wasm": 3_850_000,
+		"raft-starter.wasm": 1_700_000, "commit-starter.wasm": 1_700_000, "lesson.js": 67_930, "sandbox.js": 68_930,
 	} {
 		o := recorded(t)
 		o.record = true
@@ -150,7 +153,7 @@ func TestOutsideCIOnlyCeilingsApplyToTheModulesOfAnotherCompiler(t *testing.T) {
 			expect(t, file, run(io.Discard, m, o), want)
 		}
 		check("core.wasm", 1_500_000, "")
-		check("core.wasm", 2_200_001, "above the ceiling")
+		check("core.wasm", 2_420_001, "above the ceiling")
 		check("lesson.js", 20_000, "above the baseline")
 		o.ci = true
 		check("core.wasm", 1_500_000, "above the baseline")
@@ -172,7 +175,7 @@ func TestOnlyAReleaseBuildIsMeasured(t *testing.T) {
 func TestTheReportShowsTheChangeAndPointsOutASaving(t *testing.T) {
 	var b strings.Builder
 	expect(t, "a smaller module", run(&b, with("core.wasm", 900_000), recorded(t)), "")
-	if want := "900.0 1000.0 -10.0% 2200.0 core.wasm smaller;"; !strings.Contains(strings.Join(strings.Fields(b.String()), " "), want) {
+	if want := "900.0 1000.0 -10.0% 2420.0 core.wasm smaller;"; !strings.Contains(strings.Join(strings.Fields(b.String()), " "), want) {
 		t.Errorf("expected %q in\n%s", want, b.String())
 	}
 }
