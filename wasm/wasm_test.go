@@ -169,9 +169,6 @@ func hashes(t *testing.T, handle func([]byte) []byte, text string) []string {
 func TestEachScenarioIsTheSameRunNativelyAndAsWebAssembly(t *testing.T) {
 	for _, m := range all.Modules() {
 		t.Run(m.Name, func(t *testing.T) {
-			var wasm *module
-			owner := t // of the module's process, which outlives each subtest
-			native := bridge.New(core.Engines(m.Protocols)).WithMasses()
 			// The module of etcd/raft has the protocols of core as well; once is enough.
 			family, least := m.Name, 4
 			if m.Name == all.SystemRaftModule {
@@ -182,27 +179,56 @@ func TestEachScenarioIsTheSameRunNativelyAndAsWebAssembly(t *testing.T) {
 			if len(texts) < least {
 				t.Fatalf("expected more than %d scenarios", len(texts))
 			}
-			names := slices.Sorted(maps.Keys(texts))
-			if !*every {
-				names = testinput.Sample(names, 6)
-			}
+			names := sampled(texts)
 			if core.Named(m.Protocols, "etcd") != nil { // its built-in scenarios take minutes to be busy enough for summaries
 				names, texts["etcd/busy"] = append(names, "etcd/busy"), "cluster etcd\nrun 4s\nload c1 call every=5ms\nrun 2s\n"
 			}
-			for _, name := range names {
-				passed := t.Run(name, func(t *testing.T) {
-					if wasm == nil {
-						wasm = startFor(t, owner, m.Name)
-					}
-					want, got := hashes(t, native.Handle, texts[name]), hashes(t, wasm.Handle, texts[name])
-					if strings.Join(got, "\n") != strings.Join(want, "\n") {
-						t.Errorf("%s is another run as WebAssembly:\n%.300s\nnatively:\n%.300s", name, got, want)
-					}
-				})
-				if !passed && wasm == nil {
-					return // the module does not start
+			compareWithNative(t, m, names, texts)
+		})
+	}
+	// A starter has the same native counterpart as the full modules, so it also agrees with them.
+	for _, starter := range modules.Starters() {
+		t.Run(starter, func(t *testing.T) {
+			entries := starterEntries(starter)
+			texts := scenarios(t, entries)
+			names := sampled(texts)
+			for _, e := range entries {
+				if sandbox := e.Protocol.Sandbox; sandbox != nil {
+					name := e.Protocol.Name + "/sandbox"
+					names, texts[name] = append(names, name), sandbox.Scenario
 				}
 			}
+			compareWithNative(t, all.Holding{Name: starter, Protocols: entries}, names, texts)
 		})
+	}
+}
+
+// sampled returns the names of the scenarios to compare.
+func sampled(texts map[string]string) []string {
+	names := slices.Sorted(maps.Keys(texts))
+	if *every {
+		return names
+	}
+	return testinput.Sample(names, 6)
+}
+
+// compareWithNative runs the named scenarios natively and in a module, each as a subtest.
+func compareWithNative(t *testing.T, m all.Holding, names []string, texts map[string]string) {
+	var wasm *module
+	owner := t // of the module's process, which outlives each subtest
+	native := bridge.New(core.Engines(m.Protocols)).WithMasses()
+	for _, name := range names {
+		passed := t.Run(name, func(t *testing.T) {
+			if wasm == nil {
+				wasm = startFor(t, owner, m.Name)
+			}
+			want, got := hashes(t, native.Handle, texts[name]), hashes(t, wasm.Handle, texts[name])
+			if strings.Join(got, "\n") != strings.Join(want, "\n") {
+				t.Errorf("%s is another run as WebAssembly:\n%.300s\nnatively:\n%.300s", name, got, want)
+			}
+		})
+		if !passed && wasm == nil {
+			return // the module does not start
+		}
 	}
 }
