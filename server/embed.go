@@ -28,6 +28,7 @@ func (s *Server) embed(w http.ResponseWriter, r *http.Request) {
 	if s.URL != "" {
 		f.Canonical = s.URL + "/play/" + scenario.Name // the run's own page: the frame says nothing that it does not
 	}
+	scenario = s.onStarter(scenario)
 	f.Engine = s.engine(scenario.Module)
 	h := w.Header()
 	h.Set("Content-Security-Policy", embedPolicy)

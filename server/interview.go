@@ -81,7 +81,7 @@ func (s *Server) question(w http.ResponseWriter, r *http.Request) {
 	frame.Scripts = append(frame.Scripts, s.files.LessonScript, s.files.InterviewScript)
 	page := pages.Asked{Lesson: pages.Lesson{Frame: frame, Lesson: q.Parts}, Question: q}
 	page.Protocol, _ = s.now().Catalog.Protocol(q.Head.Protocol.Source)
-	page.Modules = s.now().modules(q.Parts, page.Protocol.Module)
+	page.Modules = s.figureModules(s.now(), q.Parts, page.Protocol.Module)
 	for _, t := range s.Interview.Topics() {
 		if slices.Contains(t.Questions, q) {
 			page.Topic = t

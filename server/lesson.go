@@ -1,7 +1,6 @@
 package server
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -45,9 +44,9 @@ func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 		Others: slices.DeleteFunc(now.Lessons.Languages(id), func(other string) bool { return other == language }),
 	}
 	page.Protocol, _ = now.Catalog.Protocol(l.Head.Protocol.Source)
-	page.Modules = now.modules(l, page.Protocol.Module)
+	page.Modules = s.figureModules(now, l, page.Protocol.Module)
 	if figures := l.Figures(); len(figures) > 0 {
-		page.Engine = s.engine(cmp.Or(page.Modules[figures[0].Name.Source], page.Protocol.Module))
+		page.Engine = s.engine(page.Modules[figures[0].Name.Source])
 	}
 	if !l.Custom {
 		page.Related, page.Removed = s.relatedQuestions(id), now.Lessons.Removed()

@@ -146,6 +146,9 @@ func (s *Server) play(w http.ResponseWriter, r *http.Request) {
 	}
 	frame := s.previewed(r, s.figured(s.frame(r, title, s.describe(scenario, protocol))), "play/"+scenario.Name)
 	at, of := momentAsked(r), r.URL.Query().Get("plan")
+	if !namesRoom(r) && against == "" { // a room runs the full module, and a comparison lists its protocols
+		scenario = s.onStarter(scenario)
+	}
 	frame.Preloads, frame.Engine = s.files.WholeNeeds, s.engine(scenario.Module)
 	speed, begins := playedAtOnce(r)
 	if begins {

@@ -10,6 +10,9 @@ import (
 // sandbox serves a protocol's sandbox.
 func (s *Server) sandbox(w http.ResponseWriter, r *http.Request, p catalog.Protocol, scenario catalog.Scenario) {
 	frame := s.previewed(r, s.figured(s.frame(r, p.Title+": "+p.Sandbox.Question, p.About)), "play/"+p.Name)
+	if !namesRoom(r) { // a room runs the full module
+		scenario = s.onStarter(scenario)
+	}
 	frame.Preloads, frame.Engine = s.files.SandboxNeeds, s.engine(scenario.Module)
 	if s.URL != "" {
 		frame.Canonical = s.URL + "/play/" + p.Name

@@ -56,10 +56,11 @@ func (s *Server) allScenarios(w http.ResponseWriter, r *http.Request) {
 // started is what a figure starts from that stands on a page which has only its name.
 func (s *Server) started(of catalog.Scenario) []byte {
 	made := struct {
-		Module string       `json:"module"`
-		Text   string       `json:"text"`
-		First  *pages.First `json:"first,omitempty"`
-	}{Module: of.Module, Text: of.Text}
+		Module  string        `json:"module"`
+		Starter *starterOffer `json:"starter,omitempty"`
+		Text    string        `json:"text"`
+		First   *pages.First  `json:"first,omitempty"`
+	}{Module: of.Module, Starter: s.offerStarter(of), Text: of.Text}
 	if first, ok := s.first(catalog.FirstKey(catalog.InFrame, of.Name, "", "")); ok {
 		made.First = &first
 	}

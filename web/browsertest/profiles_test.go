@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"quorumlab/server/assets"
+	"quorumlab/wasm/modules"
 	"quorumlab/web/internal/testkit"
 )
 
@@ -125,18 +127,22 @@ func hideToolbar(ctx context.Context) error {
 	return testkit.Call(ctx, windows.SetWindowBounds, windows.SetWindowBoundsParams{WindowID: window.WindowID, Bounds: bounds})
 }
 
-// holdEngines is the script with which an anchor holds the two modules that nearly all tests run.
+// holdEngines is the script with which an anchor holds the modules that nearly all tests run.
 var holdEngines = sync.OnceValues(func() (string, error) {
 	files, err := assets.Embedded()
 	if err != nil {
 		return "", err
 	}
-	core, err := files.URL("core.wasm")
-	if err != nil {
-		return "", err
+	var urls []string
+	for _, module := range append(modules.Starters(), "core", "raft") {
+		url, err := files.URL(module + ".wasm")
+		if err != nil {
+			return "", err
+		}
+		urls = append(urls, text(url))
 	}
-	raft, err := files.URL("raft.wasm")
-	return fmt.Sprintf(`Promise.all([%s, %s].map(url => WebAssembly.compileStreaming(fetch(url)))).then(all => (window.engines = all).length)`, text(core), text(raft)), err
+	const hold = `Promise.all([%s].map(url => WebAssembly.compileStreaming(fetch(url)))).then(all => (window.engines = all).length)`
+	return fmt.Sprintf(hold, strings.Join(urls, ", ")), nil
 })
 
 // reset clears what the site has stored, and reports whether another test can use the profile. It can't if a page is still open,

@@ -33,6 +33,8 @@ export interface Asks {
   /** The engine's build, if it differs from the page's. */
   readonly build?: string;
   ask<R extends EngineRequest>(module: ModuleName, request: R): Promise<EngineResponse<R>>;
+  /** A second engine, whose downloads don't make this one's requests wait. */
+  readonly aside?: Asks;
 }
 
 /** Asks a module whose table gives a verb another meaning: ConfigRequests has fix, and SystemRequests has follow. */

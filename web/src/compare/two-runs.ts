@@ -1,7 +1,7 @@
 // Shows two runs side by side, possibly of different protocols, with a table of their costs. The user's actions on the left run are also
 // applied to the right one, where they are valid.
 
-import type { Costs } from "../bridge/schema";
+import type { Costs, Translation } from "../bridge/schema";
 import { Curves } from "../figure/curves";
 import { menuButton } from "../actions/menu-button";
 import { fill, h, setText } from "../dom/dom";
@@ -13,7 +13,8 @@ import type { KeyHands } from "../actions/keys";
 import { words as split } from "../syntax/scenario-lines";
 import { withSettings } from "../engine/rerun";
 import type { Session } from "../engine/session";
-import { moduleOf } from "../engine/scenario-check";
+import { isStarter } from "../engine/program";
+import { fullModuleOf, moduleOf } from "../engine/scenario-check";
 import { moment } from "../engine/time";
 import type { View } from "../view/view";
 import { scenarioTitle } from "../figure/narration";
@@ -185,9 +186,13 @@ export class Against {
     if (this.#listed) return;
     this.#listed = true;
     const option = (value: string, label: string): HTMLElement => h("option", { value }, label);
-    fill(this.#runSelect, h("optgroup", { label: Words.thisRun }, option("", Words.asItIs), ...(decl.mistakes ?? []).map((m) => option(`${m.name}=true`, m.name))));
-    const { protocols } = await session.engine.ask(session.module, `others\n${session.text}`);
-    this.#runSelect.append(...protocols.map((p) => option(p.name, Say.sameTextIn(p.title))));
+    const bugs = (decl.mistakes ?? []).map((m) => option(`${m.name}=true`, m.name));
+    const thisRun = h("optgroup", { label: Words.thisRun }, option("", Words.asItIs), ...bugs);
+    fill(this.#runSelect, thisRun);
+    const listing = otherProtocols(session).then((others) => thisRun.after(...others.map((p) => option(p.name, Say.sameTextIn(p.title)))));
+    // After a starter, the list has to wait for the full module's download. The comparison opens without it.
+    if (isStarter(session.module)) listing.catch((e: unknown) => this.figure.tell((e as Error).message));
+    else await listing;
     const response = abroad ? undefined : await fetch("/scenarios/all.json").catch(() => undefined);
     const all = response?.ok ? ((await response.json()) as ScenarioList) : [];
     this.#runSelect.append(...all.map((p) => h("optgroup", { label: p.title }, ...p.scenarios.map((s) => option(s.name, s.title)))));
@@ -270,9 +275,18 @@ const isProtocol = (choice: string): boolean => /^[^/=]+$/.test(choice);
 
 const isScenario = (choice: string): boolean => choice.includes("/");
 
+/** The other protocols of the session's full module that can run its scenario. */
+async function otherProtocols(session: Session): Promise<readonly Translation[]> {
+  const { engine, module, text } = session, asked = isStarter(module) ? (engine.aside ?? engine) : engine;
+  return (await asked.ask(await fullModuleOf(session), `others\n${text}`)).protocols;
+}
+
 /** The session's scenario adapted to another protocol, which may be in a different module. */
-async function translate({ engine, text, module: own }: Session, protocol: string): Promise<Script | undefined> {
-  const module = await moduleOf(engine, `cluster ${protocol}`, own);
+async function translate(session: Session, protocol: string): Promise<Script | undefined> {
+  const { engine, text, module: own } = session, cluster = `cluster ${protocol}`;
+  let module = await moduleOf(engine, cluster, own);
+  // The module needs both protocols. If a starter lacks the other one, its full module may have it.
+  if (isStarter(own) && module !== own) module = await moduleOf(engine, cluster, await fullModuleOf(session));
   const { protocols: [translation] } = await engine.ask(module, `others ${protocol}\n${text}`);
   return translation && { text: translation.text, module };
 }

@@ -9,6 +9,7 @@ import { settingsIn, withSettings } from "../engine/rerun";
 import { scenario, type Start } from "../engine/site-scenario";
 import { ownText, renderedText } from "./own-text";
 import { namesSandbox, scenarioName } from "./shown-parts";
+import { moduleToStartWith } from "./starter";
 import { unrender } from "./unrender";
 import { site } from "../dom/site";
 import { Words } from "../words/guest";
@@ -35,7 +36,7 @@ export async function loadScenario(lab: HTMLElement, figure: Figure, fallback: E
     const overrides = new Map([...settings].map(([w, value = ""]) => [w, value]));
     for (const w of ["seed", "nodes"]) if (lab.hasAttribute(w)) overrides.set(w, lab.getAttribute(w) ?? "");
     const plain = !overrides.size && !show && !["at", "run", "compact"].some((a) => lab.hasAttribute(a));
-    figure.bring(overrides.size ? withSettings(found.text, overrides) : found.text, found.module, overrides.size > 0);
+    figure.bring(overrides.size ? withSettings(found.text, overrides) : found.text, moduleToStartWith(lab, found), overrides.size > 0);
     if (!own) addPlaceholder(lab, figure.element, found, plain, fallback);
     return true;
   } catch (e) {

@@ -30,7 +30,6 @@ export class Engine {
   /** The URL of the worker's script. */
   #workerUrl = __WORKER_URL__;
   #worker: WorkerHandle | undefined;
-  /** A worker answers in order, so configuration files are read in a second one. Its download then doesn't hold up any run. */
   #aside: Engine | undefined;
   #isAside = false;
   #lastId = 0;
@@ -49,12 +48,16 @@ export class Engine {
     return abroad || (typeof WebAssembly === "object" && typeof Worker === "function");
   }
 
+  /** A second worker, for requests that need no session. A worker answers in order, and a download there doesn't hold up any run. */
+  get aside(): Engine {
+    this.#aside ??= new Engine();
+    this.#aside.#isAside = true;
+    return this.#aside;
+  }
+
   /** Sends a request and returns the parsed response. */
   ask<R extends EngineRequest>(module: ModuleName, request: R): Promise<EngineResponse<R>> {
-    if (module === "config" && !this.#isAside) {
-      (this.#aside ??= new Engine()).#isAside = true;
-      return this.#aside.ask(module, request);
-    }
+    if (module === "config" && !this.#isAside) return this.aside.ask(module, request);
     const id = ++this.#lastId;
     const bytes = encoder.encode(request);
     return new Promise((resolve, reject) => {

@@ -17,6 +17,9 @@ export const systemRaft = "system-raft";
 
 export const isSystem = (module: string): boolean => module === "system" || module === systemRaft;
 
+/** Whether a module is a starter, which has only a few protocols of a full module: see wasm/modules/starters.go. */
+export const isStarter = (module: string | undefined): boolean => module?.endsWith("-starter") ?? false;
+
 /** The smaller module that runs a system's text. Names ignore case and separators. It mirrors ModuleFor in protocols/all. */
 export const systemModuleOf = (text: string): "system" | typeof systemRaft =>
   (/^[^\S\r\n]*part\s+\S+\s+etcd(?![a-z\d])/im.test(text.replace(/["._-]/g, "")) ? systemRaft : "system");

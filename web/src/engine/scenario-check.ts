@@ -2,7 +2,7 @@
 
 import type { Asks, ModuleName } from "../bridge/ask";
 import { Refused } from "./failures";
-import { cutProgram, isRecording, own, recorded, scripted, systemModuleOf, systemRaft } from "./program";
+import { cutProgram, isRecording, isStarter, own, recorded, scripted, systemModuleOf, systemRaft } from "./program";
 import * as Say from "../words/player";
 
 /** The module with all protocols that belong to no family. */
@@ -11,7 +11,7 @@ const core: ModuleName = "core";
 /**
  * Finds the module that has a scenario's protocol. Protocols in a family are listed in a table. All others are in core, but the already
  * loaded module, first, may have them too and is tried first. An unknown protocol goes to core, which rejects it.
- * Likewise, system-raft runs every system.
+ * Likewise, system-raft runs every system, and a starter is tried before the table.
  */
 export async function moduleOf(engine: Asks, text: string, first: ModuleName | undefined): Promise<ModuleName> {
   if (isRecording(text)) return recorded;
@@ -24,9 +24,16 @@ export async function moduleOf(engine: Asks, text: string, first: ModuleName | u
   const listed = document.documentElement.dataset["own"]?.split(" ");
   if (listed ? listed.includes(protocol) : first === own && (await declares(engine, own, protocol))) return own;
   if (protocol === scripted) return scripted;
+  if (first && isStarter(first) && (await declares(engine, first, protocol))) return first;
   // hasOwn, because the user might type a name such as "constructor".
   if (Object.hasOwn(__MODULE_OF__, protocol)) return __MODULE_OF__[protocol] ?? "";
-  return first && first !== core && (await declares(engine, first, protocol)) ? first : core;
+  if (!first || first === core || isStarter(first)) return core;
+  return (await declares(engine, first, protocol)) ? first : core;
+}
+
+/** The module of a session or, if that is a starter, the full module that has its protocol. */
+export async function fullModuleOf({ engine, module, text }: { engine: Asks; module: ModuleName; text: string }): Promise<ModuleName> {
+  return isStarter(module) ? moduleOf(engine, text, undefined) : module;
 }
 
 async function declares(engine: Asks, module: ModuleName, protocol: string): Promise<boolean> {

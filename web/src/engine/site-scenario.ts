@@ -7,6 +7,8 @@ import * as Say from "../words/guest";
 export interface Start {
   text: string;
   module?: string;
+  /** A smaller module that also runs it, and all the protocols of that module. */
+  starter?: { module: string; protocols: string[] };
   /** The prerendered figure, shown until the live one is ready. */
   first?: { class: string; label: string; parts: string[] };
 }

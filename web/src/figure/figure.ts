@@ -15,6 +15,7 @@ import { bringPicture } from "../picture/renderers";
 import type { Ref } from "../view/scene";
 import { Engine } from "../engine/engine";
 import { Barred, Dead, Refused, Unreachable } from "../engine/failures";
+import { isStarter } from "../engine/program";
 import { ended as sentenceOf } from "../engine/sentences";
 import { Session } from "../engine/session";
 import { parseMoment, type Moment } from "../engine/time";
@@ -390,8 +391,11 @@ export class Figure implements Hands, ExecutorHost {
     return first && text === this.options.text ? first : (await loadScenarioCheck()).moduleOf(this.engine, text, first);
   }
 
+  /** The module to try first: the page's starter, which stays loaded, or else the one in use. */
   get module(): ModuleName | undefined {
-    return this.#session?.module ?? this.options.module;
+    const named = this.options.module, inUse = this.#session?.module ?? named;
+    if (this.engine.build) return isStarter(inUse) ? undefined : inUse; // a room's stored build has no starters
+    return isStarter(named) ? named : inUse;
   }
 
   async #check(text: string): Promise<Refused | undefined> {

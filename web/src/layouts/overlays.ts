@@ -219,6 +219,7 @@ export class FigureOverlays implements Overlays {
       named: options.against !== undefined && !options.whole,
       find: async (wanted) => {
         const found = await (await import("../engine/site-scenario")).scenario(wanted);
+        if (found?.starter && found.starter.module === host.module) return { text: found.text, module: found.starter.module };
         return found && { text: found.text, module: found.module ?? (await moduleOf(host.engine, found.text, host.module)) };
       },
       tell: (text) => host.notice.brief(text),

@@ -4,6 +4,7 @@
 import type { EntryOutcome } from "../bridge/schema";
 import type { Asks, ModuleName } from "../bridge/ask";
 import type { Engine } from "../engine/engine";
+import { isStarter } from "../engine/program";
 import { moduleOf } from "../engine/scenario-check";
 import type { Entry } from "./frames";
 import { nowhere, originOf, playingVersion, rootOf, type RoomState } from "./state";
@@ -52,10 +53,12 @@ export function moduleFor(engine: Asks, log: readonly Entry[], { module, state }
 /**
  * Folds a log with a module that can run the branch shown. Before playingVersion that module must have every scenario of the log. From
  * then on any module can fold it, and another takes over when the room turns to its scenario. loaded: a module to prefer at the start.
+ * A starter is never used, because only the modules of the room's build are sure to compute the same run for everyone.
  */
 export async function fold(engine: Asks, id: number, log: readonly Entry[], by: number, was: Omit<Folded, "outcomes">, loaded?: ModuleName): Promise<Folded> {
   const { state: { n, b, branches } } = was, plays = Number(log[0]?.["v"]) >= playingVersion;
-  const first = !plays ? await modulesOf(engine, log.slice(n), n ? was.module : undefined) : n ? was.module : await modulesOf(engine, log.filter((e) => e["scenario"]).slice(-1), loaded);
+  const preferred = isStarter(loaded) ? undefined : loaded;
+  const first = !plays ? await modulesOf(engine, log.slice(n), n ? was.module : undefined) : n ? was.module : await modulesOf(engine, log.filter((e) => e["scenario"]).slice(-1), preferred);
   const folded = await foldIn(engine, first, id, log, by, first === was.module ? was.state : nowhere), { state } = folded;
   const needed = n && rootOf(branches, b) === rootOf(state.branches, state.b) ? first : await moduleFor(engine, log, folded, state.b);
   return needed === first ? folded : foldIn(engine, needed, id, log, by);

@@ -1,5 +1,6 @@
 // Saves a run and the player as one HTML file, which opens from a disk with no network.
 
+import { fullModuleOf } from "../engine/scenario-check";
 import type { Session } from "../engine/session";
 import { scenarioTitle } from "../figure/narration";
 import type { FigureOptions } from "../figure/options";
@@ -35,7 +36,8 @@ async function savedRun({ session, decl, k, t }: View): Promise<SavedRun> {
   const figure = [...document.querySelectorAll<Lab>("quorum-lab")].find((lab) => lab.figure?.player?.session === session)?.figure;
   // The scenario would reveal what a curtain hides.
   if (figure?.veil.client !== undefined) throw new Error(Words.curtained);
-  const { scripted: branch, module } = session, text = await session.script(), { hash } = await session.frame(k);
+  const { scripted: branch } = session, text = await session.script(), { hash } = await session.frame(k);
+  const module = await fullModuleOf(session); // the file can't download it later, for a comparison or another protocol
   const scenario = figure?.options.whole && figure.addressed ? figure.origin : "", title = scenarioTitle(text)?.trim();
   return {
     title: title ? Say.titled(title, decl.title) : decl.title,
