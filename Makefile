@@ -223,10 +223,11 @@ bench-web: build chromium ## benchmark cold page loads in a browser; fails on a 
 screenshots: build chromium ## capture every page and state at 1440, 768 and 360 px in both themes, in build/shots (filter: ONLY=regexp; alias: shots)
 	$(GO) run ./web/shots -only "$(ONLY)"
 
-test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout shift, challenges, class plans, embeds and label overlap (alias: looks)
+test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout shift, challenges, class plans, embeds, label overlap, and late frames and engines (alias: looks)
 	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits|TestTwoPeopleCause|TestARoomOfEachFamily|TestScenariosRunAlike' ./web/browsertest -args -every
 	$(GO) test -timeout 0 -run ShareATable ./web/crosstest -args -every
 	$(GO) test -timeout 0 -run TestNoWordCovers ./web/drawtest -args -every
+	$(GO) test -timeout 0 -parallel 6 ./web/browsertest -args -late
 
 size: $(ASSETS) ## report download sizes; fails 3% above a baseline, or above a ceiling (store new baselines: RECORD=1)
 	@$(GO) run ./server/cmd/size $(if $(RECORD),-record)
@@ -318,18 +319,25 @@ FIND_BROWSER = $(GO) run ./web/internal/findbrowser
 browser = { $(FIND_BROWSER) $(1) >/dev/null 2>&1 || \
   { [ -z "$$QUORUMLAB_BROWSER" ] && $(call apt_install,chromium); $(FIND_BROWSER) $(1) >/dev/null; }; }
 
+# Most browser tests prefer the headless shell, which is cheaper. They don't need it, so a failure to install it is no error.
+headless_shell = [ -n "$$QUORUMLAB_BROWSER" ] || $(FIND_BROWSER) -shell >/dev/null 2>&1 || \
+  $(call apt_install,chromium-headless-shell) || true
+
 # For the targets that can do nothing without a browser.
 chromium: | need-go
 	@$(call browser)
+	@$(headless_shell)
 
 # Tests that need the browser skip themselves. That is an error in CI, and so is a QUORUMLAB_BROWSER that names no browser.
 try-chromium: | need-go
 	@$(call browser) || [ -z "$$CI$$QUORUMLAB_BROWSER" ]
+	@$(headless_shell)
 
-# The headless shell has no favicons and no back/forward cache, so it hides faults that users would see.
+# The smoke suite and the tests of favicons, offline use and the back/forward cache prefer a full browser.
 try-full-chromium: | need-go
 	@$(call browser,-full) || { [ -z "$$QUORUMLAB_BROWSER" ] && \
 	  $(call skip,no test ran in a full Chromium or Chrome; install one or set QUORUMLAB_BROWSER); }
+	@$(headless_shell)
 
 # The reverse proxy of server/HOSTING.md, whose configuration a test runs. Without it that test skips itself, except in CI.
 nginx:

@@ -60,7 +60,7 @@ func only(policy string) http.Header {
 
 const (
 	crash = `<quorum-lab scenario="raft/leader-crash"></quorum-lab>`
-	alive = `fig()?.classList.contains('alive') && still()`
+	alive = `fig()?.classList.contains('alive')`
 )
 
 func TestTheElementRunsOnAPageOfAnotherOriginUnderThePolicyThatTheReadmeStates(t *testing.T) {
@@ -196,7 +196,7 @@ func TestTheLinesOfThisMomentShowTheSameMomentOnAPageOfAnotherOrigin(t *testing.
 	p.run(`$('.cluster .field').focus()`)
 	p.press("2")
 	p.press("k")
-	p.until("n2 is down", `option('n2').includes('crashed') && still()`)
+	p.until("n2 is down", `option('n2').includes('crashed')`)
 	p.share("Embed")
 	p.until("they have the run", `document.getElementById('tag-lines').textContent.includes('run="#1.')`)
 	theSameElsewhere(p, get[string](p, `fig().dataset.hash`))

@@ -9,7 +9,7 @@ import (
 // opposed opens an order as one transaction beside the same order as a saga, in the middle of the second in which n1 is down.
 func opposed(t *testing.T, s sight) *tab {
 	p := figure(t, "/play/twophase/order-blocked?against=saga/order-goes-on", s)
-	p.until("both are there", `$$('.against .half').length === 2 && $$('.against .half')[1].querySelectorAll('[role=option]').length > 3 && $('.costs td') && still()`)
+	p.until("both are there", `$$('.against .half').length === 2 && $$('.against .half')[1].querySelectorAll('[role=option]').length > 3 && $('.costs td')`)
 	p.goTo("the middle", 50)
 	return p
 }
@@ -70,7 +70,7 @@ func TestARunIsHeldAgainstItselfWithAMistakeOrOtherValues(t *testing.T) {
 func TestOneTextStandsBesideItselfInAnotherProtocol(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/multi-paxos/old-log-leads?against=raft-small", desktop)
-	p.until("both are there", `$$('.against .half').length === 2 && $$('.against .half')[1].querySelectorAll('[role=option]').length > 3 && $('.costs td') && still()`)
+	p.until("both are there", `$$('.against .half').length === 2 && $$('.against .half')[1].querySelectorAll('[role=option]').length > 3 && $('.costs td')`)
 	p.must("the list says what it is", `$('.against select').selectedOptions[0].textContent === 'Same scenario in Raft (minimal)'`)
 	p.goTo("the end", 99)
 	p.until("for longer nobody led where n5 may not", `(([a, b]) => parseFloat(a) > 0 && parseFloat(b) > 2 * parseFloat(a))(`+cost+`('longest time without a leader'))`)
@@ -93,7 +93,7 @@ func TestAPhoneShowsInALessonWhatBothHaveCost(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/lessons/commit-or-saga", phone)
 	p.run(`for (const f of document.querySelectorAll('quorum-lab:not([scenario$="/shows"])')) f.remove(); lab.scrollIntoView()`)
-	p.until("it is alive", `$('.lab.alive:not(.waiting)') && still()`)
+	p.until("it is alive", `$('.lab.alive:not(.waiting)')`)
 	p.click(`button('Compare')`)
 	p.until("it is counted", `$('.costs td')`)
 	p.must("neither run shows what follows the unanswered prediction", `$$('.against .half').every(h => !/blocked|aborted/.test(h.textContent))`)
@@ -104,7 +104,7 @@ func TestAFigureOfALessonStandsBesideAnotherAndOneSliderMovesBoth(t *testing.T) 
 	t.Parallel()
 	p := open(t, "/lessons/commit-or-saga", desktop)
 	p.run(`for (const f of document.querySelectorAll('quorum-lab:not([scenario$="/locks"])')) f.remove(); lab.scrollIntoView()`)
-	p.until("it is alive", `$('.lab.alive:not(.waiting)') && lab.conductor && still()`)
+	p.until("it is alive", `$('.lab.alive:not(.waiting)') && lab.conductor`)
 	p.click(`button('Compare')`)
 	p.until("the saga stands beside it", `$$('.against .half').length === 2 && $$('.against .half')[1].querySelectorAll('[role=option]').length > 3`)
 	p.run(`const s = lab.querySelector('input[type=range]'); s.value = '60'; for (const e of ['input', 'change']) s.dispatchEvent(new Event(e, {bubbles: true}))`)

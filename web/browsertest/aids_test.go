@@ -55,9 +55,9 @@ func TestInTheReadersOwnColoursStatusesAreToldByTheirShape(t *testing.T) {
 	p.stepUntil("somebody leads", `$$('[role=option]').some(o => /, leader/.test(o.textContent))`)
 	p.run(`$('.cluster .field').focus()`)
 	p.press("2", "k")
-	p.until("n2 is down", `option('n2').includes('crashed') && still()`)
+	p.until("n2 is down", `option('n2').includes('crashed')`)
 	p.press("3", "p")
-	p.until("n3 pauses", `option('n3').includes('paused') && still()`)
+	p.until("n3 pauses", `option('n3').includes('paused')`)
 	// A mark without its colours: what is drawn, and how lines are broken.
 	p.run(`window.mark = n => [...n.querySelectorAll('path, circle')].filter(e => !e.matches('.sel, .timer, .timer-track, .timer-hand') && !e.closest('[display=none]')).map(e => [e.tagName, e.getAttribute('d'), e.getAttribute('r'), getComputedStyle(e).strokeDasharray].join()).join(' ');
 		window.marks = Object.fromEntries($$('.cluster svg .n').filter(n => n.checkVisibility() && n.querySelector('.id')).map(n => [n.querySelector('.id').textContent, mark(n)]));
@@ -74,11 +74,10 @@ func TestReadersWhoWantNoMotionSeeNothingMoveBetweenTwoEvents(t *testing.T) {
 	s := desktop
 	s.calm = true
 	p := figure(t, "/play/mutex/contention", s)
-	p.run(`const drawn = () => $('.cluster svg').innerHTML + $('.st .field').getAttribute('aria-valuenow');
+	p.run(`const picture = () => $('.cluster svg').innerHTML + $('.st .field').getAttribute('aria-valuenow');
 		window.seen = new Map(); window.looked = 0;
-		const watch = () => { if (still() && button('Stop')) { looked++; const k = shown(); seen.has(k) || seen.set(k, new Set()); seen.get(k).add(drawn()); } requestAnimationFrame(watch) };
-		lab.figure.speed(0.05);
-		watch()`)
+		everyFrame(() => { if (drawn() && button('Stop')) { looked++; const k = shown(); seen.has(k) || seen.set(k, new Set()); seen.get(k).add(picture()); } });
+		lab.figure.speed(0.05)`)
 	p.click(`button('Play')`)
 	p.until("events come one by one", `seen.size > 6`)
 	p.click(`button('Stop')`)

@@ -11,7 +11,7 @@ func TestABranchIsNamedAndTheTextRecordsIt(t *testing.T) {
 	p := figure(t, "/play/mutex/contention", desktop)
 	p.moved("a step", func() { p.click(`button('Step')`) })
 	p.click(`button('Branch here')`)
-	p.until("there is a second tab", `$$('.branches [role=tab]').length === 2 && still()`)
+	p.until("there is a second tab", `$$('.branches [role=tab]').length === 2`)
 	p.click(`button('Manage branches')`)
 	p.until("its name can be changed", `$('.ql-menu .form input')?.value === 'branch-1'`)
 	p.run(`const f = $('.ql-menu .form input'); f.value = 'n2-falls'; f.dispatchEvent(new Event('input', {bubbles: true})); f.focus()`)
@@ -33,7 +33,7 @@ func TestAPhoneMakesComparesAndEndsBranches(t *testing.T) {
 		p.click(`$$('.ql-sheet .ql-menu button').find(b => b.textContent.startsWith(` + text(choice) + `))`)
 	}
 	open("Branch here")
-	p.until("there are two", `$$('.branches [role=tab]').length === 2 && still()`)
+	p.until("there are two", `$$('.branches [role=tab]').length === 2`)
 	p.click(`button('Break')`)
 	p.until("the sheet names the branch", `$$('.ql-sheet .ql-menu button').some(b => /^Branches.*branch-1/.test(b.textContent))`)
 	p.press(kb.Escape)

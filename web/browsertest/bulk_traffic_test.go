@@ -71,7 +71,7 @@ func BenchmarkMinuteOfCalls(b *testing.B) {
 		p := figure(b, "/play/rpc/four-charges", desktop)
 		p.run(measured + `; window.told = 0; const was = TextDecoder.prototype.decode; TextDecoder.prototype.decode = function (bytes, ...more) { window.told += bytes?.byteLength ?? 0; return was.call(this, bytes, ...more); }`)
 		p.put("cluster rpc nodes=1 seed=3 takes=exp(2ms)\nload c1 get every=exp(1ms)\nrun 60s\n")
-		p.until("the run has loaded", `/ of 2\d\d,\d\d\d/.test(document.querySelector('[data-facts]').textContent) && still()`)
+		p.until("the run has loaded", `/ of 2\d\d,\d\d\d/.test(document.querySelector('[data-facts]').textContent) && drawn()`)
 		b.ReportMetric(get[float64](p, played), "play-task-ms")
 		// Play the rest of the minute faster, at the same frame rate.
 		p.run(`lab.figure.speed(18)`)
@@ -110,7 +110,7 @@ func TestAHundredMembersFitOnAPhoneAndEachCanBeCrashed(t *testing.T) {
 	p.must("only some members know of the crash", `new Set(lab.figure.shown().frame.nodes.filter(n => n.id !== 'n3').map(n => n.status)).size === 2`)
 	p.click(`$$('.members .n')[41]`)
 	p.click(`$$('.ql-menu button').find(b => b.textContent.startsWith('Crash'))`)
-	p.until("n42 is down, too", `$$('.members .n.crashed').map(n => n.textContent).join() === '3,42' && still()`)
+	p.until("n42 is down, too", `$$('.members .n.crashed').map(n => n.textContent).join() === '3,42'`)
 	p.run(`$('.members').focus()`)
 	p.press(kb.ArrowDown)
 	p.until("the arrow key moves to the next member", `$('.members [role=option]').textContent.startsWith('n43,')`)

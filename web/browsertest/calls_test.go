@@ -34,14 +34,11 @@ func TestDraggingALinearizationPointUpdatesTheVerdict(t *testing.T) {
 		const pin = $('.calls .pins circle:not([display])').getBoundingClientRect(), bar = $('.calls .bars path').getBoundingClientRect();
 		return [pin.left + pin.width / 2, pin.top + pin.height / 2, bar.left + 4];
 	})()`)
-	finger := func(kind input.DispatchTouchEventType, points ...*input.TouchPoint) {
-		call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: append([]*input.TouchPoint{}, points...)})
-	}
-	finger("touchStart", &input.TouchPoint{X: at[0], Y: at[1]})
+	p.sendTouch("touchStart", &input.TouchPoint{X: at[0], Y: at[1]})
 	for i := range 8 {
-		finger("touchMove", &input.TouchPoint{X: at[0] + (at[2]-at[0])*float64(i+1)/8, Y: at[1]})
+		p.sendTouch("touchMove", &input.TouchPoint{X: at[0] + (at[2]-at[0])*float64(i+1)/8, Y: at[1]})
 	}
-	finger("touchEnd")
+	p.sendTouch("touchEnd")
 	p.untilVerdict("In this order, c2’s get would return A, not B.")
 	p.must("nothing overflows", `$('.calls').scrollWidth <= $('.calls').clientWidth + 1`)
 }

@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"quorumlab/web/internal/testkit"
 )
 
@@ -30,6 +28,7 @@ const clickGuard = `(e, x, y) => {
 // click clicks the center of an element, given as a script, once it has stopped moving.
 func (p *tab) click(element string) {
 	p.Helper()
+	p.beforeAction()
 	for began := time.Now(); ; {
 		x, y := p.middleOf(element, began)
 		if p.pressAt(element, x, y) {
@@ -60,10 +59,10 @@ func (p *tab) middleOf(element string, began time.Time) (x, y float64) {
 // pressAt clicks an element's last known position, and reports whether it was still there.
 func (p *tab) pressAt(element string, x, y float64) bool {
 	p.Helper()
-	if !get[bool](p, fmt.Sprintf(`(e => !!e && (%s)(e, %v, %v))(%s)`, clickGuard, x, y, element)) {
+	if !get[bool](p.unsettled(), fmt.Sprintf(`(e => !!e && (%s)(e, %v, %v))(%s)`, clickGuard, x, y, element)) {
 		return false
 	}
-	p.do(chromedp.MouseClickXY(x, y))
+	p.unsettled().clickAt(x, y)
 	missed, err := ask[bool](p, `(window.aimed?.over.abort(), !!window.aimed?.missed)`)
 	if err != nil && !testkit.IsNavigating(err) {
 		p.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"quorumlab/web/chromium"
+	"quorumlab/web/internal/testkit"
 )
 
 // loads is how often each page is loaded: the median counts.
@@ -74,7 +75,7 @@ func coldLoad(b *testing.B, path string) cold {
 	p, end := stranger(b, measured)
 	defer end()
 	p.do(chromedp.Navigate(site + path))
-	p.until("the figure is alive", `window.alive && fig()?.matches('.alive:not(.waiting)') && still()`)
+	p.until("the figure is alive", `window.alive && fig()?.matches('.alive:not(.waiting)') && drawn()`)
 	p.run(`await rest(300)`) // for what a page loads when it has nothing better to do
 	sizes := get[[]float64](p, loaded)
 	return cold{
@@ -94,6 +95,6 @@ func stranger(b *testing.B, script string) (p *tab, end func()) {
 	call(p, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: desktop.width, Height: desktop.height, DeviceScaleFactor: 1})
 	call(p, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
 	call(p, page.BringToFront, cdp.Empty{})
-	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: helpers + script})
+	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: testkit.Helpers + helpers + script})
 	return p, end
 }

@@ -10,7 +10,7 @@ import (
 func besides(t *testing.T, s sight) *tab {
 	p := figure(t, "/play/twophase/two-pasts", s)
 	p.run(`$$('.branches [role=tab]').find(b => b.textContent === 'left').click()`)
-	p.until("the left branch is shown", `$('.branches [aria-selected=true]').textContent === 'left' && still()`)
+	p.until("the left branch is shown", `$('.branches [aria-selected=true]').textContent === 'left'`)
 	p.run(`lab.compareBranches('left', 'right')`)
 	p.until("both are there", `$$('.compare .half').length === 2 && $('.compare select').value === 'right'`)
 	p.run(`$('.compare .st .field').focus()`)
@@ -24,6 +24,7 @@ const side = `(n => $$('.compare .half')[n])`
 
 func TestTwoBranchesAreShownSideBySideOnOneClock(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	p := besides(t, desktop)
 	p.until("n3 has committed at the left", side+`(0).innerText.includes('blocked') || [...`+side+`(0).querySelectorAll('[role=option]')].some(o => /n3, committed/.test(o.textContent))`)
 	p.until("and aborted at the right", `[...`+side+`(1).querySelectorAll('[role=option]')].some(o => /n3, aborted/.test(o.textContent))`)

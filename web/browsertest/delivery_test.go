@@ -120,7 +120,7 @@ func TestWhatIsSentArrivesOrIsReportedAsNotSent(t *testing.T) {
 		teacher.asks(`ask({text: 'Who leads?', options: ['n1', 'n2'], free: true})`)
 		ana.until("the poll is open", round(`lab.room.questions.length === N && document.querySelector('.ql-opt')?.checkVisibility()`))
 		ana.asks(`try(1)`)
-		ana.until("the attempt has begun", `lab.room.trying && still()`)
+		ana.until("the attempt has begun", `lab.room.trying`)
 		fault.before()
 		for _, x := range sends {
 			x.by.run(round(x.send))

@@ -68,7 +68,6 @@ func TestTheDoorAsksForANameOnlyOnceItKnowsWhereTheCodeLeads(t *testing.T) {
 	ana.must("nobody can join yet, since the room may be on another page", `document.querySelector('form[data-join] button').disabled`)
 	ana.run(`lookup.resolve()`)
 	ana.enters("Ana")
-	ana.run(`await rest(500)`)
 	ana.must("she has one connection", `sockets.filter(s => s.readyState < 2).length === 1`)
 }
 
@@ -124,6 +123,7 @@ func TestWhoComesBackWithoutTheirDeviceIsToldHowAndTheTeacherHelps(t *testing.T)
 // dispatched by hand first.
 func TestAPageThatIsLeftDisconnectsAndCatchesUpWhenItsUserComesBack(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})
 	teacher, ben := teach(t, p, desktop), joinRoom(t, p.Code, "Ben", phone)
 	for _, way := range []struct{ leave, act, back string }{

@@ -52,7 +52,7 @@ func (p *tab) finishIncident() {
 	p.Helper()
 	p.until("the incident has an end", `lab.figure.shown()?.story?.outcome && !lab.figure.player.teller.stale`)
 	p.run(`lab.figure.player.pause(); skipToEnd()`)
-	p.until("the end card shows", `inFigure($('.answer h2')) && still()`)
+	p.until("the end card shows", `inFigure($('.answer h2'))`)
 }
 
 func TestAnEmbeddedSandboxFitsItsColumn(t *testing.T) {
@@ -73,7 +73,6 @@ func TestAnEmbeddedSandboxFitsItsColumn(t *testing.T) {
 			p.finishIncident()
 			p.flawless("with the end card")
 			p.run(`$$('.steps button').at(-1)?.click()`)
-			p.until("the step is drawn", `still()`)
 			p.flawless("at a step of the end card")
 		})
 	}
@@ -117,7 +116,7 @@ func TestTheEmbedDialogWritesASandboxsPartsAndSettings(t *testing.T) {
 	p := figure(t, "/play/kafka", desktop)
 	p.run(sandboxHelpers + `; window.code = id => document.getElementById(id + '-lines').textContent; window.before = lab.figure.player`)
 	p.click(`[...setting('acks').querySelectorAll('button')].find(b => b.textContent === 'all')`)
-	p.until("it has rerun", `lab.figure.player !== before && still()`)
+	p.until("it has rerun", `lab.figure.player !== before`)
 	p.run(`document.getElementById('embedding').showPopover()`)
 	p.click(`document.querySelector('[data-parts] [value=counters]')`)
 	p.until("every recipe has the parts and the setting", `['tag', 'markdown', 'vitepress'].every(id => code(id).includes('<quorum-lab sandbox="kafka" show="stage incidents settings" settings="acks=all">'))`)

@@ -60,7 +60,7 @@ func (p *tab) checkRunIsKept() {
 	p.until("her action is marked in the run", `$('.action-pins > :has(.mine)')?.title.replace(/[\u2068\u2069]/g, '').includes('You crashed n2')`)
 	end := get[float64](p, `lab.room.view.t`)
 	p.click(`document.querySelector('.ql-did button')`)
-	p.until("clicking the action seeks to it", `lab.room.view.frame.nodes.find(n => n.id === 'n2').flags?.includes('crashed') && still()`)
+	p.until("clicking the action seeks to it", `lab.room.view.frame.nodes.find(n => n.id === 'n2').flags?.includes('crashed')`)
 	p.click(`button('Play')`)
 	p.until("the run plays from the start", fmt.Sprintf(`lab.room.view.playing && lab.room.view.t < %f / 2`, end))
 	p.until("the run stops where the room ended", fmt.Sprintf(`!lab.room.view.playing && lab.room.view.t === %f`, end))
@@ -75,12 +75,12 @@ func TestStudentsKeepTheLessonAndTheRunOfAnEndedRoom(t *testing.T) {
 	ana.click(`[...document.querySelectorAll('button')].find(b => b.textContent === 'Copy link')`)
 	ana.until("a notice about the link appears", `!$('.notice').hidden`)
 	alone := open(t, "/play/raft/leader-crash"+fragment, desktop)
-	alone.until("the link opens the same run", `fig()?.matches('.alive') && still() && lab.figure.shown().frame.nodes.filter(n => n.flags?.includes('crashed')).length === 2`)
+	alone.until("the link opens the same run", `fig()?.matches('.alive') && lab.figure.shown().frame.nodes.filter(n => n.flags?.includes('crashed')).length === 2`)
 
 	// A late visitor sees the run too.
 	late := open(t, "/room/"+p.Code, phone)
 	late.until("the page shows that the room has ended, without asking for a name", `document.querySelector('main h2')?.innerText === 'The room has ended' && !document.querySelector('[data-name]')`)
-	late.until("the run is shown", `still() && !lab.inert && lab.room.view.frame.nodes.some(n => n.flags?.includes('crashed'))`)
+	late.until("the run is shown", `!lab.inert && lab.room.view.frame.nodes.some(n => n.flags?.includes('crashed'))`)
 	late.until("the page links to the lesson", `document.querySelector('.ql-outside a[href="/lessons/elections"]')`)
 	late.must("no action is marked as the visitor's", `!document.querySelector('.ql-did li') && !$('.action-pins .mine')`)
 }

@@ -99,7 +99,7 @@ func TestAnEngineThatDiedIsStartedAgainAtTheSameMoment(t *testing.T) {
 	p.until("it is said, and why", `$('.notice').innerText.includes('out of memory')`)
 	p.run(`Worker.prototype.postMessage = window.post`)
 	p.click(`button('Start over')`)
-	p.until("the same moment is back", `$('.notice').hidden && still() && Math.abs(shown() - `+itoa(at)+`) <= 1`)
+	p.until("the same moment is back", `$('.notice').hidden && Math.abs(shown() - `+itoa(at)+`) <= 1`)
 }
 
 func TestAnEngineThatCannotBeLoadedCanBeAskedForAgain(t *testing.T) {
@@ -113,7 +113,7 @@ func TestAnEngineThatCannotBeLoadedCanBeAskedForAgain(t *testing.T) {
 	p.must("the scenario's text can be read", `lab.querySelector('pre').checkVisibility()`)
 	p.run(`Worker.prototype.postMessage = window.post`)
 	p.click(`button('Try again')`)
-	p.until("the figure is alive", `fig().classList.contains('alive') && still() && $('.notice').hidden`)
+	p.until("the figure is alive", `fig().classList.contains('alive') && $('.notice').hidden`)
 	p.must("the text has made room for it", `!lab.querySelector('pre').checkVisibility()`)
 }
 
@@ -131,7 +131,7 @@ func TestARunThatEndsAtALimitSaysWhichAndWhatToDo(t *testing.T) {
 	p := figure(t, "/play/mutex/contention", desktop)
 	p.run(`await lab.openScenario(); const t = $('textarea'); t.value = 'cluster mutex nodes=3 limit=30\nload n1,n2,n3 acquire think=20ms\nrun 5s\n'; t.dispatchEvent(new InputEvent('input'))`)
 	p.click(`button('Run from the start')`)
-	p.until("it runs", `$('.ql-drawer:has(textarea)').hidden && still()`)
+	p.until("it runs", `$('.ql-drawer:has(textarea)').hidden`)
 	p.stepUntil("it says which limit", `$('.notice').innerText.includes('30 events')`)
 	p.must("it offers to raise it", `$$('.notice button').some(b => b.textContent === 'Edit the scenario')`)
 }
@@ -142,7 +142,7 @@ func TestALongRunStaysResponsive(t *testing.T) {
 	p := figure(t, "/play/raft/leader-crash", desktop)
 	p.run(`await lab.openScenario(); const t = $('textarea'); t.value = 'cluster raft nodes=5 client=1 seed=7\nload c1 put key=x value=% think=2ms\nrun 6s\n'; t.dispatchEvent(new InputEvent('input'))`)
 	p.click(`button('Run from the start')`)
-	p.until("it runs", `$('.ql-drawer:has(textarea)').hidden && /your own scenario/.test(document.querySelector('.ql-heading').innerText) && still() && shown() < 50`)
+	p.until("it runs", `$('.ql-drawer:has(textarea)').hidden && /your own scenario/.test(document.querySelector('.ql-heading').innerText) && shown() < 50`)
 	for range 3 {
 		p.moved("a step while it still computes", func() { p.click(`button('Step')`) })
 	}

@@ -41,7 +41,6 @@ func faces() []state {
 			for _, b := range press {
 				p.click("press(" + text(b) + ")")
 			}
-			p.run(`await rest(200)`)
 		}}
 	}
 	return []state{
@@ -197,7 +196,7 @@ func TestWhatAFingerPressesInARoomIsLargeEnough(t *testing.T) {
 	for _, wish := range []string{`{as: 'seat'}`, `{as: 'seat', name: 'Bence'}`, `{as: 'class'}`} {
 		p := face(t, wish, phone)
 		for _, tab := range []string{"n4", "Watch", "Poll", "Network"} {
-			p.run(`press('` + tab + `')?.click(); await rest(100)`)
+			p.run(`press('` + tab + `')?.click()`)
 			small := get[[]string](p, `all('button, summary, select, input:not([type=checkbox], [type=radio]), label:has(input)').filter(b => { const r = b.getBoundingClientRect(); return r.height < 43.5 || r.width < 43.5 }).map(b => named(b) + ' ' + JSON.stringify(b.getBoundingClientRect()))`)
 			if len(small) > 0 {
 				t.Errorf("%s, %s: %s", wish, tab, strings.Join(small, "\n"))
@@ -212,7 +211,7 @@ func TestARoomFitsTheNarrowestPhone(t *testing.T) {
 	for _, wish := range []string{`{as: 'seat', name: 'Bence', trying: true}`, `{as: 'class', tries: true}`, `{as: 'screen'}`} {
 		p := face(t, wish, sight{width: 320, height: 640, theme: "dark"})
 		for _, tab := range []string{"Node", "Watch", "Poll", "Network"} {
-			p.run(`press('` + tab + `')?.click(); await rest(100)`)
+			p.run(`press('` + tab + `')?.click()`)
 			if wide := get[int](p, `document.documentElement.scrollWidth`); wide > 320 {
 				t.Errorf("%s, %s: %d px wide", wish, tab, wide)
 			}

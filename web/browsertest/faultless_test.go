@@ -86,7 +86,7 @@ func figures() []state {
 	const drawer = `await lab.openScenario(); const t = $('textarea'); t.value += 'run until=leder\n'; t.dispatchEvent(new InputEvent('input'))`
 	return []state{
 		{name: "home", path: "/", sizes: both, reach: func(p *tab) {
-			p.until("its button is there", `button('Isolate the leader') && still()`)
+			p.until("its button is there", `button('Isolate the leader')`)
 		}},
 		{name: "a run of raft", path: raft, sizes: both, reach: step},
 		{name: "a sandbox", path: "/play/kafka?at=7s", sizes: both, reach: func(p *tab) {
@@ -102,7 +102,7 @@ func figures() []state {
 		{name: "an end card", path: "/play/raft?incident=isolate-the-leader", sizes: both, reach: func(p *tab) {
 			p.until("the story has its end", `lab.figure.shown()?.story?.end`)
 			p.run(`lab.figure.seek(lab.figure.shown().story.end)`)
-			p.until("its steps are listed", `$('.end-card .steps li') && still()`)
+			p.until("its steps are listed", `$('.end-card .steps li')`)
 		}},
 		{name: "the canvas", path: "/design", sizes: both, reach: func(p *tab) { p.until("it has run", designReady) }},
 		{name: "the canvas with a sheet", path: "/design?from=" + checkout, sizes: both, over: true, reach: (*tab).openCheckout},
@@ -130,7 +130,7 @@ func figures() []state {
 		{name: "the inspector, with what changed", path: raft, sizes: both, reach: func(p *tab) {
 			key("2", `$('[role=option][aria-selected=true]')`)(p)
 			p.press("k")
-			p.until("it is down", `option('n2').includes('crashed') && still()`)
+			p.until("it is down", `option('n2').includes('crashed')`)
 			if get[bool](p, `!!button('Node')`) {
 				p.run(`button('Node').click()`)
 			}
@@ -301,9 +301,6 @@ func (p *tab) fits(size sight, figure bool) {
 	for _, width := range map[int64][]int64{desktop.width: {1440, 720}, phone.width: {360, 320}}[size.width] {
 		size.width = width
 		p.look(size)
-		// One frame sees the new width, the next what a figure makes of it, the third what that has moved.
-		p.run(`for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame)`)
-		p.until("the page is at rest", `!fig() || still()`)
 		wide := get[int64](p, `document.documentElement.scrollWidth`)
 		if figure {
 			wide = max(wide, get[int64](p, `Math.max(0, ...[...document.querySelectorAll('quorum-lab')].map(l => Math.round(l.getBoundingClientRect().left) + (l.shadowRoot?.querySelector('.lab')?.scrollWidth ?? 0)))`))

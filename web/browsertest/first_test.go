@@ -63,6 +63,6 @@ func TestWithoutScriptsAFigureIsItsFirstFrameInPictureAndWords(t *testing.T) {
 func TestWhatIsPressedInTheBarBeforeThereIsAPictureOpensWithIt(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/play/raft/leader-crash", firstVisit(desktop))
-	p.run(`document.querySelector('[data-opens=keys]').click()`)
+	p.unsettled().run(`document.querySelector('[data-opens=keys]').click()`)
 	p.until("the keys are told", `$('.help')?.checkVisibility()`)
 }

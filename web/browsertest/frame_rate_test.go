@@ -43,7 +43,7 @@ const manualClock = `(() => {
 // withManualClock opens a page that has manualClock, and waits until its figure has been drawn.
 func withManualClock(t *testing.T, path string, s sight) *tab {
 	t.Helper()
-	p := open(t, "/about", s)
+	p := open(t, "/about", s).unsettled()
 	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: manualClock})
 	p.do(chromedp.Navigate(site + path))
 	p.until("the figure is live", figureIsLive)

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
@@ -76,13 +75,13 @@ type hand struct {
 }
 
 func byMouse(p *tab, d deed) {
-	p.choose(d.thing, func(x, y float64) { p.do(chromedp.MouseClickXY(x, y)) })
+	p.choose(d.thing, p.clickAt)
 	if d.tool != "" {
 		// A link's and a message's click opens what can be done to it; the toolbar stands beside it.
 		p.click(`$$('.ql-tools button').find(b => b.textContent === ` + text(d.tool) + `)`)
 	} else {
 		if get[bool](p, `!menu()`) {
-			p.choose(d.thing, func(x, y float64) { p.do(chromedp.MouseClickXY(x, y)) })
+			p.choose(d.thing, p.clickAt)
 		}
 		p.click(`row(` + text(d.row) + `)`)
 	}
@@ -134,7 +133,6 @@ func (p *tab) walk(key, there string) {
 			return
 		}
 		p.press(key)
-		p.run(`await new Promise(requestAnimationFrame)`)
 	}
 	p.Fatalf("%d presses did not lead to %s; the keyboard is at %s", 60, there, get[string](p, `lab.shadowRoot.activeElement?.outerHTML.slice(0, 200) ?? 'nothing'`))
 }
@@ -142,8 +140,8 @@ func (p *tab) walk(key, there string) {
 // touch puts a finger down and lifts it.
 func (p *tab) touch(x, y float64) {
 	p.Helper()
-	call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: "touchStart", TouchPoints: []*input.TouchPoint{{X: x, Y: y}}})
-	call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: "touchEnd", TouchPoints: []*input.TouchPoint{}})
+	p.sendTouch("touchStart", &input.TouchPoint{X: x, Y: y})
+	p.sendTouch("touchEnd")
 }
 
 // tap touches the middle of an element, given as a script.
@@ -190,7 +188,7 @@ func TestEveryDeedIsTheSameLineByMouseTouchAndKeyboardAndIsUndoneByAStepBack(t *
 				}
 				before := get[int](p, `shown()`)
 				h.do(p, d)
-				p.until(d.line+" is done", `shown() > `+itoa(before)+` && still()`)
+				p.until(d.line+" is done", `shown() > `+itoa(before)+``)
 				if got := get[string](p, `done()`); got != d.line {
 					t.Errorf("by %s, %s of %s became %q, expected %q", h.name, d.row, d.thing, got, d.line)
 				}
@@ -255,7 +253,7 @@ func TestALineDrawnAcrossLinksCutsThem(t *testing.T) {
 		p := twoAsk(t, desktop)
 		at := get[[]float64](p, across[0])
 		mouse := func(kind input.DispatchMouseEventType, x, y float64, buttons int64) {
-			call(p, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: kind, X: x, Y: y, Button: "left", Buttons: buttons, ClickCount: 1})
+			p.sendMouse(input.DispatchMouseEventParams{Type: kind, X: x, Y: y, Button: "left", Buttons: buttons, ClickCount: 1})
 		}
 		mouse("mouseMoved", at[0], at[1], 0)
 		p.until("what hands do has come with the mouse", `$('.ql-menu')`)
@@ -264,7 +262,7 @@ func TestALineDrawnAcrossLinksCutsThem(t *testing.T) {
 		mouse("mouseMoved", at[2], at[3], 1)
 		p.must("the links that it crosses are marked", `$('.stroke.over').getAttribute('d').split('M').length === 3`)
 		mouse("mouseReleased", at[2], at[3], 0)
-		p.until("it is done", `/cut/.test(option('link n1 to n2')) && still()`)
+		p.until("it is done", `/cut/.test(option('link n1 to n2'))`)
 		p.must("it is one partition", `done() === `+text(want))
 		p.must("nothing has been chosen by it", `!$('[role=option][aria-selected=true]')`)
 		p.must("the line is gone", `!$('.stroke')`)
@@ -276,16 +274,13 @@ func TestALineDrawnAcrossLinksCutsThem(t *testing.T) {
 		p.tap(`row('Draw a line')`)
 		p.until("it says what to do", `$('.notice').innerText.includes('Drag a line') && $('svg.drawing')`)
 		at := get[[]float64](p, across[0])
-		finger := func(kind input.DispatchTouchEventType, points ...*input.TouchPoint) {
-			call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: append([]*input.TouchPoint{}, points...)})
-		}
-		finger("touchStart", &input.TouchPoint{X: at[0], Y: at[1]})
+		p.sendTouch("touchStart", &input.TouchPoint{X: at[0], Y: at[1]})
 		for i := range 5 {
 			k := float64(i+1) / 5
-			finger("touchMove", &input.TouchPoint{X: at[0] + (at[2]-at[0])*k, Y: at[1] + (at[3]-at[1])*k})
+			p.sendTouch("touchMove", &input.TouchPoint{X: at[0] + (at[2]-at[0])*k, Y: at[1] + (at[3]-at[1])*k})
 		}
-		finger("touchEnd")
-		p.until("it is done", `/cut/.test(option('link n1 to n2')) && still()`)
+		p.sendTouch("touchEnd")
+		p.until("it is done", `/cut/.test(option('link n1 to n2'))`)
 		p.must("it is one partition", `done() === `+text(want))
 		p.must("the page has its finger back", `!$('svg.drawing') && $('.notice').hidden`)
 	})
@@ -305,7 +300,7 @@ func TestALineDrawnAcrossLinksCutsThem(t *testing.T) {
 		}
 		p.walk(kb.ArrowDown, `lab.shadowRoot.activeElement.textContent === 'Cut' && lab.shadowRoot.activeElement.closest('form') !== null`)
 		p.press(kb.Enter)
-		p.until("it is done", `/cut/.test(option('link n1 to n2')) && still()`)
+		p.until("it is done", `/cut/.test(option('link n1 to n2'))`)
 		p.must("it is the same line", `done() === `+text(want))
 	})
 }
@@ -313,7 +308,7 @@ func TestALineDrawnAcrossLinksCutsThem(t *testing.T) {
 func TestANodeDrivenByHandHasItsInboxAndItsTimersAtTheHand(t *testing.T) {
 	t.Parallel()
 	p := twoAsk(t, desktop)
-	p.choose("n3", func(x, y float64) { p.do(chromedp.MouseClickXY(x, y)) })
+	p.choose("n3", p.clickAt)
 	p.click(`button('Step manually')`)
 	for get[int](p, `$$('.inspector .inbox li').length`) < 2 {
 		p.moved("a step", func() { p.click(`button('Step')`) })
@@ -345,9 +340,9 @@ func TestAnActionIsDoneAtTheMomentShown(t *testing.T) {
 	p.press(" ")
 	p.until("it has paused", `button('Play')`)
 	t0 := get[float64](p, `moment.t`)
-	p.choose("n3", func(x, y float64) { p.do(chromedp.MouseClickXY(x, y)) })
+	p.choose("n3", p.clickAt)
 	p.press("k")
-	p.until("it is down", `option('n3').includes('crashed') && still()`)
+	p.until("it is down", `option('n3').includes('crashed')`)
 	if got := get[float64](p, `moment.t`); got < t0-1 || got > t0+1 {
 		t.Fatalf("crashed at %v, shown was %v", got, t0)
 	}
@@ -426,7 +421,7 @@ func TestARunGoesOnUntilAnythingThatIsDeclared(t *testing.T) {
 	p.click(`row('a leader is elected')`)
 	p.run(`const f = $$('.ql-menu details[open] form')[0]; f.querySelector('select').value = 'n2'; f.querySelector('button').focus()`)
 	p.press(kb.Enter)
-	p.until("it is there", `/leader/.test(option('n2')) && still()`)
+	p.until("it is there", `/leader/.test(option('n2'))`)
 	p.must("the next press would be the same", `$('.until .go').textContent === 'Run until “leader n2”'`)
 	p.click(`button('Run until: choose a goal')`)
 	p.click(`row('commit index > 0')`)
@@ -445,9 +440,9 @@ func TestARunGoesOnUntilAnythingThatIsDeclared(t *testing.T) {
 func TestAScenarioRunsAgainWithOtherParametersAndSaysWhichActionsNoLongerFit(t *testing.T) {
 	t.Parallel()
 	p := twoAsk(t, desktop)
-	p.choose("n3", func(x, y float64) { p.do(chromedp.MouseClickXY(x, y)) })
+	p.choose("n3", p.clickAt)
 	p.press("k")
-	p.until("it is down", `option('n3').includes('crashed') && still()`)
+	p.until("it is down", `option('n3').includes('crashed')`)
 
 	p.click(`button('Run again with')`)
 	p.until("the form is open", `$('.rerun:not([hidden]) form')`)
@@ -455,7 +450,7 @@ func TestAScenarioRunsAgainWithOtherParametersAndSaysWhichActionsNoLongerFit(t *
 		window.set = set; set('critical section', 'long'); $('.rerun form').requestSubmit()`)
 	p.until("what is wrong is said at the field", `$('.rerun [aria-invalid=true]')?.value === 'long'`)
 	p.run(`set('critical section', '30'); set('processes', '2'); set('network latency', '10ms'); $('.rerun form').requestSubmit()`)
-	p.until("it runs", `$('.rerun').hidden && $$('[role=option]').filter(o => /^n\d/.test(o.textContent)).length === 2 && still()`)
+	p.until("it runs", `$('.rerun').hidden && $$('[role=option]').filter(o => /^n\d/.test(o.textContent)).length === 2`)
 	p.must("the cluster line has what was changed, and the seed", `(l => ['hold=30ms', 'latency=10ms', 'seed=1'].every(w => l.split(' ').includes(w)))(lab.figure.player.session.text.match(/^cluster.*$/m)[0])`)
 	p.until("it says what was left out, and why", `/crash n3.*no longer applies.*n3/.test($('.notice').innerText)`)
 	p.must("the others are still done", `/command n1 acquire/.test(lab.figure.player.session.text) && !/crash n3/.test(lab.figure.player.session.text)`)
@@ -465,9 +460,9 @@ func TestAScenarioRunsAgainWithOtherParametersAndSaysWhichActionsNoLongerFit(t *
 	p.run(`set('no-replies', true); set('critical section', '20ms'); $('.rerun form').requestSubmit()`)
 	p.until("the mistake breaks it", `/n1 and n2/.test(lab.figure.player.session.text.includes('no-replies=true') ? (button('Step').click(), $('.told').textContent) : '')`)
 	p.run(`lab.figure.show(3)`)
-	p.until("it is at the last event but one", `fig().dataset.k === '3' && still()`)
+	p.until("it is at the last event but one", `fig().dataset.k === '3'`)
 	p.run(`lab.figure.step(); requestAnimationFrame(() => lab.figure.step())`)
-	p.until("a second press during the last step finishes that step", `fig().dataset.k === '4' && still()`)
+	p.until("a second press during the last step finishes that step", `fig().dataset.k === '4'`)
 	p.run(`lab.figure.seek(0)`) // a step shows the violation in a notice, and a seek shows the end card
 	p.until("the fix is offered", `button('Rerun without the bug')`)
 	p.must("the new value replaces the old one", `lab.figure.player.session.text.match(/^cluster.*$/m)[0].match(/hold=\S+/g).join() === 'hold=20ms'`)

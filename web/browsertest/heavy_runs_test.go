@@ -23,7 +23,7 @@ func BenchmarkCrowds(b *testing.B) {
 			p := figure(b, c.page, phone)
 			p.run(measured)
 			p.put(c.scenario)
-			p.until("the run has loaded", `still()`)
+			p.until("the run has loaded", `drawn()`)
 			p.run(`await rest(1000)`)
 			task := get[float64](p, played)
 			b.ReportMetric(task, c.name+"-task-ms")

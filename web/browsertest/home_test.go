@@ -8,6 +8,7 @@ import (
 
 func TestHomeRunsKafkaAndOneButtonMakesItLoseRecords(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	p := figure(t, "/", firstVisit(desktop))
 	p.must("three brokers stand in the picture", `$$('.cluster [data-card]').map(c => c.dataset.card).join() === 'n1,n2,n3'`)
 	p.until("it plays by itself", `button('Stop')`)
@@ -60,9 +61,10 @@ func TestWhatClosesLeavesThePageWhereItWas(t *testing.T) {
 // The first thing that a newcomer tries: break one, step back, see why.
 func TestANewcomerCrashesTheLeaderAndStepsBack(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	p := figure(t, "/play/raft/leader-crash", desktop)
 	p.click(`button('Run until')`)
-	p.until("somebody leads", `/leader/.test($$('[role=option]').map(o => o.textContent).join()) && still()`)
+	p.until("somebody leads", `/leader/.test($$('[role=option]').map(o => o.textContent).join())`)
 	leader := get[string](p, `$$('[role=option]').find(o => /, leader/.test(o.textContent)).textContent.split(',')[0]`)
 
 	p.click(`button('Crash')`)

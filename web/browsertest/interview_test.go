@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
@@ -57,7 +56,7 @@ func TestAPracticeInterviewRunsFromStartToReview(t *testing.T) {
 	p.must("the model answer stays closed until the user has written one", `!document.querySelector('[data-model]').open`)
 	p.run(`document.querySelector('[data-model] summary').click()`)
 	p.must("opening it focuses the answer field instead", `!document.querySelector('[data-model]').open && document.activeElement.id === 'sentence'`)
-	call(p, input.InsertText, input.InsertTextParams{Text: "It depends."})
+	p.insert("It depends.")
 	p.until("the answer is entered", `document.querySelector('[data-sentence]').value === 'It depends.'`)
 	p.press(kb.Tab, kb.Enter)
 	p.until("the model answer opens", `document.querySelector('[data-model]').open`)

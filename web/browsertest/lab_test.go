@@ -45,7 +45,7 @@ func (p *tab) failCheck() {
 	p.pasteCode(wrong)
 	p.click(`document.getElementById('lab-grade')`)
 	p.until("the checks are done", `/\d of \d+ points/.test(labText('score'))`)
-	p.until("the counterexample's line is highlighted", `inEditor('.suspect') && still()`)
+	p.until("the counterexample's line is highlighted", `inEditor('.suspect')`)
 }
 
 func TestALabFromAnErrorToAFullScore(t *testing.T) {
@@ -71,7 +71,7 @@ func TestALabFromAnErrorToAFullScore(t *testing.T) {
 	event := get[string](p, `fig().dataset.k`)
 
 	p.pasteCode(right)
-	p.until("the fix passes the counterexample", `labText('verdict').includes('passes now') && still()`)
+	p.until("the fix passes the counterexample", `labText('verdict').includes('passes now')`)
 	p.must("the moment is kept, and the results are out of date", `fig().dataset.k === `+text(event)+` && labText('score').startsWith('Out of date')`)
 	p.press(kb.Escape, kb.Tab)
 	p.must("Escape and Tab leave the editor", `document.activeElement.id === 'lab-reset'`)

@@ -34,10 +34,10 @@ func TestWhoeverComesLateIsInStepBeforeHeIsToldOfThePast(t *testing.T) {
 	same(t, teacher, late)
 	late.must("the timeline says that there is more to come", `$('.timeline .untold')`)
 
-	late.run(`lab.figure.seek(1_000_000); await rest(100)`)
+	late.run(`lab.figure.seek(1_000_000)`)
 	late.must("he waits for the moment that he wants to see", `lab.room.view.t === 20_000_000`)
 	late.run(`tell()`)
-	late.until("he sees it", `lab.room.view.t === 1_000_000 && still()`)
+	late.until("he sees it", `lab.room.view.t === 1_000_000`)
 	late.must("nothing more is to come", `!$('.timeline .untold')`)
 	for _, p := range []*tab{teacher, late} {
 		p.until("the whole run is there, as it was", whole)

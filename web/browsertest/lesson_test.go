@@ -99,6 +99,7 @@ func TestAFigureStopsAtADecisionUntilSomethingIsChosen(t *testing.T) {
 
 func TestAPredictionIsRunSeenAndAnsweredWhereItWasChosen(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	url := lessonSite(t)
 	p := lesson(t, url, phone)
 	p.run(`option1(form('.ql-predict'), 'A').focus()`)
@@ -326,6 +327,7 @@ func TestACurtainShowsOneClientsViewUntilItIsLifted(t *testing.T) {
 
 func TestAChallengeIsJudgedOnAFreshRun(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	p := lesson(t, lessonSite(t), mac)
 	p.click(`does(challenge(0), 'Start')`)
 	p.until("it has a figure of its own", `tried(0)?.querySelector('.ql-chip')`)

@@ -87,6 +87,7 @@ const moment = `(() => ({k: shown(), branch: $('.branches [aria-selected=true]')
 
 func TestALinkOpensTheSameMomentInTheSameBranchWithTheSameHash(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	p := figure(t, "/play/mutex/contention", desktop)
 	for range 6 {
 		p.moved("a step", func() { p.click(`button('Step')`) })
@@ -94,12 +95,12 @@ func TestALinkOpensTheSameMomentInTheSameBranchWithTheSameHash(t *testing.T) {
 	p.run(`$('.cluster .field').focus()`)
 	p.press("2")
 	p.press("k")
-	p.until("n2 is down", `option('n2').includes('crashed') && still()`)
+	p.until("n2 is down", `option('n2').includes('crashed')`)
 	p.press("b")
-	p.until("there is a branch", `$$('.branches [role=tab]').length === 2 && still()`)
+	p.until("there is a branch", `$$('.branches [role=tab]').length === 2`)
 	p.press("3")
 	p.press("k")
-	p.until("n3 is down, too", `option('n3').includes('crashed') && still()`)
+	p.until("n3 is down, too", `option('n3').includes('crashed')`)
 	p.moved("a step", func() { p.click(`button('Step')`) })
 	p.run(`$('.cluster .field').focus()`)
 	p.press("c")
@@ -145,7 +146,7 @@ func TestALinkToARunThatNobodyTouchedIsShort(t *testing.T) {
 	}
 	p.run(`history.replaceState(null, '', location.pathname)`)
 	p.run(`lab.figure.seek(513000)`)
-	p.until("it is there", `still() && lab.figure.player.t === 513000`)
+	p.until("it is there", `lab.figure.player.t === 513000`)
 	if got := link(); got != "/play/raft/leader-crash?at=513ms" {
 		t.Errorf("at 513 ms: %s", got)
 	}
@@ -220,7 +221,7 @@ func TestALinkPutIntoTheAddressBarOpensInThePageThatIsThere(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/mutex/contention", desktop)
 	p.run(`location.hash = ` + text(made(t, func(l *link.Link) { l.Text = "cluster twophase nodes=3 seed=9\nrun 1s\n"; l.Event = 4; l.Scenario = "" })))
-	p.until("its run is there", `/seed 9 /.test(document.querySelector('[data-facts]').textContent) && still()`)
+	p.until("its run is there", `/seed 9 /.test(document.querySelector('[data-facts]').textContent)`)
 	p.must("the bar says that it is another", `/twophase/.test(document.querySelector('.ql-heading').innerText) && !/Node IDs break a tie/.test(document.querySelector('.ql-heading').innerText)`)
 }
 
@@ -262,7 +263,7 @@ func TestALinkOpensTheSameMomentInAProfileThatHasNeverBeenHere(t *testing.T) {
 	p.run(`$('.cluster .field').focus()`)
 	p.press("2")
 	p.press("k")
-	p.until("n2 is down", `option('n2').includes('crashed') && still()`)
+	p.until("n2 is down", `option('n2').includes('crashed')`)
 	p.run(`await lab.linkToMoment()`)
 	url, hash := get[string](p, `location.href`), get[string](p, `fig().dataset.hash`)
 	fresh, end, err := chromium.Start(t.TempDir())
@@ -271,6 +272,6 @@ func TestALinkOpensTheSameMomentInAProfileThatHasNeverBeenHere(t *testing.T) {
 	}
 	t.Cleanup(end)
 	there := openIn(t, fresh, url, desktop)
-	there.until("the same moment is there", `fig()?.classList.contains('alive') && still() && fig().dataset.hash === `+text(hash))
+	there.until("the same moment is there", `fig()?.classList.contains('alive') && fig().dataset.hash === `+text(hash))
 	there.must("nothing has to be said about it", `$('.notice').hidden`)
 }

@@ -20,13 +20,13 @@ func BenchmarkLongRun(b *testing.B) {
 	for range b.N {
 		p := figure(b, "/play/raft/leader-crash", desktop)
 		p.put("cluster raft nodes=5 client=1 seed=7\nload c1 put key=x value=% think=2ms\nrun 10s\n")
-		p.until("all of it is there", `/ of 1\d,\d\d\d/.test(document.querySelector('[data-facts]').textContent) && still()`)
+		p.until("all of it is there", `/ of 1\d,\d\d\d/.test(document.querySelector('[data-facts]').textContent) && drawn()`)
 		p.run(measured)
 		b.ReportMetric(get[float64](p, played), "play-task-ms")
 		p.run(`$('.ql-transport .main').click()`)
 		b.ReportMetric(p.scrub(), "scrub-frame-ms")
 		p.run(`for (let i = 0; i < 14; i++) button('Zoom out').click()`)
-		p.until("all of it is in sight", `still() && /^0[.0]*–[\d.]+\ss$/.test($('.st small').textContent)`)
+		p.until("all of it is in sight", `drawn() && /^0[.0]*–[\d.]+\ss$/.test($('.st small').textContent)`)
 		b.ReportMetric(p.scrub(), "wide-frame-ms")
 	}
 }

@@ -8,11 +8,12 @@ import (
 
 func TestAPhoneBreaksTheClusterFromASheet(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	p := figure(t, "/play/raft/leader-crash", phone)
 	p.click(`button('Run until: choose a goal')`)
 	p.click(`$$('.ql-menu summary').find(b => b.textContent.startsWith('a leader is elected leader: '))`)
 	p.click(`$('.ql-menu details[open] .ql-b')`)
-	p.until("it has come to a leader", `$$('[role=option]').some(o => /, leader/.test(o.textContent)) && still()`)
+	p.until("it has come to a leader", `$$('[role=option]').some(o => /, leader/.test(o.textContent))`)
 	p.click(`button('Break')`)
 	p.until("a sheet rises", `$('.ql-sheet:not([hidden])')`)
 	const thumbs = `$$('.ql-sheet .ql-menu :is(button, summary)').filter(b => b.checkVisibility()).every(b => b.getBoundingClientRect().height >= 44)`

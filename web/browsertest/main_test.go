@@ -1,12 +1,9 @@
 package browsertest
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"testing"
-
-	"github.com/chromedp/chromedp"
 
 	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/server/assets/manifest"
@@ -14,11 +11,11 @@ import (
 	"quorumlab/web/internal/testkit"
 )
 
-// What all tests share: one program, serving, and one browser.
+// What all tests share: one program, serving.
 var (
-	program string          // the path of the program
-	site    string          // "http://127.0.0.1:40001"
-	browser context.Context // of the browser that pages are opened in
+	program string // the path of the program
+	site    string // "http://127.0.0.1:40001"
+	fixture *testkit.Fixture
 )
 
 var suite = testkit.Suite{Needs: []prereq.Check{chromium.Installed}, Setup: setUp}
@@ -32,9 +29,8 @@ func setUp(f *testkit.Fixture) error {
 		return err
 	}
 	f.Cleanup(stop)
-	program, site = f.Program, address
-	browser, err = f.StartChromium(chromedp.Flag("process-per-site", true)) // the tabs of a profile share its renderer
-	return err
+	program, site, fixture = f.Program, address, f
+	return nil
 }
 
 // requireRelease is for a test that needs what a development build lacks: all prerendered figures, or the release's download sizes.

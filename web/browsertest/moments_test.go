@@ -22,7 +22,7 @@ func TestAnyMomentOfARoomsBranchIsSavedAsAScenarioAndHasALinkThatPlaysIt(t *test
 	teacher.asks(`act('crash n2')`)
 	same(t, teacher)
 	teacher.click(`button('Step back')`)
-	teacher.until("he sees the moment before", `!lab.room.following && still() && !lab.room.view.frame.nodes.find(n => n.id === 'n2').flags?.includes('crashed')`)
+	teacher.until("he sees the moment before", `!lab.room.following && !lab.room.view.frame.nodes.find(n => n.id === 'n2').flags?.includes('crashed')`)
 	seen := teacher.shows()
 
 	teacher.run(saves)
@@ -42,7 +42,7 @@ func TestAnyMomentOfARoomsBranchIsSavedAsAScenarioAndHasALinkThatPlaysIt(t *test
 	teacher.until("there is a link", `window.copied`)
 	_, path, _ := strings.Cut(get[string](teacher, `copied`), site)
 	alone := open(t, path, desktop)
-	alone.until("it plays that very moment, in no room", `!lab.room && fig()?.dataset.hash === `+strconv.Quote(seen.Hash)+` && still()`)
+	alone.until("it plays that very moment, in no room", `!lab.room && fig()?.dataset.hash === `+strconv.Quote(seen.Hash)+``)
 }
 
 func TestTheTextOfARoomsRunCanBeReadInIt(t *testing.T) {
@@ -66,18 +66,18 @@ func TestWhatWasDoneAfterTheMomentSeenIsNotInTheBranchThatBeginsThere(t *testing
 	teacher.asks(`act('crash n1')`) // at the same moment: the room stands
 	same(t, teacher, ana)
 	teacher.click(`button('Step back')`)
-	teacher.until("he sees n1 up again", `!lab.room.following && still() && !lab.room.view.frame.nodes.find(n => n.id === 'n1').flags?.includes('crashed')`)
+	teacher.until("he sees n1 up again", `!lab.room.following && !lab.room.view.frame.nodes.find(n => n.id === 'n1').flags?.includes('crashed')`)
 
 	teacher.asks(`challenge('leader n1', 'restart=1', 0)`)
 	ana.until("there is something to try", `lab.room.challenges.length === 1`)
 	ana.asks(`try(1)`)
 	crashed := `lab.room.view?.frame.nodes.filter(n => n.flags?.includes('crashed')).map(n => n.id).join() === 'n2'`
-	ana.until("an attempt begins with what he saw", `lab.room.trying?.c === 1 && still() && `+crashed)
+	ana.until("an attempt begins with what he saw", `lab.room.trying?.c === 1 && `+crashed)
 	ana.run(`lab.room.follow()`)
 
 	teacher.click(`button('Branch here')`)
 	for _, p := range []*tab{teacher, ana} {
-		p.until("the other future begins with it, too", `lab.room.view?.session.branch === 'b1' && still() && `+crashed)
+		p.until("the other future begins with it, too", `lab.room.view?.session.branch === 'b1' && `+crashed)
 	}
 }
 
@@ -88,7 +88,7 @@ func TestAnAttemptIsJudgedWithoutAnybodyWatchingItToItsEnd(t *testing.T) {
 	teacher.asks(`challenge('blocked n2 >= 5s', 'crash=1', 0)`)
 	ana.until("there is something to try", `lab.room.challenges.length === 1`)
 	ana.asks(`try(1)`)
-	ana.until("the attempt begins", `lab.room.trying?.c === 1 && still()`)
+	ana.until("the attempt begins", `lab.room.trying?.c === 1`)
 	ana.run(`lab.figure.act('crash n1')`)
 	ana.until("she has reached it with one action", `lab.room.trying.goal && lab.room.trying.acts === 1`)
 	ana.must("she has not watched five seconds", `lab.room.view.t < 1_000_000`)

@@ -16,8 +16,7 @@ func TestAFigureMovedInTheDOMKeepsItsRunAndPosition(t *testing.T) {
 				p.moved("a step", func() { p.click(`button('Step')`) })
 			}
 			p.run(`window.figure = fig(); window.was = [shown(), fig().dataset.hash].join(); window.there = document.body.appendChild(document.createElement('section')); there.append(lab)`)
-			p.run(`for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame)`)
-			p.must("it is the same figure at the same event", `fig() === figure && still() && [shown(), fig().dataset.hash].join() === was`)
+			p.must("it is the same figure at the same event", `fig() === figure && [shown(), fig().dataset.hash].join() === was`)
 			p.moved("another step", func() { p.click(`button('Step')`) })
 			p.run(`window.was = [shown(), fig().dataset.hash].join(); window.out = lab; out.remove(); await rest(50); there.append(out)`)
 			p.until("a figure that was detached for a while is restored to the same event", alive+` && fig() !== figure && [shown(), fig().dataset.hash].join() === was`)

@@ -65,13 +65,13 @@ func TestOneFileOpensFromADiskAtTheSavedMomentAndIsLive(t *testing.T) {
 	const title = `</title></script><!-- <script> &lt; $& {{engine}} "é"`
 	p := figure(t, "/play/mutex/contention", desktop)
 	p.run(`await lab.figure.reopen(` + text("# Title: "+title+"\ncluster mutex\nrun 50ms\n") + `)`)
-	p.until("the scenario runs", `still() && lab.figure.shown().end >= 50000`)
+	p.until("the scenario runs", `lab.figure.shown().end >= 50000`)
 	p.run(`lab.figure.seek(20000)`)
-	p.until("the playhead has moved", `still() && lab.figure.shown().t === 20000`)
+	p.until("the playhead has moved", `lab.figure.shown().t === 20000`)
 	p.run(`lab.figure.fork()`)
-	p.until("there is a new branch", `still() && lab.figure.player.session.branch !== 'main'`)
+	p.until("there is a new branch", `lab.figure.player.session.branch !== 'main'`)
 	p.run(`await lab.figure.act('crash n2')`)
-	p.until("n2 has crashed", `still() && narration().includes('You crash n2')`)
+	p.until("n2 has crashed", `narration().includes('You crash n2')`)
 	html := p.saveOneFile(shareButton)
 	want := get[string](p, runState)
 
@@ -99,7 +99,7 @@ func TestOneFileOpensFromADiskAtTheSavedMomentAndIsLive(t *testing.T) {
 	f.moved("Play moves on", func() { f.click(`button('Play')`) })
 	f.run(`lab.figure.player.pause()`)
 	f.run(`await lab.figure.act('crash n3')`)
-	f.until("n3 has crashed", `still() && lab.figure.player.session.text.includes('crash n3')`)
+	f.until("n3 has crashed", `lab.figure.player.session.text.includes('crash n3')`)
 
 	again := f.saveOneFile(`document.querySelector('[aria-label=Share]')`)
 	want = get[string](f, runState)
@@ -129,7 +129,7 @@ func TestOneFileHoldsAProgramASystemOrASandbox(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			p := figure(t, c.path, calm)
 			p.run(c.prepare)
-			p.until("the run is shown", `still()`)
+			p.until("the run is shown", `fig()?.matches('.alive') && drawn()`)
 			f := openFromDisk(t, p.saveOneFile(shareButton), calm)
 			f.alive()
 			if got, want := get[string](f, runState), get[string](p, runState); got != want {
@@ -158,7 +158,7 @@ func TestTheCommandLineWritesOneFile(t *testing.T) {
 	f := write("# Title: "+title+"\ncluster mutex\nrun 50ms\n", "-")
 	f.must("the title is text", `document.title.startsWith(`+text(title)+`)`)
 	f.run(`await lab.figure.act('crash n2')`)
-	f.until("n2 has crashed", `still() && narration().includes('You crash n2')`)
+	f.until("n2 has crashed", `narration().includes('You crash n2')`)
 	want, link := get[string](f, runState), get[string](f, `lab.runAddress()`)
 
 	if got := get[string](write("", "https://quorumlab.example/play/mutex/contention"+link), runState); got != want {

@@ -24,7 +24,7 @@ func TestAClassGoesOnFromRaftToTwoPhaseCommitWithItsPhonesAndItsScreen(t *testin
 
 	// The teacher opens a run of the next part, and presses Invite.
 	teacher.do(chromedp.Navigate(site + "/play/twophase/first-vote"))
-	teacher.until("the run is there", `fig()?.matches('.alive') && still()`)
+	teacher.until("the run is there", `fig()?.matches('.alive')`)
 	teacher.until("the class's code is in sight", `document.querySelector('.ql-top > a[href="/room/`+p.Code+`"]')`)
 	teacher.click(`document.querySelector('[data-opens=room]')`)
 	teacher.until("he is asked for his class", `[...document.querySelectorAll('.ql-invite button')].some(b => b.textContent.includes('2 participants'))`)
@@ -69,7 +69,7 @@ func TestWhoIsAwayOrTriesSomethingAloneWhenTheClassGoesOnArrivesThere(t *testing
 	teacher.asks(`challenge('crashed n1', 'crash=1', 4)`)
 	ben.until("there is something to try", `lab.room.challenges.length === 1`)
 	ben.asks(`try(1)`)
-	ben.until("the attempt begins", `lab.room.trying?.c === 1 && still()`)
+	ben.until("the attempt begins", `lab.room.trying?.c === 1`)
 	w.cut(true)
 	ana.until("the page says that it is cut off", `lab.room.line.is === 'lost'`)
 	ana.run(`window.done = null; lab.room.act('crash n2').then(why => window.done = why ?? 'done')`)

@@ -2,15 +2,14 @@ package browsertest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
 
 	"quorumlab/web/internal/testkit"
 )
@@ -45,12 +44,14 @@ func firstVisit(s sight) sight {
 // A tab is one page in the browser. What the browser complains of fails its test: errors, and violations of the policy.
 type tab struct {
 	testing.TB
-	ctx   context.Context
-	sight sight // as it is looked at
+	ctx     context.Context
+	sight   sight // as it is looked at
+	imports *testkit.Imports
+	settles bool // whether its actions and reads wait for settled()
 }
 
 // helpers are what the tests' own scripts use: the element's shadow, and what it says of itself.
-const helpers = testkit.Helpers + `
+const helpers = `
 	window.narration = () => $('.narr').innerText;
 	window.option = text => $$('[role=option]').find(o => o.textContent.startsWith(text))?.textContent ?? '';`
 
@@ -63,20 +64,20 @@ func open(t testing.TB, path string, s sight) *tab {
 // openAt opens a page of any site, in a profile of its own: what one test keeps in the browser, another does not find.
 func openAt(t testing.TB, address string, s sight) *tab {
 	t.Helper()
+	b := browserFor(t)
 	if !s.cold {
-		if ctx, ok := pooledTab(t, address); ok {
-			return prepared(t, ctx, address, s)
+		if anchor, noteOrigin, ok := b.pooledProfile(t, address); ok {
+			// A tab in the anchor's window is cheaper than a new window.
+			return newTab(t, anchor, address, s, chromedp.WithListener(noteOrigin), chromedp.WithNewWindow(false))
 		}
 	}
-	return openIn(t, browser, address, s)
+	return openIn(t, b.ctx, address, s)
 }
 
 // openIn opens it in a new profile of a browser, with empty caches.
 func openIn(t testing.TB, browser context.Context, address string, s sight) *tab {
 	t.Helper()
-	ctx, cancel := chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
-	t.Cleanup(cancel)
-	return prepared(t, ctx, address, s)
+	return newTab(t, browser, address, s, chromedp.WithNewBrowserContext())
 }
 
 // beside opens another page of the site in the same profile.
@@ -88,28 +89,26 @@ func (p *tab) beside(path string, s sight) *tab {
 // besideAt is like beside, for a page of any site.
 func (p *tab) besideAt(address string, s sight) *tab {
 	p.Helper()
-	ctx, cancel := chromedp.NewContext(p.ctx, chromedp.WithNewWindow(true)) // a tab behind another is not drawn
-	p.Cleanup(cancel)
-	return prepared(p.TB, ctx, address, s)
+	return newTab(p.TB, p.ctx, address, s, chromedp.WithNewWindow(true)) // a tab behind another is not drawn
 }
 
-func prepared(t testing.TB, ctx context.Context, address string, s sight) *tab {
+func newTab(t testing.TB, parent context.Context, address string, s sight, options ...chromedp.ContextOption) *tab {
 	t.Helper()
 	suite.Require(t)
-	p := &tab{TB: t, ctx: ctx}
+	imports := new(testkit.Imports)
+	ctx, cancel := chromedp.NewContext(parent, append(options, chromedp.WithListener(imports.Listen))...)
+	t.Cleanup(cancel)
+	p := &tab{TB: t, ctx: ctx, imports: imports, settles: !isBenchmark(t)}
 	testkit.WatchConsole(t, ctx, address, strings.Split(s.allow, "|")...)
 	p.look(s)
-	scripts := []string{helpers, postsFrom(newClientAddress())}
+	scripts := []string{instruments(t), helpers, postsFrom(newClientAddress())}
 	if s.safari {
 		scripts = append(scripts, safari)
 	}
-	if *frameDelay > 0 {
-		scripts = append(scripts, delayedFrames(*frameDelay))
-	}
-	if err := testkit.Prepare(ctx, scripts...); err != nil {
+	if err := errors.Join(testkit.Prepare(ctx, scripts...), testkit.Lean(ctx)); err != nil {
 		t.Fatal(err)
 	}
-	p.do(chromedp.Navigate(address))
+	testkit.Do(t, ctx, chromedp.Navigate(address))
 	return p
 }
 
@@ -117,7 +116,7 @@ func prepared(t testing.TB, ctx context.Context, address string, s sight) *tab {
 func (p *tab) look(s sight) {
 	p.Helper()
 	p.sight = s
-	call(p, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: s.width, Height: s.height, DeviceScaleFactor: 1, Mobile: s.width < 500})
+	call(p, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: s.width, Height: s.height, DeviceScaleFactor: 1, Scale: p.scale(), Mobile: s.width < 500})
 	call(p, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: s.width < 500})
 	p.media(s)
 }
@@ -158,35 +157,50 @@ func figure(t testing.TB, path string, s sight) *tab {
 // alive waits for a figure's first picture.
 func (p *tab) alive() {
 	p.Helper()
-	p.until("the figure is alive", `fig()?.matches('.alive:not(.waiting)') && still()`)
+	p.until("the figure is alive", `fig()?.matches('.alive:not(.waiting)') && drawn()`)
 }
 
 // These are the test kit's functions, applied to a tab.
 
-func (p *tab) do(steps ...chromedp.Action[chromedp.Void]) { p.Helper(); testkit.Do(p, p.ctx, steps...) }
-func (p *tab) kit() testkit.Page                          { return testkit.ChromiumPage(p.TB, p.ctx) }
-func (p *tab) run(statements string)                      { p.Helper(); p.kit().Run(statements) }
-func (p *tab) until(what, condition string)               { p.Helper(); p.kit().Until(what, condition) }
-func (p *tab) must(what, condition string)                { p.Helper(); p.kit().Must(what, condition) }
+func (p *tab) until(what, condition string) {
+	p.Helper()
+	p.awaitOthers()
+	p.kit().Until(what, condition)
+}
+func (p *tab) must(what, condition string) {
+	p.Helper()
+	p.awaitOthers()
+	p.kit().Must(what, condition)
+}
+func (p *tab) run(statements string) {
+	p.Helper()
+	p.beforeAction()
+	p.unsettled().kit().Run(statements)
+}
 
-func get[T any](p *tab, script string) T          { p.Helper(); return testkit.Get[T](p, p.ctx, script) }
+func (p *tab) do(steps ...chromedp.Action[chromedp.Void]) {
+	p.Helper()
+	p.beforeAction()
+	testkit.Do(p, p.ctx, steps...)
+}
+
+func (p *tab) kit() testkit.Page {
+	page := testkit.ChromiumPage(p.TB, p.ctx)
+	page.Imports, page.Unsettled = p.imports, !p.settles
+	return page
+}
+
+func get[T any](p *tab, script string) T {
+	p.Helper()
+	p.settled()
+	return testkit.Get[T](p, p.ctx, script)
+}
+func text(s string) string { return testkit.Quote(s) }
+
+// ask evaluates a script at once, and returns its error.
 func ask[T any](p *tab, script string) (T, error) { return testkit.Evaluate[T](p.ctx, script) }
-func text(s string) string                        { return testkit.Quote(s) }
 
 const arrived = testkit.Arrived
-
-// press types keys, one after the other: "k", kb.ArrowRight.
-func (p *tab) press(keys ...string) {
-	p.Helper()
-	for _, key := range keys {
-		if key == kb.Enter { // one event, as a keyboard sends it: whoever takes the key down takes its character too
-			call(p, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "Enter", Code: "Enter", Text: "\r", WindowsVirtualKeyCode: 13})
-			call(p, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyUp", Key: "Enter", Code: "Enter", WindowsVirtualKeyCode: 13})
-			continue
-		}
-		p.do(chromedp.KeyEvent(key))
-	}
-}
 
 // withoutFilms has what a test does shown at once, unless it asked for films, until it calls what is returned.
 func (p *tab) withoutFilms() (again func()) {
@@ -206,5 +220,5 @@ func (p *tab) moved(what string, move func()) {
 	defer p.withoutFilms()()
 	before := get[int](p, `shown()`)
 	move()
-	p.until(what, fmt.Sprintf(`shown() !== %d && still()`, before))
+	p.until(what, fmt.Sprintf(`shown() !== %d`, before))
 }

@@ -25,7 +25,6 @@ func TestNothingMovesWhereAPageArrivesInPieces(t *testing.T) {
 			call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: shifts})
 			p.do(chromedp.Navigate(serveInChunks(t, path, marks)))
 			p.until("the page has loaded", `document.readyState === 'complete' && lab?.querySelector('ql-first')?.checkVisibility({visibilityProperty: true})`)
-			p.run(`for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame)`)
 			for _, s := range get[[][]any](p, `shifts`) {
 				if by := s[0].(float64); by > stillMax {
 					t.Errorf("%s, %d px wide: the layout shifted by %.4f: %v", path, size.width, by, s[1])

@@ -67,7 +67,7 @@ func TestDiagramsAreSavedAsStandalonePictures(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/raft/three-regions?at=500ms", sight{width: 1440, height: 900, theme: "dark"})
 	p.run(shareHelpers)
-	p.until("the regions are drawn", `still() && $('.region')`)
+	p.until("the regions are drawn", `$('.region')`)
 	stage := p.savePicture("Cluster picture as SVG")
 	texts := portableTexts(t, stage)
 	if !slices.Contains(texts["text"], "leader") || !slices.Contains(texts["text"], "asia") {
@@ -101,7 +101,7 @@ func TestDiagramsAreSavedAsStandalonePictures(t *testing.T) {
 	p.run(`lab.toggleExpertTools()`)
 	p.until("the space-time diagram is closed", `!$('.st').clientWidth`)
 	p.run(`await lab.figure.reopen(` + text(program) + `)`)
-	p.until("the program's status is drawn", `still() && $('.cluster svg').textContent.includes('<b>')`)
+	p.until("the program's status is drawn", `$('.cluster svg').textContent.includes('<b>')`)
 	texts = portableTexts(t, p.savePicture("Cluster picture as SVG"))
 	if !slices.Contains(texts["text"], "<b>&]]>") {
 		t.Errorf("the program's texts are %q, want its status", texts["text"])

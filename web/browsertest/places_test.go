@@ -108,7 +108,7 @@ func TestAFigureOfALessonOpensARoomThatPhonesJoin(t *testing.T) {
 	ana, ben := open(t, "/room/"+code, phone), atDoor(t, code, phone)
 	for _, p := range []*tab{teacher, ana, ben} {
 		p.inRoom()
-		p.until("it stands at the moment of the lesson", fmt.Sprintf(`shown() === %d && still() && fig().dataset.hash === %s`, was.K, text(was.Hash)))
+		p.until("it stands at the moment of the lesson", fmt.Sprintf(`shown() === %d && fig().dataset.hash === %s`, was.K, text(was.Hash)))
 	}
 	teacher.asks(`play()`)
 	ana.until("it goes on for all", `shown() > `+itoa(was.K))
@@ -121,11 +121,11 @@ func TestWhereARoomsLogIsNearlyFullItsTeacherOpensAnotherFromTheMomentShown(t *t
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})
 	teacher := teach(t, p, phone)
 	teacher.asks(`act('crash n1')`)
-	teacher.until("the crash is shown", `shown() === 5 && still()`)
+	teacher.until("the crash is shown", `shown() === 5`)
 	was := get[seen](teacher, `({k: shown(), hash: fig().dataset.hash})`)
 	teacher.run(`Object.defineProperty(lab.room, 'line', {get: () => ({is: 'crowded', say: 'Nearly full.'})}); lab.room.changed()`)
 	teacher.until("the server's sentence is told", `document.querySelector('.ql-outside').innerText.includes('Nearly full.')`)
 	teacher.click(outside("Create a new room from here"))
 	teacher.until("she is in another room", `!location.pathname.endsWith(`+text(p.Code)+`) && lab?.room?.line.is === 'well'`)
-	teacher.until("it stands at the same moment", fmt.Sprintf(`shown() === %d && still() && fig().dataset.hash === %s`, was.K, text(was.Hash)))
+	teacher.until("it stands at the same moment", fmt.Sprintf(`shown() === %d && fig().dataset.hash === %s`, was.K, text(was.Hash)))
 }

@@ -30,6 +30,5 @@ func TestPastActionsAreNotReportedAsCanceled(t *testing.T) {
 			p.run(`$$('button').filter(b => /^(Crash|Restart)$/.test(b.textContent.trim())).at(-1).click()`)
 		})
 	}
-	p.run(`await rest(300)`)
 	p.must("no action is reported as canceled", `$('.notice').hidden || !/won’t happen/.test($('.notice').textContent)`)
 }

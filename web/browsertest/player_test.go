@@ -146,7 +146,7 @@ func TestACommandTakesItsFieldsFromTheDeclaration(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/raft/leader-crash", desktop)
 	p.click(`button('Run until')`)
-	p.until("it has come to a leader", `$$('[role=option]').some(o => /, leader/.test(o.textContent)) && still()`)
+	p.until("it has come to a leader", `$$('[role=option]').some(o => /, leader/.test(o.textContent))`)
 	p.click(`button('Command')`)
 	p.until("there is a field for the key", `$$('.ql-menu label').some(l => l.textContent.includes('key'))`)
 	p.run(`const f = $$('.ql-menu form').find(f => f.textContent.includes('put')), [k, v] = f.querySelectorAll('input'); k.value = 'x'; v.value = 'seven of nine'; f.querySelector('button').focus()`)
@@ -214,7 +214,7 @@ func TestABranchIsATabAndComesBack(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/raft/leader-crash", desktop)
 	p.click(`button('Run until')`)
-	p.until("it has come to a leader", `$$('[role=option]').some(o => /, leader/.test(o.textContent)) && still()`)
+	p.until("it has come to a leader", `$$('[role=option]').some(o => /, leader/.test(o.textContent))`)
 	at := get[int](p, `shown()`)
 	p.click(`button('Branch here')`)
 	p.until("there is a second tab", `$$('.branches [role=tab]').length === 2`)
@@ -223,7 +223,7 @@ func TestABranchIsATabAndComesBack(t *testing.T) {
 	p.click(`$('.ql-menu button:not([aria-label])')`)
 	p.until("a node is down", `$$('[role=option]').some(o => o.textContent.includes('crashed'))`)
 	p.click(`$('.branches [role=tab]')`)
-	p.until("nobody is down in the first", `$('.branches [role=tab]').getAttribute('aria-selected') === 'true' && still() && !$$('[role=option]').some(o => o.textContent.includes('crashed'))`)
+	p.until("nobody is down in the first", `$('.branches [role=tab]').getAttribute('aria-selected') === 'true' && !$$('[role=option]').some(o => o.textContent.includes('crashed'))`)
 }
 
 func TestAPageStaysWhereItIsWhenItsPlayerComesAlive(t *testing.T) {

@@ -37,34 +37,33 @@ type profile struct {
 // profilesMax limits the pool's memory. Two tests of a room at a time need about this many; further tabs get a new context.
 const profilesMax = 12
 
-var pool struct {
+// A profilePool has the profiles of one browser.
+type profilePool struct {
 	sync.Mutex
 	idle []*profile // the most recently used last
 	size int        // idle and in use
 }
 
-// pooledTab returns the context of a new tab that has a profile to itself until the test ends, or false if the pool is exhausted.
-func pooledTab(t testing.TB, address string) (context.Context, bool) {
+// pooledProfile reserves a profile until the test ends. It returns the anchor, and a listener that the test's tab must have, or false
+// if the pool is exhausted.
+func (b *browser) pooledProfile(t testing.TB, address string) (anchor context.Context, listener func(event any), ok bool) {
 	t.Helper()
-	p, ok := takeProfile(originOf(address))
+	p, ok := b.pool.takeProfile(originOf(address))
 	if !ok {
-		return nil, false
+		return nil, nil, false
 	}
-	t.Cleanup(func() { p.release(!t.Failed()) })
+	t.Cleanup(func() { b.pool.release(p, !t.Failed()) })
 	if p.anchor == nil {
-		if err := p.start(); err != nil {
+		if err := p.start(b.ctx); err != nil {
 			t.Fatalf("creating a browser profile: %v", err)
 		}
 	}
-	// A tab in the anchor's window is cheaper than a new window.
-	ctx, closeTab := chromedp.NewContext(p.anchor, chromedp.WithListener(p.noteOrigin), chromedp.WithNewWindow(false))
-	t.Cleanup(closeTab)
-	return ctx, true
+	return p.anchor, p.noteOrigin, true
 }
 
 // takeProfile returns an idle profile, or else one that has yet to be started. A test's server can get a port that an earlier one
 // had, so it skips profiles that have been to the origin: such a server always meets an empty cache and empty storage.
-func takeProfile(origin string) (*profile, bool) {
+func (pool *profilePool) takeProfile(origin string) (*profile, bool) {
 	pool.Lock()
 	defer pool.Unlock()
 	for i, p := range slices.Backward(pool.idle) {
@@ -81,7 +80,7 @@ func takeProfile(origin string) (*profile, bool) {
 }
 
 // release returns the profile to the pool if its test passed and it can be reset, and closes it otherwise.
-func (p *profile) release(passed bool) {
+func (pool *profilePool) release(p *profile, passed bool) {
 	reusable := passed && p.reset()
 	if !reusable {
 		p.close()
@@ -95,7 +94,7 @@ func (p *profile) release(passed bool) {
 	}
 }
 
-func (p *profile) start() error {
+func (p *profile) start(browser context.Context) error {
 	p.anchor, p.close = chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
 	hold, err := holdEngines()
 	if err != nil {

@@ -44,8 +44,7 @@ func (p *tab) checkProjected(what string, s sight) {
 	p.Helper()
 	p.look(s)
 	p.do(chromedp.Reload()) // a projector is never resized while in use
-	p.until(what+": the page has settled", `lab?.room?.line.is === 'well' && $('.lab.projected') && lab.dataset.beside && still()`)
-	p.run(`for (let i = 0; i < 4; i++) await new Promise(requestAnimationFrame)`)
+	p.until(what+": the page has settled", `lab?.room?.line.is === 'well' && $('.lab.projected') && lab.dataset.beside`)
 	size, wide, high := fmt.Sprintf("%s, %d × %d", what, s.width, s.height), float64(s.width), float64(s.height)
 	if scrolls := get[bool](p, `document.documentElement.scrollHeight > innerHeight || document.documentElement.scrollWidth > innerWidth`); scrolls {
 		p.Errorf("%s: the page scrolls", size)

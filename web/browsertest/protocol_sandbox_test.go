@@ -94,7 +94,7 @@ func TestALinkStartsAnIncidentWhoseEndCardExplainsIt(t *testing.T) {
 	p.run(`const f = lab.figure; f.show(f.shown().story.chapters.at(-1).event); f.toggle()`)
 	p.until("the last chapter plays", `button('Stop') && $('.chapters li:last-child [aria-current]')`)
 	p.run(`button('Next chapter').click()`)
-	p.until("Next chapter stops on the end card", `$('.end-card.broken') && button('Play') && still()`)
+	p.until("Next chapter stops on the end card", `$('.end-card.broken') && button('Play')`)
 	p.must("it replaces the sidebar, and nothing else", `!$('.incidents').checkVisibility() && ['.answer', '.scoreboard', '.narr'].every(onScreen)`)
 	p.must("screen readers hear its title", `$('.told > [role=status]:last-child').textContent.includes($('.answer h2').textContent.replace(/\.$/, ''))`)
 	p.must("it leads on", `$('.next a[data-kind=lesson]') && button('Copy link')`)

@@ -11,7 +11,6 @@ func TestAFinishedRunDoesNotScrollTheReaderBack(t *testing.T) {
 	p.run(`await rest(900); scrollTo({top: form('.ql-predict').getBoundingClientRect().bottom + scrollY + 20, behavior: 'instant'})`)
 	p.run(`led('two-leaders').arrive()`) // an offscreen figure pauses
 	p.until("the run has ended, and the form asks what happened", `!form('.ql-predict').querySelector('[data-saw]').hidden`)
-	p.run(`await rest(400)`)
 	p.must("the scroll position is unchanged, and the form has not taken focus", `Math.abs(form('.ql-predict').getBoundingClientRect().bottom + 20) < 2 && !form('.ql-predict').querySelector('[data-saw]').contains(document.activeElement)`)
 }
 

@@ -16,7 +16,7 @@ var doubleCharge string
 const (
 	doubleChargeFailure = "<b>n1</b> charged `order 5` twice in 1500ms"
 
-	atRecordedFailure = `fig()?.matches('.recorded') && still() && $('.event-list [aria-current] .is-failure')`
+	atRecordedFailure = `fig()?.matches('.recorded') && $('.event-list [aria-current] .is-failure')`
 	offersNoActions   = `!['Crash', 'Cut', 'Drop', 'Command', 'Branch', 'Run until', 'Run again', 'Find a bad run', 'Kill'].some(button)`
 	listedTimes       = `$$('.event-list li > button').map(b => parseFloat(b.textContent)).join(' ')`
 )

@@ -41,9 +41,7 @@ const regionHelpers = `
 		if (at < 0) return nodeOf(id);
 		const r = $$('.cluster svg text.t-b:not(.id)')[at].getBoundingClientRect();
 		return [r.left + 5, r.top + r.height / 2];
-	};
-	// Another text may move the figure.
-	for (let was; was !== place('us').join(); await rest(200)) was = place('us').join();`
+	}`
 
 func TestRegionsCanBeCrashedRestartedAndIsolatedWithAnyInputDevice(t *testing.T) {
 	t.Parallel()
@@ -78,7 +76,7 @@ func TestPlacingAServerInTheLeadersRegionWinsTheChallenge(t *testing.T) {
 			p.put(remoteFollowers)
 			p.run(hands + regionHelpers)
 			p.run(`const {player} = lab.figure; player.show(await player.session.challenge(` + text(localQuorumChallenge) + `))`)
-			p.until("the challenge has started", `still() && shown() > 20`)
+			p.until("the challenge has started", `shown() > 20`)
 			if h.name == "touch" { // with nothing selected, the form asks for both the node and the region
 				p.tap(`button('Break')`)
 				p.tap(`row('Place')`)
@@ -88,7 +86,7 @@ func TestPlacingAServerInTheLeadersRegionWinsTheChallenge(t *testing.T) {
 			} else {
 				h.do(p, deed{thing: "n3", row: "Move n3 to us"})
 			}
-			p.until("n3 is in us", `done() === 'region us n3' && still()`)
+			p.until("n3 is in us", `done() === 'region us n3'`)
 			h.do(p, deed{thing: "c1", row: "put", submit: "c1 put"})
 			p.until("c1 sends a put", `done().startsWith('command c1 put')`)
 			p.run(`const {session, k} = lab.figure.player; do window.judged = await session.ask('judge ' + session.id + (window.judged ? '' : ' ' + k)); while (judged.more)`)

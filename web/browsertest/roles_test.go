@@ -36,7 +36,7 @@ func TestARoomOpensOnTheBranchShown(t *testing.T) {
 	was := get[seen](p, `({k: shown(), hash: fig().dataset.hash})`)
 	p.click(`document.querySelector('[data-opens=room]')`)
 	p.inRoom()
-	p.until("the room stands at that moment of that branch", fmt.Sprintf(`shown() === %d && still() && fig().dataset.hash === %s`, was.K, text(was.Hash)))
+	p.until("the room stands at that moment of that branch", fmt.Sprintf(`shown() === %d && fig().dataset.hash === %s`, was.K, text(was.Hash)))
 }
 
 func TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack(t *testing.T) {
@@ -105,7 +105,7 @@ func TestTheRoomWaitsForPeopleWhoHaveNodes(t *testing.T) {
 	for done := range 4 {
 		// Where a second one waits, the room stands again as soon as she has dealt with the first. The log has her delivery before the
 		// inbox is redrawn, and until then the first button is still that of the delivered message.
-		ana.until("time stands while a message waits for her", fmt.Sprintf(`!lab.room.clock.playing && still() && lab.room.deeds.length === %d
+		ana.until("time stands while a message waits for her", fmt.Sprintf(`!lab.room.clock.playing && lab.room.deeds.length === %d
 			&& lab.room.mine[0].letters.some(l => l.is === 'waits')
 			&& !lab.room.mine[0].letters.some(l => lab.room.deeds.some(d => d.line === 'deliver ' + l.m))
 			&& document.querySelector('.ql-inbox').children.length === lab.room.mine[0].letters.length`, done+1))
@@ -268,7 +268,7 @@ func TestWhoLooksAtAnotherMomentIsToldSoAndComesBackInOnePress(t *testing.T) {
 	teacher.asks(`play()`)
 	ana.until("it runs", `button('Stop')`)
 	ana.click(`button('Stop')`)
-	ana.until("hers stands", `document.querySelector('.ql-apart').checkVisibility() && still()`)
+	ana.until("hers stands", `document.querySelector('.ql-apart').checkVisibility()`)
 	teacher.must("the room goes on", `lab.room.clock.playing`)
 }
 
@@ -281,7 +281,7 @@ func TestAProjectorFollowsTheTeacherAndCountsAsNobody(t *testing.T) {
 	teacher.must("two are here", `lab.room.people.length === 2`)
 	teacher.moved("the teacher looks back", func() { teacher.click(`button('Step back')`) })
 	teacher.must("the teacher has left the room's moment", `!lab.room.following`)
-	screen.until("the screen follows", fmt.Sprintf(`shown() === %d && still()`, teacher.shows().K))
+	screen.until("the screen follows", fmt.Sprintf(`shown() === %d`, teacher.shows().K))
 
 	asked := `document.querySelector('.ql-asked')?.checkVisibility()`
 	teacher.asks(`bring()`)

@@ -125,10 +125,7 @@ type seen struct {
 
 func (p *tab) shows() seen {
 	p.Helper()
-	return get[seen](p, `(async v => {
-		while (!(v = lab.room.view) || !v.playing && !still()) await rest(15);
-		return {b: v.session.branch, k: v.k, t: v.t, hash: still() ? v.frame.hash : ''};
-	})()`)
+	return get[seen](p, `(v => v ? {b: v.session.branch, k: v.k, t: v.t, hash: drawn() ? v.frame.hash : ''} : {})(lab.room.view)`)
 }
 
 // same waits until all show the same moment at rest, and gives it.
@@ -137,7 +134,7 @@ func same(t testing.TB, all ...*tab) seen {
 	for began := time.Now(); ; time.Sleep(20 * time.Millisecond) {
 		var now []seen
 		for _, p := range all {
-			p.until("the screen stands", `still() && !lab.room.clock.playing && lab.room.sent.length === 0 && lab.room.line.is !== 'catching'`)
+			p.until("the screen stands", `!lab.room.clock.playing && lab.room.sent.length === 0 && lab.room.line.is !== 'catching'`)
 			now = append(now, p.shows())
 		}
 		if now[0].Hash != "" && len(slices.Compact(slices.Clone(now))) == 1 {
@@ -151,6 +148,7 @@ func same(t testing.TB, all ...*tab) seen {
 
 func TestThreeScreensOfARoomShowTheSameRun(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})
 	teacher, ana, ben := teach(t, p, desktop), joinRoom(t, p.Code, "Ana", desktop), joinRoom(t, p.Code, "Ben", phone)
 	same(t, teacher, ana, ben)
@@ -230,9 +228,9 @@ func TestEverybodyFollowsWhereTheTeacherTurns(t *testing.T) {
 	twoBack := get[int](teacher, `(({run, k}) => run.previous(run.previous(k, 0), 0))(lab.room.view)`)
 	teacher.click(`button('Step back')`)
 	teacher.click(`button('Step back')`)
-	teacher.until("the teacher looks back", fmt.Sprintf(`!lab.room.following && shown() === %d && still()`, twoBack))
+	teacher.until("the teacher looks back", fmt.Sprintf(`!lab.room.following && shown() === %d`, twoBack))
 	back := teacher.shows()
-	ana.until("the others look there, too", fmt.Sprintf(`lab.room.view.k === %d && still()`, back.K))
+	ana.until("the others look there, too", fmt.Sprintf(`lab.room.view.k === %d`, back.K))
 	if back.K >= led.K {
 		t.Errorf("looking back has led from event %d to %d", led.K, back.K)
 	}
@@ -245,7 +243,7 @@ func TestEverybodyFollowsWhereTheTeacherTurns(t *testing.T) {
 	}
 	now, link := teacher.shows(), get[string](teacher, `lab.runFragment()`)
 	alone := open(t, "/play/raft/leader-crash#"+strings.TrimPrefix(link, "#"), desktop)
-	alone.until("a link leads to the same moment of that future", fmt.Sprintf(`fig()?.dataset.hash === %s && still()`, text(now.Hash)))
+	alone.until("a link leads to the same moment of that future", fmt.Sprintf(`fig()?.dataset.hash === %s`, text(now.Hash)))
 	alone.must("the page finds nothing wrong with the link", `!fig().textContent.includes('This link was modified')`)
 	teacher.asks(`show(0)`)
 	if now := same(t, teacher, ana); now.B != "main" || now.K <= led.K {
@@ -320,7 +318,7 @@ func TestARoomOpensInOneClickAtTheMomentShown(t *testing.T) {
 	was := get[seen](p, `({k: shown(), hash: fig().dataset.hash})`)
 	p.click(`document.querySelector('[data-opens=room]')`)
 	p.inRoom()
-	p.until("the room stands at that moment", fmt.Sprintf(`shown() === %d && still() && fig().dataset.hash === %s`, was.K, text(was.Hash)))
+	p.until("the room stands at that moment", fmt.Sprintf(`shown() === %d && fig().dataset.hash === %s`, was.K, text(was.Hash)))
 	p.must("who opens it teaches", `lab.room.may.teach`)
 	p.must("it plays as fast as the figure did", `lab.room.clock.num === 1 && lab.room.clock.den === 20`)
 }
@@ -357,7 +355,7 @@ func TestAnAttemptOfOneIsShownToAll(t *testing.T) {
 	w.cut(true)
 	ana.until("the page says that it is cut off", `lab.room.line.is === 'lost'`)
 	ana.asks(`try(1)`)
-	ana.until("the attempt begins", `lab.room.trying?.c === 1 && still()`)
+	ana.until("the attempt begins", `lab.room.trying?.c === 1`)
 	if no := get[string](ana, `lab.figure.act('crash n1').then(e => e?.message ?? '')`); no != "" {
 		t.Fatalf("the attempt refuses a crash: %s", no)
 	}
@@ -385,7 +383,7 @@ func TestWhatIsSaidOfAnAttemptCountsOnceTheTeachersBrowserHasRunIt(t *testing.T)
 	for node, who := range map[string]*tab{"n1": ana, "n2": ben} {
 		who.until("there is something to try", `lab.room.challenges.length === 1`)
 		who.asks(`try(1)`)
-		who.until("the attempt begins", `lab.room.trying?.c === 1 && still()`)
+		who.until("the attempt begins", `lab.room.trying?.c === 1`)
 		if no := get[string](who, `lab.figure.act('crash `+node+`').then(e => e?.message ?? '')`); no != "" {
 			t.Fatalf("the attempt refuses a crash: %s", no)
 		}

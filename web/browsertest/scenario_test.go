@@ -87,7 +87,7 @@ func TestAFileIsOpenedAsAScenario(t *testing.T) {
 	p.run(give(text(counterexample)))
 	p.until("its text is there", `$('textarea').value.includes('cluster twophase') && $('.ql-drawer:has(textarea) [role=status]').hidden`)
 	p.click(`button('Run from the start')`)
-	p.until("it runs", `$('.ql-drawer:has(textarea)').hidden && still() && narration().includes('money is violated')`)
+	p.until("it runs", `$('.ql-drawer:has(textarea)').hidden && narration().includes('money is violated')`)
 }
 
 func TestAStepThatLeadsNowhereSaysSo(t *testing.T) {
@@ -129,5 +129,5 @@ func TestWhatStandsOverABuiltInRunIsNotSaidOfAnother(t *testing.T) {
 	p.click(`button('Run again with')`)
 	p.until("the form is open", `$('.rerun:not([hidden]) form')`)
 	p.run(`$('.rerun [type=checkbox]').click(); $('.rerun form').requestSubmit()`)
-	p.until("another one runs, without that", `$('.rerun').hidden && still() && !$('.narr .about')`)
+	p.until("another one runs, without that", `$('.rerun').hidden && !$('.narr .about')`)
 }

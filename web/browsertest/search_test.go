@@ -19,6 +19,7 @@ const searchHelpers = `
 
 func TestACounterexampleCanBeFoundExploredAndShared(t *testing.T) {
 	t.Parallel()
+	useFullBrowser(t)
 	p := open(t, "/play/twophase/all-yes", desktop)
 	p.alive()
 	p.run(searchHelpers)
@@ -34,7 +35,7 @@ func TestACounterexampleCanBeFoundExploredAndShared(t *testing.T) {
 	p.must("the other run's narration is gone", `!/Both participants vote yes, so/.test(narration())`)
 	p.until("the probability chart is under the diagram", `$('.likely .odds-lost').textContent === 'Turning point: 0% → 100%' && $('.likely').getBoundingClientRect().top >= $('.st .field').getBoundingClientRect().bottom`)
 	p.click(`$('.likely circle')`)
-	p.until("clicking the chart seeks to that step", `finds().querySelector('[aria-current] .lost') && still()`)
+	p.until("clicking the chart seeks to that step", `finds().querySelector('[aria-current] .lost')`)
 	p.until("only failing runs follow that step", `press('A failing run') && !press('A passing run')`)
 	p.click(`press('A failing run')`)
 	p.until("a failing run plays as a branch and ends in a violation", `$('.branches [aria-selected=true]').textContent === 'bad-future' && lab.figure.player.playing && (r => r.event(r.count).bad.name === 'money')(lab.figure.player.session.run)`)
@@ -133,8 +134,8 @@ func TestASearchThatRunsOutOfMemoryOffersRandomRuns(t *testing.T) {
 	p.click(`press('Find a bad run')`)
 	p.until("the search reaches its memory limit", `/^The search is incomplete\. No violation in any run of up to \d+ steps.* memory limit of \d+ MB\.$/.test(told()) && press('Continue with 256 MB')`)
 	p.click(`press('Try random runs instead')`)
-	p.until("random runs are being tried", `/can’t prove there is none/.test(told()) && /[\d,]+ random runs so far/.test(finds().innerText)`)
-	p.click(`press('Stop')`)
+	p.unsettled().until("random runs are being tried", `/can’t prove there is none/.test(told()) && /[\d,]+ random runs so far/.test(finds().innerText)`)
+	p.unsettled().click(`press('Stop')`)
 	p.until("both options are offered again", `press('Continue with 256 MB') && press('Try random runs instead')`)
 }
 
@@ -145,11 +146,11 @@ func TestALargeClusterIsSearchedWithRandomRunsFirst(t *testing.T) {
 	p.finding("")
 	p.run(`finds().querySelector('input').value = 9`) // crashes; this many make the exhaustive search slow
 	p.click(`press('Find a bad run')`)
-	p.until("random runs are being tried", `/^This cluster is too large/.test(told()) && /random runs so far/.test(finds().innerText)`)
-	p.click(`press('Stop')`)
+	p.unsettled().until("random runs are being tried", `/^This cluster is too large/.test(told()) && /random runs so far/.test(finds().innerText)`)
+	p.unsettled().click(`press('Stop')`)
 	p.until("nothing is claimed about every run", `told() === 'Stopped.' && press('Continue')`)
 	p.click(`press('Check every run anyway')`)
-	p.until("the exhaustive search is running", `/^Still searching/.test(told()) && !press('Check every run anyway')`)
+	p.unsettled().until("the exhaustive search is running", `/^Still searching/.test(told()) && !press('Check every run anyway')`)
 }
 
 // delayedSearch holds back the search request to the workers until the page calls go.
@@ -243,7 +244,7 @@ func TestASearchResultInARoomIsPrivateUntilShared(t *testing.T) {
 	teacher.click(`press('Find a bad run')`)
 	teacher.until("the teacher has the run too", `finds().querySelector('.lost')`)
 	teacher.click(`finds().querySelector('li:last-of-type > button')`)
-	teacher.until("the run reaches the violation", `fig().matches('.over') && still()`)
+	teacher.until("the run reaches the violation", `fig().matches('.over')`)
 	found := teacher.shows()
 	teacher.click(`press('Show it to the room')`)
 	teacher.until("the run is a branch of the room, and the chart is still shown", `lab.room.clock.branch === 1 && lab.room.following && $('.likely')`)
@@ -272,13 +273,13 @@ func TestARunFoundAtTimeZeroIsUnchangedWhenSharedWithTheRoom(t *testing.T) {
 		teacher.run(`const look = finds().querySelector('select:has([value=goal])'); look.value = 'goal'; look.dispatchEvent(new Event('change')); finds().querySelector('[list]').value = 'aborted'`)
 		teacher.click(`press('Find a bad run')`)
 		teacher.click(`finds().querySelector('li:last-of-type > button')`)
-		teacher.until("the last step is shown", `finds().querySelector('li:last-of-type[aria-current]') && still()`)
+		teacher.until("the last step is shown", `finds().querySelector('li:last-of-type[aria-current]')`)
 		teacher.must("no probabilities are shown for a goal that is not a violation", `!/%/.test(finds().querySelector('ol').innerText) && !$('.likely')`)
 		found := teacher.shows()
 		teacher.click(`press('Show it to the room')`)
 		teacher.until("the room has the branch", `lab.room.clock.branch === 1 && lab.room.following`)
 		teacher.asks(fmt.Sprintf(`seek([%d])`, int(found.T)))
-		teacher.until("it is the same run", `still() && lab.room.view.frame.hash === `+text(found.Hash))
+		teacher.until("it is the same run", `lab.room.view.frame.hash === `+text(found.Hash))
 	}
 }
 

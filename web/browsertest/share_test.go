@@ -55,7 +55,7 @@ func TestTheShareMenuExportsWhatTheCommandLineDoes(t *testing.T) {
 	p := figure(t, "/play/mutex/contention?at=20ms", phone)
 	p.run(shareHelpers)
 	p.run(`await lab.figure.act('crash n2'); lab.figure.seek(0)`)
-	p.until("the playhead is back before the crash", `still() && lab.figure.shown().t === 0 && lab.figure.shown().story?.end > 20000`)
+	p.until("the playhead is back before the crash", `lab.figure.shown().t === 0 && lab.figure.shown().story?.end > 20000`)
 	// The run as a scenario that ends where playback would stop.
 	scenario := get[string](p, `(async ({session, story}) => (await session.ask(['text', session.id, story.last, story.end].join(' '))).text)(lab.figure.shown())`)
 	fromCommandLine := func(format string) string {

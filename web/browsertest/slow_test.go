@@ -71,7 +71,7 @@ func TestAFigureWaitsForASlowEngineDownloadAndShowsProgress(t *testing.T) {
 	})
 	finish := sync.OnceFunc(func() { close(more) })
 	defer finish() // also after a failure, or the proxy would never stop
-	p := openAt(t, line+"/about", firstVisit(phone))
+	p := openAt(t, line+"/about", firstVisit(phone)).unsettled()
 	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: fastClock(20)})
 	p.do(chromedp.Navigate(line + "/play/mutex/contention"))
 	more <- 30
@@ -112,7 +112,7 @@ func TestAnInterruptedDownloadResumes(t *testing.T) {
 	})
 	s := firstVisit(phone)
 	s.allow = "net::ERR"
-	p := openAt(t, line+"/play/mutex/contention", s)
+	p := openAt(t, line+"/play/mutex/contention", s).unsettled()
 	p.until("the first bytes have arrived", `parseFloat((`+busyMessage+`).slice('Engine: '.length)) > 0`)
 	startedReading()
 	p.until("the figure is live", figureIsLive)
@@ -124,19 +124,20 @@ func TestAnInterruptedDownloadResumes(t *testing.T) {
 func TestASlowEngineIsNotKilledAndCanBeRestarted(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/mutex/contention", phone)
+	busy := p.unsettled()
 	const halfAMinute = `lab.figure.engine.silent = 30`
 	p.run(`window.post = Worker.prototype.postMessage; window.kept = []; Worker.prototype.postMessage = function (...m) { kept.push([this, m]) }`)
 	p.click(`button('Step')`)
-	p.run(halfAMinute)
-	p.until("the page says that the engine is slow", `/^This is taking longer/.test(`+busyMessage+`)`)
-	p.run(`Worker.prototype.postMessage = post; for (const [worker, m] of kept.splice(0)) post.apply(worker, m)`)
-	p.until("the response has arrived, and the message is gone", `!(`+busyMessage+`) && still()`)
+	busy.run(halfAMinute)
+	busy.until("the page says that the engine is slow", `/^This is taking longer/.test(`+busyMessage+`)`)
+	busy.run(`Worker.prototype.postMessage = post; for (const [worker, m] of kept.splice(0)) post.apply(worker, m)`)
+	p.until("the response has arrived, and the message is gone", `!(`+busyMessage+`)`)
 	p.run(`Worker.prototype.postMessage = () => undefined`)
 	p.click(`button('Step')`)
-	p.run(halfAMinute)
-	p.until("the message is shown again", busyMessage)
-	p.run(`Worker.prototype.postMessage = post; [...lab.shadowRoot.querySelectorAll('.busy button')][0].click()`)
-	p.until("the same run is back", figureIsLive+` && still() && !(`+busyMessage+`)`)
+	busy.run(halfAMinute)
+	busy.until("the message is shown again", busyMessage)
+	busy.run(`Worker.prototype.postMessage = post; [...lab.shadowRoot.querySelectorAll('.busy button')][0].click()`)
+	p.until("the same run is back", figureIsLive+` && !(`+busyMessage+`)`)
 }
 
 func TestReloadingRecoversAScriptThatFailedToLoad(t *testing.T) {
@@ -156,7 +157,7 @@ func TestReloadingRecoversAScriptThatFailedToLoad(t *testing.T) {
 	p.until("the load failure is reported", `/failed to load/.test($('.notice').innerText)`)
 	back.Store(true)
 	p.click(`button('Reload')`)
-	p.until("the page has reloaded", figureIsLive+` && $('.notice').hidden && still()`)
+	p.until("the page has reloaded", figureIsLive+` && $('.notice').hidden`)
 	p.run(`lab.openHelp()`)
 	p.until("the help opens", `$('.help')?.checkVisibility()`)
 }

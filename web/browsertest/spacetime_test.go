@@ -28,7 +28,7 @@ func (w window) at(t float64) float64 { return w.Left + (t-w.From)/(w.To-w.From)
 
 func (p *tab) mouse(kind input.DispatchMouseEventType, x, y float64) {
 	p.Helper()
-	call(p, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: kind, X: x, Y: y, Button: input.MouseButtonLeft, Buttons: 1, ClickCount: 1})
+	p.sendMouse(input.DispatchMouseEventParams{Type: kind, X: x, Y: y, Button: input.MouseButtonLeft, Buttons: 1, ClickCount: 1})
 }
 
 // drag presses the mouse, moves it, and lets it go.
@@ -45,7 +45,7 @@ func (p *tab) drag(x0, y0, x1, y1 float64) {
 func (p *tab) becomes(what string, is func(w window) bool) window {
 	p.Helper()
 	var w window
-	for began := time.Now(); time.Since(began) < patience; p.run(`await new Promise(requestAnimationFrame)`) {
+	for began := time.Now(); time.Since(began) < patience; {
 		if w = p.sees(); is(w) {
 			return w
 		}
@@ -92,13 +92,13 @@ func TestTheWheelWithCtrlAndKeysZoomInTime(t *testing.T) {
 	p.run(`$('.st').scrollIntoView({block: 'end'})`)
 	was := p.sees()
 	mid := was.at(140)
-	call(p, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: "mouseWheel", X: mid, Y: was.Rows, DeltaX: 0.01, DeltaY: -100, Modifiers: 2})
+	p.sendMouse(input.DispatchMouseEventParams{Type: "mouseWheel", X: mid, Y: was.Rows, DeltaX: 0.01, DeltaY: -100, Modifiers: 2})
 	in := p.becomes("the window is shorter", func(w window) bool { return w.To-w.From < 0.8*(was.To-was.From) })
 	if !near(in.at(140), mid, 12) {
 		t.Errorf("what is under the hand went from %.0f to %.0f: %+v", mid, in.at(140), in)
 	}
 	p.run(`window.scrolled = scrollY`)
-	call(p, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: "mouseWheel", X: mid, Y: was.Rows, DeltaX: 200, DeltaY: 0.01})
+	p.sendMouse(input.DispatchMouseEventParams{Type: "mouseWheel", X: mid, Y: was.Rows, DeltaX: 200, DeltaY: 0.01})
 	p.becomes("a wheel that goes sideways moves the window", func(w window) bool { return w.From > in.From+2 })
 	p.must("the page stays where it is", `scrollY === scrolled`)
 	p.run(`$('.cluster .field').focus()`)
@@ -118,7 +118,7 @@ func TestTwoFingersZoomInTimeAndOnePansIt(t *testing.T) {
 		for i, x := range xs {
 			points[i] = &input.TouchPoint{X: x, Y: w.Rows - 20, ID: &id[i]}
 		}
-		call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: points})
+		p.sendTouch(kind, points...)
 	}
 	touch("touchStart", mid-30)
 	touch("touchStart", mid-30, mid+30)

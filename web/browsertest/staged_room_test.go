@@ -95,7 +95,7 @@ func TestARoomTellsOnlyTheChaptersThatItHasReached(t *testing.T) {
 	teacher.asks(`seek([400000])`)
 	teacher.until("the election is a chapter", `/elected|leader|wins/.test(`+chapterTitles+`)`)
 	teacher.asks(`seek([50000])`)
-	teacher.until("the room is back before it", `lab.room.view.t === 50000 && still()`)
+	teacher.until("the room is back before it", `lab.room.view.t === 50000`)
 	teacher.must("the chapter is gone", `!/elected|leader|wins/.test(`+chapterTitles+`)`)
 }
 

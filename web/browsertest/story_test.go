@@ -13,7 +13,7 @@ func TestPlayStopsAtTheEndCardWhoseRerunPreventsTheLoss(t *testing.T) {
 	p.until("the chapters are shown", `$$('.chapters li').length >= 3`)
 	p.must("nothing gives the loss away", `lost() === '0' && !/lost/.test($('.chapters').textContent) && !$('.op-lost') && !$('.end-card.ended')`)
 	p.click(`button('Play')`)
-	p.until("playback stops on the end card", `button('Replay') && /lost/.test($('.end-card .answer').innerText) && still()`)
+	p.until("playback stops on the end card", `button('Replay') && /lost/.test($('.end-card .answer').innerText)`)
 	p.must("it stops exactly at the end", `lab.figure.player.t === lab.figure.shown().story.end`)
 	p.must("it slowed down for the key events and skipped the wait", `Math.min(...speeds) < 1 / 20 && Math.max(...speeds) > 5`)
 	p.must("the loss is on the scoreboard and the chapters", `lost() === '1' && /m1/.test($('.scoreboard .broken').textContent) && $('.chapters .played.broken') && $('.chapters li .broken') && $('.op-lost')`)

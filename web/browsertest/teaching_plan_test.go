@@ -121,7 +121,7 @@ func (c *scriptedClass) press(part planPart, name string) {
 	case name == "Room":
 		p.inRoom()
 	case name == "Next" && part.Run != "":
-		c.all("everyone is on the next run", `!document.querySelector('.ql-class[inert]') && lab.room.parts.at(-1)?.shown && lab.room.line.is === 'well' && still()`)
+		c.all("everyone is on the next run", `!document.querySelector('.ql-class[inert]') && lab.room.parts.at(-1)?.shown && lab.room.line.is === 'well'`)
 		if part.isIncident() {
 			c.all("everyone sees the traces, and the actions are hidden", `lab.room.part.hidden && lab.room.view.run.actions.length === 0 && !lab.room.view.frame.links && $$('.panels.read .ql-falls').length > 0`)
 		}
@@ -217,7 +217,7 @@ func (c *scriptedClass) checkOutcome(part planPart) {
 		c.all("the run resumes", `lab.room.clock.playing`)
 		return
 	}
-	c.all("the run reaches the same state as in the lesson", fmt.Sprintf(`lab.room.view.t === %v && still() && lab.room.view.frame.hash === %s`, until, text(c.native(part, engine.Time(until)))))
+	c.all("the run reaches the same state as in the lesson", fmt.Sprintf(`lab.room.view.t === %v && lab.room.view.frame.hash === %s`, until, text(c.native(part, engine.Time(until)))))
 }
 
 // native runs a part's scenario natively, and returns its hash at the given time.

@@ -33,7 +33,7 @@ func TestAScenarioPlaysInItsRoomAndGoesOnToAnotherModule(t *testing.T) {
 	host := figure(t, "/play/twophase/blocked", desktop)
 	host.until("the story is known", end)
 	host.run(`lab.figure.seek(` + end + `)`)
-	host.until("the answer shows", `$('.end-card .answer h2') && still()`)
+	host.until("the answer shows", `$('.end-card .answer h2')`)
 	answer := `$('.end-card .answer h2')?.textContent + fig().dataset.hash`
 	alone := get[string](host, answer)
 	host.run(`lab.figure.show(0)`)

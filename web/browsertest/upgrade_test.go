@@ -161,11 +161,11 @@ func TestARoomWhoseEnginesSpeakAnotherLanguageIsCopied(t *testing.T) {
 	}
 	host(t, address, dir, now)
 	teacher := enterAt(t, "http://"+address, p, desktop)
-	teacher.until("the page says that it can't run the room", `lab?.room?.line.is === 'older' && lab.room.view?.t === 100000 && still()`)
+	teacher.until("the page says that it can't run the room", `lab?.room?.line.is === 'older' && lab.room.view?.t === 100000`)
 	was := teacher.shows()
 	teacher.until("a copy is offered", `[...document.querySelectorAll('.ql-outside button')].some(b => b.textContent.includes('Copy to the current version'))`)
 	teacher.click(`[...document.querySelectorAll('.ql-outside button')].find(b => b.textContent.includes('Copy to the current version'))`)
-	teacher.until("the copy is another room, which goes on", `!location.pathname.endsWith('`+p.Code+`') && lab?.room?.line.is === 'well' && lab.room.view?.t === 100000 && still()`)
+	teacher.until("the copy is another room, which goes on", `!location.pathname.endsWith('`+p.Code+`') && lab?.room?.line.is === 'well' && lab.room.view?.t === 100000`)
 	if got := teacher.shows(); got != was {
 		t.Errorf("the copy stands at %+v: expected %+v", got, was)
 	}

@@ -31,7 +31,8 @@ type page struct {
 }
 
 // helpers are the functions that the tests' scripts use. They do without checkVisibility(), which older iPhones lack.
-const helpers = testkit.Helpers + `
+// They are added to a page that has loaded, so its settled() doesn't know of work that began earlier.
+var helpers = testkit.Instrument(testkit.Timing{}) + `
 	window.seen = e => !!e && e.getClientRects().length > 0 && getComputedStyle(e).visibility === 'visible';
 	window.button = name => {
 		const all = $$('button').filter(seen);

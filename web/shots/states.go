@@ -28,11 +28,11 @@ const (
 
 // Steps that many states have.
 const (
-	alive = `await until(() => fig()?.classList.contains('alive') && still())`
-	leads = `$('.until .go').checkVisibility() ? $('.until .go').click() : (button('Run until: choose a goal').click(), await rest(300), $$('.ql-menu button.ql-choice')[1].click()); await until(() => $$('[role=option]').some(o => /, leader/.test(o.textContent)) && still())`
+	alive = `await until(() => fig()?.classList.contains('alive') && drawn())`
+	leads = `$('.until .go').checkVisibility() ? $('.until .go').click() : (button('Run until: choose a goal').click(), await rest(300), $$('.ql-menu button.ql-choice')[1].click()); await until(() => $$('[role=option]').some(o => /, leader/.test(o.textContent)) && drawn())`
 	// On paper there are no buttons to be seen.
-	leadsUnseen = `$('.until .go').click(); await until(() => $$('[role=option]').some(o => /, leader/.test(o.textContent)) && still())`
-	step        = `button('Step').click(); await until(still)`
+	leadsUnseen = `$('.until .go').click(); await until(() => $$('[role=option]').some(o => /, leader/.test(o.textContent)) && drawn())`
+	step        = `button('Step').click(); await until(drawn)`
 )
 
 func steps(n int) []string { return slices.Repeat([]string{step}, n) }
@@ -49,7 +49,7 @@ const (
 )
 
 // play plays for a while of virtual time, and pauses in the middle of things.
-const play = `button('Play').click(); await rest(2500); $$('.ql-transport button, .bar button').find(b => named(b) === 'Stop')?.click(); await until(still)`
+const play = `button('Play').click(); await rest(2500); $$('.ql-transport button, .bar button').find(b => named(b) === 'Stop')?.click(); await until(drawn)`
 
 // pages are the site's own: what there is of each kind.
 func pages(lessons, protocols []string) []state {
@@ -77,7 +77,7 @@ func pages(lessons, protocols []string) []state {
 		{name: "labs-reference", path: "/labs/reference", whole: true},
 		on("labs-new", "/labs/new", `await until(() => document.getElementById('lab-editor').shadowRoot)`),
 		on("lab", "/labs/at-most-once-rpc"),
-		on("lab-failed", "/labs/at-most-once-rpc", `document.getElementById('lab-grade').click(); await until(() => document.querySelector('#lab-checks [aria-current]') && still())`),
+		on("lab-failed", "/labs/at-most-once-rpc", `document.getElementById('lab-grade').click(); await until(() => document.querySelector('#lab-checks [aria-current]') && drawn())`),
 		on("design", "/design?from=system/checkout-acks-1", `await until(() => document.querySelector('#design-page[data-outcome=done]'))`),
 		{name: "about", path: "/about", whole: true},
 		{name: "not-found", path: "/nowhere"},
@@ -152,7 +152,7 @@ func figures(scenarios []string) []state {
 		on("player-link", raft, leads, `$('.cluster .field').focus(); key('c'); await rest(700)`),
 		on("player-branches", raft, leads, `$('.cluster .field').focus(); key('b'); await rest(500); key('1'); key('k'); await rest(500)`, play),
 		on("player-by-hand", raft, leads, `$('.cluster .field').focus(); key('2'); await rest(100)`, `button('Step manually')?.click(); await rest(400)`, step, step, step, step),
-		on("player-broken", "/play/mutex/no-replies", `for (let i = 0; i < 60 && $('.notice').hidden; i++) { button('Step').click(); await until(still) }`),
+		on("player-broken", "/play/mutex/no-replies", `for (let i = 0; i < 60 && $('.notice').hidden; i++) { button('Step').click(); await until(drawn) }`),
 		on("player-broken-link", raft+"#1.nonsense", `await rest(500)`),
 		on("player-limit", "/play/mutex/contention", `await lab.openScenario(); const t = $('textarea'); t.value = 'cluster mutex nodes=3 limit=60 seed=1\nload n1 acquire think=1ms\n'; t.dispatchEvent(new InputEvent('input')); await rest(500); button('Run from the start')?.click(); await rest(600)`, `button('Play')?.click(); await rest(2500)`),
 		on("player-compare", "/play/twophase/two-pasts", `$$('.branches [role=tab]').find(b => b.textContent === 'left').click(); await rest(500); lab.compareBranches('left', 'right'); await until(() => $$('.compare .half').length === 2); $('.compare .st .field').focus(); for (let i = 0; i < 14; i++) { key('ArrowRight'); await rest(120) }`),

@@ -14,24 +14,26 @@ import (
 // A tab is a page in a new profile. Errors and warnings in its console fail the test.
 type tab struct {
 	testing.TB
-	ctx context.Context
+	ctx     context.Context
+	imports *testkit.Imports
 }
 
 // helpers are available to the tests' scripts. $ looks in the first figure.
-const helpers = testkit.Helpers + `
+const helpers = `
 	window.alive = () => !!$('.lab.alive:not(.waiting)');`
 
 // open loads url with reduced motion. Console errors that contain one of allowed are ignored.
 func open(t testing.TB, url string, allowed ...string) *tab {
 	t.Helper()
 	suite.Require(t)
-	ctx, cancel := chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
+	imports := new(testkit.Imports)
+	ctx, cancel := chromedp.NewContext(browser, chromedp.WithNewBrowserContext(), chromedp.WithListener(imports.Listen))
 	t.Cleanup(cancel)
-	p := &tab{t, ctx}
+	p := &tab{t, ctx, imports}
 	testkit.WatchConsole(t, ctx, url, allowed...)
 	call(p, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: 1440, Height: 900, DeviceScaleFactor: 1})
 	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}})
-	if err := testkit.Prepare(ctx, helpers); err != nil {
+	if err := testkit.Prepare(ctx, testkit.Instrument(testkit.Timing{}), helpers); err != nil {
 		t.Fatal(err)
 	}
 	p.visit(url)
@@ -48,15 +50,28 @@ func call[P, R any](p *tab, command cdp.Command[P, R], params P) {
 
 // These are the test kit's functions, applied to a tab.
 
-func (p *tab) do(steps ...chromedp.Action[chromedp.Void]) { p.Helper(); testkit.Do(p, p.ctx, steps...) }
-func (p *tab) kit() testkit.Page                          { return testkit.ChromiumPage(p.TB, p.ctx) }
-func (p *tab) run(statements string)                      { p.Helper(); p.kit().Run(statements) }
-func (p *tab) must(what, condition string)                { p.Helper(); p.kit().Must(what, condition) }
-func (p *tab) visit(url string)                           { p.Helper(); p.do(chromedp.Navigate(url)) }
-func (p *tab) reload()                                    { p.Helper(); p.do(chromedp.Reload()) }
+func (p *tab) do(steps ...chromedp.Action[chromedp.Void]) {
+	p.Helper()
+	p.kit().Settled()
+	testkit.Do(p, p.ctx, steps...)
+}
+func (p *tab) run(statements string)       { p.Helper(); p.kit().Run(statements) }
+func (p *tab) must(what, condition string) { p.Helper(); p.kit().Must(what, condition) }
+func (p *tab) visit(url string)            { p.Helper(); p.do(chromedp.Navigate(url)) }
+func (p *tab) reload()                     { p.Helper(); p.do(chromedp.Reload()) }
 
-func get[T any](p *tab, script string) T { p.Helper(); return testkit.Get[T](p, p.ctx, script) }
-func quote(s string) string              { return testkit.Quote(s) }
+func (p *tab) kit() testkit.Page {
+	page := testkit.ChromiumPage(p.TB, p.ctx)
+	page.Imports = p.imports
+	return page
+}
+
+func get[T any](p *tab, script string) T {
+	p.Helper()
+	p.kit().Settled()
+	return testkit.Get[T](p, p.ctx, script)
+}
+func quote(s string) string { return testkit.Quote(s) }
 
 // until waits for a condition on a page that has loaded completely, so that a test may then take the host offline.
 func (p *tab) until(what, condition string) {

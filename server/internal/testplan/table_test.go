@@ -2,6 +2,7 @@ package main
 
 import (
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -37,6 +38,27 @@ func TestProjectTable(t *testing.T) {
 			for dir, pkg := range repo.packages {
 				if len(pkg.testFiles) > 0 && !complementary(first[dir], rest[dir]) {
 					t.Errorf("after a change to %s, %s runs with %q and then with %q", changed, dir, first[dir], rest[dir])
+				}
+			}
+		}
+	})
+
+	t.Run("the smoke suite runs in a full browser", func(t *testing.T) {
+		var sources []byte
+		for _, file := range repo.glob(browser + "/*_test.go") {
+			source, err := os.ReadFile("../../../" + file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			sources = append(sources, source...)
+		}
+		for _, s := range projectTable().suites {
+			if s.name != "smoke" || s.pkg != browser {
+				continue
+			}
+			for _, test := range s.tests {
+				if !regexp.MustCompile(`func ` + test + `\(.*\n(\t.*\n)*\tuseFullBrowser\(t\)`).Match(sources) {
+					t.Errorf("%s does not call useFullBrowser", test)
 				}
 			}
 		}

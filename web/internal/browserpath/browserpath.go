@@ -27,6 +27,17 @@ func Find() (string, error) { return thisMachine().find(false) }
 // other behaviour of the browsers that people use.
 func FindFull() (string, error) { return thisMachine().find(true) }
 
+// FindCheapest is like [Find], but prefers the headless shell, which takes less CPU time for each page.
+func FindCheapest() (string, error) { return thisMachine().findCheapest() }
+
+// FindShell returns the path of the headless shell, whatever [Env] names.
+func FindShell() (string, error) {
+	if shell := thisMachine().shell(); shell != "" {
+		return shell, nil
+	}
+	return "", errors.New(`no headless shell was found (on Debian: "sudo apt-get install -y chromium-headless-shell")`)
+}
+
 // FindWith is like [Find], but looks for each candidate with lookPath instead of [exec.LookPath].
 func FindWith(lookPath func(string) (string, error)) (string, error) {
 	m := thisMachine()
@@ -50,10 +61,7 @@ func (m machine) find(fullOnly bool) (string, error) {
 	if found := m.first(m.fullBrowsers()); found != "" {
 		return found, nil
 	}
-	// Debian's command for the shell is a script that does not exec, so killing it would leave the browser running.
-	shell := m.first([]string{
-		"/usr/lib/chromium/chromium-headless-shell", "chromium-headless-shell", "chrome-headless-shell", "headless_shell",
-	})
+	shell := m.shell()
 	switch {
 	case shell == "":
 		return "", fmt.Errorf("%w. %s", ErrNotInstalled, m.advice())
@@ -61,6 +69,21 @@ func (m machine) find(fullOnly bool) (string, error) {
 		return "", fmt.Errorf("%w, only the headless shell %s. %s", ErrNotInstalled, shell, m.advice())
 	}
 	return shell, nil
+}
+
+func (m machine) findCheapest() (string, error) {
+	if shell := m.shell(); shell != "" && m.getenv(Env) == "" {
+		return shell, nil
+	}
+	return m.find(false)
+}
+
+// shell returns the path of the headless shell, or "".
+func (m machine) shell() string {
+	// Debian's command for the shell is a script that does not exec, so killing it would leave the browser running.
+	return m.first([]string{
+		"/usr/lib/chromium/chromium-headless-shell", "chromium-headless-shell", "chrome-headless-shell", "headless_shell",
+	})
 }
 
 // chosen resolves the value of Env.

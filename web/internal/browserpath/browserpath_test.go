@@ -54,6 +54,21 @@ func TestTheBestBrowserIsFound(t *testing.T) {
 	}
 }
 
+func TestTheCheapestBrowserIsTheShellUnlessOneIsChosen(t *testing.T) {
+	for name, c := range map[string]struct {
+		machine machine
+		want    string
+	}{
+		"both":         {fake("linux", "", "/usr/bin/chromium", debianShell), debianShell},
+		"only Chrome":  {fake("darwin", "", macChrome), macChrome},
+		"a chosen one": {fake("linux", "chromium", "/usr/bin/chromium", debianShell), "/usr/bin/chromium"},
+	} {
+		if got, err := c.machine.findCheapest(); got != c.want || err != nil {
+			t.Errorf("%s: found %q (%v), want %q", name, got, err, c.want)
+		}
+	}
+}
+
 func TestErrorsSayWhatToDo(t *testing.T) {
 	for name, c := range map[string]struct {
 		machine      machine

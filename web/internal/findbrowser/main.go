@@ -3,7 +3,7 @@
 //
 // Usage:
 //
-//	go run ./web/internal/findbrowser [-full]
+//	go run ./web/internal/findbrowser [-full | -shell]
 package main
 
 import (
@@ -16,6 +16,7 @@ import (
 
 func main() {
 	full := flag.Bool("full", false, "do not accept Chromium's headless shell")
+	shell := flag.Bool("shell", false, "accept only the headless shell")
 	flag.Parse()
 	if flag.NArg() > 0 {
 		fmt.Fprintf(os.Stderr, "findbrowser takes no arguments, but got %q. To choose a browser, set %s.\n",
@@ -25,6 +26,9 @@ func main() {
 	find := browserpath.Find
 	if *full {
 		find = browserpath.FindFull
+	}
+	if *shell {
+		find = browserpath.FindShell
 	}
 	path, err := find()
 	if err != nil {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"path/filepath"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -12,17 +12,24 @@ import (
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/css"
+	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
 	"quorumlab/web/chromium"
+	"quorumlab/web/internal/browserpath"
 )
 
 // StartChromium starts a browser for the fixture's lifetime, with flags that save CPU time and that no page can
 // observe. Benchmarks of the engines must not use it.
 func (f *Fixture) StartChromium(more ...chromedp.ExecAllocatorOption) (context.Context, error) {
-	browser, stop, err := chromium.Start(filepath.Join(f.Dir, "profile"), append(more,
+	profile, err := os.MkdirTemp(f.Dir, "profile-")
+	if err != nil {
+		return nil, err
+	}
+	browser, stop, err := chromium.Start(profile, append(more,
 		// Without a GPU, emulating one costs more than drawing in software.
 		chromedp.Flag("disable-gpu", true),
 		// A full browser would draw a tab strip and a toolbar in every window.
@@ -37,9 +44,24 @@ func (f *Fixture) StartChromium(more ...chromedp.ExecAllocatorOption) (context.C
 	return browser, err
 }
 
+// Cheapest returns the option that starts the headless shell instead of a full browser, if this machine has it.
+func Cheapest() (chromedp.ExecAllocatorOption, error) {
+	path, err := browserpath.FindCheapest()
+	return chromedp.ExecPath(path), err
+}
+
+// Lean turns off what the inspector records and few tests ask for: the tree of nodes, which chromedp's selectors need,
+// and a copy of every response, including the modules.
+func Lean(ctx context.Context) error {
+	return errors.Join(
+		Call(ctx, dom.Disable, cdp.Empty{}),
+		Call(ctx, network.Enable, network.EnableParams{MaxTotalBufferSize: new(int64(1)), MaxResourceBufferSize: new(int64(1))}),
+	)
+}
+
 // ChromiumPage returns the Page of the tab that ctx belongs to.
 func ChromiumPage(t testing.TB, ctx context.Context) Page {
-	return Page{t, func(script string, result any) error {
+	return Page{TB: t, Eval: func(script string, result any) error {
 		value, err := Evaluate[json.RawMessage](ctx, script)
 		if err != nil {
 			return err

@@ -11,19 +11,22 @@ import (
 const Patience = time.Minute
 
 // Helpers defines the functions that scripts use to look at the page's first figure. It may run more than once.
+// drawn() is for scripts that can't wait for settled(), such as benchmarks: the figure has drawn its paused playhead.
+// everyFrame(watch) calls watch in each animation frame, without keeping the page from settling.
 const Helpers = `
 	Object.defineProperty(window, 'lab', {configurable: true, get: () => document.querySelector('quorum-lab')});
 	window.$ = s => lab?.shadowRoot?.querySelector(s);
 	window.$$ = s => [...(lab?.shadowRoot?.querySelectorAll(s) ?? [])];
 	window.fig = () => $('.lab');
 	window.shown = () => Number(fig().dataset.k);
-	window.still = () => fig().dataset.k !== undefined && fig().dataset.k === fig().dataset.frame;
+	window.drawn = () => fig().dataset.k !== undefined && fig().dataset.k === fig().dataset.frame;
 	window.named = b => (b.getAttribute('aria-label') ?? b.textContent).trim();
 	window.button = name => {
 		const all = $$('button').filter(b => b.checkVisibility());
 		return all.find(b => named(b) === name) ?? all.find(b => named(b).startsWith(name));
 	};
-	window.rest = ms => new Promise(r => setTimeout(r, ms));`
+	window.rest = ms => new Promise(r => setTimeout(r, ms));
+	window.everyFrame ??= (request => watch => request(function again() { watch(); request(again) }))(requestAnimationFrame.bind(window));`
 
 // Arrived is a condition: the whole document has been parsed and its scripts have run. What holds of half a page
 // proves nothing.
@@ -53,17 +56,25 @@ type Page struct {
 	testing.TB
 	// Eval evaluates an expression, awaits it if it is a promise, and decodes its value into result as JSON.
 	Eval func(script string, result any) error
+	// Imports, which may be nil, adds the scripts that the page is loading to what it waits for.
+	Imports *Imports
+	// Unsettled turns off all waiting for settled(). It is for tests of what a page does while it is busy.
+	Unsettled bool
+
+	patience time.Duration // [Patience] by default
 }
 
-// Run executes statements, which may use await.
+// Run executes statements, which may use await, once the page has settled.
 func (p Page) Run(statements string) {
 	p.Helper()
+	p.Settled()
 	p.holds(`(async () => { ` + statements + `; return true })()`)
 }
 
-// Must fails the test unless a condition holds now. A promise is awaited.
+// Must fails the test unless a condition holds once the page has settled. A promise is awaited.
 func (p Page) Must(what, condition string) {
 	p.Helper()
+	p.Settled()
 	if !p.holds(`(async () => !!await (` + condition + `))()`) {
 		p.Errorf("expected that %s (%s)", what, condition)
 	}
@@ -75,31 +86,6 @@ func (p Page) holds(script string) (ok bool) {
 		p.Fatalf("%v, evaluating %s", err, script)
 	}
 	return ok
-}
-
-// Until waits for a condition on a page that has arrived. It keeps waiting after the errors of [IsNavigating] and
-// [IsAbsent]; any other error ends the test at once.
-func (p Page) Until(what, condition string) {
-	p.Helper()
-	// The page polls by itself for a while, because a round trip to the browser costs more than the check.
-	script := `(async () => { for (const end = Date.now() + 500; ; await new Promise(r => setTimeout(r, 15))) {
-		if (` + Arrived + ` && await (` + condition + `)) return true;
-		if (Date.now() > end) return false;
-	} })()`
-	for began := time.Now(); ; {
-		var ok bool
-		err := p.Eval(script, &ok)
-		switch {
-		case ok:
-			return
-		case err != nil && !IsNavigating(err) && !IsAbsent(err):
-			p.Fatalf("%v, waiting until %s (%s)", err, what, condition)
-		case time.Since(began) > Patience:
-			p.Fatalf("timed out waiting until %s (%s; last error: %v); the page: %s", what, condition, err, p.describe())
-		case err != nil:
-			time.Sleep(20 * time.Millisecond) // polling interval
-		}
-	}
 }
 
 func (p Page) describe() (text string) {

@@ -64,7 +64,7 @@ func sameAnswer(host, guest Person, revision int) string {
 		&& state.pace.to === lab.figure.player.teller.story?.end && (state.running || state.at[0] === state.pace.to))(lab.room)`)
 	host.Run(`lab.figure.seek(lab.room.state.pace.to)`)
 	for _, p := range []Person{guest, host} {
-		p.Until("the answer shows", `lab.room.mirror?.root === `+strconv.Itoa(revision)+` && lab.figure.shown()?.ending && $('.end-card .answer h2') && still()`)
+		p.Until("the answer shows", `lab.room.mirror?.root === `+strconv.Itoa(revision)+` && lab.figure.shown()?.ending && $('.end-card .answer h2') && drawn()`)
 	}
 	got := host.text(answer)
 	if other := guest.text(answer); other != got {
@@ -75,6 +75,7 @@ func sameAnswer(host, guest Person, revision int) string {
 
 func (p Page) text(script string) (s string) {
 	p.Helper()
+	p.Settled()
 	if err := p.Eval(script, &s); err != nil {
 		p.Fatalf("%v, evaluating %s", err, script)
 	}

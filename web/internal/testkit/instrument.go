@@ -1,0 +1,53 @@
+package testkit
+
+import (
+	_ "embed"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/evanw/esbuild/pkg/api"
+)
+
+var (
+	//go:embed settled.ts
+	settledSource string
+	//go:embed late.ts
+	lateSource string
+	//go:embed fast-forward.ts
+	fastForwardSource string
+
+	settledModule     = compiled(settledSource)
+	lateModule        = compiled(lateSource)
+	fastForwardModule = compiled(fastForwardSource)
+)
+
+// Timing says how a page's time differs from a reader's. The zero value changes nothing.
+type Timing struct {
+	FrameDelay  time.Duration // how late every animation frame is
+	EngineDelay time.Duration // how late every response of a worker is
+	// FastForward speeds up playback and animations while a [Page] waits.
+	FastForward bool
+}
+
+// Instrument returns the script that defines [Helpers] and settled(), which a [Page] waits for. Give it to [Prepare]:
+// it sees only the work that begins after it has run.
+func Instrument(timing Timing) string {
+	script := `const requestFrame = requestAnimationFrame.bind(window);`
+	if timing.FastForward {
+		script += fastForwardModule() + `.install();`
+	}
+	script += fmt.Sprintf(`%s.install(%d, %d);`, lateModule(), timing.FrameDelay.Milliseconds(), timing.EngineDelay.Milliseconds())
+	return `if (!window.settled) {` + script + Helpers + settledModule() + `.install(requestFrame) }`
+}
+
+// compiled returns a function that gives an expression for the exports of a TypeScript module that imports only types.
+func compiled(source string) func() string {
+	return sync.OnceValue(func() string {
+		r := api.Transform(source, api.TransformOptions{Loader: api.LoaderTS, Format: api.FormatIIFE, GlobalName: "exported"})
+		if len(r.Errors) > 0 {
+			panic(fmt.Sprint("compiling an embedded script: ", api.FormatMessages(r.Errors, api.FormatMessagesOptions{})))
+		}
+		return `(() => { ` + string(r.Code) + `; return exported })()`
+	})
+}
