@@ -68,20 +68,3 @@ func TestInTheReadersOwnColoursStatusesAreToldByTheirShape(t *testing.T) {
 	p.press(kb.Tab)
 	p.must("what has the keyboard has an outline", `getComputedStyle(lab.shadowRoot.activeElement).outlineStyle !== 'none'`)
 }
-
-func TestReadersWhoWantNoMotionSeeNothingMoveBetweenTwoEvents(t *testing.T) {
-	t.Parallel()
-	s := desktop
-	s.calm = true
-	p := figure(t, "/play/mutex/contention", s)
-	p.run(`const picture = () => $('.cluster svg').innerHTML + $('.st .field').getAttribute('aria-valuenow');
-		window.seen = new Map(); window.looked = 0;
-		everyFrame(() => { if (drawn() && button('Stop')) { looked++; const k = shown(); seen.has(k) || seen.set(k, new Set()); seen.get(k).add(picture()); } });
-		lab.figure.speed(0.05)`)
-	p.click(`button('Play')`)
-	p.until("events come one by one", `seen.size > 6`)
-	p.click(`button('Stop')`)
-	p.must("more frames than events were looked at", `looked > 2 * seen.size`)
-	// Where it stood when play was pressed, it still had the marks of a step.
-	p.must("each event has one picture: "+get[string](p, `JSON.stringify([...seen].map(([k, s]) => [k, s.size]))`), `[...seen.values()].slice(1).every(s => s.size === 1)`)
-}

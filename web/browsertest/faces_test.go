@@ -80,19 +80,6 @@ func TestATeacherAsksWithTheNodesAsOptions(t *testing.T) {
 	p.until("it is asked", `done('ask Who leads term 3?') && room.questions.at(-1).options.length === 6`)
 }
 
-func TestWhoMayActIsGivenInOnePress(t *testing.T) {
-	t.Parallel()
-	p := face(t, `{as: 'class'}`, desktop)
-	p.must("who may act now is marked", `press('3 selected').getAttribute('aria-pressed') === 'true'`)
-	p.click(`press('Everyone')`)
-	p.until("everyone may act", `done('grant * {"act":true,"lock":[]}') && press('Everyone').getAttribute('aria-pressed') === 'true'`)
-	p.click(`press('Only me')`)
-	p.until("nobody else may", `room.people.slice(1).every(p => !p.may.act)`)
-	p.click(`press('No restrictions')`)
-	p.click(`all('[popover] label').find(l => l.innerText.startsWith('Crashes'))`)
-	p.until("crashes are locked for all", `room.people.slice(1).every(p => p.may.lock.join() === 'nodes') && press('Restricted')`)
-}
-
 func TestATeacherGivesANodeRenamesAndSendsOut(t *testing.T) {
 	t.Parallel()
 	p := face(t, `{as: 'class'}`, desktop)
@@ -150,27 +137,6 @@ func TestWhoHasNoNodeTakesAFreeOne(t *testing.T) {
 	p.click(`press('Take n2')`)
 	p.until("n2 is his", `done('own n2 7') && all('main h2')[0].innerText === 'You are n2'`)
 	p.must("it runs by itself until he takes it into his hands", `document.body.innerText.includes('Your node is running automatically, so')`)
-}
-
-func TestAVoteIsOnePressAndMayBeChanged(t *testing.T) {
-	t.Parallel()
-	p := face(t, `{as: 'seat'}`, phone)
-	p.must("what waits for an answer is said at its tab", `press('Poll').querySelector('em').innerText === '1'`)
-	p.click(`press('Poll')`)
-	p.click(`all('.ql-opt')[1]`)
-	p.until("n2 is the answer", `done('vote 2 n2')`)
-	p.click(`all('.ql-opt')[3]`)
-	p.until("nobody is the answer", `done('vote 2 Nobody') && all('.ql-opt input').filter(i => i.checked).length === 1`)
-}
-
-func TestWhoHoldsTheNetworkCutsALinkWithinHisBudget(t *testing.T) {
-	t.Parallel()
-	p := face(t, `{as: 'seat', name: 'Bence'}`, phone)
-	p.click(`press('Network')`)
-	p.must("he is told what he has", `all('main h2')[0].innerText === 'You control the network' && document.body.innerText.includes('4 left') && document.body.innerText.includes('restricted by Ms Okafor')`)
-	p.run(`room.figure.choose({kind: 'link', from: 'n2', to: 'n3'})`)
-	p.click(`press('Cut')`)
-	p.until("the link is cut", `room.asked.includes('cut n2 n3 both=true') && press('Heal')`)
 }
 
 func TestTheTabsOfASeatAreOneStopOfTheKeyboard(t *testing.T) {
@@ -232,10 +198,23 @@ func TestAClassVotesWithItsButtonsAndTheRunGoesOn(t *testing.T) {
 	teacher.click(`document.querySelector('.ql-fold[open] .main')`)
 	for _, student := range []*tab{ana, ben} {
 		student.until("the question is there", `press('Poll')?.ariaSelected === 'true'`)
-		student.click(`press('n2')`)
+		student.must("what waits for an answer is said at its tab", `press('Poll').querySelector('em').innerText === '1'`)
 	}
+	const chosen = `[...document.querySelectorAll('.ql-opt input:checked')].map(i => named(i.closest('.ql-opt'))).join()`
+	ana.click(`press('Nobody')`)
+	teacher.until("one press is an answer", `lab.room.questions[0].who.length === 1`)
+	ana.must("nobody is her answer", chosen+` === 'Nobody'`)
+	for _, student := range []*tab{ana, ben} {
+		student.click(`press('n2')`)
+		student.must("n2 is the only answer", chosen+` === 'n2'`)
+	}
+	teacher.until("the teacher sees who has voted", `lab.room.questions[0].who.length === 2`)
+	ben.must("nobody sees how the others vote", `lab.room.questions[0].counts === undefined && lab.room.questions[0].who.length === 0`)
 	teacher.until("both have answered, and nobody sees what", `document.querySelector('.ql-class').innerText.includes('2 of 2 answered') && !document.querySelector('.ql-votes .num')`)
 	teacher.click(`press('Close and play')`)
+	for _, p := range []*tab{teacher, ana, ben} {
+		p.until("all have the counts", `lab.room.questions[0].is === 'shown' && lab.room.questions[0].counts.join() === '0,2,0,0'`)
+	}
 	ana.until("all see how the room has answered", `/You answered n2\s+2 of 2 chose this/.test(document.querySelector('.ql-said').innerText)`)
 	teacher.until("the run goes on", `lab.room.clock.playing`)
 }

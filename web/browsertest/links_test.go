@@ -12,7 +12,6 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 
 	"quorumlab/protocols/link"
-	"quorumlab/web/chromium"
 	"quorumlab/web/internal/testkit"
 )
 
@@ -125,11 +124,12 @@ func TestALinkOpensTheSameMomentInTheSameBranchWithTheSameHash(t *testing.T) {
 	if got["k"] != want["k"] {
 		t.Errorf("on a phone: event %v, want %v", got["k"], want["k"])
 	}
-	again := open(t, strings.TrimPrefix(url, site), desktop)
+	again := openAt(t, url, firstVisit(desktop))
 	again.alive()
 	again.until("the run has come as far", `document.querySelector('[data-facts]').textContent === `+text(want["facts"].(string)))
 	again.must("it is the same branch", `$('.branches [aria-selected=true]').textContent.trim() === `+text(want["branch"].(string)))
 	again.must("at the same event", `shown() === `+strconv.Itoa(int(want["k"].(float64))))
+	again.must("with the same hash", `fig().dataset.hash === `+text(get[string](p, `fig().dataset.hash`)))
 	again.must("nothing has to be said about it", `$('.notice').hidden`)
 	again.must("the bar names the page's scenario still", `/Node IDs break a tie/.test(document.querySelector('.ql-heading').innerText)`)
 }
@@ -254,24 +254,4 @@ func TestAPhoneMakesALinkFromItsSheet(t *testing.T) {
 	p.must("what stands there can be seen", `(r => r.top >= 0 && r.bottom <= $('.ql-transport').getBoundingClientRect().top)($('.notice').getBoundingClientRect())`)
 	p.must("nothing is wider than the window", `document.documentElement.scrollWidth <= innerWidth`)
 	p.press(kb.Escape)
-}
-
-func TestALinkOpensTheSameMomentInAProfileThatHasNeverBeenHere(t *testing.T) {
-	t.Parallel()
-	p := figure(t, "/play/mutex/contention", desktop)
-	p.moved("a step", func() { p.click(`button('Step')`) })
-	p.run(`$('.cluster .field').focus()`)
-	p.press("2")
-	p.press("k")
-	p.until("n2 is down", `option('n2').includes('crashed')`)
-	p.run(`await lab.linkToMoment()`)
-	url, hash := get[string](p, `location.href`), get[string](p, `fig().dataset.hash`)
-	fresh, end, err := chromium.Start(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(end)
-	there := openIn(t, fresh, url, desktop)
-	there.until("the same moment is there", `fig()?.classList.contains('alive') && fig().dataset.hash === `+text(hash))
-	there.must("nothing has to be said about it", `$('.notice').hidden`)
 }

@@ -192,7 +192,7 @@ func TestAViolatedInvariantIsSaidWithItsValuesAndAWayBack(t *testing.T) {
 	p.until("the notice is gone", `$('.notice').hidden`)
 }
 
-func TestReadersWhoWantNoMotionGetSteps(t *testing.T) {
+func TestReadersWhoWantNoMotionGetStepsAndSeeNothingMoveBetweenThem(t *testing.T) {
 	t.Parallel()
 	s := desktop
 	s.calm = true
@@ -202,10 +202,16 @@ func TestReadersWhoWantNoMotionGetSteps(t *testing.T) {
 	p.click(`button('Play')`)
 	p.until("playback reaches the end", `button('Replay')`)
 	p.must("it went by chapter", `(({story, session, k}) => [...visited].filter(e => e > session.first).join() === [...new Set([...story.chapters.map(c => c.event), k])].filter(e => e > session.first).join())(lab.figure.shown())`)
-	p.run(`lab.figure.speed(0.05)`)
+	p.run(`lab.figure.speed(0.05);
+		window.pictures = new Map(); // of each event, one for each frame
+		const picture = () => $('.cluster svg').innerHTML + $('.st .field').getAttribute('aria-valuenow');
+		everyFrame(() => drawn() && button('Stop') && pictures.set(shown(), [...pictures.get(shown()) ?? [], picture()]))`)
 	p.click(`button('Replay')`)
-	p.until("at a chosen speed, events come one by one", `button('Stop') && shown() === lab.figure.player.session.run.next(lab.figure.player.session.first)`)
+	p.until("several events have been looked at in several frames", `[...pictures.values()].filter(frames => frames.length > 2).length > 6`)
 	p.click(`button('Stop')`)
+	p.must("at a chosen speed, events come one by one", `pictures.has(lab.figure.player.session.run.next(lab.figure.player.session.first))`)
+	// Where it stood when play was pressed, it still had the marks of a step.
+	p.must("each event has one picture", `[...pictures.values()].slice(1).every(frames => new Set(frames).size === 1)`)
 	p.moved("a step is there at once", func() { p.click(`button('Step')`) })
 	p.must("what changed has an outline", `$$('.cluster .sel.changed').length > 0`)
 }

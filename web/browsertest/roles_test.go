@@ -24,7 +24,7 @@ func class(t *testing.T, open map[string]any, names ...string) (teacher *tab, ot
 	return teacher, others
 }
 
-func TestARoomOpensOnTheBranchShown(t *testing.T) {
+func TestARoomOpensInOneClickAtTheMomentAndOnTheBranchShown(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/raft/leader-crash", desktop)
 	for range 3 {
@@ -37,6 +37,8 @@ func TestARoomOpensOnTheBranchShown(t *testing.T) {
 	p.click(`document.querySelector('[data-opens=room]')`)
 	p.inRoom()
 	p.until("the room stands at that moment of that branch", fmt.Sprintf(`shown() === %d && fig().dataset.hash === %s`, was.K, text(was.Hash)))
+	p.must("who opens it teaches", `lab.room.may.teach`)
+	p.must("it plays as fast as the figure did", `lab.room.clock.num === 1 && lab.room.clock.den === 20`)
 }
 
 func TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack(t *testing.T) {
@@ -65,12 +67,16 @@ func TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack(t *testing.T) {
 	may(ana, "acting of the first", true)
 	may(ben, "acting of the second", true)
 	may(cleo, "acting of the third", false)
+	teacher.must("who may act now is marked", `press('2 selected').getAttribute('aria-pressed') === 'true'`)
 	teacher.click(`press('Everyone')`)
+	teacher.until("one press lets everyone do everything", `lab.room.usual.act && !lab.room.usual.lock.length &&
+		lab.room.people.every(p => p.may.act && !p.may.lock.length) && press('Everyone').getAttribute('aria-pressed') === 'true'`)
 	may(cleo, "acting of all", true)
 
 	// A kind of action, and all.
 	teacher.click(`press('No restrictions')`)
 	teacher.click(`press('Crashes')`)
+	teacher.until("crashes are locked for all", `lab.room.people.slice(1).every(p => p.may.lock.join() === 'nodes') && press('Restricted')`)
 	ana.until("crashes are locked", `/restricted node actions/.test(lab.room.why('crash n1'))`)
 	ana.until("the log says so, too", `/restricted actions on the nodes/.test(await lab.room.act('crash n1'))`)
 	teacher.click(`press('Only me')`)
@@ -232,7 +238,10 @@ func TestATeamHoldsTheNetworkWithinItsBudgetAgainstTheClients(t *testing.T) {
 	attacks.until("who attacks is told so", `document.querySelector('.ql-net-head').innerText.includes('You control the network')`)
 	defends.until("who defends is told so", `document.querySelector('.ql-net-head').innerText.includes('You control the clients')`)
 
-	attacks.asks(`act('cut n1 n2 both=true')`)
+	attacks.must("he is told what he has", `/2 left.*restricted by Ms Okafor/s.test(document.querySelector('.ql-left').innerText)`)
+	attacks.run(`lab.figure.choose({kind: 'link', from: 'n1', to: 'n2'})`)
+	attacks.click(`press('Cut')`)
+	attacks.until("the link is cut", `lab.room.deeds.some(d => d.line === 'cut n1 n2 both=true') && press('Heal')`)
 	attacks.until("one of two actions is left", `document.querySelector('.ql-left').innerText.includes('1 of 2 left')`)
 	attacks.asks(`act('cut n1 n3 both=true')`)
 	attacks.until("there is no third", `/no network actions left/.test(await lab.room.act('cut n2 n3 both=true'))`)

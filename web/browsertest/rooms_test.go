@@ -309,39 +309,6 @@ func TestARoomWorksWhereBrowsersSeeNoSecureContext(t *testing.T) {
 	ana.until("what was done is seen", `lab.room.view.frame.nodes.some(n => n.flags?.includes('crashed'))`)
 }
 
-func TestARoomOpensInOneClickAtTheMomentShown(t *testing.T) {
-	t.Parallel()
-	p := figure(t, "/play/raft/leader-crash", desktop)
-	for range 3 {
-		p.moved("a step is taken", func() { p.click(`button('Step')`) })
-	}
-	was := get[seen](p, `({k: shown(), hash: fig().dataset.hash})`)
-	p.click(`document.querySelector('[data-opens=room]')`)
-	p.inRoom()
-	p.until("the room stands at that moment", fmt.Sprintf(`shown() === %d && fig().dataset.hash === %s`, was.K, text(was.Hash)))
-	p.must("who opens it teaches", `lab.room.may.teach`)
-	p.must("it plays as fast as the figure did", `lab.room.clock.num === 1 && lab.room.clock.den === 20`)
-}
-
-func TestTheRoomPredictsAndThenSeesHowItVoted(t *testing.T) {
-	t.Parallel()
-	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})
-	teacher, ana, ben := teach(t, p, desktop), joinRoom(t, p.Code, "Ana", phone), joinRoom(t, p.Code, "Ben", phone)
-	teacher.asks(`ask({text: 'Who leads?', options: ['n1', 'n2', 'n3']})`)
-	for _, p := range []*tab{ana, ben} {
-		p.until("the question is there", `lab.room.questions[0]?.is === 'open'`)
-	}
-	ana.asks(`vote(1, 'n1')`)
-	ana.asks(`vote(1, 'n2')`)
-	ben.asks(`vote(1, 'n2')`)
-	teacher.until("the teacher sees who has voted", `lab.room.questions[0].who.length === 2`)
-	ben.must("nobody sees how the others vote", `lab.room.questions[0].counts === undefined && lab.room.questions[0].who.length === 0`)
-	teacher.asks(`close(1)`)
-	for _, p := range []*tab{teacher, ana, ben} {
-		p.until("all see how the room has voted", `lab.room.questions[0].is === 'shown' && lab.room.questions[0].counts.join() === '0,2,0'`)
-	}
-}
-
 func TestAnAttemptOfOneIsShownToAll(t *testing.T) {
 	t.Parallel()
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "at": []int{100_000}, "can": 1})
