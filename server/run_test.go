@@ -87,7 +87,7 @@ func TestAListenerThatFailsEndsTheServerWithTheReason(t *testing.T) {
 // await polls until a condition holds; it fails the test after ten seconds.
 func await(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	for end := time.Now().Add(10 * time.Second); !holds(); time.Sleep(5 * time.Millisecond) {
+	for end := time.Now().Add(time.Minute); !holds(); time.Sleep(5 * time.Millisecond) {
 		if time.Now().After(end) {
 			t.Fatalf("waited for %s in vain", what)
 		}

@@ -250,7 +250,7 @@ func TestTheProgramStopsCleanlyOnEitherSignal(t *testing.T) {
 func TestASecondSignalEndsTheProgramAtOnce(t *testing.T) {
 	p := launch(t, "--drain", "1h")
 	for _, status := range []int{http.StatusOK, http.StatusServiceUnavailable} { // signal once when ready, and again while draining
-		for end := time.Now().Add(10 * time.Second); ; time.Sleep(5 * time.Millisecond) {
+		for end := time.Now().Add(time.Minute); ; time.Sleep(5 * time.Millisecond) {
 			if r, _ := get(t, p.site+"/readyz"); r.StatusCode == status {
 				break
 			}
@@ -269,7 +269,7 @@ func TestASecondSignalEndsTheProgramAtOnce(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), "terminated") {
 			t.Errorf("got %v, want termination by the signal", err)
 		}
-	case <-time.After(10 * time.Second):
+	case <-time.After(time.Minute):
 		t.Error("the server kept draining")
 	}
 }

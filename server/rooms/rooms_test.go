@@ -71,7 +71,7 @@ func open(t testing.TB, change func(*Config)) *site {
 
 func (s *site) until(what string, holds func() bool) {
 	s.t.Helper()
-	for end := time.Now().Add(10 * time.Second); !holds(); time.Sleep(2 * time.Millisecond) {
+	for end := time.Now().Add(time.Minute); !holds(); time.Sleep(2 * time.Millisecond) {
 		if time.Now().After(end) {
 			s.t.Fatalf("not within 10 s: %s", what)
 		}

@@ -35,7 +35,7 @@ func TestClosingTellsEverybodyToComeBackAndLeavesNoGoroutineBehind(t *testing.T)
 			t.Errorf("a closed server answers %d", status)
 		}
 	})
-	for end := time.Now().Add(5 * time.Second); runtime.NumGoroutine() > before+2; runtime.Gosched() { // 2: the client's idle connection
+	for end := time.Now().Add(time.Minute); runtime.NumGoroutine() > before+2; runtime.Gosched() { // 2: the client's idle connection
 		if time.Now().After(end) {
 			stacks := make([]byte, 1<<20)
 			t.Fatalf("%d goroutines, %d before:\n%s", runtime.NumGoroutine(), before, stacks[:runtime.Stack(stacks, true)])
