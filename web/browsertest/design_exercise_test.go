@@ -93,7 +93,9 @@ func TestATeachersExerciseIsGradedByItsOwnTargets(t *testing.T) {
 	p.click(`document.querySelector('[data-opens=room]')`)
 	p.until("a room's address has the exercise", `location.search.startsWith('?exercise=quota&room=')`)
 
-	p = open(t, "/design?exercise=rate-limiter&assignment=any", desktop)
+	s := desktop
+	s.allow = "/rooms/assignments/about" // there is no such assignment
+	p = open(t, "/design?exercise=rate-limiter&assignment=any", s)
 	p.until("an assigned exercise has hints", panel+`?.querySelector('.hints')`)
 	p.must("but no answer", `!/Load this design|fixed-window limiter/.test(`+panel+`.textContent)`)
 }

@@ -100,8 +100,8 @@ func TestATouchDeviceWithSixCoresGetsASecondWorker(t *testing.T) {
 			}`)
 		p.until("the chart is drawn", `tried.querySelector('svg .axis')`)
 		p.run(`does('Run ').click()`)
-		p.until("each value has a point", `tried.querySelectorAll('.dot').length === 10`)
-		p.run(`does('Stop')?.click()`)
+		p.unsettled().until("each value has a point", `tried.querySelectorAll('.dot').length === 10`)
+		p.unsettled().run(`does('Stop')?.click()`)
 		if got := get[int](p, `workers`); got != want {
 			t.Errorf("with %d cores, the experiment started %d workers, want %d", cores, got, want)
 		}

@@ -200,7 +200,7 @@ func TestAClassVotesWithItsButtonsAndTheRunGoesOn(t *testing.T) {
 		student.until("the question is there", `press('Poll')?.ariaSelected === 'true'`)
 		student.must("what waits for an answer is said at its tab", `press('Poll').querySelector('em').innerText === '1'`)
 	}
-	const chosen = `[...document.querySelectorAll('.ql-opt input:checked')].map(i => named(i.closest('.ql-opt'))).join()`
+	const chosen = `[...document.querySelectorAll('.ql-opt input:checked')].map(i => i.value).join()`
 	ana.click(`press('Nobody')`)
 	teacher.until("one press is an answer", `lab.room.questions[0].who.length === 1`)
 	ana.must("nobody is her answer", chosen+` === 'Nobody'`)

@@ -362,6 +362,7 @@ func TestPlayPausesInAChallengeAndGivesTheVerdictAtItsDeadline(t *testing.T) {
 	p.run(`window.c = tried(0).conductor; window.began = c.time`)
 	p.click(`tried(0).querySelector('.ql-deadline button')`)
 	p.until("Wait lets a tenth of the time pass", `c.time === began + 100000`)
+	p = p.unsettled() // at this speed, the figure goes on to compute minutes ahead
 	p.run(`await c.show(began + 'us'); tried(0).figure.keepSpeed(100); c.play()`)
 	p.until("it pauses and says why", `!c.playing && /^Paused: .+ sent /.test(tried(0).querySelector('.ql-paused').textContent)`)
 	p.must("time is left", `c.time < 1080000 && !verdict(0)`)

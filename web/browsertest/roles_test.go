@@ -238,7 +238,8 @@ func TestATeamHoldsTheNetworkWithinItsBudgetAgainstTheClients(t *testing.T) {
 	attacks.until("who attacks is told so", `document.querySelector('.ql-net-head').innerText.includes('You control the network')`)
 	defends.until("who defends is told so", `document.querySelector('.ql-net-head').innerText.includes('You control the clients')`)
 
-	attacks.must("he is told what he has", `/2 left.*restricted by Ms Okafor/s.test(document.querySelector('.ql-left').innerText)`)
+	teacher.asks(`grant([` + itoa(get[int](attacks, `lab.room.me`)) + `], {net: 2, lock: ['nodes']})`)
+	attacks.until("he is told what he has", `/2 left.*restricted by Ms Okafor/s.test(document.querySelector('.ql-left').innerText)`)
 	attacks.run(`lab.figure.choose({kind: 'link', from: 'n1', to: 'n2'})`)
 	attacks.click(`press('Cut')`)
 	attacks.until("the link is cut", `lab.room.deeds.some(d => d.line === 'cut n1 n2 both=true') && press('Heal')`)
