@@ -90,13 +90,13 @@ func TestInvitingFromAStarterKeepsTheRun(t *testing.T) {
 			host := openAt(t, address+c.path, firstVisit(desktop))
 			host.alive()
 			host.run(`await lab.figure.act('crash n2')`)
-			host.until("n2 has crashed", `still() && lab.figure.player.session.text.includes('crash n2')`)
+			host.until("n2 has crashed", `lab.figure.player.session.text.includes('crash n2')`)
 			host.run(`lab.figure.fork()`)
-			host.until("there is a new branch", `still() && lab.figure.player.session.branches.length > 1`)
+			host.until("there is a new branch", `lab.figure.player.session.branches.length > 1`)
 			host.run(`await lab.figure.act('crash n3')`)
-			host.until("n3 has crashed", `still() && lab.figure.player.session.text.includes('crash n3')`)
+			host.until("n3 has crashed", `lab.figure.player.session.text.includes('crash n3')`)
 			host.run(`window.later = lab.figure.shown().t + 20000; await lab.figure.player.session.reach(later); lab.figure.seek(later)`)
-			host.until("the playhead has moved on", `still() && lab.figure.shown().t === later`)
+			host.until("the playhead has moved on", `lab.figure.shown().t === later`)
 			modules.expect(t, "alone", c.starter)
 			alone := get[string](host, run)
 
@@ -149,7 +149,7 @@ func TestAPageWithAStarterRunsOtherProtocols(t *testing.T) {
 		{`'cluster etcd\nrun 1s\n'`, "etcd", "raft", []string{"raft-starter", "core", "raft"}},
 	} {
 		p.run(`const refused = await lab.figure.reopen(` + c.text + `); if (refused) throw refused`)
-		p.until(c.protocol+" runs", `still() && lab.figure.shown().decl.name === `+text(c.protocol))
+		p.until(c.protocol+" runs", `lab.figure.shown().decl.name === `+text(c.protocol))
 		p.must(c.protocol+" runs in "+c.module, sessionModule+` === `+text(c.module))
 		modules.expect(t, "for "+c.protocol, c.fetched...)
 	}
