@@ -62,7 +62,7 @@ func (p *tab) pressAt(element string, x, y float64) bool {
 	if !get[bool](p.unsettled(), fmt.Sprintf(`(e => !!e && (%s)(e, %v, %v))(%s)`, clickGuard, x, y, element)) {
 		return false
 	}
-	p.unsettled().clickAt(x, y)
+	p.sendClick(x, y)
 	missed, err := ask[bool](p, `(window.aimed?.over.abort(), !!window.aimed?.missed)`)
 	if err != nil && !testkit.IsNavigating(err) {
 		p.Fatal(err)

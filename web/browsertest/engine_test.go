@@ -142,9 +142,10 @@ func TestALongRunStaysResponsive(t *testing.T) {
 	p := figure(t, "/play/raft/leader-crash", desktop)
 	p.run(`await lab.openScenario(); const t = $('textarea'); t.value = 'cluster raft nodes=5 client=1 seed=7\nload c1 put key=x value=% think=2ms\nrun 6s\n'; t.dispatchEvent(new InputEvent('input'))`)
 	p.click(`button('Run from the start')`)
-	p.until("it runs", `$('.ql-drawer:has(textarea)').hidden && /your own scenario/.test(document.querySelector('.ql-heading').innerText) && shown() < 50`)
+	busy := p.unsettled()
+	busy.until("it runs", `drawn() && $('.ql-drawer:has(textarea)').hidden && /your own scenario/.test(document.querySelector('.ql-heading').innerText) && shown() < 50`)
 	for range 3 {
-		p.moved("a step while it still computes", func() { p.click(`button('Step')`) })
+		busy.moved("a step while it still computes", func() { busy.click(`button('Step')`) })
 	}
 	p.until("all of it is there", `/ of [5-9],\d\d\d/.test(document.querySelector('[data-facts]').textContent)`)
 	p.moved("the timeline seeks", func() { p.click(`$('.timeline .field')`) })

@@ -4,6 +4,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"quorumlab/web/internal/testkit"
 )
 
 // All input goes through this file, which converts the page's coordinates to those of the scaled view. The start of a gesture waits
@@ -11,7 +13,13 @@ import (
 
 func (p *tab) clickAt(x, y float64) {
 	p.Helper()
-	p.do(chromedp.MouseClickXY(x*p.scale(), y*p.scale()))
+	p.beforeAction()
+	p.sendClick(x, y)
+}
+
+func (p *tab) sendClick(x, y float64) {
+	p.Helper()
+	testkit.Do(p, p.ctx, chromedp.MouseClickXY(x*p.scale(), y*p.scale()))
 }
 
 func (p *tab) sendMouse(event input.DispatchMouseEventParams) {

@@ -220,5 +220,5 @@ func (p *tab) moved(what string, move func()) {
 	defer p.withoutFilms()()
 	before := get[int](p, `shown()`)
 	move()
-	p.until(what, fmt.Sprintf(`shown() !== %d`, before))
+	p.until(what, fmt.Sprintf(`shown() !== %d && drawn()`, before))
 }

@@ -85,8 +85,8 @@ func TestAnExhaustiveSearchReportsThatItCheckedEveryRun(t *testing.T) {
 	p.click(`press('Find a bad run')`)
 	p.until("the search is exhaustive", `/^Checked every run from here \([\d,]+ states\)\. No violations\.$/.test(told())`)
 	p.click(`press('Allow one more crash')`)
-	p.until("the search is running", `press('Stop') && /^Still searching/.test(told())`)
-	p.click(`finds().querySelector('h2 button')`)
+	p.unsettled().until("the search is running", `press('Stop') && /^Still searching/.test(told())`)
+	p.unsettled().click(`finds().querySelector('h2 button')`)
 	p.run(`await lab.figure.search()`)
 	p.until("the search can be resumed after its panel was closed", `/^Stopped\. No violation in any run of up to/.test(told()) && press('Continue')`)
 }
@@ -165,8 +165,8 @@ func TestActionsDuringASearchAreNotSilentlyDiscarded(t *testing.T) {
 		p.run(delayedSearch + `; lab.figure.seek(20000)`)
 		p.finding("")
 		p.click(`press('Find a bad run')`)
-		p.until("the search is running", `press('Stop')`)
-		p.run(fmt.Sprintf(`lab.figure.seek(%d); await lab.figure.act('crash n3'); go()`, at))
+		p.unsettled().until("the search is running", `press('Stop')`)
+		p.unsettled().run(fmt.Sprintf(`lab.figure.seek(%d); await lab.figure.act('crash n3'); go()`, at))
 		p.click(`press('Show it')`)
 		return p
 	}
@@ -291,10 +291,11 @@ func TestARoomShowsWhoIsSearchingAndPlaysTheTeachersCounterexample(t *testing.T)
 	ana.click(`button('Find a bad run')`)
 	ana.until("a spectator can search", `press('Find a bad run')`)
 	ana.run(`finds().querySelector('input').value = 9`) // crashes; this many make the search slow
-	ana.click(`press('Find a bad run')`)
+	searching := ana.unsettled()
+	searching.click(`press('Find a bad run')`)
 	const searches = `/searching for bugs/.test(document.querySelector('[data-p="2"]')?.textContent)`
 	teacher.until("the teacher sees that Ana is searching", searches)
-	ana.click(`press('Stop')`)
+	searching.click(`press('Stop')`)
 	teacher.until("the teacher sees that she has stopped", `!`+searches)
 
 	teacher.finding("gives-up")

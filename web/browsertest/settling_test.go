@@ -53,9 +53,7 @@ func (p *tab) beforeAction() {
 	if !*late {
 		p.settled()
 	}
-	if p.settles {
-		actors.Store(p.TB, p)
-	}
+	actors.Store(p.TB, p)
 }
 
 // awaitOthers lets the last action in another tab reach the server, so that this tab's barrier comes after it.

@@ -169,7 +169,7 @@ func TestAComparisonOpensBeforeTheFullModuleAndThenOffersItsProtocols(t *testing
 	p := openAt(t, front+"/play/raft-small/figure-10", firstVisit(desktop))
 	p.alive()
 	p.run(`await lab.figure.reopen('cluster raft-small nodes=3\nrun 1s\n'); await lab.figure.against()`)
-	p.until("both runs are shown", `$('.costs td')`)
+	p.unsettled().until("both runs are shown", `$('.costs td')`)
 	release()
 	const offered = `$('.against option[value=multi-paxos]')`
 	p.until("a protocol of the full module is offered", offered)

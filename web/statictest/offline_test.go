@@ -203,6 +203,7 @@ func TestARequestAfterAnUploadDoesNotFailWithAnEarlierDownload(t *testing.T) {
 			}))
 			p := open(t, host.site+"/about/", name)
 			p.until("the page is saved", pageIsSaved)
+			p.unsettled = true
 			p.run(`window.before = ` + receivedBytes(name))
 			select {
 			case <-retrying:

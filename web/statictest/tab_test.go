@@ -16,6 +16,8 @@ type tab struct {
 	testing.TB
 	ctx     context.Context
 	imports *testkit.Imports
+	// unsettled turns off the waits for settled(), for as long as a test holds a response back.
+	unsettled bool
 }
 
 // helpers are available to the tests' scripts. $ looks in the first figure.
@@ -29,7 +31,7 @@ func open(t testing.TB, url string, allowed ...string) *tab {
 	imports := new(testkit.Imports)
 	ctx, cancel := chromedp.NewContext(browser, chromedp.WithNewBrowserContext(), chromedp.WithListener(imports.Listen))
 	t.Cleanup(cancel)
-	p := &tab{t, ctx, imports}
+	p := &tab{TB: t, ctx: ctx, imports: imports}
 	testkit.WatchConsole(t, ctx, url, allowed...)
 	call(p, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: 1440, Height: 900, DeviceScaleFactor: 1})
 	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}})
@@ -62,7 +64,7 @@ func (p *tab) reload()                     { p.Helper(); p.do(chromedp.Reload())
 
 func (p *tab) kit() testkit.Page {
 	page := testkit.ChromiumPage(p.TB, p.ctx)
-	page.Imports = p.imports
+	page.Imports, page.Unsettled = p.imports, p.unsettled
 	return page
 }
 
