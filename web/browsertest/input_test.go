@@ -1,7 +1,9 @@
 package browsertest
 
 import (
+	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
@@ -64,4 +66,16 @@ func (p *tab) insert(text string) {
 	p.Helper()
 	p.beforeAction()
 	call(p, input.InsertText, input.InsertTextParams{Text: text})
+}
+
+// upload chooses a file in a file input, given as a script.
+func (p *tab) upload(element, file string) {
+	p.Helper()
+	p.until(element+" is there", element)
+	p.beforeAction()
+	found, err := chromedp.Call(p.ctx, runtime.Evaluate, runtime.EvaluateParams{Expression: element})
+	if err != nil {
+		p.Fatal(err)
+	}
+	call(p, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{file}, ObjectID: found.Result.ObjectID})
 }

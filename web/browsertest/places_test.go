@@ -86,9 +86,9 @@ func TestARecoveryFileBringsTheTeacherBackInABrowserThatHasNeverBeenThere(t *tes
 	if err := os.WriteFile(other, []byte(`{"code":"KHD472M"}`), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	back.do(chromedp.SetUploadFiles(`[data-recovery]`, []string{other}))
+	back.upload(`document.querySelector('[data-recovery]')`, other)
 	back.until("another file is told from one", `document.querySelector('[data-refused]').textContent.includes('isn’t a room recovery file')`)
-	back.do(chromedp.SetUploadFiles(`[data-recovery]`, []string{file}))
+	back.upload(`document.querySelector('[data-recovery]')`, file)
 	back.inRoom()
 	back.must("she teaches", `lab.room.may.teach && lab.room.people[0].name === 'Ms Okafor'`)
 	lost.until("the lost device is no longer in the room", `lab.room.line.is === 'elsewhere'`)
