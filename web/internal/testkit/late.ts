@@ -27,7 +27,7 @@ function delayFrames(ms: number): void {
 
 /** Holds back every message to a worker, in order. On other sites, that happens in the engine's frame. */
 function delayEngines(ms: number): void {
-  const post = Worker.prototype.postMessage;
+  const post = Reflect.get(Worker.prototype, "postMessage");
   Worker.prototype.postMessage = function (this: Worker, ...args: unknown[]) {
     later(() => Reflect.apply(post, this, args), ms);
   };

@@ -33,7 +33,9 @@ function begin(what: string, recurs = false): () => void {
   const work = { what, recurs };
   activity++;
   outstanding.add(work);
-  return () => void (outstanding.delete(work) && activity++);
+  return () => {
+    if (outstanding.delete(work)) activity++;
+  };
 }
 
 /** Work that is known by a key. */
@@ -126,7 +128,8 @@ function trackRequests(channels: EventTarget, close: string): void {
 }
 
 const sockets = new Set<RoomSocket>();
-const send = WebSocket.prototype.send;
+/** The browser's own method. Tests replace it to drop or change the page's frames. */
+const send = Reflect.get(WebSocket.prototype, "send");
 
 /** A connection to a room, which knows what the server still owes it. */
 class RoomSocket extends WebSocket {
