@@ -41,10 +41,19 @@ var helpers = testkit.Instrument(testkit.Timing{}) + `
 
 // These are the test kit's functions, applied to a page.
 
-func (p page) kit() testkit.Page            { return testkit.Page{TB: p.T, Eval: p.eval} }
 func (p page) run(statements string)        { p.Helper(); p.kit().Run(statements) }
 func (p page) until(what, condition string) { p.Helper(); p.kit().Until(what, condition) }
 func (p page) must(what, condition string)  { p.Helper(); p.kit().Must(what, condition) }
+
+func (p page) kit() testkit.Page {
+	_, isUnsettled := p.driver.(unsettledDriver)
+	return testkit.Page{TB: p.T, Eval: p.eval, Unsettled: isUnsettled}
+}
+
+type unsettledDriver struct{ driver }
+
+// unsettled returns the same page without the waits for settled(), to test it while it is busy.
+func (p page) unsettled() page { return page{p.T, unsettledDriver{p.driver}} }
 
 // visit opens a path of the site, or a full URL.
 func (p page) visit(address string) {
@@ -89,7 +98,7 @@ func (p page) click(element string) {
 	p.until(element+" is visible", `seen(`+element+`)`)
 	var at [2]int
 	p.check(p.eval(`(e => { e.scrollIntoView({block: 'center'}); const r = e.getBoundingClientRect(); return [r.left + r.width / 2, r.top + r.height / 2].map(Math.round) })(`+element+`)`, &at))
-	p.clickAt(at[0], at[1])
+	p.unsettled().clickAt(at[0], at[1]) // it has just settled
 }
 
 // clickAt clicks a point of the viewport.
@@ -113,5 +122,6 @@ func (p page) press(key string) {
 
 func (p page) do(kind string, steps ...object) {
 	p.Helper()
+	p.kit().Settled()
 	p.check(p.act([]object{{"type": kind, "id": kind, "actions": steps}}))
 }

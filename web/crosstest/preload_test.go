@@ -66,7 +66,7 @@ func TestFirefoxStartsASandboxAfterLeavingTheHomePageAtOnce(t *testing.T) {
 	p := page{t, startFirefox(t)}
 	for range 6 {
 		p.visit("/")
-		p.click(`[...document.querySelectorAll('main a[href="/play/twophase"]')].find(a => a.getClientRects().length)`)
+		p.unsettled().click(`[...document.querySelectorAll('main a[href="/play/twophase"]')].find(a => a.getClientRects().length)`)
 		p.untilNavigated("the sandbox to start", `location.pathname === '/play/twophase' && document.querySelector('quorum-lab').figure?.player`)
 	}
 }
