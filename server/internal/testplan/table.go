@@ -122,6 +122,7 @@ func suites() []suite {
 		{name: ifAffected, pkg: "server/shelf"},
 		{name: ifAffected, pkg: "wasm/answer"},
 		{name: ifAffected, pkg: "wasm/modules"},
+		{name: ifAffected, pkg: "web/internal/testkit"},
 		{name: ifAffected, pkg: "protocols/all", tests: []string{
 			"TestStagesAreStableAndLinkTheRolesThatTalk",
 			"TestSandboxesWorkWithEverySetting",
