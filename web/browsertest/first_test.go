@@ -49,7 +49,7 @@ func TestTheFirstFrameStandsInThePageUntilTheFigureThatShowsTheSameIsAlive(t *te
 func TestWithoutScriptsAFigureIsItsFirstFrameInPictureAndWords(t *testing.T) {
 	t.Parallel()
 	requireRelease(t)
-	p := open(t, "/healthz", desktop)
+	p := open(t, "/healthz", desktop).unsettled() // settled() needs timers
 	call(p, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 	for _, path := range []string{"/", "/play/raft/leader-crash", "/lessons/elections"} {
 		p.do(chromedp.Navigate(site + path))

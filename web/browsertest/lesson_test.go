@@ -83,6 +83,7 @@ func TestAFigureStopsAtADecisionUntilSomethingIsChosen(t *testing.T) {
 	p.click(`press('two-leaders', 'Play')`)
 	p.until("it says why it stops", `on('two-leaders').shadowRoot.querySelector('.notice').innerText.includes('until you make a prediction')`)
 	p.must("it stands at the decision", `led('two-leaders').time === 118413 && !led('two-leaders').playing`)
+	p = p.unsettled() // the seek has the figure compute hours ahead
 	p.run(`$in('two-leaders', '.chapters [role=slider]')[0].dispatchEvent(new KeyboardEvent('keydown', {key: 'End'})); on('two-leaders').figure.seek(9e9); press('two-leaders', 'Step').click(); window.furthest = 0; for (let i = 0; i < 20; i++) { await new Promise(requestAnimationFrame); furthest = Math.max(furthest, led('two-leaders').time) }`)
 	p.must("no scrubbing and no step goes past it", `furthest <= 118413`)
 	p.until("it stands at the decision again", `led('two-leaders').time === 118413`)
@@ -311,6 +312,7 @@ func TestACurtainShowsOneClientsViewUntilItIsLifted(t *testing.T) {
 	p.must("no message and no cut is drawn", `!$in('curtain', '.cluster .m, .cluster .link.cut').some(e => e.checkVisibility())`)
 	p.run(`window.before = led('curtain').time; led('curtain').play()`)
 	p.until("it plays", `led('curtain').time > before`)
+	p = p.unsettled() // the seek has the figure compute hours ahead
 	p.run(`on('curtain').figure.seek(9e9)`)
 	p.must("no chapter, operation or score is shown", `!$in('curtain', '.chapters li, .chapters [class^=op-], .scoreboard:not([hidden])').length`)
 	p.must("nothing shows past where it would tell", `led('curtain').time <= 900000`)

@@ -27,7 +27,7 @@ func lessonPaths(t *testing.T) []string {
 
 func TestALessonIsWholeWithoutScripts(t *testing.T) {
 	t.Parallel()
-	p := open(t, "/lessons", desktop)
+	p := open(t, "/lessons", desktop).unsettled() // settled() needs timers
 	call(p, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 	p.do(chromedp.Navigate(site + "/lessons/elections"))
 	seen := func(what, selector string) {

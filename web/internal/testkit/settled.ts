@@ -222,9 +222,10 @@ function unfinishedStates(): string[] {
   if (document.readyState === "loading") states.push("the rest of the document");
   if (document.fonts.status === "loading") states.push("a font");
   for (const lab of labs()) {
+    if (plays(lab)) continue;
     const { k, frame } = lab.figure?.element.dataset ?? {};
     if (lab.room?.line.is === "catching") states.push("a room that is catching up");
-    if (k !== frame && !plays(lab)) states.push(`the picture of event ${k}`);
+    if (k !== frame) states.push(`the picture of event ${k}`);
   }
   return states;
 }
