@@ -37,11 +37,17 @@ async function relay(url: string, port: MessagePort): Promise<void> {
     const { ok, status, headers, body } = response;
     send({ ok, status, headers: [...headers] });
     const reader = body?.getReader();
-    for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read()) send(chunk.value);
+    for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read()) transfer(chunk.value, port);
     send("done");
   } catch {
     send("failed"); // the worker then resumes the download itself
   }
+}
+
+/** Sends a chunk without copying it. A view of a larger buffer is copied, since a transfer would empty the buffer's other views. */
+function transfer(chunk: Uint8Array<ArrayBuffer>, port: MessagePort): void {
+  const ownsBuffer = chunk.byteLength === chunk.buffer.byteLength;
+  port.postMessage(chunk satisfies Relayed, ownsBuffer ? [chunk.buffer] : []);
 }
 
 /** In the worker: the relayed response. It fails and aborts as fetch does. */
