@@ -206,11 +206,7 @@ func lessonStates(t *testing.T) []state {
 // Every page and state is loaded once on a desk and once on a phone, in which nothing moves, so that what is looked at stays.
 func TestAxeFindsNothingAndNothingScrollsSidewaysOnAnyPageOrState(t *testing.T) {
 	t.Parallel()
-	prereq.Require(t, prereq.NodeModules)
-	axe, err := os.ReadFile("../node_modules/axe-core/axe.min.js")
-	if err != nil {
-		t.Fatal(err)
-	}
+	axe := axeSource(t)
 	for i, s := range slices.Concat(pagesToRead(), figures(), faces(), taught(), lessonStates(t), questionStates(), resultsStates()) {
 		for k, size := range s.sizes {
 			if !*every && len(s.sizes) > 1 && (i+k)%2 == 1 {
@@ -235,8 +231,12 @@ func TestAxeFindsNothingAndNothingScrollsSidewaysOnAnyPageOrState(t *testing.T) 
 				if s.reach != nil {
 					s.reach(p)
 				}
-				get[int](p, string(axe)+`;0`)
-				p.faultless(s, allRules)
+				get[int](p, axe+`;0`)
+				if s.path == "/glossary" && !*every {
+					p.withoutRepeatedEntries(func() { p.faultless(s, allRules) })
+				} else {
+					p.faultless(s, allRules)
+				}
 				p.motionless()
 				for _, size.theme = range themes[1:] {
 					p.look(size)
@@ -250,6 +250,17 @@ func TestAxeFindsNothingAndNothingScrollsSidewaysOnAnyPageOrState(t *testing.T) 
 			})
 		}
 	}
+}
+
+// axeSource returns the script that defines axe.
+func axeSource(t *testing.T) string {
+	t.Helper()
+	prereq.Require(t, prereq.NodeModules)
+	axe, err := os.ReadFile("../node_modules/axe-core/axe.min.js")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(axe)
 }
 
 // What axe is asked: in the other theme nothing but colours can be wrong.

@@ -222,7 +222,7 @@ func suites() []suite {
 			"TestAxeFindsNothingAndNothingScrollsSidewaysOnAnyPageOrState",
 			"TestNothingMovesWhileTheFigureComesAlive",
 		}},
-		{name: "browser-appearance", pkg: browser, tests: []string{"aids_test.go", "faultless_test.go", "looks_test.go", "bulk_traffic_test.go", "spacetime_test.go", "still_test.go", "thumb_reach_test.go"}},
+		{name: "browser-appearance", pkg: browser, tests: []string{"aids_test.go", "axe_glossary_test.go", "faultless_test.go", "looks_test.go", "bulk_traffic_test.go", "spacetime_test.go", "still_test.go", "thumb_reach_test.go"}},
 		{name: "browser-embedding", pkg: browser, tests: []string{"abroad_test.go", "embed_test.go", "embedded_sandbox_test.go", "hosts_test.go", "moved_test.go", "sandbox_test.go", "under_base_path_test.go"}},
 		{name: "browser-lessons", pkg: browser, tests: []string{"assigned_lesson_test.go", "challenge_test.go", "experiment_test.go", "interview_test.go", "lesson_test.go", "lesson_outline_test.go", "lessons_test.go", "reading_test.go", "sleep_test.go", "thumb_reach_test.go"}},
 		{name: "browser-labs", pkg: browser, tests: []string{"assign_test.go", "hand_in_test.go", "lab_test.go", "program_test.go"}},
