@@ -96,8 +96,8 @@ func figures() []state {
 		{name: "the table of incidents", path: "/play/kafka?paste", sizes: both, over: true, reach: func(p *tab) {
 			pasteProperties(p)
 			p.run(`button('Apply and run all incidents').click()`)
-			p.until("a row names its line", `$('tr.broken .line-link')`)
-			p.run(`$$('dialog[open] .modal-foot button').find(b => b.textContent === 'Stop')?.click()`)
+			p.unsettled().until("a row names its line", `$('tr.broken .line-link')`)
+			p.unsettled().run(`$$('dialog[open] .modal-foot button').find(b => b.textContent === 'Stop')?.click()`)
 		}},
 		{name: "an end card", path: "/play/raft?incident=isolate-the-leader", sizes: both, reach: func(p *tab) {
 			p.until("the story has its end", `lab.figure.shown()?.story?.end`)
