@@ -84,7 +84,7 @@ func TestAListenerThatFailsEndsTheServerWithTheReason(t *testing.T) {
 	}
 }
 
-// await polls until a condition holds; it fails the test after ten seconds.
+// await polls until a condition holds; it fails the test after a minute.
 func await(t *testing.T, what string, holds func() bool) {
 	t.Helper()
 	for end := time.Now().Add(time.Minute); !holds(); time.Sleep(5 * time.Millisecond) {

@@ -73,7 +73,7 @@ func (s *site) until(what string, holds func() bool) {
 	s.t.Helper()
 	for end := time.Now().Add(time.Minute); !holds(); time.Sleep(2 * time.Millisecond) {
 		if time.Now().After(end) {
-			s.t.Fatalf("not within 10 s: %s", what)
+			s.t.Fatalf("not within a minute: %s", what)
 		}
 	}
 }
