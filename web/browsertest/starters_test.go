@@ -119,6 +119,29 @@ func TestInvitingFromAStarterKeepsTheRun(t *testing.T) {
 	}
 }
 
+func TestInvitingFromAStarterShowsTheFullModulesDownload(t *testing.T) {
+	t.Parallel()
+	held := make(chan struct{})
+	release := sync.OnceFunc(func() { close(held) })
+	defer release()
+	front := moduleProxy(t, func(w http.ResponseWriter, r *http.Request, body []byte) {
+		half := len(body) / 2
+		_, _ = w.Write(body[:half])
+		if strings.HasPrefix(r.URL.Path, "/assets/core-") {
+			w.(http.Flusher).Flush()
+			<-held
+		}
+		_, _ = w.Write(body[half:])
+	})
+	p := openAt(t, front+"/play/twophase?at=1s", firstVisit(desktop))
+	p.alive()
+	p.click(inviteButton)
+	p.unsettled().until("the progress is shown", `/^Engine: /m.test(`+busyMessage+`)`)
+	release()
+	p.inRoom()
+	p.until("the progress is gone", `!(`+busyMessage+`)`)
+}
+
 func TestAStarterGivesWayToTheModulesOfARoomsStoredBuild(t *testing.T) {
 	t.Parallel()
 	figure(t, "/play/mutex/contention", desktop).invites() // the server now stores its build

@@ -3,6 +3,7 @@
 import { h } from "../dom/dom";
 import type { Coming } from "../engine/download";
 import type { Engine } from "../engine/engine";
+import { isStarter } from "../engine/program";
 import { figures, type Figure } from "./figure";
 import { ProgressToast } from "./progress-toast";
 import * as Say from "../words/loading-indicator";
@@ -44,10 +45,15 @@ export function waiting(engine: Engine): void {
   poll(engine);
 }
 
+/** Whether a figure has yet to start, or is the page's player and is leaving its starter, as after Invite. */
+function needsDownload({ element, options, player }: Figure): boolean {
+  return !element.matches(".alive") || (options.whole && isStarter(player?.session.module));
+}
+
 function poll(engine: Engine): void {
   const { coming: progress, silent, asked } = engine, late = silent >= unresponsiveSeconds;
   for (const figure of new Set([...figures, ...indicators.keys()])) {
-    const waits = figures.has(figure) && (late || (progress !== undefined && !figure.element.matches(".alive")));
+    const waits = figures.has(figure) && (late || (progress !== undefined && needsDownload(figure)));
     const indicator = indicators.get(figure) ?? (waits ? new Indicator(figure) : undefined);
     if (!indicator) continue;
     if (waits) indicator.update(progress);
