@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 )
 
@@ -28,8 +29,9 @@ const whole = `(async () => {
 func TestWhoeverComesLateIsInStepBeforeHeIsToldOfThePast(t *testing.T) {
 	t.Parallel()
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": "cluster raft nodes=5 seed=5\n", "at": []int{20_000_000}, "can": 1})
-	teacher, late := teach(t, p, desktop), open(t, "/room/"+p.Code, desktop)
-	late.run(withheld)
+	teacher, late := teach(t, p, desktop), open(t, "/healthz", desktop)
+	call(late, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: withheld})
+	late.do(chromedp.Navigate(site + "/room/" + p.Code))
 	late.enters("Late")
 	same(t, teacher, late)
 	late.must("the timeline says that there is more to come", `$('.timeline .untold')`)

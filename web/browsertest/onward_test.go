@@ -96,16 +96,17 @@ func TestWhatIsDoneWhileASlowPageComesToTheNextRunIsInItsRunToo(t *testing.T) {
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": "cluster twophase nodes=3 seed=7\n", "can": 3})
 	teacher, ana := teach(t, p, desktop), joinRoom(t, p.Code, "Ana", phone)
 	same(t, teacher, ana)
-	ana.run(`const {engine} = lab.figure, ask = engine.ask, there = new Promise(go => window.go = go);
+	slow := ana.unsettled()
+	slow.run(`const {engine} = lab.figure, ask = engine.ask, there = new Promise(go => window.go = go);
 		engine.ask = async (module, request) => { const answer = await ask.call(engine, module, request); if (/^join /.test(request)) window.slow = true, await there; return answer }`)
 	goOn(t, p, "cluster mutex seed=5\n")
-	ana.until("Ana's page is at the next run", `window.slow`)
+	slow.until("Ana's page is at the next run", `window.slow`)
 	teacher.until("the teacher has it", `lab.room.view.decl.name === 'mutex' && lab.room.line.is === 'well'`)
 	teacher.asks(`act('pause n2')`)
 	teacher.until("it is done", `lab.room.deeds.length > 0`)
 	done := get[int](teacher, `lab.room.deeds.at(-1).n`)
-	ana.until("she has heard of the action", fmt.Sprintf(`lab.room.state.n >= %d`, done))
-	ana.run(`go()`)
+	slow.until("she has heard of the action", fmt.Sprintf(`lab.room.state.n >= %d`, done))
+	slow.run(`go()`)
 	ana.until("it is in her run", `lab.room.view.decl.name === 'mutex' && lab.room.deeds.some(d => d.line === 'pause n2')`)
 	same(t, teacher, ana)
 }

@@ -43,7 +43,7 @@ func (p Page) await(condition string) error {
 			return nil
 		case err != nil && !IsNavigating(err) && !IsAbsent(err):
 			return err
-		case timedOut && importing:
+		case timedOut && importing && len(loading) > 0:
 			return fmt.Errorf("the page has not settled; it is waiting for the import of %s", strings.Join(loading, ", "))
 		case timedOut:
 			return fmt.Errorf("timed out (last error: %v)", err)
