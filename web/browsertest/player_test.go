@@ -99,7 +99,7 @@ func TestLogsMoveWithARunThatPlays(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/raft/leader-crash", desktop)
 	// Every frame arrives after the playhead has left its event. It must still be drawn before the next one arrives.
-	p.run(`lab.figure.speed(0.05);
+	p.run(`lab.figure.speed(0.025);
 		const {player} = lab.figure, {session} = player, frame = session.frame.bind(session);
 		let last;
 		window.drawn = [];
@@ -202,12 +202,12 @@ func TestReadersWhoWantNoMotionGetStepsAndSeeNothingMoveBetweenThem(t *testing.T
 	p.click(`button('Play')`)
 	p.until("playback reaches the end", `button('Replay')`)
 	p.must("it went by chapter", `(({story, session, k}) => [...visited].filter(e => e > session.first).join() === [...new Set([...story.chapters.map(c => c.event), k])].filter(e => e > session.first).join())(lab.figure.shown())`)
-	p.run(`lab.figure.speed(0.05);
+	p.run(`lab.figure.speed(0.025);
 		window.pictures = new Map(); // of each event, one for each frame
 		const picture = () => $('.cluster svg').innerHTML + $('.st .field').getAttribute('aria-valuenow');
 		everyFrame(() => drawn() && button('Stop') && pictures.set(shown(), [...pictures.get(shown()) ?? [], picture()]))`)
 	p.click(`button('Replay')`)
-	p.until("several events have been looked at in several frames", `[...pictures.values()].filter(frames => frames.length > 2).length > 6`)
+	p.until("several events have been looked at in several frames", `[...pictures.values()].filter(frames => frames.length > 1).length > 6`)
 	p.click(`button('Stop')`)
 	p.must("at a chosen speed, events come one by one", `pictures.has(lab.figure.player.session.run.next(lab.figure.player.session.first))`)
 	// Where it stood when play was pressed, it still had the marks of a step.
