@@ -104,8 +104,13 @@ export async function publish(suffix: Promise<string>, page: string | undefined)
 export async function copy(text: Promise<string>): Promise<boolean> {
   try {
     // Firefox before 127 lacks ClipboardItem.
-    if (typeof ClipboardItem === "undefined") await navigator.clipboard.writeText(await text);
-    else await navigator.clipboard.write([new ClipboardItem({ "text/plain": text.then((t) => new Blob([t], { type: "text/plain" })) })]);
+    if (typeof ClipboardItem === "undefined") {
+      await navigator.clipboard.writeText(await text);
+    } else {
+      const blob = text.then((t) => new Blob([t], { type: "text/plain" }));
+      blob.catch(() => undefined); // a clipboard that refuses at once never awaits it, and the caller reports text's failure
+      await navigator.clipboard.write([new ClipboardItem({ "text/plain": blob })]);
+    }
     return true;
   } catch {
     return false;
