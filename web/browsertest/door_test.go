@@ -11,7 +11,7 @@ import (
 // types types a code at the door, once that listens.
 func (p *tab) types(code string) {
 	p.Helper()
-	p.until("the door heeds what is typed", `(i => { i.value = `+text(code)+`; i.dispatchEvent(new Event('input')); return i.ariaInvalid === 'false' })(document.querySelector('[name=code]'))`)
+	p.must("the door heeds what is typed", `(i => { i.value = `+text(code)+`; i.dispatchEvent(new Event('input')); return i.ariaInvalid === 'false' })(document.querySelector('[name=code]'))`)
 }
 
 func TestACodeThatLeadsNowhereIsSaidToBeSoBeforeANameIsAskedFor(t *testing.T) {
