@@ -110,7 +110,7 @@ func TestQueriesGiveWhatTheServerGives(t *testing.T) {
 			strings.Replace(hidden, "plan=", "other=", 1),
 		} {
 			p.visit(site + target)
-			p.sameAs(target, served(target), figure)
+			p.sameAs(target, withFullModules.Replace(served(target)), figure)
 		}
 		p.run(`location.href = ` + quote(site+"/play/raft/leader-crash/?against=raft/no-such"))
 		p.until("an unknown scenario is not found", `document.body.innerText.includes('404 page not found')`)
@@ -118,6 +118,9 @@ func TestQueriesGiveWhatTheServerGives(t *testing.T) {
 		p.until("an escaped # is restored", `location.search + location.hash === '?at=1s#1.abc'`)
 	})
 }
+
+// withFullModules changes a served page as an export does, which has no starters.
+var withFullModules = strings.NewReplacer(`module="raft-starter"`, `module="raft"`, `module="commit-starter"`, `module="core"`)
 
 // filesWithout serves the export with some scripts emptied. Without offline, no service worker copies the site. Without quorum-lab and lab,
 // pages keep their initial markup.
