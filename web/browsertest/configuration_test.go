@@ -45,7 +45,7 @@ func TestAPastedConfigurationShowsWhatLosesDataAndWhichLineToChange(t *testing.T
 	p.click(`usable('Apply and run all incidents')`)
 	for _, title := range []string{"Isolate the leader", "Power outage", "Kill the followers", "Kill the leader, then Restart brokers"} {
 		p = p.unsettled() // the table takes long to fill
-	p.until("the table fills row by row", `row(`+text(title)+`)`)
+		p.until("the table fills row by row", `row(`+text(title)+`)`)
 	}
 	p.until("the table counts the incidents that lose data", `/[1-9] loses? data/.test(summary())`)
 	p.until("a row names the line", `/Data lost[^]*Line 3: change acks=1 to acks=all/.test(row('Isolate the leader').innerText)`)
