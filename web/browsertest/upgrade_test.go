@@ -64,6 +64,15 @@ func before(t testing.TB, bridge int) *assets.Assets {
 	dist := fstest.MapFS{}
 	for i := range m.Files {
 		f := &m.Files[i]
+		// Uncompressed, the modules exceed the 128 MiB that NATS queues for a stream, and a busy disk then drops some.
+		if f.CompressedOnly() && f.Path != core.Path {
+			packed, err := fs.ReadFile(built, f.Path+".br")
+			if err != nil {
+				t.Fatal(err)
+			}
+			dist[f.Path+".br"] = &fstest.MapFile{Data: packed}
+			continue
+		}
 		body := bodies[f.Path]
 		if f.Path == core.Path {
 			f.Path, body = path, module
