@@ -12,6 +12,7 @@ func TestEveryBrowserNamesTheLineOfAPastedConfigurationThatLosesData(t *testing.
 		p.run(`$('dialog textarea').value = 'linger.ms=7\nacks=1\n'; $('dialog textarea').dispatchEvent(new Event('input'))`)
 		p.until("the report is shown", `$('.report-applied')`)
 		p.click(`button('Apply and run all incidents')`)
+		p = p.unsettled() // the other incidents are still running
 		p.until("a row names the line", `$('tr.broken')?.textContent.includes('Line 2: change acks=1 to acks=all')`)
 		p.click(`$('tr.broken .line-link')`)
 		p.until("the cursor is on that line", `$('dialog[open] textarea')?.selectionStart === 12`)

@@ -63,7 +63,11 @@ func startWebKit(t *testing.T, without ...string) driver {
 		args = append(args, "--features=!"+strings.Join(without, ",!"))
 	}
 	var s struct{ SessionID string }
-	if err := w.call("POST", "/session", object{"capabilities": object{"alwaysMatch": object{"webkitgtk:browserOptions": object{"args": args}}}}, &s); err != nil {
+	wanted := object{
+		"webkitgtk:browserOptions": object{"args": args},
+		"timeouts":                 object{"script": 2 * patience.Milliseconds()}, // settled() must give up first, since it says why
+	}
+	if err := w.call("POST", "/session", object{"capabilities": object{"alwaysMatch": wanted}}, &s); err != nil {
 		t.Fatal(err)
 	}
 	w.session += "/session/" + s.SessionID
