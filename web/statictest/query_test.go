@@ -119,7 +119,7 @@ func TestQueriesGiveWhatTheServerGives(t *testing.T) {
 	})
 }
 
-// withFullModules changes a served page as an export does, which has no starters.
+// withFullModules changes a served page as an export does, whose pages run the full modules.
 var withFullModules = strings.NewReplacer(`module="raft-starter"`, `module="raft"`, `module="commit-starter"`, `module="core"`)
 
 // filesWithout serves the export with some scripts emptied. Without offline, no service worker copies the site. Without quorum-lab and lab,

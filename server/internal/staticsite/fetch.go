@@ -17,7 +17,6 @@ import (
 
 	"quorumlab/server/assets"
 	"quorumlab/server/assets/manifest"
-	"quorumlab/wasm/modules"
 )
 
 // A response is what the site's handler wrote.
@@ -112,7 +111,6 @@ func (e *export) writeAssets(ctx context.Context) error {
 		switch {
 		case f.Name == assets.Own+".wasm":
 			paths = append(paths, manifest.URLPrefix+f.Name) // the worker does not know its hash
-		case slices.Contains(modules.Starters(), strings.TrimSuffix(f.Name, ".wasm")): // exported pages run the full modules
 		case f.Type != "application/json" && f.Type != "application/zip": // only the server reads those
 			paths = append(paths, f.URL())
 		}
