@@ -116,11 +116,7 @@ func bundle(t *testing.T, script string) map[string][]byte {
 // browser starts a browser for the length of a test.
 func browser(t *testing.T) context.Context {
 	t.Helper()
-	cheapest, err := testkit.Cheapest()
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, end, err := chromium.Start(t.TempDir(), cheapest, chromedp.WindowSize(1100, 900))
+	ctx, end, err := chromium.Start(t.TempDir(), chromedp.WindowSize(1100, 900))
 	if err != nil {
 		t.Fatal(err)
 	}
