@@ -273,7 +273,10 @@ const (
 // scrolled on; what an open sheet covers, once it is closed.
 func (p *tab) faultless(s state, rules string) {
 	p.Helper()
-	found := p.axe(rules)
+	// WCAG 2.5.8 exempts a small target that has an equivalent control, which axe cannot see. Each pin on the canvas
+	// has a full-width row in the verdict's list of steps.
+	isSmallPin := func(f string) bool { return strings.HasPrefix(f, "target-size: button[data-pin=") }
+	found := slices.DeleteFunc(p.axe(rules), isSmallPin)
 	hidden := func(f string) bool { return strings.Contains(f, "partially obscured") }
 	if s.over {
 		found = slices.DeleteFunc(found, hidden)
