@@ -32,6 +32,7 @@ var exempt = map[string]string{
 	"web/practicetest":                   "node reads only a bundle that esbuild built in process",
 	"web/roomtest":                       "node reads only a bundle that esbuild built in process",
 	"web/internal/storytest":             "node reads only a bundle that esbuild built in process",
+	"web/internal/testkit":               "its own tests start only a browser, on scripts that the package embeds",
 	"web/drawtest":                       "the browser loads only bundles that esbuild built in process",
 	"web/browsertest":                    "the program is built in TestMain and recorded for the whole package",
 	"web/statictest":                     "the program is built in TestMain and recorded for the whole package",
