@@ -140,7 +140,7 @@ func (b *draftBuilder) backdate(dist string) error {
 	if info, err := os.Stat(file); err == nil && info.ModTime().After(b.began) {
 		return os.Chtimes(file, time.Time{}, b.began)
 	}
-	return nil // there is none, or only that of an earlier build
+	return nil // this build has written no manifest
 }
 
 func readManifests(r io.Reader, each func(*manifest.Manifest) error) error {

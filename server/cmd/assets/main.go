@@ -172,7 +172,7 @@ func slowFiles(ctx context.Context, o options, engines, pages []output) ([]outpu
 	return slices.Concat(pictures, others), err
 }
 
-// placeholders stand for those of slowFiles that the server cannot start without.
+// placeholders are empty versions of the slow files that the server needs to start.
 func placeholders() []output {
 	return []output{hashed(licenses.FileName, serverOnly, []byte("[]")), hashed("firsts.json", serverOnly, []byte("{}"))}
 }
@@ -210,7 +210,7 @@ func manifestOf(files []output, id string) *manifest.Manifest {
 
 func byPath(a, b manifest.File) int { return strings.Compare(a.Path, b.Path) }
 
-// say tells who waits what is done now. With -drafts the output is for a program.
+// say prints progress, except with -drafts, whose output a program reads.
 func (o options) say(what string) {
 	if o.drafts == "" {
 		fmt.Println("assets: " + what)

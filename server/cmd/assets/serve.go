@@ -62,7 +62,7 @@ func serve(o options, s serveOptions, args []string) error {
 	return devserver.Run(ctx, c)
 }
 
-// moduleOrder returns the modules that the site opens with, and then the others, those of the core protocols first.
+// moduleOrder returns the modules that the site opens with, and then the others, core protocols first.
 func moduleOrder() (first, later []string) {
 	first = append(modules.Starters(), moduleOfProtocol(catalog.Hero))
 	for _, name := range append([]string{moduleOfProtocol("paxos"), moduleOfProtocol("raft")}, moduleNames()...) {

@@ -56,7 +56,7 @@ func partsOf(file string) parts {
 	return 0
 }
 
-// isSource tells a source's name from those of tests, generated pages, and editors' temporary files.
+// isSource is false for the names of tests, generated pages, and editors' temporary files.
 func isSource(name string) bool {
 	temporary := strings.ContainsAny(name[:1], ".#") || strings.HasSuffix(name, "~")
 	return !temporary && !strings.HasSuffix(name, "_test.go") && !strings.HasSuffix(name, "_templ.go")
