@@ -82,4 +82,8 @@ func TestAPageFetchesOnlyTheModuleOfItsProtocol(t *testing.T) {
 	p.run(`types('cluster rpc queue=-1\n')`)
 	p.until("an invalid parameter is reported", `/queue: expected at least 0, not -1/.test($('.ql-drawer:has(textarea) [role=status]').innerText)`)
 	modules.expect(t, "for a protocol in services", "core", "services")
+
+	p.put("cluster rpc\n")
+	p.put(get[string](p, `lab.figure.options.text`))
+	p.must("the page's own scenario runs in its module again", `lab.figure.shown().decl.name === 'mutex'`)
 }

@@ -387,8 +387,8 @@ export class Figure implements Hands, ExecutorHost {
 
   /** The page names the module for its own scenario. For any other, look it up, trying the loaded module first. */
   async #module(text: string): Promise<ModuleName> {
-    const first = this.module;
-    return first && text === this.options.text ? first : (await loadScenarioCheck()).moduleOf(this.engine, text, first);
+    const first = this.module, isNamed = text === this.options.text && first === this.options.module;
+    return first && isNamed ? first : (await loadScenarioCheck()).moduleOf(this.engine, text, first);
   }
 
   /** The module to try first: the page's starter, which stays loaded, or else the one in use. */
