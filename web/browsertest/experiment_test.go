@@ -125,3 +125,28 @@ func BenchmarkTenThousandElections(b *testing.B) {
 		})()`), "elections-ms")
 	}
 }
+
+func TestABusyPageDoesNotShrinkAnExperimentsBatches(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", reducedMotionPhone)
+	// Each request takes a minute by the page's clock, and 1 ms by the worker's.
+	p.run(experimentHelpers + `;
+		window.batches = [];
+		const now = performance.now.bind(performance);
+		performance.now = () => now() + 60_000 * batches.length;
+		window.Worker = class extends Worker {
+			constructor(...args) {
+				super(...args);
+				this.addEventListener('message', ({data}) => { if ('took' in data) data.took = 1 });
+			}
+			postMessage(message, ...more) {
+				const [, trials] = /^part \d+ \d+ (\d+)/.exec(message.request) ?? [];
+				if (trials) batches.push(Number(trials));
+				super.postMessage(message, ...more);
+			}
+		}`)
+	p.click(`does('Run 10,000 elections')`)
+	running := p.unsettled()
+	running.until("six batches have been sent", `batches.length >= 6`)
+	running.must("the sixth is larger than the first", `batches[5] > batches[0]`)
+}

@@ -55,7 +55,8 @@ let queue = Promise.resolve();
 scope.addEventListener("message", ({ data }) => {
   queue = queue.then(async () => {
     if (!("request" in data)) return start(data.module ?? (await compile(data.kind)));
+    const began = performance.now();
     const answer = scope.quorumlab?.(encoder.encode(data.request));
-    scope.postMessage(answer ? { answer: decoder.decode(answer) } : { failed: Words.exited });
+    scope.postMessage(answer ? { answer: decoder.decode(answer), took: performance.now() - began } : { failed: Words.exited });
   }).catch((e: unknown) => scope.postMessage({ failed: e instanceof Error ? e.message : String(e) }));
 });

@@ -8,4 +8,9 @@ export type PoolKind = "find" | "raft" | "script" | "system" | "system-raft";
 /** Messages to a worker: first which module to use, with the compiled module if there is one, and then requests. */
 export type ToPooled = { readonly module: WebAssembly.Module | undefined; readonly kind: PoolKind } | { readonly request: string };
 
-export type FromPooled = { readonly module: WebAssembly.Module } | { readonly coming: Coming } | { readonly answer: string } | { readonly failed: string };
+/** took: the time that the worker spent on the request, in ms. */
+export type FromPooled =
+  | { readonly module: WebAssembly.Module }
+  | { readonly coming: Coming }
+  | { readonly answer: string; readonly took: number }
+  | { readonly failed: string };

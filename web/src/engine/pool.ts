@@ -18,6 +18,7 @@ interface Job {
   readonly request: string;
   /** Replaces the pool's own limit on the time to respond. */
   readonly seconds?: number | undefined;
+  readonly timed?: ((ms: number) => void) | undefined;
   resolve(answer: unknown): void;
   reject(why: unknown): void;
   worker?: Worker;
@@ -47,11 +48,14 @@ class Pool {
 
   constructor(private readonly kind: PoolKind) {}
 
-  /** Queues a request. Aborting one that is in progress terminates its worker, which is replaced on demand. */
-  ask<R extends RequestIn<PoolRequests>>(request: R, signal?: AbortSignal): Promise<ResponseIn<PoolRequests, R>> {
+  /**
+   * Queues a request. Aborting one that is in progress terminates its worker, which is replaced on demand.
+   * timed: gets the time that the worker has spent on it, before the response.
+   */
+  ask<R extends RequestIn<PoolRequests>>(request: R, signal?: AbortSignal, timed?: (ms: number) => void): Promise<ResponseIn<PoolRequests, R>> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
-      const job: Job = { request, resolve: resolve as (answer: unknown) => void, reject };
+      const job: Job = { request, timed, resolve: resolve as (answer: unknown) => void, reject };
       signal?.addEventListener("abort", () => this.#cancel(job, signal.reason));
       this.#queue.push(job);
       this.#dispatch();
@@ -133,6 +137,7 @@ class Pool {
       job?.reject(new Error(data.failed));
     } else {
       this.#workers.set(worker, undefined);
+      job?.timed?.(data.took);
       const answer = JSON.parse(data.answer) as Partial<Failure>;
       if (answer.error) job?.reject(new Refused(answer.error));
       else job?.resolve(answer);

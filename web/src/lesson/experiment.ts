@@ -180,20 +180,23 @@ class Experiment {
       const had = p.sample?.trials ?? 0, upto = p.done < coarse ? Math.ceil(coarse * this.#trials) : this.#trials, n = Math.min(Math.max(minBatch, Math.round(batchMs / this.#msPerTrial)), upto - had);
       p.busy = true;
       try {
-        const began = performance.now(), first = this.#round * seedStride + had + 1;
-        const sample = await pool.ask(`part ${this.#points.indexOf(p)} ${first} ${n}\n${this.#body(p)}`);
-        this.#record(p, sample, n, began);
+        const first = this.#round * seedStride + had + 1;
+        // The round trip includes the page's own work. Counting that would shrink the batches until the run crawls.
+        const timed = (ms: number): void => {
+          this.#msPerTrial = Math.max(0.001, ms / n);
+        };
+        const sample = await pool.ask(`part ${this.#points.indexOf(p)} ${first} ${n}\n${this.#body(p)}`, undefined, timed);
+        this.#record(p, sample, n);
       } finally {
         p.busy = false;
       }
     }
   }
 
-  #record(p: Counted, sample: ExperimentSample, n: number, began: number): void {
-    const now = performance.now();
+  #record(p: Counted, sample: ExperimentSample, n: number): void {
     // Ignore the first response's timing, which includes loading the module.
-    if (this.#since.at) [this.#msPerTrial, this.#since.trials] = [Math.max(0.001, (now - began) / n), this.#since.trials + n];
-    else this.#since.at = now;
+    if (this.#since.at) this.#since.trials += n;
+    else this.#since.at = performance.now();
     [p.sample, p.own, p.done] = [sample, sample.measures[0], sample.trials / this.#trials];
     this.#show();
   }
