@@ -65,7 +65,9 @@ func render(ctx context.Context, program []byte, figures []wanted) (pictures map
 	if err := errors.Join(err, os.WriteFile(script, program, 0o600), os.WriteFile(from, input, 0o600)); err != nil {
 		return nil, err
 	}
-	if err := runWithEngines(exec.CommandContext(ctx, "node", script, from, to)); err != nil {
+	// A young generation of this many MiB outlasts a figure's nodes, so few of them are copied.
+	renderer := exec.CommandContext(ctx, "node", "--min-semi-space-size=64", "--max-semi-space-size=64", script, from, to)
+	if err := runWithEngines(renderer); err != nil {
 		return nil, err
 	}
 	data, err := os.ReadFile(to)

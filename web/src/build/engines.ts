@@ -39,6 +39,11 @@ export class Told {
         skipped.push([module, request]);
         return known.answer;
       }
+      // The engine has not heard of the session, and need not compute its run only to close it.
+      if (!live && request.startsWith("close ")) {
+        skipped.push([module, request]);
+        return "{}";
+      }
       if (!live) for (const [m, r] of skipped) answerOf(m, r);
       live = true;
       const answer = answerOf(module, request);
