@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
 	"quorumlab/web/internal/testkit"
@@ -66,9 +67,9 @@ func openAt(t testing.TB, address string, s sight) *tab {
 	t.Helper()
 	b := browserFor(t)
 	if !s.cold {
-		if anchor, noteOrigin, ok := b.pooledProfile(t, address); ok {
+		if anchor, listen, ok := b.pooledProfile(t, address); ok {
 			// A tab in the anchor's window is cheaper than a new window.
-			return newTab(t, anchor, address, s, chromedp.WithListener(noteOrigin), chromedp.WithNewWindow(false))
+			return newTab(t, anchor, address, s, chromedp.WithListener(listen), chromedp.WithNewWindow(false))
 		}
 	}
 	return openIn(t, b.ctx, address, s)
@@ -101,7 +102,8 @@ func newTab(t testing.TB, parent context.Context, address string, s sight, optio
 	p := &tab{TB: t, ctx: ctx, imports: imports, settles: !isBenchmark(t)}
 	testkit.WatchConsole(t, ctx, address, strings.Split(s.allow, "|")...)
 	p.look(s)
-	scripts := []string{instruments(t), helpers, postsFrom(newClientAddress())}
+	call(p, runtime.AddBinding, runtime.AddBindingParams{Name: moduleBinding})
+	scripts := []string{instruments(t), helpers, filmSwitch, reportModules, postsFrom(newClientAddress())}
 	if s.safari {
 		scripts = append(scripts, safari)
 	}
@@ -202,16 +204,23 @@ func ask[T any](p *tab, script string) (T, error) { return testkit.Evaluate[T](p
 
 const arrived = testkit.Arrived
 
+// filmSwitch tells scripts that the reader wants reduced motion while skipsFilms is set. Emulating the media feature
+// would restyle the whole page twice for each step.
+const filmSwitch = `{
+	const matches = Object.getOwnPropertyDescriptor(MediaQueryList.prototype, 'matches').get;
+	Object.defineProperty(MediaQueryList.prototype, 'matches', {get() {
+		return window.skipsFilms && this.media === '(prefers-reduced-motion: reduce)' || matches.call(this);
+	}});
+}`
+
 // withoutFilms has what a test does shown at once, unless it asked for films, until it calls what is returned.
 func (p *tab) withoutFilms() (again func()) {
 	p.Helper()
 	if p.sight.calm || p.sight.films {
 		return func() {}
 	}
-	calm := p.sight
-	calm.calm = true
-	p.media(calm)
-	return func() { p.Helper(); p.media(p.sight) }
+	get[bool](p.unsettled(), `window.skipsFilms = true`)
+	return func() { p.Helper(); get[bool](p.unsettled(), `window.skipsFilms = false`) }
 }
 
 // moved does what moves the playhead, and waits until the playhead has moved and its frame is shown.

@@ -2,22 +2,19 @@ package browsertest
 
 import (
 	"context"
-	"fmt"
 	"net/url"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 
 	windows "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 
-	"quorumlab/server/assets"
-	"quorumlab/wasm/modules"
 	"quorumlab/web/internal/testkit"
 )
 
@@ -26,16 +23,17 @@ import (
 // Everything else is new for each test: the tab, with its history, session storage and emulation, and the site's storage and cookies.
 type profile struct {
 	// anchor is a tab that stays open. It keeps the renderer process alive, which --process-per-site makes the other tabs share,
-	// and it holds the engines, whose compiled code V8 shares within a process for as long as something refers to it.
+	// and it holds the modules that tests have used: V8 shares their compiled code for as long as something refers to it.
 	anchor context.Context
 	close  context.CancelFunc
 
 	mu      sync.Mutex
 	foreign []string // origins other than the site that pages have come from; nothing of theirs is cleared
+	modules []string // the names of the modules that the current test has used
 }
 
-// profilesMax limits the pool's memory. Two tests of a room at a time need about this many; further tabs get a new context.
-const profilesMax = 12
+// profilesMax limits the pool's memory. Four tests of a room at a time need about this many; further tabs get a new context.
+const profilesMax = 16
 
 // A profilePool has the profiles of one browser.
 type profilePool struct {
@@ -58,7 +56,7 @@ func (b *browser) pooledProfile(t testing.TB, address string) (anchor context.Co
 			t.Fatalf("creating a browser profile: %v", err)
 		}
 	}
-	return p.anchor, p.noteOrigin, true
+	return p.anchor, p.listen, true
 }
 
 // takeProfile returns an idle profile, or else one that has yet to be started. A test's server can get a port that an earlier one
@@ -82,6 +80,9 @@ func (pool *profilePool) takeProfile(origin string) (*profile, bool) {
 // release returns the profile to the pool if its test passed and it can be reset, and closes it otherwise.
 func (pool *profilePool) release(p *profile, passed bool) {
 	reusable := passed && p.reset()
+	if reusable {
+		reusable = holdModules(p.anchor, p.takeModules()) == nil
+	}
 	if !reusable {
 		p.close()
 	}
@@ -96,10 +97,6 @@ func (pool *profilePool) release(p *profile, passed bool) {
 
 func (p *profile) start(browser context.Context) error {
 	p.anchor, p.close = chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
-	hold, err := holdEngines()
-	if err != nil {
-		return err
-	}
 	// The site's policy lets only its workers compile WebAssembly. This affects no other tab.
 	if _, err := chromedp.Call(p.anchor, page.SetBypassCSP, page.SetBypassCSPParams{Enabled: true}); err != nil {
 		return err
@@ -109,11 +106,7 @@ func (p *profile) start(browser context.Context) error {
 	if err := hideToolbar(ctx); err != nil {
 		return err
 	}
-	if err := chromedp.Do(ctx, chromedp.Navigate(site+"/healthz")); err != nil {
-		return err
-	}
-	_, err = chromedp.Run(ctx, chromedp.Evaluate[int](hold, chromedp.EvalAwaitPromise))
-	return err
+	return chromedp.Do(ctx, chromedp.Navigate(site+"/healthz"))
 }
 
 // hideToolbar puts a tab's window in full screen. Otherwise the browser draws and animates its toolbar and tab strip for each page.
@@ -126,23 +119,14 @@ func hideToolbar(ctx context.Context) error {
 	return testkit.Call(ctx, windows.SetWindowBounds, windows.SetWindowBoundsParams{WindowID: window.WindowID, Bounds: bounds})
 }
 
-// holdEngines is the script with which an anchor holds the modules that nearly all tests run.
-var holdEngines = sync.OnceValues(func() (string, error) {
-	files, err := assets.Embedded()
-	if err != nil {
-		return "", err
-	}
-	var urls []string
-	for _, module := range append(modules.Starters(), "core", "raft") {
-		url, err := files.URL(module + ".wasm")
-		if err != nil {
-			return "", err
-		}
-		urls = append(urls, text(url))
-	}
-	const hold = `Promise.all([%s].map(url => WebAssembly.compileStreaming(fetch(url)))).then(all => (window.engines = all).length)`
-	return fmt.Sprintf(hold, strings.Join(urls, ", ")), nil
-})
+// takeModules returns the modules that pages have used since the last call.
+func (p *profile) takeModules() []string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	names := p.modules
+	p.modules = nil
+	return names
+}
 
 // reset clears what the site has stored, and reports whether another test can use the profile. It can't if a page is still open,
 // such as a window that the test's page opened, or if the browser doesn't respond.
@@ -164,13 +148,18 @@ func (p *profile) reset() bool {
 	return err == nil && left == 0
 }
 
-// noteOrigin listens to the events of a tab.
-func (p *profile) noteOrigin(event any) {
-	if e, ok := event.(*page.EventFrameNavigated); ok {
-		p.mu.Lock()
-		defer p.mu.Unlock()
+// listen takes the events of a tab.
+func (p *profile) listen(event any) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch e := event.(type) {
+	case *page.EventFrameNavigated:
 		if origin := originOf(e.Frame.URL); origin != site && !slices.Contains(p.foreign, origin) {
 			p.foreign = append(p.foreign, origin)
+		}
+	case *runtime.EventBindingCalled:
+		if e.Name == moduleBinding {
+			p.modules = append(p.modules, e.Payload)
 		}
 	}
 }
