@@ -7,6 +7,12 @@ import (
 	"testing"
 )
 
+// dependencyFlags returns the GOFLAGS of a module that requires Quorumlab. Go's cache shares none of this checkout's
+// compiled packages with such a module, which compiles them faster without inlining.
+func dependencyFlags() string {
+	return "GOFLAGS=" + os.Getenv("GOFLAGS") + " '-gcflags=quorumlab/...=-dwarf=false -l'"
+}
+
 // thirdPartyModule writes a module to an empty folder: a protocol, its tests, and a command line for it.
 func thirdPartyModule(t *testing.T) string {
 	t.Helper()
@@ -39,7 +45,7 @@ func TestAThirdPartyModuleGetsTheCheckerTestSuiteAndCLIFromTheRepositoryURL(t *t
 	cache, proxy := strings.TrimSpace(here.must(t, "go", "env", "GOMODCACHE")), strings.TrimSpace(here.must(t, "go", "env", "GOPROXY"))
 	c := command{thirdPartyModule(t), append(env,
 		"GOMODCACHE="+t.TempDir(), "GOPROXY=file://"+filepath.ToSlash(cache)+"/cache/download,"+proxy, // reuse modules that are already downloaded
-		"GONOSUMDB=*", "GOFLAGS="+os.Getenv("GOFLAGS")+" -modcacherw", "GOWORK=off")}
+		"GONOSUMDB=*", dependencyFlags()+" -modcacherw", "GOWORK=off")}
 	c.must(t, "go", "mod", "init", "example.com/counter")
 	c.must(t, "go", "mod", "edit", "-require=quorumlab@v0.0.0", "-replace=quorumlab="+address+"@main")
 	c.must(t, "go", "mod", "tidy")

@@ -33,7 +33,7 @@ func TestAThirdPartyModuleServesTheWholeSiteWithItsProtocol(t *testing.T) {
 		}
 		write(t, filepath.Join(dir, filepath.FromSlash(to)), string(text))
 	}
-	c := command{dir, []string{"GOWORK=off"}}
+	c := command{dir, []string{"GOWORK=off", dependencyFlags()}}
 	c.must(t, "go", "mod", "init", "example.com/counter")
 	c.must(t, "go", "mod", "edit", "-require=quorumlab@v0.0.0", "-replace=quorumlab="+root(t))
 	c.must(t, "go", "mod", "tidy")
