@@ -125,8 +125,13 @@ npm: $(ASSETS) ## build the <quorum-lab> element and its engines as an npm packa
 # The tests of package wasm run the site's own modules: drafts in make test, and the shipped ones in make test-all.
 TESTPLAN = GOGC=400 QUORUMLAB_TEST_SITE="$(CURDIR)/$(dir $(ASSETS))" $(GO) run ./server/internal/testplan -go "$(GO)" -since "$(SINCE)"
 
-test: site $(GENERATED) ## run the core tests and those affected by changes since SINCE= (default: the upstream branch); installs missing tools
+test: $(GENERATED) ## run the core tests and those affected by changes since SINCE= (default: the upstream branch); installs missing tools
+	@$(MAKE) --no-print-directory -j2 site precompile
 	@$(TESTPLAN) -before "try-chromium vet oxlint"
+
+# Building the site leaves a core idle at times. This uses it for large packages that the tests need and that don't embed the site.
+precompile: | need-go
+	@$(FAST_COMPILE) nice -n 19 $(GO) build -buildvcs=false ./server/journal ./web/chromium ./protocols/...
 
 test-all: build size ## run the tests that make test skips, against the release build and a full browser
 	@QUORUMLAB_TEST_PROGRAM="$(CURDIR)/$(BINARY)" $(TESTPLAN) -rest -before "try-full-chromium vet" -after "test-race test-examples test-real"
@@ -171,7 +176,7 @@ check: vet lint ## run the static checks: types, go vet, formatting, stale gener
 
 lint: staticcheck oxlint ## run staticcheck and type-aware oxlint on lines changed since the first release
 
-.PHONY: test-all test-plan test-race test-examples test-real vet staticcheck oxlint other-node try-chromium try-full-chromium
+.PHONY: precompile test-all test-plan test-race test-examples test-real vet staticcheck oxlint other-node try-chromium try-full-chromium
 
 VET = ./...
 
