@@ -79,6 +79,7 @@ func TestAnEditOfAnEngineRebuildsTheOpenPagesModuleFirstAndReloadsIt(t *testing.
 	if got := f.compiled(); !slices.Equal(got, []string{"systems"}) {
 		t.Errorf("compiled %v before the reload", got)
 	}
+	f.await("Pages have the new systems module. Rooms keep their engines")
 	if got := f.visit("systems"); got != "systems 2" {
 		t.Errorf("after the reload the page gets %q", got)
 	}

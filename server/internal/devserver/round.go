@@ -131,6 +131,9 @@ func (s *session) showModule(ctx context.Context, name string) error {
 		return err
 	}
 	s.reloadPages()
+	if inUse {
+		s.say("Pages have the new %s module. Rooms keep their engines, so open a new room when the build ends.", name)
+	}
 	return nil
 }
 
