@@ -1,11 +1,8 @@
 package browsertest
 
 import (
-	"flag"
 	"os"
 	"path/filepath"
-	"runtime"
-	"strconv"
 	"testing"
 
 	"quorumlab/protocols/enginetest/prereq"
@@ -23,16 +20,7 @@ var (
 
 var suite = testkit.Suite{Needs: []prereq.Check{chromium.Installed}, Setup: setUp}
 
-// parallelMin is how many tests run at once by default, even on fewer cores: each waits for frames much of its time.
-const parallelMin = 4
-
-func TestMain(m *testing.M) {
-	if err := flag.Set("test.parallel", strconv.Itoa(max(parallelMin, runtime.GOMAXPROCS(0)))); err != nil {
-		panic(err)
-	}
-	suite.Main(m)
-}
-
+func TestMain(m *testing.M)          { suite.Main(m) }
 func TestPrerequisites(t *testing.T) { suite.Require(t) }
 
 func setUp(f *testkit.Fixture) error {

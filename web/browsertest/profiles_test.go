@@ -32,8 +32,8 @@ type profile struct {
 	modules []string // the names of the modules that the current test has used
 }
 
-// profilesMax limits the pool's memory. Four tests of a room at a time need about this many; further tabs get a new context.
-const profilesMax = 16
+// profilesMax limits the pool's memory. Two tests of a room at a time need about this many; further tabs get a new context.
+const profilesMax = 12
 
 // A profilePool has the profiles of one browser.
 type profilePool struct {
