@@ -39,7 +39,7 @@ export class Told {
         skipped.push([module, request]);
         return known.answer;
       }
-      // The engine has not heard of the session, and need not compute its run only to close it.
+      // The engine never opened this session, so don't replay its run only to close it.
       if (!live && request.startsWith("close ")) {
         skipped.push([module, request]);
         return "{}";
