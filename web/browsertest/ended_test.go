@@ -61,8 +61,9 @@ func (p *tab) checkRunIsKept() {
 	end := get[float64](p, `lab.room.view.t`)
 	p.click(`document.querySelector('.ql-did button')`)
 	p.until("clicking the action seeks to it", `lab.room.view.frame.nodes.find(n => n.id === 'n2').flags?.includes('crashed')`)
+	p.run(`window.played = []; everyFrame(() => lab.room.view.playing && played.push(lab.room.view.t))`)
 	p.click(`button('Play')`)
-	p.until("the run plays from the start", fmt.Sprintf(`lab.room.view.playing && lab.room.view.t < %f / 2`, end))
+	p.until("the run plays from the start", fmt.Sprintf(`played.some(t => t < %f / 2)`, end))
 	p.until("the run stops where the room ended", fmt.Sprintf(`!lab.room.view.playing && lab.room.view.t === %f`, end))
 }
 

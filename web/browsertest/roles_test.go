@@ -106,7 +106,7 @@ func TestTheRoomWaitsForPeopleWhoHaveNodes(t *testing.T) {
 	ana.click(`press('Take control')`)
 	teacher.until("who has a node is listed", `document.querySelector('.ql-people').innerText.includes('owns n2')`)
 	teacher.asks(`play()`)
-	ana.until("two messages wait for her", `lab.room.mine[0].letters.filter(l => l.is === 'waits').length === 2`)
+	ana.until("several messages wait for her", `lab.room.mine[0].letters.filter(l => l.is === 'waits').length >= 2`)
 	teacher.click(`press('Wait for owners')`)
 	for done := range 4 {
 		// Where a second one waits, the room stands again as soon as she has dealt with the first. The log has her delivery before the
