@@ -334,7 +334,7 @@ func TestANodeDrivenByHandHasItsInboxAndItsTimersAtTheHand(t *testing.T) {
 // What is done between two events is done then, not at the last of them.
 func TestAnActionIsDoneAtTheMomentShown(t *testing.T) {
 	t.Parallel()
-	p := twoAsk(t, desktop)
+	p := twoAsk(t, inLockstep(desktop))
 	p.click(`button('Play')`)
 	p.until("time has gone on", `moment.t > 2000`)
 	p.press(" ")

@@ -102,7 +102,7 @@ func TestAPredictionIsRunSeenAndAnsweredWhereItWasChosen(t *testing.T) {
 	t.Parallel()
 	useFullBrowser(t)
 	url := lessonSite(t)
-	p := lesson(t, url, phone)
+	p := lesson(t, url, inLockstep(phone))
 	p.run(`option1(form('.ql-predict'), 'A').focus()`)
 	p.press(" ")
 	p.until("it can be run", `!does(form('.ql-predict'), 'Run it').hasAttribute('aria-disabled')`)
@@ -239,7 +239,7 @@ func TestAShareIsGuessedThenDrawnAndHoldsUntilThingsAreSoTogether(t *testing.T) 
 
 func TestAnOptionRunsABranchOfItsOwn(t *testing.T) {
 	t.Parallel()
-	p := lesson(t, lessonSite(t), desktop)
+	p := lesson(t, lessonSite(t), inLockstep(desktop))
 	p.run(`window.f = form('[data-predict="2"]')`)
 	p.until("the run is over", `led('over').time === 900000 && led('over').branch === 'main'`)
 	p.click(`press('over', 'Play')`)
@@ -295,7 +295,7 @@ func TestAnswersGivenInTwoTabsAreBothKept(t *testing.T) {
 
 func TestAnActIsOnePressAndCanBeTakenBack(t *testing.T) {
 	t.Parallel()
-	p := lesson(t, lessonSite(t), desktop)
+	p := lesson(t, lessonSite(t), inLockstep(desktop))
 	p.run(`led('two-leaders').gate()`)
 	p.click(`on('two-leaders').querySelector('[data-act]')`)
 	p.until("n1 is down", `$in('two-leaders', '[role=option]').some(o => o.textContent.startsWith('n1, ') && o.textContent.includes('crashed'))`)

@@ -45,7 +45,7 @@ func TestALessonIsWholeWithoutScripts(t *testing.T) {
 
 func TestPlayBeginsWhereASliderHasChangedTheRun(t *testing.T) {
 	t.Parallel()
-	p := open(t, "/lessons/replicated-log", desktop)
+	p := open(t, "/lessons/replicated-log", inLockstep(desktop))
 	p.run(lessonHelpers + `; await customElements.whenDefined('quorum-lab'); on('one-write').wake()`)
 	p.until("the figure is alive", `led('one-write') && $in('one-write', '.lab')[0].dataset.frame`)
 	p.run(`window.begun = led('one-write').time; await led('one-write').show('172.076ms');

@@ -32,7 +32,7 @@ func TestACourseTermLeadsToAPlayingRun(t *testing.T) {
 		asked++
 		t.Run(word, func(t *testing.T) {
 			sizes := []sight{desktop, phone}
-			p := open(t, "/map", sizes[len(word)%2])
+			p := open(t, "/map", inLockstep(sizes[len(word)%2]))
 			if get[bool](p, things+`.every(name => document.querySelector('#lesson-' + name + '.to-come, #protocol-' + name + '.to-come'))`) {
 				t.Skip("the topic is not covered yet")
 			}

@@ -26,6 +26,7 @@ type sight struct {
 	forced        bool   // the reader's colours are in the place of the page's
 	safari        bool   // a press gives buttons no focus, as in Safari
 	cold          bool   // the profile is new, with nothing cached or compiled, and no later test gets it
+	lockstep      bool   // playback advances only while until waits for it
 	allow         string // complaints of the browser that this test provokes, separated by |
 }
 
@@ -103,7 +104,7 @@ func newTab(t testing.TB, parent context.Context, address string, s sight, optio
 	testkit.WatchConsole(t, ctx, address, strings.Split(s.allow, "|")...)
 	p.look(s)
 	call(p, runtime.AddBinding, runtime.AddBindingParams{Name: moduleBinding})
-	scripts := []string{instruments(t), helpers, filmSwitch, reportModules, postsFrom(newClientAddress())}
+	scripts := []string{instruments(t, s), helpers, filmSwitch, reportModules, postsFrom(newClientAddress())}
 	if s.safari {
 		scripts = append(scripts, safari)
 	}

@@ -53,7 +53,7 @@ func TestAStepBeginsWhereTheSliderWasPutHoweverFarThatIs(t *testing.T) {
 
 func TestTheKeyboardDoesWhatTheMouseDoes(t *testing.T) {
 	t.Parallel()
-	p := figure(t, "/play/raft/leader-crash", desktop)
+	p := figure(t, "/play/raft/leader-crash", inLockstep(desktop))
 	p.run(`$('.cluster .field').focus()`)
 	p.moved("an arrow steps", func() { p.press(kb.ArrowRight) })
 	p.moved("an arrow steps back", func() { p.press(kb.ArrowLeft) })

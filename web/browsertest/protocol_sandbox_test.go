@@ -88,7 +88,7 @@ func TestASandboxKeepsTheExpertToolsOnePressAway(t *testing.T) {
 
 func TestALinkStartsAnIncidentWhoseEndCardExplainsIt(t *testing.T) {
 	t.Parallel()
-	p := figure(t, "/play/kafka?incident=isolate-the-leader", sight{width: 1366, height: 768, theme: "light"})
+	p := figure(t, "/play/kafka?incident=isolate-the-leader", inLockstep(sight{width: 1366, height: 768, theme: "light"}))
 	p.run(layoutHelpers)
 	p.until("the incident has started", `lab.figure.shown()?.story?.end && /isolated/.test($('.chapters').textContent)`)
 	p.run(`const f = lab.figure; f.show(f.shown().story.chapters.at(-1).event); f.toggle()`)

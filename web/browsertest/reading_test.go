@@ -4,7 +4,7 @@ import "testing"
 
 func TestAFinishedRunDoesNotScrollTheReaderBack(t *testing.T) {
 	t.Parallel()
-	p := lesson(t, lessonSite(t), phone)
+	p := lesson(t, lessonSite(t), inLockstep(phone))
 	p.click(`option1(form('.ql-predict'), 'A').closest('label')`)
 	p.click(`does(form('.ql-predict'), 'Run it')`)
 	p.until("the run is playing", `led('two-leaders').playing`)
@@ -40,7 +40,7 @@ func TestALessonsMessageCountIncludesAggregatedMessages(t *testing.T) {
 
 func TestAFinishedRunReplaysFromTheStartAndExplanationsStayHidden(t *testing.T) {
 	t.Parallel()
-	p := open(t, "/lessons/traces-and-logs", phone)
+	p := open(t, "/lessons/traces-and-logs", inLockstep(phone))
 	p.until("the lesson's script has loaded", `document.querySelector('.ql-predict [data-controls] button')`)
 	p.must("the explanation is hidden until an answer is chosen", `!document.querySelector('[data-figure=published][data-moment="175ms"]').checkVisibility()`)
 	p.run(`window.joined = document.querySelector('#fig-joined quorum-lab'); joined.scrollIntoView()`)

@@ -20,7 +20,7 @@ const searchHelpers = `
 func TestACounterexampleCanBeFoundExploredAndShared(t *testing.T) {
 	t.Parallel()
 	useFullBrowser(t)
-	p := open(t, "/play/twophase/all-yes", desktop)
+	p := open(t, "/play/twophase/all-yes", inLockstep(desktop))
 	p.alive()
 	p.run(searchHelpers)
 	p.must("the search module has not been fetched yet", `!performance.getEntriesByType('resource').some(r => /pool|find-/.test(r.name))`)

@@ -17,7 +17,7 @@ var (
 )
 
 // instruments returns the first script of a test's pages. A benchmark measures pages as they are.
-func instruments(t testing.TB) string {
+func instruments(t testing.TB, s sight) string {
 	if isBenchmark(t) {
 		return testkit.Helpers
 	}
@@ -27,7 +27,15 @@ func instruments(t testing.TB) string {
 		}
 		return given
 	}
-	return testkit.Instrument(testkit.Timing{FrameDelay: delay(*frameDelay), EngineDelay: delay(*engineDelay), FastForward: true})
+	return testkit.Instrument(testkit.Timing{
+		FrameDelay: delay(*frameDelay), EngineDelay: delay(*engineDelay), FastForward: true, Lockstep: s.lockstep,
+	})
+}
+
+// inLockstep is s for a test that reads or acts in the middle of playback. See [testkit.Timing].
+func inLockstep(s sight) sight {
+	s.lockstep = true
+	return s
 }
 
 // unsettled returns the same tab without the waits for settled(), and in real time. It is for tests of what a page does while it

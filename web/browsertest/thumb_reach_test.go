@@ -18,7 +18,7 @@ const visibilityHelpers = `
 func TestALessonsFigureAndItsControlsFitOnOnePhoneScreen(t *testing.T) {
 	t.Parallel()
 	for _, path := range []string{"/lessons/what-breaks", "/lessons/elections"} {
-		p := open(t, path, sight{width: 390, height: 844, theme: "light", safari: true})
+		p := open(t, path, inLockstep(sight{width: 390, height: 844, theme: "light", safari: true}))
 		p.run(visibilityHelpers + `; await customElements.whenDefined('quorum-lab')`)
 		seen := func(what string) {
 			t.Helper()

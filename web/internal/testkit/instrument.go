@@ -14,12 +14,12 @@ var (
 	settledSource string
 	//go:embed late.ts
 	lateSource string
-	//go:embed fast-forward.ts
-	fastForwardSource string
+	//go:embed clock.ts
+	clockSource string
 
-	settledModule     = compiled(settledSource)
-	lateModule        = compiled(lateSource)
-	fastForwardModule = compiled(fastForwardSource)
+	settledModule = compiled(settledSource)
+	lateModule    = compiled(lateSource)
+	clockModule   = compiled(clockSource)
 )
 
 // Timing says how a page's time differs from a reader's. The zero value changes nothing.
@@ -28,14 +28,20 @@ type Timing struct {
 	EngineDelay time.Duration // how late every response of a worker is
 	// FastForward speeds up playback and animations while a [Page] waits.
 	FastForward bool
+	// Lockstep lets playback advance only between two checks of [Page.Until], so that a busy machine can't make a test
+	// miss a passing state. It overrides FastForward, and is not for rooms.
+	Lockstep bool
 }
 
 // Instrument returns the script that defines [Helpers] and settled(), which a [Page] waits for. Give it to [Prepare]:
 // it sees only the work that begins after it has run.
 func Instrument(timing Timing) string {
 	script := `const requestFrame = requestAnimationFrame.bind(window);`
-	if timing.FastForward {
-		script += fastForwardModule() + `.install();`
+	switch {
+	case timing.Lockstep:
+		script += clockModule() + `.installLockstep();`
+	case timing.FastForward:
+		script += clockModule() + `.installFastForward();`
 	}
 	script += fmt.Sprintf(`%s.install(%d, %d);`, lateModule(), timing.FrameDelay.Milliseconds(), timing.EngineDelay.Milliseconds())
 	return `if (!window.settled) {` + script + Helpers + settledModule() + `.install(requestFrame) }`

@@ -202,10 +202,35 @@ func TestSettled(t *testing.T) {
 		p.Must("it was the final one", `seen === 'final'`)
 	})
 
+	const (
+		skipped = `performance.now() - new Event('').timeStamp`
+		play    = lab + `lab.figure = {player: {playing: true}, element: lab};
+			const began = performance.now();
+			(function draw(now) { window.played = now - began; requestAnimationFrame(draw) })(began);`
+	)
+
+	t.Run("fast-forwards playback only after a check has failed", func(t *testing.T) {
+		p, _ := heldPage(t, browser, Timing{FastForward: true})
+		p.Run(play + `setTimeout(finish, 250)`)
+		p.Must("settling skipped nothing", skipped+` < 40`)
+		p.Until("waiting skips time", skipped+` > 400`)
+	})
+
+	t.Run("shows a slow test each passing state in lockstep", func(t *testing.T) {
+		p, _ := heldPage(t, browser, Timing{Lockstep: true})
+		const passing = `played > 200 && played < 300`
+		p.Run(play + `await rest(400)`)
+		p.Until("playback has reached the state", `played > 200`)
+		p.Run(`await rest(400)`)
+		p.Must("it is still there", passing)
+		p.Run(`lab.figure.player.playing = false; const before = performance.now(); await rest(200);
+			window.elapsed = performance.now() - before; lab.figure.player.playing = true`)
+		p.Must("the clock runs during a pause", `elapsed > 100`)
+	})
+
 	t.Run("fast-forwards frames while it waits, but not in a room", func(t *testing.T) {
 		p, release := heldPage(t, browser, Timing{FastForward: true})
 		release()
-		const skipped = `performance.now() - new Event('').timeStamp`
 		for _, first := range []string{``, `await join('');`} {
 			p.Run(first + `window.before = ` + skipped + `; let n = 0; (function draw() { ++n > 100 || requestAnimationFrame(draw) })()`)
 			p.Must("time was skipped only outside a room", fmt.Sprintf(`(%s - before > 40) === %v`, skipped, first == ""))

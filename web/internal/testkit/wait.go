@@ -65,6 +65,7 @@ func (p Page) polling(condition string, patience time.Duration) string {
 		for (let $polls = 0, $end = Date.now() + 500; ; $polls++) {
 			` + settle + `
 			if (` + condition + `) return true;
+			window.advancePlayback?.();
 			if (Date.now() > $end) return false;
 			await new Promise(resume => setTimeout(resume, 15));
 		}
