@@ -113,3 +113,23 @@ func TestADesignIsHandedInFromThePlainPageAndClearedForTheNextStudent(t *testing
 	p.click(`document.querySelector('[data-opens=room]')`)
 	p.until("a room's address keeps the assigned exercise", `/exercise=checkout&room=/.test(location.search)`)
 }
+
+// The browser closes a dialog on Escape, and fires its close event later. The session changes every second, so it can do so in between.
+func TestTheHandInDialogStaysClosedIfTheSessionChangesBeforeItsCloseEvent(t *testing.T) {
+	t.Parallel()
+	p := open(t, studentLink(t, "lab/at-most-once-rpc"), desktop)
+	p.until("the assignment has loaded", handInStatus+` === 'Not handed in'`)
+	p.handInPress("Details")
+	p.handInSays("Due")
+	// A hidden page saves its draft. Without a student that takes no request, so the session reports it before the next event.
+	p.run(handInDialog + `.close();
+		Object.defineProperty(document, 'hidden', {configurable: true, value: true});
+		document.dispatchEvent(new Event('visibilitychange'));
+		delete document.hidden`)
+	p.must("the dialog stays closed", `!`+handInDialog)
+	if t.Failed() {
+		return
+	}
+	p.handInPress("Details")
+	p.handInSays("Due")
+}

@@ -16,7 +16,8 @@ export class Dialog implements Context {
   closed: () => void = () => undefined;
 
   readonly #element = h("dialog", { class: "ql-menu ql-hand-in-dialog", "aria-labelledby": "hand-in-heading", close: () => this.#onClose() });
-  #view: View | undefined;
+  /** The latest view. Only the element knows whether it is still open: Escape closes it at once, and the close event comes later. */
+  #view: View = "handIn";
   /** A copy of the content as it was built. */
   #drawn: Node | undefined;
 
@@ -27,28 +28,30 @@ export class Dialog implements Context {
 
   open(view: View, failure = ""): void {
     const { session } = this;
-    [this.#view, this.failure] = [view, failure];
     if (view === "handIn" && !session.delivering) session.stopTrying();
     // The teacher may have moved the deadline.
     if ((view === "handIn" || view === "details") && !session.delivering && !session.problem) void session.refresh();
     if (view === "link" || view === "signOut") void session.saveDraft();
-    this.render();
+    this.#show(view, failure);
   }
 
   /** Shows a view unasked, unless the dialog is already open. */
   interrupt(view: View): void {
-    if (!this.#view) [this.#view, this.failure] = [view, ""];
-    this.render();
+    if (!this.#element.open) this.#show(view, "");
+  }
+
+  #show(view: View, failure: string): void {
+    this.#view = view;
+    this.failure = failure;
+    this.#draw();
   }
 
   close(): void {
-    this.#view = undefined;
     this.#element.close();
   }
 
   #onClose(): void {
     if (this.#element.open) return;
-    this.#view = undefined;
     this.#element.replaceChildren();
     this.closed();
   }
@@ -63,8 +66,12 @@ export class Dialog implements Context {
     });
   }
 
+  /** Redraws the dialog if it is open. */
   render(): void {
-    if (!this.#view) return;
+    if (this.#element.open) this.#draw();
+  }
+
+  #draw(): void {
     const dialog = this.#element, content = views[this.#view](this);
     // Leave the focus, the selection and the keyboard alone unless something has changed.
     if (dialog.open && this.#drawn?.isEqualNode(content)) return;
