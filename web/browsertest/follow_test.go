@@ -22,3 +22,18 @@ func TestALostOrderIsFollowedToTheBrokerThatTruncatedIt(t *testing.T) {
 	p.run(`lab.removeAttribute('open-part')`)
 	p.until("the page has closed the part", `$('[data-box=db]')`)
 }
+
+func TestACountStaysExpandedIfTheResultsAreRedrawnBeforeItsToggleEvent(t *testing.T) {
+	t.Parallel()
+	const count = `$('.results details.harmed')`
+	p := figure(t, "/play/"+checkout, desktop)
+	p.until("the results have a count of harm", count)
+	p.run(`$('.results').addEventListener('toggle', e => e.stopPropagation(), true)`)
+	for _, expanded := range []string{"true", "false"} {
+		p.click(count + `.querySelector('summary')`)
+		p.click(`$('.results .main')`)
+		p.until("a path replaces the counts", `$('.results .back')`)
+		p.click(`$('.results .back')`)
+		p.must("the count is as the reader left it", count+`.open === `+expanded)
+	}
+}

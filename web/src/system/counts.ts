@@ -18,7 +18,7 @@ function row(title: string, value: string, note?: string): HTMLElement[] {
   return [h("span", {}, title), h("small", {}, note), h("b", {}, value)];
 }
 
-function countRow(count: OutcomeCount, open: Set<string>, follow: (id: string) => void): HTMLElement | null {
+function countRow(count: OutcomeCount, open: ReadonlySet<string>, follow: (id: string) => void): HTMLElement | null {
   const ids = idsOf(count), title = Say.countTitle(count.name);
   if (!ids.length) return count.harm ? h("div", { class: "line", "data-count": count.name }, ...row(title, count.unmeasured ? Words.none : "0", count.unmeasured)) : null;
   const showAll = h("button", { type: "button", class: "ql-b quiet tiny", click: () => {
@@ -26,14 +26,22 @@ function countRow(count: OutcomeCount, open: Set<string>, follow: (id: string) =
     showAll.replaceWith(...rest);
     rest[0]?.focus();
   } }, Say.showAll(number(ids.length)));
-  const details = h("details", { class: count.harm ? "harmed" : undefined, "data-count": count.name, open: open.has(count.name), toggle: () => open[details.open ? "add" : "delete"](count.name) },
+  return h("details", { class: count.harm ? "harmed" : undefined, "data-count": count.name, open: open.has(count.name) },
     h("summary", { class: "line" }, ...row(title, number(ids.length))),
     h("div", { class: "ids" }, ...ids.slice(0, firstIds).map((id) => idButton(id, follow)), ids.length > firstIds && showAll));
-  return details;
 }
 
-/** open: the names of the counts whose IDs are shown. It is kept up to date. */
-export function countRows(results: SystemResults, open: Set<string>, follow: (id: string) => void): (HTMLElement | null)[] {
+/** Records which counts are expanded, before their rows are replaced. A toggle event could come too late for that. */
+export function rememberOpen(rows: HTMLElement, open: Set<string>): void {
+  for (const details of rows.querySelectorAll<HTMLDetailsElement>("details[data-count]")) {
+    const name = details.dataset["count"] ?? "";
+    if (details.open) open.add(name);
+    else open.delete(name);
+  }
+}
+
+/** open: the names of the counts whose IDs are shown. */
+export function countRows(results: SystemResults, open: ReadonlySet<string>, follow: (id: string) => void): (HTMLElement | null)[] {
   const { confirmed, p50, p99, cost, counts } = results, failed = counts.find((c) => c.name === "failed"), ended = confirmed + (failed ? idsOf(failed).length : 0);
   const line = (title: string, value: string, note?: string): HTMLElement => h("div", { class: "line" }, ...row(title, value, note));
   return [

@@ -9,7 +9,7 @@ import { moment } from "../engine/time";
 import type { View } from "../view/view";
 import * as Say from "../words/system";
 import { Words } from "../words/system";
-import { countRows } from "./counts";
+import { countRows, rememberOpen } from "./counts";
 import { pathElements } from "./path";
 import { idsOf, pathOf, resultsAt, worst } from "./requests";
 
@@ -154,6 +154,7 @@ export class ResultsPanel {
     this.action.hidden = !harm;
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
+    rememberOpen(this.#body, this.#openCounts);
     setText(this.#title, path ? Say.pathOf(path.id) : Words.results);
     setAttr(this.element, "data-path", path?.id);
     if (path) {
