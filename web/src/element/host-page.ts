@@ -1,14 +1,7 @@
-// Keeps a figure in sync with the third-party page that embeds it: its theme, its attributes, and whether any figures remain.
+// Keeps a figure in sync with the third-party page that embeds it: its theme, and whether any figures remain.
 
 import type { Engine } from "../engine/engine";
 import { figures } from "../figure/figure";
-
-interface Lab extends HTMLElement {
-  renew(): void;
-}
-
-/** The attributes that determine the run. */
-const runAttributes = ["scenario", "sandbox", "show", "at", "seed", "nodes", "settings", "clocks", "run", "compact"];
 
 /** How long an engine without figures is kept, in ms. A page that re-renders may remove one figure and then add another. */
 const engineGraceMs = 3000;
@@ -17,13 +10,9 @@ const engineGraceMs = 3000;
 const schemes = new WeakMap<Element, CSSStyleSheet>();
 
 /** Returns a style sheet that keeps the figure's theme in sync with the page's. The element's theme attribute overrides it. */
-export function follow(lab: Lab): CSSStyleSheet {
-  let scheme = schemes.get(lab);
-  if (!scheme) {
-    schemes.set(lab, (scheme = new CSSStyleSheet()));
-    // Frameworks such as React change the attributes of an existing element.
-    new MutationObserver(() => lab.renew()).observe(lab, { attributes: true, attributeFilter: runAttributes });
-  }
+export function follow(lab: Element): CSSStyleSheet {
+  const scheme = schemes.get(lab) ?? new CSSStyleSheet();
+  schemes.set(lab, scheme);
   updateScheme(lab, scheme);
   return scheme;
 }

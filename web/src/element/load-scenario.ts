@@ -3,7 +3,7 @@
 
 import { fill, h } from "../dom/dom";
 import "./fold";
-import type { Figure } from "../figure/figure";
+import { figures, type Figure } from "../figure/figure";
 import { embedParts } from "../figure/options";
 import { settingsIn, withSettings } from "../engine/rerun";
 import { scenario, type Start } from "../engine/site-scenario";
@@ -27,6 +27,8 @@ export async function loadScenario(lab: HTMLElement, figure: Figure, fallback: E
   }
   try {
     const found = own ? { text: own } : await scenario(name);
+    const wasClosed = !figures.has(figure);
+    if (wasClosed) return false;
     if (!found) {
       const see = { label: Words.seeWhatThereIs, go: () => void open(`${site}/play`, "_blank", "noopener") };
       if (name) figure.lacks(namesSandbox(lab) ? Say.noSandbox(name.replace(/\/.*/, "")) : Say.noScenario(name), see);

@@ -26,19 +26,25 @@ import { parseMoment } from "../engine/time";
 /** A figure starts when it comes within this distance of the viewport. */
 const startMargin = "600px";
 
+/** The attributes that determine the run. */
+const runAttributes = ["scenario", "sandbox", "show", "at", "seed", "nodes", "settings", "clocks", "run", "compact"];
+
 /** A control's accessible name. */
 const accessibleName = (e: Element): string => e.getAttribute("aria-label") ?? e.textContent ?? "";
 
 /** Empties the shadow root except for the prerendered figure's slot, which may come from the page. Reinserting that would repaint it. */
 function clearShadow(shadow: ShadowRoot): void {
   if (!shadow.querySelector('[name="first"]')) shadow.append(h("slot", { name: "first" }));
-  for (const other of shadow.querySelectorAll(':not([name="first"])')) other.remove();
+  // The slot keeps its content: a placeholder can arrive before the styles, and the live figure appears only by replacing it.
+  for (const other of shadow.querySelectorAll(':not([name="first"], [name="first"] *)')) other.remove();
 }
 
 export class QuorumLab extends HTMLElement {
   #figure: Figure | undefined;
   #conductor: Conductor | undefined;
   #proximity: IntersectionObserver | undefined;
+  /** On other sites, frameworks such as React change the attributes of an existing element, even while it loads. */
+  readonly #attributeChanges = new MutationObserver(() => this.renew());
   /** Whether the figure has reached the page's initial moment. */
   #ready = false;
   /** Whether the comparison that the page asks for has been opened. */
@@ -126,6 +132,7 @@ export class QuorumLab extends HTMLElement {
     if (lesson && this.closest("[data-lesson]")) figure.gate = parseMoment(this.getAttribute("at") ?? "");
     figure.veil.client = this.getAttribute("curtain") ?? undefined;
     this.#figure = figure;
+    if (abroad) this.#attributeChanges.observe(this, { attributeFilter: runAttributes });
     if (this.#usesPageUrl) addEventListener("hashchange", this.#onHashChange);
     void this.#show(shadow, figure);
   }
@@ -249,6 +256,7 @@ export class QuorumLab extends HTMLElement {
     removeEventListener("hashchange", this.#onHashChange);
     this.#proximity?.disconnect();
     this.#figure?.close();
+    this.shadowRoot?.querySelector("ql-first")?.remove();
     this.#figure = this.#conductor = this.#proximity = undefined;
   }
 
