@@ -106,14 +106,14 @@ func TestTheFirstFrameStandsOnAPageOfAnotherOriginToo(t *testing.T) {
 	p := openAt(t, guest(t, `<p>Above.</p>`, nil), desktop)
 	p.run(`window.post = MessagePort.prototype.postMessage; MessagePort.prototype.postMessage = function (m, t) { if (!m.module) post.call(this, m, t) };
 		document.body.insertAdjacentHTML('beforeend', ` + text(crash) + `)`)
-	p.until("its picture is there before any engine", `fig() && !$('.lab.alive:not(.first)') && $$('ql-first svg').some(s => s.checkVisibility() && /n5/.test(s.textContent))`)
-	p.must("so is its narration", `narration().includes('nodes have started')`)
+	p.until("its picture is there before any engine", `fig() && !$('.lab.alive') && [...lab.shadowRoot.querySelectorAll('ql-first svg')].some(s => s.checkVisibility() && /n5/.test(s.textContent))`)
+	p.must("so is its narration", `lab.shadowRoot.querySelector('ql-first .narr').innerText.includes('nodes have started')`)
 }
 
 func TestTheFiguresOfAPageShareOneFrame(t *testing.T) {
 	t.Parallel()
 	p := openAt(t, guest(t, `<quorum-lab scenario="mutex/contention"></quorum-lab><quorum-lab scenario="twophase/all-yes"></quorum-lab>`, only(policy(t))), desktop)
-	p.until("both are alive", `[...document.querySelectorAll('quorum-lab')].every(l => l.shadowRoot?.querySelector('.lab.alive'))`)
+	p.until("both are alive", `[...document.querySelectorAll('quorum-lab')].every(l => l.shadowRoot?.querySelector('.lab.alive:not(.first)'))`)
 	p.must("there is one frame, which nobody sees", `document.querySelectorAll('iframe').length === 1 && !document.querySelector('iframe').checkVisibility()`)
 }
 

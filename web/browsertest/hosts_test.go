@@ -116,7 +116,7 @@ func TestTheEmbedCodeSurvivesMarkdown(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := openAt(t, hosted(t, `<!doctype html><html lang="en"><meta charset="utf-8"><title>Notes</title>`+render(t, post)+`</html>`), desktop)
-			p.run(`window.alive = l => { l.scrollIntoView(); return l.shadowRoot?.querySelector('.lab.alive:not(.waiting)') }`)
+			p.run(`window.alive = l => { l.scrollIntoView(); return l.shadowRoot?.querySelector('.lab.alive:not(.waiting, .first)') }`)
 			p.until("both elements are live", `(([a, b]) => alive(a) && alive(b))(document.querySelectorAll('quorum-lab'))`)
 			p.must("the inline scenario is unchanged", `document.querySelectorAll('quorum-lab')[1].figure.player.session.opened.includes('# The leader dies -- "nobody" knows.')`)
 			p.run(`document.querySelector('iframe:not([sandbox])').scrollIntoView()`)

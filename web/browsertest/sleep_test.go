@@ -15,7 +15,7 @@ import (
 
 // asleep tells of the figures of a page which are not alive.
 const asleep = `window.labs = () => [...document.querySelectorAll('quorum-lab')];
-	window.awake = l => !!l.shadowRoot?.querySelector('.lab.alive:not(.waiting)');
+	window.awake = l => !!l.shadowRoot?.querySelector('.lab.alive:not(.waiting, .first)');
 	window.sleeps = l => !!l.querySelector('ql-first') && !l.shadowRoot?.querySelector('.lab')`
 
 func TestFiguresFarOffSleepUntilTheyComeNear(t *testing.T) {

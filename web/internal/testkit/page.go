@@ -11,12 +11,13 @@ import (
 const Patience = time.Minute
 
 // Helpers defines the functions that scripts use to look at the page's first figure. It may run more than once.
+// They skip the prerendered placeholder, which has a live figure's classes and, on other sites, shares its shadow root.
 // drawn() is for scripts that can't wait for settled(), such as benchmarks: the figure has drawn its paused playhead.
 // everyFrame(watch) calls watch in each animation frame, without keeping the page from settling.
 const Helpers = `
 	Object.defineProperty(window, 'lab', {configurable: true, get: () => document.querySelector('quorum-lab')});
-	window.$ = s => lab?.shadowRoot?.querySelector(s);
-	window.$$ = s => [...(lab?.shadowRoot?.querySelectorAll(s) ?? [])];
+	window.$$ = s => [...(lab?.shadowRoot?.querySelectorAll(s) ?? [])].filter(e => !e.closest('ql-first'));
+	window.$ = s => $$(s)[0] ?? null;
 	window.fig = () => $('.lab');
 	window.shown = () => Number(fig().dataset.k);
 	window.drawn = () => fig().dataset.k !== undefined && fig().dataset.k === fig().dataset.frame;
