@@ -2,8 +2,8 @@
 // sources as the compiler does, and knows where a text is no word: names of classes, events, keys and attributes.
 
 declare const process: { argv: readonly string[] };
-import { SyntaxKind, type Node, type SourceFile } from "typescript/unstable/ast";
-import { API } from "typescript/unstable/sync";
+import { SyntaxKind, type Node, type SourceFile } from "typescript/ast";
+import { API } from "typescript/sync";
 
 /** Calls whose texts are names, by what is called. */
 const naming: ReadonlySet<string> = new Set([
@@ -102,7 +102,7 @@ function texts(file: SourceFile, found: (line: number, text: string) => void): v
 
 /** The absolute path of the folder with tsconfig.json. */
 const project = process.argv[2] ?? "";
-const api = new API(), snapshot = api.updateSnapshot({ openProject: `${project}/tsconfig.json` });
+const api = new API(), snapshot = api.createSnapshot({ openProjects: [`${project}/tsconfig.json`] });
 const program = snapshot.getProjects()[0]?.program;
 let files = 0;
 for (const name of program?.getSourceFileNames() ?? []) {
