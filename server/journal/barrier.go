@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -16,7 +15,10 @@ import (
 // the others have elected a successor. So a read first writes a barrier, which a majority must acknowledge, and then accepts an
 // answer only from a server that has applied the barrier, and with it every earlier write.
 
-const barrierKey = "barrier"
+const (
+	barrierKey   = "barrier"
+	retryTimeMax = 50 * time.Millisecond // between two attempts to read
+)
 
 // barriers lets concurrent reads share one write.
 type barriers struct {
@@ -29,43 +31,48 @@ type barriers struct {
 // barrier returns a revision that is later than every write acknowledged before the call. It returns 0, which any server has reached,
 // if there is only one replica. It also returns 0 if the store is full, so that reads don't depend on a write. At max_file_store, a
 // barrier would also make the leader step down.
-func (j *Journal) barrier(ctx context.Context) (uint64, error) {
+func (b *Bucket) barrier(ctx context.Context) (uint64, error) {
+	j := b.journal
 	if j.server != nil || j.Replicas <= 1 || j.full.Load() {
 		return 0, nil
 	}
-	b := &j.barriers
-	tooEarly := b.started.Load()
+	shared := &b.barriers
+	tooEarly := shared.started.Load()
 	select {
-	case b.turn <- struct{}{}:
-		defer func() { <-b.turn }()
+	case shared.turn <- struct{}{}:
+		defer func() { <-shared.turn }()
 	case <-ctx.Done():
 		return 0, fmt.Errorf("%w: %w", ErrAway, context.Cause(ctx))
 	}
-	if b.written > tooEarly {
-		return b.revision, nil
+	if shared.written > tooEarly {
+		return shared.revision, nil
 	}
-	n := b.started.Add(1)
-	revision, err := j.put(ctx, barrierKey, nil)
+	n := shared.started.Add(1)
+	revision, err := b.put(ctx, barrierKey, nil)
 	if errors.Is(err, ErrStoreFull) {
 		return 0, nil
 	}
 	if err == nil {
-		b.written, b.revision = n, revision
+		shared.written, shared.revision = n, revision
 	}
 	return revision, err
 }
 
 // current returns the last value of each key that matches, including deletion markers. The read is linearizable.
-func (j *Journal) current(ctx context.Context, keys string) (map[string]value, error) {
-	barrier, err := j.barrier(ctx)
+func (b *Bucket) current(ctx context.Context, keys string) (map[string]value, error) {
+	j := b.journal
+	barrier, err := b.barrier(ctx)
 	if err != nil {
 		return nil, err
 	}
 	began := time.Now()
-	for wait := time.Millisecond; ; wait = min(2*wait, 50*time.Millisecond) { // a follower applies a write just after the leader
-		values, err := j.snapshot(ctx, keys)
+	for wait := time.Millisecond; ; wait = min(2*wait, retryTimeMax) { // a follower applies a write just after the leader
+		values, err := b.snapshot(ctx, keys)
 		if err == nil && values[barrierKey].revision < barrier {
 			err = fmt.Errorf("this NATS server does not have revision %d yet", barrier)
+		}
+		if err == nil && len(values) == 0 && b.hides(ctx, keys) {
+			err = errUnloaded
 		}
 		if err == nil {
 			delete(values, barrierKey)
@@ -73,6 +80,9 @@ func (j *Journal) current(ctx context.Context, keys string) (map[string]value, e
 		}
 		if errors.Is(err, nats.ErrConnectionClosed) {
 			return nil, err
+		}
+		if j.server != nil && errors.Is(err, errUnloaded) && wait == retryTimeMax { // not just a race with a write
+			j.server.suspect.Store(true)
 		}
 		j.readElsewhere(began)
 		if pause(ctx, wait) != nil {
@@ -82,10 +92,19 @@ func (j *Journal) current(ctx context.Context, keys string) (map[string]value, e
 }
 
 // snapshot reads the keys that match, and the barrier, from any one server at one moment.
-func (j *Journal) snapshot(ctx context.Context, keys string) (map[string]value, error) {
-	request := fmt.Appendf(nil, `{"multi_last":[%q,%q]}`, besideSubject(barrierKey), besideSubject(keys))
+func (b *Bucket) snapshot(ctx context.Context, keys string) (map[string]value, error) {
+	request := fmt.Appendf(nil, `{"multi_last":[%q,%q]}`, b.subject(barrierKey), b.subject(keys))
+	found, err := b.journal.values(ctx, b.stream(), request)
 	values := map[string]value{}
-	for m, err := range j.ask(ctx, bucketStream, request, answerTime) {
+	for _, v := range found {
+		values[b.key(v.header.Get("Nats-Subject"))] = v
+	}
+	return values, err
+}
+
+// values returns the messages with which a server answers a request.
+func (j *Journal) values(ctx context.Context, stream string, request []byte) (values []value, _ error) {
+	for m, err := range j.ask(ctx, stream, request, j.readTime()) {
 		if err != nil {
 			return nil, err
 		}
@@ -97,7 +116,7 @@ func (j *Journal) snapshot(ctx context.Context, keys string) (map[string]value, 
 		if err := errors.Join(errRevision, errAt); err != nil {
 			return nil, fmt.Errorf("%w: %w", errForeign, err)
 		}
-		values[strings.TrimPrefix(m.Header.Get("Nats-Subject"), besideSubject(""))] = value{m.Data, revision, at, m.Header}
+		values = append(values, value{m.Data, revision, at, m.Header})
 	}
 	return values, nil
 }

@@ -72,7 +72,9 @@ func TestAServerThatIsCutOffNeverAnswersFromItsOldState(t *testing.T) {
 	unanswered("after the election", alone, code)
 
 	// A journal has two connections, which can end up at different servers: its barrier succeeds, and the old leader answers the read.
-	split := &Journal{Config: other.Config, beside: other.beside, reads: alone.reads, barriers: barriers{turn: make(chan struct{}, 1)}}
+	split := &Journal{Config: other.Config, stream: other.stream, reads: alone.reads}
+	split.beside = newBucket(split, bucketName)
+	split.beside.kv = other.beside.kv
 	unanswered("with a barrier at the majority", split, randomCode())
 
 	c.gates.Part(leader, false)
@@ -125,7 +127,7 @@ func TestAFullClusterCanStillBeRead(t *testing.T) {
 			t.Fatalf("got %q, %v", text, err)
 		}
 	}
-	if n := j.barriers.started.Load(); n != 0 {
+	if n := j.beside.barriers.started.Load(); n != 0 {
 		t.Errorf("the reads wrote %d barriers, each of which makes a full leader step down", n)
 	}
 }

@@ -12,8 +12,9 @@ import (
 // Beside the logs lie the builds with which they are computed: large, few, and the same for many rooms.
 
 const (
-	buildsName = "ql-builds"
-	buildTime  = 10 * time.Second // for one to be read or written, until that is tried again
+	buildsName   = "ql-builds"
+	buildsStream = "OBJ_" + buildsName
+	buildTime    = 10 * time.Second // for one to be read or written, until that is tried again
 )
 
 func (j *Journal) makeBuilds(ctx context.Context) (jetstream.ObjectStore, error) {

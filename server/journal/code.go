@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 )
 
@@ -41,10 +40,9 @@ func (j *Journal) NewCode(ctx context.Context, room string) (string, error) {
 
 // claim makes a code lead to the room, unless it leads somewhere already.
 func (j *Journal) claim(ctx context.Context, code, room string) (free bool, err error) {
-	_, err = insist(ctx, j, answerTime, func(ctx context.Context) (uint64, error) {
-		return j.beside.Create(ctx, codeKey(code), []byte(room)) // done twice, the second finds the first, and the code is given up
-	})
-	if errors.Is(err, jetstream.ErrKeyExists) {
+	// Done twice, the second finds the first, and the code is given up.
+	_, err = j.beside.write(ctx, j.beside.message(codeKey(code), []byte(room)), jetstream.WithExpectLastSequencePerSubject(0))
+	if wrongRevision(err) {
 		return false, nil
 	}
 	return err == nil, err
@@ -68,7 +66,7 @@ func (j *Journal) RoomOf(ctx context.Context, typed string) (room string, err er
 
 // DropCode makes a code lead nowhere.
 func (j *Journal) DropCode(ctx context.Context, code string) error {
-	if err := j.purge(ctx, bucketStream, besideSubject(codeKey(code))); err != nil {
+	if err := j.beside.purge(ctx, codeKey(code), everything); err != nil {
 		return fmt.Errorf("journal: deleting a join code: %w", err)
 	}
 	return nil
@@ -77,7 +75,7 @@ func (j *Journal) DropCode(ctx context.Context, code string) error {
 // OnceCode returns a code that Redeem changes into text, once.
 func (j *Journal) OnceCode(ctx context.Context, text string) (string, error) {
 	code := randomCode()
-	if _, err := j.put(ctx, onceKey(code), []byte(text)); err != nil {
+	if _, err := j.beside.put(ctx, onceKey(code), []byte(text)); err != nil {
 		return "", fmt.Errorf("journal: creating a one-time code: %w", err)
 	}
 	return code, nil
@@ -108,17 +106,15 @@ func (j *Journal) Redeem(ctx context.Context, typed string, age time.Duration) (
 // take removes what has a revision under a key, or returns ErrKeyNotFound when somebody else has done so. What it leaves there is signed,
 // so that it knows its own when it has to ask twice.
 func (j *Journal) take(ctx context.Context, key string, revision uint64) error {
-	m := nats.NewMsg(besideSubject(key))
-	m.Header.Set("KV-Operation", "PURGE")
+	m := j.beside.message(key, nil)
+	m.Header.Set(operationHeader, "PURGE")
 	m.Header.Set(jetstream.MsgRollup, jetstream.MsgRollupSubject)
 	m.Header.Set(signature, rand.Text())
-	_, err := insist(ctx, j, answerTime, func(ctx context.Context) (*jetstream.PubAck, error) {
-		return j.stream.PublishMsg(ctx, m, jetstream.WithExpectLastSequencePerSubject(revision))
-	})
+	_, err := j.beside.write(ctx, m, jetstream.WithExpectLastSequencePerSubject(revision))
 	if !wrongRevision(err) {
 		return err
 	}
-	values, err := j.current(ctx, key)
+	values, err := j.beside.current(ctx, key)
 	if err == nil && values[key].header.Get(signature) != m.Header.Get(signature) {
 		err = jetstream.ErrKeyNotFound
 	}

@@ -8,10 +8,6 @@ import (
 )
 
 const (
-	// minFreeBytes is the disk space to keep free. On a full disk the embedded NATS server stops writing and must be
-	// restarted.
-	minFreeBytes = 256 << 20 // bytes
-
 	// Only a write shows whether external NATS servers can store data. A probe is written and deleted after probeInterval
 	// without a successful write, and every fullProbeInterval while the store is full.
 	probeInterval     = 15 * time.Second
@@ -21,13 +17,16 @@ const (
 	downTime = 10 * time.Second // how long a write may be pending before the store counts as down
 )
 
-// Health returns nil if the store is accepting writes, as far as is known. Otherwise it returns ErrStoreFull or ErrAway.
+// Health returns nil if the store is accepting writes, as far as is known. Otherwise it returns ErrStoreFull, ErrAway or ErrUnusable.
 func (j *Journal) Health() error {
 	if err := j.Space(); err != nil {
 		return err
 	}
 	if j.WaitsMost() > downTime || j.probePendingFor() > downTime {
 		return ErrAway
+	}
+	if j.server != nil {
+		return j.server.health()
 	}
 	return nil
 }
@@ -39,19 +38,6 @@ func (j *Journal) probePendingFor() time.Duration {
 		return 0
 	}
 	return time.Since(j.trying)
-}
-
-// Space returns ErrStoreFull if the store is out of space.
-func (j *Journal) Space() error {
-	if j.full.Load() {
-		return ErrStoreFull
-	}
-	if j.server != nil {
-		if bytes, known := free(j.Dir); known && bytes < minFreeBytes {
-			return ErrStoreFull
-		}
-	}
-	return nil
 }
 
 // requestProbe schedules a probe. A rejected write doesn't prove that the store is full: it may just have been too large
@@ -66,6 +52,7 @@ func (j *Journal) requestProbe() {
 // probeLoop probes the store periodically and on request, until the journal closes.
 func (j *Journal) probeLoop() {
 	for {
+		j.measureAccount()
 		wait := probeInterval
 		if j.full.Load() {
 			wait = fullProbeInterval
@@ -107,7 +94,7 @@ func (j *Journal) probe() {
 		j.Log.Info("journal: the log store has free space again")
 	}
 	if err == nil {
-		err = j.purge(j.ctx, streamName, votesSubject(j.nonce))
+		err = j.purge(j.ctx, streamName, votesSubject(j.nonce), everything)
 	}
 	if err != nil && !errors.Is(err, ErrStoreFull) && j.ctx.Err() == nil {
 		j.Log.Warn("journal: write probe failed", slog.Any("error", err))

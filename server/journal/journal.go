@@ -8,6 +8,7 @@
 //   - An entry whose Append has failed is not in the log, unless the error is ErrUnknown.
 //   - A follower gets every entry, each once, from the first.
 //   - Latest, Revision and AllLatest reflect every write that was acknowledged before the call, unless the store is full.
+//   - Nothing expires. Opening the embedded store keeps all that is intact, and logs what is not.
 //
 // "Once" has one hole: the stream knows a repeated message by its id and its own clock. When the clock steps back by
 // minutes just while an acknowledgement is lost, the entries may come twice. So authors number their entries.
@@ -17,6 +18,7 @@
 //
 //	journal.go  a Journal: opened, and closed without a trace
 //	embedded.go the server inside this process
+//	files.go    verifying, repairing and backing up its files
 //	stream.go   the stream, and what it is made of
 //	append.go   from many authors into few messages
 //	publish.go  a message into the stream, once, whatever the network does
@@ -27,8 +29,12 @@
 //	votes.go    answers, in the order of the log but not in it
 //	insist.go   asking again while nobody answers, and what is an answer
 //	health.go   whether the store takes what is appended
+//	space.go    how much is stored, and the reserve
+//	bucket.go   the two buckets of documents, and the writes in flight
 //	kept.go     documents of a room, of which the last state counts
 //	revisions.go replacing a document that hasn't changed, and listing and deleting documents
+//	delete.go   deletions that survive a crash
+//	listing.go  names, counts and sizes
 //	barrier.go  linearizable reads of documents
 //	builds.go   the engines with which logs are computed
 //	code.go     the codes by which people find a room
@@ -60,8 +66,11 @@ type Config struct {
 	Cert     string // this process's own certificate for URL, a PEM file, with its Key; "" for none
 	Key      string
 	Replicas int   // servers of URL that keep each log: 1, 3 or 5; 0 means 1
-	MaxBytes int64 // of all logs together; 0 for what the servers allow: inside this process, 3/4 of the disk that is free
+	MaxBytes int64 // of all logs together; 0 for what the servers allow
 	Log      *slog.Logger
+
+	// AcceptLoss opens the store in Dir even if all the files of a stream are missing.
+	AcceptLoss bool
 }
 
 // ErrClosed is returned by what a closed Journal was asked or was still doing.
@@ -76,7 +85,7 @@ type Journal struct {
 	reads  *nats.Conn // gets what is stored, so that a long log holds up nothing live
 	feed   *nats.Subscription
 	stream jetstream.JetStream
-	beside jetstream.KeyValue    // codes and documents
+	beside *Bucket               // codes and documents
 	builds jetstream.ObjectStore // engines
 	nonce  string                // begins the id of each message, and is no other process's
 
@@ -84,7 +93,8 @@ type Journal struct {
 	end     context.CancelCauseFunc
 	working sync.WaitGroup // the goroutines that publish
 
-	barriers barriers
+	coursework *Bucket
+	accountLow atomic.Bool // the account on the servers of URL is using its reserve
 
 	full    atomic.Bool   // there is no space for anything, as the servers say
 	doubted chan struct{} // holds one when that is to be tried
@@ -104,7 +114,7 @@ type Journal struct {
 // cluster that has just started takes some seconds.
 func Open(ctx context.Context, c Config) (*Journal, error) {
 	j := &Journal{Config: c, nonce: rand.Text(), rooms: map[string]*room{}, doubted: make(chan struct{}, 1)}
-	j.barriers.turn = make(chan struct{}, 1)
+	j.beside, j.coursework = newBucket(j, bucketName), newBucket(j, courseworkName)
 	j.ctx, j.end = context.WithCancelCause(context.Background())
 	if err := j.open(ctx); err != nil {
 		j.Close()
@@ -121,11 +131,10 @@ func (j *Journal) open(ctx context.Context) (err error) {
 		if j.lock, err = lock(j.Dir); err != nil {
 			return err
 		}
-		j.server = &embedded{dir: j.Dir, log: j.Log}
-		if err = j.server.start(); err != nil {
+		j.server = &embedded{dir: j.Dir, log: j.Log, ctx: j.ctx}
+		if err = j.server.start(j.AcceptLoss); err != nil {
 			return err
 		}
-		j.working.Go(j.mend)
 	}
 	lost := func(*nats.Conn, error) { j.requestProbe() }
 	if j.conn, err = j.connect(nats.DisconnectErrHandler(lost), nats.ReconnectHandler(func(*nats.Conn) { j.back() })); err != nil {
@@ -145,6 +154,8 @@ func (j *Journal) open(ctx context.Context) (err error) {
 	}
 	if j.server == nil { // which others may have filled
 		j.requestProbe()
+	} else {
+		j.working.Go(j.mend)
 	}
 	j.working.Go(j.probeLoop)
 	return nil
@@ -227,7 +238,7 @@ func (j *Journal) Close() {
 		}
 	}
 	if j.server != nil {
-		j.server.stop()
+		j.server.close()
 	}
 	if j.lock != nil {
 		j.lock.Close()

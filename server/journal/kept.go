@@ -33,18 +33,23 @@ func documentKey(room, name string) (string, error) {
 
 // Keep saves a document of a room, in place of what was there.
 func (j *Journal) Keep(ctx context.Context, room, name string, text []byte) error {
+	return j.beside.Keep(ctx, room, name, text)
+}
+
+// Keep is [Journal.Keep] for this bucket.
+func (b *Bucket) Keep(ctx context.Context, room, name string, text []byte) error {
 	key, err := documentKey(room, name)
 	if err != nil {
 		return err
 	}
-	if _, err := j.put(ctx, key, text); err != nil {
+	if _, err := b.put(ctx, key, text); err != nil {
 		return fmt.Errorf("journal: storing %s of room %s: %w", name, room, err)
 	}
 	return nil
 }
 
-func (j *Journal) put(ctx context.Context, key string, text []byte) (revision uint64, err error) {
-	return insist(ctx, j, answerTime, func(ctx context.Context) (uint64, error) { return j.beside.Put(ctx, key, text) })
+func (b *Bucket) put(ctx context.Context, key string, text []byte) (revision uint64, err error) {
+	return b.write(ctx, b.message(key, text))
 }
 
 // A value is what is kept under a key.
@@ -56,46 +61,46 @@ type value struct {
 }
 
 // deleted reports whether the value is the marker that a deletion leaves.
-func (v value) deleted() bool { return v.header.Get("KV-Operation") != "" }
+func (v value) deleted() bool { return v.header.Get(operationHeader) != "" }
 
 // get returns what the nearest server has under a key. That may be behind the others, so a miss is confirmed with latest.
 func (j *Journal) get(ctx context.Context, key string) (value, error) {
-	v, err := insist(ctx, j, answerTime, func(ctx context.Context) (value, error) {
-		found, err := j.beside.Get(ctx, key)
+	v, err := insist(ctx, j, j.readTime(), func(ctx context.Context) (value, error) {
+		found, err := j.beside.kv.Get(ctx, key)
 		if err != nil {
 			return value{}, err
 		}
 		return value{text: found.Value(), revision: found.Revision(), at: found.Created()}, nil
 	})
-	if errors.Is(err, jetstream.ErrKeyNotFound) && j.server == nil {
-		return j.latest(ctx, key)
+	if errors.Is(err, jetstream.ErrKeyNotFound) {
+		return j.beside.latest(ctx, key)
 	}
 	return v, err
 }
 
-// latest returns a key's value with a linearizable read.
-func (j *Journal) latest(ctx context.Context, key string) (value, error) {
-	values, err := j.current(ctx, key)
+// latest returns a key's value with a linearizable read. For a deleted key, it returns the marker with the error.
+func (b *Bucket) latest(ctx context.Context, key string) (value, error) {
+	values, err := b.current(ctx, key)
 	if err != nil {
 		return value{}, err
 	}
 	if v, ok := values[key]; ok && !v.deleted() {
 		return v, nil
 	}
-	return value{}, jetstream.ErrKeyNotFound
+	return values[key], jetstream.ErrKeyNotFound
 }
 
 // Kept returns a document of a room, or ErrNothing. It may be one that another server has just replaced.
 func (j *Journal) Kept(ctx context.Context, room, name string) ([]byte, error) {
-	return j.find(ctx, room, name, j.get)
+	return find(ctx, room, name, j.get)
 }
 
 // Latest is like [Journal.Kept], but reflects every write that was acknowledged before the call. In a cluster it needs a majority.
 func (j *Journal) Latest(ctx context.Context, room, name string) ([]byte, error) {
-	return j.find(ctx, room, name, j.latest)
+	return find(ctx, room, name, j.beside.latest)
 }
 
-func (j *Journal) find(ctx context.Context, room, name string, get func(context.Context, string) (value, error)) ([]byte, error) {
+func find(ctx context.Context, room, name string, get func(context.Context, string) (value, error)) ([]byte, error) {
 	key, err := documentKey(room, name)
 	if err != nil {
 		return nil, err
@@ -120,7 +125,7 @@ type Document struct {
 func (j *Journal) AllKept(ctx context.Context, room, names string) iter.Seq2[Document, error] {
 	return func(yield func(Document, error) bool) {
 		watch := func() (jetstream.KeyWatcher, error) {
-			return j.beside.Watch(ctx, "room."+room+"."+names, jetstream.IgnoreDeletes())
+			return j.beside.kv.Watch(ctx, "room."+room+"."+names, jetstream.IgnoreDeletes())
 		}
 		w, err := watch()
 		for unanswered(err) && pause(ctx, 50*time.Millisecond) == nil { // not insist: ctx is that of all that comes

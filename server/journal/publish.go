@@ -63,11 +63,7 @@ func (j *Journal) publish(m *message) (seq uint64, err error) {
 func (j *Journal) try(ctx context.Context, m *message) (seq uint64, err error) {
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
-	ack, err := j.stream.Publish(ctx, m.subject, m.body, jetstream.WithMsgID(m.id), jetstream.WithRetryAttempts(0))
-	if err != nil {
-		return 0, err
-	}
-	return ack.Sequence, nil
+	return j.store(ctx, &nats.Msg{Subject: m.subject, Data: m.body}, jetstream.WithMsgID(m.id), jetstream.WithRetryAttempts(0))
 }
 
 // stuck reports whether nothing has been acknowledged for long, though a message has been tried since began. It says so

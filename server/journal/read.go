@@ -52,7 +52,7 @@ func parse(m *nats.Msg) (s stored, err error) {
 func (j *Journal) read(ctx context.Context, room string, seq uint64, first time.Duration) (page []stored, more bool, err error) {
 	request := fmt.Appendf(nil, `{"next_by_subj":%q,"seq":%d,"batch":%d,"max_bytes":%d}`,
 		logSubject(room), seq, pageMessages, pageBytes)
-	last := uint64(0)
+	last, bytes := uint64(0), 0
 	for m, err := range j.ask(ctx, streamName, request, first) {
 		if err != nil {
 			return nil, false, err
@@ -69,6 +69,12 @@ func (j *Journal) read(ctx context.Context, room string, seq uint64, first time.
 			return nil, false, fmt.Errorf("message %d came after %d: expected %d", s.seq, last, s.prev)
 		}
 		page, last = append(page, s), s.seq
+		bytes += m.Size()
+	}
+	stoppedEarly := more && len(page) < pageMessages && bytes < pageBytes // NATS has skipped a message whose checksum is wrong
+	if j.server != nil && stoppedEarly {
+		j.server.suspect.Store(true)
+		return nil, false, errUnloaded
 	}
 	return page, more, nil
 }
@@ -85,7 +91,10 @@ func (j *Journal) readElsewhere(began time.Time) {
 	j.Log.Warn("journal: messages are missing from the log, trying another NATS server", left, slog.Any("error", j.reads.ForceReconnect()))
 }
 
-var errSilent = errors.New("the NATS server did not respond to a read")
+var (
+	errSilent   = errors.New("the NATS server did not respond to a read")
+	errUnloaded = errors.New("the NATS server failed to load a message")
+)
 
 // ends reports whether a message of an answer says that this was all.
 func ends(m *nats.Msg) bool { return m.Header.Get("Status") != "" }
@@ -118,6 +127,8 @@ func (j *Journal) ask(ctx context.Context, stream string, request []byte, first 
 				case status == "", status == "204":
 				case status == "404" && !started: // there is nothing; after a message, it means that the server failed to load the next
 					return
+				case status == "404", status == "500":
+					err = fmt.Errorf("%w: status %s", errUnloaded, status)
 				default:
 					err = fmt.Errorf("status %s %s", status, m.Header.Get("Description"))
 				}

@@ -13,8 +13,7 @@ import (
 const (
 	streamName = "QL"
 	bucketName = "ql-rooms"
-	keptTime   = 90 * 24 * time.Hour // more than a room lasts: it would lose its beginning before its end
-	messageMax = 128 << 10           // bytes, with headers
+	messageMax = 128 << 10 // bytes, with headers
 	repeatTime = 2 * time.Minute
 	purgeTime  = 5 * time.Second
 
@@ -33,9 +32,13 @@ func votesSubject(room string) string { return "ql.v." + room + ".>" }
 // What is beside the logs lies in a stream, too.
 const bucketStream = "KV_" + bucketName
 
-func besideSubject(key string) string { return "$KV." + bucketName + "." + key }
+const (
+	courseworkName   = "ql-coursework"
+	courseworkStream = "KV_" + courseworkName
+)
 
-func documentsSubject(room string) string { return besideSubject("room." + room + ".>") }
+// roomKeys matches all of a room's documents.
+func roomKeys(room string) string { return "room." + room + ".>" }
 
 // makeStream asks for the stream until the servers have it: a cluster without a leader says no, or nothing.
 // What they refuse for long they will not grant by themselves.
@@ -68,6 +71,9 @@ func (j *Journal) makeStream(ctx context.Context) error {
 func (j *Journal) tryStream(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
+	if err := j.warnIfNew(ctx, streamName); err != nil {
+		return err
+	}
 	logs, err := j.stream.CreateOrUpdateStream(ctx, jetstream.StreamConfig{
 		Name:                 streamName,
 		Description:          "Quorumlab: the logs of shared rooms",
@@ -81,19 +87,16 @@ func (j *Journal) tryStream(ctx context.Context) error {
 		Discard:              jetstream.DiscardNew,
 		DiscardNewPerSubject: true, // without it a full room would lose its oldest entries
 		MaxBytes:             j.MaxBytes,
-		MaxAge:               keptTime,
 		RePublish:            &jetstream.RePublish{Source: logSubject(">"), Destination: liveSubject(">")},
 	})
 	if err != nil {
 		return err
 	}
-	beside, err := j.stream.CreateOrUpdateKeyValue(ctx, jetstream.KeyValueConfig{
-		Bucket:      bucketName,
-		Description: "Quorumlab: what leads to shared rooms",
-		History:     1,
-		TTL:         keptTime,
-		Replicas:    max(j.Replicas, 1),
-	})
+	beside, err := j.makeBucket(ctx, bucketName, "Quorumlab: what leads to shared rooms")
+	if err != nil {
+		return err
+	}
+	coursework, err := j.makeBucket(ctx, courseworkName, "Quorumlab: assignments and submissions")
 	if err != nil {
 		return err
 	}
@@ -101,10 +104,32 @@ func (j *Journal) tryStream(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if j.beside == nil { // else those that there are know the new ones by their names
-		j.beside, j.builds = beside, builds
+	if j.builds == nil { // else those that there are know the new ones by their names
+		j.beside.kv, j.coursework.kv, j.builds = beside, coursework, builds
 	}
 	j.since(logs)
+	return nil
+}
+
+func (j *Journal) makeBucket(ctx context.Context, name, description string) (jetstream.KeyValue, error) {
+	if err := j.warnIfNew(ctx, "KV_"+name); err != nil {
+		return nil, err
+	}
+	config := jetstream.KeyValueConfig{Bucket: name, Description: description, History: 1, Replicas: max(j.Replicas, 1)}
+	return j.stream.CreateOrUpdateKeyValue(ctx, config)
+}
+
+// warnIfNew logs that external servers lack a stream. Nothing here can tell whether they once had it.
+func (j *Journal) warnIfNew(ctx context.Context, stream string) error {
+	if j.server != nil {
+		return nil
+	}
+	_, err := j.stream.Stream(ctx, stream)
+	if !errors.Is(err, jetstream.ErrStreamNotFound) {
+		return err
+	}
+	j.Log.Warn("journal: creating an empty stream; unless this site is new or was just upgraded, NATS has lost data, so restore its backup",
+		slog.String("stream", stream))
 	return nil
 }
 
@@ -113,7 +138,7 @@ func (j *Journal) since(logs jetstream.Stream) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	made := logs.CachedInfo().Created
-	if !j.made.IsZero() && !j.made.Equal(made) {
+	if j.server == nil && !j.made.IsZero() && !j.made.Equal(made) {
 		j.Log.Error("journal: the NATS servers have lost all room logs")
 		for _, r := range j.rooms {
 			for f := range r.followers {
@@ -138,18 +163,24 @@ func (j *Journal) renew() {
 	}
 }
 
-// Purge removes a room's log, votes and documents for good. Its followers end with ErrPurged. The name must not be used
-// again.
+// Purge removes a room's log, votes and documents. Its followers end with ErrPurged. The name must not be used
+// again. External servers can revive documents after a crash: see [Journal.Retire].
 func (j *Journal) Purge(ctx context.Context, name string) error {
 	if err := checkRoom(name); err != nil {
 		return err
 	}
-	for _, part := range [][2]string{
-		{streamName, logSubject(name)}, {streamName, votesSubject(name)}, {bucketStream, documentsSubject(name)},
-	} {
-		if err := j.purge(ctx, part[0], part[1]); err != nil {
+	return j.purgeRoom(ctx, name, everything)
+}
+
+// purgeRoom removes a room's log and votes, and its documents up to a revision.
+func (j *Journal) purgeRoom(ctx context.Context, name string, upTo uint64) error {
+	for _, subject := range []string{logSubject(name), votesSubject(name)} {
+		if err := j.purge(ctx, streamName, subject, everything); err != nil {
 			return fmt.Errorf("journal: purging room %s: %w", name, err)
 		}
+	}
+	if err := j.beside.purge(ctx, roomKeys(name), upTo); err != nil {
+		return fmt.Errorf("journal: purging room %s: %w", name, err)
 	}
 	_, err := insist(ctx, j, answerTime, func(context.Context) (any, error) {
 		return nil, j.conn.Publish(liveSubject(name), nil) // a live message of no entries: the log has ended
@@ -158,18 +189,6 @@ func (j *Journal) Purge(ctx context.Context, name string) error {
 		return fmt.Errorf("journal: notifying followers of purged room %s: %w", name, err)
 	}
 	return nil
-}
-
-// purge removes what a stream has under a subject. That needs no space, unlike to write that it is gone.
-func (j *Journal) purge(ctx context.Context, stream, subject string) error {
-	_, err := insist(ctx, j, purgeTime, func(ctx context.Context) (any, error) {
-		s, err := j.stream.Stream(ctx, stream)
-		if err != nil {
-			return nil, err
-		}
-		return nil, s.Purge(ctx, jetstream.WithPurgeSubject(subject))
-	})
-	return err
 }
 
 // pause returns nil after d, or why ctx ended before.

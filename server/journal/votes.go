@@ -69,7 +69,7 @@ func (j *Journal) ForgetVotes(ctx context.Context, room string, voter int) error
 	if err := checkRoom(room); err != nil {
 		return err
 	}
-	if err := j.purge(ctx, streamName, "ql.v."+room+".*."+strconv.Itoa(voter)); err != nil {
+	if err := j.purge(ctx, streamName, "ql.v."+room+".*."+strconv.Itoa(voter), everything); err != nil {
 		return fmt.Errorf("journal: removing votes of room %s: %w", room, err)
 	}
 	return nil

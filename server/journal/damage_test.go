@@ -1,0 +1,133 @@
+package journal
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+)
+
+// corrupt changes a stored text on the disk.
+func corrupt(t *testing.T, j *Journal, stream, text string) {
+	t.Helper()
+	name := filepath.Join(j.Dir, "jetstream/$G/streams", stream, "msgs/1.blk")
+	block, errRead := os.ReadFile(name)
+	f, errOpen := os.OpenFile(name, os.O_WRONLY, 0)
+	_, errWrite := f.WriteAt([]byte("?"), int64(bytes.Index(block, []byte(text))))
+	if err := errors.Join(errRead, errOpen, errWrite, f.Close()); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestAReadThatMeetsDamageRepairsTheStoreInsteadOfMissingData(t *testing.T) {
+	t.Parallel()
+	for _, target := range []string{"first record", "second record", "second entry"} {
+		t.Run(target, func(t *testing.T) {
+			t.Parallel()
+			j := open(t, Config{})
+			for _, n := range []string{"first", "second", "third"} {
+				mustAppend(t, j, "a", entry("%s entry", n))
+				if err := j.Coursework().Keep(t.Context(), "a", n, []byte(n+" record")); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if err := j.Repair(t.Context(), false); err != nil { // empties NATS's write cache
+				t.Fatal(err)
+			}
+			inLog := strings.HasSuffix(target, "entry")
+			corrupt(t, j, map[bool]string{true: streamName, false: courseworkStream}[inLog], target)
+			untilWithin(t, 2*time.Minute, "the store is repaired", func() bool {
+				runtime.GC() // and its read cache
+				if all, err := j.Coursework().AllLatest(t.Context(), "a", "*"); len(all) != 3 {
+					t.Fatalf("got %s, %v; want three records", all, err)
+				}
+				page, _, err := j.read(t.Context(), "a", 1, time.Second)
+				if lost, _ := j.Lost("a"); err == nil && len(page) != 3 && !lost {
+					t.Fatalf("the log has %d entries, and is not reported as damaged", len(page))
+				}
+				if inLog && len(page) == 3 { // from the cache, which NATS drops after 10 idle seconds
+					time.Sleep(12 * time.Second)
+				}
+				lost, _ := j.Lost("a")
+				return j.Repairs() == 1 && lost == inLog
+			})
+		})
+	}
+}
+
+func TestADeletionSurvivesTheCrashOfAnExternalServer(t *testing.T) {
+	t.Parallel()
+	o := outer(t)
+	s := serve(t, o)
+	j, ctx := open(t, Config{URL: s.ClientURL()}), t.Context()
+	work := j.Coursework()
+	var err error
+	for _, owner := range []string{"other", "a", "a"} {
+		err = errors.Join(err, work.Keep(ctx, owner, "record", []byte("here")), j.Keep(ctx, owner, "record", []byte("here")))
+	}
+	if err := work.Delete(ctx, "a", "record", 2, ">"); !errors.Is(err, ErrChanged) {
+		t.Errorf("deleting an old revision: %v", err)
+	}
+	if err := errors.Join(err, work.Delete(ctx, "a", "record", 3, ">"), j.Retire(ctx, "a", "record", []byte("gone"), 3)); err != nil {
+		t.Fatal(err)
+	}
+	s.Shutdown()
+	s.WaitForShutdown()
+	for _, stream := range []string{bucketStream, courseworkStream} { // after a crash, NATS rebuilds its index
+		if err := os.Remove(filepath.Join(o.StoreDir, "jetstream/$G/streams", stream, "msgs/index.db")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	serve(t, o)
+	if text, _, err := work.Revision(ctx, "a", "record"); !errors.Is(err, ErrNothing) {
+		t.Errorf("the deleted document is %q, %v", text, err)
+	}
+	if text, err := j.Latest(ctx, "a", "record"); string(text) != "gone" {
+		t.Errorf("the room's record is %q, %v", text, err)
+	}
+}
+
+func TestOnlyOldOneTimeCodesAreDropped(t *testing.T) {
+	t.Parallel()
+	j := open(t, Config{})
+	code, err := j.OnceCode(t.Context(), "text")
+	for _, age := range []time.Duration{time.Hour, 0} {
+		if err := errors.Join(err, j.DropOnceCodes(t.Context(), age)); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := j.Promised(t.Context(), code, time.Hour); errors.Is(err, ErrNoRoom) != (age == 0) {
+			t.Errorf("after dropping codes older than %v: %v", age, err)
+		}
+	}
+}
+
+func TestAnAccountKeepsAReserveAndCanDeleteWhenItIsFull(t *testing.T) {
+	t.Parallel()
+	limits := unlimited
+	limits.MaxStore = 1 << 20
+	j := open(t, Config{URL: limited(t, limits)})
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	work := j.Coursework()
+	for i, size := range []int{500_000, 470_000} {
+		err := work.Keep(ctx, "a", randomCode(), make([]byte, size))
+		until(t, "the account is measured", func() bool { j.measureAccount(); return (j.SpaceForNew() != nil) == (i == 1) })
+		if err := errors.Join(err, j.SpaceInReserve(1000)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for size := 1 << 16; size > 0; {
+		if work.Keep(ctx, "a", randomCode(), make([]byte, size)) != nil {
+			size /= 2
+		}
+	}
+	err := work.Delete(ctx, "a", "record", 0, ">")
+	if names, _ := work.Names(ctx, "a", ">"); err != nil || strings.Join(names["a"], " ") != "record" {
+		t.Errorf("deleting leaves %q, %v; want only the marker", names, err)
+	}
+}
