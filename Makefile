@@ -8,6 +8,7 @@ ADMIN  ?= 127.0.0.1:8081
 PORT   ?= 8080
 SEEDS  ?= 1000
 KILLS  ?= 100
+FAULTS ?= 1000
 ROUNDS ?= 5
 PREFIX ?= /usr/local
 # The brotli level of the site's modules. From 9 up it is a release, with a first picture for every scenario. What is published has
@@ -280,9 +281,10 @@ test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1
 	@$(call check_examples,./...)
 	$(GO) -C $(EXAMPLES) test -timeout 0 -count=1 ./internal/suite -args -full
 
-chaos: need-go ## kill, pause and partition room servers under load, and check what clients saw against the log (KILLS=100 ROUNDS=5)
+chaos: need-go ## kill, pause and partition servers under load, damage their disks, and check what clients saw (KILLS=100 FAULTS=1000 ROUNDS=5)
 	$(GO) test -timeout 0 -count 1 -v -run 'IsFrozen|IsCutOff' ./server/journal -args -chaos
 	$(GO) test -timeout 0 -count 1 -v -run KilledAtAnyMoment ./server/rooms -args -kills $(KILLS)
+	$(GO) test -timeout 0 -count 1 -v -run 'FifteenWeekCourse|UpgradeSurvives' ./server/rooms -args -faults $(FAULTS)
 	$(GO) test -timeout 0 -count 1 -v ./server/cluster -args -rounds $(ROUNDS)
 
 clean: ## remove build output and node_modules

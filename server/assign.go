@@ -16,6 +16,9 @@ func (s *Server) assignForm(w http.ResponseWriter, r *http.Request) {
 	words, query := s.words.AssignOrEnglish(), r.URL.Query()
 	all := s.assignable()
 	page := pages.Assign{Frame: s.reader(r, words.Title, words.Description), Groups: workGroups(words, all), Class: query.Get("class")}
+	if s.Rooms != nil {
+		page.KeepDays = int(s.Rooms.KeepWork.Hours() / 24)
+	}
 	if work := query.Get("work"); slices.ContainsFunc(all, func(a assignable) bool { return a.Work == work }) {
 		page.Chosen = work
 	} else {

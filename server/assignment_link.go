@@ -1,9 +1,11 @@
 package server
 
 import (
+	"errors"
 	"net/http"
 	"strings"
 
+	"quorumlab/server/internal/assignments"
 	"quorumlab/server/pages"
 )
 
@@ -12,6 +14,8 @@ func (s *Server) assignmentLink(w http.ResponseWriter, r *http.Request) {
 	id, words := r.PathValue("id"), s.words.AssignmentLinkOrEnglish()
 	w.Header().Set("Cache-Control", "no-store")
 	switch page, err := s.Rooms.AssignmentPage(r.Context(), id); {
+	case errors.Is(err, assignments.ErrDamaged):
+		s.linkFailure(w, r, http.StatusServiceUnavailable, words.Down, err.Error())
 	case err != nil:
 		s.linkFailure(w, r, http.StatusServiceUnavailable, words.Down, words.DownText)
 	case page == "":

@@ -97,6 +97,9 @@ func (s *Server) adminRoutes() *http.ServeMux {
 		http.Error(w, "not found; this address serves /metrics, /healthz and /readyz", http.StatusNotFound)
 	}))
 	mux.Handle("/metrics", s.reading(promhttp.HandlerFor(s.metrics.registry, promhttp.HandlerOpts{}).ServeHTTP))
+	if s.Rooms != nil {
+		mux.Handle("/admin/", s.Rooms.AdminHandler())
+	}
 	mux.Handle("/healthz", s.reading(s.healthz))
 	mux.Handle("/readyz", s.reading(s.readyz))
 	return mux

@@ -116,6 +116,10 @@ func (s *Server) note(r *http.Request, a *answer, took time.Duration) {
 	if route == "/healthz" || route == "/readyz" {
 		level = slog.LevelDebug // a line a second from each load balancer tells nothing
 	}
+	from := r.RemoteAddr
+	if s.Rooms != nil && len(s.Rooms.Proxies) > 0 {
+		from = s.Rooms.ClientAddress(r)
+	}
 	s.Log.LogAttrs(r.Context(), level, "request",
 		slog.String("id", requestID(r)),
 		slog.String("method", r.Method),
@@ -123,7 +127,7 @@ func (s *Server) note(r *http.Request, a *answer, took time.Duration) {
 		slog.Int("status", status),
 		slog.Int64("bytes", a.bytes),
 		slog.Duration("took", took.Round(time.Microsecond)),
-		slog.String("from", r.RemoteAddr))
+		slog.String("from", from))
 }
 
 // logged is a path without what stands in it as a room's code: whoever has one comes into the room, or takes somebody's place there.

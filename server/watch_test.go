@@ -3,9 +3,13 @@ package server
 import (
 	"io"
 	"net/http"
+	"net/netip"
 	"strings"
 	"testing"
 	"time"
+
+	"quorumlab/server/journal"
+	"quorumlab/server/rooms"
 )
 
 // with puts a handler in front of the site at one path, under all that every request is under.
@@ -126,5 +130,18 @@ func TestNoCodeOfARoomStandsInTheLog(t *testing.T) {
 	}
 	if strings.Contains(strings.ToUpper(log), "472M") || strings.Count(log, "{code}") != 6 || !strings.Contains(log, "/play/raft/leader-crash") {
 		t.Errorf("got\n%s", log)
+	}
+}
+
+func TestTheLogNamesTheClientBehindATrustedProxyOnly(t *testing.T) {
+	for proxy, want := range map[string]string{"127.0.0.1/32": "from=192.0.2.7\n", "10.0.0.0/8": "from=127.0.0.1\n"} {
+		s := start(t, func(c *Server) {
+			logs := journal.Config{Dir: t.TempDir(), Log: c.Log}
+			c.Rooms = rooms.New(rooms.Config{Journal: logs, Log: c.Log, Proxies: []netip.Prefix{netip.MustParsePrefix(proxy)}})
+		})
+		s.ask(t, "GET", "/robots.txt", "X-Forwarded-For", "198.51.100.1, 192.0.2.7")
+		if err := s.stop(); err != nil || !strings.Contains(s.logged.String(), want) {
+			t.Errorf("trusting %s: %v, and the log is %s", proxy, err, s.logged.String())
+		}
 	}
 }

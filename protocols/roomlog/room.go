@@ -198,5 +198,8 @@ func (r *Room) Rules() []string { return slices.Clip(r.rules) }
 // Crowded tells whether the log has come to nine tenths of what it takes.
 func (r *Room) Crowded() bool { return r.n > EntriesMax/10*9 || r.bytes > BytesMax/10*9 }
 
+// Bytes is how much of [BytesMax] the log has used.
+func (r *Room) Bytes() int { return r.bytes }
+
 // Len is how many entries the room has seen.
 func (r *Room) Len() int { return r.n }

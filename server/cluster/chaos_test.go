@@ -272,6 +272,7 @@ func TestARoomOutlivesWhateverHappensToOneOfItsServers(t *testing.T) {
 	}
 	for range max(*rounds, 1) {
 		classes := []*class{l.class(roomlog.LatestVersion), l.class(roomlog.PlayingVersion)}
+		var checks []func()
 		for _, h := range happenings {
 			check := func() {}
 			suffers(classes, h.what, func() (undo func()) {
@@ -279,10 +280,26 @@ func TestARoomOutlivesWhateverHappensToOneOfItsServers(t *testing.T) {
 				return undo
 			})
 			check()
+			checks = append(checks, check)
 		}
 		for _, c := range classes {
 			c.ends()
 		}
+		l.killAllMembers() // each rebuilds its state from its files, which must not bring back deleted students
+		for _, check := range checks {
+			check()
+		}
+	}
+}
+
+// killAllMembers kills the NATS servers, and then starts them again.
+func (l *lab) killAllMembers() {
+	var restarts []func()
+	for i := range l.members {
+		restarts = append(restarts, l.killMember(i))
+	}
+	for _, restart := range restarts {
+		restart()
 	}
 }
 
@@ -297,7 +314,7 @@ func (l *lab) duringHandIn(fault func() (undo func())) (undo, check func()) {
 		l.t.Fatal(err)
 	}
 	done := make(chan error, 1)
-	go func() { done <- students.HandIn(l.t.Context()) }()
+	go func() { done <- students.HandIn(l.t.Context()); close(done) }()
 	students.Await(1)
 	return fault(), func() {
 		if err := cmp.Or(<-done, students.Check(l.t.Context())); err != nil {

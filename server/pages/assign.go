@@ -3,15 +3,17 @@ package pages
 import (
 	"cmp"
 	"net/url"
+	"strconv"
 )
 
 // Assign is the teacher's form for a new assignment, with the list of this browser's assignments.
 type Assign struct {
 	Frame
-	Groups  []WorkGroup
-	Chosen  string // the work to preselect
-	Unknown string // work that the URL names and that can't be assigned
-	Class   string // the ID of the room whose results will include the assignment
+	KeepDays int // how long work is kept after its deadline; 0 for the default
+	Groups   []WorkGroup
+	Chosen   string // the work to preselect
+	Unknown  string // work that the URL names and that can't be assigned
+	Class    string // the ID of the room whose results will include the assignment
 }
 
 // A WorkGroup is one kind of work to choose from.
@@ -83,7 +85,7 @@ func englishAssign() *AssignWords {
 		Due:        "Deadline",
 		Access:     "Access key",
 		AccessHelp: "The same key that opens rooms on this site. Its administrator has it.",
-		Retention:  "Late work is accepted and marked as late. Everything is deleted 14 days after the deadline.",
+		Retention:  "Late work is accepted and marked as late. The work is kept for {days} days after the deadline, and you can extend that.",
 		ForClass:   "The grades will also appear in your room’s results, in this browser.",
 		Create:     "Create assignment",
 		NoScript:   "Turn on JavaScript to create an assignment.",
@@ -94,7 +96,7 @@ func englishAssign() *AssignWords {
 		HomeworkAbout: "Assign a lab, lesson or design exercise, built in or your own, with a deadline and one link.",
 		HomeworkText: []string{
 			"Students open the link, work on the usual page, press “Hand in” and type their name. They get a receipt, and a private link to continue on another device. They can hand in again: the last on-time version counts, and you see the last late one beside it.",
-			"There are no accounts, so save the private teacher link that you get. It is the only way to reach the results from another browser. An assignment is deleted 14 days after its deadline.",
+			"There are no accounts, so save the key file that you get. It has your private teacher link, which opens the results in any browser. A deadline can be up to a year ahead. Work is kept for 180 days after it, unless you or the site administrator change that.",
 		},
 		Results:      "Results",
 		ResultsAbout: "One grid shows every student’s polls, challenges, played rounds and homework.",
@@ -104,3 +106,6 @@ func englishAssign() *AssignWords {
 		},
 	}
 }
+
+// keepDays returns KeepDays as text.
+func (m Assign) keepDays() string { return strconv.Itoa(cmp.Or(m.KeepDays, 180)) }

@@ -16,7 +16,7 @@ func (w *Words) AssignmentLinkOrEnglish() AssignmentLinkWords {
 func englishAssignmentLink() AssignmentLinkWords {
 	return AssignmentLinkWords{
 		Gone:     "Assignment not found",
-		GoneText: "Check that you have the whole link. An assignment is deleted 14 days after its deadline, or earlier by its teacher.",
+		GoneText: "Check that you have the whole link. If you do, the assignment has expired or has been deleted. Ask your teacher.",
 		Down:     "The assignment can't be opened right now",
 		DownText: "The server can't reach its storage. Reload this page in a minute.",
 	}

@@ -35,6 +35,7 @@ func New() *Main {
 	m.HTML = m.writeOneFile
 	m.Commands = []cli.Command{
 		{Name: "serve", Prepare: m.serve},
+		{Name: "admin", Prepare: m.admin},
 		{Name: "export", Prepare: m.export},
 		{Name: "room", Prepare: m.room},
 		{Name: "lesson", Prepare: m.lesson},

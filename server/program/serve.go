@@ -1,7 +1,9 @@
 package program
 
 import (
+	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"flag"
 	"fmt"
@@ -120,10 +122,13 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 		}
 		defer admin.Close()
 	}
+	o.rooms.adminSecret = rand.Text()
 	var shared *rooms.Rooms
+	var withdrawAccess func()
 	defer func() {
 		if shared != nil {
 			shared.Close()
+			withdrawAccess()
 		}
 	}()
 	follower.serverOf = func(files *assets.Assets) (_ *server.Server, err error) {
@@ -131,6 +136,7 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 			if shared, err = o.rooms.open(files, recorded.Lookup(declare.Lookup(m.protocol)), m.shareModule, o.url, log); err != nil {
 				return nil, err
 			}
+			withdrawAccess = o.rooms.publishAccess(o.address(site), admin, log)
 		}
 		return server.New(server.Config{
 			Catalog:   playable,
@@ -156,12 +162,13 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 	return follower.run(ctx, s, site, admin)
 }
 
+// address returns the site's URL.
+func (o *serveOptions) address(site net.Listener) string {
+	return cmp.Or(o.url, "http://"+reachable(site.Addr()))
+}
+
 func (m *Main) announce(o serveOptions, site, admin net.Listener) {
-	address := o.url
-	if address == "" {
-		address = "http://" + reachable(site.Addr())
-	}
-	fmt.Fprintln(m.Stdout, livesite.Listening+address)
+	fmt.Fprintln(m.Stdout, livesite.Listening+o.address(site))
 	var adminAddr net.Addr
 	if admin != nil {
 		adminAddr = admin.Addr()

@@ -1,18 +1,23 @@
 package program
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
 	"log/slog"
+	"net"
 	"net/netip"
 	"os"
 	"path/filepath"
 	"runtime"
+	"strconv"
+	"strings"
 	"time"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/server/assets"
+	"quorumlab/server/internal/admin"
 	"quorumlab/server/journal"
 	"quorumlab/server/rooms"
 )
@@ -25,7 +30,10 @@ type roomOptions struct {
 	keep    time.Duration
 	proxies []netip.Prefix
 
-	dropUnusedBuilds bool // not a flag: it is set for a live site
+	keepWork time.Duration // 0 for the default
+
+	adminSecret      string // not a flag
+	dropUnusedBuilds bool   // not a flag: it is set for a live site
 }
 
 func (o *roomOptions) flags(f *flag.FlagSet) {
@@ -38,7 +46,22 @@ func (o *roomOptions) flags(f *flag.FlagSet) {
 	f.IntVar(&o.logs.Replicas, "replicas", 1, "1|3|5")
 	f.StringVar(&o.openKey, "open-key", "", "")
 	f.DurationVar(&o.keep, "keep", rooms.KeepUsual, "")
+	f.Func("keep-work", "", o.setKeepWork)
 	f.Func("trusted-proxy", "", o.trust)
+}
+
+// setKeepWork parses --keep-work: a number of days, or a duration as for --keep.
+func (o *roomOptions) setKeepWork(text string) error {
+	const day = 24 * time.Hour
+	keep, err := time.ParseDuration(text)
+	if days, errDays := strconv.ParseUint(strings.TrimSuffix(text, "d"), 10, 16); errDays == nil {
+		keep, err = time.Duration(days)*day, nil
+	}
+	if err != nil || keep < day || keep > 3650*day {
+		return errors.New("expected 1 to 3650 days, such as 365d")
+	}
+	o.keepWork = keep
+	return nil
 }
 
 // trust parses a --trusted-proxy value: an IP address or a CIDR range.
@@ -82,17 +105,15 @@ func (o *roomOptions) open(files *assets.Assets, protocol func(string) *engine.P
 	return rooms.New(rooms.Config{
 		Journal: o.logs, Protocol: protocol, Together: shareModule, Engines: files, Unpack: rooms.Unpacking(assets.Unpack), URL: url, Log: log,
 		Proxies: o.proxies, OpenKey: o.openKey, Keep: o.keep, DropUnusedBuilds: o.dropUnusedBuilds,
+		KeepWork: o.keepWork, AdminSecret: o.adminSecret,
 	}), nil
 }
 
 // prepareData creates the data directory and checks that it is writable, so that a bad one fails at startup.
 func prepareData(dir string) (string, error) {
-	if dir == "" {
-		usual, err := userData()
-		if err != nil {
-			return "", fmt.Errorf("cannot find a default data directory; set one with --data DIR: %w", err)
-		}
-		dir = filepath.Join(usual, "quorumlab")
+	dir, err := dataDir(dir)
+	if err != nil {
+		return "", err
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return "", fmt.Errorf("--data: %w", err)
@@ -102,6 +123,31 @@ func prepareData(dir string) (string, error) {
 		return "", fmt.Errorf("--data: the directory is not writable: %w", err)
 	}
 	return dir, errors.Join(probe.Close(), os.Remove(probe.Name()))
+}
+
+// dataDir returns the directory that --data names, or the default one.
+func dataDir(flag string) (string, error) {
+	if flag != "" {
+		return flag, nil
+	}
+	usual, err := userData()
+	if err != nil {
+		return "", fmt.Errorf("cannot find a default data directory; set one with --data DIR: %w", err)
+	}
+	return filepath.Join(usual, "quorumlab"), nil
+}
+
+// publishAccess tells `quorumlab admin` how to reach this server, if it has a data directory. listener is nil without an admin address.
+func (o *roomOptions) publishAccess(site string, listener net.Listener, log *slog.Logger) (withdraw func()) {
+	dir := cmp.Or(o.logs.Dir, o.data)
+	if dir == "" {
+		return func() {}
+	}
+	access := admin.Access{Secret: o.adminSecret, Site: site}
+	if listener != nil {
+		access.Address = reachable(listener.Addr())
+	}
+	return access.Publish(dir, log)
 }
 
 // userData returns the user's data directory.

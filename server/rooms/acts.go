@@ -108,6 +108,9 @@ func (r *room) write(s *socket, e roomlog.Entry) (sent bool, v roomlog.Void) {
 	case len(r.flying[e.By]) == 0:
 		v = r.fold.Try(e).Void
 	}
+	if v.Reason == "" {
+		v = r.hasSpace(&e)
+	}
 	var text []byte
 	if v.Reason == "" {
 		text, v = encode(&e)

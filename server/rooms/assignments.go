@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"log/slog"
 	"net/http"
-	"time"
 
 	"quorumlab/server/internal/assignments"
 	"quorumlab/server/journal"
@@ -35,10 +33,10 @@ func (h *Rooms) assignmentHandlers(m assignments.Materials) map[string]http.Hand
 	return map[string]http.HandlerFunc{
 		"create":  assigning(h, m, h.mayAssign, assignments.Store.Create),
 		"about":   assigning(h, m, func(string, assignments.Request) error { return nil }, assignments.Store.About),
-		"join":    assigning(h, m, h.mayEnroll, h.enroll),
+		"join":    receiving(h, h.enroll),
 		"own":     assigning(h, m, others, assignments.Store.Own),
 		"draft":   assigning(h, m, byKey(h.limits.drafts, errDrafts), assignments.Store.Draft),
-		"hand-in": assigning(h, m, byKey(h.limits.handIns, errHandIns), assignments.Store.HandIn),
+		"hand-in": receiving(h, h.handIn),
 		"roster":  assigning(h, m, others, assignments.Store.Roster),
 		"read":    assigning(h, m, others, assignments.Store.Read),
 		"archive": assigning(h, m, byKey(h.limits.drafts, errArchives), archive),
@@ -59,18 +57,41 @@ func assigning[A any](h *Rooms, m assignments.Materials, admit admission, do fun
 			return answer, err
 		}
 		answer, err = do(h.assignmentStore(m), ctx, r)
-		switch {
-		case errors.Is(err, journal.ErrStoreFull):
-			err = errWorkFull
-		case errors.Is(err, journal.ErrAway), errors.Is(err, context.DeadlineExceeded):
-			err = errWorkUnsaved
-		}
-		return answer, err
+		return answer, explainStorage(err)
 	})
 }
 
+// handIn dates a submission before anything can delay it, and stores it even if the student's browser stops waiting.
+func (h *Rooms) handIn(_ context.Context, from string, r assignments.Request) (own assignments.Own, err error) {
+	r = h.arrivals.Date(r, h.now())
+	defer func() { h.arrivals.Settle(r, err) }()
+	if err := byKey(h.limits.handIns, errHandIns)(from, r); err != nil {
+		return own, err
+	}
+	ctx, cancel := context.WithTimeout(h.ctx, patience)
+	defer cancel()
+	if err := h.opens(ctx); err != nil {
+		return own, err
+	}
+	own, err = h.assignmentStore(nil).HandIn(ctx, r)
+	return own, explainStorage(err)
+}
+
+func explainStorage(err error) error {
+	switch {
+	case errors.Is(err, journal.ErrStoreFull):
+		return errWorkFull
+	case errors.Is(err, journal.ErrAway), errors.Is(err, context.DeadlineExceeded):
+		return errWorkUnsaved
+	}
+	return err
+}
+
 func (h *Rooms) assignmentStore(m assignments.Materials) assignments.Store {
-	return assignments.Store{Journal: h.journal, Materials: m, Now: time.Now, Skeleton: func(name string) string { return skeletons(name)[1] }}
+	return assignments.Store{
+		Journal: h.journal.Coursework(), Legacy: h.journal.Rooms(), Space: h.journal, Locks: &h.assignmentLocks,
+		Retention: h.KeepWork, Materials: m, Now: h.now, Skeleton: func(name string) string { return skeletons(name)[1] },
+	}
 }
 
 // byKey counts a request against its key. A wrong key uses up only its own allowance.
@@ -95,17 +116,22 @@ func (h *Rooms) mayAssign(from string, r assignments.Request) error {
 	return err
 }
 
-func (h *Rooms) mayEnroll(from string, _ assignments.Request) error {
+// enroll adds a student. If the request has the text that they are about to hand in, that text has arrived now.
+func (h *Rooms) enroll(ctx context.Context, from string, r assignments.Request) (own assignments.Own, err error) {
 	if !h.limits.enrollments.of(from).Allow() {
-		return errJoins
+		return own, errJoins
 	}
-	return nil
-}
-
-func (h *Rooms) enroll(s assignments.Store, ctx context.Context, r assignments.Request) (assignments.Own, error) {
-	h.enrolling.Lock()
-	defer h.enrolling.Unlock()
-	return s.Join(ctx, r)
+	if r.Text != "" {
+		h.arrivals.Date(r, h.now())
+	}
+	if err := h.opens(ctx); err != nil {
+		return own, err
+	}
+	own, err = h.assignmentStore(nil).Join(ctx, r)
+	if err != nil {
+		h.arrivals.Settle(r, err)
+	}
+	return own, explainStorage(err)
 }
 
 // A zipFile is an answer that is sent as it is, not as JSON.
@@ -126,24 +152,8 @@ func (h *Rooms) AssignmentPage(ctx context.Context, id string) (string, error) {
 		return "", err
 	}
 	about, err := h.assignmentStore(nil).About(ctx, assignments.Request{ID: id})
-	if errors.Is(err, assignments.ErrGone) {
+	if errors.Is(err, assignments.ErrGone) || errors.Is(err, assignments.ErrExpired) {
 		return "", nil
 	}
 	return about.Page, err
-}
-
-// sweepAssignments deletes the assignments whose deletion date is before now.
-func (h *Rooms) sweepAssignments(now time.Time) (failed error) {
-	store := h.assignmentStore(nil)
-	store.Now = func() time.Time { return now }
-	for d, err := range h.journal.AllKept(h.ctx, "*", assignments.RecordName) {
-		if err != nil {
-			return errors.Join(failed, err)
-		}
-		expired, err := store.Expire(h.ctx, d.Room)
-		if failed = errors.Join(failed, err); expired && err == nil {
-			h.Log.Info("rooms: removed an expired assignment", slog.String("assignment", d.Room))
-		}
-	}
-	return failed
 }

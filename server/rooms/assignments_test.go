@@ -14,6 +14,7 @@ import (
 	"quorumlab/server/cluster/clustertest"
 	"quorumlab/server/internal/assignments"
 	"quorumlab/server/internal/classload"
+	"quorumlab/server/journal"
 	"quorumlab/server/wire"
 )
 
@@ -64,11 +65,14 @@ func (s *site) rawPost(path string, body any) (status int, answer string) {
 
 func (s *site) documents(room string) (all string) {
 	s.t.Helper()
-	for d, err := range s.h.journal.AllKept(s.t.Context(), room, ">") {
+	for _, bucket := range []*journal.Bucket{s.h.journal.Rooms(), s.h.journal.Coursework()} {
+		documents, err := bucket.AllLatest(s.t.Context(), room, ">")
 		if err != nil {
 			s.t.Fatal(err)
 		}
-		all += d.Name + " " + string(d.Text) + "\n"
+		for _, d := range documents {
+			all += d.Name + " " + string(d.Text) + "\n"
+		}
 	}
 	return all
 }
@@ -180,7 +184,8 @@ func TestAnAssignmentsLimitsAffectOnlyTheStudentWhoExceedsThem(t *testing.T) {
 	}
 	ben.Text = "from the same address"
 	verb[assignments.Own](s, "hand-in", ben)
-	if _, no, _ := post[assignments.Own](s, "/rooms/assignments/join", assignments.Request{ID: teacher.ID, Name: "\u0410NA", Key: rand.Text()}); no.Code != "taken" {
+	if _, no, _ := post[assignments.Own](s, "/rooms/assignments/join", assignments.Request{ID: teacher.ID, Name: "\u0410NA", Key: rand.Text()}); no.Code != "taken" ||
+		!strings.Contains(no.Say, "looks too much like") {
 		t.Errorf("a name that looks like Ana's: %+v", no)
 	}
 }
@@ -196,23 +201,23 @@ func TestCreatingAnAssignmentNeedsTheSitesAccessKey(t *testing.T) {
 	s.handedIn(verb[assignments.Created](s, "create", r).ID, "Ana")
 }
 
-func TestAnAssignmentOutlivesIdleRoomsAndIsDeletedOnItsDate(t *testing.T) {
+func TestAnAssignmentOutlivesIdleRoomsAndIsPurgedAWeekOfUptimeAfterItsDate(t *testing.T) {
 	t.Parallel()
 	s := open(t, func(c *Config) { c.Keep = time.Minute })
 	teacher := s.assigned(s.opened().Room)
 	s.handedIn(teacher.ID, "Ana")
 	about := verb[assignments.About](s, "about", teacher)
-	deletion := time.UnixMilli(about.Due).Add(14 * 24 * time.Hour)
-	for _, now := range []time.Time{deletion, deletion.Add(time.Second)} {
-		if err := s.h.sweep(now); err != nil {
-			t.Fatal(err)
-		}
-		if err := s.h.sweepAssignments(now); err != nil {
-			t.Fatal(err)
-		}
-		if left := s.documents(teacher.ID); strings.Contains(left, "the work of Ana") != now.Equal(deletion) || now.After(deletion) && left != "" {
-			t.Errorf("%v after the deletion date, the journal has %q", now.Sub(deletion), left)
-		}
+	deletion := time.UnixMilli(about.Due).Add(180 * day)
+	s.sweepAt(deletion, 0)
+	s.sweepAt(deletion, 10*day)
+	s.sweepAt(deletion.Add(time.Second), 10*day)
+	s.sweepAt(deletion.Add(1000*day), 17*day-time.Second)
+	if left := s.documents(teacher.ID); !strings.Contains(left, "the work of Ana") {
+		t.Errorf("just before the week is over, the journal has %q", left)
+	}
+	s.sweepAt(deletion.Add(time.Second), 17*day)
+	if left := s.documents(teacher.ID); left != "" {
+		t.Errorf("after the week, the journal has %q", left)
 	}
 }
 

@@ -97,15 +97,15 @@ func TestARoomHasTheEnginesWithWhichItWasOpenedAfterAnUpgrade(t *testing.T) {
 		return err == nil
 	})
 	c.Close()
-	if err := s.h.sweep(time.Now().Add(KeepUsual - time.Hour)); err != nil {
-		t.Fatal(err)
-	}
+	s.sweepAt(time.Now().Add(KeepUsual-time.Hour), 0)
 	if !s.keeps(old.Build()) {
 		t.Error("engines are gone that a room needs")
 	}
-	if err := s.h.sweep(time.Now().Add(KeepUsual + time.Hour)); err != nil {
-		t.Fatal(err)
+	s.sweepAt(time.Now().Add(KeepUsual+time.Hour), 0)
+	if !s.keeps(old.Build()) {
+		t.Error("engines are gone that a hidden room needs")
 	}
+	s.sweepAt(time.Now().Add(KeepUsual+time.Hour), 7*day)
 	if s.keeps(old.Build()) || !s.keeps(new.Build()) {
 		t.Errorf("the old engines are kept: %v, the server's own: %v", s.keeps(old.Build()), s.keeps(new.Build()))
 	}
@@ -125,9 +125,7 @@ func TestUnusedEnginesAreDroppedAtOnceOnlyOnRequest(t *testing.T) {
 				s.opened()
 			}
 		}
-		if err := s.h.sweep(time.Now()); err != nil {
-			t.Fatal(err)
-		}
+		s.sweepAt(time.Now(), 0)
 		if !s.keeps(used.Build()) || !s.keeps(own.Build()) || s.keeps(unused.Build()) == drop {
 			t.Errorf("DropUnusedBuilds=%v keeps a room's engines: %v, its own: %v, unused ones: %v",
 				drop, s.keeps(used.Build()), s.keeps(own.Build()), s.keeps(unused.Build()))

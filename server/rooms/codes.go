@@ -90,9 +90,21 @@ func (h *Rooms) limitedLookup(from, typed string, look func(code string) error) 
 // roomByCode returns the ID of the room with this join code.
 func (h *Rooms) roomByCode(ctx context.Context, from, typed string) (room string, err error) {
 	err = h.limitedLookup(from, typed, func(code string) (err error) {
-		room, err = h.journal.RoomOf(ctx, code)
+		room, err = h.roomOf(ctx, code)
 		return err
 	})
+	return room, err
+}
+
+// roomOf is like [journal.Journal.RoomOf], but a hidden room's code leads nowhere.
+func (h *Rooms) roomOf(ctx context.Context, code string) (string, error) {
+	room, err := h.journal.RoomOf(ctx, code)
+	if err == nil {
+		_, err = h.record(ctx, room)
+	}
+	if err == errExpired {
+		err = journal.ErrNoRoom
+	}
 	return room, err
 }
 
@@ -115,7 +127,7 @@ func (h *Rooms) checkCode(ctx context.Context, from string, j wire.Joining) (to 
 		return to, errJoins
 	}
 	err = h.limitedLookup(from, j.Code, func(code string) error {
-		id, err := h.journal.RoomOf(ctx, code)
+		id, err := h.roomOf(ctx, code)
 		if errors.Is(err, journal.ErrNoRoom) {
 			to, err = h.lookUpTransfer(ctx, code)
 		} else if err == nil {

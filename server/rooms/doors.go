@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/subtle"
 	"net/http"
-	"time"
 
 	"github.com/google/uuid"
 	"golang.org/x/text/unicode/norm"
@@ -47,7 +46,7 @@ func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass w
 	if v.Reason != "" {
 		return pass, errTooLarge
 	}
-	if err := h.journal.Space(); err != nil {
+	if err := h.journal.SpaceForNew(); err != nil {
 		return pass, refused(http.StatusInsufficientStorage, wire.NoRoom, "%s", diskFull)
 	}
 	if !h.limits.openings.of(from).Allow() {
@@ -57,7 +56,7 @@ func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass w
 	if err != nil {
 		return pass, err
 	}
-	rec := record{Code: code, Opened: time.Now().Unix(), Build: open.Build}
+	rec := record{Code: code, Opened: h.now().Unix(), Build: open.Build}
 	if err := h.keepRecord(ctx, id, rec); err != nil {
 		return pass, err
 	}
@@ -141,6 +140,9 @@ func (h *Rooms) joinAs(ctx context.Context, r *room, rec record, name string) (p
 func (r *room) try(e roomlog.Entry) roomlog.Void {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if v := r.hasSpace(&e); v.Reason != "" {
+		return v
+	}
 	return r.fold.Try(e).Void
 }
 

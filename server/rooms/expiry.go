@@ -5,16 +5,22 @@ import (
 	"encoding/json"
 	"errors"
 	"log/slog"
+	"maps"
+	"slices"
 	"strconv"
 	"time"
 
+	"github.com/google/uuid"
+
+	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/retention"
 	"quorumlab/server/journal"
 )
 
 const (
-	sweepTime  = 10 * time.Minute
 	emptyTime  = time.Hour           // for a room into which nobody ever came
-	oldestTime = 60 * 24 * time.Hour // for any; the journal keeps what belongs to it for longer
+	oldestTime = 60 * 24 * time.Hour // for any, unless the administrator extends it
+	goneTime   = 90 * 24 * time.Hour // of uptime, for the record of a deleted room
 	warnTime   = 24 * time.Hour      // before that, who teaches is told
 	seenName   = "seen"              // the document with when somebody was last in a room, in seconds since 1970
 )
@@ -22,7 +28,7 @@ const (
 // see keeps that somebody is in the room, or was until now.
 func (r *room) see() {
 	r.seen = time.Now()
-	at := strconv.AppendInt(nil, r.seen.Unix(), 10)
+	at := strconv.AppendInt(nil, r.Rooms.now().Unix(), 10)
 	r.working.Go(func() {
 		if err := r.journal.Keep(r.ctx, r.id, seenName, at); err != nil && r.ctx.Err() == nil {
 			r.Log.Warn("rooms: failed to save a room's last-used time", slog.Any("error", err))
@@ -30,61 +36,100 @@ func (r *room) see() {
 	})
 }
 
-// sweepAll removes the rooms to which nobody comes back, for as long as the server runs.
-func (h *Rooms) sweepAll() {
-	for {
-		if err := h.sweep(time.Now()); err != nil && h.ctx.Err() == nil {
-			h.Log.Warn("rooms: failed to remove expired rooms", slog.Any("error", err))
-		}
-		if err := h.sweepAssignments(time.Now()); err != nil && h.ctx.Err() == nil {
-			h.Log.Warn("rooms: failed to remove expired assignments", slog.Any("error", err))
-		}
-		if !h.pause(sweepTime) {
-			return
-		}
-	}
+// A storedRoom is an ID under which the rooms' streams have something.
+type storedRoom struct {
+	id      string
+	hasData bool // besides its record
 }
 
-// sweep removes the rooms whose time is over, and the engines that none needs any more.
-func (h *Rooms) sweep(now time.Time) error {
-	var over []string
+func (h *Rooms) storedRooms(ctx context.Context) (all []storedRoom, _ error) {
+	documents, errDocuments := h.journal.Rooms().Names(ctx, "*", ">")
+	hasData, errLogs := h.journal.Logs(ctx)
+	if err := errors.Join(errDocuments, errLogs); err != nil {
+		return nil, err
+	}
+	for id, names := range documents {
+		if !slices.ContainsFunc(names, assignments.IsDocument) { // an assignment that is not migrated yet
+			hasData[id] = hasData[id] || !slices.Equal(names, []string{recordName})
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(hasData)) {
+		if uuid.Validate(id) == nil {
+			all = append(all, storedRoom{id, hasData[id]})
+		}
+	}
+	return all, nil
+}
+
+// sweep hides the rooms whose time is over, purges those that have been hidden for long enough, and removes the engines that none needs.
+func (h *Rooms) sweep(now time.Time, up retention.Uptime) error {
+	rooms, failed := h.storedRooms(h.ctx)
 	needed := map[string]bool{}
-	for d, err := range h.journal.AllKept(h.ctx, "*", recordName) {
-		if err != nil {
-			return err
-		}
-		var rec record
-		if err := json.Unmarshal(d.Text, &rec); err != nil {
-			return err
-		}
-		if rec.Gone {
-			h.leave(d.Room)
-			continue
-		}
-		_, until, err := h.times(d.Room, rec)
-		if err != nil {
-			return err
-		}
-		if now.After(until) {
-			over = append(over, d.Room)
-		} else {
-			needed[rec.Build] = true
+	for _, room := range rooms { // one that stays for now keeps no other
+		build, err := h.sweepRoom(room, now, up)
+		needed[build] = true
+		if !errors.Is(err, journal.ErrChanged) { // the next sweep looks again
+			failed = errors.Join(failed, err)
 		}
 	}
-	var failed error
-	for _, id := range over { // one that stays for now keeps no other
-		failed = errors.Join(failed, h.remove(h.ctx, id))
+	if failed != nil { // a room that wasn't read may need any build
+		return failed
 	}
-	return errors.Join(failed, h.tendBuilds(now, needed))
+	return h.tendBuilds(now, needed)
 }
 
-// leave ends the use of a room that another server has removed. Its followers here were told so, unless they could not be reached.
-func (h *Rooms) leave(id string) {
+// sweepRoom returns the build that the room still needs. Data without a record counts as a room that expired long ago.
+func (h *Rooms) sweepRoom(room storedRoom, now time.Time, up retention.Uptime) (build string, _ error) {
+	rec, revision, err := h.storedRecord(h.ctx, room.id)
+	if err != nil {
+		return "", err
+	}
+	if rec.Gone {
+		return "", h.sweepGone(room, rec, revision, up)
+	}
+	_, until, err := h.times(room.id, rec)
+	if err != nil {
+		return rec.Build, err
+	}
+	build = rec.Build
+	step := rec.Advance(now.After(until), up)
+	switch step {
+	case retention.Purge:
+		build, err = "", h.retire(h.ctx, room.id, rec, revision)
+	case retention.Hide, retention.Unhide:
+		err = h.replaceRecord(h.ctx, room.id, rec, revision)
+	}
+	if err != nil {
+		return rec.Build, err
+	}
+	h.noteStep(step, "room", room.id)
+	if rec.Hidden() {
+		h.leave(room.id, errExpired)
+	}
+	return build, nil
+}
+
+// sweepGone purges what a crash has left of a deleted room, and eventually its record.
+func (h *Rooms) sweepGone(room storedRoom, rec record, revision uint64, up retention.Uptime) error {
+	h.leave(room.id, errGone)
+	switch {
+	case room.hasData:
+		return h.retire(h.ctx, room.id, rec, revision)
+	case rec.Advance(true, up) == retention.Hide:
+		return h.replaceRecord(h.ctx, room.id, rec, revision)
+	case up.Total-*rec.HiddenAt > goneTime:
+		return h.journal.Forget(h.ctx, room.id, recordName)
+	}
+	return nil
+}
+
+// leave ends the use of a room that is hidden, or that was removed without its followers here being told.
+func (h *Rooms) leave(id string, why farewell) {
 	h.mu.Lock()
 	r := h.rooms[id]
 	h.mu.Unlock()
 	if r != nil {
-		r.gone()
+		r.gone(why)
 	}
 }
 
@@ -93,7 +138,7 @@ func (h *Rooms) times(id string, rec record) (used, until time.Time, err error) 
 	opened := time.Unix(rec.Opened, 0)
 	text, err := h.journal.Kept(h.ctx, id, seenName)
 	if errors.Is(err, journal.ErrNothing) {
-		return opened, opened.Add(emptyTime), nil
+		return opened, rec.extend(opened.Add(emptyTime)), nil
 	}
 	if err != nil {
 		return used, until, err
@@ -104,23 +149,33 @@ func (h *Rooms) times(id string, rec record) (used, until time.Time, err error) 
 	if last := opened.Add(oldestTime); last.Before(until) {
 		until = last
 	}
-	return used, until, err
+	return used, rec.extend(until), err
 }
 
-// remove forgets all of a room but that it was there. Nothing is written before something is removed: the store may be full.
+// extend applies the administrator's extension to the time at which a room would expire.
+func (r record) extend(until time.Time) time.Time { return time.Unix(max(until.Unix(), r.Until), 0) }
+
+// remove forgets all of a room but that it was there.
 func (h *Rooms) remove(ctx context.Context, id string) error {
-	rec, err := h.record(ctx, id)
-	if err != nil {
-		return err
-	}
-	if rec.Code != "" {
-		if err := h.journal.DropCode(ctx, rec.Code); err != nil {
+	for {
+		rec, revision, err := h.storedRecord(ctx, id)
+		if err == nil {
+			err = h.retire(ctx, id, rec, revision)
+		}
+		if !errors.Is(err, journal.ErrChanged) {
 			return err
 		}
 	}
-	if err := h.journal.Purge(ctx, id); err != nil {
+}
+
+// retire removes a room unless its record has changed. A code that a crash leaves behind leads to the record, which says that it is gone.
+func (h *Rooms) retire(ctx context.Context, id string, rec record, revision uint64) error {
+	gone, err := json.Marshal(record{Opened: rec.Opened, Gone: true, Mark: rec.Mark})
+	if err != nil {
 		return err
 	}
-	h.Log.Info("rooms: removed", slog.String("room", id))
-	return h.keepRecord(ctx, id, record{Opened: rec.Opened, Gone: true})
+	if err := h.journal.Retire(ctx, id, recordName, gone, revision); err != nil || rec.Code == "" {
+		return err
+	}
+	return h.journal.DropCode(ctx, rec.Code)
 }

@@ -29,9 +29,7 @@ func TestARoomIsKeptForAWeekAfterItsLastVisitorAndThenGone(t *testing.T) {
 	})
 	sweep := func(after time.Duration) {
 		t.Helper()
-		if err := s.h.sweep(time.Now().Add(after)); err != nil {
-			t.Fatal(err)
-		}
+		s.sweepAt(time.Now().Add(after), 0)
 	}
 	join := func(code, name string) int {
 		_, _, status := s.post("/rooms/join", wire.Joining{Code: code, Name: name})
@@ -82,14 +80,10 @@ func TestARoomAsOldAsRoomsMayBeEndsAsAWholeWithAWordToWhoIsThere(t *testing.T) {
 	if err := s.h.journal.Keep(t.Context(), pass.Room, seenName, strconv.AppendInt(nil, last.Unix(), 10)); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.h.sweep(last.Add(-time.Minute)); err != nil {
-		t.Fatal(err)
-	}
+	s.sweepAt(last.Add(-time.Minute), 0)
 	teacher.do(`"is":"play"`)
 	teacher.hearOwn()
-	if err := s.h.sweep(last.Add(time.Minute)); err != nil {
-		t.Fatal(err)
-	}
+	s.sweepAt(last.Add(time.Minute), 0)
 	for _, c := range []*client{teacher, ben} {
 		if bye := c.ends(wire.Ended); !strings.Contains(bye.Say, "maximum age of 60 days") {
 			t.Errorf("who is there is told %q", bye.Say)
@@ -101,6 +95,7 @@ func TestARoomAsOldAsRoomsMayBeEndsAsAWholeWithAWordToWhoIsThere(t *testing.T) {
 	if _, no, status := s.post("/rooms/join", wire.Joining{Code: pass.Code, Name: "Cleo"}); status != http.StatusNotFound {
 		t.Errorf("joining: %d %+v", status, no)
 	}
+	s.sweepAt(last.Add(time.Minute), 7*day)
 	for b, err := range s.h.journal.Follow(t.Context(), pass.Room, 1) {
 		if len(b.Entries) > 0 || err != nil {
 			t.Errorf("of its log there are %d entries, %v", len(b.Entries), err)
@@ -129,8 +124,8 @@ func TestTheStoreForgetsNothingOfARoomBeforeItEnds(t *testing.T) {
 	}
 	streams := js.ListStreams(t.Context())
 	for i := range streams.Info() {
-		if age := i.Config.MaxAge; age != 0 && age < oldestTime+7*24*time.Hour {
-			t.Errorf("%s forgets what is %v old, and a room lasts %v", i.Config.Name, age, oldestTime)
+		if age := i.Config.MaxAge; age != 0 {
+			t.Errorf("%s forgets what is %v old, and only the sweep may delete", i.Config.Name, age)
 		}
 	}
 	beside, err := js.KeyValue(t.Context(), "ql-rooms")
@@ -159,9 +154,7 @@ func TestWhoIsInARoomThatAnotherServerHasRemovedIsToldSo(t *testing.T) {
 	if err := s.h.keepRecord(t.Context(), pass.Room, record{Gone: true}); err != nil { // and the word to those who follow its log was lost
 		t.Fatal(err)
 	}
-	if err := s.h.sweep(time.Now()); err != nil {
-		t.Fatal(err)
-	}
+	s.sweepAt(time.Now(), 0)
 	c.ends(wire.Ended)
 }
 

@@ -41,15 +41,17 @@ func (f farewell) refusal() refusal {
 }
 
 var (
-	errHello  = farewell{wire.Malformed, "The first frame must be a version 1 hello.", -1}
-	errLate   = farewell{wire.TooSlow, "Connecting to the room took too long. You will reconnect automatically.", 300}
-	errPass   = farewell{wire.BadPass, "Your access to this room is no longer valid. Join again with the join code.", -1}
-	errCode   = farewell{wire.BadPass, "This join code is wrong or has changed. Ask your teacher for the current one.", -1}
-	errGone   = farewell{wire.Ended, "This room has ended and its log was deleted.", -1}
-	errOld    = farewell{wire.Ended, "This room has reached the maximum age of 60 days. Create a new room to continue.", -1}
-	errOut    = farewell{wire.SentOut, "You were removed and can't rejoin until the teacher readmits you.", -1}
-	errFull   = farewell{wire.Full, "This room has reached its limit of 600 connections. Try again later.", 60_000}
-	errCutOff = farewell{wire.CutOff, "Rooms are temporarily unavailable. You will reconnect automatically.", 3000}
+	errHello   = farewell{wire.Malformed, "The first frame must be a version 1 hello.", -1}
+	errLate    = farewell{wire.TooSlow, "Connecting to the room took too long. You will reconnect automatically.", 300}
+	errPass    = farewell{wire.BadPass, "Your access to this room is no longer valid. Join again with the join code.", -1}
+	errCode    = farewell{wire.BadPass, "This join code is wrong or has changed. Ask your teacher for the current one.", -1}
+	errGone    = farewell{wire.Ended, "This room has ended and its log was deleted.", -1}
+	errExpired = farewell{wire.Ended, "This room has expired. The site administrator can still restore it for a few days.", -1}
+	errDamaged = farewell{wire.Ended, "A storage failure on the server damaged this room. Create a new room, or ask the site administrator to restore a backup.", -1}
+	errOld     = farewell{wire.Ended, "This room has reached the maximum age of 60 days. Create a new room to continue.", -1}
+	errOut     = farewell{wire.SentOut, "You were removed and can't rejoin until the teacher readmits you.", -1}
+	errFull    = farewell{wire.Full, "This room has reached its limit of 600 connections. Try again later.", 60_000}
+	errCutOff  = farewell{wire.CutOff, "Rooms are temporarily unavailable. You will reconnect automatically.", 3000}
 )
 
 // connect answers /ws.

@@ -60,14 +60,21 @@ func voided(v roomlog.Void) error {
 
 // answering handles requests in JSON.
 func answering[T, A any](h *Rooms, do func(ctx context.Context, from string, body T) (A, error)) http.HandlerFunc {
+	return receiving(h, func(ctx context.Context, from string, body T) (said A, err error) {
+		if err := h.opens(ctx); err != nil {
+			return said, err
+		}
+		return do(ctx, from, body)
+	})
+}
+
+// receiving is like answering, but doesn't wait for the log store.
+func receiving[T, A any](h *Rooms, do func(ctx context.Context, from string, body T) (A, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var body T
 		err := h.read(w, r, &body)
 		ctx, cancel := context.WithTimeout(r.Context(), patience)
 		defer cancel()
-		if err == nil {
-			err = h.opens(ctx)
-		}
 		var said A
 		if err == nil {
 			said, err = do(ctx, h.address(r), body)
@@ -107,7 +114,7 @@ func (h *Rooms) opens(ctx context.Context) error {
 	case <-ctx.Done():
 	}
 	if err := h.open(); err != nil {
-		return refused(http.StatusServiceUnavailable, wire.Down, "Rooms are temporarily unavailable: %v. Try again soon.", err)
+		return refused(http.StatusServiceUnavailable, wire.Down, "Rooms and assignments are temporarily unavailable: %v. Try again soon.", err)
 	}
 	return nil
 }

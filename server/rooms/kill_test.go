@@ -40,6 +40,9 @@ func TestMain(m *testing.M) {
 	if dir := os.Getenv(victimDir); dir != "" {
 		suffer(dir, os.Getenv(victimAddr))
 	}
+	if role := os.Getenv(courseRole); role != "" {
+		serveCourse(role)
+	}
 	os.Exit(m.Run())
 }
 

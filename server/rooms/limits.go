@@ -81,9 +81,8 @@ func (m *meter) of(address string) *rate.Limiter {
 	return l
 }
 
-// address is where a request comes from: what the nearest proxy that is not trusted says of itself, or the client. Of an
-// IPv6 address it is the network, since whoever has one has all of it.
-func (h *Rooms) address(r *http.Request) string {
+// ClientAddress is where a request comes from: the nearest address that is not a trusted proxy's.
+func (h *Rooms) ClientAddress(r *http.Request) string {
 	host, _, err := net.SplitHostPort(r.RemoteAddr)
 	if err != nil {
 		host = r.RemoteAddr
@@ -92,6 +91,12 @@ func (h *Rooms) address(r *http.Request) string {
 	for i := len(hops) - 1; i >= 0 && h.trusted(host) && strings.TrimSpace(hops[i]) != ""; i-- {
 		host = strings.TrimSpace(hops[i])
 	}
+	return host
+}
+
+// address is the client's address for limits. Of an IPv6 address it is the network, since whoever has one has all of it.
+func (h *Rooms) address(r *http.Request) string {
+	host := h.ClientAddress(r)
 	a, err := netip.ParseAddr(host)
 	if err != nil {
 		return host

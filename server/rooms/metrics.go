@@ -8,6 +8,8 @@ type metrics struct {
 	entries        prometheus.Counter
 	refused        *prometheus.CounterVec
 	ended          *prometheus.CounterVec
+	swept          *prometheus.CounterVec
+	losses         prometheus.Gauge
 }
 
 func newMetrics(h *Rooms) metrics {
@@ -27,11 +29,17 @@ func newMetrics(h *Rooms) metrics {
 		ended: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "quorumlab_room_closings_total", Help: "Connections closed by the server, by close code.",
 		}, []string{"code"}),
+		swept: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "quorumlab_storage_expiries_total", Help: "Rooms and assignments that the sweep hid, restored or purged.",
+		}, []string{"kind", "action"}),
+		losses: prometheus.NewGauge(prometheus.GaugeOpts{
+			Name: "quorumlab_storage_losses", Help: "Lost submissions and damaged rooms, as of the last check.",
+		}),
 	}
 }
 
 // Metrics are the collectors of the rooms, for a registry.
 func (h *Rooms) Metrics() []prometheus.Collector {
 	m := &h.metrics
-	return []prometheus.Collector{m.rooms, m.sockets, m.entries, m.refused, m.ended}
+	return []prometheus.Collector{m.rooms, m.sockets, m.entries, m.refused, m.ended, m.swept, m.losses, newStorageMetrics(h)}
 }

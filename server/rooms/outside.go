@@ -130,6 +130,8 @@ func (h *Rooms) kept(ctx context.Context, from string, a wire.Asking) (all wire.
 		switch {
 		case err == errPass, err == errGone:
 			k.Gone = true
+		case err == errExpired, err == errDamaged:
+			k.Gone, k.Withheld = true, err.Error()
 		case err == errOut:
 			k.Out = true
 		case err != nil:

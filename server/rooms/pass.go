@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"quorumlab/server/internal/retention"
 	"quorumlab/server/journal"
 	"quorumlab/server/wire"
 )
@@ -22,6 +23,9 @@ type record struct {
 	Opened int64  `json:"opened"`         // seconds since 1970
 	Gone   bool   `json:"gone,omitempty"` // its log is no more
 	Build  string `json:"build,omitempty"`
+	Until  int64  `json:"until,omitempty"` // the administrator keeps it until at least then, in seconds since 1970
+
+	retention.Mark
 }
 
 const recordName = "record"
@@ -29,6 +33,7 @@ const recordName = "record"
 // name is the code by which people know the room.
 func (r record) name() string { return cmp.Or(r.Code, r.Last) }
 
+// record returns errGone or errExpired for a room that is deleted or hidden.
 func (h *Rooms) record(ctx context.Context, room string) (record, error) {
 	return h.recordBy(ctx, room, h.journal.Kept)
 }
@@ -41,7 +46,50 @@ func (h *Rooms) recordBy(ctx context.Context, room string, read func(context.Con
 	case errors.Is(err, journal.ErrNothing): // it is older than anything that is kept
 		err = errGone
 	}
+	switch {
+	case rec.Gone:
+		err = errGone
+	case rec.Hidden():
+		err = errExpired
+	}
 	return rec, err
+}
+
+// storedRecord returns any room's record. Its revision is 0 if there is none.
+func (h *Rooms) storedRecord(ctx context.Context, room string) (rec record, revision uint64, err error) {
+	text, revision, err := h.journal.Revision(ctx, room, recordName)
+	if errors.Is(err, journal.ErrNothing) {
+		return rec, revision, nil
+	}
+	if err == nil {
+		err = json.Unmarshal(text, &rec)
+	}
+	return rec, revision, err
+}
+
+// updateRecord edits the record of a room that is not deleted.
+func (h *Rooms) updateRecord(ctx context.Context, room string, edit func(*record)) error {
+	for {
+		rec, revision, err := h.storedRecord(ctx, room)
+		if err != nil {
+			return err
+		}
+		if rec.Gone || revision == 0 {
+			return errGone
+		}
+		edit(&rec)
+		if err := h.replaceRecord(ctx, room, rec, revision); !errors.Is(err, journal.ErrChanged) {
+			return err
+		}
+	}
+}
+
+func (h *Rooms) replaceRecord(ctx context.Context, room string, rec record, revision uint64) error {
+	text, err := json.Marshal(rec)
+	if err != nil {
+		return err
+	}
+	return h.journal.Replace(ctx, room, recordName, text, revision)
 }
 
 func (h *Rooms) keepRecord(ctx context.Context, room string, rec record) error {
@@ -71,7 +119,7 @@ func (h *Rooms) recode(ctx context.Context, room string, open bool) (d codeChang
 		}
 	}
 	d.Is = rec.Code
-	return d, h.keepRecord(ctx, room, rec)
+	return d, h.updateRecord(ctx, room, func(stored *record) { stored.Code, stored.Last = rec.Code, rec.Last })
 }
 
 // newPass makes a secret for somebody, of which the hash alone is kept. One that he had is good for nothing any more.
@@ -104,7 +152,7 @@ func (h *Rooms) passes(ctx context.Context, room, who, secret string) error {
 			return err
 		}
 	}
-	if rec, err := h.record(ctx, room); err == nil && rec.Gone {
+	if rec, _ := h.record(ctx, room); rec.Gone {
 		return errGone
 	}
 	return errPass

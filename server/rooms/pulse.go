@@ -109,12 +109,14 @@ func (r *room) confess() {
 		s.Is, s.Say = wire.Saving, "Your actions are still being saved. Nothing is lost."
 	case r.journal.Space() != nil:
 		s.Is, s.Say = wire.NoRoom, diskFull
-	case !r.fold.Ended() && (r.fold.Crowded() || r.tape.saved > journal.MessagesMax/10*9):
+	case !r.fold.Ended() && (r.fold.Crowded() || r.textBytes() > attemptsLimit || r.tape.saved > journal.MessagesMax/10*9):
 		s.Is, s.Say = wire.Crowded, "This room's log is nearly full. Create a new room from here soon."
-	case !r.fold.Ended() && r.age(time.Now()) > oldestTime-warnTime:
+	case !r.fold.Ended() && r.age(time.Now()) > oldestTime-warnTime && time.Until(time.Unix(r.extended.Load(), 0)) < warnTime:
 		s.Is, s.Say = wire.Crowded, "This room expires within a day, because rooms last at most 60 days. Create a new room from here."
+	case r.damaged.Load():
+		s.Is, s.Say = wire.Crowded, "A storage failure on the server lost some of this room's poll answers, attempts or class plan."
 	}
-	if s.Is == r.state.Is {
+	if s == r.state || s.Is == wire.Well && r.state.Is == wire.Well {
 		return
 	}
 	r.state = s

@@ -3,6 +3,7 @@ package rooms
 import (
 	"archive/zip"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/server/internal/retention"
 	"quorumlab/server/wire"
 )
 
@@ -48,8 +50,9 @@ func TestEachReleasesDataDirectoryOpensWhole(t *testing.T) {
 	}
 	for _, folder := range folders {
 		t.Run(filepath.Base(folder), func(t *testing.T) {
-			s, want := openReleased(t, folder)
-			s.sweepAt(want.Written.Add(24 * time.Hour))
+			dir, want := unpackReleased(t, folder)
+			s := openReleased(t, dir)
+			s.sweepAt(want.Written.Add(24*time.Hour), 0)
 			for _, e := range want.Exchanges {
 				s.repeat(e)
 			}
@@ -58,8 +61,13 @@ func TestEachReleasesDataDirectoryOpensWhole(t *testing.T) {
 	}
 }
 
-// openReleased starts a server on a copy of a release's data directory.
-func openReleased(t *testing.T, folder string) (s *site, contents releasedContents) {
+// openReleased uses the shortest retention of any release, so that no deletion date is postponed.
+func openReleased(t *testing.T, dir string) *site {
+	return open(t, func(c *Config) { c.Journal.Dir, c.KeepWork = dir, 14*day })
+}
+
+// unpackReleased makes a copy of a release's data directory.
+func unpackReleased(t *testing.T, folder string) (dir string, contents releasedContents) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(folder, releasedContentsFile))
 	if err != nil {
@@ -74,20 +82,23 @@ func openReleased(t *testing.T, folder string) (s *site, contents releasedConten
 		t.Fatal(err)
 	}
 	defer data.Close()
-	dir := t.TempDir()
+	dir = t.TempDir()
 	if err := os.CopyFS(dir, data); err != nil {
 		t.Fatal(err)
 	}
-	return open(t, func(c *Config) { c.Journal.Dir = dir }), contents
+	return dir, contents
 }
 
-// sweepAt removes the rooms and assignments that have expired by a time.
-func (s *site) sweepAt(now time.Time) {
+// sweepAt sweeps the rooms and assignments at a time, after so much uptime.
+func (s *site) sweepAt(now time.Time, uptime time.Duration) {
 	s.t.Helper()
-	if err := s.h.sweep(now); err != nil {
-		s.t.Fatal(err)
-	}
-	if err := s.h.sweepAssignments(now); err != nil {
+	s.until("the server's own first sweep is over", func() bool {
+		s.h.sweeping.Lock()
+		defer s.h.sweeping.Unlock()
+		return s.h.uptime != retention.Meter{}
+	})
+	up := retention.Uptime{Total: uptime, Process: uptime}
+	if err := errors.Join(s.h.sweepAssignments(now, up), s.h.sweep(now, up)); err != nil {
 		s.t.Fatal(err)
 	}
 }

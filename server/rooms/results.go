@@ -61,7 +61,7 @@ func (h *Rooms) results(ctx context.Context, from string, pass wire.Pass) (wire.
 	}
 	for _, a := range attempts {
 		if a.C <= challenges && listed(a.P) {
-			all.Attempts = append(all.Attempts, a)
+			all.Attempts = append(all.Attempts, a.AttemptResult)
 		}
 	}
 	slices.SortFunc(all.Attempts, func(a, b wire.AttemptResult) int { return cmp.Or(a.C-b.C, a.P-b.P) })

@@ -53,6 +53,10 @@ type room struct {
 	// overtaken stops a round of log entries. Invariant: while it is set, the next round is one of log entries, and may begin at once.
 	overtaken atomic.Bool
 
+	// As of when somebody last asked for the room.
+	damaged  atomic.Bool  // the store has lost votes or documents
+	extended atomic.Int64 // record.Until
+
 	clock
 	presence
 	votes
@@ -98,17 +102,16 @@ func (r *room) broken(err error) {
 	switch {
 	case r.ctx.Err() != nil, errors.Is(err, journal.ErrSlow): // begun again after the last entry
 	case errors.Is(err, journal.ErrPurged):
-		r.gone()
+		r.gone(errGone)
 	default:
 		r.Log.Error("rooms: failed to read a room log", slog.String("room", r.id), slog.Any("error", err))
 		r.pause(time.Second)
 	}
 }
 
-// gone ends the use of a room whose log is no more.
-func (r *room) gone() {
+// gone ends the use of a room that is deleted or hidden.
+func (r *room) gone(why farewell) {
 	r.mu.Lock()
-	why := errGone
 	if r.age(time.Now()) >= oldestTime-sweepTime {
 		why = errOld
 	}

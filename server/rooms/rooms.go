@@ -34,14 +34,19 @@
 //	hashes.go    who computes something else than most
 //	others.go    what servers of the same rooms tell each other
 //	expiry.go    rooms that nobody comes back to
+//	upkeep.go    when the store is swept and checked
+//	audit.go     what is stored, and what of it is damaged
+//	admin.go     the requests of quorumlab admin
 //	builds.go    the engines with which rooms were opened
 //	assignments.go  requests for assignments, which share the rooms' journal and limits
-//	metrics.go   what operators see
+//	metrics.go   what operators see, with storage_metrics.go
 package rooms
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"maps"
 	"net/netip"
@@ -50,6 +55,8 @@ import (
 	"time"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/retention"
 	"quorumlab/server/journal"
 	"quorumlab/server/wire"
 )
@@ -70,6 +77,9 @@ type Config struct {
 	// DropUnusedBuilds removes engines that no room needs at the next sweep, without the usual day of grace. Set it
 	// only if no other server shares the journal.
 	DropUnusedBuilds bool
+
+	KeepWork    time.Duration // how long an assignment is kept after its deadline; 0 for 180 days
+	AdminSecret string        // for the requests of AdminHandler; "" refuses them all
 }
 
 // KeepUsual is how long a room is kept once nobody is there.
@@ -88,14 +98,21 @@ type Rooms struct {
 	limits  limits
 	metrics metrics
 	held    held
+	now     func() time.Time     // the clock for deadlines and expiry
+	running func() time.Duration // since the start, by the monotonic clock
 
 	ctx     context.Context // ends when the rooms close
 	end     context.CancelFunc
 	working sync.WaitGroup
 	tried   chan struct{} // closed once it is known whether the log store opens
 
-	recoding  sync.Mutex // one code after the other
-	enrolling sync.Mutex // students join assignments in turn, so that they can be counted
+	recoding sync.Mutex // one code after the other
+	opening  sync.Mutex // one attempt to open the log store at a time
+	sweeping sync.Mutex // guards uptime
+	uptime   retention.Meter
+
+	assignmentLocks assignments.Locks
+	arrivals        assignments.Arrivals
 
 	mu      sync.Mutex
 	journal *journal.Journal // nil until it is open
@@ -105,18 +122,26 @@ type Rooms struct {
 }
 
 var (
-	errOpening = errors.New("the log store is starting")
-	errLeaving = errors.New("the server is shutting down")
-	errCrowded = farewell{wire.Full, "This server has reached its limit of 8000 connections. Try again later.", 60_000}
-	errRooms   = farewell{wire.Full, "This server has reached its limit of 2000 active rooms. Try again later.", 60_000}
+	errOpening  = errors.New("the log store is starting")
+	errLeaving  = errors.New("the server is shutting down")
+	errUnusable = fmt.Errorf("%w, and the site administrator needs to run `quorumlab admin verify`", journal.ErrUnusable)
+	errCrowded  = farewell{wire.Full, "This server has reached its limit of 8000 connections. Try again later.", 60_000}
+	errRooms    = farewell{wire.Full, "This server has reached its limit of 2000 active rooms. Try again later.", 60_000}
 )
 
 // New begins to open the log store, which may take a while, and returns at once.
 func New(c Config) *Rooms {
+	started := time.Now()
+	return newWithClocks(c, time.Now, func() time.Duration { return time.Since(started) })
+}
+
+func newWithClocks(c Config, now func() time.Time, running func() time.Duration) *Rooms {
+	c.KeepWork = cmp.Or(c.KeepWork, assignments.DefaultRetention)
 	if c.Keep == 0 {
 		c.Keep = KeepUsual
 	}
-	h := &Rooms{Config: c, why: errOpening, limits: newLimits(), rooms: map[string]*room{}, sockets: map[*socket]bool{}, tried: make(chan struct{})}
+	h := &Rooms{Config: c, now: now, running: running,
+		why: errOpening, limits: newLimits(), rooms: map[string]*room{}, sockets: map[*socket]bool{}, tried: make(chan struct{})}
 	h.metrics = newMetrics(h)
 	if u, err := url.Parse(c.URL); err == nil {
 		h.host = u.Host
@@ -124,7 +149,7 @@ func New(c Config) *Rooms {
 	h.ctx, h.end = context.WithCancel(context.Background())
 	h.working.Go(func() {
 		if h.begin() {
-			h.sweepAll()
+			h.upkeep()
 		}
 	})
 	return h
@@ -134,22 +159,9 @@ func New(c Config) *Rooms {
 func (h *Rooms) begin() bool {
 	known := sync.OnceFunc(func() { close(h.tried) })
 	for {
-		j, err := journal.Open(h.ctx, h.Config.Journal)
-		if err == nil {
-			if err = j.Hear(h.hear); err != nil {
-				j.Close() // its directory is ours to open again
-			} else if _, err := h.keepEngines(j, time.Now()); err != nil && h.ctx.Err() == nil { // before a room needs them
-				h.Log.Warn("rooms: failed to store the engine build", slog.Any("error", err))
-			}
-		}
-		h.mu.Lock()
-		h.journal = j
-		if h.why != errLeaving {
-			h.why = err
-		}
-		h.mu.Unlock()
+		err := h.openJournal(h.Journal.AcceptLoss)
 		known()
-		if err == nil || h.ctx.Err() != nil {
+		if err == nil || err == errLeaving || h.ctx.Err() != nil {
 			return err == nil
 		}
 		h.Log.Error("rooms: failed to open the log store, retrying", slog.Any("error", err))
@@ -157,6 +169,32 @@ func (h *Rooms) begin() bool {
 			return false
 		}
 	}
+}
+
+// openJournal makes one attempt to open the log store, unless it is open.
+func (h *Rooms) openJournal(acceptLoss bool) error {
+	h.opening.Lock()
+	defer h.opening.Unlock()
+	if err := h.open(); err == nil || err == errLeaving {
+		return err
+	}
+	config := h.Journal
+	config.AcceptLoss = acceptLoss
+	j, err := journal.Open(h.ctx, config)
+	if err == nil {
+		if err = j.Hear(h.hear); err != nil {
+			j.Close() // its directory is ours to open again
+		} else if _, err := h.keepEngines(j, time.Now()); err != nil && h.ctx.Err() == nil { // before a room needs them
+			h.Log.Warn("rooms: failed to store the engine build", slog.Any("error", err))
+		}
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.journal = j
+	if h.why != errLeaving {
+		h.why = err
+	}
+	return err
 }
 
 // pause waits, and reports whether the rooms are still there.
@@ -182,6 +220,9 @@ func (h *Rooms) Ready() error {
 func (h *Rooms) open() error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	if errors.Is(h.why, journal.ErrUnusable) { // its paths are for the administrator
+		return errUnusable
+	}
 	return h.why
 }
 
@@ -199,6 +240,8 @@ func (h *Rooms) Close() {
 	}
 	h.end()
 	h.working.Wait()
+	h.opening.Lock()
+	defer h.opening.Unlock()
 	if h.journal != nil {
 		h.journal.Close()
 	}
@@ -206,6 +249,17 @@ func (h *Rooms) Close() {
 
 // room returns a room, and begins to read it if it is not in use yet.
 func (h *Rooms) room(ctx context.Context, id string) (*room, error) {
+	if err := h.open(); err != nil {
+		return nil, err
+	}
+	rec, err := h.record(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	lostLog, lostOther := h.journal.Lost(id)
+	if lostLog { // later entries refer to earlier ones by position, so they would be attributed to the wrong people
+		return nil, errDamaged
+	}
 	h.mu.Lock()
 	if h.why != nil {
 		h.mu.Unlock()
@@ -223,6 +277,8 @@ func (h *Rooms) room(ctx context.Context, id string) (*room, error) {
 		h.working.Go(r.keepTime)
 	}
 	r.used = time.Now()
+	r.damaged.Store(lostOther)
+	r.extended.Store(rec.Until)
 	h.mu.Unlock()
 	select {
 	case <-r.ready:

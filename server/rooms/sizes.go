@@ -48,3 +48,17 @@ func encode(e *roomlog.Entry) ([]byte, roomlog.Void) {
 	}
 	return []byte(text), roomlog.Void{}
 }
+
+// attemptsLimit is how much text a room can have before its attempts stop growing. The rest is for its log.
+const attemptsLimit = roomlog.BytesMax / 10 * 9
+
+// textBytes is the size of the room's log and challenge attempts. The caller holds r.mu.
+func (r *room) textBytes() int { return r.fold.Bytes() + r.tries.total }
+
+// hasSpace returns why a room takes no more entries. The fold knows only of the log's own size. The caller holds r.mu.
+func (r *room) hasSpace(e *roomlog.Entry) roomlog.Void {
+	if r.tries.total > 0 && r.textBytes() > roomlog.BytesMax && e.Is != "end" {
+		return roomlog.Void{Reason: roomlog.Limit, Say: "This room is full. Create a new room from here."}
+	}
+	return roomlog.Void{}
+}

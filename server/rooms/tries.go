@@ -20,10 +20,18 @@ import (
 type tries struct {
 	said map[int]map[int]wire.Attempt // by challenge and participant
 	due  map[int]map[int]bool         // what those who teach have not heard yet
+
+	sizes map[string]int // of the stored texts, by tryName
+	total int            // the sum of sizes
 }
 
 func newTries() tries {
-	return tries{said: map[int]map[int]wire.Attempt{}, due: map[int]map[int]bool{}}
+	return tries{said: map[int]map[int]wire.Attempt{}, due: map[int]map[int]bool{}, sizes: map[string]int{}}
+}
+
+func (t *tries) setSize(c, p, bytes int) {
+	t.total += bytes - t.sizes[tryName(c, p)]
+	t.sizes[tryName(c, p)] = bytes
 }
 
 func tryName(c, p int) string     { return fmt.Sprintf("try.%d.%d", c, p) }
@@ -45,13 +53,15 @@ func (s *socket) try(t wire.Try) {
 	}
 	s.room.mu.Lock()
 	defer s.room.mu.Unlock()
-	s.room.hasTried(t.C, a)
-	s.room.tellOthers(word{C: t.C, Attempt: &a})
+	s.room.hasTried(t.C, a, len(t.Text))
+	s.room.tellOthers(word{C: t.C, Attempt: &a, Bytes: len(t.Text)})
 }
 
+// mayTry refuses an attempt, or reserves its share of the room's text.
 func (r *room) mayTry(p int, t wire.Try) roomlog.Void {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	growth := len(t.Text) - r.tries.sizes[tryName(t.C, p)]
 	switch {
 	case r.sentOut(p):
 		return removed
@@ -61,7 +71,10 @@ func (r *room) mayTry(p int, t wire.Try) roomlog.Void {
 		return roomlog.Void{Reason: roomlog.Limit, Say: "An attempt can have at most 500 actions."}
 	case r.journal.Space() != nil:
 		return roomlog.Void{Reason: wire.NoRoom, Say: diskFull}
+	case growth > 0 && r.textBytes() > attemptsLimit:
+		return roomlog.Void{Reason: roomlog.Limit, Say: "This room is too full to save more attempts: it holds 4 MB. Ask your teacher to create a new room."}
 	}
+	r.tries.setSize(t.C, p, len(t.Text))
 	return roomlog.Void{}
 }
 
@@ -93,11 +106,13 @@ type summary struct {
 	Tries  int    `json:"tries,omitempty"`
 	Undone bool   `json:"undone,omitempty"` // actions were taken back, so the next one begins a new try
 	Digest string `json:"digest,omitempty"`
+	Bytes  int    `json:"bytes,omitempty"` // of the text
 }
 
 // next returns the summary once the attempt's text has changed from before to after.
 func (s summary) next(a wire.Attempt, before, after string) summary {
 	s.Attempt, s.Tries, s.Digest = a, max(s.Tries, 1), hex.EncodeToString(hashed(after)[:8])
+	s.Bytes = len(after)
 	extends := func(long, short string) bool { return short == "" || strings.HasPrefix(long, short+"\n") }
 	switch {
 	case after == before:
@@ -109,7 +124,7 @@ func (s summary) next(a wire.Attempt, before, after string) summary {
 	return s
 }
 
-func (r *room) hasTried(c int, a wire.Attempt) {
+func (r *room) hasTried(c int, a wire.Attempt, bytes int) {
 	if r.deleted(a.P) {
 		return
 	}
@@ -120,6 +135,7 @@ func (r *room) hasTried(c int, a wire.Attempt) {
 		r.tries.due[c] = map[int]bool{}
 	}
 	r.tries.said[c][a.P], r.tries.due[c][a.P] = a, true
+	r.tries.setSize(c, a.P, bytes)
 	r.rouse()
 }
 
@@ -212,12 +228,17 @@ func (r *room) recall() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, a := range all {
-		r.hasTried(a.C, a.Attempt)
+		r.hasTried(a.C, a.Attempt, a.bytes)
 	}
 }
 
+type storedAttempt struct {
+	wire.AttemptResult
+	bytes int
+}
+
 // storedAttempts reads the summary of every attempt. After an error, it returns those read so far.
-func (r *room) storedAttempts(ctx context.Context) (all []wire.AttemptResult, _ error) {
+func (r *room) storedAttempts(ctx context.Context) (all []storedAttempt, _ error) {
 	for d, err := range r.journal.AllKept(ctx, r.id, "attempt.*.*") {
 		var c int
 		var s summary
@@ -230,7 +251,7 @@ func (r *room) storedAttempts(ctx context.Context) (all []wire.AttemptResult, _ 
 		if err != nil {
 			return all, err
 		}
-		all = append(all, wire.AttemptResult{C: c, Attempt: s.Attempt, Tries: max(s.Tries, 1), Digest: s.Digest})
+		all = append(all, storedAttempt{wire.AttemptResult{C: c, Attempt: s.Attempt, Tries: max(s.Tries, 1), Digest: s.Digest}, s.Bytes})
 	}
 	return all, nil
 }

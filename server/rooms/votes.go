@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"quorumlab/protocols/roomlog"
 	"quorumlab/server/wire"
@@ -41,7 +43,7 @@ func (s *socket) vote(v wire.Vote) {
 	if !s.mayKeep(wire.No{Q: v.Q}) {
 		return
 	}
-	v.X = strings.Join(strings.Fields(v.X), " ")
+	v.X = cleanAnswer(v.X)
 	may := s.room.mayVote(s.p, v)
 	if may.Reason == roomlog.Stale && s.stored(v) {
 		s.say(wire.OK{M: "ok", Q: v.Q})
@@ -54,6 +56,18 @@ func (s *socket) vote(v wire.Vote) {
 	defer s.room.mu.Unlock()
 	s.room.hasVoted(v.Q, s.p)
 	s.room.tellOthers(word{Q: v.Q, P: s.p})
+}
+
+// cleanAnswer normalizes spaces, and removes the invisible marks that come with pasted text: direction marks, soft hyphens, zero-width
+// spaces, word joiners and byte order marks. It keeps the joiners that scripts and emoji need.
+func cleanAnswer(typed string) string {
+	visible := strings.Map(func(c rune) rune {
+		if unicode.Is(unicode.Bidi_Control, c) || strings.ContainsRune("\u00ad\u200b\u2060\ufeff", c) {
+			return -1
+		}
+		return c
+	}, typed)
+	return strings.Join(strings.Fields(visible), " ")
 }
 
 // stored reports whether v is the participant's stored answer. A client that missed the ok resends its answer, possibly after the
@@ -81,6 +95,12 @@ func (r *room) mayVote(p int, v wire.Vote) roomlog.Void {
 		return roomlog.Void{Reason: roomlog.Stale, Say: "This poll is closed."}
 	case q.Named && !v.Named:
 		return roomlog.Void{Reason: roomlog.Malformed, Say: "This poll is not anonymous: your teacher will see your name with your answer. Reload the page to answer it."}
+	case q.Free && v.X == "":
+		return roomlog.Void{Reason: roomlog.Malformed, Say: "Type an answer."}
+	case q.Free && utf8.RuneCountInString(v.X) > roomlog.QuestionMax:
+		return roomlog.Void{Reason: roomlog.Malformed, Say: "An answer can have at most 200 characters."}
+	case q.Free && !r.fold.Legible(v.X):
+		return roomlog.Void{Reason: roomlog.Malformed, Say: "Your answer contains a character that can't be shown. Type it again without pasting."}
 	case !r.fold.Legible(v.X), !q.Free && !slices.Contains(q.Options, v.X):
 		return roomlog.Void{Reason: roomlog.Malformed, Say: "Choose one of the options."}
 	case r.answered[v.Q][p] >= votesEach:

@@ -60,7 +60,8 @@
 //	POST /rooms/end    Pass                    ends the room, for who teaches there
 //
 // name is that of who asks; people have joined and here are there, besides them; used and until are seconds since 1970: when somebody
-// was last there, and when the room is gone if nobody comes any more. out: who asks was sent out.
+// was last there, and when the room is gone if nobody comes any more. out: who asks was sent out. With gone, "withheld" is a sentence that
+// says that the room has expired or is damaged. The administrator may bring such a room back, so keep its pass.
 //
 // # Results
 //

@@ -102,6 +102,9 @@ type (
 		Used     int64  `json:"used,omitempty"`    // seconds since 1970: when somebody was last there, to the hour
 		Until    int64  `json:"until,omitempty"`   // likewise: when it is gone if nobody comes any more
 		Page     string `json:"page,omitempty"`    // the path of the page that shows the room now
+
+		// Withheld says why a room is gone, if the administrator may bring it back. Keep the pass then.
+		Withheld string `json:"withheld,omitempty"`
 	}
 )
 

@@ -17,6 +17,13 @@ import (
 // ManifestFile is the name of an archive's [Manifest].
 const ManifestFile = "quorumlab-assignment.json"
 
+// An archive that lacks submissions lists them in a file.
+const (
+	damagedFile = "DAMAGED.txt"
+	damagedNote = "A storage failure on the server damaged the submissions below, so they are not in this archive.\n" +
+		"Ask those students to hand in again, and then download a new archive.\n\n"
+)
+
 // archiveVersion changes when an older program would misread an archive.
 const archiveVersion = 1
 
@@ -51,6 +58,7 @@ type Version struct {
 	Attempt int       `json:"attempt"`
 	SHA256  string    `json:"sha256"`
 	Bytes   int       `json:"bytes"`
+	Damaged bool      `json:"damaged,omitempty"` // the server had lost the text, so the archive lacks File
 }
 
 // fileNames returns the name of a kind of work's spec, and the extension of its submissions.
@@ -84,6 +92,10 @@ func WriteArchive(w io.Writer, m Material, r Roster, read func(student string, l
 			return err
 		}
 	}
+	var gaps []string
+	if r.LostStudents > 0 {
+		gaps = append(gaps, fmt.Sprintf("Students whose names were lost too: %d", r.LostStudents))
+	}
 	taken := map[string]bool{}
 	for _, s := range r.Students {
 		onTime, late, err := readVersions(s, read)
@@ -97,7 +109,11 @@ func WriteArchive(w io.Writer, m Material, r Roster, read func(student string, l
 			if s == nil {
 				return nil, nil
 			}
-			v := &Version{File: folder + "/" + name, At: utc(s.At), Attempt: s.Attempt, SHA256: s.SHA256, Bytes: s.Bytes}
+			v := &Version{File: folder + "/" + name, At: utc(s.At), Attempt: s.Attempt, SHA256: s.SHA256, Bytes: s.Bytes, Damaged: s.Damaged}
+			if v.Damaged {
+				gaps = append(gaps, v.File)
+				return v, nil
+			}
 			return v, add(v.File, v.At, s.Text)
 		}
 		student := ArchivedStudent{Name: s.Name, Joined: utc(s.Joined)}
@@ -108,6 +124,11 @@ func WriteArchive(w io.Writer, m Material, r Roster, read func(student string, l
 			return err
 		}
 		manifest.Students = append(manifest.Students, student)
+	}
+	if len(gaps) > 0 {
+		if err := add(damagedFile, manifest.Saved, damagedNote+strings.Join(gaps, "\n")+"\n"); err != nil {
+			return err
+		}
 	}
 	text, err := json.MarshalIndent(manifest, "", "  ")
 	if err != nil {

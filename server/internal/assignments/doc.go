@@ -1,13 +1,18 @@
 // Package assignments stores assignments and the work that students hand in. It grades nothing: the teacher's browser does that.
 //
-// An assignment is a set of documents in the journal, under an ID like a room's. It has no log, so nothing in it is broadcast.
+// An assignment is a set of documents in the journal's coursework bucket, under an ID like a room's. It has no log, so nothing in it is
+// broadcast.
 //
 //	assignment               what is assigned, the dates, the grading secret and the hash of the teacher's key
 //	student.S.record         a name, the hash of a key, and the receipts; S is derived from the name, which makes names unique
 //	student.S.text.T         one version of the work, named by a receipt
 //
 // A text is stored before the record that names it, and a record is replaced only if it hasn't changed since it was read. So
-// every receipt has its text, whenever a server stops and however many servers there are.
+// every receipt has its text, whenever a server stops and however many servers there are. If the disk loses a text, its receipt is
+// marked as damaged until the student hands the same text in again.
+//
+// Deleting an assignment or a student leaves a permanent marker in place of its first document. After its deletion date an assignment is
+// hidden, and package retention decides when it is purged.
 //
 // # Requests
 //
@@ -17,21 +22,24 @@
 //	VERB     from       also sends           gets
 //	create   anyone     work due class       [Created]. Like a room, it needs the site's access key, as "access", if there is one
 //	about    anyone     id                   [About]
-//	join     anyone     id name key          [Own]. The student's browser chooses the key, so the request can be repeated
+//	join     anyone     id name key text     [Own]. The student's browser chooses the key, so the request can be repeated
 //	own      a student  attempt              [Own], with that submission's text or, by default, the newest draft or submission
 //	draft    a student  text base            [Own]. Teachers can't read drafts
 //	hand-in  a student  text base            [Own], once the text is on disk. Repeating it returns the same receipt
 //	roster   a teacher                       [Roster]
 //	read     a teacher  student late         [Submission]
 //	archive  a teacher                       a zip for quorumlab grade
-//	change   a teacher  due locked           [Roster]. While it is locked, no new student can join
+//	change   a teacher  due deletes locked   [Roster]. While it is locked, no new student can join
 //	relink   a teacher  student              [Link], with a new key. The old one stops working
 //	remove   a teacher  student              [Roster], without anything of that student
 //	delete   a teacher                       {}
 //
+// A join's text is optional, and is not stored. A hand-in of that text is dated from the join, so waiting to join makes no one late.
+//
 // base is optional: the SHA-256 of the newest text that the device has seen, or "" for none. If another device has stored a different
 // text since, the request is refused as stale.
 //
-// Refusals have the codes gone (no such assignment), pass (the key is wrong, replaced or removed), taken (the name), locked, stale, limit,
-// rate, malformed, key (the access key), full and down. After down or no answer, a request may have taken effect, and can be repeated.
+// Refusals have the codes gone (deleted or expired), pass (the key is wrong, replaced or removed), taken (the name), locked, stale, limit,
+// rate, malformed, key (the access key), damaged, lost (the student's record), full and down. After down or no answer, a request may have
+// taken effect, and can be repeated.
 package assignments

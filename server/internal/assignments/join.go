@@ -36,35 +36,64 @@ func (s Store) Join(ctx context.Context, r Request) (Own, error) {
 		switch {
 		case err == nil && opens(r.Key, rec.KeyHash):
 			return s.own(a, rec), nil
-		case err == nil:
+		case err == nil && strings.EqualFold(rec.Name, name):
 			return Own{}, errTaken
+		case err == nil:
+			return Own{}, errLookalike
 		case !errors.Is(err, errNoStudent):
 			return Own{}, err
 		}
 		added = rec.student
-		err = s.add(ctx, a, record{student: added, Name: name, Joined: s.Now().UnixMilli(), KeyHash: hash(r.Key)})
+		err = s.add(ctx, a, record{student: added, revision: rec.revision, Name: name, Joined: s.Now().UnixMilli(), KeyHash: hash(r.Key)})
 		if err != nil && !errors.Is(err, journal.ErrChanged) {
 			return Own{}, err
 		}
 	}
 }
 
-// add stores a new student's record. Students who join at the same moment can exceed StudentsMax, unless the caller takes them in turn.
+// add stores a new student's record. Students who join at the same moment at different servers can exceed StudentsMax.
 func (s Store) add(ctx context.Context, a assignment, rec record) error {
 	if a.Locked {
 		return errLocked
 	}
-	if err := s.Journal.Space(); err != nil {
+	if err := s.Space.SpaceForNew(); err != nil {
 		return err
 	}
-	others, err := s.Journal.AllLatest(ctx, a.id, recordName("*"))
+	locks := s.Locks.of(a.id)
+	joining := int(locks.joining.Add(1))
+	defer locks.joining.Add(-1)
+	if err := s.addIfAllFit(ctx, a, rec, joining); !errors.Is(err, errCrowded) {
+		return err
+	}
+	locks.admitting.Lock()
+	defer locks.admitting.Unlock()
+	others, errOthers := s.Journal.AllLatest(ctx, a.id, recordName("*"))
+	names, errNames := s.Journal.Count(ctx, a.id, recordName("*"))
+	switch err := errors.Join(errOthers, errNames); {
+	case err != nil:
+		return err
+	case len(others) >= StudentsMax:
+		return errCrowded
+	case names >= namesMax && rec.revision == 0:
+		return errManyNames
+	}
+	return s.replace(ctx, a.id, recordName(rec.student), rec, rec.revision)
+}
+
+// addIfAllFit adds a student without reading the others or waiting for them. It returns errCrowded if that could exceed the limit. Everyone
+// who started to join earlier is either among those still joining or in the count, which also includes deleted students.
+func (s Store) addIfAllFit(ctx context.Context, a assignment, rec record, joining int) error {
+	admitting := &s.Locks.of(a.id).admitting
+	admitting.RLock()
+	defer admitting.RUnlock()
+	names, err := s.Journal.Count(ctx, a.id, recordName("*"))
 	if err != nil {
 		return err
 	}
-	if len(others) >= StudentsMax {
+	if names+joining > StudentsMax {
 		return errCrowded
 	}
-	return s.replace(ctx, a.id, recordName(rec.student), rec, 0)
+	return s.replace(ctx, a.id, recordName(rec.student), rec, rec.revision)
 }
 
 // cleanName normalizes a name's spaces and accents.

@@ -1,5 +1,7 @@
 package assignments
 
+import "time"
+
 // Material is something that can be assigned, as the site has it now.
 type Material struct {
 	Work  string `json:"work"`  // lab/ID, lesson/ID or design/NAME
@@ -14,17 +16,20 @@ type Request struct {
 	Student string `json:"student,omitempty"`
 	Key     string `json:"key,omitempty"`
 
-	Work   string `json:"work,omitempty"`
-	Due    int64  `json:"due,omitempty"`
-	Class  string `json:"class,omitempty"`
-	Access string `json:"access,omitempty"`
-	Locked *bool  `json:"locked,omitempty"`
-	Name   string `json:"name,omitempty"`
-	Text   string `json:"text,omitempty"`
-	Late   bool   `json:"late,omitempty"`
+	Work    string `json:"work,omitempty"`
+	Due     int64  `json:"due,omitempty"`
+	Deletes int64  `json:"deletes,omitempty"`
+	Class   string `json:"class,omitempty"`
+	Access  string `json:"access,omitempty"`
+	Locked  *bool  `json:"locked,omitempty"`
+	Name    string `json:"name,omitempty"`
+	Text    string `json:"text,omitempty"`
+	Late    bool   `json:"late,omitempty"`
 
 	Attempt int     `json:"attempt,omitempty"`
 	Base    *string `json:"base,omitempty"`
+
+	arrived time.Time // set by Arrivals.Date; zero means now
 }
 
 // About is what anyone with the link can read.
@@ -53,6 +58,8 @@ type Receipt struct {
 	Late    bool   `json:"late"`
 	SHA256  string `json:"sha256"` // of the text, in hexadecimal
 	Bytes   int    `json:"bytes"`
+
+	Damaged bool `json:"damaged,omitempty"` // the store has lost the text
 }
 
 // A Student is a row of the roster.
@@ -79,6 +86,9 @@ type Roster struct {
 	Class    string    `json:"class,omitempty"` // the ID of the room whose results include this assignment
 	Secret   string    `json:"secret"`          // the source of the grading seeds
 	Students []Student `json:"students"`        // in the order in which they joined
+
+	DeletesMax   int64 `json:"deletesMax"`             // the latest deletion date that the teacher can choose now
+	LostStudents int   `json:"lostStudents,omitempty"` // students who are not listed, because the store has lost their records
 }
 
 // A Submission is a text with its receipt.

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"regexp"
+	"slices"
 
 	"quorumlab/server/journal"
 )
@@ -42,7 +43,7 @@ func recordName(student string) string     { return "student." + student + ".rec
 func textName(student, text string) string { return "student." + student + ".text." + text }
 func allNames(student string) string       { return "student." + student + ".>" }
 
-// record reads a student's record, or returns errNoStudent.
+// record reads a student's record, or returns errNoStudent with the revision of their deletion marker, if they have one.
 func (s Store) record(ctx context.Context, a assignment, student string) (record, error) {
 	if !studentID.MatchString(student) {
 		return record{}, errNoStudent
@@ -52,11 +53,27 @@ func (s Store) record(ctx context.Context, a assignment, student string) (record
 		err = errNoStudent
 	}
 	if err != nil {
-		return record{student: student}, err
+		return record{student: student, revision: revision}, err
 	}
 	rec, err := parseRecord(a, student, text)
 	rec.revision = revision
 	return rec, err
+}
+
+// readRecords reads the records of all of an assignment's students.
+func readRecords(ctx context.Context, from Journal, a assignment) (records []record, _ error) {
+	documents, err := from.AllLatest(ctx, a.id, recordName("*"))
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range documents {
+		rec, err := parseRecord(a, studentOf(d.Name), d.Text)
+		if err != nil {
+			return nil, err
+		}
+		records = append(records, rec)
+	}
+	return records, nil
 }
 
 // parseRecord decodes a student's document. Late work that an extended deadline covers counts as on time.
@@ -71,12 +88,14 @@ func parseRecord(a assignment, student string, text []byte) (record, error) {
 	return rec, err
 }
 
+func (r record) versions() []*version {
+	return slices.DeleteFunc([]*version{r.OnTime, r.Late, r.Draft}, func(v *version) bool { return v == nil })
+}
+
 // named lists the texts of the record's versions.
 func (r record) named() (texts []string) {
-	for _, v := range []*version{r.OnTime, r.Late, r.Draft} {
-		if v != nil {
-			texts = append(texts, v.Text)
-		}
+	for _, v := range r.versions() {
+		texts = append(texts, v.Text)
 	}
 	return texts
 }
@@ -113,7 +132,8 @@ func (r record) row() Student {
 	return Student{Student: r.student, Name: r.Name, Joined: r.Joined, OnTime: r.OnTime.receipt(), Late: r.Late.receipt()}
 }
 
-// readText returns the record that load gives, with the text of the version that pick selects, if any.
+// readText returns the record that load gives, with the text of the version that pick selects, if any. If that text is lost, it
+// returns the record with errLostText.
 func (s Store) readText(ctx context.Context, id string, load func() (record, error), pick func(record) *version) (record, string, error) {
 	for missing := ""; ; {
 		rec, err := load()
@@ -122,9 +142,12 @@ func (s Store) readText(ctx context.Context, id string, load func() (record, err
 		}
 		v := pick(rec)
 		text, _, err := s.Journal.Revision(ctx, id, textName(rec.student, v.Text))
-		if !errors.Is(err, journal.ErrNothing) || v.Text == missing {
+		if !errors.Is(err, journal.ErrNothing) {
 			return rec, string(text), err
 		}
-		missing = v.Text // a newer version has just replaced it
+		if v.Text == missing {
+			return rec, "", errLostText
+		}
+		missing = v.Text // a newer version may have just replaced it
 	}
 }

@@ -16,15 +16,24 @@ func (r Refusal) Error() string { return r.Say }
 var (
 	// ErrGone is returned for an assignment that doesn't exist.
 	ErrGone = Refusal{http.StatusNotFound, "gone", "This assignment doesn't exist. It was deleted, or the link is incomplete."}
+	// ErrExpired is returned for an assignment that is hidden because its deletion date has passed.
+	ErrExpired = Refusal{http.StatusNotFound, "gone", "This assignment has expired. The site administrator can still restore it for a few days."}
+	// ErrDamaged is returned for an assignment whose own document the store has lost.
+	ErrDamaged = Refusal{http.StatusConflict, "damaged", "A storage failure on the server damaged this assignment. Ask the site administrator to restore a backup."}
 	// ErrTooLarge is returned for a text over [TextMax].
 	ErrTooLarge = Refusal{http.StatusRequestEntityTooLarge, "limit", fmt.Sprintf("Your work is too large: the limit is %d KiB. Shorten it and try again.", TextMax>>10)}
 
 	errNoMaterial = Refusal{http.StatusBadRequest, "malformed", "This site has no such lesson, lab or design exercise."}
 	errClass      = Refusal{http.StatusBadRequest, "malformed", `Field "class" must be a room's ID.`}
 	errPast       = Refusal{http.StatusBadRequest, "malformed", "The deadline has already passed. Choose a later one."}
-	errFar        = Refusal{http.StatusBadRequest, "limit", fmt.Sprintf("The deadline can be at most %.0f days after the assignment is created. Choose an earlier one.", DeadlineMax.Hours()/24)}
+	errFar        = Refusal{http.StatusBadRequest, "limit", "The deadline can be at most a year from now. Choose an earlier one."}
+	errSooner     = Refusal{http.StatusBadRequest, "malformed", "The deletion date can only be postponed. To remove the work now, delete the assignment."}
+	errKeptLong   = Refusal{http.StatusBadRequest, "limit", "The deletion date can be postponed by up to a year. Choose an earlier date, and extend it again later."}
 
-	errTeacherKey = Refusal{http.StatusForbidden, "pass", "Only the teacher can do this. Open the teacher's private link."}
+	errLostText    = Refusal{http.StatusConflict, "damaged", "A storage failure on the server damaged this submission. Handing in the same work again restores it, with its original time."}
+	errLostStudent = Refusal{http.StatusForbidden, "lost", "A storage failure on the server damaged your record. Join again, hand in your work again, and tell your teacher."}
+
+	errTeacherKey = Refusal{http.StatusForbidden, "pass", "Only the teacher can do this. Open the teacher's private link, or ask the site administrator for a new one."}
 	errStudentKey = Refusal{http.StatusForbidden, "pass", "Your private link no longer works. Your teacher has replaced it, or deleted your work. Ask them for a new link."}
 	errNoStudent  = Refusal{http.StatusNotFound, "malformed", "This student is not in the assignment."}
 	errNoVersion  = Refusal{http.StatusNotFound, "malformed", "That version was not handed in, or a newer one has replaced it."}
@@ -33,7 +42,9 @@ var (
 	errNoName    = Refusal{http.StatusBadRequest, "malformed", "Enter your name."}
 	errLongName  = Refusal{http.StatusBadRequest, "limit", fmt.Sprintf("A name can have at most %d characters.", NameMax)}
 	errInvisible = Refusal{http.StatusBadRequest, "malformed", "Your name contains an invisible or control character. Type it again without pasting."}
-	errTaken     = Refusal{http.StatusConflict, "taken", "Someone has already joined with this name. If that was you, open your private link, or ask your teacher for a new one. Otherwise, add your surname or student number."}
+	errTaken     = Refusal{http.StatusConflict, "taken", "That name is already in use in this assignment. If it’s you, open your private link, or ask your teacher for a new one. If it’s a classmate, add an initial to your name."}
+	errLookalike = Refusal{http.StatusConflict, "taken", "This name looks too much like that of someone who has already joined. Add your surname or student number. If you joined before, open your private link."}
+	errManyNames = Refusal{http.StatusConflict, "limit", fmt.Sprintf("This assignment has reached its limit of %d names, including deleted students. Tell your teacher.", namesMax)}
 	errLocked    = Refusal{http.StatusForbidden, "locked", "Your teacher has closed this assignment to new students. Ask them to unlock it."}
 	errCrowded   = Refusal{http.StatusConflict, "limit", fmt.Sprintf("This assignment has reached its limit of %d students. Tell your teacher.", StudentsMax)}
 	errStale     = Refusal{http.StatusConflict, "stale", "You have newer work on another device. Choose which version to continue with."}

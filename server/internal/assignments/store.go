@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"quorumlab/server/internal/retention"
 	"quorumlab/server/journal"
 )
 
@@ -20,21 +21,26 @@ const (
 	StudentsMax = 500
 	NameMax     = 80 // characters
 
-	// Retention is the time from the deadline to the deletion.
-	Retention = 14 * 24 * time.Hour
-	// DeadlineMax is the longest time from the creation to the deadline. The journal drops a document 90 days after it was written, so this
-	// and Retention must add up to less.
-	DeadlineMax = 75 * 24 * time.Hour
+	// namesMax includes deleted students, whose markers count toward the 1,023 documents that the journal can read at once.
+	namesMax = 1000
 )
 
-// A Journal is the part of [journal.Journal] that a Store uses. Its reads must be linearizable.
+// A Journal is the part of [journal.Bucket] that a Store uses. Its reads must be linearizable, except for Names and Count.
 type Journal interface {
-	Keep(ctx context.Context, room, name string, text []byte) error
-	Revision(ctx context.Context, room, name string) ([]byte, uint64, error)
-	Replace(ctx context.Context, room, name string, text []byte, revision uint64) error
-	AllLatest(ctx context.Context, room, names string) ([]journal.Document, error)
-	Forget(ctx context.Context, room, names string) error
-	Space() error
+	Keep(ctx context.Context, owner, name string, text []byte) error
+	Revision(ctx context.Context, owner, name string) ([]byte, uint64, error)
+	Replace(ctx context.Context, owner, name string, text []byte, revision uint64) error
+	AllLatest(ctx context.Context, owner, names string) ([]journal.Document, error)
+	Names(ctx context.Context, owner, names string) (map[string][]string, error)
+	Count(ctx context.Context, owner, names string) (int, error)
+	Forget(ctx context.Context, owner, names string) error
+	Delete(ctx context.Context, owner, name string, revision uint64, dependents string) error
+}
+
+// Space is the part of [journal.Journal] that rations storage. Submissions may use the reserve; new assignments, students and drafts may not.
+type Space interface {
+	SpaceForNew() error
+	SpaceInReserve(bytes int) error
 }
 
 // Materials looks up something that can be assigned.
@@ -43,6 +49,10 @@ type Materials func(work string) (Material, bool)
 // A Store reads and writes assignments. It caches nothing, so any number of them can share a journal.
 type Store struct {
 	Journal   Journal
+	Legacy    Journal // where assignments were stored before they had their own bucket
+	Space     Space
+	Locks     *Locks
+	Retention time.Duration // from a deadline to the deletion
 	Materials Materials
 	Now       func() time.Time
 	// Skeleton returns the form of a name that names which look alike share.
@@ -64,13 +74,15 @@ type assignment struct {
 	Locked  bool   `json:"locked,omitempty"`
 	Secret  string `json:"secret"`
 	KeyHash []byte `json:"keyHash"`
+	retention.Mark
 
 	id       string
 	revision uint64
 }
 
 func (s Store) about(a assignment) About {
-	return About{ID: a.id, Work: a.Work, Title: a.Title, Page: a.Page, Created: a.Created, Due: a.Due, Deletes: a.Deletes, Locked: a.Locked, Now: s.Now().UnixMilli()}
+	return About{ID: a.id, Work: a.Work, Title: a.Title, Page: a.Page, Created: a.Created, Due: a.Due, Deletes: s.deletes(a),
+		Locked: a.Locked, Now: s.Now().UnixMilli()}
 }
 
 // Create stores a new assignment.
@@ -87,7 +99,7 @@ func (s Store) Create(ctx context.Context, r Request) (Created, error) {
 	if err := s.setDeadline(&a, r.Due); err != nil {
 		return Created{}, err
 	}
-	if err := s.Journal.Space(); err != nil {
+	if err := s.Space.SpaceForNew(); err != nil {
 		return Created{}, err
 	}
 	text, err := json.Marshal(a)
@@ -97,18 +109,6 @@ func (s Store) Create(ctx context.Context, r Request) (Created, error) {
 	return Created{s.about(a), key}, err
 }
 
-// setDeadline accepts only a time to come, so work that was on time never becomes late. It never brings the deletion forward.
-func (s Store) setDeadline(a *assignment, due int64) error {
-	switch {
-	case due <= s.Now().UnixMilli():
-		return errPast
-	case due > a.Created+DeadlineMax.Milliseconds():
-		return errFar
-	}
-	a.Due, a.Deletes = due, max(a.Deletes, due+Retention.Milliseconds())
-	return nil
-}
-
 // About returns what anyone with the link can read.
 func (s Store) About(ctx context.Context, r Request) (About, error) {
 	a, err := s.assignment(ctx, r.ID)
@@ -116,30 +116,61 @@ func (s Store) About(ctx context.Context, r Request) (About, error) {
 }
 
 // assignment reads an assignment that hasn't expired.
-func (s Store) assignment(ctx context.Context, id string) (a assignment, err error) {
+func (s Store) assignment(ctx context.Context, id string) (assignment, error) {
+	a, err := s.stored(ctx, id)
+	if err == nil && s.expired(a) {
+		return assignment{}, ErrExpired
+	}
+	return a, err
+}
+
+// stored reads an assignment, whether or not it has expired.
+func (s Store) stored(ctx context.Context, id string) (a assignment, err error) {
 	if !isID(id) {
 		return a, ErrGone
 	}
 	a.id = id
 	a.revision, err = s.read(ctx, id, RecordName, &a)
-	if errors.Is(err, journal.ErrNothing) || err == nil && s.Now().UnixMilli() > a.Deletes {
-		return assignment{}, ErrGone
+	if errors.Is(err, journal.ErrNothing) && a.revision == 0 {
+		if err := s.migrate(ctx, id); err != nil {
+			return assignment{}, err
+		}
+		a.revision, err = s.read(ctx, id, RecordName, &a)
 	}
-	return a, err
+	switch {
+	case !errors.Is(err, journal.ErrNothing):
+		return a, err
+	case a.revision == 0:
+		return assignment{}, s.whyMissing(ctx, id, "student.>", ErrDamaged, ErrGone)
+	}
+	return assignment{}, ErrGone
 }
 
-// Expire deletes an assignment whose deletion date has passed, and reports whether it did.
-func (s Store) Expire(ctx context.Context, id string) (bool, error) {
-	if _, err := s.assignment(ctx, id); !errors.Is(err, ErrGone) {
-		return false, err
+// A loader is [Store.assignment] or [Store.stored].
+type loader func(ctx context.Context, id string) (assignment, error)
+
+// update edits an assignment and stores it, until no other request gets in between.
+func (s Store) update(ctx context.Context, id string, load loader, edit func(*assignment) error) (assignment, error) {
+	for {
+		a, err := load(ctx, id)
+		if err != nil {
+			return a, err
+		}
+		a.Deletes = s.deletes(a)
+		if err := edit(&a); err != nil {
+			return a, err
+		}
+		if err := s.replace(ctx, id, RecordName, a, a.revision); !errors.Is(err, journal.ErrChanged) {
+			return a, err
+		}
 	}
-	return true, s.Journal.Forget(ctx, id, ">")
 }
 
+// read decodes a document. For a deleted one, it returns the marker's revision with journal.ErrNothing.
 func (s Store) read(ctx context.Context, id, name string, into any) (revision uint64, err error) {
 	text, revision, err := s.Journal.Revision(ctx, id, name)
 	if err != nil {
-		return 0, err
+		return revision, err
 	}
 	return revision, json.Unmarshal(text, into)
 }

@@ -5,25 +5,31 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"math/rand/v2"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/nats-io/nats-server/v2/server"
+
 	"quorumlab/server/journal"
 )
 
-// memory is a journal in a map. before runs ahead of each operation, and can fail it or do something else first.
+// memory is a journal in a map. before runs ahead of each operation, and can fail it or do something else first. A deletion marker
+// is a revision without a text.
 type memory struct {
 	texts     map[string]string
 	revisions map[string]uint64
 	sequence  uint64
 	full      bool
+	listed    int // documents that AllLatest has returned
 	before    func() error
 	echo      func() bool // whether a Replace that has succeeded reports ErrChanged, as after a lost acknowledgement
 }
+
+func newMemory() *memory { return &memory{texts: map[string]string{}, revisions: map[string]uint64{}} }
 
 func (m *memory) step() error {
 	if m.before == nil {
@@ -52,7 +58,7 @@ func (m *memory) Revision(_ context.Context, room, name string) ([]byte, uint64,
 	if text, ok := m.texts[room+"/"+name]; ok {
 		return []byte(text), m.revisions[room+"/"+name], nil
 	}
-	return nil, 0, journal.ErrNothing
+	return nil, m.revisions[room+"/"+name], journal.ErrNothing
 }
 
 func (m *memory) Replace(_ context.Context, room, name string, text []byte, revision uint64) error {
@@ -68,29 +74,70 @@ func (m *memory) Replace(_ context.Context, room, name string, text []byte, revi
 	return nil
 }
 
+func (m *memory) matching(room, names string) (found []string) {
+	for key := range m.revisions {
+		if name, ok := strings.CutPrefix(key, room+"/"); ok && server.SubjectMatchesFilter(name, names) {
+			found = append(found, name)
+		}
+	}
+	slices.Sort(found)
+	return found
+}
+
 func (m *memory) AllLatest(_ context.Context, room, names string) (found []journal.Document, err error) {
 	if err := m.step(); err != nil {
 		return nil, err
 	}
-	pattern := regexp.MustCompile("^" + strings.NewReplacer(".", `\.`, "*", `[^.]+`, ">", ".+").Replace(names) + "$")
-	for _, key := range slices.Sorted(maps.Keys(m.texts)) {
-		if name, ok := strings.CutPrefix(key, room+"/"); ok && pattern.MatchString(name) {
-			found = append(found, journal.Document{Room: room, Name: name, Text: []byte(m.texts[key])})
+	for _, name := range m.matching(room, names) {
+		if text, ok := m.texts[room+"/"+name]; ok {
+			found = append(found, journal.Document{Room: room, Name: name, Text: []byte(text)})
 		}
 	}
+	m.listed += len(found)
 	return found, nil
 }
 
-func (m *memory) Forget(ctx context.Context, room, names string) error {
-	found, err := m.AllLatest(ctx, room, names)
-	for _, d := range found {
-		delete(m.texts, room+"/"+d.Name)
-		delete(m.revisions, room+"/"+d.Name)
-	}
-	return err
+func (m *memory) Names(_ context.Context, room, names string) (map[string][]string, error) {
+	err := m.step()
+	return map[string][]string{room: m.matching(room, names)}, err
 }
 
-func (m *memory) Space() error {
+func (m *memory) Count(_ context.Context, room, names string) (int, error) {
+	err := m.step()
+	return len(m.matching(room, names)), err
+}
+
+func (m *memory) Forget(_ context.Context, room, names string) error {
+	return m.purge(room, names, math.MaxUint64)
+}
+
+func (m *memory) Delete(ctx context.Context, room, name string, revision uint64, dependents string) error {
+	err := m.Replace(ctx, room, name, []byte("marker"), revision)
+	if m.texts[room+"/"+name] == "marker" {
+		delete(m.texts, room+"/"+name)
+	}
+	if err != nil {
+		return err
+	}
+	return m.purge(room, dependents, m.sequence)
+}
+
+func (m *memory) purge(room, names string, before uint64) error {
+	if err := m.step(); err != nil {
+		return err
+	}
+	for _, name := range m.matching(room, names) {
+		if key := room + "/" + name; m.revisions[key] < before {
+			delete(m.texts, key)
+			delete(m.revisions, key)
+		}
+	}
+	return nil
+}
+
+func (m *memory) SpaceInReserve(int) error { return m.SpaceForNew() }
+
+func (m *memory) SpaceForNew() error {
 	if m.full {
 		return journal.ErrStoreFull
 	}
@@ -111,9 +158,10 @@ type course struct {
 }
 
 func newCourse(t *testing.T) *course {
-	c := &course{t: t, memory: &memory{texts: map[string]string{}, revisions: map[string]uint64{}}, now: time.Date(2026, 10, 5, 9, 0, 0, 0, time.UTC)}
+	c := &course{t: t, memory: newMemory(), now: time.Date(2026, 10, 5, 9, 0, 0, 0, time.UTC)}
 	c.Store = Store{
-		Journal: c.memory, Now: func() time.Time { return c.now }, Skeleton: strings.ToLower,
+		Journal: c.memory, Legacy: newMemory(), Space: c.memory, Locks: new(Locks), Retention: DefaultRetention,
+		Now: func() time.Time { return c.now }, Skeleton: strings.ToLower,
 		Materials: func(work string) (Material, bool) { return Material{Work: work, Title: "Echo"}, work == "lab/echo" },
 	}
 	made, err := c.Create(t.Context(), Request{Work: "lab/echo", Due: c.in(time.Hour)})
@@ -247,34 +295,6 @@ func TestADraftGoesToTheStudentsOtherDevicesOnly(t *testing.T) {
 	c.handIn(ana, "finished")
 	if own, _ := c.Own(t.Context(), ana); own.Text != "finished" || own.Draft != nil || c.memory.holds("unfinished") {
 		t.Errorf("after handing in, another device gets %+v", own)
-	}
-}
-
-func TestAnAssignmentLastsUntilItsDeletionDate(t *testing.T) {
-	c := newCourse(t)
-	c.handIn(c.join("Ana"), "work")
-	for due, want := range map[int64]error{c.in(0): errPast, c.in(DeadlineMax + time.Millisecond): errFar} {
-		if _, err := c.setDue(due); !errors.Is(err, want) {
-			t.Errorf("deadline %d: %v, want %v", due, err, want)
-		}
-	}
-	_, err := c.setDue(c.in(DeadlineMax))
-	c.must(err)
-	shortened, err := c.setDue(c.in(time.Hour))
-	c.must(err)
-	if want := c.in(89 * 24 * time.Hour); shortened.Deletes != want {
-		t.Fatalf("the deletion date is %d, want %d", shortened.Deletes, want)
-	}
-	c.now = time.UnixMilli(shortened.Deletes)
-	if expired, err := c.Expire(t.Context(), c.teacher.ID); expired || err != nil || !c.memory.holds("work") {
-		t.Fatalf("on its deletion date: expired %t, %v", expired, err)
-	}
-	c.now = c.now.Add(time.Millisecond)
-	if _, err := c.Roster(t.Context(), c.teacher); !errors.Is(err, ErrGone) {
-		t.Errorf("the roster after the deletion date: %v", err)
-	}
-	if expired, err := c.Expire(t.Context(), c.teacher.ID); !expired || err != nil || len(c.memory.texts) > 0 {
-		t.Errorf("expired %t, %v, and the journal has %q", expired, err, c.memory.texts)
 	}
 }
 

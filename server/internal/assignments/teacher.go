@@ -7,7 +7,6 @@ import (
 	"errors"
 	"io"
 	"slices"
-	"strings"
 
 	"quorumlab/server/journal"
 )
@@ -31,14 +30,21 @@ func (s Store) Roster(ctx context.Context, r Request) (Roster, error) {
 }
 
 func (s Store) roster(ctx context.Context, a assignment) (Roster, error) {
-	records, err := s.Journal.AllLatest(ctx, a.id, recordName("*"))
-	if err != nil {
+	return s.checkedRoster(ctx, a, false)
+}
+
+// checkedRoster takes a text to be present if the journal lists it, unless it is to read them all.
+func (s Store) checkedRoster(ctx context.Context, a assignment, readAll bool) (Roster, error) {
+	records, errRecords := readRecords(ctx, s.Journal, a)
+	listed, errListed := s.listing(ctx, a.id)
+	if err := errors.Join(errRecords, errListed); err != nil {
 		return Roster{}, err
 	}
-	all := Roster{About: s.about(a), Class: a.Class, Secret: a.Secret, Students: []Student{}}
-	for _, d := range records {
-		rec, err := parseRecord(a, strings.Split(d.Name, ".")[1], d.Text)
-		if err != nil {
+	all := Roster{About: s.about(a), Class: a.Class, Secret: a.Secret, Students: []Student{},
+		DeletesMax: s.deletesMax(a), LostStudents: listed.lostStudents()}
+	for _, rec := range records {
+		present := func(v *version) bool { return !readAll && listed[textName(rec.student, v.Text)] }
+		if err := s.markLost(ctx, a, &rec, present); err != nil {
 			return Roster{}, err
 		}
 		all.Students = append(all.Students, rec.row())
@@ -53,9 +59,14 @@ func (s Store) Read(ctx context.Context, r Request) (Submission, error) {
 	if err != nil {
 		return Submission{}, err
 	}
-	return s.submission(ctx, a, r.Student, r.Late)
+	work, err := s.submission(ctx, a, r.Student, r.Late)
+	if work.Damaged {
+		return Submission{}, errLostText
+	}
+	return work, err
 }
 
+// submission returns a lost submission with Damaged set, and no error.
 func (s Store) submission(ctx context.Context, a assignment, student string, late bool) (Submission, error) {
 	pick := func(rec record) *version {
 		if late {
@@ -64,7 +75,9 @@ func (s Store) submission(ctx context.Context, a assignment, student string, lat
 		return rec.OnTime
 	}
 	rec, text, err := s.readText(ctx, a.id, func() (record, error) { return s.record(ctx, a, student) }, pick)
-	if err != nil {
+	if errors.Is(err, errLostText) {
+		pick(rec).Damaged = true
+	} else if err != nil {
 		return Submission{}, err
 	}
 	if pick(rec) == nil {
@@ -96,23 +109,27 @@ func (s Store) Archive(ctx context.Context, r Request, w io.Writer) error {
 	})
 }
 
-// Change sets the deadline, or locks or unlocks the assignment.
+// Change sets the deadline, postpones the deletion, or locks or unlocks the assignment.
 func (s Store) Change(ctx context.Context, r Request) (Roster, error) {
-	for {
-		a, err := s.taught(ctx, r)
-		if err == nil && r.Due != 0 && r.Due != a.Due {
-			err = s.setDeadline(&a, r.Due)
-		}
-		if err != nil {
-			return Roster{}, err
+	a, err := s.update(ctx, r.ID, s.assignment, func(a *assignment) error {
+		if !opens(r.Key, a.KeyHash) {
+			return errTeacherKey
 		}
 		a.Locked = *cmp.Or(r.Locked, &a.Locked)
-		if err := s.replace(ctx, a.id, RecordName, a, a.revision); err == nil {
-			return s.roster(ctx, a)
-		} else if !errors.Is(err, journal.ErrChanged) {
-			return Roster{}, err
+		if r.Due != 0 && r.Due != a.Due {
+			if err := s.setDeadline(a, r.Due); err != nil {
+				return err
+			}
 		}
+		if r.Deletes > s.deletesMax(*a) {
+			return errKeptLong
+		}
+		return s.postpone(a, cmp.Or(r.Deletes, a.Deletes))
+	})
+	if err != nil {
+		return Roster{}, err
 	}
+	return s.roster(ctx, a)
 }
 
 // Relink gives a student a new key in place of the old one.
@@ -145,7 +162,11 @@ func (s Store) Remove(ctx context.Context, r Request) (Roster, error) {
 	if !studentID.MatchString(r.Student) {
 		return Roster{}, errNoStudent
 	}
-	if err := s.Journal.Forget(ctx, a.id, allNames(r.Student)); err != nil {
+	rec, err := s.record(ctx, a, r.Student)
+	if rec.revision != 0 { // someone who never joined needs no marker
+		err = s.delete(ctx, a.id, recordName(r.Student), allNames(r.Student))
+	}
+	if err := ignore(err, errNoStudent); err != nil {
 		return Roster{}, err
 	}
 	return s.roster(ctx, a)
@@ -155,7 +176,7 @@ func (s Store) Remove(ctx context.Context, r Request) (Roster, error) {
 func (s Store) Delete(ctx context.Context, r Request) (struct{}, error) {
 	a, err := s.taught(ctx, r)
 	if err == nil {
-		err = s.Journal.Forget(ctx, a.id, ">")
+		err = s.delete(ctx, a.id, RecordName, ">")
 	}
 	return struct{}{}, err
 }

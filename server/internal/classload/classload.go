@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -27,7 +28,8 @@ const (
 	giveUpTime  = 3 * time.Minute
 )
 
-// A Class is an assignment and its students, who all use one address. Every second student hands in twice.
+// A Class is an assignment and its students, who all use one address. Every second student hands in twice, and
+// the teacher then deletes every tenth.
 type Class struct {
 	sites    []string
 	teacher  assignments.Request
@@ -43,6 +45,7 @@ type Class struct {
 type student struct {
 	id, text string
 	receipt  assignments.Receipt
+	deleted  bool
 }
 
 // Assign creates an assignment for so many students. Requests go to any of the sites, which share a journal.
@@ -107,22 +110,27 @@ func (c *Class) handIn(ctx context.Context, i int) error {
 		if own.Receipt.Attempt != attempt || own.Receipt.SHA256 != fmt.Sprintf("%x", sha256.Sum256([]byte(r.Text))) {
 			return fmt.Errorf("%s, attempt %d: the receipt is %+v", r.Name, attempt, *own.Receipt)
 		}
-		c.students[i] = student{r.Student, r.Text, *own.Receipt}
+		c.students[i] = student{id: r.Student, text: r.Text, receipt: *own.Receipt}
 		c.update(func() { c.receipts++ })
 	}
-	return nil
+	if i%10 != 3 {
+		return nil
+	}
+	c.students[i].deleted = true
+	return c.ask(ctx, i, "remove", assignments.Request{ID: c.teacher.ID, Key: c.teacher.Key, Student: r.Student}, new(assignments.Roster))
 }
 
-// Check returns an error unless the teacher gets exactly the last receipt and text of each student.
+// Check returns an error unless the teacher gets exactly the last receipt and text of each student who was not deleted.
 func (c *Class) Check(ctx context.Context) error {
 	var roster assignments.Roster
 	if err := c.ask(ctx, 0, "roster", c.teacher, &roster); err != nil {
 		return err
 	}
-	if len(roster.Students) != len(c.students) {
-		return fmt.Errorf("the roster has %d of %d students", len(roster.Students), len(c.students))
+	kept := slices.DeleteFunc(slices.Clone(c.students), func(s student) bool { return s.deleted })
+	if len(roster.Students) != len(kept) {
+		return fmt.Errorf("the roster has %d students, want %d", len(roster.Students), len(kept))
 	}
-	for i, s := range c.students {
+	for i, s := range kept {
 		var got assignments.Submission
 		if err := c.ask(ctx, i, "read", assignments.Request{ID: c.teacher.ID, Key: c.teacher.Key, Student: s.id}, &got); err != nil {
 			return fmt.Errorf("student %d: %w", i, err)

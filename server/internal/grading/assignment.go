@@ -90,6 +90,9 @@ func (d *Download) Assignment() (*Assignment, error) {
 				return nil
 			}
 			code, problem := read(v.File, fileMax)
+			if v.Damaged && problem != "" {
+				problem = "it was damaged on the server; ask the student to hand it in again"
+			}
 			return &Version{*v, Grade{Submission: Submission{printable(v.File), code, problem, &Student{Name: student}}},
 				problem == "" && fmt.Sprintf("%x", sha256.Sum256([]byte(code))) != v.SHA256}
 		}

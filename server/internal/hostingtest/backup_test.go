@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/server/guest"
 	"quorumlab/server/internal/classload"
+	"quorumlab/server/program"
 	"quorumlab/server/wire"
 )
 
@@ -28,11 +29,14 @@ func newMachine(t *testing.T) machine {
 // systemctl passes its arguments to the test on standard output, and waits until the test has acted on them.
 const systemctl = `systemctl() { echo "systemctl $*"; read -r _; }` + "\n"
 
+// quorumlab does the same for the program.
+const quorumlab = `quorumlab() { echo "quorumlab $*"; read -r _; }` + "\n"
+
 // follow runs the commands in a section of the page in a shell, and starts and stops the service when they ask for it.
 func (m machine) follow(heading string, env ...string) error {
 	t := m.t
 	t.Helper()
-	sh := command(t, "sh", "-ec", systemctl+substitute(t, codeBlock(t, heading, "sh"), "/var/", m.root+"/"))
+	sh := command(t, "sh", "-ec", systemctl+quorumlab+substitute(t, codeBlock(t, heading, "sh"), "/var/", m.root+"/"))
 	sh.Dir, sh.Env, sh.Stderr = m.root, append(os.Environ(), env...), t.Output()
 	replies, errIn := sh.StdinPipe()
 	requests, errOut := sh.StdoutPipe()
@@ -46,7 +50,12 @@ func (m machine) follow(heading string, env ...string) error {
 		case "systemctl start quorumlab":
 			m.start()
 		default:
-			t.Fatalf("%s: unexpected output %q", heading, lines.Text())
+			args, isCommand := strings.CutPrefix(lines.Text(), "quorumlab ")
+			p := program.New()
+			p.Stdout, p.Stderr = t.Output(), t.Output()
+			if !isCommand || p.Run(t.Context(), strings.Fields(args)) != 0 {
+				t.Fatalf("%s: unexpected output or failed command %q", heading, lines.Text())
+			}
 		}
 	}
 	if m.halt == nil {
@@ -113,8 +122,8 @@ func TestARestoredBackupReopensItsRoomsWithTheSameRunHashes(t *testing.T) {
 	if err := source.follow("Backup"); err != nil {
 		t.Fatalf("backup: %v", err)
 	}
-	if source.starts != 2 {
-		t.Error("the backup did not stop the server")
+	if source.starts != 1 {
+		t.Error("the backup stopped the server")
 	}
 	source.checkRoom(rooms[0])
 	source.stop()

@@ -72,7 +72,7 @@ func rules() []rule {
 		{paths: []string{"server/internal/staticsite", "web/src/static*", "web/src/offline*", "web/src/wrong-path.ts", "web/src/embed-origin.ts"}, suites: []string{"site", "static-site"}},
 
 		// The server
-		{paths: []string{"server/journal", "server/cluster"}, suites: []string{"backup", "browser-room-entry"}},
+		{paths: []string{"server/journal", "server/cluster", "server/internal/filestore", "server/internal/admin", "server/internal/retention"}, suites: []string{"backup", "browser-room-entry"}},
 		{paths: []string{"server/rooms", "server/wire", "server/guest"}, suites: []string{"backup", "browser-rooms"}},
 		{paths: []string{"server/pages/lesson*", "server/pages/interview*", "server/pages/experiment*"}, suites: []string{"site", "browser-lessons"}, narrowed: []string{"browser-lesson-page"}},
 		{paths: []string{"server/pages/room*", "server/pages/teach*"}, suites: []string{"site", "browser-pages", "browser-room-entry"}},
@@ -134,11 +134,15 @@ func suites() []suite {
 		}},
 		{name: ifAffected, pkg: "server/journal", tests: []string{
 			"TestAServerThatIsCutOffNeverAnswersFromItsOldState",
+			"TestAReadThatMeetsDamageRepairsTheStoreInsteadOfMissingData",
 			"TestHealthDetectsAnOutageWhileIdle",
 			"TestALogOutlivesTheServerThatLeadsItsCluster",
 			"TestAFullClusterCanStillBeRead",
 		}},
-		{name: ifAffected, pkg: "server/rooms", tests: []string{"TestWhoIsAwayFor20SecondsIsAwayInTheLogAndWhoAnswersNoPingIsDropped"}},
+		{name: ifAffected, pkg: "server/rooms", tests: []string{
+			"TestWhoIsAwayFor20SecondsIsAwayInTheLogAndWhoAnswersNoPingIsDropped",
+			"course_test.go", "storage_test.go",
+		}},
 
 		{name: "kernel", pkg: "protocols/all", tests: []string{"TestWhatIsFoundFromTheEndOfAnyScenarioIsPlayedByItsText"}},
 		{name: "kernel", pkg: "protocols/engine", tests: []string{"TestHalfOfTheDrawsDoNotExceedTheMedian"}},

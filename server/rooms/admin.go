@@ -1,0 +1,174 @@
+package rooms
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net/http"
+	"path"
+	"regexp"
+	"strings"
+	"time"
+
+	"quorumlab/server/internal/admin"
+	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/retention"
+	"quorumlab/server/journal"
+)
+
+// AdminHandler serves /admin/ for `quorumlab admin`, which needs Config.AdminSecret. It doesn't belong on a public address.
+func (h *Rooms) AdminHandler() http.Handler { return admin.Handler(h.AdminSecret, administration{h}) }
+
+// administration implements [admin.Service].
+type administration struct{ *Rooms }
+
+// opened waits for the first attempt to open the store, and returns the full reason why it isn't open.
+func (a administration) opened(ctx context.Context) error {
+	select {
+	case <-a.tried:
+	case <-ctx.Done():
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.why
+}
+
+// readable is like opened, but also fails while reads would only wait.
+func (a administration) readable(ctx context.Context) error {
+	if err := a.opened(ctx); err != nil {
+		return err
+	}
+	if err := a.journal.Health(); err != nil && !errors.Is(err, journal.ErrStoreFull) {
+		return fmt.Errorf("%w; see the server's log", err)
+	}
+	return nil
+}
+
+func (a administration) List(ctx context.Context, _ admin.Request) (l admin.Listing, err error) {
+	if err := a.readable(ctx); err != nil {
+		return l, err
+	}
+	items, errItems := a.items(ctx, assignments.Store.Inspect)
+	sizes, errSizes := a.journal.Sizes(ctx)
+	usage, errUsage := a.journal.Usage(ctx)
+	for i := range items {
+		items[i].Bytes = sizes[items[i].ID]
+	}
+	l = admin.Listing{Items: items, Usage: usage}
+	if free, known := a.journal.Free(); known {
+		l.Free = &free
+	}
+	return l, errors.Join(errItems, errSizes, errUsage)
+}
+
+var anyID = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
+
+// find returns the room or assignment that an ID, a join code or a link names.
+func (a administration) find(ctx context.Context, target string) (item admin.Item, err error) {
+	if err := a.readable(ctx); err != nil {
+		return item, err
+	}
+	id := anyID.FindString(strings.ToLower(target))
+	if id == "" {
+		id, err = a.journal.RoomOf(ctx, path.Base(target))
+	}
+	if err == nil {
+		item, err = a.assignmentItem(ctx, id, assignments.Store.Inspect)
+	}
+	if errors.Is(err, errNoItem) {
+		item, err = a.roomItem(ctx, id)
+	}
+	if errors.Is(err, errNoItem) || errors.Is(err, journal.ErrNoRoom) {
+		err = fmt.Errorf("%q is not a stored room or assignment; `quorumlab admin list` shows their IDs", target)
+	}
+	return item, err
+}
+
+// change applies an action to a request's target, and logs it.
+func (a administration) change(ctx context.Context, r admin.Request, done string, action func(*admin.Item) error) (admin.Item, error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	item, err := a.find(ctx, r.Target)
+	if err == nil {
+		err = action(&item)
+	}
+	if err == nil {
+		a.Log.Info("admin: "+done, slog.String(item.Kind, item.ID))
+	}
+	return item, err
+}
+
+func (a administration) Delete(ctx context.Context, r admin.Request) (admin.Item, error) {
+	return a.change(ctx, r, "deleted", func(item *admin.Item) error {
+		if item.Kind == admin.Room {
+			return a.remove(ctx, item.ID)
+		}
+		return a.assignmentStore(nil).Discard(ctx, item.ID)
+	})
+}
+
+func (a administration) Extend(ctx context.Context, r admin.Request) (admin.Item, error) {
+	if now := a.now(); r.Until.Before(now) {
+		return admin.Item{}, fmt.Errorf("that date has passed: the server's clock says %s", now.Format(time.DateTime))
+	}
+	return a.change(ctx, r, "extended", func(item *admin.Item) error {
+		if item.Expires.Before(r.Until) {
+			item.Expires = r.Until
+		}
+		if item.Kind == admin.Assignment {
+			return a.assignmentStore(nil).Extend(ctx, item.ID, r.Until.UnixMilli())
+		}
+		return a.updateRecord(ctx, item.ID, func(rec *record) {
+			rec.Until, rec.Mark = max(rec.Until, r.Until.Unix()), retention.Mark{}
+		})
+	})
+}
+
+func (a administration) TeacherLink(ctx context.Context, r admin.Request) (admin.Item, error) {
+	return a.change(ctx, r, "replaced the teacher link", func(item *admin.Item) error {
+		if item.Kind != admin.Assignment {
+			return errors.New("this is a room, and only assignments have teacher links; a room's teacher can use their recovery file")
+		}
+		key, err := a.assignmentStore(nil).ReplaceTeacherKey(ctx, item.ID)
+		item.Link = "/assignments/" + item.ID + "/results#teacher=" + key
+		return err
+	})
+}
+
+func (a administration) Verify(ctx context.Context, _ admin.Request) (v admin.Verdict, err error) {
+	if err := a.opened(ctx); err != nil {
+		return v, err
+	}
+	v.Faults, err = a.journal.Verify()
+	v.External = errors.Is(err, journal.ErrExternal)
+	if err != nil && !v.External {
+		return v, err
+	}
+	if err := a.readable(ctx); err != nil {
+		return v, err
+	}
+	v.Items, err = a.audit(ctx, assignments.Store.Verify)
+	return v, err
+}
+
+func (a administration) Repair(ctx context.Context, r admin.Request) (admin.Verdict, error) {
+	err := a.opened(ctx)
+	if err == nil {
+		err = a.journal.Repair(a.ctx, r.AcceptLoss)
+	} else {
+		err = a.openJournal(r.AcceptLoss)
+	}
+	if err != nil {
+		return admin.Verdict{}, err
+	}
+	return a.Verify(ctx, r)
+}
+
+func (a administration) Backup(ctx context.Context, w io.Writer) error {
+	if err := a.opened(ctx); err != nil {
+		return err
+	}
+	return a.journal.Backup(w)
+}

@@ -1,0 +1,107 @@
+package rooms
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"time"
+
+	"quorumlab/server/internal/admin"
+	"quorumlab/server/internal/assignments"
+	"quorumlab/server/journal"
+)
+
+var errNoItem = errors.New("no such room or assignment")
+
+// An inspection is [assignments.Store.Inspect] or the slower [assignments.Store.Verify].
+type inspection func(assignments.Store, context.Context, string) (assignments.Roster, error)
+
+// audit describes everything that is stored, and logs and counts what is damaged.
+func (h *Rooms) audit(ctx context.Context, inspect inspection) ([]admin.Item, error) {
+	items, err := h.items(ctx, inspect)
+	if err != nil {
+		return nil, err
+	}
+	losses := 0
+	for _, item := range items {
+		losses += len(item.Damage)
+		if len(item.Damage) > 0 {
+			h.Log.Error("rooms: stored work is damaged; run `quorumlab admin verify` to see whose",
+				slog.String(item.Kind, item.ID), slog.Int("losses", len(item.Damage)))
+		}
+	}
+	h.metrics.losses.Set(float64(losses))
+	return items, nil
+}
+
+func (h *Rooms) items(ctx context.Context, inspect inspection) (items []admin.Item, failed error) {
+	add := func(item admin.Item, err error) {
+		if err == nil {
+			items = append(items, item)
+		} else if !errors.Is(err, errNoItem) {
+			failed = errors.Join(failed, fmt.Errorf("%s %s: %w", item.Kind, item.ID, err))
+		}
+	}
+	assigned, errAssigned := h.assignmentStore(nil).IDs(ctx)
+	rooms, errRooms := h.storedRooms(ctx)
+	if err := errors.Join(errAssigned, errRooms); err != nil {
+		return nil, err
+	}
+	for _, id := range assigned {
+		add(h.assignmentItem(ctx, id, inspect))
+	}
+	for _, room := range rooms {
+		add(h.roomItem(ctx, room.id))
+	}
+	return items, failed
+}
+
+func (h *Rooms) assignmentItem(ctx context.Context, id string, inspect inspection) (admin.Item, error) {
+	item := admin.Item{ID: id, Kind: admin.Assignment}
+	roster, err := inspect(h.assignmentStore(nil), ctx, id)
+	switch {
+	case errors.Is(err, assignments.ErrGone):
+		return item, errNoItem
+	case errors.Is(err, assignments.ErrDamaged):
+		item.Damage = []string{"The assignment's own record is lost, so it can't be opened."}
+		return item, nil
+	case errors.Is(err, journal.ErrStoreFull):
+		item.Title = "waiting for space to be migrated"
+		return item, nil
+	case err != nil:
+		return item, err
+	}
+	item.Title, item.Students, item.Hidden = roster.Title, len(roster.Students), roster.Now > roster.Deletes
+	item.Created, item.Expires = time.UnixMilli(roster.Created), time.UnixMilli(roster.Deletes)
+	item.Damage = slices.Repeat([]string{"A student's name and receipts are lost."}, roster.LostStudents)
+	for _, s := range roster.Students {
+		for _, r := range []*assignments.Receipt{s.OnTime, s.Late} {
+			if r != nil && r.Damaged {
+				item.Damage = append(item.Damage, fmt.Sprintf("The text of attempt %d by %s is lost.", r.Attempt, s.Name))
+			}
+		}
+	}
+	return item, nil
+}
+
+func (h *Rooms) roomItem(ctx context.Context, id string) (admin.Item, error) {
+	item := admin.Item{ID: id, Kind: admin.Room}
+	rec, revision, err := h.storedRecord(ctx, id)
+	if err != nil {
+		return item, err
+	}
+	if rec.Gone || revision == 0 {
+		return item, errNoItem
+	}
+	item.Title, item.Created, item.Hidden = rec.Code, time.Unix(rec.Opened, 0), rec.Hidden()
+	switch log, other := h.journal.Lost(id); {
+	case log:
+		item.Damage = []string{"Part of the room's log is lost, so it can't be opened."}
+	case other:
+		item.Damage = []string{"Poll answers, challenge attempts or the class plan are lost."}
+	}
+	_, item.Expires, err = h.times(id, rec)
+	return item, err
+}

@@ -1,0 +1,266 @@
+package rooms
+
+import (
+	"crypto/rand"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"quorumlab/protocols/roomlog"
+	"quorumlab/server/cluster/clustertest"
+	"quorumlab/server/internal/admin"
+	"quorumlab/server/internal/assignments"
+	"quorumlab/server/wire"
+)
+
+func newCourseServer(t *testing.T, dir string) (*courseServer, *site) {
+	server := &courseServer{t: t, courseConfig: courseConfig{Dir: dir, Addr: clustertest.FreeAddress(t), Now: time.Now()}}
+	t.Cleanup(func() { server.stop(os.Kill) })
+	return server, &site{t: t, url: "http://" + server.Addr}
+}
+
+// traced returns a command prefix that logs a server's syncs to a file, and injects something into them.
+func traced(t *testing.T, file, inject string) []string {
+	if err := exec.Command("strace", "-o", os.DevNull, "true").Run(); err != nil {
+		t.Skipf("strace doesn't run here: %v", err)
+	}
+	return []string{"strace", "-D", "-f", "--seccomp-bpf", "-qq", "-o", file, "-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:" + inject}
+}
+
+func TestADeadlineOnASlowDiskSyncsEachWriteOnce(t *testing.T) {
+	t.Parallel()
+	server, s := newCourseServer(t, t.TempDir())
+	trace := filepath.Join(t.TempDir(), "trace")
+	server.wrapper = traced(t, trace, "delay_exit=10000")
+	server.start()
+	teacher := s.assigned("")
+	students := make([]assignments.Request, 200)
+	for i := range students {
+		students[i] = assignments.Request{ID: teacher.ID, Name: fmt.Sprint("Student ", i), Key: rand.Text()}
+	}
+	syncs := func() int {
+		text, err := os.ReadFile(trace)
+		server.must(err)
+		return strings.Count(string(text), "sync(")
+	}
+	for _, round := range []struct {
+		verb   string
+		writes int
+	}{{"join", 1}, {"hand-in", 2}, {"hand-in", 3}} { // the record; the text too; and the purge of the earlier text
+		before := syncs()
+		var all sync.WaitGroup
+		for i, r := range students {
+			all.Go(func() {
+				var own assignments.Own
+				r.Text = strings.Repeat(rand.Text(), 150)
+				if status, body := server.post(homework+round.verb, r, &own); status != http.StatusOK {
+					t.Errorf("%s: %d %s", round.verb, status, body)
+				}
+				students[i].Student = own.Student.Student
+			})
+		}
+		all.Wait()
+		if got, needed := syncs()-before, round.writes*len(students); got < needed*9/10 || got > needed*5/4 {
+			t.Errorf("%s: %d syncs for %d writes", round.verb, got, needed)
+		}
+	}
+}
+
+func TestAnUpgradeSurvivesAKillAtEachSync(t *testing.T) {
+	t.Parallel()
+	wanted, stride := 1, 7
+	if *faults >= 100 {
+		stride = 1
+	}
+	for finished := false; !finished; wanted += stride {
+		dir, want := unpackReleased(t, "testdata/released-e46bd3e")
+		server, _ := newCourseServer(t, dir)
+		trace := filepath.Join(t.TempDir(), "trace")
+		server.KeepWork, server.wrapper = 14*day, traced(t, trace, "delay_exit=10000")
+		server.launch()
+		var swept atomic.Bool
+		var sweeping sync.WaitGroup
+		killed := make(chan struct{})
+		sweeping.Go(func() { swept.Store(server.awaitSweep(killed)) })
+		(&site{t: t}).until("the upgrade gets far enough", func() bool {
+			text, _ := os.ReadFile(trace) // it appears with the first sync
+			return strings.Count(string(text), "sync(") >= wanted || swept.Load()
+		})
+		server.stop(os.Kill)
+		close(killed)
+		sweeping.Wait()
+		finished = swept.Load()
+		s := openReleased(t, dir)
+		for _, e := range want.Exchanges {
+			s.repeat(e)
+		}
+		s.h.Close()
+	}
+	if wanted < 20 {
+		t.Errorf("the upgrade was over after fewer than %d syncs", wanted)
+	}
+}
+
+// awaitSweep reports whether the server finishes a sweep before it is killed.
+func (s *courseServer) awaitSweep(killed <-chan struct{}) bool {
+	for {
+		select {
+		case <-killed:
+			return false
+		case <-time.After(5 * time.Millisecond):
+		}
+		if status, _ := s.post("/open", nil, nil); status == http.StatusOK {
+			status, _ = s.post("/tick", tick{Now: s.Now}, nil)
+			return status == http.StatusOK
+		}
+	}
+}
+
+func TestWorkThatCameWithAPunctualJoinIsOnTime(t *testing.T) {
+	t.Parallel()
+	server, s := newCourseServer(t, t.TempDir())
+	server.start()
+	r := assignments.Request{ID: s.assigned("").ID, Name: "Ana", Key: rand.Text(), Text: "work"}
+	r.Student = verb[assignments.Own](s, "join", r).Student.Student
+	server.expect(http.StatusOK, "/tick", tick{Now: time.Now().Add(2 * time.Hour)}, nil)
+	for _, late := range []bool{false, true} {
+		if got := verb[assignments.Own](s, "hand-in", r).Receipt; got.Late != late {
+			t.Errorf("%q gets %+v", r.Text, got)
+		}
+		r.Text = "other work"
+	}
+}
+
+func TestStudentsWhoJoinAtOnceDontExceedTheLimit(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	teacher := s.assigned("")
+	var all sync.WaitGroup
+	for worker := range 10 {
+		all.Go(func() {
+			for i := range assignments.StudentsMax/10 + 1 {
+				s.rawPost(homework+"join", assignments.Request{ID: teacher.ID, Name: fmt.Sprint(worker, "-", i), Key: rand.Text()})
+			}
+		})
+	}
+	all.Wait()
+	if n := len(verb[assignments.Roster](s, "roster", teacher).Students); n != assignments.StudentsMax {
+		t.Errorf("%d students have joined", n)
+	}
+}
+
+func TestAHiddenRoomReturnsWithTheClockOrAnExtension(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	pass, wrong := s.opened(), time.Now().Add(365*day)
+	hidden := func(want bool) {
+		t.Helper()
+		all, _, _ := post[wire.Rooms](s, "/rooms/kept", wire.Asking{Passes: []wire.Pass{pass}})
+		if k := all.Rooms[0]; k.Gone != want || (k.Withheld != "") != want {
+			t.Fatalf("the room is %+v", k)
+		}
+	}
+	s.sweepAt(wrong, 0)
+	hidden(true)
+	s.sweepAt(time.Now(), 30*day)
+	hidden(false)
+	s.sweepAt(wrong, 30*day)
+	hidden(true)
+	if _, err := (administration{s.h}).Extend(t.Context(), admin.Request{Target: pass.Code, Until: wrong.Add(day)}); err != nil {
+		t.Fatal(err)
+	}
+	s.sweepAt(wrong, 60*day)
+	s.enter(s.joined(pass.Code, "Ben")).has(3)
+}
+
+func TestADeletedRoomsLeftoversAreUnreachableAndSweptAway(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	pass := s.opened()
+	if err := s.h.keepRecord(t.Context(), pass.Room, record{Gone: true}); err != nil { // and then the server was killed
+		t.Fatal(err)
+	}
+	if status, body := s.rawPost("/rooms/log", pass); status != http.StatusGone {
+		t.Errorf("its log: %d %s", status, body)
+	}
+	for _, uptime := range []time.Duration{0, 0, goneTime + day} {
+		s.sweepAt(time.Now(), uptime)
+	}
+	if left, err := s.h.storedRooms(t.Context()); len(left) > 0 || err != nil {
+		t.Errorf("the store has %v, %v", left, err)
+	}
+}
+
+func TestATeacherIsToldOfALostPollAnswer(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	c, dir := s.classroom(roomlog.PlayingVersion), s.h.Journal.Dir
+	c.teacher.writes(askNamed + withReview)
+	c.ben.answers(1, "an answer")
+	s.h.Close()
+	name := filepath.Join(dir, "jetstream/$G/streams/QL/msgs/1.blk")
+	block, _ := os.ReadFile(name)
+	if err := os.WriteFile(name, []byte(strings.Replace(string(block), "an answer", "an ansver", 1)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	teacher := open(t, func(c *Config) { c.Journal.Dir = dir }).enter(c.pass)
+	for !strings.Contains(string(teacher.hear("state").text), "storage failure") {
+	}
+}
+
+func TestAWrittenAnswerLosesItsInvisibleMarksOrIsRefusedWithTheReason(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	c := s.classroom(roomlog.PlayingVersion)
+	c.teacher.writes(askNamed + withReview)
+	for typed, want := range map[string]string{"\u200fשלום": "שלום", "soft\u00adhyphen \u200b": "softhyphen", "می\u200cخواهم": "می\u200cخواهم"} {
+		c.ben.answers(1, typed)
+		if got := s.results(c.pass).Polls[0].Answers[0].X; got != want {
+			t.Errorf("%q is stored as %q", typed, got)
+		}
+	}
+	for typed, want := range map[string]string{"\u200f": "Type an answer", strings.Repeat("é", 201): "at most 200", "a\x01": "can't be shown"} {
+		c.teacher.say(wire.Vote{M: "vote", Q: 1, X: typed, Named: true})
+		if no := c.teacher.hear("no"); !strings.Contains(no.Say, want) {
+			t.Errorf("%.20q gets %s", typed, no.text)
+		}
+	}
+}
+
+func TestAttemptsCountTowardARoomsTextAcrossARestart(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	c, dir := s.classroom(roomlog.PlayingVersion), s.h.Journal.Dir
+	for range 100 {
+		if _, err := s.h.journal.Append(t.Context(), c.pass.Room, []byte(`{`+setChallenge+`}`)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	stored := 0
+	for p := 1; p <= 3; p++ {
+		s.h.Close()
+		s = open(t, func(c *Config) { c.Journal.Dir = dir })
+		r, err := s.h.room(t.Context(), c.pass.Room)
+		for challenge := 1; challenge <= 100 && err == nil; challenge++ {
+			try := wire.Try{C: challenge, Text: strings.Repeat("x", 16_000)}
+			if r.mayTry(p, try).Reason == "" {
+				err = r.keepTry(t.Context(), &socket{p: p}, try, wire.Attempt{P: p})
+				stored += len(try.Text)
+			}
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if stored < 3<<20 || stored > 4<<20 {
+		t.Errorf("the attempts have %d bytes", stored)
+	}
+	s.enter(c.pass).writes(`"is":"play"`)
+}

@@ -1,0 +1,116 @@
+package rooms
+
+import (
+	"errors"
+	"log/slog"
+	"time"
+
+	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/retention"
+	"quorumlab/server/journal"
+)
+
+const (
+	sweepTime = 10 * time.Minute
+	scrubTime = 24 * time.Hour  // between two checks of everything that is stored
+	watchTime = 2 * time.Second // between two looks for a reason to sweep early
+	jumpMin   = time.Minute     // a change of the wall clock that is such a reason
+)
+
+// upkeep sweeps and checks the store for as long as the server runs.
+func (h *Rooms) upkeep() {
+	scrubbed := time.Now() // opening the store has checked its files
+	audited := -1          // the number of repairs before the last audit, or -1 if one is due
+	for h.ctx.Err() == nil {
+		if time.Since(scrubbed) > scrubTime {
+			scrubbed, audited = time.Now(), -1
+			h.warn("rooms: failed to check the store's files", h.scrub())
+		}
+		repairs := h.journal.Repairs()
+		h.warn("rooms: failed to remove expired data", h.sweepAll())
+		if audited != repairs {
+			audited = repairs
+			h.warn("rooms: failed to finish deletions", h.finishDeletions())
+			_, err := h.audit(h.ctx, assignments.Store.Inspect)
+			h.warn("rooms: failed to check stored work", err)
+		}
+		h.awaitSweep(repairs)
+	}
+}
+
+func (h *Rooms) warn(message string, err error) {
+	if err != nil && h.ctx.Err() == nil {
+		h.Log.Warn(message, slog.Any("error", err))
+	}
+}
+
+// awaitSweep returns after sweepTime, after another repair, or when the wall clock has been set.
+func (h *Rooms) awaitSweep(repairs int) {
+	began, wall := time.Now(), h.now().Round(0)
+	for h.pause(watchTime) {
+		elapsed := time.Since(began)
+		jumped := (h.now().Sub(wall) - elapsed).Abs() > jumpMin
+		if elapsed >= sweepTime || jumped || h.journal.Repairs() != repairs {
+			return
+		}
+	}
+}
+
+// sweepAll sweeps the assignments, the rooms and the transfer codes.
+func (h *Rooms) sweepAll() error {
+	h.sweeping.Lock()
+	defer h.sweeping.Unlock()
+	up, err := h.uptime.Read(h.ctx, h.journal.Coursework(), h.running())
+	if err != nil {
+		return err
+	}
+	now := h.now()
+	return errors.Join(h.sweepAssignments(now, up), h.sweep(now, up), h.journal.DropOnceCodes(h.ctx, time.Hour))
+}
+
+// sweepAssignments migrates, hides, restores and purges assignments.
+func (h *Rooms) sweepAssignments(now time.Time, up retention.Uptime) error {
+	store := h.assignmentStore(nil)
+	store.Now = func() time.Time { return now }
+	ids, failed := store.IDs(h.ctx)
+	for _, id := range ids {
+		step, err := store.Sweep(h.ctx, id, up)
+		failed = errors.Join(failed, err)
+		h.noteStep(step, "assignment", id)
+	}
+	return failed
+}
+
+func (h *Rooms) noteStep(step retention.Step, kind, id string) {
+	if step == retention.None {
+		return
+	}
+	h.metrics.swept.WithLabelValues(kind, string(step)).Inc()
+	if step == retention.Hide && kind == "assignment" {
+		h.Log.Warn("rooms: hid an expired assignment, to be purged after a week of uptime; if that is too soon, "+
+			"check the clock or run `quorumlab admin extend`", slog.String(kind, id))
+		return
+	}
+	h.Log.Info("rooms: "+string(step)+" an expired "+kind, slog.String(kind, id))
+}
+
+func (h *Rooms) finishDeletions() error {
+	store := h.assignmentStore(nil)
+	ids, failed := store.IDs(h.ctx)
+	for _, id := range ids {
+		failed = errors.Join(failed, store.FinishDeletions(h.ctx, id))
+	}
+	return failed
+}
+
+// scrub repairs the embedded store if its files have been damaged while it was running.
+func (h *Rooms) scrub() error {
+	faults, err := h.journal.Verify()
+	if errors.Is(err, journal.ErrExternal) {
+		return nil
+	}
+	if len(faults) == 0 {
+		return err
+	}
+	return h.journal.Repair(h.ctx, false)
+}
