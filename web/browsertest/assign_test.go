@@ -42,6 +42,9 @@ func TestATeacherAssignsALabAndDownloadsThirtyGrades(t *testing.T) {
 	p.click(`document.querySelector('#assign-create:enabled')`)
 	p.until("the links are shown", `document.getElementById('assign-created')`)
 	links := get[[]string](p, `[...document.querySelectorAll('#assign-created input')].map(i => i.value)`)
+	if file := p.download("Save key file"); !bytes.Contains(file, []byte(`href="`+links[1]+`"`)) {
+		t.Errorf("the key file lacks the teacher link: %s", file)
+	}
 	p.run(`localStorage.clear(); location.assign(` + text(links[1]) + `)`)
 	p.until("the teacher link alone opens the results, and its key leaves the address", `document.querySelector('.ql-assign-status') && !location.hash`)
 
@@ -78,6 +81,8 @@ func TestATeacherAssignsALabAndDownloadsThirtyGrades(t *testing.T) {
 	}
 
 	p.click(`document.querySelector('.ql-assign-buttons > :last-child')`)
+	p.run(`window.keep = document.querySelector('.ql-assign-settings [type=date]'); keep.value = keep.max; keep.form.requestSubmit()`)
+	p.until("the work is kept for another year", `keep.form.querySelector('.good') && keep.min === keep.max`)
 	archive, dir := filepath.Join(t.TempDir(), "work.zip"), t.TempDir()
 	if err := os.WriteFile(archive, p.download("Download submissions"), 0o644); err != nil {
 		t.Fatal(err)

@@ -115,6 +115,16 @@ const cases: Record<string, (world: World) => Promise<void>> = {
     same([refusal(other), other.text, other.session.me], ["taken", "mine", undefined]);
   },
 
+  async "a damaged submission asks for a new hand-in, and replaces no one's work"(world) {
+    const first = await ada(world), second = new Device(world), third = new Device(world);
+    await second.session.openLink(first.link);
+    first.type("two");
+    await first.session.handIn();
+    Object.assign(world.students.get("Ada")?.last ?? {}, { damaged: true, text: "" });
+    await Promise.all([first.reload(), second.reload(), third.session.openLink(first.link)]);
+    same([first, second, third].map((d) => [d.text, d.status]), ["two", "one", starter].map((text) => [text, Words.submissionLost]));
+  },
+
   async "the size limit counts bytes"(world) {
     const d = await ada(world);
     d.type("é".repeat(textMax / 2 + 1));

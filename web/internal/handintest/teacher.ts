@@ -4,7 +4,7 @@ import type { Receipt, Roster, Student } from "../../src/assignments/api";
 import { columnOf, handedIn } from "../../src/assignments/teacher/column";
 import { deadlineOf, defaultDeadline, inputValue } from "../../src/assignments/teacher/deadline";
 import { assignmentsOfClass, remember, teacherKey } from "../../src/assignments/teacher/keys";
-import { LiveRoster } from "../../src/assignments/teacher/roster";
+import { firstRoster, LiveRoster } from "../../src/assignments/teacher/roster";
 import type { Status } from "../../src/grading/queue";
 import type { Source } from "../../src/results/model";
 import { tableOf } from "../../src/results/rows";
@@ -84,6 +84,19 @@ check("a slow poll doesn't bring back a deleted student", await polled(async () 
 page.hidden = true;
 check("a hidden tab doesn't poll", await polled(async () => roster), ["live", 0]);
 page.hidden = false;
+check("the administrator replaces the key", await polled(async () => ({ error: { code: "pass" } })), ["revoked", 0]);
 check("the assignment is deleted", await polled(async () => ({ error: { code: "gone" } })), ["deleted", 0]);
+
+async function keyAfter(linked: string, ...answers: unknown[]): Promise<string> {
+  respond = async () => answers.shift();
+  return (await firstRoster({ id: "a", key: "KEY" }, linked))[0].key;
+}
+check("a new teacher link replaces a stored key", await keyAfter("NEW", roster), "NEW");
+check("a wrong one doesn't", await keyAfter("CUT", { error: { code: "pass" } }, roster), "KEY");
+
+const lost = rosterOf(["failed", "right"].map((name) => ({ ...student(name, ""), onTime: { ...receipt(name), damaged: true } })));
+const lostColumn = columnOf(lost, handedIn(lost, (sha256) => statuses[sha256] ?? { state: "waiting" }), () => document.body);
+const lostCells = lost.students.map((s) => lostColumn.cell(s.name)).map((c) => typeof c !== "string" && [c.text, c.aside, c.values[0]].join());
+check("damaged work is not a zero, and keeps an earlier grade", lostCells, ["damaged,,", "2 of 2,damaged,2"]);
 
 console.log(`${checked} checks`);

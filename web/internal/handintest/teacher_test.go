@@ -9,7 +9,7 @@ import (
 
 func TestTheTeachersKeysDeadlinesRosterAndColumn(t *testing.T) {
 	t.Setenv("TZ", "America/New_York")
-	if got := strings.TrimSpace(string(testkit.Node(t, "teacher.ts"))); got != "19 checks" {
+	if got := strings.TrimSpace(string(testkit.Node(t, "teacher.ts"))); got != "23 checks" {
 		t.Error(got)
 	}
 }

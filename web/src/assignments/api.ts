@@ -25,6 +25,8 @@ export interface Receipt {
   readonly late: boolean;
   readonly sha256: string;
   readonly bytes: number;
+  /** The server has lost the text. Handing in the same text restores it. */
+  readonly damaged?: boolean;
 }
 
 export interface Student {
@@ -47,6 +49,10 @@ export interface Roster extends About {
   /** The source of the grading seeds. */
   readonly secret: string;
   readonly students: readonly Student[];
+  /** The latest deletion date that the teacher can choose. */
+  readonly deletesMax?: number;
+  /** How many students are missing because the server has lost their records. */
+  readonly lostStudents?: number;
 }
 
 export interface TeacherKey {
@@ -72,8 +78,12 @@ export const textMax = 64 * 1024;
 export const create = (a: NewAssignment): Promise<About & TeacherKey> => ask("/rooms/assignments/create", a);
 export const about = (id: string, init?: RequestInit): Promise<About> => ask("/rooms/assignments/about", { id }, init);
 
-/** The caller chooses key, 26 to 64 random letters and digits, and stores it first, so that the request can be repeated. */
-export const join = (id: string, name: string, key: string, init?: RequestInit): Promise<Own> => ask("/rooms/assignments/join", { id, name, key }, init);
+/**
+ * The caller chooses key, 26 to 64 random letters and digits, and stores it first, so that the request can be repeated.
+ * text is what the student is about to hand in. The server dates it from this request.
+ */
+export const join = (id: string, name: string, key: string, init?: RequestInit, text?: string): Promise<Own> =>
+  ask("/rooms/assignments/join", { id, name, key, text }, init);
 /** text is the submission with that attempt number, or else the newest draft or submission. */
 export const own = (me: StudentKey, attempt?: number, init?: RequestInit): Promise<Own & { readonly text?: string }> => ask("/rooms/assignments/own", { ...me, attempt }, init);
 /** base is the hash of the newest text that this device has seen, or "". If the server has a newer one, it refuses with the code stale. */
@@ -83,7 +93,8 @@ export const handIn = (me: StudentKey, text: string, base: string, init?: Reques
 
 export const roster = (me: TeacherKey): Promise<Roster> => ask("/rooms/assignments/roster", me);
 export const read = (me: TeacherKey, student: string, late: boolean): Promise<Receipt & { readonly text: string }> => ask("/rooms/assignments/read", { ...me, student, late });
-export const change = (me: TeacherKey, to: { readonly due?: number; readonly locked?: boolean }): Promise<Roster> => ask("/rooms/assignments/change", { ...me, ...to });
+export const change = (me: TeacherKey, to: { readonly due?: number; readonly deletes?: number; readonly locked?: boolean }): Promise<Roster> =>
+  ask("/rooms/assignments/change", { ...me, ...to });
 export const relink = (me: TeacherKey, student: string): Promise<StudentKey> => ask("/rooms/assignments/relink", { ...me, student });
 export const remove = (me: TeacherKey, student: string): Promise<Roster> => ask("/rooms/assignments/remove", { ...me, student });
 export const archive = (me: TeacherKey): Promise<Blob> => ask("/rooms/assignments/archive", me, { read: (answer) => answer.blob() });

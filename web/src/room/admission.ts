@@ -14,9 +14,9 @@ export async function passFor(code: string): Promise<{ pass: Pass; page?: string
   const [known, seated] = await Promise.all([describe(pass), isSeatTaken(pass)]);
   if (seated) return { pass: await joinInTab(pass.code) };
   // If the server is down, the room keeps trying by itself.
-  const { gone, out, ended, page } = known ?? {};
-  if (gone) forget(pass.code);
-  const say = gone ? Words.expired : out ? Words.removed : ended ? Words.ended : "";
+  const { gone, withheld, out, ended, page } = known ?? {};
+  if (gone && !withheld) forget(pass.code);
+  const say = gone ? withheld ?? Words.expired : out ? Words.removed : ended ? Words.ended : "";
   if (say) throw { code: ended ? "ended" : "gone", say } satisfies Refusal;
   return { pass, page };
 }

@@ -6,6 +6,8 @@ import { all, ask, forget } from "./passes";
 /** What the server says of a room: package server/wire has it. */
 export interface Kept {
   readonly gone?: boolean;
+  /** Why it is gone, if the administrator may bring it back. The pass is still needed then. */
+  readonly withheld?: string;
   readonly out?: boolean;
   /** Of who asks. */
   readonly name?: string;
@@ -39,7 +41,7 @@ export async function taught(): Promise<Own[]> {
   const { rooms } = await ask<{ rooms: readonly Kept[] }>("/rooms/kept", { passes }), own: Own[] = [];
   for (const [i, room] of rooms.entries()) {
     const pass = passes[i];
-    if (pass && room.gone) forget(pass.code);
+    if (pass && room.gone && !room.withheld) forget(pass.code);
     else if (pass && room.teaches) own.push({ ...room, pass });
   }
   return own.sort((a, b) => (b.used ?? 0) - (a.used ?? 0));

@@ -8,7 +8,12 @@ export enum Words {
   studentsLink = "Students’ link",
   studentsLinkHelp = "Send this link to your students. They do the work, press “Hand in” and type their name.",
   teacherLink = "Your private teacher link",
-  teacherLinkWarning = "Save this link, and don’t share it. There is no account and no recovery: if this browser’s data is cleared, the link is the only way back to the grades.",
+  teacherLinkWarning = "This link is your key to the grades, so save it and don’t share it. Browsers can forget it without asking, Safari after just a week, and a bookmark of the results won’t have it.",
+  saveKeyFile = "Save key file",
+  keyFileHead = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<style>body { font: 1rem/1.5 system-ui, sans-serif; max-width: 40em; margin: 2em auto; padding: 0 1em; overflow-wrap: anywhere; }</style>`,
+  keyFileNote = "Keep this file private. Anyone who has the link below can read and delete your students’ work.",
+  keyReplaced = "The site administrator has replaced the teacher link. Open the new one to see the latest results.",
   notStored = "This browser can’t store the link, so copy it before you leave this page.",
   copy = "Copy",
   copied = "Copied",
@@ -18,19 +23,22 @@ export enum Words {
   openResults = "Open the results",
   another = "Assign something else",
   untitled = "Assignment",
-  gone = "No longer on this server.",
+  gone = "Deleted or expired.",
   wrongKey = "The server doesn’t accept this browser’s key. Open the full teacher link.",
   removeFromList = "Remove from this list",
   noCount = "Can’t reach the server.",
 
-  noKey = "Only the teacher can see these results. If you are the teacher, open the private teacher link that you got when you created the assignment.",
+  noKey = "Only the teacher can see these results. If you are the teacher, open your key file or your private teacher link. If you have lost both, send this page’s address to the site administrator, who can give you a new link.",
   notHandedIn = "not handed in",
   waiting = "not graded yet",
   waitingNote = "Not graded yet.",
   ungraded = "can’t be graded",
   lateWaiting = "also late",
+  damaged = "damaged",
+  lateDamaged = "late: damaged",
+  damagedNote = "A storage failure on the server damaged this submission. Ask the student to hand it in again.",
   offline = "Can’t reach the server. These results may be out of date. Retrying…",
-  deleted = "This assignment has been deleted.",
+  deleted = "This assignment has been deleted or has expired.",
   grading = "Grading progress",
   pause = "Pause",
   resume = "Resume grading",
@@ -41,6 +49,8 @@ export enum Words {
   deadline = "Deadline",
   changeDeadline = "Change deadline",
   deadlineHelp = "Work that was on time stays on time. If you extend the deadline, late work from before the new one becomes on time.",
+  keepUntil = "Keep the work until",
+  keepLonger = "Keep longer",
   lock = "Lock joining",
   lockHelp = "No new names can join. Students who have joined can still hand in.",
   locked = "Joining is locked.",
@@ -90,6 +100,7 @@ export const assigned = (title: Put): string => `“${title}” is assigned`;
 export const due = (ms: number): string => `Due ${timeInZone(ms)}.`;
 export const deletes = (ms: number): string => `All work is deleted on ${format(ms, { dateStyle: "medium" })}.`;
 export const downloadBefore = (ms: number): string => `${deletes(ms)} Download the grades before then.`;
+export const keyFileTitle = (title: Put): string => `Teacher key for “${title}”`;
 export const copyOf = (what: Put): string => `Copy: ${what}`;
 export const handedInCount = (n: number, joined: number): string => (joined ? `${n} of ${joined} handed in` : "No one has joined yet");
 
@@ -105,6 +116,12 @@ export const progress = (done: number, of: number): string => `Graded ${done} of
 export const incomplete = (n: number, title: Put): string =>
   plural(n, `1 submission for “${title}” isn’t graded, so its grade is blank.`, `${n} submissions for “${title}” aren’t graded, so their grades are blank.`);
 export const stale = (title: Put): string => `The server can’t be reached, so recent submissions for “${title}” may be missing.`;
+export const damaged = (n: number): string =>
+  `A storage failure on the server damaged ${plural(n, "1 submission", `${n} submissions`)}, marked below. ` +
+  `Ask ${plural(n, "that student", "those students")} to hand in again. Unchanged work keeps its original time.`;
+export const damagedCount = (n: number): string => `, ${n} damaged`;
+export const lostStudents = (n: number): string =>
+  `A storage failure on the server removed ${plural(n, "1 student", `${n} students`)} from this list. Ask anyone who is missing to hand in again.`;
 export const notGraded = (why: Put): string => `${why} You can still read the submissions, and download them under “${Words.manage}”.`;
 export const average = (points: number, of: number, full: number, students: number): string =>
   `The average is ${points} of ${of} points.${full > 0 ? ` ${full} of ${students} got full marks.` : ""}`;

@@ -36,12 +36,14 @@ export enum Words {
   lateUnlessArrived = "The deadline has passed. Unless an earlier try reached the server, this will be marked late.",
   onTimeKept = "The version that you handed in on time is kept too.",
   again = "You can hand in again. Your teacher gets your last version before the deadline, and your last one after it.",
-  taken = "That name is already in use in this assignment. If it’s you, open your private link, or ask your teacher for a new one. If it’s a classmate, add an initial to your name.",
   locked = "Your teacher has closed this assignment to new students. If you have already joined, open your private link. Otherwise, ask your teacher to unlock it.",
   revoked = "Your teacher has replaced your private link or removed you from this assignment. Ask for a new link, or hand in under your name again.",
   badLink = "This private link doesn’t work. It may be incomplete, or your teacher may have replaced it. Ask your teacher for a new one.",
-  goneRefusal = "This assignment has been deleted, so nothing can be handed in.",
+  goneRefusal = "This assignment has been deleted or has expired, so nothing can be handed in.",
   stale = "Another device has saved different work. Choose a version, then hand in again.",
+  submissionLost = "The server lost your submission. Hand in again",
+  submissionLostNote = "A storage failure on the server damaged your submission. Hand in the same work again, unchanged, and it keeps its original time.",
+  recordLost = "A storage failure on the server damaged your record. Hand in under your name again, and tell your teacher.",
   damaged = "The server’s copy doesn’t match your work. Hand in again.",
   noAnswer = "The server isn’t answering.",
   draftIntact = "Your work is still on this page, unchanged.",
@@ -107,7 +109,7 @@ export const handInTitle = (title: string): string => `Hand in: ${title}`;
 export const signedIn = (name: string): string => `You are working as ${name}.`;
 
 export const privacy = (deletes: number | undefined): string =>
-  `Your teacher sees your name and the work that you hand in, but not your drafts. The server deletes all of it ${deletes ? `on ${date(deletes)}` : "14 days after the deadline"}.`;
+  `Your teacher sees your name and the work that you hand in, but not your drafts. The server deletes all of it ${deletes ? `on ${date(deletes)}` : "when the assignment expires"}.`;
 
 export const tooLarge = (bytes: number, max: number): string => `Your work is ${Math.ceil(bytes / 1024)} KiB, and the limit is ${max / 1024} KiB. Shorten it and try again.`;
 export const draftFailed = (why: string): string => `Your latest changes are NOT on the server yet. ${why}`;

@@ -18,6 +18,8 @@ export interface Saved {
   readonly me?: (Student & { readonly key: string }) | undefined;
   /** The teacher has replaced the student's key or removed the student. */
   readonly revoked?: boolean;
+  /** With revoked: the cause was a storage failure, and not the teacher. */
+  readonly recordLost?: boolean;
   /** The hash of the server's newest text, when this device last agreed with it. */
   readonly base?: string;
   /** The hashes of the texts sent since then. The server may have any of them. */
@@ -33,8 +35,8 @@ export interface Store {
 }
 
 const prefix = "ql-student:";
-/** No assignment lasts longer than this, in ms. */
-const maxAge = 90 * 86_400_000;
+/** How long a record outlives the deletion date that it knows, in ms. That date may have been postponed since. */
+const grace = 2 * 365 * 86_400_000;
 
 export const storageKey = (id: string): string => prefix + id;
 
@@ -58,10 +60,11 @@ export const browserStore = (id: string): Store => ({
   },
 });
 
-/** Removes the records of assignments that have expired by now, the server's time. */
-export function sweep(now: number): void {
+/** Removes the records of assignments that expired long ago, by both the server's clock and this device's. */
+export function sweep(serverNow: number): void {
+  const now = Math.min(serverNow, Date.now());
   try {
-    for (const key of Object.keys(localStorage)) if (key.startsWith(prefix) && now - (read(key).about?.created ?? now) > maxAge) localStorage.removeItem(key);
+    for (const key of Object.keys(localStorage)) if (key.startsWith(prefix) && now - (read(key).about?.deletes ?? now) > grace) localStorage.removeItem(key);
   } catch {
     // Without storage there is nothing to remove.
   }

@@ -105,6 +105,10 @@ export class Session {
     return this.#saved.revoked ?? false;
   }
 
+  get whyRevoked(): string {
+    return this.#saved.recordLost ? Words.recordLost : Words.revoked;
+  }
+
   get earlier(): readonly EarlierVersion[] {
     return this.#saved.earlier ?? [];
   }
@@ -248,19 +252,19 @@ export class Session {
   // ---- requests
 
   async #deliver(text: string, name: string): Promise<Receipt> {
-    if (!this.key && name) await this.#join(name);
+    if (!this.key && name) await this.#join(name, bytes(text) > textMax ? undefined : text);
     const { key } = this;
-    if (!key) throw { code: "pass", say: Words.revoked } satisfies Refusal;
+    if (!key) throw { code: "pass", say: this.whyRevoked } satisfies Refusal;
     const { receipt } = await this.#write(text, (base, init) => this.env.api.handIn(key, text, base, init));
     if (receipt.sha256 !== sha256(text)) throw { code: "damaged", say: Words.damaged } satisfies Refusal;
     this.problem = undefined;
     return receipt;
   }
 
-  async #join(name: string): Promise<void> {
+  async #join(name: string, text?: string): Promise<void> {
     const { joining } = this.#saved, key = joining && folded(joining.name) === folded(name) ? joining.key : this.env.newKey();
     this.#save({ joining: { name, key } });
-    this.#accept(await this.#request((init) => this.env.api.join(this.id, name, key, init)), key);
+    this.#accept(await this.#request((init) => this.env.api.join(this.id, name, key, init, text)), key);
     this.#agree("");
   }
 
@@ -302,6 +306,7 @@ export class Session {
     this.conflict = undefined;
     if (this.closed || this.#ended) return;
     if (!receipt) return this.#agree("");
+    if (receipt.damaged) return this.#agree(receipt.sha256); // There is no text, and the page may have the only copy.
     const borrowed = this.work.borrowed?.() ?? false, known = receipt.sha256 === base || sent.includes(receipt.sha256);
     if (receipt.sha256 === this.hash && (writing || !borrowed)) this.#agree(receipt.sha256);
     else if (this.work.untouched() && !borrowed && !writing && (byLink || !known)) {
@@ -320,12 +325,14 @@ export class Session {
     try {
       return await this.#request(send);
     } catch (e) {
-      if ((e as Refusal).code !== "pass") throw e;
+      const { code } = e as Refusal;
+      if (code !== "pass" && code !== "lost") throw e;
+      const signedOut = { me: undefined, revoked: true, recordLost: code === "lost" };
       this.conflict = undefined;
       // Another tab may have opened the new link.
-      if (this.env.store.read().me?.key === this.#saved.me?.key) this.#save({ me: undefined, revoked: true });
-      else this.#saved = { ...this.#saved, me: undefined, revoked: true };
-      throw { code: "pass", say: Words.revoked } satisfies Refusal;
+      if (this.env.store.read().me?.key === this.#saved.me?.key) this.#save(signedOut);
+      else this.#saved = { ...this.#saved, ...signedOut };
+      throw { code: "pass", say: this.whyRevoked } satisfies Refusal;
     }
   }
 

@@ -17,6 +17,7 @@ export function status(session: Session): Status {
   if (attempt?.is === "waiting") return { text: Words.waiting, tone: "fault" };
   if (session.revoked) return { text: Words.keyRevoked, tone: "fault" };
   if (session.conflict) return { text: Words.twoVersions, tone: "doubt" };
+  if (last?.damaged) return { text: Words.submissionLost, tone: "fault" };
   if (last?.sha256 === session.hash) return { text: Say.handedIn(Say.when(last.at, session.now), last.attempt, last.late), tone: "good" };
   if (attempt?.is === "refused") return { text: Words.refused, tone: "fault" };
   if (last) return { text: Words.changed, tone: "doubt" };
@@ -33,7 +34,6 @@ export function warning({ problem, closed, me, unsaved }: Session): string {
 /** A refusal, with what the student can do about it. */
 export function explain({ code, say }: Refusal): string {
   switch (code) {
-    case "taken": return Words.taken;
     case "locked": return Words.locked;
     case "gone": return Words.goneRefusal;
     case "down": return Words.noAnswer;

@@ -50,7 +50,7 @@ function form(c: Context, view: View, title: string, label: string, submit: (nam
   };
   return h("form", { submit: submitted },
     heading(title),
-    revoked && caution(Words.revoked),
+    revoked && caution(c.session.whyRevoked),
     me ? who(c) : h("label", { class: "ql-field" }, h("span", {}, Words.name), field),
     !me && note(Say.privacy(about?.deletes)),
     ...children,
@@ -78,7 +78,8 @@ function handIn(c: Context): HTMLElement {
   }
   if (session.closed) return page(Words.notHandedIn, alert(Words.goneRefusal), note(Words.draftIntact), buttons(downloadButton(c), closeButton(c)));
   if (session.conflict) return conflict(c, session.conflict, attempt && Words.stale);
-  const refusal = attempt?.is === "refused" && attempt.why, unchanged = lastSubmission(me)?.sha256 === session.hash;
+  const refusal = attempt?.is === "refused" && attempt.why, lost = [me?.onTime, me?.late].filter((r) => r?.damaged);
+  const unchanged = [lastSubmission(me), ...lost].some((r) => r?.sha256 === session.hash);
   return form(c, "handIn", refusal ? Words.refused : Say.handInTitle(about?.title ?? Words.assignment), pastDue && !unchanged ? Words.handInLate : Words.handIn, (name) => {
     c.failure = "";
     void session.handIn(name);
@@ -87,7 +88,8 @@ function handIn(c: Context): HTMLElement {
   refusal && note(Words.draftIntact),
   work.untouched() ? caution(Words.untouched) : work.borrowed?.() && caution(Words.borrowed),
   !refusal && review(c),
-  unchanged ? note(Words.unchanged) : pastDue ? caution(me?.onTime ? `${Words.markedLate} ${Words.onTimeKept}` : Words.markedLate) : !refusal && note(Words.again));
+  lost.length > 0 && caution(Words.submissionLostNote),
+  unchanged ? lost.length === 0 && note(Words.unchanged) : pastDue ? caution(me?.onTime ? `${Words.markedLate} ${Words.onTimeKept}` : Words.markedLate) : !refusal && note(Words.again));
 }
 
 function receipt(c: Context, r: Receipt): HTMLElement {

@@ -32,11 +32,17 @@ export function handedIn(roster: Roster, statusOf: (sha256: string) => Status): 
   return roster.students.filter((s) => s.onTime ?? s.late).map((student) => ({ student, onTime: version(student.onTime), late: version(student.late) }));
 }
 
-export const outcome = ({ grade, status }: Version): string =>
-  grade ? Say.score(grade.points, grade.of) : status.state === "failed" ? Words.ungraded : Words.waiting;
+export function outcome({ grade, status, receipt }: Version): string {
+  if (grade) return Say.score(grade.points, grade.of);
+  if (receipt.damaged) return Words.damaged;
+  return status.state === "failed" ? Words.ungraded : Words.waiting;
+}
 
-/** Why a version has no grade, or what the grader has to say about it. */
-export const noteOf = ({ grade, status }: Version): string => grade?.note ?? (status.state === "failed" ? status.reason : Words.waitingNote);
+/** Why a version has no grade, or what the grader has to say about it. A grade from before the text was damaged still stands. */
+export function noteOf({ grade, status, receipt }: Version): string {
+  if (receipt.damaged) return Words.damagedNote;
+  return grade?.note ?? (status.state === "failed" ? status.reason : Words.waitingNote);
+}
 
 /** A grade's values by heading. Parts with the same title are numbered. */
 function partValues(kind: WorkKind, grade: Grade | undefined): Map<string, string | number> {
@@ -50,9 +56,18 @@ function partValues(kind: WorkKind, grade: Grade | undefined): Map<string, strin
   return values;
 }
 
-function look({ onTime, late }: HandedIn): Pick<Cell, "verdict" | "text" | "aside" | "score"> {
-  if (!onTime) return { verdict: "none", text: late ? Say.lateOnly(outcome(late)) : "" };
-  const { grade } = onTime, aside = late ? { aside: late.grade ? Say.latePoints(late.grade.points) : Words.lateWaiting } : {};
+function asideOf({ onTime, late }: HandedIn): string | undefined {
+  const shown = onTime ?? late;
+  if (shown?.receipt.damaged && shown.grade) return Words.damaged;
+  if (!onTime || !late) return undefined;
+  if (late.receipt.damaged) return Words.lateDamaged;
+  return late.grade ? Say.latePoints(late.grade.points) : Words.lateWaiting;
+}
+
+function look(work: HandedIn): Pick<Cell, "verdict" | "text" | "aside" | "score"> {
+  const { onTime, late } = work, remark = asideOf(work), aside = remark ? { aside: remark } : {};
+  if (!onTime) return { verdict: "none", text: late ? Say.lateOnly(outcome(late)) : "", ...aside };
+  const { grade } = onTime;
   return { text: outcome(onTime), ...aside, ...(grade ? { verdict: "none", score: { points: grade.points, of: grade.of } } : { verdict: "unknown" }) };
 }
 

@@ -17,7 +17,7 @@ function created(site: SiteAddress, a: About & TeacherKey, stored: boolean, agai
   return h("section", { class: "ql-assign", id: "assign-created", tabindex: -1, "aria-labelledby": "assign-created-heading" },
     h("header", {}, h("h2", { id: "assign-created-heading" }, Say.assigned(a.title)), h("p", { class: "dim" }, `${Say.due(a.due)} ${Say.downloadBefore(a.deletes)}`)),
     studentsLink(site, a.id),
-    teacherLink(site, a),
+    teacherLink(site, a, a),
     !stored && warning(Words.notStored),
     h("div", { class: "ql-assign-actions" },
       h("a", { class: "ql-b", href: resultsPath(a.id, stored ? undefined : a.key) }, Words.openResults),

@@ -58,8 +58,8 @@ export function keyInAddress(id: string): string {
 }
 
 /**
- * Returns this browser's key for an assignment. A key in the address moves to storage, and stays in the address if that fails. A teacher
- * key never changes, so a link that was cut short can't replace a key that has worked.
+ * Returns this browser's key for an assignment. A key in the address moves to storage, and stays in the address if that fails. A link
+ * may have been cut short, so it doesn't replace a key that has worked: only remember does.
  */
 export function teacherKey(id: string): TeacherKey | undefined {
   const linked = keyInAddress(id);

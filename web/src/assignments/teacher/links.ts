@@ -3,7 +3,8 @@
 import { h, newId, setText } from "../../dom/dom";
 import * as Say from "../../words/assign";
 import { Words } from "../../words/assign";
-import type { StudentKey, TeacherKey } from "../api";
+import type { About, StudentKey, TeacherKey } from "../api";
+import { saveKeyFile } from "./key-file";
 import { resultsPath } from "./keys";
 
 /** What GET /assignments/address returns. */
@@ -50,8 +51,11 @@ export const studentsLink = (site: SiteAddress, id: string): HTMLElement =>
   linkField(Words.studentsLink, url(site, `/assignments/${id}`), true, note(Words.studentsLinkHelp),
     !site.address && warning(`${Words.unreachable} ${Words.unreachableHelp}`), site.near && warning(Words.nearby));
 
-export const teacherLink = (site: SiteAddress, { id, key }: TeacherKey): HTMLElement =>
-  linkField(Words.teacherLink, url(site, resultsPath(id, key)), false, warning(Words.teacherLinkWarning));
+export function teacherLink(site: SiteAddress, { id, key }: TeacherKey, about: About): HTMLElement {
+  const link = url(site, resultsPath(id, key));
+  const save = h("button", { type: "button", class: "ql-b", click: () => saveKeyFile(about, link) }, Words.saveKeyFile);
+  return linkField(Words.teacherLink, link, false, warning(Words.teacherLinkWarning), h("div", {}, save));
+}
 
 export const privateLink = (site: SiteAddress, { id, student, key }: StudentKey): HTMLElement =>
   linkField(Words.privateLink, url(site, `/assignments/${id}#student=${student}.${key}`), true, note(Words.privateLinkHelp));

@@ -8,6 +8,10 @@ import { Words } from "../../words/assign";
 import { roster, type About } from "../api";
 import { part } from "./form";
 import { forget, remember, resultsPath, storedAssignments, type StoredAssignment } from "./keys";
+import { damagedCount } from "./roster";
+
+/** How long a key is kept after its assignment has expired, in ms. The administrator may restore the assignment. */
+const keyGrace = 90 * 86_400_000;
 
 function item(a: StoredAssignment): HTMLElement {
   const li = h("li");
@@ -21,11 +25,12 @@ function item(a: StoredAssignment): HTMLElement {
   show(a.known);
   roster({ id: a.id, key: a.key }).then((r) => {
     remember(a, r);
-    show(r, Say.handedInCount(r.students.filter((s) => s.onTime ?? s.late).length, r.students.length));
-  }, ({ code }: Refusal) => {
-    if (code !== "gone" && code !== "pass") show(a.known, Words.noCount);
-    else if (code === "gone" && (a.known?.deletes ?? 0) < Date.now()) remove();
-    // Before its deletion date, an assignment may come back from a backup. Only the teacher can give up its key.
+    show(r, Say.handedInCount(r.students.filter((s) => s.onTime ?? s.late).length, r.students.length), damagedCount(r) > 0 ? Say.damagedCount(damagedCount(r)) : "");
+  }, ({ code, say }: Refusal) => {
+    if (code === "damaged") show(a.known, say);
+    else if (code !== "gone" && code !== "pass") show(a.known, Words.noCount);
+    else if (code === "gone" && (a.known?.deletes ?? 0) + keyGrace < Date.now()) remove();
+    // Until then, an assignment may come back from a backup. Only the teacher can give up its key.
     else show(a.known, code === "gone" ? Words.gone : Words.wrongKey, h("button", { type: "button", class: "ql-b", click: remove }, Words.removeFromList));
   });
   return li;

@@ -6,9 +6,25 @@ import { remember } from "./keys";
 
 const pollMs = 4000;
 
+const withoutClock = (r: Roster): string => JSON.stringify({ ...r, now: 0, deletesMax: 0 });
+
+/** How many submissions the server has lost. */
+export const damagedCount = ({ students }: Roster): number => students.flatMap((s) => [s.onTime, s.late]).filter((r) => r?.damaged).length;
+
+/** Fetches a roster with a link's key, which may be a new one, or else with this browser's. Rejects with a Refusal. */
+export async function firstRoster(stored: TeacherKey, linked: string): Promise<[TeacherKey, Roster]> {
+  const key = { id: stored.id, key: linked || stored.key };
+  try {
+    return [key, await roster(key)];
+  } catch (e) {
+    if ((e as Refusal).code !== "pass" || key.key === stored.key) throw e;
+    return [stored, await roster(stored)];
+  }
+}
+
 export class LiveRoster {
-  /** After "deleted", the roster has no students. */
-  state: "live" | "offline" | "deleted" = "live";
+  /** After "deleted", the roster has no students. "revoked": the administrator has replaced the key. */
+  state: "live" | "offline" | "revoked" | "deleted" = "live";
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Counts the rosters shown, so that a slow poll can't undo the teacher's change. */
   #version = 0;
@@ -23,9 +39,9 @@ export class LiveRoster {
 
   /** Takes the roster that a request returned. */
   set(next: Roster): void {
-    const same = this.state === "live" && JSON.stringify({ ...next, now: 0 }) === JSON.stringify({ ...this.now, now: 0 });
+    const same = this.state === "live" && withoutClock(next) === withoutClock(this.now);
     this.#version++;
-    if (next.due !== this.now.due) remember(this.key, next);
+    if (next.due !== this.now.due || next.deletes !== this.now.deletes) remember(this.key, next);
     [this.now, this.state] = [next, "live"];
     if (!same) this.changed();
   }
@@ -49,7 +65,7 @@ export class LiveRoster {
     else if (answer.code === "gone") this.deleted();
     // Grading can use up the rate limit for a moment.
     else if (answer.code !== "rate") {
-      this.state = "offline";
+      this.state = answer.code === "pass" ? "revoked" : "offline";
       this.changed();
     }
   }

@@ -8,7 +8,7 @@ import { download, fileName } from "../../share/download";
 import * as Say from "../../words/assign";
 import { Words } from "../../words/assign";
 import { archive, change, deleteAssignment, relink, remove, type Student } from "../api";
-import { deadlineOf, inputValue, latestValue, zoneNote } from "./deadline";
+import { dateValue, deadlineOf, endOfDay, inputValue, latestValue, zoneNote } from "./deadline";
 import { forget, resultsPath } from "./keys";
 import { privateLink, studentsLink, teacherLink, type SiteAddress } from "./links";
 import type { LiveRoster } from "./roster";
@@ -24,21 +24,46 @@ async function report(status: HTMLElement, request: () => Promise<string>): Prom
 }
 
 /** The teacher link is folded away, because the page may be on a projector. */
-export function showLinks(site: SiteAddress, { key }: LiveRoster): void {
-  showDialog(Words.links, h("div", { class: "ql-assign-settings" }, studentsLink(site, key.id), h("details", {}, h("summary", {}, Words.showTeacherLink), teacherLink(site, key))));
+export function showLinks(site: SiteAddress, { key, now }: LiveRoster): void {
+  showDialog(Words.links, h("div", { class: "ql-assign-settings" }, studentsLink(site, key.id), h("details", {}, h("summary", {}, Words.showTeacherLink), teacherLink(site, key, now))));
 }
 
-function deadlineForm(live: LiveRoster): HTMLElement {
+function deadlineForm(live: LiveRoster, changed: () => void): HTMLElement {
   const id = newId(), status = h("p", { role: "status" });
-  const input = h("input", { id, class: "ql-in", type: "datetime-local", required: true, value: inputValue(live.now.due), max: latestValue(live.now.created) });
+  const input = h("input", { id, class: "ql-in", type: "datetime-local", required: true, value: inputValue(live.now.due), max: latestValue(live.now.now) });
   const submit = (e: Event): void => {
     e.preventDefault();
     void report(status, async () => {
       live.set(await change(live.key, { due: deadlineOf(input.value) }));
+      changed();
       return `${Say.due(live.now.due)} ${Say.deletes(live.now.deletes)}`;
     });
   };
   return h("form", { submit }, h("label", { for: id }, Words.deadline), h("div", {}, input, h("button", { class: "ql-b" }, Words.changeDeadline)), status, help(`${zoneNote()} ${Words.deadlineHelp}`));
+}
+
+/** refresh shows the roster's deletion date, which a new deadline can postpone. */
+function retentionForm(live: LiveRoster): { readonly element: HTMLElement; readonly refresh: () => void } {
+  const id = newId(), status = h("p", { role: "status" });
+  const input = h("input", { id, class: "ql-in", type: "date", required: true });
+  const latest = (): number => live.now.deletesMax ?? live.now.deletes;
+  const refresh = (): void => {
+    input.value = dateValue(live.now.deletes);
+    input.min = input.value;
+    input.max = dateValue(latest());
+    setText(status, "");
+  };
+  const submit = (e: Event): void => {
+    e.preventDefault();
+    void report(status, async () => {
+      live.set(await change(live.key, { deletes: Math.min(endOfDay(input.value), latest()) }));
+      refresh();
+      return Say.deletes(live.now.deletes);
+    });
+  };
+  refresh();
+  const row = h("div", {}, input, h("button", { class: "ql-b" }, Words.keepLonger));
+  return { element: h("form", { submit }, h("label", { for: id }, Words.keepUntil), row, status), refresh };
 }
 
 function lockSwitch(live: LiveRoster): HTMLElement {
@@ -74,8 +99,10 @@ export function showSettings(live: LiveRoster): void {
     dialog.close();
     if (location.pathname === resultsPath(id)) location.replace("/assignments");
   };
+  const retention = retentionForm(live);
   const dialog = showDialog(Words.manage, h("div", { class: "ql-assign-settings" },
-    deadlineForm(live), lockSwitch(live), archiveButton(live), confirmed(Words.deleteAssignment, Words.deleteAssignmentQuestion, deleteAll)));
+    deadlineForm(live, retention.refresh), retention.element, lockSwitch(live), archiveButton(live),
+    confirmed(Words.deleteAssignment, Words.deleteAssignmentQuestion, deleteAll)));
 }
 
 /** The grading queue drops a removed student's cached grades when it gets the new roster. */

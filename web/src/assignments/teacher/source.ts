@@ -5,11 +5,11 @@ import type { Column, Source } from "../../results/model";
 import type { Refusal } from "../../room/model";
 import * as Say from "../../words/assign";
 import { Words } from "../../words/assign";
-import { read, roster, type Roster, type TeacherKey } from "../api";
+import { read, type Roster, type TeacherKey } from "../api";
 import { columnOf, handedIn, headlineOf } from "./column";
 import { keyInAddress, teacherKey } from "./keys";
 import { siteAddress, type SiteAddress } from "./links";
-import { LiveRoster } from "./roster";
+import { damagedCount, firstRoster, LiveRoster } from "./roster";
 import { studentControls } from "./settings";
 import { StatusStrip } from "./status";
 import { submissionDetail } from "./submission";
@@ -35,6 +35,7 @@ class AssignmentSource implements Source {
   readonly #queue: GradingQueue;
   readonly #strip: StatusStrip;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  #damaged = 0;
 
   constructor(private readonly site: SiteAddress, key: TeacherKey, first: Roster, private readonly changed: () => void) {
     this.title = first.title;
@@ -47,6 +48,9 @@ class AssignmentSource implements Source {
 
   #rosterChanged(): void {
     this.#queue.set(submissionsOf(this.#live.key, this.#live.now));
+    const damaged = damagedCount(this.#live.now);
+    if (damaged < this.#damaged && !this.#queue.progress.canceled) this.#queue.resume();
+    this.#damaged = damaged;
     this.#update();
   }
 
@@ -54,11 +58,12 @@ class AssignmentSource implements Source {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     const { key, now, state } = this.#live, all = handedIn(now, (sha256) => this.#queue.status(sha256)), { graded, total } = this.#queue.progress;
-    const failures = all.flatMap((work) => [work.onTime, work.late]).flatMap((v) => (v?.status.state === "failed" ? [v.status.reason] : []));
+    const failures = all.flatMap((work) => [work.onTime, work.late])
+      .flatMap((v) => (v?.status.state === "failed" && !v.receipt.damaged ? [v.status.reason] : []));
     this.names = now.students.map((s) => s.name);
     this.columns = state === "deleted" ? [] : [columnOf(now, all, (work, shownName) => submissionDetail(key, now, work, shownName))];
     this.headline = graded === total ? headlineOf(all) : undefined;
-    this.incomplete = graded < total ? Say.incomplete(total - graded, now.title) : state === "offline" ? Say.stale(now.title) : undefined;
+    this.incomplete = graded < total ? Say.incomplete(total - graded, now.title) : state === "offline" || state === "revoked" ? Say.stale(now.title) : undefined;
     this.#strip.update(failures[0]);
     this.changed();
   }
@@ -79,8 +84,9 @@ class AssignmentSource implements Source {
 export async function assignmentSource(id: string, changed: () => void): Promise<Source> {
   // Pasting the teacher link into this tab changes only the fragment.
   addEventListener("hashchange", () => keyInAddress(id) && location.reload());
-  const key = teacherKey(id), noKey: Refusal = { code: "pass", say: Words.noKey };
-  if (!key) throw noKey;
-  const [site, first] = await Promise.all([siteAddress(), roster(key)]);
+  const linked = keyInAddress(id); // before teacherKey removes it
+  const stored = teacherKey(id), noKey: Refusal = { code: "pass", say: Words.noKey };
+  if (!stored) throw noKey;
+  const [site, [key, first]] = await Promise.all([siteAddress(), firstRoster(stored, linked)]);
   return new AssignmentSource(site, key, first, changed);
 }

@@ -5,10 +5,17 @@ import type { GradingQueue } from "../../grading/queue";
 import * as Say from "../../words/assign";
 import { Words } from "../../words/assign";
 import { studentsLink, type SiteAddress } from "./links";
-import type { LiveRoster } from "./roster";
+import { damagedCount, type LiveRoster } from "./roster";
 import { showLinks, showSettings } from "./settings";
 
 const button = (label: string, click: () => void): HTMLElement => h("button", { type: "button", class: "ql-b", click }, label);
+
+function problems({ state, now }: LiveRoster, failure: string | undefined): string {
+  if (state === "offline") return Words.offline;
+  if (state === "revoked") return Words.keyReplaced;
+  const damaged = damagedCount(now), lost = now.lostStudents ?? 0;
+  return [damaged > 0 && Say.damaged(damaged), lost > 0 && Say.lostStudents(lost), failure && Say.notGraded(failure)].filter(Boolean).join(" ");
+}
 
 export class StatusStrip {
   readonly element: HTMLElement;
@@ -40,7 +47,7 @@ export class StatusStrip {
     setText(this.#pause, canceled ? Words.resume : Words.pause);
     this.#pause.hidden = !running && !canceled;
     this.#progress.hidden = total === 0;
-    setText(this.#problem, state === "offline" ? Words.offline : failure ? Say.notGraded(failure) : "");
+    setText(this.#problem, problems(this.live, failure));
     this.#buttons.hidden = deleted;
     this.#invitation.hidden = deleted || now.students.length > 0;
   }
