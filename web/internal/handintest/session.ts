@@ -125,6 +125,24 @@ const cases: Record<string, (world: World) => Promise<void>> = {
     same([first, second, third].map((d) => [d.text, d.status]), ["two", "one", starter].map((text) => [text, Words.submissionLost]));
   },
 
+  async "a draft that the server has lost is saved again"(world) {
+    const [, d] = await twoDevices(world);
+    Object.assign(world.students.get("Ada") ?? {}, { draft: undefined, lostDraft: d.session.hash });
+    await d.reload();
+    await world.pass(20_000);
+    same([d.text, world.newest("Ada")], ["newer", "newer"]);
+  },
+
+  async "a hand-in doesn't wait for a slow draft"(world) {
+    const d = await ada(world);
+    d.type("two");
+    world.faults = ["hangs"];
+    await world.pass(20_000);
+    void d.session.handIn();
+    await world.pass(1000);
+    handedIn(d, 2);
+  },
+
   async "the size limit counts bytes"(world) {
     const d = await ada(world);
     d.type("é".repeat(textMax / 2 + 1));

@@ -13,7 +13,7 @@ export const starter = "starter", due = 3_600_000;
 const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 type Version = Receipt & { readonly text: string };
-interface StudentRecord { name: string; key: string; onTime?: Version; late?: Version; draft?: Version | undefined; last?: Version }
+interface StudentRecord { name: string; key: string; onTime?: Version; late?: Version; draft?: Version | undefined; last?: Version; lostDraft?: string }
 
 /** lost: the request takes effect, but its answer is lost. hangs: it never gets an answer. Anything else is a refusal's code. */
 type Fault = "lost" | "hangs" | (string & {});
@@ -83,8 +83,9 @@ export class World {
     return { id: "A", work: "lab/x", title: "X", page: "/labs/x", created: 0, due, deletes: 2 * due, locked: false, now: this.now };
   }
 
-  #own({ name, onTime, late, draft }: StudentRecord): Own {
-    return { student: name, name, joined: 0, about: this.#about(), ...(onTime && { onTime }), ...(late && { late }), ...(draft && { draft }) };
+  #own({ name, onTime, late, draft, lostDraft }: StudentRecord): Own {
+    return { student: name, name, joined: 0, about: this.#about(), ...(onTime && { onTime }), ...(late && { late }), ...(draft && { draft }),
+      ...(lostDraft && { lostDraft }) };
   }
 
   #record({ student, key }: StudentKey): StudentRecord {

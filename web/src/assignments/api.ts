@@ -41,6 +41,8 @@ export interface Own extends Student {
   readonly about: About;
   /** Present only if it is newer than the submissions. */
   readonly draft?: Receipt;
+  /** In place of draft: the hash of one that the server has lost. */
+  readonly lostDraft?: string;
 }
 
 export interface Roster extends About {

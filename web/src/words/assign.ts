@@ -51,6 +51,7 @@ export enum Words {
   deadlineHelp = "Work that was on time stays on time. If you extend the deadline, late work from before the new one becomes on time.",
   keepUntil = "Keep the work until",
   keepLonger = "Keep longer",
+  keepHelp = "You can add up to a year at a time.",
   lock = "Lock joining",
   lockHelp = "No new names can join. Students who have joined can still hand in.",
   locked = "Joining is locked.",
@@ -93,7 +94,8 @@ export enum Words {
 const format = (ms: number, options: Intl.DateTimeFormatOptions): string => new Intl.DateTimeFormat(document.documentElement.lang, options).format(ms);
 const dayAndTime = { weekday: "short", month: "short", day: "numeric", hour: "numeric", minute: "2-digit" } as const;
 const time = (ms: number): string => format(ms, dayAndTime);
-const timeInZone = (ms: number): string => format(ms, { ...dayAndTime, timeZoneName: "short" });
+const isThisYear = (ms: number): boolean => new Date(ms).getFullYear() === new Date().getFullYear();
+const timeInZone = (ms: number): string => format(ms, { ...dayAndTime, ...(!isThisYear(ms) && { year: "numeric" }), timeZoneName: "short" });
 
 export const zone = (name: Put): string => `In your time zone, ${name}. Students see it in theirs.`;
 export const assigned = (title: Put): string => `“${title}” is assigned`;

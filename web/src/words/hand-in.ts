@@ -41,7 +41,7 @@ export enum Words {
   badLink = "This private link doesn’t work. It may be incomplete, or your teacher may have replaced it. Ask your teacher for a new one.",
   goneRefusal = "This assignment has been deleted or has expired, so nothing can be handed in.",
   stale = "Another device has saved different work. Choose a version, then hand in again.",
-  submissionLost = "The server lost your submission. Hand in again",
+  submissionLost = "Submission lost: hand in again",
   submissionLostNote = "A storage failure on the server damaged your submission. Hand in the same work again, unchanged, and it keeps its original time.",
   recordLost = "A storage failure on the server damaged your record. Hand in under your name again, and tell your teacher.",
   damaged = "The server’s copy doesn’t match your work. Hand in again.",

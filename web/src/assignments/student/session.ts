@@ -38,6 +38,8 @@ export interface Conflict {
 }
 
 const timeoutMs = 15_000, draftDelayMs = 20_000, maxBackoffMs = 15_000;
+/** How long a hand-in waits for a draft that is being saved. */
+const draftPatienceMs = 1000;
 const maxEarlier = 5, maxSent = 50;
 /** Browsers refuse a keepalive request of more than 64 KiB. */
 const maxKeepaliveBytes = 60_000;
@@ -70,6 +72,10 @@ export class Session {
   /** Identifies the hand-in that is in flight or waiting. */
   #delivery: symbol | undefined;
   #ended = false;
+  /** Aborts the latest request. */
+  #abort: AbortController | undefined;
+  /** The same, for the latest request that saved a draft. */
+  #abortDraft: AbortController | undefined;
 
   constructor(readonly id: string, readonly work: Work, private readonly env: Environment) {
     this.#saved = env.store.read();
@@ -149,7 +155,10 @@ export class Session {
       const { key } = this, text = this.work.text();
       if (!key || !this.unsaved || this.conflict || this.delivering) return;
       const keepalive = bytes(JSON.stringify(text)) < maxKeepaliveBytes;
-      await this.#write(text, (base, init) => this.env.api.saveDraft(key, text, base, { ...init, keepalive }));
+      await this.#write(text, (base, init) => {
+        this.#abortDraft = this.#abort;
+        return this.env.api.saveDraft(key, text, base, { ...init, keepalive });
+      });
       this.problem = undefined;
     });
   }
@@ -180,6 +189,9 @@ export class Session {
     this.stopTrying();
     this.#delivery = delivery;
     this.#show({ is: "sending" });
+    // A slow draft must not make the hand-in late.
+    const cancelAbort = this.env.after(draftPatienceMs, () => this.#abortDraft?.abort());
+    void this.#queue.then(cancelAbort);
     for (let backoff = 1000; this.#delivery === delivery; backoff = Math.min(2 * backoff, maxBackoffMs)) {
       const outcome = await this.#inTurn(() => this.#deliver(text, name)).then(
         (receipt): Attempt => ({ is: "received", receipt }),
@@ -306,7 +318,9 @@ export class Session {
     this.conflict = undefined;
     if (this.closed || this.#ended) return;
     if (!receipt) return this.#agree("");
-    if (receipt.damaged) return this.#agree(receipt.sha256); // There is no text, and the page may have the only copy.
+    // The page may have the only copy of what the server has lost.
+    const draftLost = own.lostDraft !== undefined && [base, this.hash].includes(own.lostDraft);
+    if (receipt.damaged || draftLost) return this.#agree(receipt.sha256);
     const borrowed = this.work.borrowed?.() ?? false, known = receipt.sha256 === base || sent.includes(receipt.sha256);
     if (receipt.sha256 === this.hash && (writing || !borrowed)) this.#agree(receipt.sha256);
     else if (this.work.untouched() && !borrowed && !writing && (byLink || !known)) {
@@ -338,6 +352,7 @@ export class Session {
 
   async #request<T>(send: (init: RequestInit) => Promise<T>): Promise<T> {
     const abort = new AbortController(), cancel = this.env.after(timeoutMs, () => abort.abort());
+    this.#abort = abort;
     try {
       return await send({ signal: abort.signal });
     } catch (e) {

@@ -63,7 +63,7 @@ function retentionForm(live: LiveRoster): { readonly element: HTMLElement; reado
   };
   refresh();
   const row = h("div", {}, input, h("button", { class: "ql-b" }, Words.keepLonger));
-  return { element: h("form", { submit }, h("label", { for: id }, Words.keepUntil), row, status), refresh };
+  return { element: h("form", { submit }, h("label", { for: id }, Words.keepUntil), row, status, help(Words.keepHelp)), refresh };
 }
 
 function lockSwitch(live: LiveRoster): HTMLElement {
