@@ -37,7 +37,7 @@ var promises = map[string]string{
 	"After a room ends":               "TestABrowserKeepsTheRunsOfTheLastFiveRoomsThatHaveEnded",
 	"There are no accounts, cookies":  "TestNoRoomResponseSetsACookie TestAPassOpensItsOwnRoomAlone TestNoPageNamesAnotherSite",
 	"Only teachers can read":          "TestAnAnonymousPollsResultsDontDependOnWhoAnsweredWhat",
-	"An assignment stores":            "TestOnlyItsTeacherAndItsAuthorReachASubmission TestAnAssignmentOutlivesIdleRoomsAndIsDeletedOnItsDate",
+	"An assignment stores":            "TestOnlyItsTeacherAndItsAuthorReachASubmission TestAnAssignmentOutlivesIdleRoomsAndIsPurgedAWeekOfUptimeAfterItsDate",
 	"To delete a student’s data":      "TestDeletingAStudentPurgesOnlyTheirData TestOnlyItsTeacherAndItsAuthorReachASubmission",
 	"“Record names with answers”":     "TestANamedPollRefusesAClientThatShowedNoNotice TestAnAnonymousPollsResultsDontDependOnWhoAnsweredWhat",
 	"Written answers go only":         "TestWrittenAnswersReachTheLogOnlyWhenPublished",

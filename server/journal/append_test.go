@@ -179,7 +179,7 @@ func TestAFullStoreRefusesEntriesOfAllRooms(t *testing.T) {
 func TestWithoutAnswerEntriesWaitUpToALimitAndAreSavedOnceLater(t *testing.T) {
 	t.Parallel()
 	j := open(t, Config{})
-	mustAppend(t, j, "a", entry("first"))
+	mustAppend(t, j, "earlier", entry("first"))
 	s, err := j.stream.Stream(t.Context(), streamName)
 	if err != nil {
 		t.Fatal(err)

@@ -81,8 +81,8 @@ func (b *Bucket) current(ctx context.Context, keys string) (map[string]value, er
 		if errors.Is(err, nats.ErrConnectionClosed) {
 			return nil, err
 		}
-		if j.server != nil && errors.Is(err, errUnloaded) && wait == retryTimeMax { // not just a race with a write
-			j.server.suspect.Store(true)
+		if wait == retryTimeMax { // not just a race with a write
+			j.suspectDamage(err)
 		}
 		j.readElsewhere(began)
 		if pause(ctx, wait) != nil {

@@ -26,38 +26,57 @@ func corrupt(t *testing.T, j *Journal, stream, text string) {
 
 func TestAReadThatMeetsDamageRepairsTheStoreInsteadOfMissingData(t *testing.T) {
 	t.Parallel()
-	for _, target := range []string{"first record", "second record", "second entry"} {
+	for _, target := range []string{"first record", "second record", "second entry", "first vote"} {
 		t.Run(target, func(t *testing.T) {
 			t.Parallel()
-			j := open(t, Config{})
-			for _, n := range []string{"first", "second", "third"} {
-				mustAppend(t, j, "a", entry("%s entry", n))
-				if err := j.Coursework().Keep(t.Context(), "a", n, []byte(n+" record")); err != nil {
+			j, ctx := open(t, Config{}), t.Context()
+			for i, n := range []string{"first", "second", "third"} {
+				if err := errors.Join(j.Vote(ctx, "a", 1, i, n+" vote"), j.Coursework().Keep(ctx, "a", n, []byte(n+" record"))); err != nil {
 					t.Fatal(err)
 				}
+				mustAppend(t, j, "a", entry("%s entry", n))
 			}
-			if err := j.Repair(t.Context(), false); err != nil { // empties NATS's write cache
+			if err := j.Repair(ctx, false); err != nil { // empties NATS's write cache
 				t.Fatal(err)
 			}
-			inLog := strings.HasSuffix(target, "entry")
-			corrupt(t, j, map[bool]string{true: streamName, false: courseworkStream}[inLog], target)
-			untilWithin(t, 2*time.Minute, "the store is repaired", func() bool {
-				runtime.GC() // and its read cache
-				if all, err := j.Coursework().AllLatest(t.Context(), "a", "*"); len(all) != 3 {
-					t.Fatalf("got %s, %v; want three records", all, err)
+			corrupt(t, j, map[bool]string{true: courseworkStream, false: streamName}[strings.HasSuffix(target, "record")], target)
+			for began := time.Now(); !meetsDamage(t, j); time.Sleep(12 * time.Second) { // NATS drops its read cache after 10 idle seconds
+				if time.Since(began) > 2*time.Minute {
+					t.Fatal("the damage goes unnoticed")
 				}
-				page, _, err := j.read(t.Context(), "a", 1, time.Second)
-				if lost, _ := j.Lost("a"); err == nil && len(page) != 3 && !lost {
-					t.Fatalf("the log has %d entries, and is not reported as damaged", len(page))
-				}
-				if inLog && len(page) == 3 { // from the cache, which NATS drops after 10 idle seconds
-					time.Sleep(12 * time.Second)
-				}
-				lost, _ := j.Lost("a")
-				return j.Repairs() == 1 && lost == inLog
+			}
+			untilWithin(t, time.Minute, "the repair reports what is lost", func() bool {
+				log, other := j.Lost("a")
+				return j.Repairs() == 1 && log == (target == "second entry") && other == (target == "first vote")
 			})
 		})
 	}
+}
+
+// meetsDamage reads three records, votes and entries. None may be missing unless that is reported.
+func meetsDamage(t *testing.T, j *Journal) bool {
+	runtime.GC() // frees NATS's caches, unless it is holding on to them
+	if all, err := j.Coursework().AllLatest(t.Context(), "a", "*"); len(all) != 3 {
+		t.Fatalf("got %s, %v; want three records", all, err)
+	}
+	votes, err := j.Votes(t.Context(), "a", 1, 0)
+	if _, lost := j.Lost("a"); len(votes) != 3 && !lost {
+		t.Fatalf("got %v, %v; want three votes", votes, err)
+	}
+	entries := 0
+	for b, err := range j.Follow(t.Context(), "a", 1) {
+		if errors.Is(err, ErrIncomplete) {
+			return true
+		}
+		entries += len(b.Entries)
+		if !b.More {
+			break
+		}
+	}
+	if entries != 3 {
+		t.Fatalf("got %d entries, want three", entries)
+	}
+	return j.Repairs() > 0
 }
 
 func TestADeletionSurvivesTheCrashOfAnExternalServer(t *testing.T) {

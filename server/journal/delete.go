@@ -45,7 +45,7 @@ func (j *Journal) Retire(ctx context.Context, room, name string, text []byte, re
 	return j.beside.supersede(ctx, j.beside.message(key, text), revision, func(upTo uint64) error { return j.purgeRoom(ctx, room, upTo) })
 }
 
-// supersede stores a message, and then purges what came before it. A full store needs the opposite order.
+// supersede stores a message, and then purges what came before it. Full external servers need the opposite order.
 func (b *Bucket) supersede(ctx context.Context, m *nats.Msg, revision uint64, purge func(upTo uint64) error) error {
 	written, err := b.write(ctx, m, jetstream.WithExpectLastSequencePerSubject(revision))
 	switch {
@@ -53,7 +53,7 @@ func (b *Bucket) supersede(ctx context.Context, m *nats.Msg, revision uint64, pu
 		return ErrChanged
 	case err == nil:
 		return purge(written - 1)
-	case !errors.Is(err, ErrStoreFull):
+	case !errors.Is(err, ErrStoreFull), b.journal.server != nil: // a full disk has no space for a purge either
 		return err
 	}
 	if err := purge(everything); err != nil {

@@ -35,8 +35,8 @@ func storedStreams() []filestore.Stream {
 	}
 }
 
-// Backup writes a consistent copy of the embedded store, as a gzipped tar archive of a directory named quorumlab. It has everything that
-// was acknowledged before the call. Writes pause only while the files are being opened.
+// Backup writes a consistent copy of the embedded store, as a gzipped tar archive of a directory named quorumlab-backup. It has everything
+// that was acknowledged before the call. Writes pause only while the files are being opened.
 func (j *Journal) Backup(w io.Writer) error {
 	snapshot, err := j.takeSnapshot()
 	if err != nil {
@@ -179,4 +179,19 @@ func (b *Bucket) hides(ctx context.Context, keys string) bool {
 	}
 	listed, err := j.subjects(ctx, b.stream(), b.subject(keys))
 	return err != nil || len(listed) > 0
+}
+
+// suspectDamage has the embedded store repaired if a read has failed because a message could not be loaded.
+func (j *Journal) suspectDamage(err error) {
+	if j.server != nil && errors.Is(err, errUnloaded) {
+		j.server.suspect.Store(true)
+	}
+}
+
+// logLength returns how many messages a room's log is known to have.
+func (j *Journal) logLength(room string) int {
+	if j.server == nil {
+		return 0
+	}
+	return j.server.inventory.Load().Length(streamName, logSubject(room))
 }

@@ -16,6 +16,8 @@ var (
 	ErrSlow = errors.New("journal: the follower fell too far behind")
 	// ErrPurged ends the followers of a room whose log was removed.
 	ErrPurged = errors.New("journal: this room's log was removed")
+	// ErrIncomplete ends a follower, before its history does, if the embedded store has lost part of the log. Discard what it gave.
+	ErrIncomplete = errors.New("journal: part of this room's log can't be read")
 
 	errEnough = errors.New("the reader stopped early")
 )
@@ -72,10 +74,11 @@ type follower struct {
 	yield func(Batch, error) bool
 	end   context.CancelCauseFunc
 
-	last    uint64 // sequence of the last message given
-	index   int    // of its last entry
-	reached bool   // history is through
-	active  time.Time
+	last     uint64 // sequence of the last message given
+	index    int    // of its last entry
+	messages int    // how many were given
+	reached  bool   // history is through
+	active   time.Time
 
 	// What others tell it, guarded by Journal.mu.
 	room    *room // nil until it joins
@@ -90,8 +93,16 @@ func (f *follower) run(ctx context.Context) error {
 	if f.j.server == nil {
 		f.active = time.Now() // who is asked for history may be behind the others
 	}
+	known := f.j.logLength(f.name)
 	if err := f.catchUp(ctx); err != nil { // most of it, while nothing live piles up
 		return err
+	}
+	if lost, _ := f.j.Lost(f.name); lost {
+		return ErrIncomplete
+	}
+	if f.messages < min(known, f.j.logLength(f.name)) { // NATS skips a message whose checksum is wrong
+		f.j.suspectDamage(errUnloaded)
+		return ErrIncomplete
 	}
 	f.j.join(f)
 	defer f.j.part(f)
@@ -198,6 +209,7 @@ func (f *follower) give(page []stored, more bool) error {
 				b.Entries = append(b.Entries, Entry{f.index, s.stamp, s.seq, body})
 			}
 		}
+		f.messages++
 		f.last, f.active = s.seq, time.Now()
 	}
 	ends := !more && !f.reached

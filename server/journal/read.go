@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -52,7 +53,7 @@ func parse(m *nats.Msg) (s stored, err error) {
 func (j *Journal) read(ctx context.Context, room string, seq uint64, first time.Duration) (page []stored, more bool, err error) {
 	request := fmt.Appendf(nil, `{"next_by_subj":%q,"seq":%d,"batch":%d,"max_bytes":%d}`,
 		logSubject(room), seq, pageMessages, pageBytes)
-	last, bytes := uint64(0), 0
+	last := uint64(0)
 	for m, err := range j.ask(ctx, streamName, request, first) {
 		if err != nil {
 			return nil, false, err
@@ -69,12 +70,6 @@ func (j *Journal) read(ctx context.Context, room string, seq uint64, first time.
 			return nil, false, fmt.Errorf("message %d came after %d: expected %d", s.seq, last, s.prev)
 		}
 		page, last = append(page, s), s.seq
-		bytes += m.Size()
-	}
-	stoppedEarly := more && len(page) < pageMessages && bytes < pageBytes // NATS has skipped a message whose checksum is wrong
-	if j.server != nil && stoppedEarly {
-		j.server.suspect.Store(true)
-		return nil, false, errUnloaded
 	}
 	return page, more, nil
 }
@@ -123,9 +118,10 @@ func (j *Journal) ask(ctx context.Context, stream string, request []byte, first 
 				err = context.Cause(ctx)
 			} else if err == nil {
 				late.Reset(pageTime)
+				unloaded := started || bytes.Contains(request, []byte("multi_last")) && m.Header.Get("Description") == "Message Not Found"
 				switch status := m.Header.Get("Status"); {
 				case status == "", status == "204":
-				case status == "404" && !started: // there is nothing; after a message, it means that the server failed to load the next
+				case status == "404" && !unloaded: // there is nothing
 					return
 				case status == "404", status == "500":
 					err = fmt.Errorf("%w: status %s", errUnloaded, status)

@@ -53,10 +53,13 @@ func (j *Journal) Votes(ctx context.Context, room string, question int, upto uin
 	if err := checkRoom(room); err != nil {
 		return nil, err
 	}
-	for {
+	for tries := 1; ; tries++ {
 		votes, err := j.votes(ctx, room, question, upto)
 		if err == nil {
 			return votes, nil
+		}
+		if tries > 3 { // not just a race with a purge
+			j.suspectDamage(err)
 		}
 		if pause(ctx, answerTime/10) != nil {
 			return nil, fmt.Errorf("journal: reading votes for poll %d of room %s: %w", question, room, err)

@@ -216,7 +216,7 @@ func englishTeach() TeachWords {
 		PrivacyText: []string{
 			"There are no accounts, cookies or tracking. Nicknames, actions and choices at tables are in the room’s log, which everyone in the room can download, so don’t use played rounds for exams. No page makes requests to third-party sites.",
 			"Only teachers can read poll answers and challenge attempts, unless they show them to the class. For an anonymous poll, they see who answered and the totals, so a lone or unanimous answer isn’t secret.",
-			"An assignment stores each student’s name, draft and submissions until its deletion date. Only you and that student can read a submission, and only the student can read their draft. Grades stay in your browser.",
+			"An assignment stores each student’s name, draft and submissions until about a week after its deletion date. Only you and that student can read a submission, and only the student can read their draft. Grades stay in your browser.",
 			"To delete a student’s data, press their name in the results. In an assignment, that deletes everything. A room’s log is never rewritten, so their old nickname, their actions and anything shown to the class remain until the room is deleted.",
 			"After a room ends, each participant’s browser keeps a copy of its run, including nicknames. A browser keeps the last 5 rooms.",
 			"Nicknames don’t have to be real names, and you can change them.",

@@ -44,14 +44,15 @@ func itemName(i admin.Item) string {
 func printListing(w io.Writer, l admin.Listing) error {
 	slices.SortStableFunc(l.Items, func(a, b admin.Item) int { return cmp.Compare(b.Bytes, a.Bytes) })
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "ID\tKIND\tSTATE\tSIZE\tSTUDENTS\tCREATED\tEXPIRES\tTITLE OR CODE")
+	fmt.Fprintln(table, "ID\tKIND\tSTATE\tSIZE\tSTUDENTS\tCREATED\tDUE\tEXPIRES\tTITLE OR CODE")
 	for _, i := range l.Items {
 		students := "-"
 		if i.Kind == admin.Assignment {
 			students = strconv.Itoa(i.Students)
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n",
-			i.ID, i.Kind, i.State(), storageSize(i.Bytes), students, localDate(i.Created), localDate(i.Expires), engine.Plain(i.Title))
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n",
+			i.ID, i.Kind, i.State(), storageSize(i.Bytes), students,
+			localDate(i.Created), localDate(i.Due), localDate(i.Expires), engine.Plain(i.Title))
 	}
 	fmt.Fprintf(table, "\nAssignments use %s, rooms %s and the rooms' engines %s.\n",
 		storageSize(l.Usage["coursework"]), storageSize(l.Usage["rooms"]), storageSize(l.Usage["engines"]))
@@ -68,7 +69,8 @@ func printChange(w io.Writer, verb string, i admin.Item, site string) {
 	case "extend":
 		fmt.Fprintf(w, "Keeping %s until %s.\n", itemName(i), localDate(i.Expires))
 	case "teacher-link":
-		fmt.Fprintf(w, "The old teacher link for %s no longer works. Send this one privately:\n%s%s\n", itemName(i), site, i.Link)
+		fmt.Fprintf(w, "The old teacher link for %s no longer works.\n", itemName(i))
+		fmt.Fprintf(w, "Send this one only to the teacher, who can save a new key file under Links:\n%s%s\n", site, i.Link)
 		if i.Hidden {
 			fmt.Fprintln(w, "The assignment has expired. Run `quorumlab admin extend` before the teacher opens it.")
 		}

@@ -118,7 +118,7 @@ func TestAnAdministratorManagesAnAssignment(t *testing.T) {
 	a.stop()
 	a.admin(1, "no server is running", "list")
 
-	a.data = filepath.Join(filepath.Dir(backup), "quorumlab")
+	a.data = filepath.Join(filepath.Dir(backup), "quorumlab-backup")
 	a.admin(1, "has no store", "verify")
 	a.must(exec.Command("tar", "-xzf", backup, "-C", filepath.Dir(backup)).Run())
 	a.admin(0, "No damage found", "verify")

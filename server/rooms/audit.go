@@ -74,7 +74,7 @@ func (h *Rooms) assignmentItem(ctx context.Context, id string, inspect inspectio
 		return item, err
 	}
 	item.Title, item.Students, item.Hidden = roster.Title, len(roster.Students), roster.Now > roster.Deletes
-	item.Created, item.Expires = time.UnixMilli(roster.Created), time.UnixMilli(roster.Deletes)
+	item.Created, item.Due, item.Expires = time.UnixMilli(roster.Created), time.UnixMilli(roster.Due), time.UnixMilli(roster.Deletes)
 	item.Damage = slices.Repeat([]string{"A student's name and receipts are lost."}, roster.LostStudents)
 	for _, s := range roster.Students {
 		for _, r := range []*assignments.Receipt{s.OnTime, s.Late} {

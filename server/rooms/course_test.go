@@ -287,7 +287,8 @@ func (c *term) saveBackup() {
 func (c *term) restore() {
 	c.halt()
 	c.must(os.RemoveAll(c.Dir))
-	c.must(exec.Command("tar", "-xzf", c.backup, "-C", c.disk, "quorumlab").Run())
+	c.must(exec.Command("tar", "-xzf", c.backup, "-C", c.disk).Run())
+	c.must(os.Rename(filepath.Join(c.disk, "quorumlab-backup"), c.Dir))
 	c.courseModel = courseModel{}
 	mustRead(c.t, []byte(c.backupModel), &c.courseModel)
 	c.restart()

@@ -28,12 +28,21 @@ const (
 // see keeps that somebody is in the room, or was until now.
 func (r *room) see() {
 	r.seen = time.Now()
-	at := strconv.AppendInt(nil, r.Rooms.now().Unix(), 10)
+	at := r.Rooms.now()
 	r.working.Go(func() {
-		if err := r.journal.Keep(r.ctx, r.id, seenName, at); err != nil && r.ctx.Err() == nil {
+		if err := r.keepSeen(r.ctx, r.id, at); err != nil && r.ctx.Err() == nil {
 			r.Log.Warn("rooms: failed to save a room's last-used time", slog.Any("error", err))
 		}
 	})
+}
+
+// keepSeen never moves a room's last use back, or a visit under a slow clock would make the room expire.
+func (h *Rooms) keepSeen(ctx context.Context, id string, at time.Time) error {
+	used, _, err := h.times(id, record{})
+	if err != nil || !at.Truncate(time.Second).After(used) {
+		return err
+	}
+	return h.journal.Keep(ctx, id, seenName, strconv.AppendInt(nil, at.Unix(), 10))
 }
 
 // A storedRoom is an ID under which the rooms' streams have something.

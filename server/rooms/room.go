@@ -103,6 +103,8 @@ func (r *room) broken(err error) {
 	case r.ctx.Err() != nil, errors.Is(err, journal.ErrSlow): // begun again after the last entry
 	case errors.Is(err, journal.ErrPurged):
 		r.gone(errGone)
+	case errors.Is(err, journal.ErrIncomplete): // the store is being repaired, and then says whether the log is lost
+		r.gone(errCutOff)
 	default:
 		r.Log.Error("rooms: failed to read a room log", slog.String("room", r.id), slog.Any("error", err))
 		r.pause(time.Second)

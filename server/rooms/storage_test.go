@@ -167,6 +167,11 @@ func TestAHiddenRoomReturnsWithTheClockOrAnExtension(t *testing.T) {
 			t.Fatalf("the room is %+v", k)
 		}
 	}
+	for _, visit := range []time.Time{time.Now(), time.Now().Add(-365 * day)} {
+		if err := s.h.keepSeen(t.Context(), pass.Room, visit); err != nil {
+			t.Fatal(err)
+		}
+	}
 	s.sweepAt(wrong, 0)
 	hidden(true)
 	s.sweepAt(time.Now(), 30*day)

@@ -34,6 +34,7 @@ type Item struct {
 	Students int       `json:"students"`
 	Bytes    int64     `json:"bytes"` // set only in a Listing
 	Created  time.Time `json:"created,omitzero"`
+	Due      time.Time `json:"due,omitzero"`
 	Expires  time.Time `json:"expires,omitzero"`
 	Hidden   bool      `json:"hidden"`
 	Damage   []string  `json:"damage,omitempty"` // a sentence for each loss

@@ -34,6 +34,7 @@ func (s Store) markLost(ctx context.Context, a assignment, rec *record, present 
 		}
 	}
 	if rec.Draft != nil && rec.Draft.Damaged {
+		rec.lostDraft = rec.Draft.SHA256
 		rec.Draft = nil
 	}
 	return nil

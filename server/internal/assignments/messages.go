@@ -78,6 +78,8 @@ type Own struct {
 	Draft   *Receipt `json:"draft,omitempty"`   // only if it is newer than the submissions
 	Receipt *Receipt `json:"receipt,omitempty"` // for hand-in
 	Text    string   `json:"text,omitempty"`    // for own
+
+	LostDraft string `json:"lostDraft,omitempty"` // in place of Draft: the SHA-256 of one that the store has lost
 }
 
 // A Roster is what the teacher can read.

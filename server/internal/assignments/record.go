@@ -25,6 +25,8 @@ type record struct {
 	student  string
 	revision uint64
 	texts    []string // the texts that the stored record names
+
+	lostDraft string // the hash of a draft that markLost has dropped
 }
 
 // A version is a receipt and the ID of its text. IDs are never reused, so a text that no record names can safely be deleted.

@@ -33,7 +33,7 @@ var (
 	errLostText    = Refusal{http.StatusConflict, "damaged", "A storage failure on the server damaged this submission. Handing in the same work again restores it, with its original time."}
 	errLostStudent = Refusal{http.StatusForbidden, "lost", "A storage failure on the server damaged your record. Join again, hand in your work again, and tell your teacher."}
 
-	errTeacherKey = Refusal{http.StatusForbidden, "pass", "Only the teacher can do this. Open the teacher's private link, or ask the site administrator for a new one."}
+	errTeacherKey = Refusal{http.StatusForbidden, "pass", "Only the teacher can do this. This teacher link is incomplete or has been replaced. Open the latest one, or ask the site administrator for a new one."}
 	errStudentKey = Refusal{http.StatusForbidden, "pass", "Your private link no longer works. Your teacher has replaced it, or deleted your work. Ask them for a new link."}
 	errNoStudent  = Refusal{http.StatusNotFound, "malformed", "This student is not in the assignment."}
 	errNoVersion  = Refusal{http.StatusNotFound, "malformed", "That version was not handed in, or a newer one has replaced it."}

@@ -75,6 +75,13 @@ func TestALostTextCostsOnlyItselfAndCanBeHandedInAgain(t *testing.T) {
 	if own, err := c.Own(t.Context(), ana); err != nil || !own.OnTime.Damaged || own.Text != "" {
 		t.Errorf("Ana gets %+v, %v", own, err)
 	}
+	ben.Text = "unfinished"
+	_, err := c.Draft(t.Context(), ben)
+	c.must(err)
+	c.memory.lose(ben.Text)
+	if own, err := c.Own(t.Context(), ben); own.Text != "intact" || own.LostDraft != digest(ben.Text) {
+		t.Errorf("without his draft, Ben gets %+v, %v", own, err)
+	}
 	var file bytes.Buffer
 	c.must(c.Archive(t.Context(), c.teacher, &file))
 	archive, err := zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len()))

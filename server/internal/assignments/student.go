@@ -25,7 +25,7 @@ func (s Store) student(ctx context.Context, r Request) (assignment, record, erro
 }
 
 func (s Store) own(a assignment, rec record) Own {
-	return Own{Student: rec.row(), About: s.about(a), Draft: rec.Draft.receipt()}
+	return Own{Student: rec.row(), About: s.about(a), Draft: rec.Draft.receipt(), LostDraft: rec.lostDraft}
 }
 
 // Own returns a student's receipts and one of their texts. If the newest text is lost, there is none.

@@ -97,11 +97,17 @@ func claimed(b []byte) (r record, length uint32) {
 	return r, le.Uint32(b)
 }
 
-// decode returns the record at the start of b and its size, which is 0 if the record is not intact. It first inverts the bits of the
-// record's length that are set in flip.
-func (c checksummer) decode(b []byte, flip uint32) (r record, size int) {
-	r, length := claimed(b)
-	length ^= flip
+// decode returns the record at the start of b and its size, which is 0 if the record is not intact.
+func (c checksummer) decode(b []byte) (r record, size int) {
+	if len(b) < prefixBytes {
+		return record{}, 0
+	}
+	return c.decodeAs(b, binary.LittleEndian.Uint32(b))
+}
+
+// decodeAs is like decode, with a given value for the record's length.
+func (c checksummer) decodeAs(b []byte, length uint32) (r record, size int) {
+	r, _ = claimed(b)
 	size = int(length &^ headerBit)
 	start := prefixBytes + len(r.subject)
 	if size < start+checksumBytes || size > len(b) {
@@ -147,21 +153,16 @@ type gap struct {
 func (c checksummer) split(block []byte) (records []record, gaps []gap) {
 	for offset := 0; offset < len(block); {
 		rest := block[offset:]
-		r, size := c.decode(rest, 0)
-		intact := size > 0
-		for bit := 0; size == 0 && bit < 32; bit++ { // the checksum confirms a corrected length
-			r, size = c.decode(rest, 1<<bit)
-		}
-		unfinished := false
+		r, size := c.decode(rest)
 		if size > 0 {
 			records = append(records, r)
-		} else {
-			size, unfinished = c.gapSize(rest)
+			offset += size
+			continue
 		}
-		if !intact {
-			gaps = append(gaps, gap{offset, bytes.Clone(rest[:size]), unfinished})
-		}
-		offset += size
+		g, recovered := c.gapAt(rest)
+		g.offset, g.bytes = offset, bytes.Clone(g.bytes)
+		records, gaps = append(records, recovered...), append(gaps, g)
+		offset += len(g.bytes)
 	}
 	return records, gaps
 }
@@ -169,25 +170,30 @@ func (c checksummer) split(block []byte) (records []record, gaps []gap) {
 // recordMax is more than the size of any record: the embedded server's max_payload is 1 MiB.
 const recordMax = 2 << 20
 
-// gapSize returns the distance from a bad record to the next intact one. It trusts the record's length where it can, so that it doesn't
-// look for records inside a user's text.
-func (c checksummer) gapSize(b []byte) (size int, unfinished bool) {
+// gapAt returns the gap at the start of b, and its record if only the length is wrong, which the checksum confirms. Otherwise it trusts the
+// length where it can, so that it doesn't take part of a user's text for a record.
+func (c checksummer) gapAt(b []byte) (_ gap, recovered []record) {
 	resumesAt := func(offset int) bool {
-		_, size := c.decode(b[offset:], 0)
+		_, size := c.decode(b[offset:])
 		return size > 0 || offset == len(b)
 	}
+	next := 1
+	for !resumesAt(next) {
+		next++
+	}
+	for _, length := range []uint32{uint32(next), uint32(next) | headerBit} {
+		if r, size := c.decodeAs(b, length); size > 0 {
+			return gap{bytes: b[:next]}, []record{r}
+		}
+	}
 	r, length := claimed(b)
-	size = int(length &^ headerBit)
+	size := int(length &^ headerBit)
 	cutOff := len(b) < prefixBytes || size > len(b) && size <= recordMax
-	if cutOff && r.subject != "" {
-		return len(b), true
+	switch {
+	case cutOff && (r.subject != "" || next == len(b)):
+		return gap{bytes: b, unfinished: true}, nil
+	case size > 0 && size <= len(b) && resumesAt(size):
+		return gap{bytes: b[:size]}, nil
 	}
-	if size > 0 && size <= len(b) && resumesAt(size) {
-		return size, false
-	}
-	size = 1
-	for !resumesAt(size) {
-		size++
-	}
-	return size, cutOff && size == len(b)
+	return gap{bytes: b[:next]}, nil
 }

@@ -123,7 +123,7 @@ func (b *bench) write(name string, data []byte) {
 	b.must(os.WriteFile(filepath.Join(b.dir, name), data, 0o600))
 }
 
-func TestEachFlippedBitCostsAtMostItsOwnRecord(t *testing.T) {
+func TestEachWrongByteCostsAtMostItsOwnRecord(t *testing.T) {
 	b := newBench(t)
 	b.start()
 	b.fill()
@@ -136,13 +136,13 @@ func TestEachFlippedBitCostsAtMostItsOwnRecord(t *testing.T) {
 	if index := b.read(docs.indexFile()); !docs.indexIsCurrent(index, block) || docs.indexIsCurrent(index, c.encode(want[:5])) {
 		t.Error("NATS's index is not recognized")
 	}
-	for bit := range 8 * len(block) {
+	for n := range 256 * len(block) {
 		damaged := bytes.Clone(block)
-		damaged[bit/8] ^= 1 << (bit % 8)
+		damaged[n/256] ^= byte(n)
 		got, _ := c.split(damaged)
 		intact := slices.DeleteFunc(got, func(r record) bool { return !bytes.Contains(block, c.encode([]record{r})) })
 		if len(intact) < len(want)-1 {
-			t.Errorf("bit %d leaves %d of %d records", bit, len(intact), len(want))
+			t.Errorf("flipping %#x in byte %d leaves %d of %d records", byte(n), n/256, len(intact), len(want))
 		}
 	}
 }

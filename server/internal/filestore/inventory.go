@@ -152,6 +152,13 @@ func (v *Inventory) Expects(stream, filter string) bool {
 	return v.any(stream, filter, func(e entry) bool { return !e.Lost })
 }
 
+// Length returns how many messages a log should have at least.
+func (v *Inventory) Length(stream, subject string) int {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return v.streams[stream].find(subject).Count
+}
+
 // Lost reports whether a stream has lost a message that matches a filter.
 func (v *Inventory) Lost(stream, filter string) bool {
 	return v.any(stream, filter, func(e entry) bool { return e.Lost })

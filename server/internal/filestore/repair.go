@@ -36,6 +36,9 @@ func Repair(dir string, streams []Stream, acceptLoss bool) (*Store, error) {
 		return nil, err
 	}
 	if len(s.Damage) > 0 || !s.Sound() {
+		if err := s.checkSpace(); err != nil {
+			return nil, fmt.Errorf("the store needs a repair, which needs some free disk space: %w", err)
+		}
 		if err := s.saveDamage(); err != nil {
 			return nil, fmt.Errorf("saving damaged bytes before a repair: %w", err)
 		}
@@ -49,6 +52,15 @@ func Repair(dir string, streams []Stream, acceptLoss bool) (*Store, error) {
 }
 
 func (s *Store) path(name string) string { return filepath.Join(s.dir, name) }
+
+// checkSpace fails unless a block can be rewritten. A repair that fails halfway, and is retried, would use more space each time.
+func (s *Store) checkSpace() error {
+	const otherFiles = 1 << 20
+	largest := slices.MaxFunc(s.streams, func(a, b *diagnosis) int { return a.repairBytes - b.repairBytes })
+	probe := s.path(".space")
+	defer os.Remove(probe)
+	return os.WriteFile(probe, make([]byte, largest.repairBytes+otherFiles), 0o600)
+}
 
 func (s *Store) saveDamage() (err error) {
 	if err := os.MkdirAll(s.path(DamagedDir), 0o700); err != nil {

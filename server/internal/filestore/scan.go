@@ -20,6 +20,7 @@ type scan struct {
 	needsMeta     bool // its configuration is missing or damaged, or makes messages expire
 	indexed       bool // NATS would use its index
 	damagedBlocks []int
+	repairBytes   int      // the size of the largest of them
 	suspects      []record // what the damaged records claim to be
 }
 
@@ -78,6 +79,7 @@ func (c *scan) addBlock(n int, block []byte) []gap {
 	}
 	if len(gaps) > 0 {
 		c.damagedBlocks = append(c.damagedBlocks, n)
+		c.repairBytes = max(c.repairBytes, len(block))
 	}
 	for _, g := range gaps {
 		r, _ := claimed(g.bytes)

@@ -115,7 +115,8 @@ func (s *Snapshot) read(name string) ([]byte, error) {
 	return data, nil
 }
 
-// WriteArchive writes a gzipped tar archive of a data directory named quorumlab.
+// WriteArchive writes a gzipped tar archive of a data directory named quorumlab-backup. Under the program's own name, tar would
+// replace the program with it.
 func (s *Snapshot) WriteArchive(w io.Writer) error {
 	zipped, err := gzip.NewWriterLevel(w, gzip.BestSpeed)
 	if err != nil {
@@ -126,7 +127,7 @@ func (s *Snapshot) WriteArchive(w io.Writer) error {
 		if path.Base(name) == "index.db" { // NATS writes it in the background, so it may not match the blocks
 			continue
 		}
-		if err := s.files[name].addTo(archive, path.Join("quorumlab", name)); err != nil {
+		if err := s.files[name].addTo(archive, path.Join("quorumlab-backup", name)); err != nil {
 			return fmt.Errorf("archiving %s: %w", name, err)
 		}
 	}

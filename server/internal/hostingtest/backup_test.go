@@ -32,11 +32,14 @@ const systemctl = `systemctl() { echo "systemctl $*"; read -r _; }` + "\n"
 // quorumlab does the same for the program.
 const quorumlab = `quorumlab() { echo "quorumlab $*"; read -r _; }` + "\n"
 
+// chown does nothing, because the service runs as the test's user.
+const chown = "chown() { :; }\n"
+
 // follow runs the commands in a section of the page in a shell, and starts and stops the service when they ask for it.
 func (m machine) follow(heading string, env ...string) error {
 	t := m.t
 	t.Helper()
-	sh := command(t, "sh", "-ec", systemctl+quorumlab+substitute(t, codeBlock(t, heading, "sh"), "/var/", m.root+"/"))
+	sh := command(t, "sh", "-ec", systemctl+quorumlab+chown+substitute(t, codeBlock(t, heading, "sh"), "/var/", m.root+"/"))
 	sh.Dir, sh.Env, sh.Stderr = m.root, append(os.Environ(), env...), t.Output()
 	replies, errIn := sh.StdinPipe()
 	requests, errOut := sh.StdoutPipe()
