@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -148,5 +149,40 @@ func TestAnAccountKeepsAReserveAndCanDeleteWhenItIsFull(t *testing.T) {
 	err := work.Delete(ctx, "a", "record", 0, ">")
 	if names, _ := work.Names(ctx, "a", ">"); err != nil || strings.Join(names["a"], " ") != "record" {
 		t.Errorf("deleting leaves %q, %v; want only the marker", names, err)
+	}
+}
+
+func TestADirectoryThatDisappearsIsNotRecreated(t *testing.T) {
+	t.Parallel()
+	dir := filepath.Join(t.TempDir(), "data")
+	j := open(t, Config{Dir: dir})
+	mustAppend(t, j, "a", entry("first"))
+	if err := os.Rename(dir, dir+".moved"); err != nil {
+		t.Fatal(err)
+	}
+	until(t, "the store is reported as unusable", func() bool { return errors.Is(j.Health(), ErrUnusable) })
+	j.Close()
+	follow(t, open(t, Config{Dir: dir + ".moved"}), "a", 1)
+}
+
+func TestADamagedStoreIsNotBackedUpUntilItIsRepaired(t *testing.T) {
+	t.Parallel()
+	j := open(t, Config{})
+	mustAppend(t, j, "a", entry("first"))
+	inventory := filepath.Join(j.Dir, "inventory")
+	for what, harm := range map[string]func() error{
+		"a corrupt entry":     func() error { corrupt(t, j, streamName, "first"); return nil },
+		"a missing inventory": func() error { return os.Remove(inventory) },
+		"a garbled inventory": func() error { return os.WriteFile(inventory, []byte("something else"), 0o600) },
+	} {
+		if err := harm(); err != nil {
+			t.Fatal(err)
+		}
+		if faults, err := j.Verify(); len(faults) == 0 || j.Backup(io.Discard) == nil {
+			t.Errorf("%s goes unnoticed: %q, %v", what, faults, err)
+		}
+		if err := errors.Join(j.Repair(t.Context(), false), j.Backup(io.Discard)); err != nil {
+			t.Errorf("after repairing %s: %v", what, err)
+		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"os"
 	"runtime/debug"
 	"strings"
 	"sync"
@@ -31,9 +32,10 @@ const (
 // embedded is the server inside this process. One that could not write, as on a full disk, writes no more for as long as it
 // runs, whatever the disk has by then: another has to take its place, on the same files.
 type embedded struct {
-	dir string
-	log *slog.Logger
-	ctx context.Context // the journal's
+	dir  string
+	log  *slog.Logger
+	ctx  context.Context // the journal's
+	lock *os.File        // the journal's, in dir
 
 	// Lock in this order.
 	restarting sync.Mutex   // held while the server stops or starts
@@ -56,6 +58,10 @@ var errNoServer = errors.New("the log store is restarting")
 
 // start repairs the files, and runs a server that listens nowhere and syncs each message before it acknowledges it.
 func (m *embedded) start(acceptLoss bool) error {
+	if !isInPlace(m.lock) {
+		return fmt.Errorf("%w: %s was moved or deleted while the server was running. Stop the server, and put the directory back or restore a backup",
+			ErrUnusable, m.dir)
+	}
 	store, err := filestore.Repair(m.dir, storedStreams(), acceptLoss)
 	if err != nil {
 		return err
@@ -226,7 +232,7 @@ func (j *Journal) mend() {
 			continue
 		}
 		m.maintainInventory()
-		broken := m.failed.Load() || m.suspect.Load()
+		broken := m.failed.Load() || m.suspect.Load() || !isInPlace(m.lock)
 		if !broken || time.Since(restarted) < restartTime {
 			continue
 		}

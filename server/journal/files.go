@@ -30,7 +30,7 @@ func storedStreams() []filestore.Stream {
 	return []filestore.Stream{
 		{Name: streamName, Lists: func(string) bool { return true }},
 		{Name: bucketStream, Documents: true, Lists: lasting},
-		{Name: courseworkStream, Documents: true, Optional: true, Lists: lasting},
+		{Name: courseworkStream, Documents: true, Optional: true, Recent: true, Lists: lasting},
 		{Name: buildsStream, Optional: true, Lists: func(string) bool { return false }},
 	}
 }
@@ -43,8 +43,12 @@ func (j *Journal) Backup(w io.Writer) error {
 		return err
 	}
 	defer snapshot.Close()
-	if _, err := snapshot.Check(); err != nil { // a server would refuse to start on the copy
+	report, err := snapshot.Check()
+	if err != nil {
 		return err
+	}
+	if !report.Sound() { // a damaged backup must not replace a good one unnoticed
+		return errors.New("the store is damaged. Keep your earlier backups, run `quorumlab admin repair`, and then try again")
 	}
 	return snapshot.WriteArchive(w)
 }
@@ -94,8 +98,11 @@ func verify(snapshot *filestore.Snapshot) (faults []string, err error) {
 	for _, d := range report.Damage {
 		faults = append(faults, fmt.Sprintf("%s has %d damaged bytes at offset %d.", d.File, d.Size, d.Offset))
 	}
+	if report.InventoryLost {
+		faults = append(faults, "The file named inventory is missing, so other missing data can't be detected. Compare with a backup.")
+	}
 	if n := len(report.Restorable); n > 0 {
-		faults = append(faults, fmt.Sprintf("Missing records that can be restored from their second copy: %d.", n))
+		faults = append(faults, fmt.Sprintf("Missing records that have a second copy: %d. Submissions have none, and may be missing too.", n))
 	}
 	lost := byOwner(report.Lost)
 	for _, owner := range slices.Sorted(maps.Keys(lost)) {
@@ -120,6 +127,8 @@ func logRepair(log *slog.Logger, store *filestore.Store) {
 	switch {
 	case store.IsNew():
 		log.Info("journal: the data directory is empty, creating a new store")
+	case store.InventoryLost:
+		log.Error("journal: the inventory is missing, so other missing data can't be detected; compare with a backup")
 	case store.NoInventory:
 		log.Warn("journal: the store has no inventory, so missing data can't be detected; this is normal once, after an upgrade")
 	}

@@ -131,7 +131,7 @@ func (j *Journal) open(ctx context.Context) (err error) {
 		if j.lock, err = lock(j.Dir); err != nil {
 			return err
 		}
-		j.server = &embedded{dir: j.Dir, log: j.Log, ctx: j.ctx}
+		j.server = &embedded{dir: j.Dir, log: j.Log, ctx: j.ctx, lock: j.lock}
 		if err = j.server.start(j.AcceptLoss); err != nil {
 			return err
 		}

@@ -35,3 +35,10 @@ func isLocked(dir string) bool {
 	defer f.Close()
 	return filestore.TryLock(f) != nil
 }
+
+// isInPlace reports whether an open file still has its name.
+func isInPlace(f *os.File) bool {
+	opened, errOpened := f.Stat()
+	named, errNamed := os.Stat(f.Name())
+	return errOpened == nil && errNamed == nil && os.SameFile(opened, named)
+}

@@ -95,7 +95,7 @@ func (m *Main) administer(ctx context.Context, o adminOptions) error {
 	if !errors.Is(err, admin.ErrNoServer) {
 		return err
 	}
-	noServer := fmt.Errorf("%w on %s; start one, or give its data directory with --data DIR", err, dir)
+	noServer := fmt.Errorf("%w on %s, according to its admin.json; start or restart the server, or give its directory with --data DIR", err, dir)
 	if o.verb != "verify" {
 		return noServer
 	}

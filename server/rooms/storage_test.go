@@ -2,7 +2,9 @@ package rooms
 
 import (
 	"crypto/rand"
+	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"os"
 	"os/exec"
@@ -17,6 +19,7 @@ import (
 	"quorumlab/server/cluster/clustertest"
 	"quorumlab/server/internal/admin"
 	"quorumlab/server/internal/assignments"
+	"quorumlab/server/journal"
 	"quorumlab/server/wire"
 )
 
@@ -268,4 +271,32 @@ func TestAttemptsCountTowardARoomsTextAcrossARestart(t *testing.T) {
 		t.Errorf("the attempts have %d bytes", stored)
 	}
 	s.enter(c.pass).writes(`"is":"play"`)
+}
+
+func TestAnExternalStoreIsMigratedAndAdministered(t *testing.T) {
+	t.Parallel()
+	dir, want := unpackReleased(t, "testdata/released-e46bd3e")
+	o := natsOptions(t)
+	o.StoreDir = dir
+	outer(t, o)
+	s := open(t, func(c *Config) { c.Journal.URL, c.KeepWork = natsURL(o), 14*day })
+	for _, e := range want.Exchanges {
+		s.repeat(e)
+	}
+	a := administration{s.h}
+	listing, err := a.List(t.Context(), admin.Request{})
+	if err != nil || len(listing.Items) < 2 {
+		t.Fatalf("the listing is %+v, %v", listing, err)
+	}
+	for _, item := range listing.Items {
+		if _, err := a.Delete(t.Context(), admin.Request{Target: item.ID}); err != nil || item.Bytes == 0 || item.State() != "active" {
+			t.Errorf("deleting %+v: %v", item, err)
+		}
+	}
+	if verdict, err := a.Verify(t.Context(), admin.Request{}); err != nil || !verdict.External || len(verdict.Items) > 0 {
+		t.Errorf("afterward, verifying gives %+v, %v", verdict, err)
+	}
+	if err := a.Backup(t.Context(), io.Discard); !errors.Is(err, journal.ErrExternal) {
+		t.Errorf("a backup: %v", err)
+	}
 }

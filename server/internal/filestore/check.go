@@ -34,6 +34,7 @@ func (s *Snapshot) diagnose(acceptLoss bool) (all []*diagnosis, report Report, e
 	}
 	hasData := slices.ContainsFunc(all, func(d *diagnosis) bool { return d.lastSeq > 0 })
 	report.NoInventory = hasData && !s.has(inventoryFile)
+	report.InventoryLost = report.NoInventory && slices.ContainsFunc(all, func(d *diagnosis) bool { return d.Recent && d.exists })
 	for _, d := range all {
 		hadData := d.expected.entries.Size() > 0 || report.NoInventory && !d.Optional
 		if hadData && d.lastBlock == 0 && !acceptLoss {

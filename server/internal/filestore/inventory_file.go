@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"os"
+	"regexp"
 )
 
 // The inventory's file has one entry per line: the CRC-32 of its JSON in hexadecimal, a space, and the JSON. Later lines replace earlier
@@ -13,6 +14,11 @@ import (
 
 // appendedMin is how many lines are appended, at least, before the file is rewritten without the replaced ones.
 const appendedMin = 20_000
+
+// gapsMax is how many damaged lines are reported one by one.
+const gapsMax = 10
+
+var lineStart = regexp.MustCompile(`^[0-9a-f]{1,8}($| )`)
 
 func (e entry) appendLine(to []byte) []byte {
 	text, err := json.Marshal(e)
@@ -34,9 +40,13 @@ func parseInventory(file []byte, streams []Stream) (v *Inventory, gaps []gap) {
 		case intact && v.streams[e.Stream] != nil:
 			v.streams[e.Stream].apply(e)
 		case !intact && len(line) > 0:
-			gaps = append(gaps, gap{offset: offset, bytes: line, unfinished: !bytes.HasSuffix(line, []byte("}"))})
+			unfinished := lineStart.Match(line) && !bytes.HasSuffix(line, []byte("}"))
+			gaps = append(gaps, gap{offset: offset, bytes: line, unfinished: unfinished})
 		}
 		offset += len(line) + 1
+	}
+	if len(gaps) > gapsMax {
+		return v, []gap{{bytes: file}}
 	}
 	return v, gaps
 }

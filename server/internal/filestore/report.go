@@ -15,16 +15,17 @@ func unreadable(err error) error {
 
 func missing(dir string) error {
 	return fmt.Errorf("%w: %s had data, and has none now. Nothing was changed. Put its files back, restore a backup, "+
-		"or run `quorumlab admin repair --accept-loss` to continue without them", ErrUnusable, dir)
+		"or start the server and run `quorumlab admin repair --accept-loss` to continue without them", ErrUnusable, dir)
 }
 
 // A Report lists what is wrong with a store's files.
 type Report struct {
-	Damage      []Damage `json:"damage,omitempty"`
-	Restorable  []string `json:"restorable,omitempty"`  // the subjects of missing documents, of which the inventory has copies
-	Lost        []string `json:"lost,omitempty"`        // the other subjects that lack messages
-	NoInventory bool     `json:"noInventory,omitempty"` // the store has data, but nothing to compare it with
-	Saved       string   `json:"saved,omitempty"`       // after a repair, the folder with the damaged bytes
+	Damage        []Damage `json:"damage,omitempty"`
+	Restorable    []string `json:"restorable,omitempty"`    // the subjects of missing documents, of which the inventory has copies
+	Lost          []string `json:"lost,omitempty"`          // the other subjects that lack messages
+	NoInventory   bool     `json:"noInventory,omitempty"`   // the store has data, but nothing to compare it with
+	InventoryLost bool     `json:"inventoryLost,omitempty"` // and it is not from a release that kept none
+	Saved         string   `json:"saved,omitempty"`         // after a repair, the folder with the damaged bytes
 }
 
 // Damage is a part of a file that fails its checksum.
@@ -40,7 +41,7 @@ type Damage struct {
 // Sound reports whether everything that was acknowledged is intact.
 func (r Report) Sound() bool {
 	corrupt := slices.ContainsFunc(r.Damage, func(d Damage) bool { return !d.Unfinished })
-	return !corrupt && len(r.Restorable) == 0 && len(r.Lost) == 0
+	return !corrupt && !r.InventoryLost && len(r.Restorable) == 0 && len(r.Lost) == 0
 }
 
 func (r *Report) addGaps(file string, gaps ...gap) {

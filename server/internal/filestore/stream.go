@@ -15,6 +15,7 @@ type Stream struct {
 	Name      string
 	Documents bool // only the last message of each subject counts; otherwise each subject is a log
 	Optional  bool // a directory from a release without an inventory may lack it
+	Recent    bool // such a release never has it
 
 	// Lists reports whether the inventory lists a subject, or any that a filter matches.
 	Lists func(subject string) bool
