@@ -39,6 +39,10 @@ var exempt = map[string]string{
 	"web/crosstest":                      "the program is built in TestMain and recorded for the whole package",
 
 	"server/rooms/released_record_test.go":         "it starts a binary only with -record, which disables the cache",
+	"server/rooms/course_server_test.go":           "it starts only its own binary, on a temporary directory",
+	"server/rooms/course_test.go":                  "mount, fallocate and tar work on temporary files",
+	"server/rooms/storage_test.go":                 "strace runs only the test binary",
+	"server/program/admin_test.go":                 "tar unpacks a backup that the test made",
 	"protocols/simtest/examples":                   "simtest.Run starts the test's own binary, and records what that reads",
 	"protocols/simtest/examples/internal/grpctest": "simtest.Run starts the test's own binary, and records what that reads",
 }
