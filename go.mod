@@ -36,7 +36,7 @@ require (
 	go.etcd.io/etcd/raft/v3 v3.5.37
 	go.mau.fi/util v0.11.1
 	go.opentelemetry.io/collector/pdata v1.73.0
-	go.starlark.net v0.0.0-20261021141710-4f4267fb140d
+	go.starlark.net v0.0.0-20260908191801-89a6a09411d5
 	go.yaml.in/yaml/v3 v3.0.6
 	golang.org/x/image v0.49.0
 	golang.org/x/net v0.65.0
