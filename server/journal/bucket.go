@@ -51,7 +51,7 @@ func (b *Bucket) stream() string            { return "KV_" + b.name }
 func (b *Bucket) subject(key string) string { return "$KV." + b.name + "." + key }
 func (b *Bucket) key(subject string) string { return strings.TrimPrefix(subject, b.subject("")) }
 
-// isText reports whether a key or subject is that of a user's text.
+// isText reports whether a key or subject names a user's text.
 func isText(key string) bool { return strings.Contains(key, ".text.") }
 
 // inTurn runs a change once a slot is free. If ctx ends first, a change that has started keeps its slot until it returns.

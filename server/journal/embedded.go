@@ -222,7 +222,7 @@ func (m *embedded) InProcessConn() (net.Conn, error) {
 	return m.server.InProcessConn()
 }
 
-// mend lets another server take the place of one that fails to write or read, once the disk has space. What was acknowledged is on
+// mend restarts the embedded server after a read or write failure, once the disk has space. What was acknowledged is on
 // the disk; what was not is sent again under its old id, and so is saved once.
 func (j *Journal) mend() {
 	m := j.server

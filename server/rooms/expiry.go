@@ -74,7 +74,7 @@ func (h *Rooms) storedRooms(ctx context.Context) (all []storedRoom, _ error) {
 func (h *Rooms) sweep(now time.Time, up retention.Uptime) error {
 	rooms, failed := h.storedRooms(h.ctx)
 	needed := map[string]bool{}
-	for _, room := range rooms { // one that stays for now keeps no other
+	for _, room := range rooms { // a failure in one room doesn't stop the sweep
 		build, err := h.sweepRoom(room, now, up)
 		needed[build] = true
 		if !errors.Is(err, journal.ErrChanged) { // the next sweep looks again

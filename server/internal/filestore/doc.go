@@ -12,6 +12,6 @@
 //	inventory                               what the streams should contain; see [Inventory]
 //	damaged/TIME-ID/                        the bytes that one repair removed, and its report
 //
-// The layout under jetstream is that of server/filestore.go in nats-server 2.15. It is not a public interface, so this package's tests
+// The layout under jetstream follows server/filestore.go in nats-server 2.15. It is not a public interface, so this package's tests
 // run against the real server. The streams must be neither compressed nor encrypted.
 package filestore

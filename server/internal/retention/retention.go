@@ -81,7 +81,7 @@ type Meter struct {
 	last *Uptime // nil before the first reading
 }
 
-// Read returns the uptime, given that of this process. Time that a full store can't record is added later.
+// Read returns the uptime, given how long this process has run. Time that a full store can't record is added later.
 func (m *Meter) Read(ctx context.Context, store Documents, process time.Duration) (Uptime, error) {
 	text, revision, err := store.Revision(ctx, totalOwner, totalName)
 	var total int64
