@@ -24,6 +24,13 @@ func (f *Figure) Attributes(id string) map[string]string {
 	set("spans", words(f.Spans))
 	set("clocks", f.Clocks.Source)
 	a["tools"] = words(f.Tools) // empty: none
+	if f.Counters != nil {
+		a["data-counters"] = Lines(f.Counters).String()
+	}
+	set("data-hide", Lines(f.Hide).String())
+	if f.Framed() {
+		a["data-layout"] = "framed"
+	}
 	if c := f.Curtain; c != nil {
 		a["curtain"], a["among"] = c.Client.Source, words(c.Among)
 	}

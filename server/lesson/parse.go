@@ -45,6 +45,8 @@ type parser struct {
 	headLine int             // its first line
 	named    []Text          // the figures that parts name
 	nodes    *regexp.Regexp  // matches node names in prose
+
+	linkedViews []linkedView
 }
 
 func (p *parser) problem(line int, format string, args ...any) {
@@ -211,6 +213,7 @@ func (p *parser) body() {
 		}
 		p.lesson.Blocks = append(p.lesson.Blocks, b)
 	}
+	p.applyLayout()
 }
 
 // block reads one block of the text; nil when it is a comment, or wrong.

@@ -31,6 +31,11 @@ type Figure struct {
 	Switch  Switches `yaml:"switch,optional"`
 	Spans   []Text   `yaml:"spans,optional"`
 	Clocks  Text     `yaml:"clocks,optional"`
+
+	Counters []Text `yaml:"counters,optional"` // nil shows all counters, and an empty list none
+	Hide     []Text `yaml:"hide,optional"`
+
+	sideBySide bool // see [Lesson.SideBySide]
 }
 
 // Lines are the scenario's lines above its output.

@@ -39,6 +39,7 @@ func (p *parser) prose(n ast.Node) Block {
 		open, shut = `<div class="ql-scroll ql-prose" tabindex="0">`, "</div>"
 	case *ast.Paragraph, *ast.List:
 		n.SetAttributeString("class", "ql-prose")
+		p.markSteps(n)
 	}
 	return &Prose{Line: p.at, Source: source, HTML: open + p.html(n) + shut}
 }
@@ -168,7 +169,11 @@ func (m marks) link(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.
 	case at != nil:
 		l := Link{m.p.lineOfInline(n), at[1], at[2], at[3]}
 		m.p.lesson.Links = append(m.p.lesson.Links, l)
-		tag = l.tag()
+		view := string(link.Title)
+		if view != "" {
+			m.p.linkedViews = append(m.p.linkedViews, linkedView{l.Figure, Text{Source: view, Line: l.Line}})
+		}
+		tag = l.tag(view)
 	case strings.HasPrefix(to, "#"):
 		tag = `<a href="` + html.EscapeString(m.p.fragment(to)) + `">`
 	case sitePath.MatchString(to):
@@ -185,13 +190,16 @@ func (m marks) link(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.
 	return ast.WalkContinue, err
 }
 
-// tag opens the link's element.
-func (l Link) tag() string {
-	branch := ""
+// tag opens the link's element. view is the part of the figure that it is about, or "".
+func (l Link) tag(view string) string {
+	tag := `<a href="#fig-` + l.Figure + `" data-moment="` + l.At + `" data-figure="` + l.Figure + `"`
 	if l.Branch != "" {
-		branch = ` data-branch="` + l.Branch + `"`
+		tag += ` data-branch="` + l.Branch + `"`
 	}
-	return `<a href="#fig-` + l.Figure + `" data-moment="` + l.At + `" data-figure="` + l.Figure + `"` + branch + `>`
+	if view != "" {
+		tag += ` data-view="` + html.EscapeString(view) + `"`
+	}
+	return tag + ">"
 }
 
 // lineOfInline is the line of the file at which an inline element stands.

@@ -79,6 +79,9 @@ type First struct {
 	Parts []string `json:"parts"` // HTML: up to the page's note, up to what can be done, and the rest
 	List  []string `json:"list"`  // nodes and messages, in words
 	Signs []Sign   `json:"signs"` // of a lesson's figure: what its marks mean
+
+	// Heights has the least height of a framed figure at several widths, in px, narrowest first: "344:410 680:520".
+	Heights string `json:"heights,omitempty"`
 }
 
 // A Sign is a mark of a figure with what it means, the same mark by the same key.

@@ -5,4 +5,5 @@ import "./assignments/student/arrival";
 import "./element/fold";
 import "./page/theme";
 import "./page/progress";
+import "./page/spread";
 import "./share/copy-button";

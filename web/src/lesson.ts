@@ -5,9 +5,11 @@ import { serveActs } from "./lesson/acts";
 import { Challenge } from "./lesson/challenge";
 import type { Curtain } from "./lesson/curtain";
 import { onceAlive, type Lab } from "./lesson/figures";
+import { Follower } from "./lesson/follower";
 import { Notes } from "./page/kept";
 import { serveLinks } from "./lesson/links";
 import { Prediction } from "./lesson/predict";
+import { printFirstFrames } from "./lesson/print-frames";
 import { Question } from "./lesson/question";
 import { serveVaried } from "./lesson/vary";
 
@@ -23,16 +25,19 @@ function serveLesson(article: HTMLElement): void {
     // A reader who already knows the material can finish by solving only the challenges.
     if (all(challenges) || all([...predictions, ...questions])) notes.done();
   };
+  const openPrediction = (lab: Lab): Prediction | undefined => predictions.find((p) => p.lab === lab && !p.done);
   // Gates a figure at its first unanswered prediction.
   const updateGate = (lab: Lab): void => {
-    const open = predictions.find((p) => p.lab === lab && !p.done);
+    const open = openPrediction(lab);
     // Hide the variation controls, which would give away the answer.
     lab.toggleAttribute("data-asks", open !== undefined);
+    followers.find((follower) => follower.lab === lab)?.refresh();
     const curtain = curtains.find((c) => c.lab === lab);
     if (curtain) curtain.asks = !open;
     else if (lab.matches(curtained)) return; // its curtain is still loading, and nothing may be revealed before then
     void onceAlive(lab).then((conductor) => conductor.gate(open?.gate ?? curtain?.gate, open?.floor));
   };
+  const followers: Follower[] = [];
   const curtains: Curtain[] = [];
   const predictions: Prediction[] = [];
   for (const form of forms("predict")) predictions.push(new Prediction(form, notes, updateGate, finished));
@@ -48,12 +53,15 @@ function serveLesson(article: HTMLElement): void {
   });
   for (const lab of article.querySelectorAll<Lab>("quorum-lab")) {
     updateGate(lab);
+    const spread = lab.closest<HTMLElement>("ql-spread");
+    if (spread) followers.push(new Follower(spread, lab, () => openPrediction(lab)));
     lab.addEventListener("ql-stopped", () => {
-      const open = predictions.find((p) => p.lab === lab && !p.done);
+      const open = openPrediction(lab);
       if (open?.waits && lab.conductor) void open.remind(lab.conductor);
     });
   }
   for (const known of article.querySelectorAll<HTMLElement>("[data-known]")) known.addEventListener("click", () => void challenges[0]?.start());
+  printFirstFrames(article);
   serveLinks(article);
   serveActs(article);
   serveVaried(article);

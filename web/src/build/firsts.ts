@@ -10,9 +10,12 @@ import { Conductor } from "../element/conductor";
 import { features } from "../element/features";
 import { Figure } from "../figure/figure";
 import { Legend } from "../figure/legend";
+import { readingOptions } from "../figure/options";
+import { listedHeight, placeFigure } from "../page/placement";
 import { Session } from "../engine/session";
 import { eventAt, parseMoment } from "../engine/time";
 import { Told } from "./engines";
+import { frameHeights, heightAroundViews } from "./frame-heights";
 
 interface Wanted {
   readonly key: string;
@@ -41,6 +44,8 @@ interface First {
   list: string[];
   /** Of a lesson's figure: its marks, and what they mean. */
   signs?: { key: string; drawn: string; name: string; says: string }[];
+  /** Of a framed figure: its least heights. */
+  heights?: string;
 }
 
 /** How wide things are, in CSS pixels. */
@@ -48,6 +53,8 @@ interface Sizes {
   figure: number;
   cluster: number;
   spacetime: number;
+  /** The height of a framed figure. */
+  frame?: number;
 }
 
 /** On a desk of 1440 pixels, in each place where figures stand; and on a phone. */
@@ -102,6 +109,14 @@ Object.defineProperty(Element.prototype, "offsetHeight", {
   },
 });
 
+// Only the views of a framed figure are measured.
+Object.defineProperty(Element.prototype, "clientHeight", {
+  get(this: Element) {
+    const figure = this.matches(".panes") ? this.parentElement : null;
+    return figure ? (size.frame ?? 0) - heightAroundViews(figure, size.figure) : undefined;
+  },
+});
+
 Object.assign(Element.prototype, { scrollIntoView: () => undefined });
 
 // How much is asked for at a time follows the clock: with one that stands it is always the same, so a run that is drawn several times is
@@ -120,7 +135,7 @@ async function settle(): Promise<void> {
 }
 
 /** A figure at its first picture, as the element would make it. */
-async function figureOf(asks: Asks, { module, text, attributes }: Wanted): Promise<Element> {
+async function figureOf(asks: Asks, { module, text, attributes }: Wanted): Promise<Figure> {
   const words = (name: string): string[] => (attributes[name] ?? "").split(" ").filter(Boolean);
   const at = attributes["at"] ?? "", ofLesson = attributes["controls"] === "lesson", name = attributes["scenario"] ?? "";
   const figure: Figure = new Figure({ ...asks, restart: () => undefined }, {
@@ -140,6 +155,7 @@ async function figureOf(asks: Asks, { module, text, attributes }: Wanted): Promi
     view: ofLesson ? words("view") : undefined,
     window: parseMoment(attributes["window"] ?? "")?.t,
     tools: ofLesson ? new Set(words("tools")) : undefined,
+    ...readingOptions((attribute) => attributes[attribute]),
     first: () => true,
     alive: () => undefined,
     moved: () => undefined,
@@ -155,7 +171,7 @@ async function figureOf(asks: Asks, { module, text, attributes }: Wanted): Promi
   }
   figure.close();
   if (!figure.element.classList.contains("alive")) throw new Error(figure.element.querySelector(".notice")?.textContent ?? "it did not come alive");
-  return figure.element;
+  return figure;
 }
 
 /** What is drawn for a phone stands beside what is drawn for a desk; the page's styles show the one that fits. */
@@ -187,7 +203,7 @@ function still(figure: Element): void {
     if (grow) e.setAttribute("data-grow", grow);
   }
   // The way back is offered to whoever has changed the run.
-  figure.querySelector('slot[name="again"]')?.remove();
+  figure.querySelector('slot[name="again"], slot[name="steps"]')?.remove();
   for (const slot of figure.querySelectorAll("slot")) slot.replaceWith(document.createComment("cut"));
 }
 
@@ -234,20 +250,33 @@ async function signs(asks: Asks, { module, text, attributes }: Wanted, { acts = 
   });
 }
 
+/** A framed figure's size in a window. */
+function framedIn(windowWidth: number, height: number, heights: string): Sizes {
+  const placement = placeFigure(windowWidth, height, (width) => listedHeight(heights, width));
+  return { figure: placement.width, cluster: placement.width, spacetime: placement.width, frame: placement.height };
+}
+
 async function first(told: Told, wanted: Wanted): Promise<First> {
+  let heights = "";
+  const isFramed = wanted.attributes["data-layout"] === "framed";
   const drawn = async (as: Sizes): Promise<Element> => {
     size = as;
-    return figureOf(told.again(), wanted);
+    const figure = await figureOf(told.again(), wanted);
+    if (isFramed) heights ||= frameHeights(figure);
+    return figure.element;
   };
   const place = wanted.key.split(" ", 1)[0] ?? "";
-  const desk = await drawn(broad[place] ?? lesson), list = [...desk.querySelectorAll('.cluster [role="option"]')].map((o) => o.textContent ?? "").filter((text) => !text.startsWith("link "));
-  both(desk, await drawn(slim));
+  // A framed figure's place on a laptop depends on its heights, which the first drawing measures.
+  const framedPhone = isFramed ? await drawn(framedIn(390, 844, heights)) : undefined;
+  const desk = await drawn(isFramed ? framedIn(1366, 768, heights) : (broad[place] ?? lesson)), list = [...desk.querySelectorAll('.cluster [role="option"]')].map((o) => o.textContent ?? "").filter((text) => !text.startsWith("link "));
+  both(desk, framedPhone ?? (await drawn(slim)));
   still(desk);
   return {
     class: desk.className.split(" ").filter((c) => c !== "narrow" && c !== "mid").join(" "),
     label: desk.getAttribute("aria-label") ?? "",
     parts: desk.innerHTML.split("<!--cut-->"),
     list,
+    ...(isFramed && { heights }),
     ...(wanted.legend && { signs: await signs(told.again(), wanted, wanted.legend) }),
   };
 }

@@ -4,6 +4,7 @@ import type { Judgement, RunEvent } from "../bridge/schema";
 import { Refused } from "../engine/failures";
 import type { Figure } from "../figure/figure";
 import { named } from "../engine/names";
+import { glide } from "../playback/glide";
 import type { Player } from "../playback/player";
 import { eventAt, parseMoment, type Moment } from "../engine/time";
 import type { View } from "../view/view";
@@ -22,6 +23,13 @@ export interface ShowOptions {
   branch?: string | undefined;
   /** Whether to highlight the event's causes. */
   why?: boolean;
+  /** The view to bring to the front; by default, the first. */
+  view?: string | undefined;
+}
+
+export interface FollowOptions extends Omit<ShowOptions, "why"> {
+  /** Whether to animate the way there, if it leads forward within a branch. */
+  glides: boolean;
 }
 
 export class Conductor {
@@ -33,6 +41,8 @@ export class Conductor {
   #attempt = false;
   /** Counts scenario changes, so that only the latest one is applied. */
   #openCount = 0;
+  /** Counts the commands, each of which supersedes a follow in progress. */
+  #commandCount = 0;
   #running: Promise<Refused | undefined> | undefined;
   #next: string | undefined;
 
@@ -86,6 +96,11 @@ export class Conductor {
     return player?.gate !== undefined && player.k >= player.last;
   }
 
+  /** Whether a curtain hides part of the run. */
+  get veiled(): boolean {
+    return this.figure.veil.client !== undefined;
+  }
+
   get playing(): boolean {
     return this.#player?.playing ?? false;
   }
@@ -118,8 +133,9 @@ export class Conductor {
     return refused;
   }
 
-  async show(at: string, { branch, why = false }: ShowOptions = {}): Promise<void> {
+  async show(at: string, { branch, why = false, view }: ShowOptions = {}): Promise<void> {
     this.#cancelPlayback();
+    this.figure.bringToFront(view);
     const player = await this.#restored(), moment = parseMoment(at);
     if (!player || !moment) return;
     await this.#prepare(player, branch, moment.t);
@@ -127,6 +143,32 @@ export class Conductor {
     else player.goTo(moment);
     this.figure.why(undefined);
     if (why) this.figure.why(player.k);
+  }
+
+  /** Like show, for a reader who is only scrolling: it announces nothing, and gives way to any other command. */
+  async follow(at: string, { branch, view, glides }: FollowOptions): Promise<void> {
+    this.#cancelPlayback();
+    const command = this.#commandCount, wanted = (): boolean => command === this.#commandCount;
+    this.figure.element.classList.add("scrolled");
+    const sameBranch = branch === this.branch, moment = parseMoment(at);
+    const player = await this.#restored();
+    if (!player || !moment || !wanted()) return;
+    await this.#prepare(player, branch, moment.t);
+    if (!wanted()) return;
+    this.figure.why(undefined);
+    this.figure.bringToFront(view);
+    const leadsForward = sameBranch && moment.t > player.t;
+    if (glides && leadsForward && !player.calm) await glide(player, moment.t, wanted);
+    if (!wanted()) return;
+    player.goTo(moment);
+    // As after a step, the narration is about this event, and not about its chapter or the whole run.
+    player.stepped = true;
+  }
+
+  /** Abandons a follow in progress, and lets the figure announce events again. */
+  stopFollowing(): void {
+    this.#commandCount++;
+    this.figure.element.classList.remove("scrolled");
   }
 
   play(): void {
@@ -326,6 +368,7 @@ export class Conductor {
   }
 
   #cancelPlayback(): void {
+    this.stopFollowing();
     this.#finishPlayback(false);
   }
 

@@ -1,7 +1,8 @@
 // <ql-first>: what stands in a figure until that is alive. It folds by its own width before it is painted, as the figure will:
 // so the one takes no more room than the other.
 
-const narrowBelow = 720;
+import { narrowBelow, narrowInColumnBelow } from "../figure/widths";
+
 const midBelow = 1100;
 /** Under it the space-time diagram has the rows of a phone. */
 const slimBelow = 520;
@@ -27,8 +28,9 @@ class First extends HTMLElement {
   }
 
   #widths(below: (px: number) => boolean): void {
-    this.classList.toggle("narrow", below(narrowBelow));
-    this.classList.toggle("mid", !below(narrowBelow) && below(midBelow));
+    const narrow = below(this.classList.contains("framed") ? narrowInColumnBelow : narrowBelow);
+    this.classList.toggle("narrow", narrow);
+    this.classList.toggle("mid", !narrow && below(midBelow));
     this.classList.toggle("slim", below(slimBelow));
   }
 }

@@ -12,6 +12,7 @@ import type { Conductor } from "./conductor";
 import { h } from "../dom/dom";
 import { preloadPicture } from "../picture/renderers";
 import { Figure } from "../figure/figure";
+import { readingOptions } from "../figure/options";
 import type { Room } from "../room/model";
 import { nextTask } from "../dom/lazy";
 import { abroad, site } from "../dom/site";
@@ -112,12 +113,14 @@ export class QuorumLab extends HTMLElement {
       ...this.#savedState,
       fragment: this.#savedState ? "" : this.#usesPageUrl ? location.hash : run && `#${run.replace(/^.*(#|%23)/, "")}`,
       view: lesson ? this.#listAttribute("view") : undefined,
+      ...(lesson && readingOptions((attribute) => this.getAttribute(attribute) ?? undefined)),
       // A lesson allows only the tools that its author lists. Elsewhere, all are allowed by default.
       tools: lesson || this.hasAttribute("tools") ? new Set(this.#listAttribute("tools")) : undefined,
       first: () => this.#prerendered !== null,
       drawn: () => figure === this.#figure && this.#replace(figure),
       invite: (): Promise<void> => import("../room/invite").then((m) => m.invite(figure)),
       stopped: () => this.#emit("ql-stopped"),
+      taken: () => lesson && this.#emit("ql-taken"),
       failed: (is) => this.toggleAttribute("data-failed", is),
       alive: () => void this.#onAlive(lesson),
       moved: (view) => {

@@ -57,6 +57,12 @@ export interface Layout {
   readonly content: readonly (Element | null | undefined)[];
   /** The parts that display the run, in drawing order. */
   readonly parts: readonly Part[];
+  /** Removes from a view what the figure doesn't show. */
+  trim?(view: View): View;
+  /** The height that the stage should fill and not exceed, in px, if the layout decides that. */
+  stageRoom?(view: View): number | undefined;
+  /** Brings one of the figure's views to the front; by default, the first. */
+  bringToFront?(view: string | undefined): void;
 }
 
 /** The menus and dialogs. The figure forwards the commands that open one (see Hands), and reports changes to them. */

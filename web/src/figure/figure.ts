@@ -36,9 +36,7 @@ import type { SpaceTime } from "./spacetime";
 import { TimeWindow } from "./time-window";
 import { approximateFrame, markLocked, sameRef, type SheetName, type View, type Move, type Hands } from "../view/view";
 import { violationText } from "./violation";
-
-/** Below this width, in px, a figure has one column and its menus open as bottom sheets. */
-const narrowBelow = 720;
+import { narrowBelow, narrowInColumnBelow } from "./widths";
 
 /** During playback, the time between frame requests per node, and its upper limit, in ms. Frames of large clusters are expensive. */
 const fetchMsPerNode = 2.5, maxFetchIntervalMs = 600;
@@ -114,7 +112,7 @@ export class Figure implements Hands, ExecutorHost {
   ) {
     figures.add(this);
     // The tabindex lets the figure receive keys after a click in browsers that don't focus buttons.
-    this.element = h("div", { class: options.whole ? "lab whole" : options.view ? "lab figure lesson" : "lab figure", role: "group", "aria-label": scenarioTitle(options.text) ?? (options.name || Words.aRun), tabindex: -1 });
+    this.element = h("div", { class: options.whole ? "lab whole" : options.view ? `lab figure ${options.layout === "framed" ? "framed" : "lesson"}` : "lab figure", role: "group", "aria-label": scenarioTitle(options.text) ?? (options.name || Words.aRun), tabindex: -1 });
     this.#window = new TimeWindow(options.window);
     this.#clock = new FrameClock(options.hero || matchMedia("(pointer: coarse)").matches);
     // Added first, so that errors can be shown before the parts have loaded.
@@ -199,7 +197,7 @@ export class Figure implements Hands, ExecutorHost {
   #measure(): void {
     const width = this.element.clientWidth;
     if (!width) return;
-    const narrow = width < narrowBelow;
+    const narrow = width < (this.options.layout ? narrowInColumnBelow : narrowBelow);
     if (narrow !== this.#narrow) {
       this.#narrow = narrow;
       this.#window.turn(narrow);
@@ -599,21 +597,27 @@ export class Figure implements Hands, ExecutorHost {
 
   // ---- commands (Hands)
 
+  /** Tells the page that the reader is moving or changing the run, and returns the executor for that. */
+  #takeControl(): Executor {
+    this.options.taken?.();
+    return this.#executor;
+  }
+
   step(): void {
-    this.#executor.step();
+    this.#takeControl().step();
   }
 
   back(): void {
-    this.#executor.back();
+    this.#takeControl().back();
   }
 
   toggle(): void {
     if (this.#replays) this.#executor.show(0);
-    this.#executor.toggle();
+    this.#takeControl().toggle();
   }
 
   play(): void {
-    this.#executor.play();
+    this.#takeControl().play();
   }
 
   incident(index: number): Promise<number | undefined> {
@@ -643,11 +647,13 @@ export class Figure implements Hands, ExecutorHost {
   }
 
   seek(t: number): void {
+    // A part may seek to the present time, after it has loaded more events.
+    if (t !== this.#player?.t) this.#takeControl();
     this.#executor.seek(t);
   }
 
   show(k: number): void {
-    this.#executor.show(k);
+    this.#takeControl().show(k);
   }
 
   speed(factor: number): void {
@@ -733,7 +739,7 @@ export class Figure implements Hands, ExecutorHost {
   }
 
   async act(line: string): Promise<Refused | undefined> {
-    const refused = await this.#executor.act(line);
+    const refused = await this.#takeControl().act(line);
     if (refused && !this.#overlays.now?.chooses) this.notice.brief(refused.message);
     return refused;
   }
@@ -801,7 +807,7 @@ export class Figure implements Hands, ExecutorHost {
   }
 
   switchTo(branch: string): void {
-    this.#executor.switchTo(branch);
+    this.#takeControl().switchTo(branch);
   }
 
   rename(name: string): void {
@@ -839,6 +845,11 @@ export class Figure implements Hands, ExecutorHost {
   drawOnce(element: Element | null, view: View, closedWidth: number): void {
     this.#parts.drawOnly(element, view, closedWidth);
     this.#schedulePaint("seek");
+  }
+
+  /** Brings one of a lesson figure's views to the front, if they are tabs; by default, the first. */
+  bringToFront(view: string | undefined): void {
+    this.#parts.layout?.bringToFront?.(view);
   }
 
   get diagram(): SpaceTime {

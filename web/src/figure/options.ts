@@ -39,6 +39,12 @@ export interface FigureOptions {
   tools?: ReadonlySet<string> | undefined;
   /** In a lesson's figure, the parts and panels to show besides the cluster and the narration. */
   view?: readonly string[] | undefined;
+  /** The names of the counters that a lesson's figure shows; all by default. */
+  counters?: readonly string[] | undefined;
+  /** The names of what a lesson's figure leaves out of its stage. */
+  hide?: readonly string[] | undefined;
+  /** For a figure beside a lesson's text. "framed": the page sets its height. "column": it takes the height that it needs. */
+  layout?: string | undefined;
   /** The spans to draw on the nodes' lines. By default, those that add to what the lines already show. */
   spans?: readonly string[] | undefined;
   /** The logical clocks shown initially: lamport or vector. The full player always lets the reader choose. */
@@ -47,6 +53,8 @@ export interface FigureOptions {
   window?: number | undefined;
   /** Called when playing or stepping reaches a gate or a stop. */
   stopped?(): void;
+  /** Called when the reader moves the playhead or changes the run. */
+  taken?(): void;
   /** Called with true when there is no run to show, and with false on a retry. */
   failed?(is: boolean): void;
   /** Whether the page has a prerendered figure. If so, the script is computed to its end before that figure is replaced. */
@@ -59,4 +67,10 @@ export interface FigureOptions {
   moved(view: View): void;
   /** Opens a room on the run. It rejects if the code for that can't be loaded. */
   invite?(): Promise<void>;
+}
+
+/** Reads the options of a figure beside a lesson's text from its element's attributes, whose lists have a name per line. */
+export function readingOptions(attribute: (name: string) => string | undefined): Pick<FigureOptions, "counters" | "hide" | "layout"> {
+  const names = (list: string): string[] | undefined => attribute(list)?.split("\n").filter(Boolean);
+  return { counters: names("data-counters"), hide: names("data-hide"), layout: attribute("data-layout") };
 }

@@ -8,7 +8,7 @@ import type { Ref } from "../view/scene";
 import type { Hands, Part, View } from "../view/view";
 import { Words } from "../words/player";
 import { Cluster } from "./cluster";
-import type { CoreParts, Features } from "./features";
+import type { CoreParts, Features, Layout } from "./features";
 import type { FigureOptions } from "./options";
 import { ScreenReader } from "./screen-reader-loader";
 import { SpaceTime } from "./spacetime";
@@ -28,6 +28,8 @@ export class Incomplete extends Error {}
 export class Parts implements CoreParts {
   readonly cluster: Cluster;
   readonly spacetime: SpaceTime;
+  /** Set once it has loaded. */
+  layout: Layout | undefined;
   /** The index of the part that draws first in the next animation frame. */
   #next = 0;
   #wasPlaying = false;
@@ -42,14 +44,15 @@ export class Parts implements CoreParts {
 
   /** resized: observes the footer, so that the figure can react when its height changes. */
   constructor(private readonly host: Host, private readonly features: Features, private readonly resized: ResizeObserver) {
-    this.cluster = new Cluster(host, !host.options.whole, (view) => features.stageHeight(view, this));
-    this.cluster.maxHeight = (view) => features.maxStageHeight(view, this);
+    this.cluster = new Cluster(host, !host.options.whole, (view) => this.layout?.stageRoom?.(view) ?? features.stageHeight(view, this));
+    this.cluster.maxHeight = (view) => this.layout?.stageRoom?.(view) ?? features.maxStageHeight(view, this);
     this.spacetime = new SpaceTime(host, host.options.spans, host.options.clocks);
     void this.#parts.get().catch(() => undefined);
   }
 
   async #compose(): Promise<Part[]> {
     const { element } = this.host, screenReader = new ScreenReader(), arranged = await this.features.layout(this);
+    this.layout = arranged;
     element.prepend(...arranged.content.filter((e) => e instanceof Element), screenReader.element);
     this.resized.observe(this.footer);
     const narration = element.querySelector(".narr");
@@ -88,7 +91,7 @@ export class Parts implements CoreParts {
   }
 
   #extend(view: View): View {
-    return this.features.list.reduce((extended, feature) => feature.extend?.(extended) ?? extended, view);
+    return this.features.list.reduce((extended, feature) => feature.extend?.(extended) ?? extended, this.layout?.trim?.(view) ?? view);
   }
 
   /** Draws a view in the diagram that owns an element. closedWidth: its width if it is hidden. */

@@ -40,20 +40,22 @@ export class Spoken implements Part {
 
   update(view: View): void {
     if (view.how === "film") return;
-    this.#announceViolation(view);
+    // Scrolling through a lesson moves its figure, which must not interrupt the reading.
+    const silent = this.element.closest(".scrolled") !== null;
+    if (!silent) this.#announceViolation(view);
     const now = performance.now();
     if (view.playing && now - this.#announcedAt < announceIntervalMs) return;
     this.#announcedAt = now;
     // A step announces its own event. Otherwise the latest narration line is enough.
     const last = view.how === "step" ? lastVisibleEvent(view) : view.run.lines(view.k, 1)[0]?.event;
-    if (last && last !== this.#announced) {
+    if (last && !silent && last !== this.#announced) {
       const e = view.run.event(last);
       if (e) {
         this.#log.append(h("p", {}, `${moment(e.t)}: ${named(sentence(e, view.run, view.mine.has(last), view.nodes), view.nodes)}`));
         while (this.#log.children.length > 3) this.#log.firstChild?.remove();
       }
     }
-    this.#announced = last ?? 0;
+    this.#announced = silent ? 0 : (last ?? 0);
     clearTimeout(this.#tableTimer);
     if (!view.playing && (view.k !== this.#tableEvent || view.floor !== this.#tableFloor)) this.#tableTimer = setTimeout(() => this.#fillTable(view), tableDelayMs);
   }

@@ -8,6 +8,7 @@ import { Narration } from "../figure/narration";
 import { button, PlayBar } from "../figure/play-buttons";
 import { playerLink } from "../share/open-in-player";
 import { sendRecording, Words } from "../words/player";
+import { Words as Reading } from "../words/reading";
 import { small, type CommonParts } from "./layout";
 
 /** The features that the layouts place or use. */
@@ -15,18 +16,19 @@ type Placed = Pick<CommonParts, "consoles" | "explanation">;
 
 export async function arrange(figure: Figure, core: CoreParts, placed: Placed): Promise<Layout> {
   const { options, element, notice } = figure, { whole, view, hero, compact, show, sandbox = false } = options;
+  const framed = options.layout === "framed";
   const common: CommonParts = {
     ...placed,
     hands: figure,
     notice,
     stage: core.cluster,
     spacetime: core.spacetime,
-    narration: new Narration(whole ? 1 : compact || hero || show ? 0 : 2),
+    narration: new Narration(whole ? 1 : compact || hero || show || options.layout ? 0 : 2),
     playing: new PlayBar(figure, whole),
   };
   const link = (label: string | Element = Words.openInThePlayground): HTMLElement | null => playgroundLink(figure, label);
   if (whole) return (await import("./whole-player")).whole(common, core.footer, figure, sandbox);
-  if (view) return (await import("./lesson-figure")).lesson(common, options, view, link(h("span", {}, Words.playground)));
+  if (view) return (await import("./lesson-figure")).lesson(figure, common, view, link(h("span", {}, framed ? Reading.showAll : Words.playground)));
   if (hero) return (await import("./hero")).hero(figure, common, link(Words.openTheSandbox));
   if (show) {
     const { embed } = await import("./embed-figure");
@@ -37,13 +39,13 @@ export async function arrange(figure: Figure, core: CoreParts, placed: Placed): 
 }
 
 function playgroundLink(figure: Figure, label: string | Element): HTMLElement | null {
-  const { more, view } = figure.options;
+  const { more, view, layout } = figure.options;
   if (!more) return null;
   const link = playerLink(more, label, () => figure.address(), (why) => refuseLink(figure, why));
   if (!view) return link;
   // One press opens a room on any lesson figure.
   const invite = { class: "ql-b quiet", title: Words.invite, click: () => void figure.openRoom() };
-  return h("span", { class: "onward" }, button(Words.invite, invite, icon("room")), link);
+  return h("span", { class: "onward" }, button(Words.invite, invite, icon("room"), layout === "framed" ? h("span", {}, Words.invite) : null), link);
 }
 
 /** Without its recording, the player would show an unrelated run. */

@@ -8,7 +8,13 @@ import { Scene } from "../story/scene";
 import { Words } from "../words/player";
 import { menuButton } from "../actions/menu-button";
 import type { Layout } from "../figure/features";
-import { compareButton, type CommonParts, type LayoutOptions } from "./layout";
+import type { Figure } from "../figure/figure";
+import { framed } from "./framed-figure";
+import { compareButton, type CommonParts } from "./layout";
+import { trimming } from "./trim-stage";
+
+/** Beside a challenge's task, the stage gets the window's height without this much for the rest, within limits. In px. */
+const columnStage = { rest: 420, least: 300, most: 480 };
 
 let shared: Promise<CSSStyleSheet> | undefined;
 
@@ -18,7 +24,8 @@ export function styles(): Promise<CSSStyleSheet> {
 }
 
 /** Lays out the parts and panels named in view, plus the controls that the page has slotted in. */
-export async function lesson({ hands, stage, consoles, narration, explanation, notice, spacetime, playing }: CommonParts, options: LayoutOptions, view: readonly string[], more: Element | null): Promise<Layout> {
+export async function lesson(figure: Figure, common: CommonParts, view: readonly string[], more: Element | null): Promise<Layout> {
+  const { hands, stage, consoles, narration, explanation, notice, spacetime, playing } = common, { options } = figure;
   const shows = (name: string): boolean => view.length === 0 || view.includes(name), known = ["cluster", "spacetime", "checks", "narration", "timeline", "history", "consistency", "outcomes", "consoles", "results"], runPanels = view.filter((v) => /^(trace|joined|answers)/.test(v));
   const [tools, panels, readings, calls, models, outcomes, checks, timeline] = await Promise.all([
     options.tools?.size ? import("../actions/toolbar").then((m) => new m.Tools(hands)) : null,
@@ -30,9 +37,17 @@ export async function lesson({ hands, stage, consoles, narration, explanation, n
     view.includes("checks") ? import("../figure/checks").then((m) => new m.Checks(hands)) : null,
     view.includes("timeline") ? import("../figure/timeline").then((m) => new m.Timeline(hands)) : null,
   ]);
+  const trim = trimming(options.hide ?? []);
+  if (options.layout) stage.unscaled = true;
+  if (options.layout === "framed") {
+    const listed = [outcomes, calls, models, panels, readings, checks, timeline].filter((part) => part !== null);
+    return { ...framed(figure, common, { tools, panels: listed }, more), trim };
+  }
   const cluster = shows("cluster") ? stage : null, time = shows("spacetime") ? spacetime : null;
-  const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation, true), scene = new Scene(cluster?.element ?? null, caption);
+  const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation, true), scene = new Scene(cluster?.element ?? null, caption, options.counters);
   return {
+    trim,
+    stageRoom: ({ narrow }) => (options.layout && !narrow ? Math.max(columnStage.least, Math.min(columnStage.most, innerHeight - columnStage.rest)) : undefined),
     content: [
       tools?.element,
       shows("consoles") ? consoles.element : null,

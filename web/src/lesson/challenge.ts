@@ -129,6 +129,8 @@ export class Challenge {
       const value = from.getAttribute(name);
       if (value !== null) lab.setAttribute(name, value);
     }
+    const hasConsoles = /\bconsoles\b/.test(from.getAttribute("view") ?? "");
+    if (this.form.closest(".ql-task") && !hasConsoles) lab.dataset["layout"] = "column";
     lab.append(from.querySelector('[slot="text"]')?.cloneNode(true) ?? "", this.form.querySelector("template")?.content ?? "", h("div", { class: "ql-trial", slot: "acts" }, h("div", {}, this.#near, this.#deadline.element), this.#judge), this.#pauses.element, this.#chips.element);
     lab.addEventListener("ql-stopped", () => {
       if (lab.conductor?.over) void this.#judging();

@@ -12,6 +12,7 @@ export function followContents(notes: Notes): void {
     return target ? [{ link, target }] : [];
   });
   if (marks.length === 0) return;
+  for (const link of links) link.addEventListener("click", () => link.closest<HTMLElement>("[popover]")?.hidePopover());
   let asked = 0;
   const mark = (): void => {
     asked = 0;

@@ -30,7 +30,10 @@ export class Curtain {
     this.#client = lab.getAttribute("curtain") ?? "";
     this.#among = (lab.getAttribute("among") ?? "").split(" ").filter(Boolean);
     this.#name = `curtain-${lab.getAttribute("scenario") ?? ""}`;
-    lab.append(this.#place);
+    // Beside a framed figure, the guess follows the prediction that it waits for.
+    const text = lab.closest("ql-spread")?.querySelector(".ql-beside");
+    if (text) (text.querySelector(".ql-explain > .inside") ?? text).prepend(this.#place);
+    else lab.append(this.#place);
     // Whoever follows a link behind it has lifted it.
     lab.addEventListener("ql-lift", () => void this.#raise());
     void this.#draw(fresh());

@@ -22,7 +22,7 @@ export function labOf(name: string | undefined): Lab | undefined {
 
 /** The figure that a control belongs to: the one that it names, or the one that it stands in. */
 export function labFor(control: HTMLElement): Lab | undefined {
-  return labOf(control.dataset["figure"]) ?? control.closest<Lab>("quorum-lab") ?? control.closest("figure")?.querySelector<Lab>("quorum-lab") ?? undefined;
+  return labOf(control.dataset["figure"]) ?? control.closest<Lab>("quorum-lab") ?? control.closest("figure, ql-spread")?.querySelector<Lab>("quorum-lab") ?? undefined;
 }
 
 /** Wakes a figure, and waits until it can be conducted. */
@@ -51,6 +51,14 @@ export const textOf = (lab: Lab): string => lab.querySelector('[slot="text"]')?.
 /** The branch that a figure shows first. */
 export const branchOf = (lab: Lab): string => lab.getAttribute("branch") ?? "main";
 
+/** Whether a figure stays in view while its text scrolls. */
+export const isPinned = (lab: Lab): boolean => lab.closest('ql-spread:not([data-place="inline"])') !== null;
+
+/** Tells a figure's follower that the reader has taken control of the run, or has returned to the lesson's. */
+export function handOver(lab: Lab, how: "taken" | "returned"): void {
+  lab.dispatchEvent(new Event(`ql-${how}`));
+}
+
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** Brings an element into sight where it is not: the head of it, where there is no room for all. */
@@ -61,8 +69,16 @@ export function reveal(e: Element, block: ScrollLogicalPosition = "nearest"): vo
 
 /** Brings a figure into sight: its title too, where there is room for that and all of it. */
 export function revealFigure(lab: Lab, block?: ScrollLogicalPosition): void {
+  if (isPinned(lab)) return revealPinned(lab);
   const whole = lab.closest("figure");
   reveal(whole && whole.getBoundingClientRect().height <= innerHeight ? whole : lab, block);
+}
+
+/** A pinned figure is cut off only at either end of its text, so the page moves by just that much. */
+function revealPinned(lab: Lab): void {
+  const { top, bottom } = lab.getBoundingClientRect();
+  if (lab.hasAttribute("data-folded")) lab.querySelector<HTMLElement>(".fold")?.click();
+  if (top < -1 || bottom > innerHeight + 1) reveal(lab);
 }
 
 /**

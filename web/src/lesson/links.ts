@@ -3,7 +3,7 @@
 
 import { h } from "../dom/dom";
 import { icon } from "../draw/icon";
-import { alive, attend, branchOf, inSight, labOf, reveal, revealFigure, type Lab } from "./figures";
+import { alive, attend, branchOf, inSight, isPinned, labOf, reveal, revealFigure, type Lab } from "./figures";
 import { say } from "./words";
 
 export function serveLinks(article: HTMLElement): void {
@@ -14,8 +14,12 @@ export function serveLinks(article: HTMLElement): void {
     if (!lab || at === undefined) return;
     e.preventDefault();
     lab.dispatchEvent(new CustomEvent("ql-lift"));
-    void alive(lab).then((conductor) => conductor.show(at, { branch: link.dataset["branch"] ?? branchOf(lab), why: true }));
-    if (!inSight(lab)) {
+    lab.dispatchEvent(new CustomEvent("ql-linked", { detail: link }));
+    const { branch = branchOf(lab), view } = link.dataset;
+    void alive(lab).then((conductor) => conductor.show(at, { branch, view, why: true }));
+    const isBeside = isPinned(lab) && lab.closest("ql-spread")?.contains(link);
+    if (isBeside) revealFigure(lab);
+    else if (!inSight(lab)) {
       offerWayBack(lab, link);
       attend(lab);
       revealFigure(lab, "center");

@@ -5,7 +5,7 @@
 import type { Conductor } from "../element/conductor";
 import { h } from "../dom/dom";
 import { icon } from "../draw/icon";
-import { alive, attend, branchOf, inView, labFor, reveal, revealFigure, type Lab } from "./figures";
+import { alive, attend, branchOf, handOver, inView, labFor, reveal, revealFigure, type Lab } from "./figures";
 import type { Notes } from "../page/kept";
 import { MoveOn } from "./move-on";
 import { Options } from "./options";
@@ -82,6 +82,12 @@ export class Prediction {
     return (this.#branching ? this.#lab?.getAttribute("at") : undefined) ?? this.form.dataset["from"];
   }
 
+  /** The figure's own branch, if a step or a link has taken it to another. */
+  get #strayedFrom(): string | undefined {
+    const own = this.#lab && branchOf(this.#lab);
+    return (this.#lab?.conductor?.branch ?? own) === own ? undefined : own;
+  }
+
   get #branching(): boolean {
     return this.#ask.inputs.some((i) => i.dataset["branch"] !== undefined);
   }
@@ -119,11 +125,12 @@ export class Prediction {
       return;
     }
     // Behind a curtain the branch is drawn, and stays.
-    const { until, from } = this.form.dataset, branch = lab?.hasAttribute("curtain") ? undefined : (this.#ask.branch ?? this.form.dataset["branch"]);
+    const { until, from } = this.form.dataset, branch = lab?.hasAttribute("curtain") ? undefined : (this.#ask.branch ?? this.form.dataset["branch"] ?? this.#strayedFrom);
     if (!lab || until === undefined) return;
     if (this.#stage === "running") return lab.conductor?.arrive();
     if (this.#stage === "asked") this.#stage = "running";
     this.gates(lab);
+    handOver(lab, "returned");
     this.#moveOn.withdraw();
     this.#show(true);
     this.#ask.status.textContent = say("running", { at: told(until) });
@@ -210,6 +217,7 @@ export class Prediction {
     const lab = this.#lab;
     if (!lab) return;
     lab.dispatchEvent(new CustomEvent("ql-lift"));
+    handOver(lab, "returned");
     const conductor = await alive(lab);
     await conductor.show(at, { branch, why: true });
     revealFigure(lab);

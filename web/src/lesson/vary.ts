@@ -1,6 +1,6 @@
 // Sliders and switches bound to a piece of a scenario's text: the figure runs again as they move, and keeps its moment.
 
-import { alive, labFor, textOf, type Lab } from "./figures";
+import { alive, handOver, labFor, textOf, type Lab } from "./figures";
 
 /** A piece of text, in two parts, round a value. */
 interface Bind {
@@ -80,6 +80,7 @@ class Varied {
 
   // However fast it moves: once an animation frame, and the last place always.
   #moved(): void {
+    handOver(this.lab, "taken");
     if (!this.#frame) this.#frame = requestAnimationFrame(() => void this.#run());
   }
 

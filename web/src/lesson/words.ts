@@ -10,6 +10,16 @@ interface Plural {
 
 const english = {
   glossary: "Glossary",
+  steps: "Steps",
+  stepOf: "Step {step} of {of}",
+  stepCount: { one: "{n} step", other: "{n} steps" },
+  previousStep: "Previous step",
+  nextStep: "Next step",
+  followText: "Follow the text",
+  hideFigure: "Hide",
+  showFigure: "Show figure",
+  pressFirst: "Press “{button}” to go on",
+  predictFirst: "Predict first, then see what happens",
   run: "Run it",
   runAgain: "Run it again",
   goThere: "Skip to the event",

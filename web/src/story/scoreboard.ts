@@ -53,8 +53,12 @@ export class Scoreboard implements Part {
   #renderedKey = "";
   #structureKey = "";
 
+  /** only: the names of the counters to show; all by default. */
+  constructor(private readonly only?: readonly string[]) {}
+
   update({ frame, ending, t, playing }: Pick<View, "frame" | "ending" | "t" | "playing">): void {
-    const now = cellsOf(frame).map((c) => (c.since === undefined ? c : { ...c, value: elapsed(c.since, t, playing) }));
+    const listed = cellsOf(frame).filter((c) => this.only?.includes(c.name) ?? true);
+    const now = listed.map((c) => (c.since === undefined ? c : { ...c, value: elapsed(c.since, t, playing) }));
     const before = ending?.was ? cellsOf(ending.was) : [], key = JSON.stringify([now, before]);
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;

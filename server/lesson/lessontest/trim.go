@@ -1,0 +1,88 @@
+package lessontest
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+)
+
+// clientCounters are what a figure shows for a protocol that declares no counters.
+var clientCounters = []string{"Acknowledged", "Failed", "Lost", "Duplicated", "Stale reads", "p99 latency"}
+
+// trimmed checks the names in a figure's counters and hide, against its state at the end of each branch.
+func (c *checker) trimmed(s *shown) {
+	f, p := s.figure, s.script.Cluster.Protocol
+	if len(f.Counters)+len(f.Hide) == 0 {
+		return
+	}
+	var counters []string
+	parts := stageNames{plain: []string{"legend"}}
+	for _, r := range s.branches {
+		snapshot := r.Recording().Head().Snapshot(nil)
+		counters = append(counters, counterNames(p, snapshot)...)
+		if p.Stage != nil {
+			parts.addCards(engine.DrawScene(p, snapshot).Cards)
+		}
+	}
+	c.among(f.Counters, "counters", distinct(counters))
+	for i, name := range f.Hide {
+		if !slices.Contains(parts.qualified, name.Source) {
+			c.among(f.Hide[i:i+1], "hide", distinct(parts.plain))
+		}
+	}
+}
+
+func counterNames(p *engine.Protocol, snapshot *engine.Snapshot) []string {
+	var names []string
+	if p.Answer != nil {
+		for _, counter := range engine.AnswerOf(p, snapshot).Counters {
+			names = append(names, counter.Name)
+		}
+	}
+	if len(names) == 0 {
+		return clientCounters
+	}
+	return names
+}
+
+// stageNames are the names that hide accepts. They must match web/src/layouts/trim-stage.ts.
+type stageNames struct {
+	plain     []string
+	qualified []string // "CARD/NAME"
+}
+
+func (n *stageNames) addCards(cards []*engine.Card) {
+	for _, card := range cards {
+		id := strings.TrimPrefix(string(card.End), "@")
+		n.plain = append(n.plain, id, card.Title, card.Group)
+		for _, name := range contentNames(card) {
+			n.plain = append(n.plain, name)
+			n.qualified = append(n.qualified, id+"/"+name, card.Title+"/"+name)
+		}
+		n.addCards(card.Parts)
+	}
+}
+
+// contentNames returns the kinds and names of a card's widgets, and the names of its facts and rows, each up to any comma.
+func contentNames(card *engine.Card) []string {
+	var names []string
+	for _, w := range card.Widgets {
+		names = append(names, string(w.Kind), w.Name)
+		if w.Kind == engine.FactsWidget || w.Kind == engine.RowsWidget {
+			for _, line := range w.Lines {
+				names = append(names, line.Name)
+			}
+		}
+	}
+	for i, name := range names {
+		names[i], _, _ = strings.Cut(name, ",")
+	}
+	return distinct(names)
+}
+
+// distinct returns the names in order, without duplicates and without the empty one.
+func distinct(names []string) []string {
+	sorted := slices.Compact(slices.Sorted(slices.Values(names)))
+	return slices.DeleteFunc(sorted, func(name string) bool { return name == "" })
+}

@@ -1,0 +1,52 @@
+// The layout of a lesson's figure that the page can pin beside its text. The page sets its height, and the views share that.
+
+import { menuButton } from "../actions/menu-button";
+import { h } from "../dom/dom";
+import { isSystem } from "../engine/program";
+import type { Layout } from "../figure/features";
+import type { Figure } from "../figure/figure";
+import { Caption } from "../story/caption";
+import { Chapters } from "../story/chapters";
+import { Scoreboard } from "../story/scoreboard";
+import type { Part, View } from "../view/view";
+import { Words } from "../words/player";
+import type { CommonParts } from "./layout";
+import { Panes, type PaneName } from "./panes";
+
+/** The height of the row above a system's stage that opens its parts, in px. Must match framed-figure.css. */
+export const partsRowHeight = 52;
+
+/** The parts that a figure's view and tools add to the common ones. */
+export interface ListedParts {
+  readonly tools: Part | null;
+  readonly panels: readonly Part[];
+}
+
+const paneOf = (view: string): PaneName => (view === "cluster" || view === "spacetime" ? view : "details");
+
+export function framed(figure: Figure, common: CommonParts, { tools, panels }: ListedParts, links: Element | null): Layout {
+  const { stage, spacetime, narration, explanation, notice, playing } = common, { view = [], counters } = figure.options;
+  const listed = view.length > 0 ? view : ["cluster", "narration", "spacetime"];
+  const names = [...new Set(listed.filter((name) => name !== "narration").map(paneOf))];
+  const results = listed.includes("results") && h("div", { class: "results-room" });
+  const details = h("div", { class: "under" }, results, ...panels.map((part) => part.element));
+  const contents = { cluster: stage.element, spacetime: spacetime.element, details };
+  const panes = new Panes(names.map((name) => [name, contents[name]]), () => figure.redraw());
+  const scoreboard = counters?.length === 0 ? null : new Scoreboard(counters), tabs = names.length > 1 ? panes.tabs : null;
+  const caption = new Caption(figure, narration, explanation, true), chapters = new Chapters(figure);
+  const breaking = tools && menuButton(figure, "break", Words.breaking, "cut", "narrow-only");
+  const diagrams = [names.includes("cluster") ? stage : null, names.includes("spacetime") ? spacetime : null];
+  return {
+    content: [
+      links,
+      tools?.element,
+      (tabs ?? scoreboard) && h("div", { class: "top" }, tabs, scoreboard?.element),
+      panes.element,
+      h("div", { class: listed.includes("narration") ? "told" : "told silent" }, h("div", {}, caption.element, notice.element)),
+      h("div", { class: "ql-ctl bar" }, playing.element, breaking, chapters.element, h("slot", { name: "steps" }), h("slot", { name: "acts" })),
+    ],
+    parts: [tools, panes, scoreboard, ...diagrams, caption, ...panels, playing, chapters].filter((part) => part !== null),
+    stageRoom: ({ session }: View) => panes.stageRoom - (isSystem(session.module) ? partsRowHeight : 0),
+    bringToFront: (name) => panes.select(name === undefined ? undefined : paneOf(name)),
+  };
+}
