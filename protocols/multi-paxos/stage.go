@@ -29,7 +29,24 @@ func describeLog(n engine.Node) *replog.Log {
 	}
 	log := s.shownLog()
 	log.Count, log.Votes = count, count(s.promises.has)
+	if s.ballot > 0 && s.members > 0 {
+		log.Vote = engine.ID('n', (s.ballot-1)%s.members+1) // the ballot's owner: see nextBallot
+	}
+	if s.status == preparing {
+		log.Electorates = []replog.Electorate{s.electorate()}
+	}
 	return log
+}
+
+// electorate describes the promises that a proposer has received.
+func (s *server) electorate() replog.Electorate {
+	e := replog.Electorate{Size: s.members}
+	for i := 1; i <= s.members; i++ {
+		if id := engine.ID('n', i); s.promises.has(id) {
+			e.Granted = append(e.Granted, id)
+		}
+	}
+	return e
 }
 
 // shownLog describes the entries, for the stage and the panel.

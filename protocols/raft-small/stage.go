@@ -23,7 +23,10 @@ func describeLog(n engine.Node) *replog.Log {
 		return replog.Tally{Text: config.count(some), Need: config.need(), Majority: config.agree(some)}
 	}
 	log := s.shownLog()
-	log.Votes, log.Deferred = tally(s.votes), s.deferred
+	log.Votes, log.Vote, log.Deferred = tally(s.votes), s.Vote, s.deferred
+	if s.status == candidate {
+		log.Electorates = config.electorates(s.votes)
+	}
 	log.Count = func(in func(engine.NodeID) bool) replog.Tally {
 		return tally(setOf(slices.DeleteFunc(config.all().ids(), func(id engine.NodeID) bool { return !in(id) })))
 	}
@@ -36,6 +39,17 @@ func describeLog(n engine.Node) *replog.Log {
 		}
 	}
 	return log
+}
+
+// electorates describes the votes that a candidate has received.
+func (c Configuration) electorates(votes set) []replog.Electorate {
+	describe := func(name string, voters set) replog.Electorate {
+		return replog.Electorate{Name: name, Size: voters.size(), Granted: (voters & votes).ids()}
+	}
+	if c.joint() {
+		return []replog.Electorate{describe("old", c.Old), describe("new", c.New)}
+	}
+	return []replog.Electorate{describe("", c.New)}
 }
 
 // shownLog describes the entries, for the stage and the panel.

@@ -26,7 +26,10 @@ func describeLog(n engine.Node) *replog.Log {
 	}
 	if campaigns(s.raft.state()) {
 		yes, _ := s.votes()
-		log.Votes = yes.describe()
+		log.Votes, log.Electorates = yes.describe(), s.electorates()
+	}
+	if vote := s.raft.vote(); vote != 0 {
+		log.Vote = serverID(vote)
 	}
 	if s.leads() {
 		log.Match = func(id engine.NodeID) (int, bool) {
@@ -37,6 +40,25 @@ func describeLog(n engine.Node) *replog.Log {
 		}
 	}
 	return log
+}
+
+// electorates describes the votes that a candidate has received.
+func (s *server) electorates() []replog.Electorate {
+	t := s.raft.tracker()
+	describe := func(name string, voters []uint64) replog.Electorate {
+		e := replog.Electorate{Name: name, Size: len(voters)}
+		for _, id := range voters {
+			if t.Votes[id] {
+				e.Granted = append(e.Granted, serverID(id))
+			}
+		}
+		return e
+	}
+	incoming, outgoing := t.Voters[0].Slice(), t.Voters[1].Slice()
+	if len(outgoing) == 0 {
+		return []replog.Electorate{describe("", incoming)}
+	}
+	return []replog.Electorate{describe("old", outgoing), describe("new", incoming)}
 }
 
 // shownLog describes the entries, for the stage and the panel.

@@ -25,7 +25,8 @@ func (g *Goal) Describe(w *World) string {
 		}
 		return g.Told(true) + " (" + id.String() + " is down)"
 	}
-	actual := statusIndex(w.protocol, InvariantWord(w.Picture(int(slot)).Status))
+	status, _ := w.statusOf(&w.nodes[slot], w.durableState(&w.nodes[slot]))
+	actual := statusIndex(w.protocol, InvariantWord(status.Name))
 	if wanted < 0 || actual < 0 || actual == wanted {
 		return g.Told(true)
 	}

@@ -1,9 +1,13 @@
 package sim
 
-import "quorumlab/protocols/engine"
+import (
+	"slices"
 
-// Picture returns the view of the node at an index of Global.IDs. It shows the durable state, except for statuses marked AtOnce.
-// Unsynced log records are marked Doubtful. A crashed node is shown as it was at the crash.
+	"quorumlab/protocols/engine"
+)
+
+// Picture returns the view of the node at an index of Global.IDs. Like the narration, it shows a step's result at once.
+// Unsynced log records are marked Doubtful. A crashed node is shown as it was at the crash, without the writes that it lost.
 func (w *World) Picture(slot int) engine.Picture {
 	n := &w.nodes[slot]
 	if n.impl == nil {
@@ -13,17 +17,16 @@ func (w *World) Picture(slot int) engine.Picture {
 	if firm == n.impl {
 		return now
 	}
-	p := engine.Look(firm, false)
-	if w.atOnce(now.Status) {
-		p.Status, p.Epoch, p.Epochal, p.Tally = now.Status, now.Epoch, now.Epochal, now.Tally
-	}
-	p.Clocks, p.Locked, p.Tier, p.Place = now.Clocks, p.Locked || now.Locked, now.Tier, now.Place
+	rows := slices.DeleteFunc(engine.Look(firm, false).Rows, func(r *engine.Row) bool { return !w.isLog(r.Panel) })
 	for _, r := range now.Rows {
 		if w.isLog(r.Panel) {
-			p.Rows = appendUnsynced(p.Rows, r)
+			rows = appendUnsynced(rows, r)
+		} else {
+			rows = append(rows, r)
 		}
 	}
-	return p
+	now.Rows = rows
+	return now
 }
 
 func (w *World) atOnce(status string) bool {
@@ -106,5 +109,5 @@ func (w *World) showStatus(n *node) {
 		s.from = n.durable
 	}
 	n.shown = s
-	*w.trace.effect() = Effect{Kind: ShownStatus, Type: s.status, Leaves: s.from, Lands: engine.Time(s.epoch), Off: w.trace.put([]byte(s.tally)), Len: uint32(len(s.tally))}
+	*w.trace.effect() = Effect{Kind: ShownStatus, Type: s.status, Lands: engine.Time(s.epoch), Off: w.trace.put([]byte(s.tally)), Len: uint32(len(s.tally))}
 }

@@ -21,7 +21,7 @@ func statuses(w *World, slot int32) (all []string) {
 	return all
 }
 
-func TestAStatusIsShownOnceItsStateIsDurable(t *testing.T) {
+func TestAStatusIsShownAtOnceAndUndoneIfACrashLosesIt(t *testing.T) {
 	watched := func() *World {
 		return toyWorld(t, func(o *Options) { o.Settings.Fsync, o.Watch = engine.Exactly(5*engine.Millisecond), true })
 	}
@@ -33,12 +33,12 @@ func TestAStatusIsShownOnceItsStateIsDurable(t *testing.T) {
 			t.Errorf("at %v the node's view shows %q, want %q", w.Now(), p.Tally, want)
 		}
 	}
-	shows("0 things")
+	shows("0 things, 1 counted")
 	w.Run(ms(5))
 	shows("0 things, 1 counted")
 	do(t, w, "command n1 busy", "command n1 count")
-	shows("0 things, 2 counted") // this describes volatile state
-	if got, want := statuses(w, 0), []string{"up 0 things @0ms", "up 0 things, 1 counted @5ms", "busy 0 things, 1 counted @5ms", "busy 0 things, 2 counted @5ms"}; !slices.Equal(got, want) {
+	shows("0 things, 2 counted")
+	if got, want := statuses(w, 0), []string{"up 0 things @0ms", "up 0 things, 1 counted @0ms", "busy 0 things, 1 counted @5ms", "busy 0 things, 2 counted @5ms"}; !slices.Equal(got, want) {
 		t.Errorf("the trace has %q, want %q", got, want)
 	}
 

@@ -6,12 +6,23 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-// Snapshot returns the state from which a protocol draws its stage and chooses the targets of its incidents. harms is the result of
-// [World.Harms] or [World.AllHarms], or nil. The snapshot is valid until the next step.
+// Snapshot returns the state from which a protocol gives its answer and chooses the targets of its incidents. Like a goal, it sees
+// each node's durable state. harms is the result of [World.Harms] or [World.AllHarms], or nil.
+// The snapshot is valid until the next step.
 //
 // In a recording, its clocks are those of the last event, even if the head's time has moved on. So a scene depends only on its event, and
 // not on how far the run has been computed.
 func (w *World) Snapshot(harms []HarmCount) *engine.Snapshot {
+	return w.snapshot(harms, w.durableState)
+}
+
+// StageSnapshot is like [World.Snapshot], but has each node's state in memory, which may be ahead of its disk. The
+// narration describes that state, so the stage is drawn from it.
+func (w *World) StageSnapshot(harms []HarmCount) *engine.Snapshot {
+	return w.snapshot(harms, func(n *node) engine.Node { return n.impl })
+}
+
+func (w *World) snapshot(harms []HarmCount, stateOf func(*node) engine.Node) *engine.Snapshot {
 	now := w.now
 	if w.trace != nil && w.count > 0 {
 		now = w.trace.Event(w.count).At
@@ -27,8 +38,8 @@ func (w *World) Snapshot(harms []HarmCount) *engine.Snapshot {
 		m := engine.Member{ID: n.id, Role: n.role.Name, Outside: n.role.Outside, Clock: n.clock.read(now),
 			Down: !n.up || flags&FlagEnded != 0, Paused: n.paused, Slow: flags&FlagSlow != 0}
 		if n.impl != nil {
-			s.Nodes[i] = w.durableState(n)
-			m.Status, m.Epoch = w.statusOf(n)
+			s.Nodes[i] = stateOf(n)
+			m.Status, m.Epoch = w.statusOf(n, s.Nodes[i])
 		}
 		s.Members = append(s.Members, m)
 	}
@@ -57,11 +68,11 @@ func (w *World) OpsSoFar() []Op {
 	return w.ops[:n]
 }
 
-// statusOf returns the status and epoch that a node's picture shows.
-func (w *World) statusOf(n *node) (engine.Status, int64) {
+// statusOf returns a node's status and epoch in one of its states, unless its present status is marked AtOnce.
+func (w *World) statusOf(n *node, state engine.Node) (engine.Status, int64) {
 	p := engine.Look(n.impl, true)
-	if firm := w.durableState(n); firm != n.impl && !w.atOnce(p.Status) {
-		p = engine.Look(firm, true)
+	if state != n.impl && !w.atOnce(p.Status) {
+		p = engine.Look(state, true)
 	}
 	for _, s := range w.protocol.Statuses {
 		if s.Name == p.Status {

@@ -46,7 +46,7 @@ type Event struct {
 
 // What the kernel adds to the effects of a step; they are no part of the hash.
 const (
-	ShownStatus engine.EffectKind = 64 + iota // Type: number of the status; Leaves: from when on, 0 for at once; Lands: the epoch; bytes: the tally
+	ShownStatus engine.EffectKind = 64 + iota // Type: number of the status; Lands: the epoch; bytes: the tally
 	ShownFlags                                // Type: Flags
 	ShownSpan                                 // Type: number of the span; Lands: until when it holds, in virtual time, 0 where the node does not know, SpanOver for no longer
 )

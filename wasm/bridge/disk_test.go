@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// A participant syncs the outcome 5 ms after receiving it. Until then it keeps its previous status, with the record shown as in doubt.
-func TestANodeIsShownInItsDurableState(t *testing.T) {
+// A participant syncs the outcome 5 ms after receiving it. It is shown as committed at once, with the record in doubt until then.
+func TestANodeIsShownAsNarratedWithUnsyncedRecordsInDoubt(t *testing.T) {
 	p := newPage(t)
 	p.open("cluster twophase nodes=3 fsync=5ms seed=7\ncommand n1 begin tx=t1 from=n2.alice to=n3.bob amount=40\nrun 1s\n")
 	var told struct {
@@ -57,15 +57,15 @@ func TestANodeIsShownInItsDurableState(t *testing.T) {
 		if e.N != "n2" || e.S.Status != "committed" {
 			continue
 		}
-		if e.S.From != e.T+5000 {
+		if e.S.From != 0 {
 			t.Errorf("at %d the committed status starts at %d", e.T, e.S.From)
 		}
 		later := i + 1
-		for told.Events[later].T < e.S.From {
+		for told.Events[later].T < e.T+5000 {
 			later++
 		}
 		for k, want := range map[int]string{
-			i + 1:     "prepared, t1 voted yes: 40 from n2.alice to n3.bob, prepared t1 doubt, committed t1 doubt, alice 100 (−40 if t1) locked, ivan 100 ",
+			i + 1:     "committed, t1 committed, prepared t1 doubt, committed t1 doubt, alice 60 , ivan 100 ",
 			later + 1: "committed, t1 committed, prepared t1 , committed t1 committed, alice 60 , ivan 100 ",
 		} {
 			if got := n2(k); got != want {

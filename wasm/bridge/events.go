@@ -75,7 +75,7 @@ func (s *session) effects(out *schema.RunEvent, e *sim.Event, in summarizer) {
 			span := schema.SpanChange{Name: w.Protocol().Spans[x.Type].Name, On: x.Lands != sim.SpanOver, Until: max(0, x.Lands)}
 			out.Spans = append(out.Spans, span)
 		case sim.ShownStatus:
-			out.State = &schema.NodeState{Epoch: int64(x.Lands), Tally: string(t.Bytes(x.Off, x.Len)), From: max(0, x.Leaves)}
+			out.State = &schema.NodeState{Epoch: int64(x.Lands), Tally: string(t.Bytes(x.Off, x.Len))}
 			if x.Type >= 0 {
 				out.State.Status = w.Protocol().Statuses[x.Type].Name
 			}

@@ -47,7 +47,7 @@ func (j *Journal) Part(name string, k sim.EventID) (*engine.Scene, error) {
 	if err != nil {
 		return nil, err
 	}
-	system := w.Snapshot(nil)
+	system := w.StageSnapshot(nil)
 	own := snapshot(part, system, j.history(part, w.Count()))
 	standIns := addStandIns(part, own)
 	scene := engine.DrawScene(part.Protocol, own)

@@ -18,6 +18,7 @@ const NoOp = "no-op"
 // Words are a protocol's terms.
 type Words struct {
 	Epoch, Index, Committed, Votes string
+	VotedFor                       string // precedes the candidate that a server backs
 	At                             string // precedes an index
 	Commit                         string // what a leader with a majority can do
 	Bar                            string // the end of the committed prefix
@@ -26,13 +27,14 @@ type Words struct {
 
 // Raft returns Raft's terms.
 func Raft() Words {
-	return Words{Epoch: "term", Index: "index", Committed: "committed", Votes: "votes", At: "at index", Commit: "commit", Bar: "commit index"}
+	return Words{Epoch: "term", Index: "index", Committed: "committed", Votes: "votes", At: "at index", Commit: "commit", Bar: "commit index",
+		VotedFor: "voted for"}
 }
 
 // Paxos returns Multi-Paxos's terms.
 func Paxos() Words {
 	return Words{Epoch: "ballot", Index: "slot", Committed: "chosen", Votes: "promises", At: "in slot", Commit: "get values chosen",
-		Bar: "chosen up to", Reproposes: true}
+		Bar: "chosen up to", VotedFor: "promised", Reproposes: true}
 }
 
 // An Engine tells this package how to read a protocol's nodes. Its servers have the role "server", their status is "leader" while they
@@ -71,6 +73,10 @@ type Log struct {
 	Count func(in func(engine.NodeID) bool) Tally
 	// Votes is what a candidate has collected.
 	Votes Tally
+	// Electorates has a candidate's votes by name. A joint configuration has two, the old one first.
+	Electorates []Electorate
+	// Vote is the server that this one has voted for in its epoch, or 0.
+	Vote engine.NodeID
 	// Deferred is set while a leader could commit, and a person has chosen to wait.
 	Deferred bool
 	// Match returns a leader's match index for a server. It is nil for other servers, and if the protocol has none.

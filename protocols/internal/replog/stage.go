@@ -55,7 +55,10 @@ func (c *cluster) drawCircle(s *engine.Scene) {
 	circle := s.Circle("Servers")
 	for _, x := range c.servers {
 		card := s.Card(x.ID, "Server", engine.ServerIcon, 0).NodeStatus().In(circle)
-		card.Ink, card.Note = int(x.Epoch), engine.Sprint("% %", c.Epoch, x.Epoch)
+		card.Ink, card.Note = int(x.Epoch), c.note(x, s.Past)
+		if x.campaigns() {
+			c.drawTally(card, x)
+		}
 	}
 	s.Link(circle.End(), circle.End(), engine.PeerLink, "").State = engine.QuietLink
 	for _, l := range c.leaders {
@@ -200,10 +203,7 @@ func (c *cluster) captions() (all [][2]string) {
 	}
 	for _, x := range c.servers {
 		if x.campaigns() && x.Votes.Text != "" {
-			votes := c.Votes
-			if x.Status.Name == "pre-candidate" {
-				votes = "pre-votes"
-			}
+			votes := c.votesWord(x)
 			all = append(all, [2]string{engine.Sprint("% has % %.", x.ID, x.Votes.Text, votes), engine.Sprint("It needs %.", x.Votes.Need)})
 		}
 	}

@@ -105,6 +105,9 @@ func shapeOf(s *engine.Scene) string {
 		fmt.Fprintf(&b, "%s tier=%d control=%t group=%q status=%t", c.End, c.Tier, c.Control, c.Group, c.HasStatus)
 		fmt.Fprintf(&b, " style=%q span=%d side=%t titled=%t", c.Style, c.Span, c.Side, c.Title != "")
 		for _, w := range c.Widgets {
+			if w.Kind == engine.RowsWidget && w.Label == "tally" {
+				continue // it is drawn in the free room beside a disc
+			}
 			labeled := w.Label != "" && w.Kind != engine.FooterWidget || w.Name != "" && w.Kind == engine.RowsWidget
 			fmt.Fprintf(&b, " %s(%d %d %d %v %t %t)", w.Kind, w.Height, w.Width, w.Chars, w.Columns, labeled, w.Tall)
 		}

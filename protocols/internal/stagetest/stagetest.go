@@ -38,9 +38,9 @@ func run(t *testing.T, p *engine.Protocol, text string) *sim.Recording {
 
 // draw returns a world's scene. It also computes the answer, which must not panic at any moment at which a scene is drawn.
 func draw(w *sim.World) *engine.Scene {
-	s := w.Snapshot(w.Harms())
-	engine.AnswerOf(w.Protocol(), s)
-	return engine.DrawScene(w.Protocol(), s)
+	harms := w.Harms()
+	engine.AnswerOf(w.Protocol(), w.Snapshot(harms))
+	return engine.DrawScene(w.Protocol(), w.StageSnapshot(harms))
 }
 
 // Text returns the scene at the end of a scenario, or nil if the protocol has no stage.

@@ -28,7 +28,14 @@ func cards(all []*engine.Card) []schema.Card {
 		*out = schema.Card{ID: c.End, Title: engine.Plain(c.Title), Icon: string(c.Icon), Tier: c.Tier, Control: c.Control, Group: c.Group,
 			Ink: c.Ink, Busy: c.Busy, Queued: c.Queued, Excluded: c.Excluded, Note: engine.Plain(c.Note), Style: c.Style, Named: c.IsNamed,
 			Span: c.Span, Side: c.Side, Sends: c.Sends, Receives: c.Receives, Tokens: c.Tokens,
-			Widgets: schema.Map(c.Widgets, widget), Parts: cards(c.Parts)}
+			Widgets: make([]schema.Widget, 0, len(c.Widgets)), Parts: cards(c.Parts)}
+		for _, w := range c.Widgets {
+			if w.Kind == engine.RowsWidget && w.Label == "tally" {
+				out.Tally = schema.Map(w.Lines, line)
+			} else {
+				out.Widgets = append(out.Widgets, widget(w))
+			}
+		}
 		if c.Badge != nil {
 			out.Badge = new(chip(c.Badge))
 		}

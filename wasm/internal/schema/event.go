@@ -69,7 +69,7 @@ type NodeState struct {
 	Status string      `json:"status"`
 	Epoch  int64       `json:"epoch" ts:"optional"`
 	Tally  string      `json:"tally" ts:"optional"`
-	From   engine.Time `json:"from,omitempty"` // when this state becomes durable, if that is later than the event
+	From   engine.Time `json:"from,omitempty"` // only from an old room's module, which shows a state once it is durable
 }
 
 // An OpTurn describes an operation's invocation or response.

@@ -9,7 +9,7 @@ type FrameResponse struct {
 	Frame Frame `json:"frame"`
 }
 
-// A Frame is everything that is shown after one event. A node appears as its disk has it: a log shows unsynced entries as in doubt, and
+// A Frame is everything that is shown after one event. A log panel shows unsynced entries as in doubt, and
 // a crashed node lacks them.
 type Frame struct {
 	Event      sim.EventID   `json:"event"`

@@ -536,6 +536,13 @@ func (v *Card) Encode(w *Writer, key string) {
 		}
 		w.Close(']')
 	}
+	if len(v.Tally) > 0 {
+		w.Open(`"tally":`, '[')
+		for i := range v.Tally {
+			v.Tally[i].Encode(w, "")
+		}
+		w.Close(']')
+	}
 	if len(v.Parts) > 0 {
 		w.Open(`"parts":`, '[')
 		for i := range v.Parts {

@@ -37,6 +37,7 @@ type Card struct {
 	Shape    engine.Shape        `json:"shape,omitempty"`
 	Tokens   []engine.PerMillion `json:"tokens,omitempty"`
 	Widgets  []Widget            `json:"widgets,omitempty"`
+	Tally    []StageLine         `json:"tally,omitempty"` // drawn beside a large disc
 	Parts    []Card              `json:"parts,omitempty"`
 }
 

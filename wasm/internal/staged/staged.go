@@ -22,7 +22,7 @@ func Draw(w *sim.World, harms []sim.HarmCount) (s *engine.Scene, mapped bool) {
 	if w.Protocol().Stage == nil {
 		return nil, false
 	}
-	s = engine.DrawScene(w.Protocol(), w.Snapshot(harms))
+	s = engine.DrawScene(w.Protocol(), w.StageSnapshot(harms))
 	for _, r := range w.Regions() {
 		if !slices.ContainsFunc(s.Groups, func(g *engine.Group) bool { return g.Name == "Zone "+r.Name }) {
 			return s, true

@@ -394,6 +394,8 @@ export interface Card {
   shape?: Shape;
   tokens?: number[];
   widgets?: Widget[];
+  /** drawn beside a large disc */
+  tally?: StageLine[];
   parts?: Card[];
 }
 
@@ -1218,7 +1220,7 @@ export interface Fork {
 }
 
 /**
- * A Frame is everything that is shown after one event. A node appears as its disk has it: a log shows unsynced entries as in doubt, and
+ * A Frame is everything that is shown after one event. A log panel shows unsynced entries as in doubt, and
  * a crashed node lacks them.
  */
 export interface Frame {
@@ -1573,7 +1575,7 @@ export interface NodeState {
   status: string;
   epoch?: number;
   tally?: string;
-  /** when this state becomes durable, if that is later than the event */
+  /** only from an old room's module, which shows a state once it is durable */
   from?: number;
 }
 

@@ -225,11 +225,12 @@ export class Cluster implements Part {
 
 /** Text descriptions of the diagram's nodes and in-flight messages. */
 export function describeItems(view: View, flying: readonly Flying[]): Option[] {
-  // A circle's bare disc says nothing that its node does not.
   const { cards = [], groups } = view.frame.stage ?? {}, texts = new Map<string, (string | undefined)[]>();
   for (const c of cards) {
     const [node = ""] = c.id.split("/");
-    if (c.widgets ?? !groups?.some((g) => g.large && g.name === c.group)) texts.set(node, [...(texts.get(node) ?? []), staged()?.cardText(c, view.gate !== undefined)]);
+    const bareDisc = !c.widgets && groups?.some((g) => g.large && g.name === c.group);
+    const text = bareDisc ? staged()?.discText(c, view.decl.epoch) : staged()?.cardText(c, view.gate !== undefined);
+    texts.set(node, [...(texts.get(node) ?? []), text]);
   }
   const nodes = view.frame.nodes.map((n): Option => ({ ref: { kind: "node", id: n.id }, text: [nodeText(n, view), ...(texts.get(n.id) ?? [])].filter(Boolean).join("; ") }));
   const regions = (view.frame.regions ?? []).map((r): Option => ({ ref: { kind: "node", id: r.name }, text: nodeText(nodeFrame(view, r.name) as NodeFrame, view) + (r.nodes.length ? `: ${r.nodes.join(", ")}` : "") }));

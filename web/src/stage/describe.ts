@@ -38,6 +38,12 @@ function widgetText(w: Widget): string {
   }
 }
 
+/** Describes what is written beside a large disc. A note that only gives the epoch is left to the node's description. */
+export function discText({ ink, note, tally = [] }: Card, epochWord = ""): string {
+  const votes = tally.map((line) => list([line.name, line.note, list((line.chips ?? []).map((chip) => chip.text))], ": "));
+  return list([ink && note !== `${epochWord} ${ink}` && note, ...votes], "; ");
+}
+
 /** Describes everything that a card shows. asks: a prediction is open, so a state machine's status, which gives its reason, is hidden. */
 export function cardText(card: Card, asks = false): string {
   const status = !(asks && card.widgets?.some((w) => w.kind === "states")) && card.status;

@@ -3,6 +3,7 @@
 import type { Card } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
 import type { Block, Box, Layout } from "./box";
+import { drawTally } from "./diagram-tally";
 import { around, center, clamp, distance, distanceToLeg, legsOf, overlaps, type Leg, type Point, type Rect } from "./geometry";
 import { flagsText, isDown } from "./nodes";
 import { statusStyle, widthOf, type Pen } from "./pen";
@@ -75,6 +76,9 @@ export function labelCircle(pen: Pen, { boxes }: Layout, ring: Box, cards: reado
       taken.push(rect);
       break;
     }
+  });
+  discs.forEach(({ card }, i) => {
+    if (card.tally) drawTally(pen, card.tally, taken[i] as Rect, ring, taken);
   });
   return taken;
 }

@@ -28,7 +28,7 @@ import type { Wire } from "./wire";
 import { drawWires } from "./wires";
 import { Wiring } from "./wiring";
 
-export { cardText } from "./describe";
+export { cardText, discText } from "./describe";
 export { bringWidgets, canDraw, loadModules } from "./graph-loader";
 export { planStage, shapeKey };
 
@@ -135,7 +135,7 @@ export class StageView {
   }
 
   #drawFrames(stage: Stage, layout: Layout, flags: ReadonlyMap<string, readonly string[]>, detail: Detail): void {
-    const rings = stage.groups?.some((g) => g.ring) && stage.cards.map((c) => [c.tokens, c.ink, c.status, c.note, c.shape, flags.get(c.id)]);
+    const rings = stage.groups?.some((g) => g.ring) && stage.cards.map((c) => [c.tokens, c.ink, c.status, c.note, c.shape, c.tally, flags.get(c.id)]);
     this.#frames.draw(JSON.stringify([this.#layoutKey, stage.groups, stage.legend, rings]), (pen) => {
       this.#ringLabels.root.replaceChildren();
       this.#framesTaken = [...layout.titles];
