@@ -38,7 +38,7 @@ func (s *Server) embed(w http.ResponseWriter, r *http.Request) {
 	s.page(w, r, http.StatusOK, pages.Embed{
 		Frame: f, Scenario: scenario, Protocol: protocol,
 		At: momentAsked(r), Seed: only(numberText, asked.Get("seed")), Nodes: only(numberText, asked.Get("nodes")),
-		Theme: only(themeText, asked.Get("theme")), Compact: asked.Has("compact"),
+		Theme: only(themeText, asked.Get("theme")), Clocks: only(clocksText, asked.Get("clocks")), Compact: asked.Has("compact"),
 		Show: only(wordsText, asked.Get("show")), Settings: only(wordsText, asked.Get("settings")),
 	}.Page())
 }
@@ -48,6 +48,7 @@ var (
 	momentText = regexp.MustCompile(`^[0-9]{1,12}(\.[0-9]{1,6})?(us|ms|s|m|h)(#[0-9]{1,9})?$`)
 	numberText = regexp.MustCompile(`^[0-9]{1,19}$`)
 	themeText  = regexp.MustCompile(`^(light|dark)$`)
+	clocksText = regexp.MustCompile(`^(lamport|vector)$`)
 	wordsText  = regexp.MustCompile(`^[ -~]{1,500}$`) // the element checks the words, and explains any mistake
 )
 

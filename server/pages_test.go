@@ -246,7 +246,7 @@ func TestAnyPageMayHoldAFigureInAFrameAndNothingElseOfTheSite(t *testing.T) {
 func TestAFrameTakesItsThemeAndMomentFromItsAddress(t *testing.T) {
 	s := rich(t)
 	has(t, s, "/embed/raft/leader-crash?theme=dark&at=381.25ms%232", `<html lang="en" data-theme="dark">`, `at="381.25ms#2"`)
-	has(t, s, "/embed/raft/leader-crash?seed=9&nodes=7", `nodes="7"`, `seed="9"`)
+	has(t, s, "/embed/raft/leader-crash?seed=9&nodes=7&clocks=vector", `clocks="vector"`, `nodes="7"`, `seed="9"`)
 	has(t, s, "/embed/raft/leader-crash?compact", `<quorum-lab compact module=`)
 	if body := s.ask(t, "GET", "/embed/raft/leader-crash?seed=9").body; strings.Contains(body, `slot="first"`) {
 		t.Errorf("the first frame of the scenario's own seed stands in a figure with another:\n%s", body)

@@ -11,28 +11,39 @@ import (
 // With returns the script's starting state with some settings of its cluster line changed: the cluster, region and disk lines, without
 // title, description or anything that happens later. Settings are key=value words, in any spelling that a cluster line accepts.
 func (s *Script) With(settings []engine.Word) (*Script, error) {
-	p := s.Cluster.Protocol
-	lookup := func(string) *engine.Protocol { return p }
-	changed, err := parseCluster(0, append([]engine.Word{{Value: p.Name}}, settings...), lookup)
-	if err != nil {
+	start := Script{Cluster: Cluster{Line: 1, Protocol: s.Cluster.Protocol, Given: s.Cluster.Given}}
+	if err := start.Cluster.merge(settings); err != nil {
 		return nil, placed(0, err)
 	}
-	start := Script{Cluster: Cluster{Line: 1, Protocol: p, Given: slices.Clone(s.Cluster.Given)}}
-	for _, g := range changed.Given {
-		given := start.Cluster.Given
-		if i := slices.IndexFunc(given, func(old Given) bool { return countKey(p, old.Name) == countKey(p, g.Name) }); i >= 0 {
-			given[i] = g
-		} else {
-			start.Cluster.Given = append(given, g)
-		}
-	}
 	start.Branches = []Branch{{Name: Main, Items: s.opening(func() int { return 0 })}}
-	varied, err := Parse(start.String(), lookup)
+	varied, err := Parse(start.String(), s.Cluster.lookup)
 	if e, ok := err.(*Error); ok {
 		e.Line, e.Column = 0, 0 // they refer to a text that the caller has not seen
 	}
 	return varied, err
 }
+
+// merge puts settings into Given, each in place of the one that means the same. It leaves Options as they are, so the
+// caller must print the line and parse it again.
+func (c *Cluster) merge(settings []engine.Word) error {
+	p := c.Protocol
+	changed, err := parseCluster(0, append([]engine.Word{{Value: p.Name}}, settings...), c.lookup)
+	if err != nil {
+		return err
+	}
+	c.Given = slices.Clone(c.Given)
+	for _, g := range changed.Given {
+		if i := slices.IndexFunc(c.Given, func(old Given) bool { return countKey(p, old.Name) == countKey(p, g.Name) }); i >= 0 {
+			c.Given[i] = g
+		} else {
+			c.Given = append(c.Given, g)
+		}
+	}
+	return nil
+}
+
+// lookup finds the cluster's own protocol, for parsing a text that was printed from it.
+func (c *Cluster) lookup(string) *engine.Protocol { return c.Protocol }
 
 // countKey maps both keys that set the number of n nodes to "nodes". It returns other keys unchanged.
 func countKey(p *engine.Protocol, key string) string {

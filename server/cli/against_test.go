@@ -90,3 +90,10 @@ func TestAgainstRejectsRunsThatCannotBeCompared(t *testing.T) {
 		t.Errorf("with --hash: got %d, %q", code, stderr)
 	}
 }
+
+func TestAgainstTakesNodesAndTheLabelsOfControls(t *testing.T) {
+	const text = "cluster twophase participant=3 votes=200ms\nrun 10ms\n"
+	if code, _, stderr := runWith(t, text, "run", "-", "--against", "nodes=5 vote timeout=1s"); code != 0 {
+		t.Errorf("got %d, %q", code, stderr)
+	}
+}

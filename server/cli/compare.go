@@ -103,18 +103,10 @@ func (m *Main) other(first *scenario.Script, o runOptions) (*scenario.Script, er
 	if !isSettings(o.against) {
 		return changeable(m.readWithSeed(o.against, o.seed))
 	}
-	words, err := engine.Words(o.against)
-	if err != nil {
-		return nil, err
+	if _, err := first.Cluster.ParseSettings(o.against); err != nil {
+		return nil, fmt.Errorf("--against takes either a scenario or NAME=VALUE settings, not both: %w", err)
 	}
-	var values []scenario.Given
-	for _, w := range words {
-		if w.Key == "" {
-			return nil, errors.New("--against takes either a scenario or NAME=VALUE settings, such as no-keys=true, not both")
-		}
-		values = append(values, scenario.Given{Name: w.Key, Value: w.Value})
-	}
-	return m.withSettings(first, values)
+	return first.Override(o.against)
 }
 
 // isSettings reports whether --against gives NAME=VALUE settings for the first scenario.

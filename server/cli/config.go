@@ -115,7 +115,7 @@ func (m *Main) configure(name string, o runOptions) (script *scenario.Script, co
 	if script, err = m.readSandboxOrScenario(name); err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, err)
 	}
-	var given []scenario.Given
+	var settings string
 	if len(files) > 0 {
 		report, err := configfile.Read(script, files)
 		if err != nil {
@@ -125,15 +125,12 @@ func (m *Main) configure(name string, o runOptions) (script *scenario.Script, co
 		for _, f := range files {
 			config.Files = append(config.Files, f.Name)
 		}
-		words, _ := engine.Words(report.Settings)
-		for _, w := range words {
-			given = append(given, scenario.Given{Name: w.Key, Value: w.Value})
-		}
+		settings = report.Settings
 	}
 	if o.seed != nil {
-		given = append(given, scenario.Given{Name: "seed", Value: strconv.FormatUint(*o.seed, 10)})
+		settings += " seed=" + strconv.FormatUint(*o.seed, 10)
 	}
-	if script, err = m.withSettings(script, given); err != nil {
+	if script, err = script.Override(settings); err != nil {
 		return nil, nil, fmt.Errorf("%s, with these settings: %w", name, err)
 	}
 	return script, config, nil

@@ -17,7 +17,6 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/link"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/sim"
 	"quorumlab/protocols/tracing"
 	"quorumlab/wasm/answer"
 )
@@ -198,7 +197,7 @@ func (m *Main) readWithSeed(name string, seed *uint64) (*scenario.Script, error)
 	if err != nil || seed == nil {
 		return script, err
 	}
-	return m.withSettings(script, []scenario.Given{{Name: "seed", Value: strconv.FormatUint(*seed, 10)}})
+	return script.Override("seed=" + strconv.FormatUint(*seed, 10))
 }
 
 func (m *Main) text(name string) (string, error) {
@@ -242,23 +241,6 @@ func readLimited(r io.Reader) (string, error) {
 		return scenario.Text(string(b) + string(rest)), err
 	}
 	return string(b), err
-}
-
-// withSettings returns the scenario with values overriding those on its cluster line.
-func (m *Main) withSettings(s *scenario.Script, values []scenario.Given) (*scenario.Script, error) {
-	if s.Cluster.Protocol.Recorded != nil {
-		return nil, sim.ErrReadOnly
-	}
-	alone := scenario.Cluster{Protocol: s.Cluster.Protocol, Given: values}
-	if parsed, err := scenario.Parse(alone.String(), m.lookupWith(s.Cluster.Protocol)); err == nil { // an alias replaces the parameter that it names
-		values = parsed.Cluster.Given
-	}
-	given := slices.DeleteFunc(slices.Clone(s.Cluster.Given), func(g scenario.Given) bool {
-		return slices.ContainsFunc(values, func(v scenario.Given) bool { return v.Name == g.Name })
-	})
-	other := *s
-	other.Cluster.Given = append(given, values...)
-	return scenario.Parse(other.String(), m.lookupWith(s.Cluster.Protocol))
 }
 
 // A jsonRun is the --format json form of a run.

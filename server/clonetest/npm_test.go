@@ -21,7 +21,7 @@ const (
 	figure = `<!doctype html><html lang="en"><title>Somebody's notes</title>
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src 'self'; script-src 'self' 'wasm-unsafe-eval'; worker-src blob:; font-src data:">
 <script type="module" src="SCRIPT"></script>
-<quorum-lab scenario="raft/leader-crash" nodes="3"></quorum-lab>`
+<quorum-lab scenario="raft/leader-crash" nodes="3" settings="PreVote=true"></quorum-lab>`
 
 	// runs is true once the cluster has taken a few steps without any request to another origin.
 	runs = `(() => {

@@ -230,6 +230,7 @@ type Embed struct {
 	Compact  bool   // low: a picture, one sentence, one row
 	Show     string // the parts of the sandbox page to show; "" for the default
 	Settings string // changes to the cluster line
+	Clocks   string // "lamport" or "vector"; "" for none
 }
 
 // Protocols is all references.

@@ -189,7 +189,7 @@ func (m Embed) Page() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if m.Seed == "" && m.Nodes == "" && m.Show == "" && m.Settings == "" && !m.Compact {
+		if m.Seed == "" && m.Nodes == "" && m.Show == "" && m.Settings == "" && m.Clocks == "" && !m.Compact {
 			templ_7745c5c3_Err = m.first(catalog.FirstKey(catalog.InFrame, m.Scenario.Name, m.At, ""), templ.NopComponent, templ.NopComponent).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -255,7 +255,7 @@ func (m Embed) attributes() templ.Attributes {
 	a := templ.Attributes{
 		"scenario": m.Scenario.Name, "module": m.Scenario.Module, "run": "address", "more": "/play/" + m.Scenario.Name,
 	}
-	for name, value := range map[string]string{"at": m.At, "seed": m.Seed, "nodes": m.Nodes, "show": m.Show, "settings": m.Settings} {
+	for name, value := range map[string]string{"at": m.At, "seed": m.Seed, "nodes": m.Nodes, "show": m.Show, "settings": m.Settings, "clocks": m.Clocks} {
 		if value != "" {
 			a[name] = value
 		}

@@ -24,7 +24,7 @@ func englishEmbed() EmbedWords {
 			{"at", "The time to start at: `513ms`, or `381.25ms#2` for the second event at that time."},
 			{"seed", "Overrides the random seed, which gives a different run of the same scenario."},
 			{"nodes", "Overrides the number of nodes, within the protocol’s limits."},
-			{"settings", "Overrides settings in the scenario’s `cluster` line: `acks=all broker=5`."},
+			{"settings", "Overrides settings in the scenario’s `cluster` line: `acks=all brokers=5`. The labels on a sandbox’s controls work too."},
 			{"clocks", "`vector` or `lamport`: labels the events in the space-time diagram with logical clocks. Readers can change this."},
 			{"theme", "`light` or `dark`. By default, the figure is dark when the surrounding text is light."},
 			{"compact", "A figure 340 px high, with only the cluster, the latest event and one row of controls. Suits slides and narrow columns."},

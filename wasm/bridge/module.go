@@ -1,6 +1,9 @@
 package bridge
 
 import (
+	"slices"
+	"strings"
+
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
 	"quorumlab/wasm/internal/schema"
@@ -29,8 +32,32 @@ func (b module) Check(r *schema.Request) (*schema.Empty, error) {
 	return &schema.Empty{}, err
 }
 
-func (b module) Open(r *schema.Request) (*schema.Run, error) {
-	return b.start(r, func() (*session, error) { return newSession(r.Body, b.lookup) })
+func (b module) Override(r *schema.Request) (*schema.TextResponse, error) {
+	text, err := b.overridden(r.Body)
+	return &schema.TextResponse{Text: schema.Source(text)}, err
+}
+
+// overridden applies the settings on a body's first line to the scenario below it.
+func (b module) overridden(body string) (string, error) {
+	settings, text, _ := strings.Cut(body, "\n")
+	script, err := scenario.Parse(text, b.lookup)
+	if err != nil {
+		return "", err
+	}
+	if script, err = script.Override(settings); err != nil {
+		return "", err
+	}
+	return script.String(), nil
+}
+
+func (b module) Open(r *schema.Request) (run *schema.Run, err error) {
+	text := r.Body
+	if slices.Contains(r.Args, "override") {
+		if text, err = b.overridden(r.Body); err != nil {
+			return nil, err
+		}
+	}
+	return b.start(r, func() (*session, error) { return newSession(text, b.lookup) })
 }
 
 func (b module) Join(r *schema.Request) (*schema.Run, error) {

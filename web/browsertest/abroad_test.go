@@ -124,7 +124,7 @@ func TestATagSaysWhichRunHowManyNodesAndWhichTheme(t *testing.T) {
 	p.until("the figure is alive", alive)
 	p.moved("a step", func() { p.click(`button('Step')`) })
 	p.must("it has four nodes", `$$('[role=option]').filter(o => /^n\d,/.test(o.textContent)).length === 4`)
-	p.must("its text says so", `/^cluster mutex .*seed=9 nodes=4$/m.test(told)`)
+	p.must("its text says so", `/^cluster mutex(?=.* seed=9\b).* nodes=4\b/m.test(told)`)
 	p.must("it began at its moment", `parseFloat($('.clock').textContent) >= 20`)
 	p.must("it is dark on a light page", `getComputedStyle(fig()).colorScheme === 'dark' && getComputedStyle(document.documentElement).colorScheme !== 'dark'`)
 }

@@ -80,8 +80,9 @@ func TestAnEmbeddedSandboxFitsItsColumn(t *testing.T) {
 
 func TestAReaderOnAPhoneLosesARecordAndFixesItInAnEmbed(t *testing.T) {
 	t.Parallel()
-	p := inColumn(t, `<quorum-lab sandbox="kafka" settings="broker=5" show="counters stage incidents settings code"></quorum-lab>`, sight{width: 390, height: 844, theme: "light", safari: true})
+	p := inColumn(t, `<quorum-lab sandbox="kafka" nodes="5" seed="9" settings="min.insync.replicas=1" show="counters stage incidents settings code"></quorum-lab>`, sight{width: 390, height: 844, theme: "light", safari: true})
 	p.must("it is dark, like the page, and has the author's setting", `getComputedStyle(fig()).colorScheme === 'dark' && brokers() === 5`)
+	p.must("starting over would keep the overrides", `/ nodes=5 .*min-insync-replicas=1 .*seed=9/.test(lab.figure.options.text)`)
 	p.flawless("at first")
 	p.click(`button('Incidents')`)
 	p.click(`usable('Isolate the leader')`)
@@ -103,7 +104,7 @@ func TestMistakesInAnEmbedAreExplained(t *testing.T) {
 		<quorum-lab><pre>cluster rafts</pre></quorum-lab>`, nil), desktop)
 	p.run(`window.notices = () => [...document.querySelectorAll('quorum-lab')].map(l => l.shadowRoot?.querySelector('.failed .notice')?.innerText ?? '')`)
 	p.until("an unknown part gets the valid ones", `/“score”.*counters, stage, incidents, settings, code/.test(notices()[0])`)
-	p.until("a setting needs a value", `/“prevote”.*name=value/.test(notices()[1])`)
+	p.until("a setting needs a value", `/prevote has no value.*name=value/.test(notices()[1])`)
 	p.until("a bad scenario is reported", `notices()[2].includes('rafts')`)
 	p.run(`lab.setAttribute('show', 'stage')`)
 	p.alive()

@@ -104,8 +104,8 @@ func TestQueriesGiveWhatTheServerGives(t *testing.T) {
 			"/play/raft/leader-crash?against=paxos",
 			"/play/raft?at=2s&play&against=paxos",
 			"/play/raft?at=%22",
-			"/embed/raft/leader-crash?at=513ms&seed=9&nodes=7&theme=dark&compact",
-			"/embed/raft/leader-crash?seed=-1&nodes=7%0A&theme=pink&play",
+			"/embed/raft/leader-crash?at=513ms&seed=9&nodes=7&theme=dark&compact&clocks=vector&settings=PreVote%3Dtrue",
+			"/embed/raft/leader-crash?seed=-1&nodes=7%0A&theme=pink&clocks=wall&play",
 			hidden,
 			strings.Replace(hidden, "plan=", "other=", 1),
 		} {

@@ -71,7 +71,7 @@ func Vary(o *Original, settings string, bounds scenario.Bounds) (Varied, error) 
 }
 
 func begin(o *Original, settings string, bounds scenario.Bounds, check bool) (*variation, error) {
-	words, err := sandbox.ParseSettings(&o.Script.Cluster, settings)
+	words, err := o.Script.Cluster.ParseSettings(settings)
 	if err != nil {
 		return nil, err
 	}

@@ -48,26 +48,6 @@ func realName(p *engine.Protocol, key string) string {
 	return key
 }
 
-// ParseSettings splits settings into words. It translates the names that only the sandbox declares, such as "brokers".
-func ParseSettings(c *scenario.Cluster, text string) (settings []engine.Word, err error) {
-	fields, _ := engine.Describe(c.Protocol.Params)
-	for line := range strings.Lines(text) {
-		words, err := scenario.Words(strings.TrimRight(line, "\r\n"))
-		if err != nil {
-			return nil, err
-		}
-		for _, w := range words {
-			for _, s := range Of(c.Protocol).Settings {
-				if s.Name == w.Key && engine.FieldIndex(fields, w.Key) < 0 && c.Setting(w.Key) == "" {
-					w.Key = s.Param
-				}
-			}
-			settings = append(settings, w)
-		}
-	}
-	return settings, nil
-}
-
 // Bugs returns the injected bugs that a cluster line switches on.
 func Bugs(c *scenario.Cluster) (on []engine.Field) {
 	fields, _ := engine.Describe(c.Options.Params)

@@ -56,6 +56,7 @@ func ServeModule(h ModuleRequests) Service {
 		"list",
 		"open",
 		"others",
+		"override",
 		"survey",
 	}
 	return Service{verbs, func(r *Request) (Response, error) {
@@ -76,6 +77,8 @@ func ServeModule(h ModuleRequests) Service {
 			return h.Open(r)
 		case "others":
 			return h.Others(r)
+		case "override":
+			return h.Override(r)
 		case "survey":
 			return h.Survey(r)
 		}

@@ -14,7 +14,9 @@ type ModuleRequests interface {
 	// others [PROTOCOL]: the module's other protocols that can run the scenario in the body, without its expectations. If one is named,
 	// only that one, or an error.
 	Others(*Request) (*OthersResponse, error)
-	// open S [events=N]: starts a session with the scenario in the body.
+	// override: the scenario below the body's first line, with the settings on that line in its cluster line.
+	Override(*Request) (*TextResponse, error)
+	// open S [override] [events=N]: starts a session with the scenario in the body. With override, the body is as for that request.
 	Open(*Request) (*Run, error)
 	// join S R [B] [events=N]: starts a mirror, which is a session that follows a room's run, at branch B or else at the branch that the
 	// room shows. It fails if the module lacks that branch's protocol.

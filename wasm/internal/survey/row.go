@@ -176,7 +176,7 @@ func (s *Survey) fix(row *Row, r *result, src story.Source, f *story.Findings) {
 	if row.Fix, row.Says = search.Found, search.Says(); row.Fix == nil || r.runs == 1 {
 		return
 	}
-	words, err := sandbox.ParseSettings(&s.script.Cluster, row.Fix.Settings)
+	words, err := s.script.Cluster.ParseSettings(row.Fix.Settings)
 	if err != nil {
 		return
 	}

@@ -52,13 +52,15 @@ export interface ModuleRequests {
   join: Run;
   /** list: the module's protocols. */
   list: ListResponse;
-  /** open S [events=N]: starts a session with the scenario in the body. */
+  /** open S [override] [events=N]: starts a session with the scenario in the body. With override, the body is as for that request. */
   open: Run;
   /**
    * others [PROTOCOL]: the module's other protocols that can run the scenario in the body, without its expectations. If one is named,
    * only that one, or an error.
    */
   others: OthersResponse;
+  /** override: the scenario below the body's first line, with the settings on that line in its cluster line. */
+  override: TextResponse;
   /**
    * survey S [events=N]: runs all of the sandbox's incidents on the cluster that S starts with. It outlives the reopening of S, and
    * starts over if the cluster has changed.

@@ -10,8 +10,7 @@ import { icon } from "../draw/index";
 import { Refused } from "../engine/failures";
 import { OtherRun, Column, type Script } from "./columns";
 import type { KeyHands } from "../actions/keys";
-import { words as split } from "../syntax/scenario-lines";
-import { withSettings } from "../engine/rerun";
+import { withSettings } from "../engine/override";
 import type { Session } from "../engine/session";
 import { isStarter } from "../engine/program";
 import { fullModuleOf, moduleOf } from "../engine/scenario-check";
@@ -208,8 +207,9 @@ export class Against {
       const base = choice === "" || choice.includes("=") ? own : isProtocol(choice) ? await translate(view.session, choice) : await this.figure.find(choice);
       if (choice !== this.#choice) return;
       if (!base) throw new Error(Words.notLoaded);
-      const more = split(`${choice.includes("=") ? choice : ""} ${values}`).map((w) => [w.split("=", 1)[0] ?? "", w.slice(w.indexOf("=") + 1)] as const);
-      await this.#run(view, { ...base, text: more.length ? withSettings(base.text, new Map(more)) : base.text });
+      const settings = `${choice.includes("=") ? choice : ""} ${values}`;
+      const text = await withSettings(view.session.engine, base.module, base.text, settings);
+      if (choice === this.#choice) await this.#run(view, { ...base, text });
     } catch (e) {
       if (choice !== this.#choice) return;
       this.figure.tell(e instanceof Refused ? e.message : (e as Error).message);

@@ -1,11 +1,11 @@
-// Loads a scenario from the site when the page gives only its name, and applies the element's seed, nodes and settings attributes.
+// Loads a scenario from the site when the page gives only its name, and passes on the element's seed, nodes and settings attributes.
 // It also reports mistakes in the element's markup.
 
 import { fill, h } from "../dom/dom";
 import "./fold";
 import { figures, type Figure } from "../figure/figure";
 import { embedParts } from "../figure/options";
-import { settingsIn, withSettings } from "../engine/rerun";
+import { clusterLineOf } from "../engine/program";
 import { scenario, type Start } from "../engine/site-scenario";
 import { ownText, renderedText } from "./own-text";
 import { namesSandbox, scenarioName } from "./shown-parts";
@@ -19,8 +19,7 @@ import * as Say from "../words/guest";
 export async function loadScenario(lab: HTMLElement, figure: Figure, fallback: Element): Promise<boolean> {
   const name = scenarioName(lab), rendered = renderedText(lab), own = rendered ? unrender(rendered) : ownText(lab);
   const { show } = figure.options, unknown = show?.find((part) => !embedParts.includes(part));
-  const settings = settingsIn(lab.getAttribute("settings") ?? ""), valueless = [...settings].find(([, value]) => value === undefined)?.[0];
-  const mistake = unknown ? Say.unknownPart(unknown, embedParts.join(", ")) : valueless ? Say.settingWithoutValue(valueless) : own === undefined && Words.changedByMarkdown;
+  const mistake = unknown ? Say.unknownPart(unknown, embedParts.join(", ")) : own === undefined && Words.changedByMarkdown;
   if (mistake) {
     figure.lacks(mistake);
     return false;
@@ -35,10 +34,9 @@ export async function loadScenario(lab: HTMLElement, figure: Figure, fallback: E
       else figure.lacks(Words.namesNothing, see);
       return false;
     }
-    const overrides = new Map([...settings].map(([w, value = ""]) => [w, value]));
-    for (const w of ["seed", "nodes"]) if (lab.hasAttribute(w)) overrides.set(w, lab.getAttribute(w) ?? "");
-    const plain = !overrides.size && !show && !["at", "run", "compact"].some((a) => lab.hasAttribute(a));
-    figure.bring(overrides.size ? withSettings(found.text, overrides) : found.text, moduleToStartWith(lab, found), overrides.size > 0);
+    const overrides = overridesOf(lab, found.text, figure.options.fragment);
+    const plain = !overrides && !show && !["at", "run", "compact", "clocks"].some((a) => lab.hasAttribute(a));
+    figure.bring(found.text, moduleToStartWith(lab, found), overrides);
     if (!own) addPlaceholder(lab, figure.element, found, plain, fallback);
     return true;
   } catch (e) {
@@ -48,6 +46,13 @@ export async function loadScenario(lab: HTMLElement, figure: Figure, fallback: E
     });
     return false;
   }
+}
+
+/** The settings, seed and nodes attributes as one line. A recorded run has its own settings, and a text without a cluster line has none. */
+function overridesOf(lab: Element, text: string, fragment: string): string {
+  if (/^#\d+\./.test(fragment) || !clusterLineOf(text)) return "";
+  const named = ["seed", "nodes"].filter((name) => lab.hasAttribute(name)).map((name) => `${name}=${lab.getAttribute(name)?.trim()}`);
+  return [lab.getAttribute("settings"), ...named].join(" ").replace(/[\r\n]/g, " ").trim();
 }
 
 /** Adds the fallback text and the prerendered figure, which the page doesn't have. */

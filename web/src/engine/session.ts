@@ -81,10 +81,15 @@ export class Session {
     protected readonly failed: (why: Error) => void,
   ) {}
 
-  /** Opens a scenario and computes the first slice. computeTo computes the rest. */
-  async open(text: string): Promise<void> {
+  /** Opens a scenario and computes the first slice. computeTo computes the rest. overrides: one line of other settings. */
+  async open(text: string, overrides = ""): Promise<void> {
     this.text = this.opened = text;
-    await this.begin(`open ${this.id}`, text);
+    if (overrides) {
+      await this.begin(`open ${this.id} override`, `${overrides}\n${text}`);
+      this.opened = this.text;
+    } else {
+      await this.begin(`open ${this.id}`, text);
+    }
     this.#printed = this.text;
   }
 

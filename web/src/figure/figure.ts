@@ -155,9 +155,9 @@ export class Figure implements Hands, ExecutorHost {
     if (!this.element.classList.contains("failed")) await this.begin();
   }
 
-  /** Supplies a scenario that was not in the page. own: it differs from the site's version. */
-  bring(text: string, module: string | undefined, own: boolean): void {
-    Object.assign(this.options, { text, module: this.options.module ?? module }, own && { scenario: "" });
+  /** Supplies a scenario that was not in the page. With overrides, it is no longer the site's version. */
+  bring(text: string, module: string | undefined, overrides: string): void {
+    Object.assign(this.options, { text, overrides, module: this.options.module ?? module }, overrides && { scenario: "" });
     const title = scenarioTitle(text);
     if (title) this.element.setAttribute("aria-label", title);
   }

@@ -22,6 +22,7 @@ const patienceMs = 700;
 /** What this module needs from the figure. */
 interface Host {
   readonly engine: Asks;
+  readonly options: FigureOptions;
   readonly element: HTMLElement;
   changed(session: Session): void;
   failed(why: Error): void;
@@ -46,7 +47,9 @@ export async function openSession(host: Host, make: SessionFactory, open: (sessi
 export function openScenario(host: Host, module: ModuleName, text: string, seek: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const opening: Promise<OpenedRun | undefined> = openSession(host, (changed, failed) => new Session(host.engine, module, changed, failed), async (session) => {
-    await session.open(text);
+    const overrides = text === host.options.text ? host.options.overrides : "";
+    await session.open(text, overrides);
+    if (overrides) Object.assign(host.options, { text: session.opened, overrides: "" });
     timer = setTimeout(() => void import("./opening-progress").then((m) => m.showProgress(host.element, session, opening), () => undefined), patienceMs);
     return seek(session);
   }).finally(() => clearTimeout(timer));
@@ -54,7 +57,7 @@ export function openScenario(host: Host, module: ModuleName, text: string, seek:
 }
 
 /** A player positioned at a moment such as "381ms". Without one, an embedded sandbox opens after its warm-up, and a recording at its failure. */
-export async function playerAt(host: Host & { readonly options: FigureOptions }, session: Session, at: string): Promise<Player> {
+export async function playerAt(host: Host, session: Session, at: string): Promise<Player> {
   const { show, sandbox } = host.options, warmup = show && sandbox && session.decl.sandbox?.warmup;
   const moment = parseMoment(at || (warmup ? `${warmup}us` : "")), player = host.playerOf(session);
   if (moment) {

@@ -23,6 +23,8 @@ export interface FigureOptions {
   checked?: boolean;
   name: string;
   text: string;
+  /** Settings that the engine has yet to merge into text. It does so when it first opens that text. */
+  overrides?: string;
   at: string;
   module: ModuleName | undefined;
   /** The URL of the full player, which smaller figures link to. */

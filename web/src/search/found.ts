@@ -3,7 +3,7 @@
 import type { Counterexample, CounterexampleStep, Future } from "../bridge/schema";
 import type { Session } from "../engine/session";
 import { editScenario, scenarioOf } from "../engine/program";
-import { withSettings, withoutDescription } from "../engine/rerun";
+import { withoutDescription } from "../engine/rerun";
 import { parseMoment } from "../engine/time";
 import type { Player } from "../playback/player";
 
@@ -32,12 +32,12 @@ export class FoundRun {
   readonly branch: Branch;
   readonly #parentBranch: string;
 
-  /** alone: the injected bugs cause a violation before the search's starting point. */
-  constructor({ text, own, mistakes }: Start, readonly told: Counterexample, readonly alone: boolean) {
+  /** text must have the injected bugs switched on. alone: the injected bugs cause a violation before the search's starting point. */
+  constructor({ text, own }: Start, readonly told: Counterexample, readonly alone: boolean) {
     this.#actionLines = told.rest.split("\n").filter((line) => /^at \S+ (?!run)/.test(line));
     this.#parentBranch = own?.branch ?? "main";
     // An injected bug changes the run from the start, so the reader's later lines don't carry over.
-    const base = own?.text ?? withSettings(withoutDescription(text), new Map(mistakes.map((name) => [name, "true"])));
+    const base = own?.text ?? withoutDescription(text);
     this.branch = alone ? branchOf(withoutDescription(told.scenario), "main", "") : this.#appendBranch(base, "bad-run", [told.rest]);
   }
 

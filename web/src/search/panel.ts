@@ -3,6 +3,8 @@
 
 import type { SearchFinding } from "../bridge/schema";
 import type { Company, Place } from "../figure/executor";
+import { withSettings } from "../engine/override";
+import { moduleOf } from "../engine/scenario-check";
 import { LazyStyles } from "../dom/lazy-styles";
 import { fill, h, setText } from "../dom/dom";
 import { icon } from "../draw/index";
@@ -279,7 +281,11 @@ export class SearchPanel {
     const told = await search.tell(), { player } = this.host;
     if (this.#search !== search || !player) return;
     this.#report.say(verdict(found, begun.until, player.session));
-    const tell = (start: Start): Promise<void> => this.#showResult(search, new FoundRun(start, told, found.before !== undefined));
+    const tell = async (start: Start): Promise<void> => {
+      const bugs = start.mistakes.map((name) => `${name}=true`).join(" "), { engine } = player.session;
+      const text = await withSettings(engine, await moduleOf(engine, start.text, player.session.module), start.text, bugs);
+      if (this.#search === search) await this.#showResult(search, new FoundRun({ ...start, text }, told, found.before !== undefined));
+    };
     const offer = (label: string, go: () => Promise<void>): void => this.#setButtons(button(label, true, () => this.#reportErrors(search, go())), button(Words.change, false, () => this.#reset()));
     if (viewKey(player) === begun.seen) return tell(begun);
     // The reader has moved on in the meantime, so ask before replacing anything.

@@ -16,6 +16,7 @@ const valid = {
   nodes: /^[0-9]{1,19}$/,
   show: /^[ -~]{1,500}$/,
   settings: /^[ -~]{1,500}$/,
+  clocks: /^(lamport|vector)$/,
   theme: /^(light|dark)$/,
   play: /^(1\/)?[1-9][0-9]{0,2}$/,
 };
@@ -53,7 +54,7 @@ function inEmbed(lab: HTMLElement, query: URLSearchParams): void {
   const theme = parameter(query, "theme");
   if (theme) document.documentElement.dataset["theme"] = theme;
   let changed = lab.toggleAttribute("compact", query.has("compact"));
-  for (const name of ["at", "seed", "nodes", "show", "settings"] as const) {
+  for (const name of ["at", "seed", "nodes", "show", "settings", "clocks"] as const) {
     const value = parameter(query, name);
     if (value) lab.setAttribute(name, value);
     changed ||= value !== "";

@@ -14,7 +14,6 @@ export enum Words {
 export const noScenario = (name: Put): string => `There is no scenario called “${name}”. It may have been renamed; each system’s Scenarios tab lists them.`;
 export const noSandbox = (name: Put): string => `There is no sandbox called “${name}”. Use the name in a system’s URL, such as “kafka” for /play/kafka.`;
 export const unknownPart = (word: Put, valid: Put): string => `The show attribute has an unknown part, “${word}”. The valid parts are: ${valid}.`;
-export const settingWithoutValue = (word: Put): string => `“${word}” in the settings attribute has no value. Write each setting as name=value, with spaces between settings.`;
 export const notLoaded = (why: Put): string => `The scenario could not be loaded: ${why}.`;
 export const policyForgets = (site: Put): string => `this page’s Content-Security-Policy must allow frame-src ${site}`;
 export const silent = (site: Put): string => `${site} is not responding`;
