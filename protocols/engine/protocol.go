@@ -312,8 +312,8 @@ type Status struct {
 	Shape Shape
 	Means string // one phrase
 
-	// AtOnce says that the status speaks of what a node does, not of what it keeps: that it leads. The others are shown once the
-	// node's disk has what they rest on.
+	// AtOnce says that the status speaks of what a node does, not of what it keeps: that it leads. Answers and incidents see the
+	// others once the node's disk has what they rest on. Pictures show every status at once.
 	AtOnce bool
 
 	// Label is shown in place of Name, if set: a noun or an adjective, in lower case. With the shape Double, what is shown must be

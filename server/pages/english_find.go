@@ -32,6 +32,7 @@ func englishFind() FindWords {
 		Pages: []catalog.Page{
 			{Path: "/glossary", Name: "Glossary", Says: "Definitions of terms, with links to figures and lessons.", Asked: []string{"glossary, dictionary, vocabulary, terminology, jargon"}},
 			{Path: "/lessons?way=new", Name: "Beginner", Says: "Introductory lessons.", Asked: []string{"where do I start", "beginner, first steps, introduction", "which lesson first"}},
+			{Path: "/lessons?way=basics", Name: "The basics in two hours", Says: "The shortest learning path.", Asked: []string{"short course, quick overview", "essentials, refresher"}},
 			{Path: "/lessons?way=interview", Name: "Interview prep", Says: "Lessons on the most common interview topics.", Asked: []string{"interview questions, system design interview", "prepare for a job"}},
 			{Path: "/design", Name: "Design", Says: "Build a system from the real engines, and see what an incident does to it.", Asked: []string{"canvas, build my own system, architecture diagram"}},
 			pastePage("kafka", "Kafka", "server.properties, producer.properties, consumer.properties", "paste configuration"),
@@ -75,8 +76,9 @@ func englishLessons() LessonsWords {
 		AllDone:     "You have completed all of these lessons.",
 		WaysHeading: "Learning paths",
 		Ways: map[string]WayWords{
+			"basics":    {"The basics in two hours", "One lesson for each topic that interviews ask about most. Each links to its prerequisites, in case you need them. Skip the challenges and written exercises."},
 			"new":       {"Beginner", "One core idea from each topic."},
-			"interview": {"Interview prep", "The most common interview topics, in prerequisite order."},
+			"interview": {"Interview prep", "The basics first, then the topics behind the follow-up questions."},
 			"on-call":   {"On call", "Common production failures and how they cascade."},
 			"outages":   {"Systems and outages", "Caches, rate limits, and classic outages in systems of several engines."},
 			"sceptic":   {"Correctness", "What each system guarantees, and the limits of those guarantees."},
@@ -89,3 +91,12 @@ func englishLessons() LessonsWords {
 		None:     "There are no lessons yet.",
 	}
 }
+
+// The words for following a learning track.
+const (
+	englishTrackPlace = ": lesson {n} of {all}."
+	englishTrackSkips = "You can skip the challenge and the written exercise."
+	englishTrackEnd   = "That was the last lesson of this path"
+	englishTrackWhole = "With the challenges and exercises: {time}."
+	englishTrackStart = "New to these topics? Start with"
+)

@@ -5,6 +5,7 @@
 // <ql-left-off lesson="elections" data-at=… data-anew=…> links to the last section read and to the saved answers. It is empty on a first
 // visit, and must come after the table of contents.
 // <ql-finished lessons="a b c" data-one=… data-other=…> shows how many of these lessons are done. It is empty if none is.
+// <ql-track chosen="basics"> remembers a learning track in this tab, or none if it is empty. <ql-track way="basics"> shows only on that track.
 
 /** The storage key that lesson pages write: an object that maps lesson IDs to progress. */
 const storageKey = "ql-progress";
@@ -67,12 +68,30 @@ class LeftOff extends HTMLElement {
   }
 }
 
+class Track extends HTMLElement {
+  connectedCallback(): void {
+    this.draw();
+  }
+
+  draw(): void {
+    const key = "ql-track", chosen = this.getAttribute("chosen");
+    try {
+      if (chosen === null) this.hidden = sessionStorage.getItem(key) !== this.getAttribute("way");
+      else if (chosen) sessionStorage.setItem(key, chosen);
+      else sessionStorage.removeItem(key);
+    } catch {
+      // Without storage, lessons follow the course's order.
+    }
+  }
+}
+
+customElements.define("ql-track", Track);
 customElements.define("ql-progress", Progress);
 customElements.define("ql-left-off", LeftOff);
 customElements.define("ql-finished", Finished);
 
 function drawAll(): void {
-  for (const e of document.querySelectorAll<Progress | Finished>("ql-progress, ql-finished")) e.draw();
+  for (const e of document.querySelectorAll<Progress | Finished | Track>("ql-progress, ql-finished, ql-track")) e.draw();
 }
 
 // Redraw when another tab changes the progress, or when the page returns from the back/forward cache.
