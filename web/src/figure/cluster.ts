@@ -50,8 +50,10 @@ export class Cluster implements Part {
   maxHeight: ((view: View) => number | undefined) | undefined;
   /** Whether the figure has a fixed, low height, in which a stage is drawn as icons. */
   compact = false;
-  /** Whether a stage keeps the size of its text, however tall it is. */
+  /** Whether a stage that is too high takes its compact form, instead of being scaled down. */
   unscaled = false;
+  /** Whether the compact form must keep every card, widget and line. */
+  lossless = false;
   /** The width to draw at while the diagram is hidden, for saving it as a picture. By default a hidden diagram is not drawn. */
   declare closedWidth?: number | undefined;
 

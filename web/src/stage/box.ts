@@ -1,5 +1,6 @@
 // What the layout places, and where it has placed it.
 
+import type { Packing } from "./compact";
 import type { Rect } from "./geometry";
 
 export type BoxKind = "card" | "frame" | "group" | "crowd" | "ring" | "tile" | "dot" | "disc";
@@ -31,6 +32,9 @@ export interface Block {
   wide: boolean;
   /** It is a circle, which gains nothing from more width than it wants. */
   round?: boolean;
+  /** The only widths at which its height changes, if it knows them, and what it wants in the arrangement for a width. */
+  widths?: number[] | undefined;
+  wantAt?(width: number): number;
   height(width: number): number;
   place(x: number, y: number, width: number, slot: number, slots: number): void;
 }
@@ -50,6 +54,8 @@ export interface Layout {
   narrow: boolean;
   /** Whether the stage asks for rows at any width. */
   rows: boolean;
+  /** Set if the stage is in its compact form. */
+  packing?: Packing | undefined;
   boxes: Map<string, Box>;
   /** The titles of groups and frames, which links avoid. */
   titles: Rect[];

@@ -1,7 +1,8 @@
 // Measures and draws chips: short texts, boxed or not, with an icon and a note.
 
-import type { Chip, Mark } from "../bridge/schema";
+import type { Mark } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
+import type { Chip } from "./compact";
 import type { Rect } from "./geometry";
 import { markStyle, widthOf, type Pen } from "./pen";
 
@@ -14,9 +15,9 @@ const icons: Readonly<Record<string, string>> = {
 };
 
 export const iconWidth = 20;
-const linePitch = 15;
 
-export const drawIcon = (pen: Pen, name: string, x: number, y: number): void => pen.icon(name, x, y, icons[name]);
+export const drawIcon = (pen: Pen, name: string, x: number, y: number, small = false): void =>
+  small ? pen.icon(name, x + 3, y + 2, icons[name], 0.7) : pen.icon(name, x, y, icons[name]);
 
 /** The text style for something that a mark or an epoch colors. */
 export const toneStyle = (mark: Mark | undefined, epoch = 0): string => markStyle(mark) || (epoch ? `t-tone${epochClass(epoch)}` : "");
@@ -32,11 +33,14 @@ export function wrap(text: string, style: string, width: number, most: number, i
   return lines;
 }
 
-const styleOf = ({ style }: Chip): string => (style === "large" ? "t-l t-b" : style === "bold" ? "t-h t-b" : style ? "t-h" : "");
+function styleOf({ style, compact }: Chip): string {
+  if (compact) return style === "large" ? "t-m t-b" : style === "bold" ? "t-xs t-b" : "t-xs";
+  return style === "large" ? "t-l t-b" : style === "bold" ? "t-h t-b" : style ? "t-h" : "";
+}
 
 /** The width of a chip on one line. */
 export function chipWidth(chip: Chip): number {
-  return Math.ceil((chip.icon ? iconWidth : 0) + widthOf(chip.text, styleOf(chip)) + (chip.note ? widthOf(chip.note, "t-s") + 5 : 0) + (chip.style ? 1 : 14));
+  return Math.ceil((chip.icon ? iconWidth : 0) + widthOf(chip.text, styleOf(chip)) + (chip.note ? widthOf(chip.note, "t-s") + 5 : 0) + (chip.style ? 1 : chip.compact ? 8 : 14));
 }
 
 /** Draws a chip, centered in a box. In a grid, a large chip is boxed too, and a tall box has the note on a second line. */
@@ -49,13 +53,15 @@ export function drawChip(pen: Pen, chip: Chip, box: Rect, inGrid = false): void 
     const own = Math.min(room, widthOf(words, style)), rest = after ? widthOf(after, "t-s") + 5 : 0;
     const lead = first && icon && own + iconWidth <= room ? iconWidth : 0, tail = lead + own + rest <= room ? rest : 0;
     const x = box.x + (box.w - lead - own - tail) / 2, base = y + (style.startsWith("t-l") ? 7 : 4.3);
-    if (lead && icon) drawIcon(g, icon, x, y - 9);
+    if (lead && icon) drawIcon(g, icon, x, y - 9, chip.compact);
     g.text(`${style} ${tone}`, x + lead, base, words, room + 1);
     if (tail) g.text("t-s t-dim", x + lead + own + 5, base, after);
     if (mark === "struck" && first) g.path("sg-strike", `M${Math.round(x + lead - 1)} ${Math.round(y) + 0.5}h${Math.ceil(own + 2)}`);
   };
-  const tall = box.h > 30, weight = chip.style === "plain" || mark === "missing" || !(inGrid || chip.style) ? "" : " t-b";
-  const sizes = [...(chip.style === "large" ? ["t-l"] : []), ...(chip.style || tall ? ["t-h"] : []), ...(box.h < 20 && boxed ? [] : ["t-m"]), "t-xs"].map((size) => size + weight);
+  const linePitch = chip.compact ? 12.5 : 15;
+  const tall = box.h > 2 * linePitch, weight = chip.style === "plain" || mark === "missing" || !(inGrid || chip.style) ? "" : " t-b";
+  const usual = [...(chip.style === "large" ? ["t-l"] : []), ...(chip.style || tall ? ["t-h"] : []), ...(box.h < 20 && boxed ? [] : ["t-m"])];
+  const sizes = [...(!chip.compact ? usual : chip.style === "large" ? ["t-m"] : []), "t-xs"].map((size) => size + weight);
   const fitting = (styles: readonly string[]): string => styles.find((s) => widthOf(text, s) + (icon ? iconWidth : 0) <= room) ?? `t-xs${weight}`;
   if (!tall || (chip.style === "large" && chipWidth(chip) + 8 <= room)) return line(fitting(sizes), text, middle, true, note);
   const style = fitting(sizes.filter((s) => !s.startsWith("t-l"))), most = Math.floor((box.h - 2) / linePitch);
@@ -70,12 +76,12 @@ export function slimChip(chip: Chip): { w: number; draw(pen: Pen, x: number, y: 
   const own: Chip = chip.style === "large" ? { ...chip, style: "bold" } : chip;
   return {
     w: own.style ? chipWidth({ ...own, note: "" }) : Math.ceil(widthOf(own.text, "t-xs")) + 5,
-    draw: (pen, x, y, w) => drawChip(pen, own, { x, y, w, h: 17 }),
+    draw: (pen, x, y, w) => drawChip(pen, own, { x, y, w, h: chip.compact ? 14 : 17 }),
   };
 }
 
 /** Draws a card's badge, which ends at right, if it has room. */
 export function drawBadge(pen: Pen, badge: Chip, right: number, room: number): void {
   const w = Math.min(room, chipWidth(badge) + 6);
-  if (w > 30) drawChip(pen, badge, { x: right - w, y: 5, w, h: 20 }, true);
+  if (w > 30) drawChip(pen, badge, { x: right - w, w, ...(badge.compact ? { y: 7, h: 16 } : { y: 5, h: 20 }) }, true);
 }

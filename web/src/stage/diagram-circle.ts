@@ -13,15 +13,39 @@ const clientRadius = 19, clientRow = 66;
 
 export const isClient = (card: Card): boolean => card.shape === "pill" || card.icon === "client";
 
+/** Spreads a circle over all of a rectangle. In a low one, the labels of the top and bottom discs stand beside them. */
+function spread({ x, y, w, h }: Rect, n: number, clients: number): { r: number; server(i: number): Point; client(i: number): Point } {
+  const r = Math.round(clamp(Math.min(h / 12, w / 17) * (n > 5 ? 0.8 : 1), 14, 32)), reach = r + halo - 1;
+  const angles = Array.from({ length: n }, (_, i) => ((i - 0.5) / n) * 2 * Math.PI);
+  const up = Math.cos(Math.PI / n), down = Math.max(...angles.map((a) => -Math.cos(a)));
+  const clientsAbove = n === 5 && clients > 0, labelsAbove = h > 340 || (h > 230 && (clientsAbove || w < 340));
+  const top = reach + (labelsAbove ? labelHeight : 0), ry = n > 2 ? (h - top - reach) / (up + down) : 0;
+  const labelsBelow = w < 480 && (n === 5 || (n < 5 && labelsAbove));
+  const half = w / 2 - (labelsBelow ? labelWidth / 2 + 4 : reach + labelWidth + 4);
+  const rx = Math.min(half / Math.max(0.01, ...angles.map(Math.sin)), Math.max(170, 1.15 * ry));
+  // The top two leave room for the clients in the corners, and for their own labels.
+  const topHalf = w / 2 - reach - (labelsAbove ? 12 : labelWidth) - (clientsAbove ? 48 : 0);
+  const corner = Math.min(w / 2 - 26, rx + 120);
+  return {
+    r,
+    server(i) {
+      const angle = angles[i] ?? 0, most = i < 2 ? Math.max(topHalf, reach + 8) : rx;
+      return { x: x + w / 2 + clamp(rx * Math.sin(angle), -most, most), y: y + (n > 2 ? top + ry * (up - Math.cos(angle)) : h / 2) };
+    },
+    client: (i) => ({ x: x + w / 2 + (i ? corner : -corner), y: y + (clientsAbove ? (w < 480 ? 14 : top) : h - labelHeight - 10) }),
+  };
+}
+
 /** The block of a circle. height is what the stage may fill. */
 export function circleBlock(layout: Layout, id: string, cards: readonly Card[], height: number): Block {
-  const { narrow, boxes } = layout, servers = cards.filter((c) => !isClient(c)), clients = cards.filter(isClient), n = servers.length;
+  const { narrow, boxes, packing } = layout, servers = cards.filter((c) => !isClient(c)), clients = cards.filter(isClient), n = servers.length;
   // Two clients fit in the corners of a small circle. Otherwise they get rows beneath it.
   const perRow = (w: number): number => Math.floor(w / 100), inCorners = n % 2 === 1 && n <= 5 && clients.length <= 2;
-  const circleHeight = narrow ? (n > 5 ? 330 : n > 3 ? 250 : 230) : clamp(height - (inCorners || !clients.length ? 0 : clientRow), n > 5 ? 350 : 310, n > 3 ? 420 : 360);
+  const usualHeight = narrow ? (n > 5 ? 330 : n > 3 ? 250 : 230) : clamp(height - (inCorners || !clients.length ? 0 : clientRow), n > 5 ? 350 : 310, n > 3 ? 420 : 360);
+  const circleHeight = packing ? Math.max(packing.ring, n > 5 ? 28 * n : 0) : usualHeight;
   const heightAt = (w: number): number => circleHeight + (inCorners ? 0 : Math.ceil(clients.length / perRow(w)) * clientRow);
   return {
-    tight: 300, min: 340, want: 440, wide: true, round: true, height: heightAt,
+    tight: packing ? 280 : 300, min: 340, want: 440, wide: true, round: true, height: heightAt,
     place(x, y, w, slot, slots) {
       const put = (card: Card, at: Point, r: number): unknown => boxes.set(card.id, { kind: "disc", large: true, parent: id, ...around({ x: Math.round(at.x), y: Math.round(at.y) }, { x: Math.round(at.x), y: Math.round(at.y) }, r), slot: 0, slots: 1 });
       const r = narrow ? (n > 7 ? 14 : n > 5 ? 17 : 20) : n > 7 ? 17 : n > 5 ? 20 : 25, angle = (i: number): number => ((i - 0.5) / n) * 2 * Math.PI, margin = r + halo + labelHeight;
@@ -29,12 +53,14 @@ export function circleBlock(layout: Layout, id: string, cards: readonly Card[], 
       const ry = n > 2 ? (circleHeight - 2 * margin) / (up + down) : 0, side = n > 5 || w > 400 ? r + halo + (narrow ? 54 : labelWidth) : labelWidth / 2 + 6;
       const rx = n > 1 ? Math.min((w / 2 - side) / across, Math.max(ry * 1.15, narrow && n > 4 ? 124 : 90)) : 0, middle = { x: x + w / 2, y: y + (n > 2 ? margin + up * ry : circleHeight * 0.4) };
       boxes.set(id, { kind: "ring", large: true, x, y, w, h: heightAt(w), slot, slots });
-      servers.forEach((card, i) => put(card, { x: middle.x + rx * Math.sin(angle(i)), y: middle.y - ry * Math.cos(angle(i)) }, r));
+      const places = packing && spread({ x, y, w, h: circleHeight }, n, inCorners ? clients.length : 0);
+      servers.forEach((card, i) => put(card, places?.server(i) ?? { x: middle.x + rx * Math.sin(angle(i)), y: middle.y - ry * Math.cos(angle(i)) }, places?.r ?? r));
       clients.forEach((card, i) => {
         const row = Math.floor(i / perRow(w)), count = Math.min(perRow(w), clients.length - row * perRow(w));
         // The first client stands by the first of five servers, so that a line between two sides of the circle leaves them together.
         const high = !i && n === 5, low = y + circleHeight - clientRadius - labelHeight + 4;
-        if (high && inCorners) put(card, w > 400 ? { x: x + 44, y: y + margin } : { x: x + 28, y: y + clientRadius }, clientRadius);
+        if (places && inCorners) put(card, places.client(i), Math.min(clientRadius, places.r));
+        else if (high && inCorners) put(card, w > 400 ? { x: x + 44, y: y + margin } : { x: x + 28, y: y + clientRadius }, clientRadius);
         else if (inCorners) put(card, { x: i ? x + w - 44 : x + 44, y: low }, clientRadius);
         else put(card, { x: x + (w * ((i % perRow(w)) + 0.5)) / count, y: y + circleHeight + row * clientRow + clientRadius }, clientRadius);
       });

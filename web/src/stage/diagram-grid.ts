@@ -1,13 +1,14 @@
 // The grid widget: lines of equally wide chips. Its columns are declared, or they are the indexes of logs that scroll together.
 
-import type { StageLine, Widget } from "../bridge/schema";
+import type { StageLine } from "../bridge/schema";
 import * as Say from "../words/stage";
+import type { Widget } from "./compact";
 import { center, clamp, legsOf, roundedPath, type Leg, type Point, type Rect } from "./geometry";
 import type { Painter, WidgetContext } from "./painter";
 import { widthOf, type Pen } from "./pen";
 import { drawChip, toneStyle, wrap } from "./diagram-chips";
 
-const gap = 5, namesWidth = 92, totalWidth = 45, nameLine = 18, breakWidth = 14;
+const gap = 5, namesWidth = 92, totalWidth = 45, breakWidth = 14;
 /** The most indexes to show. engine.gridTail holds one more. */
 const maxIndexes = 15;
 /** The width that logs keep before totals get any. */
@@ -20,12 +21,28 @@ interface Metrics {
   notes: number;
   /** Whether names and notes stand above their lines. */
   stacked: boolean;
+  /** The height of those names, or 0. */
+  nameLine: number;
   head: number;
   chipHeight: number;
   pitch: number;
 }
 
-function metricsOf({ columns, tall, width: chars = 4, chars: noteChars = 0, totals }: Widget, width = Infinity): Metrics {
+function compactMetrics({ columns, tall, flat, width: chars = 4, chars: noteChars = 0, totals }: Widget, width: number): Metrics {
+  const n = columns?.length ?? 0, notes = noteChars && noteChars * 6.2 + 10, twoLines = tall && !(flat && !columns);
+  const text = Math.max(...(columns ?? [{ chars }]).map((c) => c.chars * 6.2 + 6));
+  // A flat log has each entry's note beside its text.
+  const need = Math.ceil(Math.max(tall ? 42 : 24, text) + (tall && !twoLines ? 22 : 0));
+  const stacked = n > 1 && width < n * (0.85 * need + gap) + namesWidth + notes, cramped = width < 0.9 * n * need;
+  const chipHeight = twoLines ? (cramped && n > 1 ? 42 : 29) : cramped && n === 1 ? 27 : 17;
+  const head = columns ? (columns.some((c) => c.name) ? 17 : 0) : totals && width >= 400 ? 31 : 17;
+  const nameLine = stacked ? 16 : 0, between = tall && n > 1 && !stacked ? 14 : 2;
+  return { need, notes, stacked, nameLine, head, chipHeight, pitch: chipHeight + between + nameLine };
+}
+
+function metricsOf(w: Widget, width = Infinity): Metrics {
+  if (w.compact) return compactMetrics(w, width);
+  const { columns, tall, width: chars = 4, chars: noteChars = 0, totals } = w;
   const n = columns?.length ?? 0, notes = noteChars && noteChars * 6.6 + 10;
   const need = Math.ceil(Math.max(tall ? 42 : 24, ...(columns ?? [{ chars }]).map((c) => c.chars * (tall ? 7 : 6.6) + 9)));
   const stacked = n > 1 && width < n * (0.85 * need + gap) + namesWidth + notes, cramped = n > 0 && width < n * need;
@@ -33,10 +50,11 @@ function metricsOf({ columns, tall, width: chars = 4, chars: noteChars = 0, tota
   const low = !columns && width < leastLogWidth + namesWidth + breakWidth;
   const chipHeight = !tall ? (n === 1 && width < 0.8 * need ? 32 : 24) : low ? 32 : cramped && n > 1 ? 62 : 40, between = low ? 3 : tall && n > 1 && !stacked ? 20 : tall ? 10 : 5;
   const head = !columns ? ((tall || totals) && !low ? 31 : 17) : columns.some((c) => c.name) ? 17 : 0;
-  return { need, notes, stacked, head, chipHeight, pitch: chipHeight + between + (stacked ? nameLine : 0) };
+  const nameLine = stacked ? 18 : 0;
+  return { need, notes, stacked, nameLine, head, chipHeight, pitch: chipHeight + between + nameLine };
 }
 
-const chipTop = (m: Metrics, i: number): number => m.head + i * m.pitch + (m.stacked ? nameLine : 0);
+const chipTop = (m: Metrics, i: number): number => m.head + i * m.pitch + m.nameLine;
 
 /** A column on the screen. at is −1 for the break between kept indexes and the tail. */
 interface Column {
@@ -79,7 +97,7 @@ function writePair(pen: Pen, [bold, boldStyle]: readonly [string, string], [smal
 }
 
 function drawLabels(pen: Pen, line: StageLine, m: Metrics, top: number, left: number, right: number, width: number): void {
-  const { name = "", role = "", tag = "", note = "" } = line, tone = toneStyle(line.mark, line.epoch), y = m.stacked ? top - nameLine / 2 - 1 : top + m.chipHeight / 2, two = !m.stacked && m.chipHeight > 30;
+  const { name = "", role = "", tag = "", note = "" } = line, tone = toneStyle(line.mark, line.epoch), y = m.stacked ? top - m.nameLine / 2 - 1 : top + m.chipHeight / 2, two = !m.stacked && m.chipHeight > 28;
   const used = writePair(pen, [name, `t-m t-b ${role ? "" : tone}`], [role, tone ? `t-s t-b ${tone}` : "t-s t-dim"], 0, y, m.stacked ? width : left - 4, two);
   const wanted = (tag && widthOf(tag, "t-m t-b") + 5 || 0) + widthOf(note, "t-s") + 1, x = m.stacked ? Math.max(used + 10, width - wanted) : right + 10;
   if (two && !tag) wrap(note, "t-s", width - x, 2).forEach((words, i, all) => pen.text("t-s t-dim", x, y + 4.5 + (i - (all.length - 1) / 2) * 15, words, width - x));
@@ -113,17 +131,18 @@ function drawLog(pen: Pen, { length = 0, bar }: StageLine, columns: readonly Col
 export const grid: Painter = {
   size(w, _, width) {
     const m = metricsOf(w, width), n = w.columns?.length ?? 0, all = n ? n * (m.need + gap) + (n > 1 ? namesWidth : 0) + m.notes : 62 + 5 * (m.need + gap) + 3 * totalWidth;
-    return { min: n === 1 ? 0.8 * all : Math.min(all, n ? 280 : 400), want: all + 12 * n, slim: n === 1 ? 0.62 * all : undefined, height: chipTop(m, (w.height ?? 1) - 1) + m.chipHeight };
+    const slim = n === 1 ? (w.compact ? 0.55 : 0.62) * all : w.compact ? Math.min(all, n ? 236 : 280) : undefined;
+    return { min: n === 1 ? 0.8 * all : Math.min(all, n ? 280 : 400), want: all + 12 * n, slim, height: chipTop(m, (w.height ?? 1) - 1) + m.chipHeight };
   },
   lineY(w, i, _, width) {
     const m = metricsOf(w, width);
     return chipTop(m, i) + m.chipHeight / 2;
   },
   draw(pen, w, width, context) {
-    const { lines = [] } = w, m = metricsOf(w, width), two = m.chipHeight > 30;
+    const { lines = [] } = w, m = metricsOf(w, width), two = m.chipHeight > 28;
     const widest = Math.max(0, ...lines.map(({ name = "", role = "" }) => (two ? Math.max(widthOf(name, "t-m t-b"), widthOf(role, "t-s t-b")) : widthOf(`${name} ${role}`.trim(), "t-m t-b"))));
     // The names' width moves in large steps, so that a change of role leaves the chips where they are.
-    const left = m.stacked || !widest ? 0 : Math.min(width / 3, widest < 26 && !lines.some((l) => l.role) ? 34 : widest < 60 ? 66 : widest < 88 ? namesWidth : widest + 8);
+    const left = m.stacked || !widest ? 0 : Math.min(width / 3, widest < 26 && !lines.some((l) => l.role) ? 34 : widest < 60 ? 66 : w.compact && widest < 80 ? 78 : widest < 88 ? namesWidth : widest + 8);
     const totals = (w.columns || m.head > 20 ? (w.totals ?? []) : []).slice(0, Math.max(0, Math.floor((width - left - (w.columns ? w.columns.length * (m.need + gap) : leastLogWidth) - breakWidth) / totalWidth)));
     const totalsLeft = width - totals.length * totalWidth, right = totalsLeft - (m.stacked ? 0 : m.notes);
     const columns = w.columns ? declaredColumns(w, m, left, right, context) : numberedColumns(w, m, left, right);

@@ -1,6 +1,6 @@
 // The parts of a diagram that explain it: paragraphs, step charts, footers and the headings of rows.
 
-import type { Card, Widget } from "../bridge/schema";
+import type { Card, Widget } from "./compact";
 import { clamp, overlaps, type Rect } from "./geometry";
 import type { Painter } from "./painter";
 import { markStyle, widthOf, type Pen } from "./pen";
@@ -10,7 +10,8 @@ import { drawIcon, iconWidth, wrap } from "./diagram-chips";
 const small = { lead: "t-m t-b", rest: "t-m t-dim", pitch: 17, char: 6.1 }, large = { lead: "t-serif", rest: "t-serif", pitch: 25, char: 9.4 };
 
 /** Large text becomes small in less than its least width. */
-function typeOf({ tall, chars = 40 }: Widget, width = Infinity): typeof small {
+function typeOf({ tall, chars = 40, compact }: Widget, width = Infinity): typeof small {
+  if (compact) return { lead: "t-s t-b", rest: tall ? "t-s" : "t-s t-dim", pitch: 15, char: 5.6 };
   return !tall ? small : width < Math.min(200, Math.floor(chars * large.char)) ? { ...small, rest: "t-m" } : large;
 }
 
@@ -28,11 +29,12 @@ export const text: Painter = {
   },
 };
 
-const plotHeight = 84, captionHeight = 18;
+const captionHeight = 18, plotHeightOf = (w: Widget): number => (w.compact ? 26 : 84);
 
 export const steps: Painter = {
-  size: (w) => ({ min: 150, want: 185, height: (w.name ? captionHeight : 0) + plotHeight + 34 }),
-  draw(pen, { name, steps: all = [], max = 0 }, width) {
+  size: (w) => ({ min: w.compact ? 100 : 150, want: 185, height: (w.name ? captionHeight : 0) + plotHeightOf(w) + 34 }),
+  draw(pen, widget, width) {
+    const { name, steps: all = [], max = 0 } = widget, plotHeight = plotHeightOf(widget);
     const top = (name ? captionHeight : 0) + 15, floor = top + plotHeight, most = Math.max(1, max, ...all.map((s) => s.value)), taken: Rect[] = [];
     const x = (i: number): number => Math.round((i * width) / Math.max(5, all.length)), y = (i: number): number => Math.round(floor - (Math.max(0, all[i]?.value ?? 0) / most) * plotHeight);
     const write = (style: string, words: string | undefined, left: (w: number) => number, base: number): void => {
@@ -57,31 +59,33 @@ export const steps: Painter = {
 };
 
 /** In a card that is narrower than twoLinesBelow, a footer has two lines. */
-const twoLinesBelow = 200, footerHeight = (width = Infinity): number => (width < twoLinesBelow ? 35 : 29);
+const twoLinesBelow = 200;
+const footerHeight = ({ compact }: Widget, width = Infinity): number => (width < twoLinesBelow ? (compact ? 30 : 35) : compact ? 21 : 29);
 
 /** Writes a footer's name above its note, or wraps it if there is none. The icon stands before the note, or the whole name. */
-function writeTwoLines(pen: Pen, { name = "", text: note, label: icon }: Widget, tone: string, width: number): void {
+function writeTwoLines(pen: Pen, { name = "", text: note, label: icon, compact }: Widget, tone: string, width: number): void {
   const style = tone ? `t-xs t-b ${tone}` : "t-xs", room = width - 8;
   const indent = icon && (!note || widthOf(note, "t-xs t-b") + iconWidth <= room) ? iconWidth - 2 : 0;
   const lines = note ? [name] : wrap(name, style, room - indent, 2), top = note || lines.length > 1 ? 14 : 21, left = note ? 0 : indent;
-  if (icon && indent) drawIcon(pen, icon, 2, note ? 15.5 : 8);
+  if (icon && indent) drawIcon(pen, icon, 2, note ? 15.5 : 8, compact);
   lines.forEach((line, i) => pen.text(style, 5 + left, top + i * 14, line, room - left));
   pen.text(`t-xs t-b ${tone}`, 5 + indent, 29, note, room - indent);
 }
 
 /** A footer is drawn across the whole card, without its padding. */
 export const footer: Painter = {
-  size: (_w, _axis, width) => ({ min: 0, want: 0, height: footerHeight(width) }),
+  size: (w, _axis, width) => ({ min: 0, want: 0, height: footerHeight(w, width) }),
   draw(pen, w, width) {
     const { name = "", text: note = "", label: icon, mark } = w;
     const tone = markStyle(mark), g = pen.group(`sg-footer${tone && ` is-${tone.slice(2)}`}`), style = tone ? `t-m t-b ${tone}` : "t-m", left = 10 + (icon ? iconWidth : 0);
-    g.rect("", { x: 1, y: 0, w: width - 2, h: footerHeight(width) - 1 });
+    g.rect("", { x: 1, y: 0, w: width - 2, h: footerHeight(w, width) - 1 });
     g.path("sg-rule", `M1 .5H${width - 1}`);
-    if (width < twoLinesBelow) return writeTwoLines(g, w, tone, width);
-    if (icon) drawIcon(g, icon, 9, 5);
-    const room = width - left - 10, need = widthOf(name, style) + widthOf(note, "t-m t-b") + 8, size = need > room ? "t-xs" : "t-m";
-    const used = g.text(style.replace("t-m", size), left, 18.5, name, room);
-    if (room - used > 30) g.text(`${size} t-b ${tone}`, width - 10, 18.5, note, room - used - 6, "end");
+    const words = w.compact ? g.group("", 0, width < twoLinesBelow ? -3 : -4) : g;
+    if (width < twoLinesBelow) return writeTwoLines(words, w, tone, width);
+    if (icon) drawIcon(words, icon, 9, 5, w.compact);
+    const room = width - left - 10, need = widthOf(name, style) + widthOf(note, "t-m t-b") + 8, size = need > room || w.compact ? "t-xs" : "t-m";
+    const used = words.text(style.replace("t-m", size), left, 18.5, name, room);
+    if (room - used > 30) words.text(`${size} t-b ${tone}`, width - 10, 18.5, note, room - used - 6, "end");
   },
 };
 

@@ -1,44 +1,47 @@
 // The widgets that show a quantity or a state: meters, histograms and state machines.
 
-import type { Widget } from "../bridge/schema";
 import { Words } from "../words/stage";
+import { sized, type Widget } from "./compact";
 import { clamp } from "./geometry";
 import type { Painter } from "./painter";
 import { charsWidth, markStyle, widthOf, type Pen } from "./pen";
 
-const captionHeight = 17, barsHeight = 44, maxSlots = 32;
+const captionHeight = 17, maxSlots = 32;
+const barsHeight = (w: Widget): number => (w.compact ? 22 : 44);
+const meterHeight = (w: Widget): number => (w.compact ? 6 : 12);
 
 function drawCaption(pen: Pen, w: Widget, width: number): void {
-  const valueWidth = pen.text(`t-b ${markStyle(w.mark)}`, width, 12, w.text, width, "end");
-  pen.text("t-dim", 0, 12, w.name, width - valueWidth - 5);
+  const valueWidth = pen.text(sized(w, `t-b ${markStyle(w.mark)}`), width, 12, w.text, width, "end");
+  pen.text(sized(w, "t-dim"), 0, 12, w.name, width - valueWidth - 5);
 }
 
 export const meter: Painter = {
   size(w) {
-    const min = widthOf(w.name ?? "") + 8 + charsWidth(w.chars ?? 7);
-    return { min, want: Math.max(min + 10, w.label ? 190 : 0), height: captionHeight + (w.label ? 27 : 12) };
+    const min = widthOf(w.name ?? "", sized(w)) + 8 + charsWidth(w.chars ?? 7, w.compact);
+    return { min: w.compact && w.label ? Math.max(min, 150) : min, want: Math.max(min + 10, w.label ? 190 : 0), height: captionHeight + meterHeight(w) + (w.label ? 15 : 0) };
   },
   draw(pen, w, width) {
     const { value = 0, max = 0, limit } = w, g = pen.group(`sg-meter is-${w.mark || "open"}`, 0, captionHeight), x = (n: number): number => (max ? clamp(n / max, 0, 1) * (width - 1) : 0);
     drawCaption(pen, w, width);
+    const h = meterHeight(w);
     if (w.slots && max > 0 && max <= maxSlots) {
       const pitch = (width + 2) / max;
-      for (let i = 0; i < max; i++) g.rect(i < value ? "is-on" : "", { x: i * pitch + 0.5, y: 0.5, w: pitch - 3, h: 11 });
+      for (let i = 0; i < max; i++) g.rect(i < value ? "is-on" : "", { x: i * pitch + 0.5, y: 0.5, w: pitch - 3, h: h - 1 });
     } else {
-      g.rect("", { x: 0.5, y: 0.5, w: width - 1, h: 10 });
-      if (value > 0) g.rect("is-on", { x: 0.5, y: 0.5, w: x(value), h: 10 });
+      g.rect("", { x: 0.5, y: 0.5, w: width - 1, h: h - 2 });
+      if (value > 0) g.rect("is-on", { x: 0.5, y: 0.5, w: x(value), h: h - 2 });
     }
-    if (limit) g.path("sg-bar", `M${Math.round(x(limit))} -3v17`);
+    if (limit) g.path("sg-bar", `M${Math.round(x(limit))} -3v${h + 5}`);
     const half = Math.min(width, widthOf(w.label ?? "", "t-xs")) / 2;
-    pen.text("t-xs t-dim", clamp(x(limit ?? 0), half, width - half), captionHeight + 25, w.label, width, "middle");
+    pen.text("t-xs t-dim", clamp(x(limit ?? 0), half, width - half), captionHeight + h + 13, w.label, width, "middle");
   },
 };
 
 export const bars: Painter = {
-  size: () => ({ min: 150, want: 290, height: captionHeight + barsHeight + 15 }),
+  size: (w) => ({ min: 150, want: 290, height: captionHeight + barsHeight(w) + 15 }),
   draw(pen, w, width) {
-    const { buckets = [] } = w, pitch = (width + 2) / buckets.length, floor = captionHeight + barsHeight;
-    const unit = (barsHeight - 2) / Math.max(1, w.max ?? 0, ...buckets.map((b) => b.succeeded + b.failed));
+    const { buckets = [] } = w, pitch = (width + 2) / buckets.length, floor = captionHeight + barsHeight(w);
+    const unit = (barsHeight(w) - 2) / Math.max(1, w.max ?? 0, ...buckets.map((b) => b.succeeded + b.failed));
     drawCaption(pen, w, width);
     buckets.forEach(({ succeeded, failed }, i) => {
       if (succeeded) pen.rect("sg-ok", { x: i * pitch, y: floor - succeeded * unit, w: pitch - 2, h: succeeded * unit });

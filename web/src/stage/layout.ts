@@ -3,10 +3,12 @@
 
 import type { Card, Group, Stage } from "../bridge/schema";
 import type { Block, BoxKind, Layout } from "./box";
-import { cardSize, headerHeight } from "./card";
+import { cardSize, compactCard, headerHeight } from "./card";
+import { inForm, type Packing } from "./compact";
 import { clamp, sum } from "./geometry";
 import { boxes, diagram } from "./graph-loader";
 import { allWidgets } from "./logs";
+import { Packer } from "./pack";
 import { widthOf } from "./pen";
 import { Ring } from "./ring";
 
@@ -16,6 +18,8 @@ export type Detail = "full" | "icons" | "named";
 /** A narrower stage, in px, stacks its tiers. A 600 px column with a scrollbar is still wide enough. */
 export const phoneWidth = 584;
 const maxCards = 7, maxInRow = 12, maxTiles = 48, maxNarrowWidth = 560, maxSideBySide = 380;
+/** Around a compact stage: the room for the flags on its cards, and for links that pass them. */
+const compactMargin = { top: 10, bottom: 2, side: 5 };
 
 /** The name of a card's group. Many cards with the same title form one by themselves. */
 function groupsOf(cards: readonly Card[], most = maxCards): Map<Card, string> {
@@ -28,11 +32,13 @@ class Builder {
   readonly layout: Layout;
   readonly #full: boolean;
   readonly #narrow: boolean;
+  readonly #packer: Packer;
 
   /** roomy: use the larger vertical gaps. maxHeight limits a ring or a column of icons, and a stack of cards above stackHeight takes more columns. */
-  constructor(private readonly stage: Stage, private readonly detail: Detail, width: number, narrow: boolean, private readonly roomy: boolean, private readonly maxHeight: number, private readonly stackHeight: number) {
+  constructor(private readonly stage: Stage, private readonly detail: Detail, width: number, narrow: boolean, private readonly roomy: boolean, private readonly maxHeight: number, private readonly stackHeight: number, private readonly packing?: Packing) {
     const axis = stage.cards.flatMap((c) => [c, ...(c.parts ?? [])]).find((c) => allWidgets([{ ...c, parts: [] }]).some((w) => w.kind === "log"))?.id ?? "";
-    this.layout = { width, height: 0, bottom: 0, narrow, rows: detail === "full" && stage.rows === true, boxes: new Map(), titles: [], xs: [], ys: [], axis };
+    this.layout = { width, height: 0, bottom: 0, narrow, rows: detail === "full" && stage.rows === true, boxes: new Map(), titles: [], xs: [], ys: [], axis, packing };
+    this.#packer = new Packer(this.layout, width - 2 * compactMargin.side);
     this.#full = detail === "full";
     this.#narrow = narrow;
   }
@@ -52,11 +58,15 @@ class Builder {
     }
     if (card.parts) return this.#frame(card.id, "frame", parent, widthOf(card.title, "t-h t-b") + 62, this.tiers(card.parts, card.id), true);
     const axis = card.id === this.layout.axis;
-    return this.#leaf(card.id, "card", parent, { ...cardSize(card, axis), height: (w) => cardSize(card, axis, w).height });
+    const size = cardSize(card, axis), wraps = card.widgets?.some((w) => /rows|grid|text|footer/.test(w.kind));
+    const least = Math.min(size.tight, this.layout.width - 4 * compactMargin.side - 10);
+    const widths = wraps ? undefined : [least, Math.max(least, compactCard.statusBeside)];
+    return this.#leaf(card.id, "card", parent, { ...size, widths, height: (w) => cardSize(card, axis, w).height });
   }
 
   /** Wraps a block in a frame with a title of this width. lanes: links may run inside its sides. */
   #frame(id: string, kind: BoxKind, parent: string | undefined, title: number, inner: Block, lanes: boolean): Block {
+    if (this.packing) return this.#compactFrame(id, kind, parent, title, inner, lanes ? 10 : 5);
     const pad = !this.#full ? 4 : this.#narrow ? 14 : lanes ? 20 : 10, top = this.#full && title ? headerHeight + 2 : Math.min(pad, 10), bottom = Math.min(pad, 14);
     // On a phone the frame reaches into the margins, so that its cards are as wide as those outside.
     const bleed = this.#narrow && !parent ? pad : 0, extra = 2 * (pad - bleed);
@@ -77,16 +87,53 @@ class Builder {
     };
   }
 
+  #compactFrame(id: string, kind: BoxKind, parent: string | undefined, title: number, inner: Block, pad: number): Block {
+    const top = title ? compactCard.header + 2 : 5, tight = Math.max(inner.tight, title) + 2 * pad;
+    const outer = this.#leaf(id, kind, parent, {
+      tight, min: tight, want: inner.want + 2 * pad, wide: true,
+      widths: inner.widths?.map((w) => Math.max(tight, w + 2 * pad)),
+      wantAt: (w) => (inner.wantAt?.(w - 2 * pad) ?? inner.want) + 2 * pad,
+      height: (w) => top + inner.height(w - 2 * pad) + 5,
+    });
+    return {
+      ...outer,
+      place: (x, y, w, slot, slots) => {
+        outer.place(x, y, w, slot, slots);
+        if (title) this.layout.titles.push({ x: x + pad, y: y + 1, w: title, h: 14 });
+        this.layout.xs.push({ at: x, play: 0 }, { at: x + w, play: 0 });
+        this.layout.ys.push({ at: y + outer.height(w), play: 0 });
+        inner.place(x + pad, y + top, w - 2 * pad, 0, 1);
+      },
+    };
+  }
+
+  /** Joins each run of like cards into a grid, so that replicas stay comparable. */
+  #runs(items: readonly (readonly [Card, Block])[], gap: number, grouped = false): Block[] {
+    const kindOf = (c: Card): string => (c.id.startsWith("@") || (c.group && !grouped) ? c.id : `${c.icon} ${c.widgets?.[0]?.kind}`);
+    const runs: { kind: string; blocks: Block[] }[] = [];
+    for (const [card, block] of items) {
+      const last = runs.at(-1), kind = kindOf(card);
+      if (last?.kind === kind) last.blocks.push(block);
+      else runs.push({ kind, blocks: [block] });
+    }
+    return runs.flatMap(({ blocks }) => (blocks.length > 1 ? this.#packer.grid(blocks, Math.max(10, gap - 10)) : blocks));
+  }
+
   #group(name: string, cards: readonly Card[]): Block {
     const id = `@${name}`, group: Group = this.stage.groups?.find((g) => g.name === name) ?? { name: "" }, title = group.name ? widthOf(group.name, "t-b") + 4 : 0;
     const nodes = cards.filter((c) => !c.id.startsWith("@"));
-    if (group.kind && boxes && this.#full) return boxes.block(this.layout.boxes, this.stage, group, nodes, this.#narrow);
+    if (group.kind && boxes && this.#full) return boxes.block(this.layout.boxes, this.stage, group, nodes, this.packing ? this.packing.tiers === "rows" : this.#narrow);
     if (group.large && diagram && this.#full) return diagram.circleBlock(this.layout, id, nodes, this.maxHeight);
     if (group.ring) return this.#ring(id, group.large ? nodes.filter((c) => c.icon !== "client") : nodes);
     const noted = title + (group.note ? widthOf(group.note) + 8 : 0);
     if (nodes.length > maxCards || group.tiles) {
       const crowd = this.#crowd(id, nodes, group.columns), asides = cards.filter((c) => !nodes.includes(c)).map((c) => this.#card(c, id));
+      if (this.packing) return this.#frame(id, "crowd", undefined, title, this.#packer.pack([crowd, ...asides], 8), false);
       return this.#frame(id, "crowd", undefined, noted, asides.length && this.#full ? this.#grid([crowd, ...asides], 1) : crowd, false);
+    }
+    if (this.packing) {
+      const { gap } = this.packing, runs = this.#runs(cards.map((c) => [c, this.#card(c, id)]), gap, true);
+      return this.#frame(id, "group", undefined, title, this.#packer.pack(runs, gap), allWidgets(cards).some((w) => w.kind === "log"));
     }
     const blocks = (this.#full ? cards : nodes).map((c) => this.#card(c, id)), tall = Math.max(1, Math.floor(this.maxHeight / 36));
     const inner = this.#narrow ? this.#flow(blocks) : this.#grid(blocks, this.#full ? (group.columns ?? 1) : Math.ceil(blocks.length / tall));
@@ -94,8 +141,9 @@ class Builder {
   }
 
   #ring(id: string, cards: readonly Card[]): Block {
-    const want = !this.#full ? this.maxHeight : this.#narrow ? 300 : clamp(this.maxHeight, 340, 460), min = Math.min(want, 290);
-    const box = this.#leaf(id, "ring", undefined, { tight: min, min, want, wide: true, height: (w) => Math.min(w, want) });
+    const usual = !this.#full ? this.maxHeight : this.#narrow ? 300 : clamp(this.maxHeight, 340, 460);
+    const want = this.packing ? Math.max(this.packing.ring, 200) : usual, min = this.packing ? want : Math.min(want, 290);
+    const box = this.#leaf(id, "ring", undefined, { tight: min, min, want, wantAt: () => want + 80, wide: true, height: (w) => Math.min(w, want) });
     return {
       ...box,
       place: (x, y, w, slot, slots) => {
@@ -111,8 +159,12 @@ class Builder {
     const n = cards.length, dots = n > maxTiles, gap = dots ? 0 : this.#full ? 5 : 3, best = n <= maxCards && wanted ? wanted : n === 4 ? 2 : Math.min(n, Math.ceil(Math.sqrt(n * (dots ? 1.9 : 1.2))));
     const small = Math.floor((this.maxHeight - 8) / Math.ceil(n / best));
     const pitch = dots ? (this.#full ? clamp(Math.floor(520 / best), 7, 30) : Math.min(16, small)) : this.#full ? 114 : 46, least = dots ? Math.min(pitch, 7) : this.#full ? 72 : 22;
-    const columns = (w: number): number => clamp(Math.floor((w + gap) / least), 1, best), across = (w: number): number => Math.min((w + gap) / columns(w), dots ? pitch : Infinity);
-    const down = (w: number): number => (dots ? across(w) : this.#full ? (n > 24 || this.#narrow ? 54 : 66) : Math.min(32, small));
+    // A compact crowd takes any number of columns. Its dots keep one size, so that it only gets lower as it widens.
+    const { packing } = this, dot = packing ? Math.min(pitch, Math.max(18, packing.gap)) : pitch;
+    const narrowest = !packing ? least : dots ? dot : 58 + packing.gap;
+    const columns = (w: number): number => clamp(Math.floor((w + gap) / narrowest), 1, packing ? (dots ? 2 * best : n) : best);
+    const across = (w: number): number => Math.min((w + gap) / columns(w), dots ? dot : Infinity);
+    const down = (w: number): number => (dots ? across(w) : packing ? 45 : this.#full ? (n > 24 || this.#narrow ? 54 : 66) : Math.min(32, small));
     return {
       tight: least, min: Math.min(best, dots ? 30 : 4) * least, want: best * pitch, wide: true, height: (w) => Math.ceil(Math.ceil(n / columns(w)) * down(w) - gap),
       place: (x, y, w) => cards.forEach((c, i) => this.layout.boxes.set(c.id, {
@@ -228,6 +280,12 @@ class Builder {
     // A group is never split, so its first card decides where it stands.
     const lead = (c: Card): Card => firstOf.get(groups.get(c) ?? "") ?? c, above = cards.filter((c) => lead(c).control), below = cards.filter((c) => !lead(c).control);
     const numbers = [...new Set(below.map((c) => lead(c).tier))].sort((a, b) => a - b), control = this.#blocks(above, groups, parent).map(([, b]) => b);
+    if (this.packing) {
+      const { gap } = this.packing, as = parent ? "free" : this.packing.tiers, ordered = [...above, ...below];
+      const runs = [...new Set(cards.map((c) => lead(c).tier))].sort((a, b) => a - b)
+        .map((n) => this.#runs(this.#blocks(ordered.filter((c) => lead(c).tier === n), groups, parent), gap));
+      return this.#packer.pack(as === "free" ? runs.flat() : runs.map((tier) => this.#packer.pack(tier, gap)), gap, as);
+    }
     const tiers = numbers.map((n) => this.#blocks(below.filter((c) => lead(c).tier === n), groups, parent).map(([, b]) => b));
     if (this.#narrow) {
       // The control cards share the first row with the clients, which keeps the data near the top.
@@ -266,6 +324,21 @@ export function layOut(stage: Stage, width: number, wantedHeight: number, detail
   layout.bottom = Math.min(layout.height, top + height + 2 * margin);
   block.place(left, top, inner, 0, 1);
   if (layout.narrow) layout.xs.push({ at: left - 7, play: 0 }, { at: left + inner + 7, play: 0 });
+  return layout;
+}
+
+/** Lays out a stage in its compact form, centered as by layOut. Returns undefined if the packing is too wide. */
+export function layOutCompact(given: Stage, width: number, wantedHeight: number, packing: Packing): Layout | undefined {
+  const stage = inForm(given, packing), { top, bottom, side } = compactMargin, inner = width - 2 * side;
+  const builder = new Builder(stage, "full", width, !stage.rows && packing.tiers === "rows", false, wantedHeight, Infinity, packing);
+  const { layout } = builder, block = builder.tiers(stage.cards), height = top + block.height(inner) + bottom;
+  if (block.min > inner) return undefined;
+  layout.height = Math.max(height, wantedHeight);
+  layout.bottom = layout.height;
+  const y = Math.floor((layout.height - height) / 2);
+  block.place(side, y + top, inner, 0, 1);
+  layout.xs.push({ at: stage.rows ? -4 : 0, play: 0 }, { at: width + (stage.rows ? 4 : 0), play: 0 });
+  layout.ys.push({ at: y + 2, play: 0 }, { at: y + height + 8, play: 0 });
   return layout;
 }
 

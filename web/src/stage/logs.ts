@@ -1,17 +1,19 @@
 // The log widget: numbered entries, with a bar, readers' cursors and lost entries under each line.
 
-import type { Card, StageLine, Widget } from "../bridge/schema";
+import type { StageLine } from "../bridge/schema";
 import * as Say from "../words/stage";
+import type { Card, Widget } from "./compact";
 import { clamp } from "./geometry";
 import type { LogWindows, Painter, WidgetContext } from "./painter";
 import { charsWidth, widthOf, type Pen } from "./pen";
 
-const axisHeight = 14, cellHeight = 20, noteHeight = 12;
+const axisHeight = 14, noteHeight = 12;
+const cellHeightOf = (w: Widget): number => (w.compact ? 16 : 20);
 /** From this width on, lines show their role and the notes are indented. */
 const roomyWidth = 400;
 
 /** Only a log whose bar has a name has room for notes under its lines. */
-const pitch = (w: Widget): number => cellHeight + 2 + (w.label ? noteHeight : 2);
+const pitch = (w: Widget): number => cellHeightOf(w) + 2 + (w.label ? noteHeight : 2);
 const top = (axis: boolean): number => (axis ? axisHeight : 0);
 
 export const allWidgets = (cards: readonly Card[]): Widget[] => cards.flatMap((c) => [...(c.widgets ?? []), ...allWidgets(c.parts ?? [])]);
@@ -56,6 +58,7 @@ function gridOf(w: Widget, width: number, { cellWidth }: LogWindows): Grid {
 }
 
 function drawLine(pen: Pen, w: Widget, line: StageLine, grid: Grid, from: number): void {
+  const cellHeight = cellHeightOf(w);
   const { left, cellWidth, cells } = grid, { length = 0, bar } = line, leads = line.shape === "double", base = cellHeight / 2 + 4;
   const x = (i: number): number => left + (i - from) * cellWidth, end = length > from + cells ? from + cells - 1 : from + cells, indent = line.shape ? 16 : 0;
   if (line.shape) pen.sign(line.shape, 6, cellHeight / 2, line.epoch);
@@ -69,12 +72,12 @@ function drawLine(pen: Pen, w: Widget, line: StageLine, grid: Grid, from: number
   if (length > end) pen.text("t-xs t-dim", x(end) + 2, base, `+${length - end}`);
   if (length > 1 && length <= from) pen.text("t-xs t-faint t-halo", left + 3, base, Say.endsAt(length));
   if (bar !== undefined && bar >= from && bar <= end) pen.path(leads || !line.role ? "sg-bar" : "sg-bar is-thin", `M${x(bar) - 1} -1v${cellHeight + 2}`);
-  if (w.label) drawNotes(pen, w.label, line, grid, from, end);
+  if (w.label) drawNotes(pen, w.label, line, grid, from, end, cellHeight);
   else if (grid.width >= roomyWidth) pen.text("t-xs t-dim", grid.width, base, line.note, grid.width - x(from + cells) - 4, "end");
 }
 
 /** Fills the line under a log, most important things first. What would overlap is left out. */
-function drawNotes(pen: Pen, barName: string, line: StageLine, { width, left, cellWidth }: Grid, from: number, end: number): void {
+function drawNotes(pen: Pen, barName: string, line: StageLine, { width, left, cellWidth }: Grid, from: number, end: number, cellHeight: number): void {
   const x = (i: number): number => left + (i - from) * cellWidth, y = cellHeight + 11.5, taken: [number, number][] = [];
   const claim = (x0: number, w: number): boolean => x0 >= 0 && x0 + w <= width + 2 && !taken.some(([a, b]) => x0 < b + 2 && a < x0 + w + 2) && taken.push([x0, x0 + w]) > 0;
   const write = (style: string, text: string, ...places: ((w: number) => number)[]): boolean => {
@@ -114,8 +117,8 @@ function drawAxis(pen: Pen, w: Widget, grid: Grid, { windows }: WidgetContext): 
 }
 
 export const log: Painter = {
-  size: (w, axis) => ({ min: 240, want: 600, height: top(axis) + (w.height ?? 0) * pitch(w) - 3 }),
-  lineY: (w, i, axis) => top(axis) + i * pitch(w) + cellHeight / 2,
+  size: (w, axis) => ({ min: w.compact ? Math.min(320, Math.max(240, 50 + 4 * (charsWidth(w.chars ?? 0) + 6))) : 240, want: 600, height: top(axis) + (w.height ?? 0) * pitch(w) - 3 }),
+  lineY: (w, i, axis) => top(axis) + i * pitch(w) + cellHeightOf(w) / 2,
   draw(pen, w, width, context) {
     const grid = gridOf(w, width, context.windows), lines = w.lines ?? [];
     if (context.axis) drawAxis(pen, w, grid, context);

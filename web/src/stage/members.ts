@@ -1,8 +1,9 @@
 // Draws the members of a large group, as tiles or dots.
 
-import type { Card, Shape } from "../bridge/schema";
+import type { Shape } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
 import { shownId } from "./card";
+import type { Card } from "./compact";
 import type { Rect } from "./geometry";
 import { flagsText, isDown } from "./nodes";
 import { statusStyle, widthOf, type Pen, type Sign } from "./pen";
@@ -16,13 +17,13 @@ export function drawTile(pen: Pen, card: Card, { w, h }: Rect, flags: readonly s
   g.rect("sg-box", { x: 0.5, y: 0.5, w: w - 1, h: h - 1 }, 3);
   if (!usual) g.sign(sign, small ? w / 2 : w - 11, small ? h / 2 : 12);
   if (small && !usual) return;
-  const perRow = Math.floor((w - 10) / pipPitch), rows = Math.max(1, Math.floor((h - (small ? 6 : 36)) / 12)), top = small ? (h - 12 * rows) / 2 + 1 : 22, pips = ["", ""];
+  const perRow = Math.floor((w - 10) / pipPitch), rows = Math.max(1, Math.floor((h - (small ? 6 : 36)) / 12)), top = small ? (h - 12 * rows) / 2 + 1 : card.compact ? 16 : 22, pips = ["", ""];
   for (let i = 0; i < Math.min(busy + queued, perRow * rows); i++) pips[+(i >= busy)] += `M${6.5 + (i % perRow) * pipPitch} ${top + 0.5 + Math.floor(i / perRow) * 12}h4v9h-4Z`;
   pips.forEach((d, waits) => d && g.path(waits ? "sg-queued" : "sg-busy", d));
   if (small) return;
   const title = `${card.title} ${shownId(card)}`.trim();
-  g.text("t-s", 6, 16, widthOf(title, "t-s") <= room ? title : card.id, room);
-  g.text(`t-xs ${statusStyle(sign)}`, 6, h - 6, [flagsText(flags), isDown(flags) && !card.excluded ? "" : card.status].filter(Boolean).join(", "), w - 9);
+  g.text("t-s", 6, card.compact ? 13 : 16, widthOf(title, "t-s") <= room ? title : card.id, room);
+  g.text(`t-xs ${statusStyle(sign)}`, 6, h - (card.compact ? 4 : 6), [flagsText(flags), isDown(flags) && !card.excluded ? "" : card.status].filter(Boolean).join(", "), w - 9);
 }
 
 export const loadOf = ({ busy = 0, queued = 0 }: Card): number => busy + queued;

@@ -1,6 +1,6 @@
 // The interface that every kind of widget implements.
 
-import type { Widget } from "../bridge/schema";
+import type { Widget } from "./compact";
 import type { Rect } from "./geometry";
 import type { Pen } from "./pen";
 

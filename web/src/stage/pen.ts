@@ -33,7 +33,7 @@ export function widthOf(text: string, style = ""): number {
 }
 
 /** The width of room for so many characters. */
-export const charsWidth = (chars: number): number => chars * 7.2;
+export const charsWidth = (chars: number, compact = false): number => chars * (compact ? 6.3 : 7.2);
 
 function shortened(text: string, style: string, room: number): string {
   if (widthOf(text, style) <= room) return text;
@@ -82,8 +82,8 @@ export class Pen {
     return widthOf(shown, style);
   }
 
-  icon(name: string, x: number, y: number, path = icons[name]): void {
-    this.path("sg-icon", path ?? "").setAttribute("transform", `translate(${xy({ x, y })}) scale(.9)`);
+  icon(name: string, x: number, y: number, path = icons[name], scale = 0.9): void {
+    this.path("sg-icon", path ?? "").setAttribute("transform", `translate(${xy({ x, y })}) scale(${scale})`);
   }
 
   /** A status mark around x, y. */

@@ -1,9 +1,11 @@
-// Fits a stage and its legend into a height: first by putting cards side by side, and then by scaling it down.
+// Fits a stage and its legend into a height: first by putting cards side by side, and then by scaling it down or, if
+// its text must keep its size, by taking its compact form.
 
 import type { Stage } from "../bridge/schema";
 import type { Scene } from "../view/scene";
 import type { Layout } from "./box";
-import { layOut, phoneWidth } from "./layout";
+import type { Packing } from "./compact";
+import { layOut, layOutCompact, phoneWidth } from "./layout";
 import { legendHeight } from "./legend";
 
 export interface StagePlan {
@@ -12,6 +14,8 @@ export interface StagePlan {
   /** Whether it fills a given height. Its legend then stands in the bottom left corner, instead of centered under the cards. */
   limited: boolean;
   scale: number;
+  /** Whether the legend has room. */
+  legend: boolean;
   /** The height on the screen, with the legend. */
   height: number;
 }
@@ -19,18 +23,59 @@ export interface StagePlan {
 /** The scales to try, and whether tall stacks of cards may take more columns. At the last scale, the smallest text is 9 px. */
 const attempts = [[0.95, false], [1, true], [0.9, false], [0.95, true], [0.9, true], [0.86, false], [0.86, true], [0.82, false], [0.82, true]] as const;
 
+/** The packings to try, roomiest first. ring is the least; a ring then grows into the room that is left. */
+const packings = ([
+  [34, 260, ["columns", "rows"]],
+  [24, 230, ["columns", "rows"]],
+  [34, 260, ["free"]],
+  [24, 230, ["free"]],
+  [18, 170, ["columns", "rows", "free"]],
+  [14, 140, ["columns", "rows", "free"]],
+] as const).flatMap(([gap, ring, all]) => all.map((tiers): Packing => ({ tiers, gap, ring, flat: gap < 18 })));
+const ringStep = 12, largestRing = 500;
+
+/** The roomiest compact plan that is at most so high. If there is none, it is the lowest one, or natural if that is lower. */
+function planCompact(stage: Stage, width: number, height: number, most: number, natural: StagePlan): StagePlan {
+  const plan = (packing: Packing, legend: boolean): StagePlan | undefined => {
+    const below = legend ? legendHeight(stage, width) : 0, layout = layOutCompact(stage, width, height - below, packing);
+    return layout && { layout, limited: true, scale: 1, legend, height: layout.height + below };
+  };
+  const grown = (fitting: StagePlan, packing: Packing): StagePlan => {
+    const larger = { ...packing, ring: packing.ring + ringStep };
+    const other = larger.ring <= Math.min(width, largestRing) ? plan(larger, fitting.legend) : undefined;
+    return other && other.height <= most ? grown(other, larger) : fitting;
+  };
+  let lowest = natural;
+  for (const packing of packings) {
+    const whole = plan(packing, true);
+    if (!whole) continue;
+    // The legend goes before the links get cramped, but only if the stage then fits.
+    const dropsLegend = whole.height > most && whole.layout.height <= most && packing.gap < 34;
+    const other = (dropsLegend && plan(packing, false)) || whole;
+    if (other.height <= most) return stage.groups?.some((g) => g.ring) ? grown(other, packing) : other;
+    if (other.height < lowest.height) lowest = other;
+  }
+  return lowest;
+}
+
+const isBareCircle = ({ cards, groups }: Stage): boolean => cards.every((c) => groups?.some((g) => g.large && g.name === c.group));
+
 export function planStage({ width, height = 0, maxHeight, unscaled, detail = "full" }: Scene, stage: Stage): StagePlan {
   const limited = maxHeight !== undefined && width >= 0.875 * phoneWidth, most = Math.max(height, maxHeight ?? 0);
   const plan = (scale: number, dense: boolean): StagePlan => {
     const wide = Math.floor(width / scale), legend = detail === "full" ? legendHeight(stage, wide) : 0;
     const layout = layOut(stage, wide, Math.floor(height / scale) - legend, detail, dense ? most / scale - legend : Infinity);
-    return { layout, limited, scale, height: Math.ceil((layout.height + legend) * scale) };
+    return { layout, limited, scale, legend: detail === "full", height: Math.ceil((layout.height + legend) * scale) };
   };
   const natural = plan(1, false);
+  if (unscaled && maxHeight !== undefined && detail === "full") {
+    // A circle by itself always takes the compact form, which spreads it over all of the room.
+    const usual = natural.height <= most ? natural : plan(1, true);
+    return usual.height <= most && !isBareCircle(stage) ? usual : planCompact(stage, width, height, most, natural);
+  }
   if (!limited || natural.height <= most) return natural;
   let lowest = natural;
   for (const [scale, dense] of attempts) {
-    if (unscaled && scale < 1) continue;
     const other = plan(scale, dense);
     if (other.height <= most) return other;
     if (other.height < lowest.height) lowest = other;

@@ -1,9 +1,10 @@
 // A group drawn as a circle: its nodes as discs, and, if they have tokens, a hash ring with an arc for each owner.
 
-import type { Card, Group } from "../bridge/schema";
+import type { Group } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
 import { corners, shapePath } from "../draw/shapes";
 import { ordinal } from "../words/numbers";
+import type { Card } from "./compact";
 import { around, center, clamp, overlaps, xy, type Point, type Rect } from "./geometry";
 import { flagsText, isDown } from "./nodes";
 import { statusStyle, widthOf, type Pen } from "./pen";
@@ -16,6 +17,8 @@ export class Ring {
   readonly #radius: number;
   readonly #labeled: boolean;
   readonly #hashed: boolean;
+  /** How far inside the arcs the discs stand, unless they are on them. */
+  readonly #inset: number;
   /** The radius of a disc. */
   readonly disc: number;
   /** Whether each node stands on the ring at its only token. Otherwise the nodes are evenly spaced, inside the ring if it has arcs. */
@@ -23,17 +26,19 @@ export class Ring {
 
   constructor(private readonly box: Rect, private readonly cards: readonly Card[]) {
     this.#middle = center(box);
-    this.#labeled = box.h > 230;
+    const tight = box.h < 290 && cards.some((c) => c.compact);
+    this.#labeled = tight || box.h > 230;
+    this.#inset = tight ? 24 : this.#labeled ? 36 : 21;
     this.#hashed = cards.some((c) => c.tokens);
-    this.#radius = Math.min(box.w, box.h) / 2 - (this.#labeled ? 44 : 19);
-    const full = this.#labeled ? 17 : 11.5, tokens = cards.map((c) => c.tokens?.[0] ?? 0).sort((a, b) => a - b);
+    this.#radius = Math.min(box.w, box.h) / 2 - (tight ? 34 : this.#labeled ? 44 : 19);
+    const full = tight ? 13 : this.#labeled ? 17 : 11.5, tokens = cards.map((c) => c.tokens?.[0] ?? 0).sort((a, b) => a - b);
     const closest = Math.min(...tokens.map((at, i) => (tokens[i + 1] ?? (tokens[0] ?? 0) + turn) - at));
     this.#atTokens = cards.every((c) => c.tokens?.length === 1) && (closest / turn) * 2 * Math.PI * this.#radius > 2 * full + 8;
     this.disc = clamp((Math.PI * this.#orbit) / cards.length - 2, 4, full);
   }
 
   get #orbit(): number {
-    return this.#hashed && !this.#atTokens ? this.#radius - (this.#labeled ? 36 : 21) : this.#radius;
+    return this.#hashed && !this.#atTokens ? this.#radius - this.#inset : this.#radius;
   }
 
   #point(at: number, r: number): Point {

@@ -53,7 +53,8 @@ export class Router {
   }
 
   #search(a: RouteEnd, b: RouteEnd, peer: boolean): Point[] {
-    if (this.layout.rows && this.layout.narrow && a.box.y === b.box.y) return beneath(a.box, b.box);
+    const { rows, narrow, packing } = this.layout, close = packing ? a.box.slim && b.box.slim : narrow;
+    if (rows && close && a.box.y === b.box.y) return beneath(a.box, b.box);
     // The end with fewer neighbors picks the lane, so that its links fan out from one trunk.
     const shift = peer ? 0 : 8 * (a.box.slots <= b.box.slots ? a.box.slot : b.box.slot);
     const positions = (lanes: readonly Lane[]): number[] => [...new Set(lanes.map((l) => Math.round(l.at + (l.play > 0 ? clamp(shift, -l.play, l.play) : 0))))];

@@ -9,6 +9,7 @@ import { Keyed, make, moveTo, set } from "../draw/svg";
 import * as Say from "../words/stage";
 import type { Box, Layout } from "./box";
 import { cardSize, drawCard, drawIconCard, headerHeight, lineOf, type LinePlace } from "./card";
+import { inForm } from "./compact";
 import { around, center, clamp, contains, distance, distanceToLeg, roundedPath, type Point, type Rect } from "./geometry";
 import { boxes, diagram, modulesOf } from "./graph-loader";
 import { Labels } from "./labels";
@@ -72,7 +73,9 @@ export class StageView {
   /** The layout is drawn at this scale. All public methods use the picture's coordinates. */
   #scale = 1;
   #limited = false;
+  #legend = true;
   #layouts = 0;
+  /** The stage in the form that the layout has. */
   #stage: Stage | undefined;
   #layout: Layout | undefined;
   #router: Router | undefined;
@@ -96,15 +99,19 @@ export class StageView {
   }
 
   /** Draws a scene, yielding between its parts. */
-  *steps(scene: Scene, stage: Stage): Generator {
+  *steps(scene: Scene, given: Stage): Generator {
     const { frame, detail = "full", streams = noStreams } = scene, flags = new Map(frame.nodes.map((n) => [n.id, shownFlags(n.flags)]));
     // A diagram spells out the locks that a node holds, so there the flag is only for nodes that a challenge locks.
-    if (stage.rows) for (const [id, own] of flags) if (own.includes("locked") && !frame.challenge?.locked?.includes(id)) flags.set(id, own.filter((f) => f !== "locked"));
-    const inputs = [stage, frame.links, frame.nodes.map((n) => n.flags?.join() ?? "").join(" "), scene.width, scene.height, scene.maxHeight, detail, streams];
+    if (given.rows) for (const [id, own] of flags) if (own.includes("locked") && !frame.challenge?.locked?.includes(id)) flags.set(id, own.filter((f) => f !== "locked"));
+    const inputs = [given, frame.links, frame.nodes.map((n) => n.flags?.join() ?? "").join(" "), scene.width, scene.height, scene.maxHeight, scene.unscaled, detail, streams];
     const previous = this.#layout;
-    [this.#frame, this.#stage] = [frame, stage];
+    let stage = this.#stage ?? given;
+    this.#frame = frame;
     if (inputs.some((x, i) => x !== this.#drawn[i])) {
-      const layout = this.#layOut(scene, stage);
+      const layout = this.#layOut(scene, given);
+      stage = inForm(given, layout.packing);
+      this.#stage = stage;
+      this.#drawn = []; // the caller may abandon these steps
       yield;
       this.#drawFrames(stage, layout, flags, detail);
       this.#queueCards(scene, stage, layout, flags, detail);
@@ -123,9 +130,9 @@ export class StageView {
   }
 
   #layOut(scene: Scene, stage: Stage): Layout {
-    const key = `${scene.width} ${scene.height} ${scene.maxHeight} ${scene.detail} ${stage.legend?.length} ${shapeKey(stage)}`;
+    const key = `${scene.width} ${scene.height} ${scene.maxHeight} ${scene.unscaled} ${scene.detail} ${stage.legend?.length} ${shapeKey(stage)}`;
     if (!this.#layout || key !== this.#layoutKey) {
-      ({ layout: this.#layout, height: this.height, scale: this.#scale, limited: this.#limited } = planStage(scene, stage));
+      ({ layout: this.#layout, height: this.height, scale: this.#scale, limited: this.#limited, legend: this.#legend } = planStage(scene, stage));
       set(this.root, "transform", this.#scale < 1 ? `scale(${this.#scale})` : undefined);
       set(this.root, "data-modules", modulesOf(stage) || undefined); // for preloadPicture
       this.#layouts++;
@@ -149,14 +156,14 @@ export class StageView {
         if (group?.kind && detail === "full") boxes?.draw(pen, group, box);
         else pen.rect("sg-well", box, 3);
         if (!title || !group) continue;
-        const room = box.x + box.w - title.x - 8, width = pen.text("t-b", title.x, box.y + 19, group.name, room) + 7;
+        const room = box.x + box.w - title.x - (layout.packing ? 4 : 8), width = pen.text("t-b", title.x, title.y + 13, group.name, room) + 7;
         // On a phone, links come down through the note, so it lies above them.
-        const [notePen, style] = layout.narrow ? [this.#ringLabels, "t-faint t-halo on-well"] : [pen, "t-faint"];
-        const note = !layout.narrow || widthOf(group.note ?? "") <= room - width ? notePen.text(style, title.x + width, box.y + 19, group.note, room - width) : 0;
+        const [notePen, style] = layout.narrow || layout.packing ? [this.#ringLabels, "t-faint t-halo on-well"] : [pen, "t-faint"];
+        const note = !layout.narrow || widthOf(group.note ?? "") <= room - width ? notePen.text(style, title.x + width, title.y + 13, group.note, room - width) : 0;
         this.#framesTaken.push({ ...title, w: width + note });
       }
       const dots = [...layout.boxes.values()].some((box) => box.kind === "dot");
-      if (detail === "full") drawLegend(pen.group("sg-legend", 0, this.#limited ? layout.height : layout.bottom), stage, layout.width, !this.#limited, dots);
+      if (this.#legend) drawLegend(pen.group("sg-legend", 0, this.#limited ? layout.height : layout.bottom), stage, layout.width, !this.#limited, dots);
     });
   }
 

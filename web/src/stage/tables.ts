@@ -1,20 +1,23 @@
 // The widgets that are lines of text: facts, tables and trees.
 
-import type { Cell, StageLine, Widget } from "../bridge/schema";
+import type { Cell, StageLine } from "../bridge/schema";
 import * as Say from "../words/stage";
+import { sized, type Widget } from "./compact";
 import { sum } from "./geometry";
 import type { Painter } from "./painter";
 import { charsWidth, markStyle, widthOf, type Pen } from "./pen";
 
-const linePitch = 19, headHeight = 18, treePitch = 22, columnGap = 9;
+const usual = { linePitch: 19, headHeight: 18, treePitch: 22, columnGap: 9 };
+const compact = { linePitch: 15, headHeight: 15, treePitch: 19, columnGap: 6 };
+const spacing = (w: Widget): typeof usual => (w.compact ? compact : usual);
 
 /** Writes a value: plain text, or boxed if it has a mark. x is its left edge, or its right edge if right is set. */
-function drawValue(pen: Pen, cell: Cell | undefined, x: number, y: number, room: number, right = false): void {
+function drawValue(pen: Pen, widget: Widget, cell: Cell | undefined, x: number, y: number, room: number, right = false): void {
   if (!cell?.text) return;
   if (cell.mark) {
     const w = Math.min(room + 2, widthOf(cell.text, "t-xs t-b") + 9);
-    pen.cell(cell, { x: right ? x - w : x - 1, y: y - 12.5, w, h: 17 });
-  } else pen.text(right ? "t-b" : "", x, y, cell.text, room, right ? "end" : "start");
+    pen.cell(cell, { x: right ? x - w : x - 1, w, ...(widget.compact ? { y: y - 11, h: 14 } : { y: y - 12.5, h: 17 }) });
+  } else pen.text(sized(widget, right ? "t-b" : ""), x, y, cell.text, room, right ? "end" : "start");
 }
 
 /** The lines to draw. If some did not fit, the last one gives way to a count of the rest. */
@@ -28,37 +31,37 @@ function linesOf(pen: Pen, w: Widget, width: number, baseline: (i: number) => nu
 
 export const facts: Painter = {
   size(w) {
-    const min = Math.max(0, ...(w.lines ?? []).map((l) => widthOf(l.name ?? ""))) + columnGap + charsWidth(w.chars ?? 4);
-    return { min, want: min + 14, height: (w.height ?? 0) * linePitch - 3 };
+    const min = Math.max(0, ...(w.lines ?? []).map((l) => widthOf(l.name ?? "", sized(w)))) + spacing(w).columnGap + charsWidth(w.chars ?? 4, w.compact) + (w.compact ? 6 : 0);
+    return { min, want: min + 14, height: (w.height ?? 0) * spacing(w).linePitch - (w.compact ? 0 : 3) };
   },
-  lineY: (_, i) => i * linePitch + 8,
+  lineY: (w, i) => i * spacing(w).linePitch + 8,
   draw(pen, w, width) {
     (w.lines ?? []).forEach((line, i) => {
-      const y = i * linePitch + 12, nameWidth = pen.text("t-dim", 0, y, line.name, width);
-      drawValue(pen, line.cells[0], width, y, width - nameWidth - 6, true);
+      const y = i * spacing(w).linePitch + (w.compact ? 11 : 12), nameWidth = pen.text(sized(w, "t-dim"), 0, y, line.name, width);
+      drawValue(pen, w, line.cells[0], width, y, width - nameWidth - 6, true);
     });
   },
 };
 
-const columnWidths = (w: Widget): number[] => (w.columns ?? []).map((c) => Math.max(widthOf(c.name, "t-xs"), charsWidth(c.chars)) + columnGap);
-const headOf = (w: Widget): number => (w.name ? headHeight : 0) + (w.columns?.some((c) => c.name) ? headHeight : 0);
+const columnWidths = (w: Widget): number[] => (w.columns ?? []).map((c) => Math.max(widthOf(c.name, "t-xs"), charsWidth(c.chars, w.compact)) + spacing(w).columnGap);
+const headOf = (w: Widget): number => (w.name ? spacing(w).headHeight : 0) + (w.columns?.some((c) => c.name) ? spacing(w).headHeight : 0);
 
 export const table: Painter = {
   size(w) {
-    const min = sum(columnWidths(w)) - columnGap;
-    return { min, want: min + 4 * (w.columns?.length ?? 0), height: headOf(w) + (w.height ?? 0) * linePitch - 2 };
+    const min = sum(columnWidths(w)) - spacing(w).columnGap;
+    return { min, want: min + 4 * (w.columns?.length ?? 0), height: headOf(w) + (w.height ?? 0) * spacing(w).linePitch - (w.compact ? 0 : 2) };
   },
-  lineY: (w, i) => headOf(w) + i * linePitch + 9,
+  lineY: (w, i) => headOf(w) + i * spacing(w).linePitch + 9,
   draw(pen, w, width) {
-    const natural = columnWidths(w), scale = Math.min(1.5, (width + columnGap) / sum(natural)), head = headOf(w), baseline = (i: number): number => head + i * linePitch + 13;
+    const natural = columnWidths(w), scale = Math.min(1.5, (width + spacing(w).columnGap) / sum(natural)), head = headOf(w), baseline = (i: number): number => head + i * spacing(w).linePitch + (w.compact ? 11 : 13);
     const lines = linesOf(pen, w, width, baseline);
     pen.text("t-s t-b", 0, 11, w.name, width);
-    if (head > (w.name ? headHeight : 0)) pen.path("sg-rule", `M0 ${head - 2.5}H${width}`);
+    if (head > (w.name ? spacing(w).headHeight : 0)) pen.path("sg-rule", `M0 ${head - (w.compact ? 1.5 : 2.5)}H${width}`);
     let x = 0;
     (w.columns ?? []).forEach((column, k) => {
       const room = k === natural.length - 1 ? width - x + 4 : (natural[k] ?? 0) * scale - 3;
-      pen.text("t-xs t-faint", x, head - 7, column.name, room);
-      lines.forEach((line, i) => drawValue(pen, line.cells[k], x, baseline(i), room));
+      pen.text("t-xs t-faint", x, head - (w.compact ? 5 : 7), column.name, room);
+      lines.forEach((line, i) => drawValue(pen, w, line.cells[k], x, baseline(i), room));
       x += room + 3;
     });
   },
@@ -74,16 +77,16 @@ function drawTag(pen: Pen, tag: string, x: number, y: number, room: number): num
 }
 
 export const tree: Painter = {
-  size: (w) => ({ min: Math.min(240, charsWidth(w.chars ?? 34)), want: charsWidth(w.chars ?? 50), height: (w.height ?? 0) * treePitch - 3 }),
-  lineY: (_, i) => i * treePitch + 9,
+  size: (w) => ({ min: Math.min(240, charsWidth(w.chars ?? 34)), want: charsWidth(w.chars ?? 50), height: (w.height ?? 0) * spacing(w).treePitch - 3 }),
+  lineY: (w, i) => i * spacing(w).treePitch + 9,
   draw(pen, w, width) {
-    const step = width < 340 ? 12 : 20, lines = linesOf(pen, w, width, (i) => i * treePitch + 13), parents: number[] = [];
+    const step = width < 340 ? 12 : 20, lines = linesOf(pen, w, width, (i) => i * spacing(w).treePitch + 13), parents: number[] = [];
     lines.forEach(({ depth = 0, name, shape = "square", mark, tag, note }, i) => {
-      const x = 6 + depth * step, y = i * treePitch + 9, parent = parents[depth - 1], style = markStyle(mark);
+      const x = 6 + depth * step, y = i * spacing(w).treePitch + 9, parent = parents[depth - 1], style = markStyle(mark);
       parents[depth] = y;
       if (parent !== undefined) pen.path("sg-edge", `M${x - step} ${parent + 7}V${y - 4}q0 4 4 4H${x - 6}`);
       pen.group("sg-plain").sign(shape, x, y);
-      let end = x + 18 + pen.text(style && `t-b ${style}`, x + 11, y + 4, name, width - x - 11);
+      let end = x + 18 + pen.text(sized(w, style && `t-b ${style}`), x + 11, y + 4, name, width - x - 11);
       if (tag) end += drawTag(pen, tag, end, y, width - end) + 4;
       pen.text(style ? `t-s t-b ${style}` : "t-s t-dim", width, y + 4, note, width - end, "end");
     });

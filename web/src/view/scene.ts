@@ -36,7 +36,7 @@ export interface Scene {
   height?: number | undefined;
   /** A stage that is higher than this, and than height, is scaled down as far as it stays legible. */
   maxHeight?: number | undefined;
-  /** The stage may be rearranged to fit maxHeight, but not scaled down. */
+  /** The stage takes its compact form to fit maxHeight, at any width, instead of being scaled down. */
   unscaled?: boolean;
   /** Phone manners: labels under nodes, only what is held, dropped or late is named. Default: under 520 px. */
   narrow?: boolean | undefined;
