@@ -30,7 +30,7 @@ export function frameHeights(figure: Figure): string {
   const has = (pane: string): boolean => element.querySelector(`[data-pane="${pane}"]`) !== null;
   const stageHeight = (width: number): number => {
     const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg"), height = frame.stage ? 1 : minCircles;
-    new Picture(svg).render({ width, height, maxHeight: height, unscaled: true, decl, frame, t, flying: [], changed: new Set() });
+    new Picture(svg).render({ width, height, maxHeight: height, unscaled: true, lossless: true, decl, frame, t, flying: [], changed: new Set() });
     return Math.ceil(Number(svg.getAttribute("height"))) + (isSystem(view.session.module) ? partsRowHeight : 0);
   };
   const others = Math.max(has("spacetime") ? figure.diagram.height(view) + spaceTimeHeading : 0, has("details") ? minPanels : 0);

@@ -50,8 +50,10 @@ export class Cluster implements Part {
   maxHeight: ((view: View) => number | undefined) | undefined;
   /** Whether the figure has a fixed, low height, in which a stage is drawn as icons. */
   compact = false;
-  /** Whether a stage keeps the size of its text, however tall it is. */
+  /** Whether a stage that is too high takes its compact form, instead of being scaled down. */
   unscaled = false;
+  /** Whether the compact form must keep every card, widget and line. */
+  lossless = false;
   /** The width to draw at while the diagram is hidden, for saving it as a picture. By default a hidden diagram is not drawn. */
   declare closedWidth?: number | undefined;
 
@@ -225,11 +227,12 @@ export class Cluster implements Part {
 
 /** Text descriptions of the diagram's nodes and in-flight messages. */
 export function describeItems(view: View, flying: readonly Flying[]): Option[] {
-  // A circle's bare disc says nothing that its node does not.
   const { cards = [], groups } = view.frame.stage ?? {}, texts = new Map<string, (string | undefined)[]>();
   for (const c of cards) {
     const [node = ""] = c.id.split("/");
-    if (c.widgets ?? !groups?.some((g) => g.large && g.name === c.group)) texts.set(node, [...(texts.get(node) ?? []), staged()?.cardText(c, view.gate !== undefined)]);
+    const bareDisc = !c.widgets && groups?.some((g) => g.large && g.name === c.group);
+    const text = bareDisc ? staged()?.discText(c, view.decl.epoch) : staged()?.cardText(c, view.gate !== undefined);
+    texts.set(node, [...(texts.get(node) ?? []), text]);
   }
   const nodes = view.frame.nodes.map((n): Option => ({ ref: { kind: "node", id: n.id }, text: [nodeText(n, view), ...(texts.get(n.id) ?? [])].filter(Boolean).join("; ") }));
   const regions = (view.frame.regions ?? []).map((r): Option => ({ ref: { kind: "node", id: r.name }, text: nodeText(nodeFrame(view, r.name) as NodeFrame, view) + (r.nodes.length ? `: ${r.nodes.join(", ")}` : "") }));

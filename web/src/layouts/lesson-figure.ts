@@ -38,7 +38,8 @@ export async function lesson(figure: Figure, common: CommonParts, view: readonly
     view.includes("timeline") ? import("../figure/timeline").then((m) => new m.Timeline(hands)) : null,
   ]);
   const trim = trimming(options.hide ?? []);
-  if (options.layout) stage.unscaled = true;
+  stage.unscaled = options.layout !== undefined;
+  stage.lossless = true;
   if (options.layout === "framed") {
     const listed = [outcomes, calls, models, panels, readings, checks, timeline].filter((part) => part !== null);
     return { ...framed(figure, common, { tools, panels: listed }, more), trim };
