@@ -21,6 +21,7 @@ const embedHelpers = `
 		'wider than its column': fig().scrollWidth > lab.clientWidth + 1,
 		'a counter is hidden': !$('.scoreboard b') || !$$('.scoreboard :is(b, dt)').every(inFigure),
 		'the stage is too low': $('.viewport').clientHeight < 240,
+		'the stage is cut off': lab.clientWidth >= 600 && !$('.console') && $('.cluster').offsetHeight > $('.viewport').clientHeight,
 		'the stage has text under 11 px': smallestText() < 10.99,
 		'no way to the incidents': ![$('.incidents .ql-b'), button('Incidents'), button('Incidents and settings')].some(inFigure),
 		'no way to the settings': !inFigure(button('Settings')),

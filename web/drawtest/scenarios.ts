@@ -4,15 +4,22 @@ import type { Asks } from "../src/bridge/ask";
 import type { Flying } from "../src/engine/run-items";
 import { Picture } from "../src/picture/picture";
 import { bringPicture } from "../src/picture/renderers";
+import { embedStage } from "../src/layouts/stage-height";
 import { isQuiet } from "../src/engine/run";
 import { Crowds } from "../src/figure/crowds";
 import { chartsStandBeside } from "../src/figure/stage-charts";
+import type { Scene } from "../src/view/scene";
 import type { View } from "../src/view/view";
 import { Session } from "../src/engine/session";
 import { inspect } from "./words";
 
-/** The widths and heights that a cluster is drawn at, on a desk and on a phone. */
-const SIZES = [[928, 352], [328, 330]] as const;
+type Room = Pick<Scene, "width" | "height" | "maxHeight" | "unscaled">;
+
+/** A room that a stage fits by taking its compact form. */
+const within = (width: number, height: number): Room => ({ width, height, maxHeight: height, unscaled: true });
+
+/** The sizes that a cluster is drawn at: on a desk, on a phone, and above a lesson's text on a phone. */
+const SIZES = [{ width: 928, height: 352 }, { width: 328, height: 330 }, within(374, 300)];
 
 /** The engines are the test's own, behind one address. */
 const engines: Asks = {
@@ -56,7 +63,7 @@ async function look(text: string, most: number): Promise<string[]> {
   const frames = new Map<number, View["frame"]>();
   for (const k of moments(session, most)) frames.set(k, await session.frame(k));
   await Promise.all([...frames.values()].map(bringPicture));
-  for (const [width, height] of SIZES) {
+  for (const size of SIZES) {
     const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg"), view = new Picture(svg);
     document.body.append(svg);
     for (const [k, whole] of frames) {
@@ -66,8 +73,8 @@ async function look(text: string, most: number): Promise<string[]> {
       for (const at of next > t ? [t, (t + next) / 2] : [t]) {
         const flying: Flying[] = session.run.flying(k, at);
         if (at > t && !flying.length) continue;
-        view.render({ width, height, decl: session.decl, frame, t: at, flying, changed: new Set(), still: true });
-        for (const f of [...inspect(svg, ""), ...hidden(svg)]) faults.add(`event ${k} at ${width} px${f.startsWith(":") ? "" : ": "}${f}`);
+        view.render({ ...size, decl: session.decl, frame, t: at, flying, changed: new Set(), still: true });
+        for (const f of [...inspect(svg, ""), ...hidden(svg)]) faults.add(`event ${k} at ${size.width} px${f.startsWith(":") ? "" : ": "}${f}`);
       }
     }
     svg.remove();
@@ -79,12 +86,33 @@ async function look(text: string, most: number): Promise<string[]> {
 /** The room that a sandbox's stage has in a window of 1366 × 768, in px; the width beside charts; and the height under consoles. */
 const laptop = { width: 988, height: 490, besideCharts: 589, underConsoles: 246 };
 
-/** What keeps a sandbox's stage from fitting a laptop's window. */
-async function fit(text: string): Promise<string[]> {
+/** The width of the stage in an iframe of 640 px. The element has more. */
+const embedWidth = 598;
+
+/** What is wrong with the compact form of a sandbox's stage, at an early and a late frame. scrolls: it is known not to fit. */
+function faultsInEmbed(decl: Scene["decl"], frames: readonly Scene["frame"][], scrolls: boolean): string[] {
+  const faults: string[] = [], places = new Set<string>(), most = embedStage.aboveCard;
+  for (const frame of frames) {
+    const svg = document.body.appendChild(document.createElementNS("http://www.w3.org/2000/svg", "svg")), picture = new Picture(svg);
+    picture.render({ ...within(embedWidth, most), decl, frame, t: frame.t, flying: [], changed: new Set(), still: true });
+    const cards = frame.stage?.cards.filter((c) => c.style !== "heading") ?? [];
+    const fits = svg.clientHeight <= most && !frame.stage?.consoles;
+    if (fits === scrolls) faults.push(fits ? "it fits an embed, but is listed as scrolling" : `it is ${svg.clientHeight} px high in an embed`);
+    faults.push(...inspect(svg, "in an embed"), ...cards.filter((c) => !picture.boxOf(c.id)).map((c) => `an embed lacks ${c.id}`));
+    places.add(JSON.stringify(cards.map((c) => picture.boxOf(c.id))));
+    svg.remove();
+  }
+  return places.size > 1 ? [...faults, "its cards move in an embed"] : faults;
+}
+
+/** What keeps a sandbox's stage from fitting a laptop's window, or an embed. */
+async function fit(text: string, scrollsInEmbed: boolean): Promise<string[]> {
   const session = new Session(engines, "", () => undefined, (e) => { throw e; });
   await session.open(text);
   await session.reachScriptEnd();
   const { decl } = session, { frame } = new Crowds(() => undefined).gather({ decl, frame: await session.frame(session.run.count) } as View);
+  await session.reach(decl.sandbox?.warmup ?? 0);
+  const later = new Crowds(() => undefined).gather({ decl, frame: await session.frame(session.run.count) } as View).frame;
   session.close();
   await bringPicture(frame);
   const svg = document.body.appendChild(document.createElementNS("http://www.w3.org/2000/svg", "svg"));
@@ -92,7 +120,7 @@ async function fit(text: string): Promise<string[]> {
   new Picture(svg).render({ width, height, maxHeight: height, decl, frame, t: frame.t, flying: [], changed: new Set(), still: true });
   const faults = [...inspect(svg, "at the start"), ...(svg.clientHeight > height ? [`the stage is ${svg.clientHeight} px high, and has room for ${height}`] : [])];
   svg.remove();
-  return faults;
+  return [...faults, ...faultsInEmbed(decl, [frame, later], scrollsInEmbed)];
 }
 
 void Promise.all(["400 12px 'QL Sans'", "650 12px 'QL Sans'"].map((f) => document.fonts.load(f))).then(() => {

@@ -26,6 +26,11 @@ var (
 // someFrames is the number of frames that are checked in each scenario without -every.
 const someFrames = 6
 
+// scrollsInEmbed lists the sandboxes whose stage does not fit a 640 px embed.
+var scrollsInEmbed = map[string]bool{
+	"transactions": true, // its consoles take most of the room
+}
+
 func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	library := &protocols.Library{}
 	var known []*engine.Protocol
@@ -86,7 +91,7 @@ func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	}
 	for _, p := range known {
 		if p.Sandbox != nil {
-			check("a laptop fits the sandbox of "+p.Name, "fit", p.Sandbox.Scenario)
+			check("a laptop and an embed fit the sandbox of "+p.Name, "fit", p.Sandbox.Scenario, scrollsInEmbed[p.Name])
 		}
 	}
 }

@@ -46,13 +46,13 @@ export class Cluster implements Part {
   #ignoreClick = false;
   /** Supplies the bulk traffic for a stage. */
   streams: ((view: View) => readonly Stream[] | undefined) | undefined;
-  /** The height into which a stage is scaled down, if there is a limit. */
+  /** The height into which a stage must fit, if there is a limit. */
   maxHeight: ((view: View) => number | undefined) | undefined;
   /** Whether the figure has a fixed, low height, in which a stage is drawn as icons. */
   compact = false;
   /** Whether a stage that is too high takes its compact form, instead of being scaled down. */
   unscaled = false;
-  /** Whether the compact form must keep every card, widget and line. */
+  /** Whether the compact form puts showing all of a log before a roomy picture. */
   lossless = false;
   /** The width to draw at while the diagram is hidden, for saving it as a picture. By default a hidden diagram is not drawn. */
   declare closedWidth?: number | undefined;
@@ -119,7 +119,8 @@ export class Cluster implements Part {
       width: wide,
       height,
       maxHeight: this.surface.fit ? undefined : (this.maxHeight?.(view) ?? (stage?.rows && maxDiagramHeight)) || undefined,
-      unscaled: this.unscaled,
+      unscaled: this.unscaled || (view.whole && view.narrow),
+      lossless: this.lossless,
       callouts: view.callouts,
       decl: view.decl,
       frame,

@@ -26,8 +26,11 @@ const consolesHeight = (): number => (innerHeight <= 800 ? 244 : 276);
 /** The height of the home page's stage, in px. hero.css reserves the same. */
 const heroHeight = 522;
 
-/** The least height of an embedded sandbox's stage, and the height above which its cards move side by side, in px. */
-const embedStage = { least: 300, most: 420 };
+/** The heights of an embedded sandbox's stage, in px: the least, the most above an end card, and the most beside one. */
+export const embedStage = { least: 300, aboveCard: 390, besideCard: 500 };
+
+/** The room for the full player's stage on a phone, in px. It is fixed, since the window's height changes with scrolling. */
+const phoneStage = 440;
 
 export function stageHeight(host: Host, view: View, core: CoreParts): number {
   if (host.options.compact) return 224;
@@ -59,9 +62,12 @@ function room(host: Host, core: CoreParts): number {
   return innerHeight - aroundStage - strip - expert - core.footerHeight;
 }
 
-/** The height into which the full player's stage must fit, where the page doesn't scroll. A system's stage has its own layout. */
+/** The height into which the stage of an embed or of the full player must fit. A system's stage has its own layout. */
 export function maxStageHeight(host: Host, view: View, core: CoreParts): number | undefined {
-  if (host.options.show) return embedStage.most;
-  if (!view.whole || view.narrow || host.element.classList.contains("mid") || isSystem(view.session.module)) return undefined;
+  const mid = host.element.classList.contains("mid");
+  if (host.options.show) return view.narrow || mid ? embedStage.aboveCard : embedStage.besideCard;
+  if (!view.whole || isSystem(view.session.module)) return undefined;
+  if (view.narrow) return phoneStage;
+  if (mid) return undefined;
   return room(host, core) - (view.frame.stage?.consoles ? consolesHeight() : 0);
 }

@@ -51,11 +51,12 @@ const titleStyle = (card: Card): string => (card.compact ? "t-m t-b" : "t-h t-b"
 function compactSize(card: Card, axis: boolean, width?: number): CardSize {
   const { widgets = [] } = card, { header, gap } = compactCard, sides = card.style === "bare" ? 0 : 2 * compactCard.padding;
   const sizes = widgets.map((w) => painterOf(w).size(w, axis, width && width - (w.kind === "footer" ? 0 : sides)));
-  const title = widthOf(card.title, titleStyle(card)) + widthOf(shownId(card), "t-s") + 6;
+  // An inset's title can change during a run, so it must not affect the size.
+  const title = nodeOf(card.id) ? widthOf(card.title, titleStyle(card)) + widthOf(shownId(card), "t-s") + 6 : 100;
   const outer = (...widths: number[]): number => Math.ceil(Math.max(...widths)) + sides;
   const hasStatus = card.status !== undefined, wide = (width ?? 0) >= compactCard.statusBeside;
   const want = outer(...sizes.map((s) => s.want + 12), title + iconWidth, hasStatus ? 170 : 120);
-  const min = outer(...sizes.map((s) => s.min), title, hasStatus ? 98 : 60);
+  const min = outer(...sizes.map((s) => s.min), title, !hasStatus ? 60 : card.compact === "roomy" ? 124 : 98);
   const tight = sizes.some((s) => s.slim) ? Math.min(min, outer(...sizes.map((s) => s.slim ?? s.min))) : min;
   const top = (card.style && !card.title ? sides / 2 : header) + (hasStatus && !wide ? compactCard.status : 0);
   const topOf = (i: number): number => top + sum(sizes.slice(0, i).map((s) => s.height + gap));

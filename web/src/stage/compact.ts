@@ -2,10 +2,13 @@
 
 import type * as Schema from "../bridge/schema";
 
+/** roomy keeps room for long statuses and notes, close does not, and flat also lowers the entries of logs. */
+export type Density = "roomy" | "close" | "flat";
+
 /** A card, a widget or a chip carries its form, so that whatever measures it agrees with whatever draws it. */
-type Formed<T> = T & { compact?: boolean | undefined };
+type Formed<T> = T & { compact?: Density | undefined };
 export type Card = Formed<Schema.Card>;
-export type Widget = Formed<Schema.Widget> & { flat?: boolean };
+export type Widget = Formed<Schema.Widget>;
 export type Chip = Formed<Schema.Chip>;
 
 /** How compact cards are arranged. Lengths are in px. */
@@ -16,30 +19,32 @@ export interface Packing {
   gap: number;
   /** The height of a ring or a circle. */
   ring: number;
-  /** Whether the entries of a diagram's logs take one line instead of two. */
-  flat: boolean;
+  density: Density;
 }
 
-const compactWidget = (w: Widget, flat: boolean): Widget => ({
-  ...w,
-  flat,
-  compact: true,
-  ...(w.lines && { lines: w.lines.map((l) => (l.chips ? { ...l, chips: l.chips.map(compactChip) } : l)) }),
-});
-
-const compactChip = (chip: Chip): Chip => ({ ...chip, compact: true });
-
-const compactCard = (card: Card, flat: boolean): Card => ({
-  ...card,
-  compact: true,
-  ...(card.badge && { badge: compactChip(card.badge) }),
-  ...(card.widgets && { widgets: card.widgets.map((w) => compactWidget(w, flat)) }),
-  ...(card.parts && { parts: card.parts.map((part) => compactCard(part, flat)) }),
-});
-
 /** The stage in the form that a packing needs. Without one, it is unchanged. */
-export const inForm = (stage: Schema.Stage, packing: Packing | undefined): Schema.Stage =>
-  packing ? { ...stage, cards: stage.cards.map((card) => compactCard(card, packing.flat)) } : stage;
+export function inForm(stage: Schema.Stage, packing: Packing | undefined): Schema.Stage {
+  if (!packing) return stage;
+  // A roomy side card would take its width from every row.
+  const densityOf = (c: Card): Density => (c.side ? "close" : packing.density);
+  return { ...stage, cards: stage.cards.map((c) => compacted(c, densityOf(c))) };
+}
+
+function compacted(c: Card, compact: Density): Card {
+  const chip = (given: Chip): Chip => ({ ...given, compact });
+  const widget = (w: Widget): Widget => ({
+    ...w,
+    compact,
+    ...(w.lines && { lines: w.lines.map((l) => (l.chips ? { ...l, chips: l.chips.map(chip) } : l)) }),
+  });
+  return {
+    ...c,
+    compact,
+    ...(c.badge && { badge: chip(c.badge) }),
+    ...(c.widgets && { widgets: c.widgets.map(widget) }),
+    ...(c.parts && { parts: c.parts.map((part) => compacted(part, compact)) }),
+  };
+}
 
 /** A style of ordinary text, in the size of a card's or a widget's form. */
 export const sized = ({ compact }: Card | Widget, style = ""): string => (compact ? `t-xs ${style}` : style);

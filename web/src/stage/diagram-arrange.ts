@@ -2,16 +2,15 @@
 
 import type { Card } from "../bridge/schema";
 import type { Block, Layout } from "./box";
-import type { Packing } from "./compact";
-import { clamp, sum, type Rect } from "./geometry";
+import { clamp, sum } from "./geometry";
 import { widthOf } from "./pen";
 
 /** A card, or a group with its first card. */
 export type Item = readonly [Card, Block];
 
-const headingWidth = 92, headingHeight = 22, leastGap = 12, mostGap = 88, sideGap = 40, leastDrop = 46, mostDrop = 100;
+export const headingWidth = 92, headingHeight = 22, leastGap = 12, mostGap = 88, sideGap = 40, leastDrop = 46, mostDrop = 100;
 /** On a phone: the gap between slim cards, the side margin that they may take, the room for links between rows, and beneath a row. */
-const slimGap = 5, margin = 14, phoneDrop = 34, loopRoom = 22;
+export const slimGap = 5, margin = 14, phoneDrop = 34, loopRoom = 22;
 
 /** One line of cards on the screen. */
 interface Line {
@@ -26,7 +25,7 @@ interface Line {
 
 const spanOf = ([card]: Item): number => card.span ?? 1;
 const isLargeCaption = ([card]: Item): boolean => card.style === "bare" && card.widgets?.[0]?.tall === true;
-const isNode = ([card]: Item): boolean => !card.id.startsWith("@") || card.group !== undefined;
+export const isNode = ([card]: Item): boolean => !card.id.startsWith("@") || card.group !== undefined;
 const fitsTight = (line: readonly Item[], width: number): boolean => line.length < 2 || sum(line.map(([, b]) => b.tight + leastGap)) - leastGap <= width;
 
 /** Whether these are nodes of one kind that fit side by side, equally wide, in their slim form. */
@@ -35,9 +34,18 @@ function fitsSlim(line: readonly Item[], width: number): boolean {
   return line.every((item) => isNode(item) && item[0].icon === line[0]?.[0].icon && (item[1].slim ?? Infinity) <= each);
 }
 
-interface Tier {
+export interface Tier {
   items: Item[];
   heading: Card | undefined;
+}
+
+/** Sorts cards into the tiers that the stage gives them, and those at the side. */
+export function tiersOf(cards: readonly Card[], itemsOf: (cards: readonly Card[]) => Item[]): { given: Tier[]; sides: Item[] } {
+  const all = itemsOf(cards.filter((c) => c.style !== "heading")), sides = all.filter(([c]) => c.side);
+  const given = [...new Set(all.filter(([c]) => !c.side).map(([c]) => c.tier))].sort((a, b) => a - b).map((tier) => ({
+    items: all.filter(([c]) => !c.side && c.tier === tier), heading: cards.find((c) => c.style === "heading" && c.tier === tier),
+  }));
+  return { given, sides };
 }
 
 /** Rearranges tiers for a phone, where captions and headings give way to the nodes. Side cards come last. */
@@ -59,7 +67,7 @@ function forPhone(tiers: readonly Tier[], sides: Item[]): Tier[] {
 }
 
 /** Breaks a tier into the fewest lines of about equal length that fit a width. slim: cards may take their slim form. */
-function wrapTier(items: readonly Item[], width: number, slim: boolean): Item[][] {
+export function wrapTier(items: readonly Item[], width: number, slim: boolean): Item[][] {
   const fits = (line: readonly Item[]): boolean => fitsTight(line, width) || (slim && fitsSlim(line, width));
   const fill = (most: number): Item[][] => items.reduce<Item[][]>((lines, item) => {
     const line = lines.at(-1);
@@ -83,95 +91,9 @@ function share(items: readonly Item[], width: number, gap: number): number[] {
   }
 }
 
-/** Shares a width among compact cards. All reach one level of comfort before any gets more. */
-function shareCompact(items: readonly Item[], width: number): number[] {
-  const total = (level: "tight" | "min" | "want"): number => sum(items.map(([, b]) => b[level]));
-  const alike = items.every(([card, b]) => card.icon === items[0]?.[0].icon && !b.round && b.tight <= width / items.length);
-  if (alike) return items.map(() => Math.floor(width / items.length));
-  const [from, to] = total("min") > width ? (["tight", "min"] as const) : (["min", "want"] as const);
-  const part = (width - total(from)) / (total(to) - total(from) || 1);
-  return items.map(([, b]) => Math.floor(b[from] + (b[to] - b[from]) * part));
-}
-
-/** Breaks compact tiers into lines. A caption that would crowd the nodes of its tier goes below all of them. */
-function compactLines(tiers: readonly Tier[], width: number, stackCircle: boolean): Tier[] {
-  const captions: Item[] = [];
-  const lines = tiers.flatMap(({ items, heading }) => {
-    const crowded = sum(items.map(([, b]) => b.min + leastGap)) > width;
-    const kept = items.filter(([card]) => !crowded || card.style !== "bare");
-    captions.push(...items.filter((item) => !kept.includes(item)));
-    const stacked = stackCircle && kept.some(([, b]) => b.round);
-    const wrapped = stacked ? kept.map((item) => [item]) : wrapTier(kept, width, true);
-    // A heading is needed only where the cards are too slim for their titles.
-    return wrapped.map((line, i) => ({ items: line, heading: !i && width / line.length < 100 ? heading : undefined }));
-  });
-  return captions.length ? [...lines, { items: captions, heading: undefined }] : lines;
-}
-
-/** The compact form. Side cards keep their column, or else come last, or share the first row. */
-function arrangeCompact(layout: Layout, { tiers: as, gap }: Packing, given: readonly Tier[], sides: Item[]): Block {
-  const { boxes } = layout, beside = as === "columns" ? sides : [];
-  const sideWidth = Math.max(0, ...beside.map(([, b]) => b.min)), indent = sideWidth && sideWidth + gap;
-  const width = layout.width - indent;
-  const tiers = given.map((tier, i) => (as === "free" && !i ? { ...tier, items: [...sides, ...tier.items] } : tier));
-  if (as === "rows") tiers.push({ items: sides, heading: undefined });
-  const placings: ((top: number) => void)[] = [];
-  const put = ([card, block]: Item, { x, y, w, h }: Rect, slot: number, slots: number, slim = false): void => {
-    placings.push((top) => {
-      block.place(x, top + y, w, slot, slots);
-      const box = boxes.get(card.id);
-      if (box?.kind === "card" && !box.parent) Object.assign(box, { h, slim });
-    });
-  };
-  let bottom = 0;
-  compactLines(tiers, width, as !== "free").forEach(({ items, heading }, i, lines) => {
-    const n = items.length, nodes = items.filter(isNode), round = items.some(([, b]) => b.round);
-    const spare = (width - sum(items.map(([, b]) => b.min))) / n;
-    const peers = nodes.length > 1 && nodes.every(([card]) => card.icon === nodes[0]?.[0].icon);
-    const between = peers && spare < leastGap ? slimGap : Math.floor(clamp(spare, leastGap, peers ? leastGap : 2 * gap));
-    const widths = shareCompact(items, width - between * (n - 1));
-    const heights = items.map(([, b], k) => b.height(widths[k] ?? 0)), h = Math.max(...heights);
-    const drop = !i ? 0 : nodes.length ? gap + 8 : slimGap, y = bottom + drop + (heading ? (i ? 12 : 18) : 0);
-    const lane = bottom + drop / 2;
-    placings.push((top) => {
-      if (i) layout.ys.push({ at: top + lane, play: 0 });
-      if (!heading) return;
-      const w = Math.min(width, widthOf(heading.title, "t-m t-b") + widthOf(heading.note ?? "", "t-s") + 8);
-      boxes.set(heading.id, { kind: "card", heading: true, x: indent, y: top + y - headingHeight, w, h: 14, slot: 0, slots: 1 });
-    });
-    let x = indent;
-    items.forEach((item, k) => {
-      const w = widths[k] ?? 0, own = round ? (heights[k] ?? 0) : h;
-      if (k && between > slimGap) layout.xs.push({ at: x - between / 2, play: 0 });
-      put(item, { x, y: y + Math.round((h - own) / 2), w, h: own }, k - (n - 1) / 2, n, peers);
-      x += w + between;
-    });
-    // Links between peers loop beneath them, in the room for the next row's links if there is one.
-    const looped = peers && !lines[i + 1]?.items.some(isNode);
-    bottom = y + h + (looped ? gap + 2 : 0);
-  });
-  let sideBottom = 0;
-  for (const item of beside) {
-    const h = item[1].height(sideWidth);
-    put(item, { x: 0, y: sideBottom, w: sideWidth, h }, 0, 1);
-    sideBottom += h + leastGap;
-  }
-  if (indent) layout.xs.push({ at: indent - gap / 2, play: 0 });
-  const min = indent && indent + Math.max(...given.flatMap((tier) => tier.items.map(([, b]) => b.min + leastGap)));
-  return {
-    tight: min, min, want: min, wide: true,
-    height: () => Math.max(bottom, sideBottom - leastGap),
-    place: (_, top) => placings.forEach((place) => place(top)),
-  };
-}
-
 /** Returns the block of a whole stage. height is what it may fill. */
 export function arrange(layout: Layout, cards: readonly Card[], itemsOf: (cards: readonly Card[]) => Item[], height: number): Block {
-  const { narrow, boxes } = layout, all = itemsOf(cards.filter((c) => c.style !== "heading")), sides = all.filter(([c]) => c.side);
-  const given = [...new Set(all.filter(([c]) => !c.side).map(([c]) => c.tier))].sort((a, b) => a - b).map((tier) => ({
-    items: all.filter(([c]) => !c.side && c.tier === tier), heading: cards.find((c) => c.style === "heading" && c.tier === tier),
-  }));
-  if (layout.packing) return arrangeCompact(layout, layout.packing, given, sides);
+  const { narrow, boxes } = layout, { given, sides } = tiersOf(cards, itemsOf);
   const tiers = narrow ? forPhone(given, sides) : given;
   const beside = narrow ? [] : sides, sideWidth = Math.max(0, ...beside.map(([, b]) => b.want)), indent = sideWidth && sideWidth + sideGap;
 

@@ -2,7 +2,7 @@
 
 import type { Mark } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
-import type { Chip } from "./compact";
+import type { Chip, Density } from "./compact";
 import type { Rect } from "./geometry";
 import { markStyle, widthOf, type Pen } from "./pen";
 
@@ -16,8 +16,8 @@ const icons: Readonly<Record<string, string>> = {
 
 export const iconWidth = 20;
 
-export const drawIcon = (pen: Pen, name: string, x: number, y: number, small = false): void =>
-  small ? pen.icon(name, x + 3, y + 2, icons[name], 0.7) : pen.icon(name, x, y, icons[name]);
+export const drawIcon = (pen: Pen, name: string, x: number, y: number, compact?: Density): void =>
+  compact ? pen.icon(name, x + 3, y + 2, icons[name], 0.7) : pen.icon(name, x, y, icons[name]);
 
 /** The text style for something that a mark or an epoch colors. */
 export const toneStyle = (mark: Mark | undefined, epoch = 0): string => markStyle(mark) || (epoch ? `t-tone${epochClass(epoch)}` : "");

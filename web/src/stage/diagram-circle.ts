@@ -15,24 +15,25 @@ export const isClient = (card: Card): boolean => card.shape === "pill" || card.i
 
 /** Spreads a circle over all of a rectangle. In a low one, the labels of the top and bottom discs stand beside them. */
 function spread({ x, y, w, h }: Rect, n: number, clients: number): { r: number; server(i: number): Point; client(i: number): Point } {
-  const r = Math.round(clamp(Math.min(h / 12, w / 17) * (n > 5 ? 0.8 : 1), 14, 32)), reach = r + halo - 1;
+  const r = Math.round(clamp(Math.min(h / 12, w / 17) * (n > 5 ? 0.8 : 1), 14, 29)), reach = r + halo - 1;
   const angles = Array.from({ length: n }, (_, i) => ((i - 0.5) / n) * 2 * Math.PI);
   const up = Math.cos(Math.PI / n), down = Math.max(...angles.map((a) => -Math.cos(a)));
   const clientsAbove = n === 5 && clients > 0, labelsAbove = h > 340 || (h > 230 && (clientsAbove || w < 340));
   const top = reach + (labelsAbove ? labelHeight : 0), ry = n > 2 ? (h - top - reach) / (up + down) : 0;
-  const labelsBelow = w < 480 && (n === 5 || (n < 5 && labelsAbove));
+  const labelsBelow = w < 480 && (n === 5 || (n < 4 && labelsAbove));
   const half = w / 2 - (labelsBelow ? labelWidth / 2 + 4 : reach + labelWidth + 4);
-  const rx = Math.min(half / Math.max(0.01, ...angles.map(Math.sin)), Math.max(170, 1.15 * ry));
+  const rx = Math.min(half / Math.max(0.01, ...angles.map(Math.sin)), Math.max(0.3 * w, 170, 1.15 * ry));
   // The top two leave room for the clients in the corners, and for their own labels.
   const topHalf = w / 2 - reach - (labelsAbove ? 12 : labelWidth) - (clientsAbove ? 48 : 0);
   const corner = Math.min(w / 2 - 26, rx + 120);
+  const clientY = clientsAbove ? (w < 480 ? 14 : top) : n === 4 ? h / 2 - 15 : h - labelHeight - 10;
   return {
     r,
     server(i) {
       const angle = angles[i] ?? 0, most = i < 2 ? Math.max(topHalf, reach + 8) : rx;
       return { x: x + w / 2 + clamp(rx * Math.sin(angle), -most, most), y: y + (n > 2 ? top + ry * (up - Math.cos(angle)) : h / 2) };
     },
-    client: (i) => ({ x: x + w / 2 + (i ? corner : -corner), y: y + (clientsAbove ? (w < 480 ? 14 : top) : h - labelHeight - 10) }),
+    client: (i) => ({ x: x + w / 2 + (i ? corner : -corner), y: y + clientY }),
   };
 }
 
@@ -40,12 +41,12 @@ function spread({ x, y, w, h }: Rect, n: number, clients: number): { r: number; 
 export function circleBlock(layout: Layout, id: string, cards: readonly Card[], height: number): Block {
   const { narrow, boxes, packing } = layout, servers = cards.filter((c) => !isClient(c)), clients = cards.filter(isClient), n = servers.length;
   // Two clients fit in the corners of a small circle. Otherwise they get rows beneath it.
-  const perRow = (w: number): number => Math.floor(w / 100), inCorners = n % 2 === 1 && n <= 5 && clients.length <= 2;
+  const perRow = (w: number): number => Math.floor(w / 100), inCorners = (n % 2 === 1 || (n === 4 && packing !== undefined)) && n <= 5 && clients.length <= 2;
   const usualHeight = narrow ? (n > 5 ? 330 : n > 3 ? 250 : 230) : clamp(height - (inCorners || !clients.length ? 0 : clientRow), n > 5 ? 350 : 310, n > 3 ? 420 : 360);
-  const circleHeight = packing ? Math.max(packing.ring, n > 5 ? 28 * n : 0) : usualHeight;
+  const circleHeight = packing ? Math.max(packing.ring, n > 5 ? 21 * n : 0) : usualHeight;
   const heightAt = (w: number): number => circleHeight + (inCorners ? 0 : Math.ceil(clients.length / perRow(w)) * clientRow);
   return {
-    tight: packing ? 280 : 300, min: 340, want: 440, wide: true, round: true, height: heightAt,
+    tight: !packing ? 300 : n > 5 ? 340 : 280, min: 340, want: 440, wide: true, round: true, height: heightAt,
     place(x, y, w, slot, slots) {
       const put = (card: Card, at: Point, r: number): unknown => boxes.set(card.id, { kind: "disc", large: true, parent: id, ...around({ x: Math.round(at.x), y: Math.round(at.y) }, { x: Math.round(at.x), y: Math.round(at.y) }, r), slot: 0, slots: 1 });
       const r = narrow ? (n > 7 ? 14 : n > 5 ? 17 : 20) : n > 7 ? 17 : n > 5 ? 20 : 25, angle = (i: number): number => ((i - 0.5) / n) * 2 * Math.PI, margin = r + halo + labelHeight;
@@ -80,7 +81,7 @@ export function detour({ boxes }: Layout, a: Box, b: Box): Point[] {
 }
 
 /** Writes each disc's status and note where there is room. Returns the room that discs and labels take. */
-export function labelCircle(pen: Pen, { boxes }: Layout, ring: Box, cards: readonly Card[], flagsOf: (id: string) => readonly string[]): Rect[] {
+export function labelCircle(pen: Pen, { boxes, packing }: Layout, ring: Box, cards: readonly Card[], flagsOf: (id: string) => readonly string[]): Rect[] {
   const discs = cards.map((card) => ({ card, box: boxes.get(card.id) as Box })), servers = discs.filter((d) => !isClient(d.card)).map((d) => center(d.box));
   const middle = { x: center(ring).x, y: servers.reduce((y, p) => y + p.y / servers.length, 0) };
   const taken = discs.map(({ card, box }): Rect => (isClient(card) ? { x: box.x - 7, y: box.y + 3, w: box.w + 14, h: box.h - 6 } : around(center(box), center(box), box.w / 2 + halo - 2)));
@@ -89,7 +90,8 @@ export function labelCircle(pen: Pen, { boxes }: Layout, ring: Box, cards: reado
     const status = down ? flagsText(flags) : [card.status, flagsText(flags)].filter(Boolean).join(", ");
     const tone = down || !card.ink ? statusStyle(down ? "down" : card.shape) : `t-b t-tone${epochClass(card.ink)}`;
     const lines = [[status, `t-m ${tone}`], [card.note ?? "", "t-s t-dim"]].filter(([text]) => text) as [string, string][];
-    const sideways = !client && Math.abs(p.x - middle.x) > 1.4 * Math.abs(p.y - middle.y), upper = !client && p.y < middle.y - 1;
+    const onTop = packing && p.y === servers[0]?.y;
+    const sideways = !client && !onTop && Math.abs(p.x - middle.x) > 1.4 * Math.abs(p.y - middle.y), upper = !client && p.y < middle.y - 1;
     const widest = Math.max(0, ...lines.map(([text, style]) => widthOf(text, style)));
     for (const [w, count] of [[Math.min(widest, 150), lines.length], [Math.min(widest, 96), lines.length], [Math.min(widest, 66), lines.length], [Math.min(widest, 66), 1]] as const) {
       const h = count * 15, x = clamp(p.x - w / 2, ring.x, ring.x + ring.w - w), above = { x, y: own.y - h - 1 }, below = { x, y: own.y + own.h + 1 };

@@ -2,7 +2,7 @@
 
 import type { StageLine } from "../bridge/schema";
 import * as Say from "../words/stage";
-import type { Widget } from "./compact";
+import type { Chip, Widget } from "./compact";
 import { center, clamp, legsOf, roundedPath, type Leg, type Point, type Rect } from "./geometry";
 import type { Painter, WidgetContext } from "./painter";
 import { widthOf, type Pen } from "./pen";
@@ -28,13 +28,13 @@ interface Metrics {
   pitch: number;
 }
 
-function compactMetrics({ columns, tall, flat, width: chars = 4, chars: noteChars = 0, totals }: Widget, width: number): Metrics {
-  const n = columns?.length ?? 0, notes = noteChars && noteChars * 6.2 + 10, twoLines = tall && !(flat && !columns);
+function compactMetrics({ columns, tall, compact, width: chars = 4, chars: noteChars = 0, totals }: Widget, width: number): Metrics {
+  const n = columns?.length ?? 0, notes = noteChars && noteChars * 6.2 + 10, twoLines = tall && !(compact === "flat" && !columns);
   const text = Math.max(...(columns ?? [{ chars }]).map((c) => c.chars * 6.2 + 6));
   // A flat log has each entry's note beside its text.
-  const need = Math.ceil(Math.max(tall ? 42 : 24, text) + (tall && !twoLines ? 22 : 0));
+  const need = Math.ceil(Math.max(tall ? 42 : 18, text) + (tall && !twoLines ? 10 : 0));
   const stacked = n > 1 && width < n * (0.85 * need + gap) + namesWidth + notes, cramped = width < 0.9 * n * need;
-  const chipHeight = twoLines ? (cramped && n > 1 ? 42 : 29) : cramped && n === 1 ? 27 : 17;
+  const chipHeight = twoLines ? (cramped && n > 1 ? 42 : 29) : cramped && n === 1 ? 27 : compact === "flat" && !tall ? 14 : 17;
   const head = columns ? (columns.some((c) => c.name) ? 17 : 0) : totals && width >= 400 ? 31 : 17;
   const nameLine = stacked ? 16 : 0, between = tall && n > 1 && !stacked ? 14 : 2;
   return { need, notes, stacked, nameLine, head, chipHeight, pitch: chipHeight + between + nameLine };
@@ -128,6 +128,9 @@ function drawLog(pen: Pen, { length = 0, bar }: StageLine, columns: readonly Col
   if (x !== undefined) pen.path("sg-bar", `M${x} ${y - 2}v${h + 4}`);
 }
 
+/** Shortens a note such as "term 2" to "t2", so that it fits beside the entry. */
+const abbreviated = (chip: Chip): Chip => ({ ...chip, note: chip.note?.replace(/^(\w)\w* (?=\d)/, "$1") ?? "" });
+
 export const grid: Painter = {
   size(w, _, width) {
     const m = metricsOf(w, width), n = w.columns?.length ?? 0, all = n ? n * (m.need + gap) + (n > 1 ? namesWidth : 0) + m.notes : 62 + 5 * (m.need + gap) + 3 * totalWidth;
@@ -166,7 +169,7 @@ export const grid: Painter = {
       for (const chip of line.chips ?? []) {
         const box = boxOf(i, chip.at ?? 0), turns = w.arrows?.some((a) => a.toLine === i && a.fromLine !== i && a.fromColumn === (chip.at ?? 0) && a.toColumn !== a.fromColumn);
         // Text stands beneath an arrow that turns in its place.
-        if (box) drawChip(pen, chip, turns && chip.style === "plain" ? { ...box, y: top + box.h / 2 + 3, h: box.h / 2 + (box.h > 60 ? 2 : 0) } : box, true);
+        if (box) drawChip(pen, w.compact === "flat" && !w.columns ? abbreviated(chip) : chip, turns && chip.style === "plain" ? { ...box, y: top + box.h / 2 + 3, h: box.h / 2 + (box.h > 60 ? 2 : 0) } : box, true);
       }
       if (!w.columns) drawLog(pen, line, columns, top, m.chipHeight);
       totals.forEach((_, k) => {

@@ -58,9 +58,9 @@ export const steps: Painter = {
   },
 };
 
-/** In a card that is narrower than twoLinesBelow, a footer has two lines. */
-const twoLinesBelow = 200;
-const footerHeight = ({ compact }: Widget, width = Infinity): number => (width < twoLinesBelow ? (compact ? 30 : 35) : compact ? 21 : 29);
+/** In a narrow card, a footer has two lines. */
+const hasTwoLines = (w: Widget, width = Infinity): boolean => width < (w.compact ? 240 : 200);
+const footerHeight = (w: Widget, width?: number): number => (hasTwoLines(w, width) ? (w.compact ? 30 : 35) : w.compact ? 21 : 29);
 
 /** Writes a footer's name above its note, or wraps it if there is none. The icon stands before the note, or the whole name. */
 function writeTwoLines(pen: Pen, { name = "", text: note, label: icon, compact }: Widget, tone: string, width: number): void {
@@ -80,8 +80,8 @@ export const footer: Painter = {
     const tone = markStyle(mark), g = pen.group(`sg-footer${tone && ` is-${tone.slice(2)}`}`), style = tone ? `t-m t-b ${tone}` : "t-m", left = 10 + (icon ? iconWidth : 0);
     g.rect("", { x: 1, y: 0, w: width - 2, h: footerHeight(w, width) - 1 });
     g.path("sg-rule", `M1 .5H${width - 1}`);
-    const words = w.compact ? g.group("", 0, width < twoLinesBelow ? -3 : -4) : g;
-    if (width < twoLinesBelow) return writeTwoLines(words, w, tone, width);
+    const words = w.compact ? g.group("", 0, hasTwoLines(w, width) ? -3 : -4) : g;
+    if (hasTwoLines(w, width)) return writeTwoLines(words, w, tone, width);
     if (icon) drawIcon(words, icon, 9, 5, w.compact);
     const room = width - left - 10, need = widthOf(name, style) + widthOf(note, "t-m t-b") + 8, size = need > room || w.compact ? "t-xs" : "t-m";
     const used = words.text(style.replace("t-m", size), left, 18.5, name, room);

@@ -14,7 +14,7 @@ const spacing = (w: Widget): typeof usual => (w.compact ? compact : usual);
 
 const namesWidth = (w: Widget): number => (w.width ? Math.ceil(w.width * spacing(w).nameChar) + 9 : 0);
 const top = (w: Widget): number => (w.name ? spacing(w).caption : 0);
-const leastWidth = (w: Widget): number => Math.min(290, namesWidth(w) + (w.chars ?? 12) * spacing(w).char);
+const leastWidth = (w: Widget): number => Math.min(290, namesWidth(w) + Math.max(w.chars ?? 12, w.compact === "roomy" ? 25 : 0) * spacing(w).char);
 
 const slimGap = 2;
 const isSlim = (w: Widget, width = Infinity): boolean => width < Math.min(240, Math.floor(leastWidth(w)));

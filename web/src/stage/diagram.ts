@@ -8,6 +8,7 @@ import { rows } from "./diagram-rows";
 export { arrange } from "./diagram-arrange";
 export { drawBadge } from "./diagram-chips";
 export { circleBlock, detour, labelCircle } from "./diagram-circle";
+export { arrangeCompact } from "./diagram-compact";
 export { widgetText } from "./diagram-describe";
 export { drawHeading } from "./diagram-notes";
 export { Partition } from "./diagram-partition";

@@ -116,7 +116,7 @@ class Builder {
       if (last?.kind === kind) last.blocks.push(block);
       else runs.push({ kind, blocks: [block] });
     }
-    return runs.flatMap(({ blocks }) => (blocks.length > 1 ? this.#packer.grid(blocks, Math.max(10, gap - 10)) : blocks));
+    return runs.flatMap(({ blocks }) => (blocks.length > 1 ? this.#packer.grid(blocks, Math.max(8, gap - 8)) : blocks));
   }
 
   #group(name: string, cards: readonly Card[]): Block {
@@ -142,7 +142,7 @@ class Builder {
 
   #ring(id: string, cards: readonly Card[]): Block {
     const usual = !this.#full ? this.maxHeight : this.#narrow ? 300 : clamp(this.maxHeight, 340, 460);
-    const want = this.packing ? Math.max(this.packing.ring, 200) : usual, min = this.packing ? want : Math.min(want, 290);
+    const want = this.packing ? clamp(this.packing.ring, 200, 400) : usual, min = this.packing ? want : Math.min(want, 290);
     const box = this.#leaf(id, "ring", undefined, { tight: min, min, want, wantAt: () => want + 80, wide: true, height: (w) => Math.min(w, want) });
     return {
       ...box,
@@ -160,8 +160,8 @@ class Builder {
     const small = Math.floor((this.maxHeight - 8) / Math.ceil(n / best));
     const pitch = dots ? (this.#full ? clamp(Math.floor(520 / best), 7, 30) : Math.min(16, small)) : this.#full ? 114 : 46, least = dots ? Math.min(pitch, 7) : this.#full ? 72 : 22;
     // A compact crowd takes any number of columns. Its dots keep one size, so that it only gets lower as it widens.
-    const { packing } = this, dot = packing ? Math.min(pitch, Math.max(18, packing.gap)) : pitch;
-    const narrowest = !packing ? least : dots ? dot : 58 + packing.gap;
+    const { packing } = this, dot = packing ? Math.min(pitch, Math.max(18, packing.gap - 6)) : pitch;
+    const narrowest = !packing ? least : dots ? dot : Math.min(pitch, 44 + 2 * packing.gap);
     const columns = (w: number): number => clamp(Math.floor((w + gap) / narrowest), 1, packing ? (dots ? 2 * best : n) : best);
     const across = (w: number): number => Math.min((w + gap) / columns(w), dots ? dot : Infinity);
     const down = (w: number): number => (dots ? across(w) : packing ? 45 : this.#full ? (n > 24 || this.#narrow ? 54 : 66) : Math.min(32, small));
@@ -274,7 +274,11 @@ class Builder {
 
   /** Lays out cards by tier, with the control cards above them. */
   tiers(all: readonly Card[], parent?: string): Block {
-    if (diagram && this.layout.rows && !parent) return diagram.arrange(this.layout, all, (some) => this.#blocks(some, groupsOf(some, maxInRow)), this.maxHeight);
+    if (diagram && this.layout.rows && !parent) {
+      const itemsOf = (some: readonly Card[]): [Card, Block][] => this.#blocks(some, groupsOf(some, maxInRow));
+      if (this.packing) return diagram.arrangeCompact(this.layout, this.packing, all, itemsOf);
+      return diagram.arrange(this.layout, all, itemsOf, this.maxHeight);
+    }
     const cards = this.#full ? all : all.filter((c) => !/^@|\//.test(c.id)), groups = parent ? new Map<Card, string>() : groupsOf(cards), firstOf = new Map<string, Card>();
     for (const [card, name] of groups) if (name && !firstOf.has(name)) firstOf.set(name, card);
     // A group is never split, so its first card decides where it stands.

@@ -8,7 +8,7 @@ import type { LogWindows, Painter, WidgetContext } from "./painter";
 import { charsWidth, widthOf, type Pen } from "./pen";
 
 const axisHeight = 14, noteHeight = 12;
-const cellHeightOf = (w: Widget): number => (w.compact ? 16 : 20);
+const cellHeightOf = (w: Widget): number => (w.compact === "flat" ? 14 : w.compact ? 16 : 20);
 /** From this width on, lines show their role and the notes are indented. */
 const roomyWidth = 400;
 
@@ -116,8 +116,11 @@ function drawAxis(pen: Pen, w: Widget, grid: Grid, { windows }: WidgetContext): 
   for (let i = 0; i < grid.cells; i += step) pen.text("t-xs t-faint", grid.left + (i + 0.5) * grid.cellWidth - 1, 9, String(from + i), Infinity, "middle");
 }
 
+/** A compact log keeps room for four entries, and for the notes under them. */
+const leastWidth = (w: Widget): number => (w.compact ? clamp(74 + 4 * charsWidth(w.chars ?? 0), w.label ? 280 : 240, 320) : 240);
+
 export const log: Painter = {
-  size: (w, axis) => ({ min: w.compact ? Math.min(320, Math.max(240, 50 + 4 * (charsWidth(w.chars ?? 0) + 6))) : 240, want: 600, height: top(axis) + (w.height ?? 0) * pitch(w) - 3 }),
+  size: (w, axis) => ({ min: leastWidth(w), want: 600, height: top(axis) + (w.height ?? 0) * pitch(w) - 3 }),
   lineY: (w, i, axis) => top(axis) + i * pitch(w) + cellHeightOf(w) / 2,
   draw(pen, w, width, context) {
     const grid = gridOf(w, width, context.windows), lines = w.lines ?? [];

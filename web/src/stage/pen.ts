@@ -5,6 +5,7 @@ import { epochClass } from "../draw/ink";
 import { textWidth } from "../draw/measure";
 import { shapePath } from "../draw/shapes";
 import { make, r1 } from "../draw/svg";
+import type { Density } from "./compact";
 import { xy, type Point, type Rect } from "./geometry";
 
 /** Card icons on a grid of 20 units, by engine.Icon. */
@@ -33,7 +34,7 @@ export function widthOf(text: string, style = ""): number {
 }
 
 /** The width of room for so many characters. */
-export const charsWidth = (chars: number, compact = false): number => chars * (compact ? 6.3 : 7.2);
+export const charsWidth = (chars: number, compact?: Density): number => chars * (compact ? 6.3 : 7.2);
 
 function shortened(text: string, style: string, room: number): string {
   if (widthOf(text, style) <= room) return text;

@@ -4,6 +4,7 @@
 import type { Stage } from "../bridge/schema";
 import type { Scene } from "../view/scene";
 import type { Layout } from "./box";
+import { cardSize, compactCard } from "./card";
 import type { Packing } from "./compact";
 import { layOut, layOutCompact, phoneWidth } from "./layout";
 import { legendHeight } from "./legend";
@@ -23,34 +24,45 @@ export interface StagePlan {
 /** The scales to try, and whether tall stacks of cards may take more columns. At the last scale, the smallest text is 9 px. */
 const attempts = [[0.95, false], [1, true], [0.9, false], [0.95, true], [0.9, true], [0.86, false], [0.86, true], [0.82, false], [0.82, true]] as const;
 
-/** The packings to try, roomiest first. ring is the least; a ring then grows into the room that is left. */
+/** The packings to try, roomiest first: the density, the gap, the least height of a ring, and the arrangements. */
 const packings = ([
-  [34, 260, ["columns", "rows"]],
-  [24, 230, ["columns", "rows"]],
-  [34, 260, ["free"]],
-  [24, 230, ["free"]],
-  [18, 170, ["columns", "rows", "free"]],
-  [14, 140, ["columns", "rows", "free"]],
-] as const).flatMap(([gap, ring, all]) => all.map((tiers): Packing => ({ tiers, gap, ring, flat: gap < 18 })));
+  ["roomy", 72, 260, ["columns"]],
+  ["roomy", 50, 260, ["columns"]],
+  ["roomy", 34, 260, ["columns", "rows"]],
+  ["close", 24, 230, ["columns", "rows"]],
+  ["roomy", 34, 260, ["free"]],
+  ["close", 24, 230, ["free"]],
+  ["close", 18, 170, ["columns", "rows", "free"]],
+  ["flat", 14, 140, ["columns", "rows", "free"]],
+] as const).flatMap(([density, gap, ring, all]) => all.map((tiers): Packing => ({ tiers, gap, ring, density })));
+
+/** Only a diagram's pills need the widest gaps. Its logs show fewer entries beside their circle, so lossless tries that last. */
+function packingsFor({ rows }: Stage, lossless = false): Packing[] {
+  if (!rows) return packings.filter((p) => p.gap < 50);
+  return lossless ? [...packings].sort((a, b) => Number(a.tiers === "free") - Number(b.tiers === "free")) : packings;
+}
+
 const ringStep = 12, largestRing = 500;
 
 /** The roomiest compact plan that is at most so high. If there is none, it is the lowest one, or natural if that is lower. */
-function planCompact(stage: Stage, width: number, height: number, most: number, natural: StagePlan): StagePlan {
+function planCompact({ width, height = 0, lossless }: Scene, stage: Stage, most: number, natural: StagePlan): StagePlan {
   const plan = (packing: Packing, legend: boolean): StagePlan | undefined => {
     const below = legend ? legendHeight(stage, width) : 0, layout = layOutCompact(stage, width, height - below, packing);
     return layout && { layout, limited: true, scale: 1, legend, height: layout.height + below };
   };
+  /** Grows a ring into the room that is left. */
   const grown = (fitting: StagePlan, packing: Packing): StagePlan => {
     const larger = { ...packing, ring: packing.ring + ringStep };
-    const other = larger.ring <= Math.min(width, largestRing) ? plan(larger, fitting.legend) : undefined;
+    const across = packing.tiers === "free" ? 0.55 * width : width;
+    const other = larger.ring <= Math.min(across, largestRing) ? plan(larger, fitting.legend) : undefined;
     return other && other.height <= most ? grown(other, larger) : fitting;
   };
   let lowest = natural;
-  for (const packing of packings) {
+  for (const packing of packingsFor(stage, lossless)) {
     const whole = plan(packing, true);
     if (!whole) continue;
     // The legend goes before the links get cramped, but only if the stage then fits.
-    const dropsLegend = whole.height > most && whole.layout.height <= most && packing.gap < 34;
+    const dropsLegend = whole.height > most && whole.layout.height <= most && packing.density !== "roomy";
     const other = (dropsLegend && plan(packing, false)) || whole;
     if (other.height <= most) return stage.groups?.some((g) => g.ring) ? grown(other, packing) : other;
     if (other.height < lowest.height) lowest = other;
@@ -60,7 +72,16 @@ function planCompact(stage: Stage, width: number, height: number, most: number, 
 
 const isBareCircle = ({ cards, groups }: Stage): boolean => cards.every((c) => groups?.some((g) => g.large && g.name === c.group));
 
-export function planStage({ width, height = 0, maxHeight, unscaled, detail = "full" }: Scene, stage: Stage): StagePlan {
+/** Whether a layout leaves a tile, a circle or a wide card too little width for its text. */
+const cutsText = ({ boxes }: Layout, { cards }: Stage): boolean => cards.some((card) => {
+  const box = boxes.get(card.id);
+  if (box?.large) return (boxes.get(box.parent ?? "")?.w ?? 0) < 400;
+  if (box?.kind !== "card") return box?.kind === "tile" && box.w < 90;
+  return cardSize(card, false).wide && box.w < compactCard.statusBeside;
+});
+
+export function planStage(scene: Scene, stage: Stage): StagePlan {
+  const { width, height = 0, maxHeight, unscaled, detail = "full" } = scene;
   const limited = maxHeight !== undefined && width >= 0.875 * phoneWidth, most = Math.max(height, maxHeight ?? 0);
   const plan = (scale: number, dense: boolean): StagePlan => {
     const wide = Math.floor(width / scale), legend = detail === "full" ? legendHeight(stage, wide) : 0;
@@ -71,7 +92,8 @@ export function planStage({ width, height = 0, maxHeight, unscaled, detail = "fu
   if (unscaled && maxHeight !== undefined && detail === "full") {
     // A circle by itself always takes the compact form, which spreads it over all of the room.
     const usual = natural.height <= most ? natural : plan(1, true);
-    return usual.height <= most && !isBareCircle(stage) ? usual : planCompact(stage, width, height, most, natural);
+    const suits = usual.height <= most && !isBareCircle(stage) && !cutsText(usual.layout, stage);
+    return suits ? usual : planCompact(scene, stage, most, usual);
   }
   if (!limited || natural.height <= most) return natural;
   let lowest = natural;

@@ -103,7 +103,7 @@ export class StageView {
     const { frame, detail = "full", streams = noStreams } = scene, flags = new Map(frame.nodes.map((n) => [n.id, shownFlags(n.flags)]));
     // A diagram spells out the locks that a node holds, so there the flag is only for nodes that a challenge locks.
     if (given.rows) for (const [id, own] of flags) if (own.includes("locked") && !frame.challenge?.locked?.includes(id)) flags.set(id, own.filter((f) => f !== "locked"));
-    const inputs = [given, frame.links, frame.nodes.map((n) => n.flags?.join() ?? "").join(" "), scene.width, scene.height, scene.maxHeight, scene.unscaled, detail, streams];
+    const inputs = [given, frame.links, frame.nodes.map((n) => n.flags?.join() ?? "").join(" "), scene.width, scene.height, scene.maxHeight, scene.unscaled, scene.lossless, detail, streams];
     const previous = this.#layout;
     let stage = this.#stage ?? given;
     this.#frame = frame;
@@ -130,7 +130,7 @@ export class StageView {
   }
 
   #layOut(scene: Scene, stage: Stage): Layout {
-    const key = `${scene.width} ${scene.height} ${scene.maxHeight} ${scene.unscaled} ${scene.detail} ${stage.legend?.length} ${shapeKey(stage)}`;
+    const key = `${scene.width} ${scene.height} ${scene.maxHeight} ${scene.unscaled} ${scene.lossless} ${scene.detail} ${stage.legend?.length} ${shapeKey(stage)}`;
     if (!this.#layout || key !== this.#layoutKey) {
       ({ layout: this.#layout, height: this.height, scale: this.#scale, limited: this.#limited, legend: this.#legend } = planStage(scene, stage));
       set(this.root, "transform", this.#scale < 1 ? `scale(${this.#scale})` : undefined);

@@ -41,7 +41,7 @@ export const queue: Painter = {
 };
 
 export const blocks: Painter = {
-  size: (w) => ({ min: Math.max(110, w.compact ? Math.min(220, (w.width ?? 1) * (charsWidth(w.chars ?? 2, true) + 5)) : (w.width ?? 1) * 13), want: Math.max(110, (w.width ?? 1) * cellWidthOf(w, 2)), height: (w.height ?? 0) * blocksPitch(w) - (w.compact ? 3 : 5) }),
+  size: (w) => ({ min: Math.max(110, w.compact ? Math.min(220, (w.width ?? 1) * (charsWidth(w.chars ?? 2, w.compact) + 5)) : (w.width ?? 1) * 13), want: Math.max(110, (w.width ?? 1) * cellWidthOf(w, 2)), height: (w.height ?? 0) * blocksPitch(w) - (w.compact ? 3 : 5) }),
   lineY: (w, i) => i * blocksPitch(w) + 25,
   draw(pen, w, width) {
     const count = w.width ?? 1, cw = Math.min(Math.floor((width + 2) / count), 2 * cellWidthOf(w, 2));

@@ -38,6 +38,8 @@ export interface Scene {
   maxHeight?: number | undefined;
   /** The stage takes its compact form to fit maxHeight, at any width, instead of being scaled down. */
   unscaled?: boolean;
+  /** The compact form gives logs their full width, with their totals, even if that flattens their circle. */
+  lossless?: boolean;
   /** Phone manners: labels under nodes, only what is held, dropped or late is named. Default: under 520 px. */
   narrow?: boolean | undefined;
   /** How a stage draws its cards: with their widgets (the default), as icons, or as icons with IDs. */
