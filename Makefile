@@ -230,7 +230,7 @@ screenshots: build chromium ## capture every page and state at 1440, 768 and 360
 	$(GO) run ./web/shots -only "$(ONLY)"
 
 test-ui: build chromium ## run the exhaustive UI tests: accessibility, layout shift, challenges, class plans, embeds, label overlap, and late frames and engines (alias: looks)
-	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits|TestTwoPeopleCause|TestARoomOfEachFamily|TestScenariosRunAlike' ./web/browsertest -args -every
+	$(GO) test -timeout 0 -run 'TestAxeFindsNothing|TestNothingMoves|TestAPinnedFigureFits|TestChallengesAreWon|TestAClassOfThirty|TestAnEmbeddedSandboxFits|TestTwoPeopleCause|TestARoomOfEachFamily|TestScenariosRunAlike' ./web/browsertest -args -every
 	$(GO) test -timeout 0 -run ShareATable ./web/crosstest -args -every
 	$(GO) test -timeout 0 -run TestNoWordCovers ./web/drawtest -args -every
 	$(GO) test -timeout 0 -parallel 6 ./web/browsertest -args -late

@@ -116,3 +116,13 @@ func TestALessonTakesTheMinutesThatItPromises(t *testing.T) {
 		})
 	}
 }
+
+func TestEveryFigureChoosesItsCounters(t *testing.T) {
+	for _, l := range course(t).Lessons() {
+		for _, f := range l.Figures() {
+			if f.Counters == nil {
+				t.Errorf("%s:%d: figure %s: list the counters that the text discusses, or write counters: []", l.File, f.Line, f.Name)
+			}
+		}
+	}
+}

@@ -69,6 +69,8 @@
 //	compare: [left, right]               shows two branches side by side on one clock
 //	against: waits                       instead of compare: shows waits.txt, for any protocol, beside this scenario
 //	view:    [cluster, spacetime, log]   what to show; see below
+//	counters: [Failover time]            the counters to show, by label; [] for none; default: all. See "Text beside its figure"
+//	hide:    [Logs, legend]              what to leave out of the stage; see below
 //	tools:   [crash, cut, heal]          actions and protocol commands that the reader can use; default: none. cut also enables
 //	                                     partition and drawing a line between nodes; every other word enables only itself
 //	acts:                                buttons, with or without tools
@@ -93,6 +95,24 @@
 // steps if tools has deliver and fire.
 //
 // bind is a piece of text that appears exactly once in the scenario, with braces around the value to change.
+//
+// hide accepts legend, a card's ID or title, a group's name, a widget's name or kind (such as table or footer), and the name of a fact or a
+// row up to any comma. Client/table hides that only on the cards with this ID or title. The check lists the valid names. A challenge's
+// figure hides nothing, and has all counters.
+//
+// # Text beside its figure
+//
+// If any figure of a lesson has counters, each figure stays in view beside its text, or above it on a phone. That text runs from the
+// figure's heading to the next heading, or to the next block other than a prediction. The contents move into the header, and notes into
+// the text. Comparisons, consoles and figures that don't fit the window scroll with the text.
+//
+//   - A step is a paragraph or list item after the figure whose first link to an event is to that figure. Scrolling to it shows that
+//     moment. The link's text is the step's label, so keep it short.
+//   - Steps show the lesson's own run. Those on a branch that has a button's action wait until the reader presses it, or clicks one.
+//   - A button, slider or switch follows the first paragraph that has its label in italics, but never comes before the figure.
+//   - Views that don't fit together become tabs, with the first of view in front. A link's title names another:
+//     [the gap](two-leaders@278.465ms "spacetime").
+//   - The narration is one sentence, and is left out if view doesn't list it. Steps show no end card, so state the result in the text.
 //
 // # Predictions
 //
@@ -344,6 +364,13 @@
 //	<span class="ql-count" data-figure="figure-7" data-from="n2" data-count="AppendEntriesReply" data-says="no">–</span>
 //	<a data-known href="#challenge">Skip to the challenge</a>
 //
+// In a lesson with counters, the article also has the class ql-reading, a challenge is in a <div class="ql-task">, and a figure is in:
+//
+//	<ql-spread data-heights="344:410 … 1120:480">                       the figure's least heights; a script sets data-place
+//	  <div class="ql-lead">heading and text</div>
+//	  <figure><quorum-lab data-layout="framed" data-counters=… data-hide=…></figure>        one name per line
+//	  <div class="ql-beside">controls, <p data-step>, predictions, the legend</div></ql-spread>
+//
 // A figure loads when it nears the viewport, or when something calls wake(). Until then a prerendered first frame of the same size takes
 // its place, and the frame's contents then move into the live figure.
 //
@@ -352,14 +379,15 @@
 // last action, with its messages in flight. With the last hint open, it also pauses at the times in solve. It stops at the deadline and
 // gives the verdict.
 //
-// On a lesson page, a figure draws nothing past its at attribute until the script says how far the reader may see. The narration is
-// always shown; view selects what else is. Once a figure has loaded (ql-alive), the script controls it through the element's conductor
+// On a lesson page, a figure draws nothing past its at attribute until the script says how far the reader may see. Outside a frame, the
+// narration is always shown. Once a figure has loaded (ql-alive), the script controls it through the element's conductor
 // (web/src/element/conductor.ts):
 //
 //	text, branch, event, time, playing, shut      what is shown; shut means that the reader may not see any further yet
 //	open(text, at?)                  loads another scenario. Without at, it keeps the moment, branch and zoom, and the next play
 //	                                 starts where the new run diverges from the old one
 //	show(at, {branch, why})          goes to a moment; why highlights the causes of its event
+//	follow(at, {branch, glides})     goes to a moment silently, and gives way to any other command or to stopFollowing()
 //	showEvent(k)                     goes to event number k and highlights its causes
 //	play()  pause()                  same as the buttons
 //	playUntil(at, {branch, from})    plays from one moment to the event at another, and stops. Resolves to true, or to false if
@@ -375,7 +403,8 @@
 //	say(text, label?, go?)           shows a notice in the figure, with an optional action
 //
 // show and playUntil refer to the page's original run. If the reader has changed the run, the original is restored first. The element
-// dispatches ql-alive, ql-moment (event, t, text, challenge) and ql-stopped (at a gate or a stop).
+// dispatches ql-alive, ql-moment (event, t, text, challenge), ql-stopped (at a gate or a stop) and ql-taken (the reader has
+// moved or changed the run).
 //
 // The browser stores the reader's answers under ql-lesson-ID. Under ql-progress it stores the dates on which each lesson was first
 // {"seen": …} and {"done": …}. A lesson is done when all challenges are won, or all predictions and questions are answered. [data-anew]

@@ -23,5 +23,10 @@ func TestEveryBrowserOpensAnExportedSite(t *testing.T) {
 		p.visit(host.URL + "/course/lessons/two-phase-commit")
 		p.run(`lab.scrollIntoView()`)
 		p.until("the lesson's figure is live", `$('.lab.alive:not(.waiting)')`)
+		for _, size := range [][2]int{{1366, 768}, {390, 844}} {
+			p.check(p.size(size[0], size[1]))
+			p.visit(host.URL + "/course/lessons/elections")
+			p.kit().FollowElection()
+		}
 	})
 }

@@ -1,0 +1,68 @@
+package browsertest
+
+import (
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp/kb"
+
+	"quorumlab/web/internal/testkit"
+)
+
+func TestScrollingLeadsAFigureUntilTheReaderTakesOver(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", sight{width: 1366, height: 768, theme: "light"})
+	p.kit().FollowElection()
+	p.run(lessonHelpers + `; window.announced = () => $in(first, '[role=log]')[0].textContent; await readStep(first, 2); window.y = scrollY`)
+	p.until("the next step follows", `led(first).time === 228465 && $in(first, '.narr')[0].innerText.includes('n4 becomes leader')`)
+	p.must("scrolling announces nothing, and moves neither the page nor the focus",
+		`!announced().includes('n4 becomes leader') && scrollY === y && document.activeElement === document.body`)
+	p.must("the figure shows only what it lists", `$in(first, '.scoreboard > div').length === 1 && !$in(first, '.cluster')[0].textContent.includes('Logs')`)
+	p.run(`stepsOf(first)[2].querySelector('a[data-moment]').focus()`)
+	p.press(kb.Enter)
+	p.until("activating the step announces it", `announced().includes('n4 becomes leader')`)
+
+	p.click(`press(first, 'Step back')`)
+	p.until("the reader has the figure", `currentStep(first) < 0 && led(first).time < 228465`)
+	p.run(`window.left = led(first).event; await readStep(first, 0)`)
+	p.must("scrolling leaves it alone", `led(first).event === left`)
+	p.click(`does(on(first), 'Follow the text')`)
+	p.until("it follows again", `currentStep(first) >= 0`)
+
+	p.run(`window.second = 'split-vote'; await readStep(second, 0)`)
+	p.until("the second figure follows", `isLive(second) && currentStep(second) === 0`)
+	p.run(`window.slider = spreadOf(second).querySelector('[type=range]'); slider.value = 150; slider.dispatchEvent(new Event('input'))`)
+	p.until("a slider changes the run", `!led(second).brought`)
+	p.run(`await readStep(second, 1)`)
+	p.must("scrolling doesn't undo that", `slider.value === '150' && !led(second).brought`)
+
+	p.run(`window.third = 'two-leaders'; await readAt(third, form('.ql-predict'))`)
+	p.until("the third figure is live", `isLive(third)`)
+	p.run(`await readAt(third, form('.ql-predict').querySelector('[data-controls]'))`)
+	p.must("a prediction stays closed", `led(third).time === 18413 &&
+		on(third).querySelectorAll('.ql-rail li').length === stepsOf(third).filter(s => !s.closest('.ql-explain')).length`)
+
+	p.run(`dispatchEvent(new Event('beforeprint'))`)
+	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+	p.must("paper has one column, with the first frame", `getComputedStyle(spreadOf(first)).display === 'block' &&
+		spreadOf(first).querySelector('ql-first').checkVisibility() && !on(first).checkVisibility()`)
+}
+
+func TestAFigureOnTopOfAPhoneFollowsAnActionAndCoversNoFocus(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", readingPhone)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readAt(first, spreadOf(first).querySelector('[data-act]'))`)
+	p.until("the figure is live", `isLive(first)`)
+	p.run(`spreadOf(first).querySelector('[data-act]').click()`)
+	p.until("the run plays on after the crash", `led(first).time > 35413`)
+	p.run(`await readStep(first, 1)`)
+	p.until("the steps follow the action that the text asked for", `currentStep(first) === 1 && led(first).time === 225102`)
+	p.run(`on(first).querySelector('[aria-label="Next step"]').click()`)
+	p.until("Next step brings the text along", `currentStep(first) === 2 &&
+		(r => r.top > on(first).offsetHeight && r.bottom < innerHeight)(stepsOf(first)[2].getBoundingClientRect())`)
+	p.run(`spreadOf(first).querySelector('[data-act]').focus({preventScroll: true})`)
+	p.press(kb.Tab)
+	p.until("the focus is below the figure", `document.activeElement.getBoundingClientRect().top >= on(first).getBoundingClientRect().bottom`)
+	p.run(`does(on(first), 'Hide').click()`)
+	p.must("Hide leaves only the controls", `on(first).offsetHeight < 50 && does(on(first), 'Show figure')`)
+}

@@ -1,0 +1,13 @@
+package readingtest
+
+import (
+	"testing"
+
+	"quorumlab/web/internal/testkit"
+)
+
+// The scripts assert, and a failed assertion fails the test.
+
+func TestAFigureIsPinnedOnlyWhereItFits(t *testing.T) { testkit.Node(t, "placement.mjs") }
+
+func TestAFigureHidesExactlyWhatItNames(t *testing.T) { testkit.Node(t, "trim.mjs") }
