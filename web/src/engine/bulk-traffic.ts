@@ -29,6 +29,8 @@ export interface Flow {
 
 export const zeroSum: Sum = { asked: 0, yes: 0, no: 0, unsure: 0 };
 
+const categoryOf = (intent: string): Flow["is"] => (intent === "no" ? "no" : intent === "yes" || intent === "ack" ? "yes" : "asked");
+
 export class Sums {
   /** Each client's calls, by the interval in which they were made. */
   readonly calls = new Map<string, Row>();
@@ -36,6 +38,8 @@ export class Sums {
   readonly flows = new Map<number, Flow[]>();
   /** Each node's responses, by the interval in which they were sent. */
   readonly answers = new Map<string, Row>();
+  /** The kinds of messages that have been part of a total. */
+  readonly #bulkKinds = new Set<string>();
   #run: RunModel | undefined;
   #read = 0;
   #last: RunEvent | undefined;
@@ -55,6 +59,17 @@ export class Sums {
       this.#add(e, 1);
     }
     this.#last = run.event(this.#read);
+  }
+
+  /** The bulk messages of an interval. The engine sums one only after a busy second, so the others are counted from their events. */
+  sentIn(at: number): readonly Flow[] {
+    const summed = this.flows.get(at) ?? [], run = this.#run;
+    if (summed.length > 0 || !run) return summed;
+    const events = run.events.slice(run.countAt(at * interval - 1), run.countAt((at + 1) * interval - 1));
+    return events.flatMap((e: RunEvent | undefined) => {
+      const sends = e?.sends?.filter(({ kind }) => this.#bulkKinds.has(kind)) ?? [];
+      return sends.map(({ to, intent }) => ({ from: e?.n ?? "", to, is: categoryOf(intent), many: 1 }));
+    });
   }
 
   /** Subtracts the totals of events that have been replaced. The last interval's totals are resent whenever it grows. */
@@ -78,8 +93,9 @@ export class Sums {
     this.flows.set(at, row);
     // Totals are removed in the reverse of the order in which they were added.
     if (sign < 0) row.length -= flows.length;
-    for (const [from, to, , intent, many] of flows) {
-      const is = intent === "no" ? "no" : intent === "yes" || intent === "ack" ? "yes" : "asked";
+    for (const [from, to, kind, intent, many] of flows) {
+      const is = categoryOf(intent);
+      this.#bulkKinds.add(kind);
       if (sign > 0) row.push({ from, to, is, many });
       if (is !== "asked") add(this.answers, from, at, sign, { ...zeroSum, [is]: many });
     }

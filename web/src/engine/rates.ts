@@ -16,7 +16,7 @@ export class Rates {
     const now = Math.floor(t / interval), key = `${now} ${version}`, all = new Map<string, Stream>();
     if (key === this.#key) return this.#streams;
     for (let i = now - intervalsPerSecond; i < now; i++) {
-      for (const { from, to, is, many } of this.totals.flows.get(i) ?? []) {
+      for (const { from, to, is, many } of this.totals.sentIn(i)) {
         const stream = all.get(`${from} ${to}`) ?? { from, to, requests: 0, failures: 0 };
         if (is !== "yes") all.set(`${from} ${to}`, stream);
         if (is === "asked") stream.requests += many;
