@@ -11,3 +11,5 @@ import (
 func TestAFigureIsPinnedOnlyWhereItFits(t *testing.T) { testkit.Node(t, "placement.mjs") }
 
 func TestAFigureHidesExactlyWhatItNames(t *testing.T) { testkit.Node(t, "trim.mjs") }
+
+func TestARateIncludesTheRequestsBeforeTheFirstTotal(t *testing.T) { testkit.Node(t, "rates.mjs") }

@@ -159,10 +159,7 @@ export class Conductor {
     this.figure.bringToFront(view);
     const leadsForward = sameBranch && moment.t > player.t;
     if (glides && leadsForward && !player.calm) await glide(player, moment.t, wanted);
-    if (!wanted()) return;
-    player.goTo(moment);
-    // As after a step, the narration is about this event, and not about its chapter or the whole run.
-    player.stepped = true;
+    if (wanted()) player.goTo(moment);
   }
 
   /** Abandons a follow in progress, and lets the figure announce events again. */

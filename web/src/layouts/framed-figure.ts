@@ -34,6 +34,8 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
   const panes = new Panes(names.map((name) => [name, contents[name]]), () => figure.redraw());
   const scoreboard = counters?.length === 0 ? null : new Scoreboard(counters), tabs = names.length > 1 ? panes.tabs : null;
   const caption = new Caption(figure, narration, explanation, true), chapters = new Chapters(figure);
+  // At rest, the one sentence is about the latest event, as after a step, and not about its chapter.
+  const sentence: Part = { element: caption.element, update: (now) => caption.update({ ...now, stepped: !now.playing }) };
   const breaking = tools && menuButton(figure, "break", Words.breaking, "cut", "narrow-only");
   const diagrams = [names.includes("cluster") ? stage : null, names.includes("spacetime") ? spacetime : null];
   return {
@@ -45,7 +47,7 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
       h("div", { class: listed.includes("narration") ? "told" : "told silent" }, h("div", {}, caption.element, notice.element)),
       h("div", { class: "ql-ctl bar" }, playing.element, breaking, chapters.element, h("slot", { name: "steps" }), h("slot", { name: "acts" })),
     ],
-    parts: [tools, panes, scoreboard, ...diagrams, caption, ...panels, playing, chapters].filter((part) => part !== null),
+    parts: [tools, panes, scoreboard, ...diagrams, sentence, ...panels, playing, chapters].filter((part) => part !== null),
     stageRoom: ({ session }: View) => panes.stageRoom - (isSystem(session.module) ? partsRowHeight : 0),
     bringToFront: (name) => panes.select(name === undefined ? undefined : paneOf(name)),
   };

@@ -19,7 +19,8 @@ export function stepsOf(spread: Element, lab: Lab): Step[] {
     const link = element.querySelector<HTMLElement>("a[data-moment]");
     if (!link) return [];
     const { moment: at = "", branch = branchOf(lab) } = link.dataset;
-    const lines = branch === branchOf(lab) ? [] : linesOfBranch(textOf(lab), branch);
+    const isReachedOtherwise = branch === branchOf(lab) || spread.querySelector(`.ql-predict[data-branch="${branch}"]`) !== null;
+    const lines = isReachedOtherwise ? [] : linesOfBranch(textOf(lab), branch);
     const action = buttons.find((button) => lines.includes(button.dataset["act"]?.split("\n")[0] ?? ""));
     return [{ element, link, at, branch, action }];
   });
