@@ -24,6 +24,19 @@ export interface ListedParts {
 
 const paneOf = (view: string): PaneName => (view === "cluster" || view === "spacetime" ? view : "details");
 
+/** Bulk traffic is mostly not narrated, so after this many events a sentence may contradict the picture. */
+const maxEventsSinceSentence = 40;
+
+/** Whether the latest sentence says nothing about the present: there is none, it is about the run's set-up, or it is too old. */
+function isOutdated({ run, k, t, decl, mine, playing }: View): boolean {
+  const event = run.lines(k, 1)[0]?.event;
+  if (event === undefined) return true;
+  if (mine.has(event)) return false;
+  const isSetUp = t > 0 && run.timeOf(event) === 0 && run.event(event)?.k === "action";
+  const isOvertaken = decl.masses === true && k - event > maxEventsSinceSentence;
+  return isSetUp || (isOvertaken && !playing);
+}
+
 export function framed(figure: Figure, common: CommonParts, { tools, panels }: ListedParts, links: Element | null): Layout {
   const { stage, spacetime, narration, explanation, notice, playing } = common, { view = [], counters } = figure.options;
   const listed = view.length > 0 ? view : ["cluster", "narration", "spacetime"];
@@ -34,8 +47,14 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
   const panes = new Panes(names.map((name) => [name, contents[name]]), () => figure.redraw());
   const scoreboard = counters?.length === 0 ? null : new Scoreboard(counters), tabs = names.length > 1 ? panes.tabs : null;
   const caption = new Caption(figure, narration, explanation, true), chapters = new Chapters(figure);
-  // At rest, the one sentence is about the latest event, as after a step, and not about its chapter.
-  const sentence: Part = { element: caption.element, update: (now) => caption.update({ ...now, stepped: !now.playing }) };
+  const sentence: Part = {
+    element: caption.element,
+    update(now) {
+      // At rest, it is about the latest event, as after a step, and not about its chapter.
+      caption.update({ ...now, stepped: !now.playing });
+      narration.element.classList.toggle("outdated", isOutdated(now));
+    },
+  };
   const breaking = tools && menuButton(figure, "break", Words.breaking, "cut", "narrow-only");
   const diagrams = [names.includes("cluster") ? stage : null, names.includes("spacetime") ? spacetime : null];
   return {
