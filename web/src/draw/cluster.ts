@@ -139,7 +139,7 @@ export class ClusterView {
     const { decl, frame } = scene, nodes = frame.nodes;
     const sizes = labelSizes(decl, narrow);
     const who = nodes.map((n) => `${n.id}:${n.role}:${n.tier ?? 0}:${n.place ?? 0}:${n.places?.[0]}:${shapeOf(decl, n.status, n.role) === "pill" ? 1 : 0}`);
-    const key = `${decl.name} ${scene.width} ${scene.height ?? ""} ${narrow ? 1 : 0} ${sizes.width} ${sizes.height} ${who.join(" ")} ${mapped() ? 1 : 0} ${(frame.regions ?? []).map((r) => `${r.name}:${r.nodes.join()}:${r.trips.join()}`).join(" ")}`;
+    const key = `${decl.name} ${scene.width} ${scene.height ?? ""} ${scene.unscaled && scene.maxHeight} ${narrow ? 1 : 0} ${sizes.width} ${sizes.height} ${who.join(" ")} ${mapped() ? 1 : 0} ${(frame.regions ?? []).map((r) => `${r.name}:${r.nodes.join()}:${r.trips.join()}`).join(" ")}`;
     if (!this.layout || key !== this.layoutKey) {
       const made = planFor(scene, narrow, sizes);
       yield;
@@ -219,7 +219,9 @@ const isNarrow = (s: Scene): boolean => s.narrow ?? s.width < NARROW;
 /** Where all of a scene stands. It may be higher than was wanted. */
 export function planFor(s: Scene, narrow: boolean, words: LabelSizes = labelSizes(s.decl, narrow)): Plan {
   const ground = { decl: s.decl, nodes: s.frame.nodes, width: s.width, narrow, height: s.height, words };
-  return mapped()?.mapPlan(ground, s.frame.regions) ?? plan(ground);
+  const planned = (compact: boolean): Plan => mapped()?.mapPlan({ ...ground, compact }, s.frame.regions) ?? plan({ ...ground, compact });
+  const usual = planned(false), tooHigh = s.unscaled && usual.height > (s.maxHeight ?? Infinity);
+  return tooHigh ? planned(true) : usual;
 }
 
 const isNode = (r: Ref | undefined, id: string): boolean => r?.kind === "node" && r.id === id;

@@ -36,6 +36,8 @@ export interface Ground {
   narrow: boolean;
   /** The height wanted; undefined: what the layout needs. */
   height: number | undefined;
+  /** Whether nodes are smaller and closer together, to fit that height. */
+  compact?: boolean;
   /** The largest words that a node can be given. */
   words: { width: number; height: number; visitor?: number };
 }
@@ -60,7 +62,7 @@ export function isOutside(decl: Decl, n: NodeFrame): boolean {
 
 const byPlace = (nodes: readonly NodeFrame[]): NodeFrame[] => [...nodes].sort((a, b) => (a.place ?? 0) - (b.place ?? 0));
 
-export const radius = (g: Ground): number => (g.narrow ? 20 : 25);
+export const radius = (g: Ground): number => (g.compact && g.nodes.every((n) => n.id.length < 4) ? 15 : g.narrow ? 20 : 25);
 
 /** Visitors are drawn a little smaller, so that the cluster stays the subject. */
 const VISITOR = 0.84;

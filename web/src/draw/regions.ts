@@ -65,7 +65,7 @@ function candidate(g: Ground, regions: readonly RegionFrame[], map: readonly Poi
     return { name: r.name, nodes: r.nodes, x0, y0, x1: x0 + s.w, y1: y0 + s.h - NAME_LINE };
   });
   const grown = top + height - usual;
-  return { plan: { places, pairs: [], height: top + height, words: "away", regions: bounds }, cost: grown / 500 + stress(regions.map((r) => r.trips), middles) };
+  return { plan: { places, pairs: [], height: top + height, words: "away", regions: bounds }, cost: grown / (g.compact ? 20 : 500) + stress(regions.map((r) => r.trips), middles) };
 }
 
 /** How much the drawn distances deviate from the round-trip times; 0 if they are proportional. */
@@ -81,7 +81,7 @@ function blockOf(g: Ground, nodes: readonly NodeFrame[], widest: number, least: 
   const r = radius(g), spots: Block["spots"] = [];
   const sized = nodes.map((node) => {
     const isClient = isOutside(g.decl, node);
-    return isClient ? { node, w: Math.max(2 * r, (g.words.visitor ?? 40) + 8), h: r * 1.5 + 44 } : { node, w: Math.max(2 * r + 22, g.words.width + 10), h: 2 * r + (g.narrow ? 20 : 26) + g.words.height + 12 };
+    return isClient ? { node, w: Math.max(2 * r, (g.words.visitor ?? 40) + 8), h: r * 1.5 + 44 } : { node, w: Math.max(2 * r + 22, g.words.width + (g.compact ? 0 : 10)), h: 2 * r + (g.narrow ? 20 : 26) + g.words.height + (g.compact ? 4 : 12) };
   });
   const rows: (typeof sized)[] = [[]];
   const total = sized.reduce((sum, s) => sum + s.w, 0), most = total / Math.ceil(total / widest) + 40;

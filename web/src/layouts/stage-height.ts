@@ -30,7 +30,7 @@ const heroHeight = 522;
 export const embedStage = { least: 300, aboveCard: 390, besideCard: 500 };
 
 /** The room for the full player's stage on a phone, in px. It is fixed, since the window's height changes with scrolling. */
-const phoneStage = 440;
+const phoneStage = 500;
 
 export function stageHeight(host: Host, view: View, core: CoreParts): number {
   if (host.options.compact) return 224;

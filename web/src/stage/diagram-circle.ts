@@ -15,7 +15,7 @@ export const isClient = (card: Card): boolean => card.shape === "pill" || card.i
 
 /** Spreads a circle over all of a rectangle. In a low one, the labels of the top and bottom discs stand beside them. */
 function spread({ x, y, w, h }: Rect, n: number, clients: number): { r: number; server(i: number): Point; client(i: number): Point } {
-  const r = Math.round(clamp(Math.min(h / 12, w / 17) * (n > 5 ? 0.8 : 1), 14, 29)), reach = r + halo - 1;
+  const r = Math.round(clamp(Math.min(h / 12, w / 17) * (n > 5 ? 0.8 : 1), n > 5 ? 12 : 14, 29)), reach = r + halo - 1;
   const angles = Array.from({ length: n }, (_, i) => ((i - 0.5) / n) * 2 * Math.PI);
   const up = Math.cos(Math.PI / n), down = Math.max(...angles.map((a) => -Math.cos(a)));
   const clientsAbove = n === 5 && clients > 0, labelsAbove = h > 340 || (h > 230 && (clientsAbove || w < 340));

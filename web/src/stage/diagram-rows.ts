@@ -50,7 +50,10 @@ function drawSlimLine(pen: Pen, line: StageLine, width: number, { slimLine }: ty
 }
 
 function drawLine(pen: Pen, { name, chips = [], note, mark, strong }: StageLine, w: Widget, width: number): void {
-  const { chipHeight, gap } = spacing(w), left = namesWidth(w), size = w.compact ? "t-xs" : "t-s";
+  const { chipHeight, gap } = spacing(w), size = w.compact ? "t-xs" : "t-s";
+  // In a compact card, chips move closer to a short name before their note is cut.
+  const leaves = width - sum(chips.map((c) => chipWidth(c) + gap)) - widthOf(note ?? "", "t-xs") - 5;
+  const left = Math.min(namesWidth(w), w.compact ? Math.max(leaves, widthOf(name ?? "", "t-xs t-b") + 4) : Infinity);
   const base = chipHeight / 2 + 4.3, widths = chips.map(chipWidth), end = (n: number): number => left + sum(widths.slice(0, n)) + gap * (n - 1);
   pen.text(`${size} ${strong ? "t-b" : "t-faint"}`, 0, base, name, chips.length ? left - 3 : width / 2);
   let shown = chips.length;
