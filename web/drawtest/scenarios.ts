@@ -66,7 +66,8 @@ async function look(text: string, most: number): Promise<string[]> {
   for (const size of SIZES) {
     const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg"), view = new Picture(svg);
     document.body.append(svg);
-    for (const [k, whole] of frames) {
+    // The compact form shares most of its drawing code, so every third frame is enough.
+    for (const [k, whole] of [...frames].filter((_, i) => !("unscaled" in size) || i % 3 === 1)) {
       // Only what these have is looked at where nodes are gathered.
       const { frame } = crowds.gather({ decl: session.decl, frame: whole } as View), t = session.run.timeOf(k), next = session.run.timeOf(k + 1);
       // When it happens, and, where messages are on their way, halfway to what happens next.

@@ -29,7 +29,7 @@ interface Metrics {
 }
 
 function compactMetrics({ columns, tall, compact, width: chars = 4, chars: noteChars = 0, totals }: Widget, width: number): Metrics {
-  const n = columns?.length ?? 0, notes = noteChars && noteChars * 6.2 + 10, twoLines = tall && !(compact === "flat" && !columns);
+  const n = columns?.length ?? 0, notes = noteChars && noteChars * (tall ? 6.2 : 9) + 10, twoLines = tall && !(compact === "flat" && !columns);
   const text = Math.max(...(columns ?? [{ chars }]).map((c) => c.chars * 6.2 + 6));
   // A flat log has each entry's note beside its text.
   const need = Math.ceil(Math.max(tall ? 42 : 18, text) + (tall && !twoLines ? 10 : 0));
@@ -101,7 +101,7 @@ function drawLabels(pen: Pen, line: StageLine, m: Metrics, top: number, left: nu
   const used = writePair(pen, [name, `t-m t-b ${role ? "" : tone}`], [role, tone ? `t-s t-b ${tone}` : "t-s t-dim"], 0, y, m.stacked ? width : left - 4, two);
   const wanted = (tag && widthOf(tag, "t-m t-b") + 5 || 0) + widthOf(note, "t-s") + 1, x = m.stacked ? Math.max(used + 10, width - wanted) : right + 10;
   if (two && !tag) wrap(note, "t-s", width - x, 2).forEach((words, i, all) => pen.text("t-s t-dim", x, y + 4.5 + (i - (all.length - 1) / 2) * 15, words, width - x));
-  else if (!m.stacked && tag && note && wanted > width - x) writePair(pen, [tag, "t-s t-b"], [note, "t-xs t-dim"], x, y, width - x, true);
+  else if (!m.stacked && m.chipHeight > 20 && tag && note && wanted > width - x) writePair(pen, [tag, "t-s t-b"], [note, "t-xs t-dim"], x, y, width - x, true);
   else writePair(pen, [tag, "t-m t-b"], [note, "t-s t-dim"], x, y, width - x, two);
 }
 
