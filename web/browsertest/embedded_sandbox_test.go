@@ -152,3 +152,45 @@ func TestPythonInMarkdown(t *testing.T) {
 		})
 	}
 }
+
+// protocols/all tries every control and number of nodes. This follows the attributes from the element to the picture.
+func TestASandboxTakesEveryAttribute(t *testing.T) {
+	t.Parallel()
+	p := inColumn(t, `<quorum-lab sandbox="twophase"></quorum-lab>`, desktop)
+	p.run(`window.embed = attributes => {
+		for (const name of lab.getAttributeNames()) lab.removeAttribute(name);
+		for (const [name, value] of Object.entries(attributes)) lab.setAttribute(name, value);
+	}`)
+	for _, e := range all.Playable() {
+		name, box := e.Protocol.Name, e.Protocol.Sandbox
+		if box == nil || !*every && name != "twophase" {
+			continue
+		}
+		shows := func(attributes, condition string) {
+			p.run(`embed({sandbox: '` + name + `', ` + attributes + `})`)
+			p.until(name+" with "+attributes, `lab.figure.shown() && fig() === lab.figure.element && $('.cluster svg *') && `+condition)
+		}
+		control := box.Settings[0]
+		overridden := `[' seed=9', ' ` + control.Param + `='].every(s => lab.figure.player.session.text.includes(s))`
+		shows(`seed: 9, at: '50ms', theme: 'light', show: 'stage code', settings: "`+control.Name+"="+control.Choices[0]+`"`,
+			overridden+` && lab.figure.shown().t === 50000 && getComputedStyle(fig()).colorScheme === 'light' && !$('.incidents')`)
+		p.run(`window.fragment = ''; void lab.runFragment().then(f => { window.fragment = f })`)
+		p.until(name+" has a link", `fragment !== ''`)
+		shows(`compact: '', run: fragment`, overridden+` && lab.offsetHeight <= 340`)
+		shows(`clocks: 'lamport'`, `fig().innerText.includes('Lamport')`)
+		p.run(`embed({sandbox: '` + name + `', nodes: 99999})`)
+		p.until(name+" says which sizes it allows", `/expected \d|fixed number/.test(lab.figure.notice.element.innerText)`)
+	}
+}
+
+func TestACandidateShowsItsVotes(t *testing.T) {
+	t.Parallel()
+	const text = "cluster raft nodes=5 latency=10ms\npartition n1 n2 | n3 n4 | n5\ncommand n1 campaign\ncommand n4 campaign\nrun 50ms"
+	p := inColumn(t, `<quorum-lab show="stage" at="30ms"><pre slot="text">`+text+`</pre></quorum-lab>`, desktop)
+	p.until("each tally names its voters", `/^n1n2.*;n4n3/.test($$('.sg-tally').map(e => e.textContent).join(';'))`)
+	p.must("no tally covers other text", `$$('.sg-tally').every(tally => $$('.cluster text').every(text => {
+		const a = tally.getBoundingClientRect(), b = text.getBoundingClientRect();
+		return tally.contains(text) || a.right <= b.left + 1 || b.right <= a.left + 1 || a.bottom <= b.top + 1 || b.bottom <= a.top + 1;
+	}))`)
+	p.until("a screen reader gets the votes", `['2 votes, needs 3: n4, n3', 'voted for n4'].every(s => $$('[role=option]').some(o => o.textContent.includes(s)))`)
+}

@@ -74,3 +74,19 @@ func TestTheNextLessonIsTheOneInProgressOrTheFirstUnfinished(t *testing.T) {
 	next("a later one is in progress", `{'introduction': {seen: 1, done: 2}, 'two-phase-commit': {seen: 1}}`, "Continue: Two-phase commit")
 	next("all are done", `Object.fromEntries([...document.querySelectorAll('.ql-next ql-progress')].map(e => [e.getAttribute('lesson'), {done: 1}]))`, "You have completed all of these lessons.")
 }
+
+func TestALessonLeadsOnAlongTheChosenTrack(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons", desktop)
+	for _, c := range []struct{ list, want string }{
+		{"/lessons?way=basics", "/lessons/leader-follower"},
+		{"/lessons", "/lessons/replicated-log"},
+	} {
+		p.do(chromedp.Navigate(site + c.list))
+		p.do(chromedp.Navigate(site + "/lessons/elections"))
+		const shown = `[...document.querySelectorAll('a.ql-next')].filter(a => a.checkVisibility()).map(a => a.pathname).join()`
+		if got := get[string](p, shown); got != c.want {
+			t.Errorf("after %s, Next leads to %q, want %q", c.list, got, c.want)
+		}
+	}
+}

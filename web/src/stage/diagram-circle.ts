@@ -3,7 +3,7 @@
 import type { Card } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
 import type { Block, Box, Layout } from "./box";
-import { drawTally } from "./diagram-tally";
+import { drawTallies } from "./diagram-tally";
 import { around, center, clamp, distance, distanceToLeg, legsOf, overlaps, type Leg, type Point, type Rect } from "./geometry";
 import { flagsText, isDown } from "./nodes";
 import { statusStyle, widthOf, type Pen } from "./pen";
@@ -103,8 +103,6 @@ export function labelCircle(pen: Pen, { boxes }: Layout, ring: Box, cards: reado
       break;
     }
   });
-  discs.forEach(({ card }, i) => {
-    if (card.tally) drawTally(pen, card.tally, taken[i] as Rect, ring, taken);
-  });
+  drawTallies(pen, cards, ring, taken);
   return taken;
 }

@@ -1,29 +1,38 @@
 // The tally beside a large disc: a chip for each vote that a candidate has or still needs, above their count in words.
 
-import type { StageLine } from "../bridge/schema";
+import type { Card, StageLine } from "../bridge/schema";
 import { drawChip } from "./diagram-chips";
 import { center, clamp, distance, overlaps, type Rect } from "./geometry";
 import { list } from "./list";
 import { widthOf, type Pen } from "./pen";
 
-const chipWidth = 27, chipHeight = 19, chipGap = 2, textHeight = 15, captionStyle = "t-s t-dim t-halo";
+const chipGap = 2, textHeight = 15, captionStyle = "t-s t-dim t-halo";
 /** The least and the greatest gap between a tally and its disc. Further away, it could be taken for a neighbor's. */
 const gaps = [3, 12];
+/** In a ring with fewer square px for each tally, all take their smallest form, so that the messages stay legible. */
+const areaPerTally = 28_000;
 
+/** The size of a chip, whether it names its voter, and whether the count is written under the chips. */
 interface Form {
-  chips: boolean;
+  w: number;
+  h: number;
+  names: boolean;
   words: boolean;
 }
 
 /** The forms of a tally, in order of preference. */
-const forms: readonly Form[] = [{ chips: true, words: true }, { chips: true, words: false }, { chips: false, words: true }];
+const forms: readonly Form[] = [
+  { w: 25, h: 18, names: true, words: true },
+  { w: 25, h: 18, names: true, words: false },
+  { w: 10, h: 10, names: false, words: false },
+];
 
 const caption = (line: StageLine): string => list([line.name, line.note], ": ");
-const lineHeight = (form: Form): number => (form.chips ? chipHeight + chipGap : 0) + (form.words ? textHeight : 0);
-const chipsWidth = (line: StageLine): number => (line.chips?.length ?? 0) * (chipWidth + chipGap) - chipGap;
+const lineHeight = (form: Form): number => form.h + chipGap + (form.words ? textHeight : 0);
+const chipsWidth = (line: StageLine, form: Form): number => (line.chips?.length ?? 0) * (form.w + chipGap) - chipGap;
 
 function lineWidth(line: StageLine, form: Form): number {
-  return Math.ceil(Math.max(form.chips ? chipsWidth(line) : 0, form.words ? widthOf(caption(line), captionStyle) : 0));
+  return Math.ceil(Math.max(chipsWidth(line, form), form.words ? widthOf(caption(line), captionStyle) : 0));
 }
 
 /** The places around a disc that lie within the ring. Those far from its middle, where messages cross, come first. */
@@ -44,22 +53,29 @@ function placesAround(disc: Rect, ring: Rect, w: number, h: number): Rect[] {
 
 function draw(pen: Pen, lines: readonly StageLine[], form: Form, rect: Rect): void {
   lines.forEach((line, i) => {
-    const y = rect.y + i * lineHeight(form), left = Math.round(rect.x + (rect.w - chipsWidth(line)) / 2);
-    for (const [k, chip] of (form.chips ? line.chips ?? [] : []).entries()) {
-      drawChip(pen, chip, { x: left + k * (chipWidth + chipGap), y, w: chipWidth, h: chipHeight }, true);
+    const y = rect.y + i * lineHeight(form), left = Math.round(rect.x + (rect.w - chipsWidth(line, form)) / 2);
+    for (const [k, chip] of (line.chips ?? []).entries()) {
+      drawChip(pen, form.names ? chip : { ...chip, text: "" }, { x: left + k * (form.w + chipGap), y, w: form.w, h: form.h }, true);
     }
     if (form.words) pen.text(captionStyle, center(rect).x, y + lineHeight(form) - 3, caption(line), Infinity, "middle");
   });
 }
 
-/** Draws a disc's tally in the fullest form that overlaps nothing in taken, and adds its room to taken. */
-export function drawTally(pen: Pen, lines: readonly StageLine[], disc: Rect, ring: Rect, taken: Rect[]): void {
-  for (const form of forms) {
-    const w = Math.max(...lines.map((line) => lineWidth(line, form))), h = lines.length * lineHeight(form);
-    const rect = placesAround(disc, ring, w, h).find((place) => w <= ring.w && !taken.some((t) => overlaps(t, place)));
-    if (!rect) continue;
-    draw(pen.group("sg-tally"), lines, form, rect);
-    taken.push(rect);
-    return;
-  }
+/**
+ * Draws each card's tally in the fullest form that overlaps nothing in taken, and adds its room to taken. That begins with the
+ * cards' discs, in their order.
+ */
+export function drawTallies(pen: Pen, cards: readonly Card[], ring: Rect, taken: Rect[]): void {
+  const crowded = cards.filter((card) => card.tally).length * areaPerTally > ring.w * ring.h;
+  cards.forEach(({ tally }, i) => {
+    if (!tally) return;
+    for (const form of crowded ? forms.slice(-1) : forms) {
+      const w = Math.max(...tally.map((line) => lineWidth(line, form))), h = tally.length * lineHeight(form);
+      const rect = placesAround(taken[i] as Rect, ring, w, h).find((place) => !taken.some((t) => overlaps(t, place)));
+      if (!rect) continue;
+      draw(pen.group("sg-tally"), tally, form, rect);
+      taken.push(rect);
+      return;
+    }
+  });
 }
