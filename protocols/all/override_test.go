@@ -113,6 +113,7 @@ func TestOverride(t *testing.T) {
 		{"cluster twophase\n", "Vote-Timeout=70ms", "votes=70ms"},
 		{Protocol("twophase").Sandbox.Scenario, "nodes=3", "bob:100\nload c1 transfer from=n2.alice to=n3.bob amount"},
 		{Protocol("twophase").Sandbox.Scenario, "nodes=2", "enough nodes to include n3,"},
+		{Protocol("s3").Sandbox.Scenario, "nodes=5", "enough nodes to include d9,"},
 		{Protocol("stack").Sandbox.Scenario, "nodes=5", " app=5 "},
 		{Protocol("tcommit").Sandbox.Scenario, "nodes=5", "its settings include managers="},
 		{Protocol("mutex").Sandbox.Scenario, "nodes=2", "load n1,n2 acquire"},

@@ -49,6 +49,27 @@ func (s *Script) fitSandbox() (*Script, error) {
 	return Parse(other.String(), s.Cluster.lookup)
 }
 
+// explainRegions replaces a parse error if the counts in Given are too low for the regions in Options. Regions are not
+// adapted, because what a system survives depends on how its nodes are spread.
+func (c *Cluster) explainRegions(err error) error {
+	resized, invalid := Parse(c.String(), c.lookup)
+	if invalid != nil {
+		return err
+	}
+	var needed engine.NodeID
+	for _, region := range c.Options.Regions {
+		for _, id := range region.Nodes {
+			if resized.Cluster.lacks(id.String()) {
+				needed = max(needed, id)
+			}
+		}
+	}
+	if needed == 0 {
+		return err
+	}
+	return errorAt(0, 0, "cluster: expected enough nodes to include %v, which is in a region", needed)
+}
+
 func givesWork(it Item) bool {
 	verb, _, _ := strings.Cut(it.String(), " ")
 	return verb == "load" || verb == "command"

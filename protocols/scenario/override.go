@@ -36,7 +36,7 @@ func (s *Script) Override(settings string) (*Script, error) {
 	}
 	changed, err := Parse(other.String(), s.Cluster.lookup)
 	if err != nil {
-		return nil, err
+		return nil, other.Cluster.explainRegions(err)
 	}
 	return changed.fitSandbox()
 }

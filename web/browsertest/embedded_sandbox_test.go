@@ -178,7 +178,7 @@ func TestASandboxTakesEveryAttribute(t *testing.T) {
 		p.run(`window.fragment = ''; void lab.runFragment().then(f => { window.fragment = f })`)
 		p.until(name+" has a link", `fragment !== ''`)
 		shows(`compact: '', run: fragment`, overridden+` && lab.offsetHeight <= 340`)
-		shows(`clocks: 'lamport'`, `fig().innerText.includes('Lamport')`)
+		shows(`clocks: 'lamport'`, `$('select.clocks')?.value === 'lamport'`)
 		p.run(`embed({sandbox: '` + name + `', nodes: 99999})`)
 		p.until(name+" says which sizes it allows", `/expected \d|fixed number/.test(lab.figure.notice.element.innerText)`)
 	}
