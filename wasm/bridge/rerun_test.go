@@ -49,7 +49,7 @@ func TestVaryReportsDroppedLinesAndInvalidSettings(t *testing.T) {
 	if len(v.Dropped) != 1 || v.Dropped[0].Line != "at 1000ms crash n5" || !strings.Contains(v.Dropped[0].Why, "n5") || !strings.Contains(v.Text, "crash n1") {
 		t.Errorf("got %+v", v)
 	}
-	for settings, want := range map[string]string{"acks=2": "acks", "ack=1": `"acks"`, "broker=99": "not 99", "all": "key=value", "limit=9000000": "maximum"} {
+	for settings, want := range map[string]string{"acks=2": "acks", "ack=1": `"acks"`, "broker=99": "not 99", "all": "name=value", "limit=9000000": "maximum"} {
 		if got := p.refusal("vary 1\n%s", settings); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", settings, got, want)
 		}
