@@ -3,7 +3,7 @@
 import type { Card } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
 import type { Block, Box, Layout } from "./box";
-import { drawTally } from "./diagram-tally";
+import { drawTallies } from "./diagram-tally";
 import { around, center, clamp, distance, distanceToLeg, legsOf, overlaps, type Leg, type Point, type Rect } from "./geometry";
 import { flagsText, isDown } from "./nodes";
 import { statusStyle, widthOf, type Pen } from "./pen";
@@ -105,8 +105,6 @@ export function labelCircle(pen: Pen, { boxes, packing }: Layout, ring: Box, car
       break;
     }
   });
-  discs.forEach(({ card }, i) => {
-    if (card.tally) drawTally(pen, card.tally, taken[i] as Rect, ring, taken);
-  });
+  drawTallies(pen, cards, ring, taken);
   return taken;
 }
