@@ -23,6 +23,8 @@ type Scene struct {
 	Rows bool
 	// Timers names the timers that are drawn as an arc: around a disc of a [Scene.Circle], or as a dial on a node's card.
 	Timers []string
+	// Phrases rename messages on the stage. Leave out the kinds that a [Scene.Facet] routes.
+	Phrases []Phrase
 }
 
 // An Icon stands for the kind of a card.

@@ -50,6 +50,11 @@
 // The metric lost-writes is a lower bound, because it compares totals and losses can cancel out. Duplicate writes and stale reads are not
 // counted: records hold absolute balances, and reads wait for locks.
 //
+// # Plain cards
+//
+// With plain=true, the stage words payments between n2.alice and n3.bob for a newcomer. A run with other nodes or accounts, with
+// opens=participant or with forgets-decision keeps the usual stage.
+//
 // # Injectable bugs
 //
 //   - gives-up: a participant that voted yes aborts unilaterally when it times out.

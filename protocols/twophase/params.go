@@ -16,6 +16,8 @@ type Params struct {
 	GivesUp         bool `mistake:"a participant that voted yes aborts unilaterally when it times out" alias:"aborts-on-timeout"`
 	GuessesCommit   bool `mistake:"a participant that voted yes commits unilaterally when it times out"`
 	ForgetsDecision bool `mistake:"the coordinator does not log its decision"`
+
+	Plain bool `help:"draw transfers between alice and bob in plain language; it does not change the run"`
 }
 
 // openedBy are the values of Params.Opens.

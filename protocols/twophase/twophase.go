@@ -52,7 +52,7 @@ var Protocol = engine.Protocol{
 	Decisions: []engine.Decision{onPrepare, onDoubt, onAllYes, onNo, onMissingVote, onRecovery},
 	Roleplay:  roleplay(),
 
-	Stage:    commitstage.TwoPhase.Stage,
+	Stage:    stage,
 	Answer:   commitstage.TwoPhase.Answer,
 	Sandbox:  sandbox(),
 	Layout:   engine.Star,

@@ -287,11 +287,7 @@ func (r *run) drawVote(l *engine.Line, id engine.NodeID, t *tx) {
 
 // drawLinks joins the coordinator to each participant, and neighbors while they ask each other for the outcome.
 func (r *run) drawLinks(s *engine.Scene) {
-	asking := func(id engine.NodeID) bool {
-		doubts := r.keeper(id).Doubts
-		return r.isUp(id) && len(doubts) > 0 && doubts[0].Asked
-	}
-	askers := only(r.participants, asking)
+	askers := only(r.participants, r.isAsking)
 	for i, id := range r.participants {
 		l := s.Link(engine.At(bank.CoordinatorID()), engine.At(id), engine.DataLink, "")
 		if r.coordinator.Down && len(askers) > 0 && id == askers[(len(askers)-1)/2] {
@@ -302,7 +298,7 @@ func (r *run) drawLinks(s *engine.Scene) {
 		}
 		left := r.participants[i-1]
 		switch l = s.Link(engine.At(left), engine.At(id), engine.DataLink, ""); {
-		case !asking(left) || !asking(id):
+		case !r.isAsking(left) || !r.isAsking(id):
 			l.State = engine.QuietLink
 		case r.protocol == ThreePhase:
 			l.Both, l.Label = true, "State?"
@@ -310,6 +306,12 @@ func (r *run) drawLinks(s *engine.Scene) {
 			l.Both, l.Label, l.Note = true, "Decision?", "no answer"
 		}
 	}
+}
+
+// isAsking reports whether a participant has asked for an outcome, and is waiting for it.
+func (r *run) isAsking(id engine.NodeID) bool {
+	doubts := r.keeper(id).Doubts
+	return r.isUp(id) && len(doubts) > 0 && doubts[0].Asked
 }
 
 func logRow(t *tx) string   { return "log, " + t.name }

@@ -15,6 +15,9 @@ func Stage(s *engine.Scene) *schema.Stage {
 	for _, l := range s.Legends {
 		out.Legend = append(out.Legend, schema.StageLegend{Sample: string(l.Sample), Text: engine.Plain(l.Text), Ink: l.Ink})
 	}
+	for _, w := range s.Phrases {
+		out.Phrases = append(out.Phrases, schema.StagePhrase{Kind: w.Kind, Text: engine.Plain(w.Text), Refusal: engine.Plain(w.Refusal)})
+	}
 	for _, c := range s.Consoles {
 		out.Consoles = append(out.Consoles, console(c))
 	}

@@ -3466,6 +3466,13 @@ func (v *Stage) Encode(w *Writer, key string) {
 		}
 		w.Close(']')
 	}
+	if len(v.Phrases) > 0 {
+		w.Open(`"phrases":`, '[')
+		for i := range v.Phrases {
+			v.Phrases[i].Encode(w, "")
+		}
+		w.Close(']')
+	}
 	if len(v.Consoles) > 0 {
 		w.Open(`"consoles":`, '[')
 		for i := range v.Consoles {
@@ -3613,6 +3620,16 @@ func (v *StageLink) Encode(w *Writer, key string) {
 	}
 	if v.Both {
 		w.Bool(`"both":`, v.Both)
+	}
+	w.Close('}')
+}
+
+func (v *StagePhrase) Encode(w *Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"kind":`, v.Kind)
+	w.String(`"text":`, v.Text)
+	if len(v.Refusal) > 0 {
+		w.String(`"refusal":`, v.Refusal)
 	}
 	w.Close('}')
 }

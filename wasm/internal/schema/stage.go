@@ -8,6 +8,7 @@ type Stage struct {
 	Groups    []Group        `json:"groups,omitempty"`
 	Links     []StageLink    `json:"links,omitempty"`
 	Legend    []StageLegend  `json:"legend,omitempty"`
+	Phrases   []StagePhrase  `json:"phrases,omitempty"`
 	Consoles  []StageConsole `json:"consoles,omitempty"`
 	Rows      bool           `json:"rows,omitempty"`   // the tiers are rows
 	Timers    []string       `json:"timers,omitempty"` // the names of the timers to draw
@@ -67,6 +68,13 @@ type StageLink struct {
 	Label string           `json:"label,omitempty"`
 	Note  string           `json:"note,omitempty"`
 	Both  bool             `json:"both,omitempty"`
+}
+
+// A StagePhrase is what the messages of a kind are called on the stage.
+type StagePhrase struct {
+	Kind    string `json:"kind"`
+	Text    string `json:"text"`
+	Refusal string `json:"refusal,omitempty"` // for a message with the intent "no"
 }
 
 type StageLegend struct {

@@ -2375,6 +2375,7 @@ export interface Stage {
   groups?: Group[];
   links?: StageLink[];
   legend?: StageLegend[];
+  phrases?: StagePhrase[];
   consoles?: StageConsole[];
   /** the tiers are rows */
   rows?: boolean;
@@ -2436,6 +2437,14 @@ export interface StageLink {
   label?: string;
   note?: string;
   both?: boolean;
+}
+
+/** A StagePhrase is what the messages of a kind are called on the stage. */
+export interface StagePhrase {
+  kind: string;
+  text: string;
+  /** for a message with the intent "no" */
+  refusal?: string;
 }
 
 export type Status = "applied" | "invalid" | "not-modeled";

@@ -27,6 +27,7 @@ import { streamsByWire, Traffic } from "./traffic";
 import type { Wire } from "./wire";
 import { drawWires } from "./wires";
 import { Wiring } from "./wiring";
+import { withPhrases } from "./phrases";
 
 export { cardText } from "./describe";
 export { bringWidgets, canDraw, loadModules } from "./graph-loader";
@@ -118,7 +119,7 @@ export class StageView {
     this.#drawCards(scene.still === false ? cardBudgetMs : Infinity);
     if (diagram && !this.#timers) this.#partition.root.after((this.#timers = new diagram.Timers()).root);
     if (detail === "full") this.#timers?.draw(scene, stage, layout);
-    this.#traffic.draw(scene, wiring, this.#streams, detail === "full" ? new Labels({ x: 0, y: 0, w: layout.width, h: layout.bottom }, [...this.#taken]) : undefined, layout);
+    this.#traffic.draw(withPhrases(scene, stage), wiring, this.#streams, detail === "full" ? new Labels({ x: 0, y: 0, w: layout.width, h: layout.bottom }, [...this.#taken]) : undefined, layout);
     this.#drawSelection(scene, stage, layout, wiring, flags);
   }
 

@@ -1,0 +1,8 @@
+package engine
+
+// A Phrase is what the messages of one kind are called on a stage, in place of their name and label.
+type Phrase struct {
+	Kind    string // "Vote"
+	Text    string // "Yes"
+	Refusal string // replaces Text for a message with the intent [No]; may be empty
+}
