@@ -9,7 +9,8 @@ import (
 	"quorumlab/server/pages"
 )
 
-func (s *Server) home(w http.ResponseWriter, r *http.Request) {
+// galleryHome is the home page of a site without the story.
+func (s *Server) galleryHome(w http.ResponseWriter, r *http.Request) {
 	home := pages.Home{
 		Frame:     s.asked(s.figured(s.reader(r, "", s.words.Home.Description))),
 		Figure:    s.featured,
@@ -30,7 +31,7 @@ func (s *Server) home(w http.ResponseWriter, r *http.Request) {
 	s.page(w, r, http.StatusOK, home.Page())
 }
 
-// hero returns the protocol whose sandbox runs on the home page, if there is one.
+// hero returns the protocol whose sandbox is the example, if there is one.
 func (s *Server) hero() (catalog.Protocol, bool) {
 	p, ok := s.now().Catalog.Protocol(s.Hero)
 	return p, ok && p.Sandbox != nil

@@ -12,6 +12,7 @@ import (
 
 	"quorumlab/server/assets"
 	"quorumlab/server/catalog"
+	"quorumlab/server/internal/home"
 	"quorumlab/server/lesson"
 	"quorumlab/server/pages"
 	"quorumlab/server/preview"
@@ -100,7 +101,9 @@ func (s *Server) card(page string) (preview.Card, bool) {
 	case homePreview:
 		words := &s.words.Home
 		figure := s.figureHTML(catalog.OnHome, s.featured.Name, s.Moment, "")
-		if p, ok := s.hero(); ok {
+		if _, _, ok := s.story(); ok {
+			figure = s.figureHTML(home.Place, home.Scenario, home.Pause, "")
+		} else if p, ok := s.hero(); ok {
 			figure = s.figureHTML(catalog.AsHero, catalog.SandboxName(p.Name), p.Sandbox.At, "")
 		}
 		return preview.Card{Title: words.HeadingOne + " " + words.HeadingTwo, Text: words.Description, Figure: figure}, name == ""

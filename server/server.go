@@ -64,6 +64,10 @@ type Config struct {
 
 	// Static renders the pages for `quorumlab export`: they say that rooms need a server, and share link previews.
 	Static bool
+
+	// Story makes the home page tell the story of a bank transfer, in place of Featured and Hero, which remain the embedding
+	// guide's examples. It needs the built-in protocols in the Catalog.
+	Story bool
 }
 
 // A Server answers requests. It is made by New and lives until Run returns.

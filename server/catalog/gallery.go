@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Hero is the protocol whose sandbox runs on the home page.
+// Hero is the protocol whose sandbox is the site's example: in the embedding guide, and on a home page without the story.
 const Hero = "kafka"
 
 // ProtocolThumbnail returns the key of a protocol's thumbnail.

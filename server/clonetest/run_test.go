@@ -52,7 +52,7 @@ func TestMakeRunShowsALiveClusterThenTheSiteAndThenEachEdit(t *testing.T) {
 			t.Errorf("%s does not run on a starter, and only those are built first", protocol)
 		}
 	}
-	page.until("the stand-in has become the home page", `!!document.querySelector("quorum-lab[controls=hero]")?.shadowRoot?.querySelector(".alive")`)
+	page.until("the stand-in has become the home page", `!!document.querySelector("quorum-lab[controls=picture]")?.shadowRoot?.querySelector(".alive")`)
 	if *every {
 		terminal.await(`^All engines and rooms are ready`)
 		c.must(t, filepath.Join(c.dir, "build", "quorumlab"), "room", "open", "raft/leader-crash", "--server", site, "--as", "Ana", "--do", "play", "--until", "100ms")

@@ -111,7 +111,7 @@ func (f Frame) firstPicture(key string) (First, bool) {
 	return f.LoadFirst(key)
 }
 
-// Home is the front page.
+// Home is the front page of a server whose Config.Story is not set.
 type Home struct {
 	Frame
 	Hero      catalog.Protocol // its sandbox runs beside the headline; if it has none, Figure is shown instead

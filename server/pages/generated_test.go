@@ -14,7 +14,14 @@ import (
 )
 
 func TestTheGoCodeOfEachTemplateIsWhatTemplMakesOfItToday(t *testing.T) {
-	templates, err := filepath.Glob("*.templ")
+	for _, dir := range []string{".", "../internal/home"} {
+		checkGenerated(t, dir)
+	}
+}
+
+func checkGenerated(t *testing.T, dir string) {
+	t.Helper()
+	templates, err := filepath.Glob(filepath.Join(dir, "*.templ"))
 	if err != nil || len(templates) == 0 {
 		t.Fatalf("expected templates, got %v, %v", templates, err)
 	}
@@ -24,7 +31,7 @@ func TestTheGoCodeOfEachTemplateIsWhatTemplMakesOfItToday(t *testing.T) {
 			t.Fatal(err)
 		}
 		var b bytes.Buffer
-		if _, err := generator.Generate(parsed, &b, generator.WithVersion(templ.Version()), generator.WithFileName(file)); err != nil {
+		if _, err := generator.Generate(parsed, &b, generator.WithVersion(templ.Version()), generator.WithFileName(filepath.Base(file))); err != nil {
 			t.Fatal(err)
 		}
 		want, err := format.Source(b.Bytes())
@@ -35,7 +42,7 @@ func TestTheGoCodeOfEachTemplateIsWhatTemplMakesOfItToday(t *testing.T) {
 			t.Errorf("the code generated from %s is stale: run make generate (%v)", file, err)
 		}
 	}
-	made, err := filepath.Glob("*_templ.go")
+	made, err := filepath.Glob(filepath.Join(dir, "*_templ.go"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -86,6 +86,7 @@ func (m *Main) staticServer(ctx context.Context, o exportOptions, address static
 		Featured:  catalog.Featured,
 		Moment:    catalog.FeaturedMoment,
 		Hero:      catalog.Hero,
+		Story:     true,
 		Static:    true,
 		Log:       slog.New(slog.NewTextHandler(m.Stderr, &slog.HandlerOptions{Level: slog.LevelError})),
 	})

@@ -149,6 +149,7 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 			Featured:  catalog.Featured,
 			Moment:    catalog.FeaturedMoment,
 			Hero:      catalog.Hero,
+			Story:     true,
 			Log:       log,
 			Rooms:     shared,
 			Drain:     o.drain,

@@ -24,7 +24,7 @@ const measured = shifts + `; window.long = []; new PerformanceObserver(l => wind
 // played plays the figure for so many events and gives the longest task of the page's thread meanwhile.
 const played = `(async () => {
 	const began = performance.now(), from = shown();
-	if (!button('Stop')) button('Play').click(); // the home page's figure plays by itself
+	if (!lab.figure.player.playing) button('Play')?.click(); // the home page's figure plays by itself
 	while (performance.now() - began < 3000) await new Promise(requestAnimationFrame);
 	if (shown() === from) throw new Error('it does not play');
 	await rest(100); // the observer's entries come a little later

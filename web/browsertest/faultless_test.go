@@ -86,7 +86,11 @@ func figures() []state {
 	const drawer = `await lab.openScenario(); const t = $('textarea'); t.value += 'run until=leder\n'; t.dispatchEvent(new InputEvent('input'))`
 	return []state{
 		{name: "home", path: "/", sizes: both, reach: func(p *tab) {
-			p.until("its button is there", `button('Isolate the leader')`)
+			p.until("its story has begun", `!document.querySelector('[data-early]')`)
+		}},
+		{name: "home after the crash", path: "/", sizes: []sight{desktop}, reach: func(p *tab) {
+			p.run(storyButton("crash") + `.click()`)
+			p.until("the money is stuck", storyRests("stuck", "$200 $100"))
 		}},
 		{name: "a run of raft", path: raft, sizes: both, reach: step},
 		{name: "a sandbox", path: "/play/kafka?at=7s", sizes: both, reach: func(p *tab) {

@@ -59,18 +59,18 @@ func TestTheFinderSearchesWhileTypingAndWorksByKeyboard(t *testing.T) {
 func TestTheNextLessonIsTheOneInProgressOrTheFirstUnfinished(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/lessons", desktop)
-	next := func(what, kept, want string) {
+	next := func(what, kept, inGallery, atHome string) {
 		p.Helper()
 		p.run(`localStorage.setItem('ql-progress', JSON.stringify(` + kept + `))`)
-		for _, path := range []string{"/lessons", "/"} {
+		for path, want := range map[string]string{"/lessons": inGallery, "/": atHome} {
 			p.do(chromedp.Navigate(site + path))
-			if got := get[string](p, `[...document.querySelectorAll('.ql-next p.small span, .ql-next li')].filter(e => e.checkVisibility()).map(e => e.querySelector('a')?.textContent.trim() ?? e.textContent).join(': ')`); got != want {
+			if got := get[string](p, `[...document.querySelectorAll('.ql-next p.small span, .ql-next li, .ql-uses .next a')].filter(e => e.checkVisibility()).map(e => e.querySelector('a')?.textContent.trim() ?? e.textContent.trim().replace(/All \d+/, 'All')).join(': ')`); got != want {
 				t.Errorf("%s, %s: got %q, want %q", path, what, got, want)
 			}
 		}
 	}
-	next("nothing is done", `{}`, "Start here: Introduction")
-	next("the first is done", `{'introduction': {seen: 1, done: 2}}`, "Next: Partial failure")
-	next("a later one is in progress", `{'introduction': {seen: 1, done: 2}, 'two-phase-commit': {seen: 1}}`, "Continue: Two-phase commit")
-	next("all are done", `Object.fromEntries([...document.querySelectorAll('.ql-next ql-progress')].map(e => [e.getAttribute('lesson'), {done: 1}]))`, "You have completed all of these lessons.")
+	next("nothing is done", `{}`, "Start here: Introduction", "Start lesson 1")
+	next("the first is done", `{'introduction': {seen: 1, done: 2}}`, "Next: Partial failure", "Continue: Partial failure")
+	next("a later one is in progress", `{'introduction': {seen: 1, done: 2}, 'two-phase-commit': {seen: 1}}`, "Continue: Two-phase commit", "Continue: Two-phase commit")
+	next("all are done", `Object.fromEntries([...document.querySelectorAll('ql-progress')].map(e => [e.getAttribute('lesson'), {done: 1}]))`, "You have completed all of these lessons.", "All lessons")
 }

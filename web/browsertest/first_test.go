@@ -54,9 +54,13 @@ func TestWithoutScriptsAFigureIsItsFirstFrameInPictureAndWords(t *testing.T) {
 	for _, path := range []string{"/", "/play/raft/leader-crash", "/lessons/elections"} {
 		p.do(chromedp.Navigate(site + path))
 		p.must("one picture of the figure is in sight", `[...document.querySelector('quorum-lab').querySelectorAll('ql-first .cluster svg')].filter(s => s.checkVisibility() && s.getBoundingClientRect().height > 200).length === 1`)
-		p.must("its nodes are there in words", `/n1, /.test(document.querySelector('.ql-told-first').innerText)`)
+		p.must("its nodes are there in words", `/n1, /.test(document.querySelector('.ql-told-first, .at-pause ul').innerText)`)
 		p.must("that scripts are off is said", `[...document.querySelectorAll('noscript')].some(n => n.innerText.includes('JavaScript, which is turned off'))`)
-		p.must("so is its text", `document.querySelector('quorum-lab pre').innerText.includes(location.pathname === '/' ? 'cluster kafka' : 'cluster raft')`)
+		if path == "/" {
+			p.must("the story is there to read", `/pays Bob.*pays him again.*money is stuck/s.test(document.body.innerText)`)
+			continue
+		}
+		p.must("so is its text", `document.querySelector('quorum-lab pre').innerText.includes('cluster raft')`)
 	}
 }
 

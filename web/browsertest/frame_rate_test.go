@@ -41,11 +41,11 @@ const manualClock = `(() => {
 })()`
 
 // withManualClock opens a page that has manualClock, and waits until its figure has been drawn.
-func withManualClock(t *testing.T, path string, s sight) *tab {
+func withManualClock(t *testing.T, address string, s sight) *tab {
 	t.Helper()
 	p := open(t, "/about", s).unsettled()
 	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: manualClock})
-	p.do(chromedp.Navigate(site + path))
+	p.do(chromedp.Navigate(address))
 	p.until("the figure is live", figureIsLive)
 	return p
 }
@@ -63,8 +63,9 @@ func TestPlaybackIsCappedOnTouchDevicesAndTheHomePageAndKeepsItsSpeed(t *testing
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			p := withManualClock(t, c.path, c.sight)
-			p.run(`await takeClock(); window.player = lab.figure.player; lab.figure.keepSpeed(1 / 20); player.play(); await frames(10)`)
+			p := withManualClock(t, site+c.path, c.sight)
+			p.until("a story has begun", `!document.querySelector('[data-playback=loading]')`)
+			p.run(`await takeClock(); window.player = lab.figure.player; player.stop = undefined; lab.figure.keepSpeed(1 / 20); player.play(); await frames(10)`)
 			for _, hz := range []int{60, 120} {
 				from := get[float64](p, `player.t`)
 				paints, want := get[int](p, fmt.Sprintf(`frames(%d, %[1]d)`, hz)), hz
@@ -82,19 +83,19 @@ func TestPlaybackIsCappedOnTouchDevicesAndTheHomePageAndKeepsItsSpeed(t *testing
 			p.run(`window.seeks = 0; for (let i = 0; i < 6; i++) { player.seek(player.t - 1000); seeks += await frames(1) }`)
 			p.must("each seek during playback is painted in the next frame", `seeks === 6 && player.playing`)
 			p.run(`player.pause(); await frames(1)`)
-			p.must("so is a pause", `button('Play')`)
+			p.must("so is a pause", `button('Play') ?? document.querySelector('[data-playback]:not([data-playback=playing])')`)
 		})
 	}
 }
 
 const idleMessage = `/Paused.*Press Play/.test($('.idle-pause').innerText)`
 
-func TestTheUntouchedHomePagePausesAfterAMinuteAndSaysSo(t *testing.T) {
+func TestAnUntouchedHeroPausesAfterAMinuteAndSaysSo(t *testing.T) {
 	t.Parallel()
 	for name, s := range map[string]sight{"laptop": {width: 1366, height: 768, theme: "light"}, "phone": {width: 360, height: 640, theme: "dark"}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := withManualClock(t, "/", s)
+			p := withManualClock(t, heroHome(t), s)
 			p.until("it plays by itself", `button('Stop')`)
 			p.run(`window.height = lab.offsetHeight; skip(59_000)`)
 			p.must("it still plays", `lab.figure.player.playing && !`+idleMessage)
@@ -111,12 +112,12 @@ func TestTheUntouchedHomePagePausesAfterAMinuteAndSaysSo(t *testing.T) {
 	}
 }
 
-func TestInteractionKeepsTheHomePagePlaying(t *testing.T) {
+func TestInteractionKeepsAHeroPlaying(t *testing.T) {
 	t.Parallel()
 	for event, pausesLater := range map[string]bool{"pointermove": true, "keydown": false} {
 		t.Run(event, func(t *testing.T) {
 			t.Parallel()
-			p := withManualClock(t, "/", desktop)
+			p := withManualClock(t, heroHome(t), desktop)
 			p.until("it plays by itself", `button('Stop')`)
 			p.run(`skip(50_000); $('.story').dispatchEvent(new (` + text(event) + ` === 'keydown' ? KeyboardEvent : PointerEvent)(` + text(event) + `)); skip(50_000)`)
 			p.must("it plays past the first minute", `lab.figure.player.playing`)

@@ -1,15 +1,111 @@
 package browsertest
 
 import (
+	"net/http"
+	"strings"
+	"sync"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"quorumlab/web/fullhouse"
 )
 
-func TestHomeRunsKafkaAndOneButtonMakesItLoseRecords(t *testing.T) {
+// storyButton is the home page's visible button that does something.
+func storyButton(does string) string {
+	return `[...document.querySelectorAll('[data-does=` + does + `]')].find(b => b.checkVisibility({visibilityProperty: true}))`
+}
+
+// storyRests is a condition: playback has ended at a step of the story, with these balances on the stage.
+func storyRests(step, balances string) string {
+	return `document.querySelector('[data-step=` + step + `][data-playback=ended]') && drawn() &&
+		$$('.cluster .t-l').map(e => e.textContent).join(' ') === ` + text(balances)
+}
+
+func TestHomeTellsWhyTheMoneyIsStuck(t *testing.T) {
 	t.Parallel()
 	useFullBrowser(t)
-	p := figure(t, "/", firstVisit(desktop))
+	p := figure(t, "/", inLockstep(firstVisit(desktop)))
+	p.until("it plays by itself, in plain words", `lab.figure.player.playing && $('.sg-pill')?.textContent === 'Ready?'`)
+	p.must("it runs on the starter", `lab.figure.player.session.module === 'commit-starter'`)
+	p.must("the protocol has no name yet", `!/two-phase/i.test(document.querySelector('.ql-tale').innerText)`)
+	height := get[int](p, `document.body.offsetHeight`)
+	p.click(storyButton("toggle"))
+	p.must("it can be paused", `!lab.figure.player.playing`)
+	p.run(`lab.figure.keepSpeed(1 / 10)`)
+	p.click(storyButton("toggle"))
+	p.until("it waits after both votes", storyRests("second", "$200 $100")+` && option('n1').includes('Both said yes')`)
+	p.click(storyButton("crash"))
+	p.until("the money is stuck", storyRests("stuck", "$200 $100")+` && option('n1').includes('crashed') && option('n2').includes('Still locked')`)
+	p.must("the explanation has the focus", `document.activeElement.innerText.includes('weak spot of two-phase commit')`)
+	p.press(kb.Tab, kb.Enter)
+	p.until("a restart completes the transfer", storyRests("repaired", "$100 $200"))
+	p.must("the page has not moved", `document.body.offsetHeight === `+itoa(height))
+	p.click(storyButton("rewind"))
+	p.until("the crash is undone", storyRests("second", "$200 $100")+` && document.activeElement === `+storyButton("crash"))
+	p.click(storyButton("toggle"))
+	p.until("it plays from the start", `lab.figure.player.playing && $('.cluster .t-l').textContent === '$300'`)
+}
+
+func TestHomeRemembersAPressBeforeItsScriptAndSharesThatRun(t *testing.T) {
+	t.Parallel()
+	pressed := make(chan struct{})
+	release := sync.OnceFunc(func() { close(pressed) })
+	defer release()
+	front := inFront(t, func(w http.ResponseWriter, r *http.Request, behind http.Handler) {
+		if strings.HasPrefix(r.URL.Path, "/assets/home-story-") {
+			<-pressed
+		}
+		behind.ServeHTTP(w, r)
+	})
+	p := openAt(t, front+"/healthz", firstVisit(desktop))
+	p.unsettled().run(`location.assign('/')`)
+	p.unsettled().until("the button is there", storyButton("crash"))
+	p.unsettled().run(storyButton("crash") + `.click()`)
+	release()
+	p.until("it has skipped to the crash", storyRests("stuck", "$200 $100"))
+	hash := get[string](p, `fig().dataset.hash`)
+	p.unsettled().click(storyButton("invite"))
+	p.until("a room has the same run", `lab?.room?.view && drawn() && fig().dataset.hash === `+text(hash))
+	p.must("it has the same cards", `option('n2').includes('Still locked')`)
+}
+
+// A laptop's window is lower than its screen, and a phone's is lower still.
+func TestWithReducedMotionHomeOpensAtThePauseWithItsButtonOnTheFirstScreen(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/", sight{width: 390, height: 844, theme: "dark", calm: true})
+	p.until("it is at the pause", storyRests("second", "$200 $100"))
+	for _, size := range [][2]int64{{1440, 720}, {768, 900}, {360, 640}} {
+		p.look(sight{width: size[0], height: size[1], theme: "dark", calm: true})
+		p.until("the button is seen and can be pressed", `(b => {
+			const {left, top, width, height, bottom} = b.getBoundingClientRect();
+			return bottom <= innerHeight && document.elementFromPoint(left + width / 2, top + height / 2)?.closest('button') === b;
+		})(`+storyButton("crash")+`)`)
+		p.must("the page does not scroll sideways", `document.documentElement.scrollWidth <= innerWidth`)
+	}
+	p.click(storyButton("crash"))
+	p.until("it shows the result", storyRests("stuck", "$200 $100"))
+}
+
+// heroHome returns the URL of a home page with Kafka's sandbox in place of the story.
+func heroHome(t *testing.T) string {
+	t.Helper()
+	address, stop, err := fullhouse.ServeHero()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := stop(); err != nil {
+			t.Error(err)
+		}
+	})
+	return address + "/"
+}
+
+func TestAHeroRunsKafkaAndOneButtonMakesItLoseRecords(t *testing.T) {
+	t.Parallel()
+	p := openAt(t, heroHome(t), desktop)
+	p.alive()
 	p.must("three brokers stand in the picture", `$$('.cluster [data-card]').map(c => c.dataset.card).join() === 'n1,n2,n3'`)
 	p.until("it plays by itself", `button('Stop')`)
 	p.must("the page says sandbox, never playground", `$('.hero-bar > a').textContent.includes('sandbox') && !/playground/i.test(document.body.innerText)`)
@@ -19,31 +115,6 @@ func TestHomeRunsKafkaAndOneButtonMakesItLoseRecords(t *testing.T) {
 	p.must("the page has not moved", `lab.offsetHeight === `+itoa(height))
 	p.click(`button('Start over')`)
 	p.until("the cluster is healthy and running", `button('Isolate the leader') && button('Stop') && !$('.cluster .is-lost')`)
-}
-
-func TestWithReducedMotionHomeStaysAtItsFirstPicture(t *testing.T) {
-	t.Parallel()
-	p := figure(t, "/", sight{width: 390, height: 844, theme: "dark", calm: true})
-	p.must("it waits for Play", `button('Play') && !lab.figure.player.playing`)
-	p.must("the stage ends above the caption", `$('.cluster svg').getBoundingClientRect().bottom <= $('.story').getBoundingClientRect().top`)
-}
-
-// A laptop's window is lower than its screen, and a phone's is lower still.
-func TestHomesSystemsSearchBoxAndButtonAreOnTheFirstScreen(t *testing.T) {
-	t.Parallel()
-	for _, s := range []sight{{width: 360, height: 640, theme: "light"}, {width: 768, height: 900, theme: "light"}, {width: 1440, height: 720, theme: "light"}} {
-		p := figure(t, "/", s)
-		p.must("Kafka, Raft, Cassandra and the search box are seen", `['kafka', 'raft', 'cassandra'].map(name => '.ql-lede [href="/play/' + name + '"]').concat('.ql-find')
-			.every(s => document.querySelector(s).getBoundingClientRect().bottom <= innerHeight)`)
-		p.must("so are Raft, two-phase commit and sagas", `['raft', 'twophase', 'saga'].map(name => document.querySelector('.ql-picks [href="/play/' + name + '"]'))
-			.every(a => a.checkVisibility() && a.getBoundingClientRect().bottom <= innerHeight)`)
-		p.must("the button is seen and can be pressed", `(b => {
-			const {left, top, width, height, bottom} = b.getBoundingClientRect();
-			return bottom <= innerHeight && lab.shadowRoot.elementFromPoint(left + width / 2, top + height / 2)?.closest('button') === b;
-		})(button('Isolate'))`)
-		p.run(`scrollTo(0, document.documentElement.scrollHeight)`)
-		p.must("it goes with its figure", `scrollY > 0 && button('Isolate').getBoundingClientRect().bottom <= lab.getBoundingClientRect().bottom`)
-	}
 }
 
 func TestWhatClosesLeavesThePageWhereItWas(t *testing.T) {

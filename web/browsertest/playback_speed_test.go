@@ -50,13 +50,13 @@ func homePlayback(b *testing.B, site string) playbackCost {
 	call(p, performance.Enable, performance.EnableParams{TimeDomain: "threadTicks"})
 	p.do(chromedp.Navigate(site + "/"))
 	p.run(`lab.scrollIntoView()`)
-	p.until("the figure plays", `button('Stop')`)
+	p.until("the figure plays", `lab.figure?.player?.playing`)
 	time.Sleep(warmUp)
 	before, painted := pageMetrics(p), get[float64](p, `paints`)
 	time.Sleep(measured)
 	after := pageMetrics(p)
 	painted = get[float64](p, `paints`) - painted
-	p.must("it still plays", `button('Stop')`)
+	p.must("it still plays", `lab.figure.player.playing`)
 	seconds := after["Timestamp"] - before["Timestamp"]
 	return playbackCost{100 * (after["ThreadTime"] - before["ThreadTime"]) / seconds, painted / seconds}
 }

@@ -13,6 +13,7 @@ import (
 	"testing/fstest"
 
 	"quorumlab/protocols"
+	"quorumlab/protocols/all"
 	"quorumlab/server"
 	"quorumlab/server/assets"
 	"quorumlab/server/catalog"
@@ -41,13 +42,28 @@ func Serve(n int) (site string, stop func() error, err error) {
 	if err != nil {
 		return "", nil, err
 	}
-	files, err := assets.Embedded()
+	return serve(server.Config{Catalog: c, Lessons: course, Featured: catalog.Featured, Moment: catalog.FeaturedMoment})
+}
+
+// ServeHero is like Serve, for a site that has only the sandbox of [catalog.Hero], on its home page.
+func ServeHero() (site string, stop func() error, err error) {
+	hero := all.Protocol(catalog.Hero)
+	c, err := catalog.New([]catalog.Protocol{
+		{Name: hero.Name, Title: hero.Title, Module: all.Families()[hero.Name], Sandbox: catalog.SandboxOf(hero)},
+	}, nil)
 	if err != nil {
 		return "", nil, err
 	}
-	s, err := server.New(server.Config{
-		Catalog: c, Lessons: course, Assets: files, Featured: catalog.Featured, Moment: catalog.FeaturedMoment, Log: slog.New(slog.DiscardHandler),
-	})
+	return serve(server.Config{Catalog: c, Hero: hero.Name})
+}
+
+func serve(c server.Config) (site string, stop func() error, err error) {
+	c.Log = slog.New(slog.DiscardHandler)
+	c.Assets, err = assets.Embedded()
+	if err != nil {
+		return "", nil, err
+	}
+	s, err := server.New(c)
 	if err != nil {
 		return "", nil, err
 	}

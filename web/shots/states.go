@@ -55,6 +55,8 @@ const play = `button('Play').click(); await rest(2500); $$('.ql-transport button
 func pages(lessons, protocols []string) []state {
 	all := []state{
 		on("home", "/"),
+		{name: "home-stuck", path: "/", steps: []string{alive, `document.querySelector('[data-does=crash]').click();
+			await until(() => document.querySelector('[data-step=stuck][data-playback=ended]'))`}},
 		{name: "home-whole", path: "/", whole: true, steps: []string{alive}},
 		{name: "lessons", path: "/lessons", whole: true},
 		{name: "lessons-begun", path: "/lessons", whole: true,

@@ -3,6 +3,7 @@
 
 import "./assignments/student/arrival";
 import "./element/fold";
+import "./page/early-press";
 import "./page/theme";
 import "./page/progress";
 import "./share/copy-button";

@@ -39,8 +39,10 @@ func newDraftBuilder(o options, work, private string) (*draftBuilder, error) {
 // Server builds the server without the embedded site.
 func (b *draftBuilder) Server(ctx context.Context, templatesChanged bool) (string, error) {
 	if templatesChanged {
-		if err := runGo(ctx, "tool", "templ", "generate", "-path", "server/pages"); err != nil {
-			return "", fmt.Errorf("generating the pages: %w", err)
+		for _, dir := range []string{"server/pages", "server/internal/home"} {
+			if err := runGo(ctx, "tool", "templ", "generate", "-path", dir); err != nil {
+				return "", fmt.Errorf("generating the pages: %w", err)
+			}
 		}
 	}
 	binary := filepath.Join(b.work, "quorumlab")

@@ -19,6 +19,7 @@ import (
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/catalog"
 	"quorumlab/server/internal/evidence"
+	"quorumlab/server/internal/home"
 	"quorumlab/server/interview"
 	"quorumlab/server/lesson"
 	"quorumlab/wasm/modules"
@@ -168,8 +169,8 @@ func figures() ([]wanted, error) {
 		listed = append(listed, wanted{Key: key, Module: module, Text: text, Attributes: attributes})
 		return nil
 	}
-	home := map[string]string{"scenario": catalog.Featured, "at": catalog.FeaturedMoment, "more": "/play/" + catalog.Featured}
-	if err := add(catalog.OnHome, home); err != nil {
+	featured := map[string]string{"scenario": catalog.Featured, "at": catalog.FeaturedMoment, "more": "/play/" + catalog.Featured}
+	if err := add(catalog.OnHome, featured); err != nil {
 		return nil, err
 	}
 	for _, name := range library.Names() {
@@ -215,6 +216,11 @@ func figures() ([]wanted, error) {
 	hero := map[string]string{"scenario": catalog.SandboxName(catalog.Hero), "controls": "hero", "sandbox": "", "at": heroMoment, "more": "/play/" + catalog.Hero}
 	if err := add(catalog.AsHero, hero); err != nil {
 		return nil, err
+	}
+	for _, at := range []string{home.Opening, home.Pause} {
+		if err := add(home.Place, home.Attributes(at)); err != nil {
+			return nil, err
+		}
 	}
 	course, err := lesson.Load(lessons.Files)
 	if err != nil {

@@ -64,8 +64,8 @@ func serve(o options, s serveOptions, args []string) error {
 
 // moduleOrder returns the modules that the site opens with, and then the others, core protocols first.
 func moduleOrder() (first, later []string) {
-	first = append(modules.Starters(), moduleOfProtocol(catalog.Hero))
-	for _, name := range append([]string{moduleOfProtocol("paxos"), moduleOfProtocol("raft")}, moduleNames()...) {
+	first = modules.Starters()
+	for _, name := range append([]string{moduleOfProtocol("paxos"), moduleOfProtocol("raft"), moduleOfProtocol(catalog.Hero)}, moduleNames()...) {
 		if !slices.Contains(first, name) && !slices.Contains(later, name) {
 			later = append(later, name)
 		}

@@ -77,7 +77,7 @@ func rules() []rule {
 		{paths: []string{"server/pages/lesson*", "server/pages/interview*", "server/pages/experiment*"}, suites: []string{"site", "browser-lessons"}, narrowed: []string{"browser-lesson-page"}},
 		{paths: []string{"server/pages/room*", "server/pages/teach*"}, suites: []string{"site", "browser-pages", "browser-room-entry"}},
 		{paths: []string{"server/pages/embed*"}, suites: []string{"browser-embedding"}},
-		{paths: []string{"server/pages", "server/catalog", "server/finder", "server/internal/evidence", "server/internal/glossary", "server/reference", "server/preview", "server/qr", "server/accept", "server/shelf"}, suites: []string{"site", "browser-pages"}},
+		{paths: []string{"server/pages", "server/internal/home", "server/catalog", "server/finder", "server/internal/evidence", "server/internal/glossary", "server/reference", "server/preview", "server/qr", "server/accept", "server/shelf"}, suites: []string{"site", "browser-pages"}},
 		{paths: []string{"server/*.go"}, suites: []string{"site", "hosting", "browser-pages", "browser-embedding", "browser-room-entry", "static-site"}},
 		{paths: []string{"server/cli"}, suites: []string{"browser-links"}},
 
@@ -215,7 +215,7 @@ func suites() []suite {
 			"TestAPhoneBreaksTheClusterFromASheet",
 			"TestAPredictionIsRunSeenAndAnsweredWhereItWasChosen",
 			"TestACounterexampleCanBeFoundExploredAndShared",
-			"TestHomeRunsKafkaAndOneButtonMakesItLoseRecords",
+			"TestHomeTellsWhyTheMoneyIsStuck",
 			"TestThreeScreensOfARoomShowTheSameRun",
 			"TestTwoBranchesAreShownSideBySideOnOneClock",
 		}},

@@ -126,6 +126,7 @@ async function figureOf(asks: Asks, { module, text, attributes }: Wanted): Promi
   const figure: Figure = new Figure({ ...asks, restart: () => undefined }, {
     whole: attributes["controls"] === "full",
     hero: attributes["controls"] === "hero",
+    picture: attributes["controls"] === "picture",
     sandbox: "sandbox" in attributes,
     checked: "data-checked" in attributes,
     name: name.replace("/", ": ").replaceAll("-", " "),

@@ -27,7 +27,7 @@ export function features(figure: Figure): Features {
   });
   return {
     list: [
-      { key: (e, view) => handleKey(e, view, figure) },
+      { key: (e, view) => !figure.options.picture && handleKey(e, view, figure) },
       explanation,
       consoles,
       when(({ session }) => session.decl.masses, () => import("../figure/bulk-traffic")),

@@ -5,7 +5,7 @@
 // Public attributes: scenario, sandbox="kafka", show="counters stage incidents settings code", at="381ms", seed="9", nodes="7",
 // settings="acks=all", theme="light|dark", compact, run (the fragment of a moment link, or "address" to use the page's own), and
 // clocks="lamport|vector" (the initial logical clocks, which the reader can change).
-// Our own pages also use controls="full|figure|lesson|hero", sandbox without a value, module="NAME", more="URL", compare="left right", and
+// Our own pages also use controls="full|figure|lesson|hero|picture", sandbox without a value, module="NAME", more="URL", compare="left right", and
 // the attributes of lesson figures.
 
 import type { Conductor } from "./conductor";
@@ -95,6 +95,7 @@ export class QuorumLab extends HTMLElement {
       whole: this.#whole,
       compact: this.hasAttribute("compact"),
       hero: this.getAttribute("controls") === "hero",
+      picture: this.getAttribute("controls") === "picture",
       show,
       sandbox: this.hasAttribute("sandbox") || (show !== undefined && namesSandbox(this)),
       checked: this.hasAttribute("data-checked"),

@@ -116,7 +116,7 @@ export class Figure implements Hands, ExecutorHost {
     // The tabindex lets the figure receive keys after a click in browsers that don't focus buttons.
     this.element = h("div", { class: options.whole ? "lab whole" : options.view ? "lab figure lesson" : "lab figure", role: "group", "aria-label": scenarioTitle(options.text) ?? (options.name || Words.aRun), tabindex: -1 });
     this.#window = new TimeWindow(options.window);
-    this.#clock = new FrameClock(options.hero || matchMedia("(pointer: coarse)").matches);
+    this.#clock = new FrameClock(options.hero || options.picture || matchMedia("(pointer: coarse)").matches);
     // Added first, so that errors can be shown before the parts have loaded.
     this.element.append(this.notice.element);
     this.#features = features(this);
@@ -350,7 +350,7 @@ export class Figure implements Hands, ExecutorHost {
     player.auto = this.#speed === undefined;
     player.gate = this.gate;
     player.floor = this.floor;
-    if (session.ahead) {
+    if (session.ahead && !this.options.picture) {
       const { sandbox = false, whole, view, at } = this.options, live = !session.decl.recording;
       player.teller = new Teller(session, { sandbox: sandbox && live, fixes: !view && live, opensAt: whole || !live ? 0 : (parseMoment(at)?.t ?? 0) }, () => player === this.#player && this.#schedulePaint("seek", true));
     }

@@ -13,8 +13,10 @@ export interface FigureOptions {
   whole: boolean;
   /** Only the cluster, one sentence and one row of controls, for tight spaces. */
   compact?: boolean;
-  /** The home page's figure: part of a sandbox's stage, and one incident. */
+  /** Part of a sandbox's stage, and one incident. */
   hero?: boolean;
+  /** Only the stage. The page controls playback, so the figure has no story and no shortcuts. */
+  picture?: boolean;
   /** The parts of the sandbox page to show, from embedParts. */
   show?: readonly string[] | undefined;
   /** The run has no script to finish: it plays on until the reader starts an incident. */

@@ -1,4 +1,4 @@
-// Chooses a figure's layout from its options. All but the default layout load on demand.
+// Chooses a figure's layout from its options. All but the two smallest layouts load on demand.
 
 import { h } from "../dom/dom";
 import { icon } from "../draw/index";
@@ -9,6 +9,7 @@ import { button, PlayBar } from "../figure/play-buttons";
 import { playerLink } from "../share/open-in-player";
 import { sendRecording, Words } from "../words/player";
 import { small, type CommonParts } from "./layout";
+import { pictureOnly } from "./picture-figure";
 
 /** The features that the layouts place or use. */
 type Placed = Pick<CommonParts, "consoles" | "explanation">;
@@ -28,6 +29,7 @@ export async function arrange(figure: Figure, core: CoreParts, placed: Placed): 
   if (whole) return (await import("./whole-player")).whole(common, core.footer, figure, sandbox);
   if (view) return (await import("./lesson-figure")).lesson(common, options, view, link(h("span", {}, Words.playground)));
   if (hero) return (await import("./hero")).hero(figure, common, link(Words.openTheSandbox));
+  if (options.picture) return pictureOnly(element, common);
   if (show) {
     const { embed } = await import("./embed-figure");
     return embed(figure, common, show, sandbox, sandbox ? link(Words.openTheSandbox) : link());

@@ -99,6 +99,12 @@ function serveRoom(): void {
   else if (hosted) void import("../room/bring-along").then((m) => m.offerToBring(hosted, lab));
 }
 
+/** Without its script, the home page's story is text beside a picture. */
+function serveStory(): void {
+  const story = document.querySelector<HTMLElement>(".ql-tale");
+  if (story) import("./home-story").then((m) => m.tell(story), () => story.firstElementChild?.toggleAttribute("data-failed", true));
+}
+
 export function servePage(): void {
   let shown = false, pendingOpen: (() => void) | undefined;
   forwardAnchor();
@@ -106,6 +112,7 @@ export function servePage(): void {
   autoplay();
   followQuestion();
   serveRoom();
+  serveStory();
   if (document.querySelector("[data-join], [data-room], [data-rooms]")) void import("../room/entrance").then((m) => m.entrance());
   document.addEventListener("click", (e) => {
     const button = e.target instanceof Element ? e.target.closest<HTMLElement>("[data-opens]") : null;
