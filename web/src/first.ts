@@ -6,4 +6,5 @@ import "./element/fold";
 import "./page/early-press";
 import "./page/theme";
 import "./page/progress";
+import "./page/spread";
 import "./share/copy-button";

@@ -52,13 +52,15 @@ export interface ModuleRequests {
   join: Run;
   /** list: the module's protocols. */
   list: ListResponse;
-  /** open S [events=N]: starts a session with the scenario in the body. */
+  /** open S [override] [events=N]: starts a session with the scenario in the body. With override, the body is as for that request. */
   open: Run;
   /**
    * others [PROTOCOL]: the module's other protocols that can run the scenario in the body, without its expectations. If one is named,
    * only that one, or an error.
    */
   others: OthersResponse;
+  /** override: the scenario below the body's first line, with the settings on that line in its cluster line. */
+  override: TextResponse;
   /**
    * survey S [events=N]: runs all of the sandbox's incidents on the cluster that S starts with. It outlives the reopening of S, and
    * starts over if the cluster has changed.
@@ -394,6 +396,8 @@ export interface Card {
   shape?: Shape;
   tokens?: number[];
   widgets?: Widget[];
+  /** drawn beside a large disc */
+  tally?: StageLine[];
   parts?: Card[];
 }
 
@@ -1218,7 +1222,7 @@ export interface Fork {
 }
 
 /**
- * A Frame is everything that is shown after one event. A node appears as its disk has it: a log shows unsynced entries as in doubt, and
+ * A Frame is everything that is shown after one event. A log panel shows unsynced entries as in doubt, and
  * a crashed node lacks them.
  */
 export interface Frame {
@@ -1573,7 +1577,7 @@ export interface NodeState {
   status: string;
   epoch?: number;
   tally?: string;
-  /** when this state becomes durable, if that is later than the event */
+  /** only from an old room's module, which shows a state once it is durable */
   from?: number;
 }
 

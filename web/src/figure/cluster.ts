@@ -46,12 +46,14 @@ export class Cluster implements Part {
   #ignoreClick = false;
   /** Supplies the bulk traffic for a stage. */
   streams: ((view: View) => readonly Stream[] | undefined) | undefined;
-  /** The height into which a stage is scaled down, if there is a limit. */
+  /** The height into which a stage must fit, if there is a limit. */
   maxHeight: ((view: View) => number | undefined) | undefined;
   /** Whether the figure has a fixed, low height, in which a stage is drawn as icons. */
   compact = false;
-  /** Whether a stage keeps the size of its text, however tall it is. */
+  /** Whether a stage that is too high takes its compact form, instead of being scaled down. */
   unscaled = false;
+  /** Whether the compact form puts showing all of a log before a roomy picture. */
+  lossless = false;
   /** The width to draw at while the diagram is hidden, for saving it as a picture. By default a hidden diagram is not drawn. */
   declare closedWidth?: number | undefined;
 
@@ -117,7 +119,8 @@ export class Cluster implements Part {
       width: wide,
       height,
       maxHeight: this.surface.fit ? undefined : (this.maxHeight?.(view) ?? (stage?.rows && maxDiagramHeight)) || undefined,
-      unscaled: this.unscaled,
+      unscaled: this.unscaled || (view.whole && view.narrow),
+      lossless: this.lossless,
       callouts: view.callouts,
       decl: view.decl,
       frame,
@@ -225,11 +228,12 @@ export class Cluster implements Part {
 
 /** Text descriptions of the diagram's nodes and in-flight messages. */
 export function describeItems(view: View, flying: readonly Flying[]): Option[] {
-  // A circle's bare disc says nothing that its node does not.
   const { cards = [], groups } = view.frame.stage ?? {}, texts = new Map<string, (string | undefined)[]>();
   for (const c of cards) {
     const [node = ""] = c.id.split("/");
-    if (c.widgets ?? !groups?.some((g) => g.large && g.name === c.group)) texts.set(node, [...(texts.get(node) ?? []), staged()?.cardText(c, view.gate !== undefined)]);
+    const bareDisc = !c.widgets && groups?.some((g) => g.large && g.name === c.group);
+    const text = bareDisc ? staged()?.discText(c, view.decl.epoch) : staged()?.cardText(c, view.gate !== undefined);
+    texts.set(node, [...(texts.get(node) ?? []), text]);
   }
   const nodes = view.frame.nodes.map((n): Option => ({ ref: { kind: "node", id: n.id }, text: [nodeText(n, view), ...(texts.get(n.id) ?? [])].filter(Boolean).join("; ") }));
   const regions = (view.frame.regions ?? []).map((r): Option => ({ ref: { kind: "node", id: r.name }, text: nodeText(nodeFrame(view, r.name) as NodeFrame, view) + (r.nodes.length ? `: ${r.nodes.join(", ")}` : "") }));

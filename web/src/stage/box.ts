@@ -1,5 +1,6 @@
 // What the layout places, and where it has placed it.
 
+import type { Packing } from "./compact";
 import type { Rect } from "./geometry";
 
 export type BoxKind = "card" | "frame" | "group" | "crowd" | "ring" | "tile" | "dot" | "disc";
@@ -13,6 +14,8 @@ export interface Box extends Rect {
   large?: boolean;
   /** Set on a slim card, which has no room at its sides. */
   slim?: boolean;
+  /** Set on a card at the left of a compact diagram. Its links leave sideways. */
+  side?: boolean;
   /** Set on the heading above a phone's row. Links pass behind it. */
   heading?: boolean;
   /** Its position among its neighbors in a tier, from −1/2 upward around 0, and their number. Links use it to pick a lane of their own. */
@@ -31,6 +34,9 @@ export interface Block {
   wide: boolean;
   /** It is a circle, which gains nothing from more width than it wants. */
   round?: boolean;
+  /** The only widths at which its height changes, if it knows them, and what it wants in the arrangement for a width. */
+  widths?: number[] | undefined;
+  wantAt?(width: number): number;
   height(width: number): number;
   place(x: number, y: number, width: number, slot: number, slots: number): void;
 }
@@ -50,6 +56,8 @@ export interface Layout {
   narrow: boolean;
   /** Whether the stage asks for rows at any width. */
   rows: boolean;
+  /** Set if the stage is in its compact form. */
+  packing?: Packing | undefined;
   boxes: Map<string, Box>;
   /** The titles of groups and frames, which links avoid. */
   titles: Rect[];

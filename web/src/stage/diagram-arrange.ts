@@ -8,9 +8,9 @@ import { widthOf } from "./pen";
 /** A card, or a group with its first card. */
 export type Item = readonly [Card, Block];
 
-const headingWidth = 92, headingHeight = 22, leastGap = 12, mostGap = 88, sideGap = 40, leastDrop = 46, mostDrop = 100;
+export const headingWidth = 92, headingHeight = 22, leastGap = 12, mostGap = 88, sideGap = 40, leastDrop = 46, mostDrop = 100;
 /** On a phone: the gap between slim cards, the side margin that they may take, the room for links between rows, and beneath a row. */
-const slimGap = 5, margin = 14, phoneDrop = 34, loopRoom = 22;
+export const slimGap = 5, margin = 14, phoneDrop = 34, loopRoom = 22;
 
 /** One line of cards on the screen. */
 interface Line {
@@ -25,7 +25,7 @@ interface Line {
 
 const spanOf = ([card]: Item): number => card.span ?? 1;
 const isLargeCaption = ([card]: Item): boolean => card.style === "bare" && card.widgets?.[0]?.tall === true;
-const isNode = ([card]: Item): boolean => !card.id.startsWith("@") || card.group !== undefined;
+export const isNode = ([card]: Item): boolean => !card.id.startsWith("@") || card.group !== undefined;
 const fitsTight = (line: readonly Item[], width: number): boolean => line.length < 2 || sum(line.map(([, b]) => b.tight + leastGap)) - leastGap <= width;
 
 /** Whether these are nodes of one kind that fit side by side, equally wide, in their slim form. */
@@ -34,9 +34,18 @@ function fitsSlim(line: readonly Item[], width: number): boolean {
   return line.every((item) => isNode(item) && item[0].icon === line[0]?.[0].icon && (item[1].slim ?? Infinity) <= each);
 }
 
-interface Tier {
+export interface Tier {
   items: Item[];
   heading: Card | undefined;
+}
+
+/** Sorts cards into the tiers that the stage gives them, and those at the side. */
+export function tiersOf(cards: readonly Card[], itemsOf: (cards: readonly Card[]) => Item[]): { given: Tier[]; sides: Item[] } {
+  const all = itemsOf(cards.filter((c) => c.style !== "heading")), sides = all.filter(([c]) => c.side);
+  const given = [...new Set(all.filter(([c]) => !c.side).map(([c]) => c.tier))].sort((a, b) => a - b).map((tier) => ({
+    items: all.filter(([c]) => !c.side && c.tier === tier), heading: cards.find((c) => c.style === "heading" && c.tier === tier),
+  }));
+  return { given, sides };
 }
 
 /** Rearranges tiers for a phone, where captions and headings give way to the nodes. Side cards come last. */
@@ -58,7 +67,7 @@ function forPhone(tiers: readonly Tier[], sides: Item[]): Tier[] {
 }
 
 /** Breaks a tier into the fewest lines of about equal length that fit a width. slim: cards may take their slim form. */
-function wrapTier(items: readonly Item[], width: number, slim: boolean): Item[][] {
+export function wrapTier(items: readonly Item[], width: number, slim: boolean): Item[][] {
   const fits = (line: readonly Item[]): boolean => fitsTight(line, width) || (slim && fitsSlim(line, width));
   const fill = (most: number): Item[][] => items.reduce<Item[][]>((lines, item) => {
     const line = lines.at(-1);
@@ -84,10 +93,7 @@ function share(items: readonly Item[], width: number, gap: number): number[] {
 
 /** Returns the block of a whole stage. height is what it may fill. */
 export function arrange(layout: Layout, cards: readonly Card[], itemsOf: (cards: readonly Card[]) => Item[], height: number): Block {
-  const { narrow, boxes } = layout, all = itemsOf(cards.filter((c) => c.style !== "heading")), sides = all.filter(([c]) => c.side);
-  const given = [...new Set(all.filter(([c]) => !c.side).map(([c]) => c.tier))].sort((a, b) => a - b).map((tier) => ({
-    items: all.filter(([c]) => !c.side && c.tier === tier), heading: cards.find((c) => c.style === "heading" && c.tier === tier),
-  }));
+  const { narrow, boxes } = layout, { given, sides } = tiersOf(cards, itemsOf);
   const tiers = narrow ? forPhone(given, sides) : given;
   const beside = narrow ? [] : sides, sideWidth = Math.max(0, ...beside.map(([, b]) => b.want)), indent = sideWidth && sideWidth + sideGap;
 

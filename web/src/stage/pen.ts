@@ -5,6 +5,7 @@ import { epochClass } from "../draw/ink";
 import { textWidth } from "../draw/measure";
 import { shapePath } from "../draw/shapes";
 import { make, r1 } from "../draw/svg";
+import type { Density } from "./compact";
 import { xy, type Point, type Rect } from "./geometry";
 
 /** Card icons on a grid of 20 units, by engine.Icon. */
@@ -33,7 +34,7 @@ export function widthOf(text: string, style = ""): number {
 }
 
 /** The width of room for so many characters. */
-export const charsWidth = (chars: number): number => chars * 7.2;
+export const charsWidth = (chars: number, compact?: Density): number => chars * (compact ? 6.3 : 7.2);
 
 function shortened(text: string, style: string, room: number): string {
   if (widthOf(text, style) <= room) return text;
@@ -82,8 +83,8 @@ export class Pen {
     return widthOf(shown, style);
   }
 
-  icon(name: string, x: number, y: number, path = icons[name]): void {
-    this.path("sg-icon", path ?? "").setAttribute("transform", `translate(${xy({ x, y })}) scale(.9)`);
+  icon(name: string, x: number, y: number, path = icons[name], scale = 0.9): void {
+    this.path("sg-icon", path ?? "").setAttribute("transform", `translate(${xy({ x, y })}) scale(${scale})`);
   }
 
   /** A status mark around x, y. */

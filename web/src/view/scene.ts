@@ -36,8 +36,10 @@ export interface Scene {
   height?: number | undefined;
   /** A stage that is higher than this, and than height, is scaled down as far as it stays legible. */
   maxHeight?: number | undefined;
-  /** The stage may be rearranged to fit maxHeight, but not scaled down. */
+  /** The stage takes its compact form to fit maxHeight, at any width, instead of being scaled down. */
   unscaled?: boolean;
+  /** The compact form gives logs their full width, with their totals, even if that flattens their circle. */
+  lossless?: boolean;
   /** Phone manners: labels under nodes, only what is held, dropped or late is named. Default: under 520 px. */
   narrow?: boolean | undefined;
   /** How a stage draws its cards: with their widgets (the default), as icons, or as icons with IDs. */
