@@ -15,7 +15,7 @@ export interface Box extends Rect {
   /** Set on a slim card, which has no room at its sides. */
   slim?: boolean;
   /** Set on a card at the left of a compact diagram. Its links leave sideways. */
-  side?: boolean;
+  aside?: boolean;
   /** Set on the heading above a phone's row. Links pass behind it. */
   heading?: boolean;
   /** Its position among its neighbors in a tier, from −1/2 upward around 0, and their number. Links use it to pick a lane of their own. */

@@ -44,7 +44,7 @@ export function arrangeCompact(layout: Layout, { tiers: as, gap }: Packing, card
     placings.push((top) => {
       block.place(x, top + y, w, slot, slots);
       const box = boxes.get(card.id);
-      if (box?.kind === "card" && !box.parent) Object.assign(box, { h, slim, side: indent > 0 && card.side });
+      if (box?.kind === "card" && !box.parent) Object.assign(box, { h, slim, aside: indent > 0 && card.side });
     });
   };
   let bottom = 0;

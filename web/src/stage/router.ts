@@ -111,7 +111,7 @@ export class Router {
       // On a phone, links come in on the left and leave on the right, so that the two gutters share the load.
       const lean = peer ? -side * 10 : pinned ? (other.y < box.y ? side : -side) * 150 + 150 : 0;
       // Between rows, links leave and arrive vertically.
-      for (const at of nearest(xs, edgeX, side)) exits.push({ port: { x: edgeX, y }, stub: { x: at, y }, cost: (rows && !narrow && above && !box.side ? 400 : 10) + lean + (narrow && !peer && !pinned ? (Math.abs(at - edgeX) < 9 ? 250 : 50) : 0) });
+      for (const at of nearest(xs, edgeX, side)) exits.push({ port: { x: edgeX, y }, stub: { x: at, y }, cost: (rows && !narrow && above && !box.aside ? 400 : 10) + lean + (narrow && !peer && !pinned ? (Math.abs(at - edgeX) < 9 ? 250 : 50) : 0) });
       if (line === undefined) for (const at of nearest(ys, edgeY, side)) exits.push({ port: { x, y: edgeY }, stub: { x, y: at }, cost: pinned ? 90 : narrow ? 10 : above ? 70 : 40 });
     }
     return exits;
