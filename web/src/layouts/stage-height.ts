@@ -26,8 +26,8 @@ const consolesHeight = (): number => (innerHeight <= 800 ? 244 : 276);
 /** The height of the home page's stage, in px. hero.css reserves the same. */
 const heroHeight = 522;
 
-/** The heights of an embedded sandbox's stage, in px: the least, the most above an end card, and the most beside one. */
-export const embedStage = { least: 300, aboveCard: 390, besideCard: 500 };
+/** The heights of an embedded sandbox's stage, in px: the least with cards and with circles, the most above an end card and beside one. */
+export const embedStage = { least: 220, circles: 300, aboveCard: 390, besideCard: 500 };
 
 /** The room for the full player's stage on a phone, in px. It is fixed, since the window's height changes with scrolling. */
 const phoneStage = 500;
@@ -39,7 +39,7 @@ export function stageHeight(host: Host, view: View, core: CoreParts): number {
   // Consoles take the spare room, and so do a system's charts.
   if (view.frame.stage?.consoles) return 150;
   if (isSystem(view.session.module)) return view.frame.stage ? 150 : view.narrow ? 330 : 260;
-  if (host.options.show) return embedStage.least;
+  if (host.options.show) return view.frame.stage ? embedStage.least : embedStage.circles;
   if (!view.whole) return heightInSmallFigure(host, view, core);
   if (view.frame.nodes.length === 1 && !view.frame.stage) return 150;
   if (view.narrow) return 330;
