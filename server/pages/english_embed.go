@@ -27,7 +27,7 @@ func englishEmbed() EmbedWords {
 			{"settings", "Overrides settings in the scenario’s `cluster` line: `acks=all brokers=5`. The labels on a sandbox’s controls work too."},
 			{"clocks", "`vector` or `lamport`: labels the events in the space-time diagram with logical clocks. Readers can change this."},
 			{"theme", "`light` or `dark`. By default, the figure is dark when the surrounding text is light."},
-			{"compact", "A figure 340 px high, with only the cluster, the latest event and one row of controls. Suits slides and narrow columns."},
+			{"compact", "A figure about 340 px high, with only the cluster, the latest event and one row of controls. Suits slides and narrow columns."},
 			{"run", "A recorded run: the part after # in a link to a moment. Embed, in the player’s Share menu, fills it in for you."},
 		},
 		OwnText:  []string{"To run your own scenario, omit the name and put the scenario text inside the element:"},

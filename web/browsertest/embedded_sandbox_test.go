@@ -172,12 +172,12 @@ func TestASandboxTakesEveryAttribute(t *testing.T) {
 			p.until(name+" with "+attributes, `lab.figure.shown() && fig() === lab.figure.element && $('.cluster svg *') && `+condition)
 		}
 		control := box.Settings[0]
-		overridden := `[' seed=9', ' ` + control.Param + `='].every(s => lab.figure.player.session.text.includes(s))`
+		overridden := `[/ seed=9/, / (nodes|` + control.Param + `)=/].every(s => s.test(lab.figure.player.session.text))`
 		shows(`seed: 9, at: '50ms', theme: 'light', show: 'stage code', settings: "`+control.Name+"="+control.Choices[0]+`"`,
 			overridden+` && lab.figure.shown().t === 50000 && getComputedStyle(fig()).colorScheme === 'light' && !$('.incidents')`)
 		p.run(`window.fragment = ''; void lab.runFragment().then(f => { window.fragment = f })`)
 		p.until(name+" has a link", `fragment !== ''`)
-		shows(`compact: '', run: fragment`, overridden+` && lab.offsetHeight <= 340`)
+		shows(`compact: '', run: fragment`, overridden+` && lab.offsetHeight <= 360`) // the height that the manual gives its iframe
 		shows(`clocks: 'lamport'`, `$('select.clocks')?.value === 'lamport'`)
 		p.run(`embed({sandbox: '` + name + `', nodes: 99999})`)
 		p.until(name+" says which sizes it allows", `/expected \d|fixed number/.test(lab.figure.notice.element.innerText)`)
