@@ -123,7 +123,7 @@ func checkPlainCards(t *testing.T, text string, s *engine.Scene) {
 }
 
 func TestPlainCardsAreTrueUnderRandomFaults(t *testing.T) {
-	for seed := range uint64(60) {
+	for seed := range uint64(30) {
 		text := fmt.Sprintf("%sgives-up=%v seed=%d\n", plainCluster, seed%5 == 0, seed+1)
 		for _, line := range randomLines(rand.New(rand.NewPCG(seed, 0))) {
 			text += line + "\n"

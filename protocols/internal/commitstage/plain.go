@@ -14,7 +14,7 @@ const sentenceChars, noteChars = 25, 22
 // PlainStage draws two-phase commit as a transfer between two banks, without the protocol's terms. A run that is more
 // than that, because it has other nodes or accounts, gets the usual stage.
 func PlainStage(s *engine.Scene) {
-	r := TwoPhase.read(current(s.Snapshot))
+	r := TwoPhase.read(&s.Snapshot)
 	if !r.isBetweenTwoBanks() {
 		TwoPhase.Stage(s)
 		return
@@ -33,17 +33,6 @@ func PlainStage(s *engine.Scene) {
 		r.drawWait(s, id)
 	}
 	r.drawPayment(s)
-}
-
-// current returns the snapshot with what running nodes know, even if it is not on their disks yet.
-func current(s engine.Snapshot) *engine.Snapshot {
-	s.Nodes = slices.Clone(s.Nodes)
-	for i, node := range s.Running.Nodes {
-		if node != nil {
-			s.Nodes[i] = node
-		}
-	}
-	return &s
 }
 
 // customer returns the one account that a bank's card shows.

@@ -29,7 +29,7 @@ func endOf(t *testing.T, text string) *engine.Snapshot {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return r.Recording().Head().Snapshot(nil)
+	return r.Recording().Head().StageSnapshot(nil)
 }
 
 func TestTheStorysMomentsAndActionsFitItsRun(t *testing.T) {
