@@ -135,7 +135,9 @@ export class Cluster implements Part {
     });
     yield;
     const now = performance.now();
-    if ((view.how !== "play" && view.how !== "film") || now - this.#listedAt > listIntervalMs) {
+    // The last frame of playback can arrive after it has stopped.
+    const moving = view.how === "film" || (view.how === "play" && view.playing);
+    if (!moving || now - this.#listedAt > listIntervalMs) {
       this.#listedAt = now;
       this.#updateList(view);
     }
