@@ -104,7 +104,7 @@
 //
 // If any figure of a lesson has counters, each figure stays in view beside its text, or above it on a phone. That text runs from the
 // figure's heading to the next heading, or to the next block other than a prediction. The contents move into the header, and notes into
-// the text. Comparisons, consoles and figures that don't fit the window scroll with the text.
+// the text. An open comparison, consoles and figures that don't fit the window scroll with the text.
 //
 //   - A step is a paragraph or list item after the figure whose first link to an event is to that figure. Scrolling to it shows that
 //     moment. The link's text is the step's label, so keep it short.

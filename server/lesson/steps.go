@@ -11,12 +11,11 @@ func (l *Lesson) SideBySide() bool {
 	return slices.ContainsFunc(l.Figures(), func(f *Figure) bool { return f.Counters != nil })
 }
 
-// Framed reports whether the figure is drawn in a frame of fixed height, which the page can pin. Comparisons and consoles
+// Framed reports whether the figure is drawn in a frame of fixed height, which the page can pin. Consoles
 // need the page's whole width instead.
 func (f *Figure) Framed() bool {
-	compares := len(f.Compare) > 0 || f.Against.Source != ""
 	hasConsoles := slices.ContainsFunc(f.View, func(v Text) bool { return v.Source == "consoles" })
-	return f.sideBySide && !compares && !hasConsoles
+	return f.sideBySide && !hasConsoles
 }
 
 // markSteps gives the attribute data-step to a paragraph, or to the items of a list, whose first link to a moment is to

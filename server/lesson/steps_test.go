@@ -20,7 +20,7 @@ func TestCountersOnAnyFigureOptALessonIn(t *testing.T) {
 		"":                               {false, false},
 		"hide: [legend]":                 {false, false},
 		"counters: []":                   {true, true},
-		"counters: []\nagainst: b":       {false, true},
+		"counters: []\nagainst: b":       {true, true},
 		"counters: []\nview: [consoles]": {false, true},
 	} {
 		l, problems := twoFigures(keys, "")

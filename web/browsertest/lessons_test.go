@@ -49,7 +49,7 @@ func TestPlayBeginsWhereASliderHasChangedTheRun(t *testing.T) {
 	p.run(lessonHelpers + `; await customElements.whenDefined('quorum-lab'); on('one-write').wake()`)
 	p.until("the figure is alive", `led('one-write') && $in('one-write', '.lab')[0].dataset.frame`)
 	p.run(`window.begun = led('one-write').time; await led('one-write').show('172.076ms');
-		const s = on('one-write').querySelector('[type=range]'); s.value = s.max; s.dispatchEvent(new InputEvent('input', {bubbles: true}))`)
+		const s = on('one-write').closest('ql-spread').querySelector('[type=range]'); s.value = s.max; s.dispatchEvent(new InputEvent('input', {bubbles: true}))`)
 	p.until("it is another run", `led('one-write').text.includes('link n1 n5 latency=510ms')`)
 	p.must("the reader sees what has become of the moment shown", `led('one-write').time === 172076`)
 	p.click(`press('one-write', 'Play')`)

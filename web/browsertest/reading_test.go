@@ -27,7 +27,7 @@ func TestALessonsButtonDropsAMessageThatWasAlreadyDelivered(t *testing.T) {
 	t.Parallel()
 	p := figureOf(t, "calls-and-timeouts", "key")
 	p.run(`await the.conductor.show('300ms')`)
-	p.run(`document.querySelector('#fig-key [data-act^="drop "]').click()`)
+	p.run(`the.closest('ql-spread').querySelector('[data-act^="drop "]').click()`)
 	p.until("the client retries", `the.conductor.events.filter(e => e.n === 'c1' && e.sends?.some(s => s.kind === 'Request')).length === 2`)
 }
 

@@ -11,8 +11,8 @@ import (
 const visibilityHelpers = `
 	window.at = (x, y) => { let e = document.elementFromPoint(x, y); for (let in1; (in1 = e?.shadowRoot?.elementFromPoint(x, y)) && in1 !== e;) e = in1; return e };
 	window.bare = e => { const r = e.getBoundingClientRect(); return r.height > 0 && r.top > -1 && r.bottom < innerHeight + 1 && [r.top + 3, r.bottom - 3].every(y => { const on = at(r.left + r.width / 2, y); return e.contains(on) || on?.contains(e) }) };
-	window.inside = (l, s) => [...l.shadowRoot.querySelectorAll(s)].filter(e => e.checkVisibility());
-	window.hidden = l => [...inside(l, '.cluster .field'), ...inside(l, '.narr > :last-child'), ...inside(l, '.thumb button'),
+	window.inside = (l, s) => [...l.shadowRoot.querySelectorAll(s)].filter(e => e.checkVisibility({visibilityProperty: true}));
+	window.hidden = l => [...inside(l, '.cluster .field'), ...inside(l, '.narr > :last-child'), ...inside(l, '.thumb button, .framed > .bar button'),
 		...[...l.querySelectorAll('[slot=acts] :is(button, input)')].filter(e => e.checkVisibility())].filter(e => !bare(e)).map(e => e.textContent.trim().slice(0, 40) || e.className).join('; ')`
 
 func TestALessonsFigureAndItsControlsFitOnOnePhoneScreen(t *testing.T) {
@@ -30,8 +30,8 @@ func TestALessonsFigureAndItsControlsFitOnOnePhoneScreen(t *testing.T) {
 			p.until(name+" is alive", `one.conductor && one.shadowRoot.querySelector('.lab').dataset.frame > 0`)
 			p.run(`one.conductor.gate(); one.scrollIntoView()`)
 			seen(name)
-			for j := range get[int](p, `one.querySelectorAll('[data-act]').length`) {
-				p.run(fmt.Sprintf(`window.act = one.querySelectorAll('[data-act]')[%d]; window.was = [scrollY, act.getBoundingClientRect().top]; act.click()`, j))
+			for j := range get[int](p, `one.closest('ql-spread').querySelectorAll('[data-act]').length`) {
+				p.run(fmt.Sprintf(`window.act = one.closest('ql-spread').querySelectorAll('[data-act]')[%d]; act.scrollIntoView({block: 'end'}); window.was = [scrollY, act.getBoundingClientRect().top]; act.click()`, j))
 				p.until("the action is narrated", `inside(one, '.narr')[0].textContent.includes('You ')`)
 				p.run(`one.conductor.pause()`)
 				seen(name + " after an action")

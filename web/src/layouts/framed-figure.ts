@@ -10,8 +10,10 @@ import { Chapters } from "../story/chapters";
 import { Scoreboard } from "../story/scoreboard";
 import type { Part, View } from "../view/view";
 import { Words } from "../words/player";
-import type { CommonParts } from "./layout";
+import { behindCurtain } from "./curtain-stage";
+import { compareButton, type CommonParts } from "./layout";
 import { Panes, type PaneName } from "./panes";
+import { trimming } from "./trim-stage";
 
 /** The height of the row above a system's stage that opens its parts, in px. Must match framed-figure.css. */
 export const partsRowHeight = 52;
@@ -57,14 +59,19 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
   };
   const breaking = tools && menuButton(figure, "break", Words.breaking, "cut", "narrow-only");
   const diagrams = [names.includes("cluster") ? stage : null, names.includes("spacetime") ? spacetime : null];
+  const trim = trimming(figure.options.hide ?? []);
   return {
+    trim: (whole) => behindCurtain(trim(whole), figure.veil.client),
     content: [
       links,
       tools?.element,
       (tabs ?? scoreboard) && h("div", { class: "top" }, tabs, scoreboard?.element),
       panes.element,
       h("div", { class: listed.includes("narration") ? "told" : "told silent" }, h("div", {}, caption.element, notice.element)),
-      h("div", { class: "ql-ctl bar" }, playing.element, breaking, chapters.element, h("slot", { name: "steps" }), h("slot", { name: "acts" })),
+      h("div", { class: "ql-ctl bar" },
+        playing.element, breaking, compareButton(figure, figure.options),
+        chapters.element, h("slot", { name: "steps" }), h("slot", { name: "acts" }),
+      ),
     ],
     parts: [tools, panes, scoreboard, ...diagrams, sentence, ...panels, playing, chapters].filter((part) => part !== null),
     stageRoom: ({ session }: View) => panes.stageRoom - (isSystem(session.module) ? partsRowHeight : 0),

@@ -37,17 +37,16 @@ export async function lesson(figure: Figure, common: CommonParts, view: readonly
     view.includes("checks") ? import("../figure/checks").then((m) => new m.Checks(hands)) : null,
     view.includes("timeline") ? import("../figure/timeline").then((m) => new m.Timeline(hands)) : null,
   ]);
-  const trim = trimming(options.hide ?? []);
   stage.unscaled = options.layout !== undefined;
   stage.lossless = true;
   if (options.layout === "framed") {
     const listed = [outcomes, calls, models, panels, readings, checks, timeline].filter((part) => part !== null);
-    return { ...framed(figure, common, { tools, panels: listed }, more), trim };
+    return framed(figure, common, { tools, panels: listed }, more);
   }
   const cluster = shows("cluster") ? stage : null, time = shows("spacetime") ? spacetime : null;
   const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation, true), scene = new Scene(cluster?.element ?? null, caption, options.counters);
   return {
-    trim,
+    trim: trimming(options.hide ?? []),
     stageRoom: ({ narrow }) => (options.layout && !narrow ? Math.max(columnStage.least, Math.min(columnStage.most, innerHeight - columnStage.rest)) : undefined),
     content: [
       tools?.element,

@@ -244,17 +244,23 @@ export class FigureOverlays implements Overlays {
       changed: () => host.redraw(),
       failed: (why: Error) => host.failed(why),
       closed: () => {
-        host.element.classList.remove("comparing");
+        this.#setComparing(false);
         host.picture.focus({ preventScroll: true });
         host.redraw();
       },
     };
   }
 
+  #setComparing(open: boolean): void {
+    const { element } = this.host;
+    element.classList.toggle("comparing", open);
+    element.dispatchEvent(new CustomEvent("ql-comparing", { bubbles: true, composed: true, detail: open }));
+  }
+
   #showComparison<T>(show: () => T): T {
     const { host } = this;
     this.close();
-    host.element.classList.add("comparing");
+    this.#setComparing(true);
     const shown = show();
     host.redraw();
     return shown;

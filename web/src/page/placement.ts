@@ -18,11 +18,11 @@ const columns = [{ place: "beside", width: 680, window: 1200 }, { place: "wide",
 const aroundFrame = 44 + 44 + 16;
 const maxInlineWidth = 1120;
 /** A frame grows beyond its least height by at most this much, which makes its stage roomier. */
-const spare = { beside: 420, oneColumn: 110 };
+const spare = { beside: 320, oneColumn: 110 };
 
-/** leastHeight gives the height that the figure needs at a width. */
-export function placeFigure(windowWidth: number, windowHeight: number, leastHeight: (width: number) => number): Placement {
-  const canPin = windowHeight >= minWindowHeight, room = windowHeight - aroundFrame;
+/** leastHeight gives the height that the figure needs at a width. pinnable: false keeps it inline. */
+export function placeFigure(windowWidth: number, windowHeight: number, leastHeight: (width: number) => number, pinnable = true): Placement {
+  const canPin = pinnable && windowHeight >= minWindowHeight, room = windowHeight - aroundFrame;
   const column = columns.find(({ width, window }) => canPin && windowWidth >= window && leastHeight(width) <= room);
   if (column) return { place: column.place, width: column.width, height: Math.min(room, leastHeight(column.width) + spare.beside) };
   const width = Math.min(maxInlineWidth, windowWidth - (windowWidth < 720 ? 16 : 48));

@@ -10,11 +10,13 @@ class Spread extends HTMLElement {
   readonly #measured = new Map<number, number>();
   #window = { width: 0, height: 0 };
   #placement: Placement | undefined;
+  #comparing = false;
 
   connectedCallback(): void {
     this.#onResize();
     addEventListener("resize", this.#onResize);
     this.addEventListener("ql-overflow", this.#onOverflow);
+    this.addEventListener("ql-comparing", this.#onComparing);
   }
 
   disconnectedCallback(): void {
@@ -39,9 +41,16 @@ class Spread extends HTMLElement {
     this.#place();
   };
 
+  /** Two runs need the page's whole width. The figure moves for that, so the window goes with it. */
+  readonly #onComparing = (e: Event): void => {
+    this.#comparing = (e as CustomEvent<boolean>).detail;
+    this.#place();
+    this.querySelector("figure")?.scrollIntoView({ behavior: "instant" });
+  };
+
   #place(): void {
     const leastHeight = (width: number): number => this.#measured.get(width) ?? listedHeight(this.dataset["heights"] ?? "", width);
-    this.#placement = placeFigure(this.#window.width, this.#window.height, leastHeight);
+    this.#placement = placeFigure(this.#window.width, this.#window.height, leastHeight, !this.#comparing);
     this.dataset["place"] = this.#placement.place;
     this.style.setProperty("--ql-frame", `${this.#placement.height}px`);
   }

@@ -80,6 +80,12 @@ const cutsText = ({ boxes }: Layout, { cards }: Stage): boolean => cards.some((c
   return cardSize(card, false).wide && box.w < compactCard.statusBeside;
 });
 
+/** Whether a diagram's row of nodes has wrapped, which makes its links detour around the cards. */
+function wrapsRow({ boxes, rows }: Layout, { cards }: Stage): boolean {
+  const nodes = cards.filter((c) => !c.side && !c.id.startsWith("@") && boxes.get(c.id)?.kind === "card");
+  return rows && nodes.some((a) => nodes.some((b) => a.tier === b.tier && boxes.get(a.id)?.y !== boxes.get(b.id)?.y));
+}
+
 export function planStage(scene: Scene, stage: Stage): StagePlan {
   const { width, height = 0, maxHeight, unscaled, detail = "full" } = scene;
   const limited = maxHeight !== undefined && width >= 0.875 * phoneWidth, most = Math.max(height, maxHeight ?? 0);
@@ -92,7 +98,8 @@ export function planStage(scene: Scene, stage: Stage): StagePlan {
   if (unscaled && maxHeight !== undefined && detail === "full") {
     // A circle by itself always takes the compact form, which spreads it over all of the room.
     const usual = natural.height <= most ? natural : plan(1, true);
-    const suits = usual.height <= most && !isBareCircle(stage) && !cutsText(usual.layout, stage);
+    const isCramped = cutsText(usual.layout, stage) || wrapsRow(usual.layout, stage);
+    const suits = usual.height <= most && !isBareCircle(stage) && !isCramped;
     return suits ? usual : planCompact(scene, stage, most, usual);
   }
   if (!limited || natural.height <= most) return natural;

@@ -4,6 +4,9 @@ export enum Words {
   showAll = "Show all",
   views = "Views of the run",
   cluster = "System",
-  spacetime = "Over time",
+  spacetime = "Space-time",
   details = "Details",
+  client = "Client",
+  server = "Server",
+  unknown = "unknown",
 }
