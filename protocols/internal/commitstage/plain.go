@@ -156,7 +156,7 @@ func (r *run) drawPayment(s *engine.Scene) {
 		return
 	}
 	if r.isAsking(left) && r.isAsking(right) {
-		l.Both, l.Label, l.Note = true, "Any news?", "no answer"
+		l.Both, l.Label, l.Note = true, "Any news?", "none"
 		return
 	}
 	amount := changeAt(right, t.moves)

@@ -6,16 +6,17 @@ const (
 	shortLede = "Any computer can fail. See what that does to a bank transfer, in one minute."
 
 	firstTitle = "Alice pays Bob $100"
-	firstText  = "They use different banks, so a coordinator asks both if they are ready. Both say yes, it says “Go ahead”, " +
+	firstText  = "They use different banks, so a third computer, the coordinator, asks both if they are ready. Both say yes, it says “Go ahead”, " +
 		"and the money moves."
 	secondTitle = "She pays him again"
-	secondText  = "Both banks say yes, and lock the accounts. Now they wait for the coordinator. What if it dies before it tells them?"
-	thirdTitle  = "See what happens to the money"
+	secondText  = "Both banks say yes, which they can’t take back, and lock the accounts. " +
+		"What if the coordinator dies before it tells them its decision?"
+	thirdTitle = "See what happens to the money"
 
 	crashedTitle = "You crash the coordinator"
 	stuckTitle   = "The money is stuck"
-	stuckText    = "The banks can’t pay, in case the coordinator called it off. They can’t cancel, in case it decided to go ahead. " +
-		"Only it knows."
+	stuckText    = "The banks can’t pay, in case a yes came too late and the coordinator called it off. " +
+		"They can’t cancel, in case it decided to go ahead. Only it knows."
 	stuckMoral = "Nothing is lost, but both accounts stay locked until the coordinator is back. You have found the weak spot of"
 
 	repairedTitle = "The money moves again"
