@@ -23,6 +23,8 @@ import * as Say from "../words/player";
 const listIntervalMs = 1000;
 /** Outside the full player, a diagram that would be higher than this, in px, is scaled down. */
 const maxDiagramHeight = 480;
+/** How far a compact figure's icons may exceed its height, in px. */
+const iconOverhang = 20;
 
 interface Option {
   ref: Ref;
@@ -44,6 +46,7 @@ export class Cluster implements Part {
   #listed: Option[] = [];
   #listedAt = 0;
   #ignoreClick = false;
+  #tooManyIcons = false;
   /** Supplies the bulk traffic for a stage. */
   streams: ((view: View) => readonly Stream[] | undefined) | undefined;
   /** The height into which a stage must fit, if there is a limit. */
@@ -112,14 +115,15 @@ export class Cluster implements Part {
       if (node) changed.add(node);
     }
     const [wide, height] = this.surface.fit?.(view, width) ?? [width, this.height(view)];
-    // A diagram says nothing as icons, so a compact figure draws its nodes as circles.
-    const { stage, ...bare } = view.frame, frame = this.compact && stage?.rows ? bare : view.frame;
+    // A diagram says nothing as icons, so a compact figure draws its nodes as circles. So it does if the icons don't fit.
+    const { stage, ...bare } = view.frame, asCircles = this.compact && (stage?.rows === true || this.#tooManyIcons);
+    const frame = asCircles ? bare : view.frame, limit = this.#tooManyIcons ? height : this.maxHeight?.(view);
     yield;
     yield* this.#cluster.steps({
       width: wide,
       height,
-      maxHeight: this.surface.fit ? undefined : (this.maxHeight?.(view) ?? (stage?.rows && maxDiagramHeight)) || undefined,
-      unscaled: this.unscaled || (view.whole && view.narrow),
+      maxHeight: this.surface.fit ? undefined : (limit ?? (stage?.rows && maxDiagramHeight)) || undefined,
+      unscaled: this.unscaled || this.#tooManyIcons || (view.whole && view.narrow),
       lossless: this.lossless,
       callouts: view.callouts,
       decl: view.decl,
@@ -133,6 +137,10 @@ export class Cluster implements Part {
       still: !view.playing && view.how !== "film",
       changed,
     });
+    if (this.compact && stage && !asCircles && Number(this.#svg.getAttribute("height")) > height + iconOverhang) {
+      this.#tooManyIcons = true;
+      return yield* this.steps(view);
+    }
     yield;
     const now = performance.now();
     // The last frame of playback can arrive after it has stopped.
