@@ -228,7 +228,7 @@ func TestALinkToThePlaygroundTakesTheRunAlong(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := open()
 			p.until("the figure is alive", alive)
-			more := `$$('a').find(a => /player/i.test(a.textContent))`
+			more := `$$('a').find(a => /player|show all/i.test(a.textContent))`
 			p.run(more + `.dispatchEvent(new PointerEvent('pointerenter'))`)
 			if name != "a lesson" { // which is at a moment of its own, with a question before the next
 				p.moved("a step", func() { p.click(`button('Step')`) })

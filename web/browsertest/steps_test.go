@@ -51,10 +51,12 @@ func TestScrollingLeadsAFigureUntilTheReaderTakesOver(t *testing.T) {
 func TestAFigureOnTopOfAPhoneFollowsAnActionAndCoversNoFocus(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/lessons/elections", readingPhone)
-	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readAt(first, spreadOf(first).querySelector('[data-act]'))`)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readStep(first, 0)`)
 	p.until("the figure is live", `isLive(first)`)
 	p.run(`spreadOf(first).querySelector('[data-act]').click()`)
 	p.until("the run plays on after the crash", `led(first).time > 35413`)
+	p.run(`led(first).pause(); await readAt(first, spreadOf(first).querySelector('[data-act]').parentElement)`)
+	p.must("the crash stays until a step describes it", `!led(first).unchanged`)
 	p.run(`await readStep(first, 1)`)
 	p.until("the steps follow the action that the text asked for", `currentStep(first) === 1 && led(first).time === 225102`)
 	p.run(`on(first).querySelector('[aria-label="Next step"]').click()`)

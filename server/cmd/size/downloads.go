@@ -22,7 +22,7 @@ const (
 var (
 	ofFigure = []string{"quorumlab.css", "first.js", "lacking.js", "quorum-lab.js", "worker.js", "spacetime-later.js", "screen-reader.js", "stage-view.js", "diagram.js"}
 	ofPlay   = []string{"whole-player.js", "sandbox.js"}
-	ofLesson = []string{"site.css", "lesson.css", "lesson.js", "conductor.js", "lesson-figure.js", "toolbar.js", "panels.js"}
+	ofLesson = []string{"lesson.css", "lesson.js", "conductor.js", "lesson-figure.js", "toolbar.js", "panels.js"}
 
 	ofExperiment = []string{"experiment.js", "pool.js", "pool-worker.js"}
 )

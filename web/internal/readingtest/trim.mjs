@@ -27,3 +27,7 @@ assert.equal(summary("Pool"), "c1(2) @logs() groups=0 links=0 legend=1");
 assert.equal(summary("log", "busy"), "c1(1) n1(1) @logs() groups=1 links=2 legend=1");
 assert.equal(summary("Client/log", "c1/vote", "n1/meter"), "c1() n1(2) @logs() groups=1 links=2 legend=1");
 assert.equal(JSON.stringify(stage), original);
+
+const breaker = { cards: [{ id: "n1", title: "Breaker", status: "only 14 of 20 calls", widgets: [{ kind: "states" }] }] };
+assert.equal(trimStage(breaker, new Set(["states"]), true).cards[0].status, "");
+assert.equal(trimStage(breaker, new Set(["states"]), false).cards[0].status, "only 14 of 20 calls");

@@ -11,7 +11,10 @@ import { Picture } from "../picture/picture";
 const widths = [344, 374, 680, 840, 1120];
 /** The least heights of a cluster without a stage, and of panels, which only a browser can measure. */
 const minCircles = 250, minPanels = 240;
-const spaceTimeHeading = 40;
+/** These views are lists that grow with the run. */
+const longViews = ["consistency", "history", "joined-logs", "outcomes", "trace-subject"], minLongView = 380;
+/** What the space-time diagram has above it and, for bulk traffic, below it. */
+const spaceTimeHeading = 40, trafficCharts = 220;
 
 /** The height of a frame's rows other than its views. Must match framed-figure.css. */
 export function heightAroundViews(figure: Element, width: number): number {
@@ -33,7 +36,9 @@ export function frameHeights(figure: Figure): string {
     new Picture(svg).render({ width, height, maxHeight: height, unscaled: true, lossless: true, decl, frame, t, flying: [], changed: new Set() });
     return Math.ceil(Number(svg.getAttribute("height"))) + (isSystem(view.session.module) ? partsRowHeight : 0);
   };
-  const others = Math.max(has("spacetime") ? figure.diagram.height(view) + spaceTimeHeading : 0, has("details") ? minPanels : 0);
+  const spaceTime = has("spacetime") ? figure.diagram.height(view) + spaceTimeHeading + (decl.masses ? trafficCharts : 0) : 0;
+  const panels = options.view?.some((name) => longViews.includes(name)) ? minLongView : minPanels;
+  const others = Math.max(spaceTime, has("details") ? panels : 0);
   const leastAt = (width: number): number => heightAroundViews(element, width) + Math.max(others, has("cluster") ? stageHeight(width) : 0);
   return widths.map((width) => `${width}:${leastAt(width)}`).join(" ");
 }

@@ -70,6 +70,11 @@ export class Conductor {
     return this.#player?.session.opened === this.#original?.opened;
   }
 
+  /** Whether the run is the page's, without any change by the reader. */
+  get unchanged(): boolean {
+    return this.text === this.#original?.text;
+  }
+
   get text(): string {
     return this.#player?.session.text ?? "";
   }
@@ -151,7 +156,7 @@ export class Conductor {
     const command = this.#commandCount, wanted = (): boolean => command === this.#commandCount;
     this.figure.element.classList.add("scrolled");
     const sameBranch = branch === this.branch, moment = parseMoment(at);
-    const player = await this.#restored();
+    const player = await this.#restored(wanted);
     if (!player || !moment || !wanted()) return;
     await this.#prepare(player, branch, moment.t);
     if (!wanted()) return;
@@ -352,9 +357,9 @@ export class Conductor {
   }
 
   /** Returns the paused player, after restoring the page's run if the user has changed it. */
-  async #restored(): Promise<Player | undefined> {
+  async #restored(wanted?: () => boolean): Promise<Player | undefined> {
     this.#player?.pause();
-    if (this.#player && this.#original && !this.#attempt && this.text !== this.#original.text) await this.figure.rerun(this.#original.opened);
+    if (this.#player && this.#original && !this.#attempt && this.text !== this.#original.text) await this.figure.rerun(this.#original.opened, wanted);
     return this.#player;
   }
 

@@ -267,8 +267,8 @@ export class Figure implements Hands, ExecutorHost {
     return problem;
   }
 
-  /** Runs another scenario, keeping the current moment, branch and view. Returns the engine's refusal, if any. */
-  async rerun(text: string): Promise<Refused | undefined> {
+  /** Runs another scenario, keeping the current moment, branch and view, if it is still wanted once ready. Returns any refusal. */
+  async rerun(text: string, wanted = (): boolean => true): Promise<Refused | undefined> {
     const old = this.#player;
     if (!old) return undefined;
     try {
@@ -282,7 +282,7 @@ export class Figure implements Hands, ExecutorHost {
         return player;
       });
       // Another run may have been opened in the meantime.
-      if (opened && this.#player === old) this.#attach(opened, this.#customScenario);
+      if (opened && this.#player === old && wanted()) this.#attach(opened, this.#customScenario);
       else opened?.player.session.close();
       return undefined;
     } catch (e) {
@@ -753,7 +753,7 @@ export class Figure implements Hands, ExecutorHost {
   }
 
   async until(goal: string): Promise<Refused | undefined> {
-    const refused = await this.#executor.until(goal);
+    const refused = await this.#takeControl().until(goal);
     if (!refused) this.#goal = goal;
     else if (!this.#overlays.now?.chooses) this.notice.brief(refused.message);
     return refused;
@@ -795,7 +795,7 @@ export class Figure implements Hands, ExecutorHost {
   }
 
   fork(): void {
-    this.#executor.fork();
+    this.#takeControl().fork();
   }
 
   async compare(left?: string, right?: string): Promise<void> {

@@ -1,7 +1,7 @@
 // The layout of a lesson's figure that the page can pin beside its text. The page sets its height, and the views share that.
 
 import { menuButton } from "../actions/menu-button";
-import { h } from "../dom/dom";
+import { h, setAttr } from "../dom/dom";
 import { isSystem } from "../engine/program";
 import type { Layout } from "../figure/features";
 import type { Figure } from "../figure/figure";
@@ -10,6 +10,7 @@ import { Chapters } from "../story/chapters";
 import { Scoreboard } from "../story/scoreboard";
 import type { Part, View } from "../view/view";
 import { Words } from "../words/player";
+import { Words as Reading } from "../words/reading";
 import { behindCurtain } from "./curtain-stage";
 import { compareButton, type CommonParts } from "./layout";
 import { Panes, type PaneName } from "./panes";
@@ -39,6 +40,9 @@ function isOutdated({ run, k, t, decl, mine, playing }: View): boolean {
   return isSetUp || (isOvertaken && !playing);
 }
 
+/** Whether the playhead rests at least a millisecond after the latest sentence, which is then about something else. */
+const isEarlier = ({ run, k, t, playing }: View): boolean => !playing && t - run.timeOf(run.lines(k, 1)[0]?.event ?? k) >= 1000;
+
 export function framed(figure: Figure, common: CommonParts, { tools, panels }: ListedParts, links: Element | null): Layout {
   const { stage, spacetime, narration, explanation, notice, playing } = common, { view = [], counters } = figure.options;
   const listed = view.length > 0 ? view : ["cluster", "narration", "spacetime"];
@@ -55,6 +59,7 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
       // At rest, it is about the latest event, as after a step, and not about its chapter.
       caption.update({ ...now, stepped: !now.playing });
       narration.element.classList.toggle("outdated", isOutdated(now));
+      setAttr(narration.element.querySelector(".at") ?? narration.element, "data-before", isEarlier(now) ? Reading.earlier : undefined);
     },
   };
   const breaking = tools && menuButton(figure, "break", Words.breaking, "cut", "narrow-only");

@@ -2,7 +2,7 @@
 // otherwise.
 
 import { h, setAttr } from "../dom/dom";
-import type { Part, View } from "../view/view";
+import type { Part } from "../view/view";
 import { Words } from "../words/reading";
 
 export type PaneName = "cluster" | "spacetime" | "details";
@@ -63,7 +63,7 @@ export class Panes implements Part {
   }
 
   /** It must be called before the stage draws. */
-  update(_: View): void {
+  update(): void {
     if (this.#height === 0) this.#measure();
     if (this.#checkTimer === undefined && this.#checkWanted) this.#checkTimer = setTimeout(() => this.#check());
   }

@@ -7,19 +7,19 @@ const nameOf = ({ id }: Card): string => id.replace(/^@/, "");
 
 /** Returns a function that trims the stage of a view. Equal stages give the same object, which renderers don't draw again. */
 export function trimming(hide: readonly string[]): (view: View) => View {
-  const trimmed = new WeakMap<Stage, Stage>();
+  const whileAsking = new WeakMap<Stage, Stage>(), otherwise = new WeakMap<Stage, Stage>();
   return (view) => {
-    const whole = view.frame.stage;
+    const whole = view.frame.stage, asks = view.gate !== undefined, trimmed = asks ? whileAsking : otherwise;
     if (!whole || hide.length === 0) return view;
-    const stage = trimmed.get(whole) ?? trimStage(whole, new Set(hide));
+    const stage = trimmed.get(whole) ?? trimStage(whole, new Set(hide), asks);
     trimmed.set(whole, stage);
     return { ...view, frame: { ...view.frame, stage } };
   };
 }
 
-/** A stage without the named cards, groups, widgets, facts and rows, and without the links to those cards and groups. */
-export function trimStage(stage: Stage, hidden: ReadonlySet<string>): Stage {
-  const cards = trimCards(stage.cards, hidden);
+/** A stage without the named cards, groups, widgets, facts and rows, or the links to them. asks: a prediction is open. */
+export function trimStage(stage: Stage, hidden: ReadonlySet<string>, asks = false): Stage {
+  const cards = trimCards(stage.cards, hidden, asks);
   if (cards.length === 0) return stage;
   const before = endsOf(stage.cards), after = endsOf(cards);
   const remains = (end: string): boolean => {
@@ -40,7 +40,7 @@ function endsOf(cards: readonly Card[]): Set<string> {
   return new Set(cards.flatMap((card) => [card.id, `@${card.group ?? ""}`, ...endsOf(card.parts ?? [])]));
 }
 
-function trimCards(cards: readonly Card[], hidden: ReadonlySet<string>): Card[] {
+function trimCards(cards: readonly Card[], hidden: ReadonlySet<string>, asks: boolean): Card[] {
   const shown = cards.filter((card) => ![nameOf(card), card.title, card.group ?? ""].some((name) => hidden.has(name)));
   return shown.map(({ parts = [], widgets = [], ...card }) => {
     // What follows a comma changes during a run, as in "log, t2".
@@ -48,7 +48,9 @@ function trimCards(cards: readonly Card[], hidden: ReadonlySet<string>): Card[] 
       const [name = ""] = label.split(",");
       return [name, `${nameOf(card)}/${name}`, `${card.title}/${name}`].some((form) => hidden.has(form));
     };
-    const keptParts = trimCards(parts, hidden), keptWidgets = widgets.flatMap((widget) => trimWidget(widget, hides));
+    const keptParts = trimCards(parts, hidden, asks), keptWidgets = widgets.flatMap((widget) => trimWidget(widget, hides));
+    // A state machine's status would give away a prediction. The renderer hides it only on a card that still has the machine.
+    if (asks && card.status && widgets.some(({ kind }) => kind === "states")) card.status = "";
     return { ...card, ...(keptParts.length > 0 && { parts: keptParts }), ...(keptWidgets.length > 0 && { widgets: keptWidgets }) };
   });
 }

@@ -23,6 +23,7 @@ async function act(lab: Lab, button: HTMLElement): Promise<void> {
   const conductor = await alive(lab);
   // Where something is to be decided first, the figure says so.
   if (conductor.shut) return conductor.play();
+  const isOnlyChange = conductor.unchanged;
   for (const line of lines.split("\n").map((l) => l.trim()).filter(Boolean)) {
     if (!(await conductor.act(line))) continue;
     // The message that it is about has come since: the figure goes back to where it was on its way.
@@ -30,7 +31,7 @@ async function act(lab: Lab, button: HTMLElement): Promise<void> {
     await conductor.show(lab.getAttribute("at") ?? "0ms");
     if (await conductor.act(line)) return;
   }
-  button.dispatchEvent(new Event("ql-acted", { bubbles: true }));
+  button.dispatchEvent(new CustomEvent("ql-acted", { bubbles: true, detail: isOnlyChange }));
   // A challenge may need several actions at one moment.
   if (!lab.closest(".ql-tried")) conductor.play();
 }

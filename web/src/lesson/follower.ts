@@ -18,6 +18,8 @@ export class Follower {
   readonly #rail = new StepRail({ go: (step) => this.#goTo(step), follow: () => this.#followText(), fold: () => this.#fold() });
   /** The buttons that the reader has pressed, or has skipped by selecting a step. */
   readonly #actionsDone = new Set<EventTarget | null | undefined>();
+  /** The button whose action the figure shows. Only a step that describes that action may replace it. */
+  #pressed: EventTarget | null = null;
   #following = true;
   /** The index of the step at the reading line: -1 before the first, and the number of open steps at an open prediction. */
   #read = -1;
@@ -34,7 +36,7 @@ export class Follower {
     lab.addEventListener("ql-taken", () => this.#setFollowing(false));
     lab.addEventListener("ql-returned", () => this.#setFollowing(true));
     lab.addEventListener("ql-linked", (e) => this.#onLink((e as CustomEvent<Element>).detail));
-    spread.addEventListener("ql-acted", (e) => this.#onAction(e.target));
+    spread.addEventListener("ql-acted", (e) => this.#onAction(e.target, (e as CustomEvent<boolean>).detail));
     spread.addEventListener("click", (e) => this.#onClick(e.target));
     spread.addEventListener("focusin", (e) => this.#uncover(e.target));
     this.#draw();
@@ -86,7 +88,9 @@ export class Follower {
   #showRead(glides: boolean): void {
     const { lab } = this, { conductor } = lab, step = this.#open[this.#read], prediction = this.openPrediction();
     const isHeld = conductor?.veiled || prediction?.waits === false || this.#awaitedAction !== undefined;
-    if (conductor && !isHeld) {
+    const undoesAction = this.#pressed !== null && step?.action !== this.#pressed;
+    if (conductor && !isHeld && !undoesAction) {
+      this.#pressed = null;
       const atQuestion = this.#read >= 0 ? prediction : undefined;
       const at = step?.at ?? atQuestion?.gate ?? lab.getAttribute("at") ?? "0ms";
       const branch = step?.branch ?? atQuestion?.form.dataset["branch"] ?? branchOf(lab);
@@ -104,6 +108,7 @@ export class Follower {
 
   #setFollowing(following: boolean, shown?: Step): void {
     this.#following = following;
+    this.#pressed = null;
     this.#shown = shown;
     // Scrolling that is not yet at rest came before this, and must not override it.
     this.#read = this.#indexAtLine();
@@ -128,10 +133,12 @@ export class Follower {
   }
 
   /** The steps that describe an action may replace the reader's run with the lesson's, in which the same happens. */
-  #onAction(button: EventTarget | null): void {
+  #onAction(button: EventTarget | null, isOnlyChange: boolean): void {
     this.#actionsDone.add(button);
     const isDescribed = this.#steps.some((step) => step.action === button);
-    if (isDescribed && this.lab.conductor?.brought) this.#setFollowing(true);
+    if (!isDescribed || !isOnlyChange) return;
+    this.#setFollowing(true);
+    this.#pressed = button;
   }
 
   /** A click on a step's number or text counts as one on its link. */

@@ -16,7 +16,9 @@ export function serveLinks(article: HTMLElement): void {
     lab.dispatchEvent(new CustomEvent("ql-lift"));
     lab.dispatchEvent(new CustomEvent("ql-linked", { detail: link }));
     const { branch = branchOf(lab), view } = link.dataset;
-    void alive(lab).then((conductor) => conductor.show(at, { branch, view, why: true }));
+    // A step looks the same whether it is clicked or scrolled to.
+    const isStep = link.closest(".ql-beside [data-step]") !== null;
+    void alive(lab).then((conductor) => conductor.show(at, { branch, view, why: !isStep }));
     const isBeside = isPinned(lab) && lab.closest("ql-spread")?.contains(link);
     if (isBeside) revealFigure(lab);
     else if (!inSight(lab)) {

@@ -82,9 +82,9 @@ export class Prediction {
     return (this.#branching ? this.#lab?.getAttribute("at") : undefined) ?? this.form.dataset["from"];
   }
 
-  /** The figure's own branch, if a step or a link has taken it to another. */
+  /** The figure's own branch, if a step has taken it to another. */
   get #strayedFrom(): string | undefined {
-    const own = this.#lab && branchOf(this.#lab);
+    const own = this.#lab?.closest("ql-spread") ? branchOf(this.#lab) : undefined;
     return (this.#lab?.conductor?.branch ?? own) === own ? undefined : own;
   }
 
@@ -208,6 +208,7 @@ export class Prediction {
     this.#ask.status.textContent = "";
     if (this.#lab) this.gates(this.#lab);
     const first = this.#first, lab = this.#lab;
+    if (lab) handOver(lab, "returned");
     if (first !== undefined) void lab?.conductor?.show(first, lab.hasAttribute("curtain") ? {} : { branch: this.form.dataset["branch"] ?? branchOf(lab) });
     this.#show();
     this.focus();

@@ -35,7 +35,8 @@ class Spread extends HTMLElement {
   readonly #onOverflow = (e: Event): void => {
     const placement = this.#placement;
     // Once the reader has begun with a pinned figure, moving it would move the text too.
-    const isFixed = this.hasAttribute("data-begun") && placement?.place !== "inline";
+    const isMeasured = Boolean(this.dataset["heights"]) || this.#measured.size > 0;
+    const isFixed = isMeasured && this.hasAttribute("data-begun") && placement?.place !== "inline";
     if (!placement || isFixed) return;
     this.#measured.set(placement.width, placement.height + (e as CustomEvent<number>).detail);
     this.#place();

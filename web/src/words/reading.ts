@@ -6,6 +6,7 @@ export enum Words {
   cluster = "System",
   spacetime = "Space-time",
   details = "Details",
+  earlier = "Earlier,",
   client = "Client",
   server = "Server",
   unknown = "unknown",
