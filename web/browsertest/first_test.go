@@ -1,6 +1,7 @@
 package browsertest
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -20,8 +21,13 @@ const wordsOf = `window.words = svg => [...svg.querySelectorAll('text')].filter(
 func TestTheFirstFrameStandsInThePageUntilTheFigureThatShowsTheSameIsAlive(t *testing.T) {
 	t.Parallel()
 	requireRelease(t)
-	for _, s := range []sight{desktop, phone} {
+	framed := []sight{readingLaptop, readingPhone}
+	for i, size := range []sight{desktop, phone} {
 		for _, path := range []string{"/embed", "/lessons/two-phase-commit", "/embed/raft/leader-crash"} {
+			s := size
+			if strings.HasPrefix(path, "/lessons/") { // a frame follows the window's size, and is prerendered for these
+				s.width, s.height = framed[i].width, framed[i].height
+			}
 			p := open(t, "/healthz", s)
 			call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: wordsOf + `;
 				window.post = Worker.prototype.postMessage; window.asked = [];

@@ -30,10 +30,10 @@ func TestFiguresFarOffSleepUntilTheyComeNear(t *testing.T) {
 
 func TestALinkIntoAFigureThatSleepsWakesIt(t *testing.T) {
 	t.Parallel()
-	p := figure(t, "/lessons/elections", desktop)
-	p.run(asleep + `; window.link = [...document.querySelectorAll('a[data-moment]')].findLast(a => sleeps(document.querySelector('#fig-' + a.dataset.figure + ' quorum-lab')));
+	p := figure(t, "/lessons/replicated-log", desktop)
+	p.run(asleep + `; window.link = [...document.querySelectorAll('a[data-moment]')].findLast(a => !a.closest('[hidden]') && sleeps(document.querySelector('#fig-' + a.dataset.figure + ' quorum-lab')));
 		window.to = document.querySelector('#fig-' + link.dataset.figure + ' quorum-lab'); link.click()`)
-	p.until("the figure is alive, and the event is lit", `awake(to) && to.shadowRoot.querySelector('.why b')?.textContent`)
+	p.until("the figure is alive, and at the link's moment", `awake(to) && to.conductor.time === Math.round(1000 * parseFloat(link.dataset.moment))`)
 }
 
 func TestAButtonOfAFirstFrameIsPressedInTheFigureOnceThatIsAlive(t *testing.T) {

@@ -267,10 +267,11 @@ async function first(told: Told, wanted: Wanted): Promise<First> {
     return figure.element;
   };
   const place = wanted.key.split(" ", 1)[0] ?? "";
-  // A framed figure's place on a laptop depends on its heights, which the first drawing measures.
-  const framedPhone = isFramed ? await drawn(framedIn(390, 844, heights)) : undefined;
+  // A framed figure's size depends on its heights, which the first drawing measures.
+  const trial = isFramed ? await drawn(framedIn(390, 844, heights)) : undefined;
+  const onPhone = isFramed ? framedIn(390, 844, heights) : slim, phone = size.frame === onPhone.frame ? trial : undefined;
   const desk = await drawn(isFramed ? framedIn(1366, 768, heights) : (broad[place] ?? lesson)), list = [...desk.querySelectorAll('.cluster [role="option"]')].map((o) => o.textContent ?? "").filter((text) => !text.startsWith("link "));
-  both(desk, framedPhone ?? (await drawn(slim)));
+  both(desk, phone ?? (await drawn(onPhone)));
   still(desk);
   return {
     class: desk.className.split(" ").filter((c) => c !== "narrow" && c !== "mid").join(" "),

@@ -34,6 +34,7 @@ export class Follower {
     addEventListener("scroll", () => this.#awaitRest(), { passive: true });
     lab.addEventListener("ql-alive", () => this.#awaitRest());
     lab.addEventListener("ql-taken", () => this.#setFollowing(false));
+    lab.addEventListener("ql-comparing", () => this.#setFollowing(false));
     lab.addEventListener("ql-returned", () => this.#setFollowing(true));
     lab.addEventListener("ql-linked", (e) => this.#onLink((e as CustomEvent<Element>).detail));
     spread.addEventListener("ql-acted", (e) => this.#onAction(e.target, (e as CustomEvent<boolean>).detail));
