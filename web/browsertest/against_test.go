@@ -94,6 +94,7 @@ func TestAPhoneShowsInALessonWhatBothHaveCost(t *testing.T) {
 	p := open(t, "/lessons/commit-or-saga", phone)
 	p.run(`for (const f of document.querySelectorAll('quorum-lab:not([scenario$="/shows"])')) f.remove(); lab.scrollIntoView()`)
 	p.until("it is alive", `$('.lab.alive:not(.waiting)')`)
+	p.must("the lesson's long name fits the header", `document.documentElement.scrollWidth <= 360`)
 	p.click(`button('Compare')`)
 	p.until("it is counted", `$('.costs td')`)
 	p.must("neither run shows what follows the unanswered prediction", `$$('.against .half').every(h => !/blocked|aborted/.test(h.textContent))`)

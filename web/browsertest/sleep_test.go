@@ -30,7 +30,7 @@ func TestFiguresFarOffSleepUntilTheyComeNear(t *testing.T) {
 
 func TestALinkIntoAFigureThatSleepsWakesIt(t *testing.T) {
 	t.Parallel()
-	p := figure(t, "/lessons/replicated-log", desktop)
+	p := figure(t, "/lessons/two-phase-commit", desktop)
 	p.run(asleep + `; window.link = [...document.querySelectorAll('a[data-moment]')].findLast(a => !a.closest('[hidden]') && sleeps(document.querySelector('#fig-' + a.dataset.figure + ' quorum-lab')));
 		window.to = document.querySelector('#fig-' + link.dataset.figure + ' quorum-lab'); link.click()`)
 	p.until("the figure is alive, and at the link's moment", `awake(to) && to.conductor.time === Math.round(1000 * parseFloat(link.dataset.moment))`)
