@@ -80,7 +80,7 @@ func pageComparisons(t *goTests, other string) []benchmark {
 		{"home-playback", func() ([]result, error) {
 			m, err := t.againstSite(other, "HomePlayback")
 			return append(ungated(homePlaybackResults(m)),
-				ratio("Untouched home page: main thread's time", m.get("HomePlayback main-thread-ratio"), 0.7)), err
+				ratio("Untouched home page: main thread's time", m.get("HomePlayback main-thread-ratio"), 0.6)), err
 		}},
 		{"canvas", func() ([]result, error) {
 			m, err := t.againstSite(other, "DesignVerdict")
