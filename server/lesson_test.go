@@ -189,3 +189,12 @@ func TestAFigureHasTheModuleOfItsOwnProtocol(t *testing.T) {
 		t.Errorf("beside Raft another module is fetched, %q", got)
 	}
 }
+
+func TestALessonLeadsToTheNextOfItsTrack(t *testing.T) {
+	course, err := lesson.Load(lessons.Files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := start(t, func(s *Server) { s.Lessons, s.path = course, pathOf(course) })
+	has(t, s, "/lessons/what-breaks", "lesson 1 of 11.", `<ql-track way="basics" hidden><a class="ql-next" href="/lessons/retries">`)
+}

@@ -102,7 +102,6 @@ func TestAWayInHasItsOwnLessonsInItsOwnOrder(t *testing.T) {
 	s := rich(t)
 	has(t, s, "/lessons?way=on-call", `href="/lessons" aria-current="true">On call</a>`, "Total time: 36 min.", `id="way"`, ">What breaks</a>", ">Elections</a>", ">Replicated log</a>")
 	has(t, s, "/lessons?way=basics", `chosen="basics"`, "With the challenges and exercises:", "6 min")
-	has(t, s, "/lessons/what-breaks", `<ql-track way="basics" hidden><a class="ql-next" href="/lessons/elections">`, "lesson 1 of 2.")
 	has(t, s, "/lessons?way=term", "Total time: 36 min.", `href="/teach"`, "Week 1: Fundamentals", "Week 2: Consensus")
 	if unknown := s.ask(t, "GET", "/lessons?way=%3Cb%3E"); unknown.body != s.ask(t, "GET", "/lessons").body {
 		t.Errorf("a way that isn't there is not all lessons:\n%s", unknown.body)
