@@ -25,7 +25,7 @@ var (
 		{`(n\d) gets (n\d)'s vote and has (\d) of \d votes. It needs (\d)`, `<$1>.*\n.*$2.* $3 votes, needs $4`},
 		{`(n\d) appends .*no-op.* to its empty log`, `\n$1 \S+ no-op`},
 	}
-	commitClaims   = []narratedClaim{{`(n\d) .*votes yes`, `<$1>[^<]* prepared`}}
+	commitClaims   = []narratedClaim{{`(n\d) .*votes yes`, `<$1>[^<]*( prepared|Said yes)`}}
 	narratedClaims = map[string][]narratedClaim{
 		"raft": raftClaims, "raft-small": raftClaims, "twophase": commitClaims, "threephase": commitClaims,
 		"multi-paxos": {
