@@ -29,6 +29,7 @@ var exempt = map[string]string{
 	"protocols/realtest/internal/runner": "make test-real does not use the cache",
 	"web/internal/gradingtest":           "node reads only a bundle that esbuild built in process",
 	"web/internal/handintest":            "node reads only a bundle that esbuild built in process",
+	"web/internal/readingtest":           "node reads only a bundle that esbuild built in process",
 	"web/practicetest":                   "node reads only a bundle that esbuild built in process",
 	"web/roomtest":                       "node reads only a bundle that esbuild built in process",
 	"web/internal/storytest":             "node reads only a bundle that esbuild built in process",
