@@ -1,5 +1,5 @@
 // Keeps a pinned figure at the moment of the step that is being read. Scrolling moves only the figure: never the page or the
-// focus. It also leaves alone a figure that the reader controls, a prediction that is under way, and a curtain.
+// focus. It also leaves alone a figure that the reader controls, a running prediction, and a curtain.
 
 import { setAttr } from "../dom/dom";
 import { alive, branchOf, inView, isPinned, type Lab } from "./figures";
