@@ -47,13 +47,13 @@ func (s *server) draw(c *engine.Card, newest Seq) {
 	}
 	switch o := s.serves; {
 	case o == nil:
-		c.Status(engine.Circle, "ready")
+		c.Activity(engine.Circle, "ready")
 	case !o.Recording:
-		c.Status(engine.Diamond, "phase 1: query")
+		c.Activity(engine.Diamond, "phase 1: query")
 	case o.Put:
-		c.Status(engine.Hexagon, "phase 2: write")
+		c.Activity(engine.Hexagon, "phase 2: write")
 	default:
-		c.Status(engine.Hexagon, "phase 2: write back")
+		c.Activity(engine.Hexagon, "phase 2: write back")
 	}
 	switch value := &s.drawCopy(c, 0).Lines[0].Cells[0]; {
 	case s.seq.less(newest):

@@ -1,12 +1,10 @@
 package all
 
 import (
-	"io/fs"
 	"regexp"
 	"strings"
 	"testing"
 
-	"quorumlab/protocols"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
 	"quorumlab/protocols/scenario"
@@ -58,17 +56,9 @@ func TestTheStageShowsWhatTheNarrationSays(t *testing.T) {
 
 // withSlowDisks runs the start of each of a protocol's scenarios, as far as its lines apply with the new timing.
 func withSlowDisks(t *testing.T, protocol string) map[string]*sim.Recording {
-	files, runs := protocols.Scenarios(protocol), map[string]*sim.Recording{}
-	names, err := fs.Glob(files, "scenarios/*.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, name := range names {
-		text, err := fs.ReadFile(files, name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		script, err := scenario.Parse(string(text), Protocol)
+	runs := map[string]*sim.Recording{}
+	for name, text := range scenarioTexts(t, protocol) {
+		script, err := scenario.Parse(text, Protocol)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,6 +8,24 @@ import (
 	"quorumlab/protocols/internal/stagetest"
 )
 
+// scenarioTexts returns a protocol's scenarios by file name.
+func scenarioTexts(t *testing.T, protocol string) map[string]string {
+	t.Helper()
+	files, texts := protocols.Scenarios(protocol), map[string]string{}
+	names, err := fs.Glob(files, "scenarios/*.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range names {
+		text, err := fs.ReadFile(files, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		texts[name] = string(text)
+	}
+	return texts
+}
+
 func TestStagesAreStableAndLinkTheRolesThatTalk(t *testing.T) {
 	for _, e := range Protocols() {
 		p := e.Protocol
@@ -16,18 +34,7 @@ func TestStagesAreStableAndLinkTheRolesThatTalk(t *testing.T) {
 		}
 		t.Run(p.Name, func(t *testing.T) {
 			t.Parallel()
-			files, texts := protocols.Scenarios(p.Name), map[string]string{}
-			names, err := fs.Glob(files, "scenarios/*.txt")
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, name := range names {
-				text, err := fs.ReadFile(files, name)
-				if err != nil {
-					t.Fatal(err)
-				}
-				texts[name] = string(text)
-			}
+			texts := scenarioTexts(t, p.Name)
 			if p.Sandbox != nil {
 				texts["sandbox"] = p.Sandbox.Scenario + "run " + (p.Sandbox.Warmup + p.Sandbox.Settle).String() + "\n"
 			}

@@ -213,13 +213,21 @@ func (c *Card) Status(shape Shape, format string, args ...any) *Card {
 	return c
 }
 
-// NodeStatus shows the status that the node's View reports.
+// Activity is like [Card.Status], for words that are true only of a running node, such as "idle". A node that is down shows none.
+func (c *Card) Activity(shape Shape, format string, args ...any) *Card {
+	if c.member.Down {
+		return c.Status("", "")
+	}
+	return c.Status(shape, format, args...)
+}
+
+// NodeStatus shows the status that the node's View reports, as its [Card.Activity].
 func (c *Card) NodeStatus() *Card {
 	s := c.member.Status
 	if s.Label == "" {
 		s.Label = s.Name
 	}
-	return c.Status(s.Shape, "%", s.Label)
+	return c.Activity(s.Shape, "%", s.Label)
 }
 
 // In puts the card in a group.
@@ -271,6 +279,9 @@ func DrawScene(p *Protocol, from *Snapshot) *Scene {
 	for _, c := range s.Cards {
 		drawn[c.member.ID] = drawn[c.member.ID] || c.End == At(c.member.ID)
 		last = max(last, c.Tier)
+		if c.member.Down {
+			c.Busy, c.Queued = 0, 0 // the requests were in its memory
+		}
 	}
 	for i := range s.Members {
 		if m := &s.Members[i]; !drawn[m.ID] {

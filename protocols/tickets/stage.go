@@ -37,11 +37,11 @@ func (o *office) draw(c *engine.Card, lost int) {
 	case lost > 0:
 		c.Status(engine.Octagon, "% lost", say.Count(lost, "sale", "sales"))
 	case len(o.printing) > 0:
-		c.Status(engine.Diamond, "printing ticket %", o.printing[0])
+		c.Activity(engine.Diamond, "printing ticket %", o.printing[0])
 	case len(o.log) >= o.Params.Tickets:
 		c.Status(engine.Square, "sold out")
 	default:
-		c.Status(engine.Circle, "open")
+		c.Activity(engine.Circle, "open")
 	}
 	c.Meter("tickets sold", len(o.log), o.Params.Tickets).Slots = true
 	table := c.Table(salesShown, engine.Column{Name: "ticket", Chars: 3}, engine.Column{Name: "client", Chars: 3},

@@ -39,9 +39,9 @@ func stage(s *engine.Scene) {
 
 // draw adds the leader's card: its clock, its values, and the lost writes of its local clients.
 func (n *leader) draw(s *engine.Scene, tier int, local []engine.NodeID) *engine.Card {
-	c := s.Card(n.ID, "Leader", engine.DatabaseIcon, tier).Status(engine.Double, "accepts writes")
+	c := s.Card(n.ID, "Leader", engine.DatabaseIcon, tier).Activity(engine.Double, "accepts writes")
 	if len(n.pending) > 0 {
-		c.Status(engine.Double, "% to replicate", say.Count(len(n.pending), "key", "keys"))
+		c.Activity(engine.Double, "% to replicate", say.Count(len(n.pending), "key", "keys"))
 	}
 	c.Facts().Chars = 18
 	storecard.Clock(s, c, n.ID)

@@ -99,14 +99,14 @@ func (n *server) draw(s *engine.Scene, newest *server, lost map[write]bool) *eng
 	}
 	switch lag := len(newest.log) - n.applied; {
 	case n.acceptsWrites() && n != newest:
-		return c.Status(engine.Diamond, "replaced, but acts as leader")
+		return c.Activity(engine.Diamond, "replaced, but acts as leader")
 	case n.acceptsWrites() && n.fellBack:
-		return c.Status(engine.Double, "leader, fell back to async")
+		return c.Activity(engine.Double, "leader, fell back to async")
 	case n.status() == "deposed":
 		return c.Status(engine.Dashed, "stepped down")
 	case n.status() == "follower" || n.status() == "catching up":
 		if lag > 0 && n.epoch() == newest.epoch() {
-			return c.Status(engine.Circle, "follower, % behind", lag)
+			return c.Activity(engine.Circle, "follower, % behind", lag)
 		}
 	}
 	return c.NodeStatus()

@@ -70,7 +70,7 @@ func (s *Stage) Client(id engine.NodeID) *engine.Card {
 		clients.Tiles = true
 		c.In(clients)
 	}
-	c.Status("", "%", strings.TrimSpace(r.Verb+" "+r.Key))
+	c.Activity("", "%", strings.TrimSpace(r.Verb+" "+r.Key))
 	c.Facts().Chars = 11
 	c.Fact("value", "%", r.Value)
 	result, mark := s.result(&r)

@@ -136,9 +136,9 @@ func (l Load) Show(c *engine.Card) *engine.Card {
 	c.Busy, c.Queued = l.Busy, l.Queued
 	switch {
 	case l.Queued > 0 && l.Queued >= l.Limit:
-		return c.Status(engine.Octagon, "queue full")
+		return c.Activity(engine.Octagon, "queue full")
 	case l.Overloaded():
-		return c.Status(engine.Diamond, "% queued", l.Queued)
+		return c.Activity(engine.Diamond, "% queued", l.Queued)
 	}
 	return c.Status("", "")
 }
@@ -159,7 +159,7 @@ func Healthy(c *engine.Card, m engine.Member) {
 // Failing sets the status of a server that returns errors for a share of its requests. A share of 0 leaves the status unchanged.
 func Failing(c *engine.Card, share engine.PerMillion) {
 	if share > 0 {
-		c.Status(engine.Octagon, "% errors", share.String())
+		c.Activity(engine.Octagon, "% errors", share.String())
 	}
 }
 

@@ -21,7 +21,7 @@ func stage(s *engine.Scene) {
 		switch {
 		case n.Hot && !s.Member(id).Down:
 			infective++
-			c.Status(engine.Double, "infective").Ink = infectiveInk
+			c.Activity(engine.Double, "infective").Ink = infectiveInk
 		case n.Knows:
 			removed++
 			c.Status(engine.Circle, "lost interest")

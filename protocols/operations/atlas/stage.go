@@ -59,15 +59,15 @@ func (i *instance) draw(s *engine.Scene) *engine.Card {
 	c := s.Card(i.ID, "Instance", engine.ServerIcon, 1)
 	serving.Load{Busy: i.station.Busy(), Workers: i.Params.Workers, Queued: len(i.station.Queue()), Limit: i.Params.Queue}.Show(c)
 	if i.fails {
-		c.Status(engine.Octagon, "returns 500")
+		c.Activity(engine.Octagon, "returns 500")
 	}
 	return c
 }
 
 func (a *alert) draw(s *engine.Scene) *engine.Card {
-	c := s.Card(a.ID, "Alerts", engine.EyeIcon, 4).Status(engine.Circle, "quiet")
+	c := s.Card(a.ID, "Alerts", engine.EyeIcon, 4).Activity(engine.Circle, "quiet")
 	if a.firing() {
-		c.Status(engine.Octagon, "firing")
+		c.Activity(engine.Octagon, "firing")
 	}
 	rules := c.Table(ruleLines, engine.Column{Name: "rule", Chars: 17})
 	rules.Text = "no rules"

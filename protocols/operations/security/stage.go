@@ -80,7 +80,7 @@ func yesOrNo(b bool) string {
 }
 
 func (x *network) draw(c *engine.Card) {
-	c.Status("", "carries every packet")
+	c.Activity("", "carries every packet")
 	table := c.Table(packetLines, engine.Column{Name: "packet", Chars: 4}, engine.Column{Name: "route", Chars: 7}, engine.Column{Name: "content", Chars: 18})
 	table.Text = "no packets yet"
 	for i := len(x.seen) - 1; i >= max(0, len(x.seen)-packetLines); i-- {

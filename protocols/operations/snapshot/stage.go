@@ -24,11 +24,11 @@ func stage(s *engine.Scene) {
 func (p *process) draw(c *engine.Card, own *localSnapshot) {
 	switch {
 	case own == nil:
-		c.Status(engine.Circle, "not recording")
+		c.Activity(engine.Circle, "not recording")
 	case own.complete():
 		c.Status(engine.Square, "recorded")
 	default:
-		c.Status(engine.Diamond, "recording")
+		c.Activity(engine.Diamond, "recording")
 	}
 	c.Fact("balance now", "%", dollars(p.money))
 	markers := 0

@@ -164,15 +164,15 @@ func (s *shopScene) store(d *store) *engine.Card {
 	switch {
 	case c.StatusText != "":
 	case d == leader && len(d.waiting) > 0:
-		c.Status(engine.Double, "awaits a replica")
+		c.Activity(engine.Double, "awaits a replica")
 	case d == leader:
-		c.Status(engine.Double, "primary")
+		c.Activity(engine.Double, "primary")
 	case d.leading():
 		c.Status(engine.Diamond, "former primary")
 	case behind > 0:
-		c.Status(engine.Circle, "replica, % behind", behind)
+		c.Activity(engine.Circle, "replica, % behind", behind)
 	default:
-		c.Status(engine.Circle, "replica")
+		c.Activity(engine.Circle, "replica")
 	}
 	if cell := c.Fact("orders", "%", d.Books.count()); behind > 0 {
 		cell.Mark = engine.Doubtful

@@ -47,9 +47,9 @@ func stage(s *engine.Scene) {
 	s.Link(serving.Pool(s, "Clients", clients), front, engine.BulkLink, "")
 	s.Link(front, upstream.End(), engine.BulkLink, label)
 	for id, d := range engine.Each[*database](&s.Global) {
-		c := s.Card(id, "Database", engine.DatabaseIcon, 3).Status(engine.Circle, "healthy")
+		c := s.Card(id, "Database", engine.DatabaseIcon, 3).Activity(engine.Circle, "healthy")
 		if d.slow > 0 {
-			c.Status(engine.Diamond, "%× slower", d.slow)
+			c.Activity(engine.Diamond, "%× slower", d.slow)
 		}
 		if link := s.Link(upstream.End(), c.End, engine.ControlLink, "checks"); params.Check != deep {
 			link.State = engine.IdleLink
@@ -85,10 +85,10 @@ func (p *proxy) draw(s *engine.Scene, hosts int) *engine.Card {
 		healthy.Label = "panic mode is off"
 	}
 	if p.panics {
-		c.Status(engine.Diamond, "panic mode")
+		c.Activity(engine.Diamond, "panic mode")
 		healthy.Mark = engine.Doubtful
 	} else if healthy.Value == 0 && p.size > 0 {
-		c.Status(engine.Octagon, "no healthy upstream")
+		c.Activity(engine.Octagon, "no healthy upstream")
 	}
 	if p.Params.Outliers {
 		allowed := p.ejectable(&p.Params)
@@ -121,11 +121,11 @@ func (h *host) draw(s *engine.Scene, verdict string) *engine.Card {
 	case h.fails && !m.Down && c.Excluded:
 		c.Status(engine.Octagon, "5xx, %", verdict)
 	case h.fails && !m.Down:
-		c.Status(engine.Octagon, "returns 5xx")
+		c.Activity(engine.Octagon, "returns 5xx")
 	case c.Excluded:
 		c.Status(engine.Dashed, "%", verdict)
 	case h.slow > 0 && !load.Overloaded():
-		c.Status(engine.Diamond, "slow")
+		c.Activity(engine.Diamond, "slow")
 	}
 	return c
 }

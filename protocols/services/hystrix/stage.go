@@ -121,15 +121,15 @@ func (b *breaker) draw(c *engine.Card, p *Params) {
 	bars, errors, calls := b.windowBars(p)
 	switch {
 	case b.state == open && b.sleepOver:
-		c.Status(engine.Octagon, "open%, probe is next", b.of)
+		c.Activity(engine.Octagon, "open%, probe is next", b.of)
 	case b.state == open:
-		c.Status(engine.Octagon, "open%", b.of)
+		c.Activity(engine.Octagon, "open%", b.of)
 	case b.state == halfOpen:
-		c.Status(engine.Diamond, "probing%", b.of)
+		c.Activity(engine.Diamond, "probing%", b.of)
 	case p.Rules == byHystrix && errors > 0 && calls < p.RequestVolumeThreshold:
-		c.Status(engine.Circle, "only % of % calls%", calls, p.RequestVolumeThreshold, b.of)
+		c.Activity(engine.Circle, "only % of % calls%", calls, p.RequestVolumeThreshold, b.of)
 	default:
-		c.Status(engine.Circle, "closed%", b.of)
+		c.Activity(engine.Circle, "closed%", b.of)
 	}
 	threshold := serving.Percent(p.ErrorThresholdPercentage, 100)
 	trips := "errors ≥ " + threshold

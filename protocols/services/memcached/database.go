@@ -71,7 +71,7 @@ func drawDatabase(s *engine.Scene, clients []*engine.Card) {
 	for _, c := range engine.Each[*client](s.Running) {
 		running += c.recomputing("")
 	}
-	card := s.Inset(database, database, engine.DatabaseIcon, 0).Status("", "serves every miss")
+	card := s.Inset(database, database, engine.DatabaseIcon, 0).Activity("", "serves every miss")
 	bars := card.Bars("queries", buckets)
 	bars.Text, bars.Label = engine.Sprint("%", len(queries)), "5 s ago"
 	card.Facts().Chars = 12
@@ -80,7 +80,7 @@ func drawDatabase(s *engine.Scene, clients []*engine.Card) {
 		card.Fact("repeated", "nothing")
 	} else if cell := card.Fact("repeated", "% ×%", largest.first.Text, largest.size); largest.size >= stampedeSize {
 		cell.Mark = engine.Doubtful
-		card.Status(engine.Diamond, "stampede")
+		card.Activity(engine.Diamond, "stampede")
 	}
 	for _, c := range clients {
 		s.Link(c.End, card.End, engine.DataLink, "")

@@ -80,7 +80,7 @@ func (s *brokerScene) hostAndRelays() {
 		c := s.Card(id, "Broker", engine.ServerIcon, 1)
 		if id != host() {
 			if c.Status(engine.Dashed, "hosts no queue"); len(n.relay.Pending) > 0 {
-				c.Status(engine.Circle, "forwarding %", len(n.relay.Pending))
+				c.Activity(engine.Circle, "forwarding %", len(n.relay.Pending))
 			}
 			s.Link(c.End, engine.At(host()), engine.DataLink, "").State = engine.QuietLink
 			continue
@@ -152,11 +152,11 @@ func (s *brokerScene) queueStatus(c *engine.Card, n *broker, name string) {
 	case name == dead:
 		c.Status("", "bound to %", dlx)
 	case q != nil && n.full(q):
-		c.Status(engine.Octagon, "full, rejecting")
+		c.Activity(engine.Octagon, "full, rejecting")
 	case q != nil && limit > 0 && q.Ready >= limit:
-		c.Status(engine.Diamond, "full, drops oldest")
+		c.Activity(engine.Diamond, "full, drops oldest")
 	case s.params.Exchange == fanout:
-		c.Status("", "gets every message")
+		c.Activity("", "gets every message")
 	default:
 		c.Status("", "bound to %", n.bindingKeys(name))
 	}
@@ -197,7 +197,7 @@ func (s *brokerScene) replicas() {
 	s.entry = group.End()
 	var leader *broker
 	for id, n := range engine.Each[*broker](&s.Global) {
-		c := s.Card(id, "Broker", engine.QueueIcon, 1).In(group).Status(engine.Circle, "follower")
+		c := s.Card(id, "Broker", engine.QueueIcon, 1).In(group).Activity(engine.Circle, "follower")
 		for _, name := range s.queues {
 			if s.messages(c, n, name); len(s.queues) > 1 {
 				c.Widgets[len(c.Widgets)-1].Name = queueTitle(name)
@@ -206,7 +206,7 @@ func (s *brokerScene) replicas() {
 		if !n.serves {
 			continue
 		}
-		c.Status(engine.Double, "leader, term %", n.raft.Term)
+		c.Activity(engine.Double, "leader, term %", n.raft.Term)
 		if !s.Member(id).Down && (leader == nil || n.raft.Term > leader.raft.Term) {
 			leader, s.entry = n, c.End
 		}
@@ -280,11 +280,11 @@ func (s *brokerScene) consumer(w *consumer) *engine.Card {
 	case w.channel == 0:
 		c.Status(engine.Dashed, "disconnected")
 	case len(w.working) == 0:
-		c.Status(engine.Circle, "idle")
+		c.Activity(engine.Circle, "idle")
 	case w.working[0].Done:
 		c.Status(engine.Diamond, "% done, unacked", w.working[0].Job)
 	default:
-		c.Status(engine.Circle, "working on %", w.working[0].Job)
+		c.Activity(engine.Circle, "working on %", w.working[0].Job)
 	}
 	if s.params.Prefetch > 0 && s.params.Ack == ackLate {
 		c.Meter("prefetch", min(held, s.params.Prefetch), s.params.Prefetch).Slots = true

@@ -154,7 +154,7 @@ func (s *service) draw(scene *engine.Scene, tier int, tile bool) *engine.Card {
 	case s.ledger.version > 0:
 		c.Status(engine.Circle, "row version %", s.ledger.version)
 	case len(s.calls) > 0 && len(s.jobs) <= len(s.calls):
-		c.Status(engine.Circle, "% downstream", say.Count(len(s.calls), "call", "calls"))
+		c.Activity(engine.Circle, "% downstream", say.Count(len(s.calls), "call", "calls"))
 	}
 	if m := scene.Member(s.ID); m.Down || m.Paused || !tile {
 		serving.Healthy(c, m)

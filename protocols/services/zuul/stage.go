@@ -30,10 +30,10 @@ func stage(s *engine.Scene) {
 
 func (v *visitors) draw(s *engine.Scene) *engine.Card {
 	c := s.Card(v.ID, "Clients", engine.UsersIcon, 0)
-	c.Status("", "idle")
+	c.Activity("", "idle")
 	for op := range s.Recent(askLookback) {
 		if ask, ok := op.In.(Ask); ok && op.Client == v.ID {
-			c.Status("", "%, priority %", ask.Path, ask.Priority)
+			c.Activity("", "%, priority %", ask.Path, ask.Priority)
 			break
 		}
 	}
@@ -78,7 +78,7 @@ func (g *gateway) draw(s *engine.Scene, clients []*engine.Card) {
 		outbound.Status("", "")
 		if r := g.requests[g.trace.Request]; r != nil && r.Filter < filters {
 			at := [filters]*engine.Card{inbound, inbound, inbound, proxy, outbound}[r.Filter]
-			at.Status(engine.Double, "%", [filters]string{"prioritizing", "admitting", "routing", "proxying", "recording"}[r.Filter])
+			at.Activity(engine.Double, "%", [filters]string{"prioritizing", "admitting", "routing", "proxying", "recording"}[r.Filter])
 		}
 	}
 	for _, c := range clients {

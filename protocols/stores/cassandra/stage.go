@@ -125,7 +125,7 @@ func (s *ringScene) node(n *node) {
 	case status != "up" && status != "coordinating":
 		c.NodeStatus()
 	case n.ID == s.coordinator:
-		c.Status(engine.Hexagon, "coordinator")
+		c.Activity(engine.Hexagon, "coordinator")
 	default:
 		c.Status(engine.Circle, "")
 	}

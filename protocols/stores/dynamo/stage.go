@@ -80,7 +80,7 @@ func (n *node) fillCard(c *engine.Card, m engine.Member, inRing bool) {
 	case !inRing:
 		c.Status(engine.Dashed, "not in the ring").Excluded = true
 	case len(n.requests) > 0 && !m.Down:
-		c.Status(engine.Hexagon, "coordinator")
+		c.Activity(engine.Hexagon, "coordinator")
 	case hints > 0:
 		c.Status(engine.Circle, "%", say.Count(hints, "hint", "hints"))
 	default:

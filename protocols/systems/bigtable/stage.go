@@ -135,14 +135,14 @@ func (s *tableScene) client(n *client) *engine.Card {
 	c.Facts().Chars = 8
 	switch {
 	case n.request.For.Op == 0:
-		c.Status("", "idle").Fact("row", "none")
+		c.Activity("", "idle").Fact("row", "none")
 		return c
 	case n.timeouts > 0:
-		c.Status(engine.Diamond, "retrying")
+		c.Activity(engine.Diamond, "retrying")
 	case n.level == atTablet:
-		c.Status("", "% %", [...]string{read: "reads from", scan: "scans", write: "writes to"}[n.request.Do], n.target)
+		c.Activity("", "% %", [...]string{read: "reads from", scan: "scans", write: "writes to"}[n.request.Do], n.target)
 	default:
-		c.Status("", "asks %", [...]string{atChubby: "Chubby", atRoot: "root tablet", atMetadata: "METADATA"}[n.level])
+		c.Activity("", "asks %", [...]string{atChubby: "Chubby", atRoot: "root tablet", atMetadata: "METADATA"}[n.level])
 	}
 	c.Fact("row", "%", n.request.Cell.Row)
 	return c

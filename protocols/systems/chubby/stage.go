@@ -103,7 +103,7 @@ func waiters(k *locks.Lock) string {
 func clientCard(s *engine.Scene, n *client, cell *Cell) *engine.Card {
 	c := s.Card(n.ID, "Client", engine.ClientIcon, 1).NodeStatus()
 	if n.state == live && n.task.Op != 0 && n.task.Do == acquire && len(n.locks) == 0 {
-		c.Status(engine.Dashed, "waits for lock")
+		c.Activity(engine.Dashed, "waits for lock")
 	}
 	c.Facts().Chars = 8
 	session := c.Fact("session", "%", [...]string{closed: "none", opening: "opening", live: "live", jeopardy: "jeopardy", expired: "expired"}[n.state])

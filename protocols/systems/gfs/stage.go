@@ -106,10 +106,10 @@ func (s *fileScene) client(n *client) *engine.Card {
 	}
 	p := n.activePart()
 	if p == nil {
-		c.Status("", "idle").Fact("data", "none")
+		c.Activity("", "idle").Fact("data", "none")
 		return c
 	}
-	c.Status("", "% chunk %", [...]string{locating: "locates", pushing: "pushes to", writing: "writes", reading: "reads"}[p.Stage], p.Chunk)
+	c.Activity("", "% chunk %", [...]string{locating: "locates", pushing: "pushes to", writing: "writes", reading: "reads"}[p.Stage], p.Chunk)
 	switch {
 	case n.reads:
 		c.Fact("data", "% MB", len(p.Cells)*64/perChunk)

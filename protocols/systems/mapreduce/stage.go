@@ -62,9 +62,9 @@ func (m *master) draw(s *engine.Scene, p Params) *engine.Card {
 	case !j.Runs:
 		c.Status(engine.Square, "job % finished", j.N)
 	case j.Left[0] > 0:
-		c.Status(engine.Hexagon, "job %: map phase", j.N)
+		c.Activity(engine.Hexagon, "job %: map phase", j.N)
 	default:
-		c.Status(engine.Hexagon, "job %: reduce phase", j.N)
+		c.Activity(engine.Hexagon, "job %: reduce phase", j.N)
 	}
 	if max(p.Maps, p.Reduces) > maxTaskCells {
 		c.Meter("map tasks", j.done(0), cmp.Or(len(j.Maps), p.Maps))
@@ -114,15 +114,15 @@ func (w *worker) draw(s *engine.Scene, m *master, detailed bool) *engine.Card {
 	case c.Excluded:
 		c.Status(engine.Octagon, "marked failed")
 	case w.task.N == 0:
-		c.Status("", "idle")
+		c.Activity("", "idle")
 	case w.reads:
-		c.Status(engine.Square, "shuffle %", w.task.N)
+		c.Activity(engine.Square, "shuffle %", w.task.N)
 	case w.backup:
-		c.Status(engine.Diamond, "backup %", w.task.N)
+		c.Activity(engine.Diamond, "backup %", w.task.N)
 	case w.task.Reduces:
-		c.Status(engine.Square, "%", w.task.String())
+		c.Activity(engine.Square, "%", w.task.String())
 	default:
-		c.Status(engine.Circle, "%", w.task.String())
+		c.Activity(engine.Circle, "%", w.task.String())
 	}
 	if w.task.N > 0 && !c.Excluded {
 		c.Busy = 1

@@ -125,7 +125,7 @@ func (s *shardScene) clients(shards *engine.Group) {
 func (s *shardScene) routerCard(shards *engine.Group) {
 	c := s.Card(s.router.ID, "Router", engine.ProxyIcon, 1).Status("", "map version %", s.router.Now.Version)
 	if change := s.router.Change; change != nil {
-		c.Status(engine.Diamond, "resharding")
+		c.Activity(engine.Diamond, "resharding")
 		if w := change.Ways[0]; s.Member(w.From).ID != 0 && s.Member(w.To).ID != 0 {
 			s.Link(engine.At(w.From), engine.At(w.To), engine.BulkLink, "")
 		}
@@ -179,7 +179,7 @@ func (s *shardScene) shard(n *shard) *engine.Card {
 	if status := s.Member(n.ID).Status.Name; status == "importing" || status == "migrating" {
 		c.NodeStatus()
 	} else if _, mark := s.share(n); mark == engine.Doubtful {
-		c.Status(engine.Diamond, "hot")
+		c.Activity(engine.Diamond, "hot")
 	}
 	if c.Ink = keystage.Ink(n.ID); len(s.target.ring.places) <= maxRingPoints {
 		keystage.Own(c, n.ID, s.target.ring.places)

@@ -255,7 +255,7 @@ export function nodeText(n: NodeFrame, view: View): string {
   const crashed = hasFlag(n, "crashed");
   const epoch = view.decl.epoch && n.epoch ? `${view.decl.epoch} ${n.epoch}` : "";
   const committed = n.cells?.filter((c) => c.mark === "committed").length ?? 0;
-  return [n.id, crashed ? "" : labelOf(view.decl.statuses, n.status), epoch, n.tally, committed ? Say.committed(committed) : "", ...(n.flags ?? [])].filter(Boolean).join(", ");
+  return [n.id, crashed ? "" : labelOf(view.decl.statuses, n.status), epoch, crashed ? "" : n.tally, committed ? Say.committed(committed) : "", ...(n.flags ?? [])].filter(Boolean).join(", ");
 }
 
 /** Describes a message: its kind, sender and receiver, and its arrival time or state. */

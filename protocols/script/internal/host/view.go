@@ -115,7 +115,7 @@ func (r *runtime) drawFields(card *engine.Card, c *program.Class, s state) {
 		switch data := s.get(name); {
 		case name == "status":
 			if card.NodeStatus(); data != "" {
-				card.StatusText = engine.Plain(statusOf(s, r.Protocol).Str(factChars))
+				card.Activity(card.StatusShape, "%", engine.Plain(statusOf(s, r.Protocol).Str(factChars)))
 			}
 		case name != "log" && facts < factsMax:
 			facts++
