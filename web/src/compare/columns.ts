@@ -13,11 +13,27 @@ import { ended } from "../engine/sentences";
 import { Session } from "../engine/session";
 import { SpaceTime } from "../figure/spacetime";
 import { Cluster } from "../figure/cluster";
-import { approximateFrame, type Hands, type View } from "../view/view";
+import { approximateFrame, type Hands, type Part, type View } from "../view/view";
 import { Chapters } from "../story/chapters";
 import { storyUpTo, type PacedStory } from "../view/paced";
 import { Scoreboard } from "../story/scoreboard";
 import { Teller } from "../playback/teller";
+
+/** What a figure beside a lesson's text shows, and so each of its columns. */
+export interface Abridgment {
+  readonly trim: (view: View) => View;
+  readonly counters: readonly string[] | undefined;
+  readonly spacetime: boolean;
+}
+
+interface ColumnOptions {
+  /** Whether a click on a node opens its menu. */
+  readonly menus: boolean;
+  readonly abridged: Abridgment | undefined;
+}
+
+/** The height that an abridged column's stage aims for, in px. A phone has room for two, one above the other. */
+const abridgedStage = { narrow: 270, wide: 420 };
 
 /** One column, with its own heading. */
 export class Column {
@@ -28,23 +44,33 @@ export class Column {
   readonly element: HTMLElement;
   /** A violation, shown in place of the narration. */
   readonly #violation = h("p", { class: "narr wrong", hidden: true });
-  readonly #scoreboard = new Scoreboard();
-  readonly #chapters: Chapters;
+  readonly #scoreboard: Scoreboard;
+  readonly #parts: readonly Part[];
+  readonly #abridged: Abridgment | undefined;
 
-  constructor(hands: Hands, menus: boolean, label: string, sign: IconName, ...head: Element[]) {
+  constructor(hands: Hands, { menus, abridged }: ColumnOptions, label: string, sign: IconName, ...head: Element[]) {
     this.stage = new Cluster(hands, menus, (view) => (view.frame.nodes[9] ? 380 : view.narrow ? 260 : Math.max(226, Math.min(340, innerHeight - 676))));
     this.time = new SpaceTime(hands);
-    this.#chapters = new Chapters(hands);
+    this.#abridged = abridged;
+    this.#scoreboard = new Scoreboard(abridged?.counters);
+    if (abridged) {
+      this.stage.unscaled = true;
+      this.stage.lossless = true;
+      this.stage.maxHeight = ({ narrow }) => (narrow ? abridgedStage.narrow : abridgedStage.wide);
+    }
+    const scoreboard = abridged?.counters?.length === 0 ? null : this.#scoreboard;
+    const chapters = abridged ? null : new Chapters(hands), time = abridged?.spacetime === false ? null : this.time;
+    this.#parts = [scoreboard, chapters, this.stage, this.narration, time].filter((part) => part !== null);
     this.element = h(
       "section",
       { class: "half", "aria-label": label },
       h("div", { class: "ql-h" }, icon(sign), ...head, this.count),
-      this.#scoreboard.element,
-      this.#chapters.element,
+      scoreboard?.element,
+      chapters?.element,
       this.stage.element,
       this.narration.element,
       this.#violation,
-      this.time.element,
+      time?.element,
     );
   }
 
@@ -56,7 +82,8 @@ export class Column {
     const { stage, score, counters, nodes } = view.frame;
     this.element.classList.toggle("staged", stage !== undefined);
     this.#scoreboard.element.hidden = !counters && (!score || !(score.sent || nodes.some((n) => n.outside)));
-    for (const part of [this.#scoreboard, this.#chapters, this.stage, this.narration, this.time]) part.update(view);
+    const shown = this.#abridged?.trim(view) ?? view;
+    for (const part of this.#parts) part.update(shown);
   }
 }
 

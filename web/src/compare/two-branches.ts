@@ -3,7 +3,7 @@
 import type { Sight, SightInput } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
-import { OtherRun, Column } from "./columns";
+import { OtherRun, Column, type Abridgment } from "./columns";
 import { moment } from "../engine/time";
 import { members, type Hands, type View } from "../view/view";
 import { Words } from "../words/compare";
@@ -12,6 +12,7 @@ import * as Say from "../words/compare";
 export interface CompareHost {
   /** The figure's commands, which move the shared playhead. */
   hands: Hands;
+  readonly abridged: Abridgment | undefined;
   /** Switches the left column to a branch. */
   switchTo(branch: string): void;
   /** Schedules a render. */
@@ -41,8 +42,9 @@ export class Compare {
   #renderedKey = "";
 
   constructor(private readonly figure: CompareHost) {
-    this.#left = new Column(this.#columnHands((k) => figure.hands.show(k)), false, Words.left, "branch", this.#name);
-    this.#right = new Column(this.#columnHands((k) => figure.hands.seek(this.#other.session?.run.timeOf(k) ?? 0)), false, Words.right, "branch", this.#branchSelect);
+    const options = { menus: false, abridged: figure.abridged };
+    this.#left = new Column(this.#columnHands((k) => figure.hands.show(k)), options, Words.left, "branch", this.#name);
+    this.#right = new Column(this.#columnHands((k) => figure.hands.seek(this.#other.session?.run.timeOf(k) ?? 0)), options, Words.right, "branch", this.#branchSelect);
     this.#other = new OtherRun(figure.changed, figure.failed);
     this.#close = h("button", { type: "button", class: "ql-b", click: () => this.close() }, icon("close"), Words.close);
     this.#branchSelect.addEventListener("change", () => this.#selectBranch(this.#branchSelect.value));

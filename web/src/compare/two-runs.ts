@@ -8,7 +8,7 @@ import { fill, h, setText } from "../dom/dom";
 import { abroad } from "../dom/site";
 import { icon } from "../draw/index";
 import { Refused } from "../engine/failures";
-import { OtherRun, Column, type Script } from "./columns";
+import { OtherRun, Column, type Abridgment, type Script } from "./columns";
 import type { KeyHands } from "../actions/keys";
 import { withSettings } from "../engine/override";
 import type { Session } from "../engine/session";
@@ -24,6 +24,7 @@ import { Words as Player } from "../words/player";
 
 export interface AgainstHost {
   readonly hands: KeyHands;
+  readonly abridged: Abridgment | undefined;
   /** Whether the page specifies the other run, in which case there is no selector. */
   readonly named: boolean;
   /** Fetches a built-in scenario. */
@@ -81,10 +82,10 @@ export class Against {
   #fetching = false;
 
   constructor(private readonly figure: AgainstHost) {
-    const { hands } = figure;
-    this.#left = new Column(hands, true, Words.leftRun, "compare", this.#name);
+    const { hands, abridged } = figure, options = { menus: true, abridged };
+    this.#left = new Column(hands, options, Words.leftRun, "compare", this.#name);
     // Event numbers differ between the runs, so a click on a right-hand event seeks to its time.
-    this.#right = new Column(rightColumnHands(hands, (k) => hands.seek(this.#other.session?.run.timeOf(k) ?? 0)), true, Words.rightRun, "compare", this.#runSelect, this.#values);
+    this.#right = new Column(rightColumnHands(hands, (k) => hands.seek(this.#other.session?.run.timeOf(k) ?? 0)), options, Words.rightRun, "compare", this.#runSelect, this.#values);
     this.#other = new OtherRun(figure.changed, figure.failed);
     this.#curves = new Curves(() => figure.changed());
     this.#runSelect.addEventListener("change", () => void this.#choose(this.#runSelect.value, this.#values.value));

@@ -847,6 +847,11 @@ export class Figure implements Hands, ExecutorHost {
     this.#schedulePaint("seek");
   }
 
+  /** A view without what a lesson's figure hides. */
+  trimmed(view: View): View {
+    return this.#parts.layout?.trim?.(view) ?? view;
+  }
+
   /** Brings one of a lesson figure's views to the front, if they are tabs; by default, the first. */
   bringToFront(view: string | undefined): void {
     this.#parts.layout?.bringToFront?.(view);

@@ -66,6 +66,7 @@ interface Host extends MenuHost, KeyHands {
   tell(text: string): void;
   /** Schedules a render. */
   redraw(): void;
+  trimmed(view: View): View;
   failed(why: Error): void;
   playerOf(session: Session): Player;
   begin(): Promise<void>;
@@ -238,9 +239,11 @@ export class FigureOverlays implements Overlays {
 
   /** The callbacks that both kinds of comparison need. */
   #comparisonHost() {
-    const { host } = this;
+    const { host } = this, { layout, counters, view = [] } = host.options;
+    const spacetime = view.length === 0 || view.includes("spacetime");
     return {
       hands: host,
+      abridged: layout === "framed" ? { trim: (whole: View) => host.trimmed(whole), counters, spacetime } : undefined,
       changed: () => host.redraw(),
       failed: (why: Error) => host.failed(why),
       closed: () => {
