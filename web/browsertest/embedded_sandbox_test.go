@@ -164,7 +164,7 @@ func TestASandboxTakesEveryAttribute(t *testing.T) {
 	}`)
 	for _, e := range all.Playable() {
 		name, box := e.Protocol.Name, e.Protocol.Sandbox
-		if box == nil || !*every && name != "twophase" {
+		if box == nil || !*every && name != "twophase" && name != "mapreduce" { // mapreduce has too many nodes for icons
 			continue
 		}
 		shows := func(attributes, condition string) {

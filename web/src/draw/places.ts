@@ -130,7 +130,7 @@ function star(g: Ground, inside: readonly NodeFrame[], outside: readonly NodeFra
   const middle = inside.filter((n) => hub.has(n.id)), rim = inside.filter((n) => !hub.has(n.id));
   const rows = Math.max(1, Math.ceil(rim.length / Math.max(2, Math.floor(g.width / (g.narrow ? 84 : 128)))));
   // On a phone three visitors stand in a row above.
-  const top = g.narrow && outside.length > 2 ? 54 : 0, rowH = r * 2 + g.words.height + 24, least = top + r * 6 + g.words.height + 48 + (rows - 1) * rowH;
+  const top = g.narrow && outside.length > 2 ? 54 : 0, rowH = r * 2 + g.words.height + (g.compact ? 2 : 24), least = top + r * 6 + g.words.height + 48 + (rows - 1) * rowH;
   const height = Math.max(g.height ?? (g.narrow ? 270 : 300) + top + (rows - 1) * rowH, least);
   const places = new Map<string, Place>(), pairs: [string, string][] = [];
   middle.forEach((n, i) => {

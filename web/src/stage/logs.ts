@@ -30,7 +30,7 @@ export function logWindows(cards: readonly Card[]): LogWindows {
       first = Math.min(first, cells[0]?.at ?? length);
       tails.set(name, Math.max(tails.get(name) ?? 0, length));
       for (const c of lost) gone.set(name, Math.min(gone.get(name) ?? Infinity, c.at ?? 0));
-      for (const c of cells) longest = Math.max(longest, widthOf(c.text, "t-xs t-b"));
+      for (const c of [...cells, ...lost]) longest = Math.max(longest, widthOf(c.text, "t-xs t-b"));
     }
   }
   const own = (name: string, cells: number): number => Math.max(first, Math.min((tails.get(name) ?? 0) + 1 - cells, (gone.get(name) ?? Infinity) - Math.floor(cells / 3)));
