@@ -124,5 +124,10 @@ func TestEveryFigureChoosesItsCounters(t *testing.T) {
 				t.Errorf("%s:%d: figure %s: list the counters that the text discusses, or write counters: []", l.File, f.Line, f.Name)
 			}
 		}
+		for _, c := range l.Challenges() {
+			if c.Counters == nil {
+				t.Errorf("%s:%d: challenge %s: list the counters that its task needs, or write counters: []", l.File, c.Line, c.Name)
+			}
+		}
 	}
 }

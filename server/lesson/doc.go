@@ -97,8 +97,8 @@
 // bind is a piece of text that appears exactly once in the scenario, with braces around the value to change.
 //
 // hide accepts legend, a card's ID or title, a group's name, a widget's name or kind (such as table or footer), and the name of a fact or a
-// row up to any comma. Client/table hides that only on the cards with this ID or title. The check lists the valid names. A challenge's
-// figure hides nothing, and has all counters.
+// row up to any comma. Client/table hides that only on the cards with this ID or title. The check lists the valid names. A comparison
+// trims both of its runs. A challenge has its own counters and hide, and inherits neither.
 //
 // # Text beside its figure
 //
@@ -156,6 +156,7 @@
 //	  lock n3
 //	tools:  [crash, hold, drop]          default: the actions in the budget
 //	acts:   [{label: …, do: …}]          buttons as in a figure, for actions that would need a form; optional
+//	counters: [Leaders]                  as in a figure, and so is hide; default: everything is shown
 //	impossible: true                     no run reaches the goal; see below
 //	solve: |                             the shortest known solution, unless impossible, as `at T[#k] ACTION` lines;
 //	  at 120ms crash n1                  add `cluster ROLE=N…` if the rules let the reader choose the cluster size

@@ -183,6 +183,10 @@ type Challenge struct {
 	Tricks     []Trick `yaml:"tricks,optional"`
 	Hints      []Text  `yaml:"hints"`
 	Won        Text    `yaml:"won"`
+
+	// These are as in a Figure. They are not inherited from it, since a task often needs what the text left out.
+	Counters []Text `yaml:"counters,optional"`
+	Hide     []Text `yaml:"hide,optional"`
 }
 
 // A Trick is a script that looks as if it did it.

@@ -23,6 +23,7 @@ func (c *checker) challenge(q *lesson.Challenge) {
 	if ch == nil {
 		return
 	}
+	c.trimmed(c.of(q.Figure.Source), q.Counters, q.Hide)
 	c.among(q.Tools, "tools", verbs(ch.Start.Cluster.Protocol))
 	for _, a := range q.Acts {
 		c.actions(ch.Start, a)

@@ -5,15 +5,16 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/server/lesson"
 )
 
 // clientCounters are what a figure shows for a protocol that declares no counters.
 var clientCounters = []string{"Acknowledged", "Failed", "Lost", "Duplicated", "Stale reads", "p99 latency"}
 
-// trimmed checks the names in a figure's counters and hide, against its state at the end of each branch.
-func (c *checker) trimmed(s *shown) {
-	f, p := s.figure, s.script.Cluster.Protocol
-	if len(f.Counters)+len(f.Hide) == 0 {
+// trimmed checks the names in counters and hide, against a figure's state at the end of each branch.
+func (c *checker) trimmed(s *shown, listed, hidden []lesson.Text) {
+	p := s.script.Cluster.Protocol
+	if len(listed)+len(hidden) == 0 {
 		return
 	}
 	var counters []string
@@ -25,10 +26,10 @@ func (c *checker) trimmed(s *shown) {
 			parts.addCards(engine.DrawScene(p, snapshot).Cards)
 		}
 	}
-	c.among(f.Counters, "counters", distinct(counters))
-	for i, name := range f.Hide {
+	c.among(listed, "counters", distinct(counters))
+	for i, name := range hidden {
 		if !slices.Contains(parts.qualified, name.Source) {
-			c.among(f.Hide[i:i+1], "hide", distinct(parts.plain))
+			c.among(hidden[i:i+1], "hide", distinct(parts.plain))
 		}
 	}
 }

@@ -13,13 +13,15 @@ func TestUnknownCountersAndCardsAreRejectedWithTheValidNames(t *testing.T) {
 		"counters: []\nhide: [Log]":     {"hide: expected one of", "Logs", "legend", "not Log"},
 		"counters: []\nhide: [n2/grid]": {"not n2/grid"},
 	} {
-		problems := Runs(sample(t, "lesson.md", "```figure\n", "```figure\n"+keys+"\n"), lookup)
-		if len(problems) != min(1, len(want)) {
-			t.Errorf("%s: got %v", keys, problems)
-		}
-		for _, part := range want {
-			if !strings.Contains(fmt.Sprint(problems), part) {
-				t.Errorf("%s: got %v, which lacks %q", keys, problems, part)
+		for _, block := range []string{"```figure\n", "```challenge\n"} {
+			problems := Runs(sample(t, "lesson.md", block, block+keys+"\n"), lookup)
+			if len(problems) != min(1, len(want)) {
+				t.Errorf("%s: got %v", block+keys, problems)
+			}
+			for _, part := range want {
+				if !strings.Contains(fmt.Sprint(problems), part) {
+					t.Errorf("%s: got %v, which lacks %q", block+keys, problems, part)
+				}
 			}
 		}
 	}

@@ -77,6 +77,11 @@ export class Menu {
     new ResizeObserver(() => {
       if (this.open && this.element.style.left && root.clientWidth !== this.#rootWidth) this.close(true);
     }).observe(root);
+    // A form that unfolds must not push its own button out of the figure.
+    new ResizeObserver(() => {
+      const { offsetTop, offsetHeight, style } = this.element, lowest = Math.max(8, root.clientHeight - offsetHeight - 8);
+      if (this.open && style.top && offsetTop > lowest) style.top = `${lowest}px`;
+    }).observe(this.element);
     // A bottom sheet is fixed to the screen, so it would stay behind when its figure scrolls away.
     new IntersectionObserver((entries) => {
       if (entries.at(-1)?.isIntersecting === false) this.close(true);

@@ -43,11 +43,12 @@ export async function lesson(figure: Figure, common: CommonParts, view: readonly
     const listed = [outcomes, calls, models, panels, readings, checks, timeline].filter((part) => part !== null);
     return framed(figure, common, { tools, panels: listed }, more);
   }
+  const inColumn = options.layout === "column";
   const cluster = shows("cluster") ? stage : null, time = shows("spacetime") ? spacetime : null;
   const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation, true), scene = new Scene(cluster?.element ?? null, caption, options.counters);
   return {
     trim: trimming(options.hide ?? []),
-    stageRoom: ({ narrow }) => (options.layout && !narrow ? Math.max(columnStage.least, Math.min(columnStage.most, innerHeight - columnStage.rest)) : undefined),
+    stageRoom: ({ narrow }) => (inColumn && !narrow ? Math.max(columnStage.least, Math.min(columnStage.most, innerHeight - columnStage.rest)) : undefined),
     content: [
       tools?.element,
       shows("consoles") ? consoles.element : null,
@@ -60,9 +61,10 @@ export async function lesson(figure: Figure, common: CommonParts, view: readonly
         outcomes?.element, time?.element, calls?.element, models?.element, panels?.element, readings?.element, checks?.element, timeline?.element,
         h("div", { class: "ql-ctl bar" },
           h("div", { class: "thumb" }, h("div", { class: "acts" }, h("slot", { name: "acts" })), playing.element, tools && menuButton(hands, "break", Words.breaking, "cut", "narrow-only")),
-          h("div", { class: "rest" }, chapters.element, compareButton(hands, options), h("slot", { name: "again" }), more),
+          h("div", { class: "rest" }, chapters.element, compareButton(hands, options), h("slot", { name: "again" }), !inColumn && more),
         ),
       ),
+      inColumn ? more : null,
     ],
     parts: [tools, consoles, scene, cluster, caption, time, calls, models, outcomes, panels, readings, checks, timeline, playing, chapters].filter((p) => p !== null),
   };

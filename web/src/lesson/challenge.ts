@@ -28,7 +28,7 @@ export class Challenge {
   readonly #start = button(say("start"), "play", () => void this.start(), "main");
   readonly #judge = button(say("judge"), "until", () => {
     void this.#judging();
-    reveal(this.#verdict, "center");
+    if (!this.form.contains(this.#verdict)) reveal(this.#verdict, "center");
   });
   readonly #restart = button(say("startAgain"), "restart", () => void this.start());
   readonly #cant = button(say("cant"), undefined, () => this.#claim());
@@ -38,7 +38,7 @@ export class Challenge {
   readonly #deadline = new Deadline((at) => void this.#lab?.conductor?.show(at));
   readonly #chips = new Budgets((verb) => this.#deed(verb), (verb, button) => this.#lab?.conductor?.offer(verb, button));
   readonly #verdict = h("div", { class: "ql-verdict", role: "status", tabindex: -1, hidden: true });
-  /** What became of it: under the figure, once there is one. */
+  /** What became of it: in the form, or under a figure that is below the form. */
   readonly #outcome = h("div", { class: "ql-outcome" }, this.#verdict);
   readonly #won: HTMLDetailsElement | null;
   readonly #proof: HTMLDetailsElement | null;
@@ -123,8 +123,8 @@ export class Challenge {
   #figure(): Lab | undefined {
     const from = labFor(this.form);
     if (!from) return undefined;
-    const { tools = "", speed = from.getAttribute("speed") ?? "" } = this.form.dataset;
-    const lab = h("quorum-lab" as "div", { controls: "lesson", tools, speed }) as HTMLElement as Lab;
+    const { tools = "", speed = from.getAttribute("speed") ?? "", counters, hide } = this.form.dataset;
+    const lab = h("quorum-lab" as "div", { controls: "lesson", tools, speed, "data-counters": counters, "data-hide": hide }) as HTMLElement as Lab;
     for (const name of ["scenario", "module", "window", "view", "spans", "clocks", "more"]) {
       const value = from.getAttribute(name);
       if (value !== null) lab.setAttribute(name, value);
@@ -140,10 +140,12 @@ export class Challenge {
     this.form.after(h(
       "figure",
       { class: "ql-figure ql-breakout wide ql-tried" },
-      h("figcaption", {}, h("b", {}, say("yourRun")), this.form.querySelector(".q")?.textContent?.trim() ?? ""),
+      h("figcaption", {}, h("b", {}, say("yourRun")), h("span", {}, this.form.querySelector(".q")?.textContent?.trim() ?? "")),
       lab,
-      this.#outcome,
     ));
+    // Under a figure that fills the window, a verdict would scroll the picture away.
+    const isBesideTask = lab.getBoundingClientRect().left >= this.form.getBoundingClientRect().right;
+    (isBesideTask ? this.#goals.parentElement : lab)?.after(this.#outcome);
     return lab;
   }
 
