@@ -78,7 +78,7 @@ func englishLessons() LessonsWords {
 		Ways: map[string]WayWords{
 			"basics":    {"The basics in two hours", "One lesson for each topic that interviews ask about most. Each links to its prerequisites, in case you need them. Skip the challenges and written exercises."},
 			"new":       {"Beginner", "One core idea from each topic."},
-			"interview": {"Interview prep", "The basics first, then the topics behind the follow-up questions."},
+			"interview": {"Interview prep", "“The basics in two hours” first, then the topics behind the follow-up questions."},
 			"on-call":   {"On call", "Common production failures and how they cascade."},
 			"outages":   {"Systems and outages", "Caches, rate limits, and classic outages in systems of several engines."},
 			"sceptic":   {"Correctness", "What each system guarantees, and the limits of those guarantees."},

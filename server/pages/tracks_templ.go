@@ -33,7 +33,7 @@ type trackStop struct {
 	index   int
 }
 
-// trackStops lists the tracks that have this lesson and an order of their own.
+// trackStops lists the tracks that have this lesson and set their own order.
 func (m Lesson) trackStops() (stops []trackStop) {
 	for _, w := range catalog.Ways {
 		along := w.Along(m.Path)
@@ -140,7 +140,7 @@ func (m Lesson) trackPlace() templ.Component {
 	})
 }
 
-// trackNext replaces the link to the course's next lesson, for a reader who has chosen a track.
+// trackNext replaces the link to the course's next lesson once the reader chooses a track.
 func (m Lesson) trackNext() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

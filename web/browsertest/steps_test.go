@@ -35,6 +35,9 @@ func TestScrollingLeadsAFigureUntilTheReaderTakesOver(t *testing.T) {
 	p.until("a slider changes the run", `!led(second).brought`)
 	p.run(`await readStep(second, 1)`)
 	p.must("scrolling doesn't undo that", `slider.value === '150' && !led(second).brought`)
+	p.run(`const restoring = led(second).follow('1ms', {glides: false});
+		slider.value = 200; slider.dispatchEvent(new Event('input')); await restoring; window.overtaken = led(second).brought`)
+	p.until("a slider wins over a step that is still loading", `!overtaken && slider.value === '200' && led(second).text.includes('200ms')`)
 
 	p.run(`window.third = 'two-leaders'; await readAt(third, form('.ql-predict'))`)
 	p.until("the third figure is live", `isLive(third)`)
@@ -65,6 +68,46 @@ func TestAFigureOnTopOfAPhoneFollowsAnActionAndCoversNoFocus(t *testing.T) {
 	p.run(`spreadOf(first).querySelector('[data-act]').focus({preventScroll: true})`)
 	p.press(kb.Tab)
 	p.until("the focus is below the figure", `document.activeElement.getBoundingClientRect().top >= on(first).getBoundingClientRect().bottom`)
-	p.run(`does(on(first), 'Hide').click()`)
+	p.run(`await led(first).show('34ms', {branch: 'main'}); await led(first).act('crash n2'); spreadOf(first).querySelector('[data-act]').click()`)
+	p.until("the reader keeps a run that has another change too", `led(first).time > 35413 && does(on(first), 'Follow the text')?.checkVisibility()`)
+	p.run(`led(first).pause(); does(on(first), 'Hide').click()`)
 	p.must("Hide leaves only the controls", `on(first).offsetHeight < 50 && does(on(first), 'Show figure')`)
+}
+
+func TestTheActionThatStepsWaitForIsRepeatedUnderTheFigure(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", readingLaptop)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readStep(first, 2)`)
+	p.until("the button is there", `isLive(first) && does(on(first), 'Crash n1')`)
+	p.click(`does(on(first), 'Crash n1')`)
+	p.until("it shows the step being read", `currentStep(first) === 2 && led(first).time === 228465`)
+}
+
+func TestAComparisonShowsOnlyWhatItsFigureDoes(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/two-phase-commit", readingPhone)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'two-pasts'; await readStep(one, 0)`)
+	p.until("the figure is live", `isLive(one)`)
+	p.run(`$in(one, '.compares')[0].click()`)
+	p.until("both runs are drawn", `$in(one, '.half .cluster:has(.sg-card)').length === 2`)
+	p.must("nothing is added", `!$in(one, '.half :is(.scoreboard, .st)').length && !$in(one, '.halves')[0].textContent.includes('alice pays')`)
+	p.until("both fit the screen", `$in(one, '.halves')[0].offsetHeight + $in(one, '.ql-ctl.bar')[0].offsetHeight < innerHeight`)
+}
+
+func TestAChallengeKeepsItsPictureBesideItsTaskAndVerdict(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", readingLaptop)
+	p.run(lessonHelpers + `window.task = document.querySelector('.ql-task'); task.scrollIntoView({behavior: 'instant'});
+		window.part = s => task.querySelector('quorum-lab')?.shadowRoot?.querySelector(s);
+		window.fits = e => (r => r.top >= 0 && r.bottom <= innerHeight)(e.getBoundingClientRect())`)
+	p.until("it can be started", `does(task, 'Start')`)
+	p.click(`does(task, 'Start')`)
+	p.until("it has begun", `task.querySelector('button.ql-chip') && part('.cluster text') && fits(task.querySelector('figure'))`)
+	p.must("it hides what it names", `!part('.cluster').textContent.includes('Logs')`)
+	p.run(`task.querySelector('button.ql-chip').click()`)
+	p.until("the menu is open", `part('.ql-pop details')`)
+	p.run(`part('.ql-pop details').open = true`)
+	p.until("the form that unfolds stays in the window", `fits(part('.ql-pop'))`)
+	p.run(`does(task, 'Run to the end').click()`)
+	p.until("the verdict is in view with the picture", `verdict(0)?.matches('form .missed') && fits(verdict(0)) && fits(part('.cluster'))`)
 }

@@ -106,11 +106,13 @@ class Experiment {
   /** The slider for the reader's guess. A click on the chart also moves it. */
   #guessSlider(from: string): HTMLElement {
     const top = topOf(this.#curve), output = h("output", {}, this.#guess ? amount(this.#guess.is, this.#unit) : "–");
-    const range = h("input", { type: "range", class: "ql-slider", min: 0, max: top, step: top / 100, value: top / 2, input: () => {
+    const guess = (): void => {
       this.#guess = { value: from, is: Number(range.value) };
       output.value = amount(this.#guess.is, this.#unit);
       this.#draw();
-    } });
+    };
+    // A click where the slider already stands is a guess too.
+    const range = h("input", { type: "range", class: "ql-slider", min: 0, max: top, step: top / 100, value: top / 2, input: guess, click: guess });
     return h("label", { class: "ql-bound", "data-guess": true }, h("span", {}, Say.guessAt(valueText(from))), range, output);
   }
 

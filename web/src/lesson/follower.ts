@@ -172,14 +172,13 @@ export class Follower {
   #draw(): void {
     const steps = this.#open, current = this.#shown, following = this.#following, waitsFor = this.#waitsFor(steps);
     for (const step of this.#steps) setAttr(step.link, "aria-current", step === current ? "step" : undefined);
-    this.#rail.show({ steps, current, following, waitsFor });
+    this.#rail.show({ steps, current, following, waitsFor, action: this.#awaitedAction?.textContent });
     const guided = following && (steps.length > 0 || waitsFor !== "");
     this.lab.toggleAttribute("data-guided", guided);
   }
 
   #waitsFor(steps: readonly Step[]): string {
-    const action = this.#awaitedAction;
-    if (action) return say("pressFirst", { button: action.textContent.trim() });
+    if (this.#awaitedAction) return say("pressFirst");
     const atQuestion = steps.length === 0 || this.#read === steps.length;
     return atQuestion && this.openPrediction()?.waits ? say("predictFirst") : "";
   }

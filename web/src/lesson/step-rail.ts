@@ -11,6 +11,8 @@ export interface RailState {
   readonly following: boolean;
   /** What the figure waits for, or "". */
   readonly waitsFor: string;
+  /** The label of the button that it waits for, which may have scrolled away. The rail repeats it. */
+  readonly action: string | undefined;
 }
 
 interface Commands {
@@ -31,7 +33,7 @@ export class StepRail {
   readonly #position = h("b");
   readonly #pager = h("div", { class: "pager" }, this.#previous, this.#position, this.#next);
   readonly #waiting = h("p");
-  readonly #follow = h("button", { type: "button", class: "ql-b follow", click: () => this.commands.follow() }, say("followText"));
+  readonly #follow = h("button", { type: "button", class: "ql-b follow", click: () => this.commands.follow() });
   readonly #fold = h("button", { type: "button", class: "ql-b quiet fold", click: () => this.#toggleFold() }, say("hideFigure"));
   #steps: readonly Step[] = [];
   #index = -1;
@@ -40,7 +42,7 @@ export class StepRail {
     this.element.append(this.#list, this.#pager, this.#waiting, this.#follow, this.#fold);
   }
 
-  show({ steps, current, following, waitsFor }: RailState): void {
+  show({ steps, current, following, waitsFor, action }: RailState): void {
     // Rebuilding the list would take the focus from its buttons.
     if (steps.length !== this.#steps.length) fill(this.#list, ...steps.map((step, i) => this.#item(step, i)));
     this.#steps = steps;
@@ -56,7 +58,9 @@ export class StepRail {
     this.#list.hidden = !showsSteps;
     this.#pager.hidden = !showsSteps;
     this.#waiting.hidden = !following || !waitsFor;
-    this.#follow.hidden = following || steps.length === 0;
+    const label = following ? action : say("followText");
+    setText(this.#follow, label ?? "");
+    this.#follow.hidden = !label || steps.length === 0;
   }
 
   #item(step: Step, index: number): HTMLElement {

@@ -1,6 +1,6 @@
 // Sliders and switches bound to a piece of a scenario's text: the figure runs again as they move, and keeps its moment.
 
-import { alive, handOver, labFor, textOf, type Lab } from "./figures";
+import { alive, handOver, inSight, labFor, revealFigure, textOf, type Lab } from "./figures";
 
 /** A piece of text, in two parts, round a value. */
 interface Bind {
@@ -72,6 +72,12 @@ class Varied {
 
   constructor(private readonly lab: Lab, inputs: readonly HTMLInputElement[]) {
     this.#controls = inputs.map((input) => new Control(input, () => this.#moved()));
+    // A control in the text can be far from an inline figure. The page moves only once the pointer has let go.
+    for (const input of inputs.filter((one) => !lab.contains(one))) {
+      input.closest("label")?.addEventListener("click", ({ detail: clicks }) => {
+        if (clicks > 0 && !inSight(lab)) revealFigure(lab);
+      });
+    }
     // A link, or a new start, brings back the run that the page has: then the controls say so.
     lab.addEventListener("ql-moment", () => {
       if (!this.#frame && !this.#coming && lab.conductor?.brought) for (const control of this.#controls) control.reset();
