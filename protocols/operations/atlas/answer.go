@@ -2,6 +2,7 @@ package atlas
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -19,7 +20,7 @@ const (
 // answer says how long an outage went on before an alert fired, or why none has.
 func answer(a *engine.Answer) {
 	s, p := &a.Snapshot, a.Params.(Params)
-	fault := serving.LastFault(s, serving.Of[Fail])
+	fault := firstFailure(a, serving.LastFault(s, serving.Of[Fail]))
 	t := serving.Measure(s, fault, p.Patience, serving.Of[Get])
 	rules, firing, mirrors, series := 0, 0, 0, 0
 	for _, e := range engine.Each[*alert](a.Running) {
@@ -144,9 +145,29 @@ func outageOf(a *engine.Answer, fault engine.Moment) engine.Moment {
 	}
 	action := a.Past.Actions().Before(fault).Last(func(m engine.Moment) bool { return cause.IsFault(m) && ofInstance(m) })
 	if command := a.Past.Handled(Fail{}).Last(nil); command.Event > action.Event {
-		return command
+		return firstFailure(a, command)
 	}
 	return action
+}
+
+// firstFailure follows a fail command back to the one that began the outage: breaking a second instance while another
+// still fails doesn't restart the clock. It returns any other fault unchanged.
+func firstFailure(a *engine.Answer, fault engine.Moment) engine.Moment {
+	fails := a.Past.Handled(Fail{})
+	if fails.From(fault).First(nil).Event != fault.Event {
+		return fault
+	}
+	recoveries, actions := a.Past.Handled(Recover{}), a.Past.Actions()
+	for _, earlier := range slices.Backward(fails.Before(fault)) {
+		onInstance := func(m engine.Moment) bool { return m.Node == earlier.Node }
+		restarts := func(m engine.Moment) bool { return onInstance(m) && m.Name == "restart" }
+		recovered := recoveries.Before(fault).From(earlier).First(onInstance)
+		restarted := actions.Before(fault).From(earlier).First(restarts)
+		if !recovered.Happened() && !restarted.Happened() {
+			fault = earlier
+		}
+	}
+	return fault
 }
 
 // explainDelay follows a fault through the pipeline: the next report, the end of its step, and the evaluation that fires.

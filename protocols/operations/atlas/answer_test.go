@@ -29,6 +29,29 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 	})
 }
 
+func TestTimeToAlertCountsFromTheStartOfTheOutage(t *testing.T) {
+	// In each run, the outage that fires the alert begins at minute 2.
+	const setup = "cluster atlas instance=2 atlas=1 step=1m seed=1\nload c1 get every=1s\ncommand e1 rule " +
+		"name,requestsPerSecond,:eq,status,500,:eq,:and,nf.node,i2,:eq,:and,:sum,0.45,:gt,5,:rolling-count,4,:gt\n"
+	for _, faults := range []string{
+		"at 2m command i2 fail\nat 3m command i1 fail\n",
+		"at 2m command i2 fail\nat 3m command i1 fail\nat 4m command i1 recover\n",
+		"at 30s command i1 fail\nat 1m command i1 recover\nat 2m command i2 fail\n",
+		"at 30s command i1 fail\nat 50s crash i1\nat 1m restart i1\nat 2m command i2 fail\n",
+	} {
+		s := stagetest.Text(t, &Protocol, setup+faults+"run until=firing limit=20m")
+		got := ""
+		for _, c := range engine.AnswerOf(&Protocol, &s.Snapshot).Counters {
+			if c.Name == "Time to alert" {
+				got = c.Value
+			}
+		}
+		if want := engine.Sprint("%", engine.Duration(s.Now)-120*engine.Second); got != want {
+			t.Errorf("the time to alert is %q; expected %s after\n%s", got, want, faults)
+		}
+	}
+}
+
 func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 4, func(r *stagetest.Run) {
 		on := map[int]bool{}
