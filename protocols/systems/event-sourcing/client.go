@@ -42,6 +42,9 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		}
 	case Reply:
 		if c.open != nil && c.open.Name == e.Name {
+			if read, ok := e.Result.(Amount); ok {
+				c.narrateQuery(in.From, read, out)
+			}
 			c.end(e.Result, out)
 		}
 	case retry:
@@ -78,6 +81,15 @@ func (c *client) onTimeout(out *engine.Out) {
 	c.send(out)
 }
 
+// narrateQuery says what a projection has returned.
+func (c *client) narrateQuery(from engine.NodeID, read Amount, out *engine.Out) {
+	if read.Version < 0 {
+		out.Note("% gets a balance of % from %, which has applied no events.", c.ID, dollars(read.Dollars), from)
+		return
+	}
+	out.Note("% gets a balance of % from %, as of version %.", c.ID, dollars(read.Dollars), from, read.Version)
+}
+
 // decide runs the command against the events that were read.
 func (c *client) decide(read *Events, out *engine.Out) {
 	switch e := c.open.Command.(type) {
@@ -87,6 +99,7 @@ func (c *client) decide(read *Events, out *engine.Out) {
 			events = events[:e.At+1]
 		}
 		was := fold(events)
+		out.Note("% replays the log up to version % and gets a balance of %.", c.ID, was.Next-1, dollars(was.Balance))
 		c.end(Amount{was.Balance, was.Next - 1}, out)
 	case Correct:
 		c.known = fold(read.Events)
