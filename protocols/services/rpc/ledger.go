@@ -58,7 +58,7 @@ func (b *ledger) charge(s *service, j *job, out *engine.Out) {
 		out.NoteOne(narrated(len(b.charges)), "% recognizes the idempotency key and does not charge % again.", s.ID, j.Ask.Card)
 		return
 	}
-	out.NoteOne(narrated(len(b.charges)), "% charges % to %.", s.ID, j.Ask.Price, j.Ask.Card)
+	out.NoteOne(narrated(len(b.charges)), "% charges $% to %.", s.ID, j.Ask.Price, j.Ask.Card)
 	e := entry{j.Key, j.Ask.Card, j.Ask.Price}
 	b.charges = append(b.charges, e)
 	if s.Params.Keys != onDisk || s.Params.KeysInMemory {

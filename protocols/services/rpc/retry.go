@@ -26,6 +26,8 @@ func (c *caller) failed(o owner, x *call, s Status, pushback engine.Duration, no
 				why = "the server's pushback forbids it"
 			}
 			out.NoteOne(narrated(x.No), "% does not retry call %: %.", c.ID, lives.Count(x.No), why)
+		} else if x.Op != 0 && p.Tries > 1 {
+			out.NoteOne(narrated(x.No), "% gives up on call % after % attempts.", c.ID, lives.Count(x.No), x.Attempts)
 		}
 		c.end(o, x, s, now, out)
 	case pushback > 0:

@@ -23,6 +23,9 @@ type job struct {
 
 func (j *job) number() int { return j.No }
 
+// showsChain reports whether the work on a job is narrated: the first job is, if another service sent it.
+func (j *job) showsChain() bool { return j.No == 1 && j.From.Letter() == 'n' }
+
 // source names the call that a job is for: the visitor's if the job has a key, otherwise the direct caller's.
 func (j *job) source() Key {
 	if j.Key.Of != 0 {
@@ -125,6 +128,9 @@ func (s *service) begin(worker int, now engine.Time, out *engine.Out) {
 		if j := s.job(s.station.At(worker)); j != nil {
 			j.Worker = worker
 			s.recordQueueDelay(j, now, out)
+			if j.showsChain() {
+				out.Note("% starts working on call % from %.", s.ID, lives.Count(j.Call), j.From)
+			}
 			out.Work(station.Served{Worker: worker}, engine.Exactly(s.serviceTime(out)))
 			return
 		}
@@ -174,6 +180,9 @@ func (s *service) served(worker int, now engine.Time, out *engine.Out) {
 			out.Work(station.Served{Worker: worker}, engine.Exactly(s.serviceTime(out)))
 			return
 		}
+	}
+	if j.showsChain() {
+		out.Note("% finishes its work on call % from %.", s.ID, lives.Count(j.Call), j.From)
 	}
 	j.Worker = 0
 	s.free(worker, now, out)

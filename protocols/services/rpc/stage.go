@@ -154,13 +154,16 @@ func (s *service) draw(scene *engine.Scene, tier int, tile bool) *engine.Card {
 	case s.ledger.version > 0:
 		c.Status(engine.Circle, "row version %", s.ledger.version)
 	case len(s.calls) > 0 && len(s.jobs) <= len(s.calls):
-		c.Status(engine.Circle, "% downstream", say.Count(len(s.calls), "call", "calls"))
+		c.Status(engine.Circle, "% to %", say.Count(len(s.calls), "call", "calls"), s.calls[0].To)
 	}
 	if m := scene.Member(s.ID); m.Down || m.Paused || !tile {
 		serving.Healthy(c, m)
 	}
 	serving.Usage(c, "workers", load.Busy, load.Workers)
-	serving.Usage(c, "queue", load.Queued, load.Limit)
+	queue := serving.Usage(c, "queue", load.Queued, load.Limit)
+	if load.Limit >= 10_000 && load.Limit%1000 == 0 { // all the digits would leave no room for the meter's name
+		queue.Text = engine.Sprint("% of %k", load.Queued, load.Limit/1000)
+	}
 	waited := engine.Duration(0)
 	if load.Queued > 0 {
 		waited = s.waited / engine.Millisecond * engine.Millisecond

@@ -38,3 +38,22 @@ func TestStageCountsWritersThatAreBackingOff(t *testing.T) {
 	stagetest.Shows(t, s, "n1", "Service row version 27")
 	stagetest.Shows(t, s, "c1", "average success 27%")
 }
+
+func TestAServiceNamesTheOneThatItWaitsFor(t *testing.T) {
+	s := stagetest.Text(t, &Protocol, "cluster rpc service=2 takes=500ms queue=10000 seed=1\ncommand c1 get\nrun 700ms")
+	stagetest.Shows(t, s, "n1", "Service 1 call to n2", "queue 0 of 10k")
+}
+
+func TestAHedgeThatLostIsNoLongerPending(t *testing.T) {
+	s := stagetest.Text(t, &Protocol, "cluster rpc service=1 takes=100ms hedge=80ms seed=1\ncommand c1 get\nrun 1s")
+	c, _ := engine.Find[*clientPool](&s.Global, engine.ID('c', 1))
+	got := ""
+	for _, row := range engine.Look(c, false).Rows {
+		if row.Panel == panelCalls && row.Name == " attempt 2" {
+			got = row.Cells[0].Text
+		}
+	}
+	if got != "dropped" {
+		t.Errorf("the second attempt is %q; expected dropped", got)
+	}
+}

@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"cmp"
 	"strconv"
 
 	"quorumlab/protocols/engine"
@@ -88,7 +89,7 @@ func (c *caller) viewTraces(v *engine.View) {
 			last = max(last, a.Sent, a.Ended)
 		}
 	}
-	bar := func(name string, from, to engine.Time, as Status, transport string) {
+	bar := func(name string, from, to engine.Time, as Status, transport string) *engine.Cell {
 		row := v.Row(panelCalls)
 		text, mark := "pending", engine.Doubtful
 		if to > 0 {
@@ -101,12 +102,16 @@ func (c *caller) viewTraces(v *engine.View) {
 		}
 		at := func(t engine.Time) int { return int((t-first)/engine.Time(engine.Millisecond)) + 1 }
 		row.Name, row.Cells, row.Bar = name, []engine.Cell{{Text: text, At: at(from), Mark: mark}}, max(at(to), at(from)+1)
+		return &row.Cells[0]
 	}
 	for i := range c.traces {
 		s := &c.traces[i]
 		bar(c.ID.String()+": "+string(s.Ask)+" "+strconv.Itoa(lives.Count(s.Call)), s.Began, s.Ended, s.Status, c.Params.Transport)
 		for n, a := range s.Attempts {
-			bar(" attempt "+strconv.Itoa(n+1), a.Sent, a.Ended, a.Status, c.Params.Transport)
+			cell := bar(" attempt "+strconv.Itoa(n+1), a.Sent, cmp.Or(a.Ended, s.Ended), a.Status, c.Params.Transport)
+			if a.Ended == 0 && s.Ended != 0 {
+				cell.Text, cell.Mark = "dropped", engine.Unmarked
+			}
 		}
 	}
 }
