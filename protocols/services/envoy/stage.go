@@ -10,6 +10,9 @@ import (
 
 const upstreamName = "Upstream cluster"
 
+// maxTiles is the size above which an [engine.Group] is drawn as dots.
+const maxTiles = 48
+
 // stage draws the proxies between the clients and the upstream cluster, whose hosts are tiles with a pip for each request.
 func stage(s *engine.Scene) {
 	params := s.Params.(Params)
@@ -19,6 +22,7 @@ func stage(s *engine.Scene) {
 	}
 	hosts := len(s.OfRole("host"))
 	verdicts := map[engine.NodeID]string{}
+	missed := map[engine.NodeID]int{} // the most consecutive failed health checks that a proxy has counted
 	label := ""
 	for _, p := range engine.Each[*proxy](&s.Global) {
 		proxies = append(proxies, p.draw(s, hosts))
@@ -26,6 +30,7 @@ func stage(s *engine.Scene) {
 			continue
 		}
 		for i := range p.members {
+			missed[p.hosts[i]] = max(missed[p.hosts[i]], p.members[i].Missed)
 			if verdict := p.members[i].verdict(); verdict != "" {
 				verdicts[p.hosts[i]] = verdict
 			}
@@ -41,7 +46,11 @@ func stage(s *engine.Scene) {
 	upstream.Note = say.Count(hosts, "host", "hosts") + ", " + say.Count(params.Workers, "worker", "workers") + " each"
 	upstream.Tiles = true
 	for id, h := range engine.Each[*host](&s.Global) {
-		h.draw(s, verdicts[id]).In(upstream)
+		c := h.draw(s, verdicts[id], hosts > maxTiles).In(upstream)
+		looksFine := c.StatusText == "" && !serving.Unresponsive(s, id)
+		if looksFine && missed[id] > 0 && params.Check != unchecked {
+			c.Status(engine.Diamond, "% failed", say.Count(missed[id], "check", "checks"))
+		}
 	}
 	front := serving.Pool(s, "Proxies", proxies)
 	s.Link(serving.Pool(s, "Clients", clients), front, engine.BulkLink, "")
@@ -76,8 +85,19 @@ func (m *hostState) verdict() string {
 	return ""
 }
 
+// policy says how a proxy picks hosts. Least request with a single sample compares nothing.
+func (p *Params) policy() string {
+	switch {
+	case p.LB != leastRequest || p.SelectionMethod == fullScan:
+		return strings.ReplaceAll(p.LB, "-", " ")
+	case p.ChoiceCount == 1:
+		return random
+	}
+	return engine.Sprint("least busy of %", p.ChoiceCount)
+}
+
 func (p *proxy) draw(s *engine.Scene, hosts int) *engine.Card {
-	c := s.Card(p.ID, "Proxy", engine.ProxyIcon, 1).Status("", "%", strings.ReplaceAll(p.Params.LB, "-", " "))
+	c := s.Card(p.ID, "Proxy", engine.ProxyIcon, 1).Status("", "%", p.Params.policy())
 	hosts = max(hosts, len(p.members))
 	healthy := c.Meter("healthy hosts", p.rotation(), hosts)
 	healthy.Limit, healthy.Label = int((int64(p.Params.Panic)*int64(hosts)+999_999)/1_000_000), "panic below "+p.Params.Panic.String()
@@ -101,7 +121,7 @@ func (p *proxy) draw(s *engine.Scene, hosts int) *engine.Card {
 	for i := range p.members {
 		busiest = max(busiest, p.members[i].Active)
 	}
-	c.Fact("busiest host", "% active", busiest)
+	c.Fact("busiest host", "%", busiest)
 	if p.Params.retriesOn(connectFailure) {
 		serving.Usage(c, "active retries", len(p.latest), p.retryLimit())
 	}
@@ -109,7 +129,7 @@ func (p *proxy) draw(s *engine.Scene, hosts int) *engine.Card {
 }
 
 // draw adds a host's tile. Its status combines what is wrong with it and the proxies' verdict, which may disagree.
-func (h *host) draw(s *engine.Scene, verdict string) *engine.Card {
+func (h *host) draw(s *engine.Scene, verdict string, dot bool) *engine.Card {
 	m := s.Member(h.ID)
 	c := s.Card(h.ID, "Host", engine.ServerIcon, 2)
 	load := serving.Load{Busy: h.station.Busy(), Workers: h.Params.Workers, Queued: len(h.station.Queue()), Limit: h.Params.Queue}
@@ -117,6 +137,9 @@ func (h *host) draw(s *engine.Scene, verdict string) *engine.Card {
 		load = serving.Load{}
 	}
 	load.Show(c)
+	if dot && c.StatusShape == engine.Diamond { // only a plain dot shows its number of requests
+		c.StatusShape = engine.Circle
+	}
 	switch c.Excluded = verdict != ""; {
 	case h.fails && !m.Down && c.Excluded:
 		c.Status(engine.Octagon, "5xx, %", verdict)
