@@ -49,7 +49,7 @@ func (c *caller) Step(in engine.Input, out *engine.Out) {
 	case engine.Closed:
 		c.closed(in.From, in.Reason, out)
 	case timeout:
-		out.Aside("Command % times out after %, and its thread is interrupted.", lives.Count(e.Call), c.Params.Timeout)
+		c.narrateTimeout(e.Call, out)
 		c.finishRun(e.Call, Timeout, out)
 	case snapshot:
 		c.breakers[e.Key].checkHealth(&c.Params, out)
@@ -88,14 +88,15 @@ func (c *caller) execute(x command, out *engine.Out) {
 	c.commands[n] = x
 	if allowed && was != closed {
 		c.probes++
-		out.Note("The circuit% is half-open and lets command % through as a probe.", b.of, lives.Count(n))
+		out.Note("The circuit% is half-open and lets call % through as a probe.", b.of, lives.Count(n))
 	}
 	switch {
 	case !allowed:
-		out.Aside("The circuit% is open, so command % is short-circuited.", b.of, lives.Count(n))
+		out.Aside("The circuit% is open, so call % is short-circuited.", b.of, lives.Count(n))
 		c.fallBack(n, ShortCircuited, out)
 	case threads.busy >= c.Params.CoreSize:
-		out.Aside("The thread pool is full (% busy), so command % is rejected.", threads.busy, lives.Count(n))
+		first := c.events[ThreadPoolRejected] == 0 && c.fallbacks == 0 // a rejection is counted when its fallback ends
+		out.NoteOne(first, "The thread pool is full (% busy), so call % is rejected.", threads.busy, lives.Count(n))
 		c.failed(n, ThreadPoolRejected, out)
 	default:
 		threads.busy++
@@ -105,12 +106,22 @@ func (c *caller) execute(x command, out *engine.Out) {
 	}
 }
 
+// narrateTimeout explains a command's timeout, which is news if it empties the pool of an open circuit.
+func (c *caller) narrateTimeout(n int, out *engine.Out) {
+	key := c.commands[n].Key
+	if b := &c.breakers[key]; b.state == open && c.pools[key].busy == 1 {
+		out.Note("The last call in flight times out. With the circuit% open, all of its threads are free.", b.of)
+		return
+	}
+	out.Aside("Call % times out after %, and its thread is interrupted.", lives.Count(n), c.Params.Timeout)
+}
+
 // handleResponse handles a shard's response to a command or to its fallback.
 func (c *caller) handleResponse(e Response, out *engine.Out) {
 	x, inFlight := c.commands[e.Call]
 	switch {
 	case !inFlight:
-		out.Aside("The response to command % arrives too late and is discarded.", lives.Count(e.Call))
+		out.Aside("The response to call % arrives too late and is discarded.", lives.Count(e.Call))
 	case x.Run != "": // the fallback made this call
 		c.fallbacks--
 		how := FallbackFailure
@@ -134,7 +145,7 @@ func (c *caller) closed(shard engine.NodeID, reason engine.CloseReason, out *eng
 	}
 	order.Numbers(failed)
 	for _, n := range failed {
-		out.Aside("%'s connection to % %, so command % fails.", c.ID, shard, reason.Text(), lives.Count(n))
+		out.Aside("%'s connection to % %, so call % fails.", c.ID, shard, reason.Text(), lives.Count(n))
 		c.handleResponse(Response{Call: n, Run: Failure}, out)
 	}
 }
