@@ -79,6 +79,9 @@ func (c *client) continueFetch(op engine.OpID, result any, out *engine.Out) {
 func (c *client) fill(op engine.OpID, out *engine.Out) {
 	f := c.fetches[op]
 	f.Recomputing, f.Value = false, fetchedValue(op)
+	if out.Explains() {
+		c.narrateFill(f.Key, out)
+	}
 	switch {
 	case f.Bypass:
 		c.continueFetch(op, nil, out)

@@ -2,6 +2,9 @@ package memcached
 
 import "quorumlab/protocols/engine"
 
+// narratedCounts replaces narrated for incr and decr. It is enough to follow a rate limit of 10 through two windows.
+const narratedCounts = 24
+
 func (s *server) narrates() bool { return s.stats.Requests <= narrated }
 
 // narrate explains a response.
@@ -46,7 +49,7 @@ func (s *server) narrate(to engine.NodeID, q *CacheRequest, r *CacheResponse, ou
 func (s *server) narrateValue(to engine.NodeID, q *CacheRequest, r *CacheResponse, out *engine.Out) {
 	switch few := s.narrates(); {
 	case q.Delta != 0:
-		out.NoteOne(few, "% applies %'s %: % is now %.", s.ID, to, q.Verb, q.Key, r.Value)
+		out.NoteOne(s.stats.Requests <= narratedCounts, "% applies %'s %: % is now %.", s.ID, to, q.Verb, q.Key, r.Value)
 	case r.Stale:
 		out.NoteOne(few, "% returns the stale value %=% to %, while the lease holder refreshes it.", s.ID, q.Key, r.Value, to)
 	case q.Verb == verbGets:
@@ -62,5 +65,13 @@ func (c *client) narrateMiss(key string, out *engine.Out) {
 		out.NoteOne(n <= 4, "% misses % again, and now has % recomputations of it in progress.", c.ID, key, n)
 	} else {
 		out.NoteOne(c.recomputes <= 4, "% has no cached value for %, so it recomputes it.", c.ID, key)
+	}
+}
+
+// narrateFill points out a client's first result, if it comes during a thundering herd.
+func (c *client) narrateFill(key string, out *engine.Out) {
+	first := c.recomputes-c.recomputing("") == 1
+	if first && c.recomputing(key) > 0 {
+		out.Note("% has its first result for %, while other queries for the same value are still running.", c.ID, key)
 	}
 }

@@ -2,7 +2,6 @@ package memcached
 
 import (
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -17,7 +16,6 @@ func stage(s *engine.Scene) {
 	}
 	servers := serving.Pool(s, "Cache", cards)
 	var clients []*engine.Card
-	total := 0
 	for _, id := range s.OfRole("client") {
 		c, started := engine.Find[*client](&s.Global, id)
 		if !started || s.Member(id).Down {
@@ -29,13 +27,10 @@ func stage(s *engine.Scene) {
 		card.Fact("recomputed", "%", c.recomputes-busy)
 		serving.Failures(card, "unanswered", c.errors)
 		s.Link(engine.At(id), servers, engine.DataLink, "")
-		clients, total = append(clients, card), total+c.recomputes
+		clients = append(clients, card)
 	}
 	if len(clients) > 1 {
 		serving.Pool(s, "Clients", clients)
-		if total > 0 {
-			s.Group("Clients").Note = say.Count(total, "computation", "computations")
-		}
 	}
 	drawDatabase(s, clients)
 	s.Legend(engine.Sample(engine.Doubtful), "leased, stale or expired")
