@@ -184,7 +184,8 @@ func (m *master) completed(h *workerInfo, e Completed, out *engine.Out) {
 		if !e.Task.Reduces && m.job.Left[0] == 0 {
 			m.chapter("The map phase ends", out)
 		}
-		out.NoteOne(m.few(), "% completes % (% remaining).", h.ID, e.Task.String(), m.job.Left[kind])
+		endsPhase := m.job.Left[kind] < 2
+		out.NoteOne(m.few() || endsPhase, "% completes % (% remaining).", h.ID, e.Task.String(), m.job.Left[kind])
 		if e.Task.Reduces {
 			m.job.last = e.Task.N
 		} else {

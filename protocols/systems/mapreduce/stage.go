@@ -62,9 +62,9 @@ func (m *master) draw(s *engine.Scene, p Params) *engine.Card {
 	case !j.Runs:
 		c.Status(engine.Square, "job % finished", j.N)
 	case j.Left[0] > 0:
-		c.Status(engine.Hexagon, "job %: map phase", j.N)
+		c.Status(engine.Hexagon, "job %: mapping", j.N)
 	default:
-		c.Status(engine.Hexagon, "job %: reduce phase", j.N)
+		c.Status(engine.Hexagon, "job %: reducing", j.N)
 	}
 	if max(p.Maps, p.Reduces) > maxTaskCells {
 		c.Meter("map tasks", j.done(0), cmp.Or(len(j.Maps), p.Maps))
