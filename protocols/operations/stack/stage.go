@@ -92,6 +92,9 @@ func (s *shopScene) balancer(b *balancer) *engine.Card {
 
 func (s *shopScene) app(a *app) *engine.Card {
 	load := serving.Load{Busy: a.station.Busy(), Workers: s.params.AppWorkers, Queued: len(a.station.Queue()), Limit: s.params.Backlog}
+	if s.Member(a.ID).Down {
+		load.Busy, load.Queued = 0, 0
+	}
 	c := load.Show(s.Card(a.ID, "App", engine.ServerIcon, s.tier))
 	for id, b := range engine.Each[*balancer](&s.Global) {
 		c.Excluded = c.Excluded || !s.Member(id).Down && b.unavailableIndex(a.ID) >= 0
@@ -128,7 +131,7 @@ func (s *shopScene) cache(k *cache) *engine.Card {
 	if stale > 0 {
 		return c.Status(engine.Diamond, "%", say.Count(stale, "stale page", "stale pages"))
 	}
-	return c.Status("", "units sold, by cached page")
+	return c.Status("", "caches units sold per page")
 }
 
 func (s *shopScene) queue(q *queue) *engine.Card {

@@ -14,3 +14,9 @@ func TestStageShowsAShopThatOutlivesItsPrimary(t *testing.T) {
 	stagetest.Shows(t, s, "q1", "ch1[committed] ch2[committed]")
 	stagetest.Shows(t, s, "s2", "Database replica", "orders 0")
 }
+
+func TestACrashedAppServerIsNotBusy(t *testing.T) {
+	const overloaded = "cluster stack app=1 app-workers=1 seed=1\nload c1 look every=1ms\nrun 200ms\n"
+	stagetest.Shows(t, stagetest.Text(t, &Protocol, overloaded), "a1", "busy 1 of 1")
+	stagetest.Shows(t, stagetest.Text(t, &Protocol, overloaded+"crash a1"), "a1", "busy 0 of 1")
+}

@@ -29,7 +29,7 @@ func stage(scene *engine.Scene) {
 	s.placeLostRecords()
 	topic := s.Group("Topic")
 	topic.Note = say.Count(len(s.metadata.Partitions), "partition", "partitions")
-	if len(s.metadata.Partitions) > 0 {
+	if len(s.metadata.Partitions) > 0 && len(s.OfRole("broker")) > 1 {
 		topic.Note += ", replication factor " + strconv.Itoa(len(s.metadata.Partitions[0].Replicas))
 	}
 	for _, n := range engine.Each[*producer](&s.Global) {
@@ -129,7 +129,7 @@ func (s *topicScene) broker(n *broker) *engine.Card {
 	case !n.registered:
 		return c.Status(engine.Diamond, "registering")
 	case len(leads) > maxStripsPerBroker:
-		return c.Status("", "leads % partitions", len(leads))
+		return c.Status("", "leads % of %", len(leads), len(s.metadata.Partitions))
 	case len(leads) > 0:
 		return c.Status("", "leads %", strings.Join(leads, ", "))
 	}

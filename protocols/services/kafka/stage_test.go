@@ -61,3 +61,11 @@ func TestACrowdedBrokerShowsThePartitionsThatHaveRecords(t *testing.T) {
 		t.Errorf("the broker shows %v; want %v", shown, want)
 	}
 }
+
+func TestATopicOnOneBrokerDoesNotMentionReplication(t *testing.T) {
+	s := stagetest.Text(t, &Protocol, "cluster kafka nodes=1 partitions=12 seed=1\nrun 1s")
+	stagetest.Shows(t, s, "n1", "Broker leads 12 of 12")
+	if got := s.Group("Topic").Note; got != "12 partitions" {
+		t.Errorf("the topic has the note %q; expected 12 partitions", got)
+	}
+}

@@ -33,7 +33,7 @@ func (v *visitors) draw(s *engine.Scene) *engine.Card {
 	c.Status("", "idle")
 	for op := range s.Recent(askLookback) {
 		if ask, ok := op.In.(Ask); ok && op.Client == v.ID {
-			c.Status("", "%, priority %", ask.Path, ask.Priority)
+			c.Status("", "% priority %", ask.Path, ask.Priority)
 			break
 		}
 	}

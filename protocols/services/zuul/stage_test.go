@@ -10,7 +10,7 @@ import (
 
 func TestAHungOriginLooksUnhealthy(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/one-origin-hangs.txt", 3*engine.Second)
-	stagetest.Shows(t, s, "c1", "Clients /checkout, priority 10", "average success 100%")
+	stagetest.Shows(t, s, "c1", "Clients /checkout priority 10", "average success 100%")
 	stagetest.Shows(t, s, "n1/endpoint", "o2 connections 50 of 50")
 	stagetest.Shows(t, s, "o1", "Origin healthy")
 	stagetest.Shows(t, s, "o2", "Origin 46 queued")

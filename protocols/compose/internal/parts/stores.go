@@ -16,7 +16,7 @@ func cassandraKind() *Kind {
 }
 
 func replicationKind() *Kind {
-	return &Kind{Protocol: &replication.Protocol, Title: "Leader and followers", Icon: engine.DatabaseIcon, Client: "client", Headline: "lag", Caption: "lag %",
+	return &Kind{Protocol: &replication.Protocol, Title: "Leader-follower", Icon: engine.DatabaseIcon, Client: "client", Headline: "lag", Caption: "lag %",
 		Trail: replicationTrail(),
 		Read: func(result any) (o Output) {
 			if r, ok := result.(replication.Value); ok && r.Value != "" {
