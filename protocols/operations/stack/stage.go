@@ -131,7 +131,7 @@ func (s *shopScene) cache(k *cache) *engine.Card {
 	if stale > 0 {
 		return c.Status(engine.Diamond, "%", say.Count(stale, "stale page", "stale pages"))
 	}
-	return c.Status("", "caches units sold per page")
+	return c.Activity("", "caches units sold per page")
 }
 
 func (s *shopScene) queue(q *queue) *engine.Card {
