@@ -26,7 +26,6 @@ var lastingStatuses = map[string]string{
 	"saga":     `o\d+ in progress`,
 	"security": `no rejections`,
 	"sharding": `map version \d+|\d+ keys`,
-	"stack":    `units sold, by cached page`,
 }
 
 func TestACrashedNodeIsNotDrawnAtWork(t *testing.T) {
