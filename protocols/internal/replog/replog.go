@@ -216,14 +216,16 @@ func Committed(out *engine.Out, index int, text string) {
 // chapterText is the length of the longest entry that a chapter's title names.
 const chapterText = 12
 
-// Discarded records that a server replaces the entries from first to last with conflicting ones. It keeps the first that has a command.
+// Discarded records that a server replaces the entries from first to last with conflicting ones. It keeps the first that has a command,
+// and the number of later ones that do.
 func Discarded(out *engine.Out, id engine.NodeID, first, last int, at func(int) Entry) {
 	for i := first; i <= last && out.Explains(); i++ {
-		if e := at(i); e.Text != NoOp && e.Text != "" {
+		if e := at(i); e.hasCommand() {
 			if isFiller(e, i) {
 				e.Text = "entry " + strconv.Itoa(i)
 			}
-			out.Remember(topicDiscard, strconv.Itoa(e.Epoch)+" "+e.Text, int64(i))
+			more := countCommands(i+1, last, at)
+			out.Remember(topicDiscard, strconv.Itoa(more)+" "+strconv.Itoa(e.Epoch)+" "+e.Text, int64(i))
 			if len(e.Text) <= chapterText {
 				out.Chapter("% discards %", id, e.Text)
 			}
@@ -232,12 +234,32 @@ func Discarded(out *engine.Out, id engine.NodeID, first, last int, at func(int) 
 	}
 }
 
+func (e Entry) hasCommand() bool { return e.Text != NoOp && e.Text != "" }
+
+func countCommands(first, last int, at func(int) Entry) (n int) {
+	for i := first; i <= last; i++ {
+		if at(i).hasCommand() {
+			n++
+		}
+	}
+	return n
+}
+
+// cutNumber splits a text into its leading number and what follows the space after it.
+func cutNumber(text string) (n int, rest string) {
+	digits, rest, _ := strings.Cut(text, " ")
+	n, _ = strconv.Atoi(digits)
+	return n, rest
+}
+
 // A discard is an entry that one or more servers have discarded.
 type discard struct {
 	Entry
 	index   int
 	first   engine.Moment
 	servers []engine.NodeID
+	more    int  // the most later commands that one of the servers discarded with it
+	uneven  bool // another of them discarded fewer
 }
 
 // lastDiscard returns the entry that was discarded last, or nil.
@@ -247,13 +269,16 @@ func lastDiscard(past engine.Past) *discard {
 		return nil
 	}
 	last := all[len(all)-1]
-	epoch, text, _ := strings.Cut(last.Text, " ")
-	d := &discard{Entry: Entry{Text: text}, index: int(last.N)}
-	d.Epoch, _ = strconv.Atoi(epoch)
+	lastMore, lastEntry := cutNumber(last.Text)
+	d := &discard{index: int(last.N), more: lastMore}
+	d.Epoch, d.Text = cutNumber(lastEntry)
 	for _, m := range all {
-		if m.Text != last.Text || m.N != last.N || slices.Contains(d.servers, m.Node) {
+		more, entry := cutNumber(m.Text)
+		if entry != lastEntry || m.N != last.N || slices.Contains(d.servers, m.Node) {
 			continue
 		}
+		d.uneven = d.uneven || more != lastMore
+		d.more = max(d.more, more)
 		if !d.first.Happened() {
 			d.first = m
 		}

@@ -226,7 +226,12 @@ func (c *cluster) describeEntry(l *server) [2]string {
 	unaware := c.where(func(x *server) bool {
 		return !x.Down && slices.Contains(holders, x.ID) && l.Last > x.Snapshot && !x.entry(l.Last).Committed
 	})
+	confirmed, unconfirmed := l.splitByMatch(holders)
+	counted := l.count(confirmed)
 	switch {
+	case e.Committed && counted.Majority && counted != tally: // the narration gives the leader's count
+		return [2]string{name + " is " + c.Committed + ".", engine.Sprint("% counts %; % % it too.",
+			l.ID, counted.Text, list(unconfirmed), verb(unconfirmed, "has", "have"))}
 	case e.Committed && !tally.Majority: // under an earlier configuration
 		return [2]string{name + " is " + c.Committed + "."}
 	case e.Committed && len(unaware) > 0:
@@ -241,6 +246,22 @@ func (c *cluster) describeEntry(l *server) [2]string {
 		return [2]string{lead + ".", engine.Sprint("% doesn't know that yet.", l.ID)}
 	}
 	return [2]string{lead + ".", engine.Sprint("It needs % to be %.", tally.Need, c.Committed)}
+}
+
+// splitByMatch divides the holders of a leader's last entry by whether it has their acknowledgment. Without match
+// indexes, all count as confirmed.
+func (s *server) splitByMatch(holders []engine.NodeID) (confirmed, unconfirmed []engine.NodeID) {
+	if s.Match == nil {
+		return holders, nil
+	}
+	for _, id := range holders {
+		if index, _ := s.Match(id); index >= s.Last {
+			confirmed = append(confirmed, id)
+		} else {
+			unconfirmed = append(unconfirmed, id)
+		}
+	}
+	return confirmed, unconfirmed
 }
 
 // recentDiscard returns the entry that was discarded last, or nil if the logs have long moved on.
@@ -261,7 +282,12 @@ func (c *cluster) drawDiscard(s *engine.Scene, line *engine.Line, d *discard) {
 	line.Value(engine.BoldChip, "Discarded:")
 	line.Chip(mark, "%", d.Text).Epoch = int64(d.Epoch)
 	note := engine.Sprint("% % on %", c.At, d.index, list(d.servers))
-	if len(c.leaders) > 0 && c.Client != nil {
+	switch {
+	case d.uneven:
+		note = engine.Sprint("and up to % more on %", d.more, list(d.servers))
+	case d.more > 0:
+		note = engine.Sprint("and % more on %", d.more, list(d.servers))
+	case len(c.leaders) > 0 && c.Client != nil:
 		if index := c.leaders[len(c.leaders)-1].find(d.Text); index > d.index {
 			note += engine.Sprint("; retried at %", index)
 		}

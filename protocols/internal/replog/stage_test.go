@@ -69,3 +69,22 @@ func TestNoFailoverIsCountedBeforeAServerCampaigns(t *testing.T) {
 		t.Errorf("%+v", *c)
 	}
 }
+
+func TestTheCaptionGivesTheCountWithWhichTheLeaderCommitted(t *testing.T) {
+	for _, p := range []*engine.Protocol{&raft.Protocol, &raftsmall.Protocol} {
+		text := "cluster " + p.Name + " server=3 latency=10ms\nlink n3 n1 latency=60ms\ncommand n1 campaign\nrun 45ms\n"
+		stagetest.Shows(t, stagetest.Text(t, p, text), "@Logs", "Entry 1 is committed. n1 counts 2 of 3; n3 has it too.")
+	}
+}
+
+func TestEveryDiscardedCommandIsCounted(t *testing.T) {
+	for log, want := range map[string]string{
+		"1":       "and 2 more on n2",
+		"1,2,2,2": "and 2 more on n2 and n3",
+		"1,2":     "and up to 2 more on n2 and n3",
+	} {
+		text := "cluster raft-small server=3 timers=false\ndisk n1 log=1,3\ndisk n2 log=1,2,2,2\ndisk n3 log=" + log +
+			"\ncommand n1 campaign\nrun 300ms\n"
+		stagetest.Shows(t, stagetest.Text(t, &raftsmall.Protocol, text), "@Logs", "Discarded: entry 2[struck] "+want)
+	}
+}
