@@ -73,12 +73,12 @@ func (p *process) draw(c *engine.Card) {
 	p.drawLog(c)
 }
 
-// drawLog draws the latest deliveries, for the stage and the panel.
+// drawLog draws the latest deliveries, for the stage and the panel. They count from 1, as a sequencer's positions do.
 func (p *process) drawLog(c *engine.Card) *engine.Widget {
 	log, first := c.Log(1, "delivery"), p.count-len(p.log)
 	log.Chars, log.Panel, log.PanelTail = 5, "delivered", len(p.log)
-	log.Entries("delivered", first, p.count, func(i int) engine.Cell {
-		m := p.log[i-first]
+	log.Entries("delivered", first+1, p.count+1, func(i int) engine.Cell {
+		m := p.log[i-first-1]
 		return engine.Cell{Text: engine.Plain(m.Value), Epoch: m.Epoch(), Mark: engine.Committed}
 	})
 	return log

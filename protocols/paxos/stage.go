@@ -91,7 +91,7 @@ func (h *history) drawProposer(s *engine.Scene, p proposal) *engine.Card {
 		case b.highest().voted > 0:
 			proposes.Note, proposes.Mark = "ignores "+b.highest().value+" in its promises", engine.Undone
 		default:
-			proposes.Note = "no promise had a value"
+			proposes.Note = "its own value"
 		}
 	}
 	if !h.hidden(p.by) && (b.adopted() && b.value != p.wanted || up && n.chosen != "" && engine.Plain(n.chosen) != p.wanted) {

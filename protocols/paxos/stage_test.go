@@ -21,7 +21,7 @@ run 1250ms
 
 func TestTheStageShowsWhyARivalAdoptsTheChosenValue(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, overlap)
-	stagetest.Shows(t, s, "n1/proposer", "proposes foo no promise had a value", "Learned that foo is chosen")
+	stagetest.Shows(t, s, "n1/proposer", "proposes foo its own value", "Learned that foo is chosen")
 	stagetest.Shows(t, s, "n5/proposer", "wanted bar[struck] owns ballots 5, 10, 15, …", "proposes foo highest-ballot value reported",
 		"Promises: n3 had foo (ballot 1) · n5 no value · n4 no value")
 	stagetest.Shows(t, s, "n3", "promised 5[outlined]", "foo in ballot 1[committed]")

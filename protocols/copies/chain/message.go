@@ -107,8 +107,8 @@ func (m UpdateMsg) Label() string { return m.Record.text() }
 // Label shows the key.
 func (m QueryMsg) Label() string { return engine.Plain(m.Key) }
 
-// Label shows the value.
-func (m Reply) Label() string { return textOf(m.Value) }
+// Label shows the value, if any. The reply to an update has none.
+func (m Reply) Label() string { return engine.Plain(m.Value) }
 
 // Label shows the sequence number.
 func (m Ack) Label() string { return "up to " + strconv.Itoa(m.No) }

@@ -15,3 +15,11 @@ func TestStageShowsAnUpdateWaitingAtTheHead(t *testing.T) {
 	stagetest.Shows(t, s, "c1", "got waiting")
 	stagetest.Shows(t, stagetest.File(t, &Protocol, "scenarios/middle-fails.txt", -1), "n3", "Server tail", "1 x=new[committed]")
 }
+
+func TestOnlyAReplyWithAValueIsLabeled(t *testing.T) {
+	for _, value := range []string{"", "hello"} {
+		if got := (Reply{Value: value}).Label(); got != value {
+			t.Errorf("the reply %q is labeled %q", value, got)
+		}
+	}
+}

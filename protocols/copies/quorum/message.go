@@ -57,7 +57,7 @@ type (
 	Written struct{ Req Request } // this version or a newer one is on disk
 )
 
-func (m Version) Label() string { return register.Text(m.Copy.Value) }
+func (m Version) Label() string { return "with value " + register.Text(m.Copy.Value) }
 func (m Write) Label() string   { return register.Text(m.Copy.Value) }
 func (m Version) Text() string  { return "Version " + m.Copy.text() }
 func (m Write) Text() string    { return "Write " + m.Copy.text() }

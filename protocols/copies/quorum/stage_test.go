@@ -13,3 +13,9 @@ func TestStageShowsAStaleReplicaAndAStaleRead(t *testing.T) {
 	stagetest.Shows(t, s, "n3", "Replica stale", "A[doubt] 1 by c1")
 	stagetest.Shows(t, s, "c2", "got stale: A[doubt]", "read quorum 1 of 1")
 }
+
+func TestAValueIsNotLabeledAsAVersionNumber(t *testing.T) {
+	if got := (Version{Copy: Copy{Value: "9"}}).Label(); got != "with value 9" {
+		t.Errorf("the label is %q", got)
+	}
+}

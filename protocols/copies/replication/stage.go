@@ -21,7 +21,7 @@ func (r *Record) write() write { return write{r.Write.Client, Put{r.Key, r.Value
 // stage draws the clients, the servers' logs one above the other, and the monitor.
 func stage(s *engine.Scene) {
 	servers := s.Group("Database")
-	servers.Note = s.Params.(Params).Mode + " replication"
+	servers.Note = "mode: " + s.Params.(Params).Mode
 	for id, n := range engine.Each[*client](&s.Global) {
 		c := storecard.Client(s, id)
 		storecard.Request(s, c, id, n.op, describe)

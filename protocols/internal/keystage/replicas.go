@@ -56,7 +56,12 @@ func (s *Stage) VersionedReplicas(ring *engine.Group, count int, newest []Versio
 		}
 		stale := slices.ContainsFunc(newest, func(v Version) bool { return !slices.Contains(versions, v) })
 		row := s.Replica(table, id, strings.Join(values, ", "), stale)
-		if len(versions) > 1 && !stale && !s.Member(id).Down {
+		hasNewest := slices.ContainsFunc(newest, func(v Version) bool { return slices.Contains(versions, v) })
+		switch {
+		case s.Member(id).Down:
+		case stale && hasNewest: // what it lacks is concurrent with its own version, not newer
+			row.Cells[2].Text = "conflict"
+		case !stale && len(versions) > 1:
 			row.Cells[2].Text = "siblings"
 		}
 	}

@@ -10,7 +10,7 @@ import (
 func TestTheStageShowsHintedReplicasAndThenSiblings(t *testing.T) {
 	const file = "scenarios/both-sides-go-on.txt"
 	s := stagetest.File(t, &Protocol, file, 3*engine.Second)
-	stagetest.Shows(t, s, "@replicas", "n1[committed] milk+tea[doubt] stale", "milk+tea [n1,2]", "milk+bread [n1,1][n4,1]")
+	stagetest.Shows(t, s, "@replicas", "n1[committed] milk+tea[doubt] conflict", "milk+tea [n1,2]", "milk+bread [n1,1][n4,1]")
 	stagetest.Shows(t, s, "@hints", "n2[committed] n1 cart = milk+bread[doubt] 1")
 	stagetest.Shows(t, stagetest.File(t, &Protocol, file, -1), "@replicas", "n1[committed] milk+tea, milk+bread[committed] siblings")
 }

@@ -17,6 +17,9 @@ func stage(s *engine.Scene) {
 	cell := s.Group("Chubby cell")
 	replicas := len(s.OfRole("replica"))
 	cell.Note, cell.Columns = engine.Sprint("quorum % of %", replicas/2+1, replicas), min(replicas, 2)
+	if replicas == 1 {
+		cell.Note = "" // it says nothing about a single server, and does not fit above one card
+	}
 	for id := range engine.Each[*replica](&s.Global) {
 		s.Card(id, "Replica", engine.DatabaseIcon, 0).In(cell).NodeStatus()
 	}

@@ -29,3 +29,10 @@ func TestStageListsALockOnceAfterAFailover(t *testing.T) {
 		t.Errorf("the locks panel has the rows %q; expected %q", rows, want)
 	}
 }
+
+func TestASingleServerIsNotLabeledAsAQuorum(t *testing.T) {
+	s := stagetest.File(t, &Protocol, "scenarios/paused-holder.txt", 0)
+	if i := slices.IndexFunc(s.Groups, func(g *engine.Group) bool { return g.Note != "" }); i >= 0 {
+		t.Errorf("a group has the note %q", s.Groups[i].Note)
+	}
+}
