@@ -16,6 +16,7 @@ const (
 	maxShardCards = 4  // more shards are drawn as tiles, with a table of their load
 	keysPerCard   = 3  // keys that a shard's card shows
 	hotAfter      = 10 // requests in all, before a shard can count as hot
+	hotWindow     = 64 // recent requests that decide whether a shard is still hot after a migration
 )
 
 // A shardScene draws the clients, the router with its shard map, and the shards: on a ring with by=ring, and otherwise side by side.
@@ -188,6 +189,9 @@ func (s *shardScene) shard(n *shard) *engine.Card {
 	blocks := c.Blocks(1, keysPerCard)
 	blocks.Chars = 10
 	line := blocks.Line("")
+	if more := len(n.keys) - keysPerCard; more > 0 {
+		line.Note = engine.Sprint("+% more", more)
+	}
 	for _, k := range s.shownKeys(n) {
 		cell := line.Cell(strings.TrimSuffix(k.Key+"="+k.Value, "="))
 		if cell.Mark, cell.Epoch = engine.Committed, int64(c.Ink); k.Lock.Tx > 0 || k.Key == n.inFlight {
@@ -211,10 +215,34 @@ func (s *shardScene) shownKeys(n *shard) []Entry {
 // share returns a shard's percentage of the requests served, marked if it is at least twice the average.
 func (s *shardScene) share(n *shard) (string, engine.Mark) {
 	text := strconv.FormatInt(percent(int64(n.served), int64(s.served)), 10) + "%"
-	if s.served >= hotAfter && n.served*len(s.shards) >= 2*s.served {
+	if s.served >= hotAfter && s.isHot(n.served, s.served) && !s.relieved(n) {
 		return text, engine.Doubtful
 	}
 	return text, engine.Unmarked
+}
+
+func (s *shardScene) isHot(requests, total int) bool { return requests*len(s.shards) >= 2*total }
+
+// relieved reports whether keys have migrated, and those that a shard still has draw too few of the recent requests to
+// make it hot.
+func (s *shardScene) relieved(n *shard) bool {
+	if s.moved == 0 {
+		return false
+	}
+	own, total := 0, 0
+	for op := range s.Recent(hotWindow) {
+		key := describe(op).Key
+		for _, holder := range s.shards {
+			if k, _ := holder.find(key); k.Key == "" {
+				continue
+			}
+			total++
+			if holder == n {
+				own++
+			}
+		}
+	}
+	return !s.isHot(own, total)
 }
 
 // load adds a table of each shard's keys, requests and any ranges or slots, for layouts in which the shards' cards are closed.

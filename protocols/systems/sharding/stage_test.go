@@ -27,3 +27,20 @@ func TestTheStageCountsTheKeysThatMovedToANewShard(t *testing.T) {
 		t.Errorf("the new shard has %s and %d tokens", c.StatusText, len(c.Tokens))
 	}
 }
+
+func TestAShardCountsTheKeysThatItHasNoRoomFor(t *testing.T) {
+	s := stagetest.Text(t, &Protocol, "cluster sharding\nload c1 put key=K% value=1 think=1ms count=4\nrun 1s\n")
+	stagetest.Shows(t, s, "n2", "Shard 4 keys", "K1=1[committed] K2=1[committed] K4=1[committed] +1 more")
+}
+
+func TestAShardIsHotOnlyWhileItHasTheRequestedKeys(t *testing.T) {
+	const (
+		filled = "cluster sharding by=ring points=1 shard=4 client=1 latency=2ms work=0ms\n" +
+			"load c1 put key=img% value=1 think=1ms count=100\nrun 1s\n"
+		rebalanced = filled + "add shard\nrun 10ms\ncommand r1 rebalance\nrun 1s\n"
+	)
+	stagetest.Shows(t, stagetest.Text(t, &Protocol, filled), "n1", "Shard hot")
+	stagetest.Shows(t, stagetest.Text(t, &Protocol, rebalanced), "n1", "Shard 4 keys")
+	const reads = "load c1 get key=img% think=1ms count=100\nrun 1s\n"
+	stagetest.Shows(t, stagetest.Text(t, &Protocol, rebalanced+reads+reads), "n5", "Shard hot")
+}
