@@ -33,7 +33,9 @@ var (
 			{`(n\d) promises ballot (\d+) to (n\d)`, `<$1> Server (promised $3|ballot $2) `},
 			{`(n\d) has (\d) promises for ballot \d+. It needs (\d)`, `<$1>.*\n.* $2 promises, needs $3`},
 		},
-		"paxos": {{`(n\d) promises ballot (\d+)`, `<$1>[^<]*promised\D*$2\b`}},
+		"replication": {{`(c\d) reads \w+ from n\d and gets (\w+)`, `<$1>[^<]*got (stale: )?$2`}},
+		"sharding":    {{`(c\d) gets the total, (\d+)`, `<$1>[^<]*value $2\n`}},
+		"paxos":       {{`(n\d) promises ballot (\d+)`, `<$1>[^<]*promised\D*$2\b`}},
 	}
 )
 

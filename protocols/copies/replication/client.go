@@ -39,6 +39,9 @@ type (
 
 const retryAfter = engine.Second
 
+// narratedRequests is how many of a client's first requests are narrated even if they go well.
+const narratedRequests = 5
+
 func (c *client) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
@@ -74,7 +77,7 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		}
 	case ValueMsg:
 		if c.awaits(e.Write) {
-			c.value(e, out)
+			c.value(in.From, e, out)
 		}
 	case Lost:
 		if c.awaits(e.Write) {
@@ -181,7 +184,7 @@ func (c *client) done(e DoneMsg, out *engine.Out) {
 	c.end(Done{}, out)
 }
 
-func (c *client) value(e ValueMsg, out *engine.Out) {
+func (c *client) value(from engine.NodeID, e ValueMsg, out *engine.Out) {
 	key := c.command.(Get).Key
 	k := c.keys[key]
 	back, missed := k.Read.after(e.At), k.Wrote.after(e.At)
@@ -192,6 +195,9 @@ func (c *client) value(e ValueMsg, out *engine.Out) {
 	if missed {
 		c.missedOwn++
 		out.Note("% reads % for %: a stale read that misses its own write.", c.ID, textOf(e.Value), key)
+	}
+	if !back && !missed && lives.Count(c.lastID) <= narratedRequests {
+		out.Note("% reads % from % and gets %.", c.ID, key, from, textOf(e.Value))
 	}
 	if c.switched {
 		out.Observe(Told{noSession, back, missed})

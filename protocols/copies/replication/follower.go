@@ -69,6 +69,9 @@ func (n *server) receive(from engine.NodeID, e Append, out *engine.Out) {
 	}
 	if have := len(n.log) - e.From; have >= 0 && have < len(e.Records) {
 		n.add(out, e.Records[have:]...)
+		if !n.Params.Apply.IsZero() && n.narratesWrites() {
+			out.Note("% receives % from %.", n.ID, summarize(e.Records[have:]), from)
+		}
 	}
 	out.Send(from, Ack{e.LeaderEpoch, len(n.log)})
 	n.replay(out)
@@ -91,6 +94,9 @@ func (n *server) replay(out *engine.Out) {
 func (n *server) replayed(out *engine.Out) {
 	n.replaying = false
 	if !n.isLeader() && n.applied < len(n.log) {
+		if n.narratesWrites() {
+			out.Note("% applies %, which makes it visible to reads.", n.ID, n.log[n.applied].text())
+		}
 		n.applied++
 		n.retryReads(out)
 	}

@@ -41,6 +41,9 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		c.again(out)
 	case Reply:
 		if c.op != 0 && e.Req.N == c.count {
+			if get, reads := c.command.(Get); reads && few(e.Req) {
+				c.narrateRead(get.Key, in.From, e.Result, out)
+			}
 			c.stickTo(in.From)
 			c.end(e.Result, out)
 		}
@@ -85,6 +88,15 @@ func (c *client) again(out *engine.Out) {
 	out.Note("%'s request times out after %, so it retries at the next front end.", c.ID, retryAfter)
 	c.front++
 	c.ask(out)
+}
+
+func (c *client) narrateRead(key string, from engine.NodeID, result any, out *engine.Out) {
+	switch result.(type) {
+	case Object:
+		out.Note("% gets the object % from %.", c.ID, key, from)
+	case NoSuchKey:
+		out.Note("% gets a 404 for % from %.", c.ID, key, from)
+	}
 }
 
 func (c *client) end(result any, out *engine.Out) {

@@ -56,6 +56,7 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 	case File:
 		if c.awaits(in.From, atChubby) {
 			c.root, c.fresh = e.Root.Server, true
+			c.narrateLookup(out)
 			c.proceed(out)
 		}
 	case Locations:
@@ -118,6 +119,7 @@ func (c *client) onLocations(from engine.NodeID, e Locations, out *engine.Out) {
 		return
 	}
 	c.fresh = true
+	c.narrateLookup(out)
 	c.proceed(out)
 }
 
@@ -164,6 +166,7 @@ func (c *client) onReply(e Reply, out *engine.Out) {
 			return
 		}
 	}
+	c.narrateResult(out)
 	out.CancelTimer(retry{})
 	op := c.request.For.Op
 	switch cells := c.cells; e.Do {

@@ -198,6 +198,9 @@ func (s *server) request(from engine.NodeID, e Request, out *engine.Out) {
 	case read:
 		r.Cells, r.Places = t.store.Read(e.Cell.Row, e.Cell.Column)
 		r.Cells = slices.DeleteFunc(r.Cells, deleted)
+		if narrates(e.For.Op, out) {
+			out.Note("% checks % for row %, and keeps each column's newest cell.", s.ID, count(r.Places, "place"), e.Cell.Row)
+		}
 	case scan:
 		r.Cells = t.store.Scan(max(e.Cell.Row, t.From), t.clampEnd(e.To))
 	case write:
@@ -218,6 +221,9 @@ func (s *server) onAppended(e Appended, out *engine.Out) {
 		if t := &s.tablets[i]; t.Stage != loading && sameTable(t.Name, e.Record.Tablet) && t.has(e.Record.Cell.Row) {
 			t.store.Write(e.Record.Cell)
 			t.lastApplied = e.Record.Cell.Stamp
+			if narrates(e.Record.For.Op, out) {
+				out.Note("% inserts % into the memtable and acknowledges it.", s.ID, writeText(e.Record.Cell))
+			}
 			out.Send(e.Record.From, Reply{For: e.Record.For, Do: write})
 			out.Observe(Acknowledged{t.Tablet, s.process(), e.Record.Cell.Row, t.lastApplied})
 			if len(t.store.Memtable) >= s.Params.Memtable && t.active() {

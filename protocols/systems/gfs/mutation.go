@@ -94,11 +94,17 @@ func (s *chunkserver) narrate(c *localChunk, m *Mutate, cells []Cell, out *engin
 	}
 }
 
+// narratedAtSecondaries is how many of a primary's first mutations are also narrated at its secondaries.
+const narratedAtSecondaries = 3
+
 // follow applies a mutation on a secondary, in serial number order.
 func (s *chunkserver) follow(from engine.NodeID, e Mutate, out *engine.Out) {
 	c := s.chunk(e.Chunk)
 	ok := e.Version == c.Version && e.Serial > c.serial && (e.Pads || s.pushed(e.Try) >= 0)
 	if ok {
+		if e.Serial <= narratedAtSecondaries {
+			out.Note("%, a secondary, applies mutation % of chunk %.", s.ID, e.Serial, e.Chunk)
+		}
 		s.apply(e, out)
 	}
 	out.Send(from, Mutated{e.Chunk, e.Version, e.Serial, ok})

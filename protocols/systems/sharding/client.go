@@ -119,7 +119,26 @@ func (c *client) end(e Reply, out *engine.Out) {
 	if _, no := e.Result.(engine.Refusal); no {
 		c.refused++
 	}
+	if c.lastID%idsPerIncarnation <= narratedRequests && out.Explains() {
+		c.narrate(e.Result, out)
+	}
 	out.CancelTimer(retry{})
 	out.Return(c.open.Op, e.Result)
 	c.open = nil
+}
+
+// narratedRequests is how many of a client's first requests have their results narrated.
+const narratedRequests = 5
+
+// narrate describes the result of the open operation.
+func (c *client) narrate(result any, out *engine.Out) {
+	request, _ := c.open.Request.(Request)
+	switch r := result.(type) {
+	case Stored:
+		out.Note("%'s write of % is acknowledged.", c.ID, request.Key)
+	case Value:
+		out.Note("% reads % and gets %.", c.ID, request.Key, valueText(r.Value))
+	case Total:
+		out.Note("% gets the total, %.", c.ID, r.Sum)
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 )
 
 // A job is a scatter-gather operation at the router. It is lost in a crash, and the client retries.
@@ -51,6 +52,7 @@ func (r *router) onQuestion(q Question, out *engine.Out) {
 				j.Left = append(j.Left, id.String())
 			}
 		}
+		out.Note("% sends the query for % to % of %.", r.ID, e.Group, len(j.Left), say.Count(len(r.Shards), "shard", "shards"))
 	case Transfer:
 		switch {
 		case e.From == e.To || group(e.From) == "" || group(e.From) != group(e.To):
