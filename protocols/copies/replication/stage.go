@@ -99,7 +99,7 @@ func (n *server) draw(s *engine.Scene, newest *server, lost map[write]bool) *eng
 	}
 	switch lag := len(newest.log) - n.applied; {
 	case n.acceptsWrites() && n != newest:
-		return c.Status(engine.Diamond, "replaced, but acts as leader")
+		return c.Status(engine.Diamond, "stale leader")
 	case n.acceptsWrites() && n.fellBack:
 		return c.Status(engine.Double, "leader, fell back to async")
 	case n.status() == "deposed":
