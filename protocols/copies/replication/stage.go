@@ -21,7 +21,7 @@ func (r *Record) write() write { return write{r.Write.Client, Put{r.Key, r.Value
 // stage draws the clients, the servers' logs one above the other, and the monitor.
 func stage(s *engine.Scene) {
 	servers := s.Group("Database")
-	servers.Note = s.Params.(Params).Mode + " replication"
+	servers.Note = "mode: " + s.Params.(Params).Mode
 	for id, n := range engine.Each[*client](&s.Global) {
 		c := storecard.Client(s, id)
 		storecard.Request(s, c, id, n.op, describe)
@@ -99,7 +99,7 @@ func (n *server) draw(s *engine.Scene, newest *server, lost map[write]bool) *eng
 	}
 	switch lag := len(newest.log) - n.applied; {
 	case n.acceptsWrites() && n != newest:
-		return c.Activity(engine.Diamond, "replaced, but acts as leader")
+		return c.Activity(engine.Diamond, "stale leader")
 	case n.acceptsWrites() && n.fellBack:
 		return c.Activity(engine.Double, "leader, fell back to async")
 	case n.status() == "deposed":
