@@ -79,7 +79,7 @@ func TestTheActionThatStepsWaitForIsRepeatedUnderTheFigure(t *testing.T) {
 	p := open(t, "/lessons/elections", readingLaptop)
 	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readStep(first, 2)`)
 	p.until("the button is there", `isLive(first) && does(on(first), 'Crash n1')`)
-	p.click(`does(on(first), 'Crash n1')`)
+	p.run(`does(on(first), 'Crash n1').click()`)
 	p.until("it shows the step being read", `currentStep(first) === 2 && led(first).time === 228465`)
 }
 
