@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/stagetest"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )
@@ -132,4 +133,38 @@ func TestOverride(t *testing.T) {
 			t.Errorf("%s has changed the original", c.settings)
 		}
 	}
+}
+
+func TestIncidentsStillApplyWithMoreNodes(t *testing.T) {
+	eachSandbox(t, func(t *testing.T, script *scenario.Script) {
+		p := script.Cluster.Protocol
+		larger := withMoreNodes(t, script)
+		if larger == "" {
+			return
+		}
+		for _, incident := range p.Sandbox.Incidents {
+			applies := func(text string) bool { return stagetest.Press(t, stagetest.WarmedUp(t, p, text), incident, 0) }
+			if !applies(larger) && applies(p.Sandbox.Scenario) {
+				t.Errorf("%q no longer applies to:\n%s", incident.Title, larger)
+			}
+		}
+	})
+}
+
+// withMoreNodes returns a sandbox's scenario with at least two more nodes, or "" if it cannot have them.
+func withMoreNodes(t *testing.T, script *scenario.Script) string {
+	size := func(s *scenario.Script) int {
+		w, err := warmUp(s, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return len(w.Global().IDs)
+	}
+	wanted := size(script) + 2
+	for n := 3; n <= wanted; n++ {
+		if changed, err := script.Override(fmt.Sprint("nodes=", n)); err == nil && size(changed) >= wanted {
+			return changed.String()
+		}
+	}
+	return ""
 }

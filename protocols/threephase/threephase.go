@@ -108,7 +108,7 @@ func (c *coordinator) Progress() commitstage.Progress {
 	p := commitstage.Progress{Log: c.log}
 	for i := range c.txs {
 		t := &c.txs[i]
-		p.Open = append(p.Open, commitstage.Open{ID: t.ID, Voting: !t.Committable, Missing: c.missing(t)})
+		p.Open = append(p.Open, commitstage.Open{ID: t.ID, Moves: t.Moves, Voting: !t.Committable, Missing: c.missing(t)})
 	}
 	return p
 }

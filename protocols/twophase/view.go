@@ -74,7 +74,7 @@ func (c *coordinator) Progress() commitstage.Progress {
 	p := commitstage.Progress{Log: c.log}
 	for i := range c.txs {
 		t := &c.txs[i]
-		p.Open = append(p.Open, commitstage.Open{ID: t.ID, Voting: !t.Committed, Missing: c.missing(nil, t)})
+		p.Open = append(p.Open, commitstage.Open{ID: t.ID, Moves: t.Moves, Voting: !t.Committed, Missing: c.missing(nil, t)})
 	}
 	return p
 }

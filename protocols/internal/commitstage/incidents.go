@@ -12,7 +12,7 @@ import (
 const Load = "disk n2 accounts=alice:100\ndisk n3 accounts=bob:100\ndisk n4 accounts=carol:100\n" +
 	"load c1 transfer from=n2.alice to=n3.bob,n4.carol amount=10 reverse-every=2 think=1s\n"
 
-// AfterVotes holds when every participant has voted yes on a transaction, and the coordinator has received none of the votes.
+// AfterVotes holds when every participant of a transaction has voted yes, and the coordinator has received none of the votes.
 func AfterVotes(s *engine.Snapshot) bool { return inPhase(s, true) }
 
 // AfterSecondRound holds when the coordinator has all the votes and has sent Commit or PreCommit, which no participant has received.
@@ -28,7 +28,8 @@ func inPhase(s *engine.Snapshot, voting bool) bool {
 		return true
 	}
 	return slices.ContainsFunc(c.Progress().Open, func(o Open) bool {
-		return o.Voting == voting && !slices.ContainsFunc(running, func(id engine.NodeID) bool {
+		involved := only(bank.Participants(nil, o.Moves), func(id engine.NodeID) bool { return slices.Contains(running, id) })
+		return o.Voting == voting && !slices.ContainsFunc(involved, func(id engine.NodeID) bool {
 			p, ok := engine.Find[bank.Participant](s.Running, id)
 			if !ok {
 				return true

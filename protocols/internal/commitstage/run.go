@@ -32,6 +32,7 @@ type Progress struct {
 // Open is a transaction for which the coordinator awaits votes or Acks.
 type Open struct {
 	ID      bank.ID
+	Moves   []bank.Move
 	Voting  bool
 	Missing []engine.NodeID
 }

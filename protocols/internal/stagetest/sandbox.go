@@ -24,7 +24,13 @@ func WithSettings(text, settings string) string {
 // Sandbox starts a protocol's sandbox with some settings, and runs it through its warm-up.
 func Sandbox(t *testing.T, p *engine.Protocol, settings string) *sim.Recording {
 	t.Helper()
-	rec := run(t, p, WithSettings(p.Sandbox.Scenario, settings))
+	return WarmedUp(t, p, WithSettings(p.Sandbox.Scenario, settings))
+}
+
+// WarmedUp runs a variant of a sandbox's scenario through its warm-up.
+func WarmedUp(t *testing.T, p *engine.Protocol, text string) *sim.Recording {
+	t.Helper()
+	rec := run(t, p, text)
 	rec.Run(engine.Time(p.Sandbox.Warmup))
 	return rec
 }
