@@ -43,6 +43,12 @@ function isOutdated({ run, k, t, decl, mine, playing }: View): boolean {
 /** Whether the playhead rests at least a millisecond after the latest sentence, which is then about something else. */
 const isEarlier = ({ run, k, t, playing }: View): boolean => !playing && t - run.timeOf(run.lines(k, 1)[0]?.event ?? k) >= 1000;
 
+/** The height that a stage has in a space, which it shares with the row of a system's parts. */
+export const stageRoomIn = (space: number, { session }: View): number => space - (isSystem(session.module) ? partsRowHeight : 0);
+
+/** At rest, a sentence beside the text is about the latest event, as after a step, and not about its chapter. */
+export const atLatestEvent = (view: View): View => ({ ...view, stepped: !view.playing });
+
 export function framed(figure: Figure, common: CommonParts, { tools, panels }: ListedParts, links: Element | null): Layout {
   const { stage, spacetime, narration, explanation, notice, playing } = common, { view = [], counters } = figure.options;
   const listed = view.length > 0 ? view : ["cluster", "narration", "spacetime"];
@@ -56,8 +62,7 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
   const sentence: Part = {
     element: caption.element,
     update(now) {
-      // At rest, it is about the latest event, as after a step, and not about its chapter.
-      caption.update({ ...now, stepped: !now.playing });
+      caption.update(atLatestEvent(now));
       narration.element.classList.toggle("outdated", isOutdated(now));
       setAttr(narration.element.querySelector(".at") ?? narration.element, "data-before", isEarlier(now) ? Reading.earlier : undefined);
     },
@@ -79,7 +84,7 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
       ),
     ],
     parts: [tools, panes, scoreboard, ...diagrams, sentence, ...panels, playing, chapters].filter((part) => part !== null),
-    stageRoom: ({ session }: View) => panes.stageRoom - (isSystem(session.module) ? partsRowHeight : 0),
+    stageRoom: (now) => stageRoomIn(panes.stageRoom, now),
     bringToFront: (name) => panes.select(name === undefined ? undefined : paneOf(name)),
   };
 }

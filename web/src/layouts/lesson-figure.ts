@@ -5,16 +5,18 @@ import { h } from "../dom/dom";
 import { Caption } from "../story/caption";
 import { Chapters } from "../story/chapters";
 import { Scene } from "../story/scene";
+import type { Part } from "../view/view";
 import { Words } from "../words/player";
 import { menuButton } from "../actions/menu-button";
 import type { Layout } from "../figure/features";
 import type { Figure } from "../figure/figure";
-import { framed } from "./framed-figure";
+import { atLatestEvent, framed, stageRoomIn } from "./framed-figure";
 import { compareButton, type CommonParts } from "./layout";
 import { trimming } from "./trim-stage";
 
 /** Beside a challenge's task, the stage gets the window's height without this much for the rest, within limits. In px. */
 const columnStage = { rest: 420, least: 300, most: 480 };
+const columnSpace = (): number => Math.max(columnStage.least, Math.min(columnStage.most, innerHeight - columnStage.rest));
 
 let shared: Promise<CSSStyleSheet> | undefined;
 
@@ -46,9 +48,10 @@ export async function lesson(figure: Figure, common: CommonParts, view: readonly
   const inColumn = options.layout === "column";
   const cluster = shows("cluster") ? stage : null, time = shows("spacetime") ? spacetime : null;
   const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation, true), scene = new Scene(cluster?.element ?? null, caption, options.counters);
+  const sentence: Part = inColumn ? { element: caption.element, update: (now) => caption.update(atLatestEvent(now)) } : caption;
   return {
     trim: trimming(options.hide ?? []),
-    stageRoom: ({ narrow }) => (inColumn && !narrow ? Math.max(columnStage.least, Math.min(columnStage.most, innerHeight - columnStage.rest)) : undefined),
+    stageRoom: (now) => (inColumn && !now.narrow ? stageRoomIn(columnSpace(), now) : undefined),
     content: [
       tools?.element,
       shows("consoles") ? consoles.element : null,
@@ -66,6 +69,6 @@ export async function lesson(figure: Figure, common: CommonParts, view: readonly
       ),
       inColumn ? more : null,
     ],
-    parts: [tools, consoles, scene, cluster, caption, time, calls, models, outcomes, panels, readings, checks, timeline, playing, chapters].filter((p) => p !== null),
+    parts: [tools, consoles, scene, cluster, sentence, time, calls, models, outcomes, panels, readings, checks, timeline, playing, chapters].filter((p) => p !== null),
   };
 }

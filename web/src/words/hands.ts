@@ -106,7 +106,7 @@ export enum Words {
   twoSides = "split in two",
   pickGroups = "Custom partition",
   cut = "Cut",
-  groupsHelp = "selected nodes form one group, the rest another",
+  groupsHelp = "each row’s selected nodes form a group, and the rest one more",
   oneMoreGroup = "Add a group",
   oneLink = "Single link",
   drawing = "Drag a line across the links you want to cut. Click or press Escape to cancel.",
