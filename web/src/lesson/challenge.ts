@@ -28,7 +28,7 @@ export class Challenge {
   readonly #start = button(say("start"), "play", () => void this.start(), "main");
   readonly #judge = button(say("judge"), "until", () => {
     void this.#judging();
-    if (!this.form.contains(this.#verdict)) reveal(this.#verdict, "center");
+    reveal(this.#verdict, this.form.contains(this.#verdict) ? "nearest" : "center");
   });
   readonly #restart = button(say("startAgain"), "restart", () => void this.start());
   readonly #cant = button(say("cant"), undefined, () => this.#claim());
