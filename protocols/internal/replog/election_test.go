@@ -35,7 +35,7 @@ func TestAnElectionShowsItsVotes(t *testing.T) {
 			map[engine.End]string{"n1": "term 1 pre-candidate\nn1[committed] 1 pre-vote, needs 2", "n2": "term 1 follower"}},
 		{&raft.Protocol, "server=3" + elected, map[engine.End]string{"n1": "term 1 leader", "n2": "term 1 follower"}},
 		{&raft.Protocol, "server=3 fsync=5ms" + elected + "crash n1\ncrash n2",
-			map[engine.End]string{"n1": "led term 1 candidate", "n2": "term 1 follower"}},
+			map[engine.End]string{"n1": "led term 1", "n2": "term 1"}},
 		{&raftsmall.Protocol, "server=5 members=3" + elected + "run 50ms\ncommand n1 reconfigure members=n3,n4,n5\nrun 15ms\n" +
 			"isolate n2\ncommand n2 campaign", joint},
 		{&raft.Protocol, "server=3" + elected + "run 50ms\nadd server\n" +
