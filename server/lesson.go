@@ -39,7 +39,7 @@ func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 	page := pages.Lesson{
 		Frame:  frame,
 		Lesson: l,
-		Path:   now.path,
+		Course: now.path,
 		Place:  1 + slices.IndexFunc(on, func(o *lesson.Lesson) bool { return o.ID == id }),
 		Of:     len(on),
 		Others: slices.DeleteFunc(now.Lessons.Languages(id), func(other string) bool { return other == language }),

@@ -29,7 +29,7 @@ type Lesson struct {
 	Related []*interview.Question // the interview questions that lead to this lesson
 	Labs    []LabLink             // the labs that name this lesson
 	Removed []string              // IDs of the built-in lessons that this site lacks or replaces
-	Path    []catalog.Lesson      // all lessons, for following a learning track
+	Course  []catalog.Lesson      // all lessons, for following a learning track
 }
 
 // linksBack reports whether a question names an earlier lesson that this site has.
