@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/scenario"
 )
 
 // lastingStatuses are those that stay true after a crash, by protocol: a setting, what is on disk, or what other nodes believe.
@@ -29,24 +30,21 @@ var lastingStatuses = map[string]string{
 }
 
 func TestACrashedNodeIsNotDrawnAtWork(t *testing.T) {
-	for _, e := range Protocols() {
-		p := e.Protocol
+	eachSandbox(t, func(t *testing.T, script *scenario.Script) {
+		p := script.Cluster.Protocol
 		if p.Stage == nil {
-			continue
+			return
 		}
-		t.Run(p.Name, func(t *testing.T) {
-			t.Parallel()
-			lasts := regexp.MustCompile("^(|" + lastingStatuses[p.Name] + ")$")
-			for _, card := range cardsAfterCrashingAll(t, p) {
-				if !lasts.MatchString(card.StatusText) {
-					t.Errorf("%s has crashed, but is %q; use Card.Activity", card.End, card.StatusText)
-				}
-				if requests := card.Busy + card.Queued; requests > 0 {
-					t.Errorf("%s has crashed, but has %d requests", card.End, requests)
-				}
+		lasts := regexp.MustCompile("^(|" + lastingStatuses[p.Name] + ")$")
+		for _, card := range cardsAfterCrashingAll(t, p) {
+			if !lasts.MatchString(card.StatusText) {
+				t.Errorf("%s has crashed, but is %q; use Card.Activity", card.End, card.StatusText)
 			}
-		})
-	}
+			if requests := card.Busy + card.Queued; requests > 0 {
+				t.Errorf("%s has crashed, but has %d requests", card.End, requests)
+			}
+		}
+	})
 }
 
 // cardsAfterCrashingAll warms up a sandbox, crashes every node, and returns the nodes' cards and their parts.
