@@ -25,6 +25,8 @@ func TestBulkTrafficIsAggregatedUntilZoomedIn(t *testing.T) {
 	p.click(`button('Play')`)
 	p.until("streams flow between the nodes", streaming+` && /\d req\/s/.test($('.cluster').textContent)`)
 	p.click(`button('Stop')`)
+	// Playback stops anywhere. At this moment, every message in flight was sent before the window that follows.
+	p.run(`lab.figure.seek(115_000)`)
 	// This leaves 35 ms. At 90 ms there are still too many messages for arrows.
 	p.run(`for (let i = 0; i < 12; i++) button('Zoom in').click()`)
 	p.until("messages are drawn individually", `$$('.st .msg').length > 20 && !(`+streaming+`) && /Request|Response/.test($('.cluster').textContent)`)

@@ -31,6 +31,22 @@ var scrollsInEmbed = map[string]bool{
 	"transactions": true, // its consoles take most of the room
 }
 
+// serveBridge answers the request in each body, as a worker does.
+func serveBridge(t *testing.T, b *bridge.Bridge) http.HandlerFunc {
+	var turn sync.Mutex // a worker answers one request at a time; the page does not wait until a session is closed
+	return func(w http.ResponseWriter, r *http.Request) {
+		request, err := io.ReadAll(r.Body)
+		if err != nil {
+			t.Error(err)
+		}
+		turn.Lock()
+		answer := b.Handle(request)
+		turn.Unlock()
+		w.Header().Set("Content-Type", "application/json")
+		_, _ = w.Write(answer)
+	}
+}
+
 func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	library := &protocols.Library{}
 	var known []*engine.Protocol
@@ -43,21 +59,12 @@ func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	if err := library.AddLessons(lessons.Files); err != nil {
 		t.Fatal(err)
 	}
-	b := bridge.New(known).WithMasses()
-	var turn sync.Mutex // a worker answers one request at a time; the page does not wait until a session is closed
+	ask := serveBridge(t, bridge.New(known).WithMasses())
 	ctx := pageOf(t, "scenarios", func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Path != "/ask" {
 			return false
 		}
-		request, err := io.ReadAll(r.Body)
-		if err != nil {
-			t.Error(err)
-		}
-		turn.Lock()
-		answer := b.Handle(request)
-		turn.Unlock()
-		w.Header().Set("Content-Type", "application/json")
-		_, _ = w.Write(answer)
+		ask(w, r)
 		return true
 	})
 	if err := chromedp.Do(ctx, chromedp.WaitReady("#ready")); err != nil {

@@ -1,7 +1,7 @@
 // A run's bulk traffic: totals per interval, and individual events fetched when the reader zooms in.
 
 import type { RunEvent } from "../bridge/schema";
-import type { RunModel } from "./run";
+import { fetchedEvents, type RunModel } from "./run";
 import type { Session } from "./session";
 
 /** The length of an interval, in µs. */
@@ -115,6 +115,9 @@ const maxIndividualEvents = 1000;
 /** Whether an event is a placeholder for one that was sent only as part of a total. */
 const isPlaceholder = (e: RunEvent | undefined): boolean => e !== undefined && !e.n && (e.k === "timer" || e.k === "many");
 
+/** Whether fetching may add to an event. One that was sent among totals lacks its bulk messages, even if it is not a placeholder. */
+const isUnfetched = (e: RunEvent | undefined): boolean => e !== undefined && !fetchedEvents.has(e);
+
 /** The number of the next real event after t. The placeholders before it share its time. */
 function nextAt(run: RunModel, t: number): number {
   const k = run.countAt(t);
@@ -135,13 +138,12 @@ function replaceEvents(run: RunModel, events: readonly RunEvent[]): void {
 
 /** Fetches the individual events of bulk traffic when the window is short enough to show them. */
 export class IndividualEvents {
-  /** The fetched events by index, each with the placeholder that it replaced. */
-  readonly #loaded = new Map<number, { readonly was: RunEvent; readonly is: RunEvent }>();
+  #loaded = false;
   #fetching = false;
 
   /** Whether any individual events are loaded. */
   get some(): boolean {
-    return this.#loaded.size > 0;
+    return this.#loaded;
   }
 
   /** Returns whether the window's events are individually available, and starts fetching them if they can be. */
@@ -153,10 +155,14 @@ export class IndividualEvents {
       this.#clear(run);
       return false;
     }
-    const missing = run.events.slice(first, nextAt(run, to)).findIndex(isPlaceholder);
-    if (missing < 0) return true;
+    // The messages that are in flight at the window's start were sent before it.
+    const earliest = Math.max(run.countAt(from - run.longestFlight), first - maxIndividualEvents);
+    const needed = run.events.slice(earliest, nextAt(run, to));
+    if (!needed.some(isPlaceholder)) return true;
+    const after = earliest + needed.findIndex(isUnfetched);
     // Prefetch the next window too.
-    if (!this.#fetching) void this.#fetch(session, first + missing, Math.min(nextAt(run, 2 * to - from), first + missing + maxIndividualEvents), changed);
+    const last = Math.min(nextAt(run, 2 * to - from), Math.max(after, first) + maxIndividualEvents);
+    if (!this.#fetching) void this.#fetch(session, after, last, changed);
     return false;
   }
 
@@ -177,20 +183,21 @@ export class IndividualEvents {
     const events = run.events.slice();
     singles.forEach((e, i) => {
       const place = after + i, was = events[place];
-      if (!was || !isPlaceholder(was)) return;
-      const is = { ...e, ...(was.flows && { flows: was.flows }), ...(was.asked && { asked: was.asked }) };
+      if (!was || fetchedEvents.has(was)) return;
+      // A run that was joined late begins with made-up start events, which hold the nodes' states.
+      const madeUp = was.k === "start" && e.k !== "start";
+      const is = { ...(madeUp ? was : e), ...(was.flows && { flows: was.flows }), ...(was.asked && { asked: was.asked }) };
       events[place] = is;
-      this.#loaded.set(place, { was, is });
+      fetchedEvents.set(is, was);
+      this.#loaded = true;
     });
     replaceEvents(run, events);
   }
 
   /** Restores the placeholders. */
   #clear(run: RunModel): void {
-    if (!this.#loaded.size) return;
-    const events = run.events.slice();
-    for (const [place, { was, is }] of this.#loaded) if (events[place] === is) events[place] = was;
-    this.#loaded.clear();
-    replaceEvents(run, events);
+    if (!this.#loaded) return;
+    this.#loaded = false;
+    replaceEvents(run, run.events.map((e) => fetchedEvents.get(e) ?? e));
   }
 }

@@ -46,6 +46,9 @@ export function isQuiet(e: RunEvent): boolean {
 /** Whether an event is a placeholder for one that is hidden or only counted in a total. */
 const isPlaceholder = (e: RunEvent): boolean => !e.n && e.k === "timer";
 
+/** Events of bulk traffic that were fetched individually, each with the event that it replaced. */
+export const fetchedEvents = new WeakMap<RunEvent, RunEvent>();
+
 export class RunModel {
   readonly events: RunEvent[] = [];
   readonly #times: number[] = [];
@@ -55,6 +58,8 @@ export class RunModel {
   /** The numbers of the narrated events. */
   readonly #narrated: number[] = [];
   readonly #actions: number[] = [];
+  /** The numbers of the placeholders that follow a real event. */
+  readonly #gaps: number[] = [];
   readonly #history = new History();
   readonly #spans = new Spans();
   /** The in-flight messages at each checkpoint, as indexes into #messages. */
@@ -97,6 +102,11 @@ export class RunModel {
     return this.#latencyCount ? this.#latencySum / this.#latencyCount : 10_000;
   }
 
+  /** The highest latency of any known message, in µs. */
+  get longestFlight(): number {
+    return this.#maxLatency;
+  }
+
   message(m: string): Message | undefined {
     return this.#byId.get(m);
   }
@@ -115,6 +125,7 @@ export class RunModel {
     return this.#history.asked.flatMap((o) => {
       const called = this.timeOf(o.called), answered = o.answered ? this.timeOf(o.answered) : this.#nextCrash(o.node, o.called);
       if (called > to || answered < from) return [];
+      if (!o.answered && this.#mayHaveEnded(o.called, this.countAt(from), (e) => e.calls?.some(({ op }) => op === o.op))) return [];
       return [{ op: o.op, node: o.node, from: called, to: answered, call: o.call, answer: o.answer, light: !clients.has(o.node) }];
     });
   }
@@ -147,10 +158,12 @@ export class RunModel {
   }
 
   #append(e: RunEvent): void {
+    const previous = this.events.at(-1);
     this.events.push(e);
     this.#times.push(e.t);
     // Placeholders are numerous and need no indexing.
     if (!isPlaceholder(e)) this.#index(this.count, e);
+    else if (previous && !isPlaceholder(previous)) this.#gaps.push(this.count);
     const k = this.count;
     if (k % stride === 0) this.#checkpoints.push(this.#inFlight(k).filter((i) => !this.#hasVanished(i, e.t)));
   }
@@ -207,7 +220,7 @@ export class RunModel {
     for (const changes of this.#changes.values()) changes.length = lowerBound(changes, (c) => c.event > keep);
     this.#history.drop(keep);
     this.#spans.drop(keep);
-    for (const list of [this.#narrated, this.#actions]) list.length = lowerBound(list, (k) => k > keep);
+    for (const list of [this.#narrated, this.#actions, this.#gaps]) list.length = lowerBound(list, (k) => k > keep);
   }
 
   #truncateTurns(m: string, keep: number): void {
@@ -263,6 +276,8 @@ export class RunModel {
       const message = this.#messages[i] as Message;
       const place = message.at(k, t);
       if (!place) continue;
+      const accountedFor = place.state === "held" || message.turns.some((turn) => message.endsWith(turn));
+      if (!accountedFor && this.#mayHaveEnded(message.sent, k, (e) => e.sends?.some(({ m }) => m === message.m))) continue;
       const { m, to, kind, arg = "", intent, epoch = 0 } = message.send;
       const state = place.state === "flying" && place.progress >= 1 && this.#queuesAt(to, k) ? "waiting" : place.state;
       const f: Flying = { id: m, from: message.from, to, kind, arg, intent, epoch, progress: place.progress, state, chosen: m === chosen };
@@ -270,6 +285,17 @@ export class RunModel {
       list.push(f);
     }
     return list;
+  }
+
+  /**
+   * Whether a message or call that began at an event may have ended by event k, in a placeholder. That is possible only if it is known
+   * from fetching: the engine reports the end of everything that it has reported itself. reportedIn: whether an event includes it.
+   */
+  #mayHaveEnded(began: number, k: number, reportedIn: (e: RunEvent) => boolean | undefined): boolean {
+    const replaced = fetchedEvents.get(this.event(began) as RunEvent);
+    if (!replaced || reportedIn(replaced)) return false;
+    const nextGap = this.#gaps[lowerBound(this.#gaps, (gap) => gap > began)] ?? Infinity;
+    return nextGap <= k;
   }
 
   /** Whether incoming messages queue at a node, because it is paused or manually driven. */
