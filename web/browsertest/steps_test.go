@@ -83,6 +83,20 @@ func TestTheActionThatStepsWaitForIsRepeatedUnderTheFigure(t *testing.T) {
 	p.until("it shows the step being read", `currentStep(first) === 2 && led(first).time === 228465`)
 }
 
+func TestAButtonThatRewindsToItsMessageKeepsTheReadersSwitch(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/calls-and-timeouts", readingLaptop)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'key'; window.toggle = spreadOf(one).querySelector('[data-bind]'); await readStep(one, 2)`)
+	p.until("the figure is live", `isLive(one)`)
+	p.run(`stepsOf(one)[2].querySelector('a').click()`)
+	p.until("the response is long gone", `led(one).time === 908831`)
+	p.run(`toggle.click()`)
+	p.until("the card is charged twice", `$in(one, '.cluster')[0].textContent.includes('2 charges')`)
+	p.run(`spreadOf(one).addEventListener('ql-acted', () => window.acted = true); spreadOf(one).querySelector('[data-act]').click()`)
+	p.until("the response is dropped again, and playback ends", `window.acted && !led(one).playing && led(one).time > 900000`)
+	p.must("the switch still applies", `toggle.checked && $in(one, '.cluster')[0].textContent.includes('2 charges')`)
+}
+
 func TestAComparisonShowsOnlyWhatItsFigureDoes(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/lessons/two-phase-commit", readingPhone)

@@ -20,6 +20,8 @@ export interface PlayOptions {
 }
 
 export interface ShowOptions {
+  /** Whether to undo only the reader's actions, and not their switches and sliders. */
+  keepsSettings?: boolean;
   branch?: string | undefined;
   /** Whether to highlight the event's causes. */
   why?: boolean;
@@ -27,7 +29,7 @@ export interface ShowOptions {
   view?: string | undefined;
 }
 
-export interface FollowOptions extends Omit<ShowOptions, "why"> {
+export interface FollowOptions extends Omit<ShowOptions, "why" | "keepsSettings"> {
   /** Whether to animate the way there, if it leads forward within a branch. */
   glides: boolean;
 }
@@ -138,10 +140,11 @@ export class Conductor {
     return refused;
   }
 
-  async show(at: string, { branch, why = false, view }: ShowOptions = {}): Promise<void> {
+  async show(at: string, { branch, why = false, view, keepsSettings }: ShowOptions = {}): Promise<void> {
     this.#cancelPlayback();
     this.figure.bringToFront(view);
-    const player = await this.#restored(), moment = parseMoment(at);
+    const scenario = keepsSettings ? this.#player?.session.opened : undefined;
+    const player = await this.#restored(undefined, scenario), moment = parseMoment(at);
     if (!player || !moment) return;
     await this.#prepare(player, branch, moment.t);
     if (why) player.show(eventAt(player.session.run, moment));
@@ -356,10 +359,10 @@ export class Conductor {
     });
   }
 
-  /** Returns the paused player, after restoring the page's run if the user has changed it. */
-  async #restored(wanted?: () => boolean): Promise<Player | undefined> {
+  /** Returns the paused player, after restoring the page's run, or the given scenario, if the user has changed it. */
+  async #restored(wanted?: () => boolean, scenario?: string): Promise<Player | undefined> {
     this.#player?.pause();
-    if (this.#player && this.#original && !this.#attempt && this.text !== this.#original.text) await this.figure.rerun(this.#original.opened, wanted);
+    if (this.#player && this.#original && !this.#attempt && this.text !== this.#original.text) await this.figure.rerun(scenario ?? this.#original.opened, wanted);
     return this.#player;
   }
 

@@ -28,7 +28,7 @@ async function act(lab: Lab, button: HTMLElement): Promise<void> {
     if (!(await conductor.act(line))) continue;
     // The message that it is about has come since: the figure goes back to where it was on its way.
     if (!/^(drop|deliver|delay|duplicate) /.test(line)) return;
-    await conductor.show(lab.getAttribute("at") ?? "0ms");
+    await conductor.show(lab.getAttribute("at") ?? "0ms", { keepsSettings: true });
     if (await conductor.act(line)) return;
   }
   button.dispatchEvent(new CustomEvent("ql-acted", { bubbles: true, detail: isOnlyChange }));
