@@ -3,18 +3,13 @@
 
 import { fill, h, setText } from "../dom/dom";
 import { icon } from "../draw/index";
-import { parseMoment } from "../engine/time";
-import { Session } from "../engine/session";
-import { scenario } from "../engine/site-scenario";
-import { speedOf } from "../playback/player";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
-import { openingFor } from "./run-opening";
+import { partOpening } from "./part-opening";
 import type { Done, Pass, Referral, Refusal, Room } from "./model";
 import { kept, opened } from "./passes";
 import { isCurrent } from "./planned-answer";
 import { handOn, readyAt, readyFor, referralAt, type Part, type Ready } from "./ready";
-import { tablesOpening } from "./tables-opening";
 
 export class Plan {
   readonly element = h("section", { class: "ql-p ql-plan-of", "aria-label": Words.plan, hidden: true });
@@ -129,19 +124,10 @@ export class Plan {
   }
 
   /** Computes the opening for a part's run, in a session separate from the room's. */
-  async #openingOf(to: Part): ReturnType<typeof openingFor> {
-    if (to.roles) return { opening: tablesOpening(to.roles, to.name, true) };
-    const { view } = this.room, start = await scenario(to.run ?? "");
-    if (!view || !start?.module) throw new Error(Words.noRun);
-    const session = new Session(view.session.engine, start.module as Session["module"], () => undefined, () => undefined);
-    try {
-      await session.open(start.text);
-      const t = Math.max(parseMoment(to.at ?? "")?.t ?? 0, session.run.timeOf(session.first));
-      await session.reach(t);
-      return await openingFor(session, session.run.countAt(t), t, speedOf(session.decl), to);
-    } finally {
-      session.close();
-    }
+  async #openingOf(to: Part): ReturnType<typeof partOpening> {
+    const { view } = this.room;
+    if (!view) throw new Error(Words.noRun);
+    return partOpening(view.session.engine, to);
   }
 }
 

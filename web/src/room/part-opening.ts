@@ -1,0 +1,35 @@
+// Builds the request that moves a room to a part of its class plan. It needs no figure, so any page can take the plan's next step.
+
+import { Session } from "../engine/session";
+import { scenario } from "../engine/site-scenario";
+import { parseMoment } from "../engine/time";
+import { speedOf } from "../playback/player";
+import { Words } from "../words/class";
+import type { Opening } from "./passes";
+import type { Part, Script } from "./ready";
+import { openingFor } from "./run-opening";
+import { tablesOpening } from "./tables-opening";
+
+export interface PartOpening {
+  readonly opening: Pick<Opening, "scenario" | "at" | "num" | "den" | "v" | "auto">;
+  readonly script?: Script;
+  /** The path of the page for it. A protocol's sandbox has incidents and settings, and says nothing about how this run ends. */
+  readonly page: string;
+}
+
+/** Computes the part's run in a session of its own. */
+export async function partOpening(engine: Session["engine"], part: Part): Promise<PartOpening> {
+  if (part.roles) return { opening: tablesOpening(part.roles, part.name, true), page: `/roles/${part.roles}` };
+  const start = await scenario(part.run ?? "");
+  if (!start?.module) throw new Error(Words.noRun);
+  const session = new Session(engine, start.module as Session["module"], () => undefined, () => undefined);
+  try {
+    await session.open(start.text);
+    const t = Math.max(parseMoment(part.at ?? "")?.t ?? 0, session.run.timeOf(session.first));
+    await session.reach(t);
+    const page = `/play/${session.decl.sandbox ? session.decl.name : part.run}`;
+    return { ...(await openingFor(session, session.run.countAt(t), t, speedOf(session.decl), part)), page };
+  } finally {
+    session.close();
+  }
+}
