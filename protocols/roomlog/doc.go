@@ -61,7 +61,8 @@
 //
 //	incident   b do at upto                         drive    causes the sandbox's incident do, and plays on
 //	revise     b upto scenario at hold who name     drive    replaces the scenario shown, and plays unless it says hold
-//	annotate   b of scenario                        drive    changes only its comments; of is the entry with the text that was edited
+//	           do again view                                 for pages only: the settings that changed, whether the run starts afresh
+//	annotate   b of scenario view                   drive    changes only its comments; of is the entry with the text that was edited
 //	script     b do at upto                         drive    skips the goal that the scenario waits for, or stops it
 //	pace       b upto at spans hold                 drive    says how fast the run plays from at on; with hold it stops at the end
 //

@@ -87,8 +87,8 @@ func TestNestedFoldersFormNoCycle(t *testing.T) {
 	folders := make(map[string][]string)
 	for name, needs := range imports(t, os.DirFS("../src")) {
 		for _, to := range needs {
-			if from := path.Dir(name); from != path.Dir(to) {
-				folders[from] = append(folders[from], path.Dir(to))
+			if from := dirOf(name); from != dirOf(to) {
+				folders[from] = append(folders[from], dirOf(to))
 			}
 		}
 	}

@@ -22,6 +22,7 @@ var layers = []layer{
 	{"generated", []string{"bridge"}},
 	{"base", []string{"dom", "syntax", "words"}},
 	{"model", []string{"engine", "view", "playback"}},
+	{"room client", []string{roomClient}},
 	{"drawing", []string{"draw", "stage", "picture"}},
 	{"figure", []string{"figure"}},
 	{"features", []string{
@@ -37,8 +38,11 @@ var layers = []layer{
 
 const tableFile = "web/importtest/layers_test.go"
 
-// folderOf returns a module's top folder, or "" for an entry point.
+// folderOf returns the top folder that a module counts as part of, or "" for an entry point.
 func folderOf(module string) string {
+	if slices.Contains(roomClientInRoom, module) {
+		return roomClient
+	}
 	if folder, _, nested := strings.Cut(module, "/"); nested {
 		return folder
 	}

@@ -6,7 +6,7 @@ import { Outbox } from "../src/room/outbox";
 let connected = true, now = 0;
 const sent: string[] = [], ended: string[] = [];
 const box = new Outbox((e: Entry) => {
-  if (connected) sent.push(`${String(e["do"] ?? e.is)}`);
+  if (connected) sent.push(e.is === "act" ? (e.do ?? "") : e.is);
   return connected;
 }, () => now, () => undefined, () => undefined);
 const add = (what: string, knew: number): void => void box.add({ is: "act", do: what }, knew).then((why) => ended.push(`${what}: ${why ?? "done"}`));

@@ -4,6 +4,7 @@ import type { Box } from "../src/draw/room";
 import type { RunModel } from "../src/engine/run";
 import { placeBadge } from "../src/room/badge-place";
 import { lastPlayOrPause } from "../src/room/clock-author";
+import type { Entry } from "../src/room/frames";
 import { layOutPins } from "../src/room/pin-layout";
 import { tagsOf } from "../src/room/state";
 import { actionPhrase, incidentPhrase } from "../src/words/presence";
@@ -46,7 +47,7 @@ expect("a pin that grows into its neighbor", pins(["a", 550], ["b", 600], ["c", 
 
 /** Returns who is named under the clock after entries such as "pause 2". */
 const named = (running: boolean, ...entries: string[]): number | undefined =>
-  lastPlayOrPause(entries.map((e) => e.split(" ")).map(([is = "", by]) => ({ is, by: Number(by ?? 0) })), { n: entries.length, running })?.by;
+  lastPlayOrPause(entries.map((e) => e.split(" ")).map(([is = "", by]) => ({ is, by: Number(by ?? 0) }) as Entry), { n: entries.length, running })?.by;
 expect("a pause, then an action", named(false, "play 1", "pause 2", "act 3", "beat"), 2);
 expect("a resume", named(true, "pause 2", "play 3", "beat"), 3);
 expect("a seek", named(false, "play 2", "seek 3"), 3);

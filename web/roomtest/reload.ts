@@ -2,7 +2,7 @@
 
 import type { FromClient } from "../src/room/frames";
 import { Outbox } from "../src/room/outbox";
-import { PlanSync } from "../src/room/plan-sync";
+import { PlanSync } from "../src/room-client/plan-sync";
 import { handOn, readyFor } from "../src/room/ready";
 import { Stored } from "../src/room/stored";
 

@@ -87,6 +87,7 @@ func rules() []rule {
 		// The browser's code
 		{paths: []string{"web/src/results*", "web/styles/results.css", "web/src/words/results.ts", "web/src/words/room-results.ts"}, suites: []string{"browser-rooms"}},
 		{paths: []string{"web/src/room", "web/styles/room*", "web/classroom"}, suites: []string{"browser-rooms"}},
+		{paths: []string{"web/src/room-client"}, suites: []string{"browser-rooms", "browser-roleplay"}},
 		{paths: []string{"web/src/roles*", "web/styles/roles*"}, suites: []string{"browser-roleplay", "static-site"}},
 		{paths: []string{"web/src/lesson*", "web/src/interview*", "web/src/practice.ts", "web/src/page/kept.ts"}, suites: []string{"browser-lessons"}},
 		{paths: []string{"web/src/element/fold.ts"}, suites: []string{"browser-embedding", "browser-pages"}},

@@ -181,7 +181,7 @@ class RoomSocket extends WebSocket {
         this.#pending.end("welcome");
         break;
       case "log":
-        for (const { by, k } of frame.e) if (by === this.#welcome?.p) this.#pending.end(`do ${k}`);
+        for (const { by, k } of frame.e ?? []) if (by === this.#welcome?.p) this.#pending.end(`do ${k}`);
         break;
       case "no":
       case "ok":

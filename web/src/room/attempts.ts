@@ -10,7 +10,7 @@ import { Alone } from "../figure/executor";
 import { Words } from "../words/room";
 import { Attempt } from "./mirror";
 import type { Done, Trying } from "./model";
-import type { Submitter } from "./submissions";
+import type { Submitter } from "../room-client/submissions";
 
 /** What was done is told to the server so long after it, in ms. */
 const saveAfter = 1000;

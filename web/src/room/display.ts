@@ -12,7 +12,7 @@ import type { Moment } from "../engine/time";
 import type { PacedStory } from "../view/paced";
 import * as Say from "../words/playing";
 import type { Clock } from "./clock";
-import type { Entry, Presence } from "./frames";
+import { ofKind, type Entry, type EntryMembers, type Presence } from "./frames";
 import type { Driver } from "./driver";
 import { eventsAt, Mirror } from "./mirror";
 import { Pacer, type PacerHost } from "./pacer";
@@ -47,7 +47,7 @@ export interface Rooms extends PacerHost {
   /** The display has come to a moment of the log's clock. */
   reached(t: number): void;
   /** The room's goal is reached there, as this page sees it. */
-  claim(stop: Entry): void;
+  claim(stop: EntryMembers["stop"]): void;
   changed(): void;
   failed(why: Error): void;
 }
@@ -110,8 +110,8 @@ export class Display {
 
   async #board(hands: Driver, leaves: number): Promise<void> {
     const { room, figure } = this, { state, module } = room, { begun, written } = originOf(state, room.log, state.b), ahead = begun?.["auto"] === true && !room.watches;
-    const revised = this.mirror && written !== begun ? written : undefined, own = ((written?.["view"] ?? []) as string[]).includes(ownScenario);
-    const was = revised?.["do"] ? await this.player?.teller?.totals().catch(() => undefined) : undefined;
+    const revised = this.mirror && written !== begun ? written : undefined, own = (written?.view ?? []).includes(ownScenario);
+    const was = ofKind(revised, "revise")?.do ? await this.player?.teller?.totals().catch(() => undefined) : undefined;
     let mirror: Mirror | undefined;
     this.#hands = hands;
     if (leaves !== this.#leaves) return;
@@ -122,7 +122,7 @@ export class Display {
       if (ahead) Object.assign(mirror, { ahead, text: written?.["scenario"], opened: written?.["scenario"], described: written === begun && !own && !figure.options.sandbox });
       return mirror;
     };
-    const player = await figure.board(make, async () => (await mirror?.join(room.id, state.b, rootOf(state.branches, state.b), state.at)) ?? 0, hands, own, revised && !revised["do"] && !revised["again"]);
+    const player = await figure.board(make, async () => (await mirror?.join(room.id, state.b, rootOf(state.branches, state.b), state.at)) ?? 0, hands, own, revised && !(revised.is === "revise" && (revised.do || revised.again)));
     if (!player || !mirror || leaves !== this.#leaves) return;
     [this.mirror, this.player, this.following] = [mirror, player, true];
     [this.#story, this.#reached, this.#refused] = [new RoomStory(mirror, figure), undefined, state.n];
@@ -150,7 +150,8 @@ export class Display {
   }
 
   /** Says why the run has been replaced. */
-  #announce({ by = 0, do: settings, again }: Entry): void {
+  #announce(revised: Entry): void {
+    const { by = 0 } = revised, { do: settings, again } = ofKind(revised, "revise") ?? {};
     const name = this.room.state.participants[by - 1]?.name ?? Say.Words.someone, declared = this.mirror?.decl.sandbox?.settings ?? [];
     const named = typeof settings === "string" && settings.replace(/[^\s=]+(?==)/g, (param) => declared.find((s) => s.param === param)?.name ?? param);
     this.figure.notice.brief(named ? Say.changedSetting(name, named) : again ? Say.startedOver(name) : Say.changedScenario(name), false);
@@ -345,7 +346,7 @@ export class Display {
       else {
         const { of, upto, at } = goal, known = this.#goal?.of === of && this.#goal.found === upto;
         this.#goal = { of, stop: momentOf(at), found: upto };
-        if (!known) room.claim({ is: "stop", of, upto, at });
+        if (!known) room.claim({ of, upto, at });
       }
     } catch (e) {
       room.failed(e as Error);

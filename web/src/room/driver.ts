@@ -1,14 +1,14 @@
 // The commands of a page that is shared as it is: one playhead for all who may drive, and incidents, settings and edits through the
 // room's log. Those who may not drive have the ordinary commands of a room.
 
+import type { IncidentPlace } from "../bridge/schema";
 import type { Basis, Company, Executor, ExecutorHost, Revision } from "../figure/executor";
 import { Refused } from "../engine/failures";
 import type { Player } from "../playback/player";
 import { Words } from "../words/playing";
-import type { Entry } from "./frames";
+import type { Append } from "./frames";
 import { SharedHands, type Shared } from "./hands";
 import { positionOf } from "./mirror";
-import type { Done } from "./model";
 import { checkRunSize } from "./run-size";
 import { ownScenario } from "./state";
 
@@ -19,7 +19,7 @@ const restMs = 150;
 const authorsMax = 500;
 
 export interface DriverHost extends Shared {
-  do(is: string, members?: Omit<Entry, "is">): Done;
+  readonly do: Append;
   /** Waits until the figure has the scenario that the room shows. */
   arrive(): Promise<void>;
 }
@@ -130,7 +130,7 @@ export class Driver extends SharedHands implements Executor {
     if (refuses) throw new Refused({ line: 0, text: refuses });
     if (!player) return undefined;
     this.#send();
-    const { session, k, t } = player, { at, rewound } = await session.ask(`incident ${session.id} ${k} ${Math.floor(t)} ${index}`);
+    const { session, k, t } = player, { at, rewound } = await session.ask(`incident ${session.id} ${k} ${Math.floor(t)} ${index}`) as IncidentPlace;
     const why = await room.do("incident", { ...basis, do: session.decl.sandbox?.incidents[index]?.name, at });
     if (why) throw new Refused({ line: 0, text: why });
     return rewound;

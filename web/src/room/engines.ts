@@ -7,7 +7,7 @@ import type { Engine } from "../engine/engine";
 import { isStarter } from "../engine/program";
 import { moduleOf } from "../engine/scenario-check";
 import type { Entry } from "./frames";
-import { nowhere, originOf, playingVersion, rootOf, type RoomState } from "./state";
+import { nowhere, originOf, playingVersion, rootOf, textEntry, versionOf, type RoomState } from "./state";
 
 /** Between two tries to reach the server, in ms. */
 const pause = 2000;
@@ -24,7 +24,7 @@ export async function runBuild(engine: Pick<Engine, "build" | "restart">, build:
 /** The module that has the protocols of all scenarios among some entries: the one in use, if it has them. */
 async function modulesOf(engine: Asks, entries: readonly Entry[], now: ModuleName | undefined): Promise<ModuleName> {
   let module = now;
-  for (const { scenario } of entries) if (typeof scenario === "string") module = await moduleOf(engine, scenario, module);
+  for (const scenario of entries.flatMap((e) => textEntry(e)?.scenario ?? [])) module = await moduleOf(engine, scenario, module);
   return module ?? "";
 }
 
@@ -56,9 +56,9 @@ export function moduleFor(engine: Asks, log: readonly Entry[], { module, state }
  * A starter is never used, because only the modules of the room's build are sure to compute the same run for everyone.
  */
 export async function fold(engine: Asks, id: number, log: readonly Entry[], by: number, was: Omit<Folded, "outcomes">, loaded?: ModuleName): Promise<Folded> {
-  const { state: { n, b, branches } } = was, plays = Number(log[0]?.["v"]) >= playingVersion;
+  const { state: { n, b, branches } } = was, plays = versionOf(log) >= playingVersion;
   const preferred = isStarter(loaded) ? undefined : loaded;
-  const first = !plays ? await modulesOf(engine, log.slice(n), n ? was.module : undefined) : n ? was.module : await modulesOf(engine, log.filter((e) => e["scenario"]).slice(-1), preferred);
+  const first = !plays ? await modulesOf(engine, log.slice(n), n ? was.module : undefined) : n ? was.module : await modulesOf(engine, log.filter((e) => textEntry(e)?.scenario).slice(-1), preferred);
   const folded = await foldIn(engine, first, id, log, by, first === was.module ? was.state : nowhere), { state } = folded;
   const needed = n && rootOf(branches, b) === rootOf(state.branches, state.b) ? first : await moduleFor(engine, log, folded, state.b);
   return needed === first ? folded : foldIn(engine, needed, id, log, by);

@@ -5,7 +5,7 @@ import { h } from "../dom/dom";
 import { Words } from "../words/room";
 import type { Core } from "./core";
 import { enter } from "./door";
-import { keptLog } from "./stored-log";
+import { keptLog } from "../room-client/stored-log";
 import type { Pass, Refusal, Screen } from "./model";
 import { nickname } from "./nickname";
 import { followPage, goToPage } from "./page-path";

@@ -3,14 +3,14 @@
 // Unacknowledged entries are stored in the browser, so the same holds after a reload.
 
 import { Words } from "../words/room";
-import type { Entry } from "./frames";
+import type { Entry, EntryKind } from "./frames";
 import type { Sent } from "./model";
 import type { Stored } from "./stored";
 
 /** What was done longer ago than this, in ms, without a connection, is not done any more. */
 const offlineMax = 10_000;
 /** Entries that outdate whatever was done without knowing of them. A scenario that comes by HTTP has no author, so it counts for the host too. */
-const turns: ReadonlySet<string> = new Set(["branch", "seek", "show", "grant", "scenario"]);
+const turns: ReadonlySet<EntryKind> = new Set(["branch", "seek", "show", "grant", "scenario"]);
 
 interface Item {
   readonly k: number;

@@ -5,9 +5,8 @@ import type { Pace } from "../bridge/schema";
 import { speedOf, type Player } from "../playback/player";
 import { cruise, cruisingSpeed } from "../playback/cruise";
 import type { Stretch } from "../view/paced";
-import type { Entry } from "./frames";
+import type { Append } from "./frames";
 import type { Mirror } from "./mirror";
-import type { Done } from "./model";
 import type { RoomState } from "./state";
 
 /** How long other drivers leave the pace to the author: at least this many ms, and at most twice as many. */
@@ -23,7 +22,7 @@ export interface PacerHost {
   readonly state: RoomState;
   /** Whether this user made the last change to the run. */
   readonly author: boolean;
-  do(is: string, members: Omit<Entry, "is">): Done;
+  readonly do: Append;
 }
 
 /** The moment that the display shows. */

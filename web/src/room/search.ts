@@ -11,7 +11,7 @@ import { parseMoment } from "../engine/time";
 import type { Figure } from "../figure/figure";
 import type { Player } from "../playback/player";
 import { Words } from "../words/room";
-import type { Entry } from "./frames";
+import type { Append } from "./frames";
 import { main } from "./mirror";
 import type { Done, May } from "./model";
 import type { RoomState } from "./state";
@@ -22,7 +22,7 @@ export interface SearchHost {
   readonly may: May;
   /** The branch point for what the figure currently shows. */
   readonly fork: Place;
-  do(is: string, members: Omit<Entry, "is">): Done;
+  readonly do: Append;
   /** Switches the room to another scenario, positioned after its last action. */
   goOnWith(scenario: string): Done;
   /** Replaces the room's run in the figure. The room's run is restored if put returns an error message. */

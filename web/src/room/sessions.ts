@@ -6,7 +6,7 @@ import { Engine } from "../engine/engine";
 import { fold, foldIn, moduleFor, runBuild, type Folded } from "./engines";
 import type { Entry } from "./frames";
 import { Mirror } from "./mirror";
-import { nowhere } from "./state";
+import { buildOf, nowhere } from "./state";
 
 /** room: the number under which the log has been folded. */
 export async function sessionsOf(engine: Asks, room: number, log: readonly Entry[], folded: Omit<Folded, "outcomes">): Promise<string[]> {
@@ -32,7 +32,7 @@ const only = 1;
 export async function sessionsIn(log: readonly Entry[]): Promise<string[]> {
   const engine = new Engine();
   try {
-    await runBuild(engine, String(log[0]?.["build"] ?? ""));
+    await runBuild(engine, buildOf(log));
     return await sessionsOf(engine, only, log, await fold(engine, only, log, 0, { module: "", state: nowhere }));
   } finally {
     engine.restart();

@@ -3,7 +3,7 @@
 import type { ActionClass, At, RoomLists, RoomUpdate } from "../bridge/schema";
 import { scenarioOf } from "../engine/program";
 import type { Moment } from "../engine/time";
-import type { Entry, Presence } from "./frames";
+import { ofKind, type Entry, type Presence } from "./frames";
 import type { Answer, Challenge, Clock, Lock, May, Part, Person, Question, Referral, Try } from "./model";
 
 export type Classes = readonly ActionClass[];
@@ -37,13 +37,13 @@ function titleOf(text: unknown): string {
 
 /** Returns the answer that entry n of the log reveals, if any. */
 function answerTo(log: readonly Entry[], n = 0): Answer {
-  const { right, text, options, at } = (log[n - 1] ?? {}) as { right?: string; text?: string; options?: string[]; at?: At };
+  const { right, text, options, at } = ofKind(log[n - 1], "close", "answer") ?? {};
   return right ? { right, ...(text ? { why: text } : {}), ...(options ? { whys: options } : {}), ...(at ? { see: at[0] } : {}) } : {};
 }
 
 /** Returns the referral that is in force. */
 export function referralOf({ referred = 0 }: RoomState, log: readonly Entry[]): Referral | undefined {
-  const { text, lesson = "", anchor = "" } = (log[referred - 1] ?? {}) as Partial<Referral>;
+  const { text, lesson = "", anchor = "" } = ofKind(log[referred - 1], "refer") ?? {};
   return text ? { text, lesson, anchor } : undefined;
 }
 
@@ -54,10 +54,21 @@ export const ownScenario = "own";
 /** Where the view of a "Play a node" page has this word, teachers see the projector instead of taking a seat. */
 export const classTables = "class";
 
+/** An entry that begins a run, and one that has a scenario's text. */
+type RunEntry = Entry<"open" | "scenario">;
+type TextEntry = RunEntry | Entry<"revise" | "annotate">;
+
+export const runEntry = (entry: Entry | undefined): RunEntry | undefined => ofKind(entry, "open", "scenario");
+export const textEntry = (entry: Entry | undefined): TextEntry | undefined => runEntry(entry) ?? ofKind(entry, "revise", "annotate");
+
+/** The build whose engines run a log, and the log's version. */
+export const buildOf = (log: readonly Entry[]): string => ofKind(log[0], "open")?.build ?? "";
+export const versionOf = (log: readonly Entry[]): number => ofKind(log[0], "open")?.v ?? 1;
+
 /** The entry that began the scenario of a branch, and the one that has its text. They differ after a revision. */
-export function originOf({ branches }: RoomState, log: readonly Entry[], b: number): { begun: Entry | undefined; written: Entry | undefined } {
+export function originOf({ branches }: RoomState, log: readonly Entry[], b: number): { begun: RunEntry | undefined; written: TextEntry | undefined } {
   const { n = 0, text = 0 } = branches[rootOf(branches, b)] ?? {};
-  return { begun: log[n - 1], written: log[text - 1] };
+  return { begun: runEntry(log[n - 1]), written: textEntry(log[text - 1]) };
 }
 
 /** The runs that the room has had, each by its own name, or by its protocol's where it has none. */
@@ -67,10 +78,10 @@ export function partsOf({ branches, b, questions }: RoomState, log: readonly Ent
   return branches.flatMap(({ of, title = "", n: known, replaced }, i) => {
     if (of >= 0 || replaced) return [];
     // One that the log has refused begins no branch.
-    const entry = known ? log[known - 1] : begun.length === roots ? begun[n++] : undefined;
-    const view = (entry?.["view"] ?? []) as string[], since = entry ? log.indexOf(entry) + 1 : 0;
+    const entry = known ? runEntry(log[known - 1]) : begun.length === roots ? begun[n++] : undefined;
+    const view = entry?.view ?? [], since = entry ? log.indexOf(entry) + 1 : 0;
     return {
-      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: typeof entry?.["lesson"] === "string" ? entry["lesson"] : "", page: typeof entry?.["page"] === "string" ? entry["page"] : "", shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario && v !== classTables), since,
+      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: entry?.lesson ?? "", page: entry?.page ?? "", shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario && v !== classTables), since,
       incident: view.includes(curtain),
       hidden: view.includes(curtain) && !questions.some(({ closed = 0, answered = closed }) => closed > since && answerTo(log, answered).right),
     };

@@ -4,7 +4,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"go/types"
 	"path/filepath"
 	"strings"
 
@@ -14,23 +13,25 @@ import (
 // load reads the tables of the repository in root. It ignores generated code and function bodies, which need not compile yet.
 func load(root string) (*model, error) {
 	config := &packages.Config{Dir: root, Mode: packages.LoadAllSyntax &^ packages.NeedTypesInfo, Fset: token.NewFileSet(), ParseFile: parse}
-	roots, err := packages.Load(config, schemaPackage, configPackage)
+	roots, err := packages.Load(config, schemaPackage, configPackage, roomlogPackage, wirePackage)
 	if err != nil {
 		return nil, err
 	}
 	var files []*ast.File
-	byPath := map[string]*types.Package{}
+	byPath := map[string]*packages.Package{}
 	for p := range packages.Postorder(roots) {
 		for _, e := range p.Errors {
 			if e.Kind != packages.TypeError {
 				return nil, e
 			}
 		}
-		if byPath[p.PkgPath] = p.Types; strings.HasPrefix(p.PkgPath, "quorumlab/") {
+		if byPath[p.PkgPath] = p; strings.HasPrefix(p.PkgPath, "quorumlab/") {
 			files = append(files, p.Syntax...)
 		}
 	}
-	return newModel(config.Fset, files, byPath[schemaPackage], byPath[configPackage])
+	m, err := newModel(config.Fset, files, byPath[schemaPackage].Types, byPath[configPackage].Types)
+	m.roomlog, m.wire = byPath[roomlogPackage], byPath[wirePackage]
+	return m, err
 }
 
 func parse(fset *token.FileSet, path string, src []byte) (*ast.File, error) {

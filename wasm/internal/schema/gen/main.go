@@ -1,4 +1,5 @@
-// Command gen writes the code that is generated from package schema. Run it with make generate.
+// Command gen writes the code that is generated from package schema, and the TypeScript types of a room's entries and
+// frames. Run it with make generate.
 package main
 
 import (
@@ -12,9 +13,13 @@ const (
 	// configPackage gets only TypeScript types. It has its own table, so that other modules don't link the types of its responses.
 	configPackage = "quorumlab/wasm/internal/configure"
 
-	goFile = "wasm/internal/schema/generated.go"
-	tsFile = "web/src/bridge/schema.ts"
-	header = "// Code generated from wasm/internal/schema by make generate. DO NOT EDIT.\n\n"
+	roomlogPackage = "quorumlab/protocols/roomlog"
+	wirePackage    = "quorumlab/server/wire"
+
+	goFile   = "wasm/internal/schema/generated.go"
+	tsFile   = "web/src/bridge/schema.ts"
+	roomFile = "web/src/bridge/room.ts"
+	header   = "// Code generated from wasm/internal/schema by make generate. DO NOT EDIT.\n\n"
 )
 
 func main() {
@@ -47,5 +52,9 @@ func run() error {
 // generate returns the files' contents, by their paths in the repository.
 func generate(m *model) (map[string][]byte, error) {
 	code, err := goCode(m)
-	return map[string][]byte{goFile: code, tsFile: typeScript(m)}, err
+	if err != nil {
+		return nil, err
+	}
+	room, err := roomTypeScript(m)
+	return map[string][]byte{goFile: code, tsFile: typeScript(m), roomFile: room}, err
 }

@@ -11,12 +11,16 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"golang.org/x/tools/go/packages"
 )
 
 // A model is the tables, and all types that their responses use.
 type model struct {
 	tables []table
 	decls  map[string]*decl // by name, which is unique because TypeScript gets them all in one file
+
+	roomlog, wire *packages.Package // the sources of a room's entries and frames
 
 	fset *token.FileSet
 	docs map[token.Pos]string

@@ -1,7 +1,7 @@
 // Follows a room for the results page. It connects as a screen of the teacher's, which leaves their seat to the tab that they teach in.
 
-import { Connection, type Hears } from "../../room/connection";
-import type { Entry, FromServer } from "../../room/frames";
+import { LogFollower } from "../../room-client/log-follower";
+import type { Entry, EntryKind } from "../../room/frames";
 import type { Line, Pass, Refusal } from "../../room/model";
 import { roomResults, type RoomResults } from "../../room/records";
 import { Words } from "../../words/room-results";
@@ -9,25 +9,17 @@ import { Words } from "../../words/room-results";
 /** Answers and attempts are not in the log, so they are fetched this often, in ms. */
 const fetchEvery = 2500;
 /** They are fetched at once after one of these entries, so that a poll isn't graded on old answers. */
-const urgent: ReadonlySet<string> = new Set(["ask", "reveal", "end"]);
+const urgent: ReadonlySet<EntryKind> = new Set(["ask", "reveal", "end"]);
 
-export class Feed implements Hears {
-  /** It is replaced if the server starts the log over, and otherwise only grows. */
-  log: Entry[] = [];
-  readonly #connection: Connection;
+export class Feed extends LogFollower {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #lineTrouble: string | undefined;
   #fetchTrouble: string | undefined;
   #closed = false;
 
   constructor(private readonly pass: Pass, public results: RoomResults, private readonly changed: () => void) {
-    this.#connection = new Connection({ code: pass.code, of: pass }, this);
-    this.#connection.open();
+    super({ code: pass.code, of: pass });
     this.#fetchLater();
-  }
-
-  get length(): number {
-    return this.log.length;
   }
 
   /** Why the results may be out of date. */
@@ -35,14 +27,7 @@ export class Feed implements Hears {
     return this.#fetchTrouble ?? this.#lineTrouble;
   }
 
-  hear(frame: FromServer): void {
-    if (frame.m !== "log") return;
-    if (frame.n === 1) this.log = [];
-    const known = this.log.length - (frame.n - 1);
-    // Some entries are missing, and a new connection brings them.
-    if (known < 0) return this.#connection.open();
-    const fresh = frame.e.slice(known);
-    for (const entry of fresh) this.log.push(entry);
+  protected appended(fresh: readonly Entry[]): void {
     if (this.log.length > this.results.n && fresh.some(({ is }) => urgent.has(is))) void this.fetch();
     this.changed();
   }
@@ -70,7 +55,7 @@ export class Feed implements Hears {
   close(): void {
     this.#closed = true;
     clearTimeout(this.#timer);
-    this.#connection.close();
+    this.connection.close();
   }
 
   #fetchLater(): void {

@@ -5,7 +5,7 @@ import type { At, Deal, TableMember } from "../../bridge/schema";
 import type { Asks } from "../../bridge/ask";
 import { fold, foldIn, type Folded } from "../../room/engines";
 import type { Entry } from "../../room/frames";
-import { nowhere, playingVersion, type RoomState } from "../../room/state";
+import { nowhere, playingVersion, versionOf, type RoomState } from "../../room/state";
 
 /** The setting of a poll or a challenge. */
 export interface Occasion {
@@ -74,7 +74,7 @@ export class History {
 
   async #fold(log: readonly Entry[]): Promise<void> {
     // From playingVersion on, any module can fold a log, so the scenarios' modules needn't be downloaded.
-    const anyModule = Number(log[0]?.["v"]) >= playingVersion;
+    const anyModule = versionOf(log) >= playingVersion;
     this.#folded = await (anyModule ? foldIn(this.engine, "core", id, log, 0, this.state) : fold(this.engine, id, log, 0, this.#folded));
   }
 

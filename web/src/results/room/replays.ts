@@ -8,7 +8,7 @@ import { fold, foldIn, moduleFor, runBuild, type Folded } from "../../room/engin
 import type { Entry } from "../../room/frames";
 import { Attempt, Mirror } from "../../room/mirror";
 import type { Refusal } from "../../room/model";
-import { nowhere, rootOf } from "../../room/state";
+import { buildOf, nowhere, rootOf } from "../../room/state";
 import { scenarioFragment } from "../../share/scenario-link";
 import { Words } from "../../words/room-results";
 import type { Occasion } from "./history";
@@ -23,7 +23,7 @@ export class Replays {
   #folded: Folded | undefined;
 
   constructor(private readonly log: readonly Entry[]) {
-    this.#queue = runBuild(this.#engine, String(log[0]?.["build"]));
+    this.#queue = runBuild(this.#engine, buildOf(log));
   }
 
   /** Whether an attempt at challenge c reaches its goal; undefined if the engine could not tell. */

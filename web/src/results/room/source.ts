@@ -6,10 +6,10 @@ import { Engine } from "../../engine/engine";
 import { roleplayOf } from "../../roles/requests";
 import { Views } from "../../roles/room/views";
 import { runBuild } from "../../room/engines";
-import type { Entry } from "../../room/frames";
+import { ofKind, type Entry } from "../../room/frames";
 import type { Pass, Refusal } from "../../room/model";
 import { attemptText, deleteStudent, roomResults, type AttemptResult, type RoomResults } from "../../room/records";
-import { partsOf, questionsOf } from "../../room/state";
+import { buildOf, partsOf, questionsOf } from "../../room/state";
 import * as Say from "../../words/room-results";
 import { Words } from "../../words/room-results";
 import { confirmed, part } from "../detail";
@@ -90,7 +90,7 @@ class RoomSource implements Source {
     const { log } = this.#feed;
     if (log.length === 0) return;
     if (this.#reading?.log !== log || this.#failed) {
-      const exact = await runBuild(this.#engine, String(log[0]?.["build"])), history = new History(this.#engine);
+      const exact = await runBuild(this.#engine, buildOf(log)), history = new History(this.#engine);
       await history.read(log);
       this.#reading?.replays.close();
       this.#reading = { log, exact, history, replays: new Replays(log), links: new Map() };
@@ -142,9 +142,9 @@ class RoomSource implements Source {
     const { results } = this.#feed, { state } = history, students = this.#students;
     const polls = questionsOf(state, new Map(), log).flatMap((question, i) => {
       const occasion = history.polls[i], stored = results.polls[i];
-      return occasion && stored ? [{ question, occasion, results: stored, offered: (log[occasion.n - 1]?.["options"] ?? []) as string[] }] : [];
+      return occasion && stored ? [{ question, occasion, results: stored, offered: ofKind(log[occasion.n - 1], "ask")?.options ?? [] }] : [];
     });
-    const challenges = history.challenges.map((occasion, i) => ({ c: i + 1, occasion, goal: String(log[occasion.n - 1]?.["goal"]) }));
+    const challenges = history.challenges.map((occasion, i) => ({ c: i + 1, occasion, goal: ofKind(log[occasion.n - 1], "challenge")?.goal ?? "" }));
     return [
       pollSection(polls, students, state.ended, (poll) => replays.pollLink(poll)),
       challengeSection(challenges, students, {

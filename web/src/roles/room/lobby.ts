@@ -18,7 +18,7 @@ export class StartButton {
 
   update(): void {
     const { room, roleplay } = this.game, players = room.players.length;
-    this.element.disabled = !players || room.line.is !== "well";
+    this.element.disabled = !players || (room.line.is !== "well" && room.line.is !== "crowded");
     setText(this.element, Say.startTables(Math.ceil(players / roleplay.seats.length)));
   }
 }

@@ -1,7 +1,7 @@
 // A room's tables, as the bridge's request tables has them. Package protocols/roomlog defines what they mean.
 
 import type { Table, TableMember, Tables } from "../../bridge/schema";
-import type { Entry } from "../../room/frames";
+import { ofKind, type Entry } from "../../room/frames";
 
 export const noTables: Tables = { n: 0, protocol: "", size: 0, tables: [] };
 
@@ -16,12 +16,12 @@ export function placeOf({ tables }: Tables, p: number): { table: Table; member: 
 
 /** Reports whether the protocol has had to decide for a member since they last chose for themselves. */
 export function wasTimedOut(log: readonly Entry[], { n, size }: Tables, table: Table, { p, seat }: TableMember): boolean {
-  const choices = log.slice(n).filter((e) => e.is === "choice" && e["table"] === table.table);
-  const last = choices.findLastIndex((e) => e.by === p), own = choices[last], number = (e: Entry | undefined, key: string): number => Number(e?.[key] ?? 0);
-  const seatAt = (e: Entry): number => (seat + size - (table.shift % size) + number(log[number(e, "of") - 1], "shift")) % size;
+  const choices = log.slice(n).filter((e) => e.is === "choice").filter((e) => e.table === table.table);
+  const last = choices.findLastIndex((e) => e.by === p), own = choices[last];
+  const seatAt = (e: Entry<"choice">): number => (seat + size - (table.shift % size) + (ofKind(log[(e.of ?? 0) - 1], "deal")?.shift ?? 0)) % size;
   // The log also has timeouts that lost a race against the member's own choice.
-  const lost = (e: Entry): boolean => own !== undefined && e["of"] === own["of"] && e["q"] === own["q"];
-  return choices.slice(last + 1).some((e) => !e["do"] && number(e, "seat") === seatAt(e) && !lost(e));
+  const lost = (e: Entry<"choice">): boolean => own !== undefined && e.of === own.of && e.q === own.q;
+  return choices.slice(last + 1).some((e) => !e.do && (e.seat ?? 0) === seatAt(e) && !lost(e));
 }
 
 /** The members' names by seat, in a deal with this shift. */

@@ -3,16 +3,19 @@
 
 import * as Say from "../words/room";
 import { Words } from "../words/room";
-import { elapsed } from "./elapsed";
-import { isTemporary, type FromClient, type FromServer, type No } from "./frames";
-import type { Line, Question } from "./model";
-import { Outbox } from "./outbox";
+import { elapsed } from "../room/elapsed";
+import { isTemporary, type Entry, type FromClient, type FromServer, type No } from "../room/frames";
+import type { Line, Question } from "../room/model";
+import { Outbox } from "../room/outbox";
 import { PlanSync } from "./plan-sync";
-import { Stored, sweep } from "./stored";
+import { Stored, sweep } from "../room/stored";
 import { Submitter } from "./submissions";
 
 /** A hand that was raised longer ago than this, in ms, stays down after a reload. */
 const handMax = 15 * 60_000;
+
+/** The text by which a user recognizes an entry of theirs. */
+const subjectOf = (entry: Entry): string => ("do" in entry ? entry.do : "text" in entry ? entry.text : "") ?? "";
 
 interface Host {
   readonly code: string;
@@ -31,7 +34,7 @@ export class Delivery {
   #hand: Stored<number> | undefined;
 
   constructor(private readonly room: Host, private readonly send: (frame: FromClient) => boolean) {
-    this.outbox = new Outbox((entry) => send({ m: "do", ...entry }), elapsed, () => room.changed(), (entry, why) => this.#report(Say.about(Say.entryName(entry.is, [entry["do"], entry["text"]].find((x) => typeof x === "string") ?? ""), why)));
+    this.outbox = new Outbox((entry) => send({ m: "do", ...entry }), elapsed, () => room.changed(), (entry, why) => this.#report(Say.about(Say.entryName(entry.is, subjectOf(entry)), why)));
     this.submitter = new Submitter((frame) => this.#online && send(frame), (frame, why) => this.#report(frame.m === "vote" ? Say.notCounted(frame.x, why) : Say.attemptNotSaved(why)));
     this.#plan = new PlanSync(room, send, (why) => this.#report(Say.planNotSaved(why)));
     sweep();

@@ -2,8 +2,8 @@
 // was closed while offline doesn't undo what the teacher has done on another device since.
 
 import { Words } from "../words/room";
-import { fits, isTemporary, retryAfter, type FromClient, type No } from "./frames";
-import { adopt, onHandOn, versionFor, type Version } from "./ready";
+import { fits, isTemporary, retryAfter, type FromClient, type No } from "../room/frames";
+import { adopt, onHandOn, versionFor, type Version } from "../room/ready";
 
 export class PlanSync {
   /** Whether a teacher is connected. */

@@ -2,8 +2,8 @@
 // resends it until the server has accepted or refused it.
 
 import { Words } from "../words/room";
-import { fits, isTemporary, retryAfter, type FromClient, type No } from "./frames";
-import type { Stored } from "./stored";
+import { fits, isTemporary, retryAfter, type FromClient, type No } from "../room/frames";
+import type { Stored } from "../room/stored";
 
 export type Submitted = Extract<FromClient, { m: "vote" | "try" }>;
 

@@ -1,7 +1,7 @@
 // Stores the logs of ended rooms in this browser, because the server deletes a room some days after the last participant
 // leaves.
 
-import type { Entry } from "./frames";
+import type { Entry } from "../room/frames";
 
 export interface StoredLog {
   /** The participant who stored the log; 0 for a visitor who arrived after the room ended. */

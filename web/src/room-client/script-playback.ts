@@ -2,11 +2,11 @@
 // teacher's page also submits each remaining action at its time. After any unscripted action, the run plays on.
 
 import type { EngineRequest, EngineResponse } from "../bridge/ask";
-import type { Clock } from "./clock";
-import type { Entry } from "./frames";
-import type { Done } from "./model";
-import { readyFor, type Script } from "./ready";
-import type { RoomState } from "./state";
+import type { Clock } from "../room/clock";
+import { ofKind, type Append, type Entry } from "../room/frames";
+import type { Done } from "../room/model";
+import { readyFor, type Script } from "../room/ready";
+import type { RoomState } from "../room/state";
 
 /** The goal to run until between actions. Every run stops at an invariant violation anyway. */
 const cond = "violated";
@@ -20,7 +20,7 @@ interface PlaybackHost {
   readonly state: RoomState;
   readonly pulse: Clock;
   request<R extends EngineRequest>(request: R): Promise<EngineResponse<R>>;
-  do(is: string, members: Omit<Entry, "is">): Done;
+  readonly do: Append;
 }
 
 export class ScriptPlayback {
@@ -36,11 +36,11 @@ export class ScriptPlayback {
   /** The script for the run that the room shows, if any. */
   get #script(): Script | undefined {
     const { code, state: { branches, b } } = this.room, begun = this.log().findLast((e) => e.is === "open" || e.is === "scenario"), { script } = readyFor(code);
-    return script && begun?.["scenario"] === script.scenario && b === branches.findLastIndex(({ of }) => of < 0) ? script : undefined;
+    return script && ofKind(begun, "open", "scenario")?.scenario === script.scenario && b === branches.findLastIndex(({ of }) => of < 0) ? script : undefined;
   }
 
-  #acts(b: number): unknown[] {
-    return this.log().filter((e) => e.is === "act" && (e["b"] ?? 0) === b).map((e) => e["do"]);
+  #acts(b: number): string[] {
+    return this.log().flatMap((e) => (e.is === "act" && (e.b ?? 0) === b ? [e.do ?? ""] : []));
   }
 
   /** Submits the script's actions for the current time, then runs the room to the next action. */
