@@ -131,7 +131,7 @@ func (h *Rooms) checkCode(ctx context.Context, from string, j wire.Joining) (to 
 		if errors.Is(err, journal.ErrNoRoom) {
 			to, err = h.lookUpTransfer(ctx, code)
 		} else if err == nil {
-			to.Page, err = h.pageOf(ctx, id)
+			to, err = h.leadsTo(ctx, id)
 		}
 		return err
 	})

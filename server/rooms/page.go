@@ -6,6 +6,7 @@ import (
 	"regexp"
 
 	"quorumlab/protocols/roomlog"
+	"quorumlab/server/wire"
 )
 
 // pagePath matches the paths of the pages that can show a room. Guests are sent there, so it admits no other site, no
@@ -34,13 +35,15 @@ func (r *room) page() string {
 	return r.pages[origin.N]
 }
 
-// pageOf returns the page of the room with this ID.
-func (h *Rooms) pageOf(ctx context.Context, id string) (string, error) {
+// leadsTo says how to enter the room with this ID. It is a class unless its guests control playback.
+func (h *Rooms) leadsTo(ctx context.Context, id string) (wire.Leads, error) {
 	r, err := h.room(ctx, id)
 	if err != nil {
-		return "", err
+		return wire.Leads{}, err
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.page(), nil
+	page := r.page()
+	isClass := r.fold.Usual().Can&roomlog.CanDrive == 0
+	return wire.Leads{Page: page, Named: page != "" && isClass}, nil
 }

@@ -67,7 +67,8 @@ type Leads struct {
 	Room     string `json:"room,omitempty"`  // of a place: the room, its code, and whose place it is
 	In       string `json:"in,omitempty"`
 	Name     string `json:"name,omitempty"`
-	Page     string `json:"page,omitempty"` // of a room: the path of the page that shows it now
+	Page     string `json:"page,omitempty"`  // of a room: the path of the page that shows it now
+	Named    bool   `json:"named,omitempty"` // of a room with a page: it is a class, whose guests should give a name before they join
 	*Refusal        // nil: it leads somewhere
 }
 

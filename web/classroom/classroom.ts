@@ -8,6 +8,7 @@ import type {
   Ask, Challenge, Clock, Deed, Done, Grant, Letter, Line, Lock, May, Mine, Part, Person, Question, Room, Sent, Trying, Try,
 } from "../src/room/model";
 import { show } from "../src/room/faces";
+import { nowhere } from "../src/room/state";
 import { styles } from "../src/figure/styles";
 import { hasFlag, type View } from "../src/view/view";
 
@@ -55,6 +56,11 @@ const hostile = ["<img src=x onerror=alert(1)>", "\u202Eevil\u202E reversed", "W
 declare const __ROOM_STYLES__: string;
 
 class Fake implements Room {
+  readonly log = [];
+  readonly state = nowhere;
+  readonly pass = { code: "KHD472M" };
+  readonly engine = new Engine();
+  do = (is: string): Done => this.#done(is);
   code = "KHD472M";
   open = true;
   line: Line = { is: "well" };
@@ -257,7 +263,7 @@ export async function open(wish: Wish): Promise<Fake> {
   lab.className = "lab-host";
   const shadow = lab.attachShadow({ mode: "open" });
   shadow.adoptedStyleSheets = [await styles()];
-  const figure = new Figure(new Engine(), {
+  const figure = new Figure(room.engine, {
     whole: true, name: "raft", text, at: wish.at ?? "500ms", module: "raft", more: undefined, scenario: "", fragment: "",
     alive: () => undefined,
     moved: (view) => {

@@ -114,6 +114,7 @@ export function servePage(): void {
   serveRoom();
   serveStory();
   if (document.querySelector("[data-join], [data-room], [data-rooms]")) void import("../room/entrance").then((m) => m.entrance());
+  document.querySelector("[data-start-class]")?.addEventListener("click", () => void import("../room/start-class").then((m) => m.startClass()));
   document.addEventListener("click", (e) => {
     const button = e.target instanceof Element ? e.target.closest<HTMLElement>("[data-opens]") : null;
     const lab = button && document.querySelector<Lab>("quorum-lab");
@@ -128,7 +129,7 @@ export function servePage(): void {
     const lab = document.querySelector<Lab>("quorum-lab");
     if (lab && target instanceof HTMLElement) openPart(lab, target, "share");
   });
-  if (leftOpen("ql-class") && document.querySelector("html:not([data-static]) [data-opens=room]")) void import("./class-code").then((m) => m.showClassCode());
+  if (leftOpen("ql-class") && !document.querySelector("quorum-lab[room]") && document.querySelector("html:not([data-static]) [data-opens=room]")) void import("./class-code").then((m) => m.showClassCode());
   const box = document.getElementById("embedding");
   box?.addEventListener("toggle", (e) => {
     const lab = document.querySelector<Lab>("quorum-lab");

@@ -6,6 +6,7 @@ import { h } from "../dom/dom";
 
 export class Annex {
   readonly #slot = h("slot", { name: "annex" });
+  readonly #drawer = h("slot", { name: "drawer" });
   #narrow: boolean | undefined;
   #covered = false;
 
@@ -16,7 +17,7 @@ export class Annex {
     this.lab.append(element);
   }
 
-  /** Hides the side column's own sections, or shows them again. */
+  /** Gives the drawer its column, or takes that away. In a small window it is the side column's. */
   cover(covered: boolean): void {
     this.#covered = covered;
     this.#slot.closest(".lab")?.classList.toggle("covered", covered);
@@ -31,6 +32,8 @@ export class Annex {
     this.#narrow = narrow;
     if (narrow) tabs.before(this.#slot);
     else side.prepend(this.#slot);
+    side.after(this.#drawer);
+    side.querySelector(".tools:not(:has(slot))")?.append(h("slot", { name: "expert" }));
     this.cover(this.#covered);
   }
 

@@ -2,9 +2,10 @@
 
 import { h, setText } from "../dom/dom";
 import { Words } from "../words/class";
-import type { Question, Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
+import type { Question } from "./model";
 
-export function answerForm(room: Room, { q, options }: Question): HTMLElement {
+export function answerForm(room: RoomBase, { q, options }: Question): HTMLElement {
   const right = h("select", { class: "ql-in" }, ...options.map((option) => h("option", { value: option }, option)));
   const why = h("textarea", { class: "ql-in", rows: 3, maxlength: 500, dir: "auto" }), error = h("p", { class: "fault small", role: "alert" });
   const submit = (e: Event): void => {

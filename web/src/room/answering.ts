@@ -1,4 +1,4 @@
-// What the teacher asks, at a seat: one answer, which may be changed until the question is closed; then how all have answered. And
+// What the teacher asks, at a seat: one answer, which may be changed until the question is closed. And
 // what everyone tries.
 
 import { fill, h, setText } from "../dom/dom";
@@ -9,12 +9,12 @@ import * as Faces from "../words/faces";
 import { goal } from "../words/player";
 import * as Say from "../words/seat";
 import { Words } from "../words/seat";
-import { explanation } from "./explanation";
+import type { RoomBase } from "../room-client/room-base";
 import type { Challenge, Question, Room } from "./model";
 import { namePrompt, saveTypedName } from "./name-prompt";
-import { named, tag } from "./person";
+import { named } from "./person";
 import { roomSign } from "./signs";
-import { bars, barsKey, sign } from "./votes";
+import { barsKey, sign } from "./votes";
 
 const missed = (q: Question): HTMLElement[] => (q.missed === undefined ? [] : [h("p", { class: "small doubt" }, Say.missed(q.missed))]);
 
@@ -27,19 +27,18 @@ export class Answering {
   readonly #now = h("div");
   readonly #wrong = h("p", { class: "fault small", role: "alert" });
   readonly #delivered = h("p", { class: "small", role: "status" });
-  readonly #before = h("div", { class: "ql-before" });
   #was = "";
   #asked = 0;
   #tried = "";
 
-  constructor(private readonly room: Room, private readonly tries: () => void) {
-    this.element.append(this.#tries, this.#now, this.#wrong, this.#before);
+  constructor(private readonly room: RoomBase, private readonly run: Room | undefined, private readonly tries: () => void) {
+    this.element.append(this.#now, this.#tries, this.#wrong);
   }
 
   /** How much waits for an answer. */
   get waits(): number {
     const { challenges, questions } = this.room, c = challenges.at(-1);
-    return questions.filter((q) => q.is === "open" && q.mine === undefined).length + Number(c !== undefined && !c.tries.some((t) => t.p === this.room.me) && !this.room.trying);
+    return questions.filter((q) => q.is === "open" && q.mine === undefined).length + Number(c !== undefined && !c.tries.some((t) => t.p === this.room.me) && !this.run?.trying);
   }
 
   update(): void {
@@ -49,34 +48,27 @@ export class Answering {
     if (key === this.#was) return;
     this.#was = key;
     // Who has a finger on an option keeps it.
-    if (open?.q !== this.#asked || open?.is !== "open") fill(this.#now, ...(open ? this.#ask(open) : this.#nothing()));
+    if (open?.q !== this.#asked || open?.is !== "open") fill(this.#now, ...(open ? this.#ask(open) : []));
     if (open?.is === "open") this.#mark(open, online);
     this.#asked = open?.q ?? 0;
-    const shown = questions.filter((q) => q.is === "shown").slice(-5).reverse();
-    fill(this.#before, ...shown.map((q) => h("section", {}, h("h3", { class: "ql-h" }, h("bdi", {}, q.text), h("small", {}, Faces.Words.closed)), bars(q), ...missed(q), ...explanation(q, view?.nodes))));
-  }
-
-  #nothing(): HTMLElement[] {
-    return [h("div", { class: "ql-blank" }, h("h2", {}, Words.nothingAsked), h("p", {}, Words.nothingAskedText))];
   }
 
   #ask(q: Question): HTMLElement[] {
-    const teacher = this.room.people.find((p) => p.may.teach), heading = h("h2", {}, h("bdi", {}, q.text));
-    const by = h("p", { class: "small dim ql-who" }, ...(teacher ? [tag(teacher), named(Say.asks(teacher.name))] : []));
-    if (q.is === "closed") return [by, heading, h("p", { class: "dim", role: "status" }, Faces.Words.counting), ...missed(q)];
+    const heading = h("h2", {}, h("bdi", {}, q.text));
+    if (q.is === "closed") return [heading, h("p", { class: "dim", role: "status" }, Faces.Words.counting), ...missed(q)];
     return [
-      by, heading, privacy(q.named === true, q.named ? Words.namedPoll : Words.anonymousPoll),
+      heading, privacy(q.named === true, q.named ? Words.namedPoll : Words.anonymousPoll),
       ...(q.named ? namePrompt(this.room) : []),
       h("div", { role: "radiogroup", "aria-label": q.text }, ...q.options.map((option) => this.#option(q, option))),
       ...(q.free ? [this.#free(q), h("p", { class: "small dim" }, q.review ? Words.writtenReviewed : Words.writtenPublic)] : []),
       this.#delivered,
-      h("p", { class: "dim" }, Words.changeIt),
+      h("p", { class: "small dim" }, Words.changeIt),
     ];
   }
 
   #option({ q }: Question, option: string): HTMLElement {
     const { view } = this.room, status = view && labelOf(view.decl.statuses, nodeFrame(view, option)?.status ?? ""), input = h("input", { type: "radio", name: `question-${q}`, value: option, change: () => void this.#vote(q, option) });
-    return h("label", { class: "ql-opt" }, h("span", {}, sign(option, view, 10)), h("span", {}, status ? h("b", {}, option) : named(option), status ? ` ${status}` : null), h("span", { class: "small dim yours" }), input);
+    return h("label", { class: "ql-opt" }, h("span", {}, sign(option, view, 10)), h("span", {}, status ? h("b", {}, option) : named(option), status ? ` ${status}` : null), input);
   }
 
   #free({ q, options, mine }: Question): HTMLElement {
@@ -92,7 +84,6 @@ export class Answering {
 
   /** Shows the answer, and whether the server has it. */
   #mark({ mine, pending }: Question, online: boolean): void {
-    for (const label of this.#now.querySelectorAll(".yours")) setText(label, pending ? Words.notSentYet : Faces.Words.yourVote);
     setText(this.#delivered, mine === undefined ? "" : pending ? (online ? Words.sending : Words.willSend) : Say.answerSaved(mine));
     this.#delivered.classList.toggle("doubt", pending === true && !online);
     for (const input of this.#now.querySelectorAll<HTMLInputElement>("input[type=radio]")) input.checked = input.value === mine;
@@ -105,14 +96,14 @@ export class Answering {
 
   #try(c: Challenge | undefined): void {
     const { view } = this.room, wanted = goal(view?.decl ?? {}, c?.goal ?? "");
-    const mine = c?.tries.find((t) => t.p === this.room.me), key = JSON.stringify([c?.c, mine, this.room.trying?.c, wanted]);
+    const mine = c?.tries.find((t) => t.p === this.room.me), key = JSON.stringify([c?.c, mine, this.run?.trying?.c, wanted]);
     if (key === this.#tried) return;
     this.#tried = key;
     this.#tries.hidden = !c;
     if (!c) return;
     const go = async (): Promise<void> => {
       saveTypedName(this.#tries);
-      const why = await this.room.try(c.c);
+      const why = await this.run?.try(c.c);
       setText(this.#wrong, why ?? "");
       if (why === undefined) this.tries();
     };
@@ -123,7 +114,7 @@ export class Answering {
       h("p", { class: "small dim" }, [c.allow, c.limit ? Faces.atMost(c.limit) : ""].filter(Boolean).join(" · ")),
       privacy(true, Words.namedChallenge),
       ...namePrompt(this.room),
-      h("button", { type: "button", class: "ql-b main", click: () => void go() }, icon("play"), this.room.trying?.c === c.c || mine ? Words.goOn : Words.tryIt),
+      h("button", { type: "button", class: "ql-b main", click: () => void go() }, icon("play"), this.run?.trying?.c === c.c || mine ? Words.goOn : Words.tryIt),
     );
   }
 }

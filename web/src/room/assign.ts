@@ -15,7 +15,7 @@ export const inbox = "inbox";
 export const manualOn = (node: string): string => `manual ${node} on patience=${patience}`;
 
 /** Reports whether the room pauses whenever a message waits for an owner. */
-export const waitsForOwners = ({ clock: { until } }: Room): boolean => until?.again === true && until.goal === inbox;
+export const waitsForOwners = ({ clock: { until } }: Pick<Room, "clock">): boolean => until?.again === true && until.goal === inbox;
 
 export async function assign(room: Room, node: string, p: number): Done {
   const frame = room.view && nodeFrame(room.view, node);

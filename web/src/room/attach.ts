@@ -43,7 +43,7 @@ export function attach(pass: Pass, lab: HTMLElement, actions: HTMLElement): Core
   room.watch(update);
   followPage(room);
   holdSeat(room, pass);
-  import("./page-faces").then((m) => m.showOnPage(room, pass, lab, actions)).catch(() => (lab as Lab).figure?.notice.show(Words.partMissing, true));
+  import("./page-controls").then((m) => m.showOnPage(room, pass, lab, actions)).catch(() => (lab as Lab).figure?.notice.show(Words.partMissing, true));
   return room;
 }
 

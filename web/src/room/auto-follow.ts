@@ -2,7 +2,8 @@
 // node when it is assigned, and when the room starts to wait for owners. A student who is typing is not interrupted.
 
 import { waitsForOwners } from "./assign";
-import type { Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
+import { latestPoll } from "./state";
 
 /** Time without input after which the user has stopped typing, in ms. */
 const typingIdleMs = 4000;
@@ -10,8 +11,7 @@ const typingIdleMs = 4000;
 export class AutoFollow {
   readonly #listening = new AbortController();
   /**
-   * The last poll that this view moved to, and the last whose run it moved to. A poll opened before the user joined stays in
-   * its tab.
+   * The last poll that this view moved to, and the last whose run it moved to.
    */
   #lastPoll: number;
   #lastRun: number;
@@ -24,7 +24,7 @@ export class AutoFollow {
   #pending: (() => void) | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(private readonly room: Room, private readonly to: { question(): void; run(): void; node(): void }) {
+  constructor(private readonly room: RoomBase, private readonly to: { question(): void; run(): void; node(): void }) {
     const { signal } = this.#listening, q = room.questions.at(-1);
     this.#nodes = room.people[room.me - 1]?.nodes ?? [];
     // On a slow device, a poll can start between joining and the creation of this view.
@@ -52,7 +52,7 @@ export class AutoFollow {
   }
 
   #followPoll(): void {
-    const { questions, clock } = this.room, q = questions.at(-1);
+    const { questions, clock } = this.room, q = latestPoll(questions);
     if (!q) return;
     if (q.is === "open" && q.q !== this.#lastPoll && q.mine === undefined) {
       this.#lastPoll = q.q;

@@ -4,7 +4,7 @@ import { fill, h, setAttr } from "../dom/dom";
 import * as Say from "../words/invite";
 import { Words } from "../words/invite";
 import { avatar, moreAvatars } from "./avatar";
-import type { Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
 import { nameForm } from "./name-prompt";
 import { named, whoKey } from "./person";
 import { action, showDialog } from "./title-row";
@@ -20,7 +20,7 @@ export class Avatars {
   readonly #list = h("ul", { class: "ql-present" });
   #rendered = "";
 
-  constructor(private readonly room: Room, private readonly leave: () => void) {
+  constructor(private readonly room: RoomBase, private readonly leave: () => void) {
     this.element.append(this.#mine, this.#others, this.#more);
     phone.addEventListener("change", () => this.update());
   }

@@ -16,8 +16,9 @@ import { action, showBanner } from "./title-row";
 export async function offerToBring(code: string, element: HTMLElement): Promise<void> {
   const lab = element as Lab, pass = kept(code), room = pass && (await describe(pass));
   if (!pass || !room || lab.room) return;
-  if (room.ended || !isPage(room.page)) return hosting.set(undefined);
-  const back = h("a", { class: room.teaches ? "ql-b" : "ql-b main", href: addressOf(room.page, pass.code) }, Words.backToRoom);
+  if (room.ended) return hosting.set(undefined);
+  const href = isPage(room.page) ? addressOf(room.page, pass.code) : `/room/${pass.code}`;
+  const back = h("a", { class: room.teaches ? "ql-b" : "ql-b main", href }, Words.backToRoom);
   if (!room.teaches) return showBanner(Say.leftRoom(codeInGroups(pass.code)), [back], () => hosting.set(undefined));
   if (!lab.figure?.player) await new Promise((alive) => lab.addEventListener("ql-alive", alive, { once: true }));
   const { figure } = lab, page = figure && pageFor(figure);

@@ -1,10 +1,10 @@
-// A panel that a button opens. Beside a two-column player it takes the side column's place, so the stage keeps its size. In a
-// narrower window it is a sheet at the bottom.
+// A panel that a button opens. In a wide window it is a column of its own. Below 1,280 px it takes the place of the player's side
+// column, and in a window with one column it is a sheet at the bottom.
 
 import { h, newId, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import { Words } from "../words/faces";
-import type { Annex } from "./annex";
+import type { PagePlaces } from "./places";
 
 export class Drawer {
   readonly element = h("aside", { class: "ql-drawer", id: newId(), hidden: true, tabindex: -1, keydown: (e) => this.#onKey(e as KeyboardEvent) });
@@ -14,7 +14,7 @@ export class Drawer {
   readonly #count = h("em", { hidden: true });
   readonly #wide = matchMedia("(min-width: 1121px)");
 
-  constructor(private readonly places: { readonly main: HTMLElement; readonly annex: Annex }, sign: Element, /** Called after it opens or closes. */ private readonly toggled: () => void) {
+  constructor(private readonly places: PagePlaces, sign: Element, /** Called after it opens or closes. */ private readonly toggled: () => void) {
     const close = h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.close, click: () => this.#toggle() }, icon("close"));
     this.element.append(h("header", {}, this.#title, close));
     this.button.append(sign, this.#label, this.#count);
@@ -23,12 +23,7 @@ export class Drawer {
     this.#place();
   }
 
-  /** Puts a link into the header, after the title. */
-  addLink(link: HTMLAnchorElement): void {
-    this.#title.after(link);
-  }
-
-  /** Whether it is in the side column rather than a sheet. */
+  /** Whether it is a column rather than a sheet. */
   get docked(): boolean {
     return this.#wide.matches;
   }
@@ -68,29 +63,28 @@ export class Drawer {
   }
 
   readonly #place = (): void => {
-    const { element, docked, places: { annex, main } } = this;
+    const { element, docked, places: { run, main } } = this;
+    // On the design canvas and in a lab, the player is only a part of the page.
+    const lab = docked && run?.lab.parentElement === main ? run.lab : undefined;
     element.classList.toggle("bottom", !docked);
-    if (docked) annex.put(element);
-    else {
-      element.removeAttribute("slot");
-      main.append(element);
-    }
+    setAttr(element, "slot", lab && "drawer");
+    (lab ?? main).append(element);
     this.#cover();
   };
 
   /** The reader has asked for something in the side column. */
   readonly #uncover = (): void => {
-    if (this.docked) this.open = false;
+    if (this.element.slot && !matchMedia("(min-width: 1280px)").matches) this.open = false;
   };
 
   #cover(): void {
-    this.places.annex.cover(this.open && this.docked);
+    this.places.run?.annex.cover(this.open && this.element.slot !== "");
   }
 
   close(): void {
     this.#wide.removeEventListener("change", this.#place);
     this.places.main.removeEventListener("ql-uncover", this.#uncover);
-    this.places.annex.cover(false);
+    this.places.run?.annex.cover(false);
     this.element.remove();
     this.button.remove();
   }

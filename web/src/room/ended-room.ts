@@ -6,11 +6,11 @@ import { icon } from "../draw/index";
 import { moment } from "../engine/time";
 import * as Say from "../words/ended-room";
 import { Words } from "../words/ended-room";
-import type { Face, PagePlaces, Places } from "./places";
+import type { Face, Places, RunPlaces } from "./places";
 import { saveSession } from "./leaving";
 import type { Deed, Room } from "./model";
 import { roomSign } from "./signs";
-import { next, Status } from "./status";
+import { next } from "./status";
 
 /** Fetches a lesson's title from its page. Returns "" if the page is not found. */
 async function fetchLessonTitle(lesson: string): Promise<string> {
@@ -23,14 +23,12 @@ export class EndedRoom implements Face {
   readonly #lesson = h("p", { hidden: true });
   readonly #actions = h("section", { class: "ql-p", hidden: true });
   readonly #element = h("aside", { class: "ql-class ql-over-room", "aria-label": Words.yours });
-  readonly #status: Status;
   #renderedKey = "";
   #linkedLesson = "";
   #logStored = false;
 
-  constructor(private readonly room: Room, places: Places | PagePlaces, private readonly lab: HTMLElement) {
+  constructor(private readonly room: Room, places: Places | RunPlaces, private readonly lab: HTMLElement) {
     const button = (label: string, sign: Element, go: () => void): HTMLElement => h("button", { type: "button", class: "ql-b", click: go }, sign, label);
-    this.#status = new Status(room);
     this.#element.append(
       this.#actions,
       h("section", { class: "ql-p" },
@@ -40,16 +38,12 @@ export class EndedRoom implements Face {
       h("section", { class: "ql-p ql-next" }, next()),
     );
     // Any other page than the room's own says itself that the room has ended.
-    if ("is" in places) {
-      places.is.append(this.#status.element);
-      places.main.prepend(this.#head);
-    }
+    if ("is" in places) places.main.prepend(this.#head);
     places.annex.put(this.#element);
   }
 
   update(): void {
     const { room, lab } = this, { line, length, lesson } = room;
-    this.#status.update();
     // Without a log there is no run to show.
     lab.hidden = length === 0;
     const key = `${length > 0} ${room.acted.length > 0} ${line.say ?? ""}`;
@@ -94,7 +88,6 @@ export class EndedRoom implements Face {
 
   close(): void {
     this.lab.hidden = false;
-    this.#status.close();
     for (const e of [this.#head, this.#element]) e.remove();
   }
 }

@@ -3,6 +3,7 @@
 
 import { h } from "../dom/dom";
 import { Words } from "../words/room";
+import { asksForName } from "./admission";
 import type { Core } from "./core";
 import { enter } from "./door";
 import { keptLog } from "../room-client/stored-log";
@@ -77,9 +78,10 @@ function askName(form: HTMLFormElement, code: string): void {
   const tell = telling(form), name = form.querySelector<HTMLInputElement>("[data-name]"), main = document.querySelector("main");
   if (!name || !main) return;
   name.value ||= nickname.kept;
-  let begun: Entered | undefined, joined = false;
+  let begun: Entered | undefined, joined = false, page: string | undefined;
   void leads(code).then((to) => {
-    if (goToPage(to.page, code)) return;
+    ({ page } = to);
+    if (!asksForName(to) && goToPage(page, code)) return;
     form.parentElement?.setAttribute("data-asks", "");
     listens(form.querySelector("button"));
     name.focus();
@@ -90,7 +92,7 @@ function askName(form: HTMLFormElement, code: string): void {
       // Whoever has sent the link may have meant anything by it.
       history.replaceState(history.state, "", "/room");
       void takeOver(form, { code, to }, true).then(enterRoom, tell);
-    } else unlessEnded((begun = put({ code }, main, true)), () => joined || void open({ code }, begun));
+    } else if (!page) unlessEnded((begun = put({ code }, main, true)), () => joined || void open({ code }, begun));
   });
   form.addEventListener("submit", (e) => {
     e.preventDefault();
@@ -98,7 +100,7 @@ function askName(form: HTMLFormElement, code: string): void {
     nickname.keep(name.value.trim());
     join(code, name.value.trim()).then((pass) => {
       joined = true;
-      void open(pass, begun);
+      if (!goToPage(page, code)) void open(pass, begun);
     }, tell);
   });
 }

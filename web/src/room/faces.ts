@@ -1,17 +1,20 @@
-// Which face a room has: the class's, a seat, or the screen for all. It changes when the teacher hands over, or takes back.
+// The room's own page, /room/CODE. It shows the projector view, and any run that no other page shows.
 
 import { h } from "../dom/dom";
 import * as Say from "../words/faces";
 import { Annex } from "./annex";
+import { Avatars } from "./avatars";
+import type { PlanRoom } from "./class-plan";
 import { codeInGroups } from "./code";
-import { Class } from "./class";
+import { Controls } from "./controls";
 import type { Line, Pass, Room } from "./model";
 import { EndedRoom } from "./ended-room";
+import { saveSession } from "./leaving";
 import { LessonPanels } from "./lesson-panels";
-import { Notices } from "./notices";
-import type { Face, Places } from "./places";
+import type { PagePlaces, Places } from "./places";
 import { Screen } from "./screen";
-import { Seat } from "./seat";
+import { Outside, Status } from "./status";
+import { rowStyles } from "./title-row";
 
 export interface Page {
   /** What the page has in it, the figure among it. */
@@ -48,29 +51,31 @@ function shut(lab: HTMLElement): void {
 }
 
 /** Shows a room until it is told to stop. */
-export function show(room: Room, page: Page, pass?: Pass): () => void {
-  const annex = new Annex(page.lab), readings = new LessonPanels(room, page.lab), notices = new Notices(room, page.lab);
-  const heading = h("h1", { class: "ql-vh" });
-  page.main.prepend(heading, notices.element);
-  let face: Face | undefined, kind = "", out = false;
+export function show(room: Room & PlanRoom, page: Page, pass?: Pass): () => void {
+  const { main, lab, hands, is } = page, annex = new Annex(lab), readings = new LessonPanels(room, lab);
+  const own = (places: PagePlaces): Places => ({ ...places, is, annex, invitation: document.importNode(page.invitation?.content ?? document.createDocumentFragment(), true) });
+  const controls = new Controls(room, {
+    main, hands, run: { room, lab, annex }, projects: page.screen,
+    own: { projected: (places) => new Screen(room, own(places), lab), ended: (places) => new EndedRoom(room, own(places), lab) },
+  }, pass);
+  const heading = h("h1", { class: "ql-vh" }), status = new Status(room), notice = new Outside(room, () => saveSession(room));
+  const avatars = new Avatars(room, () => location.assign("/room"));
+  main.prepend(heading, notice.element);
+  is.append(status.element);
+  hands.append(avatars.element);
+  rowStyles.on(hands);
+  let out = false;
   const draw = (): void => {
     name(room, page, heading);
-    const { view, me, may, line } = room, over = line.is === "ended";
-    const now = page.screen || (me === 0 && !over) ? "screen" : may.teach || (kind === "class" && over) ? "class" : over ? "over" : "seat";
-    if (outside(line) && !out) shut(page.lab);
+    const { line } = room;
+    if (outside(line) && !out) shut(lab);
     out = outside(line);
-    document.body.classList.toggle("ended", over);
-    if (now !== kind && (me === 0 || room.people[me - 1])) {
-      face?.close();
-      kind = now;
-      page.main.dataset["face"] = kind;
-      const invitation = document.importNode(page.invitation?.content ?? document.createDocumentFragment(), true), places: Places = { ...page, notices: notices.element, annex, invitation };
-      face = kind === "screen" ? new Screen(room, places, page.lab, page.screen) : kind === "over" ? new EndedRoom(room, places, page.lab) : kind === "class" ? new Class(room, places, pass) : new Seat(room, places, page.lab);
-    }
-    annex.update(view?.narrow ?? false);
-    face?.update();
-    readings.update();
-    notices.update();
+    document.body.classList.toggle("ended", line.is === "ended");
+    controls.update("run");
+    main.dataset["role"] = controls.role ?? "";
+    // A visitor has a longer notice of the end.
+    if (controls.role === "visitor") notice.element.remove();
+    for (const part of [status, notice, avatars, readings]) part.update();
   };
   draw();
   return room.watch(draw);

@@ -6,8 +6,9 @@ import type { Shared } from "../share/menu";
 import * as Say from "../words/invite";
 import { Words } from "../words/invite";
 import { Words as RoomWords } from "../words/room";
-import type { Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
 import { openKey } from "./nickname";
+import { hasTables } from "./page-path";
 import { showDialog } from "./title-row";
 import { waysIn } from "./ways-in";
 
@@ -15,8 +16,9 @@ export class InviteDialog {
   readonly #body = h("div", { class: "ql-invite" });
   readonly #dialog: HTMLDialogElement;
 
-  constructor(private readonly figure: Shared) {
-    this.#dialog = showDialog(Words.invite, this.#body, this.#otherWays());
+  /** Without a figure, there is no run to share in other ways. */
+  constructor(figure: Shared | undefined, title: string = Words.invite) {
+    this.#dialog = showDialog(title, this.#body, ...(figure ? [this.#otherWays(figure)] : []));
     this.wait();
   }
 
@@ -28,8 +30,8 @@ export class InviteDialog {
     this.#dialog.close();
   }
 
-  #otherWays(): HTMLElement {
-    const { figure } = this, embed = document.getElementById("embedding"), button = document.querySelector<HTMLElement>("[data-opens=room]");
+  #otherWays(figure: Shared): HTMLElement {
+    const embed = document.getElementById("embedding"), button = document.querySelector<HTMLElement>("[data-opens=room]");
     const entry = (label: string, sign: IconName, go: () => unknown, title?: string): HTMLElement =>
       h("button", { type: "button", class: "ql-b quiet", title, click: () => {
         this.close();
@@ -62,12 +64,12 @@ export class InviteDialog {
   }
 
   /** Shows how to join a room, and keeps that up to date while the dialog is open. */
-  showRoom(room: Room): void {
+  showRoom(room: RoomBase): void {
     const about = h("p"), ways = h("div"), news = h("p", { class: "small good", role: "status" });
     let shown = "", known: number | undefined;
     const update = (): void => {
       const { code, open, usual, people, line } = room, now = line.is === "ended" ? Words.endedHere : open ? code : Words.locked;
-      setText(about, now !== code ? now : usual?.act === false ? Words.aboutWatching : Words.about);
+      setText(about, now !== code ? now : hasTables(room.part?.page) ? Words.aboutTables : usual?.act === false ? Words.aboutWatching : Words.about);
       if (known && people.length > known) setText(news, Say.joined(people.at(-1)?.name ?? ""));
       known = people.length;
       if (now === shown) return;

@@ -1,24 +1,24 @@
 // The Invite button. It opens a room on the figure's run, in which guests act and drive as equals, and shows how to join it.
 
 import { abroad } from "../dom/site";
-import { Refused } from "../engine/failures";
 import type { Figure } from "../figure/figure";
 import { Words } from "../words/invite";
 import * as Say from "../words/room";
 import { attach } from "./attach";
 import type { Lab } from "./door";
 import { InviteDialog } from "./invite-dialog";
-import type { Pass, Refusal, Room } from "./model";
+import type { Pass, Room } from "./model";
 import { nickname, openKey } from "./nickname";
-import { lessonOf, open, openHere, recentRooms } from "./opening";
-import type { Own } from "./own";
+import { lessonOf } from "./opening";
 import { addressOf, isPage } from "./page-path";
 import { opened } from "./passes";
 import { prepared } from "./ready";
+import { chooseRoom } from "./room-choice";
 import { openingFor } from "./run-opening";
+import { startClass } from "./start-class";
 import { ownScenario, rights } from "./state";
 import { inviting } from "./tab-marks";
-import { action, pageActions } from "./title-row";
+import { pageActions } from "./title-row";
 
 const labOf = (figure: Figure): Lab => (figure.element.getRootNode() as ShadowRoot).host as Lab;
 
@@ -39,41 +39,15 @@ const opening = new WeakSet<Figure>();
 
 export async function invite(figure: Figure): Promise<void> {
   const { player } = figure, { room } = labOf(figure), page = pageFor(figure);
-  if (!player || opening.has(figure)) return;
+  if (!player || opening.has(figure) || document.querySelector(".ql-invite")) return;
   if (room && page) return new InviteDialog(figure).showRoom(room);
   if (document.documentElement.hasAttribute("data-static")) return new InviteDialog(figure).say(Say.Words.needsServer);
-  // A class plan, and a run that no page shows, use the room's own page.
-  if (!page || fromPlan()) {
-    stop(figure);
-    return openHere(player, figure.notice);
-  }
+  if (fromPlan()) return startClass();
   const dialog = new InviteDialog(figure);
-  const start = async (within?: Pass): Promise<void> => {
-    dialog.wait();
-    try {
-      const shared = await share(figure, page, within);
-      if (shared) dialog.showRoom(shared);
-      // Back may restore this page as it is.
-      else addEventListener("pagehide", () => dialog.close(), { once: true });
-    } catch (e) {
-      const { code, say = (e as Error).message } = e as Partial<Refusal>;
-      if (code === "key") dialog.askKey(say, () => void start());
-      else if (e instanceof Refused) dialog.say(say);
-      else dialog.say(say, action(Words.tryAgain, () => void start(within), true));
-    }
-  };
-  // A class on the room's own page stays there, where it has its polls.
-  const use = ({ pass, page: on }: Own): void => {
-    if (on) return void start(pass);
-    dialog.close();
-    stop(figure);
-    void open(figure.player ?? player, figure.notice, lessonOf(), pass);
-  };
-  opening.add(figure);
-  const rooms = await recentRooms();
-  opening.delete(figure);
-  if (!rooms.length) return start();
-  dialog.say(Say.Words.roomWaits, ...rooms.map((r, i) => action(Say.takeAlong(r.pass.code, r.people ?? 0), () => use(r), i === 0)), action(Say.Words.anotherRoom, () => void start()));
+  await chooseRoom(dialog, async (within) => {
+    const shared = await share(figure, page, within);
+    if (shared) dialog.showRoom(shared);
+  });
 }
 
 function stop({ player }: Figure): void {
@@ -83,9 +57,9 @@ function stop({ player }: Figure): void {
 
 /**
  * Opens a room at the figure's moment or, given a host's pass, moves that room here. Returns the room if this page shows it; otherwise
- * the browser is going to the page that does. Rejects with a Refusal.
+ * the browser is going to the page that does. A run without a page uses the room's own, where guests only watch. Rejects with a Refusal.
  */
-export async function share(figure: Figure, page: string, within?: Pass): Promise<Room | undefined> {
+export async function share(figure: Figure, page: string | undefined, within?: Pass): Promise<Room | undefined> {
   const { player } = figure, actions = pageActions();
   if (!player || opening.has(figure)) return undefined;
   const { playing } = player;
@@ -93,11 +67,11 @@ export async function share(figure: Figure, page: string, within?: Pass): Promis
   stop(figure);
   try {
     const { opening: run } = await openingFor(player.session, player.k, player.t, player.speed);
-    const can = rights.watch + rights.act + rights.drive, view = figure.shown()?.own ? [ownScenario] : [];
-    const pass = await opened({ ...run, name: nickname.kept || Words.host, rules: ["adopt", "freeze"], can, page, view, lesson: lessonOf(), key: openKey.kept }, within);
+    const can = rights.watch + (page ? rights.act + rights.drive : 0), view = figure.shown()?.own ? [ownScenario] : [];
+    const pass = await opened({ ...run, name: nickname.kept || Words.host, rules: ["adopt", "freeze"], can, page: page ?? "", view, lesson: lessonOf(), key: openKey.kept }, within);
     if (page !== location.pathname || !actions) {
-      inviting.set(pass.code);
-      location.assign(addressOf(page, pass.code));
+      if (page) inviting.set(pass.code);
+      location.assign(page ? addressOf(page, pass.code) : `/room/${pass.code}`);
       return undefined;
     }
     const room = attach(pass, labOf(figure), actions);

@@ -4,7 +4,7 @@ import { fill, h, setAttr, setText } from "../dom/dom";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
 import { codeInGroups } from "./code";
-import type { Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
 
 /** Fetches the invitation for a join code: the code, a QR code and a link. */
 export async function fetchInvitation(code: string): Promise<DocumentFragment | undefined> {
@@ -16,7 +16,7 @@ export class Invitation {
   readonly element = h("div");
   #code: string;
 
-  constructor(private readonly room: Pick<Room, "code" | "open">, first: DocumentFragment) {
+  constructor(private readonly room: Pick<RoomBase, "code" | "open">, first: DocumentFragment) {
     // The page may have been rendered for an earlier join code.
     this.#code = (first.querySelector(".ql-typed")?.textContent ?? "").replace(/\s/g, "");
     this.element.append(first);
@@ -41,7 +41,7 @@ export class JoinControls {
   readonly #close = h("button", { type: "button", class: "ql-b", title: Words.closeDoorHelp, click: () => this.room.door(false) }, Words.closeDoor);
   readonly #code: string;
 
-  constructor(private readonly room: Room, /** Shown until the code changes. */ private readonly first = "") {
+  constructor(private readonly room: RoomBase, /** Shown until the code changes. */ private readonly first = "") {
     this.#code = room.code;
     this.element.append(this.#status, h("div", { class: "ql-ctl" }, this.#renew, this.#close));
     this.update();

@@ -6,9 +6,8 @@ import * as Faces from "../words/faces";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
 import { codeInGroups } from "./code";
+import type { RoomBase } from "../room-client/room-base";
 import type { Pass, Room } from "./model";
-import { nickname } from "./nickname";
-import { roomSign } from "./signs";
 
 /** Gives the browser a file to keep. */
 export function save(name: string, type: string, content: BlobPart): void {
@@ -26,7 +25,7 @@ export async function saveTexts(code: string, texts: readonly string[]): Promise
   save(`${name}.zip`, "application/zip", await downloadZip(texts.map((input, i) => ({ name: `${name}-${i + 1}.txt`, input }))).blob());
 }
 
-export function saveSession(room: Room): void {
+export function saveSession(room: RoomBase): void {
   void room.sessions().then((texts) => saveTexts(room.code, texts));
 }
 
@@ -41,46 +40,37 @@ export class Leaving {
   readonly #moved = h("small", { role: "status" }, Words.anotherDeviceHelp);
   /** To turn back to what the lesson had before. */
   readonly #parts = h("div", { class: "ql-seg", role: "group", "aria-label": Words.parts });
+  readonly #earlier = h("details", {}, h("summary", { class: "small" }, Words.parts), this.#parts);
+  /** The ways to another run, and the ways to save this one. The drawer has them on other tabs. */
+  readonly runs = h("section", { class: "ql-leaving ql-runs" }, h("p", { class: "small dim" }, h("a", { href: "/play" }, Words.goOn), " ", Words.goOnHelp), this.#earlier);
+  readonly saves = h("section", { class: "ql-p ql-leaving" });
   #was = "";
   #had = "";
 
-  constructor(private readonly room: Room, pass: Pass | undefined) {
+  constructor(private readonly room: RoomBase, run: Room | undefined, pass: Pass | undefined) {
     const row = (label: string, sign: Element, help: string, go: () => void): HTMLElement =>
       h("li", {}, h("button", { type: "button", class: "ql-b", click: go }, sign, label), h("small", {}, help));
+    this.saves.append(
+      h("ul", {},
+        run && row(Words.saveMoment, icon("branch"), Words.momentHelp, () => void run.moment().then((text) => save(`quorumlab-${room.code}-moment.txt`, "text/plain", text))),
+        row(Words.saveSession, icon("text"), Words.saveHelp, () => saveSession(room))),
+      h("p", { class: "small dim" }, Faces.keptFor(spanOf(room.keeps))),
+    );
     this.element.append(
       h("h2", { class: "ql-h" }, Words.thisRoom),
-      this.#parts,
       h("ul", {},
-        h("li", {}, h("a", { class: "ql-b", href: "/play" }, icon("play"), Words.goOn), h("small", {}, Words.goOnHelp)),
-        h("li", {}, h("a", { class: "ql-b", href: `/room/${room.code}/screen`, target: "_blank" }, roomSign("eye"), Words.screen), h("small", {}, Words.screenHelp)),
-        row(Words.saveMoment, icon("branch"), Words.momentHelp, () => void room.moment().then((text) => save(`quorumlab-${room.code}-moment.txt`, "text/plain", text))),
-        row(Words.saveSession, icon("text"), Words.saveHelp, () => saveSession(room)),
         h("li", {}, h("button", { type: "button", class: "ql-b", click: () => room.move() }, icon("send"), Words.anotherDevice), this.#moved),
         pass ? row(Words.recovery, icon("disk"), Words.recoveryHelp, () => save(`quorumlab-${pass.code}.json`, "application/json", JSON.stringify(pass))) : null),
-      h("p", { class: "small dim" }, Faces.keptFor(spanOf(room.keeps))),
-      this.#own(),
     );
   }
 
   #turns(): void {
-    const { room } = this, { parts } = room, key = JSON.stringify(parts);
+    const { room } = this, parts = room.parts.filter((p, i, all) => p.shown || !p.visit || !all.slice(i + 1).some(({ visit }) => visit === p.visit)), key = JSON.stringify(parts);
     if (key === this.#had) return;
     this.#had = key;
-    this.#parts.hidden = parts.length < 2;
+    this.#earlier.hidden = parts.length < 2;
     fill(this.#parts, ...parts.map(({ branch, title, shown }, i) =>
       h("button", { type: "button", class: "ql-b", "aria-pressed": String(shown), click: () => void (shown || room.show(branch)) }, `${i + 1} ${title}`)));
-  }
-
-  /** Who has opened a room in one press has not been asked for a name. */
-  #own(): HTMLElement {
-    const { room } = this, name = h("input", { class: "ql-in", required: true, maxlength: 32, dir: "auto", autocomplete: "nickname", spellcheck: "false" }), wrong = h("p", { class: "fault small", role: "alert" });
-    name.value = room.people[room.me - 1]?.name ?? "";
-    const rename = async (e: Event): Promise<void> => {
-      e.preventDefault();
-      nickname.keep(name.value.trim());
-      setText(wrong, (await room.name(room.me, name.value.trim())) ?? "");
-    };
-    return h("form", { submit: (e) => void rename(e) }, h("div", { class: "ql-beside" }, h("label", { class: "ql-field" }, h("span", {}, Words.yourName), name), h("button", { class: "ql-b" }, Words.rename)), wrong);
   }
 
   update(): void {
@@ -93,7 +83,7 @@ export class Leaving {
 }
 
 /** A code for another device, and what to do with it. */
-export function movedTo({ code, until }: NonNullable<Room["moved"]>): (Element | string)[] {
+export function movedTo({ code, until }: NonNullable<RoomBase["moved"]>): (Element | string)[] {
   const time = new Intl.DateTimeFormat(document.documentElement.lang, { timeStyle: "short" }).format(until);
   return [h("b", { class: "ql-typed" }, codeInGroups(code)), " ", Say.typeThere(time)];
 }

@@ -149,6 +149,8 @@ export interface Question {
   readonly missed?: string;
   /** The entry that has closed it. */
   readonly closed?: number;
+  /** The entry that revealed its answer, or else the one that closed it. */
+  readonly answered?: number;
   /** The correct option, once revealed; "?" for an incident without one. And why, and when that is to be seen, µs. */
   readonly right?: string;
   readonly why?: string;
@@ -275,6 +277,8 @@ export interface Part {
   readonly view: readonly string[];
   /** The entry with which it began. */
   readonly since: number;
+  /** Set if the class plan opened it (class-plan.ts). */
+  readonly visit?: string | undefined;
   /** Whether nobody is to see yet what was done to its cluster. */
   readonly hidden: boolean;
   /** Whether it is an incident: its actions are, or were, hidden. */

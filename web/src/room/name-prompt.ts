@@ -3,7 +3,7 @@
 
 import { h, setText } from "../dom/dom";
 import { Words } from "../words/seat";
-import type { Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
 import { nickname } from "./nickname";
 
 const serverGiven = /^Guest \d+$/;
@@ -15,7 +15,7 @@ interface NameForm {
 }
 
 /** row is the class that lays the form out on this page. */
-export function nameForm(room: Room, row: string, label: string, button: string, saved: () => void): NameForm {
+export function nameForm(room: RoomBase, row: string, label: string, button: string, saved: () => void): NameForm {
   const refused = h("p", { class: "fault small", role: "alert" });
   const field = h("input", { class: "ql-in", required: true, maxlength: 32, dir: "auto", autocomplete: "nickname", spellcheck: "false" });
   const save = async (e: Event): Promise<void> => {
@@ -30,7 +30,7 @@ export function nameForm(room: Room, row: string, label: string, button: string,
   return { field, parts: [form, refused] };
 }
 
-export function namePrompt(room: Room): HTMLElement[] {
+export function namePrompt(room: RoomBase): HTMLElement[] {
   if (!serverGiven.test(room.people[room.me - 1]?.name ?? "")) return [];
   const prompt: HTMLElement = h("div", { class: "ql-name-prompt" }, ...nameForm(room, "ql-beside", Words.nameForTeacher, Words.saveName, () => prompt.remove()).parts);
   return [prompt];

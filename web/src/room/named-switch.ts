@@ -2,7 +2,7 @@
 
 import { h, setText } from "../dom/dom";
 import { Words } from "../words/class";
-import type { Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
 import { namedPolls } from "./nickname";
 import { readyFor } from "./ready";
 
@@ -13,7 +13,7 @@ export class NamedSwitch {
   /** The teacher's last choice in this browser, or "" if they have made none. */
   #chosen = namedPolls.kept;
 
-  constructor(private readonly room: Room, private readonly changed: () => void) {}
+  constructor(private readonly room: RoomBase, private readonly changed: () => void) {}
 
   /** Whether the next poll is named. By default it is in a class, but not among invited equals. */
   get on(): boolean {

@@ -2,7 +2,8 @@
 // height that the notices leave.
 
 import { h } from "../dom/dom";
-import type { Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
+import type { RunPlaces } from "./places";
 import { ReferralNotice } from "./referral";
 import { RevealedAnswer } from "./revealed-answer";
 
@@ -10,12 +11,12 @@ export class Notices {
   readonly element = h("div", { class: "ql-notices" });
   readonly #parts: readonly (ReferralNotice | RevealedAnswer)[];
 
-  constructor(room: Room, lab: HTMLElement) {
-    this.#parts = [new ReferralNotice(room), new RevealedAnswer(room)];
+  constructor(room: RoomBase, run: RunPlaces | undefined) {
+    this.#parts = [new ReferralNotice(room), new RevealedAnswer(room, run?.room)];
     this.element.append(...this.#parts.map((part) => part.element));
     new ResizeObserver(() => {
       const { height, bottom } = this.element.getBoundingClientRect();
-      lab.style.setProperty("--ql-above", height ? `${bottom + scrollY}px` : "");
+      run?.lab.style.setProperty("--ql-above", height ? `${bottom + scrollY}px` : "");
     }).observe(this.element);
   }
 

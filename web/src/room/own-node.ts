@@ -9,7 +9,7 @@ import { toneClass } from "../draw/ink";
 import { NodeMark } from "../draw/node";
 import { make } from "../draw/svg";
 import { moment, span } from "../engine/time";
-import { isDown, members, type View } from "../view/view";
+import { isDown, type View } from "../view/view";
 import * as Say from "../words/seat";
 import { Words } from "../words/seat";
 import { manualOn } from "./assign";
@@ -28,8 +28,6 @@ function turned(node: NodeFrame, manual: boolean): string {
 
 export class OwnNode {
   readonly element = h("div", { class: "ql-own" });
-  readonly #none: HTMLElement;
-  readonly #free = h("div", { class: "ql-ctl" });
   readonly #picked = h("div", { class: "ql-seg", role: "group", "aria-label": Words.node });
   readonly #here = h("div");
   readonly #mark = new NodeMark();
@@ -51,7 +49,6 @@ export class OwnNode {
   #was = "";
 
   constructor(private readonly room: Room) {
-    this.#none = h("div", { class: "ql-blank" }, h("h2", {}, Words.noNode), h("p", {}), this.#free);
     this.#letters = new Rows(h("ul", { class: "ql-inbox" }), (l) => l.m, () => new Waiting(room, this.#do));
     this.#timers = new Rows(h("ul", { class: "ql-timers" }), (t) => t.name, () => new Timer(room, () => this.#on, this.#do));
     this.#inbox = h("section", {}, this.#head, this.#empty, this.#letters.element);
@@ -63,7 +60,7 @@ export class OwnNode {
       this.#inbox,
       h("section", { class: "ql-foot-of" }, this.#timers.element, h("div", { class: "ql-ctl" }, this.#hand, this.#back), this.#engines),
     );
-    this.element.append(this.#none, this.#wrong, this.#picked, this.#here);
+    this.element.append(this.#wrong, this.#picked, this.#here);
   }
 
   /** What the tab is called, and how much waits. */
@@ -74,13 +71,9 @@ export class OwnNode {
 
   update(): void {
     const { mine, view } = this.room, now = mine.find((m) => m.node.id === this.#on) ?? mine[0];
-    this.#none.hidden = now !== undefined;
     this.#here.hidden = !now;
     this.#picked.hidden = mine.length < 2;
-    if (!now || !view) {
-      this.#offer(view);
-      return;
-    }
+    if (!now || !view) return;
     this.#on = now.node.id;
     this.#pick(mine);
     this.#card.update(view, this.#on);
@@ -90,17 +83,6 @@ export class OwnNode {
       node: now.node, shape: shapeOf(view.decl, now.node.status, now.node.role), tone: toneClass(view.decl, shapeOf(view.decl, now.node.status, now.node.role), now.node.epoch),
       t: view.t, chosen: false, focused: false, changed: false,
     });
-  }
-
-  /** Without a node: the free ones, where anybody may take one. */
-  #offer(view: View | undefined): void {
-    const { people, rules, me, may } = this.room, taken = new Set(people.flatMap((p) => p.nodes));
-    const free = rules.includes("adopt") && may.act && view ? members(view).filter((n) => !taken.has(n.id)).map((n) => n.id) : [];
-    const key = JSON.stringify(free);
-    if (key === this.#was) return;
-    this.#was = key;
-    setText(this.#none.children[1] as Element, free.length ? Words.freeText : Words.noNodeText);
-    fill(this.#free, ...free.map((id) => h("button", { type: "button", class: "ql-b", click: () => this.#say(this.room.own(id, me)) }, Say.take(id))));
   }
 
   #pick(mine: readonly Mine[]): void {

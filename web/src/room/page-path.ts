@@ -39,7 +39,8 @@ export const hasTables = (page = ""): boolean => page.startsWith("/roles/");
 export function destination(here: string, page: string | undefined, code: string, projector: boolean): string | undefined {
   if (page === here) return undefined;
   if (isPage(page) && (!projector || hasTables(page))) return addressOf(page, code) + (projector ? "&screen" : "");
-  return hasTables(here) ? `/room/${encodeURIComponent(code)}${projector ? "/screen" : ""}` : undefined;
+  const belongsOnOwnPage = page === "" && !here.startsWith("/room/");
+  return hasTables(here) || belongsOnOwnPage ? `/room/${encodeURIComponent(code)}${projector ? "/screen" : ""}` : undefined;
 }
 
 /** Follows the room when it goes on with a scenario that another page shows. */

@@ -6,19 +6,14 @@ import { icon } from "../draw/index";
 import * as Faces from "../words/faces";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
-import { assign, assignAll, inbox, waitsForOwners } from "./assign";
+import { assign } from "./assign";
 import { JoinControls } from "./join-code";
 import { movedTo } from "./leaving";
-import type { Done, Person, Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
+import type { Person, Room } from "./model";
 import { who, whoKey } from "./person";
-import { grantOf, students } from "./rights";
+import { grantOf } from "./rights";
 import { Rows, type Row } from "./rows";
-
-/** So many times slower than its own time a run leaves people the time to decide. */
-const slow = 20;
-
-/** So many nodes are handed out at a press. */
-const handMost = 15;
 
 /** How many are there before all are asked for. */
 const first = 6;
@@ -28,44 +23,15 @@ export class People {
   readonly #count = h("small");
   readonly #list: Rows<Person>;
   readonly #more = h("button", { type: "button", class: "ql-b quiet", click: () => this.#unfold(!this.#all) });
-  readonly #bring = h("button", { type: "button", class: "ql-b", title: Words.bringHelp, click: () => void this.room.bring() }, icon("until"), Words.bringAll);
-  readonly #wait = h("button", { type: "button", class: "ql-b", title: Words.waitHelp, click: () => this.patient() }, icon("hand"), Words.waitForPeople);
-  readonly #slow = h("button", { type: "button", class: "ql-b", title: Words.slowHelp, click: () => void this.room.speed(1, slow) }, icon("skew"), Words.slowMotion);
-  readonly #out = h("button", { type: "button", class: "ql-b", title: Words.handOutHelp, click: () => void this.handOut().then((why) => setText(this.#refused, why ?? "")) }, icon("hand"), Words.handOut);
   readonly #none = h("p", { class: "small dim" }, Words.noneHere);
-  readonly #refused = h("p", { class: "fault small", role: "alert" });
   #all = false;
   /** With whom something is being done, and where he stood: he stays there meanwhile. */
   #held: { p: number; rank: number } | undefined;
 
-  constructor(private readonly room: Room) {
-    this.#list = new Rows(h("ul", { class: "ql-people" }), (p) => String(p.p), (p) => new Somebody(room, p.p));
+  constructor(private readonly room: RoomBase, run: Room | undefined) {
+    this.#list = new Rows(h("ul", { class: "ql-people" }), (p) => String(p.p), (p) => new Somebody(room, run, p.p));
     this.#list.element.addEventListener("toggle", () => this.#hold(), true);
-    this.element.append(h("h2", { class: "ql-h" }, h("span", {}, Words.here), this.#count), this.#none, this.#list.element, h("div", { class: "ql-ctl" }, this.#more, this.#bring, this.#out, this.#wait, this.#slow), this.#refused);
-  }
-
-  /** Shows all, for somebody to be chosen. */
-  choose(): void {
-    this.#unfold(true);
-    this.element.scrollIntoView({ block: "start" });
-    this.element.querySelector("summary")?.focus();
-  }
-
-  /** Nodes that nobody has, each with somebody who is here and has none. */
-  get #pairs(): [string, number][] {
-    const { people, view } = this.room, free = view && !view.decl.recording ? members(view).filter(({ id }) => !people.some((p) => p.nodes.includes(id))) : [];
-    const to = students(people).filter((p) => p.here && !p.nodes.length);
-    return free.slice(0, Math.min(to.length, handMost)).map(({ id }, i) => [id, to[i]?.p ?? 0]);
-  }
-
-  /** Gives each free node to a participant who has none. */
-  handOut(): Done {
-    return assignAll(this.room, this.#pairs);
-  }
-
-  /** Time stands whenever somebody has something to decide; or goes on as it does. */
-  patient(): void {
-    void (waitsForOwners(this.room) ? this.room.pause() : this.room.until(inbox, true));
+    this.element.append(h("h2", { class: "ql-h" }, h("span", {}, Words.here), this.#count), this.#none, this.#list.element, h("div", { class: "ql-ctl" }, this.#more));
   }
 
   #hold(): void {
@@ -84,12 +50,6 @@ export class People {
     const held = this.#held, place = (p: Person): number => (p.p === held?.p ? held.rank : rank(p)), sorted = [...others].sort((a, b) => place(a) - place(b) || a.p - b.p);
     this.#list.update(this.#all ? sorted : sorted.slice(0, first));
     this.#none.hidden = others.length > 0;
-    this.#bring.hidden = others.length === 0;
-    const { num, den } = this.room.clock, owned = people.some((p) => p.nodes.length);
-    this.#out.hidden = this.#pairs.length === 0;
-    this.#wait.hidden = !owned;
-    this.#slow.hidden = !owned || num * slow <= den;
-    setAttr(this.#wait, "aria-pressed", String(waitsForOwners(this.room)));
     this.#more.hidden = others.length <= first;
     setText(this.#more, this.#all ? Words.showFewer : Faces.others(others.length - first));
   }
@@ -126,7 +86,7 @@ class Somebody implements Row<Person> {
   #hands: Hands | undefined;
   #was = "";
 
-  constructor(private readonly room: Room, private readonly p: number) {
+  constructor(private readonly room: RoomBase, private readonly run: Room | undefined, private readonly p: number) {
     this.#details = h("details", { name: "ql-somebody", "data-p": p }, this.#summary);
     this.element.append(this.#details);
     this.#details.addEventListener("toggle", () => this.#open());
@@ -135,7 +95,7 @@ class Somebody implements Row<Person> {
   #open(): void {
     const person = this.room.people[this.p - 1];
     if (!this.#details.open || !person) return;
-    if (!this.#hands) this.#details.append((this.#hands = new Hands(this.room, this.p)).element);
+    if (!this.#hands) this.#details.append((this.#hands = new Hands(this.room, this.run, this.p)).element);
     this.#hands.update(person);
   }
 
@@ -168,7 +128,7 @@ class Hands {
   #named = "";
   #code = "";
 
-  constructor(private readonly room: Room, private readonly p: number) {
+  constructor(private readonly room: RoomBase, private readonly run: Room | undefined, private readonly p: number) {
     this.#door = new JoinControls(room, Words.outStill);
     const rename = (e: Event): void => {
       e.preventDefault();
@@ -176,7 +136,7 @@ class Hands {
     };
     this.element.append(
       this.#act.element, this.#drive.element,
-      h("label", { class: "ql-field" }, h("span", {}, Words.giveNode), this.#node),
+      h("label", { class: "ql-field", hidden: !run }, h("span", {}, Words.giveNode), this.#node),
       h("form", { class: "ql-beside", submit: rename }, h("label", { class: "ql-field" }, h("span", {}, Words.name), this.#name), h("button", { class: "ql-b" }, Words.rename)),
       h("div", { class: "ql-ctl" }, this.#teach, this.#lost, this.#out),
       this.#moved, this.#door.element, this.#wrong,
@@ -226,7 +186,7 @@ class Hands {
   async #own(): Promise<void> {
     const { value } = this.#node, old = this.#person?.nodes ?? [];
     for (const node of old) if (node !== value) await this.#say(this.room.own(node, 0));
-    if (value) await this.#say(assign(this.room, value, this.p));
+    if (value && this.run) await this.#say(assign(this.run, value, this.p));
   }
 
   async #say(done: Promise<string | undefined>): Promise<void> {

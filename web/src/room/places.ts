@@ -1,21 +1,40 @@
 // What a participant's controls need from the page that shows a room.
 
 import type { Annex } from "./annex";
+import type { Done, Room } from "./model";
+
+/** What a button does next. */
+export interface Step {
+  readonly label: string;
+  readonly run: () => Done | void;
+}
+
+/** A page's figure, and the room as that shows it. */
+export interface RunPlaces {
+  readonly room: Room;
+  readonly lab: HTMLElement;
+  /** Beside the run. */
+  readonly annex: Annex;
+}
 
 /** The places that every page with a room has. */
 export interface PagePlaces {
   /** For buttons, in the bar or the title row. */
   readonly hands: HTMLElement;
   readonly main: HTMLElement;
-  /** Above the run. */
+  /** Above the page's content. */
   readonly notices: HTMLElement;
-  readonly lab: HTMLElement;
-  /** Beside the run. */
-  readonly annex: Annex;
+  /** A page has either a run or tables. */
+  readonly run?: RunPlaces;
+  readonly tables?: {
+    /** The step that forms the tables, while a class waits for that. */
+    start(): Step | undefined;
+  };
 }
 
 /** The places of the room's own page, /room/CODE. */
 export interface Places extends PagePlaces {
+  readonly annex: Annex;
   /** In the bar, after the room's code. */
   readonly is: HTMLElement;
   /** The join code and its QR code, as the server rendered them. */

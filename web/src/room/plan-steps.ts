@@ -6,6 +6,10 @@ import type { Part } from "./ready";
 
 const opening: readonly string[] = [Words.ask, Words.askAgain];
 const answering: readonly string[] = [Words.closeAndRun, Words.lift];
+/** Stored plans and sites' own plans may have earlier labels. The button says "play the answer" by itself where there is one. */
+const renamed: ReadonlyMap<string, string> = new Map([
+  [Words.formerCloseAndShow, Words.closeAndShow], [Words.formerHandOut, Words.handOut], [Words.closeAndAnswer, Words.closeAndRun],
+]);
 
 /** Reports whether a step starts a poll. */
 export const opensPoll = (step: string): boolean => opening.includes(step);
@@ -15,7 +19,7 @@ export const closesPoll = (step: string): boolean => step === (Words.closeAndSho
 
 /** Returns the part's presses that are in `known`. A question always gets a poll, even if the plan names no button for it. */
 export function stepsOf({ presses = [], text, run }: Part, known: (label: string) => boolean): string[] {
-  const steps = presses.filter(known);
+  const steps = presses.map((label) => renamed.get(label) ?? label).filter(known);
   return !text || steps.some(opensPoll) ? steps : [Words.ask, run ? Words.closeAndRun : Words.closeAndShow, ...steps];
 }
 

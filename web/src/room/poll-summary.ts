@@ -2,17 +2,18 @@
 
 import { fill, h } from "../dom/dom";
 import * as Say from "../words/seat";
-import type { Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
+import { latestPoll } from "./state";
 import { bars, barsKey } from "./votes";
 
 export class PollSummary {
   readonly element = h("details", { class: "ql-said", hidden: true });
   #renderedKey = "";
 
-  constructor(private readonly room: Room) {}
+  constructor(private readonly room: RoomBase) {}
 
   update(): void {
-    const q = this.room.questions.at(-1), shown = q?.is === "shown" && !q.past && q.right === undefined;
+    const q = latestPoll(this.room.questions), shown = q?.is === "shown" && !q.past && q.right === undefined;
     this.element.hidden = !shown;
     const key = shown ? barsKey(q) : "";
     if (key === this.#renderedKey) return;

@@ -9,11 +9,10 @@ import * as Say from "../words/class";
 import { Words } from "../words/class";
 import { answerForm } from "./answer-form";
 import { explanation } from "./explanation";
-import type { Done, Pass, Question, Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
+import type { Pass, Question } from "./model";
 import type { NamedSwitch } from "./named-switch";
 import { isCurrent, plannedAnswer } from "./planned-answer";
-import { readyFor, type Ready } from "./ready";
-import { roomSign } from "./signs";
 import { bars, barsKey } from "./votes";
 import { WrittenAnswers } from "./written-answers";
 
@@ -21,60 +20,44 @@ import { WrittenAnswers } from "./written-answers";
 const earlierMost = 12;
 
 export class Predicting {
-  readonly element = h("section", { class: "ql-p", "aria-label": Words.predict });
-  readonly #now = h("div");
-  readonly #before = h("div", { class: "ql-before" });
-  readonly #form: AskForm;
+  /** The poll that is open, or whose votes the class is looking at. */
+  readonly element = h("section", { class: "ql-poll", "aria-label": Words.predict });
+  readonly earlier = h("div", { class: "ql-before" });
+  readonly form: AskForm;
   /** By poll. They outlive a redraw, so an open list stays open. */
   readonly #written = new Map<number, WrittenAnswers>();
   #shown = "";
 
-  constructor(private readonly room: Room, private readonly pass: Pass | undefined, private readonly naming: NamedSwitch) {
-    this.#form = new AskForm(room, naming);
-    this.element.append(this.#now, naming.element, this.#form.element, this.#before);
-  }
-
-  /** Takes what the plan asks. */
-  prepare(): void {
-    this.#form.prepare();
+  constructor(private readonly room: RoomBase, private readonly pass: Pass | undefined, private readonly naming: NamedSwitch) {
+    this.form = new AskForm(room, naming);
   }
 
   update(): void {
-    const { questions, people, view } = this.room, open = questions.findLast((q) => q.is !== "shown");
-    this.#form.element.hidden = this.naming.element.hidden = open !== undefined;
+    const { questions, view } = this.room, now = questions.findLast((q) => !q.past);
     for (const written of this.#written.values()) written.update();
-    const all = people.filter((p) => p.here && !p.may.teach).length;
-    const key = JSON.stringify([open?.who.length, all, view?.frame.event !== undefined && open?.is, questions.at(-1)?.past, ...questions.map(barsKey)]);
+    const key = JSON.stringify([view !== undefined, now?.q, ...questions.map(barsKey)]);
     if (key === this.#shown) return;
     this.#shown = key;
-    fill(this.#now, ...(open ? this.#open(open, all) : []));
     // Written answers are read here, so their polls stay in the list.
-    const shown = questions.filter((q) => q.is === "shown").reverse().filter((q, i) => i < earlierMost || q.review?.held), focused = document.activeElement;
-    fill(this.#before, ...shown.map((q, i) => this.#told(q, i === 0)));
-    if (focused instanceof HTMLElement && this.#before.contains(focused)) focused.focus({ preventScroll: true });
+    const past = questions.filter((q) => q.past).reverse().filter((q, i) => i < earlierMost || q.review?.held), focused = document.activeElement;
+    this.element.hidden = !now;
+    fill(this.element, now && h("h3", { class: "ql-asked" }, h("bdi", {}, now.text)), ...(!now ? [] : now.is === "shown" ? this.#told(now) : this.#open(now)));
+    fill(this.earlier, ...past.map((q, i) => h("details", { open: i === 0 || this.#written.get(q.q)?.element.open }, h("summary", {}, h("bdi", {}, q.text)), ...this.#told(q))));
+    if (focused instanceof HTMLElement && focused.closest(".ql-written")) focused.focus({ preventScroll: true });
   }
 
-  /** Starts the plan's poll. Without options of its own, it offers the nodes. */
-  askPlanned(): Done {
-    const { room } = this, { text = "", options = room.view ? nodes(room.view) : [] } = readyFor(room.code);
-    this.#form.element.open = false;
-    return room.ask({ text, options, named: this.naming.on });
-  }
-
-  #open(q: Question, all: number): HTMLElement[] {
+  #open(q: Question): HTMLElement[] {
     return [
-      h("h2", { class: "ql-h" }, roomSign("hidden"), h("bdi", {}, q.text), h("small", {}, Say.voted(q.who.length, all))),
-      h("div", { role: "group", "aria-label": Words.votesHidden }, bars(q, this.room.view)),
+      h("ol", { class: "ql-lettered", "aria-label": Words.votesHidden }, ...q.options.map((option) => h("li", {}, h("bdi", {}, option)))),
       h("p", { class: "small dim" }, q.is === "closed" ? Faces.counting : q.named ? Words.namedPoll : Words.anonymousPoll),
     ];
   }
 
-  #told(q: Question, first: boolean): HTMLElement {
+  #told(q: Question): (HTMLElement | undefined)[] {
     const { room } = this, again = button(Words.askAgain, "ql-b quiet", icon("restart"), () => room.ask({ text: q.text, options: q.options.slice(0, q.review?.fixed), free: q.free, named: this.naming.on }));
     const markable = q === room.questions.at(-1) && q.right === undefined && q.options.length > 0 && isCurrent(room, q) && !plannedAnswer(room, q);
-    // Above the bars, which grow with each Show and would move the buttons under the pointer.
-    const written = this.#writtenAnswers(q);
-    return h("details", { open: first || written?.open }, h("summary", {}, h("span", { class: "dim" }, `${Words.earlier}: `), h("bdi", {}, q.text)), written, bars(q), ...(q.past ? explanation(q, room.view?.nodes) : []), again, markable ? answerForm(room, q) : null);
+    // Written answers are above the bars, which grow with each Show and would move the buttons under the pointer.
+    return [this.#writtenAnswers(q), bars(q), ...(q.past ? explanation(q, room.view?.nodes) : []), again, markable ? answerForm(room, q) : undefined];
   }
 
   #writtenAnswers({ q, review }: Question): HTMLDetailsElement | undefined {
@@ -92,55 +75,48 @@ function button(label: string, look: string, sign: Element, go: () => unknown): 
 
 /** A question being made. */
 class AskForm {
-  readonly element: HTMLDetailsElement;
+  readonly element: HTMLElement;
   readonly #text = h("input", { class: "ql-in", maxlength: 200, required: true, placeholder: Words.questionExample, autocomplete: "off", list: newId() });
   readonly #hints = h("datalist", { id: this.#text.getAttribute("list") ?? "" });
-  readonly #options = h("textarea", { class: "ql-in", rows: 6, spellcheck: "false" });
+  readonly #options = h("textarea", { class: "ql-in", rows: 4, spellcheck: "false" });
   readonly #free = h("input", { type: "checkbox", class: "ql-check" });
+  readonly #fromRun: readonly HTMLElement[];
   readonly #wrong = h("p", { class: "fault small", role: "alert" });
-  /** What the plan asks, until it was asked. */
-  #ready: Ready = {};
 
-  constructor(private readonly room: Room, private readonly naming: NamedSwitch) {
-    const from = (label: string, options: (view: View) => readonly string[]): HTMLElement =>
-      h("button", { type: "button", class: "ql-b", click: () => {
-        const { view } = room;
-        if (view) this.#options.value = options(view).join("\n");
-      } }, label);
-    const form = h(
+  constructor(private readonly room: RoomBase, private readonly naming: NamedSwitch) {
+    const from = (label: string, options: () => readonly string[] | undefined): HTMLElement =>
+      h("button", { type: "button", class: "ql-b", click: () => (this.#options.value = options()?.join("\n") ?? "") }, label);
+    this.#fromRun = [from(Words.theNodes, () => room.view && nodeOptions(room.view)), from(Words.theValues, () => room.view && values(room.view))];
+    this.element = h(
       "form",
-      { class: "ql-asks", submit: (e) => void this.#ask(e) },
+      { class: "ql-asks ql-new-poll", hidden: true, submit: (e) => void this.#ask(e) },
+      h("h2", { class: "ql-h" }, Words.askTheRoom),
       h("label", { class: "ql-field" }, h("span", {}, Words.question), this.#text),
       this.#hints,
       h("label", { class: "ql-field" }, h("span", {}, Words.options), this.#options),
-      h("div", { class: "ql-ctl" }, from(Words.theNodes, nodes), from(Words.yesOrNo, () => [Words.yes, Words.no]), from(Words.theValues, values)),
+      h("div", { class: "ql-ctl" }, from(Words.yesOrNo, () => [Words.yes, Words.no]), ...this.#fromRun),
       h("label", { class: "ql-tick" }, this.#free, Words.otherAnswers),
+      naming.element,
       this.#wrong,
-      h("button", { class: "ql-b main" }, Words.ask),
+      h("div", { class: "ql-ctl" }, h("button", { class: "ql-b main" }, Words.ask), button(Words.notNow, "ql-b quiet", icon("close"), () => this.close())),
     );
-    this.element = h("details", { class: "ql-fold" }, h("summary", {}, roomSign("flag"), Words.askTheRoom), form);
-    this.element.addEventListener("toggle", () => this.element.open && this.#begin());
-    this.prepare();
   }
 
-  /** What the plan asks takes the place of what it has asked before. */
-  prepare(): void {
-    const { text = "", options = [] } = (this.#ready = readyFor(this.room.code));
-    this.#text.value = text;
-    this.#options.value = options.join("\n");
-    if (this.element.open) this.#begin();
+  close(): void {
+    this.element.hidden = true;
   }
 
-  /** Without a plan, who is next in charge is what most ask; what else can be asked, only they know. */
-  #begin(): void {
+  /** Who is next in charge is what most ask; what else can be asked, only they know. */
+  open(): void {
+    this.element.hidden = false;
     const { view } = this.room, who = view ? [...view.session.charge].map((status) => Say.whoIsNext(labelOf(view.decl.statuses, status))) : [];
     fill(this.#hints, ...who.map((value) => h("option", { value })));
-    // What the plan asks is there before the run is.
+    for (const b of this.#fromRun) b.hidden = !view;
     if (!this.#options.value) {
-      const { text = who[0] ?? "", options = view ? nodes(view) : [] } = this.#ready;
-      this.#options.value = options.join("\n");
-      this.#text.value ||= text;
+      this.#options.value = view ? nodeOptions(view).join("\n") : "";
+      this.#text.value ||= who[0] ?? "";
     }
+    this.#text.focus();
     this.#text.select();
   }
 
@@ -151,12 +127,11 @@ class AskForm {
     setText(this.#wrong, why ?? "");
     if (why !== undefined) return;
     this.#text.value = this.#options.value = "";
-    this.#ready = {};
-    this.element.open = false;
+    this.close();
   }
 }
 
-const nodes = (view: View): string[] => [...members(view).map((n) => n.id), Faces.nobody];
+export const nodeOptions = (view: View): string[] => [...members(view).map((n) => n.id), Faces.nobody];
 
 /** What clients have asked to be written, each value once. */
 function values({ run }: View): string[] {

@@ -21,6 +21,7 @@ export interface Posed {
 /** A part of a plan: it goes on with a run, or at a lesson's page, or both. */
 export interface Part extends Posed {
   readonly name: string;
+  readonly minutes?: number;
   /** The scenario, the moment at which it is opened, and that at which it has answered. */
   readonly run?: string;
   readonly at?: string;
@@ -55,7 +56,9 @@ export interface Ready extends Posed {
   /** How far the teacher is through the part's steps (plan-steps.ts). */
   readonly step?: number;
   readonly plan?: readonly Part[];
-  readonly script?: Script;
+  readonly script?: Script | undefined;
+  /** Marks the runs that the room has opened for this part (class-plan.ts). */
+  readonly visit?: string | undefined;
 }
 
 /** A state of the plan, and when it was set, as Date.now() counts. */

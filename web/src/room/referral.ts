@@ -2,13 +2,13 @@
 
 import { fill, h } from "../dom/dom";
 import { Words } from "../words/referral";
-import type { Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
 
 export class ReferralNotice {
   readonly element = h("section", { class: "ql-referral", role: "status", hidden: true });
   #renderedKey = "";
 
-  constructor(private readonly room: Room) {}
+  constructor(private readonly room: RoomBase) {}
 
   update(): void {
     const { referral, may, line } = this.room, shown = may.teach || line.is === "ended" ? undefined : referral, key = JSON.stringify(shown ?? null);

@@ -5,4 +5,5 @@ import { Words } from "../words/faces";
 
 export const resultsPath = (code: string): string => `/room/${code}/results`;
 
-export const resultsLink = (code: string): HTMLAnchorElement => h("a", { class: "ql-b", href: resultsPath(code), target: "_blank", "data-do": "results" }, Words.results);
+export const resultsLink = (code: string, label: string = Words.results): HTMLAnchorElement =>
+  h("a", { class: "ql-b", href: resultsPath(code), target: "_blank", "data-do": "results" }, label);

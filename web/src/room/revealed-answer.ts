@@ -8,8 +8,10 @@ import type { View } from "../view/view";
 import * as Say from "../words/revealed-answer";
 import { Words } from "../words/revealed-answer";
 import { explanation } from "./explanation";
+import type { RoomBase } from "../room-client/room-base";
 import type { Question, Room } from "./model";
 import { isCurrent } from "./planned-answer";
+import { latestPoll } from "./state";
 
 /** Matches actions that are not faults. */
 const nonFault = /^(command|load|set style)\b/;
@@ -24,23 +26,23 @@ export class RevealedAnswer {
   readonly element = h("section", { class: "ql-lifted", role: "status", hidden: true });
   #renderedKey = "";
 
-  constructor(private readonly room: Room) {}
+  constructor(private readonly room: RoomBase, private readonly run: Room | undefined) {}
 
   update(): void {
-    const { questions, part, view } = this.room, q = questions.at(-1);
-    const shown = q?.right !== undefined && q.counts && view && part && !part.hidden && isCurrent(this.room, q) && (part.incident ? !this.room.referral : !q.past);
+    const { questions, part, view } = this.room, q = latestPoll(questions);
+    const shown = q?.right !== undefined && q.counts && (view ?? !this.run) && part && !part.hidden && isCurrent(this.room, q) && (part.incident ? !this.room.referral : !q.past);
     this.element.hidden = !shown;
     if (!shown) return;
-    const faults = part.incident ? view.session.run.actions.filter((k) => !nonFault.test(view.session.run.event(k)?.x ?? "")) : [], key = JSON.stringify([q.q, faults]);
+    const faults = part.incident && view ? view.session.run.actions.filter((k) => !nonFault.test(view.session.run.event(k)?.x ?? "")) : [], key = JSON.stringify([q.q, faults]);
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
     const graded = questions.filter((x) => x.counts && x.options.includes(x.right ?? "")), see = q.see;
     const incident = [
       h("h2", { class: "ql-h" }, h("span", {}, Words.heading), graded.length ? h("small", {}, Say.score(graded.filter(classWasRight).length, graded.length)) : null),
-      h("ul", {}, ...faults.map((k) => this.#actionRow(view, k))),
+      h("ul", {}, ...faults.map((k) => view && this.#actionRow(view, k))),
     ];
-    const jump = see === undefined ? null : h("button", { type: "button", class: "ql-b", click: () => this.room.seeAt(see) }, Say.seeAt(moment(see)));
-    fill(this.element, ...(part.incident ? incident : []), ...explanation(q, view.nodes), jump);
+    const jump = see === undefined ? null : h("button", { type: "button", class: "ql-b", click: () => this.run?.seeAt(see) }, Say.seeAt(moment(see)));
+    fill(this.element, ...(part.incident ? incident : []), ...explanation(q, view?.nodes), jump);
     if (this.room.may.teach) scrollTo(0, 0); // students are brought here unless they are typing (auto-follow.ts)
   }
 

@@ -4,19 +4,22 @@ import { fill, h, setAttr, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
-import type { Grant, Lock, Person, Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
+import type { Grant, Lock, Person } from "./model";
 
 const classes: readonly (readonly [Lock, Words])[] = [
   ["clients", Words.clients], ["network", Words.network], ["nodes", Words.nodes], ["cluster", Words.cluster],
 ];
 
-type Who = "me" | "some" | "all";
+type Who = "me" | "all";
 
 /** Those to whom rights are given: all but who teaches, and who was sent out. */
 export const students = (people: readonly Person[]): Person[] => people.filter((p) => !p.may.teach && !p.out);
 
 export class Rights {
   readonly element = h("section", { class: "ql-p ql-rights" });
+  /** Only me, or everyone. Neither is pressed while some people have rights of their own. */
+  readonly choice = h("div", { class: "ql-who-acts" }, h("small", { "aria-hidden": "true" }, Words.whoMayAct));
   readonly #who: readonly (readonly [Who, HTMLButtonElement])[];
   readonly #locks = new Map<Lock, HTMLInputElement>();
   readonly #opens = h("span");
@@ -24,19 +27,18 @@ export class Rights {
   readonly #driveLabel = h("label", { class: "ql-tick" }, this.#drive, Words.allDrive);
   #was = "";
 
-  constructor(private readonly room: Room, private readonly choose: () => void) {
+  constructor(private readonly room: RoomBase) {
     const button = (who: Who, label: string): readonly [Who, HTMLButtonElement] =>
       [who, h("button", { type: "button", class: "ql-b", click: () => this.give(who) }, label)];
-    this.#who = [button("me", Words.onlyMe), button("some", Words.chosen), button("all", Words.everyone)];
+    this.#who = [button("me", Words.onlyMe), button("all", Words.everyone)];
     const locks = classes.map(([lock, label]) => {
       const box = h("input", { type: "checkbox", class: "ql-check", change: () => this.#lock() });
       this.#locks.set(lock, box);
       return h("label", { class: "ql-tick" }, box, label);
     });
     const id = "ql-locks";
+    this.choice.append(h("div", { class: "ql-seg", role: "group", "aria-label": Words.whoMayAct }, ...this.#who.map(([, b]) => b)));
     this.element.append(
-      h("h2", { class: "ql-h" }, Words.whoMayAct),
-      h("div", { class: "ql-seg", role: "group", "aria-label": Words.whoMayAct }, ...this.#who.map(([, b]) => b)),
       this.#driveLabel,
       h("button", { type: "button", class: "ql-b quiet", popovertarget: id }, icon("lock"), this.#opens),
       h("div", { id, popover: true, class: "ql-menu ql-over" }, h("h2", { class: "ql-h" }, Words.locks, h("small", {}, Words.locksHelp)), ...locks),
@@ -46,13 +48,12 @@ export class Rights {
   update(): void {
     const { people, usual } = this.room, all = students(people), busy = all.filter(plays), lock = this.#locked(all), alone = people.filter((p) => p.may.teach).length < 2;
     const everyone = usual ? usual.act && all.every((p) => p.may.act) : all.length > 0 && all.every((p) => p.may.act);
-    const who: Who = everyone ? "all" : busy.length || usual?.act ? "some" : "me";
+    const who = everyone ? "all" : busy.length || usual?.act ? "some" : "me";
     const drive = everyone && (usual?.drive ?? all.every((p) => p.may.drive)), key = JSON.stringify([who, busy.length, lock, alone, drive]);
     if (key === this.#was) return;
     this.#was = key;
     for (const [of, b] of this.#who) {
       setAttr(b, "aria-pressed", String(of === who));
-      if (of === "some") setText(b, who === "some" && busy.length ? Say.drivers(busy.length) : Words.chosen);
       if (of === "me") setText(b, alone ? Words.onlyMe : Words.onlyTeachers);
     }
     this.#driveLabel.hidden = !everyone;
@@ -70,13 +71,8 @@ export class Rights {
 
   /** Sets who may act. */
   give(who: Who): void {
-    const lock = this.#chosen();
-    if (who === "all") return this.#letAllAct(this.#drive.checked);
-    if (who === "me") return void this.room.grant("*", { act: false, lock });
-    const all = students(this.room.people), owners = all.filter((p) => p.nodes.length).map((p) => p.p);
-    // Those who have nodes are chosen already.
-    if (!all.some(plays) && owners.length) void this.room.grant(owners, { own: true, lock });
-    this.choose();
+    if (who === "all") this.#letAllAct(this.#drive.checked);
+    else void this.room.grant("*", { act: false, lock: this.#chosen() });
   }
 
   #letAllAct(drive: boolean): void {

@@ -1,16 +1,14 @@
 // The screen for all: the run as the teacher shows it, how others come in, and what is asked or tried, until the class has gone on.
 
-import { fill, h, setAttr } from "../dom/dom";
+import { fill, h, setAttr, setText } from "../dom/dom";
 import { prose } from "../engine/sentences";
 import type { View } from "../view/view";
 import * as Say from "../words/faces";
 import { Words } from "../words/faces";
 import type { Face, Places } from "./places";
 import { Invitation } from "./join-code";
-import { saveSession } from "./leaving";
 import type { Challenge, Room } from "./model";
 import { fit, fits, Projector } from "./projector";
-import { Outside, Status } from "./status";
 import { bars, barsKey } from "./votes";
 
 /** So many lines of time have room beside a run, with curves under them or without; and so wide a page has room for both. */
@@ -31,36 +29,31 @@ type Beside = "asked" | "tried" | "joins" | "time" | "curves" | "nothing";
 export class Screen implements Face {
   readonly #element = h("aside", { class: "ql-class ql-screen", "aria-label": Words.theRoom });
   readonly #words = h("section", { class: "ql-p", hidden: true });
-  readonly #status: Status;
-  readonly #outside: Outside;
+  readonly #title = h("p", { class: "ql-screen-title", dir: "auto" });
   readonly #invitation: Invitation;
-  readonly #projector: Projector | undefined;
+  readonly #projector: Projector;
   #was = "";
   /** Whether the room has moved, as far as this page knows. */
   #begun = false;
   /** The last challenge that the class has gone on from. */
   #over = 0;
 
-  constructor(private readonly room: Room, private readonly places: Places, private readonly lab: HTMLElement, /** Whether that is what the page is for: it also says what is so before a room is known. */ projects: boolean) {
+  constructor(private readonly room: Room, private readonly places: Places, private readonly lab: HTMLElement) {
     lab.dataset["shows"] = "screen";
-    this.#status = new Status(room);
-    this.#outside = new Outside(room, () => saveSession(room));
     this.#invitation = new Invitation(room, places.invitation);
     this.#invitation.element.className = "ql-p ql-joins";
     this.#element.append(this.#words, this.#invitation.element);
-    places.is.append(this.#status.element);
-    places.main.prepend(this.#outside.element);
+    places.hands.after(this.#title);
     places.annex.put(this.#element);
     fits.observe(this.#element);
-    if (projects) this.#projector = new Projector(lab, () => new Map(room.people.flatMap((p) => p.nodes.map((id) => [id, p.name]))), () => (this.#was = ""));
+    this.#projector = new Projector(lab, () => new Map(room.people.flatMap((p) => p.nodes.map((id) => [id, p.name]))), () => (this.#was = ""));
   }
 
   update(): void {
-    this.#status.update();
-    this.#outside.update();
+    setText(this.#title, this.room.part?.title ?? "");
     this.#invitation.update();
     const { room, lab } = this, { clock, view } = room, going = room.line.is !== "ended", q = going ? room.questions.findLast((x) => !x.past) : undefined, c = going ? room.challenges.at(-1) : undefined;
-    this.#projector?.update(view ? linesOf(view) : 1);
+    this.#projector.update(view ? linesOf(view) : 1);
     this.#begun ||= !going || clock.playing || room.questions.length > 0 || room.deeds.some((d) => d.p) || room.parts.length > 1;
     if (c && (clock.playing || clock.branch !== c.branch)) this.#over = c.c;
     const tried = c && c.c > this.#over ? c : undefined, beside = this.#beside(q !== undefined, tried !== undefined);
@@ -81,7 +74,7 @@ export class Screen implements Face {
 
   /** Of what is projected, in px; 0: nothing is. */
   get #width(): number {
-    return this.#projector?.width ?? 0;
+    return this.#projector.width;
   }
 
   #beside(asks: boolean, tries: boolean): Beside {
@@ -104,8 +97,7 @@ export class Screen implements Face {
     delete this.lab.dataset["shows"];
     delete this.lab.dataset["beside"];
     delete this.lab.dataset["staged"];
-    this.#projector?.close();
-    this.#status.close();
-    for (const e of [this.#element, this.#outside.element, this.#invitation.element]) e.remove();
+    this.#projector.close();
+    for (const e of [this.#element, this.#title, this.#invitation.element]) e.remove();
   }
 }

@@ -53,6 +53,8 @@ const curtain = "curtain";
 export const ownScenario = "own";
 /** Where the view of a "Play a node" page has this word, teachers see the projector instead of taking a seat. */
 export const classTables = "class";
+/** A word of a view with this prefix marks the runs of one visit to a part of the class plan (class-plan.ts). */
+export const visitPrefix = "plan-";
 
 /** An entry that begins a run, and one that has a scenario's text. */
 type RunEntry = Entry<"open" | "scenario">;
@@ -71,6 +73,12 @@ export function originOf({ branches }: RoomState, log: readonly Entry[], b: numb
   return { begun: runEntry(log[n - 1]), written: textEntry(log[text - 1]) };
 }
 
+/** Reports whether, at entry n, the room had left the run that began with entry `since` for a later one. */
+function onLaterRun(branches: RoomState["branches"], log: readonly Entry[], since: number, n: number): boolean {
+  const move = log.slice(since, n).findLast((e) => e.is === "scenario" || e.is === "show");
+  return move?.is === "show" ? (branches[rootOf(branches, move.b ?? 0)]?.n ?? 0) > since : move !== undefined;
+}
+
 /** The runs that the room has had, each by its own name, or by its protocol's where it has none. */
 export function partsOf({ branches, b, questions }: RoomState, log: readonly Entry[]): Part[] {
   const now = rootOf(branches, b), begun = log.filter((e) => e.is === "open" || e.is === "scenario"), roots = branches.filter(({ of }) => of < 0).length;
@@ -79,11 +87,11 @@ export function partsOf({ branches, b, questions }: RoomState, log: readonly Ent
     if (of >= 0 || replaced) return [];
     // One that the log has refused begins no branch.
     const entry = known ? runEntry(log[known - 1]) : begun.length === roots ? begun[n++] : undefined;
-    const view = entry?.view ?? [], since = entry ? log.indexOf(entry) + 1 : 0;
+    const view = entry?.view ?? [], since = entry ? log.indexOf(entry) + 1 : 0, visit = view.find((v) => v.startsWith(visitPrefix));
     return {
-      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: entry?.lesson ?? "", page: entry?.page ?? "", shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario && v !== classTables), since,
+      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: entry?.lesson ?? "", page: entry?.page ?? "", shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario && v !== classTables && v !== visit), since, visit,
       incident: view.includes(curtain),
-      hidden: view.includes(curtain) && !questions.some(({ closed = 0, answered = closed }) => closed > since && answerTo(log, answered).right),
+      hidden: view.includes(curtain) && !questions.some(({ closed = 0, answered = closed }) => closed > since && answerTo(log, answered).right && !onLaterRun(branches, log, since, answered)),
     };
   });
 }
@@ -132,28 +140,38 @@ const setsOut = ({ is }: Entry): boolean => is === "play" || is === "until";
 /** A run that stands for an action no longer than this, µs, has not stood to be talked about. */
 const actsIn = 1_000_000;
 
+/** After one of these entries, the class is at another run or round. */
+const leavesPoll: ReadonlySet<Entry["is"]> = new Set(["scenario", "show", "tables", "deal"]);
+
 /** Whether a class has gone on since it closed a question: the run has shown what came of it, has stood to be talked about, and sets
  * out again; or it is another run. */
 function wentOn(log: readonly Entry[], closed: number): boolean {
   let starts = 0, did = 0;
-  return log.slice(closed).some((e) => {
+  return log.slice(closed - 1).some((e) => {
     const { is, t = 0 } = e;
     if (is === "act") did = t;
-    return is === "scenario" || (setsOut(e) && t > did + actsIn && ++starts > 1);
+    return leavesPoll.has(is) || (setsOut(e) && t > did + actsIn && ++starts > 1);
   });
 }
 
+/** The poll that is open, or else the one that was last closed or answered. After a detour, that need not be the last one asked. */
+export function latestPoll<Q extends Pick<Question, "closed" | "answered">>(polls: readonly Q[]): Q | undefined {
+  const touched = ({ closed, answered }: Q): number => answered || closed || Infinity;
+  return polls.reduce<Q | undefined>((latest, q) => (latest && touched(latest) > touched(q) ? latest : q), undefined);
+}
+
 export function questionsOf(state: RoomState, voted: ReadonlyMap<number, readonly number[]>, log: readonly Entry[]): Question[] {
+  const latest = latestPoll(state.questions);
   return state.questions.map(({ text, options, free, named, review, fixed = 0, closed, counts, who, answered = closed ?? 0 }, i): Question => {
     // Showing a written answer brings the latest poll back to the projector.
     const q = i + 1, since = Math.max(answered, review ? log.findLastIndex((e) => e.is === "publish" && e["q"] === q) + 1 : 0);
-    const past = counts !== undefined && (q < state.questions.length || (state.referred ?? 0) > since || wentOn(log, since));
+    const past = counts !== undefined && (state.questions[i] !== latest || (state.referred ?? 0) > since || wentOn(log, since));
     const uncounted = (among?: number): number => (counts ? counts.slice(0, among).reduce((left, n) => left - n, who?.length ?? 0) : 0);
     return {
       q, text, options: options ?? [], free, is: counts ? "shown" : closed ? "closed" : "open",
       ...(named ? { named } : {}), ...(review ? { review: { fixed, written: uncounted(fixed), held: uncounted() } } : {}),
       ...(counts ? { counts } : {}), who: who ?? voted.get(q) ?? [], ...(past ? { past } : {}),
-      ...(closed ? { closed, ran: log.slice(closed).some(setsOut), ...answerTo(log, answered) } : {}),
+      ...(closed ? { closed, answered, ran: log.slice(closed).some(setsOut), ...answerTo(log, answered) } : {}),
     };
   });
 }

@@ -13,15 +13,19 @@ class TabMark {
     }
   }
 
-  /** Clears the mark, and returns what it was. */
-  take(): string | null {
+  get(): string | null {
     try {
       return sessionStorage.getItem(this.key);
     } catch {
       return null;
-    } finally {
-      this.set(undefined);
     }
+  }
+
+  /** Clears the mark, and returns what it was. */
+  take(): string | null {
+    const was = this.get();
+    this.set(undefined);
+    return was;
   }
 }
 
@@ -31,3 +35,5 @@ export const hosting = new TabMark("ql-hosting");
 export const inviting = new TabMark("ql-inviting");
 /** The participant that this tab was on its last shared page. */
 export const seated = new TabMark("ql-seated");
+/** The class that this tab teaches. Its other pages link back to that (page/class-code.ts). */
+export const teaching = new TabMark("ql-class");

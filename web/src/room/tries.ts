@@ -8,7 +8,6 @@ import { Words } from "../words/class";
 import { goal as goalText } from "../words/player";
 import type { Challenge, Done, Person, Room, Try } from "./model";
 import { who, whoKey } from "./person";
-import { readyFor } from "./ready";
 import { Rows, type Row } from "./rows";
 
 export class Tries {
@@ -39,16 +38,14 @@ export class Tries {
       this.#wrong,
       h("div", { class: "ql-ctl" }, h("button", { class: "ql-b main" }, Words.start), h("button", { type: "button", class: "ql-b quiet", click: () => this.#ask(false) }, icon("close"), Words.notNow)),
     );
-    this.prepare();
     this.#allow.value = "crash=1";
     this.#board = new Rows(h("ul", { class: "ql-tries" }), (t) => String(t.p), () => new Attempt(room));
     this.#now.append(this.#head, this.#none, this.#board.element);
     this.element.append(this.#form, this.#now);
   }
 
-  /** Takes what the plan has to be reached. */
-  prepare(): void {
-    this.#goal.value = readyFor(this.room.code).goal ?? "";
+  cancel(): void {
+    this.#ask(false);
   }
 
   /** Opens the form for another. */

@@ -4,7 +4,8 @@
 import { fill, h, setAttr, setText } from "../dom/dom";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
-import type { Pass, Question, Refusal, Room } from "./model";
+import type { RoomBase } from "../room-client/room-base";
+import type { Pass, Question, Refusal } from "./model";
 import { kept } from "./passes";
 import { roomResults, type WrittenAnswer } from "./records";
 
@@ -37,7 +38,7 @@ export class WrittenAnswers {
   /** How many students had been deleted when the list was loaded. */
   #deleted = 0;
 
-  constructor(private readonly room: Room, private readonly pass: Pass | undefined, private readonly q: number) {
+  constructor(private readonly room: RoomBase, private readonly pass: Pass | undefined, private readonly q: number) {
     this.element.addEventListener("toggle", () => void this.#load());
   }
 

@@ -3,14 +3,25 @@
 import { plural, type Put } from "./put";
 
 export enum Words {
-  teach = "Teach",
+  teach = "Class",
   join = "Join code",
+  qrCode = "QR code",
+  locked = "Locked",
+  howToJoin = "Students scan the QR code, or press Join on this site and enter the code.",
+  planTab = "Plan",
+  peopleTab = "People",
+  allResults = "Open each student’s results",
+  anyTime = "Any time, without losing your place",
+  assign = "Assign",
+  playANode = "Play a node",
+  playANodeHelp = "Everyone moves to small tables, where each player makes one node’s decisions.",
+  newTablesHelp = "This ends the current tables and forms new ones. Finished rounds stay in Results.",
+  challengeNeedsRun = "A challenge starts from a simulated run. Go to one first.",
   // who may act
   whoMayAct = "Who can act",
   onlyMe = "Only me",
   onlyTeachers = "Only teachers",
   everyone = "Everyone",
-  chosen = "Selected",
   locks = "Restrictions",
   locksHelp = "Only teachers can take these actions. Node owners still control their own inboxes.",
   clients = "Client requests",
@@ -21,12 +32,16 @@ export enum Words {
   nothingLocked = "No restrictions",
   // the plan
   plan = "Class plan",
+  startClass = "Start class",
+  backToPlan = "Back to the plan",
+  onDetour = "The class is on another run. The plan continues here.",
+  lastStep = "That was the plan’s last step.",
+  formerCloseAndShow = "Show results",
+  formerHandOut = "Assign nodes",
   itsLesson = "Open lesson",
   nextStep = "Next step",
   play = "Play",
-  skip = "Skip to the next part",
-  allParts = "All parts",
-  noRun = "Can’t load this run here. Open it in the player and press “Invite” there.",
+  noRun = "This part’s run didn’t load. Check your connection and try again.",
   // predictions
   predict = "Poll",
   askTheRoom = "New poll",
@@ -40,10 +55,11 @@ export enum Words {
   no = "No",
   otherAnswers = "Allow free-text answers",
   ask = "Start poll",
-  closeAndShow = "Show results",
+  closeAndShow = "Show votes",
   closeAndRun = "Close and play",
+  closeAndAnswer = "Close poll and play the answer",
   lift = "Reveal the answer",
-  revealAndRun = "Reveal and play",
+  revealAndRun = "Play the answer",
   markAnswer = "Mark the correct answer",
   correctOption = "Correct answer",
   explanation = "Explanation (optional)",
@@ -51,10 +67,10 @@ export enum Words {
   earlier = "Results",
   votesHidden = "Answers, hidden until you close the poll",
   namedPolls = "Record names with answers",
-  namedHelp = "Results will show who gave which answer. Students are told before they answer.",
+  namedHelp = "Results show who gave which answer, in the plan’s polls too. Students are told before they answer.",
   anonymousHelp = "New polls are anonymous. You see the totals and who has answered, but not who chose what.",
   olderPolls = "This room is from an earlier release. Its polls are anonymous, and written answers are shown to everyone when a poll closes.",
-  namedPoll = "Named poll",
+  namedPoll = "Names are recorded",
   anonymousPoll = "Anonymous poll",
   writtenHelp = "Only teachers see these. Show adds an answer to the results that everyone sees, without a name. It can’t be undone.",
   showWritten = "Show",
@@ -88,11 +104,10 @@ export enum Words {
   sentOut = "removed",
   mayAct = "Can act on the cluster",
   mayDrive = "Can control playback",
-  giveNode = "Assign a node",
+  giveNode = "Controls delivery to",
   noNode = "None",
   name = "Nickname",
   rename = "Rename",
-  yourName = "Your nickname",
   handOver = "Make co-teacher",
   takeBack = "Revoke teacher role",
   sendOut = "Remove from room",
@@ -107,16 +122,13 @@ export enum Words {
   closeDoorHelp = "No one else can join. Projector views opened with the join code close, except yours.",
   openDoor = "Unlock with a new code",
   doorClosed = "The room is locked. No one else can join.",
-  handOut = "Assign nodes",
-  handOutHelp = "Give each unassigned node to a participant who doesn’t have one. Its messages then wait for that owner.",
-  bringAll = "Bring everyone here",
-  bringHelp = "Move everyone to the point in the run that you’re viewing",
+  handOut = "Control delivery",
+  handOutHelp = "Give each student a node. They decide when it receives each message.",
   waitForPeople = "Wait for owners",
   waitHelp = "Pause when a message reaches a node’s inbox, and resume when its owner acts",
   slowMotion = "Slow motion",
   slowHelp = "Slow the run so that node owners have time to handle each message",
   // everyone tries
-  everyoneTries = "Challenge from here",
   tries = "Challenge",
   goal = "Goal",
   goalHelp = "an expect condition, such as leader n3 or blocked n2 >= 5s",
@@ -132,9 +144,9 @@ export enum Words {
   // the room itself
   thisRoom = "This room",
   parts = "Runs in this room",
-  goOn = "Switch to another run",
-  goOnHelp = "Pick a run and press “Invite” there. Everyone moves with you, and the join code stays the same.",
-  screen = "Open projector view",
+  goOn = "Open any system",
+  goOnHelp = "and press “Bring everyone here”.",
+  screen = "Projector",
   screenHelp = "A read-only view that follows yours.",
   anotherDevice = "Switch device",
   anotherDeviceHelp = "Get a one-time code to teach from another device instead of this one.",
@@ -144,7 +156,7 @@ export enum Words {
   momentHelp = "Downloads the run up to this point as a scenario.",
   saveSession = "Save session",
   saveHelp = "Downloads every action as a scenario that you can replay in the player.",
-  end = "End",
+  end = "End session",
   endText = "No one will be able to act. You can still replay and save the session.",
   endIt = "End room",
   // of those who teach, from outside
@@ -154,15 +166,10 @@ export enum Words {
 export const howManyHere = (here: number, all: number): string => (all ? `${here} of ${plural(all, "1 participant", `${all} participants`)} online` : Words.nobodyYet);
 export const endRoom = (code: Put): string => `End room ${code}?`;
 export const keptUntil = (time: Put): string => `kept until ${time}`;
-export const partOf = (part: Put, all: Put): string => `part ${part} of ${all}`;
-export const partNamed = (part: Put, all: Put, name: Put): string => `Part ${part} of ${all}: ${name}`;
 export const nextPart = (name: Put): string => `Next: ${name}`;
-export const drivers = (n: number): string => `${n} selected`;
 export const locked = (what: Put): string => `Restricted: ${what}`;
 export const voted = (n: Put, all: Put): string => `${n} of ${all} answered`;
 export const howMany = (here: number, hands: number): string => `${here}${hands ? ` · ${plural(hands, "1 hand raised", `${hands} hands raised`)}` : ""}`;
-export const allInStep = (n: number): string => `${n} online, in sync`;
-export const someHere = (n: Put, all: Put): string => `${n} of ${all} online`;
 export const has = (node: Put): string => `owns ${node}`;
 export const looksAt = (node: Put): string => `viewing ${node}`;
 export const team = (name: Put, n: Put): string => `${name} (${n})`;
@@ -175,3 +182,6 @@ export const openTryOf = (name: Put): string => `View ${name}’s attempt`;
 export const codeIsNow = (code: Put): string => `The new join code is ${code}. The old one no longer works.`;
 export const typeThere = (time: Put): string => `Enter this code on the other device’s join page. It works once and expires at ${time}.`;
 export const whoIsNext = (status: Put): string => `Which node will be the next ${status}?`;
+export const minutes = (n: number): string => `${n} min`;
+export const present = (n: number): string => `${n} here`;
+export const handsRaised = (n: number): string => plural(n, "1 hand", `${n} hands`);

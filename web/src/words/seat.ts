@@ -3,15 +3,10 @@
 import { plural, type Put } from "./put";
 
 export enum Words {
-  yourPlace = "Room tabs",
   node = "Node",
-  watch = "Watch",
   predict = "Poll",
   network = "Network",
   // his node
-  noNode = "You don’t have a node",
-  noNodeText = "Your teacher can assign you one. You then decide which messages it receives, and when.",
-  freeText = "Take an unassigned node. You then decide which messages it receives, and when.",
   inbox = "Your inbox",
   emptyInbox = "No incoming messages.",
   deliver = "Deliver",
@@ -36,8 +31,6 @@ export enum Words {
   kept = "saved",
   notKept = "not saved yet",
   // predictions
-  nothingAsked = "No open poll",
-  nothingAskedText = "When your teacher starts a poll, it appears here.",
   changeIt = "You can change your answer until the poll closes. The class sees the totals only then.",
   namedPoll = "Your teacher will see your name with this answer.",
   anonymousPoll = "This poll is anonymous. Your teacher sees that you answered, but not which answer is yours.",
@@ -47,7 +40,6 @@ export enum Words {
   saveName = "Save name",
   writtenAnswer = "Your answer",
   namedChallenge = "Your teacher will see your name with your attempt.",
-  notSentYet = "not sent yet",
   sending = "Sending your answer…",
   willSend = "Your answer isn’t sent yet. It will be sent when you reconnect, if the poll is still open.",
   otherAnswer = "Other answer",
@@ -73,16 +65,14 @@ export enum Words {
   breakOne = "break one to win",
 }
 
-export const youAre = (node: Put): string => `You are ${node}`;
+export const youAre = (node: Put): string => `You control delivery to ${node}`;
 export const waitFor = (n: number): string => plural(n, "1 message waiting", `${n} messages waiting`);
 export const from = (node: Put): string => ` from ${node}`;
 export const fromNode = (what: Put, kind: Put, node: Put): string => `${what} ${kind} from ${node}`;
 export const sentAt = (time: Put): string => `sent at ${time}`;
 export const landsIn = (time: Put): string => `arrives in ${time}`;
 export const leftOf = (time: Put): string => `${time} left`;
-export const take = (node: Put): string => `Take ${node}`;
 export const logOf = (entries: Put, committed: Put): string => `log: ${entries} (${committed} committed)`;
-export const asks = (name: Put): string => `${name} asks`;
 export const answerSaved = (answer: Put): string => `Your answer “${answer}” is saved.`;
 export const missed = (answer: Put): string => `The poll closed before your answer “${answer}” arrived, so it wasn’t counted.`;
 export const asDid = (n: Put, all: Put): string => `${n} of ${all} chose this`;

@@ -4,13 +4,11 @@ import { plural, type Put } from "./put";
 
 export enum Words {
   playANode = "Play a node",
-  opening = "Opening a room…",
   joining = "Joining the room…",
   notJoined = "Can’t join this room",
-  notOpened = "Can’t open a room",
   playAlone = "Play alone",
   otherCode = "Enter another code",
-  menu = "Room",
+  invite = "Invite",
 
   inviteFriends = "Invite your friends",
   friendsHelp = "Each player uses their own device and sees only their own node. The protocol plays any empty seats.",
@@ -54,13 +52,6 @@ export enum Words {
 
   switchTo = "Switch everyone to",
   switchHelp = "This clears the tables and their results.",
-  newTables = "Form new tables",
-  newTablesHelp = "Everyone starts again at round 1.",
-  removePlayer = "Remove or readmit a player",
-  leave = "Leave the room",
-  end = "End the room",
-  endHelp = "The game ends for everyone.",
-  backToPlan = "Back to the class plan",
 }
 
 export const partTitle = (protocol: Put): string => `${Words.playANode}: ${protocol}`;
@@ -81,5 +72,3 @@ export const tablesDone = (n: number, all: number): string => `${n} of ${plural(
 export const debriefOf = (n: number, round: number): string => `Table ${n}, round ${round}`;
 export const openDebrief = (n: number, round: number, verdict: Put): string => `${verdict}: open the debrief of table ${n}, round ${round}`;
 export const stillPlaying = (n: number): string => `${plural(n, "1 table hasn’t", `${n} tables haven’t`)} finished this round. The debrief gives away what happens in it.`;
-export const removeNamed = (name: Put): string => `Remove ${name}`;
-export const readmitNamed = (name: Put): string => `Readmit ${name}`;

@@ -1,7 +1,6 @@
 // What every screen of a room at tables works with.
 
 import type { Roleplay } from "../../bridge/schema";
-import { rights } from "../../room/state";
 import type { RolesPage } from "../page";
 import type { TableRoom } from "./client";
 import type { Views } from "./views";
@@ -18,9 +17,6 @@ export interface Face {
   /** Returns the element to show, or undefined to keep the last one for now. */
   update(): HTMLElement | undefined;
 }
-
-/** Friends may all start the game. In a class, only the teacher may. */
-export const guestRights = (inClass: boolean): number => rights.watch + (inClass ? 0 : rights.act + rights.drive);
 
 /** Whether the room has tables for this page's protocol. */
 export const hasBegun = ({ room, page }: Game): boolean => room.tables.n > 0 && room.tables.protocol === page.protocol;

@@ -6,7 +6,7 @@ import * as Say from "../../words/tables";
 import { Words } from "../../words/tables";
 import { Frame } from "../frame";
 import { formTables, type Face, type Game } from "./game";
-import { menuButton } from "./menu";
+import { toolbarPlace } from "./toolbar";
 import { namedNotice, Notice, trouble } from "./notice";
 import { nameForm, Roster, Ways } from "./people";
 
@@ -31,7 +31,7 @@ export class Lobby implements Face {
   constructor(private readonly game: Game) {
     const { room, page, roleplay } = game, friends = !room.isClass, roster = new Roster(room), ways = new Ways(room), start = new StartButton(game);
     this.#parts = friends ? [roster, ways, start] : [roster];
-    this.#frame = new Frame(page.title, undefined, { button: menuButton(game), notice: this.#notice.element });
+    this.#frame = new Frame(page.title, undefined, { button: toolbarPlace(), notice: this.#notice.element });
     const content = h("div", { class: "rp-lobby" },
       h("h1", { tabindex: -1 }, friends ? Words.inviteFriends : Words.youAreIn),
       h("p", {}, friends ? `${Say.seats(roleplay.seats.length)} ${Words.friendsHelp}` : Words.teacherStarts),

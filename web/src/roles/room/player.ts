@@ -10,7 +10,7 @@ import { Words } from "../../words/tables";
 import { nextSeed } from "../solo-game";
 import { SeatScreen } from "../seat-screen";
 import type { Face, Game } from "./game";
-import { menuButton } from "./menu";
+import { toolbarPlace } from "./toolbar";
 import { namedNotice, Notice, trouble, type Message } from "./notice";
 import { countdown, mateAction, type Wait } from "./patience";
 import { Reading, type Shown } from "./reading";
@@ -43,7 +43,7 @@ export class Player implements Face {
       next: () => this.#next(),
       rewind: (keep) => this.#deal(({ deal: { round, seed }, shift }) => ({ round, seed, shift, keep })),
       swap: () => this.#deal(({ deal: { round, seed }, shift }) => ({ round, seed, shift: shift + 1 })),
-    }, { button: menuButton(game), notice: this.#notice.element });
+    }, { button: toolbarPlace(), notice: this.#notice.element });
   }
 
   update(): HTMLElement | undefined {
@@ -84,7 +84,7 @@ export class Player implements Face {
   #summarize(table: Table, message: Message | undefined): HTMLElement | undefined {
     const summary = this.#summary, play = (round: number, swaps = 0): void => void this.#deal(({ deal, shift }) => ({ round, seed: nextSeed(deal), shift: shift + swaps }));
     if (!summary) return undefined;
-    summary.element ??= summaryScreen(this.game, table, { play, leave: () => play(0, 1) }, () => ({ button: menuButton(this.game), notice: summary.notice.element }));
+    summary.element ??= summaryScreen(this.game, table, { play, leave: () => play(0, 1) }, () => ({ button: toolbarPlace(), notice: summary.notice.element }));
     summary.notice.show(message);
     summary.element?.toggleAttribute("data-behind", message?.kind === "behind");
     return summary.element;

@@ -2,7 +2,6 @@
 
 import type { Deal } from "../../bridge/schema";
 import { fill, h, setText } from "../../dom/dom";
-import { resultsLink } from "../../room/results-link";
 import { action, showDialog } from "../../room/title-row";
 import { Words as Roles } from "../../words/roles";
 import * as Say from "../../words/tables";
@@ -11,10 +10,9 @@ import { debriefView } from "../debrief";
 import { Frame } from "../frame";
 import { hasBegun, type Face, type Game } from "./game";
 import { StartButton } from "./lobby";
-import { menuButton } from "./menu";
+import { toolbarPlace } from "./toolbar";
 import { Notice, trouble } from "./notice";
 import { Roster, Ways } from "./people";
-import { nextStep } from "./plan-step";
 import { progressOf, type Progress } from "./progress";
 import { TableCard } from "./table-card";
 
@@ -24,7 +22,6 @@ const columnsMax = 6;
 export class Projector implements Face {
   readonly #frame: Frame;
   readonly #notice = new Notice();
-  readonly #next = h("button", { type: "button", class: "ql-b", "data-do": "plan", hidden: true, click: () => void this.#goOn() });
   readonly #lobby: HTMLElement;
   readonly #board: HTMLElement;
   readonly #parts: readonly { update(): void }[];
@@ -41,7 +38,7 @@ export class Projector implements Face {
   constructor(private readonly game: Game) {
     const { room, page, roleplay } = game, { teach } = room.may, roster = new Roster(room), ways = new Ways(room), corner = new Ways(room), start = new StartButton(game);
     this.#parts = [roster, ways, corner, start];
-    this.#frame = new Frame(page.title, undefined, { button: h("div", { class: "rp-tools" }, this.#next, teach && resultsLink(room.code), teach && menuButton(game)), notice: this.#notice.element });
+    this.#frame = new Frame(page.title, undefined, { button: toolbarPlace(), notice: this.#notice.element });
     this.#frame.element.classList.add("rp-projector");
     this.#lobby = h("div", { class: "rp-hall" },
       h("section", {}, h("h1", {}, Words.joinOnPhone), ways.element, h("div", { class: "rp-guarantee" }, h("h2", {}, Roles.guarantee), h("p", {}, roleplay.guarantee))),
@@ -50,13 +47,10 @@ export class Projector implements Face {
   }
 
   update(): HTMLElement {
-    const { room } = this.game, begun = hasBegun(this.game), next = room.may.teach ? nextStep(room) : undefined;
+    const { room } = this.game, begun = hasBegun(this.game);
     for (const part of this.#parts) part.update();
     this.#notice.show(trouble(room.line));
-    this.#next.hidden = !next;
-    setText(this.#next, next?.label ?? "");
     if (begun) this.#updateBoard();
-    this.#next.classList.toggle("main", begun && !this.#debrief && this.#unfinished === 0);
     this.#frame.show(begun ? (this.#debrief ?? this.#board) : this.#lobby);
     return this.#frame.element;
   }
@@ -113,13 +107,5 @@ export class Projector implements Face {
   #unblock(i: number): void {
     const { room, views, page } = this.game, table = room.tables.tables[i], turn = table && views.of(table.deal, -1)?.turn;
     if (table && turn) void room.do("choice", { table: table.table, of: table.of, q: turn.q, seat: turn.seat }).then((refused) => refused && page.fail(refused));
-  }
-
-  async #goOn(): Promise<void> {
-    this.#next.disabled = true;
-    const refused = await nextStep(this.game.room)?.run();
-    if (!refused) return;
-    this.#next.disabled = false;
-    this.game.page.fail(refused);
   }
 }

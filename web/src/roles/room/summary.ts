@@ -6,7 +6,7 @@ import { Frame, type RoomParts } from "../frame";
 import { withResult, type SoloGame } from "../solo-game";
 import { summaryView, type SummaryActions } from "../summary";
 import type { Game } from "./game";
-import { otherGames } from "./menu";
+import { otherGames } from "./other-games";
 
 /** Returns undefined until all debriefs are ready. They are a spectator's, because the players may have swapped roles. */
 export function summaryScreen(game: Game, table: Table, actions: SummaryActions, parts: () => RoomParts): HTMLElement | undefined {
@@ -15,7 +15,7 @@ export function summaryScreen(game: Game, table: Table, actions: SummaryActions,
   if (deals.some(({ view }) => !view)) return undefined;
   let results: SoloGame["results"] = {};
   for (const { deal, view } of deals) if (view?.debrief) ({ results } = withResult({ deal, results }, view.debrief));
-  const next = room.may.teach ? otherGames(game, "h2") : undefined;
+  const next = room.may.teach ? otherGames(game) : undefined;
   const frame = new Frame(page.title, undefined, parts()), summary = summaryView(roleplay, results, next, actions, Words.againSwapped);
   frame.show(summary);
   frame.settle(summary.querySelector("h1"));
