@@ -91,8 +91,8 @@ func TestWhereOnlyPhonesOfTheSameNetworkFindARoomItSaysSo(t *testing.T) {
 
 func TestThePageForTeachersHasThePlanWithItsLessons(t *testing.T) {
 	has(t, rich(t), "/teach",
-		"Teach a class", "Before class", "quorumlab serve", "https://quorumlab.example",
-		"A 90-minute class", "0–8 min", `href="/play/lesson/what-breaks/how-many?at=418.413ms&amp;plan=class"`, "<li>Invite</li>",
+		"Teach a class", `href="/teach/elections"`, "Before class", "quorumlab serve", "https://quorumlab.example",
+		"A 90-minute class", `data-start-class data-ready="{&#34;part&#34;:0,`, "0–8 min", `href="/play/lesson/what-breaks/how-many?at=418.413ms&amp;plan=class"`, "<li>Start class</li>",
 		"20–45 min", `href="/lessons/elections">Elections</a>`, "Close and play",
 		"Connection and server problems", "Guarantees", "The server stores names, room activity and homework.")
 }

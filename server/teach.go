@@ -5,13 +5,14 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 
 	"quorumlab/server/catalog"
 	"quorumlab/server/lesson"
 	"quorumlab/server/pages"
 )
 
-// generalPlan is the value of ?plan= in the links of the plan that belongs to no lesson. With it, Invite opens a class room.
+// generalPlan is the value of ?plan= in the links of the plan that belongs to no lesson.
 const generalPlan = "class"
 
 // teach serves the guide for teachers.
@@ -31,6 +32,7 @@ func (s *Server) teach(w http.ResponseWriter, r *http.Request) {
 		stage.Plan = generalPlan
 		page.Plan = append(page.Plan, stage)
 	}
+	page.Ready = planJSON(page.Plan, 0)
 	page.Parts = catalog.Parts(s.now().path)
 	s.page(w, r, http.StatusOK, page.Page())
 }
@@ -46,19 +48,20 @@ func (s *Server) teachLesson(w http.ResponseWriter, r *http.Request) {
 	}
 	words, path := &s.words.Teach, now.path
 	page := pages.TeachLesson{
-		Frame: s.reader(r, pages.Put(words.PlanOf, "lesson", l.Name()), words.PlansAbout),
+		Frame: s.roomed(s.figured(s.reader(r, pages.Put(words.PlanOf, "lesson", l.Name()), words.PlansAbout))),
 		Of:    path[slices.IndexFunc(path, func(o catalog.Lesson) bool { return o.ID == l.ID })],
 		Plan:  s.planOf(l),
 		Parts: catalog.Parts(path),
 	}
 	page.Assignable = s.offerAssign(r, "lesson/"+l.ID)
-	page.Styles = append(page.Styles, s.files.RoomStyles)
+	page.Ready = planJSON(page.Plan, 0)
 	s.page(w, r, http.StatusOK, page.Page())
 }
 
-// Class time, in minutes, for a vote on a prediction, a vote on an incident, the rounds of "Play a node", and a challenge.
+// Class time, in minutes, for a vote on a prediction, a replay, a vote on an incident, the rounds of "Play a node", and a challenge.
 const (
 	voteMinutes     = 12
+	replayMinutes   = 3
 	incidentMinutes = 3
 	rolesMinutes    = 15
 	tryMinutes      = 15
@@ -73,13 +76,11 @@ var playedInClass = map[string]string{
 type planner struct {
 	*Server
 	of   *lesson.Lesson
-	runs []string // the scenarios that the room has so far
 	plan []pages.Stage
 }
 
-// planOf builds the class plan for a lesson. Each prediction becomes a vote that the room's run then answers. If it needs several
-// branches or two runs, the class votes in the room and sees them on the lesson page. Each incident becomes a vote on a finished
-// run. After the last run the class may play the nodes at tables. The plan ends with everyone trying the first challenge.
+// planOf builds the class plan for a lesson. Every stage happens in the room. Each prediction becomes a vote that the room's run then
+// answers, and each incident a vote on a finished run. Then the class may play the nodes at tables. It ends with a challenge.
 func (s *Server) planOf(l *lesson.Lesson) []pages.Stage {
 	w, p := &s.words.Teach, planner{Server: s, of: l}
 	for _, b := range l.Blocks {
@@ -90,26 +91,23 @@ func (s *Server) planOf(l *lesson.Lesson) []pages.Stage {
 			p.incidents(b)
 		}
 	}
-	if protocol := playedInClass[l.ID]; protocol != "" && len(p.runs) > 0 {
+	if protocol := playedInClass[l.ID]; protocol != "" && len(p.plan) > 0 {
 		p.add(pages.Stage{Heading: w.RolesHeading, Class: w.PlaysRoles, Roles: protocol}, rolesMinutes, w.PressRoles)
 	}
 	if cs := l.Challenges(); len(cs) > 0 {
-		presses := w.PressTry
-		if len(p.runs) > 0 {
-			presses = slices.Concat(w.PressLesson, presses)
-		}
-		p.add(pages.Stage{Heading: w.TriesHeading, Part: "challenge-" + cs[0].Name.Source, Class: pages.Put(w.Tries, "ask", lesson.Plain(cs[0].Ask.Source))}, tryMinutes, presses)
+		winnable := slices.IndexFunc(cs, func(c *lesson.Challenge) bool { return !c.Impossible })
+		p.challenge(cs[max(winnable, 0)])
 	}
 	return p.plan
 }
 
 func (p *planner) add(x pages.Stage, minutes int, presses []string) {
-	at := 0
+	at, first := 0, p.words.Teach.PressInvite
 	if len(p.plan) > 0 {
-		at = p.plan[len(p.plan)-1].To
+		at, first = p.plan[len(p.plan)-1].To, p.words.Teach.PressNext
 	}
 	x.From, x.To, x.Lesson, x.Name, x.Plan = at, at+minutes, p.of.ID, p.of.Name(), p.of.ID
-	x.Presses = slices.Concat(stepsToReach(&p.words.Teach, p.plan, x), presses)
+	x.Presses = slices.Concat([]string{first}, presses)
 	p.plan = append(p.plan, x)
 }
 
@@ -127,44 +125,76 @@ func (p *planner) predict(b *lesson.Predict) {
 			x.Why = why
 		}
 	}
-	onPage := w.PressLook
-	if b.Saw.Ask.Source != "" {
-		onPage = slices.Concat(onPage, w.PressSaw)
+	x.Opens, x.At, x.View = p.run(f.Name), b.From.Source, lesson.ReadOff(f.View)
+	shown := cmp.Or(b.Branch.Source, f.Branch.Source)
+	answering := shown
+	for _, o := range b.Options {
+		if o.Right {
+			answering = cmp.Or(o.Branch.Source, shown)
+		}
 	}
-	run := p.run(f.Name)
-	oneRun := b.Branch.Source == "" && f.Branch.Source == "" && f.Against.Source == "" && f.Curtain == nil
-	if oneRun && (b.Branching() || len(f.Compare) == 0) && p.fitInOneRoom(append(p.runs, run)) {
-		p.runs = append(p.runs, run)
-		x.Opens, x.At, x.View = run, b.From.Source, lesson.ReadOff(f.View)
-	}
-	var presses []string
 	switch {
-	case x.Opens != "" && !b.Branching():
-		x.Class, x.Until, presses = w.Foretells, b.Until.Source, w.PressVote
-	case x.Opens != "":
-		x.Class, presses = w.VotesThenSees, slices.Concat(w.PressReveal, w.PressLesson, onPage)
-	case len(p.runs) > 0:
-		x.Class, presses = w.SeesThenVotes, slices.Concat(w.PressLesson, []string{w.PressRoom}, w.PressReveal, w.PressLesson, onPage)
-	default: // there is no room yet
-		x.Class, presses = w.Sees, onPage
+	case f.Curtain != nil: // the point is that several runs look alike, which the figure's title may say
+		x.Heading, x.Class = pages.Put(w.ClientView, "client", f.Curtain.Client.Source), w.VotesThenSees
+		p.add(x, voteMinutes, w.PressReveal)
+	case answering != shown: // the class must see what went wrong before it can choose what would have prevented that
+		replay := pages.Stage{
+			Heading: w.ReplayHeading, Part: x.Part, Class: w.Replays,
+			Opens: x.Opens, Branch: answering, At: x.At, Until: b.Until.Source, View: x.View,
+		}
+		x.Class, x.Branch, x.At = w.VotesThenSees, shown, b.Until.Source
+		p.add(x, voteMinutes-replayMinutes, w.PressReveal)
+		p.add(replay, replayMinutes, w.PressReplay)
+	default:
+		x.Class, x.Branch, x.Until = w.Foretells, shown, b.Until.Source
+		p.add(x, voteMinutes, w.PressVote)
 	}
-	p.add(x, voteMinutes, presses)
 }
 
-// incidents adds a vote for each incident, with the run's actions hidden. It stops at the first run that the room cannot hold;
-// students play the rest by themselves.
+// challenge adds a lesson's challenge, with the scenario and rules that it has there.
+func (p *planner) challenge(c *lesson.Challenge) {
+	f, ok := p.of.Figure(c.Figure.Source)
+	if !ok {
+		return
+	}
+	w := &p.words.Teach
+	task := &pages.StageChallenge{
+		Text: lesson.Plain(c.Ask.Source), Scenario: f.Text, Rules: strings.Split(strings.TrimSpace(c.Rules.Source), "\n"),
+	}
+	for _, may := range c.Told.May {
+		task.Limits = append(task.Limits, strings.TrimSpace(may.Says+" "+may.Times)+".")
+		task.Controls = append(task.Controls, "budget "+may.Verb+" "+may.Says)
+	}
+	task.Limits = append(task.Limits, c.Told.Besides...)
+	if c.Told.Chance != "" {
+		task.Limits = append(task.Limits, c.Told.Chance)
+	}
+	for _, s := range c.Settings {
+		verb := "set"
+		if s.Nodes {
+			verb = "cluster"
+		}
+		task.Controls = append(task.Controls, strings.Join(slices.Concat([]string{verb, s.Name, s.Own}, s.Values), " "))
+	}
+	x := pages.Stage{
+		Heading: w.TriesHeading, Part: "challenge-" + c.Name.Source, Class: pages.Put(w.Tries, "ask", task.Text),
+		Opens: p.run(f.Name), View: lesson.ReadOff(f.View), Challenge: task,
+	}
+	if c.Impossible {
+		x.Class += " " + pages.Put(w.Impossible, "why", lesson.Plain(c.Won.Source))
+		task.Limits = append(task.Limits, w.MayBeImpossible)
+	}
+	p.add(x, tryMinutes, w.PressTry)
+}
+
+// incidents adds a vote for each incident, with the run's actions hidden.
 func (p *planner) incidents(b *lesson.Incidents) {
 	w := &p.words.Teach
 	for i := range b.Runs {
 		r := &b.Runs[i]
-		run := p.run(r.Run)
-		if !p.fitInOneRoom(append(p.runs, run)) {
-			return
-		}
-		p.runs = append(p.runs, run)
 		x := pages.Stage{
 			Heading: pages.Put(w.Incident, "number", strconv.Itoa(i+1)), Part: "incidents-" + strconv.Itoa(b.Number), Class: w.OnCall,
-			Opens: run, At: r.At.Source, View: append(lesson.ReadOff(b.View), pages.Curtain), Ask: roomQuestion(b.Ask, b.Answers(r)), Why: lesson.Plain(r.Why.Source), See: r.See.Source,
+			Opens: p.run(r.Run), At: r.At.Source, View: append(lesson.ReadOff(b.View), pages.Curtain), Ask: roomQuestion(b.Ask, b.Answers(r)), Why: lesson.Plain(r.Why.Source), See: r.See.Source,
 		}
 		p.add(x, incidentMinutes, w.PressIncident)
 	}
@@ -182,33 +212,4 @@ func roomQuestion(ask lesson.Text, options []lesson.Answer) pages.Question {
 		}
 	}
 	return q
-}
-
-// fitInOneRoom reports whether one room can hold all of the runs.
-func (s *Server) fitInOneRoom(runs []string) bool {
-	if s.Rooms == nil || s.Rooms.Together == nil {
-		return true
-	}
-	var protocols []string
-	for _, name := range runs {
-		if x, ok := s.now().Catalog.Scenario(name); ok {
-			protocols = append(protocols, x.Protocol)
-		}
-	}
-	return s.Rooms.Together(protocols)
-}
-
-// stepsToReach returns the buttons that a teacher presses to reach the next stage. The first run opens the room, which links to
-// every later stage. After a stage on a lesson page, the teacher returns to the room first.
-func stepsToReach(w *pages.TeachWords, before []pages.Stage, next pages.Stage) []string {
-	switch {
-	case !slices.ContainsFunc(before, func(x pages.Stage) bool { return x.Opens != "" }):
-		if next.Opens == "" {
-			return nil
-		}
-		return []string{cmp.Or(w.PressInvite, w.PressRoom)}
-	case slices.ContainsFunc(before[len(before)-1].Presses, func(press string) bool { return slices.Contains(w.PressLesson, press) }):
-		return []string{w.PressRoom, w.PressNext}
-	}
-	return []string{w.PressNext}
 }

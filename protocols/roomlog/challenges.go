@@ -3,8 +3,10 @@ package roomlog
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"quorumlab/protocols/challenge"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )
@@ -17,6 +19,9 @@ type Challenge struct {
 	At     sim.Position
 	Text   string           // of the rules
 	Rules  *challenge.Rules // from PlayingVersion on, nil until an attempt has begun
+
+	// Start is the scenario of a self-contained challenge, whose attempts don't depend on Branch, At or Upto. Otherwise it is empty.
+	Start string
 }
 
 // Challenges are all that have been set, in their order.
@@ -24,9 +29,19 @@ func (r *Room) Challenges() []Challenge { return slices.Clip(r.challenges) }
 
 // Attempt is how an attempt at a challenge begins: a scenario that leads there, and, without its acts, the branch entry that shows
 // the attempt to all. It begins at that entry's position, when everything of the challenge's moment has happened.
+// A self-contained challenge begins where its rules say, and no branch entry can show it.
 func (r *Room) Attempt(c int) (*scenario.Script, *Entry, error) {
 	x := &r.challenges[c-1]
 	e := &Entry{Is: "branch", From: x.Branch, At: &sim.Position{At: x.At.At + 1}, Upto: x.Upto}
+	if x.Start != "" {
+		s, err := r.parse(x.Start)
+		if err != nil {
+			return nil, nil, err
+		}
+		s.Head = nil // its description may give the solution away
+		x.Rules, err = challenge.Parse(s.Cluster.Protocol, x.Text)
+		return s, e, err
+	}
 	t, err := r.take(e.From, *e.At, e.Upto)
 	if err != nil {
 		return nil, nil, err
@@ -47,7 +62,10 @@ func (r *Room) challenge(e *Entry) Void {
 	if len(r.challenges) == ChallengesMax {
 		return void(Limit, "This room has reached its limit of %d challenges.", ChallengesMax)
 	}
-	text := e.rules()
+	text, start := e.rules(), ""
+	if r.playing() && e.SelfContained() {
+		text, start = strings.Join(e.Rules, "\n"), e.Scenario
+	}
 	var rules *challenge.Rules
 	if !r.playing() {
 		var err error
@@ -63,8 +81,35 @@ func (r *Room) challenge(e *Entry) Void {
 	if e.Upto > 0 {
 		upto = min(e.Upto, r.n)
 	}
-	r.challenges = append(r.challenges, Challenge{r.n, upto, e.From, *e.At, text, rules})
+	r.challenges = append(r.challenges, Challenge{r.n, upto, e.From, *e.At, text, rules, start})
 	return Void{}
+}
+
+// SelfContained reports whether the entry is a challenge with its own scenario and rules. Such an entry has no goal, so that engines
+// which don't know those members can't begin an attempt, and never judge one by fewer rules.
+func (e *Entry) SelfContained() bool { return e.Is == "challenge" && e.Goal == "" && e.Scenario != "" }
+
+// checkChallenge checks a challenge entry for a branch whose scenario is shown.
+func (r *Room) checkChallenge(shown *scenario.Script, e *Entry) error {
+	for _, text := range slices.Concat([]string{e.Text}, e.Options, e.View) {
+		if !visible(text, r.version) {
+			return say.Errorf("a challenge's description can't contain invisible characters")
+		}
+	}
+	if !e.SelfContained() {
+		_, err := challenge.Parse(shown.Cluster.Protocol, e.rules())
+		return err
+	}
+	start, err := r.parse(e.Scenario)
+	if err != nil {
+		return err
+	}
+	p := start.Cluster.Protocol
+	if p.Name != shown.Cluster.Protocol.Name { // pages run attempts with the module of the scenario shown
+		return say.Errorf("this challenge is for %s, but the room shows %s", p.Title, shown.Cluster.Protocol.Title)
+	}
+	_, err = challenge.Parse(p, strings.Join(e.Rules, "\n"))
+	return err
 }
 
 // rules returns the text of a challenge entry's rules.

@@ -3,7 +3,6 @@ package roomlog
 import (
 	"strings"
 
-	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
@@ -19,6 +18,8 @@ func (r *Room) Check(e Entry) (Entry, Void) {
 	switch {
 	case goesOn && r.participant(e.By) != nil && r.rights(e.By)&CanDrive == 0: // parsing is not free
 		return e, lacking(CanDrive)
+	case e.SelfContained() && r.participant(e.By) != nil && r.rights(e.By)&CanTeach == 0:
+		return e, lacking(CanTeach)
 	case goesOn, e.Is == "open" && r.version == 0 && e.V >= PlayingVersion:
 		var s *scenario.Script
 		if s, err = r.parse(e.Scenario); err == nil {
@@ -76,7 +77,7 @@ func (r *Room) checkIn(branch int, e *Entry) error {
 	case "incident":
 		_, err = findIncident(p, e.Do)
 	case "challenge":
-		_, err = challenge.Parse(p, e.rules())
+		err = r.checkChallenge(s, e)
 	case "branch":
 		if len(e.Acts) == 0 || len(e.Acts) > ActsMax || e.At == nil { // the fold says what is wrong
 			return nil

@@ -79,6 +79,7 @@
 //	reveal     q options counts who                 server   how the room has answered
 //	publish    q options counts                     teach    adds written answers to a poll's results
 //	challenge  from at upto goal allow limit        teach    everyone tries; the rules are those of package challenge
+//	           scenario rules text options view              from version 5: see below
 //
 //	tables     do limit free of                     drive    splits the room into tables of limit seats, to play protocol do
 //	deal       table of round shift keep seed       below    starts a round at a table, or rewinds it
@@ -118,6 +119,10 @@
 // From version 5 a scenario's lines play as the room runs, and people act between them (see [scenario.Live]). An untouched room has the
 // hash of the scenario run alone. A room may open at any moment; page is the path of the site's page that shows it. The entries incident,
 // revise, annotate, script and pace are new, and all but pace need permission for every action as well as the right to drive.
+//
+// A challenge without a goal is self-contained: it brings a scenario and the lines of its rules, as a lesson has them. Any challenge may
+// describe itself to pages: text is the task, options are its limits in words, and view lists its controls, each either
+// "budget VERB LABEL" or a slider, "set|cluster NAME INITIAL VALUE…".
 //
 // The fold reads no scenario, action or challenge, so it gives the same result whichever protocols a reader has, and one room can go from
 // any protocol to any other. It judges an act by its first word and its node. The log's writer passes each entry through

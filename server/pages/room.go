@@ -53,6 +53,7 @@ type Teach struct {
 	Told      bool     // whether the server was told its address
 	Plan      []Stage
 	Parts     []catalog.Part // each lesson has a plan of its own
+	Ready     string         // the plan as JSON, for "Start class"
 }
 
 // TeachLesson is a class on one lesson.
@@ -61,6 +62,7 @@ type TeachLesson struct {
 	Of    catalog.Lesson
 	Plan  []Stage
 	Parts []catalog.Part // where there are others
+	Ready string         // the plan as JSON, for "Start class"; "" if it is empty
 }
 
 // A Stage is a part of a class.
@@ -82,10 +84,24 @@ type Stage struct {
 	Presses  []string
 	Roles    string // the protocol whose nodes the class plays at tables; "" for none
 
+	Branch    string          // of the scenario; "" for main
+	Challenge *StageChallenge // what everyone tries, if anything
+
 	// Figure names the figure of the lesson that the class looks at. Part takes precedence.
 	//
 	// Deprecated: Set Part to "fig-" and the name.
 	Figure string
+}
+
+// A StageChallenge is the members of a room's challenge entry, as package roomlog describes them.
+type StageChallenge struct {
+	Text     string   `json:"text"`
+	Limits   []string `json:"options,omitempty"`
+	Controls []string `json:"view,omitempty"`
+
+	// Without these, the class tries to reach the stage's Goal with one crash.
+	Scenario string   `json:"scenario,omitempty"`
+	Rules    []string `json:"rules,omitempty"`
 }
 
 // Curtain in a stage's View: nobody sees what was done to the cluster before the question is answered.

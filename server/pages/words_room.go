@@ -23,47 +23,53 @@ type DoorWords struct {
 
 // TeachWords are those of the page for teachers.
 type TeachWords struct {
-	Title, Description, Lede                  string
-	OpenWith                                  string
-	Rooms, RoomsAbout                         string // those of the reader's browser
-	Before, BeforeAbout                       string
-	Steps                                     []string // before the class; between backquotes stands code
-	OnYourOwn, OnAServer                      string   // what a command is for
-	AddressesHere, NoAddress, Told            string
-	Plan, PlanAbout                           string
-	Minutes                                   string // {from} {to}
-	TheClass, YouPress, OpensRoom             string
-	YouAsk, Right, ToReach                    string
-	Stages                                    []Stage
-	Plans, PlansAbout                         string // a class on each lesson
-	PlanOf, PlanOfAbout                       string // {lesson}
-	Foretells, TriesHeading, Tries            string // what the class does; {ask}
-	PlanBegins                                string
-	Sees                                      string // what it does where the lesson shows the answer
-	VotesThenSees, SeesThenVotes              string // the same in a room: with the run up to the question, and without
-	PressReveal, PressLesson                  []string
-	PressInvite, PressRoom, PressNext         string
-	PressVote, PressLook, PressSaw, PressTry  []string
-	Incident                                  string // {number}
-	OnCall                                    string // what the class does
-	PressIncident                             []string
-	RolesHeading, PlaysRoles                  string // the stage at tables, and what the class does there
-	PressRoles                                []string
-	Roles, RolesAbout                         string // the section on "Play a node"
-	RolesText                                 []string
-	RolesLink, RolesTry                       string
-	Votes, VotesAbout                         string
-	VotesText                                 []string
-	VoteRules                                 []Case
-	InTheRoom, InTheRoomAbout                 string
-	Doings                                    []Case
-	Network, NetworkAbout                     string
-	Failures                                  []Case
-	Certain, CertainAbout                     string
-	CertainText                               []string
-	Privacy, PrivacyAbout                     string
-	PrivacyText                               []string
-	HomeHeading, HomeAbout, HomeJoin, HomeHow string // on the front page
+	Title, Description, Lede                      string
+	OpenWith                                      string
+	Rooms, RoomsAbout                             string // those of the reader's browser
+	Before, BeforeAbout                           string
+	Steps                                         []string // before the class; between backquotes stands code
+	OnYourOwn, OnAServer                          string   // what a command is for
+	AddressesHere, NoAddress, Told                string
+	Plan, PlanAbout                               string
+	Minutes                                       string // {from} {to}
+	TheClass, YouPress, OpensRoom                 string
+	YouAsk, Right, ToReach                        string
+	Stages                                        []Stage
+	Plans, PlansAbout                             string // a class on each lesson
+	PlanOf, PlanOfAbout                           string // {lesson}
+	Foretells, TriesHeading, Tries                string // what the class does; {ask}
+	PlanBegins                                    string
+	VotesThenSees                                 string // what it does where no single run shows the answer
+	ClientView                                    string // {client}: the heading of a figure that shows only what one client sees
+	ReplayHeading, Replays                        string // the stage that plays the correct option's run
+	Impossible, MayBeImpossible                   string // of a challenge without a solution: for the teacher, with {why}, and for students
+	PressInvite, PressNext                        string
+	PressVote, PressReveal, PressReplay, PressTry []string
+	Incident                                      string // {number}
+	OnCall                                        string // what the class does
+	PressIncident                                 []string
+	RolesHeading, PlaysRoles                      string // the stage at tables, and what the class does there
+	PressRoles                                    []string
+	Roles, RolesAbout                             string // the section on "Play a node"
+	RolesText                                     []string
+	RolesLink, RolesTry                           string
+	Votes, VotesAbout                             string
+	VotesText                                     []string
+	VoteRules                                     []Case
+	InTheRoom, InTheRoomAbout                     string
+	Doings                                        []Case
+	Network, NetworkAbout                         string
+	Failures                                      []Case
+	Certain, CertainAbout                         string
+	CertainText                                   []string
+	Privacy, PrivacyAbout                         string
+	PrivacyText                                   []string
+	HomeHeading, HomeAbout, HomeJoin, HomeHow     string // on the front page
+
+	// Deprecated: Plans no longer leave the room, so these are not shown.
+	Sees, SeesThenVotes, PressRoom string
+	// Deprecated: Plans no longer leave the room, so these are not shown.
+	PressLesson, PressLook, PressSaw []string
 }
 
 // A Case is something that may be, and what then is so or is to be done.

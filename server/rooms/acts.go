@@ -101,6 +101,8 @@ func (r *room) write(s *socket, e roomlog.Entry) (sent bool, v roomlog.Void) {
 	}
 	switch {
 	case v.Reason != "":
+	case e.SelfContained() && (r.fold.Build() != s.hub.build() || r.fold.Version() < roomlog.PlayingVersion):
+		v = roomlog.Void{Reason: roomlog.Stale, Say: "This room is from an earlier version of the site. Create a new room for this challenge."}
 	case slices.Contains(tableKinds, e.Is):
 		if v = r.checkTable(e); r.superseded(s, e) { // r.mu may have been released
 			return false, roomlog.Void{}

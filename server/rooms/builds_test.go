@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"testing"
 	"time"
+
+	"quorumlab/protocols/roomlog"
 )
 
 // A stamped is what engines are to a server, told apart by a stamp.
@@ -60,6 +62,27 @@ func (s *site) keeps(build string) bool {
 	}
 	_, ok := all[build]
 	return ok
+}
+
+func TestOnlyARoomWithTodaysEnginesTakesASelfContainedChallenge(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	with := func(e stamped) *site {
+		return open(t, func(c *Config) { c.Journal.Dir, c.Engines = dir, e })
+	}
+	challenge := func(scenario, rule string) string {
+		return fmt.Sprintf(`"is":"challenge","at":[0],"scenario":%q,"rules":["goal crashed n1",%q]`, scenario, rule)
+	}
+	first := with("old")
+	pass, host, guest := first.playing(transfer)
+	host.refuses(challenge(transfer, "within soon"), roomlog.Malformed, "within")
+	host.refuses(challenge(kafka, "within 1s"), roomlog.Malformed, "but the room shows")
+	guest.refuses(challenge(transfer, "within 1s"), roomlog.NoRight, "")
+	host.must(challenge(transfer, "within 1s"))
+	first.h.Close()
+
+	again := with("new").enter(pass)
+	again.refuses(challenge(transfer, "within 1s"), roomlog.Stale, "Create a new room")
 }
 
 func TestARoomHasTheEnginesWithWhichItWasOpenedAfterAnUpgrade(t *testing.T) {

@@ -2,6 +2,8 @@ package bridge
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine/say"
@@ -28,17 +30,30 @@ func (b *Bridge) attempt(args []string, body string) (*session, error) {
 		return nil, err
 	}
 	rules := *r.Challenges()[n-1].Rules
-	rules.From = shows.At
+	if r.Challenges()[n-1].Start == "" {
+		rules.From = shows.At
+	}
 	c, err := challenge.New(start, &rules)
 	if err != nil {
 		return nil, err
+	}
+	c, actions, err := c.Chosen(body)
+	if err != nil {
+		return nil, err
+	}
+	// The lines that chose node counts are no actions of the run, but they belong to the attempt. Chosen has blanked them.
+	remaining := strings.Split(actions, "\n")
+	for i, line := range strings.Split(body, "\n") {
+		if line != remaining[i] {
+			shows.Acts = append(shows.Acts, line)
+		}
 	}
 	s := &session{}
 	if err := s.undertake(c); err != nil {
 		return nil, err
 	}
 	s.shows = shows
-	acts, err := c.Actions(body)
+	acts, err := c.Actions(actions)
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +78,7 @@ func (s *session) Deeds(*schema.Request) (*schema.Deeds, error) {
 	if e == nil {
 		return nil, errors.New("deeds: this session is not an attempt at a room's challenge")
 	}
-	deeds := &schema.Deeds{From: e.From, At: convert.At(*e.At), Upto: e.Upto}
+	deeds := &schema.Deeds{From: e.From, At: convert.At(*e.At), Upto: e.Upto, Acts: slices.Clone(e.Acts)}
 	for _, a := range s.own(s.rec.Head()) {
 		deeds.Acts = append(deeds.Acts, "at "+a.At.String()+" "+sim.Line(a.Action))
 	}

@@ -17,6 +17,22 @@ export interface PartOpening {
   readonly page: string;
 }
 
+/** Brings a session to the part's run, and returns the event and time at which the part starts. */
+async function startOf(session: Session, { at = "", branch, challenge }: Part): Promise<{ k: number; t: number }> {
+  if (challenge?.rules) {
+    const k = await session.challenge(challenge.rules.join("\n"));
+    const from = challenge.rules.map((rule) => /^from\s+(\S+)/.exec(rule)?.[1]).find(Boolean);
+    return { k, t: parseMoment(from)?.t ?? session.run.timeOf(k) };
+  }
+  if (branch) {
+    await session.reachScriptEnd();
+    await session.switchTo(branch);
+  }
+  const t = Math.max(parseMoment(at)?.t ?? 0, session.run.timeOf(session.first));
+  await session.reach(t);
+  return { k: session.run.countAt(t), t };
+}
+
 /** Computes the part's run in a session of its own. */
 export async function partOpening(engine: Session["engine"], part: Part): Promise<PartOpening> {
   if (part.roles) return { opening: tablesOpening(part.roles, part.name, true), page: `/roles/${part.roles}` };
@@ -25,10 +41,9 @@ export async function partOpening(engine: Session["engine"], part: Part): Promis
   const session = new Session(engine, start.module as Session["module"], () => undefined, () => undefined);
   try {
     await session.open(start.text);
-    const t = Math.max(parseMoment(part.at ?? "")?.t ?? 0, session.run.timeOf(session.first));
-    await session.reach(t);
+    const { k, t } = await startOf(session, part);
     const page = `/play/${session.decl.sandbox ? session.decl.name : part.run}`;
-    return { ...(await openingFor(session, session.run.countAt(t), t, speedOf(session.decl), part)), page };
+    return { ...(await openingFor(session, k, t, speedOf(session.decl), part)), page };
   } finally {
     session.close();
   }

@@ -25,6 +25,16 @@ export interface Part extends Posed {
   readonly run?: string;
   readonly at?: string;
   readonly until?: string;
+  /** The scenario's branch, unless it is main. */
+  readonly branch?: string;
+  /** The members of its challenge's entry. Without rules, the challenge is to reach the part's goal. */
+  readonly challenge?: {
+    readonly text: string;
+    readonly options?: readonly string[];
+    readonly view?: readonly string[];
+    readonly scenario?: string;
+    readonly rules?: readonly string[];
+  };
   readonly page?: string;
   /** The protocol whose nodes the class plays at tables, in place of a run. */
   readonly roles?: string;

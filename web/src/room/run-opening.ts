@@ -32,6 +32,6 @@ export async function openingFor(session: Session, k: number, t: number, speed: 
   return { opening: { scenario, at, ...fraction(Math.max(speed, (end - t) / maxPlayTime)), v }, script: { scenario, lines: [], until: end } };
 }
 
-/** Names a scenario after a part of the class plan, in place of its own title. */
+/** Names a scenario after a part of the class plan, in place of its own title and description, which may tell the outcome. */
 const renamed = (text: string, { name }: Part): string =>
-  scenarioOf(text) ? editScenario(text, (scenario) => `# ${name}.\n${scenario.replace(/^# *Title:.*\n/, "")}`) : text;
+  scenarioOf(text) ? editScenario(text, (scenario) => `# ${name}.\n${scenario.replace(/^(?:#.*\n|\n)+/, "")}`) : text;
