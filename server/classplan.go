@@ -1,8 +1,10 @@
 package server
 
 import (
+	"regexp"
 	"slices"
 
+	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
 	"quorumlab/server/lesson"
 	"quorumlab/server/pages"
@@ -63,6 +65,18 @@ func planJSON(plan []pages.Stage, start int) string {
 		}
 	}
 	return string(asJSON(made))
+}
+
+// description matches the comments at the top of a scenario.
+var description = regexp.MustCompile(`^(#.*\n|\n)*`)
+
+// withoutSpoilers gives a scenario of a class plan the name of its step, because its own title and description may tell the answer.
+func (s *Server) withoutSpoilers(x catalog.Scenario) catalog.Scenario {
+	if plan, i := s.findPlan(x.Name, "", ""); i >= 0 {
+		program, lines := scenario.CutProgram(x.Text)
+		x.Text = program + "# Title: " + plan[i].Heading + "\n" + description.ReplaceAllString(lines, "")
+	}
+	return x
 }
 
 // hidesActions reports whether the plan hides the scenario's actions from the class.

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"math"
 	"slices"
 	"testing"
 
@@ -92,15 +93,15 @@ func TestARoomJudgesEachPlansChallengeAsItsLessonDoes(t *testing.T) {
 			room := newPlannedRoom(t)
 			room.open(part)
 			room.startChallenge(part)
-			if room.wins("") {
+			if room.wins("", math.MaxInt) {
 				t.Error("doing nothing wins")
 			}
 			for _, trick := range c.Tricks {
-				if room.wins(trick.Do.String()) {
+				if room.wins(trick.Do.String(), math.MaxInt) {
 					t.Errorf("the trick %q wins", trick.Do)
 				}
 			}
-			if !c.Impossible && !room.wins(c.Solve.Source) {
+			if !c.Impossible && !room.wins(c.Solve.Source, 3) { // the lesson's own test tries every seed
 				t.Error("the solution loses")
 			}
 		})

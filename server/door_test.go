@@ -115,6 +115,18 @@ func TestARunOfThePlanBeginsAtItsMomentAndBringsThePlanAlong(t *testing.T) {
 	}
 }
 
+func TestARoomsPageDoesNotTellHowAPlannedRunEnds(t *testing.T) {
+	s := rich(t)
+	words := *s.words
+	words.Teach.Stages = []pages.Stage{{Heading: "The timers start", Opens: "raft/election"}}
+	s.words = &words
+	has(t, s, "/play/raft/election", "Somebody wins")
+	has(t, s, "/play/raft/election?room=KHD472M", "<title>The timers start")
+	if strings.Contains(s.ask(t, "GET", "/play/raft/election?room=KHD472M").body, "Somebody wins") {
+		t.Error("the page has the scenario's description")
+	}
+}
+
 func TestEveryPlannedPollHasItsAnswerAndAStepThatRevealsIt(t *testing.T) {
 	course, err := lesson.Load(lessons.Files)
 	if err != nil {

@@ -135,6 +135,9 @@ func (s *Server) play(w http.ResponseWriter, r *http.Request) {
 		s.sandbox(w, r, protocol, scenario)
 		return
 	}
+	if _, hasSandbox := protocol.SandboxScenario(); namesRoom(r) && !hasSandbox { // otherwise plans use the sandbox
+		scenario = s.withoutSpoilers(scenario)
+	}
 	title, against := scenario.Heading()+" · "+protocol.Title, r.URL.Query().Get("against")
 	if against != "" {
 		beside, ok := s.beside(against)

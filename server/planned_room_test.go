@@ -11,10 +11,12 @@ import (
 	"quorumlab/lessons"
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/roomlog"
 	"quorumlab/protocols/sim"
 	"quorumlab/server/pages"
+	"quorumlab/server/wire"
 	"quorumlab/wasm/bridge"
 )
 
@@ -32,6 +34,7 @@ type engineResponse struct {
 	Count    int
 	Scenario string
 	At       json.RawMessage
+	Tried    string
 	Acts     []string
 	Verdict  struct{ Reached bool }
 }
@@ -151,11 +154,15 @@ func (r *plannedRoom) startChallenge(part pages.Stage) {
 	e, err := roomlog.ParseEntry(asJSON(part.Challenge))
 	r.must(err)
 	e.Is, e.From, e.At, e.Goal = "challenge", r.Branch(), new(r.Stands(r.Branch())), part.Goal
+	if size := len(e.Append(nil)); size > wire.FrameMax/2 {
+		r.t.Errorf("the entry has %d bytes, which is close to a frame's limit", size)
+	}
 	r.apply(e)
 }
 
-// wins makes an attempt as a student does, and checks the text that this submits as the teacher's page does.
-func (r *plannedRoom) wins(attempt string) bool {
+// wins makes an attempt as a student does, and checks the text that this submits as the teacher's page does. It tries at most
+// seedsMax hidden seeds.
+func (r *plannedRoom) wins(attempt string, seedsMax int) bool {
 	r.t.Helper()
 	if refused := r.try("attempt 1 1 1\n%s", attempt).Error; refused != nil {
 		if attempt == "" {
@@ -165,9 +172,18 @@ func (r *plannedRoom) wins(attempt string) bool {
 		return false
 	}
 	run := r.finish(r.ask("attempt 1 1 1\n%s", strings.Join(r.ask("deeds 1\n").Acts, "\n")))
-	judged := r.ask("judge 1 %d events=20000\n", run.Count)
+	judged := r.ask("judge 1 %d own events=20000\n", run.Count)
 	for judged.More {
 		judged = r.ask("judge 1 events=20000\n")
 	}
-	return judged.Verdict.Reached
+	if judged.Tried == "" {
+		return judged.Verdict.Reached
+	}
+	c, acts, err := challenge.ParseTried(judged.Tried, all.Protocol)
+	r.must(err)
+	trial, err := c.JudgeSeeds(acts, 0, min(c.Rules.Seeds, seedsMax))
+	r.must(err)
+	for !trial.Step(20000) {
+	}
+	return trial.Verdict().Reached
 }

@@ -3,10 +3,12 @@ package server
 import (
 	"cmp"
 	"net/http"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
 	"quorumlab/server/lesson"
 	"quorumlab/server/pages"
@@ -159,7 +161,7 @@ func (p *planner) challenge(c *lesson.Challenge) {
 	}
 	w := &p.words.Teach
 	task := &pages.StageChallenge{
-		Text: lesson.Plain(c.Ask.Source), Scenario: f.Text, Rules: strings.Split(strings.TrimSpace(c.Rules.Source), "\n"),
+		Text: lesson.Plain(c.Ask.Source), Scenario: mainBranch(f.Text), Rules: strings.Split(strings.TrimSpace(c.Rules.Source), "\n"),
 	}
 	for _, may := range c.Told.May {
 		task.Limits = append(task.Limits, strings.TrimSpace(may.Says+" "+may.Times)+".")
@@ -185,6 +187,15 @@ func (p *planner) challenge(c *lesson.Challenge) {
 		task.Limits = append(task.Limits, w.MayBeImpossible)
 	}
 	p.add(x, tryMinutes, w.PressTry)
+}
+
+// afterMain matches what follows a scenario's main branch: other branches and recorded output.
+var afterMain = regexp.MustCompile(`(?ms)^[ \t]*(branch\s|----).*`)
+
+// mainBranch returns the part of a scenario that a challenge uses. A room takes no other branches, and they may hold the solution.
+func mainBranch(text string) string {
+	program, lines := scenario.CutProgram(text)
+	return program + afterMain.ReplaceAllString(lines, "")
 }
 
 // incidents adds a vote for each incident, with the run's actions hidden.

@@ -11,6 +11,9 @@ import { show } from "../src/room/faces";
 import { styles } from "../src/figure/styles";
 import { hasFlag, type View } from "../src/view/view";
 
+const unplanned = { text: "", limits: [], controls: [], selfContained: false };
+const idleAttempt = { opened: "", commands: { restart: () => undefined, offer: () => undefined, seek: () => undefined } };
+
 export interface Wish {
   /** Whose face: the teacher's, a student's, the screen's for all. */
   readonly as: "class" | "seat" | "screen";
@@ -117,9 +120,9 @@ class Fake implements Room {
     this.questions = wish.asked === "nothing" || wish.empty ? [] : [before, wish.asked === "shown" ? shown : open];
     if (wish.tries || wish.trying) {
       const tries: Try[] = [{ p: 5, acts: 3, goal: true, checked: true }, { p: 8, acts: 2, goal: true }, { p: 11, acts: 6, goal: false }, { p: 3, acts: 1, goal: false }];
-      this.challenges = [{ c: 1, branch: 0, at: { t: 500_000, place: undefined }, goal: "leader n3", allow: "crash=1 hold=2", limit: 4, tries: this.me === 1 ? tries : [] }];
+      this.challenges = [{ c: 1, branch: 0, at: { t: 500_000, place: undefined }, goal: "leader n3", allow: "crash=1 hold=2", limit: 4, ...unplanned, tries: this.me === 1 ? tries : [] }];
     }
-    if (wish.trying) this.trying = { c: 1, p: this.me, acts: 2, goal: false, kept: true };
+    if (wish.trying) this.trying = { c: 1, p: this.me, acts: 2, goal: false, kept: true, ...idleAttempt };
   }
 
   #be(p: number, more: Partial<Person>): void {
@@ -230,9 +233,9 @@ class Fake implements Room {
   close = (q: number, run?: boolean): Done => this.#done(`close ${q} ${run ?? false}`, () => (this.questions = this.questions.map((o) => (o.q === q ? { ...o, is: "shown", counts: o.options.map((_, i) => (i * 7 + 3) % 11) } : o))));
   lift = (q: number): Done => this.close(q);
   refer = (): Done => this.#done("refer");
-  challenge = (goal: string, allow: string, limit: number): Done => this.#done(`challenge ${goal} ${allow} ${limit}`, () => (this.challenges = [...this.challenges, { c: this.challenges.length + 1, branch: 0, at: { t: 0, place: undefined }, goal, allow, limit, tries: [] }]));
-  try = (c: number): Done => this.#done(`try ${c}`, () => (this.trying = { c, p: this.me, acts: 0, goal: false, kept: false }));
-  openTry = (c: number, p: number): Done => this.#done(`open ${c} ${p}`, () => (this.trying = { c, p, acts: 3, goal: true, kept: true }));
+  challenge = (goal: string, allow: string, limit: number): Done => this.#done(`challenge ${goal} ${allow} ${limit}`, () => (this.challenges = [...this.challenges, { c: this.challenges.length + 1, branch: 0, at: { t: 0, place: undefined }, goal, allow, limit, ...unplanned, tries: [] }]));
+  try = (c: number): Done => this.#done(`try ${c}`, () => (this.trying = { c, p: this.me, acts: 0, goal: false, kept: false, ...idleAttempt }));
+  openTry = (c: number, p: number): Done => this.#done(`open ${c} ${p}`, () => (this.trying = { c, p, acts: 3, goal: true, kept: true, ...idleAttempt }));
   present = (): Done => this.#done("present", () => (this.trying = undefined));
   dismissUnsent = (): void => void (this.unsent = []);
   follow = (): void => void this.#done("follow", () => (this.trying = undefined));

@@ -184,6 +184,11 @@ export interface EntryMembers {
     readonly goal?: string | undefined;
     readonly allow?: string | undefined;
     readonly limit?: number | undefined;
+    readonly scenario?: string | undefined;
+    readonly rules?: readonly string[] | undefined;
+    readonly text?: string | undefined;
+    readonly options?: readonly string[] | undefined;
+    readonly view?: readonly string[] | undefined;
   };
   tables: {
     readonly do?: string | undefined;

@@ -325,7 +325,7 @@ export class Replica extends LogFollower {
   /** Recomputes the polls, the challenges and the part shown. */
   protected derive(tries: ReadonlyMap<number, readonly Try[]> = new Map()): void {
     this.questions = questionsOf(this.state, this.#voters, this.log).map((q) => this.delivery.withAnswer(q, this.me));
-    this.challenges = challengesOf(this.state, tries);
+    this.challenges = challengesOf(this.state, tries, this.log);
     this.part = this.parts.find((p) => p.shown);
   }
 

@@ -5,6 +5,7 @@ import { fill, h, setText } from "../dom/dom";
 import { icon, labelOf } from "../draw/index";
 import { prose } from "../engine/sentences";
 import { nodeFrame } from "../view/view";
+import { limitsOf } from "../words/challenge";
 import * as Faces from "../words/faces";
 import { goal } from "../words/player";
 import * as Say from "../words/seat";
@@ -119,8 +120,8 @@ export class Answering {
     fill(
       this.#tries,
       h("h2", { class: "ql-h" }, icon("branch"), Faces.Words.everyoneTries),
-      h("p", { class: "ql-goal" }, prose(wanted, view?.nodes ?? new Set())),
-      h("p", { class: "small dim" }, [c.allow, c.limit ? Faces.atMost(c.limit) : ""].filter(Boolean).join(" · ")),
+      h("p", { class: "ql-goal" }, prose(c.text || wanted, view?.nodes ?? new Set())),
+      h("p", { class: "small dim" }, limitsOf(c)),
       privacy(true, Words.namedChallenge),
       ...namePrompt(this.room),
       h("button", { type: "button", class: "ql-b main", click: () => void go() }, icon("play"), this.room.trying?.c === c.c || mine ? Words.goOn : Words.tryIt),

@@ -5,6 +5,7 @@ import { icon } from "../draw/index";
 import * as Faces from "../words/faces";
 import { Words as Elsewhere } from "../words/room";
 import { Words } from "../words/seat";
+import { AttemptPanel } from "./attempt-panel";
 import type { Room } from "./model";
 import { roomSign } from "./signs";
 
@@ -13,20 +14,21 @@ export class Apart {
   readonly #sign = h("span");
   readonly #says = h("b");
   readonly #left = h("small");
+  readonly #panel = new AttemptPanel();
   #was: boolean | undefined;
 
   constructor(private readonly room: Room) {
-    this.element.append(this.#sign, h("span", {}, this.#says, this.#left), h("button", { type: "button", class: "ql-b", click: () => room.follow() }, Faces.Words.backToRoom));
+    this.element.append(this.#sign, h("span", {}, this.#says, this.#left), h("button", { type: "button", class: "ql-b", click: () => room.follow() }, Faces.Words.backToRoom), this.#panel.element);
   }
 
   update(): void {
-    const { trying, following, aside, challenges, view } = this.room, tries = trying !== undefined;
+    const { trying, following, aside } = this.room, tries = trying !== undefined;
     this.element.hidden = following && !tries;
     if (this.element.hidden) return;
     if (tries !== this.#was) fill(this.#sign, tries ? icon("branch") : roomSign("eye"));
     this.#was = tries;
-    const budgets = (view?.frame.challenge?.left ?? []).map((b) => `${b.verb} ${b.left}`);
+    this.#panel.update(this.room);
     setText(this.#says, trying ? `${Faces.Words.yourAttempt} ${Faces.attempt(trying.acts, trying.goal)}` : aside ? Elsewhere.ownRun : Elsewhere.lookingBack);
-    setText(this.#left, trying ? [challenges.find((c) => c.c === trying.c)?.goal, ...budgets, trying.kept ? Words.kept : Words.notKept].filter(Boolean).join(" · ") : "");
+    setText(this.#left, trying ? (trying.kept ? Words.kept : Words.notKept) : "");
   }
 }

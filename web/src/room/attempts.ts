@@ -1,7 +1,7 @@
 // Tries at a challenge of the room. Each is a run of its author's own, in the figure's place, and goes on without a connection;
 // what he did is a text, which the server keeps for the teacher and this browser for him.
 
-import type { Deeds } from "../bridge/schema";
+import type { AttemptVerdict } from "../bridge/schema";
 import type { ModuleName } from "../bridge/ask";
 import { Refused } from "../engine/failures";
 import { judge } from "../engine/check-attempt";
@@ -9,13 +9,14 @@ import type { Figure } from "../figure/figure";
 import { Alone } from "../figure/executor";
 import { Words } from "../words/room";
 import { Attempt } from "./mirror";
-import type { Done, Trying } from "./model";
+import type { AttemptCommands, Done, Trying } from "./model";
+import type { RoomClient } from "../room-client/room-client";
 import type { Submitter } from "../room-client/submissions";
 
 /** What was done is told to the server so long after it, in ms. */
 const saveAfter = 1000;
 
-interface Tried {
+interface Tried extends Pick<RoomClient, "challenges" | "state" | "do"> {
   readonly id: number;
   readonly code: string;
   readonly me: number;
@@ -28,7 +29,21 @@ export class Attempts {
   #actions = 0;
   #session: Attempt | undefined;
   #saving: ReturnType<typeof setTimeout> | undefined;
-  #judged: { readonly text: string; readonly goal: boolean } | undefined;
+  #judged: { readonly text: string; readonly verdict: AttemptVerdict } | undefined;
+  /** Counts restarts, each of which outdates the checks in progress. */
+  #restarts = 0;
+  readonly #commands: AttemptCommands = {
+    restart: (text) => void this.#restart(text).catch((e: unknown) => this.figure.failed(e as Error)),
+    offer: (verb, button) => {
+      this.figure.player?.pause();
+      void this.figure.sheet("break", button, verb);
+    },
+    seek: (t) => {
+      const { player } = this.figure;
+      player?.pause();
+      player?.session.reach(t).then(() => player.seek(t), (e: unknown) => this.figure.failed(e as Error));
+    },
+  };
 
   constructor(private readonly room: Tried, private readonly figure: Figure, private readonly submitter: Submitter, private readonly changed: () => void) {}
 
@@ -50,6 +65,31 @@ export class Attempts {
     }
   }
 
+  async #restart(text: string): Promise<void> {
+    if (!this.#now) return;
+    const restart = ++this.#restarts;
+    const why = await this.show(this.#now.c, this.#now.p, text);
+    if (restart !== this.#restarts) return;
+    if (why) this.figure.notice.brief(why);
+    else await this.#store();
+  }
+
+  #isSelfContained(c: number): boolean {
+    return this.room.challenges.some((challenge) => challenge.c === c && challenge.selfContained);
+  }
+
+  /** Starts an attempt's run, and returns the event to show. A lesson's challenge plays up to its deadline, as it does there. */
+  async #start(session: Attempt, text: string): Promise<number> {
+    const at = await session.start(this.room.id, text);
+    if (!this.#isSelfContained(session.c)) return at;
+    const until = (await session.frame(at)).challenge?.until ?? 0;
+    session.ahead = true;
+    session.deadline = until;
+    session.wanted = until;
+    session.computeTo(until);
+    return at;
+  }
+
   /** Puts an attempt into the figure. */
   async show(c: number, p: number, text: string): Promise<string | undefined> {
     const { room, figure } = this;
@@ -60,16 +100,19 @@ export class Attempts {
           changed();
           this.#did();
         }, failed, c, p)),
-        async () => (await session?.start(room.id, text)) ?? 0,
+        async () => (session ? this.#start(session, text) : 0),
         Object.assign(new Alone(figure), { refuses: Words.oneRun }),
       );
       if (!player) return Words.notSent;
+      // Settings apply to the whole run, so only other actions have moments to wait for.
+      const timed = session?.known(player.k)?.challenge?.left.some(({ verb }) => verb !== "set");
+      if (timed && this.#isSelfContained(c)) player.pauses = (suggested) => suggested;
     } catch (e) {
       if (e instanceof Refused) return e.message;
       throw e;
     }
     [this.#session, this.#judged] = [session, undefined];
-    this.#now = { c, p, acts: text.split("\n").filter(Boolean).length, goal: false };
+    this.#now = { c, p, acts: text.split("\n").filter(Boolean).length, goal: false, opened: text, commands: this.#commands };
     this.#did();
     this.changed();
     return undefined;
@@ -103,22 +146,31 @@ export class Attempts {
   async #judge(): Promise<void> {
     const session = this.#session, now = this.#now;
     if (!session || !now) return;
-    const { acts } = await session.deeds(), text = acts.join("\n"), asked = this.#actions, goal = await this.#reaches(session, text);
+    const restarts = this.#restarts;
+    const { acts } = await session.deeds(), text = acts.join("\n"), asked = this.#actions;
+    const verdict = await this.#verdict(session, text), goal = verdict?.reached ?? false;
+    if (restarts !== this.#restarts) return;
     // An action during the check has stored a newer text.
     if (session === this.#session && asked !== this.#actions) return;
     if (now.p === this.room.me && (text || goal || this.submitter.attempt(now.c))) this.submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal });
-    if (session === this.#session) this.#now = { ...now, acts: acts.length, goal };
+    if (session === this.#session) this.#now = { ...now, acts: acts.length, goal, missed: goal ? undefined : (verdict?.says ?? verdict?.text) };
   }
 
   /** Whether what was done leads to the goal: that may take longer than anybody watches, so a fresh world goes on with it. */
-  async #reaches(session: Attempt, text: string): Promise<boolean> {
-    if (!text && (await session.frame(session.run.count)).challenge?.reached === undefined) return false;
-    if (this.#judged?.text !== text) this.#judged = { text, goal: (await judge(session, session.run.count)).reached };
-    return this.#judged.goal;
+  async #verdict(session: Attempt, text: string): Promise<AttemptVerdict | undefined> {
+    if (!text && (await session.frame(session.run.count)).challenge?.reached === undefined) return undefined;
+    if (this.#judged?.text !== text) this.#judged = { text, verdict: await judge(session, session.run.count) };
+    return this.#judged.verdict;
   }
 
-  deeds(): Promise<Deeds> | undefined {
-    return this.#session?.deeds();
+  /** Shows the attempt to the room: as a branch or, if it has a scenario of its own, in place of the room's. */
+  async present(): Done {
+    const { room } = this, session = this.#session;
+    if (!session) return undefined;
+    if (!this.#isSelfContained(session.c)) return room.do("branch", await session.deeds());
+    const k = (await session.frame(0)).challenge?.from ?? session.first;
+    const { scenario, at } = await session.ask(`opening ${session.id} ${k} ${session.run.timeOf(k)} plays`);
+    return room.do("revise", { b: room.state.b, upto: room.state.n, scenario, at, hold: true, again: true });
   }
 
   leave(): void {

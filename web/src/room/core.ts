@@ -320,8 +320,9 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
   }
 
   async present(): Promise<string | undefined> {
-    const deeds = await this.#attempts.deeds(), why = deeds && (await this.do("branch", { ...deeds }));
-    if (deeds && !why) this.follow();
+    if (!this.trying) return undefined;
+    const why = await this.#attempts.present();
+    if (!why) this.follow();
     return why;
   }
 

@@ -171,6 +171,12 @@ export interface Challenge {
   readonly allow: string;
   /** How many actions at most; 0: only the budgets bound them. */
   readonly limit: number;
+  /** The task and its limits in words, and its controls (see package roomlog). Each is empty unless a class plan supplied it. */
+  readonly text: string;
+  readonly limits: readonly string[];
+  readonly controls: readonly string[];
+  /** Whether it has its own scenario, instead of starting from the branch. */
+  readonly selfContained: boolean;
   /** Live, to who teaches: everybody's attempt so far. */
   readonly tries: readonly Try[];
 }
@@ -193,6 +199,20 @@ export interface Trying {
   readonly goal: boolean;
   /** Whether the server has it as it is now. */
   readonly kept: boolean;
+  /** Its lines, when it was opened. */
+  readonly opened: string;
+  /** Why it doesn't reach the goal, once a replay has found that. */
+  readonly missed?: string | undefined;
+  readonly commands: AttemptCommands;
+}
+
+export interface AttemptCommands {
+  /** Replaces the attempt with these lines. */
+  restart(text: string): void;
+  /** Opens the menu for an action or command beside a button. */
+  offer(verb: string, button: HTMLElement): void;
+  /** Moves the playhead to a time, in µs. */
+  seek(t: number): void;
 }
 
 /** A message to a node of mine. */

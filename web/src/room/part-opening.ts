@@ -22,7 +22,7 @@ async function startOf(session: Session, { at = "", branch, challenge }: Part): 
   if (challenge?.rules) {
     const k = await session.challenge(challenge.rules.join("\n"));
     const from = challenge.rules.map((rule) => /^from\s+(\S+)/.exec(rule)?.[1]).find(Boolean);
-    return { k, t: parseMoment(from)?.t ?? session.run.timeOf(k) };
+    return { k, t: parseMoment(from ?? "")?.t ?? session.run.timeOf(k) };
   }
   if (branch) {
     await session.reachScriptEnd();

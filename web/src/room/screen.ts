@@ -3,7 +3,7 @@
 import { fill, h, setAttr } from "../dom/dom";
 import { prose } from "../engine/sentences";
 import type { View } from "../view/view";
-import * as Say from "../words/faces";
+import { limitsOf } from "../words/challenge";
 import { Words } from "../words/faces";
 import type { Face, Places } from "./places";
 import { Invitation } from "./join-code";
@@ -96,8 +96,7 @@ export class Screen implements Face {
   }
 
   #tried(c: Challenge): Element[] {
-    const bounds = [c.allow, c.limit ? Say.atMost(c.limit) : ""].filter(Boolean).join(" · ");
-    return [h("h2", { class: "ql-h" }, Words.everyoneTries), h("p", { class: "ql-asked" }, prose(c.goal, this.room.view?.nodes ?? new Set())), h("p", { class: "dim" }, bounds)];
+    return [h("h2", { class: "ql-h" }, Words.everyoneTries), h("p", { class: "ql-asked" }, prose(c.text || c.goal, this.room.view?.nodes ?? new Set())), h("p", { class: "dim" }, limitsOf(c))];
   }
 
   close(): void {

@@ -159,12 +159,16 @@ export function questionsOf(state: RoomState, voted: ReadonlyMap<number, readonl
 }
 
 /** Those of the scenario shown. A challenge's rules are a line each: "goal …", "budget …", "actions 4". */
-export function challengesOf(state: RoomState, tries: ReadonlyMap<number, readonly Try[]>): Challenge[] {
+export function challengesOf(state: RoomState, tries: ReadonlyMap<number, readonly Try[]>, log: readonly Entry[]): Challenge[] {
   const root = rootOf(state.branches, state.b);
-  return state.challenges.map(({ b, at, rules }, i): Challenge => {
+  // A revision of the scenario ends the challenges that start from its run.
+  const survives = (c: Challenge): boolean => c.selfContained && state.branches[rootOf(state.branches, c.branch)]?.n === state.branches[root]?.n;
+  return state.challenges.map(({ n, b, at, rules }, i): Challenge => {
     const lines = rules.split("\n").map((l) => l.trim()), of = (name: string): string[] => lines.filter((l) => l.startsWith(`${name} `)).map((l) => l.slice(name.length + 1));
-    return { c: i + 1, branch: b, at: momentOf(at), goal: of("goal").join(", "), allow: of("budget").join(" "), limit: Number(of("actions")[0] ?? 0) || 0, tries: tries.get(i + 1) ?? [] };
-  }).filter((c) => rootOf(state.branches, c.branch) === root);
+    const { text = "", options: limits = [], view: controls = [], goal } = ofKind(log[n - 1], "challenge") ?? {};
+    const planned = { text, limits, controls, selfContained: !goal };
+    return { ...planned, c: i + 1, branch: b, at: momentOf(at), goal: of("goal").join(", "), allow: of("budget").join(" "), limit: Number(of("actions")[0] ?? 0) || 0, tries: tries.get(i + 1) ?? [] };
+  }).filter((c) => rootOf(state.branches, c.branch) === root || survives(c));
 }
 
 export function clockOf({ running, num, den, b, branches, until }: RoomState): Clock {

@@ -3,6 +3,7 @@
 import { fill, h, newId, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import * as Faces from "../words/faces";
+import { limitsOf } from "../words/challenge";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
 import { goal as goalText } from "../words/player";
@@ -20,6 +21,7 @@ export class Tries {
   readonly #most = h("input", { class: "ql-in", type: "number", inputmode: "numeric", min: 1, max: 500 });
   readonly #wrong = h("p", { class: "fault small", role: "alert" });
   readonly #head = h("h2", { class: "ql-h" });
+  readonly #task = h("div");
   readonly #none = h("p", { class: "small dim" }, Words.noTries);
   readonly #board: Rows<Try>;
   readonly #now = h("div", { hidden: true });
@@ -42,7 +44,7 @@ export class Tries {
     this.prepare();
     this.#allow.value = "crash=1";
     this.#board = new Rows(h("ul", { class: "ql-tries" }), (t) => String(t.p), () => new Attempt(room));
-    this.#now.append(this.#head, this.#none, this.#board.element);
+    this.#now.append(this.#head, this.#task, this.#none, this.#board.element);
     this.element.append(this.#form, this.#now);
   }
 
@@ -71,13 +73,15 @@ export class Tries {
     this.element.hidden = !this.#setting && !now;
     this.#now.hidden = !now || this.#setting;
     if (!now) return;
-    const goal = goalText(this.room.view?.decl ?? {}, now.goal), key = JSON.stringify([now.c, goal, now.tries, this.room.trying, this.room.people.map(whoKey)]);
+    const goal = now.text ? Words.tries : goalText(this.room.view?.decl ?? {}, now.goal), key = JSON.stringify([now.c, goal, now.tries, this.room.trying, this.room.people.map(whoKey)]);
     if (key === this.#was) return;
     this.#was = key;
     this.#draw(now, goal);
   }
 
-  #draw({ tries }: Challenge, goal: string): void {
+  #draw(challenge: Challenge, goal: string): void {
+    const { tries, text } = challenge;
+    fill(this.#task, text ? h("p", {}, text) : null, h("p", { class: "small dim" }, limitsOf(challenge)));
     const reached = tries.filter((t) => t.goal).length;
     fill(this.#head, icon("branch"), h("span", {}, goal), h("small", {}, Say.reachedBy(reached, tries.length)));
     this.#none.hidden = tries.length > 0;

@@ -13,6 +13,8 @@ import type { Occasion } from "./history";
 export interface Challenge {
   readonly c: number;
   readonly goal: string;
+  /** The goal as a sentence, if a class plan supplied one. */
+  readonly task?: string;
   readonly occasion: Occasion;
 }
 
@@ -44,14 +46,14 @@ async function actionsOf(attempt: AttemptResult, attempts: Attempts): Promise<HT
     later(attempts.link(attempt, text).then((href) => buttons(replayLink(Words.replayAttempt, href)))));
 }
 
-function challengeColumn({ c, goal, occasion }: Challenge, students: Students, attempts: Attempts): RoomColumn & { readonly solved: number; readonly unchecked: number } {
-  const byStudent = new Map(attempts.all.filter((a) => a.c === c).map((a) => [a.p, a])), kind = Say.challenge(c), title = Say.goal(goalText({}, goal));
+function challengeColumn({ c, goal, task, occasion }: Challenge, students: Students, attempts: Attempts): RoomColumn & { readonly solved: number; readonly unchecked: number } {
+  const byStudent = new Map(attempts.all.filter((a) => a.c === c).map((a) => [a.p, a])), kind = Say.challenge(c), title = task || Say.goal(goalText({}, goal));
   const verdicts = [...students.values()].flatMap((p) => byStudent.get(p) ?? []).map((a) => outcomeOf(a, attempts).verdict);
   const solved = verdicts.filter((v) => v === "right").length;
   return {
     id: `challenge ${c}`, n: occasion.n, kind, title, summary: Say.solvedBy(solved, students.size), share: solved / students.size,
     solved, unchecked: verdicts.filter((v) => v === "unknown").length,
-    headings: Say.challengeHeadings(c, goal),
+    headings: Say.challengeHeadings(c, task || goal),
     cell(name) {
       const p = students.get(name), attempt = byStudent.get(p ?? 0);
       if (!attempt) return missing(occasion, p, Words.noAttempt);

@@ -144,7 +144,10 @@ class RoomSource implements Source {
       const occasion = history.polls[i], stored = results.polls[i];
       return occasion && stored ? [{ question, occasion, results: stored, offered: ofKind(log[occasion.n - 1], "ask")?.options ?? [] }] : [];
     });
-    const challenges = history.challenges.map((occasion, i) => ({ c: i + 1, occasion, goal: ofKind(log[occasion.n - 1], "challenge")?.goal ?? "" }));
+    const challenges = history.challenges.map((occasion, i) => {
+      const { goal = "", text = "" } = ofKind(log[occasion.n - 1], "challenge") ?? {};
+      return { c: i + 1, occasion, goal, task: text };
+    });
     return [
       pollSection(polls, students, state.ended, (poll) => replays.pollLink(poll)),
       challengeSection(challenges, students, {

@@ -1,0 +1,86 @@
+// What a student needs during an attempt at a challenge: the task, whether it is solved, and a control for each thing that it allows.
+
+import css from "../../styles/attempt-panel.css";
+import { fill, h, setText } from "../dom/dom";
+import { LazyStyles } from "../dom/lazy-styles";
+import { named } from "../engine/names";
+import type { View } from "../view/view";
+import * as Say from "../words/challenge";
+import { Words } from "../words/challenge";
+import { goal } from "../words/player";
+import { attemptSliders } from "./attempt-sliders";
+import type { Challenge, Room, Trying } from "./model";
+
+const styles = new LazyStyles(css);
+
+/** These are used in a node's inbox or in the settings, and have no menu. */
+const menuless: ReadonlySet<string> = new Set(["deliver", "fire", "manual", "set"]);
+
+/** The largest power of ten that fits five times into a duration, in µs. It is at least 1 ms. */
+const waitStep = (duration: number): number => 10 ** Math.floor(Math.log10(Math.max(duration / 5, 1000)));
+
+const button = (label: string, click: () => void): HTMLButtonElement => h("button", { type: "button", class: "ql-b", click }, label);
+
+export class AttemptPanel {
+  readonly element = h("div", { class: "ql-attempt", "aria-live": "off", hidden: true });
+  readonly #status = h("p");
+  /** By verb. They are kept while the attempt lasts, so that a press or the focus survives the next frame. */
+  readonly #budgets = new Map<string, HTMLElement>();
+  /** The challenge and participant that the controls were built for. */
+  #builtFor = "";
+  #hasSliders = false;
+  #time = 0;
+
+  update({ trying, challenges, view }: Pick<Room, "trying" | "challenges" | "view">): void {
+    const challenge = challenges.find(({ c }) => c === trying?.c), progress = view?.frame.challenge;
+    this.element.hidden = !challenge;
+    if (!trying || !challenge || !view || !progress) return;
+    const key = `${trying.c} ${trying.p}`;
+    if (key !== this.#builtFor) this.#build(challenge, trying, view);
+    this.#builtFor = key;
+    this.#time = view.t;
+    this.element.classList.toggle("solved", trying.goal);
+    setText(this.#status, named(this.#statusOf(trying, view), view.nodes));
+    for (const { verb, left } of progress.left) {
+      const control = this.#budgets.get(verb), prefix = `budget ${verb} `;
+      if (!control) continue;
+      const label = challenge.controls.find((line) => line.startsWith(prefix))?.slice(prefix.length);
+      setText(control, Say.budget(label ?? verb, left));
+      if (control instanceof HTMLButtonElement) control.disabled = left === 0;
+    }
+  }
+
+  #statusOf({ goal: solved, missed, acts }: Trying, { frame, t }: View): string {
+    if (solved) return Words.solved;
+    const { goals = [], until = Infinity } = frame.challenge ?? {};
+    const complete = this.#hasSliders || t >= until;
+    if (complete && missed) return Say.notSolved(missed);
+    if (this.#hasSliders && acts > 0) return Words.checking;
+    return (goals.find(({ ok }) => !ok) ?? goals.at(-1))?.near ?? "";
+  }
+
+  #build(challenge: Challenge, { commands, opened }: Trying, { frame, decl }: View): void {
+    styles.on(this.element);
+    const { left = [], until = 0 } = frame.challenge ?? {};
+    const sliders = attemptSliders(challenge.controls, opened, (text) => commands.restart(text));
+    this.#hasSliders = sliders.length > 0;
+    this.#budgets.clear();
+    for (const { verb } of left) {
+      if (verb === "set" && this.#hasSliders) continue;
+      const control: HTMLElement = menuless.has(verb) ? h("span") : button("", () => commands.offer(verb, control));
+      this.#budgets.set(verb, control);
+    }
+    const step = waitStep(until - challenge.at.t);
+    const wait = button(Say.wait(step), () => commands.seek(Math.min(this.#time + step, until)));
+    const timing = this.#hasSliders ? [] : [wait, button(Words.startOver, () => commands.restart(""))];
+    fill(
+      this.element,
+      h("details", {},
+        h("summary", {}, Words.task),
+        h("p", {}, challenge.text || goal(decl, challenge.goal)),
+        h("p", { class: "dim" }, Say.limitsOf(challenge))),
+      h("div", {}, ...sliders, ...this.#budgets.values(), ...timing),
+      this.#status,
+    );
+  }
+}

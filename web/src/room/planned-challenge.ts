@@ -1,0 +1,25 @@
+// Starts the challenge of a class plan's part. It needs no figure.
+
+import type { RoomClient } from "../room-client/room-client";
+import { Words } from "../words/challenge";
+import type { Done } from "./model";
+import type { Part } from "./ready";
+import { partsOf, runEntry } from "./state";
+
+/** What students may do in a part that has only a goal. */
+const defaultBudget = "crash=1";
+
+/** The room must show the part's run. Attempts start where the part opened, whatever has been played or changed since. */
+export async function startChallenge(room: Pick<RoomClient, "do" | "state" | "log">, { challenge, goal }: Part): Done {
+  const { state, log } = room;
+  const run = partsOf(state, log).find(({ shown }) => shown);
+  if (!run || !(challenge?.rules ?? goal)) return Words.noChallenge;
+  const { at = [0], scenario } = runEntry(log[run.since - 1]) ?? {};
+  const start = { ...challenge, from: run.branch, at, upto: run.since };
+  if (challenge?.rules) return room.do("challenge", start);
+  const revised = state.branches.some(({ n, replaced }) => replaced && n === run.since);
+  if (!revised) return room.do("challenge", { ...start, goal, allow: defaultBudget });
+  // The branch no longer has the part's scenario, so the challenge brings it along.
+  const rules = [`goal ${goal}`, `budget ${defaultBudget}`, `from ${at[0] + 1}us`];
+  return room.do("challenge", { ...start, scenario, rules });
+}
