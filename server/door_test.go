@@ -91,8 +91,8 @@ func TestWhereOnlyPhonesOfTheSameNetworkFindARoomItSaysSo(t *testing.T) {
 
 func TestThePageForTeachersHasThePlanWithItsLessons(t *testing.T) {
 	has(t, rich(t), "/teach",
-		"Teach a class", "Before class", "quorumlab serve", "https://quorumlab.example",
-		"A 90-minute class", "0–8 min", `href="/play/lesson/what-breaks/how-many?at=418.413ms&amp;plan=class"`, "<li>Invite</li>",
+		"Teach a class", `href="/teach/elections"`, "Before class", "quorumlab serve", "https://quorumlab.example",
+		"A 90-minute class", `data-start-class data-ready="{&#34;part&#34;:0,`, "0–8 min", `href="/play/lesson/what-breaks/how-many?at=418.413ms&amp;plan=class"`, "<li>Start class</li>",
 		"20–45 min", `href="/lessons/elections">Elections</a>`, "Close and play",
 		"Connection and server problems", "Guarantees", "The server stores names, room activity and homework.")
 }
@@ -112,6 +112,18 @@ func TestARunOfThePlanBeginsAtItsMomentAndBringsThePlanAlong(t *testing.T) {
 	has(t, s, "/play/raft/leader-crash", `data-ready="{&#34;part&#34;:2,`+plan)
 	if body := s.ask(t, "GET", "/play/raft/leader-crash?at=soon").body; strings.Contains(body, "soon") {
 		t.Errorf("expected no moment, got\n%s", body)
+	}
+}
+
+func TestARoomsPageDoesNotTellHowAPlannedRunEnds(t *testing.T) {
+	s := rich(t)
+	words := *s.words
+	words.Teach.Stages = []pages.Stage{{Heading: "The timers start", Opens: "raft/election"}}
+	s.words = &words
+	has(t, s, "/play/raft/election", "Somebody wins")
+	has(t, s, "/play/raft/election?room=KHD472M", "<title>The timers start")
+	if strings.Contains(s.ask(t, "GET", "/play/raft/election?room=KHD472M").body, "Somebody wins") {
+		t.Error("the page has the scenario's description")
 	}
 }
 
