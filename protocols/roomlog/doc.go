@@ -80,7 +80,7 @@
 //	publish    q options counts                     teach    adds written answers to a poll's results
 //	challenge  from at upto goal allow limit        teach    everyone tries; the rules are those of package challenge
 //
-//	tables     do limit free of                     drive    splits the room into tables of limit seats, to play protocol do
+//	tables     do limit free of round               drive    splits the room into tables of limit seats, to play protocol do
 //	deal       table of round shift keep seed       below    starts a round at a table, or rewinds it
 //	choice     table of q seat do                   below    answers a table's question q with option do
 //
@@ -140,16 +140,17 @@
 // part in it. The fold knows neither rounds nor questions, so the log's writer checks those. A scenario entry ends the tables.
 //
 // A tables entry divides those present evenly among as few tables as hold them: 30 people make six tables of 4 and two of 3. Teachers
-// sit out, unless the entry says free. Each table starts round 0, with a seed derived from the entry's timestamp. Someone who joins
+// sit out, unless the entry says free. Each table starts the entry's round, with a seed derived from its timestamp. Someone who joins
 // or comes back later takes a free seat at the smallest table, and is asked only after its next answer. If there is none, they wait at a
 // table where someone is away or was removed, and get that seat with its next round. Failing that, they start a new table.
 //
 // Any member of a table, or a teacher, may write a deal. It starts a round in which member i has seat (i + shift) mod limit, and those
 // who were removed have none. With keep it rewinds instead: round, seed and seats stay, and so do the first keep answers. A table
-// remembers its last 32 deals.
+// remembers its last 32 deals. Once a teacher starts a round at a table of which they are no member, new tables start that round too.
 //
 // Only a seat's player may choose an option. A choice without do lets the protocol decide. The player may always write that; other
-// members and teachers may once the player is away or removed, or 15 seconds after the table's last deal or choice.
+// members and teachers may once the player is away or removed, or 15 seconds after the table's last deal or choice. Its text may say
+// why, for the player's screen; the fold ignores it.
 //
 // Two simultaneous presses count once. In tables, of is the tables entry in force, or 0; in deal and choice, it is the entry that began
 // the table's current deal. An entry with any other is stale, and so is a choice whose q is not above that of the last answer.

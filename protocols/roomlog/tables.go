@@ -20,6 +20,7 @@ type Tables struct {
 	All      []Table // table t is at t−1
 
 	teachersPlay bool
+	round        int // that a new table starts with
 }
 
 // A Table is a group that plays one round at a time.
@@ -71,8 +72,10 @@ func (r *Room) split(e *Entry) Void {
 		return void(Stale, "Someone else changed the tables first.")
 	case e.Do == "" || len(e.Do) > NameMax || e.Limit < 1 || e.Limit > SeatsMax:
 		return void(Malformed, "Tables need a protocol and 1 to %d seats.", SeatsMax)
+	case e.Round < 0:
+		return void(Malformed, "Tables can't start with a negative round.")
 	}
-	r.tables = Tables{N: r.n, Protocol: e.Do, Size: e.Limit, teachersPlay: e.Free}
+	r.tables = Tables{N: r.n, Protocol: e.Do, Size: e.Limit, teachersPlay: e.Free, round: e.Round}
 	players := r.unseated()
 	for left := (len(players) + e.Limit - 1) / e.Limit; left > 0; left-- {
 		n := (len(players) + left - 1) / left
@@ -98,10 +101,10 @@ func (r *Room) unseated() (players []int) {
 	return players
 }
 
-// addTable starts a table on the first round.
+// addTable starts a table on the round that was last chosen for the room.
 func (r *Room) addTable(members []int) {
 	const golden = 0x9e3779b97f4a7c15 // spreads consecutive numbers over the high bits
-	t := Table{Of: r.n, Since: r.t, Members: members}
+	t := Table{Of: r.n, Since: r.t, Members: members, Deal: Deal{Round: r.tables.round}}
 	t.Deal.Seed = int64((uint64(r.t) + uint64(len(r.tables.All))) * golden >> 33)
 	r.addPlayers(&t, 0)
 	r.tables.All = append(r.tables.All, t)
@@ -183,6 +186,9 @@ func (r *Room) deal(e *Entry) Void {
 			t.Deal.Players = append(t.Deal.Players, Player{p.Seat, min(p.After, e.Keep)})
 		}
 		return Void{}
+	}
+	if !slices.Contains(t.Members, e.By) { // a teacher moves the class on
+		r.tables.round = e.Round
 	}
 	seated, waiting := t.Members[:len(old.Players)], t.Members[len(old.Players):]
 	t.Members = nil

@@ -67,6 +67,21 @@ func TestARoomSplitsEvenlyIntoAsFewTablesAsHoldIt(t *testing.T) {
 	}
 }
 
+func TestNewTablesStartTheRoundThatTheTeacherChose(t *testing.T) {
+	l := begin(t, 2, Entry{V: PlayingVersion})
+	l.refused(Malformed, 1, Entry{Is: "tables", Do: "saga", Limit: 1, Round: -1})
+	l.must(1, Entry{Is: "tables", Do: "saga", Limit: 1, Round: 1})
+	l.must(2, l.about(1, Entry{Is: "deal", Round: 0})) // a student's deal is only for their table
+	l.arrives()
+	l.must(1, l.about(1, Entry{Is: "deal", Round: 2}))
+	l.arrives()
+	for i, want := range []int{2, 1, 1, 2} {
+		if got := l.tableAt(i + 1).Deal.Round; got != want {
+			t.Errorf("table %d plays round %d, want %d", i+1, got, want)
+		}
+	}
+}
+
 func TestTeachersSitOutUnlessTheEntrySaysFree(t *testing.T) {
 	l := begin(t, 3, Entry{V: PlayingVersion})
 	l.must(1, Entry{Is: "grant", To: Participants{2}, Can: CanTeach})

@@ -33,7 +33,7 @@ func (r *room) checkTable(e roomlog.Entry) roomlog.Void {
 	case err != nil:
 	case e.Is == "tables" && e.Limit != len(p.Roleplay.Seats):
 		err = fmt.Errorf("a table of %s has %d seats, not %d", p.Name, len(p.Roleplay.Seats), e.Limit)
-	case e.Is == "deal" && e.Round >= len(p.Roleplay.Rounds):
+	case e.Is != "choice" && e.Round >= len(p.Roleplay.Rounds):
 		err = fmt.Errorf("%s has rounds 0 to %d, not %d", p.Name, len(p.Roleplay.Rounds)-1, e.Round)
 	case e.Is == "choice" && r.build == r.Rooms.build(): // other engines may ask other questions, and a refusal would block the table
 		deal := deals.Copy(tables.All[e.Table-1].Deal)

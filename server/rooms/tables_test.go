@@ -58,13 +58,14 @@ func TestAnEntryThatDoesNotFitTheRoundIsRefusedWithItsCause(t *testing.T) {
 	s.joined(pass.Code, "Chi") // takes seat 1
 	q, again := player.turn().Q, fmt.Sprintf(`"is":"tables","of":%d,`, player.room.Tables().N)
 	for entry, cause := range map[string]string{
-		again + `"do":"nonsense","limit":4`:     "unknown protocol",
-		again + `"do":"mutex","limit":4`:        "mutex has no nodes to play",
-		again + `"do":"twophase","limit":3`:     "has 4 seats, not 3",
-		player.atTable(`"is":"deal","round":3`): "rounds 0 to 2, not 3",
-		player.choice(q+1, 0, "yes"):            "not the open one",
-		player.choice(q, 1, ""):                 "not the open one",
-		player.choice(q, 0, "maybe"):            "yes, no",
+		again + `"do":"nonsense","limit":4`:       "unknown protocol",
+		again + `"do":"mutex","limit":4`:          "mutex has no nodes to play",
+		again + `"do":"twophase","limit":3`:       "has 4 seats, not 3",
+		player.atTable(`"is":"deal","round":3`):   "rounds 0 to 2, not 3",
+		again + `"do":"saga","limit":4,"round":3`: "rounds 0 to 2, not 3",
+		player.choice(q+1, 0, "yes"):              "not the open one",
+		player.choice(q, 1, ""):                   "not the open one",
+		player.choice(q, 0, "maybe"):              "yes, no",
 	} {
 		player.refuses(entry, roomlog.Malformed, cause)
 	}
