@@ -19,6 +19,15 @@ type Roleplay struct {
 	Outcome func(s *Snapshot) string
 	// Labels head the debrief of a violation: the first whose invariant is violated. Without one, it is the invariant's name and "violated".
 	Labels []ViolationLabel
+	// Checks cover the ways to break the Guarantee that the protocol's invariants miss or waive.
+	Checks []RoundCheck
+}
+
+// A RoundCheck is an invariant of a Roleplay's rounds. If it ever fails, the round goes on, but counts as a violation.
+type RoundCheck struct {
+	Name, Title string // as in [Invariant]; a check that extends an invariant has its name
+	// New returns the check for one run. It is called after every step, sees a crashed node as it last was, and may remember what it saw.
+	New func() func(g *Global) error
 }
 
 // A ViolationLabel says in a few words that an invariant is violated: "Charged twice".

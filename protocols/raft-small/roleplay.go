@@ -13,7 +13,7 @@ const job = "Elect a leader with the other two servers, and keep the same log of
 
 func roleplay() *engine.Roleplay {
 	return &engine.Roleplay{
-		Guarantee: "Each term has at most one leader, and a committed write is never lost or replaced.",
+		Guarantee: "Each term has at most one leader, logs that share an entry match up to it, and a committed write is never lost or replaced.",
 		Seats: []engine.Seat{
 			{Node: engine.ID('n', 1), Name: "n1", Role: "server n1", Job: job},
 			{Node: engine.ID('n', 2), Name: "n2", Role: "server n2", Job: job},
@@ -31,6 +31,7 @@ func roleplay() *engine.Roleplay {
 				Intro:    "Servers can crash, messages can be late or lost, and the logs may differ. Check your own data before you choose.",
 				Scenario: surprise, Variants: len(surprises)},
 		},
+		Checks:  roundChecks(),
 		Knows:   knows,
 		Says:    wording,
 		Outcome: outcome,

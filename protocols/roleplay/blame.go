@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// suspectsMax is the most unsafe choices whose subsets are all replayed. With more, one smallest subset is found by elimination.
+// suspectsMax is the most unsafe choices whose subsets are all replayed. With more, each is tried alone, and one
+// smallest subset is found by elimination.
 const suspectsMax = 7
 
 // optionsOf returns what was picked in some choices.
@@ -42,7 +43,7 @@ func (g *Game) replay(unsafe, safe map[key]string) []Violation {
 // suffice reports whether some of the unsafe choices violate one of the invariants without the others.
 func (g *Game) suffice(some []*choice, violated []Violation) bool {
 	return slices.ContainsFunc(g.replay(optionsOf(some), g.safeOptions()), func(v Violation) bool {
-		return slices.ContainsFunc(violated, func(was Violation) bool { return was.Name == v.Name })
+		return includes(violated, v.Name)
 	})
 }
 
@@ -51,35 +52,50 @@ func (g *Game) unsafeBut(some ...*choice) []*choice {
 	return slices.DeleteFunc(slices.Clone(g.run.choices), func(c *choice) bool { return !c.unsafe() || slices.Contains(some, c) })
 }
 
-// blame returns the choices that belong to a smallest set of unsafe ones that causes a violation, in their order.
+// blame returns the choices that belong to a smallest set of unsafe ones that causes one of the violations, in their order.
 func (g *Game) blame(violated []Violation) []*choice {
-	suspects := g.unsafeBut()
-	if len(violated) == 0 {
-		return nil
-	}
-	if len(suspects) > suspectsMax {
-		for i := 0; i < len(suspects); {
-			if rest := slices.Delete(slices.Clone(suspects), i, i+1); g.suffice(rest, violated) {
-				suspects = rest
-			} else {
-				i++
+	suspects, replays := g.unsafeBut(), map[uint64][]Violation{}
+	var blamed uint64
+	for _, v := range violated {
+		blamed |= smallestSets(len(suspects), func(set uint64) bool {
+			if _, done := replays[set]; !done {
+				replays[set] = g.replay(optionsOf(members(suspects, set)), g.safeOptions())
 			}
-		}
-		return suspects
-	}
-	var smallest []uint
-	blamed := uint(0)
-	for set := uint(1); set < 1<<len(suspects); set++ { // a set comes after all of its subsets
-		if !slices.ContainsFunc(smallest, func(s uint) bool { return s&set == s }) && g.suffice(members(suspects, set), violated) {
-			smallest, blamed = append(smallest, set), blamed|set
-		}
+			return includes(replays[set], v.Name)
+		})
 	}
 	return members(suspects, blamed)
 }
 
-func members(all []*choice, set uint) (some []*choice) {
+// smallestSets returns the union of the minimal sets of n suspects that suffice. A set has a bit for each suspect.
+func smallestSets(n int, suffices func(set uint64) bool) (union uint64) {
+	all := uint64(1)<<n - 1
+	if n > suspectsMax {
+		needed := all
+		for i := range n {
+			suspect := uint64(1) << i
+			if suffices(suspect) {
+				union |= suspect
+			}
+			if suffices(needed &^ suspect) {
+				needed &^= suspect
+			}
+		}
+		return union | needed
+	}
+	var smallest []uint64
+	for set := uint64(1); set <= all; set++ { // a set comes after all of its subsets
+		if !slices.ContainsFunc(smallest, func(s uint64) bool { return s&set == s }) && suffices(set) {
+			smallest = append(smallest, set)
+			union |= set
+		}
+	}
+	return union
+}
+
+func members(all []*choice, set uint64) (some []*choice) {
 	for ; set != 0; set &= set - 1 {
-		some = append(some, all[bits.TrailingZeros(set)])
+		some = append(some, all[bits.TrailingZeros64(set)])
 	}
 	return some
 }

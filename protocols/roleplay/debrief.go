@@ -31,7 +31,7 @@ const (
 	Violated Verdict = "violated" // an invariant was
 )
 
-// A Violation is an invariant that is false at the end of a round.
+// A Violation is an invariant that is false at the end of a round, or an [engine.RoundCheck] that failed during it.
 type Violation struct{ Name, Title, Text string }
 
 // A Lesson explains one choice.
@@ -71,6 +71,9 @@ func (g *Game) Debrief(viewer int) *Debrief {
 	harmless, aside := LuckyLesson, "That was unsafe, although the guarantee held this time."
 	if len(d.Violations) > 0 {
 		d.Verdict, d.Label, d.Title = Violated, g.label(d.Violations), d.Violations[0].Text
+		if g.run.rec.Head().Ending() == nil { // the state at the end may no longer show the damage
+			d.Text = d.Violations[0].Text + " " + d.Text
+		}
 		harmless, aside = UnsafeLesson, "That broke a rule too, but in a replay the violation happens without it."
 	}
 	switch {
@@ -136,7 +139,7 @@ func (g *Game) did(c *choice, among []*choice, viewer int) string {
 // label names what was violated. The Roleplay's labels come first, in their order.
 func (g *Game) label(violated []Violation) string {
 	for _, l := range g.protocol.Roleplay.Labels {
-		if slices.ContainsFunc(violated, func(v Violation) bool { return v.Name == l.Invariant }) {
+		if includes(violated, l.Invariant) {
 			return l.Text
 		}
 	}

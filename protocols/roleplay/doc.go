@@ -5,14 +5,15 @@
 // fires while someone thinks, and everyone who has the same deal sees the same round. The protocol decides for empty seats, in routine
 // cases, and once a seat has had [QuestionsMax] questions or the same one [RepeatsMax] times.
 //
-// Until the round is over, [Game.Node] is all that a player may see: their node's data, and what it has sent and received.
+// Until the round is over, [Game.Node] is all that a player may see: their node's data, and what it has sent and received. That
+// includes what the protocol chose in their place.
 //
 // # Blame
 //
 // The cause of a violation is often not in its chain of events: a participant that aborts alone sends nothing. So [Game.Debrief] finds it
 // by replay. It takes subsets of the choices that the engine marked as unsafe, lets the protocol decide the others, and blames each
-// choice in a smallest subset that still violates one of the same invariants. Any other unsafe choice was lucky. A safe choice is never
-// blamed, even if the violation needed it.
+// choice in a smallest subset that still violates an invariant, for each one that was violated. Any other unsafe choice was lucky. A
+// safe choice is never blamed, even if the violation needed it.
 //
 // The debrief also has the round as an ordinary scenario, in which each choice is a decide action.
 package roleplay

@@ -56,6 +56,26 @@ func TestARepeatedQuestionGoesBackToTheProtocol(t *testing.T) {
 	}
 }
 
+func TestAPlayerSeesWhatTheProtocolChoseForThemAndWhy(t *testing.T) {
+	repeated, first := toy(strings.Repeat(ask, RepeatsMax+1)), []Player{{Seat: 0}}
+	for want, g := range map[string]*Game{
+		"None: a player gets the same question at most 2 times": mustPlay(t, repeated, Deal{Players: first, Answers: []Answer{{0, "one"}, {3, "one"}}}),
+		"None: the seat had no player yet":                      mustPlay(t, repeated, Deal{Players: []Player{{Seat: 1}, {Seat: 0, After: 1}}}),
+		": The round's setup makes this node's next choice":     mustPlay(t, toy("decide n2 load none\n"+ask), Deal{Players: first}),
+		"": mustPlay(t, repeated, Deal{}),
+	} {
+		got := ""
+		for _, m := range g.Node(0).Messages {
+			if m.Kind == Defaulted {
+				got += m.Head + ": " + m.Text
+			}
+		}
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestANodeShowsNothingOfOthersOrOfTheFuture(t *testing.T) {
 	p := toy(ask + inspect)
 	quiet, loaded := played(t, p, "none"), played(t, p, "two")

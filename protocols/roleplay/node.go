@@ -1,6 +1,7 @@
 package roleplay
 
 import (
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -36,7 +37,7 @@ const (
 	Crashed   MessageKind = "crash"
 	Restarted MessageKind = "restart"
 	Chosen    MessageKind = "choice"   // by the player
-	Defaulted MessageKind = "protocol" // chosen by the protocol in place of the player
+	Defaulted MessageKind = "protocol" // chosen by the protocol in place of the player; Text says why, unless an answer left it to the protocol
 )
 
 // Node returns what a seat's node knows at the open question, or at the end of the round.
@@ -46,6 +47,7 @@ func (g *Game) Node(seat int) Node {
 		r.nodes = r.sheets()
 	}
 	n, self := r.nodes[seat], g.seats()[seat].Node
+	played := slices.ContainsFunc(g.deal.Players, func(p Player) bool { return p.Seat == seat })
 	r.events(func(id sim.EventID, e *sim.Event, line string) {
 		if r.idOf(e) != self {
 			return
@@ -56,13 +58,9 @@ func (g *Game) Node(seat int) Node {
 			n.add(input)
 		}
 		shown := func(f *sim.Effect) bool { return input.Kind != "" || f.To != e.From } // the reply to a routine message is routine too
-		for _, c := range r.choices {
-			switch {
-			case c.event != id || c.answer < 0:
-			case c.picked != nil:
-				n.add(Message{Kind: Chosen, Head: c.picked.Label})
-			default:
-				n.add(Message{Kind: Defaulted, Head: c.Offered(c.Own).Label})
+		for _, m := range g.decisions(id, line) {
+			if played || m.Text == "" { // an empty seat has no player to tell
+				n.add(m)
 			}
 		}
 		if !asked { // what that step sends depends on the answer
@@ -75,6 +73,30 @@ func (g *Game) Node(seat int) Node {
 		}
 	})
 	return n
+}
+
+// decisions lists what was chosen in an event, by the player or in their place.
+func (g *Game) decisions(id sim.EventID, line string) (all []Message) {
+	if strings.HasPrefix(line, "decide ") {
+		return []Message{{Kind: Defaulted, Text: "The round's setup makes this node's next choice"}}
+	}
+	for _, c := range g.run.choices {
+		switch {
+		case c.event != id || c == g.run.open:
+		case c.picked != nil:
+			all = append(all, Message{Kind: Chosen, Head: c.picked.Label})
+		case c.answer >= 0:
+			all = append(all, Message{Kind: Defaulted, Head: c.Offered(c.Own).Label})
+		default:
+			all = append(all, Message{Kind: Defaulted, Head: c.Offered(c.Own).Label, Text: "the seat had no player yet"})
+		}
+	}
+	for _, u := range g.run.unasked {
+		if u.event == id {
+			all = append(all, Message{Kind: Defaulted, Head: u.label, Text: u.why})
+		}
+	}
+	return all
 }
 
 // add appends a message, or counts it if it repeats the last one.

@@ -175,11 +175,12 @@ func checkReplay(t *testing.T, g *Game, d *Debrief) {
 	if got, want := eventsOf(w), eventsOf(g.run.rec.Head()); !slices.Equal(got, want) {
 		t.Fatalf("%s: the scenario has other events than the round (%d, want %d):\n%s", spell(g.deal), len(got), len(want), d.Scenario)
 	}
-	if e := w.Ending(); (e != nil) != (d.Verdict == Violated) || e != nil && e.Name != d.Violations[0].Name {
+	failedCheck := len(g.run.checker.failed) > 0 // which ends no run; see TestVerdictsAgreeWithTheNodesData
+	if e := w.Ending(); (e != nil || failedCheck) != (d.Verdict == Violated) || e != nil && e.Name != d.Violations[0].Name {
 		t.Fatalf("%s: the verdict is %s, but the scenario ends with %+v", spell(g.deal), d.Verdict, e)
 	}
-	if d.Verdict == Safe && len(w.Lapses()) > 0 {
-		t.Fatalf("%s: safe choices violate the waived invariant %s", spell(g.deal), w.Lapses()[0].Name)
+	if d.Verdict != Violated && len(w.Lapses()) > 0 {
+		t.Fatalf("%s: a %s round violates the waived invariant %s", spell(g.deal), d.Verdict, w.Lapses()[0].Name)
 	}
 	if d.Verdict != Violated {
 		checkAftermath(t, g, w)

@@ -22,6 +22,12 @@ type choice struct {
 	before sim.Position // where a decide action belongs
 }
 
+// An unasked question is one that the protocol decided because its seat had reached a limit.
+type unasked struct {
+	event      sim.EventID
+	label, why string
+}
+
 // A key identifies a question across runs whose questions have different numbers.
 type key struct {
 	seat            int
@@ -40,6 +46,8 @@ type run struct {
 	rec      *sim.Recording
 	choose   chooser
 	stepping engine.NodeID
+	checker  *checker
+	unasked  []unasked
 
 	choices []*choice
 	open    *choice // the question at which it stopped; nil if it ended
@@ -53,12 +61,13 @@ func perform(script *scenario.Script, choose chooser) (*run, error) {
 		return nil, err
 	}
 	r := &run{roleplay: script.Cluster.Protocol.Roleplay, rec: live.Runner().Recording(), choose: choose}
+	r.checker = newChecker(r.roleplay.Checks)
 	w := r.rec.Head()
 	w.Hook(&sim.Hooks{
 		Before: func(slot int, _ engine.Input, _ engine.Node, _ engine.Rand, _ []byte) {
 			r.stepping = w.Global().IDs[slot]
 		},
-		After: func(int, engine.Input, engine.Node, *engine.Out) {},
+		After: func(int, engine.Input, engine.Node, *engine.Out) { r.checker.check(w) },
 		Ask:   r.ask,
 	})
 	for live.Playing() && r.open == nil && w.Ending() == nil {
@@ -92,10 +101,15 @@ func (r *run) ask(q *engine.Question) string {
 			k.repeat++
 		}
 	}
+	w := r.rec.Head()
 	if asked >= QuestionsMax || k.repeat >= RepeatsMax {
+		why := engine.Sprint("a player gets the same question at most % times", RepeatsMax)
+		if asked >= QuestionsMax {
+			why = engine.Sprint("a player gets at most % questions in a round", QuestionsMax)
+		}
+		r.unasked = append(r.unasked, unasked{w.Count(), q.Offered(q.Own).Label, why})
 		return q.Own
 	}
-	w := r.rec.Head()
 	c := &choice{Turn: Turn{q, len(r.choices), seat}, key: k, answer: -1, event: w.Count(), action: len(r.rec.Actions()), before: w.Position()}
 	c.before.Place-- // the queue has already counted this step
 	r.choices = append(r.choices, c)
@@ -125,12 +139,13 @@ func (r *run) sheets() []Node {
 	return nodes
 }
 
-// violations returns the guaranteed invariants that are false at the end, with the one that ended the run first.
+// violations returns the guaranteed invariants that are false at the end, with the one that ended the run first, and then
+// the checks that have failed.
 func (r *run) violations() []Violation {
 	w := r.rec.Head()
 	e := w.Ending()
 	if e == nil {
-		return nil
+		return slices.Clone(r.checker.failed)
 	}
 	all := []Violation{{Name: e.Name, Text: e.Text}}
 	for _, s := range w.Judge() {
@@ -139,6 +154,11 @@ func (r *run) violations() []Violation {
 			all[0].Title = s.Title
 		case s.Err != nil && s.Because == "":
 			all = append(all, Violation{s.Name, s.Title, s.Err.Error()})
+		}
+	}
+	for _, v := range r.checker.failed {
+		if !includes(all, v.Name) {
+			all = append(all, v)
 		}
 	}
 	return all

@@ -15,7 +15,7 @@ func roleplay() *engine.Roleplay {
 	coordinator := engine.Seat{Node: bank.CoordinatorID(), Name: "n1", Role: "coordinator n1",
 		Job: "You collect the participants' votes on each transfer, and decide whether it commits or aborts."}
 	return &engine.Roleplay{
-		Guarantee: "A transfer commits at every participant or at none.",
+		Guarantee: "A transfer commits at every node or at none.",
 		Seats:     []engine.Seat{participant(2), participant(3), coordinator, participant(4)},
 		Rounds: []engine.Round{
 			{Title: "Two transfers", Scenario: func(int) string { return twoTransfers },
@@ -27,6 +27,7 @@ func roleplay() *engine.Roleplay {
 		},
 		// In these rounds, the total changes only if a transfer happens in part.
 		Labels:  []engine.ViolationLabel{{Invariant: "money", Text: "Atomicity violated"}},
+		Checks:  roundChecks(),
 		Knows:   knows,
 		Says:    says,
 		Outcome: commitstage.TwoPhase.Outcome,
