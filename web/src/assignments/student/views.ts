@@ -4,6 +4,7 @@ import { h } from "../../dom/dom";
 import * as Say from "../../words/hand-in";
 import { Words } from "../../words/hand-in";
 import type { Receipt, StudentKey } from "../api";
+import { receiptCode } from "../receipt-code";
 import { downloadWork } from "./download";
 import { lastSubmission, type Conflict, type Session } from "./session";
 import { explain, status } from "./status";
@@ -36,7 +37,7 @@ const alert = (text: string): Child => text && h("p", { class: "fault", role: "a
 const heading = (text: string): HTMLElement => h("h2", { id: "hand-in-heading", tabindex: -1 }, text);
 const page = (title: string, ...children: Child[]): HTMLElement => h("div", {}, heading(title), ...children);
 const closeButton = (c: Context, label: string = Words.close): HTMLElement => button(label, () => c.close());
-const code = (receipt: Receipt): string => receipt.sha256.slice(0, 8);
+const code = (c: Context, r: Receipt): string => receiptCode(c.session.me?.student ?? "", r);
 
 /** A form that asks for the student's name if it isn't known yet. */
 function form(c: Context, view: View, title: string, label: string, submit: (name: string) => void, ...children: Child[]): HTMLElement {
@@ -97,7 +98,7 @@ function receipt(c: Context, r: Receipt): HTMLElement {
   return page(Words.handedIn,
     h("p", {}, c.session.about?.title),
     h("dl", {}, ...row(Words.receiptName, c.session.me?.name ?? ""), ...row(Words.receiptTime, Say.exactly(r.at)),
-      ...row(Words.receiptAttempt, Say.attempt(r.attempt, r.late)), ...row(Words.receiptCode, code(r))),
+      ...row(Words.receiptAttempt, Say.attempt(r.attempt, r.late)), ...row(Words.receiptCode, code(c, r))),
     note(Words.gradedLater),
     c.session.remembered ? note(Words.saveLink) : caution(Words.notRemembered),
     buttons(button(Words.getLink, () => c.open("link"), "main"), closeButton(c)));
@@ -144,7 +145,7 @@ function details(c: Context): HTMLElement {
     about && !closed && h("p", {}, Say.due(Say.deadline(about.due), session.pastDue)),
     who(c),
     !closed && review(c),
-    list(Words.submissions, receipts.map((r) => version(Say.submission(r.attempt, r.late, Say.exactly(r.at), code(r)), () => session.submission(r)))),
+    list(Words.submissions, receipts.map((r) => version(Say.submission(r.attempt, r.late, Say.exactly(r.at), code(c, r)), () => session.submission(r)))),
     list(Words.earlier, earlier.map((v) => version(Say.replaced(Say.exactly(v.at)), () => Promise.resolve(v.text)))),
     receipts.length + earlier.length > 0 && note(Words.restoreNote),
     alert(c.failure || (session.problem && !closed ? explain(session.problem) : "")),

@@ -7,11 +7,12 @@ import { showDialog } from "../../room/title-row";
 import * as Say from "../../words/assign";
 import { Words } from "../../words/assign";
 import { read, type Receipt, type Roster, type TeacherKey } from "../api";
+import { receiptCode } from "../receipt-code";
 import { noteOf, outcome, type HandedIn, type Version } from "./column";
 import { kindOf, type WorkKind } from "./kinds";
 
 /** Students see the same code on their receipt. */
-const receiptLine = ({ at, attempt, sha256 }: Receipt, late: boolean): string => Say.receipt(at, attempt, sha256.slice(0, 8), late);
+const receiptLine = (student: string, r: Receipt, late: boolean): string => Say.receipt(r.at, r.attempt, receiptCode(student, r), late);
 
 /** A lesson's answers are JSON on one line. */
 function readable(kind: WorkKind, text: string): string {
@@ -22,12 +23,12 @@ function readable(kind: WorkKind, text: string): string {
   }
 }
 
-async function showText(title: string, kind: WorkKind, late: boolean, fetched: Promise<Receipt & { readonly text: string }>): Promise<void> {
+async function showText(title: string, kind: WorkKind, student: string, late: boolean, fetched: Promise<Receipt & { readonly text: string }>): Promise<void> {
   const body = h("div", {}, h("p", { role: "status" }, Words.loading));
   showDialog(title, body).classList.add("ql-submission");
   try {
     const work = await fetched, lines = readable(kind, work.text).replace(/\n$/, "").split("\n");
-    fill(body, h("p", { class: "small dim" }, receiptLine(work, late)),
+    fill(body, h("p", { class: "small dim" }, receiptLine(student, work, late)),
       h("pre", { class: "ql-code", tabindex: 0 }, ...lines.map((line) => h("span", {}, `${line}\n`))));
   } catch (e) {
     fill(body, h("p", { class: "fault", role: "alert" }, reasonOf(e, Words.noCount)));
@@ -53,9 +54,9 @@ function sections(kind: WorkKind, { grade }: Version, open: HTMLElement): (HTMLE
 
 export function submissionDetail(key: TeacherKey, roster: Roster, { student, onTime, late }: HandedIn, shownName: string): HTMLElement {
   const kind = kindOf(roster.work), context = Say.context(kind.name, roster.title);
-  const notesOf = (v: Version): (string | false)[] => [receiptLine(v.receipt, v === late), v.grade !== undefined && (kind.answers ? Words.graded : Words.gradedSecretly), noteOf(v)];
+  const notesOf = (v: Version): (string | false)[] => [receiptLine(student.student, v.receipt, v === late), v.grade !== undefined && (kind.answers ? Words.graded : Words.gradedSecretly), noteOf(v)];
   const sectionsOf = (v: Version): (HTMLElement | false)[] => sections(kind, v,
-    h("button", { type: "button", class: "ql-b", click: () => void showText(shownName, kind, v === late, read(key, student.student, v === late)) }, kind.open));
+    h("button", { type: "button", class: "ql-b", click: () => void showText(shownName, kind, student.student, v === late, read(key, student.student, v === late)) }, kind.open));
   if (!onTime) return detail(context, Say.studentResult(shownName, late ? Say.lateOnly(outcome(late)) : ""), [Words.lateOnlyNote, ...(late ? notesOf(late) : [])], ...(late ? sectionsOf(late) : []));
   return detail(context, Say.studentResult(shownName, outcome(onTime)), notesOf(onTime),
     late && h("details", { class: "ql-late" }, h("summary", {}, Say.lateVersion(outcome(late))), ...notesOf(late).map((note) => note && h("p", {}, note)), ...sectionsOf(late)),
