@@ -1,12 +1,12 @@
 // The debrief of a round: the verdict, the lessons, what each node saw, and what happened.
 
-import type { Debrief, DebriefLesson, DebriefStep, Seat, SeatNode } from "../bridge/schema";
+import type { Debrief, DebriefLesson, Seat, SeatNode } from "../bridge/schema";
 import { fill, h, newId } from "../dom/dom";
 import { drawSign, FEW } from "../draw/icon";
-import { time } from "../words/numbers";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
 import { dataCard, listMessages } from "./node-view";
+import { StepList } from "./step-list";
 
 /** The seats as the reader knows them. */
 export interface Table {
@@ -25,13 +25,6 @@ export const verdictLabel = ({ verdict, label }: Pick<Debrief, "verdict" | "labe
 export function lessonNote({ kind, lead, text }: DebriefLesson, headline: string): HTMLElement {
   const repeats = text !== "" && headline.startsWith(lead.split(/\.(?: |$)/)[0] ?? "");
   return h("div", { class: "rp-lesson", "data-kind": kind }, h("small", {}, Words[kind]), h("p", {}, !repeats && h("b", {}, lead, " "), text));
-}
-
-function stepRow({ at, lead, text, kind, seat }: DebriefStep, { names }: Table): HTMLElement {
-  const player = names[seat];
-  return h("li", { "data-kind": kind },
-    h("span", {}, kind === "blamed" && h("span", { class: "ql-vh" }, Words.atFault), lead && h("b", {}, lead), " ", text, player && h("small", {}, ` (${player})`)),
-    h("small", { class: "num" }, time(at)));
 }
 
 /** A tile for each node, which opens its data and messages below the tiles. */
@@ -58,16 +51,15 @@ function nodeTiles({ nodes, steps }: Debrief, { seats, seat, names }: Table): HT
 }
 
 /** actions stay in reach while the debrief scrolls, and more follow it. */
-export function debriefView(debrief: Debrief, table: Table, actions: HTMLElement, more: HTMLElement): HTMLElement {
-  const { title, text, violations, lessons, steps } = debrief;
+export function debriefView(debrief: Debrief, table: Table, actions: HTMLElement, more: HTMLElement,
+  steps = new StepList(debrief, table.seat, table.names)): HTMLElement {
+  const { title, text, violations, lessons } = debrief;
   return h("div", { class: "rp-debrief" },
     h("section", { class: "rp-result" },
       verdictLabel(debrief), h("h1", { tabindex: -1 }, title), h("p", {}, text),
       violations.length > 0 && h("details", {},
         h("summary", {}, Say.violated(violations.map((v) => v.name))), h("ul", {}, ...violations.map((v) => h("li", {}, h("b", {}, v.name, ": "), v.text)))),
       ...lessons.map((l) => lessonNote(l, title))),
-    h("div", { class: "rp-account" },
-      nodeTiles(debrief, table),
-      h("section", {}, h("h2", {}, Words.steps), h("ol", { class: "rp-steps" }, ...steps.map((s) => stepRow(s, table))))),
+    h("div", { class: "rp-account" }, steps.element, nodeTiles(debrief, table)),
     more, actions);
 }

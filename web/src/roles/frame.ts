@@ -15,6 +15,7 @@ export interface RoomParts {
 export class Frame {
   readonly element: HTMLElement;
   readonly #caption = h("small");
+  readonly #note = h("p", { class: "rp-note", role: "status" });
   readonly #body = h("div", { class: "rp-body" });
   readonly #status = h("p", { class: "ql-vh", role: "status" });
   #settling: ReturnType<typeof setTimeout> | undefined;
@@ -25,11 +26,16 @@ export class Frame {
       h("header", {},
         h("a", { class: "ql-mark", href: "/roles", "aria-label": Words.allGames }, brand), h("b", {}, title), this.#caption,
         leave && h("button", { type: "button", class: "ql-b quiet", "data-do": "leave", click: leave }, Words.leave), room?.button),
-      room?.notice, this.#body, this.#status);
+      this.#note, room?.notice, this.#body, this.#status);
   }
 
   setCaption(text: string): void {
     setText(this.#caption, text);
+  }
+
+  /** Shows a line under the header, or none if it is empty. */
+  setNote(text: string): void {
+    setText(this.#note, text);
   }
 
   /** Tells screen readers of something that doesn't take the focus. */

@@ -6,6 +6,7 @@ import { h } from "../dom/dom";
 import * as Say from "../words/roles";
 import { Words } from "../words/roles";
 import { debriefView } from "./debrief";
+import { decidedNotice } from "./decided";
 import { Frame, type RoomParts } from "./frame";
 import { NodeScreen } from "./node-screen";
 import type { RolesPage } from "./page";
@@ -64,6 +65,7 @@ export class SeatScreen {
     this.#state = state;
     const { view, round, seed, caption, names } = state, deal = JSON.stringify([round, seed, view.node?.seat]);
     this.#frame.setCaption(caption);
+    this.#frame.setNote(decidedNotice(view.node?.messages ?? []));
     if (deal !== this.#begun) this.#node = undefined;
     if (!view.node || view.node.messages.some((m) => m.kind === "choice")) this.#begun = deal;
     const { debrief } = view;

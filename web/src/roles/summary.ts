@@ -23,8 +23,9 @@ export function summaryView({ rounds }: Roleplay, results: SoloGame["results"], 
     const rules = [...(earlier?.lessons ?? []), ...(last?.lessons ?? [])].filter((l) => ["blamed", "lucky", "unsafe"].includes(l.kind) && !told.has(l.text) && told.add(l.text));
     return h("li", {},
       h("h2", {}, Say.roundTitled(i + 1, title)),
-      last && verdictLabel(last),
-      h("button", { type: "button", class: "ql-b", "data-round": i, "aria-label": Say.playRoundAgain(i + 1), click: () => actions.play(i) }, Words.playAgain),
+      last ? verdictLabel(last) : h("p", { class: "dim" }, Words.notPlayed),
+      h("button", { type: "button", class: "ql-b", "data-round": i, "aria-label": last ? Say.playRoundAgain(i + 1) : Say.playRound(i + 1), click: () => actions.play(i) },
+        last ? Words.playAgain : Words.play),
       last && h("p", {}, last.title),
       earlier && h("p", { class: "dim" }, Say.earlierTry(earlier.label)),
       ...rules.map((l) => lessonNote(l, last?.title ?? "")));

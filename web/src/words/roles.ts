@@ -38,6 +38,8 @@ export enum Words {
 
   nodes = "Select a node to see what it saw",
   steps = "What happened, on every node",
+  keySteps = "Key steps",
+  fewerSteps = "Show key steps",
   blamed = "Why the rule exists",
   lucky = "Unsafe, but lucky",
   unsafe = "Also unsafe",
@@ -51,10 +53,12 @@ export enum Words {
   replay = "Watch the replay",
 
   summary = "Summary",
-  kept = "You kept the guarantee in every round.",
+  kept = "You kept the guarantee in every round you played.",
   keptByLuck = "The guarantee held, but only by luck.",
   broken = "You saw what breaks the guarantee.",
   tryUnsafe = "Now try to break it: replay a round and take the tempting option.",
+  notPlayed = "Skipped",
+  play = "Play",
   playAgain = "Play again",
   surprise = "Play another surprise",
   otherSeat = "Choose another node",
@@ -70,6 +74,10 @@ export const from = (peers: string): string => `from ${peers}`;
 export const to = (peers: string): string => `to ${peers}`;
 export const times = (n: number): string => `${n} ${plural(n, "time", "times")}`;
 export const playRoundAgain = (n: number): string => `Play again: round ${n}`;
+export const playRound = (n: number): string => `Play round ${n}`;
+export const allSteps = (n: number): string => `Show all ${n} steps`;
+export const decidedForYou = (option: string, why: string): string => `The protocol chose “${option}” for you${why && `: ${why}`}.`;
+export const decidedEarlier = (n: number): string => `Your messages list ${plural(n, "1 earlier choice", `${n} earlier choices`)} that it made.`;
 export const violated = (names: string[]): string => `${names.length > 1 ? "Invariants" : "Invariant"} violated: ${names.join(", ")}`;
 export const earlierTry = (label: string): string => `On an earlier try: ${label}.`;
 export const downloaded = (have: number, of: number): string => `${Words.loading} ${10 * Math.floor((10 * have) / of)}%`;

@@ -27,6 +27,7 @@ export enum Words {
   letProtocol = "Let the protocol decide for them",
   unblock = "Let the protocol decide",
   decidesSoon = "The protocol may decide for you at any moment.",
+  notAnswered = "you didn’t answer in time",
   yourTurn = "It’s your turn.",
   continue = "Continue",
   swapped = "Your table has swapped roles.",
@@ -48,6 +49,8 @@ export enum Words {
   isOffline = " (offline)",
   legend = "Safe: no unsafe choice. Lucky: an unsafe choice, but the guarantee held. Violated: the guarantee broke.",
   selectResult = "Select a result to open its debrief.",
+  round = "Round to play",
+  moveAll = "Start it at all tables",
   showDebrief = "Show the debrief",
   backToTables = "Back to the tables",
   cancel = "Cancel",
@@ -55,13 +58,21 @@ export enum Words {
   switchTo = "Switch everyone to",
   switchHelp = "This clears the tables and their results.",
   newTables = "Form new tables",
-  newTablesHelp = "Everyone starts again at round 1.",
+  newTablesHelp = "Everyone gets a new seat and starts again.",
   removePlayer = "Remove or readmit a player",
   leave = "Leave the room",
   end = "End the room",
   endHelp = "The game ends for everyone.",
   backToPlan = "Back to the class plan",
 }
+
+/** Why the protocol chose for a player. The keys are stored in rooms' logs. */
+export const reasons = {
+  timeout: "your time ran out",
+  offline: "you were offline",
+  table: "your table stopped waiting",
+  teacher: "your teacher moved the table on",
+} as const;
 
 export const partTitle = (protocol: Put): string => `${Words.playANode}: ${protocol}`;
 export const table = (n: number): string => `Table ${n}`;
@@ -74,10 +85,11 @@ export const sending = (option: Put): string => `Sending “${option}”…`;
 export const sendsLater = (option: Put): string => `You’re offline. “${option}” will be sent when you reconnect.`;
 export const notCounted = (option: Put, why: Put): string => `“${option}” wasn’t counted. ${why}`;
 export const startedRound = (n: number): string => `Your table has started round ${n}.`;
+export const teacherStarted = (n: number): string => `Your teacher has started round ${n}.`;
 export const decisions = (round: number, n: number): string => `Round ${round} · ${plural(n, "1 decision", `${n} decisions`)}`;
 export const finished = (round: number): string => `Round ${round} finished`;
 export const automatic = (n: number): string => `${n} unanswered`;
-export const tablesDone = (n: number, all: number): string => `${n} of ${plural(all, "1 table", `${all} tables`)} ${n === 1 || all === 1 ? "has" : "have"} finished all rounds`;
+export const tablesDone = (n: number, all: number): string => `${n} of ${plural(all, "1 table", `${all} tables`)} ${n === 1 || all === 1 ? "has" : "have"} finished the last round`;
 export const debriefOf = (n: number, round: number): string => `Table ${n}, round ${round}`;
 export const openDebrief = (n: number, round: number, verdict: Put): string => `${verdict}: open the debrief of table ${n}, round ${round}`;
 export const stillPlaying = (n: number): string => `${plural(n, "1 table hasn’t", `${n} tables haven’t`)} finished this round. The debrief gives away what happens in it.`;

@@ -1,8 +1,10 @@
 // A column for each round of "Play a node", and another for each time that a student plays it again. A rewind adds no column: the
 // debrief invites players to try the unsafe option, so the first take that was finished is the one that counts.
 
-import type { Deal, Debrief, Roleplay, RoundView } from "../../bridge/schema";
+import type { Deal, Debrief, DebriefStep, Roleplay, RoundView } from "../../bridge/schema";
 import { h } from "../../dom/dom";
+import { keySteps } from "../../roles/key-steps";
+import { allSteps, Words as Roles } from "../../words/roles";
 import * as Say from "../../words/room-results";
 import { Words } from "../../words/room-results";
 import { buttons, checks, detail, later, part, replayLink, steps } from "../detail";
@@ -85,12 +87,19 @@ function resultsOf({ takes, seat }: Part, games: Games): { readonly counted: Res
 const verdictOf = ({ blame }: Result): Cell["verdict"] => (!blame ? "none" : blame === "safe" ? "right" : "wrong");
 const outcomeOf = ({ blame, debrief }: Result): string => (blame ? Say.blames[blame] : debrief ? Words.noChoice : Words.unfinished);
 
+function stepsPart(debrief: Debrief, seat: number): HTMLElement {
+  const key = keySteps(debrief, seat), all = debrief.steps;
+  const list = (some: readonly DebriefStep[]): HTMLElement => steps(some.map(({ lead, text }) => `${lead} ${text}`));
+  return part(Roles.keySteps, "", list(key), key.length < all.length && h("details", {}, h("summary", {}, allSteps(all.length)), list(all)));
+}
+
 function partsOfPanel({ choices, debrief }: Result, others: readonly Result[], seat: number, games: Games): (HTMLElement | false | undefined)[] {
   const lessons = debrief?.lessons.filter((lesson) => lesson.seat === seat) ?? [];
   return [
     part(Words.choices, "", choices.length ? steps(choices) : h("p", {}, Words.noChoices)),
     debrief && part(debrief.label, "", h("p", {}, debrief.title), ...lessons.map(({ text }) => text && h("p", { class: "dim" }, text)),
       later(games.link(debrief.scenario).then((href) => buttons(replayLink(Words.replayRound, href))))),
+    debrief && stepsPart(debrief, seat),
     others.length > 0 && part(Words.afterRewinding, "",
       checks(others.map((other) => ({ verdict: verdictOf(other), text: other.choices.join(", ") || Words.noChoice, aside: outcomeOf(other) })))),
   ];
@@ -100,8 +109,11 @@ function roundColumn({ protocol, round, time, n, parts }: Round, students: Stude
   const game = games.roleplay(protocol), kind = Say.round(game?.title ?? protocol, round + 1, time), title = game?.rounds[round]?.title ?? "";
   const results = new Map([...parts].map(([p, own]) => [p, game && resultsOf(own, games)]));
   const count = (blame: Blame): number => [...results.values()].filter((r) => r?.counted.blame === blame).length;
+  // A round that is unfinished, perhaps because the teacher cut it short, counts neither for nor against anyone.
+  const finished = [...results.values()].filter((r) => !r || r.counted.debrief).length;
   return {
-    id: `round ${protocol} ${round} ${time}`, n, kind, title, summary: Say.playedSafely(count("safe"), parts.size), share: count("safe") / parts.size,
+    id: `round ${protocol} ${round} ${time}`, n, kind, title,
+    summary: finished ? Say.playedSafely(count("safe"), finished) : Words.unfinished, share: count("safe") / Math.max(finished, 1),
     harmful: count("blamed"), pending: [...parts].filter(([p]) => !results.get(p)).map(([, { play }]) => play),
     headings: Say.roundHeadings(kind),
     cell(name) {

@@ -14,6 +14,7 @@ import { menuButton } from "./menu";
 import { namedNotice, Notice, trouble, type Message } from "./notice";
 import { countdown, mateAction, type Wait } from "./patience";
 import { Reading, type Shown } from "./reading";
+import { reasonsFor, withReasons, type Reason } from "./reasons";
 import { summaryScreen } from "./summary";
 import { namesAt, placeOf, wasTimedOut } from "./tables";
 
@@ -24,7 +25,7 @@ export class Player implements Face {
   readonly #screen: SeatScreen;
   readonly #reading: Reading;
   readonly #notice = this.#newNotice();
-  readonly #offer = h("button", { type: "button", class: "ql-b", "data-do": "protocol", click: () => this.#letProtocolDecide() }, Words.letProtocol);
+  readonly #offer = h("button", { type: "button", class: "ql-b", "data-do": "protocol", click: () => this.#letProtocolDecide("table") }, Words.letProtocol);
   /** The table and its view, as the screen last showed them. A press refers to these. */
   #seen: { table: Table; view: RoundView } | undefined;
   /** The table's open question. */
@@ -56,7 +57,7 @@ export class Player implements Face {
     this.#open = live?.turn && { table, turn: live.turn };
     const chooser = table.members.find((m) => m.seat === live?.turn?.seat), wait = chooser && this.#waitFor(table, chooser), mine = chooser === member;
     const action = wait && !mine && room.current ? mateAction(wait) : "wait";
-    if (action === "decide") this.#letProtocolDecide();
+    if (action === "decide") this.#letProtocolDecide(wait?.absent ? "offline" : "timeout");
     if (!view || !live) return undefined;
 
     const mates = table.members.filter(({ p }) => p !== room.me && room.people[p - 1]?.here).length;
@@ -69,7 +70,8 @@ export class Player implements Face {
     this.#screen.element.toggleAttribute("data-behind", shown.since !== undefined);
     this.#screen.element.toggleAttribute("data-sending", this.#sending !== undefined);
     this.#screen.show({
-      roleplay, view, round: shown.deal.round, seed: shown.deal.seed, names: namesAt(room.tables, table, shown.shift),
+      view: withReasons(view, reasonsFor(room.log, table.table, shown.of, shown.deal, shown.seat)),
+      roleplay, round: shown.deal.round, seed: shown.deal.seed, names: namesAt(room.tables, table, shown.shift),
       caption: room.tables.tables.length > 1 || room.isClass ? Say.caption(table.table, member.name) : member.name,
       waiting: action === "offer" ? this.#offer : undefined,
     });
@@ -99,8 +101,11 @@ export class Player implements Face {
   #message(table: Table, { since, seat }: Shown, myTurn: boolean, left: number | undefined): Message | undefined {
     const { line } = this.game.room, sending = this.#sending, refusal = this.#refusal, offline = trouble(line);
     const timer = left === undefined || offline ? undefined : left ? Say.decidesIn(left) : Words.decidesSoon;
+    const { log, me, isClass, people } = this.game.room, dealt = log[table.of - 1];
+    const byTeacher = isClass && dealt?.is === "deal" && people[(dealt.by ?? 0) - 1]?.may.teach;
+    const started = (byTeacher ? Say.teacherStarted : Say.startedRound)(table.deal.round + 1);
     if (since) {
-      const moved = since === "round" ? Say.startedRound(table.deal.round + 1) : since === "swap" ? Words.swapped : Words.rewound;
+      const moved = since === "round" ? started : since === "swap" ? Words.swapped : Words.rewound;
       return { kind: "behind", text: [moved, offline?.text ?? (myTurn && Words.yourTurn)].filter(Boolean).join(" "), timer };
     }
     if (sending && line.is === "lost") return { kind: "offline", text: Say.sendsLater(sending.label) };
@@ -109,8 +114,8 @@ export class Player implements Face {
     if (timer) return { kind: "countdown", text: Words.yourTurn, timer };
     if (refusal && elapsed() - refusal.at < refusalFor) return { kind: "refused", text: refusal.text };
     if (seat < 0) return { kind: "waiting", text: Words.seatNextRound };
+    if (byTeacher && table.deal.answers.length === 0) return { kind: "waiting", text: started };
     // A late arrival never saw the lobby, which says this too.
-    const { log, me, isClass } = this.game.room;
     return log.some((e) => e.is === "choice" && e.by === me && e["do"]) ? undefined : { kind: "named", text: namedNotice(isClass) };
   }
 
@@ -126,12 +131,12 @@ export class Player implements Face {
   }
 
   /** Other phones may do the same, so a refusal is no news. */
-  #letProtocolDecide(): void {
+  #letProtocolDecide(why: Reason): void {
     if (!this.#open) return;
     const { table: { table, of }, turn: { q, seat } } = this.#open, question = `${of} ${q}`;
     if (question === this.#timeout.question && elapsed() - this.#timeout.at < retryAfter) return;
     this.#timeout = { question, at: elapsed() };
-    void this.game.room.do("choice", { table, of, q, seat });
+    void this.game.room.do("choice", { table, of, q, seat, text: why });
   }
 
   async #next(): Promise<void> {

@@ -16,6 +16,8 @@ import { Notice, trouble } from "./notice";
 import { Roster, Ways } from "./people";
 import { nextStep } from "./plan-step";
 import { progressOf, type Progress } from "./progress";
+import type { Reason } from "./reasons";
+import { RoundPicker } from "./round-picker";
 import { TableCard } from "./table-card";
 
 /** The most cards in a row. */
@@ -40,13 +42,14 @@ export class Projector implements Face {
 
   constructor(private readonly game: Game) {
     const { room, page, roleplay } = game, { teach } = room.may, roster = new Roster(room), ways = new Ways(room), corner = new Ways(room), start = new StartButton(game);
-    this.#parts = [roster, ways, corner, start];
+    const firstRound = new RoundPicker(game), laterRound = new RoundPicker(game);
+    this.#parts = [roster, ways, corner, start, firstRound, laterRound];
     this.#frame = new Frame(page.title, undefined, { button: h("div", { class: "rp-tools" }, this.#next, teach && resultsLink(room.code), teach && menuButton(game)), notice: this.#notice.element });
     this.#frame.element.classList.add("rp-projector");
     this.#lobby = h("div", { class: "rp-hall" },
       h("section", {}, h("h1", {}, Words.joinOnPhone), ways.element, h("div", { class: "rp-guarantee" }, h("h2", {}, Roles.guarantee), h("p", {}, roleplay.guarantee))),
-      h("div", {}, roster.element, teach && start.element));
-    this.#board = h("div", { class: "rp-board" }, h("header", {}, h("div", {}, this.#done, h("p", {}, Words.legend, " ", Words.selectResult)), corner.element), this.#list);
+      h("div", {}, roster.element, teach && firstRound.element, teach && start.element));
+    this.#board = h("div", { class: "rp-board" }, h("header", {}, h("div", {}, this.#done, h("p", {}, Words.legend, " ", teach && Words.selectResult), teach && laterRound.element), corner.element), this.#list);
   }
 
   update(): HTMLElement {
@@ -86,7 +89,11 @@ export class Projector implements Face {
   }
 
   #open(table: number, deal: Deal): void {
-    const playing = this.game.room.tables.tables.filter((t, i) => !this.#progress[i]?.rounds[deal.round]?.length || (t.deal.round === deal.round && this.#progress[i]?.state !== "finished")).length;
+    // A table that is past the round has finished or skipped it.
+    const playing = this.game.room.tables.tables.filter(({ deal: { round } }, i) => {
+      const progress = this.#progress[i];
+      return round === deal.round ? progress?.state !== "finished" : round < deal.round && !progress?.rounds[deal.round]?.length;
+    }).length;
     if (!playing) return this.#showDebrief(table, deal);
     const show = action(Words.showDebrief, () => {
       dialog.close();
@@ -112,7 +119,7 @@ export class Projector implements Face {
 
   #unblock(i: number): void {
     const { room, views, page } = this.game, table = room.tables.tables[i], turn = table && views.of(table.deal, -1)?.turn;
-    if (table && turn) void room.do("choice", { table: table.table, of: table.of, q: turn.q, seat: turn.seat }).then((refused) => refused && page.fail(refused));
+    if (table && turn) void room.do("choice", { table: table.table, of: table.of, q: turn.q, seat: turn.seat, text: "teacher" satisfies Reason }).then((refused) => refused && page.fail(refused));
   }
 
   async #goOn(): Promise<void> {

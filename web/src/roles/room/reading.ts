@@ -17,6 +17,8 @@ export interface Bookmark {
 
 export interface Shown {
   readonly deal: Deal;
+  /** The log entry that began it. */
+  readonly of: number;
   readonly seat: number;
   readonly shift: number;
   /** What the table has done since, if the deal is not its current one. */
@@ -31,9 +33,9 @@ export class Reading {
     const mark = this.bookmark.read(), { of, played, shift } = table, same = mark?.tables === tables && mark.table === table.table;
     // A table keeps only so many earlier deals, and then drops the oldest.
     const earlier = same && mark.of !== of && !dealtByMe ? played[Math.min(mark.index, played.length - 1)] : undefined;
-    if (mark && earlier) return { deal: earlier, seat: mark.seat, shift: mark.shift, since: earlier.round !== table.deal.round ? "round" : mark.shift !== shift ? "swap" : "rewind" };
+    if (mark && earlier) return { deal: earlier, of: mark.of, seat: mark.seat, shift: mark.shift, since: earlier.round !== table.deal.round ? "round" : mark.shift !== shift ? "swap" : "rewind" };
     if (!same || mark.of !== of) this.bookmark.write({ tables, table: table.table, of, index: played.length, seat, shift });
-    return { deal: table.deal, seat, shift };
+    return { deal: table.deal, of, seat, shift };
   }
 
   /** Leaves the debrief for the table's current deal. */
