@@ -13,7 +13,8 @@ type Step struct {
 	At         engine.Time
 	Lead, Text string // Lead is a player's choice, or empty
 	Kind       StepKind
-	Seat       int // of one seat's choice; otherwise -1
+	Seat       int  // of one seat's choice; otherwise -1
+	Responds   bool // a client gets its result in this step, as when a write commits
 
 	q int // of a choice
 }
@@ -59,6 +60,11 @@ func (g *Game) account(viewer int, blamed []*choice) (steps []Step) {
 			steps[had-1].Text = notes // "n1 restarts and finds…"
 		} else if key {
 			tell(e.At, EventStep, notes)
+		}
+		for f := range r.rec.Trace().EffectsOf(e) {
+			if f.Kind == engine.Return && len(steps) > had {
+				steps[len(steps)-1].Responds = true
+			}
 		}
 		for _, fate := range []string{delayed, duplicated, lost} {
 			for _, s := range g.sends(e, func(f *sim.Effect) bool { return fates[f.Msg] == fate }) {

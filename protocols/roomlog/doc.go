@@ -83,7 +83,7 @@
 //
 //	tables     do limit free of round               drive    splits the room into tables of limit seats, to play protocol do
 //	deal       table of round shift keep seed       below    starts a round at a table, or rewinds it
-//	choice     table of q seat do                   below    answers a table's question q with option do
+//	choice     table of q seat do text              below    answers a table's question q with option do
 //
 // at is [µs], or [µs, place]. to is a participant, a list of them, or "*": all but who teaches or has been sent out, and
 // whoever joins later. acts and scenario are lines of a scenario, each action of which says at which moment it is done, as a recording

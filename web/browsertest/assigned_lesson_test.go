@@ -132,6 +132,8 @@ func TestALessonThatIsHandedInGetsTheSameGradeInTheBrowserAndNatively(t *testing
 	teacher.until("both are graded", `[...document.querySelectorAll('.ql-grid tbody tr')].map(r => r.firstChild.textContent + ' ' + r.querySelector('b')?.textContent).join() === 'Ada 2,Bob 1'`)
 	teacher.click(`document.querySelector('.ql-grid tbody b')`)
 	teacher.until("her attempt has a link", `document.querySelector('.ql-detail a[href*="/play/"]')`)
+	code := get[string](p, `dialog().querySelector('dd:last-child').textContent`)
+	teacher.must("the teacher sees her receipt code", `document.querySelector('.ql-detail').textContent.includes(`+text(code+".")+`)`)
 	replay := p.besideAt(get[string](teacher, `document.querySelector('.ql-detail a[href*="/play/"]').href`), desktop)
 	replay.until("the link replays it", `document.querySelector('quorum-lab')?.figure?.player?.session.text.includes('crash n1')`)
 

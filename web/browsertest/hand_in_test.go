@@ -60,6 +60,7 @@ func (p *tab) handInAs(name string) {
 	p.handInPress("Hand in")
 }
 
+// receiptCode returns the first part of a code, which was all of it in earlier releases.
 func receiptCode(work string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(work)))[:8] }
 
 func TestALabIsHandedInOnAPhoneAndContinuedOnALaptop(t *testing.T) {
@@ -73,6 +74,13 @@ func TestALabIsHandedInOnAPhoneAndContinuedOnALaptop(t *testing.T) {
 	p.handInPress("Hand in")
 	p.handInAs("Ada")
 	p.handInSays(receiptCode(right))
+	const shownCode = handInDialog + `.querySelector('dd:last-child').textContent`
+	classmate := open(t, link, phone)
+	classmate.pasteCode(right)
+	classmate.handInPress("Hand in")
+	classmate.handInAs("Bob")
+	classmate.handInSays(receiptCode(right))
+	classmate.must("the same work gets another code", shownCode+` !== `+text(get[string](p, shownCode)))
 	p.handInPress("Get my private link")
 	private := get[string](p, `document.getElementById('hand-in-link').textContent`)
 

@@ -62,6 +62,21 @@ func TestAProjectorAndTwoPhonesFinishARoundWithoutSeeingEachOthersQuestions(t *t
 	phones[1].until("round 2 begins", control("start"))
 	press(teacher, control("debrief"))
 	teacher.until("the teacher has opened the debrief", debrief)
+
+	const steps = `[...document.querySelectorAll('.rp-steps > li')].filter(e => e.checkVisibility()).length`
+	projector := open(t, link+"&screen", desktop)
+	projector.until("a projector that joins late shows the key steps", steps+` === 5`)
+	passesAxe(t, projector)
+	press(teacher, control("steps"))
+	projector.until("the projector shows all steps", steps+` > 5`)
+	press(teacher, control("back"))
+	projector.until("the projector is back at the tables", `document.querySelector('.rp-board')`)
+
+	teacher.run(`const s = document.querySelector('.rp-round select'); s.selectedIndex = 2; s.dispatchEvent(new Event('change'))`)
+	press(teacher, control("round"))
+	for _, p := range phones {
+		p.until("the teacher's round begins", `document.querySelector('.rp-eyebrow')?.textContent === 'Round 3 of 3'`)
+	}
 }
 
 // whoIsAsked waits until one of two phones has a question that it has not answered.

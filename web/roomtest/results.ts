@@ -75,7 +75,7 @@ function view({ answers }: Deal, seat: number): RoundView {
   return (head === "wait" ? { node: nodes[seat] } : { debrief: { nodes, steps: [{ seat: 0, kind: head === "bad" ? "blamed" : "safe" }] } }) as unknown as RoundView;
 }
 const seats = ["n1", "n2"].map((name) => ({ node: name, name, role: "", job: "" }));
-const rounds = roundSection([play([2, 3], "wait", "bad", "good"), play([3, 2], "good"), play([4], "")], students, {
+const rounds = roundSection([play([2, 3], "wait", "bad", "good"), play([3, 2], "good"), play([4], ""), play([4], "wait")], students, {
   roleplay: (protocol) => ({ protocol, title: "Toy", guarantee: "", seats, rounds: [{ title: "First", intro: "" }] }), view, link: unused,
 });
 

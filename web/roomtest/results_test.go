@@ -90,7 +90,7 @@ func TestResults(t *testing.T) {
 			`Poll 2 was the hardest: 1 student chose “B”. | `,
 			`0 of 3 solved | unknown Unchecked [null,2] | wrong Not solved [0,2] | absent`,
 			`0 of 3 students solved challenge 1. | 1 solution is not checked yet.`,
-			`0 of 2 played safely | wrong n1: bad ["n1","bad","Caused harm"] | none n2: no choice ["n2",null,null] | didn't play`,
+			`0 of 2 played safely | wrong n1: bad ["n1","bad","Caused harm"] | none n2: no choice ["n2",null,null] | none n1: wait ["n1","wait",null]`,
 			`1 of 2 played safely | none n2: no choice ["n2",null,null] | right n1: good ["n1","good","Safe"] | didn't play`,
 			`In “First”, 1 student's choices caused harm. | `,
 		}

@@ -65,7 +65,7 @@ func debrief(d *roleplay.Debrief) *schema.Debrief {
 		}),
 		Nodes: schema.Map(d.Nodes, node),
 		Steps: schema.Map(d.Steps, func(s roleplay.Step) schema.DebriefStep {
-			return schema.DebriefStep{At: s.At, Lead: s.Lead, Text: s.Text, Kind: string(s.Kind), Seat: s.Seat}
+			return schema.DebriefStep{At: s.At, Lead: s.Lead, Text: s.Text, Kind: string(s.Kind), Seat: s.Seat, Responds: s.Responds}
 		}),
 		Lessons: schema.Map(d.Lessons, func(l roleplay.Lesson) schema.DebriefLesson {
 			return schema.DebriefLesson{Kind: string(l.Kind), Seat: l.Seat, Lead: l.Lead, Text: l.Text}

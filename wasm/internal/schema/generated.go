@@ -885,6 +885,9 @@ func (v *DebriefStep) Encode(w *Writer, key string) {
 	w.String(`"text":`, v.Text)
 	w.String(`"kind":`, v.Kind)
 	w.Int(`"seat":`, int64(v.Seat))
+	if v.Responds {
+		w.Bool(`"responds":`, v.Responds)
+	}
 	w.Close('}')
 }
 

@@ -126,6 +126,8 @@ type DebriefStep struct {
 	Text string      `json:"text"`
 	Kind string      `json:"kind" oneof:"event fault safe lucky blamed violation"`
 	Seat int         `json:"seat"` // of one seat's choice; otherwise -1
+
+	Responds bool `json:"responds,omitempty"` // a client gets its result in this step, as when a write commits
 }
 
 // A DebriefLesson says why an unsafe option that was chosen is forbidden, or what a safe one cost or avoided.

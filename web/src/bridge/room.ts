@@ -190,6 +190,7 @@ export interface EntryMembers {
     readonly limit?: number | undefined;
     readonly free?: boolean | undefined;
     readonly of?: number | undefined;
+    readonly round?: number | undefined;
   };
   deal: {
     readonly table?: number | undefined;
@@ -205,6 +206,7 @@ export interface EntryMembers {
     readonly q?: number | undefined;
     readonly seat?: number | undefined;
     readonly do?: string | undefined;
+    readonly text?: string | undefined;
   };
 }
 

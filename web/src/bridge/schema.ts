@@ -649,6 +649,8 @@ export interface DebriefStep {
   kind: "event" | "fault" | "safe" | "lucky" | "blamed" | "violation";
   /** of one seat's choice; otherwise -1 */
   seat: number;
+  /** a client gets its result in this step, as when a write commits */
+  responds?: boolean;
 }
 
 export interface DebriefViolation {

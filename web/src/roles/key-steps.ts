@@ -27,11 +27,13 @@ export function keySteps(account: Account, seat: number): readonly DebriefStep[]
   const actions = steps.filter((s) => s.kind !== "fault");
   const choices = decisiveChoices(account, seat);
   const outcome = actions.at(-1);
+  // A violation usually contradicts what a client was told.
+  const response = actions.findLast((s) => s.responds && s !== outcome);
   const decisive = choices[0] ?? outcome;
   const position = decisive ? steps.indexOf(decisive) : 0;
   const distance = (s: DebriefStep): number => Math.abs(steps.indexOf(s) - position);
   const nearest = [...actions].sort((a, b) => distance(a) - distance(b));
-  const ranked = [decisive, outcome, ...choices, faults[0], ...nearest, ...faults].filter((s) => s !== undefined);
+  const ranked = [decisive, outcome, ...choices, response, faults[0], ...nearest, ...faults].filter((s) => s !== undefined);
   const key = [...new Set(ranked)].slice(0, keyStepsMax);
   return steps.filter((s) => key.includes(s));
 }

@@ -5,7 +5,7 @@ import { Refused } from "../../engine/failures";
 import { RoomClient } from "../../room-client/room-client";
 import { elapsed } from "../../room/elapsed";
 import { foldIn, type Folded } from "../../room/engines";
-import type { Entry, FromServer } from "../../room/frames";
+import type { Entry, FromServer, Presence } from "../../room/frames";
 import type { Line, Person } from "../../room/model";
 import { classTables, runEntry } from "../../room/state";
 import { Absences } from "./patience";
@@ -16,6 +16,7 @@ export class TableRoom extends RoomClient {
   readonly absences = new Absences(elapsed);
   /** The server's clock minus elapsed(), in ms. */
   #offset = 0;
+  #viewing = "";
 
   /** Whether teachers watch the tables instead of playing. */
   get isClass(): boolean {
@@ -31,6 +32,17 @@ export class TableRoom extends RoomClient {
   /** The time since a table last moved, in ms. */
   waited({ since }: Table): number {
     return elapsed() + this.#offset - since / 1000;
+  }
+
+  /** Tells the room what this participant is viewing, or with "" that it is nothing in particular. */
+  setViewing(text: string): void {
+    if (text === this.#viewing) return;
+    this.#viewing = text;
+    this.presence.announce();
+  }
+
+  protected override viewpoint(): Presence {
+    return this.#viewing ? { on: this.#viewing } : {};
   }
 
   override turn(status: Line | undefined): void {

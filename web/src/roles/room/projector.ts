@@ -9,6 +9,7 @@ import * as Say from "../../words/tables";
 import { Words } from "../../words/tables";
 import { debriefView } from "../debrief";
 import { Frame } from "../frame";
+import { StepList } from "../step-list";
 import { hasBegun, type Face, type Game } from "./game";
 import { StartButton } from "./lobby";
 import { menuButton } from "./menu";
@@ -18,10 +19,14 @@ import { nextStep } from "./plan-step";
 import { progressOf, type Progress } from "./progress";
 import type { Reason } from "./reasons";
 import { RoundPicker } from "./round-picker";
+import { formatShown, parseShown } from "./shown-debrief";
 import { TableCard } from "./table-card";
 
 /** The most cards in a row. */
 const columnsMax = 6;
+
+/** It ignores the players, since someone can join a finished deal. */
+const sameRun = (a: Deal, b: Deal): boolean => a.round === b.round && a.seed === b.seed && JSON.stringify(a.answers) === JSON.stringify(b.answers);
 
 export class Projector implements Face {
   readonly #frame: Frame;
@@ -38,7 +43,9 @@ export class Projector implements Face {
   /** The entry that formed the tables on display. */
   #formed = 0;
   /** The debrief that the teacher has opened. */
-  #debrief: HTMLElement | undefined;
+  #debrief: { readonly table: number; readonly deal: Deal; readonly steps: StepList; readonly element: HTMLElement } | undefined;
+  /** In the projector view: the teacher's presence, as last applied. */
+  #followed = "";
 
   constructor(private readonly game: Game) {
     const { room, page, roleplay } = game, { teach } = room.may, roster = new Roster(room), ways = new Ways(room), corner = new Ways(room), start = new StartButton(game);
@@ -59,8 +66,11 @@ export class Projector implements Face {
     this.#next.hidden = !next;
     setText(this.#next, next?.label ?? "");
     if (begun) this.#updateBoard();
+    if (room.may.teach) this.#announceDebrief();
+    else if (begun && room.current) this.#followTeacher();
+    this.#frame.setCaption(this.#debrief ? Say.debriefOf(this.#debrief.table, this.#debrief.deal.round + 1) : "");
     this.#next.classList.toggle("main", begun && !this.#debrief && this.#unfinished === 0);
-    this.#frame.show(begun ? (this.#debrief ?? this.#board) : this.#lobby);
+    this.#frame.show(begun ? (this.#debrief?.element ?? this.#board) : this.#lobby);
     return this.#frame.element;
   }
 
@@ -106,15 +116,48 @@ export class Projector implements Face {
   /** It names no players, because the class is to discuss the choice and not who made it. */
   #showDebrief(table: number, deal: Deal): void {
     const { room, views, roleplay } = this.game, debrief = views.of(deal, -1)?.debrief;
-    const show = (element: HTMLElement | undefined): void => {
-      this.#debrief = element;
-      this.#frame.setCaption(element ? Say.debriefOf(table, deal.round + 1) : "");
+    if (!debrief) return;
+    const click = (): void => {
+      this.#debrief = undefined;
       room.changed();
     };
-    const back = h("button", { type: "button", class: "ql-b main", "data-do": "back", click: () => show(undefined) }, Words.backToTables);
-    if (!debrief) return;
-    show(debriefView(debrief, { seats: roleplay.seats, seat: -1, names: [] }, h("div", { class: "rp-actions" }, back), h("div", { class: "rp-others" })));
-    this.#frame.settle(this.#debrief?.querySelector("h1") ?? null);
+    const back = h("button", { type: "button", class: "ql-b main", "data-do": "back", click }, Words.backToTables), steps = new StepList(debrief, -1, []);
+    const element = debriefView(debrief, { seats: roleplay.seats, seat: -1, names: [] }, h("div", { class: "rp-actions" }, back), h("div", { class: "rp-others" }), steps);
+    this.#debrief = { table, deal, steps, element };
+    room.changed();
+    this.#frame.settle(element.querySelector("h1"));
+  }
+
+  #dealsAt(table: number): Deal[] {
+    const found = this.game.room.tables.tables[table - 1];
+    return found ? [...found.played, found.deal] : [];
+  }
+
+  /** The index is looked up each time, because a table drops its oldest deals. */
+  #announceDebrief(): void {
+    const { room } = this.game;
+    if (!this.#debrief) return room.setViewing("");
+    const { table, deal, steps } = this.#debrief;
+    const index = this.#dealsAt(table).findIndex((d) => sameRun(d, deal));
+    room.setViewing(index < 0 ? "" : formatShown({ table, index, allSteps: steps.expanded }));
+  }
+
+  /** Applies each of the teacher's changes once, so the projector view's own buttons still work. */
+  #followTeacher(): void {
+    const { room, views } = this.game;
+    const viewing = room.people.find((p) => p.may.teach && parseShown(p.on ?? ""))?.on ?? "";
+    if (viewing === this.#followed) return;
+    const shown = parseShown(viewing);
+    if (shown) {
+      const deal = this.#dealsAt(shown.table)[shown.index];
+      // A later update tries again, once the view is ready.
+      if (!deal || !views.of(deal, -1)?.debrief) return;
+      this.#showDebrief(shown.table, deal);
+      this.#debrief?.steps.expand(shown.allSteps);
+    } else {
+      this.#debrief = undefined;
+    }
+    this.#followed = viewing;
   }
 
   #unblock(i: number): void {
