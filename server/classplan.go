@@ -27,7 +27,8 @@ type planStep struct {
 	Page   string `json:"page,omitempty"`  // only in a site's own plan, for a step without a run
 	Roles  string `json:"roles,omitempty"` // the protocol to play at tables
 
-	View []string `json:"view,omitempty"`
+	Minutes int      `json:"minutes,omitempty"`
+	View    []string `json:"view,omitempty"`
 
 	Text    string   `json:"text,omitempty"` // the question
 	Options []string `json:"options,omitempty"`
@@ -57,6 +58,7 @@ func planJSON(plan []pages.Stage, start int) string {
 	for i, x := range plan {
 		made.Plan[i] = planStep{Name: x.Heading, Run: x.Opens, At: x.At, Until: x.Until, Roles: x.Roles, Text: x.Ask.Text, Options: x.Ask.Options, Goal: x.Goal, View: x.View, Why: x.Why, Whys: x.Ask.Whys, See: x.See, Presses: x.Presses}
 		made.Plan[i].Branch, made.Plan[i].Challenge = x.Branch, x.Challenge
+		made.Plan[i].Minutes = x.To - x.From
 		if x.Ask.Right > 0 && x.Ask.Right <= len(x.Ask.Options) {
 			made.Plan[i].Right = x.Ask.Options[x.Ask.Right-1]
 		}

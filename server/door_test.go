@@ -93,7 +93,7 @@ func TestThePageForTeachersHasThePlanWithItsLessons(t *testing.T) {
 	has(t, rich(t), "/teach",
 		"Teach a class", `href="/teach/elections"`, "Before class", "quorumlab serve", "https://quorumlab.example",
 		"A 90-minute class", `data-start-class data-ready="{&#34;part&#34;:0,`, "0–8 min", `href="/play/lesson/what-breaks/how-many?at=418.413ms&amp;plan=class"`, "<li>Start class</li>",
-		"20–45 min", `href="/lessons/elections">Elections</a>`, "Close and play",
+		"20–45 min", `href="/lessons/elections">Elections</a>`, "Close poll and play the answer",
 		"Connection and server problems", "Guarantees", "The server stores names, room activity and homework.")
 }
 
@@ -143,7 +143,7 @@ func TestEveryPlannedPollHasItsAnswerAndAStepThatRevealsIt(t *testing.T) {
 			continue
 		}
 		polls++
-		reveals := slices.Contains(x.Presses, "Close and play") || slices.Contains(x.Presses, "Reveal the answer")
+		reveals := slices.Contains(x.Presses, "Close poll and play the answer") || slices.Contains(x.Presses, "Reveal the answer")
 		explained := len(x.Ask.Whys) == len(x.Ask.Options) || slices.Contains(x.View, pages.Curtain)
 		if x.Ask.Right == 0 || x.Why == "" || !explained || !reveals {
 			t.Errorf("%s: got %+v", x.Lesson, x)

@@ -113,7 +113,7 @@ func englishTeach() TeachWords {
 					},
 				},
 				Why:     "Blue reached a majority in a later term, so it is committed. Red reached only two servers and was never acknowledged, so the new leader overwrites it.",
-				Presses: []string{"Next", "Start poll", "Close and play"},
+				Presses: []string{"Next", "Start poll", "Close poll and play the answer"},
 			},
 			{
 				From: 62, To: 80, Heading: "The coordinator crashes", Lesson: "two-phase-commit", Part: "fig-coordinator-gone", Opens: "lesson/two-phase-commit/coordinator-gone", At: "25.379ms",
@@ -129,7 +129,7 @@ func englishTeach() TeachWords {
 					},
 				},
 				Why:     "n2 and n3 both voted yes, and neither knows the coordinator’s decision. Either outcome is possible, so they block, holding their locks, until n1 recovers.",
-				Presses: []string{"Next", "Start poll", "Close and play"},
+				Presses: []string{"Next", "Start poll", "Close poll and play the answer"},
 			},
 			{
 				From: 80, To: 90, Heading: "Challenge", Lesson: "two-phase-commit", Opens: "lesson/two-phase-commit/all-goes-well", At: "0ms",
@@ -157,7 +157,7 @@ func englishTeach() TeachWords {
 		Replays:         "watches the run again, with the change from the correct answer.",
 		PressInvite:     "Start class",
 		PressNext:       "Next",
-		PressVote:       []string{"Start poll", "Close and play"},
+		PressVote:       []string{"Start poll", "Close poll and play the answer"},
 		PressReveal:     []string{"Start poll", "Reveal the answer"},
 		PressReplay:     []string{"Play"},
 		PressTry:        []string{"Start challenge"},
@@ -179,7 +179,7 @@ func englishTeach() TeachWords {
 		RolesTry:  "Try the rounds yourself",
 
 		Votes:      "After a poll",
-		VotesAbout: "Answers are hidden from the class until you close the poll. “Show results” keeps the correct answer hidden, so you can ask again. “Close and play” and “Reveal the answer” show it on every screen, with its explanation. There is no timer, and there are no points for speed.",
+		VotesAbout: "Answers are hidden from the class until you close the poll. “Show votes” keeps the correct answer hidden, so you can ask again. “Close poll and play the answer” and “Reveal the answer” show it on every screen, with its explanation. There is no timer, and there are no points for speed.",
 		VoteRules: []Case{
 			{"Under 35% correct", "Play the first half of the run, then ask again."},
 			{"35% to 70% correct", "Have students discuss with a neighbor who disagrees. Ask again, then play the run."},
