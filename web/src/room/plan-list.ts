@@ -27,7 +27,7 @@ export class PlanList {
     fill(this.#after, ...rows.slice(index + 1));
     this.#heading.hidden = !part;
     if (!part) return;
-    const task = upcoming && !detour ? (part.text ?? part.challenge?.ask) : undefined;
+    const task = upcoming && !detour ? (part.text ?? part.challenge?.text) : undefined;
     fill(this.#heading,
       h("h3", { class: "ql-part", "aria-current": "step" }, ...label(part, index)),
       detour && h("p", { class: "small dim" }, Words.onDetour),
