@@ -170,6 +170,24 @@ func TestWhatIsSentArrivesOrIsReportedAsNotSent(t *testing.T) {
 	enterAt(t, s.address, p, desk).until("another device has the plan", bar+`.includes('2 of 2')`)
 }
 
+func TestAnOfflinePhoneSaysSoAndLaterGivesTheReasonOnce(t *testing.T) {
+	t.Parallel()
+	host := figure(t, "/play/saga", desktop)
+	host.invites()
+	guest := open(t, get[string](host, `location.pathname + location.search`), phone)
+	guest.inRoom()
+	guest.run(`window.Online = WebSocket; window.WebSocket = class extends EventTarget { static OPEN = 1; close() {} }
+		dispatchEvent(new Event('offline'))`)
+	guest.until("the status is in words", `(s => s.innerText === 'Offline' && s.offsetWidth > 20)(document.querySelector('.ql-status > span'))`)
+
+	const notice = `document.querySelector('.ql-unsent p')?.innerText`
+	guest.run(`lab.figure.toggle()`)
+	guest.until("the press gets a response", notice+`?.startsWith('Offline.')`)
+	guest.run(`const now = Date.now; Date.now = () => now() + 13000; window.WebSocket = Online; lab.room.resume()`)
+	guest.until("the reason is the outage", notice+`?.includes('Not sent: you were offline')`)
+	guest.must("the figure doesn't repeat it", `$('.notice').hidden || !$('.notice').innerText.includes('Not sent')`)
+}
+
 func TestAReadmittedStudentIsBackWithoutReloading(t *testing.T) {
 	t.Parallel()
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})

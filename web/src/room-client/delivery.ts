@@ -5,8 +5,8 @@ import * as Say from "../words/room";
 import { Words } from "../words/room";
 import { elapsed } from "../room/elapsed";
 import { isTemporary, type Entry, type FromClient, type FromServer, type No } from "../room/frames";
-import type { Line, Question } from "../room/model";
-import { Outbox } from "../room/outbox";
+import type { Done, Line, Question } from "../room/model";
+import { needsNotice, Outbox } from "../room/outbox";
 import { PlanSync } from "./plan-sync";
 import { Stored, sweep } from "../room/stored";
 import { Submitter } from "./submissions";
@@ -17,8 +17,18 @@ const handMax = 15 * 60_000;
 /** The text by which a user recognizes an entry of theirs. */
 const subjectOf = (entry: Entry): string => ("do" in entry ? entry.do : "text" in entry ? entry.text : "") ?? "";
 
+/** The reasons for which an entry is lost with the connection. */
+const losses: readonly string[] = [Words.movedOn, Words.wasOffline, Words.notSent];
+
+/** Reports whether a message gives a reason that the list of what was not sent already has. */
+export const isReported = (message: string): boolean => losses.some((reason) => message.includes(reason));
+
+/** What a control should show of a command's result, so that the user reads each reason once. */
+export const unreported = (why = ""): string => (isReported(why) ? "" : why);
+
 interface Host {
   readonly code: string;
+  readonly line: Line;
   changed(): void;
 }
 
@@ -28,13 +38,15 @@ export class Delivery {
   readonly #plan: PlanSync;
   /** What was not sent and why, until the user dismisses it. */
   unsent: readonly string[] = [];
+  /** The names of the entries in `unsent`, by reason. One press can make several entries. */
+  readonly #droppedNames = new Map<string, readonly string[]>();
   #online = false;
   /** Whether a request for a join code or a transfer code awaits its response. */
   #requested = false;
   #hand: Stored<number> | undefined;
 
   constructor(private readonly room: Host, private readonly send: (frame: FromClient) => boolean) {
-    this.outbox = new Outbox((entry) => send({ m: "do", ...entry }), elapsed, () => room.changed(), (entry, why) => this.#report(Say.about(Say.entryName(entry.is, subjectOf(entry)), why)));
+    this.outbox = new Outbox((entry) => send({ m: "do", ...entry }), elapsed, () => room.changed(), (entry, why) => this.#dropped(entry, why));
     this.submitter = new Submitter((frame) => this.#online && send(frame), (frame, why) => this.#report(frame.m === "vote" ? Say.notCounted(frame.x, why) : Say.attemptNotSaved(why)));
     this.#plan = new PlanSync(room, send, (why) => this.#report(Say.planNotSaved(why)));
     sweep();
@@ -43,6 +55,9 @@ export class Delivery {
   /** The server has welcomed a participant. Picks up what an earlier page left unsent, and returns whether their hand was up. */
   welcomed(who: string): boolean {
     this.#online = true;
+    this.#withdraw(Words.notSentYet);
+    if (this.unsent.includes(Words.offline)) this.#report(Words.wasOffline);
+    this.#withdraw(Words.offline);
     this.outbox.restore(new Stored(who, "outbox"));
     this.submitter.connected(new Stored(who, "submissions"));
     this.#hand = new Stored(who, "hand");
@@ -55,12 +70,19 @@ export class Delivery {
   }
 
   cut({ is }: Line): void {
+    const wasOnline = this.#online;
     this.#online = false;
     this.outbox.cut();
     this.submitter.cut();
     this.#plan.turn(false);
     if (this.#requested) this.#report(Words.unconfirmed);
     this.#requested = false;
+    if (is !== "lost") this.#withdraw(Words.notSentYet);
+    else if (wasOnline && this.outbox.waiting.some(needsNotice)) this.#report(Words.notSentYet);
+  }
+
+  /** Gives up on what is unconfirmed, unless the connection may come back. */
+  abandon({ is }: Line): void {
     if (is === "lost" || is === "elsewhere") return;
     this.outbox.close();
     if (is !== "closed") this.submitter.close(is === "ended" ? Words.over : Words.removed);
@@ -84,6 +106,23 @@ export class Delivery {
       this.#requested = false;
       this.#report(no.say);
     }
+  }
+
+  /** Sends a log entry, now or after reconnecting. knew: the length of its author's log. */
+  append(entry: Entry, knew: number): Done {
+    if (needsNotice(entry)) this.#sayIfOffline();
+    return this.outbox.add(entry, knew);
+  }
+
+  /** Sends an answer to a poll, now or after reconnecting. */
+  vote(frame: Extract<FromClient, { m: "vote" }>): void {
+    this.#sayIfOffline();
+    this.submitter.put(frame);
+    this.submitter.flush();
+  }
+
+  #sayIfOffline(): void {
+    if (!this.#online && this.room.line.is === "lost") this.#report(Words.notSentYet);
   }
 
   /** Returns whether there is a connection. If not, it tells the user that what they asked for was not sent. */
@@ -118,6 +157,7 @@ export class Delivery {
 
   dismiss(): void {
     this.unsent = [];
+    this.#droppedNames.clear();
     this.room.changed();
   }
 
@@ -125,6 +165,21 @@ export class Delivery {
     this.outbox.close();
     this.#plan.turn(false);
     this.#plan.close();
+  }
+
+  #dropped(entry: Entry, why: string): void {
+    const earlier = this.#droppedNames.get(why) ?? [];
+    const names = [...new Set([...earlier, Say.entryName(entry.is, subjectOf(entry))])];
+    this.#droppedNames.set(why, names);
+    this.#withdraw(why);
+    this.#withdraw(Say.about(earlier.join(", "), why));
+    this.#report(Say.about(names.join(", "), why));
+  }
+
+  #withdraw(text: string): void {
+    if (!this.unsent.includes(text)) return;
+    this.unsent = this.unsent.filter((other) => other !== text);
+    this.room.changed();
   }
 
   #report(text: string): void {

@@ -127,7 +127,7 @@ export class Replica extends LogFollower {
     if (!this.me) return Promise.resolve(Words.screenWatches);
     if (this.state.ended) return Promise.resolve(Words.over);
     if (this.older) return Promise.resolve(Words.older);
-    return this.delivery.outbox.add({ ...members, is } as Entry, this.length);
+    return this.delivery.append({ ...members, is } as Entry, this.length);
   }
 
   request<R extends EngineRequest>(request: R, body = ""): Promise<EngineResponse<R>> {
@@ -158,6 +158,12 @@ export class Replica extends LogFollower {
     this.disconnected = recalled ? { is: "ended" } : status;
     if (this.disconnected) {
       this.delivery.cut(this.disconnected);
+      // The entry that ends a room arrives just before the connection closes, and only its fold confirms it.
+      this.#enqueue(() => {
+        if (this.disconnected) this.delivery.abandon(this.disconnected);
+        this.derive();
+        this.changed();
+      });
       this.presence.all.clear();
       this.#derivePeople();
       this.derive();
@@ -256,7 +262,7 @@ export class Replica extends LogFollower {
     this.#enqueue(() => this.#advance());
   }
 
-  #enqueue(step: () => Promise<void>): void {
+  #enqueue(step: () => void | Promise<void>): void {
     const retry = (): void => this.#enqueue(() => this.#advance());
     this.#queue = this.#queue.then(step).catch((why: unknown) => this.onFailure(why, retry));
   }

@@ -125,8 +125,7 @@ export class RoomClient extends Replica implements RoomBase {
     if (!this.me) return Promise.resolve(Words.screenWatches);
     if (this.state.ended) return Promise.resolve(Words.over);
     // The student's notice comes from the same field, so the server gets a named vote only from someone who was told.
-    this.delivery.submitter.put({ m: "vote", q, x, ...(this.questions[q - 1]?.named ? { named: true } : {}) });
-    this.delivery.submitter.flush();
+    this.delivery.vote({ m: "vote", q, x, ...(this.questions[q - 1]?.named ? { named: true } : {}) });
     this.derive();
     this.changed();
     return Promise.resolve(undefined);

@@ -3,6 +3,7 @@
 
 import type { At } from "../bridge/schema";
 import type { Figure } from "../figure/figure";
+import { isReported } from "../room-client/delivery";
 import { RoomClient } from "../room-client/room-client";
 import { hasFlag, type View } from "../view/view";
 import type { PacedStory } from "../view/paced";
@@ -46,6 +47,10 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
     this.#display = new Display(this, figure, seen);
     const marks = new PresenceMarks(this, figure, () => this.log);
     this.watch(() => marks.update());
+    // The figure's controls show why a command failed. Watchers run before the next paint, so a repeat is never seen.
+    this.watch(() => {
+      if (isReported(figure.notice.element.textContent)) figure.notice.hide();
+    });
     this.#finding = new RoomSearch(this, figure);
     this.#hands = new Driver(figure, this, this.#finding);
     this.#attempts = new Attempts(this, figure, this.delivery.submitter, () => this.changed());

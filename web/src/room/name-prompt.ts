@@ -2,6 +2,7 @@
 // the teacher will see it.
 
 import { h, setText } from "../dom/dom";
+import { unreported } from "../room-client/delivery";
 import { Words } from "../words/seat";
 import type { Room } from "./model";
 import { nickname } from "./nickname";
@@ -21,7 +22,7 @@ export function nameForm(room: Room, row: string, label: string, button: string,
   const save = async (e: Event): Promise<void> => {
     e.preventDefault();
     const name = field.value.trim(), why = await room.name(room.me, name);
-    setText(refused, why ?? "");
+    setText(refused, unreported(why));
     if (why) return;
     nickname.keep(name);
     saved();

@@ -6,6 +6,7 @@ import { icon, type IconName } from "../draw/index";
 import type { Ref } from "../view/scene";
 import { prose } from "../engine/sentences";
 import type { View } from "../view/view";
+import { unreported } from "../room-client/delivery";
 import * as Say from "../words/seat";
 import { Words } from "../words/seat";
 import type { Lock, Room } from "./model";
@@ -86,7 +87,7 @@ export class Network {
 
   async #do(line: string): Promise<void> {
     const why = await this.room.act(line);
-    fill(this.#wrong, why ?? null);
+    fill(this.#wrong, unreported(why) || null);
   }
 }
 

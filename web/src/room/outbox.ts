@@ -34,6 +34,9 @@ const isAutomatic = (entry: Entry): boolean => entry.is === "stop" || entry.is =
 /** A player's choice names its question, so it means the same however late it arrives. */
 const isTimeless = (entry: Entry): boolean => entry.is === "choice" && !isAutomatic(entry);
 
+/** Reports whether a user must be told that this entry waits. A table says so itself, beside the player's choice. */
+export const needsNotice = (entry: Entry): boolean => !isAutomatic(entry) && !isTimeless(entry);
+
 export class Outbox {
   #items: Item[] = [];
   /** The last counter that was used. */
@@ -72,6 +75,11 @@ export class Outbox {
     return this.#items.map(({ k, entry, is }) => ({ k, what: entry.is === "act" ? String(entry["do"]) : entry.is, act: entry.is === "act", is }));
   }
 
+  /** The entries that wait for a connection. */
+  get waiting(): readonly Entry[] {
+    return this.#items.filter(({ is }) => is === "waits").map(({ entry }) => entry);
+  }
+
   /** Sends an entry, now or when there is a connection. It settles with why it was not done, or with nothing. */
   add(entry: Entry, knew: number): Promise<string | undefined> {
     // A page that is loaded anew does not know what the last one still had on its way: the time is always later than that.
@@ -96,8 +104,9 @@ export class Outbox {
     this.#k = Math.max(this.#k, k);
     for (const item of [...this.#items]) {
       if (item.is !== "waits") continue;
-      const gone = item.k <= k || (!isTimeless(item.entry) && (this.now() - item.made > offlineMax || this.#turned > item.knew));
-      if (gone) this.#end(item, Words.movedOn, true);
+      const expires = !isTimeless(item.entry), tooOld = expires && this.now() - item.made > offlineMax;
+      if (expires && this.#turned > item.knew) this.#end(item, Words.movedOn, true);
+      else if (tooOld || item.k <= k) this.#end(item, Words.wasOffline, true);
       else if (this.send({ ...item.entry, k: item.k })) item.is = "sent";
     }
     this.changed();

@@ -10,6 +10,7 @@ import { NodeMark } from "../draw/node";
 import { make } from "../draw/svg";
 import { moment, span } from "../engine/time";
 import { isDown, members, type View } from "../view/view";
+import { unreported } from "../room-client/delivery";
 import * as Say from "../words/seat";
 import { Words } from "../words/seat";
 import { manualOn } from "./assign";
@@ -157,7 +158,7 @@ export class OwnNode {
 
   /** Says what is in the way, if anything is: the figure, which would, may be out of sight. */
   #say(done: Done): void {
-    void done.then((why) => setText(this.#wrong, why ?? ""));
+    void done.then((why) => setText(this.#wrong, unreported(why)));
   }
 }
 

@@ -51,7 +51,7 @@ export class Status {
     const key = `${tone} ${says}`;
     if (key === this.#was) return;
     this.#was = key;
-    setAttr(this.element, "class", `ql-status ${tone}`);
+    setAttr(this.element, "class", `ql-status ${tone}${line.is === "lost" ? " offline" : ""}`);
     fill(this.element, signOf(tone, line.is), h("span", {}, says));
   }
 }

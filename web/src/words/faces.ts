@@ -18,7 +18,7 @@ export enum Words {
   coming = "connecting",
   catching = "catching up",
   waiting = "waiting for the server",
-  lost = "offline, reconnecting",
+  lost = "Offline",
   saving = "saving",
   crowded = "log nearly full",
   down = "not saving",

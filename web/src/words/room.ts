@@ -5,7 +5,9 @@ import { plural, type Put } from "./put";
 export enum Words {
   movedOn = "Not sent: the room changed while you were offline.",
   notSent = "Not sent: you are no longer in the room.",
-  offline = "Not sent: you’re offline. Try again when you have reconnected.",
+  offline = "Offline. Not sent: try again when you have reconnected.",
+  notSentYet = "Offline. Not sent yet: waiting to reconnect.",
+  wasOffline = "Not sent: you were offline. Try again.",
   unconfirmed = "The connection was lost before the server responded. Check the code, and try again if it hasn’t changed.",
   removed = "You were removed from the room.",
   tooLarge = "It is too large to send.",

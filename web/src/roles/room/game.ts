@@ -1,6 +1,7 @@
 // What every screen of a room at tables works with.
 
 import type { Roleplay } from "../../bridge/schema";
+import { unreported } from "../../room-client/delivery";
 import { rights } from "../../room/state";
 import type { RolesPage } from "../page";
 import type { TableRoom } from "./client";
@@ -28,5 +29,5 @@ export const hasBegun = ({ room, page }: Game): boolean => room.tables.n > 0 && 
 /** Splits everyone into tables. It is no error if someone else was faster. */
 export async function formTables({ room, page, roleplay }: Game): Promise<void> {
   const of = room.tables.n, refused = await room.do("tables", { do: page.protocol, limit: roleplay.seats.length, free: !room.isClass, of });
-  if (refused && room.tables.n === of) page.fail(refused);
+  if (unreported(refused) && room.tables.n === of) page.fail(refused);
 }

@@ -1,6 +1,7 @@
 // The parts of a lobby: how to join, who is here, and the form for your name.
 
 import { fill, h, setText } from "../../dom/dom";
+import { unreported } from "../../room-client/delivery";
 import { nickname } from "../../room/nickname";
 import { waysIn } from "../../room/ways-in";
 import * as Invite from "../../words/invite";
@@ -54,7 +55,7 @@ export function nameForm(room: TableRoom): HTMLElement {
     if (refused) sent = current();
     else nickname.keep(name);
     result.classList.toggle("fault", refused !== undefined);
-    setText(result, refused ?? Words.renamed);
+    setText(result, unreported(refused ?? Words.renamed));
   };
   // People type a name and then wait or press Start, so leaving the field saves it too.
   const field = h("input", { class: "ql-in", name: "name", required: true, maxlength: 32, dir: "auto", autocomplete: "nickname", spellcheck: "false", value: current(), focus: () => field.select(), change: (e) => void rename(e) });

@@ -3,6 +3,7 @@
 
 import type { RoundTurn, RoundView, Table, TableMember } from "../../bridge/schema";
 import { h } from "../../dom/dom";
+import { isReported } from "../../room-client/delivery";
 import { elapsed } from "../../room/elapsed";
 import { Stored } from "../../room/stored";
 import * as Say from "../../words/tables";
@@ -145,7 +146,7 @@ export class Player implements Face {
     const { room } = this.game, table = this.#seen?.table;
     if (!table) return;
     const refused = await room.do("deal", { table: table.table, of: table.of, ...next(table) });
-    if (!refused) return;
+    if (!refused || isReported(refused)) return;
     // A table-mate may have pressed first. This player has finished reading too.
     if (placeOf(room.tables, room.me)?.table.of !== table.of) return this.#continue();
     this.#refusal = { text: refused, at: elapsed() };
