@@ -1,0 +1,10 @@
+// The site's code that each device loads for itself. Export from here whatever a test needs that uses storage, the network
+// or other globals.
+
+export { Engine } from "../../src/engine/engine";
+export { Feed } from "../../src/results/room/feed";
+export { TableRoom } from "../../src/roles/room/client";
+export { RoomClient } from "../../src/room-client/room-client";
+export * as passes from "../../src/room/passes";
+export * as ready from "../../src/room/ready";
+export * as records from "../../src/room/records";

@@ -1,0 +1,61 @@
+package roomtest
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strconv"
+	"testing"
+
+	"github.com/evanw/esbuild/pkg/api"
+
+	"quorumlab/protocols/all"
+	"quorumlab/protocols/enginetest/prereq"
+	"quorumlab/protocols/enginetest/testinput"
+	"quorumlab/server/program/programtest"
+	"quorumlab/wasm/bridge"
+	"quorumlab/web/internal/testkit"
+)
+
+// A site is a running server, and the file with the code that devices load (see harness/device.ts).
+type site struct{ address, page string }
+
+func startSite(t *testing.T) site {
+	t.Helper()
+	prereq.Require(t, prereq.Site, prereq.Node)
+	testinput.Packages(t, "quorumlab/server/cmd/quorumlab")
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	dir := t.TempDir()
+	program, page := filepath.Join(dir, "quorumlab"), filepath.Join(dir, "page.js")
+	must(programtest.Build(program))
+	address, kill, err := testkit.ServeUntilKilled(program, "--data", filepath.Join(dir, "data"))
+	must(err)
+	t.Cleanup(kill)
+
+	modules, err := json.Marshal(all.Families())
+	must(err)
+	defines := map[string]string{
+		"import.meta.url": "location.href",
+		"__MODULE_OF__":   string(modules),
+		"__BRIDGE__":      strconv.Itoa(bridge.Version),
+		// The page has no build of its own, so a client loads the room's engines from the server's /builds.
+		"__BUILD__":      `""`,
+		"__WORKER_URL__": `""`,
+	}
+	files := testkit.Bundle(t, api.BuildOptions{
+		EntryPoints: []string{"harness/page.ts"}, Format: api.FormatIIFE, GlobalName: "page", Define: defines,
+	})
+	must(os.WriteFile(page, files[0].Contents, 0o600))
+	return site{address, page}
+}
+
+// runWithDevices runs a script that imports harness/device.ts, and returns its output. An exception fails the test.
+func (s site) runWithDevices(t *testing.T, script string, args ...string) []byte {
+	t.Helper()
+	return testkit.Node(t, script, append([]string{s.address, s.page}, args...)...)
+}
