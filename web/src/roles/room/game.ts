@@ -1,6 +1,7 @@
 // What every screen of a room at tables works with.
 
 import type { Roleplay, Table } from "../../bridge/schema";
+import { unreported } from "../../room-client/delivery";
 import type { RolesPage } from "../page";
 import { nextSeed } from "../solo-game";
 import type { TableRoom } from "./client";
@@ -36,7 +37,7 @@ export async function formTables(game: Game): Promise<void> {
   const refused = await room.do("tables", { do: page.protocol, limit: roleplay.seats.length, free: !room.isClass, of, round });
   // The engine of an older room starts every table at the first round.
   if (!refused && round > 0) await moveTables(game, round);
-  if (refused && room.tables.n === of) page.fail(refused);
+  if (unreported(refused) && room.tables.n === of) page.fail(refused);
 }
 
 /** Starts a round at a table that is not in it. It tries again if the table's own deal came first. */
