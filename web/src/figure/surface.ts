@@ -11,6 +11,8 @@ export interface Surface {
   readonly drawing: Picture;
   /** The size at which to draw the cluster, when the page gives it a fixed height. */
   fit?: (view: View, width: number) => readonly [width: number, height: number] | undefined;
+  /** The height that a room's poll or notices leave for the drawing, in px. */
+  heightLeft?: number | undefined;
   hit(at: Point): Ref | undefined;
   nodeAt(id: string): (Point & { r: number }) | undefined;
   /** The drawn links, as pairs of node IDs. */

@@ -5,7 +5,7 @@ import type { CoreParts } from "../figure/features";
 import type { Figure } from "../figure/figure";
 import type { View } from "../view/view";
 
-type Host = Pick<Figure, "element" | "options">;
+type Host = Pick<Figure, "element" | "options" | "surface">;
 
 /** The share of the window's height that the full player's stage gets at least, if there is room. */
 const minStageShare = 0.55;
@@ -42,6 +42,8 @@ export function stageHeight(host: Host, view: View, core: CoreParts): number {
   if (host.options.show) return view.frame.stage ? embedStage.least : embedStage.circles;
   if (!view.whole) return heightInSmallFigure(host, view, core);
   if (view.frame.nodes.length === 1 && !view.frame.stage) return 150;
+  const { heightLeft } = host.surface;
+  if (heightLeft) return Math.min(heightLeft, view.narrow ? 330 : roomyStageHeight);
   if (view.narrow) return 330;
   return Math.max(minStageHeight, Math.min(room(host, core), Math.max(roomyStageHeight, Math.ceil(minStageShare * innerHeight))));
 }
@@ -67,6 +69,7 @@ export function maxStageHeight(host: Host, view: View, core: CoreParts): number 
   const mid = host.element.classList.contains("mid");
   if (host.options.show) return view.narrow || mid ? embedStage.aboveCard : embedStage.besideCard;
   if (!view.whole || isSystem(view.session.module)) return undefined;
+  if (host.surface.heightLeft) return host.surface.heightLeft;
   if (view.narrow) return phoneStage;
   if (mid) return undefined;
   return room(host, core) - (view.frame.stage?.consoles ? consolesHeight() : 0);

@@ -14,6 +14,7 @@ import type { Pass } from "./model";
 import { Notices } from "./notices";
 import type { Face, PagePlaces } from "./places";
 import { roleOf, screens, type PageKind, type Role, type ScreenChoice } from "./screens";
+import { StageFit } from "./stage-fit";
 
 /** The room's own page has these in room.css. */
 export const controlStyles = new LazyStyles(options + toggle + classroom + drawer + seat + ended);
@@ -28,10 +29,12 @@ export interface ControlsPage extends Omit<PagePlaces, "notices"> {
 export class Controls {
   role: Role | undefined;
   readonly #notices: Notices;
+  readonly #fit: StageFit | undefined;
   #shown: Face | undefined;
 
   constructor(private readonly room: PlanRoom, private readonly page: ControlsPage, private readonly pass: Pass | undefined) {
     this.#notices = new Notices(room, page.run);
+    this.#fit = page.run && !page.projects ? new StageFit(page.run.lab, page.main, this.#notices.element) : undefined;
     page.main.prepend(this.#notices.element);
   }
 
@@ -45,6 +48,7 @@ export class Controls {
     page.run?.annex.update(room.view?.narrow ?? false);
     this.#shown?.update();
     this.#notices.update();
+    this.#fit?.update();
   }
 
   #create({ controls }: ScreenChoice): Face | undefined {

@@ -31,7 +31,7 @@ export enum Words {
   kept = "saved",
   notKept = "not saved yet",
   // predictions
-  changeIt = "You can change your answer until the poll closes. The class sees the totals only then.",
+  changeIt = "You can change your answer until the poll closes.",
   namedPoll = "Your teacher will see your name with this answer.",
   anonymousPoll = "This poll is anonymous. Your teacher sees that you answered, but not which answer is yours.",
   writtenReviewed = "Your teacher reads written answers, and may show them to the class without names.",
