@@ -35,30 +35,41 @@ type planPart struct {
 	Options []string
 	Right   string
 	Presses []string
+	Branch  string // the branch of the run, if it is not the main one
 }
 
 func (p planPart) isIncident() bool { return strings.Contains(p.Page, "#incidents-") }
 
 // primaryButtons is a script expression for the visible buttons that have the primary color.
-const primaryButtons = `[...document.querySelectorAll('.ql-b.main'), ...$$('.ql-b.main')].filter(b => b.checkVisibility() && getComputedStyle(b).backgroundColor !== getComputedStyle(document.body).backgroundColor)`
+const primaryButtons = `[...document.querySelectorAll('.ql-b.main'), ...(lab ? $$('.ql-b.main') : [])].filter(b => b.checkVisibility() && getComputedStyle(b).backgroundColor !== getComputedStyle(document.body).backgroundColor)`
 
-const readsPlan = `[...document.querySelectorAll('.ql-plan > li')].map(li => {
+const readsPlan = `[...document.querySelectorAll('.ql-plan > li')].map((li, i) => {
 	const says = e => e?.innerText.trim() ?? '', options = [...li.querySelectorAll('.asks + ul > li')];
 	return {
 		heading: says(li.querySelector('h3')), run: li.querySelector('a[href^="/play/"]')?.getAttribute('href') ?? '', page: li.querySelector('a[href^="/lessons/"]')?.getAttribute('href') ?? '',
 		roles: li.querySelector('a[href^="/roles/"]')?.getAttribute('href') ?? '', asks: says(li.querySelector('.asks b')), options: options.map(o => o.firstChild.textContent.trim()), right: options.find(o => o.querySelector('.good'))?.firstChild.textContent.trim() ?? '',
+		branch: JSON.parse(document.querySelector('[data-ready]').dataset.ready).plan[i].branch ?? '',
 		presses: [...li.querySelectorAll(':scope > ul > li')].map(says)};
 })`
 
-// controlFinder defines pressed, which finds the control that a plan names: an exact match, or else one whose name starts with it.
-// On a lesson's page it returns the first match in or after the section that the plan links to.
-const controlFinder = `window.pressed = name => {
-	const part = location.hash ? document.getElementById(location.hash.slice(1)) : null;
-	const from = part ? e => part.contains(e) || (part.compareDocumentPosition(e) & Node.DOCUMENT_POSITION_FOLLOWING) || e.closest('.ql-top') : () => true;
-	const all = [...document.querySelectorAll('button, summary, a'), ...$$('button, summary')].filter(b => b.checkVisibility() && !b.disabled && from(b));
-	const says = b => b.innerText.replace(/\s+/g, ' ').trim();
-	return all.find(b => says(b) === name) ?? all.find(b => says(b).startsWith(name + ' ') || says(b).startsWith(name + ':'));
-}`
+// mainButton is a script expression for the Class drawer's main button, while it takes presses.
+const mainButton = `document.querySelector('.ql-class-bar[aria-busy=false] .main:not([hidden])')`
+
+// takeStep presses the Class drawer's main button once it has this label, is in view, and is the page's only primary button.
+func (p *tab) takeStep(label string) {
+	p.Helper()
+	p.until("the next step is "+label, mainButton+`?.textContent === `+text(label)+` && (!lab || lab.room.line.is === 'well')`)
+	p.until(label+" is the one primary button, and in view", `(`+primaryButtons+`).length === 1 && `+inViewport+`(`+mainButton+`)`)
+	p.click(mainButton)
+}
+
+// startClass presses a plan's "Start class".
+func (p *tab) startClass() {
+	p.Helper()
+	p.until("the plan can be started", `document.querySelector('[data-start-class]') && customElements.get('quorum-lab')`)
+	p.click(`document.querySelector('[data-start-class]')`)
+	p.inRoom()
+}
 
 // A scriptedClass is a class that a scripted teacher leads through a plan.
 type scriptedClass struct {
@@ -75,69 +86,48 @@ func teachPlan(t *testing.T, path string) {
 	if len(plan) == 0 {
 		t.Fatalf("%s has no plan", path)
 	}
-	for i, part := range plan {
-		if inRoom := len(c.pupils) > 0; !inRoom {
-			c.teacher.run(`location.pathname === ` + text(path) + ` || location.assign(` + text(path) + `)`)
-			c.teacher.until("the plan has loaded", `document.querySelector('.ql-plan')`)
-			way := part.Run
-			if way == "" {
-				way = part.Page
-			}
-			c.teacher.click(`[...document.querySelectorAll('.ql-plan > li')[` + fmt.Sprint(i) + `].querySelectorAll('a')].find(a => a.getAttribute('href') === ` + text(way) + `)`)
-		}
+	for _, part := range plan {
 		for _, press := range part.Presses {
 			c.press(part, press)
 		}
+	}
+	c.teacher.until("the plan is at its end", `document.querySelector('.ql-class-bar').innerText.includes('last step')`)
+}
+
+// checkPage waits until everyone has a part's run on the teacher's page, under the part's name.
+func (c *scriptedClass) checkPage(part planPart) {
+	c.Helper()
+	c.all("everyone is on the run of "+part.Heading, `lab?.room?.line.is === 'well' && lab.room.part.page === location.pathname &&
+		document.querySelector('.ql-part-name')?.textContent === `+text(part.Heading))
+	if part.isIncident() {
+		c.all("everyone sees the traces, and the actions are hidden", `lab.room.part.hidden && lab.room.view.run.actions.length === 0 && !lab.room.view.frame.links && $$('.panels.read .ql-falls').length > 0`)
 	}
 }
 
 // press follows one instruction of the plan, and plays the class's response to it.
 func (c *scriptedClass) press(part planPart, name string) {
 	c.Helper()
-	p := c.teacher
-	if name == "The class’s prediction" {
-		p.until("the lesson asks for a prediction", `document.querySelector('form[data-predict]') && document.getElementById(location.hash.slice(1))`)
-		p.click(`[...document.querySelectorAll('form[data-predict] .ql-opt')].find(o => o.innerText.replace(/\s+/g, ' ').includes(` + text(part.Right) + `))`)
-		return
-	}
-	if name == "What the class saw" {
-		p.until("the run has ended, and the form asks what happened", `[...document.querySelectorAll('[data-saw]')].some(e => e.checkVisibility())`)
-		p.click(`[...document.querySelectorAll('[data-saw] .ql-opt')].find(o => o.checkVisibility())`)
-		p.until("the explanation is shown", `document.querySelector('[data-explains][open]')`)
-		return
-	}
-	p.until(fmt.Sprintf("%q has %q", part.Heading, name), `typeof rest === 'function' && (`+controlFinder+`, pressed(`+text(name)+`))`)
-	where := get[string](p, `location.pathname`)
-	if strings.HasPrefix(where, "/room/") {
-		p.until(fmt.Sprintf("%q is the one primary button, and in view", name), `(`+primaryButtons+`).length === 1 && (`+primaryButtons+`)[0] === pressed(`+text(name)+`) && `+inViewport+`(pressed(`+text(name)+`))`)
-	} else if len(c.pupils) > 0 && !strings.HasPrefix(where, "/roles/") {
-		p.until("the way back to the room is in view", `(r => r?.height > 0 && r.top >= 0 && r.bottom < innerHeight)(document.querySelector('.ql-top > a[href^="/room/"]')?.getBoundingClientRect())`)
-	}
-	p.click(`pressed(` + text(name) + `)`)
-	switch {
-	case name == "Invite":
-		p.inRoom()
+	switch name {
+	case "Start class":
+		c.teacher.startClass()
 		c.joinClass()
-	case name == "Room":
-		p.inRoom()
-	case name == "Next" && part.Run != "":
-		c.all("everyone is on the next run", `!document.querySelector('.ql-class[inert]') && lab.room.parts.at(-1)?.shown && lab.room.line.is === 'well'`)
-		if part.isIncident() {
-			c.all("everyone sees the traces, and the actions are hidden", `lab.room.part.hidden && lab.room.view.run.actions.length === 0 && !lab.room.view.frame.links && $$('.panels.read .ql-falls').length > 0`)
-		}
+	case "Next":
+		c.teacher.takeStep("Next: " + part.Heading)
+	default:
+		c.teacher.takeStep(name)
+	}
+	switch {
 	case name == "Next" && part.Roles != "":
 		c.all("everyone is in the lobby", `location.pathname === `+text(part.Roles)+` && document.querySelectorAll('.rp-roster li').length >= `+fmt.Sprint(classPages))
+	case name == "Next" || name == "Start class":
+		c.checkPage(part)
 	case name == "Start" && part.Roles != "":
 		c.all("everyone is at the tables", `document.querySelector('.rp-intro, .rp-table')`)
-	case name == "Next":
-		for _, pupil := range c.pupils {
-			pupil.until("the phone shows where the class is", `document.querySelector('.ql-referral b')?.checkVisibility() && document.querySelector('.ql-referral b').textContent === `+text(part.Heading))
-			if part.Asks != "" {
-				pupil.must("it has no link to the lesson, which has the answer", `!document.querySelector('.ql-referral a')`)
-			}
-		}
-	case name == "Open lesson":
-		p.until("the lesson opens", `location.pathname + location.hash === `+text(part.Page))
+	case name == "Start challenge":
+		c.pupils[0].pressOnPage(name)
+		c.pupils[0].until("the attempt has begun in the room", `lab.room.trying?.c === 1`)
+	case name == "Play":
+		c.checkOutcome(part)
 	case name == "Start poll" || name == "Ask again":
 		c.answer(part)
 	case name == revealButton && !part.isIncident():
@@ -146,7 +136,7 @@ func (c *scriptedClass) press(part planPart, name string) {
 		c.checkAnswer(part)
 		c.all("the actions are revealed", `document.querySelector('.ql-lifted li')?.checkVisibility() && lab.room.view.run.actions.length > 0`)
 		c.all("everyone sees the right answer and the moment that shows it", `lab.room.questions.at(-1).right === `+text(part.Right)+` && lab.room.view.t === lab.room.questions.at(-1).see`)
-	case name == "Close and play":
+	case name == "Close poll and play the answer":
 		c.checkAnswer(part)
 		c.checkOutcome(part)
 	}
@@ -186,6 +176,7 @@ func (c *scriptedClass) answer(part planPart) {
 	for _, p := range c.pupils {
 		p.until("the question is visible", asked+` && `+inViewport+`([...document.querySelectorAll('.ql-answering h2')].find(h => h.checkVisibility() && h.innerText === `+text(part.Asks)+`))`)
 		p.must("the answer has not reached the phone", `lab.room.questions.at(-1).right === undefined && !document.querySelector('.ql-lifted').checkVisibility()`)
+		c.Log("FIT", get[string](p, `innerWidth < 500 ? Math.round($('.cluster').getBoundingClientRect().bottom - document.querySelector('.ql-drawer').getBoundingClientRect().top) + ' ' + location.pathname : ''`))
 		p.click(`[...document.querySelectorAll('.ql-answering .ql-opt')].find(o => o.checkVisibility())`)
 	}
 	var work sync.WaitGroup
@@ -242,6 +233,11 @@ func (c *scriptedClass) native(part planPart, at engine.Time) string {
 		c.Fatal(err)
 	}
 	rec := result.Main().Recording()
+	for _, b := range result.Branches {
+		if b.Branch().Name == part.Branch {
+			rec = b.Recording()
+		}
+	}
 	rec.Run(at) // a scenario may end partway through the events at that time; a room shows them all
 	hash, err := rec.HashAt(rec.CountAt(at))
 	if err != nil {
