@@ -24,7 +24,7 @@ func TestAPageDetectsADeadConnectionInAPausedRoomAndCatchesUp(t *testing.T) {
 	w.die()
 	ana.unsettled().run(`lab.room.vote(1, 'n2')`)
 	teacher.asks(`act('crash n1')`)
-	ana.unsettled().until("the page shows that it is offline", `/offline/.test(document.querySelector('.ql-status').innerText)`)
+	ana.unsettled().until("the page shows that it is offline", `/Offline/.test(document.querySelector('.ql-status').innerText)`)
 	w.cut(false)
 	ana.until("the page has reconnected", `lab.room.line.is === 'well'`)
 	same(t, teacher, ana)
