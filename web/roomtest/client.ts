@@ -113,7 +113,7 @@ const cases: Record<string, (classroom: Classroom) => Promise<void>> = {
       await ask(teacher, "Folded?");
       await until("the failure is reported", () => phone.failures.length > i);
       expect("Ana is current", ana.current, false);
-      await recover();
+      await Promise.resolve(recover());
       await converge(classroom);
     }
     expect("failures", phone.failures.length, recoveries.length);
