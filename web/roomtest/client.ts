@@ -113,14 +113,14 @@ const cases: Record<string, (classroom: Classroom) => Promise<void>> = {
       await ask(teacher, "Folded?");
       await until("the failure is reported", () => phone.failures.length > i);
       expect("Ana is current", ana.current, false);
-      await Promise.resolve(recover());
+      await recover();
       await converge(classroom);
     }
     expect("failures", phone.failures.length, recoveries.length);
   },
 
   async offline({ phone, teacher, ana }) {
-    const outages = [
+    const outages: { meanwhile: () => void | Promise<void>; reason: string | undefined }[] = [
       { meanwhile: () => undefined, reason: undefined },
       { meanwhile: () => phone.sleep(13_000), reason: Words.wasOffline },
       { meanwhile: () => succeeds(teacher.seek([1000])), reason: Words.movedOn },
