@@ -120,7 +120,7 @@ const cases: Record<string, (classroom: Classroom) => Promise<void>> = {
   },
 
   async offline({ phone, teacher, ana }) {
-    const outages = [
+    const outages: { meanwhile: () => void | Promise<void>; reason: string | undefined }[] = [
       { meanwhile: () => undefined, reason: undefined },
       { meanwhile: () => phone.sleep(13_000), reason: Words.wasOffline },
       { meanwhile: () => succeeds(teacher.seek([1000])), reason: Words.movedOn },
