@@ -1,6 +1,7 @@
 // The form with which a teacher reveals the answer to a poll of their own.
 
 import { h, setText } from "../dom/dom";
+import { unreported } from "../room-client/delivery";
 import { Words } from "../words/class";
 import type { RoomBase } from "../room-client/room-base";
 import type { Question } from "./model";
@@ -10,7 +11,7 @@ export function answerForm(room: RoomBase, { q, options }: Question): HTMLElemen
   const why = h("textarea", { class: "ql-in", rows: 3, maxlength: 500, dir: "auto" }), error = h("p", { class: "fault small", role: "alert" });
   const submit = (e: Event): void => {
     e.preventDefault();
-    void room.lift(q, { right: right.value, why: why.value.trim() }).then((refused) => setText(error, refused ?? ""));
+    void room.lift(q, { right: right.value, why: why.value.trim() }).then((refused) => setText(error, unreported(refused)));
   };
   const field = (label: string, control: HTMLElement): HTMLElement => h("label", { class: "ql-field" }, h("span", {}, label), control);
   const form = h("form", { class: "ql-asks", submit }, field(Words.correctOption, right), field(Words.explanation, why), error, h("button", { class: "ql-b" }, Words.lift));

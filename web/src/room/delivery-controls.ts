@@ -1,6 +1,7 @@
 // "Control delivery", among a teacher's expert tools: students decide when their nodes receive each message.
 
 import { h, setAttr, setText } from "../dom/dom";
+import { unreported } from "../room-client/delivery";
 import { icon, type IconName } from "../draw/index";
 import { members } from "../view/view";
 import { Words } from "../words/class";
@@ -23,7 +24,7 @@ export class DeliveryControls {
   constructor(private readonly room: Room) {}
 
   #button(label: string, title: string, sign: IconName, go: () => Done): HTMLElement {
-    const click = (): void => void go().then((refused) => setText(this.#error, refused ?? ""));
+    const click = (): void => void go().then((refused) => setText(this.#error, unreported(refused)));
     return h("button", { type: "button", class: "ql-b", title, click }, icon(sign), label);
   }
 

@@ -2,6 +2,7 @@
 
 import { members } from "../view/view";
 import { fill, h, setAttr, setText } from "../dom/dom";
+import { unreported } from "../room-client/delivery";
 import { icon } from "../draw/index";
 import * as Faces from "../words/faces";
 import * as Say from "../words/class";
@@ -190,7 +191,7 @@ class Hands {
   }
 
   async #say(done: Promise<string | undefined>): Promise<void> {
-    setText(this.#wrong, (await done) ?? "");
+    setText(this.#wrong, unreported(await done));
   }
 }
 

@@ -2,6 +2,7 @@
 // sees before he closes them; and then what the room has said.
 
 import { fill, h, newId, setText } from "../dom/dom";
+import { unreported } from "../room-client/delivery";
 import { icon, labelOf } from "../draw/index";
 import { members, type View } from "../view/view";
 import { Words as Faces } from "../words/faces";
@@ -124,7 +125,7 @@ class AskForm {
     e.preventDefault();
     const options = [...new Set(this.#options.value.split("\n").map((o) => o.trim()).filter(Boolean))];
     const why = await this.room.ask({ text: this.#text.value.trim(), options, free: this.#free.checked, named: this.naming.on });
-    setText(this.#wrong, why ?? "");
+    setText(this.#wrong, unreported(why));
     if (why !== undefined) return;
     this.#text.value = this.#options.value = "";
     this.close();

@@ -1,6 +1,7 @@
 // The Class drawer's main button, which is the plan's next step, and the links to what the teacher may do instead.
 
 import { h, setAttr, setText } from "../dom/dom";
+import { unreported } from "../room-client/delivery";
 import type { RoomBase } from "../room-client/room-base";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
@@ -59,7 +60,7 @@ export class StepButtons {
     this.busy = true;
     this.update();
     try {
-      setText(this.#error, (await run()) ?? "");
+      setText(this.#error, unreported((await run()) ?? ""));
     } finally {
       this.busy = false;
       this.changed();

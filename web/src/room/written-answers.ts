@@ -2,6 +2,7 @@
 // the teacher's own screen may be on the projector.
 
 import { fill, h, setAttr, setText } from "../dom/dom";
+import { unreported } from "../room-client/delivery";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
 import type { RoomBase } from "../room-client/room-base";
@@ -86,7 +87,7 @@ export class WrittenAnswers {
   async #show(answers: readonly WrittenAnswer[]): Promise<void> {
     for (const batch of batches(answers.filter((answer) => !this.#isShown(answer)))) {
       const refused = await this.room.publish(this.q, batch);
-      setText(this.#error, refused ?? "");
+      setText(this.#error, unreported(refused));
       if (refused !== undefined) return;
     }
   }
