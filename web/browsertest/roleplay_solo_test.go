@@ -67,7 +67,7 @@ func TestAPlayerAloneBreaksAtomicityRewindsAndFinishes(t *testing.T) {
 	p.pressSolo("[data-option=yes]")
 	p.must("a double tap can't answer the next question", `secondTapHits === false`)
 	p.must("the question has the focus", `document.activeElement.matches('.rp-ask h2')`)
-	p.must("new messages are announced", `document.querySelector('.rp-screen > [role=status]').textContent.includes('timeout')`)
+	p.must("new messages are announced", `document.querySelector('.rp-screen > .ql-vh[role=status]').textContent.includes('timeout')`)
 
 	p.do(chromedp.Reload())
 	p.until("the question survives a reload", `document.querySelector('`+soloScreen+`[data-option=abort]')`)

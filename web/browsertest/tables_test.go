@@ -75,7 +75,7 @@ func TestAProjectorAndTwoPhonesFinishARoundWithoutSeeingEachOthersQuestions(t *t
 	teacher.run(`const s = document.querySelector('.rp-round select'); s.selectedIndex = 2; s.dispatchEvent(new Event('change'))`)
 	press(teacher, control("round"))
 	for _, p := range phones {
-		p.until("the teacher's round begins", `document.querySelector('.rp-eyebrow')?.textContent === 'Round 3 of 3'`)
+		p.until("the teacher's round begins", `document.querySelector('.rp-intro .rp-eyebrow')?.textContent === 'Round 3 of 3'`)
 	}
 }
 
