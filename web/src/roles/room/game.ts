@@ -1,6 +1,7 @@
 // What every screen of a room at tables works with.
 
 import type { Roleplay, Table } from "../../bridge/schema";
+import { unreported } from "../../room-client/delivery";
 import { rights } from "../../room/state";
 import type { RolesPage } from "../page";
 import { nextSeed } from "../solo-game";
@@ -40,7 +41,7 @@ export async function formTables(game: Game): Promise<void> {
   const refused = await room.do("tables", { do: page.protocol, limit: roleplay.seats.length, free: !room.isClass, of, round });
   // The engine of an older room starts every table at the first round.
   if (!refused && round > 0) await moveTables(game, round);
-  if (refused && room.tables.n === of) page.fail(refused);
+  if (unreported(refused) && room.tables.n === of) page.fail(refused);
 }
 
 /** Starts a round at a table that is not in it. It tries again if the table's own deal came first. */
@@ -48,7 +49,7 @@ async function moveTable({ room, page }: Game, number: number, round: number): P
   const current = (): Table | undefined => room.tables.tables[number - 1];
   for (let table = current(); table && table.deal.round !== round; table = current()) {
     const refused = await room.do("deal", { table: number, of: table.of, round, seed: nextSeed(table.deal), shift: table.shift });
-    if (!refused) return;
+    if (!unreported(refused)) return;
     if (current()?.of === table.of) return page.fail(refused);
   }
 }
