@@ -91,6 +91,8 @@ export const finished = (round: number): string => `Round ${round} finished`;
 export const automatic = (n: number): string => `${n} unanswered`;
 export const tablesDone = (n: number, all: number): string => `${n} of ${plural(all, "1 table", `${all} tables`)} ${n === 1 || all === 1 ? "has" : "have"} finished the last round`;
 export const debriefOf = (n: number, round: number): string => `Table ${n}, round ${round}`;
+/** Completes "viewing" in a list of people. roles/room/shown-debrief.ts parses it. */
+export const viewedDebrief = (n: number, debrief: number, allSteps: boolean): string => `table ${n}, debrief ${debrief}${allSteps ? ", all steps" : ""}`;
 export const openDebrief = (n: number, round: number, verdict: Put): string => `${verdict}: open the debrief of table ${n}, round ${round}`;
 export const stillPlaying = (n: number): string => `${plural(n, "1 table hasn’t", `${n} tables haven’t`)} finished this round. The debrief gives away what happens in it.`;
 export const removeNamed = (name: Put): string => `Remove ${name}`;

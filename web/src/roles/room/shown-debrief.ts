@@ -1,5 +1,7 @@
 // Which debrief a teacher has open. It travels as the text of their presence, so a projector that connects later gets it too.
 
+import { viewedDebrief } from "../../words/tables";
+
 export interface ShownDebrief {
   readonly table: number;
   /** The deal's index among the table's earlier deals and its current one. */
@@ -7,9 +9,7 @@ export interface ShownDebrief {
   readonly allSteps: boolean;
 }
 
-/** The text completes "viewing" in a list of people. */
-export const formatShown = ({ table, index, allSteps }: ShownDebrief): string =>
-  `table ${table}, debrief ${index + 1}${allSteps ? ", all steps" : ""}`;
+export const formatShown = ({ table, index, allSteps }: ShownDebrief): string => viewedDebrief(table, index + 1, allSteps);
 
 export function parseShown(text: string): ShownDebrief | undefined {
   const match = /^table (\d+), debrief (\d+)(, all steps)?$/.exec(text);
