@@ -162,21 +162,14 @@ func (p *planner) challenge(c *lesson.Challenge) {
 	w := &p.words.Teach
 	task := &pages.StageChallenge{
 		Text: lesson.Plain(c.Ask.Source), Scenario: mainBranch(f.Text), Rules: strings.Split(strings.TrimSpace(c.Rules.Source), "\n"),
+		Controls: challengeControls(c, f),
 	}
 	for _, may := range c.Told.May {
 		task.Limits = append(task.Limits, strings.TrimSpace(may.Says+" "+may.Times)+".")
-		task.Controls = append(task.Controls, "budget "+may.Verb+" "+may.Says)
 	}
 	task.Limits = append(task.Limits, c.Told.Besides...)
 	if c.Told.Chance != "" {
 		task.Limits = append(task.Limits, c.Told.Chance)
-	}
-	for _, s := range c.Settings {
-		verb := "set"
-		if s.Nodes {
-			verb = "cluster"
-		}
-		task.Controls = append(task.Controls, strings.Join(slices.Concat([]string{verb, s.Name, s.Own}, s.Values), " "))
 	}
 	x := pages.Stage{
 		Heading: w.TriesHeading, Part: "challenge-" + c.Name.Source, Class: pages.Put(w.Tries, "ask", task.Text),
@@ -187,6 +180,27 @@ func (p *planner) challenge(c *lesson.Challenge) {
 		task.Limits = append(task.Limits, w.MayBeImpossible)
 	}
 	p.add(x, tryMinutes, w.PressTry)
+}
+
+// challengeControls lists the controls that a challenge has in its lesson, as a challenge entry's view does.
+func challengeControls(c *lesson.Challenge, f *lesson.Figure) (controls []string) {
+	for _, may := range c.Told.May {
+		controls = append(controls, "budget "+may.Verb+" "+may.Says)
+	}
+	for _, act := range c.Acts {
+		controls = append(controls, "act "+lesson.Plain(act.Label.Source)+" ;; "+strings.ReplaceAll(act.Do.String(), "\n", " ;; "))
+	}
+	for _, s := range c.Settings {
+		verb := "set"
+		if s.Nodes {
+			verb = "cluster"
+		}
+		controls = append(controls, strings.Join(slices.Concat([]string{verb, s.Name, s.Own}, s.Values), " "))
+	}
+	if slices.ContainsFunc(f.View, func(v lesson.Text) bool { return v.Source == "outcomes" }) {
+		controls = append(controls, "outcomes")
+	}
+	return controls
 }
 
 // afterMain matches what follows a scenario's main branch: other branches and recorded output.

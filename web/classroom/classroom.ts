@@ -13,7 +13,8 @@ import { styles } from "../src/figure/styles";
 import { hasFlag, type View } from "../src/view/view";
 
 const unplanned = { text: "", limits: [], controls: [], selfContained: false };
-const idleAttempt = { opened: "", commands: { restart: () => undefined, offer: () => undefined, seek: () => undefined } };
+const ignore = (): undefined => undefined;
+const idleAttempt = { opened: "", commands: { restart: ignore, offer: ignore, seek: ignore, point: ignore, act: () => Promise.resolve(undefined) } };
 
 export interface Wish {
   /** Whose face: the teacher's, a student's, the screen's for all. */

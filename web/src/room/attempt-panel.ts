@@ -4,12 +4,12 @@ import css from "../../styles/attempt-panel.css";
 import { fill, h, setText } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import { named } from "../engine/names";
-import type { View } from "../view/view";
+import type { Part, View } from "../view/view";
 import * as Say from "../words/challenge";
 import { Words } from "../words/challenge";
-import { goal } from "../words/player";
+import { goal, Words as Player } from "../words/player";
 import { attemptSliders } from "./attempt-sliders";
-import type { Challenge, Room, Trying } from "./model";
+import type { AttemptCommands, Challenge, Room, Trying } from "./model";
 
 const styles = new LazyStyles(css);
 
@@ -21,6 +21,15 @@ const waitStep = (duration: number): number => 10 ** Math.floor(Math.log10(Math.
 
 const button = (label: string, click: () => void): HTMLButtonElement => h("button", { type: "button", class: "ql-b", click }, label);
 
+/** The button for a control of the form "act LABEL ;; ACTION ;; ACTION…". */
+function actionButton(control: string, commands: AttemptCommands): HTMLElement {
+  const [label = "", ...lines] = control.slice("act ".length).split(" ;; ");
+  const act = async (): Promise<void> => {
+    for (const line of lines) if (await commands.act(line)) return;
+  };
+  return button(label, () => void act());
+}
+
 export class AttemptPanel {
   readonly element = h("div", { class: "ql-attempt", "aria-live": "off", hidden: true });
   readonly #status = h("p");
@@ -29,7 +38,8 @@ export class AttemptPanel {
   /** The challenge and participant that the controls were built for. */
   #builtFor = "";
   #hasSliders = false;
-  #time = 0;
+  #view: View | undefined;
+  #outcomes: Part | undefined;
 
   update({ trying, challenges, view }: Pick<Room, "trying" | "challenges" | "view">): void {
     const challenge = challenges.find(({ c }) => c === trying?.c), progress = view?.frame.challenge;
@@ -38,7 +48,8 @@ export class AttemptPanel {
     const key = `${trying.c} ${trying.p}`;
     if (key !== this.#builtFor) this.#build(challenge, trying, view);
     this.#builtFor = key;
-    this.#time = view.t;
+    this.#view = view;
+    this.#outcomes?.update(view);
     this.element.classList.toggle("solved", trying.goal);
     setText(this.#status, named(this.#statusOf(trying, view), view.nodes));
     for (const { verb, left } of progress.left) {
@@ -71,16 +82,32 @@ export class AttemptPanel {
       this.#budgets.set(verb, control);
     }
     const step = waitStep(until - challenge.at.t);
-    const wait = button(Say.wait(step), () => commands.seek(Math.min(this.#time + step, until)));
-    const timing = this.#hasSliders ? [] : [wait, button(Words.startOver, () => commands.restart(""))];
+    const wait = button(Say.wait(step), () => commands.seek(Math.min((this.#view?.t ?? 0) + step, until)));
+    const toEnd = button(Words.toEnd, () => commands.seek(until));
+    const actions = challenge.controls.filter((line) => line.startsWith("act ")).map((line) => actionButton(line, commands));
+    const timing = this.#hasSliders ? [toEnd] : [wait, toEnd, button(Words.startOver, () => commands.restart(""))];
     fill(
       this.element,
       h("details", {},
         h("summary", {}, Words.task),
         h("p", {}, challenge.text || goal(decl, challenge.goal)),
         h("p", { class: "dim" }, Say.limitsOf(challenge))),
-      h("div", {}, ...sliders, ...this.#budgets.values(), ...timing),
+      h("div", {}, ...sliders, ...actions, ...this.#budgets.values(), ...timing),
       this.#status,
     );
+    this.#outcomes = undefined;
+    if (challenge.controls.includes("outcomes")) this.#addOutcomes(commands);
+  }
+
+  /** Adds the list of pending steps, with what the run can still decide after each. */
+  #addOutcomes(commands: AttemptCommands): void {
+    const place = this.element.appendChild(h("section"));
+    import("../figure/outcomes").then(({ Outcomes }) => {
+      if (!place.isConnected) return;
+      const outcomes = new Outcomes(commands);
+      place.replaceWith(outcomes.element);
+      this.#outcomes = outcomes;
+      if (this.#view) outcomes.update(this.#view);
+    }, () => setText(place, Player.partMissing));
   }
 }

@@ -33,6 +33,8 @@ export class Attempts {
   /** Counts restarts, each of which outdates the checks in progress. */
   #restarts = 0;
   readonly #commands: AttemptCommands = {
+    act: (line) => this.figure.act(line),
+    point: (...target) => this.figure.point(...target),
     restart: (text) => void this.#restart(text).catch((e: unknown) => this.figure.failed(e as Error)),
     offer: (verb, button) => {
       this.figure.player?.pause();

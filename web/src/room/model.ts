@@ -13,7 +13,7 @@
 
 import type { Intent, NodeFrame, TimerState, WireMessage } from "../bridge/schema";
 import type { Moment } from "../engine/time";
-import type { View } from "../view/view";
+import type { Hands, View } from "../view/view";
 
 /** What opens a room again, as the server gives it (package server/wire). */
 export interface Pass {
@@ -208,7 +208,7 @@ export interface Trying {
   readonly commands: AttemptCommands;
 }
 
-export interface AttemptCommands {
+export interface AttemptCommands extends Pick<Hands, "act" | "point"> {
   /** Replaces the attempt with these lines. */
   restart(text: string): void;
   /** Opens the menu for an action or command beside a button. */

@@ -3,7 +3,7 @@
 import { fill, h, newId, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import * as Faces from "../words/faces";
-import { limitsOf } from "../words/challenge";
+import { limitsOf, Words as Challenges } from "../words/challenge";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
 import { goal as goalText } from "../words/player";
@@ -70,7 +70,7 @@ export class Tries {
     this.element.hidden = !this.#setting && !now;
     this.#now.hidden = !now || this.#setting;
     if (!now) return;
-    const goal = now.text ? Words.tries : goalText(this.room.view?.decl ?? {}, now.goal), key = JSON.stringify([now.c, goal, now.tries, this.room.trying, this.room.people.map(whoKey)]);
+    const goal = now.text ? Challenges.attempts : goalText(this.room.view?.decl ?? {}, now.goal), key = JSON.stringify([now.c, goal, now.tries, this.room.trying, this.room.people.map(whoKey)]);
     if (key === this.#was) return;
     this.#was = key;
     this.#draw(now, goal);

@@ -7,6 +7,8 @@ export const enum Words {
   task = "Task and rules",
   solved = "Solved. A replay of your attempt reaches the goal.",
   checking = "Checking these settings…",
+  attempts = "Attempts",
+  toEnd = "Run to the end",
   startOver = "Start over",
   noChallenge = "This part of the plan has no challenge.",
 }

@@ -1,0 +1,67 @@
+package browsertest
+
+import (
+	"fmt"
+	"testing"
+)
+
+// attemptPlannedChallenge starts a lesson's class at its challenge, and has a student on a phone begin an attempt.
+func attemptPlannedChallenge(t *testing.T, lesson string) (teacher, student *tab) {
+	t.Helper()
+	const lastPart = `[...document.querySelectorAll('button.ql-part')].at(-1)`
+	teacher = open(t, "/teach/"+lesson, desktop)
+	teacher.until("the plan can be started", `customElements.get('quorum-lab')`)
+	teacher.pressOnPage("Start class")
+	teacher.until("the plan is listed", `lab?.room?.line.is === 'well' && `+lastPart)
+	teacher.click(lastPart)
+	teacher.pressOnPage("Start challenge")
+	student = joinRoom(t, get[string](teacher, `lab.room.code`), "Ana", phone)
+	student.pressOnPage("Start challenge")
+	student.until("the attempt has its controls", `document.querySelector('.ql-attempt summary')`)
+	return teacher, student
+}
+
+func awaitSolved(teacher, student *tab) {
+	teacher.Helper()
+	student.until("the student is told", `document.querySelector('.ql-attempt').innerText.includes('Solved.')`)
+	teacher.until("the teacher's replay agrees", `lab.room.challenges[0].tries.some(t => t.goal && t.checked)`)
+}
+
+func TestAStudentSolvesAPlannedChallengeWithSliders(t *testing.T) {
+	t.Parallel()
+	teacher, student := attemptPlannedChallenge(t, "introduction")
+	slide := func(slider, position int) {
+		student.run(fmt.Sprintf(`(input => {
+			input.value = %d;
+			for (const type of ['input', 'change']) input.dispatchEvent(new Event(type));
+		})(document.querySelectorAll('.ql-attempt input')[%d])`, position, slider))
+	}
+	for slider := range 3 {
+		slide(slider, 1)
+	}
+	student.until("two app servers are too few", `document.querySelector('.ql-attempt').innerText.includes('Not solved yet.')`)
+	slide(1, 2)
+	awaitSolved(teacher, student)
+
+	teacher.click(`document.querySelector('.ql-tries button')`)
+	teacher.pressOnPage("Show to class")
+	teacher.until("the room has the student's cluster, and still has the challenge",
+		`!lab.room.trying && lab.room.state.b === 2 && lab.room.view?.nodes.has('a3') && lab.room.challenges.length === 1`)
+}
+
+func TestAStudentSolvesAPlannedChallengeByWaitingAndActing(t *testing.T) {
+	t.Parallel()
+	teacher, student := attemptPlannedChallenge(t, "rate-limiting")
+	for round := range 2 {
+		for range 3 {
+			before := get[float64](student, `lab.room.view.t`)
+			student.pressOnPage("Wait 1 s")
+			student.until("time has passed", fmt.Sprintf(`lab.room.view.t > %f`, before))
+		}
+		for i := range 3 {
+			student.pressOnPage("View a page")
+			student.until("the visit counts", fmt.Sprintf(`lab.room.view.frame.challenge.did === %d`, 3*round+i+1))
+		}
+	}
+	awaitSolved(teacher, student)
+}
