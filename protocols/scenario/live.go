@@ -153,6 +153,13 @@ func (l *Live) due(it *Item) sim.Position {
 		if it.At != nil && l.from.Before(*it.At) {
 			return *it.At
 		}
+	case Chapter:
+		// An incident's line waits with its first action, so that nobody can act between the two and part them.
+		if rest := l.runner.branch.Items[l.runner.at+1:]; do.Incident != "" && it.At != nil && len(rest) > 0 {
+			if _, acts := rest[0].Do.(Act); acts {
+				return l.due(&rest[0])
+			}
+		}
 	case Pass:
 		return sim.Position{At: l.from.At + engine.Time(do.For), Place: math.MaxInt32}
 	case Until:

@@ -40,7 +40,7 @@ func (c *candidate) describeActions(last sim.EventID) {
 	if n == c.described {
 		return
 	}
-	all := phrase.Actions(c.actions[:n])
+	all := phrase.Actions(withoutInternalHolds(c.actions[:n]))
 	if c.described, c.Title, c.Icon = n, "", ""; len(all) == 0 {
 		return
 	}
@@ -53,6 +53,22 @@ func (c *candidate) describeActions(last sim.EventID) {
 		sentences = append(sentences, phrase.Sentence(a.Title))
 	}
 	c.Caption = strings.Join(sentences, " ")
+}
+
+// withoutInternalHolds leaves out a hold that is released in the same moment, and its drop. That is only how an incident
+// makes a node crash before it has sent its messages. Without a crash, the drop is the fault, and stays.
+func withoutInternalHolds(lines []string) []string {
+	internal := []string{"hold ", "release "}
+	if slices.ContainsFunc(lines, func(line string) bool { return strings.HasPrefix(line, "crash ") }) {
+		internal = append(internal, "drop held ")
+	}
+	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool {
+		return slices.ContainsFunc(internal, func(verb string) bool {
+			filter, ok := strings.CutPrefix(line, verb)
+			held := slices.Index(lines, "hold "+filter)
+			return ok && held >= 0 && slices.Contains(lines[held:], "release "+filter)
+		})
+	})
 }
 
 // sides lists the groups of a partition line.
