@@ -104,5 +104,7 @@ func (r *Room) take(branch int, at sim.Position, upto int) (t scenario.Take, err
 		at.At--
 	}
 	rec := run.Recording()
-	return scenario.Take{Name: r.Name(branch), Actions: rec.Actions(), Until: at.At, Ending: rec.Head().Ending(), Marks: run.live.Runner().Marks()}, nil
+	// A chapter's line is passed before its time, and its title would tell what is to come.
+	marks := scenario.MarksUpTo(run.live.Runner().Marks(), rec.Head().Now(), len(rec.Actions()))
+	return scenario.Take{Name: r.Name(branch), Actions: rec.Actions(), Until: at.At, Ending: rec.Head().Ending(), Marks: marks}, nil
 }

@@ -35,7 +35,9 @@ func (s *session) Vary(r *schema.Request) (*schema.Variation, error) {
 	if s.scripted() {
 		return nil, errors.New("vary: the scenario is still running; wait for it to finish")
 	}
-	v, err := rerun.Vary(s.original(), r.Body, bounds())
+	original := s.original()
+	original.Overridden = s.isPlanned(r)
+	v, err := rerun.Vary(original, r.Body, bounds())
 	if err != nil {
 		return nil, err
 	}

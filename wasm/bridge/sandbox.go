@@ -40,6 +40,9 @@ func (s *session) Sandbox(r *schema.Request) (*schema.SandboxState, error) {
 	if err != nil {
 		return nil, err
 	}
+	if s.isPlanned(r) {
+		return s.plannedControls(w, k), nil
+	}
 	var values []string
 	for _, setting := range box.Settings {
 		values = append(values, s.script.Cluster.Setting(setting.Param))
@@ -75,6 +78,10 @@ func (s *session) Incident(r *schema.Request) (*schema.IncidentResponse, error) 
 	}
 	if s.challenge != nil {
 		return nil, errors.New("incident: incidents are not available in a challenge")
+	}
+	if s.isPlanned(r) {
+		place, err := s.rehearse(k, t, &incidents[i])
+		return &schema.IncidentResponse{Place: place}, err
 	}
 	var rewound *engine.Time
 	if earlier, at, ok := sandbox.Rewind(s.rec, k, &incidents[i]); ok {

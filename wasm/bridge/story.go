@@ -27,13 +27,16 @@ func (s *session) Story(r *schema.Request) (*schema.Story, error) {
 	}
 	s.sandbox = s.sandbox || slices.Contains(r.Args, "sandbox")
 	src, ready, budget := s.source(), true, s.budget
+	if s.isPlanned(r) { // an incident does not give a lesson's run the sandbox's warm-up or its answers
+		src.Sandbox = s.sandbox
+	}
 	if upto >= 0 {
 		w, err := s.rec.Seek(sim.EventID(upto))
 		if err != nil {
 			return nil, err
 		}
 		src.Last, src.Until, src.Hidden = w.Count(), s.rec.PositionOf(w.Count()).At, true
-		if at := engine.Time(paused); at >= src.Until && s.settledAt(src.Last, at) {
+		if at := engine.Time(paused); src.Sandbox && at >= src.Until && s.settledAt(src.Last, at) {
 			src.Complete, src.Until = true, at
 		}
 	} else {
@@ -69,7 +72,7 @@ func (s *session) settledAt(k sim.EventID, t engine.Time) bool {
 		}
 	}
 	ending := s.rec.Head().Ending()
-	return s.isSandbox() && last > 0 && (ending != nil && ending.Event <= k || t >= last+engine.Time(sandbox.Settle(s.script.Cluster.Protocol)))
+	return last > 0 && (ending != nil && ending.Event <= k || t >= last+engine.Time(sandbox.Settle(s.script.Cluster.Protocol)))
 }
 
 func endCard(o *story.Outcome) *schema.Outcome {

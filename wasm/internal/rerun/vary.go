@@ -4,6 +4,7 @@ package rerun
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -29,6 +30,8 @@ type Original struct {
 	Conditional bool
 	// Stopped says that a violation ended the run.
 	Stopped bool
+	// Overridden says that the new settings hold throughout, so the run's own set actions for them are left out.
+	Overridden bool
 }
 
 // A Dropped is a line that does not apply with the new settings, or not fully.
@@ -40,6 +43,7 @@ type variation struct {
 	from    []int
 
 	original *Original
+	settings []engine.Word
 	script   *scenario.Script
 	world    *sim.World
 	meter    effort.Meter
@@ -86,7 +90,7 @@ func begin(o *Original, settings string, bounds scenario.Bounds, check bool) (*v
 	if err != nil {
 		return nil, err
 	}
-	v := &variation{original: o, script: script, world: w, take: scenario.Take{Name: scenario.Main, Until: o.End}}
+	v := &variation{original: o, settings: words, script: script, world: w, take: scenario.Take{Name: scenario.Main, Until: o.End}}
 	v.loaded = o.Sandbox || slices.ContainsFunc(o.Actions, func(a sim.Placed) bool { _, load := a.Action.(sim.Load); return load })
 	if o.Stopped || o.Conditional && !v.loaded {
 		v.take.Until += engine.Time(sandbox.Settle(w.Protocol()))
@@ -119,7 +123,7 @@ func (v *variation) act(budget *int) bool {
 			return m.First == v.next && m.Count > 0 && scenario.FindIncident(v.world.Protocol(), m.Incident) != nil
 		})
 		if i < 0 {
-			v.apply(actions)
+			v.apply(slices.DeleteFunc(actions, v.overrides))
 			v.next++
 			continue
 		}
@@ -127,6 +131,13 @@ func (v *variation) act(budget *int) bool {
 		v.next += o.Marks[i].Count
 	}
 	return true
+}
+
+// overrides reports whether an action would undo one of the new settings, and must not.
+func (v *variation) overrides(a sim.Action) bool {
+	return v.original.Overridden && slices.ContainsFunc(v.settings, func(w engine.Word) bool {
+		return strings.HasPrefix(sim.Line(a), "set "+w.Key+"=")
+	})
 }
 
 // incident resolves an incident again, on the varied cluster.

@@ -92,16 +92,17 @@ type SessionRequests interface {
 	// time in µs at which otlp begins. It has no budget. An empty range is an error.
 	Export(*Request) (*Exported, error)
 
-	// story S [sandbox] [upto=K [paused=T]] [events=N]: the run in chapters. With upto, as if it stopped at event K, without end, outcome
+	// story S [sandbox|planned] [upto=K [paused=T]] [events=N]: the run in chapters. With upto, as if it stopped at event K, without end, outcome
 	// or description; but for a room paused at T, a sandbox run that has ended or settled gets its end and outcome.
 	Story(*Request) (*Story, error)
-	// sandbox S K: the sandbox's settings, and the incidents that apply after event K.
+	// sandbox S K [planned]: the sandbox's settings, and the incidents that apply after event K. planned says that a mirror has a class
+	// plan's run: each incident is then tried out on a copy, in which the scenario plays on.
 	Sandbox(*Request) (*SandboxState, error)
-	// incident S K T I: applies all actions of incident I (from 0) or none, as act does, and records a chapter. One that waits for a phase
+	// incident S K T I [planned]: applies all actions of incident I (from 0) or none, as act does, and records a chapter. One that waits for a phase
 	// of the protocol applies them after T, and the response still shows event K. A mirror only says where the incident belongs.
 	Incident(*Request) (*IncidentResponse, error)
-	// vary S: the same actions at the same times, with the NAME=VALUE settings in the body, which may use their real names. It has no
-	// budget: it simulates, without a trace, up to the last action.
+	// vary S [planned]: the same actions at the same times, with the NAME=VALUE settings in the body, which may use their real names. It has no
+	// budget: it simulates, without a trace, up to the last action. With planned, the settings also replace the run's set actions.
 	Vary(*Request) (*Variation, error)
 	// fix S [events=N]: searches for the first change of settings that improves the verdict under the same faults.
 	Fix(*Request) (*FixSearch, error)

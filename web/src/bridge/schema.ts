@@ -168,7 +168,7 @@ export interface SessionRequests {
   /** hash S K: a mirror's hash after event K. It costs nothing at every 4,096th event. */
   hash: RunHash;
   /**
-   * incident S K T I: applies all actions of incident I (from 0) or none, as act does, and records a chapter. One that waits for a phase
+   * incident S K T I [planned]: applies all actions of incident I (from 0) or none, as act does, and records a chapter. One that waits for a phase
    * of the protocol applies them after T, and the response still shows event K. A mirror only says where the incident belongs.
    */
   incident: IncidentResponse;
@@ -197,12 +197,15 @@ export interface SessionRequests {
   prune: Run;
   /** replay S K: runs again from the start to event K. */
   replay: Replay;
-  /** sandbox S K: the sandbox's settings, and the incidents that apply after event K. */
+  /**
+   * sandbox S K [planned]: the sandbox's settings, and the incidents that apply after event K. planned says that a mirror has a class
+   * plan's run: each incident is then tried out on a copy, in which the scenario plays on.
+   */
   sandbox: SandboxState;
   /** sights S T BRANCH BRANCH [NODE]: whether each node can tell two branches apart at T. */
   sights: SightsResponse;
   /**
-   * story S [sandbox] [upto=K [paused=T]] [events=N]: the run in chapters. With upto, as if it stopped at event K, without end, outcome
+   * story S [sandbox|planned] [upto=K [paused=T]] [events=N]: the run in chapters. With upto, as if it stopped at event K, without end, outcome
    * or description; but for a room paused at T, a sandbox run that has ended or settled gets its end and outcome.
    */
   story: Story;
@@ -218,8 +221,8 @@ export interface SessionRequests {
   /** until S K [events=N]: runs on from K until the goal in the body becomes true. */
   until: Run;
   /**
-   * vary S: the same actions at the same times, with the NAME=VALUE settings in the body, which may use their real names. It has no
-   * budget: it simulates, without a trace, up to the last action.
+   * vary S [planned]: the same actions at the same times, with the NAME=VALUE settings in the body, which may use their real names. It has no
+   * budget: it simulates, without a trace, up to the last action. With planned, the settings also replace the run's set actions.
    */
   vary: Variation;
   /** way S K L: a causal path from event K to event L. */
