@@ -14,6 +14,18 @@ export interface Remembered {
   now: number;
 }
 
+/** How a sandbox changes a class plan's run, for everyone in the room. Each method throws Refused. */
+export interface PlannedControls {
+  /** Why this user may not change the run; undefined if they may. */
+  readonly refuses: string | undefined;
+  /** Whether the room is still where the plan asks its question, and no poll has been closed there. */
+  readonly awaitsPoll: boolean;
+  /** Causes an incident after event k, at time t. Returns the time to which that rewound the run, if it did. */
+  incident(index: number, k: number, t: number): Promise<number | undefined>;
+  vary(settings: string): Promise<void>;
+  startOver(): Promise<void>;
+}
+
 type RunRequest = `${"open" | "join" | "attempt" | "more" | "extend" | "until" | "branch" | "switch" | "prune" | "challenge"} ${string}`;
 
 /** The target duration of one slice of computation, which bounds how long other requests wait. */
@@ -71,6 +83,8 @@ export class Session {
   #printed: string | undefined;
   /** Whether the run is computed to the end of its story. A room's is not, if its future is to stay hidden. */
   ahead = true;
+  /** Only a class plan's run has this, and it never runs ahead. */
+  declare planned?: PlannedControls;
 
   constructor(
     readonly engine: Asks,

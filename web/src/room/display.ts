@@ -16,8 +16,9 @@ import { ofKind, type Entry, type EntryMembers, type Presence } from "./frames";
 import type { Driver } from "./driver";
 import { eventsAt, Mirror } from "./mirror";
 import { Pacer, type PacerHost } from "./pacer";
+import { PlannedRun, type PlannedRunHost } from "./planned-run";
 import { ScenarioNotes } from "./scenario-notes";
-import { momentOf, originOf, ownScenario, rootOf } from "./state";
+import { momentOf, originOf, ownScenario, playingVersion, rootOf } from "./state";
 import { RoomStory } from "./story";
 
 /** How much real time is computed ahead of what is shown, µs: enough for one answer of the engine. */
@@ -33,7 +34,7 @@ const moves: readonly string[] = ["seek", "incident", "revise"], movesMax = 20;
 const lagMax = 1_000_000;
 
 /** What it needs of the room. */
-export interface Rooms extends PacerHost {
+export interface Rooms extends PacerHost, PlannedRunHost {
   readonly id: number;
   readonly me: number;
   readonly log: readonly Entry[];
@@ -120,6 +121,8 @@ export class Display {
       mirror = new Mirror(figure.engine, module, changed, failed);
       mirror.writer = this.#writerOf(written);
       if (ahead) Object.assign(mirror, { ahead, text: written?.["scenario"], opened: written?.["scenario"], described: written === begun && !own && !figure.options.sandbox });
+      const planned = begun && begun.auto !== true && (state.v ?? 1) >= playingVersion;
+      if (planned) mirror.planned = new PlannedRun(room, mirror, begun, hands, figure.notice);
       return mirror;
     };
     const player = await figure.board(make, async () => (await mirror?.join(room.id, state.b, rootOf(state.branches, state.b), state.at)) ?? 0, hands, own, revised && !(revised.is === "revise" && (revised.do || revised.again)));
@@ -163,7 +166,7 @@ export class Display {
     if (view.session !== mirror) return;
     this.#notes?.update(view);
     if (this.following && this.#hands?.drives) this.#pacer?.update();
-    const refused = mirror.ahead ? mirror.acts.findLast((a) => a.refused && a.by === room.me && a.n > this.#refused) : undefined;
+    const refused = mirror.ahead || mirror.planned ? mirror.acts.findLast((a) => a.refused && a.by === room.me && a.n > this.#refused) : undefined;
     if (!refused) return;
     this.#refused = refused.n;
     this.figure.notice.brief(Say.notApplied(refused.refused ?? ""));
@@ -182,6 +185,7 @@ export class Display {
   /** The figure shows something else: there is no run of the room in this page. */
   leave(): void {
     this.#leaves++;
+    this.figure.element.classList.remove("asks", "awaits-poll");
     this.mirror = this.player = this.at = this.#story = this.#pacer = this.#notes = this.#boarding = undefined;
   }
 
@@ -301,6 +305,7 @@ export class Display {
     // The log says that the clock has stopped only with its next entry.
     this.#playing = running && this.#goal?.found === undefined && !(mirror.ahead && state.stop && !state.until && at[0] >= state.stop[0]);
     this.#hide(player, !running && state.questions.some((q) => !q.closed) ? { t: at[0], place: undefined } : undefined);
+    this.figure.element.classList.toggle("awaits-poll", mirror.planned?.awaitsPoll ?? false);
     this.#stand(mirror, state.ended || running || this.#hands?.drives ? Infinity : k);
     if (this.following && !untold) player.follow(k, to.t, this.#playing);
     // Whoever has come to where the others are, is with them again.
@@ -315,9 +320,10 @@ export class Display {
 
   /** While the room stands and something is asked, what is computed already is nobody's to see. */
   #hide(player: Player, from: Moment | undefined): void {
+    // The class outlasts a player, which each scenario replaces.
+    this.figure.element.classList.toggle("asks", from !== undefined);
     if (JSON.stringify(from) === JSON.stringify(player.gate)) return;
     player.gate = from;
-    this.figure.element.classList.toggle("asks", from !== undefined);
     this.figure.redraw();
   }
 

@@ -6,6 +6,7 @@ import type { Basis, Company, Executor, ExecutorHost, Revision } from "../figure
 import { Refused } from "../engine/failures";
 import type { Player } from "../playback/player";
 import { Words } from "../words/playing";
+import { Words as RoomWords } from "../words/room";
 import type { Append } from "./frames";
 import { SharedHands, type Shared } from "./hands";
 import { positionOf } from "./mirror";
@@ -16,7 +17,7 @@ import { ownScenario } from "./state";
 const restMs = 150;
 
 /** A list in an entry has at most this many items. Later actions lose their author. */
-const authorsMax = 500;
+export const authorsMax = 500;
 
 export interface DriverHost extends Shared {
   readonly do: Append;
@@ -41,9 +42,14 @@ export class Driver extends SharedHands implements Executor {
   }
 
   override get refuses(): string | undefined {
-    const may = this.me?.may;
-    if (!this.room.mirror?.ahead) return super.refuses;
-    return may?.act && this.#steers && !may.lock.length && may.net === undefined ? undefined : Words.mayNotChange;
+    return this.room.mirror?.ahead ? this.forbidsChanges : super.refuses;
+  }
+
+  /** Why this user may not cause incidents or change settings; undefined if they may. */
+  get forbidsChanges(): string | undefined {
+    if (this.room.state.ended) return RoomWords.over;
+    const may = this.me?.may, unrestricted = may?.act && !may.lock.length && may.net === undefined;
+    return unrestricted && this.drives ? undefined : Words.mayNotChange;
   }
 
   /** Whether this is the one page that does what a run needs without being asked. */
@@ -127,6 +133,7 @@ export class Driver extends SharedHands implements Executor {
 
   async incident(index: number): Promise<number | undefined> {
     const { room, refuses, basis, deck: { player } } = this;
+    if (player?.session.planned) return player.session.planned.incident(index, player.k, player.t);
     if (refuses) throw new Refused({ line: 0, text: refuses });
     if (!player) return undefined;
     this.#send();

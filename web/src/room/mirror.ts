@@ -2,6 +2,7 @@
 
 import type { ActResult, At, Deeds, GoalSearch, Run, RunHash, ScenarioNote } from "../bridge/schema";
 import type { ModuleName } from "../bridge/ask";
+import { editScenario } from "../engine/program";
 import { RunModel } from "../engine/run";
 import { Session } from "../engine/session";
 import type { Moment } from "../engine/time";
@@ -101,7 +102,9 @@ export class Mirror extends Session {
   }
 
   override async script(all = false): Promise<string> {
-    return (await this.ask(`text ${this.id}${all ? " all" : ""}`)).text;
+    const { text } = await this.ask(`text ${this.id}${all ? " all" : ""}`);
+    // A lesson's description of its scenario may say how the run ends.
+    return this.planned ? editScenario(text, (scenario) => scenario.replace(/^#.*\n/gm, "")) : text;
   }
 
   override get scripted(): string {

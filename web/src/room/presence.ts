@@ -16,6 +16,7 @@ import type { Entry } from "./frames";
 import type { Mirror } from "./mirror";
 import type { Room } from "./model";
 import type { RoomState } from "./state";
+import { addPollMarks } from "./poll-marks";
 import { Viewers } from "./viewers";
 
 const styles = new LazyStyles(css);
@@ -63,6 +64,7 @@ export class PresenceMarks {
     for (const sheet of [avatarStyles, styles]) sheet.on(element);
     element.querySelector(".chapters:not(.compare *) .track")?.before(this.#pins.element);
     element.querySelector(".chapter-clock:not(.compare *)")?.append(this.#clockNote);
+    addPollMarks(element);
     surface.svg.parentElement?.after(this.#viewers.element);
   }
 

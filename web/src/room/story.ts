@@ -57,7 +57,8 @@ export class RoomStory {
     const visible = figure.element.clientWidth > 0;
     let story: Story | undefined;
     if (visible) {
-      const options = `${isSandboxRun(mirror) ? " sandbox" : ""} upto=${k}${paused === undefined ? "" : ` paused=${paused}`}`;
+      const kind = mirror.planned ? " planned" : isSandboxRun(mirror) ? " sandbox" : "";
+      const options = `${kind} upto=${k}${paused === undefined ? "" : ` paused=${paused}`}`;
       // The room goes on without a story. If the engine has died, the next frame request reports it.
       do story = await mirror.ask(`story ${mirror.id}${options}`).catch(() => undefined);
       while (story?.more && edits === mirror.edits);

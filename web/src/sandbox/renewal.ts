@@ -11,7 +11,7 @@ const renewed = new WeakSet<Session>();
 /** The engine computes ahead of playback, so the limit is known before the playhead gets there. */
 export function renewAtLimit(view: View, hands: Pick<Hands, "startOver">): void {
   const { session, playing, own, decl } = view;
-  if (!playing || own || renewed.has(session) || !/^(events|bytes|time)$/.test(session.ended?.reason ?? "")) return;
+  if (!playing || own || !session.ahead || renewed.has(session) || !/^(events|bytes|time)$/.test(session.ended?.reason ?? "")) return;
   // A run that ends during its warm-up would restart forever.
   if (session.branches.length > 1 || hasFault(view) || session.now <= 2 * (decl.sandbox?.warmup ?? Infinity)) return;
   renewed.add(session);

@@ -1,9 +1,10 @@
 // A sandbox's controls: its settings and its incidents. Only sandbox pages and embedded sandboxes load this.
 
 import type { Frame, SandboxDecl, SandboxState } from "../bridge/schema";
-import { fill, h, setAttr } from "../dom/dom";
+import { fill, h, setAttr, setText } from "../dom/dom";
 import { Lazy } from "../dom/lazy";
 import { abroad } from "../dom/site";
+import { Refused } from "../engine/failures";
 import { clusterLineOf, own } from "../engine/program";
 import type { Session } from "../engine/session";
 import type { Part, View } from "../view/view";
@@ -23,6 +24,8 @@ const refreshIntervalMs = 400;
 const section = (name: string, title: string, notes: Element[], ...content: Element[]): HTMLElement =>
   h("section", { class: `ql-p ${name}`, role: "group", "aria-label": title }, h("h2", { class: "ql-h" }, h("span", {}, title), ...notes), ...content);
 
+const reasonNote = (): HTMLElement => h("p", { class: "sandbox-reason small dim", hidden: true });
+
 /** Whether config.wasm reads configuration files for a session's protocol. A site's own protocol may have a built-in one's name. */
 const readsFiles = ({ decl, module }: Session): boolean => module !== own && __CONFIGURABLE__.split(" ").includes(decl.name);
 
@@ -36,6 +39,9 @@ export class Sandbox implements Part {
   readonly #dialogs = new Lazy(async () => new (await import("./dialogs")).Dialogs(this.host, this.#controls, this.advice));
   readonly #runAll = this.#dialogButton("survey", Words.runAll);
   readonly #paste = this.#dialogButton("paste", Words.paste);
+  readonly #startOver = h("button", { type: "button", class: "as-link", click: () => this.#restart() }, Words.startOver);
+  /** Say why the incidents and the settings are disabled. */
+  readonly #reasons = [reasonNote(), reasonNote()] as const;
   readonly #settingsNote = h("small", {}, Words.settingsNote);
   readonly #otherSettings = h("details", { class: "other-settings", hidden: true });
   readonly #settingList = h("div");
@@ -57,9 +63,8 @@ export class Sandbox implements Part {
 
   /** shown: the sections to offer. */
   constructor(private readonly host: SandboxHost, shown: readonly ("incidents" | "settings")[] = ["incidents", "settings"]) {
-    const startOver = h("button", { type: "button", class: "as-link", click: () => this.#act(() => host.startOver()) }, Words.startOver);
-    const settings = section("settings", Words.settings, [this.#settingsNote, this.#paste], this.#settingList, this.#otherSettings);
-    const incidents = section("incidents", Words.incidents, [this.#runAll, startOver], this.#incidentList);
+    const settings = section("settings", Words.settings, [this.#settingsNote, this.#paste], this.#reasons[1], this.#settingList, this.#otherSettings);
+    const incidents = section("incidents", Words.incidents, [this.#runAll, this.#startOver], this.#reasons[0], this.#incidentList);
     const sections = { incidents, settings };
     this.element.append(...shown.map((name) => sections[name]));
     this.footer = [...shown.map((name) => this.#sheet.opener(sections[name], name, Words[name])), this.#sheet.element];
@@ -77,13 +82,37 @@ export class Sandbox implements Part {
     if (!narrow && !this.host.element.classList.contains("mid")) this.#sheet.close();
     this.#dialogs.now?.update(view);
     if (!sandbox) return;
-    this.#updateDialogButtons(session);
+    const reason = this.#whyDisabled(view);
+    this.#disable(reason);
+    this.#updateDialogButtons(view);
     this.#updateOtherSettings(session);
     const state = this.#state?.session === session ? this.#state : undefined;
     if (!state || !playing || performance.now() > this.#requestedAt + refreshIntervalMs) void this.#fetch(session, k);
     if (!state) return;
     this.#settings.forEach((s, i) => s.show(state.values[i] ?? ""));
-    [...this.#incidentList.children].forEach((b, i) => setAttr(b, "aria-disabled", state.available[i] && !this.host.refuses ? undefined : "true"));
+    [...this.#incidentList.children].forEach((button, i) => {
+      const why = reason ?? (state.available[i] ? undefined : Words.doesNotApply);
+      setAttr(button, "aria-disabled", why && "true");
+      setAttr(button, "title", why);
+    });
+  }
+
+  /** Why the reader can use none of the controls; undefined if they can. */
+  #whyDisabled({ session, frame }: View): string | undefined {
+    if (this.host.veil.client !== undefined) return Player.curtained;
+    if (frame.challenge) return Words.notInChallenge;
+    return (session.planned ?? this.host).refuses;
+  }
+
+  #disable(reason: string | undefined): void {
+    for (const note of this.#reasons) {
+      note.hidden = !reason;
+      setText(note, reason ?? "");
+    }
+    setAttr(this.#startOver, "aria-disabled", reason && "true");
+    for (const setting of this.#settings) setting.disabled = reason !== undefined;
+    // A setting may be the cause of a hidden incident.
+    this.#settingList.hidden = this.host.veil.client !== undefined;
   }
 
   #dialogButton(name: keyof Pick<Dialogs, "paste" | "survey">, label: string): HTMLElement {
@@ -94,11 +123,15 @@ export class Sandbox implements Part {
     return button;
   }
 
-  #updateDialogButtons(session: Session): void {
-    this.#paste.hidden = !readsFiles(session);
+  #updateDialogButtons({ session, gate, frame }: View): void {
+    // The dialogs are about the sandbox's own scenario.
+    const inClass = !session.ahead || frame.challenge !== undefined;
+    this.#runAll.hidden = inClass;
+    this.#paste.hidden = inClass || !readsFiles(session);
+    setText(this.#settingsNote, session.planned ? Words.rerunsScenario : inClass ? "" : Words.settingsNote);
     this.#settingsNote.hidden = !this.#paste.hidden;
-    // A class hides what is to come, and the table would give it away.
-    for (const b of [this.#runAll, this.#paste]) setAttr(b, "aria-disabled", session.ahead ? undefined : "true");
+    // A poll hides what is to come, and the table would give it away.
+    for (const b of [this.#runAll, this.#paste]) setAttr(b, "aria-disabled", gate === undefined ? undefined : "true");
     if (!this.#pasteWanted) return;
     this.#pasteWanted = false;
     // Links are made from the page's URL.
@@ -108,8 +141,9 @@ export class Sandbox implements Part {
     if (!this.#paste.hidden) this.#paste.click();
   }
 
-  #updateOtherSettings({ decl, text }: Session): void {
-    const line = clusterLineOf(text), original = this.host.options.text;
+  #updateOtherSettings({ decl, ahead, text: current }: Session): void {
+    // A class's run is no change to the sandbox's scenario, and its injected bugs could answer a poll.
+    const original = this.host.options.text, text = ahead ? current : original, line = clusterLineOf(text);
     if (line === (this.#clusterLine || clusterLineOf(original))) return;
     this.#clusterLine = line;
     import("./other-settings").then((m) => line === this.#clusterLine && m.showOtherSettings(this.#otherSettings, decl, original, text), () => undefined);
@@ -132,6 +166,7 @@ export class Sandbox implements Part {
     fill(this.#incidentList, ...(decl?.incidents ?? []).map((incident, i) => {
       const press = (): void => {
         if (!button.hasAttribute("aria-disabled")) this.#act(() => startIncident(this.host, i));
+        else this.host.notice.brief(button.title, false);
       };
       const button = h("button", { type: "button", class: "ql-b", click: press }, incidentIcon(incident.icon), incident.title);
       return button;
@@ -143,7 +178,7 @@ export class Sandbox implements Part {
     if (this.#fetching || key === this.#requestKey) return;
     [this.#fetching, this.#requestKey, this.#requestedAt] = [true, key, performance.now()];
     try {
-      this.#state = { ...(await session.ask(`sandbox ${session.id} ${k}`)), session };
+      this.#state = { ...(await session.ask(`sandbox ${session.id} ${k}${session.planned ? " planned" : ""}`)), session };
     } catch {
       // The run changed during the request, which causes another one, or the engine died, which the figure reports.
     }
@@ -159,11 +194,34 @@ export class Sandbox implements Part {
 
   async #change(settings: string): Promise<string | undefined> {
     for (const s of this.#settings) s.clearError();
-    const refused = await this.#enqueue(() => this.host.vary(settings));
+    const refused = await this.#enqueue(() => {
+      const planned = this.host.player?.session.planned;
+      return planned ? this.#refusalOf(planned.vary(settings)) : this.host.vary(settings);
+    });
     // The setting shows the error itself.
     if (refused) this.host.notice.hide();
     this.host.redraw();
     return refused?.message;
+  }
+
+  #restart(): void {
+    if (this.#startOver.hasAttribute("aria-disabled")) return;
+    this.#act(async () => {
+      const planned = this.host.player?.session.planned;
+      if (!planned) return this.host.startOver();
+      const refused = await this.#refusalOf(planned.startOver());
+      if (refused) this.host.notice.brief(refused.message);
+    });
+  }
+
+  async #refusalOf(change: Promise<void>): Promise<Refused | undefined> {
+    try {
+      await change;
+    } catch (e) {
+      if (e instanceof Refused) return e;
+      this.host.failed(e as Error);
+    }
+    return undefined;
   }
 
   /** Runs a task whose effect the reader wants to watch, so the sheet makes way for the stage. */

@@ -29,6 +29,11 @@ export class Setting {
     if (!this.#pending) this.#paint(value);
   }
 
+  /** A disabled setting still shows its value. */
+  set disabled(disabled: boolean) {
+    setAttr(this.element, "aria-disabled", disabled ? "true" : undefined);
+  }
+
   clearError(): void {
     setText(this.#error, "");
   }
@@ -40,7 +45,7 @@ export class Setting {
   }
 
   async #choose(value: string | undefined): Promise<void> {
-    if (value === undefined || value === this.#value) return;
+    if (value === undefined || value === this.#value || this.element.hasAttribute("aria-disabled")) return;
     this.#paint(value);
     this.#pending++;
     const error = await this.change(`${this.decl.param}=${value}`);

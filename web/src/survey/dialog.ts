@@ -86,7 +86,7 @@ export class SurveyDialog {
     if (!this.#modal.open) return;
     const { session } = this.host.player ?? {};
     // Someone else has taken the room to another scenario.
-    if (!session?.decl.sandbox || !session.ahead) return this.#modal.close();
+    if (!session?.decl.sandbox || !session.ahead || this.host.player?.gate) return this.#modal.close();
     if (this.#survey?.settings !== clusterLineOf(session.text)) this.#start();
     if (!this.#survey) return;
     const { state, error, progress: { done, total, rows, summary = "" } } = this.#survey, { refuses } = this.host;

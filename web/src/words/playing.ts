@@ -16,6 +16,8 @@ export const waitingFor = (goal: Put): string => `The scenario is waiting for �
 export const skipped = (line: Put, why: Put): string => `The scenario skipped “${line}”: ${why}.`;
 export const stoppedAt = (line: Put): string => `The scenario stopped at “${line}”. After a change, that number may refer to a different message.`;
 export const changedSetting = (name: Put, settings: Put): string => `${name} set ${settings}.`;
+export const actionsAffected = (n: number): string =>
+  `With this setting, ${n} of the run’s actions no longer ${n === 1 ? "applies" : "apply"} in full. “Start over” restores the run.`;
 export const startedOver = (name: Put): string => `${name} started over.`;
 export const changedScenario = (name: Put): string => `${name} changed the scenario.`;
 export const notApplied = (why: Put): string => `Your action had no effect: ${why}.`;

@@ -12,6 +12,8 @@ export enum Words {
   resumed = "resumed",
   moved = "moved here",
   viewing = "viewing",
+  hiddenByPoll = "What happens next is hidden until the poll closes",
+  pausedForPoll = "Paused for the poll",
 }
 
 /** Wraps a name in plain text, so that its writing direction can't affect its neighbors. */

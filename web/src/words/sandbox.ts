@@ -6,6 +6,9 @@ export enum Words {
   incidents = "Incidents",
   runAll = "Run all incidents",
   paste = "Paste configuration",
+  rerunsScenario = "a change reruns the scenario",
+  notInChallenge = "Not available in a challenge. Select a node or a message to act on it.",
+  doesNotApply = "This incident doesn’t apply to the cluster at this point in the run.",
   startOver = "Start over",
   idlePause = "Paused to save power. Press Play to continue.",
 }
