@@ -255,6 +255,12 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
     return this.do("pause", { at: this.#seen });
   }
 
+  override ask(question: Parameters<Room["ask"]>[0]): Done {
+    // Only a paused room hides what happens next.
+    if (this.state.running) void this.pause();
+    return super.ask(question);
+  }
+
   act(line: string): Done {
     const [verb = "", m = ""] = line.split(" "), to = /^(deliver|drop|delay|duplicate)$/.test(verb) ? this.mirror?.run.message(m)?.send.to : undefined, { stopped } = this.#display;
     // At a goal that the room does not know of yet, an act belongs where this page has stopped.
