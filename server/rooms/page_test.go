@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/roomlog"
 	"quorumlab/server/wire"
 )
 
@@ -57,6 +58,27 @@ func TestACodeLeadsToThePageThatShowsTheRoomNow(t *testing.T) {
 	}
 	s.post("/rooms/end", host)
 	leadsTo("")
+}
+
+func TestOnlyAClassOnAPageAsksItsGuestsForAName(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	for _, c := range []struct {
+		page  string
+		can   int
+		named bool
+	}{
+		{"/play/mutex", roomlog.CanWatch, true},
+		{"/play/mutex", roomlog.CanWatch | roomlog.CanAct, true},
+		{"/play/mutex", roomlog.CanWatch | roomlog.CanAct | roomlog.CanDrive, false},
+		{"", roomlog.CanWatch, false}, // the room's own page always asks
+	} {
+		pass, _, _ := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Page: c.page, Can: c.can})
+		to, _, _ := post[wire.Leads](s, "/rooms/code", wire.Joining{Code: pass.Code})
+		if want := (wire.Leads{Page: c.page, Named: c.named}); to != want {
+			t.Errorf("with rights %v, the code leads to %+v, want %+v", c.can, to, want)
+		}
+	}
 }
 
 func TestARoomKeepsItsPageAfterAChangeOfSettings(t *testing.T) {

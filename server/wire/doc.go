@@ -24,7 +24,8 @@
 //
 // An opening may have "page", the path of the page that shows its scenario: /play/…, /labs/…, /roles/… or /design, without a query.
 // Any other value is refused. Browsers show the room at PAGE?room=CODE, and follow it when it goes on with another page's scenario. Until
-// the room ends, the answers of /rooms/code and /rooms/kept have its current "page".
+// the room ends, the answers of /rooms/code and /rooms/kept have its current "page". If its guests can't control playback, it is a class:
+// /rooms/code then adds "named":true, and browsers ask for a name before they join. The server doesn't require one.
 //
 // Where a code leads can be asked before; it counts as a try to join:
 //

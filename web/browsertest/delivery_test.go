@@ -61,7 +61,7 @@ func TestWhatIsSentArrivesOrIsReportedAsNotSent(t *testing.T) {
 		seenBy     *tab
 		afterwards string
 	}{
-		{"a poll answer", ana, `document.querySelectorAll('.ql-opt input')[1].click()`, `document.querySelector('.ql-opt:has(:checked)').textContent.includes('not sent yet')`,
+		{"a poll answer", ana, `document.querySelectorAll('.ql-opt input')[1].click()`, `document.querySelector('.ql-answering').textContent.match(/isn’t sent yet|Sending your answer/)`,
 			teacher, `lab.room.questions.at(-1).who.length === 1`},
 		{"a written answer", ana, `const form = document.querySelector('.ql-answering form'); form.querySelector('input').value = 'mine'; form.requestSubmit()`, `lab.room.questions.at(-1).pending`,
 			ana, `(q => q.mine === 'mine' && !q.pending)(lab.room.questions.at(-1))`},
@@ -159,15 +159,15 @@ func TestWhatIsSentArrivesOrIsReportedAsNotSent(t *testing.T) {
 	ana.until("Ana is told that her answer came too late", notice+`.includes('wasn’t counted') && (q => q?.missed === 'yes' && !q.mine)(lab.room.questions[3])`)
 
 	// The plan reaches a co-teacher, and so does the teacher's place in it. Both outlive the tab, the browser and the server.
-	const bar = `document.querySelector('.ql-class-bar')?.innerText`
+	const part = `document.querySelector('.ql-part[aria-current]')?.innerText`
 	teacher.asks(`grant(2, {teach: true})`)
-	ana.until("the co-teacher has the plan", bar+`.includes('1 of 2')`)
+	ana.until("the co-teacher has the plan", part+`.includes('Warm-up')`)
 	teacher.click(`document.querySelector('.ql-class-bar .main')`)
-	ana.until("the co-teacher follows", bar+`.includes('2 of 2')`)
+	ana.until("the co-teacher follows", part+`.includes('Homework')`)
 	down()
 	up()
 	teacher.inRoom()
-	enterAt(t, s.address, p, desk).until("another device has the plan", bar+`.includes('2 of 2')`)
+	enterAt(t, s.address, p, desk).until("another device has the plan", part+`.includes('Homework')`)
 }
 
 func TestAnOfflinePhoneSaysSoAndLaterGivesTheReasonOnce(t *testing.T) {

@@ -17,6 +17,7 @@ func TestEndingARoomClosesItsPopovers(t *testing.T) {
 	const open = `[...document.querySelectorAll('[popover]'), ...$$('[role=dialog]')].filter(e => e.checkVisibility())`
 	p := face(t, `{as: 'class'}`, desktop)
 	p.run(`window.$$ = s => [...document.querySelector('.lab-host').shadowRoot.querySelectorAll(s)]`)
+	p.showTab("People")
 	for what, opens := range map[string]func(){
 		"the End dialog":          func() { p.click(`press('End')`) },
 		"the permissions popover": func() { p.click(`document.querySelector('.ql-rights [popovertarget]')`) },

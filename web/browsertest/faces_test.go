@@ -45,17 +45,24 @@ func faces() []state {
 	}
 	return []state{
 		in("a class", `{as: 'class'}`, both, false),
-		in("a question being made", `{as: 'class', asked: 'shown'}`, both, false, "New poll"),
-		in("somebody in a class", `{as: 'class'}`, both, false, "DA"),
+		in("a question being made", `{as: 'class', asked: 'shown'}`, both, false, "Poll"),
+		in("the people of a class", `{as: 'class'}`, both, false, "People"),
+		in("somebody in a class", `{as: 'class'}`, both, false, "People", "DA"),
+		in("the results of a class", `{as: 'class'}`, both, false, "Results"),
+		in("the QR code of a class", `{as: 'class'}`, both, true, "QR code"),
 		in("a class that tries", `{as: 'class', tries: true}`, both, false),
-		in("what is locked", `{as: 'class'}`, both, true, "No restrictions"),
-		in("the end of a room", `{as: 'class'}`, both, true, "End"),
-		in("a node of one's own", `{as: 'seat'}`, both, false),
-		in("a question at a seat", `{as: 'seat', tries: true}`, both, false, "Poll"),
-		in("the network in one's hands", `{as: 'seat', name: 'Bence'}`, both, false, "Network"),
+		in("what is locked", `{as: 'class'}`, both, true, "People", "No restrictions"),
+		in("the end of a room", `{as: 'class'}`, both, true, "End session"),
+		in("a node of one's own", `{as: 'seat', asked: 'shown'}`, both, false),
+		in("a question at a seat", `{as: 'seat', name: 'Femi', tries: true}`, both, false),
+		in("the network in one's hands", `{as: 'seat', name: 'Bence', asked: 'nothing'}`, both, false),
 		in("an attempt", `{as: 'seat', trying: true}`, both, false),
 		in("a room that has ended", `{as: 'seat', line: {is: 'ended'}}`, both, false),
 		in("the screen for all", `{as: 'screen'}`, onDesk, false),
+		{name: "a class at tables", path: "/roles/twophase", sizes: both, reach: func(p *tab) {
+			p.click(`document.querySelector('[data-play=class]:enabled')`)
+			p.until("the drawer is open", `document.querySelector('.rp-hall .ql-typed') && document.querySelector('.ql-class-bar .main')?.checkVisibility()`)
+		}},
 	}
 }
 
@@ -63,26 +70,28 @@ func TestATeacherSeesHowManyHaveAnsweredAndNotWhat(t *testing.T) {
 	t.Parallel()
 	p := face(t, `{as: 'class'}`, desktop)
 	p.must("the question is there", `document.querySelector('.ql-class').innerText.includes('Who leads term 2?')`)
-	p.must("it says how many have answered", `document.querySelector('.ql-class').innerText.includes('21 of 26 answered')`)
-	p.must("no answer can be seen", `all('.ql-votes')[0].innerText.match(/[?]/g).length === 4`)
-	p.click(`press('Show results')`)
+	p.must("it says how many have answered", `document.querySelector('.ql-class').innerText.includes('21 of 27 answered')`)
+	p.must("no answer can be seen", `all('.ql-poll li').map(l => l.innerText).join() === 'n1,n2,n4,Nobody' && !all('.ql-votes').length`)
+	p.click(`press('Show votes')`)
 	p.until("the question is closed", `done('close 2 false')`)
-	p.until("the answers are there", `all('.ql-before .bar:not(.hid)').length > 0 && press('New poll')`)
+	p.until("the answers are there", `all('.ql-poll .bar:not(.hid)').length > 0 && press('Ask again')`)
 }
 
 func TestATeacherAsksWithTheNodesAsOptions(t *testing.T) {
 	t.Parallel()
 	p := face(t, `{as: 'class', asked: 'shown'}`, desktop)
-	p.click(`press('New poll')`)
+	p.click(`press('Poll')`)
 	p.until("the nodes are offered", `all('textarea')[0]?.value === 'n1\nn2\nn3\nn4\nn5\nNobody'`)
 	p.run(`all('.ql-asks input')[0].value = 'Who leads term 3?'`)
 	p.click(`all('.ql-asks .main')[0]`)
 	p.until("it is asked", `done('ask Who leads term 3?') && room.questions.at(-1).options.length === 6`)
+	p.must("the keyboard stays in the drawer", `document.activeElement.closest('.ql-drawer') && document.activeElement.checkVisibility()`)
 }
 
 func TestATeacherGivesANodeRenamesAndSendsOut(t *testing.T) {
 	t.Parallel()
 	p := face(t, `{as: 'class'}`, desktop)
+	p.click(`press('People')`)
 	p.must("a hand that is up comes first", `all('.ql-people > li')[0].innerText.includes('Dana') && all('.ql-people > li')[0].innerText.includes('hand raised')`)
 	p.click(`all('.ql-people summary')[0]`)
 	p.until("what can be done with her opens", `all('.ql-somebody select')[0]`)
@@ -98,6 +107,7 @@ func TestATeacherGivesANodeRenamesAndSendsOut(t *testing.T) {
 func TestANicknameIsTextAndStaysInItsPlace(t *testing.T) {
 	t.Parallel()
 	p := face(t, `{as: 'class', hostile: true}`, desktop)
+	p.click(`press('People')`)
 	p.click(`press('and ')`)
 	p.must("markup is shown as it was typed", `document.body.innerText.includes('<img src=x') && !document.querySelector('main img:not(.ql-invites img)')`)
 	p.must("what turns its letters round ends with it", `all('.ql-named').every(e => e.localName === 'bdi' && getComputedStyle(e).unicodeBidi === 'isolate')`)
@@ -113,7 +123,7 @@ func TestEveryoneTriesAndTheTeacherShowsAnAttempt(t *testing.T) {
 	p.until("her attempt is opened", `done('open 1 5') && press('Show to class')`)
 	p.click(`press('Show to class')`)
 	p.until("it is shown to all", `done('present')`)
-	p.click(`press('Challenge from here')`)
+	p.click(`press('Challenge')`)
 	p.run(`all('.ql-asks input')[0].value = 'leader n1'`)
 	p.click(`press('Start challenge')`)
 	p.until("another has begun", `done('challenge leader n1 crash=1 0')`)
@@ -121,8 +131,8 @@ func TestEveryoneTriesAndTheTeacherShowsAnAttempt(t *testing.T) {
 
 func TestAnOwnerDeliversWhatWaitsForHisNode(t *testing.T) {
 	t.Parallel()
-	p := face(t, `{as: 'seat'}`, phone)
-	p.must("the node comes first", `all('main h2')[0].innerText === 'You are n4' && all('.ql-inbox > li').length === 5`)
+	p := face(t, `{as: 'seat', asked: 'nothing'}`, phone)
+	p.must("the node comes first", `all('.ql-tasks h2')[0].innerText === 'You control delivery to n4' && all('.ql-inbox > li').length === 5`)
 	p.must("each button says what it is for", `all('.ql-act button')[0].getAttribute('aria-label') === 'Deliver MsgHeartbeat from n5'`)
 	p.click(`all('.ql-act button')[0]`)
 	p.until("it is delivered, and the others stay", `room.asked.some(a => a.startsWith('deliver ')) && all('.ql-inbox > li').length === 4`)
@@ -130,20 +140,11 @@ func TestAnOwnerDeliversWhatWaitsForHisNode(t *testing.T) {
 	p.until("the timer has ticked", `room.asked.includes('fire n4 tick')`)
 }
 
-func TestWhoHasNoNodeTakesAFreeOne(t *testing.T) {
+func TestTheTabsOfTheClassDrawerAreOneStopOfTheKeyboard(t *testing.T) {
 	t.Parallel()
-	p := face(t, `{as: 'seat', name: 'Femi', adopt: true}`, phone)
-	p.click(`press('Node')`)
-	p.click(`press('Take n2')`)
-	p.until("n2 is his", `done('own n2 7') && all('main h2')[0].innerText === 'You are n2'`)
-	p.must("it runs by itself until he takes it into his hands", `document.body.innerText.includes('Your node is running automatically, so')`)
-}
-
-func TestTheTabsOfASeatAreOneStopOfTheKeyboard(t *testing.T) {
-	t.Parallel()
-	p := face(t, `{as: 'seat'}`, phone)
+	p := face(t, `{as: 'class'}`, phone)
 	p.run(`all('[role=tab]')[0].focus(); for (const key of ['ArrowRight', 'ArrowRight']) document.activeElement.dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}))`)
-	p.must("the third is chosen and has the keyboard", `document.activeElement.innerText.startsWith('Poll') && document.activeElement.getAttribute('aria-selected') === 'true' && document.activeElement.tabIndex === 0`)
+	p.must("the third is chosen and has the keyboard", `document.activeElement.innerText.startsWith('Results') && document.activeElement.getAttribute('aria-selected') === 'true' && document.activeElement.tabIndex === 0`)
 	p.must("the others are passed over", `all('[role=tab]').filter(t => t.tabIndex === 0).length === 1`)
 }
 
@@ -161,7 +162,7 @@ func TestWhatAFingerPressesInARoomIsLargeEnough(t *testing.T) {
 	t.Parallel()
 	for _, wish := range []string{`{as: 'seat'}`, `{as: 'seat', name: 'Bence'}`, `{as: 'class'}`} {
 		p := face(t, wish, phone)
-		for _, tab := range []string{"n4", "Watch", "Poll", "Network"} {
+		for _, tab := range []string{"Plan", "People", "Results"} {
 			p.run(`press('` + tab + `')?.click()`)
 			small := get[[]string](p, `all('button, summary, select, input:not([type=checkbox], [type=radio]), label:has(input)').filter(b => { const r = b.getBoundingClientRect(); return r.height < 43.5 || r.width < 43.5 }).map(b => named(b) + ' ' + JSON.stringify(b.getBoundingClientRect()))`)
 			if len(small) > 0 {
@@ -176,7 +177,7 @@ func TestARoomFitsTheNarrowestPhone(t *testing.T) {
 	t.Parallel()
 	for _, wish := range []string{`{as: 'seat', name: 'Bence', trying: true}`, `{as: 'class', tries: true}`, `{as: 'screen'}`} {
 		p := face(t, wish, sight{width: 320, height: 640, theme: "dark"})
-		for _, tab := range []string{"Node", "Watch", "Poll", "Network"} {
+		for _, tab := range []string{"Plan", "People", "Results"} {
 			p.run(`press('` + tab + `')?.click()`)
 			if wide := get[int](p, `document.documentElement.scrollWidth`); wide > 320 {
 				t.Errorf("%s, %s: %d px wide", wish, tab, wide)
@@ -193,12 +194,14 @@ func TestAClassVotesWithItsButtonsAndTheRunGoesOn(t *testing.T) {
 	for _, tab := range []*tab{teacher, ana, ben} {
 		tab.run(press)
 	}
-	teacher.click(`press('New poll')`)
-	teacher.run(`document.querySelector('.ql-fold[open] input').value = 'Who leads?'`)
-	teacher.click(`document.querySelector('.ql-fold[open] .main')`)
+	teacher.click(`press('Poll')`)
+	teacher.run(`document.querySelector('.ql-new-poll input').value = 'Who leads?'`)
+	teacher.click(`document.querySelector('.ql-new-poll .main')`)
 	for _, student := range []*tab{ana, ben} {
-		student.until("the question is there", `press('Poll')?.ariaSelected === 'true'`)
-		student.must("what waits for an answer is said at its tab", `press('Poll').querySelector('em').innerText === '1'`)
+		student.until("the question is there", `press('Poll')?.ariaExpanded === 'true'`)
+		student.click(closeDrawer)
+		student.must("the closed drawer's button says that an answer is due", `press('Poll').querySelector('em:not([hidden])').innerText === '1'`)
+		student.click(`press('Poll')`)
 	}
 	const chosen = `[...document.querySelectorAll('.ql-opt input:checked')].map(i => i.value).join()`
 	ana.click(`press('Nobody')`)

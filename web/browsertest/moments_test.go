@@ -25,6 +25,7 @@ func TestAnyMomentOfARoomsBranchIsSavedAsAScenarioAndHasALinkThatPlaysIt(t *test
 	teacher.until("he sees the moment before", `!lab.room.following && !lab.room.view.frame.nodes.find(n => n.id === 'n2').flags?.includes('crashed')`)
 	seen := teacher.shows()
 
+	teacher.showTab("Results")
 	teacher.run(saves)
 	teacher.click(`[...document.querySelectorAll('.ql-leaving button')].find(b => b.textContent === 'Save run to here')`)
 	teacher.until("it is saved", `saved.length === 1`)

@@ -8,8 +8,10 @@ func TestStudentsAreToldIfAPollIsNamedAndWrittenAnswersWaitForShow(t *testing.T)
 	teacher, ana := teach(t, p, desktop), joinRoom(t, p.Code, "Guest 2", phone)
 	const notice, toggle = `document.querySelector('.ql-privacy')?.innerText`, `document.querySelector('.ql-naming input')`
 	teacher.must("Results opens in a new tab", `document.querySelector('.ql-drawer a[href="/room/`+p.Code+`/results"][target=_blank]')`)
+	teacher.pressOnPage("Poll")
 	teacher.until("polls are named by default", toggle+`.checked`)
-	teacher.run(`const form = document.querySelector('.ql-fold form');
+	teacher.run(`const form = document.querySelector('.ql-new-poll');
+		form.querySelector('textarea').value = '';
 		form.querySelector('.ql-in').value = 'Why?';
 		form.querySelector('.ql-check').checked = true;
 		form.requestSubmit()`)
@@ -29,8 +31,10 @@ func TestStudentsAreToldIfAPollIsNamedAndWrittenAnswersWaitForShow(t *testing.T)
 	teacher.click(`document.querySelector('.ql-written li button')`)
 	ana.until("it is shown to the class", `document.querySelector('.ql-votes')?.textContent.includes('timeouts') && lab.room.questions[0].review.held === 0`)
 
+	teacher.pressOnPage("Poll")
 	teacher.click(toggle)
-	teacher.click(`document.querySelector('.ql-before .ql-b.quiet')`)
+	teacher.pressOnPage("Cancel")
+	teacher.pressOnPage("Ask again")
 	ana.until("the repeated poll is anonymous", notice+`?.includes('anonymous')`)
 	ana.must("the first stays named, and its answer is no option now", `lab.room.questions[0].named && lab.room.questions[1].options.length === 0`)
 	teacher.must("the choice is remembered", `localStorage.getItem('ql-named-polls') === 'false'`)

@@ -52,6 +52,7 @@ func TestAClassGoesOnFromRaftToTwoPhaseCommitWithItsPhonesAndItsScreen(t *testin
 	late := joinRoom(t, p.Code, "Late", phone)
 	same(t, append(all, late)...)
 	late.until("both parts are there to be saved", `(await lab.room.sessions()).map(t => /^cluster (\S+)/m.exec(t)[1]).join() === 'raft,twophase'`)
+	teacher.pressOnPage("Runs in this room")
 	teacher.click(`[...document.querySelectorAll('.ql-leaving .ql-seg button')].find(b => b.textContent.startsWith('1 '))`)
 	teacher.until("the first part is there again", `lab.room.clock.branch === 0`)
 	if is := same(t, append(all, late)...); is != was {

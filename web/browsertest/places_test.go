@@ -46,6 +46,7 @@ func TestATeacherGoesOnAtAnotherDeviceWithACodeThatIsGoodOnce(t *testing.T) {
 	t.Parallel()
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})
 	desk, ana := teach(t, p, desktop), joinRoom(t, p.Code, "Ana", phone)
+	desk.showTab("People")
 	desk.click(outside("Switch device"))
 	desk.until("the code is told", `document.querySelector('.ql-leaving .ql-typed')?.textContent`)
 	code := get[string](desk, `document.querySelector('.ql-leaving .ql-typed').textContent`)
@@ -68,6 +69,7 @@ func TestARecoveryFileBringsTheTeacherBackInABrowserThatHasNeverBeenThere(t *tes
 	lost, ana := teach(t, p, firstVisit(desktop)), joinRoom(t, p.Code, "Ana", phone)
 	files := t.TempDir()
 	lost.saves(files)
+	lost.showTab("People")
 	lost.click(outside("Save recovery file"))
 	file := filepath.Join(files, "quorumlab-"+p.Code+".json")
 	for began := time.Now(); ; time.Sleep(20 * time.Millisecond) {

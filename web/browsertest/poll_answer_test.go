@@ -27,22 +27,22 @@ func TestAnAnswerIsHiddenUntilTheTeacherRevealsIt(t *testing.T) {
 	}
 	press(".main", "Start poll")
 	vote("1")
-	press(".main", "Show results")
+	press(".main", "Show votes")
 	press(".main", "Ask again")
 	vote("2")
-	press(":not(.main)", "Show results")
+	press(":not(.main)", "Show votes")
 	ana.until("the results are shown", `lab.room.questions[1].is === 'shown'`)
 	ana.must("the answer has not reached the phone", `!JSON.stringify(lab.room.questions).includes('timer') && !`+answer+`.checkVisibility()`)
 
 	// The second half of this step is late, as on a slow connection.
 	teacher.run(`const play = lab.room.play.bind(lab.room), late = new Promise(go => window.go = go); lab.room.play = () => late.then(play)`)
-	press(".main", "Reveal and play")
+	press(".main", "Play the answer")
 	for _, tab := range []*tab{teacher, ana} {
 		tab.until("the answer is in view", inViewport+`(`+answer+`) && /Correct answer:\s+n2\s+Its timer fires first/.test(`+answer+`.innerText)`)
 	}
 	ana.must("Ana learns why her choice was wrong", answer+`.innerText.includes('Its timer is later.')`)
 	teacher.must("the bar offers no next step while it would ignore a press",
-		`document.querySelector('.ql-class-bar[aria-busy=true] .main')?.textContent === 'Reveal and play'`)
+		`document.querySelector('.ql-class-bar[aria-busy=true] .main')?.textContent === 'Play the answer'`)
 	teacher.run(`go()`)
 	ana.until("the run plays", `lab.room.clock.playing`)
 

@@ -29,7 +29,7 @@ func TestEveryParticipantIsShownAQuestionAndThenItsRun(t *testing.T) {
 
 	teacher.asks(`close(1, true)`)
 	for _, p := range []*tab{ana, ben} {
-		p.until("the run is visible and playing", `lab.checkVisibility() && `+inViewport+`(fig()) && lab.room.clock.playing`)
+		p.until("the run is visible and playing", `!document.querySelector('.ql-drawer').checkVisibility() && `+inViewport+`(fig()) && lab.room.clock.playing`)
 		p.until("the poll's results are shown", `document.querySelector('.ql-said')?.checkVisibility()`)
 	}
 }
@@ -43,9 +43,9 @@ func TestAPollThatStartsWhileAPhoneIsStillJoiningIsShown(t *testing.T) {
 		engine.ask = (...request) => late.then(() => ask(...request))`)
 	ana.enters("Ana")
 	teacher.asks(`ask({text: 'Which node becomes the leader?', options: ['n1', 'n2']})`)
-	ana.until("the poll arrives before her tabs exist", `lab.room.log.some(e => e.is === 'ask') && !document.querySelector('.ql-seat')`)
+	ana.until("the poll arrives before her drawer exists", `lab.room.log.some(e => e.is === 'ask') && !document.querySelector('.ql-tasks')`)
 	ana.run(withoutFrames(`go(); while (!lab.room.questions.length) await rest(15)`))
-	ana.until("her tabs exist", `document.querySelector('.ql-seat')`)
+	ana.until("her drawer exists", `document.querySelector('.ql-tasks')`)
 	ana.must("she sees the question", inViewport+`(document.querySelector('.ql-answering h2'))`)
 }
 
@@ -56,7 +56,7 @@ func TestAPageThatWasOfflineWhenAPollClosedIsShownTheRun(t *testing.T) {
 	ana, w := joinByWire(t, p.Code, "Ana")
 	ana.look(phone)
 	teacher.asks(`ask({text: 'Who leads first?', options: ['n1', 'n2']})`)
-	ana.until("Ana sees the question instead of the run", `document.querySelector('.ql-answering h2')?.checkVisibility() && !lab.checkVisibility()`)
+	ana.until("Ana sees the question", `document.querySelector('.ql-answering h2')?.checkVisibility()`)
 	w.cut(true)
 	ana.until("her connection is lost", `lab.room.line.is === 'lost'`)
 	teacher.asks(`close(1, true)`)
@@ -64,5 +64,5 @@ func TestAPageThatWasOfflineWhenAPollClosedIsShownTheRun(t *testing.T) {
 	teacher.asks(`pause()`)
 	same(t, teacher)
 	w.cut(false)
-	ana.until("the run is visible", `lab.checkVisibility() && `+inViewport+`(fig())`)
+	ana.until("the run is visible", `!document.querySelector('.ql-drawer').checkVisibility() && `+inViewport+`(fig())`)
 }

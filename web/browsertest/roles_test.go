@@ -10,12 +10,16 @@ import (
 // presses finds what stands on a room's page beside the figure, by the first of its words.
 const presses = `window.press = name => [...document.querySelectorAll('button, summary, label, [role=tab]')].filter(b => b.checkVisibility()).find(b => named(b).startsWith(name))`
 
-// class opens a room with a teacher at a desk and others with phones, all with presses.
+// whoCanAct is the label of the pressed "Who can act" button. It is empty while some people have rights of their own.
+const whoCanAct = `(document.querySelector('.ql-who-acts [aria-pressed=true]')?.textContent ?? '')`
+
+// class opens a room with a teacher at a desk, on the People tab, and others with phones, all with presses.
 func class(t *testing.T, open map[string]any, names ...string) (teacher *tab, others []*tab) {
 	t.Helper()
 	p := openRoom(t, open)
 	teacher = teach(t, p, desktop)
 	teacher.run(presses)
+	teacher.showTab("People")
 	for _, name := range names {
 		tab := joinRoom(t, p.Code, name, phone)
 		tab.run(presses)
@@ -58,7 +62,6 @@ func TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack(t *testing.T) {
 
 	// One, and several.
 	for _, name := range []string{"Ana", "Ben"} {
-		teacher.click(`document.querySelectorAll('.ql-rights .ql-seg button')[1]`)
 		teacher.click(`[...document.querySelectorAll('.ql-people summary')].find(s => s.innerText.includes('` + name + `'))`)
 		teacher.click(`press('Can act on the cluster')`)
 		teacher.until(name+" may act", `lab.room.people.find(p => p.name === '`+name+`').may.act`)
@@ -67,7 +70,7 @@ func TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack(t *testing.T) {
 	may(ana, "acting of the first", true)
 	may(ben, "acting of the second", true)
 	may(cleo, "acting of the third", false)
-	teacher.must("who may act now is marked", `press('2 selected').getAttribute('aria-pressed') === 'true'`)
+	teacher.must("neither choice is marked", whoCanAct+` === ''`)
 	teacher.click(`press('Everyone')`)
 	teacher.until("one press lets everyone do everything", `lab.room.usual.act && !lab.room.usual.lock.length &&
 		lab.room.people.every(p => p.may.act && !p.may.lock.length) && press('Everyone').getAttribute('aria-pressed') === 'true'`)
@@ -88,7 +91,7 @@ func TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack(t *testing.T) {
 	teacher.click(`document.querySelectorAll('.ql-people summary')[0]`)
 	teacher.run(`document.querySelector('.ql-somebody .ql-beside input').value = 'Anna'`)
 	teacher.click(`press('Rename')`)
-	ana.until("she has another name", `lab.room.people[1].name === 'Anna' && document.querySelector('.ql-room-hands').innerText.includes('Anna')`)
+	ana.until("she has another name", `lab.room.people[1].name === 'Anna' && `+avatarNames+`.startsWith('Anna (you)')`)
 	teacher.click(`press('Remove from room')`)
 	ana.until("she is out, and is told", `lab.room.line.is === 'out' && document.querySelector('.ql-outside').innerText.includes('removed you from the room')`)
 	teacher.click(`press('End')`)
@@ -101,8 +104,8 @@ func TestTheRoomWaitsForPeopleWhoHaveNodes(t *testing.T) {
 	t.Parallel()
 	teacher, others := class(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 3, "num": 1, "den": 10, "rules": []string{"adopt"}}, "Ana")
 	ana := others[0]
-	ana.click(`press('Node')`)
-	ana.click(`press('Take n2')`)
+	teacher.asks(`own('n2', 2)`)
+	ana.until("it runs by itself until she takes control", `document.body.innerText.includes('Your node is running automatically, so')`)
 	ana.click(`press('Take control')`)
 	teacher.until("who has a node is listed", `document.querySelector('.ql-people').innerText.includes('owns n2')`)
 	teacher.asks(`play()`)
@@ -123,10 +126,10 @@ func TestAssignedNodesWaitForTheirOwners(t *testing.T) {
 	t.Parallel()
 	teacher, others := class(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1}, "Ana")
 	ana := others[0]
-	teacher.until("Ana is here", `press('Assign nodes')`)
-	teacher.click(`press('Assign nodes')`)
+	teacher.until("Ana is here", `press('Control delivery')`)
+	teacher.click(`press('Control delivery')`)
 	ana.until("her phone turns to her node", `document.querySelector('.ql-me')?.checkVisibility() && lab.room.mine[0].manual`)
-	ana.click(`press('Watch')`)
+	ana.click(closeDrawer)
 	teacher.click(`press('Wait for owners')`)
 	ana.until("the run waits for her, and her phone turns back", `!lab.room.clock.playing && lab.room.mine[0].letters.some(l => l.is === 'waits') && press('Deliver')`)
 }
@@ -135,8 +138,6 @@ func TestWhoeverHasANodeIsToldHowLongAMessageWaits(t *testing.T) {
 	t.Parallel()
 	teacher, others := class(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1, "num": 1, "den": 50, "at": []int{200_000}, "rules": []string{"adopt"}}, "Ana")
 	ana := others[0]
-	ana.click(`press('Node')`)
-	ana.must("with only the teacher acting, no node is hers to take", `!press('Take n2')`)
 	teacher.asks(`own('n2', 2)`)
 	ana.click(`press('Take control')`)
 	ana.until("it is in her hands", `lab.room.mine[0].manual`)
@@ -155,31 +156,18 @@ func TestWhoeverHasANodeIsToldHowLongAMessageWaits(t *testing.T) {
 	ana.click(`press('Restart node')`)
 	ana.until("it is up", `!lab.room.mine[0].node.flags?.includes('crashed')`)
 
-	// Another who is too late hears of it; then the node is given back.
-	ben := joinRoom(t, get[string](teacher, `lab.room.code`), "Ben", phone)
-	ben.run(presses)
-	ben.click(`press('Node')`)
-	ben.until("what is free is offered", `press('Take n1') && !press('Take n2')`)
-	ben.run(`const own = lab.room.own.bind(lab.room); lab.room.own = (node, p) => own('n2', p); press('Take n1').click()`)
-	ben.until("he is told who has it", `document.querySelector('.ql-own').innerText.includes('Ana already owns n2')`)
 	ana.click(`press('Give up node')`)
-	ben.until("it is free again, and runs by itself", `press('Take n2') && !lab.room.view.frame.nodes.find(n => n.id === 'n2').flags?.includes('manual')`)
+	teacher.until("it is free again, and runs by itself", `!lab.room.people[1].nodes.length && !lab.room.view.frame.nodes.find(n => n.id === 'n2').flags?.includes('manual')`)
 }
 
 func TestOnlyMeTakesTheLeaderOutOfAPupilsHands(t *testing.T) {
 	t.Parallel()
 	teacher, others := class(t, map[string]any{"name": "Ms Okafor", "scenario": election, "at": []int{500_000}, "can": 1, "rules": []string{"adopt"}}, "Ana", "Ben")
 	ana := others[0]
-	pressed := func(name string) string {
-		return `[...document.querySelectorAll('.ql-rights .ql-seg button')].find(b => b.ariaPressed === 'true')?.textContent === '` + name + `'`
-	}
-	for _, p := range others {
-		p.click(`press('Node')`)
-		p.must("no node is offered", `!press('Take n')`)
-	}
+	pressed := func(name string) string { return whoCanAct + ` === ` + text(name) }
 	teacher.must("only the teacher acts", pressed("Only me"))
 	teacher.asks(`own('n1', 2)`)
-	teacher.until("somebody else does, too", pressed("1 selected"))
+	teacher.until("somebody else does, too", pressed(""))
 	ana.click(`press('Take control')`)
 	ana.until("it is in her hands", `lab.room.mine[0].manual`)
 	teacher.click(`press('No restrictions')`)
@@ -191,7 +179,7 @@ func TestOnlyMeTakesTheLeaderOutOfAPupilsHands(t *testing.T) {
 	ana.must("nothing is offered", `!press('Take control') && !press('Deliver') && !press('Drop') && !press('Run automatically') && !press('Tick')`)
 	ana.until("the log takes nothing, either", `/^The teacher has restricted /.test(await lab.room.act('manual n1 on patience=600ms'))`)
 	teacher.must("only the teacher acts again", pressed("Only me"))
-	teacher.click(`press('Selected')`)
+	teacher.click(`press('Control delivery')`)
 	ana.until("she has it in her hands again", `lab.room.mine[0].manual`)
 }
 
@@ -200,6 +188,7 @@ func TestWhoeverIsSentOutStaysOutOnceTheRoomHasAnotherCode(t *testing.T) {
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})
 	teacher, eve := teach(t, p, desktop), joinRoom(t, p.Code, "Eve", phone)
 	teacher.run(presses)
+	teacher.showTab("People")
 	screen := teacher.beside("/room/"+p.Code+"/screen", desktop)
 	screen.until("the teacher's screen shows the room", `lab?.room?.line.is === 'well' && lab.room.me === 0`)
 	teacher.click(`document.querySelector('.ql-people summary')`)
@@ -207,6 +196,7 @@ func TestWhoeverIsSentOutStaysOutOnceTheRoomHasAnotherCode(t *testing.T) {
 	eve.until("she is out", `lab.room.line.is === 'out'`)
 	teacher.until("what she can still do is said, beside what helps", `(d => d.innerText.includes('under another name') && /Change code\s*Lock room/.test(d.innerText))(document.querySelector('.ql-somebody .ql-door-hands'))`)
 	teacher.click(`[...document.querySelectorAll('.ql-somebody .ql-door-hands button')][0]`)
+	teacher.click(`press('QR code')`)
 	for _, tab := range []*tab{teacher, screen} {
 		tab.until("there is another code, with its picture", `lab.room.code !== '`+p.Code+`' && document.querySelector('.ql-invites .ql-typed')?.textContent.replace(' ', '') === lab.room.code
 			&& document.querySelector('.ql-invites img')?.src.includes(lab.room.code) !== false && location.pathname.startsWith('/room/' + lab.room.code)`)
@@ -214,7 +204,7 @@ func TestWhoeverIsSentOutStaysOutOnceTheRoomHasAnotherCode(t *testing.T) {
 	open(t, "/room/"+p.Code, phone).until("the old link leads nowhere", `document.querySelector('[data-refused]').innerText.includes('No room has this code')`)
 	screen.do(chromedp.Navigate(site + "/room/" + p.Code + "/screen"))
 	screen.until("the teacher's screen comes back even by the old address", `lab?.room?.line.is === 'well' && lab.room.me === 0`)
-	teacher.click(`press('Lock room')`)
+	teacher.click(`[...document.querySelectorAll('dialog[open] button')].find(b => b.textContent === 'Lock room')`)
 	teacher.until("the door is closed", `!lab.room.open && !document.querySelector('.ql-invites')?.checkVisibility()`)
 	teacher.do(chromedp.Reload())
 	teacher.inRoom()
@@ -231,9 +221,6 @@ func TestATeamHoldsTheNetworkWithinItsBudgetAgainstTheClients(t *testing.T) {
 	attacks, defends := others[0], others[1]
 	if get[bool](teacher, `lab.room.people[2].may.net === 2`) {
 		attacks, defends = defends, attacks
-	}
-	for _, p := range others {
-		p.click(`press('Network')`)
 	}
 	attacks.until("who attacks is told so", `document.querySelector('.ql-net-head').innerText.includes('You control the network')`)
 	defends.until("who defends is told so", `document.querySelector('.ql-net-head').innerText.includes('You control the clients')`)

@@ -95,10 +95,16 @@ func (p *tab) asked() {
 // enters says a name at the door.
 func (p *tab) enters(name string) {
 	p.Helper()
+	p.givesName(name)
+	p.inRoom()
+}
+
+// givesName fills in and submits the join form.
+func (p *tab) givesName(name string) {
+	p.Helper()
 	p.asked()
 	p.run(`document.querySelector('[data-name]').value = ` + text(name))
 	p.click(`document.querySelector('form[data-join] button')`)
-	p.inRoom()
 }
 
 // inRoom waits until a page shows its room.
@@ -389,6 +395,7 @@ func TestAScreenThatStillDiffersHasAReportThatIsJudgedNatively(t *testing.T) {
 	teacher.asks(`until('leader')`)
 	teacher.until("there is a leader", `!lab.room.clock.playing && lab.room.view.frame.nodes.some(n => n.status === 'leader')`)
 	ben.until("his screen still differs", `lab.room.agreement.is === 'apart'`)
+	teacher.showTab("People")
 	teacher.until("the teacher's list says so", `[...document.querySelectorAll('.ql-people li')].find(l => l.innerText.includes('Ben'))?.querySelector('small.fault')`)
 	ben.until("a report is offered", `[...document.querySelectorAll('.ql-outside button')].some(b => b.textContent === 'Save report')`)
 	at := same(t, teacher, ana, ben)

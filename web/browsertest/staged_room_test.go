@@ -31,9 +31,8 @@ func TestAKafkaSandboxOpensInARoomWithItsStageAndChapters(t *testing.T) {
 	teacher.asks(`own('n2', 2)`)
 	screen.until("Ana's name is on her broker's card", `((name, card) => name && name.left > card.left && name.right < card.right && name.top < card.top && name.bottom > card.top)(
 		$('.owner[data-node=n2]')?.getBoundingClientRect(), $('[data-card=n2] .sg-box').getBoundingClientRect())`)
-	ana.click(`document.querySelector('.ql-bar4 [role=tab]')`)
 	ana.until("she sees her broker's partitions", `/Broker.*n2.*P0/.test(document.querySelector('.ql-own-card [data-card=n2]')?.textContent)`)
-	ana.click(`document.querySelectorAll('.ql-bar4 [role=tab]')[1]`)
+	ana.click(closeDrawer)
 
 	before := get[int](teacher, `Math.floor(lab.room.view.t)`)
 	teacher.asks(fmt.Sprintf(`seek([%d])`, before+500_000))
@@ -60,7 +59,7 @@ func TestAKafkaSandboxOpensInARoomWithItsStageAndChapters(t *testing.T) {
 
 func TestAPausedRoomShowsASandboxsEndCardUnlessAPollIsOpen(t *testing.T) {
 	t.Parallel()
-	teacher := figure(t, "/play/saga", sight{width: 1366, height: 768, theme: "light", calm: true})
+	teacher := figure(t, "/play/saga", sight{width: 1200, height: 768, theme: "light", calm: true})
 	teacher.opensClass()
 	ana := joinRoom(t, get[string](teacher, `lab.room.code`), "Ana", phone)
 	const card = `$('.end-card.full')`
@@ -70,7 +69,7 @@ func TestAPausedRoomShowsASandboxsEndCardUnlessAPollIsOpen(t *testing.T) {
 	teacher.must("its effects have not shown yet, so there is no card", card+`.hidden`)
 
 	teacher.asks(fmt.Sprintf(`seek([%d])`, crashed+4_000_000))
-	teacher.until("the answer shows while the Teach drawer covers its card", `$('.banner.degraded')?.checkVisibility({visibilityProperty: true})`)
+	teacher.until("the answer shows while the Class drawer covers its card", `$('.banner.degraded')?.checkVisibility({visibilityProperty: true})`)
 	teacher.click(`$('.banner')`)
 	for _, p := range []*tab{teacher, ana} {
 		p.until("the card explains the outage", card+`.checkVisibility() && `+card+`.matches('.degraded') && `+card+`.innerText.includes('Order service')`)
@@ -105,7 +104,6 @@ func TestAStudentSeesBothRolesOfAPaxosServer(t *testing.T) {
 	teacher.opensClass()
 	ana := joinRoom(t, get[string](teacher, `lab.room.code`), "Ana", phone)
 	teacher.asks(`own('n1', 2)`)
-	ana.click(`document.querySelector('.ql-bar4 [role=tab]')`)
 	ana.until("she sees her proposer above her acceptor", `(([proposer, acceptor]) => proposer && acceptor && proposer.bottom <= acceptor.top)(
 		['n1/proposer', 'n1'].map(id => document.querySelector('.ql-own-card [data-card="' + id + '"]')?.getBoundingClientRect()))`)
 }

@@ -25,6 +25,8 @@ func TestAProjectorAndTwoPhonesFinishARoundWithoutSeeingEachOthersQuestions(t *t
 	teacher.until("the projector shows the code", `document.querySelector('.rp-hall .ql-typed')`)
 	link := get[string](teacher, `location.pathname + location.search`)
 	phones := []*tab{open(t, link, phone), open(t, link, phone)}
+	phones[0].givesName("Ana")
+	phones[1].givesName("Ben")
 	teacher.until("both have joined", `document.querySelectorAll('.rp-roster li').length === 2`)
 	passesAxe(t, teacher)
 	passesAxe(t, phones[0])

@@ -29,7 +29,6 @@ export interface Wish {
   readonly empty?: boolean;
   /** Names that somebody typed who means no good. */
   readonly hostile?: boolean;
-  readonly adopt?: boolean;
   /** The teacher has the cluster alone: whoever has a node looks on. */
   readonly rests?: boolean;
 }
@@ -116,11 +115,7 @@ class Fake implements Room {
     this.line = wish.line ?? this.line;
     this.me = wish.as === "screen" ? 0 : wish.as === "class" ? 1 : Math.max(2, this.people.findIndex((p) => p.name === (wish.name ?? "Chidi")) + 1);
     if (wish.rests) this.#be(this.me, { may: none });
-    if (wish.adopt) {
-      this.rules = ["adopt"];
-      this.#be(this.me, { may: { ...none, act: true, own: true, lock: ["clients", "network", "nodes", "cluster"] } });
-    }
-    const before: Question = { q: 1, text: "Who leads term 1?", options: ["n5", "n4", "Nobody"], free: false, is: "shown", counts: [15, 5, 4], who: [2, 3, 4], ...(this.me > 1 ? { mine: "n4" } : {}) };
+    const before: Question = { q: 1, text: "Who leads term 1?", options: ["n5", "n4", "Nobody"], free: false, is: "shown", past: true, counts: [15, 5, 4], who: [2, 3, 4], ...(this.me > 1 ? { mine: "n4" } : {}) };
     const open: Question = { q: 2, text: "Who leads term 2?", options: ["n1", "n2", "n4", "Nobody"], free: false, is: wish.asked === "closed" ? "closed" : "open", who: Array.from({ length: 21 }, (_, i) => i + 2) };
     const shown: Question = { ...open, is: "shown", counts: [2, 14, 6, 1], ...(this.me > 1 ? { mine: "n2" } : {}) };
     this.questions = wish.asked === "nothing" || wish.empty ? [] : [before, wish.asked === "shown" ? shown : open];

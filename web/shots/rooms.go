@@ -24,9 +24,6 @@ func rooms() []state {
 	in := func(name, wish string, steps ...string) state {
 		return state{name: "room-" + name, path: "/room/KHD472M", class: wish, steps: steps}
 	}
-	tab := func(name string) string {
-		return `[...document.querySelectorAll('[role=tab]')].find(t => t.checkVisibility() && t.innerText.includes('` + name + `'))?.click(); await rest(300)`
-	}
 	press := func(name string) string {
 		return `[...document.querySelectorAll('button, summary')].find(b => b.checkVisibility() && named(b).startsWith('` + name + `')).click(); await rest(300)`
 	}
@@ -48,27 +45,28 @@ func rooms() []state {
 		in("class", `{as: 'class'}`),
 		whole(in("class-whole", `{as: 'class', asked: 'shown'}`)),
 		in("class-new", `{as: 'class', empty: true}`),
-		in("class-ask", `{as: 'class', asked: 'shown'}`, press("New poll")),
-		in("class-somebody", `{as: 'class'}`, `document.querySelector('.ql-people summary').click(); await rest(300)`),
-		in("class-out", `{as: 'class'}`, `document.querySelector('.ql-people summary').click(); await rest(300)`, press("Remove from room"), within),
-		in("class-lost", `{as: 'class'}`, `document.querySelector('.ql-people summary').click(); await rest(300)`, press("Transfer code"), within),
-		in("class-closed", `{as: 'class'}`, press("Lock room")),
-		in("class-room", `{as: 'class'}`, `document.querySelector('.ql-leaving').scrollIntoView(); await rest(300)`),
+		in("class-ask", `{as: 'class', asked: 'shown'}`, press("Poll")),
+		in("class-somebody", `{as: 'class'}`, press("People"), `document.querySelector('.ql-people summary').click(); await rest(300)`),
+		in("class-out", `{as: 'class'}`, press("People"), `document.querySelector('.ql-people summary').click(); await rest(300)`, press("Remove from room"), within),
+		in("class-lost", `{as: 'class'}`, press("People"), `document.querySelector('.ql-people summary').click(); await rest(300)`, press("Transfer code"), within),
+		in("class-closed", `{as: 'class'}`, press("QR code"), press("Lock room")),
+		in("class-qr", `{as: 'class'}`, press("QR code")),
+		in("class-results", `{as: 'class'}`, press("Results")),
+		in("class-room", `{as: 'class'}`, press("People"), `document.querySelector('[role=tabpanel]:not([hidden]) .ql-leaving').scrollIntoView(); await rest(300)`),
 		in("class-tries", `{as: 'class', asked: 'nothing', tries: true}`),
-		in("class-try", `{as: 'class', asked: 'nothing'}`, press("Challenge from here")),
+		in("class-try", `{as: 'class', asked: 'nothing'}`, press("Challenge")),
 		in("class-end", `{as: 'class'}`, `document.querySelector('.ql-ends > button').click(); await rest(300)`),
 		in("class-crowded", `{as: 'class', line: {is: 'crowded', say: "This room’s log is nearly full. Create a new room from here soon."}}`),
-		in("down", `{as: 'seat', line: {is: 'down', say: "The server can’t save new actions right now. Earlier ones are safe."}}`, tab("Watch")),
-		in("class-hostile", `{as: 'class', hostile: true}`, press("and ")),
-		in("node", `{as: 'seat'}`, tab("n4")),
-		in("node-resting", `{as: 'seat', rests: true}`, tab("n4")),
-		in("no-node", `{as: 'seat', name: 'Femi', adopt: true}`, tab("Node")),
-		in("watch", `{as: 'seat', name: 'Eirini', line: {is: 'catching'}}`, tab("Watch")),
-		in("predict", `{as: 'seat', asked: 'open'}`, `await room.vote(2, 'n2')`, tab("Poll")),
-		in("predict-shown", `{as: 'seat', asked: 'shown'}`, tab("Poll")),
-		in("try", `{as: 'seat', asked: 'nothing', tries: true}`, tab("Poll")),
-		in("trying", `{as: 'seat', asked: 'nothing', trying: true}`, tab("Watch")),
-		in("network", `{as: 'seat', name: 'Bence'}`, tab("Network"), `room.figure.choose({kind: 'link', from: 'n2', to: 'n3'}); await rest(400)`),
+		in("down", `{as: 'seat', asked: 'nothing', line: {is: 'down', say: "The server can’t save new actions right now. Earlier ones are safe."}}`),
+		in("class-hostile", `{as: 'class', hostile: true}`, press("People"), press("and ")),
+		in("node", `{as: 'seat', asked: 'nothing'}`),
+		in("node-resting", `{as: 'seat', asked: 'nothing', rests: true}`),
+		in("watch", `{as: 'seat', asked: 'nothing', name: 'Eirini', line: {is: 'catching'}}`),
+		in("predict", `{as: 'seat', asked: 'open'}`, `await room.vote(2, 'n2')`),
+		in("predict-shown", `{as: 'seat', asked: 'shown'}`),
+		in("try", `{as: 'seat', asked: 'nothing', tries: true}`),
+		in("trying", `{as: 'seat', asked: 'nothing', trying: true}`),
+		in("network", `{as: 'seat', asked: 'nothing', name: 'Bence'}`, `room.figure.choose({kind: 'link', from: 'n2', to: 'n3'}); await rest(400)`),
 		in("ended", `{as: 'seat', line: {is: 'ended'}}`),
 		in("elsewhere", `{as: 'seat', line: {is: 'elsewhere'}}`),
 		in("screen", `{as: 'screen', asked: 'open'}`),

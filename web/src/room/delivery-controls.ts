@@ -35,7 +35,15 @@ export class DeliveryControls {
     return free.slice(0, Math.min(idle.length, assignedMax)).map(({ id }, i) => [id, idle[i]?.p ?? 0]);
   }
 
+  /** The owners whom "Only me" has left without control of their nodes. */
+  get #suspended(): number[] {
+    return students(this.room.people).filter(({ nodes, may }) => nodes.length > 0 && !may.own).map(({ p }) => p);
+  }
+
+  /** Returns control to suspended owners or, if there are none, gives out the free nodes. */
   assign(): Done {
+    const suspended = this.#suspended;
+    if (suspended.length) return this.room.grant(suspended, { own: true, lock: this.room.usual?.lock ?? [] });
     return assignAll(this.room, this.#pairs);
   }
 
@@ -46,7 +54,7 @@ export class DeliveryControls {
 
   update(): void {
     const { people, clock: { num, den } } = this.room, owned = people.some((p) => p.nodes.length);
-    this.#assign.hidden = this.#pairs.length === 0;
+    this.#assign.hidden = this.#pairs.length === 0 && this.#suspended.length === 0;
     this.#wait.hidden = !owned;
     this.#slow.hidden = !owned || num * slowdown <= den;
     this.element.hidden = this.#assign.hidden && !owned;

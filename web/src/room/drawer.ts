@@ -18,6 +18,7 @@ export class Drawer {
     const close = h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.close, click: () => this.#toggle() }, icon("close"));
     this.element.append(h("header", {}, this.#title, close));
     this.button.append(sign, this.#label, this.#count);
+    this.element.addEventListener("focusout", (e) => this.#keepFocus(e));
     this.#wide.addEventListener("change", this.#place);
     places.main.addEventListener("ql-uncover", this.#uncover);
     this.#place();
@@ -53,6 +54,12 @@ export class Drawer {
   #toggle(): void {
     this.open = !this.open;
     if (this.open) this.element.focus({ preventScroll: true });
+  }
+
+  /** A form that closes under the keyboard would send the focus to the page, whose keys control playback. */
+  #keepFocus({ target, relatedTarget }: FocusEvent): void {
+    const wasHidden = !relatedTarget && (target as Element).closest("[hidden]") !== null;
+    if (wasHidden && this.open) this.element.focus({ preventScroll: true });
   }
 
   #onKey(e: KeyboardEvent): void {

@@ -14,24 +14,31 @@ func (p *tab) pressOnPage(name string) {
 	p.click(control)
 }
 
-func TestTheTeachDrawerReachesGuestsOnAnOrdinaryPage(t *testing.T) {
+const closeDrawer = `document.querySelector('.ql-drawer > header button')`
+
+// showTab selects a tab of the Class drawer.
+func (p *tab) showTab(name string) {
+	p.Helper()
+	p.click(`[...document.querySelectorAll('.ql-drawer [role=tab]')].find(t => t.textContent.startsWith(` + text(name) + `))`)
+}
+
+func TestTheClassDrawerReachesGuestsOnAnOrdinaryPage(t *testing.T) {
 	t.Parallel()
 	const (
 		drawer = `document.querySelector('.ql-drawer')`
-		stage  = `JSON.stringify($('.stage').getBoundingClientRect())`
 		extras = `[...document.querySelectorAll('.ql-page-hands > *, .ql-drawer, .ql-notices > *')].filter(e => e.checkVisibility()).map(e => e.ariaLabel).join()`
 	)
 	host := figure(t, "/play/raft?at=1s", desktop)
 	host.invites()
 	guest := open(t, get[string](host, `location.pathname + location.search`), phone)
 	guest.inRoom()
-	host.until("the host has only the Teach button", extras+` === 'Teach'`)
+	host.until("the host has only the Class button", extras+` === 'Class'`)
 	guest.until("the guest has nothing extra", drawer+` && `+extras+` === ''`)
 
-	before := get[string](host, stage)
-	host.pressOnPage("Teach")
-	host.must("the drawer replaces the side column, and the stage stays as it was", stage+` === `+text(before)+
-		` && !$('.sandbox').checkVisibility() && `+drawer+`.getBoundingClientRect().left >= $('.stage').getBoundingClientRect().right`)
+	host.pressOnPage("Class")
+	host.must("the drawer covers neither the stage nor the incidents",
+		`['.stage', '.incidents'].every(s => $(s).checkVisibility() && $(s).getBoundingClientRect().right <= `+drawer+`.getBoundingClientRect().left)`)
+	host.showTab("People")
 	host.pressOnPage("Only me")
 	guest.pressOnPage("Raise hand")
 	host.until("the host sees the hand", `document.querySelector('.ql-people').innerText.includes('hand raised')`)
@@ -41,6 +48,7 @@ func TestTheTeachDrawerReachesGuestsOnAnOrdinaryPage(t *testing.T) {
 	guest.until("the guest is an equal again", `lab.room.may.act && lab.room.may.drive`)
 	guest.pressOnPage("Raise hand")
 
+	host.showTab("Plan")
 	host.asks(`ask({text: 'Who leads?', options: ['n1', 'n2']})`)
 	guest.until("the poll is in view", inViewport+`(document.querySelector('.ql-drawer .ql-opt'))`)
 	guest.click(`document.querySelector('.ql-drawer .ql-opt')`)
@@ -49,7 +57,7 @@ func TestTheTeachDrawerReachesGuestsOnAnOrdinaryPage(t *testing.T) {
 	guest.until("the correct answer replaces the poll", inViewport+`(document.querySelector('.ql-lifted .ql-correct')) && !`+drawer+`.checkVisibility()`)
 
 	host.asks(`own('n2', 2)`)
-	guest.until("the guest has their node", `document.querySelector('.ql-me h2').checkVisibility() && document.querySelector('.ql-me h2').innerText === 'You are n2'`)
+	guest.until("the guest has their node", `document.querySelector('.ql-me h2').checkVisibility() && document.querySelector('.ql-me h2').innerText === 'You control delivery to n2'`)
 	host.asks(`challenge('leader n3', 'crash=2', 4)`)
 	guest.until("the challenge is offered", `document.querySelector('.ql-tried').checkVisibility()`)
 	guest.click(`document.querySelector('.ql-tried .main')`)
@@ -57,7 +65,7 @@ func TestTheTeachDrawerReachesGuestsOnAnOrdinaryPage(t *testing.T) {
 
 	host.run(drawer + `.focus()`)
 	host.press(kb.Escape)
-	host.until("Escape brings the side column back", `$('.sandbox').checkVisibility() && document.activeElement.ariaLabel === 'Teach'`)
+	host.until("Escape closes the drawer", `!`+drawer+`.checkVisibility() && document.activeElement.ariaLabel === 'Class'`)
 	host.asks(`end()`)
 	guest.until("the guest can keep the ended room's run", `document.querySelector('.ql-over-room') && !`+drawer)
 }
