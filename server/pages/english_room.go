@@ -55,7 +55,7 @@ func englishTeach() TeachWords {
 			"Start the server on a computer that the phones can reach. Plain HTTP works, so you don’t need a certificate.",
 			"Open this page on your own phone. If it doesn’t load, the Wi-Fi probably uses client isolation, as many school networks do. Use a hotspot, your own router or a public server instead.",
 			"Open a class plan and press “Start class” to create a room. Scan the QR code with your phone to try joining.",
-			"Press “Class”, then “Open projector view”, and move that window to the projector. It follows your view and doesn’t count as a participant. On another computer, open the join link and choose “Projector view”.",
+			"Press “Projector” in the Class drawer, and move that window to the projector. It follows your view and doesn’t count as a participant. On another computer, open the join link and choose “Projector view”.",
 		},
 		OnYourOwn:     "On your own computer, on the same Wi-Fi as the phones",
 		OnAServer:     "On a server with a domain name",
@@ -186,14 +186,14 @@ func englishTeach() TeachWords {
 			{"Over 70% correct", "Play the run and move on."},
 		},
 		VotesText: []string{
-			"“Record names with answers” decides whether a new poll is named or anonymous. It starts on in a class’s room. Students are told which kind a poll is before they answer, and that never changes afterward.",
+			"“Record names with answers”, under “Poll”, decides whether a new poll is named or anonymous. It starts on in a class’s room. Students are told which kind a poll is before they answer, and that never changes afterward.",
 			"Written answers go only to teachers. Read them after the poll closes, and press “Show” to put one on every screen, without a name.",
 		},
 
 		InTheRoom:      "Teacher controls",
 		InTheRoomAbout: "Press “Class” on any page of your room. The drawer’s tabs are Plan, People and Results.",
 		Doings: []Case{
-			{"Permissions", "Choose who can act on the cluster: only you, selected students or everyone. You can also restrict types of action, such as crashes, to teachers. A room that you open from a class plan starts with only you. In a room opened with “Invite” on any other page, everyone can act and control playback."},
+			{"Permissions", "Choose who can act on the cluster: only you or everyone. Under People, you can let individual students act, and restrict types of action, such as crashes, to teachers. A room that you open from a class plan starts with only you. In a room opened with “Invite” on any other page, everyone can act and control playback."},
 			{"Control delivery", "Under Expert tools. A node’s messages wait for a student to deliver, delay or drop them. The node runs automatically if that student leaves."},
 			{"Poll", "Use the nodes as options, or write your own. Then play the run, or mark the correct answer under the results."},
 			{"Network vs. clients", "One team gets a limited number of network actions and tries to break an invariant. Everyone else plays the clients."},
