@@ -65,7 +65,7 @@ func TestTheClassDrawerReachesGuestsOnAnOrdinaryPage(t *testing.T) {
 
 	host.run(drawer + `.focus()`)
 	host.press(kb.Escape)
-	host.until("Escape closes the drawer", `!`+drawer+`.checkVisibility() && document.activeElement.ariaLabel === 'Class'`)
+	host.until("Escape closes the drawer", `!`+drawer+`.checkVisibility() && document.activeElement.matches('.ql-drawer-button')`)
 	host.asks(`end()`)
 	guest.until("the guest can keep the ended room's run", `document.querySelector('.ql-over-room') && !`+drawer)
 }

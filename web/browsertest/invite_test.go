@@ -28,8 +28,8 @@ func (p *tab) invites() string {
 func (p *tab) opensClass() {
 	p.Helper()
 	p.run(`const ask = fetch; window.fetch = (at, o) => ask(at, at === '/rooms' ? {...o, body: JSON.stringify({...JSON.parse(o.body), page: '', can: 1})} : o)`)
-	p.invites()
-	p.do(chromedp.Navigate(site + "/room/" + get[string](p, `lab.room.code`)))
+	p.click(inviteButton)
+	p.until("the browser follows the room to its own page", `location.pathname.startsWith('/room/')`)
 	p.inRoom()
 }
 

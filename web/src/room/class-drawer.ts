@@ -44,7 +44,6 @@ export class ClassDrawer implements Face {
   readonly #parts: readonly ({ update(): void } | undefined)[];
   /** The sections that are hidden once the room has ended. */
   readonly #whileLive: readonly HTMLElement[];
-  readonly #here = h("small", { class: "no-phone" });
   readonly #raised = h("em", { hidden: true });
   readonly #results: HTMLAnchorElement;
   /** Whether the drawer has been open. After that, only the teacher opens it. */
@@ -81,7 +80,6 @@ export class ClassDrawer implements Face {
       this.update();
     });
     this.#drawer.element.append(join.element, tabs.element, panels, footer);
-    this.#drawer.button.append(this.#here);
     places.hands.append(this.#drawer.button);
     places.run?.lab.append(this.#delivery?.element ?? "");
   }
@@ -138,8 +136,7 @@ export class ClassDrawer implements Face {
     const isClass = this.#plan.part !== undefined || !usual?.drive, raised = people.filter((p) => p.hand).length;
     if (!this.#used && isClass) drawer.open = true;
     this.#markTab(isClass && !ended ? code : undefined);
-    drawer.label(Words.teach, raised);
-    setText(this.#here, isClass ? Say.present(people.filter((p) => p.here && p.p !== me).length) : "");
+    drawer.label(Words.teach, raised, isClass ? Say.present(people.filter((p) => p.here && p.p !== me).length) : "");
     this.#delivery?.update();
     if (!this.#used) return;
     this.#raised.hidden = raised === 0;

@@ -11,13 +11,14 @@ export class Drawer {
   readonly button = h("button", { type: "button", class: "ql-b quiet ql-drawer-button", "aria-expanded": "false", "aria-controls": this.element.id, click: () => this.#toggle() });
   readonly #title = h("h2");
   readonly #label = h("span", { class: "no-phone" });
+  readonly #detail = h("small", { class: "no-phone" });
   readonly #count = h("em", { hidden: true });
   readonly #wide = matchMedia("(min-width: 1121px)");
 
   constructor(private readonly places: PagePlaces, sign: Element, /** Called after it opens or closes. */ private readonly toggled: () => void) {
     const close = h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.close, click: () => this.#toggle() }, icon("close"));
     this.element.append(h("header", {}, this.#title, close));
-    this.button.append(sign, this.#label, this.#count);
+    this.button.append(sign, this.#label, " ", this.#count, " ", this.#detail);
     this.element.addEventListener("focusout", (e) => this.#keepFocus(e));
     this.#wide.addEventListener("change", this.#place);
     places.main.addEventListener("ql-uncover", this.#uncover);
@@ -44,11 +45,14 @@ export class Drawer {
   }
 
   /** Sets its name, and the number of things in it that need attention. The button shows that number while it is closed. */
-  label(name: string, waiting: number): void {
+  label(name: string, waiting: number, detail = ""): void {
     for (const e of [this.#title, this.#label]) setText(e, name);
-    for (const e of [this.element, this.button]) setAttr(e, "aria-label", name);
+    setAttr(this.element, "aria-label", name);
     this.#count.hidden = waiting === 0 || this.open;
     setText(this.#count, String(waiting));
+    setText(this.#detail, detail);
+    // Voice control needs all of the button's visible text in its name.
+    setAttr(this.button, "aria-label", [name, !this.#count.hidden && waiting, detail].filter(Boolean).join(" "));
   }
 
   #toggle(): void {

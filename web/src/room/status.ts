@@ -35,11 +35,6 @@ export class Status {
     if (document.hidden) this.#asleep ??= Date.now();
   };
 
-  close(): void {
-    document.removeEventListener("visibilitychange", this.#sleep);
-    this.element.remove();
-  }
-
   update(): void {
     const { line, agreement, sent } = this.room, differs = line.is === "well" && agreement.is !== "same" && agreement.is !== "healed";
     const tone: Tone = differs ? (agreement.is === "apart" ? "fault" : "busy") : tones[line.is], waiting = sent.filter((s) => s.is === "waits").length;

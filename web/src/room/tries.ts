@@ -7,7 +7,7 @@ import { limitsOf } from "../words/challenge";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
 import { goal as goalText } from "../words/player";
-import type { Challenge, Done, Person, Room, Try } from "./model";
+import type { Challenge, Person, Room, Try } from "./model";
 import { who, whoKey } from "./person";
 import { Rows, type Row } from "./rows";
 
@@ -85,16 +85,11 @@ export class Tries {
     this.#board.update([...tries].sort((a, b) => Number(b.goal) - Number(a.goal) || a.acts - b.acts || a.p - b.p));
   }
 
-  /** Starts the challenge that the form describes: the plan's, unless the teacher has changed it. */
-  async start(): Done {
-    const refused = await this.room.challenge(this.#goal.value.trim(), this.#allow.value.trim(), Number(this.#most.value) || 0);
-    if (refused === undefined) this.#ask(false);
-    return refused;
-  }
-
   async #start(e: Event): Promise<void> {
     e.preventDefault();
-    setText(this.#wrong, (await this.start()) ?? "");
+    const refused = await this.room.challenge(this.#goal.value.trim(), this.#allow.value.trim(), Number(this.#most.value) || 0);
+    setText(this.#wrong, refused ?? "");
+    if (refused === undefined) this.#ask(false);
   }
 }
 
