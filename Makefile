@@ -252,7 +252,7 @@ build/real/realtest: go.mod go.sum $(call sources,protocols) $(shell find protoc
 	$(FAST_COMPILE) $(GO) -C protocols/realtest build -buildvcs=false -o ../../$@ .
 	@touch $@
 
-test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1000), and run all experiments at full size (alias: sweep)
+test-seeds: need-go site ## test every protocol under faults with many seeds (SEEDS=1000), and run all experiments at full size (alias: sweep)
 	@packages="$$($(GO) list -f '{{range .TestImports}}{{if eq . "quorumlab/protocols/enginetest"}}{{$$.ImportPath}}{{end}}{{end}} {{range .XTestImports}}{{if eq . "quorumlab/protocols/enginetest"}}{{$$.ImportPath}}{{end}}{{end}}' ./protocols/...)" && \
 	$(GO) test -timeout 0 -run 'Conformance/faults' $$packages -args -seeds $(SEEDS) && \
 	$(GO) test -timeout 0 -run 'Conformance/faults' $$packages -args -seeds $(SEEDS) -clients && \
@@ -265,6 +265,7 @@ test-seeds: need-go ## test every protocol under faults with many seeds (SEEDS=1
 	$(GO) test -timeout 0 ./wasm/answer -args -every
 	$(GO) test -timeout 0 -run Rounds ./protocols/roleplay -args -paths 2000
 	$(GO) test -timeout 0 -run TestNoWordCovers/. ./web/drawtest
+	$(GO) test -timeout 0 -run RandomWalk ./web/roomtest -args -walks 45 -moves 80
 	$(GO) test -timeout 0 -run Published ./protocols/experiment -args -trials 0
 	$(GO) test -timeout 0 -run Published ./protocols/services/envoy ./protocols/services/rpc ./protocols/systems/mapreduce -args -full
 	$(GO) test -timeout 0 -run NoRandomRun ./protocols/stores/cassandra -args -full

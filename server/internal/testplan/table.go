@@ -243,6 +243,7 @@ func suites() []suite {
 			"player_layout_test.go", "protocol_sandbox_test.go", "spacetime_test.go", "stage_test.go", "story_test.go", "traces_test.go", "transactions_test.go",
 			"recording_test.go", "slow_frames_test.go", "starters_test.go",
 		}},
+		{name: "browser-rooms", pkg: browser, tests: []string{"class_walk_test.go"}},
 		{name: "browser-room-entry", pkg: browser, tests: []string{"door_test.go", "plan_test.go"}},
 		{name: "browser-rooms", pkg: browser, tests: []string{
 			"delivery_test.go", "poll_answer_test.go", "named_poll_test.go", "question_focus_test.go", "door_test.go", "ended_test.go", "faces_test.go", "guests_test.go", "late_test.go", "locks_test.go",

@@ -10,18 +10,28 @@ import { commonGlobals, InlineWorker, MemoryStorage } from "./globals";
 import type * as Page from "./page";
 import { Socket, type Network } from "./socket";
 
-const [server = "", pageFile = "", ...scriptArgs] = process.argv.slice(2);
+const [server = "", control = "", pageFile = "", ...scriptArgs] = process.argv.slice(2);
 const pageCode = readFileSync(pageFile, "utf8");
 
 /** The arguments that the Go test passed. */
 export const args: readonly string[] = scriptArgs;
 
+/** Returns the text of one of the server's pages. */
+export const pageText = async (path: string): Promise<string> => (await fetch(server + path)).text();
+
+/** Kills the server with SIGKILL, and starts it again with the same address and data. */
+export async function restartServer(): Promise<void> {
+  const response = await fetch(control, { method: "POST" });
+  if (!response.ok) throw new Error(await response.text());
+}
+
 export class Device {
-  readonly network: Network = { online: true, drops: () => false, connections: 0 };
+  readonly network: Network = { online: true, drops: () => false, onTraffic: () => undefined, requests: 0, connections: 0 };
   /** The engine failures that this device's clients have reported. */
   readonly failures: { readonly why: unknown; readonly retry: () => void }[] = [];
   readonly #storage = { localStorage: new MemoryStorage(), sessionStorage: new MemoryStorage() };
   #window = new EventTarget();
+  #unloaded = new AbortController();
   #sleptMs = 0;
   /** The code of the page that is loaded now. */
   page = this.#load();
@@ -51,18 +61,38 @@ export class Device {
     this.#sleptMs += ms;
   }
 
-  /** Leaves the page, which disconnects its clients, and loads another with the same storage. */
+  /** Leaves the page, which disconnects its clients and stops its code, and loads another with the same storage. */
   reload(): void {
     this.#window.dispatchEvent(new Event("pagehide"));
+    this.#unloaded.abort();
     this.#window = new EventTarget();
+    this.#unloaded = new AbortController();
     this.page = this.#load();
   }
 
+  /** A request that has left reaches the server, even if the device goes offline or leaves the page before the response. */
+  async #fetch(path: string, init: RequestInit | undefined, unloaded: AbortSignal): Promise<Response> {
+    const { network } = this;
+    let response: Response | undefined;
+    if (network.online && !unloaded.aborted) {
+      network.requests++;
+      const sent = fetch(new URL(path, server), init);
+      network.onTraffic();
+      response = await sent.catch(() => undefined);
+      network.requests--;
+      network.onTraffic();
+    }
+    if (unloaded.aborted) return new Promise(() => undefined);
+    if (!response || !network.online) throw new TypeError("Failed to fetch");
+    return response;
+  }
+
   #load(): typeof Page {
-    const { network } = this, address = new URL(server);
+    const { network } = this, { signal } = this.#unloaded, address = new URL(server);
     const now = (): number => Date.now() + this.#sleptMs;
     return runInNewContext(`${pageCode}; page`, {
-      ...commonGlobals(address, () => network.online),
+      ...commonGlobals(address, signal),
+      fetch: (path: string, init?: RequestInit) => this.#fetch(path, init, signal),
       ...this.#storage,
       self: { origin: address.origin },
       document: Object.assign(new EventTarget(), { hidden: false, documentElement: { dataset: {} } }),
@@ -80,6 +110,8 @@ export class Device {
       Worker: class extends InlineWorker {
         constructor(path: string) {
           super(new URL(path, address));
+          if (signal.aborted) this.terminate();
+          signal.addEventListener("abort", () => this.terminate());
         }
       },
     }, pageFile) as typeof Page;
@@ -89,7 +121,7 @@ export class Device {
 /** Waits until a condition is truthy, and throws after a minute. */
 export async function until(what: string, holds: () => unknown): Promise<void> {
   const deadline = performance.now() + 60_000;
-  while (!holds()) {
+  while (!(await holds())) {
     if (performance.now() > deadline) throw new Error(`timed out waiting until ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 5));
   }

@@ -1,16 +1,20 @@
 // What a browser gives a page and its workers, as far as the room client and the engines need it.
 
 import { runInNewContext } from "node:vm";
+import { cachedFetch, cachingWebAssembly } from "./engine-cache";
 
-/** The globals that pages and workers share. URLs are relative to address. */
-export function commonGlobals(address: URL, online: () => boolean): object {
+/** The globals that pages and workers share. Their timers stop when `closed` is aborted. */
+export function commonGlobals(address: URL, closed: AbortSignal): object {
   return {
-    AbortController, Headers, ReadableStream, Response, TextDecoder, TextEncoder, URL, Uint8Array, WebAssembly,
-    clearInterval, clearTimeout, console, crypto, performance, queueMicrotask, setInterval, setTimeout,
+    AbortController, Headers, ReadableStream, Response, TextDecoder, TextEncoder, URL, URLSearchParams, Uint8Array, WebAssembly,
+    clearInterval, clearTimeout, console, crypto, performance, queueMicrotask,
     location: address,
     navigator: { userAgent: "Node" },
-    fetch: (path: string, init?: RequestInit) =>
-      online() ? fetch(new URL(path, address), init) : Promise.reject(new TypeError("offline")),
+    setTimeout: (callback: () => void, ms?: number) => setTimeout(() => closed.aborted || callback(), ms),
+    setInterval: (callback: () => void, ms?: number) => {
+      const timer = setInterval(() => (closed.aborted ? clearInterval(timer) : callback()), ms);
+      return timer;
+    },
   };
 }
 
@@ -35,7 +39,7 @@ const message = (data: unknown): Event => Object.assign(new Event("message"), { 
 export class InlineWorker extends EventTarget {
   readonly #inside = new EventTarget();
   readonly #started: Promise<void>;
-  #terminated = false;
+  readonly #terminated = new AbortController();
 
   constructor(address: URL) {
     super();
@@ -43,12 +47,15 @@ export class InlineWorker extends EventTarget {
   }
 
   async #start(address: URL): Promise<void> {
-    const response = await fetch(address);
+    const response = await cachedFetch(address);
     if (!response.ok) throw new Error(`${address.href}: status ${response.status}`);
+    const { signal } = this.#terminated;
     runInNewContext(await response.text(), {
-      ...commonGlobals(address, () => true),
+      ...commonGlobals(address, signal),
+      WebAssembly: cachingWebAssembly,
+      fetch: (path: string) => cachedFetch(new URL(path, address)),
       addEventListener: this.#inside.addEventListener.bind(this.#inside),
-      postMessage: (data: unknown) => setTimeout(() => this.#terminated || this.dispatchEvent(message(data))),
+      postMessage: (data: unknown) => setTimeout(() => signal.aborted || this.dispatchEvent(message(data))),
     }, address.href);
   }
 
@@ -57,6 +64,6 @@ export class InlineWorker extends EventTarget {
   }
 
   terminate(): void {
-    this.#terminated = true;
+    this.#terminated.abort();
   }
 }

@@ -12,6 +12,10 @@ export interface Network {
   online: boolean;
   /** Decides whether a frame from the server is lost. */
   drops: (frame: FromServer) => boolean;
+  /** Called when a frame or an HTTP request has left, and when a response is about to arrive. */
+  onTraffic: () => void;
+  /** How many HTTP requests are in flight, including those of pages that were left. */
+  requests: number;
   /** How many sockets have opened. */
   connections: number;
 }
@@ -39,6 +43,7 @@ export class Socket extends EventTarget {
 
   send(text: string): void {
     this.#write(opcodes.text, new TextEncoder().encode(text));
+    queueMicrotask(() => this.network.onTraffic());
   }
 
   close(code = 1006): void {
