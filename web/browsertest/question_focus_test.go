@@ -41,10 +41,12 @@ func TestAPollThatStartsWhileAPhoneIsStillJoiningIsShown(t *testing.T) {
 	ana.until("the run has loaded behind the name form", `lab?.room?.line.is === 'well' && fig()?.matches('.alive')`)
 	ana.run(`const {engine} = lab.figure, ask = engine.ask.bind(engine), late = new Promise(go => window.go = go);
 		engine.ask = (...request) => late.then(() => ask(...request))`)
-	ana.enters("Ana")
+	slow := ana.unsettled()
+	slow.givesName("Ana")
+	slow.until("the server has welcomed her", `lab.room.me === 2`)
 	teacher.asks(`ask({text: 'Which node becomes the leader?', options: ['n1', 'n2']})`)
-	ana.until("the poll arrives before her drawer exists", `lab.room.log.some(e => e.is === 'ask') && !document.querySelector('.ql-tasks')`)
-	ana.run(withoutFrames(`go(); while (!lab.room.questions.length) await rest(15)`))
+	slow.until("the poll arrives before her drawer exists", `lab.room.log.some(e => e.is === 'ask') && !document.querySelector('.ql-tasks')`)
+	slow.run(withoutFrames(`go(); while (!lab.room.questions.length) await rest(15)`))
 	ana.until("her drawer exists", `document.querySelector('.ql-tasks')`)
 	ana.must("she sees the question", inViewport+`(document.querySelector('.ql-answering h2'))`)
 }

@@ -73,7 +73,7 @@ func TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack(t *testing.T) {
 	teacher.must("neither choice is marked", whoCanAct+` === ''`)
 	teacher.click(`press('Everyone')`)
 	teacher.until("one press lets everyone do everything", `lab.room.usual.act && !lab.room.usual.lock.length &&
-		lab.room.people.every(p => p.may.act && !p.may.lock.length) && press('Everyone').getAttribute('aria-pressed') === 'true'`)
+		lab.room.people.every(p => p.may.act && !p.may.lock.length) && `+whoCanAct+` === 'Everyone'`)
 	may(cleo, "acting of all", true)
 
 	// A kind of action, and all.
