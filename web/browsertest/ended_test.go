@@ -19,7 +19,7 @@ func TestEndingARoomClosesItsPopovers(t *testing.T) {
 	p.run(`window.$$ = s => [...document.querySelector('.lab-host').shadowRoot.querySelectorAll(s)]`)
 	p.showTab("People")
 	for what, opens := range map[string]func(){
-		"the End dialog":          func() { p.click(`press('End')`) },
+		"the End dialog":          func() { p.click(`press('End session')`) },
 		"the permissions popover": func() { p.click(`document.querySelector('.ql-rights [popovertarget]')`) },
 		"a sheet":                 func() { p.run(`room.figure.sheet('command', undefined)`) },
 		"the keyboard help":       func() { p.run(`room.figure.help()`) },
@@ -30,7 +30,7 @@ func TestEndingARoomClosesItsPopovers(t *testing.T) {
 		p.until("the room has ended and all popovers are closed", `document.querySelector('.ql-outside').innerText.includes('The room has ended') && `+open+`.length === 0`)
 		p.must("the End button is gone", `all('.ql-ends').length === 0`)
 		p.run(`room.line = {is: 'well'}; room.tell()`)
-		p.until("the End button is back", `all('.ql-ends').length > 0`) // press('End') also matches other buttons whose names start with End
+		p.until("the End button is back", `all('.ql-ends').length > 0`)
 	}
 }
 

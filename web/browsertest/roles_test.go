@@ -94,7 +94,7 @@ func TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack(t *testing.T) {
 	ana.until("she has another name", `lab.room.people[1].name === 'Anna' && `+avatarNames+`.startsWith('Anna (you)')`)
 	teacher.click(`press('Remove from room')`)
 	ana.until("she is out, and is told", `lab.room.line.is === 'out' && document.querySelector('.ql-outside').innerText.includes('removed you from the room')`)
-	teacher.click(`press('End')`)
+	teacher.click(`press('End session')`)
 	teacher.click(`press('End room')`)
 	ben.until("the room has ended", `document.querySelector('.ql-outside').innerText.includes('The room has ended')`)
 	ben.until("nobody acts any more", `/ended/.test(await lab.room.act('hold from=n1'))`)
