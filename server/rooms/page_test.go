@@ -65,7 +65,7 @@ func TestOnlyAClassOnAPageAsksItsGuestsForAName(t *testing.T) {
 	s := open(t, nil)
 	for _, c := range []struct {
 		page  string
-		can   int
+		can   roomlog.Can
 		named bool
 	}{
 		{"/play/mutex", roomlog.CanWatch, true},
@@ -73,7 +73,7 @@ func TestOnlyAClassOnAPageAsksItsGuestsForAName(t *testing.T) {
 		{"/play/mutex", roomlog.CanWatch | roomlog.CanAct | roomlog.CanDrive, false},
 		{"", roomlog.CanWatch, false}, // the room's own page always asks
 	} {
-		pass, _, _ := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Page: c.page, Can: c.can})
+		pass, _, _ := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Page: c.page, Can: int(c.can)})
 		to, _, _ := post[wire.Leads](s, "/rooms/code", wire.Joining{Code: pass.Code})
 		if want := (wire.Leads{Page: c.page, Named: c.named}); to != want {
 			t.Errorf("with rights %v, the code leads to %+v, want %+v", c.can, to, want)

@@ -11,7 +11,6 @@ func TestWhatPeopleCallThemselvesAndAnswerIsTextOnEveryScreen(t *testing.T) {
 	eve.until("the question is there", `lab.room.questions[0]?.is === 'open'`)
 	eve.asks(`vote(1, ` + text(answer) + `)`)
 	teacher.asks(`close(1)`)
-	eve.click(`[...document.querySelectorAll('[role=tab]')].find(b => b.innerText.startsWith('Poll'))`)
 	for _, p := range []*tab{teacher, eve} {
 		p.until("all see what was answered", `lab.room.questions[0].is === 'shown' && document.body.textContent.includes(`+text(answer)+`)`)
 		p.must("nothing of it is markup", `!window.hit && !document.querySelector('#hit, img[src=x]')`)
