@@ -122,8 +122,8 @@
 // revise, annotate, script and pace are new, and all but pace need permission for every action as well as the right to drive.
 //
 // A challenge without a goal is self-contained: it brings a scenario and the lines of its rules, as a lesson has them. Any challenge may
-// describe itself to pages: text is the task, options are its limits in words, and view lists its controls, each either
-// "budget VERB LABEL" or a slider, "set|cluster NAME INITIAL VALUE…".
+// describe itself to pages: text is the task, options are its limits in words, and view lists its controls, which are
+// "budget VERB LABEL", a button "act LABEL ;; ACTION…", a slider "set|cluster NAME INITIAL VALUE…", or the list "outcomes".
 //
 // The fold reads no scenario, action or challenge, so it gives the same result whichever protocols a reader has, and one room can go from
 // any protocol to any other. It judges an act by its first word and its node. The log's writer passes each entry through

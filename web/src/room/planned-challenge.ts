@@ -20,6 +20,6 @@ export async function startChallenge(room: Pick<RoomClient, "do" | "state" | "lo
   const revised = state.branches.some(({ n, replaced }) => replaced && n === run.since);
   if (!revised) return room.do("challenge", { ...start, goal, allow: defaultBudget });
   // The branch no longer has the part's scenario, so the challenge brings it along.
-  const rules = [`goal ${goal}`, `budget ${defaultBudget}`, `from ${at[0] + 1}us`];
+  const rules = Object.entries({ goal, budget: defaultBudget, from: `${at[0] + 1}us` }).map((rule) => rule.join(" "));
   return room.do("challenge", { ...start, scenario, rules });
 }
