@@ -4,7 +4,7 @@ import { h } from "../dom/dom";
 import { Words } from "../words/presence";
 
 export function addPollMarks(figure: HTMLElement): void {
-  const chapters = figure.querySelector(".chapters:not(.compare *)");
+  const chapters = figure.querySelector(".playback > .chapters");
   if (!chapters || chapters.querySelector(".poll-future")) return;
   chapters.querySelector(".track")?.after(h("p", { class: "poll-future" }, h("span", {}, Words.hiddenByPoll)));
   figure.querySelector(".chapter-clock:not(.compare *)")?.append(h("small", { class: "poll-pause" }, Words.pausedForPoll));
