@@ -1,6 +1,7 @@
 // Cases of ClassPlan that a random walk reaches rarely or never. The argument names the case.
 
 import type { Part } from "../src/room/ready";
+import { Words } from "../src/words/class";
 import { args, Device, expect, run } from "./harness/device";
 import { Classroom, perform, planAt, required, sandbox, siteEngine } from "./walk/classroom";
 import { checkOneRoom, checkSamePage } from "./walk/invariants";
@@ -24,7 +25,7 @@ async function openAsLastRelease(first: Part): Promise<Classroom> {
   const plan: Part[] = [
     { ...first, page: lesson, presses: ["Invite", "Start poll", "Show results", "Ask again", "Close and play"] },
     { name: "Play a node", roles: "twophase", presses: ["Next", "Start"] },
-    { name: "Challenge", page: `${lesson}#challenge`, presses: ["Next"] },
+    { name: "Challenge", page: `${lesson}#challenge`, presses: ["Next", "Start"] },
     { ...first, name: "Once more", presses: ["Next", "Start poll", "Close and play"] },
   ];
   const { opening, script } = await partOpening(engine, first);
@@ -51,6 +52,16 @@ const cases: Record<string, () => Promise<void>> = {
     for (const label of ["Next: Once more", "Start poll", "Close poll and play the answer"]) await press(classroom, label);
     expect("the answers", teacher.room.questions.map((q) => q.right), [undefined, first.right, first.right]);
     expect("the end", [teacher.path, classroom.plan.next], ["/play/twophase", undefined]);
+  },
+
+  async partFailsToOpen() {
+    const classroom = await Classroom.start(engine, [...parts, { name: "Removed", roles: "removed" }]), { device } = classroom.teacher;
+    await press(classroom, "Start poll");
+    expect("the server refuses", typeof (await classroom.plan.goTo(parts.length)), "string");
+    device.setOnline(false);
+    expect("the message while offline", await classroom.plan.goTo(parts.length - 1), Words.noRun);
+    device.setOnline(true);
+    await press(classroom, "Close poll and play the answer");
   },
 
   async reloadWhileAChallengeStarts() {

@@ -29,7 +29,7 @@ func TestAClassStaysTogetherOnARandomWalk(t *testing.T) {
 func TestAClassPlanGoesOn(t *testing.T) {
 	t.Parallel()
 	s := startSite(t)
-	for _, name := range []string{"storedByTheLastRelease", "reloadWhileAChallengeStarts"} {
+	for _, name := range []string{"storedByTheLastRelease", "partFailsToOpen", "reloadWhileAChallengeStarts"} {
 		t.Run(name, func(t *testing.T) { s.runWithDevices(t, "class-plan.ts", name) })
 	}
 }

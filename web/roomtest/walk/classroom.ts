@@ -42,6 +42,8 @@ export class Classroom {
   readonly teacher: Participant;
   readonly projector: Participant;
   readonly students: Participant[] = [];
+  /** A tab that stays open while the class moves. */
+  readonly resultsPage = new Device().page;
   /** The teacher's other device. It keeps whatever version of the plan it last had. */
   #spare = new Device();
 
@@ -111,7 +113,7 @@ export class Classroom {
     const quiet = (): boolean => this.teacher.hasReadPlan && this.online.every((who) => isIdle(who) && who.room.length === length());
     await until("everyone has caught up", async () => {
       if (!quiet()) return false;
-      const { n } = await this.teacher.device.page.records.roomResults(this.pass);
+      const { n } = await this.resultsPage.records.roomResults(this.pass);
       return quiet() && n === length();
     });
   }

@@ -1,7 +1,7 @@
 // Everything that the server has acknowledged to a student, to compare with what the results page reads.
 
 import type { Engine } from "../../src/engine/engine";
-import { Device, expect } from "../harness/device";
+import { expect } from "../harness/device";
 import type { Classroom } from "./classroom";
 
 interface Choice {
@@ -17,7 +17,6 @@ export class Ledger {
   readonly answers = new Map<string, { q: number; p: number; x: string }>();
   readonly attempts = new Map<string, { c: number; p: number; text: string }>();
   readonly choices: Choice[] = [];
-  readonly #resultsPage = new Device().page;
 
   constructor(private readonly classroom: Classroom, private readonly engine: Engine) {}
 
@@ -37,7 +36,7 @@ export class Ledger {
 
   async check(): Promise<void> {
     this.#collect();
-    const { pass, students, teacher: { room } } = this.classroom, { records, History } = this.#resultsPage;
+    const { pass, students, teacher: { room } } = this.classroom, { records, History } = this.classroom.resultsPage;
     const { people, polls, attempts } = await records.roomResults(pass), history = new History(this.engine);
     await history.read([...room.log]);
     expect("the results' rows", people.filter((p) => !p.teaches).map((p) => p.name), students.map((s) => s.name));

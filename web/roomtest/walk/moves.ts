@@ -85,7 +85,7 @@ const askAgain: Move = async (walk) => {
 const ownChallenge: Move = async (walk) => {
   const { teacher } = walk.classroom, room = teacher.atRun;
   if (!room) return;
-  const members = { from: room.state.b, at: room.state.at, upto: room.length, goal: "violated", allow: "crash=1" };
+  const members = { from: room.state.b, at: room.state.at, upto: room.length, goal: "violated engine", allow: "crash=1" };
   await walk.act(teacher, "sets a challenge", () => room.do("challenge", members), model.challenge);
 };
 

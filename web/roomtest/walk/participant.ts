@@ -6,6 +6,7 @@ import type { Submitter } from "../../src/room-client/submissions";
 import { destination, hasTables } from "../../src/room/page-path";
 import type { Role } from "../../src/room/screens";
 import { Device } from "../harness/device";
+import { LastingEngine } from "./lasting-engine";
 
 export class Participant {
   room: RoomClient;
@@ -13,6 +14,7 @@ export class Participant {
   readonly heard: string[] = [];
   /** Whether the room's copy of the plan has arrived on this connection. */
   hasReadPlan = false;
+  readonly #engine = new LastingEngine();
 
   /** Unless this is a projector, the device must have a pass for the code. */
   constructor(readonly name: string, readonly role: Role, readonly code: string, public path: string, public device = new Device()) {
@@ -55,7 +57,7 @@ export class Participant {
       return false;
     };
     const Client = hasTables(this.path) ? page.TableRoom : page.RoomClient;
-    const room = new Client(pass, new page.Engine(), (why, retry) => failures.push({ why, retry }));
+    const room = new Client(pass, this.#engine.forNewPage(), (why, retry) => failures.push({ why, retry }));
     room.watch(() => {
       const address = room.current && destination(this.path, room.part?.page, code, projects);
       if (address) this.load(address.split("?")[0]);

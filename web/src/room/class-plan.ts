@@ -7,6 +7,7 @@ import type { RoomClient } from "../room-client/room-client";
 import type { RoomBase } from "../room-client/room-base";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
+import { isTemporary } from "./frames";
 import type { Done, Part as Run, Question, Refusal } from "./model";
 import { hasTables } from "./page-path";
 import { opened } from "./passes";
@@ -14,7 +15,7 @@ import type { Step } from "./places";
 import { planRequest } from "./plan-request";
 import { closesPoll, nextStep, opensPoll, stepsOf } from "./plan-steps";
 import { plannedAnswer } from "./planned-answer";
-import { startChallenge } from "./planned-challenge";
+import { hasStartedChallenge, startChallenge } from "./planned-challenge";
 import { handOn, readyAt, readyFor, referralAt, type Part, type Ready } from "./ready";
 import { latestPoll } from "./state";
 
@@ -68,9 +69,14 @@ export class ClassPlan {
     return this.part !== undefined && !this.#runs.at(-1)?.shown;
   }
 
+  /** The log entry with which the class came to the current part. */
+  get #since(): number {
+    return this.#runs[0]?.since ?? Infinity;
+  }
+
   /** The current part's polls so far. */
   get #polls(): readonly Question[] {
-    const since = this.#runs[0]?.since ?? Infinity;
+    const since = this.#since;
     return this.room.questions.filter(({ text, closed = Infinity }) => text === this.part?.text && closed > since);
   }
 
@@ -112,7 +118,10 @@ export class ClassPlan {
     const controls = new Map<string, Step["run"]>([...this.host.controls, [Words.start, () => this.#challenge(part)]]);
     const steps = stepsOf(part, (label) => opensPoll(label) || closesPoll(label) || controls.has(label));
     const graded = poll !== undefined && plannedAnswer(room, poll) !== undefined;
-    const i = nextStep(steps, this.#ready.step ?? 0, polls, graded), label = steps[i];
+    // The page that started the challenge may have gone before it could store that step.
+    const challenged = hasStartedChallenge(room, part, this.#since);
+    const taken = Math.max(this.#ready.step ?? 0, challenged ? steps.indexOf(Words.start) + 1 : 0);
+    const i = nextStep(steps, taken, polls, graded), label = steps[i];
     if (poll && label && closesPoll(label)) return this.#close(poll, label);
     const closesLater = label !== undefined && !opensPoll(label) && steps.slice(i).some(closesPoll);
     if (open && !closesLater) return this.#close(open, steps.findLast(closesPoll) ?? Words.closeAndShow);
@@ -182,20 +191,25 @@ export class ClassPlan {
     // The lesson has the answer to the part's question, so its link waits for that.
     const refused = await room.refer(referralAt(to.name, to.right === undefined ? to.page : ""));
     if (refused !== undefined) handOn(room.code, was);
+    else if (this.detour) return (await this.#back.run()) ?? undefined;
     return refused;
   }
 
   /** Moves everyone to a part's run or tables, and makes `ready` the place in the plan. */
   async #open(source: Part, ready: Ready): Done {
-    const { room } = this, { pass } = room, runs = room.parts.length;
+    const { room } = this, { pass } = room, runs = room.parts.length, was = this.#ready;
     if (!("secret" in pass)) return Words.noRun;
     try {
       const { request, place } = await planRequest(room.engine, source, ready);
-      // This page may be gone before the response arrives. If the request fails instead, the next step repeats it.
+      // This page may be gone before the response arrives. If the request is lost instead, the next step repeats it.
       handOn(room.code, place);
       await opened(request, pass);
     } catch (e) {
-      return (e as Refusal).say ?? (e as Error).message;
+      const { code, say, name, message } = e as Partial<Refusal> & Error;
+      // Repeating a request that the server has refused won't help, so the class stays at its part.
+      if (code && !isTemporary({ code })) handOn(room.code, was);
+      // A failed download throws a TypeError, in the browser's own words.
+      return say ?? (name === "TypeError" ? Words.noRun : message);
     }
     await new Promise<void>((arrived) => {
       const check = (): void => {

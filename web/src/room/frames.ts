@@ -28,7 +28,7 @@ export type Bye = Extract<FromServer, { m: "bye" }>;
 export type No = Extract<FromServer, { m: "no" }>;
 
 /** Reports whether the server may accept the same frame later. */
-export const isTemporary = ({ code }: No): boolean => code === "rate" || code === "down" || code === "full";
+export const isTemporary = ({ code }: { readonly code: string }): boolean => code === "rate" || code === "down" || code === "full";
 
 /** How long to wait before resending such a frame, in ms. */
 export const retryAfter = 2000;

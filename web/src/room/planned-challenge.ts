@@ -2,12 +2,19 @@
 
 import type { RoomClient } from "../room-client/room-client";
 import { Words } from "../words/challenge";
+import { ofKind } from "./frames";
 import type { Done } from "./model";
 import type { Part } from "./ready";
 import { partsOf, runEntry } from "./state";
 
 /** What students may do in a part that has only a goal. */
 const defaultBudget = "crash=1";
+
+/** Reports whether the part's challenge was started after entry `since`. A teacher's own challenges have no text. */
+export function hasStartedChallenge({ state, log }: Pick<RoomClient, "state" | "log">, { challenge, goal }: Part, since: number): boolean {
+  const entries = state.challenges.filter(({ n }) => n > since).flatMap(({ n }) => ofKind(log[n - 1], "challenge") ?? []);
+  return entries.some((entry) => (challenge ? entry.text === challenge.text : entry.goal === goal));
+}
 
 /** The room must show the part's run. Attempts start where the part opened, whatever has been played or changed since. */
 export async function startChallenge(room: Pick<RoomClient, "do" | "state" | "log">, { challenge, goal }: Part): Done {

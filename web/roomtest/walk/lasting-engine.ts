@@ -1,0 +1,24 @@
+// An engine that one participant's pages use in turn. Starting a new one for each page would take most of a walk's time.
+
+import type { RoomEngine } from "../../src/room-client/replica";
+import { Device } from "../harness/device";
+
+export class LastingEngine {
+  /** Its device never reloads. */
+  readonly #engine = new (new Device().page.Engine)();
+  #started = false;
+  #pages = 0;
+
+  /** Returns the engine for a new page, which folds the log from its start. Earlier pages hear nothing more. */
+  forNewPage(): RoomEngine {
+    const page = ++this.#pages;
+    const whileLoaded = (): Promise<void> => new Promise((resolve) => page === this.#pages && resolve());
+    return {
+      ask: (module, request) => whileLoaded().then(() => this.#engine.ask(module, request)).finally(whileLoaded),
+      restart: (address) => {
+        if (!this.#started) this.#engine.restart(address);
+        this.#started = true;
+      },
+    };
+  }
+}
