@@ -25,6 +25,8 @@ func TestAProjectorAndTwoPhonesFinishARoundWithoutSeeingEachOthersQuestions(t *t
 	teacher.until("the projector shows the code", `document.querySelector('.rp-hall .ql-typed')`)
 	link := get[string](teacher, `location.pathname + location.search`)
 	phones := []*tab{open(t, link, phone), open(t, link, phone)}
+	phones[0].givesName("Ana")
+	phones[1].givesName("Ben")
 	teacher.until("both have joined", `document.querySelectorAll('.rp-roster li').length === 2`)
 	passesAxe(t, teacher)
 	passesAxe(t, phones[0])
@@ -75,7 +77,7 @@ func TestAProjectorAndTwoPhonesFinishARoundWithoutSeeingEachOthersQuestions(t *t
 	teacher.run(`const s = document.querySelector('.rp-round select'); s.selectedIndex = 2; s.dispatchEvent(new Event('change'))`)
 	press(teacher, control("round"))
 	for _, p := range phones {
-		p.until("the teacher's round begins", `document.querySelector('.rp-eyebrow')?.textContent === 'Round 3 of 3'`)
+		p.until("the teacher's round begins", `document.querySelector('.rp-intro .rp-eyebrow')?.textContent === 'Round 3 of 3'`)
 	}
 }
 

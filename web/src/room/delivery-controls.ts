@@ -1,6 +1,7 @@
 // "Control delivery", among a teacher's expert tools: students decide when their nodes receive each message.
 
 import { h, setAttr, setText } from "../dom/dom";
+import { unreported } from "../room-client/delivery";
 import { icon, type IconName } from "../draw/index";
 import { members } from "../view/view";
 import { Words } from "../words/class";
@@ -23,7 +24,7 @@ export class DeliveryControls {
   constructor(private readonly room: Room) {}
 
   #button(label: string, title: string, sign: IconName, go: () => Done): HTMLElement {
-    const click = (): void => void go().then((refused) => setText(this.#error, refused ?? ""));
+    const click = (): void => void go().then((refused) => setText(this.#error, unreported(refused)));
     return h("button", { type: "button", class: "ql-b", title, click }, icon(sign), label);
   }
 
@@ -35,7 +36,15 @@ export class DeliveryControls {
     return free.slice(0, Math.min(idle.length, assignedMax)).map(({ id }, i) => [id, idle[i]?.p ?? 0]);
   }
 
+  /** The owners whom "Only me" has left without control of their nodes. */
+  get #suspended(): number[] {
+    return students(this.room.people).filter(({ nodes, may }) => nodes.length > 0 && !may.own).map(({ p }) => p);
+  }
+
+  /** Returns control to suspended owners or, if there are none, gives out the free nodes. */
   assign(): Done {
+    const suspended = this.#suspended;
+    if (suspended.length) return this.room.grant(suspended, { own: true, lock: this.room.usual?.lock ?? [] });
     return assignAll(this.room, this.#pairs);
   }
 
@@ -46,7 +55,7 @@ export class DeliveryControls {
 
   update(): void {
     const { people, clock: { num, den } } = this.room, owned = people.some((p) => p.nodes.length);
-    this.#assign.hidden = this.#pairs.length === 0;
+    this.#assign.hidden = this.#pairs.length === 0 && this.#suspended.length === 0;
     this.#wait.hidden = !owned;
     this.#slow.hidden = !owned || num * slowdown <= den;
     this.element.hidden = this.#assign.hidden && !owned;

@@ -45,7 +45,7 @@ async function moveTable({ room, page }: Game, number: number, round: number): P
   const current = (): Table | undefined => room.tables.tables[number - 1];
   for (let table = current(); table && table.deal.round !== round; table = current()) {
     const refused = await room.do("deal", { table: number, of: table.of, round, seed: nextSeed(table.deal), shift: table.shift });
-    if (!refused) return;
+    if (!unreported(refused)) return;
     if (current()?.of === table.of) return page.fail(refused);
   }
 }
