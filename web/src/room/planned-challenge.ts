@@ -2,12 +2,19 @@
 
 import type { RoomClient } from "../room-client/room-client";
 import { Words } from "../words/challenge";
+import { ofKind } from "./frames";
 import type { Done } from "./model";
 import type { Part } from "./ready";
 import { partsOf, runEntry } from "./state";
 
 /** What students may do in a part that has only a goal. */
 const defaultBudget = "crash=1";
+
+/** Reports whether the part's challenge was started after entry `since`. A teacher's own challenges have no text. */
+export function hasStartedChallenge({ state, log }: Pick<RoomClient, "state" | "log">, { challenge, goal }: Part, since: number): boolean {
+  const entries = state.challenges.filter(({ n }) => n > since).flatMap(({ n }) => ofKind(log[n - 1], "challenge") ?? []);
+  return entries.some((entry) => (challenge ? entry.text === challenge.text : entry.goal === goal));
+}
 
 /** The room must show the part's run. Attempts start where the part opened, whatever has been played or changed since. */
 export async function startChallenge(room: Pick<RoomClient, "do" | "state" | "log">, { challenge, goal }: Part): Done {
@@ -20,6 +27,6 @@ export async function startChallenge(room: Pick<RoomClient, "do" | "state" | "lo
   const revised = state.branches.some(({ n, replaced }) => replaced && n === run.since);
   if (!revised) return room.do("challenge", { ...start, goal, allow: defaultBudget });
   // The branch no longer has the part's scenario, so the challenge brings it along.
-  const rules = [`goal ${goal}`, `budget ${defaultBudget}`, `from ${at[0] + 1}us`];
+  const rules = Object.entries({ goal, budget: defaultBudget, from: `${at[0] + 1}us` }).map((rule) => rule.join(" "));
   return room.do("challenge", { ...start, scenario, rules });
 }
