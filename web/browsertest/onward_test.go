@@ -29,15 +29,17 @@ func TestAClassGoesOnFromRaftToTwoPhaseCommitWithItsPhonesAndItsScreen(t *testin
 	teacher.click(`document.querySelector('[data-opens=room]')`)
 	teacher.until("he is asked for his class", `[...document.querySelectorAll('.ql-invite button')].some(b => b.textContent.includes('2 participants'))`)
 	teacher.click(`document.querySelector('.ql-invite .main')`)
+	teacher.until("the dialog has the link", inviteLink)
+	teacher.click(`document.querySelector('dialog[open] [aria-label=Close]')`)
 	teacher.inRoom()
 	for _, p := range all {
-		p.until("two-phase commit is there", `lab.room.view?.session.decl.name === 'twophase' && lab.room.line.is === 'well'`)
+		p.until("two-phase commit is there", `(location.search || lab?.room?.me === 0) && lab?.room?.view?.session.decl.name === 'twophase' && lab.room.line.is === 'well'`)
 	}
 	is := same(t, all...)
 	if is.Hash == was.Hash || is.B != "main" {
 		t.Errorf("they show %+v, and have shown %+v", is, was)
 	}
-	teacher.must("it is the same room", `location.pathname === '/room/`+p.Code+`' && lab.room.people.length === 3`)
+	teacher.must("it is the same room", `location.search === '?room=`+p.Code+`' && lab.room.people.length === 3`)
 	ana.must("she is who she was", `lab.room.people[lab.room.me - 1].name === 'Ana'`)
 
 	teacher.asks(`act('crash n2')`)
@@ -54,7 +56,9 @@ func TestAClassGoesOnFromRaftToTwoPhaseCommitWithItsPhonesAndItsScreen(t *testin
 	late.until("both parts are there to be saved", `(await lab.room.sessions()).map(t => /^cluster (\S+)/m.exec(t)[1]).join() === 'raft,twophase'`)
 	teacher.pressOnPage("Runs in this room")
 	teacher.click(`[...document.querySelectorAll('.ql-leaving .ql-seg button')].find(b => b.textContent.startsWith('1 '))`)
-	teacher.until("the first part is there again", `lab.room.clock.branch === 0`)
+	for _, p := range append(all, late) {
+		p.until("the first part is there again", `location.pathname.startsWith('/room/') && lab?.room?.view?.decl.name === 'raft'`)
+	}
 	if is := same(t, append(all, late)...); is != was {
 		t.Errorf("turned back to the first part they show %+v, not %+v", is, was)
 	}
