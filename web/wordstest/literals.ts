@@ -17,7 +17,7 @@ const building: Readonly<Record<string, number>> = { h: 2, tag: 2, make: 3, fill
 const giving: ReadonlySet<string> = new Set(["set", "setAttr", "setAttribute"]);
 /** Properties and attributes that people see or hear, and those that they don't. */
 const told: ReadonlySet<string> = new Set(["aria-label", "aria-description", "aria-valuetext", "aria-roledescription", "title", "placeholder", "alt", "textContent", "label", "detail", "submit", "says", "open", "help"]);
-const names: ReadonlySet<string> = new Set(["class", "href", "target", "className", "id", "d", "style", "role", "type", "name", "key", "keys", "icon", "viewBox", "cls", "slot", "on", "autocomplete", "autocapitalize", "dir", "kind", "verbs", "shown", "scope", "view", "fill", "stroke", "data-do"]);
+const names: ReadonlySet<string> = new Set(["class", "href", "target", "className", "id", "d", "style", "role", "type", "name", "key", "keys", "icon", "viewBox", "cls", "slot", "on", "autocomplete", "autocapitalize", "dir", "kind", "verbs", "shown", "scope", "view", "fill", "stroke", "data-do", "aria-haspopup", "aria-current"]);
 const lines: ReadonlySet<string> = new Set(["drop held", "no right", "true", "false", "none", "ms", "us", "px"]);
 /** Classes that drawings put together from pieces. */
 const pieces = /^ ?(gi inv|gi inv b|mk chance|n life|n life down|t-s halo in|t-faint t-halo on-well|moving|msg|op|id smallest) ?$/;
