@@ -13,7 +13,8 @@
 
 import type { Intent, NodeFrame, TimerState, WireMessage } from "../bridge/schema";
 import type { Moment } from "../engine/time";
-import type { Hands, View } from "../view/view";
+import type { View } from "../view/view";
+import type { AttemptCommands } from "./attempt-commands";
 
 /** What opens a room again, as the server gives it (package server/wire). */
 export interface Pass {
@@ -206,15 +207,6 @@ export interface Trying {
   /** Why it doesn't reach the goal, once a replay has found that. */
   readonly missed?: string | undefined;
   readonly commands: AttemptCommands;
-}
-
-export interface AttemptCommands extends Pick<Hands, "act" | "point"> {
-  /** Replaces the attempt with these lines. */
-  restart(text: string): void;
-  /** Opens the menu for an action or command beside a button. */
-  offer(verb: string, button: HTMLElement): void;
-  /** Moves the playhead to a time, in µs. */
-  seek(t: number): void;
 }
 
 /** A message to a node of mine. */
