@@ -9,7 +9,7 @@ import * as Say from "../words/challenge";
 import { Words } from "../words/challenge";
 import { goal, Words as Player } from "../words/player";
 import { attemptSliders } from "./attempt-sliders";
-import type { AttemptCommands } from "./attempt-commands";
+import type { AttemptCommands } from "../view/attempt-commands";
 import type { Challenge, Room, Trying } from "./model";
 
 const styles = new LazyStyles(css);

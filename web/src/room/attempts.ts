@@ -9,7 +9,7 @@ import type { Figure } from "../figure/figure";
 import { Alone } from "../figure/executor";
 import { Words } from "../words/room";
 import { Attempt } from "./mirror";
-import type { AttemptCommands } from "./attempt-commands";
+import type { AttemptCommands } from "../view/attempt-commands";
 import type { Done, Trying } from "./model";
 import type { RoomClient } from "../room-client/room-client";
 import type { Submitter } from "../room-client/submissions";

@@ -14,7 +14,7 @@
 import type { Intent, NodeFrame, TimerState, WireMessage } from "../bridge/schema";
 import type { Moment } from "../engine/time";
 import type { View } from "../view/view";
-import type { AttemptCommands } from "./attempt-commands";
+import type { AttemptCommands } from "../view/attempt-commands";
 
 /** What opens a room again, as the server gives it (package server/wire). */
 export interface Pass {

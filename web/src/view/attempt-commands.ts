@@ -1,6 +1,6 @@
 // What the controls of a challenge can do to the attempt that the figure shows.
 
-import type { Hands } from "../view/view";
+import type { Hands } from "./view";
 
 export interface AttemptCommands extends Pick<Hands, "act" | "point"> {
   /** Replaces the attempt with these lines. */
