@@ -2,6 +2,7 @@
 // or other globals.
 
 export { Engine } from "../../src/engine/engine";
+export { Refused } from "../../src/engine/failures";
 export { Feed } from "../../src/results/room/feed";
 export { History } from "../../src/results/room/history";
 export { TableRoom } from "../../src/roles/room/client";

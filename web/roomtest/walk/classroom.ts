@@ -126,11 +126,11 @@ function isIdle({ room, submitter, device: { failures, network } }: Participant)
   return room.current && room.sent.length === 0 && network.requests === 0 && !voting && !attempting;
 }
 
-/** Runs a command until it ends or its page is left. Returns why it was refused. */
+/** Runs a command until it ends, its page is left or its engine fails. Returns why it was refused. */
 export async function perform(who: Participant, command: Step["run"]): Done {
   const { room } = who;
   let ended = false;
   const done = Promise.resolve(command()).finally(() => (ended = true));
-  const left = until("the command has ended", () => ended || who.room !== room);
+  const left = until("the command has ended", () => ended || who.room !== room || who.device.failures.length);
   return (await Promise.race([done, left])) ?? undefined;
 }

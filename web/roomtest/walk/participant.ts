@@ -57,7 +57,7 @@ export class Participant {
       return false;
     };
     const Client = hasTables(this.path) ? page.TableRoom : page.RoomClient;
-    const room = new Client(pass, this.#engine.forNewPage(), (why, retry) => failures.push({ why, retry }));
+    const room = new Client(pass, this.#engine.forNewPage(page), (why, retry) => failures.push({ why, retry }));
     room.watch(() => {
       const address = room.current && destination(this.path, room.part?.page, code, projects);
       if (address) this.load(address.split("?")[0]);
