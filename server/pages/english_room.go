@@ -145,7 +145,7 @@ func englishTeach() TeachWords {
 		PlansAbout:      "Each lesson has a class plan with polls and a challenge. Choose one and press “Start class”.",
 		PlanOf:          "Class plan: {lesson}",
 		PlanOfAbout:     "This class corrects a common misconception:",
-		Foretells:       "watches the run up to the deciding moment and predicts the outcome in a poll. The rest of the run shows the answer.",
+		Foretells:       "sees the run paused at the deciding moment and predicts the outcome in a poll. The rest of the run shows the answer.",
 		TriesHeading:    "Challenge",
 		Tries:           "tries a challenge, each student on their own phone: “{ask}” You see who has solved it, and can show any attempt to the class.",
 		Impossible:      "It can’t be done, so ask the class why. {why}",
@@ -186,7 +186,7 @@ func englishTeach() TeachWords {
 			{"Over 70% correct", "Play the run and move on."},
 		},
 		VotesText: []string{
-			"“Record names with answers”, under “Poll”, decides whether a new poll is named or anonymous. It starts on in a class’s room. Students are told which kind a poll is before they answer, and that never changes afterward.",
+			"“Record names with answers”, under “Poll” or “Results”, decides whether a new poll is named or anonymous. It starts on in a class’s room. Students are told which kind a poll is before they answer, and that never changes afterward.",
 			"Written answers go only to teachers. Read them after the poll closes, and press “Show” to put one on every screen, without a name.",
 		},
 

@@ -69,3 +69,15 @@ func TestTheClassDrawerReachesGuestsOnAnOrdinaryPage(t *testing.T) {
 	host.asks(`end()`)
 	guest.until("the guest can keep the ended room's run", `document.querySelector('.ql-over-room') && !`+drawer)
 }
+
+func TestAPauseDoesNotShowStudentsTheOutcome(t *testing.T) {
+	t.Parallel()
+	host := figure(t, "/play/twophase?at=2s", desktop)
+	host.invites()
+	host.asks(`grant('*', {})`)
+	student := joinRoom(t, get[string](host, `lab.room.code`), "Ana", phone)
+	host.asks(`act('crash n1')`)
+	host.asks(`seek([1000000])`)
+	student.until("the phone is paused before an outcome that it has computed", `lab.room.view.t === 1000000 && lab.room.view.story?.outcome && lab.room.mirror.stands < Infinity`)
+	student.must("the run is not at its end", `!lab.figure.player.atEnd && !lab.room.view.card`)
+}

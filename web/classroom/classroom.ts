@@ -14,7 +14,7 @@ import { hasFlag, type View } from "../src/view/view";
 
 const unplanned = { text: "", limits: [], controls: [], selfContained: false };
 const ignore = (): undefined => undefined;
-const idleAttempt = { opened: "", commands: { restart: ignore, offer: ignore, seek: ignore, point: ignore, act: () => Promise.resolve(undefined) } };
+const idleAttempt = { opened: "", commands: { restart: ignore, offer: ignore, seek: ignore, step: ignore, point: ignore, act: () => Promise.resolve(undefined) } };
 
 export interface Wish {
   /** Whose face: the teacher's, a student's, the screen's for all. */

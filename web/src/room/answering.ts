@@ -5,7 +5,7 @@ import { fill, h, setText } from "../dom/dom";
 import { icon, labelOf } from "../draw/index";
 import { prose } from "../engine/sentences";
 import { nodeFrame } from "../view/view";
-import { limitsOf } from "../words/challenge";
+import { limitsOf, Words as ChallengeWords } from "../words/challenge";
 import * as Faces from "../words/faces";
 import { goal } from "../words/player";
 import * as Say from "../words/seat";
@@ -39,7 +39,7 @@ export class Answering {
   /** How much waits for an answer. */
   get waits(): number {
     const { challenges, questions } = this.room, c = challenges.at(-1);
-    return questions.filter((q) => q.is === "open" && q.mine === undefined).length + Number(c !== undefined && !c.tries.some((t) => t.p === this.room.me) && !this.run?.trying);
+    return questions.filter((q) => q.is === "open" && q.mine === undefined).length + Number(c !== undefined && !this.run?.attemptAt?.(c.c) && !this.run?.trying);
   }
 
   update(): void {
@@ -97,7 +97,7 @@ export class Answering {
 
   #try(c: Challenge | undefined): void {
     const { view } = this.room, wanted = goal(view?.decl ?? {}, c?.goal ?? "");
-    const mine = c?.tries.find((t) => t.p === this.room.me), key = JSON.stringify([c?.c, mine, this.run?.trying?.c, wanted]);
+    const mine = c && this.run?.attemptAt?.(c.c), key = JSON.stringify([c?.c, mine, this.run?.trying?.c, wanted]);
     if (key === this.#tried) return;
     this.#tried = key;
     this.#tries.hidden = !c;
@@ -113,7 +113,7 @@ export class Answering {
       h("h2", { class: "ql-h" }, icon("branch"), Faces.Words.everyoneTries),
       h("p", { class: "ql-goal" }, prose(c.text || wanted, view?.nodes ?? new Set())),
       h("p", { class: "small dim" }, limitsOf(c)),
-      privacy(true, Words.namedChallenge),
+      mine?.goal ? h("p", { class: "good" }, icon("ok"), ChallengeWords.youSolved) : privacy(true, Words.namedChallenge),
       ...namePrompt(this.room),
       h("button", { type: "button", class: "ql-b main", click: () => void go() }, icon("play"), this.run?.trying?.c === c.c || mine ? Words.goOn : Words.tryIt),
     );

@@ -5,7 +5,7 @@ import { Words } from "../words/invite";
 import { passFor } from "./admission";
 import { attach } from "./attach";
 import type { Lab } from "./door";
-import { InviteDialog } from "./invite-dialog";
+import { inviteDialogFor } from "./figure-invitation";
 import type { Refusal } from "./model";
 import { addressAlone, goToPage } from "./page-path";
 import { inviting } from "./tab-marks";
@@ -17,7 +17,7 @@ export async function arrive(code: string, element: HTMLElement): Promise<void> 
   const found = await passFor(code).catch((why: Refusal) => goOnAlone(code, lab, why));
   if (!found || !actions || goToPage(found.page, code)) return;
   const room = attach(found.pass, lab, actions);
-  if (inviting.take() === code && lab.figure) new InviteDialog(lab.figure).showRoom(room);
+  if (inviting.take() === code && lab.figure) inviteDialogFor(lab.figure).showRoom(room);
 }
 
 function goOnAlone(code: string, lab: Lab, { code: reason, say }: Refusal): undefined {

@@ -67,6 +67,7 @@ export class AttemptPanel {
     const { goals = [], until = Infinity } = frame.challenge ?? {};
     const complete = this.#hasSliders || t >= until;
     if (complete && missed) return Say.notSolved(missed);
+    if (t >= until && !this.#hasSliders && acts === 0) return Words.timeIsUp;
     if (this.#hasSliders && acts > 0) return Words.checking;
     return (goals.find(({ ok }) => !ok) ?? goals.at(-1))?.near ?? "";
   }
@@ -84,9 +85,10 @@ export class AttemptPanel {
     }
     const step = waitStep(until - challenge.at.t);
     const wait = button(Say.wait(step), () => commands.seek(Math.min((this.#view?.t ?? 0) + step, until)));
+    const next = button(Words.nextEvent, () => commands.step());
     const toEnd = button(Words.toEnd, () => commands.seek(until));
     const actions = challenge.controls.filter((line) => line.startsWith("act ")).map((line) => actionButton(line, commands));
-    const timing = this.#hasSliders ? [toEnd] : [wait, toEnd, button(Words.startOver, () => commands.restart(""))];
+    const timing = this.#hasSliders ? [toEnd] : [next, wait, toEnd, button(Words.startOver, () => commands.restart(""))];
     fill(
       this.element,
       h("details", {},

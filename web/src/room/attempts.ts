@@ -35,6 +35,7 @@ export class Attempts {
   #restarts = 0;
   readonly #commands: AttemptCommands = {
     act: (line) => this.figure.act(line),
+    step: () => this.figure.step(),
     point: (...target) => this.figure.point(...target),
     restart: (text) => void this.#restart(text).catch((e: unknown) => this.figure.failed(e as Error)),
     offer: (verb, button) => {

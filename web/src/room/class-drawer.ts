@@ -45,6 +45,7 @@ export class ClassDrawer implements Face {
   /** The sections that are hidden once the room has ended. */
   readonly #whileLive: readonly HTMLElement[];
   readonly #raised = h("em", { hidden: true });
+  readonly #assign = h("a", { class: "ql-b", target: "_blank" }, Words.assign);
   readonly #results: HTMLAnchorElement;
   /** Whether the drawer has been open. After that, only the teacher opens it. */
   #used = false;
@@ -52,7 +53,7 @@ export class ClassDrawer implements Face {
   #activity = "";
   #taught: string | undefined;
 
-  constructor(private readonly room: PlanRoom, private readonly places: PagePlaces, pass: Pass | undefined) {
+  constructor(private readonly room: PlanRoom, private readonly places: PagePlaces, private readonly pass: Pass | undefined) {
     const run = places.run?.room, naming = new NamedSwitch(room, () => this.update());
     const join = new JoinPanel(room), people = new People(room, run), rights = new Rights(room), leaving = new Leaving(room, run, pass);
     this.#polls = new Predicting(room, pass, naming);
@@ -66,12 +67,12 @@ export class ClassDrawer implements Face {
     this.#list.card.append(this.#polls.element, this.#tries?.element ?? "", this.#steps.element);
     this.#results = resultsLink(room.code, Words.allResults);
 
-    const tabs = this.#tabs, footer = this.#createFooter(rights, pass);
+    const tabs = this.#tabs, footer = this.#createFooter(rights);
     this.#planTab = tabs.add([Words.planTab], this.#polls.form.element, this.#games.element, this.#list.element, leaving.runs);
     const panels = h("div", { class: "ql-class" },
       this.#planTab,
       tabs.add([Words.peopleTab, this.#raised], people.element, rights.element, this.#networkGame?.element, leaving.element),
-      tabs.add([Words.earlier], h("div", { class: "ql-p" }, this.#results, this.#polls.earlier), leaving.saves));
+      tabs.add([Words.earlier], h("div", { class: "ql-p" }, this.#results, this.#polls.form.namingPlace, this.#polls.earlier), leaving.saves));
     tabs.show(this.#planTab);
     this.#parts = [join, rights, naming, this.#polls, this.#tries, people, this.#networkGame, leaving, this.#steps];
     this.#whileLive = [join.element, rights.element, this.#list.element, footer];
@@ -100,8 +101,8 @@ export class ClassDrawer implements Face {
     });
   }
 
-  #createFooter(rights: Rights, pass: Pass | undefined): HTMLElement {
-    const { room } = this, assign = `/assignments?class=${encodeURIComponent(pass?.room ?? "")}`;
+  #createFooter(rights: Rights): HTMLElement {
+    const { room } = this;
     const end = ending({ get code() { return room.code; }, keeps: room.keeps, end: () => void room.end(), save: () => saveSession(room) });
     return h("div", { class: "ql-class-foot" },
       h("p", { class: "small dim" }, Words.anyTime),
@@ -109,8 +110,15 @@ export class ClassDrawer implements Face {
         action(Words.predict, () => this.#begin(() => this.#polls.form.open())),
         this.#challenge,
         action(Words.playANode, () => this.#begin(() => void this.#games.open())),
-        h("a", { class: "ql-b", href: assign, target: "_blank" }, Words.assign)),
+        this.#assign),
       h("div", {}, rights.choice, end));
+  }
+
+  /** The form for this room's homework, with the lesson that it last showed. */
+  get #assignPath(): string {
+    const query = new URLSearchParams({ class: this.pass?.room ?? "" }), lesson = this.room.parts.findLast((run) => run.lesson)?.lesson;
+    if (lesson) query.set("work", `lesson/${lesson}`);
+    return `/assignments?${query.toString()}`;
   }
 
   /** Opens one activity's form, in place of any other. */
@@ -142,6 +150,7 @@ export class ClassDrawer implements Face {
     this.#raised.hidden = raised === 0;
     setText(this.#raised, Say.handsRaised(raised));
     setAttr(this.#results, "href", resultsPath(code));
+    setAttr(this.#assign, "href", this.#assignPath);
     for (const section of this.#whileLive) section.hidden = ended;
     for (const part of this.#parts) part?.update();
     const canAct = this.#tries !== undefined && !view?.decl.recording;

@@ -182,6 +182,10 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
     return this.#display.story();
   }
 
+  attemptAt(c: number): { readonly goal?: boolean | undefined } | undefined {
+    return this.delivery.submitter.attempt(c)?.frame;
+  }
+
   get trying(): Trying | undefined {
     return this.#attempts.now;
   }

@@ -12,5 +12,5 @@ export function explanation({ options, right, why, whys, mine }: Question, nodes
   if (right === undefined || !options.includes(right)) return paragraph(why);
   const correct = [h("p", { class: "ql-correct" }, h("b", { class: "good" }, icon("ok"), mine === right ? Words.youWereRight : Words.correct), " ", h("b", {}, h("bdi", {}, right))), ...paragraph(why)];
   if (mine === undefined || mine === right) return correct;
-  return [...correct, h("p", { class: "ql-why ql-missed" }, h("b", {}, Words.whyNot), " ", h("q", {}, h("bdi", {}, mine)), " ", prose(whys?.[options.indexOf(mine)] ?? "", nodes))];
+  return [h("p", { class: "ql-why ql-missed" }, h("b", { class: "doubt" }, Words.whyNot), " ", h("q", {}, h("bdi", {}, mine)), " ", prose(whys?.[options.indexOf(mine)] ?? "", nodes)), ...correct];
 }

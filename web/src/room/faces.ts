@@ -2,7 +2,6 @@
 
 import { h } from "../dom/dom";
 import * as Say from "../words/faces";
-import { Annex } from "./annex";
 import { Avatars } from "./avatars";
 import type { PlanRoom } from "./class-plan";
 import { codeInGroups } from "./code";
@@ -12,6 +11,7 @@ import { EndedRoom } from "./ended-room";
 import { saveSession } from "./leaving";
 import { LessonPanels } from "./lesson-panels";
 import type { PagePlaces, Places } from "./places";
+import { runPlaces } from "./run-places";
 import { Screen } from "./screen";
 import { Outside, Status } from "./status";
 import { rowStyles } from "./title-row";
@@ -52,10 +52,10 @@ function shut(lab: HTMLElement): void {
 
 /** Shows a room until it is told to stop. */
 export function show(room: Room & PlanRoom, page: Page, pass?: Pass): () => void {
-  const { main, lab, hands, is } = page, annex = new Annex(lab), readings = new LessonPanels(room, lab);
+  const { main, lab, hands, is } = page, run = runPlaces(room, lab), { annex } = run, readings = new LessonPanels(room, lab);
   const own = (places: PagePlaces): Places => ({ ...places, is, annex, invitation: document.importNode(page.invitation?.content ?? document.createDocumentFragment(), true) });
   const controls = new Controls(room, {
-    main, hands, run: { room, lab, annex }, projects: page.screen,
+    main, hands, run, projects: page.screen,
     own: { projected: (places) => new Screen(room, own(places), lab), ended: (places) => new EndedRoom(room, own(places), lab) },
   }, pass);
   const heading = h("h1", { class: "ql-vh" }), status = new Status(room), notice = new Outside(room, () => saveSession(room));

@@ -7,13 +7,13 @@ import type { RoomBase } from "../room-client/room-base";
 import { Words as Faces } from "../words/faces";
 import { Words } from "../words/seat";
 import { Answering } from "./answering";
-import { Apart } from "./apart";
+import type { Apart } from "./apart";
 import { AutoFollow } from "./auto-follow";
 import type { Face, PagePlaces } from "./places";
 import { Drawer } from "./drawer";
 import type { Room } from "./model";
-import { Network } from "./network";
-import { OwnNode } from "./own-node";
+import type { Network } from "./network";
+import type { OwnNode } from "./own-node";
 import { PollSummary } from "./poll-summary";
 import { roomSign } from "./signs";
 
@@ -36,12 +36,13 @@ export class Guest implements Face {
     this.#run = run;
     // An attempt needs the stage and the side column's tools.
     this.#answering = new Answering(room, run, () => (this.#drawer.open = false));
-    this.#own = run && new OwnNode(run);
-    this.#network = run && new Network(run, () => {
+    const tools = places.run?.studentTools(() => {
       this.#drawer.open = false;
-      run.command();
+      run?.command();
     });
-    this.#apart = run && new Apart(run);
+    this.#own = tools?.own;
+    this.#network = tools?.network;
+    this.#apart = tools?.apart;
     this.#summary = new PollSummary(room);
     this.#follow = new AutoFollow(room, { question: () => this.#showTask(), node: () => this.#showTask(), run: () => this.#showRun() });
     this.#drawer = new Drawer(places, roomSign("flag"), () => this.#draw());

@@ -1,8 +1,6 @@
-// The Invite dialog: a room's link, QR code and join code, and the ways to share a run that need no room.
+// The Invite dialog: a room's link, QR code and join code.
 
 import { fill, h, setText } from "../dom/dom";
-import { icon, type IconName } from "../draw/index";
-import type { Shared } from "../share/menu";
 import * as Say from "../words/invite";
 import { Words } from "../words/invite";
 import { Words as RoomWords } from "../words/room";
@@ -16,9 +14,8 @@ export class InviteDialog {
   readonly #body = h("div", { class: "ql-invite" });
   readonly #dialog: HTMLDialogElement;
 
-  /** Without a figure, there is no run to share in other ways. */
-  constructor(figure: Shared | undefined, title: string = Words.invite) {
-    this.#dialog = showDialog(title, this.#body, ...(figure ? [this.#otherWays(figure)] : []));
+  constructor(title: string, ...footer: HTMLElement[]) {
+    this.#dialog = showDialog(title, this.#body, ...footer);
     this.wait();
   }
 
@@ -28,21 +25,6 @@ export class InviteDialog {
 
   close(): void {
     this.#dialog.close();
-  }
-
-  #otherWays(figure: Shared): HTMLElement {
-    const embed = document.getElementById("embedding"), button = document.querySelector<HTMLElement>("[data-opens=room]");
-    const entry = (label: string, sign: IconName, go: () => unknown, title?: string): HTMLElement =>
-      h("button", { type: "button", class: "ql-b quiet", title, click: () => {
-        this.close();
-        void go();
-      } }, icon(sign), label);
-    const menu = (): Promise<typeof import("../share/menu")> => import("../share/menu");
-    // A lesson figure has none of these. Its link to the playground leads to them.
-    return h("footer", { role: "group", "aria-label": Words.withoutRoom, hidden: !figure.options.whole },
-      entry(Words.copyLink, "link", () => figure.link(), Words.copyLinkHelp),
-      embed && entry(Words.embed, "paste", async () => (await menu()).showEmbed(embed)),
-      button && entry(Words.export, "disk", async () => (await menu()).openShare(figure, button)));
   }
 
   /** Shows a message in place of the invitation, with the buttons that answer it. */

@@ -6,7 +6,7 @@ import { Words } from "../words/invite";
 import * as Say from "../words/room";
 import { attach } from "./attach";
 import type { Lab } from "./door";
-import { InviteDialog } from "./invite-dialog";
+import { inviteDialogFor } from "./figure-invitation";
 import type { Pass, Room } from "./model";
 import { nickname, openKey } from "./nickname";
 import { lessonOf } from "./opening";
@@ -40,10 +40,10 @@ const opening = new WeakSet<Figure>();
 export async function invite(figure: Figure): Promise<void> {
   const { player } = figure, { room } = labOf(figure), page = pageFor(figure);
   if (!player || opening.has(figure) || document.querySelector(".ql-invite")) return;
-  if (room && page) return new InviteDialog(figure).showRoom(room);
-  if (document.documentElement.hasAttribute("data-static")) return new InviteDialog(figure).say(Say.Words.needsServer);
+  if (room && page) return inviteDialogFor(figure).showRoom(room);
+  if (document.documentElement.hasAttribute("data-static")) return inviteDialogFor(figure).say(Say.Words.needsServer);
   if (fromPlan()) return startClass();
-  const dialog = new InviteDialog(figure);
+  const dialog = inviteDialogFor(figure);
   await chooseRoom(dialog, async (within) => {
     const shared = await share(figure, page, within);
     if (shared) dialog.showRoom(shared);

@@ -122,7 +122,8 @@ export class Mirror extends Session {
   }
 
   override over(k: number, run: RunModel): boolean {
-    return k >= this.stands || super.over(k, run);
+    // A mirror that runs ahead has the whole story, and would show its outcome to a watcher at every pause.
+    return (!this.ahead && k >= this.stands) || super.over(k, run);
   }
 
   protected override get late(): string {

@@ -1,17 +1,17 @@
 // Gives an ordinary page the controls of the room that is attached to it, and the headline of a class plan's run.
 
 import { h, setText } from "../dom/dom";
-import { Annex } from "./annex";
 import { Controls, controlStyles } from "./controls";
 import type { Core } from "./core";
 import { EndedRoom } from "./ended-room";
 import { LessonPanels } from "./lesson-panels";
 import type { Pass } from "./model";
+import { runPlaces } from "./run-places";
 
 /** actions: the title row's buttons. */
 export function showOnPage(room: Core, pass: Pass, lab: HTMLElement, actions: HTMLElement): void {
   const main = lab.closest("main") ?? document.body, hands = h("div", { class: "ql-page-hands" });
-  const run = { room, lab, annex: new Annex(lab) }, panels = new LessonPanels(room, lab);
+  const run = runPlaces(room, lab), panels = new LessonPanels(room, lab);
   const controls = new Controls(room, { main, hands, run, own: { ended: () => new EndedRoom(room, run, lab) } }, pass);
   const headline = h("p", { class: "ql-part-name", dir: "auto" });
   controlStyles.on(main);

@@ -1,7 +1,10 @@
 // What a participant's controls need from the page that shows a room.
 
 import type { Annex } from "./annex";
+import type { Apart } from "./apart";
 import type { Done, Room } from "./model";
+import type { Network } from "./network";
+import type { OwnNode } from "./own-node";
 
 /** What a button does next. */
 export interface Step {
@@ -15,6 +18,8 @@ export interface RunPlaces {
   readonly lab: HTMLElement;
   /** Beside the run. */
   readonly annex: Annex;
+  /** Creates the parts of a student's controls that act on the run. command opens the figure's command menu. */
+  studentTools(command: () => void): { own: OwnNode; network: Network; apart: Apart };
 }
 
 /** The places that every page with a room has. */

@@ -31,6 +31,7 @@ export class PlanList {
     fill(this.#heading,
       h("h3", { class: "ql-part", "aria-current": "step" }, ...label(part, index)),
       detour && h("p", { class: "small dim" }, Words.onDetour),
+      !detour && part.roles !== undefined && h("p", { class: "small dim" }, Words.atTables),
       task ? h("p", { class: "ql-asked" }, task) : null);
   }
 }

@@ -56,7 +56,7 @@ export class Predicting {
 
   #told(q: Question): (HTMLElement | undefined)[] {
     const { room } = this, again = button(Words.askAgain, "ql-b quiet", icon("restart"), () => room.ask({ text: q.text, options: q.options.slice(0, q.review?.fixed), free: q.free, named: this.naming.on }));
-    const markable = q === room.questions.at(-1) && q.right === undefined && q.options.length > 0 && isCurrent(room, q) && !plannedAnswer(room, q);
+    const markable = q === room.questions.at(-1) && q.right === undefined && q.options.length > 0 && isCurrent(room, q) && !plannedAnswer(room, q) && !room.part?.hidden;
     // Written answers are above the bars, which grow with each Show and would move the buttons under the pointer.
     return [this.#writtenAnswers(q), bars(q), ...(q.past ? explanation(q, room.view?.nodes) : []), again, markable ? answerForm(room, q) : undefined];
   }
@@ -81,10 +81,13 @@ class AskForm {
   readonly #hints = h("datalist", { id: this.#text.getAttribute("list") ?? "" });
   readonly #options = h("textarea", { class: "ql-in", rows: 4, spellcheck: "false" });
   readonly #free = h("input", { type: "checkbox", class: "ql-check" });
+  /** Has the switch for names while the form is closed, since it also applies to a plan's polls. */
+  readonly namingPlace = h("div");
   readonly #fromRun: readonly HTMLElement[];
   readonly #wrong = h("p", { class: "fault small", role: "alert" });
 
   constructor(private readonly room: RoomBase, private readonly naming: NamedSwitch) {
+    this.namingPlace.append(naming.element);
     const from = (label: string, options: () => readonly string[] | undefined): HTMLElement =>
       h("button", { type: "button", class: "ql-b", click: () => (this.#options.value = options()?.join("\n") ?? "") }, label);
     this.#fromRun = [from(Words.theNodes, () => room.view && nodeOptions(room.view)), from(Words.theValues, () => room.view && values(room.view))];
@@ -97,7 +100,6 @@ class AskForm {
       h("label", { class: "ql-field" }, h("span", {}, Words.options), this.#options),
       h("div", { class: "ql-ctl" }, from(Words.yesOrNo, () => [Words.yes, Words.no]), ...this.#fromRun),
       h("label", { class: "ql-tick" }, this.#free, Words.otherAnswers),
-      naming.element,
       this.#wrong,
       h("div", { class: "ql-ctl" }, h("button", { class: "ql-b main" }, Words.ask), button(Words.notNow, "ql-b quiet", icon("close"), () => this.close())),
     );
@@ -105,11 +107,13 @@ class AskForm {
 
   close(): void {
     this.element.hidden = true;
+    this.namingPlace.append(this.naming.element);
   }
 
   /** Who is next in charge is what most ask; what else can be asked, only they know. */
   open(): void {
     this.element.hidden = false;
+    this.#wrong.before(this.naming.element);
     const { view } = this.room, who = view ? [...view.session.charge].map((status) => Say.whoIsNext(labelOf(view.decl.statuses, status))) : [];
     fill(this.#hints, ...who.map((value) => h("option", { value })));
     for (const b of this.#fromRun) b.hidden = !view;

@@ -13,7 +13,7 @@ export async function startClass(): Promise<void> {
   const ready = prepared(), part = ready.plan?.[ready.part ?? 0];
   // The second press of a double click must not open another room.
   if (!part || document.querySelector(".ql-invite")) return;
-  await chooseRoom(new InviteDialog(undefined, Words.startClass), async (within) => {
+  await chooseRoom(new InviteDialog(Words.startClass), async (within) => {
     const engine = new Engine();
     const { request, place } = await planRequest(engine, part, ready).finally(() => engine.restart());
     const { code } = await opened(request, within);

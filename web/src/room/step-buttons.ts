@@ -6,6 +6,7 @@ import type { RoomBase } from "../room-client/room-base";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
 import type { ClassPlan } from "./class-plan";
+import { destination } from "./page-path";
 import type { Step } from "./places";
 
 export class StepButtons {
@@ -18,11 +19,17 @@ export class StepButtons {
     h("button", { type: "button", class: i ? "ql-b quiet" : "ql-b main", hidden: true, click: (e) => this.#press(i, e as MouseEvent) }));
   #steps: readonly (Step | undefined)[] = [];
   /** A step can take several log entries. Presses are ignored until the last, so the next step must not be offered before it. */
-  busy = false;
+  #taking = false;
 
   constructor(private readonly room: RoomBase, private readonly plan: ClassPlan, private readonly changed: () => void) {
     const [main, ...others] = this.#buttons;
     this.element.append(this.#progress, h("div", {}, this.#status, ...others), main ?? "", this.#error);
+  }
+
+  /** Whether a step is in progress. One that leads to another page lasts until the browser has left this one. */
+  get busy(): boolean {
+    const { part, code, may } = this.room;
+    return this.#taking || (may.teach && destination(location.pathname, part?.page, code, false) !== undefined);
   }
 
   /** Whether there is a main button. */
@@ -57,12 +64,12 @@ export class StepButtons {
   /** Takes a step, unless another is in progress, and shows why it fails. */
   async take(run: Step["run"]): Promise<void> {
     if (this.busy) return;
-    this.busy = true;
+    this.#taking = true;
     this.update();
     try {
       setText(this.#error, unreported((await run()) ?? ""));
     } finally {
-      this.busy = false;
+      this.#taking = false;
       this.changed();
     }
   }

@@ -2,7 +2,7 @@
 
 import type { Hands } from "./view";
 
-export interface AttemptCommands extends Pick<Hands, "act" | "point"> {
+export interface AttemptCommands extends Pick<Hands, "act" | "point" | "step"> {
   /** Replaces the attempt with these lines. */
   restart(text: string): void;
   /** Opens the menu for an action or command beside a button. */

@@ -181,7 +181,7 @@ class RoomSource implements Source {
     this.#views.sweep();
     this.names = [...this.#students.keys()];
     this.columns = sections.flatMap((s) => s.columns).sort((a, b) => a.n - b.n);
-    this.title = reading && partsOf(reading.history.state, reading.log).find((p) => p.shown)?.title;
+    this.title = reading && partsOf(reading.history.state, reading.log).find((p) => p.visit ?? p.shown)?.title;
     this.headline = notable?.headline;
     this.replay = reading && notable?.about && this.#headlineLink(reading, notable.about);
     this.incomplete = [trouble, ...sections.map((s) => s.incomplete)].filter(Boolean).join(" ") || undefined;

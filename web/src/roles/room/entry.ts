@@ -30,7 +30,7 @@ export function enter(page: RolesPage, entrance: Entrance): Promise<void> {
 async function open(page: RolesPage, forClass: boolean): Promise<void> {
   // The second press of a double click must not open another room.
   if (document.querySelector(".ql-invite, .rp-screen")) return;
-  const dialog = new InviteDialog(undefined, Words.playANode);
+  const dialog = new InviteDialog(Words.playANode);
   await chooseRoom(dialog, async (within) => {
     const pass = await openTables(page.protocol, page.title, forClass, within);
     dialog.close();

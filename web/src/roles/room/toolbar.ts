@@ -17,7 +17,7 @@ export class Toolbar {
   #hosted: string | undefined;
 
   constructor(private readonly room: TableRoom) {
-    const invite = (): void => new InviteDialog(undefined).showRoom(room);
+    const invite = (): void => new InviteDialog(Words.invite).showRoom(room);
     this.#invite = h("button", { type: "button", class: "ql-b quiet", "data-do": "invite", click: invite }, Words.invite);
     this.#avatars = new Avatars(room, () => {
       hosting.set(undefined);
