@@ -176,7 +176,6 @@ func (c *scriptedClass) answer(part planPart) {
 	for _, p := range c.pupils {
 		p.until("the question is visible", asked+` && `+inViewport+`([...document.querySelectorAll('.ql-answering h2')].find(h => h.checkVisibility() && h.innerText === `+text(part.Asks)+`))`)
 		p.must("the answer has not reached the phone", `lab.room.questions.at(-1).right === undefined && !document.querySelector('.ql-lifted').checkVisibility()`)
-		c.Log("FIT", get[string](p, `innerWidth < 500 ? Math.round($('.cluster').getBoundingClientRect().bottom - document.querySelector('.ql-drawer').getBoundingClientRect().top) + ' ' + location.pathname : ''`))
 		p.click(`[...document.querySelectorAll('.ql-answering .ql-opt')].find(o => o.checkVisibility())`)
 	}
 	var work sync.WaitGroup
