@@ -36,7 +36,7 @@ func TestATeacherChangesAPlannedRunWithoutRevealingItsFuture(t *testing.T) {
 	t.Parallel()
 	teacher := figure(t, "/play/twophase?at=1s", desktop)
 	student := open(t, teacher.opensPlannedRun(`[]`), phone)
-	student.inRoom()
+	student.enters("Ana")
 	student.until("a watcher's controls are disabled", controlsDisabled)
 	opened := teacher.shows().Hash
 	both := func(what, condition string) {

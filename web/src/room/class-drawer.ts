@@ -173,7 +173,7 @@ export class ClassDrawer implements Face {
   #updateCard(): void {
     const { questions, challenges } = this.room, poll = latestPoll(questions), { card } = this.#list;
     this.#list.update(this.#polls.element.hidden === true && challenges.length === 0);
-    const activity = JSON.stringify([this.#plan.index, poll?.q, poll?.is, challenges.length, this.#drawer.open, this.#planTab.hidden, this.room.line.is === "catching"]);
+    const activity = JSON.stringify([this.#plan.index, poll?.q, poll?.is, challenges.length, this.#drawer.open, this.#drawer.docked, this.#planTab.hidden, this.room.line.is === "catching"]);
     if (activity !== this.#activity && !this.#planTab.hidden) this.#planTab.parentElement?.scrollTo(0, card.offsetTop - 8);
     this.#activity = activity;
   }

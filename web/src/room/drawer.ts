@@ -89,6 +89,8 @@ export class Drawer {
   };
 
   #cover(): void {
+    // Beside the whole page, it starts below the header. Tables have their header inside main.
+    this.element.style.setProperty("--top", `${this.places.run ? this.places.main.offsetTop : 0}px`);
     this.places.run?.annex.cover(this.open && this.element.slot !== "");
   }
 
