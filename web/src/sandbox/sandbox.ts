@@ -20,6 +20,8 @@ import { Sheet } from "./sheet";
 
 /** The minimum time between requests for the sandbox's state during playback, in ms. */
 const refreshIntervalMs = 400;
+/** Refreshing a class plan's run takes at most one part in this many of the engine's time. */
+const restFactor = 10;
 
 const section = (name: string, title: string, notes: Element[], ...content: Element[]): HTMLElement =>
   h("section", { class: `ql-p ${name}`, role: "group", "aria-label": title }, h("h2", { class: "ql-h" }, h("span", {}, title), ...notes), ...content);
@@ -56,7 +58,7 @@ export class Sandbox implements Part {
   /** The latest state, and the session that it is from. */
   #state: (SandboxState & { session: Session }) | undefined;
   #requestKey = "";
-  #requestedAt = 0;
+  #refreshAt = 0;
   #fetching = false;
   /** The last change or incident. They take turns, so that an incident applies to the run that the settings show. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -87,7 +89,10 @@ export class Sandbox implements Part {
     this.#updateDialogButtons(view);
     this.#updateOtherSettings(session);
     const state = this.#state?.session === session ? this.#state : undefined;
-    if (!state || !playing || performance.now() > this.#requestedAt + refreshIntervalMs) void this.#fetch(session, k);
+    // On a class plan's run, a refresh rehearses every incident. That would stall playback for people who can't press one.
+    const onlyWatches = session.planned !== undefined && reason !== undefined;
+    const isDue = !onlyWatches && performance.now() > this.#refreshAt;
+    if (!state || !playing || isDue) void this.#fetch(session, k);
     if (!state) return;
     this.#settings.forEach((s, i) => s.show(state.values[i] ?? ""));
     [...this.#incidentList.children].forEach((button, i) => {
@@ -176,12 +181,14 @@ export class Sandbox implements Part {
   async #fetch(session: Session, k: number): Promise<void> {
     const key = `${session.id} ${session.edits} ${k}`;
     if (this.#fetching || key === this.#requestKey) return;
-    [this.#fetching, this.#requestKey, this.#requestedAt] = [true, key, performance.now()];
+    const start = performance.now();
+    [this.#fetching, this.#requestKey] = [true, key];
     try {
       this.#state = { ...(await session.ask(`sandbox ${session.id} ${k}${session.planned ? " planned" : ""}`)), session };
     } catch {
       // The run changed during the request, which causes another one, or the engine died, which the figure reports.
     }
+    this.#refreshAt = start + Math.max(refreshIntervalMs, session.planned ? restFactor * (performance.now() - start) : 0);
     this.#fetching = false;
     this.host.redraw();
   }
