@@ -16,7 +16,7 @@ const answers: Record<string, unknown> = { join: { ...run, decl: { statuses: [] 
 const engine = { ask: (_: string, request: string): Promise<unknown> => Promise.resolve(answers[request.split(" ")[0] ?? ""] ?? run) };
 const player = { follow: (_: number, t: number): void => void shown.push(t) };
 const figure = {
-  engine, redraw: (): void => undefined, element: { classList: { contains: () => true }, getRootNode: () => undefined },
+  engine, redraw: (): void => undefined, element: { classList: { contains: () => true, toggle: () => false }, getRootNode: () => undefined },
   board: async (make: (changed: () => void, failed: (e: Error) => void) => unknown, join: () => Promise<number>): Promise<unknown> => {
     make(() => undefined, (e) => { throw e; });
     await join();
