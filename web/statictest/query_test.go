@@ -91,7 +91,7 @@ func TestQueriesGiveWhatTheServerGives(t *testing.T) {
 		const figure = `d => JSON.stringify([
 			[...d.querySelector('quorum-lab').attributes].filter(a => !['data-ready', 'more'].includes(a.name)).map(a => a.name + '=' + a.value).sort(),
 			d.documentElement.dataset.theme, ['#checked', '#real-runs', '[curtain] ql-first', '[compact] ql-first', '[seed] ql-first', '[slot=note]'].map(s => d.querySelectorAll(s).length)])`
-		incident := regexp.MustCompile(`href="`+base+`(/play/[^"]*plan=[^"]*)"`).FindAllStringSubmatch(served("/teach/traces-and-logs"), -1)
+		incident := regexp.MustCompile(`(?s)<h3>Incident .*?href="`+base+`(/play/[^"]*plan=[^"]*)"`).FindAllStringSubmatch(served("/teach/traces-and-logs"), -1)
 		hidden := html.UnescapeString(incident[len(incident)-1][1])
 		if !strings.Contains(served(hidden), `curtain="*"`) {
 			t.Fatalf("expected the server to hide the actions of %s", hidden)
