@@ -66,9 +66,9 @@ type TeachWords struct {
 	PrivacyText                                   []string
 	HomeHeading, HomeAbout, HomeJoin, HomeHow     string // on the front page
 
-	// Deprecated: Plans no longer leave the room, so these are not shown.
+	// Deprecated: Plans stay in the room, so these are not shown.
 	Sees, SeesThenVotes, PressRoom string
-	// Deprecated: Plans no longer leave the room, so these are not shown.
+	// Deprecated: Plans stay in the room, so these are not shown.
 	PressLesson, PressLook, PressSaw []string
 }
 
