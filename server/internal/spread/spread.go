@@ -56,10 +56,26 @@ func textLength(after []lesson.Block) int {
 	if end == 0 || !is[*lesson.Figure](after[end]) {
 		return end
 	}
-	if last, ok := after[end-1].(*lesson.Prose); ok && !strings.Contains(last.HTML, ` data-step="`) {
+	if last := after[end-1]; is[*lesson.Prose](last) && !hasStep(last) {
 		return end - 1
 	}
 	return end
+}
+
+// HasSteps reports whether the text after the spread's figure has a step. The page says so in the spread's start tag, because
+// the text before the figure is laid out differently then, and is painted before the steps have arrived.
+func (s Spread) HasSteps(blocks []lesson.Block) bool {
+	return slices.ContainsFunc(blocks[s.Figure+1:s.End], hasStep)
+}
+
+func hasStep(b lesson.Block) bool {
+	switch b := b.(type) {
+	case *lesson.Prose:
+		return strings.Contains(b.HTML, ` data-step="`)
+	case *lesson.Predict:
+		return slices.ContainsFunc(b.Explain, hasStep)
+	}
+	return false
 }
 
 func isText(b lesson.Block) bool { return is[*lesson.Prose](b) || is[*lesson.Note](b) }
