@@ -165,18 +165,16 @@ type LinkView struct {
 // Links lists the ways that are cut, lossy or slow, in order.
 func (w *World) Links() []LinkView {
 	var ls []LinkView
-	for i := range w.nodes {
-		for j := range w.nodes {
-			l := w.net.way(int32(i), int32(j))
-			v := LinkView{From: w.nodes[i].id, To: w.nodes[j].id}
-			if l.cut {
-				v.State = LinkCut
-			} else if l.custom {
-				v.State, v.Says = describeOverrides(w.net.own[wayKey(int32(i), int32(j))])
-			}
-			if v.State != "" && !w.nodes[i].removed && !w.nodes[j].removed {
-				ls = append(ls, v)
-			}
+	for _, key := range w.net.alteredLinks() {
+		from, to := int32(key>>32), int32(key)
+		v := LinkView{From: w.nodes[from].id, To: w.nodes[to].id}
+		if w.net.peek(from, to).cut {
+			v.State = LinkCut
+		} else {
+			v.State, v.Says = describeOverrides(w.net.own[key])
+		}
+		if v.State != "" && !w.nodes[from].removed && !w.nodes[to].removed {
+			ls = append(ls, v)
 		}
 	}
 	return ls

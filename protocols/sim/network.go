@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/engine/say"
 )
 
@@ -56,6 +57,23 @@ func (net *network) each(f func(from, to int32, l *link)) {
 	for i := range net.links {
 		f(int32(i/net.stride), int32(i%net.stride), &net.links[i])
 	}
+}
+
+// alteredLinks returns the keys of the links that are cut or have settings of their own, by sender and then by receiver.
+// Every snapshot needs them, so in a large cluster it visits only the links in use, not every pair of nodes.
+func (net *network) alteredLinks() []uint64 {
+	var keys []uint64
+	add := func(key uint64, l *link) {
+		if l.cut || l.custom {
+			keys = append(keys, key)
+		}
+	}
+	net.each(func(from, to int32, l *link) { add(wayKey(from, to), l) })
+	for key, l := range net.far { // order: sorted below
+		add(key, l)
+	}
+	order.Sort(len(keys), func(i, j int) bool { return keys[i] < keys[j] }, func(i, j int) { keys[i], keys[j] = keys[j], keys[i] })
+	return keys
 }
 
 func wayKey(from, to int32) uint64 { return uint64(from)<<32 | uint64(uint32(to)) }

@@ -314,3 +314,18 @@ func TestMessagesAreNamedBySenderAndItsOwnCount(t *testing.T) {
 		t.Errorf("actions put in earlier renamed messages that they did not cause: %q", got)
 	}
 }
+
+func TestLinksAreListedInNodeOrderInSmallAndLargeClusters(t *testing.T) {
+	for _, nodes := range []int{12, denseNodes + 1} {
+		w := toyWorld(t, func(o *Options) { o.Counts = map[byte]int{'n': nodes} })
+		do(t, w, "link n11 n2 latency=70ms", "partition n10 n3 | n1 n4", "heal n3 n4", "link n1 n3 loss=100%", "command n5 tell to=n6 text=a")
+		var got []string
+		for _, l := range w.Links() {
+			got = append(got, fmt.Sprintf("%v %v %v", l.From, l.To, l.State))
+		}
+		want := []string{"n1 n3 cut", "n1 n10 cut", "n3 n1 cut", "n4 n10 cut", "n10 n1 cut", "n10 n4 cut", "n11 n2 slow"}
+		if !slices.Equal(got, want) {
+			t.Errorf("with %d nodes, the links are %q, want %q", nodes, got, want)
+		}
+	}
+}
