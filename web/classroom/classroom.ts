@@ -77,6 +77,7 @@ class Fake implements Room {
   questions: Question[] = [];
   challenges: Challenge[] = [];
   trying: Trying | undefined;
+  attemptAt = (): undefined => undefined;
   sent: Sent[] = [];
   unsent: string[] = [];
   deeds: Deed[] = [];

@@ -39,7 +39,7 @@ export class Answering {
   /** How much waits for an answer. */
   get waits(): number {
     const { challenges, questions } = this.room, c = challenges.at(-1);
-    return questions.filter((q) => q.is === "open" && q.mine === undefined).length + Number(c !== undefined && !this.run?.attemptAt?.(c.c) && !this.run?.trying);
+    return questions.filter((q) => q.is === "open" && q.mine === undefined).length + Number(c !== undefined && !this.run?.attemptAt(c.c) && !this.run?.trying);
   }
 
   update(): void {
@@ -97,7 +97,7 @@ export class Answering {
 
   #try(c: Challenge | undefined): void {
     const { view } = this.room, wanted = goal(view?.decl ?? {}, c?.goal ?? "");
-    const mine = c && this.run?.attemptAt?.(c.c), key = JSON.stringify([c?.c, mine, this.run?.trying?.c, wanted]);
+    const mine = c && this.run?.attemptAt(c.c), key = JSON.stringify([c?.c, mine, this.run?.trying?.c, wanted]);
     if (key === this.#tried) return;
     this.#tried = key;
     this.#tries.hidden = !c;

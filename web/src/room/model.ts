@@ -361,7 +361,7 @@ export interface Room {
   readonly challenges: readonly Challenge[];
   readonly trying: Trying | undefined;
   /** My latest attempt at a challenge, as this device knows it. */
-  attemptAt?(c: number): { readonly goal?: boolean | undefined } | undefined;
+  attemptAt(c: number): { readonly goal?: boolean | undefined } | undefined;
   readonly sent: readonly Sent[];
   /** A sentence for each thing that was not sent, until dismissUnsent(). */
   readonly unsent: readonly string[];
