@@ -171,7 +171,7 @@ func englishTeach() TeachWords {
 		Roles:      "Play a node",
 		RolesAbout: "Students make the decisions of two-phase commit, a saga, Raft or Paxos, and see what a wrong one breaks.",
 		RolesText: []string{
-			"In the Class drawer, press “Play a node”, choose a protocol and press “Start”. The class splits into small tables, and each student’s phone shows only what their node knows. Three rounds take about 15 minutes.",
+			"In the Class drawer, press “Play a node”, choose a protocol and press “Start”. The class splits into small tables, and each student’s phone shows only what their node knows. Three rounds take about 15 minutes, and you can choose which round comes next.",
 			"The projector shows each table’s progress and whether its rounds were safe, lucky or violated the guarantee. It shows what happened in a round only when you open its debrief. No one holds up a table: the protocol decides for a student who takes a minute or has been offline for 15 seconds.",
 			"The class plans for these four topics include this as a step.",
 		},
