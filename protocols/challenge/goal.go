@@ -151,7 +151,7 @@ func describeProgress(e *scenario.Expect, s goalState, over bool) string {
 	says, value := e.Goal.Told(false), formatValue(e, s.number, e.Op == "<=")
 	switch {
 	case e.Lasting:
-		value = "true for " + value
+		says = "time for which " + says
 	case e.Op == ">=" && e.Goal.Falls():
 		if says = "longest " + says; !over {
 			value += " so far"

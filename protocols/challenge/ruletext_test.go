@@ -85,12 +85,12 @@ func TestEveryKindOfGoalReportsItsProgressAndHowCloseItCame(t *testing.T) {
 		{writes, "acknowledged c1 = 2", "", "Acknowledged operations for c1: 5 (goal: exactly 2)", "Acknowledged operations for c1: 26 (goal: exactly 2)", "Acknowledged operations for c1: 5 (goal: exactly 2)."},
 		{writes, "gap acknowledged <= 10ms", "", "Longest time without a change in acknowledged operations: 10", "Longest time without a change in acknowledged operations: 10", "Longest time without a change in acknowledged operations: 10"},
 		{writes, "downtime n2 >= 5s", "crash n2", "n2's downtime: 0 s (goal: at least 5 s)", "n2's downtime: 1.99 s (goal: at least 5 s)", "n2's downtime: 2 s (goal: at least 5 s)."},
-		{writes, "leader n3 >= 5s", "crash n1", "n3 is the leader: true for 0 s (goal: at least 5 s)", "n3 is the leader: true for 1.", "n3 is the leader: true for 1."},
+		{writes, "leader n3 >= 5s", "crash n1", "Time for which n3 is the leader: 0 s (goal: at least 5 s)", "Time for which n3 is the leader: 1.", "Time for which n3 is the leader: 1."},
 		{writes, "leader n3 term=9", "crash n1", "Still to achieve: n3 is the leader of term 9", "Still to achieve: n3 is the leader of term 9", "Goal never met: n3 is the leader of term 9. Closest result: n3 is the leader."},
 		{writes, "not leader n1\ngoal leaders = 1\ngoal crashed n2", "crash n1", "Still to achieve: leadership is not held by n1", "True for now: leadership is not held by n1", "Goal never met: n2 is down."},
 		{writes, "violated election-safety", "", "The invariant “At most one leader per term” still holds", "The invariant “At most one leader per term” still holds", "The invariant “At most one leader per term” was never violated."},
 		{writes, "not linearizable", "", "Still to achieve: the history is not linearizable", "Still to achieve: the history is not linearizable", "Goal never met: the history is not linearizable."},
-		{banks, "blocked n2 >= 10s", "", "n2 is blocked: true for 0 s (goal: at least 10 s)", "n2 is blocked: true for 0 s (goal: at least 10 s)", "n2 is blocked: true for 0 s (goal: at least 10 s)."},
+		{banks, "blocked n2 >= 10s", "", "Time for which n2 is blocked: 0 s (goal: at least 10 s)", "Time for which n2 is blocked: 0 s (goal: at least 10 s)", "Time for which n2 is blocked: 0 s (goal: at least 10 s)."},
 	} {
 		c := of(t, x.start, "goal "+x.goal+"\nbudget crash=1 partition=1 heal=1\nwithin 2s\n")
 		w, err := c.World()
