@@ -88,14 +88,17 @@ export class AttemptPanel {
     const next = button(Words.nextEvent, () => commands.step());
     const toEnd = button(Words.toEnd, () => commands.seek(until));
     const actions = challenge.controls.filter((line) => line.startsWith("act ")).map((line) => actionButton(line, commands));
-    const timing = this.#hasSliders ? [toEnd] : [next, wait, toEnd, button(Words.startOver, () => commands.restart(""))];
+    const startOver = button(Words.startOver, () => commands.restart(""));
+    // In the order of use: find the moment, act, and see the outcome.
+    const acting = [...actions, ...this.#budgets.values(), toEnd];
+    const controls = this.#hasSliders ? [...sliders, ...acting] : [next, wait, ...acting, startOver];
     fill(
       this.element,
       h("details", {},
         h("summary", {}, Words.task),
         h("p", {}, challenge.text || goal(decl, challenge.goal)),
         h("p", { class: "dim" }, Say.limitsOf(challenge))),
-      h("div", {}, ...sliders, ...actions, ...this.#budgets.values(), ...timing),
+      h("div", {}, ...controls),
       this.#status,
     );
     this.#outcomes = undefined;

@@ -66,13 +66,14 @@ export class ClassDrawer implements Face {
     this.#list = new PlanList(this.#plan, (index) => void this.#steps.take(() => this.#plan.goTo(index)));
     this.#list.card.append(this.#polls.element, this.#tries?.element ?? "", this.#steps.element);
     this.#results = resultsLink(room.code, Words.allResults);
+    const resultsHelp = h("p", { class: "small dim" }, Words.resultsHelp);
 
     const tabs = this.#tabs, footer = this.#createFooter(rights);
     this.#planTab = tabs.add([Words.planTab], this.#polls.form.element, this.#games.element, this.#list.element, leaving.runs);
     const panels = h("div", { class: "ql-class" },
       this.#planTab,
       tabs.add([Words.peopleTab, this.#raised], people.element, rights.element, this.#networkGame?.element, leaving.element),
-      tabs.add([Words.earlier], h("div", { class: "ql-p" }, this.#results, this.#polls.form.namingPlace, this.#polls.earlier), leaving.saves));
+      tabs.add([Words.earlier], h("div", { class: "ql-p" }, this.#results, resultsHelp, this.#polls.form.namingPlace, this.#polls.earlier), leaving.saves));
     tabs.show(this.#planTab);
     this.#parts = [join, rights, naming, this.#polls, this.#tries, people, this.#networkGame, leaving, this.#steps];
     this.#whileLive = [join.element, rights.element, this.#list.element, footer];
