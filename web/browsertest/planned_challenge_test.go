@@ -47,6 +47,8 @@ func TestAStudentSolvesAPlannedChallengeWithSliders(t *testing.T) {
 	teacher.pressOnPage("Show to class")
 	teacher.until("the room has the student's cluster, and still has the challenge",
 		`!lab.room.trying && lab.room.state.b === 2 && lab.room.view?.nodes.has('a3') && lab.room.challenges.length === 1`)
+	student.until("the attempt plays under its own headline",
+		`!lab.room.trying && document.querySelector('.ql-part-name').textContent === 'A student’s attempt' && lab.room.view?.t > lab.room.challenges[0].at.t + 500000`)
 }
 
 func TestAStudentSolvesAPlannedChallengeByWaitingAndActing(t *testing.T) {

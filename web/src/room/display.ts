@@ -18,7 +18,7 @@ import { eventsAt, Mirror } from "./mirror";
 import { Pacer, type PacerHost } from "./pacer";
 import { PlannedRun, type PlannedRunHost } from "./planned-run";
 import { ScenarioNotes } from "./scenario-notes";
-import { momentOf, originOf, ownScenario, playingVersion, rootOf } from "./state";
+import { momentOf, originOf, ownScenario, playingVersion, rootOf, shownAttempt } from "./state";
 import { RoomStory } from "./story";
 
 /** How much real time is computed ahead of what is shown, µs: enough for one answer of the engine. */
@@ -154,8 +154,9 @@ export class Display {
 
   /** Says why the run has been replaced. */
   #announce(revised: Entry): void {
-    const { by = 0 } = revised, { do: settings, again } = ofKind(revised, "revise") ?? {};
+    const { by = 0 } = revised, { do: settings, again, view } = ofKind(revised, "revise") ?? {};
     const name = this.room.state.participants[by - 1]?.name ?? Say.Words.someone, declared = this.mirror?.decl.sandbox?.settings ?? [];
+    if (view?.includes(shownAttempt)) return this.figure.notice.brief(Say.showsAttempt(name), false);
     const named = typeof settings === "string" && settings.replace(/[^\s=]+(?==)/g, (param) => declared.find((s) => s.param === param)?.name ?? param);
     this.figure.notice.brief(named ? Say.changedSetting(name, named) : again ? Say.startedOver(name) : Say.changedScenario(name), false);
   }

@@ -3,6 +3,7 @@
 import type { ActionClass, At, RoomLists, RoomUpdate } from "../bridge/schema";
 import { scenarioOf } from "../engine/program";
 import type { Moment } from "../engine/time";
+import { Words } from "../words/playing";
 import { ofKind, type Entry, type Presence } from "./frames";
 import type { Answer, Challenge, Clock, Lock, May, Part, Person, Question, Referral, Try } from "./model";
 
@@ -51,6 +52,8 @@ export function referralOf({ referred = 0 }: RoomState, log: readonly Entry[]): 
 const curtain = "curtain";
 /** Where an entry's view has this word, a reader supplied its scenario. */
 export const ownScenario = "own";
+/** Where a revision's view has this word, its scenario is a student's attempt at a challenge. */
+export const shownAttempt = "attempt";
 /** Where the view of a "Play a node" page has this word, teachers see the projector instead of taking a seat. */
 export const classTables = "class";
 /** A word of a view with this prefix marks the runs of one visit to a part of the class plan (class-plan.ts). */
@@ -83,13 +86,14 @@ function onLaterRun(branches: RoomState["branches"], log: readonly Entry[], sinc
 export function partsOf({ branches, b, questions }: RoomState, log: readonly Entry[]): Part[] {
   const now = rootOf(branches, b), begun = log.filter((e) => e.is === "open" || e.is === "scenario"), roots = branches.filter(({ of }) => of < 0).length;
   let n = 0;
-  return branches.flatMap(({ of, title = "", n: known, replaced }, i) => {
+  return branches.flatMap(({ of, title = "", n: known, text = 0, replaced }, i) => {
     if (of >= 0 || replaced) return [];
     // One that the log has refused begins no branch.
     const entry = known ? runEntry(log[known - 1]) : begun.length === roots ? begun[n++] : undefined;
     const view = entry?.view ?? [], since = entry ? log.indexOf(entry) + 1 : 0, visit = view.find((v) => v.startsWith(visitPrefix));
+    const isAttempt = textEntry(log[text - 1])?.view?.includes(shownAttempt);
     return {
-      branch: i, title: titleOf(entry?.["scenario"]) || title, lesson: entry?.lesson ?? "", page: entry?.page ?? "", shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario && v !== classTables && v !== visit), since, visit,
+      branch: i, title: isAttempt ? Words.studentsAttempt : titleOf(entry?.["scenario"]) || title, lesson: entry?.lesson ?? "", page: entry?.page ?? "", shown: i === now, view: view.filter((v) => v !== curtain && v !== ownScenario && v !== classTables && v !== visit), since, visit,
       incident: view.includes(curtain),
       hidden: view.includes(curtain) && !questions.some(({ closed = 0, answered = closed }) => closed > since && answerTo(log, answered).right && !onLaterRun(branches, log, since, answered)),
     };
