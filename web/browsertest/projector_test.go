@@ -107,6 +107,22 @@ func TestTheProjectorViewIsLegibleFromTheBackRow(t *testing.T) {
 	}
 }
 
+func TestAProjectedPollFitsBesideASystemAndBesideConsoles(t *testing.T) {
+	t.Parallel()
+	for lesson, run := range map[string]string{"retry-storm": ".cluster", "isolation-levels": ".consoles"} {
+		t.Run(lesson, func(t *testing.T) {
+			teacher := open(t, "/teach/"+lesson, desktop)
+			teacher.startClass()
+			teacher.takeStep("Start poll")
+			p := open(t, "/room/"+get[string](teacher, `lab.room.code`)+"/screen", projectors[0])
+			p.until("the poll and the run have loaded", `document.querySelector('.ql-votes') && fig()?.matches('.alive') && $$('.results .line, .console').length`)
+			p.must("the run and the poll have most of the height",
+				`$$('`+run+`, slot[name=annex]').filter(e => e.getBoundingClientRect().height > 0.6 * innerHeight).length === 2`)
+			p.must("no button is behind the drawing", `!$$('.open-part').some(e => e.checkVisibility())`)
+		})
+	}
+}
+
 func TestProjectedQuestionsAndChallengesAreLegibleFromTheBackRow(t *testing.T) {
 	t.Parallel()
 	r := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "at": []int{250_000}, "can": 1})

@@ -156,7 +156,7 @@ export class Display {
   #announce(revised: Entry): void {
     const { by = 0 } = revised, { do: settings, again, view } = ofKind(revised, "revise") ?? {};
     const name = this.room.state.participants[by - 1]?.name ?? Say.Words.someone, declared = this.mirror?.decl.sandbox?.settings ?? [];
-    if (view?.includes(shownAttempt)) return this.figure.notice.brief(Say.showsAttempt(name), false);
+    if (view?.includes(shownAttempt)) return; // the headline says so
     const named = typeof settings === "string" && settings.replace(/[^\s=]+(?==)/g, (param) => declared.find((s) => s.param === param)?.name ?? param);
     this.figure.notice.brief(named ? Say.changedSetting(name, named) : again ? Say.startedOver(name) : Say.changedScenario(name), false);
   }

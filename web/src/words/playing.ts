@@ -19,7 +19,6 @@ export const stoppedAt = (line: Put): string => `The scenario stopped at “${li
 export const changedSetting = (name: Put, settings: Put): string => `${name} set ${settings}.`;
 export const actionsAffected = (n: number): string =>
   `With this setting, ${n} of the run’s actions no longer ${n === 1 ? "applies" : "apply"} in full. “Start over” restores the run.`;
-export const showsAttempt = (name: Put): string => `${name} is showing a student’s attempt.`;
 export const startedOver = (name: Put): string => `${name} started over.`;
 export const changedScenario = (name: Put): string => `${name} changed the scenario.`;
 export const notApplied = (why: Put): string => `Your action had no effect: ${why}.`;
