@@ -47,8 +47,6 @@ func TestAStudentSolvesAPlannedChallengeWithSliders(t *testing.T) {
 	teacher.pressOnPage("Show to class")
 	teacher.until("the room has the student's cluster, and still has the challenge",
 		`!lab.room.trying && lab.room.state.b === 2 && lab.room.view?.nodes.has('a3') && lab.room.challenges.length === 1`)
-	student.until("the attempt plays under its own headline",
-		`!lab.room.trying && document.querySelector('.ql-part-name').textContent === 'A student’s attempt' && lab.room.view?.t > lab.room.challenges[0].at.t + 500000`)
 }
 
 func TestAStudentSolvesAPlannedChallengeByWaitingAndActing(t *testing.T) {
@@ -66,4 +64,11 @@ func TestAStudentSolvesAPlannedChallengeByWaitingAndActing(t *testing.T) {
 		}
 	}
 	awaitSolved(teacher, student)
+
+	teacher.click(`document.querySelector('.ql-tries button')`)
+	teacher.until("the attempt is at its last action", `lab.room.trying && lab.room.view?.frame.challenge?.did === 6`)
+	moment := get[float64](teacher, `lab.room.view.t`)
+	teacher.pressOnPage("Show to class")
+	student.until("the class sees that moment, under a headline of its own",
+		fmt.Sprintf(`!lab.room.trying && lab.room.view?.t === %f && document.querySelector('.ql-part-name').textContent === 'A student’s attempt'`, moment))
 }

@@ -14,7 +14,6 @@ import type { Done, Trying } from "./model";
 import type { RoomClient } from "../room-client/room-client";
 import type { Submitter } from "../room-client/submissions";
 import { shownAttempt } from "./state";
-import { playFor } from "./timed-play";
 
 /** What was done is told to the server so long after it, in ms. */
 const saveAfter = 1000;
@@ -169,15 +168,14 @@ export class Attempts {
     return this.#judged.verdict;
   }
 
-  /** Shows the attempt to the room: as a branch or, if it has a scenario of its own, by playing that in place of the room's. */
+  /** Shows the attempt to the room: as a branch or, if it has a scenario of its own, in place of the room's, at the moment shown. */
   async present(): Done {
     const { room } = this, session = this.#session;
     if (!session) return undefined;
     if (!this.#isSelfContained(session.c)) return room.do("branch", await session.deeds());
-    const { from: k = session.first, until = 0 } = (await session.frame(0)).challenge ?? {};
+    const k = this.figure.player?.k ?? session.first;
     const { scenario, at } = await session.ask(`opening ${session.id} ${k} ${session.run.timeOf(k)} plays`);
-    const refused = await room.do("revise", { b: room.state.b, upto: room.state.n, scenario, at, hold: true, again: true, view: [shownAttempt] });
-    return refused ?? playFor(room, until - room.state.at[0]);
+    return room.do("revise", { b: room.state.b, upto: room.state.n, scenario, at, hold: true, again: true, view: [shownAttempt] });
   }
 
   leave(): void {

@@ -12,8 +12,11 @@ import { authorsMax, type Driver } from "./driver";
 import type { Entry } from "./frames";
 import { Mirror } from "./mirror";
 import type { Done } from "./model";
+import { fraction } from "./pace";
 import type { PacerHost } from "./pacer";
-import { playFor } from "./timed-play";
+
+/** The longest real time that a change plays for, in µs. */
+const maxPlayTime = 12_000_000;
 
 export interface PlannedRunHost extends Pick<PacerHost, "state" | "do"> {
   readonly id: number;
@@ -98,7 +101,13 @@ export class PlannedRun implements PlannedControls {
     }
   }
 
-  #playTo(end: number): Promise<void> {
-    return accepted(playFor(this.room, end - this.room.state.at[0]));
+  /** Plays up to a time, or to a violation before it. */
+  async #playTo(end: number): Promise<void> {
+    const { room } = this, { at, num, den } = room.state;
+    const limit = end - at[0];
+    if (limit <= 0) return;
+    await accepted(room.do("until", { cond: "violated", limit }));
+    const speed = limit / maxPlayTime;
+    if (speed > num / den) await accepted(room.do("speed", fraction(speed)));
   }
 }
