@@ -58,8 +58,13 @@ func (r *room) put(ctx context.Context, e roomlog.Entry) error {
 	if v.Reason != "" {
 		return errTooLarge
 	}
-	_, err := r.journal.Append(ctx, r.id, text)
-	return err
+	seq, err := r.journal.Append(ctx, r.id, text)
+	if err != nil {
+		return err
+	}
+	// The teacher's next request must see the entry. It is stored even if this wait is cut short, so that is no failure.
+	_ = r.await(ctx, func() bool { return r.tape.seq >= seq })
+	return nil
 }
 
 // goesOn lets a room go on with another scenario. Who is in it hears of it as of anything else, and who was away finds it so.

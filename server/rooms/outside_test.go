@@ -182,3 +182,25 @@ func TestOfHisRoomsATeacherIsToldWhoIsThereAndUntilWhenTheyAreKept(t *testing.T)
 		t.Errorf("a stranger has the log: %d %v", status, no)
 	}
 }
+
+func TestOnceAMoveIsAcknowledgedTheRoomHasAppliedIt(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	pass := s.opened()
+	r, err := s.h.taught(t.Context(), "", pass)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const opening = 2 // the entries "open" and "join"
+	for moves := 1; moves <= 20; moves++ {
+		if _, err := s.h.goesOn(t.Context(), "", wire.Opening{Scenario: transfer, In: &pass}); err != nil {
+			t.Fatal(err)
+		}
+		r.mu.Lock()
+		applied := r.fold.Len()
+		r.mu.Unlock()
+		if applied != opening+moves {
+			t.Fatalf("after %d moves, the room has applied %d entries", moves, applied)
+		}
+	}
+}
