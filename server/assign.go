@@ -1,7 +1,6 @@
 package server
 
 import (
-	"log/slog"
 	"net/http"
 	"slices"
 	"strconv"
@@ -24,13 +23,7 @@ func (s *Server) assignForm(w http.ResponseWriter, r *http.Request) {
 	} else {
 		page.Unknown = work
 	}
-	for name, list := range map[string]*[]string{"assign.css": &page.Styles, "assign.js": &page.Scripts} {
-		if url, err := s.Assets.URL(name); err == nil {
-			*list = append(*list, url)
-		} else { // assets from an earlier build
-			s.Log.WarnContext(r.Context(), "serving the assignment form without one of its files", slog.Any("error", err))
-		}
-	}
+	page.Frame = s.withBundle(r, page.Frame, "assign")
 	s.page(w, r, http.StatusOK, page.Page())
 }
 

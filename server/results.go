@@ -1,7 +1,6 @@
 package server
 
 import (
-	"log/slog"
 	"net/http"
 
 	"quorumlab/server/journal"
@@ -27,12 +26,7 @@ func (s *Server) results(w http.ResponseWriter, r *http.Request, page pages.Resu
 	words := s.words.ResultsOrEnglish()
 	page.Frame = s.frame(r, words.Title, words.Description)
 	page.Canonical = ""
-	sheet, err := s.Assets.URL("results.css")
-	if err != nil {
-		s.Log.WarnContext(r.Context(), "serving the results page without its style sheet and script", slog.Any("error", err))
-	} else if script, err := s.Assets.URL("results.js"); err == nil {
-		page.Styles, page.Scripts = append(page.Styles, sheet), append(page.Scripts, script)
-	}
+	page.Frame = s.withBundle(r, page.Frame, "results")
 	w.Header().Set("X-Robots-Tag", "noindex")
 	s.page(w, r, http.StatusOK, page.Page())
 }

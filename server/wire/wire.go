@@ -52,6 +52,15 @@ type Opening struct {
 	Auto     bool     `json:"auto,omitempty"`   // the story sets the speed; from version 5
 	Key      string   `json:"key,omitempty"`    // where not everybody may open rooms
 	In       *Pass    `json:"in,omitempty"`     // of who teaches in a room that is to go on with this, instead of a new one
+	Meeting  *Meeting `json:"meeting,omitempty"`
+}
+
+// A Meeting makes an Opening start a meeting of a class, or move the one in progress on to its scenario.
+type Meeting struct {
+	ID    string `json:"id"`             // of the class
+	Key   string `json:"key"`            // the teacher's
+	Plan  string `json:"plan,omitempty"` // the ID of the class plan
+	Title string `json:"title"`          // of the topic
 }
 
 // A Joining is the body of POST /rooms/join, and without a name of POST /rooms/move and /rooms/code.
@@ -69,6 +78,7 @@ type Leads struct {
 	Name     string `json:"name,omitempty"`
 	Page     string `json:"page,omitempty"`  // of a room: the path of the page that shows it now
 	Named    bool   `json:"named,omitempty"` // of a room with a page: it is a class, whose guests should give a name before they join
+	Class    string `json:"class,omitempty"` // the name of the class whose code it is; nothing else is set then
 	*Refusal        // nil: it leads somewhere
 }
 
@@ -78,6 +88,7 @@ type Pass struct {
 	Code   string `json:"code"`
 	Who    string `json:"who"`
 	Secret string `json:"secret"`
+	Class  string `json:"class,omitempty"` // the ID of the class, if the room is one of its meetings
 }
 
 // Kept asks for the rooms of passes, and has what is said of them.

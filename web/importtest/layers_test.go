@@ -22,16 +22,17 @@ var layers = []layer{
 	{"generated", []string{"bridge"}},
 	{"base", []string{"dom", "syntax", "words"}},
 	{"model", []string{"engine", "view", "playback"}},
-	{"room client", []string{roomClient}},
+	{"room client", []string{roomClient, "class-client"}},
 	{"drawing", []string{"draw", "stage", "picture"}},
 	{"figure", []string{"figure"}},
 	{"features", []string{
 		"actions", "story", "console", "recording", "system", "search", "share", "compare",
 		"configuration", "survey", "sandbox",
 	}},
-	{"assembly", []string{"layouts", "room", "element"}},
+	{"assembly", []string{"class-ui", "layouts", "room", "element"}},
 	{"pages", []string{
 		"page", "roles", "grading", "results", "assignments", "lesson", "interview", "lab", "design", "exercise", "map",
+		"student", "gradebook", "desk",
 	}},
 	{"targets", []string{"static", "offline", "package", "standalone", "build"}},
 }

@@ -74,7 +74,8 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 		return nil, err
 	}
 	styles, err := esbuild(web, api.BuildOptions{
-		EntryPoints: []string{"styles/quorumlab.css", "styles/site.css", "styles/home.css", "styles/lesson.css", "styles/markdown.css", "styles/interview.css", "styles/lists.css", "styles/map.css", "styles/glossary.css", "styles/evidence.css", "styles/labs.css", "styles/design.css", "styles/roles.css", "styles/room.css", "styles/results.css", "styles/assign.css", "styles/console.css"},
+		EntryPoints: []string{"styles/quorumlab.css", "styles/site.css", "styles/home.css", "styles/lesson.css", "styles/markdown.css", "styles/interview.css", "styles/lists.css", "styles/map.css", "styles/glossary.css", "styles/evidence.css", "styles/labs.css", "styles/design.css", "styles/roles.css", "styles/room.css", "styles/results.css", "styles/assign.css", "styles/console.css",
+			"styles/desk.css", "styles/gradebook.css", "styles/student.css"},
 		Loader:      map[string]api.Loader{".woff2": api.LoaderFile, ".svg": api.LoaderFile},
 	})
 	if err != nil {
@@ -140,7 +141,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	if err != nil {
 		return nil, err
 	}
-	results, err := esbuild(web, splitting("src/results.ts", defines))
+	results, err := esbuild(web, splitting("src/results.ts", defines, "src/gradebook.ts", "src/desk.ts", "src/student.ts"))
 	if err != nil {
 		return nil, err
 	}

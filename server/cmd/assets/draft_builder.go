@@ -39,7 +39,7 @@ func newDraftBuilder(o options, work, private string) (*draftBuilder, error) {
 // Server builds the server without the embedded site.
 func (b *draftBuilder) Server(ctx context.Context, templatesChanged bool) (string, error) {
 	if templatesChanged {
-		for _, dir := range []string{"server/pages", "server/internal/home"} {
+		for _, dir := range []string{"server/pages", "server/internal"} {
 			if err := runGo(ctx, "tool", "templ", "generate", "-path", dir); err != nil {
 				return "", fmt.Errorf("generating the pages: %w", err)
 			}

@@ -16,6 +16,8 @@ export interface About {
   /** No new student can join. */
   readonly locked: boolean;
   readonly now: number;
+  /** The ID of the class whose homework it is. Its requests then take the class's keys, and nobody joins it. */
+  readonly course?: string;
 }
 
 export interface Receipt {

@@ -23,6 +23,8 @@ export interface Pass {
   readonly code: string;
   readonly who: string;
   readonly secret: string;
+  /** The ID of the class, if the room is one of its meetings. code is then the class's. */
+  readonly class?: string;
 }
 
 /** A screen for all to look at: it follows, may do nothing, and counts as nobody. */

@@ -94,7 +94,7 @@ export const joinAsGuest = (code: string, name: string): Promise<Pass> => pass("
 export const joinInTab = async (code: string): Promise<Pass> => keep(await ask<Pass>("/rooms/join", { code, name: "", guest: true }), () => sessionStorage);
 
 /** Where a code leads: into a room, to somebody's place in one, or nowhere, and why. */
-export type Leads = Partial<Refusal> & { readonly moves?: boolean; readonly room?: string; readonly in?: string; readonly name?: string; readonly page?: string; readonly named?: boolean };
+export type Leads = Partial<Refusal> & { readonly moves?: boolean; readonly room?: string; readonly in?: string; readonly name?: string; readonly page?: string; readonly named?: boolean; readonly class?: string };
 
 export const leads = (code: string): Promise<Leads> => ask<Leads>("/rooms/code", { code }).catch((why: Refusal) => why);
 
@@ -123,6 +123,8 @@ export interface Opening {
   readonly auto?: boolean;
   /** Where not everybody may open rooms. */
   readonly key: string;
+  /** Starts a meeting of that class, or moves the one in progress here. */
+  readonly meeting?: { readonly id: string; readonly key: string; readonly plan: string; readonly title: string };
 }
 
 /** Opens a room or, given a teacher's pass, moves that room on to the scenario. */
