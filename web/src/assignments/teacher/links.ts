@@ -1,5 +1,6 @@
 // An assignment's links, at an address that other devices can reach, each with a Copy button.
 
+import { publicUrl as url, siteAddress, type SiteAddress } from "../../class-client/site-address";
 import { h, newId, setText } from "../../dom/dom";
 import * as Say from "../../words/assign";
 import { Words } from "../../words/assign";
@@ -7,24 +8,7 @@ import type { About, StudentKey, TeacherKey } from "../api";
 import { saveKeyFile } from "./key-file";
 import { resultsPath } from "./keys";
 
-/** What GET /assignments/address returns. */
-export interface SiteAddress {
-  /** "" if only the server's own computer can reach it. */
-  readonly address: string;
-  /** The address is in a private network. */
-  readonly near: boolean;
-}
-
-/** Falls back to this page's address if the server doesn't answer. */
-export async function siteAddress(): Promise<SiteAddress> {
-  try {
-    return (await (await fetch("/assignments/address")).json()) as SiteAddress;
-  } catch {
-    return { address: location.origin, near: false };
-  }
-}
-
-const url = (site: SiteAddress, path: string): string => new URL(path, site.address || location.origin).href;
+export { siteAddress, type SiteAddress };
 
 function linkField(label: string, link: string, main: boolean, ...notes: (HTMLElement | false)[]): HTMLElement {
   const id = newId(), status = h("span", { role: "status" }, Words.copy);
