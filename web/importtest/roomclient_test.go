@@ -15,7 +15,7 @@ const roomClient = "room-client"
 var roomClientInRoom = []string{
 	"room/clock.ts", "room/connection.ts", "room/elapsed.ts", "room/engines.ts", "room/frames.ts", "room/mirror.ts",
 	"room/model.ts", "room/outbox.ts", "room/passes.ts", "room/past.ts", "room/ready.ts", "room/sessions.ts",
-	"room/nickname.ts", "room/state.ts", "room/stored.ts",
+	"room/nickname.ts", "room/state.ts", "room/stored.ts", "room/page-path.ts",
 }
 
 // dirOf returns the folder that a module counts as part of, which may be a nested one.

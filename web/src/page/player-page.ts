@@ -114,7 +114,7 @@ export function servePage(): void {
   serveRoom();
   serveStory();
   if (document.querySelector("[data-join], [data-room], [data-rooms]")) void import("../room/entrance").then((m) => m.entrance());
-  document.querySelector("[data-start-class]")?.addEventListener("click", () => void import("../room/start-class").then((m) => m.startClass()));
+  if (document.querySelector("[data-start-class]")) void import("./start-button").then((m) => m.serve());
   document.addEventListener("click", (e) => {
     const button = e.target instanceof Element ? e.target.closest<HTMLElement>("[data-opens]") : null;
     const lab = button && document.querySelector<Lab>("quorum-lab");

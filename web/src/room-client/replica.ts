@@ -86,6 +86,10 @@ export class Replica extends LogFollower {
     return this.pass.code;
   }
 
+  get classId(): string | undefined {
+    return ("secret" in this.pass ? this.pass : this.pass.of)?.class;
+  }
+
   get line(): Line {
     if (this.state.ended && this.disconnected?.is !== "out") return { is: "ended" };
     if (this.disconnected) return this.disconnected;

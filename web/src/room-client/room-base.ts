@@ -2,7 +2,7 @@
 
 import type { Room } from "../room/model";
 
-type Connection = "watch" | "code" | "open" | "line" | "current" | "length" | "keeps" | "sent" | "unsent" | "dismissUnsent"
+type Connection = "watch" | "code" | "classId" | "open" | "line" | "current" | "length" | "keeps" | "sent" | "unsent" | "dismissUnsent"
   | "resume" | "leave" | "door" | "end" | "sessions";
 type Participants = "me" | "people" | "may" | "usual" | "rules" | "moved" | "own" | "grant" | "sendOut" | "name" | "hand" | "move";
 type Runs = "clock" | "parts" | "part" | "lesson" | "referral" | "challenges" | "play" | "show" | "refer";

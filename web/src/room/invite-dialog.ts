@@ -17,6 +17,8 @@ export class InviteDialog {
   constructor(title: string, ...footer: HTMLElement[]) {
     this.#dialog = showDialog(title, this.#body, ...footer);
     this.wait();
+    // Back may restore this page as it is.
+    addEventListener("pagehide", () => this.close(), { once: true });
   }
 
   wait(): void {

@@ -7,18 +7,18 @@ import * as Say from "../words/room";
 import { attach } from "./attach";
 import type { Lab } from "./door";
 import { inviteDialogFor } from "./figure-invitation";
-import type { Pass, Room } from "./model";
+import type { Room } from "./model";
 import { nickname, openKey } from "./nickname";
 import { lessonOf } from "./opening";
 import { addressOf, isPage } from "./page-path";
-import { opened } from "./passes";
+import { opened, type Venue } from "./passes";
 import { prepared } from "./ready";
 import { chooseRoom } from "./room-choice";
 import { openingFor } from "./run-opening";
 import { startClass } from "./start-class";
 import { ownScenario, rights } from "./state";
 import { inviting } from "./tab-marks";
-import { pageActions } from "./title-row";
+import { pageActions, pageTitle } from "./title-row";
 
 const labOf = (figure: Figure): Lab => (figure.element.getRootNode() as ShadowRoot).host as Lab;
 
@@ -46,8 +46,10 @@ export async function invite(figure: Figure): Promise<void> {
   const dialog = inviteDialogFor(figure);
   await chooseRoom(dialog, async (within) => {
     const shared = await share(figure, page, within);
-    if (shared) dialog.showRoom(shared);
-  });
+    // A meeting's drawer has the code.
+    if (shared?.classId) dialog.close();
+    else if (shared) dialog.showRoom(shared);
+  }, page ? { plan: "", title: pageTitle() } : undefined);
 }
 
 function stop({ player }: Figure): void {
@@ -59,7 +61,7 @@ function stop({ player }: Figure): void {
  * Opens a room at the figure's moment or, given a host's pass, moves that room here. Returns the room if this page shows it; otherwise
  * the browser is going to the page that does. A run without a page uses the room's own, where guests only watch. Rejects with a Refusal.
  */
-export async function share(figure: Figure, page: string | undefined, within?: Pass): Promise<Room | undefined> {
+export async function share(figure: Figure, page: string | undefined, within?: Venue): Promise<Room | undefined> {
   const { player } = figure, actions = pageActions();
   if (!player || opening.has(figure)) return undefined;
   const { playing } = player;
@@ -70,7 +72,7 @@ export async function share(figure: Figure, page: string | undefined, within?: P
     const can = rights.watch + (page ? rights.act + rights.drive : 0), view = figure.shown()?.own ? [ownScenario] : [];
     const pass = await opened({ ...run, name: nickname.kept || Words.host, rules: ["adopt", "freeze"], can, page: page ?? "", view, lesson: lessonOf(), key: openKey.kept }, within);
     if (page !== location.pathname || !actions) {
-      if (page) inviting.set(pass.code);
+      if (page && !pass.class) inviting.set(pass.code);
       location.assign(page ? addressOf(page, pass.code) : `/room/${pass.code}`);
       return undefined;
     }

@@ -324,6 +324,8 @@ export interface Room {
   // ---- what there is
 
   readonly code: string;
+  /** The ID of the class, if this is one of its meetings. The class then decides the code, the names and who gets in. */
+  readonly classId?: string | undefined;
   /** Whether people can join by the code. */
   readonly open: boolean;
   readonly line: Line;

@@ -34,9 +34,9 @@ const most = 50;
 export const describe = (pass: Pass): Promise<Kept | undefined> =>
   ask<{ rooms: readonly Kept[] }>("/rooms/kept", { passes: [pass] }).then(({ rooms }) => rooms[0], () => undefined);
 
-/** Those in which one teaches, the last used first. What is gone is forgotten. */
-export async function taught(): Promise<Own[]> {
-  const passes = all().slice(0, most);
+/** Those in which one teaches, the last used first. What is gone is forgotten. By default, meetings are left to their class. */
+export async function taught(among = all().filter((pass) => !pass.class)): Promise<Own[]> {
+  const passes = among.slice(0, most);
   if (!passes.length) return [];
   const { rooms } = await ask<{ rooms: readonly Kept[] }>("/rooms/kept", { passes }), own: Own[] = [];
   for (const [i, room] of rooms.entries()) {

@@ -8,9 +8,10 @@ const prefix = "ql-room-";
 /** A room has had so many codes at most, for who comes by the first. */
 const codesMost = 50;
 /** A code as it is kept, however it was typed. */
-const key = (code: string): string => prefix + code.toUpperCase().replace(/[^A-Z0-9]/g, "");
+export const plainCode = (code: string): string => code.toUpperCase().replace(/[^A-Z0-9]/g, "");
+const key = (code: string): string => prefix + plainCode(code);
 
-/** A tab that has joined as a second guest of this browser keeps its pass to itself. */
+/** A tab that has joined as a second guest of this browser, or as a member of a class, keeps its pass to itself. */
 const placeOf = (code: string): Storage => (sessionStorage.getItem(key(code)) === null ? localStorage : sessionStorage);
 
 /** What stands under a code: a pass, or, where the room has another by now, that one. */
@@ -57,6 +58,8 @@ export function keep(pass: Pass, place = (): Storage => placeOf(pass.code)): Pas
   return pass;
 }
 
+export const keepInTab = (pass: Pass): Pass => keep(pass, () => sessionStorage);
+
 /** The room has another code: its address of before still leads to the pass. */
 export function renamed(pass: Pass, code: string): Pass {
   const now = keep({ ...pass, code }, () => placeOf(pass.code));
@@ -91,7 +94,7 @@ export const join = (code: string, name: string): Promise<Pass> => pass("/rooms/
 export const joinAsGuest = (code: string, name: string): Promise<Pass> => pass("/rooms/join", { code, name, guest: true });
 
 /** Joins as another guest, for this tab only. */
-export const joinInTab = async (code: string): Promise<Pass> => keep(await ask<Pass>("/rooms/join", { code, name: "", guest: true }), () => sessionStorage);
+export const joinInTab = async (code: string): Promise<Pass> => keepInTab(await ask<Pass>("/rooms/join", { code, name: "", guest: true }));
 
 /** Where a code leads: into a room, to somebody's place in one, or nowhere, and why. */
 export type Leads = Partial<Refusal> & { readonly moves?: boolean; readonly room?: string; readonly in?: string; readonly name?: string; readonly page?: string; readonly named?: boolean; readonly class?: string };
@@ -123,9 +126,22 @@ export interface Opening {
   readonly auto?: boolean;
   /** Where not everybody may open rooms. */
   readonly key: string;
-  /** Starts a meeting of that class, or moves the one in progress here. */
-  readonly meeting?: { readonly id: string; readonly key: string; readonly plan: string; readonly title: string };
 }
 
+/** A class with its teacher's key, and a topic. It starts a meeting, or moves on the one in progress. */
+export interface MeetingStart {
+  readonly id: string;
+  readonly key: string;
+  readonly plan: string;
+  readonly title: string;
+}
+
+/** Where a scenario goes instead of a new room. */
+export type Venue = Pass | MeetingStart;
+
 /** Opens a room or, given a teacher's pass, moves that room on to the scenario. */
-export const opened = (opening: Opening, within?: Pass): Promise<Pass> => pass("/rooms", { can: 1, ...opening, in: within });
+export async function opened(opening: Opening, within?: Venue): Promise<Pass> {
+  if (!within || "secret" in within) return pass("/rooms", { can: 1, ...opening, in: within });
+  // Whichever button starts a meeting, its students watch until the teacher lets them act.
+  return keepInTab(await ask<Pass>("/rooms", { ...opening, can: 1, name: Words.teacher, meeting: within }));
+}

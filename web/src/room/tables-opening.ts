@@ -5,7 +5,7 @@ import { Words } from "../words/room";
 import * as Say from "../words/tables";
 import type { Pass } from "./model";
 import { nickname, openKey } from "./nickname";
-import { opened, type Opening } from "./passes";
+import { opened, type Opening, type Venue } from "./passes";
 import { classTables, playingVersion, rights } from "./state";
 
 /** Every part of a room has a scenario. Here it only names the protocol, because each table's deal determines its own run. */
@@ -13,7 +13,7 @@ export const tablesOpening = (protocol: string, title: string, forClass: boolean
   ({ scenario: `# Title: ${title}\n` + `cluster ${protocol}\n`, page: `/roles/${protocol}`, view: forClass ? [classTables] : [], num: 1, den: 1, v: playingVersion });
 
 /** Opens a room at a protocol's tables or, given a host's pass, takes that room there. Rejects with a Refusal. */
-export function openTables(protocol: string, title: string, forClass: boolean, within: Pass | undefined): Promise<Pass> {
+export function openTables(protocol: string, title: string, forClass: boolean, within: Venue | undefined): Promise<Pass> {
   const name = nickname.kept || (forClass ? Words.teacher : Invite.host);
   // Friends may all start the game. In a class, only the teacher may.
   const can = rights.watch + (forClass ? 0 : rights.act + rights.drive);

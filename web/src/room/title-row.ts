@@ -12,6 +12,8 @@ export const rowStyles = new LazyStyles(invitation + own);
 /** The title row's buttons. */
 export const pageActions = (): HTMLElement | null => document.querySelector(".ql-page-actions");
 
+export const pageTitle = (): string => document.querySelector("h1")?.textContent.trim() ?? document.title;
+
 export const action = (label: string, go: () => void, main = false): HTMLButtonElement => h("button", { type: "button", class: main ? "ql-b main" : "ql-b", click: go }, label);
 
 /** A modal dialog under the title row. A press outside closes it, and closing removes it. */

@@ -35,7 +35,7 @@ async function open(page: RolesPage, forClass: boolean): Promise<void> {
     const pass = await openTables(page.protocol, page.title, forClass, within);
     dialog.close();
     showRoom(page, pass);
-  });
+  }, forClass ? { plan: "", title: page.title } : undefined);
 }
 
 async function join(page: RolesPage, room: string): Promise<void> {
