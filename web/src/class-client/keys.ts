@@ -1,5 +1,6 @@
 // The classes that this browser has a key for. A key leaves it only in a request's body or a private link's fragment.
 
+import { forget } from "../room/passes";
 import type { ClassKey } from "./model";
 
 export type Role = "teacher" | "student";
@@ -43,6 +44,8 @@ export function remember(member: Membership): boolean {
 }
 
 export function forgetClass(role: Role, id: string): void {
+  // A meeting's pass has the key in it.
+  forget(membership(role, id)?.code ?? "");
   try {
     localStorage.removeItem(prefix(role) + id);
   } catch {

@@ -28,6 +28,11 @@ function answersTo(teacher: ClassKey, { student, namesake, admitted }: JoinReque
   return answers;
 }
 
+function advice({ digits, namesake, admitted }: JoinRequest): string {
+  if (admitted) return Say.checkJoined(digits);
+  return namesake ? Say.checkNamesake(digits) : Say.checkDigits(digits);
+}
+
 export class JoinRequests {
   /** Hidden while there are none. */
   readonly element = h("section", { class: "ql-requests", "aria-label": Words.requests, hidden: true });
@@ -54,7 +59,7 @@ export class JoinRequests {
   }
 
   #card(request: JoinRequest): HTMLElement {
-    const { name, digits, namesake, admitted } = request;
+    const { name, admitted } = request;
     const title = admitted ? Say.joinedTwice(name) : Say.asksToJoin(name);
     const card = h("div", { class: "ql-request", role: "group", "aria-label": title, tabindex: -1 });
     const error = h("p", { class: "fault small", role: "alert" });
@@ -73,7 +78,7 @@ export class JoinRequests {
       h("button", { type: "button", class: "ql-b", title: answer.help, click: (e) => void press(e, answer) }, answer.label));
     card.append(
       h("b", {}, title),
-      h("p", {}, namesake ? Say.checkNamesake(digits) : Say.checkDigits(digits)),
+      h("p", {}, advice(request)),
       h("div", {}, ...buttons),
       error);
     return card;

@@ -110,7 +110,8 @@ export class RoomClient extends Replica implements RoomBase {
   }
 
   keep(): void {
-    if (this.state.ended) keepLog(this.code, { me: this.me, log: this.log });
+    // Logs are stored by code, and a class's next meeting has the same one.
+    if (this.state.ended && !this.classId) keepLog(this.code, { me: this.me, log: this.log });
   }
 
   ask({ text, options, free, named }: Ask): Done {

@@ -1,11 +1,17 @@
 // The avatars of the people who are here, yourself first. Yours opens a dialog to rename yourself or leave.
 
-import { fill, h, setAttr } from "../dom/dom";
+import { status } from "../class-client/api";
+import { holderOf } from "../class-client/meeting";
+import { fill, h, setAttr, setText } from "../dom/dom";
 import * as Say from "../words/invite";
 import { Words } from "../words/invite";
+import * as Meeting from "../words/meeting";
 import { avatar, moreAvatars } from "./avatar";
 import type { RoomBase } from "../room-client/room-base";
+import { wayOut } from "./meeting-exit";
+import type { Refusal } from "./model";
 import { nameForm } from "./name-prompt";
+import { kept } from "./passes";
 import { named, whoKey } from "./person";
 import { action, showDialog } from "./title-row";
 
@@ -33,7 +39,7 @@ export class Avatars {
     const shown = others.length > places ? others.slice(0, places - 1) : others, rest = others.length - shown.length;
     this.#mine.hidden = false;
     fill(this.#mine, avatar(self, true));
-    for (const name of ["aria-label", "title"]) setAttr(this.#mine, name, Say.yourAvatar(self.name));
+    for (const name of ["aria-label", "title"]) setAttr(this.#mine, name, this.room.classId ? Say.you(self.name) : Say.yourAvatar(self.name));
     fill(this.#others, ...shown.map(({ name, tag }) => h("span", { role: "img", "aria-label": name, title: name }, avatar({ tag }))));
     this.#more.hidden = !rest;
     setAttr(this.#more, "aria-label", Say.more(rest));
@@ -41,7 +47,16 @@ export class Avatars {
     fill(this.#list, h("li", {}, avatar(self, true), named(Say.you(self.name))), ...others.map((p) => h("li", {}, avatar(p), named(p.name))));
   }
 
+  /** Names come from the class's roster. A student finds here the digits that tell their devices apart. */
+  #openInMeeting(): void {
+    const me = holderOf(kept(this.room.code)), digits = h("span", { class: "small dim" });
+    showDialog(Words.people, this.#list, h("footer", {}, h("a", { class: "ql-b", href: wayOut(me) }, Meeting.Words.leave), digits));
+    if (me?.role !== "student") return;
+    status(me).then((own) => setText(digits, Meeting.yourDigits(own.digits)), ({ say }: Refusal) => setText(digits, say));
+  }
+
   #open(): void {
+    if (this.room.classId) return this.#openInMeeting();
     const { room } = this, { field, parts } = nameForm(room, "ql-field-row", Words.yourName, Words.rename, () => dialog.close());
     field.autofocus = !phone.matches;
     field.value = room.people[room.me - 1]?.name ?? "";

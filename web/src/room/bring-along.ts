@@ -6,6 +6,7 @@ import { Words } from "../words/invite";
 import { codeInGroups } from "./code";
 import type { Lab } from "./door";
 import { pageFor, share } from "./invite";
+import { forgetMeeting } from "./meeting-exit";
 import type { Refusal } from "./model";
 import { describe } from "./own";
 import { addressOf, isPage } from "./page-path";
@@ -16,6 +17,7 @@ import { action, showBanner } from "./title-row";
 export async function offerToBring(code: string, element: HTMLElement): Promise<void> {
   const lab = element as Lab, pass = kept(code), room = pass && (await describe(pass));
   if (!pass || !room || lab.room) return;
+  if (pass.class && (room.ended ?? room.gone)) return forgetMeeting(code);
   if (room.ended) return hosting.set(undefined);
   const href = isPage(room.page) ? addressOf(room.page, pass.code) : `/room/${pass.code}`;
   const back = h("a", { class: room.teaches ? "ql-b" : "ql-b main", href }, Words.backToRoom);

@@ -1,16 +1,20 @@
 // The Class button and its drawer, which is the same on every page: the plan, people, results, and what a teacher can start at any time.
 
+import { holderOf } from "../class-client/meeting";
+import { classPath } from "../class-client/keys";
 import { h, setAttr, setText } from "../dom/dom";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
+import * as Meeting from "../words/meeting";
 import { ClassPlan, type PlanRoom } from "./class-plan";
+import { classTitle } from "./class-title";
 import { DeliveryControls } from "./delivery-controls";
 import { Drawer } from "./drawer";
 import { DrawerTabs } from "./drawer-tabs";
 import { Game } from "./game";
 import { GamePicker } from "./game-picker";
 import { JoinPanel } from "./join-panel";
-import { ending, Leaving, saveSession } from "./leaving";
+import { ending, endingMeeting, Leaving, saveSession } from "./leaving";
 import type { Pass } from "./model";
 import { NamedSwitch } from "./named-switch";
 import { People } from "./people";
@@ -26,6 +30,7 @@ import { StepButtons } from "./step-buttons";
 import { teaching } from "./tab-marks";
 import { action } from "./title-row";
 import { Tries } from "./tries";
+import { WaitingStudents } from "./waiting-students";
 
 export class ClassDrawer implements Face {
   readonly #drawer: Drawer;
@@ -45,6 +50,10 @@ export class ClassDrawer implements Face {
   /** The sections that are hidden once the room has ended. */
   readonly #whileLive: readonly HTMLElement[];
   readonly #raised = h("em", { hidden: true });
+  /** Only where this browser has the key of the meeting's class. */
+  readonly #waiting: WaitingStudents | undefined;
+  readonly #asking = h("em", { hidden: true });
+  readonly #announcement = h("span", { class: "ql-vh", role: "status" });
   readonly #assign = h("a", { class: "ql-b", target: "_blank" }, Words.assign);
   readonly #results: HTMLAnchorElement;
   /** Whether the drawer has been open. After that, only the teacher opens it. */
@@ -54,7 +63,7 @@ export class ClassDrawer implements Face {
   #taught: string | undefined;
 
   constructor(private readonly room: PlanRoom, private readonly places: PagePlaces, private readonly pass: Pass | undefined) {
-    const run = places.run?.room, naming = new NamedSwitch(room, () => this.update());
+    const run = places.run?.room, naming = new NamedSwitch(room, pass, () => this.update());
     const join = new JoinPanel(room), people = new People(room, run), rights = new Rights(room), leaving = new Leaving(room, run, pass);
     this.#polls = new Predicting(room, pass, naming);
     this.#games = new GamePicker(room, pass);
@@ -67,12 +76,19 @@ export class ClassDrawer implements Face {
     this.#list.card.append(this.#polls.element, this.#tries?.element ?? "", this.#steps.element);
     this.#results = resultsLink(room.code, Words.allResults);
     const resultsHelp = h("p", { class: "small dim" }, Words.resultsHelp);
+    const member = holderOf(pass);
+    this.#waiting = member?.role === "teacher" ? new WaitingStudents(member, () => this.update()) : undefined;
+    // A lectern, or a student who co-teaches, can't open the gradebook.
+    const lacksClassKey = room.classId !== undefined && !this.#waiting;
+    this.#results.hidden = lacksClassKey;
+    this.#assign.hidden = lacksClassKey;
+    if (lacksClassKey) setText(resultsHelp, Meeting.Words.resultsElsewhere);
 
     const tabs = this.#tabs, footer = this.#createFooter(rights);
     this.#planTab = tabs.add([Words.planTab], this.#polls.form.element, this.#games.element, this.#list.element, leaving.runs);
     const panels = h("div", { class: "ql-class" },
       this.#planTab,
-      tabs.add([Words.peopleTab, this.#raised], people.element, rights.element, this.#networkGame?.element, leaving.element),
+      tabs.add([Words.peopleTab, this.#asking, this.#raised], this.#waiting?.element, people.element, rights.element, this.#networkGame?.element, leaving.element),
       tabs.add([Words.earlier], h("div", { class: "ql-p" }, this.#results, resultsHelp, this.#polls.form.namingPlace, this.#polls.earlier), leaving.saves));
     tabs.show(this.#planTab);
     this.#parts = [join, rights, naming, this.#polls, this.#tries, people, this.#networkGame, leaving, this.#steps];
@@ -82,7 +98,8 @@ export class ClassDrawer implements Face {
       this.update();
     });
     this.#drawer.element.append(join.element, tabs.element, panels, footer);
-    places.hands.append(this.#drawer.button);
+    if (pass?.class) this.#drawer.setHeading(classTitle(pass));
+    places.hands.append(this.#drawer.button, this.#waiting ? this.#announcement : "");
     places.run?.lab.append(this.#delivery?.element ?? "");
   }
 
@@ -104,7 +121,8 @@ export class ClassDrawer implements Face {
 
   #createFooter(rights: Rights): HTMLElement {
     const { room } = this;
-    const end = ending({ get code() { return room.code; }, keeps: room.keeps, end: () => void room.end(), save: () => saveSession(room) });
+    const end = room.classId ? endingMeeting(() => void room.end())
+      : ending({ get code() { return room.code; }, keeps: room.keeps, end: () => void room.end(), save: () => saveSession(room) });
     return h("div", { class: "ql-class-foot" },
       h("p", { class: "small dim" }, Words.anyTime),
       h("div", { class: "ql-any-time" },
@@ -117,7 +135,8 @@ export class ClassDrawer implements Face {
 
   /** The form for this room's homework, with the lesson that it last showed. */
   get #assignPath(): string {
-    const query = new URLSearchParams({ class: this.pass?.room ?? "" }), lesson = this.room.parts.findLast((run) => run.lesson)?.lesson;
+    const { classId, parts } = this.room, lesson = parts.findLast((run) => run.lesson)?.lesson;
+    const query = new URLSearchParams(classId ? { course: classId } : { class: this.pass?.room ?? "" });
     if (lesson) query.set("work", `lesson/${lesson}`);
     return `/assignments?${query.toString()}`;
   }
@@ -141,16 +160,20 @@ export class ClassDrawer implements Face {
   }
 
   update(): void {
-    const { line, code, usual, people, me, view } = this.room, drawer = this.#drawer, ended = line.is === "ended";
-    const isClass = this.#plan.part !== undefined || !usual?.drive, raised = people.filter((p) => p.hand).length;
+    const { line, code, classId, usual, people, me, view } = this.room, drawer = this.#drawer, ended = line.is === "ended";
+    const asking = this.#waiting?.count ?? 0;
+    const isClass = classId !== undefined || this.#plan.part !== undefined || !usual?.drive, raised = people.filter((p) => p.hand).length;
     if (!this.#used && isClass) drawer.open = true;
     this.#markTab(isClass && !ended ? code : undefined);
-    drawer.label(Words.teach, raised, isClass ? Say.present(people.filter((p) => p.here && p.p !== me).length) : "");
+    drawer.label(Words.teach, raised + asking, isClass ? Say.present(people.filter((p) => p.here && p.p !== me).length) : "");
     this.#delivery?.update();
     if (!this.#used) return;
-    this.#raised.hidden = raised === 0;
+    this.#asking.hidden = asking === 0;
+    for (const e of [this.#asking, this.#announcement]) setText(e, asking ? Meeting.waiting(asking) : "");
+    // The tab has space for one count.
+    this.#raised.hidden = raised === 0 || asking > 0;
     setText(this.#raised, Say.handsRaised(raised));
-    setAttr(this.#results, "href", resultsPath(code));
+    setAttr(this.#results, "href", classId ? `${classPath("teacher", classId)}#meeting=${this.pass?.room ?? ""}` : resultsPath(code));
     setAttr(this.#assign, "href", this.#assignPath);
     for (const section of this.#whileLive) section.hidden = ended;
     for (const part of this.#parts) part?.update();
@@ -183,6 +206,8 @@ export class ClassDrawer implements Face {
     this.#markTab(undefined);
     this.places.run?.lab.removeAttribute("data-guided");
     this.#delivery?.element.remove();
+    this.#waiting?.close();
+    this.#announcement.remove();
     this.#drawer.close();
   }
 }

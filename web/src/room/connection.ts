@@ -20,8 +20,9 @@ const readmitEach = 5000;
 /** So often it is looked for silence, in ms. */
 const lookEach = 1000;
 
+const badPass = 4001;
 /** What the codes with which the server closes mean for the line. All others: it is tried again. */
-const closing: Readonly<Record<number, LineKind>> = { 4000: "closed", 4001: "closed", 4003: "out", 4009: "elsewhere", 4010: "ended", 4011: "closed" };
+const closing: Readonly<Record<number, LineKind>> = { 4000: "closed", [badPass]: "closed", 4003: "out", 4009: "elsewhere", 4010: "ended", 4011: "closed" };
 
 export interface Hears {
   /** How many entries of the log are here. */
@@ -110,7 +111,7 @@ export class Connection {
     if (bye && ((bye.after ?? 0) < 0 || closing[bye.code])) {
       this.#over = closing[bye.code] !== "out";
       if (!this.#over) this.#timer = setTimeout(() => this.open(), readmitEach);
-      this.room.turn({ is: closing[bye.code] ?? "closed", ...(bye.say ? { say: bye.say } : {}) });
+      this.room.turn({ is: closing[bye.code] ?? "closed", ...(bye.say ? { say: bye.say } : {}), ...(bye.code === badPass ? { badPass: true } : {}) });
       return;
     }
     const most = Math.min(waitMax, waitMin * 2 ** ++this.#tries), wait = Math.max(bye?.after ?? 0, waitMin) + Math.random() * (most - waitMin);

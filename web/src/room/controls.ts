@@ -10,6 +10,7 @@ import { LazyStyles } from "../dom/lazy-styles";
 import { ClassDrawer } from "./class-drawer";
 import type { PlanRoom } from "./class-plan";
 import { Guest } from "./guest";
+import { leaveWhenOver } from "./meeting-exit";
 import type { Pass } from "./model";
 import { Notices } from "./notices";
 import type { Face, PagePlaces } from "./places";
@@ -36,6 +37,7 @@ export class Controls {
     this.#notices = new Notices(room, page.run);
     this.#fit = page.run && !page.projects ? new StageFit(page.run.lab, page.main, this.#notices.element) : undefined;
     page.main.prepend(this.#notices.element);
+    if (pass?.class) leaveWhenOver(room, pass);
   }
 
   update(kind: PageKind): void {
@@ -54,7 +56,7 @@ export class Controls {
   #create({ controls }: ScreenChoice): Face | undefined {
     const places: PagePlaces = { ...this.page, notices: this.#notices.element };
     if (controls === "class") return new ClassDrawer(this.room, places, this.pass);
-    if (controls === "tasks") return new Guest(this.room, places);
+    if (controls === "tasks") return new Guest(this.room, places, this.pass);
     return this.page.own[controls]?.(places);
   }
 }

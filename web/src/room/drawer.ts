@@ -44,6 +44,11 @@ export class Drawer {
     this.toggled();
   }
 
+  /** Shows a heading other than its name. */
+  setHeading(content: Element): void {
+    this.#title.replaceWith(h("h2", {}, content));
+  }
+
   /** Sets its name, and the number of things in it that need attention. The button shows that number while it is closed. */
   label(name: string, waiting: number, detail = ""): void {
     for (const e of [this.#title, this.#label]) setText(e, name);

@@ -34,7 +34,7 @@ export class GamePicker {
   }
 
   #play(link: HTMLAnchorElement): void {
-    const protocol = link.getAttribute("href")?.split("/").at(-1) ?? "", forClass = !this.room.usual?.drive;
+    const protocol = link.getAttribute("href")?.split("/").at(-1) ?? "", forClass = this.room.classId !== undefined || !this.room.usual?.drive;
     openTables(protocol, link.text, forClass, this.pass).then(() => this.close(), ({ say }: Refusal) => setText(this.#error, say));
   }
 }

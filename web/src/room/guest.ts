@@ -9,9 +9,10 @@ import { Words } from "../words/seat";
 import { Answering } from "./answering";
 import type { Apart } from "./apart";
 import { AutoFollow } from "./auto-follow";
+import { StudentTitle } from "./class-title";
 import type { Face, PagePlaces } from "./places";
 import { Drawer } from "./drawer";
-import type { Room } from "./model";
+import type { Pass, Room } from "./model";
 import type { Network } from "./network";
 import type { OwnNode } from "./own-node";
 import { PollSummary } from "./poll-summary";
@@ -27,13 +28,15 @@ export class Guest implements Face {
   readonly #apart: Apart | undefined;
   readonly #summary: PollSummary;
   readonly #follow: AutoFollow;
+  readonly #title: StudentTitle | undefined;
   readonly #hand = h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.raiseHand, title: Words.raiseHand, click: () => this.room.hand(!this.#raised) }, icon("hand"), h("span", { class: "no-phone" }, Words.raiseHand));
   /** The challenge and the team that the drawer has opened for. */
   #tasks: readonly string[] = [];
 
-  constructor(private readonly room: RoomBase, places: PagePlaces) {
+  constructor(private readonly room: RoomBase, places: PagePlaces, pass: Pass | undefined) {
     const run = places.run?.room;
     this.#run = run;
+    this.#title = pass?.class ? new StudentTitle(pass, places.hands) : undefined;
     // An attempt needs the stage and the side column's tools.
     this.#answering = new Answering(room, run, () => (this.#drawer.open = false));
     const tools = places.run?.studentTools(() => {
@@ -94,6 +97,7 @@ export class Guest implements Face {
     this.#drawer.button.hidden = !needed;
     this.#follow.update();
     this.#summary.update();
+    this.#title?.update(this.room.line.is);
     // Guests who control playback move the shared playhead, so they need no way back to it.
     const steers = may.drive && !this.#run?.trying && !this.#run?.aside;
     if (steers) this.#apart?.element.toggleAttribute("hidden", true);
@@ -120,6 +124,6 @@ export class Guest implements Face {
     this.#follow.close();
     this.#drawer.close();
     document.body.classList.remove("follows");
-    for (const e of [this.#hand, this.#apart?.element, this.#summary.element]) e?.remove();
+    for (const e of [this.#hand, this.#title?.element, this.#apart?.element, this.#summary.element]) e?.remove();
   }
 }

@@ -25,7 +25,7 @@ export class JoinPanel {
   }
 
   #showWaysIn(): void {
-    const { room } = this, parts = [new Invitation(room, document.createDocumentFragment()), new JoinControls(room)];
+    const { room } = this, parts = [new Invitation(room, document.createDocumentFragment()), ...(room.classId ? [] : [new JoinControls(room)])];
     const update = (): void => parts.forEach((part) => part.update());
     update();
     showDialog(Words.join, h("div", { class: "ql-invite" }, ...parts.map((part) => part.element))).addEventListener("close", room.watch(update));

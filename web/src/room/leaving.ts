@@ -1,10 +1,12 @@
 // What a teacher does with the room itself: take it to another device, save it, end it.
 
+import { holderOf } from "../class-client/meeting";
 import { fill, h, newId, setText } from "../dom/dom";
 import { icon } from "../draw/index";
 import * as Faces from "../words/faces";
 import * as Say from "../words/class";
 import { Words } from "../words/class";
+import { Words as Meeting } from "../words/meeting";
 import { codeInGroups } from "./code";
 import type { RoomBase } from "../room-client/room-base";
 import type { Pass, Room } from "./model";
@@ -54,13 +56,17 @@ export class Leaving {
       h("ul", {},
         run && row(Words.saveMoment, icon("branch"), Words.momentHelp, () => void run.moment().then((text) => save(`quorumlab-${room.code}-moment.txt`, "text/plain", text))),
         row(Words.saveSession, icon("text"), Words.saveHelp, () => saveSession(room))),
-      h("p", { class: "small dim" }, Faces.keptFor(spanOf(room.keeps))),
+      room.classId ? "" : h("p", { class: "small dim" }, Faces.keptFor(spanOf(room.keeps))),
     );
+    const inMeeting = room.classId !== undefined;
+    // A meeting's pass has the class's key in it, so it goes into no file. Only that key gets a one-time code.
+    this.element.hidden = inMeeting && holderOf(pass)?.role !== "teacher";
+    if (inMeeting) setText(this.#moved, Meeting.otherComputerHelp);
     this.element.append(
-      h("h2", { class: "ql-h" }, Words.thisRoom),
+      h("h2", { class: "ql-h" }, inMeeting ? Meeting.thisMeeting : Words.thisRoom),
       h("ul", {},
-        h("li", {}, h("button", { type: "button", class: "ql-b", click: () => room.move() }, icon("send"), Words.anotherDevice), this.#moved),
-        pass ? row(Words.recovery, icon("disk"), Words.recoveryHelp, () => save(`quorumlab-${pass.code}.json`, "application/json", JSON.stringify(pass))) : null),
+        h("li", {}, h("button", { type: "button", class: "ql-b", click: () => room.move() }, icon("send"), inMeeting ? Meeting.otherComputer : Words.anotherDevice), this.#moved),
+        pass && !inMeeting ? row(Words.recovery, icon("disk"), Words.recoveryHelp, () => save(`quorumlab-${pass.code}.json`, "application/json", JSON.stringify(pass))) : null),
     );
   }
 
@@ -99,4 +105,15 @@ export function ending(room: { readonly code: string; readonly keeps?: number; r
       h("div", { class: "ql-ctl" },
         h("button", { type: "button", class: "ql-b danger", click: end }, Words.endIt),
         h("button", { type: "button", class: "ql-b", click: save }, icon("text"), Faces.Words.saveSession))));
+}
+
+/** A meeting needs no saving first: the gradebook does that. */
+export function endingMeeting(end: () => void): HTMLElement {
+  const id = newId();
+  return h("div", { class: "ql-ends meeting" },
+    h("button", { type: "button", class: "ql-b danger", popovertarget: id }, Meeting.end),
+    h("div", { id, popover: true, class: "ql-menu ql-over" },
+      h("h2", { class: "ql-h" }, Meeting.endQuestion),
+      h("p", {}, Meeting.endText),
+      h("div", { class: "ql-ctl" }, h("button", { type: "button", class: "ql-b danger", click: end }, Meeting.endIt))));
 }

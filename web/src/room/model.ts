@@ -77,6 +77,8 @@ export interface Line {
   readonly say?: string;
   /** lost: when it is tried again, as performance.now() counts. */
   readonly next?: number;
+  /** closed: the reason is the pass. */
+  readonly badPass?: boolean;
 }
 
 /** What one may do. */

@@ -32,7 +32,7 @@ export function nameForm(room: RoomBase, row: string, label: string, button: str
 }
 
 export function namePrompt(room: RoomBase): HTMLElement[] {
-  if (!serverGiven.test(room.people[room.me - 1]?.name ?? "")) return [];
+  if (room.classId || !serverGiven.test(room.people[room.me - 1]?.name ?? "")) return [];
   const prompt: HTMLElement = h("div", { class: "ql-name-prompt" }, ...nameForm(room, "ql-beside", Words.nameForTeacher, Words.saveName, () => prompt.remove()).parts);
   return [prompt];
 }

@@ -3,17 +3,24 @@
 import { h, setText } from "../dom/dom";
 import { Words } from "../words/class";
 import type { RoomBase } from "../room-client/room-base";
+import type { Pass } from "./model";
 import { namedPolls } from "./nickname";
 import { readyFor } from "./ready";
+import { Stored } from "./stored";
 
 export class NamedSwitch {
   readonly #box = h("input", { type: "checkbox", role: "switch", autocomplete: "off", change: () => this.#choose() });
   readonly #help = h("p", { class: "small dim" });
   readonly element = h("div", { class: "ql-naming" }, h("label", { class: "ql-switch" }, this.#box, Words.namedPolls), this.#help);
   /** The teacher's last choice in this browser, or "" if they have made none. */
-  #chosen = namedPolls.kept;
+  #chosen: string;
+  /** A meeting has a choice of its own, so that one anonymous poll doesn't leave the term's gradebook empty. */
+  readonly #inMeeting: Stored<boolean> | undefined;
 
-  constructor(private readonly room: RoomBase, private readonly changed: () => void) {}
+  constructor(private readonly room: RoomBase, pass: Pass | undefined, private readonly changed: () => void) {
+    this.#inMeeting = pass?.class ? new Stored(pass.who, "named") : undefined;
+    this.#chosen = this.#inMeeting ? String(this.#inMeeting.read() ?? true) : namedPolls.kept;
+  }
 
   /** Whether the next poll is named. By default it is in a class, but not among invited equals. */
   get on(): boolean {
@@ -30,7 +37,9 @@ export class NamedSwitch {
   }
 
   #choose(): void {
-    namedPolls.keep((this.#chosen = String(this.#box.checked)));
+    this.#chosen = String(this.#box.checked);
+    if (this.#inMeeting) this.#inMeeting.write(this.#box.checked);
+    else namedPolls.keep(this.#chosen);
     this.changed();
   }
 }

@@ -102,7 +102,12 @@ export type Leads = Partial<Refusal> & { readonly moves?: boolean; readonly room
 export const leads = (code: string): Promise<Leads> => ask<Leads>("/rooms/code", { code }).catch((why: Refusal) => why);
 
 /** With a code that another device of the same person was given: this one takes its place. */
-export const move = (code: string): Promise<Pass> => pass("/rooms/move", { code });
+export async function move(code: string): Promise<Pass> {
+  const moved = await ask<Pass>("/rooms/move", { code });
+  // A lectern's pass is for all its tabs, even if this one had a member's.
+  if (moved.class) forget(moved.code);
+  return keep(moved);
+}
 
 export interface Opening {
   readonly name: string;

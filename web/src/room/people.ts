@@ -138,7 +138,7 @@ class Hands {
     this.element.append(
       this.#act.element, this.#drive.element,
       h("label", { class: "ql-field", hidden: !run }, h("span", {}, Words.giveNode), this.#node),
-      h("form", { class: "ql-beside", submit: rename }, h("label", { class: "ql-field" }, h("span", {}, Words.name), this.#name), h("button", { class: "ql-b" }, Words.rename)),
+      room.classId ? "" : h("form", { class: "ql-beside", submit: rename }, h("label", { class: "ql-field" }, h("span", {}, Words.name), this.#name), h("button", { class: "ql-b" }, Words.rename)),
       h("div", { class: "ql-ctl" }, this.#teach, this.#lost, this.#out),
       this.#moved, this.#door.element, this.#wrong,
     );
@@ -170,8 +170,9 @@ class Hands {
     this.#out.hidden = p.deleted === true;
     this.#teach.hidden = p.out;
     this.#node.disabled = p.out;
-    this.#lost.hidden = p.out || p.may.teach;
-    this.#door.element.hidden = !p.out;
+    const inMeeting = this.room.classId !== undefined;
+    this.#lost.hidden = p.out || p.may.teach || inMeeting;
+    this.#door.element.hidden = !p.out || inMeeting;
     this.#door.update();
     const { moved } = this.room;
     if (moved?.p === this.p && moved.code !== this.#code) fill(this.#moved, ...movedTo(moved));

@@ -4,6 +4,7 @@ import { fill, h, setAttr } from "../dom/dom";
 import { icon } from "../draw/index";
 import * as Say from "../words/faces";
 import { Words } from "../words/faces";
+import { Words as Meeting } from "../words/meeting";
 import { save, spanOf } from "./leaving";
 import type { Line, Room } from "./model";
 import { roomSign } from "./signs";
@@ -79,9 +80,11 @@ export class Outside {
   }
 
   #told({ is, say }: Line): (Element | null)[] | undefined {
+    // Only a projector stays on the page of a meeting that has ended.
+    if (is === "ended" && this.room.classId) return [h("h2", {}, Meeting.ended)];
     switch (is) {
       // The room goes on: it is said in a line what its server says.
-      case "crowded": return say ? [h("p", {}, say), button(Words.openNext, () => this.room.copy())] : undefined;
+      case "crowded": return say ? [h("p", {}, say), this.room.classId ? null : button(Words.openNext, () => this.room.copy())] : undefined;
       case "down": return say ? [h("p", {}, say)] : undefined;
       // The next room of the same class is one code away.
       case "ended": return [...(this.room.length ? told(Words.endedHeading, `${Words.endedText} ${Say.keptFor(spanOf(this.room.keeps))}`, button(Words.saveSession, this.save)) : told(Words.endedHeading, say ?? "")), next()];

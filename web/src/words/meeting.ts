@@ -24,6 +24,8 @@ export enum Words {
   endQuestion = "End this meeting?",
   endText = "Students go to their homework, and the results go to the gradebook. The class keeps its code.",
   endIt = "End for everyone",
+  resultsElsewhere = "Each student’s results are in the teacher’s gradebook.",
+  ended = "The meeting has ended",
   thisMeeting = "This meeting",
   otherComputer = "Use another computer",
   otherComputerHelp = "Get a one-time code for a lectern or a projector. It opens only this meeting.",
@@ -39,6 +41,8 @@ export const joinedTwice = (name: Put): string => `${name} has joined again`;
 export const checkDigits = (digits: Put): string => `Their screen shows ${digits}.`;
 export const checkNamesake = (digits: Put): string =>
   `That name is already on the roster. Ask whether the new device shows ${digits}.`;
+export const checkJoined = (digits: Put): string =>
+  `That name is on the roster twice. Ask whether the new device shows ${digits} when they press their initials.`;
 export const yourDigits = (digits: Put): string => `If your teacher asks, this device’s number is ${digits}.`;
 export const waiting = (n: number): string => `${n} waiting`;
 export const teach = (name: Put): string => `Teach ${name}`;

@@ -7,7 +7,7 @@ import { avatarStyles } from "../../room/avatar";
 import { controlStyles } from "../../room/controls";
 import { InviteDialog } from "../../room/invite-dialog";
 import type { Refusal } from "../../room/model";
-import { kept } from "../../room/passes";
+import { screenFor } from "../../room/projector-pass";
 import { chooseRoom } from "../../room/room-choice";
 import { openTables } from "../../room/tables-opening";
 import { action, rowStyles } from "../../room/title-row";
@@ -39,7 +39,11 @@ async function open(page: RolesPage, forClass: boolean): Promise<void> {
 }
 
 async function join(page: RolesPage, room: string): Promise<void> {
-  if (new URLSearchParams(location.search).has("screen")) return showRoom(page, { code: room, of: kept(room) });
+  if (new URLSearchParams(location.search).has("screen")) {
+    const screen = await screenFor(room, (...message) => page.show(messageScreen(page, ...message)));
+    if (screen) showRoom(page, screen);
+    return;
+  }
   page.show(messageScreen(page, Words.joining));
   await passFor(room).then(({ pass }) => showRoom(page, pass), ({ code, say }: Refusal) => {
     const retry = code === "down" || code === "rate" ? [action(Invite.tryAgain, () => void join(page, room), true)] : [];

@@ -36,7 +36,7 @@ export class Lobby implements Face {
       h("h1", { tabindex: -1 }, friends ? Words.inviteFriends : Words.youAreIn),
       h("p", {}, friends ? `${Say.seats(roleplay.seats.length)} ${Words.friendsHelp}` : Words.teacherStarts),
       h("p", {}, namedNotice(room.isClass)),
-      friends && ways.element, nameForm(room),
+      friends && ways.element, !room.classId && nameForm(room),
       !friends && h("div", { class: "rp-guarantee" }, h("h2", {}, Roles.guarantee), h("p", {}, roleplay.guarantee)),
       roster.element,
       friends && h("div", { class: "rp-go" }, start.element, h("small", {}, Words.anyoneStarts)));
