@@ -63,6 +63,7 @@ func (s *Server) routes() *http.ServeMux {
 		mux.Handle("/assignments/{$}", s.reading(http.RedirectHandler("/assignments", http.StatusMovedPermanently).ServeHTTP))
 		mux.Handle("/assignments/address", s.reading(s.publicAddress))
 		mux.Handle("/room/{code}/qr.svg", s.reading(s.picture))
+		mux.Handle("/classes/{id}/home", s.reading(s.studentHome))
 	}
 	for _, list := range []string{"/lessons", "/labs", "/design", "/roles", "/interview", "/play", "/map", "/find", "/glossary", "/protocols", "/evidence", "/embed", "/about", "/syllabus", "/teach", "/room"} {
 		mux.Handle(list+"/{$}", s.reading(http.RedirectHandler(list, http.StatusMovedPermanently).ServeHTTP))

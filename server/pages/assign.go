@@ -61,7 +61,7 @@ func englishAssign() *AssignWords {
 	return &AssignWords{
 		Title:       "Assign homework",
 		Description: "Assign a lab, lesson or design exercise with a deadline and a link, then download the grades. No accounts needed.",
-		Lede:        "Choose the work and a deadline, and send your students one link. Their work is graded automatically, and you download the grades as a spreadsheet. No one needs an account.",
+		Lede:        "Choose the work and a deadline. Students get it through your class, or by one link. Their work is graded automatically, and you download the grades as a spreadsheet. No one needs an account.",
 		Asked:       "homework, assignment, assignments, assign, coursework, grades, gradebook, autograder, hand in, submissions",
 		Button:      "Assign",
 		ButtonHelp:  "For teachers: assign this as homework",

@@ -4,7 +4,7 @@ func englishDoor() DoorWords {
 	return DoorWords{
 		Title:         "Join a room",
 		Description:   "Enter a join code to share a live cluster. No account needed.",
-		Lede:          "A room lets friends or a whole class share one live cluster. Enter the join code that you were given.",
+		Lede:          "Enter your class’s code, or the code of a friend’s room.",
 		TheRoom:       "Room",
 		Room:          "Room {code}",
 		Of:            "Room {code}",

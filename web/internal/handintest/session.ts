@@ -32,6 +32,13 @@ async function twoDevices(world: World): Promise<[Device, Device]> {
   return [first, second];
 }
 
+/** A device with Ada's key for the class whose homework this is. */
+function inClass(world: World): Device {
+  world.course = "C";
+  if (!world.students.has("Ada")) world.students.set("Ada", { name: "Ada", key: "class key" });
+  return Object.assign(new Device(world), { classKey: "class key" });
+}
+
 const cases: Record<string, (world: World) => Promise<void>> = {
   async "the status follows the work, and a submission can be fetched after a draft"(world) {
     const d = await ada(world), receipt = d.session.me?.onTime;
@@ -269,6 +276,55 @@ const cases: Record<string, (world: World) => Promise<void>> = {
     await shared.session.openLink(bob.link);
     await world.pass(60_000);
     same([shared.text, world.newest("Ada")], ["Bob's", "one"]);
+  },
+
+  async "a class's homework needs no name, and follows the student to another device"(world) {
+    const phone = inClass(world), laptop = inClass(world);
+    await phone.session.refresh();
+    phone.type("one");
+    await phone.session.handIn();
+    await laptop.session.refresh();
+    handedIn(laptop, 1);
+    same([laptop.text, world.requests.includes("join")], ["one", false]);
+  },
+
+  async "work survives until the class accepts the browser's key"(world) {
+    const d = inClass(world);
+    d.type("early");
+    for (const key of [undefined, "not admitted"]) {
+      d.classKey = key;
+      await d.reload();
+      same([d.status, d.text], [Words.joinFirst, "early"]);
+    }
+    d.classKey = "class key";
+    await d.reload();
+    await world.pass(20_000);
+    same([d.status, world.newest("Ada")], [Words.notHandedIn, "early"]);
+  },
+
+  async "a new class key takes the place of a replaced one"(world) {
+    const d = inClass(world);
+    await d.session.refresh();
+    d.type("one");
+    world.students.set("Ada", { name: "Ada", key: "new key" });
+    await d.session.handIn();
+    same([refusal(d), d.status], ["pass", Words.joinFirst]);
+    d.classKey = "new key";
+    await d.session.handIn();
+    handedIn(d, 1);
+  },
+
+  async "a first hand-in with the class key outlasts an outage, and overwrites no other device's work"(world) {
+    const phone = inClass(world), laptop = inClass(world);
+    await phone.session.refresh();
+    phone.type("one");
+    await phone.session.handIn();
+    world.faults = ["", "down", "down"];
+    await laptop.session.refresh();
+    laptop.type("two");
+    void laptop.session.handIn();
+    await world.pass(5000);
+    same([refusal(laptop), laptop.text, world.newest("Ada")], ["stale", "two", "one"]);
   },
 
   async "a page for other work is left alone"(world) {

@@ -20,6 +20,8 @@ type Fault = "lost" | "hangs" | (string & {});
 
 export class World {
   now = 0;
+  /** The class whose homework the assignment is. A key alone then identifies a student. */
+  course: string | undefined;
   readonly students = new Map<string, StudentRecord>();
   /** What happens to the next requests. "" is a normal one. */
   faults: Fault[] = [];
@@ -55,7 +57,7 @@ export class World {
     }),
     own: (me, attempt, init) => this.#serve("own", init, () => {
       const r = this.#record(me);
-      return { ...this.#own(r), text: (attempt ? [r.onTime, r.late].find((v) => v?.attempt === attempt)?.text : this.newest(me.student)) ?? "" };
+      return { ...this.#own(r), text: (attempt ? [r.onTime, r.late].find((v) => v?.attempt === attempt)?.text : this.newest(r.name)) ?? "" };
     }),
     saveDraft: (me, text, base, init) => this.#serve("draft", init, () => {
       const r = this.#writable(me, text, base);
@@ -80,7 +82,8 @@ export class World {
   }
 
   #about(): About {
-    return { id: "A", work: "lab/x", title: "X", page: "/labs/x", created: 0, due, deletes: 2 * due, locked: false, now: this.now };
+    return { id: "A", work: "lab/x", title: "X", page: "/labs/x", created: 0, due, deletes: 2 * due, locked: false, now: this.now,
+      ...(this.course && { course: this.course }) };
   }
 
   #own({ name, onTime, late, draft, lostDraft }: StudentRecord): Own {
@@ -89,7 +92,7 @@ export class World {
   }
 
   #record({ student, key }: StudentKey): StudentRecord {
-    const record = this.students.get(student);
+    const record = this.course ? [...this.students.values()].find((r) => r.key === key) : this.students.get(student);
     if (record?.key !== key) throw { code: "pass", say: "pass" };
     return record;
   }
@@ -110,6 +113,7 @@ let keys = 0;
 export class Device {
   text = starter;
   borrowed = false;
+  classKey: string | undefined;
   /** Tabs of one browser share this. */
   storage = { json: "{}", full: false };
   readonly rescued: string[] = [];
@@ -169,6 +173,7 @@ export class Device {
         return () => void world.timers.delete(timer);
       },
       newKey: () => `key-${++keys}`,
+      classKey: () => this.classKey,
       rescue: (text) => void this.rescued.push(text),
     });
   }

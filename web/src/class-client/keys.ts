@@ -10,6 +10,8 @@ export interface Membership extends ClassKey {
   /** The class's name and code when this browser last saw them. The teacher may have changed either. */
   readonly name: string;
   readonly code: string;
+  /** Every code that this browser has seen for the class. remember maintains it. */
+  readonly codes?: readonly string[];
 }
 
 const prefix = (role: Role): string => `ql-class-${role}-`;
@@ -33,10 +35,19 @@ export function memberships(role: Role): Membership[] {
   }
 }
 
+/** The teacher's come first. */
+export const allMemberships = (): Membership[] => [...memberships("teacher"), ...memberships("student")];
+
+/** Finds a class by a code that it has or had. */
+export function membershipByCode(code: string): Membership | undefined {
+  return allMemberships().find((member) => member.code === code || member.codes?.includes(code));
+}
+
 /** Returns false if the browser stores nothing. */
 export function remember(member: Membership): boolean {
+  const codes = [...new Set(membership(member.role, member.id)?.codes).add(member.code)];
   try {
-    localStorage.setItem(prefix(member.role) + member.id, JSON.stringify(member));
+    localStorage.setItem(prefix(member.role) + member.id, JSON.stringify({ ...member, codes }));
     return true;
   } catch {
     return false;

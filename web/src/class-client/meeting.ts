@@ -5,14 +5,12 @@ import type { Pass, Refusal } from "../room/model";
 import { addressOf, isPage } from "../room/page-path";
 import { forget, keepInTab, kept, plainCode } from "../room/passes";
 import { enter } from "./api";
-import { memberships, remember, type Membership } from "./keys";
+import { allMemberships, membershipByCode, remember, type Membership } from "./keys";
 
 export interface LiveMeeting {
   readonly pass: Pass;
   readonly page: string | undefined;
 }
-
-const allMemberships = (): Membership[] => [...memberships("teacher"), ...memberships("student")];
 
 /** Whose pass it is. A computer that got in with the teacher's one-time code is no member, and nor is a room's guest. */
 export const holderOf = (pass: Pass | undefined): Membership | undefined =>
@@ -20,7 +18,7 @@ export const holderOf = (pass: Pass | undefined): Membership | undefined =>
 
 /** Who this tab is in the class with that code. A teacher can also be trying her class as a student. */
 export const memberFor = (code: string): Membership | undefined =>
-  holderOf(kept(code)) ?? allMemberships().find((member) => member.code === plainCode(code));
+  holderOf(kept(code)) ?? membershipByCode(plainCode(code));
 
 /** Gets and stores a pass for the meeting in progress, if there is one. Rejects with a Refusal. */
 export async function enterMeeting(me: Membership): Promise<LiveMeeting | undefined> {

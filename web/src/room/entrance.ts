@@ -1,9 +1,11 @@
 // The door of a room: first one says its code, where the address has none, then a nickname. Whoever has been in it comes in at once.
 // The room begins behind its door, and has come to where the others are by the time that somebody has said his name.
 
+import { allMemberships } from "../class-client/keys";
+import { memberFor } from "../class-client/meeting";
 import { h } from "../dom/dom";
 import { Words } from "../words/room";
-import { asksForName } from "./admission";
+import { asksForName, lecternPass } from "./admission";
 import type { Core } from "./core";
 import { enter } from "./door";
 import { keptLog } from "../room-client/stored-log";
@@ -18,12 +20,21 @@ const length = 7;
 
 export function entrance(): void {
   const door = document.querySelector<HTMLElement>("[data-room]"), form = document.querySelector<HTMLFormElement>("form[data-join]"), code = door?.dataset["room"];
-  const pass = code && (door?.hasAttribute("data-screen") ? { code, of: kept(code) } : kept(code));
-  if (pass) void open(pass);
-  else if (form && code) askName(form, code);
+  if (code && door?.hasAttribute("data-screen")) void open({ code, of: kept(code) });
+  else if (form && code) void admit(form, code);
   else if (form) askCode(form);
   const own = document.querySelector<HTMLElement>("[data-rooms]");
   if (own) void import("./rooms").then((m) => m.rooms(own));
+}
+
+/** A class's code leads to another room every week, so its members are never let in by a stored pass. */
+async function admit(form: HTMLFormElement, code: string): Promise<void> {
+  const lectern = await lecternPass(code);
+  const member = lectern ? undefined : memberFor(code);
+  const pass = kept(code);
+  if (member) await (await import("./class-door")).openClass(member, open);
+  else if (pass) await open(pass);
+  else askName(form, code);
 }
 
 /** Says in a form why it leads nowhere, if it does not. */
@@ -41,11 +52,14 @@ const listens = (control: Element | null): void => control?.removeAttribute("dis
 function askCode(form: HTMLFormElement): void {
   const tell = telling(form), typed = form.querySelector<HTMLInputElement>("[name=code]"), whole = (code: string): boolean => code.replace(/\s/g, "").length === length;
   if (!typed) return;
+  if (allMemberships().length > 0) void import("./class-door").then((m) => m.listClasses(form));
+  // The server no longer knows a class's earlier codes.
+  const lookUp = (code: string): Promise<Leads> => (memberFor(code) ? Promise.resolve({}) : leads(code));
   const go = async (): Promise<void> => {
     const { value } = typed;
     // It may be meant for another device: before that is known it stands in no address.
     if (!whole(value)) return tell({ code: "short", say: (form.dataset["noCode"] ?? "").replace("{typed}", () => value) });
-    const to = await leads(value);
+    const to = await lookUp(value);
     if (to.code) tell(to);
     else if (to.moves) await takeOver(form, { code: value, to }, false).then(enterRoom, tell);
     else location.assign(`/room/${value.toUpperCase().replace(/\s/g, "")}`);
@@ -53,7 +67,7 @@ function askCode(form: HTMLFormElement): void {
   typed.addEventListener("input", async () => {
     const { value } = typed;
     tell(undefined);
-    const to = whole(value) ? await leads(value) : undefined;
+    const to = whole(value) ? await lookUp(value) : undefined;
     if (value === typed.value) tell(to);
   });
   form.addEventListener("submit", (e) => {
@@ -80,6 +94,8 @@ function askName(form: HTMLFormElement, code: string): void {
   name.value ||= nickname.kept;
   let begun: Entered | undefined, joined = false, page: string | undefined;
   void leads(code).then((to) => {
+    const className = to.class;
+    if (className) return void import("./class-door").then((m) => m.askToJoin(main, code, className, open));
     ({ page } = to);
     if (!asksForName(to) && goToPage(page, code)) return;
     form.parentElement?.setAttribute("data-asks", "");

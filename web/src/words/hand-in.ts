@@ -63,6 +63,15 @@ export enum Words {
   saveLink = "Save your private link. You need it on any other device, or if this browser’s data is cleared.",
   notRemembered = "This browser can’t remember you. Save your private link now, or you will need a new one from your teacher.",
 
+  yourClass = "Class",
+  backToClass = "Go to your class page",
+  gradeOnClassPage = "Your grade appears on your class page when your teacher releases it.",
+  joinFirst = "Join the class to hand in",
+  classOnly = "This homework belongs to a class. Enter its code, or open your private link in this browser.",
+  notAdmitted = "Your teacher hasn’t admitted this browser to the class, or has removed it. Your class page says what to do.",
+  workStays = "Your work stays in this browser. Once you have joined, open the homework from your class page.",
+  enterCode = "Enter the class code",
+
   getLink = "Get my private link",
   privateLink = "Your private link",
   linkNote = "Open it on your other device to continue there. Don’t share it: anyone who has it can read your work and hand in as you.",

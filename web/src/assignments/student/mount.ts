@@ -1,6 +1,8 @@
 // Starts the Hand in bar, and connects its session to the browser: storage, other tabs, private links and leaving the page.
 
 import css from "../../../styles/hand-in.css";
+import { membership } from "../../class-client/keys";
+import { newKey } from "../../class-client/new-key";
 import { LazyStyles } from "../../dom/lazy-styles";
 import type { Refusal } from "../../room/model";
 import { Words } from "../../words/hand-in";
@@ -25,7 +27,8 @@ const environment = (id: string, work: Work): Environment => ({
     const timer = setTimeout(run, ms);
     return () => clearTimeout(timer);
   },
-  newKey: () => [...crypto.getRandomValues(new Uint8Array(16))].map((b) => b.toString(16).padStart(2, "0")).join(""),
+  newKey,
+  classKey: (course) => membership("student", course)?.key,
   rescue: (text) => downloadWork(work.name, text),
 });
 

@@ -60,6 +60,18 @@ export const browserStore = (id: string): Store => ({
   },
 });
 
+/** The homework of a class that has been opened in this browser. */
+export function homeworkOf(course: string): About[] {
+  try {
+    const opened = Object.keys(localStorage).filter((key) => key.startsWith(prefix)).flatMap((key) => read(key).about ?? []);
+    return opened.filter((about) => about.course === course);
+  } catch {
+    return [];
+  }
+}
+
+export const forgetAssignment = (id: string): void => localStorage.removeItem(storageKey(id));
+
 /** Removes the records of assignments that expired long ago, by both the server's clock and this device's. */
 export function sweep(serverNow: number): void {
   const now = Math.min(serverNow, Date.now());

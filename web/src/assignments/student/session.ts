@@ -21,6 +21,8 @@ export interface Environment {
   after(ms: number, run: () => void): () => void;
   /** 26 to 64 random letters and digits. */
   newKey(): string;
+  /** This browser's student key for a class. */
+  classKey(course: string): string | undefined;
   /** Gives the student a text that there is no room to store. */
   rescue(text: string): void;
 }
@@ -45,7 +47,7 @@ const maxEarlier = 5, maxSent = 50;
 const maxKeepaliveBytes = 60_000;
 
 const bytes = (text: string): number => new TextEncoder().encode(text).length;
-const isTemporary = ({ code }: Refusal): boolean => code === "down" || code === "rate";
+export const isTemporary = ({ code }: Refusal): boolean => code === "down" || code === "rate";
 const folded = (name: string): string => name.toLowerCase().replace(/\s/g, "");
 
 export const lastSubmission = (s: Student | undefined): Receipt | undefined => ((s?.late?.attempt ?? 0) > (s?.onTime?.attempt ?? 0) ? s?.late : s?.onTime);
@@ -102,6 +104,12 @@ export class Session {
     return me && { id: this.id, student: me.student, key: me.key };
   }
 
+  /** For a class's homework: the student's key for that class. The server may not have accepted it yet. */
+  get classKey(): string | undefined {
+    const course = this.about?.course;
+    return course && this.env.classKey(course);
+  }
+
   /** The name of a request to join that got no answer. */
   get joiningAs(): string | undefined {
     return this.#saved.joining?.name;
@@ -112,6 +120,7 @@ export class Session {
   }
 
   get whyRevoked(): string {
+    if (this.about?.course) return Words.notAdmitted;
     return this.#saved.recordLost ? Words.recordLost : Words.revoked;
   }
 
@@ -264,7 +273,8 @@ export class Session {
   // ---- requests
 
   async #deliver(text: string, name: string): Promise<Receipt> {
-    if (!this.key && name) await this.#join(name, bytes(text) > textMax ? undefined : text);
+    if (this.about?.course) await this.#useClassKey(true);
+    else if (!this.key && name) await this.#join(name, bytes(text) > textMax ? undefined : text);
     const { key } = this;
     if (!key) throw { code: "pass", say: this.whyRevoked } satisfies Refusal;
     const { receipt } = await this.#write(text, (base, init) => this.env.api.handIn(key, text, base, init));
@@ -302,14 +312,26 @@ export class Session {
   }
 
   async #pull(writing = false): Promise<void> {
+    if (!this.key) this.#describe(await this.#request((init) => this.env.api.about(this.id, init)));
+    const pulled = await this.#useClassKey(writing);
     const { key } = this;
-    if (key) {
+    if (key && !pulled) {
       const own = await this.#asStudent((init) => this.env.api.own(key, undefined, init));
       this.#accept(own);
       await this.#reconcile(own, false, writing);
-    } else this.#describe(await this.#request((init) => this.env.api.about(this.id, init)));
+    }
     this.problem = undefined;
     if (key && this.unsaved) this.#syncLater();
+  }
+
+  /** Signs in with the class's key, if there is one that isn't in use yet. Returns whether it did. */
+  async #useClassKey(writing: boolean): Promise<boolean> {
+    const key = this.classKey;
+    if (!key || key === this.key?.key) return false;
+    const own = await this.#request((init) => this.env.api.own({ id: this.id, student: "", key }, undefined, init));
+    this.#accept(own, key);
+    await this.#reconcile(own, true, writing);
+    return true;
   }
 
   /** Compares the server's newest text with the page's. It replaces only work that the student hasn't touched since it was saved. */

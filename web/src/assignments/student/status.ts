@@ -3,11 +3,18 @@
 import type { Refusal } from "../../room/model";
 import * as Say from "../../words/hand-in";
 import { Words } from "../../words/hand-in";
-import { lastSubmission, type Session } from "./session";
+import { isTemporary, lastSubmission, type Session } from "./session";
 
 export interface Status {
   readonly text: string;
   readonly tone: "" | "good" | "doubt" | "fault";
+}
+
+/** Whether this is a class's homework, and the browser has no key that the class accepts. */
+export function outsideClass({ about, me, classKey, problem, revoked }: Session): boolean {
+  if (!about?.course || me) return false;
+  const refused = problem !== undefined && !isTemporary(problem);
+  return !classKey || revoked || refused;
 }
 
 export function status(session: Session): Status {
@@ -15,6 +22,7 @@ export function status(session: Session): Status {
   if (closed) return { text: closed === "gone" ? Words.gone : Words.elsewhere, tone: "fault" };
   if (attempt?.is === "sending") return { text: Words.sending, tone: "" };
   if (attempt?.is === "waiting") return { text: Words.waiting, tone: "fault" };
+  if (outsideClass(session)) return { text: Words.joinFirst, tone: "doubt" };
   if (session.revoked) return { text: Words.keyRevoked, tone: "fault" };
   if (session.conflict) return { text: Words.twoVersions, tone: "doubt" };
   if (last?.damaged) return { text: Words.submissionLost, tone: "fault" };

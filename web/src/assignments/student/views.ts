@@ -1,5 +1,6 @@
 // The contents of the Hand in dialog.
 
+import { classPath } from "../../class-client/keys";
 import { h } from "../../dom/dom";
 import * as Say from "../../words/hand-in";
 import { Words } from "../../words/hand-in";
@@ -7,7 +8,7 @@ import type { Receipt, StudentKey } from "../api";
 import { receiptCode } from "../receipt-code";
 import { downloadWork } from "./download";
 import { lastSubmission, type Conflict, type Session } from "./session";
-import { explain, status } from "./status";
+import { explain, outsideClass, status } from "./status";
 
 export type View = "handIn" | "link" | "conflict" | "details" | "signOut" | "linkFailed";
 
@@ -39,34 +40,47 @@ const page = (title: string, ...children: Child[]): HTMLElement => h("div", {}, 
 const closeButton = (c: Context, label: string = Words.close): HTMLElement => button(label, () => c.close());
 const code = (c: Context, r: Receipt): string => receiptCode(c.session.me?.student ?? "", r);
 
+/** The student's class page. It has their private link and Sign out, so a class's homework offers neither. */
+export const classHome = (course: string): string => `${classPath("student", course)}?stay`;
+const linkTo = (href: string, label: string, look = ""): HTMLElement => h("a", { class: `ql-b ${look}`, href }, label);
+
 /** A form that asks for the student's name if it isn't known yet. */
 function form(c: Context, view: View, title: string, label: string, submit: (name: string) => void, ...children: Child[]): HTMLElement {
   const { me, about, revoked } = c.session;
+  const asksName = !me && !about?.course;
   const field = h("input", { class: "ql-in", autocomplete: "name", required: true, autofocus: true, input: () => (c.name = field.value) });
   field.value = c.name;
   const submitted = (e: Event): void => {
     e.preventDefault();
-    if (c.session.me || c.name.trim()) submit(c.session.me ? "" : c.name.trim());
+    if (!asksName || c.name.trim()) submit(asksName ? c.name.trim() : "");
     else c.open(view, Words.nameMissing);
   };
   return h("form", { submit: submitted },
     heading(title),
     revoked && caution(c.session.whyRevoked),
-    me ? who(c) : h("label", { class: "ql-field" }, h("span", {}, Words.name), field),
-    !me && note(Say.privacy(about?.deletes)),
+    asksName ? h("label", { class: "ql-field" }, h("span", {}, Words.name), field) : who(c),
+    asksName && note(Say.privacy(about?.deletes)),
     ...children,
-    buttons(h("button", { class: "ql-b main", autofocus: me !== undefined, "aria-disabled": c.busy && "true" }, label), closeButton(c, Words.cancel)));
+    buttons(h("button", { class: "ql-b main", autofocus: !asksName, "aria-disabled": c.busy && "true" }, label), closeButton(c, Words.cancel)));
 }
 
 function who(c: Context): Child {
-  const { me } = c.session;
-  return me && h("p", { class: "row" }, h("span", {}, Say.signedIn(me.name)), button(Words.notYou, () => c.open("signOut")));
+  const { me, about } = c.session;
+  const notYou = about?.course ? linkTo(classHome(about.course), Words.notYou) : button(Words.notYou, () => c.open("signOut"));
+  return me && h("p", { class: "row" }, h("span", {}, Say.signedIn(me.name)), notYou);
 }
 
 function review(c: Context): Child {
   const element = c.session.work.review?.();
   for (const link of element?.querySelectorAll("a") ?? []) link.addEventListener("click", () => c.close());
   return element;
+}
+
+function joinClass(c: Context, course: string): HTMLElement {
+  const hasAsked = c.session.classKey !== undefined;
+  const next = hasAsked ? linkTo(classHome(course), Words.backToClass, "main") : linkTo("/room", Words.enterCode, "main");
+  return page(Words.joinFirst, h("p", {}, hasAsked ? Words.notAdmitted : Words.classOnly), note(Words.workStays),
+    buttons(next, downloadButton(c), closeButton(c)));
 }
 
 function handIn(c: Context): HTMLElement {
@@ -78,6 +92,9 @@ function handIn(c: Context): HTMLElement {
       buttons(button(Words.tryNow, () => session.retryNow(), "main"), button(Words.stopTrying, () => session.stopTrying()), downloadButton(c), closeButton(c)));
   }
   if (session.closed) return page(Words.notHandedIn, alert(Words.goneRefusal), note(Words.draftIntact), buttons(downloadButton(c), closeButton(c)));
+  // Only the assignment's description tells whether a name is needed.
+  if (!about && !session.problem) return page(Words.loading, buttons(closeButton(c)));
+  if (about?.course && outsideClass(session)) return joinClass(c, about.course);
   if (session.conflict) return conflict(c, session.conflict, attempt && Words.stale);
   const refusal = attempt?.is === "refused" && attempt.why, lost = [me?.onTime, me?.late].filter((r) => r?.damaged);
   const unchanged = [lastSubmission(me), ...lost].some((r) => r?.sha256 === session.hash);
@@ -95,19 +112,22 @@ function handIn(c: Context): HTMLElement {
 
 function receipt(c: Context, r: Receipt): HTMLElement {
   const row = (term: string, value: string): HTMLElement[] => [h("dt", {}, term), h("dd", {}, value)];
+  const course = c.session.about?.course;
+  const next = course ? linkTo(classHome(course), Words.backToClass, "main") : button(Words.getLink, () => c.open("link"), "main");
   return page(Words.handedIn,
     h("p", {}, c.session.about?.title),
     h("dl", {}, ...row(Words.receiptName, c.session.me?.name ?? ""), ...row(Words.receiptTime, Say.exactly(r.at)),
       ...row(Words.receiptAttempt, Say.attempt(r.attempt, r.late)), ...row(Words.receiptCode, code(c, r))),
-    note(Words.gradedLater),
-    c.session.remembered ? note(Words.saveLink) : caution(Words.notRemembered),
-    buttons(button(Words.getLink, () => c.open("link"), "main"), closeButton(c)));
+    note(course ? Words.gradeOnClassPage : Words.gradedLater),
+    !course && (c.session.remembered ? note(Words.saveLink) : caution(Words.notRemembered)),
+    buttons(next, closeButton(c)));
 }
 
 const privateLink = ({ id, student, key }: StudentKey): string => new URL(`/assignments/${id}#student=${student}.${key}`, location.href).href;
 
 function link(c: Context): HTMLElement {
   const { session } = c, { key, problem, unsaved } = session;
+  if (session.about?.course) return details(c);
   if (session.conflict) return conflict(c, session.conflict);
   if (!key) return form(c, "link", Words.otherDevice, Words.getLink, (name) => c.run(() => session.join(name).then(() => session.saveDraft())), alert(c.failure));
   // share/copy-button.ts handles the button, also where there is no Clipboard API.
@@ -150,7 +170,7 @@ function details(c: Context): HTMLElement {
     receipts.length + earlier.length > 0 && note(Words.restoreNote),
     alert(c.failure || (session.problem && !closed ? explain(session.problem) : "")),
     !closed && note(Say.privacy(about?.deletes)),
-    buttons(!closed && button(Words.otherDevice, () => c.open("link")), closeButton(c)));
+    buttons(!closed && !about?.course && button(Words.otherDevice, () => c.open("link")), closeButton(c)));
 }
 
 function signOut(c: Context): HTMLElement {

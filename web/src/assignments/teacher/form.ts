@@ -1,11 +1,14 @@
 // The form that creates an assignment, and the links that take its place afterward.
 
+import { assign } from "../../class-client/api";
+import { classPath } from "../../class-client/keys";
 import { h, setAttr, setText } from "../../dom/dom";
 import type { Refusal } from "../../room/model";
 import { openKey } from "../../room/nickname";
 import * as Say from "../../words/assign";
 import { Words } from "../../words/assign";
 import { create, type About, type TeacherKey } from "../api";
+import { offerClasses } from "./class-choice";
 import { deadlineOf, defaultDeadline, inputValue, latestValue, zoneNote } from "./deadline";
 import { remember, resultsPath } from "./keys";
 import { siteAddress, studentsLink, teacherLink, warning, type SiteAddress } from "./links";
@@ -29,11 +32,26 @@ export function startForm(added: () => void): void {
   const form = part<HTMLFormElement>("form"), work = part<HTMLSelectElement>("work"), due = part<HTMLInputElement>("due");
   const access = part<HTMLInputElement>("access"), button = part<HTMLButtonElement>("create"), refused = part("refused");
   const room = form.dataset["class"], ofClass = room ? { class: room } : {}, now = Date.now();
+  const chosenClass = offerClasses(form);
 
   const showPreview = (): void => {
     const page = work.selectedOptions[0]?.dataset["page"];
     setText(part("grading"), work.selectedOptions[0]?.dataset["grading"] ?? "");
     setAttr(part("preview"), "href", page && onSite(page));
+  };
+
+  const createStandalone = async (): Promise<void> => {
+    const site = siteAddress(), a = await create({ work: work.value, due: deadlineOf(due.value), access: access.value || openKey.kept, ...ofClass });
+    const stored = remember(a, { ...a, ...ofClass });
+    const links = created(await site, a, stored, () => {
+      links.replaceWith(form);
+      work.value = "";
+      showPreview();
+      work.focus();
+    });
+    form.replaceWith(links);
+    links.focus();
+    added();
   };
 
   const submit = async (): Promise<void> => {
@@ -42,17 +60,11 @@ export function startForm(added: () => void): void {
     setText(button, Words.creating);
     setText(refused, "");
     try {
-      const site = siteAddress(), a = await create({ work: work.value, due: deadlineOf(due.value), access: access.value || openKey.kept, ...ofClass });
-      const stored = remember(a, { ...a, ...ofClass });
-      const links = created(await site, a, stored, () => {
-        links.replaceWith(form);
-        work.value = "";
-        showPreview();
-        work.focus();
-      });
-      form.replaceWith(links);
-      links.focus();
-      added();
+      const course = chosenClass();
+      if (course) {
+        await assign(course, work.value, deadlineOf(due.value));
+        location.assign(classPath("teacher", course.id));
+      } else await createStandalone();
     } catch (e) {
       const { code, say = (e as Error).message } = e as Partial<Refusal>;
       setText(refused, say);
