@@ -44,8 +44,11 @@ func (s *Server) sitemap(w http.ResponseWriter, r *http.Request) {
 // indexedPaths lists the pages that search engines should index, including the lessons currently in the --lessons folder.
 // It omits rooms, and the runs behind a lesson's figures, which are read in the lesson.
 func (s *Server) indexedPaths() []string {
-	paths := []string{"/", "/lessons", "/map", "/glossary", "/interview", "/play", "/design", "/roles", "/evidence", "/teach", "/syllabus", "/embed", "/about"}
+	paths := []string{"/", "/lessons", "/map", "/glossary", "/interview", "/play", "/design", "/roles", "/evidence", "/teach", "/setup", "/syllabus", "/embed", "/about"}
 	now := s.now()
+	if now.hasGeneralPlan() {
+		paths = append(paths, "/teach/"+generalPlan)
+	}
 	for _, l := range now.path {
 		paths = append(paths, "/lessons/"+l.ID, "/teach/"+l.ID)
 		for _, language := range now.Lessons.Languages(l.ID) {

@@ -48,7 +48,8 @@ func (s *Server) routes() *http.ServeMux {
 	mux.Handle("/evidence/{protocol}", s.reading(s.evidence))
 	mux.Handle("/about", s.reading(s.about))
 	mux.Handle("/syllabus", s.reading(s.syllabus))
-	mux.Handle("/teach", s.reading(s.teach))
+	mux.Handle("/teach", s.reading(s.desk))
+	mux.Handle("/setup", s.reading(s.setupGuide))
 	mux.Handle("/teach/{id}", s.reading(s.teachLesson))
 	if s.Static {
 		mux.Handle("/room", s.reading(s.noRooms))
@@ -65,7 +66,7 @@ func (s *Server) routes() *http.ServeMux {
 		mux.Handle("/room/{code}/qr.svg", s.reading(s.picture))
 		mux.Handle("/classes/{id}/home", s.reading(s.studentHome))
 	}
-	for _, list := range []string{"/lessons", "/labs", "/design", "/roles", "/interview", "/play", "/map", "/find", "/glossary", "/protocols", "/evidence", "/embed", "/about", "/syllabus", "/teach", "/room"} {
+	for _, list := range []string{"/lessons", "/labs", "/design", "/roles", "/interview", "/play", "/map", "/find", "/glossary", "/protocols", "/evidence", "/embed", "/about", "/syllabus", "/teach", "/setup", "/room"} {
 		mux.Handle(list+"/{$}", s.reading(http.RedirectHandler(list, http.StatusMovedPermanently).ServeHTTP))
 	}
 	mux.Handle("/scenarios/all.json", s.reading(s.allScenarios))

@@ -14,16 +14,20 @@ import (
 	"quorumlab/server/pages"
 )
 
-// generalPlan is the value of ?plan= in the links of the plan that belongs to no lesson.
+// generalPlan is the ID of the plan that belongs to no lesson, in /teach/ID and ?plan=ID.
 const generalPlan = "class"
 
-// teach serves the guide for teachers.
-func (s *Server) teach(w http.ResponseWriter, r *http.Request) {
+// hasGeneralPlan reports whether the general plan has a page. A teacher's lesson with the same ID keeps that address.
+func (m *content) hasGeneralPlan() bool {
+	return !slices.ContainsFunc(m.path, func(l catalog.Lesson) bool { return l.ID == generalPlan })
+}
+
+// teachGeneral serves the plan that belongs to no lesson.
+func (s *Server) teachGeneral(w http.ResponseWriter, r *http.Request) {
 	words := &s.words.Teach
-	page := pages.Teach{
-		Frame:     s.roomed(s.figured(s.reader(r, words.Title, words.Description))),
-		Addresses: s.reachable(r),
-		Told:      s.URL != "",
+	page := pages.TeachLesson{
+		Frame: s.roomed(s.figured(s.reader(r, words.Plan, words.PlanAbout))),
+		Of:    catalog.Lesson{ID: generalPlan, Name: words.Plan},
 	}
 	for _, stage := range words.Stages {
 		for _, l := range s.now().path {
@@ -42,6 +46,10 @@ func (s *Server) teach(w http.ResponseWriter, r *http.Request) {
 // teachLesson serves the class plan for one lesson.
 func (s *Server) teachLesson(w http.ResponseWriter, r *http.Request) {
 	now := s.now()
+	if r.PathValue("id") == generalPlan && now.hasGeneralPlan() {
+		s.teachGeneral(w, r)
+		return
+	}
 	l, ok := now.lesson(r.PathValue("id"), lesson.English)
 	if !ok {
 		f := &s.words.Failure

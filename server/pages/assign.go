@@ -45,10 +45,11 @@ type AssignWords struct {
 	Retention, ForClass         string
 	Create, NoScript            string
 	Yours, YoursAbout           string
-	Homework, HomeworkAbout     string // a section of the guide for teachers
-	HomeworkText                []string
-	Results, ResultsAbout       string // another one
-	ResultsText                 []string
+
+	// Deprecated: Only the deprecated page [Teach] shows these.
+	Homework, HomeworkAbout, Results, ResultsAbout string
+	// Deprecated: Only the deprecated page [Teach] shows these.
+	HomeworkText, ResultsText []string
 }
 
 // AssignOrEnglish returns the text of the teacher's form, or the English text if these Words have none.

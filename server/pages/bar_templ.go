@@ -147,7 +147,7 @@ func (f Frame) siteSections() []siteSection {
 		{place{"/lessons", f.headerWords().Learn}, []string{"/labs", "/interview", "/map", "/glossary"}},
 		{place{"/play", w.Playground}, []string{"/protocols", "/evidence", "/roles"}},
 		{place{"/design", f.Words.DesignOrEnglish().Title}, nil},
-		{place{"/teach", w.Teach}, []string{"/syllabus", "/assignments"}},
+		{place{"/teach", w.Teach}, []string{"/setup", "/syllabus", "/assignments"}},
 	}
 }
 

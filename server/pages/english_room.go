@@ -42,7 +42,7 @@ func englishDoor() DoorWords {
 func englishTeach() TeachWords {
 	return TeachWords{
 		Title:       "Teach a class",
-		Description: "Run one live cluster with a class of 60 students on their phones: setup, a 90-minute class plan, and what happens when the network fails.",
+		Description: "Teach a whole term under one code: a class plan for every topic, one live cluster on your students’ phones, homework and a gradebook.",
 		Lede:        "Create a room and your whole class shares one live cluster on their phones. Then assign homework with one link, and download the results.",
 		OpenWith:    "Teach without a plan",
 
@@ -240,6 +240,6 @@ func englishTeach() TeachWords {
 		HomeHeading: "Teach a class",
 		HomeAbout:   "Your whole class shares one live cluster from their phones. Create a room from any run and show the join code. Then assign homework with one link.",
 		HomeJoin:    "Join a room",
-		HomeHow:     "Setup guide and 90-minute class plan",
+		HomeHow:     "Your classes and all class plans",
 	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 func TestTheGoCodeOfEachTemplateIsWhatTemplMakesOfItToday(t *testing.T) {
-	for _, dir := range []string{".", "../internal/home"} {
+	for _, dir := range []string{".", "../internal/home", "../internal/desk"} {
 		checkGenerated(t, dir)
 	}
 }

@@ -47,6 +47,8 @@ func (w *DoorWords) spelled(code string) string {
 }
 
 // Teach is how a class is taught with rooms.
+//
+// Deprecated: The site no longer serves this page. /teach is the teacher's desk, and /setup the guide.
 type Teach struct {
 	Frame
 	Addresses []string // at which phones find this site

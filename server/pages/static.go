@@ -8,7 +8,7 @@ type StaticWords struct {
 	NoRoomsAbout string // for students and teachers
 	Join         string // for a student with a join code
 	Host         string // for a teacher
-	Guide        string // links to /teach
+	Guide        string // links to /setup
 	Plan         string // above a class plan
 	CORS         string // on /embed
 	Search       string // on /find, before a query

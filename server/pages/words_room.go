@@ -23,13 +23,8 @@ type DoorWords struct {
 
 // TeachWords are those of the page for teachers.
 type TeachWords struct {
-	Title, Description, Lede                      string
-	OpenWith                                      string
-	Rooms, RoomsAbout                             string // those of the reader's browser
-	Before, BeforeAbout                           string
-	Steps                                         []string // before the class; between backquotes stands code
-	OnYourOwn, OnAServer                          string   // what a command is for
-	AddressesHere, NoAddress, Told                string
+	Title, Description                            string
+	AddressesHere, NoAddress                      string
 	Plan, PlanAbout                               string
 	Minutes                                       string // {from} {to}
 	TheClass, YouPress, OpensRoom                 string
@@ -50,22 +45,17 @@ type TeachWords struct {
 	PressIncident                                 []string
 	RolesHeading, PlaysRoles                      string // the stage at tables, and what the class does there
 	PressRoles                                    []string
-	Roles, RolesAbout                             string // the section on "Play a node"
-	RolesText                                     []string
-	RolesLink, RolesTry                           string
-	Votes, VotesAbout                             string
-	VotesText                                     []string
-	VoteRules                                     []Case
-	InTheRoom, InTheRoomAbout                     string
-	Doings                                        []Case
-	Network, NetworkAbout                         string
-	Failures                                      []Case
-	Certain, CertainAbout                         string
-	CertainText                                   []string
-	Privacy, PrivacyAbout                         string
-	PrivacyText                                   []string
+	RolesTry                                      string
 	HomeHeading, HomeAbout, HomeJoin, HomeHow     string // on the front page
 
+	// Deprecated: Only the deprecated page [Teach] shows these.
+	Lede, OpenWith, Rooms, RoomsAbout, Before, BeforeAbout, OnYourOwn, OnAServer, Told, Roles, RolesAbout, RolesLink string
+	// Deprecated: Only the deprecated page [Teach] shows these.
+	Votes, VotesAbout, InTheRoom, InTheRoomAbout, Network, NetworkAbout, Certain, CertainAbout, Privacy, PrivacyAbout string
+	// Deprecated: Only the deprecated page [Teach] shows these.
+	Steps, RolesText, VotesText, CertainText, PrivacyText []string
+	// Deprecated: Only the deprecated page [Teach] shows these.
+	VoteRules, Doings, Failures []Case
 	// Deprecated: Plans stay in the room, so these are not shown.
 	Sees, SeesThenVotes, PressRoom string
 	// Deprecated: Plans stay in the room, so these are not shown.

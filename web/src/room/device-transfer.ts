@@ -21,6 +21,17 @@ interface Offer {
   readonly take: () => Promise<Pass>;
 }
 
+/** The pass in a recovery file. */
+export function recovered(text: string): Pass {
+  try {
+    const { room, code, who, secret } = JSON.parse(text) as Pass;
+    if ([room, code, who, secret].every((s) => typeof s === "string")) return { room, code, who, secret };
+  } catch {
+    // It is another file.
+  }
+  throw { code: "file", say: Words.noRecovery } satisfies Refusal;
+}
+
 /** Fetches the server's summary of a pass's room. */
 async function fetchSummary(pass: Pass): Promise<Kept | undefined> {
   return (await ask<{ rooms: readonly Kept[] }>("/rooms/kept", { passes: [pass] })).rooms[0];

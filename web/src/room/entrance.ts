@@ -4,16 +4,15 @@
 import { allMemberships } from "../class-client/keys";
 import { memberFor } from "../class-client/meeting";
 import { h } from "../dom/dom";
-import { Words } from "../words/room";
 import { asksForName, lecternPass } from "./admission";
 import type { Core } from "./core";
 import { enter } from "./door";
 import { keptLog } from "../room-client/stored-log";
-import type { Pass, Refusal, Screen } from "./model";
+import type { Pass, Screen } from "./model";
 import { nickname } from "./nickname";
 import { followPage, goToPage } from "./page-path";
 import { join, kept, leads, type Leads } from "./passes";
-import { takeOver } from "./device-transfer";
+import { recovered, takeOver } from "./device-transfer";
 
 /** So many letters and digits has a code. */
 const length = 7;
@@ -128,17 +127,6 @@ function unlessEnded({ room }: Entered, show: () => void): void {
     stop();
     show();
   });
-}
-
-/** The pass in a recovery file. */
-function recovered(text: string): Pass {
-  try {
-    const { room, code, who, secret } = JSON.parse(text) as Pass;
-    if ([room, code, who, secret].every((s) => typeof s === "string")) return { room, code, who, secret };
-  } catch {
-    // It is another file.
-  }
-  throw { code: "file", say: Words.noRecovery } satisfies Refusal;
 }
 
 /** A room in the page. */
