@@ -247,7 +247,7 @@ func suites() []suite {
 		{name: "browser-room-entry", pkg: browser, tests: []string{"door_test.go", "plan_test.go"}},
 		{name: "browser-rooms", pkg: browser, tests: []string{
 			"delivery_test.go", "poll_answer_test.go", "named_poll_test.go", "question_focus_test.go", "door_test.go", "ended_test.go", "faces_test.go", "guests_test.go", "late_test.go", "locks_test.go",
-			"invite_test.go", "class_drawer_test.go", "markup_test.go", "moments_test.go", "onward_test.go", "places_test.go", "plan_test.go", "projector_test.go", "roles_test.go",
+			"invite_test.go", "class_drawer_test.go", "markup_test.go", "meeting_test.go", "moments_test.go", "onward_test.go", "places_test.go", "plan_test.go", "projector_test.go", "roles_test.go",
 			"planned_challenge_test.go", "planned_run_test.go", "presence_test.go", "results_test.go", "together_test.go", "rooms_test.go", "silence_test.go", "staged_room_test.go", "tables_test.go", "teaching_plan_test.go", "upgrade_test.go", "client_address_test.go",
 		}},
 	}

@@ -3,7 +3,7 @@
 
 import { allMemberships } from "../class-client/keys";
 import { memberFor } from "../class-client/meeting";
-import { h } from "../dom/dom";
+import { fill, h } from "../dom/dom";
 import { asksForName, lecternPass } from "./admission";
 import type { Core } from "./core";
 import { enter } from "./door";
@@ -13,17 +13,26 @@ import { nickname } from "./nickname";
 import { followPage, goToPage } from "./page-path";
 import { join, kept, leads, type Leads } from "./passes";
 import { recovered, takeOver } from "./device-transfer";
+import { screenFor } from "./projector-pass";
 
 /** So many letters and digits has a code. */
 const length = 7;
 
 export function entrance(): void {
   const door = document.querySelector<HTMLElement>("[data-room]"), form = document.querySelector<HTMLFormElement>("form[data-join]"), code = door?.dataset["room"];
-  if (code && door?.hasAttribute("data-screen")) void open({ code, of: kept(code) });
+  if (code && door?.hasAttribute("data-screen")) void project(door, code);
   else if (form && code) void admit(form, code);
   else if (form) askCode(form);
   const own = document.querySelector<HTMLElement>("[data-rooms]");
   if (own) void import("./rooms").then((m) => m.rooms(own));
+}
+
+async function project(door: HTMLElement, code: string): Promise<void> {
+  const screen = await screenFor(code, (heading, text, ...controls) => {
+    fill(door, h("h1", { class: "ql-h1" }, heading), h("p", {}, text), ...controls);
+    door.setAttribute("data-asks", "");
+  });
+  if (screen) await open(screen);
 }
 
 /** A class's code leads to another room every week, so its members are never let in by a stored pass. */

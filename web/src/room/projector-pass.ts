@@ -1,13 +1,12 @@
 // Gets a projector into a room. A room's code is enough, but a class's meeting needs its teacher's pass.
 
-import { memberships } from "../class-client/keys";
-import { enterMeeting } from "../class-client/meeting";
+import { enterMeeting, memberFor } from "../class-client/meeting";
 import { h, setText } from "../dom/dom";
 import * as Say from "../words/meeting";
 import { Words } from "../words/meeting";
 import { lecternPass } from "./admission";
 import type { Refusal, Screen } from "./model";
-import { kept, leads, move, plainCode } from "./passes";
+import { kept, leads, move } from "./passes";
 
 /** Shows why there is nothing to project, and what to do. */
 type Explain = (heading: string, text: string, ...controls: HTMLElement[]) => void;
@@ -16,14 +15,14 @@ type Explain = (heading: string, text: string, ...controls: HTMLElement[]) => vo
 export async function screenFor(code: string, explain: Explain): Promise<Screen | undefined> {
   const stored = kept(code);
   if (stored && !stored.class) return { code, of: stored };
-  const teacher = memberships("teacher").find((member) => member.code === plainCode(code) || member.key === stored?.secret);
-  if (teacher) {
+  const me = memberFor(code);
+  if (me?.role === "teacher") {
     try {
-      const live = await enterMeeting(teacher);
+      const live = await enterMeeting(me);
       if (live) return { code: live.pass.code, of: live.pass };
-      explain(Say.projectorOf(teacher.name), Words.notMeeting);
+      explain(Say.projectorOf(me.name), Words.notMeeting);
     } catch (e) {
-      explain(Say.projectorOf(teacher.name), (e as Refusal).say);
+      explain(Say.projectorOf(me.name), (e as Refusal).say);
     }
     return undefined;
   }
