@@ -59,6 +59,7 @@ func (s *Server) routes() *http.ServeMux {
 		mux.Handle("/room/{code}", s.reading(s.room))
 		mux.Handle("/room/{code}/screen", s.reading(s.screen))
 		mux.Handle("/room/{code}/results", s.reading(s.roomResults))
+		mux.Handle("/classes/{id}", s.reading(s.gradebook))
 		mux.Handle("/assignments/{id}/results", s.reading(s.assignmentResults))
 		mux.Handle("/assignments", s.reading(s.assignForm))
 		mux.Handle("/assignments/{$}", s.reading(http.RedirectHandler("/assignments", http.StatusMovedPermanently).ServeHTTP))

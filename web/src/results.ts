@@ -1,6 +1,9 @@
 // The results page of a room or an assignment, and the sources that it shows.
 
-import { assignmentsOfClass } from "./assignments/teacher/keys";
+import { about } from "./assignments/api";
+import { assignmentsOfClass, keyInAddress, teacherKey } from "./assignments/teacher/keys";
+import { classPath } from "./class-client/keys";
+import { classOfCode } from "./results/class-redirect";
 import type { Loader, Loaders } from "./results/model";
 import { showResults } from "./results/page";
 import type { Pass, Refusal } from "./room/model";
@@ -19,8 +22,18 @@ function loaders(code: string, assignment: string): Loaders {
   return { id: pass.room, all: [roomLoader(pass), ...assignmentsOfClass(pass.room).map(assignmentLoader)] };
 }
 
-const root = document.getElementById("results");
-if (root) {
-  const { code = "", assignment = "" } = root.dataset;
-  void showResults(root, loaders(code, assignment));
+/** A class's homework has no teacher key of its own. */
+async function classOfHomework(id: string): Promise<string | undefined> {
+  if (keyInAddress(id) || teacherKey(id)) return undefined;
+  return (await about(id).catch(() => undefined))?.course;
 }
+
+async function show(page: HTMLElement): Promise<void> {
+  const { code = "", assignment = "" } = page.dataset;
+  const course = await (code ? classOfCode(code) : classOfHomework(assignment));
+  if (course) location.replace(classPath("teacher", course));
+  else await showResults(page, loaders(code, assignment));
+}
+
+const root = document.getElementById("results");
+if (root) void show(root);

@@ -1,6 +1,7 @@
 // Draws the table as an ARIA grid. An update touches only the cells that changed, so focus and scroll position survive it.
 
 import { fill, h, setAttr, setText } from "../dom/dom";
+import { drawSign } from "../draw/icon";
 import * as Say from "../words/results";
 import { Words } from "../words/results";
 import { verdictMark } from "./detail";
@@ -25,6 +26,7 @@ interface DrawnRow {
 
 /** How many rows Page Up and Page Down move by. */
 const pageRows = 10;
+const commentSign = "M4 4H16V13H9L6 16V13H4Z";
 
 function meter(share: number): HTMLElement {
   const element = h("i", { class: "ql-share-bar" });
@@ -32,16 +34,22 @@ function meter(share: number): HTMLElement {
   return element;
 }
 
-function drawHeading(element: HTMLElement, { kind, title, summary, share }: Column): void {
-  fill(element, h("small", {}, kind), " ", h("b", { title, dir: "auto" }, title), " ", meter(share), h("small", {}, summary));
+function drawHeading(element: HTMLElement, { kind, title, summary, share, group, actions }: Column): void {
+  // The actions stay in place, since they may have the focus.
+  for (const child of Array.from(element.childNodes)) if (child !== actions) child.remove();
+  element.prepend(group ? h("strong", {}, group, " ") : "", h("small", {}, kind), " ", h("b", { title, dir: "auto" }, title), " ",
+    actions ? "" : meter(share), h("small", {}, summary));
+  if (actions && actions.parentNode !== element) element.append(actions);
 }
 
 function drawCell(element: HTMLElement, cell: Cell | string): void {
   setAttr(element, "data-verdict", typeof cell === "string" ? undefined : cell.verdict);
+  setAttr(element, "data-tone", typeof cell === "string" ? undefined : cell.tone);
   if (typeof cell === "string") return fill(element, h("small", {}, cell));
   const { verdict, text, score, aside } = cell, remark = aside && h("small", { class: "aside" }, ` ${aside}`);
-  if (score) fill(element, h("b", {}, String(score.points)), h("small", {}, ` ${Say.outOf(score.of)}`), meter(score.points / score.of), remark);
+  if (score) fill(element, h("b", {}, String(score.points)), h("small", {}, ` ${Say.outOf(score.of, score.unit)}`), !score.unit && meter(score.points / score.of), remark);
   else fill(element, ...verdictMark(verdict), h("span", { dir: "auto" }, text), remark);
+  if (cell.commented) element.append(drawSign(commentSign), h("span", { class: "ql-vh" }, Words.commented));
 }
 
 /** Makes these the parent's children, moving as few as it can. */
@@ -89,7 +97,7 @@ export class Grid {
     const corner = this.#cell(this.#head, undefined, "");
     setText(corner.element, Say.students(rows.length));
     for (const { id, column } of columns) {
-      const drawn = this.#cell(this.#head, undefined, id), look = [column.kind, column.title, column.summary, column.share].join("\n");
+      const drawn = this.#cell(this.#head, undefined, id), look = [column.kind, column.title, column.summary, column.share, column.group].join("\n");
       if (drawn.look !== look) drawHeading(drawn.element, column);
       drawn.look = look;
     }
@@ -156,7 +164,9 @@ export class Grid {
     arrange(line.element, [...ids].flatMap((id) => line.cells.get(id)?.element ?? []));
   }
 
+  /** A control in a heading handles its own events. */
   #cellAt(e: Event): HTMLElement | undefined {
+    if ((e.target as Element).closest("a, button")) return undefined;
     return (e.target as Element).closest<HTMLElement>("td, th") ?? undefined;
   }
 

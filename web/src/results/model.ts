@@ -6,14 +6,19 @@ export interface Cell {
   readonly text: string;
   /** A short remark, such as "3 tries" or "late". */
   readonly aside?: string;
-  /** Shown with a bar, in place of text. */
-  readonly score?: { readonly points: number; readonly of: number };
+  /** Shown with a bar, in place of text. A unit, such as "right", replaces the bar. */
+  readonly score?: { readonly points: number; readonly of: number; readonly unit?: string };
+  /** "low" highlights a poor total, "missing" overdue work, and "pending" dims work that isn't due yet. */
+  readonly tone?: "low" | "missing" | "pending" | undefined;
+  readonly commented?: boolean;
   /** One value for each of the column's headings. Strings stay text in a spreadsheet, and undefined is blank. */
   readonly values: readonly (string | number | undefined)[];
   /** An open panel is rebuilt when this or one of the members above changes. */
   readonly revision?: string;
   /** The side panel's contents (see detail.ts). shownName is an alias while names are hidden, and the real name must not appear then. */
   detail(shownName: string): HTMLElement;
+  /** A field under the details. While this returns the same element, updates leave it alone. */
+  editor?(): HTMLElement | undefined;
 }
 
 export interface Column {
@@ -27,6 +32,10 @@ export interface Column {
   readonly share: number;
   /** Replaces those two in a grid with that many rows, which may include other sources' students. */
   forRows?(rows: number): Pick<Column, "summary" | "share">;
+  /** The name of the group of columns that starts with this one. */
+  readonly group?: string | undefined;
+  /** Controls in its heading, in place of the bar. It is the same element after an update. */
+  readonly actions?: HTMLElement;
   /** The column's headings in the CSV file. */
   readonly headings: readonly string[];
   /**
@@ -39,6 +48,8 @@ export interface Column {
 export interface Source {
   /** The grid gives equal names from several sources one row. */
   readonly names: readonly string[];
+  /** If present, names are student IDs, which are compared exactly, and this has the name to show for each. */
+  readonly labels?: ReadonlyMap<string, string>;
   readonly columns: readonly Column[];
   /** The name of the room or assignment, for the title row. */
   readonly title?: string | undefined;
@@ -52,6 +63,8 @@ export interface Source {
   readonly incomplete?: string | undefined;
   /** Controls for one student, such as deleting their data. */
   studentControls(name: string, shownName: string): HTMLElement | undefined;
+  /** The open controls of a student are rebuilt when this changes. */
+  studentRevision?(name: string): string;
   close(): void;
 }
 

@@ -35,7 +35,7 @@ function rememberHidden(hidden: boolean): void {
   }
 }
 
-class ResultsPage {
+export class ResultsPage {
   readonly #grid = new Grid((place) => this.#open(place));
   readonly #panel = new Panel(() => this.#close());
   readonly #headline = h("span");
@@ -51,7 +51,7 @@ class ResultsPage {
   #place: Place | undefined;
 
   /** missing has a sentence for each source that could not be opened. */
-  constructor(root: HTMLElement, private readonly sources: readonly Source[], private readonly missing: readonly string[], private readonly numbers: Numbering) {
+  constructor(private readonly root: HTMLElement, private readonly sources: readonly Source[], private readonly missing: readonly string[], private readonly numbers: Numbering) {
     this.#hide.checked = namesHidden();
     fill(root,
       h("div", { class: "ql-results-main" },
@@ -71,9 +71,22 @@ class ResultsPage {
     });
   }
 
+  get namesHidden(): boolean {
+    return this.#hide.checked;
+  }
+
+  get panel(): HTMLElement {
+    return this.#panel.element;
+  }
+
+  get grid(): Grid {
+    return this.#grid;
+  }
+
   update(): void {
     const { sources } = this, hidden = this.#hide.checked, notable = sources.find((s) => s.headline), title = sources[0]?.title ?? "";
     const table = (this.#table = tableOf(sources, hidden ? this.numbers : undefined));
+    this.root.toggleAttribute("data-names-hidden", hidden);
     const titleRow = document.getElementById("results-title");
     if (titleRow) setText(titleRow, title);
     document.title = title ? Say.documentTitle(title, this.#plainTitle) : this.#plainTitle;

@@ -10,12 +10,13 @@ import { cellOf, lookOf, type GridColumn, type Row, type Table } from "./rows";
 interface Contents {
   /** The contents are rebuilt only if this changes. */
   readonly version: string;
+  readonly editor?: HTMLElement | undefined;
   build(): HTMLElement;
 }
 
 function studentContents(row: Row): Contents {
   return {
-    version: JSON.stringify([row.shown, ...row.names.values()]),
+    version: JSON.stringify([row.shown, ...[...row.names].map(([source, name]) => [name, source.studentRevision?.(name)])]),
     build() {
       const controls = [...row.names].flatMap(([source, name]) => source.studentControls(name, row.shown) ?? []);
       return detail(Words.student, row.shown, [], ...(controls.length ? controls : [part("", "", h("p", {}, Words.noControls))]));
@@ -26,7 +27,7 @@ function studentContents(row: Row): Contents {
 function cellContents(row: Row, column: GridColumn): Contents {
   const cell = cellOf(row, column), { kind, title } = column.column;
   if (typeof cell === "string") return { version: JSON.stringify([row.shown, cell]), build: () => detail(kind, `${row.shown}: ${cell}`, [title]) };
-  return { version: JSON.stringify([row.shown, lookOf(cell), cell.values, cell.revision]), build: () => cell.detail(row.shown) };
+  return { version: JSON.stringify([row.shown, lookOf(cell), cell.values, cell.revision]), editor: cell.editor?.(), build: () => cell.detail(row.shown) };
 }
 
 function contentsAt(table: Table, place: Place): Contents | undefined {
@@ -39,6 +40,7 @@ export class Panel {
   readonly #body = h("div");
   readonly element = h("aside", { class: "ql-results-panel", "aria-label": Words.details, tabindex: -1, hidden: true });
   #version = "";
+  #editor: HTMLElement | undefined;
 
   constructor(close: () => void) {
     this.element.append(h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.close, click: close }, icon("no")), this.#body);
@@ -53,6 +55,11 @@ export class Panel {
       this.#version = version;
       fill(this.#body, contents?.build());
       if (focused && contents) (this.#controls()[index] ?? this.#heading()).focus({ preventScroll: true });
+    }
+    if (contents?.editor !== this.#editor) {
+      this.#editor?.remove();
+      this.#editor = contents?.editor;
+      if (this.#editor) this.element.append(this.#editor);
     }
     return contents !== undefined;
   }

@@ -33,10 +33,10 @@ function mergeNames(sources: readonly Source[]): Row[] {
   const rows = new Map<string, Row & { readonly names: Map<Source, string> }>();
   for (const source of sources) {
     for (const name of source.names) {
-      let key = nameKey(name);
+      let key = source.labels ? name : nameKey(name);
       // A source may have two students whose names are equal here. Each needs a row.
       if (rows.get(key)?.names.has(source)) key += ` ${name}`;
-      const row = rows.get(key) ?? { key, shown: name, names: new Map<Source, string>() };
+      const row = rows.get(key) ?? { key, shown: source.labels?.get(name) ?? name, names: new Map<Source, string>() };
       rows.set(key, row);
       row.names.set(source, name);
     }
@@ -62,4 +62,4 @@ export function cellOf(row: Row, { column, source }: GridColumn): Cell | string 
 
 /** Changes whenever the cell looks different. */
 export const lookOf = (cell: Cell | string): string =>
-  typeof cell === "string" ? cell : [cell.verdict, cell.text, cell.aside, cell.score?.points, cell.score?.of].join("\n");
+  typeof cell === "string" ? cell : [cell.verdict, cell.text, cell.aside, cell.score?.points, cell.score?.of, cell.tone, cell.commented].join("\n");

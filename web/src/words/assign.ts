@@ -91,7 +91,16 @@ export enum Words {
   notes = "notes",
 }
 
-const format = (ms: number, options: Intl.DateTimeFormatOptions): string => new Intl.DateTimeFormat(document.documentElement.lang, options).format(ms);
+/** Creating a formatter is slow, and a term's gradebook has thousands of dates. */
+const formatters = new Map<string, Intl.DateTimeFormat>();
+
+export function format(ms: number, options: Intl.DateTimeFormatOptions): string {
+  const key = JSON.stringify(options);
+  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat(document.documentElement.lang, options);
+  formatters.set(key, formatter);
+  return formatter.format(ms);
+}
+
 const dayAndTime = { weekday: "short", month: "short", day: "numeric", hour: "numeric", minute: "2-digit" } as const;
 const time = (ms: number): string => format(ms, dayAndTime);
 const isThisYear = (ms: number): boolean => new Date(ms).getFullYear() === new Date().getFullYear();

@@ -11,6 +11,7 @@ export enum Words {
   name = "Name",
   student = "Student",
   details = "Details",
+  commented = ", with a comment",
   close = "Close",
   cancel = "Cancel",
   replayIt = "Replay it",
@@ -30,7 +31,7 @@ export const verdicts = { right: "Correct:", wrong: "Incorrect:", unknown: "Not 
 
 export const students = (n: number): string => `${n} ${plural(n, "student", "students")}`;
 export const alias = (n: number): string => `Student ${n}`;
-export const outOf = (n: number): string => `of ${n}`;
+export const outOf = (n: number, unit?: string): string => (unit ? `of ${n} ${unit}` : `of ${n}`);
 export const missingSource = (why: string): string => `Some columns are missing. ${why}`;
 export const incomplete = (why: string): string => `The file would be incomplete. ${why}`;
 export const documentTitle = (title: string, rest: string): string => `${title} · ${rest}`;

@@ -23,13 +23,13 @@ export interface HandedIn {
 }
 
 /** The students who have handed in, with their grades so far. */
-export function handedIn(roster: Roster, statusOf: (sha256: string) => Status): HandedIn[] {
-  const version = (receipt: Receipt | undefined): Version | undefined => {
+export function handedIn(roster: Roster, statusOf: (sha256: string, student: string) => Status): HandedIn[] {
+  const version = ({ student }: Student, receipt: Receipt | undefined): Version | undefined => {
     if (!receipt) return undefined;
-    const status = statusOf(receipt.sha256);
+    const status = statusOf(receipt.sha256, student);
     return { receipt, status, grade: status.state === "graded" ? status.grade : undefined };
   };
-  return roster.students.filter((s) => s.onTime ?? s.late).map((student) => ({ student, onTime: version(student.onTime), late: version(student.late) }));
+  return roster.students.filter((s) => s.onTime ?? s.late).map((student) => ({ student, onTime: version(student, student.onTime), late: version(student, student.late) }));
 }
 
 export function outcome({ grade, status, receipt }: Version): string {
@@ -82,10 +82,11 @@ function notes(kind: WorkKind, { onTime, late }: HandedIn): string | undefined {
   return [onTime ? noteOf(onTime) || whyNoPoints(kind, onTime.grade) : Words.lateOnlyNote, lateNote && Say.lateVersion(lateNote)].filter(Boolean).join(" ") || undefined;
 }
 
+/** The cells of a class's homework are found by student ID, and others by name. */
 export function columnOf(roster: Roster, all: readonly HandedIn[], detail: (work: HandedIn, shownName: string) => HTMLElement): Column {
   const kind = kindOf(roster.work);
   const forRows = (students: number): Pick<Column, "summary" | "share"> => ({ summary: Say.handedInCount(all.length, students), share: students && all.length / students });
-  const rows = new Map(all.map((work) => [work.student.name, { work, parts: partValues(kind, work.onTime?.grade) }]));
+  const rows = new Map(all.map((work) => [roster.course ? work.student.student : work.student.name, { work, parts: partValues(kind, work.onTime?.grade) }]));
   const titles = [...new Set([...rows.values()].flatMap(({ parts }) => [...parts.keys()]))];
   return {
     id: `assignment-${roster.id}`,

@@ -13,10 +13,12 @@ import { forget, resultsPath } from "./keys";
 import { privateLink, studentsLink, teacherLink, type SiteAddress } from "./links";
 import type { LiveRoster } from "./roster";
 
-const help = (text: string): HTMLElement => h("p", { class: "small dim" }, text);
+type Managed = Pick<LiveRoster, "key" | "now" | "set">;
+
+export const help = (text: string): HTMLElement => h("p", { class: "small dim" }, text);
 
 /** Runs a request, and shows its result or refusal in status. */
-async function report(status: HTMLElement, request: () => Promise<string>): Promise<void> {
+export async function report(status: HTMLElement, request: () => Promise<string>): Promise<void> {
   setText(status, "");
   const [text, tone] = await request().then((done) => [done, "good"] as const, (e: unknown) => [reasonOf(e, Words.noCount), "fault"] as const);
   status.className = tone;
@@ -28,7 +30,7 @@ export function showLinks(site: SiteAddress, { key, now }: LiveRoster): void {
   showDialog(Words.links, h("div", { class: "ql-assign-settings" }, studentsLink(site, key.id), h("details", {}, h("summary", {}, Words.showTeacherLink), teacherLink(site, key, now))));
 }
 
-function deadlineForm(live: LiveRoster, changed: () => void): HTMLElement {
+export function deadlineForm(live: Managed, changed: () => void): HTMLElement {
   const id = newId(), status = h("p", { role: "status" });
   const input = h("input", { id, class: "ql-in", type: "datetime-local", required: true, value: inputValue(live.now.due), max: latestValue(live.now.now) });
   const submit = (e: Event): void => {
@@ -79,7 +81,7 @@ function lockSwitch(live: LiveRoster): HTMLElement {
   return h("div", {}, h("label", { class: "ql-switch" }, input, Words.lock), status, help(Words.lockHelp));
 }
 
-function archiveButton(live: LiveRoster): HTMLElement {
+export function archiveButton(live: Managed): HTMLElement {
   const name = fileName([live.now.title, "submissions"], "zip"), status = h("p", { role: "status" });
   const save = async (): Promise<string> => {
     download(name, await archive(live.key));

@@ -52,9 +52,11 @@ function sections(kind: WorkKind, { grade }: Version, open: HTMLElement): (HTMLE
   ];
 }
 
-export function submissionDetail(key: TeacherKey, roster: Roster, { student, onTime, late }: HandedIn, shownName: string): HTMLElement {
+/** standing replaces the line that says where the work was graded. */
+export function submissionDetail(key: TeacherKey, roster: Roster, { student, onTime, late }: HandedIn, shownName: string, standing?: string): HTMLElement {
   const kind = kindOf(roster.work), context = Say.context(kind.name, roster.title);
-  const notesOf = (v: Version): (string | false)[] => [receiptLine(student.student, v.receipt, v === late), v.grade !== undefined && (kind.answers ? Words.graded : Words.gradedSecretly), noteOf(v)];
+  const origin = (v: Version): string => (v === (onTime ?? late) && standing) || (kind.answers ? Words.graded : Words.gradedSecretly);
+  const notesOf = (v: Version): (string | false)[] => [receiptLine(student.student, v.receipt, v === late), v.grade !== undefined && origin(v), noteOf(v)];
   const sectionsOf = (v: Version): (HTMLElement | false)[] => sections(kind, v,
     h("button", { type: "button", class: "ql-b", click: () => void showText(shownName, kind, student.student, v === late, read(key, student.student, v === late)) }, kind.open));
   if (!onTime) return detail(context, Say.studentResult(shownName, late ? Say.lateOnly(outcome(late)) : ""), [Words.lateOnlyNote, ...(late ? notesOf(late) : [])], ...(late ? sectionsOf(late) : []));

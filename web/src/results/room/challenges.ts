@@ -52,6 +52,7 @@ function challengeColumn({ c, goal, task, occasion }: Challenge, students: Stude
   const solved = verdicts.filter((v) => v === "right").length;
   return {
     id: `challenge ${c}`, n: occasion.n, kind, title, summary: Say.solvedBy(solved, students.size), share: solved / students.size,
+    counts: true, blank: Words.noAttempt,
     solved, unchecked: verdicts.filter((v) => v === "unknown").length,
     headings: Say.challengeHeadings(c, task || goal),
     cell(name) {

@@ -10,6 +10,12 @@ export type Students = ReadonlyMap<string, number>;
 export interface RoomColumn extends Column {
   /** The log entry at which it began, which orders the columns. */
   readonly n: number;
+  /** Whether it has right answers by name, and so counts toward a meeting's total. */
+  readonly counts: boolean;
+  /** What it shows for a student who was there and has no cell. */
+  readonly blank: string;
+  /** Only for an anonymous poll: how many chose each of the teacher's options. */
+  readonly tally?: readonly (readonly [option: string, votes: number])[];
 }
 
 /** The columns of one kind. */

@@ -62,6 +62,8 @@ function pollColumn(poll: Poll, students: Students, ended: boolean, link: (poll:
 
   return {
     id: `poll ${q}`, n: occasion.n, kind, title: text, share: count / of,
+    counts: named && right !== undefined, blank: Words.noAnswer,
+    ...(!named && { tally: [...totals].filter(([option]) => poll.offered.includes(option)) }),
     summary: unknown ? uncounted : (right === undefined ? Say.answeredBy : Say.correct)(count, of),
     headings: [Say.pollHeading(q, text), ...(named && right !== undefined ? [Say.pollCorrectHeading(q)] : [])],
     cell(name, projected = false) {

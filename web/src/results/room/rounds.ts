@@ -114,6 +114,7 @@ function roundColumn({ protocol, round, time, n, parts }: Round, students: Stude
   return {
     id: `round ${protocol} ${round} ${time}`, n, kind, title,
     summary: finished ? Say.playedSafely(count("safe"), finished) : Words.unfinished, share: count("safe") / Math.max(finished, 1),
+    counts: time === 1 && finished > 0, blank: Words.didNotPlay,
     harmful: count("blamed"), pending: [...parts].filter(([p]) => !results.get(p)).map(([, { play }]) => play),
     headings: Say.roundHeadings(kind),
     cell(name) {

@@ -13,10 +13,10 @@ import { buildOf, partsOf, questionsOf } from "../../room/state";
 import * as Say from "../../words/room-results";
 import { Words } from "../../words/room-results";
 import { confirmed, part } from "../detail";
-import type { Column, Source } from "../model";
+import type { Source } from "../model";
 import { challengeSection } from "./challenges";
 import { Claims } from "./claims";
-import type { Section, Students } from "./columns";
+import type { RoomColumn, Section, Students } from "./columns";
 import { Feed } from "./feed";
 import { History, type Occasion } from "./history";
 import { pollSection } from "./polls";
@@ -38,13 +38,21 @@ interface Reading {
   readonly links: Map<Occasion, string | undefined>;
 }
 
-class RoomSource implements Source {
+/** For a class's meeting. The source's names are then participant numbers, and include students who were sent out. */
+export interface AsMeeting {
+  /** The meeting was over before the source opened, even if its log doesn't say so. */
+  readonly ended: boolean;
+}
+
+export class RoomSource implements Source {
   names: readonly string[] = [];
-  columns: readonly Column[] = [];
+  columns: readonly RoomColumn[] = [];
   title: string | undefined;
   headline: string | undefined;
   replay: string | undefined;
   incomplete: string | undefined;
+  /** The whole log has been read, and every attempt and round in it has been judged. */
+  complete = false;
   readonly #trouble = h("p", { class: "doubt", role: "status" });
   readonly #removedNote = h("p", { class: "dim" });
   readonly #removed = h("div", { class: "ql-removed" }, this.#removedNote, confirmed(Words.deleteRemoved, Words.deleteRemovedQuestion, () => this.#deleteRemoved()));
@@ -60,9 +68,11 @@ class RoomSource implements Source {
   #steps = Promise.resolve();
   #building = false;
   #failed = false;
+  #closed = false;
+  #entriesRead = 0;
 
   /** changed says whether the source has caught up with the room, or can't. */
-  constructor(private readonly pass: Pass, results: RoomResults, private readonly changed: (settled: boolean) => void) {
+  constructor(private readonly pass: Pass, results: RoomResults, private readonly changed: (settled: boolean) => void, private readonly meeting?: AsMeeting) {
     this.#feed = new Feed(pass, results, () => {
       this.#steps = this.#steps.then(() => this.#read()).then(() => this.#checkNext(), () => this.#fail());
     });
@@ -81,6 +91,7 @@ class RoomSource implements Source {
   }
 
   close(): void {
+    this.#closed = true;
     this.#feed.close();
     this.#reading?.replays.close();
     this.#engine.restart();
@@ -97,6 +108,7 @@ class RoomSource implements Source {
       this.#failed = false;
     }
     await this.#reading.history.read(log);
+    this.#entriesRead = this.#reading.history.state.n;
   }
 
   #fail(): void {
@@ -105,6 +117,7 @@ class RoomSource implements Source {
   }
 
   #checkNext(): void {
+    if (this.#closed) return;
     const known = this.#reading?.exact ? this.#reading.history.challenges.length : 0;
     this.#claims.next(this.#feed.results.attempts.filter(({ c }) => c <= known));
     this.#buildSoon();
@@ -149,7 +162,7 @@ class RoomSource implements Source {
       return { c: i + 1, occasion, goal, task: text };
     });
     return [
-      pollSection(polls, students, state.ended, (poll) => replays.pollLink(poll)),
+      pollSection(polls, students, state.ended || this.meeting?.ended === true, (poll) => replays.pollLink(poll)),
       challengeSection(challenges, students, {
         all: results.attempts,
         holds: (attempt) => this.#claims.holds(attempt),
@@ -169,13 +182,14 @@ class RoomSource implements Source {
     this.#building = true;
     setTimeout(() => {
       this.#building = false;
-      this.#build();
+      if (!this.#closed) this.#build();
     }, buildDelay);
   }
 
   #build(): void {
     const reading = this.#reading, { results } = this.#feed;
-    this.#students = new Map(results.people.filter(({ teaches, removed }) => !teaches && !removed).map(({ name, p }) => [name, p]));
+    const listed = results.people.filter(({ teaches, removed }) => !teaches && (!removed || this.meeting));
+    this.#students = new Map(listed.map(({ name, p }) => [this.meeting ? String(p) : name, p]));
     const sections = reading ? this.#sections(reading) : [], notable = sections.find((s) => s.about) ?? sections.findLast((s) => s.headline);
     const trouble = this.#feed.trouble ?? (this.#failed ? Words.engineFailed : reading?.exact === false ? Words.otherBuild : undefined);
     this.#views.sweep();
@@ -185,6 +199,8 @@ class RoomSource implements Source {
     this.headline = notable?.headline;
     this.replay = reading && notable?.about && this.#headlineLink(reading, notable.about);
     this.incomplete = [trouble, ...sections.map((s) => s.incomplete)].filter(Boolean).join(" ") || undefined;
+    const caughtUp = !this.#feed.trouble && !this.#failed && this.#entriesRead >= results.n;
+    this.complete = caughtUp && !sections.some((s) => s.incomplete);
     const removed = results.people.filter((person) => person.removed).length;
     setText(this.#trouble, trouble ?? "");
     setText(this.#removedNote, Say.removedStudents(removed));

@@ -1,0 +1,83 @@
+// The controls in an assignment's heading: releasing its grades, and the dialog that manages it.
+
+import { deleteAssignment, type Roster } from "../assignments/api";
+import { archiveButton, deadlineForm } from "../assignments/teacher/settings";
+import { h, setAttr, setText } from "../dom/dom";
+import { drawSign, icon } from "../draw/icon";
+import { confirmed } from "../results/detail";
+import { showDialog } from "../room/title-row";
+import { Words as Assign } from "../words/assign";
+import * as Say from "../words/gradebook";
+import { Words } from "../words/gradebook";
+import type { HomeworkRecord } from "./homework-record";
+
+const moreSign = "M10 4V5M10 9.5V10.5M10 15V16";
+
+export class HomeworkActions {
+  readonly #release = h("button", { type: "button", class: "ql-b", click: () => this.#pressRelease() });
+  readonly #date = h("span");
+  readonly #released = h("span", { class: "good" }, icon("ok"), this.#date);
+  readonly #deadline = h("button", { type: "button", class: "ql-as-link", click: () => this.#manage() }, Assign.changeDeadline);
+  readonly #more = h("button", { type: "button", class: "ql-b quiet", title: Assign.manage, click: () => this.#manage() }, drawSign(moreSign));
+  readonly element = h("div", { class: "ql-column-actions" }, this.#release, this.#released, this.#deadline, this.#more);
+  #past = false;
+
+  constructor(private readonly record: HomeworkRecord, private readonly refresh: () => Promise<void>) {
+    setAttr(this.#more, "aria-label", Say.about(Assign.manage, record.homework.title));
+  }
+
+  update(releasable: number, past: boolean): void {
+    const { released } = this.record.homework;
+    if (releasable === 0 && document.activeElement === this.#release) this.#more.focus();
+    this.#past = past;
+    setText(this.#release, Say.release(releasable));
+    setText(this.#date, released ? Say.released(released) : "");
+    this.#release.classList.toggle("main", past);
+    this.#release.hidden = releasable === 0;
+    this.#released.hidden = releasable > 0 || !released;
+    this.#deadline.hidden = releasable > 0 || Boolean(released);
+  }
+
+  #pressRelease(): void {
+    if (this.#release.hasAttribute("aria-disabled")) return;
+    if (this.#past) {
+      void this.#send();
+      return;
+    }
+    const click = (): void => {
+      dialog.close();
+      void this.#send();
+    };
+    const dialog = showDialog(this.record.homework.title, h("div", { class: "ql-assign-settings" },
+      h("p", {}, Words.earlyRelease),
+      h("div", {}, h("button", { type: "button", class: "ql-b main", click }, this.#release.textContent))));
+  }
+
+  async #send(): Promise<void> {
+    setAttr(this.#release, "aria-disabled", "true");
+    await this.record.release();
+    await this.refresh();
+    setAttr(this.#release, "aria-disabled", undefined);
+  }
+
+  #manage(): void {
+    const { key, roster } = this.record;
+    if (!roster) return;
+    const managed = {
+      key,
+      now: roster,
+      set(next: Roster): void {
+        this.now = next;
+      },
+    };
+    const remove = async (): Promise<void> => {
+      await deleteAssignment(key);
+      dialog.close();
+      await this.refresh();
+    };
+    const dialog = showDialog(roster.title, h("div", { class: "ql-assign-settings" },
+      deadlineForm(managed, () => void this.refresh()),
+      archiveButton(managed),
+      confirmed(Assign.deleteAssignment, Assign.deleteAssignmentQuestion, remove)));
+  }
+}

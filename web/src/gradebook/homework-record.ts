@@ -1,0 +1,138 @@
+// One assignment's submissions, grades and comments. It grades only the work that has no released grade.
+
+import { read, roster, type Roster, type Student, type TeacherKey } from "../assignments/api";
+import * as api from "../class-client/api";
+import type { ClassKey, HomeworkStatus, Review } from "../class-client/model";
+import { GradingQueue, type Status, type Submitted } from "../grading/queue";
+import { reasonOf } from "../results/detail";
+import * as Say from "../words/gradebook";
+import { Words } from "../words/results";
+import { CommentDrafts } from "./comment-drafts";
+import { countedHash, currentRelease, releaseBatches, type Standing } from "./release";
+
+export class HomeworkRecord {
+  readonly key: TeacherKey;
+  readonly drafts = new CommentDrafts((student, text) => this.#storeComment(student, text), () => this.#touch());
+  /** Absent until it is loaded. */
+  roster: Roster | undefined;
+  /** Grows with every change. */
+  version = 0;
+  #reviews: Record<string, Review> = {};
+  #queue: GradingQueue | undefined;
+  /** The hashes of released work that is graded again, only for its replays. */
+  readonly #replaysWanted = new Set<string>();
+  #loadedVersion = "";
+  /** Counts the comments stored, so that a slow response can't bring back an older one. */
+  #writes = 0;
+  #loadProblem: string | undefined;
+  #releaseProblem: string | undefined;
+  #closed = false;
+
+  constructor(private readonly teacher: ClassKey, public homework: HomeworkStatus, private readonly changed: () => void) {
+    this.key = { id: homework.id, key: teacher.key };
+  }
+
+  get problem(): string | undefined {
+    return this.drafts.problem ?? this.#releaseProblem ?? this.#loadProblem;
+  }
+
+  /** Fetches what has changed, and retries unsaved comments. students describes the class's rows. Calls must not overlap. */
+  async load(students: string): Promise<void> {
+    if (this.drafts.problem) await this.drafts.flush();
+    const version = [this.homework.revision, this.homework.due, students].join(), writes = this.#writes;
+    if (version === this.#loadedVersion) return;
+    try {
+      const [listed, reviews] = await Promise.all([roster(this.key), api.reviews(this.teacher, this.key.id)]);
+      if (writes !== this.#writes || this.#closed) return;
+      this.roster = listed;
+      this.#reviews = { ...reviews };
+      this.#loadedVersion = version;
+      this.#loadProblem = undefined;
+      this.#grade();
+    } catch (e) {
+      this.#loadProblem = reasonOf(e, Words.failed);
+    }
+    this.#touch();
+  }
+
+  /** A released grade stands. Grading the work again only adds its replays. */
+  status(sha256: string, student: string): Status {
+    const local = this.#queue?.status(sha256) ?? { state: "waiting" }, released = this.#reviews[student]?.released;
+    if (released?.sha256 !== sha256) return local;
+    const parts = (released.parts ?? []).map((part, i) => {
+      const again = local.state === "graded" ? local.grade.parts[i] : undefined;
+      const same = again?.title === part.title && again.passed === part.passed;
+      return same && again.replay ? { ...part, replay: again.replay } : part;
+    });
+    return { state: "graded", grade: { points: released.points, of: released.of, parts, note: released.note ?? "" } };
+  }
+
+  comment(student: string): string {
+    return this.drafts.unsaved.get(student) ?? this.#reviews[student]?.comment ?? "";
+  }
+
+  standings(): Standing[] {
+    return (this.roster?.students ?? []).map((student) => {
+      const id = student.student, sha256 = countedHash(student);
+      const status = sha256 ? this.status(sha256, id) : undefined;
+      const grade = status?.state === "graded" ? status.grade : undefined;
+      return { student, grade, comment: this.comment(id), review: this.#reviews[id] };
+    });
+  }
+
+  /** Whether a student's grade has failures whose replays this browser has yet to compute. */
+  lacksReplays({ student, grade }: Standing): boolean {
+    const state = this.#queue?.status(countedHash(student)).state;
+    const pending = state === "waiting" || state === "grading";
+    return pending && grade?.parts.some((part) => !part.passed) === true;
+  }
+
+  findReplays(student: Student): void {
+    this.#replaysWanted.add(countedHash(student));
+    this.#grade();
+  }
+
+  /** The server sends the comments that it has, so they are saved first. It never rejects: see problem. */
+  async release(): Promise<void> {
+    await this.drafts.flush();
+    if (this.drafts.problem) return;
+    this.#releaseProblem = undefined;
+    try {
+      for (const scores of releaseBatches(this.standings())) await api.release(this.teacher, this.key.id, scores);
+    } catch (e) {
+      this.#releaseProblem = Say.notReleased(reasonOf(e, Words.actionFailed));
+    }
+    this.#touch();
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#queue?.cancel();
+  }
+
+  #grade(): void {
+    if (!this.roster) return;
+    const counted: Submitted[] = [], others: Submitted[] = [];
+    for (const student of this.roster.students) {
+      const { student: id, onTime, late } = student, sha256 = countedHash(student);
+      const needed = !currentRelease(student, this.#reviews[id]) || this.#replaysWanted.has(sha256);
+      if (sha256 && needed) counted.push({ sha256, read: () => read(this.key, id, !onTime) });
+      if (onTime && late) others.push({ sha256: late.sha256, read: () => read(this.key, id, true) });
+    }
+    this.#queue ??= new GradingQueue(this.roster, () => this.#touch());
+    this.#queue.set([...counted, ...others]);
+  }
+
+  async #storeComment(student: string, comment: string): Promise<void> {
+    const deleted = !this.roster?.students.some((listed) => listed.student === student);
+    if (deleted) return;
+    await api.comment(this.teacher, this.key.id, student, comment);
+    this.#reviews[student] = { ...this.#reviews[student], comment };
+    this.#writes++;
+  }
+
+  #touch(): void {
+    this.version++;
+    this.changed();
+  }
+}

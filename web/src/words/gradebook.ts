@@ -1,0 +1,95 @@
+// Text of a class's page for its teacher.
+
+import { format } from "./assign";
+import { plural } from "./put";
+
+export enum Words {
+  noKey = "Only the teacher can open this class. If that is you, open your private link, or the file that you saved it in. If you have lost both, send this page’s address to the site administrator.",
+  ownPage = "Open your homework and grades",
+  notStored = "This browser can’t store your key. You will need your private link after you leave this page.",
+  yourClasses = "Your classes",
+  termOver = "The term has ended",
+  classCode = "Class code",
+  qrCode = "QR code",
+  qrAbout = "A QR code that opens the class",
+  settings = "Settings",
+  assign = "Assign",
+  startClass = "Start class",
+  returnToClass = "Return to class",
+  privateLink = "Your private link",
+  privateLinkAbout = "It opens this whole class on any computer. Keep it away from students.",
+  joiningOpen = "Anyone with the code can join.",
+  joiningClosed = "You admit new students.",
+
+  meetings = "Meetings",
+  meeting = "Meeting",
+  today = "Today",
+  live = "In progress",
+  seeAnswers = "See answers",
+  wholeTerm = "Back to the whole term",
+  absent = "absent",
+  came = "came",
+  anonymous = "anonymous",
+  loading = "loading…",
+  right = "right",
+  outOf = "out of",
+  unchecked = "not all checked",
+  totalAbout = "The total counts right answers to named polls, safe rounds and solved challenges.",
+  noReplays = "This meeting’s room has expired, so it can’t be replayed.",
+
+  homework = "Homework",
+  notYet = "not yet",
+  comment = "comment",
+  sentWithGrade = "sent with the grade",
+  saving = "Saving…",
+  saved = "Saved",
+  unreleased = "The student can’t see this grade yet.",
+  commentUnreleased = "The grade is released, but not your latest comment.",
+  earlyRelease = "The deadline hasn’t passed, so students get only their score and your comment. They get the details and the replay after the deadline.",
+  findingReplay = "Preparing the replay…",
+
+  name = "Name",
+  rename = "Rename",
+  mergeWith = "Same student as",
+  choose = "Choose a student",
+  merge = "Merge",
+  mergeAbout = "Combines both rows under the name that you choose here. You can undo it.",
+  mergedRows = "Merged into this row",
+  undoMerge = "Undo merge",
+  deleteStudent = "Delete student",
+  showNamesFirst = "Turn off “Hide names” to rename, merge or delete a student.",
+
+  className = "Class name",
+  termEnds = "Term ends",
+  keepUntil = "Keep work and grades until",
+  save = "Save",
+  openJoining = "Let students join without asking",
+  newCode = "New class code",
+  newCodeQuestion = "Replace the class code? The old one will stop working. Students who have joined stay in the class.",
+  deleteClass = "Delete class",
+}
+
+const day = (ms: number): string => format(ms, { month: "short", day: "numeric" });
+const date = (ms: number): string => format(ms, { dateStyle: "medium" });
+
+export const weekday = (ms: number): string => format(ms, { weekday: "short", month: "short", day: "numeric" });
+export const week = (n: number, of: number): string => `Week ${n} of ${of}`;
+export const dates = (ends: number, deletes: number): string => `Term ends ${date(ends)}. Work and grades are kept until ${date(deletes)}.`;
+export const joinAt = (address: string, code: string): string => `Students scan this, or open ${address} and enter ${code}.`;
+export const hiddenRequests = (n: number): string =>
+  `${plural(n, "1 student is", `${n} students are`)} asking to join. Turn off “Hide names” to answer.`;
+export const about = (subject: string, text: string): string => `${subject}: ${text}`;
+export const stillLoading = (title: string): string => `“${title}” is still loading.`;
+export const came = (n: number): string => `${n} came`;
+export const total = (right: number, of: number): string => `${right} of ${of} right`;
+export const due = (kind: string, ms: number, past: boolean): string => (past ? `${kind} · was due ${day(ms)}` : `${kind} · due ${weekday(ms)}`);
+export const graded = (n: number, of: number): string => `${n} of ${of} graded`;
+export const gradedAndMissing = (n: number, missing: number): string => `${n} graded, ${missing} missing`;
+export const release = (n: number): string => `Release ${n} ${plural(n, "grade", "grades")}`;
+export const released = (ms: number): string => `Released ${day(ms)}`;
+export const notReleased = (why: string): string => `Not all grades were released. ${why}`;
+export const commentFor = (name: string): string => `Comment for ${name}`;
+export const commentNotSaved = (why: string): string => `A comment isn’t saved yet. ${why}`;
+export const joined = (name: string, ms: number): string => `${name}, joined ${format(ms, { dateStyle: "medium", timeStyle: "short" })}`;
+export const deleteStudentQuestion = (name: string): string => `Delete ${name}, with all their answers, work and grades? This can’t be undone.`;
+export const deleteClassQuestion = (name: string): string => `Delete “${name}”, with its roster, answers, work and grades? This can’t be undone.`;
