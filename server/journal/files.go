@@ -177,6 +177,12 @@ func (j *Journal) Lost(room string) (log, other bool) {
 	return inventory.Lost(streamName, logSubject(room)), other
 }
 
+// Lost reports whether damage to the embedded store has cost an owner a document that matches names, and was not written again since.
+func (b *Bucket) Lost(owner, names string) bool {
+	server := b.journal.server
+	return server != nil && server.inventory.Load().Lost(b.stream(), b.subject("room."+owner+"."+names))
+}
+
 // hides reports whether the embedded server should have returned a document, which it doesn't if the document's checksum is wrong.
 func (b *Bucket) hides(ctx context.Context, keys string) bool {
 	j := b.journal

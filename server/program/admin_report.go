@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"strconv"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -47,14 +48,17 @@ func printListing(w io.Writer, l admin.Listing) error {
 	fmt.Fprintln(table, "ID\tKIND\tSTATE\tSIZE\tSTUDENTS\tCREATED\tDUE\tEXPIRES\tTITLE OR CODE")
 	for _, i := range l.Items {
 		students := "-"
-		if i.Kind == admin.Assignment {
+		if i.Kind != admin.Room {
 			students = strconv.Itoa(i.Students)
+		}
+		if i.Class != "" {
+			i.Title = strings.TrimSpace(i.Title + " (in class " + i.Class + ")")
 		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n",
 			i.ID, i.Kind, i.State(), storageSize(i.Bytes), students,
 			localDate(i.Created), localDate(i.Due), localDate(i.Expires), engine.Plain(i.Title))
 	}
-	fmt.Fprintf(table, "\nAssignments use %s, rooms %s and the rooms' engines %s.\n",
+	fmt.Fprintf(table, "\nClasses and assignments use %s, rooms %s and the rooms' engines %s.\n",
 		storageSize(l.Usage["coursework"]), storageSize(l.Usage["rooms"]), storageSize(l.Usage["engines"]))
 	if l.Free != nil {
 		fmt.Fprintf(table, "The disk has %s free.\n", storageSize(int64(*l.Free)))
@@ -70,9 +74,9 @@ func printChange(w io.Writer, verb string, i admin.Item, site string) {
 		fmt.Fprintf(w, "Keeping %s until %s.\n", itemName(i), localDate(i.Expires))
 	case "teacher-link":
 		fmt.Fprintf(w, "The old teacher link for %s no longer works.\n", itemName(i))
-		fmt.Fprintf(w, "Send this one only to the teacher, who can save a new key file under Links:\n%s%s\n", site, i.Link)
+		fmt.Fprintf(w, "Send this one only to the teacher, who should save it in place of the old one:\n%s%s\n", site, i.Link)
 		if i.Hidden {
-			fmt.Fprintln(w, "The assignment has expired. Run `quorumlab admin extend` before the teacher opens it.")
+			fmt.Fprintf(w, "The %s has expired. Run `quorumlab admin extend` before the teacher opens it.\n", i.Kind)
 		}
 	}
 }
@@ -93,7 +97,7 @@ func printVerdict(w io.Writer, v admin.Verdict) error {
 			fmt.Fprintln(w, "  "+engine.Plain(loss))
 		}
 	}
-	fmt.Fprintf(w, "Checked %s and %s.\n",
+	fmt.Fprintf(w, "Checked %s, %s and %s.\n", say.Count(kinds[admin.Class], "class", "classes"),
 		say.Count(kinds[admin.Assignment], "assignment", "assignments"), say.Count(kinds[admin.Room], "room", "rooms"))
 	if v.External {
 		fmt.Fprintln(w, "The files of the external NATS servers, and the rooms' logs in them, were not checked.")

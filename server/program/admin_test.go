@@ -114,7 +114,7 @@ func TestAnAdministratorManagesAnAssignment(t *testing.T) {
 	a.admin(1, "already exists", "backup", backup)
 	a.admin(0, "Deleted assignment", "delete", id)
 	a.ask("roster", a.teacher, http.StatusNotFound)
-	a.admin(1, "is not a stored room or assignment", "delete", id)
+	a.admin(1, "is not a stored class, room or assignment", "delete", id)
 	a.stop()
 	a.admin(1, "no server is running", "list")
 

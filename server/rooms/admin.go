@@ -14,6 +14,7 @@ import (
 
 	"quorumlab/server/internal/admin"
 	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/classes"
 	"quorumlab/server/internal/retention"
 	"quorumlab/server/journal"
 )
@@ -54,7 +55,7 @@ func (a administration) List(ctx context.Context, _ admin.Request) (l admin.List
 	sizes, errSizes := a.journal.Sizes(ctx)
 	usage, errUsage := a.journal.Usage(ctx)
 	for i := range items {
-		items[i].Bytes = sizes[items[i].ID]
+		items[i].Bytes = sizes[items[i].ID] + sizes[classes.Owner(items[i].ID)]
 	}
 	l = admin.Listing{Items: items, Usage: usage}
 	if free, known := a.journal.Free(); known {
@@ -65,7 +66,7 @@ func (a administration) List(ctx context.Context, _ admin.Request) (l admin.List
 
 var anyID = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
 
-// find returns the room or assignment that an ID, a join code or a link names.
+// find returns the class, assignment or room that an ID, a join code or a link names.
 func (a administration) find(ctx context.Context, target string) (item admin.Item, err error) {
 	if err := a.readable(ctx); err != nil {
 		return item, err
@@ -74,14 +75,18 @@ func (a administration) find(ctx context.Context, target string) (item admin.Ite
 	if id == "" {
 		id, err = a.journal.RoomOf(ctx, path.Base(target))
 	}
+	id, _ = classes.IDOf(id)
 	if err == nil {
+		item, err = a.classItem(ctx, id)
+	}
+	if errors.Is(err, errNoItem) {
 		item, err = a.assignmentItem(ctx, id, assignments.Store.Inspect)
 	}
 	if errors.Is(err, errNoItem) {
 		item, err = a.roomItem(ctx, id)
 	}
 	if errors.Is(err, errNoItem) || errors.Is(err, journal.ErrNoRoom) {
-		err = fmt.Errorf("%q is not a stored room or assignment; `quorumlab admin list` shows their IDs", target)
+		err = fmt.Errorf("%q is not a stored class, room or assignment; `quorumlab admin list` shows their IDs", target)
 	}
 	return item, err
 }
@@ -105,7 +110,7 @@ func (a administration) Delete(ctx context.Context, r admin.Request) (admin.Item
 		if item.Kind == admin.Room {
 			return a.remove(ctx, item.ID)
 		}
-		return a.assignmentStore(nil).Discard(ctx, item.ID)
+		return a.courseworkStores()[item.Kind].Discard(ctx, item.ID)
 	})
 }
 
@@ -117,8 +122,11 @@ func (a administration) Extend(ctx context.Context, r admin.Request) (admin.Item
 		if item.Expires.Before(r.Until) {
 			item.Expires = r.Until
 		}
-		if item.Kind == admin.Assignment {
-			return a.assignmentStore(nil).Extend(ctx, item.ID, r.Until.UnixMilli())
+		if item.Kind == admin.Assignment && item.Class != "" {
+			return fmt.Errorf("this is homework, which is kept as long as its class; extend class %s instead", item.Class)
+		}
+		if item.Kind != admin.Room {
+			return a.courseworkStores()[item.Kind].Extend(ctx, item.ID, r.Until.UnixMilli())
 		}
 		return a.updateRecord(ctx, item.ID, func(rec *record) {
 			rec.Until, rec.Mark = max(rec.Until, r.Until.Unix()), retention.Mark{}
@@ -128,11 +136,17 @@ func (a administration) Extend(ctx context.Context, r admin.Request) (admin.Item
 
 func (a administration) TeacherLink(ctx context.Context, r admin.Request) (admin.Item, error) {
 	return a.change(ctx, r, "replaced the teacher link", func(item *admin.Item) error {
-		if item.Kind != admin.Assignment {
-			return errors.New("this is a room, and only assignments have teacher links; a room's teacher can use their recovery file")
+		if item.Class != "" {
+			return fmt.Errorf("this %s opens with its class's link; give the ID of class %s instead", item.Kind, item.Class)
 		}
-		key, err := a.assignmentStore(nil).ReplaceTeacherKey(ctx, item.ID)
+		if item.Kind == admin.Room {
+			return errors.New("this is a room, and only classes and assignments have teacher links; a room's teacher can use their recovery file")
+		}
+		key, err := a.courseworkStores()[item.Kind].ReplaceTeacherKey(ctx, item.ID)
 		item.Link = "/assignments/" + item.ID + "/results#teacher=" + key
+		if item.Kind == admin.Class {
+			item.Link = "/classes/" + item.ID + "#teacher=" + key
+		}
 		return err
 	})
 }

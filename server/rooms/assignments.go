@@ -12,7 +12,7 @@ import (
 )
 
 var (
-	errAssignings  = refused(http.StatusTooManyRequests, "rate", "Too many new rooms and assignments from your IP address: the limit is 30 per hour. Try again later.")
+	errAssignings  = refused(http.StatusTooManyRequests, "rate", "Too many new classes, rooms and assignments from your IP address: the limit is 30 per hour. Try again later.")
 	errHandIns     = refused(http.StatusTooManyRequests, "rate", "You are handing in too often: the limit is once every 2 seconds. Wait a moment and try again.")
 	errDrafts      = refused(http.StatusTooManyRequests, "rate", "Your draft is being saved too often: the limit is once every 2 seconds. Wait a moment and try again.")
 	errArchives    = refused(http.StatusTooManyRequests, "rate", "You are downloading the submissions too often: the limit is once every 2 seconds. Wait a moment and try again.")
@@ -21,10 +21,13 @@ var (
 	errWorkUnsaved = refused(http.StatusServiceUnavailable, wire.Down, "The server can't reach its storage. Try again in a minute.")
 )
 
-// RouteAssignments adds the requests that package assignments documents. materials looks up what the site can assign.
+// RouteAssignments adds the requests that packages assignments and classes document. materials looks up what the site can assign.
 func (h *Rooms) RouteAssignments(mux *http.ServeMux, materials assignments.Materials) {
 	for verb, handler := range h.assignmentHandlers(materials) {
 		mux.HandleFunc("POST /rooms/assignments/"+verb, handler)
+	}
+	for verb, handler := range h.classHandlers(materials) {
+		mux.HandleFunc("POST /rooms/classes/"+verb, handler)
 	}
 }
 
@@ -89,7 +92,7 @@ func explainStorage(err error) error {
 
 func (h *Rooms) assignmentStore(m assignments.Materials) assignments.Store {
 	return assignments.Store{
-		Journal: h.journal.Coursework(), Legacy: h.journal.Rooms(), Space: h.journal, Locks: &h.assignmentLocks,
+		Journal: h.journal.Coursework(), Legacy: h.journal.Rooms(), Space: h.journal, Locks: &h.assignmentLocks, Courses: h.course,
 		Retention: h.KeepWork, Materials: m, Now: h.now, Skeleton: func(name string) string { return skeletons(name)[1] },
 	}
 }
@@ -105,9 +108,14 @@ func byKey(m *meter, refusal error) admission {
 }
 
 func (h *Rooms) mayAssign(from string, r assignments.Request) error {
-	err := h.mayOpen(from, r.Access)
+	return h.mayCreate(from, r.Access, "an assignment")
+}
+
+// mayCreate applies the access key and the limit of new rooms to something else.
+func (h *Rooms) mayCreate(from, key, what string) error {
+	err := h.mayOpen(from, key)
 	if no, ok := errors.AsType[refusal](err); ok && no.Code == "key" {
-		no.Say = "You need an access key to create an assignment on this site. Ask the site administrator for it."
+		no.Say = "You need an access key to create " + what + " on this site. Ask the site administrator for it."
 		return no
 	}
 	if err == nil && !h.limits.openings.of(from).Allow() {

@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/server/internal/admin"
 	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/classes"
 	"quorumlab/server/journal"
 )
 
@@ -46,8 +47,12 @@ func (h *Rooms) items(ctx context.Context, inspect inspection) (items []admin.It
 	}
 	assigned, errAssigned := h.assignmentStore(nil).IDs(ctx)
 	rooms, errRooms := h.storedRooms(ctx)
-	if err := errors.Join(errAssigned, errRooms); err != nil {
+	taught, errTaught := h.classStore().IDs(ctx)
+	if err := errors.Join(errAssigned, errRooms, errTaught); err != nil {
 		return nil, err
+	}
+	for _, id := range taught {
+		add(h.classItem(ctx, id))
 	}
 	for _, id := range assigned {
 		add(h.assignmentItem(ctx, id, inspect))
@@ -56,6 +61,22 @@ func (h *Rooms) items(ctx context.Context, inspect inspection) (items []admin.It
 		add(h.roomItem(ctx, room.id))
 	}
 	return items, failed
+}
+
+func (h *Rooms) classItem(ctx context.Context, id string) (admin.Item, error) {
+	item := admin.Item{ID: id, Kind: admin.Class}
+	roster, damage, err := h.classStore().Inspect(ctx, id)
+	switch {
+	case errors.Is(err, classes.ErrGone):
+		return item, errNoItem
+	case errors.Is(err, classes.ErrDamaged):
+		item.Damage = []string{"The class's own record is lost, so it can't be opened."}
+		return item, nil
+	}
+	item.Title, item.Students, item.Hidden = roster.Name, len(roster.Students), roster.Now > roster.Deletes
+	item.Created, item.Due, item.Expires = time.UnixMilli(roster.Created), time.UnixMilli(roster.TermEnds), time.UnixMilli(roster.Deletes)
+	item.Damage = damage
+	return item, err
 }
 
 func (h *Rooms) assignmentItem(ctx context.Context, id string, inspect inspection) (admin.Item, error) {
@@ -75,6 +96,7 @@ func (h *Rooms) assignmentItem(ctx context.Context, id string, inspect inspectio
 	}
 	item.Title, item.Students, item.Hidden = roster.Title, len(roster.Students), roster.Now > roster.Deletes
 	item.Created, item.Due, item.Expires = time.UnixMilli(roster.Created), time.UnixMilli(roster.Due), time.UnixMilli(roster.Deletes)
+	item.Class = roster.Course
 	item.Damage = slices.Repeat([]string{"A student's name and receipts are lost."}, roster.LostStudents)
 	for _, s := range roster.Students {
 		for _, r := range []*assignments.Receipt{s.OnTime, s.Late} {
@@ -102,6 +124,10 @@ func (h *Rooms) roomItem(ctx context.Context, id string) (admin.Item, error) {
 	case other:
 		item.Damage = []string{"Poll answers, challenge attempts or the class plan are lost."}
 	}
-	_, item.Expires, err = h.times(id, rec)
+	item.Class = rec.Class
+	item.Expires, err = h.expires(ctx, id, rec)
+	if errors.Is(err, classes.ErrGone) { // the next sweep purges it
+		err = errNoItem
+	}
 	return item, err
 }

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"quorumlab/server/internal/classes"
 	"quorumlab/server/journal"
 	"quorumlab/server/wire"
 )
@@ -96,9 +97,12 @@ func (h *Rooms) roomByCode(ctx context.Context, from, typed string) (room string
 	return room, err
 }
 
-// roomOf is like [journal.Journal.RoomOf], but a hidden room's code leads nowhere.
+// roomOf is like [journal.Journal.RoomOf], but the code of a hidden room or of a class leads nowhere.
 func (h *Rooms) roomOf(ctx context.Context, code string) (string, error) {
 	room, err := h.journal.RoomOf(ctx, code)
+	if _, isClass := classes.IDOf(room); isClass {
+		return "", journal.ErrNoRoom
+	}
 	if err == nil {
 		_, err = h.record(ctx, room)
 	}
@@ -132,6 +136,9 @@ func (h *Rooms) checkCode(ctx context.Context, from string, j wire.Joining) (to 
 			to, err = h.lookUpTransfer(ctx, code)
 		} else if err == nil {
 			to, err = h.leadsTo(ctx, id)
+		}
+		if errors.Is(err, journal.ErrNoRoom) {
+			to.Class, err = h.classNameOf(ctx, code)
 		}
 		return err
 	})

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/subtle"
+	"encoding/json"
 	"net/http"
 
 	"github.com/google/uuid"
@@ -20,6 +21,9 @@ func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass w
 	if o.Page != "" && !isPage(o.Page) {
 		return pass, errPage
 	}
+	if o.Meeting != nil {
+		return h.startMeeting(ctx, from, o)
+	}
 	if o.In != nil {
 		return h.goesOn(ctx, from, o)
 	}
@@ -27,44 +31,53 @@ func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass w
 		return pass, err
 	}
 	id, who := uuid.NewString(), uuid.NewString()
-	open := roomlog.Entry{Is: "open", V: cmp.Or(o.V, roomlog.LatestVersion), Auto: o.Auto && o.Page != "", Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, Page: o.Page, View: o.View, At: position(o.At), Num: o.Num, Den: o.Den, Rules: o.Rules, Can: roomlog.Can(o.Can)}
-	join := roomlog.Entry{Is: "join", U: who, Name: norm.NFC.String(o.Name), Like: skeletons(o.Name)}
-	first := roomlog.New(h.Protocol)
-	if open.V < roomlog.LatestVersion || open.V > roomlog.PlayingVersion {
-		return pass, refused(http.StatusBadRequest, string(roomlog.Malformed), "Field \"v\" must be %d or %d.", roomlog.LatestVersion, roomlog.PlayingVersion)
-	}
-	open, v := first.Check(open)
-	if v.Reason != "" {
-		return pass, voided(v)
-	}
-	for _, e := range []roomlog.Entry{open, join} {
-		if out := first.Apply(e); out.Reason != "" {
-			return pass, voided(out.Void)
-		}
-	}
-	text, v := encode(&open)
-	if v.Reason != "" {
-		return pass, errTooLarge
-	}
-	if err := h.journal.SpaceForNew(); err != nil {
-		return pass, refused(http.StatusInsufficientStorage, wire.NoRoom, "%s", diskFull)
-	}
-	if !h.limits.openings.of(from).Allow() {
-		return pass, errOpenings
+	entries, err := h.firstEntries(from, o, who)
+	if err != nil {
+		return pass, err
 	}
 	code, err := h.journal.NewCode(ctx, id)
 	if err != nil {
 		return pass, err
 	}
-	rec := record{Code: code, Opened: h.now().Unix(), Build: open.Build}
+	rec := record{Code: code, Opened: h.now().Unix(), Build: h.build()}
 	if err := h.keepRecord(ctx, id, rec); err != nil {
 		return pass, err
 	}
 	if pass, err = h.newPass(ctx, id, rec, who); err != nil {
 		return pass, err
 	}
-	_, err = h.journal.Append(ctx, id, text, join.Append(nil))
+	_, err = h.journal.Append(ctx, id, entries...)
 	return pass, err
+}
+
+// firstEntries returns a new room's opening and its teacher's join, if there is space for the room.
+func (h *Rooms) firstEntries(from string, o wire.Opening, who string) ([]json.RawMessage, error) {
+	open := roomlog.Entry{Is: "open", V: cmp.Or(o.V, roomlog.LatestVersion), Auto: o.Auto && o.Page != "", Build: h.build(), Scenario: o.Scenario, Lesson: o.Lesson, Page: o.Page, View: o.View, At: position(o.At), Num: o.Num, Den: o.Den, Rules: o.Rules, Can: roomlog.Can(o.Can)}
+	join := roomlog.Entry{Is: "join", U: who, Name: norm.NFC.String(o.Name), Like: skeletons(o.Name)}
+	first := roomlog.New(h.Protocol)
+	if open.V < roomlog.LatestVersion || open.V > roomlog.PlayingVersion {
+		return nil, refused(http.StatusBadRequest, string(roomlog.Malformed), "Field \"v\" must be %d or %d.", roomlog.LatestVersion, roomlog.PlayingVersion)
+	}
+	open, v := first.Check(open)
+	if v.Reason != "" {
+		return nil, voided(v)
+	}
+	for _, e := range []roomlog.Entry{open, join} {
+		if out := first.Apply(e); out.Reason != "" {
+			return nil, voided(out.Void)
+		}
+	}
+	text, v := encode(&open)
+	if v.Reason != "" {
+		return nil, errTooLarge
+	}
+	if err := h.journal.SpaceForNew(); err != nil {
+		return nil, refused(http.StatusInsufficientStorage, wire.NoRoom, "%s", diskFull)
+	}
+	if !h.limits.openings.of(from).Allow() {
+		return nil, errOpenings
+	}
+	return []json.RawMessage{text, join.Append(nil)}, nil
 }
 
 // mayOpen returns nil when a key is the one that opens rooms here, or none is needed.

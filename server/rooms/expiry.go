@@ -13,6 +13,7 @@ import (
 	"github.com/google/uuid"
 
 	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/classes"
 	"quorumlab/server/internal/retention"
 	"quorumlab/server/journal"
 )
@@ -96,7 +97,10 @@ func (h *Rooms) sweepRoom(room storedRoom, now time.Time, up retention.Uptime) (
 	if rec.Gone {
 		return "", h.sweepGone(room, rec, revision, up)
 	}
-	_, until, err := h.times(room.id, rec)
+	until, err := h.expires(h.ctx, room.id, rec)
+	if errors.Is(err, classes.ErrGone) {
+		return "", h.retire(h.ctx, room.id, rec, revision)
+	}
 	if err != nil {
 		return rec.Build, err
 	}
@@ -159,6 +163,19 @@ func (h *Rooms) times(id string, rec record) (used, until time.Time, err error) 
 		until = last
 	}
 	return used, rec.extend(until), err
+}
+
+// expires returns when a room's time is over. A class keeps a meeting's room until its results are saved.
+func (h *Rooms) expires(ctx context.Context, id string, rec record) (time.Time, error) {
+	if rec.Class != "" {
+		needed, err := h.classStore().NeedsRoom(ctx, rec.Class, id)
+		if err != nil && !errors.Is(err, classes.ErrDamaged) {
+			return time.Time{}, err
+		}
+		rec.Until = max(rec.Until, time.UnixMilli(needed).Unix())
+	}
+	_, until, err := h.times(id, rec)
+	return until, err
 }
 
 // extend applies the administrator's extension to the time at which a room would expire.

@@ -22,20 +22,24 @@ func (h *Rooms) forgetStudent(ctx context.Context, from string, f wire.ForgetReq
 	if err != nil {
 		return done, err
 	}
-	entries, err := r.forgetEntries(f.P)
+	return done, r.forgetParticipant(ctx, f.P)
+}
+
+func (r *room) forgetParticipant(ctx context.Context, p int) error {
+	entries, err := r.forgetEntries(p)
 	if err == nil && len(entries) > 0 {
 		_, err = r.journal.Append(ctx, r.id, entries...)
 	}
 	if err == nil {
-		err = r.await(ctx, func() bool { return r.deleted(f.P) || r.teaches(f.P) })
+		err = r.await(ctx, func() bool { return r.deleted(p) || r.teaches(p) })
 	}
 	if err == nil {
-		_, err = r.forgetEntries(f.P) // refuses if they became a teacher first
+		_, err = r.forgetEntries(p) // refuses if they became a teacher first
 	}
 	if err == nil {
-		err = r.erase(ctx, f.P)
+		err = r.erase(ctx, p)
 	}
-	return done, err
+	return err
 }
 
 // forgetEntries returns the entries that delete participant p, or none if the log has them. While the room is live, a grant and a name

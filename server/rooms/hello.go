@@ -124,7 +124,7 @@ func (h *Rooms) welcome(s *socket) error {
 	if hello, err = h.admit(ctx, s.from, hello); err != nil {
 		return err
 	}
-	rec, err := h.record(ctx, hello.Room)
+	rec, err := h.shownRecord(ctx, hello.Room)
 	if err != nil {
 		return err
 	}
@@ -215,6 +215,7 @@ func (r *room) enter(s *socket, hello wire.Hello, code string) error {
 		return errFull
 	}
 	s.room = r
+	s.pass = wire.Pass{Room: r.id, Who: hello.Who, Secret: hello.Secret}
 	s.say(w)
 	have := max(hello.N, 0)
 	if have > len(r.tape.entries) { // of another log: this one begins anew

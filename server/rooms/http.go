@@ -13,6 +13,7 @@ import (
 
 	"quorumlab/protocols/roomlog"
 	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/classes"
 	"quorumlab/server/wire"
 )
 
@@ -90,13 +91,17 @@ func (h *Rooms) read(w http.ResponseWriter, r *http.Request, body any) error {
 	limit := int64(bodyMax)
 	opening, opens := body.(*wire.Opening)
 	_, assigned := body.(*assignments.Request)
-	if opens || assigned {
+	_, forClass := body.(*classes.Request)
+	if opens || assigned || forClass {
 		limit = readMax
 	}
 	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, limit)).Decode(body)
 	_, over := errors.AsType[*http.MaxBytesError](err)
 	if opens && (over || scenarioFits(opening.Scenario).Reason != "") {
 		return errTooLarge
+	}
+	if forClass && over {
+		return classes.ErrTooLarge
 	}
 	if assigned && over {
 		return assignments.ErrTooLarge

@@ -16,6 +16,9 @@ func (s *socket) changeCode(d wire.Door) {
 	if !s.mayTeach(wire.No{}) || !s.mayKeep(wire.No{}) {
 		return
 	}
+	if s.refusesInMeeting("A meeting uses its class's code. Change that in the class's settings.") {
+		return
+	}
 	ctx, cancel := s.patient()
 	defer cancel()
 	now, err := s.hub.recode(ctx, s.room.id, d.Open)

@@ -26,6 +26,7 @@ type word struct {
 	Hash    *wire.Hash      `json:"hash,omitempty"`    // what P has computed
 	Door    *codeChange     `json:"door,omitempty"`    // has changed
 	Plan    bool            `json:"plan,omitempty"`    // the class plan has changed
+	Recheck bool            `json:"recheck,omitempty"` // the roster of the meeting's class has changed
 }
 
 // A claim says that participant P has a connection, known by its lot, at the server that says so.
@@ -83,6 +84,16 @@ func (r *room) tellOthers(w word) {
 	}
 }
 
+// tellAll tells every server of a room something, including this one.
+func (h *Rooms) tellAll(id string, w word) {
+	text, err := json.Marshal(w)
+	if err == nil {
+		h.hear(id, "", text)
+		err = h.journal.Tell(id, text)
+	}
+	h.warn("rooms: failed to notify other instances", err)
+}
+
 // hear takes what another server tells.
 func (h *Rooms) hear(id, from string, text []byte) {
 	h.mu.Lock()
@@ -100,6 +111,8 @@ func (h *Rooms) hear(id, from string, text []byte) {
 		r.spoken = time.Time{} // his server may not know yet who is here
 	case w.Door != nil:
 		r.applyCodeChange(*w.Door)
+	case w.Recheck:
+		r.recheck()
 	case w.Plan:
 		r.teachers(planChanged)
 	case w.Q > 0:

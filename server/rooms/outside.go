@@ -155,7 +155,7 @@ func (h *Rooms) kept(ctx context.Context, from string, a wire.Asking) (all wire.
 
 // describe tells participant p of a room.
 func (r *room) describe(ctx context.Context, k *wire.Kept, p int) error {
-	rec, err := r.record(ctx, r.id)
+	rec, err := r.shownRecord(ctx, r.id)
 	if err != nil {
 		return err
 	}

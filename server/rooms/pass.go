@@ -23,7 +23,8 @@ type record struct {
 	Opened int64  `json:"opened"`         // seconds since 1970
 	Gone   bool   `json:"gone,omitempty"` // its log is no more
 	Build  string `json:"build,omitempty"`
-	Until  int64  `json:"until,omitempty"` // the administrator keeps it until at least then, in seconds since 1970
+	Class  string `json:"class,omitempty"` // the ID of the class whose meeting it is; it has no code then
+	Until  int64  `json:"until,omitempty"` // the administrator or its class keeps it until at least then, in seconds since 1970
 
 	retention.Mark
 }
@@ -128,7 +129,7 @@ func (h *Rooms) newPass(ctx context.Context, room string, rec record, who string
 	if err := h.journal.Keep(ctx, room, passName(who), hashed(secret)); err != nil {
 		return wire.Pass{}, err
 	}
-	return wire.Pass{Room: room, Code: rec.name(), Who: who, Secret: secret}, nil
+	return wire.Pass{Room: room, Code: rec.name(), Who: who, Secret: secret, Class: rec.Class}, nil
 }
 
 func passName(who string) string { return "who." + who }
@@ -143,6 +144,22 @@ func (h *Rooms) passes(ctx context.Context, room, who, secret string) error {
 	if uuid.Validate(room) != nil || uuid.Validate(who) != nil {
 		return errPass
 	}
+	rec, err := h.record(ctx, room)
+	if _, known := errors.AsType[farewell](err); err != nil && !known {
+		return err
+	}
+	if rec.Class == "" {
+		return h.passesStored(ctx, room, who, secret)
+	}
+	gate, err := h.gate(ctx, rec.Class, false)
+	if err != nil {
+		return err
+	}
+	return h.passesGate(ctx, gate, wire.Pass{Room: room, Who: who, Secret: secret})
+}
+
+// passesStored returns nil for a secret that newPass has given out.
+func (h *Rooms) passesStored(ctx context.Context, room, who, secret string) error {
 	for _, read := range []func(context.Context, string, string) ([]byte, error){h.journal.Kept, h.journal.Latest} { // he may have a new one
 		kept, err := read(ctx, room, passName(who))
 		if err == nil && subtle.ConstantTimeCompare(kept, hashed(secret)) == 1 {

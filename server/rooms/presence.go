@@ -58,7 +58,8 @@ func (r *room) elsewhere(p int, but *socket) {
 
 // left notes that a connection has ended.
 func (r *room) left(s *socket) {
-	if len(r.sockets) == 0 {
+	wasUsing := r.class == "" || s.p == meetingTeacher
+	if wasUsing && !r.isUsed() {
 		r.see()
 	}
 	r.presence.due = r.presence.due || s.p > 0
@@ -142,7 +143,7 @@ func (r *room) tellPresence() {
 
 // attend writes who has been away for long, and who is back.
 func (r *room) attend(now time.Time) {
-	if len(r.sockets) > 0 && now.Sub(r.seen) > seenTime {
+	if now.Sub(r.seen) > seenTime && r.isUsed() {
 		r.see()
 	}
 	if now.Sub(r.spoken) > remindTime && r.Config.Journal.URL != "" {

@@ -26,6 +26,8 @@ type clock struct {
 	newer  time.Time  // news of people were sent
 	looked time.Time  // it was looked for who is away, and how the server is
 	state  wire.State // of the server, as all know it
+
+	rechecked time.Time // the passes of a meeting's connections
 }
 
 // keepTime does what a room does by the clock.
@@ -60,6 +62,9 @@ func (r *room) pulse(now time.Time) time.Duration {
 		r.looked = now
 		r.attend(now)
 		r.confess()
+		if now.Sub(r.rechecked) > recheckTime {
+			r.recheck()
+		}
 		if len(r.sockets) == 0 {
 			r.forget(r)
 		}

@@ -25,6 +25,7 @@ const (
 type room struct {
 	*Rooms
 	id    string
+	class string          // the ID of the class whose meeting it is, or ""
 	ctx   context.Context // ends with the room's use
 	end   context.CancelFunc
 	used  time.Time     // when somebody last asked for it; guarded by Rooms.mu

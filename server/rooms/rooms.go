@@ -39,6 +39,8 @@
 //	admin.go     the requests of quorumlab admin
 //	builds.go    the engines with which rooms were opened
 //	assignments.go  requests for assignments, which share the rooms' journal and limits
+//	classes.go   requests for classes
+//	meetings.go  the rooms of classes, with meeting_passes.go
 //	metrics.go   what operators see, with storage_metrics.go
 package rooms
 
@@ -56,6 +58,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/classes"
 	"quorumlab/server/internal/retention"
 	"quorumlab/server/journal"
 	"quorumlab/server/wire"
@@ -78,7 +81,7 @@ type Config struct {
 	// only if no other server shares the journal.
 	DropUnusedBuilds bool
 
-	KeepWork    time.Duration // how long an assignment is kept after its deadline; 0 for 180 days
+	KeepWork    time.Duration // how long an assignment is kept after its deadline, and a class after its term; 0 for 180 days
 	AdminSecret string        // for the requests of AdminHandler; "" refuses them all
 }
 
@@ -112,6 +115,7 @@ type Rooms struct {
 	uptime   retention.Meter
 
 	assignmentLocks assignments.Locks
+	classLocks      classes.Locks
 	arrivals        assignments.Arrivals
 
 	mu      sync.Mutex
@@ -272,6 +276,7 @@ func (h *Rooms) room(ctx context.Context, id string) (*room, error) {
 			return nil, errRooms
 		}
 		r = newRoom(h, id)
+		r.class = rec.Class
 		h.rooms[id] = r
 		h.working.Go(r.follow)
 		h.working.Go(r.keepTime)

@@ -81,11 +81,12 @@ type socket struct {
 	told    int          // log entries it was sent; once it is in a room, only room.speak uses this
 
 	hub  *Rooms
-	from string // the address
-	room *room  // nil before welcome
-	p    int    // 0: a screen
-	of   int    // of a screen: whose it is; 0 where it has but the code
-	code string // of such a screen
+	from string    // the address
+	room *room     // nil before welcome
+	p    int       // 0: a screen
+	of   int       // of a screen: whose it is; 0 where it has but the code
+	code string    // of such a screen
+	pass wire.Pass // with which it came, which a meeting checks again
 	here wire.Here
 	came time.Time // into the room
 	lot  uint64    // drawn then

@@ -19,7 +19,7 @@ func transferDoc(who string) string { return "move." + who }
 
 // requestTransfer issues a transfer code for the sender or, if the sender is a teacher, for another participant.
 func (s *socket) requestTransfer(m wire.Move) {
-	if !s.mayKeep(wire.No{}) {
+	if !s.mayKeep(wire.No{}) || s.refusesTransfer(m) {
 		return
 	}
 	p := s.p
@@ -97,7 +97,7 @@ func (h *Rooms) lookUpTransfer(ctx context.Context, code string) (to wire.Leads,
 
 // participantName returns a participant's nickname and the room's record, or errOut if they were removed.
 func (h *Rooms) participantName(ctx context.Context, room, who string) (name string, rec record, err error) {
-	if rec, err = h.record(ctx, room); err != nil {
+	if rec, err = h.shownRecord(ctx, room); err != nil {
 		return "", rec, err
 	}
 	r, err := h.room(ctx, room)

@@ -1,10 +1,12 @@
 package rooms
 
 import (
+	"context"
 	"errors"
 	"log/slog"
 	"time"
 
+	"quorumlab/server/internal/admin"
 	"quorumlab/server/internal/assignments"
 	"quorumlab/server/internal/retention"
 	"quorumlab/server/journal"
@@ -56,7 +58,7 @@ func (h *Rooms) awaitSweep(repairs int) {
 	}
 }
 
-// sweepAll sweeps the assignments, the rooms and the transfer codes.
+// sweepAll sweeps the classes, the assignments, the rooms and the transfer codes.
 func (h *Rooms) sweepAll() error {
 	h.sweeping.Lock()
 	defer h.sweeping.Unlock()
@@ -65,18 +67,43 @@ func (h *Rooms) sweepAll() error {
 		return err
 	}
 	now := h.now()
-	return errors.Join(h.sweepAssignments(now, up), h.sweep(now, up), h.journal.DropOnceCodes(h.ctx, time.Hour))
+	return errors.Join(h.sweepClasses(now, up), h.sweepAssignments(now, up), h.sweep(now, up), h.journal.DropOnceCodes(h.ctx, time.Hour))
 }
 
 // sweepAssignments migrates, hides, restores and purges assignments.
 func (h *Rooms) sweepAssignments(now time.Time, up retention.Uptime) error {
 	store := h.assignmentStore(nil)
 	store.Now = func() time.Time { return now }
+	return h.sweepCoursework(store, admin.Assignment, up)
+}
+
+func (h *Rooms) sweepClasses(now time.Time, up retention.Uptime) error {
+	store := h.classStore()
+	store.Now = func() time.Time { return now }
+	return h.sweepCoursework(store, admin.Class, up)
+}
+
+// coursework is what the sweep and the administrator do with classes and assignments alike.
+type coursework interface {
+	IDs(ctx context.Context) ([]string, error)
+	Sweep(ctx context.Context, id string, up retention.Uptime) (retention.Step, error)
+	FinishDeletions(ctx context.Context, id string) error
+	Extend(ctx context.Context, id string, deletes int64) error
+	ReplaceTeacherKey(ctx context.Context, id string) (string, error)
+	Discard(ctx context.Context, id string) error
+}
+
+// courseworkStores returns the stores by the kind of their items.
+func (h *Rooms) courseworkStores() map[string]coursework {
+	return map[string]coursework{admin.Class: h.classStore(), admin.Assignment: h.assignmentStore(nil)}
+}
+
+func (h *Rooms) sweepCoursework(store coursework, kind string, up retention.Uptime) error {
 	ids, failed := store.IDs(h.ctx)
 	for _, id := range ids {
 		step, err := store.Sweep(h.ctx, id, up)
 		failed = errors.Join(failed, err)
-		h.noteStep(step, "assignment", id)
+		h.noteStep(step, kind, id)
 	}
 	return failed
 }
@@ -86,19 +113,21 @@ func (h *Rooms) noteStep(step retention.Step, kind, id string) {
 		return
 	}
 	h.metrics.swept.WithLabelValues(kind, string(step)).Inc()
-	if step == retention.Hide && kind == "assignment" {
-		h.Log.Warn("rooms: hid an expired assignment, to be purged after a week of uptime; if that is too soon, "+
+	if step == retention.Hide && kind != admin.Room {
+		h.Log.Warn("rooms: hid an expired "+kind+", to be purged after a week of uptime; if that is too soon, "+
 			"check the clock or run `quorumlab admin extend`", slog.String(kind, id))
 		return
 	}
 	h.Log.Info("rooms: "+string(step)+" an expired "+kind, slog.String(kind, id))
 }
 
-func (h *Rooms) finishDeletions() error {
-	store := h.assignmentStore(nil)
-	ids, failed := store.IDs(h.ctx)
-	for _, id := range ids {
-		failed = errors.Join(failed, store.FinishDeletions(h.ctx, id))
+func (h *Rooms) finishDeletions() (failed error) {
+	for _, store := range h.courseworkStores() {
+		ids, err := store.IDs(h.ctx)
+		failed = errors.Join(failed, err)
+		for _, id := range ids {
+			failed = errors.Join(failed, store.FinishDeletions(h.ctx, id))
+		}
 	}
 	return failed
 }

@@ -24,13 +24,15 @@ type Request struct {
 const (
 	Room       = "room"
 	Assignment = "assignment"
+	Class      = "class"
 )
 
-// An Item is a room or an assignment.
+// An Item is a class, a room or an assignment.
 type Item struct {
 	ID       string    `json:"id"`
 	Kind     string    `json:"kind"`
-	Title    string    `json:"title"` // a room's is its join code
+	Title    string    `json:"title"`           // a room's is its join code
+	Class    string    `json:"class,omitempty"` // the ID of the class whose meeting or homework it is
 	Students int       `json:"students"`
 	Bytes    int64     `json:"bytes"` // set only in a Listing
 	Created  time.Time `json:"created,omitzero"`

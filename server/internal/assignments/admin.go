@@ -46,7 +46,7 @@ func (s Store) ReplaceTeacherKey(ctx context.Context, id string) (string, error)
 
 // Discard deletes an assignment, even one that is damaged or that there is no space to migrate.
 func (s Store) Discard(ctx context.Context, id string) error {
-	_, err := s.stored(ctx, id)
+	a, err := s.stored(ctx, id)
 	maybeUnmigrated := errors.Is(err, journal.ErrStoreFull) || errors.Is(err, ErrDamaged)
 	if maybeUnmigrated {
 		err = s.Legacy.Forget(ctx, id, ">")
@@ -54,5 +54,5 @@ func (s Store) Discard(ctx context.Context, id string) error {
 	if err != nil {
 		return err
 	}
-	return s.delete(ctx, id, RecordName, ">")
+	return s.discard(ctx, id, a.course)
 }

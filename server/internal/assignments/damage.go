@@ -12,23 +12,24 @@ import (
 // Damage is never stored. It is derived from what the documents lack, so it ends when a text is stored again or a backup is restored.
 
 // isLost reports whether a text is missing although the student's record still names it.
-func (s Store) isLost(ctx context.Context, a assignment, student string, v *version) (bool, error) {
-	_, _, err := s.Journal.Revision(ctx, a.id, textName(student, v.Text))
+func (s Store) isLost(ctx context.Context, a assignment, v *version) (bool, error) {
+	_, _, err := s.Journal.Revision(ctx, a.id, textName(v.Row, v.Text))
 	if !errors.Is(err, journal.ErrNothing) {
 		return false, err
 	}
-	rec, err := s.record(ctx, a, student)
+	rec, err := s.record(ctx, a, v.Row)
 	return slices.Contains(rec.texts, v.Text), ignore(err, errNoStudent)
 }
 
 // markLost sets Damaged in the receipts whose texts are lost, and drops a lost draft. It skips the texts that are known to be present.
-// The record must not be stored afterward.
+// The record is combined with any merged ones, and must not be stored afterward.
 func (s Store) markLost(ctx context.Context, a assignment, rec *record, present func(*version) bool) (err error) {
+	*rec = rec.combined()
 	for _, v := range rec.versions() {
 		if present(v) {
 			continue
 		}
-		v.Damaged, err = s.isLost(ctx, a, rec.student, v)
+		v.Damaged, err = s.isLost(ctx, a, v)
 		if err != nil {
 			return err
 		}
@@ -47,7 +48,7 @@ func (s Store) restore(ctx context.Context, a assignment, rec record, text strin
 		if v.SHA256 != sum {
 			continue
 		}
-		lost, err := s.isLost(ctx, a, rec.student, v)
+		lost, err := s.isLost(ctx, a, v)
 		if err != nil {
 			return nil, err
 		}
@@ -57,7 +58,7 @@ func (s Store) restore(ctx context.Context, a assignment, rec record, text strin
 		if err := s.Space.SpaceInReserve(len(text)); err != nil {
 			return nil, err
 		}
-		if err := s.Journal.Keep(ctx, a.id, textName(rec.student, v.Text), []byte(text)); err != nil {
+		if err := s.Journal.Keep(ctx, a.id, textName(v.Row, v.Text), []byte(text)); err != nil {
 			return nil, err
 		}
 		restored = append(restored, v)

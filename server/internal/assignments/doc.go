@@ -14,6 +14,9 @@
 // Deleting an assignment or a student leaves a permanent marker in place of its first document. After its deletion date an assignment is
 // hidden, and package retention decides when it is purged.
 //
+// A class's homework (package classes) is an assignment without keys or names. Its requests take the class's keys, S is a row of the
+// class's roster, and it is deleted with the class. It refuses join, relink, remove, locked and deletes with the code class.
+//
 // # Requests
 //
 // Each is a POST of JSON to /rooms/assignments/VERB, and is refused as package wire describes. Keys appear only in bodies. Times are

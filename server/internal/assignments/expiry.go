@@ -18,7 +18,12 @@ const DefaultRetention = 180 * 24 * time.Hour
 func yearAfter(ms int64) int64 { return utc(ms).AddDate(1, 0, 0).UnixMilli() }
 
 // deletes returns the deletion date. A longer retention postpones it, but a shorter one doesn't bring a promised date forward.
-func (s Store) deletes(a assignment) int64 { return max(a.Deletes, a.Due+s.Retention.Milliseconds()) }
+func (s Store) deletes(a assignment) int64 {
+	if a.course != nil {
+		return a.course.DeletionDate()
+	}
+	return max(a.Deletes, a.Due+s.Retention.Milliseconds())
+}
 
 // deletesMax returns the latest deletion date that the teacher can choose now.
 func (s Store) deletesMax(a assignment) int64 {
@@ -34,6 +39,8 @@ func (s Store) setDeadline(a *assignment, due int64) error {
 		return errPast
 	case due > yearAfter(now):
 		return errFar
+	case a.course != nil && due > a.course.DeletionDate():
+		return errAfterClass
 	}
 	a.Due = due
 	a.Deletes = s.deletes(*a)
@@ -61,7 +68,7 @@ func (s Store) IDs(ctx context.Context) ([]string, error) {
 		return nil, err
 	}
 	maps.Copy(all, legacy)
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(id string) bool { return !isID(id) }), nil
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(id string) bool { return !IsID(id) }), nil
 }
 
 // Sweep migrates an assignment if necessary, and hides, restores or purges it according to its deletion date.
@@ -70,6 +77,12 @@ func (s Store) Sweep(ctx context.Context, id string, up retention.Uptime) (reten
 		return retention.None, err
 	}
 	a, err := s.stored(ctx, id)
+	if a.Course != "" { // homework lasts as long as its class
+		if errors.Is(err, ErrGone) {
+			err = s.delete(ctx, id, RecordName, ">")
+		}
+		return retention.None, ignore(err, ErrDamaged)
+	}
 	if errors.Is(err, ErrGone) || errors.Is(err, ErrDamaged) { // only an administrator deletes the remains of a damaged one
 		return retention.None, nil
 	}

@@ -1,6 +1,7 @@
 package assignments
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"regexp"
@@ -15,14 +16,19 @@ import (
 
 var newKey = regexp.MustCompile(`^[A-Za-z0-9]{26,64}$`)
 
+// CheckNewKey refuses a key from a student's browser that is too short to be random.
+func CheckNewKey(key string) error {
+	if !newKey.MatchString(key) {
+		return errNewKey
+	}
+	return nil
+}
+
 // Join adds a student. With the same name and key, it returns the existing one.
 func (s Store) Join(ctx context.Context, r Request) (Own, error) {
-	name, err := cleanName(r.Name)
-	if err != nil {
+	name, errName := CleanName(r.Name)
+	if err := cmp.Or(errName, CheckNewKey(r.Key)); err != nil {
 		return Own{}, err
-	}
-	if !newKey.MatchString(r.Key) {
-		return Own{}, errNewKey
 	}
 	for added := ""; ; {
 		a, err := s.assignment(ctx, r.ID)
@@ -31,6 +37,9 @@ func (s Store) Join(ctx context.Context, r Request) (Own, error) {
 		}
 		if err != nil {
 			return Own{}, err
+		}
+		if a.course != nil {
+			return Own{}, errJoinClass
 		}
 		rec, err := s.record(ctx, a, s.studentFor(a.id, name))
 		switch {
@@ -96,8 +105,8 @@ func (s Store) addIfAllFit(ctx context.Context, a assignment, rec record, joinin
 	return s.replace(ctx, a.id, recordName(rec.student), rec, rec.revision)
 }
 
-// cleanName normalizes a name's spaces and accents.
-func cleanName(typed string) (string, error) {
+// CleanName normalizes a name's spaces and accents.
+func CleanName(typed string) (string, error) {
 	name := norm.NFC.String(strings.Join(strings.Fields(typed), " "))
 	switch {
 	case name == "":

@@ -43,6 +43,7 @@ type About struct {
 	Deletes int64  `json:"deletes"` // when everything is deleted
 	Locked  bool   `json:"locked"`
 	Now     int64  `json:"now"`
+	Course  string `json:"course,omitempty"` // the ID of the class whose homework it is
 }
 
 // Created is a new assignment with its teacher's key.
@@ -59,7 +60,8 @@ type Receipt struct {
 	SHA256  string `json:"sha256"` // of the text, in hexadecimal
 	Bytes   int    `json:"bytes"`
 
-	Damaged bool `json:"damaged,omitempty"` // the store has lost the text
+	Damaged bool   `json:"damaged,omitempty"` // the store has lost the text
+	Row     string `json:"-"`                 // whose record has it; in a class, one of the student's rows
 }
 
 // A Student is a row of the roster.

@@ -27,6 +27,10 @@ type record struct {
 	texts    []string // the texts that the stored record names
 
 	lostDraft string // the hash of a draft that markLost has dropped
+
+	// Only for homework, whose records have no name or key.
+	member *Member
+	merged []record // those of the member's other rows
 }
 
 // A version is a receipt and the ID of its text. IDs are never reused, so a text that no record names can safely be deleted.
@@ -83,6 +87,9 @@ func parseRecord(a assignment, student string, text []byte) (record, error) {
 	rec := record{student: student}
 	err := json.Unmarshal(text, &rec)
 	rec.texts = rec.named()
+	for _, v := range rec.versions() {
+		v.Row = student
+	}
 	if rec.Late != nil && rec.Late.At <= a.Due {
 		rec.Late.Late = false
 		rec.OnTime, rec.Late = newer(rec.OnTime, rec.Late), nil
@@ -131,6 +138,9 @@ func (v *version) receipt() *Receipt {
 }
 
 func (r record) row() Student {
+	if m := r.member; m != nil {
+		r.student, r.Name, r.Joined = m.Student, m.Name, m.Joined
+	}
 	return Student{Student: r.student, Name: r.Name, Joined: r.Joined, OnTime: r.OnTime.receipt(), Late: r.Late.receipt()}
 }
 
@@ -143,7 +153,7 @@ func (s Store) readText(ctx context.Context, id string, load func() (record, err
 			return rec, "", err
 		}
 		v := pick(rec)
-		text, _, err := s.Journal.Revision(ctx, id, textName(rec.student, v.Text))
+		text, _, err := s.Journal.Revision(ctx, id, textName(v.Row, v.Text))
 		if !errors.Is(err, journal.ErrNothing) {
 			return rec, string(text), err
 		}

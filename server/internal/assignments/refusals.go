@@ -30,6 +30,10 @@ var (
 	errSooner     = Refusal{http.StatusBadRequest, "malformed", "The deletion date can only be postponed. To remove the work now, delete the assignment."}
 	errKeptLong   = Refusal{http.StatusBadRequest, "limit", "The deletion date can be postponed by up to a year. Choose an earlier date, and extend it again later."}
 
+	errAfterClass   = Refusal{http.StatusBadRequest, "limit", "This deadline is after the class's deletion date. Choose an earlier one, or extend the term."}
+	errClassDecides = Refusal{http.StatusConflict, "class", "This is homework for a class. Manage its students and its deletion date on the class's page."}
+	errJoinClass    = Refusal{http.StatusConflict, "class", "This is homework for a class. Join with the class code, or open your private link."}
+
 	errLostText    = Refusal{http.StatusConflict, "damaged", "A storage failure on the server damaged this submission. Handing in the same work again restores it, with its original time."}
 	errLostStudent = Refusal{http.StatusForbidden, "lost", "A storage failure on the server damaged your record. Join again, hand in your work again, and tell your teacher."}
 

@@ -1,6 +1,7 @@
 package assignments
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -28,6 +29,7 @@ func (s Store) save(ctx context.Context, r Request, space func() error, place pl
 			s.forgetOrphans(ctx, r, w.obsolete)
 		}
 		if err == nil {
+			r.Student = rec.student // in a class, the key alone says whose it is
 			err = w.try(ctx, a, &rec)
 		}
 		if errors.Is(err, journal.ErrChanged) {
@@ -59,14 +61,19 @@ func (w *saving) try(ctx context.Context, a assignment, rec *record) error {
 	if slices.Contains(before, w.version.Text) { // the write that seemed to conflict has succeeded
 		return nil
 	}
-	restored, err := w.restore(ctx, a, *rec, w.request.Text)
-	if err != nil || slices.ContainsFunc(restored, func(v *version) bool { return v != rec.Draft }) {
+	if rec.revision == 0 {
+		return w.begin(ctx, a, *rec)
+	}
+	all := rec.combined()
+	restored, err := w.restore(ctx, a, all, w.request.Text)
+	if err != nil || slices.ContainsFunc(restored, func(v *version) bool { return v != all.Draft }) {
 		return err
 	}
-	if err := w.checkBase(ctx, a, *rec); err != nil {
+	if err := w.checkBase(ctx, a, all); err != nil {
 		return err
 	}
 	w.version.Text = rand.Text()
+	w.version.Row = rec.student
 	w.place(a, rec, w.version)
 	if slices.Equal(before, rec.named()) {
 		return nil
@@ -85,6 +92,14 @@ func (w *saving) try(ctx context.Context, a assignment, rec *record) error {
 	return w.replace(ctx, a.id, recordName(rec.student), rec, rec.revision)
 }
 
+// begin stores a class member's empty record, since a text without a record counts as damage. It then asks for another try.
+func (w *saving) begin(ctx context.Context, a assignment, rec record) error {
+	if err := w.space(); err != nil {
+		return err
+	}
+	return cmp.Or(w.replace(ctx, a.id, recordName(rec.student), rec, 0), journal.ErrChanged)
+}
+
 // checkBase returns errStale if the request would replace a text that its device hasn't seen, and could still fetch.
 func (w *saving) checkBase(ctx context.Context, a assignment, rec record) error {
 	newest, base := rec.newest(), w.request.Base
@@ -94,7 +109,7 @@ func (w *saving) checkBase(ctx context.Context, a assignment, rec record) error 
 	if newest.SHA256 == *base || sameText(newest, w.version) {
 		return nil
 	}
-	if lost, err := w.isLost(ctx, a, rec.student, newest); lost || err != nil {
+	if lost, err := w.isLost(ctx, a, newest); lost || err != nil {
 		return err
 	}
 	return errStale

@@ -54,6 +54,7 @@ type Store struct {
 	Locks     *Locks
 	Retention time.Duration // from a deadline to the deletion
 	Materials Materials
+	Courses   Courses
 	Now       func() time.Time
 	// Skeleton returns the form of a name that names which look alike share.
 	Skeleton func(name string) string
@@ -68,6 +69,7 @@ type assignment struct {
 	Title   string `json:"title"`
 	Page    string `json:"page"`
 	Class   string `json:"class,omitempty"`
+	Course  string `json:"course,omitempty"`
 	Created int64  `json:"created"`
 	Due     int64  `json:"due"`
 	Deletes int64  `json:"deletes"`
@@ -78,35 +80,56 @@ type assignment struct {
 
 	id       string
 	revision uint64
+	course   Course // set if Course is
+}
+
+func (a assignment) taughtWith(key string) bool {
+	if a.course != nil {
+		return a.course.TaughtWith(key)
+	}
+	return opens(key, a.KeyHash)
 }
 
 func (s Store) about(a assignment) About {
 	return About{ID: a.id, Work: a.Work, Title: a.Title, Page: a.Page, Created: a.Created, Due: a.Due, Deletes: s.deletes(a),
-		Locked: a.Locked, Now: s.Now().UnixMilli()}
+		Locked: a.Locked, Now: s.Now().UnixMilli(), Course: a.Course}
 }
 
 // Create stores a new assignment.
 func (s Store) Create(ctx context.Context, r Request) (Created, error) {
-	m, ok := s.Materials(r.Work)
-	if !ok {
-		return Created{}, errNoMaterial
-	}
-	if r.Class != "" && !isID(r.Class) {
+	if r.Class != "" && !IsID(r.Class) {
 		return Created{}, errClass
 	}
 	key := rand.Text()
-	a := assignment{id: uuid.NewString(), Work: m.Work, Title: m.Title, Page: m.Page, Class: r.Class, Created: s.Now().UnixMilli(), Secret: rand.Text(), KeyHash: hash(key)}
-	if err := s.setDeadline(&a, r.Due); err != nil {
+	a, err := s.prepare(assignment{Class: r.Class, KeyHash: hash(key)}, r.Work, r.Due)
+	if err != nil {
 		return Created{}, err
 	}
-	if err := s.Space.SpaceForNew(); err != nil {
-		return Created{}, err
+	return Created{s.about(a), key}, s.keep(ctx, a)
+}
+
+// prepare completes a new assignment, if it can be stored.
+func (s Store) prepare(a assignment, work string, due int64) (assignment, error) {
+	m, ok := s.Materials(work)
+	if !ok {
+		return a, errNoMaterial
 	}
+	a.id = uuid.NewString()
+	a.Work, a.Title, a.Page = m.Work, m.Title, m.Page
+	a.Created = s.Now().UnixMilli()
+	a.Secret = rand.Text()
+	if err := s.setDeadline(&a, due); err != nil {
+		return a, err
+	}
+	return a, s.Space.SpaceForNew()
+}
+
+func (s Store) keep(ctx context.Context, a assignment) error {
 	text, err := json.Marshal(a)
-	if err == nil {
-		err = s.Journal.Keep(ctx, a.id, RecordName, text)
+	if err != nil {
+		return err
 	}
-	return Created{s.about(a), key}, err
+	return s.Journal.Keep(ctx, a.id, RecordName, text)
 }
 
 // About returns what anyone with the link can read.
@@ -126,7 +149,7 @@ func (s Store) assignment(ctx context.Context, id string) (assignment, error) {
 
 // stored reads an assignment, whether or not it has expired.
 func (s Store) stored(ctx context.Context, id string) (a assignment, err error) {
-	if !isID(id) {
+	if !IsID(id) {
 		return a, ErrGone
 	}
 	a.id = id
@@ -138,6 +161,9 @@ func (s Store) stored(ctx context.Context, id string) (a assignment, err error) 
 		a.revision, err = s.read(ctx, id, RecordName, &a)
 	}
 	switch {
+	case err == nil && a.Course != "":
+		a.course, err = s.Courses(ctx, a.Course)
+		return a, err
 	case !errors.Is(err, journal.ErrNothing):
 		return a, err
 	case a.revision == 0:
@@ -183,8 +209,8 @@ func (s Store) replace(ctx context.Context, id, name string, with any, revision 
 	return s.Journal.Replace(ctx, id, name, text, revision)
 }
 
-// isID reports whether id is a UUID in the form that the server writes.
-func isID(id string) bool {
+// IsID reports whether id is a UUID in the form that the server writes.
+func IsID(id string) bool {
 	u, err := uuid.Parse(id)
 	return err == nil && u.String() == id
 }

@@ -13,6 +13,14 @@ func (s Store) student(ctx context.Context, r Request) (assignment, record, erro
 	if err != nil {
 		return a, record{}, err
 	}
+	if a.course != nil {
+		m, row, err := a.course.MemberWith(ctx, r.Key)
+		if err != nil {
+			return assignment{}, record{}, err
+		}
+		rec, err := s.memberRecord(ctx, a, m, row)
+		return a, rec, err
+	}
 	rec, err := s.record(ctx, a, r.Student)
 	unrecorded := errors.Is(err, errNoStudent) && rec.student != "" && rec.revision == 0
 	if unrecorded {
@@ -25,6 +33,7 @@ func (s Store) student(ctx context.Context, r Request) (assignment, record, erro
 }
 
 func (s Store) own(a assignment, rec record) Own {
+	rec = rec.combined()
 	return Own{Student: rec.row(), About: s.about(a), Draft: rec.Draft.receipt(), LostDraft: rec.lostDraft}
 }
 
@@ -59,10 +68,11 @@ func (s Store) Own(ctx context.Context, r Request) (Own, error) {
 // Draft stores work in progress, for the student's other devices.
 func (s Store) Draft(ctx context.Context, r Request) (Own, error) {
 	a, rec, err := s.save(ctx, r, s.Space.SpaceForNew, func(_ assignment, rec *record, v version) {
-		switch {
-		case sameText(newer(rec.OnTime, rec.Late), v):
-			rec.Draft = nil
-		case !sameText(rec.Draft, v):
+		if sameText(rec.combined().newest(), v) {
+			return
+		}
+		rec.Draft = nil
+		if !sameText(rec.combined().newest(), v) { // a return to the submitted text needs no draft
 			rec.Draft = &v
 		}
 	})
@@ -79,10 +89,11 @@ func (s Store) HandIn(ctx context.Context, r Request) (Own, error) {
 	a, rec, err := s.save(ctx, r, space, func(a assignment, rec *record, v version) {
 		rec.Draft = nil
 		v.Late = v.At > a.Due
-		last := newer(rec.OnTime, rec.Late)
+		all := rec.combined()
+		last := newer(all.OnTime, all.Late)
 		switch {
 		case !sameText(last, v):
-			rec.Attempts++
+			rec.Attempts = all.Attempts + 1
 		case last.Late && !v.Late: // a retry, through another server, has overtaken this request
 			rec.Late = nil
 		default:

@@ -14,8 +14,17 @@ import (
 // taught reads the assignment that the request's key opens as its teacher's.
 func (s Store) taught(ctx context.Context, r Request) (assignment, error) {
 	a, err := s.assignment(ctx, r.ID)
-	if err == nil && !opens(r.Key, a.KeyHash) {
+	if err == nil && !a.taughtWith(r.Key) {
 		return assignment{}, errTeacherKey
+	}
+	return a, err
+}
+
+// standalone is like taught, but refuses a class's homework.
+func (s Store) standalone(ctx context.Context, r Request) (assignment, error) {
+	a, err := s.taught(ctx, r)
+	if err == nil && a.course != nil {
+		return assignment{}, errClassDecides
 	}
 	return a, err
 }
@@ -36,6 +45,9 @@ func (s Store) roster(ctx context.Context, a assignment) (Roster, error) {
 // checkedRoster takes a text to be present if the journal lists it, unless it is to read them all.
 func (s Store) checkedRoster(ctx context.Context, a assignment, readAll bool) (Roster, error) {
 	records, errRecords := readRecords(ctx, s.Journal, a)
+	if errRecords == nil && a.course != nil {
+		records, errRecords = memberRecords(ctx, a.course, records)
+	}
 	listed, errListed := s.listing(ctx, a.id)
 	if err := errors.Join(errRecords, errListed); err != nil {
 		return Roster{}, err
@@ -43,7 +55,7 @@ func (s Store) checkedRoster(ctx context.Context, a assignment, readAll bool) (R
 	all := Roster{About: s.about(a), Class: a.Class, Secret: a.Secret, Students: []Student{},
 		DeletesMax: s.deletesMax(a), LostStudents: listed.lostStudents()}
 	for _, rec := range records {
-		present := func(v *version) bool { return !readAll && listed[textName(rec.student, v.Text)] }
+		present := func(v *version) bool { return !readAll && listed[textName(v.Row, v.Text)] }
 		if err := s.markLost(ctx, a, &rec, present); err != nil {
 			return Roster{}, err
 		}
@@ -74,7 +86,14 @@ func (s Store) submission(ctx context.Context, a assignment, student string, lat
 		}
 		return rec.OnTime
 	}
-	rec, text, err := s.readText(ctx, a.id, func() (record, error) { return s.record(ctx, a, student) }, pick)
+	load := func() (record, error) {
+		if a.course == nil {
+			return s.record(ctx, a, student)
+		}
+		rec, err := s.memberRecord(ctx, a, Member{Rows: a.course.RowsOf(student)}, student)
+		return rec.combined(), err
+	}
+	rec, text, err := s.readText(ctx, a.id, load, pick)
 	if errors.Is(err, errLostText) {
 		pick(rec).Damaged = true
 	} else if err != nil {
@@ -112,8 +131,11 @@ func (s Store) Archive(ctx context.Context, r Request, w io.Writer) error {
 // Change sets the deadline, postpones the deletion, or locks or unlocks the assignment.
 func (s Store) Change(ctx context.Context, r Request) (Roster, error) {
 	a, err := s.update(ctx, r.ID, s.assignment, func(a *assignment) error {
-		if !opens(r.Key, a.KeyHash) {
+		if !a.taughtWith(r.Key) {
 			return errTeacherKey
+		}
+		if a.course != nil && (r.Locked != nil || r.Deletes != 0) {
+			return errClassDecides
 		}
 		a.Locked = *cmp.Or(r.Locked, &a.Locked)
 		if r.Due != 0 && r.Due != a.Due {
@@ -135,7 +157,7 @@ func (s Store) Change(ctx context.Context, r Request) (Roster, error) {
 // Relink gives a student a new key in place of the old one.
 func (s Store) Relink(ctx context.Context, r Request) (Link, error) {
 	for key := rand.Text(); ; {
-		a, err := s.taught(ctx, r)
+		a, err := s.standalone(ctx, r)
 		if err != nil {
 			return Link{}, err
 		}
@@ -155,7 +177,7 @@ func (s Store) Relink(ctx context.Context, r Request) (Link, error) {
 
 // Remove deletes a student's name, key, submissions and draft.
 func (s Store) Remove(ctx context.Context, r Request) (Roster, error) {
-	a, err := s.taught(ctx, r)
+	a, err := s.standalone(ctx, r)
 	if err != nil {
 		return Roster{}, err
 	}
@@ -176,7 +198,15 @@ func (s Store) Remove(ctx context.Context, r Request) (Roster, error) {
 func (s Store) Delete(ctx context.Context, r Request) (struct{}, error) {
 	a, err := s.taught(ctx, r)
 	if err == nil {
-		err = s.delete(ctx, a.id, RecordName, ">")
+		err = s.discard(ctx, a.id, a.course)
 	}
 	return struct{}{}, err
+}
+
+// discard deletes an assignment, and its grades if it has a class.
+func (s Store) discard(ctx context.Context, id string, course Course) error {
+	if err := s.delete(ctx, id, RecordName, ">"); err != nil || course == nil {
+		return err
+	}
+	return course.DropHomework(ctx, id)
 }

@@ -56,7 +56,7 @@ export const remove = (teacher: ClassKey, student: string): Promise<Roster> => s
 
 export const results = (teacher: ClassKey, meeting: string): Promise<MeetingResults> => send("results", teacher, { meeting });
 
-/** Stores all the results of a meeting that has ended: at most 200 columns, of 256 KiB each. */
+/** Stores all the results of a meeting that has ended: at most 200 columns. */
 export async function saveResults(teacher: ClassKey, meeting: string, columns: readonly SavedColumn[], headline: string): Promise<void> {
   await Promise.all(columns.map((column, index) => send("save-column", teacher, { meeting, index, column })));
   await send("save-meeting", teacher, { meeting, columns: columns.length, headline });

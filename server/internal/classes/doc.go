@@ -1,0 +1,58 @@
+// Package classes stores classes: a name, a term, a roster and one code. A class's meetings are ordinary rooms, and its homework is
+// ordinary assignments. The teacher's browser judges and grades; this package only keeps the results.
+//
+// A class is a set of documents in the journal's coursework bucket, whose owner is "class-" and its ID:
+//
+//	class         the name, the dates, the code, the hash of the teacher's key, and the meeting in progress
+//	student.R     a row: a name that was entered on one device, and whether it is admitted; R is derived from that device's key
+//	merges        which rows are one student, which keys were lost, and which rows are being deleted
+//	meeting.M     its topics, times and attendance; M is its room's ID
+//	column.M.N    the results of one poll, round or challenge, by row, compressed with gzip
+//	homework.H    says that assignment H belongs to the class
+//	grade.R.H     the teacher's comment, and the released grade
+//
+// Work, answers and grades belong to rows, and are combined when they are read. A merge is therefore one write, which moves nothing and
+// can be undone. A student's ID is that of the row into which their others were merged. Their latest on-time submission counts.
+//
+// A document is replaced only if it hasn't changed since it was read, so any number of servers can share a class. Deleting a student or
+// a class takes effect with its first write, and the sweep finishes what a crash interrupts.
+//
+// # Requests
+//
+// Each is a POST of JSON to /rooms/classes/VERB, and is refused as package wire describes. Teachers and students send {"id","key"}.
+// Times are milliseconds since 1970.
+//
+//	VERB          from      also sends                  gets
+//	create        anyone    name termEnds access        [Created]. access is the site's access key, if it has one
+//	join          anyone    code name key               [Status]. The student's browser chooses the key
+//	status        student                               [Status]
+//	home          student                               [Home]
+//	enter         either    meeting (teacher only)      a room's pass and its page, by default for the meeting in progress
+//	roster        teacher                               [Roster]
+//	overview      teacher                               [Overview]
+//	change        teacher   name termEnds deletes open  [Roster]
+//	new-code      teacher                               [Roster]. Every key stays valid
+//	delete        teacher                               {}
+//	admit         teacher   student                     [Roster]
+//	refuse        teacher   student                     [Roster]
+//	merge         teacher   student into lost           [Roster]. With lost, the keys that into had until now stop working
+//	unmerge       teacher   student                     [Roster]
+//	rename        teacher   student name                [Roster]
+//	remove        teacher   student                     [Roster]
+//	results       teacher   meeting                     [Results]
+//	save-column   teacher   meeting index column        {}
+//	save-meeting  teacher   meeting columns headline    {}, if that many columns are stored
+//	assign        teacher   work due                    [Homework]
+//	reviews       teacher   homework                    a [Review] by student
+//	comment       teacher   homework student comment    {}
+//	release       teacher   homework scores             {}
+//
+// POST /rooms starts a meeting. All requests but create and new-code can be repeated without further effect.
+//
+// # Privacy
+//
+// The code reveals the class's name, and lets someone join while joining is open or else ask to. The response never depends on whether
+// the name is taken. Someone who is waiting or refused learns nothing more. A student reads only their own work and released grades,
+// and until the deadline only the score and the comment: explanations and replays contain answers and secret seeds. A room's log can't be
+// erased, so it gets only a short name, such as "Ben O.".
+package classes
