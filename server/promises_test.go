@@ -5,11 +5,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"quorumlab/server/pages"
 )
 
-// promises maps each claim about rooms on the teachers' page, by its heading or first words, to the tests that verify it:
+// promises maps each claim in the lists of TEACHING.md, by its heading or first words, to the tests that verify it:
 // with test clients if the server enforces the claim, and in a browser if a page does.
 var promises = map[string]string{
 	"Answers are hidden":  "TestAnswersCountUpToTheClosingAndNobodySeesThemBefore",
@@ -46,7 +44,7 @@ var promises = map[string]string{
 	"Nicknames don’t have to be real": "TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack",
 }
 
-func TestEachClaimOnTheTeachersPageHasATest(t *testing.T) {
+func TestEachClaimInTheTeachersManualHasATest(t *testing.T) {
 	tests := map[string]bool{}
 	for _, pattern := range []string{"*/*_test.go", "../protocols/roomlog/*_test.go", "../web/browsertest/*_test.go", "*_test.go"} {
 		files, err := filepath.Glob(pattern)
@@ -66,13 +64,14 @@ func TestEachClaimOnTheTeachersPageHasATest(t *testing.T) {
 			}
 		}
 	}
-	teach := &rich(t).words.Teach
-	says := append([]string{teach.VotesAbout}, teach.CertainText...)
-	says = append(says, teach.PrivacyText...)
-	says = append(says, teach.VotesText...)
-	for _, cases := range [][]pages.Case{teach.Doings, teach.Failures} {
-		for _, c := range cases {
-			says = append(says, c.When)
+	manual, err := os.ReadFile("TEACHING.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var says []string
+	for line := range strings.Lines(string(manual)) {
+		if claim, ok := strings.CutPrefix(line, "- "); ok {
+			says = append(says, strings.ReplaceAll(claim, "**", ""))
 		}
 	}
 	held := map[string]bool{}
@@ -95,7 +94,7 @@ func TestEachClaimOnTheTeachersPageHasATest(t *testing.T) {
 	}
 	for promise := range promises {
 		if !held[promise] {
-			t.Errorf("the page no longer says %q", promise)
+			t.Errorf("the manual no longer says %q", promise)
 		}
 	}
 }
