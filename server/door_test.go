@@ -60,6 +60,7 @@ func TestAServerThatOnlyThisMachineFindsSaysSo(t *testing.T) {
 	s := start(t, func(s *Server) { s.URL = "" })
 	has(t, s, "/room/KHD472M", "Other devices can’t reach this server.", "<code>--addr :8080</code>")
 	has(t, s, "/teach", "Other devices can’t reach this server with its current settings.")
+	has(t, s, "/setup", "Other devices can’t reach this server with its current settings.", "<code>--addr :8080</code>")
 	if r := s.ask(t, "GET", "/room/KHD472M/qr.svg"); r.StatusCode != http.StatusNotFound {
 		t.Errorf("a picture that leads nowhere: got %d", r.StatusCode)
 	}
@@ -90,11 +91,12 @@ func TestWhereOnlyPhonesOfTheSameNetworkFindARoomItSaysSo(t *testing.T) {
 }
 
 func TestThePageForTeachersHasThePlanWithItsLessons(t *testing.T) {
-	has(t, rich(t), "/teach",
-		"Teach a class", `href="/teach/elections"`, "Before class", "quorumlab serve", "https://quorumlab.example",
+	s := rich(t)
+	has(t, s, "/teach", "Teach a class", `href="/teach/class"`, `href="/teach/elections"`, `href="/setup"`, "quorumlab.example/room")
+	has(t, s, "/setup", "quorumlab serve", "<b>https://quorumlab.example</b>", "If a connection drops", "The server stores names")
+	has(t, s, "/teach/class",
 		"A 90-minute class", `data-start-class data-ready="{&#34;part&#34;:0,`, "0–8 min", `href="/play/lesson/what-breaks/how-many?at=418.413ms&amp;plan=class"`, "<li>Start class</li>",
-		"20–45 min", `href="/lessons/elections">Elections</a>`, "Close poll and play the answer",
-		"Connection and server problems", "Guarantees", "The server stores names, room activity and homework.")
+		"20–45 min", `href="/lessons/elections">Elections</a>`, "Close poll and play the answer")
 }
 
 func TestARunOfThePlanBeginsAtItsMomentAndBringsThePlanAlong(t *testing.T) {

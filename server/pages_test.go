@@ -102,7 +102,7 @@ func TestAWayInHasItsOwnLessonsInItsOwnOrder(t *testing.T) {
 	s := rich(t)
 	has(t, s, "/lessons?way=on-call", `href="/lessons" aria-current="true">On call</a>`, "Total time: 36 min.", `id="way"`, ">What breaks</a>", ">Elections</a>", ">Replicated log</a>")
 	has(t, s, "/lessons?way=basics", `chosen="basics"`, "With the challenges and exercises:", "6 min")
-	has(t, s, "/lessons?way=term", "Total time: 36 min.", `href="/teach"`, "Week 1: Fundamentals", "Week 2: Consensus")
+	has(t, s, "/lessons?way=term", "Total time: 36 min.", `href="/teach/class"`, "Week 1: Fundamentals", "Week 2: Consensus")
 	if unknown := s.ask(t, "GET", "/lessons?way=%3Cb%3E"); unknown.body != s.ask(t, "GET", "/lessons").body {
 		t.Errorf("a way that isn't there is not all lessons:\n%s", unknown.body)
 	}
@@ -307,7 +307,7 @@ func TestTheBarSaysWhereOneIs(t *testing.T) {
 	for path, current := range map[string]string{
 		"/lessons": "Learn", "/labs": "Learn", "/labs/new": "Learn", "/interview": "Learn", "/glossary": "Learn", "/map": "Learn",
 		"/play/raft/leader-crash": "Systems", "/protocols/raft": "Systems", "/evidence": "Systems",
-		"/teach": "Teach", "/syllabus": "Teach", "/about": "", "/room": "",
+		"/teach": "Teach", "/setup": "Teach", "/syllabus": "Teach", "/about": "", "/room": "",
 	} {
 		var all, marked []string
 		for _, m := range link.FindAllStringSubmatch(header.FindString(s.ask(t, "GET", path).body), -1) {

@@ -74,6 +74,8 @@ func TestExportWritesTheWholeSiteWithoutBrokenLinks(t *testing.T) {
 		"protocols/index.html":                 `content="0; url=/cs/course/play"`,
 		"protocols/raft/scenarios/index.html":  `href="/cs/course/play/raft/leader-crash"`,
 		"room/index.html":                      "Rooms need the Quorumlab server",
+		"setup/index.html":                     "Rooms need the Quorumlab server",
+		"teach/class/index.html":               "A 90-minute class",
 		"teach/index.html":                     "Rooms need the Quorumlab server",
 		"teach/elections/index.html":           "Rooms need the Quorumlab server",
 	} {

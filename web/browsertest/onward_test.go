@@ -135,6 +135,7 @@ func TestATeacherFindsHisRoomsAndNobodyElseDoes(t *testing.T) {
 	teacher.run(`localStorage.setItem('ql-room-GGGGGGG', JSON.stringify({code: 'GGGGGGG', room: ` + text(first.Room) + `, who: ` + text(first.Who) + `, secret: 'old'}))`)
 
 	teacher.do(chromedp.Navigate(site + "/teach"))
+	teacher.click(`document.querySelector('a[href="#rooms"]')`)
 	rows := `[...document.querySelectorAll('.ql-rooms > li')]`
 	teacher.until("his rooms are there", rows+`.length === 2`)
 	teacher.must("it says what is run and who is there", rows+`.some(r => /Two-phase commit/.test(r.textContent) && /Alice pays Bob/.test(r.textContent) && /1 of 1 participant online/.test(r.textContent) && /kept until/.test(r.textContent))`)
@@ -152,7 +153,7 @@ func TestATeacherFindsHisRoomsAndNobodyElseDoes(t *testing.T) {
 	teacher.click(one + `.querySelector('[popover] .danger')`)
 	teacher.until("the room has ended", one+`.textContent.includes('ended')`)
 
-	other := open(t, "/teach", phone)
+	other := open(t, "/teach#rooms", phone)
 	other.must("nobody else sees them", `document.querySelector('[data-rooms]').hidden`)
 }
 
@@ -209,7 +210,9 @@ func taught() []state {
 		}
 	}
 	return []state{
-		{name: "a teacher with a room", path: "/teach", sizes: both, reach: has("/teach", `document.querySelector('.ql-rooms li')`)},
+		{name: "a teacher with classes", path: "/teach", sizes: both, reach: reachDeskWithClasses},
+		{name: "a new class", path: "/teach", sizes: both, over: true, reach: func(p *tab) { p.pressOnPage("New class") }},
+		{name: "a teacher with a room", path: "/setup", sizes: both, reach: has("/teach#rooms", `document.querySelector('.ql-rooms li')`)},
 		{name: "a class that can come along", path: "/play/mutex/contention", sizes: both, reach: has("", `document.querySelector('.ql-invite .main')`)},
 	}
 }

@@ -5,7 +5,7 @@ import "testing"
 // Part after part a teacher does what the page for teachers says, and finds in the room what it says that he asks.
 func TestAClassIsTaughtByThePlanOfThePageForTeachers(t *testing.T) {
 	t.Parallel()
-	teacher := open(t, "/teach", desktop)
+	teacher := open(t, "/teach/class", desktop)
 	asks := func(part, question, right string) {
 		t.Helper()
 		teacher.takeStep("Next: " + part)

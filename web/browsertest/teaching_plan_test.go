@@ -258,7 +258,9 @@ func TestAClassOfThirtyIsLedThroughItsPlanByWhatThatNames(t *testing.T) {
 	}
 	var paths []string
 	for _, m := range regexp.MustCompile(`href="(/teach/[^"]+)"`).FindAllStringSubmatch(string(page), -1) {
-		paths = append(paths, m[1])
+		if m[1] != "/teach/class" { // plan_test.go follows that one
+			paths = append(paths, m[1])
+		}
 	}
 	if len(paths) < 30 {
 		t.Fatalf("the page for teachers links to only %d plans", len(paths))

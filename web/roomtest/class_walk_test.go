@@ -15,7 +15,7 @@ var (
 // The seed decides the moves and the faults. Whether an interrupted request arrives is a real race, so a walk may
 // differ from there on.
 func TestAClassStaysTogetherOnARandomWalk(t *testing.T) {
-	plans := []string{"/teach/two-phase-commit", "/teach/traces-and-logs", "/teach"} // the second has hidden incidents
+	plans := []string{"/teach/two-phase-commit", "/teach/traces-and-logs", "/teach/class"} // the second has hidden incidents
 	for seed := range *walks {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			t.Parallel()

@@ -75,7 +75,7 @@ func rules() []rule {
 		{paths: []string{"server/journal", "server/cluster", "server/internal/filestore", "server/internal/admin", "server/internal/retention"}, suites: []string{"backup", "browser-room-entry"}},
 		{paths: []string{"server/rooms", "server/wire", "server/guest"}, suites: []string{"backup", "browser-rooms"}},
 		{paths: []string{"server/pages/lesson*", "server/pages/interview*", "server/pages/experiment*"}, suites: []string{"site", "browser-lessons"}, narrowed: []string{"browser-lesson-page"}},
-		{paths: []string{"server/pages/room*", "server/pages/teach*"}, suites: []string{"site", "browser-pages", "browser-room-entry"}},
+		{paths: []string{"server/pages/room*", "server/pages/teach*", "server/internal/desk", "web/src/desk*"}, suites: []string{"site", "browser-pages", "browser-room-entry"}},
 		{paths: []string{"server/pages/embed*"}, suites: []string{"browser-embedding"}},
 		{paths: []string{"server/pages", "server/internal/home", "server/catalog", "server/finder", "server/internal/evidence", "server/internal/glossary", "server/reference", "server/preview", "server/qr", "server/accept", "server/shelf"}, suites: []string{"site", "browser-pages"}},
 		{paths: []string{"server/*.go"}, suites: []string{"site", "hosting", "browser-pages", "browser-embedding", "browser-room-entry", "static-site"}},
@@ -244,7 +244,7 @@ func suites() []suite {
 			"recording_test.go", "slow_frames_test.go", "starters_test.go",
 		}},
 		{name: "browser-rooms", pkg: browser, tests: []string{"class_walk_test.go"}},
-		{name: "browser-room-entry", pkg: browser, tests: []string{"door_test.go", "plan_test.go"}},
+		{name: "browser-room-entry", pkg: browser, tests: []string{"desk_test.go", "door_test.go", "plan_test.go"}},
 		{name: "browser-rooms", pkg: browser, tests: []string{
 			"delivery_test.go", "poll_answer_test.go", "named_poll_test.go", "question_focus_test.go", "door_test.go", "ended_test.go", "faces_test.go", "guests_test.go", "late_test.go", "locks_test.go",
 			"invite_test.go", "class_drawer_test.go", "markup_test.go", "meeting_test.go", "moments_test.go", "onward_test.go", "places_test.go", "plan_test.go", "projector_test.go", "roles_test.go",
