@@ -45,19 +45,24 @@ type homework struct {
 func (h *homework) post(verb string, body map[string]any, answer any) []byte {
 	h.Helper()
 	body["id"] = h.ID
+	return postToRooms(h, "assignments/"+verb, body, answer)
+}
+
+func postToRooms(t testing.TB, path string, body map[string]any, answer any) []byte {
+	t.Helper()
 	b, _ := json.Marshal(body)
-	request, _ := http.NewRequest("POST", site+"/rooms/assignments/"+verb, bytes.NewReader(b))
+	request, _ := http.NewRequest("POST", site+"/rooms/"+path, bytes.NewReader(b))
 	request.Header.Set("X-Forwarded-For", newClientAddress())
 	r, err := http.DefaultClient.Do(request)
 	if err != nil {
-		h.Fatal(err)
+		t.Fatal(err)
 	}
 	defer r.Body.Close()
 	if b, err = io.ReadAll(r.Body); err == nil && answer != nil {
 		err = json.Unmarshal(b, answer)
 	}
 	if err != nil || r.StatusCode/100 != 2 {
-		h.Fatalf("%s: %v, %s", verb, err, b)
+		t.Fatalf("%s: %v, %s", path, err, b)
 	}
 	return b
 }

@@ -24,6 +24,8 @@ type Request struct {
 	Columns  int    `json:"columns,omitempty"`
 	Headline string `json:"headline,omitempty"`
 
+	Participants bool `json:"participants,omitempty"` // Results lists them even for a saved meeting, for its replays
+
 	Work     string           `json:"work,omitempty"`
 	Due      int64            `json:"due,omitempty"`
 	Homework string           `json:"homework,omitempty"`

@@ -142,7 +142,7 @@ func (s Store) Results(ctx context.Context, r Request) (Results, error) {
 		columns[i].Cells = byStudent(column.Cells, students)
 	}
 	all := Results{Columns: columns, Participants: map[int]string{}}
-	if c.isSaved(m) {
+	if c.isSaved(m) && !r.Participants {
 		return all, nil
 	}
 	rows, err := c.participants(ctx, m.ID)

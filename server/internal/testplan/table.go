@@ -85,6 +85,7 @@ func rules() []rule {
 		{paths: []string{"Makefile", ".gitignore", "server/assets", "server/cmd", "server/internal/devserver", "server/internal/livesite", "web/standin", "web/src/reload.ts", "server/site", "server/program", "server/licenses"}, suites: []string{ifAffected, "release", "site", "hosting", "backup", "browser-pages"}},
 
 		// The browser's code
+		{paths: []string{"web/src/gradebook*", "web/styles/gradebook.css", "web/src/words/gradebook.ts"}, suites: []string{"browser-rooms"}},
 		{paths: []string{"web/src/results*", "web/styles/results.css", "web/src/words/results.ts", "web/src/words/room-results.ts"}, suites: []string{"browser-rooms"}},
 		{paths: []string{"web/src/room", "web/styles/room*", "web/classroom"}, suites: []string{"browser-rooms"}},
 		{paths: []string{"web/src/room-client"}, suites: []string{"browser-rooms", "browser-roleplay"}},
@@ -248,7 +249,7 @@ func suites() []suite {
 		{name: "browser-rooms", pkg: browser, tests: []string{
 			"delivery_test.go", "poll_answer_test.go", "named_poll_test.go", "question_focus_test.go", "door_test.go", "ended_test.go", "faces_test.go", "guests_test.go", "late_test.go", "locks_test.go",
 			"invite_test.go", "class_drawer_test.go", "markup_test.go", "meeting_test.go", "moments_test.go", "onward_test.go", "places_test.go", "plan_test.go", "projector_test.go", "roles_test.go",
-			"planned_challenge_test.go", "planned_run_test.go", "presence_test.go", "results_test.go", "together_test.go", "rooms_test.go", "silence_test.go", "staged_room_test.go", "tables_test.go", "teaching_plan_test.go", "upgrade_test.go", "client_address_test.go",
+			"planned_challenge_test.go", "planned_run_test.go", "presence_test.go", "gradebook_test.go", "results_test.go", "together_test.go", "rooms_test.go", "silence_test.go", "staged_room_test.go", "tables_test.go", "teaching_plan_test.go", "upgrade_test.go", "client_address_test.go",
 		}},
 	}
 }

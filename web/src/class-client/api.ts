@@ -54,7 +54,9 @@ export const rename = (teacher: ClassKey, student: string, name: string): Promis
 /** Deletes a student for good, with their merged rows, work, grades and answers. */
 export const remove = (teacher: ClassKey, student: string): Promise<Roster> => send("remove", teacher, { student });
 
-export const results = (teacher: ClassKey, meeting: string): Promise<MeetingResults> => send("results", teacher, { meeting });
+/** With participants, even a saved meeting lists them, which makes the server read its room. */
+export const results = (teacher: ClassKey, meeting: string, participants = false): Promise<MeetingResults> =>
+  send("results", teacher, { meeting, participants });
 
 /** Stores all the results of a meeting that has ended: at most 200 columns. */
 export async function saveResults(teacher: ClassKey, meeting: string, columns: readonly SavedColumn[], headline: string): Promise<void> {

@@ -126,7 +126,7 @@ export interface SavedColumn {
 export interface MeetingResults {
   /** Empty until the meeting is saved. */
   readonly columns: readonly SavedColumn[];
-  /** Until then: the student ID of each participant number. Merged students can have several numbers. */
+  /** Until then, or on request: the student ID of each participant number. Merged students can have several numbers. */
   readonly participants: Readonly<Record<string, string>>;
 }
 

@@ -28,7 +28,7 @@ export class MeetingRecord {
   visited = 0;
   roomGone = false;
   #headline: string | undefined;
-  #results: MeetingResults | undefined;
+  #participants: MeetingResults["participants"] | undefined;
   #loadedVersion = "";
   /** What the room last showed, by participant number. */
   #computed: readonly SavedColumn[] | undefined;
@@ -58,11 +58,13 @@ export class MeetingRecord {
     const version = JSON.stringify([saved, present, merges, !saved && this.#visit?.source?.names]);
     if (version === this.#loadedVersion) return;
     try {
-      this.#results = await api.results(this.teacher, id);
+      const { columns, participants } = await api.results(this.teacher, id, this.#visit !== undefined);
+      this.#participants = { ...this.#participants, ...participants };
       this.#loadedVersion = version;
       this.#loadProblem = undefined;
       if (saved) {
-        this.columns = this.#results.columns;
+        this.columns = columns;
+        this.#saveStarted = false;
         this.incomplete = undefined;
       }
     } catch (e) {
@@ -85,7 +87,7 @@ export class MeetingRecord {
   roomCell(index: number, student: string, projected: boolean): Cell | undefined {
     const column = this.#visit?.source?.columns[index], shown = this.columns?.[index];
     if (!column || column.kind !== shown?.kind) return undefined;
-    for (const [p, id] of Object.entries(this.#results?.participants ?? {})) {
+    for (const [p, id] of Object.entries(this.#participants ?? {})) {
       const cell = id === student ? column.cell(p, projected) : "";
       const counted = typeof cell !== "string" && this.#computed?.[index]?.cells[p]?.text === shown.cells[student]?.text;
       if (counted) return cell;
@@ -105,8 +107,10 @@ export class MeetingRecord {
     try {
       const { room, code, who, secret } = await api.enter(this.teacher, this.meeting.id);
       const pass = { room, code, who, secret, class: this.teacher.id };
-      const [{ RoomSource }, results] = await Promise.all([import("../results/room/source"), roomResults(pass)]);
+      const [{ RoomSource }, results, { participants }] =
+        await Promise.all([import("../results/room/source"), roomResults(pass), api.results(this.teacher, room, true)]);
       if (this.#visit !== visit) return;
+      this.#participants = participants;
       this.#roomProblem = undefined;
       visit.source = new RoomSource(pass, results, (settled) => settled && this.#compute(), visit);
     } catch (e) {
@@ -130,7 +134,7 @@ export class MeetingRecord {
   }
 
   #showComputed(): void {
-    const students = this.#results?.participants;
+    const students = this.#participants;
     if (!this.meeting.saved && students) this.columns = this.#computed?.map((column) => byStudent(column, students));
     this.changed();
   }
