@@ -109,7 +109,10 @@ func (h *Rooms) ended(ctx context.Context, from string, pass wire.Pass) (wire.Pa
 	if err != nil {
 		return pass, err
 	}
-	return pass, r.put(ctx, roomlog.Entry{Is: "end"})
+	if err := r.put(ctx, roomlog.Entry{Is: "end"}); err != nil || r.class == "" {
+		return pass, err
+	}
+	return pass, h.classStore().Settle(ctx, r.class)
 }
 
 // whole is a room's log.

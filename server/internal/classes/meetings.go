@@ -16,6 +16,7 @@ import (
 type Rooms interface {
 	// Inspect first ends a room whose teacher left long ago.
 	Inspect(ctx context.Context, room string) (Room, error)
+	// End returns once this server has the room's log up to its end. It can be repeated.
 	End(ctx context.Context, room string) error
 	Remove(ctx context.Context, room string) error
 	// Forget deletes the name, answers and attempts of those participants that the room has.
@@ -87,6 +88,15 @@ func shorten(title string) string {
 		return string(letters[:titleMax-1]) + "…"
 	}
 	return title
+}
+
+// Settle records the end of a class's meeting now, for the servers whose copy of its log is behind.
+func (s Store) Settle(ctx context.Context, id string) error {
+	c, err := s.stored(ctx, id)
+	if err == nil {
+		_, err = c.settle(ctx)
+	}
+	return err
 }
 
 // settle returns the room of the meeting in progress. If that has ended, it records the end and clears c.Live.

@@ -71,6 +71,9 @@ func (s Store) SaveColumn(ctx context.Context, r Request) (done struct{}, _ erro
 	case r.Index < 0 || r.Index >= columnsMax:
 		return done, errColumns
 	}
+	if err := s.Rooms.End(ctx, m.ID); err != nil { // so that no participant is missing
+		return done, err
+	}
 	rows, err := c.participants(ctx, m.ID)
 	if err != nil {
 		return done, err
