@@ -99,6 +99,19 @@
 //
 // The requests under /rooms/assignments are described in package server/internal/assignments.
 //
+// # Meetings of a class
+//
+// Package server/internal/classes describes classes, and the requests under /rooms/classes. An opening with "meeting" starts a class's
+// meeting, or moves the one in progress on, and needs no access key:
+//
+//	POST /rooms        {"name":"Teacher","scenario":"…","v":5,"meeting":{"id":"5b2e…","key":"…","plan":"paxos","title":"Paxos"}}
+//	POST /rooms/code   {"code":"k7m 4qxd"}     {"class":"Distributed systems"} for a class's code
+//
+// A meeting has no code of its own, so /rooms/join and a hello without a Pass don't reach it. Members get their Pass from
+// /rooms/classes/enter. It has "class", the class's code, and their own key as its secret. When a key stops working, its connections are
+// closed with 4001, within 30 seconds if a notice between servers is lost. The frame door is refused. Only the teacher can use move, for
+// a second Pass of her own that works until the meeting ends. A meeting also ends three hours after its teacher has left.
+//
 // # Engines
 //
 // A room's first entry has the build of the engines with which it was opened: only these compute exactly what others see.
