@@ -26,6 +26,7 @@ const (
 type courseModel struct {
 	Assignments []*modelAssignment
 	Rooms       []*modelRoom
+	Class       classModel
 }
 
 type modelAssignment struct {
@@ -54,6 +55,7 @@ type course struct {
 	*courseServer
 	courseModel
 	random *rand.Rand
+	class  classDriver // of courseModel.Class
 	serial int
 	counts map[string]int // of each kind of event
 }
@@ -228,7 +230,7 @@ func (c *course) useRoom() {
 
 // check compares the server with the model, and returns how many texts and rooms it reports as damaged for the first time.
 func (c *course) check() (newLosses int) {
-	want := map[string]int{} // the losses of each item that is stored; -1 if only the administrator can see them
+	want, newLosses := c.class.check() // the losses of each item that is stored; -1 if only the administrator can see them
 	for _, a := range c.Assignments {
 		if a.Deleted || a.HiddenFor != nil {
 			c.expect(http.StatusNotFound, homework+"roster", a.Teacher, nil)
@@ -251,6 +253,9 @@ func (c *course) check() (newLosses int) {
 	c.must(err)
 	got := map[string]int{}
 	for _, item := range verdict.Items {
+		if item.Kind == admin.Room && slices.Contains(c.Class.Meetings, item.ID) { // its results don't depend on it
+			continue
+		}
 		got[item.ID] = len(item.Damage)
 		if item.Hidden {
 			got[item.ID] = -1

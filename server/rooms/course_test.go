@@ -21,6 +21,7 @@ import (
 	"quorumlab/server/cluster/clustertest"
 	"quorumlab/server/internal/admin"
 	"quorumlab/server/internal/assignments"
+	"quorumlab/server/internal/classes"
 	"quorumlab/server/internal/classload"
 	"quorumlab/server/wire"
 )
@@ -60,7 +61,9 @@ func newTerm(t *testing.T, seed uint64, counts map[string]int) *term {
 	server := &courseServer{t: t, courseConfig: courseConfig{Dir: filepath.Join(disk, "quorumlab"), Addr: clustertest.FreeAddress(t),
 		KeepWork: []time.Duration{180 * day, 14 * day}[seed%2], Now: time.Date(2027, 1, 11, 9, 0, 0, 0, time.UTC)}}
 	t.Cleanup(func() { server.stop(os.Kill) })
-	return &term{course: &course{courseServer: server, random: rand.New(rand.NewPCG(seed, 0)), counts: counts}, disk: disk, small: small}
+	c := &course{courseServer: server, random: rand.New(rand.NewPCG(seed, 0)), counts: counts}
+	c.class = classDriver{classModel: &c.Class, t: t, random: rand.New(rand.NewPCG(seed, 1)), post: server.post, send: sender(t, server.post)}
+	return &term{course: c, disk: disk, small: small}
 }
 
 func (c *term) run(faults int) {
@@ -85,6 +88,7 @@ func (c *term) run(faults int) {
 	}()
 	c.restart()
 	c.useRoom()
+	c.class.create(c.Now, 5)
 	c.saveBackup()
 	step := (15 * 7 * day / time.Duration(faults)).Truncate(time.Second)
 	for i := range faults {
@@ -98,6 +102,7 @@ func (c *term) run(faults int) {
 		for range 15 {
 			c.act()
 		}
+		c.teach(i)
 		f := kinds[i%len(kinds)]
 		history = append(history, f.name)
 		f.inject()
@@ -110,6 +115,18 @@ func (c *term) run(faults int) {
 		}
 		c.counts["fault: "+f.name]++
 		c.counts["reported loss"] += losses
+	}
+}
+
+// teach does something in the class just before a fault, so that its writes are among the latest.
+func (c *term) teach(step int) {
+	switch step % 4 {
+	case 0:
+		c.class.meet()
+	case 1:
+		c.class.assign(c.Now)
+	default:
+		c.class.churn()
 	}
 }
 
@@ -309,6 +326,8 @@ func (c *term) fillDisk() {
 	c.expect(full, "/rooms", wire.Opening{Name: "Teacher", Scenario: sample}, nil)
 	c.expect(full, homework+"create", assignments.Request{Work: classload.Work, Due: c.Now.Add(day).UnixMilli()}, nil)
 	c.expect(full, homework+"join", assignments.Request{ID: a.Teacher.ID, Name: "Newcomer", Key: c.unique()}, nil)
+	c.expect(full, classRoute+"create", classes.Request{Name: "Systems", TermEnds: c.Now.Add(day).UnixMilli()}, nil)
+	c.expect(full, classRoute+"join", classes.Request{Code: c.Class.Code, Name: "Newcomer", Key: c.unique()}, nil)
 	c.do(c.handIn(a, ana))
 	leave(5 << 20)
 	c.expect(full, homework+"hand-in", c.withText(ana.Key), nil)

@@ -143,7 +143,7 @@ func suites() []suite {
 		}},
 		{name: ifAffected, pkg: "server/rooms", tests: []string{
 			"TestWhoIsAwayFor20SecondsIsAwayInTheLogAndWhoAnswersNoPingIsDropped",
-			"course_test.go", "storage_test.go",
+			"course_test.go", "storage_test.go", "class_term_test.go",
 		}},
 
 		{name: "kernel", pkg: "protocols/all", tests: []string{"TestWhatIsFoundFromTheEndOfAnyScenarioIsPlayedByItsText"}},
