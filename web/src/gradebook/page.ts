@@ -12,6 +12,7 @@ import * as Say from "../words/gradebook";
 import { Words } from "../words/gradebook";
 import { Words as Results } from "../words/results";
 import { fromFragment, openClass, type Access } from "./access";
+import { ColumnGroups } from "./column-groups";
 import { meetingDay, meetingTitle } from "./meeting-columns";
 import { ClassSource } from "./source";
 import { Term } from "./term";
@@ -34,6 +35,7 @@ class Gradebook {
   readonly #term: Term;
   readonly #source: ClassSource;
   readonly #results: ResultsPage;
+  readonly #groups: ColumnGroups;
   readonly #title: TitleRow;
   readonly #requests: JoinRequests;
   readonly #hiddenRequests = h("p", { class: "ql-hidden-requests" });
@@ -50,6 +52,7 @@ class Gradebook {
     this.#term = new Term(teacher, overview, () => this.#updateSoon());
     this.#source = new ClassSource(this.#term, () => this.#results.namesHidden);
     this.#results = new ResultsPage(body, [this.#source], [], numbering(teacher.id));
+    this.#groups = new ColumnGroups(this.#results.grid.element);
     this.#title = new TitleRow(this.#term, teacher);
     this.#requests = new JoinRequests(teacher, () => void this.#term.refresh());
     this.#results.grid.element.before(this.#problems, this.#meetingBar);
@@ -66,6 +69,8 @@ class Gradebook {
     void this.#term.open().then(() => this.#pollLater());
     this.#showView();
     addEventListener("hashchange", () => {
+      const selectsView = !location.hash || fromFragment("meeting");
+      if (!selectsView) return;
       this.#showView();
       if (this.#term.viewed) this.#meetingName.focus();
       else this.#results.grid.focus();
@@ -89,13 +94,13 @@ class Gradebook {
     this.#pollTimer = setTimeout(() => void this.#poll(), pollMs);
   }
 
-  /** A long term opens at its last two meetings, where the homework begins. */
+  /** A long term opens at its last three meetings, where the homework begins. */
   #showView(): void {
     this.#term.view(fromFragment("meeting"));
     this.#update();
     const { element } = this.#results.grid, { viewed, meetings } = this.#term;
     const width = element.querySelector("th + th")?.getBoundingClientRect().width ?? 0;
-    element.scrollLeft = viewed ? 0 : width * (meetings.length - 2);
+    element.scrollLeft = viewed ? 0 : width * (meetings.length - 3);
   }
 
   #updateSoon(): void {
@@ -115,7 +120,7 @@ class Gradebook {
     }
     this.#source.update();
     this.root.toggleAttribute("data-term", !viewed);
-    this.root.style.setProperty("--tracks", [...meetings.map(() => "var(--meeting)"), ...homework.map(() => "var(--homework)")].join(" "));
+    this.#groups.update(meetings.length, homework.length);
     this.#results.update();
     this.#title.update();
     this.#requests.update(overview);

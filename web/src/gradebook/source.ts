@@ -13,7 +13,6 @@ import type { MeetingRecord } from "./meeting-record";
 import { studentControls } from "./student-controls";
 import type { Term } from "./term";
 
-const grouped = (group: string, columns: readonly Column[]): Column[] => columns.map((column, i) => (i ? column : { ...column, group }));
 const about = (subject: string, text: string | undefined): string[] => (text ? [Say.about(subject, text)] : []);
 
 export class ClassSource implements Source {
@@ -39,8 +38,8 @@ export class ClassSource implements Source {
     this.names = [...this.labels.keys()];
     this.title = viewed ? Say.about(overview.name, meetingTitle(viewed.meeting)) : overview.name;
     this.columns = viewed ? answerColumns(viewed) : [
-      ...grouped(Words.meetings, meetings.map((record) => this.#total(record))),
-      ...grouped(Words.homework, homework.map(({ column }) => column)),
+      ...meetings.map((record) => this.#total(record)),
+      ...homework.map(({ column }) => column),
     ];
 
     const headlines = [

@@ -27,7 +27,7 @@ function weekOf({ created, termEnds, now }: About): string {
 async function showCode({ name, code }: About): Promise<void> {
   const site = await siteAddress();
   showDialog(name, h("div", { class: "ql-class-qr" },
-    h("img", { src: `/room/${code}/qr.svg`, alt: Words.qrAbout, width: 320, height: 320 }),
+    site.address && h("img", { src: `/room/${code}/qr.svg`, alt: Words.qrAbout, width: 320, height: 320 }),
     h("p", {}, Say.joinAt(publicUrl(site, "/room"), spaced(code))),
     !site.address && h("p", { class: "doubt" }, Assign.unreachable, " ", Assign.unreachableHelp)));
 }

@@ -34,10 +34,10 @@ function meter(share: number): HTMLElement {
   return element;
 }
 
-function drawHeading(element: HTMLElement, { kind, title, summary, share, group, actions }: Column): void {
+function drawHeading(element: HTMLElement, { kind, title, summary, share, actions }: Column): void {
   // The actions stay in place, since they may have the focus.
   for (const child of Array.from(element.childNodes)) if (child !== actions) child.remove();
-  element.prepend(group ? h("strong", {}, group, " ") : "", h("small", {}, kind), " ", h("b", { title, dir: "auto" }, title), " ",
+  element.prepend(h("small", {}, kind), " ", h("b", { title, dir: "auto" }, title), " ",
     actions ? "" : meter(share), h("small", {}, summary));
   if (actions && actions.parentNode !== element) element.append(actions);
 }
@@ -97,7 +97,7 @@ export class Grid {
     const corner = this.#cell(this.#head, undefined, "");
     setText(corner.element, Say.students(rows.length));
     for (const { id, column } of columns) {
-      const drawn = this.#cell(this.#head, undefined, id), look = [column.kind, column.title, column.summary, column.share, column.group].join("\n");
+      const drawn = this.#cell(this.#head, undefined, id), look = [column.kind, column.title, column.summary, column.share].join("\n");
       if (drawn.look !== look) drawHeading(drawn.element, column);
       drawn.look = look;
     }

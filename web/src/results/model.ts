@@ -32,8 +32,6 @@ export interface Column {
   readonly share: number;
   /** Replaces those two in a grid with that many rows, which may include other sources' students. */
   forRows?(rows: number): Pick<Column, "summary" | "share">;
-  /** The name of the group of columns that starts with this one. */
-  readonly group?: string | undefined;
   /** Controls in its heading, in place of the bar. It is the same element after an update. */
   readonly actions?: HTMLElement;
   /** The column's headings in the CSV file. */

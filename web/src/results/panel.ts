@@ -66,6 +66,7 @@ export class Panel {
 
   focus(): void {
     this.element.scrollTop = 0;
+    this.#body.scrollTop = 0;
     this.#heading().focus({ preventScroll: true });
   }
 

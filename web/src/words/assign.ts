@@ -71,6 +71,7 @@ export enum Words {
   graded = "Graded in this browser.",
   gradedSecretly = "Graded in this browser with secret seeds.",
   lateOnlyNote = "Nothing was handed in before the deadline.",
+  otherParts = "All others",
   tests = "Tests",
   answers = "Answers",
   runs = "Runs",

@@ -21,6 +21,7 @@ export enum Words {
   joiningOpen = "Anyone with the code can join.",
   joiningClosed = "You admit new students.",
 
+  roster = "Roster",
   meetings = "Meetings",
   meeting = "Meeting",
   today = "Today",
@@ -75,7 +76,7 @@ const date = (ms: number): string => format(ms, { dateStyle: "medium" });
 export const weekday = (ms: number): string => format(ms, { weekday: "short", month: "short", day: "numeric" });
 export const week = (n: number, of: number): string => `Week ${n} of ${of}`;
 export const dates = (ends: number, deletes: number): string => `Term ends ${date(ends)}. Work and grades are kept until ${date(deletes)}.`;
-export const joinAt = (address: string, code: string): string => `Students scan this, or open ${address} and enter ${code}.`;
+export const joinAt = (address: string, code: string): string => `To join, open ${address} and enter ${code}.`;
 export const hiddenRequests = (n: number): string =>
   `${plural(n, "1 student is", `${n} students are`)} asking to join. Turn off “Hide names” to answer.`;
 export const about = (subject: string, text: string): string => `${subject}: ${text}`;

@@ -39,15 +39,23 @@ const partText = (p: GradedPart): HTMLElement | false => p.text !== "" && h("p",
 
 const replayOf = (p: GradedPart | undefined): HTMLElement | undefined => (p?.replay ? replayLink(Words.replay, p.replay) : undefined);
 
-/** The buttons, the list of parts, and then each part that has something to read. */
-function sections(kind: WorkKind, { grade }: Version, open: HTMLElement): (HTMLElement | false)[] {
+/** The failed parts, and then one line for all that passed. */
+function failuresFirst(parts: readonly GradedPart[]): readonly GradedPart[] {
+  const passed = parts.filter((p) => p.passed), failed = parts.filter((p) => !p.passed);
+  if (failed.length === 0 || passed.length < 2) return parts;
+  const sum = (field: "points" | "of"): number => passed.reduce((total, p) => total + p[field], 0);
+  return [...failed, { title: Words.otherParts, passed: true, points: sum("points"), of: sum("of"), text: "" }];
+}
+
+/** The buttons, the list of parts, and then each part that has something to read. brief leaves room for a comment. */
+function sections(kind: WorkKind, { grade }: Version, brief: boolean, open: HTMLElement): (HTMLElement | false)[] {
   const parts = grade?.parts ?? [], failed = parts.filter((p) => !p.passed), judged = kind.answers ? parts.filter((p) => p.of > 0) : parts;
   const first = kind.answers ? undefined : failed.find((p) => p.replay) ?? failed[0];
   const explained = kind.answers ? parts.filter((p) => p.text || p.replay) : failed.filter((p) => p === first || p.replay);
   return [
     part("", "", buttons(replayOf(first), open)),
     judged.length > 0 && part(kind.parts, Say.passing(judged.filter((p) => p.passed).length, judged.length),
-      checks(judged.map((p) => ({ verdict: p.passed ? "right" : "wrong", text: p.title, aside: p.of ? `${p.points}/${p.of}` : undefined })))),
+      checks((brief ? failuresFirst(judged) : judged).map((p) => ({ verdict: p.passed ? "right" : "wrong", text: p.title, aside: p.of ? `${p.points}/${p.of}` : undefined })))),
     ...explained.map((p) => part(kind.answers ? p.title : Say.failure(p.title), "", partText(p), p.replay && buttons(replayOf(p)))),
   ];
 }
@@ -57,7 +65,7 @@ export function submissionDetail(key: TeacherKey, roster: Roster, { student, onT
   const kind = kindOf(roster.work), context = Say.context(kind.name, roster.title);
   const origin = (v: Version): string => (v === (onTime ?? late) && standing) || (kind.answers ? Words.graded : Words.gradedSecretly);
   const notesOf = (v: Version): (string | false)[] => [receiptLine(student.student, v.receipt, v === late), v.grade !== undefined && origin(v), noteOf(v)];
-  const sectionsOf = (v: Version): (HTMLElement | false)[] => sections(kind, v,
+  const sectionsOf = (v: Version): (HTMLElement | false)[] => sections(kind, v, roster.course !== undefined,
     h("button", { type: "button", class: "ql-b", click: () => void showText(shownName, kind, student.student, v === late, read(key, student.student, v === late)) }, kind.open));
   if (!onTime) return detail(context, Say.studentResult(shownName, late ? Say.lateOnly(outcome(late)) : ""), [Words.lateOnlyNote, ...(late ? notesOf(late) : [])], ...(late ? sectionsOf(late) : []));
   return detail(context, Say.studentResult(shownName, outcome(onTime)), notesOf(onTime),
