@@ -16,7 +16,7 @@ export class ColumnGroups {
     const groups = [[this.#meetings, meetings, "--meeting"], [this.#homework, homework, "--homework"]] as const;
     for (const [element, columns] of groups) {
       element.hidden = columns === 0;
-      element.style.gridColumn = `span ${columns}`;
+      element.style.setProperty("--columns", String(columns));
     }
     this.grid.style.setProperty("--tracks", groups.map(([, columns, width]) => `var(${width}) `.repeat(columns)).join(""));
   }
