@@ -18,7 +18,7 @@ import (
 
 // opened begins a room. Its log begins with its opening and its teacher, both or none.
 func (h *Rooms) opened(ctx context.Context, from string, o wire.Opening) (pass wire.Pass, err error) {
-	if o.Page != "" && !isPage(o.Page) {
+	if o.Page != "" && !h.isPage(o.Page) {
 		return pass, errPage
 	}
 	if o.Meeting != nil {

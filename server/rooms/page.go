@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"regexp"
+	"strings"
 
 	"quorumlab/protocols/roomlog"
 	"quorumlab/server/wire"
@@ -17,11 +18,15 @@ const maxPageLength = 300
 
 var errPage = refused(http.StatusBadRequest, string(roomlog.Malformed), `Field "page" must be the path of a sandbox, scenario, design, lab or role play on this site, such as /play/raft.`)
 
-func isPage(path string) bool { return len(path) <= maxPageLength && pagePath.MatchString(path) }
+// isPage reports whether a path, as a browser sees it, can show a room. It starts with the site's base path, if any.
+func (h *Rooms) isPage(path string) bool {
+	page, onSite := strings.CutPrefix(path, h.base)
+	return onSite && len(page) <= maxPageLength && pagePath.MatchString(page)
+}
 
 // notePage records the page of the scenario that an entry has just begun. The caller holds r.mu.
 func (r *room) notePage(e *roomlog.Entry) {
-	if isPage(e.Page) {
+	if r.isPage(e.Page) {
 		r.pages[r.fold.Len()] = e.Page
 	}
 }

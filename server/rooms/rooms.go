@@ -53,6 +53,7 @@ import (
 	"maps"
 	"net/netip"
 	"net/url"
+	"strings"
 	"sync"
 	"time"
 
@@ -98,6 +99,7 @@ const (
 type Rooms struct {
 	Config
 	host    string // of URL
+	base    string // the path of URL, such as "/lab", or ""
 	limits  limits
 	metrics metrics
 	held    held
@@ -149,6 +151,7 @@ func newWithClocks(c Config, now func() time.Time, running func() time.Duration)
 	h.metrics = newMetrics(h)
 	if u, err := url.Parse(c.URL); err == nil {
 		h.host = u.Host
+		h.base = strings.TrimRight(u.Path, "/")
 	}
 	h.ctx, h.end = context.WithCancel(context.Background())
 	h.working.Go(func() {

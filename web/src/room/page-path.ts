@@ -5,7 +5,11 @@ import type { Room } from "./model";
 /** server/rooms/page.go has the same pattern. */
 const pagePath = /^\/(design|(play|labs|roles)(\/(\w|%[89A-F][0-9A-F])([\w.~-]|%[89A-F][0-9A-F])*){1,6})$/;
 
-export const isPage = (path: string | undefined): path is string => path !== undefined && pagePath.test(path);
+/** The site's base path, such as "/lab", or "". The server puts it before every site path in a script. */
+const base = "/design".replace(/\/design$/, "");
+
+export const isPage = (path: string | undefined): path is string =>
+  path !== undefined && path.startsWith(base) && pagePath.test(path.slice(base.length));
 
 /** The part of this page's query that stays when a room opens or closes: its design exercise. */
 function ownQuery(): string {
