@@ -39,7 +39,10 @@ func TestTwoMeetingsShareACodeAndNothingElse(t *testing.T) {
 		document.querySelector('.ql-drawer a[href^="/assignments?course=`+course.ID+`"]')`)
 	teacher.must("no file gets the class's key", `!/recovery/i.test(document.querySelector('.ql-drawer').textContent)`)
 
-	ben := open(t, firstPage, phone)
+	// The server refuses a phone that is waiting, and one that was lost.
+	refusable := phone
+	refusable.allow = "403"
+	ben := open(t, firstPage, refusable)
 	ben.asksToJoin("Ben Okafor")
 	ben.inRoom()
 	ben.until("the title leads home", `document.querySelector('.ql-class-title > a[href="`+home+`?stay"]')?.innerText === `+text(name))
@@ -64,7 +67,7 @@ func TestTwoMeetingsShareACodeAndNothingElse(t *testing.T) {
 	teacher.until("Ben is here, without last week's vote",
 		`lab.room.people.length === 2 && lab.room.people[1].name === 'Ben O.' && lab.room.questions[0].who.length === 0`)
 
-	newPhone := open(t, "/room/"+course.Code+"/screen", phone)
+	newPhone := open(t, "/room/"+course.Code+"/screen", refusable)
 	newPhone.until("the code alone projects nothing", `document.querySelector('main').innerText.includes('One-time code') && !lab`)
 	newPhone.do(chromedp.Navigate(site + "/room/" + course.Code))
 	newPhone.asksToJoin("Ben Okafor")

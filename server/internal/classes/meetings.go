@@ -75,7 +75,11 @@ func (s Store) Cover(ctx context.Context, seat Seat, topic Topic) error {
 	topic = Topic{Plan: shorten(topic.Plan), Title: shorten(topic.Title)}
 	c := &class{store: s, id: seat.Class}
 	return c.editMeeting(ctx, seat.Room, func(m *meeting) error {
-		if slices.Contains(m.Topics, topic) || len(m.Topics) == topicsMax {
+		// A detour to the sandbox or the tables of a plan's system has that plan's title.
+		listed := slices.ContainsFunc(m.Topics, func(t Topic) bool {
+			return t == topic || topic.Plan == "" && t.Title == topic.Title
+		})
+		if listed || len(m.Topics) == topicsMax {
 			return errUnchanged
 		}
 		m.Topics = append(m.Topics, topic)

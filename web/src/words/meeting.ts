@@ -42,7 +42,7 @@ export const checkDigits = (digits: Put): string => `Their screen shows ${digits
 export const checkNamesake = (digits: Put): string =>
   `That name is already on the roster. Ask whether the new device shows ${digits}.`;
 export const checkJoined = (digits: Put): string =>
-  `That name is on the roster twice. Ask whether the new device shows ${digits} when they press their initials.`;
+  `That name is on the roster twice. Ask whether the new device shows ${digits} when they press their avatar.`;
 export const yourDigits = (digits: Put): string => `If your teacher asks, this device’s number is ${digits}.`;
 export const waiting = (n: number): string => `${n} waiting`;
 export const teach = (name: Put): string => `Teach ${name}`;
