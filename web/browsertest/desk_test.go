@@ -14,6 +14,7 @@ const (
 	deskTopics  = `[...document.querySelectorAll('li[data-plan]')].filter(li => li.checkVisibility()).map(li => li.dataset.plan)`
 	deskRefusal = `document.querySelector('dialog [role=alert]').textContent`
 	deskOpen    = "Open its private link or a recovery file"
+	deskDeleted = "/rooms/classes/overview" // the request that fails for a deleted class
 
 	// deskPost defines post(verb, body) for a class's requests.
 	deskPost = `const post = async (verb, body) => {
@@ -73,11 +74,13 @@ func TestAFirstClassStartsFromATopicAndContinuesOnAnotherComputer(t *testing.T) 
 	p.pressOnPage("Copy link")
 	p.until("it is copied, and not displayed", `window.copied?.includes('#teacher=') && !document.querySelector('dialog input')`)
 	link := get[string](p, `copied`)
-	file := p.download(`document.querySelector('.ql-private-link').lastElementChild`)
+	file := p.download("Save as a file")
 	p.pressOnPage("Continue")
 	p.inRoom()
 
-	other := open(t, "/teach", desktop)
+	refused := desktop
+	refused.allow = "/rooms/classes/roster"
+	other := open(t, "/teach", refused)
 	other.pressOnPage(deskOpen)
 	other.insert(link[:len(link)-1])
 	other.pressOnPage("Open")
@@ -96,7 +99,9 @@ func TestAFirstClassStartsFromATopicAndContinuesOnAnotherComputer(t *testing.T) 
 
 func TestTheDeskShowsWhatEachClassNeeds(t *testing.T) {
 	t.Parallel()
-	p := open(t, "/teach", desktop)
+	s := desktop
+	s.allow = deskDeleted
+	p := open(t, "/teach", s)
 	reachDeskWithClasses(p)
 	for _, want := range []string{"1 submission to review", "1 student is asking to join", "Next in the syllabus"} {
 		p.must("the card says "+want, deskCard+`.innerText.includes(`+text(want)+`)`)

@@ -210,7 +210,7 @@ func taught() []state {
 		}
 	}
 	return []state{
-		{name: "a teacher with classes", path: "/teach", sizes: both, reach: reachDeskWithClasses},
+		{name: "a teacher with classes", path: "/teach", sizes: both, allow: deskDeleted, reach: reachDeskWithClasses},
 		{name: "a new class", path: "/teach", sizes: both, over: true, reach: func(p *tab) { p.pressOnPage("New class") }},
 		{name: "a teacher with a room", path: "/setup", sizes: both, reach: has("/teach#rooms", `document.querySelector('.ql-rooms li')`)},
 		{name: "a class that can come along", path: "/play/mutex/contention", sizes: both, reach: has("", `document.querySelector('.ql-invite .main')`)},
