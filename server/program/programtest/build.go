@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"syscall"
 )
 
 // builtEnv is the environment variable in which `make test-all` passes the path of the release binary that it has just built.
@@ -26,6 +27,9 @@ func Build(to string) error {
 }
 
 func copyFile(from, to string) error {
+	// A process that a parallel test forks meanwhile would hold the copy open, and running it would fail with ETXTBSY.
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
 	in, err := os.Open(from)
 	if err != nil {
 		return err
