@@ -232,7 +232,7 @@ func suites() []suite {
 		{name: "browser-appearance", pkg: browser, tests: []string{"aids_test.go", "axe_glossary_test.go", "faultless_test.go", "looks_test.go", "bulk_traffic_test.go", "spacetime_test.go", "still_test.go", "thumb_reach_test.go"}},
 		{name: "browser-embedding", pkg: browser, tests: []string{"abroad_test.go", "embed_test.go", "embedded_sandbox_test.go", "hosts_test.go", "late_styles_test.go", "moved_test.go", "sandbox_test.go", "under_base_path_test.go"}},
 		{name: "browser-lessons", pkg: browser, tests: []string{"assigned_lesson_test.go", "challenge_test.go", "experiment_test.go", "figure_fit_test.go", "interview_test.go", "lesson_test.go", "lesson_outline_test.go", "lessons_test.go", "reading_test.go", "sleep_test.go", "steps_test.go", "thumb_reach_test.go"}},
-		{name: "browser-labs", pkg: browser, tests: []string{"assign_test.go", "hand_in_test.go", "lab_test.go", "program_test.go"}},
+		{name: "browser-labs", pkg: browser, tests: []string{"assign_test.go", "hand_in_test.go", "lab_test.go", "program_test.go", "student_home_test.go"}},
 		{name: "browser-systems", pkg: browser, tests: []string{"design_diagram_test.go", "design_exercise_test.go", "design_run_test.go", "design_test.go", "follow_test.go", "system_test.go"}},
 		{name: "browser-links", pkg: browser, tests: []string{"links_test.go", "one_file_test.go", "pictures_test.go", "share_test.go"}},
 		{name: "browser-pages", pkg: browser, tests: []string{"evidence_test.go", "find_test.go", "first_test.go", "gallery_test.go", "home_test.go", "map_test.go", "old_browser_test.go", "pages_test.go", "partial_page_test.go"}},
