@@ -89,7 +89,9 @@ func (p page) untilNavigated(where, condition string) {
 			return
 		}
 	}
-	p.Fatalf("timed out waiting for %s (%s)", where, condition)
+	var shown string
+	err := p.eval(`location.href + " " + document.body.innerText.slice(0, 1500)`, &shown)
+	p.Fatalf("timed out waiting for %s (%s); the page: %s (%v)", where, condition, shown, err)
 }
 
 // click clicks the center of an element, given as a script.
