@@ -63,8 +63,7 @@ func startClassWalk(t *testing.T, seed uint64) *classWalk {
 		{"Next: Challenge", walkTables}, {"Start challenge", walkSandbox}, {"", walkSandbox},
 	}}
 	w.teacher = open(t, "/teach/two-phase-commit", desktop)
-	w.press("Start class")
-	w.teacher.inRoom()
+	w.teacher.startClass(teachOnce)
 	w.code = get[string](w.teacher, `lab.room.code`)
 	w.projector = open(t, "/room/"+w.code+"/screen", desktop)
 	w.take(w.join)

@@ -13,7 +13,7 @@ func TestAClassIsTaughtByThePlanOfThePageForTeachers(t *testing.T) {
 		teacher.until("it is asked", `lab.room.questions.at(-1)?.text === `+text(question)+` && lab.room.questions.at(-1).options.includes(`+text(right)+`)`)
 	}
 
-	teacher.startClass()
+	teacher.startClass(teachOnce)
 	teacher.must("c1 writes through a leader", `lab.room.view.frame.nodes.some(n => n.status === 'leader') && lab.room.view.t > 400_000`)
 	ana := joinRoom(t, get[string](teacher, `lab.room.code`), "Ana", phone)
 	teacher.takeStep("Everyone")

@@ -10,8 +10,7 @@ func attemptPlannedChallenge(t *testing.T, lesson string) (teacher, student *tab
 	t.Helper()
 	const lastPart = `[...document.querySelectorAll('button.ql-part')].at(-1)`
 	teacher = open(t, "/teach/"+lesson, desktop)
-	teacher.until("the plan can be started", `customElements.get('quorum-lab')`)
-	teacher.pressOnPage("Start class")
+	teacher.startClass(teachOnce)
 	teacher.until("the plan is listed", `lab?.room?.line.is === 'well' && `+lastPart)
 	teacher.click(lastPart)
 	teacher.pressOnPage("Start challenge")

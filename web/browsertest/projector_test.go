@@ -112,7 +112,7 @@ func TestAProjectedPollFitsBesideASystemAndBesideConsoles(t *testing.T) {
 	for lesson, run := range map[string]string{"retry-storm": ".cluster", "isolation-levels": ".consoles"} {
 		t.Run(lesson, func(t *testing.T) {
 			teacher := open(t, "/teach/"+lesson, desktop)
-			teacher.startClass()
+			teacher.startClass(teachOnce)
 			teacher.takeStep("Start poll")
 			p := open(t, "/room/"+get[string](teacher, `lab.room.code`)+"/screen", projectors[0])
 			p.until("the poll and the run have loaded", `document.querySelector('.ql-votes') && fig()?.matches('.alive') && $$('.results .line, .console').length`)

@@ -63,11 +63,16 @@ func (p *tab) takeStep(label string) {
 	p.click(mainButton)
 }
 
-// startClass presses a plan's "Start class".
-func (p *tab) startClass() {
+const teachOnce = "Teach once, without a class"
+
+// startClass presses a plan's "Start class", and then the given buttons.
+func (p *tab) startClass(choices ...string) {
 	p.Helper()
 	p.until("the plan can be started", `document.querySelector('[data-start-class]') && customElements.get('quorum-lab')`)
 	p.click(`document.querySelector('[data-start-class]')`)
+	for _, choice := range choices {
+		p.pressOnPage(choice)
+	}
 	p.inRoom()
 }
 
@@ -109,7 +114,7 @@ func (c *scriptedClass) press(part planPart, name string) {
 	c.Helper()
 	switch name {
 	case "Start class":
-		c.teacher.startClass()
+		c.teacher.startClass(teachOnce)
 		c.joinClass()
 	case "Next":
 		c.teacher.takeStep("Next: " + part.Heading)

@@ -65,8 +65,10 @@ func TestTheSiteWorksBehindAProxyUnderABasePath(t *testing.T) {
 	teacher.asks(`act('crash n1')`)
 	same(t, teacher, ana)
 
-	teacher.do(chromedp.Navigate(site + "/teach"))
-	teacher.click(`document.querySelector('[data-plan=what-breaks] button')`)
+	teacher.do(chromedp.Navigate(site + "/teach/what-breaks"))
+	teacher.until("the plan can be started", `customElements.get('quorum-lab')`)
+	teacher.pressOnPage("Start class")
+	teacher.pressOnPage("New class")
 	teacher.insert("Systems")
 	teacher.pressOnPage("Create class")
 	teacher.pressOnPage("Continue")

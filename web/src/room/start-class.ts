@@ -2,20 +2,38 @@
 
 import { memberships } from "../class-client/keys";
 import type { Topic } from "../class-client/model";
+import { newClass } from "../class-ui/new-class";
 import { Engine } from "../engine/engine";
 import { Words } from "../words/class";
+import { Words as Meeting } from "../words/meeting";
 import { InviteDialog } from "./invite-dialog";
 import { addressOf } from "./page-path";
 import { opened, type Venue } from "./passes";
 import { planRequest } from "./plan-request";
 import { handOn, prepared } from "./ready";
 import { chooseClass, chooseRoom } from "./room-choice";
-import { pageTitle } from "./title-row";
+import { action, pageTitle } from "./title-row";
+
+const startButton = (): HTMLElement | null => document.querySelector("[data-start-class]");
 
 /** A plan's page names its topic. A run's page has only the plan's ID, in its address. */
 function planTopic(): Topic {
-  const { plan, topic } = document.querySelector<HTMLElement>("[data-start-class]")?.dataset ?? {};
+  const { plan, topic } = startButton()?.dataset ?? {};
   return { plan: plan ?? new URLSearchParams(location.search).get("plan") ?? "", title: topic ?? pageTitle() };
+}
+
+/** A room without a class keeps no students and expires in a week, so a teacher doesn't get one unawares. */
+function offerClass(dialog: InviteDialog, open: (within?: Venue) => Promise<void>): void {
+  const create = async (): Promise<void> => {
+    dialog.close();
+    const teacher = await newClass();
+    if (teacher) await chooseClass(new InviteDialog(Words.startClass), open, planTopic(), [teacher]);
+  };
+  const teachOnce = (): void => {
+    dialog.wait();
+    void chooseRoom(dialog, open);
+  };
+  dialog.say(Meeting.noClassYet, action(Meeting.newClass, () => void create(), true), action(Meeting.teachOnce, teachOnce));
 }
 
 /** linked: the ID of the class that the desk's link names. Back then returns to the desk. */
@@ -34,5 +52,6 @@ export async function startClass(linked?: string): Promise<void> {
   const dialog = new InviteDialog(Words.startClass);
   const classes = memberships("teacher").filter(({ id }) => !linked || id === linked);
   if (linked || classes.length > 0) await chooseClass(dialog, open, planTopic(), classes);
+  else if (startButton()) offerClass(dialog, open);
   else await chooseRoom(dialog, open);
 }
