@@ -18,10 +18,10 @@ const maxPageLength = 300
 
 var errPage = refused(http.StatusBadRequest, string(roomlog.Malformed), `Field "page" must be the path of a sandbox, scenario, design, lab or role play on this site, such as /play/raft.`)
 
-// isPage reports whether a path, as a browser sees it, can show a room. It starts with the site's base path, if any.
+// isPage reports whether a path can show a room. Browsers send it with the site's base path, and other clients may not.
 func (h *Rooms) isPage(path string) bool {
-	page, onSite := strings.CutPrefix(path, h.base)
-	return onSite && len(page) <= maxPageLength && pagePath.MatchString(page)
+	matches := func(page string) bool { return len(page) <= maxPageLength && pagePath.MatchString(page) }
+	return matches(path) || matches(strings.TrimPrefix(path, h.base))
 }
 
 // notePage records the page of the scenario that an entry has just begun. The caller holds r.mu.

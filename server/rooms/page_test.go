@@ -90,3 +90,13 @@ func TestARoomKeepsItsPageAfterAChangeOfSettings(t *testing.T) {
 		t.Errorf("the code leads to %q", to.Page)
 	}
 }
+
+func TestAPageMayHaveTheBasePath(t *testing.T) {
+	t.Parallel()
+	s := open(t, func(c *Config) { c.URL = "http://127.0.0.1/lab" })
+	for page, valid := range map[string]bool{"/lab/play/raft": true, "/labs/new": true, "/lab/about": false, "/other/design": false} {
+		if _, no, status := s.post("/rooms", wire.Opening{Name: "Ana", Scenario: sample, Page: page}); (status == 200) != valid {
+			t.Errorf("%s: %d %+v", page, status, no)
+		}
+	}
+}
