@@ -203,3 +203,20 @@ func TestOnlyCreatingAClassNeedsTheAccessKey(t *testing.T) {
 	c.start()
 	c.assign()
 }
+
+func TestOfTwoMergedAnswersThatOfTheFirstToEnterCounts(t *testing.T) {
+	t.Parallel()
+	c := open(t, nil).newClass()
+	pass, phone, laptop := c.start(), c.join("Ben"), c.join("Ben")
+	c.seat(laptop)
+	c.seat(phone)
+	c.end(pass)
+	column := classes.Column{Cells: map[string]classes.Cell{"2": {Text: "laptop"}, "3": {Text: "phone"}}}
+	c.do("save-column", classes.Request{Meeting: pass.Room, Column: column})
+	c.do("save-meeting", classes.Request{Meeting: pass.Room, Columns: 1})
+	for _, step := range [][2]string{{"merge", `["laptop",""]`}, {"unmerge", `["phone","laptop"]`}} {
+		c.do(step[0], classes.Request{Student: laptop.row, Into: phone.row})
+		cells := asMember[classes.Results](c, c.Key, "results", classes.Request{Meeting: pass.Room}).Columns[0].Cells
+		wantJSON(t, step[0], []string{cells[phone.row].Text, cells[laptop.row].Text}, step[1])
+	}
+}

@@ -132,7 +132,9 @@ func (c *class) recordEnd(ctx context.Context, id string, room Room) error {
 				return errUnchanged
 			}
 			m.Ended = c.now()
-			m.Present = slices.Sorted(maps.Values(rows))
+			for _, p := range slices.Sorted(maps.Keys(rows)) {
+				m.Present = append(m.Present, rows[p])
+			}
 			return nil
 		})
 	}

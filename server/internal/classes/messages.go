@@ -101,7 +101,7 @@ type Meeting struct {
 	Topics   []Topic  `json:"topics"`
 	Started  int64    `json:"started"`
 	Ended    int64    `json:"ended,omitempty"`
-	Present  []string `json:"present"` // students; rows where it is stored
+	Present  []string `json:"present"` // students; stored as rows, in the order in which they entered
 	Saved    bool     `json:"saved"`   // its results no longer depend on its room
 	Headline string   `json:"headline,omitempty"`
 }

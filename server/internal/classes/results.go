@@ -142,7 +142,7 @@ func (s Store) Results(ctx context.Context, r Request) (Results, error) {
 		return Results{}, err
 	}
 	for i, column := range columns {
-		columns[i].Cells = byStudent(column.Cells, students)
+		columns[i].Cells = m.byStudent(column.Cells, students)
 	}
 	all := Results{Columns: columns, Participants: map[int]string{}}
 	if c.isSaved(m) && !r.Participants {
@@ -157,14 +157,12 @@ func (s Store) Results(ctx context.Context, r Request) (Results, error) {
 	return all, ignore(err, ErrRoomGone)
 }
 
-// byStudent gives each student one cell. If they answered on two devices before a merge, their own row counts, not the better answer.
-func byStudent(cells map[string]Cell, students map[string]string) map[string]Cell {
+// byStudent gives each student one cell. If they answered on two devices before a merge, the one that entered first counts.
+func (m meeting) byStudent(cells map[string]Cell, students map[string]string) map[string]Cell {
 	chosen := make(map[string]Cell, len(cells))
-	for _, row := range slices.Sorted(maps.Keys(cells)) {
-		student := students[row]
-		_, has := chosen[student]
-		if student != "" && (!has || row == student) {
-			chosen[student] = cells[row]
+	for _, row := range slices.Backward(m.Present) {
+		if cell, ok := cells[row]; ok && students[row] != "" {
+			chosen[students[row]] = cell
 		}
 	}
 	return chosen
