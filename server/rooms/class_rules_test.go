@@ -82,6 +82,7 @@ func TestAGradeHidesItsSeedsUntilTheDeadlineAndChangesOnlyByRelease(t *testing.T
 	score := classes.Score{SHA256: sha("one"), Points: 8, Of: 10, Parts: []classes.Part{{Text: "seed=7"}}, Note: "seed=7", Replay: "/play#seed=7"}
 	c.release(id, ben, score)
 	sees("<b>Close</b>", 0)
+	wantJSON(t, "an assignment and a release", asMember[classes.Status](c, ben.key, "status", classes.Request{}).About.News, "2")
 	comment("Well done")
 	wait(2 * day)
 	sees("<b>Close</b>", 3)

@@ -27,6 +27,7 @@ type settings struct {
 	Open *bool `json:"open,omitempty"`
 	// Live is the meeting that was started last, until its end is recorded. Invariant: no other meeting is in progress.
 	Live string `json:"live,omitempty"`
+	News int    `json:"news,omitempty"`
 	retention.Mark
 }
 
@@ -117,7 +118,7 @@ func (s Store) About(ctx context.Context, id string) (About, error) {
 
 func (c *class) about() About {
 	return About{ID: c.id, Name: c.Name, Code: c.Code, Created: c.Created, TermEnds: c.TermEnds, Deletes: c.DeletionDate(),
-		Now: c.now(), Live: c.Live}
+		Now: c.now(), Live: c.Live, News: c.News}
 }
 
 func (c *class) TaughtWith(key string) bool { return opens(key, c.KeyHash) }

@@ -150,7 +150,7 @@ func (s Store) Release(ctx context.Context, r Request) (done struct{}, _ error) 
 			return done, err
 		}
 	}
-	return done, nil
+	return done, c.addNews(ctx)
 }
 
 // prepareGrade returns the grade to store and its row, or nil if the student has that grade already.

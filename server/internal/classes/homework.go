@@ -87,7 +87,18 @@ func (s Store) Assign(ctx context.Context, r Request) (Homework, error) {
 	}
 	announce := func(id string) error { return put(ctx, c, homeworkName(id), struct{}{}) }
 	about, err := c.assignments().CreateHomework(ctx, c.id, r.Work, r.Due, announce)
-	return asHomework(about), err
+	if err != nil {
+		return Homework{}, err
+	}
+	return asHomework(about), c.addNews(ctx)
+}
+
+// addNews makes the students' open pages fetch their homework again. If a crash comes first, they do so within a minute anyway.
+func (c *class) addNews(ctx context.Context) error {
+	return c.edit(ctx, func() error {
+		c.News++
+		return nil
+	})
 }
 
 // DropHomework purges the grades of an assignment that has been deleted.

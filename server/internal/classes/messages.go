@@ -43,6 +43,7 @@ type About struct {
 	Deletes  int64  `json:"deletes"`
 	Now      int64  `json:"now"`
 	Live     string `json:"live,omitempty"` // the meeting in progress
+	News     int    `json:"news,omitempty"` // grows with each new assignment and each release
 }
 
 // Created is a new class with its teacher's key.

@@ -18,6 +18,8 @@ export interface About {
   readonly now: number;
   /** The room ID of the meeting in progress. */
   readonly live?: string;
+  /** Grows with each new assignment and each release. */
+  readonly news?: number;
 }
 
 /** One enrollment: a name that was entered on one device. */

@@ -13,8 +13,11 @@ import { openLink } from "./private-link";
 import * as views from "./views";
 import { noteVisit, visit } from "./visit";
 
-/** Homework and grades cost the server more than the status, so they are fetched less often. */
+/** Homework and grades cost the server more than the status, so without news they are fetched less often. */
 const homeworkIntervalMs = 60_000;
+
+/** Changes when the status shows that the homework on the page is out of date. */
+const versionOf = ({ key }: Membership, { student, about }: Status): string => [key, student, about?.news].join();
 
 /** Returns a function that replaces an element. If the text is the same, it leaves the focus and the open cards alone. */
 function slot(element: Element): (next: HTMLElement) => void {
@@ -33,8 +36,8 @@ export class HomePage {
   readonly #content: (next: HTMLElement) => void;
   /** The student of a private link, in a browser that stores nothing. */
   #unstored: Membership | undefined;
-  /** Whose homework is on the page, and when it was fetched, by this device's clock. */
-  #shown: { readonly key: string; readonly at: number } | undefined;
+  /** Which homework is on the page, and when it was fetched, by this device's clock. */
+  #shown: { readonly version: string; readonly at: number } | undefined;
   /** The time of the newest grade that the student had seen before this visit. */
   #seenUntil: number | undefined;
   /** The page shows a final message. */
@@ -89,7 +92,7 @@ export class HomePage {
     if (status.state === "waiting") return this.#showOnly(views.waiting(member, status));
     if (status.state === "refused") return this.#showOnly(views.shutOut(member, Words.refused, Words.refusedNote));
     if (await this.#followMeeting(status)) return;
-    const isCurrent = this.#shown?.key === member.key && Date.now() - this.#shown.at < homeworkIntervalMs;
+    const isCurrent = this.#shown?.version === versionOf(member, status) && Date.now() - this.#shown.at < homeworkIntervalMs;
     if (!isCurrent) this.#showHome(member, await api.home(member));
   }
 
@@ -124,7 +127,7 @@ export class HomePage {
     const seenItem = `ql-grades-seen:${home.student}`;
     this.#seenUntil ??= read<{ until: number }>(seenItem).until ?? 0;
     this.#content(views.homeworkAndGrades(member, home, this.#seenUntil));
-    this.#shown = { key: member.key, at: Date.now() };
+    this.#shown = { version: versionOf(member, home), at: Date.now() };
     write(seenItem, { until: Math.max(0, ...home.homework.map((w) => w.grade?.at ?? 0)) });
   }
 
