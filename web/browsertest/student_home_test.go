@@ -133,7 +133,7 @@ func TestAStudentJoinsOnceHandsInAndSeesTheGrade(t *testing.T) {
 	p.studentSees("8 of 10")
 	p.run(`location.hash = 'student=` + adasKey + `'`)
 	p.studentPresses("Sign out and remove the work")
-	p.studentSees("Ada Lovelace · your digits")
+	p.studentSees("Ada Lovelace · device number")
 	p.must("nothing of Ben's is left", draft+` === null && !JSON.stringify(localStorage).includes('Ben')`)
 	p.must("the key has left the address", `!location.hash && !history.state.link`)
 

@@ -13,15 +13,14 @@ const styles = new LazyStyles(css);
 
 interface Answer {
   readonly label: string;
-  readonly help?: string;
   readonly send: () => Promise<Roster>;
 }
 
 function answersTo(teacher: ClassKey, { student, namesake, admitted }: JoinRequest): Answer[] {
   const answers: Answer[] = [];
   if (namesake) {
-    answers.push({ label: Words.same, help: Words.sameHelp, send: () => merge(teacher, student, namesake) });
-    answers.push({ label: Words.lost, help: Words.lostHelp, send: () => merge(teacher, student, namesake, true) });
+    answers.push({ label: Words.same, send: () => merge(teacher, student, namesake) });
+    answers.push({ label: Words.lost, send: () => merge(teacher, student, namesake, true) });
   }
   answers.push({ label: namesake ? Words.different : Words.admit, send: () => admit(teacher, student) });
   if (!admitted) answers.push({ label: Words.refuse, send: () => refuse(teacher, student) });
@@ -75,11 +74,12 @@ export class JoinRequests {
       this.changed(roster);
     };
     const buttons = answersTo(this.teacher, request).map((answer) =>
-      h("button", { type: "button", class: "ql-b", title: answer.help, click: (e) => void press(e, answer) }, answer.label));
+      h("button", { type: "button", class: "ql-b", click: (e) => void press(e, answer) }, answer.label));
     card.append(
       h("b", {}, title),
       h("p", {}, advice(request)),
       h("div", {}, ...buttons),
+      h("p", { class: "small dim", hidden: !request.namesake }, Words.lostHelp),
       error);
     return card;
   }

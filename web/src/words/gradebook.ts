@@ -19,7 +19,7 @@ export enum Words {
   privateLink = "Your private link",
   privateLinkAbout = "It opens this whole class on any computer. Keep it away from students.",
   joiningOpen = "Anyone with the code can join.",
-  joiningClosed = "You admit new students.",
+  joiningClosed = "New students now need your approval.",
 
   roster = "Roster",
   meetings = "Meetings",

@@ -65,7 +65,7 @@ export const changedSince = (time: string): string => `Your changes from ${time}
 export const handedIn = (time: string, late: boolean): string => `Handed in ${late ? "late" : "on time"}, ${time}`;
 export const outOf = (points: number): string => ` of ${points}`;
 export const withheld = (time: string): string => `The details and any failing run appear after the deadline, ${time}.`;
-export const signedIn = (name: string, digits: string): string => `${name} · your digits: ${digits}`;
+export const signedIn = (name: string, digits: string): string => `${name} · device number ${digits}`;
 export const signOutTitle = (name: string): string => `Sign out ${name}?`;
 export const otherStudent = (name: string, current: string): string =>
   `You opened ${name}’s private link, but ${current} is signed in to this class in this browser.`;
