@@ -44,7 +44,7 @@ export class ClassSource implements Source {
 
     const headlines = [
       ...homework.flatMap(({ column, headline }) => about(column.title, headline)),
-      ...meetings.slice(-1).flatMap(({ meeting, headline }) => (headline ? [`${meetingTitle(meeting)}. ${headline}`] : [])),
+      ...meetings.slice(-1).flatMap(({ meeting, headline }) => (headline ? [Say.lastMeeting(meetingTitle(meeting), headline)] : [])),
     ];
     this.headline = viewed ? viewed.headline : headlines.at(-1);
     this.replay = meetings.at(-1)?.replay;

@@ -80,6 +80,7 @@ export const joinAt = (address: string, code: string): string => `To join, open 
 export const hiddenRequests = (n: number): string =>
   `${plural(n, "1 student is", `${n} students are`)} asking to join. Turn off “Hide names” to answer.`;
 export const about = (subject: string, text: string): string => `${subject}: ${text}`;
+export const lastMeeting = (title: string, headline: string): string => `Latest meeting: ${title}. ${headline}`;
 export const stillLoading = (title: string): string => `“${title}” is still loading.`;
 export const came = (n: number): string => `${n} came`;
 export const total = (right: number, of: number): string => `${right} of ${of} right`;
