@@ -30,7 +30,7 @@ type record struct {
 
 	// Only for homework, whose records have no name or key.
 	member *Member
-	merged []record // those of the member's other rows
+	merged []record // the records of the member's other rows
 }
 
 // A version is a receipt and the ID of its text. IDs are never reused, so a text that no record names can safely be deleted.

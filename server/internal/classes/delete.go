@@ -12,7 +12,7 @@ import (
 func (s Store) Remove(ctx context.Context, r Request) (Roster, error) {
 	return s.changeRoster(ctx, r, func(c *class) error {
 		err := c.editMerges(ctx, func() error {
-			if c.merges.studentOf(r.Student) != r.Student { // an out-of-date page must not delete whoever it was merged into
+			if c.merges.studentOf(r.Student) != r.Student { // an out-of-date page must not delete the student it was merged into
 				return errNoStudent
 			}
 			_, err := c.row(ctx, r.Student)

@@ -12,7 +12,7 @@
 //	grade.R.H     the teacher's comment, and the released grade
 //
 // Work, answers and grades belong to rows, and are combined when they are read. A merge is therefore one write, which moves nothing and
-// can be undone. A student's ID is that of the row into which their others were merged. Their latest on-time submission counts.
+// can be undone. A student takes their ID from the row that the others were merged into. Their latest on-time submission counts.
 //
 // A document is replaced only if it hasn't changed since it was read, so any number of servers can share a class. Deleting a student or
 // a class takes effect with its first write, and the sweep finishes what a crash interrupts.

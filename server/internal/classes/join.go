@@ -9,7 +9,7 @@ import (
 	"quorumlab/server/internal/assignments"
 )
 
-// Join adds a row for a key, unless it has one. The request's ID is that of the class which the journal has for its code.
+// Join adds a row for a key, unless it has one. The caller looks up the class by the request's code, and sets its ID.
 func (s Store) Join(ctx context.Context, r Request) (Status, error) {
 	c, err := s.byCode(ctx, r.ID, r.Code)
 	name, errName := assignments.CleanName(r.Name)

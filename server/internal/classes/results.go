@@ -14,7 +14,7 @@ import (
 
 func columnName(meeting, index string) string { return "column." + meeting + "." + index }
 
-// A packedColumn is a Column as gzipped JSON. Its cells repeat each other, and those of a full class might not fit otherwise.
+// A packedColumn is a Column as gzipped JSON. Its cells repeat each other, and a full class's cells might not fit otherwise.
 type packedColumn []byte
 
 func pack(column Column) (packedColumn, error) {
@@ -33,7 +33,7 @@ func (p packedColumn) unpack() (column Column, _ error) {
 	return column, err
 }
 
-// isSaved is false again if the store loses a column, so that the teacher's page saves it anew while the room lasts.
+// isSaved is false again if the store loses a column, so that the teacher's page saves it again while the room lasts.
 func (c *class) isSaved(m meeting) bool {
 	return m.Saved && !c.store.Journal.Lost(Owner(c.id), columnName(m.ID, "*"))
 }
@@ -116,7 +116,7 @@ func (s Store) SaveMeeting(ctx context.Context, r Request) (done struct{}, _ err
 	})
 }
 
-// columns returns those of a meeting's first n columns that are stored.
+// columns returns a meeting's first n columns, without any that are missing.
 func (c *class) columns(ctx context.Context, meeting string, n int) ([]Column, error) {
 	stored, err := readAll[packedColumn](ctx, c, columnName(meeting, "*"))
 	columns := []Column{}
