@@ -33,6 +33,13 @@ func (m member) sees(words string) {
 	m.untilNavigated(words, `document.body.innerText.replace(/\s+/g, ' ').includes(`+testkit.Quote(words)+`)`)
 }
 
+// seesRows waits until the gradebook has exactly these rows. Its columns load independently, in any order.
+func (m member) seesRows(rows ...string) {
+	m.Helper()
+	const shown = `[...document.querySelectorAll('tbody tr')].map(row => [...row.cells].map(c => c.textContent).join('|')).join('\n')`
+	m.untilNavigated("the gradebook's rows", shown+` === `+testkit.Quote(strings.Join(rows, "\n")))
+}
+
 func (m member) clicks(element string) {
 	m.Helper()
 	m.untilNavigated("a control", element+`?.getClientRects().length`)
@@ -188,15 +195,12 @@ func TestAClassKeepsOneCodeAndOneRowPerStudentAcrossMeetingsAndDevices(t *testin
 	teacher.teaches(ana, ben)
 
 	t.Log("She comments and releases the grades.")
-	teacher.sees("10 of 10")
+	teacher.seesRows("Ana Ribeiro|came|came|10 of 10", "Ben Okafor|came|came|8 of 10")
 	teacher.clicks(`[...document.querySelectorAll('tbody td')].find(cell => cell.textContent === '8 of 10')`)
 	teacher.types("aside textarea", "Send each request once.")
 	teacher.presses("Release 2 grades")
 	teacher.sees("Released")
-	rows := teacher.read(`[...document.querySelectorAll('tbody tr')].map(row => [...row.cells].map(c => c.textContent).join('|')).join('\n')`)
-	if want := "Ana Ribeiro|came|came|10 of 10\nBen Okafor|came|came|8 of 10, with a comment"; rows != want {
-		t.Errorf("the gradebook has the rows\n%s\nwant\n%s", rows, want)
-	}
+	teacher.seesRows("Ana Ribeiro|came|came|10 of 10", "Ben Okafor|came|came|8 of 10, with a comment")
 	ana.entersCode(server, code)
 	ana.sees("10 of 10")
 	ana.must("Ben's comment isn't hers", `!document.querySelector('blockquote')`)
