@@ -1,29 +1,12 @@
 package browsertest
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
 
 	"quorumlab/web/internal/testkit"
 )
-
-// clickGuard monitors the next click. If the element has moved away by the time the button goes down, as when the page scrolls by
-// itself, the click is hidden from the page and marked as missed. So is a click that is released outside the element.
-const clickGuard = `(e, x, y) => {
-	const over = new AbortController(), state = window.aimed = {missed: false, over};
-	const there = () => { const r = e.getBoundingClientRect(); return r.left <= x && x <= r.right && r.top <= y && y <= r.bottom };
-	let hit = false;
-	for (const type of ['pointerdown', 'mousedown', 'pointerup', 'mouseup', 'click']) addEventListener(type, event => {
-		if (!event.isTrusted) return;
-		if (type === 'pointerdown') [state.missed, hit] = [!there(), event.composedPath().includes(e)];
-		if (type === 'pointerup' && hit && e.checkVisibility() && e.closest('button, a, label, summary') && !there()) state.missed = true;
-		if (state.missed) event.preventDefault(), event.stopImmediatePropagation();
-		if (type === 'click') over.abort();
-	}, {capture: true, signal: over.signal});
-	return true;
-}`
 
 // click clicks the center of an element, given as a script, once it has stopped moving.
 func (p *tab) click(element string) {
@@ -59,11 +42,11 @@ func (p *tab) middleOf(element string, began time.Time) (x, y float64) {
 // pressAt clicks an element's last known position, and reports whether it was still there.
 func (p *tab) pressAt(element string, x, y float64) bool {
 	p.Helper()
-	if !get[bool](p.unsettled(), fmt.Sprintf(`(e => !!e && (%s)(e, %v, %v))(%s)`, clickGuard, x, y, element)) {
+	if !get[bool](p.unsettled(), testkit.GuardClick(element, x, y)) {
 		return false
 	}
 	p.sendClick(x, y)
-	missed, err := ask[bool](p, `(window.aimed?.over.abort(), !!window.aimed?.missed)`)
+	missed, err := ask[bool](p, testkit.ClickMissed)
 	if err != nil && !testkit.IsNavigating(err) {
 		p.Fatal(err)
 	}

@@ -97,10 +97,16 @@ func (p page) untilNavigated(where, condition string) {
 // click clicks the center of an element, given as a script.
 func (p page) click(element string) {
 	p.Helper()
+	p.unsettled().clickAt(p.middleOf(element)) // it has just settled
+}
+
+// middleOf scrolls an element into view, and returns its center.
+func (p page) middleOf(element string) (x, y int) {
+	p.Helper()
 	p.until(element+" is visible", `seen(`+element+`)`)
 	var at [2]int
 	p.check(p.eval(`(e => { e.scrollIntoView({block: 'center'}); const r = e.getBoundingClientRect(); return [r.left + r.width / 2, r.top + r.height / 2].map(Math.round) })(`+element+`)`, &at))
-	p.unsettled().clickAt(at[0], at[1]) // it has just settled
+	return at[0], at[1]
 }
 
 // clickAt clicks a point of the viewport.

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"quorumlab/web/internal/testkit"
 )
@@ -40,11 +41,26 @@ func (m member) seesRows(rows ...string) {
 	m.untilNavigated("the gradebook's rows", shown+` === `+testkit.Quote(strings.Join(rows, "\n")))
 }
 
+// clicks tries again if the element moves away, since these pages change whenever the server has news.
 func (m member) clicks(element string) {
 	m.Helper()
 	m.untilNavigated("a control", element+`?.getClientRects().length`)
 	m.run(`if (!window.seen) {` + helpers + `}`)
-	m.click(element)
+	for began := time.Now(); time.Since(began) < patience; {
+		x, y := m.middleOf(element)
+		var present bool
+		m.check(m.eval(testkit.GuardClick(element, float64(x), float64(y)), &present))
+		if !present {
+			continue
+		}
+		m.unsettled().clickAt(x, y)
+		var missed bool
+		navigating := m.eval(testkit.ClickMissed, &missed) != nil
+		if navigating || !missed {
+			return
+		}
+	}
+	m.Fatalf("%s never stopped moving", element)
 }
 
 // presses clicks the link or button with that label, in the dialog if one is open.
