@@ -79,7 +79,14 @@ func TestTwoMeetingsShareACodeAndNothingElse(t *testing.T) {
 	ben.until("the lost phone is out of the meeting", `location.pathname === `+text(home)+` && !sessionStorage.getItem('ql-room-`+course.Code+`')`)
 	newPhone.inRoom()
 
-	teacher.pressOnPage("End meeting")
+	// The main button leads to the end of the plan, and then out of the meeting.
+	teacher.showTab("Plan")
+	teacher.click(`[...document.querySelectorAll('button.ql-part')].at(-1)`)
+	for label := ""; label != "End meeting"; {
+		teacher.until("the last part has a next step", mainButton+` && !document.querySelector('.ql-step + div > .ql-part')`)
+		label = get[string](teacher, mainButton+`.textContent`)
+		teacher.takeStep(label)
+	}
 	teacher.pressOnPage("End for everyone")
 	newPhone.until("the student is at home", `location.pathname + location.search === `+text(home))
 }

@@ -71,7 +71,8 @@ export class ClassDrawer implements Face {
     this.#networkGame = run && new Game(run);
     this.#delivery = run && new DeliveryControls(run);
     this.#plan = this.#createPlan(rights, naming);
-    this.#steps = new StepButtons(room, this.#plan, () => this.update());
+    const meetingEnd = room.classId ? endingMeeting(() => void room.end()) : undefined;
+    this.#steps = new StepButtons(room, this.#plan, meetingEnd?.step, () => this.update());
     this.#list = new PlanList(this.#plan, (index) => void this.#steps.take(() => this.#plan.goTo(index)));
     this.#list.card.append(this.#polls.element, this.#tries?.element ?? "", this.#steps.element);
     this.#results = resultsLink(room.code, Words.allResults);
@@ -84,7 +85,7 @@ export class ClassDrawer implements Face {
     this.#assign.hidden = lacksClassKey;
     if (lacksClassKey) setText(resultsHelp, Meeting.Words.resultsElsewhere);
 
-    const tabs = this.#tabs, footer = this.#createFooter(rights);
+    const tabs = this.#tabs, footer = this.#createFooter(rights, meetingEnd?.element);
     this.#planTab = tabs.add([Words.planTab], this.#polls.form.element, this.#games.element, this.#list.element, leaving.runs);
     const panels = h("div", { class: "ql-class" },
       this.#planTab,
@@ -119,10 +120,10 @@ export class ClassDrawer implements Face {
     });
   }
 
-  #createFooter(rights: Rights): HTMLElement {
+  #createFooter(rights: Rights, meetingEnd: HTMLElement | undefined): HTMLElement {
     const { room } = this;
-    const end = room.classId ? endingMeeting(() => void room.end())
-      : ending({ get code() { return room.code; }, keeps: room.keeps, end: () => void room.end(), save: () => saveSession(room) });
+    const end = meetingEnd ??
+      ending({ get code() { return room.code; }, keeps: room.keeps, end: () => void room.end(), save: () => saveSession(room) });
     return h("div", { class: "ql-class-foot" },
       h("p", { class: "small dim" }, Words.anyTime),
       h("div", { class: "ql-any-time" },

@@ -21,7 +21,13 @@ export class StepButtons {
   /** A step can take several log entries. Presses are ignored until the last, so the next step must not be offered before it. */
   #taking = false;
 
-  constructor(private readonly room: RoomBase, private readonly plan: ClassPlan, private readonly changed: () => void) {
+  /** afterPlan is the main button's step once the plan has no more. */
+  constructor(
+    private readonly room: RoomBase,
+    private readonly plan: ClassPlan,
+    private readonly afterPlan: Step | undefined,
+    private readonly changed: () => void,
+  ) {
     const [main, ...others] = this.#buttons;
     this.element.append(this.#progress, h("div", {}, this.#status, ...others), main ?? "", this.#error);
   }
@@ -41,14 +47,14 @@ export class StepButtons {
     const { plan, room: { questions, people, may } } = this, open = questions.findLast((q) => q.is === "open");
     setAttr(this.element, "aria-busy", String(this.busy));
     if (this.busy) return;
-    this.#steps = may.teach ? [plan.next, ...plan.alternatives] : [];
+    const { next } = plan, finished = plan.part !== undefined && !next;
+    this.#steps = may.teach ? [finished ? this.afterPlan : next, ...plan.alternatives] : [];
     this.#buttons.forEach((button, i) => {
       button.hidden = !this.#steps[i];
       setText(button, this.#steps[i]?.label ?? "");
     });
     // Someone who has answered still counts when their phone sleeps.
     const asked = people.filter((p) => !p.may.teach && (p.here || open?.who.includes(p.p))).length;
-    const finished = plan.part !== undefined && !this.leads;
     this.element.hidden = !may.teach || (!finished && !this.#steps.some(Boolean));
     this.#progress.hidden = !open;
     setAttr(this.#progress, "value", String((open?.who.length ?? 0) / Math.max(1, asked)));
