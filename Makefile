@@ -287,7 +287,7 @@ chaos: need-go ## kill, pause and partition servers under load, damage their dis
 	$(GO) test -timeout 0 -count 1 -v -run 'IsFrozen|IsCutOff' ./server/journal -args -chaos
 	$(GO) test -timeout 0 -count 1 -v -run KilledAtAnyMoment ./server/rooms -args -kills $(KILLS)
 	$(GO) test -timeout 0 -count 1 -v -run 'FifteenWeekCourse|UpgradeSurvives' ./server/rooms -args -faults $(FAULTS)
-	$(GO) test -timeout 0 -count 1 -v -run TermWithRandomKills -bench Gradebook -benchtime 5x ./server/rooms -args -students 300 -faults 60
+	$(GO) test -timeout 0 -count 1 -v -run 'TermWithRandomKills|LimitOfJoins' -bench Gradebook -benchtime 5x ./server/rooms -args -students 300 -faults 60
 	$(GO) test -timeout 0 -count 1 -v ./server/cluster -args -rounds $(ROUNDS)
 
 clean: ## remove build output and node_modules

@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"fmt"
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -192,6 +193,48 @@ func TestAClassRefusesWhatIsOverItsLimits(t *testing.T) {
 	fill(classes.StudentsMax - 1)
 	over("admit", classes.Request{Student: waiting[0].Student})
 	c.do("merge", classes.Request{Student: waiting[0].Student, Into: ben.row, Lost: true}) // a full class can still replace a phone
+}
+
+func TestAClassAtItsLimitOfMeetingsKeepsThemAll(t *testing.T) {
+	t.Parallel()
+	c, server, _ := timedClass(t)
+	ana := c.join("Ana")
+	for held := 1; held <= classes.MeetingsMax; held++ {
+		pass := c.start()
+		c.seat(ana)
+		c.end(pass)
+		if held%25 == 0 { // a restart resets the limit of 30 new rooms an hour
+			server.stop(os.Kill)
+			server.start()
+		}
+	}
+	if _, no, _ := c.post("/rooms", c.opening(c.Key)); no.Code != "limit" || !strings.Contains(no.Say, "100 meetings") {
+		t.Errorf("one more meeting is refused with %+v", no)
+	}
+	if got := len(c.overview().Meetings); got != classes.MeetingsMax {
+		t.Errorf("the class has %d meetings, want %d", got, classes.MeetingsMax)
+	}
+}
+
+func TestAClassAtItsLimitOfJoinsForgetsOnlyThoseWhoWereRefused(t *testing.T) {
+	t.Parallel()
+	if *termStudents < 300 {
+		t.Skip("a thousand joins take half a minute; make chaos runs this with -students 300")
+	}
+	const joinsMax = 1000
+	c, _, wait := timedClass(t)
+	c.join("Ana")
+	for range joinsMax - 2 {
+		c.do("remove", classes.Request{Student: c.join("Visitor").row})
+		wait(time.Second)
+	}
+	c.do("change", classes.Request{Open: new(false)})
+	c.do("refuse", classes.Request{Student: c.join("Stranger").row})
+	c.do("admit", classes.Request{Student: c.join("Ben").row})
+	c.refuses("limit", rand.Text(), "join", classes.Request{Code: c.Code, Name: "One more"})
+	if got := c.overview().Students; len(got) != 2 {
+		t.Errorf("the class has the students %+v, want Ana and Ben", got)
+	}
 }
 
 func TestOnlyCreatingAClassNeedsTheAccessKey(t *testing.T) {
