@@ -4,14 +4,14 @@ import (
 	"bufio"
 	"fmt"
 	"io"
-	"os"
 	"os/exec"
 	"strings"
+	"syscall"
 )
 
 // stop ends a program that has been started.
 func stop(cmd *exec.Cmd) {
-	_ = cmd.Process.Signal(os.Interrupt) // it may have exited already
+	_ = cmd.Process.Signal(syscall.SIGTERM) // it may have exited already; a background job would ignore SIGINT
 	_ = cmd.Wait()
 }
 
