@@ -2,6 +2,7 @@ package browsertest
 
 import (
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -135,7 +136,7 @@ func TestAStudentJoinsOnceHandsInAndSeesTheGrade(t *testing.T) {
 	p.studentPresses("Sign out and remove the work")
 	p.studentSees("Ada Lovelace · device number")
 	p.must("nothing of Ben's is left", draft+` === null && !JSON.stringify(localStorage).includes('Ben')`)
-	p.must("the key has left the address", `!location.hash && !history.state.link`)
+	p.must("the key has left the address", `!location.hash && !history.state.student`)
 
 	// Her page joins a meeting by itself, unless she has come out of it.
 	teacher.asClassTeacher(`await post('/rooms', {name: 'Teacher', scenario: ` + text(election) + `, num: 1, den: 1,
@@ -145,4 +146,16 @@ func TestAStudentJoinsOnceHandsInAndSeesTheGrade(t *testing.T) {
 	p.studentSees("Return to class")
 	teacher.asClassTeacher(`await send('remove', {student: ` + text(ada) + `})`)
 	p.studentSees("This browser is no longer in the class")
+}
+
+func TestAStudentsPrivateLinkOpensOnANewDevice(t *testing.T) {
+	t.Parallel()
+	c := &gradedClass{pagelessClass: pagelessClass{T: t}}
+	c.post("create", "", map[string]any{"name": "Systems", "termEnds": time.Now().AddDate(0, 3, 0).UnixMilli()}, c)
+	key := c.join("Ana Ribeiro")
+	p := open(t, "/classes/"+c.ID+"/home#student="+key, phone)
+	p.studentSees("Ana Ribeiro · device number")
+	p.must("the history entry has no key", `!JSON.stringify([location.href, history.state]).includes(`+text(key)+`)`)
+	p.do(chromedp.Reload())
+	p.studentSees("Ana Ribeiro · device number")
 }

@@ -74,11 +74,11 @@ export class HomePage {
   }
 
   async #followLink(): Promise<void> {
-    const { link } = visit();
-    if (link === undefined) return;
-    const member = await openLink({ id: this.id, key: link });
+    const key = visit().student;
+    if (key === undefined) return;
+    const member = await openLink({ id: this.id, key });
     if (!remember(member)) this.#unstored = member;
-    noteVisit({ link: undefined });
+    noteVisit({ student: undefined });
   }
 
   async #refresh(known: Membership): Promise<void> {
@@ -143,7 +143,7 @@ export class HomePage {
     const badKey = why.code === "pass" || why.code === "malformed";
     if (why.code === "gone") {
       this.#end(views.gone(member));
-    } else if (badKey && visit().link !== undefined) {
+    } else if (badKey && visit().student !== undefined) {
       const [label, href] = member ? [Words.continue, classPath("student", this.id)] : [Words.enterCode, "/room"];
       this.#end(views.message(Words.linkFailed, Words.badLink, label, href));
     } else if (badKey && member) {
@@ -157,7 +157,7 @@ export class HomePage {
 
   #end(view: HTMLElement): void {
     this.#ended = true;
-    noteVisit({ link: undefined });
+    noteVisit({ student: undefined });
     this.#showOnly(view);
   }
 }

@@ -7,14 +7,6 @@ import type { ClassKey } from "../class-client/model";
 import type { Refusal } from "../room/model";
 import * as Say from "../words/student";
 import { askToSignOut } from "./sign-out";
-import { noteVisit } from "./visit";
-
-/** Moves a link's key from the address to the history entry. Returns whether there was one. */
-export function takeLink(): boolean {
-  const link = new URLSearchParams(location.hash.slice(1)).get("student");
-  if (link !== null) noteVisit({ link });
-  return link !== null;
-}
 
 /**
  * Verifies a link, and returns the membership to continue with. Anyone can send a link, so it replaces another student only if the

@@ -1,5 +1,5 @@
 // Runs before the first paint and before any other script. It reserves the space of the Hand in bar, and moves a private link's key from
-// the address to the history entry, where the bar collects it.
+// the address to the history entry, where the bar or the class page collects it.
 
 import { rememberedAssignment } from "./pages";
 
