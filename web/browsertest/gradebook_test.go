@@ -143,4 +143,11 @@ func TestAGradebookSavesAMeetingAndReleasesGradesFromItsPrivateLink(t *testing.T
 	p.until("the saved answers are shown", `textOf('Ana Ribeiro') === 'Correct: n1|Correct: Solved try 1'`)
 	p.click(`cellOf('Ana Ribeiro', 2)`)
 	p.until("the room still replays them", `panel().querySelector('a') && panel().textContent.includes('crash n1')`)
+
+	press("main", "Settings")
+	press("dialog", "Sign out")
+	press("dialog", "Sign out")
+	p.until("the desk opens", `location.pathname === '/teach'`)
+	p.must("the browser keeps no key", `!JSON.stringify([localStorage, sessionStorage]).includes(`+text(c.Key)+`)`)
+	c.post("overview", c.Key, nil, nil) // the class itself remains
 }

@@ -85,6 +85,9 @@ class Gradebook {
 
   async #poll(): Promise<void> {
     if (document.hidden || this.#closed) return;
+    // Another tab, or one that the Back button restores, still has the key in memory.
+    const signedOut = this.access.stored && !membership("teacher", this.access.teacher.id);
+    if (signedOut) return location.replace("/teach");
     await this.#term.refresh();
     this.#pollLater();
   }

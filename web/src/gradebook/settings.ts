@@ -43,12 +43,17 @@ function joiningSwitch(term: Term): HTMLElement {
   return h("div", {}, h("label", { class: "ql-switch" }, input, Words.openJoining), status);
 }
 
+/** Removes the class's key and cached grades from this browser. */
+async function signOut(term: Term): Promise<void> {
+  term.close();
+  await Promise.all(term.overview.homework.map(({ id }) => forgetGrades(id)));
+  forgetClass("teacher", term.teacher.id);
+  location.replace("/teach");
+}
+
 async function deleteClass(term: Term): Promise<void> {
   await api.deleteClass(term.teacher);
-  term.close();
-  forgetClass("teacher", term.teacher.id);
-  await Promise.all(term.overview.homework.map(({ id }) => forgetGrades(id)));
-  location.replace("/teach");
+  await signOut(term);
 }
 
 export function showSettings(term: Term): void {
@@ -63,5 +68,6 @@ export function showSettings(term: Term): void {
     ...dateForms(term),
     joiningSwitch(term),
     confirmed(Words.newCode, Words.newCodeQuestion, newCode),
+    confirmed(Words.signOut, Words.signOutQuestion, () => signOut(term)),
     confirmed(Words.deleteClass, Say.deleteClassQuestion(term.overview.name), () => deleteClass(term))));
 }

@@ -17,7 +17,7 @@ export enum Words {
   startClass = "Start class",
   returnToClass = "Return to class",
   privateLink = "Your private link",
-  privateLinkAbout = "It opens this whole class on any computer. Keep it away from students.",
+  privateLinkAbout = "It opens this whole class on any computer. Keep it away from students. For a shared lectern, start class and get a one-time code under People.",
   joiningOpen = "Anyone with the code can join.",
   joiningClosed = "New students now need your approval.",
 
@@ -67,6 +67,8 @@ export enum Words {
   openJoining = "Let students join without asking",
   newCode = "New class code",
   newCodeQuestion = "Replace the class code? The old one will stop working. Students who have joined stay in the class.",
+  signOut = "Sign out",
+  signOutQuestion = "Remove this class from this browser? You will need your private link to open it again. On a shared computer, also close its other tabs and clear the browser’s history, which may have the link.",
   deleteClass = "Delete class",
 }
 
