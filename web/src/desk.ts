@@ -3,10 +3,15 @@
 import { Classes } from "./desk/classes";
 import { movedTo } from "./desk/old-anchors";
 import { Topics } from "./desk/topics";
+import { h } from "./dom/dom";
+import { Words } from "./words/desk";
 
 const topics = new Topics();
 // An exported site has only the topics.
-const classes = document.getElementById("desk-cards") && new Classes(topics);
+const cards = document.getElementById("desk-cards");
+const classes = cards && new Classes(topics);
+// A lectern comes here after its meeting, and has no class to show.
+if (location.hash === "#ended") cards?.before(h("p", { class: "good", role: "status" }, Words.lecternDone));
 
 function followAddress(): void {
   const moved = movedTo(location.hash);

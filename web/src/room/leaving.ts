@@ -116,6 +116,8 @@ export function endingMeeting(end: () => void): { readonly element: HTMLElement;
     h("div", { id, popover: true, class: "ql-menu ql-over" },
       h("h2", { class: "ql-h" }, Meeting.endQuestion),
       h("p", {}, Meeting.endText),
-      h("div", { class: "ql-ctl" }, h("button", { type: "button", class: "ql-b danger", click: end }, Meeting.endIt))));
+      h("div", { class: "ql-ctl" },
+        h("button", { type: "button", class: "ql-b danger", click: end }, Meeting.endIt),
+        h("button", { type: "button", class: "ql-b", popovertarget: id }, Meeting.keepGoing))));
   return { element, step: { label: Meeting.end, run: () => ask.click() } };
 }

@@ -43,7 +43,7 @@ export function leaveWhenOver(room: RoomBase, pass: Pass): void {
   let refused: RoomBase["line"] | undefined;
   const check = (): void => {
     const { line } = room;
-    if (line.is === "ended") return leaveFor(me ? classPath(me.role, me.id) : wayOut(me));
+    if (line.is === "ended") return leaveFor(me ? classPath(me.role, me.id) : "/teach#ended");
     if (line.is === "well") retry = "unused";
     if (!line.badPass || line === refused) return;
     refused = line;

@@ -17,6 +17,7 @@ export enum Words {
   tryAgain = "Try again",
   forget = "Remove from this list",
   openTitle = "Open a class",
+  lecternDone = "The meeting has ended, and this computer no longer has access. See the results in the gradebook on your own computer.",
   link = "Private link",
   linkHelp = "You can copy it from the gradebook on the other computer.",
   file = "Or a file",
