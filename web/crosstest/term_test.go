@@ -226,4 +226,5 @@ func TestAClassKeepsOneCodeAndOneRowPerStudentAcrossMeetingsAndDevices(t *testin
 	ben.presses("Watch the failing run")
 	ben.untilNavigated("the run", `location.pathname === '/labs/new' &&
 		document.querySelector('quorum-lab')?.shadowRoot?.querySelector('.lab.alive:not(.waiting)')?.dataset.k > 0`)
+	ben.untilNavigated("the run to be on the screen", query("quorum-lab")+`.getBoundingClientRect().top < innerHeight * 0.75`)
 }

@@ -65,6 +65,9 @@ async function startFreeEditor(id: string, figure: QuorumLab): Promise<void> {
   if (found) source.say(found instanceof Error ? found.message : Words.fromLink, !link);
   void source.load();
   await preview.run(link ? { event: link.event, ...(link.time > 0 && { time: link.time }) } : { event: 0 });
+  // A link to a moment is about the run, which on a phone is below the code.
+  const linksToMoment = link !== undefined && link.event > 0;
+  if (linksToMoment && scrollY === 0) part("run").scrollIntoView({ block: "nearest" });
 }
 
 const figure = document.querySelector<QuorumLab>("quorum-lab"), { lab = "", module, scenario } = document.querySelector<HTMLElement>("[data-lab]")?.dataset ?? {};
