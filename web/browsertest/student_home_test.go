@@ -115,7 +115,8 @@ func TestAStudentJoinsOnceHandsInAndSeesTheGrade(t *testing.T) {
 	p.do(chromedp.Navigate(site + "/room"))
 	p.studentTypes("[name=code]", code)
 	p.studentSees("Old duplicates")
-	p.must("a link that isn't to this site is not offered", `!document.querySelector('.ql-grade a')`)
+	p.must("a link that isn't to this site is not offered",
+		`[...document.querySelectorAll('.ql-grade a')].map(a => a.getAttribute('href')).join() === `+text("/assignments/"+homework))
 	release("/labs/new")
 	p.do(chromedp.Reload())
 	p.studentSees("Watch the failing run")

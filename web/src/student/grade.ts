@@ -61,12 +61,10 @@ function buttons(homework: Graded, key: string): HTMLElement {
   // A lesson's answers can be read only beside its questions.
   const isLesson = work.startsWith("lesson/");
   const hasText = gradedAttempt !== undefined && !isLesson;
-  const hasDiagram = work.startsWith("design/");
-  const canImprove = grade.withheld === true;
   return h("div", { class: "buttons" },
     grade.replay && replayLink(grade.replay),
     hasText && h("button", { type: "button", class: "ql-b", click: () => void showSubmission(homework, key) }, submission),
-    (canImprove || hasDiagram || !hasText) && h("a", { class: "ql-b", href: `/assignments/${id}` }, isLesson ? submission : Words.openHomework));
+    h("a", { class: "ql-b", href: `/assignments/${id}` }, isLesson ? submission : Words.openHomework));
 }
 
 export function gradeCard(homework: Graded, key: string, now: number, isNew: boolean): HTMLDetailsElement {
