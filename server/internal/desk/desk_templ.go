@@ -138,7 +138,7 @@ func (p Page) classes() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<ul id=\"desk-cards\"></ul><p class=\"desk-empty\"><b>No classes yet.</b> Pick a topic and press “Start class”. Students join once on their phones, and the same code works all term.</p><noscript><p>Turn on JavaScript to create or open a class. You can read every plan without it.</p></noscript><p class=\"dim\">Missing a class? It may be on another computer. <button type=\"button\" class=\"desk-link\" id=\"desk-open\" disabled>Open its private link or a recovery file</button></p>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<ul id=\"desk-cards\"></ul><p class=\"desk-empty\"><b>No classes in this browser.</b> Pick a topic and press “Start class”. Students join once on their phones, and the same code works all term.</p><noscript><p>Turn on JavaScript to create or open a class. You can read every plan without it.</p></noscript><p class=\"dim\">Missing a class? It may be on another computer. <button type=\"button\" class=\"desk-link\" id=\"desk-open\" disabled>Open its private link or a recovery file</button></p>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
