@@ -3,6 +3,7 @@ package browsertest
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -95,6 +96,22 @@ func TestAFirstClassStartsFromATopicAndContinuesOnAnotherComputer(t *testing.T) 
 	other.pressOnPage("Return to class")
 	other.inRoom()
 	other.must("it is the same meeting", `lab.room.code === `+text(get[string](p, `lab.room.code`)))
+
+	// The tab's pass has the key in it, and stays under the old code.
+	gradebook, key, _ := strings.Cut(link[strings.Index(link, "/classes/"):], "#teacher=")
+	oldCode := get[string](other, `lab.room.code`)
+	other.do(chromedp.Navigate(site + gradebook))
+	confirm := func(setting string) {
+		other.pressOnPage("Settings")
+		other.pressOnPage(setting)
+		other.pressOnPage(setting)
+	}
+	confirm("New class code")
+	other.until("the class has a new code", `!document.querySelector('dialog[open]') &&
+		document.querySelector('.ql-gradebook-code b').textContent.replace(/\s/, '') !== `+text(oldCode))
+	confirm("Sign out")
+	other.until("the desk opens", `location.pathname === '/teach'`)
+	other.must("the browser keeps no key", `!JSON.stringify([localStorage, sessionStorage]).includes(`+text(key)+`)`)
 }
 
 func TestTheDeskShowsWhatEachClassNeeds(t *testing.T) {

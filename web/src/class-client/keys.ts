@@ -55,8 +55,8 @@ export function remember(member: Membership): boolean {
 }
 
 export function forgetClass(role: Role, id: string): void {
-  // A meeting's pass has the key in it.
-  forget(membership(role, id)?.code ?? "");
+  // A meeting's pass has the key in it, and is stored under the code that the class had then.
+  for (const code of membership(role, id)?.codes ?? []) forget(code);
   try {
     localStorage.removeItem(prefix(role) + id);
   } catch {
