@@ -55,6 +55,10 @@ func TestTwoMeetingsShareACodeAndNothingElse(t *testing.T) {
 	// Ben leaves early, so his tab still has the first meeting's pass next week.
 	ben.do(chromedp.Navigate(site + "/healthz"))
 	teacher.pressOnPage("End meeting")
+	teacher.must("no press can reach the poll behind the question", `document.querySelector('dialog:modal')`)
+	teacher.pressOnPage("Cancel")
+	teacher.must("the poll goes on", `lab.room.line.is === 'well' && lab.room.questions[0].is === 'open'`)
+	teacher.pressOnPage("End meeting")
 	teacher.pressOnPage("End for everyone")
 	teacher.until("the teacher is in her gradebook", `location.pathname === `+text(gradebook))
 

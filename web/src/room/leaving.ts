@@ -10,7 +10,6 @@ import { Words as Meeting } from "../words/meeting";
 import { codeInGroups } from "./code";
 import type { RoomBase } from "../room-client/room-base";
 import type { Pass, Room } from "./model";
-import type { Step } from "./places";
 
 /** Gives the browser a file to keep. */
 export function save(name: string, type: string, content: BlobPart): void {
@@ -106,18 +105,4 @@ export function ending(room: { readonly code: string; readonly keeps?: number; r
       h("div", { class: "ql-ctl" },
         h("button", { type: "button", class: "ql-b danger", click: end }, Words.endIt),
         h("button", { type: "button", class: "ql-b", click: save }, icon("text"), Faces.Words.saveSession))));
-}
-
-/** A meeting needs no saving first: the gradebook does that. The step asks the same question as the element's button. */
-export function endingMeeting(end: () => void): { readonly element: HTMLElement; readonly step: Step } {
-  const id = newId(), ask = h("button", { type: "button", class: "ql-b danger", popovertarget: id }, Meeting.end);
-  const element = h("div", { class: "ql-ends meeting" },
-    ask,
-    h("div", { id, popover: true, class: "ql-menu ql-over" },
-      h("h2", { class: "ql-h" }, Meeting.endQuestion),
-      h("p", {}, Meeting.endText),
-      h("div", { class: "ql-ctl" },
-        h("button", { type: "button", class: "ql-b danger", click: end }, Meeting.endIt),
-        h("button", { type: "button", class: "ql-b", popovertarget: id }, Meeting.keepGoing))));
-  return { element, step: { label: Meeting.end, run: () => ask.click() } };
 }

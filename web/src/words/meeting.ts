@@ -26,7 +26,6 @@ export enum Words {
   endQuestion = "End this meeting?",
   endText = "Students go to their homework, and the results go to the gradebook. A poll is scored only if you have revealed its answer. The class keeps its code. By default, students who join later need your approval.",
   endIt = "End for everyone",
-  keepGoing = "Keep teaching",
   resultsElsewhere = "Each student’s results are in the teacher’s gradebook.",
   ended = "The meeting has ended",
   thisMeeting = "This meeting",
