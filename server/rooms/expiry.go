@@ -39,11 +39,19 @@ func (r *room) see() {
 
 // keepSeen never moves a room's last use back, or a visit under a slow clock would make the room expire.
 func (h *Rooms) keepSeen(ctx context.Context, id string, at time.Time) error {
-	used, _, err := h.times(id, record{})
-	if err != nil || !at.Truncate(time.Second).After(used) {
-		return err
+	for {
+		text, revision, err := h.journal.Revision(ctx, id, seenName)
+		if err != nil && !errors.Is(err, journal.ErrNothing) {
+			return err
+		}
+		if seen, err := strconv.ParseInt(string(text), 10, 64); err == nil && seen >= at.Unix() {
+			return nil
+		}
+		err = h.journal.Replace(ctx, id, seenName, strconv.AppendInt(nil, at.Unix(), 10), revision)
+		if !errors.Is(err, journal.ErrChanged) {
+			return err
+		}
 	}
-	return h.journal.Keep(ctx, id, seenName, strconv.AppendInt(nil, at.Unix(), 10))
 }
 
 // A storedRoom is an ID under which the rooms' streams have something.

@@ -188,6 +188,28 @@ func TestAHiddenRoomReturnsWithTheClockOrAnExtension(t *testing.T) {
 	s.enter(s.joined(pass.Code, "Ben")).has(3)
 }
 
+func TestConcurrentVisitsLeaveTheLatestAsARoomsLastUse(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	pass, latest := s.opened(), time.Now()
+	for range 10 {
+		latest = latest.Add(day)
+		var visits sync.WaitGroup
+		for hours := range time.Duration(8) {
+			visits.Go(func() {
+				if err := s.h.keepSeen(t.Context(), pass.Room, latest.Add(-hours*time.Hour)); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		visits.Wait()
+		used, _, err := s.h.times(pass.Room, record{})
+		if err != nil || used.Unix() != latest.Unix() {
+			t.Fatalf("the last use is %v (%v), want %v", used, err, latest)
+		}
+	}
+}
+
 func TestADeletedRoomsLeftoversAreUnreachableAndSweptAway(t *testing.T) {
 	t.Parallel()
 	s := open(t, nil)
