@@ -81,7 +81,7 @@ func TestARoomAsOldAsRoomsMayBeEndsAsAWholeWithAWordToWhoIsThere(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.sweepAt(last.Add(-time.Minute), 0)
-	teacher.do(`"is":"play"`)
+	teacher.do(`"is":"act","do":"command n1 acquire"`) // a room that played could have a beat in flight during the purge
 	teacher.hearOwn()
 	s.sweepAt(last.Add(time.Minute), 0)
 	for _, c := range []*client{teacher, ben} {
