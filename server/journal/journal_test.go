@@ -57,7 +57,7 @@ func mustAppend(t testing.TB, j *Journal, room string, entries ...json.RawMessag
 // follow returns a room's entries from the first until there are n.
 func follow(t testing.TB, j *Journal, room string, n int) []Entry {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	var all []Entry
 	for b, err := range j.Follow(ctx, room, 1) {

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/time/rate"
+
 	"quorumlab/server/journal"
 	"quorumlab/server/wire"
 )
@@ -43,6 +45,16 @@ func TestRepeatedUseOfOneExpiredCodeDoesNotLockOutAnAddress(t *testing.T) {
 	s.joined(pass.Code, "Ben")
 }
 
+// stopRefillingGuesses keeps the time that a test takes from earning it more guesses.
+func (s *site) stopRefillingGuesses() {
+	guesses := s.h.limits.guesses
+	guesses.mu.Lock()
+	defer guesses.mu.Unlock()
+	for _, address := range guesses.each {
+		address.left.SetLimit(rate.Every(day))
+	}
+}
+
 func TestGuessingCodesIsRateLimitedButValidPassesStillWork(t *testing.T) {
 	t.Parallel()
 	s := open(t, nil)
@@ -52,6 +64,7 @@ func TestGuessingCodesIsRateLimitedButValidPassesStillWork(t *testing.T) {
 		if no, status := s.join(wrong(i), "Eve"); status != 404 {
 			t.Fatalf("wrong code %d: %d %+v", i+1, status, no)
 		}
+		s.stopRefillingGuesses()
 	}
 	if no, status := s.join(pass.Code, "Eve"); status != 429 || !strings.Contains(no.Say, "wrong codes from your IP address: the limit is 20 per minute") {
 		t.Errorf("the 21st: %d %+v", status, no)

@@ -214,8 +214,8 @@ func TestWhenAServerLeavesItsPeopleGoOnAtAnother(t *testing.T) {
 	}
 }
 
+// This test is not parallel: the horizon is an estimate from recent latencies, which other tests' bursts of work would disturb.
 func TestAtTwoServersNothingIsStampedBeforeAHorizonThatWasGivenOut(t *testing.T) {
-	t.Parallel()
 	a, b := pair(t)
 	pass := a.opened()
 	teacher, ben := a.enter(pass), b.enter(b.joined(pass.Code, "Ben"))

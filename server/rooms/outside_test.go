@@ -97,6 +97,7 @@ func TestSixtyPhonesNeedNotJoinAgain(t *testing.T) {
 	var class []*client
 	for i := range 60 {
 		class = append(class, s.enter(s.joined(pass.Code, "Student "+jsonOf(i))))
+		class[i].keepAlive()
 	}
 	var pressed sync.WaitGroup
 	for range 2 { // he has pressed twice

@@ -256,6 +256,7 @@ func TestOnlyATeacherGetsAnswersAttemptsOrThePlan(t *testing.T) {
 		}
 	}
 
+	c.teacher.keepAlive()
 	for _, o := range outsiders {
 		checkRoutes(o.who, o.pass)
 		for m, probes := range frameProbes {

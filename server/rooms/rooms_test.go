@@ -172,6 +172,13 @@ func (s *site) enterAs(h wire.Hello) *client {
 	return c
 }
 
+// keepAlive sends pongs until the connection closes. Unlike a browser, a client answers pings only while the test reads from it.
+func (c *client) keepAlive() {
+	if c.WriteControl(websocket.PongMessage, nil, time.Time{}) == nil {
+		time.AfterFunc(pingTime, c.keepAlive)
+	}
+}
+
 func hello(pass wire.Pass) wire.Hello {
 	return wire.Hello{M: "hello", V: 1, Room: pass.Room, Who: pass.Who, Secret: pass.Secret}
 }

@@ -91,6 +91,7 @@ func TestASlowClientHasItsTimeWhetherItPingsOrNot(t *testing.T) {
 	s := open(t, nil)
 	pass := s.opened()
 	ben := s.enter(s.joined(pass.Code, "Ben"))
+	ben.frame("tick") // the end of the greeting, which would look like a backlog while it is queued
 	r, err := s.h.room(t.Context(), pass.Room)
 	if err != nil {
 		t.Fatal(err)
