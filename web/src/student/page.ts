@@ -9,12 +9,10 @@ import { fill, h } from "../dom/dom";
 import { read, write } from "../page/kept";
 import type { Refusal } from "../room/model";
 import { Words } from "../words/student";
+import { currentForMs } from "./freshness";
 import { openLink } from "./private-link";
 import * as views from "./views";
 import { noteVisit, visit } from "./visit";
-
-/** Homework and grades cost the server more than the status, so without news they are fetched less often. */
-const homeworkIntervalMs = 60_000;
 
 /** Changes when the status shows that the homework on the page is out of date. */
 const versionOf = ({ key }: Membership, { student, about }: Status): string => [key, student, about?.news].join();
@@ -36,8 +34,8 @@ export class HomePage {
   readonly #content: (next: HTMLElement) => void;
   /** The student of a private link, in a browser that stores nothing. */
   #unstored: Membership | undefined;
-  /** Which homework is on the page, and when it was fetched, by this device's clock. */
-  #shown: { readonly version: string; readonly at: number } | undefined;
+  /** Which homework is on the page, and when to fetch it again, by this device's clock. */
+  #shown: { readonly version: string; readonly until: number } | undefined;
   /** The time of the newest grade that the student had seen before this visit. */
   #seenUntil: number | undefined;
   /** The page shows a final message. */
@@ -92,7 +90,7 @@ export class HomePage {
     if (status.state === "waiting") return this.#showOnly(views.waiting(member, status));
     if (status.state === "refused") return this.#showOnly(views.shutOut(member, Words.refused, Words.refusedNote));
     if (await this.#followMeeting(status)) return;
-    const isCurrent = this.#shown?.version === versionOf(member, status) && Date.now() - this.#shown.at < homeworkIntervalMs;
+    const isCurrent = this.#shown?.version === versionOf(member, status) && Date.now() < this.#shown.until;
     if (!isCurrent) this.#showHome(member, await api.home(member));
   }
 
@@ -127,7 +125,7 @@ export class HomePage {
     const seenItem = `ql-grades-seen:${home.student}`;
     this.#seenUntil ??= read<{ until: number }>(seenItem).until ?? 0;
     this.#content(views.homeworkAndGrades(member, home, this.#seenUntil));
-    this.#shown = { version: versionOf(member, home), at: Date.now() };
+    this.#shown = { version: versionOf(member, home), until: Date.now() + currentForMs(home) };
     write(seenItem, { until: Math.max(0, ...home.homework.map((w) => w.grade?.at ?? 0)) });
   }
 
