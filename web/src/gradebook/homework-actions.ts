@@ -2,6 +2,7 @@
 
 import { deleteAssignment, type Roster } from "../assignments/api";
 import { archiveButton, deadlineForm } from "../assignments/teacher/settings";
+import { ClassDialog } from "../class-ui/class-dialog";
 import { h, setAttr, setText } from "../dom/dom";
 import { drawSign, icon } from "../draw/icon";
 import { confirmed } from "../results/detail";
@@ -44,13 +45,12 @@ export class HomeworkActions {
       void this.#send();
       return;
     }
-    const click = (): void => {
+    const dialog = new ClassDialog();
+    const buttons = [dialog.cancel, h("button", { class: "ql-b main" }, this.#release.textContent)];
+    dialog.show(this.record.homework.title, [h("p", {}, Words.earlyRelease)], buttons, () => {
       dialog.close();
       void this.#send();
-    };
-    const dialog = showDialog(this.record.homework.title, h("div", { class: "ql-assign-settings" },
-      h("p", {}, Words.earlyRelease),
-      h("div", {}, h("button", { type: "button", class: "ql-b main", click }, this.#release.textContent))));
+    });
   }
 
   async #send(): Promise<void> {

@@ -69,7 +69,7 @@ export const correctAnswer = (text: string): string => `The correct answer is �
 export const pollsOpen = (n: number): string => `${plural(n, "A poll is", `${n} polls are`)} still open.`;
 const chose = (n: number, option: string): string => `${n} ${plural(n, "student", "students")} chose “${option}”.`;
 export const hardest = (q: number, n: number, option: string): string => `Poll ${q} was the hardest: ${chose(n, option)}`;
-export const commonMistake = (q: number, n: number, option: string): string => `The most common mistake in poll ${q}: ${chose(n, option)}`;
+export const commonMistake = (q: number, n: number, option: string): string => `Poll ${q}’s most common mistake: ${chose(n, option)}`;
 
 export const challenge = (c: number): string => `Challenge ${c}`;
 export const challengeHeadings = (c: number, goal: string): string[] => [`Challenge ${c} solved: ${goal}`, `Challenge ${c} tries`];
