@@ -64,4 +64,26 @@ func TestTheRoomOfALessonsPlanHasTheLessonsQuestionReady(t *testing.T) {
 	teacher.inRoom()
 	teacher.takeStep("Start poll")
 	teacher.until("the lesson's question is asked", `lab.room.questions[0]?.text === `+text(asks))
+
+	teacher.pressOnPage("Poll")
+	teacher.run(`document.querySelector('.ql-new-poll input').value = 'Too fast?'`)
+	teacher.click(`document.querySelector('.ql-new-poll .main')`)
+	teacher.until("a second poll interrupts it", `lab.room.questions[1]?.is === 'open'`)
+	teacher.takeStep("Show votes")
+	teacher.until("its votes are beside the plan's poll, which goes on", `lab.room.questions[0].is === 'open' &&
+		document.querySelector('.ql-poll .ql-votes')?.checkVisibility() &&
+		['Too fast?', `+text(asks)+`].every(words => document.querySelector('.ql-poll').textContent.includes(words))`)
+}
+
+func TestAPlansPageHidesItsAnswersWhileAClassStarts(t *testing.T) {
+	t.Parallel()
+	const answerShown = `document.querySelector('.ql-plan .good').checkVisibility({visibilityProperty: true})`
+	teacher := open(t, "/teach/quorums", desktop)
+	teacher.until("a teacher who prepares sees the answer", answerShown)
+	teacher.click(`document.querySelector('[data-start-class]')`)
+	teacher.until("it is hidden behind the dialog", `document.querySelector('.ql-invite') && !`+answerShown)
+	teacher.click(`document.querySelector('dialog header button')`)
+	teacher.until("it returns if no class starts", answerShown)
+	teacher.run(`delete document.querySelector('[data-start-class]').dataset.idle`)
+	teacher.must("it is hidden until the script has read the desk's link", `!`+answerShown)
 }

@@ -42,7 +42,7 @@ export class Predicting {
     // Written answers are read here, so their polls stay in the list.
     const past = questions.filter((q) => q.past).reverse().filter((q, i) => i < earlierMost || q.review?.held), focused = document.activeElement;
     this.element.hidden = !now;
-    fill(this.element, now && h("h3", { class: "ql-asked" }, h("bdi", {}, now.text)), ...(!now ? [] : now.is === "shown" ? this.#told(now) : this.#open(now)));
+    fill(this.element, now && interruptingVotes(now, questions), now && h("h3", { class: "ql-asked" }, h("bdi", {}, now.text)), ...(!now ? [] : now.is === "shown" ? this.#told(now) : this.#open(now)));
     fill(this.earlier, ...past.map((q, i) => h("details", { open: i === 0 || this.#written.get(q.q)?.element.open }, h("summary", {}, h("bdi", {}, q.text)), ...this.#told(q))));
     if (focused instanceof HTMLElement && focused.closest(".ql-written")) focused.focus({ preventScroll: true });
   }
@@ -68,6 +68,14 @@ export class Predicting {
     written.update();
     return written.element;
   }
+}
+
+/** The votes of a poll that began and ended during an open one. The open one is current again, but the teacher has asked to see them. */
+function interruptingVotes(current: Question, polls: readonly Question[]): HTMLElement | undefined {
+  const later = polls.findLast(({ q, is }) => q > current.q && is === "shown");
+  if (!later || current.is !== "open") return undefined;
+  const question = h("p", { class: "small dim" }, Words.closedPoll, " ", h("bdi", {}, later.text));
+  return h("div", { class: "ql-interrupting" }, question, bars(later));
 }
 
 function button(label: string, look: string, sign: Element, go: () => unknown): HTMLElement {

@@ -73,6 +73,7 @@ export enum Words {
   anonymousHelp = "New polls are anonymous. You see the totals and who has answered, but not who chose what.",
   olderPolls = "This room is from an earlier release. Its polls are anonymous, and written answers are shown to everyone when a poll closes.",
   namedPoll = "Names are recorded",
+  closedPoll = "Closed poll:",
   anonymousPoll = "Anonymous poll",
   writtenHelp = "Only teachers see these. Show adds an answer to the results that everyone sees, without a name. It can’t be undone.",
   showWritten = "Show",
