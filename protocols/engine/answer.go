@@ -33,6 +33,10 @@ type Answer struct {
 	Title   string // answers the question in one sentence of at most 70 characters
 	Detail  string // one or two more sentences
 	Why     []Reason
+
+	// Fixes are changes to the cluster line that address this very outcome, best first: "pre-vote=true". The page tries them before
+	// [Sandbox.Fixes], also after a good verdict, and offers the first that reruns confirm.
+	Fixes []string
 }
 
 // A Counter is one figure on the scoreboard.
@@ -47,7 +51,11 @@ type Counter struct {
 	Harm string
 }
 
-// A Reason is one of the three or four causal steps that lead to a verdict.
+// A Reason is one step of the mechanism that leads to a verdict. An answer has up to four, and need not say which fault is to blame:
+// the page reruns the run without each one, and adds the faults and repairs that the verdict and its label need.
+//
+// A reason at a fault's own event replaces the page's words for that fault, so it must say what the fault is. The page leaves it out if
+// the outcome does not need the fault.
 type Reason struct {
 	Moment Moment
 	Text   string // one sentence in the present tense; if empty, the page describes the action at that moment
@@ -120,7 +128,7 @@ func (a *Answer) Because(m Moment, pin End, format string, args ...any) {
 	a.Why = append(a.Why, r)
 }
 
-// BecauseOf adds an action as a reason, in the page's words: "n1 crashes."
+// BecauseOf adds an action as a reason, in the page's words: "n1 crashes." Like any [Reason], it is left out for a needless fault.
 func (a *Answer) BecauseOf(action Moment) { a.Because(action, "", "") }
 
 // Onset stands, in [Answer.Because], for the event at which the run's worst harm or violation first shows. It has no time and no node,

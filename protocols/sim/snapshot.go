@@ -13,20 +13,33 @@ import (
 // In a recording, its clocks are those of the last event, even if the head's time has moved on. So a scene depends only on its event, and
 // not on how far the run has been computed.
 func (w *World) Snapshot(harms []HarmCount) *engine.Snapshot {
-	return w.snapshot(harms, w.durableState)
+	return w.snapshot(harms, w.durableState, w.eventTime())
+}
+
+// FinalSnapshot is like [World.Snapshot], for a run that is over at a time. Its clocks are read then, so a wait lasts until the end of
+// the run, however long ago the last event was. A run that has ended by itself is over at its last event.
+func (w *World) FinalSnapshot(harms []HarmCount, end engine.Time) *engine.Snapshot {
+	if w.ending != nil {
+		return w.Snapshot(harms)
+	}
+	return w.snapshot(harms, w.durableState, max(end, w.eventTime()))
+}
+
+// eventTime returns the time of the last event, if the world knows it.
+func (w *World) eventTime() engine.Time {
+	if w.trace != nil && w.count > 0 {
+		return w.trace.Event(w.count).At
+	}
+	return w.now
 }
 
 // StageSnapshot is like [World.Snapshot], but has each node's state in memory, which may be ahead of its disk. The
 // narration describes that state, so the stage is drawn from it.
 func (w *World) StageSnapshot(harms []HarmCount) *engine.Snapshot {
-	return w.snapshot(harms, func(n *node) engine.Node { return n.impl })
+	return w.snapshot(harms, func(n *node) engine.Node { return n.impl }, w.eventTime())
 }
 
-func (w *World) snapshot(harms []HarmCount, stateOf func(*node) engine.Node) *engine.Snapshot {
-	now := w.now
-	if w.trace != nil && w.count > 0 {
-		now = w.trace.Event(w.count).At
-	}
+func (w *World) snapshot(harms []HarmCount, stateOf func(*node) engine.Node, now engine.Time) *engine.Snapshot {
 	s := &engine.Snapshot{Global: engine.Global{IDs: w.global.IDs, Nodes: make([]engine.Node, len(w.nodes)), Stepped: -1},
 		Running: w.evidence(), Now: now, Params: w.params, History: &opHistory{ops: w.OpsSoFar()}, Past: &past{w, w.Past(), now}}
 	for i := range w.nodes {

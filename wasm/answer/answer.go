@@ -2,8 +2,6 @@
 package answer
 
 import (
-	"math"
-
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/wasm/internal/story"
@@ -41,11 +39,7 @@ func Of(script *scenario.Script, branch *scenario.Runner) *Card {
 	}
 	src := story.Finished(script, branch)
 	var teller story.Teller
-	told, done := story.Story{}, false
-	for !done {
-		told, done = teller.Tell(src, math.MaxInt16)
-	}
-	o := told.Outcome
+	o := teller.Outcome(src)
 	if o.Kind == "limit" {
 		return nil
 	}

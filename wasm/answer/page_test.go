@@ -45,14 +45,18 @@ type (
 	outcome struct {
 		Kind, Verdict, Label, Title, Text string
 		Steps                             []struct {
-			T    int64
-			Text string
-			Pins []string
+			Event int
+			T     int64
+			Text  string
+			Pins  []string
 		}
 		Recover *struct {
 			Incident int
 			Title    string
+			Lines    []string
 		}
+		Counters         []counter
+		Pending, Fixable bool
 	}
 	told struct {
 		More    bool
@@ -60,11 +64,12 @@ type (
 		Outcome *outcome
 	}
 	progress struct {
-		More  bool
-		Text  string
-		Now   int64
-		Count int
-		Ended *struct{ Text string }
+		More    bool
+		Text    string
+		Now     int64
+		Count   int
+		Dropped []struct{ Line string }
+		Ended   *struct{ Text string }
 	}
 	fixSearch struct {
 		More bool
@@ -141,7 +146,7 @@ func after(t *testing.T, protocol *engine.Protocol, settings string, incident in
 
 func (p *page) story() told {
 	for {
-		if s := ask[told](p, "story 1 sandbox"); !s.More {
+		if s := ask[told](p, "story 1 sandbox events=20000"); !s.More && (s.Outcome == nil || !s.Outcome.Pending) {
 			return s
 		}
 	}
@@ -149,7 +154,7 @@ func (p *page) story() told {
 
 func (p *page) fix() fixSearch {
 	for {
-		if s := ask[fixSearch](p, "fix 1 sandbox"); !s.More {
+		if s := ask[fixSearch](p, "fix 1 sandbox events=20000"); !s.More {
 			return s
 		}
 	}

@@ -138,8 +138,8 @@ func checkCard(t *testing.T, o *outcome, f *frame) {
 	}
 	atMost(t, "the title", o.Title, 80)
 	atMost(t, "the label", o.Label, 20)
-	if n := len(o.Steps); n < 3 || n > 4 {
-		t.Errorf("%d steps, expected 3 or 4", n)
+	if n := len(o.Steps); n < 3 || n > 6 { // up to four of the engine's, a fault and its repair
+		t.Errorf("%d steps, expected 3 to 6", n)
 	}
 	for _, s := range o.Steps {
 		atMost(t, "a step", s.Text, 120)

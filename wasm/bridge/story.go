@@ -43,7 +43,10 @@ func (s *session) Story(r *schema.Request) (*schema.Story, error) {
 		src, ready = s.wholeSource(&budget)
 	}
 	told, done := s.shown.teller.Tell(src, max(1, budget))
-	out := &schema.Story{More: !ready || !done, Outcome: endCard(told.Outcome)}
+	if o := told.Outcome; o != nil && o.Pending && s.shown.teller.FindCauses(s.budget) {
+		told, done = s.shown.teller.Tell(src, max(1, budget))
+	}
+	out := &schema.Story{More: !ready || !done, Outcome: endCard(told.Outcome, src.Until)}
 	for i := range told.Chapters {
 		out.Chapters = append(out.Chapters, chapterOf(&told.Chapters[i]))
 	}
@@ -75,11 +78,14 @@ func (s *session) settledAt(k sim.EventID, t engine.Time) bool {
 	return last > 0 && (ending != nil && ending.Event <= k || t >= last+engine.Time(sandbox.Settle(s.script.Cluster.Protocol)))
 }
 
-func endCard(o *story.Outcome) *schema.Outcome {
+func endCard(o *story.Outcome, end engine.Time) *schema.Outcome {
 	if o == nil {
 		return nil
 	}
-	out := &schema.Outcome{Kind: o.Kind, Label: o.Label, Title: o.Title, Text: o.Text, Why: o.Why}
+	out := &schema.Outcome{Kind: o.Kind, Label: o.Label, Title: o.Title, Text: o.Text, Why: o.Why, Pending: o.Pending, Fixable: o.Fixable}
+	for _, c := range o.CountersAt(end) {
+		out.Counters = append(out.Counters, counterOf(&c))
+	}
 	if o.Kind != "limit" {
 		out.Verdict = schema.Verdict(o.Verdict.String())
 	}
@@ -87,7 +93,7 @@ func endCard(o *story.Outcome) *schema.Outcome {
 		out.Steps = append(out.Steps, schema.OutcomeStep{Event: s.Event, T: s.At, Text: s.Text, Pins: s.Pins})
 	}
 	if r := o.Recover; r != nil {
-		out.Recover = &schema.Recovery{Incident: r.Incident, Title: r.Title}
+		out.Recover = &schema.Recovery{Incident: r.Incident, Title: r.Title, Icon: r.Icon, Lines: r.Lines}
 	}
 	if len(o.Compare) > 0 {
 		out.Compare = &schema.Comparison{Title: o.Compared}

@@ -29,8 +29,8 @@ func OnEndCard(check func(*Run)) func(*Run) {
 }
 
 func checkForm(r *Run) {
-	if n := utf8.RuneCountInString(r.Title); n == 0 || n >= 80 || len(r.Why) < 3 || len(r.Why) > 4 {
-		r.Errorf("a title of %d characters and %d steps; expected 1 to 79, and 3 or 4", n, len(r.Why))
+	if n := utf8.RuneCountInString(r.Title); n == 0 || n >= 80 || len(r.Why) < 2 || len(r.Why) > 4 {
+		r.Errorf("a title of %d characters and %d steps; expected 1 to 79, and 2 to 4 before the page adds the faults", n, len(r.Why))
 	}
 	for i, why := range r.Why {
 		if slices.ContainsFunc(r.Why[:i], func(o engine.Reason) bool { return o.Moment.Event == why.Moment.Event && o.Text == why.Text }) {

@@ -17,7 +17,7 @@ type Outcome struct {
 	Verdict   engine.Verdict
 	Title     string // or a part of it
 	Says      string // a part of the title and the detail, joined by ". "
-	Blames    string // the beginning of an action that is one of the steps
+	Blames    string // the beginning of an action that the card names: it is a step, or the verdict or its label needs it
 }
 
 // CheckOutcomes plays each outcome's incidents, passes each run to the checks, and returns the run of the first.
@@ -42,10 +42,8 @@ func CheckOutcomes(t *testing.T, p *engine.Protocol, outcomes []Outcome, checks 
 		if text := r.Title + ". " + r.Detail; r.Verdict != o.Verdict || !strings.Contains(r.Title, o.Title) || !strings.Contains(text, o.Says) {
 			t.Errorf("%+v: the answer is %v: %s", o, r.Verdict, text)
 		}
-		if o.Blames != "" && !slices.ContainsFunc(r.Why, func(why engine.Reason) bool {
-			return strings.HasPrefix(r.action(why.Moment), o.Blames)
-		}) {
-			r.Errorf("no step is %s", o.Blames)
+		if o.Blames != "" && !r.Names(o.Blames) {
+			r.Errorf("no step is %s, and the label is the same without it", o.Blames)
 		}
 		for _, check := range checks {
 			check(r)
@@ -55,6 +53,28 @@ func CheckOutcomes(t *testing.T, p *engine.Protocol, outcomes []Outcome, checks 
 		}
 	}
 	return first
+}
+
+// Names reports whether the end card names the actions that begin with a text. It does if one of the engine's steps is such an action,
+// and if the verdict or its label is different without them, because the page's reruns then add the step.
+func (r *Run) Names(action string) bool {
+	if slices.ContainsFunc(r.Why, func(why engine.Reason) bool { return strings.HasPrefix(r.action(why.Moment), action) }) {
+		return true
+	}
+	rec, err := sim.Record(r.Recording.Head().Protocol(), r.Recording.Options())
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	for _, a := range r.Recording.Actions() {
+		for rec.StepTo(a.At) {
+		}
+		if !strings.HasPrefix(sim.Line(a.Action), action) {
+			_ = rec.Act(a.Action) // the repair of a fault that is left out no longer applies
+		}
+	}
+	rec.Run(r.Recording.Head().Now())
+	without := Answer(rec)
+	return without.Verdict != r.Verdict || without.Label != r.Label
 }
 
 // incidentOf returns the incident with a title, or else one whose action is that text.

@@ -71,7 +71,7 @@ func Press(t *testing.T, rec *sim.Recording, incident engine.Incident, then engi
 // Answer returns a protocol's answer at the head of a recording. The page would complete its counters for harm.
 func Answer(rec *sim.Recording) *engine.Answer {
 	w := rec.Head()
-	return engine.AnswerOf(w.Protocol(), w.Snapshot(w.AllHarms()))
+	return engine.AnswerOf(w.Protocol(), w.FinalSnapshot(w.AllHarms(), w.Now()))
 }
 
 // CheckSandbox checks that a sandbox starts healthy, and that its incidents work with each choice of each setting and with each fix.

@@ -1,6 +1,7 @@
 package phrase
 
 import (
+	"strconv"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -74,4 +75,15 @@ func NodesIn(line string) (ids []string) {
 		}
 	}
 	return ids
+}
+
+// listedMax is how many nodes a sentence lists by name.
+const listedMax = 4
+
+// Nodes lists some nodes, or counts them if they are many.
+func Nodes(ids []string) string {
+	if len(ids) > listedMax {
+		return strconv.Itoa(len(ids)) + " nodes"
+	}
+	return List(ids, "and")
 }

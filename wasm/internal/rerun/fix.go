@@ -189,7 +189,7 @@ func (s *Search) try(budget *int) (works, decided bool) {
 			return false, false
 		}
 		*budget -= setupCost + len(v.world.Ops())/8
-		s.after = story.Examine(v.world, true)
+		s.after = story.ExamineEnd(v.world, v.end(s.settled))
 	}
 	if !s.after.Check(*budget) {
 		*budget = 0

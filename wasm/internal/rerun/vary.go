@@ -240,6 +240,14 @@ func (v *variation) finish(budget *int) bool {
 	return true
 }
 
+// end returns the time at which the variation is over, with or without some more time to settle.
+func (v *variation) end(settled bool) engine.Time {
+	if settled {
+		return v.take.Until + engine.Time(sandbox.Settle(v.world.Protocol()))
+	}
+	return v.take.Until
+}
+
 // openMax bounds the operations that finish waits for.
 const openMax = 64
 

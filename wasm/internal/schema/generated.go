@@ -2307,10 +2307,23 @@ func (v *Outcome) Encode(w *Writer, key string) {
 	if v.Why != 0 {
 		w.Int(`"why":`, int64(v.Why))
 	}
+	if v.Fixable {
+		w.Bool(`"fixable":`, v.Fixable)
+	}
 	if len(v.Steps) > 0 {
 		w.Open(`"steps":`, '[')
 		for i := range v.Steps {
 			v.Steps[i].Encode(w, "")
+		}
+		w.Close(']')
+	}
+	if v.Pending {
+		w.Bool(`"pending":`, v.Pending)
+	}
+	if len(v.Counters) > 0 {
+		w.Open(`"counters":`, '[')
+		for i := range v.Counters {
+			v.Counters[i].Encode(w, "")
 		}
 		w.Close(']')
 	}
@@ -2581,6 +2594,10 @@ func (v *Recovery) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.Int(`"incident":`, int64(v.Incident))
 	w.String(`"title":`, v.Title)
+	w.String(`"icon":`, v.Icon)
+	if len(v.Lines) > 0 {
+		w.strings(`"lines":`, v.Lines)
+	}
 	w.Close('}')
 }
 

@@ -68,11 +68,17 @@ type Outcome struct {
 	Verdict Verdict       `json:"verdict,omitempty"` // absent for a limit
 	Label   string        `json:"label"`             // the verdict in a word or two: "Blocked"
 	Title   string        `json:"title"`
-	Text    string        `json:"text"`          // the cause, with settings in backticks
-	Why     sim.EventID   `json:"why,omitempty"` // the event that "Show why" goes to
+	Text    string        `json:"text"`              // the cause, with settings in backticks
+	Why     sim.EventID   `json:"why,omitempty"`     // the event that "Show why" goes to
+	Fixable bool          `json:"fixable,omitempty"` // a search for a fix may find one
 	Steps   []OutcomeStep `json:"steps,omitempty"`
-	Recover *Recovery     `json:"recover,omitempty"`
-	Compare *Comparison   `json:"compare,omitempty"`
+	// Pending says that reruns are still finding the faults and repairs that the outcome needs. Each story request continues them. When
+	// they finish, the steps gain those, and nothing else changes.
+	Pending bool `json:"pending,omitempty"`
+	// Counters are read at the story's end, which may be long after the last frame.
+	Counters []Counter   `json:"counters,omitempty"`
+	Recover  *Recovery   `json:"recover,omitempty"`
+	Compare  *Comparison `json:"compare,omitempty"`
 }
 
 // An OutcomeStep is one of the causal steps that lead to an outcome.
@@ -83,10 +89,12 @@ type OutcomeStep struct {
 	Pins  []engine.End `json:"pins"` // places on the stage, such as "n1" or "n1#log"
 }
 
-// A Recovery is an incident of the sandbox that would end the fault.
+// A Recovery would end the faults. It is an incident of the sandbox, or else action lines.
 type Recovery struct {
-	Incident int    `json:"incident"`
-	Title    string `json:"title"`
+	Incident int      `json:"incident"` // -1 if it has lines
+	Title    string   `json:"title"`
+	Icon     string   `json:"icon"`
+	Lines    []string `json:"lines,omitempty"`
 }
 
 // A Comparison lists the same fault in other protocols' sandboxes.

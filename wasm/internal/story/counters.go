@@ -15,7 +15,14 @@ func AnswerOf(w *sim.World, harms []sim.HarmCount) *engine.Answer {
 	if w.Protocol().Answer == nil {
 		return nil
 	}
-	a := engine.AnswerOf(w.Protocol(), w.Snapshot(harms))
+	return answerFrom(w, w.Snapshot(harms), harms)
+}
+
+func answerFrom(w *sim.World, from *engine.Snapshot, harms []sim.HarmCount) *engine.Answer {
+	a := engine.AnswerOf(w.Protocol(), from)
+	if a == nil {
+		return nil
+	}
 	for _, kind := range sim.HarmKinds() {
 		h := sim.HarmCount{Kind: kind, Unmeasured: "not measured"}
 		if int(kind) < len(harms) {

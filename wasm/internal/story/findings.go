@@ -34,25 +34,45 @@ type Findings struct {
 	unsettled    []sim.HarmCount // the kinds of harm that Harms lacks
 	unchecked    int             // invariants
 	event        sim.EventID
+	operations   int
 	complete     bool
+	end          engine.Time      // if complete
 	checker      *history.Judging // nil once it has finished
 	checked      []sim.Op
 	linearizable bool
 }
 
-// Examine measures a world. If its run is complete, that includes linearizability, for which the caller must call [Findings.Check].
-func Examine(w *sim.World, complete bool) *Findings {
-	f := &Findings{Score: ScoreOf(w.OpsSoFar()), Lapses: w.Lapses(), Ending: w.Ending(), complete: complete}
-	if !complete && w.Protocol().Answer == nil {
+// Examine measures a world whose run goes on.
+func Examine(w *sim.World) *Findings {
+	f := measure(w)
+	if w.Protocol().Answer == nil {
 		f.Harms = w.Harms()
 		return f
 	}
+	harms := f.audit(w)
+	f.Answer = AnswerOf(w, harms)
+	return f
+}
+
+func measure(w *sim.World) *Findings {
+	ops := w.OpsSoFar()
+	return &Findings{Score: ScoreOf(ops), Lapses: w.Lapses(), Ending: w.Ending(), operations: len(ops)}
+}
+
+func (f *Findings) audit(w *sim.World) []sim.HarmCount {
 	harms := w.AllHarms()
 	released := min(len(harms), len(sim.HarmKinds()))
-	f.Harms, f.unsettled, f.Answer = harms[:released], harms[released:], AnswerOf(w, harms)
-	if !complete {
-		return f
-	}
+	f.Harms, f.unsettled = harms[:released], harms[released:]
+	return harms
+}
+
+// ExamineEnd measures a world whose run is over at a time. That includes linearizability, for which the caller must call
+// [Findings.Check].
+func ExamineEnd(w *sim.World, end engine.Time) *Findings {
+	f := measure(w)
+	f.complete, f.end = true, end
+	harms := f.audit(w)
+	f.Answer = answerFrom(w, w.FinalSnapshot(harms, end), harms)
 	f.Undecided, f.overruled = len(w.Undecided()), w.Overruled()
 	for _, state := range w.Judge() {
 		if state.Unchecked != "" {
@@ -101,6 +121,43 @@ func (f *Findings) Verdict() engine.Verdict {
 		return max(f.floor(), engine.Degraded)
 	}
 	return f.floor()
+}
+
+// Label returns the verdict in one or two words.
+func (f *Findings) Label() string {
+	if f.adequate() {
+		return f.Answer.Label
+	}
+	return [...]string{"Healthy", "Degraded", "Broken"}[f.Verdict()]
+}
+
+// adequate reports whether the engine's words cover what the checks have found.
+func (f *Findings) adequate() bool {
+	panicked := f.stopped() && f.Ending.Name == "engine"
+	return f.concluded() && f.Answer.Verdict == f.Verdict() && !panicked
+}
+
+// A gist is what two runs with the same outcome have in common. The verdict alone is too coarse, since every outage is amber.
+type gist struct {
+	verdict engine.Verdict
+	label   string
+	wrong   string // what a card in general words reports
+}
+
+func (f *Findings) gist() gist {
+	g := gist{verdict: f.Verdict(), label: f.Label()}
+	switch worst := f.Worst(); {
+	case f.Ending != nil && !f.Harmed():
+		g.wrong = "limit"
+	case f.adequate():
+	case worst != nil:
+		g.wrong = worst.Kind.String()
+	case f.stopped():
+		g.wrong = f.Ending.Name
+	case f.Anomaly == nil && len(f.Lapses) > 0:
+		g.wrong = f.Lapses[0].Name
+	}
+	return g
 }
 
 // Trouble says why a run without harm is not good, as a clause. It returns "" if the run is good.

@@ -30,9 +30,8 @@ func (t *Teller) suggest(o *Outcome) {
 		return
 	}
 	p := t.head.Protocol()
-	if applying := Repairs(t.seek(t.Last)); len(applying) > 0 && t.final.Ending == nil {
-		i := applying[max(0, slices.IndexFunc(applying, func(i int) bool { return t.addresses(&p.Sandbox.Incidents[i]) }))]
-		o.Recover = &Recovery{Incident: i, Title: p.Sandbox.Incidents[i].Title}
+	if t.final.Ending == nil {
+		o.Recover = t.recovery()
 	}
 	for _, m := range t.Marks {
 		if in := scenario.FindIncident(p, m.Incident); in != nil && !in.Repairs && m.Count > 0 && m.Event <= t.Last {
@@ -44,16 +43,29 @@ func (t *Teller) suggest(o *Outcome) {
 	}
 }
 
-// addresses reports whether a repair is for a kind of fault that the answer gives as a reason.
-func (t *Teller) addresses(repair *engine.Incident) bool {
-	faults := map[string][]string{"heal": {"cut", "isolate", "partition"}, "restart": {"crash"}}[repair.Icon]
-	return t.final.Answer != nil && slices.ContainsFunc(t.final.Answer.Why, func(r engine.Reason) bool { return engine.Is(faults...)(r.Moment) })
+// recovery returns the repair that ends every fault that lasts, or nil if none does. An incident comes first if it does as much, and is
+// the only choice for a fault that only the protocol knows, such as a host that a command has made fail.
+func (t *Teller) recovery() *Recovery {
+	w, run := t.seek(t.Last), t.inquiry().run
+	undo, snapshot := run.Undo(w), w.Snapshot(nil)
+	for _, i := range Repairs(w) {
+		in := &w.Protocol().Sandbox.Incidents[i]
+		lines := in.Lines(snapshot)
+		if !slices.ContainsFunc(undo.Lines, func(line string) bool { return !slices.Contains(lines, line) }) {
+			return &Recovery{Incident: i, Title: in.Title, Icon: in.Icon}
+		}
+	}
+	if len(undo.Lines) == 0 {
+		return nil
+	}
+	return &Recovery{Incident: -1, Title: t.names.Replace(undo.Title), Icon: undo.Icon, Lines: undo.Lines}
 }
 
-// A Recovery is an incident that would end a run's fault.
+// A Recovery would end a run's faults.
 type Recovery struct {
-	Incident int // its index in the sandbox
-	Title    string
+	Incident    int // its index in the sandbox, or -1
+	Title, Icon string
+	Lines       []string // the actions, if it is no incident
 }
 
 // question returns the headline that the incident at an event sets, or "".
@@ -91,6 +103,6 @@ func (t *Teller) verdictAt(k sim.EventID) engine.Verdict {
 	}
 	w := t.seek(k)
 	t.budget -= seekCost + int(t.head.Count())/64 + len(w.Ops())/8
-	t.verdicts[k] = Examine(w, false).Verdict()
+	t.verdicts[k] = Examine(w).Verdict()
 	return t.verdicts[k]
 }

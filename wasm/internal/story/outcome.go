@@ -20,7 +20,9 @@ type Outcome struct {
 	Counters           []*engine.Counter // the protocol's own
 	Steps              []Step
 	Why                sim.EventID // the event that best shows the cause, or 0
+	Pending            bool        // the steps still lack the faults and repairs that the outcome needs
 
+	Fixable  bool // a search for a fix may find one
 	Recover  *Recovery
 	Compared string // introduces Compare: "Same crash"
 	Compare  []engine.Comparison
@@ -49,24 +51,25 @@ func (t *Teller) outcome(onsets []onset, chapters []Chapter) *Outcome {
 		o = t.failure(onsets)
 		key = max(o.Why, onsets[0].event)
 	}
-	o.Verdict = f.Verdict()
-	o.Label = [...]string{"Healthy", "Degraded", "Broken"}[o.Verdict]
+	o.Verdict, o.Label = f.Verdict(), f.Label()
 	o.Steps = t.generalSteps(key, chapters, o.Steps)
 	if a := f.Answer; a != nil {
 		o.Counters = a.Counters
-		adequate := f.concluded() && a.Verdict == o.Verdict && !(f.stopped() && f.Ending.Name == "engine")
+		adequate := f.adequate()
 		if adequate {
-			o.Label, o.Title, o.Text = a.Label, phrase.Sentence(t.names.Replace(a.Title)), t.withChecks(t.names.Replace(a.Detail))
+			o.Title, o.Text = phrase.Sentence(t.names.Replace(a.Title)), t.withChecks(t.names.Replace(a.Detail))
 		}
 		if steps := t.declaredSteps(a.Why, onsets); len(steps) > 0 && (adequate || !f.concluded()) {
 			o.Steps = steps
 		}
 	}
+	o.Steps = t.withCauses(o, key)
 	if !f.Harmed() {
 		if o.Kind = "ok"; o.Verdict != engine.Good {
 			o.Kind = "failed"
 		}
 	}
+	o.Fixable = o.Verdict != engine.Good || f.Answer != nil && len(f.Answer.Fixes) > 0
 	t.suggest(o)
 	return o
 }
@@ -80,7 +83,7 @@ func (t *Teller) withChecks(text string) string {
 		text += " The history is not linearizable."
 	}
 	if t.final.Harmed() {
-		text += " " + t.caveat(true)
+		text += " " + t.caveat()
 	} else if n := t.final.unchecked; n > 0 && t.final.Verdict() == engine.Good {
 		text += " " + say.Count(n, "invariant was", "invariants were") + " not checked."
 	}
@@ -125,7 +128,7 @@ func (t *Teller) failure(onsets []onset) *Outcome {
 	for i, s := range sentences {
 		sentences[i] = phrase.Sentence(t.names.Replace(s))
 	}
-	o.Text = strings.TrimSuffix(strings.Join(sentences, " ")+" "+t.caveat(f.Worst() != nil), " ")
+	o.Text = strings.TrimSuffix(strings.Join(sentences, " ")+" "+t.caveat(), " ")
 	return o
 }
 
@@ -187,17 +190,11 @@ func (t *Teller) explainHarm(h *sim.HarmCount, onset sim.EventID) []string {
 		acknowledged = by.String() + " acknowledged " + item + " to " + op.Client.String()
 	}
 	acknowledged += " at " + readable(op.ReturnAt)
-	if before := t.lastFault(0, op.Return); before != "" {
-		acknowledged += ", after " + before
-	}
 	loss := "the write was already lost"
 	if at := t.timeOf(lost); at > op.ReturnAt {
 		loss = "the write was lost at " + readable(at)
 	} else if lost > op.Return {
 		loss = "the write was lost"
-	}
-	if after := t.lastFault(op.Return, lost); after != "" {
-		loss = "then " + after + ", and " + loss
 	}
 	// Keep what the audit adds to the bare fact.
 	if _, detail, _ := strings.Cut(first.Text, ", but "); detail != "" && !strings.HasSuffix(detail, " lost") {
@@ -212,13 +209,9 @@ func (t *Teller) explainHarm(h *sim.HarmCount, onset sim.EventID) []string {
 	return []string{acknowledged, loss}
 }
 
-// explainViolation tells what was wrong at event k, and the fault that came before.
+// explainViolation tells what was wrong at event k.
 func (t *Teller) explainViolation(text string, k sim.EventID) []string {
-	when := "this happened at " + readable(t.timeOf(k))
-	if fault := t.lastFault(0, k); fault != "" {
-		when += ", after " + fault
-	}
-	return []string{text, when}
+	return []string{text, "this happened at " + readable(t.timeOf(k))}
 }
 
 // acknowledger returns the node whose response completed an operation, or 0 if the client needed none.
@@ -235,32 +228,6 @@ func (t *Teller) acknowledger(op *sim.Op) engine.NodeID {
 		return e.From
 	}
 	return 0
-}
-
-// lastFault returns the result of faultBefore in the past tense, or "".
-func (t *Teller) lastFault(after, upTo sim.EventID) string {
-	c := t.faultBefore(after, upTo)
-	if c == nil {
-		return ""
-	}
-	return phrase.Actions(c.actions[:c.described])[0].Past
-}
-
-// faultBefore returns the latest fault among the events in (after, upTo], or nil. Repairs count only if there is nothing else.
-func (t *Teller) faultBefore(after, upTo sim.EventID) (repair *candidate) {
-	for i := len(t.scan.candidates) - 1; i >= 0; i-- {
-		c := &t.scan.candidates[i]
-		if c.actions == nil || c.Event <= after || c.Event > upTo || c.Icon == "" || c.Icon == "load" || c.Icon == "decide" || c.isSetup() {
-			continue
-		}
-		if !engine.IsRepair(engine.Moment{Name: c.Icon}) {
-			return c
-		}
-		if repair == nil {
-			repair = c
-		}
-	}
-	return repair
 }
 
 // overruled says which choices went against the protocol, or returns "" if none did.
@@ -284,13 +251,13 @@ func (t *Teller) overruled() string {
 const choicesMax = 3
 
 // caveat says which choices went against the protocol, and which bug or setting gave up a guarantee. It claims no cause: only a
-// rerun can show one. named says that the card's title does not name the invariant, so the caveat must.
-func (t *Teller) caveat(named bool) string {
-	return strings.TrimSpace(t.overruled() + " " + t.settingCaveat(named))
+// rerun can show one.
+func (t *Teller) caveat() string {
+	return strings.TrimSpace(t.overruled() + " " + t.settingCaveat())
 }
 
-// settingCaveat says which bug is switched on, or else which invariant was violated without being guaranteed.
-func (t *Teller) settingCaveat(named bool) string {
+// settingCaveat says which bug is switched on, or else which setting allows the violation.
+func (t *Teller) settingCaveat() string {
 	if bugs := sandbox.Bugs(&t.Script.Cluster); len(bugs) > 0 {
 		if name := sandbox.SettingName(t.head.Protocol(), bugs[0].Name); name != "" {
 			return "The setting “" + name + "” is switched on: " + bugs[0].Mistake + "."
@@ -301,11 +268,7 @@ func (t *Teller) settingCaveat(named bool) string {
 	if len(f.Lapses) == 0 || f.Violated() || len(f.overruled) > 0 && !strings.Contains(f.Lapses[0].Because, "=") {
 		return ""
 	}
-	invariant := "This invariant"
-	if named {
-		invariant = "The invariant “" + InvariantTitle(t.head.Protocol(), f.Lapses[0].Name) + "”"
-	}
-	return invariant + " is not guaranteed with " + Waiver(t.head.Protocol(), f.Lapses[0].Because) + "."
+	return "This can happen with " + Waiver(t.head.Protocol(), f.Lapses[0].Because) + "."
 }
 
 // Waiver rewrites the reason why an invariant is not guaranteed with the real names of its settings, as code.

@@ -25,7 +25,7 @@ func (t *Teller) recorded(r *engine.Recorded) Story {
 	s.Outcome = &Outcome{Kind: [...]string{"ok", "failed", "violated"}[a.Verdict], Verdict: a.Verdict, Label: a.Label, Title: a.Title,
 		Text: a.Detail, Counters: a.Counters, Why: sim.EventID(r.Result.Event)}
 	for _, why := range a.Why {
-		s.Outcome.Steps = append(s.Outcome.Steps, Step{sim.EventID(why.Moment.Event), why.Moment.At, why.Text, why.Pins})
+		s.Outcome.Steps = append(s.Outcome.Steps, Step{Event: sim.EventID(why.Moment.Event), At: why.Moment.At, Text: why.Text, Pins: why.Pins})
 	}
 	return s
 }

@@ -69,6 +69,7 @@ type Teller struct {
 	scan   scanner
 	audits map[sim.EventID]*audit
 	final  *Findings
+	asked  *inquiry // about final
 
 	verdicts map[sim.EventID]engine.Verdict
 
@@ -77,6 +78,7 @@ type Teller struct {
 }
 
 // Tell returns the story of a source. If the budget runs out, done is false and the story has no harm and no outcome; call again.
+// The outcome names no fault until [Teller.FindCauses] has finished.
 func (t *Teller) Tell(src Source, budget int) (s Story, done bool) {
 	t.begin(src, budget)
 	if r := t.head.Protocol().Recorded; r != nil {
@@ -97,6 +99,28 @@ func (t *Teller) Tell(src Source, budget int) (s Story, done bool) {
 		s.Outcome = t.outcome(onsets, s.Chapters)
 	}
 	return s, done
+}
+
+// Outcome tells a complete source to its end, however long that takes, and returns its outcome with the causes.
+func (t *Teller) Outcome(src Source) *Outcome {
+	const budget = 1 << 15
+	for {
+		told, done := t.Tell(src, budget)
+		if done && !told.Outcome.Pending {
+			return told.Outcome
+		}
+		for done && !t.FindCauses(budget) {
+		}
+	}
+}
+
+// FindCauses continues the reruns that find the causes of the outcome that was told last, if that is [Outcome.Pending]. It reports
+// whether they have finished, after which the story must be told again.
+func (t *Teller) FindCauses(budget int) bool {
+	if t.asked.pending() {
+		t.asked.step(budget)
+	}
+	return !t.asked.pending()
 }
 
 // Findings returns what is wrong at the end of a source, or nil if the budget runs out; call again.
@@ -121,14 +145,27 @@ func (t *Teller) begin(src Source, budget int) {
 
 // assess examines the world at the last event, and reports whether it has finished.
 func (t *Teller) assess() bool {
-	if f := t.final; f == nil || f.event != t.Last || f.complete != t.Complete || f.Ending != t.ending() {
+	if !t.assessed() {
 		w := t.seek(t.Last)
 		t.names.Add(w)
-		t.final = Examine(w, t.Complete)
+		if t.Complete {
+			t.final = ExamineEnd(w, t.Until)
+		} else {
+			t.final = Examine(w)
+		}
 		t.final.event, t.final.Ending = t.Last, t.ending()
 		t.audits[t.Last] = auditOf(t.final.Harms)
 	}
 	return t.final.Check(t.budget)
+}
+
+// assessed reports whether the findings are those of the source.
+func (t *Teller) assessed() bool {
+	f := t.final
+	if f == nil || f.event != t.Last || f.Ending != t.ending() {
+		return false
+	}
+	return f.complete == t.Complete && (!f.complete || f.end == t.Until)
 }
 
 // ending returns why the run ended, if it has by the last event.

@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/faults"
 	"quorumlab/wasm/internal/phrase"
 )
 
@@ -40,44 +41,16 @@ func (c *candidate) describeActions(last sim.EventID) {
 	if n == c.described {
 		return
 	}
-	all := phrase.Actions(withoutInternalHolds(c.actions[:n]))
+	all := phrase.Actions(faults.WithoutInternalHolds(c.actions[:n]))
 	if c.described, c.Title, c.Icon = n, "", ""; len(all) == 0 {
 		return
 	}
 	c.Title, c.Icon, c.minor = all[0].Title, all[0].Verb, !all[0].Fault
 	var sentences []string
-	for _, a := range all {
-		if i := slices.IndexFunc(c.actions, func(line string) bool { return strings.HasPrefix(line, "partition ") }); a.Verb == "partition" {
-			a.Title = "The network splits: " + sides(c.actions[i])
-		}
-		sentences = append(sentences, phrase.Sentence(a.Title))
+	for _, clause := range faults.Clauses(c.actions[:n]) {
+		sentences = append(sentences, phrase.Sentence(clause))
 	}
 	c.Caption = strings.Join(sentences, " ")
-}
-
-// withoutInternalHolds leaves out a hold that is released in the same moment, and its drop. That is only how an incident
-// makes a node crash before it has sent its messages. Without a crash, the drop is the fault, and stays.
-func withoutInternalHolds(lines []string) []string {
-	internal := []string{"hold ", "release "}
-	if slices.ContainsFunc(lines, func(line string) bool { return strings.HasPrefix(line, "crash ") }) {
-		internal = append(internal, "drop held ")
-	}
-	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool {
-		return slices.ContainsFunc(internal, func(verb string) bool {
-			filter, ok := strings.CutPrefix(line, verb)
-			held := slices.Index(lines, "hold "+filter)
-			return ok && held >= 0 && slices.Contains(lines[held:], "release "+filter)
-		})
-	})
-}
-
-// sides lists the groups of a partition line.
-func sides(line string) string {
-	groups := strings.Split(strings.TrimPrefix(line, "partition "), " | ")
-	for i, g := range groups {
-		groups[i] = phrase.List(strings.Fields(g), "and")
-	}
-	return groups[0] + " cannot reach " + strings.Join(groups[1:], ", or ")
 }
 
 // milestoneTitle describes the event that reached a goal, or returns "" if there is nothing to say about it.

@@ -20,6 +20,8 @@ type Step struct {
 	At    engine.Time
 	Text  string
 	Pins  []engine.End
+
+	worded bool // the text is an engine's own
 }
 
 // declaredSteps turns an engine's reasons into steps.
@@ -33,6 +35,10 @@ func (t *Teller) declaredSteps(reasons []engine.Reason, onsets []onset) (steps [
 			k = onsets[0].event
 		}
 		step := t.stepAt(k, r.Text)
+		step.worded = r.Text != ""
+		if k == t.Last { // the present is the end of the run, which may be long after its last event
+			step.At = max(step.At, min(r.Moment.At, t.Until))
+		}
 		if len(r.Pins) > 0 {
 			step.Pins = r.Pins
 		}
@@ -41,16 +47,19 @@ func (t *Teller) declaredSteps(reasons []engine.Reason, onsets []onset) (steps [
 	return inOrder(steps)
 }
 
-// generalSteps explains an outcome without knowing the protocol: the last fault before its key event, the turning points that followed,
-// and then the steps that show what is wrong.
+// generalSteps explains an outcome without knowing the protocol: the turning points since the last fault before its key event, and then
+// the steps that show what is wrong.
 func (t *Teller) generalSteps(key sim.EventID, chapters []Chapter, wrong []Step) []Step {
-	steps, from := wrong, sim.EventID(0)
-	if c := t.faultBefore(0, key); c != nil {
-		steps, from = append([]Step{t.stepAt(c.Event, "")}, wrong...), c.Event
-	}
-	room := stepsMax
+	steps, from, room := wrong, sim.EventID(0), stepsMax
 	if len(wrong) > 0 { // a chapter need not be a cause of the harm, so it only fills up
 		room = stepsMin
+	}
+	changes := t.inquiry().run.Changes
+	for i := len(changes) - 1; i >= 0 && from == 0; i-- {
+		if c := &changes[i]; !c.Repair && c.At <= t.timeOf(key) {
+			from = t.eventOf(c)
+			room--
+		}
 	}
 	for i := len(chapters) - 1; i > 0 && len(steps) < room; i-- {
 		c := &chapters[i]
@@ -109,9 +118,13 @@ func (t *Teller) describe(k sim.EventID) string {
 	return t.eventTitle(k)
 }
 
+func (s *Step) after(other *Step) bool {
+	return s.Event > other.Event || s.Event == other.Event && s.At > other.At
+}
+
 func inOrder(steps []Step) []Step {
 	for i := 1; i < len(steps); i++ {
-		for j := i; j > 0 && steps[j-1].Event > steps[j].Event; j-- {
+		for j := i; j > 0 && steps[j-1].after(&steps[j]); j-- {
 			steps[j-1], steps[j] = steps[j], steps[j-1]
 		}
 	}

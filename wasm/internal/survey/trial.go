@@ -213,7 +213,7 @@ func recovered(looks []look) bool {
 // examine looks at the run as if it ended now.
 func (t *trial) examine() look {
 	w := t.world
-	f := story.Examine(w, true)
+	f := story.ExamineEnd(w, w.Now())
 	for t.survey.spend(lookCost + len(w.Ops())/8); !f.Check(slice); {
 		t.survey.spend(slice)
 	}

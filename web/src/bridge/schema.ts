@@ -1648,7 +1648,16 @@ export interface Outcome {
   text: string;
   /** the event that "Show why" goes to */
   why?: number;
+  /** a search for a fix may find one */
+  fixable?: boolean;
   steps?: OutcomeStep[];
+  /**
+   * Pending says that reruns are still finding the faults and repairs that the outcome needs. Each story request continues them. When
+   * they finish, the steps gain those, and nothing else changes.
+   */
+  pending?: boolean;
+  /** Counters are read at the story's end, which may be long after the last frame. */
+  counters?: Counter[];
   recover?: Recovery;
   compare?: Comparison;
 }
@@ -1842,10 +1851,13 @@ export interface Recording {
   t?: number;
 }
 
-/** A Recovery is an incident of the sandbox that would end the fault. */
+/** A Recovery would end the faults. It is an incident of the sandbox, or else action lines. */
 export interface Recovery {
+  /** -1 if it has lines */
   incident: number;
   title: string;
+  icon: string;
+  lines?: string[];
 }
 
 /** A Refusal says why a request failed. */

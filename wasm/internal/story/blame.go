@@ -1,0 +1,192 @@
+package story
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/faults"
+	"quorumlab/wasm/internal/phrase"
+)
+
+// guessedMax is how many faults a card names without reruns.
+const guessedMax = 2
+
+// withCauses returns an outcome's steps with the faults and repairs that it needs, and without the other faults. While the reruns go
+// on, it has no fault at all. key is the event at which the outcome first shows.
+func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
+	q := t.inquiry()
+	var named []*faults.Change
+	var remarks []Step
+	shown := func(s Step, c *faults.Change) bool { return slices.Contains(named, c) }
+	switch {
+	case q.pending():
+		o.Pending = true
+	case q.gaveUp:
+		named = t.guess(q.run, key)
+		shown = func(Step, *faults.Change) bool { return true }
+	default:
+		for i := range q.run.Changes {
+			if (q.found.faults | q.found.repairs).has(i) {
+				named = append(named, &q.run.Changes[i])
+			}
+		}
+		if len(named) == 0 && o.Verdict == engine.Good { // an engine may say how the cluster rode out a fault
+			shown = func(s Step, _ *faults.Change) bool { return s.worded }
+		}
+		remarks = t.remarks(q, o.Verdict)
+	}
+	steps := slices.DeleteFunc(slices.Clone(o.Steps), func(s Step) bool {
+		c, _ := t.changeAt(q.run, s.Event)
+		return c != nil && !c.Repair && !shown(s, c)
+	})
+	told := func(c *faults.Change) bool {
+		return slices.ContainsFunc(steps, func(s Step) bool {
+			at, begins := t.changeAt(q.run, s.Event)
+			return at == c && begins
+		})
+	}
+	remarks = slices.DeleteFunc(remarks, func(s Step) bool {
+		c, _ := t.changeAt(q.run, s.Event)
+		return told(c)
+	})
+	untold := slices.DeleteFunc(slices.Clone(named), told)
+	return inOrder(slices.Concat(t.stepsOf(untold), remarks, steps))
+}
+
+// remarks returns the steps that answer the reader's last actions if the outcome doesn't need them: the last fault, where it needs none,
+// and a repair after that.
+func (t *Teller) remarks(q *inquiry, verdict engine.Verdict) (steps []Step) {
+	all, changes := selections(q.run), q.run.Changes
+	if all.faults == 0 {
+		return nil
+	}
+	remark := ", but that does not change the outcome"
+	switch {
+	case q.found.faults == 0:
+		last := &changes[all.faults.last()]
+		steps, remark = []Step{t.stepOf([]*faults.Change{last}, needless(q.run.Count(), q.found.unnoticed))}, ""
+	case verdict == engine.Good:
+		remark = ", but the cluster also works without that"
+	}
+	var latest []*faults.Change
+	for i := len(changes) - 1; changes[i].Repair && changes[i].At == changes[len(changes)-1].At; i-- {
+		if q.found.repairs.has(i) {
+			return nil
+		}
+		latest = slices.Insert(latest, 0, &changes[i])
+	}
+	if len(latest) > 0 {
+		steps = append(steps, t.stepOf(latest, remark))
+	}
+	return steps
+}
+
+// needless ends the step for the last of some faults, none of which the outcome needs.
+func needless(count int, unnoticed bool) string {
+	switch {
+	case count == 1 && unnoticed:
+		return ", but that affects no client request"
+	case count == 1:
+		return ", but the verdict is the same without that"
+	case unnoticed:
+		return say.Sprintf(". Of the %d faults, none affects a client request", count)
+	case count == 2:
+		return ". The verdict is the same without either fault"
+	}
+	return say.Sprintf(". The verdict is the same without any of the %d faults", count)
+}
+
+// guess returns the faults to name without reruns: the latest before an event that had not been repaired by then, or else the last.
+func (t *Teller) guess(run *faults.Run, key sim.EventID) (named []*faults.Change) {
+	var before []*faults.Change
+	for i := range run.Changes {
+		if c := &run.Changes[i]; c.At <= t.timeOf(key) {
+			before = append(before, c)
+		}
+	}
+	var last *faults.Change
+	for i := len(before) - 1; i >= 0 && len(named) < guessedMax; i-- {
+		c := before[i]
+		if !c.Repair && last == nil {
+			last = c
+		}
+		if !c.Repair && c.Lasts(before[i+1:], t.timeOf(key)) {
+			named = slices.Insert(named, 0, c)
+		}
+	}
+	if len(named) == 0 && last != nil {
+		return []*faults.Change{last}
+	}
+	return named
+}
+
+// stepsOf returns a step for each moment of some changes.
+func (t *Teller) stepsOf(changes []*faults.Change) (steps []Step) {
+	for len(changes) > 0 {
+		n := 1
+		for n < len(changes) && changes[n].At == changes[0].At && changes[n].Repair == changes[0].Repair {
+			n++
+		}
+		steps, changes = append(steps, t.stepOf(changes[:n], "")), changes[n:]
+	}
+	return steps
+}
+
+// stepOf describes some changes of one moment, followed by a remark.
+func (t *Teller) stepOf(changes []*faults.Change, remark string) Step {
+	step := t.stepAt(t.eventOf(changes[0]), faults.Describe(changes)+remark)
+	if ids := phrase.NodesIn(changes[0].Lines[0]); len(step.Pins) == 0 && len(ids) > 0 {
+		step.Pins = []engine.End{engine.End(ids[0])}
+	}
+	return step
+}
+
+// eventOf returns the event of a change's first action.
+func (t *Teller) eventOf(c *faults.Change) sim.EventID {
+	if c.Mark != nil {
+		return min(c.Mark.Event, t.Last)
+	}
+	trace := t.Recording.Trace()
+	last := min(t.Recording.CountAt(c.At), t.Last)
+	for k := t.Recording.CountAt(c.At-1) + 1; k <= last; k++ {
+		if e := trace.Event(k); e.Kind == sim.KindAction && e.Cause == 0 && t.lineAt(e) == c.Lines[0] {
+			return k
+		}
+	}
+	return last
+}
+
+// changeAt returns the change that an event belongs to, or nil. begins is false for the end of a fault that ends by itself.
+func (t *Teller) changeAt(run *faults.Run, k sim.EventID) (c *faults.Change, begins bool) {
+	trace := t.Recording.Trace()
+	e := trace.Event(max(1, k))
+	var belongs func(line string) bool
+	switch e.Kind {
+	case sim.KindAction:
+		verb, _, _ := strings.Cut(t.lineAt(e), " ")
+		begins = e.Cause == 0 || trace.Part(e) || !engine.IsRepair(engine.Moment{Name: verb})
+		for e.Cause > 0 && trace.Event(e.Cause).Kind == sim.KindAction {
+			e = trace.Event(e.Cause)
+		}
+		own := t.lineAt(e)
+		belongs = func(line string) bool { return line == own }
+	case sim.KindCommand:
+		prefix := "command " + t.head.Global().IDs[e.Node].String() + " "
+		begins, belongs = true, func(line string) bool { return strings.HasPrefix(line, prefix) }
+	default:
+		return nil, false
+	}
+	for i := range run.Changes {
+		if c := &run.Changes[i]; c.At == e.At && slices.ContainsFunc(c.Lines, belongs) {
+			return c, begins
+		}
+	}
+	return nil, false
+}
+
+func (t *Teller) lineAt(action *sim.Event) string {
+	return string(t.Recording.Trace().Bytes(action.Off, action.Len))
+}
