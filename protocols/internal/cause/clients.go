@@ -11,50 +11,68 @@ func Abandoned(s *engine.Snapshot, op engine.Op) bool {
 	if op.Acknowledged() || op.Failed() {
 		return false
 	}
-	client := s.Member(op.Client)
-	return client.Outside && (client.Down || client.Paused) || s.Past.Actions().From(s.Past.Called(op.ID)).First(func(m engine.Moment) bool {
+	return stopped(s.Member(op.Client)) || s.Past.Actions().From(s.Past.Called(op.ID)).First(func(m engine.Moment) bool {
 		return m.Name == "restart" && m.Node == op.Client
 	}).Happened()
 }
 
-// Clients is an [engine.Service] without the abandoned operations, and in which one client's outage counts although others are served.
+func stopped(m engine.Member) bool { return m.Outside && (m.Down || m.Paused) }
+
+// interrupted reports whether an operation has ended, and its own client was stopped for part of the time that it took.
+func interrupted(s *engine.Snapshot, op engine.Op) bool {
+	return s.Past.Actions().From(s.Past.Called(op.ID)).Before(s.Past.Returned(op.ID)).First(func(m engine.Moment) bool {
+		return m.Node == op.Client && engine.Is("restart", "resume")(m) && s.Member(m.Node).Outside
+	}).Happened()
+}
+
+// Clients is an [engine.Service] in which one client's outage counts although others are served, and a stopped client is no outage.
+// The totals leave out the abandoned operations. The waits also leave out those that ended only after their client was back.
 type Clients struct {
 	engine.Service
 	Stuck  engine.Op       // while Failing, the oldest operation that is overdue, or else the last that failed; otherwise an open one
-	Waited engine.Duration // how long Stuck has been open
+	Waited engine.Duration // while Failing, how long Stuck has been open
 	Fault  engine.Moment   // the cause of that outage
 }
 
 // Service sums up the operations that match, as [engine.Snapshot.Service] does.
 func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) bool) Clients {
 	var served []engine.NodeID // the clients of which a later operation was acknowledged
-	var overdue, open, failed engine.Op
+	var overdue, skipped, open, failed engine.Op
+	var anyInterrupted bool
+	counts := func(op engine.Op) bool { return (match == nil || match(op)) && !Abandoned(s, op) }
 	c := Clients{Service: s.Service(window, func(op engine.Op) bool { // newest first
-		if match != nil && !match(op) || Abandoned(s, op) {
+		if !counts(op) {
 			return false
 		}
-		switch {
+		anyInterrupted = anyInterrupted || interrupted(s, op)
+		switch age := s.Since(s.Past.Called(op.ID)); {
 		case op.Failed():
-			if failed.ID == 0 {
+			if failed.ID == 0 && s.Since(s.Past.Returned(op.ID)) < window && !stopped(s.Member(op.Client)) {
 				failed = op
 			}
 		case slices.Contains(served, op.Client):
+			if !op.Acknowledged() && age >= window && age < 2*window {
+				skipped = op
+			}
 		case op.Acknowledged():
 			served = append(served, op.Client)
-		case s.Since(s.Past.Called(op.ID)) >= window || s.Impaired && isolated(s, op.Client):
+		case age >= window || s.Impaired && isolated(s, op.Client):
 			overdue = op
 		default:
 			open = op
 		}
 		return true
 	})}
-	switch {
-	case overdue.ID != 0:
-		c.stuckAt(s, overdue)
-	case c.Failing && failed.ID != 0:
-		c.stuckAt(s, failed)
-	default:
-		c.Stuck = open
+	if anyInterrupted {
+		running := s.Service(window, func(op engine.Op) bool { return counts(op) && !interrupted(s, op) })
+		c.Slowest, c.LongestWait = running.Slowest, running.LongestWait
+	}
+	c.Failing, c.Stuck = false, open
+	for _, op := range [...]engine.Op{overdue, failed, skipped} {
+		if op.ID != 0 {
+			c.stuckAt(s, op)
+			break
+		}
 	}
 	return c
 }
@@ -79,12 +97,11 @@ func (c *Clients) Stall(s *engine.Snapshot) {
 	}
 }
 
-// ExplainWait adds three steps for a Stuck operation that is still open: the fault, the call, and the present.
+// ExplainWait adds two steps for a Stuck operation that is still open: the call, and the present.
 func (c *Clients) ExplainWait(a *engine.Answer) {
-	client := c.Stuck.Client
-	a.BecauseOf(c.Fault)
-	a.Because(a.Past.Called(c.Stuck.ID), "", "% starts a request", client)
-	a.Because(a.Past.Present(), engine.At(client), "% still has no response", client)
+	client, called := c.Stuck.Client, a.Past.Called(c.Stuck.ID)
+	a.Because(called, "", "% starts a request", client)
+	a.Because(a.Past.Present(), engine.At(client), "% still has no response after %", client, a.Since(called))
 }
 
 // Quiet reports whether no message can arrive until a fault is repaired.
