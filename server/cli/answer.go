@@ -10,10 +10,10 @@ import (
 )
 
 // answerReport ends a run's output with what the page shows at the end of each branch. It is empty for a protocol that declares no answer.
-func answerReport(r *scenario.Result) string {
+func answerReport(r *scenario.Result, fix bool) string {
 	var b strings.Builder
 	for _, branch := range r.Branches {
-		card := answer.Of(r.Script, branch)
+		card := cardOf(r, branch, fix)
 		if card == nil {
 			continue
 		}
@@ -34,6 +34,36 @@ func answerReport(r *scenario.Result) string {
 		for i, s := range card.Why {
 			fmt.Fprintf(&b, "  %d. %s (%s)\n", i+1, s.Text, engine.Duration(s.At).Rounded().Readable())
 		}
+		if fix {
+			b.WriteString(fixReport(card))
+		}
 	}
 	return b.String()
+}
+
+func cardOf(r *scenario.Result, branch *scenario.Runner, fix bool) *answer.Card {
+	if fix {
+		return answer.WithFix(r.Script, branch)
+	}
+	return answer.Of(r.Script, branch)
+}
+
+// fixReport says what the search for a fix has found.
+func fixReport(card *answer.Card) string {
+	switch {
+	case card.Fix == nil && card.Reruns != "":
+		return card.Reruns + "\n"
+	case card.Fix == nil && card.Verdict == "good":
+		return "There is nothing to fix.\n"
+	case card.Fix == nil:
+		return "No known setting prevents this.\n"
+	}
+	text := "Fix: " + card.Fix.Label + "\n"
+	if card.Fix.Settings != card.Fix.Label {
+		text += "  in a cluster line: " + card.Fix.Settings + "\n"
+	}
+	if card.Reruns != "" {
+		text += "  " + card.Reruns + "\n"
+	}
+	return text
 }

@@ -117,7 +117,7 @@ func (t *incidentTable) answerLines(row *answer.Row) (lines []string) {
 		paragraphs[1] = ""
 	}
 	if row.Fix != nil {
-		paragraphs[2] = "Fix " + number(&t.fixes, *row.Fix) + ": " + row.Says
+		paragraphs[2] = "Fix " + number(&t.fixes, *row.Fix) + " prevents this. " + row.Says
 	}
 	for _, p := range paragraphs {
 		lines = append(lines, wrap(strings.Fields(p), answerWidth)...)

@@ -33,6 +33,7 @@ type runOptions struct {
 	follow  string  // the request whose path is printed
 	format  string
 	hash    bool
+	fix     bool // search for a setting with which the run ends better
 
 	exportOptions
 	configOptions
@@ -87,6 +88,7 @@ func (m *Main) run() (*flag.FlagSet, Action) {
 	flags.BoolVar(&o.logs, "logs", false, "")
 	flags.BoolVar(&o.consistency, "consistency", false, "")
 	flags.StringVar(&o.follow, "follow", "", "ID|COUNT")
+	flags.BoolVar(&o.fix, "fix", false, "")
 	flags.BoolVar(&o.real, "real", false, "")
 	return flags, func(ctx context.Context, args []string) int {
 		switch {
@@ -121,6 +123,10 @@ func (m *Main) run() (*flag.FlagSet, Action) {
 		}
 		if len(views) == 1 && (o.hash || o.against != "" || o.format != "text" || link.Is(args[0])) {
 			return m.Usage("run", "%s cannot be combined with --against, --hash, --format json or a share link", views[0])
+		}
+		printsCard := len(views) == 0 && !o.hash && o.against == "" && !o.incidents && (o.format == "text" || o.format == "json")
+		if o.fix && !printsCard {
+			return m.Usage("run", "--fix adds to a run's text or JSON output, and cannot be combined with a flag that replaces it")
 		}
 		code := make(chan int, 1)
 		play := m.play
@@ -314,11 +320,11 @@ func (m *Main) printRun(name string, r *scenario.Result, o runOptions) error {
 	case o.logs:
 		err = m.printLogs(r)
 	case o.format == "json":
-		run := runToJSON(name, r)
+		run := runToJSON(name, r, o.fix)
 		run.Real, run.Config = realToJSON(recorded), o.config
 		err = m.printJSON(run)
 	default:
-		_, err = io.WriteString(m.Stdout, r.Output()+vacuousReport(r)+harmReport(r)+answerReport(r))
+		_, err = io.WriteString(m.Stdout, r.Output()+vacuousReport(r)+harmReport(r)+answerReport(r, o.fix))
 		if err == nil && recorded != nil { // on standard error, because programs parse standard output
 			fmt.Fprintf(m.Stderr, "%s. Add --real to compare.\n", recorded.Summary())
 		}
@@ -333,7 +339,7 @@ func (m *Main) printJSON(v any) error {
 	return out.Encode(v)
 }
 
-func runToJSON(name string, r *scenario.Result) jsonRun {
+func runToJSON(name string, r *scenario.Result, fix bool) jsonRun {
 	t := jsonRun{
 		Scenario: name,
 		OK:       r.OK(),
@@ -345,7 +351,7 @@ func runToJSON(name string, r *scenario.Result) jsonRun {
 	}
 	for _, b := range r.Branches {
 		branch := branchToJSON(b)
-		branch.Answer = answer.Of(r.Script, b)
+		branch.Answer = cardOf(r, b, fix)
 		t.Branches = append(t.Branches, branch)
 	}
 	for _, f := range r.Failures() {

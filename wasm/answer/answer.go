@@ -15,6 +15,10 @@ type Card struct {
 	Text     string    `json:"text"`
 	Counters []Counter `json:"counters"`
 	Why      []Step    `json:"why"`
+
+	// Only [WithFix] sets these.
+	Fix    *Fix   `json:"fix,omitempty"`
+	Reruns string `json:"reruns,omitempty"` // what the fix leaves wrong, or that there is none
 }
 
 // A Counter is one figure of the scoreboard.

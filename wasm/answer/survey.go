@@ -35,7 +35,7 @@ type Row struct {
 	Scenario string `json:"scenario,omitempty"` // the run
 }
 
-// A Fix is a change of settings with which a row's run gets a better verdict.
+// A Fix is a change of settings with which a run gets a better verdict.
 type Fix struct {
 	Settings string `json:"settings"` // for the cluster line
 	Label    string `json:"label"`    // with the real system's names

@@ -20,7 +20,7 @@ type fixSearch struct {
 func (s *session) original() *rerun.Original {
 	b, head := s.shown, s.rec.Head()
 	o := &rerun.Original{Script: s.script, Actions: s.rec.Actions(), Marks: b.marks, End: s.end(), Sandbox: s.isSandbox()}
-	o.Conditional = b.runner != nil && hasStatement(b.runner.Branch(), isUntil)
+	o.Conditional = b.runner != nil && rerun.WaitsForGoal(b.runner.Branch())
 	if e := head.Ending(); e != nil && e.Reason == sim.Violation && !o.Sandbox && (o.End == noEnd || head.Now() <= o.End) {
 		o.End, o.Stopped = head.Now(), true
 	}

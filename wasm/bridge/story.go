@@ -212,10 +212,6 @@ func isRecorded(b *scenario.Branch) bool {
 // isCheck reports whether a statement waits for a goal or expects one.
 func isCheck(st scenario.Statement) bool {
 	e, expects := st.(scenario.Expect)
-	return expects && e.Goal != nil || isUntil(st)
-}
-
-func isUntil(st scenario.Statement) bool {
-	_, ok := st.(scenario.Until)
-	return ok
+	_, waits := st.(scenario.Until)
+	return expects && e.Goal != nil || waits
 }

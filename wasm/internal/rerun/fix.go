@@ -7,12 +7,17 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/faults"
 	"quorumlab/wasm/internal/sandbox"
 	"quorumlab/wasm/internal/story"
 )
 
-// setupCost is how many events take as long as starting or examining a run.
-const setupCost = 250
+const (
+	setupCost = 250 // events that take as long as starting or examining a run
+	// searchEventsMax is the work after which a search tries no further candidate. It counts events, so that every machine finds the same
+	// fix.
+	searchEventsMax = 2_000_000
+)
 
 // A Fix is a change to the cluster line.
 type Fix struct {
@@ -36,123 +41,38 @@ const (
 	fromChoices                   // nothing does: it is one of a setting's choices
 )
 
-// A Search tries changes to a run's settings, one after another, until the same faults get a better verdict.
+// A Search tries changes to a run's settings, one after another, until the same faults get a better verdict, and still do when they come
+// at other moments and with other seeds.
 type Search struct {
 	Found *Fix
 
 	original   *Original
+	faults     *faults.Run
 	before     *story.Findings
 	bounds     scenario.Bounds
 	candidates []Fix // the first is being tried
 
-	trial   *variation
-	settled bool // the trial was harmless at its end, and is running on to show that the harm was not just delayed
-	after   *story.Findings
-	left    []string // what is still wrong in the trial, as clauses
-	remains string   // why its verdict is not good, at the original's end
-	tried   bool     // a trial has run to its end
+	trial *trial
+	tried bool // a rerun has run to its end, and no candidate was left out
+	spent int  // events
 }
 
-// NewSearch starts a search for a run whose end has these findings. If nothing is wrong there, it has no candidates.
+// NewSearch starts a search for a run whose end has these findings. If nothing is wrong there, only the engine's answer can
+// name a candidate.
 func NewSearch(o *Original, f *story.Findings, bounds scenario.Bounds) *Search {
 	s := &Search{original: o, before: f, bounds: bounds}
-	switch {
-	case f.Harmed():
+	s.faults = faults.Of(o.Script.Cluster.Protocol, o.Actions, o.Marks)
+	if f.Harmed() {
 		s.propose()
-	case f.Verdict() != engine.Good: // any other setting would shorten an outage only by changing when the fault strikes
+		return s
+	}
+	s.proposeAnswered()
+	if f.Verdict() != engine.Good { // any other setting would shorten an outage only by changing when the fault strikes
 		for _, settings := range sandbox.Of(o.Script.Cluster.Protocol).Fixes {
 			s.add(settings, fromDeclaration)
 		}
 	}
 	return s
-}
-
-// propose lists the candidates, most promising first.
-func (s *Search) propose() {
-	cluster := &s.original.Script.Cluster
-	var off []string
-	for _, bug := range sandbox.Bugs(cluster) {
-		off = append(off, bug.Name+"=false")
-	}
-	if len(off) > 0 {
-		s.candidates = []Fix{{Settings: strings.Join(off, " "), Label: "without the bug"}}
-	}
-	box := sandbox.Of(cluster.Protocol)
-	var blamed []string
-	for _, l := range s.before.Lapses {
-		blamed = append(blamed, l.Because)
-	}
-	for _, settings := range box.Fixes { // first those that change the setting that the outcome names
-		if len(blamed) > 0 && sharesKey(s.changes(settings), blamed[0]) {
-			all := strings.Fields(s.changes(settings))
-			if part := slices.DeleteFunc(slices.Clone(all), func(one string) bool { return !sharesKey(one, blamed[0]) }); len(part) < len(all) {
-				s.add(strings.Join(part, " "), fromPart) // so that the others don't share the blame
-			}
-			s.add(settings, fromDeclaration)
-		}
-	}
-	for _, settings := range box.Fixes {
-		s.add(settings, fromDeclaration)
-	}
-	if len(blamed) > 0 && !strings.Contains(blamed[0], "=") {
-		return // no setting gives the guarantee, so any other would help only by changing the timing
-	}
-	defaults, _ := engine.Describe(cluster.Protocol.Params)
-	for _, setting := range strings.Fields(strings.Join(append(blamed, s.before.Waivers...), " ")) {
-		key, _, _ := strings.Cut(setting, "=")
-		if i := engine.FieldIndex(defaults, key); i >= 0 {
-			f := &defaults[i]
-			values := []string{f.Value}
-			if f.Type == "bool" {
-				values = []string{"true", "false"}
-			}
-			for _, value := range values {
-				s.add(f.Name+"="+engine.Quote(value), fromDeclaration)
-			}
-			for _, value := range f.OneOf {
-				s.add(f.Name+"="+engine.Quote(value), fromChoices)
-			}
-		}
-	}
-	for _, setting := range box.Settings {
-		// Another node count would only make the faults miss. A sandbox declares those that add fault tolerance.
-		if setting.Size || setting.Param == "nodes" || slices.ContainsFunc(cluster.Protocol.Roles, func(r engine.Role) bool { return r.Name == setting.Param }) {
-			continue
-		}
-		for _, choice := range setting.Choices {
-			s.add(setting.Param+"="+engine.Quote(choice), fromChoices)
-		}
-	}
-}
-
-// sharesKey reports whether two lists of settings have a key in common.
-func sharesKey(a, b string) bool {
-	return slices.ContainsFunc(strings.Fields(a), func(setting string) bool {
-		key, _, _ := strings.Cut(setting, "=")
-		return strings.Contains(" "+b, " "+key+"=")
-	})
-}
-
-// changes returns those of some settings that differ from the original's.
-func (s *Search) changes(settings string) string {
-	cluster := &s.original.Script.Cluster
-	words, _ := engine.Words(settings)
-	var changes []string
-	for _, w := range words {
-		if cluster.Setting(w.Key) != w.Value {
-			changes = append(changes, w.Key+"="+engine.Quote(w.Value))
-		}
-	}
-	return strings.Join(changes, " ")
-}
-
-// add proposes settings, unless they change nothing or have been proposed already.
-func (s *Search) add(settings string, from origin) {
-	settings = s.changes(settings)
-	proposed := func(f Fix) bool { return f.Settings == settings && (f.origin != fromPart || from != fromDeclaration) }
-	if settings != "" && !slices.ContainsFunc(s.candidates, proposed) {
-		s.candidates = append(s.candidates, Fix{Settings: settings, Label: sandbox.RealNames(s.original.Script.Cluster.Protocol, settings), origin: from})
-	}
 }
 
 // Step continues the search for about a budget of events, and reports whether it has finished.
@@ -161,61 +81,141 @@ func (s *Search) Step(budget int) bool {
 		if budget <= 0 {
 			return false
 		}
+		if s.trial == nil && s.spent > searchEventsMax {
+			s.candidates, s.tried = nil, false
+			break
+		}
+		had := budget
 		works, decided := s.try(&budget)
+		s.spent += had - budget
 		if !decided {
 			continue
 		}
 		if works {
 			s.Found = &s.candidates[0]
-			s.Found.says = s.describe(s.Found)
+			s.Found.says = s.describe()
 		}
-		s.candidates, s.trial, s.settled, s.after, s.left = s.candidates[1:], nil, false, nil, nil
+		s.candidates, s.trial = s.candidates[1:], nil
 	}
 	return true
 }
 
-// try continues the trial of the first candidate.
-func (s *Search) try(budget *int) (works, decided bool) {
-	if s.trial == nil {
-		*budget -= setupCost
-		var err error
-		s.trial, err = begin(s.original, s.candidates[0].Settings, s.bounds, true)
-		return false, err != nil
-	}
-	v := s.trial
-	if s.after == nil {
-		margin := engine.Time(sandbox.Settle(v.world.Protocol()))
-		if !v.act(budget) || !s.settled && !v.finish(budget) || s.settled && !v.run(v.take.Until+margin, budget) {
-			return false, false
-		}
-		*budget -= setupCost + len(v.world.Ops())/8
-		s.after = story.ExamineEnd(v.world, v.end(s.settled))
-	}
-	if !s.after.Check(*budget) {
-		*budget = 0
-		return false, false
-	}
-	harmless := s.harmless(s.after) && s.after.Verdict() < s.before.Verdict()
-	if s.tried = true; !s.settled {
-		s.left, s.remains = harmsOf(s.after), s.after.Trouble()
-	}
-	if s.settled || !harmless {
-		return harmless, true
-	}
-	rejected := s.evades(&s.candidates[0], s.after)
-	s.settled, s.after = true, nil
-	return false, rejected
+// A trial tests one candidate: first in the reader's own run, and then at other moments.
+type trial struct {
+	run    *examined // the rerun in progress, or nil between two
+	stage  stage
+	first  *story.Findings // at the end of the reader's own run
+	shifts []shift         // still to try
+	needed bool            // the trouble has shown without the candidate at another moment too
 }
 
-// evades reports whether a trial is harmless only because it avoids the test: it ends early, escapes a fault or a decision,
+// A stage says which rerun a trial is at.
+type stage uint8
+
+const (
+	ownRun  stage = iota // the same faults at the same times
+	runOn                // that run for a while longer, to show that the trouble was not just delayed
+	shifted              // the first of the shifts
+	control              // the same shift without the candidate
+)
+
+// try continues the trial of the first candidate.
+func (s *Search) try(budget *int) (works, decided bool) {
+	fix := &s.candidates[0]
+	if s.trial == nil {
+		s.trial = &trial{shifts: s.shiftsFor(fix)}
+	}
+	t := s.trial
+	if t.run == nil {
+		*budget -= setupCost
+		return false, s.start(fix) != nil
+	}
+	after := t.run.findings(budget)
+	if after == nil {
+		return false, false
+	}
+	switch t.stage {
+	case ownRun:
+		s.tried, t.first, t.stage = true, after, runOn
+		t.run.extend()
+		return false, !s.helps(after) || s.evades(fix, t.run.variation, after)
+	case runOn:
+		if !s.helps(after) {
+			return false, true
+		}
+		t.stage = shifted
+	case shifted:
+		keepsFaults := !t.run.skipped && !s.losesFault(t.run.variation)
+		if keepsFaults && s.relapses(after) {
+			return false, true
+		}
+		if keepsFaults && fix.Guessed() && !t.needed {
+			t.stage = control
+		} else {
+			t.shifts = t.shifts[1:]
+		}
+	case control:
+		t.needed, t.stage, t.shifts = s.relapses(after), shifted, t.shifts[1:]
+	}
+	t.run = nil
+	finished := len(t.shifts) == 0
+	return finished && (t.needed || !fix.Guessed()), finished
+}
+
+// start begins the rerun for the trial's stage.
+func (s *Search) start(fix *Fix) error {
+	t, original, settings := s.trial, s.original, fix.Settings
+	if t.stage != ownRun {
+		original = t.shifts[0].of(s.original, s.faults)
+	}
+	if t.stage == control {
+		settings = ""
+	}
+	v, err := begin(original, settings, s.bounds, true)
+	if err == nil {
+		t.run = &examined{variation: v}
+	}
+	return err
+}
+
+// helps reports whether a rerun is free of the original's trouble, and has a better verdict. After a good verdict, it must be good with
+// another label.
+func (s *Search) helps(after *story.Findings) bool {
+	if s.before.Verdict() == engine.Good {
+		return after.Verdict() == engine.Good && after.Label() != s.before.Label()
+	}
+	return s.harmless(after) && after.Verdict() < s.before.Verdict()
+}
+
+// relapses reports whether a rerun at another moment has the original's trouble, or worse. Another kind of outage is not held against a
+// fix, because the moment may be its cause.
+func (s *Search) relapses(after *story.Findings) bool {
+	if s.before.Harmed() {
+		return !s.harmless(after) || after.Verdict() >= s.before.Verdict() && after.Harmed()
+	}
+	return after.Verdict() == s.before.Verdict() && after.Label() == s.before.Label() || after.Verdict() == engine.Broken
+}
+
+// losesFault reports whether a rerun has had to drop or weaken one of the original's faults. Cut links separate nothing once the cluster
+// has more nodes.
+func (s *Search) losesFault(v *variation) bool {
+	grown := len(v.added()) > 0
+	return slices.ContainsFunc(s.faults.Changes, func(c faults.Change) bool {
+		cutsSeveralLinks := c.Mark == nil && len(c.Lines) > 1 && strings.HasPrefix(c.Lines[0], "cut ")
+		dropped := slices.ContainsFunc(v.dropped, func(d Dropped) bool { return slices.Contains(c.Actions, d.action) })
+		return !c.Repair && (dropped || grown && cutsSeveralLinks)
+	})
+}
+
+// evades reports whether a rerun is harmless only because it avoids the test: it ends early, escapes a fault or a decision,
 // acknowledges nothing, or trades one harm for another.
-func (s *Search) evades(fix *Fix, after *story.Findings) bool {
+func (s *Search) evades(fix *Fix, v *variation, after *story.Findings) bool {
 	switch {
-	case after.Ending != nil || s.trial.skipped || after.Undecided > s.before.Undecided:
+	case after.Ending != nil || v.skipped || after.Undecided > s.before.Undecided:
 		return true
 	case fix.origin == fromBug: // in a counterexample, withholding the acknowledgment may be the correct behavior
 		return false
-	case s.before.Score.Acknowledged > 0 && after.Score.Acknowledged == 0:
+	case s.losesFault(v), s.before.Score.Acknowledged > 0 && after.Score.Acknowledged == 0:
 		return true
 	case fix.origin == fromDeclaration:
 		return false
@@ -227,7 +227,7 @@ func (s *Search) evades(fix *Fix, after *story.Findings) bool {
 			return true
 		}
 	}
-	return len(s.trial.dropped) > 0 || sharesKey(fix.Settings, strings.Join(after.Waivers, " "))
+	return len(v.dropped) > 0 || sharesKey(fix.Settings, strings.Join(after.Waivers, " "))
 }
 
 // harmless reports whether a trial is free of the original's worst harm, and violates nothing new.

@@ -32,10 +32,25 @@ type Original struct {
 	Stopped bool
 	// Overridden says that the new settings hold throughout, so the run's own set actions for them are left out.
 	Overridden bool
+
+	// Unless seed is 0, the run goes on with that seed from the action with the index reseeded.
+	seed, reseeded int
+}
+
+// WaitsForGoal reports whether a branch has a line that runs until a goal, which makes it [Original.Conditional].
+func WaitsForGoal(b *scenario.Branch) bool {
+	return slices.ContainsFunc(b.Items, func(it scenario.Item) bool {
+		_, waits := it.Do.(scenario.Until)
+		return waits
+	})
 }
 
 // A Dropped is a line that does not apply with the new settings, or not fully.
-type Dropped struct{ Line, Why string }
+type Dropped struct {
+	Line, Why string
+
+	action int // the original's, or the first of its incident
+}
 
 // A variation is the original's actions, applied at the same times to a cluster with other settings.
 type variation struct {
@@ -118,6 +133,9 @@ func (v *variation) act(budget *int) bool {
 				return false
 			}
 		}
+		if o.seed != 0 && v.next == o.reseeded {
+			_ = v.world.Apply(sim.Reseed{Seed: o.seed}) // refused only once the run has ended
+		}
 		actions := []sim.Action{o.Actions[v.next].Action}
 		i := slices.IndexFunc(o.Marks, func(m scenario.Mark) bool {
 			return m.First == v.next && m.Count > 0 && scenario.FindIncident(v.world.Protocol(), m.Incident) != nil
@@ -177,10 +195,8 @@ func (v *variation) apply(actions []sim.Action) {
 // checkSides reports the nodes that the new settings add and that a partition therefore leaves out.
 func (v *variation) checkSides(at sim.Position, p sim.Partition) {
 	var added []string
-	for i, id := range v.world.Global().IDs {
-		listed := slices.ContainsFunc(p.Groups, func(g []engine.NodeID) bool { return slices.Contains(g, id) })
-		if !listed && v.world.NodeAt(i).Flags&sim.FlagRemoved == 0 && id.Index() > initialCount(&v.original.Script.Cluster, id.Letter()) &&
-			id.Index() <= initialCount(&v.script.Cluster, id.Letter()) {
+	for _, id := range v.added() {
+		if !slices.ContainsFunc(p.Groups, func(g []engine.NodeID) bool { return slices.Contains(g, id) }) {
 			added = append(added, id.String())
 		}
 	}
@@ -191,6 +207,17 @@ func (v *variation) checkSides(at sim.Position, p sim.Partition) {
 		}
 		v.drop(at, sim.Line(p), say.Sprintf("the line is kept, but %s %s on neither side and can reach both", phrase.List(added, "and"), verb))
 	}
+}
+
+// added returns the nodes that the new settings add.
+func (v *variation) added() (ids []engine.NodeID) {
+	for i, id := range v.world.Global().IDs {
+		before, after := initialCount(&v.original.Script.Cluster, id.Letter()), initialCount(&v.script.Cluster, id.Letter())
+		if v.world.NodeAt(i).Flags&sim.FlagRemoved == 0 && before < id.Index() && id.Index() <= after {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // initialCount returns how many nodes with a letter a cluster starts with.
@@ -205,7 +232,7 @@ func initialCount(c *scenario.Cluster, letter byte) int {
 }
 
 func (v *variation) drop(at sim.Position, line, why string) {
-	v.dropped = append(v.dropped, Dropped{"at " + at.String() + " " + line, why})
+	v.dropped = append(v.dropped, Dropped{"at " + at.String() + " " + line, why, v.next})
 }
 
 // run simulates up to a time, and reports whether it has got there within the budget.
@@ -238,14 +265,6 @@ func (v *variation) finish(budget *int) bool {
 		}
 	}
 	return true
-}
-
-// end returns the time at which the variation is over, with or without some more time to settle.
-func (v *variation) end(settled bool) engine.Time {
-	if settled {
-		return v.take.Until + engine.Time(sandbox.Settle(v.world.Protocol()))
-	}
-	return v.take.Until
 }
 
 // openMax bounds the operations that finish waits for.

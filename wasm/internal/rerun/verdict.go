@@ -2,12 +2,14 @@ package rerun
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/wasm/internal/phrase"
 	"quorumlab/wasm/internal/story"
 )
 
-// Says returns what the reruns of a finished search showed, as sentences for the end card. It is empty if there were none.
+// Says returns what the reruns of a finished search showed, as sentences for the end card. It is empty if there were none, or
+// if the fix leaves nothing to add.
 func (s *Search) Says() string {
 	switch {
 	case s.Found != nil:
@@ -18,24 +20,22 @@ func (s *Search) Says() string {
 	return ""
 }
 
-// describe says that a fix worked in the current trial, and what it left wrong or unguaranteed.
-func (s *Search) describe(fix *Fix) string {
-	text := "In a rerun with `" + fix.Label + "`, this does not happen"
-	if fix.origin == fromBug {
-		text = "In a rerun " + fix.Label + ", this does not happen"
+// describe says what the current trial's fix leaves wrong or unguaranteed. It is empty for a complete fix, whose name says it all.
+func (s *Search) describe() string {
+	var sentences []string
+	after := s.trial.first
+	if left := harmsOf(after); len(left) > 0 {
+		sentences = append(sentences, "Even then, "+phrase.List(left, "and")+".")
+	} else if trouble := after.Trouble(); trouble != "" {
+		sentences = append(sentences, "That run is still degraded: "+trouble+".")
 	}
-	switch {
-	case len(s.left) > 0:
-		text += ", but " + phrase.List(s.left, "and")
-	case s.remains != "":
-		text += ". That run is still degraded: " + s.remains
-	}
-	if lapses := s.before.Lapses; len(lapses) > 0 && fix.origin != fromBug {
-		if i, p := slices.Index(s.after.Waived, lapses[0].Name), s.original.Script.Cluster.Protocol; i >= 0 {
-			text += ". The invariant “" + story.InvariantTitle(p, lapses[0].Name) + "” is still not guaranteed with " + story.Waiver(p, s.after.Waivers[i])
+	if lapses := s.before.Lapses; len(lapses) > 0 && s.Found.origin != fromBug {
+		if i := slices.Index(after.Waived, lapses[0].Name); i >= 0 {
+			allowed := story.Waiver(s.original.Script.Cluster.Protocol, after.Waivers[i])
+			sentences = append(sentences, "It is no guarantee: other faults can do the same with "+allowed+".")
 		}
 	}
-	return text + "."
+	return strings.Join(sentences, " ")
 }
 
 func harmsOf(f *story.Findings) (clauses []string) {
