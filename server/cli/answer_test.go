@@ -23,3 +23,24 @@ func TestRunEndsWithTheAnswer(t *testing.T) {
 		t.Errorf("got %+v", a)
 	}
 }
+
+func TestRunPrintsTheFixOnRequest(t *testing.T) {
+	_, stdout, _ := run(t, "run", "kafka/acks-1", "--fix")
+	if !strings.Contains(stdout, "\nFix: acks=all") {
+		t.Errorf("want a fix in\n%s", stdout)
+	}
+	if _, plain, _ := run(t, "run", "kafka/acks-1"); !strings.HasPrefix(stdout, plain) || strings.Contains(plain, "Fix") {
+		t.Errorf("without --fix, got\n%s", plain)
+	}
+	_, stdout, _ = run(t, "run", "kafka/acks-1", "--fix", "--format", "json")
+	var got jsonRun
+	if err := json.Unmarshal([]byte(stdout), &got); err != nil {
+		t.Fatal(err)
+	}
+	if fix := got.Branches[0].Answer.Fix; fix == nil || !strings.HasPrefix(fix.Settings, "acks=all") {
+		t.Errorf("got %+v", fix)
+	}
+	if code, _, stderr := run(t, "run", "kafka/acks-1", "--fix", "--hash"); code == 0 || !strings.Contains(stderr, "--fix") {
+		t.Errorf("with --hash, got %d and %q", code, stderr)
+	}
+}

@@ -78,7 +78,7 @@ func (p *page) faults() (all []string) {
 // checkCard requires that a card names a setting only as a missing guarantee, or as a fix that a rerun confirms.
 func checkCard(t *testing.T, p *page, c card) {
 	t.Logf("%s | %s | %s", c.Title, c.Text, c.Says)
-	claims, _, _ := strings.Cut(c.Text, " is not guaranteed with ")
+	claims, _, _ := strings.Cut(c.Text, "This can happen with ")
 	if regexp.MustCompile("`[^`]*=[^`]*`").MatchString(claims) {
 		t.Errorf("an untested setting is named: %s", c.Text)
 	}
@@ -142,22 +142,23 @@ func TestCardsNameTheRightCause(t *testing.T) {
 	for _, want := range []struct {
 		protocol, settings string
 		incident           int
-		caveat, says       string
+		caveat, fix, says  string
 	}{
-		{"security", "", 0, "not guaranteed with `nonce=false`.", "In a rerun with `nonce=true`, this does not happen."},
-		{"security", "token=bound", 0, "not guaranteed with `nonce=false`.", "In a rerun with `nonce=true`, this does not happen."},
-		{"generals", "", 0, " is not guaranteed with any number of messages.", noFix},
-		{"generals", "messages=6", 0, " is not guaranteed with any number of messages.", noFix},
-		{"security", "", 1, "`access token = bearer`.", "is made once” is still not guaranteed with `nonce=false`."},
-		{"rpc", "keys=none", 0, "`idempotency keys = none`.", "In a rerun with `idempotency keys = disk`, this does not happen"},
-		{"broadcast", "", 1, "`algorithm=best-effort`.", "`algorithm=uniform`, this does not happen."},
-		{"broadcast", "", 2, "`algorithm=best-effort`.", "`algorithm=fifo`, this does not happen."},
-		{"snapshot", "", 1, "not guaranteed with the note command, which sends no markers.", ""},
+		{"security", "", 0, "can happen with `nonce=false`.", "nonce=true", ""},
+		{"security", "token=bound", 0, "can happen with `nonce=false`.", "nonce=true", ""},
+		{"generals", "", 0, "can happen with any number of messages.", "", noFix},
+		{"generals", "messages=6", 0, "can happen with any number of messages.", "", noFix},
+		{"security", "", 1, "`access token = bearer`.", "transport=mtls, access token = bound", "can still do this with `nonce=false`."},
+		{"rpc", "keys=none", 0, "`idempotency keys = none`.", "idempotency keys = disk", "That run is still degraded"},
+		{"broadcast", "", 1, "`algorithm=best-effort`.", "algorithm=uniform", ""},
+		{"broadcast", "", 2, "`algorithm=best-effort`.", "algorithm=fifo", ""},
+		{"snapshot", "", 1, "can happen with the note command, which sends no markers.", "", ""},
 	} {
 		t.Run(want.protocol, func(t *testing.T) {
 			p := afterIncident(t, all.Protocol(want.protocol), want.settings, want.incident)
 			c := p.card()
-			if !strings.HasSuffix(c.Text, want.caveat) || !strings.Contains(c.Says, want.says) || want.says == "" && c.Says != "" {
+			says := strings.Contains(c.Says, want.says) && (want.says == "") == (c.Says == "")
+			if !strings.HasSuffix(c.Text, want.caveat) || c.Fix.Label != want.fix || !says {
 				t.Errorf("got %+v, want %+v", c, want)
 			}
 			checkCard(t, p, c)

@@ -2594,7 +2594,9 @@ func (v *Recovery) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.Int(`"incident":`, int64(v.Incident))
 	w.String(`"title":`, v.Title)
-	w.String(`"icon":`, v.Icon)
+	if len(v.Icon) > 0 {
+		w.String(`"icon":`, v.Icon)
+	}
 	if len(v.Lines) > 0 {
 		w.strings(`"lines":`, v.Lines)
 	}

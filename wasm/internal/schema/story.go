@@ -70,7 +70,7 @@ type Outcome struct {
 	Title   string        `json:"title"`
 	Text    string        `json:"text"`              // the cause, with settings in backticks
 	Why     sim.EventID   `json:"why,omitempty"`     // the event that "Show why" goes to
-	Fixable bool          `json:"fixable,omitempty"` // a search for a fix may find one
+	Fixable bool          `json:"fixable,omitempty"` // a search for a fix may find one; an older module implies that by a verdict that is not good
 	Steps   []OutcomeStep `json:"steps,omitempty"`
 	// Pending says that reruns are still finding the faults and repairs that the outcome needs. Each story request continues them. When
 	// they finish, the steps gain those, and nothing else changes.
@@ -93,7 +93,7 @@ type OutcomeStep struct {
 type Recovery struct {
 	Incident int      `json:"incident"` // -1 if it has lines
 	Title    string   `json:"title"`
-	Icon     string   `json:"icon"`
+	Icon     string   `json:"icon,omitempty"` // an older module leaves it to the incident's declaration
 	Lines    []string `json:"lines,omitempty"`
 }
 

@@ -1648,7 +1648,7 @@ export interface Outcome {
   text: string;
   /** the event that "Show why" goes to */
   why?: number;
-  /** a search for a fix may find one */
+  /** a search for a fix may find one; an older module implies that by a verdict that is not good */
   fixable?: boolean;
   steps?: OutcomeStep[];
   /**
@@ -1856,7 +1856,8 @@ export interface Recovery {
   /** -1 if it has lines */
   incident: number;
   title: string;
-  icon: string;
+  /** an older module leaves it to the incident's declaration */
+  icon?: string;
   lines?: string[];
 }
 
