@@ -28,7 +28,7 @@ func answer(a *engine.Answer) {
 	r := discovery.Registry{Entry: "catalog entry", Store: engine.AtName("catalog"), Notice: notice, Headline: whoNoticed,
 		Hung: instancesThatHang(&a.Snapshot, true)}
 	for id, n := range engine.Each[*server](a.Running) {
-		if n.ready && !a.Member(id).Paused {
+		if n.ready && n.leads() && !a.Member(id).Paused {
 			r.Serving = id
 		}
 	}
@@ -43,24 +43,37 @@ func answer(a *engine.Answer) {
 		}
 		r.Health = append(r.Health, m)
 	}
-	r.Keeps = func(x discovery.Removal) bool {
-		if !a.Member(x.Instance).Down || x.Noticed.Happened() {
+	r.Keeps = func(x discovery.Removal, _ engine.NodeID) bool {
+		if !a.Member(x.Instance).Down || x.Noticed.Happened() || x.Removed.Happened() {
 			return false
 		}
 		a.Conclude(engine.Degraded, "Unnoticed", "No server has noticed that % is down", x.Instance)
 		a.Explain("The agent that checks % went down with it, so only gossip can report the failure.", x.Instance)
-		a.Because(x.Fault, engine.AtName("checks"), "%'s agent is down too, so no health check fails", x.Instance)
-		a.Because(a.Past.Present(), r.Store, "The catalog still has %'s last reported status", x.Instance)
+		a.Because(a.Past.Present(), engine.AtName("checks"), "No health check fails, so the catalog still has %'s last reported status", x.Instance)
 		return true
 	}
 	r.Answer(a)
-	if cut := cause.LastFault(a.Past); a.Label == discovery.InSync && cut.Name == "cut" && cut.Node.Letter() == fleet.Instance &&
-		!cause.Repair(a.Past.Actions(), cut).Happened() && a.Params.(Params).Serf {
-		a.Conclude(engine.Good, a.Label, "% stays listed, because gossip has not declared it dead", cut.Node)
-		a.Explain("Other nodes can relay gossip probes around a cut link, but not an agent's health check results.")
+	if a.Label != "" && a.Verdict == engine.Good && a.Params.(Params).Serf {
+		explainUnreportedChecks(a, r.Store)
 	}
 	lookups := cause.Service(&a.Snapshot, fleet.Patience, func(op engine.Op) bool { _, is := op.In.(fleet.Lookup); return is })
 	a.Count("Failed lookups", "%", lookups.Failed).Noting("of %", lookups.Sent).When(lookups.Failed > 0, engine.Degraded)
+}
+
+// explainUnreportedChecks concludes anew if a caller lists an instance whose agent can't reach any server.
+func explainUnreportedChecks(a *engine.Answer, catalog engine.End) {
+	for _, c := range engine.Each[*caller](a.Running) {
+		for _, id := range c.List() {
+			if cause.Runs(&a.Snapshot, c.ID) && discovery.Alone(a, id) {
+				a.Detail, a.Why = "", nil
+				a.Conclude(engine.Good, "Still listed", "% stays listed, because gossip has not declared it dead", id)
+				a.Explain("Other nodes can relay gossip probes around a cut link, but not an agent's health check results.")
+				a.Because(a.Past.Present(), engine.At(id), "%'s agent can't reach any server", id)
+				a.Because(a.Past.Present(), catalog, "The catalog still has %'s last reported status", id)
+				return
+			}
+		}
+	}
 }
 
 func byOwnAgent(noticed engine.Moment) bool { return noticed.Node == cause.Subject(noticed) }
@@ -73,9 +86,8 @@ func notice(m engine.Moment) string {
 }
 
 func whoNoticed(r discovery.Removal) string {
-	after, fault := cause.Between(r.Fault, r.Noticed).Rounded(), discovery.Noun(r.Fault)
 	if byOwnAgent(r.Noticed) {
-		return engine.Sprint("%'s own agent noticed, % after %", r.Instance, after, fault)
+		return engine.Sprint("%'s own agent noticed, %", r.Instance, r.After(r.Noticed))
 	}
-	return engine.Sprint("The other nodes noticed by probing %, % after %", r.Instance, after, fault)
+	return engine.Sprint("The other nodes noticed by probing %, %", r.Instance, r.After(r.Noticed))
 }

@@ -168,8 +168,12 @@ func (n *server) trackContact(in engine.Input, out *engine.Out) {
 }
 
 func (n *server) reached(id engine.NodeID, out *engine.Out) {
+	led := n.leads()
 	if !slices.Contains(n.inContact, id) {
 		n.inContact = append(n.inContact, id)
+	}
+	if n.ready && !led && n.leads() { // it has its lease back
+		out.Remember(discovery.Elected, "", 0)
 	}
 	out.SetTimer(lease{id}, n.lease())
 }

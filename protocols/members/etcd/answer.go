@@ -21,7 +21,7 @@ func (n *server) remember(topic string, lease int, out *engine.Out) {
 // answerOf says how long a dead instance kept its key, and whether the cluster has a leader.
 func answerOf(a *engine.Answer) {
 	r := discovery.Registry{Entry: "key", Store: engine.AtName("store"), Notice: func(m engine.Moment) string {
-		return engine.Sprint("%'s last keepalive is now older than the % TTL, so % revokes its lease", m.Text, engine.Duration(m.N), m.Node)
+		return engine.Sprint("%'s lease has had no keepalive for its % TTL, so % revokes it", m.Text, engine.Duration(m.N), m.Node)
 	}}
 	if n := currentLeader(a.Running); n != nil && !a.Member(n.ID).Paused {
 		r.Serving = n.ID

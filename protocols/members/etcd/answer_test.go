@@ -22,9 +22,9 @@ func TestAnswers(t *testing.T) {
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Settings: "server=5", Incidents: "Kill the leader + crash n1", Verdict: engine.Good,
-			Says: "n2 became the leader 1.57 s after", Blames: "crash n3"},
+			Says: "n2 became the leader after 1.57 s", Blames: "crash n3"},
 		{Incidents: "Kill an instance; pause i2 for=100ms", Verdict: engine.Good,
-			Says: "No call failed after the pause began."},
+			Says: "i1's key was removed"},
 	})
 }
 

@@ -1,9 +1,8 @@
 package eureka
 
 import (
-	"cmp"
-
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/members/internal/discovery"
 )
@@ -20,11 +19,14 @@ func answer(a *engine.Answer) {
 		return engine.Sprint("%'s lease has expired, so %'s next eviction run removes it", m.Text, m.Node)
 	}}
 	r.Headline = func(x discovery.Removal) string {
-		return engine.Sprint("Callers stopped calling % % after %", x.Instance, cause.Between(x.Fault, x.Delisted).Rounded(), discovery.Noun(x.Fault))
+		return engine.Sprint("Callers stopped calling % %", x.Instance, x.After(x.Delisted))
 	}
 	var preserving []*server
 	for id, n := range engine.Each[*server](a.Running) {
-		if n.phase == open && !a.Member(id).Paused {
+		if a.Member(id).Paused {
+			continue
+		}
+		if n.phase == open {
 			r.Serving = id
 		}
 		if n.phase != syncing && n.preserves(&n.Params) {
@@ -36,32 +38,34 @@ func answer(a *engine.Answer) {
 			r.Detached = append(r.Detached, id)
 		}
 	}
-	r.Keeps = func(x discovery.Removal) bool {
+	r.Keeps = func(x discovery.Removal, id engine.NodeID) bool {
+		c, _ := engine.Find[*caller](a.Running, id)
 		for _, n := range preserving {
-			if _, keeps := n.find(x.Instance); keeps {
+			if _, keeps := n.find(x.Instance); keeps && (c.server == n.ID || c.server == 0) {
 				a.Conclude(engine.Degraded, "Self-preservation", "% gets too few renewals, so it evicts nothing, not even %", n.ID, x.Instance)
 				a.Explain("Eureka assumes that so many missing renewals mean a network partition, not dead instances.")
 				n.explainPreservation(a)
-				expired := a.Past.Remembered(memoExpired).From(x.Fault).First(func(m engine.Moment) bool {
+				expired := a.Past.Remembered(memoExpired).From(x.Failed).First(func(m engine.Moment) bool {
 					return m.Node == n.ID && cause.Subject(m) == x.Instance
 				})
 				a.Because(expired, "", "%'s lease expires, but no eviction run removes it", x.Instance)
-				a.Because(a.Past.Present(), engine.AtName(discovery.Callers), "Callers still list %, and their calls to it fail", x.Instance)
+				a.Because(a.Past.Present(), engine.AtName(discovery.Callers), "% still lists %, and its calls to it fail", id, x.Instance)
 				return true
 			}
 		}
 		return false
 	}
 	r.Answer(a)
-	a.Count("Self-preservation", "%", len(preserving)).Noting("of % servers", len(a.OfRole("server"))).When(len(preserving) > 0, engine.Degraded)
+	counter := a.Count("Self-preservation", "%", len(preserving)).Noting("of %", say.Count(len(a.OfRole("server")), "server", "servers"))
+	counter.When(len(preserving) > 0, engine.Degraded)
 
-	if a.Label != "" && a.Verdict == engine.Good && len(preserving) > 0 && len(preserving[0].expired()) > 0 {
-		n := preserving[0]
+	for _, n := range preserving {
+		if a.Label == "" || a.Verdict != engine.Good || len(n.expired()) == 0 {
+			continue
+		}
 		a.Detail, a.Why = "", nil
-		a.Conclude(engine.Degraded, "Self-preservation", "% misses renewals, but keeps the instances listed", n.ID)
-		a.Explain("Every caller's list is right, but % would not evict a dead instance either.", n.ID)
-		began := a.Past.Remembered(memoPreserves).Last(func(m engine.Moment) bool { return m.Node == n.ID })
-		a.BecauseOf(cmp.Or(cause.Silence(a.Past.Actions().Before(began), n.ID), a.Past.Actions().Before(began).Last(cause.IsFault)))
+		a.Conclude(engine.Degraded, "Not evicting", "% misses renewals, but keeps the instances listed", n.ID)
+		a.Explain("No running caller's list is wrong, but % evicts no instance, dead or alive.", n.ID)
 		n.explainPreservation(a)
 		a.Because(a.Past.Present(), engine.At(n.ID), "% keeps its expired leases: % of %", n.ID, len(n.expired()), len(n.leases))
 	}

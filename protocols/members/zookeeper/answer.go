@@ -9,7 +9,7 @@ import (
 func answer(a *engine.Answer) {
 	p := a.Params.(Params)
 	r := discovery.Registry{Entry: "znode", Store: engine.AtName("tree"), Notice: func(m engine.Moment) string {
-		return engine.Sprint("%'s last ping is now older than the % session timeout, so % expires its session", m.Text, p.session(), m.Node)
+		return engine.Sprint("%'s session has had no ping for its % timeout, so % expires it", m.Text, p.session(), m.Node)
 	}}
 	for id, n := range engine.Each[*server](a.Running) {
 		if n.established && !a.Member(id).Paused {

@@ -17,9 +17,6 @@ const (
 	listed   = "listed"   // a caller adds it
 )
 
-// InSync is the label of an answer that finds nothing to report.
-const InSync = "In sync"
-
 // window is how long a failed call counts as a continuing outage.
 const window = 5 * engine.Second
 
@@ -39,8 +36,8 @@ type Registry struct {
 	// Notice words a Noticed moment as a step. Headline answers the headline for an instance that was removed; it is optional.
 	Notice   func(m engine.Moment) string
 	Headline func(r Removal) string
-	// Keeps may conclude why the registry has not removed a dead instance, and reports whether it did.
-	Keeps func(r Removal) bool
+	// Keeps may conclude why the registry still gives a caller a dead instance, and reports whether it did.
+	Keeps func(r Removal, caller engine.NodeID) bool
 }
 
 // An entry is an instance in a caller's list, or missing from it.
@@ -50,6 +47,7 @@ type entry struct{ caller, instance engine.NodeID }
 type survey struct {
 	*engine.Answer
 	*Registry
+	callers        int // that are running
 	stale, missing []entry
 	unreachable    []entry // listed and running, but behind a cut link
 	calls          cause.Clients
@@ -65,10 +63,17 @@ func (s *survey) dead(id engine.NodeID) bool {
 
 // Answer adds the counters that all registries share, and concludes.
 func (r *Registry) Answer(a *engine.Answer) {
-	s := survey{Answer: a, Registry: r, calls: cause.Service(&a.Snapshot, window, func(op engine.Op) bool { return op.In == any(fleet.Call{}) })}
+	s := survey{Answer: a, Registry: r, calls: cause.Service(&a.Snapshot, window, isCall)}
 	instances, actions := a.OfRole("instance"), a.Past.Actions()
+	if !r.Leaderless && r.Serving != 0 && !s.reachesMajority(actions, r.Serving) { // it has not noticed yet
+		r.Serving = 0
+	}
 	for id, c := range engine.Each[lister](a.Running) {
-		if cutOff(a, id) {
+		if a.Member(id).Paused {
+			continue
+		}
+		s.callers++
+		if Alone(a, id) {
 			r.Detached = append(r.Detached, id)
 		}
 		for _, i := range c.List() {
@@ -79,7 +84,7 @@ func (r *Registry) Answer(a *engine.Answer) {
 			}
 		}
 		for _, i := range instances {
-			if !s.dead(i) && !slices.Contains(c.List(), i) && s.faultOf(i, a.Past.Present()).Name != Unhealthy {
+			if !s.dead(i) && !slices.Contains(c.List(), i) && s.failure(i, a.Past.Present()).Name != Unhealthy {
 				s.missing = append(s.missing, entry{id, i})
 			}
 		}
@@ -100,7 +105,7 @@ func (r *Registry) Answer(a *engine.Answer) {
 	a.Count("Failed calls", "%", s.calls.Failed).Noting("of %", s.calls.Sent).When(s.calls.Failed > 0, engine.Degraded)
 	a.Count("Stale entries", "%", len(s.stale)).Noting("in callers' lists").When(len(s.stale) > 0, engine.Degraded)
 	if len(s.stale) > 0 || s.removal.Delisted.Happened() {
-		cause.Count(a, "Time to delist", s.removal.Fault, s.removal.Delisted)
+		cause.Count(a, "Time to delist", s.removal.Failed, s.removal.Delisted)
 	} else {
 		a.Count("Time to delist", "–")
 	}
@@ -112,29 +117,27 @@ func (r *Registry) Answer(a *engine.Answer) {
 	}
 }
 
-// cutOff reports whether a caller's links to all servers are cut, which it may not have noticed.
-func cutOff(a *engine.Answer, caller engine.NodeID) bool {
+// Alone reports whether a network fault keeps a node from every running server, which it may not have noticed.
+func Alone(a *engine.Answer, id engine.NodeID) bool {
 	return a.Impaired && !slices.ContainsFunc(a.OfRole("server"), func(server engine.NodeID) bool {
-		return !cause.Apart(a.Past.Actions(), caller, server).Happened()
+		return !cause.Apart(a.Past.Actions(), id, server).Happened()
 	})
 }
 
-// findFailover finds the fault that began the current or the last time without a leader: the one that left the old leader without a
-// majority. If no fault did, such as before the first election, it is the last one among the servers.
+// findFailover finds the start of the current or the last time without a working leader: when the old leader lost its majority. If it
+// never did, that is the last fault among the servers.
 func (s *survey) findFailover() {
-	elections, actions, servers := s.Past.Remembered(Elected), s.Past.Actions(), s.OfRole("server")
-	if s.Serving != 0 {
+	elections, actions := s.Past.Remembered(Elected), s.Past.Actions()
+	if s.Serving != 0 && !s.Leaderless {
 		s.elected = elections.Last(nil)
 		elections, actions = elections.Before(s.elected), actions.Before(s.elected)
+	} else if s.Serving != 0 {
+		return
 	}
 	old := elections.Last(nil)
-	leads := func(actions engine.Moments) bool {
-		reached := slices.DeleteFunc(slices.Clone(servers), func(id engine.NodeID) bool { return cause.Apart(actions, old.Node, id).Happened() })
-		return 2*len(reached) > len(servers)
-	}
 	s.lostLeader = actions.From(old).Last(func(m engine.Moment) bool {
 		before := actions.Before(m)
-		return old.Happened() && amongServers(m) && leads(before) && !leads(actions[:len(before)+1])
+		return old.Happened() && amongServers(m) && s.reachesMajority(before, old.Node) && !s.reachesMajority(actions[:len(before)+1], old.Node)
 	})
 	if !s.lostLeader.Happened() {
 		s.lostLeader = actions.From(old).Last(amongServers)
