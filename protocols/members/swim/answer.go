@@ -25,54 +25,13 @@ func (m *Member) remember(topic string, about engine.NodeID, incarnation int, ou
 }
 
 func (m *Member) rememberState(n news, out *engine.Out) {
-	if n.State == Dead {
-		m.remember(memoLearned, n.About, n.Incarnation, out)
+	if n.State != Dead {
+		return
 	}
-	if n.State != Alive && n.From == m.ID {
-		m.remember([...]string{Suspect: memoSuspected, Dead: memoDeclared}[n.State], n.About, n.Incarnation, out)
+	m.remember(memoLearned, n.About, n.Incarnation, out)
+	if n.From == m.ID {
+		m.remember(memoDeclared, n.About, n.Incarnation, out)
 	}
-}
-
-// A death is the first declaration that one incarnation of a member is dead.
-type death struct {
-	member   engine.NodeID
-	declared engine.Moment
-	fault    engine.Moment // what silenced the member, if known
-	alive    bool          // its process was running or paused: a false positive
-}
-
-func deaths(past engine.Past) (all []death) {
-	type incarnation struct {
-		member string
-		number int64
-	}
-	seen := map[incarnation]bool{}
-	for _, m := range past.Remembered(memoDeclared) {
-		if i := (incarnation{m.Text, m.N}); !seen[i] {
-			seen[i] = true
-			id := cause.Subject(m)
-			fault := cause.Outage(past.Actions().Before(m), id)
-			alive := !engine.Is("crash", "lose", "remove")(fault)
-			if alive {
-				fault = cmp.Or(behind(past, cmp.Or(firstSuspicion(past, m), m)), fault)
-			}
-			all = append(all, death{id, m, fault, alive})
-		}
-	}
-	return all
-}
-
-// behind returns the fault that made a member's probe fail. It may have ended while the probe was in progress.
-func behind(past engine.Past, suspicion engine.Moment) engine.Moment {
-	id := cause.Subject(suspicion)
-	return cmp.Or(cause.Apart(past.Actions().Before(suspicion), suspicion.Node, id),
-		cause.OfEvent(past, engine.Moment{}, suspicion, id, suspicion.Node))
-}
-
-func firstSuspicion(past engine.Past, declared engine.Moment) engine.Moment {
-	return past.Remembered(memoSuspected).Before(declared).First(func(m engine.Moment) bool {
-		return m.Text == declared.Text && m.N == declared.N
-	})
 }
 
 // A dispute is the member that the most running members are wrong about, and how many are.
@@ -87,6 +46,15 @@ func (d *dispute) consider(id engine.NodeID, wrong int) {
 	}
 }
 
+// among words how many of the other running members hold the disputed opinion.
+func (d *dispute) among(a *engine.Answer) string {
+	others := a.Select(func(m engine.Member) bool { return !m.Down && m.ID != d.member })
+	if len(others) == 1 {
+		return others[0].String()
+	}
+	return engine.Sprint("% of % other members", d.wrong, len(others))
+}
+
 // answer compares the members' lists with the truth.
 func answer(a *engine.Answer) {
 	seen, running := opinionsOf(a.Running)
@@ -99,152 +67,108 @@ func answer(a *engine.Answer) {
 			suspected.consider(m.ID, o[Suspect])
 		}
 	}
-	fault, all := cause.LastFault(a.Past), deaths(a.Past)
-	var d death // the one to explain: the disputed member's, or else the first since the last fault
+	all := deaths(a.Past)
+	d := deathToExplain(a, all, cmp.Or(unlisted.member, undetected.member))
+	count(a, all, d, undetected.member)
+
+	now, actions := a.Past.Present(), a.Past.Actions()
+	switch {
+	case len(a.Violations) > 0:
+	case !slices.ContainsFunc(a.Members, func(m engine.Member) bool { return !m.Down && !m.Paused }):
+		a.Conclude(engine.Degraded, "All stopped", "No member is running, so no failure is detected")
+		explainLastAck(a)
+		a.Because(now, engine.AtName("opinions"), "No member is left to send a probe")
+	case unlisted.wrong > 0 && d.alive && !d.restart(a).Happened():
+		a.Conclude(engine.Degraded, "False positive", "% is alive, but dead to %", d.member, unlisted.among(a))
+		a.Explain("A member that doesn't respond in time looks the same as one that has crashed.")
+		if !a.Impaired && cause.Runs(&a.Snapshot, d.member) {
+			a.Explain("% can be reached now, but no member probes one that it considers dead.", d.member)
+		}
+		d.explain(a)
+		a.Because(now, engine.At(d.member), "% stays dead to each member that has not received a refutation", d.member)
+	case unlisted.wrong > 0:
+		id := unlisted.member
+		a.Conclude(engine.Degraded, "Joining", "% is alive, but is not listed by %", id, unlisted.among(a))
+		a.Explain("A member that starts late knows only itself until it has synced with another.")
+		start := cmp.Or(actions.Last(func(m engine.Moment) bool { return m.Name == "restart" && m.Node == id }), actions.Last(engine.Is("restart")))
+		a.Because(start, "", "% restarts, and asks one member at random for its list", start.Node)
+		a.Because(now, engine.At(id), "The member lists have not converged")
+	case undetected.wrong > 0:
+		id := undetected.member
+		a.Conclude(engine.Degraded, "Undetected", "% has crashed, but is still listed by %", id, undetected.among(a))
+		crash, _ := cause.Absence(actions, id)
+		explainSuspicion(a, a.Past.Remembered(memoSuspected).From(crash).First(cause.About(id)))
+		a.Because(now, engine.At(id), "A member lists % until its suspicion times out, or until it hears of the death", id)
+	case suspected.wrong > 0:
+		id := suspected.member
+		a.Conclude(engine.Degraded, "Suspected", "% is alive, but suspect to %", id, suspected.among(a))
+		explainLastSuspicion(a, id, now)
+		a.Because(now, engine.At(id), "% will be declared dead unless its refutation arrives in time", id)
+	default:
+		concludeInAgreement(a, all, d)
+	}
+}
+
+// count adds the counters. The times are those of a death, or else of a crashed member that has not been declared dead.
+func count(a *engine.Answer, all []death, d death, undetected engine.NodeID) {
 	falsePositives := 0
 	for _, x := range all {
 		if x.alive {
 			falsePositives++
 		}
-		recent := x.declared.Event > fault.Event
-		if x.member == unlisted.member || unlisted.wrong == 0 && recent && (d.member == 0 || x.member == fault.Node && d.member != x.member) {
-			d = x
-		}
 	}
 	a.Count("False positives", "%", falsePositives).Noting("declared dead while alive").When(falsePositives > 0, engine.Degraded)
 	a.Count("Suspicions", "%", len(a.Past.Remembered(memoSuspected))).Noting("from failed probes")
-	if d.fault.Happened() {
-		cause.Count(a, "Time to declare dead", d.fault, d.declared)
-	} else {
-		cause.Count(a, "Time to declare dead", cause.Outage(a.Past.Actions(), undetected.member), engine.Moment{})
+	if d.member == 0 && undetected != 0 {
+		d.silent, _ = cause.Absence(a.Past.Actions(), undetected)
 	}
+	cause.Count(a, "Time to declare dead", d.silent, d.declared)
 	cause.Count(a, "Time to spread", d.declared, d.lastLearned(a))
+}
 
-	now := a.Past.Present()
-	switch {
-	case len(a.Violations) > 0 || running == 0:
-	case unlisted.wrong > 0 && d.alive:
-		a.Conclude(engine.Degraded, "False positive", "% is alive, but dead to % of % other members", d.member, unlisted.wrong, running-1)
-		a.Explain("A member that doesn't respond in time looks the same as one that has crashed.")
-		if cause.Repair(a.Past.Actions(), d.fault).Happened() && !cause.Silence(a.Past.Actions(), d.member).Happened() {
-			a.Explain("The fault has ended, but no member probes one that it considers dead.")
+func explainSuspicion(a *engine.Answer, m engine.Moment) {
+	a.Because(m, "", "%'s probe of % gets no ack, so it marks % as suspect", m.Node, m.Text, m.Text)
+}
+
+// explainLastSuspicion adds the first suspicion of the last incarnation of a member that was suspected up to a moment.
+func explainLastSuspicion(a *engine.Answer, id engine.NodeID, until engine.Moment) {
+	until.Event++
+	suspicions := a.Past.Remembered(memoSuspected).Before(until)
+	explainSuspicion(a, suspicions.First(sameIncarnation(suspicions.Last(cause.About(id)))))
+}
+
+func explainLastAck(a *engine.Answer) {
+	m := a.Past.Handled(ackResp{}).Last(nil)
+	a.Because(m, "", "% gets an ack from %", m.Node, m.Peer)
+}
+
+// concludeInAgreement describes a run whose member lists are all right: by a death, unless the group has ridden out a later fault.
+func concludeInAgreement(a *engine.Answer, all []death, d death) {
+	var settled engine.Moment // the last event that belongs to a death
+	for _, x := range all {
+		if end := cmp.Or(x.refutation(a), x.declared); end.Event > settled.Event {
+			settled = end
 		}
-		d.explain(a)
-		a.Because(now, engine.At(d.member), "% stays dead to them until they receive its refutation", d.member)
-	case unlisted.wrong > 0:
-		a.Conclude(engine.Degraded, "Joining", "% is running, but % of % other members don't list it", unlisted.member, unlisted.wrong, running-1)
-		a.Explain("A member that starts late knows only itself until it has synced with another.")
-		start := a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "add" || m.Name == "restart" && m.Node == unlisted.member })
-		a.BecauseOf(cause.Outage(a.Past.Actions().Before(start), unlisted.member))
-		a.BecauseOf(start)
-		a.Because(now, engine.At(unlisted.member), "The member lists have not converged")
-	case undetected.wrong > 0:
-		id := undetected.member
-		a.Conclude(engine.Degraded, "Undetected", "% has crashed, but % of % members still list it", id, undetected.wrong, running)
-		crash := cause.Outage(a.Past.Actions(), id)
-		a.BecauseOf(crash)
-		explainSuspicion(a, id, crash)
-		a.Because(now, engine.At(id), "They list % until a suspicion times out and the news reaches them", id)
-	case suspected.wrong > 0:
-		id := suspected.member
-		a.Conclude(engine.Degraded, "Suspected", "% is alive, but suspect to % of % other members", id, suspected.wrong, running-1)
-		explainLastSuspicion(a, id, a.Past.Remembered(memoSuspected))
-		a.Because(now, engine.At(id), "% will be declared dead unless its refutation arrives in time", id)
-	case d.member != 0:
+	}
+	since := a.Past.Actions().From(settled).First(cause.IsFault)
+	refuted, relayed := a.Past.Remembered(memoRefuted).From(since).First(nil), a.Past.Remembered(memoRelayed).From(since)
+	rodeOut := since.Happened() && (refuted.Happened() || len(relayed) > 0)
+	switch {
+	case d.member != 0 && (!rodeOut || d.mistaken(a)):
 		d.conclude(a)
-	default:
-		concludeWithoutDeath(a, fault)
-	}
-}
-
-// refutation returns the moment at which the member overrode its death.
-func (d *death) refutation(a *engine.Answer) engine.Moment {
-	return a.Past.Remembered(memoRefuted).From(d.declared).First(cause.About(d.member))
-}
-
-// lastLearned returns the last moment at which a member learned of the death.
-func (d *death) lastLearned(a *engine.Answer) engine.Moment {
-	return a.Past.Remembered(memoLearned).From(d.declared).Last(func(m engine.Moment) bool {
-		return m.Text == d.declared.Text && m.N == d.declared.N
-	})
-}
-
-func (d *death) explain(a *engine.Answer) {
-	a.BecauseOf(d.fault)
-	suspicion := firstSuspicion(a.Past, d.declared)
-	a.Because(suspicion, "", "%'s probe of % gets no ack, so it gossips that % is suspect", suspicion.Node, d.member, d.member)
-	why := "No refutation arrives before the suspicion times out"
-	if !a.Params.(Params).Suspicion {
-		why = "A probe gets no ack"
-	}
-	a.Because(d.declared, "", "%, so % declares % dead", why, d.declared.Node, d.member)
-}
-
-// conclude describes a death once all member lists are right.
-func (d *death) conclude(a *engine.Answer) {
-	d.explain(a)
-	back := d.refutation(a)
-	healed := a.Past.Actions().From(d.declared).First(engine.Is("heal", "restart")).Happened()
-	switch {
-	case a.Member(d.member).Down || a.Member(d.member).ID == 0:
-		a.Conclude(engine.Good, "Detected", "% declared % dead, and every member now knows", d.declared.Node, d.member)
-		if !d.alive {
-			a.Conclude(engine.Good, "Detected", "Every member knew that % was dead % after %", d.member,
-				cause.Between(d.fault, d.lastLearned(a)), cause.Noun(d.fault))
-		}
-		last := d.lastLearned(a)
-		a.Because(last, "", "The news spreads, and % is the last to learn it", last.Node)
 		return
-	case d.alive && !healed:
-		a.Conclude(engine.Degraded, "False positive", "% was alive, but % declared it dead", d.member, d.declared.Node)
-		a.Explain("A member that doesn't respond in time looks the same as one that has crashed. % has since rejoined.", d.member)
-	default:
-		a.Conclude(engine.Good, "Rejoined", "% was declared dead, and is back in every member's list", d.member)
-	}
-	if back.Happened() {
-		a.Explain("It refuted its death after %.", cause.Between(d.declared, back))
-		a.Because(back, "", "% hears the news, and overrides it with incarnation %", d.member, back.N)
-	}
-}
-
-func explainSuspicion(a *engine.Answer, id engine.NodeID, since engine.Moment) {
-	m := a.Past.Remembered(memoSuspected).From(since).First(cause.About(id))
-	a.Because(m, "", "%'s probe of % gets no ack, so it gossips that % is suspect", m.Node, id, id)
-}
-
-// explainLastSuspicion adds the first suspicion of a member's last suspected incarnation, and its cause.
-func explainLastSuspicion(a *engine.Answer, id engine.NodeID, suspicions engine.Moments) {
-	if last := suspicions.Last(cause.About(id)); last.Happened() {
-		first := cmp.Or(firstSuspicion(a.Past, last), last)
-		a.BecauseOf(behind(a.Past, first))
-		explainSuspicion(a, id, first)
-	}
-}
-
-// concludeWithoutDeath describes a run in which nobody has been declared dead since the last fault.
-func concludeWithoutDeath(a *engine.Answer, fault engine.Moment) {
-	refuted, relayed := a.Past.Remembered(memoRefuted).From(fault).First(nil), a.Past.Remembered(memoRelayed).From(fault)
-	switch {
-	case refuted.Happened() && slices.ContainsFunc(deaths(a.Past), func(d death) bool { return d.refutation(a).Event == refuted.Event }):
-		a.Conclude(engine.Good, "Rejoined", "% was declared dead, and is back in every member's list", refuted.Node)
-		explainLastSuspicion(a, refuted.Node, a.Past.Remembered(memoSuspected).Before(refuted))
-		a.Because(refuted, "", "% hears the news, and overrides it with incarnation %", refuted.Node, refuted.N)
 	case refuted.Happened():
 		a.Conclude(engine.Good, "Refuted", "% was suspected, and refuted it before it was declared dead", refuted.Node)
-		explainLastSuspicion(a, refuted.Node, a.Past.Remembered(memoSuspected).Before(refuted))
+		explainLastSuspicion(a, refuted.Node, refuted)
 		a.Because(refuted, "", "% hears the suspicion, and overrides it with incarnation %", refuted.Node, refuted.N)
 	case len(relayed) > 0:
 		m := relayed[0]
-		a.Conclude(engine.Good, "Routed around", "% stays alive, because % can probe it through others", m.Text, m.Node)
-		a.Explain("% succeeded after a direct ping had failed.", say.Count(len(relayed), "indirect probe", "indirect probes"))
-		a.BecauseOf(behind(a.Past, m))
+		a.Conclude(engine.Good, "Routed around", "% was not suspected, because % probed it through others", m.Text, m.Node)
+		a.Explain("% succeeded after a direct ping had timed out.", say.Count(len(relayed), "indirect probe", "indirect probes"))
 		a.Because(m, "", "%'s ping to % times out, but another member relays an ack", m.Node, m.Text)
 	default:
 		a.Conclude(engine.Good, "Converged", "Every member lists exactly the running members")
-		a.BecauseOf(fault)
-		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
+		explainLastAck(a)
 	}
-	if fault.Happened() {
-		a.Because(a.Past.Present(), engine.AtName("opinions"), "Every running member is alive in every list")
-	}
+	a.Because(a.Past.Present(), engine.AtName("opinions"), "Every running member is alive in every list")
 }

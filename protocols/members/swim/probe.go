@@ -107,6 +107,9 @@ func (m *Member) endPeriod(out *engine.Out) {
 	if m.Params.AccuserRaises {
 		found.Incarnation++
 	}
+	if e := m.find(p.Target); e != nil && e.State == Alive && found.State == Suspect && found.Incarnation >= e.Incarnation {
+		m.remember(memoSuspected, p.Target, found.Incarnation, out)
+	}
 	m.merge([]news{found}, out)
 }
 
