@@ -1,6 +1,8 @@
 package rumor
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -15,14 +17,12 @@ const (
 // answer says how many sites the rumor has reached, and at what cost.
 func answer(a *engine.Answer) {
 	var missed []engine.NodeID
-	sent, down := len(a.Past.Sent(Push{}))+len(a.Past.Sent(News{})), 0
 	for i, id := range a.Running.IDs {
-		if m := a.Member(id); m.ID != 0 && !knows(a.Running, i) {
-			if missed = append(missed, id); m.Down {
-				down++
-			}
+		if a.Member(id).ID != 0 && !knows(a.Running, i) {
+			missed = append(missed, id)
 		}
 	}
+	sent := len(a.Past.Sent(Push{})) + len(a.Past.Sent(News{}))
 	sites, infective, infections := len(a.Members), spreading(a.Running), a.Past.Remembered(memoInfected)
 	first, last, reached := infections.First(nil), infections.Last(nil), sites-len(missed)
 	started := reached > 0 || first.Happened()
@@ -31,54 +31,96 @@ func answer(a *engine.Answer) {
 	a.Count("Rumor messages", "%", sent)
 	cause.Count(a, "Time to last site", first, last)
 
+	// The first infection is a command, which an incident may share with a fault that the page has to name.
+	if len(infections) > 1 {
+		a.Because(infections[1], "", "% is the second site to have the rumor, after %", infections[1].Node, first.Node)
+	} else {
+		a.Because(first, "", "% starts the rumor", first.Node)
+	}
 	epidemic, now := engine.AtName("epidemic"), a.Past.Present()
-	a.Because(first, "", "% starts the rumor", first.Node)
 	switch {
-	case len(a.Violations)+len(a.Lost) > 0:
+	case len(a.Violations) > 0:
+	case len(a.Lost) > 0:
+		a.Conclude(engine.Broken, "Rumor lost", "The rumor is lost, because no site stores it any more")
+		a.Because(now, epidemic, "No site has the rumor in memory or on disk")
 	case !started:
 		a.Conclude(engine.Good, "No rumor yet", "No site has started a rumor")
+		a.Because(now, epidemic, "No site has anything to spread")
 	case len(missed) == 0:
 		a.Conclude(engine.Good, "Reached all", "The rumor reached all % sites in %", sites, cause.Between(first, last))
-		a.Explain("That took % so far.", say.Count(sent, "message", "messages"))
+		a.Explain("Sites have sent it %.", say.Count(sent, "time", "times"))
 		explainHalfway(a, infections)
 		a.Because(last, "", "% is the last site to hear it", last.Node)
+	case infective > 0 && !spreads(a):
+		a.Conclude(engine.Degraded, "Stalled", "The rumor has stalled at % of % sites", reached, sites)
+		a.Because(now, epidemic, "Every site that would spread it is paused")
 	case infective > 0:
 		a.Conclude(engine.Degraded, "Spreading", "The rumor is still spreading, and has reached % of % sites", reached, sites)
+		explainUnreachable(a, missed, a.Past.Actions(), "Can't spread", "can't")
 		explainHalfway(a, infections)
 		a.Because(now, epidemic, "% still spreading it", say.Count(infective, "site is", "sites are"))
 	default:
-		a.Conclude(engine.Degraded, "Died out", "The rumor died out, and % of % sites never heard it", len(missed), sites)
-		if down > 0 {
-			a.Explain("% of them % down.", down, [...]string{"is", "are"}[min(down-1, 1)])
-		}
-		a.Explain("No site knows which others it has missed, so real systems also run anti-entropy.")
-		explainEnd(a, infections)
-		a.Because(now, engine.At(missed[0]), "No site is spreading it any more, so % will never hear it", missed[0])
+		concludeDiedOut(a, missed, infections)
 	}
 }
 
+// spreads reports whether a site that is not paused is spreading the rumor.
+func spreads(a *engine.Answer) bool {
+	return slices.ContainsFunc(a.Members, func(m engine.Member) bool { return m.Status.Name == "spreading" && !m.Down && !m.Paused })
+}
+
 func explainHalfway(a *engine.Answer, infections engine.Moments) {
-	if half := len(infections) / 2; half > 0 {
+	if half := len(infections) / 2; half > 1 {
 		a.Because(infections[half], "", "Each site that hears it passes it on; % is site number %", infections[half].Node, half+1)
 	}
 }
 
-// explainEnd says why the infective sites stopped.
-func explainEnd(a *engine.Answer, infections engine.Moments) {
+// explainUnreachable sets a label if most of the missed sites are out of the rumor's reach after some actions, and says how many.
+func explainUnreachable(a *engine.Answer, missed []engine.NodeID, actions engine.Moments, label, verb string) {
+	origin, unreachable := a.Past.Remembered(memoInfected).First(nil).Node, 0
+	for _, id := range missed {
+		if cause.Outage(actions, id).Happened() || cause.Cut(actions, origin, id).Happened() {
+			unreachable++
+		}
+	}
+	if 2*unreachable > len(missed) {
+		a.Label = label
+		a.Explain("% % be reached from %.", say.Count(unreachable, "site without it", "sites without it"), verb, origin)
+	}
+}
+
+// concludeDiedOut says why the infective sites stopped.
+func concludeDiedOut(a *engine.Answer, missed []engine.NodeID, infections engine.Moments) {
+	lack := "never heard it"
+	if slices.ContainsFunc(infections, func(m engine.Moment) bool { return slices.Contains(missed, m.Node) }) {
+		lack = "ended up without it"
+	}
+	a.Conclude(engine.Degraded, "Died out", "The rumor died out, and % of % sites %", len(missed), len(a.Members), lack)
 	removals := a.Past.Remembered(memoRemoved)
 	first, last := removals.First(nil), removals.Last(nil)
-	crash := a.Past.Actions().From(infections.First(nil)).First(func(m engine.Moment) bool {
-		at := func(x engine.Moment) bool { return x.Node == m.Node }
-		return engine.Is("crash", "lose")(m) && infections.Before(m).Last(at).Event > removals.Before(m).Last(at).Event
+	actions := a.Past.Actions()
+	crash := actions.From(last).Last(func(m engine.Moment) bool {
+		own := func(x engine.Moment) bool { return x.Node == m.Node }
+		crashes := func(x engine.Moment) bool { return own(x) && engine.Is("crash", "lose")(x) }
+		infected := infections.Before(m).Last(own)
+		return infected.Event > removals.Before(m).Last(own).Event && actions.From(infected).First(crashes).Event == m.Event
 	})
+	if !crash.Happened() {
+		explainUnreachable(a, missed, actions.Before(last), "Sites unreachable", "couldn't")
+	}
+	a.Explain("No site knows which others it has missed, so real systems also run anti-entropy.")
 	why := "has contacted sites that already knew it"
 	if !a.Params.(Params).Feedback {
 		why = "has passed it on, and gets no feedback"
 	}
-	if crash.Happened() {
-		a.Because(crash, "", "% crashes while it is spreading the rumor, and would not resume after a restart", crash.Node)
-	} else if first.Event != last.Event {
+	if first.Event != last.Event || crash.Happened() {
 		a.Because(first, "", "% %, so it loses interest", first.Node, why)
 	}
-	a.Because(last, "", "% is the last site to lose interest", last.Node)
+	if crash.Happened() {
+		a.Label = "Spreaders crashed"
+		a.Because(crash, "", "% crashes as the last site that is spreading the rumor, and would not resume after a restart", crash.Node)
+	} else {
+		a.Because(last, "", "% is the last site to lose interest", last.Node)
+	}
+	a.Because(a.Past.Present(), engine.At(missed[0]), "No site is spreading it any more, and % doesn't have it", missed[0])
 }
