@@ -24,6 +24,9 @@ func TestRandomIncidents(t *testing.T) {
 		for _, m := range r.Members {
 			own := func(x engine.Moment) bool { return x.Node == m.ID }
 			restart := r.Past.Actions().Last(func(x engine.Moment) bool { return own(x) && x.Name == "restart" })
+			if m.Down {
+				continue
+			}
 			if r.Past.Sent(Elected{}).From(restart).First(own).Happened() || r.Past.Handled(Elected{}).From(restart).First(own).Happened() {
 				informed++
 			}
