@@ -7,8 +7,26 @@ import (
 	"quorumlab/protocols/internal/prose"
 )
 
-// attackTopic is remembered by a general who attacks. The number is the time of that dawn.
-const attackTopic = "attack"
+// The topics that a general remembers at dawn. The number is the time of that dawn.
+const (
+	attackTopic  = "attack"
+	retreatTopic = "retreat"
+)
+
+// calledOffOf returns the first retreat at each dawn without an attack.
+func calledOffOf(a *engine.Answer) (calledOff engine.Moments) {
+	settled := map[int64]bool{}
+	for _, m := range a.Past.Remembered(attackTopic) {
+		settled[m.N] = true
+	}
+	for _, m := range a.Past.Remembered(retreatTopic) {
+		if !settled[m.N] {
+			settled[m.N] = true
+			calledOff = append(calledOff, m)
+		}
+	}
+	return calledOff
+}
 
 // attacksOf counts the dawns with an attack, and returns the attacks that the other general neither joined nor is about to join.
 func attacksOf(a *engine.Answer) (dawns int, alone engine.Moments) {
@@ -33,53 +51,90 @@ func attacksOf(a *engine.Answer) (dawns int, alone engine.Moments) {
 // answer says whether the generals have attacked together, alone or not at all.
 func answer(a *engine.Answer) {
 	attacks, alone := attacksOf(a)
-	lone := len(alone)
-	plans := cause.Service(&a.Snapshot, 4*a.Params.(Params).Dawn, nil)
-	calledOff := max(0, plans.Acknowledged+plans.Failed-attacks)
+	calledOff := calledOffOf(a)
+	lone, attack, retreat := len(alone), a.Past.Remembered(attackTopic).Last(nil), calledOff.Last(nil)
+	recent := retreat.Happened() && a.Since(retreat) < 4*a.Params.(Params).Dawn
+	failing := retreat.Event > attack.Event || recent && a.Impaired
 	a.Count("Joint attacks", "%", attacks-lone)
 	a.Count("Lone attacks", "%", lone).When(lone > 0, engine.Broken)
-	a.Count("Attacks called off", "%", calledOff).When(calledOff > 0 && plans.Failing, engine.Degraded)
+	a.Count("Attacks called off", "%", len(calledOff)).When(failing, engine.Degraded)
 	a.Count("Messengers sent", "%", len(a.Past.Sent(Messenger{}))+len(a.Past.Sent(LastMessenger{})))
 
+	now, field := a.Past.Present(), engine.AtName("battlefield")
+	howMany := say.Count(len(calledOff), "attack was", "attacks were") + " called off, because the handshake was incomplete at dawn."
 	switch stopped := a.Select(func(m engine.Member) bool { return m.Down || m.Paused }); {
 	case lone > 0:
 		explainLoneAttack(a, alone[0])
+		explainRepair(a, alone)
 	case len(stopped) > 0:
 		a.Conclude(engine.Degraded, "No attack", "No joint attack is possible while % not running", prose.NodesThat(stopped, "is", "are"))
-		a.BecauseOf(cause.Outage(a.Past.Actions(), stopped[0]))
-		a.Because(a.Past.Sent(Messenger{}).Last(nil), "", "The last messenger so far sets out")
-		a.Because(a.Past.Present(), engine.AtName("battlefield"), "No general has attacked alone")
-	case plans.Failing && plans.Failed > 0:
-		a.Conclude(engine.Degraded, "No attack", "The generals stay safe only by not attacking")
-		a.Explain("% called off, because the handshake was incomplete at dawn.", say.Count(calledOff, "attack was", "attacks were"))
-		a.BecauseOf(plans.Fault)
-		a.Because(a.Past.Handled(Attack{}).Before(plans.LastFailure).Last(nil), "", "% proposes an attack", plans.LastFailure.Node)
-		a.Because(plans.LastFailure, "", "At dawn, % is still missing a message, so it stays in camp", plans.LastFailure.Node)
-	case attacks > 0 && !plans.Failing:
+		if failing {
+			explainRetreat(a, retreat)
+		}
+		a.Because(now, field, "The handshake needs both generals")
+	case failing:
+		a.Conclude(engine.Degraded, "Called off", "The generals stay safe only by calling off attacks")
+		a.Explain("%", howMany)
+		explainRetreat(a, retreat)
+	case retreat.Happened():
+		a.Conclude(engine.Good, "Attacking again", "The generals attack together again, but neither can be sure")
+		a.Explain("%", howMany)
+		explainRetreat(a, retreat)
+		a.Because(a.Past.Remembered(attackTopic).From(retreat).First(nil), field, "The next handshake is complete, and both attack at dawn")
+	case attacks > 0:
 		a.Conclude(engine.Good, "Lucky so far", "Every attack was joint, but neither general could be sure")
 		a.Explain("The sender of the last message never learns whether it arrived.")
 		last := a.Past.Sent(LastMessenger{}).Last(nil)
-		a.BecauseOf(a.Past.Actions().Before(last).Last(func(m engine.Moment) bool { return engine.IsFault(m) || engine.IsRepair(m) }))
 		a.Because(last, "", "% sends the last message, and commits to the attack", last.Node)
-		a.Because(a.Past.Present(), engine.AtName("battlefield"), "No general has attacked alone")
+		a.Because(now, field, "No general has attacked alone")
+	default:
+		a.Conclude(engine.Good, "Before dawn", "No general has attacked yet")
+		a.Because(now, field, "No plan has reached its dawn")
 	}
+}
+
+// explainRetreat adds the steps of a plan that was called off.
+func explainRetreat(a *engine.Answer, retreat engine.Moment) {
+	proposal := a.Past.Sent(Messenger{}).First(func(m engine.Moment) bool { return int64(m.Value.(Messenger).Dawn) == retreat.N })
+	a.Because(proposal, "", "% proposes an attack", proposal.Node)
+	a.Because(retreat, "", "% is still missing a message at dawn, so it stays in camp", retreat.Node)
 }
 
 func explainLoneAttack(a *engine.Answer, attack engine.Moment) {
 	loner := attack.Node
-	sent := a.Past.Sent(LastMessenger{}).Before(attack).Last(nil)
-	other := engine.ID('n', 3-loner.Index())
-	a.Conclude(engine.Broken, "Attacked alone", "% attacked alone, because its last message never arrived in time", loner)
-	a.Explain("Some message is always the last, and its sender can't know whether it arrived.")
-	a.BecauseOf(cause.OfEvent(a.Past, sent, attack, other, loner))
+	other, actions := engine.ID('n', 3-loner.Index()), a.Past.Actions().Before(attack)
+	ofPlan := func(m engine.Moment) bool { return int64(m.Value.(LastMessenger).Dawn) == attack.N }
+	sent, received := a.Past.Sent(LastMessenger{}).First(ofPlan), a.Past.Handled(LastMessenger{}).First(ofPlan)
 	a.Because(sent, "", "% sends the last message. It expects no reply, so it commits to the attack", sent.Node)
-	crash := a.Past.Actions().From(sent).Before(attack).Last(func(m engine.Moment) bool { return engine.Is("crash", "lose")(m) && m.Node == other })
-	if crash.Happened() {
-		a.Conclude(engine.Broken, a.Label, "% attacked alone, because % crashed before dawn", loner, other)
-		a.Detail = "A general who has committed can't tell whether the other is still there."
+	crashed := actions.From(sent).First(func(m engine.Moment) bool { return engine.Is("crash", "lose")(m) && m.Node == other }).Happened()
+	outage := cause.Outage(actions, other)
+	switch {
+	case crashed || engine.Is("crash", "lose")(outage):
+		a.Conclude(engine.Broken, "Left alone", "% attacked alone, because % crashed before dawn", loner, other)
+		a.Explain("A general who has committed can't tell whether the other is still there.")
 		a.Because(attack, engine.At(other), "% knows of no plan at dawn", other)
-	} else {
-		a.Because(attack, engine.At(other), "The message has not reached % by dawn, so % stays in camp", other, other)
+	case outage.Happened():
+		a.Conclude(engine.Broken, "Missed the dawn", "% attacked alone, because % was paused until after dawn", loner, other)
+		a.Explain("Some message is always the last, and its sender can't know whether it was read.")
+		a.Because(attack, engine.At(other), "% is paused, and has not read the message by dawn", other)
+	case received.Happened() && int64(received.At) < attack.N:
+		a.Conclude(engine.Broken, "Plan ignored", "% attacked alone, because % ignored its last message", loner, other)
+		a.Explain("A general who restarts numbers its plans from 1 again, so the other takes them for old ones.")
+		a.Because(received, "", "% receives the message, but doesn't commit", other)
+	default:
+		a.Conclude(engine.Broken, "Attacked alone", "% attacked alone, because its last message never arrived in time", loner)
+		a.Explain("Some message is always the last, and its sender can't know whether it arrived.")
+		a.Because(attack, engine.At(other), "% has not received the message by dawn, so it stays in camp", other)
 	}
 	a.Because(attack, engine.At(loner), "% attacks alone", loner)
+}
+
+// explainRepair says that the generals attack together again, if they do after a repair.
+func explainRepair(a *engine.Answer, alone engine.Moments) {
+	repair := a.Past.Actions().From(alone[0]).First(engine.IsRepair)
+	joint := a.Past.Remembered(attackTopic).From(repair).From(engine.Moment{Event: alone.Last(nil).Event + 1}).First(nil)
+	if repair.Happened() && joint.Happened() {
+		a.Explain("They have attacked together since, but that can't undo a lone attack.")
+		a.Because(joint, engine.AtName("battlefield"), "The last message arrives in time again, and both attack together")
+	}
 }

@@ -97,6 +97,7 @@ func (g *general) decide(out *engine.Out) {
 		out.Note("At dawn, % attacks.", g.ID)
 		out.Chapter("Dawn %: % attacks", g.plan, g.ID)
 	} else {
+		out.Remember(retreatTopic, "", int64(g.dawn))
 		out.Note("At dawn, % does not attack: message % has not arrived.", g.ID, g.sent+1)
 		out.Chapter("Dawn %: % stays in camp", g.plan, g.ID)
 	}
