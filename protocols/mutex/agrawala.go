@@ -70,6 +70,8 @@ func (n *agrawala) enterInTurn(out *engine.Out) {
 	n.enter(n.Params.Hold, out)
 }
 
+func (n *agrawala) awaited() string { return replyCount(n.replies, len(n.Peers())) }
+
 // View draws the process with its own request and the deferred ones.
 func (n *agrawala) View(v *engine.View) {
 	n.view(v, n.replies, len(n.Peers()))

@@ -11,57 +11,93 @@ import (
 
 // answer says whether the processes still take turns, and what a turn costs.
 func answer(a *engine.Answer) {
-	entries := 0 // a process forgets its own count when it crashes
-	for _, m := range a.Past.Statuses() {
-		if m.Name == "inside" {
-			entries++
-		}
-	}
-	var waiting []engine.NodeID
-	for id, n := range engine.Each[process](&a.Global) {
-		if s := n.state(); s.op != 0 && !s.inside && !a.Member(id).Down {
-			waiting = append(waiting, id)
+	turns := slices.DeleteFunc(slices.Clone(a.Past.Statuses()), func(m engine.Moment) bool { return m.Name != "inside" })
+	var waiting int
+	var next process // the waiting process with the earliest request, unless it is paused
+	for id, n := range engine.Each[process](a.Running) {
+		if s := n.state(); s.op != 0 && !s.inside {
+			waiting++
+			if !a.Member(id).Paused && (next == nil || s.mine.compare(next.state().mine) < 0) {
+				next = n
+			}
 		}
 	}
 	// A request may have to wait for every other process's turn.
-	service := cause.Service(&a.Snapshot, engine.Duration(len(a.Members))*a.Params.(Params).Hold+engine.Second, nil)
-	down, holders := a.Select(func(m engine.Member) bool { return m.Down }), inside(a.Running)
-	if len(holders) == 0 || !cause.Runs(&a.Snapshot, holders[0]) {
-		service.Stall(&a.Snapshot)
-	}
-	blocked := service.Failing || len(down) > 0
+	patience := engine.Duration(len(a.Members))*a.Params.(Params).Hold + engine.Second
+	service := cause.Service(&a.Snapshot, patience, func(op engine.Op) bool { return op.Acknowledged() || !a.Member(op.Client).Down })
+	down, paused := a.Select(func(m engine.Member) bool { return m.Down }), a.Select(func(m engine.Member) bool { return m.Paused })
+	holders := inside(a.Running)
+	stuck := next != nil && len(holders) == 0 && cause.Quiet(&a.Snapshot)
+	blocked := stuck || service.Failing || len(down)+len(paused) > 0
 	messages := len(a.Past.Sent(Request{})) + len(a.Past.Sent(Reply{})) + len(a.Past.Sent(Release{}))
-	a.Count("Lock acquired", "%", entries).Noting("for %", say.Count(service.Sent, "request", "requests"))
-	a.Count("Processes waiting", "%", len(waiting)).When(blocked && len(waiting) > 0, engine.Degraded)
-	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
+	a.Count("Lock acquired", "%", len(turns)).Noting("for %", say.Count(a.History.Totals(0).Sent, "request", "requests"))
+	a.Count("Processes waiting", "%", waiting).When(blocked && waiting > 0, engine.Degraded)
+	a.Count("Longest wait", "%", service.Slowest).When(stuck || service.Failing, engine.Degraded)
 	a.Count("Messages", "%", messages)
 
-	fault := cause.LastFault(a.Past)
 	switch {
 	case len(holders) > 1:
-		a.Conclude(engine.Broken, "Two holders", "% are in the critical section together", prose.Nodes(holders))
+		explainHolders(a, holders, turns)
+		return
 	case len(down) > 0:
 		a.Conclude(engine.Degraded, "Blocked", "No process can get the lock while % down", prose.NodesThat(down, "is", "are"))
 		a.Explain("A process needs a reply from every other one, so a single crash stops them all.")
-		crash := cause.Outage(a.Past.Actions(), down[0])
-		request := a.Past.Sent(Request{}).From(crash).First(func(m engine.Moment) bool { return m.Peer == down[0] })
-		a.BecauseOf(crash)
-		a.Because(request, "", "% requests the lock, and never gets %'s reply", request.Node, down[0])
-		stillWaiting(a, waiting)
+	case len(paused) > 0:
+		a.Conclude(engine.Degraded, "Blocked by a pause", "No process can get the lock while % paused", prose.NodesThat(paused, "is", "are"))
+		a.Explain("A process needs a reply from every other one, so a single pause stops them all.")
+	case stuck:
+		a.Conclude(engine.Degraded, "Stuck", "No process holds the lock, but requests are piling up")
+		a.Explain("A request has no timeout, so one missing message can block every process.")
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Waiting", "At most one process holds the lock, but requests are piling up")
-		a.Explain("% has been waiting since %.", service.Stuck.Client, a.Past.Called(service.Stuck.ID).At)
-		a.BecauseOf(service.Fault)
-		turn(a, a.Past.Statuses().Last(engine.Is("inside")))
-		stillWaiting(a, waiting)
-	case entries > 0:
+		a.Explain("%'s request has been open for %.", service.Stuck.Client, service.Waited)
+	case len(turns) == 0:
+		a.Conclude(engine.Good, "No turn yet", "No process has had the lock yet")
+		a.Because(a.Past.Present(), "", "The lock is free")
+		return
+	default:
+		explainTurns(a, turns, service.Slowest, patience)
+		return
+	}
+	turn(a, turns.Last(nil))
+	if next == nil {
+		a.Because(a.Past.Present(), "", "A new request would need a reply from every process")
+		return
+	}
+	id := next.state().mine.Node
+	a.Because(a.Past.Sent(Request{}).Last(func(m engine.Moment) bool { return m.Node == id }), "", "% requests the lock", id)
+	a.Because(a.Past.Present(), engine.At(id), "% is still waiting: %", id, next.awaited())
+}
+
+func replyCount(replies, others int) string {
+	return engine.Sprint("it has % of %", replies, say.Count(others, "reply", "replies"))
+}
+
+// explainTurns describes processes that take turns. After a delay, it shows the first turns since the last repair.
+func explainTurns(a *engine.Answer, turns engine.Moments, slowest, patience engine.Duration) {
+	const shown = 3
+	from := max(0, len(turns)-shown)
+	if slowest < patience {
 		a.Conclude(engine.Good, "Taking turns", "The processes get the lock one at a time, in timestamp order")
-		a.Explain("The longest wait was %.", service.Slowest)
-		a.BecauseOf(fault)
-		turns := slices.DeleteFunc(slices.Clone(a.Past.Statuses().From(fault)), func(m engine.Moment) bool { return m.Name != "inside" })
-		for _, m := range turns[max(0, len(turns)-3):] {
-			turn(a, m)
+	} else {
+		a.Conclude(engine.Good, "Delayed", "Requests had to wait, but the processes take turns again")
+		if repair := a.Past.Actions().Last(engine.IsRepair); repair.Happened() {
+			from = min(from, len(turns.Before(repair)))
 		}
+	}
+	a.Explain("The slowest request took %, including its own turn.", slowest)
+	for _, m := range turns[from:min(len(turns), from+shown)] {
+		turn(a, m)
+	}
+}
+
+func explainHolders(a *engine.Answer, holders []engine.NodeID, turns engine.Moments) {
+	a.Conclude(engine.Broken, "Two holders", "% are in the critical section together", prose.Nodes(holders))
+	for _, id := range holders[:2] {
+		own := func(m engine.Moment) bool { return m.Node == id }
+		restart := a.Past.Actions().Last(func(m engine.Moment) bool { return own(m) && m.Name == "restart" })
+		a.Because(restart, "", "% restarts, and has forgotten its clock and every request", id)
+		a.Because(turns.Last(own), "", "% enters the critical section", id)
 	}
 }
 
@@ -70,11 +106,5 @@ func turn(a *engine.Answer, m engine.Moment) {
 		a.Because(m, "", "% gets the lock", m.Node)
 	} else {
 		a.Because(m, "", "% has the earliest request and has heard from all others, so it gets the lock", m.Node)
-	}
-}
-
-func stillWaiting(a *engine.Answer, waiting []engine.NodeID) {
-	if len(waiting) > 0 {
-		a.Because(a.Past.Present(), engine.At(waiting[0]), "% still waiting", prose.NodesThat(waiting, "is", "are"))
 	}
 }

@@ -68,6 +68,13 @@ func (n *node) enterInTurn(out *engine.Out) {
 	n.enter(n.Params.Hold, out)
 }
 
+func (n *node) awaited() string {
+	if first := n.queue[0]; first != n.mine {
+		return first.Node.String() + "'s request is still first in its queue"
+	}
+	return replyCount(n.answers(), len(n.Peers()))
+}
+
 // answers counts the other processes that have sent a later clock than that of its request.
 func (n *node) answers() (count int) {
 	for _, p := range n.Peers() {

@@ -21,6 +21,8 @@ func (r request) compare(s request) int {
 type process interface {
 	engine.Node
 	state() *section
+	// awaited says why a waiting process does not enter, as a clause.
+	awaited() string
 }
 
 // A section is the critical-section state that both algorithms keep for a process.
