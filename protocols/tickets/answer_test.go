@@ -13,7 +13,7 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 		{Settings: "retry=2s prints=100ms", Incidents: "isolate n1", Verdict: engine.Degraded},
 		{Incidents: "crash n1 + pause c2 for=1s", Verdict: engine.Degraded, Says: "none can be sold", Blames: "crash n1"},
 		{Incidents: "pause n1 + crash c1 + crash c2", Verdict: engine.Degraded, Says: "none can be sold", Blames: "pause n1"},
-		{Incidents: "isolate c1", Verdict: engine.Degraded, Says: "a client has no response", Blames: "isolate c1"},
+		{Incidents: "isolate c1", Verdict: engine.Degraded, Says: "c1 has no response", Blames: "isolate c1"},
 	})
 }
 
