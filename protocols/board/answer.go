@@ -1,9 +1,13 @@
 package board
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
 )
 
 // patience is how long a client waits before the board counts as unavailable.
@@ -11,15 +15,17 @@ const patience = 2 * engine.Second
 
 // answer says whether the board shows a post before one that caused it.
 func answer(a *engine.Answer) {
-	posts, service := entries(&a.Global), cause.Service(&a.Snapshot, patience, nil)
+	posts, service := allPosts(&a.Global), cause.Service(&a.Snapshot, patience, nil)
 	service.Stall(&a.Snapshot)
 	inverted, effect, origin := inversions(posts)
-	a.Count("Posts", "%", len(posts))
+	a.Count("Posts", "%", len(a.Past.Sent(Stamped{})))
 	a.Count("Out of causal order", "%", inverted).When(inverted > 0, engine.Broken)
 	a.Count("Clock difference", "%", clockSpread(a)).Noting("between servers")
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
-	fault, lamport := cause.LastFault(a.Past), a.Params.(Params).Stamps == lamportClock
+	now, stopped := a.Past.Present(), a.Select(func(m engine.Member) bool { return m.Outside && (m.Down || m.Paused) })
+	cutOff := cutOffClient(a, service.Stuck.Client)
+	behind, lacking := serverBehind(a, posts)
 	switch {
 	case inverted > 0:
 		what := "reply"
@@ -28,33 +34,111 @@ func answer(a *engine.Answer) {
 		}
 		a.Conclude(engine.Broken, "Out of order", "%'s % is shown before the post that led to it", effect.Author, what)
 		a.Explain("The board sorts by timestamp, and % out of causal order.", say.Count(inverted, "post is", "posts are"))
-		early, late := stamping(a, origin), stamping(a, effect)
-		a.BecauseOf(a.Past.Actions().Before(late).Last(engine.Is("skew")))
-		a.Because(early, "", "% gives %'s post the timestamp %", origin.Server, origin.Author, origin.Stamp.readable())
-		a.Because(late, "", "%'s % comes later, but % gives it the timestamp %", effect.Author, what, effect.Server, effect.Stamp.readable())
-		a.Because(a.Past.Present(), engine.At(effect.Server), "The board shows the % first", what)
+		explainStamp(a, origin)
+		a.Because(stamping(a, effect), "", "%'s % comes later, but % gives it the timestamp %", effect.Author, what, effect.Server, effect.Stamp.readable())
+		a.Because(now, engine.At(effect.Server), "A server that has both shows the % first", what)
+	case len(a.Lost) > 0:
+		written := a.Past.Returned(a.Lost[0].Op)
+		a.Conclude(engine.Broken, "Posts lost", "% on no server any more", say.Count(len(a.Lost), "acknowledged post is", "acknowledged posts are"))
+		a.Explain("Servers keep posts only in memory.")
+		a.Because(written, "", "%'s post is acknowledged", written.Node)
+		a.Because(now, engine.At(written.Node), "Every server that had the post has crashed since")
 	case len(a.Violations) > 0:
-		tie := a.Violations[0]
 		a.Conclude(engine.Broken, "Same timestamp", "A post has the same timestamp as one that led to it")
 		a.Explain("Only a tie-break keeps the two in order.")
-		a.BecauseOf(a.Past.Actions().Before(tie).Last(engine.Is("skew")))
-		a.Because(tie, "", "%", tie.Text)
-		a.Because(a.Past.Present(), "", "The timestamps can't tell which came first")
-	case service.Failing:
-		a.Conclude(engine.Degraded, "Unavailable", "The posts are in order, but a client can't post")
-		service.ExplainWait(a)
-	case len(posts) > 0:
-		a.Conclude(engine.Good, "In order", "Every post is shown after those that led to it")
-		if lamport {
-			a.Explain("Each server sets its Lamport clock ahead of every timestamp that it receives.")
+		a.Because(a.Violations[0], "", "%", a.Violations[0].Text)
+		a.Because(now, "", "The timestamps can't tell which came first")
+	case cutOff != nil:
+		a.Conclude(engine.Degraded, "Unavailable", "The posts are in order, but % can't post", cutOff.ID)
+		a.Explain("% posts only to %, and can get no response from it.", cutOff.ID, cutOff.server())
+		if service.Stuck.Client == cutOff.ID {
+			service.ExplainWait(a)
 		} else {
-			a.Explain("Physical clocks keep that order only while they differ by less than a reply takes.")
+			a.Because(now, engine.At(cutOff.ID), "%'s next post would get no response", cutOff.ID)
 		}
-		last := &posts[len(posts)-1]
-		a.BecauseOf(fault)
-		a.Because(stamping(a, last), "", "% gives %'s post the highest timestamp so far, %", last.Server, last.Author, last.Stamp.readable())
-		a.Because(a.Past.Present(), engine.At(last.Server), "No post has a lower timestamp than one that happened before it")
+	case service.Failing:
+		a.Conclude(engine.Degraded, "Stuck", "The posts are in order, but % can't post", service.Stuck.Client)
+		a.Explain("A client sends one post at a time and never retries, so one missing message blocks it.")
+		service.ExplainWait(a)
+	case len(lacking) > 0:
+		a.Conclude(engine.Degraded, "Posts missing", "The posts are in order, but % lacks % of %", behind, len(lacking), len(posts))
+		a.Explain("A server sends each post to the others once, and they keep it only in memory.")
+		explainStamp(a, &lacking[0])
+		a.Because(now, engine.At(behind), "% doesn't have that post", behind)
+	case len(stopped) == len(a.OfRole("client")):
+		a.Conclude(engine.Good, "No clients", "The posts are in order, but no client is left to post")
+		a.Because(now, "", "No client is running")
+	case len(posts) == 0:
+		a.Conclude(engine.Good, "No posts", "No client has posted yet")
+		a.Because(now, "", "The board is empty")
+	default:
+		explainOrder(a, &posts[len(posts)-1], service.Slowest)
 	}
+	if len(stopped) > 0 {
+		a.Explain("% nothing.", prose.NodesThat(stopped, "is stopped, and posts", "are stopped, and post"))
+	}
+}
+
+// explainOrder describes a board that is complete and in order.
+func explainOrder(a *engine.Answer, last *Entry, slowest engine.Duration) {
+	a.Conclude(engine.Good, "In order", "Every post is shown after those that led to it")
+	if slowest >= patience/2 {
+		a.Label = "Delayed, in order"
+		a.Explain("A post had to wait % for its timestamp.", slowest)
+	}
+	if a.Params.(Params).Stamps == lamportClock {
+		a.Explain("Each server sets its Lamport clock ahead of every timestamp that it receives.")
+	} else {
+		a.Explain("Physical clocks keep that order only while they differ by less than a reply takes.")
+	}
+	a.Because(stamping(a, last), "", "% gives %'s post the highest timestamp so far, %", last.Server, last.Author, last.Stamp.readable())
+	a.Because(a.Past.Present(), engine.At(last.Server), "No post has a lower timestamp than one that happened before it")
+}
+
+func explainStamp(a *engine.Answer, e *Entry) {
+	a.Because(stamping(a, e), "", "% gives %'s post the timestamp %", e.Server, e.Author, e.Stamp.readable())
+}
+
+// allPosts returns the posts that any server has, in timestamp order. A server that has restarted lacks even its own.
+func allPosts(g *engine.Global) (all []Entry) {
+	for _, s := range engine.Each[*server](g) {
+		for _, x := range s.posts {
+			if i, found := position(all, x); !found {
+				all = order.Insert(all, i, x)
+			}
+		}
+	}
+	return all
+}
+
+// cutOffClient returns a running client that can get no response from its server, or nil. It prefers one that is waiting.
+func cutOffClient(a *engine.Answer, waiting engine.NodeID) (found *client) {
+	for id, c := range engine.Each[*client](a.Running) {
+		if !a.Member(id).Paused && (found == nil || id == waiting) && cause.Apart(a.Past.Actions(), id, c.server()).Happened() {
+			found = c
+		}
+	}
+	return found
+}
+
+// serverBehind returns a running server that lacks posts which are not about to arrive, and those posts.
+func serverBehind(a *engine.Answer, posts []Entry) (engine.NodeID, []Entry) {
+	for id, s := range engine.Each[*server](a.Running) {
+		if len(s.posts) >= len(posts) || a.Member(id).Paused {
+			continue
+		}
+		lacking := slices.DeleteFunc(slices.Clone(posts), func(x Entry) bool {
+			_, found := position(s.posts, x)
+			return found || slices.ContainsFunc(a.Running.InFlight(), func(m engine.Envelope) bool {
+				c, ok := m.Body.(Copy)
+				return ok && m.To == id && c.Entry.compare(&x) == 0 && !cause.Cut(a.Past.Actions(), m.From, id).Happened()
+			})
+		})
+		if len(lacking) > 0 {
+			return id, lacking
+		}
+	}
+	return 0, nil
 }
 
 // inversions counts the posts that are shown before one that they follow, and returns the last such pair.

@@ -10,14 +10,14 @@ import (
 
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Incidents: "isolate c1", Verdict: engine.Degraded, Says: "a client can't post", Blames: "isolate c1"},
+		{Incidents: "isolate c1", Verdict: engine.Degraded, Says: "c1 can't post", Blames: "isolate c1"},
 	})
 }
 
 func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
 		r.ExpectSlowest("Longest wait", stagetest.Ops[any](r))
-		posts, inverted := entries(&r.Global), 0
+		posts, inverted := allPosts(&r.Global), 0
 		for i := range posts {
 			if slices.ContainsFunc(posts[i+1:], func(later Entry) bool { return posts[i].follows(&later) }) {
 				inverted++

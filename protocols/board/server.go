@@ -63,9 +63,14 @@ func (s *server) orderNote(at int) string {
 
 // insert adds a post in timestamp order and returns its index.
 func (s *server) insert(x Entry) int {
-	i, _ := slices.BinarySearchFunc(s.posts, x, func(e, x Entry) int { return e.compare(&x) })
+	i, _ := position(s.posts, x)
 	s.posts, s.added = order.Insert(s.posts, i, x), i
 	return i
+}
+
+// position returns the index at which a post is among some in timestamp order, or would be inserted.
+func position(posts []Entry, x Entry) (i int, found bool) {
+	return slices.BinarySearchFunc(posts, x, func(e, x Entry) int { return e.compare(&x) })
 }
 
 // View draws the server with its board.
