@@ -1,7 +1,6 @@
 package broadcast
 
 import (
-	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -10,13 +9,26 @@ import (
 	"quorumlab/protocols/internal/prose"
 )
 
-// deliveries is the topic under which a process remembers each delivery. The text is the message's value, and the number is its key.
-const deliveries = "delivery"
+// Topics of [engine.Out.Remember]. The number is the message's key, and the text its value unless stated.
+const (
+	deliveries = "delivery"
+	broadcasts = "broadcast" // a process's own count does not survive its restart
+	relays     = "relay"     // a process's first copy is not from the sender; the text is the process that relayed it
+)
 
-// broadcasts is the topic of each broadcast. A process's own count does not survive its restart.
-const broadcasts = "broadcast"
+// overdue is how long after its broadcast a message should have been delivered everywhere.
+const overdue = 2 * engine.Second
 
 func (id messageID) key() int64 { return int64(id.Seq)*processesMax + int64(slot(id.Sender)) }
+
+// messageOf returns the message that a remembered fact is about.
+func messageOf(m engine.Moment) messageID {
+	return messageID{engine.ID('n', int(m.N%processesMax)+1), int(m.N / processesMax)}
+}
+
+func sameMessage(m engine.Moment) func(engine.Moment) bool {
+	return func(other engine.Moment) bool { return other.N == m.N }
+}
 
 // answer says who has delivered what, and which property that violates.
 func answer(a *engine.Answer) {
@@ -27,10 +39,10 @@ func answer(a *engine.Answer) {
 			group, delivered, held = append(group, p), delivered+p.count, held+len(p.holdBack)
 		}
 	}
-	stuck := held > 0 && len(a.Running.InFlight()) == 0
+	quiet := cause.Quiet(&a.Snapshot)
 	a.Count("Broadcasts", "%", sent)
 	a.Count("Deliveries", "%", delivered).Noting("by %", say.Count(len(group), "correct process", "correct processes"))
-	a.Count("Held back", "%", held).When(stuck, engine.Degraded)
+	a.Count("Held back", "%", held).When(held > 0 && quiet, engine.Degraded)
 	violated := a.Count("Properties violated", "%", len(a.Violations)).When(len(a.Violations) > 0, engine.Broken)
 
 	first := func(names ...string) engine.Moment {
@@ -45,56 +57,64 @@ func answer(a *engine.Answer) {
 		return engine.Moment{}
 	}
 	if v := first("agreement", "uniform agreement", "validity"); v.Happened() {
-		explainGap(a, group, v)
-	} else if v := first("FIFO order", "causal order", "total order"); v.Happened() {
+		explainLoss(a, firstGap(a, group, a.Past.Remembered(broadcasts).Before(v)), v)
+		return
+	}
+	if v := first("FIFO order", "causal order", "total order"); v.Happened() {
 		explainOrder(a, v)
-	} else if stuck {
-		a.Conclude(engine.Degraded, "Blocked", "Messages are held back, and what they wait for is not in flight")
-	} else if delivered > 0 {
+		return
+	}
+	if len(a.Lost) > 0 {
+		sending := a.Past.Remembered(broadcasts).From(a.Past.Called(a.Lost[0].Op)).First(nil)
+		explainLoss(a, gapOf(group, sending), a.Past.Present())
+		return
+	}
+	due := a.Past.Remembered(broadcasts)
+	for !quiet && len(due) > 0 && a.Since(due.Last(nil)) < overdue {
+		due = due[:len(due)-1]
+	}
+	running := slices.DeleteFunc(slices.Clone(group), func(p *process) bool { return a.Member(p.ID).Paused })
+	g, obstacle, loner := firstGap(a, group, due), obstacleOf(running), cutOff(a, running)
+	switch {
+	case len(a.Violations) > 0:
+	case obstacle != "":
+		a.Conclude(engine.Degraded, "Blocked", "No new message can be delivered, because %", obstacle)
+		explainLastDelivery(a)
+		a.Because(a.Past.Present(), "", "No delivery so far has violated a property")
+	case len(g.lack) > 0:
+		explainDelay(a, g)
+	case loner != 0:
+		a.Conclude(engine.Degraded, "Cut off", "% can reach no other running process", loner)
+		explainLastDelivery(a)
+		a.Because(a.Past.Present(), engine.At(loner), "% would miss the next message from any other process", loner)
+	default:
 		explainAgreement(a, group)
 	}
 }
 
-// explainGap describes a message that a correct process never delivers.
-func explainGap(a *engine.Answer, group []*process, violation engine.Moment) {
-	var sent vector
-	for _, sending := range a.Past.Handled(Broadcast{}).Before(violation) {
-		sender := sending.Node
-		sent[slot(sender)]++
-		id := messageID{sender, sent[slot(sender)]}
-		var have, lack []engine.NodeID
-		for _, p := range group {
-			if p.delivered.has(id) {
-				have = append(have, p.ID)
-			} else {
-				lack = append(lack, p.ID)
-			}
-		}
-		if len(lack) == 0 {
-			continue
-		}
-		last := a.Past.Remembered(deliveries).Last(func(m engine.Moment) bool { return m.N == id.key() })
-		if !last.Happened() && violation.Name != "validity" {
-			continue
-		}
-		value := cmp.Or(sending.Value.(Broadcast).Value, id.defaultValue())
-		name := engine.Sprint("%'s message %", sender, value)
-		if len(have) == 0 {
-			a.Conclude(engine.Broken, "Never delivered", "No correct process ever delivers %", name)
-		} else {
-			a.Conclude(engine.Broken, "Disagreement", "Only % %; %", prose.NodesThat(have, "delivers", "deliver"), name, prose.NodesThat(lack, "never does", "never do"))
-		}
-		a.Because(sending, "", "% broadcasts %", sender, value)
-		crash := a.Past.Actions().From(sending).First(func(m engine.Moment) bool { return m.Name == "crash" && m.Node == sender })
-		if crash.Happened() && crash.Event <= violation.Event {
-			a.Because(crash, "", "% crashes before the message has reached every process", sender)
-		} else {
-			a.BecauseOf(cmp.Or(a.Past.Actions().From(sending).First(engine.Is("crash")), cause.OfEvent(a.Past, sending, violation, lack[0], sender)))
-		}
-		a.Because(last, "", "% delivers it", last.Node)
-		a.Because(violation, engine.At(lack[0]), "No message is in flight any more, so % it", prose.NodesThat(lack, "never gets", "never get"))
-		return
+// obstacleOf says why the algorithm can deliver no new message, as a clause. It returns "" if it can.
+func obstacleOf(running []*process) string {
+	if len(running) == 0 {
+		return "no correct process is running"
 	}
+	switch p := running[0]; {
+	case p.Params.Algorithm == sequencer && p.ID != p.sequencer():
+		return "the sequencer has stopped"
+	case p.Params.Algorithm == uniform && len(running) < p.majority():
+		return "no majority is running"
+	}
+	return ""
+}
+
+// cutOff returns one of several processes whose links to all the others are cut, or 0.
+func cutOff(a *engine.Answer, running []*process) engine.NodeID {
+	for _, p := range running {
+		reaches := func(q *process) bool { return q != p && !cause.Cut(a.Past.Actions(), p.ID, q.ID).Happened() }
+		if len(running) > 1 && !slices.ContainsFunc(running, reaches) {
+			return p.ID
+		}
+	}
+	return 0
 }
 
 // explainOrder describes a delivery that is out of order.
@@ -106,35 +126,28 @@ func explainOrder(a *engine.Answer, violation engine.Moment) {
 	}
 	a.Conclude(engine.Broken, "Out of order", "% delivers % out of %", wrong.Node, wrong.Text, violation.Name)
 	a.Explain("%.", violation.Text)
-	origin := all.First(func(m engine.Moment) bool { return m.N == wrong.N })
-	a.BecauseOf(cause.OfEvent(a.Past, a.Past.Handled(Broadcast{}).Before(origin).Last(nil), wrong, wrong.Node))
-	if origin.Event != wrong.Event {
-		a.Because(origin, "", "% is the first to deliver %", origin.Node, origin.Text)
-	}
-	a.Because(wrong, "", "% delivers %, without holding it back", wrong.Node, wrong.Text)
+	a.Because(wrong, "", "% delivers %, because the algorithm has no rule for %", wrong.Node, wrong.Text, violation.Name)
 	a.Because(a.Past.Present(), engine.At(wrong.Node), "A delivery can't be undone, so the order stays wrong")
 }
 
-// explainAgreement describes a run that has violated nothing.
+func explainLastDelivery(a *engine.Answer) {
+	last := a.Past.Remembered(deliveries).Last(nil)
+	a.Because(last, "", "% delivers %, the last delivery so far", last.Node, last.Text)
+}
+
+// explainAgreement describes a run in which no message is overdue or out of order.
 func explainAgreement(a *engine.Answer, group []*process) {
-	crash, all := a.Past.Actions().Last(engine.Is("crash")), a.Past.Remembered(deliveries)
-	final := all.Last(func(m engine.Moment) bool { return crash.Happened() && int(m.N%processesMax) == slot(crash.Node) })
-	if final.Event < crash.Event || !slices.ContainsFunc(group, func(p *process) bool { return p.ID == final.Node }) {
+	relay := a.Past.Remembered(relays).First(nil)
+	if g := gapOf(group, a.Past.Remembered(broadcasts).First(sameMessage(relay))); relay.Happened() {
+		a.Conclude(engine.Good, "Relayed", "% reaches % through a relay", g.name(), relay.Node)
+		a.Explain("Each process relays a new message, so it doesn't have to come from its sender.")
+		a.Because(relay, "", "% has no copy of % from %, but gets one from %", relay.Node, g.sending.Text, g.sending.Node, relay.Text)
+	} else {
 		a.Conclude(engine.Good, "In agreement", "No delivery has violated any of the properties")
-		last := all.Last(nil)
-		a.BecauseOf(cause.LastFault(a.Past))
-		sending := a.Past.Handled(Broadcast{}).Last(nil)
-		a.Because(sending, "", "% broadcasts another message", sending.Node)
-		a.Because(last, "", "% delivers %", last.Node, last.Text)
-		a.Because(a.Past.Present(), "", "The processes' deliveries are in the same order")
-		return
+		explainLastDelivery(a)
 	}
-	relayed := all.From(crash).First(func(m engine.Moment) bool { return m.N == final.N })
-	a.Conclude(engine.Good, "In agreement", "%'s last message is still delivered after its crash", crash.Node)
-	a.BecauseOf(crash)
-	a.Because(relayed, "", "% receives % and delivers it", relayed.Node, relayed.Text)
-	if final.Node != relayed.Node {
-		a.Because(final, "", "% delivers it too", final.Node)
+	a.Because(a.Past.Present(), "", "The processes' deliveries are in the same order")
+	if stopped := a.Select(func(m engine.Member) bool { return m.Down || m.Paused || m.Status.Name == "stopped" }); len(stopped) > 0 {
+		a.Explain("% nothing more.", prose.NodesThat(stopped, "has stopped, and broadcasts", "have stopped, and broadcast"))
 	}
-	a.Because(a.Past.Present(), "", "No property has been violated")
 }

@@ -70,11 +70,11 @@ func (p *process) broadcast(value string, out *engine.Out) {
 	deps := p.delivered.latest()
 	deps[slot(p.ID)] = p.sent
 	p.sent++
-	out.Remember(broadcasts, "", 0)
 	if value == "" {
 		value = messageID{p.ID, p.sent}.defaultValue()
 	}
 	m := Data{Sender: p.ID, Seq: p.sent, Value: value, Deps: deps}
+	out.Remember(broadcasts, value, m.id().key())
 	switch {
 	case p.Params.Algorithm != sequencer:
 		out.Note("% broadcasts %.", p.ID, value)
@@ -106,6 +106,9 @@ func (p *process) receive(m Data, from engine.NodeID, out *engine.Out) {
 		out.Note("% receives % from %.", p.ID, m.Value, from)
 	default:
 		out.Note("% receives % from %, and relays it.", p.ID, m.Value, from)
+		if from != m.Sender {
+			out.Remember(relays, from.String(), m.id().key())
+		}
 		for _, to := range p.Peers() {
 			if algorithm == uniform || to != from && to != m.Sender { // in uniform broadcast, a relay is also an acknowledgment
 				out.Send(to, m)
