@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/register"
 )
 
@@ -13,38 +14,59 @@ const patience = engine.Second
 
 // answer says what became of the value, and of the clients that wanted it.
 func answer(a *engine.Answer) {
-	servers, service := a.OfRole("server"), cause.Service(&a.Snapshot, patience, nil)
+	service := cause.Service(&a.Snapshot, patience, nil)
 	service.Stall(&a.Snapshot)
 	a.Count("Operations served", "%", service.Acknowledged).Noting("of %", service.Sent).When(service.Failing, engine.Degraded)
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 	a.CountLost("Values lost")
 	a.CountStale("Stale reads")
 
-	fault := cause.LastFault(a.Past)
+	stopped := func(role string) []engine.NodeID {
+		return a.Select(func(m engine.Member) bool { return m.Role == role && (m.Down || m.Paused) })
+	}
 	switch {
 	case len(a.Lost) > 0:
 		explainLoss(a)
-	case len(a.Stale) > 0 && len(servers) > 1:
+	case len(a.Stale) > 0 && len(a.OfRole("server")) > 1:
 		explainStaleRead(a)
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Unavailable", "A client gets no response, and there is no replica to ask")
-		a.Explain("No value is lost, but % has been waiting since %.", service.Stuck.Client, a.Past.Called(service.Stuck.ID).At)
+		a.Explain("No value is lost, but a client waits for the one server that it asked, and never retries.")
 		service.ExplainWait(a)
-	case fault.Name == "pause" && !a.Member(fault.Node).Outside && cause.Runs(&a.Snapshot, fault.Node):
-		a.Conclude(engine.Good, "Recovered", "The copy survives a pause, but clients have to wait")
-		a.Explain("No other server could respond, so a request waited for %.", service.Slowest)
-		a.BecauseOf(fault)
-		resumed := cause.Repair(a.Past.Actions(), fault)
-		a.Because(resumed, "", "% resumes with its memory intact", fault.Node)
-		a.Because(a.Past.Sent(register.GetOk{}).From(fault).First(func(m engine.Moment) bool { return m.Node == fault.Node }), "",
-			"% responds to a read again", fault.Node)
+	case len(stopped("server")) > 0:
+		a.Conclude(engine.Degraded, "Unavailable", "A server has stopped, and no replica can respond in its place")
+		becauseServed(a)
+	case len(stopped("client")) == len(a.OfRole("client")):
+		a.Conclude(engine.Good, "Idle", "No client is running, and no value is lost")
+		becauseServed(a)
+	case service.Slowest >= patience:
+		a.Conclude(engine.Good, "Recovered", "The copy survives, but clients had to wait")
+		a.Explain("No other server could respond, so a request took %.", service.Slowest)
+		resumed := a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "resume" && !a.Member(m.Node).Outside })
+		a.Because(resumed, "", "% resumes with its memory intact", resumed.Node)
+		becauseServed(a)
 	case service.Acknowledged > 0:
 		a.Conclude(engine.Good, "Consistent", "No read has missed an acknowledged write")
+		becauseServed(a)
+	}
+	if clients := stopped("client"); len(clients) > 0 {
+		a.Explain("% stopped sending requests.", prose.NodesThat(clients, "has", "have"))
+	}
+}
+
+// becauseServed adds the latest write and the latest read as steps.
+func becauseServed(a *engine.Answer) {
+	put, get := a.Past.Handled(register.PutMsg{}).Last(nil), a.Past.Sent(register.GetOk{}).Last(nil)
+	if request, ok := put.Value.(register.PutMsg); ok {
+		a.Because(put, "", "% stores % in memory and acknowledges it", put.Node, register.Text(request.Value))
+	}
+	if response, ok := get.Value.(register.GetOk); ok {
+		a.Because(get, "", "% returns % to % from its own copy", get.Node, register.Text(response.Value), get.Peer)
 	}
 }
 
 func explainLoss(a *engine.Answer) {
-	put := a.History.Op(a.Lost[0].Op)
+	put := a.History.Op(a.Lost[len(a.Lost)-1].Op)
 	stored := a.Past.Handled(register.PutMsg{}).Before(a.Past.Returned(put.ID)).Last(func(m engine.Moment) bool { return m.Peer == put.Client })
 	crash := a.Past.Actions().From(stored).First(func(m engine.Moment) bool { return engine.Is("crash", "lose")(m) && m.Node == stored.Node })
 	if !stored.Happened() || !crash.Happened() {
@@ -54,11 +76,15 @@ func explainLoss(a *engine.Answer) {
 	a.Conclude(engine.Broken, "Data lost", "The only copy of % was lost in the crash", value)
 	a.Explain("% had acknowledged the write, but kept the value only in memory.", stored.Node)
 	a.Because(stored, "", "% stores % in memory and acknowledges it", stored.Node, value)
-	a.Because(crash, "", "% crashes, and no other server has a copy", stored.Node)
+	if crash.Name == "crash" {
+		a.Because(crash, "", "% crashes, and no other server has a copy", stored.Node)
+	}
 	a.Because(cause.Repair(a.Past.Actions(), crash), "", "% restarts with no value", stored.Node)
 	if i := slices.IndexFunc(a.Stale, func(h engine.Harm) bool { return a.Past.Returned(h.Op).Event > crash.Event }); i >= 0 {
 		read := a.Past.Returned(a.Stale[i].Op)
 		a.Because(read, "", "%'s read misses an acknowledged write", read.Node)
+	} else {
+		a.Because(a.Past.Present(), engine.At(stored.Node), "No read can return % any more", value)
 	}
 }
 

@@ -21,7 +21,7 @@ func TestAnswer(t *testing.T) {
 	}{
 		{0, engine.Second, engine.Broken, "The only copy of v1 was lost in the crash"},
 		{1, 1900 * engine.Millisecond, engine.Degraded, "A client gets no response, and there is no replica to ask"},
-		{1, 3 * engine.Second, engine.Good, "The copy survives a pause, but clients have to wait"},
+		{1, 3 * engine.Second, engine.Good, "The copy survives, but clients had to wait"},
 	} {
 		rec := stagetest.Sandbox(t, p, "")
 		stagetest.Press(t, rec, p.Sandbox.Incidents[want.incident], want.after)

@@ -10,7 +10,7 @@ import (
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "crash c2 + pause n1 for=2s + restart c2", Verdict: engine.Good,
-			Says: "The copy survives a pause", Blames: "resume n1"},
+			Says: "The copy survives, but", Blames: "resume n1"},
 		{Incidents: "pause c1 for=1s", Verdict: engine.Good, Says: "No read has missed"},
 	})
 }

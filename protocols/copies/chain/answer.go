@@ -2,6 +2,7 @@ package chain
 
 import (
 	"cmp"
+	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -25,57 +26,97 @@ const patience = 3 * engine.Second
 // answer says how the chain was repaired, and how long that took.
 func answer(a *engine.Answer) {
 	s := storeanswer.New(a, patience, keyAccesses, nil)
-	var dead engine.NodeID // a server that is down and still in the chain
-	length, pending := 0, 0
+	var chain []engine.NodeID
+	var dead engine.NodeID // a server that is down or paused, and still in the chain
+	pending := 0
 	for _, m := range engine.Each[*master](&a.Global) {
-		length = len(m.chain)
 		for _, l := range m.chain {
-			if n, up := engine.Find[*server](a.Running, l.ID); up && n != nil {
+			chain = append(chain, l.ID)
+			if n, _ := engine.Find[*server](a.Running, l.ID); n != nil {
 				pending = max(pending, len(n.hist)-n.committed)
-			} else if a.Member(l.ID).Down {
+			}
+			if !cause.Runs(&a.Snapshot, l.ID) {
 				dead = l.ID
 			}
 		}
 	}
-	a.Count("Chain length", "%", length).When(dead != 0, engine.Degraded)
+	a.Count("Chain length", "%", len(chain)).When(dead != 0, engine.Degraded)
 	s.CountWait()
 	a.Count("Pending updates", "%", pending)
 	a.CountLost("Updates lost")
 	a.CountStale("Stale reads")
 
-	removed := a.Past.Remembered(removedTopic).From(s.Fault).Last(nil)
-	relinked, joined := a.Past.Remembered(relinkedTopic).From(removed).First(nil), a.Past.Remembered(joinedTopic).From(s.Fault).Last(nil)
+	removed := a.Past.Remembered(removedTopic).Last(nil)
+	relinked, joined := a.Past.Remembered(relinkedTopic).From(removed).First(nil), a.Past.Remembered(joinedTopic).Last(nil)
+	theMaster := engine.ID('m', 1)
 	switch restart := earlyRestart(a); {
 	case restart.Happened():
 		explainRestart(s, restart)
 	case len(a.Lost) > 0:
 		s.LostWrite()
+		s.Explain("Servers keep their history only in memory.")
 	case len(a.Stale) > 0: // the page explains why the history is not linearizable
 	case dead != 0:
-		s.Conclude(engine.Degraded, "Blocked", "% is down, and no update commits until the master removes it", dead)
-		s.BecauseOf(cause.Outage(a.Past.Actions(), dead))
-		if masters := s.Down("master"); len(masters) > 0 {
-			s.BecauseOf(cause.Outage(a.Past.Actions(), masters[0]))
-			s.Because(a.Past.Present(), engine.At(dead), "Without the master, nothing removes %", dead)
-		} else {
-			s.Because(a.Past.Present(), engine.At(dead), "% has not failed a health check yet", dead)
-		}
-	case length == 0 && removed.Happened():
-		s.Conclude(engine.Degraded, "No chain", "The master has removed every server from the chain")
-		s.BecauseOf(cause.OfEvent(a.Past, engine.Moment{}, removed, engine.NodeID(removed.N), removed.Node))
-		s.Because(removed, "", "% fails a health check, so % removes it from the chain", engine.NodeID(removed.N), removed.Node)
-		s.Because(a.Past.Present(), engine.At(removed.Node), "No server is left to serve a request")
+		explainBlocked(s, dead)
+	case len(chain) == 0 && removed.Happened():
+		explainEmpty(s, removed)
 	case s.Failing():
-		s.Unavailable("%'s % gets no response from the chain", s.Stuck.Client, s.Name(s.Stuck))
+		s.Unavailable("Unavailable", whyStuck(s, chain), "%'s % gets no response from the chain", s.Stuck.Client, s.Name(s.Stuck))
+	case s.Idle():
 	case joined.Event > removed.Event:
 		explainJoin(s, joined)
-	case removed.Happened() && relinked.Happened() && s.Fault.Happened():
+	case removed.Happened() && relinked.Happened():
 		explainRepair(s, removed, relinked)
+	case s.Recovered():
 	case s.Clients.Acknowledged > 0:
 		s.Conclude(engine.Good, "Consistent", "The tail serves every query, and has every acknowledged update")
-		s.BecauseOf(s.Fault)
+		s.Cost()
 		s.BecauseServing()
 	}
+	if how := s.Absence(theMaster); how != "" && a.Verdict == engine.Good && a.Title != "" {
+		s.Explain("The master %, so a further failure would block the chain.", how)
+	}
+}
+
+func explainBlocked(s *storeanswer.Store, dead engine.NodeID) {
+	s.Conclude(engine.Degraded, "Blocked", "% %, and no update commits until the master removes it", dead, s.Absence(dead))
+	s.Explain("An update is acknowledged only once every server has it.")
+	s.BecauseServed(s.Last(s.Writes))
+	if how := s.Absence(engine.ID('m', 1)); how != "" {
+		s.Because(s.Past.Present(), engine.At(dead), "The master %, so nothing removes %", how, dead)
+	} else {
+		s.Because(s.Past.Present(), engine.At(dead), "% has not failed a health check yet", dead)
+	}
+}
+
+// explainEmpty concludes that the master's chain is empty. It announces no such chain, so running servers keep their last roles.
+func explainEmpty(s *storeanswer.Store, removed engine.Moment) {
+	s.Conclude(engine.Degraded, "No chain", "The master has removed every server from the chain")
+	s.Explain("It can't tell a failed server from one that it does not hear from, and never takes one back.")
+	s.Because(removed, "", "% gets no response to a health check, and removes the rest of the chain", removed.Node)
+	if s.Failing() {
+		s.Because(s.Past.Present(), engine.At(s.Stuck.Client), "% still has no response after %", s.Stuck.Client, s.Since(s.Past.Called(s.Stuck.ID)))
+	} else {
+		s.Because(s.Past.Present(), engine.At(removed.Node), "Servers that still run keep their roles, but nothing can repair a failure now")
+	}
+}
+
+// whyStuck says what is in the way of the stuck request, in a chain whose servers all run.
+func whyStuck(s *storeanswer.Store, chain []engine.NodeID) string {
+	client := s.Stuck.Client
+	path := slices.Concat([]engine.NodeID{client}, chain, []engine.NodeID{client})
+	if !s.Writes(s.Stuck) && len(chain) > 0 {
+		path = []engine.NodeID{client, chain[len(chain)-1]}
+	}
+	for i, id := range path[1:] {
+		if obstacle := s.Obstacles(path[i], id); obstacle != "" {
+			return obstacle
+		}
+		if n, _ := engine.Find[*server](s.Running, id); n != nil && n.restarted {
+			return id.String() + " has restarted without its history, and is still in the chain"
+		}
+	}
+	return "Nothing resends a lost message until the master changes the chain"
 }
 
 // earlyRestart returns the restart of a server in the chain that led to the first violation, if one did.
@@ -91,7 +132,6 @@ func earlyRestart(a *engine.Answer) engine.Moment {
 func explainRestart(s *storeanswer.Store, restart engine.Moment) {
 	s.Conclude(engine.Broken, "Not fail-stop", "% came back empty before the master had removed it", restart.Node)
 	s.Explain("Chain replication assumes fail-stop servers, which never return. A repaired server must join as a new one, at the tail.")
-	s.BecauseOf(cause.Outage(s.Past.Actions().Before(restart), restart.Node))
 	s.Because(restart, "", "% restarts without its history, and is still in the chain", restart.Node)
 	s.Because(s.Violations.First(nil), engine.At(restart.Node), "%", s.Violations.First(nil).Text)
 }
@@ -101,22 +141,24 @@ func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {
 	neighbor := s.Past.Remembered(unlinkedTopic).From(relinked).First(nil).N
 	removed = cmp.Or(s.Past.Remembered(removedTopic).From(removed).First(func(m engine.Moment) bool { return m.N == neighbor }), removed)
 	gone := engine.NodeID(removed.N)
-	fault := cmp.Or(cause.OfEvent(s.Past, engine.Moment{}, removed, gone, removed.Node), s.Fault)
-	took := cause.Between(fault, relinked)
-	s.BecauseOf(fault)
+	took := s.After(removed.Node, gone, removed, relinked)
 	s.Because(removed, "", "% fails a health check, so % removes it from the chain", gone, removed.Node)
 	switch relinked.Text {
 	case newHead:
-		s.Conclude(engine.Good, "Repaired", "% became the head after %, and nothing was lost", relinked.Node, took)
+		s.Conclude(engine.Good, "New head", "% became the head%, and nothing was lost", relinked.Node, took)
 		s.Because(relinked, "", "% becomes the head, and clients send their updates there", relinked.Node)
 	case newTail:
-		s.Conclude(engine.Good, "Repaired", "% became the tail after %, and nothing was lost", relinked.Node, took)
+		s.Conclude(engine.Good, "New tail", "% became the tail%, and nothing was lost", relinked.Node, took)
 		s.Because(relinked, "", "% becomes the tail, which commits its pending updates", relinked.Node)
 	default:
-		s.Conclude(engine.Good, "Repaired", "The chain bypassed % after %, and nothing was lost", gone, took)
+		s.Conclude(engine.Good, "Bypassed", "The chain bypassed %, and nothing was lost", gone.String()+took)
 		s.Because(relinked, "", "% links to %, and sends it % from its Sent list", relinked.Node, relinked.Text, say.Count(relinked.N, "update", "updates"))
 	}
-	s.Explain("An update is acknowledged only once every server has it, so clients wait for the repair.")
+	if cause.Runs(&s.Snapshot, gone) {
+		s.Explain("% is running, but a removed server stays out of the chain.", gone)
+	} else {
+		s.Explain("An update is acknowledged only once every server has it, so clients wait for the repair.")
+	}
 	s.Cost()
 	s.BecauseServed(s.Last(s.Writes))
 }

@@ -26,11 +26,11 @@ func answer(a *engine.Answer) {
 		m, exists := engine.Find[*machine](&a.Global, id)
 		if !exists || len(m.chunks) == 0 || storecard.Wiped(&a.Snapshot, id) {
 			failed, erased = append(failed, id), append(erased, id)
-		} else if a.Member(id).Down || a.Member(id).Paused {
+		} else if _, how := cause.Absence(a.Past.Actions(), id); how != "" {
 			failed = append(failed, id)
 		}
 	}
-	offline, fewest := 0, p.Copies // fewest is the lowest number of replicas that a chunk has on running machines
+	offline, fewest := 0, p.Copies // fewest is the lowest number of replicas that a chunk has on machines that are in service
 	var hit []engine.NodeID        // a copyset that has failed as a whole, and that is erased if any is
 	for _, set := range plan.Sets {
 		left := len(without(set.Machines, failed))
@@ -42,7 +42,7 @@ func answer(a *engine.Answer) {
 	}
 	losses := outages.of(p.Placement).losses()
 	a.CountLost("Chunks lost")
-	a.Count("Fewest replicas", "%", fewest).Noting("of % running", p.Copies).When(offline > 0, engine.Degraded)
+	a.Count("Fewest replicas", "%", fewest).Noting("of % in service", p.Copies).When(offline > 0, engine.Degraded)
 	a.Count("Copysets", "%", len(plan.Sets)).Noting("in use")
 	if outages.Times == 0 {
 		a.Count("Outages with loss", "–")
@@ -65,10 +65,13 @@ func answer(a *engine.Answer) {
 		a.Explain("A chunk is lost when its whole copyset fails, and each of the % in use is another way for that to happen.", len(plan.Sets))
 	case offline > 0:
 		a.Conclude(engine.Degraded, "Offline", "Without %, % of % chunks can't be read", who, offline, p.Chunks)
-		a.Explain("Each still has a replica on the disk of a machine that is down.")
+		a.Explain("Each still has a replica on the disk of a machine that is out of service.")
 	case len(failed) > 0:
-		a.Conclude(engine.Good, "No loss", "Every chunk survives the failure of %", who)
+		a.Conclude(engine.Good, "Fewer replicas", "Every chunk survives the failure of %", who)
 		a.Explain("No copyset has failed as a whole, of the % in use.", len(plan.Sets))
+		if len(erased) > 0 {
+			a.Explain("This model does not re-replicate what a lost disk held.")
+		}
 	case outages.Times > 0:
 		a.Conclude(engine.Good, "No loss", "No chunk is lost, but % of % simulated outages would lose some", losses, outages.Times)
 		if losses == 0 {
@@ -82,20 +85,12 @@ func answer(a *engine.Answer) {
 	} else if outages.Times > 0 {
 		a.Explain("Of % simulated outages of %, % lost data.", outages.Times, say.Count(outages.Dark, "machine", "machines"), losses)
 	}
-	sets, actions := engine.AtName("copysets"), a.Past.Actions()
+	sets := engine.AtName("copysets")
 	a.Because(a.Past.Sent(Place{}).First(nil), "", "The master spreads % chunks over %", p.Chunks, say.Count(len(plan.Sets), "copyset", "copysets"))
-	fault := actions.Last(func(m engine.Moment) bool {
-		if len(a.Lost) > 0 && !engine.Is("lose", "remove")(m) {
-			return false
-		}
-		return cause.IsFault(m) && (len(failed) == 0 || slices.Contains(hit, m.Node) || hit == nil && slices.Contains(failed, m.Node))
-	})
-	a.BecauseOf(actions.First(func(m engine.Moment) bool { return m.At == fault.At && cause.IsFault(m) }))
-	a.BecauseOf(cause.Repair(actions, fault))
 	if hit != nil {
 		a.Because(a.Past.Present(), sets, "% form a copyset, so its chunks have no replica elsewhere", prose.Nodes(hit))
 	} else {
-		a.Because(a.Past.Present(), sets, "Every chunk has at least % on running machines", say.Count(fewest, "replica", "replicas"))
+		a.Because(a.Past.Present(), sets, "Every chunk has at least % on machines that are in service", say.Count(fewest, "replica", "replicas"))
 	}
 }
 

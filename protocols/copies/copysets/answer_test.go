@@ -19,7 +19,11 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 12, func(r *stagetest.Run) {
 		replicas := make([]int, r.Params.(Params).Chunks+1)
-		for _, m := range engine.Each[*machine](r.Running) {
+		for id, m := range engine.Each[*machine](r.Running) {
+			last := r.Past.Actions().Last(func(x engine.Moment) bool { return x.Name == "heal" || x.Name == "isolate" && x.Node == id })
+			if last.Name == "isolate" {
+				continue
+			}
 			for _, chunk := range m.chunks {
 				replicas[chunk]++
 			}

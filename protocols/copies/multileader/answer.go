@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/protocols/copies/keyed"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -41,15 +42,14 @@ func rememberDiscard(winner *Object, out *engine.Out) {
 
 // answer says what the merge has made of conflicting writes.
 func answer(a *engine.Answer) {
-	s := storeanswer.New(a, patience, itemAccesses, func(out any) bool { _, is := out.(TooFew); return is })
+	s := storeanswer.New(a, patience, requestAccesses, func(out any) bool { _, is := out.(TooFew); return is })
 	s.Name = requestName
 	unreplicated, conflicted := 0, 0
 	var behind []engine.NodeID // the leaders with changes for a leader that they can't reach
-	var obstacle engine.Moment
 	for id, n := range engine.Each[*leader](&a.Global) {
 		unreplicated += len(n.pending)
-		if m := obstacleOf(a, id, n); m.Happened() {
-			behind, obstacle = append(behind, id), cmp.Or(obstacle, m)
+		if isBlocked(a, id, n) {
+			behind = append(behind, id)
 		}
 		own := 0
 		for _, o := range n.objects {
@@ -67,7 +67,7 @@ func answer(a *engine.Answer) {
 	s.CountFailed()
 
 	merges := a.Past.Remembered(mergeTopic)
-	conflict := merges.From(s.Fault).Last(func(m engine.Moment) bool { return m.N == 1 })
+	conflict := merges.Last(func(m engine.Moment) bool { return m.N == 1 })
 	switch {
 	case len(a.Lost) > 0:
 		explainLoss(s)
@@ -77,17 +77,19 @@ func answer(a *engine.Answer) {
 		}
 	case explainOverdraft(s):
 	case s.Failing():
-		s.Unavailable("% gets no response from its leader", s.Stuck.Client)
+		c, _ := engine.Find[*client](&a.Global, s.Stuck.Client)
+		why := storeanswer.But("A client uses only its own leader", s.Obstacles(c.ID, c.leader()))
+		s.Unavailable("Unavailable", why, "% gets no response from its leader", c.ID)
 	case cutOff:
 		s.Conclude(engine.Degraded, "Diverging", "% writes that can't reach every leader", prose.NodesThat(behind, "has", "have"))
 		s.Explain("A leader acknowledges a write without asking the others, so their data differs until they can merge again.")
-		s.BecauseOf(obstacle)
 		becauseBothWrote(s, latestWrite(s, "", 0))
 		if m := a.Member(behind[0]); m.Down || m.Paused {
 			s.Because(a.Past.Present(), engine.At(m.ID), "%'s changes wait until it is back", m.ID)
 		} else {
 			s.Because(a.Past.Present(), engine.At(m.ID), "% keeps resending its changes", m.ID)
 		}
+	case s.Idle():
 	case conflict.Happened():
 		becauseBothWrote(s, latestWrite(s, conflict.Text, 0))
 		if o := stored(s, conflict.Node, conflict.Text); len(o.Siblings) > 1 {
@@ -100,23 +102,44 @@ func answer(a *engine.Answer) {
 			s.Conclude(engine.Good, "Merged", "No concurrent write was lost, and now %", o.describe())
 		}
 		s.Because(conflict, "", "% merges a version of % that has not seen its own", conflict.Node, conflict.Text)
+	case explainCatchUp(s), s.Recovered():
 	case s.Clients.Acknowledged > 0:
-		explainOrder(s, merges.From(s.Fault).Last(nil))
+		explainOrder(s, merges.From(cause.LastFault(a.Past)).Last(nil))
 	}
 }
 
-// obstacleOf returns a fault that keeps a leader from replicating one of its pending keys.
-func obstacleOf(a *engine.Answer, id engine.NodeID, n *leader) engine.Moment {
+// isBlocked reports whether a leader can't replicate one of its pending keys.
+func isBlocked(a *engine.Answer, id engine.NodeID, n *leader) bool {
 	actions := a.Past.Actions()
-	for _, peer := range a.OfRole("leader") {
-		if slices.ContainsFunc(n.pending, func(key string) bool { return n.object(key).Unacked&bit(peer) > 0 }) {
-			lossy := cause.Standing(actions).Last(func(m engine.Moment) bool { return engine.Is("link", "hold")(m) || cause.Nodes(m) == nil })
-			if m := cmp.Or(cause.Apart(actions, id, peer), lossy); m.Happened() {
-				return m
-			}
+	return slices.ContainsFunc(a.OfRole("leader"), func(peer engine.NodeID) bool {
+		if !slices.ContainsFunc(n.pending, func(key string) bool { return n.object(key).Unacked&bit(peer) > 0 }) {
+			return false
 		}
+		lossy := cause.Standing(actions).Last(func(m engine.Moment) bool { return engine.Is("link", "hold")(m) || cause.Nodes(m) == nil })
+		return cmp.Or(cause.Apart(actions, id, peer), lossy).Happened()
+	})
+}
+
+// explainCatchUp concludes that a leader has replicated writes that had to wait for a repair. It returns false if none has.
+func explainCatchUp(s *storeanswer.Store) bool {
+	backlogs := s.Past.Remembered(backlogTopic)
+	for i := len(backlogs) - 1; i >= 0; i-- {
+		to := backlogs[i]
+		from := backlogs[:i].Last(func(m engine.Moment) bool { return m.Node == to.Node })
+		repaired := s.Past.Actions().From(from).Before(to).First(func(m engine.Moment) bool {
+			return engine.IsRepair(m) && !s.Member(m.Node).Outside
+		})
+		delayed := from.N > 0 && cause.Between(from, to) > 2*s.Params.(Params).Merge
+		if to.N > 0 || !delayed || !repaired.Happened() {
+			continue
+		}
+		s.Conclude(engine.Good, "Caught up", "%'s writes reached the other leaders after %, and none was lost", to.Node, cause.Between(from, to))
+		s.Cost()
+		s.Because(from, "", "% has a change to replicate, and resends it until every leader has it", to.Node)
+		s.Because(to, "", "Every other leader has acknowledged %'s changes", to.Node)
+		return true
 	}
-	return engine.Moment{}
+	return false
 }
 
 // lag returns the longest time that any leader's latest changes took to reach the others, or have been waiting.
@@ -128,6 +151,14 @@ func lag(a *engine.Answer) (longest engine.Duration) {
 		longest = max(longest, a.Since(from)-a.Since(to))
 	}
 	return longest
+}
+
+// requestAccesses is itemAccesses in which a change of a counter is a write too.
+func requestAccesses(in, out any) []engine.Access {
+	if t, by := tallyOf(in); by != 0 {
+		return keyed.Write(t.Key, present)
+	}
+	return itemAccesses(in, out)
 }
 
 func requestName(op engine.Op) string {
@@ -179,13 +210,21 @@ func explainLoss(s *storeanswer.Store) {
 	op := s.History.Op(s.Lost[0].Op)
 	ack, k := s.Response(op), key(op.In)
 	now := stored(s, ack.Node, k)
-	if !ack.Happened() || now.hasCounter() || s.Past.Actions().Last(engine.Is("lose", "remove")).Happened() {
-		return
-	}
-	s.Conclude(engine.Broken, "Write lost", "%'s % was acknowledged, and then discarded", op.Client, requestName(op))
+	_, by := tallyOf(op.In)
+	erased := s.Past.Actions().Last(func(m engine.Moment) bool {
+		return m.Name == "lose" && m.Node.Letter() == 'n' && (m.Node == ack.Node || by != 0)
+	})
 	discard := s.Past.Remembered(discardTopic).From(ack).First(func(m engine.Moment) bool {
 		return m.Node == ack.Node && strings.HasPrefix(m.Text, k+"=")
 	})
+	if erased.Happened() && !discard.Happened() {
+		explainErasure(s, erased)
+		return
+	}
+	if !ack.Happened() || now.hasCounter() {
+		return
+	}
+	s.Conclude(engine.Broken, "Write lost", "%'s % was acknowledged, and then discarded", op.Client, requestName(op))
 	merged := s.Past.Remembered(mergeTopic).From(ack).First(func(m engine.Moment) bool { return m.Node == ack.Node && m.Text == k })
 	rival := s.Last(func(o engine.Op) bool {
 		return o.Out == any(Done{}) && key(o.In) == k && s.Response(o).Node != ack.Node && s.Response(o).Event < cmp.Or(discard, merged).Event
@@ -194,12 +233,6 @@ func explainLoss(s *storeanswer.Store) {
 		s.Explain("% acknowledged %'s % at %.", ack.Node, op.Client, requestName(op), ack.At)
 	} else {
 		s.Explain("% acknowledged %'s % at %, but now has %.", ack.Node, op.Client, requestName(op), ack.At, now.describe())
-	}
-	skew := s.Past.Actions().Before(ack).Last(engine.Is("skew"))
-	if discard.Event == ack.Event {
-		s.BecauseOf(skew)
-	} else {
-		s.BecauseOf(cmp.Or(cause.Apart(s.Past.Actions().Before(ack), ack.Node, s.Response(rival).Node), skew))
 	}
 	becauseWrote(s, op, rival)
 	put, isPut := op.In.(Put)
@@ -217,17 +250,30 @@ func explainLoss(s *storeanswer.Store) {
 	s.Explain("% lost, and no client was told.", say.Count(len(s.Lost), "write is", "writes are"))
 }
 
+// explainErasure concludes that writes are lost because a leader has lost its disk.
+func explainErasure(s *storeanswer.Store, erased engine.Moment) {
+	s.Conclude(engine.Broken, "Data lost", "% lost its disk, and % lost", erased.Node, say.Count(len(s.Lost), "acknowledged write is", "acknowledged writes are"))
+	s.Explain("A leader acknowledges a write before any other has it.")
+	if s.Past.Actions().From(erased).First(func(m engine.Moment) bool { return m.Name == "restart" && m.Node == erased.Node }).Happened() {
+		s.Explain("One that restarts empty also reuses its write IDs, so the others can mistake its new writes for old ones.")
+	}
+	becauseWrote(s, s.Last(func(op engine.Op) bool {
+		ack := s.Response(op)
+		return op.Out == any(Done{}) && ack.Node == erased.Node && ack.Event < erased.Event
+	}))
+	s.Because(s.Past.Present(), engine.At(erased.Node), "Merging all leaders' data would still miss %", say.Count(len(s.Lost), "write", "writes"))
+}
+
 // explainOrder concludes that no writes have conflicted. merged is the latest merge of a register or set since the latest fault.
 func explainOrder(s *storeanswer.Store, merged engine.Moment) {
-	s.BecauseOf(s.Fault)
-	if s.Fault.Happened() && merged.Happened() {
+	s.Cost()
+	if cause.LastFault(s.Past).Happened() && merged.Happened() {
 		s.Conclude(engine.Good, "No loss", "No write was lost, and % has %", merged.Node, stored(s, merged.Node, merged.Text).describe())
 		becauseBothWrote(s, latestWrite(s, merged.Text, 0))
 		s.Because(merged, "", "% merges the newer version of %", merged.Node, merged.Text)
 		return
 	}
 	s.Conclude(engine.Good, "No loss", "The leaders exchange their writes, and none was lost")
-	s.BecauseOf(s.Repair())
 	becauseBothWrote(s, latestWrite(s, "", 0))
 }
 

@@ -1,8 +1,10 @@
 package quorum
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
 	"quorumlab/protocols/internal/storecard"
@@ -37,28 +39,45 @@ func answer(a *engine.Answer) {
 	s.CountFailed()
 	a.CountLost("Writes lost")
 
-	switch down := s.Down("replica"); {
+	nodes := a.OfRole("replica")
+	homes := nodes[:min(p.N, len(nodes))]
+	switch {
 	case len(a.Lost) > 0:
 		s.LostWrite()
 	case len(a.Stale) > 0:
 		s.StaleRead("")
 	case s.Failing():
-		s.Unavailable("%'s % can't reach a quorum", s.Stuck.Client, s.Name(s.Stuck))
+		if !p.Standins {
+			nodes = homes
+		}
+		size := p.R
+		if s.Writes(s.Stuck) {
+			size = p.W
+		}
+		why := storeanswer.But("A quorum takes "+say.Count(size, "replica", "replicas"), s.Obstacles(s.Stuck.Client, nodes...))
+		s.Unavailable("Unavailable", why, "%'s % can't reach a quorum", s.Stuck.Client, s.Name(s.Stuck))
+	case s.Idle():
 	case s.Clients.Acknowledged > 0:
-		if len(down) > 0 {
-			s.Conclude(engine.Good, "Available", "Quorums form without %, and no read was stale", prose.Nodes(down))
-			s.Fault = cause.Outage(a.Past.Actions(), down[0])
-		} else {
-			s.Conclude(engine.Good, "No stale read", "No read has missed an acknowledged write")
-		}
-		if p.R+p.W <= p.N {
-			s.Explain("That is not guaranteed: a read quorum need not overlap a write quorum.")
-		}
-		s.Cost()
-		s.BecauseOf(s.Fault)
-		s.BecauseOf(s.Repair())
-		s.BecauseServing()
+		explainService(s, homes)
 	}
+}
+
+// explainService concludes that requests succeed, and that no read was stale.
+func explainService(s *storeanswer.Store, homes []engine.NodeID) {
+	absent := slices.DeleteFunc(slices.Clone(homes), func(id engine.NodeID) bool { return s.Absence(id, s.OfRole("client")...) == "" })
+	switch {
+	case len(absent) > 0:
+		s.Conclude(engine.Good, "Available", "Quorums form without %, and no read was stale", prose.Nodes(absent))
+	case s.Recovered():
+		return
+	default:
+		s.Conclude(engine.Good, "No stale read", "No read has missed an acknowledged write")
+	}
+	if p := s.Params.(Params); p.R+p.W <= p.N {
+		s.Explain("That is not guaranteed: a read quorum need not overlap a write quorum.")
+	}
+	s.Cost()
+	s.BecauseServing()
 }
 
 // rememberQuorum records the replicas that have responded in an operation's last phase. After a write-back, those are not the ones

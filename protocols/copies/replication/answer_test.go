@@ -15,7 +15,7 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 			Says: "The failover to n3 lost", Blames: "cut n1"},
 		{Settings: "mode=sync", Incidents: "pause n2; isolate n3 + heal", Verdict: engine.Degraded,
 			Says: "can't complete", Blames: "pause n2"},
-		{Settings: "mode=sync", Incidents: "isolate n2; crash c1", Verdict: engine.Degraded, Says: "no write has succeeded", Blames: "isolate n2"},
+		{Settings: "mode=sync", Incidents: "isolate n2; crash c1", Verdict: engine.Degraded, Says: "none has succeeded since", Blames: "isolate n2"},
 		{Incidents: "Isolate the leader + crash n1", Verdict: engine.Broken, Says: "The failover to n2 lost 1", Blames: "cut n1 n2"},
 		{Incidents: "crash n2; pause m1", Verdict: engine.Good, Says: "keeps serving requests without n2", Blames: "crash n2"},
 	})

@@ -142,7 +142,7 @@ func (n *server) beginEpoch(heard int, out *engine.Out) {
 	out.CancelTimer(again{})
 	n.candidacy = candidacy{}
 	out.Chapter("% is promoted", n.ID)
-	out.Remember(promotedTopic, "", int64(c.Epoch.Number))
+	out.Remember(promotedTopic, engine.Sprint("%", len(n.log)), int64(c.Epoch.Number))
 	out.Note("% becomes the leader of epoch %, with % in its log.", n.ID, c.Epoch.Number, recordCount(len(n.log)))
 	if c.Op != 0 {
 		out.Return(c.Op, Promoted{})

@@ -46,7 +46,7 @@ func TestTheStoresAnswerTheirQuestions(t *testing.T) {
 		{&s3.Protocol, "data=4", "Flip a bit", good, "A scrub found the damage"},
 		{&transactions.Protocol, "", "Run a race", broken, "T1 and T2 committed, and now no doctor is on call"},
 		{&transactions.Protocol, "default-transaction-isolation=serializable", "Run a race", good, "aborted T2, and no anomaly committed"},
-		{&quorum.Protocol, "", "Cut a write path", broken, "The write waited for n2, and the read for n1"},
+		{&quorum.Protocol, "", "Cut a write path", broken, "The write waited for n3, and the read for n1"},
 		{&quorum.Protocol, "", "Cut off the writer", degraded, "can't reach a quorum"},
 		{&replication.Protocol, "", "Isolate the leader", broken, "The failover to n2 lost 11 acknowledged writes"},
 		{&replication.Protocol, "mode=semi-sync", "Isolate the leader", degraded, "n1 and n2 each act as the leader"},

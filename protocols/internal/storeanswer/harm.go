@@ -7,7 +7,6 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 )
 
@@ -54,7 +53,7 @@ func (s *Store) WriteBefore(read engine.Op) engine.Op {
 // nodesIn returns the nodes that a list in prose names.
 func nodesIn(text string) (ids []engine.NodeID) {
 	for word := range strings.FieldsSeq(text) {
-		if id, err := engine.ParseID(strings.TrimSuffix(word, ",")); err == nil {
+		if id, err := engine.ParseID(strings.TrimRight(word, ",:")); err == nil {
 			ids = append(ids, id)
 		}
 	}
@@ -63,28 +62,32 @@ func nodesIn(text string) (ids []engine.NodeID) {
 
 // StaleRead concludes that a read has missed an acknowledged write. prefix begins the title. The run is broken if an invariant is
 // violated, or while a network fault keeps a client's reads wrong: nothing bounds their age then. Otherwise it is degraded.
-func (s *Store) StaleRead(prefix string) { s.staleRead(prefix, false) }
-
-// LatestStaleRead is like [Store.StaleRead], but explains the most recent stale read.
-func (s *Store) LatestStaleRead() { s.staleRead("", true) }
-
-func (s *Store) staleRead(prefix string, mostRecent bool) {
-	sinceFault := slices.IndexFunc(s.Stale, func(h engine.Harm) bool { return s.Past.Called(h.Op).Event > s.Fault.Event })
-	read := s.History.Op(s.Stale[max(0, sinceFault)].Op)
-	write, lastStale := s.WriteBefore(read), s.Stale[len(s.Stale)-1].Op
+func (s *Store) StaleRead(prefix string) {
+	lastStale := s.History.Op(s.Stale[len(s.Stale)-1].Op)
+	reads := func(op engine.Op) bool { return op.Client == lastStale.Client && !s.Writes(op) }
+	isStale := func(op engine.Op) bool {
+		return slices.ContainsFunc(s.Stale, func(h engine.Harm) bool { return h.Op == op.ID })
+	}
+	read := lastStale // the first of that client's latest stale reads in a row
+	s.Last(func(op engine.Op) bool {
+		if op.ID >= read.ID || !reads(op) {
+			return false
+		}
+		if isStale(op) {
+			read = op
+		}
+		return read.ID != op.ID
+	})
+	write, latest := s.WriteBefore(read), s.Last(reads)
 	if write.ID == 0 {
 		return
 	}
-	latest := s.Last(func(op engine.Op) bool { return op.Client == read.Client && !s.Writes(op) })
-	verdict, continues := engine.Degraded, latest.ID == lastStale && latest.ID != read.ID
-	if len(s.Violations) > 0 || continues && s.Impaired {
+	verdict, continues := engine.Degraded, latest.ID == lastStale.ID && latest.ID != read.ID
+	if len(s.Violations) > 0 || continues && s.Impaired && !slices.Contains(s.silent, read.Client) {
 		verdict = engine.Broken
 	}
 	for _, c := range s.Counters {
 		c.When(c.Harm == "stale-reads", verdict)
-	}
-	if last := s.History.Op(lastStale); mostRecent && last.Client == read.Client && s.WriteBefore(last).ID != 0 {
-		read, write = last, s.WriteBefore(last)
 	}
 	written := "a delete"
 	if values := s.Values(write); len(values) > 0 {
@@ -99,28 +102,36 @@ func (s *Store) staleRead(prefix string, mostRecent bool) {
 		s.Explain("The write waited for %, and the read for %: no node was in both.", stored, asked)
 	}
 	s.Explain("% stale.", say.Count(len(s.Stale), "read was", "reads were"))
-	fault := s.FaultBefore(s.Past.Returned(read.ID))
-	acknowledged := s.Past.Returned(write.ID)
-	if standing := cause.OfSymptom(s.Past.Actions().Before(acknowledged), acknowledged, nodesIn(asked)...); standing.Happened() {
-		s.BecauseOf(standing) // it kept the write from the replicas that the read asked
-	} else if !s.Past.Actions().From(fault).Before(s.Past.Called(write.ID)).First(engine.IsRepair).Happened() {
-		s.BecauseOf(fault)
-	}
+	s.explainOutage()
 	s.BecauseServed(write)
 	s.BecauseServed(read)
 	switch {
-	case continues && latest.ID != read.ID:
+	case continues:
 		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read is stale too: it returns %", read.Client, s.found(latest))
-	case latest.ID > lastStale:
+	case latest.ID > lastStale.ID:
 		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read returns %, which was up to date at the time", read.Client, s.found(latest))
+	}
+}
+
+// explainOutage adds to a conclusion about harm that requests are failing too, if they are.
+func (s *Store) explainOutage() {
+	if s.Stuck.Failed() {
+		s.Explain("Also, %'s requests are failing.", s.Stuck.Client)
+	} else if s.Failing() {
+		s.Explain("Also, % has been waiting for %.", s.Stuck.Client, s.Since(s.Past.Called(s.Stuck.ID)))
 	}
 }
 
 // LostWrite concludes that an acknowledged write is lost, without saying how.
 func (s *Store) LostWrite() {
 	op := s.History.Op(s.Lost[0].Op)
+	for _, h := range s.Lost { // an overwritten value would be gone anyway
+		if later := s.History.Op(h.Op); later.ID > op.ID && s.Key(later) == s.Key(op) {
+			op = later
+		}
+	}
 	acknowledged := s.Past.Returned(op.ID)
-	s.Conclude(engine.Broken, "Data lost", "%'s % was acknowledged and then lost", op.Client, s.Name(op))
+	s.Conclude(engine.Broken, "Write lost", "%'s % was acknowledged and then lost", op.Client, s.Name(op))
 	if m := s.Response(op); m.Text != "" {
 		s.Explain("It was acknowledged at %, once it was stored on %.", acknowledged.At, m.Text)
 	} else if m.Happened() {
@@ -128,39 +139,31 @@ func (s *Store) LostWrite() {
 	}
 	s.Explain("% lost.", say.Count(len(s.Lost), "acknowledged write is", "acknowledged writes are"))
 	s.BecauseServed(op)
-	destroyed := s.Past.Actions().From(s.Past.Called(op.ID)).Last(engine.Is("lose", "remove"))
-	if faults := cause.Standing(s.Past.Actions(), s.Involved...); s.Involved != nil && len(faults) > 0 && !destroyed.Happened() {
-		s.BecauseOf(faults[0])
-		s.BecauseOf(faults.First(func(m engine.Moment) bool { return m.At > max(faults[0].At, acknowledged.At) }))
-	} else {
-		s.BecauseOf(cmp.Or(destroyed, s.Fault))
-	}
 	if len(s.Values(op)) == 0 {
 		s.Conclude(engine.Broken, "Delete lost", "%'s % was acknowledged, but the data came back", op.Client, s.Name(op))
-		s.Because(s.Onset(), engine.At(op.Client), "A replica still has the value, and nothing overrides it")
+		s.Because(s.Past.Present(), engine.At(op.Client), "A replica still has the value, and nothing overrides it")
 	} else {
-		s.Because(s.Onset(), engine.At(op.Client), "No read can return the write any more")
+		s.Because(s.Past.Present(), engine.At(op.Client), "No read can return the write any more")
 	}
 }
 
 // DuplicateWrite concludes that a retried write has become two versions, in a store that keeps siblings.
 func (s *Store) DuplicateWrite() {
 	op := s.History.Op(s.Duplicated[0].Op)
-	called, ended := s.Past.Called(op.ID), s.Past.Returned(op.ID)
 	s.Conclude(engine.Broken, "Duplicated", "%'s % was stored twice, as two siblings", op.Client, s.Name(op))
 	s.Explain("A retry can't tell that the first attempt took effect, so it gets a vector clock that is concurrent with it.")
 	s.Explain("% duplicated.", say.Count(len(s.Duplicated), "write was", "writes were"))
-	s.BecauseOf(cmp.Or(cause.OfSymptom(s.Past.Actions().Before(cmp.Or(ended, s.Past.Present())), called), s.FaultBefore(ended)))
-	s.Because(called, "", "% starts its %; an attempt times out, and is repeated", op.Client, s.Name(op))
+	s.Because(s.Past.Called(op.ID), "", "% starts its %; an attempt times out, and is repeated", op.Client, s.Name(op))
 	s.Because(s.Onset(), engine.At(op.Client), "Both attempts have created a version, and neither replaces the other")
 }
 
-// LostInFailover concludes that a promotion has lost an acknowledged write, and adds three steps. promotion is the latest one for the
-// first lost write's key. If it does not explain the loss, LostInFailover says less, as LostWrite does, and returns false.
+// LostInFailover concludes that a promotion has lost the first lost write, and adds two steps. If the promotion does not explain the
+// loss, LostInFailover says less, as LostWrite does, and returns false.
 func (s *Store) LostInFailover(promotion engine.Moment) bool {
 	op := s.History.Op(s.Lost[0].Op)
 	ack := s.Response(op)
-	if !ack.Happened() || !promotion.Happened() || promotion.Node == ack.Node || s.Past.Actions().Last(engine.Is("lose", "remove")).Happened() {
+	erased := s.Past.Actions().From(ack).Last(func(m engine.Moment) bool { return m.Node == promotion.Node && engine.Is("lose", "remove")(m) })
+	if !ack.Happened() || !promotion.Happened() || promotion.Node == ack.Node || erased.Happened() && erased.Event < promotion.Event {
 		s.LostWrite()
 		return false
 	}
@@ -173,8 +176,6 @@ func (s *Store) LostInFailover(promotion engine.Moment) bool {
 	} else {
 		s.Explain("% acknowledged %'s % at %, although % had taken over at %.", ack.Node, op.Client, s.Name(op), ack.At, promotion.Node, promotion.At)
 	}
-	cut := cause.Cut(s.Past.Actions().Before(ack), ack.Node, promotion.Node) // it kept the write from the successor
-	s.BecauseOf(cmp.Or(cut, cause.OfEvent(s.Past, engine.Moment{}, promotion, ack.Node), s.FaultBefore(promotion)))
 	s.Because(ack, "", "% acknowledges %'s %, which % does not have", ack.Node, op.Client, s.Name(op), promotion.Node)
 	s.Because(promotion, "", "% takes over without the write, and its log is now the one that counts", promotion.Node)
 	return true

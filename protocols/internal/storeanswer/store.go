@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
 )
 
@@ -15,85 +14,32 @@ import (
 type Store struct {
 	*engine.Answer
 	Clients engine.Service
-	Fault   engine.Moment // the latest fault, or the first of several that struck together
-	Stuck   engine.Op     // a request that shows an outage to continue; it has no ID if there is none
-
-	// Involved lists the nodes that the stuck request or the lost write depends on, so that a fault elsewhere is not blamed. nil means all.
-	Involved []engine.NodeID
+	Stuck   engine.Op // a request that shows an outage to continue; it has no ID if there is none
 
 	// Name names a request: "write of v4". The default derives it from the accesses.
-	Name     func(engine.Op) string
+	Name func(engine.Op) string
+
+	patience engine.Duration
 	accesses func(in, out any) []engine.Access
+	declined func(out any) bool
+	silent   []engine.NodeID // the clients that have stopped, or have sent nothing since they restarted
+	sending  bool            // another client has sent requests
 }
 
 // New examines a run. A request that is open for patience is overdue. declined, if not nil, matches the refusals that are a normal
 // response and no sign of an outage.
 func New(a *engine.Answer, patience engine.Duration, accesses func(in, out any) []engine.Access, declined func(out any) bool) *Store {
-	counts := func(op engine.Op) bool {
-		return op.Client.Letter() == 'c' && (declined == nil || !declined(op.Out)) && !cause.Abandoned(&a.Snapshot, op)
-	}
-	s := &Store{Answer: a, Clients: a.Service(patience, counts), accesses: accesses}
-	s.Name, s.Fault = s.nameByAccess, s.FaultBefore(engine.Moment{})
-	repair := a.Past.Actions().Last(engine.IsRepair)
-	var movedOn []engine.NodeID // the clients of which a later request has ended
-	for op := range a.Recent(a.History.Count()) {
-		if op.Client.Letter() != 'c' {
-			continue
-		}
-		client, ended, latest := a.Member(op.Client), a.Past.Returned(op.ID), !slices.Contains(movedOn, op.Client)
-		repaired := repair.Event > ended.Event && s.Clients.LastSuccess.Event > repair.Event
-		overdue := !ended.Happened() && latest && a.Since(a.Past.Called(op.ID)) >= patience
-		failing := op.Failed() && !repaired && (latest || a.Since(ended) < patience)
-		if (overdue || failing) && counts(op) && client.ID != 0 && !client.Down {
-			s.Stuck = op
-			break
-		}
-		if ended.Happened() && latest {
-			movedOn = append(movedOn, op.Client)
-		}
+	s := &Store{Answer: a, patience: patience, accesses: accesses, declined: declined}
+	s.Name, s.Clients = s.nameByAccess, cause.Service(&a.Snapshot, patience, s.counts).Service
+	for _, id := range a.OfRole("client") {
+		s.examine(id)
 	}
 	return s
 }
 
-// FaultBefore returns the latest fault before a moment, or before now if that has not happened. Of several at one time, it is the first.
-func (s *Store) FaultBefore(m engine.Moment) engine.Moment {
-	actions := s.Past.Actions()
-	if m.Happened() {
-		actions = actions.Before(m)
-	}
-	last := actions.Last(cause.IsFault)
-	return actions.First(func(m engine.Moment) bool { return m.At == last.At && cause.IsFault(m) })
-}
-
-// FaultOf returns the fault that keeps a node out of service or out of reach, or else the latest fault.
-func (s *Store) FaultOf(id engine.NodeID) engine.Moment {
-	return cmp.Or(cause.OfSymptom(s.Past.Actions(), engine.Moment{}, id), s.Fault)
-}
-
-// Repair returns the action that ended the latest fault. A restart at the fault's own time is part of that fault.
-func (s *Store) Repair() engine.Moment {
-	if m := cause.Repair(s.Past.Actions(), s.Fault); m.At > s.Fault.At {
-		return m
-	}
-	return engine.Moment{}
-}
-
-// Down returns the members of a role that have crashed or are paused.
-func (s *Store) Down(role string) []engine.NodeID {
-	return s.Select(func(m engine.Member) bool { return m.Role == role && (m.Down || m.Paused) })
-}
-
-// Failing reports whether an outage continues.
-func (s *Store) Failing() bool { return s.Stuck.ID != 0 }
-
-// CountFailed adds a counter for the requests that have failed.
-func (s *Store) CountFailed() {
-	s.Count("Failed requests", "%", s.Clients.Failed).Noting("of %", s.Clients.Sent).When(s.Failing(), engine.Degraded)
-}
-
-// CountWait adds a counter for the longest time that a request has taken.
-func (s *Store) CountWait() {
-	s.Count("Longest wait", "%", s.Clients.Slowest).When(s.Failing(), engine.Degraded)
+// counts reports whether an operation is a client's request that says something about the store's health.
+func (s *Store) counts(op engine.Op) bool {
+	return op.Client.Letter() == 'c' && (s.declined == nil || !s.declined(op.Out)) && !cause.Abandoned(&s.Snapshot, op)
 }
 
 const servedTopic = "served"
@@ -189,44 +135,4 @@ func (s *Store) Last(match func(engine.Op) bool) engine.Op {
 		}
 	}
 	return engine.Op{}
-}
-
-// Unavailable concludes that the store is failing its clients. It adds three steps.
-func (s *Store) Unavailable(format string, args ...any) {
-	op := s.Stuck
-	s.Conclude(engine.Degraded, "Unavailable", format, args...)
-	fault, involved := cause.OfFailure(&s.Snapshot, op), append(slices.Clip(s.Involved), op.Client)
-	if s.Involved != nil && cause.Standing(s.Past.Actions(), involved...).From(fault).First(nil).Event != fault.Event {
-		fault = cmp.Or(cause.OfSymptom(s.Past.Actions(), fault, involved...), fault)
-	}
-	s.BecauseOf(fault)
-	s.Because(s.Past.Called(op.ID), "", "% starts its %", op.Client, s.Name(op))
-	access, known := s.Access(op)
-	switch ended := s.Past.Returned(op.ID); {
-	case !ended.Happened():
-		waited := s.Since(s.Past.Called(op.ID))
-		s.Explain("%'s % has been waiting for %.", op.Client, s.Name(op), waited)
-		s.Because(s.Past.Present(), engine.At(op.Client), "% still has no response after %", op.Client, waited)
-	case op.Unsure && known && access.Kind != engine.WriteAccess:
-		s.Because(ended, "", "The request fails")
-	case op.Unsure:
-		s.Because(ended, "", "The request fails, and % can't tell whether it took effect", op.Client)
-	default:
-		s.Because(ended, "", "The request fails (%)", strings.TrimPrefix(engine.TextOf(op.Out), "refused: "))
-	}
-	if s.Clients.Failed > 0 {
-		s.Explain("% failed, out of %.", say.Count(s.Clients.Failed, "request has", "requests have"), s.Clients.Sent)
-	}
-	if len(s.Lost) == 0 {
-		s.Explain("No acknowledged write is lost.")
-	}
-}
-
-// Cost adds to the detail what the clients have noticed.
-func (s *Store) Cost() {
-	if s.Clients.Failed > 0 {
-		s.Explain("% failed, and the slowest took %.", say.Count(s.Clients.Failed, "request", "requests"), s.Clients.Slowest)
-	} else {
-		s.Explain("No request failed, and the slowest took %.", s.Clients.Slowest)
-	}
 }

@@ -1,6 +1,7 @@
 package cassandra
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -20,21 +21,16 @@ func answer(a *engine.Answer) {
 	s := storeanswer.New(a, patience, keyAccesses, nil)
 	hints := &ringanswer.Hints{One: "hint", Many: "hints", Delivered: a.Past.Handled(Hints{})}
 	var ring hashring.Ring
+	var replicas []engine.NodeID // of the row in use
 	for id, n := range engine.Each[*node](&a.Global) {
 		if ring == nil && n.self() != nil && !a.Member(id).Down {
-			ring = n.ring
-			if key := s.Key(s.Stuck); s.Failing() && key != "" {
-				s.Involved = n.replicas(ring, key)
-			}
+			ring, replicas = n.ring, n.replicas(n.ring, cmp.Or(s.Key(s.Stuck), s.LatestKey()))
 		}
 		for _, q := range n.hints {
 			if len(q.Hints) > 0 {
-				hints.Backlogs = append(hints.Backlogs, keystage.Backlog{Holder: id, For: q.For, Count: len(q.Hints)})
+				hints.Add(s, keystage.Backlog{Holder: id, For: q.For, Count: len(q.Hints)})
 			}
 		}
-	}
-	if c, ok := engine.Find[*client](&a.Global, s.Stuck.Client); ok && s.Involved != nil {
-		s.Involved = append(slices.Clip(s.Involved), c.currentCoordinator())
 	}
 	a.CountStale("Stale reads")
 	s.CountFailed()
@@ -43,29 +39,44 @@ func answer(a *engine.Answer) {
 	ringanswer.CountShare(s, ring)
 
 	repair := s.Last(func(op engine.Op) bool { return op.In == any(Repair{}) })
-	failover := a.Past.Sent(Query{}).From(s.Fault).First(func(m engine.Moment) bool { return m.Value.(Query).Try > 1 })
+	failover := a.Past.Sent(Query{}).Last(func(m engine.Moment) bool { return m.Value.(Query).Try > 1 })
+	handoff := hints.Began(s)
 	switch {
 	case len(a.Lost) > 0:
 		s.LostWrite()
 	case len(a.Stale) > 0:
 		s.StaleRead("")
 		explainAlteredKeyspace(s)
-	case s.Failing() && s.Stuck.Failed():
-		s.Unavailable("%'s % can't reach its consistency level", s.Stuck.Client, s.Name(s.Stuck))
 	case s.Failing():
-		s.Unavailable("% gets no response from its coordinator", s.Stuck.Client)
-	case a.Past.Called(repair.ID).Event > s.Fault.Event:
+		explainOutage(s, replicas)
+	case s.Idle():
+	case a.Past.Called(repair.ID).Event > max(handoff, failover.Event):
 		explainRepair(s, repair)
-	case failover.Happened() && hints.Total() == 0 && !s.Repair().Happened():
+	case failover.Event > handoff && hints.Total() == 0 && len(s.Reachable(failover.Node, failover.Peer)) > 0:
 		s.Conclude(engine.Good, "Failed over", "% took over as %'s coordinator, after a timeout", failover.Peer, failover.Node)
 		s.Explain("Any node can coordinate, but the driver waits for its timeout first.")
 		s.Cost()
-		silent := a.Past.Sent(Query{}).Before(failover).Last(func(m engine.Moment) bool { return m.Node == failover.Node }).Peer
-		s.BecauseOf(s.FaultOf(silent))
 		s.Because(failover, "", "% times out, and retries with % as its coordinator", failover.Node, failover.Peer)
 		s.BecauseServing()
 	default:
-		ringanswer.Available(s, "node", hints)
+		ringanswer.Available(s, replicas, hints)
+	}
+}
+
+// explainOutage says whether the stuck statement lacks its coordinator or its replicas.
+func explainOutage(s *storeanswer.Store, replicas []engine.NodeID) {
+	client, queries := s.Stuck.Client, s.Past.Sent(Query{})
+	if s.Stuck.Failed() {
+		queries = queries.Before(s.Past.Returned(s.Stuck.ID))
+	}
+	coordinator := queries.Last(func(m engine.Moment) bool { return m.Node == client }).Peer
+	lacksCoordinator, lacksReplicas := s.Obstacles(client, coordinator), s.Obstacles(coordinator, replicas...)
+	if s.Stuck.Failed() && len(s.Reachable(client, s.OfRole("node")...)) > 0 || lacksCoordinator == "" && lacksReplicas != "" {
+		why := storeanswer.But("The row is stored on "+names(replicas), lacksReplicas)
+		s.Unavailable("Unavailable", why, "%'s % can't reach its consistency level", client, s.Name(s.Stuck))
+	} else {
+		why := storeanswer.But(engine.Sprint("% has sent the statement to %", client, coordinator), lacksCoordinator)
+		s.Unavailable("No coordinator", why, "% gets no response from its coordinator", client)
 	}
 }
 
@@ -91,11 +102,11 @@ func explainRepair(s *storeanswer.Store, repair engine.Op) {
 		s.Conclude(engine.Good, "Repaired", "%'s repair found differences, and sent %", repair.Client, say.Count(len(streams), "stream", "streams"))
 	}
 	s.Explain("A repair compares the replicas' Merkle trees, and streams only the ranges that differ.")
-	s.Because(began, "", "% asks the replicas of its ranges for their Merkle trees", repair.Client)
+	s.Because(began, "", "% starts a repair, and asks the replicas of its ranges for their Merkle trees", repair.Client)
 	if last := s.Past.Handled(Validated{}).From(began).Before(ended).Last(nil); last.Happened() {
 		s.Because(last, "", "% receives the last tree, and compares them", repair.Client)
 	} else {
-		s.Because(began, "", "% has no other replica to compare with", repair.Client)
+		s.Because(ended, "", "% has no other replica to compare with", repair.Client)
 	}
 	first := streams.First(nil)
 	s.Because(first, "", "% receives a range that differs from %", first.Node, first.Peer)

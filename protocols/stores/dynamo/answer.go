@@ -1,10 +1,12 @@
 package dynamo
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
 	"quorumlab/protocols/internal/storeanswer/ringanswer"
@@ -24,7 +26,7 @@ func answer(a *engine.Answer) {
 	r, w := min(p.R, p.N), min(p.W, p.N)
 	overlap := r + w - p.N
 	for _, n := range engine.Each[*node](&a.Global) {
-		hints.Backlogs = n.appendBacklogs(hints.Backlogs)
+		hints.Add(s, n.appendBacklogs(nil)...)
 	}
 	a.CountStale("Stale reads")
 	s.CountFailed()
@@ -33,7 +35,7 @@ func answer(a *engine.Answer) {
 	ringanswer.CountShare(s, view.ring.places)
 
 	siblings := s.Last(func(op engine.Op) bool { return len(s.Values(op)) > 1 })
-	leave := a.Past.Handled(Leave{}).From(s.Fault).Last(nil)
+	leave := a.Past.Handled(Leave{}).Last(nil)
 	switch {
 	case len(a.Lost) > 0:
 		s.LostWrite()
@@ -46,16 +48,28 @@ func answer(a *engine.Answer) {
 	case len(a.Stale) > 0:
 		s.StaleRead("")
 	case s.Failing():
-		if p.Strict && key != "" {
-			s.Involved = view.preferenceList(key)
-		}
-		s.Unavailable("% can't reach a quorum", s.Stuck.Client)
-	case a.Past.Returned(siblings.ID).Event > max(s.Fault.Event, leave.Event):
+		s.Unavailable("Unavailable", obstacles(s, view), "% can't reach a quorum", s.Stuck.Client)
+	case s.Idle():
+	case a.Past.Returned(siblings.ID).Event > max(hints.Began(s), leave.Event):
 		explainSiblings(s, siblings)
 	case leave.Happened() && hints.Total() == 0 && key != "" && explainLeave(s, leave, view, key):
 	default:
-		ringanswer.Available(s, "node", hints)
+		ringanswer.Available(s, view.preferenceList(key), hints)
 	}
+}
+
+// obstacles says which nodes the stuck request can't use: as seen from the coordinator that has refused it, or else from its client.
+func obstacles(s *storeanswer.Store, view *coordinator) string {
+	p, client, nodes := s.Params.(Params), s.Stuck.Client, s.OfRole("node")
+	refusal := s.Past.Sent(UnavailableMsg{}).From(s.Past.Called(s.Stuck.ID)).First(func(m engine.Moment) bool { return m.Peer == client })
+	if p.Strict && len(s.Reachable(client, nodes...)) > 0 {
+		nodes = view.preferenceList(s.Key(s.Stuck))
+	}
+	size := p.R
+	if s.Writes(s.Stuck) {
+		size = p.W
+	}
+	return storeanswer.But("A quorum takes "+say.Count(min(size, p.N), "node", "nodes"), s.Obstacles(cmp.Or(refusal.Node, client), nodes...))
 }
 
 func explainSiblings(s *storeanswer.Store, read engine.Op) {

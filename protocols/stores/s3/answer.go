@@ -75,7 +75,8 @@ func answer(a *engine.Answer) {
 	percent := 100 * (p.Data + p.Parity) / p.Data
 	a.Count("Storage used", "%", say.Sprintf("%d%%", percent)).Noting("of the data's size")
 
-	indexFault, indexState := cause.Absence(a.Past.Actions(), theIndex())
+	fronts := a.OfRole("front")
+	index := s.Absence(theIndex(), fronts...)
 	switch {
 	case len(a.Lost) > 0 && o.Entry != nil && o.spare() < 0:
 		explainLoss(s, o)
@@ -84,55 +85,81 @@ func answer(a *engine.Answer) {
 	case len(a.Stale) > 0:
 		s.StaleRead("")
 	case s.Failing():
-		s.Unavailable("%'s % can't be served", s.Stuck.Client, s.Name(s.Stuck))
-	case indexState != "" && o.Entry != nil && o.spare() > 0:
-		s.Conclude(engine.Degraded, "No index", "The index %, so nothing can be written or repaired", indexState)
-		s.Explain("The object “%” has % of % shards. A front end can serve only what its cache knows.", o.Key, o.intact, len(o.At))
-		becauseStored(s, o)
-		s.BecauseOf(indexFault)
-		becauseRead(s, o, indexFault)
-		s.Because(a.Past.Present(), engine.At(theIndex()), "Every PUT and every scrub needs the index")
-	case o.Entry != nil && o.spare() >= 0 && o.intact < len(o.At):
+		explainOutage(s)
+	case o.Entry == nil || o.spare() < 0:
+	case o.spare() == 0 && o.intact < len(o.At):
 		explainDamage(s, o)
-	case o.Entry != nil && o.spare() >= 0:
+	case index != "":
+		s.Conclude(engine.Degraded, "No index", "The index %, so nothing can be written", index)
+		s.Explain("The object “%” has % of % shards. A front end can serve only what its cache knows.", o.Key, o.intact, len(o.At))
+		becauseServed(s, o)
+		s.Because(a.Past.Present(), engine.At(theIndex()), "Every PUT needs the index")
+	case explainNoWitness(s, o):
+	case o.intact < len(o.At):
+		explainDamage(s, o)
+	case s.Idle():
+	default:
 		explainWhole(s, o)
 	}
+}
+
+// explainOutage says whether the stuck request lacks a front end, the index or disks.
+func explainOutage(s *storeanswer.Store) {
+	client, fronts := s.Stuck.Client, s.OfRole("front")
+	label, why := "No front end", s.Obstacles(client, fronts...)
+	if reachable := s.Reachable(client, fronts...); len(reachable) > 0 {
+		reply := s.Past.Sent(Reply{}).From(s.Past.Called(s.Stuck.ID)).First(func(m engine.Moment) bool { return m.Peer == client })
+		front, e := cmp.Or(reply.Node, reachable[0]), indexOf(s.Running).entry(keyOf(s.Stuck.In))
+		parts, _ := e.intact(pieces(s.Running))
+		usable := 0
+		for n, id := range e.At {
+			if parts[n] != nil && len(s.Reachable(front, id)) > 0 {
+				usable++
+			}
+		}
+		label, why = "Unavailable", s.Obstacles(front, append(s.OfRole("witness"), theIndex())...)
+		if usable < e.Data {
+			label, why = "Too few shards", engine.Sprint("% can fetch % of the % shards of %, and needs %", front, usable, len(e.At), e.Key, e.Data)
+		}
+	}
+	s.Unavailable(label, why, "%'s % can't be served", client, s.Name(s.Stuck))
+}
+
+// explainNoWitness concludes that no front end can use the witness. It returns false if one can, or if there is none.
+func explainNoWitness(s *storeanswer.Store, o object) bool {
+	for _, id := range s.OfRole("witness") {
+		how := s.Absence(id, s.OfRole("front")...)
+		if how == "" {
+			continue
+		}
+		s.Conclude(engine.Degraded, "No witness", "Reads stay consistent without the witness, but nothing can be written")
+		s.Explain("The witness %. A read can bypass the cache, but a PUT has to notify the witness.", how)
+		s.Cost()
+		bypass := s.Past.Remembered(bypassTopic).From(cause.Silence(s.Past.Actions(), id)).First(nil)
+		s.Because(bypass, "", "% can't validate its cache, so it reads the index instead", bypass.Node)
+		becauseServed(s, o)
+		return true
+	}
+	return false
 }
 
 func about(key string) func(engine.Moment) bool {
 	return func(m engine.Moment) bool { return m.Text == key }
 }
 
-// becauseDamaged adds as steps the loss of disks and the bit flip that have cost an object the shards that it lacks. It returns the later.
-func becauseDamaged(s *storeanswer.Store, o object) engine.Moment {
+// explainMissing says which disks lack their shards of an object, and adds the bit flip that has cost it one as a step.
+func explainMissing(s *storeanswer.Store, o object) {
 	parts, _ := o.Entry.intact(pieces(s.Running))
-	lacks := func(id engine.NodeID) bool {
-		for n, at := range o.At {
-			if at == id && parts[n] == nil {
-				return true
-			}
-		}
-		return false
-	}
 	var disks []engine.NodeID
-	var lost engine.Moment
-	for _, m := range s.Past.Actions() {
-		if m.Name == "lose" && lacks(m.Node) && !slices.Contains(disks, m.Node) {
-			disks, lost = append(disks, m.Node), m
+	for n, id := range o.At {
+		if parts[n] == nil {
+			disks = append(disks, id)
 		}
 	}
-	if first := s.Past.Actions().First(func(m engine.Moment) bool { return m.Name == "lose" && lacks(m.Node) }); first.At == lost.At {
-		s.Because(lost, "", "% destroyed", prose.NodesThat(disks, "is", "are"))
-	} else {
-		s.Because(lost, "", "By now, % destroyed", prose.NodesThat(disks, "is", "are"))
-	}
-	rotted := s.Past.Remembered(rottedTopic).Last(func(m engine.Moment) bool {
-		return m.Text == o.Key && lacks(m.Node) && !slices.Contains(disks, m.Node)
-	})
-	if becauseRotted(s, rotted); rotted.Event > lost.Event {
-		return rotted
-	}
-	return lost
+	s.Explain("What it had on % is gone or corrupt.", prose.Nodes(slices.Compact(slices.Sorted(slices.Values(disks)))))
+	becauseRotted(s, s.Past.Remembered(rottedTopic).Last(func(m engine.Moment) bool {
+		return m.Text == o.Key && int(m.N) < len(parts) && parts[m.N] == nil
+	}))
 }
 
 func becauseRotted(s *storeanswer.Store, m engine.Moment) {
@@ -144,10 +171,11 @@ func becauseStored(s *storeanswer.Store, o object) {
 	s.Because(s.Past.Returned(put.ID), "", "%'s PUT of % is acknowledged: any % of its % shards can reconstruct it", put.Client, o.Key, o.Data, len(o.At))
 }
 
-// becauseRead adds the latest successful read of an object as a step, if it began after a moment.
-func becauseRead(s *storeanswer.Store, o object, after engine.Moment) {
+// becauseServed adds an object's PUT as a step, and its latest read if that has succeeded since the latest fault.
+func becauseServed(s *storeanswer.Store, o object) {
+	becauseStored(s, o)
 	get := s.Last(func(op engine.Op) bool { _, found := op.Out.(Object); return found && keyOf(op.In) == o.Key })
-	if s.Past.Called(get.ID).Event > after.Event {
+	if s.Past.Called(get.ID).Event > cause.LastFault(s.Past).Event {
 		s.Because(s.Past.Returned(get.ID), "", "% still reads %, decoded from %", get.Client, o.Key, say.Count(o.Data, "shard", "shards"))
 	}
 }
@@ -161,10 +189,10 @@ func explainLoss(s *storeanswer.Store, o object) {
 		s.Conclude(engine.Broken, "Data lost", "An object can lose % of its % disks, but “%” lost %", spare, len(disks), o.Key, lost)
 	}
 	s.Explain("It has % of % shards left, and it takes % to decode or repair it.", o.intact, len(o.At), o.Data)
+	explainMissing(s, o)
 	s.Explain("% lost.", say.Count(len(s.Lost), "acknowledged object is", "acknowledged objects are"))
 	becauseStored(s, o)
-	becauseDamaged(s, o)
-	if s.Stuck.Refused() && len(s.Why) < 3 {
+	if s.Stuck.Refused() {
 		s.Because(s.Past.Returned(s.Stuck.ID), "", "%'s % fails with 503", s.Stuck.Client, s.Name(s.Stuck))
 	}
 	s.Because(s.Past.Present(), engine.At(theIndex()), "With % of the % that it needs, % can't be rebuilt", o.intact,
@@ -177,47 +205,60 @@ func explainDamage(s *storeanswer.Store, o object) {
 	} else {
 		s.Conclude(engine.Good, "Readable", "The object “%” survives with % of % shards, and can lose % more", o.Key, o.intact, len(o.At), o.spare())
 	}
-	s.Explain("Any % of them can reconstruct it.", o.Data)
-	becauseStored(s, o)
-	becauseRead(s, o, becauseDamaged(s, o))
-	if len(s.Why) < 4 && slices.ContainsFunc(indexOf(s.Running).missing, func(h Held) bool { return h.Write == o.Write }) {
-		s.Because(s.Past.Present(), engine.At(theIndex()), "The index knows what is missing, and needs a free disk for each shard that it rebuilds")
+	explainMissing(s, o)
+	becauseServed(s, o)
+	switch how := s.Absence(theIndex(), o.At...); {
+	case how != "":
+		s.Because(s.Past.Present(), engine.At(theIndex()), "The index %, so no scrub repairs the damage", how)
+	case !slices.ContainsFunc(indexOf(s.Running).missing, func(h Held) bool { return h.Write == o.Write }):
+		s.Because(s.Past.Present(), engine.At(theIndex()), "No scrub has found the damage yet")
+	default:
+		s.Because(s.Past.Present(), engine.At(theIndex()), "The index knows what is missing. To rebuild a shard, it needs a free disk and % within reach",
+			say.Count(o.Data, "shard", "shards"))
 	}
 }
 
 // explainWhole concludes that the weakest object has all of its shards.
 func explainWhole(s *storeanswer.Store, o object) {
-	rebuilt, bypass := s.Past.Remembered(rebuiltTopic).From(s.Fault).Last(nil), s.Past.Remembered(bypassTopic).From(s.Fault).First(nil)
-	switch {
-	case bypass.Happened() && len(s.Down("witness")) > 0:
-		s.Conclude(engine.Good, "Consistent", "Reads bypass the cache, so they stay consistent without the witness")
-		s.BecauseOf(s.FaultOf(s.Down("witness")[0]))
-		s.Because(bypass, "", "% can't validate its cache, so it reads the index instead", bypass.Node)
-		becauseRead(s, o, s.Fault)
+	var offline []engine.NodeID
+	online := 0
+	for _, id := range o.At {
+		if s.Absence(id, s.OfRole("front")...) == "" {
+			online++
+		} else if !slices.Contains(offline, id) {
+			offline = append(offline, id)
+		}
+	}
+	slices.Sort(offline)
+	switch rebuilt := s.Past.Remembered(rebuiltTopic).Last(nil); {
+	case len(offline) > 0:
+		s.Conclude(engine.Good, "Shards offline", "The object “%” has % of % shards online, and needs %", o.Key, online, len(o.At), o.Data)
+		if online < o.Data {
+			s.Verdict, s.Label = engine.Degraded, "Too few shards"
+		}
+		s.Explain("No shard is lost: % only out of service.", prose.NodesThat(offline, "is", "are"))
+		becauseServed(s, o)
 	case rebuilt.Happened():
-		sameShard := func(a engine.Moment) func(engine.Moment) bool {
-			return func(b engine.Moment) bool { return a.Text == b.Text && a.N == b.N }
-		}
-		rotted := s.Past.Remembered(rottedTopic).From(s.Fault).Last(nil)
-		if mended := s.Past.Remembered(rebuiltTopic).From(rotted).Last(sameShard(rotted)); mended.Happened() {
-			rebuilt = mended
-			becauseRotted(s, rotted)
-		} else {
-			fault := s.Past.Actions().Before(rebuilt).Last(func(m engine.Moment) bool {
-				return cause.IsFault(m) && m.Node.Letter() == 'd'
-			})
-			s.BecauseOf(cmp.Or(fault, s.Fault))
-			s.BecauseOf(cause.Repair(s.Past.Actions().Before(rebuilt), fault))
-		}
-		s.Conclude(engine.Good, "Repaired", "A scrub found the damage, and % rebuilt shard % of %", rebuilt.Node, rebuilt.N+1, rebuilt.Text)
-		s.Because(s.Past.Remembered(missingTopic).Before(rebuilt).Last(about(rebuilt.Text)), "", "A scrub finds a shard of % missing or corrupt", rebuilt.Text)
-		s.Because(rebuilt, "", "% rebuilds the shard from %", rebuilt.Node, say.Count(o.Data, "other", "others"))
+		explainRebuild(s, rebuilt, o.Data)
+	case s.Recovered():
+		return
 	default:
 		s.Conclude(engine.Good, "Durable", "The object “%” has all % shards, and can lose any %", o.Key, len(o.At), o.spare())
-		becauseStored(s, o)
-		s.BecauseOf(s.Fault)
-		s.BecauseOf(s.Repair())
-		becauseRead(s, o, s.Fault)
+		becauseServed(s, o)
 	}
 	s.Cost()
+}
+
+// explainRebuild concludes that a scrub has had a shard rebuilt. It prefers to tell of the shard in which a bit has flipped last.
+func explainRebuild(s *storeanswer.Store, rebuilt engine.Moment, sources int) {
+	rotted := s.Past.Remembered(rottedTopic).Last(nil)
+	sameShard := func(m engine.Moment) bool { return m.Text == rotted.Text && m.N == rotted.N }
+	mended := s.Past.Remembered(rebuiltTopic).From(rotted).First(sameShard)
+	if rotted.Happened() && mended.Happened() && cause.Between(mended, rebuilt) < engine.Second {
+		rebuilt = mended
+		becauseRotted(s, rotted)
+	}
+	s.Conclude(engine.Good, "Repaired", "A scrub found the damage, and % rebuilt shard % of %", rebuilt.Node, rebuilt.N+1, rebuilt.Text)
+	s.Because(s.Past.Remembered(missingTopic).Before(rebuilt).Last(about(rebuilt.Text)), "", "A scrub finds a shard of % missing or corrupt", rebuilt.Text)
+	s.Because(rebuilt, "", "% rebuilds the shard from %", rebuilt.Node, say.Count(sources, "other", "others"))
 }

@@ -12,7 +12,7 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "crash i1", Verdict: engine.Degraded, Says: "The index is down", Blames: "crash i1"},
 		{Settings: "repair=1m", Incidents: "lose d1 + lose d2 + lose d3 + lose d4 + Flip a bit", Verdict: engine.Broken,
-			Says: "but lost 5", Blames: "lose d4"},
+			Title: "but lost 5", Says: "on d1, d2, d3, d4 and d5 is gone or corrupt"},
 	})
 }
 

@@ -19,7 +19,7 @@ func conclude(a *engine.Answer) {
 	slops := &ringanswer.Hints{One: "slop", Many: "slops", Delivered: a.Past.Handled(UpdateSlop{})}
 	for _, n := range engine.Each[*server](&a.Global) {
 		if n.slops > 0 {
-			slops.Backlogs = n.appendBacklogs(slops.Backlogs)
+			slops.Add(s, n.appendBacklogs(nil)...)
 		}
 	}
 	rejections := a.Past.Remembered(obsoleteTopic)
@@ -29,18 +29,20 @@ func conclude(a *engine.Answer) {
 	a.Count("Obsolete puts", "%", len(rejections)).Noting("retried")
 	ringanswer.CountShare(s, ringOf(&a.Global).places)
 
-	rejected := rejections.From(s.Fault).Last(nil)
+	rejected := rejections.Last(nil)
+	replicas := ringOf(&a.Global).preferenceList(cmp.Or(s.Key(s.Stuck), s.LatestKey()), a.Params.(Params).ReplicationFactor)
 	switch {
 	case len(a.Lost) > 0:
 		s.LostWrite()
 	case len(a.Duplicated) > 0:
 		s.DuplicateWrite()
 	case len(a.Stale) > 0:
-		s.LatestStaleRead()
+		s.StaleRead("")
 	case s.Failing():
-		s.Involved = ringOf(&a.Global).preferenceList(cmp.Or(s.Key(s.Stuck), s.LatestKey()), a.Params.(Params).ReplicationFactor)
-		s.Unavailable("Too few replicas respond to %'s %", s.Stuck.Client, s.Name(s.Stuck))
-	case rejected.Happened() && rejected.N > 0 && slops.Total() == 0:
+		why := storeanswer.But("The key is stored on "+prose.Nodes(replicas), s.Obstacles(s.Stuck.Client, replicas...))
+		s.Unavailable("Unavailable", why, "Too few replicas respond to %'s %", s.Stuck.Client, s.Name(s.Stuck))
+	case s.Idle():
+	case rejected.Event > slops.Began(s) && rejected.N > 0:
 		put := a.History.Op(engine.OpID(rejected.N))
 		s.Conclude(engine.Good, "Retried", "% rejected %'s % as obsolete", rejected.Text, put.Client, s.Name(put))
 		s.Explain("Another write had already used that vector clock, so % read the key again and retried.", put.Client)
@@ -52,7 +54,7 @@ func conclude(a *engine.Answer) {
 			s.BecauseServed(put)
 		}
 	default:
-		ringanswer.Available(s, "server", slops)
+		ringanswer.Available(s, replicas, slops)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"quorumlab/protocols/internal/keystage"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
+	"quorumlab/protocols/internal/storecard"
 )
 
 // CountShare adds a counter for the largest part of a ring that one node owns.
@@ -30,7 +31,16 @@ type Hints struct {
 	Delivered engine.Moments // at the replicas
 }
 
-// Total returns their number.
+// Add adds backlogs, unless their holder's disk is lost.
+func (h *Hints) Add(s *storeanswer.Store, backlogs ...keystage.Backlog) {
+	for _, b := range backlogs {
+		if !storecard.Wiped(&s.Snapshot, b.Holder) {
+			h.Backlogs = append(h.Backlogs, b)
+		}
+	}
+}
+
+// Total returns the number of hints.
 func (h *Hints) Total() (total int) {
 	for _, b := range h.Backlogs {
 		total += b.Count
@@ -38,41 +48,60 @@ func (h *Hints) Total() (total int) {
 	return total
 }
 
-// Available concludes that a leaderless store is serving its clients, and says what became of the writes that a replica missed. role
-// is the replicas'.
-func Available(s *storeanswer.Store, role string, h *Hints) {
+// Began returns the number of the event at which the latest handoff began to matter, or 0. A card tells the more recent of two stories.
+func (h *Hints) Began(s *storeanswer.Store) int64 {
+	latest := h.Delivered.Last(nil).Event
+	for _, b := range h.Backlogs {
+		latest = max(latest, cause.Silence(s.Past.Actions(), b.For).Event)
+	}
+	return latest
+}
+
+// Available concludes that a leaderless store is serving its clients, and says what became of the writes that a replica missed.
+// replicas are those of the key in use.
+func Available(s *storeanswer.Store, replicas []engine.NodeID, h *Hints) {
 	if s.Clients.Acknowledged == 0 {
 		return
 	}
-	delivered, down := h.Delivered.From(s.Fault).Last(nil), s.Down(role)
+	kept := slices.DeleteFunc(slices.Clone(h.Backlogs), func(b keystage.Backlog) bool { return !cause.Runs(&s.Snapshot, b.Holder) })
+	absent := slices.DeleteFunc(slices.Clone(replicas), func(id engine.NodeID) bool {
+		_, how := cause.Absence(s.Past.Actions(), id)
+		return how == ""
+	})
+	wasAway := func(m engine.Moment) bool { return s.After(m.Peer, m.Node, m, m) != "" }
+	delivered := cmp.Or(h.Delivered.Last(wasAway), h.Delivered.Last(nil))
+	isOwed := slices.ContainsFunc(h.Backlogs, func(b keystage.Backlog) bool { return b.For == delivered.Node })
 	switch {
-	case len(h.Backlogs) > 0:
-		var holders []engine.NodeID
-		target, count := h.Backlogs[0].For, 0
-		for _, b := range h.Backlogs {
-			if b.For == target {
-				holders, count = append(holders, b.Holder), count+b.Count
-			}
-		}
-		s.BecauseOf(s.FaultOf(target))
-		kept := say.Count(count, h.One, h.Many)
-		s.Conclude(engine.Good, "Available", "Requests succeed, while % % for %", prose.NodesThat(slices.Compact(holders), "keeps", "keep"), kept, target)
-		s.Because(s.Past.Present(), engine.AtName("hints"), "Hinted handoff will deliver % to % when it can be reached", kept, target)
-	case len(down) > 0:
-		s.Conclude(engine.Good, "Available", "Requests succeed without %", prose.Nodes(down))
-		s.BecauseOf(s.FaultOf(down[0]))
-	case s.Fault.Happened() && delivered.Happened():
-		s.Conclude(engine.Good, "Recovered", "% has caught up through hinted handoff", delivered.Node)
-		missed := s.Past.Actions().Before(delivered).Last(func(m engine.Moment) bool {
-			return engine.IsFault(m) && slices.Contains(cause.Nodes(m), delivered.Node)
-		})
-		s.BecauseOf(cmp.Or(missed, s.Fault))
+	case len(kept) > 0:
+		explainBacklog(s, h, kept)
+	case len(absent) > 0:
+		s.Conclude(engine.Good, "Available", "Requests succeed without %", prose.Nodes(absent))
+	case delivered.Happened() && cause.Runs(&s.Snapshot, delivered.Node) && !isOwed:
+		s.Conclude(engine.Good, "Caught up", "% has caught up through hinted handoff", delivered.Node)
 		s.Because(delivered, "", "% receives from % what it had missed", delivered.Node, delivered.Peer)
+	case s.Recovered():
+		return
 	default:
 		s.Conclude(engine.Good, "Consistent", "No read has missed an acknowledged write")
-		s.BecauseOf(s.Fault)
-		s.BecauseOf(s.Repair())
 	}
 	s.Cost()
 	s.BecauseServing()
+}
+
+// explainBacklog tells of the hints for the first backlog's replica.
+func explainBacklog(s *storeanswer.Store, h *Hints, backlogs []keystage.Backlog) {
+	var holders []engine.NodeID
+	target, count := backlogs[0].For, 0
+	for _, b := range backlogs {
+		if b.For == target {
+			holders, count = append(holders, b.Holder), count+b.Count
+		}
+	}
+	kept, keepers := say.Count(count, h.One, h.Many), prose.NodesThat(slices.Compact(holders), "keeps", "keep")
+	s.Conclude(engine.Good, "Hinted handoff", "Requests succeed, while % % for %", keepers, kept, target)
+	if obstacle := s.Obstacles(holders[0], target); obstacle != "" {
+		s.Because(s.Past.Present(), engine.AtName("hints"), "%, so hinted handoff can't deliver yet", obstacle)
+	} else {
+		s.Because(s.Past.Present(), engine.AtName("hints"), "Hinted handoff has yet to deliver % to %", kept, target)
+	}
 }

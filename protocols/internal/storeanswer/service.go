@@ -1,0 +1,224 @@
+package storeanswer
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
+)
+
+// examine finds out whether one client is sending requests, and whether they are failing.
+func (s *Store) examine(client engine.NodeID) {
+	var latest, oldestOpen, ended engine.Op // a client serves its commands in order, so later open ones only wait for their turn
+	for op := range s.Recent(s.History.Count()) {
+		if op.Client != client {
+			continue
+		}
+		if latest.ID == 0 {
+			latest = op
+		}
+		end := s.Past.Returned(op.ID)
+		if ended.ID != 0 && end.Happened() && s.Since(end) >= s.patience {
+			break
+		}
+		switch {
+		case !end.Happened() && ended.ID == 0 && s.counts(op):
+			oldestOpen = op
+		case end.Happened() && (ended.ID == 0 || !s.stillFails(ended)):
+			ended = op
+		}
+	}
+	switch {
+	case latest.ID == 0:
+	case !cause.Runs(&s.Snapshot, client) || cause.Abandoned(&s.Snapshot, latest):
+		s.silent = append(s.silent, client)
+	case s.Since(s.Past.Called(oldestOpen.ID)) >= s.patience:
+		s.sending, s.Stuck = true, oldestOpen
+	case s.stillFails(ended) && !s.Failing():
+		s.sending, s.Stuck = true, ended
+	default:
+		s.sending = true
+	}
+}
+
+// stillFails reports whether a request has failed, and no repair has brought the service back since.
+func (s *Store) stillFails(op engine.Op) bool {
+	repair := s.Past.Actions().From(s.Past.Returned(op.ID)).Last(engine.IsRepair)
+	repaired := repair.Happened() && s.Clients.LastSuccess.Event > repair.Event
+	return op.Failed() && s.counts(op) && !repaired
+}
+
+// Failing reports whether an outage continues.
+func (s *Store) Failing() bool { return s.Stuck.ID != 0 }
+
+// CountFailed adds a counter for the requests that have failed.
+func (s *Store) CountFailed() {
+	c := s.Count("Failed requests", "%", s.Clients.Failed).When(s.Failing() && s.Clients.Failed > 0, engine.Degraded)
+	if s.Clients.Sent > 0 {
+		c.Noting("of %", s.Clients.Sent)
+	}
+}
+
+// CountWait adds a counter for the longest time that a request has taken.
+func (s *Store) CountWait() {
+	s.Count("Longest wait", "%", s.Clients.Slowest).When(s.Failing(), engine.Degraded)
+}
+
+// Unavailable concludes that the store is failing its clients. why is a step about the present, or is empty.
+func (s *Store) Unavailable(label, why, format string, args ...any) {
+	s.Conclude(engine.Degraded, label, format, args...)
+	s.becauseTried(s.Stuck)
+	if why != "" {
+		s.Because(s.Past.Present(), engine.At(append(nodesIn(why), s.Stuck.Client)[0]), "%", why)
+	}
+	if !s.Stuck.Failed() {
+		waited := s.Since(s.Past.Called(s.Stuck.ID))
+		s.Explain("%'s % has been waiting for %.", s.Stuck.Client, s.Name(s.Stuck), waited)
+		s.Because(s.Past.Present(), engine.At(s.Stuck.Client), "% still has no response after %", s.Stuck.Client, waited)
+	}
+	if s.Clients.Failed > 0 {
+		s.Explain("% failed, out of %.", say.Count(s.Clients.Failed, "request has", "requests have"), s.Clients.Sent)
+	}
+	s.Explain("No acknowledged write is lost.")
+}
+
+// becauseTried adds a request's call and its end, if it has one, as steps.
+func (s *Store) becauseTried(op engine.Op) {
+	called, ended := s.Past.Called(op.ID), s.Past.Returned(op.ID)
+	s.Because(called, "", "% starts its %", op.Client, s.Name(op))
+	switch took := cause.Between(called, ended); {
+	case op.Acknowledged():
+		s.Because(ended, "", "% gets its response after %", op.Client, took)
+	case op.Unsure && s.Writes(op):
+		s.Because(ended, "", "%'s request fails after %, and % can't tell whether it took effect", op.Client, took, op.Client)
+	case op.Unsure:
+		s.Because(ended, "", "%'s request fails after %", op.Client, took)
+	case op.Refused():
+		s.Because(ended, "", "%'s request fails (%)", op.Client, strings.TrimPrefix(engine.TextOf(op.Out), "refused: "))
+	}
+}
+
+// Idle concludes that no client is sending requests any more. It returns false if one is, or if none ever has.
+func (s *Store) Idle() bool {
+	if s.sending || len(s.silent) == 0 {
+		return false
+	}
+	s.Conclude(engine.Good, "Idle", "No client is sending requests, and no acknowledged write is lost")
+	faults := cause.Standing(s.Past.Actions()).From(s.Clients.LastSuccess)
+	if faults.Last(func(m engine.Moment) bool { return m.Name != "slow" && cause.Inside(&s.Snapshot)(m) }).Happened() {
+		s.Conclude(engine.Degraded, "Untested", "No client is sending requests, and none has succeeded since a fault")
+	}
+	s.explainSilence()
+	s.BecauseServed(s.Last(s.counts))
+	s.Because(s.Past.Present(), engine.At(s.silent[0]), "No request follows from %", prose.Nodes(s.silent))
+	return true
+}
+
+func (s *Store) explainSilence() {
+	for _, id := range s.silent {
+		if how := s.Absence(id); how != "" {
+			s.Explain("% %, so it sends nothing.", id, how)
+		} else {
+			s.Explain("% has sent nothing since it restarted.", id)
+		}
+	}
+}
+
+// Recovered concludes that requests succeed again, after one has failed or was overdue. It returns false if none was.
+func (s *Store) Recovered() bool {
+	if s.Clients.Failed == 0 && s.Clients.Slowest < s.patience {
+		return false
+	}
+	for op := range s.Recent(s.History.Count()) {
+		ended := s.Past.Returned(op.ID)
+		slowest := s.Clients.Failed == 0 && cause.Between(s.Past.Called(op.ID), ended) == s.Clients.Slowest
+		if !s.counts(op) || !op.Failed() && !slowest || ended.Event > s.Clients.LastSuccess.Event {
+			continue
+		}
+		s.Conclude(engine.Good, "Recovered", "Requests succeed again, and no acknowledged write was lost")
+		s.Cost()
+		s.becauseTried(op)
+		if latest := s.Last(s.counts); latest.ID > op.ID {
+			s.BecauseServed(latest)
+		}
+		return true
+	}
+	return false
+}
+
+// Cost adds to the detail what the clients have noticed, and which of them have stopped.
+func (s *Store) Cost() {
+	if s.Clients.Failed > 0 {
+		s.Explain("% failed, and the slowest took %.", say.Count(s.Clients.Failed, "request", "requests"), s.Clients.Slowest)
+	} else if s.Clients.Acknowledged > 0 {
+		s.Explain("No request failed, and the slowest took %.", s.Clients.Slowest)
+	}
+	s.explainSilence()
+}
+
+// Reachable returns those of some nodes from which a node can get a response.
+func (s *Store) Reachable(from engine.NodeID, ids ...engine.NodeID) []engine.NodeID {
+	return slices.DeleteFunc(slices.Clone(ids), func(id engine.NodeID) bool { return cause.Apart(s.Past.Actions(), from, id).Happened() })
+}
+
+// Absence says why a node hears from none of some peers: it "is down", "is paused" or "is cut off". It is empty if none of that holds.
+func (s *Store) Absence(id engine.NodeID, peers ...engine.NodeID) string {
+	cut := func(peer engine.NodeID) bool { return cause.Cut(s.Past.Actions(), id, peer).Happened() }
+	switch m := s.Member(id); {
+	case m.Paused:
+		return "is paused"
+	case m.Down || m.ID == 0:
+		return "is down"
+	case slices.ContainsFunc(peers, cut) && len(s.Reachable(id, peers...)) == 0:
+		return "is cut off"
+	}
+	return ""
+}
+
+// Obstacles says which of some nodes can't respond to a node, and why: "n1 is down and c1 can't reach n2". It is empty if all can.
+func (s *Store) Obstacles(from engine.NodeID, ids ...engine.NodeID) string {
+	var down, paused, cut []engine.NodeID
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
+		switch m := s.Member(id); {
+		case m.Down:
+			down = append(down, id)
+		case m.Paused:
+			paused = append(paused, id)
+		case cause.Cut(s.Past.Actions(), from, id).Happened():
+			cut = append(cut, id)
+		}
+	}
+	var clauses []string
+	if down != nil {
+		clauses = append(clauses, prose.NodesThat(down, "is", "are")+" down")
+	}
+	if paused != nil {
+		clauses = append(clauses, prose.NodesThat(paused, "is", "are")+" paused")
+	}
+	if cut != nil {
+		clauses = append(clauses, from.String()+" can't reach "+prose.Nodes(cut))
+	}
+	return strings.Join(clauses, ", and ")
+}
+
+// But joins a rule and the result of [Store.Obstacles] into a sentence. It is empty if there is no obstacle.
+func But(rule, obstacles string) string {
+	if obstacles == "" {
+		return ""
+	}
+	return rule + ", but " + obstacles
+}
+
+// After says how long it took until an event, from when a node could no longer get a response from another: " after 2 s". noticed is
+// when it acted on that. The result is empty if the two had not been apart by then.
+func (s *Store) After(watcher, silent engine.NodeID, noticed, event engine.Moment) string {
+	for actions := s.Past.Actions().Before(noticed); len(actions) > 0; actions = actions[:len(actions)-1] {
+		if since := cause.Apart(actions, watcher, silent); since.Happened() {
+			return " after " + engine.Sprint("%", cause.Between(since, event).Rounded())
+		}
+	}
+	return ""
+}
