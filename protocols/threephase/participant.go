@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/commitstage"
 )
 
 // A participant keeps accounts and votes; when nobody leads a transaction to its end any more, it does.
@@ -62,6 +63,7 @@ func (p *participant) Step(in engine.Input, out *engine.Out) {
 // start reads the books, and asks about what is in doubt.
 func (p *participant) start(e engine.Start, out *engine.Out) {
 	p.Open(e.Disk, p.Params.Balance, out)
+	commitstage.Founded(out, &p.Keeper)
 	switch {
 	case e.Restart && e.Disk.Empty():
 		p.BeginsAnew(out)
@@ -132,6 +134,7 @@ func (p *participant) told(from engine.NodeID, id bank.ID, tx string, commit boo
 	switch {
 	case i >= 0:
 		out.Note("% learns from % that % %. It applies the decision and releases its locks.", p.ID, from, tx, outcomeOf(commit).String())
+		commitstage.Informed(out, from)
 		p.settle(i, commit, out)
 	case settled && p.Known[k].Committed != commit:
 		out.Note("% learns from % that % %, but it has already decided the opposite and cannot undo that.", p.ID, from, tx, outcomeOf(commit).String())

@@ -3,6 +3,7 @@ package twophase
 import (
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/commitstage"
 	"quorumlab/protocols/lives"
 )
 
@@ -41,6 +42,7 @@ func (p *participant) Step(in engine.Input, out *engine.Out) {
 func (p *participant) start(e engine.Start, out *engine.Out) {
 	p.life = lives.Next(e, uint32(0))
 	p.Open(e.Disk, p.Params.Balance, out)
+	commitstage.Founded(out, &p.Keeper)
 	switch {
 	case e.Restart && e.Disk.Empty():
 		p.BeginsAnew(out)

@@ -43,7 +43,7 @@ func TestAnswers(t *testing.T) {
 		{"gives-up=true", "Kill the coordinator", "degraded: The participants aborted t2 on a guess, without n1"},
 		{"", "Kill a participant", "degraded: Transactions that need n2 cannot commit"},
 		{"", "Crash and partition", "degraded: n3 and n4 wait rather than guess, although t2 has committed"},
-		{"", "Crash and partition, Heal the network", "degraded: The participants committed t2 without n1 and released their locks"},
+		{"", "Crash and partition, Heal the network", "degraded: n3 learned from n2 that t2 committed"},
 	} {
 		a := stagetest.Answer(play(t, c.settings, c.incidents))
 		if got := a.Verdict.String() + ": " + a.Title; got != c.want {

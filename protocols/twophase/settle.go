@@ -10,6 +10,9 @@ import (
 func (p *participant) told(from engine.NodeID, id bank.ID, tx string, commit bool, out *engine.Out) {
 	i := p.DoubtOf(id)
 	k, settled := p.Known.Find(id)
+	if i >= 0 {
+		commitstage.Informed(out, from)
+	}
 	switch {
 	case i >= 0 && commit && p.failsToCommit(i, out):
 		return

@@ -17,7 +17,7 @@ func (r *run) count(a *engine.Answer) {
 			if m := r.doubtBegan(id, r.tx(d.ID)); !voted.Happened() || m.Happened() && m.Event < voted.Event {
 				voted = m
 			}
-			stuck = stuck || d.Asked || r.coordinator.Down || !r.isUp(id)
+			stuck = stuck || d.Asked || r.isApart(id)
 		}
 	}
 	committed, longest := r.tally()
@@ -28,21 +28,28 @@ func (r *run) count(a *engine.Answer) {
 	} else {
 		a.Count("Time in doubt", "%", longest).Noting("at most")
 	}
-	a.Count("Locks held", "%", r.locks()).When(stuck, engine.Degraded)
+	a.Count("Locks held", "%", r.locks(nil)).When(stuck, engine.Degraded)
 	transactions := engine.Sprint("% %", r.requested(), either(r.requested() == 1, "transaction", "transactions"))
-	if r.focus != nil && r.isSplit(r.focus) {
+	switch {
+	case r.focus != nil && r.isSplit(r.focus):
 		a.Count("Committed", "%", committed-1).Noting("of %; 1 split", transactions).When(true, engine.Broken)
-	} else {
+	case a.Label == committedTwice:
+		a.Count("Committed", "%", committed-1).Noting("of %; 1 twice", transactions).When(true, engine.Broken)
+	case r.requested() == 0:
+		a.Count("Committed", "%", committed)
+	default:
 		a.Count("Committed", "%", committed).Noting("of %", transactions).When(a.Verdict == engine.Degraded && !stuck, engine.Degraded)
 	}
 	r.countMoney(a)
 }
 
-// locks returns the number of locked accounts, including those at crashed participants.
-func (r *run) locks() (n int) {
+// locks returns the number of accounts that are locked by the doubts that match, even at crashed participants. A nil match accepts any.
+func (r *run) locks(match func(engine.NodeID, *tx) bool) (n int) {
 	for _, id := range r.participants {
 		for _, d := range r.keeper(id).Doubts {
-			n += locksAt(d.Moves, id)
+			if match == nil || match(id, r.tx(d.ID)) {
+				n += locksAt(d.Moves, id)
+			}
 		}
 	}
 	return n
@@ -70,7 +77,7 @@ func (r *run) requested() (n int) {
 }
 
 func (r *run) countMoney(a *engine.Answer) {
-	total, drift, pending := r.totals()
+	total, drift, pending := r.totals(false)
 	c := a.Count("Total balance", "%", r.amount(total)).When(drift != 0, engine.Broken)
 	switch {
 	case !r.money && r.hasAllAccounts(): // a sum of chairs and dollars means nothing
@@ -96,8 +103,18 @@ func (r *run) hidden() (sum int64) {
 				sum += h.Amount
 			}
 		}
+		sum -= r.surplus(id)
 	}
 	return sum
+}
+
+// surplus returns how much more a participant started with after the loss of its disk than at first, in accounts that it never had.
+func (r *run) surplus(id engine.NodeID) int64 {
+	first := r.Past.Remembered("founded").First(at(id))
+	if !first.Happened() || r.node(id) == nil {
+		return 0
+	}
+	return r.keeper(id).Founded - first.N
 }
 
 // hasAllAccounts is false while a participant has not started, has lost its disk, or has been removed.
@@ -106,13 +123,15 @@ func (r *run) hasAllAccounts() bool {
 }
 
 // totals returns the sum of all balances, even those that the stage leaves out, and by how much it has changed. As in the invariant,
-// a transaction that some participant has committed also counts at those that are in doubt; pending says that there is one.
-func (r *run) totals() (total, drift int64, pending bool) {
+// a transaction that some participant has committed also counts at those that are in doubt; pending says that there is one. A split
+// transaction may still go either way there, so it counts only if ifCommitted is set.
+func (r *run) totals(ifCommitted bool) (total, drift int64, pending bool) {
 	for _, id := range r.participants {
 		k := r.keeper(id)
-		total, drift = total+k.Sum(), drift+k.Sum()-k.Founded
+		total, drift = total+k.Sum()-r.surplus(id), drift+k.Sum()-k.Founded
 		for _, d := range k.Doubts {
-			if len(only(r.having(r.tx(d.ID), bank.Committing), bank.IsParticipant)) == 0 {
+			t := r.tx(d.ID)
+			if len(only(r.having(t, bank.Committing), bank.IsParticipant)) == 0 || r.isSplit(t) && !ifCommitted {
 				continue
 			}
 			for _, m := range d.Moves {

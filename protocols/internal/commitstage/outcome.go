@@ -10,7 +10,7 @@ import (
 // Outcome says how the transactions of a short run ended at the participants, and what the balances total.
 func (p Protocol) Outcome(s *engine.Snapshot) string {
 	r := p.read(s)
-	total, drift, pending := r.totals()
+	total, drift, pending := r.totals(true)
 	text := ""
 	for i := range r.txs {
 		if t := &r.txs[i]; drift == 0 || t == r.focus {

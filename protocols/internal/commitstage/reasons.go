@@ -1,7 +1,6 @@
 package commitstage
 
 import (
-	"cmp"
 	"slices"
 
 	"quorumlab/protocols/bank"
@@ -13,19 +12,36 @@ func (r *run) lastAction(verb string, id engine.NodeID) engine.Moment {
 	return r.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == verb && m.Node == id })
 }
 
-// apart returns the fault that keeps a node and the coordinator from communicating, if one does.
-func (r *run) apart(id engine.NodeID) engine.Moment {
-	actions, n1 := r.Past.Actions(), bank.CoordinatorID()
-	return cmp.Or(cause.Outage(actions, id), cause.Cut(actions, n1, id), cause.Outage(actions, n1))
+func restarts(id engine.NodeID) func(engine.Moment) bool {
+	return func(m engine.Moment) bool { return m.Name == "restart" && m.Node == id }
 }
 
-// during returns the fault that best explains what happened to a transaction at some nodes, up to a moment.
-func (r *run) during(t *tx, until engine.Moment, ids ...engine.NodeID) (fault engine.Moment) {
-	n1, until := bank.CoordinatorID(), cmp.Or(until, r.Past.Present())
-	for _, id := range ids {
-		fault = cmp.Or(fault, cause.Apart(r.Past.Actions().Before(until), n1, id))
+func (r *run) runs(id engine.NodeID) bool { return cause.Runs(r.Snapshot, id) }
+
+// isApart reports whether a node and the coordinator cannot communicate.
+func (r *run) isApart(id engine.NodeID) bool {
+	n1 := bank.CoordinatorID()
+	return !r.runs(id) || !r.runs(n1) || cause.Cut(r.Past.Actions(), n1, id).Happened()
+}
+
+// condition says why a node is apart.
+func (r *run) condition(id engine.NodeID) string {
+	switch m := r.Member(id); {
+	case m.Down:
+		return "is down"
+	case m.Paused:
+		return "is paused"
 	}
-	return cmp.Or(fault, cause.OfEvent(r.Past, t.begun, until, append(ids, n1)...))
+	return "is cut off from " + bank.CoordinatorID().String()
+}
+
+// stoppedAt returns the action since which a node has not run. A later one may have stopped it in another way.
+func (r *run) stoppedAt(id engine.NodeID) (first engine.Moment) {
+	actions := r.Past.Actions()
+	for m := cause.Outage(actions, id); m.Happened(); m = cause.Outage(actions.Before(m), id) {
+		first = m
+	}
+	return first
 }
 
 // canTalk reports whether some nodes could all communicate at a moment.
@@ -38,17 +54,21 @@ func (r *run) canTalk(ids []engine.NodeID, at engine.Moment) bool {
 	return true
 }
 
-// bypassed reports whether the latest fault cut only links between participants, which a transaction without a failure does not use.
-func (r *run) bypassed() bool {
-	actions := r.Past.Actions().Before(engine.Moment{Event: r.fault.Event + 1})
-	return engine.Is("cut", "partition")(r.fault) && !slices.ContainsFunc(r.Members, func(m engine.Member) bool {
-		return cause.Apart(actions, bank.CoordinatorID(), m.ID).Happened()
+// firstInquiry returns the step in which one of some participants first asked for a transaction's outcome.
+func (r *run) firstInquiry(t *tx, ids []engine.NodeID) engine.Moment {
+	steps := r.written(t)
+	return r.Past.Statuses().From(t.begun).First(func(m engine.Moment) bool {
+		if m.Name != bank.StatusBlocked || !slices.Contains(ids, m.Node) {
+			return false
+		}
+		record := steps.Before(m).Last(at(m.Node))
+		return record.Happened() && !isOutcome(record)
 	})
 }
 
-// firstInquiry returns the step in which a participant that is still in doubt first asked for a transaction's outcome.
-func (r *run) firstInquiry(t *tx) engine.Moment {
-	return r.Past.Statuses().From(t.begun).First(func(m engine.Moment) bool { return m.Name == bank.StatusBlocked && r.doubt(m.Node, t) != nil })
+// informant returns the node whose message made a participant write an outcome in a step, or 0 if it decided for itself.
+func (r *run) informant(step engine.Moment) engine.NodeID {
+	return cause.Subject(r.Past.Remembered("informant").Last(func(m engine.Moment) bool { return m.Event == step.Event }))
 }
 
 // decision returns what [Assumed] or [Guessed] recorded in a step.
@@ -91,6 +111,27 @@ func (r *run) lateVoters(t *tx) []engine.NodeID {
 	})
 }
 
+func (r *run) becauseBegun(a *engine.Answer, t *tx) {
+	a.Because(t.begun, "", "% begins %", t.begun.Node, t.name)
+}
+
+// becauseLast tells how far a transaction has come.
+func (r *run) becauseLast(a *engine.Answer, t *tx) {
+	r.becauseBegun(a, t)
+	r.becauseAborted(a, t)
+	r.becauseReleased(a, t)
+}
+
+// becauseCrashed describes the crash in which the coordinator abandoned a transaction, unless it came with another fault.
+func (r *run) becauseCrashed(a *engine.Answer, t *tx, how string) {
+	crash := r.stoppedAt(bank.CoordinatorID())
+	another := func(m engine.Moment) bool { return m.At == crash.At && m.Event != crash.Event }
+	first := r.Past.Actions().From(t.begun).First(at(crash.Node))
+	if crash.Name == "crash" && crash.Event == first.Event && !slices.ContainsFunc(r.Past.Actions(), another) {
+		a.Because(crash, "", "% %", crash.Node, how)
+	}
+}
+
 func (r *run) becauseVoted(a *engine.Answer, t *tx, voters []engine.NodeID) {
 	if len(voters) == 0 {
 		return
@@ -112,8 +153,10 @@ func (r *run) becauseDecided(a *engine.Answer, t *tx, step engine.Moment) {
 	case how != "":
 	case step.Node == bank.CoordinatorID():
 		how = "decides to " + verb(step) + " " + t.name
-	case r.has(step.Node, t, bank.Preparing):
-		how = "learns the outcome from another node, and " + verb(step) + "s"
+	case r.informant(step) != 0:
+		how = engine.Sprint("learns the outcome from %, and %s", r.informant(step), verb(step))
+	case r.written(t).Before(step).First(wrote(bank.Preparing, step.Node)).Happened():
+		how = "has lost the record of its yes vote, and aborts"
 	default:
 		how = "has not voted yes, so it is free to abort"
 	}
@@ -129,15 +172,17 @@ func (r *run) becauseAborted(a *engine.Answer, t *tx) {
 			return
 		}
 	}
-	if len(late) > 0 {
-		a.Because(sent, r.atLog(n1, t), "% gets no vote from % in time, so it aborts %", n1, who(late), t.name)
+	if r.Past.Actions().From(t.begun).Before(sent).First(restarts(n1)).Happened() {
+		a.Because(sent, r.atLog(n1, t), "% has no record of % after its restart, so it presumes an abort", n1, t.name)
+	} else if len(late) > 0 {
+		a.Because(sent, r.atLog(n1, t), "% gets no vote from % in time, so it aborts %", n1, anyOf(late), t.name)
 	} else if r.abortedFreely(t) {
 		a.Because(sent, r.atLog(n1, t), "% has every yes vote, but chooses to abort %", n1, t.name)
 	}
 }
 
 func (r *run) becauseReleased(a *engine.Answer, t *tx) {
-	if m := r.written(t).Last(atParticipant); isOutcome(m) && len(r.doubters(t)) == 0 {
-		a.Because(m, r.atLog(m.Node, t), "% is the last participant to % %, which leaves no locks", m.Node, verb(m), t.name)
+	if m := r.written(t).Last(settles); r.has(m.Node, t, bank.Preparing) && len(r.doubters(t)) == 0 {
+		a.Because(m, r.atLog(m.Node, t), "% is the last participant to % %, and releases its locks", m.Node, verb(m), t.name)
 	}
 }

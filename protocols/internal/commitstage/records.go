@@ -24,6 +24,9 @@ func isOutcome(m engine.Moment) bool {
 	return m.N == int64(bank.Committing) || m.N == int64(bank.Aborting)
 }
 
+// settles matches the steps in which a participant wrote an outcome.
+func settles(m engine.Moment) bool { return atParticipant(m) && isOutcome(m) }
+
 // wrote matches the steps that wrote a kind of record at one of some nodes.
 func wrote(kind bank.RecordKind, ids ...engine.NodeID) func(engine.Moment) bool {
 	return func(m engine.Moment) bool { return m.N == int64(kind) && slices.Contains(ids, m.Node) }

@@ -43,6 +43,16 @@ func Assumed(out *engine.Out, how string) { out.Remember("decision", how, assume
 // Guessed is like Assumed, for a decision that only an injected bug or a person makes.
 func Guessed(out *engine.Out, how string) { out.Remember("decision", how, guessed) }
 
+// Informed records that a participant learns the outcome of a transaction in this step, from another node.
+func Informed(out *engine.Out, by engine.NodeID) {
+	if out.Explains() {
+		out.Remember("informant", by.String(), 0)
+	}
+}
+
+// Founded records the sum of the accounts with which a participant was created. After the loss of its disk it may have other accounts.
+func Founded(out *engine.Out, k *bank.Keeper) { out.Remember("founded", "", k.Founded) }
+
 const assumed, guessed = 1, 2
 
 // remembered is how many transactions later the stage still shows one that a fault interrupted.
@@ -164,11 +174,12 @@ func (r *run) interrupted() int {
 
 // splitTx returns a transaction that one node has committed and another has aborted.
 func (r *run) splitTx() *tx {
-	const recent = 64
+	decidedAlone := r.Past.Remembered("decision").Last(nil)
 	interrupted := r.interrupted()
 	for i := len(r.txs) - 1; i >= max(0, len(r.txs)-recent); i-- {
 		t := &r.txs[i]
-		if suspect := i >= len(r.txs)-2 || len(r.Violations) > 0 || r.open(t) != nil || i == interrupted; suspect && r.isSplit(t) {
+		disturbed := r.open(t) != nil || i == interrupted || t.begun.Event < decidedAlone.Event
+		if suspect := i >= len(r.txs)-2 || len(r.Violations) > 0 || disturbed; suspect && r.isSplit(t) {
 			return t
 		}
 	}

@@ -58,6 +58,9 @@ func who(ids []engine.NodeID) string {
 	return bank.NamesOf(ids)
 }
 
+// anyOf is like who, with "or".
+func anyOf(ids []engine.NodeID) string { return strings.Replace(who(ids), " and ", " or ", 1) }
+
 // subject is like who, followed by the form of a verb that agrees with it.
 func subject(ids []engine.NodeID, one, many string) string {
 	return who(ids) + " " + either(len(ids) == 1, one, many)

@@ -1,0 +1,261 @@
+package commitstage
+
+import (
+	"slices"
+
+	"quorumlab/protocols/bank"
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
+)
+
+// explainOutage reports whether a participant is blocked or transfers cannot commit, and if so says why.
+func (r *run) explainOutage(a *engine.Answer) bool {
+	n1, absent := bank.CoordinatorID(), only(r.participants, r.isApart)
+	blocked := r.newest(func(t *tx) bool { return len(r.waiting(t)) > 0 })
+	stranded := only(only(r.OfRole("client"), r.runs), r.isApart)
+	switch starved := r.starved(); {
+	case blocked != nil:
+		r.explainDoubt(a, blocked)
+	case !r.runs(n1) || r.isCutOff():
+		r.explainWithoutCoordinator(a)
+	case len(absent) > 0:
+		r.explainAbsence(a, absent)
+	case len(stranded) > 0:
+		a.Conclude(engine.Degraded, "Client cut off", "% cannot reach the coordinator", who(stranded))
+		a.Explain("No participant is blocked, but every transfer has to go through %.", n1)
+		r.becauseStarved(a, starved)
+		if !starved.Happened() {
+			r.becauseLast(a, r.focus)
+			a.Because(r.Past.Present(), engine.At(stranded[0]), "% is still cut off from %", stranded[0], n1)
+		}
+	case r.keepsAborting() && !r.lacksClients():
+		r.explainAborts(a, r.newest(r.isFinished))
+	case starved.Happened():
+		a.Conclude(engine.Degraded, "No response", "% gets no response to its request", starved.Node)
+		a.Explain("It has been retrying since %.", starved.At)
+		r.becauseStarved(a, starved)
+	default:
+		return false
+	}
+	return true
+}
+
+// isCutOff reports whether the coordinator's links to all of several participants are cut.
+func (r *run) isCutOff() bool {
+	linked := func(id engine.NodeID) bool { return !cause.Cut(r.Past.Actions(), bank.CoordinatorID(), id).Happened() }
+	return len(r.participants) > 1 && !slices.ContainsFunc(r.participants, linked)
+}
+
+// isStuck reports whether a participant is in doubt about a transaction, and the decision is overdue or cannot reach it.
+func (r *run) isStuck(id engine.NodeID, t *tx) bool {
+	d, open := r.doubt(id, t), r.open(t)
+	return d != nil && (r.isApart(id) || d.Asked && (open == nil || !open.Voting))
+}
+
+// waiting returns the running participants that are stuck in a transaction.
+func (r *run) waiting(t *tx) []engine.NodeID {
+	return only(t.participants(), func(id engine.NodeID) bool { return r.runs(id) && r.isStuck(id, t) })
+}
+
+// keepsAborting reports whether the latest transaction aborted, and either the network is still impaired, or the one before it aborted
+// too and nothing has been repaired since.
+func (r *run) keepsAborting() bool {
+	last := r.newest(r.isFinished)
+	if last == nil || r.outcome(last) != "aborted" {
+		return false
+	}
+	before := r.newest(func(t *tx) bool { return t != last && r.isFinished(t) })
+	repaired := r.Past.Actions().From(last.begun).First(engine.IsRepair).Happened()
+	return !repaired && (r.Impaired || before != nil && r.outcome(before) == "aborted")
+}
+
+// starved returns the call of a recent operation that a running client is still retrying.
+func (r *run) starved() engine.Moment {
+	for op := range r.Recent(recent) {
+		if r.Member(op.Client).Outside && r.hasRetried(op) && !cause.Abandoned(r.Snapshot, op) {
+			return r.Past.Called(op.ID)
+		}
+	}
+	return engine.Moment{}
+}
+
+func (r *run) becauseStarved(a *engine.Answer, call engine.Moment) {
+	if call.Happened() {
+		a.Because(call, "", "% sends a request", call.Node)
+		a.Because(r.Past.Present(), engine.At(call.Node), "% is still retrying, and has had no response for %", call.Node, r.Since(call))
+	}
+}
+
+// explainDoubt is for running participants that wait for a decision.
+func (r *run) explainDoubt(a *engine.Answer, t *tx) {
+	n1, waiting := bank.CoordinatorID(), r.waiting(t)
+	first, inquiry := waiting[0], r.firstInquiry(t, waiting)
+	informed := r.written(t).First(settles).Happened() && r.outcome(t) != ""
+	allInDoubt := len(r.doubters(t)) == len(t.participants())
+	restarted := func(id engine.NodeID) bool { return r.lastAction("restart", id).Event > r.doubtBegan(id, t).Event }
+	terminating := r.protocol == ThreePhase && len(only(waiting, restarted)) < len(waiting)
+	switch {
+	case !inquiry.Happened() || terminating:
+		a.Conclude(engine.Degraded, "In doubt", "% not know yet whether % commits", subject(waiting, "does", "do"), t.name)
+	case informed:
+		a.Conclude(engine.Degraded, "Blocked", "% rather than guess, although % has %", subject(waiting, "waits", "wait"), t.name, r.outcome(t))
+	case r.has(n1, t, bank.Committing):
+		a.Conclude(engine.Degraded, "Blocked", "% has committed %, but no participant can know that", n1, t.name)
+		a.Explain("An abort would contradict its log.")
+	case !r.runs(n1) && allInDoubt:
+		a.Conclude(engine.Degraded, "Blocked", "Nobody can decide until the coordinator is back")
+	default:
+		a.Conclude(engine.Degraded, "Blocked", "% voted yes on %, and must wait for the decision", who(waiting), t.name)
+	}
+	if !r.runs(n1) {
+		a.Explain("% %.", n1, r.condition(n1))
+	} else if cut := only(waiting, r.isApart); len(cut) > 0 {
+		a.Explain("% cut off from %.", subject(cut, "is", "are"), n1)
+	}
+	locks := r.locks(r.isStuck)
+	a.Explain("Nothing is lost, but % %.", locks, either(locks == 1, "account stays locked", "accounts stay locked"))
+	r.becauseVoted(a, t, waiting)
+	switch decided := r.written(t).First(wrote(bank.Committing, n1)); {
+	case r.has(n1, t, bank.Committing):
+		a.Because(decided, r.atLog(n1, t), "% logs a commit record for %, but its Commit does not reach %", n1, t.name, anyOf(waiting))
+	case r.abortSent(t).Happened():
+		r.becauseAborted(a, t)
+	case !informed && !decided.Happened():
+		r.becauseCrashed(a, t, "crashes before it logs a decision")
+	}
+	switch {
+	case !inquiry.Happened():
+		a.Because(r.Past.Present(), engine.At(first), "% has not heard the outcome, and keeps its locks", first)
+	case terminating:
+		a.Because(inquiry, "", "% asks the other nodes for their state", inquiry.Node)
+		a.Because(r.Past.Present(), engine.At(first), "The termination protocol has not reached a decision")
+	case r.protocol == ThreePhase:
+		a.Because(inquiry, "", "% asks for the outcome, but reaches no node that knows it", inquiry.Node)
+		a.Because(r.Past.Present(), engine.At(first), "% has restarted, so it may have missed a decision and must wait", first)
+	default:
+		if len(waiting) > 1 && r.canTalk(waiting, inquiry) {
+			a.Because(inquiry, engine.At(waiting[len(waiting)/2]), "% ask each other for the outcome, but % in doubt",
+				who(waiting), either(len(waiting) == 2, "both are", "all are"))
+		} else {
+			a.Because(inquiry, "", "% asks for the outcome, but reaches no node that knows it", inquiry.Node)
+		}
+		a.Because(r.Past.Present(), engine.At(first), "% can't tell if % committed or aborted, so % must wait",
+			who(waiting), n1, either(len(waiting) == 1, "it", "they"))
+	}
+}
+
+// explainWithoutCoordinator is for a coordinator that is down, paused or cut off, and that no running participant is waiting for.
+func (r *run) explainWithoutCoordinator(a *engine.Answer) {
+	n1, t := bank.CoordinatorID(), &r.txs[len(r.txs)-1]
+	gone, state, label := r.stoppedAt(n1), r.condition(n1), either(r.coordinator.Down, "Coordinator down", "Coordinator paused")
+	if r.runs(n1) {
+		gone, state, label = cause.Cut(r.Past.Actions(), n1, r.participants[0]), "is cut off", "Coordinator cut off"
+	}
+	settled := func(t *tx) engine.Moments { return r.written(t).From(gone) }
+	unaided := func(m engine.Moment) bool { return settles(m) && r.informant(m) != n1 }
+	if decided := r.newest(func(t *tx) bool { return settled(t).First(unaided).Happened() }); decided != nil {
+		r.explainTermination(a, decided, settled(decided).First(unaided), gone)
+		return
+	}
+	a.Conclude(engine.Degraded, label, "No new transaction can commit while the coordinator %", state)
+	if last := settled(t).Last(settles); last.Happened() && !r.runs(n1) {
+		message := either(verb(last) == "commit", "Commit", "Abort")
+		a.Explain("% had already sent % for %, so no running participant is in doubt.", n1, message, t.name)
+		a.Because(r.written(t).First(wrote(bank.Committing, n1)), r.atLog(n1, t), "% logs a commit record for %, and sends Commit", n1, t.name)
+		r.becauseAborted(a, t)
+		a.Because(last, r.atLog(last.Node, t), "%'s % still arrives, and % %s %", n1, message, last.Node, verb(last), t.name)
+	} else {
+		if slices.ContainsFunc(r.participants, r.runs) {
+			a.Explain("No running participant is in doubt.")
+		}
+		r.becauseLast(a, t)
+	}
+	a.Because(r.Past.Present(), engine.At(n1), "% %, and no other node can take its place", n1, state)
+}
+
+// explainTermination is for a transaction whose outcome a participant reached, in a step, while the coordinator was gone.
+func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Moment) {
+	n1, how := bank.CoordinatorID(), r.decision(step)
+	deciders := either(r.isFinished(t), "The participants", "The running participants")
+	switch {
+	case how.N == guessed:
+		a.Conclude(engine.Degraded, "Unsafe guess", "% % % on a guess, without %", deciders, r.outcome(t), t.name, n1)
+		a.Explain("They agree only by luck: a node that they could not reach might have decided otherwise.")
+	case r.informant(step) != 0:
+		a.Conclude(engine.Good, "Not blocked", "% learned from % that % %", step.Node, r.informant(step), t.name, r.outcome(t))
+		a.Explain("A participant that knows the outcome can pass it on. The longest doubt lasted %.", r.heldFor(t))
+	default:
+		a.Conclude(engine.Good, "Not blocked", "% % % without % and released their locks", deciders, r.outcome(t), t.name, n1)
+		if held := r.heldFor(t); held > 0 {
+			a.Explain("They were in doubt for up to %.", held)
+		}
+	}
+	if how.N == assumed {
+		a.Explain("Deciding is safe only if every silent node really has crashed.")
+	}
+	if r.isNeeded(gone) {
+		a.Verdict, a.Label = engine.Degraded, either(how.N == guessed, a.Label, "No coordinator")
+		a.Explain("New transfers still need %, which %.", n1, either(r.runs(n1), "is cut off", r.condition(n1)))
+	}
+	r.becauseVoted(a, t, r.having(t, bank.Preparing))
+	if r.protocol == ThreePhase && !r.written(t).First(wrote(bank.Committing, n1)).Happened() {
+		sent := r.written(t).First(wrote(bank.Readying, n1)).Happened()
+		r.becauseCrashed(a, t, either(sent, "sends PreCommit, and crashes before it commits", "crashes before it sends PreCommit, so it cannot have committed"))
+	}
+	r.becauseDecided(a, t, step)
+	if r.written(t).Last(settles).Event != step.Event {
+		r.becauseReleased(a, t)
+	}
+}
+
+// isNeeded reports whether a client, or a command given since a moment, is waiting for the coordinator.
+func (r *run) isNeeded(since engine.Moment) bool {
+	for op := range r.Recent(recent) {
+		_, transfer := op.In.(bank.Transfer)
+		if _, begin := op.In.(bank.Begin); transfer || begin && op.Out == nil && op.Call > since.Event {
+			return true
+		}
+	}
+	return false
+}
+
+// explainAbsence is for participants that a running coordinator cannot reach.
+func (r *run) explainAbsence(a *engine.Answer, absent []engine.NodeID) {
+	n1, id := bank.CoordinatorID(), absent[0]
+	a.Conclude(engine.Degraded, "Unavailable", "Transactions that need % cannot commit", anyOf(absent))
+	a.Explain("%", needsAll)
+	for _, other := range absent[:min(len(absent), 3)] {
+		a.Explain("% %.", other, r.condition(other))
+	}
+	if t := r.newest(func(t *tx) bool { return r.doubt(id, t) != nil }); t != nil {
+		a.Because(r.doubtBegan(id, t), r.atLog(id, t), "% logs a prepared record for % and votes yes", id, t.name)
+		if outcome := r.outcome(t); outcome != "" {
+			a.Explain("% %, but % keeps its locks until it is back and learns that.", t.name, outcome, id)
+		}
+	}
+	since := cause.Apart(r.Past.Actions(), n1, id)
+	missed := r.newest(func(t *tx) bool { return r.abortSent(t).Event > since.Event && slices.Contains(r.lateVoters(t), id) })
+	if missed != nil {
+		r.becauseBegun(a, missed)
+		r.becauseAborted(a, missed)
+	} else if len(a.Why) == 0 {
+		r.becauseLast(a, r.focus)
+	}
+	a.Because(r.Past.Present(), engine.At(id), "% cannot get a vote from %", n1, anyOf(absent))
+}
+
+// explainAborts is for transactions that abort one after another, although every node is within reach.
+func (r *run) explainAborts(a *engine.Answer, last *tx) {
+	switch {
+	case len(r.noVoters(last)) > 0:
+		a.Conclude(engine.Degraded, "Voted down", "Transactions abort because % no", subject(r.noVoters(last), "votes", "vote"))
+	case r.abortedFreely(last):
+		a.Conclude(engine.Degraded, "Aborting", "The coordinator chose to abort %", last.name)
+	default:
+		a.Conclude(engine.Degraded, "Aborting", "Transactions abort because votes do not arrive in time")
+	}
+	a.Explain("%", either(r.abortedFreely(last), mayAbort, needsAll))
+	r.becauseBegun(a, last)
+	r.becauseAborted(a, last)
+	r.becauseReleased(a, last)
+}
