@@ -1,12 +1,10 @@
 package saga
 
 import (
-	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/internal/cause"
 )
 
 // A report builds the answer from an overview.
@@ -44,9 +42,9 @@ func answer(a *engine.Answer) {
 		r.becauseTurned(p)
 		a.Because(a.Past.Present(), "", "The order waits for %", r.awaited(p).subject())
 	default:
-		r.explainLastIncident()
+		r.explainEnded()
 		if a.Title != "" && r.books[Shipping].Left == 0 && r.Past.Handled(Truck{}).Last(nil).Happened() {
-			a.Verdict = engine.Degraded
+			a.Verdict, a.Label = engine.Degraded, "Truck full"
 			a.Explain("The %, so the next order will be rejected.", Shipping.obstacle())
 		}
 	}
@@ -78,8 +76,16 @@ func (r *report) count(stalled, rejecting bool) {
 		}
 	}
 	a := r.a
-	a.Count("Orders completed", "%", completed).Noting("of %", len(r.desk.Jobs)).When(stalled || rejecting, engine.Degraded)
-	a.Count("Compensations done", "%", compensated).Noting("of %", needed).When(compensated < needed, engine.Degraded)
+	orders := a.Count("Orders completed", "%", completed).When(stalled || rejecting, engine.Degraded)
+	if r.diskLoss(Ordering).Happened() {
+		orders.Noting("on record")
+	} else if len(r.desk.Jobs) > 0 {
+		orders.Noting("of %", len(r.desk.Jobs))
+	}
+	compensations := a.Count("Compensations done", "%", compensated).When(compensated < needed, engine.Degraded)
+	if needed > 0 {
+		compensations.Noting("of %", needed)
+	}
 	if c := a.Count("Owed to customers", "%", dollars(owed)); unpaid != nil {
 		c.Noting("charged at %", r.memo(unpaid, memoCommitted, Paying).At).When(stalled || unpaid.doomed(), engine.Degraded)
 	}
@@ -95,13 +101,18 @@ func (r *report) count(stalled, rejecting bool) {
 func (r *report) patience() engine.Duration { return max(r.params.Retry, 3*r.params.Again) }
 
 func (r *report) stalled(p *progress) bool {
-	return r.stopped(Ordering) && !r.choreographed() || r.stopped(r.awaited(p)) || r.Since(r.memo(p, "", 0)) >= r.patience()
+	awaited := r.awaited(p)
+	return r.obstruction(r.sender(p, awaited), awaited) != 0 || r.Since(r.memo(p, "", 0)) >= r.patience()
 }
+
+func isEnd(m engine.Moment) bool { return m.Text == memoEnded }
+
+// lastEnded returns the order that ended last. Its Phase is 0 if there is none.
+func (r *report) lastEnded() *progress { return r.progressOf(Order{N: uint32(r.memos.Last(isEnd).N)}) }
 
 // stillRejected returns the order that ended last if it was rejected for a reason that still holds, or else nil.
 func (r *report) stillRejected() *progress {
-	ended := r.memos.Last(func(m engine.Moment) bool { return m.Text == memoEnded })
-	p := r.progressOf(Order{N: uint32(ended.N)})
+	p := r.lastEnded()
 	switch step := p.rejecter(); {
 	case step == Paying && r.books[Paying].owes(p.Customer)+r.params.Price > r.params.Credit, step > Paying && r.books[step].Left == 0:
 		return p
@@ -117,151 +128,12 @@ func (s Step) subject() string {
 	return s.service()
 }
 
-// condition says why a service does not respond.
-func (r *report) condition(step Step) string {
-	switch m := r.Member(step.at()); {
-	case m.Down:
-		return "is down"
-	case m.Paused:
-		return "is paused"
-	case r.cutOff(step).Happened():
-		return "is cut off from " + r.caller(step).subject()
+// title is like subject, for the beginning of a sentence.
+func (s Step) title() string {
+	if s == Ordering {
+		return "The Order service"
 	}
-	return "has not responded"
-}
-
-// caller returns the service whose message makes another one act on a new order.
-func (r *report) caller(step Step) Step {
-	switch {
-	case !r.choreographed():
-		return Ordering
-	case step == Ordering:
-		return Shipping
-	}
-	return step - 1
-}
-
-// cutOff returns the action that has cut the link between a service and its caller, if one has.
-func (r *report) cutOff(step Step) engine.Moment {
-	return cause.Cut(r.Past.Actions(), r.caller(step).at(), step.at())
-}
-
-// lastFault returns the fault that keeps a service from responding, or else the last one that concerns it since a moment.
-func (r *report) lastFault(step Step, since engine.Moment) engine.Moment {
-	return cmp.Or(cause.Outage(r.Past.Actions(), step.at()), r.cutOff(step),
-		cause.OfEvent(r.Past, since, r.Past.Present(), step.at(), r.caller(step).at()))
-}
-
-// explainStall tells what an order waits for. Its committed steps hold no locks, so everyone can see them.
-func (r *report) explainStall(p *progress) {
-	a, awaited := r.a, r.awaited(p)
-	if r.stopped(Ordering) && !r.choreographed() {
-		awaited = Ordering
-	} else if last := stepOf(r.memo(p, "", 0).Node); r.choreographed() && r.stopped(last) && !r.stopped(awaited) {
-		awaited = last // its event is still in its outbox
-	}
-	switch {
-	case p.refundDue():
-		a.Conclude(engine.Degraded, "Refund overdue", "% is charged, and its refund waits for %", p.name(), awaited.subject())
-		if awaited == Shipping {
-			a.Explain("The parcel may have shipped, so nothing can be undone until Shipping responds.")
-		}
-		a.Explain("A compensation is retried until it succeeds, however long that takes.")
-	case awaited == Ordering && r.choreographed() && p.deeds[Paying].Says != 0:
-		a.Conclude(engine.Degraded, "Unconfirmed", "The services finished % on their own, but % has not heard", p.name(), p.Customer)
-		a.Explain("There is no orchestrator to wait for and no lock to hold. Only the confirmation and new orders need the Order service.")
-	case p.undecided():
-		a.Conclude(engine.Degraded, "Undecided", "Nothing is locked, but % has paid % for an undecided order", p.Customer, dollars(p.Price))
-		seen := "the charge"
-		if p.holds(Reserving) && !r.params.Pending {
-			seen += " and the missing chair"
-		}
-		a.Explain("Each step committed at once, so other transactions can go ahead. In return, a saga gives up isolation: "+
-			"they see %, although % may still be undone.", seen, p.name())
-	default:
-		a.Conclude(engine.Degraded, "Waiting", "% can't finish without %", p.name(), awaited.subject())
-	}
-
-	if !r.becauseCommitted(p) {
-		a.Because(r.memo(p, memoPlaced, 0), "", "The Order service accepts %", p.name())
-	}
-	a.BecauseOf(r.lastFault(awaited, r.memo(p, memoPlaced, 0)))
-	if !r.becauseTurned(p) && r.choreographed() {
-		a.Because(r.memo(p, memoCommitted, Shipping), r.pin(p, Shipping), "Shipping reacts to Inventory's event and ships the parcel")
-	}
-	pin := stepEnd(awaited)
-	if p.undecided() || p.refundDue() {
-		pin = engine.At(p.Customer)
-	}
-	a.Because(a.Past.Present(), pin, "% is still open, because % %", p.name(), awaited.subject(), r.condition(awaited))
-}
-
-// explainOutage reports whether a customer can't be served although no order has stalled, and if so says why.
-func (r *report) explainOutage() bool {
-	a := r.a
-	for step := Ordering; step <= Shipping; step++ {
-		if r.stopped(step) || r.cutOff(step).Happened() {
-			a.Conclude(engine.Degraded, "Unavailable", "No new order can complete while % %", step.subject(), r.condition(step))
-			a.Because(r.memos.Last(func(m engine.Moment) bool { return m.Text == memoEnded }), "", "The last order ends")
-			a.BecauseOf(r.lastFault(step, engine.Moment{}))
-			a.Because(a.Past.Present(), stepEnd(step), "Every order needs %, which has no replica", step.subject())
-			return true
-		}
-	}
-	for op := range r.Recent(64) {
-		called := r.Past.Called(op.ID)
-		if op.Acknowledged() || op.Failed() || r.Since(called) < 2*r.patience()+r.params.Reread || r.Member(op.Client).Down {
-			continue
-		}
-		a.Conclude(engine.Degraded, "No response", "% has been waiting for a response since %", op.Client, called.At)
-		a.BecauseOf(cause.OfEvent(r.Past, called, r.Past.Present(), op.Client, Ordering.at()))
-		a.Because(called, "", "% sends its request", op.Client)
-		a.Because(a.Past.Present(), engine.At(op.Client), "% is still retrying", op.Client)
-		return true
-	}
-	return false
-}
-
-// explainHarm tells how a step came to be repeated, or an event to be lost. Other harm is left to the general words.
-func (r *report) explainHarm() {
-	a := r.a
-	for _, p := range r.latest(judgedMax) {
-		for step := Paying; step <= Shipping; step++ {
-			if d := &p.deeds[step]; d.repeated() {
-				r.explainRepeat(p, step, d.Amended > 1)
-				return
-			}
-		}
-	}
-	if !a.Violations.First(engine.Is("carried")).Happened() || !r.params.NoOutbox {
-		return
-	}
-	for _, p := range r.open {
-		last := r.memo(p, "", 0)
-		crash := r.Past.Actions().From(last).First(func(m engine.Moment) bool { return m.Name == "crash" && m.Node == last.Node })
-		if who := stepOf(last.Node); crash.Happened() {
-			a.Conclude(engine.Broken, "Stuck", "% is stuck forever, because its next event was lost", p.name())
-			a.Explain("The update and its event were two separate writes, and only the update survived the crash.")
-			a.Because(last, r.pin(p, who), "% commits its part of %, and keeps the event in memory", who.subject(), p.name())
-			a.Because(crash, "", "% crashes before the event is delivered", who.subject())
-			a.Because(a.Onset(), stepEnd(r.awaited(p)), "% waits for an event that no service has", r.awaited(p).subject())
-			return
-		}
-	}
-}
-
-func (r *report) explainRepeat(p *progress, step Step, compensation bool) {
-	a, text, request := r.a, memoCommitted, step.request(compensation)
-	if compensation {
-		text = memoCompensated
-	}
-	second := r.memo(p, text, step)
-	first := r.memos.First(func(m engine.Moment) bool { return m.N == second.N && m.Node == second.Node && m.Text == text })
-	a.Conclude(engine.Broken, "Executed twice", "% executed % twice for %", step.service(), request, p.name())
-	a.Explain("Any request may arrive again, so steps and compensations must be idempotent.")
-	a.Because(first, r.pin(p, step), "% executes % and commits", step.service(), request)
-	a.BecauseOf(r.Past.Actions().Before(second).Last(engine.IsFault))
-	a.Because(second, r.pin(p, step), "The same request arrives again, and % repeats it", step.service())
+	return s.service()
 }
 
 // pin returns the place where the stage shows an order at a service.
@@ -270,6 +142,13 @@ func (r *report) pin(p *progress, step Step) engine.End {
 		return stepEnd(step).Row(p.name())
 	}
 	return stepEnd(step)
+}
+
+// becauseBegun adds how far an order came before Shipping.
+func (r *report) becauseBegun(p *progress) {
+	if !r.becauseCommitted(p) {
+		r.a.Because(r.memo(p, memoPlaced, 0), "", "The Order service accepts %", p.name())
+	}
 }
 
 // becauseCommitted adds one reason for the steps before Shipping that have committed, and reports whether there are any.

@@ -1,6 +1,9 @@
 package saga
 
 import (
+	"cmp"
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -8,65 +11,90 @@ import (
 
 // This file explains the orders that have ended.
 
-// lastIncident returns the last fault, or the command that made a service fail.
-func (r *report) lastIncident() engine.Moment {
-	fault := r.Past.Actions().Last(engine.IsFault)
-	if failing := r.Past.Handled(Fail{}).From(fault).Last(nil); failing.Happened() {
-		return failing
-	}
-	return fault
-}
+// delaysSought is how many orders, the newest, are examined for a delay.
+const delaysSought = 32
 
-func (r *report) becauseOf(incident engine.Moment) {
-	if _, ok := incident.Value.(Fail); ok {
-		r.a.Because(incident, "", "% starts to return errors", stepOf(incident.Node).service())
-	} else {
-		r.a.BecauseOf(incident)
-	}
-}
-
-// explainLastIncident tells the story of the order that the last incident affected, or else of the last one that ended.
-func (r *report) explainLastIncident() {
-	a, incident := r.a, r.lastIncident()
-	since := r.memos.From(incident)
-	memo := since.Last(func(m engine.Moment) bool {
-		turned := m.Text == memoRejected || m.Text == memoGaveUp || m.Text == memoCanceled || m.Text == memoDenied || m.Text == memoOverridden
-		return turned && r.progressOf(Order{N: uint32(m.N)}).job.Phase.over()
+// notable returns the newest order that has ended and has not taken the normal course, or else the one that ended last.
+func (r *report) notable() *progress {
+	turns := []string{memoRejected, memoGaveUp, memoCanceled, memoDenied, memoOverridden, memoResumed, memoFailed}
+	turn := r.memos.Last(func(m engine.Moment) bool {
+		return slices.Contains(turns, m.Text) && r.progressOf(Order{N: uint32(m.N)}).job.Phase.over()
 	})
-	ended := func(m engine.Moment) bool { return m.Text == memoEnded }
-	if !memo.Happened() && incident.Happened() {
-		memo = since.First(func(m engine.Moment) bool { return m.Text == memoFailed || m.Text == memoResumed })
-		if repair := r.Past.Actions().From(incident).First(engine.IsRepair); !memo.Happened() {
-			memo = since.From(repair).First(ended)
+	if r.Past.Actions().First(engine.IsRepair).Happened() {
+		for _, p := range slices.Backward(r.latest(delaysSought)) {
+			if int64(p.N) > turn.N && r.wasDelayed(p) {
+				return p
+			}
 		}
 	}
-	if !memo.Happened() {
-		memo, incident = r.memos.Last(ended), engine.Moment{}
+	if turn.Happened() {
+		return r.progressOf(Order{N: uint32(turn.N)})
 	}
-	switch p := r.progressOf(Order{N: uint32(memo.N)}); {
+	return r.lastEnded()
+}
+
+// wasDelayed reports whether an order that has ended stood still for a retry interval, until a repair let its messages through.
+func (r *report) wasDelayed(p *progress) bool {
+	actions, n1 := r.Past.Actions(), Ordering.at()
+	called, returned := r.Past.Called(p.job.Op), r.Past.Returned(p.job.Op)
+	own := func(m engine.Moment) bool { return m.N == int64(p.N) && m.Text != memoRepeated }
+	return slices.ContainsFunc(actions.From(called).Before(cmp.Or(returned, r.memo(p, memoEnded, 0))), func(repair engine.Moment) bool {
+		before := actions.Before(repair)
+		obstructed := cause.Cut(before, p.Customer, n1).Happened()
+		for step := Ordering; step <= Shipping; step++ {
+			obstructed = obstructed || cause.Apart(before, r.caller(step).at(), step.at()).Happened()
+		}
+		from, to := cmp.Or(r.memos.Before(repair).Last(own), called), cmp.Or(r.memos.From(repair).First(own), returned)
+		return engine.IsRepair(repair) && obstructed && cause.Between(from, to) >= r.params.Again
+	})
+}
+
+// isOrdering reports whether a customer is running, and has not abandoned its last request. A load waits for that for ever.
+func (r *report) isOrdering(id engine.NodeID) bool {
+	for op := range r.Recent(judgedMax) {
+		if op.Client == id {
+			return cause.Runs(r.Snapshot, id) && !cause.Abandoned(r.Snapshot, op)
+		}
+	}
+	return cause.Runs(r.Snapshot, id)
+}
+
+// explainEnded is for services that can complete orders. It tells the story of the most notable one.
+func (r *report) explainEnded() {
+	a, p, customers := r.a, r.notable(), r.OfRole("customer")
+	switch denied := r.memo(p, memoDenied, 0); {
 	case !p.job.Phase.over():
 		if len(r.open) > 0 {
 			a.Conclude(engine.Good, "In progress", "% is in progress, and each step commits on its own", r.open[0].name())
 		}
+	case !slices.ContainsFunc(customers, r.isOrdering) && !p.job.Kept:
+		a.Conclude(engine.Good, "Customer stopped", "No customer is sending requests, so no new order is placed")
+		a.Explain("The services are available, and an order needs no customer once they have accepted it.")
+		if len(customers) > 0 && cause.Runs(r.Snapshot, customers[0]) {
+			a.Label = "Customer idle"
+			a.Explain("% has sent nothing since its crash left a request open.", customers[0])
+		}
+		r.becauseBegun(r.lastEnded())
+		r.becauseEnded(r.lastEnded())
 	case r.overridden(p):
 		r.explainOverride(p)
-	case memo.Text == memoDenied:
+	case denied.Happened():
 		a.Conclude(engine.Good, "Not canceled", "% stands, because no service reacts to a cancellation", p.name())
 		a.Explain("Without an orchestrator, no service knows every step. A cancellation would need its own event, and a handler in each service.")
-		a.Because(r.memo(p, memoCommitted, Shipping), r.pin(p, Shipping), "Shipping ships the parcel for %", p.name())
-		a.Because(r.Past.Handled(Cancel{}).Before(memo).Last(nil), "", "% asks to cancel the order", p.Customer)
-		a.Because(memo, "", "The Order service has no saga log to run backward, and refuses")
+		r.becauseShipped(p)
+		a.Because(r.Past.Handled(Cancel{}).Before(denied).Last(nil), "", "% asks to cancel the order", p.Customer)
+		a.Because(denied, "", "The Order service has no saga log to run backward, and refuses")
 	case p.job.Back:
 		r.explainCancellation(p)
 	case r.memo(p, memoGaveUp, 0).Happened():
 		r.explainGivingUp(p)
 	case p.rejecter() != 0:
 		r.explainRejection(p)
-		if last := r.memos.Last(ended); r.progressOf(Order{N: uint32(last.N)}).job.Phase == done {
+		if r.lastEnded().job.Phase == done {
 			a.Explain("Orders complete again.")
 		}
 	case p.job.Phase == done:
-		r.explainCompletion(p, incident)
+		r.explainCompletion(p)
 	}
 }
 
@@ -110,10 +138,10 @@ func (r *report) explainCancellation(p *progress) {
 		a.Conclude(engine.Degraded, "Partly undone", "% was refunded, but its parcel could not be recalled", p.name())
 		a.Explain("Shipping is the pivot transaction: once it commits, no compensation brings the chair back. % has both the chair and the money.",
 			p.Customer)
-		a.Because(r.memo(p, memoCommitted, Shipping), r.pin(p, Shipping), "Shipping ships the parcel for %", p.name())
+		r.becauseShipped(p)
 		a.Because(r.memo(p, memoTooLate, Shipping), r.pin(p, Reserving), "Shipping can't recall the parcel, so the chair is not restocked")
 	} else {
-		a.Conclude(engine.Good, "Compensated", "% canceled % before it shipped, and its steps were undone", p.Customer, p.name())
+		a.Conclude(engine.Good, "Canceled", "% canceled % before it shipped, and its steps were undone", p.Customer, p.name())
 		r.becauseCommitted(p)
 		r.explainExposure(p)
 	}
@@ -125,80 +153,71 @@ func (r *report) explainCancellation(p *progress) {
 func (r *report) explainGivingUp(p *progress) {
 	a, step, gaveUp := r.a, p.job.Top, r.memo(p, memoGaveUp, 0)
 	committed := r.memo(p, memoCommitted, step)
-	fault := cause.OfEvent(r.Past, r.memo(p, memoPlaced, 0), gaveUp, step.at(), Ordering.at())
-	if r.memo(p, memoFailed, step).Happened() {
-		fault = r.Past.Handled(Fail{}).Before(gaveUp).Last(func(m engine.Moment) bool { return m.Node == step.at() })
-	}
-	r.becauseOf(fault)
+	failed := r.memos.Before(gaveUp).Last(func(m engine.Moment) bool { return m.N == gaveUp.N && m.Node == step.at() })
 	r.becauseTurned(p)
 	switch {
 	case p.job.Phase == done:
-		a.Conclude(engine.Good, "Completed", "The Order service gave up on %, but the parcel had shipped", p.name())
+		a.Conclude(engine.Good, "Shipped anyway", "The Order service gave up on %, but Shipping shipped its parcel", p.name())
 		a.Explain("A timeout doesn't mean that a step failed. Shipping can't be undone, so the order completed after all.")
-		a.Because(committed, r.pin(p, step), "Shipping ships the parcel")
+		r.becauseShipped(p)
 	case committed.Happened():
-		a.Conclude(engine.Good, "Compensated", "% timed out but did %, so the step was undone", step.service(),
+		a.Conclude(engine.Good, "Late step undone", "% timed out but did %, so the step was undone", step.service(),
 			[...]string{Paying: "charge the card", Reserving: "reserve a chair", Shipping: "ship"}[step])
 		a.Explain("A timeout doesn't mean that a step failed, so the orchestrator also compensates a step whose outcome is unknown.")
 		a.Because(committed, r.pin(p, step), "% executes % for %, but the Order service doesn't hear in time", step.service(),
 			step.request(false), p.name())
-	case r.memo(p, memoFailed, step).Happened():
-		a.Conclude(engine.Good, "Compensated", "% failed on every attempt, so the Order service undid %", step.service(), p.name())
+	case failed.Text == memoFailed:
+		a.Conclude(engine.Good, "Out of attempts", "No attempt at % succeeded, so the Order service undid %", step.service(), p.name())
 		a.Explain("An error is retried, and only the last attempt starts the compensation.")
-		r.becauseCommitted(p)
+		a.Because(failed, r.pin(p, step), "% returns an error for %, and changes nothing", step.service(), p.name())
 	default:
-		a.Conclude(engine.Good, "Compensated", "The Order service undid % once % responded again", p.name(), step.service())
-		a.Because(cause.Repair(r.Past.Actions(), fault), "", "")
+		a.Conclude(engine.Good, "Timed out", "The Order service gave up on %, and canceled %", step.service(), p.name())
+		a.Explain("The order stayed open until % had confirmed that its own step never ran.", step.service())
 	}
 	if !committed.Happened() {
+		r.becauseBegun(p)
 		r.explainExposure(p)
 	}
 	r.becauseEnded(p)
 }
 
-// explainCompletion describes an order that needed no compensation. incident is the incident that it went through, if any.
-func (r *report) explainCompletion(p *progress, incident engine.Moment) {
-	a, placed, ended := r.a, r.memo(p, memoPlaced, 0), r.memo(p, memoEnded, 0)
-	took := engine.Duration(ended.At - placed.At)
+// explainCompletion describes an order that needed no compensation.
+func (r *report) explainCompletion(p *progress) {
+	a, placed := r.a, r.memo(p, memoPlaced, 0)
+	took := cause.Between(placed, r.memo(p, memoEnded, 0))
 	failed, resumed, repeated := r.memo(p, memoFailed, 0), r.memo(p, memoResumed, 0), r.memo(p, memoRepeated, 0)
-	if repeated.Happened() && repeated.Event < incident.Event && !resumed.Happened() && !failed.Happened() {
-		incident = cause.OfEvent(r.Past, placed, repeated, repeated.Node, r.caller(stepOf(repeated.Node)).at())
-	}
-	r.becauseOf(incident)
 	switch {
 	case resumed.Happened():
 		a.Conclude(engine.Good, "Recovered", "The Order service resumed % from its saga log and completed it", p.name())
-		a.Explain("No service held a lock meanwhile, but the order was undecided for %, with its committed steps visible.", took)
-		a.Because(resumed, "", "The Order service restarts, and resends the request at which its saga log ends")
+		a.Explain("No service held a lock meanwhile, but the order was open for %, with any committed steps visible.", took)
+		a.Because(resumed, "", "The Order service reads its saga log, and resends the request at which it ends")
 	case failed.Happened():
 		who := stepOf(failed.Node)
 		a.Conclude(engine.Good, "Retried", "% failed, but a retry completed % with nothing to undo", who.service(), p.name())
 		a.Explain("Unlike a rejection, an error may be temporary. The order took %.", took)
-		a.Because(failed, r.pin(p, who), "% fails once more and changes nothing, so it gets the message again", who.service())
+		a.Because(failed, r.pin(p, who), "% fails and changes nothing, so it gets the message again", who.service())
+	case r.wasDelayed(p):
+		called := r.Past.Called(p.job.Op)
+		took = cause.Between(called, cmp.Or(r.Past.Returned(p.job.Op), r.memo(p, memoEnded, 0)))
+		a.Conclude(engine.Good, "Delayed", "% completed with nothing to undo, but took %", p.name(), took)
+		a.Explain("Each message is resent until it gets a response.")
+		a.Because(called, "", "% places an order", p.Customer)
 	case repeated.Happened():
 		a.Conclude(engine.Good, "Completed", "% saw % more than once, but executed its step only once", stepOf(repeated.Node).service(), p.name())
 		a.Explain("A message may be resent or duplicated, so each carries an idempotency key. The order took %.", took)
-		r.becauseCommitted(p)
-	case incident.Happened() && cause.Repair(r.Past.Actions().Before(placed), incident).Happened():
-		a.Conclude(engine.Good, "Completed", "The fault was over before % began, so there was nothing to undo", p.name())
-		a.BecauseOf(cause.Repair(r.Past.Actions(), incident))
-	case incident.Happened():
-		a.Conclude(engine.Good, "Completed", "% completed despite the fault, with nothing to undo", p.name())
-		a.Explain("Each message is resent until it is acknowledged. The order took %.", took)
-		a.BecauseOf(r.Past.Actions().From(incident).Before(ended).First(engine.IsRepair))
 	default:
 		a.Conclude(engine.Good, "Completed", "Every step of % committed, so there was nothing to undo", p.name())
+		r.becauseShipped(p)
 	}
-	if repeated.Happened() {
-		who := stepOf(repeated.Node)
+	r.becauseCommitted(p)
+	if who := stepOf(repeated.Node); repeated.Happened() {
 		a.Because(repeated, r.pin(p, who), "% recognizes the idempotency key and does not repeat its step", who.service())
-	} else {
-		r.becauseCommitted(p)
-	}
-	if len(a.Why) < 2 {
-		a.Because(r.memo(p, memoCommitted, Shipping), r.pin(p, Shipping), "Shipping ships the parcel")
 	}
 	r.becauseEnded(p)
+}
+
+func (r *report) becauseShipped(p *progress) {
+	r.a.Because(r.memo(p, memoCommitted, Shipping), r.pin(p, Shipping), "Shipping ships the parcel for %", p.name())
 }
 
 // becauseEnded adds an order's refund, or else its end.

@@ -21,9 +21,7 @@ func (r *report) explainOverride(p *progress) {
 		a.Verdict = engine.Degraded
 		a.Explain("Not all of its steps have been undone.")
 	}
-	if !r.becauseCommitted(p) {
-		a.Because(r.memo(p, memoPlaced, 0), "", "The Order service accepts %", p.name())
-	}
+	r.becauseBegun(p)
 	if r.memo(p, memoDeclined, who).Happened() {
 		a.Because(override, r.pin(p, who), "% chooses to decline %", who.service(), p.name())
 	} else {

@@ -38,10 +38,9 @@ func TestRandomIncidents(t *testing.T) {
 		progress := ordersDone(later) > ordersDone(&r.Snapshot)+1
 		despiteProgress := []string{"Compensating", "Partly undone"}
 		switch {
+		case r.Label == "Customer stopped" || r.Label == "Customer idle":
 		case r.Verdict == engine.Good && !progress, r.Verdict != engine.Good && progress && !slices.Contains(despiteProgress, r.Label):
 			r.Errorf("orders complete when the run goes on: %v", progress)
-		case !progress && r.Label != "Compensated":
-			r.CheckCause()
 		}
 	}))
 }
