@@ -1,18 +1,14 @@
 package transactions
 
 import (
-	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
-	"quorumlab/protocols/internal/storecard"
 	"quorumlab/protocols/stores/transactions/internal/anomaly"
 	"quorumlab/protocols/stores/transactions/internal/db"
-	"quorumlab/protocols/stores/transactions/internal/sql"
 )
 
 // What the server remembers for the answer. The number is a transaction's ID.
@@ -21,7 +17,7 @@ const (
 	commitTopic  = "commit"  // a sentence about a commit
 	errorTopic   = "error"   // a serialization failure or a deadlock, with its code and message
 	cancelTopic  = "cancel"  // the same for a wait that was given up, and for an error that a savepoint contained
-	anomalyTopic = "anomaly" // the transaction's end has revealed one
+	anomalyTopic = "anomaly" // the label of one that the transaction's end has revealed
 	refusedTopic = "refused" // an error of the model, with its code and message; the number is how many lines were dropped after it
 	orphanTopic  = "orphan"  // its client, whose connection has closed
 	idleTopic    = "idle"    // its client, whose session has timed out
@@ -74,47 +70,42 @@ func answer(a *engine.Answer) {
 	a.Count("Committed", "%", s.commits)
 	a.Count("Aborted", "%", s.aborts)
 	a.Count("Blocked sessions", "%", len(blocked)).When(len(blocked) > 0, engine.Degraded)
-	a.Count("Longest wait", "%", a.Service(engine.Second, nil).Slowest)
+	a.Count("Longest wait", "%", cause.Service(&a.Snapshot, engine.Second, nil).Slowest)
 
-	fault, failure := a.Past.Actions().Last(engine.IsFault), a.Past.Remembered(errorTopic).Last(nil)
-	lastStep, scripts := a.Past.Remembered(stepTopic).Last(nil), a.Past.Handled(Script{})
 	refusals := a.Past.Remembered(refusedTopic)
 	defer mentionRefusals(a, refusals)
-	canceled, idle := a.Past.Remembered(cancelTopic).Last(nil), a.Past.Remembered(idleTopic).Last(nil)
-	waiter, inDoubt := s.behindPrepared(blocked)
-	absence, absent := cause.Absence(a.Past.Actions(), databaseID)
 	switch {
-	case !started || len(a.Lost) > 0:
+	case !started:
+	case len(a.Lost) > 0:
+		explainLoss(a)
 	case s.graph.Total > 0:
 		explainAnomaly(a, s)
-	case down:
-		explainCrash(a, absence, preparedOnDisk(a.Running).Txns)
-	case absent == "is isolated":
-		a.Conclude(engine.Degraded, "Unreachable", "The server is isolated, so no statement can reach it")
-		a.Explain("Its committed rows are safe.")
-		a.BecauseOf(absence)
-		a.Because(absence, engine.AtName("locks"), "An open transaction keeps its locks until the server gives up on its session")
-		a.Because(a.Past.Present(), engine.At(databaseID), "There is no replica to take over")
-	case inDoubt != nil:
-		explainPrepared(a, s, inDoubt, waiter)
-	case len(blocked) > 0:
-		explainBlocked(a, blocked[0])
-	case len(s.db.Prepared) > 0:
-		explainPrepared(a, s, s.db.Txn(s.db.Prepared[0]), 0)
-	case a.Service(engine.Second, func(op engine.Op) bool { return !op.Refused() && !a.Member(op.Client).Down }).Failing:
-		// A statement has lost its connection or is overdue, which the page's general words describe.
-	case refusals.Last(nil).Event > max(lastStep.Event, fault.Event, failure.Event, scripts.Last(nil).Event, a.Past.Remembered(commitTopic).Last(nil).Event):
-		explainRefusal(a, refusals.Last(nil))
-	case len(scripts) > 0 && scripts.Last(nil).Event > max(lastStep.Event, fault.Event):
+	case !explainOutage(a, s, blocked):
+		explainLatest(a, s, refusals.Last(nil))
+	}
+}
+
+// explainLatest is for a server that every running session can use. It tells the latest thing of note.
+func explainLatest(a *engine.Answer, s *server, refusal engine.Moment) {
+	last := func(topic string) engine.Moment { return a.Past.Remembered(topic).Last(nil) }
+	step, failure, canceled, idle, resolved := last(stepTopic), last(errorTopic), last(cancelTopic), last(idleTopic), last(resolveTopic)
+	orphan, scripts, input := last(orphanTopic), a.Past.Handled(Script{}), a.Past.Handled(SQL{}).Last(nil)
+	restart, stopped := lastAtServer(a, "restart"), a.Select(func(m engine.Member) bool { return m.Down || m.Paused })
+	switch {
+	case refusal.Event > max(step.Event, restart.Event, failure.Event, scripts.Last(nil).Event, last(commitTopic).Event):
+		explainRefusal(a, refusal)
+	case scripts.Last(nil).Event > max(step.Event, restart.Event) && len(stopped) == 0:
 		a.Conclude(engine.Good, "Your turn", "The scripts are queued, and you choose the order of their statements")
 		for _, m := range scripts[max(0, len(scripts)-2):] {
 			a.Because(m, "", "% queues its transaction", m.Node)
 		}
 		a.Because(a.Past.Present(), engine.At(databaseID), "Let both sessions read before either commits, and see what the database allows")
-	case idle.Event > max(fault.Event, failure.Event, canceled.Event):
+	case idle.Event > max(restart.Event, failure.Event, canceled.Event):
 		explainIdle(a, idle)
-	case fault.Event > max(lastStep.Event, failure.Event, canceled.Event, a.Past.Remembered(resolveTopic).Last(nil).Event) && engine.Is("crash", "lose")(fault):
-		explainRecovery(a, s, fault)
+	case restart.Event > max(step.Event, failure.Event, canceled.Event, resolved.Event):
+		explainRestart(a, s)
+	case orphan.Event > max(input.Event, failure.Event, canceled.Event):
+		explainOrphan(a, orphan)
 	case canceled.Event > failure.Event:
 		explainCanceled(a, s, canceled)
 	case failure.Happened():
@@ -129,17 +120,35 @@ func answer(a *engine.Answer) {
 		}
 		becauseSteps(a, a.Past.Remembered(stepTopic), 2)
 		becauseSteps(a, a.Past.Remembered(commitTopic), 2)
-	case a.Past.Remembered(resolveTopic).Last(nil).Happened():
-		resolved := a.Past.Remembered(resolveTopic).Last(nil)
+	case resolved.Happened():
 		a.Conclude(engine.Good, "Rolled back", "The prepared transaction % was rolled back, and its locks are released", resolved.Text)
 		a.Because(a.Past.Remembered(prepareTopic).Last(of(db.XID(resolved.N))), engine.AtName("locks"), "% prepares", db.XID(resolved.N).String())
 		a.Because(resolved, engine.AtName("locks"), "ROLLBACK PREPARED undoes its writes")
-		a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
-	case cause.Repair(a.Past.Actions(), fault).Happened():
-		a.Conclude(engine.Good, "Recovered", "The fault is over, and no transaction has committed yet")
-		a.BecauseOf(fault)
-		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
-		a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
+		becauseAccepting(a)
+	case len(stopped) > 0:
+		a.Conclude(engine.Good, "Session stopped", "% no open transaction, so no lock is left behind", prose.NodesThat(stopped, "has", "have"))
+		a.Explain("A session that is down or paused sends no statements.")
+		becauseLastResponse(a)
+		becauseAccepting(a)
+	default:
+		a.Conclude(engine.Good, "No commits", "No transaction has committed yet")
+		a.Explain("An anomaly takes transactions that overlap and commit.")
+		becauseLastResponse(a)
+		becauseAccepting(a)
+	}
+}
+
+func becauseAccepting(a *engine.Answer) {
+	a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
+}
+
+// becauseLastResponse adds the last input that a session has finished.
+func becauseLastResponse(a *engine.Answer) {
+	for op := range a.Recent(a.History.Count()) {
+		if op.Acknowledged() {
+			a.Because(a.Past.Returned(op.ID), engine.At(op.Client), "% gets the response to its last statement", op.Client)
+			return
+		}
 	}
 }
 
@@ -179,54 +188,6 @@ func of(x db.XID) func(engine.Moment) bool {
 	return func(m engine.Moment) bool { return m.N == int64(x) }
 }
 
-func explainAnomaly(a *engine.Answer, s *server) {
-	found, revealed := s.graph.Last, a.Past.Remembered(anomalyTopic).Last(nil)
-	if found.Kind == 0 { // the server has restarted, and has kept only the count
-		a.Conclude(engine.Broken, "Anomaly", "% committed before the server crashed", say.Count(s.graph.Total, "anomaly", "anomalies"))
-		a.Explain("A restart doesn't undo committed transactions.")
-		becauseSteps(a, a.Past.Remembered(commitTopic).Before(revealed), 1)
-		a.Because(revealed, engine.AtName("graph"), "% ends, which reveals the anomaly", db.XID(revealed.N).String())
-		a.BecauseOf(a.Past.Actions().From(revealed).First(func(m engine.Moment) bool {
-			return m.Name == "crash" && m.Node == databaseID
-		}))
-		return
-	}
-	var txns []db.XID
-	for _, e := range found.Cycle {
-		txns = append(txns, e.From, e.To)
-	}
-	order.Numbers(txns)
-	txns = slices.Compact(txns)
-	var names []string
-	for _, x := range txns {
-		names = append(names, x.String())
-	}
-	onCall := func(r db.Row) bool { return r.Value != 0 }
-	if p := s.Params; found.Kind&anomaly.WriteSkew != 0 && p.Table == "doctors" && p.Tables == "" && !strings.Contains(found.Cycle[0].Key, "/") &&
-		!slices.ContainsFunc(s.db.Committed(sql.Where{}), onCall) {
-		a.Conclude(engine.Broken, "Write skew", "% committed, and now no doctor is on call", prose.List(names))
-		a.Explain("The rule is that one must stay on call. Each transaction alone keeps it, and they wrote different rows, so nothing conflicted.")
-	} else {
-		a.Conclude(engine.Broken, "Anomaly", "% caused an anomaly: %", prose.List(names), found.Title())
-	}
-	a.Explain("Their dependencies form a cycle, so they are not conflict-serializable: %.", inWords(found))
-	for _, x := range txns[:min(len(txns), 2)] {
-		if first := a.Past.Remembered(stepTopic).First(of(x)); len(txns) == 2 {
-			a.Because(first, "", "%", first.Text)
-		}
-	}
-	for _, x := range txns[:min(len(txns), 3)] {
-		if commit := a.Past.Remembered(commitTopic).Last(of(x)); int64(x) != revealed.N {
-			a.Because(commit, "", "%", commit.Text)
-		}
-	}
-	if commit := a.Past.Remembered(commitTopic).Last(of(db.XID(revealed.N))); commit.Happened() && len(found.Cycle) > 1 {
-		a.Because(revealed, engine.AtName("graph"), "%, which closes a cycle of dependencies", commit.Text)
-	} else {
-		a.Because(revealed, engine.AtName("graph"), "% ends, which reveals the anomaly", db.XID(revealed.N).String())
-	}
-}
-
 func explainAbort(a *engine.Answer, failure engine.Moment) {
 	victim := db.XID(failure.N)
 	code, message, _ := strings.Cut(failure.Text, ": ")
@@ -234,7 +195,7 @@ func explainAbort(a *engine.Answer, failure engine.Moment) {
 		a.Conclude(engine.Good, "Deadlock broken", "The database broke the deadlock by aborting %", victim.String())
 		a.Explain("% was waiting for a lock whose holder was waiting too, in a cycle.", victim.String())
 	} else {
-		a.Conclude(engine.Good, "No anomaly", "The database aborted %, and no anomaly committed", victim.String())
+		a.Conclude(engine.Good, "Anomaly prevented", "The database aborted %, and no anomaly committed", victim.String())
 	}
 	a.Explain("Its session got error %: %. The application has to retry such a transaction.", code, message)
 	earlier := a.Past.Remembered(stepTopic).Before(failure)
@@ -245,75 +206,4 @@ func explainAbort(a *engine.Answer, failure engine.Moment) {
 	a.Because(failure, engine.AtName("graph"), "% fails with error %, and its changes are undone", victim.String(), code)
 	commit := a.Past.Remembered(commitTopic).Last(of(db.XID(other.N)))
 	a.Because(commit, "", "%", commit.Text)
-}
-
-func explainBlocked(a *engine.Answer, id engine.NodeID) {
-	c, ok := engine.Find[*client](&a.Global, id)
-	if !ok || len(c.waiting.For) == 0 {
-		return
-	}
-	a.Conclude(engine.Degraded, "Blocked", "% is waiting for % to release %", id, db.Names(c.waiting.For), c.waiting.Key)
-	a.Explain("A transaction holds its locks until it commits or aborts.")
-	holder := a.Past.Remembered(stepTopic).Last(of(c.waiting.For[0]))
-	a.Because(holder, "", "%", holder.Text)
-	a.Because(a.Past.Sent(Query{}).Last(func(m engine.Moment) bool { return m.Node == id }), "", "% sends %", id, shorten(plainLine(c.query), maxQuoted))
-	a.Because(a.Past.Present(), engine.AtName("locks"), "The statement still waits for its lock")
-}
-
-func explainCrash(a *engine.Answer, fault engine.Moment, prepared []db.Txn) {
-	if storecard.Wiped(&a.Snapshot, databaseID) {
-		a.Conclude(engine.Degraded, "Unavailable", "The only server is down, and its disk is empty")
-	} else {
-		a.Conclude(engine.Degraded, "Unavailable", "The server is down, but its committed rows survive on disk")
-	}
-	a.Explain("No statement can run until it restarts.")
-	a.BecauseOf(fault)
-	if len(prepared) > 0 {
-		a.Explain("The prepared transaction % is on disk too, and will hold its locks again after the restart.", shorten(gidOf(&prepared[0]), maxQuoted))
-		a.Because(fault, engine.AtName("locks"), "Open transactions abort, but a prepared one survives")
-	} else {
-		a.Because(fault, engine.AtName("locks"), "Locks and uncommitted changes were only in memory, so any open transaction aborts")
-	}
-	a.Because(a.Past.Present(), engine.At(databaseID), "There is no replica to take over")
-}
-
-// explainRecovery concludes that the server is running after its own crash or a session's.
-func explainRecovery(a *engine.Answer, s *server, crash engine.Moment) {
-	restart, orphan := a.Past.Actions().From(crash).First(engine.Is("restart")), a.Past.Remembered(orphanTopic).From(crash).First(nil)
-	a.BecauseOf(crash)
-	switch open := s.txnOf(crash.Node); {
-	case crash.Node == databaseID:
-		a.Conclude(engine.Good, "Recovered", "The server has restarted with %", say.Count(tableRows(s.db.Checkpoint()), "committed row", "committed rows"))
-		a.BecauseOf(restart)
-	case orphan.Happened():
-		a.Conclude(engine.Good, "Rolled back", "The server aborted %'s transaction, and released its locks", orphan.Text)
-		a.Because(orphan, engine.AtName("locks"), "The connection closes, so the server aborts %", db.XID(orphan.N).String())
-	case open != nil:
-		a.Conclude(engine.Degraded, "Locks held", "% has crashed, but the server still keeps % open", crash.Node, open.ID.String())
-		a.Because(a.Past.Present(), engine.AtName("locks"), "The server has not noticed that the connection is gone")
-	default:
-		a.Conclude(engine.Good, "Unaffected", "% crashed outside a transaction, so it held no locks", crash.Node)
-		a.Because(crash, engine.AtName("locks"), "% has no open transaction for the server to abort", crash.Node)
-		a.BecauseOf(restart)
-	}
-	a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
-}
-
-// inWords spells out the dependencies of an anomaly, each with its label in the graph.
-func inWords(found anomaly.Anomaly) string {
-	if found.Kind&(anomaly.G1a|anomaly.G1b) != 0 {
-		return found.Witness()
-	}
-	var edges []string
-	for _, e := range found.Cycle {
-		who, verb, whose := e.To, "overwrote", e.From
-		switch e.Dependency {
-		case anomaly.WR:
-			verb = "saw"
-		case anomaly.RW:
-			who, verb, whose = e.From, "missed", e.To
-		}
-		edges = append(edges, engine.Sprint("% % %'s write to row % (%)", who.String(), verb, whose.String(), e.Key, e.Dependency.String()))
-	}
-	return prose.List(edges)
 }

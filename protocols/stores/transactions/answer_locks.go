@@ -45,13 +45,12 @@ func explainPrepared(a *engine.Answer, s *server, t *db.Txn, waiter engine.NodeI
 		a.Explain("pg_prepared_xacts lists %.", say.Count(others, "other", "others"))
 	}
 	preparation := a.Past.Remembered(prepareTopic).Last(of(t.ID))
-	crash := a.Past.Actions().From(preparation).Last(func(m engine.Moment) bool { return m.Name == "crash" && m.Node == databaseID })
 	if step := a.Past.Remembered(stepTopic).Last(of(t.ID)); !t.Recovered || waiter == 0 {
 		a.Because(step, "", "%", step.Text)
 	}
 	a.Because(preparation, engine.AtName("locks"), "% prepares as %, so the server can no longer abort it", t.ID.String(), gid)
 	if t.Recovered {
-		a.Because(crash, engine.At(databaseID), "The server crashes, but % and its locks are on disk", t.ID.String())
+		a.Because(lastAtServer(a, "restart"), engine.At(databaseID), "The server restarts, and recovers % and its locks from disk", t.ID.String())
 	}
 	if c, ok := engine.Find[*client](&a.Global, waiter); ok {
 		a.Because(a.Past.Sent(Query{}).Last(func(m engine.Moment) bool { return m.Node == waiter }), "", "% sends %", waiter, shorten(plainLine(c.query), maxQuoted))
@@ -78,7 +77,18 @@ func explainCanceled(a *engine.Answer, s *server, failure engine.Moment) {
 	a.Because(other, "", "%", other.Text)
 	a.Because(failure, engine.AtName("locks"), "% gets error %", victim.String(), code)
 	becauseSteps(a, a.Past.Remembered(commitTopic).From(failure), 2)
-	a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
+	becauseAccepting(a)
+}
+
+// explainOrphan is for a transaction that the server has aborted because its connection closed.
+func explainOrphan(a *engine.Answer, orphan engine.Moment) {
+	victim := db.XID(orphan.N)
+	a.Conclude(engine.Good, "Session lost", "The server aborted %'s transaction, and released its locks", orphan.Text)
+	step := a.Past.Remembered(stepTopic).Last(of(victim))
+	a.Because(step, "", "%", step.Text)
+	a.Because(orphan, engine.AtName("locks"), "The connection closes, so the server aborts %", victim.String())
+	becauseSteps(a, a.Past.Remembered(commitTopic).From(orphan), 1)
+	becauseAccepting(a)
 }
 
 func explainIdle(a *engine.Answer, ended engine.Moment) {
@@ -88,5 +98,18 @@ func explainIdle(a *engine.Answer, ended engine.Moment) {
 	step := a.Past.Remembered(stepTopic).Last(of(victim))
 	a.Because(step, "", "%", step.Text)
 	a.Because(ended, engine.AtName("locks"), "The timeout expires, so the server aborts %", victim.String())
-	a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
+	becauseAccepting(a)
+}
+
+func explainBlocked(a *engine.Answer, id engine.NodeID) {
+	c, ok := engine.Find[*client](&a.Global, id)
+	if !ok || len(c.waiting.For) == 0 {
+		return
+	}
+	a.Conclude(engine.Degraded, "Blocked", "% is waiting for % to release %", id, db.Names(c.waiting.For), c.waiting.Key)
+	a.Explain("A transaction holds its locks until it commits or aborts.")
+	holder := a.Past.Remembered(stepTopic).Last(of(c.waiting.For[0]))
+	a.Because(holder, "", "%", holder.Text)
+	a.Because(a.Past.Sent(Query{}).Last(func(m engine.Moment) bool { return m.Node == id }), "", "% sends %", id, shorten(plainLine(c.query), maxQuoted))
+	a.Because(a.Past.Present(), engine.AtName("locks"), "The statement still waits for its lock")
 }

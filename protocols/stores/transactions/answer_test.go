@@ -1,19 +1,23 @@
 package transactions
 
 import (
-	"slices"
 	"testing"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
-	"quorumlab/protocols/sim"
 )
 
 func TestCardsAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "isolate n1", Verdict: engine.Degraded, Says: "The server is isolated", Blames: "isolate n1"},
 		{Incidents: "Run a race; Crash the server; Restart", Verdict: engine.Broken,
-			Says: "1 anomaly committed before the server crashed", Blames: "crash n1"},
+			Says: "1 anomaly committed before the server crashed", Blames: "command c1 sql \"BEGIN"},
+		{Incidents: "pause n1", Verdict: engine.Degraded, Says: "The server is paused", Blames: "pause n1"},
+		{Incidents: "isolate c2", Verdict: engine.Degraded, Says: "c2 cannot reach the server", Blames: "isolate c2"},
+		{Incidents: "pause c2", Verdict: engine.Good, Says: "c2 has no open transaction"},
+		{Incidents: "isolate n1; heal", Verdict: engine.Good, Says: "No transaction has committed yet"},
+		{Incidents: "lose n1; Restart", Verdict: engine.Good, Says: "restarted on an empty disk", Blames: "lose n1"},
+		{Incidents: "Run a race; lose n1", Verdict: engine.Broken, Says: "2 acknowledged commits were lost", Blames: "lose n1"},
 	})
 }
 
@@ -34,9 +38,6 @@ func TestRandomIncidents(t *testing.T) {
 		if p := r.Params.(Params); p.DefaultTransactionIsolation == "serializable" {
 			r.Expect("Anomalies", 0)
 		}
-		unanswered := slices.ContainsFunc(stagetest.Ops[any](r), func(op sim.Op) bool { return op.Open() || op.Unsure() })
-		if r.Title != "" || !unanswered { // the page describes a lost connection in general terms
-			r.CheckCard()
-		}
+		r.CheckCard()
 	})
 }

@@ -275,7 +275,7 @@ func (s *step) Ended(t anomaly.Txn) {
 	}
 	if a := s.graph.Add(t); a.Kind != 0 {
 		s.anomalies = append(s.anomalies, a)
-		s.out.Remember(anomalyTopic, "", int64(t.ID))
+		s.out.Remember(anomalyTopic, labelOf(a), int64(t.ID))
 	}
 	s.rememberEnd(&t)
 	s.out.Observe(ended{Txn: t, Weakened: t.Level < s.db.Options.DefaultLevel})
