@@ -6,7 +6,9 @@ import "quorumlab/protocols/engine"
 func answer(a *engine.Answer) {
 	id, n := specification(&a.Snapshot)
 	all, undecided := len(n.rmState), n.count(working)+n.count(prepared)
-	commits, aborts := a.Past.Handled(DecideCommit{}), a.Past.Handled(DecideAbort{})
+	restart := a.Past.Actions().Last(engine.Is("restart")) // there is no disk, so earlier steps have left no trace
+	prepares := a.Past.Handled(Prepare{}).From(restart)
+	commits, aborts := a.Past.Handled(DecideCommit{}).From(restart), a.Past.Handled(DecideAbort{}).From(restart)
 	commit, abort := commits.First(nil), aborts.First(nil)
 	a.Count("Prepared", "%", n.count(prepared)).Noting("of % resource managers (RMs)", all)
 	a.Count("Committed", "%", n.count(committed)).When(n.isSplit(), engine.Broken)
@@ -25,9 +27,16 @@ func answer(a *engine.Answer) {
 		because(abort, "aborts")
 		a.Because(commit, canCommit, "The guard canCommit is false, but the injected bug ignores it")
 		because(commit, "commits")
+	case a.Member(id).Down || a.Member(id).Paused:
+		a.Conclude(engine.Degraded, "Stopped", "No RM can take a step while % is not running", id)
+		a.Explain("This one node holds the state of every RM, and the specification models no failures.")
+		because(prepares.Last(nil), "prepares")
+		because(commit, "commits")
+		because(abort, "aborts")
+		a.Because(a.Past.Present(), engine.At(id), "No action runs, with % of % RMs decided", all-undecided, all)
 	case n.start.CommitAlone && undecided < all: // the guards below don't hold
 	case n.count(aborted) > 0 && abort.Happened():
-		a.Conclude(engine.Good, "Consistent", "After % aborts, no RM can commit", actor(abort))
+		a.Conclude(engine.Good, "Aborted", "After % aborts, no RM can commit", actor(abort))
 		a.Explain("Commit requires every RM to be prepared or committed, and an abort is final.")
 		because(abort, "aborts, which it may because no RM has committed")
 		a.Because(abort, canCommit, "The guard canCommit can never become true now")
@@ -37,23 +46,30 @@ func answer(a *engine.Answer) {
 			a.Because(a.Past.Present(), notCommitted, "The guard notCommitted stays true, so any other RM may still abort")
 		}
 	case n.count(committed) > 0 && commit.Happened():
-		a.Conclude(engine.Good, "Consistent", "After % commits, no RM can abort", actor(commit))
+		a.Conclude(engine.Good, "Committed", "After % commits, no RM can abort", actor(commit))
 		a.Explain("Abort requires that no RM has committed, and a commit is final.")
 		if n.canCommit() {
-			a.Because(a.Past.Handled(Prepare{}).Last(nil), canCommit, "The last RM prepares, so canCommit is true")
+			a.Because(prepares.Last(nil), canCommit, "The last RM prepares, so canCommit is true")
 		}
 		because(commit, "commits")
 		a.Because(commit, notCommitted, "The guard notCommitted is false from now on, which disables Abort")
 	default:
 		a.Conclude(engine.Good, "Undecided", "No RM has decided, so either outcome is possible")
-		a.Explain("% of % are prepared, and any of them may still abort.", n.count(prepared), all)
-		because(a.Past.Handled(Prepare{}).First(nil), "prepares")
+		a.Explain("With % of % prepared, any RM may still abort.", n.count(prepared), all)
+		because(prepares.First(nil), "prepares")
 		if n.canCommit() {
-			a.Because(a.Past.Handled(Prepare{}).Last(nil), canCommit, "The last RM prepares, which enables Commit")
+			a.Because(prepares.Last(nil), canCommit, "The last RM prepares, which enables Commit")
 		} else {
 			a.Because(a.Past.Present(), canCommit, "Commit is disabled while an RM is working")
 		}
 		a.Because(a.Past.Present(), notCommitted, "Abort stays enabled until an RM commits")
+	}
+	for _, decision := range [...]engine.Moment{a.Past.Handled(DecideCommit{}).First(nil), a.Past.Handled(DecideAbort{}).First(nil)} {
+		forgotten := decision.Happened() && decision.Event < restart.Event
+		if forgotten && a.Title != "" && a.Verdict == engine.Good {
+			a.Verdict, a.Label = engine.Degraded, "Decision forgotten"
+			a.Explain("But % had decided before % restarted. The specification has no disk, so every RM began again.", actor(decision), id)
+		}
 	}
 }
 

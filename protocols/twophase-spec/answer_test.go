@@ -28,6 +28,11 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Settings: "tm-abort=1h", Incidents: "isolate r1", Verdict: engine.Degraded,
 			Says: "cannot hear from every RM", Blames: "isolate r1"},
+		{Incidents: "Prepare every RM; crash r1; restart r1", Verdict: engine.Degraded, Says: "r1 has forgotten that the TM committed"},
+		{Incidents: "Kill the TM; restart t1", Verdict: engine.Degraded, Says: "lacks Prepared from r2", Blames: "crash t1"},
+		{Incidents: "pause t1", Verdict: engine.Degraded, Says: "The TM is paused", Blames: "pause t1"},
+		{Incidents: "crash r3; Abort at the TM", Verdict: engine.Degraded, Says: "r3 is still working", Blames: "crash r3"},
+		{Incidents: "Abort at the TM; crash t1", Verdict: engine.Good, Says: "3 of 3 RMs have followed it"},
 	})
 }
 
