@@ -63,6 +63,9 @@
 //
 // # Injectable bugs
 //
+//   - acks-before-fsync: a follower acknowledges entries before they are on disk. If it crashes before the sync, a committed entry is
+//     on less than a majority, and a server that lacks it can be elected (Figure 2, "persistent state"). A run shows this only if
+//     syncs take time, as with fsync=50ms.
 //   - count-old-terms: a leader commits entries from earlier terms once they are on a majority of servers. Committed entries can then
 //     be overwritten (Figure 8, §5.4.2).
 //   - switch-at-once: a membership change goes straight to C_new, without C_old,new. Two disjoint majorities can then decide

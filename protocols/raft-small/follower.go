@@ -37,7 +37,12 @@ func (s *server) matches(m AppendEntries) bool {
 // acknowledge tells a leader that its entries are stored, and applies those that it has committed.
 func (s *server) acknowledge(from engine.NodeID, m AppendEntries, out *engine.Out) {
 	matched := m.PrevLogIndex + len(m.Entries)
-	out.Send(from, AppendEntriesReply{Term: m.Term, Success: true, MatchIndex: matched})
+	reply := AppendEntriesReply{Term: m.Term, Success: true, MatchIndex: matched}
+	if s.Params.AcksBeforeFsync {
+		out.SendUnsynced(from, reply)
+	} else {
+		out.Send(from, reply)
+	}
 	if to := min(m.LeaderCommit, matched, s.last()); to > s.commit {
 		s.sayLearned(to, out)
 		s.apply(to, out)
@@ -101,6 +106,9 @@ func (s *server) store(from engine.NodeID, m AppendEntries, out *engine.Out) {
 		out.Aside("% receives a heartbeat from %, the leader of term %, and resets its election timer.", s.ID, from, s.Term)
 	}
 	s.append(out, rest...)
+	if len(rest) > 0 && s.Params.AcksBeforeFsync {
+		out.Note("% acknowledges the append without waiting for fsync.", s.ID)
+	}
 }
 
 // news returns the entries of a message that the log lacks, and the index at which they go.

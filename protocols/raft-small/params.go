@@ -22,6 +22,8 @@ type Params struct {
 
 	CountOldTerms bool `mistake:"a leader commits entries from earlier terms by counting replicas"`
 	SwitchAtOnce  bool `mistake:"membership changes in one step, without the joint configuration C_old,new"`
+
+	AcksBeforeFsync bool `mistake:"a follower acknowledges entries before they are on disk"`
 }
 
 // defaults have the paper's election timeouts (§9.3), and three heartbeats in the shortest of them.

@@ -84,6 +84,18 @@ func TestASearchFindsThatCountingOldTermsLosesWhatIsCommitted(t *testing.T) {
 	}
 }
 
+func TestASearchFindsThatAcknowledgingBeforeFsyncLosesWhatIsCommitted(t *testing.T) {
+	hasty := explored()
+	hasty.AcksBeforeFsync = true
+	o := search.Options{Commands: []engine.Asked{tell(n(1), Propose{"red"})}, Params: hasty}
+	if v := searched(t, o, engine.Faults{Timeouts: 2, Crashes: 1}).Violation; v == nil || v.Name != "durability" {
+		t.Errorf("expected red to be lost, got %+v", v)
+	}
+	if r := searched(t, o, engine.Faults{Timeouts: 2}); !r.Exhausted || r.Violation != nil {
+		t.Errorf("without a crash: %+v", r.Violation)
+	}
+}
+
 func TestASearchFindsThatSwitchingAtOnceSplitsTheCluster(t *testing.T) {
 	const figure10 = " nodes=5 members=3\ncommand n3 campaign\nrun 100ms\n"
 	asked := []engine.Asked{tell(n(3), Reconfigure{servers(1, 2, 3, 4, 5).ids()})}
