@@ -208,6 +208,9 @@ func TestALeaderWithoutAVoteAnswersNoReads(t *testing.T) {
 	c.holds("open c1")
 	c.says("n1 drops n3's ReadIndex request: it is no longer a voter. The client will retry.")
 	c.says("n1 rejects c1's read: it is no longer a voter.")
+	if notes := c.notes(); strings.Contains(notes, "n1 delays the read") {
+		t.Errorf("it also delays the read that it rejects:\n%s", notes)
+	}
 	c.do("command n1 propose key=x value=1")
 	if _, refused := c.Ops()[len(c.Ops())-1].Out.(Refused); !refused {
 		t.Error("it takes a proposal")

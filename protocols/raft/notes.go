@@ -43,10 +43,11 @@ func (s *server) explain(in engine.Input, was *look, rd *lib.Ready, out *engine.
 	case Transfer:
 		a.handsOver(raftID(e.To))
 	case ClientRequest:
-		if e.How == howReadIndex {
-			a.reads(in.From)
-		} else {
+		rejectsReads := a.leads() && !a.isVoter() // readIndex has said so
+		if e.How != howReadIndex {
 			a.appends(e.Op, in.From)
+		} else if !rejectsReads {
+			a.reads(in.From)
 		}
 	case Propose:
 		o, _ := opOf(e)

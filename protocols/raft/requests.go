@@ -39,7 +39,11 @@ func (s *server) request(client engine.NodeID, r ClientRequest, out *engine.Out)
 	}
 	q := request{client, r.Session, r.Seq, r.Op}
 	if err := s.rn.Propose(appendRequest(nil, &q)); err != nil {
-		out.Note("% rejects %'s request: it is transferring leadership to %.", s.ID, client, serverID(s.raft.transferee()))
+		if to := s.raft.transferee(); to != lib.None {
+			out.Note("% rejects %'s request: it is transferring leadership to %.", s.ID, client, serverID(to))
+		} else {
+			out.Note("% rejects %'s request: it is no longer a member.", s.ID, client)
+		}
 		out.Send(client, NotLeader{Session: r.Session, Seq: r.Seq})
 		return true
 	}
