@@ -6,7 +6,6 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
-	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 )
@@ -52,7 +51,7 @@ func answer(a *engine.Answer) {
 		} else if !b.proposed.Happened() {
 			a.Because(b.waited, t.pin(b), "% has enough promises, but chooses to wait", b.proposer)
 		}
-		a.Because(a.Past.Present(), t.rowOf(b), "% of the % acceptors needed have accepted", len(b.accepted), t.majority())
+		t.becauseStarved(b)
 	}
 }
 
@@ -118,39 +117,38 @@ func (h *history) running() int {
 	return len(h.Select(func(m engine.Member) bool { return !m.Down && !m.Paused && m.ID.Index() <= h.acceptors }))
 }
 
-// obstacle returns the latest of the faults that keep a proposer from a majority of the acceptors, if they do.
-func (h *history) obstacle(id engine.NodeID) (latest engine.Moment) {
-	actions, reachable := h.Past.Actions(), h.acceptors
-	if m := cause.Outage(actions, id); m.Happened() {
-		return m
-	}
+// cutOff reports whether faults keep a server from a majority of the acceptors.
+func (h *history) cutOff(id engine.NodeID) bool {
+	reachable := 0
 	for i := range h.acceptors {
-		if m := cause.Apart(actions, id, engine.ID('n', i+1)); m.Happened() {
-			if reachable--; m.At > latest.At || !latest.Happened() {
-				latest = m
-			}
+		if !cause.Apart(h.Past.Actions(), id, engine.ID('n', i+1)).Happened() {
+			reachable++
 		}
 	}
-	if reachable >= h.majority() {
-		return engine.Moment{}
-	}
-	return latest
+	return reachable < h.majority()
 }
 
 // hasQuorum reports whether some server can reach a majority of the acceptors.
 func (h *history) hasQuorum() bool {
-	return slices.ContainsFunc(h.Members, func(m engine.Member) bool { return !h.obstacle(m.ID).Happened() })
+	return slices.ContainsFunc(h.Members, func(m engine.Member) bool { return !h.cutOff(m.ID) })
 }
 
-// blocked returns a proposer that can't reach a majority, or whose ballot has timed out since the last repair and whose next has no
+// keepers counts the acceptors whose disks still have a vote in a ballot or a higher one.
+func (h *history) keepers(b *ballot) int {
+	return len(h.Select(func(x engine.Member) bool {
+		return h.votes.From(h.lostDisk(x.ID)).First(func(m engine.Moment) bool { return m.Node == x.ID && int(m.N) >= b.number }).Happened()
+	}))
+}
+
+// blocked returns a proposer that can't reach a majority, or whose ballot since the last repair has timed out and whose next has no
 // quorum either. It returns 0 if there is none.
 func (h *history) blocked() engine.NodeID {
 	repair := h.Past.Actions().Last(engine.IsRepair)
 	for _, id := range h.active() {
 		b := h.lastOf(id)
 		timeout := h.last(func(o *ballot) bool { return o.proposer == id && o.timedOut.Event == b.prepared.Event })
-		starved := timeout != nil && timeout.timedOut.Event > repair.Event && !b.proposed.Happened() && !b.preempted.Happened()
-		if h.obstacle(id).Happened() || starved && !timeout.hindered() && !b.hindered() {
+		starved := timeout != nil && timeout.prepared.Event > repair.Event && !b.proposed.Happened() && !b.preempted.Happened()
+		if h.cutOff(id) || starved && !timeout.hindered() && !b.hindered() {
 			return id
 		}
 	}
@@ -174,8 +172,27 @@ func (t teller) pin(b *ballot) engine.End {
 	return proposerEnd(b.proposer)
 }
 
+// becauseNow adds a step about the present, unless the last event is a fault, whose step it would replace.
+func (t teller) becauseNow(pin engine.End, format string, args ...any) {
+	if now := t.Past.Present(); now.Event != cause.LastFault(t.Past).Event {
+		t.a.Because(now, pin, format, args...)
+	}
+}
+
+// becausePrepared adds the start of a ballot, and what led to it.
 func (t teller) becausePrepared(b *ballot) {
-	t.a.Because(b.prepared, t.pin(b), "% wants %, and asks the acceptors to promise ballot %", b.proposer, short(b.wanted), b.number)
+	timeout := t.last(func(o *ballot) bool { return o.timedOut.Event == b.prepared.Event })
+	restart := t.Past.Actions().Last(func(m engine.Moment) bool {
+		return m.Name == "restart" && m.Node == b.proposer && m.At == b.prepared.At
+	})
+	switch {
+	case timeout != nil:
+		t.a.Because(b.prepared, t.pin(b), "Ballot % times out, so % starts ballot %", timeout.number, b.proposer, b.number)
+	case restart.Happened():
+		t.a.Because(b.prepared, t.pin(b), "% restarts, and tries % again with ballot %", b.proposer, short(b.wanted), b.number)
+	default:
+		t.a.Because(b.prepared, t.pin(b), "% wants %, and asks the acceptors to promise ballot %", b.proposer, short(b.wanted), b.number)
+	}
 }
 
 func (t teller) becauseProposed(b *ballot) {
@@ -199,138 +216,27 @@ func (t teller) becauseChosen(b *ballot) {
 		short(b.value), b.number)
 }
 
-// explainChoice tells why a ballot's value won. blocked is a proposer that can't find that out, if there is one.
-func (t teller) explainChoice(won *ballot, blocked engine.NodeID) {
-	a, value, at := t.a, short(won.value), t.chosenAt(won)
-	proposals := t.proposals()
-	loser := -1 // the latest
-	for i, p := range proposals {
-		if p.wanted != won.value && (loser < 0 || p.first > proposals[loser].first) {
-			loser = i
-		}
-	}
-	fault := a.Past.Actions().Last(engine.IsFault)
-	t.becauseChosen(won)
-	switch {
-	case blocked != 0:
-		a.Conclude(engine.Degraded, "Blocked", "The value % is chosen, but % can't reach a majority to learn it", value, blocked)
-		if a.Explain("No other value can ever be chosen."); t.Member(blocked).Paused {
-			a.Conclude(engine.Degraded, "Blocked", "The value % is chosen, but % is paused and has not learned it", value, blocked)
-		} else {
-			a.Explain("% keeps starting higher ballots until % acceptors respond.", blocked, t.majority())
-		}
-		t.becauseProposed(won)
-		a.BecauseOf(cmp.Or(t.obstacle(blocked), fault))
-		t.becauseStarved(t.lastOf(blocked))
-	case loser >= 0:
-		t.explainWin(won, proposals[loser])
-	default:
-		a.Conclude(engine.Good, "Chosen", "The value % is chosen: % of % accepted it in ballot %", value, len(won.accepted), t.acceptors, won.number)
-		switch down := t.acceptors - t.running(); {
-		case len(t.knowing()) == 0 && len(t.active()) == 0:
-			a.Conclude(engine.Good, "Chosen", "The value % stays chosen, although no running server knows it", value)
-			a.Explain("The acceptors have it on disk. Every majority includes one of them, so any later proposer must adopt %.", value)
-		case fault.Event > at.Event:
-			a.Explain("The fault came too late to change that: any later proposer must adopt %.", value)
-		case down > 0:
-			a.Explain("Any majority is enough, so Paxos can do without %, and % down.", say.Count(t.acceptors-t.majority(), "acceptor", "acceptors"),
-				say.Count(down, "is", "are"))
-		default:
-			a.Explain("Every majority includes one of those acceptors, so any later proposer must adopt %.", value)
-		}
-		a.BecauseOf(fault)
-		if repair := a.Past.Actions().From(fault).Before(won.proposed).Last(engine.IsRepair); repair.Happened() {
-			a.BecauseOf(repair)
-		} else {
-			t.becausePrepared(won)
-		}
-		t.becauseProposed(won)
-	}
-	if len(t.knowing()) == 0 && !t.hasQuorum() && blocked == 0 {
-		a.Verdict, a.Label = engine.Degraded, "Unavailable"
-		a.Explain("No server can learn it until % acceptors can communicate.", t.majority())
-	}
-}
-
-// explainLuck describes a run in which only one value is chosen, although a person made a server break a rule.
-func (t teller) explainLuck(won *ballot, breach engine.Moment) {
-	t.a.Conclude(engine.Degraded, "At risk", "The value % is chosen, but % broke a safety rule", short(won.value), breach.Node)
-	t.a.Explain("No second value is chosen so far. Paxos rules one out only if every server follows its rules.")
-	t.becausePrepared(won)
-	t.a.Because(breach, "", "%", breach.Text)
-	t.becauseChosen(won)
-}
-
-// explainWin tells why a chosen value beat the one that another proposer wanted.
-func (t teller) explainWin(won *ballot, loser proposal) {
-	a, value, lost, called := t.a, short(won.value), short(loser.wanted), t.a.Past.Called(loser.first)
-	beaten := t.last(func(b *ballot) bool { return b.proposer == loser.by && b.number < won.number })
-	adoption := t.last(func(b *ballot) bool { return b.proposer == loser.by && b.adopted() && b.value == won.value })
-	switch {
-	case called.Event > t.chosenAt(won).Event:
-		a.Conclude(engine.Good, "Chosen", "The value % wins: it was chosen before % asked for %", value, loser.by, lost)
-		a.Explain("A higher ballot can't change a chosen value. Any two majorities overlap, so a promise reports %, and its proposer must adopt it.", value)
-		a.Because(called, proposerEnd(loser.by), "% is asked to propose %", loser.by, lost)
-		t.becauseProposed(won)
-	case beaten != nil && !beaten.hindered() && !won.adopted():
-		a.Conclude(engine.Good, "Chosen", "The value % wins: its higher ballot kept % from being chosen", value, lost)
-		a.Explain("An acceptor that has promised ballot % rejects ballot %. Had % been chosen first, no ballot could have changed that.",
-			won.number, beaten.number, lost)
-		a.Explain("With a very short backoff, two proposers can keep preempting each other.")
-		a.Because(won.prepared, t.pin(won), "% wants %, and starts ballot %, which outranks %'s ballot %", won.proposer, value, won.number,
-			loser.by, beaten.number)
-		t.becauseProposed(won)
-	default:
-		a.Conclude(engine.Good, "Chosen", "The value % wins: it was the first that a majority accepted", value)
-		if won.adopted() {
-			a.Conclude(engine.Good, "Chosen", "The value % wins: a promise reported it, so ballot % adopted it", value, won.number)
-			a.Explain("% could not tell whether % was already chosen, so it was the only safe value.", won.proposer, value)
-			origin := t.last(func(b *ballot) bool { return b.number < won.number && b.value == won.value && !b.adopted() })
-			if origin != nil {
-				t.becauseProposed(origin)
-			}
-		} else {
-			a.Explain("From then on, every majority of promises reports %, so no ballot can carry %.", value, lost)
-			a.Because(called, proposerEnd(loser.by), "% is asked to propose %", loser.by, lost)
-		}
-		t.becauseProposed(won)
-	}
-	learned := t.learned.Last(func(m engine.Moment) bool { return m.Node == loser.by })
-	if adoption != nil && adoption != won {
-		t.becauseProposed(adoption)
-	} else if learned.Happened() && learned.Event < called.Event {
-		a.Because(called, proposerEnd(loser.by), "% has already learned %, so it returns that without a ballot", loser.by, value)
-	} else if learned.Happened() {
-		a.Because(learned, proposerEnd(loser.by), "% wanted %, but learns that % is chosen", loser.by, lost, value)
-	}
-}
-
 // becauseStarved adds the state of a ballot that lacks a quorum.
 func (t teller) becauseStarved(b *ballot) {
 	if len(b.accepted) >= t.majority() {
-		t.a.Because(t.Past.Present(), t.pin(b), "% has not counted % Accepted messages for ballot %", b.proposer, t.majority(), b.number)
+		t.becauseNow(t.pin(b), "% has not counted % Accepted messages for ballot %", b.proposer, t.majority(), b.number)
 	} else if b.proposed.Happened() {
-		t.a.Because(t.Past.Present(), t.pin(b), "Ballot % has % of the % acceptances it needs", b.number, len(b.accepted), t.majority())
+		t.becauseNow(t.pin(b), "Ballot % has % of the % acceptances it needs", b.number, len(b.accepted), t.majority())
 	} else {
-		t.a.Because(t.Past.Present(), t.pin(b), "Ballot % has % of the % promises it needs", b.number, len(b.reports), t.majority())
+		t.becauseNow(t.pin(b), "Ballot % has % of the % promises it needs", b.number, len(b.reports), t.majority())
 	}
 }
 
 func (t teller) explainBlocked(b *ballot) {
 	a := t.a
-	a.Conclude(engine.Degraded, "Blocked", "Nothing is chosen, because % can't reach % of the % acceptors", b.proposer, t.majority(), t.acceptors)
-	fault := cmp.Or(t.obstacle(b.proposer), a.Past.Actions().Last(engine.IsFault))
-	if a.BecauseOf(fault); t.Member(b.proposer).Paused {
-		a.Conclude(engine.Degraded, "Blocked", "Nothing is chosen, because % is paused in the middle of its proposal", b.proposer)
-		a.Explain("Paxos does not need that proposer: another one can start a higher ballot.")
+	if t.Member(b.proposer).Paused {
+		a.Conclude(engine.Degraded, "Proposer paused", "Nothing is chosen, because % is paused in the middle of its proposal", b.proposer)
+		a.Explain("Paxos does not need that proposer: any server that reaches a majority can start a higher ballot.")
 	} else {
+		a.Conclude(engine.Degraded, "Blocked", "Nothing is chosen, because % can't reach % of the % acceptors", b.proposer, t.majority(), t.acceptors)
 		a.Explain("Paxos waits rather than risk two values: a minority can't know what the other acceptors have accepted.")
 	}
-	if old := t.last(func(o *ballot) bool { return o.proposer == b.proposer && o.timedOut.Event > fault.Event }); old != nil {
-		a.Because(old.timedOut, t.rowOf(old), "Ballot % times out, so % starts a higher one", old.number, b.proposer)
-	} else {
-		t.becausePrepared(b)
-	}
+	t.becausePrepared(b)
 	t.becauseStarved(b)
 }
 
@@ -363,10 +269,7 @@ func (t teller) explainAbandoned(b *ballot) {
 		a.Explain("No server can take over until % acceptors can communicate.", t.majority())
 	}
 	t.becausePrepared(b)
-	a.BecauseOf(a.Past.Actions().From(b.prepared).First(func(m engine.Moment) bool {
-		return m.Node == b.proposer && engine.Is("crash", "lose", "remove")(m)
-	}))
-	a.Because(a.Past.Present(), t.rowOf(b), "Acceptors only respond, and no server is proposing")
+	t.becauseNow(t.rowOf(b), "Acceptors only respond, and no server is proposing")
 }
 
 func (t teller) explainDisagreement(first, second *ballot) {
@@ -387,6 +290,13 @@ func (t teller) explainDisagreement(first, second *ballot) {
 		return
 	}
 	for _, r := range high.reports {
+		vote := low.accepted.First(func(m engine.Moment) bool { return m.Node == r.from })
+		loss := t.Past.Actions().From(vote).Before(high.proposed).First(func(m engine.Moment) bool { return m.Name == "lose" && m.Node == r.from })
+		if vote.Happened() && loss.Happened() && r.voted < low.number {
+			a.Explain("Paxos assumes that acceptors keep their votes. % had forgotten its vote when it promised ballot %.", r.from, high.number)
+			a.Because(loss, "", "% loses its disk, and so forgets its vote for %", r.from, short(low.value))
+			break
+		}
 		if m := low.accepted.From(high.proposed).First(func(m engine.Moment) bool { return m.Node == r.from }); m.Happened() {
 			a.Because(m, "", "% accepts ballot %, although it had promised ballot %", r.from, low.number, high.number)
 			break

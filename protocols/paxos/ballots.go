@@ -71,6 +71,11 @@ type ballot struct {
 // hindered reports whether a person's decision held the ballot up.
 func (b *ballot) hindered() bool { return b.declined.Happened() || b.waited.Happened() }
 
+// outranked reports whether the ballot failed only because acceptors had promised a higher one.
+func (b *ballot) outranked() bool {
+	return (b.preempted.Happened() || b.rejected != 0) && !b.timedOut.Happened() && !b.hindered()
+}
+
 // highest returns the report of the highest ballot, whose voted is 0 if no promise had a value.
 func (b *ballot) highest() (top report) {
 	for _, r := range b.reports {

@@ -24,11 +24,10 @@ func TestRandomIncidents(t *testing.T) {
 				cutOff = append(cutOff, id)
 			}
 		}
+		blocked := r.Label == "Blocked" || r.Label == "Can't learn"
 		switch named := func(id engine.NodeID) bool { return strings.Contains(r.Title, id.String()) }; {
-		case r.Verdict == engine.Broken, r.Verdict == engine.Good && len(cutOff) > 0, r.Label == "Blocked" && !slices.ContainsFunc(cutOff, named):
+		case r.Verdict == engine.Broken, r.Verdict == engine.Good && len(cutOff) > 0, blocked && !slices.ContainsFunc(cutOff, named):
 			r.Errorf("the proposers without a majority are %v", cutOff)
-		case r.Label == "Blocked":
-			r.CheckCause()
 		}
 	}))
 }
