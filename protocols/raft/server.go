@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/replog"
 	"quorumlab/protocols/lease"
 	"quorumlab/protocols/lives"
 )
@@ -261,6 +262,7 @@ func (s *server) settle(out *engine.Out) {
 // receive gives the library a message of another server, unless it would end the process by that.
 func (s *server) receive(m *Message, out *engine.Out) (asked bool) {
 	if m.Type == pb.MsgHeartbeat && m.Commit > s.log.last() && m.Term >= s.raft.term() {
+		replog.Halted(out)
 		s.halt(fmt.Sprintf("its leader was told that it has %s, and it has %d: its disk has lost some", say.Count(m.Commit, "entry", "entries"), s.log.last()), out)
 		return false
 	}

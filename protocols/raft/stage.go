@@ -12,7 +12,8 @@ import (
 // replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
 func replicatedLog() *replog.Engine {
 	return &replog.Engine{Words: replog.Raft(), Panel: panelLogs, Log: describeLog, Write: describeWrite, Client: describeClient,
-		Timed: func(params any) bool { return params.(Params).Timers != timersNone }}
+		Timed:   func(params any) bool { return params.(Params).Timers != timersNone },
+		PreVote: "pre-vote=true", CheckQuorum: "check-quorum=true"}
 }
 
 func describeLog(n engine.Node) *replog.Log {

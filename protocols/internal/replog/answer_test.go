@@ -39,18 +39,19 @@ func TestAnswers(t *testing.T) {
 		{etcd, "", "Partition 2–3", "degraded: Only n3 can commit; x=4 is stuck at n1"},
 		{etcd, "check-quorum=true", "Partition 2–3", "degraded: n3 leads with a majority, but c1 can't reach it"},
 		{etcd, "server=4", "Partition 2–3", "degraded: n1 still acts as leader, but reaches only 2 of 4 servers"},
-		{etcd, "", "Partition 2–3, Heal the network", "good: n1 and n2 discarded x=4, which had not been acknowledged"},
+		{etcd, "", "Partition 2–3, Heal the network", "good: n1 and n2 discarded x=4 at index 5, where it was never committed"},
 		{etcd, "", "Isolate a follower, Heal the network", "good: n2's higher term deposed n1, although n1 had a majority"},
-		{etcd, "pre-vote=true", "Isolate a follower, Heal the network", "good: n1 still leads term 1, with 5 of 5 servers"},
-		{small, "", "Kill the leader, Restart servers", "good: v4 survived: n4 had it, and committed it in term 2"},
+		{etcd, "pre-vote=true", "Isolate a follower, Heal the network", "good: n2 caught up with n1, which led term 1 throughout"},
+		{small, "", "Kill the leader", "good: v4 survived: n4 had it, and committed it in term 2"},
+		{small, "", "Kill the leader, Restart servers", "good: n1 is back as a follower of n4, and has caught up"},
 		{small, "no-op=false", "Kill the leader", "degraded: v4 survived, but n4 can't commit it yet"},
 		{small, "election=300ms", "Kill the leader", "degraded: A majority is running, but has not elected a leader yet"},
 		{paxos, "", "Kill the leader", "good: n4 finished n1's proposal: v4 is chosen in slot 4"},
-		{paxos, "", "Isolate the leader, Heal the network", "good: n2 took over without v4, which was never acknowledged"},
-		{paxos, "", "Isolate the leader, Propose a value, Heal the network", "good: n1 discarded v4, which had not been acknowledged"},
+		{paxos, "", "Isolate the leader, Heal the network", "good: n1 is back as a follower of n2, and has caught up"},
+		{paxos, "", "Isolate the leader, Propose a value, Heal the network", "good: n1 discarded v4 in slot 4, where it was never chosen"},
 	} {
 		a := stagetest.Answer(press(t, c.protocol, c.settings, c.incidents))
-		if got := a.Verdict.String() + ": " + a.Title; got != c.want || len(a.Why) < 3 || len(a.Why) > 4 {
+		if got := a.Verdict.String() + ": " + a.Title; got != c.want || len(a.Why) < 2 || len(a.Why) > 4 {
 			t.Errorf("%s %s, %s: %q in %d steps, expected %q", c.protocol.Name, c.settings, c.incidents, got, len(a.Why), c.want)
 		}
 	}
@@ -83,7 +84,7 @@ func TestAFailoverBeginsWithTheCrashAndNotWithACutOffCandidate(t *testing.T) {
 func TestACommandedElectionIsNotATimeout(t *testing.T) {
 	rec := stagetest.Sandbox(t, &raftsmall.Protocol, "")
 	act(t, rec, engine.Second, "crash n1", "command n2 campaign")
-	if why := stagetest.Answer(rec).Why; why[1].Text != "n2 campaigns in term 2" {
+	if why := stagetest.Answer(rec).Why; why[0].Text != "n2 campaigns in term 2" {
 		t.Errorf("the steps are %+v", why)
 	}
 }

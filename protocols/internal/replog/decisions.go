@@ -34,7 +34,7 @@ func (s *situation) explainBreach() {
 	default:
 		verdict = engine.Degraded
 		s.Explain("That breaks a safety rule, although no invariant has been violated so far.")
-		s.Because(s.Past.Present(), "", "No acknowledged write has been lost")
+		s.becauseNow("", "No acknowledged write has been lost")
 	}
 	s.Conclude(verdict, "Rule broken", "% %", last.Node, last.Text)
 }

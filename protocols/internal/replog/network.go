@@ -10,14 +10,14 @@ import (
 type network struct {
 	cut     map[[2]engine.NodeID]bool
 	stopped map[engine.NodeID]bool
-	crashed map[engine.NodeID]int64 // the event of each node's last crash
+	down    map[engine.NodeID]bool // the stopped nodes that the end of a pause does not start
 	nodes   []engine.NodeID
 	// unknown says that an action has named a region, whose nodes a snapshot does not list.
 	unknown bool
 }
 
 func newNetwork(nodes []engine.NodeID) *network {
-	return &network{cut: map[[2]engine.NodeID]bool{}, stopped: map[engine.NodeID]bool{}, crashed: map[engine.NodeID]int64{}, nodes: nodes}
+	return &network{cut: map[[2]engine.NodeID]bool{}, stopped: map[engine.NodeID]bool{}, down: map[engine.NodeID]bool{}, nodes: nodes}
 }
 
 // connects reports whether two running nodes can exchange messages in both directions.
@@ -25,15 +25,22 @@ func (n *network) connects(a, b engine.NodeID) bool {
 	return !n.stopped[a] && !n.stopped[b] && (a == b || !n.cut[[2]engine.NodeID{a, b}] && !n.cut[[2]engine.NodeID{b, a}])
 }
 
+// givesMajority reports whether a server is connected to a majority of its configuration.
+func (n *network) givesMajority(x *server) bool {
+	return x.Count(func(id engine.NodeID) bool { return n.connects(x.ID, id) }).Majority
+}
+
 // apply applies an action, and reports whether it is one that can change the network.
 func (n *network) apply(action engine.Moment) bool {
 	switch action.Name {
 	case "crash", "lose":
-		n.stopped[action.Node], n.crashed[action.Node] = true, action.Event
+		n.stopped[action.Node], n.down[action.Node] = true, true
 	case "pause", "remove":
 		n.stopped[action.Node] = true
-	case "restart", "resume":
-		n.stopped[action.Node] = false
+	case "restart":
+		n.stopped[action.Node], n.down[action.Node] = false, false
+	case "resume":
+		n.stopped[action.Node] = n.down[action.Node]
 	case "isolate":
 		for _, other := range n.nodes {
 			n.set(action.Node, other, true, true)

@@ -1,8 +1,7 @@
 package replog
 
 import (
-	"cmp"
-	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
@@ -10,24 +9,30 @@ import (
 
 // explainProgress tells the latest story of a cluster whose leader has a majority.
 func (s *situation) explainProgress() {
-	leader, f := s.active, s.failover
-	recent := f.won.Event > s.fault.Event
-	op, text := s.inherited()
+	leader, c := s.active, s.findContact()
+	complete := leader.count(s.supporters(leader)) == leader.Count(func(engine.NodeID) bool { return true })
+	_, restored := s.lastGap()
 	switch d := lastDiscard(s.Past); {
-	case d != nil && d.first.Event > s.fault.Event && d.first.Event > s.elected.Event:
+	case d != nil && d.first.Event > max(c.lost.Event, s.elected.Event):
 		s.explainDiscard(d)
-	case recent && text != "":
-		s.explainInherited(op, text)
-	case recent:
-		s.explainFailover()
-	case s.fault.Event > s.elected.Event && s.heldBack():
+	case cause.LastFault(s.Past).Event > s.elected.Event && s.heldBack():
 		s.explainHeldBack()
-	case s.fault.Event > s.elected.Event:
-		s.explainSurvival()
+	case s.failover.won.Event > c.lost.Event:
+		s.explainTakeover(c)
+	case restored.Event > max(c.lost.Event, s.elected.Event):
+		s.explainRestored(c)
+	case !complete:
+		s.explainSurvival(c)
+	case len(c.returned) > 0 && s.committedBefore(c.back) > s.committedBefore(c.away):
+		s.explainCatchUp(c)
 	default:
 		s.explainHealth()
+		s.becauseReturned(c)
 	}
-	if last := leader.entry(leader.Last); !s.Reproposes && leader.Last > leader.Commit && int64(last.Epoch) < leader.Epoch && s.Verdict == engine.Good {
+	s.explainStranded(leader)
+	last := leader.entry(leader.Last)
+	uncommitted := leader.Last > max(leader.Commit, s.committedBefore(s.elected))
+	if !s.Reproposes && uncommitted && int64(last.Epoch) < leader.Epoch && s.Verdict == engine.Good {
 		s.Verdict, s.Label = engine.Degraded, "Uncommitted"
 		s.Explain("% can't commit its entries from % % until it appends one in % %.", leader.ID, s.Epoch, last.Epoch, s.Epoch, leader.Epoch)
 	}
@@ -50,7 +55,7 @@ func (s *situation) explainHealth() {
 	s.Explain("% leads % %, and needs % servers for each entry, including itself.", leader.ID, s.Epoch, leader.Epoch, tally.Need)
 	for op := range s.Recent(searchDepth) {
 		if op.Call <= commit.Event && s.Write(op.In) == commit.Text {
-			s.Because(s.Past.Called(op.ID), "", "% proposes %", op.Client, commit.Text)
+			s.becauseCalled(op, "% proposes %", op.Client, commit.Text)
 			break
 		}
 	}
@@ -76,158 +81,127 @@ func (s *situation) explainHeldBack() {
 		s.Explain("It is from term %, and a leader counts replicas only for entries from its own term.", e.Epoch)
 	}
 	s.becauseElected()
-	s.BecauseOf(s.Past.Actions().Last(engine.Is("hold")))
-	s.Because(s.Past.Present(), logOf(leader.ID), "% is on % servers", e.Text, leader.count(s.holders(leader, index)).Text)
+	s.becauseNow(logOf(leader.ID), "% is on % servers", e.Text, leader.count(s.holders(leader, index)).Text)
 }
 
-// explainSurvival explains a fault that the leader has outlasted.
-func (s *situation) explainSurvival() {
-	leader, group := s.active, s.supporters(s.active)
-	tally := leader.count(group)
-	s.Conclude(engine.Good, "Available", "% still leads % %, with % servers", leader.ID, s.Epoch, leader.Epoch, tally.Text)
-	s.Explain("A majority takes %, so %s are still %.", tally.Need, s.item(), s.Committed)
-	if wait := s.longestWrite(s.fault); wait >= patience/2 {
-		s.Explain("One had to wait for %.", wait)
+// labelMax is the length of the longest label that a card has room for.
+const labelMax = 20
+
+// explainSurvival explains a leader that does without some servers. Its label has their count, so that each one's fault is named.
+func (s *situation) explainSurvival(c contact) {
+	leader := s.active
+	tally := leader.count(s.supporters(leader))
+	label := "Available (" + tally.Text + ")"
+	if len(label) > labelMax {
+		label = "Available"
 	}
-	s.BecauseOf(s.fault)
-	s.Because(s.repair, engine.At(cmp.Or(s.repair.Node, leader.ID)), "")
-	ahead := slices.MaxFunc(s.servers, func(a, b *server) int { return int(a.Epoch - b.Epoch) })
-	candidacy := s.Past.Statuses().From(s.fault).First(isCandidacy)
-	switch {
-	case ahead.Epoch > leader.Epoch && !ahead.Down && leader.count([]engine.NodeID{ahead.ID}) != leader.count(nil): // a voter
-		s.Conclude(engine.Good, "Available", "% still leads, but % has reached % % and can depose it", leader.ID, ahead.ID, s.Epoch, ahead.Epoch)
+	s.Conclude(engine.Good, label, "% still leads % %, with % servers", leader.ID, s.Epoch, leader.Epoch, tally.Text)
+	s.Explain("A majority takes %, so it can still %.", tally.Need, s.Commit)
+	s.explainWait(c.lost)
+	s.explainStale()
+	s.becauseHalted()
+	ahead := s.disruptor()
+	switch preVote := s.Past.Statuses().From(c.lost).First(engine.Is("pre-candidate")); {
+	case ahead != nil:
+		s.Conclude(engine.Good, "Disruptive server", "% still leads, but % has reached % % and can depose it", leader.ID, ahead.ID, s.Epoch,
+			ahead.Epoch)
 		s.Explain("% will step down when it sees the higher %.", leader.ID, s.Epoch)
-		candidacy = s.Past.Statuses().First(func(m engine.Moment) bool { return m.N > leader.Epoch && isCandidacy(m) })
-		s.Why = nil
-		s.BecauseOf(cmp.Or(cause.Apart(s.Past.Actions().Before(candidacy), leader.ID, candidacy.Node), s.fault))
-		s.Because(s.repair, engine.At(cmp.Or(s.repair.Node, leader.ID)), "")
+		candidacy := s.Past.Statuses().First(func(m engine.Moment) bool { return m.N > leader.Epoch && isCandidacy(m) })
 		s.Because(candidacy, "", "% starts an election, and each attempt raises its %", candidacy.Node, s.Epoch)
-	case candidacy.Name == "pre-candidate":
-		s.Because(candidacy, "", "% starts a pre-vote, which leaves its % unchanged", candidacy.Node, s.Epoch)
-	case !s.repair.Happened():
-		s.Because(s.fault, engine.At(leader.ID), "% still reaches % servers, which is a majority", leader.ID, tally.Text)
+	case preVote.Happened():
+		s.Because(preVote, "", "% starts a pre-vote, which leaves its % unchanged", preVote.Node, s.Epoch)
+	case s.failover.won.Happened():
+		s.becauseElected()
 	}
-	since := s.fault
-	if s.repair.Happened() {
-		since = s.repair
-	}
-	if s.becauseCommitted(since) {
-		return
-	}
-	if commit := s.commitSince(since, nil); commit.Happened() {
-		s.becauseOfCommit(commit)
-	} else {
-		s.Because(s.Past.Present(), engine.At(leader.ID), "% is still the leader", leader.ID)
+	s.becauseProgress(c.lost)
+	repaired := c.back.Event > c.lost.Event && !strings.Contains(c.away.Text, " for=") // and not a pause that ended by itself
+	switch {
+	case repaired && len(c.returned) > 0:
+		s.becauseReturned(c)
+	case ahead != nil:
+		s.becauseNow(engine.At(leader.ID), "% still has a majority without %", leader.ID, ahead.ID)
+	default:
+		s.becauseNow(engine.At(leader.ID), "% still has % servers, which is a majority", leader.ID, tally.Text)
 	}
 }
 
-// longestWrite returns the latency of the slowest recent write that began after a moment and was acknowledged.
-func (s *situation) longestWrite(since engine.Moment) (longest engine.Duration) {
+// disruptor returns the voter with the highest epoch, if it is not down and that epoch would depose the active leader, or else nil.
+func (s *situation) disruptor() (ahead *server) {
+	highest := s.active.Epoch
+	for _, x := range s.servers {
+		votes := s.active.count([]engine.NodeID{x.ID}) != s.active.count(nil)
+		if x.Epoch > highest && !x.Down && votes {
+			ahead, highest = x, x.Epoch
+		}
+	}
+	return ahead
+}
+
+// becauseProgress adds what the active leader has first committed since a moment, or else, in an empty card, its election.
+func (s *situation) becauseProgress(since engine.Moment) {
+	if !s.becauseCommitted(since) {
+		s.becauseOfCommit(s.commitSince(since, nil))
+	}
+	if len(s.Why) == 0 {
+		s.becauseElected()
+	}
+}
+
+// explainStale mentions a replaced leader that is still running, and reports whether there is one.
+func (s *situation) explainStale() bool {
+	old := s.stale()
+	if old != nil {
+		s.Explain("% still acts as leader of % %, but only % has a majority.", old.ID, s.Epoch, old.Epoch, s.active.ID)
+	}
+	return old != nil
+}
+
+// explainRestored explains a leader that has outlasted a time without any majority.
+func (s *situation) explainRestored(c contact) {
+	from, to := s.lastGap()
+	s.Conclude(engine.Good, "Majority restored", "% has a majority again, and still leads % %", s.active.ID, s.Epoch, s.active.Epoch)
+	s.Explain("For %, no majority could communicate.", cause.Between(from, to))
+	s.explainWait(from)
+	s.becauseProgress(to)
+	s.becauseNow(engine.At(s.active.ID), "% had no majority until %, and now has % servers", s.active.ID, until(to),
+		s.active.count(s.supporters(s.active)).Text)
+	s.becauseReturned(c)
+}
+
+// explainCatchUp explains servers that were away while the others committed.
+func (s *situation) explainCatchUp(c contact) {
+	leader, who := s.active, list(c.returned)
+	s.Conclude(engine.Good, "Caught up", "% caught up with %, which led % % throughout", who, leader.ID, s.Epoch, leader.Epoch)
+	if !s.caughtUp(c) {
+		s.Conclude(engine.Good, "Catching up", "% % catching up with %", who, verb(c.returned, "is", "are"), leader.ID)
+	}
+	s.Explain("A majority is enough, so % did not have to wait for %.", leader.ID, who)
+	s.becauseProgress(c.away)
+	s.becauseReturned(c)
+}
+
+// explainWait mentions the slowest recent write that began after a moment and was acknowledged, if it was slow.
+func (s *situation) explainWait(since engine.Moment) {
+	var longest engine.Duration
 	for op := range s.Recent(searchDepth) {
 		if op.Call > since.Event && op.Acknowledged() && s.Write(op.In) != "" {
 			longest = max(longest, cause.Between(s.Past.Called(op.ID), s.Past.Returned(op.ID)))
 		}
 	}
-	return longest
-}
-
-// concludeTakeover says who took over, in which epoch and after how long.
-func (s *situation) concludeTakeover() {
-	f, took := s.failover, "took over"
-	if f.won.Node == f.old.Node {
-		took = "was elected again"
-	}
-	s.Conclude(engine.Good, "Failed over", "% % in % %, after %", f.won.Node, took, s.Epoch, f.won.N, f.won.At-f.cause.At)
-}
-
-func (s *situation) explainFailover() {
-	f := s.failover
-	s.concludeTakeover()
-	rival := s.deposer()
-	if old := s.stale(); old != nil {
-		s.Label = "Two leaders"
-		s.Explain("% still acts as leader of % %, but only % has a majority.", old.ID, s.Epoch, old.Epoch, f.won.Node)
-	}
-	// Only crashes and cuts are known to the network, so after any other fault the old leader may not have had a majority.
-	unknown := s.Past.Actions().From(f.old).Before(f.cause).First(engine.Is("hold", "drop", "delay", "link", "slow"))
-	if !f.byFault() && !unknown.Happened() && f.cause.Node == f.old.Node && rival.Happened() && f.cause.N > f.old.N && f.cause.N < f.won.N {
-		s.Explain("%.", s.Title)
-		s.Conclude(engine.Good, "Disrupted", "%'s higher % deposed %, although % had a majority", rival.Node, s.Epoch, f.old.Node, f.old.Node)
-		s.BecauseOf(s.Past.Actions().From(f.old).Before(rival).Last(engine.IsFault))
-		s.Because(rival, "", "% starts an election in % % that it doesn't win", rival.Node, s.Epoch, rival.N)
-		s.Because(f.cause, "", "% sees % % and steps down", f.old.Node, s.Epoch, f.cause.N)
-		s.becauseElected()
-		return
-	}
-	if s.Reproposes {
-		s.Explain("The promises reported every value that could have been chosen, so none was lost.")
-	} else {
-		s.Explain("Its log has every committed entry, so no acknowledged write was lost.")
-	}
-	s.becauseOfCause()
-	candidacy := s.Past.Statuses().From(f.old).Before(f.won).Last(func(m engine.Moment) bool { return m.Node == f.won.Node && isCandidacy(m) })
-	if f.byFault() && f.won.Node != f.old.Node && !s.campaignedOnCommand(f.cause) {
-		s.Because(candidacy, "", "The heartbeats have stopped, so % times out and campaigns in % %", candidacy.Node, s.Epoch, f.won.N)
-	} else {
-		s.Because(candidacy, "", "% campaigns in % %", candidacy.Node, s.Epoch, f.won.N)
-	}
-	s.becauseElected()
-	s.becauseCommitted(f.won)
-}
-
-// explainInherited says what became of a proposal that was open when its leader was replaced.
-func (s *situation) explainInherited(op engine.Op, text string) {
-	leader, f := s.active, s.failover
-	s.concludeTakeover()
-	s.Explain("%.", s.Title)
-	index := leader.find(text)
-	s.Because(s.Past.Called(op.ID), logOf(op.Client), "% proposes %, which is not % yet", op.Client, text, s.Committed)
-	s.becauseOfCause()
-	if index == 0 {
-		s.Detail = ""
-		s.Explain("The failover to % % took %.", s.Epoch, f.won.N, f.won.At-f.cause.At)
-		s.Conclude(engine.Good, "Failed over", "% took over without %, which was never acknowledged", leader.ID, text)
-		if keepers := s.where(func(x *server) bool { return x.find(text) > 0 }); len(keepers) > 0 {
-			s.Explain("% % %, which may yet be % or overwritten.", list(keepers), verb(keepers, "still has", "still have"), text, s.Committed)
-		}
-		s.Because(f.won, logOf(leader.ID), "% wins % %, and its log does not have %", leader.ID, s.Epoch, f.won.N, text)
-		return
-	}
-	e := leader.entry(index)
-	switch {
-	case s.Reproposes && int64(e.Epoch) == leader.Epoch:
-		s.Because(f.won, "", "A promise reports % in slot %, so % proposes it again in ballot %", text, index, leader.ID, f.won.N)
-	case int64(e.Epoch) < leader.Epoch:
-		s.Because(f.won, "", "% wins % %, with % in its log", leader.ID, s.Epoch, f.won.N, text)
-	default:
-		s.becauseElected()
-	}
-	commit := s.commitSince(f.won, func(m engine.Moment) bool { return int(m.N) >= index })
-	switch {
-	case !e.Committed && int64(leader.entry(leader.Last).Epoch) < leader.Epoch && !s.Reproposes:
-		s.Conclude(engine.Degraded, "Uncommitted", "% survived, but % can't commit it yet", text, leader.ID)
-		s.Explain("A leader counts replicas only for entries from its own term, so % waits for the next write.", text)
-		s.Because(s.Past.Present(), logOf(leader.ID), "% is on % servers, but it is from term %", text, leader.count(s.holders(leader, index)).Text, e.Epoch)
-	case !e.Committed:
-		s.Conclude(engine.Good, "Failed over", "% survived, and % is replicating it", text, leader.ID)
-	case s.Reproposes:
-		s.Conclude(engine.Good, "Recovered", "% finished %'s proposal: % is chosen in slot %", leader.ID, op.Client, text, index)
-		s.Because(commit, logOf(leader.ID), "A majority accepts %, so it is chosen", text)
-	default:
-		s.Conclude(engine.Good, "Recovered", "% survived: % had it, and committed it in term %", text, leader.ID, leader.Epoch)
-		s.Because(commit, logOf(leader.ID), "A majority stores %'s % from term %, which commits % too", leader.ID, commit.Text, leader.Epoch, text)
+	if longest >= patience/2 {
+		s.Explain("One % had to wait for %.", s.item(), longest)
 	}
 }
 
 func (s *situation) explainDiscard(d *discard) {
 	leader := s.active
-	s.Conclude(engine.Good, "Recovered", "% discarded %, which had not been acknowledged", list(d.servers), d.Text)
-	s.Explain("It conflicted with the log of %, the leader of % %, and was not %.", leader.ID, s.Epoch, leader.Epoch, s.Committed)
+	s.Conclude(engine.Good, "Discarded", "% discarded % % %, where it was never %", list(d.servers), d.Text, s.At, d.index, s.Committed)
+	s.Explain("It conflicted with the log of %, the leader of % %.", leader.ID, s.Epoch, leader.Epoch)
 	if index := leader.find(d.Text); index > 0 && s.Client != nil && leader.entry(index).Committed {
 		s.Explain("The write was sent again, and is now committed at index %.", index)
 	}
-	s.becauseOfCause()
-	s.Because(s.elected, "", "% wins % % without % in its log", leader.ID, s.Epoch, leader.Epoch, d.Text)
-	s.Because(s.Past.Actions().From(s.elected).Before(d.first).Last(engine.IsRepair), engine.At(d.first.Node), "")
-	s.Because(d.first, logOf(d.first.Node), "% overwrites % with what % has % %", d.first.Node, d.Text, leader.ID, s.At, d.index)
+	s.becauseCampaigned()
+	s.Because(s.elected, "", "% wins % % without % % % of its log", leader.ID, s.Epoch, leader.Epoch, d.Text, s.At, d.index)
+	s.Because(d.first, logOf(d.first.Node), "% hears from %, and overwrites % with what % has % %", d.first.Node, leader.ID, d.Text, leader.ID,
+		s.At, d.index)
 }

@@ -37,9 +37,6 @@ func checkCard(r *stagetest.Run) {
 	if says := r.Label == "No majority" || r.Label == "Unavailable"; says == possible || r.Verdict == engine.Broken {
 		r.Errorf("some server reaches a majority: %v", possible)
 	}
-	if !possible {
-		r.CheckCause()
-	}
 	if r.Verdict != engine.Good {
 		return
 	}

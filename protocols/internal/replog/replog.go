@@ -51,6 +51,8 @@ type Engine struct {
 	Client func(engine.Node) Client
 	// Timed reports whether servers with these parameters have election timers.
 	Timed func(params any) bool
+	// PreVote and CheckQuorum are the settings that switch these on, or "" if the protocol has neither.
+	PreVote, CheckQuorum string
 }
 
 // An Entry is one position of a log. The zero value is a gap.
@@ -206,7 +208,11 @@ func verb(ids []engine.NodeID, singular, plural string) string {
 const (
 	topicCommit  = "log-commit"
 	topicDiscard = "log-discard"
+	topicHalt    = "log-halt"
 )
+
+// Halted records that a server stops, because it has lost entries that it had acknowledged.
+func Halted(out *engine.Out) { out.Remember(topicHalt, "", 0) }
 
 // Committed records that a leader has committed its log up to an entry.
 func Committed(out *engine.Out, index int, text string) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
 )
 
 // patience is how long an operation may be open before its client counts as blocked.
@@ -17,8 +18,6 @@ type situation struct {
 
 	// active is the leader that can reach a majority of servers which still accept its epoch, or nil.
 	active *server
-	// fault and repair are the last of their kind; the repair follows the fault.
-	fault, repair engine.Moment
 	// elected is the last election, and failover the last change of leader, which may be incomplete.
 	elected  engine.Moment
 	failover failover
@@ -28,19 +27,9 @@ type situation struct {
 	blocked engine.Op
 }
 
-// A failover leads from the loss of a leader to the election of the next.
-type failover struct {
-	old   engine.Moment // the old leader's election
-	cause engine.Moment // the action that took its majority away, the moment it stepped down, or the first candidacy
-	won   engine.Moment // not yet happened while there is no new leader
-}
-
-func (f failover) byFault() bool { return engine.IsFault(f.cause) }
-
 func (e *Engine) assess(a *engine.Answer) *situation {
 	s := &situation{Answer: a, cluster: e.read(&a.Snapshot), net: newNetwork(a.IDs)}
-	actions := a.Past.Actions()
-	for _, m := range actions {
+	for _, m := range a.Past.Actions() {
 		s.net.apply(m)
 	}
 	for _, m := range a.Members {
@@ -50,10 +39,6 @@ func (e *Engine) assess(a *engine.Answer) *situation {
 		if s.hasMajority(l) {
 			s.active = l
 		}
-	}
-	if s.fault = actions.Last(engine.IsFault); s.fault.Happened() {
-		s.fault = actions.First(func(m engine.Moment) bool { return m.At == s.fault.At && engine.IsFault(m) })
-		s.repair = actions.From(s.fault).Last(func(m engine.Moment) bool { return engine.IsRepair(m) && m.At > s.fault.At })
 	}
 	s.elected = a.Past.Statuses().Last(engine.Is("leader"))
 	if s.active == nil {
@@ -77,18 +62,30 @@ func (s *situation) reachable(from *server) []engine.NodeID {
 
 // supporters returns the servers that a leader can reach and that would accept its entries.
 func (s *situation) supporters(leader *server) []engine.NodeID {
-	return s.where(func(x *server) bool { return s.net.connects(leader.ID, x.ID) && x.Epoch <= leader.Epoch })
+	return s.where(func(x *server) bool {
+		return s.net.connects(leader.ID, x.ID) && x.Epoch <= leader.Epoch && !leader.strands(x)
+	})
+}
+
+// strands reports whether a leader counts on entries that a follower has lost. It never sends them again.
+func (s *server) strands(follower *server) bool {
+	if s.Match == nil {
+		return false
+	}
+	match, _ := s.Match(follower.ID)
+	return match > follower.Last && follower.Epoch <= s.Epoch
+}
+
+func (s *situation) reachesMajority(x *server) bool { return s.net.givesMajority(x) }
+
+// keepers returns the servers that have a write in their log or on their disk.
+func (s *situation) keepers(text string) []engine.NodeID {
+	return s.where(func(x *server) bool { return x.find(text) > 0 && cause.Outage(s.Past.Actions(), x.ID).Name != "lose" })
 }
 
 // hasMajority reports whether a leader's supporters are a majority in the leader's configuration.
 func (s *situation) hasMajority(leader *server) bool {
 	return leader.count(s.supporters(leader)).Majority
-}
-
-// deposer returns the candidacy whose epoch made the last leader step down, if that began the failover.
-func (s *situation) deposer() engine.Moment {
-	f := s.failover
-	return s.Past.Statuses().From(f.old).Before(f.cause).First(func(m engine.Moment) bool { return isCandidacy(m) && m.N == f.cause.N })
 }
 
 // stale returns the running leader with the highest epoch other than the active one, or nil.
@@ -101,20 +98,6 @@ func (s *situation) stale() (leader *server) {
 	return leader
 }
 
-// recentElections returns the elections since the last fault or repair, unless the last of them has lasted or was commanded.
-func (s *situation) recentElections() (won engine.Moments) {
-	since := s.Past.Actions().Last(func(m engine.Moment) bool { return engine.IsFault(m) || engine.IsRepair(m) })
-	if s.Since(s.elected) >= patience || s.campaignedOnCommand(since) {
-		return nil
-	}
-	for _, m := range s.Past.Statuses().From(since) {
-		if m.Name == "leader" {
-			won = append(won, m)
-		}
-	}
-	return won
-}
-
 // undisputed reports whether the last leader still runs, and no server has campaigned since it lost its majority.
 func (s *situation) undisputed() bool {
 	return s.stale() != nil && !s.Past.Statuses().From(s.failover.cause).First(isCandidacy).Happened()
@@ -122,64 +105,6 @@ func (s *situation) undisputed() bool {
 
 func isCandidacy(m engine.Moment) bool {
 	return engine.Is("candidate", "pre-candidate", "preparing")(m)
-}
-
-// findFailover finds out why the leader that was elected at old has been replaced, or needs to be.
-func (s *situation) findFailover(old, won engine.Moment) failover {
-	if !old.Happened() {
-		return failover{}
-	}
-	until := won
-	if !won.Happened() {
-		until = engine.Moment{Event: s.Past.Present().Event + 1}
-	}
-	between := s.Past.Statuses().From(old).Before(until)
-	cause := between.First(func(m engine.Moment) bool { return m.Node == old.Node && m.Name != "leader" })
-	candidacy := between.First(func(m engine.Moment) bool {
-		return isCandidacy(m) && (!won.Happened() || m.Node == won.Node && m.N == won.N)
-	})
-	if !cause.Happened() && !won.Happened() { // a cut-off server's candidacy does not depose a leader
-		if lost := s.lossOfMajority(old, until, between); lost.Happened() {
-			return failover{old: old, cause: lost}
-		}
-	}
-	if !cause.Happened() || candidacy.Happened() && won.Happened() && candidacy.Event < cause.Event {
-		cause = candidacy
-	}
-	if !cause.Happened() {
-		cause = until
-	}
-	if lost := s.lossOfMajority(old, cause, between); lost.Happened() {
-		cause = lost
-	} else if cause.Event == until.Event && !won.Happened() {
-		return failover{old: old}
-	}
-	return failover{old, cause, won}
-}
-
-// lossOfMajority returns the action since which an elected leader had no majority, at the latest at the moment until. A loss that was
-// repaired counts only if the leader had crashed, or another server had begun to campaign.
-func (s *situation) lossOfMajority(elected, until engine.Moment, statuses engine.Moments) (lost engine.Moment) {
-	net, leader := newNetwork(s.IDs), s.server(elected.Node)
-	for _, m := range s.Past.Actions().Before(until) {
-		if !net.apply(m) || m.Event < elected.Event {
-			continue
-		}
-		has := !net.stopped[elected.Node] &&
-			(leader == nil || leader.Count(func(id engine.NodeID) bool { return net.connects(leader.ID, id) }).Majority)
-		crashed := lost.Node == elected.Node && engine.Is("crash", "lose")(lost)
-		if !has && !lost.Happened() {
-			lost = m
-		} else if has && !crashed && !statuses.From(lost).Before(m).First(isCandidacy).Happened() {
-			lost = engine.Moment{}
-		}
-	}
-	if !lost.Happened() {
-		return lost
-	}
-	return s.Past.Actions().First(func(m engine.Moment) bool {
-		return m.At == lost.At && m.Name == lost.Name && (m.Name == "cut" || m.Event == lost.Event)
-	})
 }
 
 // campaignedOnCommand reports whether a command has started an election since a moment.
@@ -199,6 +124,10 @@ func (s *situation) countWrites() {
 	for id := engine.OpID(1); int(id) <= s.History.Count(); id++ {
 		op := s.History.Op(id)
 		text := s.Write(op.In)
+		abandoned := cause.Abandoned(&s.Snapshot, op)
+		if abandoned && cause.Outage(s.Past.Actions().Before(s.Past.Called(id)), op.Client).Happened() {
+			continue // a stopped client never sent it
+		}
 		if text != "" {
 			s.writes++
 		}
@@ -217,10 +146,8 @@ func (s *situation) countWrites() {
 		case text != "" && !op.Refused():
 			unsure = append(unsure, text)
 		}
-		if m := s.Member(op.Client); s.blocked.ID == 0 && op.Out == nil && !op.Unsure && m.ID != 0 && !m.Down && !m.Paused {
-			if op.Call < s.net.crashed[op.Client] { // its process is gone
-				continue
-			}
+		open := op.Out == nil && !op.Unsure && !abandoned
+		if s.blocked.ID == 0 && open && cause.Runs(&s.Snapshot, op.Client) {
 			if waited := engine.Duration(s.Now - max(s.Past.Called(id).At, served[op.Client])); waited >= patience || !s.reaches(op) {
 				s.blocked = op
 			}
@@ -246,33 +173,28 @@ func (s *situation) reaches(op engine.Op) bool {
 	return s.active != nil && s.net.connects(op.Client, s.active.ID)
 }
 
-// stuckAt returns the leader without a majority whose log has the blocked write, uncommitted, and the write's index.
-func (s *situation) stuckAt() (*server, int) {
+// stuckAt returns the running leader without a majority whose log has the blocked write, uncommitted, or nil.
+func (s *situation) stuckAt() *server {
 	text := s.Write(s.blocked.In)
 	for _, l := range s.leaders {
-		if l == s.active || text == "" {
-			continue
-		}
-		if i := l.find(text); i > l.Commit {
-			return l, i
+		if text != "" && l.running() && !s.hasMajority(l) && l.find(text) > l.Commit {
+			return l
 		}
 	}
-	return nil, 0
+	return nil
 }
 
-// inherited returns the last write that the old leader was given and had not acknowledged when the new one was elected. It applies only
-// where servers take proposals themselves.
-func (s *situation) inherited() (op engine.Op, text string) {
-	for op := range s.Recent(searchDepth) {
-		text := s.Write(op.In)
-		if text != "" && op.Client == s.failover.old.Node && op.Call > s.failover.old.Event && op.Call < s.failover.won.Event {
-			if op.Out != nil && op.Return < s.failover.won.Event {
-				break
-			}
-			return op, text
-		}
+// committedElsewhere reports whether the active leader has committed the blocked write.
+func (s *situation) committedElsewhere() bool {
+	return s.active != nil && s.active.entry(s.active.find(s.Write(s.blocked.In))).Committed
+}
+
+// committedBefore returns the highest index that any leader had committed before a moment.
+func (s *situation) committedBefore(moment engine.Moment) (index int) {
+	for _, m := range s.Past.Remembered(topicCommit).Before(moment) {
+		index = max(index, int(m.N))
 	}
-	return engine.Op{}, ""
+	return index
 }
 
 // commitSince returns the active leader's first commit since a moment that matches. A nil match accepts any.
