@@ -1,11 +1,10 @@
 package chubby
 
 import (
-	"cmp"
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 )
 
@@ -37,113 +36,104 @@ func of(id engine.NodeID) func(engine.Moment) bool {
 
 // answer says whether the lock kept writers apart, and whether its holder can work.
 func answer(a *engine.Answer) {
-	overwrites, fenced := a.Past.Remembered(memoOverwrote), a.Past.Remembered(memoFenced)
-	master, stuck := masterOf(a.Running), stuckLock(a)
-	if master != nil && a.Member(master.ID).Paused {
-		master = nil
-	}
+	overwrites := a.Past.Remembered(memoOverwrote)
 	a.Count("Stale writes", "%", len(overwrites)).Noting("accepted").When(len(overwrites) > 0, engine.Broken)
-	a.Count("Writes fenced", "%", len(fenced))
+	a.Count("Writes fenced", "%", len(a.Past.Remembered(memoFenced)))
 	a.Count("Sessions expired", "%", expiredSessions(a))
-	a.Count("Longest write gap", "%", longestGap(a)).When(master == nil || stuck != "", engine.Degraded)
+	gap := a.Count("Longest write gap", "%", longestGap(a))
 
-	fault, now := cause.LastFault(a.Past), a.Past.Present()
-	granted, elected := a.Past.Remembered(memoGranted).From(fault).First(nil), a.Past.Remembered(memoElected).From(fault).Last(nil)
-	switch {
+	switch master := masterOf(a.Running); {
 	case len(overwrites) > 0:
 		m := overwrites[0]
 		a.Conclude(engine.Broken, "Stale write", "% wrote under a lost lock, over a later holder's data", cause.Subject(m))
 		a.Explain("% checked its lock before the write, and nothing checked it again.", cause.Subject(m))
-		explainHandover(a, m)
+		explainLostLock(a, m)
 		a.Because(m, "", "%'s write arrives with generation %, and % accepts it", cause.Subject(m), m.N, m.Node)
-	case len(a.Violations)+len(a.Lost)+len(a.Stale) > 0:
-	case master == nil && fault.Happened():
-		explainNoMaster(a, fault)
-	case master == nil:
-	case stuck != "":
-		explainStuckLock(a, stuck)
-	case blockedClient(a) != 0:
-		id := blockedClient(a)
-		fault = cmp.Or(blocker(a, id), fault)
-		granted = a.Past.Remembered(memoGranted).From(fault).Last(nil)
-		a.Conclude(engine.Degraded, "Blocked", "% gets no response, so its work is blocked", id)
-		if a.BecauseOf(fault); a.Member(fault.Node).Role != "server" {
-			explainJeopardy(a, fault, id)
+		return
+	case len(a.Lost) > 0:
+		callers.ConcludeLostDisk(a, "server", "write", "Chubby replicates the lock, but not the file server's data.")
+		return
+	case len(a.Violations)+len(a.Stale) > 0:
+		return
+	case callers.AllStopped(a):
+		a.Conclude(engine.Degraded, "Nobody working", "Nobody is working, because every client has stopped")
+		becauseLastWrite(a)
+		a.Because(a.Past.Present(), engine.AtName("namespace"), "No client is left to use the lock")
+	case master == nil || !reachesMajority(a, master.ID):
+		explainNoMaster(a)
+	default:
+		if !explainStuckLock(a, master) && !explainBlockedClient(a, master) {
+			explainProgress(a, master)
 		}
-		holds := granted.Happened() && master.cell.Locks.Lock(lockIn(granted)).Holder == cause.Subject(granted)
-		if a.Member(id).Status.Name == "jeopardy" && !a.Params.(Params).IgnoresJeopardy && holds && cause.Subject(granted) != id {
-			a.Conclude(engine.Degraded, "Blocked", "% stopped when its lease ran out, and % now has the lock", id, cause.Subject(granted))
-			a.Because(granted, engine.AtName("namespace"), "% grants the lock to %", granted.Node, cause.Subject(granted))
-		}
-		a.Because(now, engine.At(id), "% is still waiting", id)
-	case len(fenced.From(fault)) > 0:
-		m := fenced.From(fault)[0]
-		a.Conclude(engine.Good, "Fenced", "% tried to write under a lost lock, and % rejected it", cause.Subject(m), m.Node)
+	}
+	gap.When(a.Verdict == engine.Degraded && a.Label != labelCutOff, engine.Degraded)
+	callers.ExplainStopped(a)
+}
+
+// explainProgress covers a cell that serves its clients. It tells the latest thing that the lock has come through.
+func explainProgress(a *engine.Answer, master *replica) {
+	p, grants, elections := a.Params.(Params), a.Past.Remembered(memoGranted), a.Past.Remembered(memoElected)
+	fenced, granted := a.Past.Remembered(memoFenced).Last(nil), grants.Last(nil)
+	previous := grants.Before(granted).Last(func(m engine.Moment) bool { return lockIn(m) == lockIn(granted) })
+	delay := callers.FirstDelay(a, p.Work+p.Timeout, func(op engine.Op) bool {
+		_, writes := op.In.(Write)
+		return writes && a.Past.Called(op.ID).Event > granted.Event
+	})
+	var elected engine.Moment
+	if len(elections) > 1 {
+		elected = elections.Last(nil)
+	}
+	holder := master.cell.holder(lockIn(granted))
+	switch {
+	case a.Member(holder).Slow && delay.Took > 0:
+		a.Conclude(engine.Degraded, "Slow holder", "% keeps the lock, although a write takes it %", holder, delay.Took)
+		a.Explain("A lease only shows that a client is alive.")
+		a.Because(delay.Called, "", "% starts to prepare a write", holder)
+		a.Because(delay.Returned, "", "The write is acknowledged, and %'s session has not expired", holder)
+	case fenced.Event > max(granted.Event, elected.Event):
+		a.Conclude(engine.Good, "Fenced", "% tried to write under a lost lock, and % rejected it", cause.Subject(fenced), fenced.Node)
 		a.Explain("Each write carries a sequencer with the lock's generation, which serves as a fencing token.")
-		explainHandover(a, m)
-		a.Because(m, "", "%'s write arrives with the stale generation %, and % rejects it", cause.Subject(m), m.N, m.Node)
-	case fault.Happened() && granted.N > 1 && holderFault(a, granted).Happened():
-		fault = holderFault(a, granted)
-		a.Conclude(engine.Good, "Handed over", "The lock passed to % % after %", cause.Subject(granted),
-			cause.Between(fault, granted), cause.Noun(fault))
-		a.Explain("No write was accepted after a later holder's.")
-		explainLateWrite(a, fault)
-		a.BecauseOf(fault)
-		if expired := a.Past.Remembered(memoExpired).From(fault).First(atMaster); expired.Event <= granted.Event {
-			explainExpiry(a, expired)
+		explainLostLock(a, fenced)
+		a.Because(fenced, "", "%'s write arrives with the stale generation %, and % rejects it", cause.Subject(fenced), fenced.N, fenced.Node)
+	case previous.Happened() && granted.Event > elected.Event:
+		explainHandover(a, previous, granted)
+	case elected.Happened():
+		a.Conclude(engine.Good, "Failed over", "% became the master, and serves the locks", elected.Node)
+		if holder != 0 {
+			a.Conclude(engine.Good, "Failed over", "% kept its lock when % became the master", holder, elected.Node)
 		}
-		explainGrant(a, granted)
-	case fault.Happened() && elected.Happened():
-		old := a.Past.Remembered(memoElected).Before(elected).Last(nil)
-		fault = cmp.Or(cause.OfEvent(a.Past, old, elected, old.Node), a.Past.Actions().Before(elected).Last(ofReplica(a)), fault)
-		a.Conclude(engine.Good, "Failed over", "% became the master % after %", elected.Node, cause.Between(fault, elected), cause.Noun(fault))
-		a.BecauseOf(fault)
-		a.Because(elected, "", "% takes over the sessions and locks, and gives each session a full lease", elected.Node)
-		if len(a.Past.Remembered(memoExpired).From(fault)) == 0 && !a.Past.Remembered(memoGranted).From(fault).Last(nil).Happened() {
-			a.Explain("%, and no session expired.", a.Title)
-			a.Conclude(engine.Good, a.Label, "Every client kept its locks through the failover")
-		}
-		written := a.Past.Remembered(memoAccepted).From(elected).First(nil)
-		a.Because(written, "", "% writes with generation %", cause.Subject(written), written.N)
+		a.Explain("Sessions and locks are in the cell's log, so they outlive a master.")
+		a.Because(elected, "", "% becomes the master, and gives each session a full lease", elected.Node)
+		becauseLastWrite(a)
+	case delay.Took > 0:
+		a.Conclude(engine.Good, "Responding again", "%'s write took %, and the lock did not change hands", delay.Called.Node, delay.Took)
+		delay.Because(a)
 	default:
 		a.Conclude(engine.Good, "Exclusive", "No write was accepted after a later lock holder's")
-		if fault.Happened() {
-			a.BecauseOf(fault)
-			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
-			a.Because(now, engine.AtName("namespace"), "% is the master, and serves the locks", master.ID)
-		}
+		becauseGranted(a, granted)
+		becauseLastWrite(a)
+		a.Because(a.Past.Present(), engine.AtName("namespace"), "% is the master, and serves the locks", master.ID)
 	}
 }
 
-func ofReplica(a *engine.Answer) func(engine.Moment) bool {
-	return func(m engine.Moment) bool {
-		return cause.IsFault(m) && (m.Name == "partition" || a.Member(m.Node).Role == "replica")
+func explainHandover(a *engine.Answer, previous, granted engine.Moment) {
+	from, to := cause.Subject(previous), cause.Subject(granted)
+	a.Conclude(engine.Good, "Handed over", "The lock passed from % to %", from, to)
+	if from == to {
+		a.Conclude(engine.Good, "Reacquired", "% got the lock again, with a new generation", to)
 	}
-}
-
-// holderFault returns the fault that cost a lock's previous holder its session, if that is how the lock came to be granted.
-func holderFault(a *engine.Answer, granted engine.Moment) engine.Moment {
-	previous := a.Past.Remembered(memoGranted).Before(granted).Last(func(m engine.Moment) bool { return lockIn(m) == lockIn(granted) })
-	id := cause.Subject(previous)
-	expired := a.Past.Remembered(memoExpired).From(previous).First(func(m engine.Moment) bool { return atMaster(m) && of(id)(m) })
-	if expired.Event > granted.Event {
-		return engine.Moment{}
+	a.Explain("No write was accepted after a later holder's.")
+	expired := a.Past.Remembered(memoExpired).From(previous).Last(func(m engine.Moment) bool {
+		return endsSessionOf(from)(m) && m.Event <= granted.Event
+	})
+	explainLateWrite(a, expired)
+	becauseExpired(a, expired)
+	if !expired.Happened() {
+		becauseGranted(a, previous)
 	}
-	return cause.OfEvent(a.Past, previous, expired, id)
-}
-
-// blocker returns the fault that keeps a client from its file server, or else from the cell.
-func blocker(a *engine.Answer, id engine.NodeID) engine.Moment {
-	actions := a.Past.Actions()
-	if fault := cause.Silence(actions, id); fault.Happened() {
-		return fault
-	}
-	for _, server := range a.OfRole("server") {
-		if fault := cause.Silence(actions, server); fault.Happened() && a.Member(id).Status.Name != "jeopardy" {
-			return fault
-		}
-	}
-	return cause.Standing(actions).Last(ofReplica(a))
+	becauseGranted(a, granted)
+	written := a.Past.Remembered(memoAccepted).From(granted).First(of(to))
+	a.Because(written, "", "% accepts %'s first write with that generation", written.Node, to)
 }
 
 func expiredSessions(a *engine.Answer) int {
@@ -168,53 +158,26 @@ func longestGap(a *engine.Answer) engine.Duration {
 	return longest
 }
 
-// stuckLock returns a lock that nobody can use: it is in its lock-delay, or its holder is down or paused.
-func stuckLock(a *engine.Answer) string {
-	if n := masterOf(a.Running); n != nil {
-		for _, k := range n.cell.Locks.Locks {
-			if m := a.Member(k.Holder); k.Closed || m.Down || m.Paused {
-				return k.Name
-			}
-		}
-	}
-	return ""
+// endsSessionOf matches the master's expiry of a client's session, and not the client's own.
+func endsSessionOf(id engine.NodeID) func(engine.Moment) bool {
+	return func(m engine.Moment) bool { return m.Node != id && cause.Subject(m) == id }
 }
 
-// blockedClient returns a client that is in jeopardy, or whose session or operation has had no response for several timeouts. Waiting for
-// a lock doesn't count.
-func blockedClient(a *engine.Answer) engine.NodeID {
-	for id, c := range engine.Each[*client](a.Running) {
-		overdue := c.task.Op != 0 && !a.Member(id).Paused && a.Since(a.Past.Called(c.task.Op)) > c.Params.Work+3*c.Params.Timeout
-		if c.state == jeopardy || overdue && (c.state == opening || c.task.Do != acquire && (c.task.Do != write || c.task.Sent)) {
-			return id
-		}
-	}
-	return 0
-}
-
-func atMaster(m engine.Moment) bool { return m.Node != cause.Subject(m) }
-
-func explainExpiry(a *engine.Answer, m engine.Moment) {
+func becauseExpired(a *engine.Answer, m engine.Moment) {
 	a.Because(m, "", "% gets no KeepAlive from % for a whole lease, and ends its session", m.Node, cause.Subject(m))
 }
 
-func explainGrant(a *engine.Answer, m engine.Moment) {
+func becauseGranted(a *engine.Answer, m engine.Moment) {
 	a.Because(m, engine.At(cause.Subject(m)), "% gets the lock with generation %", cause.Subject(m), m.N)
 }
 
-func explainJeopardy(a *engine.Answer, since engine.Moment, id engine.NodeID) {
-	own := func(m engine.Moment) bool { return id == 0 || m.Node == id }
-	m := a.Past.Remembered(memoJeopardy).From(since).First(own)
-	if !m.Happened() {
-		timeout := a.Past.Handled(silent{}).From(since).First(own)
-		a.Because(timeout, "", "%'s KeepAlive gets no response, but its lease has not run out yet", timeout.Node)
-	}
-	a.Because(m, "", "%'s lease runs out without a renewal, so its session is in jeopardy", m.Node)
+func becauseLastWrite(a *engine.Answer) {
+	m := a.Past.Remembered(memoAccepted).Last(nil)
+	a.Because(m, "", "% accepts the last write so far, from %", m.Node, cause.Subject(m))
 }
 
 // explainLateWrite mentions a write that arrived in order, but after the master had ended its sender's session.
-func explainLateWrite(a *engine.Answer, since engine.Moment) {
-	expired := a.Past.Remembered(memoExpired).From(since).First(atMaster)
+func explainLateWrite(a *engine.Answer, expired engine.Moment) {
 	id := cause.Subject(expired)
 	late := a.Past.Remembered(memoAccepted).From(expired).First(of(id))
 	if late.Happened() && !a.Past.Remembered(memoGranted).From(expired).Before(late).First(of(id)).Happened() {
@@ -222,52 +185,18 @@ func explainLateWrite(a *engine.Answer, since engine.Moment) {
 	}
 }
 
-// explainHandover says how the sender of a stale write lost its lock.
-func explainHandover(a *engine.Answer, write engine.Moment) {
+// explainLostLock says how the sender of a stale write lost its lock.
+func explainLostLock(a *engine.Answer, write engine.Moment) {
 	id := cause.Subject(write)
-	expired := a.Past.Remembered(memoExpired).Before(write).Last(func(m engine.Moment) bool { return atMaster(m) && of(id)(m) })
-	if fault := cause.Silence(a.Past.Actions().Before(expired), id); fault.Name == "pause" {
-		a.Because(fault, "", "% pauses, and still believes that it holds the lock", id)
-	} else {
-		a.BecauseOf(fault)
+	expired := a.Past.Remembered(memoExpired).Before(write).Last(endsSessionOf(id))
+	if outage := cause.Outage(a.Past.Actions().Before(expired), id); outage.Name == "pause" {
+		a.Because(outage, "", "% pauses, and still believes that it holds the lock", id)
 	}
-	explainExpiry(a, expired)
+	becauseExpired(a, expired)
 	later := func(m engine.Moment) bool { return lockIn(m) == lockIn(write) && m.N > write.N }
 	if m := a.Past.Remembered(memoAccepted).Before(write).First(later); m.Happened() {
 		a.Because(m, engine.At(cause.Subject(m)), "% now holds the lock, and writes with generation %", cause.Subject(m), m.N)
 	} else {
-		explainGrant(a, a.Past.Remembered(memoGranted).Before(write).First(later))
+		becauseGranted(a, a.Past.Remembered(memoGranted).Before(write).First(later))
 	}
-}
-
-func explainNoMaster(a *engine.Answer, fault engine.Moment) {
-	running := a.Select(func(m engine.Member) bool { return m.Role == "replica" && !m.Down && !m.Paused })
-	a.Conclude(engine.Degraded, "No master", "Without a master, clients work only until their leases run out")
-	a.Explain("With % of % running, no lock can change hands.", len(running), say.Count(len(a.OfRole("replica")), "replica", "replicas"))
-	old := a.Past.Remembered(memoElected).Last(nil)
-	fault = cmp.Or(cause.Silence(a.Past.Actions(), old.Node), cause.Standing(a.Past.Actions()).Last(ofReplica(a)), fault)
-	a.BecauseOf(fault)
-	explainJeopardy(a, fault, 0)
-	expired := a.Past.Remembered(memoExpired).From(fault).First(func(m engine.Moment) bool { return !atMaster(m) })
-	a.Because(expired, "", "% gives up its session and its locks", expired.Node)
-	a.Because(a.Past.Present(), engine.AtName("Chubby cell"), "No replica can renew a session or grant a lock")
-}
-
-func explainStuckLock(a *engine.Answer, lock string) {
-	k, now := masterOf(a.Running).cell.Locks.Lock(lock), a.Past.Present()
-	if !k.Closed {
-		a.Conclude(engine.Degraded, "Blocked", "% is not running, but keeps the lock until its lease expires", k.Holder)
-		a.BecauseOf(cause.Outage(a.Past.Actions(), k.Holder))
-		explainGrant(a, a.Past.Remembered(memoGranted).Last(of(k.Holder)))
-		a.Because(now, engine.AtName("namespace"), "The master can't tell a dead client from a slow one, so it waits")
-		return
-	}
-	holder := cause.Subject(a.Past.Remembered(memoGranted).Last(func(m engine.Moment) bool { return lockIn(m) == lock }))
-	expired := a.Past.Remembered(memoExpired).Last(func(m engine.Moment) bool { return atMaster(m) && of(holder)(m) })
-	a.Conclude(engine.Degraded, "Lock-delay", "No client can take the lock until its lock-delay has passed")
-	a.Explain("The delay gives the failed holder's last writes time to arrive.")
-	explainLateWrite(a, expired)
-	a.BecauseOf(cause.OfEvent(a.Past, engine.Moment{}, expired, holder))
-	explainExpiry(a, expired)
-	a.Because(now, engine.AtName("namespace"), "The lock stays unavailable for % after that", k.Delay)
 }

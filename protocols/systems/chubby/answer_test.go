@@ -25,10 +25,25 @@ func TestAnswers(t *testing.T) {
 
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Incidents: "crash n5 + pause c2 for=100ms", Verdict: engine.Good, Says: "after the crash", Blames: "crash n5"},
-		{Incidents: "isolate c1; crash c2", Verdict: engine.Degraded, Says: "c1 gets no response", Blames: "isolate c1"},
+		{Incidents: "crash n5 + pause c2 for=100ms", Verdict: engine.Good, Says: "c1 kept its lock when", Blames: "crash n5"},
+		{Incidents: "isolate c1; crash c2", Verdict: engine.Degraded, Says: "c1 gets no response from the master", Blames: "isolate c1"},
 		{Incidents: "pause s1 + crash n1", Verdict: engine.Degraded, Says: "its work is blocked", Blames: "pause s1"},
+		{Incidents: "crash c1 + crash c2", Verdict: engine.Degraded, Says: "Nobody is working", Blames: "crash c2"},
+		{Incidents: "crash c1; crash c2", Verdict: engine.Degraded, Says: "Nobody is working", Blames: "crash c2"},
+		{Incidents: "crash c1; restart c1 + crash c2", Verdict: engine.Degraded, Says: "c1 has sent no request since restarting"},
+		{Incidents: "crash c2", Verdict: engine.Good, Says: "c2 is not running"},
+		{Incidents: "crash n1 + crash n2 + crash n3", Verdict: engine.Degraded,
+			Says: "no running replica can reach one", Blames: "crash n3"},
+		{Settings: "lease=30s", Incidents: "crash c1", Verdict: engine.Degraded, Says: "until c1's lease expires", Blames: "crash c1"},
+		{Incidents: "pause s1 for=6s", Verdict: engine.Good, Says: "the lock did not change hands", Blames: "pause s1"},
+		{Incidents: "lose s1", Verdict: engine.Broken, Says: "lost with a disk", Blames: "lose s1"},
 	})
+}
+
+func TestADeposedMasterExpiresNoSession(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "isolate n5", Verdict: engine.Good, Title: "c1 kept its lock"},
+	}, func(r *stagetest.Run) { r.Expect("Sessions expired", 0) })
 }
 
 func TestRandomIncidents(t *testing.T) {

@@ -146,7 +146,6 @@ func (n *replica) onLeaseExpiry(o lease.Over, out *engine.Out) {
 	}
 	out.Note("% receives no KeepAlive from % before its lease expires, so it ends the session.", n.ID, o.Holder)
 	out.Chapter("%'s session expires", o.Holder)
-	remember(memoExpired, o.Holder, "", s.No, out)
 	n.propose(&entry{Do: endSession, By: o.Holder, Session: s.No, N: s.Renewed, Waited: true}, out)
 }
 

@@ -131,6 +131,9 @@ func (n *replica) apply(e *entry, out *engine.Out) {
 	case endSession:
 		ended, freed := n.cell.end(e)
 		if ended && n.isMaster {
+			if e.Waited { // only now has it expired: a deposed master's proposal never commits
+				remember(memoExpired, e.By, "", e.Session, out)
+			}
 			n.dropCacher(e.By, out)
 			n.ackFailover(e.By)
 		}

@@ -18,7 +18,7 @@ func sandbox() *engine.Sandbox {
 			{Param: "lease", Name: "session lease", Choices: []string{"4s", "12s", "30s"}},
 			{Param: "grace", Name: "grace period", Choices: []string{"5s", "45s"}},
 			{Param: "lock-delay", Name: "lock-delay", Choices: []string{"0ms", "5s", "1m"}},
-			{Param: "checks", Name: "sequencer check", Choices: []string{checksNone, checksNewest, checksCell}},
+			{Param: "checks", Name: "checks", Choices: []string{checksNone, checksNewest, checksCell}},
 		},
 		Incidents: []engine.Incident{
 			pause,
