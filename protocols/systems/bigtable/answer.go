@@ -1,113 +1,186 @@
 package bigtable
 
 import (
-	"cmp"
+	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 )
 
 // Topics of [engine.Out.Remember].
 const (
 	memoUnlocked = "unlocked" // Chubby releases a lock; the text is the server's ID
-	memoLoaded   = "loaded"   // the text is a user tablet, and the number the cells replayed from the log
+	memoLoaded   = "loaded"   // also at the start; the text is a user tablet, and the number the cells replayed from the log
 	memoMajor    = "major"    // a major compaction; the text is a user tablet, and the number its SSTables before
 )
 
-// answer says whether acknowledged writes survived, and how long their tablets were unavailable.
-func answer(a *engine.Answer) {
-	service := cause.Service(&a.Snapshot, 3*a.Params.(Params).Retry, nil)
-	loads, replayed, tables := a.Past.Remembered(memoLoaded), int64(0), 0
-	for _, m := range loads {
-		replayed += m.N
-	}
-	var unserved string
-	spans := map[string]string{} // each user tablet's row range, by which the stage names it
-	for _, f := range engine.Each[*gfs](&a.Global) {
+// A table is the state of the user tablets.
+type table struct {
+	spans    map[string]string // each tablet's row range, by which the stage names it
+	sstables int
+	unserved string        // a tablet that no server is serving, or ""
+	unlogged engine.NodeID // a server that serves a tablet but can't reach GFS, or 0
+}
+
+func tableOf(a *engine.Answer) table {
+	t := table{spans: map[string]string{}}
+	for id, f := range engine.Each[*gfs](&a.Global) {
 		for i := range f.tablets {
-			if t := &f.tablets[i]; isUserTablet(t.Tablet.Name) {
-				spans[t.Tablet.Name] = t.Tablet.span()
-				if tables += len(t.Tables); !served(a, t.Tablet.Name) {
-					unserved = t.Tablet.Name
-				}
+			files := &f.tablets[i]
+			name := files.Tablet.Name
+			if !isUserTablet(name) {
+				continue
+			}
+			t.spans[name] = files.Tablet.span()
+			t.sstables += len(files.Tables)
+			if server := serverOf(a, name); server == 0 {
+				t.unserved = name
+			} else if callers.Apart(a, server, id) {
+				t.unlogged = server
 			}
 		}
+	}
+	return t
+}
+
+// answer says whether acknowledged writes survived, and how long their tablets were unavailable.
+func answer(a *engine.Answer) {
+	service, t := cause.Service(&a.Snapshot, 3*a.Params.(Params).Retry, nil), tableOf(a)
+	replayed := int64(0)
+	for _, m := range a.Past.Remembered(memoLoaded) {
+		replayed += m.N
 	}
 	a.CountLost("Writes lost")
 	a.Count("Cells replayed", "%", replayed).Noting("from the commit log")
 	a.Count("Longest wait", "%", longestWait(a)).When(service.Failing, engine.Degraded)
-	a.Count("SSTables", "%", tables)
+	a.Count("SSTables", "%", t.sstables)
 
-	fault, now := cause.LastFault(a.Past), a.Past.Present()
-	unlocked, major := a.Past.Remembered(memoUnlocked).From(fault).First(nil), a.Past.Remembered(memoMajor).From(fault).Last(nil)
-	loaded := loads.From(fault).First(nil)
-	explainUnlock := func() {
-		a.Because(unlocked, "", "%'s Chubby lease expires, so the master can take its lock and fence it", unlocked.Text)
-	}
-	switch chubby, master := stopped(a, "chubby"), stopped(a, "master"); {
-	case len(a.Lost)+len(a.Stale)+len(a.Violations) > 0:
-	case chubby != 0:
+	now, servers := a.Past.Present(), engine.AtName("Tablet servers")
+	switch {
+	case len(a.Lost) > 0:
+		callers.ConcludeLostDisk(a, "gfs", "write", "Commit logs and SSTables are stored only in GFS, which is a single node in this model.")
+	case len(a.Violations) > 0:
+	case len(a.Duplicated) > 0:
+		explainDuplicate(a)
+	case len(a.Stale) > 0:
+	case withoutChubby(a):
 		a.Conclude(engine.Degraded, "No Chubby", "Without Chubby, tablet servers stop when their leases expire")
 		a.Explain("No write is lost, but a server may serve only while it holds its Chubby lock.")
-		a.BecauseOf(cause.Outage(a.Past.Actions(), chubby))
-		a.Because(service.LastSuccess, "", "%'s operation is the last to succeed so far", service.LastSuccess.Node)
-		a.Because(now, engine.AtName("Tablet servers"), "No tablet server can renew its lease")
-	case service.Failing || unserved != "" && fault.Happened():
-		a.Conclude(engine.Degraded, "Unavailable", "No write is lost, but operations fail or wait")
-		a.BecauseOf(cmp.Or(service.Fault, fault))
-		explainUnlock()
-		if unserved == "" {
-			a.Because(now, engine.AtName("Tablet servers"), "Every tablet has a server, but not every request gets through")
-			break
-		}
-		a.Conclude(engine.Degraded, "Unavailable", "No write is lost, but no server is serving tablet “%”", spans[unserved])
-		if master != 0 {
-			a.Explain("Only the master can reassign it, and % is not running.", master)
-		}
-		a.Because(now, engine.AtName("Tablet servers"), "Its rows are unavailable until a server has loaded it from GFS")
-	case major.Event > loaded.Event:
+		callers.BecauseLastSuccess(a, service.LastSuccess)
+		a.Because(now, servers, "No tablet server can renew its lease")
+	case t.unserved != "" && cause.LastFault(a.Past).Happened():
+		explainUnserved(a, &t)
+	case t.unlogged != 0:
+		a.Conclude(engine.Degraded, "No commit log", "No write is lost, but % can't log new ones in GFS", t.unlogged)
+		callers.BecauseSent(a, service.Stuck)
+		a.Because(now, engine.At(t.unlogged), "% acknowledges a write only once GFS has it in the commit log", t.unlogged)
+	case service.Failing && !service.Stuck.Failed():
+		a.Conclude(engine.Degraded, "Waiting", "No write is lost, but % gets no response", service.Stuck.Client)
+		a.Explain("Every tablet with user data has a server, but the request does not get through to it.")
+		service.ExplainWait(a)
+	case service.Failing:
+	case callers.AllStopped(a):
+		callers.ConcludeIdle(a, service.LastSuccess)
+	default:
+		explainServing(a, &t, service.LastSuccess)
+	}
+	callers.ExplainStopped(a)
+}
+
+// withoutChubby reports whether Chubby is stopped, or cut off from every tablet server.
+func withoutChubby(a *engine.Answer) bool {
+	chubby := engine.ID('k', 1)
+	linked := func(id engine.NodeID) bool { return !cause.Cut(a.Past.Actions(), id, chubby).Happened() }
+	return !cause.Runs(&a.Snapshot, chubby) || !slices.ContainsFunc(a.OfRole("server"), linked)
+}
+
+func ofTablet(name string) func(engine.Moment) bool {
+	return func(m engine.Moment) bool { return m.Text == name }
+}
+
+func explainDuplicate(a *engine.Answer) {
+	op := a.History.Op(a.Duplicated[0].Op)
+	a.Conclude(engine.Broken, "Logged twice", "% logged more than once", say.Count(len(a.Duplicated), "write was", "writes were"))
+	a.Explain("A client retries after a timeout, and a tablet server can't tell a retry from a new write.")
+	timeout := a.Past.Handled(retry{}).From(a.Past.Called(op.ID)).First(func(m engine.Moment) bool { return m.Node == op.Client })
+	a.Because(a.Past.Called(op.ID), "", "% starts a write", op.Client)
+	a.Because(timeout, "", "% gets no response in time, and retries", op.Client)
+	a.Because(a.Onset(), "", "A second copy of a write reaches a commit log")
+}
+
+func explainUnserved(a *engine.Answer, t *table) {
+	a.Conclude(engine.Degraded, "Unavailable", "No write is lost, but no server is serving tablet “%”", t.spans[t.unserved])
+	master := engine.ID('m', 1)
+	switch {
+	case !cause.Runs(&a.Snapshot, master):
+		a.Explain("Only the master can reassign it, and % is not running.", master)
+	case callers.Apart(a, master, engine.ID('k', 1)) || callers.Apart(a, master, engine.ID('g', 1)):
+		a.Explain("To reassign it, the master must reach both Chubby and GFS, and it can't.")
+	}
+	loaded := a.Past.Remembered(memoLoaded).Last(ofTablet(t.unserved))
+	unlocked := a.Past.Remembered(memoUnlocked).From(loaded).Last(cause.About(loaded.Node))
+	a.Because(unlocked, "", "The Chubby lease of %, which had the tablet, expires", unlocked.Text)
+	a.Because(a.Past.Present(), engine.AtName("Tablet servers"), "The tablet's rows are unavailable until a server with a Chubby lock has it")
+}
+
+// explainServing covers a table whose tablets are all served. It tells the latest thing that happened to one.
+func explainServing(a *engine.Answer, t *table, lastSuccess engine.Moment) {
+	loads, now, master := a.Past.Remembered(memoLoaded), a.Past.Present(), engine.ID('m', 1)
+	moved := loads.Last(func(m engine.Moment) bool { return m.At > 0 })
+	major := a.Past.Remembered(memoMajor).Last(func(m engine.Moment) bool { return serverOf(a, m.Text) == m.Node })
+	switch delay := callers.FirstDelay(a, a.Params.(Params).Retry, nil); {
+	case major.Event > moved.Event:
 		a.Conclude(engine.Good, "Compacted", "% merged a memtable and % into one SSTable", major.Node, say.Count(major.N, "SSTable", "SSTables"))
 		a.Explain("A major compaction also drops deleted data. Reads have fewer files to search.")
-		a.Because(major, "", "% merges the memtable and every SSTable of tablet “%”", major.Node, spans[major.Text])
+		a.Because(major, "", "% starts a major compaction of tablet “%”", major.Node, t.spans[major.Text])
 		written := a.Past.Handled(WriteTable{}).From(major).First(func(m engine.Moment) bool { return m.Peer == major.Node })
 		a.Because(written, "", "GFS stores the result, and the log before it is no longer needed")
 		a.Because(now, engine.At(major.Node), "Later writes go to a new memtable")
-	case fault.Happened() && loaded.Happened():
-		unlocked = a.Past.Remembered(memoUnlocked).Before(loaded).Last(nil)
-		fault = cmp.Or(cause.OfEvent(a.Past, engine.Moment{}, unlocked, cause.Subject(unlocked), unlocked.Node), fault)
-		a.Conclude(engine.Good, "Recovered", "% rebuilt the memtable from the commit log, and no write was lost", loaded.Node)
-		if loaded.N == 0 {
-			a.Conclude(engine.Good, "Recovered", "% took over tablet “%”, whose writes were all in SSTables", loaded.Node, spans[loaded.Text])
-		} else if fault.Name == "crash" && fault.Node == cause.Subject(unlocked) {
-			a.Conclude(engine.Good, "Recovered", "The memtable died with %, but % rebuilt it from the commit log", fault.Node, loaded.Node)
-			a.Explain("It was only in memory, but no write was lost.")
-		}
-		a.Explain("Each write is logged in GFS before it is acknowledged. Tablet “%” had a new server % after %.", spans[loaded.Text],
-			cause.Between(fault, loaded), cause.Noun(fault))
-		a.BecauseOf(fault)
-		explainUnlock()
-		sealed := a.Past.Handled(Seal{}).From(fault).Before(loaded).First(nil)
-		a.Because(sealed, "", "The master seals the old server's commit log, so that it can't grow")
-		a.Because(loaded, "", "% loads tablet “%” and replays % from the log", loaded.Node, spans[loaded.Text],
-			say.Count(loaded.N, "cell", "cells"))
-	case master != 0:
+	case moved.Happened():
+		explainMove(a, t.spans[moved.Text], loads.Before(moved).Last(ofTablet(moved.Text)), moved)
+	case !cause.Runs(&a.Snapshot, master):
 		a.Conclude(engine.Good, "Serving", "Clients keep working without the master")
-		a.Explain("They find tablets through Chubby and METADATA. But a failed server's tablets would not be reassigned.")
-		outage := cause.Outage(a.Past.Actions(), master)
-		a.BecauseOf(outage)
-		if service.LastSuccess.Event > outage.Event {
-			a.Because(service.LastSuccess, "", "% completes an operation directly with a tablet server", service.LastSuccess.Node)
-		}
-		a.Because(now, engine.AtName("Tablet servers"), "Every tablet still has its server")
+		a.Explain("They talk to the tablet servers directly. But a failed server's tablets would not be reassigned.")
+		a.Because(lastSuccess, "", "% completes an operation directly with a tablet server", lastSuccess.Node)
+		a.Because(now, engine.AtName("Tablet servers"), "Every tablet with user data still has its server")
+	case delay.Took > 0:
+		delay.Conclude(a)
+		a.Explain("No write is lost, and no tablet with user data had to move.")
 	default:
-		a.Conclude(engine.Good, "Durable", "Every tablet is served, and no acknowledged write is lost")
-		if fault.Happened() {
-			a.BecauseOf(fault)
-			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
-			a.Because(now, engine.AtName("Tablet servers"), "No tablet with user data has had to move since")
-		}
+		a.Conclude(engine.Good, "Durable", "All rows are served, and no acknowledged write is lost")
+		callers.BecauseLastSuccess(a, lastSuccess)
+		a.Because(now, engine.AtName("Tablet servers"), "No tablet with user data has had to move")
 	}
+}
+
+// explainMove says how a tablet got from the server of its previous load to that of the next.
+func explainMove(a *engine.Answer, span string, previous, loaded engine.Moment) {
+	old, label := previous.Node, "Recovered"
+	sealed := a.Past.Handled(Seal{}).From(previous).Before(loaded).Last(func(m engine.Moment) bool { return m.Value.(Seal).Log.Server == old })
+	if !sealed.Happened() {
+		label = "Moved"
+	}
+	crashes := func(m engine.Moment) bool { return m.Node == old && engine.Is("crash", "lose")(m) }
+	crashed := a.Past.Actions().From(previous).Before(sealed).First(crashes).Happened()
+	switch {
+	case loaded.N == 0:
+		a.Conclude(engine.Good, label, "% loaded tablet “%”, whose writes were all in SSTables", loaded.Node, span)
+	case crashed && old != loaded.Node:
+		a.Conclude(engine.Good, label, "The memtable died with %, but % rebuilt it from the commit log", old, loaded.Node)
+	default:
+		a.Conclude(engine.Good, label, "% rebuilt a memtable from the commit log", loaded.Node)
+	}
+	a.Explain("No write was lost, because each is logged in GFS before it is acknowledged.")
+	unlocked := a.Past.Remembered(memoUnlocked).From(previous).Before(sealed).Last(cause.About(old))
+	a.Because(unlocked, "", "%'s Chubby lease expires, so the master can take its lock and fence it", old)
+	a.Because(sealed, "", "The master seals %'s commit log, so that it can't grow", old)
+	replayed := "nothing"
+	if loaded.N > 0 {
+		replayed = say.Count(loaded.N, "cell", "cells")
+	}
+	a.Because(loaded, "", "% loads tablet “%”, and replays % from the log", loaded.Node, span, replayed)
 }
 
 // longestWait is the worst of the clients' longest waits, because each may use a different tablet.
@@ -118,20 +191,11 @@ func longestWait(a *engine.Answer) (longest engine.Duration) {
 	return longest
 }
 
-func served(a *engine.Answer, tablet string) bool {
+// serverOf returns the running server that serves a tablet, or 0.
+func serverOf(a *engine.Answer, tablet string) engine.NodeID {
 	for id, s := range engine.Each[*server](a.Running) {
 		if s.serves(tablet, "") != nil && !a.Member(id).Paused {
-			return true
-		}
-	}
-	return false
-}
-
-// stopped returns a node of a role that is down or paused, or 0.
-func stopped(a *engine.Answer, role string) engine.NodeID {
-	for _, m := range a.Members {
-		if m.Role == role && (m.Down || m.Paused) {
-			return m.ID
+			return id
 		}
 	}
 	return 0

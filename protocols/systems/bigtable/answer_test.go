@@ -27,9 +27,14 @@ func TestAnswers(t *testing.T) {
 
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Incidents: "isolate s3 + pause c1 for=1s", Verdict: engine.Good, Says: "after the partition", Blames: "isolate s3"},
+		{Incidents: "isolate s3 + pause c1 for=1s", Verdict: engine.Good, Says: "each is logged in GFS", Blames: "isolate s3"},
 		{Incidents: "pause g1 + command s2 major", Verdict: engine.Degraded,
-			Says: "operations fail or wait", Blames: "pause g1"},
+			Says: "can't log new ones in GFS", Blames: "pause g1"},
+		{Incidents: "isolate k1", Verdict: engine.Degraded, Says: "Without Chubby", Blames: "isolate k1"},
+		{Incidents: "crash g1; restart g1", Verdict: engine.Good, Says: "requests succeed again", Blames: "restart g1"},
+		{Incidents: "lose g1", Verdict: engine.Broken, Says: "lost with a disk", Blames: "lose g1"},
+		{Incidents: "pause s2 for=6s", Verdict: engine.Broken, Says: "1 write was logged more than once", Blames: "pause s2"},
+		{Incidents: "crash c1 + crash c2", Verdict: engine.Good, Says: "Every client has stopped"},
 	})
 }
 

@@ -103,6 +103,9 @@ func (s *server) start(e engine.Start, out *engine.Out) {
 			t.store.Tables = initialTables(l.Tablet.Name, all, &s.Params)
 			s.tablets = append(s.tablets, t)
 			out.Observe(Serves{t.Tablet, s.process(), 0})
+			if isUserTablet(t.Name) {
+				out.Remember(memoLoaded, t.Name, 0)
+			}
 		}
 	}
 }
