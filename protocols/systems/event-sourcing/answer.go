@@ -3,6 +3,7 @@ package eventsourcing
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 )
 
@@ -11,13 +12,16 @@ const (
 	memoAppended = "appended" // the number is the version
 	memoConflict = "conflict" // the text is the client's ID, and the number the log's version
 	memoIgnored  = "ignored"  // a retry with a known event ID; the number is its version
+	memoRenamed  = "renamed"  // a client retries with a new event ID
 	memoRebuilt  = "rebuilt"  // the number is the events replayed
 )
 
 // answer says whether the log has each operation once, and whether the read models keep up.
 func answer(a *engine.Answer) {
 	events := logOf(a.Running)
-	service := cause.Service(&a.Snapshot, 3*a.Params.(Params).Retry, func(op engine.Op) bool { return !op.Refused() })
+	service := cause.Service(&a.Snapshot, 3*a.Params.(Params).Retry, func(op engine.Op) bool {
+		return !op.Refused() && a.Member(op.Client).Outside
+	})
 	conflicts, rebuilt := a.Past.Remembered(memoConflict), a.Past.Remembered(memoRebuilt).Last(nil)
 	balance, overdrawn := 0, 0
 	for version, e := range events {
@@ -29,17 +33,14 @@ func answer(a *engine.Answer) {
 	a.CountDuplicated("Counted twice")
 	a.Count("Version conflicts", "%", len(conflicts))
 	a.CountStale("Stale reads")
-	a.Count("Events replayed", "%", rebuilt.N).Noting("in the last rebuild")
-
-	fault, now := cause.LastFault(a.Past), a.Past.Present()
-	stores := a.Select(func(m engine.Member) bool { return m.Role == "store" && (m.Down || m.Paused) })
-	conflict, ignored := conflicts.From(fault).Last(nil), a.Past.Remembered(memoIgnored).From(fault).Last(nil)
-	stale := engine.Moment{}
-	if n := len(a.Stale); n > 0 {
-		stale = a.Past.Returned(a.Stale[n-1].Op)
+	if replayed := a.Count("Events replayed", "%", rebuilt.N); rebuilt.Happened() {
+		replayed.Noting("in the last rebuild")
 	}
+
+	store, readModel := engine.ID('n', 1), engine.ID('p', 1) // clients query only the first projection
 	switch duplicate := firstDuplicate(events); {
 	case len(a.Lost) > 0:
+		callers.ConcludeLostDisk(a, "store", "command", "The log is the source of truth, and the store has its only copy.")
 	case duplicate > 0:
 		explainDuplicate(a, events, duplicate)
 	case overdrawn > 0:
@@ -52,25 +53,49 @@ func answer(a *engine.Answer) {
 		explainRace(a, events, e.Name.Client, rival)
 		a.Because(appended(a, overdrawn), "", "The store appends %'s event too, without checking the version that it read", e.Name.Client)
 	case len(a.Violations) > 0:
-	case len(stores) > 0:
-		a.Conclude(engine.Degraded, "No store", "Nothing can be appended, but the read models keep their data")
-		outage := cause.Outage(a.Past.Actions(), stores[0])
-		a.BecauseOf(outage)
-		timeout := a.Past.Handled(retry{}).From(outage).First(nil)
-		a.Because(timeout, "", "%'s request times out, and it keeps retrying", timeout.Node)
-		if query := a.Past.Handled(Query{}).From(outage).First(nil); query.Happened() {
-			a.Because(query, "", "% still answers %'s query from its read model", query.Node, query.Peer)
+	case callers.Unreachable(a, store):
+		a.Conclude(engine.Degraded, "No store", "Nothing can be appended while no client can reach the store")
+		if !isQuery(service.Stuck) {
+			callers.BecauseSent(a, service.Stuck)
 		}
-		a.Because(now, engine.At(stores[0]), "Every command waits for the store")
-	case service.Failing:
-		a.Conclude(engine.Degraded, "Waiting", "An operation gets no response, but none is counted twice")
-		a.BecauseOf(service.Fault)
-		timeout := a.Past.Handled(retry{}).From(service.Fault).Last(func(m engine.Moment) bool { return m.Node == service.Stuck.Client })
-		a.Because(timeout, "", "%'s request times out, and it retries", timeout.Node)
-		a.Because(now, "", "The operation is still open")
+		if query := a.Past.Handled(Query{}).Last(nil); query.Happened() && !callers.Apart(a, query.Peer, query.Node) {
+			a.Explain("Queries don't need it: % answers them from its read model.", query.Node)
+			a.Because(query, "", "% still answers %'s query", query.Node, query.Peer)
+		}
+		a.Because(a.Past.Present(), engine.At(store), "Every command needs the store, which has the only log")
+	case len(a.OfRole("projection")) > 0 && callers.Unreachable(a, readModel):
+		a.Conclude(engine.Degraded, "No read model", "Queries get no response while no client can reach %", readModel)
+		a.Explain("Commands don't need it: they use only the log.")
+		if isQuery(service.Stuck) {
+			callers.BecauseSent(a, service.Stuck)
+		}
+		a.Because(a.Past.Present(), engine.At(readModel), "Every query goes to %, which keeps the balance", readModel)
+	case service.Failing && !service.Stuck.Failed():
+		a.Conclude(engine.Degraded, "Waiting", "%'s operation gets no response, but none is counted twice", service.Stuck.Client)
+		service.ExplainWait(a)
+	case len(a.Stale) > 0 && callers.Apart(a, store, readModel):
+		explainStaleRead(a)
+	case len(a.Stale) == 0 && callers.AllStopped(a):
+		callers.ConcludeIdle(a, service.LastSuccess)
+	default:
+		explainLog(a, events, service.LastSuccess)
+	}
+	callers.ExplainStopped(a)
+}
+
+func isQuery(op engine.Op) bool {
+	_, is := op.In.(Balance)
+	return is
+}
+
+// explainLog covers a store that serves, and has each operation once. It tells the latest thing that the log has come through.
+func explainLog(a *engine.Answer, events []Event, lastSuccess engine.Moment) {
+	p := a.Params.(Params)
+	conflict, ignored := a.Past.Remembered(memoConflict).Last(nil), a.Past.Remembered(memoIgnored).Last(nil)
+	rebuilt := a.Past.Remembered(memoRebuilt).Last(func(m engine.Moment) bool { return cause.Runs(&a.Snapshot, m.Node) })
+	switch delay := callers.FirstDelay(a, p.Retry, nil); {
 	case ignored.Event > max(conflict.Event, rebuilt.Event):
 		a.Conclude(engine.Good, "Deduplicated", "The store recognized the retry, and counted the operation once")
-		a.BecauseOf(cause.OfEvent(a.Past, appended(a, int(ignored.N)), ignored, ignored.Node))
 		a.Because(appended(a, int(ignored.N)), "", "The store appends version %, but the client gets no acknowledgment in time", ignored.N)
 		a.Because(ignored, "", "The retry has the same event ID, so the store only acknowledges it again")
 	case conflict.Event > rebuilt.Event && int(conflict.N) < len(events):
@@ -78,49 +103,50 @@ func answer(a *engine.Answer) {
 		a.Explain("Each append names the version that its client read, so two clients can't both spend the same balance.")
 		explainRace(a, events, cause.Subject(conflict), int(conflict.N))
 		a.Because(conflict, "", "%'s append expects an older version, so it fails with WrongExpectedVersion", conflict.Text)
-	case rebuilt.Event > fault.Event:
+	case rebuilt.Happened():
 		a.Conclude(engine.Good, "Rebuilt", "% rebuilt its read model by replaying %", rebuilt.Node, say.Count(rebuilt.N, "event", "events"))
 		a.Explain("The log is the source of truth, and a read model can always be derived from it.")
 		at := func(m engine.Moment) bool { return m.Node == rebuilt.Node }
 		a.Because(a.Past.Handled(Rebuild{}).Before(rebuilt).Last(at), "", "% discards its read model", rebuilt.Node)
-		a.Because(a.Past.Handled(Subscribed{}).Last(at), "", "% subscribes again, from the latest snapshot if it can use one", rebuilt.Node)
+		a.Because(a.Past.Handled(Subscribed{}).Last(func(m engine.Moment) bool { return at(m) && m.Event <= rebuilt.Event }), "",
+			"% subscribes again, from the latest snapshot if it can use one", rebuilt.Node)
 		a.Because(rebuilt, "", "% catches up with the log", rebuilt.Node)
-	case stale.Event > fault.Event:
-		a.Conclude(engine.Degraded, "Stale reads", "% read a balance that missed an acknowledged event", stale.Node)
-		a.Explain("A read model is eventually consistent: it learns of an event after the store has acknowledged it.")
-		a.BecauseOf(fault)
-		query := a.Past.Handled(Query{}).Before(stale).Last(func(m engine.Moment) bool { return m.Peer == stale.Node })
-		if amount, ok := a.History.Op(a.Stale[len(a.Stale)-1].Op).Out.(Amount); ok {
-			a.Because(appended(a, amount.Version+1), "", "The store appends version %", amount.Version+1)
-			a.Because(query, "", "% answers a query from version %", query.Node, amount.Version)
-		}
-		a.Because(stale, "", "% gets the old balance", stale.Node)
+	case len(a.Stale) > 0:
+		explainStaleRead(a)
 		return
+	case delay.Took > 0:
+		delay.Conclude(a)
+		a.Explain("Queries waited up to %, and commands up to %. No operation is in the log twice.", longestWait(a, true), longestWait(a, false))
 	default:
 		a.Conclude(engine.Good, "Counted once", "No operation is in the log twice")
-		if fault.Happened() {
-			if queries, commands := longestWait(a, true), longestWait(a, false); queries > 0 && commands > 0 {
-				a.Explain("%.", a.Title)
-				a.Conclude(engine.Good, a.Label, "Queries waited up to %, and commands up to %", queries, commands)
-			}
-			a.BecauseOf(fault)
-			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
-			a.Because(service.LastSuccess, "", "%'s latest operation succeeds", service.LastSuccess.Node)
-			a.Because(now, engine.At(engine.ID('n', 1)), "The log has %, each from a different operation", say.Count(len(events), "event", "events"))
-		}
+		callers.BecauseLastSuccess(a, lastSuccess)
+		a.Because(a.Past.Present(), engine.At(engine.ID('n', 1)), "The log has %, and no two are from the same operation",
+			say.Count(len(events), "event", "events"))
 	}
-	if a.Label != "" && a.Verdict == engine.Good && stale.Happened() {
+	if len(a.Stale) > 0 {
 		a.Verdict = engine.Degraded
 		a.Explain("% an acknowledged event.", say.Count(len(a.Stale), "query missed", "queries missed"))
 	}
 }
 
-// longestWait returns the longest wait of the queries, or of the other operations.
+func explainStaleRead(a *engine.Answer) {
+	op := a.History.Op(a.Stale[len(a.Stale)-1].Op)
+	stale := a.Past.Returned(op.ID)
+	a.Conclude(engine.Degraded, "Stale reads", "% read a balance that missed an acknowledged event", op.Client)
+	a.Explain("A read model is eventually consistent: it learns of an event after the store has acknowledged it.")
+	query := a.Past.Handled(Query{}).Before(stale).Last(func(m engine.Moment) bool { return m.Peer == op.Client })
+	if amount, ok := op.Out.(Amount); ok {
+		a.Because(appended(a, amount.Version+1), "", "The store appends version %", amount.Version+1)
+		a.Because(query, "", "% answers a query before it has applied that version", query.Node)
+	}
+	a.Because(stale, "", "% gets the old balance", op.Client)
+}
+
+// longestWait returns the longest wait of the clients' queries, or of their commands.
 func longestWait(a *engine.Answer, queries bool) engine.Duration {
 	return cause.Service(&a.Snapshot, engine.Second, func(op engine.Op) bool {
-		_, query := op.In.(Balance)
-		return query == queries && !op.Refused()
-	}).LongestWait
+		return isQuery(op) == queries && !op.Refused() && a.Member(op.Client).Outside
+	}).Slowest
 }
 
 func appended(a *engine.Answer, version int) engine.Moment {
@@ -152,18 +178,25 @@ func explainDuplicate(a *engine.Answer, events []Event, second int) {
 	}
 	original, again := appended(a, first), appended(a, second)
 	what := "operation"
-	if e.Type == moneyDeposited {
+	switch e.Type {
+	case moneyDeposited:
 		what = "deposit"
+	case moneyWithdrawn:
+		what = "withdrawal"
 	}
-	a.Conclude(engine.Broken, "Counted twice", "One % of % is in the log twice, as versions % and %", what, dollars(e.Amount), first, second)
-	if n := len(a.Duplicated); n > 1 {
-		a.Conclude(engine.Broken, "Counted twice", "% operations were counted more than once, with % extra events", n, extraEvents(events))
-		a.Explain("One % of % is in the log as version %, and again as %.", what, dollars(e.Amount), first, second)
+	amount, extra := dollars(max(e.Amount, -e.Amount)), extraEvents(events)
+	switch n := len(a.Duplicated); {
+	case n > 1:
+		a.Conclude(engine.Broken, "Counted twice", "% operations were counted more than once, with % extra events", n, extra)
+		a.Explain("One % of % is in the log as version %, and again as %.", what, amount, first, second)
+	case extra > 1:
+		a.Conclude(engine.Broken, "Counted twice", "One % of % is in the log % times, first as versions % and %", what, amount, extra+1, first, second)
+	default:
+		a.Conclude(engine.Broken, "Counted twice", "One % of % is in the log twice, as versions % and %", what, amount, first, second)
 	}
 	a.Explain("The store can recognize a retry only by its event ID.")
-	a.BecauseOf(cause.OfEvent(a.Past, original, again, e.Name.Client, again.Node))
 	a.Because(original, "", "The store appends %'s % as version %", e.Name.Client, what, first)
-	timeout := a.Past.Handled(retry{}).Before(again).Last(func(m engine.Moment) bool { return m.Node == e.Name.Client })
-	a.Because(timeout, "", "% gets no acknowledgment, and retries with a new event ID", e.Name.Client)
+	timeout := a.Past.Remembered(memoRenamed).Before(again).Last(func(m engine.Moment) bool { return m.Node == e.Name.Client })
+	a.Because(timeout, "", "% gets no acknowledgment in time, and retries with a new event ID", e.Name.Client)
 	a.Because(again, "", "The store takes the retry for a new event, and appends version %", second)
 }

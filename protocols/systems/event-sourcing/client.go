@@ -74,6 +74,7 @@ func (c *client) onTimeout(out *engine.Out) {
 	if c.open.Pending != nil && c.Params.Names == newNames {
 		c.open.Name.Try++
 		c.open.Pending = nil
+		out.Remember(memoRenamed, "", 0)
 		out.Note("%'s append times out, so it starts over with a new event ID.", c.ID)
 	} else {
 		out.Note("%'s request times out, so it retries.", c.ID)
