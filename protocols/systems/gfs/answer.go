@@ -2,9 +2,11 @@ package gfs
 
 import (
 	"cmp"
+	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 )
 
@@ -12,7 +14,7 @@ import (
 const (
 	memoWritten = "written" // by a primary; the number is the operation
 	memoFailed  = "failed"  // a mutation; the number is the operation
-	memoDropped = "dropped" // the master gives up on a chunkserver or its replica; the text is its ID
+	memoDropped = "dropped" // the master gives up on a chunkserver's replicas; the text is its ID
 	memoExpired = "expired" // a lease that clients are waiting for; the text is its holder's ID
 	memoCloned  = "cloned"  // the number is the chunk
 )
@@ -24,70 +26,92 @@ func answer(a *engine.Answer) {
 	a.CountDuplicated("Duplicate records")
 	a.Count("Failed operations", "%", service.Failed).Noting("of %", service.Sent).When(service.Failed > 0, engine.Degraded)
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
-	a.Count("Under-replicated", "%", short).Noting("%", [...]string{"chunks", "chunk", "chunks"}[min(short, 2)]).When(short > 0, engine.Degraded)
+	now, master := a.Past.Present(), engine.ID('m', 1)
+	if cause.Runs(&a.Snapshot, master) && withoutMaster(a, master) { // it takes every chunkserver for dead
+		a.Count("Under-replicated", "–")
+	} else {
+		a.Count("Under-replicated", "%", short).Noting("%", [...]string{"chunks", "chunk", "chunks"}[min(short, 2)]).When(short > 0, engine.Degraded)
+	}
 
-	fault, now := cause.LastFault(a.Past), a.Past.Present()
-	masters := a.Select(func(m engine.Member) bool { return m.Role == "master" && (m.Down || m.Paused) })
-	cloned := a.Past.Remembered(memoCloned).From(fault)
+	cloned, delay := a.Past.Remembered(memoCloned), callers.FirstDelay(a, p.Timeout, nil)
 	switch {
-	case len(a.Lost)+len(a.Violations) > 0:
+	case len(a.Lost) > 0:
+		callers.ConcludeLostDisk(a, "chunkserver", "write", "No up-to-date replica of the chunk is left.")
+	case len(a.Violations) > 0:
 	case len(a.Duplicated) > 0:
 		explainDuplicate(a)
 	case len(a.Stale) > 0:
-	case len(masters) > 0:
+	case withoutMaster(a, master):
 		a.Conclude(engine.Degraded, "No master", "Without the master, appends stop when a lease or a chunk runs out")
 		a.Explain("Data bypasses the master, but only it can extend a lease or add a chunk.")
-		fault = cause.Outage(a.Past.Actions(), masters[0])
-		if a.BecauseOf(fault); service.LastSuccess.Event > fault.Event {
-			a.Because(service.LastSuccess, "", "%'s last successful operation uses its cached chunk locations", service.LastSuccess.Node)
-		} else {
-			a.Because(service.LastSuccess, "", "%'s last operation succeeds", service.LastSuccess.Node)
-		}
-		a.Because(now, engine.At(masters[0]), "No client can look up a chunk or get a new primary")
+		callers.BecauseLastSuccess(a, service.LastSuccess)
+		callers.BecauseSent(a, service.Stuck)
+		a.Because(now, engine.At(master), "No chunk can get a new primary")
 	case service.Failing:
-		a.Conclude(engine.Degraded, "Failing", "Operations fail or wait, but no record is duplicated")
-		if n := len(a.FailedButApplied); n > 0 {
-			a.Explain("% in the file although the client got an error.", say.Count(n, "write is", "writes are"))
-		}
-		fault = service.Fault
-		a.BecauseOf(fault)
-		if failed := a.Past.Remembered(memoFailed).From(fault).First(nil); failed.Happened() {
-			explainFailure(a, failed)
-		} else {
-			timeout := a.Past.Handled(retry{}).From(fault).Last(nil)
-			a.Because(timeout, "", "%'s request times out", timeout.Node)
-		}
-		if m := service.LastFailure; m.Event > fault.Event {
-			a.Because(m, "", "% gives up after its last attempt", m.Node)
-		}
-		a.Because(now, engine.AtName("Chunkservers"), "A mutation needs a primary with a lease, and every replica's confirmation")
+		explainFailing(a, service)
 	case short > 0:
-		a.Conclude(engine.Degraded, "Under-replicated", "% fewer than % running replicas", say.Count(short, "chunk has", "chunks have"), p.Replicas)
-		recovered := fault.Happened() && service.LastSuccess.Event > fault.Event
-		if fault = cmp.Or(cause.OfBreakdown(a.Past, a.Past.Remembered(memoCloned).Last(nil), ofChunkserver), fault); recovered {
+		a.Conclude(engine.Degraded, "Under-replicated", "% fewer than % available replicas", say.Count(short, "chunk has", "chunks have"), p.Replicas)
+		if delay.Took > 0 && !callers.AllStopped(a) {
 			a.Explain("%.", a.Title)
-			a.Conclude(engine.Degraded, a.Label, "Clients waited up to %, and can write again", waitSince(a, fault))
+			a.Conclude(engine.Degraded, a.Label, "Clients waited up to %, and can write again", service.Slowest)
 		}
-		explainFault(a, fault)
-		a.Because(now, engine.AtName("Chunkservers"), "The missing replicas stay missing until the master re-replicates them")
+		callers.BecauseLastSuccess(a, service.LastSuccess)
+		becauseDropped(a, a.Past.Remembered(memoDropped).From(cloned.Last(nil)).First(nil))
+		a.Because(now, engine.AtName("Chunkservers"), "The master replaces a missing replica only when it is told to re-replicate")
+	case callers.AllStopped(a):
+		callers.ConcludeIdle(a, service.LastSuccess)
 	case len(cloned) > 0:
 		a.Conclude(engine.Good, "Re-replicated", "The master cloned %, and none is short of replicas", say.Count(len(cloned), "chunk", "chunks"))
-		explainFault(a, a.Past.Actions().Before(cloned[0]).Last(ofChunkserver))
+		becauseDropped(a, a.Past.Remembered(memoDropped).Before(cloned[0]).First(nil))
 		a.Because(cloned[0], "", "% has chunk % copied from a surviving replica", cloned[0].Node, cloned[0].N)
-	case fault.Happened() && service.LastSuccess.Event > fault.Event:
-		a.Conclude(engine.Good, "Serving", "Operations succeed, and no record is duplicated")
-		a.Explain("Clients waited up to %.", waitSince(a, fault))
-		explainFault(a, fault)
-		a.Because(service.LastSuccess, "", "%'s latest operation succeeds", service.LastSuccess.Node)
-		if len(a.Why) < 4 {
-			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
-		}
+	case service.Failed > 0:
+		a.Conclude(engine.Good, "Responding again", "Operations succeed again, and no record is duplicated")
+		a.Explain("% failed earlier.", say.Count(service.Failed, "operation", "operations"))
+		a.Because(service.LastFailure, "", "% gives up on an operation, for the last time so far", service.LastFailure.Node)
+		callers.BecauseLastSuccess(a, service.LastSuccess)
+	case delay.Took > 0:
+		delay.Conclude(a)
+		a.Explain("No record is in the file twice.")
 	case service.Acknowledged > 0:
 		a.Conclude(engine.Good, "No duplicates", "No record is in the file twice")
+		callers.BecauseLastSuccess(a, service.LastSuccess)
+		a.Because(now, engine.AtName("Chunkservers"), "No chunk is short of replicas")
 	}
+	callers.ExplainStopped(a)
 }
 
-func ofChunkserver(m engine.Moment) bool { return cause.IsFault(m) && m.Node.Letter() == 's' }
+// withoutMaster reports whether the master is stopped, or cut off from every chunkserver.
+func withoutMaster(a *engine.Answer, master engine.NodeID) bool {
+	linked := func(id engine.NodeID) bool { return !cause.Cut(a.Past.Actions(), id, master).Happened() }
+	return !cause.Runs(&a.Snapshot, master) || !slices.ContainsFunc(a.OfRole("chunkserver"), linked)
+}
+
+// explainFailing tells the story of an operation that has failed or is overdue.
+func explainFailing(a *engine.Answer, service cause.Clients) {
+	op := service.Stuck
+	if op.Failed() {
+		a.Conclude(engine.Degraded, "Failing", "Operations fail, but no record is duplicated")
+		a.Explain("A mutation needs every replica of its chunk.")
+		becauseAttemptFailed(a, op, a.Past.Returned(op.ID))
+		a.Because(a.Past.Returned(op.ID), "", "% gives up after its last attempt", op.Client)
+	} else {
+		a.Conclude(engine.Degraded, "Waiting", "%'s operation gets no response, but no record is duplicated", op.Client)
+		service.ExplainWait(a)
+	}
+	switch c := lastChunk(&a.Snapshot); {
+	case op.Failed():
+	case callers.Apart(a, op.Client, engine.ID('m', 1)):
+		a.Explain("It can't reach the master to look up a chunk.")
+	case len(c.has) == 0:
+		a.Explain("The master knows of no available replica of the last chunk.")
+	case c.blocked && c.Primary != 0:
+		a.Explain("The master can't choose a new primary until %'s lease has expired.", c.Primary)
+		becauseDropped(a, a.Past.Remembered(memoDropped).Last(cause.About(c.Primary)))
+	}
+	if n := len(a.FailedButApplied); n > 0 {
+		a.Explain("% in the file although the client got an error.", say.Count(n, "write is", "writes are"))
+	}
+}
 
 // underReplicated counts the chunks that have fewer running, up-to-date replicas than they should. A master that is down still shows
 // which replicas it knew.
@@ -108,20 +132,20 @@ func underReplicated(s *engine.Snapshot) (chunks int) {
 	return chunks
 }
 
-func explainFailure(a *engine.Answer, m engine.Moment) {
-	a.Because(m, "", "A secondary doesn't confirm, so % returns an error, but keeps what it wrote", m.Node)
+// becauseAttemptFailed adds the step at which an operation's first attempt goes wrong, if that is no later than an event.
+func becauseAttemptFailed(a *engine.Answer, op engine.Op, until engine.Moment) {
+	failed := a.Past.Remembered(memoFailed).Before(until).First(func(m engine.Moment) bool { return m.N == int64(op.ID) })
+	a.Because(failed, "", "A secondary doesn't confirm, so % returns an error, but keeps what it wrote", failed.Node)
+	timeout := a.Past.Handled(retry{}).From(a.Past.Called(op.ID)).First(func(m engine.Moment) bool { return m.Node == op.Client })
+	if !failed.Happened() && timeout.Event <= until.Event {
+		a.Because(timeout, "", "%'s request times out", op.Client)
+	}
 }
 
-// waitSince returns the longest wait among the operations that ended after a fault.
-func waitSince(a *engine.Answer, fault engine.Moment) engine.Duration {
-	return a.Service(engine.Second, func(op engine.Op) bool { return a.Past.Returned(op.ID).Event > fault.Event }).LongestWait
-}
-
-// explainFault says how the master dealt with a fault.
-func explainFault(a *engine.Answer, fault engine.Moment) {
-	a.BecauseOf(fault)
-	dropped, expired := a.Past.Remembered(memoDropped).From(fault).First(nil), a.Past.Remembered(memoExpired).From(fault).First(nil)
-	a.Because(dropped, "", "% hears nothing from %, and stops counting on it", dropped.Node, dropped.Text)
+// becauseDropped says how the master dealt with a chunkserver that it gave up on.
+func becauseDropped(a *engine.Answer, dropped engine.Moment) {
+	a.Because(dropped, "", "% hears nothing from %, and stops counting on its replicas", dropped.Node, dropped.Text)
+	expired := a.Past.Remembered(memoExpired).From(dropped).First(cause.About(cause.Subject(dropped)))
 	a.Because(expired, "", "%'s lease expires, so % can choose a new primary", expired.Text, expired.Node)
 }
 
@@ -137,10 +161,7 @@ func explainDuplicate(a *engine.Answer) {
 	again := cmp.Or(written.First(func(m engine.Moment) bool { return own(m) && m.Event > first.Event }), first)
 	a.Conclude(engine.Broken, "Duplicated", "Record % was appended once, but is in the file more than once", record.Text)
 	a.Explain("Record append is at least once: a retry gets a new offset, and readers must skip the duplicates.")
-	failed := a.Past.Remembered(memoFailed).Before(again).First(own)
-	lost := cmp.Or(failed, again) // by then, the first attempt had gone wrong
-	a.BecauseOf(cmp.Or(cause.OfEvent(a.Past, first, lost, first.Node, op.Client), a.Past.Actions().Before(lost).Last(ofChunkserver)))
 	a.Because(first, "", "The primary % writes record %, and forwards it to the secondaries", first.Node, record.Text)
-	explainFailure(a, failed)
+	becauseAttemptFailed(a, op, again)
 	a.Because(again, "", "% retries, and % writes record % again at a new offset", op.Client, again.Node, record.Text)
 }

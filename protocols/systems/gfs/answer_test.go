@@ -23,9 +23,13 @@ func TestAnswers(t *testing.T) {
 
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Incidents: "isolate m1; isolate s3", Verdict: engine.Degraded, Says: "Operations fail or wait", Blames: "isolate m1"},
+		{Incidents: "isolate m1; isolate s3", Verdict: engine.Degraded, Says: "Without the master", Blames: "isolate m1"},
 		{Incidents: "cut s1 s3 + pause s4 for=1s", Verdict: engine.Broken, Says: "more than once", Blames: "cut s1 s3"},
 		{Incidents: "crash s1 + pause s4 for=100ms", Verdict: engine.Degraded, Says: "can write again", Blames: "crash s1"},
+		{Incidents: "isolate c1", Verdict: engine.Degraded, Says: "It can't reach the master", Blames: "isolate c1"},
+		{Settings: "lease=1m", Incidents: "crash s1", Verdict: engine.Degraded, Says: "until s1's lease has expired", Blames: "crash s1"},
+		{Incidents: "crash m1; restart m1", Verdict: engine.Good, Says: "requests succeed again", Blames: "restart m1"},
+		{Incidents: "crash c1", Verdict: engine.Good, Says: "Every client has stopped"},
 	})
 }
 

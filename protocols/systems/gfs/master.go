@@ -167,7 +167,9 @@ func (m *master) compare(from engine.NodeID, has []Version, out *engine.Out) (ch
 func (m *master) markDead(id engine.NodeID, out *engine.Out) {
 	out.Note("% marks % as dead: no heartbeat for %.", m.ID, id, m.Params.Silence)
 	out.Chapter("% declares % dead", m.ID, id)
-	out.Remember(memoDropped, id.String(), 0)
+	if m.count(func(c *chunk) bool { return slices.Contains(c.has, id) }) > 0 {
+		out.Remember(memoDropped, id.String(), 0)
+	}
 	m.alive = without(m.alive, id)
 	for k := range m.chunks {
 		m.chunks[k].has = without(m.chunks[k].has, id)
