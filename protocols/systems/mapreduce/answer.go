@@ -2,11 +2,14 @@ package mapreduce
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
 )
 
 // Topics of [engine.Out.Remember]. The text is a worker's ID, followed by a task if there is one.
@@ -16,9 +19,6 @@ const (
 	memoHeldUp    = "held-up"   // it ended its phase and had no backup
 	memoFailed    = "failed"    // the number is the tasks that must run again
 )
-
-// heldUp is how long the other workers must wait for a slow one before it counts as a straggler.
-const heldUp = 500 * engine.Millisecond
 
 func remember(topic string, worker engine.NodeID, t Task, n int, out *engine.Out) {
 	if out.Explains() {
@@ -31,146 +31,177 @@ func taskIn(m engine.Moment) string {
 	return task
 }
 
-// answer says how long jobs take, and what delayed them.
-func answer(a *engine.Answer) {
-	var longest, longestFinished engine.Duration
-	var finished engine.Moment
-	jobs, running := 0, engine.Moment{}
+// jobs are the durations of a run's jobs.
+type jobs struct {
+	finished                  engine.Moments
+	shortest, longest, latest engine.Duration // of the finished ones
+	slowest                   engine.OpID
+	running                   engine.Moment // the start of the job that the master is running, if any
+}
+
+func jobsOf(a *engine.Answer) (all jobs) {
 	for id := engine.OpID(1); int(id) <= a.History.Count(); id++ {
-		if op := a.History.Op(id); op.Acknowledged() {
-			jobs, finished = jobs+1, a.Past.Returned(id)
-			longestFinished = max(longestFinished, cause.Between(a.Past.Called(id), finished))
+		if op := a.History.Op(id); !op.Acknowledged() {
+			continue
+		}
+		all.finished = append(all.finished, a.Past.Returned(id))
+		all.latest = cause.Between(a.Past.Called(id), a.Past.Returned(id))
+		all.shortest = min(cmp.Or(all.shortest, all.latest), all.latest)
+		if all.latest > all.longest {
+			all.longest, all.slowest = all.latest, id
 		}
 	}
 	if j := jobOf(a.Running); j.Runs {
-		running = a.Past.Called(j.Op)
+		all.running = a.Past.Called(j.Op)
 	}
-	longest = max(longestFinished, a.Since(running))
-	backups, failures, redone := a.Past.Remembered(memoBackup), a.Past.Remembered(memoFailed), int64(0)
-	for _, m := range failures {
+	return all
+}
+
+// answer says how long jobs take, and what delayed them.
+func answer(a *engine.Answer) {
+	all, s, redone := jobsOf(a), stragglerOf(a), int64(0)
+	for _, m := range a.Past.Remembered(memoFailed) {
 		redone += m.N
 	}
-	s := stragglerOf(a)
-	a.Count("Jobs finished", "%", jobs)
-	a.Count("Longest job", "%", longest).When(s.worker != 0, engine.Degraded)
-	a.Count("Backup tasks", "%", len(backups))
-	a.Count("Tasks rescheduled", "%", redone).Noting("after failures")
+	a.Count("Jobs finished", "%", len(all.finished))
+	longest := a.Count("Longest job", "%", max(all.longest, a.Since(all.running))).When(s.worker != 0, engine.Degraded)
+	if len(all.finished) == 0 && !all.running.Happened() {
+		longest.Value = "–"
+	}
+	a.Count("Backup tasks", "%", len(a.Past.Remembered(memoBackup)))
+	a.Count("Tasks rescheduled", "%", redone).Noting("in all jobs")
 
-	fault, now := cause.LastFault(a.Past), a.Past.Present()
+	master, now, lastFinish := engine.ID('m', 1), a.Past.Present(), all.finished.Last(nil)
 	essential := a.Select(func(m engine.Member) bool { return m.Role != "worker" && (m.Down || m.Paused) })
-	killed := a.Past.Actions().Last(func(m engine.Moment) bool { return engine.Is("crash", "lose")(m) && a.Member(m.Node).Role == "master" })
-	switch failure := failures.From(fault).First(func(m engine.Moment) bool { return m.N > 0 }); {
-	case len(a.Lost)+len(a.Duplicated)+len(a.Violations) > 0:
+	workers := a.Select(func(m engine.Member) bool { return m.Role == "worker" && !callers.Apart(a, master, m.ID) })
+	slow := slices.DeleteFunc(slices.Clone(workers), func(id engine.NodeID) bool { return !a.Member(id).Slow })
+	lastJob := a.Past.Called(engine.OpID(a.History.Count()))
+	fault := cause.LastFault(a.Past)
+	overdue := fault.Happened() && all.running.Happened() && (lastFinish.Event < fault.Event || a.Since(all.running) > 3*all.shortest)
+	switch {
+	case len(a.Lost) > 0:
+		callers.ConcludeLostDisk(a, "gfs", "result", "A job's output is stored only in the file system, which is a single node in this model.")
+	case len(a.Duplicated)+len(a.Violations) > 0:
 	case len(essential) > 0:
 		a.Conclude(engine.Degraded, "Stalled", "No job can finish while % is not running", essential[0])
-		a.BecauseOf(cause.Outage(a.Past.Actions(), essential[0]))
-		a.Because(now, engine.At(essential[0]), "Only workers can be replaced")
-	case !running.Happened() && killed.Happened() && finished.Event < killed.Event && a.History.Totals(0).Open > 0:
+		becauseLastTask(a)
+		if essential[0] == master {
+			a.Because(now, engine.At(master), "Only the master assigns tasks, and nothing replaces it")
+		} else {
+			a.Because(now, engine.At(essential[0]), "A reduce task can't complete until % has stored its output", essential[0])
+		}
+	case len(workers) == 0:
+		a.Conclude(engine.Degraded, "No workers", "No job can finish, because the master can't reach any worker")
+		becauseLastTask(a)
+		a.Because(now, engine.At(master), "% has nobody to give a task to", master)
+	case !all.running.Happened() && lastJob.Event > lastFinish.Event && fault.Happened():
 		a.Conclude(engine.Degraded, "Job lost", "The master has restarted, but its job is gone")
 		a.Explain("It kept the job's progress only in memory, so the job has to be submitted again.")
-		a.BecauseOf(killed)
-		a.BecauseOf(cause.Repair(a.Past.Actions(), killed))
-		a.Because(now, engine.At(killed.Node), "% has no job, so it gives out no tasks", killed.Node)
+		a.Because(lastJob, "", "% starts a job", master)
+		a.Because(now, engine.At(master), "% has no job, so it gives out no tasks", master)
+	case all.running.Happened() && isStuck(a, workers):
+		a.Conclude(engine.Degraded, "Stuck", "The job has run for %, and no worker is making progress", a.Since(all.running))
+		a.Explain("A message was lost, and this model doesn't resend it. The master only reschedules the tasks of a worker that misses a ping.")
+		becauseUnfinished(a)
 	case s.worker != 0:
 		a.Conclude(engine.Degraded, "Straggler", "One slow worker, %, held up the whole job for %", s.worker, s.wait)
 		a.Explain("A phase ends only with its last task, and no other worker was given a copy of it.")
-		a.BecauseOf(a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "slow" && m.Node == s.worker }))
 		a.Because(s.alone, engine.At(s.worker), "Every other task of the phase is complete, and % is still running %", s.worker, s.task)
-		if s.ended.Happened() && running.Event > s.ended.Event {
+		if s.ended.Happened() && all.running.Event > s.ended.Event {
 			a.Explain("The master has since started another job.")
 		}
 		a.Because(s.ended, engine.At(s.worker), "% completes %, and the phase can end", s.worker, s.task)
 		a.Because(now, engine.At(s.worker), "% still answers pings, so the master keeps giving it tasks", s.worker)
-	case fault.Happened() && running.Happened() && (finished.Event < fault.Event || a.Since(running) > 3*longestFinished):
-		a.Conclude(engine.Degraded, "Unfinished", "The job is still running after %", a.Since(running))
-		fault = cause.OfBreakdown(a.Past, finished, cause.Inside(&a.Snapshot, running.Node))
-		a.BecauseOf(fault)
-		explainFailure(a, failure)
-		a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
-		j := jobOf(a.Running)
-		a.Because(now, engine.At(running.Node), "% left to complete", say.Count(j.Left[0]+j.Left[1], "task is", "tasks are"))
-	case fault.Happened() && finished.Event > fault.Event:
-		done := firstFinish(a, fault)
-		backup := backups.From(fault).First(nil)
-		reexecuted := failure.Happened() && finished.Event > failure.Event
-		if reexecuted {
-			fault = cmp.Or(cause.OfEvent(a.Past, engine.Moment{}, failure, cause.Subject(failure), failure.Node), fault)
-		}
-		switch a.BecauseOf(fault); {
-		case failure.Happened() && !reexecuted:
-			a.Conclude(engine.Good, "Re-executing", "% went silent, and the job continues without it", cause.Subject(failure))
-			explainFailure(a, failure)
-			done = engine.Moment{}
-		case reexecuted:
-			done = firstFinish(a, failure)
-			a.Conclude(engine.Good, "Re-executed", "% went silent, and the job finished after % ran again", cause.Subject(failure),
-				say.Count(failure.N, "task", "tasks"))
-			a.Explain("A failed worker's completed map tasks run again too, because their output is on its local disk.")
-			explainFailure(a, failure)
-		case backup.Happened():
-			a.Conclude(engine.Good, "Backed up", "With backup tasks, the longest job took %", longest)
-			a.Explain("Near the end of a phase, idle workers run copies of the remaining tasks, and the first to finish counts.")
-			a.Because(backup, engine.At(cause.Subject(backup)), "% starts a backup of %", cause.Subject(backup), taskIn(backup))
-		default:
-			a.Conclude(engine.Good, "Finished", "Jobs keep finishing, and the longest took %", longest)
-			a.Because(now, engine.AtName("Workers"), "No task has had to run again since")
-		}
-		if len(a.Why) < 3 {
-			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
-		}
-		a.Because(done, "", "The last task completes, and the job finishes")
-	case jobs == 1:
-		a.Conclude(engine.Good, "Finished", "The job finished in %", longestFinished)
-	case jobs > 1:
-		a.Conclude(engine.Good, "Finished", "% jobs finished, and the longest took %", jobs, longestFinished)
-	case running.Happened():
+	case len(slow) > 1 && !a.Params.(Params).Backups:
+		a.Conclude(engine.Degraded, "Stragglers", "% slow workers hold up the job", len(slow))
+		a.Explain("A phase ends only with its last task, and without backup tasks no other worker gets a copy of it.")
+		becauseLastTask(a)
+		a.Because(now, engine.At(slow[0]), "% still answer pings, so the master keeps giving them tasks", prose.Nodes(slow))
+	case overdue:
+		a.Conclude(engine.Degraded, "Unfinished", "The job is still running after %", a.Since(all.running))
+		a.Explain("The master can reach % of its %.", len(workers), say.Count(len(a.OfRole("worker")), "worker", "workers"))
+		becauseUnfinished(a)
+	case lastFinish.Happened():
+		explainFinished(a, &all, len(slow) > 0)
+	case all.running.Happened():
 		a.Conclude(engine.Good, "Running", "The first job is running")
 	}
 }
 
-func firstFinish(a *engine.Answer, since engine.Moment) engine.Moment {
-	for id := engine.OpID(1); int(id) <= a.History.Count(); id++ {
-		if op, m := a.History.Op(id), a.Past.Returned(id); op.Acknowledged() && m.Event > since.Event {
-			return m
+// isStuck reports whether none of some workers is computing, and the master has had time to notice any that has failed.
+func isStuck(a *engine.Answer, workers []engine.NodeID) bool {
+	for _, id := range workers {
+		if w, up := engine.Find[*worker](a.Running, id); up && w.task.N > 0 && !w.reads && w.renames == nil {
+			return false
 		}
 	}
-	return engine.Moment{}
+	ping := a.Params.(Params).Ping
+	quiet := min(a.Since(a.Past.Sent(Assign{}).Last(nil)), a.Since(a.Past.Actions().Last(nil)))
+	return ping > 0 && quiet > 3*ping && !slices.ContainsFunc(a.Running.InFlight(), carriesWork)
 }
 
-func explainFailure(a *engine.Answer, m engine.Moment) {
-	a.Because(m, "", "% gives up on %, and reschedules %", m.Node, cause.Subject(m), say.Count(m.N, "task", "tasks"))
+func carriesWork(e engine.Envelope) bool {
+	switch e.Body.(type) {
+	case Ping, Pong:
+		return false
+	}
+	return true
 }
 
-// A straggler is a slow worker whose task was the only one left in its phase.
-type straggler struct {
-	worker       engine.NodeID
-	task         string
-	alone, ended engine.Moment // ended has not happened while it is still running
-	wait         engine.Duration
+func becauseLastTask(a *engine.Answer) {
+	m := a.Past.Handled(Completed{}).Last(nil)
+	if done, is := m.Value.(Completed); is {
+		a.Because(m, engine.At(m.Peer), "% reports %, the last task to complete so far", m.Peer, done.Task.String())
+	}
 }
 
-// stragglerOf returns the longest wait for a worker that is still slow, or the zero value.
-func stragglerOf(a *engine.Answer) (worst straggler) {
-	consider := func(s straggler) {
-		answers := !cause.Silence(a.Past.Actions(), s.worker).Happened()
-		if a.Member(s.worker).Slow && answers && s.alone.Happened() && s.wait > max(heldUp, worst.wait) {
-			worst = s
-		}
+func becauseUnfinished(a *engine.Answer) {
+	j := jobOf(a.Running)
+	a.Because(a.Past.Called(j.Op), "", "The master starts the job")
+	becauseLastTask(a)
+	a.Because(a.Past.Present(), engine.At(engine.ID('m', 1)), "% left to complete", say.Count(j.Left[0]+j.Left[1], "task is", "tasks are"))
+}
+
+// explainFinished covers jobs that finish. slow says that a worker is slow.
+func explainFinished(a *engine.Answer, all *jobs, slow bool) {
+	failures := a.Past.Remembered(memoFailed)
+	failure := failures.First(func(m engine.Moment) bool { return m.N > 0 })
+	redone := all.finished.From(failure).First(nil)
+	slowestStart, slowestEnd := a.Past.Called(all.slowest), a.Past.Returned(all.slowest)
+	backup := a.Past.Remembered(memoBackup).From(slowestStart).Before(slowestEnd).First(nil)
+	switch {
+	case failure.Happened() && redone.Happened():
+		explainRescheduling(a, failures.From(failure).Before(redone))
+		a.Because(redone, "", "The last task completes, and the job finishes")
+		return
+	case slow && backup.Happened():
+		a.Conclude(engine.Good, "Backed up", "With backup tasks, the longest job took %", all.longest)
+		a.Explain("Near the end of a phase, idle workers run copies of the remaining tasks, and the first to finish counts.")
+		a.Because(backup, engine.At(cause.Subject(backup)), "% starts a backup of %", cause.Subject(backup), taskIn(backup))
+	case 2*all.longest > 3*all.latest && cause.LastFault(a.Past).Happened():
+		a.Conclude(engine.Good, "Caught up", "One job took %, but the latest took only %", all.longest, all.latest)
+	case len(all.finished) == 1:
+		a.Conclude(engine.Good, "Finished", "The job finished in %", all.longest)
+	default:
+		a.Conclude(engine.Good, "Finished", "% jobs finished, and the longest took %", len(all.finished), all.longest)
 	}
-	completions := a.Past.Remembered(memoCompleted)
-	for _, m := range a.Past.Remembered(memoHeldUp) {
-		if alone := completions.Before(m).Last(nil); alone.N == 1 {
-			consider(straggler{cause.Subject(m), taskIn(m), alone, m, cause.Between(alone, m)})
-		}
+	a.Because(slowestStart, "", "The master starts the job that takes longest")
+	a.Because(slowestEnd, "", "The last task completes, and that job finishes")
+}
+
+// explainRescheduling covers the worker failures of one job. The first cost some tasks.
+func explainRescheduling(a *engine.Answer, failures engine.Moments) {
+	first, tasks := failures[0], int64(0)
+	workers := map[engine.NodeID]bool{}
+	for _, m := range failures {
+		workers[cause.Subject(m)] = true
+		tasks += m.N
 	}
-	if alone, j := completions.Last(nil), jobOf(a.Running); j.Runs && alone.N == 1 && worst.worker == 0 {
-		for kind, tasks := range [][]state{j.Maps, j.Reduces} {
-			for i, s := range tasks {
-				if !s.Done && s.On[1] == 0 && j.Left[kind] == 1 {
-					consider(straggler{worker: s.On[0], task: Task{Reduces: kind == 1, N: i + 1}.String(), alone: alone, wait: a.Since(alone)})
-				}
-			}
-		}
+	who := cause.Subject(first).String()
+	if len(workers) > 1 {
+		who = say.Count(len(workers), "worker", "workers")
 	}
-	return worst
+	a.Conclude(engine.Good, "Re-executed", "The master gave up on %, rescheduled % and finished the job", who, say.Count(tasks, "task", "tasks"))
+	a.Explain("A failed worker's completed map tasks run again too, because their output is on its local disk.")
+	a.Because(first, "", "% marks % as failed, and reschedules %", first.Node, cause.Subject(first), say.Count(first.N, "task", "tasks"))
 }

@@ -13,7 +13,7 @@ func TestAnswers(t *testing.T) {
 		{Incidents: "crash m1 + restart m1", Verdict: engine.Degraded, Title: "The master has restarted, but its job is gone"},
 		{Incidents: "Slow down a worker", Verdict: engine.Degraded, Title: "w1, held up the whole job for 8.44 s"},
 		{Idle: 4 * engine.Second, Incidents: "Slow down a worker", Verdict: engine.Degraded, Title: "held up the whole job"},
-		{Incidents: "Kill a worker", Verdict: engine.Good, Title: "2 tasks ran again"},
+		{Incidents: "Kill a worker", Verdict: engine.Good, Title: "rescheduled 2 tasks"},
 	})
 	stagetest.CheckCount(t, rec, "Backup tasks", func(s *engine.Snapshot) (n int) {
 		for _, m := range s.Past.Sent(Assign{}) {
@@ -28,7 +28,10 @@ func TestAnswers(t *testing.T) {
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "pause g1 + isolate w2", Verdict: engine.Degraded, Says: "while g1 is not running", Blames: "pause g1"},
-		{Incidents: "crash w2 + pause w5 for=1ms", Verdict: engine.Good, Says: "w2 went silent", Blames: "crash w2"},
+		{Incidents: "crash w2 + pause w5 for=1ms", Verdict: engine.Good, Says: "gave up on w2", Blames: "crash w2"},
+		{Incidents: "isolate m1", Verdict: engine.Degraded, Says: "can't reach any worker", Blames: "isolate m1"},
+		{Incidents: "isolate g1; heal", Verdict: engine.Degraded, Says: "no worker is making progress", Blames: "isolate g1"},
+		{Incidents: "crash g1; restart g1", Verdict: engine.Good, Says: "but the latest took only", Blames: "restart g1"},
 	})
 }
 
