@@ -1,11 +1,13 @@
 package sharding
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 )
@@ -31,7 +33,7 @@ func censusOf(a *engine.Answer) census {
 	c := census{busiest: new(shard)}
 	for id, s := range engine.Each[*shard](&a.Global) {
 		c.keys, c.fullest, c.requests = c.keys+len(s.keys), max(c.fullest, len(s.keys)), c.requests+s.served
-		if obstacle(a, id).Happened() {
+		if isUnavailable(a, id) {
 			c.unavailable, c.down = c.unavailable+len(s.keys), append(c.down, id)
 		}
 		if s.served > c.busiest.served {
@@ -41,21 +43,17 @@ func censusOf(a *engine.Answer) census {
 	return c
 }
 
-// obstacle returns the fault that has a shard stopped, or cut off from all nodes that route requests.
-func obstacle(a *engine.Answer, id engine.NodeID) (fault engine.Moment) {
-	if fault, _ = cause.Absence(a.Past.Actions(), id); fault.Happened() || !a.Impaired {
-		return fault
-	}
-	role := "router"
+// isUnavailable reports whether a shard is stopped, or cut off from all nodes that route requests. Their own isolation doesn't count.
+func isUnavailable(a *engine.Answer, id engine.NodeID) bool {
+	role, actions := "router", a.Past.Actions()
 	if a.Params.(Params).Via == viaClient {
 		role = "client"
 	}
-	for _, from := range a.OfRole(role) {
-		if fault = cause.Cut(a.Past.Actions(), from, id); !fault.Happened() || fault.Name == "isolate" && fault.Node == from {
-			return engine.Moment{}
-		}
-	}
-	return fault
+	absence, _ := cause.Absence(actions, id)
+	return !cause.Runs(&a.Snapshot, id) || a.Impaired && !slices.ContainsFunc(a.OfRole(role), func(from engine.NodeID) bool {
+		cut := cause.Cut(actions, from, id)
+		return !cut.Happened() || cut.Name == "isolate" && cut.Node == from && !absence.Happened()
+	})
 }
 
 // answer says how many keys the last resharding moved, how even the load is, and which keys are unavailable.
@@ -69,69 +67,71 @@ func answer(a *engine.Answer) {
 	a.Count("Keys unavailable", "%", c.unavailable).When(c.unavailable > 0, engine.Degraded)
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
-	fault, now := cause.LastFault(a.Past), a.Past.Present()
-	routers := a.Select(func(m engine.Member) bool { return m.Role == "router" && (m.Down || m.Paused) })
+	now, router, routed := a.Past.Present(), engine.ID('r', 1), a.Params.(Params).Via == viaRouter
+	migrating := started.Happened() && !a.Past.Remembered(memoPublished).From(started).First(nil).Happened()
 	hot, multiKey := hotKeyOf(a)
-	explainLastSuccess := func() {
-		a.Because(service.LastSuccess, "", "%'s operation is the last to succeed so far", service.LastSuccess.Node)
-	}
-	switch {
-	case len(a.Lost)+len(a.Stale)+len(a.Violations) > 0:
-	case len(c.down) > 0:
-		fault = obstacle(a, c.down[0])
-		a.Conclude(engine.Degraded, "Partly down", "% of % keys are unavailable until % back", c.unavailable, c.keys,
-			prose.NodesThat(c.down, "is", "are"))
-		a.Explain("Sharding splits the data, but does not replicate it.")
-		if len(c.down) < len(a.OfRole("shard")) {
-			a.Explain("The other shards keep their keys.")
-		} else {
-			a.Conclude(engine.Degraded, "Unavailable", "No request can reach any shard")
-		}
-		a.BecauseOf(fault)
-		timeout := a.Past.Handled(retry{}).From(fault).First(nil)
-		a.Because(timeout, "", "%'s request times out, and it keeps retrying", timeout.Node)
-		if !timeout.Happened() {
-			explainLastSuccess()
-		}
-		a.Because(now, engine.At(c.down[0]), "No other shard has a copy of %'s keys", c.down[0])
-	case service.Failing:
-		a.Conclude(engine.Degraded, "Blocked", "A request gets no response, although every shard is running")
-		a.BecauseOf(service.Fault)
-		explainLastSuccess()
-		if len(routers) > 0 && a.Params.(Params).Via == viaRouter {
-			a.Conclude(engine.Degraded, "No router", "Every shard is running, but requests wait for the router")
-			a.Because(now, engine.At(routers[0]), "Clients keep retrying, and nothing forwards their requests")
-		} else {
-			a.Because(now, engine.At(service.Stuck.Client), "% has been waiting for %", service.Stuck.Client, service.Waited)
-		}
-	case len(routers) > 0 && service.LastSuccess.Event > fault.Event && a.Params.(Params).Via == viaClient:
-		a.Conclude(engine.Good, "Serving", "Clients know the shard map, so they work without the router")
-		a.BecauseOf(cause.Outage(a.Past.Actions(), routers[0]))
-		a.Because(service.LastSuccess, "", "% gets a response directly from a shard", service.LastSuccess.Node)
-		a.Because(now, engine.At(routers[0]), "The shard map can't change until the router is back")
-	case len(routers) > 0:
-		a.Conclude(engine.Degraded, "No router", "The router is not running")
+	switch delay := callers.FirstDelay(a, a.Params.(Params).Retry, nil); {
+	case len(a.Lost) > 0:
+		callers.ConcludeLostDisk(a, "shard", "write", "Sharding splits the data, but does not replicate it.")
+	case len(a.Stale)+len(a.Violations) > 0:
+	case routed && callers.Unreachable(a, router):
+		a.Conclude(engine.Degraded, "No router", "Every request needs the router, and no client can reach it")
+		callers.BecauseLastSuccess(a, service.LastSuccess)
+		callers.BecauseSent(a, service.Stuck)
+		a.Because(now, engine.At(router), "Nothing forwards requests to the shards")
+	case c.unavailable > 0:
+		explainUnavailable(a, c, service)
+	case service.Failing && !service.Stuck.Failed():
+		a.Conclude(engine.Degraded, "Blocked", "%'s request gets no response", service.Stuck.Client)
+		service.ExplainWait(a)
 	case multiKey:
 		explainSkewedSum(a)
-	case started.Event > max(fault.Event, hot.first.Event):
+	case migrating:
 		explainResharding(a, c, started, imports)
-	case hot.first.Event > fault.Event:
+	case len(c.down) > 0:
+		a.Conclude(engine.Degraded, "Empty shard down", "% unavailable, but no key is stored there", prose.NodesThat(c.down, "is", "are"))
+		callers.BecauseLastSuccess(a, service.LastSuccess)
+		a.Because(now, engine.At(c.down[0]), "A new key that belongs on % would have to wait", c.down[0])
+	case callers.AllStopped(a):
+		callers.ConcludeIdle(a, service.LastSuccess)
+	case !cause.Runs(&a.Snapshot, router):
+		a.Conclude(engine.Good, "Direct routing", "Clients know the shard map, so they work without the router")
+		a.Because(service.LastSuccess, "", "% gets a response directly from a shard", service.LastSuccess.Node)
+		a.Because(now, engine.At(router), "The shard map can't change until the router is back")
+	case started.Event > hot.first.Event:
+		explainResharding(a, c, started, imports)
+	case hot.first.Happened():
 		a.Conclude(engine.Good, "Hot key", "Key % drew % reads, and % has served %", hot.key, hot.reads, c.busiest.ID,
 			engine.Sprint("%", percent(int64(c.busiest.served), int64(c.requests)))+"% of requests")
 		a.Explain("A key lives on one shard under every scheme, so more shards would not spread its load.")
 		a.Because(hot.first, "", "% starts reading key %", hot.first.Node, hot.key)
 		a.Because(hot.last, "", "% reads the same key again, for a total of % reads", hot.last.Node, hot.reads)
 		a.Because(now, engine.At(c.busiest.ID), "% has served % of % requests", c.busiest.ID, c.busiest.served, c.requests)
+	case delay.Took > 0:
+		delay.Conclude(a)
+		a.Explain("Every shard is running, and no key is lost.")
 	default:
-		a.Conclude(engine.Good, "Serving", "All % shards are running, and the fullest has % of %", len(a.OfRole("shard")), c.fullest,
-			say.Count(c.keys, "key", "keys"))
-		if fault.Happened() {
-			a.Explain("The longest wait was %.", service.Slowest)
-			a.BecauseOf(fault)
-			a.BecauseOf(cause.Repair(a.Past.Actions(), fault))
-			a.Because(service.LastSuccess, "", "%'s latest operation succeeds", service.LastSuccess.Node)
-		}
+		a.Conclude(engine.Good, "Serving", "Every shard is running, and the fullest has % of %", c.fullest, say.Count(c.keys, "key", "keys"))
+		callers.BecauseLastSuccess(a, service.LastSuccess)
+		a.Because(now, engine.At(router), "No key has had to move")
 	}
+	callers.ExplainStopped(a)
+}
+
+func explainUnavailable(a *engine.Answer, c census, service cause.Clients) {
+	if len(c.down) < len(a.OfRole("shard")) {
+		a.Conclude(engine.Degraded, "Partly down", "% of % keys % unavailable until % back", c.unavailable, c.keys,
+			[...]string{"is", "are"}[min(c.unavailable-1, 1)], prose.NodesThat(c.down, "is", "are"))
+		a.Explain("Sharding splits the data, but does not replicate it. The other keys are not affected.")
+	} else {
+		a.Conclude(engine.Degraded, "Unavailable", "No request can reach any shard")
+	}
+	if service.Failing {
+		callers.BecauseSent(a, service.Stuck)
+	} else {
+		callers.BecauseLastSuccess(a, service.LastSuccess)
+	}
+	a.Because(a.Past.Present(), engine.At(c.down[0]), "No other shard has a copy of %'s keys", c.down[0])
 }
 
 func explainResharding(a *engine.Answer, c census, started engine.Moment, imports engine.Moments) {
@@ -153,7 +153,7 @@ func explainResharding(a *engine.Answer, c census, started engine.Moment, import
 		a.Conclude(engine.Good, "Unchanged", "No key had to move")
 	}
 	added := a.Past.Actions().From(a.Past.Remembered(memoPublished).Before(started).Last(nil)).Before(started).Last(engine.Is("add"))
-	if added.Happened() {
+	if added.Happened() && published.Happened() {
 		a.Explain("Ideally, only the new shard's even share moves: 1 key in %, or about %.", shards, (c.keys+shards/2)/shards)
 		if a.Params.(Params).By == byRing {
 			a.Explain("On a hash ring, it gets the arcs that end at its randomly placed points, which can be more or less.")
@@ -167,7 +167,7 @@ func explainResharding(a *engine.Answer, c census, started engine.Moment, import
 		a.Because(added, "", "A new shard joins, with no keys")
 	}
 	a.Because(started, "", "% computes the new shard map, and finds the keys whose owner changes", started.Node)
-	a.Because(first, "", "% imports its first key from %, while both keep serving", first.Node, first.Text)
+	a.Because(first, "", "% imports its first key from %", first.Node, first.Text)
 	a.Because(published, "", "The migration ends after %, and % publishes map version %", cause.Between(started, published), published.Node, published.N)
 }
 

@@ -23,8 +23,11 @@ func TestAnswers(t *testing.T) {
 
 func TestAnIsolatedShardCountsAlthoughTheRouterIsIsolatedToo(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Settings: "via=router", Incidents: "isolate r1 + isolate n2", Verdict: engine.Degraded, Blames: "isolate n2"},
-		{Settings: "via=router", Incidents: "isolate n2 + isolate r1", Verdict: engine.Degraded, Blames: "isolate n2"},
+		{Settings: "via=router", Incidents: "isolate r1 + isolate n2", Verdict: engine.Degraded, Blames: "isolate r1"},
+		{Settings: "via=router", Incidents: "isolate n2 + isolate r1", Verdict: engine.Degraded, Blames: "isolate r1"},
+	}, func(r *stagetest.Run) {
+		isolated, _ := engine.Find[*shard](r.Running, engine.ID('n', 2))
+		r.Expect("Keys unavailable", len(isolated.keys))
 	})
 }
 
@@ -41,6 +44,10 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "Add a shard + isolate n1", Verdict: engine.Degraded,
 			Says: "keys are unavailable until n1 is back", Blames: "isolate n1"},
+		{Incidents: "isolate r1", Verdict: engine.Degraded, Says: "Every request needs the router", Blames: "isolate r1"},
+		{Settings: "via=client", Incidents: "crash r1", Verdict: engine.Good, Says: "they work without the router", Blames: "crash r1"},
+		{Incidents: "lose n2", Verdict: engine.Broken, Says: "lost with a disk", Blames: "lose n2"},
+		{Incidents: "crash r1; restart r1", Verdict: engine.Good, Says: "requests succeed again", Blames: "restart r1"},
 	})
 }
 
