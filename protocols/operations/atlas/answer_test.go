@@ -17,7 +17,7 @@ func TestAnswer(t *testing.T) {
 	}
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "crash p1 + crash e1", Verdict: engine.Degraded, Title: "No rule is evaluated"},
-		{Incidents: "Break an instance", Verdict: engine.Degraded, Says: "The alert fires 10 s after the fault. By then, 20 requests"},
+		{Incidents: "Break an instance", Verdict: engine.Degraded, Says: "The alert fires 10 s after i1 starts failing. By then, 20 requests"},
 		{Incidents: "Kill all instances", Verdict: engine.Degraded, Says: "no alert has fired"},
 	}, func(r *stagetest.Run) { r.Expect("Time series", count(&r.Snapshot)) })
 }
@@ -26,6 +26,12 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "crash e1", Verdict: engine.Degraded, Says: "No rule is evaluated", Blames: "crash e1"},
 		{Incidents: "isolate p1 + crash a2", Verdict: engine.Degraded, Says: "No metrics reach Atlas", Blames: "isolate p1"},
+		{Incidents: "crash i3; Break an instance", Verdict: engine.Degraded, Says: "after i1 starts failing"},
+		{Incidents: "cut p1 a1", Verdict: engine.Degraded, Says: "No metrics reach a1", Blames: "cut p1 a1"},
+		{Incidents: "pause i3 + crash p1", Verdict: engine.Degraded, Says: "the outage fires no alert", Blames: "pause i3"},
+		{Incidents: "lose e1; restart e1", Verdict: engine.Degraded, Says: "No rule is evaluated", Blames: "lose e1"},
+		{Incidents: "crash i1; restart i1", Verdict: engine.Good, Says: "failed without an alert", Blames: "restart i1"},
+		{Incidents: "crash c1", Verdict: engine.Good, Says: "Every client has stopped"},
 	})
 }
 
