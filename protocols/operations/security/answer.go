@@ -1,8 +1,12 @@
 package security
 
 import (
+	"slices"
+	"strings"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
@@ -12,7 +16,7 @@ const (
 	tokenCaptured   = "captured"    // the text is its user
 	attacked        = "attacked"    // the text is "replayed", with the packet's number, or "forged"
 	stopped         = "stopped"     // a request has no effect; the text says why
-	paymentMade     = "paid"        // the text is its transferName, and N its index
+	paymentMade     = "paid"        // the text is its transferName
 	fileOverwritten = "overwritten" // for a user who may not write it
 )
 
@@ -31,25 +35,20 @@ func answer(a *engine.Answer) {
 			forged = append(forged, m)
 		}
 	}
-	tokens, overwrites := a.Past.Remembered(tokenCaptured), a.Past.Remembered(fileOverwritten)
+	tokens, overwrites := 0, a.Past.Remembered(fileOverwritten)
+	for _, attacker := range engine.Each[*network](&a.Global) {
+		tokens += len(attacker.tokens)
+	}
 	a.Count("Payments made", "%", len(payments)).Noting("for %", say.Count(transfers.Sent, "request", "requests"))
 	a.CountDuplicated("Paid twice")
 	a.Count("Forged payments", "%", len(forged)).When(len(forged) > 0, engine.Broken)
 	a.Count("Requests stopped", "%", len(a.Past.Remembered(stopped)))
-	a.Count("Stolen tokens", "%", len(tokens))
+	a.Count("Stolen tokens", "%", tokens)
 	if len(overwrites) > 0 {
 		a.Count("Files overwritten", "%", len(overwrites)).Noting("%", overwrites[0].Text).When(true, engine.Broken)
 	}
 
-	attack, compile := a.Past.Remembered(attacked).Last(nil), a.Past.Handled(Compile{}).Last(nil)
-	stop, leak := a.Past.Remembered(stopped).From(attack).First(nil), a.Past.Handled(Leak{}).Last(nil)
-	obstacle := cause.Standing(a.Past.Actions()).Last(func(m engine.Moment) bool {
-		role := a.Member(m.Node).Role
-		// A user's requests run in order, so one that waits for the issuer or the file service holds up the transfers behind it.
-		holdsUp := (role == "issuer" || role == "files") && a.History.Totals(0).Open > 0
-		onPath := role == "network" || role == "payments" || role == "gateway" && len(a.OfRole(role)) == 1
-		return (onPath || holdsUp) && engine.Is("crash", "lose", "pause", "isolate")(m)
-	})
+	obstacle := obstacleOf(a)
 	switch {
 	case len(forged) > 0:
 		explainForgery(a, forged)
@@ -60,42 +59,84 @@ func answer(a *engine.Answer) {
 		a.Explain("The user has no permission to write it, but the gateway has.")
 		becauseCompiled(a, overwrites[0])
 		a.Because(overwrites[0], "", "% checks the gateway's permissions, and overwrites %", overwrites[0].Node, overwrites[0].Text)
-	case len(a.Lost) > 0 || transfers.Failing && transfers.Stuck.Failed():
-	case transfers.Failing:
+	case len(a.Lost) > 0:
+		callers.ConcludeLostDisk(a, "payments", "transfer", "The payments service keeps the only record of its payments.")
+	case obstacle != 0:
+		a.Conclude(engine.Degraded, "Unavailable", "No attack has succeeded, but transfers can't get through")
+		callers.BecauseLastSuccess(a, transfers.LastSuccess)
+		callers.BecauseSent(a, transfers.Stuck)
+		a.Because(a.Past.Present(), engine.At(obstacle), "The user's next transfer has to wait until packets get through to %", obstacle)
+	case transfers.Failing && !transfers.Stuck.Failed():
 		a.Conclude(engine.Degraded, "Waiting", "No attack has succeeded, but a transfer gets no response")
 		transfers.ExplainWait(a)
-	case obstacle.Happened():
-		a.Conclude(engine.Degraded, "Unavailable", "No attack has succeeded, but transfers can't get through")
-		a.BecauseOf(obstacle)
-		a.Because(payments.Last(nil), "", "% makes the last payment so far", payments.Last(nil).Node)
-		a.Because(a.Past.Present(), engine.At(obstacle.Node), "A request needs %, and the user's later transfers wait behind it", obstacle.Node)
+	case transfers.Failing:
+	case callers.AllStopped(a):
+		callers.ConcludeIdle(a, transfers.LastSuccess)
+	default:
+		explainSafety(a, transfers.LastSuccess)
+	}
+	if a.Detail == "" {
+		a.Explain("Users have requested %, and % been made.", say.Count(transfers.Sent, "payment", "payments"), say.Count(len(payments), "has", "have"))
+	}
+	callers.ExplainStopped(a)
+}
+
+// obstacleOf returns a node that a user's next transfer needs, and that packets don't get through to. It returns 0 if there is none.
+func obstacleOf(a *engine.Answer) engine.NodeID {
+	network := engine.ID('x', 1) // it carries every packet
+	needed := []engine.NodeID{network, engine.ID('p', 1)}
+	unreachable := func(id engine.NodeID) bool { return callers.Apart(a, network, id) }
+	if gateways := a.OfRole("gateway"); len(gateways) > 0 && unreachable(gateways[len(gateways)-1]) {
+		needed = append(needed, gateways[0])
+	}
+	for id, u := range engine.Each[*user](a.Running) {
+		if a.Member(id).Paused {
+			continue
+		}
+		needed = append(needed, id)
+		compiles := u.open != nil && audience(u.open.Terms.What) == forFiles // a user's requests run in order
+		if compiles {
+			needed = append(needed, engine.ID('f', 1))
+		}
+		if u.Params.Token != noToken && (compiles || u.token.Claims.Audience != forPayments) {
+			needed = append(needed, engine.ID('i', 1))
+		}
+	}
+	if i := slices.IndexFunc(needed, unreachable); i >= 0 {
+		return needed[i]
+	}
+	return 0
+}
+
+// explainSafety covers a system that serves, and in which no attack has succeeded. It tells what became of the latest one.
+func explainSafety(a *engine.Answer, lastSuccess engine.Moment) {
+	attack, compile := a.Past.Remembered(attacked).Last(nil), a.Past.Handled(Compile{}).Last(nil)
+	stops, leak := a.Past.Remembered(stopped), a.Past.Handled(Leak{}).Last(nil)
+	stop, denial := stops.From(attack).First(nil), stops.From(compile).First(nil)
+	token, payment := a.Past.Remembered(tokenCaptured).Last(nil), a.Past.Remembered(paymentMade).Last(nil)
+	attacker, _ := engine.Find[*network](a.Running, engine.ID('x', 1))
+	switch delay := callers.FirstDelay(a, a.Params.(Params).Retry, nil); {
 	case attack.Event > max(leak.Event, compile.Event) && stop.Happened():
 		a.Conclude(engine.Good, "Attack stopped", "The % request moves no money", attack.Text)
 		a.Explain("% stops it: %.", stop.Node, stop.Text)
 		becauseAttacked(a, attack)
 		a.Because(stop, "", "% stops it: %", stop.Node, stop.Text)
 		a.Because(a.Past.Present(), engine.At(engine.ID('p', 1)), "Every payment so far was requested by its user")
-	case leak.Event > max(attack.Event, compile.Event) && len(tokens) > 0:
-		last := tokens.Last(nil)
-		a.Conclude(engine.Good, "Token exposed", "The attacker holds %'s token, but has forged no payment yet", last.Text)
-		a.BecauseOf(leak)
-		a.Because(last, "", "% gets %'s access token", last.Node, last.Text)
-		a.Because(a.Past.Present(), engine.At(last.Node), "% can try the token in a forged request", last.Node)
-	case compile.Event > attack.Event && a.Past.Remembered(stopped).From(compile).First(nil).Happened():
-		stop = a.Past.Remembered(stopped).From(compile).First(nil)
+	case leak.Event > max(attack.Event, compile.Event) && len(attacker.tokens) > 0:
+		a.Conclude(engine.Good, "Token exposed", "The attacker holds %'s token, but has forged no payment yet", token.Text)
+		a.Because(token, "", "% gets %'s access token", token.Node, token.Text)
+		a.Because(a.Past.Present(), engine.At(token.Node), "% can try the token in a forged request", token.Node)
+	case compile.Event > attack.Event && denial.Happened():
 		a.Conclude(engine.Good, "Denied", "The request is denied, and no protected file is written")
-		a.Explain("% stops it: %.", stop.Node, stop.Text)
-		becauseCompiled(a, stop)
-		a.Because(stop, "", "% stops it: %", stop.Node, stop.Text)
-	case len(payments) > 0:
+		a.Explain("% stops it: %.", denial.Node, denial.Text)
+		becauseCompiled(a, denial)
+		a.Because(denial, "", "% stops it: %", denial.Node, denial.Text)
+	case delay.Took > 0:
+		delay.Conclude(a)
+	case payment.Happened():
 		a.Conclude(engine.Good, "Safe so far", "Every payment was requested by its user, and made once")
-		a.BecauseOf(leak)
-		becauseAttacked(a, attack)
-		a.Because(payments.Last(nil), "", "% makes a requested payment", payments.Last(nil).Node)
-		a.Because(transfers.LastSuccess, "", "% gets its confirmation", transfers.LastSuccess.Node)
-	}
-	if a.Detail == "" {
-		a.Explain("Users have requested %, and % been made.", say.Count(transfers.Sent, "payment", "payments"), say.Count(len(payments), "has", "have"))
+		a.Because(payment, "", "% makes a requested payment", payment.Node)
+		a.Because(lastSuccess, "", "% gets a confirmation", lastSuccess.Node)
 	}
 }
 
@@ -118,18 +159,17 @@ func becauseAttacked(a *engine.Answer, attack engine.Moment) {
 }
 
 // paymentAt describes a payment: "$10 to shop1".
-func paymentAt(a *engine.Answer, m engine.Moment) string {
-	if all := paidOf(a.Running); int(m.N) < len(all) {
-		return Transfer{all[m.N].To, all[m.N].Amount}.summary()
-	}
-	return "the transfer"
+func paymentAt(m engine.Moment) string {
+	_, transfer, _ := strings.Cut(m.Text, " ")
+	amount, to, _ := strings.Cut(transfer, " ")
+	return "$" + amount + " to " + to
 }
 
 func explainForgery(a *engine.Answer, forged engine.Moments) {
 	paid := forged[0]
 	attack := a.Past.Remembered(attacked).Before(paid).Last(func(m engine.Moment) bool { return m.N == 0 })
 	token := a.Past.Remembered(tokenCaptured).Before(attack).Last(nil)
-	a.Conclude(engine.Broken, "Forged", "A forged request pays %", paymentAt(a, paid))
+	a.Conclude(engine.Broken, "Forged", "A forged request pays %", paymentAt(paid))
 	if token.Happened() {
 		a.Explain("The attacker had %'s token, and the services accepted it as proof of who was asking.", token.Text)
 		a.Because(token, "", "% gets %'s access token", token.Node, token.Text)
@@ -140,26 +180,30 @@ func explainForgery(a *engine.Answer, forged engine.Moments) {
 	if !token.Happened() {
 		a.Because(paid, "", "The request reaches %, and no check has asked who sent it", paid.Node)
 	}
-	a.Because(paid, "", "% pays %, which no user requested", paid.Node, paymentAt(a, paid))
+	a.Because(paid, "", "% pays %, which no user requested", paid.Node, paymentAt(paid))
 }
 
 func explainRepeat(a *engine.Answer, payments engine.Moments) {
 	op := a.History.Op(a.Duplicated[0].Op)
 	name, _ := transferOf(&op)
 	same := func(m engine.Moment) bool { return m.Text == name }
-	first, again := payments.First(same), payments.Last(same)
-	if first.Event == again.Event {
+	first := payments.First(same)
+	again := payments.First(func(m engine.Moment) bool { return same(m) && m.Event > first.Event })
+	if !again.Happened() {
 		return
 	}
-	replay := a.Past.Remembered(attacked).Before(again).Last(func(m engine.Moment) bool { return m.N > 0 })
-	timeout := a.Past.Handled(retry{}).Before(again).From(a.Past.Called(op.ID)).Last(nil)
-	a.Because(first, "", "% pays %, as % asked", first.Node, paymentAt(a, first), op.Client)
+	replay := a.Past.Remembered(attacked).From(a.Past.Called(op.ID)).Before(again).First(func(m engine.Moment) bool { return m.N > 0 })
+	timeout := a.Past.Handled(retry{}).Before(again).From(a.Past.Called(op.ID)).Last(func(m engine.Moment) bool {
+		returned := a.Past.Returned(op.ID)
+		return m.Node == op.Client && (!returned.Happened() || m.Event < returned.Event)
+	})
+	a.Because(first, "", "% pays %, as % asked", first.Node, paymentAt(first), op.Client)
 	if replay.Event > timeout.Event {
-		a.Conclude(engine.Broken, "Replayed", "A replayed request pays % again", paymentAt(a, first))
+		a.Conclude(engine.Broken, "Replayed", "A replayed request pays % again", paymentAt(first))
 		a.Explain("The copy carries the user's real credentials, so authentication can't stop it.")
 		becauseAttacked(a, replay)
 	} else {
-		a.Conclude(engine.Broken, "Paid twice", "% paid twice", say.Count(len(a.Duplicated), "transfer was", "transfers were"))
+		a.Conclude(engine.Broken, "Paid twice", "% paid more than once", say.Count(len(a.Duplicated), "transfer was", "transfers were"))
 		a.Because(timeout, "", "% gets no response, and sends the request again", timeout.Node)
 	}
 	a.Because(again, "", "% takes the copy for a new transfer, and pays again", again.Node)

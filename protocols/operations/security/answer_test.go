@@ -25,7 +25,10 @@ func TestAnswer(t *testing.T) {
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "isolate c1; isolate f1", Verdict: engine.Degraded,
-			Says: "a transfer gets no response", Blames: "isolate c1"},
+			Says: "transfers can't get through", Blames: "isolate c1"},
+		{Incidents: "cut x1 p1", Verdict: engine.Degraded, Says: "transfers can't get through", Blames: "cut x1 p1"},
+		{Incidents: "crash i1", Verdict: engine.Good, Says: "Every payment was requested by its user"},
+		{Incidents: "lose p1", Verdict: engine.Broken, Says: "lost with a disk", Blames: "lose p1"},
 	})
 }
 

@@ -64,7 +64,7 @@ func (s *payments) pay(r *Request, l serverConn, out *engine.Out) {
 		s.paid = append(s.paid, p)
 		s.index(p)
 		out.Append(onDiskPaid, p)
-		out.Remember(paymentMade, transferName(user, t), int64(len(s.paid)-1))
+		out.Remember(paymentMade, transferName(user, t), 0)
 		out.Observe(Moved{user, n, s.Params.Signed})
 		out.Note("% pays $% to % from %’s account.", s.ID, strconv.Itoa(t.Amount), t.To, user)
 	}
