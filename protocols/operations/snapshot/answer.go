@@ -1,10 +1,11 @@
 package snapshot
 
 import (
-	"cmp"
+	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
 )
 
 // The topics that a process remembers. N is the snapshot's number, except for balanceNoted, where it is the balance.
@@ -34,7 +35,7 @@ func answer(a *engine.Answer) {
 		}
 	}
 	total := balances + inFlight
-	wrong := done == count && total != all && len(a.Violations) > 0
+	wrong := done == count && total != all && (!naive || len(a.Violations) > 0)
 	a.Count("Recorded balances", "%", dollars(balances))
 	a.Count("Recorded in flight", "%", dollars(inFlight))
 	if c := a.Count("Snapshot total", "%", dollars(total)).Noting("of %", dollars(all)).When(wrong, engine.Broken); last == 0 && !naive {
@@ -42,75 +43,133 @@ func answer(a *engine.Answer) {
 	}
 	a.Count("Processes done", "%", done).Noting("of %", count)
 
-	if naive {
-		explainNotes(a, total, all, done, wrong)
-		noteObstacle(a, last+1)
-		return
+	switch {
+	case naive:
+		explainNotes(a, total, all, wrong)
+	case last == 0:
+		a.Conclude(engine.Good, "Running", "No snapshot has been taken yet")
+		received := a.Past.Handled(Transfer{}).Last(nil)
+		a.Because(received, "", "% receives the last transfer so far, from %", received.Node, received.Peer)
+		a.Because(a.Past.Present(), engine.AtName("snapshot"), "No process has recorded its balance")
+	default:
+		explainMarkers(a, last, balances, inFlight, done)
 	}
-	current := func(m engine.Moment) bool { return m.N == int64(last) }
+	if a.Title != "" && a.Verdict == engine.Good {
+		explainNextSnapshot(a, all)
+	}
+}
+
+// explainMarkers covers a Chandy-Lamport snapshot, of which some processes are done.
+func explainMarkers(a *engine.Answer, snapshot, balances, inFlight, done int) {
+	count := len(a.Members)
+	total, all := balances+inFlight, initialBalance*count
+	current := func(m engine.Moment) bool { return m.N == int64(snapshot) }
 	records := a.Past.Remembered(balanceRecorded)
 	start, final := records.First(current), records.Last(current)
 	caught, end := a.Past.Remembered(transferRecorded).First(current), a.Past.Remembered(markersComplete).Last(current)
-	sends := "sends a marker on every channel"
-	if a.Params.(Params).MarkerLate {
+	late, sends := a.Params.(Params).MarkerLate, "sends a marker on every channel"
+	if late {
 		sends = "holds its markers back"
 	}
 	a.Because(start, "", "% records its balance of %, and %", start.Node, start.Text, sends)
 	if final.Event != start.Event {
-		a.Because(final, "", "% is the last to record its balance, %", final.Node, final.Text)
+		a.Because(final, "", "% records its balance too: %", final.Node, final.Text)
 	}
 	a.Because(caught, "", "% gets % before that channel's marker. It records any such transfer as in flight", caught.Node, caught.Text)
+	markersLost := !late && !slices.ContainsFunc(a.Running.InFlight(), func(e engine.Envelope) bool { return e.Body == any(Marker{snapshot}) })
 	switch {
-	case last == 0:
-		a.Conclude(engine.Good, "Running", "No snapshot has been taken yet")
-	case done < count && (a.Since(start) >= patience || obstacle(a, last).Happened()):
-		a.Conclude(engine.Degraded, "Incomplete", "The snapshot is waiting: % of % processes have all their markers", done, count)
-		a.BecauseOf(obstacle(a, last))
+	case done < count && (markersLost || a.Since(start) >= patience || obstacle(a) != ""):
+		a.Conclude(engine.Degraded, "Incomplete", "The snapshot is waiting: % of % processes % all their markers", done, count, haveOrHas(done))
+		a.Explain("The algorithm assumes that no process stops and no message is lost, so it never resends a marker.")
+		a.Because(a.Past.Present(), engine.AtName("snapshot"), "The snapshot is complete only when every process has a marker from every other")
 	case done < count:
-		a.Conclude(engine.Good, "Recording", "The snapshot is in progress: % of % processes are done", done, count)
-	case wrong:
-		a.Conclude(engine.Broken, "Inconsistent", "The snapshot adds up to %, but the system holds %", dollars(total), dollars(all))
-		if crash := a.Past.Actions().Before(end).Last(engine.Is("crash", "lose")); crash.Happened() {
-			a.Explain("% crashed, which the algorithm does not tolerate.", crash.Node)
+		a.Conclude(engine.Good, "Recording", "The snapshot is in progress, and done at % of % processes", done, count)
+	case total != all:
+		a.Conclude(engine.Broken, "Inconsistent", "The snapshot adds up to %, but the system started with %", dollars(total), dollars(all))
+		if label, how := leakOf(a, all); how != "" {
+			a.Label = label
+			a.Explain("%", how)
 		} else {
 			a.Explain("A transfer and a marker arrived in the wrong order, so the transfer was counted twice or not at all.")
 		}
 		a.Because(end, engine.AtName("snapshot"), "The last marker arrives, and the total is %", dollars(total))
-	case total == all:
+	default:
 		a.Conclude(engine.Good, "Consistent", "The snapshot finds all %: % in balances and % in flight", dollars(all), dollars(balances), dollars(inFlight))
-		a.Explain("It took %, and no process had to pause.", engine.Duration(end.At-start.At))
+		a.Explain("It took %, and did not hold up any transfer.", cause.Between(start, end))
 		a.Because(end, engine.AtName("snapshot"), "% is the last to get all its markers, so the snapshot is complete", end.Node)
 	}
-	noteObstacle(a, last+1)
-	if a.Detail == "" {
-		a.Explain("The processes hold % in all, including what is in flight.", dollars(all))
-	}
 }
 
-// noteObstacle turns a green card amber if a fault would block the next snapshot.
-func noteObstacle(a *engine.Answer, next int) {
-	if fault := obstacle(a, next); a.Title != "" && a.Verdict == engine.Good && fault.Happened() {
-		a.Verdict = engine.Degraded
-		a.Explain("After %, a new snapshot could not finish.", cause.Noun(fault))
+func haveOrHas(n int) string {
+	if n == 1 {
+		return "has"
 	}
+	return "have"
 }
 
-// obstacle returns a fault that has stopped or cut off a process which is still waiting for a snapshot's markers.
-func obstacle(a *engine.Answer, snapshot int) engine.Moment {
-	for id, p := range engine.Each[*process](&a.Global) {
-		if own := p.local(snapshot); own == nil || !own.complete() {
-			for _, other := range a.Members {
-				if fault := cmp.Or(cause.Outage(a.Past.Actions(), id), cause.Cut(a.Past.Actions(), id, other.ID)); fault.Happened() {
-					return fault
-				}
+// explainNextSnapshot turns a green card amber if the next snapshot would not finish, or would not add up.
+func explainNextSnapshot(a *engine.Answer, all int) {
+	held, blocked := holdings(a), obstacle(a)
+	if blocked == "" && held == all {
+		if a.Detail == "" {
+			a.Explain("The processes hold % in all, including what is in flight.", dollars(all))
+		}
+		return
+	}
+	a.Detail = a.Title + "."
+	if blocked != "" {
+		a.Conclude(engine.Degraded, "Blocked", "While %, a new snapshot could not finish", blocked)
+		a.Explain("A snapshot needs a marker on every channel.")
+		return
+	}
+	label, how := leakOf(a, all)
+	a.Conclude(engine.Degraded, label, "A new snapshot would find %, but the system started with %", dollars(held), dollars(all))
+	a.Explain("%", how)
+}
+
+// obstacle says what keeps a marker from crossing some channel, as a clause. It returns "" if nothing does.
+func obstacle(a *engine.Answer) string {
+	if stopped := a.Select(func(m engine.Member) bool { return m.Down || m.Paused }); len(stopped) > 0 {
+		return prose.NodesThat(stopped, "is", "are") + " not running"
+	}
+	for _, from := range a.Members {
+		for _, to := range a.Members {
+			if cause.Cut(a.Past.Actions(), from.ID, to.ID).Happened() {
+				return from.ID.String() + " is cut off from " + to.ID.String()
 			}
 		}
 	}
-	return engine.Moment{}
+	return ""
+}
+
+// holdings returns the money in all balances and channels.
+func holdings(a *engine.Answer) (sum int) {
+	for _, p := range engine.Each[*process](&a.Global) {
+		sum += p.money
+	}
+	for _, e := range a.Running.InFlight() {
+		if t, is := e.Body.(Transfer); is {
+			sum += t.Amount
+		}
+	}
+	return sum
+}
+
+// leakOf returns a label and a sentence for how the system's own total changed. The sentence is empty if it has not.
+func leakOf(a *engine.Answer, all int) (label, how string) {
+	switch held := holdings(a); {
+	case a.Past.Actions().First(engine.Is("restart")).Happened():
+		return "Balance reset", "A process restarts with " + dollars(initialBalance) + ", and misses the transfers that arrive while it is down."
+	case held < all:
+		return "Transfers lost", "The algorithm assumes reliable channels, but " + dollars(all-held) + " was lost in transit."
+	case held > all:
+		return "Transfers repeated", "The algorithm assumes reliable channels, but a transfer arrived twice."
+	}
+	return "", ""
 }
 
 // explainNotes covers balances that were recorded without markers.
-func explainNotes(a *engine.Answer, total, all, done int, wrong bool) {
+func explainNotes(a *engine.Answer, total, all int, wrong bool) {
 	notes := a.Past.Remembered(balanceNoted)
 	notes = notes[max(0, len(notes)-len(a.Members)):]
 	first, last := notes.First(nil), notes.Last(nil)
@@ -120,18 +179,13 @@ func explainNotes(a *engine.Answer, total, all, done int, wrong bool) {
 	}
 	switch _, fewest, most := notedTotal(&a.Global); {
 	case wrong:
-		a.Conclude(engine.Broken, "Inconsistent", "The balances add up to %, but the system holds %", dollars(total), dollars(all))
-		if total < all {
-			a.Explain("At least % had left one balance and was not yet in another.", dollars(all-total))
-		} else {
-			a.Explain("At least % was counted at both its sender and its receiver.", dollars(total-all))
-		}
+		a.Conclude(engine.Broken, "Inconsistent", "The balances add up to %, but the system started with %", dollars(total), dollars(all))
+		a.Explain("Without markers, a transfer in flight is in no balance, or is counted at both its sender and its receiver.")
 	case fewest == most && total == all:
 		a.Conclude(engine.Good, "Lucky", "The balances happen to add up to %", dollars(all))
 		a.Explain("Without markers, money in flight would have been missed.")
-	case done < len(a.Members) && cause.LastFault(a.Past).Happened():
-		a.Conclude(engine.Degraded, "Incomplete", "A balance is on record for only % of % processes", done, len(a.Members))
-		a.BecauseOf(cause.LastFault(a.Past))
+	case cause.LastFault(a.Past).Happened():
+		a.Conclude(engine.Degraded, "Incomplete", "Not every process has recorded its balance in the latest round")
 	default:
 		return
 	}
