@@ -25,6 +25,10 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Settings: "app=1", Incidents: "crash b1 + crash k1", Verdict: engine.Degraded, Says: "of requests fail", Blames: "crash b1"},
 		{Incidents: "crash k1", Verdict: engine.Good, Says: "No request failed"},
+		{Incidents: "crash c1", Verdict: engine.Good, Says: "Every client has stopped"},
+		{Incidents: "crash c1 + crash b1", Verdict: engine.Degraded, Says: "the shop can't take new ones", Blames: "crash b1"},
+		{Incidents: "cut q1 s1", Verdict: engine.Degraded, Says: "The queue can't reach the primary", Blames: "cut q1 s1"},
+		{Incidents: "crash s2", Verdict: engine.Good, Says: "The shop is serving"},
 	})
 }
 
