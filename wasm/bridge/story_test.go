@@ -156,7 +156,7 @@ func TestAuthorsChaptersReplaceAutomaticOnesUntilAReaderActs(t *testing.T) {
 
 func TestOutcomeClaimsOnlyWhatWasMeasured(t *testing.T) {
 	o := playBuiltIn(t, "hystrix", "opens").story("").Outcome
-	if o.Kind != "failed" || !strings.HasPrefix(o.Title, "The circuit opens after 2.5 s") || strings.Contains(o.Title+o.Text, "lost") {
+	if o.Kind != "failed" || !strings.HasPrefix(o.Title, "The circuit is open") || strings.Contains(o.Title+o.Text, "lost") {
 		t.Errorf("hystrix measures no losses: %+v", o)
 	}
 	p := newPage(t)

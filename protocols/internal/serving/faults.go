@@ -1,11 +1,9 @@
 package serving
 
 import (
-	"cmp"
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/cause"
 )
 
 // LastFault returns the first event of the latest incident: a fault, a load on top of an earlier one, or a command that matches.
@@ -34,31 +32,10 @@ func FaultBefore(s *engine.Snapshot, limit engine.Moment, commands ...func(engin
 	return fault
 }
 
-// Outset returns the incident with which the latest trouble began. That is the last one, unless it struck while an earlier fault stood
-// or while requests were still failing.
-func Outset(s *engine.Snapshot, commands ...func(engine.Op) bool) engine.Moment {
-	for fault := LastFault(s, commands...); ; {
-		earlier := FaultBefore(s, fault, commands...)
-		if !earlier.Happened() || len(cause.Standing(s.Past.Actions().Before(fault))) == 0 && !failedJustBefore(s, fault) {
-			return fault
-		}
-		fault = earlier
-	}
-}
-
-func failedJustBefore(s *engine.Snapshot, m engine.Moment) bool {
-	for op := range s.Recent(s.History.Count()) {
-		if before := engine.Duration(m.At - s.Past.Returned(op.ID).At); op.Failed() && before >= 0 && before < Window {
-			return true
-		}
-	}
-	return false
-}
-
-// Culprit returns the fault to blame for trouble on a path through some nodes, or through all: one that still stands, or else the
-// [Outset].
-func Culprit(s *engine.Snapshot, path []engine.NodeID, commands ...func(engine.Op) bool) engine.Moment {
-	return cmp.Or(cause.OfSymptom(s.Past.Actions(), engine.Moment{}, path...), Outset(s, commands...))
+// Surge returns the last load that was added on top of the first.
+func Surge(s *engine.Snapshot) engine.Moment {
+	first := s.Past.Actions().First(engine.Is("load"))
+	return s.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "load" && m.At > first.At })
 }
 
 // LastCall returns the event at which a node was last given a command that matches.
@@ -69,24 +46,6 @@ func LastCall(s *engine.Snapshot, id engine.NodeID, match func(engine.Op) bool) 
 		}
 	}
 	return engine.Moment{}
-}
-
-// AllAbsent returns the fault that has taken the last node of a role away, and says how: "n1 is down". It returns "" while one serves.
-func AllAbsent(s *engine.Snapshot, role string) (last engine.Moment, clause string) {
-	ids := s.OfRole(role)
-	for _, id := range ids {
-		fault, how := cause.Absence(s.Past.Actions(), id)
-		if how == "" {
-			return engine.Moment{}, ""
-		}
-		if fault.Event > last.Event {
-			last, clause = fault, id.String()+" "+how
-		}
-	}
-	if len(ids) > 1 {
-		clause = "No " + role + " responds"
-	}
-	return last, clause
 }
 
 // RepairOf returns the first event of the latest repair after a fault: an action, or a command that matches.

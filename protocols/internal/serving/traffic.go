@@ -1,9 +1,11 @@
 package serving
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
-	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 )
 
 // Window is how far back a [Traffic] looks for recent requests.
@@ -12,70 +14,111 @@ const Window = 2 * engine.Second
 // latencySamples is how many of the latest requests a percentile covers.
 const latencySamples = 1000
 
+// spellMin is how many failed or late requests it takes to speak of trouble. A busy, healthy service has fewer by chance.
+const spellMin = 3
+
+// A Spell is a series of failed requests, each sent less than a [Window] after the one before.
+type Spell struct {
+	First, Last engine.Moment // the earliest and the latest failure; Value is the result
+	Count       int
+}
+
+func (p *Spell) add(failure engine.Moment) {
+	p.Count++
+	if p.Count == 1 || failure.Event < p.First.Event {
+		p.First = failure
+	}
+	if failure.Event > p.Last.Event {
+		p.Last = failure
+	}
+}
+
 // Traffic is how a stream of requests has fared. Unlike [engine.Service], it tolerates the odd failure that a busy, healthy service has.
+// It leaves out the requests that are open only because their client has stopped.
 type Traffic struct {
 	Sent, Served, Failed int
-	Overdue              int
+	Open, Overdue        int             // Open includes Overdue
+	Late                 int             // served, but only when they were overdue
+	Clients              []engine.NodeID // that have sent a request
+	Stopped              bool            // there are Clients, and none of them is running
 
-	// These cover the last Window in which there were requests. An overdue request counts as failed.
+	// These cover the last Window in which there were requests, and are 0 if Stopped. An overdue request counts as failed.
 	RecentSent, RecentServed, RecentFailed int
 
-	// These cover the requests that ended after a fault.
+	// These cover the requests that ended after the moment that was given to [Measure].
 	FailedSince               int
 	FirstFailure, LastFailure engine.Moment // Value is the result
 	Slowest                   engine.Duration
 
-	LastSuccess engine.Moment
-	P99         engine.Duration // includes failed requests, and open ones at their age
+	Latest, Worst Spell // the last spell, and the one with the most failures
+	Spells        int   // how many have had at least spellMin failures
+	LastSuccess   engine.Moment
+	P99           engine.Duration // includes failed requests, and open ones at their age
+
+	lastServed, slowestServed, oldestOverdue request
 }
 
-// Measure sums up the operations that match. fault is where the figures for one incident begin.
-func Measure(s *engine.Snapshot, fault engine.Moment, overdue engine.Duration, match func(engine.Op) bool) (t Traffic) {
+// A request is the beginning and the end of an operation. An open one ends at the present.
+type request struct{ called, ended engine.Moment }
+
+func (r *request) took() engine.Duration { return cause.Between(r.called, r.ended) }
+
+// Measure sums up the operations that match. With the zero Moment for since, all figures but the recent ones cover the whole run.
+func Measure(s *engine.Snapshot, since engine.Moment, overdue engine.Duration, match func(engine.Op) bool) (t Traffic) {
 	var latencies []int
-	end := engine.Time(-1)
+	var failures, spell Spell
+	var end, nextFailed engine.Time // the end of the newest request, and the call of the failed one that follows this
 	for op := range s.Recent(s.History.Count()) {
 		if !match(op) {
 			continue
 		}
-		called, ended := s.Past.Called(op.ID), s.Past.Returned(op.ID)
-		open := !op.Acknowledged() && !op.Failed()
-		if open {
-			ended = s.Past.Present()
-			ended.At = s.Now
+		if !slices.Contains(t.Clients, op.Client) {
+			t.Clients = append(t.Clients, op.Client)
 		}
-		if end < 0 {
-			end = ended.At
+		if cause.Abandoned(s, op) {
+			continue
 		}
-		took, recent, since := engine.Duration(ended.At-called.At), engine.Duration(end-ended.At) < Window, ended.Event > fault.Event
-		if t.Sent++; engine.Duration(end-called.At) < Window {
-			t.RecentSent++
+		r := request{s.Past.Called(op.ID), s.Past.Returned(op.ID)}
+		if !op.Acknowledged() && !op.Failed() {
+			r.ended = s.Past.Present()
+			r.ended.At = s.Now
 		}
+		if t.Sent == 0 {
+			end = r.ended.At
+		}
+		t.count(op, &r, end, overdue)
 		if len(latencies) < latencySamples {
-			latencies = append(latencies, int(took/100))
+			latencies = append(latencies, int(r.took()/100))
 		}
-		if since {
-			t.Slowest = max(t.Slowest, took)
+		if r.ended.Event > since.Event {
+			t.Slowest = max(t.Slowest, r.took())
 		}
-		if open && took >= overdue {
-			t.Overdue++
+		if !op.Failed() {
+			continue
 		}
-		if recent && (op.Failed() || open && took >= overdue) {
-			t.RecentFailed++
+		r.ended.Value = op.Out
+		if r.ended.Event > since.Event {
+			failures.add(r.ended)
 		}
-		switch {
-		case op.Acknowledged():
-			if t.Served++; recent {
-				t.RecentServed++
-			}
-			if ended.Event > t.LastSuccess.Event {
-				t.LastSuccess = ended
-			}
-		case op.Failed():
-			if t.Failed++; since {
-				ended.Value = op.Out
-				t.addFailure(ended)
-			}
+		if engine.Duration(nextFailed-r.called.At) >= Window {
+			spell = Spell{}
 		}
+		nextFailed = r.called.At
+		spell.add(r.ended)
+		if spell.Count == t.Failed {
+			t.Latest = spell
+		}
+		if spell.Count == spellMin {
+			t.Spells++
+		}
+		if spell.Count > t.Worst.Count {
+			t.Worst = spell
+		}
+	}
+	t.FailedSince, t.FirstFailure, t.LastFailure = failures.Count, failures.First, failures.Last
+	t.Stopped = len(t.Clients) > 0 && !slices.ContainsFunc(t.Clients, func(id engine.NodeID) bool { return cause.Runs(s, id) })
+	if t.Stopped {
+		t.RecentSent, t.RecentServed, t.RecentFailed = 0, 0, 0
 	}
 	if order.Numbers(latencies); len(latencies) > 0 {
 		t.P99 = engine.Duration(latencies[(len(latencies)*99+99)/100-1]) * 100
@@ -83,12 +126,39 @@ func Measure(s *engine.Snapshot, fault engine.Moment, overdue engine.Duration, m
 	return t
 }
 
-func (t *Traffic) addFailure(m engine.Moment) {
-	if t.FailedSince++; t.FailedSince == 1 || m.Event < t.FirstFailure.Event {
-		t.FirstFailure = m
+// count adds a request that is older than those so far. The recent figures cover the Window before end.
+func (t *Traffic) count(op engine.Op, r *request, end engine.Time, overdue engine.Duration) {
+	recent := 0
+	if engine.Duration(end-r.ended.At) < Window {
+		recent = 1
 	}
-	if m.Event > t.LastFailure.Event {
-		t.LastFailure = m
+	t.Sent++
+	if engine.Duration(end-r.called.At) < Window {
+		t.RecentSent++
+	}
+	switch {
+	case op.Failed():
+		t.Failed++
+		t.RecentFailed += recent
+	case op.Acknowledged():
+		t.Served++
+		t.RecentServed += recent
+		if r.ended.Event > t.LastSuccess.Event {
+			t.LastSuccess, t.lastServed = r.ended, *r
+		}
+		if r.took() >= overdue {
+			t.Late++
+		}
+		if r.took() > t.slowestServed.took() {
+			t.slowestServed = *r
+		}
+	default:
+		t.Open++
+		if r.took() >= overdue {
+			t.Overdue++
+			t.RecentFailed++
+			t.oldestOverdue = *r
+		}
 	}
 }
 
@@ -98,8 +168,11 @@ func Of[T any](op engine.Op) bool {
 	return is
 }
 
-// Failing reports whether more than 2% of the recent requests have failed.
-func (t *Traffic) Failing() bool { return 50*t.RecentFailed > t.RecentServed+t.RecentFailed }
+// Failing reports whether more than 2% of the recent requests have failed. A single failure among ten or more is put down to chance.
+func (t *Traffic) Failing() bool {
+	all := t.RecentServed + t.RecentFailed
+	return 50*t.RecentFailed > all && (t.RecentFailed > 1 || all < 10)
+}
 
 // FailureRate returns the share of recent requests that failed, rounded up: "42%".
 func (t *Traffic) FailureRate() string {
@@ -118,51 +191,4 @@ func (t *Traffic) CountSuccess(a *engine.Answer, name string) {
 // CountP99 adds a counter for the tail latency.
 func (t *Traffic) CountP99(a *engine.Answer) {
 	a.Count("p99 latency", "%", t.P99).Noting("with failures")
-}
-
-// CountSlowest adds a counter for the longest time that a request has taken since a fault, which must be the one given to [Measure].
-func (t *Traffic) CountSlowest(a *engine.Answer, name string, fault engine.Moment) {
-	if c := a.Count(name, "%", t.Slowest); fault.Happened() {
-		c.Noting("since the fault")
-	}
-}
-
-// Since begins a sentence about FailedSince with "Since 4.2 s, " if there were failures before the fault too.
-func (t *Traffic) Since(fault engine.Moment) string {
-	if t.FailedSince == t.Failed {
-		return ""
-	}
-	return engine.Sprint("Since %, ", engine.Duration(fault.At).Rounded())
-}
-
-// BecauseFailed adds the first failure after the fault as a step. noun names a request.
-func (t *Traffic) BecauseFailed(a *engine.Answer, noun string) {
-	if t.FailedSince == t.Failed {
-		a.Because(t.FirstFailure, "", "The first % fails", noun)
-	} else {
-		a.Because(t.FirstFailure, "", "Another % fails", noun)
-	}
-}
-
-// Unreachable concludes that requests fail because the node that receives them all is absent. The arguments come from [AllAbsent].
-func (t *Traffic) Unreachable(a *engine.Answer, fault engine.Moment, clause, consequence string) {
-	a.Detail, a.Why = "", nil
-	a.Conclude(engine.Degraded, "Unavailable", "%, so %", clause, consequence)
-	a.BecauseOf(fault)
-	if t.FirstFailure.Event > fault.Event {
-		a.Because(t.FirstFailure, "", "A client gets no response")
-	} else {
-		a.Because(fault, "", "Clients have no other way to the service")
-	}
-	a.Because(a.Past.Present(), engine.At(fault.Node), "Requests still get no response")
-}
-
-// Summarize gives an answer that has no detail one with the totals.
-func (t *Traffic) Summarize(a *engine.Answer) {
-	if a.Detail == "" {
-		a.Explain("Of %, % succeeded and % failed.", say.Count(t.Sent, "request", "requests"), t.Served, t.Failed)
-		if t.Overdue > 0 && t.Failing() {
-			a.Explain("% overdue.", say.Count(t.Overdue, "is", "are"))
-		}
-	}
 }

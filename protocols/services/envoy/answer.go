@@ -1,7 +1,6 @@
 package envoy
 
 import (
-	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -21,68 +20,37 @@ const (
 	markedUnhealthy  = "failed health checks"
 )
 
+// A brokenHost is a host with a fault.
+type brokenHost struct {
+	id    engine.NodeID
+	how   string        // "returns 5xx"
+	since engine.Moment // when that began
+}
+
 // rotationState compares the hosts' real condition with the running proxies' view of it.
 type rotationState struct {
-	broken, kept []engine.NodeID // the hosts that are faulty, and those of them that still get requests
-	excluded     int             // hosts that a proxy has taken out of rotation
+	broken, kept []brokenHost // kept are those that are in rotation
+	excluded     int          // hosts that a proxy has taken out of rotation
+	sound        int          // those of them that are not broken
 	panics       bool
 }
 
-// condition says what is wrong with a host, or returns "".
-func condition(s *engine.Snapshot, id engine.NodeID) string {
+// condition says what is wrong with a host and since when, or returns "". A machine's speed has no effect on a host's service time.
+func condition(s *engine.Snapshot, id engine.NodeID) (how string, since engine.Moment) {
 	h, _ := engine.Find[*host](&s.Global, id)
 	switch m := s.Member(id); {
-	case m.Down || m.ID == 0:
-		return "is down"
+	case m.Down || h == nil:
+		return "is down", cause.Outage(s.Past.Actions(), id)
 	case m.Paused:
-		return "is paused"
-	case s.Impaired && cause.Standing(s.Past.Actions(), id).First(engine.Is("isolate", "cut")).Node != 0:
-		return "is unreachable"
-	case h != nil && h.fails:
-		return "returns 5xx"
-	case h != nil && h.slow > 0 || m.Slow:
-		return "is slow"
+		return "is paused", cause.Outage(s.Past.Actions(), id)
+	case serving.Barrier(s, s.OfRole("proxy"), []engine.NodeID{id}) != "":
+		return "is unreachable", cause.Cut(s.Past.Actions(), engine.ID('p', 1), id)
+	case h.fails:
+		return "returns 5xx", serving.LastCall(s, id, serving.Of[Fail])
+	case h.slow > 1:
+		return "is slow", serving.LastCall(s, id, serving.Of[Slow])
 	}
-	return ""
-}
-
-// faultOf returns the event that has broken a host.
-func faultOf(s *engine.Snapshot, id engine.NodeID) engine.Moment {
-	return cmp.Or(cause.OfSymptom(s.Past.Actions(), engine.Moment{}, id),
-		serving.LastCall(s, id, func(op engine.Op) bool { return serving.Of[Fail](op) || serving.Of[Slow](op) }))
-}
-
-// culprit returns the fault that a card is about: the one that caused panic mode, or else the earliest of the hosts that it names.
-func (r *rotationState) culprit(s *engine.Snapshot) (fault engine.Moment) {
-	hosts := r.broken
-	switch {
-	case len(r.kept) > 0 && r.panics:
-		fault = serving.FaultBefore(s, s.Past.Remembered(panicked).Last(nil), serving.Of[Fail], serving.Of[Slow])
-		hosts = nil
-	case len(r.kept) > 0:
-		hosts = r.kept[:1]
-	}
-	for _, id := range hosts {
-		if m := faultOf(s, id); !fault.Happened() || m.Happened() && m.Event < fault.Event {
-			fault = m
-		}
-	}
-	if !fault.Happened() {
-		return serving.Outset(s, serving.Of[Fail], serving.Of[Slow])
-	}
-	return fault
-}
-
-// slowestRemoval returns the broken host that stayed in rotation the longest after its fault, if any was removed after it.
-func (r *rotationState) slowestRemoval(s *engine.Snapshot) (slowest engine.NodeID, took engine.Duration) {
-	for _, id := range r.broken {
-		fault := faultOf(s, id)
-		removal := s.Past.Remembered(removed).From(fault).First(func(m engine.Moment) bool { return hostOf(m) == id })
-		if fault.Happened() && removal.Happened() && cause.Between(fault, removal) >= took {
-			slowest, took = id, cause.Between(fault, removal)
-		}
-	}
-	return slowest, took
+	return "", since
 }
 
 func rotationOf(s *engine.Snapshot) (r rotationState) {
@@ -90,16 +58,23 @@ func rotationOf(s *engine.Snapshot) (r rotationState) {
 		in, out := false, false
 		for _, p := range engine.Each[*proxy](s.Running) {
 			if i := slices.Index(p.hosts, id); i >= 0 {
-				in, out, r.panics = in || p.panics || p.members[i].healthy(), out || !p.members[i].healthy(), r.panics || p.panics
+				in = in || p.panics || p.members[i].healthy()
+				out = out || !p.members[i].healthy()
+				r.panics = r.panics || p.panics
 			}
+		}
+		how, since := condition(s, id)
+		if how != "" {
+			r.broken = append(r.broken, brokenHost{id, how, since})
+		}
+		if how != "" && in {
+			r.kept = append(r.kept, brokenHost{id, how, since})
 		}
 		if out {
 			r.excluded++
 		}
-		if condition(s, id) != "" {
-			if r.broken = append(r.broken, id); in {
-				r.kept = append(r.kept, id)
-			}
+		if out && how == "" {
+			r.sound++
 		}
 	}
 	return r
@@ -107,102 +82,148 @@ func rotationOf(s *engine.Snapshot) (r rotationState) {
 
 // answer says whether broken hosts still get requests, and what keeps them in rotation.
 func answer(a *engine.Answer) {
-	s := &a.Snapshot
-	r := rotationOf(s)
-	absence, absent := serving.AllAbsent(s, "proxy")
-	fault := cmp.Or(absence, r.culprit(s))
-	t := serving.Measure(s, fault, a.Params.(Params).RouteTimeout, serving.Of[Get])
+	s, p, hosts := &a.Snapshot, a.Params.(Params), len(a.OfRole("host"))
+	r, t := rotationOf(s), serving.Measure(s, engine.Moment{}, p.RouteTimeout, serving.Of[Get])
 	t.CountSuccess(a, "Success rate")
-	a.Count("Broken, in rotation", "%", len(r.kept)).Noting("of % broken", len(r.broken)).When(len(r.kept) > 0, engine.Degraded)
-	if c := a.Count("Ejected or unhealthy", "%", r.excluded).Noting("of % hosts", len(a.OfRole("host"))); r.panics {
+	if c := a.Count("Broken, in rotation", "%", len(r.kept)).When(len(r.kept) > 0, engine.Degraded); len(r.broken) > 0 {
+		c.Noting("of % broken", len(r.broken))
+	}
+	if c := a.Count("Ejected or unhealthy", "%", r.excluded).Noting("of % hosts", hosts); r.panics {
 		c.Noting("panic mode").When(true, engine.Degraded)
 	}
 	a.Count("Failed requests", "%", t.Failed).Noting("of %", t.Sent).When(t.Failing(), engine.Degraded)
 	t.CountP99(a)
 
-	first := a.Past.Remembered(removed).From(fault).First(nil)
-	slowest, took := r.slowestRemoval(s)
-	open, workers := a.History.Totals(0).Open, (len(a.OfRole("host"))-r.excluded)*a.Params.(Params).Workers
-	a.BecauseOf(fault)
-	a.Because(first, engine.At(hostOf(first)), "% takes % out of rotation after %", first.Node, hostOf(first), first.Text)
-	if t.FailedSince > 0 {
-		a.Explain("% failed.", t.Since(fault)+say.Count(t.FailedSince, "request has", "requests have"))
+	proxies, upstream, now := a.OfRole("proxy"), engine.AtName(upstreamName), a.Past.Present()
+	removal, workers := r.lastRemoval(s), (hosts-r.excluded)*p.Workers
+	if r.panics {
+		workers = hosts * p.Workers
 	}
-	switch {
-	case absent != "" && t.Failing():
-		t.Unreachable(a, absence, absent, "no request reaches a host")
+	switch barrier := serving.Barrier(s, a.OfRole("visitors"), proxies); {
+	case barrier != "":
+		t.Unreachable(a, proxies[0], barrier, engine.Sprint("no request gets through % to a host", proxies[0]))
+		t.Summarize(a)
+		return
 	case len(r.kept) > 0:
-		explainKept(a, fault, &r, &t)
+		explainKept(a, &r, &t)
+	case workers == 0 && t.Sent > 0:
+		a.Conclude(engine.Degraded, "No healthy host", "No host is in rotation, so the proxy returns 503")
+		becauseRemoved(a, a.Past.Remembered(removed).Last(nil))
+		a.Because(now, upstream, "The proxy is not in panic mode, so it uses no host that it considers unhealthy")
+	case t.Open > 2*workers && (r.excluded > 0 || t.Failing()):
+		a.Conclude(engine.Degraded, "Overloaded", "The hosts in rotation can't keep up")
+		a.Explain("% requests are in flight, and the hosts in rotation can work on % at a time.", t.Open, workers)
+		becauseRemoved(a, removal)
+		a.Because(t.LastSuccess, "", "Requests that are served have to wait for a worker")
+		a.Because(now, upstream, "Requests queue at the hosts in rotation")
+	case t.Failing() && removal.Happened() && a.Since(removal) < p.RouteTimeout+serving.Window:
+		a.Conclude(engine.Degraded, "Just removed", "% is out of rotation, but % in the last 2 s", hostOf(removal),
+			say.Count(t.RecentFailed, "request has failed", "requests have failed"))
+		a.Explain("Requests that were sent to it earlier can wait until the route's timeout of %.", p.RouteTimeout)
+		becauseRemoved(a, removal)
+		a.Because(t.Latest.Last, "", "Another request fails")
 	case t.Failing():
-		a.Conclude(engine.Degraded, "Failing", "% of requests fail", t.FailureRate())
-		if slowest != 0 {
-			a.Title = engine.Sprint("% is out of rotation after %, but requests are still failing", slowest, took.Rounded())
-		}
-		t.BecauseFailed(a, "request")
-		a.Because(t.LastFailure, "", "Requests are still failing")
-	case slowest != 0 && open > 2*workers:
-		a.Conclude(engine.Degraded, "Overloaded", "The broken hosts are out of rotation, but the others can't keep up")
-		a.Explain("% requests are in flight, and the remaining hosts can work on % at a time.", open, workers)
-		a.Because(a.Past.Present(), engine.AtName(upstreamName), "Requests queue at the remaining hosts")
-	case slowest != 0:
-		who := r.broken[0].String() + " is"
-		if len(r.broken) == 2 {
-			who = "Both broken hosts are"
-		} else if len(r.broken) > 2 {
-			who = engine.Sprint("All % broken hosts are", len(r.broken))
-		}
-		a.Conclude(engine.Good, "Routed around", "% out of rotation after %", who, took)
-		if slices.ContainsFunc(r.broken, func(id engine.NodeID) bool { return faultOf(s, id).At != fault.At }) {
-			a.Conclude(engine.Good, "Routed around", "% out of rotation, each within % of its fault", who, took)
-		}
-		a.Because(t.FirstFailure, "", "Requests fail until the proxy notices")
-		a.Because(t.LastSuccess, engine.AtName(upstreamName), "The other hosts serve all requests")
-	case t.Served > 0:
-		a.Conclude(engine.Good, "Healthy", "Requests succeed, and no broken host is in rotation")
-		if fault.Name == "load" {
+		a.Conclude(engine.Degraded, "Failing", "%, with no broken host in rotation", t.Failures("requests"))
+		t.BecauseFailing(a)
+	case len(r.broken) > 0 && t.Served > 0 && !t.Stopped:
+		explainRouted(a, &r, &t)
+	default:
+		t.ConcludeCalm(a, "Requests succeed, and no broken host is in rotation")
+		if surge := serving.Surge(s); surge.Happened() && a.Label == "Healthy" {
 			a.Conclude(engine.Good, "Absorbed", "The hosts absorb the extra load; the slowest request took %", t.Slowest)
-			if 50*t.FailedSince > t.Sent {
-				a.Conclude(engine.Good, "Recovered", "The extra load made requests fail, but they succeed again")
-			}
-			a.Because(a.Past.Handled(Request{}).From(fault).First(nil), "", "The proxy spreads the extra requests over the hosts in rotation")
-		}
-		a.BecauseOf(serving.RepairOf(s, fault, serving.Of[Recover]))
-		if len(a.Why) < 4 {
-			a.Because(t.LastSuccess, engine.AtName(upstreamName), "The hosts in rotation serve all requests")
+			a.Because(a.Past.Handled(Request{}).From(surge).First(nil), "", "The proxy spreads the requests over the hosts in rotation")
 		}
 	}
 	t.Summarize(a)
+	if r.sound > 0 && !r.panics {
+		a.Explain("% out of rotation without being broken now.", say.Count(r.sound, "host is", "hosts are"))
+	}
 }
 
 func hostOf(m engine.Moment) engine.NodeID { return engine.ID('n', int(m.N)) }
 
+func (h *brokenHost) is(m engine.Moment) bool { return hostOf(m) == h.id }
+
+// lastRemoval returns the latest event at which a host that is now broken was taken out of rotation.
+func (r *rotationState) lastRemoval(s *engine.Snapshot) engine.Moment {
+	return s.Past.Remembered(removed).Last(func(m engine.Moment) bool {
+		return slices.ContainsFunc(r.broken, func(h brokenHost) bool { return h.is(m) })
+	})
+}
+
+func becauseRemoved(a *engine.Answer, m engine.Moment) {
+	a.Because(m, engine.At(hostOf(m)), "% takes % out of rotation after %", m.Node, hostOf(m), m.Text)
+}
+
+// explainRouted covers broken hosts that are all out of rotation. The label counts them, since each has a fault to be named.
+func explainRouted(a *engine.Answer, r *rotationState, t *serving.Traffic) {
+	var first, slowest engine.Moment
+	took, timed := engine.Duration(0), 0
+	for _, h := range r.broken {
+		removal := a.Past.Remembered(removed).From(h.since).First(h.is)
+		if !removal.Happened() {
+			continue
+		}
+		timed++
+		if d := cause.Between(h.since, removal); d >= took {
+			slowest, took = removal, d
+		}
+		if !first.Happened() || h.since.Event < first.Event {
+			first = h.since
+		}
+	}
+	n := len(r.broken)
+	label, who, when := engine.Sprint("% routed around", n), engine.Sprint("All % broken hosts are", n), ", each within % of its fault"
+	switch n {
+	case 1:
+		label, who, when = "Routed around", r.broken[0].id.String()+" is", " after %"
+	case 2:
+		who = "Both broken hosts are"
+	}
+	a.Conclude(engine.Good, label, "% out of rotation", who)
+	if timed == n {
+		a.Title += engine.Sprint(when, took.Rounded())
+	}
+	if failure := serving.Measure(&a.Snapshot, first, engine.Hour, serving.Of[Get]).FirstFailure; failure.Event < slowest.Event {
+		a.Because(failure, "", "Requests fail until the proxy notices")
+	}
+	becauseRemoved(a, slowest)
+	a.Because(t.LastSuccess, engine.AtName(upstreamName), "The hosts in rotation serve the requests")
+}
+
 // explainKept names a broken host that is in rotation, and the rule that keeps it there.
-func explainKept(a *engine.Answer, fault engine.Moment, r *rotationState, t *serving.Traffic) {
-	id, p := r.kept[0], a.Params.(Params)
-	is := func(m engine.Moment) bool { return hostOf(m) == id }
-	limit, back := a.Past.Remembered(spared).From(fault).First(is), a.Past.Remembered(readmitted).From(fault).Last(is)
-	pin, now := engine.At(id), a.Past.Present()
-	a.Conclude(engine.Degraded, "Still in rotation", "% %, but stays in rotation", id, condition(&a.Snapshot, id))
-	if len(r.kept) > 1 {
-		a.Title = engine.Sprint("% of % broken hosts stay in rotation", len(r.kept), len(r.broken))
+func explainKept(a *engine.Answer, r *rotationState, t *serving.Traffic) {
+	h, p, pin := r.kept[0], a.Params.(Params), engine.At(r.kept[0].id)
+	limit, back := a.Past.Remembered(spared).From(h.since).First(h.is), a.Past.Remembered(readmitted).From(h.since).Last(h.is)
+	a.Conclude(engine.Degraded, "Still in rotation", "% %, but stays in rotation", h.id, h.how)
+	if n := len(r.kept); n > 1 {
+		a.Conclude(engine.Degraded, engine.Sprint("% still in rotation", n), "% broken hosts stay in rotation", n)
+	}
+	if t.Failed > 0 {
+		a.Explain("In the whole run, % failed.", say.Count(t.Failed, "request has", "requests have"))
 	}
 	switch {
 	case r.panics:
 		start := a.Past.Remembered(panicked).Last(nil)
 		a.Conclude(engine.Degraded, "Panic mode", "Too few hosts are healthy, so the proxy uses the broken ones too")
+		becauseRemoved(a, a.Past.Remembered(removed).Before(start).Last(nil))
 		a.Because(start, "", "With % of % hosts healthy, % enters panic mode and ignores health", start.N, len(a.OfRole("host")), start.Node)
 	case back.Event > limit.Event:
 		a.Explain("A passing health check ends an ejection, even though real requests fail.")
-		a.Because(back, pin, "% passes a health check, which ends its ejection", id)
+		becauseRemoved(a, a.Past.Remembered(removed).Before(back).Last(h.is))
+		a.Because(back, pin, "% passes a health check, which ends its ejection", h.id)
 	case limit.Happened():
 		a.Explain("Outlier detection has noticed, but may eject no more hosts.")
-		a.Because(limit, engine.At(limit.Node), "% fails % requests in a row, but the ejection limit has been reached", id, p.Consecutive5xx)
-	case p.Outliers:
-		a.Explain("A host is ejected only after % errors in a row.", p.Consecutive5xx)
-		t.BecauseFailed(a, "request")
+		becauseRemoved(a, a.Past.Remembered(removed).Before(limit).Last(func(m engine.Moment) bool { return m.Text == ejectedAsOutlier }))
+		a.Because(limit, engine.At(limit.Node), "% fails % requests in a row, but the ejection limit has been reached", h.id, p.Consecutive5xx)
 	default:
-		a.Explain("Failed requests don't count against a host.")
-		t.BecauseFailed(a, "request")
+		if p.Outliers {
+			a.Explain("A host is ejected only after % errors in a row.", p.Consecutive5xx)
+		} else {
+			a.Explain("Without outlier detection, failed requests don't count against a host.")
+		}
+		sent := a.Past.Sent(Request{}).From(h.since).First(func(m engine.Moment) bool { return m.Peer == h.id })
+		a.Because(sent, "", "% sends % a request, although it %", sent.Node, h.id, h.how)
 	}
-	a.Because(now, pin, "% still gets requests", id)
+	a.Because(a.Past.Present(), pin, "The proxy can still pick % for a request", h.id)
 }

@@ -23,7 +23,7 @@ func TestAnswer(t *testing.T) {
 func TestCardsAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "isolate p1 + Break three hosts", Verdict: engine.Degraded,
-			Says: "p1 is isolated, so no request reaches a host", Blames: "isolate p1"},
+			Says: "p1 is isolated, so no request gets through p1 to a host", Blames: "isolate p1"},
 		{Settings: "outliers=false", Incidents: "isolate n5", Verdict: engine.Degraded,
 			Says: "n5 is unreachable, but stays in rotation", Blames: "isolate n5"},
 		{Settings: "host=10 max-ejection=70%", Incidents: "crash n1; crash n2; crash n3; crash n4; crash n5", Verdict: engine.Degraded},
@@ -65,7 +65,7 @@ func checkRotation(r *stagetest.Run) {
 		}
 	}
 	broken := stagetest.Count(r.OfRole("host"), func(id engine.NodeID) bool { return sick[id] || down[id] || isolated[id] })
-	if got, want := r.Counter("Broken, in rotation").Note, engine.Sprint("of % broken", broken); got != want {
+	if got, want := r.Counter("Broken, in rotation").Note, engine.Sprint("of % broken", broken); got != want && (broken > 0 || got != "") {
 		r.Errorf("the counter says %q, but the faults say %q", got, want)
 	}
 

@@ -1,7 +1,7 @@
 package hystrix
 
 import (
-	"cmp"
+	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -21,12 +21,11 @@ const (
 // results counts what clients got instead of the dependency's response.
 type results struct {
 	fallbacks, errors, shortCircuited int
-	unanswered                        int // the errors that were no response at all
 }
 
-func resultsSince(a *engine.Answer, from engine.Moment) (r results) {
+func resultsOf(a *engine.Answer) (r results) {
 	for op := range a.Recent(a.History.Count()) {
-		if !op.Failed() || a.Past.Returned(op.ID).Event < from.Event {
+		if !op.Failed() {
 			continue
 		}
 		if _, served := op.Out.(FellBack); served {
@@ -34,11 +33,8 @@ func resultsSince(a *engine.Answer, from engine.Moment) (r results) {
 		} else {
 			r.errors++
 		}
-		switch eventOf(op.Out) {
-		case ShortCircuited:
+		if eventOf(op.Out) == ShortCircuited {
 			r.shortCircuited++
-		case "":
-			r.unanswered++
 		}
 	}
 	return r
@@ -74,73 +70,93 @@ func answer(a *engine.Answer) {
 			}
 		}
 	}
-	changes := a.Past.Remembered(circuitChanged)
-	opening, last := changes.Last(func(m engine.Moment) bool { return m.N == opened }), changes.Last(nil)
-	absence, absent := serving.AllAbsent(&a.Snapshot, "caller")
-	fault := serving.Culprit(&a.Snapshot, nil, serving.Of[Fail])
-	switch {
-	case absent != "":
-		fault = absence
-	case tripped > 0 && opening.Happened() && opening.Event < fault.Event: // something else has opened the circuit
-		fault = cmp.Or(cause.OfSymptom(a.Past.Actions().Before(opening), opening), serving.FaultBefore(&a.Snapshot, opening, serving.Of[Fail]))
-	}
-	t := serving.Measure(&a.Snapshot, fault, serving.Window+a.Params.(Params).Timeout, serving.Of[Get])
-	total, failing := resultsSince(a, engine.Moment{}), t.Failing() || tripped > 0
+	s, callers := &a.Snapshot, a.OfRole("caller")
+	t := serving.Measure(s, engine.Moment{}, serving.Window+a.Params.(Params).Timeout, serving.Of[Get])
+	total, failing := resultsOf(a), t.Failing() || tripped > 0
 	if c := a.Count("Circuit", "%", [...]string{"closed", "open", "half-open"}[worst]).When(tripped > 0, engine.Degraded); circuits > 1 && tripped > 0 {
 		c.Noting("% of %", tripped, circuits)
-	} else if circuits == 0 && absent != "" {
+	} else if circuits == 0 && t.Sent > 0 {
 		c.Value = "–"
 	}
 	a.Count("Fallbacks served", "%", total.fallbacks).Noting("of % calls", t.Sent).When(failing && total.fallbacks > 0, engine.Degraded)
 	a.Count("Errors returned", "%", total.errors).When(failing && total.errors > 0, engine.Degraded)
 	a.Count("Short-circuited", "%", total.shortCircuited)
-	t.CountSlowest(a, "Slowest response", fault)
+	a.Count("Slowest response", "%", t.Slowest)
 
-	cost := resultsSince(a, fault)
-	if tripped == 0 && last.Event < fault.Event {
-		opening = engine.Moment{}
-	}
-	breaker := engine.At(opening.Node).Part("breaker")
-	if t.FailedSince > 0 {
-		a.Explain("%.", t.Since(fault)+cost.String())
-	}
-	a.BecauseOf(fault)
-	becauseFailed(a, t.FirstFailure)
-	if opening.Happened() {
-		a.Because(opening, breaker, "%, so the circuit opens", opening.Text)
-	}
-	switch {
-	case absent != "" && failing:
-		t.Unreachable(a, absence, absent, "calls get neither a response nor a fallback")
+	changes := a.Past.Remembered(circuitChanged).From(restartOf(a))
+	opening, last := changes.Last(func(m engine.Moment) bool { return m.N == opened }), changes.Last(nil)
+	ailment := ailmentOf(a, &t)
+	justClosed := last.N == reclosed && t.LastFailure.Event < last.Event && t.Overdue == 0
+	switch barrier := serving.Barrier(s, a.OfRole("visitors"), callers); {
+	case barrier != "":
+		t.Unreachable(a, callers[0], barrier, "calls get neither a response nor a fallback")
 		a.Explain("The circuit breaker and the fallback run in the caller. They protect it only from its dependencies.")
+		serving.ExplainStopped(a)
+		return
 	case tripped > 0 && opening.Happened():
-		explainOpen(a, fault, opening, last, cost)
-	case failing && (last.N != reclosed || t.LastFailure.Event > last.Event), t.FailedSince > 0 && failsCalls(a):
-		a.Conclude(engine.Degraded, "Circuit closed", "The circuit is closed, although % failed", say.Count(t.FailedSince, "call has", "calls have"))
-		if t.FailedSince == 0 {
-			a.Title = engine.Sprint("The circuit is closed, although % failing or overdue", say.Count(t.RecentFailed, "call is", "calls are"))
+		explainOpen(a, &t, opening, last)
+		if worst == halfOpen {
+			a.Explain("It is half-open for the moment: one call is in flight as a probe.")
 		}
-		explainClosed(a)
-	case opening.Happened() && last.N == reclosed:
-		a.Conclude(engine.Good, "Recovered", "The circuit opened for %, until a probe succeeded", engine.Duration(last.At-opening.At))
-		a.Because(last, breaker, "One call is let through as a probe. It succeeds, so the circuit closes")
-	case t.FailedSince > 0:
-		a.Conclude(engine.Good, "Recovered", "The dependency missed %, and is serving again", say.Count(t.FailedSince, "call", "calls"))
-		if cost.unanswered > 0 { // the caller was at fault
-			a.Title = engine.Sprint("Calls succeed again, after %", say.Count(t.FailedSince, "failure", "failures"))
+		if ailment == "" && !slices.ContainsFunc(a.Members, slowShard) {
+			a.Explain("The dependency has no fault now, but only a successful probe closes the circuit.")
 		}
-		a.Because(t.LastSuccess, "", "Calls succeed again")
-	case t.Failed == 0 && t.Served > 0:
-		a.Conclude(engine.Good, "Healthy", "The dependency has served every call, and the circuit is closed")
-	case t.Served > 0:
-		a.Conclude(engine.Good, "Healthy", "Calls succeed, and the circuit is closed")
+	case t.Failing() && !justClosed:
+		a.Conclude(engine.Degraded, "Circuit closed", "The circuit is closed, although %", t.Failures("calls"))
+		explainClosed(a, &t)
+	case ailment != "":
+		a.Conclude(engine.Degraded, "Circuit closed", "The circuit is closed, although %", ailment)
+		explainClosed(a, &t)
+	case opening.Happened() && last.N == reclosed && !t.Stopped:
+		a.Conclude(engine.Good, "Closed again", "The circuit opened for %, until a probe succeeded", cause.Between(opening, last))
+		becauseOpened(a, &t, opening)
+		a.Because(last, engine.At(last.Node).Part("breaker"), "One call is let through as a probe. It succeeds, so the circuit closes")
+	case t.Failed == 0:
+		t.ConcludeCalm(a, "The dependency has served every call, and the circuit is closed")
+	default:
+		t.ConcludeCalm(a, "Calls succeed, and the circuit is closed")
+	}
+	if t.Failed > 0 {
+		a.Explain("In the whole run, %.", total.String())
 	}
 	t.Summarize(a)
 }
 
-// failsCalls reports whether a shard is set to fail some calls, so that a run of successes is only luck.
-func failsCalls(a *engine.Answer) bool {
-	return len(serving.Matching(func(s *shard) bool { return s.fails > 0 })(&a.Snapshot)) > 0
+// restartOf returns the last restart of the only caller, which then has closed circuits and no counts.
+func restartOf(a *engine.Answer) engine.Moment {
+	callers := a.OfRole("caller")
+	return a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "restart" && len(callers) == 1 && m.Node == callers[0] })
+}
+
+func slowShard(m engine.Member) bool { return m.Role == "shard" && m.Slow }
+
+// ailmentOf says what is wrong with the dependency, so that a run of successes is only luck: "s1 is down". It returns "" if nothing is.
+func ailmentOf(a *engine.Answer, t *serving.Traffic) string {
+	failedLately := t.Latest.Count > 1 && a.Since(t.LastFailure) < 3*serving.Window
+	for id, s := range engine.Each[*shard](&a.Global) {
+		switch barrier := serving.Barrier(&a.Snapshot, a.OfRole("caller"), []engine.NodeID{id}); {
+		case barrier != "":
+			return barrier
+		case s.fails > 0:
+			return engine.Sprint("% fails % of its calls", id, s.fails.String())
+		case a.Member(id).Slow && failedLately:
+			return id.String() + " is slow"
+		}
+	}
+	return ""
+}
+
+// becauseOpened adds the failures that have led to an opening, and the opening. It returns the first of them, if that is known.
+func becauseOpened(a *engine.Answer, t *serving.Traffic, opening engine.Moment) (first engine.Moment) {
+	for _, spell := range [...]serving.Spell{t.Worst, t.Latest} {
+		spans := spell.First.Event < opening.Event && cause.Between(spell.Last, opening) < a.Params.(Params).RollingWindow
+		if spans && spell.First.Event > restartOf(a).Event {
+			first = spell.First
+		}
+	}
+	becauseFailed(a, first)
+	a.Because(opening, engine.At(opening.Node).Part("breaker"), "%, so the circuit opens", opening.Text)
+	return first
 }
 
 func becauseFailed(a *engine.Answer, first engine.Moment) {
@@ -150,28 +166,27 @@ func becauseFailed(a *engine.Answer, first engine.Moment) {
 	}
 	switch eventOf(first.Value) {
 	case Timeout:
-		a.Because(first, pool, "Each call holds a thread until it times out, after %", a.Params.(Params).Timeout)
+		a.Because(first, pool, "A call holds a thread until it times out, after %", a.Params.(Params).Timeout)
 	case ThreadPoolRejected:
-		a.Because(first, pool, "All % threads are busy, so further calls are rejected", a.Params.(Params).CoreSize)
+		a.Because(first, pool, "All % threads are busy, so a call is rejected", a.Params.(Params).CoreSize)
 	case Failure:
-		a.Because(first, pool, "Calls to the dependency begin to fail")
+		a.Because(first, pool, "A call to the dependency fails")
 	case "":
 		a.Because(first, "", "A client gets no response")
 	}
 }
 
-func explainOpen(a *engine.Answer, fault, opening, last engine.Moment, cost results) {
-	get := "get the fallback"
-	if cost.errors-cost.unanswered > cost.fallbacks || a.Params.(Params).Fallback == fromNowhere {
-		get = "fail"
+func explainOpen(a *engine.Answer, t *serving.Traffic, opening, last engine.Moment) {
+	get := "get the fallback at once"
+	switch a.Params.(Params).Fallback {
+	case fromNowhere:
+		get = "fail at once"
+	case fromDatabase:
+		get = "go to a fallback that needs the same dependency"
 	}
-	if a.Params.(Params).Fallback != fromDatabase {
-		get += " at once"
-	}
-	if fault.Happened() && fault.Event < opening.Event {
-		a.Conclude(engine.Degraded, "Circuit open", "The circuit opens after %, and calls then %", engine.Duration(opening.At-fault.At), get)
-	} else {
-		a.Conclude(engine.Degraded, "Circuit open", "The circuit is open, so calls %", get)
+	a.Conclude(engine.Degraded, "Circuit open", "The circuit is open, so calls %", get)
+	if first := becauseOpened(a, t, opening); first.Happened() {
+		a.Explain("It opened % after calls began to fail.", cause.Between(first, opening))
 	}
 	if last.N == reopened {
 		a.Because(last, engine.At(last.Node).Part("breaker"), "One call is let through as a probe. It fails, so the circuit stays open")
@@ -181,7 +196,12 @@ func explainOpen(a *engine.Answer, fault, opening, last engine.Moment, cost resu
 }
 
 // explainClosed says which of a closed circuit's thresholds has not been reached.
-func explainClosed(a *engine.Answer) {
+func explainClosed(a *engine.Answer, t *serving.Traffic) {
+	if t.Failing() && t.RecentFailed == t.Overdue {
+		t.BecauseOverdue(a)
+	} else if !t.Stopped {
+		becauseFailed(a, t.Latest.First)
+	}
 	for id, c := range engine.Each[*caller](a.Running) {
 		if len(c.breakers) == 0 || c.Params.Rules != byHystrix {
 			return
@@ -193,6 +213,8 @@ func explainClosed(a *engine.Answer) {
 		case errors*100 < calls*p.ErrorThresholdPercentage:
 			a.Because(a.Past.Present(), pin, "The rolling window's error rate is %, below the threshold of %", serving.Percent(errors, calls),
 				serving.Percent(p.ErrorThresholdPercentage, 100))
+		default:
+			a.Because(a.Past.Present(), pin, "The circuit can open only at the next health snapshot")
 		}
 		return
 	}

@@ -17,7 +17,7 @@ func TestAnswer(t *testing.T) {
 		return n
 	}
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "opens after 5 s, and calls then get the fallback"},
+		{Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "The circuit is open, so calls get the fallback at once. It opened 4."},
 		{Settings: "fallback=none", Incidents: "Hang the dependency", Verdict: engine.Degraded, Says: "92 calls got an error"},
 		{Incidents: "Fail 30% of calls", Verdict: engine.Degraded, Says: "The circuit is closed"},
 		{Incidents: "Hang the dependency; Repair everything", Verdict: engine.Good, Says: "until a probe succeeded"},
@@ -29,9 +29,9 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 		{Incidents: "command s1 fail share=5%", Verdict: engine.Degraded, Says: "The circuit is closed, although"},
 		{Incidents: "crash n1 + Hang the dependency", Verdict: engine.Degraded,
 			Says: "n1 is down, so calls get neither a response nor a fallback", Blames: "crash n1"},
-		{Incidents: "crash n1 + restart n1", Verdict: engine.Good, Says: "Calls succeed again, after", Blames: "crash n1"},
+		{Incidents: "crash n1 + restart n1", Verdict: engine.Good, Says: "Requests succeed again, after", Blames: "crash n1"},
 		{Incidents: "Kill the dependency; Spike the traffic", Verdict: engine.Degraded,
-			Says: "The circuit opens after", Blames: "crash s1"},
+			Says: "The circuit is open", Blames: "crash s1"},
 	})
 }
 

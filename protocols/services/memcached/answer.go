@@ -1,7 +1,6 @@
 package memcached
 
 import (
-	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -12,88 +11,127 @@ import (
 
 // answer says how much load the cache has let through to the database, and why.
 func answer(a *engine.Answer) {
-	s := &a.Snapshot
-	latest := serving.LastFault(s, serving.Of[Delete])
-	if restart := a.Past.Actions().From(latest).Last(engine.Is("restart")); restart.Happened() {
-		latest = restart
+	s, p := &a.Snapshot, a.Params.(Params)
+	all, outages := a.Past.Remembered(queried), outagesOf(s)
+	misses := missesOf(s) // the reads that bypass a server overlap too, but they are no stampede
+	largest, ongoing := largestHerd(s, misses)
+	shown, lately := largest, ongoing
+	if len(outages) > 0 && !ongoing {
+		shown, lately = largestHerd(s, all)
 	}
-	server, silence, outage := silentServer(s, latest)
-	fault := cmp.Or(silence, latest)
-	all := a.Past.Remembered(queried)
-	queries := all.From(fault)
-	bypasses := slices.DeleteFunc(slices.Clone(a.Past.Remembered(bypassed).From(fault)), func(m engine.Moment) bool {
-		return serverOf(m) != server
-	})
-	largest := herdsOf(s, serving.Within(s, queries, recent), nil)
-	ongoing := largest.size >= stampedeSize
-	if !ongoing && fault.Happened() {
-		largest = herdsOf(s, all.From(latest), nil)
-	}
-	reads := serving.Measure(s, fault, engine.Hour, serving.Of[Fetch])
-	lastBypass := bypasses.Last(nil)
-	ongoing = ongoing && largest.first.Event > lastBypass.Event
-
+	reads := serving.Measure(s, engine.Moment{}, serving.Window+3*p.Recompute.Draw(new(engine.Rand))+2*p.Timeout, serving.Of[Fetch])
 	abandoned := abandonedLease(s)
 
-	a.Count("Hit rate", "%", hitRate(s)).Noting("last 5 s").When(outage, engine.Degraded)
-	a.Count("Database queries", "%", len(serving.Within(s, all, recent))).Noting("last 5 s").When(outage || ongoing, engine.Degraded)
-	if c := a.Count("Queries for one miss", "%", largest.size).When(ongoing, engine.Degraded); largest.size > 1 {
-		c.Noting("for %", largest.first.Text)
+	a.Count("Hit rate", "%", hitRate(s)).Noting("last 5 s").When(len(outages) > 0, engine.Degraded)
+	a.Count("Database queries", "%", len(serving.Within(s, all, recent))).Noting("last 5 s").When(len(outages) > 0 || ongoing, engine.Degraded)
+	if c := a.Count("Queries for one miss", "%", shown.size).When(lately, engine.Degraded); shown.size > 1 {
+		c.Noting("for %", shown.first.Text)
 	}
 	a.Count("Evictions", "%", len(a.Past.Remembered(evicted)))
-	reads.CountSlowest(a, "Slowest fetch", fault)
+	a.Count("Slowest fetch", "%", reads.Slowest)
 
 	switch {
-	case reads.Sent == 0: // the commands of a lock or a counter: only the application knows what they should return
-	case outage:
-		a.Conclude(engine.Degraded, "Cache down", "Every read of %'s keys now goes to the database", server)
-		a.Explain("Clients don't move keys to another server, so % bypassed the cache.", say.Count(len(bypasses), "read has", "reads have"))
-		explainBypass(a, fault, bypasses.First(nil))
-		a.Because(a.Past.Present(), engine.AtName(database), "Nothing caches the results, so the next read queries again")
+	case len(reads.Clients) == 0: // the commands of a lock or a counter: only the application knows what they should return
+		return
+	case len(outages) > 0:
+		explainOutage(a, outages)
+		if ongoing {
+			a.Label = "Outage and stampede"
+			a.Explain("There has also been a stampede: % reads missed “%”, and each sent the same query.", largest.size, largest.first.Text)
+		}
 	case abandoned.Happened():
-		explainAbandoned(a, fault, abandoned)
-	case largest.size >= stampedeSize && largest.first.Event > lastBypass.Event:
-		explainStampede(a, latest, largest, ongoing)
-	case lastBypass.Happened():
-		a.Conclude(engine.Good, "Recovered", "While % was not responding, % went to the database", server, say.Count(len(bypasses), "read", "reads"))
-		a.Explain("The slowest took %.", reads.Slowest)
-		explainBypass(a, fault, bypasses[0])
-		a.BecauseOf(a.Past.Actions().From(fault).Last(func(m engine.Moment) bool {
-			return engine.IsRepair(m) && (m.Node == server || m.Name == "heal")
-		}))
-	case fault.Name == "load":
-		explainScan(a, fault, len(queries))
-	default:
-		explainRefill(a, fault, queries, reads.Sent, len(all))
+		explainAbandoned(a, abandoned)
+	case ongoing:
+		explainStampede(a, largest, engine.Degraded, "Stampede")
+	case reads.Failing() && reads.Overdue > 0:
+		a.Conclude(engine.Degraded, "Slow misses", "% far longer than a database query should take", say.Count(reads.Overdue, "read has waited", "reads have waited"))
+		reads.BecauseOverdue(a)
+	case !serving.ConcludeStopped(a, reads.LastSuccess):
+		explainCalm(a, misses, largest, &reads)
 	}
 	reads.Summarize(a)
 }
 
+// largestHerd returns the largest recent stampede among some queries, and true, or else their largest herd.
+func largestHerd(s *engine.Snapshot, queries engine.Moments) (h herd, ongoing bool) {
+	var newest herd
+	largest := herdsOf(s, queries, func(h herd) {
+		if s.Since(h.last) < recent && h.size > newest.size {
+			newest = h
+		}
+	})
+	if newest.size >= stampedeSize {
+		return newest, true
+	}
+	return largest, false
+}
+
+// missesOf returns the queries that were sent because a server did not have a key.
+func missesOf(s *engine.Snapshot) engine.Moments {
+	bypasses := s.Past.Remembered(bypassed)
+	return slices.DeleteFunc(slices.Clone(s.Past.Remembered(queried)), func(q engine.Moment) bool {
+		return bypasses.From(q).First(nil).Event == q.Event
+	})
+}
+
 func serverOf(bypass engine.Moment) engine.NodeID { return engine.ID('n', int(bypass.N)) }
 
-// silentServer returns the server that reads have had to bypass since the latest incident, or still have to, and the fault behind that.
-// outage says that it is still not responding.
-func silentServer(s *engine.Snapshot, latest engine.Moment) (id engine.NodeID, fault engine.Moment, outage bool) {
-	actions, bypasses := s.Past.Actions(), s.Past.Remembered(bypassed)
-	absent := s.Select(func(m engine.Member) bool {
-		_, how := cause.Absence(actions, m.ID)
-		return m.Role == "server" && how != ""
-	})
-	if last := bypasses.Last(func(m engine.Moment) bool { return slices.Contains(absent, serverOf(m)) }); last.Happened() {
-		fault, _ = cause.Absence(actions, serverOf(last))
-		return serverOf(last), fault, true
+// An outage is a server that gives some clients no response.
+type outage struct {
+	server engine.NodeID
+	client engine.NodeID // the first of those clients
+	all    bool          // no client gets one
+}
+
+func outagesOf(s *engine.Snapshot) (outages []outage) {
+	clients := s.OfRole("client")
+	for _, server := range s.OfRole("server") {
+		all := serving.Barrier(s, clients, []engine.NodeID{server}) != ""
+		i := slices.IndexFunc(clients, func(c engine.NodeID) bool { return all || cause.Runs(s, c) && serving.Obstacle(s, c, server) != "" })
+		if i >= 0 {
+			outages = append(outages, outage{server, clients[i], all})
+		}
 	}
-	last := bypasses.From(latest).Last(nil)
-	if !last.Happened() {
-		return 0, fault, false
+	return outages
+}
+
+// explainOutage follows the reads of the first server. The label counts the servers, since each may have a fault to be named.
+func explainOutage(a *engine.Answer, outages []outage) {
+	o, label := outages[0], "Cache down"
+	if i := slices.IndexFunc(outages, func(o outage) bool { return o.all }); i >= 0 {
+		o = outages[i]
+	} else {
+		label = "Client cut off"
 	}
-	id = serverOf(last)
-	if fault = cause.OfSymptom(actions, last, id); fault.Happened() {
-		return id, fault, s.Since(last) < recent
+	var servers []engine.NodeID // that fail the same clients
+	for _, other := range outages {
+		if other.all == o.all && other.client == o.client {
+			servers = append(servers, other.server)
+		}
 	}
-	return id, actions.Before(last).Last(func(m engine.Moment) bool {
-		return engine.IsFault(m) && slices.Contains(cause.Nodes(m), id)
-	}), false
+	keys, reads := " of "+o.server.String()+"'s keys", "Every read"
+	if len(servers) > 1 {
+		keys, label = engine.Sprint(" of % servers' keys", len(servers)), engine.Sprint("% servers bypassed", len(servers))
+	}
+	if len(servers) == len(a.OfRole("server")) {
+		keys = ""
+	}
+	if !o.all {
+		reads += " by " + o.client.String()
+	}
+	a.Conclude(engine.Degraded, label, "% now has to go to the database", reads+keys)
+	since := cause.Outage(a.Past.Actions(), o.server)
+	if cut := cause.Cut(a.Past.Actions(), o.client, o.server); cut.Happened() && (!since.Happened() || cut.Event < since.Event) {
+		since = cut
+	}
+	bypasses := bypassesOf(a.Past.Remembered(bypassed), o.server)
+	a.Explain("Clients don't move keys to another server. In the whole run, % bypassed %.", say.Count(len(bypasses), "read has", "reads have"), o.server)
+	becauseBypassed(a, bypasses.From(since).First(nil))
+	a.Because(a.Past.Present(), engine.AtName(database), "Nothing caches such a result, so the next read queries again")
+}
+
+func bypassesOf(bypasses engine.Moments, server engine.NodeID) engine.Moments {
+	return slices.DeleteFunc(slices.Clone(bypasses), func(m engine.Moment) bool { return serverOf(m) != server })
 }
 
 // hitRate covers the recent reads. One that got no response is a miss, and polling for a lease holder's result is not a read.
@@ -113,9 +151,8 @@ func hitRate(s *engine.Snapshot) string {
 	return serving.Percent(hits, reads)
 }
 
-func explainBypass(a *engine.Answer, fault, first engine.Moment) {
-	a.BecauseOf(fault)
-	a.Because(first, "", "% gets no value from %, so it asks the database for %", first.Node, serverOf(first), first.Text)
+func becauseBypassed(a *engine.Answer, first engine.Moment) {
+	a.Because(first, "", "% gets no response from %, so it asks the database for %", first.Node, serverOf(first), first.Text)
 }
 
 // abandonedLease returns a fetch's first wait for a lease that no client is going to use. A holder needs no longer than a timeout to
@@ -128,35 +165,30 @@ func abandonedLease(s *engine.Snapshot) engine.Moment {
 	if !poll.Happened() {
 		return poll
 	}
-	for _, c := range engine.Each[*client](s.Running) {
+	for id, c := range engine.Each[*client](s.Running) {
 		for _, f := range c.fetches { // order: any holder will do
-			if f.Key == poll.Text && f.Lease != 0 {
+			if f.Key == poll.Text && f.Lease != 0 && cause.Runs(s, id) {
 				return engine.Moment{}
 			}
 		}
 	}
 	return waits.First(func(m engine.Moment) bool {
-		return m.Text == poll.Text && s.Since(m) >= patience && !s.Past.Returned(engine.OpID(m.N)).Happened()
+		op := s.History.Op(engine.OpID(m.N))
+		return m.Text == poll.Text && s.Since(m) >= patience && !op.Acknowledged() && !cause.Abandoned(s, op)
 	})
 }
 
-func explainAbandoned(a *engine.Answer, fault, wait engine.Moment) {
+func explainAbandoned(a *engine.Answer, wait engine.Moment) {
 	a.Conclude(engine.Degraded, "Lease abandoned", "Reads of “%” wait for a lease that no client is using", wait.Text)
-	a.Explain("The server granted it to a request whose client had stopped waiting. It expires after %.", a.Params.(Params).LeaseTTL)
-	a.BecauseOf(fault)
+	a.Explain("Its holder has not stored a value. The lease expires % after it was granted.", a.Params.(Params).LeaseTTL)
 	a.Because(wait, "", "The lease for % is taken, so % waits instead of querying", wait.Text, wait.Node)
 	a.Because(a.Past.Present(), engine.AtName(database), "No query for % is running, so nothing refills the key", wait.Text)
 }
 
-func explainStampede(a *engine.Answer, fault engine.Moment, h herd, ongoing bool) {
-	verdict, label := engine.Good, "Recovered"
-	if ongoing {
-		verdict, label = engine.Degraded, "Stampede"
-	}
+func explainStampede(a *engine.Answer, h herd, verdict engine.Verdict, label string) {
 	key := h.first.Text
 	a.Conclude(verdict, label, "% reads miss the key “%”, and each sends the database the same query", h.size, key)
 	a.Explain("This is a cache stampede, or thundering herd. One query would have been enough.")
-	a.BecauseOf(fault)
 	a.Because(h.first, "", "% misses %, and queries the database", h.first.Node, key)
 	a.Because(h.last, engine.AtName(database), "The key is still missing, so % more reads repeat that query", h.size-1)
 	becauseRefilled(a, h.first)
@@ -165,86 +197,7 @@ func explainStampede(a *engine.Answer, fault engine.Moment, h herd, ongoing bool
 func becauseRefilled(a *engine.Answer, query engine.Moment) {
 	stored := a.Past.Handled(CacheRequest{}).From(query).First(func(m engine.Moment) bool {
 		r := m.Value.(CacheRequest)
-		return r.Key == query.Text && r.Value == fetchedValue(engine.OpID(query.N))
+		return r.Key == query.Text && r.Value != ""
 	})
 	a.Because(stored, "", "The first result for % reaches % after %", query.Text, stored.Node, engine.Duration(stored.At-query.At))
-}
-
-// hottest returns the key with the most requests among some.
-func hottest(requests engine.Moments) (key string) {
-	counts := map[string]int{}
-	for _, m := range requests {
-		k := m.Value.(CacheRequest).Key
-		if counts[k]++; counts[k] > counts[key] {
-			key = k
-		}
-	}
-	return key
-}
-
-func explainScan(a *engine.Answer, load engine.Moment, queries int) {
-	hot := hottest(serving.Within(&a.Snapshot, a.Past.Handled(CacheRequest{}), recent))
-	evictions := a.Past.Remembered(evicted).From(load)
-	items, lost := say.Count(len(evictions), "item", "items"), evictions.First(func(m engine.Moment) bool { return m.Text == hot })
-	switch {
-	case hot == "":
-		return
-	case len(evictions) == 0:
-		a.Conclude(engine.Good, "Absorbed", "The cache has room for the new keys, and evicts nothing")
-	case lost.Happened():
-		a.Conclude(engine.Good, "Evicted", "The new reads evict %, including the hot key %", items, hot)
-	default:
-		a.Conclude(engine.Good, "Absorbed", "The new reads evict %, but not the hot key %", items, hot)
-	}
-	a.Explain("The database has served % since they began.", say.Count(queries, "query", "queries"))
-	a.BecauseOf(load)
-	miss, first := a.Past.Remembered(queried).From(load).First(nil), evictions.First(nil)
-	a.Because(miss, engine.AtName(database), "Each missing key costs a query, and then takes room in the cache")
-	a.Because(first, "", "% is full, and evicts %, its least recently used item", first.Node, first.Text)
-	if lost.Happened() {
-		a.Because(lost, "", "Newer keys push % out between two of its reads", hot)
-	} else {
-		becauseHit(a, hot)
-	}
-}
-
-func becauseHit(a *engine.Answer, key string) {
-	read := a.Past.Handled(CacheRequest{}).Last(func(m engine.Moment) bool { return m.Value.(CacheRequest).Key == key })
-	a.Because(read, "", "Each read of % makes it the most recently used item again", key)
-}
-
-// explainRefill covers a run whose misses have caused no stampede.
-func explainRefill(a *engine.Answer, fault engine.Moment, queries engine.Moments, fetches, total int) {
-	waits := a.Past.Remembered(waited).From(fault)
-	hot := hottest(serving.Within(&a.Snapshot, a.Past.Handled(CacheRequest{}), recent))
-	isHot := func(m engine.Moment) bool { return m.Text == hot }
-	first, waiters, count := queries.First(isHot), map[int64]bool{}, 0
-	for _, m := range waits {
-		if isHot(m) {
-			waiters[m.N] = true
-		}
-	}
-	for _, m := range queries {
-		if isHot(m) {
-			count++
-		}
-	}
-	a.BecauseOf(fault)
-	switch {
-	case len(waiters) > 0 && first.Happened():
-		a.Conclude(engine.Good, "No stampede", "The database gets % for “%”, while % for the lease holder", say.Count(count, "query", "queries"), hot,
-			say.Count(len(waiters), "read waits", "reads wait"))
-		a.Explain("Only the first miss gets a lease, which is the right to refill the key.")
-		a.Because(first, engine.AtName(database), "% misses % first, gets the lease, and queries the database", first.Node, hot)
-		a.Because(waits.First(isHot), "", "The lease is taken, so later reads wait instead of querying")
-	case fault.Happened() && first.Happened():
-		a.Conclude(engine.Good, "Refilled", "Refilling % costs the database %", hot, say.Count(count, "query", "queries"))
-		a.Because(first, engine.AtName(database), "% misses %, and queries the database", first.Node, hot)
-	default:
-		a.Conclude(engine.Good, "Healthy", "% of % needed the database", total, say.Count(fetches, "read has", "reads have"))
-		a.Because(queries.First(nil), engine.AtName(database), "A miss costs one query, whose result is then cached")
-		becauseHit(a, hot)
-		return
-	}
-	becauseRefilled(a, first)
 }

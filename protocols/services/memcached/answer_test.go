@@ -27,8 +27,9 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 		{Settings: "leases=true", Incidents: "Pause a server + Delete the hot key", Verdict: engine.Degraded,
 			Says: "wait for a lease that no client is using", Blames: "pause n1"},
 		{Incidents: "isolate n2 + Scan cold keys", Verdict: engine.Degraded, Says: "Every read of n2's keys", Blames: "isolate n2"},
-		{Incidents: "crash n1 + pause n2 for=3s + restart n1", Verdict: engine.Good,
-			Says: "While n2 was not responding", Blames: "pause n2"},
+		{Incidents: "crash n1 + pause n2 for=3s + restart n1", Verdict: engine.Degraded,
+			Says: "8 reads miss the key “home”", Blames: "crash n1"},
+		{Incidents: "crash n1 + restart n1; pause n2 for=3s", Verdict: engine.Good, Says: "got no response from n2", Blames: "pause n2"},
 	})
 }
 

@@ -22,32 +22,30 @@ const (
 // database is where the stage draws recomputations. It is not a node: a client just takes time to recompute a value.
 const database = "Database"
 
-// A herd is a query for a key, with those that repeated it before its result was in the cache.
+// A herd is a query for a key, with those that repeated it before any of their results was in the cache.
 type herd struct {
 	first, last engine.Moment
 	size        int
+	done        int64 // the event at which the first of its fetches ended, or 0
 }
 
-// herdsOf groups queries. It returns the largest herd, and calls each for every query, with whether it repeats another.
-func herdsOf(s *engine.Snapshot, queries engine.Moments, each func(q engine.Moment, repeats bool)) (largest herd) {
+// herdsOf groups queries. It returns the largest herd, and calls each for every query, with the herd whose last it is.
+func herdsOf(s *engine.Snapshot, queries engine.Moments, each func(herd)) (largest herd) {
 	herds := map[string]herd{}
 	for _, q := range queries {
 		h := herds[q.Text]
-		if h.size > 0 {
-			if done := s.Past.Returned(engine.OpID(h.first.N)); done.Happened() && done.Event < q.Event {
-				h = herd{}
-			}
-		}
-		if h.size == 0 {
-			h.first = q
+		if h.size == 0 || h.done != 0 && h.done < q.Event {
+			h = herd{first: q}
 		}
 		h.size, h.last = h.size+1, q
-		if herds[q.Text] = h; h.size > largest.size {
+		if end := s.Past.Returned(engine.OpID(q.N)).Event; end != 0 && (h.done == 0 || end < h.done) {
+			h.done = end
+		}
+		herds[q.Text] = h
+		if h.size > largest.size {
 			largest = h
 		}
-		if each != nil {
-			each(q, h.size > 1)
-		}
+		each(h)
 	}
 	return largest
 }
@@ -60,8 +58,8 @@ func drawDatabase(s *engine.Scene, clients []*engine.Card) {
 	}
 	const width = engine.Time(recent / chartBars)
 	buckets, queries := make([]engine.Bucket, chartBars), serving.Within(&s.Snapshot, s.Past.Remembered(queried), recent)
-	largest := herdsOf(&s.Snapshot, queries, func(q engine.Moment, repeats bool) {
-		if b := &buckets[max(0, chartBars-1-int(s.Now/width-q.At/width))]; repeats {
+	largest := herdsOf(&s.Snapshot, queries, func(h herd) {
+		if b := &buckets[max(0, chartBars-1-int(s.Now/width-h.last.At/width))]; h.size > 1 {
 			b.Failed++
 		} else {
 			b.Succeeded++

@@ -1,8 +1,6 @@
 package payments
 
 import (
-	"cmp"
-
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -18,54 +16,68 @@ const (
 
 // answer says whether an order was charged twice, and whether the shop knows what it has charged.
 func answer(a *engine.Answer) {
-	l, fault := ledgerOf(a.Running), serving.Culprit(&a.Snapshot, nil)
-	orders := a.Service(serving.Window, func(op engine.Op) bool { return serving.Of[Charge](op) && !op.Refused() })
+	s, l, provider := &a.Snapshot, ledgerOf(a.Running), engine.ID('n', 1)
+	orders := cause.Service(s, serving.Window, func(op engine.Op) bool { return serving.Of[Charge](op) && !op.Refused() })
 	retries, replays := a.Past.Remembered(retried), a.Past.Remembered(replayed)
-	provider := a.Member(engine.ID('n', 1))
-	faulty := a.Impaired || provider.Down || provider.Paused || provider.Slow
+	clients, lastRetry := a.OfRole("client"), retries.Last(nil)
+	barrier := serving.Barrier(s, clients, []engine.NodeID{provider})
+	poor := cause.Standing(a.Past.Actions(), provider).First(engine.Is("slow", "link")) // while it lasts, a success is only luck
+	current := func(m engine.Moment) bool {
+		return m.Happened() && (a.Since(m) < serving.Window || poor.Happened() && m.Event > poor.Event)
+	}
 	unsettled := orders.Open > 0 || orders.LastFailure.Event > orders.LastSuccess.Event
-	troubled := len(retries.From(fault)) > 0 || orders.LastFailure.Event > fault.Event
-	failing := orders.Failing && unsettled || faulty && troubled
+	troubled := orders.Failing && unsettled || poor.Happened() && (current(lastRetry) || current(orders.LastFailure))
+	failing := troubled && len(serving.StoppedClients(s)) < len(clients)
 	a.Count("Orders confirmed", "%", orders.Acknowledged).Noting("of %", orders.Sent)
 	a.Count("Outcome unknown", "%", orders.Failed).When(failing && orders.Failed > 0, engine.Degraded)
 	a.Count("Retries", "%", len(retries)).When(failing && len(retries) > 0, engine.Degraded)
 	a.Count("Results replayed", "%", len(replays))
 	a.CountDuplicated("Charged twice")
 
-	replay, retry := replays.From(fault).First(nil), retries.From(fault).First(nil)
-	a.BecauseOf(fault)
+	now, replay := a.Past.Present(), replays.Last(nil)
 	switch {
 	case len(a.Duplicated) > 0:
 		explainDoubleCharge(a, l)
 		return
-	case replay.Happened():
-		a.Conclude(engine.Good, "Charged once", "No order is charged twice: the provider replays %", say.Count(len(replays), "saved result", "saved results"))
-		if failing {
-			a.Conclude(engine.Degraded, "Retrying", "No order is charged twice, but responses are still missing or late")
-			a.Explain("The shop has to retry, and the provider has replayed %.", say.Count(len(replays), "saved result", "saved results"))
-		}
-		first := a.Past.Remembered(charged).First(about(replay.Text))
-		a.Because(first, "", "% charges order %, and saves the result under its idempotency key", first.Node, first.Text)
-		becauseRetried(a, retries.Before(replay).Last(about(replay.Text)))
-		a.Because(replay, "", "% knows the key, so it returns % again and charges nothing", replay.Node, chargeID(int(replay.N)))
-	case failing && orders.LastFailure.Event > fault.Event:
+	case len(a.Lost) > 0:
+		confirmed := a.Past.Returned(a.Lost[0].Op)
+		a.Conclude(engine.Broken, "Data lost", "The provider has lost %", say.Count(len(a.Lost), "confirmed charge", "confirmed charges"))
+		a.Explain("Its ledger has no replica, and the shop does not repeat an order that was confirmed.")
+		a.Because(confirmed, "", "% gets the confirmation of a charge", confirmed.Node)
+		a.Because(now, engine.At(provider), "The ledger no longer has that charge")
+		return
+	case failing && current(orders.LastFailure):
 		a.Conclude(engine.Degraded, "Outcome unknown", "The shop can't tell whether % charged", say.Count(orders.Failed, "order was", "orders were"))
-		becauseRetried(a, retry)
-		abandoned := serving.Measure(&a.Snapshot, fault, engine.Hour, func(op engine.Op) bool { return op.Unsure }).FirstFailure
-		a.Because(abandoned, "", "% gives up on an order without knowing the outcome", abandoned.Node)
-		a.Because(a.Past.Present(), engine.At(provider.ID), "Only the provider's ledger says which orders were charged")
-	case failing && orders.Open == 0:
-		a.Conclude(engine.Degraded, "Retrying", "No order is charged twice so far, but the shop has had to retry")
-		becauseRetried(a, retry)
-		a.Because(orders.LastSuccess, "", "% gets a response in time", orders.LastSuccess.Node)
+		becauseRetried(a, retries.Before(orders.LastFailure).Last(nil))
+		a.Because(orders.LastFailure, "", "% gives up on an order without knowing the outcome", orders.LastFailure.Node)
+		a.Because(now, engine.At(provider), "Only the provider's ledger says which orders were charged")
+	case barrier != "":
+		a.Conclude(engine.Degraded, "Unavailable", "%, so no order can be confirmed", barrier)
+		a.Because(orders.LastSuccess, "", "This is the last order that is confirmed")
+		a.Because(now, engine.At(provider), "The shop has no other provider to ask")
+	case failing && current(replay):
+		a.Conclude(engine.Degraded, "Retrying", "No order is charged twice, but responses are still missing or late")
+		a.Explain("The shop has to retry, and the provider has replayed %.", say.Count(len(replays), "saved result", "saved results"))
+		becauseReplayed(a, replay)
+	case failing && current(lastRetry):
+		a.Conclude(engine.Degraded, "Retrying", "No order is charged twice so far, but the shop has to retry")
+		becauseRetried(a, lastRetry)
+		a.Because(now, engine.At(provider), "The shop can't tell whether a request without a response has led to a charge")
 	case failing:
 		a.Conclude(engine.Degraded, "Waiting", "No order is charged twice so far, but responses are overdue")
-		becauseRetried(a, retry)
-		a.Because(a.Past.Present(), engine.At(provider.ID), "% waiting for a response", say.Count(orders.Open, "order is", "orders are"))
-	case orders.Sent > 0:
+		orders.ExplainWait(a)
+	case serving.ConcludeStopped(a, orders.LastSuccess), orders.Sent == 0:
+	case replay.Happened():
+		a.Conclude(engine.Good, "Replayed", "No order is charged twice: the provider replays %", say.Count(len(replays), "saved result", "saved results"))
+		becauseReplayed(a, replay)
+	case lastRetry.Happened() || orders.Failed > 0:
+		a.Conclude(engine.Good, "Recovered", "No order was charged twice, although requests went without a response")
+		becauseRetried(a, lastRetry)
+		a.Because(orders.LastFailure, "", "% gives up on an order", orders.LastFailure.Node)
+		a.Because(orders.LastSuccess, "", "% gets a confirmation", orders.LastSuccess.Node)
+	default:
 		a.Conclude(engine.Good, "Charged once", "No order was charged twice")
-		a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))
-		last := a.Past.Remembered(charged).Last(nil)
+		last := a.Past.Remembered(charged).Before(orders.LastSuccess).Last(nil)
 		a.Because(last, "", "% charges order %", last.Node, last.Text)
 		a.Because(orders.LastSuccess, "", "% gets a response in time", orders.LastSuccess.Node)
 	}
@@ -78,6 +90,14 @@ func answer(a *engine.Answer) {
 	if a.Detail == "" {
 		a.Explain("The provider has made % for %.", say.Count(l.charged, "charge", "charges"), say.Count(len(l.orders), "order", "orders"))
 	}
+	serving.ExplainStopped(a)
+}
+
+func becauseReplayed(a *engine.Answer, replay engine.Moment) {
+	first := a.Past.Remembered(charged).Before(replay).Last(about(replay.Text))
+	a.Because(first, "", "% charges order %, and saves the result under its idempotency key", first.Node, first.Text)
+	becauseRetried(a, a.Past.Remembered(retried).Before(replay).Last(about(replay.Text)))
+	a.Because(replay, "", "% knows the key, so it returns % again and charges nothing", replay.Node, chargeID(int(replay.N)))
 }
 
 func about(order string) func(engine.Moment) bool {
@@ -91,7 +111,8 @@ func becauseRetried(a *engine.Answer, retry engine.Moment) {
 func explainDoubleCharge(a *engine.Answer, l *ledger) {
 	var first, second engine.Moment
 	seen := map[string]engine.Moment{}
-	for _, m := range a.Past.Remembered(charged) {
+	wiped := a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "lose" && a.Member(m.Node).Role == "provider" })
+	for _, m := range a.Past.Remembered(charged).From(wiped) {
 		if l.refunded[int(m.N)] {
 			continue
 		}
@@ -115,10 +136,7 @@ func explainDoubleCharge(a *engine.Answer, l *ledger) {
 	case is.Accepted >= was.Expires:
 		why = "has let the key expire"
 	}
-	a.Why = nil
 	retry := a.Past.Remembered(retried).First(about(second.Text))
-	sent := a.Past.Sent(CreateCharge{}).First(func(m engine.Moment) bool { return m.Value.(CreateCharge).Charge.Order == second.Text })
-	a.BecauseOf(cmp.Or(cause.OfSymptom(a.Past.Actions().Before(retry), sent), serving.FaultBefore(&a.Snapshot, retry)))
 	a.Because(first, "", "% charges order % as %", first.Node, first.Text, chargeID(int(first.N)))
 	becauseRetried(a, retry)
 	a.Because(second, engine.AtName("network"), "% %, and charges % again as %", second.Node, why, second.Text, chargeID(int(second.N)))

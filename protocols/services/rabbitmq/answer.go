@@ -1,7 +1,6 @@
 package rabbitmq
 
 import (
-	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -26,27 +25,27 @@ var deaths = [...]string{maxLen, expired, rejected, deliveryLimit}
 
 // answer says what became of the confirmed messages.
 func answer(a *engine.Answer) {
-	published := a.Service(serving.Window, func(op engine.Op) bool { return serving.Of[Publish](op) && !op.Unsure })
+	published := cause.Service(&a.Snapshot, serving.Window, func(op engine.Op) bool { return serving.Of[Publish](op) && !op.Unsure })
 	server, ready, unacked := &broker{}, 0, 0
 	for _, n := range engine.Each[*broker](a.Running) {
 		if n.serves && (!server.serves || n.applied > server.applied) {
 			server = n
 		}
 	}
-	var trouble *queue // the first that holds a poison message, or whose consumers don't keep up
+	var stuck []*queue // those that hold a poison message, or whose consumers don't keep up
 	for _, q := range server.queues {
 		if q.Name == dead {
 			continue
 		}
 		ready, unacked = ready+q.Ready, unacked+len(q.Jobs)-q.Ready
-		if _, healthy := consumersOf(a, server, q); trouble == nil && (poisonIn(q) != nil || len(q.Jobs) > 0 && !healthy) {
-			trouble = q
+		if laggard(a, server, q) != 0 || poisonIn(a, q) != nil {
+			stuck = append(stuck, q)
 		}
 	}
 	confirmed := a.Count("Confirmed", "%", published.Acknowledged).Noting("of % published", len(a.Past.Remembered(jobPublished)))
 	confirmed.When(published.Failing, engine.Degraded)
 	if server.serves {
-		a.Count("Ready", "%", ready).Noting("and % unacked", unacked).When(trouble != nil, engine.Degraded)
+		a.Count("Ready", "%", ready).Noting("and % unacked", unacked).When(len(stuck) > 0, engine.Degraded)
 	} else {
 		a.Count("Ready", "–")
 	}
@@ -54,49 +53,50 @@ func answer(a *engine.Answer) {
 	a.CountDuplicated("Duplicated")
 	a.Count("Redelivered", "%", len(a.Past.Remembered(jobRedelivered)))
 
-	fault := serving.LastFault(&a.Snapshot)
-	absence, absent := serving.AllAbsent(&a.Snapshot, "broker")
-	switch {
+	switch barrier := serving.Barrier(&a.Snapshot, a.OfRole("publisher"), a.OfRole("broker")); {
 	case len(a.Lost) > 0:
 		explainLoss(a)
 	case len(a.Duplicated) > 0:
 		explainDuplicate(a)
-	case trouble != nil && (absent == "" || !published.Failing):
-		explainBacklog(a, server, trouble, fault)
-	case published.Failing:
-		explainRefusals(a, server, absence, &published)
+	case len(stuck) > 0 && barrier == "":
+		explainBacklog(a, server, stuck)
+	case barrier != "" || published.Failing:
+		explainRefusals(a, barrier, &published)
 	case server.serves && published.Acknowledged > 0:
-		explainProgress(a, fault, &published)
+		explainProgress(a, &published)
 	}
 	if a.Detail == "" && server.serves {
 		a.Explain("The broker has confirmed %, and holds %.", say.Count(published.Acknowledged, "message", "messages"), server.stored)
 	}
+	if a.Verdict != engine.Broken {
+		serving.ExplainStopped(a)
+	}
 }
 
-// consumersOf returns the consumer that a queue's trouble is due to, if any, and whether one of its consumers runs at full speed.
-func consumersOf(a *engine.Answer, n *broker, q *queue) (faulty engine.NodeID, healthy bool) {
-	for _, id := range a.OfRole("consumer") {
-		switch m := a.Member(id); {
-		case n.Params.Queues == own && q.Name != id.String(), n.Params.Queues == shared && q.Name != jobs:
-		case m.Down || m.Paused || m.Slow || a.Impaired && cutOff(a, id).Happened():
-			faulty = id
-		default:
-			healthy = true
+// laggard returns a queue's first consumer if none of them keeps up: each is stopped, cut off, or slow and behind. Otherwise it returns 0.
+func laggard(a *engine.Answer, n *broker, q *queue) (first engine.NodeID) {
+	for id, w := range engine.Each[*consumer](&a.Global) {
+		subscribes := n.Params.Queues == own && q.Name == id.String() || n.Params.Queues == shared && q.Name == jobs
+		switch behind := a.Member(id).Slow && len(q.Jobs)+len(w.waiting) > 1; {
+		case !subscribes:
+		case !behind && serving.Obstacle(&a.Snapshot, n.ID, id) == "":
+			return 0
+		case first == 0:
+			first = id
 		}
 	}
-	return faulty, healthy || faulty == 0
+	return first
 }
 
-// cutOff returns the fault that keeps a consumer from the brokers, if there is one.
-func cutOff(a *engine.Answer, id engine.NodeID) engine.Moment {
-	return cause.Standing(a.Past.Actions(), id).First(engine.Is("isolate", "cut"))
-}
-
-func poisonIn(q *queue) *message {
-	if i := slices.IndexFunc(q.Jobs, func(m *message) bool { return m.Poison && m.Returned > 0 }); i >= 0 {
-		return q.Jobs[i]
+// poisonIn returns a queue's first message that a consumer has failed to process.
+func poisonIn(a *engine.Answer, q *queue) *message {
+	i := slices.IndexFunc(q.Jobs, func(m *message) bool {
+		return m.Poison && m.Returned > 0 && a.Past.Remembered(jobFailed).First(about(m.Job)).Happened()
+	})
+	if i < 0 {
+		return nil
 	}
-	return nil
+	return q.Jobs[i]
 }
 
 func about(job string) func(engine.Moment) bool {
@@ -113,10 +113,6 @@ func explainDuplicate(a *engine.Answer) {
 	job, done := sent.Text, a.Past.Remembered(jobProcessed).From(sent)
 	first, last, again := done.First(about(job)), done.Last(about(job)), a.Past.Remembered(jobRedelivered).From(sent).First(about(job))
 	a.Conclude(engine.Broken, "Duplicated", "% processed twice", say.Count(len(a.Duplicated), "message was", "messages were"))
-	path := append(a.OfRole("broker"), sent.Node, first.Node)
-	a.BecauseOf(a.Past.Actions().Before(cmp.Or(again, last)).Last(func(m engine.Moment) bool {
-		return engine.IsFault(m) && (m.Node == 0 || m.Name == "partition" || slices.Contains(path, m.Node))
-	}))
 	a.Because(first, "", "% processes %", first.Node, job)
 	if enqueues := a.Past.Remembered(jobEnqueued).From(sent); again.Happened() {
 		a.Explain("The broker had no ack for %, so it could not tell that the work was done.", job)
@@ -128,69 +124,112 @@ func explainDuplicate(a *engine.Answer) {
 	a.Because(last, "", "% processes % again", last.Node, job)
 }
 
-func explainBacklog(a *engine.Answer, n *broker, q *queue, fault engine.Moment) {
-	now := a.Past.Present()
-	w, healthy := consumersOf(a, n, q)
-	_, absent := cause.Absence(a.Past.Actions(), w)
-	if m := poisonIn(q); m != nil && (healthy || absent == "") {
-		again, first := a.Past.Remembered(jobRedelivered).Last(about(m.Job)), a.Past.Remembered(jobEnqueued).Last(about(m.Job))
-		a.Conclude(engine.Degraded, "Poison loop", "The message % has failed %, and is requeued every time", m.Job, say.Count(m.Returned, "time", "times"))
-		a.Explain("It is never lost, but each attempt takes a consumer's time.")
-		a.Because(first, "", "% enqueues %", first.Node, m.Job)
-		a.Because(a.Past.Handled(basicReject{}).From(first).First(nil), "", "A consumer rejects it, and the broker puts it back in the queue")
-		a.Because(again, engine.At(engine.ID('w', int(again.N))), "The broker delivers % again", m.Job)
+// explainBacklog follows the first queue that is stuck. The label counts them, since each may have a fault to be named.
+func explainBacklog(a *engine.Answer, n *broker, stuck []*queue) {
+	q := stuck[0]
+	w := laggard(a, n, q)
+	if m := poisonIn(a, q); m != nil && (w == 0 || serving.Obstacle(&a.Snapshot, n.ID, w) == "") {
+		explainPoison(a, m.Job)
+	} else {
+		explainLaggard(a, n, q, w)
+	}
+	for _, other := range stuck[1:] {
+		a.Label = engine.Sprint("% queues stuck", len(stuck))
+		a.Explain("The queue “%” is not draining either.", other.Name)
+	}
+}
+
+func explainPoison(a *engine.Answer, job string) {
+	again, first := a.Past.Remembered(jobRedelivered).Last(about(job)), a.Past.Remembered(jobEnqueued).First(about(job))
+	failures := slices.DeleteFunc(slices.Clone(a.Past.Remembered(jobFailed)), func(m engine.Moment) bool { return m.Text != job })
+	a.Conclude(engine.Degraded, "Poison loop", "The message % has failed %, and is requeued every time", job, say.Count(len(failures), "time", "times"))
+	a.Explain("It is never lost, but each attempt takes a consumer's time.")
+	a.Because(first, "", "% enqueues %", first.Node, job)
+	a.Because(failures[0], "", "% fails to process it, so it goes back to the queue", failures[0].Node)
+	a.Because(again, engine.At(engine.ID('w', int(again.N))), "The broker delivers % again", job)
+}
+
+func explainLaggard(a *engine.Answer, n *broker, q *queue, w engine.NodeID) {
+	now, obstacle := a.Past.Present(), serving.Obstacle(&a.Snapshot, n.ID, w)
+	waiting, unacked := say.Count(len(q.Jobs), "message waits", "messages wait"), len(q.Jobs)-q.Ready
+	switch {
+	case obstacle == "" && len(q.Jobs) > 0:
+		a.Conclude(engine.Degraded, "Backlog", "Nothing is lost, but % in the queue for % to catch up", waiting, w)
+	case obstacle == "":
+		a.Conclude(engine.Degraded, "Backlog", "Nothing is lost so far, but % is falling behind", w)
+	case len(q.Jobs) > 0:
+		a.Conclude(engine.Degraded, "No consumer", "Nothing is lost: % in the queue until % is back", waiting, w)
+	default:
+		a.Conclude(engine.Degraded, "No consumer", "Nothing is lost so far, but %, so its messages are not processed", obstacle)
+	}
+	switch subscribed := slices.ContainsFunc(n.channels, func(c *channel) bool { return c.To == w }); {
+	case !subscribed:
+		a.Because(now, engine.At(w), "% has no channel, so the queue delivers nothing to it", w)
+	case unacked > 0:
+		a.Because(now, engine.At(w), "The broker has no ack from % for %", w, say.Count(unacked, "delivery", "deliveries"))
+	default:
+		done := a.Past.Remembered(jobProcessed).Last(func(m engine.Moment) bool { return m.Node == w })
+		a.Because(done, "", "% processes %, its last message so far", w, done.Text)
+	}
+	switch {
+	case q.Ready > 0:
+		a.Because(now, engine.At(n.ID), "The queue keeps the messages that it has not delivered: % ready", say.Count(q.Ready, "is", "are"))
+	case unacked > 0:
+		a.Because(now, engine.At(n.ID), "The queue has delivered every message, and keeps each until it is acked")
+	default:
+		a.Because(now, engine.At(n.ID), "The queue is empty: it keeps no message that is acked, processed or not")
+	}
+}
+
+// explainRefusals covers publishes that get no confirm. barrier says why they can't get to a broker, if that is so.
+func explainRefusals(a *engine.Answer, barrier string, published *cause.Clients) {
+	p, stuck, broker := a.Params.(Params), published.Stuck, engine.At(engine.ID('n', 1))
+	a.Conclude(engine.Degraded, "Not confirming", "No confirmed message is lost, but new ones get no confirm")
+	if barrier != "" {
+		a.Conclude(engine.Degraded, "Unavailable", "%, so new messages get no confirm", barrier)
+		a.Explain("No confirmed message is lost.")
+	}
+	if n := published.Failed + published.Open; n > 0 {
+		a.Explain("The publisher is still responsible for %.", say.Count(n, "message", "messages"))
+	}
+	sent := jobOf(a, stuck.ID)
+	if barrier != "" || !stuck.Failed() {
+		a.Because(published.LastSuccess, "", "% gets its last confirm so far", published.LastSuccess.Node)
+		a.Because(sent, "", "% publishes %, and gets no confirm", sent.Node, sent.Text)
+		a.Because(a.Past.Present(), broker, "Until a broker confirms a message, only its publisher can keep it safe")
 		return
 	}
-	waiting := say.Count(len(q.Jobs), "message waits", "messages wait")
-	fault = cmp.Or(cause.OfSymptom(a.Past.Actions(), engine.Moment{}, w), fault)
-	a.BecauseOf(fault)
-	if a.Member(w).Down || cutOff(a, w).Happened() {
-		a.Conclude(engine.Degraded, "No consumer", "Nothing is lost: % in the queue until % is back", waiting, w)
-		closed := a.Past.Handled(engine.Closed{}).From(fault).First(func(m engine.Moment) bool { return m.Peer == w })
-		if a.Because(closed, "", "% sees the connection close, and requeues what % had not acked", closed.Node, w); !closed.Happened() {
-			a.Because(now, engine.At(w), "No ack arrives from %", w)
-		}
-	} else {
-		a.Conclude(engine.Degraded, "Backlog", "Nothing is lost, but % for % to catch up", waiting, w)
-		a.Because(now, engine.At(w), "% holds % without an ack", w, say.Count(len(q.Jobs)-q.Ready, "delivery", "deliveries"))
-	}
-	if q.Ready == 0 {
-		a.Because(now, engine.At(n.ID), "The queue has delivered every message, and keeps each until it is acked")
-	} else {
-		a.Because(now, engine.At(n.ID), "The queue keeps the other messages: % ready", say.Count(q.Ready, "is", "are"))
-	}
-}
-
-func explainRefusals(a *engine.Answer, n *broker, absence engine.Moment, published *engine.Service) {
-	a.Conclude(engine.Degraded, "Not confirming", "No confirmed message is lost, but new ones get no confirm")
-	if !absence.Happened() && slices.ContainsFunc(n.queues, n.full) {
+	if _, nacked := stuck.Out.(Nacked); nacked && p.MaxLength > 0 && p.Overflow == rejectPublish {
 		a.Conclude(engine.Degraded, "Queue full", "The full queue rejects new messages, and loses no confirmed one")
 	}
-	a.Explain("The publisher is still responsible for %.", say.Count(published.Failed+published.Open, "message", "messages"))
-	if absence.Happened() {
-		a.BecauseOf(absence)
-		next := a.Past.Remembered(jobPublished).From(absence).First(nil)
-		a.Because(next, "", "% publishes %, and no broker confirms it", next.Node, next.Text)
-	} else {
-		a.BecauseOf(serving.Outset(&a.Snapshot))
-		a.Because(published.FirstFailure, "", "The broker refuses a message, and tells %", published.FirstFailure.Node)
-	}
-	a.Because(a.Past.Present(), engine.At(a.OfRole("broker")[0]), "Messages still go unconfirmed")
+	a.Because(sent, "", "% publishes %", sent.Node, sent.Text)
+	a.Because(a.Past.Returned(stuck.ID), broker, "The broker refuses it, and tells %", sent.Node)
 }
 
-func explainProgress(a *engine.Answer, fault engine.Moment, published *engine.Service) {
-	a.Conclude(engine.Good, "Nothing lost", "Every confirmed message has been processed or is still held")
+func explainProgress(a *engine.Answer, published *cause.Clients) {
+	const safe = "Every confirmed message has been processed or is still held"
+	again, done := a.Past.Remembered(jobRedelivered).Last(nil), a.Past.Remembered(jobProcessed).Last(nil)
 	if published.Failed > 0 {
 		a.Explain("The broker refused %, and told the publisher.", say.Count(published.Failed, "message", "messages"))
 	}
-	a.BecauseOf(fault)
-	again, done := a.Past.Remembered(jobRedelivered).From(fault).First(nil), a.Past.Remembered(jobProcessed).Last(nil)
-	if a.Because(again, "", "% still has %, which was never acked, and redelivers it", again.Node, again.Text); !again.Happened() {
-		kept := a.Past.Remembered(jobEnqueued).From(fault).First(nil)
-		a.Because(kept, "", "% enqueues %, and keeps it until it is acked", kept.Node, kept.Text)
-	}
-	if published.LastFailure.Event > fault.Event {
+	switch {
+	case serving.ConcludeStopped(a, published.LastSuccess):
+		a.Explain(safe + ".")
+		return
+	case again.Happened():
+		a.Conclude(engine.Good, "Redelivered", safe)
+		a.Because(again, "", "% still has %, which was never acked, and redelivers it", again.Node, again.Text)
+	case published.Failed > 0:
+		a.Conclude(engine.Good, "Some refused", safe)
 		a.Because(published.LastFailure, "", "The broker refuses a message, and tells %", published.LastFailure.Node)
+	case published.Slowest >= serving.Window:
+		a.Conclude(engine.Good, "Confirming again", safe)
+		a.Explain("The publisher had to wait up to % for a confirm.", published.Slowest)
+		a.Because(published.LastSuccess, "", "% gets confirms again", published.LastSuccess.Node)
+	default:
+		a.Conclude(engine.Good, "Nothing lost", safe)
+		kept := a.Past.Remembered(jobEnqueued).Before(done).Last(about(done.Text))
+		a.Because(kept, "", "% enqueues %", kept.Node, kept.Text)
 	}
 	a.Because(done, "", "% processes %", done.Node, done.Text)
 }

@@ -32,7 +32,7 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 		{Settings: "max-length=0", Incidents: "Slow a consumer + slow w2 speed=20%", Verdict: engine.Degraded,
 			Says: "for w1 to catch up", Blames: "slow w1"},
 		{Settings: "persistent=true", Incidents: "crash n1", Verdict: engine.Degraded,
-			Says: "new ones get no confirm", Blames: "crash n1"},
+			Says: "n1 is down, so new messages get no confirm", Blames: "crash n1"},
 	})
 }
 

@@ -16,7 +16,7 @@ func TestAnswer(t *testing.T) {
 	}
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "Pause the backend", Verdict: engine.Degraded, Says: "The fault ended 9 s ago, but retries keep n1 overloaded"},
-		{Settings: "max-tokens=10", Incidents: "Pause the backend", Verdict: engine.Good, Says: "Calls succeed again"},
+		{Settings: "max-tokens=10", Incidents: "Pause the backend", Verdict: engine.Good, Says: "Requests succeed again"},
 	}, func(r *stagetest.Run) { r.Expect("Late responses", count(&r.Snapshot)) })
 }
 
@@ -24,7 +24,9 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Settings: "transport=grpc seed=254", Idle: 220 * engine.Millisecond, Incidents: "Slow the backend", Verdict: engine.Degraded,
 			Says: "Calls succeed for now, but n2 is still slow"},
-		{Incidents: "crash n1 + Pause the backend", Verdict: engine.Degraded, Says: "100% of calls fail", Blames: "crash n1"},
+		{Incidents: "Fail half the calls; Repair everything", Verdict: engine.Good, Says: "more than one attempt", Blames: "command n2 fail share=50%"},
+		{Incidents: "lose n2", Verdict: engine.Broken, Says: "charges were acknowledged, and then lost", Blames: "lose n2"},
+		{Incidents: "crash n1 + Pause the backend", Verdict: engine.Degraded, Says: "n1 is down, so calls can't get through", Blames: "crash n1"},
 	})
 }
 

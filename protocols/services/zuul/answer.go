@@ -1,12 +1,10 @@
 package zuul
 
 import (
-	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -30,33 +28,35 @@ func (g *gateway) rememberShed(out *engine.Out) {
 type lane struct {
 	Route
 	serving.Traffic
-	fault    engine.Moment // where the traffic's figures for one incident begin
-	dead     bool          // its only origin is out of service, so it would fail with any capacity
-	priority int           // the most important that its requests have had
+	cutOff   string // why its clients can't get to a gateway, or ""
+	dead     string // why no gateway can get to its origins, or ""
+	priority int    // the most important that its requests have had
 }
 
-func lanesOf(a *engine.Answer, fault engine.Moment) (lanes []*lane) {
-	p := a.Params.(Params)
+func (l *lane) unserved() bool { return l.Failing() || l.cutOff != "" || l.dead != "" }
+
+func lanesOf(a *engine.Answer) (lanes []*lane) {
+	s, p, gateways := &a.Snapshot, a.Params.(Params), a.OfRole("gateway")
 	for _, route := range p.Routes {
 		if slices.ContainsFunc(lanes, func(l *lane) bool { return l.Path == route.Path }) {
 			continue
 		}
 		var origins []engine.NodeID
 		for _, r := range p.Routes {
-			if r.Path == route.Path {
+			if r.Path == route.Path && a.Member(r.Origin).ID != 0 {
 				origins = append(origins, r.Origin)
 			}
 		}
-		own := cause.OfSymptom(a.Past.Actions(), engine.Moment{}, origins...)
-		l := &lane{Route: route, priority: 100, fault: cmp.Or(own, fault)}
-		l.dead = own.Happened() && !engine.Is("slow", "link")(own) && len(origins) == 1
-		l.Traffic = serving.Measure(&a.Snapshot, l.fault, serving.Window, func(op engine.Op) bool {
+		l := &lane{Route: route, priority: 100, dead: serving.Barrier(s, gateways, origins)}
+		l.Traffic = serving.Measure(s, engine.Moment{}, serving.Window, func(op engine.Op) bool {
 			ask, is := op.In.(Ask)
-			if is = is && route.serves(ask.Path); is {
-				l.priority = min(l.priority, ask.Priority)
+			if !is || !route.serves(ask.Path) {
+				return false
 			}
-			return is
+			l.priority = min(l.priority, ask.Priority)
+			return true
 		})
+		l.cutOff = serving.Barrier(s, l.Clients, gateways)
 		lanes = append(lanes, l)
 	}
 	return lanes
@@ -64,27 +64,27 @@ func lanesOf(a *engine.Answer, fault engine.Moment) (lanes []*lane) {
 
 // answer says which routes are failing, and whether one has dragged another down.
 func answer(a *engine.Answer) {
-	absence, absent := serving.AllAbsent(&a.Snapshot, "gateway")
-	fault := cmp.Or(absence, serving.Outset(&a.Snapshot))
-	lanes, all := lanesOf(a, fault), serving.Measure(&a.Snapshot, fault, serving.Window, serving.Of[Ask])
+	s, gateways := &a.Snapshot, a.OfRole("gateway")
+	lanes, all := lanesOf(a), serving.Measure(s, engine.Moment{}, serving.Window, serving.Of[Ask])
 	sheds := a.Past.Remembered(shedBecause)
-	shed := serving.Within(&a.Snapshot, sheds, serving.Window).Last(nil)
-	var failing, healthy, hog, victim *lane
+	shed := serving.Within(s, sheds, serving.Window).Last(nil)
+	var hog, victim, healthy *lane
+	var failing []*lane
 	for _, l := range lanes {
 		if l.Path == shed.Text {
 			hog = l
 		}
 	}
-	for _, l := range slices.Backward(lanes) {
+	for _, l := range lanes {
 		switch {
-		case !l.Failing():
-			if l.RecentServed > 0 {
+		case !l.unserved():
+			if healthy == nil && l.RecentServed > 0 {
 				healthy = l
 			}
-		case hog != nil && !l.dead && l.priority < hog.priority && l.LastFailure.Value == Failed{tooManyRequests}:
+		case hog != nil && l.dead+l.cutOff == "" && l.priority < hog.priority && l.LastFailure.Value == Failed{tooManyRequests}:
 			victim = l
 		default:
-			failing = l
+			failing = append(failing, l)
 		}
 	}
 
@@ -103,31 +103,21 @@ func answer(a *engine.Answer) {
 	a.Count("Shed (429)", "%", len(sheds)).When(shed.Happened(), engine.Degraded)
 	all.CountP99(a)
 
-	switch {
-	case absent != "" && all.Failing():
-		all.Unreachable(a, absence, absent, "no route can be reached")
+	switch barrier := serving.Barrier(s, a.OfRole("visitors"), gateways); {
+	case barrier != "":
+		all.Unreachable(a, gateways[0], barrier, "no route can be reached")
 	case victim != nil:
 		explainCascade(a, hog, victim)
-	case failing != nil && healthy != nil:
-		a.Conclude(engine.Degraded, "Contained", "% keeps working, while % of % requests fail", healthy.Path, failing.FailureRate(), failing.Path)
-		a.BecauseOf(failing.fault)
-		becauseFailing(a, failing)
-		a.Because(healthy.LastSuccess, "", "The gateway has room left, so % is served", healthy.Path)
-	case failing != nil:
-		a.Conclude(engine.Degraded, "Failing", "% of all requests fail", all.FailureRate())
-		a.BecauseOf(failing.fault)
-		becauseFailing(a, failing)
-		a.Because(all.LastFailure, "", "Requests are still failing")
+	case len(failing) > 0:
+		explainFailing(a, failing, healthy, &all)
 	case all.Failing():
-		a.BecauseOf(fault)
-	case slices.ContainsFunc(lanes, func(l *lane) bool { return l.FailedSince > 0 }):
-		explainRecovery(a, fault, lanes, &all)
-	case all.Served > 0 && all.FailedSince == 0:
-		a.Conclude(engine.Good, "Healthy", "Every route is being served")
-		a.Explain("The slowest request took %.", all.Slowest)
-		a.BecauseOf(fault)
-		a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))
-		a.Because(all.LastSuccess, "", "Requests succeed")
+		a.Conclude(engine.Degraded, "Failing", "%", all.Failures("all requests"))
+		all.BecauseFailing(a)
+	default:
+		all.ConcludeCalm(a, "Every route is being served")
+		if all.Spells > 0 && len(serving.StoppedClients(s)) == 0 && all.Served > 0 {
+			explainRecovery(a, lanes, &all)
+		}
 	}
 	all.Summarize(a)
 }
@@ -138,42 +128,96 @@ func explainCascade(a *engine.Answer, hog, victim *lane) {
 	a.Conclude(engine.Broken, "Cascading failure", "% fills the gateway, so % of % requests now fail", hog.Path, victim.FailureRate(), victim.Path)
 	a.Explain("That is over the last %. The gateway rejects requests with 429 before they reach %.", serving.Window, victim.Origin)
 	a.Explain("In all, % to % failed.", say.Count(victim.Failed, "request", "requests"), victim.Path)
-	a.BecauseOf(hog.fault)
-	first := a.Past.Remembered(shedBecause).From(hog.fault).First(func(m engine.Moment) bool { return m.Text == hog.Path })
-	a.Because(first, engine.At(first.Node).Part("endpoint"), "Requests that wait for % take % of the gateway's % slots", hog.Path, first.N,
-		a.Params.(Params).Capacity)
-	a.Because(victim.LastFailure, engine.At(first.Node).Part("inbound"), "Short of slots, the gateway keeps shedding % too, despite its priority", victim.Path)
-}
-
-// becauseFailing adds the reasons for a route's failures.
-func becauseFailing(a *engine.Answer, l *lane) {
-	fault := l.fault
-	full := a.Past.Remembered(poolFull).From(fault).First(func(m engine.Moment) bool { return m.Text == l.Path })
-	shed := a.Past.Remembered(shedBecause).From(fault).First(nil)
-	switch failure, _ := l.FirstFailure.Value.(Failed); {
-	case full.Happened():
-		a.Because(full, engine.At(full.Node).Part("endpoint"), "All % connections to % are busy, so further % requests get 503 at once",
-			a.Params.(Params).MaxConnections, engine.ID('o', int(full.N)), l.Path)
-	case failure.Status == tooManyRequests:
-		a.Because(shed, engine.At(shed.Node).Part("inbound"), "With % in flight for %, the gateway begins to shed load",
-			say.Count(shed.N, "request", "requests"), shed.Text)
-	case failure.Status == gatewayTimeout:
-		a.Because(l.FirstFailure, "", "A % request gets 504: its origin has not responded", l.Path)
-	case failure.Status == badGateway:
-		a.Because(l.FirstFailure, "", "The gateway can't connect to an origin, so % gets 502", l.Path)
-	default:
-		a.Because(l.FirstFailure, "", "A % request fails", l.Path)
+	sheds := a.Past.Remembered(shedBecause)
+	first := sheds.Last(nil)
+	for _, m := range slices.Backward(sheds) {
+		if m.Text != hog.Path || engine.Duration(first.At-m.At) >= serving.Window {
+			break
+		}
+		first = m
 	}
+	gateway := engine.At(first.Node)
+	a.Because(first, gateway.Part("endpoint"), "Requests that wait for % take % of the gateway's % slots", hog.Path, first.N, a.Params.(Params).Capacity)
+	a.Because(victim.LastFailure, gateway.Part("inbound"), "Short of slots, the gateway keeps shedding % too, despite its priority", victim.Path)
 }
 
-func explainRecovery(a *engine.Answer, fault engine.Moment, lanes []*lane, all *serving.Traffic) {
-	a.Conclude(engine.Good, "Recovered", "Every route works again, after %", say.Count(all.FailedSince, "failed request", "failed requests"))
-	a.BecauseOf(fault)
-	for _, l := range lanes[:min(3, len(lanes))] {
-		if a.Explain("% lost %.", l.Path, say.Count(l.FailedSince, "request", "requests")); l.FirstFailure.Event == all.FirstFailure.Event && len(a.Why) < 2 {
-			becauseFailing(a, l)
+// explainFailing covers routes that are not served, each for a reason of its own. healthy is one that is served, or nil.
+func explainFailing(a *engine.Answer, failing []*lane, healthy *lane, all *serving.Traffic) {
+	l := failing[0]
+	trouble := l.Path + " can't be served"
+	if l.Failing() {
+		trouble = l.Failures(l.Path + " requests")
+	}
+	switch {
+	case len(failing) > 1 && all.Failing():
+		a.Conclude(engine.Degraded, "Failing", "%", all.Failures("all requests"))
+	case len(failing) > 1:
+		a.Conclude(engine.Degraded, "Failing", "Neither % nor % can be served", l.Path, failing[1].Path)
+	case healthy != nil:
+		a.Conclude(engine.Degraded, "Contained", "% keeps working, while %", healthy.Path, trouble)
+		a.Because(healthy.LastSuccess, "", "The gateway still has room for %, which is served", healthy.Path)
+	default:
+		a.Conclude(engine.Degraded, "Contained", "%", trouble)
+	}
+	for _, l := range failing[:min(2, len(failing))] {
+		if l.RecentFailed > l.Overdue && l.cutOff == "" {
+			becauseFailed(a, l, l.Latest.First)
+		}
+		switch now := a.Past.Present(); {
+		case l.cutOff != "":
+			a.Because(now, engine.At(l.Clients[0]), "%, so no % request gets to the gateway", l.cutOff, l.Path)
+		case l.dead != "":
+			a.Because(now, engine.At(l.Origin), "%, and the gateway has no other origin for %", l.dead, l.Path)
+		case l.RecentFailed == l.Overdue:
+			a.Because(now, engine.At(l.Origin), "% for % had no response for over %", say.Count(l.Overdue, "request", "requests"), l.Path, serving.Window)
+		case l.Latest.Count > 1:
+			becauseFailed(a, l, l.Latest.Last)
 		}
 	}
-	a.BecauseOf(serving.RepairOf(&a.Snapshot, fault))
+}
+
+// becauseFailed adds a failure of a route's request as a step.
+func becauseFailed(a *engine.Answer, l *lane, failure engine.Moment) {
+	request := "A " + l.Path + " request"
+	if failure.Event == l.Latest.Last.Event && l.Latest.Count > 1 {
+		request = "Another " + l.Path + " request"
+	}
+	full := a.Past.Remembered(poolFull).Before(failure).Last(func(m engine.Moment) bool { return m.Text == l.Path })
+	shed := a.Past.Remembered(shedBecause).Before(failure).Last(nil)
+	switch result, _ := failure.Value.(Failed); {
+	case result.Status == unavailable && full.Happened():
+		a.Because(failure, engine.At(full.Node).Part("endpoint"), "% gets 503 at once: all % connections to % are taken", request,
+			a.Params.(Params).MaxConnections, engine.ID('o', int(full.N)))
+	case result.Status == tooManyRequests && shed.Happened():
+		a.Because(failure, engine.At(shed.Node).Part("inbound"), "% is shed with 429: the gateway has % in flight for %", request, shed.N, shed.Text)
+	case result.Status == gatewayTimeout:
+		a.Because(failure, "", "% gets 504: its origin has not responded", request)
+	case result.Status == badGateway:
+		a.Because(failure, "", "% gets 502: the gateway can't connect to its origin", request)
+	case result.Status == 0:
+		a.Because(failure, "", "% fails without any response from the gateway", request)
+	default:
+		a.Because(failure, "", "% gets %", request, result.Status)
+	}
+}
+
+// explainRecovery says what the worst spell of failures was like, and which routes have had any.
+func explainRecovery(a *engine.Answer, lanes []*lane, all *serving.Traffic) {
+	a.Title = engine.Sprint("Every route works again, after % failed requests", all.Failed)
+	a.Why = nil
+	worst, hit := lanes[0], 0
+	for _, l := range lanes {
+		if l.Failed > 0 {
+			a.Explain("% had %.", l.Path, say.Count(l.Failed, "failure", "failures"))
+		}
+		hit += min(1, l.Spells)
+		if l.Worst.Count > worst.Worst.Count {
+			worst = l
+		}
+	}
+	if hit > 1 && all.Spells == 1 { // each route may have had a fault of its own
+		a.Label = engine.Sprint("% routes recovered", hit)
+	}
+	becauseFailed(a, worst, worst.Worst.First)
 	a.Because(all.LastSuccess, "", "Requests succeed again")
 }

@@ -1,0 +1,85 @@
+package serving
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+)
+
+// Failures says how the recent requests fare while the traffic is Failing: "42% of calls fail". plural names them.
+func (t *Traffic) Failures(plural string) string {
+	verb := "fail or are overdue"
+	switch t.Overdue {
+	case 0:
+		verb = "fail"
+	case t.RecentFailed:
+		verb = "are overdue"
+	}
+	return engine.Sprint("% of % %", t.FailureRate(), plural, verb)
+}
+
+// BecauseFailing adds two steps for traffic that is Failing: how that began, and that it goes on.
+func (t *Traffic) BecauseFailing(a *engine.Answer) {
+	if t.RecentFailed > t.Overdue {
+		a.Because(t.Latest.First, "", "A request from % fails", t.Latest.First.Node)
+		if t.Latest.Count > 1 {
+			a.Because(t.Latest.Last, "", "Requests are still failing")
+		}
+	}
+	if t.Latest.Count < 2 || t.RecentFailed == t.Overdue {
+		t.BecauseOverdue(a)
+	}
+}
+
+// BecauseOverdue adds two steps for the oldest request that is overdue, if there is one.
+func (t *Traffic) BecauseOverdue(a *engine.Answer) {
+	if r := &t.oldestOverdue; t.Overdue > 0 {
+		a.Because(r.called, "", "% sends a request", r.called.Node)
+		a.Because(a.Past.Present(), engine.At(r.called.Node), "That request still has no response after %", r.took())
+	}
+}
+
+// Unreachable concludes that requests can't get to the nodes that receive them all, of which front is one. barrier comes from [Barrier].
+func (t *Traffic) Unreachable(a *engine.Answer, front engine.NodeID, barrier, consequence string) {
+	a.Conclude(engine.Degraded, "Unavailable", "%, so %", barrier, consequence)
+	if last := t.Latest.Last; last.Event > t.LastSuccess.Event && a.Since(last) < Window {
+		a.Because(last, "", "Another request from % fails", last.Node)
+	}
+	a.Because(t.LastSuccess, "", "This is the last request that succeeds")
+	a.Because(a.Past.Present(), engine.At(front), "Clients have no other way to the service than through %", front)
+}
+
+// ConcludeCalm covers traffic that is not Failing, in a cluster that can serve it. healthy is the title for a run without any trouble.
+// It draws no conclusion while the clients run and none has been served.
+func (t *Traffic) ConcludeCalm(a *engine.Answer, healthy string) {
+	last, slowest := &t.lastServed, &t.slowestServed
+	switch {
+	case ConcludeStopped(a, t.LastSuccess), t.Served == 0:
+	case t.Spells > 0:
+		a.Conclude(engine.Good, "Recovered", "Requests succeed again, after % failures", t.Failed)
+		if t.Spells > 1 { // each may have a fault to be named
+			a.Label = engine.Sprint("Recovered % times", t.Spells)
+		}
+		a.Because(t.Worst.First, "", "Requests begin to fail at %", t.Worst.First.At)
+		a.Because(t.Worst.Last, "", "This is the last of % failures in that spell", t.Worst.Count)
+		a.Because(t.LastSuccess, "", "Requests succeed again")
+	case t.Late >= spellMin:
+		a.Conclude(engine.Good, "Caught up", "Requests succeed, but % were held up, for as long as %", t.Late, slowest.took())
+		a.Because(slowest.called, "", "% makes a request that is held up", slowest.called.Node)
+		a.Because(slowest.ended, "", "It succeeds after %", slowest.took())
+	default:
+		a.Conclude(engine.Good, "Healthy", "%", healthy)
+		a.Because(last.called, "", "% sends a request", last.called.Node)
+		a.Because(last.ended, "", "It succeeds after %", last.took())
+	}
+}
+
+// Summarize gives an answer that has no detail one with the totals. It also says which clients are not running.
+func (t *Traffic) Summarize(a *engine.Answer) {
+	if a.Detail == "" && t.Sent > 0 {
+		a.Explain("Of % in the whole run, % succeeded and % failed.", say.Count(t.Sent, "request", "requests"), t.Served, t.Failed)
+		if t.Open > 0 {
+			a.Explain("% no response yet.", say.Count(t.Open, "has", "have"))
+		}
+	}
+	ExplainStopped(a)
+}
