@@ -1,50 +1,70 @@
 package kafka
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/internal/cause"
-	"quorumlab/protocols/internal/serving"
 )
 
-// explainLoss follows the first lost record from its append to the event after which no eligible replica had it.
+// explainLoss tells the records that the topic has lost from those that are still there, and that the group has no result for.
 func explainLoss(a *engine.Answer) {
+	gone := slices.DeleteFunc(slices.Clone(a.Lost), func(h engine.Harm) bool { return strings.HasPrefix(h.Text, skippedRecord) })
+	if len(gone) == 0 {
+		explainSkip(a)
+		return
+	}
+	explainGone(a, gone)
+	if n := len(a.Lost) - len(gone); n > 0 {
+		a.Label = "Several losses"
+		a.Explain("The group also lacks the results of % still in the log.", say.Count(n, "record that is", "records that are"))
+	}
+}
+
+// explainSkip follows the first record that is before the group's committed offset, although no consumer's database has its result.
+func explainSkip(a *engine.Answer) {
 	op := a.History.Op(a.Lost[0].Op)
+	value, called := op.In.(Send).Value, a.Past.Called(op.ID)
+	stored, done := a.Past.Remembered(leaderAppended).From(called).First(withText(value)), a.Past.Remembered(recordProcessed).From(called).Last(withText(value))
+	a.Explain("% is still in the log, but the group has committed an offset past it.", value)
+	if done.Happened() {
+		a.Conclude(engine.Broken, "Results lost", "The consumers have lost the results of %", say.Count(len(a.Lost), "record", "records"))
+		a.Because(done, "", "% processes %, and stores the result on its own disk", done.Node, value)
+		a.Because(a.Past.Present(), engine.AtName("Consumer group"), "That result is gone, and the group will not read % again", value)
+		return
+	}
+	a.Conclude(engine.Broken, "Skipped", "The group skipped %", say.Count(len(a.Lost), "acknowledged record", "acknowledged records"))
+	a.Because(stored, "", "% appends % to %", stored.Node, value, stripName(int(stored.N)))
+	a.Because(a.Past.Present(), engine.AtName("Consumer group"), "The group will resume after %, which no consumer has processed", value)
+}
+
+// explainGone follows the first lost record from its append to the reason why no eligible replica has it.
+func explainGone(a *engine.Answer, gone []engine.Harm) {
+	op := a.History.Op(gone[0].Op)
 	value, at, acks := op.In.(Send).Value, op.Out.(Sent), a.Params.(Params).Acks
 	returned, appends := a.Past.Returned(op.ID), a.Past.Remembered(leaderAppended).From(a.Past.Called(op.ID))
 	stored := appends.Before(returned).Last(withText(value))
 	if at.Offset < 0 {
 		stored = appends.First(withText(value))
 	}
-	name, faults := stripName(at.Partition), a.Past.Actions()
-	a.Conclude(engine.Broken, "Data lost", "% lost", say.Count(len(a.Lost), "acknowledged record was", "acknowledged records were"))
-	skipped := func(h engine.Harm) bool { return strings.HasPrefix(h.Text, skippedRecord) }
+	name, now := stripName(at.Partition), a.Past.Present()
+	a.Conclude(engine.Broken, "Data lost", "% lost", say.Count(len(gone), "acknowledged record was", "acknowledged records were"))
+	if at.Offset < 0 {
+		a.Conclude(engine.Broken, "Data lost", "% sent, and then lost", say.Count(len(gone), "record was", "records were"))
+	}
 	switch {
-	case skipped(a.Lost[0]):
-		if !slices.ContainsFunc(a.Lost, func(h engine.Harm) bool { return !skipped(h) }) {
-			a.Conclude(engine.Broken, "Skipped", "The group skipped %", say.Count(len(a.Lost), "acknowledged record", "acknowledged records"))
-		}
-		a.Explain("% is still in the log, but the group has committed an offset past it.", value)
-		a.Because(stored, "", "% appends % to %", stored.Node, value, name)
-		a.BecauseOf(faults.Last(engine.IsFault))
-		a.Because(a.Onset(), "", "The group will resume after %, which no consumer has processed", value)
-		return
 	case !stored.Happened():
 		appended := map[string]bool{}
 		for _, m := range appends {
 			appended[m.Text] = true
 		}
-		if !slices.ContainsFunc(a.Lost, func(h engine.Harm) bool { return appended[a.History.Op(h.Op).In.(Send).Value] }) {
-			a.Conclude(engine.Broken, "Data lost", "% sent, but never stored", say.Count(len(a.Lost), "record was", "records were"))
+		if !slices.ContainsFunc(gone, func(h engine.Harm) bool { return appended[a.History.Op(h.Op).In.(Send).Value] }) {
+			a.Conclude(engine.Broken, "Never stored", "% sent, but never stored", say.Count(len(gone), "record was", "records were"))
 		}
 		a.Explain("% waits for no acknowledgment, so it can't tell that % did not arrive.", op.Client, value)
-		a.BecauseOf(cmp.Or(faultBehind(a, faults.Before(returned), returned, at.Partition, op.Client), faults.From(returned).First(engine.IsFault)))
 		a.Because(returned, "", "% sends %, and counts it as written", op.Client, value)
-		a.Because(a.Onset(), "", "No leader of % appends %", name, value)
+		a.Because(now, engine.At(op.Client), "No leader of % has appended %", name, value)
 		return
 	case at.Offset < 0:
 		a.Explain("% sent % to % at %, and waited for no acknowledgment.", op.Client, value, stored.Node, returned.At)
@@ -57,47 +77,42 @@ func explainLoss(a *engine.Answer) {
 		a.Because(stored, "", "% appends % to %, and goes on to acknowledge it", stored.Node, value, name)
 	}
 
-	powerLossAt := func(broker engine.NodeID) engine.Moment {
-		return faults.From(stored).First(func(m engine.Moment) bool {
-			return m.Name == "crash" && m.Node == broker && strings.Contains(m.Text, "disk=lost")
+	wipeOf := func(broker engine.NodeID) engine.Moment {
+		return a.Past.Actions().From(stored).First(func(m engine.Moment) bool {
+			return m.Node == broker && (m.Name == "lose" || m.Name == "crash" && strings.Contains(m.Text, "disk=lost"))
 		})
 	}
-	powerLoss := powerLossAt(stored.Node)
-	elected := a.Past.Remembered(leaderElected).Last(func(m engine.Moment) bool { return m.Text == name && m.N > 0 })
+	wipe, elected := wipeOf(stored.Node), a.Past.Remembered(leaderElected).Last(func(m engine.Moment) bool { return m.Text == name && m.N > 0 })
 	old, _ := engine.Find[*broker](&a.Global, stored.Node)
-	kept := false
-	for i := 0; old != nil && at.Partition < len(old.replicas) && i < len(old.replicas[at.Partition].log); i++ {
-		kept = kept || old.replicas[at.Partition].log[i].Value == value
-	}
+	kept := old != nil && wipe.Name != "lose" && at.Partition < len(old.replicas) &&
+		slices.ContainsFunc(old.replicas[at.Partition].log, func(r Record) bool { return r.Value == value })
 	switch leader := brokerOf(elected); {
-	case powerLoss.Happened() && !kept:
+	case wipe.Name == "lose":
+		a.Label = "Lost with a disk"
+		a.Explain("Then it lost its disk.")
+		a.Because(now, engine.At(stored.Node), "No replica that can lead % has a copy of %", name, value)
+	case wipe.Happened() && !kept:
+		a.Label = "Never flushed"
 		a.Explain("Then it lost power before the record had been flushed to disk.")
-		a.BecauseOf(powerLoss)
-		a.Because(a.Past.Present(), engine.At(stored.Node), "% was only in the page cache, and no replica that can lead has it on disk", value)
+		a.Because(now, engine.At(stored.Node), "% was only in the page cache, and no replica that can lead has it on disk", value)
 	case elected.Happened() && leader != stored.Node:
 		a.Explain("The new leader of %, %, does not have it.", name, leader)
-		if powerLossAt(leader).Happened() {
+		if wipeOf(leader).Name == "crash" {
 			a.Explain("It lost power, and with it the records that it had not flushed to disk.")
 		}
-		cut := cause.Cut(faults.Before(stored), engine.ID('k', 1), stored.Node)
-		becauseFault(a, cmp.Or(cut, faultOf(a, stored.Node, elected)), faults.Before(elected))
-		a.Because(elected, engine.At(leader), "% elects % leader of %, although it lacks %", elected.Node, leader, name, value)
-		if kept {
-			a.Because(a.Past.Present(), engine.At(stored.Node), "% still has %, but must truncate its log to match %'s when it rejoins", stored.Node, value, leader)
+		if elected.Event < stored.Event {
+			a.Because(elected, engine.At(leader), "% elects % leader of %, but % does not find out", elected.Node, leader, name, stored.Node)
 		} else {
-			a.Because(a.Past.Present(), engine.At(stored.Node), "% no longer has % either", stored.Node, value)
+			a.Because(elected, engine.At(leader), "% elects % leader of %, although it lacks %", elected.Node, leader, name, value)
+		}
+		if kept {
+			a.Because(now, engine.At(stored.Node), "% still has %, but must truncate its log to match %'s when it rejoins", stored.Node, value, leader)
+		} else {
+			a.Because(now, engine.At(stored.Node), "% no longer has % either", stored.Node, value)
 		}
 	default:
-		a.Explain("No replica that can become leader has it.")
-		becauseFault(a, faultOf(a, stored.Node, a.Past.Present()), faults)
-		a.Because(a.Onset(), "", "No replica that can lead % has % any more", name, value)
+		a.Because(now, engine.At(stored.Node), "No replica that can lead % has % any more", name, value)
 	}
-}
-
-// becauseFault adds a fault, or else the latest among some actions, at the first action of its moment.
-func becauseFault(a *engine.Answer, fault engine.Moment, actions engine.Moments) {
-	last := cmp.Or(fault, actions.Last(engine.IsFault))
-	a.BecauseOf(actions.First(func(m engine.Moment) bool { return engine.IsFault(m) && m.At == last.At }))
 }
 
 // explainDuplicate tells a record that was appended twice from one that was processed twice.
@@ -111,21 +126,14 @@ func explainDuplicate(a *engine.Answer) {
 		return first, last, first.Event != last.Event
 	}
 	if first, last, ok := twice(leaderAppended); ok {
-		a.Conclude(engine.Broken, "Duplicated", "% written twice", records)
+		a.Conclude(engine.Broken, "Written twice", "% written twice", records)
 		a.Explain("% had no acknowledgment for %, so it sent the record again.", op.Client, send.Value)
 		a.Because(first, "", "% appends %, but its acknowledgment does not reach % in time", first.Node, send.Value, op.Client)
-		becauseFault(a, faultOf(a, first.Node, last), a.Past.Actions().Before(last))
 		a.Because(last, "", "% takes the retry for a new record, and appends % again", last.Node, send.Value)
 	} else if first, last, ok := twice(recordProcessed); ok {
-		a.Conclude(engine.Broken, "Duplicated", "% processed twice", records)
-		a.Explain("A partition's new owner starts at the last committed offset, which was before %.", send.Value)
+		a.Conclude(engine.Broken, "Processed twice", "% processed twice", records)
+		a.Explain("A consumer that is assigned a partition starts at the last committed offset, which was before %.", send.Value)
 		a.Because(first, "", "% processes %", first.Node, send.Value)
-		stall := serving.LastCall(&a.Snapshot, first.Node, serving.Of[Stall])
-		if stall.Event > last.Event {
-			stall = engine.Moment{}
-		}
-		own := a.Past.Actions().Before(last).Last(func(m engine.Moment) bool { return engine.IsFault(m) && m.Node == first.Node })
-		a.BecauseOf(cmp.Or(own, stall, serving.FaultBefore(&a.Snapshot, last, serving.Of[Stall], serving.Of[Shutdown])))
 		a.Because(last, "", "% processes % again", last.Node, send.Value)
 	}
 }

@@ -30,7 +30,7 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 		{Incidents: "Kill the leader + Stall a consumer", Verdict: engine.Degraded,
 			Says: "has stopped processing", Blames: "command g1 stall"},
 		{Settings: "acks=all", Incidents: "Kill the followers + crash g1", Verdict: engine.Degraded,
-			Says: "in-sync replicas that a write needs", Blames: "crash n"},
+			Says: "in-sync replicas that it needs to commit", Blames: "crash n"},
 		{Incidents: "isolate g1", Verdict: engine.Degraded, Says: "g1 has stopped processing", Blames: "isolate g1"},
 		{Settings: "acks=all", Incidents: "Power outage", Verdict: engine.Broken, Says: "before the record had been flushed", Blames: "crash n"},
 		{Settings: "unclean=true acks=all page-cache-delay=0ms", Incidents: "Power outage", Verdict: engine.Degraded,
