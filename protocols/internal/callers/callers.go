@@ -136,5 +136,5 @@ func ConcludeLostDisk(a *engine.Answer, role, noun, detail string) {
 	a.Explain("%", detail)
 	acknowledged := a.Past.Returned(a.Lost[0].Op)
 	a.Because(acknowledged, "", "%'s % is acknowledged", acknowledged.Node, noun)
-	a.Because(a.Past.Present(), engine.At(acknowledged.Node), "No disk has that % any more", noun)
+	a.Because(a.Past.Present(), engine.At(acknowledged.Node), "That % can no longer be recovered", noun)
 }

@@ -142,8 +142,12 @@ func explainDelay(a *engine.Answer, d detection) {
 // explainSilence covers an outage that no rule matches. undetected says that none has since it began.
 func explainSilence(a *engine.Answer, o *outage, undetected bool) {
 	symptom := "Not every instance is serving"
-	if o.Failing() && !callers.AllStopped(a) {
+	switch {
+	case callers.AllStopped(a):
+	case o.Failing():
 		symptom = o.FailureRate() + " of requests fail"
+	case o.FailedSince > 0:
+		symptom = "Some requests fail"
 	}
 	a.Conclude(engine.Degraded, "No alert", "%, and no alert is firing", symptom)
 	if undetected && o.since.Happened() {
@@ -165,7 +169,7 @@ func explainCalm(a *engine.Answer, o *outage, d detection) {
 	case d.fired.Happened():
 		a.Conclude(engine.Good, "Resolved", "An alert fired, and is no longer firing")
 		if d.onset.Happened() {
-			a.Explain("It fired % after %.", d.delay(), d.what)
+			a.Conclude(engine.Good, "Resolved", "The alert fires % after %, and later resolves", d.delay(), d.what)
 		}
 		d.becauseFired(a)
 		a.Because(a.Past.Remembered(alertResolved).From(d.fired).Last(nil), "", "The rule is false again, so the alert resolves")

@@ -57,6 +57,9 @@ func answer(a *engine.Answer) {
 	if a.Title != "" && a.Verdict == engine.Good {
 		explainNextSnapshot(a, all)
 	}
+	if a.Verdict != engine.Broken {
+		explainEarlierNotes(a, all)
+	}
 }
 
 // explainMarkers covers a Chandy-Lamport snapshot, of which some processes are done.
@@ -166,28 +169,4 @@ func leakOf(a *engine.Answer, all int) (label, how string) {
 		return "Transfers repeated", "The algorithm assumes reliable channels, but a transfer arrived twice."
 	}
 	return "", ""
-}
-
-// explainNotes covers balances that were recorded without markers.
-func explainNotes(a *engine.Answer, total, all int, wrong bool) {
-	notes := a.Past.Remembered(balanceNoted)
-	notes = notes[max(0, len(notes)-len(a.Members)):]
-	first, last := notes.First(nil), notes.Last(nil)
-	a.Because(first, "", "% records its balance of %, and sends no marker", first.Node, dollars(int(first.N)))
-	if last.Event != first.Event {
-		a.Because(last, "", "% records %; nothing records the channels", last.Node, dollars(int(last.N)))
-	}
-	switch _, fewest, most := notedTotal(&a.Global); {
-	case wrong:
-		a.Conclude(engine.Broken, "Inconsistent", "The balances add up to %, but the system started with %", dollars(total), dollars(all))
-		a.Explain("Without markers, a transfer in flight is in no balance, or is counted at both its sender and its receiver.")
-	case fewest == most && total == all:
-		a.Conclude(engine.Good, "Lucky", "The balances happen to add up to %", dollars(all))
-		a.Explain("Without markers, money in flight would have been missed.")
-	case cause.LastFault(a.Past).Happened():
-		a.Conclude(engine.Degraded, "Incomplete", "Not every process has recorded its balance in the latest round")
-	default:
-		return
-	}
-	a.Because(a.Past.Present(), engine.AtName("snapshot"), "The recorded balances add up to %", dollars(total))
 }

@@ -24,6 +24,7 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 		{Incidents: "isolate n3 + Take a snapshot", Verdict: engine.Degraded,
 			Says: "The snapshot is waiting", Blames: "isolate n3"},
 		{Incidents: "Take a snapshot; crash n2", Verdict: engine.Degraded, Says: "a new snapshot could not finish"},
+		{Incidents: "Skip the markers; Take a snapshot", Verdict: engine.Broken, Says: "Earlier balances added up to $268"},
 		{Incidents: "isolate n3; heal", Verdict: engine.Degraded, Says: "was lost in transit", Blames: "isolate n3"},
 		{Incidents: "isolate n3; heal; Take a snapshot", Verdict: engine.Broken, Says: "was lost in transit"},
 		{Incidents: "crash n3; restart n3; Take a snapshot", Verdict: engine.Broken, Says: "A process restarts with $100"},

@@ -84,17 +84,31 @@ func explainOutage(a *engine.Answer, t *serving.Traffic, missing string, lastOrd
 		symptom = "the shop can't take new ones"
 	}
 	a.Conclude(engine.Degraded, "Unavailable", "No confirmed order is lost, but %", symptom)
-	a.Because(lastOrder, "", "The last order so far is confirmed")
 	if a.Since(t.LastFailure) < overdue {
 		a.Because(t.LastFailure, "", "A request has nowhere else to go, and fails")
 	}
-	shoppers := engine.At(engine.ID(clients, 1))
-	if missing == "" {
-		a.Because(a.Past.Present(), shoppers, "Requests are still waiting or failing")
-		return
+	switch now, shoppers := a.Past.Present(), engine.At(engine.ID(clients, 1)); {
+	case missing != "":
+		a.Label = "No " + missing
+		a.Because(lastOrder, "", "The last order so far is confirmed")
+		a.Because(now, shoppers, "An order can't reach any %", missing)
+	case withoutDatabase(a):
+		a.Label = "No database"
+		a.Because(now, shoppers, "No app server can reach a database, so a page that isn't cached fails")
+	default:
+		a.Because(now, shoppers, "Requests are still waiting or failing")
 	}
-	a.Label = "No " + missing
-	a.Because(a.Past.Present(), shoppers, "An order can't reach any %", missing)
+}
+
+// withoutDatabase reports whether the shop has databases, and no app server can reach one.
+func withoutDatabase(a *engine.Answer) bool {
+	databases := a.OfRole("store")
+	for _, app := range a.OfRole("app") {
+		if slices.ContainsFunc(databases, func(id engine.NodeID) bool { return !callers.Apart(a, app, id) }) {
+			return false
+		}
+	}
+	return len(databases) > 0
 }
 
 // explainServing covers a shop that works, and says what it has come through.

@@ -37,6 +37,9 @@ func explainLoss(a *engine.Answer) {
 	}
 	a.Title += " in the failover"
 	a.Explain("% stored order %, but had not replicated it to %.", stored.Node, orderName(label), takeover.Node)
+	if old, up := engine.Find[*store](a.Running, stored.Node); up && old.leading() && callers.Apart(a, old.ID, takeover.Node) {
+		a.Explain("% still takes itself for the primary, and will discard such orders when it hears from %.", old.ID, takeover.Node)
+	}
 	a.Because(stored, "", "% stores order %, and acknowledges it before % has it", stored.Node, orderName(label), takeover.Node)
 	a.Because(takeover, "", "% takes over as primary without that order", takeover.Node)
 }

@@ -28,6 +28,7 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 		{Incidents: "crash c1", Verdict: engine.Good, Says: "Every client has stopped"},
 		{Incidents: "crash c1 + crash b1", Verdict: engine.Degraded, Says: "the shop can't take new ones", Blames: "crash b1"},
 		{Incidents: "cut q1 s1", Verdict: engine.Degraded, Says: "The queue can't reach the primary", Blames: "cut q1 s1"},
+		{Incidents: "isolate s2", Verdict: engine.Broken, Says: "s1 still takes itself for the primary"},
 		{Incidents: "crash s2", Verdict: engine.Good, Says: "The shop is serving"},
 	})
 }

@@ -36,7 +36,10 @@ func answer(a *engine.Answer) {
 	cloned, delay := a.Past.Remembered(memoCloned), callers.FirstDelay(a, p.Timeout, nil)
 	switch {
 	case len(a.Lost) > 0:
-		callers.ConcludeLostDisk(a, "chunkserver", "write", "No up-to-date replica of the chunk is left.")
+		callers.ConcludeLostDisk(a, "master", "write", "Only the master's disk says which chunks make up the file.")
+		if a.Title == "" {
+			callers.ConcludeLostDisk(a, "chunkserver", "write", "No up-to-date replica of the chunk is left.")
+		}
 	case len(a.Violations) > 0:
 	case len(a.Duplicated) > 0:
 		explainDuplicate(a)

@@ -29,6 +29,7 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 		{Incidents: "isolate c1", Verdict: engine.Degraded, Says: "It can't reach the master", Blames: "isolate c1"},
 		{Settings: "lease=1m", Incidents: "crash s1", Verdict: engine.Degraded, Says: "until s1's lease has expired", Blames: "crash s1"},
 		{Incidents: "crash m1; restart m1", Verdict: engine.Good, Says: "requests succeed again", Blames: "restart m1"},
+		{Incidents: "lose m1", Verdict: engine.Broken, Says: "Only the master's disk", Blames: "lose m1"},
 		{Incidents: "crash c1", Verdict: engine.Good, Says: "Every client has stopped"},
 	})
 }

@@ -1,0 +1,56 @@
+package snapshot
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
+)
+
+const withoutMarkers = "Without markers, a transfer can be in no recorded balance, or in both its sender's and its receiver's."
+
+// explainNotes covers balances that were recorded without markers.
+func explainNotes(a *engine.Answer, total, all int, wrong bool) {
+	becauseNoted(a, a.Past.Remembered(balanceNoted))
+	switch _, fewest, most := notedTotal(&a.Global); {
+	case wrong:
+		a.Conclude(engine.Broken, "Inconsistent", "The balances add up to %, but the system started with %", dollars(total), dollars(all))
+		a.Explain(withoutMarkers)
+	case fewest == most && total == all:
+		a.Conclude(engine.Good, "Lucky", "The balances happen to add up to %", dollars(all))
+		a.Explain("Without markers, money in flight would have been missed.")
+	case cause.LastFault(a.Past).Happened():
+		a.Conclude(engine.Degraded, "Incomplete", "Not every process has recorded its balance in the latest round")
+	default:
+		return
+	}
+	a.Because(a.Past.Present(), engine.AtName("snapshot"), "The recorded balances add up to %", dollars(total))
+}
+
+// becauseNoted adds the first and the last of the latest round among some notes.
+func becauseNoted(a *engine.Answer, notes engine.Moments) {
+	notes = notes[max(0, len(notes)-len(a.Members)):]
+	first, last := notes.First(nil), notes.Last(nil)
+	a.Because(first, "", "% records its balance of %, and sends no marker", first.Node, dollars(int(first.N)))
+	if last.Event != first.Event {
+		a.Because(last, "", "% records %; nothing records the channels", last.Node, dollars(int(last.N)))
+	}
+}
+
+// explainEarlierNotes puts balances that did not add up before whatever has happened since, if there were any.
+func explainEarlierNotes(a *engine.Answer, all int) {
+	violation := a.Violations.First(nil)
+	notes := a.Past.Remembered(balanceNoted).Before(engine.Moment{Event: violation.Event + 1})
+	if !violation.Happened() || notes.Last(nil).Event != violation.Event {
+		return
+	}
+	total := 0
+	for _, p := range a.Members {
+		total += int(notes.Last(func(m engine.Moment) bool { return m.Node == p.ID }).N)
+	}
+	since := a.Title
+	a.Detail, a.Why = withoutMarkers, nil
+	a.Conclude(engine.Broken, "Inconsistent", "Earlier balances added up to %, but the system started with %", dollars(total), dollars(all))
+	if since != "" {
+		a.Explain("%.", since)
+	}
+	becauseNoted(a, notes)
+}
