@@ -137,15 +137,14 @@ func isStuck(a *engine.Answer, workers []engine.NodeID) bool {
 	}
 	ping := a.Params.(Params).Ping
 	quiet := min(a.Since(a.Past.Sent(Assign{}).Last(nil)), a.Since(a.Past.Actions().Last(nil)))
-	return ping > 0 && quiet > 3*ping && !slices.ContainsFunc(a.Running.InFlight(), carriesWork)
-}
-
-func carriesWork(e engine.Envelope) bool {
-	switch e.Body.(type) {
-	case Ping, Pong:
-		return false
+	bringsWork := func(e engine.Envelope) bool {
+		switch e.Body.(type) {
+		case Ping, Pong:
+			return false
+		}
+		return cause.Runs(&a.Snapshot, e.To)
 	}
-	return true
+	return ping > 0 && quiet > 3*ping && !slices.ContainsFunc(a.Running.InFlight(), bringsWork)
 }
 
 func becauseLastTask(a *engine.Answer) {

@@ -31,6 +31,7 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 		{Incidents: "crash w2 + pause w5 for=1ms", Verdict: engine.Good, Says: "gave up on w2", Blames: "crash w2"},
 		{Incidents: "isolate m1", Verdict: engine.Degraded, Says: "can't reach any worker", Blames: "isolate m1"},
 		{Incidents: "isolate g1; heal", Verdict: engine.Degraded, Says: "no worker is making progress", Blames: "isolate g1"},
+		{Incidents: "cut w1 w2 both=true; pause w3; heal", Verdict: engine.Degraded, Says: "no worker is making progress"},
 		{Incidents: "crash g1; restart g1", Verdict: engine.Good, Says: "but the latest took only", Blames: "restart g1"},
 	})
 }
