@@ -17,8 +17,9 @@ func (s *situation) explainOutage() {
 		if slices.ContainsFunc(s.servers, (*server).running) {
 			s.Conclude(engine.Degraded, "Unavailable", "No server that belongs to the cluster is running")
 		}
+		s.Explain("No new % is % until a majority is back.", s.item(), s.Committed)
 		s.becauseElected()
-		s.becauseNow(logOf(s.servers[0].ID), "No member can respond, so no new % is %", s.item(), s.Committed)
+		s.becauseNow(logOf(s.servers[0].ID), "No member can respond")
 	case !tally.Majority:
 		s.explainMinority(best, tally)
 	case l != nil && s.preventsElection(l):
@@ -102,6 +103,9 @@ func (s *situation) explainElection(best *server, tally Tally) {
 	if l := s.stale(); l != nil && !s.reachesMajority(l) {
 		s.Explain("% still acts as leader, but reaches only % servers.", l.ID, l.count(s.reachable(l)).Text)
 	}
+	if able := s.where(s.reachesMajority); len(able) == 1 {
+		s.Explain("Only % reaches a majority.", able[0])
+	}
 	if last.N > first.N+1 {
 		s.Explain("The candidates have gone from % % to % without a winner.", s.Epoch, first.N, last.N)
 	}
@@ -147,7 +151,7 @@ func (s *situation) explainFlapping() {
 	elections := s.flaps()
 	before := elections[len(elections)-2]
 	s.Conclude(engine.Degraded, "Unstable", "No leader lasts: there have been % elections in %", len(elections), s.Since(elections[0]))
-	s.Explain("Each election is safe, but no % is % while it lasts.", s.item(), s.Committed)
+	s.Explain("Each election is safe, but no % is % during one.", s.item(), s.Committed)
 	s.Because(before, "", "% wins % %", before.Node, s.Epoch, before.N)
 	candidacy := s.Past.Statuses().From(before).First(isCandidacy)
 	s.Because(candidacy, "", "% hears no heartbeat in time, and starts another election", candidacy.Node)

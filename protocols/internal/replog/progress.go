@@ -33,7 +33,8 @@ func (s *situation) explainProgress() {
 	last := leader.entry(leader.Last)
 	uncommitted := leader.Last > max(leader.Commit, s.committedBefore(s.elected))
 	if !s.Reproposes && uncommitted && int64(last.Epoch) < leader.Epoch && s.Verdict == engine.Good {
-		s.Verdict, s.Label = engine.Degraded, "Uncommitted"
+		s.Detail = ""
+		s.Conclude(engine.Degraded, "Uncommitted", "% leads % %, but % is not committed yet", leader.ID, s.Epoch, leader.Epoch, last.Text)
 		s.Explain("% can't commit its entries from % % until it appends one in % %.", leader.ID, s.Epoch, last.Epoch, s.Epoch, leader.Epoch)
 	}
 }
