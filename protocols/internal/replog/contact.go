@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
 )
 
 // This file replays a run's actions, to find out which servers could communicate when.
@@ -69,7 +70,7 @@ func (s *situation) findContact() (c contact) {
 				}
 				c.returned, c.back = append(c.returned, x.ID), m
 				delete(left, x.ID)
-			case slices.Contains(supporters, x.ID):
+			case slices.Contains(supporters, x.ID) || cause.Apart(s.Past.Actions(), s.active.ID, x.ID).Happened(): // it may leave again
 				delete(left, x.ID)
 			}
 		}
