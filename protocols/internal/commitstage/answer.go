@@ -1,11 +1,9 @@
 package commitstage
 
 import (
-	"slices"
-
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/callers"
 )
 
 // Why a transaction aborted.
@@ -39,30 +37,17 @@ func (r *run) conclude(a *engine.Answer) {
 		r.becauseBegun(a, r.focus)
 	case finished == nil:
 		r.explainOutcome(a, r.focus)
-	case r.lacksClients():
+	case callers.AllStopped(a):
 		id := r.OfRole("client")[0]
 		a.Conclude(engine.Good, either(r.runs(id), "Client idle", "Client stopped"), "No client is sending requests, so no new transfer begins")
 		a.Explain("A transaction needs no client once it has begun: % % at every participant.", finished.name, r.outcome(finished))
 		r.becauseBegun(a, finished)
 		r.becauseReleased(a, finished)
 		a.Because(r.Past.Present(), engine.At(id), "% %", id,
-			either(r.runs(id), "has sent nothing since its crash left a request open", r.condition(id)+", and sends nothing"))
+			either(r.runs(id), "has sent nothing since it restarted", r.condition(id)+", and sends nothing"))
 	case !r.explainRecovery(a):
 		r.explainOutcome(a, finished)
 	}
-}
-
-// lacksClients reports whether there are clients, and each is stopped or has abandoned its last request. A load waits for that for ever.
-func (r *run) lacksClients() bool {
-	clients := r.OfRole("client")
-	return len(clients) > 0 && !slices.ContainsFunc(clients, func(id engine.NodeID) bool {
-		for op := range r.Recent(recent) {
-			if op.Client == id {
-				return r.runs(id) && !cause.Abandoned(r.Snapshot, op)
-			}
-		}
-		return r.runs(id)
-	})
 }
 
 // newest returns the newest of the recent transactions that matches, or nil.

@@ -35,6 +35,8 @@ func (r *run) explainHarm(a *engine.Answer) bool {
 		a.Because(r.Past.Present(), "", "The balances no longer add up")
 	case len(a.Lost) > 0:
 		r.explainLostDecision(a)
+	case a.Violations.First(engine.Is("promise")).Happened():
+		r.explainBrokenPromise(a)
 	}
 	return true
 }
@@ -69,6 +71,7 @@ func (r *run) explainLostDisk(a *engine.Answer, wiped []engine.NodeID, drift int
 	id := wiped[0]
 	if drift != 0 {
 		r.concludeDrift(a, drift)
+		a.Label = "Wrong balances" // whether money is lost or created depends only on the moment
 	} else {
 		a.Conclude(engine.Broken, "Data lost", "% no record of transfers that had committed", subject(wiped, "has", "have"))
 	}
@@ -96,6 +99,19 @@ func (r *run) explainLostDecision(a *engine.Answer) {
 	r.becauseDecided(a, t, r.written(t).First(wrote(bank.Aborting, t.participants()...)))
 }
 
+// explainBrokenPromise is for a participant that has aborted on its own while the coordinator could still commit.
+func (r *run) explainBrokenPromise(a *engine.Answer) {
+	t := r.newest(r.isGuessed)
+	if t == nil {
+		return
+	}
+	guess := r.guess(t)
+	a.Conclude(engine.Broken, "Unilateral abort", "% aborted % on its own, although it had voted yes", guess.Node, t.name)
+	a.Explain("% had not aborted it, and was free to commit once it had every vote.", bank.CoordinatorID())
+	r.becauseVoted(a, t, r.having(t, bank.Preparing))
+	r.becauseDecided(a, t, guess)
+}
+
 // forgottenCommit returns the step in which the coordinator committed a transaction, if its disk has no record of that.
 func (r *run) forgottenCommit(t *tx) engine.Moment {
 	if r.has(bank.CoordinatorID(), t, bank.Committing) {
@@ -119,8 +135,8 @@ func (r *run) explainSplit(a *engine.Answer, t *tx, drift int64) {
 	switch {
 	case r.decision(commit).N == assumed && r.decision(abort).N == assumed:
 		a.Explain("Each side took the other's silence for a crash, and decided alone. 2PC would wait.")
-	case r.forgottenCommit(t).Happened():
-		a.Explain("% decided to commit, but has no record of that.", n1)
+	case r.informant(abort) == n1 && len(r.records(n1, t)) == 0 && r.lastAction("restart", n1).Event > t.begun.Event:
+		a.Explain("% restarted with no record of %, so it presumed an abort.", n1, t.name)
 	case drift == 0:
 		a.Explain("Neither outcome can be undone.")
 	}

@@ -8,12 +8,14 @@ import (
 	"quorumlab/protocols/internal/cause"
 )
 
-// explainRecovery reports whether the trace shows a disturbance that is over, and if so tells the worst kind.
+// explainRecovery reports whether the trace shows a disturbance that is over, and if so tells the one that ended last.
 func (r *run) explainRecovery(a *engine.Answer) bool {
 	if !r.fault.Happened() {
 		return false
 	}
-	for _, kind := range [...]struct {
+	var told *tx
+	var explain func(*engine.Answer, *tx)
+	for _, kind := range [...]struct { // of several that one transaction shows, the first says most
 		shows   func(*tx) bool
 		explain func(*engine.Answer, *tx)
 	}{
@@ -23,13 +25,23 @@ func (r *run) explainRecovery(a *engine.Answer) bool {
 		{r.timedOut, r.explainTimeout},
 		{r.wasAskedAbout, r.explainHeldUp},
 	} {
-		if t := r.newest(func(t *tx) bool { return kind.shows(t) && r.isFinished(t) }); t != nil {
-			kind.explain(a, t)
-			return true
+		t := r.newest(func(t *tx) bool { return kind.shows(t) && r.isFinished(t) })
+		if t != nil && (told == nil || r.endOf(t) > r.endOf(told)) {
+			told, explain = t, kind.explain
 		}
 	}
-	return r.explainRetry(a)
+	if told == nil {
+		return r.explainRetry(a)
+	}
+	explain(a, told)
+	if other := r.newest(func(t *tx) bool { return t != told && r.timedOut(t) }); other != nil {
+		a.Explain("Another transfer, %, aborted without a vote from %.", other.name, anyOf(r.lateVoters(other)))
+	}
+	return true
 }
+
+// endOf returns the event at which a transaction finished.
+func (r *run) endOf(t *tx) int64 { return max(r.abortSent(t).Event, r.written(t).Last(settles).Event) }
 
 func (r *run) isGuessed(t *tx) bool { return r.guess(t).Happened() }
 
@@ -60,7 +72,7 @@ func (r *run) wasAskedAbout(t *tx) bool { return r.firstInquiry(t, t.participant
 
 func (r *run) explainTerminated(a *engine.Answer, t *tx) {
 	step := r.termination(t)
-	a.Conclude(engine.Good, "Terminated", "The participants % % without %, and released their locks", r.outcome(t), t.name, bank.CoordinatorID())
+	a.Conclude(engine.Good, "Terminated", "% % % without %, as the backup coordinator", step.Node, r.outcome(t), t.name, bank.CoordinatorID())
 	a.Explain("Nothing was lost, but accounts were locked for up to %.", r.heldFor(t))
 	r.becauseVoted(a, t, r.having(t, bank.Preparing))
 	r.becauseDecided(a, t, step)
@@ -100,7 +112,7 @@ func (r *run) explainTimeout(a *engine.Answer, t *tx) {
 
 // becauseResumed adds the first commit after a transaction has ended everywhere.
 func (r *run) becauseResumed(a *engine.Answer, t *tx) {
-	ended := max(t.begun.Event, r.written(t).Last(settles).Event)
+	ended := r.endOf(t)
 	for i := range r.txs {
 		if next := &r.txs[i]; next.begun.Event > ended && r.outcome(next) == "committed" {
 			a.Because(r.written(next).First(isOutcome), r.atLog(bank.CoordinatorID(), next), "New transactions commit again, starting with %", next.name)

@@ -66,6 +66,20 @@ func (r *run) firstInquiry(t *tx, ids []engine.NodeID) engine.Moment {
 	})
 }
 
+// allInquired returns the step by which each of some participants had asked for a transaction's outcome.
+func (r *run) allInquired(t *tx, ids []engine.NodeID) (last engine.Moment) {
+	for i := range ids {
+		m := r.firstInquiry(t, ids[i:i+1])
+		if !m.Happened() {
+			return m
+		}
+		if m.Event > last.Event {
+			last = m
+		}
+	}
+	return last
+}
+
 // informant returns the node whose message made a participant write an outcome in a step, or 0 if it decided for itself.
 func (r *run) informant(step engine.Moment) engine.NodeID {
 	return cause.Subject(r.Past.Remembered("informant").Last(func(m engine.Moment) bool { return m.Event == step.Event }))
