@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 )
 
@@ -49,16 +50,6 @@ func (r *report) wasDelayed(p *progress) bool {
 	})
 }
 
-// isOrdering reports whether a customer is running, and has not abandoned its last request. A load waits for that for ever.
-func (r *report) isOrdering(id engine.NodeID) bool {
-	for op := range r.Recent(judgedMax) {
-		if op.Client == id {
-			return cause.Runs(r.Snapshot, id) && !cause.Abandoned(r.Snapshot, op)
-		}
-	}
-	return cause.Runs(r.Snapshot, id)
-}
-
 // explainEnded is for services that can complete orders. It tells the story of the most notable one.
 func (r *report) explainEnded() {
 	a, p, customers := r.a, r.notable(), r.OfRole("customer")
@@ -67,12 +58,12 @@ func (r *report) explainEnded() {
 		if len(r.open) > 0 {
 			a.Conclude(engine.Good, "In progress", "% is in progress, and each step commits on its own", r.open[0].name())
 		}
-	case !slices.ContainsFunc(customers, r.isOrdering) && !p.job.Kept:
+	case callers.AllStopped(a) && !p.job.Kept:
 		a.Conclude(engine.Good, "Customer stopped", "No customer is sending requests, so no new order is placed")
 		a.Explain("The services are available, and an order needs no customer once they have accepted it.")
-		if len(customers) > 0 && cause.Runs(r.Snapshot, customers[0]) {
+		if cause.Runs(r.Snapshot, customers[0]) {
 			a.Label = "Customer idle"
-			a.Explain("% has sent nothing since its crash left a request open.", customers[0])
+			a.Explain("% has sent nothing since it restarted.", customers[0])
 		}
 		r.becauseBegun(r.lastEnded())
 		r.becauseEnded(r.lastEnded())
@@ -167,7 +158,7 @@ func (r *report) explainGivingUp(p *progress) {
 		a.Because(committed, r.pin(p, step), "% executes % for %, but the Order service doesn't hear in time", step.service(),
 			step.request(false), p.name())
 	case failed.Text == memoFailed:
-		a.Conclude(engine.Good, "Out of attempts", "No attempt at % succeeded, so the Order service undid %", step.service(), p.name())
+		a.Conclude(engine.Good, "Out of attempts", "% returned errors, so the Order service gave up and undid %", step.service(), p.name())
 		a.Explain("An error is retried, and only the last attempt starts the compensation.")
 		a.Because(failed, r.pin(p, step), "% returns an error for %, and changes nothing", step.service(), p.name())
 	default:
@@ -207,6 +198,7 @@ func (r *report) explainCompletion(p *progress) {
 		a.Explain("A message may be resent or duplicated, so each carries an idempotency key. The order took %.", took)
 	default:
 		a.Conclude(engine.Good, "Completed", "Every step of % committed, so there was nothing to undo", p.name())
+		a.Explain("Each service committed its own step at once, and none held a lock for another.")
 		r.becauseShipped(p)
 	}
 	r.becauseCommitted(p)

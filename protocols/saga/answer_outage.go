@@ -1,6 +1,8 @@
 package saga
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
 )
@@ -38,10 +40,12 @@ func (r *report) isIsolated(step Step) bool {
 	return true
 }
 
-// obstruction returns the service that keeps a message from getting from one to the other, or 0 if it gets through.
+// obstruction returns the service that keeps a message from getting from one to the other, or 0 if it gets through. Of two that
+// are stopped, it is the one that stopped first.
 func (r *report) obstruction(from, to Step) Step {
+	since := func(step Step) int64 { return cause.Outage(r.Past.Actions(), step.at()).Event }
 	switch {
-	case r.stopped(to):
+	case r.stopped(to) && (!r.stopped(from) || since(to) < since(from)):
 		return to
 	case r.stopped(from) || r.isIsolated(from):
 		return from
@@ -95,6 +99,11 @@ func (r *report) explainStall(p *progress) {
 		a.Conclude(engine.Degraded, "Waiting", "% can't finish without %", p.name(), missing.subject())
 		a.Explain("No service holds a lock, but % has no response.", p.Customer)
 	}
+	for _, other := range [...]Step{sender, awaited} {
+		if other != missing && r.stopped(other) && r.stopped(missing) {
+			a.Explain("% is not running either.", other.title())
+		}
+	}
 	r.becauseBegun(p)
 	if !r.becauseTurned(p) {
 		r.becauseShipped(p)
@@ -137,13 +146,16 @@ func (r *report) explainOutage() bool {
 			return true
 		}
 	}
-	called := r.overdue(2*r.patience() + r.params.Reread)
-	if called.Happened() {
-		a.Conclude(engine.Degraded, "No response", "% has been waiting for a response since %", called.Node, called.At)
-		r.becauseWaiting(called)
-		a.Because(a.Past.Present(), engine.At(called.Node), "% is still retrying", called.Node)
+	limit := 2*r.patience() + r.params.Reread
+	called := r.overdue(limit)
+	own := func(m engine.Moment) bool { return r.progressOf(Order{N: uint32(m.N)}).Customer == called.Node }
+	if !called.Happened() || r.Since(cmp.Or(r.memos.From(called).Last(own), called)) < limit { // a slow order is no lost response
+		return false
 	}
-	return called.Happened()
+	a.Conclude(engine.Degraded, "No response", "% has been waiting for a response since %", called.Node, called.At)
+	r.becauseWaiting(called)
+	a.Because(a.Past.Present(), engine.At(called.Node), "% is still retrying", called.Node)
+	return true
 }
 
 // overdue returns the call of an operation that a running customer has had open for some time.
