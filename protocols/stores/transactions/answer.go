@@ -128,12 +128,12 @@ func explainLatest(a *engine.Answer, s *server, refusal engine.Moment) {
 	case len(stopped) > 0:
 		a.Conclude(engine.Good, "Session stopped", "% no open transaction, so no lock is left behind", prose.NodesThat(stopped, "has", "have"))
 		a.Explain("A session that is down or paused sends no statements.")
-		becauseLastResponse(a)
+		becauseLastInput(a)
 		becauseAccepting(a)
 	default:
 		a.Conclude(engine.Good, "No commits", "No transaction has committed yet")
 		a.Explain("An anomaly takes transactions that overlap and commit.")
-		becauseLastResponse(a)
+		becauseLastInput(a)
 		becauseAccepting(a)
 	}
 }
@@ -142,12 +142,17 @@ func becauseAccepting(a *engine.Answer) {
 	a.Because(a.Past.Present(), engine.At(databaseID), "The server is accepting statements")
 }
 
-// becauseLastResponse adds the last input that a session has finished.
-func becauseLastResponse(a *engine.Answer) {
-	for op := range a.Recent(a.History.Count()) {
-		if op.Acknowledged() {
-			a.Because(a.Past.Returned(op.ID), engine.At(op.Client), "% gets the response to its last statement", op.Client)
-			return
+// becauseLastInput adds what became of the last input: it got its response, lost its connection, or has only been sent.
+func becauseLastInput(a *engine.Answer) {
+	for op := range a.Recent(1) {
+		failure, _ := op.Out.(Failed)
+		switch returned := a.Past.Returned(op.ID); {
+		case failure.Code == connectionFailure || op.Failed() && !op.Refused():
+			a.Because(returned, engine.At(op.Client), "% finds its connection gone, and drops the rest of its input", op.Client)
+		case returned.Happened():
+			a.Because(returned, engine.At(op.Client), "% gets the response to its last statement", op.Client)
+		default:
+			a.Because(a.Past.Called(op.ID), engine.At(op.Client), "% gets its last input, which has not finished", op.Client)
 		}
 	}
 }
@@ -195,7 +200,7 @@ func explainAbort(a *engine.Answer, failure engine.Moment) {
 		a.Conclude(engine.Good, "Deadlock broken", "The database broke the deadlock by aborting %", victim.String())
 		a.Explain("% was waiting for a lock whose holder was waiting too, in a cycle.", victim.String())
 	} else {
-		a.Conclude(engine.Good, "Anomaly prevented", "The database aborted %, and no anomaly committed", victim.String())
+		a.Conclude(engine.Good, "Serialization error", "The database aborted %, and no anomaly committed", victim.String())
 	}
 	a.Explain("Its session got error %: %. The application has to retry such a transaction.", code, message)
 	earlier := a.Past.Remembered(stepTopic).Before(failure)
@@ -203,7 +208,7 @@ func explainAbort(a *engine.Answer, failure engine.Moment) {
 	other := earlier.Last(func(m engine.Moment) bool { return m.N != failure.N })
 	a.Because(own, "", "%", own.Text)
 	a.Because(other, "", "%", other.Text)
-	a.Because(failure, engine.AtName("graph"), "% fails with error %, and its changes are undone", victim.String(), code)
 	commit := a.Past.Remembered(commitTopic).Last(of(db.XID(other.N)))
 	a.Because(commit, "", "%", commit.Text)
+	a.Because(failure, engine.AtName("graph"), "% fails with error %, and its changes are undone", victim.String(), code)
 }

@@ -48,7 +48,11 @@ func explainAnomaly(a *engine.Answer, s *server) {
 	} else {
 		a.Conclude(engine.Broken, labelOf(found), "% caused an anomaly: %", prose.List(names), found.Title())
 	}
-	a.Explain("Their dependencies form a cycle, so they are not conflict-serializable: %.", inWords(found))
+	if found.Kind&(anomaly.G1a|anomaly.G1b) != 0 { // a dirty read needs no cycle
+		a.Explain("%.", found.Witness())
+	} else {
+		a.Explain("Their dependencies form a cycle, so they are not conflict-serializable: %.", inWords(found))
+	}
 	for _, x := range txns[:min(len(txns), 2)] {
 		if first := a.Past.Remembered(stepTopic).First(of(x)); len(txns) == 2 {
 			a.Because(first, "", "%", first.Text)
@@ -68,9 +72,6 @@ func explainAnomaly(a *engine.Answer, s *server) {
 
 // inWords spells out the dependencies of an anomaly, each with its label in the graph.
 func inWords(found anomaly.Anomaly) string {
-	if found.Kind&(anomaly.G1a|anomaly.G1b) != 0 {
-		return found.Witness()
-	}
 	var edges []string
 	for _, e := range found.Cycle {
 		who, verb, whose := e.To, "overwrote", e.From

@@ -80,9 +80,9 @@ func explainOutage(a *engine.Answer, s *server, blocked []engine.NodeID) bool {
 	return true
 }
 
-// becauseUnserved adds the last success, and why there will be no more.
+// becauseUnserved adds the last input, and why no other can succeed.
 func becauseUnserved(a *engine.Answer, why string) {
-	becauseLastResponse(a)
+	becauseLastInput(a)
 	a.Because(a.Past.Present(), engine.At(databaseID), "%", why)
 }
 
@@ -110,6 +110,6 @@ func explainRestart(a *engine.Answer, s *server) {
 		a.Conclude(engine.Good, "Recovered", "The server has restarted with %", say.Count(rows, "committed row", "committed rows"))
 	}
 	a.Explain("The crash closed every connection. As in psql, an idle session finds that out when its next statement fails, and then reconnects.")
-	becauseLastResponse(a)
+	becauseLastInput(a)
 	becauseAccepting(a)
 }
