@@ -1,6 +1,10 @@
 package tcommit
 
-import "quorumlab/protocols/engine"
+import (
+	"cmp"
+
+	"quorumlab/protocols/engine"
+)
 
 // answer says which decision came first, and what it ruled out.
 func answer(a *engine.Answer) {
@@ -9,6 +13,7 @@ func answer(a *engine.Answer) {
 	restart := a.Past.Actions().Last(engine.Is("restart")) // there is no disk, so earlier steps have left no trace
 	prepares := a.Past.Handled(Prepare{}).From(restart)
 	commits, aborts := a.Past.Handled(DecideCommit{}).From(restart), a.Past.Handled(DecideAbort{}).From(restart)
+	forgotten := cmp.Or(a.Past.Handled(DecideCommit{}).Before(restart).First(nil), a.Past.Handled(DecideAbort{}).Before(restart).First(nil))
 	commit, abort := commits.First(nil), aborts.First(nil)
 	a.Count("Prepared", "%", n.count(prepared)).Noting("of % resource managers (RMs)", all)
 	a.Count("Committed", "%", n.count(committed)).When(n.isSplit(), engine.Broken)
@@ -34,6 +39,11 @@ func answer(a *engine.Answer) {
 		because(commit, "commits")
 		because(abort, "aborts")
 		a.Because(a.Past.Present(), engine.At(id), "No action runs, with % of % RMs decided", all-undecided, all)
+	case forgotten.Happened():
+		a.Conclude(engine.Degraded, "Decision forgotten", "% had decided, but % forgot that when it crashed", actor(forgotten), id)
+		a.Explain("The specification has no disk, so every RM began again, and the outcome may be another one.")
+		because(forgotten, "decides")
+		a.Because(a.Past.Present(), engine.At(id), "The new run has a decision at % of % RMs", all-undecided, all)
 	case n.start.CommitAlone && undecided < all: // the guards below don't hold
 	case n.count(aborted) > 0 && abort.Happened():
 		a.Conclude(engine.Good, "Aborted", "After % aborts, no RM can commit", actor(abort))
@@ -51,7 +61,7 @@ func answer(a *engine.Answer) {
 		if n.canCommit() {
 			a.Because(prepares.Last(nil), canCommit, "The last RM prepares, so canCommit is true")
 		}
-		because(commit, "commits")
+		because(commit, "commits, which it may because every RM is prepared")
 		a.Because(commit, notCommitted, "The guard notCommitted is false from now on, which disables Abort")
 	default:
 		a.Conclude(engine.Good, "Undecided", "No RM has decided, so either outcome is possible")
@@ -63,13 +73,6 @@ func answer(a *engine.Answer) {
 			a.Because(a.Past.Present(), canCommit, "Commit is disabled while an RM is working")
 		}
 		a.Because(a.Past.Present(), notCommitted, "Abort stays enabled until an RM commits")
-	}
-	for _, decision := range [...]engine.Moment{a.Past.Handled(DecideCommit{}).First(nil), a.Past.Handled(DecideAbort{}).First(nil)} {
-		forgotten := decision.Happened() && decision.Event < restart.Event
-		if forgotten && a.Title != "" && a.Verdict == engine.Good {
-			a.Verdict, a.Label = engine.Degraded, "Decision forgotten"
-			a.Explain("But % had decided before % restarted. The specification has no disk, so every RM began again.", actor(decision), id)
-		}
 	}
 }
 

@@ -26,6 +26,6 @@ func TestAnswersAfterFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "crash s1", Verdict: engine.Degraded, Says: "No RM can take a step", Blames: "crash s1"},
 		{Incidents: "pause s1; resume s1", Verdict: engine.Good, Says: "No RM has decided"},
-		{Incidents: "Abort at an RM; crash s1; restart s1", Verdict: engine.Degraded, Says: "RM 1 had decided before s1 restarted"},
+		{Incidents: "Abort at an RM; crash s1; restart s1", Verdict: engine.Degraded, Says: "RM 1 had decided, but s1 forgot that"},
 	})
 }

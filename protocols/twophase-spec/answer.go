@@ -100,6 +100,12 @@ func (r *report) becausePrepared(id engine.NodeID) {
 	r.Because(r.last(RMPrepare{}, id), "", "% prepares, which gives up its right to abort", id)
 }
 
+func (r *report) becauseHeard() {
+	if received := r.Past.Handled(Prepared{}).Last(nil); r.tm.prepared != 0 {
+		r.Because(received, engine.At(r.id).Row("tmPrepared"), "The TM receives Prepared from %", received.Peer)
+	}
+}
+
 func (r *report) explainSplit() {
 	yes, no := r.in[committed][0], r.in[aborted][0]
 	r.Conclude(engine.Broken, "Split decision", "% committed, although % aborted", yes, no)
@@ -153,8 +159,10 @@ func (r *report) explainDecision(outcome status) {
 func (r *report) concludeAbortAt(chose engine.Moment, verdict engine.Verdict, label string) {
 	r.Conclude(verdict, label, "After % aborts, no RM can commit", chose.Node)
 	r.Explain("The TM may commit only with Prepared from every RM, and only its Commit lets an RM commit.")
-	r.Because(chose, "", "% aborts on its own", chose.Node)
-	if !r.last(RMPrepare{}, chose.Node).Happened() {
+	if r.last(RMPrepare{}, chose.Node).Happened() {
+		r.Because(chose, "", "% aborts on its own, although it had prepared", chose.Node)
+	} else {
+		r.Because(chose, "", "% has not prepared, so it may abort on its own, and does", chose.Node)
 		r.Because(chose, engine.At(r.id).Row("tmPrepared"), "The set tmPrepared can never include %, so the TM cannot commit", chose.Node)
 	}
 }
@@ -225,6 +233,7 @@ func (r *report) explainUndecided() {
 		}
 		r.Explain("The TM %, and may still abort.", tally)
 		r.becausePrepared(id)
+		r.becauseHeard()
 		r.Because(r.Past.Present(), engine.At(id), "% %", id, r.absence(id))
 	case lostVote >= 0:
 		id := r.rms[lostVote]
@@ -235,9 +244,7 @@ func (r *report) explainUndecided() {
 	default:
 		r.Conclude(engine.Good, "Undecided", "The TM has not decided, and %", tally)
 		r.Explain("It may still abort, and so may any RM that has not prepared.")
-		if received := r.Past.Handled(Prepared{}).Last(nil); len(heard) > 0 {
-			r.Because(received, engine.At(r.id).Row("tmPrepared"), "The TM receives Prepared from %", received.Peer)
-		}
+		r.becauseHeard()
 		r.Because(r.Past.Present(), actions, "The TM may commit only with Prepared from every RM")
 	}
 }
