@@ -71,8 +71,11 @@ func TestFixPreventsTheHarm(t *testing.T) {
 			continue
 		}
 		p.play(p.vary(want.Settings).Text)
-		s := p.story("")
-		if s.Outcome.Kind != "ok" || p.scoreAt(p.countAt(s.end())).Frame.Score.Acknowledged == 0 {
+		s, kind := p.story(""), "ok"
+		if name == "kafka/unclean" { // nothing is lost, because the partition stays offline
+			kind = "failed"
+		}
+		if s.Outcome.Kind != kind || p.scoreAt(p.countAt(s.end())).Frame.Score.Acknowledged == 0 {
 			t.Errorf("%s with the fix: %+v", name, s.Outcome)
 		}
 	}

@@ -88,6 +88,6 @@ func ConcludeStopped(a *engine.Answer, served engine.Moment) bool {
 		response = "a response"
 	}
 	a.Because(served, "", "% gets %", served.Node, response)
-	a.Because(a.Past.Present(), engine.At(stopped[0]), "No request comes from %", stopped[0])
+	a.Because(a.Past.Present(), engine.At(stopped[0]), "%, and makes no request", Stopped(&a.Snapshot, stopped[0]))
 	return true
 }

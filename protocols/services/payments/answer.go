@@ -48,6 +48,10 @@ func answer(a *engine.Answer) {
 		return
 	case failing && current(orders.LastFailure):
 		a.Conclude(engine.Degraded, "Outcome unknown", "The shop can't tell whether % charged", say.Count(orders.Failed, "order was", "orders were"))
+		if barrier != "" {
+			a.Label = "Unavailable"
+			a.Explain("%, so no order can be confirmed.", barrier)
+		}
 		becauseRetried(a, retries.Before(orders.LastFailure).Last(nil))
 		a.Because(orders.LastFailure, "", "% gives up on an order without knowing the outcome", orders.LastFailure.Node)
 		a.Because(now, engine.At(provider), "Only the provider's ledger says which orders were charged")
@@ -71,9 +75,12 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "Replayed", "No order is charged twice: the provider replays %", say.Count(len(replays), "saved result", "saved results"))
 		becauseReplayed(a, replay)
 	case lastRetry.Happened() || orders.Failed > 0:
-		a.Conclude(engine.Good, "Recovered", "No order was charged twice, although requests went without a response")
-		becauseRetried(a, lastRetry)
-		a.Because(orders.LastFailure, "", "% gives up on an order", orders.LastFailure.Node)
+		a.Conclude(engine.Good, "Recovered", "No order was charged twice, although not every request got a response")
+		if orders.Failed > 0 {
+			a.Label = "Orders abandoned"
+		}
+		becauseRetried(a, retries.First(nil))
+		a.Because(orders.FirstFailure, "", "% gives up on an order at %", orders.FirstFailure.Node, orders.FirstFailure.At)
 		a.Because(orders.LastSuccess, "", "% gets a confirmation", orders.LastSuccess.Node)
 	default:
 		a.Conclude(engine.Good, "Charged once", "No order was charged twice")
@@ -87,7 +94,7 @@ func answer(a *engine.Answer) {
 	if n := len(a.FailedButApplied); n > 0 {
 		a.Explain("% charged after all, and the shop doesn't know it.", say.Count(n, "abandoned order was", "abandoned orders were"))
 	}
-	if a.Detail == "" {
+	if len(a.FailedButApplied) == 0 {
 		a.Explain("The provider has made % for %.", say.Count(l.charged, "charge", "charges"), say.Count(len(l.orders), "order", "orders"))
 	}
 	serving.ExplainStopped(a)
