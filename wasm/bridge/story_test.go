@@ -55,7 +55,7 @@ func TestStoryOfALostWrite(t *testing.T) {
 	}
 	harm := s.Chapters[2].Harm
 	before, after := p.scoreAt(harm.Event-1).Frame, p.scoreAt(harm.Event).Frame
-	if harm.Text != "1 lost" || before.Harm[0].Count != 0 || after.Harm[0].Count != 1 || after.Harm[0].Items != "m1" {
+	if harm.Text != "1 lost write" || before.Harm[0].Count != 0 || after.Harm[0].Count != 1 || after.Harm[0].Items != "m1" {
 		t.Errorf("harm %+v; before it %+v, after it %+v", harm, before.Harm, after.Harm)
 	}
 	if want := []tick{{T: 0, End: 25_000, Lost: after.T}}; !slices.Equal(s.Ticks, want) || s.end() != 9_010_000 {

@@ -61,7 +61,7 @@ func TestARunIsHeldAgainstItselfWithAMistakeOrOtherValues(t *testing.T) {
 	p.goTo("nearly the end", 99)
 	// The violation is shown in place of the narration.
 	p.until("without keys the card is charged once more", `/executed Charge for o1 2 times/.test($$('.against .half')[1].querySelector('.wrong').innerText)`)
-	p.until("and only its chapters say so", `$$('.against .half').map(h => h.querySelector('.chapters li .broken')?.textContent.includes('1 duplicated') ?? false).join() === 'false,true'`)
+	p.until("and only its chapters say so", `$$('.against .half').map(h => h.querySelector('.chapters li .broken')?.textContent.includes('1 duplicate write') ?? false).join() === 'false,true'`)
 	p.must("and it is said what that breaks", `/once/i.test($$('.against .half')[1].querySelector('.wrong').innerText) && !$$('.against .half')[0].querySelector('.wrong').checkVisibility()`)
 	choose(".values", "credit=1")
 	p.until("with other values it is another run", `/canceled|rejects|rejected/.test(`+beside+`)`)

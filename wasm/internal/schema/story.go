@@ -41,7 +41,7 @@ type Chapter struct {
 	Harm     *ChapterHarm `json:"harm,omitempty"`
 }
 
-// ChapterHarm is harm that first shows in a chapter, such as "2 lost".
+// ChapterHarm is harm that first shows in a chapter, such as "2 lost writes".
 type ChapterHarm struct {
 	Text  string      `json:"text"`
 	Event sim.EventID `json:"event"`

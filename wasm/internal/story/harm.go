@@ -3,6 +3,7 @@ package story
 import (
 	"math/bits"
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -125,11 +126,11 @@ func (t *Teller) attach(chapters []Chapter, onsets []onset) bool {
 		if c.Harm != "" {
 			continue
 		}
-		c.Harm, c.HarmEvent = "violated", o.event
+		c.Harm, c.HarmEvent = "invariant violated", o.event
 		if o.counter != nil {
 			kind := o.counter.Kind
 			count := max(t.auditAt(o.event).counts[kind], t.auditAt(end).counts[kind])
-			c.Harm = say.Sprintf("%d %s", count, [...]string{"lost", "duplicated", "stale"}[kind])
+			c.Harm = say.Count(count, strings.TrimSuffix(kind.Title(), "s"), kind.Title())
 		}
 	}
 	return t.budget != exhausted

@@ -54,7 +54,7 @@ type Chapter struct {
 	At                   engine.Time
 	Title, Icon, Caption string
 
-	Harm      string // that first shows in this chapter: "2 lost"
+	Harm      string // that first shows in this chapter: "2 lost writes"
 	HarmEvent sim.EventID
 
 	// Only a sandbox's chapters have these.

@@ -466,7 +466,7 @@ export interface Chapter {
   harm?: ChapterHarm;
 }
 
-/** ChapterHarm is harm that first shows in a chapter, such as "2 lost". */
+/** ChapterHarm is harm that first shows in a chapter, such as "2 lost writes". */
 export interface ChapterHarm {
   text: string;
   event: number;

@@ -117,7 +117,7 @@ export class Chapters implements Part {
   #drawNames({ chapters, stretches }: Scale, k: number, at: number): void {
     const names = chapters.map((c, i) => {
       const wait = stretches[i]?.reduce((sum, s) => (s.wait ? sum + s.to - s.from : sum), 0) ?? 0, harm = c.harm && c.harm.event <= k ? c.harm.text : "";
-      return { verdict: verdictAt(c, k, this.#story?.outcome?.verdict), title: harm ? `${c.title}: ${harm}` : c.title, sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? moment(c.t) : `${moment(c.t)}, ${Say.skips(hms(wait))}` };
+      return { verdict: verdictAt(c, k, this.#story?.outcome?.verdict), title: harm ? `${c.title} (${harm})` : c.title, sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? moment(c.t) : `${moment(c.t)}, ${Say.skips(hms(wait))}` };
     }).filter((n) => n.title);
     const key = JSON.stringify([names, at]), list = this.#names;
     if (key === this.#namesKey) return;
