@@ -87,7 +87,7 @@ export class Connector {
     if (!d || !a || !b || a === b) return;
     const offers = offersBetween(d, a.name, b.name), [first] = offers;
     const title = first ? Words.howUsed(first.from, first.to) : Words.cannotConnect(a.name, b.name), author = [a, b].find(runsCode) ?? a;
-    this.#open(to, title, [...offers.map((o) => this.item(o, pin)), this.#byHand(author)], first ? "" : whyNot(d, a, b));
+    this.#open(to, title, [...offers.map((o) => this.item(o, pin)), this.#byHand(author)], first ? "" : whyNot(d, a, b), a.name);
   }
 
   /** Offers a box's likeliest connections. quietly: open nothing if there are none. */
@@ -117,11 +117,12 @@ export class Connector {
     return { label: Words.writeIt, go: () => void this.root.dispatchEvent(new CustomEvent("design-show-text", { bubbles: true, detail: { line } })) };
   }
 
-  #open(beside: string, title: string, items: readonly Item[], explanation: string): void {
-    const rect = this.scene.places.peek().get(beside);
+  /** other: the box at the connection's other end. */
+  #open(beside: string, title: string, items: readonly Item[], explanation: string, other = ""): void {
+    const { camera, places } = this.scene, rect = places.peek().get(beside), otherRect = places.peek().get(other);
     if (!rect) return;
-    this.scene.camera.reveal(rect);
-    this.menu.open(this.scene.camera.toScreen(rect), title, items, explanation);
+    camera.reveal(rect);
+    this.menu.open(camera.toScreen(rect), title, items, explanation, otherRect && [camera.toScreen(otherRect)]);
   }
 
   #aim(name: string): void {

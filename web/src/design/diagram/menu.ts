@@ -1,7 +1,8 @@
 // The diagram's one menu. It is not modal: a press elsewhere closes it, and still does what it would have done.
 
 import { h } from "../../dom/dom";
-import { cheapest, clamp, overlap, type Rect } from "./geometry";
+import type { Rect } from "./geometry";
+import { menuPlace } from "./menu-place";
 import type { Scene } from "./scene";
 
 export interface Item {
@@ -23,8 +24,8 @@ export class Menu {
     scene.workspace.design.listeners.add(() => this.close());
   }
 
-  /** Opens beside a rectangle of the surface, on the side where it hides the least. */
-  open(beside: Rect, title: string, items: readonly Item[], explanation = ""): void {
+  /** Opens beside a rectangle of the surface, on the side where it hides the least. others: further boxes that must stay in view. */
+  open(beside: Rect, title: string, items: readonly Item[], explanation = "", others: readonly Rect[] = []): void {
     this.close();
     const buttons = items.map((item) => {
       const click = (): void => {
@@ -47,7 +48,7 @@ export class Menu {
     });
     this.#open = this.root.appendChild(menu);
     this.root.classList.add("choosing");
-    this.#place(menu, beside);
+    this.#place(menu, beside, others);
     buttons[0]?.focus({ preventScroll: true });
   }
 
@@ -59,17 +60,10 @@ export class Menu {
     menu?.remove();
   }
 
-  #place(menu: HTMLElement, at: Rect): void {
-    const { camera, places } = this.scene, view = camera.size.peek(), w = menu.offsetWidth, h = menu.offsetHeight, gap = at.w ? 14 : 1;
-    const boxes = [...places.peek().values()].map((r) => camera.toScreen(r)), spots: Rect[] = [];
-    const spot = (x: number, y: number): number => spots.push({ x: clamp(x, w / 2 + 4, view.w - w / 2 - 4), y: clamp(y, h / 2 + 4, view.h - h / 2 - 4), w, h });
-    for (const side of [1, -1]) {
-      for (const align of [1, -1]) {
-        spot(at.x + side * ((at.w + w) / 2 + gap), at.y + (align * (h - at.h)) / 2);
-        spot(at.x + (align * (w - at.w)) / 2, at.y + side * ((at.h + h) / 2 + gap));
-      }
-    }
-    const best = cheapest(spots, (s) => (at.w ? boxes.reduce((sum, b) => sum + overlap(s, b), 8 * overlap(s, at)) : 0)) ?? at;
+  #place(menu: HTMLElement, at: Rect, others: readonly Rect[]): void {
+    const { camera, places } = this.scene, view = camera.size.peek(), boxes = [...places.peek().values()].map((r) => camera.toScreen(r));
+    const best = menuPlace({ w: menu.offsetWidth, h: menu.offsetHeight }, view, [at, ...others], boxes), { w, h } = best;
+    if (h < menu.offsetHeight) menu.style.maxHeight = `${h}px`;
     Object.assign(menu.style, { left: `${Math.round(best.x - w / 2)}px`, top: `${Math.round(best.y - h / 2)}px` });
   }
 }
