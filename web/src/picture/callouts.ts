@@ -13,6 +13,8 @@ interface Point {
   y: number;
   /** It is known to be empty, although it lies within a card. */
   empty?: boolean;
+  /** How far to the right of x the disc is drawn. */
+  shift?: number;
 }
 
 /** Where the discs for one end may go. */
@@ -46,6 +48,12 @@ function onBorder(box: Box, y: number): Point[] {
   return [0, 1, -1, 2, -2, 3, 4].flatMap((step) => sides.map((x) => ({ x, y: y + step * pitch }))).filter((p) => p.y >= box.y0 - 1 && p.y <= box.y1 + radius);
 }
 
+/** Moves a place on a card's side towards the card, if a disc there would bridge the gap to the next one. */
+function awayFromNeighbors(p: Point, card: Box, taken: readonly Box[]): Point {
+  const outward = p.x > card.x1 ? 1 : -1;
+  return covered(around(p.x + outward * 2 * radius, p.y, radius), taken) ? { ...p, shift: -outward * 4 } : p;
+}
+
 /** Places on the top and bottom of a box whose sides it shares with its neighbors, from the right. */
 function onEnds({ x0, y0, x1, y1 }: Box): Point[] {
   return [y0 - 5, y1 + 5].flatMap((y) => [0, 1, 2, 3].map((i) => ({ x: x1 - radius - 5 - i * pitch, y }))).filter((p) => p.x > x0 + radius);
@@ -73,9 +81,12 @@ export class Callouts {
       if (b.kind === "dot") return { places: [1, 0].flatMap((dx) => [0, 1].map((dy) => ({ x: b.x + dx * b.w, y: b.y + dy * b.h, empty: true }))) };
       if (b.kind === "disc") return aroundCircle({ x: b.x + b.w / 2, y: b.y + b.h / 2 }, b.w / 2 + (b.large ? 9 : 0));
       const box = { x0: b.x, y0: b.y, x1: b.x + b.w, y1: b.y + b.h };
-      if (!line) return { places: b.slim ? onEnds(box) : onBorder(box, b.y), outline: box };
-      const { y, gap: [from = 0, to = 0] } = line, inLine = [0, 1, 2].map((i) => ({ x: from + radius + 2 + i * pitch, y, empty: true })).filter((p) => p.x + radius < to);
-      return { places: [...inLine, ...(b.slim ? onEnds(box) : onBorder(box, y))], outline: { x0: box.x0 + 4, y0: y - 13, x1: box.x1 - 4, y1: y + 13 + line.depth } };
+      const border = (y: number): Point[] => (b.slim ? onEnds(box) : onBorder(box, y).map((p) => awayFromNeighbors(p, box, taken)));
+      if (!line) return { places: border(b.y), outline: box };
+      // A row that is empty up to the card's padding has room there too.
+      const { y, gap: [from = 0, to = 0] } = line, last = to > box.x1 - 2 * radius ? box.x1 - 2 : to - radius;
+      const inLine = [0, 1, 2].map((i) => ({ x: from + radius + 2 + i * pitch, y, empty: true })).filter((p) => p.x < last);
+      return { places: [...inLine, ...border(y)], outline: { x0: box.x0 + 4, y0: y - 13, x1: box.x1 - 4, y1: y + 13 + line.depth } };
     });
   }
 
@@ -96,8 +107,8 @@ export class Callouts {
     this.#drawn = key;
     const outlines = placed.flatMap(({ lit, outline: o }) => (lit && o ? [make("rect", "sel", { x: r1(o.x0), y: r1(o.y0), width: r1(o.x1 - o.x0), height: r1(o.y1 - o.y0), rx: 3 })] : []));
     const dimmed = placed.some((p) => p.lit);
-    this.root.replaceChildren(...outlines, ...placed.flatMap((p) => leader(p, p.circle)), ...placed.map(({ label, at, lit, x, y }) => {
-      const g = make("g", `callout${lit ? " is-lit" : dimmed ? " is-dim" : ""}`, { "transform": `translate(${r1(x)} ${r1(y)})`, "data-at": at });
+    this.root.replaceChildren(...outlines, ...placed.flatMap((p) => leader(p, p.circle)), ...placed.map(({ label, at, lit, x, y, shift = 0 }) => {
+      const g = make("g", `callout${lit ? " is-lit" : dimmed ? " is-dim" : ""}`, { "transform": `translate(${r1(x + shift)} ${r1(y)})`, "data-at": at });
       g.append(make("circle", "", { r: lit ? radius + 1 : radius }), Object.assign(make("text", "t-s t-b", { "y": 4, "text-anchor": "middle" }), { textContent: label }));
       return g;
     }));

@@ -86,6 +86,7 @@ export class StageView {
   /** What links' labels must avoid of the groups and rings, and all that messages' labels must avoid. */
   #framesTaken: Rect[] = [];
   #taken: Rect[] = [];
+  #takenWithTraffic: Rect[] = [];
   /** What the still parts were last drawn from. */
   #drawn: readonly unknown[] = [];
   /** The cards that have yet to be brought up to date, those that have waited longest first. */
@@ -126,7 +127,9 @@ export class StageView {
     this.#drawCards(scene.still === false ? cardBudgetMs : Infinity);
     if (diagram && !this.#timers) this.#partition.root.after((this.#timers = new diagram.Timers()).root);
     if (detail === "full") this.#timers?.draw(scene, stage, layout);
-    this.#traffic.draw(withPhrases(scene, stage), wiring, this.#streams, detail === "full" ? new Labels({ x: 0, y: 0, w: layout.width, h: layout.bottom }, [...this.#taken]) : undefined, layout);
+    const bounds = { x: 0, y: 0, w: layout.width, h: layout.bottom };
+    this.#takenWithTraffic = [...this.#taken];
+    this.#traffic.draw(withPhrases(scene, stage), wiring, this.#streams, detail === "full" ? new Labels(bounds, this.#takenWithTraffic) : undefined, layout);
     this.#drawSelection(scene, stage, layout, wiring, flags);
   }
 
@@ -287,9 +290,9 @@ export class StageView {
     return box && line && { depth: line.depth, y: (box.y + line.y) * this.#scale, gap: line.gap.map((x) => (box.x + x) * this.#scale) };
   }
 
-  /** What marks on top of the stage must not cover: its labels, and its cards without their padding. */
+  /** What marks on top of the stage must not cover: its labels and messages, and its cards without their padding. */
   taken(): Rect[] {
-    return this.#taken.map((r) => scaled("kind" in r ? { x: r.x + 8, y: r.y, w: r.w - 16, h: r.h } : r, this.#scale));
+    return this.#takenWithTraffic.map((r) => scaled("kind" in r ? { x: r.x + 8, y: r.y, w: r.w - 16, h: r.h } : r, this.#scale));
   }
 
   #onPicture({ x, y }: Point): Point {
