@@ -2,11 +2,20 @@
 
 import { fill, h } from "../dom/dom";
 import { icon } from "../draw/index";
-import { lettersOn, setLettersOn, activeKeys } from "./keys";
+import { lettersOn, lettersStorageKey, activeKeys } from "./keys";
 import { Legend } from "../figure/legend";
 import type { View } from "../view/view";
 import { Words as Marks } from "../words/marks";
 import { Words } from "../words/texts";
+
+function setLettersOn(on: boolean): void {
+  try {
+    if (on) localStorage.removeItem(lettersStorageKey);
+    else localStorage.setItem(lettersStorageKey, "off");
+  } catch {
+    // Without storage, the shortcuts stay enabled.
+  }
+}
 
 export class KeyMap {
   readonly element = h("div", { class: "ql-drawer help", role: "dialog", tabindex: -1, "aria-label": Words.help, hidden: true });

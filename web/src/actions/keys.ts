@@ -25,23 +25,14 @@ export interface Key {
   press?(view: View, hands: KeyHands, e: KeyboardEvent): boolean | void;
 }
 
-const storageKey = "ql-keys";
+export const lettersStorageKey = "ql-keys";
 
 /** Whether single-character shortcuts are enabled. */
 export function lettersOn(): boolean {
   try {
-    return localStorage.getItem(storageKey) !== "off";
+    return localStorage.getItem(lettersStorageKey) !== "off";
   } catch {
     return true;
-  }
-}
-
-export function setLettersOn(on: boolean): void {
-  try {
-    if (on) localStorage.removeItem(storageKey);
-    else localStorage.setItem(storageKey, "off");
-  } catch {
-    // Without storage, the shortcuts stay enabled.
   }
 }
 

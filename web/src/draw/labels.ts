@@ -4,7 +4,7 @@
 import type { Decl } from "../bridge/schema";
 import { Words } from "../words/drawing";
 import { textWidth } from "./measure";
-import { spotOf } from "./message";
+import { spotOf } from "./message-spot";
 import type { Place, Plan } from "./places";
 import { around, covered, outsideBy, overlap, type Box, type Stroke } from "./room";
 
