@@ -72,7 +72,7 @@
 //	counters: [Failover time]            the counters to show, by label; [] for none; default: all. See "Text beside its figure"
 //	hide:    [Logs, legend]              what to leave out of the stage; see below
 //	tools:   [crash, cut, heal]          actions and protocol commands that the reader can use; default: none. cut also enables
-//	                                     partition and drawing a line between nodes; every other word enables only itself
+//	                                     partition, isolate and drawing a line; every other word enables only itself
 //	acts:                                buttons, with or without tools
 //	  - label: Crash n1
 //	    do: crash n1                     an action line, or a list of them

@@ -26,9 +26,10 @@ var deedsOfAll = []deed{
 	{thing: "n2", line: "resume n2", tool: "Resume", row: "Resume", key: "p", after: true},
 	{thing: "n2", line: "skew n2 rate=150%", tool: "Skew", row: "Skew its clock", submit: "Skew", key: "s"},
 	{thing: "n2", line: "lose n2", tool: "Wipe disk", row: "Wipe its disk"},
-	{thing: "n2", line: "partition n2 | n1 n3", tool: "Cut", row: "Isolate", key: "x"},
+	{thing: "n2", line: "isolate n2", tool: "Cut", row: "Isolate", key: "x"},
+	{thing: "n2", line: "heal", row: "Reconnect", key: "x", after: true},
 	{thing: "n2", line: "hold from=n2", tool: "Hold", row: "Hold outgoing messages", key: "h"},
-	{thing: "n2", line: "release from=n2", row: "", key: "h", after: true},
+	{thing: "n2", line: "release from=n2", row: "Release outgoing messages", key: "h", after: true},
 	{thing: "n2", line: "manual n2 on", row: "Step manually"},
 	{thing: "n3", line: "command n3 acquire", row: "acquire"},
 	{thing: "n3", line: "load n3 acquire think=100ms", row: "Repeat acquire", submit: "Start the acquire workload"},
@@ -83,6 +84,9 @@ func byMouse(p *tab, d deed) {
 		if get[bool](p, `!menu()`) {
 			p.choose(d.thing, p.clickAt)
 		}
+		if p.isUnderMore(d.row) {
+			p.click(`row('More')`)
+		}
 		p.click(`row(` + text(d.row) + `)`)
 	}
 	if d.submit != "" {
@@ -92,6 +96,9 @@ func byMouse(p *tab, d deed) {
 
 func byTouch(p *tab, d deed) {
 	p.choose(d.thing, p.touch)
+	if p.isUnderMore(d.row) {
+		p.tap(`row('More')`)
+	}
 	p.tap(`row(` + text(d.row) + `)`)
 	if d.submit != "" {
 		p.tap(`$$('.ql-menu form button').find(b => b.checkVisibility() && b.textContent === ` + text(d.submit) + `)`)
@@ -105,7 +112,10 @@ func byKeyboard(p *tab, d deed) {
 		p.press(d.key)
 	} else {
 		p.press(kb.Enter)
-		p.until("what can be done is open", `menu()`)
+		if p.isUnderMore(d.row) {
+			p.walk(kb.ArrowDown, `row('More') === lab.shadowRoot.activeElement`)
+			p.press(kb.Enter)
+		}
 		p.walk(kb.ArrowDown, `row(`+text(d.row)+`) === lab.shadowRoot.activeElement`)
 		p.press(kb.Enter)
 	}
@@ -114,6 +124,13 @@ func byKeyboard(p *tab, d deed) {
 		p.walk(kb.Tab, `lab.shadowRoot.activeElement.textContent === `+text(d.submit))
 		p.press(kb.Enter)
 	}
+}
+
+// isUnderMore waits for a menu, and reports whether it hides a row.
+func (p *tab) isUnderMore(row string) bool {
+	p.Helper()
+	p.until("what can be done is open", `menu()`)
+	return get[bool](p, `!row(`+text(row)+`)`)
 }
 
 // choose presses a thing of the cluster.
@@ -183,9 +200,6 @@ func TestEveryDeedIsTheSameLineByMouseTouchAndKeyboardAndIsUndoneByAStepBack(t *
 			p := twoAsk(t, h.sight)
 			start, hash := get[int](p, `shown()`), get[string](p, `fig().dataset.hash`)
 			for i, d := range deedsOfAll {
-				if d.row == "" && h.name != "keyboard" {
-					continue
-				}
 				before := get[int](p, `shown()`)
 				h.do(p, d)
 				p.until(d.line+" is done", `shown() > `+itoa(before)+``)

@@ -54,7 +54,8 @@ func TestRegionsCanBeCrashedRestartedAndIsolatedWithAnyInputDevice(t *testing.T)
 			for _, d := range []deed{
 				{thing: "eu", line: "crash eu", row: "Crash", key: "k"},
 				{thing: "eu", line: "restart eu", row: "Restart", key: "k"},
-				{thing: "eu", line: "partition eu | us n5", row: "Isolate", key: "x"},
+				{thing: "eu", line: "isolate eu", row: "Isolate", key: "x"},
+				{thing: "eu", line: "heal", row: "Reconnect", key: "x"},
 				{thing: "n2", line: "region asia n2", row: "Move n2 to asia"},
 			} {
 				h.do(p, d)

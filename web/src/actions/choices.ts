@@ -3,22 +3,23 @@
 
 import type { CommandDecl, NodeFrame } from "../bridge/schema";
 import { labelOf } from "../draw/index";
-import { isCut, isolation, later, may, inFlight } from "./toolbar-actions";
+import { isCut, isIsolated, isolation, later, may, inFlight } from "./toolbar-actions";
 import { fill, h } from "../dom/dom";
 import type { IconName } from "../draw/index";
 import type { Ref } from "../view/scene";
 import type { FormField } from "./fields";
 import { inboxRows } from "./inbox";
 import type { Choice } from "./menu";
-import { more, moreOf } from "./more";
+import { more, moreOf, speedChoice } from "./more";
 import { scenarioOf } from "../engine/program";
+import { parseMoment } from "../engine/time";
 import { value, words, quoted } from "../syntax/scenario-lines";
 import { toggles } from "./toggles";
-import { hasFlag, isDown, nodeFrame, members, type Hands, type SheetName, type View } from "../view/view";
+import { hasFlag, isDown, nodeFrame, members, regionFrame, type Hands, type SheetName, type View } from "../view/view";
 import { Words } from "../words/hands";
 import * as Say from "../words/hands";
 
-type Row = Choice & { line: string; label: string };
+type Row = Extract<Choice, { line: string }>;
 
 const row = (label: string, icon: IconName, line: string, more: { key?: string; detail?: string } = {}): Row => ({ label, icon, line, ...more });
 
@@ -59,7 +60,7 @@ export function choicesOf(name: Exclude<SheetName, "break" | "until" | "branch">
 export function choicesFor(ref: Ref, view: View, hands: Hands): Choice[] {
   switch (ref.kind) {
     case "node":
-      return allowed(nodeChoices(ref.id, view, hands), view);
+      return nodeChoices(ref.id, view, hands);
     case "message":
       return allowed(messageChoices(ref.id, view, hands), view);
     case "link":
@@ -78,29 +79,73 @@ function allowed(choices: readonly Choice[], view: View): Choice[] {
 /** A node's ID with its status, for a menu item. */
 const withStatus = (n: NodeFrame, { decl }: View): string => (n.status && !hasFlag(n, "crashed") ? `${n.id}, ${labelOf(decl.statuses, n.status)}` : n.id);
 
+/** A node's menu shows this many actions, and the rest under "More". A client's commands may take some of them. */
+const actionsShown = 5, commandsShown = 2;
+
 function nodeChoices(id: string, view: View, hands: Hands): Choice[] {
   const n = nodeFrame(view, id), up = n && !isDown(n);
   const inbox = inboxRows(n, view, (line) => void hands.act(line));
-  return [
-    ...(inbox.length ? [{ element: h("ul", { class: "inbox" }, ...inbox) }, "rule" as const] : []),
-    // For a client, commands come first. For a server, faults do.
-    ...(up && n.outside ? commandsOf(view, [n], true) : []),
+  const commands = up ? commandsOf(view, [n], true) : [], leading = n?.outside ? commands.splice(0, commandsShown) : [];
+  const switches = n ? toggles(n, view) : [], manual = switches.filter((t) => t.line.startsWith("manual "));
+  const hold = holdRow(view, `from=${id}`, Words.holdWhatItSends, Words.releaseWhatItSends, { key: "h" });
+  const byHand = hasFlag(n, "manual"), slow = hasFlag(n, "slow"), held = hold.icon === "release", speed = n ? [speedChoice(n)] : [];
+  // The repair of a fault that is in effect is listed before the rarer faults.
+  const all = allowed([
+    ...leading,
+    ...switches.filter((t) => !manual.includes(t)),
+    ...networkRows(id, view),
+    ...(slow ? speed : []),
+    ...(held ? [hold] : []),
+    ...(byHand ? manual : []),
+    ...(up ? clockRepair(id, view) : []),
+    ...(slow ? [] : speed),
+    row(Words.loseItsDisk, "disk", `lose ${id}`, { detail: up ? Words.andCrash : "" }),
+    // By default, a crash loses unsynced writes.
+    ...(up && hasFlag(n, "unsynced") ? [row(Words.crashKept, "crash", `crash ${id} disk=kept`), row(Words.crashTorn, "crash", `crash ${id} disk=torn`)] : []),
+    ...(held ? [] : [hold]),
+    ...(up ? [{ ...skewForm(view, [], `skew ${id}`), folded: true, title: Words.skewItsClock, icon: "skew" as const }] : []),
+    ...(byHand ? [] : manual),
     "rule",
     ...regionRows(view, id),
     "rule",
-    ...(n ? toggles(n, view) : []),
-    // By default, a crash loses unsynced writes.
-    ...(up && hasFlag(n, "unsynced") ? [row(Words.crashKept, "crash", `crash ${id} disk=kept`), row(Words.crashTorn, "crash", `crash ${id} disk=torn`)] : []),
+    ...commands,
     "rule",
-    row(Words.cutItOff, "cut", isolation(id, view), { key: "x", detail: Words.fromEveryOtherNode }),
-    row(Words.holdWhatItSends, "hold", `hold from=${id}`, { key: "h" }),
-    row(Words.loseItsDisk, "disk", `lose ${id}`, { detail: up ? Words.andCrash : "" }),
-    ...(up ? [{ ...skewForm(view, [], `skew ${id}`), folded: true, title: Words.skewItsClock, icon: "skew" as const }] : []),
-    "rule",
-    ...(up && !n.outside ? commandsOf(view, [n], true) : []),
     ...(n ? moreOf(n, view) : []),
+  ], view);
+  const firstHidden = all.filter((c) => c !== "rule")[actionsShown], end = firstHidden ? all.indexOf(firstHidden) : all.length;
+  return [
+    ...(inbox.length ? [{ element: h("ul", { class: "inbox" }, ...inbox) }, "rule" as const] : []),
+    ...all.slice(0, end),
+    ...(firstHidden ? [{ more: all.slice(end) }] : []),
   ];
 }
+
+/** The items that isolate a node or a region, and that end its cuts. No action heals only one node's links. */
+function networkRows(id: string, view: View): Row[] {
+  const own = [id, ...(regionFrame(view, id)?.nodes ?? [])], cuts = view.frame.links?.filter((l) => l.state === "cut") ?? [];
+  const ownCuts = cuts.filter((l) => own.includes(l.from) || own.includes(l.to));
+  const isolated = isIsolated(id, view), heal = ownCuts.length === cuts.length && isolated ? Words.reconnect : Words.healEverything;
+  if (isolated) return [row(heal, "heal", "heal", { key: "x" })];
+  const isolate = row(Words.cutItOff, "cut", isolation(id, view), { key: "x", detail: Words.fromEveryOtherNode });
+  return ownCuts.length ? [isolate, row(heal, "heal", "heal")] : [isolate];
+}
+
+/** The item that holds the messages that match a filter or, if they are held, releases them. */
+function holdRow(view: View, filter: string, hold: string, release: string, more: { key?: string } = {}): Row {
+  return view.frame.rules?.includes(`hold ${filter}`) ? row(release, "release", `release ${filter}`, more) : row(hold, "hold", `hold ${filter}`, more);
+}
+
+/** The item that takes back the changes to a node's clock, if any is left. The time that a wrong rate has gained or lost stays. */
+function clockRepair(id: string, { run, k }: View): Row[] {
+  const lines = run.actions.filter((event) => event <= k).map((event) => words(run.event(event)?.x ?? ""));
+  const skews = lines.filter(([verb, node]) => verb === "skew" && node === id);
+  const rate = skews.map((all) => value(all, "rate")).findLast(Boolean) ?? "100%";
+  const offset = skews.reduce((sum, all) => sum + signedDuration(value(all, "offset") ?? ""), 0);
+  const changes = `${rate === "100%" ? "" : " rate=100%"}${offset ? ` offset=${-offset}us` : ""}`;
+  return changes ? [row(Words.correctItsClock, "skew", `skew ${id}${changes}`)] : [];
+}
+
+const signedDuration = (text: string): number => (text.startsWith("-") ? -1 : 1) * (parseMoment(text.replace(/^[-+]/, ""))?.t ?? 0);
 
 /** Nodes to crash, leader first, followed by nodes to restart. */
 function crashChoices(view: View): Choice[] {
@@ -303,8 +348,8 @@ function linkChoices(from: string, to: string, view: View): Choice[] {
     row(Words.makeItLossy, "lossy", `link ${from} ${to} loss=50% both=true`, { detail: Words.halfIsLost }),
     { ...linkForm(view, [], `link ${from} ${to}`), title: Words.itsOwnValues, icon: "slow", folded: true },
     "rule",
-    row(Say.holdTo(from, to), "hold", `hold from=${from} to=${to}`, { key: "h" }),
-    row(Say.holdTo(to, from), "hold", `hold from=${to} to=${from}`),
+    holdRow(view, `from=${from} to=${to}`, Say.holdTo(from, to), Say.releaseTo(from, to), { key: "h" }),
+    holdRow(view, `from=${to} to=${from}`, Say.holdTo(to, from), Say.releaseTo(to, from)),
   ];
 }
 
@@ -363,7 +408,7 @@ function cutChoices(view: View, hands: Hands): Choice[] {
     "rule",
     ...(cutting ? [{ label: Words.drawLine, icon: "draw" as const, pick: () => hands.draw() }] : []),
     ...(ids.length > 2 ? [row(`${minority.join(" ")} | ${majority.join(" ")}`, "cut", `partition ${minority.join(" ")} | ${majority.join(" ")}`, { detail: Words.twoSides })] : []),
-    ...all.map((n) => row(Say.cutOff(withStatus(n, view)), "cut", isolation(n.id, view))),
+    ...all.filter((n) => !isIsolated(n.id, view)).map((n) => row(Say.cutOff(withStatus(n, view)), "cut", isolation(n.id, view))),
     "rule",
     ...(ids.length > 2 ? [{
       title: Words.pickGroups, icon: "cut" as const, folded: true, submit: Words.cut,

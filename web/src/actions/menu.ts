@@ -38,6 +38,7 @@ export type Choice =
   | (Form & { line(words: string): string })
   | (Form & { run(words: string): Promise<string | undefined> })
   | { element: HTMLElement }
+  | { more: readonly Choice[] }
   | "rule";
 
 const helpLine = (text?: string): HTMLElement | null => (text ? h("span", { class: "dim below" }, ` ${text}`) : null);
@@ -135,6 +136,7 @@ export class Menu {
   #choice(c: Choice, nodes: Nodes): HTMLElement {
     if (c === "rule") return h("div", { class: "sep" });
     if ("element" in c) return c.element;
+    if ("more" in c) return this.#more(c.more, nodes);
     if ("form" in c) return this.#form(c, nodes);
     const pick = (): void => {
       if (!c.stays) this.close(true);
@@ -148,6 +150,18 @@ export class Menu {
       h("span", {}, named(c.label, nodes), c.detail ? h("span", { class: "dim" }, named(` ${c.detail}`, nodes)) : null, helpLine(c.help)),
       c.key ? h("kbd", { class: "ql-key" }, c.key) : null,
     );
+  }
+
+  /** A button that gives way to further items. Their keys work while they are hidden. */
+  #more(choices: readonly Choice[], nodes: Nodes): HTMLElement {
+    const rest = h("div", { hidden: true }, ...choices.map((c) => this.#choice(c, nodes)));
+    const unfold = (): void => {
+      rest.hidden = false;
+      rest.querySelector<HTMLElement>(".ql-choice, summary")?.focus();
+      button.remove();
+    };
+    const button = h("button", { type: "button", class: "ql-choice", click: unfold }, icon("more"), h("span", {}, Words.more));
+    return h("div", {}, button, rest);
   }
 
   #form(c: Extract<Choice, { form: readonly FormField[] }>, nodes: Nodes): HTMLElement {

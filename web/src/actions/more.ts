@@ -30,13 +30,12 @@ export function more(view: View): Choice[] {
 
 /** The same actions for one node. */
 export function moreOf(n: NodeFrame, view: View): Choice[] {
-  return [
-    ...(hasFlag(n, "crashed") ? [] : loadForms(view, [n])),
-    hasFlag(n, "slow") ? { label: Words.asFastAsOthers, icon: "slow", line: `slow ${n.id} speed=100%` } : slowForm(n),
-    chooseForm([], `choose ${n.id}`),
-    removeChoice(n, Words.removeIt),
-  ];
+  return [...(hasFlag(n, "crashed") ? [] : loadForms(view, [n])), chooseForm([], `choose ${n.id}`), removeChoice(n, Words.removeIt)];
 }
+
+/** The item that slows a node down, or restores its speed. */
+export const speedChoice = (n: NodeFrame): Choice =>
+  hasFlag(n, "slow") ? { label: Words.asFastAsOthers, icon: "heal", line: `slow ${n.id} speed=100%` } : slowForm(n);
 
 /** An "add" item for each role that is below its maximum size. */
 function addChoices({ decl, frame }: View): Choice[] {

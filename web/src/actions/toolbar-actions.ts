@@ -26,10 +26,10 @@ export interface FaultTool {
   helps?(view: View): boolean;
 }
 
-/** Whether the figure allows a verb at all; a lesson lists those that it does. Allowing "cut" also allows "partition". */
+/** Whether the figure allows a verb at all; a lesson lists those that it does. Allowing "cut" also allows "partition" and "isolate". */
 export function offers({ tools, decl }: View, verb: string): boolean {
   if (!tools || tools.has(verb)) return true;
-  return verb === "partition" ? tools.has("cut") : verb === "command" && (decl.commands ?? []).some((c) => tools.has(c.name));
+  return verb === "partition" || verb === "isolate" ? tools.has("cut") : verb === "command" && (decl.commands ?? []).some((c) => tools.has(c.name));
 }
 
 /** Whether the user may apply an action line now. A challenge has a budget for each verb and forbids lines that name a locked node. */
@@ -67,18 +67,33 @@ export const isCut = (view: View, a: string, b: string): boolean => view.frame.l
 /** The delay that one click adds to a message. */
 export const later = "20ms";
 
-/** The action line that isolates a node or a region. */
+/** What a node or a region has links to: the other nodes, or the other regions and the nodes outside all of them. */
+function peersOf(id: string, view: View): string[] {
+  const regions = regionFrame(view, id) ? (view.frame.regions ?? []) : [], placed = regions.flatMap((r) => r.nodes);
+  return [...regions.filter((r) => r.nodes.length).map((r) => r.name), ...view.frame.nodes.map((n) => n.id)].filter((n) => n !== id && !placed.includes(n));
+}
+
+/** Whether all links of a node or a region are cut. To a node outside all regions, only a region's nodes have links. */
+export function isIsolated(id: string, view: View): boolean {
+  const own = [id, ...(regionFrame(view, id)?.nodes ?? [])], peers = peersOf(id, view);
+  return peers.length > 0 && peers.every((peer) => own.some((n) => isCut(view, n, peer) && isCut(view, peer, n)));
+}
+
+/**
+ * The action line that isolates a node or a region. A challenge may have no budget for isolate, and a room's stored build may not know
+ * it. A partition heals the links within each group, so there each isolated peer is a group of its own.
+ */
 export function isolation(id: string, view: View): string {
-  const region = regionFrame(view, id), regions = view.frame.regions ?? [];
-  const others = region ? regions.filter((r) => r !== region && r.nodes.length).map((r) => r.name) : [], placed = new Set(region ? regions.flatMap((r) => r.nodes) : [id]);
-  return `partition ${id} | ${[...others, ...view.frame.nodes.map((n) => n.id).filter((n) => !placed.has(n))].join(" ")}`;
+  if (may(view, "isolate") && !view.session.engine.build) return `isolate ${id}`;
+  const peers = peersOf(id, view), apart = peers.filter((peer) => isIsolated(peer, view));
+  return `partition ${[id, peers.filter((peer) => !apart.includes(peer)).join(" "), ...apart].filter(Boolean).join(" | ")}`;
 }
 
 function cutLine(view: View): string | undefined {
   const ref = targetOf(view);
   switch (ref?.kind) {
     case "node":
-      return view.frame.links?.some((l) => l.state === "cut" && l.from === ref.id) ? "heal" : isolation(ref.id, view);
+      return isIsolated(ref.id, view) ? "heal" : isolation(ref.id, view);
     case "link":
       return isCut(view, ref.from, ref.to) || isCut(view, ref.to, ref.from) ? `heal ${ref.from} ${ref.to}` : `cut ${ref.from} ${ref.to} both=true`;
     case "message": {
@@ -135,7 +150,7 @@ export const faultTools: readonly FaultTool[] = [
   { name: "skew", icon: "skew", on: "node", key: "s", says: Words.keySkew, verbs: ["skew"], label: fixedLabel(Words.skew), line: () => undefined },
   { name: "region", icon: "place", on: "node", verbs: ["region"], label: fixedLabel(Words.place), line: () => undefined, there: offersRegions },
   { name: "lose", icon: "disk", on: "node", verbs: ["lose"], label: fixedLabel(Words.loseDisk), line: forNode((n) => `lose ${n.id}`) },
-  { name: "cut", icon: "cut", on: "link", key: "x", says: Words.keyCut, verbs: ["cut", "partition"], label: fixedLabel(Words.cut), line: cutLine, helps: hasSeveralNodes },
+  { name: "cut", icon: "cut", on: "link", key: "x", says: Words.keyCut, verbs: ["cut", "partition", "isolate"], label: fixedLabel(Words.cut), line: cutLine, helps: hasSeveralNodes },
   {
     name: "heal", icon: "heal", on: "link", verbs: ["heal"], label: fixedLabel(Words.heal), line: () => "heal",
     helps: (v) => v.frame.links?.some((l) => l.state === "cut") ?? false,

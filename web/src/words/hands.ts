@@ -61,6 +61,10 @@ export enum Words {
   crashKept = "Crash, keeping unsynced writes",
   crashTorn = "Crash with a torn write",
   cutItOff = "Isolate",
+  reconnect = "Reconnect",
+  releaseWhatItSends = "Release outgoing messages",
+  correctItsClock = "Correct its clock",
+  more = "More",
   putThere = "Move",
   anotherNode = "Another node",
   fromEveryOtherNode = "from all other nodes",
@@ -141,6 +145,7 @@ export const restart = (node: Put): string => `Restart ${node}`;
 export const resume = (node: Put): string => `Resume ${node}`;
 export const pause = (node: Put): string => `Pause ${node}`;
 export const holdTo = (kind: Put, to: Put): string => `Hold ${kind} to ${to}`;
+export const releaseTo = (from: Put, to: Put): string => `Release ${from} to ${to}`;
 export const holdEvery = (kind: Put): string => `Hold every ${kind}`;
 export const cutToOnly = (from: Put, to: Put): string => `Cut ${from} to ${to} only`;
 export const elsewhere = (help: Put, usual: Put): string => `${help}; default ${usual}`;
