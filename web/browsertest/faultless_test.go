@@ -106,7 +106,7 @@ func figures() []state {
 		{name: "an end card", path: "/play/raft?incident=isolate-the-leader", sizes: both, reach: func(p *tab) {
 			p.until("the story has its end", `lab.figure.shown()?.story?.end`)
 			p.run(`lab.figure.seek(lab.figure.shown().story.end)`)
-			p.until("its steps are listed", `$('.end-card .steps li')`)
+			p.until("its steps are listed", `$('.end-card .steps ol:not([aria-busy]) li')`)
 		}},
 		{name: "the canvas", path: "/design", sizes: both, reach: func(p *tab) { p.until("it has run", designReady) }},
 		{name: "the canvas with a sheet", path: "/design?from=" + checkout, sizes: both, over: true, reach: (*tab).openCheckout},

@@ -98,7 +98,7 @@ func TestALinkStartsAnIncidentWhoseEndCardExplainsIt(t *testing.T) {
 	p.must("it replaces the sidebar, and nothing else", `!$('.incidents').checkVisibility() && ['.answer', '.scoreboard', '.narr'].every(onScreen)`)
 	p.must("screen readers hear its title", `$('.told > [role=status]:last-child').textContent.includes($('.answer h2').textContent.replace(/\.$/, ''))`)
 	p.must("it leads on", `$('.next a[data-kind=lesson]') && button('Copy link')`)
-	p.until("its steps are pinned", `$$('.steps li').length >= 3 && $$('.callout').length > 0 && !$('.callout.is-lit')`)
+	p.until("its steps are pinned", `$$('.steps ol:not([aria-busy]) li').length >= 3 && $$('.callout').length > 0 && !$('.callout.is-lit')`)
 
 	p.run(`$('.steps ol').style.paddingBottom = '600px'`)
 	p.until("its main choice comes first, and stays in view however long the card is", `$('.choices > :first-child').matches('.main') && onScreen('.choices > .main')`)
@@ -142,7 +142,7 @@ func TestTimeInDoubtFollowsThePlayhead(t *testing.T) {
 	p := figure(t, "/play/twophase", sight{width: 1366, height: 768, theme: "light", calm: true})
 	p.run(sandboxHelpers)
 	p.click(`usable('Kill the coordinator')`)
-	p.until("the incident has started", `lab.figure.shown().story?.outcome?.steps`)
+	p.until("the incident has started", `(o => o?.steps && !o.pending)(lab.figure.shown().story?.outcome)`)
 	// The participants vote at the first step. Nothing happens between 2.3 s and 2.4 s later.
 	for _, c := range [][2]string{{"2_300_000", "2.3 s"}, {"2_400_000", "2.4 s"}} {
 		p.run(`lab.figure.player.pause(); lab.figure.seek(lab.figure.shown().story.outcome.steps[0].t + ` + c[0] + `)`)

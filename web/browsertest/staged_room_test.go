@@ -76,6 +76,7 @@ func TestAPausedRoomShowsASandboxsEndCardUnlessAPollIsOpen(t *testing.T) {
 		p.must("it offers no rerun or repair", `!$('.end-card .next').checkVisibility()`)
 	}
 	teacher.must("it is above the room's panels", card+`.getBoundingClientRect().bottom < innerHeight`)
+	ana.until("the steps name the crash", `/crashes/.test($('.steps ol:not([aria-busy])')?.innerText)`)
 	ana.click(`$('.end-card .steps button')`)
 	ana.until("a step moves Ana's view, and the card stays", `!lab.room.following && $('.end-card .steps [aria-current]')`)
 

@@ -32,8 +32,17 @@ type playback struct {
 	Stopped                           bool
 }
 
-// play runs sandboxes.ts, and answers its requests to the engines.
 func play(t *testing.T, sandboxes []sandbox) map[string]playback {
+	t.Helper()
+	results := runScript[map[string]playback](t, "sandboxes.ts", sandboxes)
+	if len(results) != len(sandboxes) {
+		t.Fatalf("played %d of %d sandboxes", len(results), len(sandboxes))
+	}
+	return results
+}
+
+// runScript runs a script on the files of its input and its results, and answers its requests to the engines.
+func runScript[T any](t *testing.T, source string, input any) (results T) {
 	t.Helper()
 	prereq.Require(t, prereq.Node)
 	must := func(err error) {
@@ -44,8 +53,8 @@ func play(t *testing.T, sandboxes []sandbox) map[string]playback {
 	}
 	dir := t.TempDir()
 	script, in, out := filepath.Join(dir, "play.mjs"), filepath.Join(dir, "in.json"), filepath.Join(dir, "out.json")
-	bundle := testkit.Bundle(t, api.BuildOptions{EntryPoints: []string{"sandboxes.ts"}, Format: api.FormatESModule, Platform: api.PlatformNode})
-	list, err := json.Marshal(sandboxes)
+	bundle := testkit.Bundle(t, api.BuildOptions{EntryPoints: []string{source}, Format: api.FormatESModule, Platform: api.PlatformNode})
+	list, err := json.Marshal(input)
 	must(err)
 	must(os.WriteFile(script, bundle[0].Contents, 0o600))
 	must(os.WriteFile(in, list, 0o600))
@@ -70,11 +79,7 @@ func play(t *testing.T, sandboxes []sandbox) map[string]playback {
 	}
 	written, err := os.ReadFile(out)
 	must(err)
-	var results map[string]playback
 	must(json.Unmarshal(written, &results))
-	if len(results) != len(sandboxes) {
-		t.Fatalf("played %d of %d sandboxes", len(results), len(sandboxes))
-	}
 	return results
 }
 

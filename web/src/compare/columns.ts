@@ -15,7 +15,7 @@ import { SpaceTime } from "../figure/spacetime";
 import { Cluster } from "../figure/cluster";
 import { approximateFrame, type Hands, type Part, type View } from "../view/view";
 import { Chapters } from "../story/chapters";
-import { storyUpTo, type PacedStory } from "../view/paced";
+import { endingOf, storyUpTo, type PacedStory } from "../view/paced";
 import { Scoreboard } from "../story/scoreboard";
 import { Teller } from "../playback/teller";
 
@@ -147,10 +147,11 @@ export class OtherRun {
     if (!known || known.judging) this.#fetch(session, k);
     const frame = approximateFrame(this.#frame, session.run, k);
     const { gate = Infinity } = view, run = this.#veil.run(session.run, gate < Infinity ? session.run.countAt(gate) : Infinity);
+    const story = this.#story(view, session), ending = view.ending && story?.end === view.t ? endingOf(story) : undefined;
     return {
       ...view, session, run, decl: session.decl, k, frame, before: undefined, chosen: undefined, focus: undefined,
       lit: undefined, causes: new Set(), consequences: new Set(), end: Math.min(session.now, gate), wanted: Math.min(session.wanted, gate),
-      nodes: new Set(frame.nodes.map((n) => n.id)), mine: new Set(), story: this.#story(view, session), ending: undefined, callouts: undefined,
+      nodes: new Set(frame.nodes.map((n) => n.id)), mine: new Set(), story, ending, callouts: undefined,
     };
   }
 

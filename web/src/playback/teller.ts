@@ -2,7 +2,6 @@
 
 import type { FixSearch, Story } from "../bridge/schema";
 import type { Session } from "../engine/session";
-import { elapsed } from "../engine/time";
 import type { Ending, PacedStory, Totals } from "../view/paced";
 import { plan } from "./pacing";
 
@@ -39,6 +38,8 @@ export class Teller {
   #fetchedAt = 0;
   #fetching: Promise<void> | undefined;
   #fix: FixSearch | undefined;
+  /** The latest story whose pending steps have been asked for. */
+  #completing: PacedStory | undefined;
 
   constructor(private readonly session: Session, readonly telling: Telling, private readonly changed: () => void) {}
 
@@ -47,13 +48,11 @@ export class Teller {
     return !this.stale && this.#edits === this.session.edits;
   }
 
-  /** The totals at the end of the story, with their running clocks read there. */
+  /** The totals at the end of the story. */
   async totals(): Promise<Totals | undefined> {
-    const { session } = this, end = this.story?.end;
+    const { session } = this, { end, outcome } = this.story ?? {};
     if (end === undefined) return undefined;
-    const totals: Totals = await session.frame(session.run.countAt(end));
-    const counters = totals.counters?.map((c) => (c.since === undefined ? c : { ...c, value: elapsed(c.since, end) }));
-    return counters ? { ...totals, counters } : totals;
+    return outcome?.counters ? outcome : session.frame(session.run.countAt(end));
   }
 
   /** Brings the story up to date. It is cheap if nothing has changed. hidden: the reader may see none of it. */
@@ -97,6 +96,22 @@ export class Teller {
     this.#fetching = undefined;
     this.#fetchedAt = performance.now();
     if (key === this.#key) [this.story, this.stale] = [story && this.#paced(story, limit), false];
+    // A sandbox always plays on to its card, so the steps can be ready by then.
+    if (telling.sandbox) void this.#completeSteps();
+    this.changed();
+  }
+
+  /** Continues the reruns that find the faults among the outcome's steps. Only their final result is published. */
+  async #completeSteps(): Promise<void> {
+    const { session, story } = this, outcome = story?.outcome;
+    if (!story || !outcome?.pending || story === this.#completing) return;
+    this.#completing = story;
+    let told: Story | undefined;
+    do {
+      told = await session.ask(`story ${session.id}`).catch(() => undefined);
+      if (story !== this.story || !this.current) return;
+    } while (told?.more === true || told?.outcome?.pending);
+    this.story = { ...story, outcome: told?.outcome ?? { ...outcome, pending: false } };
     this.changed();
   }
 
@@ -110,11 +125,14 @@ export class Teller {
     return limit ? { chapters, ticks, stretches, pauses: story.pauses ?? [] } : { ...story, chapters, stretches, last: run.countAt(end) };
   }
 
-  /** The content of the end card. The first call starts the search for a fix. */
+  /** The content of the end card. The first call starts the searches for its faults and for a fix. */
   ending(): Ending | undefined {
     const outcome = this.story?.outcome;
     if (!outcome) return undefined;
-    if (!this.#fix && this.telling.fixes && outcome.verdict && outcome.verdict !== "good") void this.#findFix();
+    void this.#completeSteps();
+    // A room's stored build may be older than fixable.
+    const fixable = outcome.fixable ?? (outcome.verdict ?? "good") !== "good";
+    if (!this.#fix && this.telling.fixes && fixable) void this.#findFix();
     return { outcome, fix: this.#fix?.fix, reruns: this.#fix?.says, was: this.was };
   }
 

@@ -55,12 +55,13 @@ export class RoomStory {
     const { mirror, figure } = this, k = this.#reached, paused = this.#paused, edits = this.#edits, start = performance.now();
     // A phone shows the figure in one of its tabs. Opening that tab redraws it, which asks again.
     const visible = figure.element.clientWidth > 0;
+    const kind = mirror.planned ? " planned" : isSandboxRun(mirror) ? " sandbox" : "";
+    const options = `${kind} upto=${k}${paused === undefined ? "" : ` paused=${paused}`}`;
+    // The room goes on without a story. If the engine has died, the next frame request reports it.
+    const ask = (): Promise<Story | undefined> => mirror.ask(`story ${mirror.id}${options}`).catch(() => undefined);
     let story: Story | undefined;
     if (visible) {
-      const kind = mirror.planned ? " planned" : isSandboxRun(mirror) ? " sandbox" : "";
-      const options = `${kind} upto=${k}${paused === undefined ? "" : ` paused=${paused}`}`;
-      // The room goes on without a story. If the engine has died, the next frame request reports it.
-      do story = await mirror.ask(`story ${mirror.id}${options}`).catch(() => undefined);
+      do story = await ask();
       while (story?.more && edits === mirror.edits);
     }
     const now = performance.now();
@@ -70,8 +71,22 @@ export class RoomStory {
     if (edits === mirror.edits) {
       const ending = story?.outcome && { outcome: story.outcome, last: k };
       [this.#story, this.#fetched, this.#fetchedPaused] = [story && { chapters: story.chapters, ticks: story.ticks, stretches: [], ...ending }, k, paused];
+      void this.#completeSteps(ask);
     }
     figure.redraw();
+  }
+
+  /** Continues the reruns that find the faults among the outcome's steps. Only their final result is published. */
+  async #completeSteps(ask: () => Promise<Story | undefined>): Promise<void> {
+    const story = this.#story, outcome = story?.outcome, edits = this.#edits;
+    if (!story || !outcome?.pending) return;
+    let told: Story | undefined;
+    do {
+      told = await ask();
+      if (story !== this.#story || edits !== this.mirror.edits) return;
+    } while (told?.more === true || told?.outcome?.pending);
+    this.#story = { ...story, outcome: told?.outcome ?? { ...outcome, pending: false } };
+    this.figure.redraw();
   }
 }
 

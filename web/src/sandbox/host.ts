@@ -4,9 +4,9 @@ import type { DialogHost } from "../configuration/host";
 import type { HiddenFuture } from "../figure/hidden-future";
 import type { FigureOptions } from "../figure/options";
 import type { Hands } from "../view/view";
-import type { IncidentHost } from "../actions/incident";
+import type { RepairHost } from "../actions/repair";
 
-export interface SandboxHost extends DialogHost, IncidentHost, Pick<Hands, "vary" | "startOver"> {
+export interface SandboxHost extends DialogHost, RepairHost, Pick<Hands, "vary" | "startOver"> {
   readonly options: FigureOptions;
   readonly veil: Pick<HiddenFuture, "client">;
   /** False if another user's page restarts a shared run at its limit. */

@@ -20,6 +20,7 @@ class ShortCard {
   readonly element = h("div", { class: "end-card" }, this.#status, this.#buttons);
   #card: Card | undefined;
   #renderedKey = "";
+  #statusKey = "";
 
   constructor(private readonly hands: Hands, private readonly explanation: Explanation, private readonly brief: boolean) {}
 
@@ -31,15 +32,19 @@ class ShortCard {
     if (!card) {
       // Keep the focus in the figure when the button that has it goes away.
       buttons.querySelector(":focus")?.closest<HTMLElement>(".lab")?.focus({ preventScroll: true });
+      this.#statusKey = "";
       fill(this.#status);
       return fill(buttons);
     }
     const { outcome: { kind, verdict, label, title, text, why, steps = [] }, fix, reruns, step: index = -1 } = card, step = steps[index];
-    fill(this.#status,
+    // Steps that arrive late must not announce the card again.
+    const statusKey = [label, title, text, reruns, index, step?.text].join();
+    if (statusKey !== this.#statusKey) fill(this.#status,
       h("strong", {}, verdictIcon(verdict), h("span", {}, label && h("span", { class: "label" }, `${label}: `), richText(title, nodes))),
       step ? h("p", { class: "step" }, h("b", { class: "disc" }, String(index + 1)), " ", richText(step.text, nodes), " ", h("small", {}, moment(step.t)))
         : h("p", {}, richText(reruns ? `${text} ${reruns}` : text, nodes)),
     );
+    this.#statusKey = statusKey;
     // The fix arrives later than the card. Adding its button leaves the others, and the focus, where they are.
     const offer = (button: HTMLElement, name: string | false | undefined): void => {
       if (!name) return button.remove();

@@ -1,23 +1,25 @@
 // The full player's end card: the answer, the steps that led to it, and what to do next. It heads the side column, or follows the stage
 // where there is only one column.
 
+import type { Recovery } from "../bridge/schema";
 import { fill, h, setAttr, setText } from "../dom/dom";
 import { abroad } from "../dom/site";
 import { icon } from "../draw/index";
-import { moment } from "../engine/time";
 import { richText } from "../figure/narration";
 import type { Hands, Part, View } from "../view/view";
-import { incidentIcon, startIncident, type IncidentHost } from "../actions/incident";
+import { incidentIcon } from "../actions/incident";
+import { startRepair, type RepairHost } from "../actions/repair";
 import * as Say from "../words/end-card";
 import { Words } from "../words/end-card";
 import { rerunWith, Words as Story } from "../words/story";
 import type { Explanation } from "./explanation";
 import type { Card } from "../view/paced";
 import { relatedLinks } from "./related";
+import { StepList } from "./step-list";
 import { outcomeClasses, verdictIcon } from "./verdict";
 
 /** What the card needs from the figure, besides its commands. */
-interface Host extends IncidentHost {
+interface Host extends RepairHost {
   readonly element: HTMLElement;
   /** Why this user can't change the run; undefined if they can. */
   readonly refuses: string | undefined;
@@ -48,8 +50,8 @@ function centerIn(viewport: Element, element: Element): void {
 
 export class EndCard implements Part {
   readonly #answer = h("div", { class: "answer", tabindex: -1 });
-  readonly #steps = h("ol");
-  readonly #why = h("section", { class: "steps" }, h("h2", { class: "ql-h" }, Words.why, h("small", {}, Words.whyHint)), this.#steps);
+  readonly #steps = new StepList((index) => this.#go(index));
+  readonly #why = h("section", { class: "steps" }, h("h2", { class: "ql-h" }, Words.why, h("small", {}, Words.whyHint)), this.#steps.element);
   readonly #reruns = h("p", { class: "reruns" });
   readonly #fix = button("fix", () => this.#rerun());
   readonly #choices = h("div", { class: "choices" });
@@ -89,18 +91,23 @@ export class EndCard implements Part {
       if (oneColumn) scene.after(element);
       else side.prepend(element);
     }
-    const outcomeKey = JSON.stringify(card?.outcome) ?? "", stateKey = JSON.stringify([outcomeKey, card?.fix, card?.reruns, card?.step, card?.closed, replaces]);
+    // Steps that arrive late don't make it a new card.
+    const outcomeKey = card ? JSON.stringify({ ...card.outcome, steps: undefined, pending: undefined }) : "";
+    const stateKey = JSON.stringify([card?.outcome, card?.fix, card?.reruns, card?.step, card?.closed, replaces]);
     if (stateKey === this.#stateKey) return;
     const { activeElement } = element.getRootNode() as ShadowRoot, focused = activeElement?.closest(".end-card, .side, .shortcut") && activeElement;
     const closed = replaces && card?.closed === true, fresh = outcomeKey !== this.#outcomeKey;
     [this.#outcomeKey, this.#stateKey] = [outcomeKey, stateKey];
+    const restore = card && !fresh ? this.#holdChoices(oneColumn ? window : side) : undefined;
     element.hidden = this.banner.hidden = !card;
     this.#back.hidden = !replaces;
     side.classList.toggle("replaced", replaces && card !== undefined && !closed);
     setAttr(element, "class", `end-card full${card ? ` ended ${outcomeClasses(card.outcome)}` : ""}${closed ? " closed" : ""}`);
     if (card && fresh) this.#draw(card, view);
     if (card) this.#drawState(card, view);
-    else for (const e of [this.#answer, this.#steps, this.#choices, this.status]) fill(e);
+    else for (const e of [this.#answer, this.#choices, this.status]) fill(e);
+    this.#steps.update(view);
+    restore?.();
     const main = this.#choices.querySelector(".main"), name = main?.textContent ?? "";
     setText(this.shortcut, main === this.#fix && name.length > maxShortcutLength ? Words.rerunWithFix : name);
     this.shortcut.hidden = !main;
@@ -111,32 +118,38 @@ export class EndCard implements Part {
     if (focused && !focused.getClientRects().length) (!card ? this.host.element : closed ? this.#reopen : this.#answer).focus({ preventScroll: true });
   }
 
-  #draw({ outcome }: Card, { nodes, story, decl }: View): void {
-    const { hands } = this, { kind, verdict, label, title, text, why, steps = [], recover, compare } = outcome;
+  /**
+   * The steps and the fix arrive above the other choices. If the reader may be about to press one of those, this returns a function that
+   * scrolls them back to where they are now.
+   */
+  #holdChoices(scroller: Window | Element): (() => void) | undefined {
+    const last = this.#choices.lastElementChild, bottom = last?.getBoundingClientRect().bottom;
+    if (!last || !bottom) return undefined;
+    const foot = scroller instanceof Element ? scroller.getBoundingClientRect().bottom : innerHeight - covered;
+    const underFinger = matchMedia("(hover: none)").matches && (this.#choices.querySelector("button")?.getBoundingClientRect().top ?? foot) < foot;
+    if (!underFinger && !this.#next.matches(":hover")) return undefined;
+    return () => scroller.scrollBy({ top: (last.getBoundingClientRect().bottom || bottom) - bottom, behavior: "instant" });
+  }
+
+  #draw({ outcome }: Card, { nodes, decl }: View): void {
+    const { hands } = this, { kind, verdict, label, title, text, why, steps = [], pending, recover, compare } = outcome;
     fill(this.#answer, h("p", { class: "label" }, verdictIcon(verdict), label), h("h2", {}, richText(title, nodes)), text && h("p", {}, richText(text, nodes)));
     setText(this.status, [label, title, text].filter(Boolean).map((s) => s.replaceAll("`", "").replace(/\.$/, "")).join(". "));
     fill(this.#reopen, verdictIcon(verdict), h("span", {}, Say.showAnswer(label)), icon("right"));
-    fill(this.#steps, ...steps.map((step, i) => {
-      const now = !decl.recording && i === steps.length - 1 && step.event >= (story?.last ?? Infinity);
-      return h("li", {}, h("button", { type: "button", click: () => this.#go(i) },
-        h("b", { class: "disc" }, String(i + 1)), " ", h("span", {}, richText(step.text, nodes)), " ", h("small", {}, now ? Words.now : moment(step.t))));
-    }));
-    this.#why.hidden = !steps.length;
     // The next steps change the run.
     this.#next.hidden = this.host.refuses !== undefined || decl.recording !== undefined;
     if (this.#next.hidden) return;
     const links = (["lesson", "lab"] as const).flatMap((of) => relatedLinks(this.host.element, of).slice(0, 1));
     const others = abroad ? [] : (compare?.others ?? []);
-    // The main choice comes first. No repair undoes harm, so after harm it is the rerun, which goes before its result.
-    const harm = verdict === "broken";
-    const repair = recover && button(harm ? "" : "main", () => this.#recover(recover.incident), incidentIcon(decl.sandbox?.incidents[recover.incident]?.icon ?? ""), recover.title);
+    // No repair undoes harm, so after harm the main choice is the rerun. That arrives late, at the head of the list.
+    const sign = recover?.icon ?? decl.sandbox?.incidents[recover?.incident ?? -1]?.icon ?? "";
+    const repair = recover && button(verdict === "broken" ? "" : "main", () => this.#recover(recover), incidentIcon(sign), recover.title);
     fill(this.#choices,
-      !harm && repair,
-      kind === "limit" && button("main", () => this.#startOver(), Story.startOver),
       this.#reruns,
       this.places.advice,
-      harm && repair,
-      !steps.length && why !== undefined && button("", () => this.#go(0), Story.showWhy),
+      repair,
+      kind === "limit" && button("main", () => this.#startOver(), Story.startOver),
+      !steps.length && !pending && why !== undefined && button("", () => this.#go(0), Story.showWhy),
       others.length > 0 && h("div", { class: "others", role: "group", "aria-label": compare?.title }, h("span", {}, compare?.title),
         ...others.map((o) => h("a", { class: "ql-b", href: `/play/${o.protocol}?incident=${encodeURIComponent(o.incident)}` }, o.label))),
       kind !== "limit" && !recover && (this.sandbox ? button("", () => this.#startOver(), Words.anotherIncident) : button("", () => this.#replay(), Words.watchAgain)),
@@ -146,7 +159,7 @@ export class EndCard implements Part {
 
   /** Draws what changes while the card shows, and leaves the other controls and the focus where they are. */
   #drawState({ outcome: { verdict, label, title, steps = [], recover }, fix, reruns = "", step }: Card, { nodes }: View): void {
-    [...this.#steps.children].forEach((li, i) => li.firstElementChild && setAttr(li.firstElementChild, "aria-current", i === step ? "step" : undefined));
+    this.#why.hidden = !steps.length;
     fill(this.#reruns, reruns && richText(reruns, nodes));
     setText(this.#fix, fix ? rerunWith(fix.label) : "");
     this.#fix.classList.toggle("main", !recover || verdict === "broken");
@@ -175,11 +188,11 @@ export class EndCard implements Part {
   }
 
   /** The repair applies at the end of the story, whichever step the reader is looking at. */
-  #recover(incident: number): void {
+  #recover(repair: Recovery): void {
     const end = this.#view?.story?.end;
     if (end !== undefined) this.hands.seek(end);
     this.#showStage();
-    void startIncident(this.host, incident);
+    void startRepair(this.host, repair);
   }
 
   #rerun(): void {

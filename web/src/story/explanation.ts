@@ -1,7 +1,7 @@
 // Decides when the end card shows, and which of its steps is highlighted. The card appears when the playhead rests at the end of the
 // story. Once the reader goes to one of its steps, it stays until they play on or change the run.
 
-import type { Outcome } from "../bridge/schema";
+import type { Outcome, OutcomeStep } from "../bridge/schema";
 import type { Feature } from "../figure/features";
 import type { Player } from "../playback/player";
 import type { Hands, View } from "../view/view";
@@ -14,8 +14,8 @@ interface Host extends Pick<Hands, "show" | "seek" | "why"> {
 }
 
 export class Explanation implements Feature {
-  /** The run whose card is held open, and the step that the reader went to. */
-  #held: { player: Player; edits: number; step: number | undefined } | undefined;
+  /** The run whose card is held open, and the step that the reader went to. Its number changes when pending steps arrive. */
+  #held: { player: Player; edits: number; step: OutcomeStep | undefined } | undefined;
   #closed = false;
 
   /** listsSteps: the card shows all its steps at once, so they are pinned on the stage from the start. */
@@ -36,8 +36,8 @@ export class Explanation implements Feature {
       return view;
     }
     const { steps = [] } = ending.outcome, closed = this.#closed;
-    const chosen = held?.step !== undefined && steps[held.step]?.event === view.k ? held.step : undefined;
-    const visited = shared && !view.ending ? steps.findIndex((s) => s.event === view.k) : -1, step = chosen ?? (visited < 0 ? undefined : visited);
+    const chosen = steps.findIndex((s) => s.event === view.k && s.text === held?.step?.text);
+    const index = chosen < 0 && shared && !view.ending ? steps.findIndex((s) => s.event === view.k) : chosen, step = index < 0 ? undefined : index;
     const pinned = !closed && (this.listsSteps || held) ? steps : [];
     const callouts = pinned.flatMap(({ pins }, i) => pins.map((at) => ({ label: String(i + 1), at, lit: i === step })));
     return { ...view, card: { ...ending, step, closed }, callouts };
@@ -47,11 +47,11 @@ export class Explanation implements Feature {
   go({ steps, why }: Outcome, index: number): void {
     const { host } = this, { player } = host, step = steps?.[index];
     if (!player) return;
-    this.#held = { player, edits: player.session.edits, step: step && index };
+    this.#held = { player, edits: player.session.edits, step };
     host.show(step?.event ?? why ?? 0);
-    // A final step at the story's last event describes the state at its end.
+    // A step at the story's last event may be dated later. The final one describes the state at the story's end.
     const { last, end } = player.teller?.story ?? {};
-    if (step && step === steps?.at(-1) && step.event === last && end !== undefined) host.seek(end);
+    if (step && step.event === last && end !== undefined) host.seek(step === steps?.at(-1) ? end : step.t);
     host.why(undefined);
     if (!step || player.session.decl.recording) host.why(step?.event ?? why);
   }

@@ -57,7 +57,8 @@ export class Scoreboard implements Part {
   constructor(private readonly only?: readonly string[]) {}
 
   update({ frame, ending, t, playing }: Pick<View, "frame" | "ending" | "t" | "playing">): void {
-    const listed = cellsOf(frame).filter((c) => this.only?.includes(c.name) ?? true);
+    // The run can end long after its last frame.
+    const listed = (ending?.outcome.counters ?? cellsOf(frame)).filter((c) => this.only?.includes(c.name) ?? true);
     const now = listed.map((c) => (c.since === undefined ? c : { ...c, value: elapsed(c.since, t, playing) }));
     const before = ending?.was ? cellsOf(ending.was) : [], key = JSON.stringify([now, before]);
     if (key === this.#renderedKey) return;
