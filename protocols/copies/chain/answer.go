@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
 )
 
@@ -110,7 +111,7 @@ func whyStuck(s *storeanswer.Store, chain []engine.NodeID) string {
 	}
 	for i, id := range path[1:] {
 		if obstacle := s.Obstacles(path[i], id); obstacle != "" {
-			return obstacle
+			return obstacle + ", and the request has no other route"
 		}
 		if n, _ := engine.Find[*server](s.Running, id); n != nil && n.restarted {
 			return id.String() + " has restarted without its history, and is still in the chain"
@@ -138,11 +139,15 @@ func explainRestart(s *storeanswer.Store, restart engine.Moment) {
 
 func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {
 	// One health check can remove several servers. This repair replaces one of them.
+	var failed []engine.NodeID
+	for _, m := range s.Past.Remembered(removedTopic).From(removed) {
+		failed = append(failed, engine.NodeID(m.N))
+	}
 	neighbor := s.Past.Remembered(unlinkedTopic).From(relinked).First(nil).N
 	removed = cmp.Or(s.Past.Remembered(removedTopic).From(removed).First(func(m engine.Moment) bool { return m.N == neighbor }), removed)
 	gone := engine.NodeID(removed.N)
 	took := s.After(removed.Node, gone, removed, relinked)
-	s.Because(removed, "", "% fails a health check, so % removes it from the chain", gone, removed.Node)
+	s.Because(removed, "", "% a health check, so % shortens the chain", prose.NodesThat(failed, "fails", "fail"), removed.Node)
 	switch relinked.Text {
 	case newHead:
 		s.Conclude(engine.Good, "New head", "% became the head%, and nothing was lost", relinked.Node, took)

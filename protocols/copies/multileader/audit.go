@@ -27,14 +27,19 @@ func lostWrites(g *engine.Global, ops []engine.Op) (lost []engine.Harm) {
 	for _, h := range registers(staysRemoved).Lost(g, ops) {
 		gone[h.Op] = true
 	}
+	// A counter's shortfall is attributed to its first operations. Those stay the same as the run goes on, so no loss counts twice.
 	remaining := mergedTallies(g, ops, true)
-	for i := range ops {
+	for i := len(ops) - 1; i >= 0; i-- {
 		o := &ops[i]
 		if t, by := tallyOf(o.In); by > 0 && o.Acknowledged() {
-			if gone[o.ID] = remaining[t] < by; !gone[o.ID] {
+			gone[o.ID] = remaining[t] < by
+			if !gone[o.ID] {
 				remaining[t] -= by
 			}
 		}
+	}
+	for i := range ops {
+		o := &ops[i]
 		if gone[o.ID] {
 			lost = append(lost, engine.Harm{Op: o.ID, Text: say.Sprintf("%v's %s was acknowledged, but has been lost", o.Client, engine.Print(o.In))})
 		}

@@ -35,7 +35,7 @@ func conclude(a *engine.Answer) {
 	}
 	current := 0
 	for _, n := range engine.Each[*server](a.Running) {
-		if newest != nil && n.epoch() == newest.epoch() && len(n.log) >= newest.committed {
+		if newest != nil && n.epoch() == newest.epoch() && len(n.log) >= newest.committed && len(n.log) <= len(newest.log) {
 			current++
 		}
 	}
@@ -55,6 +55,7 @@ func conclude(a *engine.Answer) {
 		if promotion = fatalPromotion(s); s.LostInFailover(promotion) {
 			becauseFailover(s, promotion)
 		}
+	case s.Amnesia(func(id engine.NodeID) bool { return slices.Contains(leaders, id) }):
 	case len(a.Stale) > 0:
 		s.StaleRead("")
 	case len(leaders) == 0 && s.Failing():

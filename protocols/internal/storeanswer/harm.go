@@ -7,6 +7,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 )
 
@@ -145,6 +146,22 @@ func (s *Store) LostWrite() {
 	} else {
 		s.Because(s.Past.Present(), engine.At(op.Client), "No read can return the write any more")
 	}
+}
+
+// Amnesia concludes that a node has violated an invariant by restarting with an empty disk. It returns false unless one that matches
+// did so before the first violation.
+func (s *Store) Amnesia(match func(engine.NodeID) bool) bool {
+	violation, actions := s.Violations.First(nil), s.Past.Actions()
+	erased := actions.Before(violation).Last(func(m engine.Moment) bool { return m.Name == "lose" && match(m.Node) })
+	restart := cause.Repair(actions, erased)
+	if !restart.Happened() || restart.Event > violation.Event {
+		return false
+	}
+	s.Conclude(engine.Broken, "Disk lost", "% came back with an empty disk, and kept its role", restart.Node)
+	s.Explain("The others rely on its log, and nothing tells them that it is gone.")
+	s.Because(restart, "", "% restarts without its log", restart.Node)
+	s.Because(violation, engine.At(restart.Node), "%", violation.Text)
+	return true
 }
 
 // DuplicateWrite concludes that a retried write has become two versions, in a store that keeps siblings.

@@ -89,13 +89,17 @@ func (s *Store) Unavailable(label, why, format string, args ...any) {
 func (s *Store) becauseTried(op engine.Op) {
 	called, ended := s.Past.Called(op.ID), s.Past.Returned(op.ID)
 	s.Because(called, "", "% starts its %", op.Client, s.Name(op))
-	switch took := cause.Between(called, ended); {
+	after := "at once"
+	if took := cause.Between(called, ended); took > 0 {
+		after = engine.Sprint("after %", took.Rounded())
+	}
+	switch {
 	case op.Acknowledged():
-		s.Because(ended, "", "% gets its response after %", op.Client, took)
+		s.Because(ended, "", "% gets its response %", op.Client, after)
 	case op.Unsure && s.Writes(op):
-		s.Because(ended, "", "%'s request fails after %, and % can't tell whether it took effect", op.Client, took, op.Client)
+		s.Because(ended, "", "%'s request fails %, and % can't tell whether it took effect", op.Client, after, op.Client)
 	case op.Unsure:
-		s.Because(ended, "", "%'s request fails after %", op.Client, took)
+		s.Because(ended, "", "%'s request fails %", op.Client, after)
 	case op.Refused():
 		s.Because(ended, "", "%'s request fails (%)", op.Client, strings.TrimPrefix(engine.TextOf(op.Out), "refused: "))
 	}
@@ -132,21 +136,21 @@ func (s *Store) Recovered() bool {
 	if s.Clients.Failed == 0 && s.Clients.Slowest < s.patience {
 		return false
 	}
+	var first engine.Op // that failed, or else that was the slowest
 	for op := range s.Recent(s.History.Count()) {
-		ended := s.Past.Returned(op.ID)
-		slowest := s.Clients.Failed == 0 && cause.Between(s.Past.Called(op.ID), ended) == s.Clients.Slowest
-		if !s.counts(op) || !op.Failed() && !slowest || ended.Event > s.Clients.LastSuccess.Event {
-			continue
+		slowest := s.Clients.Failed == 0 && cause.Between(s.Past.Called(op.ID), s.Past.Returned(op.ID)) == s.Clients.Slowest
+		if (op.Failed() || slowest) && s.counts(op) {
+			first = op
 		}
-		s.Conclude(engine.Good, "Recovered", "Requests succeed again, and no acknowledged write was lost")
-		s.Cost()
-		s.becauseTried(op)
-		if latest := s.Last(s.counts); latest.ID > op.ID {
-			s.BecauseServed(latest)
-		}
-		return true
 	}
-	return false
+	if first.ID == 0 || s.Past.Returned(first.ID).Event > s.Clients.LastSuccess.Event {
+		return false
+	}
+	s.Conclude(engine.Good, "Recovered", "Requests succeed again, and no acknowledged write was lost")
+	s.Cost()
+	s.becauseTried(first)
+	s.BecauseServed(s.Last(func(op engine.Op) bool { return op.ID > first.ID && op.Client == first.Client }))
+	return true
 }
 
 // Cost adds to the detail what the clients have noticed, and which of them have stopped.

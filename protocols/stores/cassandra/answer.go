@@ -52,7 +52,7 @@ func answer(a *engine.Answer) {
 	case s.Idle():
 	case a.Past.Called(repair.ID).Event > max(handoff, failover.Event):
 		explainRepair(s, repair)
-	case failover.Event > handoff && hints.Total() == 0 && len(s.Reachable(failover.Node, failover.Peer)) > 0:
+	case failover.Event > handoff && len(hints.Kept(s)) == 0 && len(s.Reachable(failover.Node, failover.Peer)) > 0:
 		s.Conclude(engine.Good, "Failed over", "% took over as %'s coordinator, after a timeout", failover.Peer, failover.Node)
 		s.Explain("Any node can coordinate, but the driver waits for its timeout first.")
 		s.Cost()

@@ -78,6 +78,7 @@ func answer(a *engine.Answer) {
 	switch {
 	case len(a.Lost) > 0:
 		explainLoss(s)
+	case s.Amnesia(func(id engine.NodeID) bool { return id == theRelay() }):
 	case len(a.Stale) > 0:
 		s.StaleRead("")
 	case len(c.vacant) > 0 && cause.LastFault(a.Past).Happened():
@@ -123,6 +124,8 @@ func explainLoss(s *storeanswer.Store) {
 	promotion := promoted.From(own).First(func(m engine.Moment) bool { return promotions(partition)(m) && m.Node != ack.Node })
 	if s.LostInFailover(promotion) {
 		becauseExpired(s, lastExpiry(s.Past.Remembered(expiredTopic).From(own).Before(promotion), ack.Node))
+	} else if p.Commit == atLocal || s.Past.Actions().Last(engine.Is("lose")).Node == theRelay() {
+		s.Explain("A change outlasts its master's term only if the relay has it.")
 	}
 }
 

@@ -82,6 +82,9 @@ func answer(a *engine.Answer) {
 		explainLoss(s, o)
 	case len(a.Lost) > 0:
 		s.LostWrite()
+		if o.Entry == nil {
+			s.Explain("The index is empty, and without its metadata no shard can be found.")
+		}
 	case len(a.Stale) > 0:
 		s.StaleRead("")
 	case s.Failing():
@@ -106,7 +109,7 @@ func answer(a *engine.Answer) {
 // explainOutage says whether the stuck request lacks a front end, the index or disks.
 func explainOutage(s *storeanswer.Store) {
 	client, fronts := s.Stuck.Client, s.OfRole("front")
-	label, why := "No front end", s.Obstacles(client, fronts...)
+	label, why := "No front end", storeanswer.But("A request needs a front end", s.Obstacles(client, fronts...))
 	if reachable := s.Reachable(client, fronts...); len(reachable) > 0 {
 		reply := s.Past.Sent(Reply{}).From(s.Past.Called(s.Stuck.ID)).First(func(m engine.Moment) bool { return m.Peer == client })
 		front, e := cmp.Or(reply.Node, reachable[0]), indexOf(s.Running).entry(keyOf(s.Stuck.In))
@@ -117,7 +120,8 @@ func explainOutage(s *storeanswer.Store) {
 				usable++
 			}
 		}
-		label, why = "Unavailable", s.Obstacles(front, append(s.OfRole("witness"), theIndex())...)
+		metadata := append(s.OfRole("witness"), theIndex())
+		label, why = "Unavailable", storeanswer.But("A front end needs current metadata", s.Obstacles(front, metadata...))
 		if usable < e.Data {
 			label, why = "Too few shards", engine.Sprint("% can fetch % of the % shards of %, and needs %", front, usable, len(e.At), e.Key, e.Data)
 		}

@@ -48,6 +48,11 @@ func (h *Hints) Total() (total int) {
 	return total
 }
 
+// Kept returns the backlogs whose holders are running.
+func (h *Hints) Kept(s *storeanswer.Store) []keystage.Backlog {
+	return slices.DeleteFunc(slices.Clone(h.Backlogs), func(b keystage.Backlog) bool { return !cause.Runs(&s.Snapshot, b.Holder) })
+}
+
 // Began returns the number of the event at which the latest handoff began to matter, or 0. A card tells the more recent of two stories.
 func (h *Hints) Began(s *storeanswer.Store) int64 {
 	latest := h.Delivered.Last(nil).Event
@@ -63,7 +68,7 @@ func Available(s *storeanswer.Store, replicas []engine.NodeID, h *Hints) {
 	if s.Clients.Acknowledged == 0 {
 		return
 	}
-	kept := slices.DeleteFunc(slices.Clone(h.Backlogs), func(b keystage.Backlog) bool { return !cause.Runs(&s.Snapshot, b.Holder) })
+	kept := h.Kept(s)
 	absent := slices.DeleteFunc(slices.Clone(replicas), func(id engine.NodeID) bool {
 		_, how := cause.Absence(s.Past.Actions(), id)
 		return how == ""
