@@ -20,6 +20,8 @@ const (
 // patience is how long a request may take before the store counts as unavailable.
 const patience = engine.Second
 
+const routing = "Every request goes through the router to a master"
+
 // A census counts the state of all replicas.
 type census struct {
 	hosted, online int
@@ -63,6 +65,8 @@ func takeCensus(a *engine.Answer) (c census) {
 
 func theRelay() engine.NodeID { return engine.ID('r', 1) }
 
+func theRouter() engine.NodeID { return engine.ID('o', 1) }
+
 func theHelix() engine.NodeID { return engine.ID('h', 1) }
 
 // answer says what a change of master has cost.
@@ -75,6 +79,7 @@ func answer(a *engine.Answer) {
 	a.Count("Replicas online", "%", c.online).Noting("of %", c.hosted)
 	a.Count("Only on a master", "%", c.unrelayed).Noting("not at the relay").When(c.exposed > 0, engine.Degraded)
 
+	noRoute := s.Obstacles(theRouter(), append([]engine.NodeID{theRouter()}, c.masters...)...)
 	switch {
 	case len(a.Lost) > 0:
 		explainLoss(s)
@@ -85,6 +90,11 @@ func answer(a *engine.Answer) {
 		explainVacancy(s, &c)
 	case s.Failing():
 		explainOutage(s, c.masters[p.partition(s.Key(s.Stuck))-1])
+	case noRoute != "":
+		s.Conclude(engine.Degraded, "No route", "Requests can't reach every partition's master")
+		s.Cost()
+		s.BecauseServed(s.Last(s.Writes))
+		s.Because(a.Past.Present(), engine.At(theRouter()), "%", storeanswer.But(routing, noRoute))
 	case c.exposed > 0:
 		changes := say.Count(c.exposed, "change exists", "changes exist")
 		s.Conclude(engine.Degraded, "At risk", "Without the relay, % only on %", changes, prose.Nodes(c.holders))
@@ -163,12 +173,12 @@ func explainVacancy(s *storeanswer.Store, c *census) {
 
 // explainOutage says what is between the stuck request and its master.
 func explainOutage(s *storeanswer.Store, master engine.NodeID) {
-	client, router := s.Stuck.Client, engine.ID('o', 1)
+	client, router := s.Stuck.Client, theRouter()
 	noRoute, noRelay := cmp.Or(s.Obstacles(client, router), s.Obstacles(router, master)), s.Obstacles(master, theRelay())
 	label, why := "Unavailable", ""
 	switch stale := s.Obstacles(router, theHelix()); {
 	case noRoute != "":
-		label, why = "No route", "Every request goes through the router to a master, but "+noRoute
+		label, why = "No route", storeanswer.But(routing, noRoute)
 	case noRelay != "" && s.Params.(Params).Commit == atRelay:
 		label, why = "No relay", "A write commits only once the relay has it, but "+noRelay
 	case stale != "":
