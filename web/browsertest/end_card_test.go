@@ -86,7 +86,8 @@ func TestPinsCoverNoMessageLabelAndBridgeNoTwoCards(t *testing.T) {
 		p.until("the steps are pinned", `$('.steps ol:not([aria-busy]) li') && pins().length > 0`)
 		p.must(protocol+": no pin covers a label", `pins().every(pin => !touched(pin, '.cluster text.t-halo', -3))`)
 		if protocol == "saga" {
-			p.must("no pin bridges two services", `pins().every(pin => touched(pin, '[data-card] > rect:first-of-type', 3) < 2)`)
+			const services = `'[data-card=n2], [data-card=n3], [data-card=n4]'`
+			p.must("no pin bridges two services", `pins().every(pin => touched(pin, `+services+`, 3) === 1)`)
 		}
 	}
 }

@@ -16,7 +16,10 @@ export function menuPlace(menu: Size, view: Size, subjects: readonly [Rect, ...R
   };
   for (const at of [first, bounds(subjects)]) {
     for (const side of [1, -1]) {
-      const room = (side > 0 ? view.h - at.y : at.y) - at.h / 2 - gap - margin, h = Math.min(menu.h, Math.max(minHeight, room));
+      // Above or below, the room ends at the view's edge or at the next subject.
+      const toSubjects = subjects.map((s) => side * (s.y - at.y) - s.h / 2).filter((distance) => distance > at.h / 2);
+      const room = Math.min(side > 0 ? view.h - at.y : at.y, ...toSubjects) - at.h / 2 - gap - margin;
+      const h = Math.min(menu.h, Math.max(minHeight, room));
       for (const align of [1, -1]) {
         spot(at.x + side * ((at.w + w) / 2 + gap), at.y + (align * (menu.h - at.h)) / 2, menu.h);
         spot(at.x + (align * (w - at.w)) / 2, at.y + side * ((at.h + h) / 2 + gap), h);
