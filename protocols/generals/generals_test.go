@@ -82,8 +82,8 @@ func TestEachMessengerMultipliesTheRiskByTheLossRate(t *testing.T) {
 
 func TestTheStageShowsTheUnacknowledgedMessageAndTheLoneAttack(t *testing.T) {
 	s := stagetest.File(t, &Protocol, "scenarios/last-captured.txt", 100*engine.Millisecond)
-	stagetest.Shows(t, s, "n1", "unacknowledged message 3[doubt]")
-	stagetest.Shows(t, s, "@battlefield", "joint attacks 0", "lone attacks 1[undone]")
+	stagetest.Shows(t, s, "n1", "plan 1 sent 1[committed] got 2[committed] sent 3[doubt]")
+	stagetest.Shows(t, s, "@battlefield", "message 3 to n2 missing[undone]", "n1 attacks? yes, alone[lost]")
 }
 
 func TestCommandsBeforeDawnShareOnePlan(t *testing.T) {
