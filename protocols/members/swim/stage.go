@@ -7,6 +7,7 @@ import (
 )
 
 const (
+	maxLabeled  = 10 // a larger group has small discs, without notes
 	maxOnCircle = 16 // a larger group is drawn as tiles or dots
 	maxWithCard = 48 // in a larger group, a member's details are only in the inspector
 	maxRows     = 10 // members in the table of opinions
@@ -20,9 +21,10 @@ func (o opinions) total() int { return o[Alive] + o[Suspect] + o[Dead] }
 // stage draws each member as the others see it, so that the suspect is marked and its observers are not.
 func stage(s *engine.Scene) {
 	group := s.Group("Members")
-	group.Ring = len(s.Members) <= maxOnCircle
+	group.Ring, group.Large = len(s.Members) <= maxOnCircle, len(s.Members) <= maxLabeled
 	s.Link(group.End(), group.End(), engine.PeerLink, "").State = engine.QuietLink
 	seen, running := opinionsOf(s.Running)
+	latest := inquiryOf(s, seen)
 	for id, m := range engine.Each[*Member](&s.Global) {
 		c, down := s.Card(id, "Member", engine.ServerIcon, 0).In(group), s.Member(id).Down
 		others := running
@@ -36,8 +38,13 @@ func stage(s *engine.Scene) {
 			c.Status(engine.Diamond, "suspect to % of %", o[Suspect], others)
 		case o.total() == 0 && others > 0:
 			c.Status(engine.Dashed, "in no list")
+		case group.Large:
+			c.Activity(engine.Circle, "alive")
 		default:
 			c.Status(engine.Circle, "")
+		}
+		if group.Large && !down {
+			c.Note = latest.opinionOf(m)
 		}
 		if len(s.Members) <= maxWithCard {
 			c.Fact("sees alive", "% of %", m.count(Alive), len(m.list))
@@ -47,6 +54,7 @@ func stage(s *engine.Scene) {
 			s.Link(c.End, engine.At(target), engine.ControlLink, "")
 		}
 	}
+	latest.draw(s)
 	opinionTable(s, seen)
 	if group.Ring {
 		s.Legend(engine.Sample(engine.ControlLink), "probe awaiting its ack")

@@ -26,3 +26,25 @@ func TestTheStageKeepsShowingAFalsePositive(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestTheStageSetsTheTruthAboveWhatTheOthersConcluded(t *testing.T) {
+	const warm = "cluster swim member=8 latency=10ms seed=1\nrun 2s\n"
+	s := stagetest.Text(t, &Protocol, warm+"pause n1 for=8s\nrun 12s")
+	stagetest.Shows(t, s, "@detector", "Is n1 dead?",
+		"n1 really paused at 2.94 s[outlined] paused at 3.94 s[outlined] paused at 7.94 s[outlined] running at 10 s[committed]",
+		"Others conclude no ack n7, 3 helpers[doubt] suspect says n7[caution] dead says n7[undone] refuted incarnation 2[committed]")
+	stagetest.Shows(t, s, "n7", "Member called n1 dead alive")
+	for actions, want := range map[string]string{
+		"run 12s":                      "No member has been suspected",
+		"pause n1 for=8s\nrun 3s":      "n1 must refute before the timeout",
+		"pause n1 for=3s\nrun 12s":     "n1 refuted the suspicion after",
+		"isolate n1\nrun 12s":          "Is n1 dead?\nn1 really cut from",
+		"crash n1\nrun 12s":            "n1 was down rightly declared dead",
+		"cut n1 n2 both=true\nrun 12s": "through a helper",
+	} {
+		got := stagetest.Print(stagetest.Card(t, stagetest.Text(t, &Protocol, warm+actions), "@detector"))
+		if !strings.Contains(got, want) {
+			t.Errorf("after %q, the card lacks %q:\n%s", actions, want, got)
+		}
+	}
+}
