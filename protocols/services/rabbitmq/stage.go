@@ -74,7 +74,8 @@ func (s *brokerScene) shownQueues() []string {
 	return names
 }
 
-// hostAndRelays draws the broker that hosts the queues as a frame around its exchange and queues, and the others as plain cards.
+// hostAndRelays draws the broker that hosts the queues as a frame around its exchange, queues, memory and disk, and the others as
+// plain cards.
 func (s *brokerScene) hostAndRelays() {
 	for id, n := range engine.Each[*broker](&s.Global) {
 		c := s.Card(id, "Broker", engine.ServerIcon, 1)
@@ -89,13 +90,18 @@ func (s *brokerScene) hostAndRelays() {
 		if restart.Happened() && !s.Member(id).Down {
 			c.Note = engine.Sprint("restarted at %", engine.Duration(restart.At).Readable())
 		}
+		s.memory(c, n)
 		exchange := c.Part("exchange", "Exchange", engine.ProxyIcon, 0)
 		exchange.Facts().Chars = len("orders.new")
 		exchange.Fact("type", "%", s.params.Exchange)
 		s.lastKey(exchange, n)
+		s.disk(c, n)
 		s.entry, s.Thumbnail = exchange.End, nil
 		for i, name := range s.queues {
 			part := c.Part(engine.Sprint("queue%", i), queueTitle(name), engine.QueueIcon, 1)
+			if !s.persists() {
+				part.Note = "in memory"
+			}
 			s.queueStatus(part, n, name)
 			s.messages(part, n, name)
 			s.sources[name] = part.End
