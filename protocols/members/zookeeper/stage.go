@@ -25,9 +25,9 @@ func stage(scene *engine.Scene) {
 	s := ensembleScene{Scene: scene, params: scene.Params.(Params), newest: newestServer(&scene.Global)}
 	registrants := s.Group(discovery.Instances)
 	for _, n := range engine.Each[*instance](&s.Global) {
-		c := s.Card(n.ID, "Instance", engine.ServerIcon, 1).In(registrants).NodeStatus()
-		s.connection(c, &n.handle, engine.DataLink, "pings")
+		s.instance(n).In(registrants)
 	}
+	registrants.Note = engine.Sprint("session timeout %", s.params.session())
 	servers := len(s.OfRole("server"))
 	ensemble := s.Group("Ensemble")
 	ensemble.Note = engine.Sprint("quorum % of %", servers/2+1, servers)
@@ -37,13 +37,12 @@ func stage(scene *engine.Scene) {
 		s.server(n).In(ensemble).Control = true
 	}
 	for _, n := range engine.Each[*caller](&s.Global) {
-		s.connection(discovery.Caller(scene, n.ID, engine.EyeIcon, 0, n.List()), &n.handle, engine.ControlLink, "watch")
+		s.connection(discovery.Caller(scene, n.ID, engine.EyeIcon, 0, n.List()), n.ID, &n.handle)
 	}
-	s.Link(ensemble.End(), ensemble.End(), engine.PeerLink, "").State = engine.QuietLink
+	s.links(ensemble, registrants)
 	discovery.Calls(scene, registrants, nil)
 	s.Legend(engine.Sample(engine.Square), "persistent znode")
 	s.Legend(engine.Sample(engine.Dashed), "ephemeral znode")
-	s.Legend(engine.Sample(engine.ControlLink), "watch")
 	s.Legend(engine.Sample(engine.Doubtful), "stale, uncommitted or deleted")
 	s.Thumbnail = []engine.End{engine.AtName("tree")}
 }
@@ -62,30 +61,27 @@ func newestServer(g *engine.Global) *server {
 	return newest
 }
 
-// connection adds a client's session to its card, and links it to its server.
-func (s *ensembleScene) connection(c *engine.Card, h *handle, kind engine.LinkKind, label string) {
-	c.Facts().Chars = 11
-	if h.session == (Zxid{}) {
-		c.Fact("session", "none")
-	} else if cell := c.Fact("session", "%", h.session.String()); !s.newest.tree.session(h.session) {
-		cell.Mark = engine.Doubtful
+// links joins whole groups, because a wire for each client's connection would cross the others. A client's card names its server.
+func (s *ensembleScene) links(ensemble, registrants *engine.Group) {
+	peers := s.Link(ensemble.End(), ensemble.End(), engine.PeerLink, "")
+	if len(s.OfRole("instance")) == 0 {
+		peers.State = engine.QuietLink // each follower has a link to its leader instead
+	} else {
+		s.Link(registrants.End(), ensemble.End(), engine.ControlLink, "pings")
 	}
-	from, to := c.End, engine.At(h.server)
-	if kind == engine.ControlLink {
-		from, to = to, from
+	if len(s.OfRole("caller")) > 0 {
+		callers := engine.AtName(discovery.Callers)
+		s.Link(engine.AtName("tree"), callers, engine.ControlLink, "watch")
+		s.Link(ensemble.End(), callers, engine.ControlLink, "").State = engine.QuietLink
 	}
-	if h.connected && s.Member(h.server).ID != 0 {
-		s.Link(from, to, kind, label)
-	}
-	s.Link(c.End, engine.AtName("Ensemble"), engine.ControlLink, "").State = engine.QuietLink
 }
 
 func (s *ensembleScene) server(n *server) *engine.Card {
 	c := s.Card(n.ID, "Server", engine.DatabaseIcon, 1).NodeStatus()
-	if n.state == following && s.Member(n.leader).ID != 0 {
-		s.Link(engine.At(n.leader), c.End, engine.PeerLink, "")
-	}
 	if len(s.OfRole("instance")) == 0 { // the run is about Zab
+		if n.state == following && s.Member(n.leader).ID != 0 {
+			s.Link(engine.At(n.leader), c.End, engine.PeerLink, "")
+		}
 		log := c.Log(1, "transaction")
 		log.Chars = 11
 		log.Entries("log", 1, len(n.history)+1, func(number int) engine.Cell {
@@ -98,21 +94,21 @@ func (s *ensembleScene) server(n *server) *engine.Card {
 		}).Bar = n.committed + 1
 		return c
 	}
-	c.Facts().Chars = 24
-	switch zxid, behind := n.lastCommitted().String(), s.newest.committed-n.committed; {
+	c.Facts().Chars = 8
+	switch behind := s.newest.committed - n.committed; {
 	case behind > 0:
-		c.Fact("zxid", "%, % behind", zxid, behind).Mark = engine.Doubtful
+		c.Fact("tree", "% behind", behind).Mark = engine.Doubtful
 	case n.tree.digest != s.newest.tree.digest:
-		c.Fact("zxid", "%, tree differs", zxid).Mark = engine.Doubtful
+		c.Fact("tree", "differs").Mark = engine.Doubtful
 	default:
-		c.Fact("zxid", "%, same tree", zxid)
+		c.Fact("tree", "current")
 	}
 	return c
 }
 
 // tree adds the card with the znode tree and the oldest uncommitted proposal.
 func (s *ensembleScene) tree() *engine.Card {
-	c := s.Inset("tree", "Znode tree", engine.DatabaseIcon, 0)
+	c := s.Inset("tree", "Znode tree", engine.DatabaseIcon, 0).Status("", "zxid %", s.newest.lastCommitted().String())
 	nodes := slices.Concat([]znode{{Path: parent(instances)}, {Path: instances}}, s.newest.tree.nodes)
 	lost := map[string]bool{}
 	for _, h := range s.Lost {
@@ -123,14 +119,14 @@ func (s *ensembleScene) tree() *engine.Card {
 			nodes, lost[e.Path] = append(nodes, znode{Path: e.Path}), true
 		}
 	}
-	deleted := map[string]engine.Time{} // the registrations that ended with their sessions
+	deleted := map[string]engine.NodeID{} // the registrations that ended with their sessions
 	for _, m := range s.Past.Remembered(discovery.Removed) {
 		id := cause.Subject(m)
 		if path := instances + "/" + fleet.Address(id); id.Letter() == fleet.Instance && !s.newest.tree.has(path) {
 			if _, twice := deleted[path]; !twice {
 				nodes = append(nodes, znode{Path: path})
 			}
-			deleted[path] = m.At
+			deleted[path] = id
 		}
 	}
 	slices.SortFunc(nodes, func(a, b znode) int { return strings.Compare(depthFirstKey(a.Path), depthFirstKey(b.Path)) })
@@ -143,9 +139,9 @@ func (s *ensembleScene) tree() *engine.Card {
 		switch {
 		case lost[n.Path]:
 			l.Mark, l.Note = engine.Lost, "lost"
-		case deleted[n.Path] > 0:
+		case deleted[n.Path] != 0:
 			l.Shape, l.Mark = engine.Dashed, engine.Doubtful
-			l.Note = engine.Sprint("deleted at %", engine.Duration(deleted[n.Path]))
+			l.Note = engine.Sprint("deleted with %'s session", deleted[n.Path])
 		case n.Path == instances:
 			l.Tag = s.watchers()
 		case n.Owner != Zxid{}:
@@ -203,13 +199,14 @@ func (s *ensembleScene) owner(id Zxid) (note string, mark engine.Mark) {
 	}
 	client := n.tree.sessions[at].Client
 	gone := client.Letter() == fleet.Instance && discovery.Gone(s.Scene, client)
-	for _, x := range n.expiries {
-		if left := engine.Duration(x.At-n.halfTicks) * s.params.Tick / 2; x.Session == id && (gone || left < s.params.session()/2) {
-			return engine.Sprint("expires in %", left), engine.Doubtful
-		}
+	if left, counts := s.timeLeft(id); counts && (gone || left < s.params.session()/2) {
+		return engine.Sprint("expires in %", left), engine.Doubtful
 	}
 	if gone {
 		mark = engine.Doubtful
+	}
+	if s.Past.Remembered(discovery.Removed).Last(cause.About(client)).Happened() {
+		return engine.Sprint("%'s new session", client), mark
 	}
 	return engine.Sprint("%'s session", client), mark
 }
