@@ -35,8 +35,11 @@ func inquiryOf(s *engine.Scene, seen map[engine.NodeID]opinions) inquiry {
 	if !last.Happened() {
 		return inquiry{}
 	}
-	same := func(m engine.Moment) bool { return m.Text == last.Text && m.N == last.N }
-	q := inquiry{member: cause.Subject(last), suspected: suspicions.First(same), declared: declarations.First(same)}
+	q := inquiry{member: cause.Subject(last)}
+	// A restart can reuse an incarnation number.
+	restart := s.Past.Actions().Before(last).Last(func(m engine.Moment) bool { return m.Name == "restart" && m.Node == q.member })
+	q.suspected = suspicions.From(restart).First(sameIncarnation(last))
+	q.declared = declarations.From(restart).First(sameIncarnation(last))
 	q.refuted = s.Past.Remembered(memoRefuted).From(q.accused()).First(cause.About(q.member))
 	return q
 }

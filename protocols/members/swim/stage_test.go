@@ -48,3 +48,10 @@ func TestTheStageSetsTheTruthAboveWhatTheOthersConcluded(t *testing.T) {
 		}
 	}
 }
+
+func TestTheStageFollowsASecondDeathAfterARestart(t *testing.T) {
+	s := stagetest.Text(t, &Protocol, "cluster swim member=4 latency=10ms seed=1\ncrash n1\nrun 45s\nrestart n1\nrun 5s\npause n1\nrun 12s")
+	if got := stagetest.Print(stagetest.Card(t, s, "@detector")); !strings.Contains(got, "n1 really paused") {
+		t.Error(got)
+	}
+}
