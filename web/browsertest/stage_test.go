@@ -22,7 +22,7 @@ func TestTheStageShowsALostRecordWithoutMovingItsCards(t *testing.T) {
 
 func TestAPhoneShowsTheNodeThatAnIncidentHitsUnderTheHeadline(t *testing.T) {
 	t.Parallel()
-	p := figure(t, "/play/zookeeper", sight{width: 390, height: 844, theme: "light", calm: true})
+	p := figure(t, "/play/zookeeper", sight{width: 390, height: 600, theme: "light", calm: true})
 	p.run(sandboxHelpers + ";" + layoutHelpers)
 	p.must("the instances start below the first screen", `!onScreen('[data-card=i1]')`)
 	p.click(`button('Incidents')`)
