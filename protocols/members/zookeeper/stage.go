@@ -67,7 +67,10 @@ func (s *ensembleScene) links(ensemble, registrants *engine.Group) {
 	if len(s.OfRole("instance")) == 0 {
 		peers.State = engine.QuietLink // each follower has a link to its leader instead
 	} else {
-		s.Link(registrants.End(), ensemble.End(), engine.ControlLink, "pings")
+		pings := s.Link(registrants.End(), ensemble.End(), engine.ControlLink, "pings")
+		if s.Impaired {
+			pings.State = engine.QuietLink // a partition would split it into a wire for every pair of an instance and a server
+		}
 	}
 	if len(s.OfRole("caller")) > 0 {
 		callers := engine.AtName(discovery.Callers)

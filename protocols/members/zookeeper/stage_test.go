@@ -3,6 +3,7 @@ package zookeeper
 import (
 	"testing"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
 )
 
@@ -27,4 +28,13 @@ func TestStageShowsAServerThatIsBehind(t *testing.T) {
 func TestStageStopsTheCountdownWithoutALeader(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, "cluster zookeeper instance=1 latency=10ms seed=1\nrun 4s\ncrash n3\ncrash n2\nrun 20s")
 	stagetest.Shows(t, s, "i1", "session no leader")
+}
+
+func TestStageDrawsNoWireForEveryPairThatAPartitionSeparates(t *testing.T) {
+	s := stagetest.Text(t, &Protocol, "cluster zookeeper latency=10ms seed=1\nrun 4s\nisolate n1\nrun 1s")
+	for _, l := range s.Links {
+		if l.Label == "pings" && l.State != engine.QuietLink {
+			t.Errorf("the link from %s to %s is drawn", l.From, l.To)
+		}
+	}
 }
