@@ -188,6 +188,9 @@ func explainAbandoned(a *engine.Answer, wait engine.Moment) {
 func explainStampede(a *engine.Answer, h herd, verdict engine.Verdict, label string) {
 	key := h.first.Text
 	a.Conclude(verdict, label, "% reads miss the key “%”, and each sends the database the same query", h.size, key)
+	if verdict == engine.Good {
+		a.Title = engine.Sprint("% reads missed the key “%”, and each sent the database the same query", h.size, key)
+	}
 	a.Explain("This is a cache stampede, or thundering herd. One query would have been enough.")
 	a.Because(h.first, "", "% misses %, and queries the database", h.first.Node, key)
 	a.Because(h.last, engine.AtName(database), "The key is still missing, so % more reads repeat that query", h.size-1)
