@@ -82,7 +82,7 @@ func notice(m engine.Moment) string {
 	if byOwnAgent(m) {
 		return engine.Sprint("%'s local health check fails, and its agent reports that to the servers", m.Node)
 	}
-	return engine.Sprint("% answers no probes, so gossip reports it as failed, and the leader % marks it critical", m.Text, m.Node)
+	return engine.Sprint("A probe of % has failed and gossip reports it as dead, so the leader % marks it critical", m.Text, m.Node)
 }
 
 func whoNoticed(r discovery.Removal) string {

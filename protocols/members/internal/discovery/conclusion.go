@@ -111,6 +111,8 @@ func (s *survey) staleList() {
 	switch now := s.Past.Present(); {
 	case r.Removed.Happened():
 		s.Because(now, engine.At(e.caller), "% has not received the change", e.caller)
+	case r.Noticed.Happened() && !detached:
+		s.Because(now, s.Store, "The servers have not committed the removal of %", e.instance)
 	case detached:
 		s.Because(now, engine.At(e.caller), "% has no working connection to the registry", e.caller)
 	default:
@@ -181,6 +183,9 @@ func (s *survey) working() {
 func (s *survey) delisted() {
 	r := s.removal
 	label, title := "Delisted", engine.Sprint("Callers no longer list %", r.Instance)
+	if engine.Is("isolate", "partition", "cut")(r.Failed) {
+		label = "Cut off, delisted"
+	}
 	switch lag := cause.Between(r.Removed, r.Delisted); {
 	case !s.Leaderless && r.Removed.Happened() && lag > engine.Second:
 		label = "Delisted late"

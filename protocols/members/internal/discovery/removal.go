@@ -63,15 +63,17 @@ func (s *survey) silent(actions engine.Moments, id engine.NodeID) bool {
 func (s *survey) failure(id engine.NodeID, at engine.Moment) (since engine.Moment) {
 	actions, own := s.Past.Actions().Before(at), func(m engine.Moment) bool { return m.Node == id }
 	restart := actions.Last(func(m engine.Moment) bool { return own(m) && m.Name == "restart" })
-	if stop := s.Past.Handled(fleet.Stop{}).From(restart).Before(at).First(own); stop.Happened() {
-		stop.Name = stopped
-		return stop
-	}
-	if health := s.Health.From(restart).Before(at).Last(own); health.Name == Unhealthy {
-		return health
-	}
 	for n := len(actions); n > 0 && s.silent(actions[:n], id); n-- {
 		since = actions[n-1]
+	}
+	command := s.Past.Handled(fleet.Stop{}).From(restart).Before(at).First(own)
+	if command.Happened() {
+		command.Name = stopped
+	} else if health := s.Health.From(restart).Before(at).Last(own); health.Name == Unhealthy {
+		command = health
+	}
+	if command.Happened() && (!since.Happened() || command.Event < since.Event) {
+		return command
 	}
 	return since
 }
