@@ -28,16 +28,22 @@ func calledOffOf(a *engine.Answer) (calledOff engine.Moments) {
 	return calledOff
 }
 
-// attacksOf counts the dawns with an attack, and returns the attacks that the other general neither joined nor is about to join.
-func attacksOf(a *engine.Answer) (dawns int, alone engine.Moments) {
+// attacksOf counts the joint attacks, and returns the attacks that the other general neither joined nor is about to join. An attack
+// is neither while the other has committed to it, but is paused. That general is late.
+func attacksOf(a *engine.Answer) (joint int, alone engine.Moments, late engine.NodeID) {
 	attacks, attackers := a.Past.Remembered(attackTopic), map[int64]int{}
 	for _, m := range attacks {
 		attackers[m.N]++
 	}
-	dawns = len(attackers)
-	for _, g := range engine.Each[*general](a.Running) {
-		if g.waiting && g.committed == g.plan {
-			attackers[int64(g.dawn)]++
+	dawns := len(attackers)
+	for id, g := range engine.Each[*general](a.Running) {
+		if !g.waiting || g.committed != g.plan || attackers[int64(g.dawn)] == 0 {
+			continue
+		}
+		attackers[int64(g.dawn)]++
+		if a.Member(id).Paused {
+			late = id
+			dawns--
 		}
 	}
 	for _, m := range attacks {
@@ -45,17 +51,17 @@ func attacksOf(a *engine.Answer) (dawns int, alone engine.Moments) {
 			alone = append(alone, m)
 		}
 	}
-	return dawns, alone
+	return dawns - len(alone), alone, late
 }
 
 // answer says whether the generals have attacked together, alone or not at all.
 func answer(a *engine.Answer) {
-	attacks, alone := attacksOf(a)
+	joint, alone, late := attacksOf(a)
 	calledOff := calledOffOf(a)
 	lone, attack, retreat := len(alone), a.Past.Remembered(attackTopic).Last(nil), calledOff.Last(nil)
 	recent := retreat.Happened() && a.Since(retreat) < 4*a.Params.(Params).Dawn
 	failing := retreat.Event > attack.Event || recent && a.Impaired
-	a.Count("Joint attacks", "%", attacks-lone)
+	a.Count("Joint attacks", "%", joint)
 	a.Count("Lone attacks", "%", lone).When(lone > 0, engine.Broken)
 	a.Count("Attacks called off", "%", len(calledOff)).When(failing, engine.Degraded)
 	a.Count("Messengers sent", "%", len(a.Past.Sent(Messenger{}))+len(a.Past.Sent(LastMessenger{})))
@@ -68,6 +74,9 @@ func answer(a *engine.Answer) {
 		explainRepair(a, alone)
 	case len(stopped) > 0:
 		a.Conclude(engine.Degraded, "No attack", "No joint attack is possible while % not running", prose.NodesThat(stopped, "is", "are"))
+		if late != 0 {
+			a.Explain("% has committed to an attack that the other general has begun, and joins it only when it resumes.", late)
+		}
 		if failing {
 			explainRetreat(a, retreat)
 		}
@@ -81,7 +90,7 @@ func answer(a *engine.Answer) {
 		a.Explain("%", howMany)
 		explainRetreat(a, retreat)
 		a.Because(a.Past.Remembered(attackTopic).From(retreat).First(nil), field, "The next handshake is complete, and both attack at dawn")
-	case attacks > 0:
+	case joint > 0:
 		a.Conclude(engine.Good, "Lucky so far", "Every attack was joint, but neither general could be sure")
 		a.Explain("The sender of the last message never learns whether it arrived.")
 		last := a.Past.Sent(LastMessenger{}).Last(nil)
