@@ -51,8 +51,10 @@ func answer(a *engine.Answer) {
 	case cutOff != nil:
 		a.Conclude(engine.Degraded, "Unavailable", "The posts are in order, but % can't post", cutOff.ID)
 		a.Explain("% posts only to %, and can get no response from it.", cutOff.ID, cutOff.server())
-		if service.Stuck.Client == cutOff.ID {
-			service.ExplainWait(a)
+		if cutOff.pending {
+			sent := a.Past.Sent(Post{}).Last(func(m engine.Moment) bool { return m.Node == cutOff.ID })
+			a.Because(sent, "", "% sends a post to %", cutOff.ID, sent.Peer)
+			a.Because(now, engine.At(cutOff.ID), "% still has no response after %", cutOff.ID, a.Since(sent))
 		} else {
 			a.Because(now, engine.At(cutOff.ID), "%'s next post would get no response", cutOff.ID)
 		}
