@@ -75,6 +75,7 @@ func answer(a *engine.Answer) {
 	}
 	running := slices.DeleteFunc(slices.Clone(group), func(p *process) bool { return a.Member(p.ID).Paused })
 	g, obstacle, loner := firstGap(a, group, due), obstacleOf(running), cutOff(a, running)
+	restart := a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "restart" && !a.Member(m.Node).Down })
 	switch {
 	case len(a.Violations) > 0:
 	case obstacle != "":
@@ -87,6 +88,11 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "Cut off", "% can reach no other running process", loner)
 		explainLastDelivery(a)
 		a.Because(a.Past.Present(), engine.At(loner), "% would miss the next message from any other process", loner)
+	case restart.Happened():
+		a.Conclude(engine.Degraded, "Can't rejoin", "% has restarted, but can't rejoin the group", restart.Node)
+		a.Explain("These algorithms assume that a crash is permanent.")
+		a.Because(restart, "", "% restarts, but is no longer a correct process", restart.Node)
+		a.Because(a.Past.Present(), engine.At(restart.Node), "% refuses to broadcast, and delivers nothing", restart.Node)
 	default:
 		explainAgreement(a, group)
 	}
@@ -147,7 +153,7 @@ func explainAgreement(a *engine.Answer, group []*process) {
 		explainLastDelivery(a)
 	}
 	a.Because(a.Past.Present(), "", "The processes' deliveries are in the same order")
-	if stopped := a.Select(func(m engine.Member) bool { return m.Down || m.Paused || m.Status.Name == "stopped" }); len(stopped) > 0 {
+	if stopped := a.Select(func(m engine.Member) bool { return m.Down || m.Paused }); len(stopped) > 0 {
 		a.Explain("% nothing more.", prose.NodesThat(stopped, "has stopped, and broadcasts", "have stopped, and broadcast"))
 	}
 }

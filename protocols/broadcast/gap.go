@@ -60,7 +60,7 @@ func explainLoss(a *engine.Answer, g gap, certain engine.Moment) {
 	if len(g.have) == 0 {
 		a.Conclude(engine.Broken, "Never delivered", "No correct process ever delivers %", g.name())
 	} else {
-		a.Conclude(engine.Broken, "Disagreement", "Only % %; %", prose.NodesThat(g.have, "delivers", "deliver"), g.name(),
+		a.Conclude(engine.Broken, "Disagreement", "% %, but %", prose.NodesThat(g.have, "delivers", "deliver"), g.name(),
 			prose.NodesThat(g.lack, "never does", "never do"))
 	}
 	g.explain(a)

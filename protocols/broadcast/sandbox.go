@@ -64,9 +64,9 @@ func reorder(s *engine.Snapshot) (lines []string) {
 		return nil
 	}
 	sender := ids[1]
-	for _, latency := range []string{"1500ms", "200ms"} {
+	for _, latency := range []string{" latency=1500ms", ""} {
 		for _, to := range slices.Delete(slices.Clone(ids), 1, 2) {
-			lines = append(lines, "link "+sender+" "+to+" latency="+latency)
+			lines = append(lines, "link "+sender+" "+to+latency)
 		}
 		lines = append(lines, "command "+sender+" broadcast")
 	}
