@@ -172,11 +172,9 @@ func (t teller) pin(b *ballot) engine.End {
 	return proposerEnd(b.proposer)
 }
 
-// becauseNow adds a step about the present, unless the last event is a fault, whose step it would replace.
+// becauseNow adds a step about the present.
 func (t teller) becauseNow(pin engine.End, format string, args ...any) {
-	if now := t.Past.Present(); now.Event != cause.LastFault(t.Past).Event {
-		t.a.Because(now, pin, format, args...)
-	}
+	t.a.Because(t.Past.Present(), pin, format, args...)
 }
 
 // becausePrepared adds the start of a ballot, and what led to it.

@@ -156,13 +156,14 @@ func (f *finished) checkRepair() {
 	case len(faults) == 0 || f.run.Head().Ending() != nil:
 	case repair == nil:
 		f.t.Errorf("no repair is offered for %v", faults)
-	case repair.Incident >= 0 && !f.press(repair.Incident, int64(f.end)), repair.Incident < 0 && !f.act(int64(f.end), repair.Lines...):
-		f.t.Errorf("%q is refused", repair.Title)
 	default:
-		run := f.recording()
-		w := replayOf(f.t, run, nil, 0).Head()
-		if left := lasting(w); len(left) > 0 && w.Ending() == nil {
-			f.t.Errorf("%q leaves %v", repair.Title, left)
+		applied := repair.Incident >= 0 && f.press(repair.Incident, int64(f.end)) || repair.Incident < 0 && f.act(int64(f.end), repair.Lines...)
+		w := replayOf(f.t, f.recording(), nil, 0).Head()
+		if w.Ending() != nil { // a restart can show that an invariant is violated
+			return
+		}
+		if left := lasting(w); !applied || len(left) > 0 {
+			f.t.Errorf("%q is refused, or leaves %v", repair.Title, left)
 		}
 	}
 }

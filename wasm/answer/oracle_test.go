@@ -160,8 +160,10 @@ func (f *finished) checkService() {
 	var unserved, served []engine.NodeID
 	for _, m := range s.Members {
 		c, u := got[m.ID], usual[m.ID]
+		// A closed loop ends for good when its client crashes during a request.
+		silent := c.sent == 0 && slices.ContainsFunc(f.run.Actions(), func(a sim.Placed) bool { return sim.Line(a.Action) == "restart "+m.ID.String() })
 		switch {
-		case stopped(m) || u.acknowledged == 0:
+		case stopped(m) || silent || u.acknowledged == 0:
 		case c.acknowledged == 0 && (c.sent > 0 || u.acknowledged > 1), c.sent-c.acknowledged > 2*(u.sent-u.acknowledged)+1+c.sent/10:
 			unserved = append(unserved, m.ID)
 		default:

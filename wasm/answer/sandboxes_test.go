@@ -126,7 +126,9 @@ func checkIncident(t *testing.T, protocol *engine.Protocol, settings string, inc
 	if fix.Fix != nil {
 		p.vary(fix.Fix.Settings)
 		fixed := p.story().Outcome
-		if t.Logf("With %s: %v", fix.Fix.Settings, fixed); rank[fixed.Verdict] >= rank[o.Verdict] {
+		t.Logf("With %s: %v", fix.Fix.Settings, fixed)
+		staysGood := o.Verdict == "good" && fixed.Verdict == "good" && fixed.Label != o.Label // as pre-vote spares a needless election
+		if rank[fixed.Verdict] >= rank[o.Verdict] && !staysGood {
 			t.Errorf("the fix %s does not improve the verdict", fix.Fix.Settings)
 		}
 	}
@@ -246,7 +248,7 @@ func TestScenarios(t *testing.T) {
 				text, _ := library.Text(name)
 				if card, _ := headless(t, text); card != nil {
 					t.Logf("[%s] %s: %s %s\n%v", card.Verdict, card.Label, card.Title, card.Text, card.Counters)
-					if len(card.Counters) < 3 || len(card.Why) > 4 {
+					if len(card.Counters) < 3 || len(card.Why) > 10 { // four of the engine's, and six faults or repairs
 						t.Errorf("%d counters and %d steps", len(card.Counters), len(card.Why))
 					}
 				}

@@ -133,3 +133,19 @@ func TestASlowProgramEndsARequestAfterAFewEvents(t *testing.T) {
 		}
 	}
 }
+
+func TestAProgramThatLeavesItsClientWaitingIsNotHealthy(t *testing.T) {
+	const silent = "class Node:\n    count = 1\n    def do_ask(self):\n        set_timer('t', 300)\n" +
+		"    def timer_t(self):\n        set_timer('t', 300)\n====\ncluster script\ncommand n1 ask\n"
+	for lines, want := range map[string]string{
+		"run 5s\n":           "1 operation got no response",
+		"run 100ms\n":        "No operation has completed",
+		"crash n1\nrun 5s\n": "No operation has completed",
+	} {
+		ask := programBridge(t)
+		ask("open 1\n" + silent + lines)
+		if got := ask("story 1").Outcome.Title; got != want {
+			t.Errorf("after %q, got %q, want %q", lines, got, want)
+		}
+	}
+}

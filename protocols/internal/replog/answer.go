@@ -105,19 +105,14 @@ func (s *situation) becauseElected() {
 	s.Because(m, "", "% gets the % of a majority, and leads % %", m.Node, s.Votes, s.Epoch, m.N)
 }
 
-// becauseNow adds a step about the present, unless the last event is a fault, whose step it would replace.
+// becauseNow adds a step about the present.
 func (s *situation) becauseNow(pin engine.End, format string, args ...any) {
-	if now := s.Past.Present(); now.Event != cause.LastFault(s.Past).Event {
-		s.Because(now, pin, format, args...)
-	}
+	s.Because(s.Past.Present(), pin, format, args...)
 }
 
-// becauseCalled adds an operation's call, unless it comes with a fault, whose step it would replace.
+// becauseCalled adds a step at an operation's call.
 func (s *situation) becauseCalled(op engine.Op, format string, args ...any) {
-	called := s.Past.Called(op.ID)
-	if !s.Past.Actions().First(func(m engine.Moment) bool { return m.At == called.At && engine.IsFault(m) }).Happened() {
-		s.Because(called, "", format, args...)
-	}
+	s.Because(s.Past.Called(op.ID), "", format, args...)
 }
 
 // becauseCommitted adds the first write that the active leader has committed since a moment, and reports whether there is one.

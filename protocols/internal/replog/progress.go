@@ -107,6 +107,7 @@ func (s *situation) explainSurvival(c contact) {
 		s.Conclude(engine.Good, "Disruptive server", "% still leads, but % has reached % % and can depose it", leader.ID, ahead.ID, s.Epoch,
 			ahead.Epoch)
 		s.Explain("% will step down when it sees the higher %.", leader.ID, s.Epoch)
+		s.offerPreVote()
 		candidacy := s.Past.Statuses().First(func(m engine.Moment) bool { return m.N > leader.Epoch && isCandidacy(m) })
 		s.Because(candidacy, "", "% starts an election, and each attempt raises its %", candidacy.Node, s.Epoch)
 	case preVote.Happened():

@@ -196,14 +196,14 @@ func (s *Search) relapses(after *story.Findings) bool {
 	return after.Verdict() == s.before.Verdict() && after.Label() == s.before.Label() || after.Verdict() == engine.Broken
 }
 
-// losesFault reports whether a rerun has had to drop or weaken one of the original's faults. Cut links separate nothing once the cluster
-// has more nodes.
+// losesFault reports whether a rerun has had to drop or weaken one of the original's faults or repairs. Cut links separate nothing once
+// the cluster has more nodes.
 func (s *Search) losesFault(v *variation) bool {
 	grown := len(v.added()) > 0
 	return slices.ContainsFunc(s.faults.Changes, func(c faults.Change) bool {
 		cutsSeveralLinks := c.Mark == nil && len(c.Lines) > 1 && strings.HasPrefix(c.Lines[0], "cut ")
 		dropped := slices.ContainsFunc(v.dropped, func(d Dropped) bool { return slices.Contains(c.Actions, d.action) })
-		return !c.Repair && (dropped || grown && cutsSeveralLinks)
+		return dropped || grown && cutsSeveralLinks
 	})
 }
 

@@ -28,11 +28,7 @@ func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
 		named = t.guess(q.run, key)
 		shown = func(Step, *faults.Change) bool { return true }
 	default:
-		for i := range q.run.Changes {
-			if (q.found.faults | q.found.repairs).has(i) {
-				named = append(named, &q.run.Changes[i])
-			}
-		}
+		named = q.changes(q.found.faults | q.found.repairs)
 		if len(named) == 0 && o.Verdict == engine.Good { // an engine may say how the cluster rode out a fault
 			shown = func(s Step, _ *faults.Change) bool { return s.worded }
 		}
@@ -40,12 +36,12 @@ func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
 	}
 	steps := slices.DeleteFunc(slices.Clone(o.Steps), func(s Step) bool {
 		c, _ := t.changeAt(q.run, s.Event)
-		return c != nil && !c.Repair && !shown(s, c)
+		return s.ofAction && c != nil && !c.Repair && !shown(s, c)
 	})
 	told := func(c *faults.Change) bool {
 		return slices.ContainsFunc(steps, func(s Step) bool {
-			at, begins := t.changeAt(q.run, s.Event)
-			return at == c && begins
+			at, whole := t.changeAt(q.run, s.Event)
+			return s.ofAction && at == c && whole
 		})
 	}
 	remarks = slices.DeleteFunc(remarks, func(s Step) bool {
@@ -63,25 +59,17 @@ func (t *Teller) remarks(q *inquiry, verdict engine.Verdict) (steps []Step) {
 	if all.faults == 0 {
 		return nil
 	}
-	remark := ", but that does not change the outcome"
-	switch {
-	case q.found.faults == 0:
-		last := &changes[all.faults.last()]
-		steps, remark = []Step{t.stepOf([]*faults.Change{last}, needless(q.run.Count(), q.found.unnoticed))}, ""
-	case verdict == engine.Good:
-		remark = ", but the cluster also works without that"
+	if q.found.faults == 0 {
+		steps = append(steps, t.stepOf([]*faults.Change{&changes[all.faults.last()]}, needless(q.run.Count(), q.found.unnoticed)))
 	}
-	var latest []*faults.Change
-	for i := len(changes) - 1; changes[i].Repair && changes[i].At == changes[len(changes)-1].At; i-- {
-		if q.found.repairs.has(i) {
-			return nil
-		}
-		latest = slices.Insert(latest, 0, &changes[i])
+	if all.latest == 0 || all.latest&q.found.repairs != 0 {
+		return steps
 	}
-	if len(latest) > 0 {
-		steps = append(steps, t.stepOf(latest, remark))
+	remark := ""
+	if q.found.needless && verdict != engine.Good {
+		remark = ", but that does not change the outcome"
 	}
-	return steps
+	return append(steps, t.stepOf(q.changes(all.latest), remark))
 }
 
 // needless ends the step for the last of some faults, none of which the outcome needs.
@@ -159,15 +147,16 @@ func (t *Teller) eventOf(c *faults.Change) sim.EventID {
 	return last
 }
 
-// changeAt returns the change that an event belongs to, or nil. begins is false for the end of a fault that ends by itself.
-func (t *Teller) changeAt(run *faults.Run, k sim.EventID) (c *faults.Change, begins bool) {
+// changeAt returns the change that an event belongs to, or nil. whole is false if the event can't stand for the change: it is the end
+// of a fault that ends by itself, or a command in an incident that has a fault as well.
+func (t *Teller) changeAt(run *faults.Run, k sim.EventID) (c *faults.Change, whole bool) {
 	trace := t.Recording.Trace()
 	e := trace.Event(max(1, k))
 	var belongs func(line string) bool
 	switch e.Kind {
 	case sim.KindAction:
 		verb, _, _ := strings.Cut(t.lineAt(e), " ")
-		begins = e.Cause == 0 || trace.Part(e) || !engine.IsRepair(engine.Moment{Name: verb})
+		whole = e.Cause == 0 || trace.Part(e) || !engine.IsRepair(engine.Moment{Name: verb})
 		for e.Cause > 0 && trace.Event(e.Cause).Kind == sim.KindAction {
 			e = trace.Event(e.Cause)
 		}
@@ -175,16 +164,21 @@ func (t *Teller) changeAt(run *faults.Run, k sim.EventID) (c *faults.Change, beg
 		belongs = func(line string) bool { return line == own }
 	case sim.KindCommand:
 		prefix := "command " + t.head.Global().IDs[e.Node].String() + " "
-		begins, belongs = true, func(line string) bool { return strings.HasPrefix(line, prefix) }
+		belongs = func(line string) bool { return strings.HasPrefix(line, prefix) }
 	default:
 		return nil, false
 	}
 	for i := range run.Changes {
 		if c := &run.Changes[i]; c.At == e.At && slices.ContainsFunc(c.Lines, belongs) {
-			return c, begins
+			return c, whole || e.Kind == sim.KindCommand && !slices.ContainsFunc(c.Lines, isFault)
 		}
 	}
 	return nil, false
+}
+
+func isFault(line string) bool {
+	verb, _, _ := strings.Cut(line, " ")
+	return engine.IsFault(engine.Moment{Name: verb})
 }
 
 func (t *Teller) lineAt(action *sim.Event) string {

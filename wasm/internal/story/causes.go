@@ -25,6 +25,9 @@ func (s selection) last() int { return bits.Len32(uint32(s)) - 1 }
 type causes struct {
 	faults, repairs selection
 	unnoticed       bool // without any fault, the clients get the same responses at the same times
+
+	latest   selection // the repairs with which the run's changes end, if they end with any
+	needless bool      // the whole run has the same outcome without those
 }
 
 // A likeness is how a rerun compares with the run.
@@ -37,8 +40,13 @@ type likeness struct {
 // selections returns a run's faults and its repairs.
 func selections(run *faults.Run) (all causes) {
 	for i := range run.Changes {
-		if run.Changes[i].Repair {
+		c := &run.Changes[i]
+		if !c.Repair || i > 0 && c.At != run.Changes[i-1].At {
+			all.latest = 0
+		}
+		if c.Repair {
 			all.repairs |= 1 << i
+			all.latest |= 1 << i
 		} else {
 			all.faults |= 1 << i
 		}
@@ -92,6 +100,9 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 		if all.repairs.has(i) && (i < first || compare(found.faults|found.repairs.without(i)).same) {
 			found.repairs = found.repairs.without(i)
 		}
+	}
+	if all.latest != 0 && all.latest&found.repairs == 0 {
+		found.needless = compare(all.faults | all.repairs&^all.latest).same
 	}
 	return found, done
 }

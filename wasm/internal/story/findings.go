@@ -70,7 +70,7 @@ func (f *Findings) audit(w *sim.World) []sim.HarmCount {
 // [Findings.Check].
 func ExamineEnd(w *sim.World, end engine.Time) *Findings {
 	f := measure(w)
-	f.complete, f.end = true, end
+	f.complete, f.end, f.Score.Stuck = true, end, stuckAt(w, end)
 	harms := f.audit(w)
 	f.Answer = answerFrom(w, w.FinalSnapshot(harms, end), harms)
 	f.Undecided, f.overruled = len(w.Undecided()), w.Overruled()

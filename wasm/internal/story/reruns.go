@@ -58,6 +58,16 @@ func (t *Teller) inquiry() *inquiry {
 // actions returns the actions up to the last event.
 func (t *Teller) actions() []sim.Placed { return t.Recording.Actions()[:t.seek(t.Last).Actions()] }
 
+// changes returns the selected changes, in order.
+func (q *inquiry) changes(selected selection) (changes []*faults.Change) {
+	for i := range q.run.Changes {
+		if selected.has(i) {
+			changes = append(changes, &q.run.Changes[i])
+		}
+	}
+	return changes
+}
+
 func (q *inquiry) pending() bool { return q.found == nil && !q.gaveUp }
 
 // step continues the reruns for about a budget of events.

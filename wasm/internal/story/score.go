@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/phrase"
+	"quorumlab/wasm/internal/sandbox"
 )
 
 // itemsMax is how many cases of harm the scoreboard names.
@@ -16,6 +17,7 @@ const itemsMax = 3
 type Score struct {
 	Sent, Acknowledged, Failed int
 	Rejected                   int             // those of Failed that a system rejected on purpose, with a fail statement
+	Stuck                      int             // at a run's end: open operations for which a running client has waited too long
 	P99                        engine.Duration // by nearest rank, over acknowledged operations
 }
 
@@ -54,6 +56,29 @@ func ScoreOf(ops []sim.Op) Score {
 	}
 	s.P99 = slowest[0]
 	return s
+}
+
+// stuckAt counts the operations that a running client still waits for at the end of a run: those after its last response that have had
+// half of the time to settle, or can get no response because nothing more will happen. A system's requests have timeouts of their own.
+func stuckAt(w *sim.World, end engine.Time) (n int) {
+	if w.Protocol().System != nil || w.Ending() != nil {
+		return 0
+	}
+	patience, ops := engine.Time(sandbox.Settle(w.Protocol())/2), w.OpsSoFar()
+	served := map[engine.NodeID]bool{}
+	for i := len(ops) - 1; i >= 0; i-- {
+		op := &ops[i]
+		if !op.Open() {
+			served[op.Client] = true
+		}
+		if served[op.Client] || end-op.CallAt < patience && !w.Idle() {
+			continue
+		}
+		if client, _ := w.Node(op.Client); client.Engine != nil && client.Flags&sim.FlagPaused == 0 {
+			n++
+		}
+	}
+	return n
 }
 
 type minHeap []engine.Duration

@@ -63,8 +63,8 @@ func (t *Teller) success() *Outcome {
 	return o
 }
 
-// trouble returns a clause about failures, or about more open operations than a healthy cluster has in flight. It returns "" if there
-// are neither. A rejection is not a failure.
+// trouble returns a clause about failures, stuck operations, or more open ones than a healthy cluster has in flight. It returns "" if
+// there are none. A rejection is not a failure.
 func (s Score) trouble() string {
 	open, failed := s.Sent-s.Acknowledged-s.Failed, s.Failed-s.Rejected
 	switch {
@@ -72,6 +72,8 @@ func (s Score) trouble() string {
 		return say.Sprintf("%d operations are waiting", open)
 	case failed > 0:
 		return say.Count(failed, "operation", "operations") + " failed"
+	case s.Stuck > 0:
+		return say.Count(s.Stuck, "operation", "operations") + " got no response"
 	}
 	return ""
 }

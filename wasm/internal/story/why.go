@@ -21,7 +21,8 @@ type Step struct {
 	Text  string
 	Pins  []engine.End
 
-	worded bool // the text is an engine's own
+	ofAction bool // if its event is an action's, it is about that action, and not about a state that begins there
+	worded   bool // the text is an engine's own
 }
 
 // declaredSteps turns an engine's reasons into steps.
@@ -36,6 +37,7 @@ func (t *Teller) declaredSteps(reasons []engine.Reason, onsets []onset) (steps [
 		}
 		step := t.stepAt(k, r.Text)
 		step.worded = r.Text != ""
+		step.ofAction = !step.worded || t.isAction(r.Moment)
 		if k == t.Last { // the present is the end of the run, which may be long after its last event
 			step.At = max(step.At, min(r.Moment.At, t.Until))
 		}
@@ -45,6 +47,15 @@ func (t *Teller) declaredSteps(reasons []engine.Reason, onsets []onset) (steps [
 		steps = append(steps, step)
 	}
 	return inOrder(steps)
+}
+
+// isAction reports whether a moment is an action or a command. The present, or the onset of harm, only shares its event with one.
+func (t *Teller) isAction(m engine.Moment) bool {
+	if m.Event <= 0 || sim.EventID(m.Event) > t.Last {
+		return false
+	}
+	e := t.Recording.Trace().Event(sim.EventID(m.Event))
+	return e.Kind == sim.KindAction && m.Text == t.lineAt(e) || e.Kind == sim.KindCommand && m.Node != 0
 }
 
 // generalSteps explains an outcome without knowing the protocol: the turning points since the last fault before its key event, and then
@@ -65,7 +76,9 @@ func (t *Teller) generalSteps(key sim.EventID, chapters []Chapter, wrong []Step)
 		c := &chapters[i]
 		taken := slices.ContainsFunc(steps, func(s Step) bool { return s.At == c.At })
 		if c.Event > from && c.Event <= key && !taken {
-			steps = append(steps, t.stepAt(c.Event, c.Title))
+			step := t.stepAt(c.Event, c.Title)
+			step.ofAction = c.Icon != ""
+			steps = append(steps, step)
 		}
 	}
 	return inOrder(steps)
