@@ -88,6 +88,8 @@ func ConcludeStopped(a *engine.Answer, served engine.Moment) bool {
 		response = "a response"
 	}
 	a.Because(served, "", "% gets %", served.Node, response)
-	a.Because(a.Past.Present(), engine.At(stopped[0]), "%, and makes no request", Stopped(&a.Snapshot, stopped[0]))
+	if now := a.Past.Present(); now.Event != a.Past.Actions().Last(nil).Event { // a step at a fault's event would replace the fault
+		a.Because(now, engine.At(stopped[0]), "%, and makes no request", Stopped(&a.Snapshot, stopped[0]))
+	}
 	return true
 }
