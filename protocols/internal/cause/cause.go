@@ -1,5 +1,6 @@
-// Package cause finds the faults that an engine's answer names. The latest fault need not be the cause of anything, so an answer asks
-// about the nodes or the request in question. A function that finds no fault returns the zero Moment, so cmp.Or can chain them.
+// Package cause says which faults are in effect, and how the clients are faring, so that an engine's answer can describe a mechanism.
+// It blames no fault: the page finds the culprit by rerunning the run. A function that finds no fault returns the zero Moment, so cmp.Or
+// can chain them.
 //
 // These say which fault is in effect after some actions. To ask about an earlier moment, pass the actions before it.
 //
@@ -10,13 +11,7 @@
 //   - [Apart]: two nodes can't communicate, because of a cut link or an outage of either.
 //   - [Standing] lists all faults in effect, for any other question. [Repair] finds the action that ended one.
 //
-// These choose the fault to blame, by what the answer has observed.
-//
-//   - [OfEvent]: something happened at certain nodes, such as a failover. The fault may be over by now.
-//   - [OfSymptom]: something is still wrong. The fault is still in effect.
-//   - [OfBreakdown]: something worked until a known moment, and it is not known at which nodes it broke.
-//   - [OfFailure]: a client's operation failed or is overdue. [Service] finds that operation.
-//   - [LastFault]: nothing went wrong, and the card names the fault that the cluster survived.
+// [Service] says whether a running client is still failing.
 package cause
 
 import (
@@ -24,19 +19,6 @@ import (
 
 	"quorumlab/protocols/engine"
 )
-
-// Noun names a fault, as in "2 s after the crash".
-func Noun(fault engine.Moment) string {
-	switch fault.Name {
-	case "crash", "lose":
-		return "the crash"
-	case "pause":
-		return "the pause began"
-	case "partition", "isolate", "cut":
-		return "the partition"
-	}
-	return "the fault"
-}
 
 // About matches the remembered facts whose text is a node's ID.
 func About(id engine.NodeID) func(engine.Moment) bool {

@@ -31,7 +31,6 @@ type Clients struct {
 	engine.Service
 	Stuck  engine.Op       // while Failing, the oldest operation that is overdue, or else the last that failed; otherwise an open one
 	Waited engine.Duration // while Failing, how long Stuck has been open
-	Fault  engine.Moment   // the cause of that outage
 }
 
 // Service sums up the operations that match, as [engine.Snapshot.Service] does.
@@ -83,7 +82,7 @@ func isolated(s *engine.Snapshot, id engine.NodeID) bool {
 }
 
 func (c *Clients) stuckAt(s *engine.Snapshot, op engine.Op) {
-	c.Failing, c.Stuck, c.Fault = true, op, OfFailure(s, op)
+	c.Failing, c.Stuck = true, op
 	if !op.Failed() {
 		c.Waited = s.Since(s.Past.Called(op.ID))
 	}

@@ -98,26 +98,3 @@ func (r *Run) Later(d engine.Duration, lines ...string) *engine.Snapshot {
 	rec.Run(r.Recording.Head().Now() + engine.Time(d))
 	return rec.Head().Snapshot(nil)
 }
-
-// CheckCause requires a card about an outage to name a fault that still lasts, if there is one, and no fault that has been repaired.
-func (r *Run) CheckCause() {
-	lasts := func(m engine.Moment) bool {
-		later := r.Past.Actions().From(m)
-		switch m.Name {
-		case "crash":
-			return r.Member(m.Node).Down && later.Last(func(o engine.Moment) bool { return o.Name == m.Name && o.Node == m.Node }).Event == m.Event
-		case "pause":
-			return r.Member(m.Node).Paused
-		}
-		return engine.Is("cut", "isolate", "partition")(m) && !later.First(engine.Is("heal")).Happened()
-	}
-	named := false
-	for _, why := range r.Why {
-		if named = named || lasts(why.Moment); why.Text == "" && engine.IsFault(why.Moment) && !lasts(why.Moment) {
-			r.Errorf("the card blames %q, which is over", why.Moment.Text)
-		}
-	}
-	if !named && r.Past.Actions().First(lasts).Happened() {
-		r.Errorf("the card names no fault that lasts")
-	}
-}
