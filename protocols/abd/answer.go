@@ -75,7 +75,11 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Good, "No stale read", "No read has missed an acknowledged write")
 		a.Explain(overlap)
 		becauseServed(a)
-		a.Because(a.Past.Present(), engine.AtName(registerstage.History), "The newest value is on % of % replicas", current, servers)
+		spread := engine.Sprint("The newest value is on % of % replicas", current, servers)
+		if current <= servers/2 && writing(a, a.Past.Present()) {
+			spread += ", as its write is still in flight"
+		}
+		a.Because(a.Past.Present(), engine.AtName(registerstage.History), "%", spread)
 	}
 	if clients := stopped("client"); len(clients) > 0 {
 		a.Explain("% stopped sending requests.", prose.NodesThat(clients, "has", "have"))

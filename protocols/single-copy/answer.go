@@ -16,7 +16,7 @@ const patience = engine.Second
 func answer(a *engine.Answer) {
 	service := cause.Service(&a.Snapshot, patience, nil)
 	service.Stall(&a.Snapshot)
-	a.Count("Operations served", "%", service.Acknowledged).Noting("of %", service.Sent).When(service.Failing, engine.Degraded)
+	a.Count("Operations served", "%", service.Acknowledged).When(service.Failing, engine.Degraded)
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 	a.CountLost("Values lost")
 	a.CountStale("Stale reads")
@@ -27,6 +27,9 @@ func answer(a *engine.Answer) {
 	switch {
 	case len(a.Lost) > 0:
 		explainLoss(a)
+		if service.Waited > 0 {
+			a.Explain("Also, % has been waiting for %.", service.Stuck.Client, service.Waited)
+		}
 	case len(a.Stale) > 0 && len(a.OfRole("server")) > 1:
 		explainStaleRead(a)
 	case service.Failing:

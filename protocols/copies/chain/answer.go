@@ -133,6 +133,7 @@ func earlyRestart(a *engine.Answer) engine.Moment {
 func explainRestart(s *storeanswer.Store, restart engine.Moment) {
 	s.Conclude(engine.Broken, "Not fail-stop", "% came back empty before the master had removed it", restart.Node)
 	s.Explain("Chain replication assumes fail-stop servers, which never return. A repaired server must join as a new one, at the tail.")
+	s.ExplainOutage()
 	s.Because(restart, "", "% restarts without its history, and is still in the chain", restart.Node)
 	s.Because(s.Violations.First(nil), engine.At(restart.Node), "%", s.Violations.First(nil).Text)
 }
@@ -158,6 +159,11 @@ func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {
 	default:
 		s.Conclude(engine.Good, "Bypassed", "The chain bypassed %, and nothing was lost", gone.String()+took)
 		s.Because(relinked, "", "% links to %, and sends it % from its Sent list", relinked.Node, relinked.Text, say.Count(relinked.N, "update", "updates"))
+	}
+	if earlier := s.Past.Remembered(removedTopic).Before(removed); len(earlier) > 0 {
+		s.Label = engine.Sprint("% servers removed", len(earlier)+len(failed))
+		last := earlier.Last(nil)
+		s.Because(last, "", "% fails a health check, so % removes it", engine.NodeID(last.N), last.Node)
 	}
 	if cause.Runs(&s.Snapshot, gone) {
 		s.Explain("% is running, but a removed server stays out of the chain.", gone)

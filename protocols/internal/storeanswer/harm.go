@@ -27,6 +27,8 @@ func (s *Store) BecauseServed(op engine.Op) {
 		s.Because(m, "", "% returns % to % from its own copy", m.Node, s.found(op), op.Client)
 	case s.Writes(op):
 		s.Because(m, engine.At(nodesIn(m.Text)[0]), "%'s % is acknowledged once it is stored on %", op.Client, s.Name(op), m.Text)
+	case len(nodesIn(m.Text)) == len(s.Select(func(m engine.Member) bool { return !m.Outside })):
+		s.Because(m, engine.At(nodesIn(m.Text)[0]), "%'s read hears from %, and returns %", op.Client, m.Text, s.found(op))
 	default:
 		s.Because(m, engine.At(nodesIn(m.Text)[0]), "%'s read hears only from %, and returns %", op.Client, m.Text, s.found(op))
 	}
@@ -103,7 +105,7 @@ func (s *Store) StaleRead(prefix string) {
 		s.Explain("The write waited for %, and the read for %: no node was in both.", stored, asked)
 	}
 	s.Explain("% stale.", say.Count(len(s.Stale), "read was", "reads were"))
-	s.explainOutage()
+	s.ExplainOutage()
 	s.BecauseServed(write)
 	s.BecauseServed(read)
 	switch {
@@ -114,8 +116,8 @@ func (s *Store) StaleRead(prefix string) {
 	}
 }
 
-// explainOutage adds to a conclusion about harm that requests are failing too, if they are.
-func (s *Store) explainOutage() {
+// ExplainOutage adds to a conclusion about harm that requests are failing too, if they are.
+func (s *Store) ExplainOutage() {
 	if s.Stuck.Failed() {
 		s.Explain("Also, %'s requests are failing.", s.Stuck.Client)
 	} else if s.Failing() {
@@ -139,6 +141,7 @@ func (s *Store) LostWrite() {
 		s.Explain("% acknowledged it at %.", m.Node, m.At)
 	}
 	s.Explain("% lost.", say.Count(len(s.Lost), "acknowledged write is", "acknowledged writes are"))
+	s.ExplainOutage()
 	s.BecauseServed(op)
 	if len(s.Values(op)) == 0 {
 		s.Conclude(engine.Broken, "Delete lost", "%'s % was acknowledged, but the data came back", op.Client, s.Name(op))

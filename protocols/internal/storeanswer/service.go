@@ -79,7 +79,7 @@ func (s *Store) Unavailable(label, why, format string, args ...any) {
 		s.Explain("%'s % has been waiting for %.", s.Stuck.Client, s.Name(s.Stuck), waited)
 		s.Because(s.Past.Present(), engine.At(s.Stuck.Client), "% still has no response after %", s.Stuck.Client, waited)
 	}
-	if s.Clients.Failed > 0 {
+	if s.Clients.Failed > 0 && !s.severalFaults() {
 		s.Explain("% failed, out of %.", say.Count(s.Clients.Failed, "request has", "requests have"), s.Clients.Sent)
 	}
 	s.Explain("No acknowledged write is lost.")
@@ -155,12 +155,23 @@ func (s *Store) Recovered() bool {
 
 // Cost adds to the detail what the clients have noticed, and which of them have stopped.
 func (s *Store) Cost() {
-	if s.Clients.Failed > 0 {
-		s.Explain("% failed, and the slowest took %.", say.Count(s.Clients.Failed, "request", "requests"), s.Clients.Slowest)
-	} else if s.Clients.Acknowledged > 0 {
+	switch failed := say.Count(s.Clients.Failed, "request", "requests"); {
+	case s.Clients.Failed > 0 && s.severalFaults():
+		s.Explain("Counting all of this run's faults, % failed.", failed)
+	case s.Clients.Failed > 0:
+		s.Explain("% failed, and the slowest took %.", failed, s.Clients.Slowest)
+	case s.Clients.Acknowledged == 0:
+	case s.severalFaults():
+		s.Explain("No request failed.")
+	default:
 		s.Explain("No request failed, and the slowest took %.", s.Clients.Slowest)
 	}
 	s.explainSilence()
+}
+
+// severalFaults reports whether faults have struck at different times. A total may then come from one that the card does not name.
+func (s *Store) severalFaults() bool {
+	return s.Past.Actions().First(engine.IsFault).At != s.Past.Actions().Last(engine.IsFault).At
 }
 
 // Reachable returns those of some nodes from which a node can get a response.

@@ -47,7 +47,7 @@ func explainOutage(a *engine.Answer, s *server, blocked []engine.NodeID) bool {
 		becauseUnserved(a, "There is no replica to take over")
 	case !linked && len(a.Members) > 1:
 		a.Conclude(engine.Degraded, "Unreachable", "The server is isolated, so no statement can reach it")
-		a.Explain("Its committed rows are safe. An open transaction keeps its locks until the server gives up on its session.")
+		a.Explain("Its committed rows are safe. Any open transaction keeps its locks until the server gives up on its session.")
 		becauseUnserved(a, "There is no replica to take over")
 	case inDoubt != nil:
 		explainPrepared(a, s, inDoubt, waiter)
