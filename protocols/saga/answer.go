@@ -41,12 +41,10 @@ func answer(a *engine.Answer) {
 		r.becauseCommitted(p)
 		r.becauseTurned(p)
 		a.Because(a.Past.Present(), "", "The order waits for %", r.awaited(p).subject())
+	case r.books[Shipping].Left == 0 && r.Past.Handled(Truck{}).Last(nil).Happened():
+		r.explainFullTruck()
 	default:
 		r.explainEnded()
-		if a.Title != "" && r.books[Shipping].Left == 0 && r.Past.Handled(Truck{}).Last(nil).Happened() {
-			a.Verdict, a.Label = engine.Degraded, "Truck full"
-			a.Explain("The %, so the next order will be rejected.", Shipping.obstacle())
-		}
 	}
 }
 

@@ -99,11 +99,7 @@ func (r *report) explainStall(p *progress) {
 		a.Conclude(engine.Degraded, "Waiting", "% can't finish without %", p.name(), missing.subject())
 		a.Explain("No service holds a lock, but % has no response.", p.Customer)
 	}
-	for _, other := range [...]Step{sender, awaited} {
-		if other != missing && r.stopped(other) && r.stopped(missing) {
-			a.Explain("% is not running either.", other.title())
-		}
-	}
+	r.mentionOthers(missing)
 	r.becauseBegun(p)
 	if !r.becauseTurned(p) {
 		r.becauseShipped(p)
@@ -113,6 +109,34 @@ func (r *report) explainStall(p *progress) {
 		pin = engine.At(p.Customer)
 	}
 	a.Because(a.Past.Present(), pin, "% is still open, because % %", p.name(), missing.subject(), r.condition(missing, sender))
+}
+
+// mentionOthers names the services that are stopped or isolated, besides the one that the answer is about.
+func (r *report) mentionOthers(missing Step) {
+	for other := Ordering; other <= Shipping; other++ {
+		switch {
+		case other == missing:
+		case r.stopped(other) && r.stopped(missing):
+			r.a.Explain("% is not running either.", other.title())
+		case r.stopped(other) || r.isIsolated(other):
+			r.a.Explain("Also, % %.", other.subject(), r.condition(other, missing))
+		}
+	}
+}
+
+// explainFullTruck is for a truck that is full, although the order that ended last did not fail because of that.
+func (r *report) explainFullTruck() {
+	a, filled := r.a, r.Past.Handled(Truck{}).Last(nil)
+	a.Conclude(engine.Degraded, "Truck full", "No new order can complete while the %", Shipping.obstacle())
+	a.Explain("Shipping rejects each order that reaches it, and the earlier steps are then undone.")
+	rejected := r.memos.From(filled).Last(func(m engine.Moment) bool { return m.Text == memoRejected && m.Node == Shipping.at() })
+	p := r.lastEnded()
+	if rejected.Happened() {
+		p = r.progressOf(Order{N: uint32(rejected.N)})
+		r.becauseTurned(p)
+	}
+	r.becauseEnded(p)
+	a.Because(a.Past.Present(), stepEnd(Shipping), "Shipping has no room for another parcel")
 }
 
 // explainOutage reports whether a customer can't be served although no order has stalled, and if so says why.
@@ -131,6 +155,7 @@ func (r *report) explainOutage() bool {
 			a.Conclude(engine.Degraded, "Cut off", "No new order can complete while % is cut off", missing.subject())
 			a.Explain("It is running, but every order needs a link that is cut.")
 		}
+		r.mentionOthers(missing)
 		r.becauseEnded(r.lastEnded())
 		r.becauseWaiting(r.overdue(0))
 		a.Because(a.Past.Present(), stepEnd(missing), "% %", missing.title(), condition)

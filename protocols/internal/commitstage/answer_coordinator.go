@@ -35,6 +35,7 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer) {
 		r.becauseLast(a, t)
 	}
 	r.mentionStopped(a, r.focus)
+	r.mentionAbsent(a, r.focus)
 	a.Because(r.Past.Present(), engine.At(n1), "% %, and no other node can take its place", n1, state)
 }
 
@@ -42,6 +43,19 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer) {
 func (r *run) mentionStopped(a *engine.Answer, t *tx) {
 	if stopped := only(r.doubters(t), func(id engine.NodeID) bool { return !r.runs(id) }); len(stopped) > 0 {
 		a.Explain("% not running, and still in doubt about %.", subject(stopped, "is", "are"), t.name)
+	}
+}
+
+// mentionAbsent names the participants that the coordinator would miss even if it were back, except those that mentionStopped names.
+func (r *run) mentionAbsent(a *engine.Answer, t *tx) {
+	absent := only(r.participants, func(id engine.NodeID) bool {
+		if !r.runs(id) {
+			return r.doubt(id, t) == nil
+		}
+		return !r.isCutOff() && cause.Cut(r.Past.Actions(), bank.CoordinatorID(), id).Happened()
+	})
+	if len(absent) > 0 {
+		a.Explain("% unavailable too.", subject(absent, "is", "are"))
 	}
 }
 
@@ -73,6 +87,7 @@ func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Mome
 	if r.isNeeded(gone) {
 		a.Verdict, a.Label = engine.Degraded, either(how.N == guessed, a.Label, "No coordinator")
 		a.Explain("New transfers still need %, which %.", n1, either(r.runs(n1), "is cut off", r.condition(n1)))
+		r.mentionAbsent(a, t)
 	}
 	r.becauseVoted(a, t, r.having(t, bank.Preparing))
 	if r.protocol == ThreePhase && !r.written(t).First(wrote(bank.Committing, n1)).Happened() {

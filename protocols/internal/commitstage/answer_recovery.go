@@ -34,7 +34,10 @@ func (r *run) explainRecovery(a *engine.Answer) bool {
 		return r.explainRetry(a)
 	}
 	explain(a, told)
-	if other := r.newest(func(t *tx) bool { return t != told && r.timedOut(t) }); other != nil {
+	other := r.newest(func(t *tx) bool { return t != told && r.timedOut(t) })
+	if r.newest(func(t *tx) bool { return t != told && t != other && r.timedOut(t) }) != nil {
+		a.Explain("Other transfers aborted for lack of a vote, most recently %.", other.name)
+	} else if other != nil {
 		a.Explain("Another transfer, %, aborted without a vote from %.", other.name, anyOf(r.lateVoters(other)))
 	}
 	return true

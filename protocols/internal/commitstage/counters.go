@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
 )
 
 // count fills the scoreboard, once the verdict is known.
@@ -65,11 +66,12 @@ func locksAt(moves []bank.Move, ids ...engine.NodeID) (n int) {
 	return n
 }
 
-// requested returns the number of transactions that commands have asked for.
+// requested returns the number of transactions that commands have asked for, except those that a stopped client never sent.
 func (r *run) requested() (n int) {
 	for op := range r.Recent(r.History.Count()) {
 		_, rejected := op.Out.(bank.Refused)
-		if _, ok := bank.BeginOf(op.ID, op.In); ok && !rejected {
+		unsent := cause.Abandoned(r.Snapshot, op) && cause.Outage(r.Past.Actions().Before(r.Past.Called(op.ID)), op.Client).Happened()
+		if _, ok := bank.BeginOf(op.ID, op.In); ok && !rejected && !unsent {
 			n++
 		}
 	}

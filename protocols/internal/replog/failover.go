@@ -80,3 +80,18 @@ func (s *situation) deposer() (rival, down engine.Moment) {
 	}
 	return rival, down
 }
+
+// instigator returns a lost candidacy whose term reached the last leader's deposer while that still followed the leader, if there is one.
+// Only consecutive terms show this; ballots skip numbers.
+func (s *situation) instigator() engine.Moment {
+	old := s.failover.old
+	rival, _ := s.deposer()
+	if s.Reproposes || !rival.Happened() || s.failover.byFault() || s.campaignedOnCommand(old) {
+		return engine.Moment{}
+	}
+	statuses := s.Past.Statuses().From(old).Before(rival)
+	if statuses.First(func(m engine.Moment) bool { return m.Node == rival.Node && m.Name == "candidate" }).Happened() {
+		return engine.Moment{}
+	}
+	return statuses.First(func(m engine.Moment) bool { return m.Name == "candidate" && m.N == rival.N-1 && m.N > old.N })
+}

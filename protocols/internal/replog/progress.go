@@ -108,7 +108,8 @@ func (s *situation) explainSurvival(c contact) {
 			ahead.Epoch)
 		s.Explain("% will step down when it sees the higher %.", leader.ID, s.Epoch)
 		s.offerPreVote()
-		candidacy := s.Past.Statuses().First(func(m engine.Moment) bool { return m.N > leader.Epoch && isCandidacy(m) })
+		latest := s.Past.Statuses().Last(func(m engine.Moment) bool { return m.N == ahead.Epoch && isCandidacy(m) })
+		candidacy := s.Past.Statuses().First(func(m engine.Moment) bool { return m.Node == latest.Node && m.N > leader.Epoch && isCandidacy(m) })
 		s.Because(candidacy, "", "% starts an election, and each attempt raises its %", candidacy.Node, s.Epoch)
 	case preVote.Happened():
 		s.Because(preVote, "", "% starts a pre-vote, which leaves its % unchanged", preVote.Node, s.Epoch)

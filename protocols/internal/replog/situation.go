@@ -1,6 +1,7 @@
 package replog
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -50,6 +51,7 @@ func (e *Engine) assess(a *engine.Answer) *situation {
 			old, won = a.Past.Statuses().Before(old).Last(engine.Is("leader")), old
 		}
 		s.failover = s.findFailover(old, won)
+		s.failover.cause = cmp.Or(s.instigator(), s.failover.cause)
 	}
 	s.countWrites()
 	return s

@@ -26,7 +26,8 @@ func (s *situation) explainTakeover(c contact) {
 	} else {
 		s.explainFailover()
 	}
-	if c.back.Event > f.cause.Event && len(s.Why) < 4 {
+	laterPause := c.away.Name == "pause" && c.away.Event > f.won.Event // which is no part of the failover
+	if c.back.Event > f.cause.Event && len(s.Why) < 4 && !laterPause {
 		s.becauseReturned(c)
 	}
 	stale := s.explainStale()
@@ -41,6 +42,7 @@ func (s *situation) explainTakeover(c contact) {
 		s.Explain("For %, no majority could communicate.", cause.Between(from, to))
 	case n > 1: // so that the last fault is named, although the first is enough for a failover
 		s.Label = engine.Sprint("% failovers", n)
+		s.Explain("The failover before it had elected % in % %.", f.old.Node, s.Epoch, f.old.N)
 	case rejoined:
 		s.Detail = s.Title + ". " + s.Detail
 		s.Conclude(engine.Good, "Leader rejoined", "% is back as a follower of %, and has caught up", f.old.Node, f.won.Node)
@@ -75,6 +77,11 @@ func (s *situation) explainDisruption() {
 	rival, down := s.deposer()
 	s.Explain("%.", s.Title)
 	s.Conclude(engine.Good, "Disrupted", "%'s higher % deposed %, although % had a majority", rival.Node, s.Epoch, old, old)
+	if first := s.instigator(); first.Happened() {
+		s.Conclude(engine.Good, "Disrupted", "%'s election cost % its leadership, although % had a majority", first.Node, old, old)
+		s.Because(first, "", "% campaigns in term %. It does not win, but % adopts that term and stops following %", first.Node, first.N,
+			rival.Node, old)
+	}
 	s.Because(rival, "", "% starts an election, which raises its % to %", rival.Node, s.Epoch, rival.N)
 	s.Because(down, "", "% sees % % and steps down", old, s.Epoch, down.N)
 	s.becauseElected()
