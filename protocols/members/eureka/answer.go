@@ -4,6 +4,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/members/internal/discovery"
 )
 
@@ -22,6 +23,7 @@ func answer(a *engine.Answer) {
 		return engine.Sprint("Callers stopped calling % %", x.Instance, x.After(x.Delisted))
 	}
 	var preserving []*server
+	var evicting []engine.NodeID
 	for id, n := range engine.Each[*server](a.Running) {
 		if a.Member(id).Paused {
 			continue
@@ -31,6 +33,8 @@ func answer(a *engine.Answer) {
 		}
 		if n.phase != syncing && n.preserves(&n.Params) {
 			preserving = append(preserving, n)
+		} else if n.phase == open {
+			evicting = append(evicting, id)
 		}
 	}
 	for id, c := range engine.Each[*caller](a.Running) {
@@ -66,8 +70,13 @@ func answer(a *engine.Answer) {
 		a.Detail, a.Why = "", nil
 		a.Conclude(engine.Degraded, "Not evicting", "% misses renewals, but keeps the instances listed", n.ID)
 		a.Explain("No running caller's list is wrong, but % evicts no instance, dead or alive.", n.ID)
+		if len(evicting) > 0 {
+			a.Verdict = engine.Good
+			a.Explain("% normally.", prose.NodesThat(evicting, "still works", "still work"))
+		}
 		n.explainPreservation(a)
 		a.Because(a.Past.Present(), engine.At(n.ID), "% keeps its expired leases: % of %", n.ID, len(n.expired()), len(n.leases))
+		return
 	}
 }
 

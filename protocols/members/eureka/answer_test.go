@@ -21,7 +21,7 @@ func TestAnswers(t *testing.T) {
 
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Incidents: "isolate n1; pause i1 for=1s", Verdict: engine.Degraded, Says: "n1 misses renewals", Blames: "isolate n1"},
+		{Incidents: "isolate n1; pause i1 for=1s", Verdict: engine.Good, Says: "n1 misses renewals", Blames: "isolate n1"},
 	})
 }
 

@@ -23,7 +23,7 @@ func TestAnswers(t *testing.T) {
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "pause i3 for=3s + crash c2; pause i1 for=100ms", Verdict: engine.Good,
-			Says: "every instance stayed listed. In all, 1 call failed. c2 is stopped", Blames: "pause i3"},
+			Says: "every instance stayed listed. c2 is stopped", Blames: "pause i3"},
 	})
 }
 

@@ -1,8 +1,11 @@
 package discovery
 
 import (
+	"cmp"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/members/fleet"
 )
 
@@ -11,21 +14,26 @@ const stepsMax = 4
 
 func isCall(op engine.Op) bool { return op.In == any(fleet.Call{}) }
 
-// explainFailures says how many calls have failed in the whole run.
+// explainFailures says how many calls have failed, unless a fault outside the card's story may account for some of them.
 func (s *survey) explainFailures() {
-	if s.calls.Failed > 0 {
+	actions := s.Past.Actions()
+	told := cmp.Or(s.removal.Failed, actions.First(cause.IsFault))
+	other := actions.First(func(m engine.Moment) bool { return cause.IsFault(m) && m.At != told.At })
+	if s.calls.FirstFailure.Event > told.Event && !other.Happened() {
 		s.Explain("In all, % failed.", say.Count(s.calls.Failed, "call", "calls"))
-	} else if s.calls.Acknowledged > 0 {
+	} else if s.calls.Failed == 0 && s.calls.Acknowledged > 0 {
 		s.Explain("No call failed.")
 	}
 }
 
 // explainCallsSince says how calls have fared since the registry stopped serving.
 func (s *survey) explainCallsSince(outage engine.Moment) {
-	if s.calls.LastFailure.Event <= outage.Event && s.calls.LastSuccess.Event > outage.Event {
+	listsShrank := s.Past.Remembered(delisted).Last(nil).Event > outage.Event
+	switch {
+	case s.calls.LastFailure.Event <= outage.Event && s.calls.LastSuccess.Event > outage.Event:
 		s.Explain("No call failed in the outage, because calls don't go through the registry.")
-	} else {
-		s.explainFailures()
+	case s.calls.Failed > 0 && !listsShrank:
+		s.Explain("The outage alone fails no call, because calls don't go through the registry.")
 	}
 }
 

@@ -85,10 +85,16 @@ func (s *survey) unavailable() {
 	s.Explain("With % of % running%, %.", len(running), say.Count(len(servers), "server", "servers"), lack, effect)
 	s.explainCallsSince(s.lostLeader)
 	s.explainCachedCall(0, s.lostLeader)
-	if len(s.stale) > 0 {
+	switch {
+	case len(s.stale) > 0:
 		e := s.stale[0]
+		s.Label += ", stale"
 		s.Because(s.Past.Present(), engine.At(e.caller), "% still lists %, which serves no calls", e.caller, e.instance)
-	} else {
+	case len(s.unreachable) > 0:
+		e := s.unreachable[0]
+		s.Label += ", cut off"
+		s.Because(s.Past.Present(), engine.At(e.caller), "% can't reach %, so its calls to it fail", e.caller, e.instance)
+	default:
 		s.Because(s.Past.Present(), s.Store, "%", frozen)
 	}
 }
@@ -125,6 +131,15 @@ func (s *survey) unlisted() {
 	e := s.missing[0]
 	s.Conclude(engine.Degraded, "Unlisted", "% is running, but is missing from %'s list", e.instance, e.caller)
 	s.Explain("It gets no calls from % until it is listed again.", e.caller)
+	var others []engine.NodeID
+	for _, x := range s.missing[1:] {
+		if x.caller == e.caller {
+			others = append(others, x.instance)
+		}
+	}
+	if len(others) > 0 {
+		s.Explain("% missing too.", prose.NodesThat(others, "is", "are"))
+	}
 	restart := s.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "restart" && m.Node == e.caller })
 	if restart.Event > s.removal.Delisted.Event {
 		s.Because(restart, "", "% restarts with an empty list", e.caller)
@@ -151,6 +166,11 @@ func (s *survey) working() {
 	case s.lostLeader.Happened() && (s.elected.Event > r.Delisted.Event || collateral && back.Event > s.lostLeader.Event):
 		s.Conclude(engine.Good, "Failed over", "% became the leader after % without a working one", s.elected.Node,
 			cause.Between(s.lostLeader, s.elected))
+		failovers := len(s.Past.Remembered(Elected)) - 1
+		if failovers > 1 {
+			s.Label = engine.Sprint("% failovers", failovers)
+			s.Explain("That was the last of %.", s.Label)
+		}
 		if back.Happened() && r.Dropped.Event > s.lostLeader.Event {
 			s.Explain("% lost its %, and was unlisted for %.", r.Instance, s.Entry, cause.Between(r.Dropped, back))
 		}
@@ -169,7 +189,7 @@ func (s *survey) working() {
 	case timedOut.Failed > 0:
 		s.Conclude(engine.Good, "Calls resumed", "Calls failed for a while, but every instance stayed listed")
 		s.explainFailures()
-		s.explainFailedCall(0, engine.Moment{})
+		s.Because(timedOut.FirstFailure, "", "A call from % is the first to time out", timedOut.FirstFailure.Node)
 		s.explainCachedCall(0, timedOut.LastFailure)
 		s.Because(now, s.Store, "Every running instance is listed")
 	default:
