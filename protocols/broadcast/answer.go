@@ -75,7 +75,7 @@ func answer(a *engine.Answer) {
 	}
 	running := slices.DeleteFunc(slices.Clone(group), func(p *process) bool { return a.Member(p.ID).Paused })
 	g, obstacle, loner := firstGap(a, group, due), obstacleOf(running), cutOff(a, running)
-	restart := a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "restart" && !a.Member(m.Node).Down })
+	restarted := a.Select(func(m engine.Member) bool { return !m.Down && restartOf(a, m.ID).Happened() })
 	switch {
 	case len(a.Violations) > 0:
 	case obstacle != "":
@@ -88,14 +88,30 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "Cut off", "% can reach no other running process", loner)
 		explainLastDelivery(a)
 		a.Because(a.Past.Present(), engine.At(loner), "% would miss the next message from any other process", loner)
-	case restart.Happened():
-		a.Conclude(engine.Degraded, "Can't rejoin", "% has restarted, but can't rejoin the group", restart.Node)
-		a.Explain("These algorithms assume that a crash is permanent.")
-		a.Because(restart, "", "% restarts, but is no longer a correct process", restart.Node)
-		a.Because(a.Past.Present(), engine.At(restart.Node), "% refuses to broadcast, and delivers nothing", restart.Node)
+	case len(restarted) > 0:
+		explainRestart(a, restarted)
 	default:
 		explainAgreement(a, group)
 	}
+}
+
+func restartOf(a *engine.Answer, id engine.NodeID) engine.Moment {
+	return a.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == "restart" && m.Node == id })
+}
+
+// explainRestart describes processes that can't rejoin, by one that has refused to broadcast if there is one.
+func explainRestart(a *engine.Answer, restarted []engine.NodeID) {
+	refusal := a.Service(overdue, func(op engine.Op) bool { return op.Out == any(Stopped{}) && slices.Contains(restarted, op.Client) }).LastFailure
+	id, label := restarted[0], "Left out"
+	if refusal.Happened() {
+		id, label = refusal.Node, "Can't rejoin"
+	}
+	a.Conclude(engine.Degraded, label, "% restarted, but can't rejoin the group", prose.NodesThat(restarted, "has", "have"))
+	a.Explain("These algorithms assume that a crash is permanent.")
+	explainStopped(a)
+	a.Because(restartOf(a, id), "", "% restarts, but is no longer a correct process", id)
+	a.Because(refusal, "", "% refuses to broadcast", id)
+	a.Because(a.Past.Present(), engine.At(id), "% delivers nothing any more", id)
 }
 
 // obstacleOf says why the algorithm can deliver no new message, as a clause. It returns "" if it can.
@@ -153,6 +169,10 @@ func explainAgreement(a *engine.Answer, group []*process) {
 		explainLastDelivery(a)
 	}
 	a.Because(a.Past.Present(), "", "The processes' deliveries are in the same order")
+	explainStopped(a)
+}
+
+func explainStopped(a *engine.Answer) {
 	if stopped := a.Select(func(m engine.Member) bool { return m.Down || m.Paused }); len(stopped) > 0 {
 		a.Explain("% nothing more.", prose.NodesThat(stopped, "has stopped, and broadcasts", "have stopped, and broadcast"))
 	}
