@@ -21,7 +21,7 @@ func answer(a *engine.Answer) {
 	sales, duplicates := a.Past.Remembered(sold), a.Past.Remembered(duplicate)
 	a.Count("Tickets sold", "%", len(sales))
 	a.Count("Duplicates detected", "%", len(duplicates))
-	a.CountDuplicated("Sold twice")
+	a.CountDuplicated("Requests run twice")
 	a.CountLost("Sales lost")
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
@@ -33,7 +33,16 @@ func answer(a *engine.Answer) {
 	case len(a.Lost) > 0:
 		bought := a.Past.Returned(a.Lost[len(a.Lost)-1].Op)
 		a.Conclude(engine.Broken, "Sales lost", "The office has forgotten %", say.Count(len(a.Lost), "sale", "sales"))
-		a.Explain("Without its log, it can sell the same tickets again, and can't recognize a retry.")
+		if n := resold(a); n > 0 {
+			a.Explain("Without its log, it has sold % again.", say.Count(n, "ticket", "tickets"))
+		} else {
+			a.Explain("Without its log, it can sell the same tickets again, and can't recognize a retry.")
+		}
+		if !cause.Runs(&a.Snapshot, office) {
+			a.Explain("For now, it is not running.")
+		} else if unserved != nil {
+			a.Explain("Also, % gets no response.", unserved.ID)
+		}
 		a.Because(bought, "", "% gets its ticket", bought.Node)
 		a.Because(now, engine.At(office), "The log has no record of that sale")
 	case !cause.Runs(&a.Snapshot, office):
@@ -53,6 +62,22 @@ func answer(a *engine.Answer) {
 	if len(stopped) > 0 {
 		a.Explain("% no requests.", prose.NodesThat(stopped, "is stopped, and sends", "are stopped, and send"))
 	}
+}
+
+// resold counts the tickets that more than one request has bought.
+func resold(a *engine.Answer) (n int) {
+	buyers := map[int]int{}
+	for i := range a.History.Count() {
+		b, ok := a.History.Op(engine.OpID(i + 1)).Out.(Bought)
+		if !ok {
+			continue
+		}
+		buyers[b.Ticket]++
+		if buyers[b.Ticket] == 2 {
+			n++
+		}
+	}
+	return n
 }
 
 // unservedClient returns the running client whose request is overdue, or else one whose link to the office is cut, or else nil.
