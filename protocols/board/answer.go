@@ -24,7 +24,7 @@ func answer(a *engine.Answer) {
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
 	now, stopped := a.Past.Present(), a.Select(func(m engine.Member) bool { return m.Outside && (m.Down || m.Paused) })
-	cutOff := cutOffClient(a, service.Stuck.Client)
+	cutOff := cutOffClient(a, service.Stuck.Client, 0)
 	behind, lacking := serverBehind(a, posts)
 	switch {
 	case inverted > 0:
@@ -51,8 +51,11 @@ func answer(a *engine.Answer) {
 	case cutOff != nil:
 		a.Conclude(engine.Degraded, "Unavailable", "The posts are in order, but % can't post", cutOff.ID)
 		a.Explain("% posts only to %, and can get no response from it.", cutOff.ID, cutOff.server())
+		if other := cutOffClient(a, 0, cutOff.ID); other != nil {
+			a.Explain("Nor can % from %.", other.ID, other.server())
+		}
 		if cutOff.pending {
-			sent := a.Past.Sent(Post{}).Last(func(m engine.Moment) bool { return m.Node == cutOff.ID })
+			sent := lastPost(a, cutOff.ID)
 			a.Because(sent, "", "% sends a post to %", cutOff.ID, sent.Peer)
 			a.Because(now, engine.At(cutOff.ID), "% still has no response after %", cutOff.ID, a.Since(sent))
 		} else {
@@ -113,14 +116,21 @@ func allPosts(g *engine.Global) (all []Entry) {
 	return all
 }
 
-// cutOffClient returns a running client that can get no response from its server, or nil. It prefers one that is waiting.
-func cutOffClient(a *engine.Answer, waiting engine.NodeID) (found *client) {
+// cutOffClient returns a running client that can get no response from its server, or nil. It prefers one that is waiting, and
+// leaves out any that an earlier fault had already blocked.
+func cutOffClient(a *engine.Answer, waiting, except engine.NodeID) (found *client) {
 	for id, c := range engine.Each[*client](a.Running) {
-		if !a.Member(id).Paused && (found == nil || id == waiting) && cause.Apart(a.Past.Actions(), id, c.server()).Happened() {
+		apart := cause.Apart(a.Past.Actions(), id, c.server())
+		blockedBefore := c.pending && engine.Duration(apart.At-lastPost(a, id).At) >= patience
+		if id != except && !a.Member(id).Paused && (found == nil || id == waiting) && apart.Happened() && !blockedBefore {
 			found = c
 		}
 	}
 	return found
+}
+
+func lastPost(a *engine.Answer, id engine.NodeID) engine.Moment {
+	return a.Past.Sent(Post{}).Last(func(m engine.Moment) bool { return m.Node == id })
 }
 
 // serverBehind returns a running server that lacks posts which are not about to arrive, and those posts.
