@@ -30,7 +30,7 @@ func answer(a *engine.Answer) {
 	stuck := next != nil && len(holders) == 0 && cause.Quiet(&a.Snapshot)
 	blocked := stuck || service.Failing || len(down)+len(paused) > 0
 	messages := len(a.Past.Sent(Request{})) + len(a.Past.Sent(Reply{})) + len(a.Past.Sent(Release{}))
-	a.Count("Lock acquired", "%", len(turns)).Noting("for %", say.Count(a.History.Totals(0).Sent, "request", "requests"))
+	a.Count("Lock acquired", "%", len(turns))
 	a.Count("Processes waiting", "%", waiting).When(blocked && waiting > 0, engine.Degraded)
 	a.Count("Longest wait", "%", service.Slowest).When(stuck || service.Failing, engine.Degraded)
 	a.Count("Messages", "%", messages)
@@ -46,7 +46,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "Blocked by a pause", "No process can get the lock while % paused", prose.NodesThat(paused, "is", "are"))
 		a.Explain("A process needs a reply from every other one, so a single pause stops them all.")
 	case stuck:
-		a.Conclude(engine.Degraded, "Stuck", "No process holds the lock, but requests are piling up")
+		a.Conclude(engine.Degraded, "Stuck", "No process holds the lock, but % waiting", say.Count(waiting, "process is", "processes are"))
 		a.Explain("A request has no timeout, so one missing message can block every process.")
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Waiting", "At most one process holds the lock, but requests are piling up")

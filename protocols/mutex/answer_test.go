@@ -10,7 +10,7 @@ import (
 
 func TestAnswersAfterSeveralFaults(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
-		{Incidents: "isolate n1", Verdict: engine.Degraded, Says: "requests are piling up", Blames: "isolate n1"},
+		{Incidents: "isolate n1", Verdict: engine.Degraded, Says: "but 3 processes are waiting", Blames: "isolate n1"},
 	})
 }
 

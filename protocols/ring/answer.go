@@ -39,7 +39,7 @@ func answer(a *engine.Answer) {
 	case elected.Happened():
 		a.Count("Election time", "%", cause.Between(start, elected))
 	case start.Happened():
-		a.Count("Election time", "%", a.Since(start)).When(stalled, engine.Degraded)
+		a.Count("Election time", "%", a.Since(start)).Noting("and counting").When(stalled, engine.Degraded)
 	default:
 		a.Count("Election time", "–")
 	}
