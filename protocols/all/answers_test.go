@@ -19,7 +19,7 @@ func TestAnswersOfTheSmallEngines(t *testing.T) {
 	}{
 		{"generals", "", 0, engine.Broken, "n1 attacked alone", "Lone attacks: 4"},
 		{"generals", "messages=2", 0, engine.Broken, "n2 attacked alone", "Joint attacks: 0"},
-		{"generals", "", 2, engine.Degraded, "only by not attacking", "Attacks called off: 4"},
+		{"generals", "", 2, engine.Degraded, "only by calling off attacks", "Attacks called off: 4"},
 		{"board", "", 0, engine.Broken, "c2's reply is shown before", "Clock difference: 800 ms"},
 		{"board", "stamps=lamport", 0, engine.Good, "shown after", "Out of causal order: 0"},
 		{"ring", "numbers=6,5,4,3,2,1", 1, engine.Good, "n1 wins", "Messages: 27"}, // n(n+1)/2 + n
@@ -31,8 +31,8 @@ func TestAnswersOfTheSmallEngines(t *testing.T) {
 		{"abd", "", 0, engine.Good, "n1 was behind", "Replicas up to date: 2"},
 		{"tickets", "", 0, engine.Degraded, "no second ticket", "Duplicates detected: 5"},
 		{"tickets", "ignores-numbers=true", 0, engine.Broken, "bought two tickets", "Duplicates detected: 0"},
-		{"broadcast", "", 0, engine.Broken, "Only n2 delivers n1's message a1; n3 never does", "Deliveries: 11"},
-		{"broadcast", "algorithm=reliable", 0, engine.Good, "still delivered", "Deliveries: 12"},
+		{"broadcast", "", 0, engine.Broken, "n2 delivers n1's message a1, but n3 never does", "Deliveries: 11"},
+		{"broadcast", "algorithm=reliable", 0, engine.Good, "a1 reaches n3 through a relay", "Deliveries: 12"},
 	} {
 		p := all.Protocol(want.protocol)
 		rec := stagetest.Sandbox(t, p, want.settings)
