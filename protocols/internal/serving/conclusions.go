@@ -42,7 +42,7 @@ func (t *Traffic) BecauseOverdue(a *engine.Answer) {
 func (t *Traffic) Unreachable(a *engine.Answer, front engine.NodeID, barrier, consequence string) {
 	a.Conclude(engine.Degraded, "Unavailable", "%, so %", barrier, consequence)
 	if last := t.Latest.Last; last.Event > t.LastSuccess.Event && a.Since(last) < Window {
-		a.Because(last, "", "Another request from % fails", last.Node)
+		a.Because(last, "", "A request from % fails", last.Node)
 	}
 	a.Because(t.LastSuccess, "", "This is the last request that succeeds")
 	a.Because(a.Past.Present(), engine.At(front), "Clients have no other way to the service than through %", front)
@@ -55,13 +55,15 @@ func (t *Traffic) ConcludeCalm(a *engine.Answer, healthy string) {
 	switch {
 	case ConcludeStopped(a, t.LastSuccess), t.Served == 0:
 	case t.Spells > 0:
-		a.Conclude(engine.Good, "Recovered", "Requests succeed again, after % failures", t.Failed)
+		a.Conclude(engine.Good, "Recovered", "Requests succeed again, after %", t.Trouble())
 		if t.Spells > 1 { // each may have a fault to be named
 			a.Label = engine.Sprint("Recovered % times", t.Spells)
 		}
-		a.Because(t.Worst.First, "", "Requests begin to fail at %", t.Worst.First.At)
-		a.Because(t.Worst.Last, "", "This is the last of % failures in that spell", t.Worst.Count)
-		a.Because(t.LastSuccess, "", "Requests succeed again")
+		a.Because(t.firstSpell.First, "", "Requests begin to fail")
+		if t.Spells > 1 {
+			a.Because(t.lastSpell.First, "", "Another spell of failures begins")
+		}
+		t.BecauseRecovered(a)
 	case t.Late >= spellMin:
 		a.Conclude(engine.Good, "Caught up", "Requests succeed, but % were held up, for as long as %", t.Late, slowest.took())
 		a.Because(slowest.called, "", "% makes a request that is held up", slowest.called.Node)
@@ -73,6 +75,39 @@ func (t *Traffic) ConcludeCalm(a *engine.Answer, healthy string) {
 	}
 }
 
+// Trouble sums up the Spells, without the odd failure outside them: "5 failures", or "2 spells of failures".
+func (t *Traffic) Trouble() string {
+	if t.Spells > 1 {
+		return engine.Sprint("% spells of failures", t.Spells)
+	}
+	return engine.Sprint("% failures", t.lastSpell.Count)
+}
+
+// BecauseRecovered adds the first success after the last of the Spells.
+func (t *Traffic) BecauseRecovered(a *engine.Answer) {
+	first := t.LastSuccess
+	for op := range a.Recent(a.History.Count()) {
+		if !op.Acknowledged() || !t.match(op) {
+			continue
+		}
+		if m := a.Past.Returned(op.ID); m.Event > t.lastSpell.Last.Event && m.Event < first.Event {
+			first = m
+		}
+	}
+	if first.Event > t.lastSpell.Last.Event {
+		a.Because(first, "", "The failures have ended, and a request from % succeeds", first.Node)
+	} else {
+		a.Because(t.lastSpell.Last, "", "This is the last failure so far")
+	}
+}
+
+// ExplainSpread follows a total of failures that belong to more than one spell, so that it is not put down to a single fault.
+func (t *Traffic) ExplainSpread(a *engine.Answer) {
+	if t.Worst.Count < t.Failed {
+		a.Explain("The failures came at separate times.")
+	}
+}
+
 // Summarize gives an answer that has no detail one with the totals. It also says which clients are not running.
 func (t *Traffic) Summarize(a *engine.Answer) {
 	if a.Detail == "" && t.Sent > 0 {
@@ -80,6 +115,14 @@ func (t *Traffic) Summarize(a *engine.Answer) {
 		if t.Open > 0 {
 			a.Explain("% no response yet.", say.Count(t.Open, "has", "have"))
 		}
+		t.ExplainSpread(a)
 	}
 	ExplainStopped(a)
+}
+
+// ExplainBarrier adds an outage that still lasts to an answer about harm. barrier comes from [Barrier], and may be "".
+func ExplainBarrier(a *engine.Answer, barrier string) {
+	if barrier != "" {
+		a.Explain("Nothing new is confirmed for now: %.", barrier)
+	}
 }

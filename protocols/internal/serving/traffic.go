@@ -56,6 +56,8 @@ type Traffic struct {
 	P99           engine.Duration // includes failed requests, and open ones at their age
 
 	lastServed, slowestServed, oldestOverdue request
+	firstSpell, lastSpell                    Spell // of those that Spells counts
+	match                                    func(engine.Op) bool
 }
 
 // A request is the beginning and the end of an operation. An open one ends at the present.
@@ -65,6 +67,7 @@ func (r *request) took() engine.Duration { return cause.Between(r.called, r.ende
 
 // Measure sums up the operations that match. With the zero Moment for since, all figures but the recent ones cover the whole run.
 func Measure(s *engine.Snapshot, since engine.Moment, overdue engine.Duration, match func(engine.Op) bool) (t Traffic) {
+	t.match = match
 	var latencies []int
 	var failures, spell Spell
 	var end, nextFailed engine.Time // the end of the newest request, and the call of the failed one that follows this
@@ -110,6 +113,12 @@ func Measure(s *engine.Snapshot, since engine.Moment, overdue engine.Duration, m
 		}
 		if spell.Count == spellMin {
 			t.Spells++
+		}
+		if spell.Count >= spellMin {
+			t.firstSpell = spell
+		}
+		if spell.Count >= spellMin && t.Spells == 1 {
+			t.lastSpell = spell
 		}
 		if spell.Count > t.Worst.Count {
 			t.Worst = spell

@@ -105,7 +105,7 @@ func answer(a *engine.Answer) {
 		t.Summarize(a)
 		return
 	case len(r.kept) > 0:
-		explainKept(a, &r, &t)
+		explainKept(a, &r)
 	case workers == 0 && t.Sent > 0:
 		a.Conclude(engine.Degraded, "No healthy host", "No host is in rotation, so the proxy returns 503")
 		becauseRemoved(a, a.Past.Remembered(removed).Last(nil))
@@ -121,7 +121,7 @@ func answer(a *engine.Answer) {
 			say.Count(t.RecentFailed, "request has failed", "requests have failed"))
 		a.Explain("Requests that were sent to it earlier can wait until the route's timeout of %.", p.RouteTimeout)
 		becauseRemoved(a, removal)
-		a.Because(t.Latest.Last, "", "Another request fails")
+		a.Because(t.Latest.Last, "", "A request still fails")
 	case t.Failing():
 		a.Conclude(engine.Degraded, "Failing", "%, with no broken host in rotation", t.Failures("requests"))
 		t.BecauseFailing(a)
@@ -129,6 +129,9 @@ func answer(a *engine.Answer) {
 		explainRouted(a, &r, &t)
 	default:
 		t.ConcludeCalm(a, "Requests succeed, and no broken host is in rotation")
+		if t.Spells > 0 && !t.Stopped {
+			becauseRemoved(a, a.Past.Remembered(removed).Before(t.Worst.Last).From(t.Worst.First).Last(nil))
+		}
 		if surge := serving.Surge(s); surge.Happened() && a.Label == "Healthy" {
 			a.Conclude(engine.Good, "Absorbed", "The hosts absorb the extra load; the slowest request took %", t.Slowest)
 			a.Because(a.Past.Handled(Request{}).From(surge).First(nil), "", "The proxy spreads the requests over the hosts in rotation")
@@ -192,15 +195,12 @@ func explainRouted(a *engine.Answer, r *rotationState, t *serving.Traffic) {
 }
 
 // explainKept names a broken host that is in rotation, and the rule that keeps it there.
-func explainKept(a *engine.Answer, r *rotationState, t *serving.Traffic) {
+func explainKept(a *engine.Answer, r *rotationState) {
 	h, p, pin := r.kept[0], a.Params.(Params), engine.At(r.kept[0].id)
 	limit, back := a.Past.Remembered(spared).From(h.since).First(h.is), a.Past.Remembered(readmitted).From(h.since).Last(h.is)
 	a.Conclude(engine.Degraded, "Still in rotation", "% %, but stays in rotation", h.id, h.how)
 	if n := len(r.kept); n > 1 {
 		a.Conclude(engine.Degraded, engine.Sprint("% still in rotation", n), "% broken hosts stay in rotation", n)
-	}
-	if t.Failed > 0 {
-		a.Explain("In the whole run, % failed.", say.Count(t.Failed, "request has", "requests have"))
 	}
 	switch {
 	case r.panics:

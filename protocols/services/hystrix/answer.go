@@ -21,6 +21,7 @@ const (
 // results counts what clients got instead of the dependency's response.
 type results struct {
 	fallbacks, errors, shortCircuited int
+	unanswered                        int // the errors that are not the caller's: it gave no response
 }
 
 func resultsOf(a *engine.Answer) (r results) {
@@ -32,6 +33,9 @@ func resultsOf(a *engine.Answer) (r results) {
 			r.fallbacks++
 		} else {
 			r.errors++
+		}
+		if op.Out == any(GaveUp{}) {
+			r.unanswered++
 		}
 		if eventOf(op.Out) == ShortCircuited {
 			r.shortCircuited++
@@ -118,6 +122,10 @@ func answer(a *engine.Answer) {
 	}
 	if t.Failed > 0 {
 		a.Explain("In the whole run, %.", total.String())
+		if total.unanswered > 0 {
+			a.Explain("For %, the error was that the caller itself gave no response.", say.Count(total.unanswered, "call", "calls"))
+		}
+		t.ExplainSpread(a)
 	}
 	t.Summarize(a)
 }

@@ -124,9 +124,12 @@ func explainOutage(a *engine.Answer, outages []outage) {
 	if cut := cause.Cut(a.Past.Actions(), o.client, o.server); cut.Happened() && (!since.Happened() || cut.Event < since.Event) {
 		since = cut
 	}
-	bypasses := bypassesOf(a.Past.Remembered(bypassed), o.server)
-	a.Explain("Clients don't move keys to another server. In the whole run, % bypassed %.", say.Count(len(bypasses), "read has", "reads have"), o.server)
-	becauseBypassed(a, bypasses.From(since).First(nil))
+	bypasses := bypassesOf(a.Past.Remembered(bypassed), o.server).From(since)
+	a.Explain("Clients don't move keys to another server.")
+	if len(bypasses) > 0 {
+		a.Explain("In this outage, % bypassed %.", say.Count(len(bypasses), "read has", "reads have"), o.server)
+	}
+	becauseBypassed(a, bypasses.First(nil))
 	a.Because(a.Past.Present(), engine.AtName(database), "Nothing caches such a result, so the next read queries again")
 }
 

@@ -38,6 +38,10 @@ func answer(a *engine.Answer) {
 	switch {
 	case len(a.Duplicated) > 0:
 		explainDoubleCharge(a, l)
+		if len(a.Lost) > 0 {
+			a.Explain("The provider has also lost %.", say.Count(len(a.Lost), "confirmed charge", "confirmed charges"))
+		}
+		serving.ExplainBarrier(a, barrier)
 		return
 	case len(a.Lost) > 0:
 		confirmed := a.Past.Returned(a.Lost[0].Op)
@@ -45,12 +49,16 @@ func answer(a *engine.Answer) {
 		a.Explain("Its ledger has no replica, and the shop does not repeat an order that was confirmed.")
 		a.Because(confirmed, "", "% gets the confirmation of a charge", confirmed.Node)
 		a.Because(now, engine.At(provider), "The ledger no longer has that charge")
+		serving.ExplainBarrier(a, barrier)
 		return
 	case failing && current(orders.LastFailure):
 		a.Conclude(engine.Degraded, "Outcome unknown", "The shop can't tell whether % charged", say.Count(orders.Failed, "order was", "orders were"))
 		if barrier != "" {
 			a.Label = "Unavailable"
 			a.Explain("%, so no order can be confirmed.", barrier)
+		}
+		if orders.Failed > 1 {
+			a.Explain("The shop gave up on the first of those orders at %.", orders.FirstFailure.At)
 		}
 		becauseRetried(a, retries.Before(orders.LastFailure).Last(nil))
 		a.Because(orders.LastFailure, "", "% gives up on an order without knowing the outcome", orders.LastFailure.Node)

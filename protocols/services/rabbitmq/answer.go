@@ -56,8 +56,10 @@ func answer(a *engine.Answer) {
 	switch barrier := serving.Barrier(&a.Snapshot, a.OfRole("publisher"), a.OfRole("broker")); {
 	case len(a.Lost) > 0:
 		explainLoss(a)
+		serving.ExplainBarrier(a, barrier)
 	case len(a.Duplicated) > 0:
 		explainDuplicate(a)
+		serving.ExplainBarrier(a, barrier)
 	case len(stuck) > 0 && barrier == "":
 		explainBacklog(a, server, stuck)
 	case barrier != "" || published.Failing:
@@ -67,6 +69,9 @@ func answer(a *engine.Answer) {
 	}
 	if a.Detail == "" && server.serves {
 		a.Explain("The broker has confirmed %, and holds %.", say.Count(published.Acknowledged, "message", "messages"), server.stored)
+		if n := len(a.Waiting); n > server.stored {
+			a.Explain("The consumers have yet to process %, and the broker keeps none that is already acked.", n)
+		}
 	}
 	if a.Verdict != engine.Broken {
 		serving.ExplainStopped(a)
@@ -225,7 +230,7 @@ func explainProgress(a *engine.Answer, published *cause.Clients) {
 	case published.Slowest >= serving.Window:
 		a.Conclude(engine.Good, "Confirming again", safe)
 		a.Explain("The publisher had to wait up to % for a confirm.", published.Slowest)
-		a.Because(published.LastSuccess, "", "% gets confirms again", published.LastSuccess.Node)
+		a.Because(published.LastSuccess, "", "% gets its latest confirm", published.LastSuccess.Node)
 	default:
 		a.Conclude(engine.Good, "Nothing lost", safe)
 		kept := a.Past.Remembered(jobEnqueued).Before(done).Last(about(done.Text))

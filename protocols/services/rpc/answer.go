@@ -82,6 +82,9 @@ func answer(a *engine.Answer) {
 		a.Verdict = engine.Broken
 		a.Explain("% also applied more than once.", writes(a, a.Duplicated))
 	}
+	if a.Verdict == engine.Broken {
+		serving.ExplainBarrier(a, c.obstacle)
+	}
 	t.Summarize(a)
 }
 
@@ -136,7 +139,7 @@ func explainService(a *engine.Answer, t *serving.Traffic, c *condition, recent i
 		becauseRetried(a)
 		a.Because(t.LastSuccess, "", "A later attempt usually succeeds, so the client sees no error")
 	case c.slow != 0 && t.LastFailure.Event > slowed.Event:
-		a.Conclude(engine.Degraded, "Intermittent", "Calls succeed for now, but % is still slow, and % failed", c.slow, say.Count(t.Failed, "has", "have"))
+		a.Conclude(engine.Degraded, "Intermittent", "Calls succeed for now, but % is still slow, and some have failed", c.slow)
 		a.Because(t.LastFailure, "", "The latest failed call returns its error")
 		a.Because(t.LastSuccess, "", "Calls succeed while the queue is short")
 	default:

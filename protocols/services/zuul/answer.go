@@ -127,7 +127,6 @@ func answer(a *engine.Answer) {
 func explainCascade(a *engine.Answer, hog, victim *lane) {
 	a.Conclude(engine.Broken, "Cascading failure", "% fills the gateway, so % of % requests now fail", hog.Path, victim.FailureRate(), victim.Path)
 	a.Explain("That is over the last %. The gateway rejects requests with 429 before they reach %.", serving.Window, victim.Origin)
-	a.Explain("In all, % to % failed.", say.Count(victim.Failed, "request", "requests"), victim.Path)
 	sheds := a.Past.Remembered(shedBecause)
 	first := sheds.Last(nil)
 	for _, m := range slices.Backward(sheds) {
@@ -160,8 +159,12 @@ func explainFailing(a *engine.Answer, failing []*lane, healthy *lane, all *servi
 		a.Conclude(engine.Degraded, "Contained", "%", trouble)
 	}
 	for _, l := range failing[:min(2, len(failing))] {
+		failure := l.Latest.First
+		if l.dead != "" && failure.Value != l.Latest.Last.Value { // the spell began with another fault
+			failure = l.Latest.Last
+		}
 		if l.RecentFailed > l.Overdue && l.cutOff == "" {
-			becauseFailed(a, l, l.Latest.First)
+			becauseFailed(a, l, failure)
 		}
 		switch now := a.Past.Present(); {
 		case l.cutOff != "":
@@ -179,7 +182,7 @@ func explainFailing(a *engine.Answer, failing []*lane, healthy *lane, all *servi
 // becauseFailed adds a failure of a route's request as a step.
 func becauseFailed(a *engine.Answer, l *lane, failure engine.Moment) {
 	request := "A " + l.Path + " request"
-	if failure.Event == l.Latest.Last.Event && l.Latest.Count > 1 {
+	if failure.Event == l.Latest.Last.Event && l.Latest.Count > 1 && l.dead == "" {
 		request = "Another " + l.Path + " request"
 	}
 	full := a.Past.Remembered(poolFull).Before(failure).Last(func(m engine.Moment) bool { return m.Text == l.Path })
@@ -203,12 +206,12 @@ func becauseFailed(a *engine.Answer, l *lane, failure engine.Moment) {
 
 // explainRecovery says what the worst spell of failures was like, and which routes have had any.
 func explainRecovery(a *engine.Answer, lanes []*lane, all *serving.Traffic) {
-	a.Title = engine.Sprint("Every route works again, after % failed requests", all.Failed)
+	a.Title = engine.Sprint("Every route works again, after %", all.Trouble())
 	a.Why = nil
 	worst, hit := lanes[0], 0
 	for _, l := range lanes {
 		if l.Failed > 0 {
-			a.Explain("% had %.", l.Path, say.Count(l.Failed, "failure", "failures"))
+			a.Explain("% had % in the whole run.", l.Path, say.Count(l.Failed, "failure", "failures"))
 		}
 		hit += min(1, l.Spells)
 		if l.Worst.Count > worst.Worst.Count {
@@ -219,5 +222,5 @@ func explainRecovery(a *engine.Answer, lanes []*lane, all *serving.Traffic) {
 		a.Label = engine.Sprint("% routes recovered", hit)
 	}
 	becauseFailed(a, worst, worst.Worst.First)
-	a.Because(all.LastSuccess, "", "Requests succeed again")
+	all.BecauseRecovered(a)
 }
