@@ -19,25 +19,33 @@ const (
 	memoPublished = "published"
 )
 
+// memoServed is the topic for each request that a shard executes. The shard's own count starts again at a restart.
+const memoServed = "served"
+
 // hotReads is how often one key must be read to count as hot.
 const hotReads = 20
 
 // A census counts the keys and requests of all shards.
 type census struct {
 	keys, fullest, unavailable, requests int
-	busiest                              *shard
-	down                                 []engine.NodeID // the shards that are not running, or that no request can reach
+	busiest                              engine.NodeID
+	served                               map[engine.NodeID]int // requests in the whole run
+	down                                 []engine.NodeID       // the shards that are not running, or that no request can reach
 }
 
 func censusOf(a *engine.Answer) census {
-	c := census{busiest: new(shard)}
+	c := census{served: map[engine.NodeID]int{}}
+	for _, m := range a.Past.Remembered(memoServed) {
+		c.served[m.Node]++
+		c.requests++
+	}
 	for id, s := range engine.Each[*shard](&a.Global) {
-		c.keys, c.fullest, c.requests = c.keys+len(s.keys), max(c.fullest, len(s.keys)), c.requests+s.served
+		c.keys, c.fullest = c.keys+len(s.keys), max(c.fullest, len(s.keys))
 		if isUnavailable(a, id) {
 			c.unavailable, c.down = c.unavailable+len(s.keys), append(c.down, id)
 		}
-		if s.served > c.busiest.served {
-			c.busiest = s
+		if c.served[id] > c.served[c.busiest] {
+			c.busiest = id
 		}
 	}
 	return c
@@ -63,7 +71,7 @@ func answer(a *engine.Answer) {
 	started := a.Past.Remembered(memoStarted).Last(nil)
 	imports := a.Past.Remembered(memoImported).From(started)
 	a.Count("Keys moved", "%", len(imports)).Noting("of %", c.keys)
-	a.Count("Busiest shard", "%", engine.Sprint("%", percent(int64(c.busiest.served), int64(c.requests)))+"%").Noting("of requests")
+	a.Count("Busiest shard", "%", engine.Sprint("%", percent(int64(c.served[c.busiest]), int64(c.requests)))+"%").Noting("of requests")
 	a.Count("Keys unavailable", "%", c.unavailable).When(c.unavailable > 0, engine.Degraded)
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
@@ -101,12 +109,12 @@ func answer(a *engine.Answer) {
 	case started.Event > hot.first.Event:
 		explainResharding(a, c, started, imports)
 	case hot.first.Happened():
-		a.Conclude(engine.Good, "Hot key", "Key % drew % reads, and % has served %", hot.key, hot.reads, c.busiest.ID,
-			engine.Sprint("%", percent(int64(c.busiest.served), int64(c.requests)))+"% of requests")
+		a.Conclude(engine.Good, "Hot key", "Key % drew % reads, and % has served %", hot.key, hot.reads, c.busiest,
+			engine.Sprint("%", percent(int64(c.served[c.busiest]), int64(c.requests)))+"% of requests")
 		a.Explain("A key lives on one shard under every scheme, so more shards would not spread its load.")
 		a.Because(hot.first, "", "% starts reading key %", hot.first.Node, hot.key)
 		a.Because(hot.last, "", "% reads the same key again, for a total of % reads", hot.last.Node, hot.reads)
-		a.Because(now, engine.At(c.busiest.ID), "% has served % of % requests", c.busiest.ID, c.busiest.served, c.requests)
+		a.Because(now, engine.At(c.busiest), "% has served % of % requests", c.busiest, c.served[c.busiest], c.requests)
 	case delay.Took > 0:
 		delay.Conclude(a)
 		a.Explain("Every shard is running, and no key is lost.")

@@ -31,6 +31,14 @@ func TestAnIsolatedShardCountsAlthoughTheRouterIsIsolatedToo(t *testing.T) {
 	})
 }
 
+func TestBusiestShardCountsRequestsBeforeARestart(t *testing.T) {
+	const setup = "cluster sharding seed=1\nload c1 get key=a think=100ms\nrun 2s\n"
+	s := stagetest.Text(t, &Protocol, setup+"crash c1\ncrash n1\ncrash n2\ncrash n3\nrestart n1\nrestart n2\nrestart n3\nrun 1s")
+	if got := engine.AnswerOf(&Protocol, &s.Snapshot).Counters[1]; got.Value != "100%" {
+		t.Errorf("%s is %s, although one shard has served every request", got.Name, got.Value)
+	}
+}
+
 func TestAnswerReportsOnlyASkewedSum(t *testing.T) {
 	for file, want := range map[string]string{"sum-sees-90": "returned 90, but the keys add up to 100", "sum-at-a-moment": ""} {
 		s := stagetest.File(t, &Protocol, "scenarios/"+file+".txt", -1)

@@ -117,6 +117,7 @@ func (s *shard) serve(v inbound, out *engine.Out) {
 // execute runs a request and responds.
 func (s *shard) execute(to engine.NodeID, r Request, k Entry, out *engine.Out) {
 	s.served++
+	out.Remember(memoServed, "", 0)
 	reply := Reply{Name: r.Name, Hops: r.Hops, Result: Stored{}}
 	switch {
 	case r.Do == get:
