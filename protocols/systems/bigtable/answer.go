@@ -1,6 +1,7 @@
 package bigtable
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -21,6 +22,7 @@ type table struct {
 	spans    map[string]string // each tablet's row range, by which the stage names it
 	sstables int
 	unserved string        // a tablet that no server is serving, or ""
+	crashed  engine.NodeID // the last server of such a tablet, if it has crashed since loading it
 	unlogged engine.NodeID // a server that serves a tablet but can't reach GFS, or 0
 }
 
@@ -37,6 +39,7 @@ func tableOf(a *engine.Answer) table {
 			t.sstables += len(files.Tables)
 			if server := serverOf(a, name); server == 0 {
 				t.unserved = name
+				t.crashed = cmp.Or(t.crashed, crashedServerOf(a, name))
 			} else if callers.Apart(a, server, id) {
 				t.unlogged = server
 			}
@@ -68,6 +71,10 @@ func answer(a *engine.Answer) {
 	case withoutChubby(a):
 		a.Conclude(engine.Degraded, "No Chubby", "Without Chubby, tablet servers stop when their leases expire")
 		a.Explain("No write is lost, but a server may serve only while it holds its Chubby lock.")
+		if t.crashed != 0 {
+			a.Label = "No reassignment"
+			a.Explain("% has crashed too, and without Chubby the master can't reassign its tablets.", t.crashed)
+		}
 		callers.BecauseLastSuccess(a, service.LastSuccess)
 		a.Because(now, servers, "No tablet server can renew its lease")
 	case t.unserved != "" && cause.LastFault(a.Past).Happened():
@@ -94,6 +101,16 @@ func withoutChubby(a *engine.Answer) bool {
 	chubby := engine.ID('k', 1)
 	linked := func(id engine.NodeID) bool { return !cause.Cut(a.Past.Actions(), id, chubby).Happened() }
 	return !cause.Runs(&a.Snapshot, chubby) || !slices.ContainsFunc(a.OfRole("server"), linked)
+}
+
+// crashedServerOf returns the server that last loaded a tablet if it has crashed since, or else 0.
+func crashedServerOf(a *engine.Answer, tablet string) engine.NodeID {
+	loaded := a.Past.Remembered(memoLoaded).Last(ofTablet(tablet))
+	return a.Past.Actions().From(loaded).First(crashOf(loaded.Node)).Node
+}
+
+func crashOf(id engine.NodeID) func(engine.Moment) bool {
+	return func(m engine.Moment) bool { return m.Node == id && engine.Is("crash", "lose")(m) }
 }
 
 func ofTablet(name string) func(engine.Moment) bool {
@@ -162,8 +179,7 @@ func explainMove(a *engine.Answer, span string, previous, loaded engine.Moment) 
 	if !sealed.Happened() {
 		label = "Moved"
 	}
-	crashes := func(m engine.Moment) bool { return m.Node == old && engine.Is("crash", "lose")(m) }
-	crashed := a.Past.Actions().From(previous).Before(sealed).First(crashes).Happened()
+	crashed := a.Past.Actions().From(previous).Before(sealed).First(crashOf(old)).Happened()
 	switch {
 	case loaded.N == 0:
 		a.Conclude(engine.Good, label, "% loaded tablet “%”, whose writes were all in SSTables", loaded.Node, span)
