@@ -18,6 +18,7 @@ const (
 	memoCompleted = "completed" // one of the last two of its phase; the number is how many remain
 	memoHeldUp    = "held-up"   // it ended its phase and had no backup
 	memoFailed    = "failed"    // the number is the tasks that must run again
+	memoLostMaps  = "lost-maps" // the number is how many of those were completed map tasks
 )
 
 func remember(topic string, worker engine.NodeID, t Task, n int, out *engine.Out) {
@@ -170,7 +171,7 @@ func explainFinished(a *engine.Answer, all *jobs, slow bool) {
 	backup := a.Past.Remembered(memoBackup).From(slowestStart).Before(slowestEnd).First(nil)
 	switch {
 	case failure.Happened() && redone.Happened():
-		explainRescheduling(a, failures.From(failure).Before(redone))
+		explainRescheduling(a, failures.From(failure).Before(redone), redone)
 		a.Because(redone, "", "The last task completes, and the job finishes")
 		return
 	case slow && backup.Happened():
@@ -188,8 +189,8 @@ func explainFinished(a *engine.Answer, all *jobs, slow bool) {
 	a.Because(slowestEnd, "", "The last task completes, and that job finishes")
 }
 
-// explainRescheduling covers the worker failures of one job. The first cost some tasks.
-func explainRescheduling(a *engine.Answer, failures engine.Moments) {
+// explainRescheduling covers the worker failures of one job. The first cost some tasks. finish is the end of that job.
+func explainRescheduling(a *engine.Answer, failures engine.Moments, finish engine.Moment) {
 	first, tasks := failures[0], int64(0)
 	workers := map[engine.NodeID]bool{}
 	for _, m := range failures {
@@ -201,6 +202,22 @@ func explainRescheduling(a *engine.Answer, failures engine.Moments) {
 		who = say.Count(len(workers), "worker", "workers")
 	}
 	a.Conclude(engine.Good, "Re-executed", "The master gave up on %, rescheduled % and finished the job", who, say.Count(tasks, "task", "tasks"))
-	a.Explain("A failed worker's completed map tasks run again too, because their output is on its local disk.")
+	if len(a.Past.Remembered(memoLostMaps).Before(finish)) > 0 {
+		a.Explain("A failed worker's completed map tasks run again too, because their output is on its local disk.")
+	} else {
+		a.Explain("Only unfinished tasks had to run again.")
+	}
+	var later []engine.NodeID
+	for _, m := range a.Past.Remembered(memoFailed).From(finish) {
+		if id := cause.Subject(m); !workers[id] {
+			workers[id] = true
+			later = append(later, id)
+		}
+	}
+	if len(later) > 0 {
+		a.Explain("After that job, the master also gave up on %.", prose.Nodes(later))
+	}
 	a.Because(first, "", "% marks % as failed, and reschedules %", first.Node, cause.Subject(first), say.Count(first.N, "task", "tasks"))
+	other := failures.Last(func(m engine.Moment) bool { return cause.Subject(m) != cause.Subject(first) })
+	a.Because(other, "", "% gets no response from % either, and marks it as failed", other.Node, cause.Subject(other))
 }

@@ -84,6 +84,9 @@ func (m *master) reschedule(h *workerInfo, out *engine.Out) {
 		maps = m.job.lost(h.ID)
 	}
 	remember(memoFailed, h.ID, Task{}, len(m.job.Idle[0])+len(m.job.Idle[1])-idle, out)
+	if maps > 0 {
+		remember(memoLostMaps, h.ID, Task{}, maps, out)
+	}
 	if narrated := len(m.workers) <= few; maps == 0 {
 		out.NoteOne(narrated, "% marks % as failed.", m.ID, h.ID)
 	} else {
