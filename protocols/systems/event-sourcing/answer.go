@@ -33,7 +33,8 @@ func answer(a *engine.Answer) {
 	a.CountDuplicated("Counted twice")
 	a.Count("Version conflicts", "%", len(conflicts))
 	a.CountStale("Stale reads")
-	if replayed := a.Count("Events replayed", "%", rebuilt.N); rebuilt.Happened() {
+	replayed := a.Count("Events replayed", "%", rebuilt.N).Noting("by a rebuild command")
+	if rebuilt.Happened() {
 		replayed.Noting("in the last rebuild")
 	}
 
@@ -61,6 +62,10 @@ func answer(a *engine.Answer) {
 		if query := a.Past.Handled(Query{}).Last(nil); query.Happened() && !callers.Apart(a, query.Peer, query.Node) {
 			a.Explain("Queries don't need it: % answers them from its read model.", query.Node)
 			a.Because(query, "", "% still answers %'s query", query.Node, query.Peer)
+		}
+		cutOff := service.Stuck.ID != 0 && cause.Cut(a.Past.Actions(), service.Stuck.Client, store).Happened()
+		if cutOff && !cause.Runs(&a.Snapshot, store) {
+			a.Explain("The store is not running, and %'s link to it is cut too.", service.Stuck.Client)
 		}
 		a.Because(a.Past.Present(), engine.At(store), "Every command needs the store, which has the only log")
 	case len(a.OfRole("projection")) > 0 && callers.Unreachable(a, readModel):
