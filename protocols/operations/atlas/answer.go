@@ -60,19 +60,25 @@ func answer(a *engine.Answer) {
 	}
 
 	now, evaluated, blind := a.Past.Present(), lastEvaluation(a, a.Past.Present()), blindMirror(a)
-	consequence, during := "a new outage would fire no alert", ""
+	consequence, during := "so a new outage would fire no alert", ""
 	if undetected {
-		consequence, during = "the outage fires no alert", " (outage)"
+		consequence, during = "and the outage fires no alert", " (outage)"
 	}
 	switch {
 	case rules == 0 || !reachesMirror(a, alertService()):
-		a.Conclude(engine.Degraded, "No alerting"+during, "No rule is evaluated, so %", consequence)
+		a.Conclude(engine.Degraded, "No alerting"+during, "No rule is evaluated, %", consequence)
+		if undetected {
+			explainMissed(a, o.since, evaluated)
+		}
 		a.Because(evaluated, "", "% evaluates the rules for the last time so far", evaluated.Node)
 		a.Because(now, engine.At(alertService()), "Nothing compares the metrics with the rules")
 	case blind != "":
-		a.Conclude(engine.Degraded, "Blind"+during, "No metrics reach %, so %", blind, consequence)
+		a.Conclude(engine.Degraded, "Blind"+during, "No metrics reach %, %", blind, consequence)
 		a.Explain("A threshold is never exceeded by missing data.")
 		report := a.Past.Handled(Publish{}).Last(func(m engine.Moment) bool { return m.Node == evaluated.Node })
+		if undetected {
+			explainMissed(a, o.since, report)
+		}
 		a.Because(report, "", "% gets its last report so far", report.Node)
 		a.Because(now, engine.At(alertService()), "The rules have no current data to compare")
 	case firing > 0 && d.onset.Happened():
@@ -91,6 +97,14 @@ func answer(a *engine.Answer) {
 	}
 	o.Summarize(a)
 	callers.ExplainStopped(a)
+}
+
+// explainMissed says that the rules missed an outage even while monitoring worked, if it worked for long enough to see a whole step.
+func explainMissed(a *engine.Answer, onset, lastWorked engine.Moment) {
+	watched := cause.Between(onset, lastWorked)
+	if onset.Happened() && lastWorked.Event > onset.Event && watched > 3*a.Params.(Params).Step {
+		a.Explain("Monitoring still worked for the first % of the outage, and no rule caught it then either.", watched)
+	}
 }
 
 func alertService() engine.NodeID { return engine.ID('e', 1) }
@@ -176,7 +190,7 @@ func explainCalm(a *engine.Answer, o *outage, d detection) {
 	case o.Failed > 0:
 		a.Conclude(engine.Good, "Unnoticed", "Requests succeed again, but % failed without an alert", o.Failed)
 		a.Because(o.FirstFailure, "", "The first request fails")
-		a.Because(o.LastSuccess, "", "Requests succeed")
+		a.Because(o.LastSuccess, "", "Requests are still succeeding")
 	case timeout.Happened() && len(missing) > 0:
 		a.Conclude(engine.Good, "Still watching", "Alerts keep working without %, because % gets every report too", prose.Nodes(missing), evaluated.Node)
 		a.Because(timeout, "", "A mirror doesn't respond, so % asks the next one", timeout.Node)
