@@ -89,7 +89,7 @@ func explainMarkers(a *engine.Answer, snapshot, balances, inFlight, done int) {
 		a.Conclude(engine.Good, "Recording", "The snapshot is in progress, and done at % of % processes", done, count)
 	case total != all:
 		a.Conclude(engine.Broken, "Inconsistent", "The snapshot adds up to %, but the system started with %", dollars(total), dollars(all))
-		if label, how := leakOf(a, all); how != "" {
+		if label, how := leakOf(a, end); how != "" {
 			a.Label = label
 			a.Explain("%", how)
 		} else {
@@ -125,7 +125,7 @@ func explainNextSnapshot(a *engine.Answer, all int) {
 		a.Explain("A snapshot needs a marker on every channel.")
 		return
 	}
-	label, how := leakOf(a, all)
+	label, how := leakOf(a, a.Past.Present())
 	a.Conclude(engine.Degraded, label, "A new snapshot would find %, but the system started with %", dollars(held), dollars(all))
 	a.Explain("%", how)
 }
@@ -150,6 +150,10 @@ func holdings(a *engine.Answer) (sum int) {
 	for _, p := range engine.Each[*process](&a.Global) {
 		sum += p.money
 	}
+	return sum + moneyInFlight(a)
+}
+
+func moneyInFlight(a *engine.Answer) (sum int) {
 	for _, e := range a.Running.InFlight() {
 		if t, is := e.Body.(Transfer); is {
 			sum += t.Amount
@@ -158,15 +162,39 @@ func holdings(a *engine.Answer) (sum int) {
 	return sum
 }
 
-// leakOf returns a label and a sentence for how the system's own total changed. The sentence is empty if it has not.
-func leakOf(a *engine.Answer, all int) (label, how string) {
-	switch held := holdings(a); {
-	case a.Past.Actions().First(engine.Is("restart")).Happened():
-		return "Balance reset", "A process restarts with " + dollars(initialBalance) + ", and misses the transfers that arrive while it is down."
-	case held < all:
-		return "Transfers lost", "The algorithm assumes reliable channels, but " + dollars(all-held) + " was lost in transit."
-	case held > all:
+// undelivered returns the money that was sent, but has not been received and is not in flight. Repeated transfers can make it negative.
+func undelivered(a *engine.Answer) (sum int) {
+	for _, m := range a.Past.Sent(Transfer{}) {
+		sum += m.Value.(Transfer).Amount
+	}
+	for _, m := range a.Past.Handled(Transfer{}) {
+		sum -= m.Value.(Transfer).Amount
+	}
+	return sum - moneyInFlight(a)
+}
+
+// leakOf returns a label and an explanation for how the system's own total changed, leaving out restarts after an event. The explanation
+// is empty if it has not changed.
+func leakOf(a *engine.Answer, until engine.Moment) (label, how string) {
+	until.Event++
+	actions, lost := a.Past.Actions().Before(until), undelivered(a)
+	switch {
+	case actions.First(engine.Is("restart")).Happened():
+		label, how = "Balance reset", "A process restarts with "+dollars(initialBalance)+", whatever it had before."
+		if lost <= 0 {
+			return label, how
+		}
+		how += " In the whole run, " + dollars(lost) + " in transfers never reached a balance."
+		crash := actions.First(func(m engine.Moment) bool {
+			return engine.Is("crash", "lose")(m) && cause.Outage(actions.Before(m), m.Node).Name == "pause"
+		})
+		if crash.Happened() {
+			return "Backlog lost", how + " That includes any that waited for " + crash.Node.String() + ", which crashed while paused."
+		}
+	case lost > 0:
+		return "Transfers lost", "The algorithm assumes reliable channels, but " + dollars(lost) + " was lost in transit."
+	case lost < 0:
 		return "Transfers repeated", "The algorithm assumes reliable channels, but a transfer arrived twice."
 	}
-	return "", ""
+	return label, how
 }
