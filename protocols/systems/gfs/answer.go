@@ -8,6 +8,7 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
 )
 
 // Topics of [engine.Out.Remember].
@@ -54,9 +55,13 @@ func answer(a *engine.Answer) {
 		explainFailing(a, service)
 	case short > 0:
 		a.Conclude(engine.Degraded, "Under-replicated", "% fewer than % available replicas", say.Count(short, "chunk has", "chunks have"), p.Replicas)
-		if delay.Took > 0 && !callers.AllStopped(a) {
+		missing := a.Select(func(m engine.Member) bool { return m.Role == "chunkserver" && callers.Apart(a, master, m.ID) })
+		if delay.Took > 0 && len(missing) <= 1 && !callers.AllStopped(a) { // with more, the steps may not tell the longest wait
 			a.Explain("%.", a.Title)
 			a.Conclude(engine.Degraded, a.Label, "Clients waited up to %, and can write again", service.Slowest)
+		}
+		if len(missing) > 1 {
+			a.Explain("The master can't reach %.", prose.Nodes(missing))
 		}
 		callers.BecauseLastSuccess(a, service.LastSuccess)
 		becauseDropped(a, a.Past.Remembered(memoDropped).From(cloned.Last(nil)).First(nil))
