@@ -139,10 +139,14 @@ func explainServing(a *engine.Answer, t *serving.Traffic) {
 		stored := a.Past.Remembered(orderStored).Last(nil)
 		a.Because(stored, "", "% stores order %", stored.Node, orderName(stored.Text))
 	}
-	if t.Failed == 0 {
+	actions, failed := a.Past.Actions(), say.Count(t.Failed, "request", "requests")
+	switch severalFaults := actions.First(cause.IsFault).At != cause.LastFault(a.Past).At; {
+	case t.Failed == 0:
 		a.Explain("No request failed, and the slowest took %.", t.Slowest)
-	} else {
-		a.Explain("% failed, and the slowest took %.", say.Count(t.Failed, "request", "requests"), t.Slowest)
+	case severalFaults:
+		a.Explain("Over all of the run's faults, % failed, and the slowest took %.", failed, t.Slowest)
+	default:
+		a.Explain("% failed, and the slowest took %.", failed, t.Slowest)
 	}
 	a.Because(t.LastSuccess, "", "Requests succeed")
 }
