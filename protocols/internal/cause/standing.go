@@ -1,6 +1,7 @@
 package cause
 
 import (
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -28,7 +29,7 @@ func Outage(actions engine.Moments, id engine.NodeID) engine.Moment {
 
 // Absence returns the standing fault that keeps a node from everyone else, and says how: "is down", "is paused" or "is isolated".
 func Absence(actions engine.Moments, id engine.NodeID) (fault engine.Moment, how string) {
-	faults := Standing(actions, id)
+	faults := slices.DeleteFunc(Standing(actions, id), func(m engine.Moment) bool { return m.Name == "isolate" && rejoined(actions, m) })
 	for _, kind := range [...][2]string{
 		{"crash", "is down"}, {"lose", "is down"}, {"remove", "is gone"}, {"isolate", "is isolated"}, {"pause", "is paused"},
 	} {
@@ -37,6 +38,16 @@ func Absence(actions engine.Moments, id engine.NodeID) (fault engine.Moment, how
 		}
 	}
 	return engine.Moment{}, ""
+}
+
+// rejoined reports whether an isolated node has a link again. A heal of one link does that, and so does a partition that puts it on one
+// side with another node.
+func rejoined(actions engine.Moments, isolation engine.Moment) bool {
+	return slices.ContainsFunc(actions.From(isolation), func(m engine.Moment) bool {
+		return engine.Is("partition", "heal")(m) && slices.ContainsFunc(Nodes(m), func(other engine.NodeID) bool {
+			return other != isolation.Node && !Cut(actions, isolation.Node, other).Happened()
+		})
+	})
 }
 
 // Silence returns the fault that can explain why others don't hear from a node: its outage, or else a fault of its links.

@@ -1,27 +1,14 @@
 package serving
 
 import (
-	"slices"
-
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
 )
 
-// Absence says what keeps a node from all others: "is down", "is paused" or "is isolated". It returns "" if one can reach it. Unlike
-// [cause.Absence], it knows that a later partition ends an isolation.
+// Absence says what keeps a node from all others: "is down", "is paused" or "is isolated". It returns "" if one can reach it.
 func Absence(s *engine.Snapshot, id engine.NodeID) string {
-	actions := s.Past.Actions()
-	_, how := cause.Absence(actions, id)
-	linked := func(m engine.Member) bool {
-		return m.ID != id && !cause.Cut(actions, id, m.ID).Happened() && !m.Outside
-	}
-	if how != "is isolated" || !slices.ContainsFunc(s.Members, linked) {
-		return how
-	}
-	if s.Member(id).Paused {
-		return "is paused"
-	}
-	return ""
+	_, how := cause.Absence(s.Past.Actions(), id)
+	return how
 }
 
 // Obstacle says why one node can get no response from another: "n1 is down", or "c1 can't reach n1". It returns "" if it can. Whether
