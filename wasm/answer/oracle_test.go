@@ -43,26 +43,41 @@ var remark = regexp.MustCompile(`verdict is the same without|affects (no|a) clie
 
 // named reports whether a step blames a move, or says that it was not needed.
 func (f *finished) named(m move) (blamed, excused bool) {
-	actions, trace := f.run.Actions(), f.run.Trace()
-	if m.first >= len(actions) {
+	if m.first >= len(f.run.Actions()) {
 		return false, false
 	}
-	for _, s := range f.card.Steps {
-		e := trace.Event(sim.EventID(max(1, s.Event)))
-		line := string(trace.Bytes(e.Off, e.Len))
-		isAction := func(a sim.Placed) bool {
-			command, ok := a.Action.(sim.Command)
-			if ok && e.Kind == sim.KindCommand {
-				return f.run.Head().Global().IDs[e.Node] == command.To
-			}
-			return e.Kind == sim.KindAction && sim.Line(a.Action) == line
+	first, last := f.eventsOf(m)
+	_, headless := runText(f.t, f.text)
+	title := ""
+	for _, mark := range headless.Marks() {
+		if mark.First == m.first && mark.Count > 0 {
+			title = ". " + mark.Title // incidents of one moment share a step
 		}
-		atMove := s.T == int64(actions[m.first].At.At)
-		if atMove && (slices.ContainsFunc(actions[m.first:min(m.last, len(actions))], isAction) || strings.Contains(f.text, `"`+s.Text[:len(s.Text)-1]+`"`)) {
+	}
+	for _, s := range f.card.Steps {
+		isAction := first <= s.Event && s.Event <= last
+		if s.T == int64(f.run.Actions()[m.first].At.At) && (isAction || title != "" && strings.Contains(s.Text, title)) {
 			blamed, excused = blamed || !remark.MatchString(s.Text), excused || remark.MatchString(s.Text)
 		}
 	}
 	return blamed, excused
+}
+
+// eventsOf returns the first and the last event of a move's actions.
+func (f *finished) eventsOf(m move) (first, last int) {
+	rec, err := sim.Record(f.protocol, f.run.Options())
+	if err != nil {
+		f.t.Fatal(err)
+	}
+	for i, a := range f.run.Actions()[:min(m.last, len(f.run.Actions()))] {
+		for rec.StepTo(a.At) {
+		}
+		if i == m.first {
+			first = int(rec.Head().Count()) + 1
+		}
+		_ = rec.Act(a.Action)
+	}
+	return first, int(rec.Head().Count())
 }
 
 // checkCauses requires that the card names each fault without which the label changes, that the named ones are enough for it, and that

@@ -148,7 +148,7 @@ func TestCardsNameTheRightCause(t *testing.T) {
 		{"security", "token=bound", 0, "can happen with `nonce=false`.", "nonce=true", ""},
 		{"generals", "", 0, "can happen with any number of messages.", "", noFix},
 		{"generals", "messages=6", 0, "can happen with any number of messages.", "", noFix},
-		{"security", "", 1, "`access token = bearer`.", "transport=mtls, access token = bound", "can still do this with `nonce=false`."},
+		{"security", "", 1, "`access token = bearer`.", "transport=mtls, access token = bound", "can still cause the original harm with `nonce=false`."},
 		{"rpc", "keys=none", 0, "`idempotency keys = none`.", "idempotency keys = disk", "That run is still degraded"},
 		{"broadcast", "", 1, "`algorithm=best-effort`.", "algorithm=uniform", ""},
 		{"broadcast", "", 2, "`algorithm=best-effort`.", "algorithm=fifo", ""},

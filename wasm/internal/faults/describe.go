@@ -12,9 +12,12 @@ import (
 func Describe(changes []*Change) string {
 	var clauses, lines []string
 	for _, c := range changes {
-		if c.Mark != nil {
+		switch {
+		case c.Mark != nil:
 			clauses = append(clauses, c.Mark.Title)
-		} else {
+		case c.interrupted && verbOf(c.Lines[0]) == "pause": // it did not last as long as its line says
+			lines = append(lines, "pause "+subjectOf(c.Lines[0]))
+		default:
 			lines = append(lines, c.Lines...)
 		}
 	}

@@ -20,6 +20,13 @@ type Change struct {
 
 	// Mark is the incident's chapter line, or nil if the actions are not an incident.
 	Mark *scenario.Mark
+
+	// Ends are the indexes of the earlier faults that a repair ends, wholly or in part.
+	Ends []int
+	// open are those of a fault's lines that no later change has ended.
+	open []string
+	// interrupted says that a later change has ended one of them.
+	interrupted bool
 }
 
 // A Run is a run's actions, as faults and repairs. Actions that are neither, such as loads and commands, are left out.
@@ -48,6 +55,7 @@ func Of(p *engine.Protocol, actions []sim.Placed, marks []scenario.Mark) *Run {
 			r.addPlain(i, a.At.At, line)
 		}
 	}
+	r.pair()
 	return r
 }
 
@@ -140,33 +148,4 @@ func subjectOf(line string) string {
 func valueOf(line, key string) string {
 	_, rest, _ := strings.Cut(line, " "+key+"=")
 	return verbOf(rest)
-}
-
-// Lasts reports whether a fault is still in effect at a time, after some later changes.
-func (c *Change) Lasts(later []*Change, at engine.Time) bool {
-	return slices.ContainsFunc(c.Lines, func(line string) bool {
-		if d, err := engine.ParseDuration(valueOf(line, "for")); err == nil && verbOf(line) == "pause" && c.At+engine.Time(d) <= at {
-			return false
-		}
-		ending := endingOf(line)
-		ends := func(other string) bool { return strings.HasPrefix(other+" ", ending+" ") }
-		return ending != "" && !slices.ContainsFunc(later, func(c *Change) bool { return slices.ContainsFunc(c.Lines, ends) })
-	})
-}
-
-// endingOf returns how the line begins that ends or replaces a fault. It returns "" if the fault has no duration.
-func endingOf(line string) string {
-	switch verb := verbOf(line); verb {
-	case "crash", "lose", "remove":
-		return "restart " + subjectOf(line)
-	case "pause":
-		return "resume " + subjectOf(line)
-	case "cut", "isolate", "partition":
-		return "heal"
-	case "hold":
-		return "release"
-	case "slow", "skew", "link", "fail":
-		return verb + " " + subjectOf(line)
-	}
-	return ""
 }

@@ -35,6 +35,7 @@ func TestActionsAreGroupedAndDescribed(t *testing.T) {
 		"cut n2 n1; cut n3 n1; run 1s; cut n4 n5 both=true":           "Messages from n2 and n3 stop reaching n1 | The link between n4 and n5 is cut",
 		"cut n1 n2 both=true; cut n1 n3 both=true; run 1s; heal":      "The network splits: n1 cannot reach n2 and n3 | repair: The network heals",
 		"partition n1 | n2 n3; run 1s; heal n1 n2":                    "The network splits: n1 cannot reach n2 and n3 | repair: The link between n1 and n2 heals",
+		"pause n1 for=2s; run 1s; resume n1":                          "n1 pauses | repair: n1 resumes",
 		"pause n1 for=2s; command n2 campaign":                        "n1 pauses for 2 s",
 		"slow n1 speed=10%; run 1s; slow n1 speed=100%":               "n1 runs at 10% of its speed | repair: n1 is back to full speed",
 		"hold from=n1; drop held from=n1; release from=n1":            "A message is dropped",
@@ -81,13 +82,9 @@ func TestEveryLastingFaultHasItsRepair(t *testing.T) {
 
 func TestAFaultLastsUntilItsOwnRepair(t *testing.T) {
 	run, w := play(t, "crash n1; crash n2; pause n3 for=1s; isolate n4; run 2s; pause n5 for=9s; restart n1; heal; run 1s")
-	var changes []*faults.Change
-	for i := range run.Changes {
-		changes = append(changes, &run.Changes[i])
-	}
 	var lasting []string
-	for i, c := range changes {
-		if !c.Repair && c.Lasts(changes[i+1:], w.Now()) {
+	for i, c := range run.Changes {
+		if !c.Repair && run.Lasts(i, w.Now()) {
 			lasting = append(lasting, c.Lines[0])
 		}
 	}

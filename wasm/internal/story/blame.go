@@ -1,11 +1,11 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/faults"
 	"quorumlab/wasm/internal/phrase"
@@ -28,11 +28,11 @@ func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
 		named = t.guess(q.run, key)
 		shown = func(Step, *faults.Change) bool { return true }
 	default:
-		named = q.changes(q.found.faults | q.found.repairs)
+		named = q.changes(q.told())
 		if len(named) == 0 && o.Verdict == engine.Good { // an engine may say how the cluster rode out a fault
 			shown = func(s Step, _ *faults.Change) bool { return s.worded }
 		}
-		remarks = t.remarks(q, o.Verdict)
+		remarks = t.remarks(q)
 	}
 	steps := slices.DeleteFunc(slices.Clone(o.Steps), func(s Step) bool {
 		c, _ := t.changeAt(q.run, s.Event)
@@ -52,56 +52,67 @@ func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
 	return inOrder(slices.Concat(t.stepsOf(untold), remarks, steps))
 }
 
-// remarks returns the steps that answer the reader's last actions if the outcome doesn't need them: the last fault, where it needs none,
-// and a repair after that.
-func (t *Teller) remarks(q *inquiry, verdict engine.Verdict) (steps []Step) {
-	all, changes := selections(q.run), q.run.Changes
-	if all.faults == 0 {
-		return nil
-	}
-	if q.found.faults == 0 {
-		steps = append(steps, t.stepOf([]*faults.Change{&changes[all.faults.last()]}, needless(q.run.Count(), q.found.unnoticed)))
-	}
-	if all.latest == 0 || all.latest&q.found.repairs != 0 {
-		return steps
-	}
-	remark := ""
-	if q.found.needless && verdict != engine.Good {
-		remark = ", but that does not change the outcome"
-	}
-	return append(steps, t.stepOf(q.changes(all.latest), remark))
+// told returns the changes that the steps tell without a remark: those that the outcome needs, and the repairs that ended those faults,
+// without which a node would seem to be down still.
+func (q *inquiry) told() selection {
+	return q.found.faults | q.found.repairs | q.repairsOf(q.found.faults)&^q.remarked()
 }
 
-// needless ends the step for the last of some faults, none of which the outcome needs.
-func needless(count int, unnoticed bool) string {
-	switch {
-	case count == 1 && unnoticed:
-		return ", but that affects no client request"
-	case count == 1:
-		return ", but the verdict is the same without that"
-	case unnoticed:
-		return say.Sprintf(". Of the %d faults, none affects a client request", count)
-	case count == 2:
-		return ". The verdict is the same without either fault"
+// repairsOf returns the repairs that end one of some faults.
+func (q *inquiry) repairsOf(ended selection) (repairs selection) {
+	for i := range q.run.Changes {
+		if slices.ContainsFunc(q.run.Changes[i].Ends, ended.has) {
+			repairs |= 1 << i
+		}
 	}
-	return say.Sprintf(". The verdict is the same without any of the %d faults", count)
+	return repairs
+}
+
+// remarked returns the reader's last repairs if an outcome that is not good would be the same without them.
+func (q *inquiry) remarked() selection {
+	if q.found.needless && q.original.Verdict() != engine.Good {
+		return selections(q.run).latest
+	}
+	return 0
+}
+
+// remarks returns the steps that answer the reader's last actions if the outcome doesn't need them: a repair, or the last fault and its
+// repair where it needs no fault.
+func (t *Teller) remarks(q *inquiry) []Step {
+	all := selections(q.run)
+	switch {
+	case all.faults != 0 && q.found.faults == 0:
+		last := selection(1) << all.faults.last()
+		return append([]Step{t.stepOf(q.changes(last), needless(all.faults != last, q.found.unnoticed))}, t.stepsOf(q.changes(q.repairsOf(last)))...)
+	case q.remarked() != 0:
+		return []Step{t.stepOf(q.changes(q.remarked()), ", but that does not change the outcome")}
+	}
+	return nil
+}
+
+// needless ends the step for the last fault, if the outcome needs neither it nor any earlier one.
+func needless(earlier, unnoticed bool) string {
+	switch {
+	case earlier && unnoticed:
+		return ". Neither this nor any earlier fault affects a client request"
+	case earlier:
+		return ". The verdict is the same without this and any earlier fault"
+	case unnoticed:
+		return ", but that affects no client request"
+	}
+	return ", but the verdict is the same without that"
 }
 
 // guess returns the faults to name without reruns: the latest before an event that had not been repaired by then, or else the last.
 func (t *Teller) guess(run *faults.Run, key sim.EventID) (named []*faults.Change) {
-	var before []*faults.Change
-	for i := range run.Changes {
-		if c := &run.Changes[i]; c.At <= t.timeOf(key) {
-			before = append(before, c)
-		}
-	}
 	var last *faults.Change
-	for i := len(before) - 1; i >= 0 && len(named) < guessedMax; i-- {
-		c := before[i]
-		if !c.Repair && last == nil {
-			last = c
+	for i := len(run.Changes) - 1; i >= 0 && len(named) < guessedMax; i-- {
+		c := &run.Changes[i]
+		if c.Repair || c.At > t.timeOf(key) {
+			continue
 		}
-		if !c.Repair && c.Lasts(before[i+1:], t.timeOf(key)) {
+		last = cmp.Or(last, c)
+		if run.Lasts(i, t.timeOf(key)) {
 			named = slices.Insert(named, 0, c)
 		}
 	}

@@ -52,7 +52,12 @@ func (t *Teller) recovery() *Recovery {
 		in := &w.Protocol().Sandbox.Incidents[i]
 		lines := in.Lines(snapshot)
 		if !slices.ContainsFunc(undo.Lines, func(line string) bool { return !slices.Contains(lines, line) }) {
-			return &Recovery{Incident: i, Title: in.Title, Icon: in.Icon}
+			r := &Recovery{Incident: i, Title: in.Title, Icon: in.Icon}
+			clientDown := slices.ContainsFunc(snapshot.Members, func(m engine.Member) bool { return m.Down && m.Role == "client" })
+			if clientDown && in.Icon == "restart" && undo.Icon == "restart" { // its title would speak of servers
+				r.Title = t.names.Replace(undo.Title)
+			}
+			return r
 		}
 	}
 	if len(undo.Lines) == 0 {

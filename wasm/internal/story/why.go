@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/faults"
 	"quorumlab/wasm/internal/phrase"
 )
 
@@ -114,12 +115,11 @@ func (t *Teller) stepAt(k sim.EventID, text string) Step {
 	return step
 }
 
-// describe says what happens at an event. An action is told with the others of its moment, or as the incident that it belongs to.
+// describe says what happens at an event. An action is told as the fault, repair or incident that it belongs to, or else with the others
+// of its moment.
 func (t *Teller) describe(k sim.EventID) string {
-	for _, m := range t.Marks {
-		if m.Incident != "" && m.Count > 0 && m.At.At == t.timeOf(k) && m.Event <= k {
-			return m.Title
-		}
+	if c, _ := t.changeAt(t.inquiry().run, k); c != nil && c.At == t.timeOf(k) {
+		return faults.Describe([]*faults.Change{c})
 	}
 	for i := range t.scan.candidates {
 		if c := &t.scan.candidates[i]; slices.Contains(c.events, k) {
