@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -160,7 +161,7 @@ func explainFailing(a *engine.Answer, failing []*lane, healthy *lane, all *servi
 	}
 	for _, l := range failing[:min(2, len(failing))] {
 		failure := l.Latest.First
-		if l.dead != "" && failure.Value != l.Latest.Last.Value { // the spell began with another fault
+		if l.dead != "" && failure.Event < cause.Apart(a.Past.Actions(), engine.ID('n', 1), l.Origin).Event { // the spell began with another fault
 			failure = l.Latest.Last
 		}
 		if l.RecentFailed > l.Overdue && l.cutOff == "" {
