@@ -41,26 +41,42 @@ func resultOf(rec *sim.Recording, end engine.Time) result {
 // remark matches a step that says that a fault was not needed.
 var remark = regexp.MustCompile(`verdict is the same without|affects (no|a) client request`)
 
-// named reports whether a step blames a move, or says that it was not needed.
-func (f *finished) named(m move) (blamed, excused bool) {
+// A mention is how the steps refer to a move.
+type mention struct {
+	blamed  bool // as a cause
+	shown   bool // or only by what a node did on its command
+	excused bool // with the remark that it was not needed
+}
+
+func (f *finished) mentionOf(m move) (found mention) {
 	if m.first >= len(f.run.Actions()) {
-		return false, false
+		return found
 	}
 	first, last := f.eventsOf(m)
 	_, headless := runText(f.t, f.text)
 	title := ""
 	for _, mark := range headless.Marks() {
 		if mark.First == m.first && mark.Count > 0 {
-			title = ". " + mark.Title // incidents of one moment share a step
+			title = mark.Title
 		}
 	}
 	for _, s := range f.card.Steps {
-		isAction := first <= s.Event && s.Event <= last
-		if s.T == int64(f.run.Actions()[m.first].At.At) && (isAction || title != "" && strings.Contains(s.Text, title)) {
-			blamed, excused = blamed || !remark.MatchString(s.Text), excused || remark.MatchString(s.Text)
+		if s.T != int64(f.run.Actions()[m.first].At.At) {
+			continue
+		}
+		atMove := first <= s.Event && s.Event <= last
+		byTitle := title != "" && (atMove && strings.HasPrefix(s.Text, title) || strings.Contains(s.Text, ". "+title)) // one moment, one step
+		switch {
+		case !atMove && !byTitle:
+		case remark.MatchString(s.Text):
+			found.excused = true
+		case byTitle || f.run.Trace().Event(sim.EventID(s.Event)).Kind == sim.KindAction:
+			found.blamed = true
+		default:
+			found.shown = true
 		}
 	}
-	return blamed, excused
+	return found
 }
 
 // eventsOf returns the first and the last event of a move's actions.
@@ -95,17 +111,29 @@ func (f *finished) checkCauses() {
 			return i >= 0 && subset>>i&1 == 0
 		}, end), end)
 	}
-	all, named := len(results)-1, 0
+	all, named, blamed := len(results)-1, 0, 0
 	for i, m := range faults {
-		blamed, excused := f.named(m)
-		if blamed {
+		told := f.mentionOf(m)
+		if told.blamed {
+			blamed |= 1 << i
+		}
+		if told.blamed || told.shown {
 			named |= 1 << i
 		}
-		if without := results[all&^(1<<i)]; !without.sameLabel(results[all]) && (!blamed || excused) {
+		if without := results[all&^(1<<i)]; !without.sameLabel(results[all]) && (named>>i&1 == 0 || told.excused) {
 			f.t.Errorf("fault %d is not named, although the label is %q without it", i+1, without.label)
 		}
 	}
-	if !results[named].sameLabel(results[all]) {
+	enough := func(subset int) bool {
+		return subset&^named == 0 && blamed&^subset == 0 && results[subset].sameLabel(results[all])
+	}
+	var causes []int // the blamed faults, with some of those that are only shown
+	for subset := range results {
+		if enough(subset) {
+			causes = append(causes, subset)
+		}
+	}
+	if len(causes) == 0 {
 		f.t.Errorf("the named faults alone give the label %q", results[named].label)
 	}
 	if f.card.Verdict == "good" && results[0].sameLabel(results[all]) {
@@ -116,7 +144,7 @@ func (f *finished) checkCauses() {
 			without := results[among&^(1<<i)]
 			return !without.sameLabel(results[all]) || without.title != results[all].title
 		}
-		if named>>i&1 != 0 && !matters(named) && !matters(all) {
+		if blamed>>i&1 != 0 && !slices.ContainsFunc(causes, matters) && !matters(all) {
 			f.t.Errorf("fault %d is blamed, although the card is the same without it", i+1)
 		}
 	}

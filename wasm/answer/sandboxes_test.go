@@ -314,7 +314,7 @@ func TestTheSecondIncidentGetsItsPhaseAndItsRepair(t *testing.T) {
 		first, second int
 		title, repair string
 	}{
-		{"raft", 2, 3, "Only n3 can commit", "Heal the network"},                  // a follower is down too
+		{"raft", 2, 3, "Only n3 can commit", "Repair everything"},                 // a follower is down too
 		{"threephase", 4, 0, "The running participants aborted", "Restart nodes"}, // a participant is down
 	} {
 		p := after(t, all.Protocol(c.protocol), "", c.first)

@@ -236,11 +236,19 @@ run 1s`)
 }
 
 func TestAnEventualPropertyIsNotSaidToHoldBeforeTheClusterIsQuiescent(t *testing.T) {
-	for lines, checked := range map[string]bool{"": true, "isolate n3\n": false} {
+	const broadcast = "command n1 broadcast\nrun 1s\n"
+	for _, c := range []struct {
+		lines, kind string
+		unchecked   bool
+	}{
+		{broadcast, "ok", false},
+		{broadcast + "command n1 broadcast\nrun 1ms\n", "ok", true},
+		{"isolate n3\n" + broadcast, "failed", false},
+	} {
 		p := newPage(t)
-		p.play("cluster broadcast\n" + lines + "command n1 broadcast\nrun 1s")
-		if o := p.story("").Outcome; o.Kind != "ok" || strings.Contains(o.Text, "not checked") == checked {
-			t.Errorf("%q: outcome %+v", lines, o)
+		p.play("cluster broadcast\n" + c.lines)
+		if o := p.story("").Outcome; o.Kind != c.kind || strings.Contains(o.Text, "not checked") != c.unchecked || strings.Contains(o.Text, "held") {
+			t.Errorf("%q: outcome %+v", c.lines, o)
 		}
 	}
 }

@@ -62,7 +62,8 @@ func (r *run) mentionAbsent(a *engine.Answer, t *tx) {
 // explainTermination is for a transaction whose outcome a participant reached, in a step, while the coordinator was gone.
 func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Moment) {
 	n1, how := bank.CoordinatorID(), r.decision(step)
-	deciders := either(r.isFinished(t), "The participants", "The running participants")
+	allUp := len(only(t.participants(), r.isUp)) == len(t.participants())
+	deciders := either(allUp && r.isFinished(t), "The participants", "The running participants")
 	partly := r.written(t).First(func(m engine.Moment) bool { return settles(m) && r.informant(m) == n1 }).Happened()
 	if partly {
 		deciders = "Some participants"

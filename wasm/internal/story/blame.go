@@ -36,21 +36,29 @@ func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
 	}
 	steps := slices.DeleteFunc(slices.Clone(o.Steps), func(s Step) bool {
 		c, _ := t.changeAt(q.run, s.Event)
-		return s.ofAction && c != nil && !c.Repair && !shown(s, c)
+		return t.blames(s) && c != nil && !c.Repair && !shown(s, c)
 	})
-	told := func(c *faults.Change) bool {
-		return slices.ContainsFunc(steps, func(s Step) bool {
-			at, whole := t.changeAt(q.run, s.Event)
-			return s.ofAction && at == c && whole
-		})
+	tells := func(s Step, c *faults.Change) bool {
+		at, whole := t.changeAt(q.run, s.Event)
+		return s.ofAction && at == c && whole
 	}
-	remarks = slices.DeleteFunc(remarks, func(s Step) bool {
-		c, _ := t.changeAt(q.run, s.Event)
-		return told(c)
+	remarks = slices.DeleteFunc(remarks, func(remark Step) bool {
+		c, _ := t.changeAt(q.run, remark.Event)
+		return slices.ContainsFunc(steps, func(s Step) bool { return t.blames(s) && tells(s, c) })
 	})
-	untold := slices.DeleteFunc(slices.Clone(named), told)
+	untold := slices.DeleteFunc(slices.Clone(named), func(c *faults.Change) bool {
+		return slices.ContainsFunc(steps, func(s Step) bool { return tells(s, c) })
+	})
 	return inOrder(slices.Concat(t.stepsOf(untold), remarks, steps))
 }
+
+// blames reports whether a step presents an action as a cause. An engine's words for what a node does on command are mechanism.
+func (t *Teller) blames(s Step) bool {
+	return s.ofAction && !(s.worded && isTriggered(t.Recording.Trace().Event(s.Event)))
+}
+
+// isTriggered reports whether an event is a kind of step that the actions command and fire cause.
+func isTriggered(e *sim.Event) bool { return e.Kind == sim.KindCommand || e.Kind == sim.KindTimer }
 
 // told returns the changes that the steps tell without a remark: those that the outcome needs, and the repairs that ended those faults,
 // without which a node would seem to be down still.
@@ -173,15 +181,19 @@ func (t *Teller) changeAt(run *faults.Run, k sim.EventID) (c *faults.Change, who
 		}
 		own := t.lineAt(e)
 		belongs = func(line string) bool { return line == own }
-	case sim.KindCommand:
-		prefix := "command " + t.head.Global().IDs[e.Node].String() + " "
+	case sim.KindCommand, sim.KindTimer:
+		verb := "command "
+		if e.Kind == sim.KindTimer {
+			verb = "fire "
+		}
+		prefix := verb + t.head.Global().IDs[e.Node].String() + " "
 		belongs = func(line string) bool { return strings.HasPrefix(line, prefix) }
 	default:
 		return nil, false
 	}
 	for i := range run.Changes {
 		if c := &run.Changes[i]; c.At == e.At && slices.ContainsFunc(c.Lines, belongs) {
-			return c, whole || e.Kind == sim.KindCommand && !slices.ContainsFunc(c.Lines, isFault)
+			return c, whole || isTriggered(e) && !slices.ContainsFunc(c.Lines, isFault)
 		}
 	}
 	return nil, false

@@ -50,13 +50,14 @@ func (t *Teller) declaredSteps(reasons []engine.Reason, onsets []onset) (steps [
 	return inOrder(steps)
 }
 
-// isAction reports whether a moment is an action or a command. The present, or the onset of harm, only shares its event with one.
+// isAction reports whether a moment is an action, or a node's step that one can trigger. The present, or the onset of harm, only
+// shares its event with one.
 func (t *Teller) isAction(m engine.Moment) bool {
 	if m.Event <= 0 || sim.EventID(m.Event) > t.Last {
 		return false
 	}
 	e := t.Recording.Trace().Event(sim.EventID(m.Event))
-	return e.Kind == sim.KindAction && m.Text == t.lineAt(e) || e.Kind == sim.KindCommand && m.Node != 0
+	return e.Kind == sim.KindAction && m.Text == t.lineAt(e) || isTriggered(e) && m.Node != 0
 }
 
 // generalSteps explains an outcome without knowing the protocol: the turning points since the last fault before its key event, and then
