@@ -168,7 +168,7 @@ func (r *run) becauseDecided(a *engine.Answer, t *tx, step engine.Moment) {
 	case step.Node == bank.CoordinatorID():
 		how = "decides to " + verb(step) + " " + t.name
 	case r.informant(step) != 0:
-		how = engine.Sprint("learns the outcome from %, and %s", r.informant(step), verb(step))
+		how = engine.Sprint("learns the outcome from %, and %", r.informant(step), verb(step)+"s")
 	case r.written(t).Before(step).First(wrote(bank.Preparing, step.Node)).Happened():
 		how = "has lost the record of its yes vote, and aborts"
 	default:
