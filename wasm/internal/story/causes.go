@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 
@@ -34,7 +35,13 @@ type causes struct {
 type likeness struct {
 	same      bool // it has the same outcome
 	unnoticed bool // its clients get the same responses at the same times
+	displaced bool // its title and steps tell an episode at another time
 	shared    int  // how many of the engine's sentences it has too
+	punctual  int  // how many of the engine's steps it has too, at the same times
+}
+
+func (l likeness) closerThan(other likeness) bool {
+	return cmp.Or(l.shared-other.shared, l.punctual-other.punctual) > 0
 }
 
 // selections returns a run's faults and its repairs.
@@ -57,8 +64,8 @@ func selections(run *faults.Run) (all causes) {
 // findCauses returns the changes among all that an outcome needs. rerun plays the run with only some of them. If it has no result yet,
 // then neither has findCauses, which asks the same questions again on its next call.
 //
-// The faults are enough for the outcome, and include each one without which the whole run ends differently. Where either of two would
-// do, the cause is the one that the engine's sentences depend on more, or else the earlier one.
+// The faults are enough for the outcome, and include each one without which the whole run ends differently. If those
+// that the label needs lead to another episode than the steps tell, the faults are those that this episode needs.
 func findCauses(all causes, rerun func(selection) (likeness, bool)) (found causes, done bool) {
 	done = true
 	compare := func(kept selection) (l likeness) {
@@ -67,28 +74,13 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 		}
 		return l
 	}
-	var dispensable []int // in the order in which to drop them
-	shared := map[int]int{}
-	for i := all.faults.last(); i >= 0; i-- {
-		if !all.faults.has(i) {
-			continue
-		}
-		if l := compare(all.faults.without(i) | all.repairs); l.same {
-			place := slices.IndexFunc(dispensable, func(j int) bool { return shared[j] < l.shared })
-			if place < 0 {
-				place = len(dispensable)
-			}
-			dispensable, shared[i] = slices.Insert(dispensable, place, i), l.shared
-		}
-	}
-	found.faults = all.faults
-	for dropped := true; dropped; {
-		dropped = false
-		for _, i := range dispensable {
-			if found.faults.has(i) && compare(found.faults.without(i)|all.repairs).same {
-				found.faults, dropped = found.faults.without(i), true
-			}
-		}
+	found.faults = neededFaults(all, compare)
+	if found.faults != 0 && found.faults != all.faults && compare(found.faults|all.repairs).displaced {
+		found.faults = neededFaults(all, func(kept selection) likeness {
+			l := compare(kept)
+			l.same = l.same && !l.displaced
+			return l
+		})
 	}
 	if found.faults == 0 {
 		found.unnoticed = compare(all.repairs).unnoticed
@@ -105,4 +97,34 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 		found.needless = compare(all.faults | all.repairs&^all.latest).same
 	}
 	return found, done
+}
+
+// neededFaults drops faults for as long as the outcome stays the same. Where either of two would do, it keeps the one that
+// the engine's sentences depend on more, then the one that the times of its steps depend on, or else the earlier one.
+func neededFaults(all causes, compare func(selection) likeness) selection {
+	var dispensable []int // in the order in which to drop them
+	without := map[int]likeness{}
+	for i := all.faults.last(); i >= 0; i-- {
+		if !all.faults.has(i) {
+			continue
+		}
+		if l := compare(all.faults.without(i) | all.repairs); l.same {
+			place := slices.IndexFunc(dispensable, func(j int) bool { return l.closerThan(without[j]) })
+			if place < 0 {
+				place = len(dispensable)
+			}
+			dispensable = slices.Insert(dispensable, place, i)
+			without[i] = l
+		}
+	}
+	needed := all.faults
+	for dropped := true; dropped; {
+		dropped = false
+		for _, i := range dispensable {
+			if needed.has(i) && compare(needed.without(i)|all.repairs).same {
+				needed, dropped = needed.without(i), true
+			}
+		}
+	}
+	return needed
 }

@@ -8,6 +8,7 @@ import (
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/effort"
 	"quorumlab/wasm/internal/faults"
+	"quorumlab/wasm/internal/phrase"
 	"quorumlab/wasm/internal/sandbox"
 )
 
@@ -129,6 +130,10 @@ func (q *inquiry) compare(r *replay, kept selection) (l likeness) {
 			l.shared++
 		}
 	}
+	if r.findings.concluded() && q.original.concluded() {
+		l.punctual = punctualSteps(q.original.Answer, r.findings.Answer)
+		l.displaced = q.displaced(r.findings.Answer, kept)
+	}
 	ops := q.recording.Head().Ops()[:q.original.operations]
 	l.unnoticed = len(ops) > 0 && slices.EqualFunc(ops, r.world.OpsSoFar(), func(a, b sim.Op) bool {
 		if a.Open() || a.Return > q.original.event {
@@ -137,6 +142,51 @@ func (q *inquiry) compare(r *replay, kept selection) (l likeness) {
 		return a.CallAt == b.CallAt && a.ReturnAt == b.ReturnAt && !b.Open() && engine.Print(a.Out) == engine.Print(b.Out)
 	})
 	return l
+}
+
+// punctualSteps counts the steps of an answer that another has at the same times.
+func punctualSteps(a, other *engine.Answer) (n int) {
+	for _, step := range a.Why {
+		same := func(r engine.Reason) bool { return r.Text == step.Text && r.Moment.At == step.Moment.At }
+		if step.Text != "" && slices.ContainsFunc(other.Why, same) {
+			n++
+		}
+	}
+	return n
+}
+
+// displaced reports whether a rerun tells another episode, because it lacks the fault that began the run's own. That fault
+// comes before the run's steps, and either no kept fault does, or only the run's first step names its node.
+func (q *inquiry) displaced(rerun *engine.Answer, kept selection) bool {
+	own := q.original.Answer
+	first, _ := episodeOf(own)
+	rerunFirst, _ := episodeOf(rerun)
+	shift := engine.Duration(max(first-rerunFirst, rerunFirst-first))
+	jitter := sandbox.Settle(q.recording.Head().Protocol()) / 5 // even an unrelated fault changes random timeouts
+	if rerun.Title == own.Title || shift <= jitter {
+		return false
+	}
+	onlyInRun := func(id string) bool { return namesAt(own, first, id) && !namesAt(rerun, rerunFirst, id) }
+	var earlier selection
+	for i := range q.run.Changes {
+		c := &q.run.Changes[i]
+		if c.Repair || c.At > first {
+			continue
+		}
+		if !kept.has(i) && slices.ContainsFunc(phrase.NodesIn(c.Lines[0]), onlyInRun) {
+			return true
+		}
+		earlier |= 1 << i
+	}
+	return earlier != 0 && earlier&kept == 0
+}
+
+// namesAt reports whether an answer has a step at a time that names a node.
+func namesAt(a *engine.Answer, at engine.Time, id string) bool {
+	return slices.ContainsFunc(a.Why, func(r engine.Reason) bool {
+		named := phrase.NodesIn(strings.ReplaceAll(r.Text, "'s", ""))
+		return r.Moment.At == at && slices.Contains(named, id)
+	})
 }
 
 func sentencesOf(a *engine.Answer) []string {
