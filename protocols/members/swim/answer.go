@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/internal/prose"
 )
 
 // Topics of [engine.Out.Remember]. The text is the ID of the member in question, and the number its incarnation.
@@ -84,6 +85,7 @@ func answer(a *engine.Answer) {
 		if !a.Impaired && cause.Runs(&a.Snapshot, d.member) {
 			a.Explain("% can be reached now, but no member probes one that it considers dead.", d.member)
 		}
+		explainOthers(a, d.member, all)
 		d.explain(a)
 		a.Because(now, engine.At(d.member), "% stays dead to each member that has not received a refutation", d.member)
 	case unlisted.wrong > 0:
@@ -124,6 +126,19 @@ func count(a *engine.Answer, all []death, d death, undetected engine.NodeID) {
 	}
 	cause.Count(a, "Time to declare dead", d.silent, d.declared)
 	cause.Count(a, "Time to spread", d.declared, d.lastLearned(a))
+}
+
+// explainOthers adds the troubles that a title about one false positive leaves out.
+func explainOthers(a *engine.Answer, told engine.NodeID, all []death) {
+	others := a.Select(func(m engine.Member) bool {
+		return m.ID != told && slices.ContainsFunc(all, func(d death) bool { return d.member == m.ID && d.alive })
+	})
+	if len(others) > 0 {
+		a.Explain("Members have also wrongly declared % dead.", prose.Nodes(others))
+	}
+	if down := a.Select(func(m engine.Member) bool { return m.Down }); len(down) > 0 {
+		a.Explain("% did crash.", prose.Nodes(down))
+	}
 }
 
 func explainSuspicion(a *engine.Answer, m engine.Moment) {

@@ -95,6 +95,7 @@ func answer(a *engine.Answer) {
 	case barrier != "":
 		t.Unreachable(a, callers[0], barrier, "calls get neither a response nor a fallback")
 		a.Explain("The circuit breaker and the fallback run in the caller. They protect it only from its dependencies.")
+		explainFaultyDependency(a)
 		serving.ExplainStopped(a)
 		return
 	case tripped > 0 && opening.Happened():
@@ -128,6 +129,20 @@ func answer(a *engine.Answer) {
 		t.ExplainSpread(a)
 	}
 	t.Summarize(a)
+}
+
+// explainFaultyDependency adds a dependency's own fault to an answer about the caller's. Unlike [ailmentOf], it ignores
+// the links, which are also cut when the caller is isolated.
+func explainFaultyDependency(a *engine.Answer) {
+	for id, s := range engine.Each[*shard](&a.Global) {
+		how := serving.Absence(&a.Snapshot, id)
+		if how == "" && s.fails > 0 {
+			how = engine.Sprint("fails % of its calls", s.fails.String())
+		}
+		if how != "" {
+			a.Explain("In addition, the dependency % %.", id, how)
+		}
+	}
 }
 
 // restartOf returns the last restart of the only caller, which then has closed circuits and no counts.

@@ -98,6 +98,11 @@ func explainService(a *engine.Answer, t *serving.Traffic, c *condition, recent i
 	switch {
 	case c.obstacle != "":
 		a.Conclude(engine.Degraded, c.blocked.String()+" unavailable", "%, so calls can't get through", c.obstacle)
+		for id := range engine.Each[*service](&a.Global) {
+			if how := serving.Absence(&a.Snapshot, id); how != "" && id != c.blocked {
+				a.Explain("In addition, % %.", id, how)
+			}
+		}
 		if recent > 0 && !t.Stopped {
 			a.Explain("Retries can't help. %", load)
 			becauseRetried(a)

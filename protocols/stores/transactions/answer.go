@@ -78,10 +78,22 @@ func answer(a *engine.Answer) {
 	case !started:
 	case len(a.Lost) > 0:
 		explainLoss(a)
+		mentionOutage(a, s, blocked)
 	case s.graph.Total > 0:
 		explainAnomaly(a, s)
+		mentionOutage(a, s, blocked)
 	case !explainOutage(a, s, blocked):
 		explainLatest(a, s, refusals.Last(nil))
+	}
+}
+
+// mentionOutage adds an outage that still lasts to an answer about harm. It is an aside, because the page goes on
+// with the setting that allows the harm.
+func mentionOutage(a *engine.Answer, s *server, blocked []engine.NodeID) {
+	outage := *a
+	outage.Why = nil // so that its steps are not appended to a's array
+	if explainOutage(&outage, s, blocked) {
+		a.Explain("(%.)", outage.Title)
 	}
 }
 
