@@ -10,6 +10,7 @@ const withoutMarkers = "Without markers, a transfer can be in no recorded balanc
 // explainNotes covers balances that were recorded without markers.
 func explainNotes(a *engine.Answer, total, all int, wrong bool) {
 	becauseNoted(a, a.Past.Remembered(balanceNoted))
+	erased := erasedNote(a)
 	switch _, fewest, most := notedTotal(&a.Global); {
 	case wrong:
 		a.Conclude(engine.Broken, "Inconsistent", "The balances add up to %, but the system started with %", dollars(total), dollars(all))
@@ -17,12 +18,24 @@ func explainNotes(a *engine.Answer, total, all int, wrong bool) {
 	case fewest == most && total == all:
 		a.Conclude(engine.Good, "Lucky", "The balances happen to add up to %", dollars(all))
 		a.Explain("Without markers, money in flight would have been missed.")
+	case erased != 0:
+		a.Conclude(engine.Degraded, "Incomplete", "%'s restart has erased the balance that it recorded", erased)
 	case cause.LastFault(a.Past).Happened():
 		a.Conclude(engine.Degraded, "Incomplete", "Not every process has recorded its balance in the latest round")
 	default:
 		return
 	}
 	a.Because(a.Past.Present(), engine.AtName("snapshot"), "The recorded balances add up to %", dollars(total))
+}
+
+// erasedNote returns a process that has recorded a balance and no longer has it, or 0.
+func erasedNote(a *engine.Answer) engine.NodeID {
+	for _, note := range a.Past.Remembered(balanceNoted) {
+		if p, found := engine.Find[*process](&a.Global, note.Node); found && p.noted < 0 {
+			return note.Node
+		}
+	}
+	return 0
 }
 
 // becauseNoted adds the first and the last of the latest round among some notes.
@@ -46,11 +59,13 @@ func explainEarlierNotes(a *engine.Answer, all int) {
 	for _, p := range a.Members {
 		total += int(notes.Last(func(m engine.Moment) bool { return m.Node == p.ID }).N)
 	}
+	a.Count("Earlier total", "%", dollars(total)).Noting("of %", dollars(all)).When(true, engine.Broken)
 	since := a.Title
-	a.Detail, a.Why = withoutMarkers, nil
+	a.Detail, a.Why = "", nil
 	a.Conclude(engine.Broken, "Inconsistent", "Earlier balances added up to %, but the system started with %", dollars(total), dollars(all))
 	if since != "" {
 		a.Explain("%.", since)
 	}
+	a.Explain(withoutMarkers)
 	becauseNoted(a, notes)
 }
