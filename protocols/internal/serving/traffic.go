@@ -197,7 +197,7 @@ func (t *Traffic) CountSuccess(a *engine.Answer, name string) {
 	a.Count(name, "%", rate).Noting("last 2 s").When(t.Failing(), engine.Degraded)
 }
 
-// CountP99 adds a counter for the tail latency.
+// CountP99 adds a counter for the tail latency, which covers failed and open requests too.
 func (t *Traffic) CountP99(a *engine.Answer) {
-	a.Count("p99 latency", "%", t.P99).Noting("with failures")
+	a.Count("p99 latency", "%", t.P99).Noting("with any failures")
 }
