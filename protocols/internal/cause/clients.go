@@ -35,9 +35,11 @@ type Clients struct {
 
 // Service sums up the operations that match, as [engine.Snapshot.Service] does.
 func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) bool) Clients {
-	var served []engine.NodeID // the clients of which a later operation was acknowledged
+	var served []engine.NodeID    // the clients of which a later operation was acknowledged
+	var recovered []engine.NodeID // those for which it began after the repair
 	var overdue, skipped, open, failed engine.Op
 	var anyInterrupted bool
+	repair := LastRepair(s.Past.Actions())
 	counts := func(op engine.Op) bool { return (match == nil || match(op)) && !Abandoned(s, op) }
 	c := Clients{Service: s.Service(window, func(op engine.Op) bool { // newest first
 		if !counts(op) {
@@ -46,7 +48,10 @@ func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) b
 		anyInterrupted = anyInterrupted || interrupted(s, op)
 		switch age := s.Since(s.Past.Called(op.ID)); {
 		case op.Failed():
-			if failed.ID == 0 && s.Since(s.Past.Returned(op.ID)) < window && !stopped(s.Member(op.Client)) {
+			recent := s.Since(s.Past.Returned(op.ID)) < window
+			// A request can time out long after the repair, when its client is being served again.
+			leftover := age >= window && s.Past.Called(op.ID).Event < repair.Event && slices.Contains(recovered, op.Client)
+			if failed.ID == 0 && recent && !leftover && !stopped(s.Member(op.Client)) {
 				failed = op
 			}
 		case slices.Contains(served, op.Client):
@@ -55,6 +60,9 @@ func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) b
 			}
 		case op.Acknowledged():
 			served = append(served, op.Client)
+			if s.Past.Called(op.ID).Event > repair.Event {
+				recovered = append(recovered, op.Client)
+			}
 		case age >= window || s.Impaired && isolated(s, op.Client):
 			overdue = op
 		default:

@@ -51,6 +51,19 @@ func Repair(actions engine.Moments, fault engine.Moment) engine.Moment {
 	})
 }
 
+// LastRepair returns the last action that ended a fault. A heal of an intact network ends none.
+func LastRepair(actions engine.Moments) (last engine.Moment) {
+	for _, m := range actions {
+		if !IsFault(m) {
+			continue
+		}
+		if repair := Repair(actions, m); repair.Event > last.Event {
+			last = repair
+		}
+	}
+	return last
+}
+
 func after(m engine.Moment) engine.Moment { return engine.Moment{Event: m.Event + 1} }
 
 // names reports whether an action names all of these nodes.
