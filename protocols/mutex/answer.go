@@ -81,7 +81,7 @@ func explainTurns(a *engine.Answer, turns engine.Moments, slowest, patience engi
 		a.Conclude(engine.Good, "Taking turns", "The processes get the lock one at a time, in timestamp order")
 	} else {
 		a.Conclude(engine.Good, "Delayed", "Requests had to wait, but the processes take turns again")
-		if repair := a.Past.Actions().Last(engine.IsRepair); repair.Happened() {
+		if repair := cause.LastRepair(a.Past.Actions()); repair.Happened() {
 			from = min(from, len(turns.Before(repair)))
 		}
 	}

@@ -48,25 +48,6 @@ func LastCall(s *engine.Snapshot, id engine.NodeID, match func(engine.Op) bool) 
 	return engine.Moment{}
 }
 
-// RepairOf returns the first event of the latest repair after a fault: an action, or a command that matches.
-func RepairOf(s *engine.Snapshot, fault engine.Moment, commands ...func(engine.Op) bool) (repair engine.Moment) {
-	if !fault.Happened() {
-		return repair
-	}
-	consider := func(m engine.Moment) {
-		if m.Event > fault.Event && (!repair.Happened() || m.At > repair.At || m.At == repair.At && m.Event < repair.Event) {
-			repair = m
-		}
-	}
-	for _, m := range s.Past.Actions() {
-		if undoes(m) {
-			consider(m)
-		}
-	}
-	eachCall(s, commands, consider)
-	return repair
-}
-
 func undoes(m engine.Moment) bool {
 	return engine.IsRepair(m) || m.Name == "slow" && strings.Contains(m.Text, " speed=100%") || m.Name == "link" && !strings.Contains(m.Text, "=")
 }

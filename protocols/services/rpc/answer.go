@@ -188,7 +188,7 @@ func explainOverload(a *engine.Answer, t *serving.Traffic, n *service, repaired 
 	s, p := &a.Snapshot, &n.Params
 	fits := engine.Duration(t.RecentSent)*p.meanServiceTime() < engine.Duration(p.Workers)*serving.Window
 	fault := serving.LastFault(s, failsCalls)
-	repair, onlyFault := serving.RepairOf(s, fault), !serving.FaultBefore(s, fault, failsCalls).Happened()
+	repair, onlyFault := cause.LastRepair(a.Past.Actions()), !serving.FaultBefore(s, fault, failsCalls).Happened()
 	switch storm := repaired && fits && retries >= t.RecentSent/2 && retries > 0; {
 	case storm && onlyFault && repair.Happened():
 		a.Conclude(engine.Degraded, "Retry storm", "The fault ended % ago, but retries keep % overloaded", a.Since(repair), n.ID)
