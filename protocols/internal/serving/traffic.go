@@ -17,7 +17,8 @@ const latencySamples = 1000
 // spellMin is how many failed or late requests it takes to speak of trouble. A busy, healthy service has fewer by chance.
 const spellMin = 3
 
-// A Spell is a series of failed requests, each sent less than a [Window] after the one before.
+// A Spell is a series of failed requests, each sent less than a [Window] after the one before. It also lasts while
+// requests hang instead of failing.
 type Spell struct {
 	First, Last engine.Moment // the earliest and the latest failure; Value is the result
 	Count       int
@@ -70,7 +71,7 @@ func Measure(s *engine.Snapshot, since engine.Moment, overdue engine.Duration, m
 	t.match = match
 	var latencies []int
 	var failures, spell Spell
-	var end, nextFailed engine.Time // the end of the newest request, and the call of the failed one that follows this
+	var end, spellBegan engine.Time // the end of the newest request, and the spell's earliest call so far
 	for op := range s.Recent(s.History.Count()) {
 		if !match(op) {
 			continue
@@ -97,16 +98,20 @@ func Measure(s *engine.Snapshot, since engine.Moment, overdue engine.Duration, m
 			t.Slowest = max(t.Slowest, r.took())
 		}
 		if !op.Failed() {
+			hungUntilSpell := r.took() >= overdue && engine.Duration(spellBegan-r.called.At) < overdue+Window
+			if hungUntilSpell {
+				spellBegan = r.called.At
+			}
 			continue
 		}
 		r.ended.Value = op.Out
 		if r.ended.Event > since.Event {
 			failures.add(r.ended)
 		}
-		if engine.Duration(nextFailed-r.called.At) >= Window {
+		if engine.Duration(spellBegan-r.called.At) >= Window {
 			spell = Spell{}
 		}
-		nextFailed = r.called.At
+		spellBegan = r.called.At
 		spell.add(r.ended)
 		if spell.Count == t.Failed {
 			t.Latest = spell
