@@ -22,6 +22,12 @@ func answer(a *engine.Answer) {
 	r.Headline = func(x discovery.Removal) string {
 		return engine.Sprint("Callers stopped calling % %", x.Instance, x.After(x.Delisted))
 	}
+	r.Source = func(m engine.Moment) engine.NodeID {
+		if delta := a.Past.Handled(Delta{}).From(m).First(nil); delta.Event == m.Event {
+			return delta.Peer
+		}
+		return a.Past.Handled(Applications{}).From(m).First(nil).Peer
+	}
 	var preserving []*server
 	var evicting []engine.NodeID
 	for id, n := range engine.Each[*server](a.Running) {

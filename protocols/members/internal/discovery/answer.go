@@ -36,6 +36,8 @@ type Registry struct {
 	// Notice words a Noticed moment as a step. Headline answers the headline for an instance that was removed; it is optional.
 	Notice   func(m engine.Moment) string
 	Headline func(r Removal) string
+	// Source returns the server whose response a caller handled at a moment. It is for servers that each remove an instance themselves.
+	Source func(m engine.Moment) engine.NodeID
 	// Keeps may conclude why the registry still gives a caller a dead instance, and reports whether it did.
 	Keeps func(r Removal, caller engine.NodeID) bool
 }

@@ -90,6 +90,13 @@ func (s *survey) follow(id engine.NodeID, at engine.Moment) Removal {
 	}
 	drops := s.Past.Remembered(delisted).From(from).Before(at)
 	r.Dropped, r.Delisted = drops.First(about), drops.Last(about)
+	if s.Source != nil && r.Delisted.Happened() {
+		source := s.Source(r.Delisted)
+		atSource := func(m engine.Moment) bool { return m.Node == source && about(m) }
+		if own := s.Past.Remembered(Removed).From(from).Before(r.Delisted).Last(atSource); own.Happened() {
+			r.Noticed, r.Removed = own, own
+		}
+	}
 	return r
 }
 
