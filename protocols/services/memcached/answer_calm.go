@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
@@ -72,10 +73,22 @@ func explainRecovery(a *engine.Answer, last engine.Moment) {
 	bypasses := bypassesOf(a.Past.Remembered(bypassed), server).From(stopped) // those of earlier outages are another story
 	a.Conclude(engine.Good, "Recovered", "% got no response from %, and went to the database", say.Count(len(bypasses), "read", "reads"), server)
 	becauseBypassed(a, bypasses[0])
+	failedAll := cause.Outage(a.Past.Actions().Before(last), server).Happened()
 	back := a.Past.Handled(CacheResponse{}).From(last).First(func(m engine.Moment) bool {
-		return m.Node == last.Node && m.Peer == server && m.Value.(CacheResponse).Status == Hit
+		affected, hit := failedAll || m.Node == last.Node, m.Peer == server && m.Value.(CacheResponse).Status == Hit
+		return affected && hit && endsOperation(a, m)
 	})
 	a.Because(back, "", "% gets a hit from % again", back.Node, server)
+}
+
+// endsOperation reports whether a client used a response. It ignores one that arrives after the timeout.
+func endsOperation(a *engine.Answer, response engine.Moment) bool {
+	for op := range a.Recent(a.History.Count()) {
+		if a.Past.Returned(op.ID).Event == response.Event {
+			return true
+		}
+	}
+	return false
 }
 
 // explainScan covers a load that was added. lost is the hot key's first eviction since then.
