@@ -31,15 +31,11 @@ func answer(a *engine.Answer) {
 		}
 	}
 	offline, fewest := 0, p.Copies // fewest is the lowest number of replicas that a chunk has on machines that are in service
-	var hit []engine.NodeID        // a copyset that has failed as a whole, and that is erased if any is
-	failedSets := 0
 	for _, set := range plan.Sets {
 		left := len(without(set.Machines, failed))
-		if fewest = min(fewest, left); left == 0 {
-			failedSets++
-			if offline += len(set.Chunks); hit == nil || len(without(set.Machines, erased)) == 0 {
-				hit = set.Machines
-			}
+		fewest = min(fewest, left)
+		if left == 0 {
+			offline += len(set.Chunks)
 		}
 	}
 	losses := outages.of(p.Placement).losses()
@@ -54,6 +50,12 @@ func answer(a *engine.Answer) {
 
 	if len(a.Lost) > 0 && len(erased) > 0 { // a machine that is only down has destroyed nothing
 		failed = erased
+	}
+	var hit [][]engine.NodeID // the copysets that have failed as a whole
+	for _, set := range plan.Sets {
+		if len(without(set.Machines, failed)) == 0 {
+			hit = append(hit, set.Machines)
+		}
 	}
 	who := prose.Nodes(failed)
 	if len(failed) > maxNamed {
@@ -90,10 +92,10 @@ func answer(a *engine.Answer) {
 	sets := engine.AtName("copysets")
 	a.Because(a.Past.Sent(Place{}).First(nil), "", "The master spreads % chunks over %", p.Chunks, say.Count(len(plan.Sets), "copyset", "copysets"))
 	switch {
-	case failedSets > 1:
-		a.Because(a.Past.Present(), sets, "% copysets have failed as a whole, and their chunks have no replica elsewhere", failedSets)
+	case len(hit) > 1:
+		a.Because(a.Past.Present(), sets, "% copysets have failed as a whole, and their chunks have no replica elsewhere", len(hit))
 	case hit != nil:
-		a.Because(a.Past.Present(), sets, "% form a copyset, so its chunks have no replica elsewhere", prose.Nodes(hit))
+		a.Because(a.Past.Present(), sets, "% form a copyset, so its chunks have no replica elsewhere", prose.Nodes(hit[0]))
 	default:
 		a.Because(a.Past.Present(), sets, "Every chunk has at least % on machines that are in service", say.Count(fewest, "replica", "replicas"))
 	}
