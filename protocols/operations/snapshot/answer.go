@@ -2,6 +2,7 @@ package snapshot
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
@@ -98,7 +99,7 @@ func explainMarkers(a *engine.Answer, snapshot, balances, inFlight, done int) {
 		a.Because(end, engine.AtName("snapshot"), "The last marker arrives, and the total is %", dollars(total))
 	default:
 		a.Conclude(engine.Good, "Consistent", "The snapshot finds all %: % in balances and % in flight", dollars(all), dollars(balances), dollars(inFlight))
-		a.Explain("It took %, and did not hold up any transfer.", cause.Between(start, end))
+		a.Explain("It took %, and no process had to stop sending for it.", cause.Between(start, end))
 		a.Because(end, engine.AtName("snapshot"), "% is the last to get all its markers, so the snapshot is complete", end.Node)
 	}
 }
@@ -173,7 +174,12 @@ func undelivered(a *engine.Answer) (sum int) {
 	return sum - moneyInFlight(a)
 }
 
-// leakOf returns a label and an explanation for how the system's own total changed, leaving out restarts after an event. The explanation
+// losesMessages matches the faults that can keep a transfer from ever arriving.
+func losesMessages(m engine.Moment) bool {
+	return engine.Is("crash", "lose", "remove", "partition", "isolate", "cut", "drop")(m) || strings.Contains(m.Text, " loss=")
+}
+
+// leakOf returns a label and an explanation for how the system's own total changed, leaving out faults after an event. The explanation
 // is empty if it has not changed.
 func leakOf(a *engine.Answer, until engine.Moment) (label, how string) {
 	until.Event++
@@ -191,8 +197,8 @@ func leakOf(a *engine.Answer, until engine.Moment) (label, how string) {
 		if crash.Happened() {
 			return "Backlog lost", how + " That includes any that waited for " + crash.Node.String() + ", which crashed while paused."
 		}
-	case lost > 0:
-		return "Transfers lost", "The algorithm assumes reliable channels, but " + dollars(lost) + " was lost in transit."
+	case lost > 0 && a.Past.Actions().First(losesMessages).Event < until.Event:
+		return "Transfers lost", "The algorithm assumes reliable channels, but " + dollars(lost) + " was lost in transit by the end of the run."
 	case lost < 0:
 		return "Transfers repeated", "The algorithm assumes reliable channels, but a transfer arrived twice."
 	}

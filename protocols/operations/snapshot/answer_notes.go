@@ -5,8 +5,6 @@ import (
 	"quorumlab/protocols/internal/cause"
 )
 
-const withoutMarkers = "Without markers, a transfer can be in no recorded balance, or in both its sender's and its receiver's."
-
 // explainNotes covers balances that were recorded without markers.
 func explainNotes(a *engine.Answer, total, all int, wrong bool) {
 	becauseNoted(a, a.Past.Remembered(balanceNoted))
@@ -14,7 +12,7 @@ func explainNotes(a *engine.Answer, total, all int, wrong bool) {
 	switch _, fewest, most := notedTotal(&a.Global); {
 	case wrong:
 		a.Conclude(engine.Broken, "Inconsistent", "The balances add up to %, but the system started with %", dollars(total), dollars(all))
-		a.Explain(withoutMarkers)
+		explainWrongTotal(a, a.Past.Remembered(balanceNoted).Last(nil))
 	case fewest == most && total == all:
 		a.Conclude(engine.Good, "Lucky", "The balances happen to add up to %", dollars(all))
 		a.Explain("Without markers, money in flight would have been missed.")
@@ -26,6 +24,16 @@ func explainNotes(a *engine.Answer, total, all int, wrong bool) {
 		return
 	}
 	a.Because(a.Past.Present(), engine.AtName("snapshot"), "The recorded balances add up to %", dollars(total))
+}
+
+// explainWrongTotal says why the balances that were recorded up to a note don't add up. Markers can't make up for a leak.
+func explainWrongTotal(a *engine.Answer, note engine.Moment) {
+	can := "can"
+	if label, how := leakOf(a, note); how != "" {
+		a.Label, can = label, "can also"
+		a.Explain("%", how)
+	}
+	a.Explain("Without markers, a transfer % be in no recorded balance, or in both its sender's and its receiver's.", can)
 }
 
 // erasedNote returns a process that has recorded a balance and no longer has it, or 0.
@@ -66,6 +74,6 @@ func explainEarlierNotes(a *engine.Answer, all int) {
 	if since != "" {
 		a.Explain("%.", since)
 	}
-	a.Explain(withoutMarkers)
+	explainWrongTotal(a, violation)
 	becauseNoted(a, notes)
 }
