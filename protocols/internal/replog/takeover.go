@@ -94,11 +94,16 @@ func (s *situation) becauseCampaigned() {
 	candidacies := s.Past.Statuses().From(f.old).Before(f.won)
 	m := candidacies.Last(func(m engine.Moment) bool { return m.Node == f.won.Node && isCandidacy(m) })
 	wasCampaigning := isCandidacy(s.Past.Statuses().Before(f.cause).Last(func(o engine.Moment) bool { return o.Node == m.Node }))
+	rival, down := s.deposer()
+	deposedByLoser := rival.Happened() && rival.N < f.won.N && down.Event < m.Event
 	switch _, restored := s.lastGap(); {
 	case restored.Event > f.cause.Event && restored.Event < m.Event:
 		s.Because(m, "", "There was no majority until %. Now % campaigns in % %", until(restored), m.Node, s.Epoch, f.won.N)
 	case restored.Event > f.cause.Event && restored.Event < f.won.Event:
 		s.Because(m, "", "% campaigns in % %, but had no majority until %", m.Node, s.Epoch, f.won.N, until(restored))
+	case deposedByLoser:
+		s.Because(m, "", "%'s campaign in % % deposed %, but did not win. Now % campaigns in % %", rival.Node, s.Epoch, rival.N,
+			f.old.Node, m.Node, s.Epoch, f.won.N)
 	case f.byFault() && m.Node != f.old.Node && !wasCampaigning && !s.campaignedOnCommand(f.cause):
 		s.Because(m, "", "%'s heartbeats have stopped, so % times out and campaigns in % %", f.old.Node, m.Node, s.Epoch, f.won.N)
 	default:
@@ -161,7 +166,7 @@ func (s *situation) explainInherited(op engine.Op, text string) {
 		s.Conclude(engine.Good, "Recovered", "% survived, and % is replicating it", text, leader.ID)
 	case s.Reproposes:
 		s.Conclude(engine.Good, "Recovered", "% finished %'s proposal: % is chosen in slot %", leader.ID, op.Client, text, index)
-		s.Because(commit, logOf(leader.ID), "A majority accepts %, so it is chosen", text)
+		s.Because(commit, logOf(leader.ID), "A majority has accepted %, so % learns that it is chosen", text, leader.ID)
 	default:
 		s.Conclude(engine.Good, "Recovered", "% survived: % had it, and committed it in term %", text, leader.ID, leader.Epoch)
 		s.Because(commit, logOf(leader.ID), "A majority stores %'s % from term %, which commits % too", leader.ID, commit.Text, leader.Epoch, text)
