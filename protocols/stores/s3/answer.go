@@ -210,6 +210,7 @@ func explainDamage(s *storeanswer.Store, o object) {
 		s.Conclude(engine.Good, "Readable", "The object “%” survives with % of % shards, and can lose % more", o.Key, o.intact, len(o.At), o.spare())
 	}
 	explainMissing(s, o)
+	explainOffline(s, o)
 	becauseServed(s, o)
 	switch how := s.Absence(theIndex(), o.At...); {
 	case how != "":
@@ -219,6 +220,23 @@ func explainDamage(s *storeanswer.Store, o object) {
 	default:
 		s.Because(s.Past.Present(), engine.At(theIndex()), "The index knows what is missing. To rebuild a shard, it needs a free disk and % within reach",
 			say.Count(o.Data, "shard", "shards"))
+	}
+}
+
+// explainOffline names the disks whose shards are intact, but can't be read now.
+func explainOffline(s *storeanswer.Store, o object) {
+	var offline []engine.NodeID
+	parts, online := o.Entry.intact(pieces(s.Running))
+	for i, id := range o.At {
+		if parts[i] != nil && s.Absence(id, s.OfRole("front")...) != "" {
+			offline = append(offline, id)
+			online--
+		}
+	}
+	if len(offline) > 0 {
+		slices.Sort(offline)
+		s.Explain("% out of service, which leaves % online; a read needs %.", prose.NodesThat(slices.Compact(offline), "is", "are"),
+			say.Count(online, "shard", "shards"), o.Data)
 	}
 }
 
