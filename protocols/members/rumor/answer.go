@@ -24,7 +24,7 @@ func answer(a *engine.Answer) {
 	}
 	sent := len(a.Past.Sent(Push{})) + len(a.Past.Sent(News{}))
 	sites, infective, infections := len(a.Members), spreading(a.Running), a.Past.Remembered(memoInfected)
-	first, last, reached := infections.First(nil), infections.Last(nil), sites-len(missed)
+	first, last, reached := infections.First(nil), lastNewSite(infections), sites-len(missed)
 	started := reached > 0 || first.Happened()
 	a.Count("Sites reached", "%", reached).Noting("of %", sites).When(started && len(missed) > 0, engine.Degraded)
 	a.Count("Still spreading", "%", infective)
@@ -62,6 +62,13 @@ func answer(a *engine.Answer) {
 	default:
 		concludeDiedOut(a, missed, infections)
 	}
+}
+
+// lastNewSite returns the last infection of a site that had never had the rumor. One that loses its disk can get it again.
+func lastNewSite(infections engine.Moments) engine.Moment {
+	return infections.Last(func(m engine.Moment) bool {
+		return !slices.ContainsFunc(infections.Before(m), func(earlier engine.Moment) bool { return earlier.Node == m.Node })
+	})
 }
 
 // spreads reports whether a site that is not paused is spreading the rumor.
