@@ -126,12 +126,12 @@ func explainDuplicate(a *engine.Answer) {
 		return first, last, first.Event != last.Event
 	}
 	if first, last, ok := twice(leaderAppended); ok {
-		a.Conclude(engine.Broken, "Written twice", "% written twice", records)
+		a.Conclude(engine.Broken, "Written twice", "% written more than once", records)
 		a.Explain("% had no acknowledgment for %, so it sent the record again.", op.Client, send.Value)
 		a.Because(first, "", "% appends %, but its acknowledgment does not reach % in time", first.Node, send.Value, op.Client)
 		a.Because(last, "", "% takes the retry for a new record, and appends % again", last.Node, send.Value)
 	} else if first, last, ok := twice(recordProcessed); ok {
-		a.Conclude(engine.Broken, "Processed twice", "% processed twice", records)
+		a.Conclude(engine.Broken, "Processed twice", "% processed more than once", records)
 		a.Explain("A consumer that is assigned a partition starts at the last committed offset, which was before %.", send.Value)
 		a.Because(first, "", "% processes %", first.Node, send.Value)
 		a.Because(last, "", "% processes % again", last.Node, send.Value)

@@ -117,7 +117,7 @@ func explainDuplicate(a *engine.Answer) {
 	sent := jobOf(a, a.Duplicated[0].Op)
 	job, done := sent.Text, a.Past.Remembered(jobProcessed).From(sent)
 	first, last, again := done.First(about(job)), done.Last(about(job)), a.Past.Remembered(jobRedelivered).From(sent).First(about(job))
-	a.Conclude(engine.Broken, "Duplicated", "% processed twice", say.Count(len(a.Duplicated), "message was", "messages were"))
+	a.Conclude(engine.Broken, "Duplicated", "% processed more than once", say.Count(len(a.Duplicated), "message was", "messages were"))
 	a.Because(first, "", "% processes %", first.Node, job)
 	if enqueues := a.Past.Remembered(jobEnqueued).From(sent); again.Happened() {
 		a.Explain("The broker had no ack for %, so it could not tell that the work was done.", job)

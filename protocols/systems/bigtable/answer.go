@@ -119,7 +119,7 @@ func ofTablet(name string) func(engine.Moment) bool {
 
 func explainDuplicate(a *engine.Answer) {
 	op := a.History.Op(a.Duplicated[0].Op)
-	a.Conclude(engine.Broken, "Logged twice", "% logged more than once", say.Count(len(a.Duplicated), "write was", "writes were"))
+	a.Conclude(engine.Broken, "Duplicated", "% logged more than once", say.Count(len(a.Duplicated), "write was", "writes were"))
 	a.Explain("A client retries after a timeout, and a tablet server can't tell a retry from a new write.")
 	timeout := a.Past.Handled(retry{}).From(a.Past.Called(op.ID)).First(func(m engine.Moment) bool { return m.Node == op.Client })
 	a.Because(a.Past.Called(op.ID), "", "% starts a write", op.Client)
