@@ -4,6 +4,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -18,17 +19,41 @@ import (
 type result struct {
 	verdict      engine.Verdict
 	label, title string
+	answer       *engine.Answer
 }
 
 func (r result) sameLabel(other result) bool {
 	return r.verdict == other.verdict && r.label == other.label
 }
 
+var digits = regexp.MustCompile(`[\d.]+`)
+
+// tells reports whether a result has another's label and title, its steps at nearly the same times, and at least half of
+// the trouble that it counts. Which node or request a step names is left to chance.
+func (r result) tells(other result, slack engine.Time) bool {
+	lacksStep := func(want engine.Reason) bool {
+		isAction := want.Text == "" || engine.IsFault(want.Moment) || engine.IsRepair(want.Moment)
+		return !isAction && !slices.ContainsFunc(r.answer.Why, func(got engine.Reason) bool {
+			near := want.Moment.At-slack <= got.Moment.At && got.Moment.At <= want.Moment.At+slack
+			return near && digits.ReplaceAllString(got.Text, "") == digits.ReplaceAllString(want.Text, "")
+		})
+	}
+	lacksTrouble := func(want *engine.Counter) bool {
+		return want.Verdict != engine.Good && slices.ContainsFunc(r.answer.Counters, func(got *engine.Counter) bool {
+			whole, _ := strconv.Atoi(want.Value)
+			part, _ := strconv.Atoi(got.Value)
+			return got.Name == want.Name && part > 0 && 2*part < whole
+		})
+	}
+	return r.sameLabel(other) && r.title == other.title &&
+		!slices.ContainsFunc(other.answer.Why, lacksStep) && !slices.ContainsFunc(other.answer.Counters, lacksTrouble)
+}
+
 func resultOf(rec *sim.Recording, end engine.Time) result {
 	f := story.ExamineEnd(rec.Head(), end)
 	for !f.Check(1000) {
 	}
-	r := result{f.Verdict(), f.Label(), f.Answer.Title}
+	r := result{f.Verdict(), f.Label(), f.Answer.Title, f.Answer}
 	if worst := f.Worst(); worst != nil {
 		r.title += worst.Kind.String()
 	}
@@ -54,6 +79,8 @@ func (f *finished) mentionOf(m move) (found mention) {
 	}
 	first, last := f.eventsOf(m)
 	_, headless := runText(f.t, f.text)
+	_, arguments, _ := strings.Cut(sim.Line(f.run.Actions()[m.first].Action), " ")
+	subject, _, _ := strings.Cut(arguments, " ")
 	title := ""
 	for _, mark := range headless.Marks() {
 		if mark.First == m.first && mark.Count > 0 {
@@ -66,8 +93,10 @@ func (f *finished) mentionOf(m move) (found mention) {
 		}
 		atMove := first <= s.Event && s.Event <= last
 		byTitle := title != "" && (atMove && strings.HasPrefix(s.Text, title) || strings.Contains(s.Text, ". "+title)) // one moment, one step
+		// Clicks of one moment share a step too, at the event of the first.
+		shared := title == "" && s.Event < first && strings.Contains(s.Text, ". ") && strings.Contains(s.Text, subject+" ")
 		switch {
-		case !atMove && !byTitle:
+		case !atMove && !byTitle && !shared:
 		case remark.MatchString(s.Text):
 			found.excused = true
 		case byTitle || f.run.Trace().Event(sim.EventID(s.Event)).Kind == sim.KindAction:
@@ -141,8 +170,7 @@ func (f *finished) checkCauses() {
 	}
 	for i := range faults {
 		matters := func(among int) bool {
-			without := results[among&^(1<<i)]
-			return !without.sameLabel(results[all]) || without.title != results[all].title
+			return !results[among&^(1<<i)].tells(results[all], engine.Time(f.protocol.Sandbox.Settle/5))
 		}
 		if blamed>>i&1 != 0 && !slices.ContainsFunc(causes, matters) && !matters(all) {
 			f.t.Errorf("fault %d is blamed, although the card is the same without it", i+1)

@@ -52,6 +52,18 @@ func (r *Run) Lasts(fault int, at engine.Time) bool {
 	return slices.ContainsFunc(r.Changes, func(later Change) bool { return later.At > at && slices.Contains(later.Ends, fault) })
 }
 
+// Renews reports whether the change with an index does everything again that an earlier one did.
+func (r *Run) Renews(later, earlier int) bool {
+	lacks := func(line string) bool { return !slices.Contains(r.Changes[later].Lines, line) }
+	return !slices.ContainsFunc(r.Changes[earlier].Lines, lacks)
+}
+
+// HealsNothing reports whether a change only heals a network in which no link is cut. Message loss and latency stay.
+// Other repairs may end what no fault's line shows: a node can halt by itself, and a command can break one.
+func (c *Change) HealsNothing() bool {
+	return len(c.Ends) == 0 && !slices.ContainsFunc(c.Lines, func(line string) bool { return verbOf(line) != "heal" })
+}
+
 // endingOf returns how the line begins that ends a fault. It returns "" if the fault has no duration.
 func endingOf(line string) string {
 	switch verb := verbOf(line); verb {

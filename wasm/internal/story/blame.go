@@ -61,9 +61,17 @@ func (t *Teller) blames(s Step) bool {
 func isTriggered(e *sim.Event) bool { return e.Kind == sim.KindCommand || e.Kind == sim.KindTimer }
 
 // told returns the changes that the steps tell without a remark: those that the outcome needs, and the repairs that ended those faults,
-// without which a node would seem to be down still.
+// without which a node would seem to be down still. If an unnamed fault has taken it down again, then it is.
 func (q *inquiry) told() selection {
-	return q.found.faults | q.found.repairs | q.repairsOf(q.found.faults)&^q.remarked()
+	ended := q.found.faults
+	for i := range q.run.Changes {
+		for later := i + 1; later < len(q.run.Changes); later++ {
+			if !q.found.faults.has(later) && q.run.Renews(later, i) && q.run.Lasts(later, q.until) {
+				ended = ended.without(i)
+			}
+		}
+	}
+	return q.found.faults | q.found.repairs | q.repairsOf(ended)&^q.remarked()
 }
 
 // repairsOf returns the repairs that end one of some faults.
@@ -93,7 +101,7 @@ func (t *Teller) remarks(q *inquiry) []Step {
 		last := selection(1) << all.faults.last()
 		return append([]Step{t.stepOf(q.changes(last), needless(all.faults != last, q.found.unnoticed))}, t.stepsOf(q.changes(q.repairsOf(last)))...)
 	case q.remarked() != 0:
-		return []Step{t.stepOf(q.changes(q.remarked()), ", but that does not change the outcome")}
+		return []Step{t.stepOf(q.changes(q.remarked()), ", but that does not change the verdict")}
 	}
 	return nil
 }

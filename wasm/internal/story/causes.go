@@ -1,7 +1,6 @@
 package story
 
 import (
-	"cmp"
 	"math/bits"
 	"slices"
 
@@ -19,6 +18,9 @@ type selection uint32
 func (s selection) has(i int) bool          { return s>>i&1 != 0 }
 func (s selection) without(i int) selection { return s &^ (1 << i) }
 
+// first returns the earliest change in a selection, or changesMax.
+func (s selection) first() int { return bits.TrailingZeros32(uint32(s)) }
+
 // last returns the latest change in a selection, or -1.
 func (s selection) last() int { return bits.Len32(uint32(s)) - 1 }
 
@@ -31,19 +33,6 @@ type causes struct {
 	needless bool      // the whole run has the same outcome without those
 }
 
-// A likeness is how a rerun compares with the run.
-type likeness struct {
-	same      bool // it has the same outcome
-	unnoticed bool // its clients get the same responses at the same times
-	displaced bool // its title and steps tell an episode at another time
-	shared    int  // how many of the engine's sentences it has too
-	punctual  int  // how many of the engine's steps it has too, at the same times
-}
-
-func (l likeness) closerThan(other likeness) bool {
-	return cmp.Or(l.shared-other.shared, l.punctual-other.punctual) > 0
-}
-
 // selections returns a run's faults and its repairs.
 func selections(run *faults.Run) (all causes) {
 	for i := range run.Changes {
@@ -53,9 +42,11 @@ func selections(run *faults.Run) (all causes) {
 		}
 		if c.Repair {
 			all.repairs |= 1 << i
-			all.latest |= 1 << i
 		} else {
 			all.faults |= 1 << i
+		}
+		if c.Repair && !c.HealsNothing() {
+			all.latest |= 1 << i
 		}
 	}
 	return all
@@ -63,9 +54,6 @@ func selections(run *faults.Run) (all causes) {
 
 // findCauses returns the changes among all that an outcome needs. rerun plays the run with only some of them. If it has no result yet,
 // then neither has findCauses, which asks the same questions again on its next call.
-//
-// The faults are enough for the outcome, and include each one without which the whole run ends differently. If those
-// that the label needs lead to another episode than the steps tell, the faults are those that this episode needs.
 func findCauses(all causes, rerun func(selection) (likeness, bool)) (found causes, done bool) {
 	done = true
 	compare := func(kept selection) (l likeness) {
@@ -75,19 +63,12 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 		return l
 	}
 	found.faults = neededFaults(all, compare)
-	if found.faults != 0 && found.faults != all.faults && compare(found.faults|all.repairs).displaced {
-		found.faults = neededFaults(all, func(kept selection) likeness {
-			l := compare(kept)
-			l.same = l.same && !l.displaced
-			return l
-		})
-	}
 	if found.faults == 0 {
 		found.unnoticed = compare(all.repairs).unnoticed
 		return found, done
 	}
 	found.repairs = all.repairs
-	first := bits.TrailingZeros32(uint32(found.faults))
+	first := found.faults.first()
 	for i := all.repairs.last(); i >= 0; i-- {
 		if all.repairs.has(i) && (i < first || compare(found.faults|found.repairs.without(i)).same) {
 			found.repairs = found.repairs.without(i)
@@ -99,30 +80,45 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 	return found, done
 }
 
-// neededFaults drops faults for as long as the outcome stays the same. Where either of two would do, it keeps the one that
-// the engine's sentences depend on more, then the one that the times of its steps depend on, or else the earlier one.
+// neededFaults drops faults for as long as the others still tell the run's story. Where either of two would do, it keeps
+// the one that the engine's exact words and times depend on more, or else the earlier one.
 func neededFaults(all causes, compare func(selection) likeness) selection {
-	var dispensable []int // in the order in which to drop them
+	var order []int        // in which to drop them
+	var decisive selection // without one of these, the whole run has another label, so they stay
 	without := map[int]likeness{}
 	for i := all.faults.last(); i >= 0; i-- {
 		if !all.faults.has(i) {
 			continue
 		}
-		if l := compare(all.faults.without(i) | all.repairs); l.same {
-			place := slices.IndexFunc(dispensable, func(j int) bool { return l.closerThan(without[j]) })
-			if place < 0 {
-				place = len(dispensable)
-			}
-			dispensable = slices.Insert(dispensable, place, i)
-			without[i] = l
+		without[i] = compare(all.faults.without(i) | all.repairs)
+		if !without[i].same {
+			decisive |= 1 << i
+			continue
 		}
+		place := slices.IndexFunc(order, func(j int) bool { return without[i].closerThan(without[j]) })
+		if place < 0 {
+			place = len(order)
+		}
+		order = slices.Insert(order, place, i)
+	}
+	canDrop := func(fault int, from selection) bool {
+		l := compare(from.without(fault) | all.repairs)
+		lost := l.missing[fault]
+		if lost != 0 && from != all.faults {
+			lost &^= compare(from | all.repairs).missing[fault]
+		}
+		return l.same && lost == 0
+	}
+	if decisive == 0 && compare(all.repairs).same {
+		return 0
 	}
 	needed := all.faults
 	for dropped := true; dropped; {
 		dropped = false
-		for _, i := range dispensable {
-			if needed.has(i) && compare(needed.without(i)|all.repairs).same {
-				needed, dropped = needed.without(i), true
+		for _, i := range order {
+			if needed.has(i) && canDrop(i, needed) {
+				needed = needed.without(i)
+				dropped = true
 			}
 		}
 	}

@@ -2,13 +2,11 @@ package story
 
 import (
 	"slices"
-	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/effort"
 	"quorumlab/wasm/internal/faults"
-	"quorumlab/wasm/internal/phrase"
 	"quorumlab/wasm/internal/sandbox"
 )
 
@@ -123,16 +121,13 @@ func (q *inquiry) begin(kept selection) *replay {
 }
 
 func (q *inquiry) compare(r *replay, kept selection) (l likeness) {
-	l.same = r.findings.gist() == q.original.gist() && !q.tellsEarlierEpisode(r.findings, kept)
-	theirs := sentencesOf(r.findings.Answer)
-	for _, sentence := range sentencesOf(q.original.Answer) {
-		if slices.Contains(theirs, sentence) {
-			l.shared++
-		}
+	l.same = r.findings.gist() == q.original.gist()
+	if own, theirs := q.original.Answer, r.findings.Answer; l.same && own != nil && theirs != nil {
+		jitter := engine.Time(sandbox.Settle(r.world.Protocol())) / jittersPerSettle
+		l = retelling{own: own, rerun: theirs, run: q.run, kept: kept & selections(q.run).faults, jitter: jitter}.likeness()
 	}
-	if r.findings.concluded() && q.original.concluded() {
-		l.punctual = punctualSteps(q.original.Answer, r.findings.Answer)
-		l.displaced = q.displaced(r.findings.Answer, kept)
+	if q.original.stopped() { // a violated invariant gets its smallest counterexample
+		clear(l.missing[:])
 	}
 	ops := q.recording.Head().Ops()[:q.original.operations]
 	l.unnoticed = len(ops) > 0 && slices.EqualFunc(ops, r.world.OpsSoFar(), func(a, b sim.Op) bool {
@@ -142,92 +137,6 @@ func (q *inquiry) compare(r *replay, kept selection) (l likeness) {
 		return a.CallAt == b.CallAt && a.ReturnAt == b.ReturnAt && !b.Open() && engine.Print(a.Out) == engine.Print(b.Out)
 	})
 	return l
-}
-
-// punctualSteps counts the steps of an answer that another has at the same times.
-func punctualSteps(a, other *engine.Answer) (n int) {
-	for _, step := range a.Why {
-		same := func(r engine.Reason) bool { return r.Text == step.Text && r.Moment.At == step.Moment.At }
-		if step.Text != "" && slices.ContainsFunc(other.Why, same) {
-			n++
-		}
-	}
-	return n
-}
-
-// displaced reports whether a rerun tells another episode, because it lacks the fault that began the run's own. That fault
-// comes before the run's steps, and either no kept fault does, or only the run's first step names its node.
-func (q *inquiry) displaced(rerun *engine.Answer, kept selection) bool {
-	own := q.original.Answer
-	first, _ := episodeOf(own)
-	rerunFirst, _ := episodeOf(rerun)
-	shift := engine.Duration(max(first-rerunFirst, rerunFirst-first))
-	jitter := sandbox.Settle(q.recording.Head().Protocol()) / 5 // even an unrelated fault changes random timeouts
-	if rerun.Title == own.Title || shift <= jitter {
-		return false
-	}
-	onlyInRun := func(id string) bool { return namesAt(own, first, id) && !namesAt(rerun, rerunFirst, id) }
-	var earlier selection
-	for i := range q.run.Changes {
-		c := &q.run.Changes[i]
-		if c.Repair || c.At > first {
-			continue
-		}
-		if !kept.has(i) && slices.ContainsFunc(phrase.NodesIn(c.Lines[0]), onlyInRun) {
-			return true
-		}
-		earlier |= 1 << i
-	}
-	return earlier != 0 && earlier&kept == 0
-}
-
-// namesAt reports whether an answer has a step at a time that names a node.
-func namesAt(a *engine.Answer, at engine.Time, id string) bool {
-	return slices.ContainsFunc(a.Why, func(r engine.Reason) bool {
-		named := phrase.NodesIn(strings.ReplaceAll(r.Text, "'s", ""))
-		return r.Moment.At == at && slices.Contains(named, id)
-	})
-}
-
-func sentencesOf(a *engine.Answer) []string {
-	if a == nil {
-		return nil
-	}
-	sentences := append(strings.Split(a.Detail, ". "), a.Title)
-	for _, r := range a.Why {
-		if r.Text != "" {
-			sentences = append(sentences, r.Text)
-		}
-	}
-	return sentences
-}
-
-// tellsEarlierEpisode reports whether a rerun has the run's label only because the same kind of thing happened earlier too, as with
-// two failovers. Its steps then end before a fault that it lacks, and the run's own come after them and go on past that fault.
-func (q *inquiry) tellsEarlierEpisode(rerun *Findings, kept selection) bool {
-	if !rerun.concluded() || !q.original.concluded() || rerun.Answer.Title == q.original.Answer.Title {
-		return false
-	}
-	first, last := episodeOf(q.original.Answer)
-	_, rerunLast := episodeOf(rerun.Answer)
-	for i := range q.run.Changes {
-		c := &q.run.Changes[i]
-		if !kept.has(i) && !c.Repair && 0 < rerunLast && rerunLast < min(first, c.At) && c.At <= last {
-			return true
-		}
-	}
-	return false
-}
-
-// episodeOf returns the times of an answer's first and last steps.
-func episodeOf(a *engine.Answer) (first, last engine.Time) {
-	first = a.Now
-	for _, r := range a.Why {
-		if r.Moment.Event > 0 {
-			first, last = min(first, r.Moment.At), max(last, r.Moment.At)
-		}
-	}
-	return first, last
 }
 
 // A replay is one rerun. It applies the remaining actions exactly as they were recorded, and skips one that no longer applies, such as
