@@ -129,7 +129,7 @@ func explainOutage(a *engine.Answer, outages []outage) {
 	if len(bypasses) > 0 {
 		a.Explain("In this outage, % bypassed %.", say.Count(len(bypasses), "read has", "reads have"), o.server)
 	}
-	becauseBypassed(a, bypasses.First(nil))
+	becauseBypassed(a, bypasses, since)
 	a.Because(a.Past.Present(), engine.AtName(database), "Nothing caches such a result, so the next read queries again")
 }
 
@@ -154,7 +154,14 @@ func hitRate(s *engine.Snapshot) string {
 	return serving.Percent(hits, reads)
 }
 
-func becauseBypassed(a *engine.Answer, first engine.Moment) {
+// becauseBypassed tells one of the reads that a fault made bypass a server. It prefers one that was sent after the fault,
+// because another fault may have dropped an earlier one.
+func becauseBypassed(a *engine.Answer, bypasses engine.Moments, fault engine.Moment) {
+	timedOut := fault.At + engine.Time(a.Params.(Params).Timeout)
+	first := bypasses.First(func(m engine.Moment) bool { return m.At >= timedOut })
+	if !first.Happened() {
+		first = bypasses.First(nil)
+	}
 	a.Because(first, "", "% gets no response from %, so it asks the database for %", first.Node, serverOf(first), first.Text)
 }
 

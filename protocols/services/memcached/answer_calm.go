@@ -72,7 +72,7 @@ func explainRecovery(a *engine.Answer, last engine.Moment) {
 	stopped := a.Past.Actions().Before(last).Last(func(m engine.Moment) bool { return m.Node == server && engine.Is("crash", "lose", "pause")(m) })
 	bypasses := bypassesOf(a.Past.Remembered(bypassed), server).From(stopped) // those of earlier outages are another story
 	a.Conclude(engine.Good, "Recovered", "% got no response from %, and went to the database", say.Count(len(bypasses), "read", "reads"), server)
-	becauseBypassed(a, bypasses[0])
+	becauseBypassed(a, bypasses, stopped)
 	failedAll := cause.Outage(a.Past.Actions().Before(last), server).Happened()
 	back := a.Past.Handled(CacheResponse{}).From(last).First(func(m engine.Moment) bool {
 		affected, hit := failedAll || m.Node == last.Node, m.Peer == server && m.Value.(CacheResponse).Status == Hit
