@@ -82,3 +82,16 @@ func TestBecauseOfNamesAFaultUnlessItIsNeedless(t *testing.T) {
 		t.Errorf("got %+v", why)
 	}
 }
+
+// Under another fault, the incident doesn't wait for its phase.
+func TestKillAfterDecidingClaimsNoDecisionThatWasNotMade(t *testing.T) {
+	twophase := all.Protocol("twophase")
+	kill := slices.IndexFunc(twophase.Sandbox.Incidents, func(in engine.Incident) bool { return in.Title == "Kill after deciding" })
+	p := open(t, twophase, "")
+	if !p.act(int64(2100*engine.Millisecond), "isolate n3") || !p.press(kill, int64(2253*engine.Millisecond)) {
+		t.Fatalf("a fault was refused:\n%s", p.text)
+	}
+	if card := p.story().Outcome.String(); strings.Contains(card, "n1 decides") || !strings.Contains(card, "n1 crashes") {
+		t.Errorf("want a crash without a decision, got\n%s", card)
+	}
+}
