@@ -59,10 +59,11 @@ func answer(a *engine.Answer) {
 		}
 		conflicted = max(conflicted, own)
 	}
-	cutOff := len(behind) > 0
+	cutOff, diverged := len(behind) > 0, divergences(a)
 	a.CountLost("Writes lost")
 	a.Count("Keys with siblings", "%", conflicted)
-	a.Count("Unreplicated keys", "%", unreplicated).Noting("over all leaders").When(cutOff, engine.Degraded)
+	a.Count("Unreplicated keys", "%", unreplicated+len(diverged)).Noting("over all leaders").
+		When(cutOff || len(diverged) > 0, engine.Degraded)
 	a.Count("Replication lag", "%", lag(a)).When(cutOff, engine.Degraded)
 	s.CountFailed()
 
@@ -89,6 +90,8 @@ func answer(a *engine.Answer) {
 		} else {
 			s.Because(a.Past.Present(), engine.At(m.ID), "% keeps resending its changes", m.ID)
 		}
+	case len(diverged) > 0:
+		explainDivergence(s, diverged[0])
 	case s.Idle():
 	case conflict.Happened():
 		becauseBothWrote(s, latestWrite(s, conflict.Text, 0))
