@@ -38,7 +38,9 @@ func answer(a *engine.Answer) {
 	for _, attacker := range engine.Each[*network](&a.Global) {
 		tokens += len(attacker.tokens)
 	}
-	a.Count("Payments made", "%", len(payments)).Noting("for %", say.Count(transfers.Sent, "request", "requests"))
+	// The history also has the transfers that wait for their turn, but only up to the last event, so it can't give a total.
+	started := len(a.Past.Handled(Transfer{}))
+	a.Count("Payments made", "%", len(payments)).Noting("for %", say.Count(started, "request", "requests"))
 	a.CountDuplicated("Paid twice")
 	a.Count("Forged payments", "%", len(forged)).When(len(forged) > 0, engine.Broken)
 	a.Count("Requests stopped", "%", len(a.Past.Remembered(stopped)))
@@ -75,7 +77,8 @@ func answer(a *engine.Answer) {
 		explainSafety(a, transfers.LastSuccess)
 	}
 	if a.Detail == "" {
-		a.Explain("Users have requested %, and % been made.", say.Count(transfers.Sent, "payment", "payments"), say.Count(len(payments), "has", "have"))
+		a.Explain("Users have started %, and % been made.", say.Count(started, "transfer", "transfers"),
+			say.Count(len(payments), "payment has", "payments have"))
 	}
 	callers.ExplainStopped(a)
 }
