@@ -83,21 +83,22 @@ func (t *Traffic) Trouble() string {
 	return engine.Sprint("% failures", t.lastSpell.Count)
 }
 
-// BecauseRecovered adds the first success after the last of the Spells.
+// BecauseRecovered adds the first success after the last of the Spells, at the client that failed last.
 func (t *Traffic) BecauseRecovered(a *engine.Answer) {
-	first := t.LastSuccess
+	var first engine.Moment
+	failure := t.lastSpell.Last
 	for op := range a.Recent(a.History.Count()) {
-		if !op.Acknowledged() || !t.match(op) {
+		if op.Client != failure.Node || !op.Acknowledged() || !t.match(op) {
 			continue
 		}
-		if m := a.Past.Returned(op.ID); m.Event > t.lastSpell.Last.Event && m.Event < first.Event {
+		if m := a.Past.Returned(op.ID); m.Event > failure.Event && (!first.Happened() || m.Event < first.Event) {
 			first = m
 		}
 	}
-	if first.Event > t.lastSpell.Last.Event {
+	if first.Happened() {
 		a.Because(first, "", "The failures have ended, and a request from % succeeds", first.Node)
 	} else {
-		a.Because(t.lastSpell.Last, "", "This is the last failure so far")
+		a.Because(failure, "", "This is the last failure so far")
 	}
 }
 
