@@ -16,6 +16,11 @@ func Abandoned(s *engine.Snapshot, op engine.Op) bool {
 	}).Happened()
 }
 
+// Unsent reports whether an operation is [Abandoned], and its client was already stopped at the call.
+func Unsent(s *engine.Snapshot, op engine.Op) bool {
+	return Abandoned(s, op) && Outage(s.Past.Actions().Before(s.Past.Called(op.ID)), op.Client).Happened()
+}
+
 func stopped(m engine.Member) bool { return m.Outside && (m.Down || m.Paused) }
 
 // interrupted reports whether an operation has ended, and its own client was stopped for part of the time that it took.

@@ -70,8 +70,7 @@ func locksAt(moves []bank.Move, ids ...engine.NodeID) (n int) {
 func (r *run) requested() (n int) {
 	for op := range r.Recent(r.History.Count()) {
 		_, rejected := op.Out.(bank.Refused)
-		unsent := cause.Abandoned(r.Snapshot, op) && cause.Outage(r.Past.Actions().Before(r.Past.Called(op.ID)), op.Client).Happened()
-		if _, ok := bank.BeginOf(op.ID, op.In); ok && !rejected && !unsent {
+		if _, ok := bank.BeginOf(op.ID, op.In); ok && !rejected && !cause.Unsent(r.Snapshot, op) {
 			n++
 		}
 	}

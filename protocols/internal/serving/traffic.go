@@ -38,6 +38,7 @@ func (p *Spell) add(failure engine.Moment) {
 // It leaves out the requests that are open only because their client has stopped.
 type Traffic struct {
 	Sent, Served, Failed int
+	Issued               int             // Sent, and the left-out requests that a client had begun: they have caused work too
 	Open, Overdue        int             // Open includes Overdue
 	Late                 int             // served, but only when they were overdue
 	Clients              []engine.NodeID // that have sent a request
@@ -80,8 +81,12 @@ func Measure(s *engine.Snapshot, since engine.Moment, overdue engine.Duration, m
 			t.Clients = append(t.Clients, op.Client)
 		}
 		if cause.Abandoned(s, op) {
+			if !cause.Unsent(s, op) {
+				t.Issued++
+			}
 			continue
 		}
+		t.Issued++
 		r := request{s.Past.Called(op.ID), s.Past.Returned(op.ID)}
 		if !op.Acknowledged() && !op.Failed() {
 			r.ended = s.Past.Present()

@@ -39,7 +39,7 @@ func explainCalm(a *engine.Answer, misses engine.Moments, largest herd, reads *s
 	}
 	switch max(bypass.Event, largest.last.Event, surge.Event, refilled) {
 	case 0:
-		a.Conclude(engine.Good, "Healthy", "% of % needed the database", len(misses), say.Count(reads.Sent, "read has", "reads have"))
+		a.Conclude(engine.Good, "Healthy", "% of % needed the database", len(misses), say.Count(reads.Issued, "read has", "reads have"))
 		a.Because(misses.First(nil), engine.AtName(database), "A miss costs one query, whose result is then cached")
 		becauseHit(a, hot)
 	case bypass.Event:

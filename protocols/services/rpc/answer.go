@@ -64,7 +64,7 @@ func answer(a *engine.Answer) {
 		extra = "Hedged requests"
 	}
 	t.CountSuccess(a, "Success rate")
-	a.Count(extra, "%", len(retries)).Noting("on all hops, for % calls", t.Sent).When(t.Failing() && recent > 0, engine.Degraded)
+	a.Count(extra, "%", len(retries)).Noting("on all hops, for % calls", t.Issued).When(t.Failing() && recent > 0, engine.Degraded)
 	a.Count("Late responses", "%", len(a.Past.Remembered(late))).Noting("wasted work")
 	t.CountP99(a)
 	a.CountDuplicated("Duplicate writes")
@@ -159,7 +159,7 @@ func explainRetries(a *engine.Answer, t *serving.Traffic) {
 	if len(retries) == 0 || t.Served == 0 {
 		return
 	}
-	a.Explain("Callers have made % for %.", say.Count(len(retries), "extra attempt", "extra attempts"), say.Count(t.Sent, "call", "calls"))
+	a.Explain("Callers have made % for %.", say.Count(len(retries), "extra attempt", "extra attempts"), say.Count(t.Issued, "call", "calls"))
 	if a.Label == "Healthy" && len(retries) >= busyCalls && a.Params.(Params).Hedge == 0 {
 		a.Conclude(engine.Good, "Retried", "Calls succeed, but some have needed more than one attempt")
 		a.Because(retries[0], "", "A call to % fails or times out, so % retries it", engine.ID('n', int(retries[0].N)), retries[0].Node)
