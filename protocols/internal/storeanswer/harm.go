@@ -34,15 +34,32 @@ func (s *Store) BecauseServed(op engine.Op) {
 	}
 }
 
-// BecauseServing adds up to two steps that show requests to succeed: the latest read, and the write before it.
+// BecauseServing adds up to two steps that show requests to succeed: the latest read, and the write that it returns.
 func (s *Store) BecauseServing() {
 	read := s.Last(func(op engine.Op) bool { return !s.Writes(op) && s.Response(op).Happened() })
 	if read.ID == 0 {
 		s.BecauseServed(s.Last(s.Writes))
 		return
 	}
-	s.BecauseServed(s.WriteBefore(read))
+	if write := s.writeSeenBy(read); write.ID == 0 || write.Acknowledged() {
+		s.BecauseServed(write)
+	} else {
+		s.Because(s.Past.Called(write.ID), "", "% starts its %", write.Client, s.Name(write))
+	}
 	s.BecauseServed(read)
+}
+
+// writeSeenBy returns the write whose value a read has returned, which may be unacknowledged, or else the one before it.
+func (s *Store) writeSeenBy(read engine.Op) engine.Op {
+	key, found := s.Key(read), s.Values(read)
+	isFound := func(value string) bool { return slices.Contains(found, value) }
+	for op := range s.Recent(s.History.Count()) {
+		writesKey := s.Writes(op) && s.Key(op) == key
+		if writesKey && op.Call < read.Return && slices.ContainsFunc(s.Values(op), isFound) {
+			return op
+		}
+	}
+	return s.WriteBefore(read)
 }
 
 func (s *Store) found(read engine.Op) string { return cmp.Or(prose.List(s.Values(read)), "no value") }
