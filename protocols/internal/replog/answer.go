@@ -28,6 +28,7 @@ func (e *Engine) Answer(a *engine.Answer) {
 	default:
 		s.explainProgress()
 	}
+	s.explainHalt()
 	for _, m := range a.Members {
 		if m.Outside && !cause.Runs(&a.Snapshot, m.ID) && a.History.Totals(m.ID).Sent > 0 && a.Title != "" {
 			a.Explain("The client % is stopped, and sends no requests.", m.ID)
@@ -125,6 +126,15 @@ func (s *situation) becauseCommitted(since engine.Moment) bool {
 
 func (s *situation) becauseOfCommit(commit engine.Moment) {
 	s.Because(commit, logOf(commit.Node), "A majority has % % %, so it is %", commit.Text, s.At, commit.N, s.Committed)
+}
+
+// explainHalt mentions the last halt, unless a step has. The page's step for the restart would otherwise suggest that the server was back.
+func (s *situation) explainHalt() {
+	halt := s.Past.Remembered(topicHalt).Last(nil)
+	told := slices.ContainsFunc(s.Why, func(r engine.Reason) bool { return r.Moment.Event == halt.Event })
+	if halt.Happened() && !told && s.Title != "" {
+		s.Explain("% halted at %, after restarting without entries that it had acknowledged.", halt.Node, halt.At)
+	}
 }
 
 // becauseHalted adds the last halt of a server that is still down.
