@@ -23,8 +23,12 @@ func money(g *engine.Global) error {
 	if g.Stepped >= 0 && !IsParticipant(g.IDs[g.Stepped]) {
 		return nil
 	}
-	if now, first, up := sums(g); up && now != first {
-		return engine.Violated("the balances total %d, but started at %d", now, first)
+	// Only the difference is reliable: a participant that loses its disk starts over with the default accounts, which shifts both sums.
+	switch now, first, up := sums(g); {
+	case up && now < first:
+		return engine.Violated("the total balance is %d too low", first-now)
+	case up && now > first:
+		return engine.Violated("the total balance is %d too high", now-first)
 	}
 	return nil
 }

@@ -32,8 +32,8 @@ func (c *cluster) found() (all []string) {
 
 func TestWhatBreaksAnInvariantIsFoundAndSaid(t *testing.T) {
 	const (
-		lost  = "money: the balances total 560, but started at 600"
-		made  = "money: the balances total 640, but started at 600"
+		lost  = "money: the total balance is 40 too low"
+		made  = "money: the total balance is 40 too high"
 		split = "atomicity: n3 committed t1, but n2 aborted it"
 	)
 	for name, c := range map[string]struct {
@@ -72,7 +72,7 @@ func TestMoneyIsCountedWhenAllParticipantsAreUp(t *testing.T) {
 		t.Errorf("while n4 is down: found %q", got)
 	}
 	c.do("restart n4")
-	if e := c.Ending(); e == nil || e.Name != "money" || e.Text != "the balances total 500, but started at 600" {
+	if e := c.Ending(); e == nil || e.Name != "money" || e.Text != "the total balance is 100 too low" {
 		t.Errorf("when n4 is back: %+v", e)
 	}
 }

@@ -3,7 +3,7 @@ package browsertest
 import "testing"
 
 // counterexample is what a search prints: all nodes are driven by hand, and each line is an act of the reader.
-const counterexample = `# money is violated: the balances total 360, but started at 400
+const counterexample = `# money is violated: the total balance is 40 too low
 #
 #  1. n1 is told to begin tx=t1 from=n2.alice to=n3.bob amount=40
 cluster twophase nodes=3 client=0 gives-up=true fsync=1ms seed=1
@@ -25,7 +25,7 @@ func TestACounterexampleOfAnotherProtocolIsPlayed(t *testing.T) {
 	p := figure(t, "/play/mutex/contention", desktop)
 	p.put(counterexample)
 	p.until("the bar names what runs", `/twophase\s*your own scenario/.test(document.querySelector('.ql-heading').innerText)`)
-	p.must("where it begins stands what the text says of itself", `narration().includes('money is violated: the balances total 360')`)
+	p.must("where it begins stands what the text says of itself", `narration().includes('money is violated: the total balance is 40 too low')`)
 	p.must("its other lines do not", `!narration().includes('1. n1 is told')`)
 	p.must("one can run until a goal of that protocol", `button('Run until').textContent.includes('decided')`)
 	p.stepUntil("a message waits for a hand", `$$('[role=option]').some(o => /Prepare.*n1 to n3.*waiting/.test(o.textContent))`)
@@ -34,8 +34,8 @@ func TestACounterexampleOfAnotherProtocolIsPlayed(t *testing.T) {
 	p.must("the text has its comments still", `$('textarea').value.startsWith('# money is violated') && $('.paint .c')`)
 	p.run(`$('.ql-drawer:has(textarea) [aria-label=Close]').click()`)
 	p.stepUntil("it comes to its end", `!$('.notice').hidden`)
-	p.must("what broke is said by its title", `$('.notice').innerText.includes('“Money is never created or destroyed” is violated: the balances total 360')`)
-	p.must("the narration says what happened, once", `!narration().includes('the balances total')`)
+	p.must("what broke is said by its title", `$('.notice').innerText.includes('“Money is never created or destroyed” is violated: the total balance is 40 too low')`)
+	p.must("the narration says what happened, once", `!narration().includes('the total balance is')`)
 	p.moved("one can act before the end", func() { p.click(`button('Step back')`) })
 	p.run(`lab.figure.choose({kind: 'node', id: 'n1'})`)
 	p.click(`$('.side .doing button')`)

@@ -29,7 +29,7 @@ func TestACounterexampleCanBeFoundExploredAndShared(t *testing.T) {
 	p.must("the form is prefilled with the run's upcoming commands", `/^n1 begin /.test(finds().querySelector('textarea').value)`)
 	p.run(`const s = [...finds().querySelectorAll('select')].find(s => [...s.options].some(o => o.value === 'gives-up')); s.value = 'gives-up'`)
 	p.click(`press('Find a bad run')`)
-	p.until("money is lost", `/360, but started at 400/.test(told()) && finds().querySelector('li')`)
+	p.until("money is lost", `/is 40 too low/.test(told()) && finds().querySelector('li')`)
 	p.until("the turning point is marked", `finds().querySelector('.lost')`)
 	p.must("the counterexample is a branch, positioned where the search started", `$('.branches [aria-selected=true]').textContent === 'bad-run' && !fig().matches('.over')`)
 	p.must("the other run's narration is gone", `!/Both participants vote yes, so/.test(narration())`)
@@ -110,7 +110,7 @@ func TestARunThatCantBeSearchedLeadsToASmallClusterThatCan(t *testing.T) {
 	p.click(`press('Find a bad run')`)
 	p.until("the panel explains why the run can't be searched", `/a load is still issuing commands/.test(told())`)
 	p.click(`press('Look for the bug in a small cluster')`)
-	p.until("the run's bug is found in the small cluster", `/360, but started at 400/.test(told()) && $('.branches [aria-selected=true]')?.textContent === 'bad-run'`)
+	p.until("the run's bug is found in the small cluster", `/is 40 too low/.test(told()) && $('.branches [aria-selected=true]')?.textContent === 'bad-run'`)
 }
 
 func TestABugThatNeedsOtherSettingsIsFoundInTheSmallCluster(t *testing.T) {

@@ -10,7 +10,7 @@ func TestEveryBrowserFindsABadRunAndChartsHowLikelyItWas(t *testing.T) {
 		p.run(`window.search = document.querySelector('[data-find]'); search.scrollIntoView()`)
 		p.until("the search has its button", `search.querySelector('button')`)
 		p.click(`search.querySelector('button')`)
-		p.until("money is lost, and the turning point is marked", `/total 60, but started at 100/.test(search.innerText) && search.querySelector('.lost')`)
+		p.until("money is lost, and the turning point is marked", `/is 40 too low/.test(search.innerText) && search.querySelector('.lost')`)
 		p.until("the chart shows the turning point", `search.nextElementSibling.querySelector('quorum-lab').shadowRoot.querySelector('.likely .odds-lost')?.getBBox().width > 100`)
 		p.must("the page doesn't overflow horizontally", `document.documentElement.scrollWidth <= innerWidth`)
 	})
