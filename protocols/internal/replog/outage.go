@@ -46,7 +46,12 @@ func (s *situation) bestConnected() (best *server, tally Tally) {
 func (s *situation) explainMinority(best *server, tally Tally) {
 	s.Conclude(engine.Degraded, "No majority", "No server can take over: at most % can communicate", tally.Text)
 	s.Explain("A majority takes %, so no new % is %. Nothing that was % is lost.", tally.Need, s.item(), s.Committed, s.Committed)
-	if l := s.stale(); l != nil {
+	switch l := s.stale(); {
+	case l == nil:
+	case l.Epoch < s.elected.N: // its successor's fate is what stopped the cluster
+		s.Explain("% has not heard that % replaced it.", l.ID, s.elected.Node)
+		s.becauseElected()
+	default:
 		best, tally = l, l.count(s.reachable(l))
 		s.Conclude(engine.Degraded, "No majority", "% still acts as leader, but reaches only % servers", l.ID, tally.Text)
 	}
