@@ -14,7 +14,7 @@ func Describe(changes []*Change) string {
 	for _, c := range changes {
 		switch {
 		case c.Mark != nil:
-			clauses = append(clauses, c.Mark.Title)
+			clauses = append(clauses, c.incidentClause())
 		case c.interrupted && verbOf(c.Lines[0]) == "pause": // it did not last as long as its line says
 			lines = append(lines, "pause "+subjectOf(c.Lines[0]))
 		default:
@@ -26,6 +26,23 @@ func Describe(changes []*Change) string {
 		clauses[i] = phrase.Capital(clauses[i])
 	}
 	return strings.Join(clauses, ". ")
+}
+
+// incidentClause returns an incident's title. It adds how long a pause lasts, since no other step tells its end.
+func (c *Change) incidentClause() string {
+	if c.interrupted || !strings.HasSuffix(c.Mark.Title, " pauses") {
+		return c.Mark.Title
+	}
+	return c.Mark.Title + durationOf(c.Lines[0])
+}
+
+// durationOf returns " for 3 s" for a line whose fault ends by itself, or else "".
+func durationOf(line string) string {
+	d, err := engine.ParseDuration(valueOf(line, "for"))
+	if err != nil {
+		return ""
+	}
+	return " for " + d.Rounded().Readable()
 }
 
 // Clauses describes action lines of one moment, with a clause for each verb.
@@ -49,10 +66,8 @@ func clauseOf(a phrase.Action, lines []string) string {
 	case len(lines) > 1:
 	case a.Verb == "heal" && first != "heal":
 		return "The link between " + phrase.List(strings.Fields(first)[1:], "and") + " heals"
-	case a.Verb == "pause" && valueOf(first, "for") != "":
-		if d, err := engine.ParseDuration(valueOf(first, "for")); err == nil {
-			return a.Title + " for " + d.Rounded().Readable()
-		}
+	case a.Verb == "pause":
+		return a.Title + durationOf(first)
 	case a.Verb == "slow" && valueOf(first, "speed") != "100%":
 		return subjectOf(first) + " runs at " + valueOf(first, "speed") + " of its speed"
 	case a.Verb == "link" && valueOf(first, "loss") != "":

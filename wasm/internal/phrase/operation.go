@@ -52,14 +52,18 @@ func Brief(command any) string {
 	return shorten(call)
 }
 
-// Item names what a command writes: "m1", "x=9". If that is not a single word, or only a key, it returns [Brief].
+// Item names what a command writes: "m1", "x=9", "transfer of 10". For several words, or only a key, it returns [Brief].
 func Item(command any) string {
 	a := argumentsOf(command)
 	onlyKey := (a.field == "key" || a.field == "row") && !strings.Contains(a.object, "=")
 	if !onlyKey && !strings.Contains(a.object, " ") && !isNumber(a.object) {
 		return shorten(a.object)
 	}
-	return Brief(command)
+	brief := Brief(command)
+	if a.field == "amount" && brief == join(name(command), a.object) {
+		return join(name(command), "of", a.object)
+	}
+	return brief
 }
 
 // Request returns a noun for a command, to follow "c1's": "put x=9", "order", "request".
