@@ -17,15 +17,34 @@ func runJobs(dir string, jobs []job, parallel int, out io.Writer) []*result {
 		slots   = make(chan struct{}, parallel)
 		results = make([]*result, len(jobs))
 	)
-	for i, j := range jobs {
+	for _, series := range seriesOf(jobs) {
 		slots <- struct{}{}
 		running.Go(func() {
 			defer func() { <-slots }()
-			results[i] = runJob(dir, j, shared)
+			for _, i := range series {
+				results[i] = runJob(dir, jobs[i], shared)
+			}
 		})
 	}
 	running.Wait()
 	return results
+}
+
+// seriesOf groups the indexes of jobs that run one after another. The exclusive jobs form one series, in the place of the
+// first of them, and every other job is alone.
+func seriesOf(jobs []job) (all [][]int) {
+	exclusive := -1 // the index of their series
+	for i, j := range jobs {
+		if j.exclusive && exclusive >= 0 {
+			all[exclusive] = append(all[exclusive], i)
+			continue
+		}
+		if j.exclusive {
+			exclusive = len(all)
+		}
+		all = append(all, []int{i})
+	}
+	return all
 }
 
 func runJob(dir string, j job, out io.Writer) *result {

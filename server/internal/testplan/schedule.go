@@ -13,6 +13,8 @@ type job struct {
 	args    []string
 	seconds float64 // the estimated CPU time
 
+	exclusive bool // it must not run beside another such job
+
 	test     bool     // the command is go test
 	testArgs []string // -args and what follows it, if anything
 }
@@ -53,17 +55,23 @@ func (p *plan) schedule(goCommand string, rest bool) (setup, jobs []job) {
 	var quick []string // whole packages, which share one go command
 	for _, dir := range slices.Sorted(maps.Keys(p.packages)) {
 		selected, seconds := p.packages[dir], p.table.seconds[dir]
+		exclusive := slices.Contains(p.table.exclusive, dir)
+		add := func(share float64, filter []string, testArgs ...string) {
+			j := testJob(goCommand, max(seconds*share, 1), filter, []string{"./" + dir}, testArgs...)
+			j.exclusive = exclusive
+			jobs = append(jobs, j)
+		}
 		switch flags, share := p.half(dir, rest); {
 		case share == 0:
-		case len(flags) == 0 && seconds == 0:
+		case len(flags) == 0 && seconds == 0 && !exclusive:
 			quick = append(quick, "./"+dir)
 		default:
-			jobs = append(jobs, testJob(goCommand, max(seconds*share, 1), flags, []string{"./" + dir}))
+			add(share, flags)
 		}
 		if !rest && len(selected.every) > 0 {
 			share := float64(len(selected.every)) / float64(len(p.repo.packages[dir].tests))
 			filter := []string{"-run=" + pattern(nil, selected.every)}
-			jobs = append(jobs, testJob(goCommand, max(seconds*share, 1), filter, []string{"./" + dir}, "-args", "-every"))
+			add(share, filter, "-args", "-every")
 		}
 	}
 	var lint []string

@@ -20,6 +20,9 @@ type table struct {
 
 	// seconds is the approximate CPU time of the slow packages. It only orders the jobs.
 	seconds map[string]float64
+
+	// exclusive are packages of which only one is tested at a time.
+	exclusive []string
 }
 
 // A suite is a set of tests that make test runs only when a rule selects it. Suites may overlap, and rows that share a name
@@ -154,6 +157,9 @@ func (t table) validate(repo *repository) error {
 	}
 	for _, dir := range slices.Sorted(maps.Keys(t.seconds)) {
 		expect(repo.packages[dir] != nil, "seconds: there is no package in %s", dir)
+	}
+	for _, dir := range t.exclusive {
+		expect(repo.packages[dir] != nil, "exclusive: there is no package in %s", dir)
 	}
 	return errors.Join(stale...)
 }

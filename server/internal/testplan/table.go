@@ -18,6 +18,8 @@ func projectTable() table {
 			"protocols/all": 60, "protocols/experiment": 20, "protocols/raft": 40, "protocols/search": 35, "protocols/search/random": 35,
 			"server/cmd/package": 15, "web/statictest": 60,
 		},
+		// As root, Chromium raises the priority of its threads. Beside it, Firefox and WebKit get too little CPU time to finish a step.
+		exclusive: []string{browser, "web/crosstest"},
 	}
 }
 
