@@ -136,7 +136,16 @@ precompile: | need-go
 	@$(FAST_COMPILE) nice -n 19 $(GO) build -buildvcs=false ./server/journal ./web/chromium ./protocols/...
 
 test-all: build size ## run the tests that make test skips, against the release build and a full browser
-	@QUORUMLAB_TEST_PROGRAM="$(CURDIR)/$(BINARY)" $(TESTPLAN) -rest -before "try-full-chromium vet" -after "test-race test-examples test-real"
+	@QUORUMLAB_TEST_PROGRAM="$(CURDIR)/$(BINARY)" $(TESTPLAN) -rest -before "try-full-chromium vet" \
+	  -beside "test-examples precompile-race precompile-real" -after "test-race test-real"
+
+# test-race and test-real need an idle machine, but spend most of their time compiling. These fill Go's caches while the browser
+# tests leave a core idle. They ignore errors, which those two targets then report.
+precompile-race: | need-go
+	@CGO_ENABLED=1 $(FAST_COMPILE) $(GO) test -race -vet=off -c -o /dev/null $(RACE_PACKAGES) >/dev/null 2>&1 || true
+
+precompile-real: | need-go
+	@{ $(has_namespaces) && $(check_real) && $(FAST_COMPILE) $(GO) build -buildvcs=false -o /dev/null tool; } >/dev/null 2>&1 || true
 
 test-plan: need-go ## list what make test would run, and the suites that it leaves to make test-all
 	@$(TESTPLAN) -n
@@ -163,14 +172,16 @@ test-examples: | need-go ## check the examples of simtest: each bug must fail, a
 	@$(call check_examples,./saga ./twophase ./raftkv ./internal/suite)
 	$(GO) -C $(EXAMPLES) test -vet=off -count=1 ./internal/suite
 
+has_namespaces = unshare --user --map-root-user --net true 2>/dev/null
+check_real     = staticcheck="$$($(GO) tool -n staticcheck)" && cd protocols/realtest && $(FAST_COMPILE) $(GO) vet ./... && "$$staticcheck" ./...
+
 # The runner's module is outside ./..., so it has its own checks. They come after the other tests, because real servers need an idle machine.
 test-real: | need-go ## check the runner of make real, and run one short scenario against real etcd
-	@unshare --user --map-root-user --net true 2>/dev/null || \
+	@$(has_namespaces) || \
 	  $(call skip,the tests of protocols/realtest need Linux with unprivileged user namespaces); \
 	(PATH="$$PATH:/usr/sbin"; command -v ip >/dev/null) || $(call apt_install,iproute2) || \
 	  $(call skip,the tests of protocols/realtest need the ip command; on Debian: sudo apt-get install -y iproute2); \
-	staticcheck="$$($(GO) tool -n staticcheck)" && cd protocols/realtest && \
-	$(FAST_COMPILE) $(GO) vet ./... && "$$staticcheck" ./... && $(GO) test -vet=off -count=1 -p 1 ./...
+	$(check_real) && $(GO) test -vet=off -count=1 -p 1 ./...
 
 check: vet lint ## run the static checks: types, go vet, formatting, stale generated code and linters
 	$(GO) test -vet=off -run TestTheGoCodeOfEachTemplate ./server/pages
@@ -178,7 +189,7 @@ check: vet lint ## run the static checks: types, go vet, formatting, stale gener
 
 lint: staticcheck oxlint ## run staticcheck and type-aware oxlint on lines changed since the first release
 
-.PHONY: precompile test-all test-plan test-race test-examples test-real vet staticcheck oxlint other-node try-chromium try-full-chromium
+.PHONY: precompile precompile-race precompile-real test-all test-plan test-race test-examples test-real vet staticcheck oxlint other-node try-chromium try-full-chromium
 
 VET = ./...
 

@@ -16,11 +16,12 @@ import (
 )
 
 type options struct {
-	root          string // of the repository
-	goCommand     string
-	since         string
-	before, after string // make targets, separated by spaces
-	rest, dryRun  bool
+	root         string // of the repository
+	goCommand    string
+	since        string
+	rest, dryRun bool
+
+	before, beside, after string // make targets, separated by spaces
 }
 
 // errFailed means that the tests ran, and that the verdict has said what failed.
@@ -32,6 +33,7 @@ func main() {
 	flag.BoolVar(&o.rest, "rest", false, "run the tests that a run without this flag leaves out")
 	flag.BoolVar(&o.dryRun, "n", false, "print the plan, its commands and the suites that it leaves out, without running anything")
 	flag.StringVar(&o.before, "before", "", "make `targets` that must succeed before any test runs")
+	flag.StringVar(&o.beside, "beside", "", "make `targets` to start once all tests have started, as cores become free")
 	flag.StringVar(&o.after, "after", "", "make `targets` to run one at a time after the tests, even if those fail")
 	flag.StringVar(&o.goCommand, "go", "go", "the go `command`")
 	flag.Parse()
@@ -64,6 +66,7 @@ func run(o options, t table, out io.Writer) error {
 	}
 	p := newPlan(t, repo, changed.paths)
 	setup, jobs := p.schedule(o.goCommand, o.rest)
+	jobs = append(jobs, makeJobs(o.beside)...)
 	setup, after := append(makeJobs(o.before, p.vetVariable(o.rest)), setup...), makeJobs(o.after)
 
 	fmt.Fprintln(out, changed.summary)

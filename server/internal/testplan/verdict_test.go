@@ -70,11 +70,11 @@ func TestAFailureIsReportedAfterTheOtherJobsWithACommandThatRepeatsIt(t *testing
 
 func TestACompileErrorACrashAndAFailedTargetFailTheRun(t *testing.T) {
 	root := newFixture(t)
-	write(t, root, map[string]string{"broken/a_test.go": testFile("TestA") + "var _ = undeclared", "Makefile": "late:\n\t@false\n"})
+	write(t, root, map[string]string{"broken/a_test.go": testFile("TestA") + "var _ = undeclared", "Makefile": "late side:\n\t@false\n"})
 	t.Setenv("CRASH", "TestHome")
-	log, verdict := runFixture(t, options{root: root, after: "late"})
+	log, verdict := runFixture(t, options{root: root, beside: "side", after: "late"})
 	expectParts(t, log, "undefined: undeclared", "panic: crashed on purpose")
-	expectParts(t, verdict, "FAILED: ", "\n  go test ./broken\n", "\n  go test ./web/pages -run '^TestHome$'\n", "\n  make late\n")
+	expectParts(t, verdict, "FAILED: ", "\n  go test ./broken\n", "\n  go test ./web/pages -run '^TestHome$'\n", "\n  make side\n", "\n  make late\n")
 }
 
 func TestMissingPrerequisitesAreListedAlsoFromCachedResults(t *testing.T) {
