@@ -45,7 +45,11 @@ func (r result) tells(other result, slack engine.Time) bool {
 			return got.Name == want.Name && part > 0 && 2*part < whole
 		})
 	}
-	return r.sameLabel(other) && r.title == other.title &&
+	dropsToZero := func(want *engine.Counter) bool { // a counter of harm is absent while there is none
+		counts := func(c *engine.Counter) bool { return c.Name == want.Name && strings.TrimPrefix(c.Value, "$") != "0" }
+		return want.Verdict != engine.Good && counts(want) && !slices.ContainsFunc(r.answer.Counters, counts)
+	}
+	return r.sameLabel(other) && r.title == other.title && !slices.ContainsFunc(other.answer.Counters, dropsToZero) &&
 		!slices.ContainsFunc(other.answer.Why, lacksStep) && !slices.ContainsFunc(other.answer.Counters, lacksTrouble)
 }
 

@@ -95,6 +95,9 @@ func neededFaults(all causes, compare func(selection) likeness) selection {
 			decisive |= 1 << i
 			continue
 		}
+		if without[i].missing[i] != 0 { // the story needs it, even if a run with still fewer faults happens to be alike
+			continue
+		}
 		place := slices.IndexFunc(order, func(j int) bool { return without[i].closerThan(without[j]) })
 		if place < 0 {
 			place = len(order)

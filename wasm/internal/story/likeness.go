@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/wasm/internal/faults"
+	"quorumlab/wasm/internal/phrase"
 )
 
 // Even an unrelated fault changes the random timeouts and latencies after it. So two runs tell the same story if they
@@ -53,8 +54,11 @@ type retelling struct {
 func (r retelling) likeness() likeness {
 	l := likeness{same: true}
 	for i := range r.run.Changes {
+		if slices.ContainsFunc(r.own.Counters, r.understates) { // counters cover the whole run
+			l.missing[i] = countersPart
+		}
 		if !r.run.Changes[i].Repair && r.concurrent(i) {
-			l.missing[i] = r.missingSummary() | r.missingSteps(i)
+			l.missing[i] |= r.missingTitle(i) | r.missingSteps(i)
 		}
 	}
 	theirs := sentencesOf(r.rerun)
@@ -73,12 +77,12 @@ func (r retelling) likeness() likeness {
 }
 
 // concurrent reports whether a fault can have a part in the steps. It has none if it comes after them. If it was over
-// before them, and a kept one came later or outlasted it, it has only set the scene, such as which node leads.
+// well before them, and a kept one came later or outlasted it, it has only set the scene, such as which node leads.
 func (r retelling) concurrent(fault int) bool {
 	begin, end := episodeOf(r.own)
 	c := &r.run.Changes[fault]
-	recentCommand := c.At >= begin-r.jitter && !slices.ContainsFunc(c.Lines, isFault) // its duration is not known
-	if c.At >= begin || recentCommand || r.run.Lasts(fault, begin) {
+	recently := begin - r.jitter // a timeout can expire after the fault that started it has ended
+	if c.At >= recently || r.run.Lasts(fault, recently) {
 		return c.At <= end
 	}
 	for i := range r.run.Changes {
@@ -107,7 +111,7 @@ func episodeOf(a *engine.Answer) (first, last engine.Time) {
 func (r retelling) missingSteps(fault int) (missing parts) {
 	at := r.run.Changes[fault].At
 	for i, step := range r.own.Why {
-		earliest := min(at, step.Moment.At-r.jitter) // a fault that only delays a step has not caused it
+		earliest := r.earliest(step.Moment.At, at)
 		matches := func(other engine.Reason) bool {
 			timely := earliest <= other.Moment.At && other.Moment.At <= step.Moment.At+r.jitter
 			return timely && sameEvent(step.Text, other.Text)
@@ -120,25 +124,75 @@ func (r retelling) missingSteps(fault int) (missing parts) {
 	return missing
 }
 
-// missingSummary returns which of the title and the counters differ by more than chance.
-func (r retelling) missingSummary() (missing parts) {
-	if !slices.EqualFunc(wordsOf(r.own.Title), wordsOf(r.rerun.Title), r.alike) {
-		missing |= titlePart
+// earliest returns how early the rerun may have a step, since a fault that only delays a step has not caused it.
+// It is another event if it moves before the repair of a kept fault, or before a fault that changes the title too.
+func (r retelling) earliest(step, fault engine.Time) (at engine.Time) {
+	if r.own.Title != r.rerun.Title {
+		at = min(fault, step-r.jitter)
 	}
-	if slices.ContainsFunc(r.own.Counters, r.understates) {
-		missing |= countersPart
+	for _, c := range r.run.Changes {
+		if c.At <= step && slices.ContainsFunc(c.Ends, r.kept.has) {
+			at = max(at, c.At-r.jitter)
+		}
 	}
-	return missing
+	return at
 }
 
-// understates reports whether the rerun has only a small part of what an amber or red counter counts.
-// If it has none, the counter is about another problem than the label.
-func (r retelling) understates(c *engine.Counter) bool {
-	own, _ := strconv.Atoi(c.Value)
-	return c.Verdict != engine.Good && slices.ContainsFunc(r.rerun.Counters, func(other *engine.Counter) bool {
-		theirs, err := strconv.Atoi(other.Value)
-		return other.Name == c.Name && err == nil && theirs > 0 && amountParts*theirs <= own
+// missingTitle returns titlePart if the titles differ by more than chance. Which nodes they name is not chance if the
+// card is about a node that the fault hit.
+func (r retelling) missingTitle(fault int) parts {
+	alike := slices.EqualFunc(wordsOf(r.own.Title), wordsOf(r.rerun.Title), r.alike)
+	if !alike && !r.onlyRewords(fault) || !r.sameNodes() && r.tellsOfVictim(fault) {
+		return titlePart
+	}
+	return 0
+}
+
+// onlyRewords reports whether the title has no amounts, and is about the same nodes without a fault that hit none of them.
+func (r retelling) onlyRewords(fault int) bool {
+	nodes, hit := nodesIn(r.own.Title), nodesIn(strings.Join(r.run.Changes[fault].Lines, " "))
+	depends := func(word string) bool {
+		return slices.Contains(hit, word) || hasDigit(word) && !slices.Contains(nodes, word)
+	}
+	return len(nodes) > 0 && r.sameNodes() && !slices.ContainsFunc(wordsOf(r.own.Title), depends)
+}
+
+// sameNodes reports whether the two titles name the same nodes.
+func (r retelling) sameNodes() bool {
+	return slices.Equal(nodesIn(r.own.Title), nodesIn(r.rerun.Title))
+}
+
+// tellsOfVictim reports whether the title or a step names a node that a fault hit.
+func (r retelling) tellsOfVictim(fault int) bool {
+	told := nodesIn(r.own.Title)
+	for _, step := range r.own.Why {
+		if isMechanism(step) {
+			told = append(told, nodesIn(step.Text)...)
+		}
+	}
+	return slices.ContainsFunc(r.run.Changes[fault].Lines, func(line string) bool {
+		listsAll := strings.HasPrefix(line, "partition ")
+		return !listsAll && slices.ContainsFunc(nodesIn(line), func(id string) bool { return slices.Contains(told, id) })
 	})
+}
+
+// understates reports whether the rerun has little or none of what an amber or red counter counts.
+func (r retelling) understates(c *engine.Counter) bool {
+	own, _ := countOf(c)
+	theirs, counted := 0, true // a counter of harm may appear only once there is some
+	for _, other := range r.rerun.Counters {
+		if other.Name == c.Name {
+			theirs, counted = countOf(other)
+		}
+	}
+	trouble := c.Verdict != engine.Good && own > 0
+	return trouble && counted && amountParts*theirs <= own
+}
+
+// countOf returns a counter's value if it is a number of things or of dollars.
+func countOf(c *engine.Counter) (n int, ok bool) {
+	n, err := strconv.Atoi(strings.TrimPrefix(c.Value, "$"))
+	return n, err == nil
 }
 
 // isMechanism reports whether a step tells what the cluster does, and not a fault or a repair.
@@ -159,11 +213,11 @@ func sameEvent(step, other string) bool {
 }
 
 // alike reports whether a word of the run's title and one of the rerun's are equal, both IDs, or nearly the same amount.
-// A count may also be higher in the rerun: a fault that lessens the harm is not its cause.
+// A count about the same nodes may also be higher in the rerun: a fault that lessens the harm is not its cause.
 func (r retelling) alike(a, b string) bool {
 	if x, err := strconv.Atoi(strings.Trim(a, "$%")); err == nil {
 		y, err := strconv.Atoi(strings.Trim(b, "$%"))
-		higherCount := y > x && !strings.ContainsAny(a, "$%")
+		higherCount := y > x && r.sameNodes() && !strings.ContainsAny(a, "$%")
 		return err == nil && (x == y || higherCount || amountParts*max(x-y, y-x) <= max(x, y))
 	}
 	if x, err := engine.ParseDuration(a); err == nil {
@@ -185,6 +239,8 @@ func wordsOf(sentence string) (words []string) {
 	}
 	return words
 }
+
+func nodesIn(text string) []string { return phrase.NodesIn(strings.ReplaceAll(text, "'", " ")) }
 
 func hasDigit(word string) bool { return strings.ContainsAny(word, "0123456789") }
 
