@@ -38,8 +38,7 @@ func TestTheCardShowsBeforeItsCausesAndOnlyGainsSteps(t *testing.T) {
 	if requests < 3 || slices.ContainsFunc(stepTexts(first), func(s string) bool { return strings.Contains(s, "crash") || strings.Contains(s, "pause") }) {
 		t.Errorf("the first of %d cards is\n%v", requests, first)
 	}
-	causes := []string{"n1 crashes.", "n4 pauses for 100 ms."} // the last step says that n4 is back
-	if want := append(causes, stepTexts(first)...); !slices.Equal(stepTexts(last), want) || last.Title != first.Title {
+	if want := append([]string{"n1 crashes."}, stepTexts(first)...); !slices.Equal(stepTexts(last), want) || last.Title != first.Title {
 		t.Errorf("got\n%v\nwant the steps %q", last, want)
 	}
 	p.play(p.text)

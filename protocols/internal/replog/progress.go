@@ -27,7 +27,6 @@ func (s *situation) explainProgress() {
 		s.explainCatchUp(c)
 	default:
 		s.explainHealth()
-		s.becauseReturned(c)
 	}
 	s.explainStranded(leader)
 	last := leader.entry(leader.Last)

@@ -26,7 +26,7 @@ func (s *situation) explainTakeover(c contact) {
 	} else {
 		s.explainFailover()
 	}
-	laterPause := c.away.Name == "pause" && c.away.Event > f.won.Event // which is no part of the failover
+	laterPause := c.away.Name == "pause" && c.away.Event > f.cause.Event // which did not start the failover
 	if c.back.Event > f.cause.Event && len(s.Why) < 4 && !laterPause {
 		s.becauseReturned(c)
 	}

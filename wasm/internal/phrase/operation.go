@@ -52,7 +52,7 @@ func Brief(command any) string {
 	return shorten(call)
 }
 
-// Item names what a command writes: "m1", "x=9", "transfer of 10". For several words, or only a key, it returns [Brief].
+// Item names what a command writes: "m1", "x=9", "transfer of $10". For several words, or only a key, it returns [Brief].
 func Item(command any) string {
 	a := argumentsOf(command)
 	onlyKey := (a.field == "key" || a.field == "row") && !strings.Contains(a.object, "=")
@@ -61,7 +61,7 @@ func Item(command any) string {
 	}
 	brief := Brief(command)
 	if a.field == "amount" && brief == join(name(command), a.object) {
-		return join(name(command), "of", a.object)
+		return join(name(command), "of", "$"+a.object)
 	}
 	return brief
 }

@@ -106,17 +106,18 @@ func episodeOf(a *engine.Answer) (first, last engine.Time) {
 	return first, last
 }
 
-// missingSteps returns the steps that the rerun lacks, and that a fault can account for. Those come after it,
-// unless no kept fault precedes it: it may then have ended the last progress, which an earlier step tells.
+// missingSteps returns the steps that the rerun lacks, and that a fault can account for. Those come after it, except
+// for the first fault of an outage: it may have ended the last progress, which an earlier step tells.
 func (r retelling) missingSteps(fault int) (missing parts) {
 	at := r.run.Changes[fault].At
+	beginsOutage := r.own.Verdict == engine.Degraded && fault <= r.kept.first()
 	for i, step := range r.own.Why {
 		earliest := r.earliest(step.Moment.At, at)
 		matches := func(other engine.Reason) bool {
 			timely := earliest <= other.Moment.At && other.Moment.At <= step.Moment.At+r.jitter
 			return timely && sameEvent(step.Text, other.Text)
 		}
-		accountable := at <= step.Moment.At || fault <= r.kept.first()
+		accountable := at <= step.Moment.At || beginsOutage
 		if accountable && isMechanism(step) && !slices.ContainsFunc(r.rerun.Why, matches) {
 			missing |= firstStepPart << i
 		}
@@ -183,6 +184,9 @@ func (r retelling) understates(c *engine.Counter) bool {
 	for _, other := range r.rerun.Counters {
 		if other.Name == c.Name {
 			theirs, counted = countOf(other)
+			if theirs == 0 && other.Verdict != engine.Good { // it counts progress, and not trouble
+				return false
+			}
 		}
 	}
 	trouble := c.Verdict != engine.Good && own > 0
