@@ -72,17 +72,22 @@ func answer(a *engine.Answer) {
 	imports := a.Past.Remembered(memoImported).From(started)
 	a.Count("Keys moved", "%", len(imports)).Noting("of %", c.keys)
 	a.Count("Busiest shard", "%", engine.Sprint("%", percent(int64(c.served[c.busiest]), int64(c.requests)))+"%").Noting("of requests")
-	a.Count("Keys unavailable", "%", c.unavailable).When(c.unavailable > 0, engine.Degraded)
+	router, unavailable := engine.ID('r', 1), c.unavailable
+	noRouter := a.Params.(Params).Via == viaRouter && callers.Unreachable(a, router)
+	if noRouter {
+		unavailable = c.keys
+	}
+	a.Count("Keys unavailable", "%", unavailable).When(unavailable > 0, engine.Degraded)
 	a.Count("Longest wait", "%", service.Slowest).When(service.Failing, engine.Degraded)
 
-	now, router, routed := a.Past.Present(), engine.ID('r', 1), a.Params.(Params).Via == viaRouter
+	now := a.Past.Present()
 	migrating := started.Happened() && !a.Past.Remembered(memoPublished).From(started).First(nil).Happened()
 	hot, multiKey := hotKeyOf(a)
 	switch delay := callers.FirstDelay(a, a.Params.(Params).Retry, nil); {
 	case len(a.Lost) > 0:
 		callers.ConcludeLostDisk(a, "shard", "write", "Sharding splits the data, but does not replicate it.")
 	case len(a.Stale)+len(a.Violations) > 0:
-	case routed && callers.Unreachable(a, router):
+	case noRouter:
 		a.Conclude(engine.Degraded, "No router", "Every request needs the router, and no client can reach it")
 		callers.BecauseLastSuccess(a, service.LastSuccess)
 		callers.BecauseSent(a, service.Stuck)

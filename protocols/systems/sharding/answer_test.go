@@ -21,13 +21,16 @@ func TestAnswers(t *testing.T) {
 	})
 }
 
-func TestAnIsolatedShardCountsAlthoughTheRouterIsIsolatedToo(t *testing.T) {
+func TestEveryKeyIsUnavailableWithoutTheRouter(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Settings: "via=router", Incidents: "isolate r1 + isolate n2", Verdict: engine.Degraded, Blames: "isolate r1"},
 		{Settings: "via=router", Incidents: "isolate n2 + isolate r1", Verdict: engine.Degraded, Blames: "isolate r1"},
 	}, func(r *stagetest.Run) {
-		isolated, _ := engine.Find[*shard](r.Running, engine.ID('n', 2))
-		r.Expect("Keys unavailable", len(isolated.keys))
+		keys := 0
+		for _, s := range engine.Each[*shard](r.Running) {
+			keys += len(s.keys)
+		}
+		r.Expect("Keys unavailable", keys)
 	})
 }
 
@@ -61,10 +64,14 @@ func TestAnswersAfterSeveralFaults(t *testing.T) {
 
 func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 10, func(r *stagetest.Run) {
+		absent := func(id engine.NodeID) bool {
+			fromClient := func(l sim.LinkView) bool { return l.To == id && l.From.Letter() == 'c' }
+			return r.Member(id).Down || slices.ContainsFunc(r.Recording.Head().Links(), fromClient)
+		}
+		noRouter := r.Params.(Params).Via == viaRouter && absent(engine.ID('r', 1))
 		unavailable := 0
 		for id, s := range engine.Each[*shard](&r.Global) {
-			isolated := slices.ContainsFunc(r.Recording.Head().Links(), func(l sim.LinkView) bool { return l.To == id && l.From.Letter() == 'c' })
-			if isolated || r.Member(id).Down {
+			if noRouter || absent(id) {
 				unavailable += len(s.keys)
 			}
 		}
