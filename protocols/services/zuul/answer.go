@@ -193,7 +193,9 @@ func becauseFailed(a *engine.Answer, l *lane, failure engine.Moment) {
 		a.Because(failure, engine.At(full.Node).Part("endpoint"), "% gets 503 at once: all % connections to % are taken", request,
 			a.Params.(Params).MaxConnections, engine.ID('o', int(full.N)))
 	case result.Status == tooManyRequests && shed.Happened():
-		a.Because(failure, engine.At(shed.Node).Part("inbound"), "% is shed with 429: the gateway has % in flight for %", request, shed.N, shed.Text)
+		a.Because(failure, engine.At(shed.Node).Part("inbound"),
+			"% is shed with 429: the gateway is short of slots, and % holds % of the %",
+			request, shed.Text, shed.N, a.Params.(Params).Capacity)
 	case result.Status == gatewayTimeout:
 		a.Because(failure, "", "% gets 504: its origin has not responded", request)
 	case result.Status == badGateway:
