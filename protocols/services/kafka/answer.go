@@ -177,7 +177,7 @@ func explainProgress(a *engine.Answer, sends *cause.Clients) {
 		a.Conclude(engine.Good, "Recovered", "% took over, and "+safe, brokerOf(elected))
 		if fenced.Event == elected.Event {
 			a.Because(fenced, "", "% has had no heartbeat from % for %, and fences it", fenced.Node, brokerOf(fenced), a.Params.(Params).BrokerSession)
-			if silent := cause.Apart(a.Past.Actions().Before(fenced), fenced.Node, brokerOf(fenced)); silent.Happened() {
+			if silent := silentSince(a, fenced); silent.Happened() {
 				a.Conclude(engine.Good, "Recovered", "% took over after %, and "+safe, brokerOf(elected), cause.Between(silent, elected))
 			}
 		}
@@ -196,6 +196,19 @@ func explainProgress(a *engine.Answer, sends *cause.Clients) {
 	if lost := controllerLoss(a); lost != "" {
 		a.Explain("The brokers serve without the controller, but no leader can be elected while %.", lost)
 	}
+}
+
+// silentSince returns the fault since which a fenced broker has been silent. A restart alone doesn't end the silence,
+// because a broker can't register while its old session lasts.
+func silentSince(a *engine.Answer, fenced engine.Moment) engine.Moment {
+	id, actions := brokerOf(fenced), a.Past.Actions().Before(fenced)
+	heard := a.Past.Sent(BrokerHeartbeat{}).Before(fenced).Last(func(m engine.Moment) bool { return m.Node == id })
+	silent := cause.Apart(actions, fenced.Node, id)
+	crash := actions.From(heard).First(func(m engine.Moment) bool { return m.Node == id && engine.Is("crash", "lose")(m) })
+	if crash.Happened() && crash.Event < silent.Event {
+		return crash
+	}
+	return silent
 }
 
 // slowestRecord returns when the record that waited longest for the group was appended, and when it was processed.
