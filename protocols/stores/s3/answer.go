@@ -83,7 +83,7 @@ func answer(a *engine.Answer) {
 	case len(a.Lost) > 0:
 		s.LostWrite()
 		if o.Entry == nil {
-			s.Explain("The index is empty, and without its metadata no shard can be found.")
+			explainEmptyIndex(s)
 		}
 	case len(a.Stale) > 0:
 		s.StaleRead("")
@@ -103,6 +103,15 @@ func answer(a *engine.Answer) {
 	case s.Idle():
 	default:
 		explainWhole(s, o)
+	}
+}
+
+// explainEmptyIndex qualifies a lost write: the shards outlive the index, so cached metadata can still lead to them.
+func explainEmptyIndex(s *storeanswer.Store) {
+	s.Explain("The index is empty, so a front end can find an object's shards only if it has cached the metadata.")
+	if s.Label == "Write lost" && len(s.Why) > 0 {
+		s.Why = s.Why[:len(s.Why)-1] // it rules out every read
+		s.Because(s.Past.Present(), engine.At(theIndex()), "No read that needs the index can return the write any more")
 	}
 }
 
