@@ -34,7 +34,8 @@ func answer(a *engine.Answer) {
 		}
 	}
 	o, d := outageOf(a), detectionOf(a)
-	undetected := o.lasts && firing == 0 && !a.Past.Remembered(alertFired).From(o.since).First(nil).Happened()
+	fired := a.Past.Remembered(alertFired).From(o.since).First(nil)
+	undetected := o.lasts && firing == 0 && !fired.Happened() && !resolvedDuring(a, &o).Happened()
 
 	if callers.AllStopped(a) {
 		a.Count("Success rate", "–")
@@ -153,6 +154,14 @@ func explainDelay(a *engine.Answer, d detection) {
 	d.becauseFired(a)
 }
 
+// resolvedDuring returns the last time that an alert stopped firing since an outage began. It may have fired earlier.
+func resolvedDuring(a *engine.Answer, o *outage) engine.Moment {
+	if !o.since.Happened() {
+		return engine.Moment{}
+	}
+	return a.Past.Remembered(alertResolved).From(o.since).Last(nil)
+}
+
 // explainSilence covers an outage that no rule matches. undetected says that none has since it began.
 func explainSilence(a *engine.Answer, o *outage, undetected bool) {
 	symptom := "Not every instance is serving"
@@ -170,7 +179,12 @@ func explainSilence(a *engine.Answer, o *outage, undetected bool) {
 	if o.unreachable {
 		a.Explain("An instance can't report a request that it never handles, and missing data is not zero.")
 	}
-	a.Because(o.FirstFailure, "", "Requests begin to fail")
+	if resolved := resolvedDuring(a, o); resolved.Happened() {
+		detectionOf(a).becauseFired(a)
+		a.Because(resolved, "", "The alert resolves, although the service has not recovered")
+	} else {
+		a.Because(o.FirstFailure, "", "Requests begin to fail")
+	}
 	evaluated := lastEvaluation(a, a.Past.Present())
 	a.Because(evaluated, "", "% evaluates the rules, and none is true for the last complete step", evaluated.Node)
 }
