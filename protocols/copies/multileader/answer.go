@@ -16,6 +16,7 @@ import (
 // What leaders remember for the answer.
 const (
 	backlogTopic = "backlog" // the number of keys to replicate, when it leaves or reaches 0
+	changeTopic  = "change"  // a leader stores a new version of a key
 	mergeTopic   = "merge"   // the key of a merged register or set; the number is 1 if each side had a write that the other lacked
 	discardTopic = "discard" // last-write-wins drops a write; the text is the key, = and the winner, and the number its timestamp
 )
@@ -151,9 +152,45 @@ func lag(a *engine.Answer) (longest engine.Duration) {
 	for _, id := range a.OfRole("leader") {
 		from := backlogs.Last(func(m engine.Moment) bool { return m.Node == id && m.N > 0 })
 		to := backlogs.From(from).First(func(m engine.Moment) bool { return m.Node == id && m.N == 0 })
+		if from.Happened() && !to.Happened() {
+			from = oldestUnreplicated(a, from)
+		}
 		longest = max(longest, a.Since(from)-a.Since(to))
 	}
 	return longest
+}
+
+// oldestUnreplicated returns a leader's first change since it last sent a state that all others now have, or else the
+// start of its backlog. A backlog outlasts its first change if the next one precedes the acknowledgment.
+func oldestUnreplicated(a *engine.Answer, backlog engine.Moment) engine.Moment {
+	own := func(m engine.Moment) bool { return m.Node == backlog.Node }
+	replicated := backlog
+	for _, sent := range a.Past.Sent(State{}).From(backlog) {
+		if !own(sent) {
+			continue
+		}
+		if !isEverywhere(a, sent.Value.(State)) {
+			if sent.Event == replicated.Event { // only another peer's part of this round has arrived
+				return backlog
+			}
+			break
+		}
+		replicated = sent
+	}
+	if replicated.Event == backlog.Event {
+		return backlog
+	}
+	return cmp.Or(a.Past.Remembered(changeTopic).From(replicated).First(own), backlog)
+}
+
+// isEverywhere reports whether every leader has seen all writes in a state.
+func isEverywhere(a *engine.Answer, state State) bool {
+	for _, n := range engine.Each[*leader](&a.Global) {
+		if slices.ContainsFunc(state.Objects, func(o Object) bool { return !n.object(o.Key).Seen.Covers(o.Seen) }) {
+			return false
+		}
+	}
+	return true
 }
 
 // requestAccesses is itemAccesses in which a change of a counter is a write too.

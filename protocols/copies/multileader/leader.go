@@ -118,6 +118,7 @@ func (n *leader) object(key string) *entry {
 
 // store persists an object and records which leaders need it.
 func (n *leader) store(o Object, unacked uint64, out *engine.Out) {
+	out.Remember(changeTopic, "", 0)
 	at, has := n.find(o.Key)
 	if !has {
 		n.objects = order.Insert(n.objects, at, &entry{})
