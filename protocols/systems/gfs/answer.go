@@ -48,6 +48,9 @@ func answer(a *engine.Answer) {
 	case withoutMaster(a, master):
 		a.Conclude(engine.Degraded, "No master", "Without the master, appends stop when a lease or a chunk runs out")
 		a.Explain("Data bypasses the master, but only it can extend a lease or add a chunk.")
+		if id := blockingReplica(a, service.Stuck); id != 0 {
+			a.Conclude(engine.Degraded, "No master", "Appends need the unreachable %, and no master can drop that replica", id)
+		}
 		callers.BecauseLastSuccess(a, service.LastSuccess)
 		callers.BecauseSent(a, service.Stuck)
 		a.Because(now, engine.At(master), "No chunk can get a new primary")
@@ -92,6 +95,21 @@ func answer(a *engine.Answer) {
 func withoutMaster(a *engine.Answer, master engine.NodeID) bool {
 	linked := func(id engine.NodeID) bool { return !cause.Cut(a.Past.Actions(), id, master).Happened() }
 	return !cause.Runs(&a.Snapshot, master) || !slices.ContainsFunc(a.OfRole("chunkserver"), linked)
+}
+
+// blockingReplica returns a replica of the last chunk that an append's client has been unable to reach from the start, or 0.
+func blockingReplica(a *engine.Answer, op engine.Op) engine.NodeID {
+	if _, isAppend := op.In.(Append); !isAppend {
+		return 0
+	}
+	called := a.Past.Called(op.ID)
+	for _, id := range lastChunk(&a.Snapshot).has {
+		fault := cause.Apart(a.Past.Actions(), op.Client, id)
+		if fault.Node == id && fault.Event < called.Event {
+			return id
+		}
+	}
+	return 0
 }
 
 // explainFailing tells the story of an operation that has failed or is overdue.
