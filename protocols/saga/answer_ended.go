@@ -175,12 +175,14 @@ func (r *report) explainGivingUp(p *progress) {
 // explainCompletion describes an order that needed no compensation.
 func (r *report) explainCompletion(p *progress) {
 	a, placed := r.a, r.memo(p, memoPlaced, 0)
-	took := cause.Between(placed, r.memo(p, memoEnded, 0))
+	called, ended := r.Past.Called(p.job.Op), r.memo(p, memoEnded, 0)
+	took := cause.Between(cmp.Or(called, placed), cmp.Or(r.Past.Returned(p.job.Op), ended)) // as the customer sees it
 	failed, resumed, repeated := r.memo(p, memoFailed, 0), r.memo(p, memoResumed, 0), r.memo(p, memoRepeated, 0)
 	switch {
 	case resumed.Happened():
 		a.Conclude(engine.Good, "Recovered", "The Order service resumed % from its saga log and completed it", p.name())
-		a.Explain("No service held a lock meanwhile, but the order was open for %, with any committed steps visible.", took)
+		a.Explain("No service held a lock meanwhile, but the order was open for %, with any committed steps visible.",
+			cause.Between(placed, ended))
 		a.Because(resumed, "", "The Order service reads its saga log, and resends the request at which it ends")
 	case failed.Happened():
 		who := stepOf(failed.Node)
@@ -188,8 +190,6 @@ func (r *report) explainCompletion(p *progress) {
 		a.Explain("Unlike a rejection, an error may be temporary. The order took %.", took)
 		a.Because(failed, r.pin(p, who), "% fails and changes nothing, so it gets the message again", who.service())
 	case r.wasDelayed(p):
-		called := r.Past.Called(p.job.Op)
-		took = cause.Between(called, cmp.Or(r.Past.Returned(p.job.Op), r.memo(p, memoEnded, 0)))
 		a.Conclude(engine.Good, "Delayed", "% completed with nothing to undo, but took %", p.name(), took)
 		a.Explain("Each message is resent until it gets a response.")
 		a.Because(called, "", "% places an order", p.Customer)
