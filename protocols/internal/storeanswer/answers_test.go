@@ -37,7 +37,7 @@ func TestTheStoresAnswerTheirQuestions(t *testing.T) {
 		{&cassandra.Protocol, "", "Isolate a replica", broken, "The write waited for n3, and the read for n2"},
 		{&cassandra.Protocol, "read-consistency=QUORUM", "Isolate a replica", degraded, "can't reach its consistency level"},
 		{&voldemort.Protocol, "", "Write concurrently", good, "n2 rejected c2's write of profile=pilot as obsolete"},
-		{&voldemort.Protocol, "", "Kill a replica, Restart servers", good, "n2 has caught up through hinted handoff"},
+		{&voldemort.Protocol, "", "Kill a replica, Restart servers", good, "n2 has caught up, and hinted handoff is complete"},
 		{&espresso.Protocol, "", "Isolate a master", broken, "n1 acknowledged c1's write of k8=a at 3.8 s, but n2 took over at 4.54 s"},
 		{&espresso.Protocol, "", "Kill the relay", degraded, "15 changes exist only on n1 and n2"},
 		{&espresso.Protocol, "", "Rebalance", good, "n2 took over P1 after 50 ms"},

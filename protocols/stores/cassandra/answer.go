@@ -60,21 +60,6 @@ func answer(a *engine.Answer) {
 		s.BecauseServing()
 	default:
 		ringanswer.Available(s, replicas, hints)
-		if a.Label == "Caught up" {
-			explainReplay(a, hints.Delivered)
-		}
-	}
-}
-
-// explainReplay avoids crediting a replica's data to its hints. They are replayed periodically, so a newer write often
-// arrives first.
-func explainReplay(a *engine.Answer, delivered engine.Moments) {
-	for i, step := range a.Why {
-		if m := delivered.From(step.Moment).First(nil); m.Event == step.Moment.Event {
-			a.Conclude(engine.Good, a.Label, "% has caught up, and its hints have been replayed", m.Node)
-			a.Why[i].Text = engine.Sprint("% receives %'s hints, and keeps the newest version of each cell", m.Node, m.Peer)
-			return
-		}
 	}
 }
 

@@ -82,8 +82,9 @@ func Available(s *storeanswer.Store, replicas []engine.NodeID, h *Hints) {
 	case len(absent) > 0:
 		s.Conclude(engine.Good, "Available", "Requests succeed without %", prose.Nodes(absent))
 	case delivered.Happened() && cause.Runs(&s.Snapshot, delivered.Node) && !isOwed:
-		s.Conclude(engine.Good, "Caught up", "% has caught up through hinted handoff", delivered.Node)
-		s.Because(delivered, "", "% receives from % what it had missed", delivered.Node, delivered.Peer)
+		// A newer write may have arrived first, so the hints get no credit for the data.
+		s.Conclude(engine.Good, "Caught up", "% has caught up, and hinted handoff is complete", delivered.Node)
+		s.Because(delivered, "", "% receives from % the writes that were kept for it", delivered.Node, delivered.Peer)
 	case s.Recovered():
 		return
 	default:
