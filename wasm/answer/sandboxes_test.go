@@ -127,11 +127,16 @@ func checkIncident(t *testing.T, protocol *engine.Protocol, settings string, inc
 		p.vary(fix.Fix.Settings)
 		fixed := p.story().Outcome
 		t.Logf("With %s: %v", fix.Fix.Settings, fixed)
-		staysGood := o.Verdict == "good" && fixed.Verdict == "good" && fixed.Label != o.Label // as pre-vote spares a needless election
-		if rank[fixed.Verdict] >= rank[o.Verdict] && !staysGood {
+		if !fixed.improvesOn(o) {
 			t.Errorf("the fix %s does not improve the verdict", fix.Fix.Settings)
 		}
 	}
+}
+
+// improvesOn requires a better verdict or, after a good one, another label, as when pre-vote spares a needless election.
+func (o *outcome) improvesOn(before *outcome) bool {
+	staysGood := before.Verdict == "good" && o.Verdict == "good" && o.Label != before.Label
+	return rank[o.Verdict] < rank[before.Verdict] || staysGood
 }
 
 func checkCard(t *testing.T, o *outcome, f *frame) {

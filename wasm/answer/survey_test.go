@@ -35,7 +35,7 @@ func rowOf(t *testing.T, table *answer.Table, title string) answer.Row {
 
 // With -every, this checks all sandboxes.
 func TestRowsAreWhatTheirScenariosShow(t *testing.T) {
-	cases := [][2]string{{"replication", "misses=20"}, {"twophase", ""}, {"paxos", ""}, {"transactions", ""}, {"generals", ""}}
+	cases := [][2]string{{"replication", "misses=20"}, {"twophase", ""}, {"paxos", ""}, {"transactions", ""}, {"generals", ""}, {"raft", ""}}
 	for _, e := range all.Protocols() {
 		if p := e.Protocol; *every {
 			cases = append(cases, [2]string{p.Name, *with})
@@ -65,6 +65,9 @@ func checkRow(t *testing.T, p *page, row answer.Row) {
 	if card.Verdict != row.Verdict || !strings.HasPrefix(row.Answer, card.Title) || card.Text != row.Detail || !reflect.DeepEqual(card.Counters, row.Counters) {
 		t.Errorf("the row is %+v, but the runner says %+v", row, card)
 	}
+	if slices.ContainsFunc(row.Notes, garbled.MatchString) {
+		t.Errorf("%s: a note is incomplete: %q", row.Title, row.Notes)
+	}
 	p.play(row.Scenario)
 	if o := p.story().Outcome; o == nil || o.Verdict != row.Verdict || o.Title != card.Title || o.Text != row.Detail {
 		t.Fatalf("the row is %+v, but the page says %v", row, o)
@@ -79,7 +82,9 @@ func checkRow(t *testing.T, p *page, row answer.Row) {
 	if fix.Fix == nil || fix.Fix.Settings != row.Fix.Settings || fix.Says != row.Says {
 		t.Fatalf("%s has the fix %+v, but the page says %q", row.Title, row.Fix, fix.Says)
 	}
-	if p.vary(fix.Fix.Settings); len(row.Incidents) > 0 && rank[p.story().Outcome.Verdict] >= rank[row.Verdict] {
+	before := p.story().Outcome
+	p.vary(fix.Fix.Settings)
+	if len(row.Incidents) > 0 && !p.story().Outcome.improvesOn(before) {
 		t.Errorf("%s: the fix %s does not improve the verdict", row.Title, fix.Fix.Settings)
 	}
 }

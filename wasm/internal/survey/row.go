@@ -176,6 +176,9 @@ func (s *Survey) fix(row *Row, r *result, src story.Source, f *story.Findings) {
 	if row.Fix, row.Says = search.Found, search.Says(); row.Fix == nil || r.runs == 1 {
 		return
 	}
+	if r.worst.verdict == engine.Good { // no verdict is better, and the search has compared the labels at other moments
+		return
+	}
 	words, err := s.script.Cluster.ParseSettings(row.Fix.Settings)
 	if err != nil {
 		return
