@@ -63,7 +63,7 @@ func TestACounterexampleCanBeFoundExploredAndShared(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if end := result.Branches[1].Recording().Head().Ending(); end == nil || !strings.Contains(end.Text, "360") {
+	if end := result.Branches[1].Recording().Head().Ending(); end == nil || !strings.Contains(end.Text, "40 too low") {
 		t.Errorf("the native run ends with %+v", end)
 	}
 }
@@ -306,7 +306,7 @@ func TestARoomShowsWhoIsSearchingAndPlaysTheTeachersCounterexample(t *testing.T)
 	teacher.until("the teacher follows the room", `lab.room.following && lab.room.clock.branch === 1`)
 	teacher.asks(`speed(1, 1)`)
 	teacher.asks(`play()`)
-	ana.until("Ana sees the violation", `fig().matches('.over') && /360/.test($('.notice').innerText)`)
+	ana.until("Ana sees the violation", `fig().matches('.over') && /40 too low/.test($('.notice').innerText)`)
 	teacher.until("the teacher sees the violation", `fig().matches('.over')`)
 	teacher.click(`button('Stop')`)
 	teacher.until("the room can be stopped, and shows the end of the run", `!lab.room.clock.playing && lab.room.view.t === lab.room.view.run.timeOf(lab.room.view.k)`)
