@@ -1,6 +1,9 @@
 package replog
 
 import (
+	"cmp"
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
 )
@@ -75,10 +78,19 @@ func (s *situation) lossOfMajority(elected, until engine.Moment, statuses engine
 func (s *situation) deposer() (rival, down engine.Moment) {
 	old, statuses := s.failover.old, s.Past.Statuses()
 	down = statuses.From(old).First(func(m engine.Moment) bool { return m.Node == old.Node && m.Name != "leader" })
-	if down.N > old.N {
-		rival = statuses.Before(down).First(func(m engine.Moment) bool { return isCandidacy(m) && m.N == down.N })
+	if down.N <= old.N {
+		return engine.Moment{}, down
 	}
-	return rival, down
+	inEpoch := func(m engine.Moment) bool { return isCandidacy(m) && m.N == down.N }
+	heard := func(m engine.Moment) bool { return inEpoch(m) && !(s.isolated(m.Node, m) && s.isolated(m.Node, down)) }
+	candidacies := statuses.Before(down)
+	return cmp.Or(candidacies.First(heard), candidacies.First(inEpoch)), down
+}
+
+// isolated reports whether a server's links to all others are cut at a moment, in either direction.
+func (s *situation) isolated(id engine.NodeID, at engine.Moment) bool {
+	actions := s.Past.Actions().Before(at)
+	return !slices.ContainsFunc(s.servers, func(x *server) bool { return x.ID != id && !cause.Cut(actions, id, x.ID).Happened() })
 }
 
 // instigator returns a lost candidacy whose term reached the last leader's deposer while that still followed the leader, if there is one.
