@@ -13,17 +13,21 @@ import (
 func (r *run) explainOutage(a *engine.Answer) bool {
 	n1, absent := bank.CoordinatorID(), only(r.participants, r.isApart)
 	blocked := r.newest(func(t *tx) bool { return len(r.waiting(t)) > 0 })
-	stranded := only(only(r.OfRole("client"), r.runs), r.isApart)
+	clients := only(r.OfRole("client"), r.runs)
+	stranded := only(clients, r.isApart)
+	allStranded := len(stranded) > 0 && len(stranded) == len(clients) // no transfer even begins, so none misses a vote
 	switch starved := r.starved(); {
 	case blocked != nil:
 		r.explainDoubt(a, blocked)
 	case !r.runs(n1) || r.isCutOff():
 		r.explainWithoutCoordinator(a)
-	case len(absent) > 0:
+	case len(absent) > 0 && !allStranded:
 		r.explainAbsence(a, absent)
 	case len(stranded) > 0:
 		a.Conclude(engine.Degraded, "Client cut off", "% cannot reach the coordinator", who(stranded))
-		a.Explain("No participant is blocked, but every transfer has to go through %.", n1)
+		a.Explain("No running participant is blocked, but every transfer has to go through %.", n1)
+		r.mentionStopped(a, r.focus)
+		r.mentionAbsent(a, r.focus)
 		r.becauseStarved(a, starved)
 		if !starved.Happened() {
 			r.becauseLast(a, r.focus)
