@@ -19,6 +19,7 @@ const (
 	changeTopic  = "change"  // a leader stores a new version of a key
 	mergeTopic   = "merge"   // the key of a merged register or set; the number is 1 if each side had a write that the other lacked
 	discardTopic = "discard" // last-write-wins drops a write; the text is the key, = and the winner, and the number its timestamp
+	tieTopic     = "tie"     // the two writes of that discard have the same timestamp
 )
 
 // patience is how long a request may take before its leader counts as unavailable.
@@ -35,9 +36,14 @@ func rememberMerge(mine, theirs *Object, out *engine.Out) {
 	}
 }
 
-func rememberDiscard(winner *Object, out *engine.Out) {
-	if out.Explains() {
-		out.Remember(discardTopic, winner.Key+"="+formatWrite(winner.Last.Write.Values), int64(winner.Last.Stamp))
+// rememberDiscard takes the object after the merge, and the timestamp of the write that lost.
+func rememberDiscard(winner *Object, loser engine.Time, out *engine.Out) {
+	if !out.Explains() {
+		return
+	}
+	out.Remember(discardTopic, winner.Key+"="+formatWrite(winner.Last.Write.Values), int64(winner.Last.Stamp))
+	if winner.Last.Stamp == loser {
+		out.Remember(tieTopic, winner.Key, 0)
 	}
 }
 
@@ -276,16 +282,23 @@ func explainLoss(s *storeanswer.Store) {
 	}
 	becauseWrote(s, op, rival)
 	put, isPut := op.In.(Put)
+	tie := s.Past.Remembered(tieTopic).First(func(m engine.Moment) bool { return m.Event == discard.Event && m.Text == k }).Happened()
 	switch {
 	case !isPut || !discard.Happened():
 		s.Because(merged, "", "% merges another leader's version of %, which undoes the change", ack.Node, k)
+	case tie:
+		s.Because(discard, "", "% can keep only one of two writes with the same timestamp, and drops this one", ack.Node)
 	case discard.Event == ack.Event:
 		s.Because(ack, "", "% already has a write with a later timestamp, %, so it drops this one", ack.Node, engine.Time(discard.N))
 	default:
 		s.Because(discard, "", "% merges the other write, and keeps only the one stamped later, however slightly", ack.Node)
 	}
 	if winner := strings.TrimPrefix(discard.Text, k+"="); isPut && discard.Happened() && winner != put.Value {
-		s.Conclude(engine.Broken, "Write lost", "The later timestamp wins: % replaced the acknowledged %", winner, put.Value)
+		rule := "The later timestamp wins"
+		if tie {
+			rule = "One write wins, even in a tie"
+		}
+		s.Conclude(engine.Broken, "Write lost", "%: % replaced the acknowledged %", rule, winner, put.Value)
 	}
 	s.Explain("% lost, and no client was told.", say.Count(len(s.Lost), "write is", "writes are"))
 }

@@ -235,8 +235,12 @@ func (n *leader) explain(from engine.NodeID, mine, m *Object, out *engine.Out) {
 	case !out.Explains():
 	case was.Name.N > 0 && !is.Seen.Has(was.Name):
 		out.Chapter("The last write wins")
-		rememberDiscard(m, out)
-		out.Note("% discards %: the last write wins, and % from % has the later timestamp, %.", n.ID, formatWrite(was.Values), formatWrite(is.Values), from, m.Last.Stamp.String())
+		rememberDiscard(m, mine.Last.Stamp, out)
+		advantage := "has the later timestamp,"
+		if m.Last.Stamp == mine.Last.Stamp {
+			advantage = "wins the tie at timestamp"
+		}
+		out.Note("% discards %: the last write wins, and % from % % %.", n.ID, formatWrite(was.Values), formatWrite(is.Values), from, advantage, m.Last.Stamp.String())
 	case m.same(mine):
 		out.Note("% merges %'s state, with no change: %.", n.ID, from, m.describe())
 	default:

@@ -74,7 +74,7 @@ func (n *leader) write(o *Object, values []string, name version.Dot, now engine.
 	mine := crdt.LWWRegister{Stamp: n.timestamp(now, out), Write: w}
 	if o.Last = n.Params.lwwWinner(o.Last, mine); o.Last.Write.Name != name {
 		out.Observe(Discarded{o.Key, values, o.Last.Write.Values})
-		rememberDiscard(o, out)
+		rememberDiscard(o, mine.Stamp, out)
 		out.Note("% silently discards % (timestamp %): the last write wins, and it already stores % (timestamp %).",
 			n.ID, formatWrite(values), mine.Stamp.String(), formatWrite(o.Last.Write.Values), o.Last.Stamp.String())
 	}
