@@ -86,6 +86,8 @@ func (r *report) count(stalled, rejecting bool) {
 	}
 	if c := a.Count("Owed to customers", "%", dollars(owed)); unpaid != nil {
 		c.Noting("charged at %", r.memo(unpaid, memoCommitted, Paying).At).When(stalled || unpaid.doomed(), engine.Degraded)
+	} else if r.diskLoss(Ordering).Happened() || r.diskLoss(Paying).Happened() { // a charge may have outlived its record
+		c.Noting("on record")
 	}
 	held := say.Count(reserved, "chair", "chairs")
 	if r.params.Pending { // readers can tell that such a chair may come back
