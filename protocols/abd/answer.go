@@ -41,7 +41,7 @@ func answer(a *engine.Answer) {
 		return a.Select(func(m engine.Member) bool { return m.Role == role && (m.Down || m.Paused) })
 	}
 	crashed := a.Past.Actions().Last(func(m engine.Moment) bool { return engine.Is("crash", "lose")(m) && !a.Member(m.Node).Outside })
-	switch split := splits.Last(func(m engine.Moment) bool { return !writing(a, m) }); {
+	switch split := splits.Last(func(m engine.Moment) bool { return !writing(a, m) && !writing(a, readBegan(a, m)) }); {
 	case len(a.Lost)+len(a.Stale) > 0:
 		if crashed.Happened() && !a.Params.(Params).NoWriteBack {
 			explainAmnesia(a)
@@ -103,6 +103,11 @@ func explainAsked(a *engine.Answer, client engine.NodeID) {
 // writing reports whether the latest write before a moment was still in flight then. Replicas differ during any write.
 func writing(a *engine.Answer, m engine.Moment) bool {
 	return a.Past.Handled(register.PutMsg{}).Before(m).Last(nil).Event > a.Past.Sent(register.PutOk{}).Before(m).Last(nil).Event
+}
+
+// readBegan returns the request of the read that a replica is serving at a moment.
+func readBegan(a *engine.Answer, at engine.Moment) engine.Moment {
+	return a.Past.Handled(register.GetMsg{}).Before(at).Last(func(m engine.Moment) bool { return m.Node == at.Node })
 }
 
 // becauseServed adds the latest write and the latest read as steps.
