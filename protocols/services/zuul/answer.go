@@ -194,7 +194,7 @@ func becauseFailed(a *engine.Answer, l *lane, failure engine.Moment) {
 			a.Params.(Params).MaxConnections, engine.ID('o', int(full.N)))
 	case result.Status == tooManyRequests && shed.Happened():
 		a.Because(failure, engine.At(shed.Node).Part("inbound"),
-			"% is shed with 429: the gateway is short of slots, and % holds % of the %",
+			"% gets 429: the gateway shed it for lack of slots, when % held % of the %",
 			request, shed.Text, shed.N, a.Params.(Params).Capacity)
 	case result.Status == gatewayTimeout:
 		a.Because(failure, "", "% gets 504: its origin has not responded", request)
