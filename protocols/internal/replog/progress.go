@@ -1,6 +1,7 @@
 package replog
 
 import (
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -96,7 +97,7 @@ func (s *situation) explainSurvival(c contact) {
 		label = "Available"
 	}
 	s.Conclude(engine.Good, label, "% still leads % %, with % servers", leader.ID, s.Epoch, leader.Epoch, tally.Text)
-	s.Explain("A majority takes %, so it can still %.", tally.Need, s.Commit)
+	s.Explain("A majority takes %, so % can still %.", tally.Need, leader.ID, s.Commit)
 	s.explainWait(c.lost)
 	s.explainStale()
 	s.becauseHalted()
@@ -105,6 +106,9 @@ func (s *situation) explainSurvival(c contact) {
 	case ahead != nil:
 		s.Conclude(engine.Good, "Disruptive server", "% still leads, but % has reached % % and can depose it", leader.ID, ahead.ID, s.Epoch,
 			ahead.Epoch)
+		if n := len(s.disruptors()); n > 1 {
+			s.Label = engine.Sprint("% disruptive servers", n)
+		}
 		s.Explain("% will step down when it sees the higher %.", leader.ID, s.Epoch)
 		s.offerPreVote()
 		latest := s.Past.Statuses().Last(func(m engine.Moment) bool { return m.N == ahead.Epoch && isCandidacy(m) })
@@ -117,23 +121,29 @@ func (s *situation) explainSurvival(c contact) {
 	}
 	s.becauseProgress(c.lost)
 	repaired := c.back.Event > c.lost.Event && !strings.Contains(c.away.Text, " for=") // and not a pause that ended by itself
-	switch {
-	case repaired && len(c.returned) > 0:
+	if repaired && len(c.returned) > 0 {
 		s.becauseReturned(c)
-	case ahead != nil:
-		s.becauseNow(engine.At(leader.ID), "% still has a majority without %", leader.ID, ahead.ID)
-	default:
+	} else {
 		s.becauseNow(engine.At(leader.ID), "% still has % servers, which is a majority", leader.ID, tally.Text)
 	}
 }
 
-// disruptor returns the voter with the highest epoch, if it is not down and that epoch would depose the active leader, or else nil.
-func (s *situation) disruptor() (ahead *server) {
-	highest := s.active.Epoch
+// disruptors returns the voters that are not down, and whose epochs would depose the active leader.
+func (s *situation) disruptors() (found []*server) {
 	for _, x := range s.servers {
 		votes := s.active.count([]engine.NodeID{x.ID}) != s.active.count(nil)
-		if x.Epoch > highest && !x.Down && votes {
-			ahead, highest = x, x.Epoch
+		if x.Epoch > s.active.Epoch && !x.Down && votes {
+			found = append(found, x)
+		}
+	}
+	return found
+}
+
+// disruptor returns the first of those with the highest epoch, or nil.
+func (s *situation) disruptor() (ahead *server) {
+	for _, x := range s.disruptors() {
+		if ahead == nil || x.Epoch > ahead.Epoch {
+			ahead = x
 		}
 	}
 	return ahead
@@ -178,6 +188,10 @@ func (s *situation) explainCatchUp(c contact) {
 		s.Conclude(engine.Good, "Catching up", "% % catching up with %", who, verb(c.returned, "is", "are"), leader.ID)
 	}
 	s.Explain("A majority is enough, so % did not have to wait for %.", leader.ID, who)
+	preVoted := func(m engine.Moment) bool { return m.Name == "pre-candidate" && slices.Contains(c.returned, m.Node) }
+	if s.Past.Statuses().From(c.away).First(preVoted).Happened() && s.disruptor() == nil {
+		s.Explain("With PreVote, a server raises its % only if a majority would vote for it.", s.Epoch)
+	}
 	s.becauseProgress(c.away)
 	s.becauseReturned(c)
 }
