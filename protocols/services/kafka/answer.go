@@ -65,7 +65,7 @@ func answer(a *engine.Answer) {
 		explainProgress(a, &sends)
 	}
 	if a.Detail == "" && sends.Sent > 0 {
-		a.Explain("The producers have sent %, and count % as written.", say.Count(sends.Sent, "record", "records"), sends.Acknowledged)
+		a.Explain("Of % sent, % as written.", say.Count(sends.Sent, "record", "records"), say.Count(sends.Acknowledged, "counts", "count"))
 	}
 	if a.Verdict != engine.Broken {
 		serving.ExplainStopped(a)
@@ -176,7 +176,7 @@ func explainProgress(a *engine.Answer, sends *cause.Clients) {
 	case elected.Happened():
 		a.Conclude(engine.Good, "Recovered", "% took over, and "+safe, brokerOf(elected))
 		if fenced.Event == elected.Event {
-			a.Because(fenced, "", "% has had no heartbeat from % for %, and fences it", fenced.Node, brokerOf(fenced), a.Params.(Params).BrokerSession)
+			becauseFenced(a, fenced)
 			if silent := silentSince(a, fenced); silent.Happened() {
 				a.Conclude(engine.Good, "Recovered", "% took over after %, and "+safe, brokerOf(elected), cause.Between(silent, elected))
 			}
@@ -195,6 +195,24 @@ func explainProgress(a *engine.Answer, sends *cause.Clients) {
 	a.Because(sends.LastSuccess, "", "%'s writes succeed", sends.LastSuccess.Node)
 	if lost := controllerLoss(a); lost != "" {
 		a.Explain("The brokers serve without the controller, but no leader can be elected while %.", lost)
+	}
+}
+
+// becauseFenced adds the end of a broker's session, and why a restart of the broker or the controller has not shortened it.
+func becauseFenced(a *engine.Answer, fenced engine.Moment) {
+	controller, broker, session := fenced.Node, brokerOf(fenced), a.Params.(Params).BrokerSession
+	restarted := func(id engine.NodeID) bool {
+		m := a.Past.Actions().Before(fenced).Last(func(m engine.Moment) bool { return m.Node == id && m.Name == "restart" })
+		return m.Happened() && engine.Duration(fenced.At-m.At) <= session
+	}
+	if restarted(broker) {
+		a.Because(fenced, "", "% fences %, whose old session has had no heartbeat for %", controller, broker, session)
+		a.Explain("A restarted broker can't register until its old session has expired.")
+	} else {
+		a.Because(fenced, "", "% has had no heartbeat from % for %, and fences it", controller, broker, session)
+	}
+	if restarted(controller) {
+		a.Explain("The session timeout began again when % restarted.", controller)
 	}
 }
 
