@@ -226,12 +226,18 @@ export class StageView {
 
   #drawSelection({ chosen, focus, changed, detail = "full" }: Scene, stage: Stage, layout: Layout, wiring: Wiring, flags: ReadonlyMap<string, readonly string[]>): void {
     const id = chosen?.kind === "node" ? chosen.id : "", box = layout.boxes.get(id), card = box && isMember(box) && detail === "full" ? stage.cards.find((c) => c.id === id) : undefined;
-    this.#selection.draw(JSON.stringify([this.#layoutKey, chosen, focus, [...changed], card, card && flags.get(id)]), (pen) => {
+    const outlined = [id, focus?.kind === "node" ? focus.id : "", ...changed];
+    this.#selection.draw(JSON.stringify([this.#layoutKey, chosen, focus, outlined, card, outlined.map((node) => flags.get(node))]), (pen) => {
       const outline = (classes: string, ref: Ref | undefined): void => {
         const own = ref?.kind === "node" ? [ref.id, ...stage.cards.filter((c) => c.id.startsWith(`${ref.id}/`)).map((c) => c.id)] : [];
         const legs = ref?.kind === "link" ? wiring.path(ref.from, ref.to) : undefined;
         // A large disc draws its own outlines.
-        for (const b of own.map((end) => this.#boxOf(end))) if (b && !b.large) pen.rect(`sel ${classes}`, around(b, { x: b.x + b.w, y: b.y + b.h }, 3), b.kind === "disc" || b.kind === "dot" ? b.w : 5);
+        for (const end of own) {
+          const b = this.#boxOf(end);
+          if (!b || b.large) continue;
+          const flagRise = b.kind === "card" && flagsText(flags.get(end) ?? []) ? 9 : 0; // the outline goes around the flag
+          pen.rect(`sel ${classes}`, around({ x: b.x, y: b.y - flagRise }, { x: b.x + b.w, y: b.y + b.h }, 3), b.kind === "disc" || b.kind === "dot" ? b.w : 5);
+        }
         if (legs) pen.path(`pick ${classes}`, roundedPath(legs));
       };
       for (const node of changed) outline("changed", { kind: "node", id: node });
