@@ -12,11 +12,12 @@ func projectTable() table {
 		sampleProtocols: []string{"paxos", "twophase"},
 		sampleLessons:   []string{"elections"},
 		// Packages that mostly wait, such as server/rooms, are not listed: they should not have a core to themselves.
+		// web/roomtest is, because it would otherwise start last and run alone.
 		seconds: map[string]float64{
 			browser: 2000, "server/clonetest": 300, "web/crosstest": 210, "web/drawtest": 130, "wasm": 100,
 			"server/program": 80, "lessons": 95, "lessons/labs": 60,
 			"protocols/all": 60, "protocols/experiment": 20, "protocols/raft": 40, "protocols/search": 35, "protocols/search/random": 35,
-			"server/cmd/package": 15, "web/statictest": 60,
+			"server/cmd/package": 15, "web/statictest": 60, "web/roomtest": 100,
 		},
 		// As root, Chromium raises the priority of its threads. Beside it, Firefox and WebKit get too little CPU time to finish a step.
 		exclusive: []string{browser, "web/crosstest"},
