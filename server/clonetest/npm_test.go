@@ -40,6 +40,7 @@ func TestTheNpmPackageRunsWhenSelfHosted(t *testing.T) {
 	made := filepath.Join(dir, "made")
 	command{root(t), nil}.must(t, "go", "run", "./server/cmd/assets", "-npm", made)
 	c := command{dir, []string{"npm_config_cache=" + filepath.Join(dir, "cache"), "npm_config_offline=true", "GIT_AUTHOR_NAME=a", "GIT_AUTHOR_EMAIL=a@a", "GIT_COMMITTER_NAME=a", "GIT_COMMITTER_EMAIL=a@a"}}
+	c.env = append(c.env, "GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=core.compression", "GIT_CONFIG_VALUE_0=0") // the modules are large
 	archive := strings.TrimSpace(c.must(t, "npm", "pack", "--silent", made))
 	installed := func(name, from string) string {
 		app := filepath.Join(dir, "site", name)
