@@ -84,7 +84,7 @@ func TestALessonThatIsHandedInGetsTheSameGradeInTheBrowserAndNatively(t *testing
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer stop()
+	t.Cleanup(stop)
 	request := map[string]any{"work": "lesson/echo", "due": time.Now().Add(24 * time.Hour).UnixMilli()}
 	post := func(verb string) []byte {
 		t.Helper()

@@ -21,9 +21,10 @@ func TestNothingMovesWhereAPageArrivesInPieces(t *testing.T) {
 	} {
 		for _, size := range []sight{desktop, phone} {
 			size.allow = ".wasm was preloaded using link preload but not used" // the page is served without its scripts
+			address := serveInChunks(t, path, marks)
 			p := open(t, "/about", firstVisit(size))
 			call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: shifts})
-			p.do(chromedp.Navigate(serveInChunks(t, path, marks)))
+			p.do(chromedp.Navigate(address))
 			p.until("the page has loaded", `document.readyState === 'complete' && lab?.querySelector('ql-first')?.checkVisibility({visibilityProperty: true})`)
 			for _, s := range get[[][]any](p, `shifts`) {
 				if by := s[0].(float64); by > stillMax {

@@ -239,7 +239,7 @@ func TestTwoSitesOnOneOriginKeepTheirOwnCaches(t *testing.T) {
 	mux.Handle(base+"/", http.StripPrefix(base, &uploads{file: first.file, cacheControl: "no-store"}))
 	mux.Handle(otherBase+"/", http.StripPrefix(otherBase, &uploads{file: moved.file, cacheControl: "no-store"}))
 	origin := httptest.NewServer(mux)
-	defer origin.Close()
+	t.Cleanup(origin.Close)
 
 	p := open(t, origin.URL+base+"/about/")
 	p.until("the first site is saved", pageIsSaved)
