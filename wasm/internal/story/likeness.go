@@ -2,6 +2,7 @@ package story
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -143,10 +144,37 @@ func (r retelling) earliest(step, fault engine.Time) (at engine.Time) {
 // card is about a node that the fault hit.
 func (r retelling) missingTitle(fault int) parts {
 	alike := slices.EqualFunc(wordsOf(r.own.Title), wordsOf(r.rerun.Title), r.alike)
-	if !alike && !r.onlyRewords(fault) || !r.sameNodes() && r.tellsOfVictim(fault) {
+	if !alike && !r.onlyRewords(fault) || !r.sameNodes() && r.tellsOfVictim(fault) || r.changesTally() || r.countsFrom(fault) {
 		return titlePart
 	}
 	return 0
+}
+
+// tally matches a share such as "2 of 5".
+var tally = regexp.MustCompile(`\b(\d+) of (\d+)\b`)
+
+// changesTally reports whether the titles count the same nodes, and differ by more than a quarter. Here a higher count may be the better one.
+func (r retelling) changesTally() bool {
+	own, theirs := tally.FindStringSubmatch(r.own.Title), tally.FindStringSubmatch(r.rerun.Title)
+	if own == nil || theirs == nil || own[2] != theirs[2] {
+		return false
+	}
+	x, _ := strconv.Atoi(own[1])
+	y, _ := strconv.Atoi(theirs[1])
+	total, _ := strconv.Atoi(own[2])
+	return total <= len(r.own.Members) && !nearly(x, y)
+}
+
+// countsFrom reports whether the title gives the time from a fault to a step, and the rerun's title does not have that duration.
+func (r retelling) countsFrom(fault int) bool {
+	return slices.ContainsFunc(r.own.Why, func(step engine.Reason) bool {
+		elapsed := step.Moment.At - r.run.Changes[fault].At
+		if elapsed <= 0 {
+			return false
+		}
+		words := " " + engine.Sprint("%", engine.Duration(elapsed))
+		return strings.Contains(r.own.Title, words) && !strings.Contains(r.rerun.Title, words)
+	})
 }
 
 // onlyRewords reports whether the title has no amounts, and is about the same nodes without a fault that hit none of them.
@@ -177,7 +205,7 @@ func (r retelling) tellsOfVictim(fault int) bool {
 	})
 }
 
-// understates reports whether the rerun has little or none of what an amber or red counter counts.
+// understates reports whether the rerun has little or none of what an amber counter counts, or less than half of a red one.
 func (r retelling) understates(c *engine.Counter) bool {
 	own, _ := countOf(c)
 	theirs, counted := 0, true // a counter of harm may appear only once there is some
@@ -190,7 +218,8 @@ func (r retelling) understates(c *engine.Counter) bool {
 		}
 	}
 	trouble := c.Verdict != engine.Good && own > 0
-	return trouble && counted && amountParts*theirs <= own
+	lacksMostHarm := c.Verdict == engine.Broken && 2*theirs < own
+	return trouble && counted && (lacksMostHarm || amountParts*theirs <= own)
 }
 
 // countOf returns a counter's value if it is a number of things or of dollars.
@@ -222,7 +251,7 @@ func (r retelling) alike(a, b string) bool {
 	if x, err := strconv.Atoi(strings.Trim(a, "$%")); err == nil {
 		y, err := strconv.Atoi(strings.Trim(b, "$%"))
 		higherCount := y > x && r.sameNodes() && !strings.ContainsAny(a, "$%")
-		return err == nil && (x == y || higherCount || amountParts*max(x-y, y-x) <= max(x, y))
+		return err == nil && (higherCount || nearly(x, y))
 	}
 	if x, err := engine.ParseDuration(a); err == nil {
 		y, err := engine.ParseDuration(b)
@@ -230,6 +259,8 @@ func (r retelling) alike(a, b string) bool {
 	}
 	return a == b || hasDigit(a) && hasDigit(b)
 }
+
+func nearly(x, y int) bool { return amountParts*max(x-y, y-x) <= max(x, y) }
 
 // wordsOf splits a sentence into words without punctuation. A duration and its unit are one word.
 func wordsOf(sentence string) (words []string) {
