@@ -82,15 +82,18 @@ func (s *situation) deposer() (rival, down engine.Moment) {
 		return engine.Moment{}, down
 	}
 	inEpoch := func(m engine.Moment) bool { return isCandidacy(m) && m.N == down.N }
-	heard := func(m engine.Moment) bool { return inEpoch(m) && !(s.isolated(m.Node, m) && s.isolated(m.Node, down)) }
+	heard := func(m engine.Moment) bool { return inEpoch(m) && !(s.silenced(m.Node, m) && s.silenced(m.Node, down)) }
 	candidacies := statuses.Before(down)
 	return cmp.Or(candidacies.First(heard), candidacies.First(inEpoch)), down
 }
 
-// isolated reports whether a server's links to all others are cut at a moment, in either direction.
-func (s *situation) isolated(id engine.NodeID, at engine.Moment) bool {
-	actions := s.Past.Actions().Before(at)
-	return !slices.ContainsFunc(s.servers, func(x *server) bool { return x.ID != id && !cause.Cut(actions, id, x.ID).Happened() })
+// silenced reports whether a server can send to no other at a moment. It need not hear them to depose a leader.
+func (s *situation) silenced(id engine.NodeID, at engine.Moment) bool {
+	net := newNetwork(s.IDs)
+	for _, m := range s.Past.Actions().Before(at) {
+		net.apply(m)
+	}
+	return !slices.ContainsFunc(s.servers, func(x *server) bool { return x.ID != id && !net.cut[[2]engine.NodeID{id, x.ID}] })
 }
 
 // instigator returns a lost candidacy whose term reached the last leader's deposer while that still followed the leader, if there is one.

@@ -111,6 +111,9 @@ func (s *situation) explainSurvival(c contact) {
 		}
 		s.Explain("% will step down when it sees the higher %.", leader.ID, s.Epoch)
 		s.offerPreVote()
+		if s.failover.won.Happened() {
+			s.becauseElected()
+		}
 		latest := s.Past.Statuses().Last(func(m engine.Moment) bool { return m.N == ahead.Epoch && isCandidacy(m) })
 		candidacy := s.Past.Statuses().First(func(m engine.Moment) bool { return m.Node == latest.Node && m.N > leader.Epoch && isCandidacy(m) })
 		s.Because(candidacy, "", "% starts an election, and each attempt raises its %", candidacy.Node, s.Epoch)

@@ -26,8 +26,9 @@ func (s *situation) explainTakeover(c contact) {
 	} else {
 		s.explainFailover()
 	}
-	laterPause := c.away.Name == "pause" && c.away.Event > f.cause.Event // which did not start the failover
-	if c.back.Event > f.cause.Event && len(s.Why) < 4 && !laterPause {
+	bystanders := !restored && !slices.Contains(c.returned, f.old.Node)
+	unrelated := c.away.Event > f.cause.Event && (bystanders || c.away.Name == "pause") // their absence did not start the failover
+	if c.back.Event > f.cause.Event && len(s.Why) < 4 && !unrelated {
 		s.becauseReturned(c)
 	}
 	stale := s.explainStale()
