@@ -146,18 +146,27 @@ func (r *run) becauseCrashed(a *engine.Answer, t *tx, how string) {
 	}
 }
 
+// votesApart is how far apart votes can be, and still be told as one moment.
+const votesApart = 10 * engine.Millisecond
+
 func (r *run) becauseVoted(a *engine.Answer, t *tx, voters []engine.NodeID) {
 	if len(voters) == 0 {
 		return
 	}
-	text := "% yes on %, so none may abort on its own"
+	effect := "so none may abort on its own"
 	switch {
 	case r.protocol == ThreePhase:
-		text = "% yes on %, taking locks"
+		effect = "taking locks"
 	case len(voters) == 1:
-		text = "% yes on %, so it may not abort on its own"
+		effect = "so it may not abort on its own"
 	}
-	a.Because(r.written(t).Last(wrote(bank.Preparing, voters...)), r.atLog(voters[0], t), text, subject(voters, "votes", "vote"), t.name)
+	voted := wrote(bank.Preparing, voters...)
+	first, last := r.written(t).First(voted), r.written(t).Last(voted)
+	if cause.Between(first, last) > votesApart {
+		a.Because(last, r.atLog(last.Node, t), "% have voted yes on %, the first at %, %", who(voters), t.name, first.At, effect)
+		return
+	}
+	a.Because(last, r.atLog(voters[0], t), "% yes on %, %", subject(voters, "votes", "vote"), t.name, effect)
 }
 
 // becauseDecided describes a step that wrote an outcome.
