@@ -99,7 +99,7 @@ func (r *report) explainRejection(p *progress) {
 		a.Because(r.memo(p, memoEnded, 0), "", "The Order service cancels the order")
 		return
 	}
-	release, refund := "The Order service tells Inventory to release the chair", "The Order service tells Payment to refund %"
+	release, refund := "Inventory releases the chair, at the Order service's request", "Payment refunds %, at the Order service's request"
 	a.Conclude(engine.Good, "Compensated", "% rejected %, so the Order service undid the earlier steps", step.service(), p.name())
 	if r.choreographed() {
 		release, refund = "Inventory reacts to Shipping's event by releasing the chair", "Payment reacts to Inventory's event by refunding %"
