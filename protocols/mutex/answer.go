@@ -39,6 +39,8 @@ func answer(a *engine.Answer) {
 	case len(holders) > 1:
 		explainHolders(a, holders, turns)
 		return
+	case stuck && awaitsLostRelease(a, next):
+		concludeStuck(a, waiting)
 	case len(down) > 0:
 		a.Conclude(engine.Degraded, "Blocked", "No process can get the lock while % down", prose.NodesThat(down, "is", "are"))
 		a.Explain("A process needs a reply from every other one, so a single crash stops them all.")
@@ -46,8 +48,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "Blocked by a pause", "No process can get the lock while % paused", prose.NodesThat(paused, "is", "are"))
 		a.Explain("A process needs a reply from every other one, so a single pause stops them all.")
 	case stuck:
-		a.Conclude(engine.Degraded, "Stuck", "No process holds the lock, but % waiting", say.Count(waiting, "process is", "processes are"))
-		a.Explain("A request has no timeout, so one missing message can block every process.")
+		concludeStuck(a, waiting)
 	case service.Failing:
 		a.Conclude(engine.Degraded, "Waiting", "At most one process holds the lock, but requests are piling up")
 		a.Explain("%'s request has been open for %.", service.Stuck.Client, service.Waited)
@@ -67,6 +68,23 @@ func answer(a *engine.Answer) {
 	id := next.state().mine.Node
 	a.Because(a.Past.Sent(Request{}).Last(func(m engine.Moment) bool { return m.Node == id }), "", "% requests the lock", id)
 	a.Because(a.Past.Present(), engine.At(id), "% is still waiting: %", id, next.awaited())
+}
+
+func concludeStuck(a *engine.Answer, waiting int) {
+	a.Conclude(engine.Degraded, "Stuck", "No process holds the lock, but % waiting", say.Count(waiting, "process is", "processes are"))
+	a.Explain("A request has no timeout, so one missing message can block every process.")
+}
+
+// awaitsLostRelease reports whether the first request in a waiting process's queue is one that its owner, which is running, is done with.
+// With no message in flight, it would then wait even if every process were running.
+func awaitsLostRelease(a *engine.Answer, waiter process) bool {
+	n, queues := waiter.(*node)
+	if !queues {
+		return false
+	}
+	first := n.queue[0]
+	owner, running := engine.Find[process](a.Running, first.Node)
+	return running && (owner.state().op == 0 || owner.state().mine != first)
 }
 
 func replyCount(replies, others int) string {
