@@ -135,7 +135,7 @@ func explainCatchUp(s *storeanswer.Store) bool {
 	backlogs := s.Past.Remembered(backlogTopic)
 	for i := len(backlogs) - 1; i >= 0; i-- {
 		to := backlogs[i]
-		from := backlogs[:i].Last(func(m engine.Moment) bool { return m.Node == to.Node })
+		from := backlogStart(s.Answer, backlogs[:i].Last(func(m engine.Moment) bool { return m.Node == to.Node }))
 		repaired := s.Past.Actions().From(from).Before(to).First(func(m engine.Moment) bool {
 			return engine.IsRepair(m) && !s.Member(m.Node).Outside
 		})
@@ -143,7 +143,7 @@ func explainCatchUp(s *storeanswer.Store) bool {
 		if to.N > 0 || !delayed || !repaired.Happened() {
 			continue
 		}
-		s.Conclude(engine.Good, "Caught up", "%'s writes reached the other leaders after %, and none was lost", to.Node, cause.Between(from, to))
+		s.Conclude(engine.Good, "Caught up", "The other leaders acknowledged %'s writes after %, and none was lost", to.Node, cause.Between(from, to))
 		s.Cost()
 		s.Because(from, "", "% has a change to replicate, and resends it until every leader has it", to.Node)
 		s.Because(to, "", "Every other leader has acknowledged %'s changes", to.Node)
@@ -156,7 +156,7 @@ func explainCatchUp(s *storeanswer.Store) bool {
 func lag(a *engine.Answer) (longest engine.Duration) {
 	backlogs := a.Past.Remembered(backlogTopic)
 	for _, id := range a.OfRole("leader") {
-		from := backlogs.Last(func(m engine.Moment) bool { return m.Node == id && m.N > 0 })
+		from := backlogStart(a, backlogs.Last(func(m engine.Moment) bool { return m.Node == id && m.N > 0 }))
 		to := backlogs.From(from).First(func(m engine.Moment) bool { return m.Node == id && m.N == 0 })
 		if from.Happened() && !to.Happened() {
 			from = oldestUnreplicated(a, from)
@@ -164,6 +164,17 @@ func lag(a *engine.Answer) (longest engine.Duration) {
 		longest = max(longest, a.Since(from)-a.Since(to))
 	}
 	return longest
+}
+
+// backlogStart returns when a backlog began. A leader that restarts finds its backlog on disk, and reports it again.
+func backlogStart(a *engine.Answer, backlog engine.Moment) engine.Moment {
+	own := func(m engine.Moment) bool { return m.Node == backlog.Node }
+	restart := a.Past.Actions().Last(func(m engine.Moment) bool { return own(m) && m.Name == "restart" && m.At == backlog.At })
+	earlier := a.Past.Remembered(backlogTopic).Before(backlog).Last(own)
+	if backlog.N > 0 && restart.Happened() && earlier.N > 0 {
+		return backlogStart(a, earlier)
+	}
+	return backlog
 }
 
 // oldestUnreplicated returns a leader's first change since it last sent a state that all others now have, or else the
