@@ -110,9 +110,12 @@ func (t *Traffic) ExplainSpread(a *engine.Answer) {
 }
 
 // Summarize gives an answer that has no detail one with the totals. It also says which clients are not running.
-func (t *Traffic) Summarize(a *engine.Answer) {
+func (t *Traffic) Summarize(a *engine.Answer) { t.SummarizeAs(a, "request", "requests") }
+
+// SummarizeAs is like Summarize, for traffic that is only one kind of the clients' requests.
+func (t *Traffic) SummarizeAs(a *engine.Answer, singular, plural string) {
 	if a.Detail == "" && t.Sent > 0 {
-		a.Explain("Of % in the whole run, % succeeded and % failed.", say.Count(t.Sent, "request", "requests"), t.Served, t.Failed)
+		a.Explain("Of % in the whole run, % succeeded and % failed.", say.Count(t.Sent, singular, plural), t.Served, t.Failed)
 		if t.Open > 0 {
 			a.Explain("% no response yet.", say.Count(t.Open, "has", "have"))
 		}

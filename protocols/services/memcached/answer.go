@@ -49,7 +49,7 @@ func answer(a *engine.Answer) {
 	case !serving.ConcludeStopped(a, reads.LastSuccess):
 		explainCalm(a, misses, largest, &reads)
 	}
-	reads.Summarize(a)
+	reads.SummarizeAs(a, "read", "reads")
 }
 
 // largestHerd returns the largest recent stampede among some queries, and true, or else their largest herd.
