@@ -83,7 +83,7 @@ func detectionOf(a *engine.Answer) (d detection) {
 	case !last.Happened():
 	case fail.Happened() && !strings.Contains(last.Text, cpu):
 		d.onset, d.what = fail, fail.Node.String()+" starts failing"
-	case slow.Event > pause.Event:
+	case slow.Event > pause.Event || slowSince(actions).Happened() && strings.Contains(last.Text, cpu):
 		d.onset, d.what = slow, slow.Node.String()+" slows down"
 	case pause.Happened():
 		d.onset, d.what = pause, pause.Node.String()+" pauses"
