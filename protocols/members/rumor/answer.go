@@ -106,12 +106,13 @@ func concludeDiedOut(a *engine.Answer, missed []engine.NodeID, infections engine
 	removals := a.Past.Remembered(memoRemoved)
 	first, last := removals.First(nil), removals.Last(nil)
 	actions := a.Past.Actions()
-	crash := actions.From(last).Last(func(m engine.Moment) bool {
+	stopsSpreader := func(m engine.Moment) bool {
 		own := func(x engine.Moment) bool { return x.Node == m.Node }
 		crashes := func(x engine.Moment) bool { return own(x) && engine.Is("crash", "lose")(x) }
 		infected := infections.Before(m).Last(own)
 		return infected.Event > removals.Before(m).Last(own).Event && actions.From(infected).First(crashes).Event == m.Event
-	})
+	}
+	crash := actions.From(last).Last(stopsSpreader)
 	if !crash.Happened() {
 		explainUnreachable(a, missed, actions.Before(last), "Sites unreachable", "couldn't")
 	}
@@ -125,7 +126,20 @@ func concludeDiedOut(a *engine.Answer, missed []engine.NodeID, infections engine
 	}
 	if crash.Happened() {
 		a.Label = "Spreaders crashed"
-		a.Because(crash, "", "% crashes as the last site that is spreading the rumor, and would not resume after a restart", crash.Node)
+		var together []engine.NodeID
+		for _, m := range actions.From(last) {
+			if m.At == crash.At && stopsSpreader(m) {
+				together = append(together, m.Node)
+			}
+		}
+		who := engine.Sprint("% crashes as the last site that is", crash.Node)
+		switch n := len(together); {
+		case n == 2:
+			who = engine.Sprint("% and % crash as the last sites that are", together[0], together[1])
+		case n > 2:
+			who = engine.Sprint("% and % others crash as the last sites that are", crash.Node, n-1)
+		}
+		a.Because(crash, "", "% spreading the rumor, and would not resume after a restart", who)
 	} else {
 		a.Because(last, "", "% is the last site to lose interest", last.Node)
 	}
