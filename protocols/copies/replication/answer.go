@@ -56,6 +56,11 @@ func conclude(a *engine.Answer) {
 			becauseFailover(s, promotion)
 		}
 	case s.Amnesia(func(id engine.NodeID) bool { return slices.Contains(leaders, id) }):
+		erased := a.Past.Actions().Last(engine.Is("lose"))
+		if promotion.Event > erased.Event && promotion.Node != erased.Node {
+			a.Detail = ""
+			a.Explain("% had taken over at %, but a follower that missed this still relies on the empty log.", promotion.Node, promotion.At)
+		}
 	case len(a.Stale) > 0:
 		s.StaleRead("")
 	case len(leaders) == 0 && s.Failing():
