@@ -109,6 +109,8 @@ func count(a *engine.Answer, n *node, chosen []choice, disagree bool) {
 		a.Count("Chosen", "2 values").When(true, engine.Broken)
 	case len(chosen) > 0:
 		a.Count("Chosen", "v%", chosen[0].Val).Noting("in ballot %", chosen[0].Bal)
+	case restart(a).Happened():
+		a.Count("Chosen", "nothing").Noting("since the restart")
 	default:
 		a.Count("Chosen", "nothing").Noting("so far")
 	}
