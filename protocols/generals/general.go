@@ -53,8 +53,11 @@ func (g *general) receive(m Messenger, now engine.Time, out *engine.Out) {
 	case m.Plan == g.plan && m.Number <= g.received:
 		out.Aside("% has already received message %.", g.ID, m.Number)
 		return
-	case m.Plan < g.plan || m.Plan == g.plan && !g.waiting || now >= m.Dawn:
+	case now >= m.Dawn:
 		out.Note("% ignores message %: it arrives after dawn.", g.ID, m.Number)
+		return
+	case m.Plan < g.plan || m.Plan == g.plan && !g.waiting: // the sender has restarted, and counts its plans from 1 again
+		out.Note("% ignores message %: it belongs to plan %, which % considers over.", g.ID, m.Number, m.Plan, g.ID)
 		return
 	case m.Plan > g.plan:
 		if g.waiting { // its own timer is late

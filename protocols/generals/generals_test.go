@@ -93,3 +93,9 @@ func TestCommandsBeforeDawnShareOnePlan(t *testing.T) {
 func TestAThirdGeneralIsRefused(t *testing.T) {
 	runtest.RefusesToAdd(t, &Protocol, "initiator", "responder")
 }
+
+func TestAReusedPlanNumberIsNotToldAsALateMessage(t *testing.T) {
+	const text = "cluster generals dawn=1s latency=10ms\ncommand n1 attack\nat 2s command n1 attack\n" +
+		"at 4s crash n1\nat 5s restart n1\nat 6s command n1 attack\nrun 500ms\n"
+	scenariotest.Says(t, &Protocol, text, "n2 ignores message 1: it belongs to plan 1, which n2 considers over.")
+}
