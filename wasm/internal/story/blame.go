@@ -49,7 +49,26 @@ func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
 	untold := slices.DeleteFunc(slices.Clone(named), func(c *faults.Change) bool {
 		return slices.ContainsFunc(steps, func(s Step) bool { return tells(s, c) })
 	})
-	return inOrder(slices.Concat(t.stepsOf(untold), remarks, steps))
+	asides, untold := t.asides(q, untold)
+	return inOrder(slices.Concat(t.stepsOf(untold), asides, remarks, steps))
+}
+
+// asides returns a step for each of some changes that only a counter needs, and the other changes.
+func (t *Teller) asides(q *inquiry, changes []*faults.Change) (steps []Step, others []*faults.Change) {
+	others = slices.Clone(changes)
+	if q.found == nil {
+		return nil, others
+	}
+	for i, counter := range q.found.counterOf {
+		if counter == "" {
+			continue
+		}
+		if at := slices.Index(others, &q.run.Changes[i]); at >= 0 {
+			steps = append(steps, t.stepOf(others[at:at+1], ", which affects “"+counter+"” but not the verdict"))
+			others = slices.Delete(others, at, at+1)
+		}
+	}
+	return steps, others
 }
 
 // blames reports whether a step presents an action as a cause. An engine's words for what a node does on command are mechanism.

@@ -29,6 +29,8 @@ type causes struct {
 	faults, repairs selection
 	unnoticed       bool // without any fault, the clients get the same responses at the same times
 
+	counterOf [changesMax]string // for a fault that only a counter needs, that counter's name
+
 	latest   selection // the repairs with which the run's changes end, if they end with any
 	needless bool      // the whole run has the same outcome without those
 }
@@ -66,6 +68,13 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 	if found.faults == 0 {
 		found.unnoticed = compare(all.repairs).unnoticed
 		return found, done
+	}
+	for i := range found.counterOf {
+		if found.faults.has(i) && compare(all.faults.without(i)|all.repairs).same {
+			if l := compare(found.faults.without(i) | all.repairs); l.same && l.missing[i] == countersPart {
+				found.counterOf[i] = l.counter
+			}
+		}
 	}
 	found.repairs = all.repairs
 	first := found.faults.first()

@@ -35,6 +35,7 @@ type likeness struct {
 
 	// These are set only if it is the same.
 	missing   [changesMax]parts // for each fault, what it lacks of the parts that the fault can account for
+	counter   string            // the first counter that it understates, if any
 	sentences int               // how many of the engine's sentences it has word for word
 	steps     int               // how many of its steps, at the same times
 }
@@ -54,8 +55,11 @@ type retelling struct {
 // likeness compares two answers that have the same verdict and label.
 func (r retelling) likeness() likeness {
 	l := likeness{same: true}
+	if i := slices.IndexFunc(r.own.Counters, r.understates); i >= 0 {
+		l.counter = r.own.Counters[i].Name
+	}
 	for i := range r.run.Changes {
-		if slices.ContainsFunc(r.own.Counters, r.understates) { // counters cover the whole run
+		if l.counter != "" { // counters cover the whole run
 			l.missing[i] = countersPart
 		}
 		if !r.run.Changes[i].Repair && r.concurrent(i) {
