@@ -2,7 +2,6 @@ package replog
 
 import (
 	"slices"
-	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
@@ -123,12 +122,7 @@ func (s *situation) explainSurvival(c contact) {
 		s.becauseElected()
 	}
 	s.becauseProgress(c.lost)
-	repaired := c.back.Event > c.lost.Event && !strings.Contains(c.away.Text, " for=") // and not a pause that ended by itself
-	if repaired && len(c.returned) > 0 {
-		s.becauseReturned(c)
-	} else {
-		s.becauseNow(engine.At(leader.ID), "% still has % servers, which is a majority", leader.ID, tally.Text)
-	}
+	s.becauseNow(engine.At(leader.ID), "% still has % servers, which is a majority", leader.ID, tally.Text)
 }
 
 // disruptors returns the voters that are not down, and whose epochs would depose the active leader.
@@ -199,12 +193,18 @@ func (s *situation) explainCatchUp(c contact) {
 	s.becauseReturned(c)
 }
 
-// explainWait mentions the slowest recent write that began after a moment and was acknowledged, if it was slow.
+// explainWait mentions the slowest recent write that began after a moment and was acknowledged, if it was slow. It leaves out one whose
+// own client was paused.
 func (s *situation) explainWait(since engine.Moment) {
 	var longest engine.Duration
 	for op := range s.Recent(searchDepth) {
-		if op.Call > since.Event && op.Acknowledged() && s.Write(op.In) != "" {
-			longest = max(longest, cause.Between(s.Past.Called(op.ID), s.Past.Returned(op.ID)))
+		if op.Call <= since.Event || !op.Acknowledged() || s.Write(op.In) == "" {
+			continue
+		}
+		called, returned := s.Past.Called(op.ID), s.Past.Returned(op.ID)
+		resumesClient := func(m engine.Moment) bool { return m.Name == "resume" && m.Node == op.Client && s.Member(m.Node).Outside }
+		if !s.Past.Actions().From(called).Before(returned).First(resumesClient).Happened() {
+			longest = max(longest, cause.Between(called, returned))
 		}
 	}
 	if longest >= patience/2 {
