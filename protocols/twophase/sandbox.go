@@ -26,7 +26,7 @@ func sandbox() *engine.Sandbox {
 		Incidents: []engine.Incident{
 			commitstage.At(voted, "", incident.Crash("Kill the coordinator", coordinator), under3PC("Kill the coordinator"), asSaga),
 			commitstage.At(decided, "All voted yes. Why can't they just abort?", engine.Incident{
-				Title: "Kill after deciding", Chapter: "% crashes, and its last messages are lost", Icon: "crash",
+				Title: "Kill after deciding", Chapter: "% crashes, losing any messages in flight", Icon: "crash",
 				Lines: incident.First(coordinator, "crash %", "hold from=%", "drop held from=%", "release from=%"),
 			}),
 			commitstage.At(voted, "A participant crashes. Can transfers commit?", incident.Crash("Kill a participant", participant),

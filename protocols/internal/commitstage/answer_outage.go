@@ -158,7 +158,11 @@ func (r *run) explainAbsence(a *engine.Answer, absent []engine.NodeID) {
 	}
 	a.Explain("%", needsAll)
 	for _, other := range absent[:min(len(absent), 3)] {
-		a.Explain("% %.", other, r.condition(other))
+		if firstFault := cause.Apart(r.Past.Actions(), n1, other); firstFault.Event == cause.Cut(r.Past.Actions(), n1, other).Event {
+			a.Explain("% is cut off from %.", other, n1)
+		} else {
+			a.Explain("% %.", other, r.condition(other))
+		}
 	}
 	if t := r.newest(func(t *tx) bool { return r.doubt(id, t) != nil }); t != nil {
 		a.Because(r.doubtBegan(id, t), r.atLog(id, t), "% logs a prepared record for % and votes yes", id, t.name)
