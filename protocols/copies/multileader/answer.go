@@ -316,8 +316,17 @@ func explainLoss(s *storeanswer.Store) {
 
 // explainErasure concludes that writes are lost because a leader has lost its disk.
 func explainErasure(s *storeanswer.Store, erased engine.Moment) {
-	s.Conclude(engine.Broken, "Data lost", "% lost its disk, and % lost", erased.Node, say.Count(len(s.Lost), "acknowledged write is", "acknowledged writes are"))
-	s.Explain("A leader acknowledges a write before any other has it.")
+	lost, leaders := say.Count(len(s.Lost), "acknowledged write is", "acknowledged writes are"), s.OfRole("leader")
+	keptDisk := func(id engine.NodeID) bool {
+		return !s.Past.Actions().First(func(m engine.Moment) bool { return m.Name == "lose" && m.Node == id }).Happened()
+	}
+	if len(leaders) > 1 && !slices.ContainsFunc(leaders, keptDisk) {
+		s.Conclude(engine.Broken, "Data lost", "Every leader lost its disk, and % lost", lost)
+		s.Explain("Replication protects a write only while some leader keeps a copy.")
+	} else {
+		s.Conclude(engine.Broken, "Data lost", "% lost its disk, and % lost", erased.Node, lost)
+		s.Explain("A leader acknowledges a write before any other has it.")
+	}
 	if s.Past.Actions().From(erased).First(func(m engine.Moment) bool { return m.Name == "restart" && m.Node == erased.Node }).Happened() {
 		s.Explain("One that restarts empty also reuses its write IDs, so the others can mistake its new writes for old ones.")
 	}
