@@ -145,7 +145,7 @@ func explainDelay(a *engine.Answer, d detection) {
 			failed++
 		}
 	}
-	a.Explain("By then, % failed. Rules see a step of % only once the next one has ended.", say.Count(failed, "request had", "requests had"), step)
+	a.Explain("In that time, % failed. Rules see a step of % only once the next one has ended.", say.Count(failed, "request", "requests"), step)
 	report := a.Past.Sent(Publish{}).Before(d.fired).From(d.onset).First(func(m engine.Moment) bool { return m.Node == d.onset.Node })
 	a.Because(report, "", "% sends its next report, the first that covers the change", report.Node)
 	seen := lastEvaluation(a, d.fired)

@@ -17,7 +17,7 @@ func TestAnswer(t *testing.T) {
 	}
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "crash p1 + crash e1", Verdict: engine.Degraded, Title: "No rule is evaluated"},
-		{Incidents: "Break an instance", Verdict: engine.Degraded, Says: "The alert fires 10 s after i1 starts failing. By then, 20 requests"},
+		{Incidents: "Break an instance", Verdict: engine.Degraded, Says: "The alert fires 10 s after i1 starts failing. In that time, 20 requests"},
 		{Incidents: "Kill all instances", Verdict: engine.Degraded, Says: "no alert has fired"},
 	}, func(r *stagetest.Run) { r.Expect("Time series", count(&r.Snapshot)) })
 }
