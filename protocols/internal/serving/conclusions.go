@@ -119,6 +119,9 @@ func (t *Traffic) SummarizeAs(a *engine.Answer, singular, plural string) {
 		if t.Open > 0 {
 			a.Explain("% no response yet.", say.Count(t.Open, "has", "have"))
 		}
+		if abandoned := t.Issued - t.Sent; abandoned > 0 {
+			a.Explain("That leaves out % that a client had begun before it stopped.", abandoned)
+		}
 		t.ExplainSpread(a)
 	}
 	ExplainStopped(a)

@@ -209,5 +209,8 @@ func (t *Traffic) CountSuccess(a *engine.Answer, name string) {
 
 // CountP99 adds a counter for the tail latency, which covers failed and open requests too.
 func (t *Traffic) CountP99(a *engine.Answer) {
-	a.Count("p99 latency", "%", t.P99).Noting("with any failures")
+	p99 := a.Count("p99 latency", "%", t.P99).Noting("with any failures")
+	if t.Sent > latencySamples {
+		p99.Noting("of the last %", latencySamples)
+	}
 }
