@@ -61,6 +61,15 @@ func answer(a *engine.Answer) {
 	default:
 		ringanswer.Available(s, replicas, hints)
 	}
+	explainRefusal(a)
+}
+
+// explainRefusal mentions the first node that has restarted without its data, and did not join.
+func explainRefusal(a *engine.Answer) {
+	refusal := a.Past.Remembered(refusedTopic).First(func(m engine.Moment) bool { return a.Member(m.Node).Down })
+	if refusal.Happened() && a.Title != "" {
+		a.Explain("% refuses to start with an empty disk, because its address is already in the ring.", refusal.Node)
+	}
 }
 
 // explainOutage says whether the stuck statement lacks its coordinator or its replicas.

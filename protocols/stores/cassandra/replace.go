@@ -6,6 +6,9 @@ import (
 	"quorumlab/protocols/engine"
 )
 
+// refusedTopic is the topic of [engine.Out.Remember] for a node that refuses to start.
+const refusedTopic = "refused"
+
 // A startup is the state of a node that has restarted without its data, until it joins. It first asks its peers for the ring (the
 // shadow round). If the ring has tokens for its address, it either refuses to start or streams the rows of those tokens.
 type startup struct {
@@ -68,6 +71,7 @@ func (n *node) checkForCollision(states []State, now engine.Time, out *engine.Ou
 	}
 	if states[self].Tokens > 0 && !n.Params.ReplaceAddress {
 		out.Note("% refuses to start: a node with its address is already in the ring. Set replace-address=true to replace that node.", n.ID)
+		out.Remember(refusedTopic, "", 0)
 		n.startup.Refused = true
 		out.CancelTimer(stream{})
 		return
