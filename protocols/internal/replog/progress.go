@@ -202,7 +202,9 @@ func (s *situation) explainWait(since engine.Moment) {
 			continue
 		}
 		called, returned := s.Past.Called(op.ID), s.Past.Returned(op.ID)
-		resumesClient := func(m engine.Moment) bool { return m.Name == "resume" && m.Node == op.Client && s.Member(m.Node).Outside }
+		resumesClient := func(m engine.Moment) bool {
+			return m.Name == "resume" && m.Node == op.Client && s.Member(m.Node).Outside
+		}
 		if !s.Past.Actions().From(called).Before(returned).First(resumesClient).Happened() {
 			longest = max(longest, cause.Between(called, returned))
 		}
