@@ -2,7 +2,6 @@ package story
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -154,19 +153,23 @@ func (r retelling) missingTitle(fault int) parts {
 	return 0
 }
 
-// tally matches a share such as "2 of 5".
-var tally = regexp.MustCompile(`\b(\d+) of (\d+)\b`)
+// tallyIn returns the first share in a title, such as "2 of 5", or zeros.
+func tallyIn(title string) (count, total int) {
+	for words := wordsOf(title); len(words) >= 3; words = words[1:] {
+		x, errCount := strconv.Atoi(words[0])
+		y, errTotal := strconv.Atoi(words[2])
+		if words[1] == "of" && errCount == nil && errTotal == nil {
+			return x, y
+		}
+	}
+	return 0, 0
+}
 
 // changesTally reports whether the titles count the same nodes, and differ by more than a quarter. Here a higher count may be the better one.
 func (r retelling) changesTally() bool {
-	own, theirs := tally.FindStringSubmatch(r.own.Title), tally.FindStringSubmatch(r.rerun.Title)
-	if own == nil || theirs == nil || own[2] != theirs[2] {
-		return false
-	}
-	x, _ := strconv.Atoi(own[1])
-	y, _ := strconv.Atoi(theirs[1])
-	total, _ := strconv.Atoi(own[2])
-	return total <= len(r.own.Members) && !nearly(x, y)
+	own, total := tallyIn(r.own.Title)
+	theirs, theirTotal := tallyIn(r.rerun.Title)
+	return total == theirTotal && total <= len(r.own.Members) && !nearly(own, theirs)
 }
 
 // countsFrom reports whether the title gives the time from a fault to a step, and the rerun's title does not have that duration.
