@@ -40,10 +40,6 @@ func (r *replay) notes(cue int) (b []byte) {
 	return b
 }
 
-func carriesData(role recording.Role) bool {
-	return role == recording.Request || role == recording.Response || role == recording.Error
-}
-
 // isPlumbing reports whether a step only opens, closes or maintains connections, or has nothing to add to the lines that follow it.
 func (r *replay) isPlumbing(step int) bool {
 	s := &r.Steps[step]
@@ -56,7 +52,7 @@ func (r *replay) isPlumbing(step int) bool {
 
 // dataSent returns a step's first send of the program's own data, or nil.
 func dataSent(s *recording.Step) *recording.Event {
-	if i := slices.IndexFunc(s.Events, func(e recording.Event) bool { return carriesData(e.Role) }); i >= 0 {
+	if i := slices.IndexFunc(s.Events, func(e recording.Event) bool { return e.Role.IsData() }); i >= 0 {
 		return &s.Events[i]
 	}
 	return nil

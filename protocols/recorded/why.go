@@ -140,7 +140,7 @@ func (x explanation) addFailure() {
 // chain follows a step's causes back. It returns those that receive data, latest first, and the step at which it stopped.
 func (r *replay) chain(step int) (receives []int, root int) {
 	for ; step != none && len(receives) < chainMax; step = r.cause(step) {
-		if root = step; r.Steps[step].Kind == recording.Receive && carriesData(r.message(step).Role) {
+		if root = step; r.Steps[step].Kind == recording.Receive && r.message(step).Role.IsData() {
 			receives = append(receives, step)
 		}
 	}

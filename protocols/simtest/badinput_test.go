@@ -73,9 +73,21 @@ func TestBadInputEndsWithAnExplanationAndARecording(t *testing.T) {
 			serve(c, "web", func(*Node, *http.Request) string { panic("handler") })
 			post(n, "http://web/")
 		}, `^fatal error: {.*serve.*}: panic: handler\n`},
-		"exit": {func(*Cluster, *Node) { os.Exit(0) }, `^fatal error: .*exit status 0.*os.Exit`},
-		"exit after a crash": {func(c *Cluster, n *Node) { c.Do("crash shop"); log.Fatal(post(n, "http://bank/")) },
+		"exit":      {func(*Cluster, *Node) { os.Exit(0) }, `^fatal error: .*exit status 0.*os.Exit`},
+		"log.Fatal": {func(*Cluster, *Node) { log.Fatal("no config") }, `^fatal error: {.*log.Fatal.*}: log.Fatal: .*no config`},
+		"exit after a crash": {func(c *Cluster, n *Node) {
+			c.Do("crash shop")
+			log.New(os.Stderr, "", 0).Fatal(post(n, "http://bank/"))
+		},
 			`^run aborted: a crashed host ended the test process`},
+		"later panic of a crashed host": {func(c *Cluster, _ *Node) { c.Do("crash shop"); go func() { time.Sleep(time.Second); panic("old") }() },
+			`^run aborted: a crashed host ended the test process\n.*\npanic: old`},
+		"later panic of a running host": {func(c *Cluster, _ *Node) { c.Do("crash bank"); go func() { time.Sleep(time.Second); panic("new") }() },
+			`^fatal error: .*panic: new`},
+		"exit that may be anyone's": {func(c *Cluster, _ *Node) { c.Do("crash bank"); time.Sleep(time.Second); os.Exit(3) },
+			`^run aborted: a crashed host or a running one ended the test process \(exit status 3\)`},
+		"save point of a restart": {do("restart bank after-save=k"), `{.*c.Do.*}: .*expected crash HOST before-save=KEY`},
+		"negative skip":           {do("crash bank after-save=k skip=-1"), `{.*c.Do.*}: .*number of saves from 0`},
 		"panic in a shutdown hook": {func(c *Cluster, n *Node) {
 			context.AfterFunc(n.Context(), func() { panic("hook") })
 			c.Do("crash shop")

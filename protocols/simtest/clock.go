@@ -19,9 +19,9 @@ import (
 func settle() { synctest.Wait() }
 
 // onFakeClock calls run in a synctest bubble, and returns when the recording has ended. It ends the recording if time stops.
-func onFakeClock(t *testing.T, seed uint64, recorder *world.Recorder, run func()) {
+func onFakeClock(t *testing.T, c world.Config, run func()) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // faster, because only one host works at a time
-	seedGlobalRand(seed)
+	seedGlobalRand(c.Seed)
 	bubble, ended := make(chan string, 1), make(chan struct{})
 	go func() {
 		defer close(ended)
@@ -31,7 +31,9 @@ func onFakeClock(t *testing.T, seed uint64, recorder *world.Recorder, run func()
 			run()
 		})
 	}()
-	watchBubble(<-bubble, recorder)
+	if stuck := watchBubble(<-bubble, c); stuck {
+		return
+	}
 	select {
 	case <-ended:
 	case <-time.After(5 * tick): // it is stuck for good
@@ -54,13 +56,25 @@ func ignoreLeaks() {
 	}
 }
 
-func watchBubble(bubble string, recorder *world.Recorder) {
-	for idle := range idleTimes(recorder.Done(), recorder.Progress) {
-		if idle < blockedLimit {
+// watchBubble returns when the recording has ended, and reports whether it had to end it.
+func watchBubble(bubble string, c world.Config) (stuck bool) {
+	limits := map[stacks.Cause]time.Duration{stacks.Mutex: mutexLimit, stacks.Outside: blockedLimit, stacks.Busy: busyLimit}
+	if *inProcessFlag {
+		limits[stacks.Mutex] = blockedLimit
+	}
+	for idle := range idleTimes(c.Recorder.Done(), c.Recorder.Progress) {
+		if idle < mutexLimit {
 			continue
 		}
-		if text, busy := stacks.Stall(bubble); !busy || idle >= busyLimit {
-			recorder.Interrupt(world.Abort("%s", text))
+		text, cause := stacks.Stall(bubble)
+		if idle < limits[cause] {
+			continue
 		}
+		c.Recorder.Interrupt(world.Abort("%s", text))
+		if cause == stacks.Mutex {
+			world.NoteMutexStall(c.Notes)
+		}
+		return true
 	}
+	return false
 }

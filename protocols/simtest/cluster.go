@@ -31,7 +31,8 @@ func (c *Cluster) add(h recording.Host, main func(*Node)) {
 
 // Do applies one action of the scenario language, with host names:
 //
-//	crash HOST [silent=true]    peers get a reset or, if it is silent, no response
+//	crash HOST [silent=true]    its connections close or, if it is silent, get no response
+//	crash HOST before-save=KEY  waits up to 10 s for that Save; also after-save=KEY, and skip=N to let N of them pass
 //	restart HOST
 //	partition A B | C           hosts in no group keep their links
 //	isolate HOST
@@ -46,14 +47,18 @@ func (c *Cluster) Do(line string) {
 	}
 }
 
-// RandomFaults crashes servers and cuts links, one fault at a time, for d of simulated time. Most faults last under 2 seconds, and
-// some up to two thirds of d. It returns with its faults repaired; repairing a network fault heals every link.
+// RandomFaults crashes servers, also just before or after a Save, and cuts, slows or drops packets on links, for d of simulated time.
+// Up to two faults overlap. Most last under 2 seconds, and some up to two thirds of d. It returns with its faults repaired; repairing
+// a cut heals every link.
 func (c *Cluster) RandomFaults(d time.Duration) { c.must(c.world.RandomFaults(d)) }
 
 // Failf fails the run at this event, and returns. In a host's code, use [Node.Failf], which ignores crashed processes.
 func (c *Cluster) Failf(format string, args ...any) {
 	c.world.Fail(world.Failure(recording.Fail, fmt.Sprintf(format, args...)))
 }
+
+// Reached is like [Node.Reached], for the function given to Run.
+func (c *Cluster) Reached(state string) { c.world.Reach(state) }
 
 func (c *Cluster) must(err error) {
 	if err != nil {

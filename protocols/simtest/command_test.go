@@ -64,13 +64,13 @@ func TestWhatGoTestPrints(t *testing.T) {
 		{[]string{"-fixture", "bug"}, false, `seed 1: assertion failed at 0.6\d\ds\n *order 2 was charged twice\n.*partition shop \| bank.*` +
 			`shop: HTTP client: POST bank/charge.order=2 failed after 500ms: timeout.*` +
 			`bank: charged order 2\n.*bank receives POST /charge from shop \(a TCP retransmission, first sent at 0.0.*` +
-			`quorumlab run \S+TestFixture-1.txt --format html > .*retry: go test .*-run '\^TestFixture\$' -simtest.seed=1 -fixture bug\n`},
+			`quorumlab run \S+TestFixture-1.txt --format html > .*retry: cd \S+ && \S+ -test.run '\^TestFixture\$' -simtest.seed=1 -fixture bug\n`},
 		{[]string{"-fixture=second call"}, false, `already called Run.*t.Run`},
-		{[]string{"-fixture=third attempt", "-simtest.seed=7"}, false, `seed 7, attempt 3 of 100: assertion failed.*TestFixture-7.txt`},
-		{[]string{"-fixture=channel", "-simtest.seed=1"}, false, `package-level variables.*-simtest.runs=1.*fatal error: .*synctest channel`},
-		{[]string{"-fixture=channel", "-simtest.seed=1", "-simtest.runs=1"}, true, `^PASS`},
-		{[]string{"-fixture=mutex", "-simtest.seed=1"}, false, `attempt 1 of 100: run aborted.*Options.Exact`},
-		{[]string{"-fixture=empty"}, false, `seed 1: not checked\n.*no host received any data.*wait for its clients`},
+		{[]string{"-fixture=third attempt", "-simtest.seed=7", "-simtest.inprocess"}, false, `seed 7, attempt 3 of 100: assertion failed.*TestFixture-7.txt`},
+		{[]string{"-fixture=channel", "-simtest.seed=1", "-simtest.inprocess"}, false, `package-level variables.*-simtest.runs=1.*fatal error: .*synctest channel`},
+		{[]string{"-fixture=channel", "-simtest.seed=1", "-simtest.runs=3"}, true, `^PASS`},
+		{[]string{"-fixture=mutex", "-simtest.seed=1"}, false, `attempt 1 of 100: not checked: run aborted.*could not rerun in exact mode: .*needs the go command`},
+		{[]string{"-fixture=empty"}, false, `not checked, in 2 runs\n.*no host received any data.*wait for its clients`},
 		{[]string{"-fixture=setup"}, false, `before TestFixture called Run.*runs again for each seed.*file exists`},
 		{[]string{"-simtest.keep", "-simtest.runs=3", "-test.v"}, true, `3 runs passed.*no assertion failed\n.*saved: \S+TestFixture-3.txt`},
 		{[]string{"-simtest.seed=0"}, false, `expected a whole number from 1`},

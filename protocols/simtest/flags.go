@@ -6,14 +6,31 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 )
 
 var (
-	seedFlag  = positiveFlag("simtest.seed", "try only this `seed`: once in exact mode, otherwise up to 100 times in this process")
-	runsFlag  = positiveFlag("simtest.runs", "the `number` of seeds, or of attempts with -simtest.seed")
-	exactFlag = flag.Bool("simtest.exact", false, "use exact mode, in which a seed repeats exactly for an unchanged test binary")
-	keepFlag  = flag.Bool("simtest.keep", false, "save the last run as a recording even if it passes")
+	seedFlag      = positiveFlag("simtest.seed", "try only this `seed`: once in exact mode, otherwise up to 100 times")
+	runsFlag      = positiveFlag("simtest.runs", "the `number` of seeds, or of attempts with -simtest.seed")
+	timeFlag      = durationFlag("simtest.time", "try new seeds for this `duration` of real time in each test, such as 10m")
+	exactFlag     = flag.Bool("simtest.exact", false, "use exact mode, in which a seed repeats exactly for an unchanged test binary")
+	keepFlag      = flag.Bool("simtest.keep", false, "save the last run as a recording even if it passes")
+	inProcessFlag = flag.Bool("simtest.inprocess", false, "run -simtest.seed in the test's own process, for a debugger")
 )
+
+// sweepFlags returns the flags that decided how many seeds a test tried, and in which mode.
+func sweepFlags() (words []string) {
+	if *runsFlag > 0 {
+		words = append(words, "-simtest.runs="+strconv.Itoa(*runsFlag))
+	}
+	if *timeFlag > 0 {
+		words = append(words, "-simtest.time="+timeFlag.String(), "-test.timeout=0")
+	}
+	if exactFlagGiven() {
+		words = append(words, "-simtest.exact="+strconv.FormatBool(*exactFlag))
+	}
+	return words
+}
 
 func exactFlagGiven() (given bool) {
 	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "simtest.exact" })
@@ -30,6 +47,19 @@ func positiveFlag(name, usage string) *int {
 		return nil
 	})
 	return n
+}
+
+// durationFlag defines a flag whose value is 0 only if it was not given.
+func durationFlag(name, usage string) *time.Duration {
+	d := new(time.Duration)
+	flag.Func(name, usage, func(text string) (err error) {
+		*d, err = time.ParseDuration(text)
+		if err != nil || *d <= 0 {
+			return errors.New("expected a duration such as 30s or 10m")
+		}
+		return nil
+	})
+	return d
 }
 
 // userArgs returns the arguments that can change what a test does: -test.short, and all that belong to neither go test nor simtest.

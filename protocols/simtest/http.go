@@ -22,6 +22,8 @@ func newTransport(n *Node) *http.Transport {
 	return t
 }
 
+const httpFailureLog = "HTTP client: "
+
 // A failureLogger logs the requests that get no response. The network shows neither a timeout nor a request that never connected,
 // and retry bugs are made of those.
 type failureLogger struct{ node *Node }
@@ -33,8 +35,9 @@ func (l failureLogger) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	began := time.Now()
 	response, err := l.node.transport.RoundTrip(r.WithContext(context.WithValue(r.Context(), l, true)))
+	l.node.process.Freeze()
 	if err != nil {
-		l.node.Logf("HTTP client: %s %s%s failed after %v: %s", cmp.Or(r.Method, "GET"), r.URL.Host, r.URL.RequestURI(),
+		l.node.Logf(httpFailureLog+"%s %s%s failed after %v: %s", cmp.Or(r.Method, "GET"), r.URL.Host, r.URL.RequestURI(),
 			time.Since(began).Round(time.Millisecond), whyFailed(r.Context(), err))
 		return nil, err
 	}

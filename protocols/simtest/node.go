@@ -52,8 +52,8 @@ func (n *Node) Listen(port int) net.Listener {
 	return l
 }
 
-// DialContext is like that of [net.Dialer]. The address has a host's name, as in "bank:80", or is that of a listener. An unknown
-// host, or a network other than TCP, fails the run.
+// DialContext is like that of [net.Dialer], with its keepalives. The address has a host's name, as in "bank:80", or is that of a
+// listener. An unknown host, or a network other than TCP, fails the run.
 func (n *Node) DialContext(ctx context.Context, network, address string) (net.Conn, error) {
 	return n.process.Dial(ctx, network, address)
 }
@@ -63,6 +63,7 @@ func (n *Node) DialContext(ctx context.Context, network, address string) (net.Co
 func (n *Node) HTTPClient() *http.Client { return &http.Client{Transport: n.transport} }
 
 // Save stores a value on the host's disk, atomically and at once, so that it survives a crash. A nil value deletes the key.
+// The host can crash just before or after it, so two saves are not atomic together.
 func (n *Node) Save(key string, value []byte) { n.process.Save(key, value) }
 
 // Load returns the value that was last saved on this host, or nil.
@@ -83,12 +84,15 @@ func (n *Node) Failf(format string, args ...any) {
 	n.process.Record(world.Failure(recording.Fail, fmt.Sprintf(format, args...)))
 }
 
+// Reached reports that the run has reached a state that is worth testing, such as "refunded an order". See [Options.MustReach].
+func (n *Node) Reached(state string) { n.process.Reach(state) }
+
 // Read calls read, records its result for the consistency checker, and returns it. A key without a value must read as "". A read that
 // returns an error is not checked.
 func (n *Node) Read(key string, read func() (string, error)) (string, error) {
 	id := n.process.Record(recording.Event{Kind: recording.Read, Name: key})
 	value, err := read()
-	n.process.Record(result(id, value, err))
+	n.process.Record(opResult(id, value, err))
 	return value, err
 }
 
@@ -97,11 +101,11 @@ func (n *Node) Read(key string, read func() (string, error)) (string, error) {
 func (n *Node) Write(key, value string, write func() error) error {
 	id := n.process.Record(recording.Event{Kind: recording.Write, Name: key, Text: value})
 	err := write()
-	n.process.Record(result(id, "", err))
+	n.process.Record(opResult(id, "", err))
 	return err
 }
 
-func result(id int, value string, err error) recording.Event {
+func opResult(id int, value string, err error) recording.Event {
 	switch {
 	case err == nil:
 		return recording.Event{Kind: recording.OK, ID: id, Text: value}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/stacks"
 	"quorumlab/protocols/simtest/internal/world"
 )
 
@@ -38,22 +39,31 @@ func cutCrash(output string) (before, crash string) {
 	return output, ""
 }
 
+// crashedHostExit begins the message of a run that a crashed host's goroutines have ended, or may have.
+const crashedHostExit = "a crashed host "
+
+const crashedHostAdvice = "A crashed host's goroutines keep running. They must return, and not panic or exit, once Node.Context is done."
+
 // causeOfDeath explains why a child ended in the middle of its run.
-func causeOfDeath(status, output string, inCrash bool) recording.Event {
+func causeOfDeath(status, output string, death world.Death) recording.Event {
 	before, crash := cutCrash(output)
 	message, rest, _ := strings.Cut(crash, "\n\n")
 	if lines := programLines(before); crash == "" && len(lines) > 0 {
 		message = lines[len(lines)-1]
 	}
 	stack, _, _ := strings.Cut(rest[max(0, strings.Index(rest, "goroutine ")):], "\n\n")
+	process := stacks.ProcessOf(stack)
+	mayBeCrashed := process == "" && !death.InStep && len(death.Crashed) > 0
 	switch {
-	case inCrash || strings.Contains(message, world.CrashMark):
-		return world.Abort("a crashed host ended the test process\n"+
-			"A crashed host's goroutines keep running. They must return, and not panic or exit, once Node.Context is done.\n%s\n%s", message, stack)
+	case death.Crashed[process] || death.InCrash && process == "" || strings.Contains(message, world.CrashMark):
+		return world.Abort("%sended the test process\n%s\n%s\n%s", crashedHostExit, crashedHostAdvice, message, stack)
+	case crash == "" && strings.HasPrefix(status, "signal"):
+		return world.Abort("the test process ended (%s); it may have run out of memory", status)
+	case mayBeCrashed:
+		return world.Abort("%sor a running one ended the test process (%s) after a timer, and nothing shows which\n%s\n%s\n%s",
+			crashedHostExit, status, crashedHostAdvice, message, stack)
 	case crash != "":
 		return world.Panicked(message, stack)
-	case strings.HasPrefix(status, "signal"):
-		return world.Abort("the test process ended (%s); it may have run out of memory", status)
 	}
 	return world.Failure(recording.Panic, "the test process ended ("+status+"); look for a call of os.Exit or log.Fatal")
 }
@@ -68,7 +78,7 @@ func lateFailure(output string, stalled bool) (e recording.Event, failed bool) {
 		return world.Abort("a cleanup used or waited for something from the run, after its clock had stopped\n"+
 			"Remove the t.Cleanup, since a run needs none, or use defer inside the function given to Run.\n%s", message), true
 	case crash != "" && !strings.Contains(crash, "--- SKIP: "): // not one that was recovered and printed
-		return causeOfDeath("", output, false), true
+		return causeOfDeath("", output, world.Death{}), true
 	}
 	return world.Failure(recording.Fail, world.FailedOutside), strings.Contains(output, "--- FAIL: ")
 }

@@ -2,39 +2,35 @@ package simtest
 
 import (
 	"fmt"
+	"io/fs"
+	"os"
 	"regexp"
-	"runtime/debug"
 	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/history"
 	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/simtest/internal/exact"
+	"quorumlab/protocols/simtest/internal/world"
 )
 
 // How much of a failed run its report shows.
 const (
-	reportFaults      = 2
+	reportFaults      = 4
 	reportEvents      = 6
 	reportOutputLines = 10
 	reportLineBytes   = 200
 )
 
-// report saves a run that did not pass, and describes it.
-func (j *job) report(which string, r *recording.Recording, v recording.Verdict, output string) string {
-	title, lines := which+": "+v.Title, []string{v.Text}
+// report saves a run that did not pass, and describes it. faults has the lines of a regression test, or is empty.
+func (j *job) report(which string, failed *result, faults string) string {
+	r, v := failed.recording, failed.verdict
+	title, lines := v.Title, []string{v.Text}
 	if v.Detail != "" {
 		lines = append(lines, strings.Split(v.Detail, "\n")...)
 	}
 	if v.Step == recording.Pending {
-		if len(r.Messages) == 0 {
-			lines = append(lines,
-				"Hosts must connect with Node.DialContext or Node.HTTPClient. The run ends when the function given to Run returns",
-				"(here at "+recording.Seconds(r.End)+"), so let it call RandomFaults, sleep, or wait for its clients.")
-		} else if r.Seed > 1 {
-			lines = append(lines, "If this seed's faults blocked all requests, keep the clients busy until after the faults are repaired.")
-		}
 		lines = append(lines, lastEvents(r, len(r.Steps)-1)...)
 	} else {
 		title += " at " + recording.Seconds(r.Steps[v.Step].At)
@@ -44,34 +40,64 @@ func (j *job) report(which string, r *recording.Recording, v recording.Verdict, 
 			r = short
 		}
 	}
-	text := title + "\n  " + strings.Join(lines, "\n  ")
-	if printed := programLines(output); len(printed) > 0 {
+	if v.Outcome == history.NotChecked && v.Step != recording.Pending {
+		title = "not checked: " + title
+	}
+	if failed.forMutex {
+		which += " (rerun in exact mode, because it stopped on a mutex)"
+	}
+	text := which + ": " + title + "\n  " + strings.Join(lines, "\n  ")
+	if printed := programLines(failed.output); len(printed) > 0 {
 		text += "\nlast output (the retry prints all of it):"
 		for _, line := range printed[max(0, len(printed)-reportOutputLines):] {
 			text += "\n  " + recording.Clip(line, reportLineBytes)
 		}
 	}
-	return text + "\n" + j.save(r) + "\nretry: " + j.retryCommand(r.Seed)
+	if faults != "" {
+		text += "\n" + faults
+	}
+	return text + "\n" + j.save(r) + "\nretry: " + j.retryCommand(retryFlags(failed)...)
+}
+
+func retryFlags(failed *result) []string {
+	words := []string{fmt.Sprint("-simtest.seed=", failed.Seed)}
+	// After a mutex, exact mode is the surest way back to a failure. But by itself it would not look for a deadlock.
+	if exactFlagGiven() || failed.forMutex {
+		exact := failed.exact && (!failed.forMutex || failed.failure() != "")
+		words = append(words, fmt.Sprint("-simtest.exact=", exact))
+	}
+	return words
 }
 
 // lastEvents lists the last faults, logs and field changes up to a step, and the message that began it.
 func lastEvents(r *recording.Recording, last int) (lines []string) {
 	faults, events := 0, 0
+	failedRequests := map[string]bool{}
 	for i, s := range slices.Backward(r.Steps[:last+1]) {
+		if s.Fault != nil && faults == reportFaults {
+			break
+		}
 		add := func(text string) {
 			lines = append(lines, recording.Seconds(s.At)+"  "+engine.Plain(recording.Clip(text, reportLineBytes)))
 		}
 		for _, e := range slices.Backward(s.Events) {
-			if events == reportEvents || e.Kind != recording.Log && e.Kind != recording.Show {
-				continue
+			request, _, failed := strings.Cut(e.Text, " failed after ")
+			repeats := failed && strings.HasPrefix(request, httpFailureLog) && failedRequests[s.Host+request]
+			switch {
+			case e.Kind == recording.Log && strings.HasPrefix(e.Text, world.SaveCrashLog): // it belongs to the crash
+				add(s.Host + ": " + e.Text)
+			case events == reportEvents || repeats:
+			case e.Kind == recording.Log:
+				events++
+				failedRequests[s.Host+request] = true
+				add(s.Host + ": " + e.Text)
+			case e.Kind == recording.Show:
+				events++
+				add(s.Host + ": " + e.Name + " = " + e.Text)
 			}
-			if events++; e.Kind == recording.Show {
-				e.Text = e.Name + " = " + e.Text
-			}
-			add(s.Host + ": " + e.Text)
 		}
 		switch {
-		case s.Fault != nil && faults < reportFaults:
+		case s.Fault != nil:
 			faults++
 			add(s.Fault.String())
 		case s.Kind == recording.Receive && i == last:
@@ -96,20 +122,20 @@ func describeReceipt(r *recording.Recording, m *recording.Message) string {
 	return text
 }
 
-func (j *job) retryCommand(seed uint64) string {
-	words := []string{"go", "test"}
-	if info, ok := debug.ReadBuildInfo(); ok && strings.HasSuffix(info.Path, ".test") && info.Main.Path != "" {
-		words = append(words, strings.TrimSuffix(info.Path, ".test"))
+// retryCommand works in any folder. The package's import path would not, because the test is usually in a nested module.
+func (j *job) retryCommand(flags ...string) string {
+	if sources, _ := fs.Glob(os.DirFS(startDir), "*_test.go"); len(sources) == 0 { // a binary from go test -c
+		binary, _ := os.Executable()
+		return "cd " + shellLine(startDir) + " && " +
+			shellLine(slices.Concat([]string{binary, "-test.run", runPattern(j.t.Name())}, flags, userArgs(startArgs))...)
 	}
-	for _, name := range []string{"-race", "-tags"} {
+	words := []string{"go", "-C", startDir, "test"}
+	for _, name := range []string{"-race", "-tags", "-ldflags"} {
 		if value := exact.BuildSetting(name); value != "" {
 			words = append(words, name+"="+value)
 		}
 	}
-	if words = append(words, "-run", runPattern(j.t.Name()), fmt.Sprint("-simtest.seed=", seed)); exactFlagGiven() {
-		words = append(words, fmt.Sprint("-simtest.exact=", j.Exact))
-	}
-	return shellLine(append(words, userArgs(startArgs)...)...)
+	return shellLine(slices.Concat(words, []string{"-run", runPattern(j.t.Name())}, flags, userArgs(startArgs))...)
 }
 
 func shellLine(words ...string) string {
@@ -120,39 +146,4 @@ func shellLine(words ...string) string {
 		}
 	}
 	return strings.Join(quoted, " ")
-}
-
-// totals add up the runs that passed.
-type totals struct {
-	runs, messages, faults, reads int
-	time                          engine.Time
-	last                          *recording.Recording
-}
-
-func (t *totals) add(r *recording.Recording) {
-	t.runs, t.messages, t.time, t.last = t.runs+1, t.messages+len(r.Messages), t.time+r.End, r
-	for _, s := range r.Steps {
-		if s.Fault != nil && s.Fault.Verb != "heal" && s.Fault.Verb != "restart" {
-			t.faults++
-		}
-	}
-	for _, op := range r.Ops {
-		if !op.Write && op.Result == recording.OK {
-			t.reads++
-		}
-	}
-}
-
-// pass logs what was checked.
-func (j *job) pass(t *totals) {
-	j.t.Helper()
-	checked := "no assertion failed"
-	if t.reads > 0 {
-		checked += "; " + say.Count(t.reads, "read", "reads") + " checked (" + string(j.Consistency) + ")"
-	}
-	j.t.Logf("%s passed: %s simulated, %s, %s; %s", say.Count(t.runs, "run", "runs"), recording.Seconds(t.time),
-		say.Count(t.messages, "message", "messages"), say.Count(t.faults, "fault", "faults"), checked)
-	if *keepFlag {
-		fmt.Printf("%s, seed %d: passed\n%s\n", j.t.Name(), t.last.Seed, j.save(t.last))
-	}
 }

@@ -2,10 +2,8 @@ package simtest
 
 import (
 	"cmp"
-	"fmt"
 	"os"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 
@@ -21,7 +19,8 @@ type Options struct {
 	Runs int
 
 	// Exact compiles the test to WebAssembly, where a seed repeats exactly as long as the test binary is unchanged, and a contended
-	// mutex can be held across I/O. It is about 20 times slower. -simtest.exact takes precedence.
+	// mutex can be held across I/O. It is about 20 times slower. -simtest.exact takes precedence. Without it, only the seeds that
+	// stop on a mutex use exact mode.
 	Exact bool
 
 	// Consistency is the model that the operations of [Node.Read] and [Node.Write] must satisfy. The default is "linearizable".
@@ -30,6 +29,9 @@ type Options struct {
 	// Label names a message for the recording. data is what one step wrote to a connection, in either direction, and port is that of
 	// the connection's listener. If Label is nil or name is empty, the message gets its built-in label. Label must not use the cluster.
 	Label func(port int, data []byte) (name, detail string)
+
+	// MustReach names states that some seed must report with [Node.Reached] or [Cluster.Reached]. Otherwise the test is not checked.
+	MustReach []string
 }
 
 // A job is one call of Run.
@@ -39,8 +41,8 @@ type job struct {
 	test func(*Cluster)
 }
 
-// Run calls test once for each seed, on a simulated clock. A run ends when test returns. At the first run that fails, or that checked
-// nothing, Run saves the recording and ends the test with t.FailNow.
+// Run calls test once for each seed, on a simulated clock. A run ends when test returns. At the first run that fails, or if all
+// runs together checked nothing, Run saves the recording and ends the test with t.FailNow.
 //
 // Each seed has a separate process, which runs TestMain and the test function again up to this call. So the code after Run does
 // not see what test did to variables: make every assertion inside test. A test or subtest can call Run only once.
@@ -61,7 +63,11 @@ func Run(t *testing.T, options Options, test func(*Cluster)) {
 		t.Fatalf("simtest: unknown Options.Consistency %q; expected one of %q", j.Consistency, recording.Consistencies())
 	case os.Getenv(childVariable) != "":
 		j.serveParent()
-	case *seedFlag != 0 && !j.Exact:
+	case *seedFlag != 0 && *timeFlag > 0:
+		t.Fatal("simtest: -simtest.time tries new seeds, so it can't be combined with -simtest.seed")
+	case *seedFlag == 0 && *inProcessFlag:
+		t.Fatal("simtest: -simtest.inprocess needs -simtest.seed")
+	case *seedFlag != 0:
 		j.retry(uint64(*seedFlag))
 	default:
 		j.trySeeds()
@@ -75,34 +81,4 @@ func firstCall(t *testing.T) bool {
 	_, called := callers.Swap(t, true)
 	t.Cleanup(func() { callers.Delete(t) })
 	return !called
-}
-
-func (j *job) header(seed uint64) recording.Header {
-	return recording.Header{Test: j.t.Name(), Seed: seed, Exact: j.Exact, Consistency: j.Consistency}
-}
-
-func (j *job) trySeeds() {
-	j.t.Helper()
-	first, runs := 1, cmp.Or(*runsFlag, j.Runs, defaultRuns)
-	if *seedFlag != 0 {
-		first, runs = *seedFlag, 1
-	}
-	s := &supervisor{job: j}
-	defer s.close()
-	var passed totals
-	for i := range runs {
-		r, output, err := s.run(uint64(first + i))
-		if err != nil {
-			j.t.Fatalf("simtest: %v", err)
-		}
-		if *seedFlag != 0 { // as in the default mode, the program's output is shown whole
-			fmt.Print(strings.Join(append(programLines(output), ""), "\n"))
-			output = ""
-		}
-		if v := r.Check(); v.Outcome != history.Holds {
-			j.t.Fatal(j.report(fmt.Sprint("seed ", r.Seed), r, v, output))
-		}
-		passed.add(r)
-	}
-	j.pass(&passed)
 }

@@ -14,6 +14,7 @@ import (
 
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/world"
 )
 
 // recorder returns a function that runs one seed in a child, as Run does, but returns the recording instead of judging it.
@@ -24,11 +25,11 @@ func recorder(t *testing.T, options Options, test func(*Cluster)) func(seed uint
 	s := &supervisor{job: &job{Options: options, t: t}}
 	t.Cleanup(s.close)
 	return func(seed uint64) *recording.Recording {
-		r, _, err := s.run(seed)
+		r, err := s.run(trial{Plan: world.Plan{Seed: seed}, exact: options.Exact})
 		if err != nil {
 			t.Fatal(err)
 		}
-		return r
+		return r.recording
 	}
 }
 

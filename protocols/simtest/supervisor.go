@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,13 +27,6 @@ var (
 	startArgs             = slices.Clone(os.Args[1:])
 )
 
-// The files in a run's folder.
-const (
-	recordingFile = "recording"
-	outputFile    = "output"
-	inputsFile    = "inputs"
-)
-
 // A run is short, so it can afford a larger heap.
 const collectRarely = "GOGC=400"
 
@@ -41,75 +35,101 @@ var errStalled = errors.New("the run made no progress for 10 s, probably because
 // A supervisor runs each seed of a job in a child, which contains its panics, hangs, leaks and package-level state.
 type supervisor struct {
 	*job
-	host *exact.Host
+	host    *exact.Host // nil until a run needs it
+	hostErr error
+
+	ruledOut   map[string]bool // failures that don't recur with Plan.HaltAtSave
+	mutexRuns  int
+	mutexPlace string
 }
 
 func (s *supervisor) close() {
 	if s.host != nil {
 		s.host.Close()
+		s.host = nil
 	}
 }
 
-// run returns the recording of a seed, and the end of what the child printed.
-func (s *supervisor) run(seed uint64) (r *recording.Recording, output string, err error) {
+// run starts one child, and reads what it leaves.
+func (s *supervisor) run(t trial) (*result, error) {
 	if startDirErr != nil {
-		return nil, "", startDirErr
+		return nil, startDirErr
 	}
 	dir, err := os.MkdirTemp("", "simtest")
 	if err != nil {
-		return nil, "", err
+		return nil, err
 	}
 	defer os.RemoveAll(dir)
+	if err := t.writeScript(dir); err != nil {
+		return nil, err
+	}
+	status, stalled, err := s.runChild(t, dir)
+	if err != nil {
+		return nil, err
+	}
+	output, err := readTail(filepath.Join(dir, outputFile))
+	if err != nil {
+		return nil, err
+	}
+	stream, err := os.ReadFile(filepath.Join(dir, recordingFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, s.notReached(t, status, output)
+	}
+	notes, notesErr := os.ReadFile(filepath.Join(dir, notesFile))
+	if err := cmp.Or(err, notesErr); err != nil {
+		return nil, err
+	}
+	repeatInputs(filepath.Join(dir, inputsFile))
+	r, err := readRecording(string(stream), status, output, stalled)
+	if err != nil {
+		return nil, fmt.Errorf("cannot read the recording of seed %d: %w\n%s", t.Seed, err, output)
+	}
+	return &result{trial: t, recording: r, verdict: r.Check(), notes: world.ReadNotes(string(notes)), output: output}, nil
+}
+
+// runChild returns how a child ended. It ends one that has stalled.
+func (s *supervisor) runChild(t trial, dir string) (status string, stalled bool, err error) {
 	ctx, cancel := context.WithCancelCause(s.t.Context())
 	defer cancel(nil)
 	// A native child's own watchdog comes first, because it can name the line.
 	start, limit, slowdown := s.runNative, busyLimit+4*time.Second, time.Duration(3)
-	if s.Exact {
+	if t.exact {
 		if err := s.startHost(); err != nil {
-			return nil, "", err
+			return "", false, err
 		}
 		start, limit, slowdown = s.runExact, busyLimit, 30
 	}
 	setupLimit := limit + slowdown*time.Since(startTime) // this process has done the same setup
 	go watchFile(ctx, filepath.Join(dir, recordingFile), setupLimit, limit, cancel)
-	status, err := start(ctx, seed, dir)
-	stalled := context.Cause(ctx) == errStalled
-	if err != nil && !stalled {
-		return nil, "", err
+	status, err = start(ctx, t, dir)
+	if context.Cause(ctx) == errStalled {
+		s.close() // that has killed the host, if it ran the child
+		return "it hung", true, nil
 	}
-	if output, err = readTail(filepath.Join(dir, outputFile)); err != nil {
-		return nil, "", err
-	}
-	stream, err := os.ReadFile(filepath.Join(dir, recordingFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		if stalled {
-			status = "it hung"
-		}
-		return nil, "", s.notReached(status, output)
-	} else if err != nil {
-		return nil, "", err
-	}
-	repeatInputs(filepath.Join(dir, inputsFile))
-	r, err = world.Recover(string(stream), func(inCrash bool) recording.Event {
+	return status, false, err
+}
+
+// readRecording completes what a child recorded with what only its output shows.
+func readRecording(stream, status, output string, stalled bool) (*recording.Recording, error) {
+	r, err := world.Recover(stream, func(death world.Death) recording.Event {
 		if stalled {
 			return world.Abort("%v\n%s", errStalled, stacks.BusyLoop)
 		}
-		return causeOfDeath(status, output, inCrash)
+		return causeOfDeath(status, output, death)
 	})
 	if err != nil {
-		return nil, "", fmt.Errorf("cannot read the recording of seed %d: %w\n%s", seed, err, output)
+		return nil, err
 	}
 	if e, failed := lateFailure(output, stalled); failed && r.Failure() == nil {
-		r.End++
-		r.Steps = append(r.Steps, recording.Step{At: r.End, Kind: recording.Test, Events: []recording.Event{e}})
+		endWith(r, e)
 	}
 	quoteTestLog(r, output)
-	return r, output, nil
+	return r, nil
 }
 
-func (s *supervisor) notReached(status, output string) error {
+func (s *supervisor) notReached(t trial, status, output string) error {
 	advice := "The code before Run runs again for each seed, so it must hold no fixed port or file lock, and give subtests the same names."
-	if s.Exact {
+	if t.exact {
 		advice += "\nIn exact mode, it sees only the module's files, and the environment variables that start with " + exactEnvPrefix + "."
 	}
 	return fmt.Errorf("the child process ended (%s) before %s called Run.\n%s\n%s", status, s.t.Name(), advice, output)
@@ -132,16 +152,15 @@ func watchFile(ctx context.Context, path string, setupLimit, limit time.Duration
 }
 
 // command returns the arguments and the extra environment of a child that sees its folder as dir.
-func (s *supervisor) command(seed uint64, dir string) (args, env []string) {
+func (s *supervisor) command(t trial, dir string) (args, env []string) {
 	args = []string{"-test.run=" + runPattern(s.t.Name()), "-test.v", "-test.testlogfile=" + dir + "/" + inputsFile}
-	if coverage := testFlag("gocoverdir"); coverage != "" && !s.Exact {
+	if coverage := testFlag("gocoverdir"); coverage != "" && !t.exact {
 		args = append(args, "-test.gocoverdir="+coverage)
 	}
-	task := fmt.Sprintf(childFormat, s.t.Name(), seed, dir+"/"+recordingFile)
-	return append(args, userArgs(startArgs)...), []string{childVariable + "=" + task, "TMPDIR=" + dir}
+	return append(args, userArgs(startArgs)...), []string{childVariable + "=" + t.task(s.t.Name(), dir), "TMPDIR=" + dir}
 }
 
-func (s *supervisor) runNative(ctx context.Context, seed uint64, dir string) (status string, err error) {
+func (s *supervisor) runNative(ctx context.Context, t trial, dir string) (status string, err error) {
 	binary, err := os.Executable()
 	if err != nil {
 		return "", err
@@ -151,7 +170,7 @@ func (s *supervisor) runNative(ctx context.Context, seed uint64, dir string) (st
 		return "", err
 	}
 	defer output.Close()
-	args, env := s.command(seed, dir)
+	args, env := s.command(t, dir)
 	cmd := exec.CommandContext(ctx, binary, args...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = startDir, output, output
 	// By default, the race detector sleeps for a second at exit.
@@ -169,8 +188,8 @@ func (s *supervisor) runNative(ctx context.Context, seed uint64, dir string) (st
 const exactEnvPrefix = "SIMTEST_"
 
 func (s *supervisor) startHost() error {
-	if s.host != nil {
-		return nil
+	if s.host != nil || s.hostErr != nil {
+		return s.hostErr
 	}
 	slow := time.AfterFunc(5*time.Second, func() { fmt.Println("simtest: compiling for exact mode; the first time can take a minute") })
 	defer slow.Stop()
@@ -178,16 +197,17 @@ func (s *supervisor) startHost() error {
 	if err == nil {
 		s.host = host
 	}
+	s.hostErr = err
 	return err
 }
 
-func (s *supervisor) runExact(ctx context.Context, seed uint64, dir string) (status string, err error) {
-	args, env := s.command(seed, exact.RunDir)
+func (s *supervisor) runExact(ctx context.Context, t trial, dir string) (status string, err error) {
+	args, env := s.command(t, exact.RunDir)
 	env = append(env, collectRarely)
 	for _, variable := range slices.Sorted(slices.Values(startEnv)) {
 		if strings.HasPrefix(variable, exactEnvPrefix) {
 			env = append(env, variable)
 		}
 	}
-	return s.host.Run(ctx, exact.Request{Seed: seed, Args: args, Env: env, RunDir: dir, Output: filepath.Join(dir, outputFile)})
+	return s.host.Run(ctx, exact.Request{Seed: t.Seed, Args: args, Env: env, RunDir: dir, Output: filepath.Join(dir, outputFile)})
 }

@@ -8,6 +8,7 @@ import (
 // How long a run may make no progress, in real time.
 const (
 	tick         = 100 * time.Millisecond
+	mutexLimit   = 3 * tick         // while a goroutine waits for a mutex; a false alarm only costs a rerun in exact mode
 	blockedLimit = 2 * time.Second  // while no goroutine runs
 	busyLimit    = 10 * time.Second // otherwise
 )
@@ -16,7 +17,7 @@ const (
 // does not count, so that a suspended laptop or a debugger's breakpoint is not taken for a stall.
 func idleTimes(done <-chan struct{}, progress func() int64) iter.Seq[time.Duration] {
 	longGap := 5 * time.Second
-	if *seedFlag != 0 {
+	if *inProcessFlag {
 		longGap = 3 * tick
 	}
 	return func(yield func(time.Duration) bool) {

@@ -47,8 +47,8 @@ func (p *parser) followMessage(s *Step) {
 	s.Host = cmp.Or(s.Host, m.To)
 	switch {
 	case s.Kind == Retransmit:
-		if m.From != s.Host || m.Landed == Pending || p.Steps[m.Landed].Kind != Lose || m.Sent < p.processes[s.Host].started {
-			p.failf("%s can't retransmit m%d: it is not a lost message of this process", s.Host, s.Message)
+		if m.From != s.Host || m.Landed == Pending || p.Steps[m.Landed].Kind != Lose {
+			p.failf("%s can't retransmit m%d: it is not a lost message of this host", s.Host, s.Message)
 		}
 	case m.To != s.Host:
 		p.failf("m%d was sent to %s, not to %s", s.Message, m.To, s.Host)
@@ -60,18 +60,19 @@ func (p *parser) followMessage(s *Step) {
 }
 
 func (p *parser) followProcess(s *Step) {
-	if s.is("crash") || s.is("restart") {
+	if s.Is("crash") || s.Is("restart") {
 		s.Host = s.Fault.Groups[0][0]
 	}
 	if s.Host == "" || s.Kind == Lose {
 		return
 	}
-	state, starts := p.processes[s.Host], s.Kind == Start || s.is("restart")
+	state, starts := p.processes[s.Host], s.Kind == Start || s.Is("restart")
 	switch {
 	case s.Kind == Start && state.started != Pending:
 		p.failf("%s has already started", s.Host)
 	case s.Kind != Start && state.started == Pending:
 		p.failf("%s has not started yet", s.Host)
+	case s.Kind == Retransmit: // the kernel does this, even for a process that has crashed
 	case s.Kind == Refuse:
 		if state.running {
 			s.Reason = Closed
@@ -82,16 +83,17 @@ func (p *parser) followProcess(s *Step) {
 		p.failf("%s has crashed", s.Host)
 	case starts:
 		*state = process{started: len(p.Steps), running: true}
-	case s.is("crash"):
+	case s.Is("crash"):
 		state.running = false
 	}
 }
 
-func (s *Step) is(verb string) bool { return s.Fault != nil && s.Fault.Verb == verb }
+// Is reports whether the step applies a fault with this verb.
+func (s *Step) Is(verb string) bool { return s.Fault != nil && s.Fault.Verb == verb }
 
 // RunsCode reports whether the host's own code ran in the step, as opposed to its operating system or the network.
 func (s *Step) RunsCode() bool {
-	return s.Kind == Start || s.Kind == Receive || s.Kind == Wake || s.is("restart")
+	return s.Kind == Start || s.Kind == Receive || s.Kind == Wake || s.Is("restart")
 }
 
 func (s *Step) allows(k EventKind) bool {
@@ -100,7 +102,7 @@ func (s *Step) allows(k EventKind) bool {
 		return k.Ends()
 	case s.Kind == Retransmit:
 		return k == Send && len(s.Events) == 0
-	case s.Kind == Refuse || s.is("crash"):
+	case s.Kind == Refuse || s.Is("crash"):
 		return k == Send
 	}
 	return s.RunsCode()

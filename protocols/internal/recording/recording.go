@@ -57,10 +57,10 @@ const (
 	Start      StepKind = "start"      // Host starts for the first time
 	Receive    StepKind = "receive"    // Host receives Message
 	Wake       StepKind = "wake"       // Host acts without a known cause, usually a timer
-	Retransmit StepKind = "retransmit" // Host sends the lost Message again, as its only event; its process is running
+	Retransmit StepKind = "retransmit" // Host sends the lost Message again, as its only event, even if its process has crashed
 	Refuse     StepKind = "refuse"     // Message finds Host's process down, or its connection Closed; the events are sends (a reset)
 	Lose       StepKind = "lose"       // Message to Host is lost in flight, for Reason; no events
-	Inject     StepKind = "fault"      // Fault is applied; crash and restart set Host, and a crash's events are sends (resets)
+	Inject     StepKind = "fault"      // Fault is applied; crash and restart set Host, and a crash's events are sends (closes and resets)
 	Test       StepKind = "test"       // the test ends the run, on no host; the only event is a Fail, Panic or Abort
 )
 
@@ -129,6 +129,9 @@ const (
 	TCP      Role = "tcp"     // connect, accept or close
 	Reset    Role = "reset"
 )
+
+// IsData reports whether a message has the program's own data, as opposed to what opens, closes or maintains a connection.
+func (r Role) IsData() bool { return r == Request || r == Response || r == Error }
 
 // Pending is the step of something that had not happened when the recording ended.
 const Pending = -1

@@ -15,6 +15,7 @@ type Verdict struct {
 	Detail  string // further lines as they were recorded, such as a stack trace
 	Step    int    // index of the step that shows it, or Pending if it concerns the whole run
 	Ops     []int  // indexes of the operations that show a violation, in call order
+	Idle    bool   // the run is not checked only because nothing got through, which its faults may explain
 }
 
 // Check returns the run's earliest failure. Without one, it says whether the run checked anything.
@@ -33,8 +34,8 @@ func (r *Recording) Check() Verdict {
 		}
 		return v
 	}
-	if !slices.ContainsFunc(r.Messages, r.carriedData) {
-		return notChecked("no host received any data over the simulated network")
+	if !slices.ContainsFunc(r.Messages, r.CarriedData) {
+		return idle("no host received any data over the simulated network")
 	}
 	for _, h := range r.Hosts {
 		if !slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Kind == Start && s.Host == h.Name }) {
@@ -55,8 +56,9 @@ func (r *Recording) Failure() *Event {
 	return nil
 }
 
-func (r *Recording) carriedData(m Message) bool {
-	return m.Role != TCP && m.Role != Reset && m.Role != Control && m.Landed != Pending && r.Steps[m.Landed].Kind == Receive
+// CarriedData reports whether a message had the program's own data, and its receiver got it.
+func (r *Recording) CarriedData(m Message) bool {
+	return m.Role.IsData() && m.Landed != Pending && r.Steps[m.Landed].Kind == Receive
 }
 
 // CheckHistory checks the operations against the recording's consistency model. The check does not apply to a run without
@@ -74,13 +76,13 @@ func (r *Recording) CheckHistory() (v Verdict, applies bool) {
 	}
 	switch {
 	case len(r.Ops) > 0 && !succeeded:
-		return notChecked("no recorded operation succeeded" + lastError), true
+		return idle("no recorded operation succeeded" + lastError), true
 	case !reads:
 		return notChecked("no reads were recorded"), false
 	case !readsSucceeded:
-		return notChecked("no recorded read succeeded" + lastError), true
+		return idle("no recorded read succeeded" + lastError), true
 	case writes && !stored:
-		return notChecked("no recorded write succeeded, and every read found no value"), true
+		return idle("no recorded write succeeded, and every read found no value"), true
 	}
 	return newChecker(r).check(), true
 }
@@ -89,4 +91,10 @@ func holds() Verdict { return Verdict{Outcome: history.Holds, Step: Pending} }
 
 func notChecked(why string) Verdict {
 	return Verdict{Outcome: history.NotChecked, Title: "not checked", Text: why, Step: Pending}
+}
+
+func idle(why string) Verdict {
+	v := notChecked(why)
+	v.Idle = true
+	return v
 }

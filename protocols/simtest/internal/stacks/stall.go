@@ -12,10 +12,7 @@ const BusyLoop = "Simulated time advances only while every goroutine is blocked,
 	"A crashed host's loops keep running: end them when Node.Context is done."
 
 // Bubble returns what marks the stack traces of the calling goroutine's synctest bubble.
-func Bubble() string {
-	buf := make([]byte, 256)
-	return bubbleOf(string(buf[:runtime.Stack(buf, false)]))
-}
+func Bubble() string { return bubbleOf(ownHeader()) }
 
 func bubbleOf(stack string) string {
 	_, id, _ := strings.Cut(header(stack), "synctest bubble ")
@@ -27,30 +24,41 @@ func header(stack string) string {
 	return line
 }
 
-// Stall explains why time does not advance in a bubble: one line, then advice and a stack trace. busy reports that a goroutine is
-// still working, so the stall may yet end.
-func Stall(bubble string) (text string, busy bool) {
+// A Cause is why time does not advance.
+type Cause int
+
+// The causes of a stall.
+const (
+	Busy    Cause = iota // a goroutine is still working, so the stall may yet end
+	Mutex                // a goroutine waits for one, and nothing else is in the way
+	Outside              // a goroutine waits for something outside the run
+)
+
+func mutexStates() []string { return []string{"sync.Mutex", "sync.RWMutex"} }
+
+// Stall explains why time does not advance in a bubble: one line, then advice and a stack trace.
+func Stall(bubble string) (text string, cause Cause) {
 	all := slices.DeleteFunc(strings.Split(dump(), "\n\n"), func(g string) bool { return bubbleOf(g) != bubble })
 	if g := inState(all, "running", "runnable", "syscall", "GC "); g != "" {
-		return at(g) + "the run made no progress for 10 s, probably because of a busy loop\n" + BusyLoop + "\n" + g, true
+		return at(g) + "the run made no progress for 10 s, probably because of a busy loop\n" + BusyLoop + "\n" + g, Busy
 	}
 	if g := inState(all, "IO wait"); g != "" {
 		if UserLine(g) == "" {
 			g = cmp.Or(httpCaller(all), g)
 		}
 		return at(g) + "simulated time stopped, because a goroutine is blocked on a real socket or pipe\n" +
-			"Connect with Node.DialContext or Node.HTTPClient, and listen with Node.Listen.\n" + g, false
+			"Connect with Node.DialContext or Node.HTTPClient, and listen with Node.Listen.\n" + g, Outside
 	}
-	if g := inState(all, "sync.Mutex", "sync.RWMutex"); g != "" {
+	if g := inState(all, mutexStates()...); g != "" {
 		return at(g) + "simulated time stopped, because a goroutine waits for a mutex\n" +
 			"The code may be correct: the default mode can't run a contended mutex that is held across I/O or a sleep.\n" +
-			"Set Options.Exact or pass -simtest.exact, which can. But first check that this is no deadlock: exact mode reports none.\n" + g, false
+			"Exact mode can: see Options.Exact.\n" + g, Mutex
 	}
 	if g := inState(all, ""); g != "" {
 		return at(g) + "simulated time stopped, because a goroutine waits for a channel or WaitGroup from outside the run\n" +
-			"Create it inside the function given to Run, and use Node.Context instead of t.Context. Or set Options.Exact.\n" + g, false
+			"Create it inside the function given to Run, and use Node.Context instead of t.Context. Or set Options.Exact.\n" + g, Outside
 	}
-	return "the run made no progress for 10 s\n" + BusyLoop, true
+	return "the run made no progress for 10 s\n" + BusyLoop, Busy
 }
 
 func dump() string {

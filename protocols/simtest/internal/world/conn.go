@@ -45,9 +45,12 @@ type conn struct {
 	early    map[int]*segment // by sequence number
 	received int              // segments
 	buf      []byte
+	probeAt  engine.Time // when the next keepalive is due
+	probes   int         // keepalives in a row without a response
 
 	established, eof, writeClosed, closed bool
 	err                                   error // why the connection has ended
+	errReported                           bool
 	readDeadline, writeDeadline           time.Time
 	failures                              throttle
 }
@@ -64,6 +67,7 @@ func (c *conn) reverse() *conn {
 func (p *Process) adopt(c *conn) *conn {
 	c.process, c.changed.L, c.early = p, &p.w.mu, map[int]*segment{}
 	c.random = engine.Stream(p.w.Seed, streamReads, uint64(p.host.index), uint64(c.local.Port)<<16|uint64(c.remote.Port))
+	c.heard()
 	p.conns = append(p.conns, c)
 	return c
 }
@@ -79,6 +83,7 @@ func (c *conn) enqueue(s *segment) {
 
 func (c *conn) delivered() {
 	c.inFlight--
+	c.heard() // the acknowledgment
 	c.release()
 }
 
@@ -93,6 +98,8 @@ func (c *conn) receive(s *segment) {
 	switch {
 	case s.kind == refusal:
 		c.fail(syscall.ECONNREFUSED)
+	case s.kind == reset && c.eof:
+		c.fail(syscall.EPIPE)
 	case s.kind == reset:
 		c.fail(syscall.ECONNRESET)
 	case c.closed && s.kind == data:
@@ -100,6 +107,7 @@ func (c *conn) receive(s *segment) {
 	case !c.closed:
 		c.established, c.eof, c.buf = true, s.kind == fin, append(c.buf, s.data...)
 		c.received++
+		c.heard()
 		if next := c.early[c.received]; next != nil {
 			delete(c.early, c.received)
 			c.w.schedule(c.w.now(), func() { c.w.arrive(next) })
@@ -182,12 +190,18 @@ func (c *conn) Read(p []byte) (int, error) {
 			}
 			c.consume(copy(p, c.buf[:n]))
 			return n, nil
-		case c.eof:
+		case c.eof || c.errReported:
 			return 0, io.EOF
 		case c.err != nil:
-			return 0, c.opError("read", c.err)
+			return 0, c.report("read")
 		}
 	}
+}
+
+// report returns the error that ended the connection. As on Linux, later reads get EOF, and later writes EPIPE.
+func (c *conn) report(op string) error {
+	c.errReported = true
+	return c.opError(op, c.err)
 }
 
 func (c *conn) consume(n int) {
@@ -204,10 +218,10 @@ func (c *conn) Write(p []byte) (int, error) {
 		switch err := c.unusable(c.writeDeadline); {
 		case err != nil:
 			return 0, c.opError("write", err)
-		case c.writeClosed:
+		case c.writeClosed || c.errReported:
 			return 0, c.opError("write", syscall.EPIPE)
 		case c.err != nil:
-			return 0, c.opError("write", c.err)
+			return 0, c.report("write")
 		case len(p) == 0:
 			return 0, nil
 		case c.unread >= window:
@@ -231,6 +245,9 @@ func (c *conn) Write(p []byte) (int, error) {
 func (c *conn) change(op string, f func()) error {
 	c.w.mu.Lock()
 	defer c.w.mu.Unlock()
+	if c.process.crashed() { // an error here would often end the whole test, in code that expects none
+		return nil
+	}
 	if c.closed {
 		return c.opError(op, net.ErrClosed)
 	}
@@ -249,17 +266,17 @@ func (c *conn) shutDown() {
 // CloseWrite is as in [net.TCPConn].
 func (c *conn) CloseWrite() error { return c.change("close", c.shutDown) }
 
-func (c *conn) Close() error {
-	return c.change("close", func() {
-		if len(c.buf) > 0 { // as on Linux, the peer learns that its data was not read
-			c.abort()
-		}
-		c.shutDown()
-		c.closed = true
-		c.consume(len(c.buf))
-		c.discardEarly()
-		c.release()
-	})
+func (c *conn) Close() error { return c.change("close", c.close) }
+
+func (c *conn) close() {
+	if len(c.buf) > 0 { // as on Linux, the peer learns that its data was not read
+		c.abort()
+	}
+	c.shutDown()
+	c.closed = true
+	c.consume(len(c.buf))
+	c.discardEarly()
+	c.release()
 }
 
 func (c *conn) LocalAddr() net.Addr  { return c.local }

@@ -18,6 +18,7 @@ func (p *Process) Dial(ctx context.Context, network, address string) (net.Conn, 
 	p.w.mu.Lock()
 	defer p.w.mu.Unlock()
 	if p.crashed() {
+		p.checkStaleUse()
 		p.slowDown(&p.dials)
 		return nil, &net.OpError{Op: "dial", Net: network, Err: p.crashError()}
 	}
@@ -35,6 +36,7 @@ func (p *Process) Dial(ctx context.Context, network, address string) (net.Conn, 
 	for !c.established && c.err == nil && ctx.Err() == nil {
 		c.changed.Wait()
 	}
+	p.freeze()
 	if c.established {
 		return c, nil
 	}

@@ -1,22 +1,26 @@
 package world
 
 import (
-	"errors"
 	"fmt"
 	"slices"
-	"time"
 
-	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
 )
 
-// Do applies a fault, and returns once the hosts have reacted to it.
+// Do applies a fault, and returns once the hosts have reacted to it. A crash at a Save first waits for that Save.
 func (w *World) Do(line string) error {
+	line, point, err := cutSavePoint(line)
+	if err != nil {
+		return err
+	}
 	w.mu.Lock()
 	f, err := recording.ParseFault(line, w.names)
 	w.mu.Unlock()
-	if err != nil {
+	switch {
+	case err != nil:
 		return err
+	case point != nil:
+		return w.crashAtSave(f, point)
 	}
 	return w.inject(f)
 }
@@ -26,13 +30,22 @@ func (w *World) inject(f *recording.Fault) error {
 	w.mu.Lock()
 	w.schedule(w.now(), func() {
 		err := w.apply(f)
-		w.schedule(w.now(), func() {
-			w.Recorder.heartbeat(w.now()) // tells Recover that the reaction is over
-			result <- err
-		})
+		w.afterReaction(func() { result <- err })
 	})
 	w.mu.Unlock()
 	return <-result
+}
+
+// afterReaction calls f once the hosts have reacted to the current step.
+func (w *World) afterReaction(f func()) {
+	w.schedule(w.now(), func() {
+		w.Recorder.heartbeat(w.now()) // tells Recover that the reaction is over
+		f()
+	})
+}
+
+func hostFault(verb string, h *host) *recording.Fault {
+	return &recording.Fault{Verb: verb, Groups: [][]string{{h.Name}}}
 }
 
 func (w *World) named(names []string) []*host {
@@ -94,63 +107,4 @@ func (w *World) rewire(f *recording.Fault) {
 			n.loss = *f.Loss
 		}
 	}
-}
-
-// RandomFaults injects and repairs one fault after another, for d. The faults and their times depend only on the seed and the hosts.
-func (w *World) RandomFaults(d time.Duration) error {
-	w.mu.Lock()
-	r, hosts := engine.Stream(w.faults.Uint64(), 0, 0, 0), slices.Clone(w.names)
-	w.mu.Unlock()
-	switch {
-	case d < time.Millisecond:
-		return fmt.Errorf("RandomFaults(%v) is too short; give a duration such as 10*time.Second", d)
-	case len(hosts) == 0:
-		return errors.New("RandomFaults has no hosts to act on; call Server and Client first")
-	}
-	// Most faults outlast a timeout of a few hundred milliseconds, and some a longer one. A short run still has a fault.
-	left, usual := d, min(1700*time.Millisecond, d/2)
-	wait := func(longest time.Duration) {
-		pause := min(longest/1000*time.Duration(100+r.IntN(900)), left)
-		time.Sleep(pause)
-		left -= pause
-	}
-	for wait(usual); left > 0; wait(usual) {
-		fault, repair := randomFault(&r, hosts)
-		refused := w.inject(fault) != nil // the test has crashed that host, so it stays down
-		if r.IntN(6) == 0 {
-			wait(d * 2 / 3)
-		} else {
-			wait(usual)
-		}
-		if !refused {
-			_ = w.inject(repair) // it fails only if the test has already restarted the host
-		}
-	}
-	return nil
-}
-
-func randomFault(r *engine.Rand, hosts []recording.Host) (fault, repair *recording.Fault) {
-	var all, servers []string // in random order
-	for _, h := range hosts {
-		if all = slices.Insert(all, r.IntN(len(all)+1), h.Name); !h.Client {
-			servers = slices.Insert(servers, r.IntN(len(servers)+1), h.Name)
-		}
-	}
-	action := func(verb string, groups ...[]string) *recording.Fault {
-		return &recording.Fault{Verb: verb, Groups: groups}
-	}
-	heal := action("heal", nil)
-	switch kind := r.IntN(10); {
-	case kind < 3 && len(servers) > 0:
-		return action("crash", servers[:1]), action("restart", servers[:1])
-	case kind < 7 && len(servers) > 1:
-		minority := 1 + r.IntN(len(servers)/2)
-		slices.Sort(servers[:minority])
-		slices.Sort(servers[minority:])
-		return action("partition", servers[:minority], servers[minority:]), heal
-	case kind < 8 && len(servers) > 0 && len(all) > 1: // requests arrive, but responses don't
-		others := slices.DeleteFunc(all, func(name string) bool { return name == servers[0] })
-		return action("cut", []string{servers[0], others[0]}), heal
-	}
-	return action("isolate", all[:1]), heal
 }

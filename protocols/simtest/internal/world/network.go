@@ -81,6 +81,8 @@ const (
 	fin     segmentKind = "close"
 	reset   segmentKind = "reset"
 	refusal segmentKind = "connection refused"
+
+	keepalive segmentKind = "keepalive" // only one that will be answered with a reset is sent
 )
 
 // A segment is everything that one step wrote to one connection, or a control packet.
@@ -122,6 +124,7 @@ func (w *World) flush() {
 		c.unsent = nil
 	}
 	w.network.writers = w.network.writers[:0]
+	w.receiver = nil
 	w.Recorder.closeStep(w.now())
 }
 
@@ -224,7 +227,7 @@ func (w *World) lose(s *segment, why recording.Reason) {
 // arrive hands a segment to its destination's operating system.
 func (w *World) arrive(s *segment) {
 	h, c := s.from.peerHost, s.from.peer
-	alive := c != nil && c.err == nil && !c.process.crashed()
+	alive := c != nil && c.err == nil // which an orphan can be
 	switch {
 	case h.silent:
 		w.lose(s, recording.MachineDown)
@@ -237,6 +240,9 @@ func (w *World) arrive(s *segment) {
 		defer w.flush()
 	default:
 		w.Recorder.step(w.now(), recording.Step{Kind: recording.Receive, Host: h.Name, Message: s.id})
+	}
+	if alive && s.kind == data && !c.closed {
+		w.receiver = h
 	}
 	s.from.delivered()
 	switch {

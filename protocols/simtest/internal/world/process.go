@@ -4,15 +4,14 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"net"
 	"runtime/debug"
-	"slices"
-	"time"
+	"runtime/pprof"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/stacks"
 )
 
 type host struct {
@@ -23,6 +22,8 @@ type host struct {
 	silent   bool     // its machine is down too
 	starts   uint64
 	disk     map[string][]byte
+	hasSaved bool
+	orphans  []*conn // of crashed processes; the kernel still delivers what they wrote
 	lastPort int
 }
 
@@ -35,6 +36,7 @@ func (h *host) addr(port int) *net.TCPAddr {
 type Process struct {
 	w         *World
 	host      *host
+	id        string // see stacks.ProcessID
 	ctx       context.Context
 	cancel    context.CancelFunc
 	random    engine.Rand
@@ -43,6 +45,9 @@ type Process struct {
 	listeners map[int]*listener
 	conns     []*conn // those whose peer would have to learn of a crash
 	dials     throttle
+
+	crashedAtSave bool
+	lostSave      bool // it has called Save since then
 }
 
 // AddHost adds a host, which starts as soon as the caller blocks.
@@ -70,9 +75,11 @@ func (w *World) boot(h *host) {
 		w: w, host: h, disk: h.disk, shown: map[string]string{}, listeners: map[int]*listener{},
 		random: engine.Stream(w.Seed, streamProcess, uint64(h.index), h.starts),
 	}
-	p.ctx, p.cancel = context.WithCancel(context.Background())
 	h.process, h.silent, h.starts = p, false, h.starts+1
+	p.id = stacks.ProcessID(h.Name, int(h.starts))
+	p.ctx, p.cancel = context.WithCancel(stacks.WithProcess(p.id))
 	go func() {
+		pprof.SetGoroutineLabels(p.ctx)
 		defer func() {
 			if value := recover(); value != nil {
 				p.Record(Panicked(fmt.Sprint("panic: ", value), string(debug.Stack())))
@@ -80,51 +87,6 @@ func (w *World) boot(h *host) {
 		}()
 		h.main(p)
 	}()
-}
-
-func (w *World) crash(h *host, silent bool) {
-	p := h.process
-	h.process, h.silent, h.disk = nil, silent, maps.Clone(h.disk)
-	for _, c := range slices.Clone(p.conns) {
-		if !silent {
-			c.enqueue(&segment{kind: reset})
-		}
-		c.fail(p.crashError())
-	}
-	w.flush()
-	p.cancel()
-}
-
-func (p *Process) crashed() bool { return p.host.process != p }
-
-// CrashMark is in the text of every error that a process gets because it has crashed.
-const CrashMark = "simtest crashed"
-
-func (p *Process) crashError() error {
-	return fmt.Errorf("%w (%s %s)", net.ErrClosed, CrashMark, p.host.Name)
-}
-
-// A throttle counts the calls that have failed in one instant.
-type throttle struct {
-	at    engine.Time
-	calls int
-}
-
-// slowDown keeps a crashed process's retry loop from spinning, which would stop time. The first calls fail at once, because their
-// callers may hold a mutex, and sleeping with it would stop time too.
-func (p *Process) slowDown(t *throttle) {
-	const burst = 100
-	if !p.crashed() {
-		return
-	}
-	if now := p.w.now(); t.at != now {
-		*t = throttle{at: now}
-	}
-	if t.calls++; t.calls > burst {
-		p.w.mu.Unlock()
-		defer p.w.mu.Lock()
-		time.Sleep(time.Minute)
-	}
 }
 
 // Name returns the host's name.
@@ -142,22 +104,6 @@ func (p *Process) Uint64() uint64 {
 	return p.random.Uint64()
 }
 
-// Save stores a copy of value, or deletes the key if value is nil.
-func (p *Process) Save(key string, value []byte) {
-	p.w.mu.Lock()
-	defer p.w.mu.Unlock()
-	if p.disk[key] = slices.Clone(value); value == nil {
-		delete(p.disk, key)
-	}
-}
-
-// Load returns a copy of what was saved, or nil.
-func (p *Process) Load(key string) []byte {
-	p.w.mu.Lock()
-	defer p.w.mu.Unlock()
-	return slices.Clone(p.disk[key])
-}
-
 // Record adds an event to the recording. It returns the ID of the operation that a read or write begins.
 func (p *Process) Record(e recording.Event) int {
 	p.w.mu.Lock()
@@ -167,6 +113,7 @@ func (p *Process) Record(e recording.Event) int {
 
 func (p *Process) record(e recording.Event) int {
 	if p.crashed() {
+		p.checkStaleUse()
 		return 0
 	}
 	switch e.Kind {

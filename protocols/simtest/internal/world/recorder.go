@@ -30,6 +30,7 @@ type Recorder struct {
 	host   string      // whose step is open, if any
 	events int         // in that step
 	ended  bool
+	muted  bool // only Interrupt and finish are recorded
 	err    error
 }
 
@@ -50,7 +51,16 @@ func (r *Recorder) Err() error { return r.err }
 func (r *Recorder) Progress() int64 { return r.written.Load() }
 
 // Interrupt ends the recording with a failure.
-func (r *Recorder) Interrupt(e recording.Event) { r.event(0, "", e) }
+func (r *Recorder) Interrupt(e recording.Event) {
+	r.setMuted(false)
+	r.event(0, "", e)
+}
+
+func (r *Recorder) setMuted(muted bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.muted = muted
+}
 
 func (r *Recorder) hasEnded() bool {
 	r.mu.Lock()
@@ -58,13 +68,22 @@ func (r *Recorder) hasEnded() bool {
 	return r.ended
 }
 
+// isOver reports whether what the hosts do no longer counts.
+func (r *Recorder) isOver() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.ended || r.muted
+}
+
 // update runs f under the lock, unless the recording has ended or now reaches a limit.
 func (r *Recorder) update(now engine.Time, f func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if r.ended || r.muted {
+		return
+	}
 	r.clock = max(r.clock, min(now, recording.TimeMax))
 	switch {
-	case r.ended:
 	case max(r.clock, r.last+1) == recording.TimeMax:
 		r.add("", Abort("the run reached the limit of one simulated hour; the function given to Run must return before then"))
 	case int(r.written.Load())+len(r.buf) > recording.BytesMax-reserve:
@@ -121,7 +140,11 @@ func (r *Recorder) heartbeat(now engine.Time) {
 	r.update(now, func() { r.buf = fmt.Appendf(r.buf, "#%v\n", now); r.flush() })
 }
 
-func (r *Recorder) finish(now engine.Time) { r.update(now, r.end) }
+func (r *Recorder) finish(now engine.Time) {
+	r.update(now, r.end)
+	r.setMuted(false)
+	r.update(0, r.end) // if it was muted
+}
 
 // begin gives each step a distinct microsecond, so that a player can't order two of them differently.
 func (r *Recorder) begin(s recording.Step) {
@@ -175,30 +198,4 @@ func Failure(kind recording.EventKind, text string) recording.Event {
 // Abort returns the event for a run that the simulator can't continue.
 func Abort(format string, args ...any) recording.Event {
 	return Failure(recording.Abort, fmt.Sprintf(format, args...))
-}
-
-// Recover reads what a Recorder wrote. If its process died before the end, the recording ends with the event that death returns.
-// inCrash says that it died while a crashed host's goroutines reacted to their crash.
-func Recover(stream string, death func(inCrash bool) recording.Event) (*recording.Recording, error) {
-	r, ended, err := recording.ParsePartial(stream)
-	if err != nil || ended {
-		return r, err
-	}
-	whole := stream[:strings.LastIndexByte(stream, '\n')+1]
-	var rest strings.Builder
-	resumed := &Recorder{out: &rest, done: make(chan struct{}), last: r.End}
-	lastLine := whole[strings.LastIndexByte(strings.TrimSuffix(whole, "\n"), '\n')+1:]
-	inCrash := false
-	if clock, ok := strings.CutPrefix(lastLine, "#"); ok {
-		if resumed.clock, err = engine.ParseTime(strings.TrimSpace(clock)); err != nil {
-			return nil, err
-		}
-	} else if n := len(r.Steps); n > 0 {
-		last := &r.Steps[n-1]
-		if inCrash = last.Fault != nil && last.Fault.Verb == "crash"; lastLine != "\n" && last.RunsCode() {
-			resumed.host, resumed.events = last.Host, len(last.Events)
-		}
-	}
-	resumed.add(resumed.host, death(inCrash))
-	return recording.Parse(whole + rest.String())
 }

@@ -7,6 +7,7 @@ package world
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"runtime/debug"
 	"slices"
 	"sync"
@@ -26,15 +27,27 @@ const (
 	streamLink
 	streamReads
 	streamProcess
+	streamSaves
 )
 
 // FailedOutside is the message of the failure that is recorded when [Config.Failed] returns true.
 const FailedOutside = "the test reported an error through testing.T"
 
+// A Plan is what differs between the runs of one test.
+type Plan struct {
+	Seed   uint64
+	Script Script // if it is not nil, RandomFaults applies it instead of drawing faults
+
+	// Go can't end a crashed process's goroutines. These two keep more of them from running on, but may leave their mutexes locked.
+	HaltAtSave bool // after a crash at a Save, a Save that has no effect ends its goroutine
+	Freeze     bool // a crashed process's network calls block forever instead of failing
+}
+
 // Config is what a run depends on.
 type Config struct {
-	Seed     uint64
+	Plan
 	Recorder *Recorder
+	Notes    io.Writer                                         // for what a recording has no place for; may be nil
 	Settle   func()                                            // returns when all other goroutines are blocked
 	Failed   func() bool                                       // reports a failure that the world can't see
 	Label    func(port int, data []byte) (name, detail string) // may be nil
@@ -52,6 +65,10 @@ type World struct {
 	tasks    []task // the next one is last
 	network  network
 	faults   engine.Rand
+	calls    int   // of RandomFaults
+	saves    saves // what crashes at a Save need
+	receiver *host // whose program is handling a message in the current step, or nil
+	reached  map[string]bool
 	ops      int
 	finished bool // the test's function has ended
 	returned bool // by returning
@@ -64,10 +81,13 @@ type task struct {
 
 // New returns a world without hosts, at time 0.
 func New(c Config) *World {
-	return &World{
+	w := &World{
 		Config: c, start: time.Now(), kick: make(chan struct{}, 1),
 		network: newNetwork(), faults: engine.Stream(c.Seed, streamFaults, 0, 0),
+		saves: saves{sites: map[saveSite]int{}}, reached: map[string]bool{},
 	}
+	w.schedule(keepaliveIdle, w.keepAlive)
+	return w
 }
 
 // Run simulates until test returns or the run fails. It leaves the hosts' goroutines blocked where they are.
@@ -160,6 +180,14 @@ func (w *World) Fail(e recording.Event) {
 	defer w.mu.Unlock()
 	w.Recorder.event(w.now(), w.Recorder.openHost(), e)
 	w.wake()
+}
+
+// Mute lets the hosts run on, but leaves all that they do from now on out of the recording, which will end at the current time.
+func (w *World) Mute() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.flush()
+	w.Recorder.setMuted(true)
 }
 
 // Misuse returns the event for an invalid call, with the line of the user's code that made it.

@@ -37,7 +37,7 @@ func record(t *testing.T, seed uint64, test func(*World)) *recording.Recording {
 			}
 		}()
 		synctest.Test(t, func(*testing.T) {
-			w := New(Config{Seed: seed, Recorder: recorder, Settle: synctest.Wait, Failed: t.Failed})
+			w := New(Config{Plan: Plan{Seed: seed}, Recorder: recorder, Settle: synctest.Wait, Failed: t.Failed})
 			w.Run(func() { test(w) })
 		})
 	}()
@@ -85,8 +85,11 @@ func TestConnectionErrorsFollowLinux(t *testing.T) {
 		"process down":             {[]string{"crash b"}, dial, syscall.ECONNREFUSED, 0},
 		"machine down":             {[]string{"crash b silent=true"}, dial, syscall.ETIMEDOUT, 127 * time.Second},
 		"connect across a cut":     {[]string{"cut a b"}, dial, syscall.ECONNREFUSED, 7 * time.Second},
-		"peer exits":               {[]string{"crash b"}, read, syscall.ECONNRESET, 0},
-		"peer exits while cut off": {[]string{"isolate b", "crash b"}, read, syscall.ECONNRESET, 5 * time.Second},
+		"peer exits":               {[]string{"crash b"}, read, io.EOF, 0},
+		"peer exits while cut off": {[]string{"isolate b", "crash b"}, read, io.EOF, 6200 * time.Millisecond},
+		"idle peer has rebooted":   {[]string{"crash b silent=true", "restart b"}, read, syscall.ECONNRESET, 15 * time.Second},
+		"idle peer stays down":     {[]string{"crash b silent=true"}, read, syscall.ETIMEDOUT, 150 * time.Second},
+		"idle link loses all":      {[]string{"link b a loss=100%"}, read, syscall.ETIMEDOUT, 150 * time.Second},
 		"peer has rebooted":        {[]string{"crash b silent=true", "restart b"}, ask, syscall.ECONNRESET, 0},
 		"nothing arrives":          {[]string{"link a b loss=100%"}, ask, syscall.ETIMEDOUT, 924600 * time.Millisecond},
 		"slow link":                {[]string{"link a b latency=1s both=true"}, dial, syscall.ECONNREFUSED, 2 * time.Second},
@@ -98,11 +101,19 @@ func TestConnectionErrorsFollowLinux(t *testing.T) {
 			do(w, c.faults...)
 			time.AfterFunc(5*time.Second, func() { do(w, "heal") })
 			began := time.Now()
-			if err := c.act(a, conn); !errors.Is(err, c.want) || time.Since(began).Round(100*time.Millisecond) != c.after {
+			if err := c.act(a, conn); !errors.Is(err, c.want) || !about(time.Since(began), c.after) {
 				t.Errorf("%s: got %v after %v, want %v after %v", name, err, time.Since(began), c.want, c.after)
 			}
 		})
 	}
+}
+
+// about allows for latency and, from 15 s on, for the tick of the keepalive timer.
+func about(got, want time.Duration) bool {
+	if want == 15*time.Second || want == 150*time.Second {
+		return got >= want-100*time.Millisecond && got < want+1100*time.Millisecond
+	}
+	return got.Round(100*time.Millisecond) == want
 }
 
 func TestAnAbandonedRequestStillArrives(t *testing.T) {
@@ -133,7 +144,8 @@ func TestAnAbandonedRequestStillArrives(t *testing.T) {
 	}
 }
 
-// Every host streams random bytes through echo servers. Whatever the faults, what comes back is a prefix, and is whole at EOF.
+// Every host streams random bytes through echo servers. Whatever the faults, what comes back is a prefix. At EOF it is whole,
+// unless the server has crashed.
 func TestStreamsHaveNoGapsUnderRandomFaults(t *testing.T) {
 	var whole, broken atomic.Int64
 	names := []string{"a", "b", "c"}
@@ -156,10 +168,12 @@ func TestStreamsHaveNoGapsUnderRandomFaults(t *testing.T) {
 			return
 		}
 		c.(*conn).CloseWrite()
-		switch got, err := io.ReadAll(c); {
-		case !bytes.HasPrefix(sent, got) || err == nil && len(got) < len(sent):
+		got, err := io.ReadAll(c)
+		cutShort := len(got) < len(sent)
+		switch {
+		case !bytes.HasPrefix(sent, got) || err == nil && cutShort && !p.w.HasCrashed(c.(*conn).peer.process.id):
 			t.Errorf("sent %s, but got %s, %v", sent, got, err)
-		case err == nil:
+		case !cutShort:
 			whole.Add(1)
 		default:
 			broken.Add(1)

@@ -1,0 +1,125 @@
+package simtest
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/history"
+	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/world"
+)
+
+// A trial says how to run a seed once.
+type trial struct {
+	world.Plan
+	exact    bool
+	forMutex bool // exact only because the default mode stopped on a mutex, so it must still report a deadlock
+}
+
+// A result is what a trial gave.
+type result struct {
+	trial
+	recording *recording.Recording
+	verdict   recording.Verdict
+	notes     world.Notes
+	output    string // the end of what the child printed
+}
+
+var numbers = regexp.MustCompile(`[0-9a-f-]*\d[0-9a-f-]*`)
+
+// failure is the same for two runs that failed in the same way, whatever their IDs and times. It is "" without a failure.
+func (r *result) failure() string {
+	switch v := r.verdict; {
+	case v.Outcome != history.Violated:
+		return ""
+	case len(v.Ops) > 0: // the text depends on which operations show it
+		return v.Title
+	}
+	return r.verdict.Title + ": " + numbers.ReplaceAllString(r.verdict.Text, "N")
+}
+
+func (s *supervisor) mustCheck(seed uint64) *result {
+	s.t.Helper()
+	r, err := s.check(seed)
+	if err != nil {
+		s.t.Fatalf("simtest: %v", err)
+	}
+	return r
+}
+
+// check returns a seed's result, without the failures that are the simulator's doing.
+//
+// After a crash at a Save, the goroutine that called it runs on, although its later saves are void. If the test counts them in shared
+// memory, it then fails on correct code. So such a failure stands only if it also occurs when those goroutines end at their void Save.
+// That is not the default, because they may leave a mutex locked.
+func (s *supervisor) check(seed uint64) (*result, error) {
+	r, err := s.complete(trial{Plan: world.Plan{Seed: seed}, exact: s.Exact})
+	if err != nil || r.failure() == "" || !r.notes.LostSave {
+		return r, err
+	}
+	halting := r.trial
+	halting.HaltAtSave = true
+	halted, err := s.complete(halting)
+	if err != nil {
+		return nil, err
+	}
+	passed := halted.verdict.Outcome == history.Holds || halted.verdict.Idle
+	switch {
+	case halted.failure() != "" && halted.exact == r.exact:
+		return halted, nil
+	case !passed || s.recurs(r.failure(), halting):
+		return r, nil
+	}
+	return halted, nil
+}
+
+// recurs reports whether some seed has this failure. One rerun can't rule it out, because Go's scheduler differs between runs.
+func (s *supervisor) recurs(failure string, t trial) bool {
+	if s.ruledOut[failure] {
+		return false
+	}
+	for t.Seed = 1; t.Seed <= defaultRuns; t.Seed++ {
+		if r, err := s.complete(t); err == nil && r.failure() == failure {
+			return true
+		}
+	}
+	if s.ruledOut == nil {
+		s.ruledOut = map[string]bool{}
+	}
+	s.ruledOut[failure] = true
+	return false
+}
+
+// complete runs a trial, and runs it again in another way if the simulator could not finish it.
+func (s *supervisor) complete(t trial) (*result, error) {
+	r, err := s.run(t)
+	switch {
+	case err != nil || r.verdict.Outcome == history.Violated:
+		return r, err
+	case r.notes.MutexStall && !t.exact:
+		if err := s.startHost(); err != nil {
+			e := r.recording.Failure()
+			*e = world.Abort("%s\nThe seed could not rerun in exact mode: %s\n%s", e.Name, strings.TrimSpace(err.Error()), e.Text)
+			r.verdict = r.recording.Check()
+			return r, nil
+		}
+		s.mutexRuns++
+		s.mutexPlace, _, _ = strings.Cut(r.verdict.Text, ": ")
+		t.exact, t.forMutex = true, true
+	case strings.HasPrefix(r.verdict.Text, crashedHostExit) && !t.Freeze:
+		t.Freeze = true
+	default:
+		return r, nil
+	}
+	return s.complete(t)
+}
+
+// remarks returns what a passing test should know about how its seeds ran.
+func (s *supervisor) remarks() []string {
+	if s.mutexRuns == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("%s stopped on a mutex (%s), and reran in exact mode", say.Count(s.mutexRuns, "run", "runs"), s.mutexPlace)}
+}

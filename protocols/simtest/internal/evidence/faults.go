@@ -1,0 +1,196 @@
+package evidence
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/world"
+)
+
+// A link is one direction between two hosts: from, then to.
+type link [2]string
+
+// A fault is one that a run has injected. Repairs are not faults.
+type fault struct {
+	met    bool // it lost, delayed or cut short a message of the program, or an attempt to connect
+	atSave bool
+}
+
+// A faultTracker follows a recording, and knows which faults are in force after each step.
+type faultTracker struct {
+	*recording.Recording
+	all       []*fault
+	lastCrash map[string]*fault // by host, even if it has restarted
+	down      map[string]bool
+	cut       map[link]bool
+	lastCut   map[link]*fault // even if it has healed, since a message sent before that is still lost
+	degraded  map[link]*fault // by link or set
+	changed   engine.Time     // when a host or a cut last did
+	restarts  int
+
+	unanswered map[link]bool   // the last data between the two was a request in this direction
+	answers    map[string]bool // the host has responded to some request, so it is expected to
+	saving     map[string]bool // the host is about to crash at a Save
+}
+
+func newFaultTracker(r *recording.Recording) *faultTracker {
+	return &faultTracker{
+		Recording: r, lastCrash: map[string]*fault{}, down: map[string]bool{}, cut: map[link]bool{}, lastCut: map[link]*fault{},
+		degraded: map[link]*fault{}, unanswered: map[link]bool{}, answers: map[string]bool{}, saving: map[string]bool{},
+	}
+}
+
+// isTraffic is false for the closing of an idle connection, which a crash also causes.
+func isTraffic(role recording.Role, name string) bool {
+	return role.IsData() || role == recording.TCP && name == "connect"
+}
+
+func (f *fault) meet() {
+	if f != nil {
+		f.met = true
+	}
+}
+
+func (t *faultTracker) follow(s *recording.Step) {
+	switch {
+	case s.Fault != nil:
+		t.inject(s)
+	case s.Message > 0 && s.Kind != recording.Retransmit:
+		t.land(s, &t.Messages[s.Message-1])
+	}
+	for i := range s.Events {
+		switch e := &s.Events[i]; {
+		case e.Kind == recording.Log:
+			t.saving[s.Host] = strings.HasPrefix(e.Text, world.SaveCrashLog)
+		case e.Kind == recording.Send && isTraffic(e.Role, e.Name):
+			t.send(s.Host, e)
+		}
+	}
+}
+
+func (t *faultTracker) send(from string, e *recording.Event) {
+	if e.Role == recording.Response || e.Role == recording.Error {
+		t.answers[from] = true
+		delete(t.unanswered, link{e.To, from})
+	}
+	t.degraded[link{from, e.To}].meet()
+}
+
+func (t *faultTracker) land(s *recording.Step, m *recording.Message) {
+	l := link{m.From, m.To}
+	switch {
+	case !isTraffic(m.Role, m.Name):
+	case s.Kind == recording.Receive && m.Role == recording.Request:
+		t.unanswered[l] = true
+	case s.Reason == recording.Partitioned:
+		t.lastCut[l].meet()
+	case s.Kind != recording.Receive && t.down[m.To] && s.Reason != recording.RandomLoss:
+		t.lastCrash[m.To].meet()
+	}
+}
+
+func (t *faultTracker) inject(s *recording.Step) {
+	f, hosts := &fault{}, s.Fault.Groups[0]
+	switch s.Fault.Verb {
+	case "restart":
+		delete(t.down, s.Host)
+		t.restarts++
+		f = nil
+	case "crash":
+		t.crash(s.Host, f)
+	case "link", "set":
+		t.degrade(s.Fault, f)
+		return
+	case "heal":
+		if len(hosts) == 0 {
+			hosts = t.names()
+		}
+		f = nil
+		t.rewire(links(hosts, hosts, false), nil)
+	case "isolate":
+		t.rewire(links(hosts, t.names(), true), f)
+	case "cut":
+		t.rewire(links(hosts[:1], hosts[1:], s.Fault.Both), f)
+	case "partition":
+		everyone := slices.Concat(s.Fault.Groups...)
+		t.rewire(links(everyone, everyone, false), nil)
+		for i, group := range s.Fault.Groups {
+			t.rewire(links(group, slices.Concat(s.Fault.Groups[i+1:]...), true), f)
+		}
+	}
+	t.changed = s.At
+	if f != nil {
+		t.all = append(t.all, f)
+	}
+}
+
+func (t *faultTracker) crash(host string, f *fault) {
+	t.down[host], t.lastCrash[host] = true, f
+	f.atSave = t.saving[host]
+	f.met = f.atSave
+	delete(t.saving, host)
+	for l := range t.unanswered {
+		if l[1] == host {
+			f.met = f.met || t.answers[host]
+			delete(t.unanswered, l)
+		}
+	}
+}
+
+// rewire cuts links, or heals them if f is nil.
+func (t *faultTracker) rewire(all []link, f *fault) {
+	for _, l := range all {
+		if f == nil {
+			delete(t.cut, l)
+		} else {
+			t.cut[l], t.lastCut[l] = true, f
+		}
+	}
+}
+
+// degrade counts a change of latency or loss as a fault, unless it only removes loss or a link's own settings.
+func (t *faultTracker) degrade(action *recording.Fault, f *fault) {
+	if action.Latency == nil && (action.Loss == nil || *action.Loss == 0) {
+		f = nil
+	} else {
+		t.all = append(t.all, f)
+	}
+	affected := links(t.names(), t.names(), false)
+	if hosts := action.Groups[0]; len(hosts) > 0 {
+		affected = links(hosts[:1], hosts[1:], action.Both)
+	}
+	for _, l := range affected {
+		t.degraded[l] = f
+	}
+}
+
+// calmFor returns how long all hosts have been up and all links whole.
+func (t *faultTracker) calmFor(now engine.Time) engine.Time {
+	if len(t.down) > 0 || len(t.cut) > 0 {
+		return 0
+	}
+	return now - t.changed
+}
+
+func (t *faultTracker) names() (all []string) {
+	for _, h := range t.Hosts {
+		all = append(all, h.Name)
+	}
+	return all
+}
+
+func links(from, to []string, both bool) (all []link) {
+	for _, a := range from {
+		for _, b := range to {
+			if a != b {
+				all = append(all, link{a, b})
+			}
+		}
+	}
+	if both {
+		all = append(all, links(to, from, false)...)
+	}
+	return all
+}

@@ -1,0 +1,99 @@
+package world
+
+import (
+	"encoding/json"
+	"io"
+	"strings"
+)
+
+// Notes are what a run found out beyond its recording.
+type Notes struct {
+	Reached     []string // the named states, each once
+	Script      Script   // what RandomFaults did; nil if it was never called
+	MissedSaves []string // scripted crashes whose Save never came
+	LostSave    bool     // a process carried on from a Save that its crash at a Save had made void
+	MutexStall  bool     // simulated time stopped because of a mutex
+}
+
+// A note is one line of JSON, with one field set. It is written at once, so that it survives a panic.
+type note struct {
+	Reached    *string `json:",omitempty"`
+	Call       *Call   `json:",omitempty"` // without steps
+	Step       *Step   `json:",omitempty"`
+	Repair     *Step   `json:",omitempty"` // that its fault needs, unless another step of the fault follows
+	MissedSave string  `json:",omitempty"`
+	LostSave   bool    `json:",omitempty"`
+	MutexStall bool    `json:",omitempty"`
+}
+
+func (n note) write(out io.Writer) {
+	if out != nil {
+		_ = json.NewEncoder(out).Encode(n) // a full disk also fails the recording, which is reported
+	}
+}
+
+// note requires the lock.
+func (w *World) note(n note) {
+	if !w.Recorder.isOver() {
+		n.write(w.Notes)
+	}
+}
+
+// NoteMutexStall adds to the notes of a world that is stuck.
+func NoteMutexStall(out io.Writer) { note{MutexStall: true}.write(out) }
+
+// Reach notes that the run has reached a named state.
+func (w *World) Reach(state string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.reach(state)
+}
+
+// Reach is like that of World, but ignores a crashed process.
+func (p *Process) Reach(state string) {
+	p.w.mu.Lock()
+	defer p.w.mu.Unlock()
+	if p.crashed() {
+		p.checkStaleUse()
+		return
+	}
+	p.w.reach(state)
+}
+
+func (w *World) reach(state string) {
+	if !w.reached[state] {
+		w.reached[state] = true
+		w.note(note{Reached: &state})
+	}
+}
+
+// ReadNotes reads what a world wrote to [Config.Notes], up to any unfinished line.
+func ReadNotes(text string) Notes {
+	var all Notes
+	var repairs []Step
+	for line := range strings.Lines(text) {
+		var n note
+		if json.Unmarshal([]byte(line), &n) != nil {
+			break
+		}
+		switch {
+		case n.Reached != nil:
+			all.Reached = append(all.Reached, *n.Reached)
+		case n.Call != nil:
+			all.Script = append(all.Script, *n.Call)
+		case n.Step != nil:
+			all.Script.add(*n.Step)
+			repairs = withoutFault(repairs, n.Step.Fault)
+		case n.Repair != nil:
+			repairs = append(repairs, *n.Repair)
+		case n.MissedSave != "":
+			all.MissedSaves = append(all.MissedSaves, n.MissedSave)
+		}
+		all.LostSave = all.LostSave || n.LostSave
+		all.MutexStall = all.MutexStall || n.MutexStall
+	}
+	for _, repair := range repairs { // the run ended first
+		all.Script.add(repair)
+	}
+	return all
+}
