@@ -39,3 +39,10 @@ func (c *cursor) varint() uint64 {
 	c.data = c.data[size:]
 	return n
 }
+
+// fill appends data to a buffer until that has size bytes, and returns the rest.
+func fill(buffer *[]byte, size int, data []byte) (rest []byte) {
+	n := min(max(0, size-len(*buffer)), len(data))
+	*buffer = append(*buffer, data[:n]...)
+	return data[n:]
+}

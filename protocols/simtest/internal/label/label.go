@@ -1,7 +1,11 @@
 // Package label names the messages of a TCP connection, without any configuration.
 //
-// It decodes HTTP/1, HTTP/2 with gRPC, gob with net/rpc, JSON-RPC and TLS record types. Any other message is named
-// after the function that wrote it, with an excerpt if it is text or MessagePack.
+// It decodes HTTP/1, HTTP/2 with gRPC, gob with net/rpc and JSON-RPC. Any other message
+// is named after the function that wrote it, with an excerpt if it is text or MessagePack.
+//
+// Of TLS, it tells the handshake from application data. A message with only handshake records is "TLS handshake", and a
+// close_notify is "TLS close"; both have the role Control. An alert that ends a handshake is "TLS alert", with the role
+// Error. A TLS 1.3 client may send a request before the server rejects its certificate.
 //
 // Labels end up in files that people share, so they hold no HTTP header, trailer or gRPC metadata, and no userinfo of a
 // URL. The gRPC status code is the one exception. Two rules ensure this: a decoder that loses its place never resumes,
@@ -65,7 +69,7 @@ func (c *Conn) Describe(fromDialer bool, data []byte, stack []uintptr) Label {
 	if fromDialer {
 		d = &c.dialer
 	}
-	var m message
+	m := message{stack: stack}
 	c.decode(d, &m, data)
 	if len(m.parts) == 0 {
 		m.add(c.undecoded(fromDialer, stack), c.excerpt(d, data))
@@ -73,14 +77,14 @@ func (c *Conn) Describe(fromDialer bool, data []byte, stack []uintptr) Label {
 	return m.label()
 }
 
-// NeedsStack reports whether the next message is likely to be named after its writer. Taking a stack trace is expensive.
+// NeedsStack reports whether the next message is likely to be named by its stack, which is expensive to take.
 func (c *Conn) NeedsStack(fromDialer bool) bool {
 	d := c.listener.decoder
 	if fromDialer {
 		d = c.dialer.decoder
 	}
-	_, encrypted := d.(*tlsRecords)
-	return (d == nil || encrypted) && (fromDialer || c.request == "")
+	_, encrypted := d.(*tlsRecords) // the stack also tells an alert from data
+	return encrypted || d == nil && (fromDialer || c.request == "")
 }
 
 func (c *Conn) decode(d *direction, m *message, data []byte) {
@@ -109,14 +113,37 @@ func (c *Conn) recognize(d *direction) decoder {
 	case startsHTTP1(d.start):
 		c.http = true
 		return &http1{conn: c, direction: d}
+	}
+	if answer := c.recognizeAnswer(d); answer != nil {
+		return answer
+	}
+	switch {
 	case startsTLS(d.start):
-		return &tlsRecords{}
+		return &tlsRecords{session: &tlsSession{}, client: d.start[recordHeaderSize] == clientHello}
 	case startsGob(d.start):
 		return &gobStream{fromDialer: d == &c.dialer}
 	case startsJSONRPC(d.start):
 		return &jsonRPC{conn: c}
 	}
 	return nil
+}
+
+// recognizeAnswer recognizes a server by its client's protocol, and gives the two decoders one session.
+func (c *Conn) recognizeAnswer(d *direction) decoder {
+	switch client := c.opposite(d).decoder.(type) {
+	case *tlsRecords:
+		if client.client && answersTLS(d.start) {
+			return &tlsRecords{session: client.session}
+		}
+	}
+	return nil
+}
+
+func (c *Conn) opposite(d *direction) *direction {
+	if d == &c.dialer {
+		return &c.listener
+	}
+	return &c.dialer
 }
 
 func (c *Conn) undecoded(fromDialer bool, stack []uintptr) *item {

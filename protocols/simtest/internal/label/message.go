@@ -20,7 +20,10 @@ type item struct {
 func control(name string) *item { return &item{role: recording.Control, name: name} }
 
 // A message collects the items that one message has bytes of.
-type message struct{ parts []part }
+type message struct {
+	parts []part
+	stack []uintptr // of its first Write; may be empty
+}
 
 type part struct {
 	*item
