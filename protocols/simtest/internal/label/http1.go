@@ -23,6 +23,7 @@ type http1 struct {
 	left    int64 // bytes of the body or chunk; -1 without a declared length
 	chunked bool
 	body    redactor
+	upgrade string // the protocol in its Upgrade header
 }
 
 type http1State int
@@ -170,6 +171,7 @@ func (h *http1) begin(m *message, line string) bool {
 		h.conn.methods = append(h.conn.methods, method)
 	}
 	h.state, h.status, h.left, h.chunked, h.body = headerLine, status, -1, false, redactor{strict: status < 400}
+	h.upgrade = ""
 	m.add(h.item, query)
 	return true
 }
@@ -186,6 +188,8 @@ func (h *http1) readHeader(line string) bool {
 	case name == "transfer-encoding":
 		h.chunked = true
 		return value == "chunked"
+	case name == "upgrade":
+		h.upgrade = value
 	case hidesBody(name, value):
 		h.body.stopped = true
 	}
@@ -213,13 +217,20 @@ func (h *http1) endHeaders() http1State {
 	return bodyBytes
 }
 
-// switchProtocols has both directions recognized again, after an upgrade or the CONNECT of rpc.DialHTTP.
+// switchProtocols has both directions recognized again, after an upgrade or the CONNECT of rpc.DialHTTP. WebSocket
+// frames have no signature, so only the upgrade announces them.
 func (h *http1) switchProtocols(m *message, rest []byte) {
+	toWebSocket := h.status == http.StatusSwitchingProtocols && h.upgrade == "websocket"
 	for _, d := range []*direction{&h.conn.dialer, &h.conn.listener} {
 		if old, ok := d.decoder.(*http1); ok && (old == h || old.state == startLine && len(old.line) == 0) {
 			*d = direction{}
+			if toWebSocket {
+				d.decoder, d.decided = &webSocket{client: d != h.direction}, true
+			}
 		}
 	}
-	h.direction.decided = len(m.parts) == partsMax // bounds the recursion
+	if len(m.parts) == partsMax { // bounds the recursion
+		h.direction.decided = true
+	}
 	h.conn.decode(h.direction, m, rest)
 }

@@ -1,6 +1,6 @@
 // Package label names the messages of a TCP connection, without any configuration.
 //
-// It decodes HTTP/1, HTTP/2 with gRPC, gob with net/rpc and JSON-RPC. Any other message
+// It decodes HTTP/1, WebSocket, HTTP/2 with gRPC, gob with net/rpc and JSON-RPC. Any other message
 // is named after the function that wrote it, with an excerpt if it is text or MessagePack.
 //
 // Of TLS, it tells the handshake from application data. A message with only handshake records is "TLS handshake", and a

@@ -115,18 +115,22 @@ func TestAMalformedResponseToHTTPHasNoExcerpt(t *testing.T) {
 
 func TestASplitLosesNoName(t *testing.T) {
 	for _, writes := range append(realHTTP(t), rpcTraffic(t, "gob"), rpcTraffic(t, "http"), rpcTraffic(t, "json")) {
-		whole := withoutFrames(describe(t, writes))
-		everySplit(t, writes, func(lines []string) {
-			rest := strings.Join(lines, "\n")
-			for _, line := range whole {
-				name, _, _ := strings.Cut(line, " | ")
-				var found bool
-				if _, rest, found = strings.Cut(rest, name); !found {
-					t.Fatalf("%q is missing from %q", name, lines)
-				}
-			}
-		})
+		expectNamesAtEverySplit(t, writes)
 	}
+}
+
+func expectNamesAtEverySplit(t *testing.T, writes []write) {
+	whole := withoutFrames(describe(t, writes))
+	everySplit(t, writes, func(lines []string) {
+		rest := strings.Join(lines, "\n")
+		for _, line := range whole {
+			name, _, _ := strings.Cut(line, " | ")
+			var found bool
+			if _, rest, found = strings.Cut(rest, name); !found {
+				t.Fatalf("%q is missing from %q", name, lines)
+			}
+		}
+	})
 }
 
 func TestDamagedTrafficGetsValidLabelsWithoutHeaders(t *testing.T) {
