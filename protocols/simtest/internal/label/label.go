@@ -1,6 +1,6 @@
 // Package label names the messages of a TCP connection, without any configuration.
 //
-// It decodes HTTP/1, WebSocket, HTTP/2 with gRPC, gob with net/rpc and JSON-RPC. Any other message
+// It decodes HTTP/1, WebSocket, HTTP/2 with gRPC, gob with net/rpc, JSON-RPC and Redis. Any other message
 // is named after the function that wrote it, with an excerpt if it is text or MessagePack.
 //
 // Of TLS, it tells the handshake from application data. A message with only handshake records is "TLS handshake", and a
@@ -11,6 +11,9 @@
 // URL. The gRPC status code is the one exception. Two rules ensure this: a decoder that loses its place never resumes,
 // and all payload text passes through a redactor. Bytes that the sender frames as payload are payload, though:
 // a header that a program copies into a JSON body is shown like the rest of that body.
+//
+// Labels hold no password of Redis either. Commands that can carry one are cut short, and
+// the replies to them, which may quote it, are reduced to their status.
 package label
 
 import (
@@ -26,7 +29,12 @@ const (
 	detailMax = 160
 	lineMax   = 16 << 10 // of an HTTP/1 line, and of the start of a stream in which to recognize a protocol
 	valueMax  = 16 << 20 // of a gob or JSON value, which is buffered until it is complete
+
+	excerptMax = 512 // of the start of a Redis value, from which its excerpt is made
 )
+
+// pendingMax limits the Redis requests that await a response. After more, responses lose their names.
+const pendingMax = 1 << 16
 
 // depthMax limits the nesting of decoded values.
 const depthMax = 100
@@ -54,6 +62,7 @@ type direction struct {
 	start   []byte  // the bytes so far, until decided
 	decided bool
 	text    redactor // of undecoded bytes
+	guard   passwordGuard
 }
 
 // A decoder follows one direction of a protocol.
@@ -120,6 +129,9 @@ func (c *Conn) recognize(d *direction) decoder {
 	switch {
 	case startsTLS(d.start):
 		return &tlsRecords{session: &tlsSession{}, client: d.start[recordHeaderSize] == clientHello}
+	case d == &c.dialer && startsRedis(d.start):
+		c.listener.text.stopped = true // a reply may quote a password
+		return &redisCommands{session: &redisSession{}}
 	case startsGob(d.start):
 		return &gobStream{fromDialer: d == &c.dialer}
 	case startsJSONRPC(d.start):
@@ -134,6 +146,10 @@ func (c *Conn) recognizeAnswer(d *direction) decoder {
 	case *tlsRecords:
 		if client.client && answersTLS(d.start) {
 			return &tlsRecords{session: client.session}
+		}
+	case *redisCommands:
+		if answersRedis(d.start) {
+			return &redisReplies{session: client.session}
 		}
 	}
 	return nil
@@ -164,7 +180,7 @@ func (c *Conn) undecoded(fromDialer bool, stack []uintptr) *item {
 // excerpt returns the detail of undecoded bytes.
 func (c *Conn) excerpt(d *direction, data []byte) string {
 	if !c.http {
-		text := d.text.next(data)
+		text := c.guardedText(d, data)
 		if c.http = d.text.sawHTTP; text == "" && !c.http && d.decoder == nil {
 			text = messagePack(data)
 		}
@@ -173,4 +189,22 @@ func (c *Conn) excerpt(d *direction, data []byte) string {
 		}
 	}
 	return size(len(data))
+}
+
+// guardedText returns the excerpt of undecoded text. It ends the excerpts of both directions where a password may follow.
+func (c *Conn) guardedText(d *direction, data []byte) string {
+	if c.dialer.text.stopped && c.listener.text.stopped {
+		return d.text.next(data)
+	}
+	n, found := d.guard.find(data)
+	text := d.text.next(data[:n])
+	if !found {
+		return text
+	}
+	c.dialer.text.stopped, c.listener.text.stopped = true, true
+	d.text.next(data[n:]) // it still looks for HTTP
+	if text == "" {
+		return ""
+	}
+	return text + " …"
 }

@@ -28,6 +28,7 @@ type message struct {
 type part struct {
 	*item
 	detail string
+	early  bool // it came before the failure that names the message
 }
 
 // partsMax is more parts than a detail has room for.
@@ -42,8 +43,21 @@ func (m *message) add(it *item, detail string) {
 	case i >= 0 && len(m.parts[i].detail) <= detailMax:
 		m.parts[i].detail += detail
 	case i < 0 && len(m.parts) < partsMax && (len(m.parts) == 0 || it.role != recording.Control):
-		m.parts = append(m.parts, part{it, detail})
+		m.parts = append(m.parts, part{item: it, detail: detail})
 	}
+}
+
+// addFailure adds an error that names the message even if responses come before it, as they do in a pipeline.
+func (m *message) addFailure(it *item, detail string) {
+	if len(m.parts) == 0 || m.parts[0].role != recording.Response {
+		m.add(it, detail)
+		return
+	}
+	m.parts = m.parts[:min(len(m.parts), partsMax-1)]
+	for i := range m.parts {
+		m.parts[i].early = true
+	}
+	m.parts = slices.Insert(m.parts, 0, part{item: it, detail: detail})
 }
 
 // label names the message after its first item, and lists the others in the detail.
@@ -61,7 +75,11 @@ func (m *message) label() Label {
 		if l.Detail = strings.TrimSpace(l.Detail); l.Detail != "" {
 			l.Detail += "; "
 		}
-		l.Detail += "then " + name + " " + p.detail
+		if p.early {
+			l.Detail += "after " + name + " " + p.detail
+		} else {
+			l.Detail += "then " + name + " " + p.detail
+		}
 	}
 	l.Detail = tidy(l.Detail, detailMax)
 	return l
@@ -106,6 +124,14 @@ func (l *list) add(word string) {
 		l.WriteByte(' ')
 	}
 	l.WriteString(word)
+}
+
+// spaced returns the words so that more can be appended.
+func (l *list) spaced() string {
+	if l.Len() == 0 {
+		return ""
+	}
+	return l.String() + " "
 }
 
 // unbraced removes the braces around an outermost value.

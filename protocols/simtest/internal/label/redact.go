@@ -2,6 +2,7 @@ package label
 
 import (
 	"bytes"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -147,6 +148,19 @@ func isText(data []byte) bool {
 func redact(text []byte) string {
 	var r redactor
 	return strings.TrimSpace(r.next(text) + r.next([]byte("\n")))
+}
+
+// excerptOf returns the excerpt of a value of a length, given its start. If that isn't text, it returns the size.
+func excerptOf(start []byte, length int) (excerpt string, ok bool) {
+	start = start[:min(len(start), excerptMax)]
+	switch {
+	case len(start) == length && isText(start):
+		return redact(start), true
+	case len(start) < length && !slices.ContainsFunc(start, isBinary):
+		var r redactor // what it withholds at the cut may be the start of a userinfo, so it is never released
+		return r.next(start) + "…", true
+	}
+	return "(" + size(length) + ")", false
 }
 
 // quote formats a string or bytes in a decoded value.
