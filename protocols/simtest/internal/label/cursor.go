@@ -1,6 +1,9 @@
 package label
 
-import "encoding/binary"
+import (
+	"bytes"
+	"encoding/binary"
+)
 
 // A cursor reads binary data. After the first failure, all reads return zero values.
 type cursor struct {
@@ -29,6 +32,16 @@ func (c *cursor) bigEndian(size uint64) (n uint64) {
 		n = n<<8 | uint64(b)
 	}
 	return n
+}
+
+// terminated reads a string that ends with a zero byte. If the data ends first, it fails and returns what there is.
+func (c *cursor) terminated() []byte {
+	if c.failed {
+		return nil
+	}
+	text, rest, found := bytes.Cut(c.data, []byte{0})
+	c.data, c.failed, c.short = rest, !found, !found
+	return text
 }
 
 func (c *cursor) varint() uint64 {

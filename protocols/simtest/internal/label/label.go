@@ -1,6 +1,6 @@
 // Package label names the messages of a TCP connection, without any configuration.
 //
-// It decodes HTTP/1, WebSocket, HTTP/2 with gRPC, gob with net/rpc, JSON-RPC and Redis. Any other message
+// It decodes HTTP/1, WebSocket, HTTP/2 with gRPC, gob with net/rpc, JSON-RPC, Redis and PostgreSQL. Any other message
 // is named after the function that wrote it, with an excerpt if it is text or MessagePack.
 //
 // Of TLS, it tells the handshake from application data. A message with only handshake records is "TLS handshake", and a
@@ -12,7 +12,7 @@
 // and all payload text passes through a redactor. Bytes that the sender frames as payload are payload, though:
 // a header that a program copies into a JSON body is shown like the rest of that body.
 //
-// Labels hold no password of Redis either. Commands that can carry one are cut short, and
+// Labels hold no password of Redis or PostgreSQL either. Commands and statements that can carry one are cut short, and
 // the replies to them, which may quote it, are reduced to their status.
 package label
 
@@ -30,10 +30,10 @@ const (
 	lineMax   = 16 << 10 // of an HTTP/1 line, and of the start of a stream in which to recognize a protocol
 	valueMax  = 16 << 20 // of a gob or JSON value, which is buffered until it is complete
 
-	excerptMax = 512 // of the start of a Redis value, from which its excerpt is made
+	excerptMax = 512 // of the start of a Redis or PostgreSQL value, from which its excerpt is made
 )
 
-// pendingMax limits the Redis requests that await a response. After more, responses lose their names.
+// pendingMax limits the Redis or PostgreSQL requests that await a response. After more, responses lose their names.
 const pendingMax = 1 << 16
 
 // depthMax limits the nesting of decoded values.
@@ -132,6 +132,9 @@ func (c *Conn) recognize(d *direction) decoder {
 	case d == &c.dialer && startsRedis(d.start):
 		c.listener.text.stopped = true // a reply may quote a password
 		return &redisCommands{session: &redisSession{}}
+	case d == &c.dialer && startsPostgres(d.start):
+		c.listener.text.stopped = true
+		return newPGClient(c)
 	case startsGob(d.start):
 		return &gobStream{fromDialer: d == &c.dialer}
 	case startsJSONRPC(d.start):
@@ -151,6 +154,8 @@ func (c *Conn) recognizeAnswer(d *direction) decoder {
 		if answersRedis(d.start) {
 			return &redisReplies{session: client.session}
 		}
+	case *pgClient:
+		return &pgServer{session: client.session}
 	}
 	return nil
 }

@@ -164,5 +164,8 @@ func FuzzAnyBytesGetAValidLabel(f *testing.F) {
 	f.Add(b.String(), packedRequest, "")
 	f.Add("CONNECT a HTTP/1.1\n\n", "HTTP/1.1 200 OK\n\n", http2Preface+"\x00\x00\x02\x01\x04\x00\x00\x00\x01\x82\x84")
 	f.Add(`{"jsonrpc":"2.0","method":"a"}`, "\x16\x03\x01\x00\x01\x02", "")
+	f.Add(resp("HELLO 3", "SUBSCRIBE a", "GET k"), "%1\r\n+a\r\n_\r\n>3\r\n$9\r\nsubscribe\r\n+a\r\n:1\r\n", resp("AUTH a"))
+	f.Add(pgStartup+pgParse("", "SELECT $1")+pgBind("", "1")+pgRun, pgWelcome+pg('1')+pgRow("1")+pgReady, pg('X'))
+	f.Add(webSocketUpgrade[0].data, webSocketUpgrade[1].data+"\x81\x01a", "\x88\x82abcdef")
 	f.Fuzz(func(t *testing.T, a, b, c string) { describe(t, []write{{true, a}, {false, b}, {true, c}}) })
 }

@@ -2,6 +2,8 @@ package label
 
 import (
 	"math/rand/v2"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -66,6 +68,31 @@ func TestOtherProtocolsAreNotMisrecognized(t *testing.T) {
 			if !strings.HasPrefix(line, "request: data") && !strings.HasPrefix(line, "response: data") {
 				t.Errorf("%q has the label %q", start, line)
 			}
+		}
+	}
+}
+
+func TestHugeValuesAreNotBuffered(t *testing.T) {
+	const total = 64 << 20
+	megabyte := slices.Repeat([]byte{0}, 1<<20)
+	for name, start := range map[string][]write{
+		"Redis":      {{true, crlf("*2\n$4\necho\n$67108864\n")}},
+		"Redis line": {{true, resp("ping") + "+"}},
+		"PostgreSQL": {{true, pgStartup + "Q" + int32Of(total+4)}},
+		"WebSocket":  append(slices.Clone(webSocketUpgrade), write{true, "\x82\xff" + int32Of(0) + int32Of(total) + "mask"}),
+	} {
+		var c Conn
+		for _, w := range start {
+			c.Describe(w.fromDialer, []byte(w.data), nil)
+		}
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		for range total / len(megabyte) {
+			c.Describe(true, megabyte, nil)
+		}
+		runtime.ReadMemStats(&after)
+		if allocated := after.TotalAlloc - before.TotalAlloc; allocated > 1<<20 {
+			t.Errorf("%s allocated %d bytes", name, allocated)
 		}
 	}
 }
