@@ -64,6 +64,7 @@ func TestCompletionOffersWhatFitsAtTheCursor(t *testing.T) {
 		"room join ":                           "",
 		"room open mute":                       "mutex/",
 		"lesson check ":                        ":dirs",
+		"init ":                                ":dirs",
 		"grade at-m":                           "at-most-once-rpc",
 		"grade ./":                             ":files",
 		"grade at-most-once-rpc ":              ":files",

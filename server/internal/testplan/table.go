@@ -41,7 +41,7 @@ func rules() []rule {
 		{paths: []string{"protocols/realtest", "protocols/conformance"}},
 
 		// Tests of users' own code
-		{paths: []string{"protocols/simtest"}, suites: []string{"simtest"}},
+		{paths: []string{"protocols/simtest", "server/internal/testmodule"}, suites: []string{"simtest"}},
 
 		// Python programs and labs
 		{paths: []string{"protocols/script", "protocols/script_docs.go", "lessons/labs", "wasm/script*", "wasm/internal/grading"}, suites: []string{"programs", "browser-labs"}},
@@ -178,6 +178,7 @@ func suites() []suite {
 		{name: "programs", pkg: "wasm", tests: []string{"program_test.go"}},
 
 		{name: "simtest", pkg: "protocols/simtest", tests: []string{"badinput_test.go", "exact_test.go", "guide_test.go"}},
+		{name: "simtest", pkg: "server/internal/testmodule", tests: []string{"TestTheFirstTestPassesAndFindsABugThatItsCommentSuggests"}},
 
 		{name: "shapes", pkg: "web/drawtest", tests: []string{"TestDrawing"}},
 		{name: "drawing", pkg: "web/drawtest", tests: []string{"TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario"}, subtests: []string{"{protocol}", "^lesson$/{lesson}"}},
