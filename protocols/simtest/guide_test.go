@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -9,33 +8,64 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/enginetest/testinput"
 )
 
-func TestTheGuidesExampleFindsItsBugInAnotherModule(t *testing.T) {
+func TestTheGuidesStepsByHandAndItsExampleFindTheBug(t *testing.T) {
 	t.Parallel()
-	testinput.Packages(t, ".")
+	prereq.Require(t, prereq.Program("sh", "dash"))
+	testinput.Packages(t, "-test", ".")
 	root, _ := filepath.Abs("../..")
-	read := func(name string) string {
-		text, err := os.ReadFile(filepath.Join(root, name))
+	read := func(path ...string) string {
+		text, err := os.ReadFile(filepath.Join(path...))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return string(text)
 	}
-	dir := t.TempDir()
-	for name, text := range map[string]string{
-		"go.mod":       fmt.Sprintf("module shop\ngo 1.26.0\nrequire quorumlab v0.0.0\nreplace quorumlab => %q\n", root),
-		"go.sum":       read("go.sum"),
-		"shop_test.go": regexp.MustCompile("(?s)```go\n(package shop.*?)```").FindStringSubmatch(read("protocols/docs/simtest.md"))[1],
-	} {
-		os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666)
+	guide := read(root, "protocols/docs/simtest.md")
+	block := func(start string) string {
+		match := regexp.MustCompile("(?s)```\\w+\n(" + start + ".*?)```").FindStringSubmatch(guide)
+		if match == nil {
+			t.Fatalf("the guide has no code that starts with %q", start)
+		}
+		return match[1]
 	}
-	cmd := exec.Command("go", "test", "-mod=mod", "-vet=off")
-	cmd.Dir = dir
-	out, err := cmd.CombinedOutput()
-	saved, _ := filepath.Glob(filepath.Join(dir, failuresDir, "TestCheckout-*.txt"))
-	if err == nil || !strings.Contains(string(out), "was charged twice") || len(saved) != 1 {
+	dir := t.TempDir()
+	write := func(name, text string) {
+		path := filepath.Join(dir, name)
+		os.MkdirAll(filepath.Dir(path), 0o777) // WriteFile reports a failure
+		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	shell := func(in, script string) (string, error) {
+		cmd := exec.Command("sh", "-ec", script)
+		cmd.Dir = filepath.Join(dir, in)
+		cmd.Env = append(cmd.Environ(), "CLONE="+root, "GOWORK=off")
+		out, err := cmd.CombinedOutput()
+		return string(out), err
+	}
+
+	const goMod = "module example.com/shop\n\ngo 1.24\n"
+	write("go.mod", goMod)
+	write("internal/stock/stock.go", "package stock\n")
+	// This is the guide's variant for a clone. server/clonetest runs the same go mod edit with a Git URL.
+	steps := strings.Replace(block("mkdir"), "HOST/PATH/quorumlab.git@main", `"$CLONE"`, 1)
+	if out, err := shell(".", steps); err != nil {
+		t.Fatalf("%v:\n%s", err, out)
+	}
+	write("simtests/go.sum", read(root, "go.sum")) // saves asking the checksum database
+	write("simtests/shop/shop_test.go", block("package shop"))
+	write("simtests/shop/stock_test.go", "package shop\n\nimport _ \"example.com/shop/internal/stock\"\n")
+
+	out, err := shell("simtests", block("go mod tidy"))
+	saved, _ := filepath.Glob(filepath.Join(dir, "simtests/shop", failuresDir, "TestCheckout-*.txt"))
+	if err == nil || !strings.Contains(out, "was charged twice") || len(saved) != 1 {
 		t.Errorf("got %v and the files %q:\n%s", err, saved, out)
+	}
+	if got := read(dir, "go.mod"); got != goMod {
+		t.Errorf("the user's go.mod changed to:\n%s", got)
 	}
 }

@@ -81,9 +81,11 @@ const (
 	testText    = "Run your own Go service under crashes and network partitions, in an ordinary test. Replay any failure, step by step."
 	testLink    = "Write a first test"
 	testFinding = "order 3 was charged twice"
-	testSave    = "This shop retries a charge that times out. Save it as shop_test.go in a Go module."
-	testRun     = "Point the module at Quorumlab’s Git URL, and then run go test. It tries 100 seeds, and finds the double charge."
-	testMore    = "The full guide is protocols/docs/simtest.md in the repository."
+	testSetUp   = "In your Go module, run this with Quorumlab’s Git URL or a clone’s path. " +
+		"It adds a nested module with a passing test, and leaves your go.mod alone."
+	testSave = "This shop retries a charge that times out. Save it as simtests/shop/shop_test.go, and run the tests again. " +
+		"They try 100 seeds, and find the double charge."
+	testMore = "The full guide is protocols/docs/simtest.md in the repository."
 
 	systemsTitle = "Systems"
 	canvasLink   = "Design your own"
