@@ -34,6 +34,69 @@ func useRuntimeRandomness(_ *Cluster, n *Node) {
 	}
 }
 
+// useFiles changes files, one step each second. It checks their times, and logs all else that a stat call returns.
+func useFiles(_ *Cluster, n *Node) {
+	must := func(err error) {
+		if err != nil {
+			n.Failf("%v", err)
+		}
+	}
+	stat := func(name string) os.FileInfo {
+		info, err := os.Lstat(name)
+		must(err)
+		n.Logf("%s: %+v", name, info.Sys())
+		return info
+	}
+	wantTime := func(want time.Time, names ...string) {
+		for _, name := range names {
+			if got := stat(name).ModTime(); !got.Equal(want) {
+				n.Failf("%s has the time %v, want %v", name, got, want)
+			}
+		}
+	}
+	modifies := func(step func() error, names ...string) {
+		time.Sleep(time.Second)
+		must(step())
+		wantTime(time.Now(), names...)
+	}
+	must(os.Chdir(os.TempDir()))
+	modifies(func() error { return os.Mkdir("d", 0o777) }, "d", ".")
+	modifies(func() error { return os.WriteFile("d/old", nil, 0o666) }, "d/old", "d")
+	file, err := os.OpenFile("d/old", os.O_WRONLY|os.O_APPEND, 0)
+	must(err)
+	written := time.Now()
+	modifies(func() error { return os.Rename("d/old", "new") }, "d", ".")
+	wantTime(written, "new")
+	modifies(func() error { _, err := file.WriteString("data"); return err }, "new")
+	modifies(func() error { return file.Truncate(1) }, "new")
+	modifies(func() error { return os.WriteFile("new", nil, 0o666) }, "new")
+	modifies(func() error { return os.Link("new", "d/link") }, "d")
+	past := time.Date(1990, 1, 2, 3, 4, 5, 6, time.UTC)
+	must(os.Chtimes("new", time.Time{}, past))
+	wantTime(past, "new", "d/link")
+	if !os.SameFile(stat("new"), stat("d/link")) || os.SameFile(stat("new"), stat("d")) {
+		n.Failf("inode numbers don't identify files")
+	}
+	modifies(func() error { return os.Remove("d/link") }, "d")
+
+	for _, name := range strings.Fields("c f a e b g") {
+		must(os.WriteFile("d/"+name, nil, 0o666))
+	}
+	dir, err := os.Open("d")
+	must(err)
+	names, err := dir.Readdirnames(0) // unlike os.ReadDir, it does not sort
+	must(err)
+	if size := stat("d").Size(); strings.Join(names, "") != "abcefg" || size != 0 {
+		n.Failf("the directory has the size %d, and lists %v", size, names)
+	}
+
+	wantTime(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC), exact.ModuleDir, exact.ModuleDir+"/go.mod")
+	if _, err := os.OpenFile(exact.ModuleDir+"/created.test", os.O_RDONLY|os.O_CREATE, 0o666); err == nil {
+		n.Failf("the module is not read-only")
+	}
+	n.Logf("the files were checked")
+}
+
 // One test has all cases, selected by the seed, because each test would start another host.
 func TestExactMode(t *testing.T) {
 	t.Parallel()
@@ -42,6 +105,7 @@ func TestExactMode(t *testing.T) {
 		want string
 	}{
 		{afterRequest(useRuntimeRandomness), "holds"},
+		{func(c *Cluster) { afterRequest(useFiles)(c); time.Sleep(time.Minute) }, "holds"},
 		{afterRequest(holdMutexAcrossIO), "holds"},
 		{checkout(true), "holds"},
 		{checkout(false), "order 2 was charged twice"},
@@ -59,6 +123,10 @@ func TestExactMode(t *testing.T) {
 	}
 	if other := run(uint64(len(cases))); !first.Exact || fmt.Sprint(other.Messages) == fmt.Sprint(first.Messages) {
 		t.Errorf("another seed gave the same messages, or the mode is wrong:\n%s", other)
+	}
+	files, again := run(1).String(), run(1).String()
+	if files != again || !strings.Contains(files, "the files were checked") {
+		t.Errorf("a seed that uses files gave\n%s\nand then\n%s", files, again)
 	}
 	for seed, c := range cases {
 		if v := run(uint64(seed)).Check(); (v.Outcome == history.Holds) != (c.want == "holds") || !strings.Contains(string(v.Outcome)+v.Text, c.want) {

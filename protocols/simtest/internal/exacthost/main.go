@@ -1,7 +1,8 @@
 // Command exacthost runs a test binary that was built for WASI, in a fresh instance for each request. See package exact.
 //
 // The host owns the guest's clock and its source of random bytes, and the guest has one thread. So the seed determines goroutine
-// scheduling, select, map order and every random number, without any change to Go's runtime.
+// scheduling, select, map order and every random number, without any change to Go's runtime. The host also owns the
+// metadata of the guest's files: see [mount].
 package main
 
 import (
@@ -20,6 +21,7 @@ import (
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/experimental"
+	"github.com/tetratelabs/wazero/experimental/sysfs"
 	"github.com/tetratelabs/wazero/imports/wasi_snapshot_preview1"
 	"github.com/tetratelabs/wazero/sys"
 
@@ -90,17 +92,22 @@ func run(ctx context.Context, r wazero.Runtime, guest wazero.CompiledModule, req
 	return "exit status 0", instance.Close(ctx)
 }
 
+// clockStart is the start of the year 2000, where synctest's clock starts too.
+const clockStart sys.EpochNanos = 946_684_800 * 1e9
+
 func configure(request exact.Request, output io.Writer) wazero.ModuleConfig {
-	const year2000 = 946_684_800 // where synctest's clock starts
 	var key [32]byte
 	binary.LittleEndian.PutUint64(key[:], request.Seed)
 	now := int64(1)                      // the runtime rejects 0
 	output = struct{ io.Writer }{output} // hides the kind of file from the guest
-	files := wazero.NewFSConfig().WithReadOnlyDirMount(request.ModuleDir, exact.ModuleDir).WithDirMount(request.RunDir, exact.RunDir)
+	clock := func() sys.EpochNanos { return clockStart + now }
+	files := wazero.NewFSConfig()
+	files = files.(sysfs.FSConfig).WithSysFSMount(readOnlyMount(request.ModuleDir, 1, clock), exact.ModuleDir)
+	files = files.(sysfs.FSConfig).WithSysFSMount(writableMount(request.RunDir, 2, clock), exact.RunDir)
 	config := wazero.NewModuleConfig().WithName("").WithArgs(append([]string{"test"}, request.Args...)...).
 		WithFSConfig(files).WithStdout(output).WithStderr(output).WithRandSource(rand.NewChaCha8(key)).
 		WithNanotime(func() int64 { return now }, 1).
-		WithWalltime(func() (int64, int32) { return year2000 + now/1e9, int32(now % 1e9) }, 1).
+		WithWalltime(func() (int64, int32) { return clock() / 1e9, int32(clock() % 1e9) }, 1).
 		WithNanosleep(func(ns int64) { now += ns })
 	for _, variable := range request.Env {
 		name, value, _ := strings.Cut(variable, "=")
