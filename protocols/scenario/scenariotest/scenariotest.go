@@ -1,5 +1,8 @@
-// Package scenariotest runs scenario files in tests: each must be as it is printed, meet its expectations, and say what
-// stands below its ----. `go test -rewrite` writes them anew.
+// Package scenariotest runs scenarios in tests. Start with [Run], which takes a scenario's text and checks its
+// expectations.
+//
+// [File] and [Folder] are golden-file tests: a file must also be formatted as it is printed, and produce the output
+// below its ----. `go test -rewrite` updates the files.
 package scenariotest
 
 import (
@@ -49,13 +52,7 @@ func File(t *testing.T, file string, lookup func(string) *engine.Protocol) {
 	for _, e := range res.Failures() {
 		t.Errorf("%s: %v", file, e)
 	}
-	for _, branch := range res.Branches {
-		for _, o := range branch.Outcomes() {
-			if o.Vacuous != "" {
-				t.Logf("%s: line %d: %s passed, but %s", file, o.Line, o.Text, o.Vacuous)
-			}
-		}
-	}
+	logVacuous(t, file+": ", res)
 	if t.Failed() {
 		t.Logf("output:\n%s", res.Output())
 	}
