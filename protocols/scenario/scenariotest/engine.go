@@ -37,18 +37,40 @@ func Do(t testing.TB, w *sim.World, lines ...string) {
 	}
 }
 
-// Says runs a scenario and checks that its output contains want.
+// Says runs a scenario and checks that its output contains want. It also fails if one of the scenario's lines does,
+// such as an expectation, unless want quotes that failure with its word FAILED.
+//
+// Unlike [Run], it only logs a violation or limit that ends the run, so that it can check what a broken run says.
 func Says(t testing.TB, p *engine.Protocol, text, want string) {
 	t.Helper()
-	s, err := scenario.Parse(text, Only(p))
-	if err != nil {
-		t.Fatal(err)
-	}
-	res, err := scenario.Run(s)
-	if err != nil {
-		t.Fatal(err)
-	}
+	res := play(t, p, text)
 	if output := res.Output(); !strings.Contains(output, want) {
 		t.Errorf("expected %q in the output of:\n%s\n%s", want, text, output)
 	}
+	logVacuous(t, "", res)
+	if hasUnwantedFailure(res, want) {
+		t.Error(report(t.Name(), text, res))
+		return
+	}
+	for _, failure := range res.Failures() {
+		t.Log(failure)
+	}
+}
+
+// hasUnwantedFailure reports whether a line has failed that want does not quote.
+func hasUnwantedFailure(res *scenario.Result, want string) bool {
+	for _, branch := range res.Branches {
+		for _, o := range branch.Outcomes() {
+			if o.OK {
+				continue
+			}
+			printed := res.Script.Cluster.Protocol.System.Display("FAILED  " + o.Text + ": " + o.Found)
+			quotesPart := strings.Contains(want, "FAILED") && strings.Contains(printed, strings.TrimSpace(want))
+			quotesAll := strings.Contains(want, printed)
+			if !quotesPart && !quotesAll {
+				return true
+			}
+		}
+	}
+	return false
 }
