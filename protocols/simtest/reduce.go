@@ -3,7 +3,6 @@ package simtest
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -15,8 +14,9 @@ import (
 const (
 	// reduceLimit is the real time after which no more reruns start.
 	reduceLimit = 20 * time.Second
-	// reduceSeeds is how many other seeds a shorter script gets. Without a fault, the later ones meet the traffic at other points.
-	reduceSeeds = 8
+	// A script gets other seeds too, because without a fault the later ones meet the traffic at other points. It needs more of them
+	// if the failure also depends on scheduling.
+	fewSeeds, manySeeds = 8, 40
 )
 
 // A reducer looks for the fewest of a failure's random faults that still cause it.
@@ -24,6 +24,7 @@ type reducer struct {
 	*supervisor
 	failure string
 	best    trial // has that failure
+	seeds   int   // how many other seeds a script gets
 	end     time.Time
 }
 
@@ -36,36 +37,41 @@ func (s *supervisor) reportWithFaults(which string, failed *result) string {
 	if deadline, ok := s.t.Deadline(); ok {
 		limit = min(limit, time.Until(deadline)/2)
 	}
-	r := &reducer{supervisor: s, failure: failed.failure(), best: failed.trial, end: time.Now().Add(limit)}
-	return s.report(which, failed, r.regressionTest(failed.notes.Script))
+	r := &reducer{supervisor: s, failure: failed.failure(), best: failed.trial, seeds: fewSeeds, end: time.Now().Add(limit)}
+	failedAt := time.Duration(failed.recording.Steps[failed.verdict.Step].At) * time.Microsecond
+	return s.report(which, failed, r.regressionTest(failed.notes.Script.Until(failedAt)))
 }
 
 func (r *reducer) regressionTest(all world.Script) string {
-	if !r.try(all, reduceSeeds) {
-		return "faults (these lines did not repeat the failure, so it also depends on scheduling; try -simtest.exact):\n" + doLines(all)
+	repeats := r.try(all)
+	if !repeats {
+		r.seeds = manySeeds
 	}
-	needed := fmt.Sprintf("needs %d of its %s", r.reduce(), say.Count(len(all.Faults()), "fault", "faults"))
+	if !repeats && !r.try(all.Last(1)) && !r.try(all.Last(2)) && !r.try(all) {
+		return "faults (these lines did not repeat the failure, so it also depends on scheduling):\n" + doLines(all)
+	}
+	needed := r.reduce()
+	stopped := ""
 	if r.outOfTime() {
-		needed += ", or fewer"
+		stopped = ", maybe more than it needs"
 	}
-	counted := cmp.Or(r.Runs, defaultRuns)
-	if r.best.Seed > uint64(counted) {
-		r.try(r.best.Script, counted)
+	// The test will have the usual seeds, so one of those should fail.
+	usual := cmp.Or(r.Runs, defaultRuns)
+	seed := fmt.Sprint("-simtest.seed=", r.best.Seed)
+	if r.best.Seed <= uint64(usual) || r.trySeeds(r.best.Script, 1, uint64(usual)) {
+		seed = fmt.Sprint("seed ", r.best.Seed)
 	}
-	how := fmt.Sprint("seed ", r.best.Seed)
-	if r.best.Seed > uint64(counted) {
-		how = fmt.Sprint("-simtest.seed=", r.best.Seed)
-	}
-	return fmt.Sprintf("regression test (the failure %s; with these lines, %s fails):\n%s", needed, how, doLines(r.best.Script))
+	return fmt.Sprintf("regression test (%d of %s%s; it failed with %s):\n%s",
+		needed, say.Count(len(all.Faults()), "fault", "faults"), stopped, seed, doLines(r.best.Script))
 }
 
 // reduce removes faults until each one that is left is needed, and returns their number.
 func (r *reducer) reduce() int {
 	for removed := true; removed; {
 		removed = false
-		for _, id := range slices.Backward(r.best.Script.Faults()) {
-			script := r.best.Script
-			if r.try(script.Without(id), reduceSeeds) || r.try(script.Skipping(id), reduceSeeds) {
+		for _, id := range r.best.Script.Faults() {
+			without, skipping := r.best.Script.Without(id), r.best.Script.Skipping(id)
+			if r.try(without) || doLines(skipping) != doLines(without) && r.try(skipping) {
 				removed = true
 			}
 		}
@@ -73,25 +79,15 @@ func (r *reducer) reduce() int {
 	return len(r.best.Script.Faults())
 }
 
-// try keeps a script if it has the failure with the best seed so far, or with one from 1 to seeds. It prefers those of a default test.
-func (r *reducer) try(script world.Script, seeds int) bool {
-	var order []uint64
-	for seed := range uint64(seeds) {
-		if seed+1 != r.best.Seed {
-			order = append(order, seed+1)
-		}
-	}
-	if seeds > reduceSeeds {
-		order = append(order, r.best.Seed)
-	} else {
-		order = slices.Insert(order, 0, r.best.Seed)
-	}
+// try keeps a script if it has the failure with the best seed so far, or with one of the first few.
+func (r *reducer) try(script world.Script) bool {
+	return r.trySeeds(script, r.best.Seed, r.best.Seed) || r.trySeeds(script, 1, uint64(r.seeds))
+}
+
+func (r *reducer) trySeeds(script world.Script, first, last uint64) bool {
 	t := r.best
 	t.Script = script
-	for _, t.Seed = range order {
-		if r.outOfTime() {
-			break
-		}
+	for t.Seed = first; t.Seed <= last && !r.outOfTime(); t.Seed++ {
 		if got, err := r.complete(t); err == nil && got.failure() == r.failure {
 			r.best = t
 			return true

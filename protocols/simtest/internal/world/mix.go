@@ -12,6 +12,7 @@ type faultKind int
 const (
 	crash       faultKind = iota
 	crashAtSave           // or like crash, if no Save comes in time
+	crashAtSend           // likewise, just after a server has sent a message
 	partition
 	isolate
 	cutOneWay
@@ -22,7 +23,7 @@ const (
 // family is the same for the kinds that one action repairs.
 func (k faultKind) family() faultKind {
 	switch k {
-	case crashAtSave:
+	case crashAtSave, crashAtSend:
 		return crash
 	case isolate, cutOneWay:
 		return partition
@@ -33,7 +34,7 @@ func (k faultKind) family() faultKind {
 // drawMix returns the kinds of faults for one call of RandomFaults, each as often as its weight. Some calls have only crashes or only
 // network faults, because a bug often needs several of one kind in a row.
 func drawMix(r *engine.Rand) []faultKind {
-	crashes := []faultKind{crashAtSave, crashAtSave, crashAtSave, crashAtSave, crashAtSave, crash}
+	crashes := []faultKind{crashAtSave, crashAtSave, crashAtSave, crashAtSave, crashAtSend, crashAtSend, crashAtSend, crash}
 	network := []faultKind{partition, partition, partition, partition, partition, isolate, isolate, cutOneWay, slowLink, packetLoss}
 	return [][]faultKind{crashes, network, slices.Concat(crashes, network)}[r.IntN(3)]
 }
@@ -49,6 +50,9 @@ func (n *nemesis) drawFault(f *injected, overlapping bool) *recording.Fault {
 		all = slices.Insert(all, n.r.IntN(len(all)+1), h)
 	}
 	servers := slices.DeleteFunc(slices.Clone(all), func(h *host) bool { return h.Client })
+	if f.down != nil { // it has just sent a message
+		servers = []*host{f.down}
+	}
 	f.repair = action("heal", nil)
 	switch {
 	case f.kind.family() == crash && len(servers) > 0:

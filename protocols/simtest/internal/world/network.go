@@ -120,6 +120,7 @@ func (w *World) flush() {
 				s.rto = rtoInitial
 			}
 			w.transmit(s)
+			w.countSend(s)
 		}
 		c.unsent = nil
 	}

@@ -18,18 +18,18 @@ const (
 	recoveryEvery = 4 // restarts may crash again at a Save
 )
 
-// A nemesis is one call of RandomFaults. Its faults and their times depend on the seed and the hosts, and on when the servers save.
+// A nemesis is one call of RandomFaults. Its faults and their times depend on the seed and the hosts, and on when the servers save and send.
 type nemesis struct {
-	w      *World
-	r      engine.Rand
-	saves  engine.Rand // for the draws at each Save, whose number depends on scheduling
-	hosts  []*host
-	mix    []faultKind
-	call   int
-	faults int
-	start  time.Time
-	length time.Duration
-	usual  time.Duration // the longest of most faults, and of the pauses between them
+	w       *World
+	r       engine.Rand
+	atSites engine.Rand // for the draws at each save or send, whose number depends on scheduling
+	hosts   []*host
+	mix     []faultKind
+	call    int
+	faults  int
+	start   time.Time
+	length  time.Duration
+	usual   time.Duration // the longest of most faults, and of the pauses between them
 }
 
 // An injected fault awaits its repair.
@@ -46,11 +46,11 @@ func (w *World) RandomFaults(d time.Duration) error {
 	seed := w.faults.Uint64()
 	// Most faults outlast a timeout of a few hundred milliseconds. A short run still has a fault.
 	n := &nemesis{
-		w: w, r: engine.Stream(seed, streamFaults, 0, 0), saves: engine.Stream(seed, streamSaves, 0, 0), hosts: slices.Clone(w.hosts),
+		w: w, r: engine.Stream(seed, streamFaults, 0, 0), atSites: engine.Stream(seed, streamSites, 0, 0), hosts: slices.Clone(w.hosts),
 		call: w.calls, start: time.Now(), length: d, usual: min(1700*time.Millisecond, d/2),
 	}
 	w.calls++
-	w.note(note{Call: &Call{Length: d}})
+	w.note(note{Call: &Call{Start: duration(w.now()), Length: d}})
 	w.mu.Unlock()
 	switch {
 	case d < time.Millisecond:
@@ -95,14 +95,19 @@ func (n *nemesis) overlap(first *injected) *injected {
 	return n.next(kind, n.draw(n.usual/2), true)
 }
 
-// next injects a fault after a pause, or sooner if it is a crash at a Save. It returns nil if it injected none.
+// next injects a fault after a pause, or sooner if it is a crash at a Save or a send. It returns nil if it injected none.
 func (n *nemesis) next(kind faultKind, pause time.Duration, overlapping bool) *injected {
 	n.faults++
 	f := &injected{id: FaultID{n.call, n.faults}, kind: kind}
-	if kind != crashAtSave {
+	switch kind {
+	case crashAtSave:
+		if n.awaitSave(f, nil, pause) {
+			return f
+		}
+	case crashAtSend:
+		f.down = n.awaitSend(pause)
+	default:
 		n.sleep(pause)
-	} else if n.awaitSave(f, nil, pause) {
-		return f
 	}
 	if n.left() <= 0 {
 		return nil
@@ -125,7 +130,7 @@ func (n *nemesis) awaitSave(f *injected, restarting *host, limit time.Duration) 
 	t := &trap{silent: n.r.IntN(silentEvery) == 0}
 	t.choose = func(s save) (springs, before bool) {
 		eligible := slices.Contains(n.hosts, s.host) && (restarting == nil || restarting == s.host)
-		return eligible && n.drawAtSave(s), n.saves.IntN(2) == 0
+		return eligible && n.drawAtSite(s.siteUse, len(n.w.saves.sites)), n.atSites.IntN(2) == 0
 	}
 	t.sprung = func() {
 		fault := hostFault("crash", t.host)
@@ -141,13 +146,32 @@ func (n *nemesis) awaitSave(f *injected, restarting *host, limit time.Duration) 
 	return t.host != nil
 }
 
-// drawAtSave gives each place in the code the same share of crashes, however often it saves. So a compensation that runs twice is
-// tested as well as a write that runs all the time.
-func (n *nemesis) drawAtSave(s save) bool {
+// awaitSend returns a server that has just sent a message, or nil after limit. A crash at a random time would seldom fall between two
+// messages of a server that is mostly idle.
+func (n *nemesis) awaitSend(limit time.Duration) *host {
+	n.sleep(n.usual / 10) // as before any other crash, the server that restarted last can catch up with its peers
+	sent := make(chan *host, 1)
+	watcher := &sendWatcher{func(from *host, siteUse int) {
+		if len(sent) == 0 && slices.Contains(n.hosts, from) && n.drawAtSite(siteUse, len(n.w.sends.sites)) {
+			sent <- from
+		}
+	}}
+	defer n.w.watchSends(watcher)()
+	select {
+	case from := <-sent:
+		n.sleep(grain(n.length) * 6 / 10) // so that the crash still follows the message when a script rounds its time
+		return from
+	case <-time.After(min(limit-n.usual/10, n.left())):
+		return nil
+	}
+}
+
+// drawAtSite decides whether to crash at a save or a send, given how often its site has been used and how many sites there are. Each
+// site gets the same share of crashes, so a compensation that runs twice is tested as well as a write that runs all the time.
+func (n *nemesis) drawAtSite(uses, sites int) bool {
 	const million = 1_000_000
-	between := n.elapsed() / time.Duration(s.siteUse) // the saves of this site, on average
-	perSite := n.usual / 3 * time.Duration(len(n.w.saves.sites))
-	return n.saves.PerMillion(int(min(million/2, million*between/perSite)))
+	betweenUses, betweenCrashes := n.elapsed()/time.Duration(uses), n.usual/4*time.Duration(sites)
+	return n.atSites.PerMillion(int(min(million/2, million*betweenUses/betweenCrashes)))
 }
 
 func (n *nemesis) repair(f *injected) {
@@ -168,10 +192,10 @@ func (n *nemesis) repair(f *injected) {
 	n.repair(f)
 }
 
-// drawLength returns how long a fault lasts. A server that saves often restarts at once, as under a supervisor, so that its peers
+// drawLength returns how long a fault lasts. A server that saves usually restarts at once, as under a supervisor, so that its peers
 // are still in the middle of their work.
 func (n *nemesis) drawLength(f *injected) time.Duration {
-	quick, long := n.r.IntN(2) == 0, n.r.IntN(longEvery) == 0
+	quick, long := n.r.IntN(4) != 0, n.r.IntN(longEvery) == 0
 	switch {
 	case quick && f.down != nil && n.hasSaved(f.down):
 		return n.draw(n.usual / 10)

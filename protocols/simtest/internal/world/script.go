@@ -11,8 +11,8 @@ type Script []Call
 
 // A Call is one call of RandomFaults.
 type Call struct {
-	Length time.Duration
-	Steps  []Step // in order of time
+	Start, Length time.Duration
+	Steps         []Step // in order of time
 }
 
 // A Step is one call of Do. Its times count from the beginning of its Call.
@@ -50,6 +50,27 @@ func withoutFault(steps []Step, id FaultID) []Step {
 func (s Script) Without(id FaultID) Script {
 	s = slices.Clone(s)
 	s[id.Call].Steps = withoutFault(s[id.Call].Steps, id)
+	return s
+}
+
+// Until returns a copy without the faults that begin after a time of the run.
+func (s Script) Until(end time.Duration) Script {
+	for _, id := range s.Faults() {
+		call := s[id.Call]
+		first := slices.IndexFunc(call.Steps, func(step Step) bool { return step.Fault == id })
+		if call.Start+call.Steps[first].At > end {
+			s = s.Without(id)
+		}
+	}
+	return s
+}
+
+// Last returns a copy with only the last n faults.
+func (s Script) Last(n int) Script {
+	faults := s.Faults()
+	for _, id := range faults[:max(0, len(faults)-n)] {
+		s = s.Without(id)
+	}
 	return s
 }
 

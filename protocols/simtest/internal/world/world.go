@@ -27,7 +27,7 @@ const (
 	streamLink
 	streamReads
 	streamProcess
-	streamSaves
+	streamSites
 )
 
 // FailedOutside is the message of the failure that is recorded when [Config.Failed] returns true.
@@ -67,6 +67,7 @@ type World struct {
 	faults   engine.Rand
 	calls    int   // of RandomFaults
 	saves    saves // what crashes at a Save need
+	sends    sends // likewise for crashes after a send
 	receiver *host // whose program is handling a message in the current step, or nil
 	reached  map[string]bool
 	ops      int
@@ -84,7 +85,8 @@ func New(c Config) *World {
 	w := &World{
 		Config: c, start: time.Now(), kick: make(chan struct{}, 1),
 		network: newNetwork(), faults: engine.Stream(c.Seed, streamFaults, 0, 0),
-		saves: saves{sites: map[saveSite]int{}}, reached: map[string]bool{},
+		saves: saves{sites: map[saveSite]int{}}, sends: sends{sites: map[sendSite]int{}},
+		reached: map[string]bool{},
 	}
 	w.schedule(keepaliveIdle, w.keepAlive)
 	return w
