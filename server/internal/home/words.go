@@ -80,7 +80,7 @@ const (
 	testTitle   = "Test your code"
 	testText    = "Run your own Go service under crashes and network partitions, in an ordinary test. Replay any failure, step by step."
 	testLink    = "Write a first test"
-	testFinding = "order 3 was charged twice"
+	testFinding = "order 29 was charged twice"
 	testSetUp   = "In your Go module, run this with Quorumlab’s Git URL or a clone’s path. " +
 		"It adds a nested module with a passing test, and leaves your go.mod alone."
 	testSave = "This shop retries a charge that times out. Save it as simtests/shop/shop_test.go, and run the tests again. " +
