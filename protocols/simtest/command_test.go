@@ -10,8 +10,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"quorumlab/protocols/internal/recording"
 )
@@ -36,6 +38,8 @@ func TestFixture(t *testing.T) {
 		test = afterRequest(holdMutexAcrossIO)
 	case "empty":
 		test = func(c *Cluster) { os.Getenv("READ_IN_THE_RUN"); c.Server("a", func(*Node) {}) }
+	case "torn":
+		test = func(c *Cluster) { transfers(c, false); c.RandomFaults(10 * time.Second) }
 	case "setup":
 		if err := os.Mkdir("once", 0o777); err != nil {
 			t.Fatal(err)
@@ -73,6 +77,14 @@ func TestWhatGoTestPrints(t *testing.T) {
 		{[]string{"-fixture=empty"}, false, `not checked, in 2 runs\n.*no host received any data.*wait for its clients`},
 		{[]string{"-fixture=setup"}, false, `before TestFixture called Run.*runs again for each seed.*file exists`},
 		{[]string{"-simtest.keep", "-simtest.runs=3", "-test.v"}, true, `3 runs passed.*no assertion failed\n.*saved: \S+TestFixture-3.txt`},
+		{[]string{"-fixture=torn"}, false, `add up to -1.*regression test \(1 of \d+ faults?; it failed with seed \d\d?\):\n *// In place of c.RandomFaults\(10 \* time.Second\):\n` +
+			` *time.Sleep\(.*\)\n *c.Do\("crash bank .*(after-save=alice|before-save=bob).*"\)\n *time.Sleep\(.*\)\n *c.Do\("restart bank"\)\n`},
+		{[]string{"-simtest.time=1ns", "-test.v"}, true, `tried seeds 1\d{9} to 1\d{9}\n.* runs? passed`},
+		{[]string{"-simtest.time=1h", "-simtest.runs=3", "-test.v"}, true, `tried seeds 1\d{9} to .* 3 runs passed`},
+		{[]string{"-simtest.time=1h", "-test.timeout=10m"}, false, `does not fit .* add -timeout=0`},
+		{[]string{"-simtest.time=10"}, false, `expected a duration such as 30s`},
+		{[]string{"-simtest.time=1s", "-simtest.seed=1"}, false, `can't be combined with -simtest.seed`},
+		{[]string{"-simtest.inprocess"}, false, `needs -simtest.seed`},
 		{[]string{"-simtest.seed=0"}, false, `expected a whole number from 1`},
 		{[]string{"-simtest.exact"}, false, `exact mode needs the go command`},
 	} {
@@ -85,6 +97,13 @@ func TestWhatGoTestPrints(t *testing.T) {
 			text, _ := os.ReadFile(string(saved[1]))
 			if r, err := recording.Parse(string(text)); err != nil || !strings.Contains(string(out), r.Check().Text) {
 				t.Errorf("%q: the saved recording has another verdict (%v):\n%s", c.args, err, text)
+			}
+		}
+		if retry := regexp.MustCompile(`retry: (.*)`).FindSubmatch(out); retry != nil && !slices.Contains(c.args, "-simtest.inprocess") {
+			again := exec.Command("/bin/sh", "-c", string(retry[1]))
+			again.Env = cmd.Env
+			if out, err := again.CombinedOutput(); err == nil || !strings.Contains(string(out), "retry: ") {
+				t.Errorf("%q: the retry gave %v:\n%s", c.args, err, out)
 			}
 		}
 		if left, _ := filepath.Glob(filepath.Join(cmd.Dir, "simtest[0-9]*")); left != nil {

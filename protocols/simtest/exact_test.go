@@ -6,7 +6,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -97,6 +99,27 @@ func useFiles(_ *Cluster, n *Node) {
 	n.Logf("the files were checked")
 }
 
+// contendForever always has goroutines that wait for the mutex, but each gets its turn.
+func contendForever(*Cluster, *Node) {
+	var mu sync.Mutex
+	for range 10 {
+		go func() {
+			for {
+				mu.Lock()
+				time.Sleep(time.Second)
+				mu.Unlock()
+			}
+		}()
+	}
+}
+
+func deadlock(*Cluster, *Node) {
+	var mu sync.Mutex
+	for range 2 {
+		mu.Lock()
+	}
+}
+
 // One test has all cases, selected by the seed, because each test would start another host.
 func TestExactMode(t *testing.T) {
 	t.Parallel()
@@ -113,7 +136,26 @@ func TestExactMode(t *testing.T) {
 		{afterRequest(func(c *Cluster, _ *Node) { text, _ := os.ReadFile("../../go.mod"); c.Failf("%s", text) }), "module quorumlab"},
 		{afterRequest(spin), "no progress for 10 s"},
 	}
-	run := recorder(t, Options{Exact: true}, func(c *Cluster) { cases[int(c.world.Seed)%len(cases)].test(c) })
+	// These start in the default mode, where they stop on a mutex.
+	const firstRerun = 1000
+	reruns := []struct {
+		test func(*Cluster)
+		want string
+	}{
+		{afterRequest(holdMutexAcrossIO), "^holds"},
+		{afterRequest(contendForever), "^holds"},
+		{afterRequest(func(c *Cluster, n *Node) { go deadlock(c, n); c.Do("crash shop") }), "^holds"},
+		{afterRequest(deadlock), `^not checked exact_test.go:\d+: .*probably a deadlock`},
+		{afterRequest(func(c *Cluster, n *Node) { holdMutexAcrossIO(c, n); time.Sleep(time.Second); n.Failf("bug") }), "^violated bug"},
+	}
+	s := supervise(t, Options{Exact: true}, func(c *Cluster) {
+		if seed := int(c.world.Seed); seed < firstRerun {
+			cases[seed%len(cases)].test(c)
+		} else {
+			reruns[seed-firstRerun].test(c)
+		}
+	})
+	run := s.record
 	testinput.Files(t, "internal/exacthost", "clock_wasip1.go")
 	first := run(0)
 	for range 10 {
@@ -128,6 +170,18 @@ func TestExactMode(t *testing.T) {
 	if files != again || !strings.Contains(files, "the files were checked") {
 		t.Errorf("a seed that uses files gave\n%s\nand then\n%s", files, again)
 	}
+	s.Exact = false
+	for i, c := range reruns {
+		r := s.mustCheck(uint64(firstRerun + i))
+		got := string(r.verdict.Outcome) + " " + r.verdict.Text
+		if !regexp.MustCompile(c.want).MatchString(got) || !r.recording.Exact || r.recording.End > 6e6 {
+			t.Errorf("rerun %d: got %s, want %s\n%s", i, got, c.want, r.recording)
+		}
+	}
+	if got := fmt.Sprint(s.remarks()); !strings.Contains(got, "5 runs stopped on a mutex (badinput_test.go:") {
+		t.Errorf("the remarks are %s", got)
+	}
+	s.Exact = true
 	for seed, c := range cases {
 		if v := run(uint64(seed)).Check(); (v.Outcome == history.Holds) != (c.want == "holds") || !strings.Contains(string(v.Outcome)+v.Text, c.want) {
 			t.Errorf("seed %d: got %+v, want %s", seed, v, c.want)

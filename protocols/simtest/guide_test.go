@@ -65,6 +65,28 @@ func TestTheGuidesStepsByHandAndItsExampleFindTheBug(t *testing.T) {
 	if err == nil || !strings.Contains(out, "was charged twice") || len(saved) != 1 {
 		t.Errorf("got %v and the files %q:\n%s", err, saved, out)
 	}
+	retry := regexp.MustCompile(`retry: (.*)`).FindStringSubmatch(out)
+	if retry == nil {
+		t.Fatalf("there is no retry command:\n%s", out)
+	}
+	if out, err := shell(".", retry[1]); err == nil || !strings.Contains(out, "was charged twice") {
+		t.Errorf("%s gave %v:\n%s", retry[1], err, out)
+	}
+
+	// The printed lines, in place of RandomFaults, fail until the bug is fixed.
+	lines := regexp.MustCompile(`(?s)// In place of.*?\n(.*?)\n *saved:`).FindStringSubmatch(out)
+	if lines == nil {
+		t.Fatalf("there is no regression test:\n%s", out)
+	}
+	scripted := regexp.MustCompile(`c.RandomFaults.*`).ReplaceAllLiteralString(block("package shop"), lines[1])
+	write("simtests/shop/shop_test.go", scripted)
+	if out, err := shell("simtests", "go test ./..."); err == nil || !strings.Contains(out, "was charged twice") {
+		t.Errorf("the regression test gave %v:\n%s", err, out)
+	}
+	write("simtests/shop/shop_test.go", regexp.MustCompile(`n.Failf.*`).ReplaceAllLiteralString(scripted, "return"))
+	if out, err := shell("simtests", "go test ./... -simtest.runs=5"); err != nil {
+		t.Errorf("after the fix, the regression test gave %v:\n%s", err, out)
+	}
 	if got := read(dir, "go.mod"); got != goMod {
 		t.Errorf("the user's go.mod changed to:\n%s", got)
 	}

@@ -17,20 +17,27 @@ import (
 	"quorumlab/protocols/simtest/internal/world"
 )
 
-// recorder returns a function that runs one seed in a child, as Run does, but returns the recording instead of judging it.
-func recorder(t *testing.T, options Options, test func(*Cluster)) func(seed uint64) *recording.Recording {
+// supervise returns a supervisor that runs test in children, as Run does, but leaves the judging to the caller.
+func supervise(t *testing.T, options Options, test func(*Cluster)) *supervisor {
 	if os.Getenv(childVariable) != "" {
 		Run(t, options, test)
 	}
 	s := &supervisor{job: &job{Options: options, t: t}}
 	t.Cleanup(s.close)
-	return func(seed uint64) *recording.Recording {
-		r, err := s.run(trial{Plan: world.Plan{Seed: seed}, exact: options.Exact})
-		if err != nil {
-			t.Fatal(err)
-		}
-		return r.recording
+	return s
+}
+
+// recorder returns a function that runs one seed once, and returns its recording.
+func recorder(t *testing.T, options Options, test func(*Cluster)) func(seed uint64) *recording.Recording {
+	return supervise(t, options, test).record
+}
+
+func (s *supervisor) record(seed uint64) *recording.Recording {
+	r, err := s.run(trial{Plan: world.Plan{Seed: seed}, exact: s.Exact})
+	if err != nil {
+		s.t.Fatal(err)
 	}
+	return r.recording
 }
 
 func serve(c *Cluster, name string, handle func(n *Node, r *http.Request) string) {

@@ -31,6 +31,7 @@ type faultTracker struct {
 	restarts  int
 
 	unanswered map[link]bool   // the last data between the two was a request in this direction
+	unaware    map[link]bool   // no data has got through since the receiver crashed, so the sender may still use a dead connection
 	answers    map[string]bool // the host has responded to some request, so it is expected to
 	saving     map[string]bool // the host is about to crash at a Save
 }
@@ -38,13 +39,13 @@ type faultTracker struct {
 func newFaultTracker(r *recording.Recording) *faultTracker {
 	return &faultTracker{
 		Recording: r, lastCrash: map[string]*fault{}, down: map[string]bool{}, cut: map[link]bool{}, lastCut: map[link]*fault{},
-		degraded: map[link]*fault{}, unanswered: map[link]bool{}, answers: map[string]bool{}, saving: map[string]bool{},
+		degraded: map[link]*fault{}, unanswered: map[link]bool{}, unaware: map[link]bool{}, answers: map[string]bool{}, saving: map[string]bool{},
 	}
 }
 
 // isTraffic is false for the closing of an idle connection, which a crash also causes.
 func isTraffic(role recording.Role, name string) bool {
-	return role.IsData() || role == recording.TCP && name == "connect"
+	return role.IsData() || role == recording.TCP && (name == "connect" || name == "accept")
 }
 
 func (f *fault) meet() {
@@ -82,11 +83,15 @@ func (t *faultTracker) land(s *recording.Step, m *recording.Message) {
 	l := link{m.From, m.To}
 	switch {
 	case !isTraffic(m.Role, m.Name):
-	case s.Kind == recording.Receive && m.Role == recording.Request:
-		t.unanswered[l] = true
+	case s.Kind == recording.Receive && m.Role.IsData():
+		delete(t.unaware, l)
+		if m.Role == recording.Request {
+			t.unanswered[l] = true
+		}
+	case s.Kind == recording.Receive || s.Reason == recording.RandomLoss:
 	case s.Reason == recording.Partitioned:
 		t.lastCut[l].meet()
-	case s.Kind != recording.Receive && t.down[m.To] && s.Reason != recording.RandomLoss:
+	case t.down[m.To] || t.unaware[l]:
 		t.lastCrash[m.To].meet()
 	}
 }
@@ -131,6 +136,9 @@ func (t *faultTracker) crash(host string, f *fault) {
 	f.atSave = t.saving[host]
 	f.met = f.atSave
 	delete(t.saving, host)
+	for _, l := range links(t.names(), []string{host}, false) {
+		t.unaware[l] = true
+	}
 	for l := range t.unanswered {
 		if l[1] == host {
 			f.met = f.met || t.answers[host]

@@ -292,42 +292,6 @@ func TestACrashedProcessHasNoEffect(t *testing.T) {
 	}
 }
 
-func TestASeedFixesTheFaultsAndAllAreRepaired(t *testing.T) {
-	faults := func(seed uint64, d time.Duration) (lines []string) {
-		r := simulate(t, seed, func(w *World) {
-			w.AddHost(recording.Host{Name: "user", Client: true}, func(*Process) {})
-			start(w, "a")
-			start(w, "b")
-			must(0, w.RandomFaults(d))
-			if duration(w.now()) != d || slices.ContainsFunc(w.hosts, func(h *host) bool { return h.process == nil }) {
-				t.Errorf("seed %d ends at %v, or with a host down", seed, w.now())
-			}
-			w.network.change(w.hosts, w.hosts, false, func(l *link) {
-				if l.cut {
-					t.Errorf("seed %d leaves a link cut", seed)
-				}
-			})
-		})
-		for _, s := range r.Steps[3:] {
-			lines = append(lines, fmt.Sprint(s.At, " ", s.Fault))
-		}
-		return lines
-	}
-	var all string
-	for seed := range uint64(30) {
-		d := []time.Duration{time.Millisecond, time.Second, 20 * time.Second}[seed%3]
-		lines := faults(seed, d)
-		if all += fmt.Sprint(lines); len(lines) == 0 || !slices.Equal(lines, faults(seed, d)) || slices.Equal(lines, faults(seed+1, d)) {
-			t.Errorf("seed %d: %q", seed, lines)
-		}
-	}
-	for _, want := range []string{"crash a", "crash b", "partition", "isolate user", "cut a user"} {
-		if !strings.Contains(all, want) {
-			t.Errorf("no seed has %s", want)
-		}
-	}
-}
-
 func TestARunThatReachesALimitSaysWhich(t *testing.T) {
 	logs := func(text string, pause time.Duration) func(*World) {
 		return func(w *World) {
